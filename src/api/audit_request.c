@@ -67,6 +67,7 @@ static bool request_discloses_data(const struct audited_request *a)
 {
     const enum act act = a->route->act;
     return act == ACT_REVEAL || act == ACT_LOG_TAKE || act == ACT_LIST_SAVE ||
+           (act == ACT_BACKUP && is_read_only_route(a->route)) ||
            (act == ACT_EXPORT_TAKE && !a->note.is_list) ||
            (act == ACT_EVIDENCE_DISCLOSE && a->note.entry.reason[0] != 0);
 }

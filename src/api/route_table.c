@@ -53,6 +53,7 @@ const struct route     route_table[] = {
     {BANK, "GET /api/publishing", ACT_STATUS, ASKS_ROLE},
     {BANK, "GET /api/first-steps", ACT_SETTING_READ, ASKS_ROLE},
     {BANK, "POST /api/backup", ACT_BACKUP, ASKS_ROLE},
+    {BANK, "GET /api/backup/file", ACT_BACKUP, ASKS_ROLE},
     {BANK, "GET /api/alarms", ACT_ALARM_READ, ASKS_ROLE},
     {BANK, "POST /api/alarms/note", ACT_ALARM_NOTE, ASKS_ROLE},
     {BANK, "GET /api/callers", ACT_CALLER_READ, ASKS_ROLE},

@@ -67,6 +67,7 @@ enum gz_err bank_operation_open(const struct config *config, struct bank_litigat
     pages_add(pages, &out->about, about_page_routes, about_page_routes_n);
     TRY(expiry_watch_open(config, &out->expiries));
     out->page.has_notifications = reminder_channels_are_configured(&l->channels);
+    out->page.pool = l->page.bank->pool;
     pages_add(pages, &out->page, alarms_page_routes, alarms_page_routes_n);
     out->first_steps =
         (struct first_steps_page){.bank = l->page.bank,

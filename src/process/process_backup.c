@@ -5,6 +5,7 @@
 #include "process/backup_config.h"
 #include "process/pair_config.h"
 #include "process/process_store.h"
+#include "vault/keeper_file.h"
 
 struct backup_label process_build_backup_label(enum backed_up_process_type   role,
                                                const struct config          *c,
@@ -33,7 +34,9 @@ enum gz_err process_backup_open(struct process_backup *p, enum backed_up_process
                    .config = c,
                    .readers = settings.decryption_public_keys,
                    .signer = bank->receipt_signer,
-                   .bank = bank},
+                   .bank = bank,
+                   .carries_master_keys = role == BACKUP_BANK && keepers_are_named(bank->keepers) &&
+                                          process_is_set(c, "keeper_file_with_backups")},
         .check_options = {.master_key_sources = {vaults[SIDE_BUSINESS].master,
                                                  vaults[SIDE_IDENTITY].master},
                           .objects = vaults[SIDE_BUSINESS].objects,

@@ -150,8 +150,9 @@ const struct config_row bank_config[] = {
     PAIR_ROWS,
     BACKUP_ROWS,
     JOURNAL_ROWS,
-    CHOICE_ROW("keeper_file_with_backups", "false|true", "false",
-               "true 为把封存的主密钥放在 backup_folder，随每次备份更新；否则放在 journal_folder"),
+    CHOICE_ROW(
+        "keeper_file_with_backups", "false|true", "false",
+        "true 为每份备份都带有封存的主密钥，backup_folder 中另存一份；否则只放在 journal_folder"),
     {.name = "operators",
      .type = CONFIG_STRINGS,
      .max = DESTROY_OPERATORS_MAX,

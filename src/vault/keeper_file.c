@@ -9,6 +9,7 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/file.h"
+#include "vault/keeper_file_copy.h"
 
 #define KIND       "master-keys"
 #define NEXT_FILE  KEEPER_FILE MASTER_NEXT
@@ -47,6 +48,14 @@ static void format_key_generation_label(const struct vault_state *s,
     (void)snprintf(out, ENVELOPE_LABEL_MAX + 1, GENERATION "%" PRIu64 " %s", s->generation, check);
 }
 
+static enum gz_err read_key_generation_label(struct db *db, char out[ENVELOPE_LABEL_MAX + 1])
+{
+    struct vault_state state;
+    TRY(vault_state_get(db, SIDE_BUSINESS, &state));
+    format_key_generation_label(&state, out);
+    return GZ_OK;
+}
+
 /* Reads the escrow file's header. *generation is 0 if there is no file. */
 static enum gz_err read_escrow_key_generation(const char *folder, struct envelope_header *head,
                                               uint64_t *generation, struct buf *why)
@@ -79,6 +88,17 @@ bool keeper_file_is_in(const char *folder)
     return path_join(folder, KEEPER_FILE, path, sizeof path) == GZ_OK && access(path, F_OK) == 0;
 }
 
+bool keeper_file_fits(const char *folder, struct db *db)
+{
+    DEFER(buf_fini) struct buf unheard = {0};
+    struct envelope_header     head;
+    uint64_t                   generation = 0;
+    char                       label[ENVELOPE_LABEL_MAX + 1];
+    return read_key_generation_label(db, label) == GZ_OK &&
+           read_escrow_key_generation(folder, &head, &generation, &unheard) == GZ_OK &&
+           generation > 0 && strcmp(head.label, label) == 0;
+}
+
 enum gz_err escrow_file_check_key_generation(const char *folder, uint64_t db_key_generation,
                                              struct buf *why)
 {
@@ -91,16 +111,30 @@ enum gz_err escrow_file_check_key_generation(const char *folder, uint64_t db_key
 
 /* --- writing the master keys' escrow file ----------------------------------------------------- */
 
-static enum gz_err write_new_escrow_file(const struct keepers *k, struct vault *const vaults[SIDES],
-                                         const char *label, struct buf *why)
+static enum gz_err encode_escrow_file(const struct keepers *k, struct vault *const vaults[SIDES],
+                                      const char *label, struct buf *out, struct buf *why)
 {
     DEFER(wipe_master_keys_of_both_vaults) struct master_keys_of_both_vaults pair = {0};
     DEFER(envelope_free) struct envelope                                    *e = NULL;
-    DEFER(buf_fini) struct buf                                               file = {0};
-    char                                                                     path[VAULT_PATH_MAX];
     for (size_t i = 0; i < SIDES; i++) TRY(vault_read_master(vaults[i], pair.keys[i], why));
-    TRY(envelope_begin_encryption(&k->readers, KIND, label, &e, &file));
-    TRY(envelope_encrypt_piece(e, (struct bytes){pair.keys[0], sizeof pair}, ENVELOPE_LAST, &file));
+    TRY(envelope_begin_encryption(&k->readers, KIND, label, &e, out));
+    return envelope_encrypt_piece(e, (struct bytes){pair.keys[0], sizeof pair}, ENVELOPE_LAST, out);
+}
+
+enum gz_err keeper_file_encode(const struct keepers *k, struct vault *const vaults[SIDES],
+                               struct db *db, struct buf *out, struct buf *why)
+{
+    char label[ENVELOPE_LABEL_MAX + 1];
+    TRY(read_key_generation_label(db, label));
+    return encode_escrow_file(k, vaults, label, out, why);
+}
+
+static enum gz_err write_new_escrow_file(const struct keepers *k, struct vault *const vaults[SIDES],
+                                         const char *label, struct buf *why)
+{
+    DEFER(buf_fini) struct buf file = {0};
+    char                       path[VAULT_PATH_MAX];
+    TRY(encode_escrow_file(k, vaults, label, &file, why));
     TRY(path_join(k->folder, NEXT_FILE, path, sizeof path));
     if (file_replace(path, buf_bytes(&file), FILE_MODE) == GZ_OK) return GZ_OK;
     return report_escrow_file_error(why, GZ_IO, k->folder,
@@ -110,10 +144,8 @@ static enum gz_err write_new_escrow_file(const struct keepers *k, struct vault *
 enum gz_err keeper_file_seal_next(const struct keepers *k, struct vault *const vaults[SIDES],
                                   struct db *db, struct buf *why)
 {
-    struct vault_state state;
-    char               label[ENVELOPE_LABEL_MAX + 1];
-    TRY(vault_state_get(db, SIDE_BUSINESS, &state));
-    format_key_generation_label(&state, label);
+    char label[ENVELOPE_LABEL_MAX + 1];
+    TRY(read_key_generation_label(db, label));
     return write_new_escrow_file(k, vaults, label, why);
 }
 
@@ -176,6 +208,20 @@ static enum gz_err decrypt_escrowed_master_keys(const char *folder, const char *
     if (envelope_read_next_piece(e, &piece) != GZ_OK || piece.n != sizeof *out) return GZ_MISMATCH;
     memcpy(out, piece.p, piece.n);
     return GZ_OK;
+}
+
+bool keeper_file_read(const char *folder, const struct unwrap_key *key, struct buf *out,
+                      uint64_t *generation)
+{
+    DEFER(wipe_master_keys_of_both_vaults) struct master_keys_of_both_vaults pair = {0};
+    DEFER(buf_fini) struct buf                                               unheard = {0};
+    struct envelope_header                                                   head;
+    char                                                                     path[VAULT_PATH_MAX];
+    return keeper_file_is_in(folder) &&
+           decrypt_escrowed_master_keys(folder, KEEPER_FILE, key, &pair) == GZ_OK &&
+           read_escrow_key_generation(folder, &head, generation, &unheard) == GZ_OK &&
+           path_join(folder, KEEPER_FILE, path, sizeof path) == GZ_OK &&
+           file_read(path, 2 * ENVELOPE_HEAD_MAX, out) == GZ_OK;
 }
 
 static enum gz_err explain_escrow_open_error(const char *folder, enum gz_err e, struct buf *why)

@@ -108,7 +108,7 @@ WITHOUT_THING = {"GET /api/cases", "GET /api/judgments", "GET /api/forwards", "G
 WITHOUT_THING |= {route.name for route in ROUTES
                   if re.search("/api/(grievances|compensations|incidents|exit)", route.path)}
 # A backup is of the whole bank.
-WITHOUT_THING.add("POST /api/backup")
+WITHOUT_THING |= {"POST /api/backup", "GET /api/backup/file"}
 # test_case_import.py checks who reaches an import.
 WITHOUT_THING |= {route.name for route in ROUTES if "/case-imports" in route.path}
 # test_reports.py checks who reaches a figure or a fee.

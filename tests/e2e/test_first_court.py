@@ -314,6 +314,26 @@ def check_suits_are_kept(bank, reference, filed):
         one["result"] != "uncertified" and one["fixing"]["fixed"] for one in evidence), evidence)
 
 
+def check_absent_court_stops_no_record(bank):
+    for name in "court", COURT, "bank":
+        bank.stop(name)
+    bank.start("bank")
+    until(bank.status, lambda status: status and status["clock_is_trusted"])
+    taken = bank.submit(bank.batch(part=7, loans=1)[0], wait=False)
+    check("a court that is switched off stops no record", taken and count(taken, "accepted"), taken)
+    bank.start(COURT)
+
+
+def check_restore_takes_newest_backup(bank):
+    made = json.loads(must_run_guzheng("backup", "--socket", bank.socket, "--json"))
+    folder = bank.bank / "backups"
+    logs = {path.read_bytes().split(b"genesis=")[1][:64] for path in folder.glob("*.gzbackup")}
+    done = run("restore", folder, "--folder", bank.folder / "restored", "--key",
+               bank.bank / "recovery-keys/recovery-1.pem")
+    check("among the backups of both logs, a restore takes the newest", len(logs) == 2
+          and made["sum"] in done.stdout and "主密钥已取回" in done.stdout, (logs, done))
+
+
 def check_chain(bank, before, after):
     genesis = json.loads((bank.bank / "genesis.json").read_text())
     members.MEMBERS[0] = ("bank", genesis["organisations"][0]["name"], "bank")
@@ -361,7 +381,9 @@ def main():
         check_reissued_certificate(bank, record)
         check_suits_are_kept(bank, reference, filed)
         check_platform_takes_own_signature_for_none(bank)
+        check_absent_court_stops_no_record(bank)
         until(bank.status, log_continuation.is_fully_cosigned)
+        check_restore_takes_newest_backup(bank)
         bank.stop_all()
         checked = run("fsck", "--config", bank.config)
         check("the log is whole", checked.returncode == 0, checked)

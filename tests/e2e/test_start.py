@@ -1,18 +1,22 @@
 #!/usr/bin/python3
 """guzheng start: a bank alone from an empty folder. Its refusals and interruptions, its first
-accounts, the steps on 待办事项, and a restore with nothing but the backups and one recovery key."""
+accounts, the steps on 待办事项, and a restore with nothing but a download and one recovery key."""
+import hashlib
 import json
 import os
 import shutil
 import signal
 import socket
+import ssl
 import subprocess
 import tempfile
 import time
 from pathlib import Path
 
-from support.alone import BANK, OFFICER, PASSWORD, REVIEWER, Alone, save_first_settings
-from support.consortium import PROGRAM, ROOT, Checks, run
+from support.alone import BANK, OFFICER, PASSWORD, REVIEWER, Alone, duties, save_first_settings
+from support.bank.audit_log import read_audit_entries
+from support.bank.case_commands import run_with_stdin
+from support.consortium import PROGRAM, Checks, run
 from support.page_client import PageClient
 from support.waiting import until
 
@@ -63,7 +67,7 @@ def check_interruptions(check, bank):
 def check_first_accounts(check, bank):
     said = bank.start()
     check("after a kill it starts, and says where, how from other desks, and which key to keep",
-          all(word in said for word in (f"http://127.0.0.1:{bank.port}/", "ssh -N -L", "恢复密钥")),
+          all(word in said for word in (f"http://127.0.0.1:{bank.port}/", "--pages", "恢复密钥")),
           said)
     check_refused(check, bank.command(), "已在运行", f"http://127.0.0.1:{bank.port}/")
     stranger = PageClient(bank.port)
@@ -110,27 +114,21 @@ def check_colleague(check, bank, officer, reviewer):
                    input=PASSWORD + "\n", text=True, capture_output=True, check=True)
     other = bank.sign_in("qian")
     check("another officer stands in for nobody",
-          (other.call("GET", "accounts")[0], other.call("POST", "backup")[0]) == (403, 403))
+          {other.call(*route)[0] for route in (("GET", "accounts"), ("POST", "backup"),
+                                               ("GET", "backup/file"))} == {403})
+
+
+def check_forgotten_password(check, bank):
+    """Follows docs/ops/start.md."""
+    done = run_with_stdin(PASSWORD + " anew", "account", "password", "--config", bank.config,
+                          "--name", "qian", "--by", "王敏")
+    status, _ = PageClient(bank.port).call("POST", "session",
+                                           {"user": "qian", "password": PASSWORD + " anew"})
+    check("a forgotten password is replaced while the bank runs", status == 200, done)
 
 
 def open_steps(client):
     return [step["key"] for step in client.call("GET", "first-steps")[1]["steps"]]
-
-
-def submit_a_loan(bank, place):
-    """The example mappings are read at the next start."""
-    shutil.copytree(bank.folder / "example-mappings", bank.folder / "mappings", dirs_exist_ok=True)
-    bank.stop()
-    bank.start()
-    submit_batch(bank, place, 1)
-
-
-def submit_batch(bank, place, part):
-    batch = place / f"batch-{part}"
-    subprocess.run([ROOT / "tools/demo/make-batch.py", "--now", str(int(time.time())), "--loans",
-                    "1", "--part", str(part), batch], check=True, capture_output=True)
-    done = run("submit", "--socket", bank.socket, "--wait", batch)
-    assert done.returncode == 0, done
 
 
 def check_steps(check, bank, officer, place):
@@ -140,11 +138,11 @@ def check_steps(check, bank, officer, place):
     check("it has no invented record", not list_records(bank))
     save_first_settings(bank.sign_in(REVIEWER))
     check("the settings end their step", open_steps(officer)[0] == "import")
-    submit_a_loan(bank, place)
+    bank.submit_first_loan()
     until(lambda: "import" not in open_steps(officer))
     time.sleep(1)  # A backup's time is kept in whole seconds.
     elsewhere = run("backup", "--socket", bank.socket, "--to", place / "elsewhere")
-    check("a backup without the escrow file ends no step",
+    check("a backup in another folder ends no step",
           elsewhere.returncode == 0 and "backup" in open_steps(officer), elsewhere)
     status, answer = officer.call("POST", "backup")
     page = officer.call("GET", "first-steps")[1]
@@ -160,6 +158,23 @@ def check_steps(check, bank, officer, place):
           and officer.call("GET", "alarms")[1]["title"] == "暂无告警", status)
     checked = run("check-config", "--offline", bank.config)
     check("and no defect in its configuration", checked.returncode == 0, checked)
+
+
+def check_download(check, bank, officer, place):
+    check("home asks for a copy", duties(officer) == {"copy": "warn"}, duties(officer))
+    answers = [officer.send_request("GET", "backup/file") for _ in range(2)]
+    newest = max(bank.folder.glob("backups/*.gzbackup"))
+    check("the download is the newest backup", answers[0].body == newest.read_bytes()
+          and newest.name in answers[0].headers["Content-Disposition"], answers[0].headers)
+    (place / "download.gzbackup").write_bytes(answers[0].body)
+    until(lambda: not duties(officer))
+    logged = [one["by"] for one in read_audit_entries(bank.folder / "bank.sqlite")
+              if one.get("route") == "GET /api/backup/file" and one["by"] == OFFICER]
+    check("the audit log has each download", len(logged) == 2, logged)
+    check("the group may copy the whole folder", all(
+        path.stat().st_mode & 0o040 for path in (newest.parent, *newest.parent.iterdir())))
+    checked = run("backup", "check", "--socket", bank.socket, place / "download.gzbackup")
+    check("the one file is usable", checked.stdout.startswith("备份可用"), checked)
 
 
 def list_records(bank):
@@ -185,10 +200,14 @@ def check_restore(check, bank, place):
     shutil.copytree(bank.folder / "backups", copy)
     shutil.rmtree(bank.folder)
     check_refused(check, [*bank.command(), "--backups", copy], "已有一家银行的备份")
-    for step in (["restore", copy, "--folder", bank.folder, "--key", key],
-                 ["keepers", "recover", "--config", bank.config, "--key", key, "--from", copy]):
-        done = run(*step)
-        check(f"{step[0]} works from the copy", done.returncode == 0, done)
+    restore = ["restore", place / "download.gzbackup", "--key", key]
+    check_refused(check, restore, "--by", "--folder", status=2)
+    done = run(*restore, "--folder", bank.folder)
+    check("one file and one key bring back the master keys too", "主密钥已取回" in done.stdout
+          and "keepers" not in done.stdout and not list(bank.folder.glob("*.sealed")), done)
+    (bank.folder / "master.key").rename(place / "master.key")
+    check_refused(check, bank.command(), "master.key 不存在")
+    (place / "master.key").rename(bank.folder / "master.key")
     check_unconfirmed_copy(check, bank)
     done = run("restore", "--old-is-off", bank.folder, "--by", "王敏")
     check("the copy is confirmed", done.returncode == 0, done)
@@ -215,7 +234,7 @@ def check_restore_with_journal(check, bank, place):
     bank.start()
     until(lambda: set(bank.folder.glob("backups/*.gzbackup")) - earlier)
     for part in 2, 3:  # The second one brings the log's answer for the first into the journal.
-        submit_batch(bank, place, part)
+        bank.submit_batch(part)
     log = (bank.folder / "log/chain/submissions").read_bytes()
     bank.stop(signal.SIGKILL)
     shutil.copytree(bank.folder / "backups", copy)
@@ -228,7 +247,7 @@ def check_restore_with_journal(check, bank, place):
     check("the backup lacks the end of the log",
           (bank.folder / "log/chain/submissions").stat().st_size < len(log))
     bank.start()
-    submit_batch(bank, place, 4)
+    bank.submit_batch(4)
     check("the log is the same again, and goes on",
           (bank.folder / "log/chain/submissions").read_bytes().startswith(log)
           and "sent again" in bank.log.read_text())
@@ -236,6 +255,36 @@ def check_restore_with_journal(check, bank, place):
     check("the database agrees with it", compared.returncode == 0, compared)
     backed_up = run("backup", "--socket", bank.socket)
     check("and it can be backed up", backed_up.returncode == 0, backed_up)
+
+
+def check_gateway(check, bank, place):
+    """Without the package, the gateway's files stay in the bank's folder."""
+    gateway, pages = bank.folder / "gateway", ["--pages", "https://10.1.0.2"]
+    bank.stop()
+    said = bank.start(options=pages)
+    root = (gateway / "10.1.0.2.root.crt").read_text()
+    check("a later start takes the address, and names the root's thumbprint",
+          hashlib.sha1(ssl.PEM_cert_to_DER_cert(root)).hexdigest() in said
+          and "\npages_url: https://10.1.0.2\n" in bank.config.read_text(), said)
+    bank.stop()
+    bank.start(options=pages)
+    check("the next one keeps the certificate", root in (gateway / "nginx.conf").read_text())
+    bank.stop()
+    chain, key = place / "own.crt", place / "own.key"
+    subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=own",
+                    "-addext", "subjectAltName=IP:10.1.0.2", "-out", chain, "-keyout", key],
+                   check=True, capture_output=True)
+    before, own = contents(bank.folder), ["--certificate", chain, "--certificate-key", key]
+    for options, cause in ((["--pages", "https://10.1.0.3", *own], "SAN"),
+                           ([*pages, *own[:3], gateway / "10.1.0.2.key"], "不是一对"),
+                           ([*pages, *own[:3], chain], "私钥不是 PEM"),
+                           (["--pages", f"https://10.1.0.2:{bank.port}"], "另选端口")):
+        check_refused(check, [*bank.command(), *options], cause)
+    check("no refusal has changed a file", contents(bank.folder) == before)
+    said = bank.start(options=[*pages, *own])
+    check("the bank's own certificate replaces it, and needs no trusting", "root.crt" not in said
+          and (gateway / "10.1.0.2.crt").read_text() == chain.read_text()
+          and (gateway / "10.1.0.2.key").stat().st_mode & 0o077 == 0, said)
 
 
 def check_named_people(check, bank, place):
@@ -262,9 +311,12 @@ def main():
         check_first_accounts(check, bank)
         officer, reviewer = bank.sign_in(OFFICER), bank.sign_in(REVIEWER)
         check_colleague(check, bank, officer, reviewer)
+        check_forgotten_password(check, bank)
         check_steps(check, bank, officer, Path(name))
+        check_download(check, bank, officer, Path(name))
         check_restore(check, bank, Path(name))
         check_restore_with_journal(check, bank, Path(name))
+        check_gateway(check, bank, Path(name))
         check_named_people(check, bank, Path(name))
     check.finish()
 

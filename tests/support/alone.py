@@ -1,10 +1,12 @@
 """A bank that `guzheng start` has started alone, with the sessions of its two first accounts."""
 import re
+import shutil
 import signal
 import subprocess
+import time
 from pathlib import Path
 
-from support.consortium import PROGRAM, free_ports
+from support.consortium import PROGRAM, ROOT, free_ports, run
 from support.page_client import PageClient
 from support.waiting import until
 
@@ -25,6 +27,15 @@ FIRST_SETTINGS = {
     "受诉法院": "云汀市青棠区人民法院", "合同名称": "借款合同", "合同签订地点": "云汀市青棠区",
     "是循环额度": "否", "利率条款": "第三条", "罚息条款": "第五条", "复利条款": "第五条",
     "提前到期条款": "第九条"}
+
+
+def one_time_passwords(said):
+    return dict(re.findall(r"登录名 (\S+) +一次性密码 (\S+)", said))
+
+
+def duties(client):
+    """The operator's duties on 待办事项, as {key: tone}."""
+    return {one["key"]: one["tone"] for one in client.call("GET", "first-steps")[1]["duties"]}
 
 
 class Alone:
@@ -48,15 +59,15 @@ class Alone:
     def command(self):
         return ["start", "--bank", BANK, "--folder", str(self.folder), "--port", str(self.port)]
 
-    def start(self, env=None):
+    def start(self, env=None, options=()):
         """Returns what the command has printed."""
         with self.terminal.open("w") as terminal, self.log.open("a") as log:
-            self.process = subprocess.Popen([self.program, *self.command()], stdout=terminal,
-                                            stderr=log, env=env)
+            self.process = subprocess.Popen([self.program, *self.command(), *options],
+                                            stdout=terminal, stderr=log, env=env)
         until(lambda: self.process.poll() is not None or "工作台" in self.terminal.read_text())
         assert self.process.poll() is None, self.log.read_text()
         said = self.terminal.read_text()
-        self.one_time = dict(re.findall(r"登录名 (\S+) +一次性密码 (\S+)", said))
+        self.one_time = one_time_passwords(said)
         return said
 
     def stop(self, how=signal.SIGTERM):
@@ -75,6 +86,22 @@ class Alone:
         else:
             client.start_session(user=user, password=PASSWORD)
         return client
+
+    def submit_first_loan(self):
+        """The example mappings are read at the next start."""
+        shutil.copytree(self.folder / "example-mappings", self.folder / "mappings",
+                        dirs_exist_ok=True)
+        self.stop()
+        self.start()
+        self.submit_batch(1)
+
+    def submit_batch(self, part):
+        batch = self.folder.with_name(f"batch-{part}")
+        subprocess.run([ROOT / "tools/demo/make-batch.py", "--now", str(int(time.time())),
+                        "--loans", "1", "--part", str(part), batch], check=True,
+                       capture_output=True)
+        done = run("submit", "--socket", self.socket, "--wait", batch)
+        assert done.returncode == 0, done
 
 
 def save_first_settings(reviewer, typed=FIRST_SETTINGS):

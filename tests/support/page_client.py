@@ -40,12 +40,15 @@ class PageClient:
         self.port, self.side = port, side
         self.headers: dict[str, str] = dict(CURRENT_CAPTIONS)
 
+    def connect(self) -> http.client.HTTPConnection:
+        return http.client.HTTPConnection("127.0.0.1", self.port, timeout=ANSWER_S)
+
     def send_request(self, method: str, path: str, content: bytes | None = None,
                      media_type: str = "application/json", *,
                      is_unknown: bool = False) -> HttpResponse:
         """Sends a request. Set `is_unknown` if the route is not supposed to exist."""
         target = PREFIXES[self.side] + quote(path, safe=punctuation)
-        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=ANSWER_S)
+        connection = self.connect()
         try:
             connection.request(method, target, content,
                                {**self.headers, "Content-Type": media_type})

@@ -7,6 +7,7 @@
 #include "api/ui_action_button.h"
 #include "app/operation/pair_report.h"
 #include "app/operation/daily_metric_totals.h"
+#include "app/outage.h"
 #include "base/beijing.h"
 #include "compliance/alarm_escalation.h"
 #include "host/alarm_persistence.h"
@@ -32,6 +33,7 @@ struct alarms_page_data {
     const struct page_call *call;
     struct alarm_list       list;
     json_t                 *indicators, *notes;
+    unsigned                held_roles;
 };
 
 static void alarms_view_fini(struct alarms_page_data *v)
@@ -156,17 +158,50 @@ static json_t *alarms_by_level_json(const struct alarms_page_data *v)
     return json_incref(groups);
 }
 
-/* Counts the alarms of the levels red and orange that concern one of these staff roles and have no
- * operator's note yet. */
+static enum gz_err add_held_role(void *roles, const struct account *a)
+{
+    if (!a->is_disabled && account_role_allows(a, ACT_ALARM_READ))
+        *(unsigned *)roles |= account_role_bit(a);
+    return GZ_OK;
+}
+
+unsigned alarms_page_held_roles(struct db_pool *pool)
+{
+    DEFER(db_close) struct db *db = NULL;
+    unsigned                   roles = 0;
+    const bool                 is_known = !outage_is_on() && db_session_open(pool, &db) == GZ_OK &&
+                          account_list_staff(db, add_held_role, &roles) == GZ_OK;
+    return is_known ? roles : ALARM_ALL_ROLES;
+}
+
+/* Whether the alarm is red or orange, has no operator's note yet, and concerns one of `roles`. */
+static bool is_urgent_for(const struct alarm *a, unsigned roles, unsigned held_roles,
+                          struct time now)
+{
+    const struct alarm_escalation_state w = {a->code, a->level, a->since.s, false, false};
+    return a->level >= ALARM_ORANGE && a->noted_at.s == 0 &&
+           (alarm_roles_to_notify(&w, held_roles, now.s) & roles) != 0;
+}
+
 static size_t count_urgent_alarms(const struct alarms_page_data *v, unsigned roles)
 {
     size_t n = 0;
-    for (const struct alarm *a = v->list.alarms; a < v->list.alarms + v->list.n; a++) {
-        const struct alarm_escalation_state w = {a->code, a->level, a->since.s, false, false};
-        n += a->level >= ALARM_ORANGE && a->noted_at.s == 0 &&
-             (alarm_roles_to_notify(&w, ALARM_ALL_ROLES, v->call->now.s) & roles) != 0;
-    }
+    for (const struct alarm *a = v->list.alarms; a < v->list.alarms + v->list.n; a++)
+        n += is_urgent_for(a, roles, v->held_roles, v->call->now);
     return n;
+}
+
+enum gz_err alarms_page_count_inherited(const struct page_call *call, unsigned held_roles,
+                                        size_t *out)
+{
+    DEFER(alarm_list_fini) struct alarm_list list = {0};
+    TRY(alarm_list_init(&list));
+    *out = 0;
+    for (const struct alarm *a = list.alarms; a < list.alarms + list.n; a++) {
+        const bool is_vacant = (held_roles & 1U << alarm_first_notified_bank_role(a->code)) == 0;
+        *out += is_vacant && is_urgent_for(a, account_role_bit(&call->who), held_roles, call->now);
+    }
+    return GZ_OK;
 }
 
 static json_t *alarms_page_title(const struct alarms_page_data *v, size_t own_role_count)
@@ -187,6 +222,7 @@ static enum gz_err get_alarms(void *ctx, struct page_call *call, json_t **answer
     DEFER(alarms_view_fini) struct alarms_page_data v = {.call = call};
     TRY(alarm_list_init(&v.list));
     v.indicators = indicator_rows_json(json_object_get(sample, "indicators"));
+    v.held_roles = v.list.n == 0 ? ALARM_ALL_ROLES : alarms_page_held_roles(p->pool);
     v.notes = v.list.n == 0 ? NULL : alarm_read_operator_notes();
     const size_t own_role_count = count_urgent_alarms(&v, account_role_bit(&call->who));
     *answer = json_pack("{s:o, s:I, s:b, s:o, s:O, s:o*}", "title",

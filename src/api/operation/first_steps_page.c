@@ -1,5 +1,7 @@
 #include "api/operation/first_steps_page.h"
 
+#include "api/operation/backup_download.h"
+#include "api/operation/operator_duties.h"
 #include "app/operation/first_steps.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
@@ -61,26 +63,29 @@ static enum gz_err add_open_steps(const struct first_steps *s, enum bank_age age
 static json_t *newest_backup_json(const struct first_steps *s)
 {
     char              shown[BACKUP_PATH_SIZE];
-    const struct time made = {s->backup_s, 0};
+    const struct time made = {s->backup_s, 0}, copied = {s->copy.made_s, 0};
     return JSON_OBJECT_OF(PUT("made_at", made),
                           PUT("folder", path_text(s->backup_folder, shown, sizeof shown)),
-                          PUT("is_on_data_disk", s->is_backup_on_data_disk));
+                          PUT("is_on_data_disk", s->is_backup_on_data_disk),
+                          PUT_IF(copied.s != 0, "copy_made_at", copied));
 }
 
 static enum gz_err get_first_steps(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct first_steps_page             *p = ctx;
     DEFER(first_steps_fini) struct first_steps s = {0};
-    DEFER(json_unref) json_t                  *steps = json_array();
+    DEFER(json_unref) json_t                  *steps = json_array(), *duties = json_array();
     TRY(first_steps_read(p->bank, settings_shelf_now(p->settings), p->backup_folder, &s));
     const bool has_loans = s.first_loan_ms != 0, has_folder = s.backup_folder[0] != 0;
     const bool is_new_bank =
         p->has_stand_ins || !has_loans || first_steps_is_open(&s, FIRST_STEP_RECOVERY_KEYS);
     TRY(add_open_steps(&s, is_new_bank ? BANK_IS_NEW : BANK_IS_AT_WORK, steps));
     const bool may_back_up = has_loans && has_folder && account_role_allows(&call->who, ACT_BACKUP);
-    const bool shows_backup = p->has_stand_ins && has_folder && s.backup_s != 0;
+    TRY(operator_duties_list(call, p->bank->pool, &s, duties));
+    const bool shows_backup = (p->has_stand_ins || may_back_up) && has_folder && s.backup_s != 0;
     return json_assign_or_fail_if_null(
         answer, JSON_OBJECT_OF(PUT("steps", json_incref(steps)), PUT("may_back_up", may_back_up),
+                               PUT("duties", json_incref(duties)),
                                PUT_IF(shows_backup, "backup", newest_backup_json(&s))));
 }
 
@@ -94,8 +99,24 @@ static enum gz_err post_backup(void *ctx, struct page_call *call, json_t **answe
     return backup_runner_make_backup(p->backups, NULL, &made, &call->why);
 }
 
+static enum gz_err get_backup_file(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct first_steps_page  *p = ctx;
+    const struct process_to_back_up source = backup_runner_get_backup_source(p->backups);
+    struct backup_state             state;
+    char                            path[BACKUP_PATH_SIZE];
+    (void)answer;
+    backup_state_read(p->bank->folder, &state);
+    const bool is_incomplete = source.carries_master_keys && !state.has_master_keys;
+    if (p->backup_folder[0] == 0 || is_incomplete ||
+        backup_find_newest(p->backup_folder, &source.label, path) != GZ_OK)
+        return refuse(&call->why, GZ_MISSING, "没有可下载的备份：请先备份");
+    return backup_download_reply(call, path, p->bank->folder);
+}
+
 const struct page_route first_steps_page_routes[] = {
     {"GET /api/first-steps", get_first_steps},
     {"POST /api/backup", post_backup},
+    {"GET /api/backup/file", get_backup_file},
 };
 const size_t first_steps_page_routes_n = COUNT_OF(first_steps_page_routes);

@@ -10,5 +10,7 @@ api_sources += files(
   'compliance_procedure_view.c',
   'alarm_subject_label.c',
   'backup_route.c',
+  'backup_download.c',
   'first_steps_page.c',
+  'operator_duties.c',
 )

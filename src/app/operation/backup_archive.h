@@ -21,6 +21,8 @@ struct backup_content_summary {
     struct hash checksum_list_hash; /* SM3 of the list of all files' checksums */
     struct key  signer;             /* the key that signed the list of checksums */
     bool needs_object_store; /* some evidence files are in an object store, not in the backup */
+    bool has_master_keys;    /* it carries their escrow file, as the backup of a bank alone does */
+    bool needs_escrow_file;  /* it should carry that file, but an older release left it beside it */
 };
 
 struct backup_writer;

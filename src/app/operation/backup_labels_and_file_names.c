@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <fcntl.h>
 #include <stdio.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/beijing.h"
@@ -63,10 +64,14 @@ enum gz_err backup_label_read(int fd, struct backup_label *out)
     return backup_label_decode(head.label, out);
 }
 
+static bool have_same_owner(const struct backup_label *a, const struct backup_label *b)
+{
+    return a->role == b->role && strcmp(a->organisation, b->organisation) == 0;
+}
+
 bool backup_labels_are_of_same_process(const struct backup_label *a, const struct backup_label *b)
 {
-    return a->role == b->role && strcmp(a->organisation, b->organisation) == 0 &&
-           strcmp(a->genesis, b->genesis) == 0;
+    return have_same_owner(a, b) && strcmp(a->genesis, b->genesis) == 0;
 }
 
 /* --- building and recognising backup file names ----------------------------------------------- */
@@ -157,8 +162,7 @@ enum gz_err backup_find_newest_of_sole_process(const char *folder, char path[BAC
     for (int i = 0; i < list.n; i++) {
         TRY(path_join(folder, list.entries[i]->d_name, path, BACKUP_PATH_SIZE));
         if (!read_label_of_backup_file(path, &l)) continue;
-        if (own.role != BACKUP_ROLES && !backup_labels_are_of_same_process(&l, &own))
-            return GZ_CONFLICT;
+        if (own.role != BACKUP_ROLES && !have_same_owner(&l, &own)) return GZ_CONFLICT;
         own = l;
     }
     return own.role == BACKUP_ROLES ? GZ_MISSING : backup_find_newest(folder, &own, path);
@@ -184,26 +188,55 @@ enum gz_err backup_rename_future_dated_files(const char *folder, const struct ba
     return GZ_OK;
 }
 
-enum gz_err backup_prune(const char *folder, const struct backup_label *made, unsigned keep_count,
-                         int64_t tested_backup_made_ms)
+static bool read_label_of_own_backup(const struct backup_shelf *shelf, const char *name,
+                                     char path[BACKUP_PATH_SIZE], struct backup_label *out)
+{
+    if (!is_backup_file_name_of_this_process(name, shelf->own) ||
+        path_join(shelf->folder, name, path, BACKUP_PATH_SIZE) != GZ_OK ||
+        !read_label_of_backup_file(path, out))
+        return false;
+    return shelf->is_exclusive ? have_same_owner(out, shelf->own)
+                               : backup_labels_are_of_same_process(out, shelf->own);
+}
+
+enum gz_err backup_prune(const struct backup_shelf *shelf, unsigned keep_count)
 {
     DEFER(folder_list_fini) struct folder_list list = {0};
+    const struct backup_label                 *made = shelf->own;
     char                                       path[BACKUP_PATH_SIZE];
     unsigned                                   kept = 1;
-    TRY(folder_list_read(folder, has_backup_extension, &list));
+    TRY(folder_list_read(shelf->folder, has_backup_extension, &list));
     for (int i = list.n - 1; i >= 0; i--) {
         const char         *name = list.entries[i]->d_name;
         struct backup_label l;
-        TRY(path_join(folder, name, path, sizeof path));
-        if (!is_backup_file_name_of_this_process(name, made) ||
-            !read_label_of_backup_file(path, &l) || !backup_labels_are_of_same_process(&l, made) ||
-            l.made_ms == made->made_ms)
+        if (!read_label_of_own_backup(shelf, name, path, &l) || l.made_ms == made->made_ms)
             continue;
         if (l.generation >= made->generation &&
-            (kept++ < keep_count || l.made_ms == tested_backup_made_ms))
+            (kept++ < keep_count || l.made_ms == shelf->tested_made_ms))
             continue;
         if (unlink(path) != 0) return GZ_IO;
         log_line(LOG_INFO, "backup", "removed file=%s", name);
+    }
+    return GZ_OK;
+}
+
+enum gz_err backup_find_spares(const struct backup_shelf *shelf, struct backup_spares *out)
+{
+    DEFER(folder_list_fini) struct folder_list list = {0};
+    char                                       path[BACKUP_PATH_SIZE];
+    *out = (struct backup_spares){0};
+    TRY(folder_list_read(shelf->folder, has_backup_extension, &list));
+    for (int i = list.n - 1; i >= 0; i--) {
+        struct backup_label l;
+        struct stat         st;
+        if (!read_label_of_own_backup(shelf, list.entries[i]->d_name, path, &l) ||
+            stat(path, &st) != 0)
+            continue;
+        const bool is_newest = out->newest_backup_bytes == 0;
+        if (is_newest) out->newest_backup_bytes = (uint64_t)st.st_size;
+        if (is_newest || l.made_ms == shelf->tested_made_ms) continue;
+        out->bytes += (uint64_t)st.st_size;
+        memcpy(out->oldest, path, sizeof path);
     }
     return GZ_OK;
 }

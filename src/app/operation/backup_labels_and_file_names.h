@@ -52,16 +52,30 @@ enum gz_err backup_rename_future_dated_files(const char *folder, const struct ba
  * organisation ("bank ccb.sd"). GZ_MISSING: none is within ten minutes. */
 enum gz_err backup_find_closest_in_time(const char *folder, const char *owner, int64_t at_ms,
                                         char path[BACKUP_PATH_SIZE]);
-/* Finds the newest backup in a folder that holds only one process's backups. GZ_MISSING: it has
- * none. GZ_CONFLICT: it has those of several processes. */
+/* Finds the newest backup in a folder that holds only one process's backups, under whichever
+ * genesis. GZ_MISSING: it has none. GZ_CONFLICT: it has those of several processes. */
 enum gz_err backup_find_newest_of_sole_process(const char *folder, char path[BACKUP_PATH_SIZE]);
 /* Finds this process's newest backup in the folder. Only file names are compared, so a damaged
  * backup is found too. GZ_MISSING: there is none. */
 enum gz_err backup_find_newest(const char *folder, const struct backup_label *own,
                                char path[BACKUP_PATH_SIZE]);
-/* Removes this process's old backups once the new backup `made` exists. It keeps the newest
- * `keep_count`, and the last one that passed a test, since all later ones may share the same
- * damage. Backups encrypted with outdated master keys are always removed. No other file is
- * touched. */
-enum gz_err backup_prune(const char *folder, const struct backup_label *made, unsigned keep_count,
-                         int64_t tested_backup_made_ms);
+
+/* The folder of a process's scheduled backups. No other file in it is ever removed. */
+struct backup_shelf {
+    const char                *folder;
+    const struct backup_label *own;
+    /* The backup that last passed a test is kept, since all later ones may share one damage. */
+    int64_t                    tested_made_ms;
+    /* No other installation writes here, so a backup under another genesis is an earlier one. */
+    bool                       is_exclusive;
+};
+/* Removes old backups once the new backup `shelf->own` exists. It keeps the newest `keep_count`.
+ * Backups encrypted with outdated master keys are always removed. */
+enum gz_err backup_prune(const struct backup_shelf *shelf, unsigned keep_count);
+
+/* The backups that may make room for a new one: all but the newest and the tested one. */
+struct backup_spares {
+    uint64_t bytes, newest_backup_bytes;
+    char     oldest[BACKUP_PATH_SIZE]; /* "": there is none. */
+};
+enum gz_err backup_find_spares(const struct backup_shelf *shelf, struct backup_spares *out);

@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 
 #include "app/operation/backup_file_plan.h"
+#include "app/operation/backup_room.h"
 #include "app/outage.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -195,18 +196,21 @@ static enum gz_err prune_backup_journal_after_backup(const struct backup_runner 
     return backup_journal_prune_after_backup(db, &made->journal_bounds, &unheard);
 }
 
-/* With `keeper_file_with_backups`, a backup is usable only once the escrow file lies beside it. */
+/* The escrow file beside the backups exposes those that predate a destruction, and opens those of
+ * older releases. Whoever may copy the backups may copy it too. */
 static enum gz_err seal_master_keys_beside_backups(const struct backup_runner *d, struct buf *why)
 {
     const struct bank *bank = d->options.source.bank;
-    if (!keepers_are_named(bank->keepers) || d->options.backup_folder[0] == 0 ||
-        strcmp(bank->keepers->folder, d->options.backup_folder) != 0)
-        return GZ_OK;
+    char               path[BACKUP_PATH_SIZE];
+    if (!d->options.source.carries_master_keys) return GZ_OK;
     struct vault *const vaults[SIDES] = {
         [SIDE_BUSINESS] = bank->vault, [SIDE_IDENTITY] = bank->identity};
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
     DB_SESSION(db, bank->pool);
-    return keeper_file_seal(bank->keepers, vaults, db, why);
+    TRY(keeper_file_seal(bank->keepers, vaults, db, why));
+    TRY(path_join(bank->keepers->folder, KEEPER_FILE, path, sizeof path));
+    (void)chmod(path, S_IRUSR | S_IWUSR | S_IRGRP);
+    return GZ_OK;
 }
 
 static bool is_on_data_disk(const struct backup_runner *d, const char *folder)
@@ -215,12 +219,47 @@ static bool is_on_data_disk(const struct backup_runner *d, const char *folder)
     return stat(folder, &a) == 0 && stat(d->options.data_folder, &b) == 0 && a.st_dev == b.st_dev;
 }
 
+static struct backup_shelf configured_shelf(const struct backup_runner *d,
+                                            const struct backup_label  *own)
+{
+    return (struct backup_shelf){.folder = d->options.backup_folder,
+                                 .own = own,
+                                 .tested_made_ms = d->state.tested_backup_made_ms,
+                                 .is_exclusive = d->options.source.carries_master_keys};
+}
+
+static enum gz_err create_backup_making_room(const struct backup_runner *d, const char *folder,
+                                             struct created_backup *out, struct buf *why)
+{
+    const struct process_to_back_up *source = &d->options.source;
+    const struct backup_shelf        shelf = configured_shelf(d, &source->label);
+    const size_t                     said = why->n;
+    if (!is_configured_backup_folder(d, folder) || may_data_be_outdated(source->bank))
+        return backup_create(source, folder, out, why);
+    const bool shares_disk = is_on_data_disk(d, folder);
+    if (shares_disk) backup_room_keep_for_data(&shelf);
+    for (;;) {
+        const enum gz_err e = backup_create(source, folder, out, why);
+        const bool        lacks_room = out->lacks_room || (e == GZ_LIMIT && shares_disk);
+        if (!lacks_room || !backup_room_remove_oldest(&shelf)) return e;
+        why->n = said;
+    }
+}
+
+static void remove_old_backups(const struct backup_runner *d, const struct backup_label *made)
+{
+    const struct backup_shelf shelf = configured_shelf(d, made);
+    if (backup_prune(&shelf, d->options.keep_count) != GZ_OK)
+        log_line(LOG_WARNING, "backup", "older backups cannot be removed");
+    if (is_on_data_disk(d, shelf.folder)) backup_room_keep_for_data(&shelf);
+}
+
 static enum gz_err make_backup_and_save_state(struct backup_runner *d, const char *folder,
                                               struct created_backup *out, struct buf *why)
 {
     struct backup_state s = d->state;
     backup_config_hash_compute(d->options.source.config, d->config_hash);
-    TRY(backup_create(&d->options.source, folder, out, why));
+    TRY(create_backup_making_room(d, folder, out, why));
     if (is_configured_backup_folder(d, folder)) TRY(seal_master_keys_beside_backups(d, why));
     s.made_s = backup_made_at(&out->label).s;
     s.generation = out->label.generation;
@@ -247,11 +286,10 @@ static enum gz_err make_backup_and_save_state(struct backup_runner *d, const cha
         s.folder_backup_s = s.made_s;
         s.is_on_data_disk = is_on_data_disk(d, folder);
         s.folder_backup_generation = s.generation;
+        s.has_master_keys = out->content.has_master_keys;
         d->next_test_ms = 0;
         alarm_set_level(ALARM_BACKUP_OLD, "not_made", ALARM_NONE);
-        if (may_remove && backup_prune(folder, &out->label, d->options.keep_count,
-                                       s.tested_backup_made_ms) != GZ_OK)
-            log_line(LOG_WARNING, "backup", "older backups cannot be removed");
+        if (may_remove) remove_old_backups(d, &out->label);
     }
     save_backup_state(d, &s);
     (void)detect_backup_folder_gone(d);
@@ -298,6 +336,15 @@ static enum gz_err report_no_backup_folder(const char *remedy, struct buf *why)
     return refuse_all(why, GZ_MALFORMED, "配置中缺少 backup_folder：", remedy);
 }
 
+static void report_backup_failure(const struct backup_runner *d, const char *subject,
+                                  enum alarm_level level, const struct buf *why)
+{
+    if (d->is_stopping) return;
+    log_line(LOG_ERROR, "backup", "%s: %.*s", subject, (int)why->n,
+             why->n == 0 ? "" : (const char *)why->p);
+    alarm_set_level(ALARM_BACKUP_OLD, subject, level);
+}
+
 enum gz_err backup_runner_make_backup(struct backup_runner *d, const char *folder,
                                       struct created_backup *out, struct buf *why)
 {
@@ -305,9 +352,11 @@ enum gz_err backup_runner_make_backup(struct backup_runner *d, const char *folde
         return report_no_backup_folder("请用 --to 给出目录", why);
     TURN_TAKE(d->task_lock);
     TRY(init_backup_folder_id_if_unset(d));
-    if (folder == NULL) TRY(fail_if_backup_folder_gone(d, why));
-    return make_backup_and_save_state(d, folder == NULL ? d->options.backup_folder : folder, out,
-                                      why);
+    if (folder != NULL) return make_backup_and_save_state(d, folder, out, why);
+    TRY(fail_if_backup_folder_gone(d, why));
+    const enum gz_err e = make_backup_and_save_state(d, d->options.backup_folder, out, why);
+    if (e != GZ_OK) report_backup_failure(d, "not_made", ALARM_YELLOW, why);
+    return e;
 }
 
 enum gz_err backup_runner_test_backup(struct backup_runner *d, const char *location,
@@ -354,20 +403,12 @@ static enum gz_err find_due_backup_task(const struct backup_runner *d, enum due_
     if (journal.is_enabled && !journal.has_backup && journal.error_text == NULL)
         *out = BACKUP_MAKE_DUE;
     if (journal.wal_status.state == JOURNAL_WAL_NO_BACKUP) *out = BACKUP_MAKE_DUE;
+    if (d->options.source.carries_master_keys && !d->state.has_master_keys) *out = BACKUP_MAKE_DUE;
     if (strcmp(d->state.config_hash, d->config_hash) != 0) *out = BACKUP_MAKE_DUE;
     /* Skip the backup while the continuous backup's disk is unreachable. A failed attempt would
      * only delay the next backup after the disk returns. */
     if (journal.is_disk_bypassed) *out = BACKUP_NOTHING_DUE;
     return GZ_OK;
-}
-
-static void report_backup_failure(const struct backup_runner *d, const char *subject,
-                                  enum alarm_level level, const struct buf *why)
-{
-    if (d->is_stopping) return;
-    log_line(LOG_ERROR, "backup", "%s: %.*s", subject, (int)why->n,
-             why->n == 0 ? "" : (const char *)why->p);
-    alarm_set_level(ALARM_BACKUP_OLD, subject, level);
 }
 
 void backup_runner_run_due_task(struct backup_runner *d)

@@ -24,7 +24,17 @@ struct backup_state {
     char backup_folder_id[BACKUP_FOLDER_ID_SIZE]; /* ID of the backup_folder last used; "": none */
     bool is_backup_folder_gone;
     bool is_on_data_disk; /* backup_folder shares the data folder's file system */
+    bool has_master_keys; /* the newest backup in backup_folder carries them */
 };
 /* Sets *out to all zeros if the file is missing or unreadable. */
 void        backup_state_read(const char *folder, struct backup_state *out);
 enum gz_err backup_state_write(const char *folder, const struct backup_state *s);
+
+/* The backup that was last downloaded. It has a file of its own, `backup-copy.json`, because a
+ * download must not wait for a running backup. */
+struct backup_copy {
+    int64_t  made_s; /* when that backup was made; 0: none was downloaded */
+    uint64_t generation;
+};
+struct backup_copy backup_copy_read(const char *folder);
+enum gz_err        backup_copy_write(const char *folder, const struct backup_copy *copy);

@@ -1,5 +1,7 @@
 #include "app/operation/backup_trial_restore.h"
 
+#include <libgen.h>
+#include <stdio.h>
 #include <sys/stat.h>
 
 #include "app/evidence/check_store.h"
@@ -12,6 +14,7 @@
 #include "host/error_text.h"
 #include "host/file.h"
 #include "log/log_fsck.h"
+#include "vault/keeper_file_copy.h"
 
 enum { FOLDER_MODE = 0700 };
 
@@ -213,10 +216,25 @@ static enum gz_err verify_sample_of_certificates(struct trial_restore      *r,
     return GZ_OK;
 }
 
+/* The test opens the data with this machine's master keys, which are lost with its disk. */
+static enum gz_err check_master_keys_survive(struct trial_restore          *r,
+                                             struct backup_content_summary *out)
+{
+    char path[BACKUP_PATH_SIZE];
+    out->has_master_keys = keeper_file_fits(r->folder, r->db);
+    out->needs_escrow_file = r->options->source->carries_master_keys && !out->has_master_keys;
+    (void)snprintf(path, sizeof path, "%s", r->backup.path);
+    if (!out->needs_escrow_file || keeper_file_fits(dirname(path), r->db)) return GZ_OK;
+    return refuse(&r->error_text, GZ_MISSING,
+                  "它不含主密钥，同一目录中也没有可用的 " KEEPER_FILE
+                  "，磁盘损坏后无法恢复：请重新备份");
+}
+
 static enum gz_err check_restored_backup(struct trial_restore *r, struct backup_test_result *out)
 {
     const struct bank *live = r->options->source->bank;
     TRY(open_restored_databases(r));
+    TRY(check_master_keys_survive(r, &out->content));
     TRY(open_catalog_of_record_types(r));
     r->bank = (struct bank){.suite = live->suite,
                             .organisation = live->organisation,

@@ -17,9 +17,10 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "store/db/db_snapshot.h"
+#include "vault/keeper_file_copy.h"
 
 /* A backup is encrypted, so the process's group may read it in order to copy it elsewhere. */
-enum { FILE_MODE = 0640, FOLDER_MODE = 0700, DEPTH_MAX = 12, EXCLUDED_FILES_MAX = 24 };
+enum { FILE_MODE = 0640, FOLDER_MODE = 0750, DEPTH_MAX = 12, EXCLUDED_FILES_MAX = 24 };
 
 struct backup_in_progress {
     const struct process_to_back_up *source;
@@ -30,9 +31,10 @@ struct backup_in_progress {
     /* The locked temporary backup file; -1 after its final rename. */
     int                              fd;
     struct backup_writer            *writer;
-    size_t                           excluded_files_n;
+    struct buf  escrow_file; /* Empty unless the backup carries the master keys. */
+    size_t      excluded_files_n;
     /* The inodes of the files that the backup must not open, even through a link. */
-    struct stat                      excluded_files[EXCLUDED_FILES_MAX];
+    struct stat excluded_files[EXCLUDED_FILES_MAX];
 };
 
 static void backup_in_progress_fini(struct backup_in_progress *m)
@@ -41,6 +43,7 @@ static void backup_in_progress_fini(struct backup_in_progress *m)
     if (m->fd >= 0) (void)unlink(m->partial_path);
     file_close(&m->fd);
     backup_plan_fini(&m->plan);
+    buf_fini(&m->escrow_file);
 }
 
 static bool is_same_file(const struct stat *a, const struct stat *b)
@@ -228,6 +231,8 @@ static enum gz_err add_manifest_and_config(const struct backup_in_progress *m)
     const enum gz_err e = backup_add_bytes(m->writer, BACKUP_MANIFEST_FILE, bytes_str(text));
     free(text);
     TRY(e);
+    if (m->escrow_file.n > 0)
+        TRY(backup_add_bytes(m->writer, KEEPER_FILE, buf_bytes(&m->escrow_file)));
     TRY(backup_add_bytes(m->writer, BACKUP_CONFIG_FILE, buf_bytes(&m->plan.config)));
     if (m->plan.original_config.n == 0) return GZ_OK;
     (void)snprintf(name, sizeof name, "%s.before",
@@ -321,6 +326,15 @@ enum gz_err backup_read_master_key_generation(const struct bank *bank, uint64_t 
     return GZ_OK;
 }
 
+static enum gz_err seal_master_keys_for_backup(struct backup_in_progress *m,
+                                               const struct bank         *bank)
+{
+    struct vault *const vaults[SIDES] = {
+        [SIDE_BUSINESS] = bank->vault, [SIDE_IDENTITY] = bank->identity};
+    DB_SESSION(db, bank->pool);
+    return keeper_file_encode(bank->keepers, vaults, db, &m->escrow_file, m->why);
+}
+
 static enum gz_err begin_backup(struct backup_in_progress *m, struct backup_label *label)
 {
     const struct bank                     *bank = m->source->bank;
@@ -328,6 +342,7 @@ static enum gz_err begin_backup(struct backup_in_progress *m, struct backup_labe
     *label = m->source->label;
     label->made_ms = time_to_ms(clock_now());
     if (bank != NULL) TRY(backup_read_master_key_generation(bank, &label->generation));
+    if (bank != NULL && m->source->carries_master_keys) TRY(seal_master_keys_for_backup(m, bank));
     collect_files_to_exclude_from_backup(m);
     return backup_writer_open(m->fd, &m->source->readers, label, m->source->is_stopping,
                               &m->writer);
@@ -340,6 +355,7 @@ static enum gz_err finish_backup(struct backup_in_progress *m, struct created_ba
     const struct bank *bank = m->source->bank;
     uint64_t           generation = 0;
     TRY(backup_writer_end(m->writer, m->source->signer, &made->content));
+    made->content.has_master_keys = m->escrow_file.n > 0;
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank == NULL ? NULL : bank->gate);
     if (bank != NULL) TRY(backup_read_master_key_generation(bank, &generation));
     return generation == made->label.generation ? rename_backup_to_final_name(m, made)
@@ -378,6 +394,7 @@ enum gz_err backup_create(const struct process_to_back_up *s, const char *folder
 {
     const size_t before = why->n;
     enum gz_err  e = GZ_CONFLICT;
+    out->lacks_room = false;
     if (s->readers.keys_n == 0)
         return refuse(why, GZ_MISSING,
                       "配置中缺少 backup_keys，备份将无法解密："
@@ -387,6 +404,7 @@ enum gz_err backup_create(const struct process_to_back_up *s, const char *folder
         if (i > 0) log_line(LOG_INFO, "backup", "the master keys have changed: begun anew");
         e = attempt_backup(s, folder, out, why);
     }
+    out->lacks_room = e == GZ_LIMIT && why->n == before;
     if (e != GZ_OK && why->n == before) TRY(explain_backup_failure(s, folder, e, why));
     return e == GZ_CONFLICT ? GZ_BUSY : e;
 }

@@ -19,6 +19,8 @@ struct process_to_back_up {
     struct signer             *signer;
     /* NULL for a process that has no database, such as a chain node. */
     const struct bank         *bank;
+    /* Each backup carries the escrow file of the master keys (`keeper_file_with_backups`). */
+    bool                       carries_master_keys;
     _Atomic bool              *is_stopping; /* becomes true when the process shuts down */
 };
 struct created_backup {
@@ -26,7 +28,8 @@ struct created_backup {
     struct backup_label           label;
     struct backup_content_summary content;
     struct journal_files_at_backup_start_and_end
-        journal_bounds; /* the journal files opened when this backup started and ended */
+         journal_bounds; /* the journal files opened when this backup started and ended */
+    bool lacks_room;     /* It has failed because the disk of its folder is full. */
 };
 /* Writes a backup of the running process into `folder`, which is created if needed. After an error
  * no partial file is left, and *why has a sentence. GZ_MISSING: there is no backup key, or a file

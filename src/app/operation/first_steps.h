@@ -4,7 +4,7 @@
 #include <jansson.h>
 
 #include "app/bank.h"
-#include "app/operation/backup_labels_and_file_names.h"
+#include "app/operation/backup_status_file.h"
 
 /* `guzheng start` leaves the recovery keys in this folder of the bank's data folder. */
 #define RECOVERY_KEYS_FOLDER "recovery-keys"
@@ -18,6 +18,15 @@ enum first_step {
     FIRST_STEPS
 };
 
+enum backup_trouble {
+    BACKUP_TROUBLE_NONE,
+    BACKUP_TROUBLE_FOLDER_GONE,
+    BACKUP_TROUBLE_NOT_MADE,
+    BACKUP_TROUBLE_NOT_CHECKED,
+    BACKUP_TROUBLE_OVERDUE,
+    BACKUP_TROUBLES
+};
+
 struct first_steps {
     struct buf lacking_settings; /* Their names; empty once a complaint can be drafted. */
     bool       has_hotline;
@@ -25,10 +34,17 @@ struct first_steps {
     int64_t    backup_s;      /* When the newest backup was begun; 0: none is known. */
     char       backup_folder[BACKUP_PATH_SIZE]; /* Absolute if it exists; "": not configured. */
     bool       is_backup_on_data_disk;
-    char       recovery_keys[BACKUP_PATH_SIZE]; /* Their folder; "" once they have been removed. */
+    enum backup_trouble backup_trouble;
+    struct backup_copy  copy;
+    uint64_t            backup_generation; /* Of the newest backup's master keys. */
+    char recovery_keys[BACKUP_PATH_SIZE];  /* Their folder; "" once they have been removed. */
 };
 void first_steps_fini(struct first_steps *s); /* Use with DEFER. */
 
 enum gz_err first_steps_read(const struct bank *bank, const json_t *settings,
                              const char *backup_folder, struct first_steps *out);
 bool        first_steps_is_open(const struct first_steps *s, enum first_step step);
+/* Whether the last download still has loans that have been destroyed since. */
+bool        first_steps_has_void_copy(const struct first_steps *s);
+/* Whether a backup should be downloaded, because none on another disk is younger than a week. */
+bool        first_steps_needs_copy(const struct first_steps *s, struct time now);

@@ -28,6 +28,7 @@ app_sources += files(
   'backup_archive.c',
   'backup_trial_restore.c',
   'backup_postgres_cluster.c',
+  'backup_room.c',
   'backup_runner.c',
   'backup_labels_and_file_names.c',
   'create_backup.c',

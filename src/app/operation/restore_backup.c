@@ -22,7 +22,7 @@
 #include "host/json_type_conversions.h"
 #include "log/comeback.h"
 #include "log/sent_journal.h"
-#include "vault/keeper_file.h"
+#include "vault/keeper_file_copy.h"
 
 enum { FOLDER_MODE = 0700, FILE_MODE = 0600, SETTINGS_MAX = 256 * 1024 };
 
@@ -180,8 +180,7 @@ static enum gz_err prepare_restored_folder_for_startup(const struct restore_targ
     if (b->label.role == BACKUP_COURT) TRY(mark_platform_as_restored(t->path, b->manifest));
     if (b->label.role == BACKUP_NODE) TRY(rewrite_paths_in_chain_node_config(t->path, b->manifest));
     TRY(save_backup_folder_id_after_restore(t->path, b->manifest));
-    TRY(await_list_of_submissions(t->path, b));
-    return rename_restored_config(t, b->manifest);
+    return await_list_of_submissions(t->path, b);
 }
 
 /* --- choosing which backup to restore --------------------------------------------------------- */
@@ -351,6 +350,49 @@ static enum gz_err check_no_loan_destroyed_since(const struct backup_restore_opt
     return escrow_file_check_key_generation(path, r->key_generation, why);
 }
 
+/* --- the escrow file of a bank alone ---------------------------------------------------------- */
+
+struct escrow_beside_backup {
+    struct buf file; /* Empty if there is none that the restore's key opens. */
+    uint64_t   generation;
+};
+
+static void escrow_beside_backup_fini(struct escrow_beside_backup *e)
+{
+    buf_fini(&e->file);
+}
+
+static void read_escrow_beside_backup(const struct backup_restore_options *o, const char *backup,
+                                      const struct unwrap_key     *key,
+                                      struct escrow_beside_backup *out)
+{
+    char path[BACKUP_PATH_SIZE];
+    (void)snprintf(path, sizeof path, "%s", backup);
+    const char *folder = o->custodian_folder != NULL ? o->custodian_folder : dirname(path);
+    if (!keeper_file_read(folder, key, &out->file, &out->generation)) out->file.n = 0;
+}
+
+/* An older release's backup has no escrow file of its own. A newer file beside the backup has the
+ * keys that a replayed journal needs, or else shows that a loan was destroyed since. */
+static enum gz_err lay_escrow_file(const char *folder, const struct escrow_beside_backup *beside,
+                                   const struct restored_backup *r, struct buf *why)
+{
+    char path[BACKUP_PATH_SIZE];
+    if (beside->file.n == 0) return GZ_OK;
+    if (keeper_file_is_in(folder) && beside->generation <= r->backup.label.generation) return GZ_OK;
+    TRY(path_join(folder, KEEPER_FILE, path, sizeof path));
+    TRY(file_replace(path, buf_bytes(&beside->file), FILE_MODE));
+    return escrow_file_check_key_generation(folder, r->key_generation, why);
+}
+
+/* A stray copy of the master keys would outlive the next destruction of a loan. */
+static enum gz_err remove_escrow_file(const char *folder)
+{
+    char path[BACKUP_PATH_SIZE];
+    TRY(path_join(folder, KEEPER_FILE, path, sizeof path));
+    return folder_remove(path);
+}
+
 /* --- running the whole restore ---------------------------------------------------------------- */
 
 static enum gz_err open_backup_private_key(const char *path, struct unwrap_key **out,
@@ -386,11 +428,15 @@ enum gz_err restore_backup(const struct backup_restore_options *o, struct restor
     DEFER(unwrap_key_close) struct unwrap_key *key = NULL;
     DEFER(restore_target_folder_fini)
     struct restore_target_folder t = {.path = o->target_folder, .fd = -1};
-    const _Atomic bool           never = false;
+    DEFER(escrow_beside_backup_fini) struct escrow_beside_backup beside = {0};
+    const _Atomic bool                                           never = false;
     TRY(open_backup_private_key(o->private_key_path, &key, why));
     TRY(choose_backup_to_restore(o, key, out->file, why));
     TRY(backup_reader_read_label(&out->backup, out->file, why));
     TRY(backup_reader_unlock(&out->backup, &(struct envelope_decryption_key){.key = key}, why));
+    if (out->backup.label.role == BACKUP_BANK)
+        read_escrow_beside_backup(o, out->file, key, &beside);
+    if (o->before_writing != NULL) TRY(o->before_writing());
     TRY(create_and_lock_target_folder(&t, why));
     TRY(backup_reader_unpack(&out->backup, o->target_folder, &never, why));
     TRY(check_expected_checksum(o, &out->backup.content, why));
@@ -402,8 +448,12 @@ enum gz_err restore_backup(const struct backup_restore_options *o, struct restor
         if (backup_manifest_postgres_info(out->backup.manifest) != NULL)
             TRY(restore_postgres_data(o, out, why));
         TRY(check_no_loan_destroyed_since(o, out, why));
+        TRY(lay_escrow_file(t.path, &beside, out, why));
     }
-    const enum gz_err e = prepare_restored_folder_for_startup(&t, &out->backup);
+    enum gz_err e = prepare_restored_folder_for_startup(&t, &out->backup);
+    if (e == GZ_OK && o->finish != NULL) TRY(o->finish(o->ctx, out, key, why));
+    if (e == GZ_OK) e = remove_escrow_file(t.path);
+    if (e == GZ_OK) e = rename_restored_config(&t, out->backup.manifest);
     if (e != GZ_OK) TRY(buf_addf(why, "写入 %s 时出错：请检查磁盘", o->target_folder));
     t.clear_on_exit = e != GZ_OK;
     return e;

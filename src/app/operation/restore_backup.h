@@ -4,6 +4,7 @@
 #include "app/operation/backup_reader.h"
 #include "app/operation/backup_journal_replay.h"
 
+struct restored_backup;
 struct backup_restore_options {
     const char *backup_path; /* a backup, or a folder from which one is chosen */
     const char *target_folder, *private_key_path;
@@ -16,6 +17,14 @@ struct backup_restore_options {
     /* Discard the changes logged since the backup, so that the restored process may start without
      * them. */
     bool        abandons_journal;
+    /* Optional. It runs once the key and the backup are open, and before anything is written. */
+    enum gz_err (*before_writing)(void);
+    /* Optional. It runs last, and its failure undoes the restore. The configuration is still named
+     * BACKUP_CONFIG_FILE. If `key` opens an escrow file in the backup or beside it, the target
+     * folder has that file during this call. */
+    enum gz_err (*finish)(void *ctx, const struct restored_backup *r, const struct unwrap_key *key,
+                          struct buf *why);
+    void *ctx;
 };
 struct restored_backup {
     char                 file[BACKUP_PATH_SIZE];

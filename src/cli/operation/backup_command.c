@@ -14,6 +14,7 @@
 #include "process/backup_config.h"
 #include "process/court_config.h"
 #include "process/process_backup.h"
+#include "vault/keeper_file.h"
 
 enum { STATUS_REFUSED = 1, STATUS_SILENT = 4 };
 
@@ -21,7 +22,8 @@ static const char usage[] =
     "usage: guzheng backup [--to FOLDER] [--socket PATH | --config F] [--json]\n"
     "       guzheng backup check [FILE | FOLDER] [--socket PATH | --config F] [--json]\n"
     "       guzheng court backup …                       (the same, of the courts' platform)\n"
-    "  备份为一个加密文件；进程照常运行，业务不受阻塞。主密钥不在其中，须另行保管。\n"
+    "  备份为一个加密文件；进程照常运行，业务不受阻塞。主密钥不在其中，须另行保管；\n"
+    "  单独启动的银行除外，其备份带有封存的主密钥。\n"
     "  check     把最新的备份（或 FILE）恢复到临时目录，逐条核查，再出具并核验 100 张证书\n"
     "  --to      写入的目录，须可由进程的用户写入；默认为配置的 backup_folder\n"
     "  --socket  进程的套接字，默认 $GUZHENG_SOCKET\n"
@@ -54,12 +56,16 @@ static int print_backup_result(const struct backup_options *o, const json_t *ans
 {
     if (answer == NULL) return STATUS_REFUSED;
     if (o->is_json) return json_dumpf(answer, stdout, JSON_INDENT(1)) != 0 || putchar('\n') == EOF;
-    printf("%s：%s\n", o->is_check ? "备份可用" : "已备份", json_member_str(answer, "file"));
+    const char *verdict = json_member_bool(answer, "needs_escrow_file")
+                              ? "备份完好，但须与同一目录的 " KEEPER_FILE " 一起保存"
+                              : "备份可用";
+    printf("%s：%s\n", o->is_check ? verdict : "已备份", json_member_str(answer, "file"));
     backup_print_summary(answer);
     if (o->is_check)
         printf("  已恢复并核查 %lld 条记录、%lld 个原件、%lld 条存证，核验 %lld 张证书\n",
                json_member_int(answer, "records"), json_member_int(answer, "originals"),
                json_member_int(answer, "entries"), json_member_int(answer, "certificates"));
+    else if (json_member_bool(answer, "has_master_keys")) puts("  凭该文件和任一恢复密钥即可恢复");
     else if (json_member_int(answer, "generation") > 0) puts("  主密钥不在备份中，须另行保管");
     return fflush(stdout) != 0;
 }

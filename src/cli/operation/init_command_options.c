@@ -130,6 +130,8 @@ static const struct init_option_rule {
     {"bank", is_name_of_bank_or_person, "须为银行的全称，" NAME_FORM, false},
     {"officer", is_name_of_bank_or_person, "须为姓名，" NAME_FORM, false},
     {"reviewer", is_name_of_bank_or_person, "须为姓名，" NAME_FORM, false},
+    {"certificate", is_valid_path_option, "须为一个文件", false},
+    {"certificate-key", is_valid_path_option, "须为一个文件", false},
     {"backups", is_absolute_path, "须为目录的完整路径", false},
     {"origin", init_is_valid_chain_name, "须为小写字母、数字、点、连字符和斜线，如 guzheng/yunting",
      false},

@@ -3,6 +3,7 @@
 #pragma once
 #include "cli/operation/init_command_options.h"
 
+#define INIT_BANK_FOLDER   INIT_STATE_FOLDER "/bank"
 #define INIT_BACKUP_FOLDER "/var/backups/guzheng/bank"
 
 /* Writes the private keys into the bank's folder, from where the operator must remove them. Sets

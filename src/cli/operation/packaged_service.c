@@ -41,19 +41,39 @@ static int wait_for_exit_status(pid_t child)
     return WIFEXITED(status) ? WEXITSTATUS(status) : PROCESS_FAILED;
 }
 
-int packaged_service_start(const char *unit, int (*prepare)(void *ctx), void *ctx)
+int packaged_service_fork(int (*work)(void *ctx), void *ctx)
 {
-    const pid_t preparer = fork();
-    if (preparer == 0)
-        _exit(packaged_service_become_user() == GZ_OK ? prepare(ctx) : PROCESS_FAILED);
-    const int status = wait_for_exit_status(preparer);
-    if (status != STATUS_OK) return status;
-    const pid_t manager = fork();
-    if (manager == 0) {
-        (void)execlp("systemctl", "systemctl", "enable", "--now", "--quiet", unit, (char *)NULL);
-        _exit(PROCESS_FAILED);
-    }
-    if (wait_for_exit_status(manager) == STATUS_OK) return STATUS_OK;
-    fprintf(stderr, "guzheng: 服务 %s 未能启动：原因见 journalctl -u %s\n", unit, unit);
+    (void)fflush(stdout);
+    const pid_t child = fork();
+    if (child != 0) return wait_for_exit_status(child);
+    const int status = work(ctx);
+    _exit(fflush(stdout) == 0 ? status : PROCESS_FAILED);
+}
+
+static int execute_program(void *ctx)
+{
+    char *const *arguments = *(char *const **)ctx;
+    (void)execvp(arguments[0], arguments);
     return PROCESS_FAILED;
+}
+
+bool packaged_service_run(const char *const *arguments)
+{
+    return packaged_service_fork(execute_program, (void *)&arguments) == STATUS_OK;
+}
+
+bool packaged_service_is_active(const char *unit)
+{
+    return packaged_service_run((const char *[]){"systemctl", "is-active", "--quiet", unit, NULL});
+}
+
+enum gz_err packaged_service_start(const char *unit, const char *verb)
+{
+    if ((verb == NULL || !packaged_service_is_active(unit) ||
+         packaged_service_run((const char *[]){"systemctl", verb, unit, NULL})) &&
+        packaged_service_run(
+            (const char *[]){"systemctl", "enable", "--now", "--quiet", unit, NULL}))
+        return GZ_OK;
+    fprintf(stderr, "guzheng: 服务 %s 未能启动：原因见 journalctl -u %s\n", unit, unit);
+    return GZ_IO;
 }

@@ -9,6 +9,10 @@
 bool        packaged_service_has_manager(void);
 /* Gives up root for good, and continues as the services' user, in its home folder. */
 enum gz_err packaged_service_become_user(void);
-/* Runs `prepare` in a child process as the services' user. If that returns exit status 0, enables
- * and starts the unit. Returns the exit status. */
-int         packaged_service_start(const char *unit, int (*prepare)(void *ctx), void *ctx);
+/* Runs `work` in a child process, which may give up root. Returns its exit status. */
+int         packaged_service_fork(int (*work)(void *ctx), void *ctx);
+/* Runs a program, whose arguments end with NULL. Returns whether it has succeeded. */
+bool        packaged_service_run(const char *const *arguments);
+bool        packaged_service_is_active(const char *unit);
+/* Enables and starts the unit. If it was running, `verb` is applied to it, unless that is NULL. */
+enum gz_err packaged_service_start(const char *unit, const char *verb);

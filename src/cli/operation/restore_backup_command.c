@@ -1,6 +1,7 @@
 /* guzheng restore: restores a backup. With --old-is-off, records the operator's confirmation that
  * no other copy of a restored bank is running. */
 #include <errno.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -11,6 +12,8 @@
 #include "base/text.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
+#include "cli/operation/init_recovery_keys.h"
+#include "cli/operation/packaged_service.h"
 #include "cli/operation/restore_backup_file.h"
 #include "cli/print_usage_error.h"
 #include "host/error_text.h"
@@ -26,11 +29,14 @@
 enum { STATUS_REFUSED = 1, PATH_SIZE = 1024 };
 
 static const char usage[] =
-    "usage: guzheng restore FILE --folder NEW --key F\n"
+    "usage: guzheng restore FILE --key F --by NAME\n"
+    "       guzheng restore FILE --folder NEW --key F\n"
     "                       [--journal FOLDER [--up-to-gap] | --without-journal]\n"
     "                       [--sum HEX] [--keys-from FOLDER] [--files-only]\n"
     "       guzheng restore --old-is-off FOLDER [--by NAME] [--if-needed]\n"
-    "  将 guzheng backup 写出的 FILE 恢复到空目录 NEW，并说明后续步骤。"
+    "  不带 --folder 的，在装有软件包的主机上以 root 恢复单独启动的银行，并启动服务；\n"
+    "  --key 是任一恢复密钥，--by 是确认原主机不会再启动的人。\n"
+    "  带 --folder 的，将 guzheng backup 写出的 FILE 恢复到空目录 NEW，并说明后续步骤。"
     "请以进程的用户运行。\n"
     "  FILE 也可以是存放备份的目录：选用与备份流水衔接的一份，没有流水的选用最新的一份。\n"
     "  --key F              backup_keys 中任一公钥的私钥\n"
@@ -59,6 +65,11 @@ struct restore_command_options {
     bool                          is_only_if_needed, help;
 };
 
+static bool is_absent_or_name(const char *text)
+{
+    return text == NULL || (text_says_something(bytes_str(text)) && strlen(text) <= AUDIT_TEXT_MAX);
+}
+
 static bool parse_restore_options(int argc, char **argv, struct restore_command_options *o)
 {
     bool                        is_up_to_gap = false;
@@ -83,15 +94,15 @@ static bool parse_restore_options(int argc, char **argv, struct restore_command_
         return false;
     if (optind < argc) {
         o->restore.backup_path = argv[optind];
-        return optind + 1 == argc && o->folder == NULL && o->confirmed_by == NULL &&
-               !o->is_only_if_needed && o->restore.private_key_path != NULL &&
-               o->restore.target_folder != NULL && o->restore.target_folder[0] != 0;
+        const char *target = o->restore.target_folder;
+        return optind + 1 == argc && o->folder == NULL && !o->is_only_if_needed &&
+               o->restore.private_key_path != NULL &&
+               (target == NULL ? is_absent_or_name(o->confirmed_by)
+                               : target[0] != 0 && o->confirmed_by == NULL);
     }
     return o->restore.target_folder == NULL && o->restore.private_key_path == NULL &&
            o->restore.journal_folder == NULL && !o->restore.is_files_only && o->folder != NULL &&
-           o->folder[0] != 0 &&
-           (o->confirmed_by == NULL || (text_says_something(bytes_str(o->confirmed_by)) &&
-                                        strlen(o->confirmed_by) <= AUDIT_TEXT_MAX));
+           o->folder[0] != 0 && is_absent_or_name(o->confirmed_by);
 }
 
 static enum gz_err refuse_restore(enum gz_err e, const char *sentence, struct buf *why)
@@ -174,16 +185,76 @@ static enum gz_err record_that_old_server_is_off(const struct restore_command_op
     return GZ_OK;
 }
 
+static int report_restore(enum gz_err e, const struct buf *why)
+{
+    if (e == GZ_OK) return STATUS_OK;
+    if (why->n > 0) fprintf(stderr, "guzheng restore: %.*s\n", (int)why->n, (const char *)why->p);
+    else fprintf(stderr, "guzheng restore: %s\n", error_text(e));
+    return STATUS_REFUSED;
+}
+
+/* --- A bank alone, with one command ----------------------------------------------------------- */
+
+static int restore_and_confirm(void *ctx)
+{
+    DEFER(buf_fini) struct buf     why = {0};
+    struct restore_command_options o = *(const struct restore_command_options *)ctx;
+    char                           journal[PATH_MAX];
+    o.folder = o.restore.target_folder = INIT_BANK_FOLDER;
+    /* The service's user works in another folder. */
+    if (o.restore.journal_folder != NULL && realpath(o.restore.journal_folder, journal) != NULL)
+        o.restore.journal_folder = journal;
+    enum gz_err e = restore_for_service(&o.restore, &why);
+    if (e == GZ_OK) e = record_that_old_server_is_off(&o, &why);
+    return report_restore(e, &why);
+}
+
+/* The new host has no gateway yet, so `start` is told the address again. */
+static int start_restored_bank(void)
+{
+    DEFER(config_free) struct config *config = NULL;
+    DEFER(buf_fini) struct buf        why = {0};
+    char              command[] = "start", option[] = "--pages", url[PROCESS_URL_MAX + 1];
+    char             *arguments[] = {command, option, url, NULL};
+    const enum gz_err e = read_restored_bank_config(INIT_BANK_FOLDER, &config, &why);
+    if (e != GZ_OK) return report_restore(e, &why);
+    (void)snprintf(url, sizeof url, "%s", config_text(config, "pages_url"));
+    const bool has_gateway = bytes_starts(bytes_str(url), BYTES_LIT("https://"));
+    optind = 0; /* Makes getopt begin again. */
+    const int status = command_start(has_gateway ? (int)COUNT_OF(arguments) - 1 : 1, arguments);
+    if (status != STATUS_OK)
+        fprintf(stderr, "guzheng restore: 数据已恢复。排除上述原因后，请执行 guzheng start%s%s\n",
+                has_gateway ? " --pages " : "", has_gateway ? url : "");
+    return status;
+}
+
+static int restore_packaged_bank(struct restore_command_options *o)
+{
+    if (o->confirmed_by == NULL) {
+        fputs("guzheng restore: 请确认原主机不会再启动，并用 --by 给出确认人的姓名；"
+              "恢复到指定目录的，请改用 --folder\n",
+              stderr);
+        return STATUS_USAGE;
+    }
+    if (access(INIT_BANK_FOLDER "/config.yaml", F_OK) == 0) {
+        fputs(
+            "guzheng restore: 本机已有银行，未作改动。确要以备份取代它的，请先执行 systemctl stop "
+            "guzheng-bank，再移走 " INIT_BANK_FOLDER " 和 " INIT_MASTER_FOLDER "/bank\n",
+            stderr);
+        return STATUS_REFUSED;
+    }
+    const int status = packaged_service_fork(restore_and_confirm, o);
+    return status == STATUS_OK ? start_restored_bank() : status;
+}
+
 int command_restore(int argc, char **argv)
 {
     DEFER(buf_fini) struct buf     why = {0};
     struct restore_command_options o = {0};
     if (!parse_restore_options(argc, argv, &o)) return print_usage_and_fail(usage);
     if (o.help) return fputs(usage, stdout) < 0;
-    const enum gz_err e = o.restore.backup_path != NULL ? restore_from_backup_file(&o.restore, &why)
-                                                        : record_that_old_server_is_off(&o, &why);
-    if (e == GZ_OK) return STATUS_OK;
-    if (why.n > 0) fprintf(stderr, "guzheng restore: %.*s\n", (int)why.n, (const char *)why.p);
-    else fprintf(stderr, "guzheng restore: %s\n", error_text(e));
-    return STATUS_REFUSED;
+    if (o.restore.backup_path == NULL)
+        return report_restore(record_that_old_server_is_off(&o, &why), &why);
+    if (o.restore.target_folder == NULL) return restore_packaged_bank(&o);
+    return report_restore(restore_from_backup_file(&o.restore, &why), &why);
 }

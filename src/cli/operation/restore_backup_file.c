@@ -6,7 +6,9 @@
 #include "api/operation/backup_route.h"
 #include "app/operation/backup_postgres_cluster.h"
 #include "base/text.h"
+#include "cli/operation/packaged_service.h"
 #include "cli/operation/print_backup_summary.h"
+#include "cli/operation/restore_alone.h"
 #include "host/file.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -102,13 +104,14 @@ static void warn_if_backup_journal_not_replayed(const struct backup_restore_opti
 }
 
 static void print_steps_after_restore(const struct backup_restore_options *o,
-                                      const struct restored_backup        *r)
+                                      const struct restored_backup        *r,
+                                      const struct restore_alone          *alone)
 {
     const enum backed_up_process_type role = r->backup.label.role;
     const json_t                     *manifest = r->backup.manifest;
     puts("后续步骤：");
     print_postgres_restore_steps(o, r);
-    if (r->key_generation > 0) print_master_key_instructions(o, r);
+    if (r->key_generation > 0 && !alone->has_master_keys) print_master_key_instructions(o, r);
     print_config_paths_outside_folder(o->target_folder, manifest);
     if (role == BACKUP_BANK)
         printf(
@@ -127,19 +130,36 @@ static void print_steps_after_restore(const struct backup_restore_options *o,
         printf("    和 guzheng engine start --home %s/engine\n", o->target_folder);
 }
 
-enum gz_err restore_from_backup_file(const struct backup_restore_options *o, struct buf *why)
+static enum gz_err restore_and_report(struct backup_restore_options o, struct restore_alone *alone,
+                                      struct buf *why)
 {
     DEFER(restored_backup_fini) struct restored_backup r = RESTORED_BACKUP_NONE;
-    const enum gz_err                                  e = restore_backup(o, &r, why);
+    o.finish = restore_alone_finish;
+    o.ctx = alone;
+    const enum gz_err e = restore_backup(&o, &r, why);
     while (why->n > 0 && why->p[why->n - 1] == '\n') why->n--;
-    if (e == GZ_CORRUPT && o->journal_folder != NULL && o->gap_rule == JOURNAL_REFUSE_GAP)
+    if (e == GZ_CORRUPT && o.journal_folder != NULL && o.gap_rule == JOURNAL_REFUSE_GAP)
         TRY(buf_add_str(why, "\n  只恢复到缺口之前：加上 --up-to-gap"));
     TRY(e);
-    printf("已恢复到 %s\n", o->target_folder);
-    if (strcmp(r.file, o->backup_path) != 0) printf("  选用 %s\n", r.file);
+    printf("已恢复到 %s\n", o.target_folder);
+    if (strcmp(r.file, o.backup_path) != 0) printf("  选用 %s\n", r.file);
     print_backup_provenance(&r.backup);
+    if (alone->has_master_keys) puts("  主密钥已取回");
     stream_write(stdout, &r.journal_report);
-    warn_if_backup_journal_not_replayed(o, &r);
-    print_steps_after_restore(o, &r);
+    warn_if_backup_journal_not_replayed(&o, &r);
+    if (!alone->is_for_service) print_steps_after_restore(&o, &r, alone);
     return GZ_OK;
+}
+
+enum gz_err restore_from_backup_file(const struct backup_restore_options *o, struct buf *why)
+{
+    return restore_and_report(*o, &(struct restore_alone){.folder = o->target_folder}, why);
+}
+
+enum gz_err restore_for_service(const struct backup_restore_options *o, struct buf *why)
+{
+    struct backup_restore_options as_user = *o;
+    if (geteuid() == 0) as_user.before_writing = packaged_service_become_user;
+    return restore_and_report(
+        as_user, &(struct restore_alone){.folder = o->target_folder, .is_for_service = true}, why);
 }

@@ -15,7 +15,9 @@
 #include "cli/commands.h"
 #include "cli/init_template.h"
 #include "cli/operation/init_bank_alone.h"
+#include "cli/operation/init_recovery_keys.h"
 #include "cli/operation/packaged_service.h"
+#include "cli/operation/pages_gateway.h"
 #include "host/file.h"
 #include "host/folder_list.h"
 #include "host/host.h"
@@ -26,11 +28,15 @@
 #include "process/process.h"
 #include "process/process_store.h"
 
+#define UNIT "guzheng-bank"
+
+enum { CONFIG_MODE = 0600 };
 enum { DEFAULT_PORT = 18401, LOWEST_PORT = 1025, HIGHEST_PORT = 65530 };
 enum { NAME_RANDOM_BYTES = 4, READY_POLL_MS = 50, NO_MORE_POLLS_MS = 24 * 3600 * 1000 };
 
 static const char usage[] =
-    "usage: guzheng start --bank 银行全称 [--folder F] [--port P] [--pages U] [--backups 目录]\n"
+    "usage: guzheng start --bank 银行全称 [--folder F] [--port P] [--backups 目录]\n"
+    "                     [--pages U [--certificate 文件 --certificate-key 文件]]\n"
     "                     [--officer 姓名] [--reviewer 姓名] [--name N]\n"
     "  单独启动一家银行：不需要法院，数据保存在 SQLite 中，只监听 127.0.0.1。\n"
     "  目录为空的，先生成密钥、配置和两个账号（经办、复核），显示其一次性密码；不含演示数据。\n"
@@ -39,17 +45,19 @@ static const char usage[] =
     "  --bank      银行的全称，与营业执照一致；日后在“设置”页面修改。再次启动时可以省略\n"
     "  --folder    默认 " INIT_STATE_FOLDER
     "/bank（须已安装软件包）；另行指定的，全部文件均在其中\n"
+    "  --pages     其他电脑打开工作台的地址，如 https://10.1.0.2；据此配置 nginx，可随时加上或更换\n"
+    "  --certificate, --certificate-key  本行为该地址签发的证书和私钥 (PEM)；默认自行生成\n"
     "以下各项只用于首次启动：\n"
     "  --port      工作台的端口，默认 18401；账本另用其前的一个端口\n"
-    "  --pages     其他电脑打开工作台的地址，如 https://suits.bank.example，据此生成 nginx.conf\n"
     "  --backups   存放备份的目录，须已存在，宜在另一块磁盘上；默认在本机\n"
     "  --officer, --reviewer  两个账号的使用人，记入办理记录；默认为“经办人员”“复核人员”\n"
     "  --name      本行在账本中的名称，如 xcrcb.yt，以后不能改；默认随机生成\n"
     "退出码：0 已停止或服务已启动，1 未能启动，2 参数错误\n";
 
-static const char *const start_options[] = {"bank",    "port",     "pages", "backups",
-                                            "officer", "reviewer", "name",  NULL};
-static const struct init_command_syntax start_form = {"start", usage, INIT_STATE_FOLDER "/bank",
+static const char *const start_options[] = {
+    "bank",     "port", "pages",       "backups",         "officer",
+    "reviewer", "name", "certificate", "certificate-key", NULL};
+static const struct init_command_syntax start_form = {"start", usage, INIT_BANK_FOLDER,
                                                       start_options};
 
 struct start {
@@ -60,6 +68,10 @@ struct start {
     struct config          *config;
     int                     lock;
     struct first_accounts   accounts;
+    struct pages_gateway    gateway;
+    json_t                 *first; /* The options of the first start. */
+    /* The service runs already, and this start only gives it a gateway. */
+    bool                    is_in_service;
     bool                    is_new, is_announced;
 };
 
@@ -69,6 +81,8 @@ static void start_fini(struct start *s)
     config_free(&s->config);
     file_close(&s->lock);
     first_accounts_fini(&s->accounts);
+    pages_gateway_fini(&s->gateway);
+    json_decref(s->first);
 }
 
 static const char *given_option(const struct start *s, const char *name)
@@ -141,10 +155,11 @@ static enum gz_err set_up_bank_alone(struct start *s)
     sigset_t before;
     pthread_sigmask(SIG_SETMASK, NULL, &before);
     s->run = init_transaction_begin(start_form.command);
-    s->is_new = init_transaction_commit_or_undo(&s->run, write_bank_folder(s)) == STATUS_OK;
+    const bool is_done =
+        init_transaction_commit_or_undo(&s->run, write_bank_folder(s)) == STATUS_OK;
     s->run = (struct init_transaction){.command = start_form.command};
     pthread_sigmask(SIG_SETMASK, &before, NULL);
-    return s->is_new ? GZ_OK : GZ_MALFORMED;
+    return is_done ? GZ_OK : GZ_MALFORMED;
 }
 
 /* --- Every start ------------------------------------------------------------------------------ */
@@ -156,11 +171,11 @@ static enum gz_err check_options_are_unchanged(struct start *s, const json_t *fi
     const json_t *value;
     json_object_foreach(s->options.values, name, value) {
         const json_t *before = json_object_get(first, name);
-        if (json_equal(value, before)) continue;
+        if (json_equal(value, before) || strcmp(name, "pages") == 0) continue;
         return init_print_error(&s->run,
                                 "%s 中已有“%s”，而 --%s 与首次启动时不同：再次启动请去掉该项，"
                                 "新建银行请用 --folder 另选空目录。\n"
-                                "  名称在“设置”页面修改，端口、地址和备份目录在 %s 中修改",
+                                "  名称在“设置”页面修改，端口和备份目录在 %s 中修改",
                                 s->options.folder, json_member_str(first, "bank"), name,
                                 s->config_path);
     }
@@ -212,21 +227,84 @@ static enum gz_err issue_first_accounts(struct start *s, const json_t *first, st
     return first_accounts_issue(db, &s->accounts);
 }
 
+/* The service would otherwise restart without end. */
+static enum gz_err check_master_keys_exist(struct start *s)
+{
+    for (size_t side = 0; side < SIDES; side++) {
+        const char *path = process_master_source(s->config, (enum vault_side)side).path;
+        if (access(path, R_OK) != 0)
+            return init_print_error(&s->run,
+                                    "主密钥 %s 不存在或无权读取：请放回该文件，"
+                                    "或按《备份与恢复》重新恢复",
+                                    path);
+    }
+    return GZ_OK;
+}
+
+static enum gz_err read_bank_config(struct start *s)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    config_free(&s->config);
+    return process_say("start", "配置文件不可用",
+                       config_read(s->config_path, bank_config, bank_config_n, &s->config, &why),
+                       &why);
+}
+
+/* Sets the bank up if it is new, and checks that it can start. */
+static enum gz_err open_bank_folder(struct start *s)
+{
+    if (needs_setup(s->options.folder)) TRY(set_up_bank_alone(s));
+    TRY(read_first_options(s, &s->first));
+    TRY(read_bank_config(s));
+    TRY(check_master_keys_exist(s));
+    return s->is_in_service ? GZ_OK : check_bank_is_stopped(s);
+}
+
+static enum gz_err open_gateway(struct start *s)
+{
+    const long port = config_integer(s->config, "pages_port");
+    if (s->gateway.url == NULL) return GZ_OK;
+    if (s->gateway.at.port == port ||
+        s->gateway.at.port == config_integer(s->config, "listen_port"))
+        return init_print_error(&s->run, "端口 %u 由银行自己使用：请在 --pages 中另选端口",
+                                s->gateway.at.port);
+    return pages_gateway_open(&s->run, &s->gateway, port);
+}
+
+static bool changes_pages_url(const struct start *s)
+{
+    return s->gateway.url != NULL &&
+           strcmp(s->gateway.url, config_text(s->config, "pages_url")) != 0;
+}
+
+/* Replaces the one line, so that the operator's comments stay. */
+static enum gz_err save_pages_url(struct start *s)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    const unsigned             wanted = config_line(s->config, "pages_url");
+    struct bytes               rest = config_source(s->config).text;
+    for (unsigned line = 1; rest.n > 0; line++) {
+        const size_t n = bytes_find(rest, '\n');
+        if (line == wanted) TRY(buf_add_all(&text, "pages_url: ", s->gateway.url));
+        else TRY(buf_add(&text, bytes_slice(rest, 0, n)));
+        TRY(buf_add_byte(&text, '\n'));
+        rest = bytes_slice(rest, n < rest.n ? n + 1 : n, rest.n);
+    }
+    if (wanted == 0) TRY(buf_add_all(&text, "pages_url: ", s->gateway.url, "\n"));
+    if (file_replace(s->config_path, buf_bytes(&text), CONFIG_MODE) != GZ_OK)
+        return init_print_error(&s->run, "无法写入 %s：请检查磁盘", s->config_path);
+    return read_bank_config(s);
+}
+
 /* The accounts come after the set-up's transaction. If they are interrupted, the next start makes
  * them. */
 static enum gz_err prepare_bank(struct start *s)
 {
-    DEFER(json_unref) json_t  *first = NULL;
     DEFER(buf_fini) struct buf why = {0};
-    TRY(path_join(s->options.folder, "config.yaml", s->config_path, sizeof s->config_path));
-    if (needs_setup(s->options.folder)) TRY(set_up_bank_alone(s));
-    TRY(read_first_options(s, &first));
-    TRY(process_say("start", "配置文件不可用",
-                    config_read(s->config_path, bank_config, bank_config_n, &s->config, &why),
-                    &why));
-    TRY(check_bank_is_stopped(s));
+    if (changes_pages_url(s)) TRY(save_pages_url(s));
+    if (s->is_in_service) return GZ_OK;
     return process_say("start", "未能建立账号，排除原因后请再次执行本命令",
-                       issue_first_accounts(s, first, &why), &why);
+                       issue_first_accounts(s, s->first, &why), &why);
 }
 
 /* Passwords go to standard output only. The bank's log goes to standard error. */
@@ -242,6 +320,9 @@ static enum gz_err announce_bank(const struct start *s, bool is_service)
         PUT("backups", config_text(s->config, "backup_folder")),
         PUT_IF(s->is_new, "new", json_true()), PUT_IF(has_gateway, "gateway", url),
         PUT_IF(is_service, "service", json_true()), PUT_IF(has_keys, "keys", RECOVERY_KEYS_FOLDER),
+        PUT_IF(s->gateway.thumbprint[0] != 0, "thumbprint", s->gateway.thumbprint),
+        PUT_IF(s->gateway.url != NULL && s->gateway.own_folder != NULL, "gateway_file",
+               PAGES_GATEWAY_FILE),
         PUT_IF(s->accounts.passwords.n > 0, "passwords", json_true()));
     if (values == NULL) return GZ_MEMORY;
     TRY(init_template_fill("bank-started.txt", values, &head));
@@ -263,6 +344,8 @@ static int run_bank_in_foreground(struct start *s)
     DEFER(worker_stop) struct worker *announcer = NULL;
     char                              command[] = "bank", option[] = "--config";
     char                             *arguments[] = {command, option, s->config_path, NULL};
+    if (open_bank_folder(s) != GZ_OK) return PROCESS_FAILED;
+    if (s->gateway.own_folder != NULL && open_gateway(s) != GZ_OK) return PROCESS_FAILED;
     if (prepare_bank(s) != GZ_OK) return PROCESS_FAILED;
     process_begin();
     if (worker_start(announce_bank_once_it_answers, s, &announcer) != GZ_OK) return PROCESS_FAILED;
@@ -270,26 +353,84 @@ static int run_bank_in_foreground(struct start *s)
     return command_bank((int)COUNT_OF(arguments) - 1, arguments);
 }
 
-static int prepare_bank_for_service(void *ctx)
+/* --- As root, for the package's service ------------------------------------------------------- */
+
+static int open_bank_folder_as_user(void *ctx)
+{
+    return packaged_service_become_user() == GZ_OK && open_bank_folder(ctx) == GZ_OK
+               ? STATUS_OK
+               : PROCESS_FAILED;
+}
+
+static int prepare_bank_as_user(void *ctx)
 {
     struct start *s = ctx;
+    if (open_bank_folder_as_user(s) != STATUS_OK) return PROCESS_FAILED;
     return prepare_bank(s) == GZ_OK && announce_bank(s, true) == GZ_OK ? STATUS_OK : PROCESS_FAILED;
+}
+
+/* Root writes only the gateway's files, and only for a bank that can start. */
+static enum gz_err install_gateway(struct start *s)
+{
+    if (packaged_service_fork(open_bank_folder_as_user, s) != STATUS_OK) return GZ_MALFORMED;
+    TRY(read_bank_config(s));
+    return open_gateway(s);
+}
+
+static int start_packaged_bank(struct start *s)
+{
+    const bool has_manager = packaged_service_has_manager(), has_gateway = s->gateway.url != NULL;
+    s->is_in_service = has_manager && has_gateway && packaged_service_is_active(UNIT);
+    if (has_gateway && install_gateway(s) != GZ_OK) return PROCESS_FAILED;
+    if (!has_manager)
+        return packaged_service_become_user() == GZ_OK ? run_bank_in_foreground(s) : PROCESS_FAILED;
+    const char *verb = changes_pages_url(s) ? "restart" : NULL;
+    if (packaged_service_fork(prepare_bank_as_user, s) != STATUS_OK) return PROCESS_FAILED;
+    return packaged_service_start(UNIT, verb) == GZ_OK ? STATUS_OK : PROCESS_FAILED;
+}
+
+/* --- The command ------------------------------------------------------------------------------ */
+
+static int check_start_options(const struct start *s)
+{
+    const char *pages = given_option(s, "pages");
+    const bool  has_chain = given_option(s, "certificate") != NULL;
+    if (s->options.join_folder != NULL) return init_print_usage_error(&start_form, "没有 --join");
+    if (chosen_port(s) < LOWEST_PORT || chosen_port(s) > HIGHEST_PORT)
+        return init_print_usage_error(&start_form, "--port 须在 %d 至 %d 之间", LOWEST_PORT,
+                                      HIGHEST_PORT);
+    if (pages != NULL && !bytes_starts(bytes_str(pages), BYTES_LIT("https://")))
+        return init_print_usage_error(&start_form, "--pages 须为 https 地址；本机的端口用 --port");
+    if (has_chain != (given_option(s, "certificate-key") != NULL) || (has_chain && pages == NULL))
+        return init_print_usage_error(&start_form,
+                                      "--certificate 须与 --certificate-key 和 --pages 同用");
+    return PROCESS_GO_ON;
+}
+
+/* The certificate's files are read once, and are no part of the bank's set-up. */
+static enum gz_err prepare_gateway(struct start *s, bool is_packaged)
+{
+    s->gateway = (struct pages_gateway){.url = given_option(s, "pages"),
+                                        .chain_path = given_option(s, "certificate"),
+                                        .key_path = given_option(s, "certificate-key"),
+                                        .own_folder = is_packaged ? NULL : s->options.folder};
+    if (s->gateway.url != NULL) TRY(pages_gateway_prepare(&s->run, &s->gateway));
+    s->gateway.chain_path = s->gateway.key_path = NULL;
+    (void)json_object_del(s->options.values, "certificate");
+    (void)json_object_del(s->options.values, "certificate-key");
+    return GZ_OK;
 }
 
 int command_start(int argc, char **argv)
 {
     DEFER(start_fini) struct start s = {.run.command = start_form.command, .lock = -1};
-    const int                      status = init_options_parse(&start_form, argc, argv, &s.options);
+    int                            status = init_options_parse(&start_form, argc, argv, &s.options);
+    if (status == PROCESS_GO_ON) status = check_start_options(&s);
     if (status != PROCESS_GO_ON) return status;
-    if (s.options.join_folder != NULL) return init_print_usage_error(&start_form, "没有 --join");
-    if (chosen_port(&s) < LOWEST_PORT || chosen_port(&s) > HIGHEST_PORT)
-        return init_print_usage_error(&start_form, "--port 须在 %d 至 %d 之间", LOWEST_PORT,
-                                      HIGHEST_PORT);
-    const char *pages = given_option(&s, "pages");
-    if (pages != NULL && !bytes_starts(bytes_str(pages), BYTES_LIT("https://")))
-        return init_print_usage_error(&start_form, "--pages 须为 https 地址；本机的端口用 --port");
-    if (!s.options.uses_package_folders || geteuid() != 0) return run_bank_in_foreground(&s);
-    if (packaged_service_has_manager())
-        return packaged_service_start("guzheng-bank", prepare_bank_for_service, &s);
-    return packaged_service_become_user() == GZ_OK ? run_bank_in_foreground(&s) : PROCESS_FAILED;
+    const bool is_packaged = s.options.uses_package_folders && geteuid() == 0;
+    s.is_new = needs_setup(s.options.folder);
+    if (path_join(s.options.folder, "config.yaml", s.config_path, sizeof s.config_path) != GZ_OK ||
+        prepare_gateway(&s, is_packaged) != GZ_OK)
+        return PROCESS_FAILED;
+    return is_packaged ? start_packaged_bank(&s) : run_bank_in_foreground(&s);
 }

@@ -46,15 +46,11 @@ rm -r /run/systemd /usr/local/bin/systemctl
 AWAIT_BACKUP = SERVICE + AWAIT + """await service guzheng status
 await test -f /var/backups/guzheng/bank/master-keys.sealed
 """
-# The steps of docs/ops/backup-restore.md. Without systemd, `start` stays in the foreground.
+# The steps of docs/ops/backup-restore.md. Without systemd, the bank stays in the foreground.
 RESTORE_ALONE = SERVICE + AWAIT + """set -e
 cd /var/lib/guzheng && mv bank/recovery-keys/recovery-1.pem /tmp/key.pem
 rm -r bank /var/lib/guzheng-keys/bank
-service guzheng restore /var/backups/guzheng/bank --folder bank --key /tmp/key.pem
-service guzheng keepers recover --config bank/config.yaml --key /tmp/key.pem \\
-    --from /var/backups/guzheng/bank
-service guzheng restore --old-is-off bank --by 王敏
-guzheng start &
+guzheng restore /var/backups/guzheng/bank --key /tmp/key.pem --by 王敏 &
 await service guzheng status
 kill $! && wait $!
 """

@@ -41,7 +41,7 @@ const asksCode = computed(() => {
 const passwordHelp = computed(() =>
   signInRequirements.value.uses_directory
     ? '请使用本单位的统一身份密码，遗忘或过期的在统一身份认证系统中处理。管理员使用本系统的密码。'
-    : '忘记密码，请联系安全管理员重置。',
+    : '忘记密码，请联系安全管理员重置；没有安全管理员的，请联系运维人员。',
 )
 
 watch(

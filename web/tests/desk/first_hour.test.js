@@ -40,7 +40,7 @@ const region = (page, name) => page.getByRole('region', { name, exact: true })
 const menu = (page, name) => tap(page.getByRole('navigation', { name: '主菜单' }), name)
 const hasSteps = async (page, titles) => {
   await menu(page, '待办事项')
-  await sees(page, '最近备份')
+  await region(page, '运维事项').waitFor()
   const shown = () => region(page, '开始使用').locator('li b').allInnerTexts()
   await until(async () => (await shown()).join() === titles.join(), `the steps ${titles}`)
 }
@@ -77,7 +77,7 @@ const signInFirst = async (user) => {
 part('both replace their passwords, and the empty list leads to the settings', async () => {
   officer = await signInFirst('jingban')
   reviewer = await signInFirst('fuhe')
-  await hasSteps(reviewer, ['填写诉讼设置', '导入贷款和案件', '完成首次备份', '保管恢复密钥'])
+  await hasSteps(reviewer, ['填写诉讼设置', '导入贷款和案件'])
   await checkStep(reviewer, 'steps')
   await checkNarrow(reviewer, 'steps', region(reviewer, '开始使用').locator('li > span'))
   await tap(reviewer, '打开设置')
@@ -90,7 +90,7 @@ part('both replace their passwords, and the empty list leads to the settings', a
   await reviewer.locator('.acts form').waitFor({ state: 'detached' })
   await checkStep(reviewer, 'settings')
   await checkNarrow(reviewer, 'settings', region(reviewer, '修改记录').locator('dd'))
-  await hasSteps(reviewer, ['导入贷款和案件', '完成首次备份', '保管恢复密钥'])
+  await hasSteps(reviewer, ['导入贷款和案件'])
 })
 
 const COLUMNS = { 用信主体: '借款人', '投放（万元）': '放款金额', 表内外挂账: '欠息' }
@@ -138,11 +138,16 @@ part('the second person approves the import, and the loans are backed up', async
   await reviewer.locator('main button[type=submit]').click()
   await sees(reviewer, `已导入 ${LOANS} 项`)
   await checkStep(reviewer, 'import-done')
-  await hasSteps(officer, ['完成首次备份', '保管恢复密钥'])
-  renameSync(`${FOLDER}/bank/recovery-keys`, `${FOLDER}/safe`)
-  await tap(officer, '立即备份')
   await hasSteps(officer, [])
-  await sees(officer, '同一块磁盘')
+  await sees(officer, '导入的贷款还没有备份。恢复密钥还在服务器上。')
+  await tap(officer, '查看办法')
+  await checkStep(officer, 'duties')
+  renameSync(`${FOLDER}/bank/recovery-keys`, `${FOLDER}/safe`)
+  const saved = officer.waitForEvent('download')
+  await tap(officer, '下载备份')
+  assert.match((await saved).suggestedFilename(), /\.gzbackup$/)
+  assert.match(readFileSync(await (await saved).path(), 'latin1'), /^guzheng\/envelope\/v1 backup/)
+  await sees(officer, '最近备份')
   await checkStep(officer, 'steps-done')
 })
 

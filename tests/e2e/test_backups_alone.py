@@ -1,0 +1,126 @@
+#!/usr/bin/python3
+"""The backups of a bank alone do not stop silently: on a full disk, after a week, and without
+their disk. Nor is one called usable that lacks its master keys."""
+import os
+import shutil
+import tempfile
+import time
+from pathlib import Path
+
+from support.alone import BANK, OFFICER, PASSWORD, Alone, duties
+from support.bank.audit_log import add_staff_account
+from support.consortium import Checks, run
+from support.disks import Disk
+from support.waiting import until
+
+RESERVE, DAY_S = 64 << 20, 24 * 3600
+CARRIES = "keeper_file_with_backups: true"
+check = Checks()
+
+
+def backups(bank):
+    return sorted(bank.folder.glob("backups/*.gzbackup"))
+
+
+def back_up(bank, *arguments):
+    return run("backup", *arguments, "--socket", bank.socket)
+
+
+def restart(bank, days=0):
+    bank.stop()
+    bank.start(os.environ | {"GUZHENG_TEST_CLOCK_OFFSET_S": str(days * DAY_S)})
+    return bank.sign_in(OFFICER)
+
+
+def fill(folder, free):
+    (folder / "filler").unlink(missing_ok=True)
+    (folder / "filler").write_bytes(bytes(shutil.disk_usage(folder).free - free))
+
+
+def check_backup_without_keys(bank, place):
+    """Without the setting, a backup is what older releases made."""
+    settings = bank.config.read_text()
+    bank.config.write_text(settings.replace(CARRIES, ""))
+    restart(bank)
+    made = back_up(bank, "--to", place / "old")
+    check("other banks keep their master keys out", "主密钥不在备份中" in made.stdout, made)
+    bank.config.write_text(settings)
+    restart(bank)
+    checked = back_up(bank, "check", place / "old")
+    check("such a backup alone is not usable",
+          checked.returncode == 1 and "不含主密钥" in checked.stderr, checked)
+    shutil.copy(bank.folder / "backups/master-keys.sealed", place / "old")
+    checked = back_up(bank, "check", place / "old")
+    check("with its file of keys it passes, and says so", checked.returncode == 0
+          and "备份可用" not in checked.stdout and "一起保存" in checked.stdout, checked)
+
+
+def check_full_disk(bank, officer):
+    folder = bank.folder / "backups"
+    assert back_up(bank).returncode == back_up(bank, "check").returncode == 0
+    tested = backups(bank)[-1]
+    for _ in range(6):
+        back_up(bank)
+    before = backups(bank)
+    fill(folder, RESERVE - 2 * before[-1].stat().st_size)
+    made, after = back_up(bank), backups(bank)
+    gone = [one for one in before if one not in after]
+    check("the oldest make room, but not the tested one", made.returncode == 0 and gone
+          and gone == [one for one in before if one != tested][:len(gone)]
+          and before[-2] in after, (made, before, after))
+    fill(folder, RESERVE // 2)
+    status, _ = officer.call("POST", "backup")
+    check("none goes in vain", status != 200 and backups(bank) == after, backups(bank))
+    page = officer.call("GET", "first-steps")[1]["duties"]
+    check("the failure is red on home, without a path",
+          duties(officer).get("backup_failed") == "bad" and "/" not in str(page), page)
+    (folder / "filler").unlink()
+    check("a good backup ends that", officer.call("POST", "backup")[0] == 200
+          and "backup_failed" not in duties(officer), duties(officer))
+    check("no copy is asked of another disk", "copy" not in duties(officer))
+
+
+def check_weekly_copy(bank, officer):
+    time.sleep(1)  # A backup's time is kept in whole seconds.
+    officer.call("POST", "backup")
+    officer.call("GET", "backup/file")
+    until(lambda: "copy" not in duties(officer))
+    check("a copy lasts six days", "copy" not in duties(restart(bank, 6)))
+    check("but not seven", "copy" in duties(restart(bank, 7)))
+
+
+def check_lost_folder(bank, place):
+    bank.stop()
+    (bank.folder / "backups").rename(place / "lost")
+    officer = restart(bank, 37)
+    alarms = until(lambda: officer.call("GET", "alarms")[1],
+                   lambda page: "今日处理" in page["title"])
+    check("the operator's alarms go to those who are there",
+          alarms["must"] > 0 and "其他岗位" not in alarms["title"], alarms["title"])
+    found = until(lambda: duties(officer), lambda now: "backup_failed" in now)
+    check("and home is red", found["backup_failed"] == found.get("alarms") == "bad", found)
+    add_staff_account(bank.config, "wang", "王敏", "operator", BANK, PASSWORD)
+    check("an operator takes the alarms over", "alarms" not in duties(officer)
+          and "其他岗位" in officer.call("GET", "alarms")[1]["title"], duties(officer))
+
+
+def main():
+    with tempfile.TemporaryDirectory() as name, Alone(name) as bank:
+        bank.start()
+        bank.sign_in(OFFICER)
+        bank.submit_first_loan()
+        until((bank.folder / "backups/master-keys.sealed").exists)
+        check_backup_without_keys(bank, Path(name))
+        bank.stop()
+        with Disk(bank.folder / "backups", "100m"):
+            check_full_disk(bank, restart(bank))
+            bank.stop()
+        bank.start()
+        assert back_up(bank, "--to", bank.folder / "backups").returncode == 0
+        check_weekly_copy(bank, bank.sign_in(OFFICER))
+        check_lost_folder(bank, Path(name))
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
