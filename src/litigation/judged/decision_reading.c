@@ -69,6 +69,7 @@ static void read_orders(struct orders_reader *r)
 {
     payment_reading_add(r);
     sums_reading_add(r);
+    payment_reading_add_due_day(r);
     interest_reading_add(r);
     liability_reading_add(r);
     fee_reading_add(r);

@@ -97,6 +97,8 @@ struct decision_reading {
     int64_t                    fee_to_bank; /* what the defendants pay of sums.fee to the bank */
     struct reading_values      values;      /* all that are not empty */
     struct reading_spans       unread;      /* the sentences that were not wholly read, in order */
+    /* A bit for each field whose sum is probably 0, since all figures belong to other fields. */
+    unsigned                   sums_without_figure;
 };
 
 /* `pages` is a PDF's text, with a form feed after each page. The reading borrows from the pool.

@@ -1,6 +1,7 @@
 /* Reads the paragraph on the fee: its items, who bears them, and to whom the defendants pay. */
 #include "litigation/judged/orders_reader.h"
 
+#define INCLUDES U"其中|内有|包|含|括"
 enum { ROUNDING_FEN = 100 }; /* Courts round a halved fee to the yuan. */
 
 struct fee_sheet {
@@ -12,6 +13,7 @@ struct fee_sheet {
     int64_t               share;      /* the latest of these, and the sentence that has it */
     size_t                share_sentence;
     int64_t               announced; /* a total that stands before its parts */
+    int64_t               general;   /* an item that is only called 诉讼费 */
     struct orders_phrase *payer;     /* the defendants whom this sentence has named */
     int64_t               bearers;   /* a bit for each defendant who answers for the fee */
     bool                  has_acceptance_fee, has_unnamed_items, is_unsound;
@@ -31,25 +33,40 @@ static struct orders_phrase *word_before(const struct orders_reader *r, struct o
     return at;
 }
 
+static bool is_general_name(const struct orders_phrase *name)
+{
+    return orders_symbols_match(name->symbols, U"[本案|]诉讼费") > 0;
+}
+
+/* Whether a bracket or a word such as 含 leads from the amount to the next item. */
+static bool lists_parts(const struct orders_reader *r, const struct orders_phrase *amount)
+{
+    bool has_lead = false;
+    for (const struct orders_phrase *at = amount + 1; at < r->phrases.all + r->phrases.n; at++) {
+        if (at->meaning == PHRASE_FEE_NAME) return has_lead;
+        if (at->meaning == PHRASE_OPEN || orders_phrase_has(at, INCLUDES)) has_lead = true;
+        else if (at->meaning != PHRASE_LINK && at->meaning != PHRASE_COMMA) break;
+    }
+    return false;
+}
+
 static void add_item(struct fee_sheet *s, struct orders_phrase *name, struct orders_phrase *amount)
 {
-    struct orders_reader       *r = s->r;
-    struct operative_part      *p = &r->out->part;
-    const int64_t               cents = orders_phrase_value(amount, SYMBOL_MONEY);
-    const struct orders_phrase *next = orders_reader_neighbour(r, amount, 1);
+    struct orders_reader  *r = s->r;
+    struct operative_part *p = &r->out->part;
+    const int64_t          cents = orders_phrase_value(amount, SYMBOL_MONEY);
     orders_reader_cite(r, READ_FEE_TOTAL, name);
     orders_reader_cite(r, READ_FEE_TOTAL, amount);
     /* 诉讼费6262元（内有受理费…） is a total, whose parts follow. */
-    if (orders_phrase_has(name, U"诉讼费") && means(next, PHRASE_OPEN) &&
-        means(orders_reader_neighbour(r, next, 1), PHRASE_FEE_NAME)) {
+    if (orders_phrase_has(name, U"诉讼费") && lists_parts(r, amount)) {
         s->announced = cents;
         return;
     }
     p->fee_total += cents;
     s->open += cents;
     s->last_item = cents;
-    if (orders_phrase_has(name, U"等其他") ||
-        orders_symbols_match(name->symbols, U"[本案|]诉讼费")) {
+    if (is_general_name(name)) s->general = cents;
+    if (orders_phrase_has(name, U"等其他") || is_general_name(name)) {
         s->has_unnamed_items = true;
     } else if (orders_phrase_has(name, U"保全")) {
         s->is_unsound |= p->preservation_fee != 0;
@@ -77,20 +94,38 @@ static void halve(struct fee_sheet *s, struct orders_phrase *amount)
     orders_reader_cite(s->r, READ_FEE_TOTAL, amount);
 }
 
+static void check_total(struct fee_sheet *s, struct orders_phrase *name,
+                        struct orders_phrase *amount)
+{
+    s->is_unsound |= orders_phrase_value(amount, SYMBOL_MONEY) != s->open;
+    orders_reader_cite(s->r, READ_FEE_TOTAL, name);
+    orders_reader_cite(s->r, READ_FEE_TOTAL, amount);
+}
+
+/* 诉讼费 is another word for 受理费, and otherwise the name of all items. */
+static bool sums_up_items(const struct fee_sheet *s, const struct orders_phrase *name,
+                          const struct orders_phrase *amount)
+{
+    return is_general_name(name) &&
+           (s->has_acceptance_fee || orders_phrase_value(amount, SYMBOL_MONEY) == s->open);
+}
+
 static void read_amount(struct fee_sheet *s, struct orders_phrase *amount)
 {
     struct orders_phrase *before = word_before(s->r, amount);
     if (means(before, PHRASE_FEE_NAME)) {
-        add_item(s, before, amount);
+        struct orders_phrase *total = word_before(s->r, before);
+        if (means(total, PHRASE_TOTAL)) orders_reader_cite(s->r, READ_FEE_TOTAL, total);
+        if (means(total, PHRASE_TOTAL) || sums_up_items(s, before, amount))
+            check_total(s, before, amount);
+        else add_item(s, before, amount);
     } else if (means(before, PHRASE_HALVED)) {
         struct orders_phrase *name = word_before(s->r, before);
         orders_reader_cite(s->r, READ_FEE_TOTAL, before);
         if (means(name, PHRASE_FEE_NAME)) add_item(s, name, amount);
         else halve(s, amount);
     } else if (means(before, PHRASE_TOTAL)) {
-        s->is_unsound |= orders_phrase_value(amount, SYMBOL_MONEY) != s->open;
-        orders_reader_cite(s->r, READ_FEE_TOTAL, before);
-        orders_reader_cite(s->r, READ_FEE_TOTAL, amount);
+        check_total(s, before, amount);
     }
 }
 
@@ -153,6 +188,10 @@ static void read_phrase(struct fee_sheet *s, struct orders_phrase *phrase)
         phrase->is_placed = orders_phrase_value(phrase, SYMBOL_MONEY) == s->refundable;
         break;
     case PHRASE_HALVED: phrase->is_placed = orders_phrase_has(phrase, U"已"); break;
+    case PHRASE_UNKNOWN:
+        phrase->is_placed = s->announced != 0 && orders_phrase_has(phrase, INCLUDES);
+        break;
+    case PHRASE_DUE_DAY:
     case PHRASE_DAYS:
     case PHRASE_AT_ONCE:
     case PHRASE_NO_DAYS:
@@ -171,7 +210,7 @@ static void doubt_unread_words(struct fee_sheet *s)
         if (phrase->meaning == PHRASE_PAYS && !orders_reader_has_cited(r, READ_FEE_TO_BANK, 0))
             phrase->is_placed = false;
         /* Items after 其中 are parts of another item, and must not be added to it. */
-        if (orders_phrase_has(phrase, U"其中|内有") && s->announced == 0)
+        if (orders_phrase_has(phrase, INCLUDES) && s->announced == 0)
             s->is_unsound |= means(orders_reader_neighbour(r, phrase, 1), PHRASE_FEE_NAME);
         if (phrase->is_placed) continue;
         orders_reader_doubt(r, READ_FEE_TO_BANK, 0);
@@ -197,6 +236,8 @@ void fee_reading_add(struct orders_reader *r)
         if (phrase->topic == TOPIC_FEE && !phrase->is_placed) read_phrase(&s, phrase);
     doubt_unread_words(&s);
     s.is_unsound |= s.announced != 0 && s.announced != p->fee_total;
+    /* It equals the other items together, so it may be their total. */
+    s.is_unsound |= s.general != 0 && 2 * s.general == p->fee_total;
     if (s.open != 0)
         POOL_EACH(phrase, r->phrases)
             if (phrase->meaning == PHRASE_FEE_NAME && phrase->is_placed)

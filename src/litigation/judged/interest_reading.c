@@ -26,6 +26,56 @@ static bool explains_sum(const struct orders_reader *r, const struct interest_ru
     return (run->names & ~r->awarded) == 0 && run->slots[RUN_RATE] == NULL;
 }
 
+static bool is_sum_of_interest(const struct orders_reader *r, const struct orders_phrase *phrase)
+{
+    POOL_EACH(source, r->sources)
+        if (source->phrase == phrase && (NAMES(source->field) & INTEREST_NAMES) != 0)
+            return phrase->meaning == PHRASE_AMOUNT;
+    return false;
+}
+
+static bool is_in_brackets_of_sum(const struct orders_reader *r, const struct orders_phrase *at)
+{
+    for (int closed = 0; at > r->phrases.all && at[-1].sentence == at->sentence; at--) {
+        if (at->meaning == PHRASE_CLOSE) closed++;
+        if (at->meaning != PHRASE_OPEN) continue;
+        if (closed > 0) closed--;
+        else if (is_sum_of_interest(r, at - 1)) return true;
+    }
+    return false;
+}
+
+static bool stands_in_brackets_of_sum(const struct orders_reader *r, const struct interest_run *run)
+{
+    bool has_words = false;
+    for (enum run_slot slot = 0; slot < RUN_SLOTS; slot++) {
+        if (run->slots[slot] == NULL) continue;
+        if (!is_in_brackets_of_sum(r, run->slots[slot])) return false;
+        has_words = true;
+    }
+    return has_words;
+}
+
+/* So does a closed period in the sum's brackets, with any rate and base. */
+static bool calculates_sum(const struct orders_reader *r, const struct interest_run *run)
+{
+    const int32_t until = day_of(run->slots[RUN_UNTIL]), counted = r->out->part.counted_until;
+    if (until == NO_DAY || (counted != 0 && until > counted)) return false;
+    return (run->names & ~r->awarded) == 0 && stands_in_brackets_of_sum(r, run);
+}
+
+/* Whether nothing shows that the run begins only after the awarded interest. */
+static bool may_repeat_sum(const struct orders_reader *r, const struct interest_run *run)
+{
+    const bool is_undated = run->slots[RUN_FROM] == NULL && run->slots[RUN_UNTIL] == NULL;
+    const bool lacks_day_of_sums = r->out->part.counted_until == 0;
+    if ((r->awarded & INTEREST_NAMES) == 0) return false;
+    if (stands_in_brackets_of_sum(r, run)) return is_undated || lacks_day_of_sums;
+    if (is_undated) return run->names == 0;
+    const bool is_closed = day_of(run->slots[RUN_UNTIL]) != NO_DAY;
+    return is_closed && lacks_day_of_sums && (run->names & ~r->awarded) == 0;
+}
+
 static enum interest_base_kind base_kind_of(const struct interest_run *run)
 {
     const struct orders_phrase *base = run->slots[RUN_BASE];
@@ -48,6 +98,8 @@ static int32_t stated_first_day(const struct period_maker *m, const struct order
     const int32_t counted = m->r->out->part.counted_until;
     if (from->meaning == PHRASE_THEREAFTER) return counted == 0 ? NO_DAY : 0;
     if (from->meaning == PHRASE_FROM_DEFAULT) return counted == 0 ? 0 : NO_DAY;
+    /* Courts also write 以后 after the first day itself, and mean no gap by it. */
+    if (day_of(from) == counted + 1 && orders_phrase_has(from, U"后")) return 0;
     const int32_t day = day_of(from) + (from->meaning == PHRASE_AFTER);
     return day <= counted ? NO_DAY : day == counted + 1 ? 0 : day;
 }
@@ -196,14 +248,39 @@ static void reread_day_of_principal(struct period_maker *m)
     p->counted_until = 0;
 }
 
+static struct orders_phrase *drop_first_run(struct period_maker *m)
+{
+    struct orders_phrase *until = m->runs.all->slots[RUN_UNTIL];
+    m->runs = (struct interest_runs){m->runs.all + 1, m->runs.n - 1};
+    return until;
+}
+
+/* Drops the runs that only explain the sums. Their last day is that of the sums, unless a further
+ * sum follows, which may run longer. Returns false in doubt. */
+static bool drop_explanations(struct period_maker *m)
+{
+    struct orders_reader *r = m->r;
+    int32_t              *counted = &r->out->part.counted_until;
+    struct orders_phrase *until = NULL, *latest = NULL;
+    while (m->runs.n > 0 && calculates_sum(r, m->runs.all)) {
+        until = drop_first_run(m);
+        if (day_of(until) > day_of(latest)) latest = until;
+    }
+    POOL_EACH(phrase, r->phrases)
+        if (*counted == 0 && until != NULL && phrase > until && is_sum_of_interest(r, phrase))
+            return false;
+    if (latest == NULL && m->runs.n > 0 && explains_sum(r, m->runs.all)) latest = drop_first_run(m);
+    if (day_of(latest) >= *counted) {
+        *counted = day_of(latest);
+        orders_reader_cite(r, READ_COUNTED_UNTIL, latest);
+    }
+    return m->runs.n == 0 || !may_repeat_sum(r, m->runs.all);
+}
+
 static bool make_periods(struct period_maker *m)
 {
     struct orders_reader *r = m->r;
-    if (m->runs.n > 0 && explains_sum(r, m->runs.all)) {
-        r->out->part.counted_until = day_of(m->runs.all->slots[RUN_UNTIL]);
-        orders_reader_cite(r, READ_COUNTED_UNTIL, m->runs.all->slots[RUN_UNTIL]);
-        m->runs = (struct interest_runs){m->runs.all + 1, m->runs.n - 1};
-    }
+    if (!drop_explanations(m)) return false;
     reread_day_of_principal(m);
     POOL_EACH(run, m->runs)
         if (!add_period(m, run)) return false;

@@ -46,6 +46,7 @@ enum phrase_meaning {
     PHRASE_DAY_BASE,
     PHRASE_NO_INTEREST,
     /* A settlement's terms */
+    PHRASE_DUE_DAY, /* 于某日前, without an amount of its own */
     PHRASE_INSTALMENT,
     PHRASE_ALL_DUE,
     PHRASE_EACH_DUE,

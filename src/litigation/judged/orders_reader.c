@@ -98,11 +98,21 @@ static bool is_fee_field(enum reading_field field)
     return field >= READ_FEE_TOTAL && field <= READ_FEE_TO_BANK;
 }
 
+/* A security for 上述债务及诉讼费 makes its sentence look like one on the fee. */
+static bool may_give_security(const struct orders_phrase *phrase, enum reading_field field)
+{
+    const bool is_on_security =
+        (phrase->meaning >= PHRASE_JOINT && phrase->meaning <= PHRASE_OWNER_LIMIT) ||
+        orders_phrase_has(phrase, U"押");
+    return field >= READ_LIABILITY && is_on_security;
+}
+
 /* Whether the phrase of an unread sentence leaves room for an order on this field. */
 static bool may_concern(const struct orders_phrase *phrase, enum reading_field field)
 {
     if (phrase->topic == TOPIC_FEE)
-        return is_fee_field(field) || phrase->meaning == PHRASE_SUM_NAME;
+        return is_fee_field(field) || phrase->meaning == PHRASE_SUM_NAME ||
+               may_give_security(phrase, field);
     if (is_fee_field(field)) return orders_phrase_has(phrase, U"费");
     if (field == READ_DAMAGES || field == READ_COSTS)
         return !phrase->is_placed && orders_phrase_has(phrase, U"m|费|金|损|赔");
@@ -128,9 +138,40 @@ static bool is_silent(const struct orders_reader *r, enum reading_field field, i
     if (!reaches_end(r, field) || lacks_days || field == READ_APPEAL_RESULT ||
         orders_reader_has_cited(r, field, number))
         return false;
-    POOL_EACH(phrase, r->phrases)
-        if (is_unread[phrase->sentence] && may_concern(phrase, field)) return false;
+    bool follows_fee = false;
+    POOL_EACH(phrase, r->phrases) {
+        follows_fee |= phrase->topic == TOPIC_FEE;
+        if (!is_unread[phrase->sentence]) continue;
+        if (may_concern(phrase, field) || (follows_fee && is_fee_field(field))) return false;
+    }
     return true;
+}
+
+/* 罚息3195 is a figure too, although it lacks its unit. */
+static bool is_unplaced_figure(const struct orders_reader *r, const struct orders_phrase *phrase)
+{
+    const struct orders_phrase *before = orders_reader_neighbour(r, phrase, -1);
+    const bool                  is_named = before != NULL && before->meaning == PHRASE_SUM_NAME;
+    if (phrase->is_placed || phrase->topic == TOPIC_FEE) return false;
+    return orders_phrase_has(phrase, U"m") || (is_named && phrase->symbols.all->number_length > 0);
+}
+
+/* If every figure has found its sum, an unread sentence gives the other sums none. It may still
+ * award costs by their receipts. */
+static unsigned find_sums_without_figure(const struct orders_reader *r)
+{
+    unsigned names = NAMES(READ_PENALTY) | NAMES(READ_COMPOUND) | NAMES(READ_COSTS);
+    if (r->awarded == 0 || !reaches_end(r, READ_PRINCIPAL)) return 0;
+    POOL_EACH(source, r->sources)
+        if (source->field <= READ_COSTS &&
+            decision_reading_value(r->out, source->field, 0).state == READING_EMPTY)
+            return 0;
+    POOL_EACH(phrase, r->phrases) {
+        if (is_unplaced_figure(r, phrase)) return 0;
+        if (!phrase->is_placed && phrase->topic != TOPIC_FEE && orders_phrase_has(phrase, U"费"))
+            names &= ~NAMES(READ_COSTS);
+    }
+    return names & ~r->awarded;
 }
 
 static void list_unread(struct orders_reader *r, const bool *is_unread)
@@ -165,5 +206,6 @@ void orders_reader_finish(struct orders_reader *r)
             if (is_silent(r, field, number, is_unread))
                 POOL_APPEND(r->pool, r->out->values, &value);
         }
+    r->out->sums_without_figure = find_sums_without_figure(r);
     list_unread(r, is_unread);
 }

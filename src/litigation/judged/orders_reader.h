@@ -49,6 +49,7 @@ void                  orders_reader_finish(struct orders_reader *r);
 /* The readers, in the order in which they run. */
 void        payment_reading_add(struct orders_reader *r);
 void        sums_reading_add(struct orders_reader *r);
+void        payment_reading_add_due_day(struct orders_reader *r);
 void        interest_reading_add(struct orders_reader *r);
 void        liability_reading_add(struct orders_reader *r);
 void        fee_reading_add(struct orders_reader *r);

@@ -152,7 +152,56 @@ void payment_reading_add(struct orders_reader *r)
     }
     /* A spoilt clause may hold a further instalment. */
     POOL_EACH(phrase, r->phrases)
-        if (p->instalments.n > 0 && phrase->meaning == PHRASE_UNKNOWN &&
+        if (p->instalments.n > 0 &&
+            (phrase->meaning == PHRASE_UNKNOWN || phrase->meaning == PHRASE_DUE_DAY) &&
             orders_phrase_has(phrase, U"t|期|月"))
             orders_reader_doubt(r, READ_INSTALMENTS, 0);
+}
+
+static bool is_due_day(const struct orders_phrase *phrase)
+{
+    return phrase->meaning == PHRASE_DUE_DAY && phrase->topic == TOPIC_PAYMENT;
+}
+
+/* Whether the phrase may belong to a payment on another day, such as 每月 or 余款另行付清. */
+static bool suggests_schedule(const struct orders_reader *r, const struct orders_phrase *phrase,
+                              int64_t day)
+{
+    if (is_due_day(phrase)) return orders_phrase_value(phrase, SYMBOL_DATE) != day;
+    if (phrase->meaning != PHRASE_UNKNOWN || phrase->topic != TOPIC_PAYMENT) return false;
+    return orders_phrase_has(phrase, U"t|每|月|年") ||
+           (orders_phrase_has(phrase, U"余") && sentence_has(r, phrase, 1, PHRASE_PAYS));
+}
+
+/* The words on the day give the instalment, and the sums its amount. A sum in a later sentence may
+ * be owed only after a default. */
+static void cite_single_instalment(struct orders_reader *r, const struct orders_phrase *last)
+{
+    bool is_sound = r->awarded != 0;
+    POOL_EACH(source, r->sources) is_sound &= source->field > READ_COSTS || source->phrase != NULL;
+    POOL_EACH(phrase, r->phrases) {
+        const bool is_sum = phrase->meaning == PHRASE_AMOUNT && phrase->topic == TOPIC_PAYMENT;
+        if (is_sum) is_sound &= phrase->is_placed && phrase->sentence <= last->sentence;
+        if (is_due_day(phrase) || (is_sum && phrase->is_placed))
+            orders_reader_cite(r, READ_INSTALMENTS, phrase);
+    }
+    if (!is_sound) orders_reader_doubt(r, READ_INSTALMENTS, 0);
+}
+
+/* A settlement with one day for everything has one instalment. In a schedule, the sums after a day
+ * are only parts of the debt, so its days stay unplaced. */
+void payment_reading_add_due_day(struct orders_reader *r)
+{
+    struct operative_part      *p = &r->out->part;
+    const struct orders_phrase *last = NULL;
+    if (p->document_kind != DECIDED_BY_SETTLEMENT || p->instalments.n > 0) return;
+    POOL_EACH(phrase, r->phrases)
+        if (is_due_day(phrase)) last = phrase;
+    if (last == NULL || !sentence_has(r, last, 1, PHRASE_PAYS)) return;
+    const struct dated_sum all = {(int32_t)orders_phrase_value(last, SYMBOL_DATE),
+                                  awarded_sums_total(p->sums)};
+    POOL_EACH(phrase, r->phrases)
+        if (suggests_schedule(r, phrase, all.day)) return;
+    POOL_APPEND(r->pool, p->instalments, &all);
+    cite_single_instalment(r, last);
 }

@@ -102,16 +102,24 @@ static struct text describe(const struct decision_reading *r)
         p->priorities.n == 0            ? "?"
         : p->priorities.all->is_granted ? "1"
                                         : "0");
+    add(&out, " instalments=%s",
+        decision_reading_value(r, READ_INSTALMENTS, 0).state == READING_EMPTY ? "?" : "");
+    POOL_EACH(one, p->instalments) {
+        if (decision_reading_value(r, READ_INSTALMENTS, 0).state == READING_EMPTY) break;
+        add_day(&out, one->day);
+        add(&out, ":%lld", (long long)one->amount / 100);
+    }
     add(&out, " fee_on_debtors=%d", p->is_fee_on_debtors_only);
     add(&out, " lump=%d unread=%zu ", r->is_lump, r->unread.n);
     return out;
 }
 
 /* Each "name=value" of `expected` must have been read, or be empty if that is allowed. */
-static void expect(const char *orders, const char *expected, bool may_be_empty)
+static void expect_in(const char *heading, const char *orders, const char *expected,
+                      bool may_be_empty)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
-    const struct decision_reading       reading = read_paper(HEADING, orders, &pool);
+    const struct decision_reading       reading = read_paper(heading, orders, &pool);
     const struct text                   found = describe(&reading);
     for (const char *at = expected; *at != 0; at += strspn(at, " ")) {
         struct text value = {""}, empty = {""};
@@ -121,6 +129,11 @@ static void expect(const char *orders, const char *expected, bool may_be_empty)
             fail_msg("%s\nexpected%s\nfound%s", orders, value.all, found.all);
         at += strcspn(at, " ");
     }
+}
+
+static void expect(const char *orders, const char *expected, bool may_be_empty)
+{
+    expect_in(HEADING, orders, expected, may_be_empty);
 }
 
 static const char *const patterns[][2] = {
@@ -279,6 +292,105 @@ static void no_trap_gives_a_value(void **state)
     for (size_t i = 0; i < COUNT_OF(traps); i++) expect(traps[i][0], traps[i][1], false);
 }
 
+#define CALCULATION "自2025年12月22日至2026年3月2日按年利率5.4%计算"
+#define RUNS_ON     "，并自2026年3月3日起按年利率5.4%支付利息至还清之日。"
+
+static void the_calculation_of_a_sum_is_no_further_interest(void **state)
+{
+    static const char *const explained[][2] = {
+        {PRINCIPAL "、利息2556元（" CALCULATION "）" RUNS_ON FEE, "periods=[0,年利率5.4%]"},
+        {PRINCIPAL "、利息2556元（" CALCULATION "）。" FEE, "periods="},
+        {PRINCIPAL "、罚息2556元（以本金300000元为基数，按年利率5.4%，自2025年12月22日起计至"
+                   "2026年3月2日），此后按年利率6%计算。" FEE,
+         "periods=[0,年利率6%]"},
+        {PRINCIPAL
+         "、利息930元（自2025年11月21日至12月21日按年利率3.6%计算）、罚息2556元（" CALCULATION
+         "）" RUNS_ON FEE,
+         "periods=[0,年利率5.4%]"}};
+    static const char *const doubtful[] = {
+        PRINCIPAL "、利息2556元，" CALCULATION "。" FEE,
+        PRINCIPAL "及" CALCULATION "的利息2556元" RUNS_ON FEE,
+        PRINCIPAL "及按年利率5.4%计算至2026年3月2日的利息2556元。" FEE,
+        PRINCIPAL "、利息2556元（利息按年利率5.4%计算）。" FEE,
+        PRINCIPAL "及截至2026年3月2日的利息2556元（利息按年利率5.4%计算）。" FEE,
+        PRINCIPAL "、利息2556元（自2025年12月22日起按年利率5.4%计算）。" FEE,
+        PRINCIPAL "、利息930元（罚息" CALCULATION "）。" FEE,
+        PRINCIPAL "、利息930元（自2025年11月21日至12月21日按年利率3.6%计算）、罚息2556元，"
+                  "此后按年利率5.4%计算。" FEE};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(explained); i++) {
+        expect(explained[i][0], explained[i][1], false);
+        expect(explained[i][0], "until=2026-03-02 unread=0", false);
+    }
+    for (size_t i = 0; i < COUNT_OF(doubtful); i++) expect(doubtful[i], "periods=?", false);
+}
+
+static void a_total_of_fees_is_not_added_to_its_parts(void **state)
+{
+    static const char *const fees[][2] = {
+        {"案件受理费4950元，减半收取2475元，保全费1720元，合计诉讼费4195元", "fee=4195 unread=0"},
+        {"案件受理费2475元，保全费1720元，诉讼费4195元", "fee=4195 total=4195"},
+        {"诉讼费3075元（含案件受理费2475元、公告费600元）", "fee=3075 unread=0"},
+        {"诉讼费3075元，包括案件受理费2475元、公告费600元", "fee=3075 unread=0"},
+        {"诉讼费2475元、保全费1720元", "fee=4195"},
+        {"诉讼费3075元，案件受理费2475元，公告费600元", "fee=? total=?"},
+        {"案件受理费2475元，保全费1720元，合计诉讼费4200元", "fee=? total=?"},
+        {"诉讼费3075元（含公告费600元）", "fee=? total=?"},
+        {"案件受理费3075元（含公告费600元）", "fee=? total=?"}};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(fees); i++) {
+        struct text orders = {""};
+        add(&orders, PRINCIPAL "。%s，由被告林晓岚负担。", fees[i][0]);
+        expect(orders.all, fees[i][1], false);
+    }
+}
+
+static void an_unread_sentence_after_the_fee_may_name_its_payee(void **state)
+{
+    (void)state;
+    expect(PRINCIPAL "。" FEE "（该款原告先行垫付，待被告归还借款时一并给付原告）。",
+           "fee=5862 bank=?", false);
+    expect(PRINCIPAL "；被告登报道歉。" FEE, "bank=0", false);
+}
+
+static void a_security_for_the_fee_too_is_not_refused_by_silence(void **state)
+{
+    (void)state;
+    expect(PRINCIPAL "；原告就上述债务及诉讼费对抵押的房产变价受偿。" FEE, "priority=?", false);
+    expect(PRINCIPAL "；上述债务及诉讼费由被告周明远承担连带责任。" FEE, "liable=debtor,?,?",
+           false);
+}
+
+static void interest_after_the_day_that_follows_the_sums_has_no_gap(void **state)
+{
+    (void)state;
+    expect(SUMS "，2026年3月3日以后的利息按年利率5.4%计算至还清之日。" FEE,
+           "periods=[0,年利率5.4%] unread=0", false);
+    expect(SUMS "，2026年3月2日之后的利息按年利率5.4%计算。" FEE, "periods=[0,年利率5.4%]", false);
+    expect(SUMS "，自2026年3月3日次日起按年利率5.4%计算利息。" FEE,
+           "periods=[2026-03-04,年利率5.4%]", false);
+}
+
+static void a_settlement_with_one_day_is_read_and_a_schedule_is_not(void **state)
+{
+#define BY_DAY "被告林晓岚于2026年5月30日前归还原告本金240000元"
+    static const char *const terms[][2] = {
+        {BY_DAY "及利息3300元。" FEE, "principal=240000 interest=3300 liable=debtor,none,none "
+                                      "instalments=2026-05-30:243300 unread=0"},
+        {BY_DAY "；被告林晓岚如未按期付清，原告可就余款申请执行。" FEE,
+         "principal=240000 instalments=2026-05-30:240000"},
+        {BY_DAY "；被告林晓岚如未按期付清，另付违约金5000元。" FEE, "instalments=?"},
+        {BY_DAY "及利息3300元的一半。" FEE, "instalments=?"},
+        {BY_DAY "，于2026年6月30日前支付利息3300元。" FEE, "principal=? instalments=?"},
+        {BY_DAY "；余款另行付清。" FEE, "principal=? instalments=?"},
+        {BY_DAY "，此后每月归还一万。" FEE, "principal=? instalments=?"}};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(terms); i++)
+        expect_in("民事调解书\n（2026）鲁9902民初1号\n原告：示范银行。\n协议如下：\n", terms[i][0],
+                  terms[i][1], false);
+    expect(BY_DAY "。" FEE, "days=? unread=1", false);
+}
+
 static void assert_span(const struct decision_reading *r, struct reading_span span,
                         const char *text)
 {
@@ -425,6 +537,12 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_pattern_is_wholly_read),
         cmocka_unit_test(no_trap_gives_a_value),
+        cmocka_unit_test(the_calculation_of_a_sum_is_no_further_interest),
+        cmocka_unit_test(a_total_of_fees_is_not_added_to_its_parts),
+        cmocka_unit_test(an_unread_sentence_after_the_fee_may_name_its_payee),
+        cmocka_unit_test(a_security_for_the_fee_too_is_not_refused_by_silence),
+        cmocka_unit_test(interest_after_the_day_that_follows_the_sums_has_no_gap),
+        cmocka_unit_test(a_settlement_with_one_day_is_read_and_a_schedule_is_not),
         cmocka_unit_test(values_and_unread_sentences_have_their_words),
         cmocka_unit_test(other_papers_give_no_sums),
         cmocka_unit_test(drawn_values_are_right_or_empty_also_after_an_edit),
