@@ -85,7 +85,8 @@ static const struct operative_part_field fields[] = {
     {MEMBER(FEN, calculated.penalty), .form.key = "calculated_penalty"},
     {MEMBER(FEN, calculated.compound), .form.key = "calculated_compound"},
     {FORM(INTEREST, "runs", "后续利息",
-          .hint = "“按合同约定”含复利。文书写明起算日、基数或利率的，请选“按另定的年利率”。"),
+          .hint = "文书未判复利的，请选“不含复利”，按罚息利率计算。"
+                  "文书写明起算日、基数或利率的，请选“按另定的年利率”。"),
      later_interest_labels},
     {FORM(INTEREST, "periods", "计息分段", TYPED_ROWS, OPTIONAL, .when = &if_named,
           .columns = period_columns, .lines_max = INTEREST_PERIODS_MAX,
@@ -93,7 +94,8 @@ static const struct operative_part_field fields[] = {
               "每段一行：本金或利息、起算日、基数、利率，文书未写明的填“合同”。如：本金 2025-12-22 "
               "300000 月利率3‰上浮50%，或 利息 合同 合同 5.4%。")},
     {MEMBER(CHOICE, interest_end),
-     FORM(INTEREST, "runs_until", "后续利息计至", OPTIONAL, .hint = "不选的，计至实际清偿之日。"),
+     FORM(INTEREST, "runs_until", "后续利息计至", OPTIONAL,
+          .hint = "文书未写明的，计至实际清偿之日。"),
      interest_end_labels},
     {MEMBER(DAY, interest_until),
      FORM(INTEREST, "runs_until_day", "指定日期", TYPED_ANY_DAY, OPTIONAL)},

@@ -128,9 +128,11 @@ class ClickHands:
 
     def enter(self, person, name, entry, has_paper=False):
         [form] = [f for f in person.ask(f"cases/{name}")["forms"] if f["code"] == entry["code"]]
-        labels = {"code": "流程节点",
-                  "on": "开庭日期" if entry["code"] == "hearing" else "发生日期",
-                  **{f["name"]: f["label"] for f in form["fields"]}}
+        is_service = any(f["name"] == "way" and f["is_needed"] for f in form["fields"])
+        day = "开庭日期" if entry["code"] == "hearing" else "送达日期" if is_service else "发生日期"
+        labels = {"code": "流程节点", "on": day, **{f["name"]: f["label"] for f in form["fields"]}}
+        if is_service:
+            entry = entry | {"way": "post", "on": person.ask("session")["today"]} | entry
         self.work(person, f"/cases/{name}", f"court-enter-{entry['code']}",
                   [["press", "补录流程节点"],
                    *(["put", re.escape(labels[key]), str(value)] for key, value in entry.items()),

@@ -191,6 +191,7 @@ class Office:
                  for name in ("principal", "interest", "penalty", "compound")} | {
             "costs": "0", "fee": yuan(suit.halved_fee), "counted_until": str(claim.day - days(1)),
             "runs": "按合同约定", "day_base": str(loan.note.base),
+            "runs_until": "实际清偿之日", "fee_bearers": "各被告",
             **{f"liable.{n}": "还款" if party == BORROWER else "连带责任"
                for n, party in enumerate(loan.party_names, 1)}} | decided
         proposed = {"act": key, **prefilled_values(offered(self.judged(loan), key))}

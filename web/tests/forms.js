@@ -28,3 +28,11 @@ export const fill = async (within, values) => {
   for (const [label, value] of Object.entries(values)) await fillField(form, label, value)
   await form.locator('button[type=submit]').click()
 }
+
+/** Fills the court's open form for a service: by post, today. */
+export const fillService = async (page) => {
+  const form = page.getByRole('dialog', { name: /补录|登记/ })
+  const { today } = await page.evaluate(async () => (await fetch('/api/session')).json())
+  await form.getByLabel('送达方式').selectOption({ label: '邮寄' })
+  await form.getByLabel('送达日期').fill(today)
+}

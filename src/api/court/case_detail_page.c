@@ -62,6 +62,7 @@ static json_t *case_party_json(const struct decoded_suit *c, int party_number)
         PUT_IF_ANY("served_on", docket_entry_date_json(served)),
         PUT_IF_ANY("how", way_of_service_json(served)),
         PUT_IF_ANY("publication", service_entry_publication_json(docket, code, party_number)),
+        PUT_IF(service_entry_was_published(docket, party_number), "was_published", json_true()),
         PUT_IF_ANY("final_publication",
                    service_entry_publication_json(docket, DOCKET_FINAL_SERVED, party_number)),
         PUT_IF(docket_entry_has_code(last, DOCKET_BIT(SERVICE_FAILED)), "failed_on",

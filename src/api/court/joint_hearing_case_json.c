@@ -85,13 +85,16 @@ static json_t *decision_service_dates_json(const struct decoded_suit *c)
         const struct docket_entry *served = court_case_find_entry_since_decision(
             &c->status.progress, DOCKET_BIT(DECISION_SERVED), party->position);
         (void)json_array_append_new(
-            list, JSON_OBJECT_OF(
-                      PUT("party", json_integer(party->position)), PUT("label", party->label),
-                      PUT("role", party->role_name),
-                      PUT_IF(served != NULL, "served_on", docket_entry_event_date(served)),
-                      PUT_IF_ANY("publication", service_entry_publication_json(
-                                                    &c->status.progress.docket,
-                                                    DOCKET_DECISION_SERVED, party->position))));
+            list,
+            JSON_OBJECT_OF(
+                PUT("party", json_integer(party->position)), PUT("label", party->label),
+                PUT("role", party->role_name),
+                PUT_IF(served != NULL, "served_on", docket_entry_event_date(served)),
+                PUT_IF(service_entry_was_published(&c->status.progress.docket, party->position),
+                       "was_published", json_true()),
+                PUT_IF_ANY("publication", service_entry_publication_json(&c->status.progress.docket,
+                                                                         DOCKET_DECISION_SERVED,
+                                                                         party->position))));
     }
     return list;
 }

@@ -97,7 +97,7 @@ static void declare_liability_limit_fields(struct form                          
     static const struct {
         const char *name, *label, *hint;
     } limits[] = {
-        {"max", "最高额", NULL},
+        {"max", "最高额", "文书未设限额的，请填 0。"},
         {"max_principal", "本金最高额", "最高额仅限本金、利息和费用另计的，请改填此项。"}};
     for (size_t i = 0; i < COUNT_OF(limits); i++) {
         DEFER(json_unref) json_t         *label = json_sprintf("%s的%s", d->name, limits[i].label);
@@ -136,6 +136,7 @@ static void declare_defendant_fields(struct form                                
     declare_liability_limit_fields(form, d, initial_values);
 }
 
+/* The offered form requires each verdict, and a released request may lack it. */
 static void declare_collateral_fields(struct form *form, const struct operative_part_form *f)
 {
     for (size_t i = 0; i < f->collateral.n; i++) {
@@ -143,9 +144,11 @@ static void declare_collateral_fields(struct form *form, const struct operative_
         const struct party_form_field_key field = operative_part_form_key("priority", (int)i + 1);
         if (label == NULL) form->failure = GZ_MEMORY;
         else
-            declare_choice_field(
-                form, (struct form_field){field.key, json_string_value(label), .is_optional = true},
-                priority_labels, f->initial_values);
+            declare_choice_field(form,
+                                 (struct form_field){field.key, json_string_value(label),
+                                                     .is_optional = form->body != NULL,
+                                                     .hint = "文书未写明的，请选“不予支持”。"},
+                                 priority_labels, f->initial_values);
     }
     if (f->collateral.n > 0) declare_section(form, f, SECTION_COLLATERAL);
 }
@@ -174,7 +177,7 @@ void operative_part_form_declare_fields(struct form *form, const struct operativ
     if (f->document_kind == DECIDED_BY_SETTLEMENT) declare_section(form, f, SECTION_SETTLEMENT);
     POOL_EACH(d, f->defendants) declare_defendant_fields(form, d, f->initial_values);
     if (f->defendants.n > 1) declare_section(form, f, SECTION_SURETIES);
-    if (f->document_kind == DECIDED_BY_JUDGMENT) declare_collateral_fields(form, f);
+    declare_collateral_fields(form, f);
     declare_prefilled_field(form,
                             &(struct form_field){"other", "其他判项", TYPED_LONG,
                                                  .is_optional = true, .max = OPERATIVE_OTHER_MAX,

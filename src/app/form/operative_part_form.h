@@ -44,7 +44,7 @@ struct operative_part_form {
         struct operative_part_form_defendant *all;
         size_t                                n;
     } defendants;
-    struct collateral_names collateral; /* A judgment has the field `priority.N` for each. */
+    struct collateral_names collateral; /* The form has the field `priority.N` for each. */
 };
 
 /* Adds the fields for a decision's operative part to the form (form_declare_and_read_field). The

@@ -231,6 +231,17 @@ static enum gz_err check_nothing_is_assumed(const struct paper_form *f, const js
     return GZ_OK;
 }
 
+/* Pages of earlier releases send `beside_paper` as 1, and did not ask for these fields. */
+static void require_needed_fields(struct conclusion *c)
+{
+    if (!json_member_is(c->request, "beside_paper", "2")) return;
+    const struct paper_fields fields = paper_form_fields(c->f, c->pool);
+    POOL_EACH(field, fields)
+        if (paper_form_needs(c->f, field, c->part, c->request))
+            form_read_field(&c->answers,
+                            &(struct form_field){field->key, field->label, .type = TYPED_TEXT});
+}
+
 /* Values that nobody has seen beside the paper count as checked only as far as it was read. */
 static enum paper_mark mark_of(const struct paper_form *f, const json_t *request,
                                struct paper_outcome outcome)
@@ -248,6 +259,7 @@ enum gz_err paper_form_conclude(const struct paper_form *f, const json_t *reques
 {
     DEFER(conclusion_fini) struct conclusion c = {f, request, pool, p, .answers.body = request};
     if (!paper_form_request_is_released(request)) TRY(check_nothing_is_assumed(f, request, p, why));
+    require_needed_fields(&c);
     p->outcome = (struct paper_outcome){0};
     const struct paper_doubts doubts = paper_form_doubts(f, p, pool);
     POOL_EACH(doubt, doubts) TRY(add_doubted_value(&c, doubt));

@@ -147,6 +147,13 @@ bool paper_form_is_blank(const json_t *answer)
     return json_string_length(answer) == 0 || strcmp(json_string_value(answer), "0.00") == 0;
 }
 
+/* Such a sum still counts as unread, so the paper contradicts no other value. */
+static bool is_probably_zero(const struct paper_form *f, const struct paper_field *field)
+{
+    if (field->rule == NULL || field->rule->source > READ_COSTS) return false;
+    return (f->reading->sums_without_figure >> field->rule->source & 1) != 0;
+}
+
 static json_t *propose_from_paper(const struct paper_form *f, struct memory_pool *pool)
 {
     const struct operative_part p = paper_form_read_part(f, pool);
@@ -154,10 +161,11 @@ static json_t *propose_from_paper(const struct paper_form *f, struct memory_pool
     const char                 *key;
     json_t                     *answer;
     if (all == NULL || known == NULL) return NULL;
-    json_object_foreach(all, key, answer)
-        if (paper_form_field(f, key).read.state != READING_EMPTY &&
-            json_object_set(known, key, answer) != 0)
-            return NULL;
+    json_object_foreach(all, key, answer) {
+        const struct paper_field field = paper_form_field(f, key);
+        if (field.read.state == READING_EMPTY && !is_probably_zero(f, &field)) continue;
+        if (json_object_set(known, key, answer) != 0) return NULL;
+    }
     if (is_known(f, READ_PERIODS)) interest_period_form_prefill_undated(&p, known);
     if (decision_reading_value(f->reading, READ_DAY_BASE, 0).state == READING_STATED)
         return json_incref(known);

@@ -48,6 +48,11 @@ bool    paper_form_is_blank(const json_t *answer);
 /* Whether the field has the amended part's answer, because the later papers leave it alone. */
 bool paper_form_keeps(const struct paper_form *f, const struct paper_field *field);
 
+/* Whether the field needs an answer although released requests may lack it, because a blank would
+ * decide something that nobody has read. `typed` was read from `request`; both may be NULL. */
+bool paper_form_needs(const struct paper_form *f, const struct paper_field *field,
+                      const struct operative_part *typed, const json_t *request);
+
 /* Joins adjoining words, which the reader cites one by one. */
 struct reading_spans paper_form_words(const struct paper_field *field, struct memory_pool *pool);
 /* Returns the unread sentences. The last one takes in all beyond PAPER_SENTENCES_MAX. */

@@ -58,7 +58,8 @@ static const json_t *initial_value(const struct form *form, const char *key)
 }
 
 static json_t *fields_json(const struct paper_form *f, const struct form *form,
-                           struct paper_fields fields, struct memory_pool *pool)
+                           const struct operative_part *typed, struct paper_fields fields,
+                           struct memory_pool *pool)
 {
     json_t *by_key = json_object();
     POOL_EACH(field, fields) {
@@ -69,7 +70,9 @@ static json_t *fields_json(const struct paper_form *f, const struct form *form,
             json_array_append_new(words, json_of_bytes(paper_form_quote(f, *span)));
         json_object_set_new(by_key, field->key,
                             JSON_OBJECT_OF(PUT("state", state_code(f, field)), PUT("words", words),
-                                           PUT("is_folded", is_folded(f, field, value))));
+                                           PUT("is_folded", is_folded(f, field, value)),
+                                           PUT_IF(paper_form_needs(f, field, typed, form->body),
+                                                  "is_needed", json_true())));
     }
     return by_key;
 }
@@ -176,7 +179,7 @@ json_t *paper_form_json(const struct paper_form *f, const struct form *form,
         PUT_IF(f->is_recognised, "is_recognised", json_true()),
         PUT_IF(is_stated, "statement", f->statement_label), PUT_IF_ANY("notes", notes_json(f)),
         PUT("orders", orders_json(f, fields, sentences)),
-        PUT("fields", fields_json(f, form, fields, &pool)),
+        PUT("fields", fields_json(f, form, typed, fields, &pool)),
         PUT("reasons", reasons_json(form, doubts)), PUT("sentences", sentences_json(f, sentences)),
         PUT("choices", choices_json()));
     return pool_check_for_failed_allocation(&pool) == GZ_OK ? json_incref(json) : NULL;

@@ -18,6 +18,7 @@
 #define FEE       "案件受理费5862元，由被告林晓岚负担。"
 #define WHOLE     PAYS INTEREST LATER GUARANTEE FEE
 #define NEW       "'beside_paper':'1'"
+#define ASKED     "'beside_paper':'2'"
 
 static struct operative_part_form_defendant defendants[] = {{2, "林晓岚", "", LIABLE_UNNAMED},
                                                             {4, "周明远", "", LIABLE_UNNAMED}};
@@ -49,6 +50,7 @@ struct desk {
     struct operative_part      part;
     struct buf                 why;
     json_t                    *known, *body, *page;
+    bool                       has_house; /* The claim has this collateral. */
 };
 
 static void desk_fini(struct desk *d)
@@ -69,9 +71,14 @@ static void open_form(struct desk *d, const char *orders, const struct form_fiel
                    "民事判决书\n（2026）鲁9902民初1号\n原告：示范银行。\n%s%s\n如不服本判决，"
                    "可以上诉。\n\f",
                    orders[0] == 0 ? "" : "判决如下：\n", orders);
-    assert_ok(decision_reading_make(bytes_str(text), &names, &d->pool, &d->reading));
+    static const char  *house = "云汀市槐安路8号房屋";
+    struct reading_case suit = names;
+    suit.collateral = &(struct reading_collateral){.name = house};
+    suit.collateral_n = d->has_house;
+    assert_ok(decision_reading_make(bytes_str(text), &suit, &d->pool, &d->reading));
     d->definition = (struct operative_part_form){
         DECIDED_BY_JUDGMENT, 20804, 360, true, fees, .defendants = {defendants, 2}};
+    d->definition.collateral = (struct collateral_names){&house, d->has_house};
     d->paper.form = &d->definition;
     d->paper.reading = &d->reading;
     d->paper.claim = &claim;
@@ -380,6 +387,75 @@ static void the_bearers_of_no_fee_contradict_nothing(void **state)
     assert_refused(&court, "{" NEW ",'fee_bearers':'各被告'}", "诉讼费的负担人与文书不同");
 }
 
+static bool is_needed(const struct desk *d, const char *key)
+{
+    return json_member_bool(json_object_get(json_object_get(d->page, "fields"), key), "is_needed");
+}
+
+static void an_unread_security_needs_an_answer(void **state)
+{
+    DEFER(desk_fini) struct desk d = {.has_house = true}, silent = {.has_house = true};
+    (void)state;
+    open_form(&d, PAYS "；二、原告对被告抵押的槐安路8号房产（权证第1号）享有优先受偿权。" FEE,
+              bank_fees);
+    json_object_set_new(d.known, "liable.4", json_string("不承担责任"));
+    assert_true(is_needed(&d, "priority.1"));
+    assert_refused(&d, "{" ASKED ",'sentence.1':'held'}", "房屋的优先受偿权”未填写");
+    assert_confirmed(&d,
+                     "{" ASKED ",'sentence.1':'held',"
+                     "'priority.1':'支持'}",
+                     1);
+    assert_true(operative_part_grants_priority(&d.part, 1));
+    assert_confirmed(&d, "{" NEW ",'sentence.1':'held','priority.1':''}", 1);
+    assert_int_equal(d.part.priorities.n, 0);
+
+    open_form(&silent, WHOLE, bank_fees);
+    assert_has(silent.known, "{'priority.1':'不予支持'}");
+    assert_confirmed(&silent, "{" ASKED "}", 0);
+}
+
+static void each_unread_field_whose_blank_would_decide_needs_an_answer(void **state)
+{
+    static const char *const answers[][2] = {
+        {"runs_until", "实际清偿之日"}, {"fee_bearers", "各被告"}, {"recourse", "不分先后"},
+        {"priority.1", "支持"},         {"damages", "0"},          {"max.4", "0"}};
+    DEFER(desk_fini) struct desk d = {.has_house = true};
+    (void)state;
+    open_form(&d, PAYS "，息金另算，违约金酌付；二、周明远以五万为限担责。受理费酌定。", bank_fees);
+    json_object_update_new(d.known, read_quoted("{" ASKED "," REST ",'sentence.1':'held',"
+                                                "'sentence.2':'held','sentence.3':'held'}"));
+    json_object_update_new(
+        d.known, read_quoted("{'runs':'按合同约定','counted_until':'2026-03-02','fee':'9'}"));
+    for (size_t i = 0; i < COUNT_OF(answers); i++)
+        json_object_set_new(d.known, answers[i][0], json_string(answers[i][1]));
+    assert_confirmed(&d, "{}", 3);
+    for (size_t i = 0; i < COUNT_OF(answers); i++) {
+        char blank[64];
+        (void)snprintf(blank, sizeof blank, "{'%s':''}", answers[i][0]);
+        assert_refused(&d, blank, "未填写");
+        assert_true(is_needed(&d, answers[i][0]));
+    }
+    assert_confirmed(&d, "{'max.4':'','max_principal.4':'50000'}", 3);
+    assert_confirmed(&d, "{'runs':'不再计息','runs_until':''}", 3);
+    assert_confirmed(&d, "{'liable.4':'不承担责任','max.4':'','recourse':'','fee_bearers':''}", 3);
+}
+
+static void sums_without_a_figure_are_proposed_as_zero(void **state)
+{
+#define AS_BOOKED PAYS "及利息930元，其后本金的罚息据实计算"
+    DEFER(desk_fini) struct desk d = {0}, figure = {0}, costs = {0};
+    (void)state;
+    open_form(&d, AS_BOOKED "。" FEE, bank_fees);
+    assert_has(d.known, "{'penalty':'0.00','compound':'0.00','costs':'0.00','runs':null}");
+    /* The paper does not say so, and contradicts no other sum. */
+    assert_confirmed(&d, "{'penalty':'3195','runs':'不再计息','liable.4':'不承担责任'}", 1);
+    assert_false(paper_outcome_has(d.part.outcome, REMARK_UNEXPLAINED));
+    open_form(&figure, AS_BOOKED "，另付1260元。" FEE, bank_fees);
+    assert_has(figure.known, "{'penalty':null,'compound':null,'costs':null}");
+    open_form(&costs, AS_BOOKED "，律师费凭票支付。" FEE, bank_fees);
+    assert_has(costs.known, "{'penalty':'0.00','costs':null}");
+}
+
 /* The first judgment has this order in words that the reader does not know. */
 #define OWN_WORDS "二、周明远就前述欠款与借款人一体担责。"
 
@@ -441,6 +517,9 @@ int main(void)
         cmocka_unit_test(interest_beyond_the_claim_needs_a_reason),
         cmocka_unit_test(an_unread_limit_of_two_sureties_is_not_given_to_each_unasked),
         cmocka_unit_test(a_liability_beyond_the_claim_needs_a_reason),
+        cmocka_unit_test(an_unread_security_needs_an_answer),
+        cmocka_unit_test(each_unread_field_whose_blank_would_decide_needs_an_answer),
+        cmocka_unit_test(sums_without_a_figure_are_proposed_as_zero),
         cmocka_unit_test(the_bearers_of_no_fee_contradict_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;

@@ -2,6 +2,7 @@
 // case up, and the higher court opens it. tests/web/test_appeal.py files the suit.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
+import { fillService } from '../forms.js'
 import { checkPhone, download, pdfText, sees, tap } from '../party.js'
 import { COURT, checkPage, closeBrowser, openBrowser, openPage, sendNow, signIn } from '../world.js'
 
@@ -24,6 +25,7 @@ const appeals = (page) => page.getByRole('region', { name: '上诉', exact: true
 const record = (page, within, button) =>
   sendNow(page, async () => {
     await tap(within, button)
+    if (button.endsWith('送达')) await fillService(page)
     await tap(page.getByRole('dialog'), /^登记$/)
   })
 

@@ -2,6 +2,7 @@
 // suit's reference, opens what it needs, and returns once the server has the result.
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
+import { fillService } from '../forms.js'
 import { reloadUntil } from '../wait.js'
 import { COURT, checkPage, sendNow } from '../world.js'
 import { heading, narrow, press } from './calls.js'
@@ -45,7 +46,7 @@ export const serve = async (clerk, reference, name) => {
     .getByRole('row', { name })
     .filter({ has: clerk.locator(`a[href*="/${reference}/"]`) })
   await press(row, '登记送达')
-  await sheet(clerk).getByLabel('送达日期').fill(day(0))
+  await fillService(clerk)
   await sendNow(clerk, () => press(sheet(clerk), '登记送达'))
   await row.waitFor({ state: 'detached' })
 }
@@ -265,6 +266,7 @@ export const rejectChallenge = async (judge, clerk, reference, name, scan) => {
   await open(clerk, reference)
   const row = region(clerk, '管辖裁定').getByRole('row', { name })
   await press(row, '登记裁定送达')
+  await fillService(clerk)
   await sendNow(clerk, () => press(sheet(clerk), '登记'))
   await row.getByText('未送达').waitFor({ state: 'detached' })
   await checkPage(clerk, 'court-ruling')
@@ -297,6 +299,7 @@ export const serveJudgment = async (clerk, reference, name) => {
   await open(clerk, reference)
   const row = clerk.getByRole('table', { name: '送达' }).getByRole('row', { name })
   await press(row, '登记送达')
+  await fillService(clerk)
   await sendNow(clerk, () => press(sheet(clerk), '登记'))
   await row.getByText('未送达').waitFor({ state: 'detached' })
 }

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { addStaff } from '../filer.js'
+import { fillService } from '../forms.js'
 import * as world from '../world.js'
 import { heading, narrow } from './calls.js'
 import { SCAN, day, must, press, push, until } from './mending.js'
@@ -102,10 +103,12 @@ export const playCourtSide = (loan, register) => {
     await heading(judge, /^判决尚未生效：未送达.*银行/)
     await clerk.reload()
     await press(rowOf(clerk, /银行/), '登记送达')
+    await fillService(clerk)
     await press(sheet(clerk), /^登记$/)
     await press(heldActs(clerk), '撤销')
     await press(rowOf(clerk, /银行/), '登记送达')
-    await enters(clerk, { 说明: '电子送达' })
+    await fillService(clerk)
+    await enters(clerk, { 送达方式: '电子' })
     await heading(clerk, '判决尚未生效：未送达林晓蓝')
     await until(() => bankMayAppeal(loan), "the bank's last day")
     await checkPage(clerk, 'court-judgment')
@@ -124,6 +127,7 @@ export const playCourtSide = (loan, register) => {
     await enters(clerk, { 流程节点: '变更审理程序', 结果: '小额诉讼程序' })
     for (const name of [/银行/, '林晓蓝']) {
       await press(rowOf(clerk, name), '登记送达')
+      await fillService(clerk)
       await enters(clerk)
     }
     await heading(clerk, /生效，待法官确认$/)

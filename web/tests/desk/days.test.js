@@ -112,7 +112,7 @@ test('a suit that was handed in at the counter is followed on paper', async () =
   await yu.getByRole('option', { name: '已申请执行' }).waitFor()
   await press(days(yu), '登记')
 
-  await enter('收到判决书', { 收到日: day(3), 受送达人: '本行', 证明材料: SCAN })
+  await enter('收到判决书', { 收到日: day(3), 受送达人: '本行', 送达方式: '邮寄', 证明材料: SCAN })
   const appeal = days(yu).locator('.day', { hasText: '决定是否上诉' })
   const before = await appeal.locator('.when').innerText()
   await act(entry(yu, '收到判决书'), '更正', { 收到日: day(14), 理由: '看错了签收日' })

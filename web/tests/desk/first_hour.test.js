@@ -237,7 +237,12 @@ part('weeks later, a judgment in other words leads to the enforcement applicatio
     案号: '（2027）鲁9902民初7号',
     证明材料: paper('通知.pdf'),
   })
-  await enter('收到判决书', { 收到日: day(20), 受送达人: '本行', 证明材料: paper('判决书.pdf') })
+  await enter('收到判决书', {
+    收到日: day(20),
+    受送达人: '本行',
+    送达方式: '邮寄',
+    证明材料: paper('判决书.pdf'),
+  })
   const judgment = region(officer, '判决')
   await tap(judgment, '登记判项')
   assert.equal(await judgment.getByLabel('本金', { exact: true }).inputValue(), '200,000.00')

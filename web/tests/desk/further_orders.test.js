@@ -61,6 +61,8 @@ testIn(
     await part.getByRole('radio', { name: /^不影响/ }).check()
     for (const sum of ['利息', '罚息', '复利'])
       await part.getByLabel(sum, { exact: true }).fill('0')
+    for (const item of [1, 2])
+      await part.locator(`[data-key="priority.${item}"]`).getByLabel('不予支持').check()
     await part.getByLabel('履行天数的理由').fill('以补正裁定为准')
     await tap(part, '确认判项')
     const isMarked = async (within) => {

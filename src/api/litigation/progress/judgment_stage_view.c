@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "api/litigation/progress/post_judgment_stage_views.h"
+#include "app/litigation/judged/open_priorities.h"
 #include "app/litigation/history/agreed_repayment_plan.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/paper_doubts.h"
@@ -91,6 +92,11 @@ static void add_rows_for_collateral(const struct filed_claim    *claim,
                                             claim->collateral.all[one->item - 1], "：",
                                             priority_labels[one->is_granted], "is_less",
                                             !one->is_granted));
+    for (size_t i = 0; i < claim->collateral.n; i++)
+        if (open_priorities_include(part, (int)i + 1))
+            post_judgment_stage_add_labelled_row(
+                stage, "优先受偿",
+                json_sprintf("%s：未登记，请对照文书更正登记", claim->collateral.all[i]));
     if (part->is_collateral_first)
         json_array_append_new(stage->facts,
                               json_pack("{s:s, s:s, s:b}", "name", "实现担保的顺序", "says",

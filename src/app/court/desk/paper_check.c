@@ -27,7 +27,9 @@ void paper_check_init(struct paper_check *check, const struct case_with_defendan
     definition.fee_fields = ancillary_form_fee_fields(definition.document_kind);
     definition.last_fields = ancillary_form_last_fields(definition.document_kind);
     definition.other_hint = "其他栏目没有的判项，请照文书填写，每项一行。";
-    definition.collateral = ancillary_form_collateral(c, pool);
+    /* A court's 调解书 prints a priority only in the words of its other orders. */
+    if (definition.document_kind == DECIDED_BY_JUDGMENT)
+        definition.collateral = ancillary_form_collateral(c, pool);
     POOL_EACH(one, c->decoded.filing.parties) {
         const struct operative_part_form_defendant d = {one->position, one->label, "",
                                                         LIABLE_UNNAMED};

@@ -155,3 +155,10 @@ json_t *service_entry_publication_json(const struct docket *d, enum docket_entry
         PUT_IF_ANY("published_on", json_of_date_unless_unset(e->published_on)),
         PUT_IF_ANY("ends_on", json_of_date_unless_unset(service_end_of_publication(d, e))));
 }
+
+bool service_entry_was_published(const struct docket *d, int party_number)
+{
+    const struct docket_entry *served = docket_find_last_entry(d, DOCKET_BIT(SERVED), party_number);
+    if (service_find_publication(d, DOCKET_SERVED, party_number) != NULL) return true;
+    return served != NULL && is_by_publication(served);
+}

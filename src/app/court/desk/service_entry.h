@@ -17,3 +17,5 @@ enum gz_err service_entry_complete_reported(const struct docket       *d,
  */
 json_t *service_entry_publication_json(const struct docket *d, enum docket_entry_code code,
                                        int party_number);
+/* Whether the complaint reached the party, or is to reach him, by publication. */
+bool    service_entry_was_published(const struct docket *d, int party_number);

@@ -6,6 +6,7 @@ app_sources += files(
   'judgment_debt_summary.c',
   'judgment_forms.c',
   'officer_form.c',
+  'open_priorities.c',
   'enforcement_requests.c',
   'court_settlement_from_plan.c',
   'parse_operative_part_form.c',

@@ -363,9 +363,21 @@ bool officer_form_adopts_court_part(struct officer_form *f, const json_t *reques
     return false;
 }
 
+/* A statement grants the priority in the complaint's words. Only pages also get it for each item,
+ * because a released program refuses it by changing these words. */
+static void add_stated_priorities(struct officer_form *f)
+{
+    const struct filed_claim *claim = &f->suit->debt->claim;
+    if (strstr(json_member_str(f->statement, "other"), claim->collateral_claim) == NULL) return;
+    for (size_t i = 0; i < claim->collateral.n; i++)
+        json_member_set(f->statement, operative_part_form_key("priority", (int)i + 1).key,
+                        bytes_str(priority_labels[true]));
+}
+
 json_t *officer_form_json(struct officer_form *f, const json_t *request)
 {
     if (f->beside.form.statement_label == NULL) f->beside.form.statement = NULL;
+    add_stated_priorities(f);
     if (propose_values(f) != GZ_OK) return NULL;
     const bool is_opening = paper_form_request_is_released(request);
 

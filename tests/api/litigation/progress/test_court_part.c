@@ -377,6 +377,22 @@ static void the_officer_enters_a_refused_priority_by_hand(void **state)
     assert_stage_has(&d, "优先受偿权与法院的判项不同。实现担保的顺序与法院的判项不同。");
 }
 
+static void a_security_without_an_answer_is_shown_as_unknown(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_secured(state);
+    take_step(&d, enter_judgment, "{'fee':'0','other':'','priority.1':'支持'}");
+    assert_stage_has(&d, "货车：未登记");
+}
+
+static void a_settlement_has_an_answer_for_each_security(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_secured(state);
+    take_step(&d, enter_court_settlement,
+              "{'runs':'不再计息','delay':'照计','other':'','priority.1':'支持',"
+              "'priority.2':'不予支持'}");
+    assert_stage_has(&d, "房屋：支持");
+}
+
 static void further_orders_stay_with_the_entry_and_nothing_is_green(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
@@ -661,6 +677,8 @@ int main(int argc, char **argv)
         INSTALLED_TEST(only_a_compared_judgment_for_the_whole_claim_is_a_full_win),
         INSTALLED_TEST(a_correction_puts_the_waived_appeal_in_doubt),
         INSTALLED_TEST(the_officer_enters_a_refused_priority_by_hand),
+        INSTALLED_TEST(a_security_without_an_answer_is_shown_as_unknown),
+        INSTALLED_TEST(a_settlement_has_an_answer_for_each_security),
         INSTALLED_TEST(further_orders_stay_with_the_entry_and_nothing_is_green),
         INSTALLED_TEST(the_page_says_what_the_court_has_compared),
         INSTALLED_TEST(foreign_data_fill_in_no_form)};

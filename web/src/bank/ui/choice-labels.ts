@@ -15,6 +15,8 @@ const LABELS = new Map([
   ['只用于这家支行', '仅本支行'],
   ['用于本行所有支行', '本行所有支行'],
   ['另一件', '另案'],
+  ['按合同约定', '按合同约定，含复利'],
+  ['按合同罚息利率，不计复利', '按合同约定，不含复利'],
 ])
 
 export const choiceLabel = (value: string): string => LABELS.get(value) ?? value

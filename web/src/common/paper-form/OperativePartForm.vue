@@ -50,7 +50,7 @@ const fillByStatement = (isOn: boolean) => {
 const fields = computed(() => askedFields(props.form.fields, values))
 const answersTo = (keys: { key: string }[]): Values => ({
   ...Object.fromEntries(keys.map(({ key }) => [key, values[key] ?? ''])),
-  beside_paper: '1',
+  beside_paper: '2',
   ...(isByStatement.value && { by_statement: '1' }),
 })
 const isEdited = computed(() =>
@@ -64,7 +64,9 @@ const sentences = computed(() => result.value?.sentences ?? [])
 const doubts = computed(() => result.value?.reasons ?? [])
 const doubtOf = ({ key }: Field) => doubts.value.find((doubt) => doubt.field === key)
 const isBlank = ({ key }: { key: string }) => !values[key]?.trim()
-const missing = computed(() => fields.value.filter((field) => !field.optional && isBlank(field)))
+/** An optional field is required where its blank would decide what nobody has read. */
+const isRequired = ({ key, optional }: Field) => !optional || !!result.value?.fields[key]?.is_needed
+const missing = computed(() => fields.value.filter((field) => isRequired(field) && isBlank(field)))
 const unanswered = computed(() =>
   [...sentences.value, ...missing.value, ...doubts.value].filter(isBlank),
 )
@@ -202,7 +204,7 @@ defineExpose({ isEdited })
           v-model="values[field.key]!"
           v-model:reason="values[`reason.${field.key}`]"
           :data-key="field.key"
-          :field="field"
+          :field="{ ...field, optional: !isRequired(field) }"
           :reading="result?.state === 'read' ? result.fields[field.key] : undefined"
           :doubt="doubtOf(field)"
           :is-refused="isRefused(field)"

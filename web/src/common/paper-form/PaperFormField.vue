@@ -20,7 +20,10 @@ const REASON_MAX = 200
 const isPeriods = computed(() => props.field.key === 'periods')
 /** Only a paper that names no days may leave them empty. */
 const isDays = computed(() => props.field.key === 'days')
-const isUnread = computed(() => props.reading?.state === 'empty' && !props.reading.is_folded)
+const isUnread = computed(
+  () => props.reading?.state === 'empty' && (!props.reading.is_folded || !props.field.optional),
+)
+const isProposedZero = computed(() => props.field.known === '0.00' && value.value === '0.00')
 const isFromPaper = computed(() => ['read', 'silent'].includes(props.reading?.state ?? ''))
 /** A value from the paper needs no advice on typing it. */
 const shownField = computed(() => ({
@@ -39,6 +42,7 @@ const shownField = computed(() => ({
         <StatusBadge v-else-if="isUnread && !value" tone="warn" plain>{{
           field.kind === 'money' ? '未读出，文书没有的填 0' : '未读出，请对照文书'
         }}</StatusBadge>
+        <span v-else-if="isUnread && isProposedZero" class="note">文书中未见此项金额</span>
         <span v-else-if="reading?.state === 'silent'" class="note">文书未写明</span>
       </template>
     </FormField>

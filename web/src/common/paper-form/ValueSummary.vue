@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { choiceLabel } from '../../bank/ui/choice-labels'
 import type { Field, Values } from '../../bank/ui/types'
 import { longDate } from '../format'
 import { describeInterestPeriod, parseInterestPeriods } from './interest-periods'
@@ -8,6 +9,7 @@ const props = defineProps<{ fields: Field[]; values: Values }>()
 const describe = ({ key, kind }: Field) => {
   const text = props.values[key] ?? ''
   if (key === 'periods') return parseInterestPeriods(text).map(describeInterestPeriod).join('\n')
+  if (kind === 'choice') return choiceLabel(text)
   return kind === 'money' ? `${text} 元` : kind === 'date' ? longDate(text) : text
 }
 </script>

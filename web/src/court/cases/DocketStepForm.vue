@@ -28,17 +28,6 @@ const emit = defineEmits<{
   mediate: []
   close: []
 }>()
-const today = session.value?.today ?? ''
-const code = ref(props.known.code)
-const input = reactive<Record<string, string | number>>({ on: today, ...props.known })
-const paper = ref<File>()
-const form = computed(() => props.forms.find((f) => f.code === code.value))
-const isHearing = computed(() => code.value === 'hearing')
-watch(code, () => {
-  for (const name of Object.keys(input)) delete input[name]
-  paper.value = undefined
-  input.on = isHearing.value ? '' : today
-})
 /**
  * The docket steps that record service of a document and start a time limit whose length depends on
  * whether the party is domiciled in mainland China.
@@ -50,10 +39,40 @@ const SERVICE_STEP_CODES = [
   'appeal_served',
   'final_served',
 ]
+const today = session.value?.today ?? ''
+const code = ref(props.known.code)
+const isService = computed(() => SERVICE_STEP_CODES.includes(code.value))
+const isHearing = computed(() => code.value === 'hearing')
+/** Periods run from the day of a service, so it is typed from its receipt. */
+const presetDay = () => (isHearing.value || isService.value ? '' : today)
+const input = reactive<Record<string, string | number>>({ on: presetDay(), ...props.known })
+const paper = ref<File>()
+const form = computed(() => props.forms.find((f) => f.code === code.value))
+watch(code, () => {
+  for (const name of Object.keys(input)) delete input[name]
+  paper.value = undefined
+  input.on = presetDay()
+})
+const servedParty = computed(() =>
+  isService.value ? props.parties.find((p) => `${p.place}` === `${input.party}`) : undefined,
+)
+/** A party whose complaint was published usually gets the later papers so too, except a 调解书. */
+const expectsPublication = computed(
+  () =>
+    !!servedParty.value?.was_published &&
+    !servedParty.value.publication?.published_on &&
+    props.courtCase.decision?.word !== '调解书',
+)
+watch(
+  expectsPublication,
+  (now, before) => {
+    if (now) input.way ||= 'publication'
+    else if (before) delete input.way
+  },
+  { immediate: true },
+)
 const partyWithUnknownDomicile = computed(() =>
-  SERVICE_STEP_CODES.includes(code.value)
-    ? props.parties.find((p) => `${p.place}` === `${input.party}` && p.domicile_question)
-    : undefined,
+  servedParty.value?.domicile_question ? servedParty.value : undefined,
 )
 const domicile = ref('')
 watch(
@@ -151,7 +170,7 @@ useKeyboardShortcuts({ Escape: () => emit('close') })
       >
       <template v-if="form">
         <label v-if="hasOwnDay"
-          >{{ isHearing || code === 'heard' ? '开庭日期' : '发生日期'
+          >{{ isHearing || code === 'heard' ? '开庭日期' : isService ? '送达日期' : '发生日期'
           }}<DayField v-model="input.on" :latest="isHearing ? undefined : today"
         /></label>
         <label v-for="f in fields" :key="f.name" :class="{ wide: f.name === 'text' }"

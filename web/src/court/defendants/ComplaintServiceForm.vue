@@ -48,8 +48,8 @@ const recordServiceOfComplaint = () => {
   >
     <div class="fields">
       <label
-        >送达方式（选填）<select v-model="way">
-          <option value="">不选</option>
+        >送达方式<select v-model="way">
+          <option value="" disabled>请选择</option>
           <option v-for="(word, method) in SERVICE_METHODS" :key="method" :value="method">
             {{ word }}
           </option>
@@ -64,7 +64,7 @@ const recordServiceOfComplaint = () => {
       />
     </div>
     <template #send>
-      <el-button type="primary" native-type="submit" :disabled="!on">登记送达</el-button>
+      <el-button type="primary" native-type="submit" :disabled="!on || !way">登记送达</el-button>
       <el-button @click="$emit('close')">取消</el-button>
     </template>
   </ActionFormPanel>

@@ -22,7 +22,7 @@ import {
 } from '../cases/service'
 
 /**
- * Records the service of the selected cases' judgments. No row is prefilled, because appeal periods
+ * Records the service of the selected cases' judgments. No day is prefilled, because appeal periods
  * run from these dates. Each row is a separate docket entry, and a refused row keeps its input and
  * shows the reason.
  */
@@ -41,7 +41,8 @@ const groups = computed(() =>
       rows: courtCase.judgment!.parties.map((party) => {
         const key = `${caseKeyString(courtCase)}/${party.party}`
         const isEntered = !!(party.served_on ?? party.publication?.published_on)
-        return { ...party, ...typed.get(key), key, isEntered }
+        const method = party.was_published ? 'publication' : ''
+        return { ...party, method, ...typed.get(key), key, isEntered }
       }),
     })),
 )
@@ -68,8 +69,11 @@ const FILLS = [
   ['原告', (role: string) => role === 'plaintiff'],
   ['其他当事人', (role: string) => role !== 'plaintiff'],
 ] as const
+/** A party whose complaint was published gets another way only in his own row. */
 const fillRowsForRole = (fits: (role: string) => boolean) => {
-  for (const row of unservedRows.value) if (fits(row.role)) editServiceRow(row.key, { ...common })
+  for (const row of unservedRows.value)
+    if (fits(row.role) && (!row.was_published || common.method === 'publication'))
+      editServiceRow(row.key, { ...common })
 }
 
 const isSending = ref(false)
@@ -78,6 +82,7 @@ const recordServiceOnParty = async (
   courtCase: JointHearingCase,
   row: ServiceDateAndMethod & { key: string; party: number },
 ) => {
+  if (!row.method) return void refusals.set(row.key, '请选择送达方式')
   const step = { code: 'decision_served', party: row.party, ...serviceMembers(row.on!, row.method) }
   try {
     await postJson(`/api${casePagePath(courtCase)}/docket`, step)
@@ -124,7 +129,7 @@ const selectedOptionValue = (event: Event) => (event.target as HTMLSelectElement
       <el-button
         v-for="[name, fits] in FILLS"
         :key="name"
-        :disabled="!common.on || isSending"
+        :disabled="!common.on || !common.method || isSending"
         @click="fillRowsForRole(fits)"
         >填入{{ name }}</el-button
       >
@@ -170,11 +175,11 @@ const selectedOptionValue = (event: Event) => (event.target as HTMLSelectElement
             </td>
             <td>
               <select
-                :value="row.method ?? ''"
+                :value="row.method"
                 :aria-label="`${row.label}的送达方式`"
                 @change="editServiceRow(row.key, { method: selectedOptionValue($event) })"
               >
-                <option value="">未填</option>
+                <option value="" disabled>请选择</option>
                 <option v-for="(word, method) in SERVICE_METHODS" :key="method" :value="method">
                   {{ word }}
                 </option>

@@ -12,6 +12,7 @@
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/motion/kinds/enforcement_attachments.h"
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
+#include "app/litigation/motion/kinds/enforcement_securities.h"
 #include "app/litigation/history/unknown_days.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
@@ -170,6 +171,7 @@ static enum gz_err build_enforcement_form(struct motion_builder *d)
     TRY(enforcement_application_read_debt(d));
     int64_t overdue = d->debt.owed.overdue;
     bool    is_provisional = d->debt.calculated.stop != NULL;
+    TRY(enforcement_securities_ask(d, d));
     TRY(enforcement_claim_check_other_loans(d, &overdue, &is_provisional));
     const json_int_t licence = enforcement_attachments_licence(d);
     if (licence > 0) motion_watch_fact_for_changes(d, "营业执照", json_integer(licence));
@@ -508,10 +510,25 @@ static void warn_about_title(struct motion_builder *d)
                    "申请书缺少二审法院或二审案号：请在“期限”中登记“二审裁判结果”后重新起草。"));
 }
 
+static enum gz_err write_requests(struct motion_builder *d, json_t **out)
+{
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct operative_part               part;
+    struct judgment_debt_summary        answered = d->debt; /* It borrows everything. */
+    enforcement_securities_apply(d, &pool, &part);
+    TRY(pool_check_for_failed_allocation(&pool));
+    answered.operative_part = &part;
+    if (answered.owed.overdue < answered.owed.total)
+        return enforcement_requests_for_overdue_instalments(&answered, out);
+    const enum gz_err e = enforcement_requests_write_sentences(&answered);
+    *out = answered.orders;
+    return e;
+}
+
 enum gz_err enforcement_application_make_claim(struct motion_builder    *d,
                                                struct enforcement_claim *out)
 {
-    DEFER(json_unref) json_t *sheet = NULL, *arrears = NULL;
+    DEFER(json_unref) json_t *sheet = NULL, *requests = NULL;
     TRY(calculate_requested_sum(d, &out->amount));
     if (d->debt.operative_part->further_orders[0] != 0)
         motion_add_reviewer_warning(
@@ -524,9 +541,8 @@ enum gz_err enforcement_application_make_claim(struct motion_builder    *d,
     out->numbers = list_respondent_numbers(d);
     show_debt_figures_to_reviewer(d, out->amount);
     add_payments_to_claim(d, out);
-    if (d->debt.owed.overdue < d->debt.owed.total)
-        TRY(enforcement_requests_for_overdue_instalments(&d->debt, &arrears));
-    out->requests = strip_final_punctuation(arrears != NULL ? arrears : d->debt.orders);
+    TRY(write_requests(d, &requests));
+    out->requests = strip_final_punctuation(requests);
     TRY(reserve_omitted_delay(d, out->requests));
     TRY(enforcement_sheet_make(d, out->amount, &sheet));
     out->sheet_titles = json_pack("[s]", ENFORCEMENT_SHEET_TITLE);

@@ -3,6 +3,7 @@
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/shared_case.h"
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
+#include "app/litigation/motion/kinds/enforcement_securities.h"
 #include "app/litigation/motion/motion_state_transition.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
@@ -93,8 +94,12 @@ static enum gz_err read_other_loan(const struct motion_builder *d, const struct 
     TRY(loan_history_build_beside(l, &s->loaded, &s->facts, d->context->history, &s->history));
     s->suit = (struct motion_suit_context){l,         &o->row,    &s->loaded,
                                            &s->facts, s->history, .today = d->context->today};
-    o->builder = (struct motion_builder){&s->suit, d->day, .dependencies = json_object(),
-                                         .text = json_incref(d->text), .why = &o->why};
+    o->builder = (struct motion_builder){&s->suit,
+                                         d->day,
+                                         .dependencies = json_object(),
+                                         .values = json_incref(d->values),
+                                         .text = json_incref(d->text),
+                                         .why = &o->why};
     TRY(court_case_file_of_suit(o->builder.context, &o->builder.file));
     const enum gz_err e = enforcement_application_read_debt(&o->builder);
     /* The application cites the decision by the number that its own loan has. */
@@ -133,6 +138,7 @@ enum gz_err enforcement_claim_check_other_loans(struct motion_builder *d, int64_
         TRY(read_other_loan(d, loan, &o));
         TRY(json_append(watched, watched_facts_of(&o)));
         if (o.why.n > 0) continue;
+        TRY(enforcement_securities_ask(d, &o.builder));
         *overdue += o.builder.debt.owed.overdue;
         *is_provisional |= o.builder.debt.calculated.stop != NULL;
     }

@@ -5,6 +5,7 @@ app_sources += files(
   'court_case_file.c',
   'enforcement_application.c',
   'enforcement_claim.c',
+  'enforcement_securities.c',
   'enforcement_attachments.c',
   'enforcement_calculation_sheet.c',
   'further_evidence_motion.c',

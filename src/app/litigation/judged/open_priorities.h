@@ -1,0 +1,8 @@
+/* A claimed security about which an operative part says nothing. Released requests and confirmed
+ * balances leave such items. Their priority (优先受偿权) is unknown, and not refused.
+ * LAW 民法典#410 */
+#pragma once
+#include "litigation/judged/operative_part.h"
+
+/* `item` counts from 1, in the order of the complaint. */
+bool open_priorities_include(const struct operative_part *p, int item);
