@@ -1,11 +1,11 @@
 #include "document/pdf_join_and_split.h"
 
-#include <qpdf/qpdf-c.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/content_type.h"
 #include "document/jpeg_header.h"
+#include "document/pdf_annotation.h"
 #include "document/pdf_surface.h"
 
 enum { A4_WIDTH = 595, A4_HEIGHT = 842, MARGIN = 28, DOTS_PER_INCH = 150, POINTS_PER_INCH = 72 };
@@ -52,6 +52,7 @@ static enum gz_err open_png(struct bytes png, cairo_surface_t **out)
         read_big_endian_u16(png.p + 22) > PICTURE_SIDE_MAX)
         return GZ_LIMIT;
     *out = cairo_image_surface_create_from_png_stream(feed_png_bytes_to_cairo, &png);
+    if (cairo_surface_status(*out) == CAIRO_STATUS_NO_MEMORY) return GZ_MEMORY;
     return cairo_surface_status(*out) == CAIRO_STATUS_SUCCESS ? GZ_OK : GZ_MALFORMED;
 }
 
@@ -91,52 +92,40 @@ static void draw_image_on_page(cairo_surface_t *page, cairo_surface_t *picture, 
 
 /* --- Copying pages between PDFs --------------------------------------------------------------- */
 
-static void close_qpdf_document(qpdf_data *q)
+/* Opens a PDF whose pages are to be copied into another. */
+static enum gz_err open_source(struct bytes pdf, qpdf_data *out, size_t *pages)
 {
-    if (*q != NULL) qpdf_cleanup(q);
-}
-
-static qpdf_data open_pdf(struct bytes pdf)
-{
-    qpdf_data q = qpdf_init();
-    qpdf_set_suppress_warnings(q, QPDF_TRUE);
-    qpdf_silence_errors(q);
-    const QPDF_ERROR_CODE e = pdf.n == 0
-                                  ? qpdf_empty_pdf(q)
-                                  : qpdf_read_memory(q, "paper", (const char *)pdf.p, pdf.n, NULL);
-    if ((e & QPDF_ERRORS) != 0) qpdf_cleanup(&q);
-    return q;
+    TRY(pdf_document_open(pdf, out));
+    return pdf_annotation_flatten_all(*out, pages);
 }
 
 /* Appends pages [from, until) of `source`, which must stay open until `target` is written. */
-static enum gz_err copy_pdf_pages(qpdf_data target, qpdf_data source, int from, int until)
+static enum gz_err copy_pdf_pages(qpdf_data target, qpdf_data source, size_t from, size_t until)
 {
-    for (int i = from; i < until; i++) {
-        const qpdf_oh page = qpdf_get_page_n(source, (size_t)i);
-        if ((qpdf_add_page(target, source, page, QPDF_FALSE) & QPDF_ERRORS) != 0)
-            return GZ_MALFORMED;
+    for (size_t i = from; i < until; i++) {
+        (void)qpdf_add_page(target, source, qpdf_get_page_n(source, i), QPDF_FALSE);
+        TRY(pdf_document_take_error(target));
     }
-    return GZ_OK;
+    return pdf_document_take_error(source);
 }
 
 /* Appends the PDF to `out`. With the mode qpdf_s_compress, qpdf also recompresses the streams whose
  * /Filter entry is an array. */
 static enum gz_err write_pdf(qpdf_data q, enum qpdf_stream_data_e streams, struct buf *out)
 {
-    if ((qpdf_init_write_memory(q) & QPDF_ERRORS) != 0) return GZ_MEMORY;
+    TRY(pdf_document_begin_writing(q));
     qpdf_set_static_ID(q, QPDF_TRUE); /* Makes the output reproducible. */
     qpdf_set_object_stream_mode(q, qpdf_o_generate);
     qpdf_set_stream_data_mode(q, streams);
-    if ((qpdf_write(q) & QPDF_ERRORS) != 0) return GZ_MALFORMED;
-    return buf_add(out, (struct bytes){qpdf_get_buffer(q), qpdf_get_buffer_length(q)});
+    return pdf_document_write(q, out);
 }
 
 /* Adds a /Decode array for an inverted CMYK JPEG. Cairo does not support such images, so white
  * would come out black. */
 static enum gz_err fix_inverted_cmyk_image(struct bytes pdf, struct buf *out)
 {
-    DEFER(close_qpdf_document) qpdf_data q = open_pdf(pdf);
-    if (q == NULL) return GZ_MALFORMED;
+    DEFER(pdf_document_close) qpdf_data q = NULL;
+    TRY(pdf_document_open(pdf, &q));
     const qpdf_oh resources = qpdf_oh_get_key(q, qpdf_get_page_n(q, 0), "/Resources");
     const qpdf_oh pictures = qpdf_oh_get_key(q, resources, "/XObject");
     qpdf_oh_begin_dict_key_iter(q, pictures);
@@ -195,16 +184,17 @@ enum gz_err pdf_from_full_page_scan(struct bytes jpeg, struct buf *out)
 
 enum gz_err pdf_join(const struct bytes *pdfs, size_t n, struct buf *out)
 {
-    DEFER(close_qpdf_document) qpdf_data target = open_pdf((struct bytes){0});
-    qpdf_data                           *sources = calloc(n + 1, sizeof *sources);
-    enum gz_err                          e = sources == NULL || target == NULL ? GZ_MEMORY : GZ_OK;
+    DEFER(pdf_document_close) qpdf_data target = NULL;
+    TRY(pdf_document_open((struct bytes){0}, &target));
+    qpdf_data  *sources = calloc(n + 1, sizeof *sources);
+    enum gz_err e = sources == NULL ? GZ_MEMORY : GZ_OK;
     for (size_t i = 0; e == GZ_OK && i < n; i++) {
-        sources[i] = open_pdf(pdfs[i]);
-        const int pages = sources[i] == NULL ? -1 : qpdf_get_num_pages(sources[i]);
-        e = pages <= 0 ? GZ_MALFORMED : copy_pdf_pages(target, sources[i], 0, pages);
+        size_t pages;
+        e = open_source(pdfs[i], &sources[i], &pages);
+        if (e == GZ_OK) e = copy_pdf_pages(target, sources[i], 0, pages);
     }
     if (e == GZ_OK) e = write_pdf(target, qpdf_s_preserve, out);
-    for (size_t i = 0; sources != NULL && i < n; i++) close_qpdf_document(&sources[i]);
+    for (size_t i = 0; sources != NULL && i < n; i++) pdf_document_close(&sources[i]);
     free(sources);
     return e;
 }
@@ -213,6 +203,7 @@ void pdf_join_list_fini(struct pdf_join_list *s)
 {
     for (size_t i = 0; i < s->n; i++) buf_fini(&s->pdfs[i]);
     free(s->pdfs);
+    *s = (struct pdf_join_list){0};
 }
 
 enum gz_err pdf_join_list_add_empty_buffer(struct pdf_join_list *s, struct buf **pdf)
@@ -253,16 +244,18 @@ struct pdf_splitter {
 };
 
 /* Splits pages [from, until) in half recursively until each part is small enough. */
-static enum gz_err split_page_range_to_fit_size(const struct pdf_splitter *s, int from, int until)
+static enum gz_err split_page_range_to_fit_size(const struct pdf_splitter *s, size_t from,
+                                                size_t until)
 {
-    DEFER(buf_fini) struct buf           part = {0};
-    DEFER(close_qpdf_document) qpdf_data target = open_pdf((struct bytes){0});
-    if (target == NULL) return GZ_MEMORY;
+    DEFER(buf_fini) struct buf          part = {0};
+    DEFER(pdf_document_close) qpdf_data target = NULL;
+    TRY(pdf_document_open((struct bytes){0}, &target));
     TRY(copy_pdf_pages(target, s->source, from, until));
     TRY(write_pdf(target, qpdf_s_compress, &part));
+    pdf_document_close(&target); /* It holds a copy of the part. */
     if (part.n <= s->max) return s->visit(s->ctx, buf_bytes(&part));
     if (until - from == 1) return GZ_LIMIT;
-    const int middle = from + (until - from) / 2;
+    const size_t middle = from + (until - from) / 2;
     buf_fini(&part);
     TRY(split_page_range_to_fit_size(s, from, middle));
     return split_page_range_to_fit_size(s, middle, until);
@@ -271,8 +264,8 @@ static enum gz_err split_page_range_to_fit_size(const struct pdf_splitter *s, in
 enum gz_err pdf_split(struct bytes pdf, size_t max, pdf_part_visitor visit, void *ctx)
 {
     if (pdf.n <= max) return visit(ctx, pdf);
-    DEFER(close_qpdf_document) qpdf_data source = open_pdf(pdf);
-    if (source == NULL) return GZ_MALFORMED;
-    const struct pdf_splitter s = {source, max, visit, ctx};
-    return split_page_range_to_fit_size(&s, 0, qpdf_get_num_pages(source));
+    DEFER(pdf_document_close) qpdf_data source = NULL;
+    size_t                              pages;
+    TRY(open_source(pdf, &source, &pages));
+    return split_page_range_to_fit_size(&(struct pdf_splitter){source, max, visit, ctx}, 0, pages);
 }

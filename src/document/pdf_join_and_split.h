@@ -16,8 +16,9 @@ enum gz_err pdf_from_file(struct bytes file, struct buf *out);
  * page. */
 enum gz_err pdf_from_full_page_scan(struct bytes jpeg, struct buf *out);
 
-/* Appends one PDF with the pages of all inputs. Streams are copied unchanged. Returns GZ_MALFORMED
- * if an input is unreadable or needs a password. */
+/* Appends one PDF with the pages of all inputs. Streams are copied unchanged. Seals stay visible,
+ * but no signature remains (pdf_annotation.h). Returns GZ_MALFORMED if an input is unreadable or
+ * needs a password. */
 enum gz_err pdf_join(const struct bytes *pdfs, size_t n, struct buf *out);
 
 /* Files that are to be joined. */

@@ -1,16 +1,16 @@
 #include "document/pdf_watermark.h"
 
-#include <qpdf/qpdf-c.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "document/court_pdf_layout_helpers.h"
 #include "document/page.h"
+#include "document/pdf_document.h"
 #include "document/pdf_surface.h"
 #include "document/paragraph_layout.h"
 
 enum { WATERMARK_FOOT_PT = PAGE_HEIGHT_PT - 24, WATERMARK_ROWS = 3, PAGE_SIDE_MAX_PT = 100000 };
-enum { LABEL_WIDTH_PT = 112, LABEL_HEIGHT_PT = 17, LABEL_MARGIN_PT = 16, PLACEMENT_SIZE = 192 };
+enum { LABEL_WIDTH_PT = 150, LABEL_HEIGHT_PT = 17, LABEL_MARGIN_PT = 16, PLACEMENT_SIZE = 192 };
 
 static void draw_watermark_lines(const struct text_lines *lines, cairo_t *cr, int x_pt, int y_pt)
 {
@@ -42,26 +42,12 @@ enum gz_err pdf_watermark_create_page(struct fonts *fonts, struct bytes text, st
     return pdf_surface_end(page, GZ_OK);
 }
 
-static void close_qpdf_handle(qpdf_data *q)
+static enum gz_err open_pdf_for_watermarking(struct bytes pdf, qpdf_data *out)
 {
-    if (qpdf_has_error(*q)) (void)qpdf_get_error(*q);
-    qpdf_cleanup(q);
-}
-
-static enum gz_err open_pdf_for_watermarking(qpdf_data q, struct bytes pdf)
-{
-    qpdf_set_suppress_warnings(q, QPDF_TRUE);
-    qpdf_silence_errors(q);
-    if ((qpdf_read_memory(q, "paper", (const char *)pdf.p, pdf.n, NULL) & QPDF_ERRORS) != 0)
-        return GZ_MALFORMED;
-    return (qpdf_push_inherited_attributes_to_page(q) & QPDF_ERRORS) != 0 ? GZ_MALFORMED : GZ_OK;
-}
-
-static qpdf_oh new_content_stream(qpdf_data q, struct bytes content)
-{
-    const qpdf_oh stream = qpdf_oh_new_stream(q), none = qpdf_oh_new_null(q);
-    qpdf_oh_replace_stream_data(q, stream, content.p, content.n, none, none);
-    return stream;
+    if (pdf.n == 0) return GZ_MALFORMED;
+    TRY(pdf_document_open(pdf, out));
+    (void)qpdf_push_inherited_attributes_to_page(*out);
+    return pdf_document_take_error(*out);
 }
 
 /* Turns a page that cairo has drawn into a form XObject of the same size. */
@@ -84,13 +70,6 @@ static qpdf_oh watermark_as_form_xobject(qpdf_data q)
     return form;
 }
 
-static qpdf_oh get_or_create_pdf_dictionary(qpdf_data q, qpdf_oh parent, const char *key)
-{
-    if (!qpdf_oh_is_dictionary(q, qpdf_oh_get_key(q, parent, key)))
-        qpdf_oh_replace_key(q, parent, key, qpdf_oh_new_dictionary(q));
-    return qpdf_oh_get_key(q, parent, key);
-}
-
 static int page_box_coordinate(qpdf_data q, qpdf_oh page, int index)
 {
     const char   *box = qpdf_oh_has_key(q, page, "/CropBox") ? "/CropBox" : "/MediaBox";
@@ -103,17 +82,10 @@ static int page_box_coordinate(qpdf_data q, qpdf_oh page, int index)
 static void overlay_form_on_page(qpdf_data q, qpdf_oh page, qpdf_oh form, const char *name,
                                  const char *placement)
 {
-    const qpdf_oh own = qpdf_oh_get_key(q, page, "/Contents"), all = qpdf_oh_new_array(q);
-    char          drawing[PLACEMENT_SIZE + 64];
-    (void)snprintf(drawing, sizeof drawing, "\nQ q %s %s Do Q\n", placement, name);
-    qpdf_oh_append_item(q, all, new_content_stream(q, BYTES_LIT("q\n")));
-    if (qpdf_oh_is_stream(q, own)) qpdf_oh_append_item(q, all, own);
-    for (int i = 0; qpdf_oh_is_array(q, own) && i < qpdf_oh_get_array_n_items(q, own); i++)
-        qpdf_oh_append_item(q, all, qpdf_oh_get_array_item(q, own, i));
-    qpdf_oh_append_item(q, all, new_content_stream(q, bytes_str(drawing)));
-    qpdf_oh_replace_key(q, page, "/Contents", all);
-    const qpdf_oh resources = get_or_create_pdf_dictionary(q, page, "/Resources");
-    qpdf_oh_replace_key(q, get_or_create_pdf_dictionary(q, resources, "/XObject"), name, form);
+    char drawing[PLACEMENT_SIZE + 64];
+    (void)snprintf(drawing, sizeof drawing, "q %s %s Do Q\n", placement, name);
+    pdf_document_name_xobject(q, page, name, form);
+    pdf_document_draw_over(q, page, bytes_str(drawing));
 }
 
 static void overlay_watermark_on_page(qpdf_data q, qpdf_oh page, qpdf_oh watermark)
@@ -128,20 +100,19 @@ static void overlay_watermark_on_page(qpdf_data q, qpdf_oh page, qpdf_oh waterma
 static enum gz_err write_overlaid_pdf(qpdf_data q, qpdf_data overlay,
                                       enum qpdf_stream_data_e streams, struct buf *out)
 {
-    if (qpdf_has_error(overlay) || qpdf_has_error(q)) return GZ_MALFORMED;
-    if ((qpdf_init_write_memory(q) & QPDF_ERRORS) != 0) return GZ_MEMORY;
+    TRY(pdf_document_take_error(overlay));
+    TRY(pdf_document_begin_writing(q));
     qpdf_set_stream_data_mode(q, streams);
     qpdf_set_deterministic_ID(q, QPDF_TRUE);
     qpdf_set_newline_before_endstream(q, QPDF_TRUE);
-    if ((qpdf_write(q) & QPDF_ERRORS) != 0) return GZ_MALFORMED;
-    return buf_add(out, (struct bytes){qpdf_get_buffer(q), qpdf_get_buffer_length(q)});
+    return pdf_document_write(q, out);
 }
 
 enum gz_err pdf_watermark_apply(struct bytes pdf, struct bytes watermark, struct buf *out)
 {
-    DEFER(close_qpdf_handle) qpdf_data mark = qpdf_init(), q = qpdf_init();
-    TRY(open_pdf_for_watermarking(mark, watermark));
-    TRY(open_pdf_for_watermarking(q, pdf));
+    DEFER(pdf_document_close) qpdf_data mark = NULL, q = NULL;
+    TRY(open_pdf_for_watermarking(watermark, &mark));
+    TRY(open_pdf_for_watermarking(pdf, &q));
     const qpdf_oh form = qpdf_oh_copy_foreign_object(q, mark, watermark_as_form_xobject(mark));
     for (int i = 0; i < qpdf_get_num_pages(q); i++)
         overlay_watermark_on_page(q, qpdf_get_page_n(q, (size_t)i), form);
@@ -207,11 +178,11 @@ static void overlay_label_on_page(qpdf_data q, size_t index, qpdf_oh label)
 enum gz_err pdf_watermark_label_pages(struct fonts *fonts, struct bytes pdf, struct bytes labels,
                                       struct buf *out)
 {
-    DEFER(buf_fini) struct buf         drawn = {0};
-    DEFER(close_qpdf_handle) qpdf_data marks = qpdf_init(), q = qpdf_init();
+    DEFER(buf_fini) struct buf          drawn = {0};
+    DEFER(pdf_document_close) qpdf_data marks = NULL, q = NULL;
     TRY(draw_labels(fonts, labels, &drawn));
-    TRY(open_pdf_for_watermarking(marks, buf_bytes(&drawn)));
-    TRY(open_pdf_for_watermarking(q, pdf));
+    TRY(open_pdf_for_watermarking(buf_bytes(&drawn), &marks));
+    TRY(open_pdf_for_watermarking(pdf, &q));
     const int pages = qpdf_get_num_pages(q);
     if (pages <= 0 || pages != qpdf_get_num_pages(marks)) return GZ_MISMATCH;
     struct bytes label;

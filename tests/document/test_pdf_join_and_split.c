@@ -3,6 +3,10 @@
 #include "document/pdf_join_and_split.h"
 
 #include <cairo.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/resource.h>
+#include <unistd.h>
 
 #include "check.h"
 #include "document/jpeg_header.h"
@@ -104,6 +108,38 @@ static void streams_are_compressed_only_to_meet_a_limit(void)
     assert(parts.n == 1 && parts.pages == 2);
 }
 
+static rlim_t address_space_in_use(void)
+{
+    char  text[64];
+    FILE *sizes = fopen("/proc/self/statm", "r");
+    assert(sizes != NULL && fgets(text, sizeof text, sizes) != NULL && fclose(sizes) == 0);
+    return strtoull(text, NULL, 10) * (rlim_t)sysconf(_SC_PAGESIZE);
+}
+
+/* Memory runs out at ever later points of the work. A sanitizer would end the program instead. */
+static void a_lack_of_memory_is_no_malformed_file(void)
+{
+    enum { MB = 1024 * 1024, CONTENT_SIZE = 2 * MB };
+    DEFER(buf_fini) struct buf content = {0}, plain = {0}, pdf = {0};
+    struct rlimit              usual;
+    size_t                     refusals = 0;
+    if (address_space_in_use() > (rlim_t)MB * MB) return;
+    while (content.n < CONTENT_SIZE) assert_ok(buf_add_str(&content, "0 0 m 9 9 l S\n"));
+    write_plain_pdf(buf_bytes(&content), &plain);
+    assert_ok(pdf_join(&(struct bytes){plain.p, plain.n}, 1, &pdf)); /* It then reads quickly. */
+    assert(getrlimit(RLIMIT_AS, &usual) == 0);
+    for (enum gz_err e = GZ_MEMORY; e != GZ_OK; refusals++) {
+        DEFER(buf_fini) struct buf joined = {0};
+        const struct bytes         both[] = {buf_bytes(&pdf), buf_bytes(&pdf)};
+        const struct rlimit        low = {address_space_in_use() + (refusals + 1) * 2 * MB,
+                                          usual.rlim_max};
+        assert(setrlimit(RLIMIT_AS, &low) == 0);
+        e = pdf_join(both, COUNT_OF(both), &joined);
+        assert(setrlimit(RLIMIT_AS, &usual) == 0);
+        assert(e == GZ_MEMORY || (e == GZ_OK && joined.n > 2 * content.n));
+    }
+}
+
 int main(void)
 {
     struct buf   pages[PAGES] = {0}, whole = {0}, none = {0};
@@ -138,6 +174,7 @@ int main(void)
 
     pictures_are_shown_as_their_heads_say();
     streams_are_compressed_only_to_meet_a_limit();
+    a_lack_of_memory_is_no_malformed_file();
 
     for (size_t i = 0; i < PAGES; i++) buf_fini(&pages[i]);
     buf_fini(&whole);

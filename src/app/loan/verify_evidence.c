@@ -65,13 +65,6 @@ enum gz_err evidence_file_size(struct db *db, struct evidence_file which, uint64
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-static size_t count_pages_of_original(struct bytes original)
-{
-    size_t n = 1;
-    if (!pdf_is_one(original) || pdf_count_pages(original, &n) != GZ_OK) return 1;
-    return n;
-}
-
 static const char *verification_result_text(enum gz_err e)
 {
     switch (e) {
@@ -170,7 +163,9 @@ enum gz_err evidence_verify(const struct bank *bank, struct db *db, struct evide
     if (e == GZ_MISSING || e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
     if (e == GZ_OK)
         e = evidence_issue_court_certificate(bank, db, file, buf_bytes(&original), &certificate);
-    out->pages = count_pages_of_original(buf_bytes(&original));
+    if (pdf_is_one(buf_bytes(&original)) &&
+        pdf_count_pages(buf_bytes(&original), &out->pages) == GZ_MEMORY)
+        return GZ_MEMORY;
     out->result_text = verification_result_text(e);
     return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK;
 }
