@@ -12,6 +12,7 @@ fields:
   - {name: paper, label: 材料种类, type: enum, choices: [借款合同, 借据, 身份证件, 保证合同, 抵押或质押材料, 不使用, 还款明细], class: C1, mask: none, required: true}
   - {name: subject.number, label: 所涉当事人的证件号码或代码, type: text, max: 64, class: C2, mask: hidden, required: false}
   - {name: upload_name, label: 上传时的文件名, type: text, max: 400, class: C2, mask: hidden, required: false}
+  - {name: known_by, label: 材料种类的依据, type: enum, choices: [文件名, 人工核对], class: C1, mask: none, required: false}
   - {name: file_sm3, label: 文件的 SM3, type: text, max: 64, class: C1, mask: none, required: false}
   - {name: occurred_at, label: 形成时间, type: time, class: C2, mask: none, store: business, required: false}
   - {name: occurred_on, label: 形成日期, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}   # 来源只有日期时，代替 occurred_at

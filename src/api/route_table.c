@@ -84,6 +84,7 @@ const struct route     route_table[] = {
     {BANK, "GET /api/case-imports/template", ACT_SUIT_LIST, ASKS_ROLE},
     {BANK, "GET /api/case-imports/draft", ACT_SUIT_ENTER, ASKS_ROLE},
     {BANK, "GET /api/case-imports/rest", ACT_SUIT_ENTER, ASKS_ROLE},
+    {BANK, "GET /api/case-imports/scan", ACT_SUIT_ENTER, ASKS_ROLE},
     {BANK, "POST /api/case-imports:approve", ACT_SUIT_CONFIRM, ASKS_ROLE},
     {BANK, "POST /api/case-imports", ACT_SUIT_ENTER, ASKS_ROLE},
     {BANK, "GET /api/officers", ACT_SUIT_LIST, ASKS_ROLE},

@@ -112,13 +112,46 @@ static enum gz_err write_line(struct voucher_writer *x, const struct voucher_rec
     return write_value(&x->w, (const char *)label.p, buf_bytes(&value), PAGE_BODY);
 }
 
+static bool is_only_from_sheet(const struct voucher *v, const struct voucher_record *r,
+                               const char *name)
+{
+    const struct voucher_record *by = voucher_value(v, r, name).by;
+    return voucher_is_imported(r) && (by == NULL || voucher_is_imported(by));
+}
+
+/* A sheet has the rate of its own day, which is the first one only if the rate is fixed. */
+static const char *label_of_rate(const struct voucher *v, const struct voucher_record *contract,
+                                 const struct voucher_record *drawdown)
+{
+    if (!is_only_from_sheet(v, drawdown, "rate")) return NULL;
+    if (bytes_eq(voucher_value(v, contract, "rate_type").text, BYTES_LIT("固定利率"))) return NULL;
+    return voucher_find(v, "loan.rate", 0) == NULL ? "现执行年利率" : "调整前的年利率";
+}
+
+static bool is_extended(const struct voucher *v, const struct voucher_record *drawdown)
+{
+    const struct bytes first = voucher_value(v, drawdown, "term.first_end").text;
+    return first.n > 0 && bytes_cmp(first, voucher_value(v, drawdown, "term.end").text) < 0;
+}
+
 static enum gz_err write_lines(struct voucher_writer *x, const struct voucher_record *contract,
                                const struct voucher_record *drawdown)
 {
     TRY(write_heading(&x->w, "借款"));
     for (size_t i = 0; i < COUNT_OF(lines); i++) {
-        if (x->v->form != VOUCHER_NOTE && !lines[i].in_short) continue;
-        TRY(write_line(x, lines[i].from == FROM_CONTRACT ? contract : drawdown, &lines[i]));
+        struct line                  line = lines[i];
+        const struct voucher_record *r = line.from == FROM_CONTRACT ? contract : drawdown;
+        if (x->v->form != VOUCHER_NOTE && !line.in_short) continue;
+        /* No sheet has the kind of customer. The import has only told a person from a firm. */
+        if (strcmp(line.name, "borrower.kind") == 0 && is_only_from_sheet(x->v, r, line.name))
+            continue;
+        /* An imported contract has the method of its first note. */
+        if (strcmp(line.name, "repayment_method") == 0 && is_only_from_sheet(x->v, r, line.name))
+            r = drawdown;
+        if (strcmp(line.name, "rate") == 0) line.label = label_of_rate(x->v, contract, drawdown);
+        if (strcmp(line.name, "term.end") == 0 && is_extended(x->v, drawdown))
+            line.label = "展期后的到期日";
+        TRY(write_line(x, r, &line));
     }
     return GZ_OK;
 }

@@ -304,6 +304,13 @@ static enum gz_err write_balance(struct voucher_writer *x, const struct voucher_
         "以上两个余额不同：可能有还款尚未登记或固证，或余额包含本金以外的款项。");
 }
 
+static bool is_stated_in_any_row(const struct voucher_writer *x, size_t n, const char *name)
+{
+    for (size_t i = 0; i < n; i++)
+        if (voucher_value(x->v, x->rows[i], name).text.n > 0) return true;
+    return false;
+}
+
 static enum gz_err write_sums(struct voucher_writer *x, const struct voucher_record *drawdown,
                               size_t n)
 {
@@ -319,7 +326,8 @@ static enum gz_err write_sums(struct voucher_writer *x, const struct voucher_rec
     TRY(e);
     const bool has_unsplit = money_cmp(sums.of[PART_UNSPLIT], (struct money){0}) > 0;
     for (size_t k = 0; k < COUNT_OF(labels); k++)
-        if ((k < 3 && !has_unsplit) || money_cmp(sums.of[k], (struct money){0}) > 0)
+        if ((k < 3 && !has_unsplit && is_stated_in_any_row(x, n, parts[k])) ||
+            money_cmp(sums.of[k], (struct money){0}) > 0)
             TRY(write_sum(x, labels[k], sums.of[k]));
     if (x->v->may_lack_repayments)
         return write_paragraph(&x->w, PAGE_BODY,
@@ -328,13 +336,6 @@ static enum gz_err write_sums(struct voucher_writer *x, const struct voucher_rec
         return write_paragraph(&x->w, PAGE_BODY, "有还款未载明本息各多少，本明细不计算本金余额。");
     const enum gz_err b = write_balance(x, drawdown, n, sums.of[0]);
     return b == GZ_MALFORMED ? GZ_OK : b;
-}
-
-static bool is_stated_in_any_row(const struct voucher_writer *x, size_t n, const char *name)
-{
-    for (size_t i = 0; i < n; i++)
-        if (voucher_value(x->v, x->rows[i], name).text.n > 0) return true;
-    return false;
 }
 
 /* Where some repayments are known only as totals, a column that would stay empty is left out. */

@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """A bank imports loans that it has not yet sued: from a workbook under its own headings and a ZIP
 of scans to a drafted complaint, and then again with corrections. All people are invented."""
+import base64
 from datetime import date, timedelta
 
 from support.bank.importing_bank import KINDS, LOANS, PLANS, REPAID, ImportingBank
@@ -15,6 +16,7 @@ from old_loans import NUMBERS, as_workbook, old_loans, scan, scans
 check = Checks()
 SHEETS = old_loans(date.today())
 SCANS = scans(SHEETS)
+SCANS["XD-103_2.pdf"] = scan("第二页")
 SHEETS[LOANS][2]["是否计收复利"] = "按罚息利率"  # XD-103, which goes to the court
 ON_BOOKS, DIFFERS = "从账面余额起算", "相差较大"
 
@@ -107,6 +109,44 @@ def check_at_court(bank):
           results["本金"] == results["罚息"] == results["复利"] == "matches"
           and "differs" not in results.values() and page["records"]["result"] == "whole",
           page["checks"])
+    check("it verifies every exhibit, and the contract's two files are one",
+          [one["result"] for one in page["evidence"] if "借款合同" in one["name"]] == ["late"],
+          page["evidence"])
+    bank.approve(bank.upload(files={"XD-103借据.pdf": scan("借据")})[0])
+    check("a further scan does not outdate a filed suit",
+          "changes" not in bank.officer.must_send(f"suits/{bank.reference}"))
+    SCANS["XD-103_2.pdf"] = scan("另一页")
+    bank.approve(bank.upload(files={"XD-103_2.pdf": SCANS["XD-103_2.pdf"]})[0])
+    check("a replaced one does",
+          "新文件" in str(bank.officer.must_send(f"suits/{bank.reference}").get("changes")))
+
+
+def check_earlier_scan(bank):
+    """The pushed record is what an earlier release has stored."""
+    status, _, answer = Api(bank.chain).post({
+        "event_number": "P1", "source": "demo", "kind": "loan.paper", "matter": "XD-104",
+        "fields": {"contract_no": "XD-104", "paper": "借款合同",
+                   "upload_name": "XD-104律师意见.pdf"},
+        "files": [{"field": "file/1", "name": "1.pdf", "media_type": "application/pdf",
+                   "content_base64": base64.b64encode(scan("律师意见")).decode()}]})
+    assert status < 300, answer
+    check("a stored scan with a strange name stops the draft", bank.stops("XD-104") == ["records"])
+    loan = bank.loan_id("XD-104")
+    bank.officer.must_send(f"loans/{loan}/events", {
+        "act": "correct", "record": answer["id"], "field": "known_by", "value": "人工核对",
+        "reason": "确为合同"})
+    check("until a person has looked at it", not bank.stops("XD-104"))
+
+    def contracts():
+        evidence = bank.officer.must_send(f"suits/{bank.reference}")["evidence"]
+        return [one for one in evidence if one["kind"] == "contract"]
+
+    [bound] = contracts()
+    bank.officer.must_send(f"suits/{loan}/events", {
+        "act": "waive", "form": "unused", "kind": "contract", "record": bound["id"],
+        "why": "传错"})
+    check("bound scans are left out together",
+          bank.stops("XD-104") == ["proof"] and not contracts())
 
 
 def check_second_import(bank):
@@ -343,6 +383,7 @@ def main():
         check_cash_and_messages(bank)
         check_at_court(bank)
         check_second_import(bank)
+        check_earlier_scan(bank)
         check_wrong_sheets(bank)
         check_untold_terms(bank)
         check_old_file(bank)

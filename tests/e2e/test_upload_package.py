@@ -27,7 +27,7 @@ SLOTS = ["01_起诉状", "02_当事人身份证明", "03_委托代理人委托�
 CHECKLIST, EVIDENCE = "00_提交前核对清单.pdf", f"{SLOTS[3]}.pdf"
 MB = 1024 * 1024
 YESTERDAY = str(date.today() - timedelta(days=1))
-LABEL = re.compile(r"证据(\d+)第(\d+)页")
+LABEL = re.compile(r"副本证据(\d+)第(\d+)页")
 
 
 def tool(*command, content):
@@ -239,18 +239,18 @@ class Package(unittest.TestCase):
                 if not text and original.startswith(b"%PDF"):
                     self.assertEqual(without_label(picture_of(bundle, at)),
                                      without_label(picture_of(original, own + 1)))
-        for number, *cells in self.listed:
-            printed = [page for page in pages[at:] if f"证据{number}证书打印件" in page]
-            self.assertIn("存证证书" + cells[5], printed[0])
+        printed = "".join(page for page in pages[at:] if "存证证书打印件" in page)
+        for number, name, *cells in self.listed:
+            self.assertIn(re.sub(r"\s", "", f"证据{number}{name}{cells[3]}{cells[4]}"), printed)
 
     def test_the_label_is_at_the_lower_right_of_a_turned_page_too(self):
         found = tool("pdftotext", "-bbox", "-", "-", content=self.files[EVIDENCE]).decode()
         number = next(cells[0] for cells in self.listed if "回执" in cells[1] and cells[4] == "4")
         label = (r'<page width="([\d.]+)"[^>]*>\s*'
-                 rf'<word xMin="(\S+)" yMin="(\S+)"[^>]*>证据{number}<')
+                 rf'<word xMin="(\S+)" yMin="(\S+)"[^>]*>副本</word>\s*<word[^>]*>证据{number}<')
         corners = [(float(x) / float(side), float(y) / float(side))
                    for side, x, y in re.findall(label, found)]
-        self.assertEqual([0.75 < x < 1 and 0.9 < y < 1 for x, y in corners], [True] * 4)
+        self.assertEqual([0.7 < x < 1 and 0.9 < y < 1 for x, y in corners], [True] * 4)
 
     def test_the_originals_verify_with_their_certificates(self):
         for number, *_ in self.listed:

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "api/content_disposition.h"
+#include "api/file_preview_and_download.h"
 #include "api/page_form_upload.h"
 #include "api/socket_command_helpers.h"
 #include "app/litigation/history/unknown_days.h"
@@ -11,6 +12,7 @@
 #include "app/litigation/import/import_kind.h"
 #include "app/litigation/import/sheet_export.h"
 #include "base/beijing.h"
+#include "base/content_type.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -178,10 +180,25 @@ static enum gz_err get_refused_rows(void *ctx, struct page_call *call, json_t **
     return reply_with_workbook(call->reply, "未导入的行", "");
 }
 
+static enum gz_err get_scan(void *ctx, struct page_call *call, json_t **answer)
+{
+    (void)answer;
+    DEFER(litigation_context_release) struct litigation_context *l = NULL;
+    struct case_import_request                                   r;
+    uint64_t                                                     index;
+    TRY(begin_page_request(ctx, call, &l, &r));
+    r.draft = number_or_zero(query_or_empty(call, "draft"));
+    if (text_to_u64(query_or_empty(call, "index"), INT32_MAX, &index) != GZ_OK) index = INT32_MAX;
+    TRY(case_import_add_scan(&r, index, &call->reply->body));
+    call->reply->status = 200;
+    call->reply->content_type = content_type_of(buf_bytes(&call->reply->body));
+    return file_view_replace_pdf_with_preview(AT_BANK_PAGES, call);
+}
+
 const struct page_route case_import_routes[] = {
-    {"GET /api/case-imports", get_imports},      {"GET /api/case-imports/template", get_template},
-    {"GET /api/case-imports/draft", get_draft},  {"GET /api/case-imports/rest", get_refused_rows},
-    {"POST /api/case-imports", post_import_act},
+    {"GET /api/case-imports", get_imports},     {"GET /api/case-imports/template", get_template},
+    {"GET /api/case-imports/draft", get_draft}, {"GET /api/case-imports/rest", get_refused_rows},
+    {"GET /api/case-imports/scan", get_scan},   {"POST /api/case-imports", post_import_act},
 };
 const size_t case_import_routes_n = COUNT_OF(case_import_routes);
 

@@ -6,21 +6,104 @@
 const char *const loan_paper_labels[LOAN_PAPERS] = {"借款合同", "借据",     "还款明细",
                                                     "身份证件", "保证合同", "抵押或质押材料"};
 
+enum { NAMES_MAX = 64 };
+
+enum loan_paper loan_paper_of_label(struct bytes label)
+{
+    enum loan_paper paper = 0;
+    while (paper < LOAN_PAPERS && !bytes_eq(label, bytes_str(loan_paper_labels[paper]))) paper++;
+    return paper;
+}
+
+static struct bytes name_of_scan(const struct voucher_record *r)
+{
+    return voucher_recorded(r, BYTES_LIT("upload_name"));
+}
+
 static bool agree_in(const struct voucher_record *a, const struct voucher_record *b,
                      const char *field)
 {
     return bytes_eq(voucher_recorded(a, bytes_str(field)), voucher_recorded(b, bytes_str(field)));
 }
 
+/* The same paper may come again with fewer or more of its folders. */
+static bool replaces_scan(const struct voucher_record *later, const struct voucher_record *r)
+{
+    if (!bytes_eq(later->kind, r->kind)) return false;
+    const struct bytes a = name_of_scan(later), b = name_of_scan(r);
+    return paper_name_ends_alike(a, b) && agree_in(later, r, "subject.number") &&
+           (bytes_eq(a, b) || agree_in(later, r, "paper"));
+}
+
 static bool is_uploaded_again(const struct loan_facts *f, const struct voucher_record *r)
 {
-    if (voucher_recorded(r, BYTES_LIT("upload_name")).n == 0) return false;
+    if (name_of_scan(r).n == 0) return false;
     for (const struct voucher_record *later = r + 1; later < f->rows.records + f->rows.records_n;
          later++)
-        if (bytes_eq(later->kind, r->kind) && agree_in(later, r, "upload_name") &&
-            agree_in(later, r, "subject.number"))
-            return true;
+        if (replaces_scan(later, r)) return true;
     return false;
+}
+
+static enum loan_paper read_stored_name(const struct loan_facts *f, const struct voucher_record *r)
+{
+    struct bytes      names[NAMES_MAX];
+    struct paper_path path = {name_of_scan(r), voucher_recorded(r, BYTES_LIT("contract_no")),
+                              voucher_recorded(r, BYTES_LIT("subject.number")),
+                              loan_field_value(f, loan_first_contract(f), "borrower.name"),
+                              .parties = names};
+    for (const struct voucher_record *party = f->rows.records;
+         party < f->rows.records + f->rows.records_n && path.parties_n + 2 <= NAMES_MAX; party++) {
+        if (!bytes_eq(party->kind, BYTES_LIT("loan.party"))) continue;
+        names[path.parties_n++] = loan_field_value(f, party, "name");
+        names[path.parties_n++] = loan_field_value(f, party, "person.name");
+    }
+    return paper_name_read(&path).paper;
+}
+
+static bool is_known_as(const struct loan_facts *f, const struct voucher_record *r,
+                        enum loan_paper paper)
+{
+    if (name_of_scan(r).n == 0 || loan_field_value(f, r, "known_by").n > 0) return true;
+    if (loan_field_value_and_its_correction(f, r, "paper").by != NULL) return true;
+    return read_stored_name(f, r) == paper;
+}
+
+static enum loan_paper stated_paper(const struct loan_facts *f, const struct voucher_record *r)
+{
+    if (!record_is_current_and_of_kind(f, r, LOAN_PAPER_KIND)) return LOAN_PAPERS;
+    return loan_paper_of_label(loan_field_value(f, r, "paper"));
+}
+
+enum loan_paper loan_paper_in_force(const struct loan_facts *f, const struct voucher_record *r)
+{
+    const enum loan_paper paper = stated_paper(f, r);
+    if (paper == LOAN_PAPERS || is_uploaded_again(f, r)) return LOAN_PAPERS;
+    return is_known_as(f, r, paper) ? paper : LOAN_PAPERS;
+}
+
+bool loan_paper_needs_look(const struct loan_facts *f, const struct voucher_record *r)
+{
+    const enum loan_paper paper = stated_paper(f, r);
+    return paper != LOAN_PAPERS && !is_known_as(f, r, paper) && !is_uploaded_again(f, r);
+}
+
+bool loan_paper_is_binding(const struct voucher_record *r)
+{
+    return bytes_eq(voucher_recorded(r, BYTES_LIT("title")), BYTES_LIT(LOAN_PAPER_BINDING)) &&
+           voucher_recorded(r, BYTES_LIT("records")).n > 0;
+}
+
+/* Paths of different depths have no total order, which qsort would need. */
+void loan_paper_sort(const struct voucher_record **scans, size_t n)
+{
+    for (size_t i = 1; i < n; i++) {
+        const struct voucher_record *scan = scans[i];
+        size_t                       at = i;
+        for (; at > 0 && paper_name_compare(name_of_scan(scans[at - 1]), name_of_scan(scan)) > 0;
+             at--)
+            scans[at] = scans[at - 1];
+        scans[at] = scan;
+    }
 }
 
 const struct voucher_record *loan_paper_next(const struct loan_facts *f, enum loan_paper paper,
@@ -32,21 +115,20 @@ const struct voucher_record *loan_paper_next(const struct loan_facts *f, enum lo
     for (size_t i = after == NULL ? 0 : (size_t)(after - f->rows.records) + 1;
          i < f->rows.records_n; i++) {
         const struct voucher_record *r = &f->rows.records[i];
-        if (!record_is_current_and_of_kind(f, r, LOAN_PAPER_KIND)) continue;
-        if (!bytes_eq(loan_field_value(f, r, "paper"), bytes_str(loan_paper_labels[paper])))
-            continue;
+        if (stated_paper(f, r) != paper) continue;
         if (is_of_party && !id_numbers_match(loan_field_value(f, r, "subject.number"), number))
             continue;
-        if (!is_uploaded_again(f, r)) return r;
+        if (loan_paper_in_force(f, r) == paper) return r;
     }
     return NULL;
 }
 
 const struct voucher_record *loan_paper_of_contract(const struct loan_facts *f)
 {
-    const struct voucher_record *contract = loan_first_contract(f);
+    const struct voucher_record *contract = loan_first_contract(f), *first = NULL;
     if (!voucher_is_imported(contract)) return contract;
-    const struct voucher_record *scan =
-        loan_paper_next(f, LOAN_PAPER_CONTRACT, (struct bytes){0}, NULL);
-    return scan != NULL ? scan : contract;
+    LOAN_PAPER_EACH(scan, f, LOAN_PAPER_CONTRACT, (struct bytes){0})
+        if (first == NULL || paper_name_compare(name_of_scan(scan), name_of_scan(first)) < 0)
+            first = scan;
+    return first != NULL ? first : contract;
 }

@@ -2,19 +2,24 @@
  * the loan's sheet or at any time afterwards. A newer one with the same file name replaces it. */
 #pragma once
 #include "app/loan/loan_facts_from_records.h"
+#include "app/loan/paper_name.h"
 
 #define LOAN_PAPER_KIND "loan.paper"
+/* The field `known_by`. An earlier release has left it empty. */
+#define PAPER_KNOWN_BY_NAME "文件名"
+#define PAPER_KNOWN_BY_LOOK "人工核对"
+#define LOAN_PAPER_BINDING  "扫描件合订本" /* the title of an exhibit that joins several scans */
 
-enum loan_paper {
-    LOAN_PAPER_CONTRACT,
-    LOAN_PAPER_NOTE,
-    LOAN_PAPER_REPAYMENTS, /* the core system's own statement */
-    LOAN_PAPER_IDENTITY,   /* this and the following belong to one party */
-    LOAN_PAPER_GUARANTEE,
-    LOAN_PAPER_SECURITY,
-    LOAN_PAPERS
-};
 extern const char *const loan_paper_labels[LOAN_PAPERS]; /* as the field `paper` has them */
+enum loan_paper          loan_paper_of_label(struct bytes label); /* or LOAN_PAPERS */
+
+/* Returns what paper the record is, or LOAN_PAPERS if it is none, is replaced or needs a look. */
+enum loan_paper loan_paper_in_force(const struct loan_facts *f, const struct voucher_record *r);
+/* Whether it would be in force, but only a name that does not say so has made it that paper. */
+bool            loan_paper_needs_look(const struct loan_facts *f, const struct voucher_record *r);
+bool            loan_paper_is_binding(const struct voucher_record *r);
+/* Sorts the scans of one paper into the order of its pages. */
+void            loan_paper_sort(const struct voucher_record **scans, size_t n);
 
 /* Returns the next paper after the record `after`, which may be NULL, or NULL at the end. `number`
  * is the party's identity number or credit code, and empty for the contract and the notes. */
@@ -24,6 +29,6 @@ const struct voucher_record *loan_paper_next(const struct loan_facts *f, enum lo
 #define LOAN_PAPER_EACH(r, f, paper, number)                                                       \
     for (const struct voucher_record *(r) = loan_paper_next(f, paper, number, NULL); (r) != NULL;  \
          (r) = loan_paper_next(f, paper, number, r))
-/* Returns the record whose first file is the contract. Without such a file it returns the
- * contract's own record, or NULL. */
+/* Returns the record whose first file is the contract, or its first page. Without such a file it
+ * returns the contract's own record, or NULL. */
 const struct voucher_record *loan_paper_of_contract(const struct loan_facts *f);

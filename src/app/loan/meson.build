@@ -11,6 +11,7 @@ app_sources += files(
   'loan_claim_calculation.c',
   'loan_facts_from_records.c',
   'loan_paper.c',
+  'paper_name.c',
   'terms_from_note.c',
   'loan_party_roles.c',
   'loan_access_scope.c',

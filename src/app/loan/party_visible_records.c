@@ -42,11 +42,10 @@ static bool is_notice_addressed_to_person(const struct loan_facts          *f,
 static bool paper_concerns_person(const struct loan_facts *f, const struct person_role_in_loan *me,
                                   const struct voucher_record *r)
 {
-    const struct bytes number = loan_field_value(f, r, "subject.number");
-    for (enum loan_paper paper = 0; paper < LOAN_PAPERS; paper++)
-        LOAN_PAPER_EACH(current, f, paper, number)
-            if (current == r) return paper < LOAN_PAPER_IDENTITY || bytes_eq(number, me->id_number);
-    return false;
+    const struct bytes    number = loan_field_value(f, r, "subject.number");
+    const enum loan_paper paper = loan_paper_in_force(f, r);
+    if (paper == LOAN_PAPERS) return false;
+    return paper < LOAN_PAPER_IDENTITY || (number.n > 0 && bytes_eq(number, me->id_number));
 }
 
 static bool record_concerns_person(const struct loan_facts *f, const struct person_role_in_loan *me,

@@ -33,9 +33,10 @@ enum gz_err newest_loan_record_received_by_time(struct db *db, int64_t matter_id
 enum gz_err newest_record_that_can_affect_suit(struct db *db, int64_t matter_id, uint64_t seq,
                                                struct newest_loan_record *out)
 {
-    static const char sql[] = NEWEST("seq > ? AND (substr(kind, 1, 5) = 'loan.'"
-                                     " OR kind || '' = 'identity.check' OR EXISTS"
-                                     " (SELECT 1 FROM correction c WHERE c.record_id = r.id))");
+    static const char sql[] =
+        NEWEST("seq > ? AND (substr(kind, 1, 5) = 'loan.'"
+               " OR kind || '' IN ('identity.check', 'image.recognition', 'case.scan') OR EXISTS"
+               " (SELECT 1 FROM correction c WHERE c.record_id = r.id))");
     // clang-format off
     static const char joined[] =
         "SELECT n.seq, 0 FROM (SELECT (SELECT count(*) FROM record a"

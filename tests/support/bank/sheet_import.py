@@ -36,7 +36,7 @@ class SheetImport:
     """`staff` is a signed-in PageClient. `sheets` and `scans` map file names to contents."""
 
     def __init__(self, staff, sheets, scans=None):
-        self.staff = staff
+        self.staff, self.scan_choices = staff, []
         files = {f"{field}/{n}": file for field, some in (("sheet", sheets), ("scan", scans or {}))
                  for n, file in enumerate(some.items(), 1)}
         ask(staff, ROUTE, {"act": "upload", "names": {part: files[part][0] for part in files}},
@@ -61,7 +61,8 @@ class SheetImport:
         words = [{"field": field["field"], "word": one["word"], "means": one["means"]}
                  for field in self.survey["words"] for one in field["words"] if "means" in one]
         ask(self.staff, ROUTE, {"act": act, "draft": self.draft["draft"],
-                                "choices": {"sheets": sheets, "words": words}})
+                                "choices": {"sheets": sheets, "words": words,
+                                            "scans": self.scan_choices}})
         self.draft = finished_draft(self.staff)
 
     def set_kind(self, name, kind):

@@ -123,6 +123,9 @@ const submitOrDecide = async (action: PageAction, values: Values) => {
       :key="draft.draft"
       :preview="draft.preview"
       :name="isFixed ? `第 ${draft.reviewed} 批` : '预览'"
+      :draft="draft.draft ?? ''"
+      :is-fixed="isFixed"
+      @assign="work.assignScans"
     >
       <template #links>
         <a

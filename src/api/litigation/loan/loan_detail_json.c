@@ -182,6 +182,9 @@ static enum gz_err append_named_field_to_summary(const struct kind           *ki
                                   ? bytes_str(record_party_display_name(f, r, &pool))
                                   : loan_field_value(f, r, name);
     TRY(pool_check_for_failed_allocation(&pool));
+    /* An import stores every natural borrower under this role, although no sheet has said so. */
+    if (voucher_is_imported(r) && bytes_eq(text, BYTES_LIT("小微企业主")))
+        return buf_add_str(out, "借款人");
     return append_field_to_record_summary(kind_field_named(kind, bytes_str(name)), text, out);
 }
 

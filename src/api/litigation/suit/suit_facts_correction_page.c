@@ -14,6 +14,7 @@
 #include "app/litigation/suit/apply_record_corrections.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/suit_evidence_list.h"
+#include "app/loan/loan_paper.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_path.h"
@@ -367,7 +368,8 @@ static bool is_same_evidence_item(const struct fact_correction_page_state *p, co
         loan_record_by_evidence_number(&p->draft.facts, json_member_bytes(item, "id"));
     struct bytes id = json_member_bytes(item, "id");
     if (r == NULL || cited_records_find(&p->draft.facts, r, &cited) != GZ_OK) return false;
-    if (cited.n > 0) id = json_member_bool(item, "is_copy") ? cited.rows[0]->id : (struct bytes){0};
+    if (cited.n > 0 && !loan_paper_is_binding(r))
+        id = json_member_bool(item, "is_copy") ? cited.rows[0]->id : (struct bytes){0};
     return bytes_eq(id, json_member_bytes(evidence_ref, "id")) &&
            strcmp(json_member_str(item, "kind"), json_member_str(evidence_ref, "kind")) == 0 &&
            strcmp(json_member_str(item, "about"), json_member_str(evidence_ref, "about")) == 0;

@@ -7,6 +7,7 @@
 #include "app/litigation/draft/shrink_oversized_evidence_file.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
+#include "app/loan/loan_paper.h"
 #include "base/beijing.h"
 #include "base/identity_document.h"
 #include "base/refusal.h"
@@ -496,7 +497,8 @@ static enum gz_err find_stable_id_of_evidence_item(const struct suit_correction_
     TRY(cited_records_find(&x->next_draft.facts, r, &cited));
     const bool is_copy =
         bytes_eq(voucher_recorded(r, BYTES_LIT("title")), BYTES_LIT(SMALLER_COPY_TITLE));
-    *id = cited.n == 0 ? r->id : is_copy ? cited.rows[0]->id : (struct bytes){0};
+    const bool is_lasting = cited.n == 0 || loan_paper_is_binding(r);
+    *id = is_lasting ? r->id : is_copy ? cited.rows[0]->id : (struct bytes){0};
     return GZ_OK;
 }
 

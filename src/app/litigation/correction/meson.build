@@ -4,6 +4,7 @@ app_sources += files(
   'suit_correction_builder.c',
   'suit_correction_forms.c',
   'correction_history.c',
+  'evidence_changes.c',
   'next_draft_preview.c',
   'suit_changes_since_draft.c',
   'loan_snapshot_diff.c',

@@ -4,6 +4,7 @@
 
 #include "app/litigation/collected/load_robot_and_scan_data.h"
 #include "app/litigation/correction/correction_history.h"
+#include "app/litigation/correction/evidence_changes.h"
 #include "app/litigation/correction/loan_snapshot_diff.h"
 #include "app/litigation/draft/remainder_suit.h"
 #include "app/litigation/draft/screen_for_adverse_evidence.h"
@@ -17,6 +18,7 @@
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/rebuild_suit_from_filing.h"
 #include "app/loan/books_claim.h"
+#include "app/loan/loan_paper.h"
 #include "base/beijing.h"
 #include "base/heap_cleanup.h"
 #include "base/refusal.h"
@@ -326,6 +328,33 @@ static enum gz_err list_differences_between_loan_snapshots(const struct loan_sna
     return loan_snapshot_diff_sums_owed(then, now, out->rows);
 }
 
+/* Sets *out to whether the suit was sent and needs no supplement. Only new records can outdate such
+ * a suit. */
+static enum gz_err is_suit_sent_and_complete(struct loaded_suit *s, bool *out)
+{
+    const struct suit_filings *filings;
+    TRY(loaded_suit_get_filings_of_kinds(s, 1u << FILING_OF_SUIT, &filings));
+    *out = !filing_is_unsent(&filings->first_instance->row) &&
+           filings->first_instance->status.progress.state != COURT_SUPPLEMENT_DUE;
+    return GZ_OK;
+}
+
+static enum gz_err list_changed_evidence(const struct suit_change_detection_context *x,
+                                         const struct loan_snapshot                 *then,
+                                         const struct loan_snapshot *now, struct suit_changes *out)
+{
+    const size_t before = json_array_size(out->rows);
+    bool         is_sent;
+    TRY(is_suit_sent_and_complete(x->suit, &is_sent));
+    TRY(evidence_changes_find(x->l, then, now,
+                              is_sent ? EVIDENCE_WITHDRAWN_SCANS : EVIDENCE_ANY_CHANGE, out->rows));
+    for (size_t i = before; i < json_array_size(out->rows); i++) {
+        TRY(add_row_to_document_text_changes(out, json_array_get(out->rows, i)));
+        out->reasons |= CHANGE_DOCUMENTS;
+    }
+    return GZ_OK;
+}
+
 static enum gz_err compare_loan_then_and_now(const struct suit_change_detection_context *x,
                                              uint64_t seq, struct suit_changes *out)
 {
@@ -352,6 +381,7 @@ static enum gz_err compare_loan_then_and_now(const struct suit_change_detection_
         (x->is_since_draft || then.claim.calculation.default_status != LOAN_IN_ORDER))
         out->reasons |= CHANGE_SETTLED;
     TRY(list_differences_between_loan_snapshots(&then, &now, out));
+    TRY(list_changed_evidence(x, &then, &now, out));
     suit_copy_summary_fields(summary, now.suit);
     out->borrower = json_incref(json_object_get(summary, "borrower"));
     out->is_settled = (out->reasons & CHANGE_SETTLED) != 0;
@@ -424,17 +454,6 @@ static enum gz_err load_draft_for_change_detection(const struct suit            
     if (date_to_days(x->today) < date_to_days(x->cutoff)) x->today = x->cutoff;
     TRY(suit_manual_edits_read(x->l->bank, x->l->db, s->matter_id, &x->corrections));
     return matter_get_id(x->l->db, s->matter_id, &x->matter);
-}
-
-/* Sets *out to whether the suit was sent and needs no supplement. Only new records can outdate such
- * a suit. */
-static enum gz_err is_suit_sent_and_complete(struct loaded_suit *s, bool *out)
-{
-    const struct suit_filings *filings;
-    TRY(loaded_suit_get_filings_of_kinds(s, 1u << FILING_OF_SUIT, &filings));
-    *out = !filing_is_unsent(&filings->first_instance->row) &&
-           filings->first_instance->status.progress.state != COURT_SUPPLEMENT_DUE;
-    return GZ_OK;
 }
 
 static enum gz_err find_suit_changes(const struct litigation_context *l, struct loaded_suit *s,
@@ -570,6 +589,33 @@ static enum gz_err add_row_if_settlement_blocks_suit(const struct litigation_con
     return loan_diff_add_blocking_finding_row("和解方案", bytes_str(message), out->rows);
 }
 
+/* It needs no new record, so it is looked for in every unsent draft with imported evidence. */
+static enum gz_err add_row_if_scan_needs_look(const struct litigation_context *l,
+                                              struct loaded_suit *s, struct suit_changes *out)
+{
+    DEFER(loan_facts_fini) struct loan_facts facts = {0};
+    DEFER(json_unref) json_t                *rows = json_array();
+    struct matter                            matter;
+    json_t                                  *draft;
+    bool                                     is_sent, has_scans;
+    if (s->row->state != SUIT_DRAFTED && s->row->state != SUIT_APPROVED) return GZ_OK;
+    TRY(is_suit_sent_and_complete(s, &is_sent));
+    if (is_sent) return GZ_OK;
+    TRY(loan_has_record_of_kind(l->db, s->row->matter_id, BYTES_LIT(LOAN_PAPER_KIND), &has_scans));
+    if (!has_scans) return GZ_OK;
+    TRY(loaded_suit_get_json(s, &draft));
+    TRY(matter_get_id(l->db, s->row->matter_id, &matter));
+    const enum gz_err e =
+        loan_facts_read_up_to_record(l->bank, l->db, bytes_str(matter.handle), INT64_MAX, &facts);
+    if (e != GZ_OK) return is_loan_data_fault(e) ? GZ_OK : e;
+    TRY(evidence_changes_find_unchecked(&facts, draft, rows));
+    if (json_array_size(rows) == 0) return GZ_OK;
+    if (out->rows == NULL) out->rows = json_array();
+    if (out->records == NULL) out->records = json_array();
+    out->reasons |= CHANGE_NEWLY_BLOCKED;
+    return json_array_extend(out->rows, rows) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
 enum gz_err suit_changes_find_since_draft(const struct litigation_context *l, struct loaded_suit *s,
                                           struct suit_changes *out)
 {
@@ -578,6 +624,7 @@ enum gz_err suit_changes_find_since_draft(const struct litigation_context *l, st
     TRY(find_suit_changes(l, s, seen, true, out));
     TRY(add_corrections_since_draft(l, s, out));
     TRY(add_row_if_settlement_blocks_suit(l, s, out));
+    TRY(add_row_if_scan_needs_look(l, s, out));
     return clear_changes_if_suit_decided(l, s, out);
 }
 

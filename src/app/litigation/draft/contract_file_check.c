@@ -8,6 +8,7 @@
 #include "base/wiped_buf.h"
 #include "document/recognition/poppler_pdf_tools.h"
 #include "litigation/contract_text.h"
+#include "litigation/import_source.h"
 #include "litigation/suit_claim_amounts.h"
 
 /* A suit's list of signers has only their names, so the operator is found among the defendants. */
@@ -84,7 +85,10 @@ static enum gz_err check_one_file(const struct litigation_context *l, const stru
                                   struct screening_results        *findings)
 {
     DEFER(wiped_buf_fini) struct buf file = {0}, missing = {0};
-    enum gz_err e = evidence_read_file(l->bank, l->db, item->id, item->file_number, &file);
+    const bool                       is_bound = item->exhibit != NULL && !item->is_smaller_copy;
+    enum gz_err                      e =
+        evidence_read_file(l->bank, l->db, is_bound ? bytes_str(item->exhibit->id) : item->id,
+                           item->file_number, &file);
     if (e == GZ_MEMORY) return e;
     /* Verifying the evidence reports an original that cannot be read. */
     if (e != GZ_OK || !content_is_pdf(buf_bytes(&file))) return GZ_OK;
@@ -98,13 +102,22 @@ static enum gz_err check_one_file(const struct litigation_context *l, const stru
                           : screening_results_add(findings, SCREENING_DRAFT_CONTRACT_TEXT, fill);
 }
 
+/* A contract's later pages need not name it. */
+static bool continues_scanned_contract(const struct suit_evidence_list *evidence,
+                                       const struct suit_evidence_item *item)
+{
+    return item > evidence->list && strcmp(item[-1].kind, item->kind) == 0 &&
+           bytes_eq(item->source_system, BYTES_LIT(IMPORT_SOURCE_SYSTEM));
+}
+
 enum gz_err contract_file_check(const struct litigation_context *l, const struct suit_facts *suit,
                                 const struct suit_evidence_list *evidence,
                                 struct screening_results        *findings)
 {
     for (const struct suit_evidence_item *item = evidence->list;
          item < evidence->list + evidence->n; item++)
-        if (strcmp(item->kind, "contract") == 0 && item->annex_kind == NULL)
+        if (strcmp(item->kind, "contract") == 0 && item->annex_kind == NULL &&
+            !continues_scanned_contract(evidence, item))
             TRY(check_one_file(l, suit, item, findings));
     return GZ_OK;
 }

@@ -1,6 +1,7 @@
 #include "app/litigation/draft/evidence_cosigning_dates.h"
 
 #include "app/litigation/suit/records_cited_by_exhibit.h"
+#include "app/loan/loan_paper.h"
 #include "app/verify/report_fixing.h"
 #include "base/beijing.h"
 #include "document/imported_record.h"
@@ -32,6 +33,11 @@ enum gz_err evidence_event_and_cosigning_dates(const struct bank *bank, const st
     DEFER(cited_records_fini) struct cited_records cited = {0};
     TRY(cited_records_find(f, r, &cited));
     *out = event_and_cosigning_dates(bank, f, r);
+    if (loan_paper_is_binding(r) && cited.n > 0) {
+        /* The paper is older than the suit, although its scans were bound for it. */
+        out->happened = event_and_cosigning_dates(bank, f, cited.rows[0]).happened;
+        return GZ_OK;
+    }
     if (!is_record_kind_suit_exhibit(r->kind) ||
         bytes_eq(voucher_recorded(r, BYTES_LIT("records_n")), BYTES_LIT("0")))
         return GZ_OK;

@@ -1,8 +1,11 @@
 #include "app/litigation/draft/screen_imported_loan.h"
 
 #include "app/litigation/history/suit_progress.h"
+#include "app/loan/loan_paper.h"
 #include "app/loan/terms_from_note.h"
 #include "base/wiped_buf.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
 
 /* Banks export their balances at least once a quarter. The finding's text has this number too. */
 enum { BALANCE_AGE_DAYS_MAX = 100 };
@@ -107,10 +110,40 @@ static enum gz_err advise_on_missing_plans(struct screened_loan *s)
     return pool_check_for_failed_allocation(&s->findings.pool);
 }
 
+/* An earlier release took any file with a contract's number for the contract. */
+static enum gz_err screen_unchecked_scans(struct screened_loan *s)
+{
+    enum { NAMED_MAX = 5 };
+    DEFER(wiped_buf_fini) struct buf reason = {0};
+    DEFER(json_unref) json_t        *records = json_array();
+    const struct loan_facts         *f = &s->facts;
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++) {
+        if (!loan_paper_needs_look(f, r)) continue;
+        TRY(json_append(records, json_of_bytes(r->id)));
+        if (json_array_size(records) > NAMED_MAX) continue;
+        TRY(buf_add_str(&reason, reason.n > 0 ? "、" : ""));
+        TRY(buf_add(&reason, paper_name_without_folders(loan_field_value(f, r, "upload_name"))));
+    }
+    if (json_array_size(records) == 0) return GZ_OK;
+    TRY(buf_addf(&reason, "%s：这 %zu 份扫描件的文件名不能说明其种类",
+                 json_array_size(records) > NAMED_MAX ? "等" : "", json_array_size(records)));
+    TRY(screening_results_add_with_reason(
+        &s->findings, SCREENING_SCREEN_RECORDS, buf_bytes(&reason),
+        "请打开文件：种类无误的，将“材料种类的依据”更正为“人工核对”；否则更正“材料种类”，"
+        "内部材料选“不使用”"));
+    struct screening_result *added = screening_results_last_added(&s->findings);
+    added->effect = "内部材料可能被当作证据送达被告";
+    json_decref(added->records);
+    added->records = json_incref(records);
+    return GZ_OK;
+}
+
 enum gz_err screen_imported_loan(struct screened_loan *s)
 {
     TRY(advise_on_missing_plans(s));
     TRY(screen_terms_from_note(s));
+    TRY(screen_unchecked_scans(s));
     TRY(screen_notes_without_balance(s));
     TRY(screen_written_off_notes(s));
     return screen_day_of_balance(s);

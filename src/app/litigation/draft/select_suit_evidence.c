@@ -9,8 +9,8 @@
 #include "app/litigation/draft/customer_consents_pdf.h"
 #include "app/litigation/draft/identity_paper.h"
 #include "app/litigation/draft/record_printout.h"
-#include "app/litigation/draft/shrink_oversized_evidence_file.h"
 #include "app/litigation/draft/render_suit_documents.h"
+#include "app/litigation/draft/scan_binding.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/screening_results.h"
@@ -20,6 +20,7 @@
 #include "app/loan/verify_evidence.h"
 #include "base/heap_cleanup.h"
 #include "base/text.h"
+#include "base/words.h"
 #include "document/identity_check_summary.h"
 #include "document/court_document_pdf.h"
 #include "document/voucher.h"
@@ -65,17 +66,20 @@ static bool is_evidence_excluded_by_staff(const struct evidence_selection_contex
     if (item->annex_kind != NULL &&
         spaced_list_contains_word(BYTES_LIT(SUIT_ADVERSE_ANNEXES), bytes_str(item->annex_kind)))
         return false;
-    JSON_EACH(mark, json_object_get(x->suit, "evidence"))
-        if (json_member_bool(mark, "is_unused") &&
-            strcmp(json_member_str(mark, "kind"), item->kind) == 0 &&
-            bytes_eq(json_member_bytes(mark, "about"), item->subject) &&
-            bytes_eq(json_member_bytes(mark, "id"), item->id))
+    /* An earlier release gave a contract's further scans another subject. */
+    const bool is_contract_file = strcmp(item->kind, "contract") == 0 && item->id.n > 0;
+    JSON_EACH(mark, json_object_get(x->suit, "evidence")) {
+        const struct bytes id = json_member_bytes(mark, "id");
+        if (json_member_bool(mark, "is_unused") && json_member_is(mark, "kind", item->kind) &&
+            (is_contract_file || bytes_eq(json_member_bytes(mark, "about"), item->subject)) &&
+            (bytes_eq(id, item->id) || scan_binding_contains(x->f, id, item->id)))
             return true;
+    }
     return false;
 }
 
-static bool evidence_items_show_same_file(const struct suit_evidence_item *a,
-                                          const struct suit_evidence_item *b)
+bool evidence_items_show_same_file(const struct suit_evidence_item *a,
+                                   const struct suit_evidence_item *b)
 {
     return a->id.n > 0 && bytes_eq(a->id, b->id) && a->file_number == b->file_number;
 }
@@ -170,17 +174,15 @@ static enum gz_err add_record_to_evidence(struct evidence_selection_context *x, 
 
 /* --- generating exhibits ---------------------------------------------------------------------- */
 
-/* Starts a new exhibit (a PDF generated as evidence) that cites these records. The caller renders
- * the PDF. */
-static enum gz_err start_exhibit_citing_records(struct evidence_selection_context  *x,
-                                                const char                         *title,
-                                                const struct voucher_record *const *records,
-                                                size_t n, struct generated_exhibit **out)
+enum gz_err suit_evidence_list_start_exhibit(struct suit_evidence_list *l,
+                                             const struct loan_facts *f, const char *title,
+                                             const struct voucher_record *const *records, size_t n,
+                                             struct generated_exhibit **out)
 {
-    if (x->out->exhibits_n == EVIDENCE_EXHIBITS_MAX) return GZ_LIMIT;
-    struct buf *text = &x->out->exhibit_citations[x->out->exhibits_n];
-    *out = &x->out->exhibits[x->out->exhibits_n++];
-    TRY(write_citation_of_records(x->f, records, n, text, &(*out)->records_n));
+    if (l->exhibits_n == EVIDENCE_EXHIBITS_MAX) return GZ_LIMIT;
+    struct buf *text = &l->exhibit_citations[l->exhibits_n];
+    *out = &l->exhibits[l->exhibits_n++];
+    TRY(write_citation_of_records(f, records, n, text, &(*out)->records_n));
     (*out)->title = title;
     (*out)->cited_records = buf_bytes(text);
     return GZ_OK;
@@ -205,7 +207,7 @@ static enum gz_err add_record_printout_to_evidence(struct evidence_selection_con
 {
     struct generated_exhibit *e;
     if (n == 0) return GZ_OK;
-    TRY(start_exhibit_citing_records(x, title, records, n, &e));
+    TRY(suit_evidence_list_start_exhibit(x->out, x->f, title, records, n, &e));
     if (x->l->fonts != NULL)
         TRY(record_printout_pdf(x->f, title, records, n, x->l->fonts, &e->pdf));
     item_template.source_system = loan_field_value(x->f, records[0], "source_system");
@@ -225,7 +227,7 @@ static enum gz_err start_exhibit_citing_records_of_kinds(struct evidence_selecti
     if (rows == NULL) return GZ_MEMORY;
     for (; *kinds != NULL; kinds++)
         n += voucher_list(&x->f->rows, *kinds, 0, "occurred_at", rows + n);
-    return start_exhibit_citing_records(x, title, rows, n, out);
+    return suit_evidence_list_start_exhibit(x->out, x->f, title, rows, n, out);
 }
 
 /* Adjusts a record for printing in a loan statement, so that the statement agrees with the claim's
@@ -306,12 +308,34 @@ static const json_t *sued_individual_of(const json_t *defendant)
                                                       : NULL;
 }
 
+/* The usual title of a security's papers also names the proof of its registration. Returns another
+ * if the scans are known to be only the contract. */
+static struct bytes title_of_bare_contract(const struct voucher_record *const *scans, size_t n)
+{
+    for (const char *const *title = WORDS("抵押合同", "质押合同"); *title != NULL; title++) {
+        bool is_all = true;
+        for (size_t i = 0; i < n; i++) {
+            const struct bytes name = voucher_recorded(scans[i], BYTES_LIT("upload_name"));
+            is_all &= words_any_in(name, WORDS(*title)) && !words_any_in(name, WORDS("证"));
+        }
+        if (is_all) return bytes_str(*title);
+    }
+    return (struct bytes){0};
+}
+
 static enum gz_err add_imported_papers(struct evidence_selection_context *x,
                                        struct suit_evidence_item          item_template,
                                        enum loan_paper paper, struct bytes number)
 {
-    LOAN_PAPER_EACH(r, x->f, paper, number)
-        TRY(add_record_file_to_evidence(x, item_template, r, 1));
+    const struct voucher_record *scans[EVIDENCE_LINKS_MAX];
+    size_t                       n = 0;
+    LOAN_PAPER_EACH(r, x->f, paper, number) {
+        if (n == COUNT_OF(scans)) return GZ_LIMIT;
+        scans[n++] = r;
+    }
+    loan_paper_sort(scans, n);
+    if (paper == LOAN_PAPER_SECURITY) item_template.title = title_of_bare_contract(scans, n);
+    for (size_t i = 0; i < n; i++) TRY(add_record_file_to_evidence(x, item_template, scans[i], 1));
     return GZ_OK;
 }
 
@@ -425,22 +449,35 @@ static enum gz_err add_consents_to_evidence(struct evidence_selection_context *x
                                       .source_system =
                                           loan_field_value(x->f, b.records[0], "source_system")};
     if (is_evidence_excluded_by_staff(x, &link)) return GZ_OK;
-    TRY(start_exhibit_citing_records(x, CONSENT_BUNDLE_TITLE, b.records, b.n, &e));
+    TRY(suit_evidence_list_start_exhibit(x->out, x->f, CONSENT_BUNDLE_TITLE, b.records, b.n, &e));
     if (x->l->fonts != NULL) TRY(consent_bundle_write_pdf(x->l, x->f, &b, &e->pdf));
     x->out->doubtful_consents_n = b.doubtful_n;
     link.exhibit = e;
     return add_evidence_item(x, link);
 }
 
-/* On the books, an empty statement would suggest that nothing was ever repaid. */
+static bool has_unsplit_repayment(const struct loan_facts *f)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++)
+        if (loan_field_value(f, &f->rows.records[i], "unsplit").n > 0) return true;
+    return false;
+}
+
+/* On the books, an empty statement would suggest that nothing was ever repaid. A scan or a list of
+ * totals does not print the calculated principal and interest, so it is not said to prove them. */
 static enum gz_err add_repayments_to_evidence(struct evidence_selection_context *x)
 {
-    const bool has_statement =
+    const size_t first = x->out->n;
+    const bool   has_statement =
         !is_on_books(x) || loan_newest_record_of_kind(x->f, "loan.repayment", 0) != NULL;
     if (has_statement)
         TRY(add_loan_statement_to_evidence(x, "repayment", "还款明细", VOUCHER_REPAYMENTS));
-    return add_imported_papers(x, (struct suit_evidence_item){.kind = "repayment"},
-                               LOAN_PAPER_REPAYMENTS, (struct bytes){0});
+    TRY(add_imported_papers(x, (struct suit_evidence_item){.kind = "repayment"},
+                            LOAN_PAPER_REPAYMENTS, (struct bytes){0}));
+    for (size_t i = first; i < x->out->n; i++)
+        if (x->out->list[i].exhibit == NULL || has_unsplit_repayment(x->f))
+            x->out->list[i].purpose = BYTES_LIT("借款人的还款情况");
+    return GZ_OK;
 }
 
 static enum gz_err add_contracts_to_evidence(struct evidence_selection_context *x)
@@ -450,8 +487,11 @@ static enum gz_err add_contracts_to_evidence(struct evidence_selection_context *
     const struct bytes        nobody = {0};
     struct suit_evidence_item annex = {
         .kind = "contract", .annex_kind = "original", .subject = BYTES_LIT("其余扫描件")};
-    TRY(add_record_to_evidence(x, "contract", nobody, loan_paper_of_contract(x->f)));
-    TRY(add_imported_papers(x, annex, LOAN_PAPER_CONTRACT, nobody));
+    const struct suit_evidence_item own = {.kind = "contract"};
+    const struct voucher_record    *contract = loan_first_contract(x->f);
+    const bool                      is_scanned = loan_paper_of_contract(x->f) != contract;
+    if (!is_scanned) TRY(add_record_to_evidence(x, "contract", nobody, contract));
+    TRY(add_imported_papers(x, is_scanned ? own : annex, LOAN_PAPER_CONTRACT, nobody));
     annex.kind = "drawdown";
     annex.subject = BYTES_LIT("扫描件");
     TRY(add_imported_papers(x, annex, LOAN_PAPER_NOTE, nobody));
@@ -571,11 +611,11 @@ static enum gz_err add_delivered_notices_to_evidence(struct evidence_selection_c
 
 /* Whether the item proves the identity, guarantee or succession of somebody who is not sued, which
  * makes it useless. */
-static bool is_about_unsued_party(const struct evidence_selection_context *x, const json_t *item)
+static bool is_about_unsued_party(const struct evidence_selection_context *x, const char *kind,
+                                  const json_t *item)
 {
     const json_t *defendants = json_object_get(x->suit, "defendants");
-    return spaced_list_contains_word(BYTES_LIT("identity guarantee succession"),
-                                     json_member_bytes(item, "kind")) &&
+    return spaced_list_contains_word(BYTES_LIT("identity guarantee succession"), bytes_str(kind)) &&
            defendant_find_index(x->f, defendants, json_member_str(item, "about")) ==
                json_array_size(defendants);
 }
@@ -599,7 +639,7 @@ static enum gz_err add_evidence_chosen_by_staff(struct evidence_selection_contex
         const bool  is_added = json_member_bool(item, "is_added");
         const char *kind = pool_copy_string(&x->out->labels, json_member_bytes(item, "kind"));
         if (r == NULL || json_object_get(item, "is_unused") != NULL ||
-            (is_added ? is_about_unsued_party(x, item)
+            (is_added ? is_about_unsued_party(x, kind, item)
                       : !spaced_list_contains_word(BYTES_LIT("cost security succession guarantee"),
                                                    bytes_str(kind))))
             continue;
@@ -709,80 +749,4 @@ enum gz_err evidence_warn_of_faulty_consent_files(const struct suit_evidence_lis
     return l->doubtful_consents_n == 0
                ? GZ_OK
                : screening_results_add(findings, SCREENING_DRAFT_CONSENT_DOUBTFUL, &fill);
-}
-
-/* --- shrinking files that exceed the court's size limit --------------------------------------- */
-
-/* Renders a smaller copy of an oversized evidence file. The original is first verified against its
- * record, because a copy would hide an alteration. */
-static enum gz_err render_smaller_copy_of_evidence(const struct litigation_context *l,
-                                                   struct evidence_file file, uint64_t file_max,
-                                                   struct buf *pdf)
-{
-    DEFER(buf_fini) struct buf original = {0}, certificate = {0};
-    TRY(evidence_read_file(l->bank, l->db, file.record_id, file.file_number, &original));
-    TRY(evidence_issue_court_certificate(l->bank, l->db, file, buf_bytes(&original), &certificate));
-    const struct oversized_original o = {file.record_id, buf_bytes(&original)};
-    return shrink_original_to_pdf(l->fonts, &o, file_max, pdf);
-}
-
-/* Replaces an oversized file with its smaller copy, `pdf`, in every evidence item that shows the
- * file. Several items may show the same file, such as a contract. */
-static enum gz_err replace_file_with_smaller_copy(struct evidence_selection_context *x,
-                                                  const struct voucher_record       *r,
-                                                  unsigned file_number, struct buf *pdf)
-{
-    struct generated_exhibit *e;
-    TRY(start_exhibit_citing_records(x, SMALLER_COPY_TITLE, &r, 1, &e));
-    e->pdf = *pdf;
-    *pdf = (struct buf){0};
-    for (struct suit_evidence_item *l = x->out->list; l < x->out->list + x->out->n; l++) {
-        if (!bytes_eq(l->id, r->id) || l->file_number != file_number) continue;
-        l->exhibit = e;
-        l->is_smaller_copy = true;
-    }
-    return GZ_OK;
-}
-
-static enum gz_err report_oversized_file(const struct voucher_record *r, uint64_t size,
-                                         uint64_t file_max, bool has_copy,
-                                         struct screening_results *findings)
-{
-    enum { MB = 1024 * 1024 };
-    char size_text[24], limit_text[24];
-    (void)snprintf(size_text, sizeof size_text, "%llu", (unsigned long long)((size + MB - 1) / MB));
-    (void)snprintf(limit_text, sizeof limit_text, "%llu", (unsigned long long)(file_max / MB));
-    const struct bytes fill[] = {r->kind_label, bytes_str(size_text), bytes_str(limit_text)};
-    return screening_results_add(findings,
-                                 has_copy ? SCREENING_DRAFT_COPY : SCREENING_DRAFT_TOO_LARGE, fill);
-}
-
-static bool is_first_evidence_item_with_this_file(const struct suit_evidence_list *l, size_t index)
-{
-    size_t first = 0;
-    while (first < index && !evidence_items_show_same_file(&l->list[first], &l->list[index]))
-        first++;
-    return first == index;
-}
-
-enum gz_err evidence_shrink_oversized_files(const struct litigation_context *litigation,
-                                            const struct loan_facts *f, uint64_t file_max,
-                                            struct suit_evidence_list *l,
-                                            struct screening_results  *findings)
-{
-    struct evidence_selection_context x = {.l = litigation, .f = f, .out = l};
-    for (size_t i = 0; i < l->n; i++) {
-        DEFER(buf_fini) struct buf pdf = {0};
-        uint64_t                   size = 0;
-        if (l->list[i].exhibit != NULL || !is_first_evidence_item_with_this_file(l, i)) continue;
-        const struct evidence_file file = {l->list[i].id, l->list[i].file_number};
-        TRY(evidence_file_size(litigation->db, file, &size));
-        if (size <= file_max) continue;
-        const struct voucher_record *r = loan_record_by_evidence_number(f, l->list[i].id);
-        const enum gz_err drawn = render_smaller_copy_of_evidence(litigation, file, file_max, &pdf);
-        if (drawn == GZ_MEMORY) return drawn;
-        if (drawn == GZ_OK) TRY(replace_file_with_smaller_copy(&x, r, file.file_number, &pdf));
-        TRY(report_oversized_file(r, size, file_max, drawn == GZ_OK, findings));
-    }
-    return GZ_OK;
 }

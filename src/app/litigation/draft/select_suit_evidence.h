@@ -38,7 +38,14 @@ struct suit_evidence_list {
     struct memory_pool        labels;
 };
 /* Frees the selected evidence. Use with DEFER. */
-void suit_evidence_list_free(struct suit_evidence_list **l);
+void        suit_evidence_list_free(struct suit_evidence_list **l);
+/* Starts a new exhibit that cites these records. The caller renders its PDF. */
+enum gz_err suit_evidence_list_start_exhibit(struct suit_evidence_list *l,
+                                             const struct loan_facts *f, const char *title,
+                                             const struct voucher_record *const *records, size_t n,
+                                             struct generated_exhibit **out);
+bool        evidence_items_show_same_file(const struct suit_evidence_item *a,
+                                          const struct suit_evidence_item *b);
 
 /* Selects the evidence for a suit from the loan's records. `suit` must already have its fields
  * `claim` and `result`, and lists staff's manual additions and exclusions in `evidence`. An

@@ -8,6 +8,7 @@
 #include "app/litigation/correction/correction_history.h"
 #include "app/litigation/deadline/loan_work_during_business_suspension.h"
 #include "app/litigation/draft/contract_file_check.h"
+#include "app/litigation/draft/scan_binding.h"
 #include "app/litigation/filing/court_refusals.h"
 #include "app/litigation/draft/plan_differences.h"
 #include "app/litigation/draft/remainder_suit.h"
@@ -124,16 +125,17 @@ static enum gz_err validate_documents_without_evidence(struct screened_loan *loa
     return e;
 }
 
-/* Shrinks evidence files to the court's size limit. This is needed only for filing through the
- * courts' API: a court's website accepts an original in parts, and paper has no limit. */
-static enum gz_err shrink_oversized_evidence(const struct litigation_context *l,
-                                             struct suit_draft               *d)
+/* Binds scans and shrinks files within the court's size limit. A limit applies only for filing
+ * through the courts' API: a court's website accepts an original in parts, and paper has no limit.
+ */
+static enum gz_err fit_evidence_into_files(const struct litigation_context *l, struct suit_draft *d)
 {
     DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
-    if (!l->has_court) return GZ_OK;
+    if (!l->has_court) return scan_binding_apply(l, &d->loan.facts, UINT64_MAX, d->evidence);
     TRY(court_sync_state_get(l->db, &feed));
     const uint64_t file_max =
         court_file_size_limit(&feed, "name", json_member_bytes(d->loan.suit, "court"));
+    TRY(scan_binding_apply(l, &d->loan.facts, file_max, d->evidence));
     return evidence_shrink_oversized_files(l, &d->loan.facts, file_max, d->evidence,
                                            &d->loan.findings);
 }
@@ -215,7 +217,7 @@ enum gz_err suit_draft_prepare(const struct litigation_context *l,
     TRY(plan_differences_add_to_suit(&d->loan.claim, d->loan.suit, &d->loan.findings));
     TRY(evidence_select_for_suit(l, &d->loan.facts, &d->loan.claim, d->loan.suit, &d->evidence));
     TRY(evidence_warn_of_faulty_consent_files(d->evidence, &d->loan.findings));
-    return shrink_oversized_evidence(l, d);
+    return fit_evidence_into_files(l, d);
 }
 
 enum gz_err suit_draft_record_exhibits(const struct litigation_context *l, const struct account *by,

@@ -10,6 +10,7 @@ void upload_checklist_fini(struct upload_checklist *c)
 {
     buf_fini(&c->remarks);
     buf_fini(&c->files);
+    buf_fini(&c->signed_files);
 }
 
 /* A claim on the books has no history of its own that shows how the balance came about. */
@@ -84,6 +85,10 @@ enum gz_err upload_checklist_write(const struct upload_checklist *c, struct font
     TRY(list_documents_to_sign(documents, &text));
     TRY(buf_add_str(&text, "四、提交的文件\n"));
     TRY(buf_add(&text, buf_bytes(&c->files)));
+    if (c->signed_files.n > 0)
+        TRY(buf_add_str(&text,
+                        "合并件是副本，不带电子签名。在线提交的，另将以下原件上传到同一栏目：\n"));
+    TRY(buf_add(&text, buf_bytes(&c->signed_files)));
     TRY(buf_addf(&text,
                  "在窗口提交的，另按被告人数备起诉状和证据副本%zu份。\n"
                  "法院要核验电子签名或存证的，请提供“原件”文件夹，合并件无法核验。\n"

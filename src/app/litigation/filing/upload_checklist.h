@@ -5,8 +5,9 @@
 /* What was found while the package was put together. Each buffer has one line for each item. */
 struct upload_checklist {
     bool       has_licence;
-    struct buf remarks; /* about exhibits that are not merged or have no certificate */
-    struct buf files;   /* the files to upload */
+    struct buf remarks;      /* about exhibits that are not merged or have no certificate */
+    struct buf files;        /* the files to upload */
+    struct buf signed_files; /* the originals whose signatures the merged files have lost */
 };
 void upload_checklist_fini(struct upload_checklist *c); /* Use with DEFER. */
 

@@ -1,17 +1,22 @@
 #include "app/litigation/filing/upload_package.h"
 
+#include <pthread.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "app/evidence/export_loan_records.h"
+#include "app/litigation/draft/scan_binding.h"
 #include "app/litigation/filing/court_filing_rules.h"
 #include "app/litigation/filing/upload_checklist.h"
 #include "app/litigation/filing/upload_slot.h"
 #include "app/litigation/settings/bank_licence.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
+#include "app/loan/loan_paper.h"
 #include "app/loan/verify_evidence.h"
 #include "app/evidence/printed_certificate.h"
+#include "app/verify/bank_directory.h"
+#include "base/content_type.h"
 #include "base/heap_cleanup.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
@@ -20,11 +25,18 @@
 #include "document/pdf_join_and_split.h"
 #include "document/pdf_page_count.h"
 #include "document/pdf_watermark.h"
+#include "document/signature/pdf_signature_find.h"
 #include "document/zip_writer.h"
+#include "host/json_ref.h"
 #include "host/memory.h"
 #include "intake/original.h"
 
 enum { MB = 1024 * 1024, TITLE_BYTES_MAX = 90, NAME_SIZE = 200 };
+/* Packing takes about six times the evidence's size in memory, so large packages take turns. The
+ * pages have 16 threads. */
+enum { LARGE_EVIDENCE_BYTES = 8 * MB, TURN_TAKERS_MAX = 8 };
+static pthread_mutex_t  turn = PTHREAD_MUTEX_INITIALIZER;
+static _Atomic unsigned turn_takers;
 
 /* The slots' names on 人民法院在线服务. */
 static const char *const slot_names[UPLOAD_SLOTS_N] = {
@@ -52,6 +64,9 @@ struct package {
     struct buf                           folder;
     struct pdf_join_list                 slots[UPLOAD_SLOTS_N];
     struct labelled_pdfs                 evidence[PARTS_N];
+    struct certificate_list              certificates;
+    json_t                              *directory;
+    bool                                 has_turn;
 };
 
 static void package_fini(struct package *p)
@@ -65,8 +80,13 @@ static void package_fini(struct package *p)
         pdf_join_list_fini(&p->evidence[i].pdfs);
         buf_fini(&p->evidence[i].labels);
     }
+    certificate_list_fini(&p->certificates);
+    json_decref(p->directory);
     /* Each request has another thread, whose heap would keep what one package has freed. */
     memory_give_back();
+    if (!p->has_turn) return;
+    pthread_mutex_unlock(&turn);
+    turn_takers--;
 }
 
 static enum gz_err add_file(struct package *p, const char *stem, const char *suffix,
@@ -92,13 +112,22 @@ static const char *numbered_stem(const char *prefix, uint64_t number, struct byt
     return out;
 }
 
-/* Adds a PDF whose pages all get the same label to the evidence slot. */
-static enum gz_err add_to_evidence(struct labelled_pdfs *part, struct bytes pdf, const char *label)
+/* Adds a PDF whose pages get no label to the evidence slot. */
+static enum gz_err add_to_evidence(struct labelled_pdfs *part, struct bytes pdf)
 {
     size_t pages;
     TRY(pdf_count_pages(pdf, &pages));
-    for (size_t i = 0; i < pages; i++) TRY(buf_add_all(&part->labels, label, "\n"));
+    for (size_t i = 0; i < pages; i++) TRY(buf_add_str(&part->labels, "\n"));
     return pdf_join_list_add_copy(&part->pdfs, pdf);
+}
+
+/* A signature can be verified only in its own file, so that is uploaded too. */
+static enum gz_err list_signed_original(struct package *p, const char *stem, struct bytes pdf)
+{
+    if (pdf.n > p->file_max)
+        return buf_add_all(&p->checklist.signed_files, stem,
+                           ".pdf（带电子签名，过大：以光盘提交）\n");
+    return buf_add_all(&p->checklist.signed_files, stem, ".pdf（带电子签名）\n");
 }
 
 /* --- the files to upload ---------------------------------------------------------------------- */
@@ -136,6 +165,7 @@ static enum gz_err add_slot(struct package *p, enum upload_slot slot)
     if (p->slots[slot].n == 0)
         return buf_add_all(&p->checklist.files, slot_names[slot], "：本案无此文件\n");
     TRY(pdf_join_list_merge(&p->slots[slot], &pdf));
+    pdf_join_list_fini(&p->slots[slot]);
     return add_upload(p, slot_names[slot], buf_bytes(&pdf));
 }
 
@@ -159,6 +189,12 @@ static bool is_request_to_court(const struct upload_slot_document *d)
     return strcmp(d->file, "preservation") == 0 || strcmp(d->file, "supplement") == 0;
 }
 
+static bool is_uploaded_alone(const struct upload_slot_document *d)
+{
+    return is_request_to_court(d) || d->slot == UPLOAD_COMPLAINT ||
+           d->slot == UPLOAD_SERVICE_ADDRESS;
+}
+
 static enum gz_err add_document(struct package *p, struct document_seal_status *document,
                                 struct bytes pdf)
 {
@@ -167,6 +203,7 @@ static enum gz_err add_document(struct package *p, struct document_seal_status *
     if (document->sealed_version.state == SEAL_SIGNED) {
         (void)snprintf(stem, sizeof stem, "原件/%s", document->title);
         TRY(add_file(p, stem, ".pdf", pdf));
+        if (!is_uploaded_alone(d)) TRY(list_signed_original(p, stem, pdf));
     }
     if (is_request_to_court(d)) {
         (void)snprintf(stem, sizeof stem, "另行提交_%s", d->title);
@@ -174,7 +211,7 @@ static enum gz_err add_document(struct package *p, struct document_seal_status *
     }
     if (d->slot != UPLOAD_EVIDENCE) return pdf_join_list_add_copy(&p->slots[d->slot], pdf);
     const bool is_list = document->unrendered_document.kind == PAPER_EVIDENCE;
-    return add_to_evidence(&p->evidence[is_list ? PART_LIST : PART_TABLES], pdf, "");
+    return add_to_evidence(&p->evidence[is_list ? PART_LIST : PART_TABLES], pdf);
 }
 
 static enum gz_err add_documents(struct package *p)
@@ -214,59 +251,96 @@ static enum gz_err add_stand_in(struct package *p, const struct suit_exhibit *e)
                     (unsigned long long)e->number);
 }
 
-static enum gz_err add_exhibit_pages(struct package *p, const struct suit_exhibit *e,
+/* One original of an exhibit. Only bound scans are several. */
+struct exhibit_file {
+    const struct suit_exhibit *exhibit;
+    struct evidence_file       file;
+    bool                       is_bound;
+    char                       stem[NAME_SIZE];
+    uint64_t                   first_page;
+    size_t                     pages;
+};
+
+static enum gz_err add_pages_of_file(struct package *p, struct exhibit_file *f,
                                      struct bytes original)
 {
     DEFER(wiped_buf_fini) struct buf pdf = {0};
-    size_t                           pages = 0;
-    for (uint64_t page = e->first_page; page <= e->last_page; page++)
-        TRY(buf_addf(&p->evidence[PART_EXHIBITS].labels, "证据%llu　第%llu页\n",
-                     (unsigned long long)e->number, (unsigned long long)page));
-    enum gz_err read = pdf_from_file(original, &pdf);
-    if (read == GZ_OK) read = pdf_count_pages(buf_bytes(&pdf), &pages);
-    if (read == GZ_MEMORY) return read;
-    if (pages != e->pages) return add_stand_in(p, e);
+    const struct suit_exhibit       *e = f->exhibit;
+    const enum gz_err                read = scan_binding_make_pages(original, &pdf, &f->pages);
+    if (read == GZ_MEMORY || read == GZ_BUSY || (read != GZ_OK && f->is_bound)) return read;
+    if (!f->is_bound && (read != GZ_OK || f->pages != e->pages)) {
+        f->pages = e->pages;
+        return add_stand_in(p, e);
+    }
     if (bytes_eq(e->kind, BYTES_LIT("identity")))
         TRY(pdf_join_list_add_copy(&p->slots[UPLOAD_IDENTITY], buf_bytes(&pdf)));
     return pdf_join_list_add_copy(&p->evidence[PART_EXHIBITS].pdfs, buf_bytes(&pdf));
 }
 
-static enum gz_err add_certificate(struct package *p, const struct suit_exhibit *e,
-                                   const char *stem, struct bytes original)
+static enum gz_err add_certificate(struct package *p, const struct exhibit_file *f,
+                                   struct bytes original)
 {
     DEFER(issued_certificate_fini) struct issued_certificate c = {0};
-    const struct verify_file         digests = evidence_file_digests(original);
-    DEFER(wiped_buf_fini) struct buf pdf = {0};
-    const enum gz_err                issued = evidence_certify_for_defendants(
-                       p->l->bank, p->l->db, p->request->facts, file_of_exhibit(e), &digests, &c);
+    const struct verify_file digests = evidence_file_digests(original);
+    const unsigned long long first = f->first_page, last = first + f->pages - 1;
+    char                     pages[48];
+    const enum gz_err        issued = evidence_certify_for_defendants(
+               p->l->bank, p->l->db, p->request->facts, f->file, &digests, &c);
     if (issued == GZ_MEMORY || issued == GZ_IO) return issued;
     if (issued != GZ_OK)
         return buf_addf(&p->checklist.remarks,
                         "□ 证据%llu未能出具存证证书：请在案件页核验证据后重新下载\n",
-                        (unsigned long long)e->number);
-    TRY(add_file(p, stem, ".gzcert", buf_bytes(&c.gzcert)));
-    TRY(printed_certificate_write(p->l->db, p->l->fonts, &c, &digests, &pdf));
-    /* Merging drops the data that a certificate's PDF carries, so it is labelled as a printout. */
-    char label[NAME_SIZE];
-    (void)snprintf(label, sizeof label, "证据%llu证书打印件", (unsigned long long)e->number);
-    return add_to_evidence(&p->evidence[PART_CERTIFICATES], buf_bytes(&pdf), label);
+                        (unsigned long long)f->exhibit->number);
+    TRY(add_file(p, f->stem, ".gzcert", buf_bytes(&c.gzcert)));
+    if (first == last) (void)snprintf(pages, sizeof pages, "%llu", first);
+    else (void)snprintf(pages, sizeof pages, "%llu-%llu", first, last);
+    return printed_certificate_list(&c, &digests, pages, p->directory, &p->certificates);
 }
 
-static enum gz_err add_exhibit(struct package *p, const struct suit_exhibit *e, struct bytes title)
+static enum gz_err add_exhibit_file(struct package *p, struct exhibit_file *f)
 {
     DEFER(wiped_buf_fini) struct buf original = {0};
-    char                             stem[NAME_SIZE];
     const enum gz_err                read =
-        evidence_read_file(p->l->bank, p->l->db, e->id, file_of_exhibit(e).file_number, &original);
+        evidence_read_file(p->l->bank, p->l->db, f->file.record_id, f->file.file_number, &original);
     if (read == GZ_CORRUPT || read == GZ_MISMATCH || read == GZ_MISSING)
         return refusef(p->why, GZ_CONFLICT, "证据 %llu 的原件已损坏或丢失：请联系管理员从备份恢复",
-                       (unsigned long long)e->number);
+                       (unsigned long long)f->exhibit->number);
     TRY(read);
-    const struct bytes content = buf_bytes(&original);
-    numbered_stem("原件/证据", e->number, title, stem);
-    TRY(add_file(p, stem, original_suffix(content), content));
-    TRY(add_certificate(p, e, stem, content));
-    return add_exhibit_pages(p, e, content);
+    const struct bytes          content = buf_bytes(&original);
+    struct pdf_signature_search search = {.pdf = content};
+    struct pdf_signature_place  place;
+    TRY(add_file(p, f->stem, original_suffix(content), content));
+    if (content_is_pdf(content) && pdf_signature_next(&search, &place) == GZ_OK)
+        TRY(list_signed_original(p, f->stem, content));
+    TRY(add_pages_of_file(p, f, content));
+    return add_certificate(p, f, content);
+}
+
+/* The court gets the scans themselves. The certificate of their binding, whose number the evidence
+ * list gives, names them. */
+static enum gz_err add_bound_scans(struct package *p, struct exhibit_file f,
+                                   const struct voucher_record *binding)
+{
+    DEFER(cited_records_fini) struct cited_records cited = {0};
+    DEFER(wiped_buf_fini) struct buf               certificate = {0};
+    const size_t                                   stem_n = strlen(f.stem);
+    size_t                                         n = 0;
+    char                                           stem[NAME_SIZE];
+    TRY(cited_records_find(p->request->facts, binding, &cited));
+    for (size_t i = 0; i < cited.n; i++)
+        if (bytes_eq(cited.rows[i]->kind, BYTES_LIT(LOAN_PAPER_KIND)))
+            cited.rows[n++] = cited.rows[i];
+    loan_paper_sort(cited.rows, n);
+    for (size_t i = 0; i < n; i++, f.first_page += f.pages) {
+        f.file = (struct evidence_file){cited.rows[i]->id, 1};
+        (void)snprintf(f.stem + stem_n, sizeof f.stem - stem_n, "_%02zu", i + 1);
+        TRY(add_exhibit_file(p, &f));
+    }
+    TRY(evidence_issue_certificate_without_files(p->l->bank, p->l->db, binding->id, &certificate));
+    return add_file(p,
+                    numbered_stem("原件/所依据的记录/证据", f.exhibit->number,
+                                  BYTES_LIT(LOAN_PAPER_BINDING), stem),
+                    ".gzcert", buf_bytes(&certificate));
 }
 
 /* An exhibit that was made for the suit proves nothing without the records that it cites.
@@ -292,19 +366,41 @@ static enum gz_err add_cited_records(struct package *p, const struct suit_exhibi
     return GZ_OK;
 }
 
+static enum gz_err add_exhibit(struct package *p, const struct suit_exhibit *e, struct bytes title,
+                               bool *is_added)
+{
+    DEFER(buf_fini) struct buf   heading = {0};
+    const unsigned long long     number = e->number;
+    const struct voucher_record *r = loan_record_by_evidence_number(p->request->facts, e->id);
+    struct exhibit_file          f = {e, file_of_exhibit(e), loan_paper_is_binding(r),
+                                      .first_page = e->first_page};
+    numbered_stem("原件/证据", number, title, f.stem);
+    for (unsigned long long page = e->first_page; page <= e->last_page; page++)
+        TRY(buf_addf(&p->evidence[PART_EXHIBITS].labels, "副本　证据%llu　第%llu页\n", number,
+                     page));
+    TRY(buf_addf(&heading, "证据%llu　%.*s", number, (int)title.n, (const char *)title.p));
+    if (f.is_bound) TRY(buf_addf(&heading, "，合订本 %.*s", (int)e->id.n, (const char *)e->id.p));
+    TRY(certificate_list_add_exhibit(&p->certificates, buf_bytes(&heading)));
+    if (f.is_bound) return add_bound_scans(p, f, r);
+    TRY(add_exhibit_file(p, &f));
+    return add_cited_records(p, e, is_added);
+}
+
 static enum gz_err add_exhibits(struct package *p)
 {
     const struct suit_facts     *f = parsed_suit_get_facts(p->documents.parsed);
     const struct suit_exhibit   *e = f->evidence.first;
     struct paper                 list;
+    DEFER(buf_fini) struct buf   printed = {0};
     DEFER(free_pointer_at) bool *is_added = calloc(p->request->facts->rows.records_n + 1, 1);
     if (is_added == NULL) return GZ_MEMORY;
     TRY(suit_build_document_content(p->documents.parsed, PAPER_EVIDENCE, &list));
-    for (size_t i = 0; i < f->evidence.n && i < list.rows_n; i++) {
-        TRY(add_exhibit(p, &e[i], list.rows[i].cells[1]));
-        TRY(add_cited_records(p, &e[i], is_added));
-    }
-    return GZ_OK;
+    TRY(bank_directory_read(p->l->db, &p->directory));
+    for (size_t i = 0; i < f->evidence.n && i < list.rows_n; i++)
+        TRY(add_exhibit(p, &e[i], list.rows[i].cells[1], is_added));
+    if (p->certificates.policy == NULL) return GZ_OK;
+    TRY(certificate_list_write(&p->certificates, p->l->fonts, p->directory, &printed));
+    return add_to_evidence(&p->evidence[PART_CERTIFICATES], buf_bytes(&printed));
 }
 
 /* Merges the parts of the evidence slot into its one PDF, and labels the pages. */
@@ -313,12 +409,17 @@ static enum gz_err complete_evidence_slot(struct package *p)
     DEFER(pdf_join_list_fini) struct pdf_join_list all = {0};
     DEFER(wiped_buf_fini) struct buf               merged = {0}, labels = {0};
     struct buf                                    *labelled;
-    for (const struct labelled_pdfs *part = p->evidence; part < p->evidence + PARTS_N; part++) {
-        for (size_t i = 0; i < part->pdfs.n; i++)
-            TRY(pdf_join_list_add_copy(&all, buf_bytes(&part->pdfs.pdfs[i])));
+    for (struct labelled_pdfs *part = p->evidence; part < p->evidence + PARTS_N; part++) {
+        for (struct buf *pdf = part->pdfs.pdfs; pdf < part->pdfs.pdfs + part->pdfs.n; pdf++) {
+            struct buf *moved;
+            TRY(pdf_join_list_add_empty_buffer(&all, &moved));
+            *moved = *pdf;
+            *pdf = (struct buf){0};
+        }
         TRY(buf_add(&labels, buf_bytes(&part->labels)));
     }
     TRY(pdf_join_list_merge(&all, &merged));
+    pdf_join_list_fini(&all);
     TRY(pdf_join_list_add_empty_buffer(&p->slots[UPLOAD_EVIDENCE], &labelled));
     return pdf_watermark_label_pages(p->l->fonts, buf_bytes(&merged), buf_bytes(&labels), labelled);
 }
@@ -349,6 +450,27 @@ static enum gz_err open_package(struct package *p)
     return choose_file_limit(p, f->court);
 }
 
+static enum gz_err take_turn_if_large(struct package *p)
+{
+    const struct suit_facts   *f = parsed_suit_get_facts(p->documents.parsed);
+    const struct suit_exhibit *e = f->evidence.first;
+    uint64_t                   total = 0;
+    for (size_t i = 0; i < f->evidence.n; i++) {
+        uint64_t          size = 0;
+        const enum gz_err found = evidence_file_size(p->l->db, file_of_exhibit(&e[i]), &size);
+        if (found != GZ_MISSING) TRY(found);
+        total += size;
+    }
+    if (total < LARGE_EVIDENCE_BYTES) return GZ_OK;
+    if (++turn_takers > TURN_TAKERS_MAX) {
+        turn_takers--;
+        return refuse(p->why, GZ_BUSY, "正在为其他人打包较大的材料：请过一两分钟再下载");
+    }
+    pthread_mutex_lock(&turn);
+    p->has_turn = true;
+    return GZ_OK;
+}
+
 enum gz_err upload_package_write(const struct litigation_context     *l,
                                  const struct upload_package_request *r, struct buf *out,
                                  struct buf *why)
@@ -357,6 +479,7 @@ enum gz_err upload_package_write(const struct litigation_context     *l,
     struct package p = {.l = l, .request = r, .out = out, .why = why, .zip.at = r->now};
     DEFER(wiped_buf_fini) struct buf checklist = {0};
     TRY(open_package(&p));
+    TRY(take_turn_if_large(&p));
     TRY(add_licence(&p));
     TRY(add_documents(&p));
     TRY(add_exhibits(&p));

@@ -213,6 +213,18 @@ enum gz_err case_import_add_rest(const struct case_import_request *r, struct buf
     return refuse(r->why, e, "没有未导入的行，或其文件已过期删除：请重新上传原文件并预览");
 }
 
+enum gz_err case_import_add_scan(const struct case_import_request *r, size_t index, struct buf *out)
+{
+    DEFER(import_desk_release) struct import_draft *d = import_desk_hold(r->desk, r->who->id);
+    if (d == NULL || d->number != r->draft || d->stage != DRAFT_READY)
+        return refuse(r->why, GZ_MISSING, OUTDATED);
+    const struct bundled_file *file =
+        index < d->bundle->files.n ? &d->bundle->files.all[index] : NULL;
+    if (file == NULL || file->role != BUNDLED_SCAN || file->content.n == 0)
+        return refuse(r->why, GZ_MISSING, "没有该扫描件：不导入的文件不予保存");
+    return buf_add(out, file->content);
+}
+
 /* --- previews that a request makes itself ----------------------------------------------------- */
 
 /* *survey is set only if the upload has choices. */

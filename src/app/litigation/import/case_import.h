@@ -43,5 +43,8 @@ enum gz_err case_import_return(const struct case_import_request *r, json_t **ans
 
 /* Appends the refused rows of the import r->id, or else of the draft. */
 enum gz_err case_import_add_rest(const struct case_import_request *r, struct buf *xlsx);
+/* Appends the scan with this index in the draft's preview. */
+enum gz_err case_import_add_scan(const struct case_import_request *r, size_t index,
+                                 struct buf *out);
 /* Appends a sentence to `notices` if an import awaits this reviewer. */
 enum gz_err case_import_remind(struct db *db, const struct account *who, json_t *notices);

@@ -1,5 +1,6 @@
 #include "app/litigation/import/import_bundle.h"
 
+#include <string.h>
 #include <strings.h>
 #include <zip.h>
 
@@ -100,6 +101,15 @@ static enum gz_err decode_member_name(struct bytes raw, struct buf *out)
     return buf_add_byte(out, 0);
 }
 
+/* A ZIP's own name begins the paths of its files, as a folder's does. */
+static enum gz_err add_name_of_zip(struct bytes path, struct buf *out)
+{
+    const char  *dot = path.n == 0 ? NULL : memrchr(path.p, '.', path.n);
+    const size_t n = dot == NULL ? path.n : (size_t)(dot - (const char *)path.p);
+    for (size_t i = 0; i < n; i++) TRY(buf_add_byte(out, path.p[i] == '/' ? ' ' : path.p[i]));
+    return n == 0 ? GZ_OK : buf_add_str(out, ".zip/");
+}
+
 /* Nobody means to upload a folder's entry, or what an operating system has left in the folder. */
 static bool is_folder_or_litter(const char *path)
 {
@@ -119,13 +129,14 @@ static bool read_zip_member(zip_t *zip, const zip_stat_t *stat, uint8_t *out)
            zip_fread(member, &more, 1) == 0;
 }
 
-static enum gz_err add_zip_member(zip_t *zip, zip_uint64_t index, struct import_bundle *out,
-                                  struct buf *why)
+static enum gz_err add_zip_member(zip_t *zip, const char *zip_name, zip_uint64_t index,
+                                  struct import_bundle *out, struct buf *why)
 {
     DEFER(wiped_buf_fini) struct buf text = {0}, content = {0};
     zip_stat_t                       stat;
     if (zip_stat_index(zip, index, ZIP_FL_ENC_RAW, &stat) != 0)
         return refuse(why, GZ_MALFORMED, BAD_ZIP);
+    TRY(add_name_of_zip(bytes_str(zip_name), &text));
     TRY(decode_member_name(bytes_str(stat.name), &text));
     const char *name = (const char *)text.p;
     if (is_folder_or_litter(name)) return GZ_OK;
@@ -154,7 +165,8 @@ static enum gz_err add_zip_members(const struct bundled_file *file, struct impor
     const zip_int64_t n = zip_get_num_entries(zip, 0);
     if (n > (zip_int64_t)ENTRIES_PER_SCAN * IMPORT_SCANS_MAX)
         return refuse(why, GZ_LIMIT, TOO_MANY);
-    for (zip_int64_t i = 0; i < n; i++) TRY(add_zip_member(zip, (zip_uint64_t)i, out, why));
+    for (zip_int64_t i = 0; i < n; i++)
+        TRY(add_zip_member(zip, file->name, (zip_uint64_t)i, out, why));
     return GZ_OK;
 }
 

@@ -267,8 +267,11 @@ static enum gz_err work_on_review(struct import_draft *d, const struct litigatio
     const enum gz_err e = import_storage_open(l, &d->order.reviewed, &stored);
     if (e == GZ_MISSING) return refuse(&d->why, e, "该批已批准、退回或失效：请查看导入记录");
     TRY(e);
+    d->files->bundle = stored.bundle; /* The reviewer may look at its scans. */
+    d->files->size = stored.bundle.size;
+    stored.bundle = (struct import_bundle){0};
     DEFER(import_reading_fini)
-    struct import_reading r = {l, &d->order.scope_of, &stored.bundle, .choices = stored.choices};
+    struct import_reading r = {l, &d->order.scope_of, d->bundle, .choices = stored.choices};
     return survey_and_preview(d, &r);
 }
 

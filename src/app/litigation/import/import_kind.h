@@ -2,6 +2,7 @@
  * their plans, repayments and scans. An item is what is accepted or refused whole, such as a case's
  * row, or a loan with all its rows and scans. */
 #pragma once
+#include "app/litigation/import/scan_choice.h"
 #include "app/litigation/litigation_context.h"
 #include "base/money.h"
 #include "litigation/memory_pool.h"
@@ -12,12 +13,6 @@ struct import_row;
 struct import_sheet;
 struct sheet_kind;
 
-/* A PDF or picture that can be opened. */
-struct import_scan {
-    const char  *name; /* UTF-8; from a ZIP, with its folders: "HT-001/合同.pdf" */
-    struct bytes content;
-    const char  *unused_because; /* `open` sets it if the scan matches nothing, or several items */
-};
 /* It outlives the kind's state. */
 struct import_source {
     const struct litigation_context *l;
@@ -29,6 +24,8 @@ struct import_source {
     /* The upload came without choices, as releases took it: one sheet of cases. An item that is
      * already there is then IMPORT_EQUAL, and is not compared. */
     bool                             only_adds;
+    struct scan_choices              scan_choices;
+    struct memory_pool              *pool;
 };
 
 enum import_verdict {

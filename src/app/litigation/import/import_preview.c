@@ -5,6 +5,7 @@
 #include "app/litigation/import/import_comparison.h"
 #include "app/litigation/import/sheet_export.h"
 #include "app/litigation/import/sheet_survey.h"
+#include "app/loan/paper_name.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -17,6 +18,7 @@ void import_preview_fini(struct import_preview *p)
     json_decref(p->answer);
     json_decref(p->choices);
     buf_fini(&p->fingerprints);
+    buf_fini(&p->is_left_out);
     wiped_buf_fini(&p->rest);
     *p = (struct import_preview){0};
 }
@@ -185,20 +187,58 @@ static enum gz_err write_refused_rows(struct preview_writer *w)
 
 /* --- the whole -------------------------------------------------------------------------------- */
 
+static const char *why_scan_is_unused(const struct import_scan *scan)
+{
+    if (scan->is_used) return NULL;
+    return scan->unused_because != NULL ? scan->unused_because : "所属的贷款有误：请更正后一并上传";
+}
+
+static json_t *encode_unused_scan(const char *path, const char *cause)
+{
+    return JSON_OBJECT_OF(PUT("name", paper_name_without_zip(bytes_str(path))),
+                          PUT("cause", cause));
+}
+
 static json_t *list_unused_scans(const struct import_reading *r)
 {
     json_t *list = json_array();
     POOL_EACH(file, r->bundle->files)
         if (file->fault[0] != 0)
-            json_array_append_new(
-                list, JSON_OBJECT_OF(PUT("name", file->name), PUT("cause", file->fault)));
+            json_array_append_new(list, encode_unused_scan(file->name, file->fault));
     for (size_t i = 0; i < r->source.scans_n; i++) {
         const struct import_scan *scan = &r->source.scans[i];
-        if (scan->unused_because != NULL)
-            json_array_append_new(
-                list, JSON_OBJECT_OF(PUT("name", scan->name), PUT("cause", scan->unused_because)));
+        if (scan->is_used) continue;
+        json_t *row = encode_unused_scan(scan->name, why_scan_is_unused(scan));
+        if (scan->common_name != NULL) json_object_set_new(row, "is_doubtful", json_true());
+        json_array_append_new(list, row);
     }
     return list;
+}
+
+static json_t *list_doubtful_scans(const struct import_source *source)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < source->scans_n; i++) {
+        const struct import_scan *scan = &source->scans[i];
+        if (scan->common_name == NULL) continue;
+        json_t      *parties = json_array();
+        struct bytes rest = bytes_str(text_or_empty(scan->parties)), name;
+        while (bytes_take_line(&rest, &name)) json_array_append_new(parties, JSON_OF(name));
+        json_array_append_new(
+            list, JSON_OBJECT_OF(PUT("index", scan->index), PUT("name", scan->name),
+                                 PUT("common_name", scan->common_name),
+                                 PUT("lacks_loan", scan->lacks_loan), PUT("parties", parties),
+                                 PUT_IF_ANY("cause", why_scan_is_unused(scan))));
+    }
+    return list;
+}
+
+static enum gz_err mark_unused_scans(const struct import_reading *r, struct buf *is_left_out)
+{
+    for (size_t i = 0; i < r->bundle->files.n; i++) TRY(buf_add_byte(is_left_out, 0));
+    for (size_t i = 0; i < r->source.scans_n; i++)
+        is_left_out->p[r->source.scans[i].index] = !r->source.scans[i].is_used;
+    return GZ_OK;
 }
 
 /* The reviewer also sees wrong rows, unused scans and the values of sheets that are left out. If
@@ -226,6 +266,7 @@ static enum gz_err encode_preview(struct preview_writer *w)
     const bool                has_sheets = w->r->file.sheets.n > 0;
     if (has_sheets) TRY(sheet_survey_add_reading(&w->r->file, reading));
     TRY(write_refused_rows(w));
+    TRY(mark_unused_scans(w->r, &out->is_left_out));
     return json_assign_or_fail_if_null(
         &out->answer,
         JSON_OBJECT_OF(PUT("kind", out->kind->name), PUT("label", out->kind->label),
@@ -233,6 +274,8 @@ static enum gz_err encode_preview(struct preview_writer *w)
                        PUT("blocking", json_incref(blocking)), PUT("items", json_incref(w->items)),
                        PUT("scans", import_bundle_count(w->r->bundle, BUNDLED_SCAN)),
                        PUT("unused_scans", json_incref(unused)),
+                       PUT("doubtful_scans", list_doubtful_scans(&w->r->source)),
+                       PUT("scan_choices", scan_choice_encode_all(w->r->source.scan_choices)),
                        PUT("has_rest", (bool)(out->rest.n > 0)),
                        PUT_IF(has_sheets, "reading", json_incref(reading))));
 }
@@ -243,6 +286,8 @@ enum gz_err import_preview_make(struct import_reading *r, struct import_progress
     DEFER(preview_writer_fini)
     struct preview_writer w = {r, out, .items = json_array(), .faults_by_row = json_object()};
     if (r->choices != NULL) TRY(sheet_choices_encode(&r->file.choices, &out->choices));
+    if (r->source.scan_choices.n > 0)
+        TRY(json_put(out->choices, "scans", scan_choice_encode_all(r->source.scan_choices)));
     TRY(import_reading_open_items(r, why));
     progress->total = r->items_n;
     for (progress->done = 0; progress->done < r->items_n; progress->done++) {

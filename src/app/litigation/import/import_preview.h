@@ -11,6 +11,7 @@ struct import_preview {
     struct loan_branch        scope;        /* its sub-branch is empty if it needs wide access */
     struct buf                fingerprints; /* of the items in turn */
     struct buf                rest;         /* the workbook of refused rows, or empty */
+    struct buf                is_left_out;  /* a byte for each file of the bundle */
 };
 void import_preview_fini(struct import_preview *p);
 

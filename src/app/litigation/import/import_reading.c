@@ -44,7 +44,7 @@ enum gz_err import_reading_begin(struct import_reading *r, struct buf *why)
                                   .now = clock_now()};
     r->source =
         (struct import_source){r->l, account_build_permission_request(r->scope_of, ACT_SUIT_ENTER),
-                               source.now, .only_adds = r->choices == NULL};
+                               source.now, .only_adds = r->choices == NULL, .pool = &r->pool};
     POOL_EACH(file, r->bundle->files) {
         const struct import_upload sheet = {bytes_str(file->name), file->content};
         if (file->role == BUNDLED_SHEET) POOL_APPEND(&r->pool, files, &sheet);
@@ -52,6 +52,7 @@ enum gz_err import_reading_begin(struct import_reading *r, struct buf *why)
     }
     TRY(pool_check_for_failed_allocation(&r->pool));
     if (r->choices != NULL) TRY(sheet_choices_decode(r->choices, &r->chosen, why));
+    TRY(scan_choice_decode_all(r->choices, &r->pool, &r->source.scan_choices, why));
     source.files = files.all;
     source.files_n = files.n;
     return files.n == 0 ? GZ_OK : import_file_read(&source, &r->file, why);
@@ -126,7 +127,8 @@ enum gz_err import_reading_open_items(struct import_reading *r, struct buf *why)
     POOL_EACH(file, r->bundle->files) {
         const struct import_scan scan = {
             file->name, file->content,
-            r->kind->takes_scans ? NULL : "案件台账不带扫描件：请导入后在案件页面上传"};
+            r->kind->takes_scans ? NULL : "案件台账不带扫描件：请导入后在案件页面上传",
+            .index = (size_t)(file - r->bundle->files.all)};
         if (file->role == BUNDLED_SCAN && file->fault[0] == 0) POOL_APPEND(&r->pool, scans, &scan);
     }
     r->source.sheets = r->file.sheets.all;

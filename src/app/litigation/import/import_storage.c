@@ -112,8 +112,11 @@ enum gz_err import_storage_add(const struct litigation_context *l, struct case_i
     TRY(is_released ? encode_released_upload(bundle, &plain) : json_add_text(p->choices, &plain));
     TRY(vault_key_make(l->bank->identity, AS_RELEASED, &key, wrapped));
     TRY(vault_seal(&key, is_released ? AS_RELEASED : AS_CHOICES, buf_bytes(&plain), &sealed));
-    for (size_t i = 0; !is_released && i < bundle->files.n; i++)
-        TRY(seal_file(&key, &bundle->files.all[i], &parts));
+    for (size_t i = 0; !is_released && i < bundle->files.n; i++) {
+        struct bundled_file file = bundle->files.all[i];
+        if (p->is_left_out.p[i] != 0) file.content.n = 0;
+        TRY(seal_file(&key, &file, &parts));
+    }
     TRY(seal_with_own_key(l->bank, AS_REST, buf_bytes(&p->rest), &rest));
     DB_BEGIN(l->db);
     TRY(case_import_row_add(l->db, row, BYTES_OF(wrapped), buf_bytes(&sealed)));

@@ -7,6 +7,7 @@
 #include "app/litigation/import/loan_column.h"
 #include "app/loan/find_loans.h"
 #include "app/loan/loan_access_scope.h"
+#include "app/loan/paper_name.h"
 #include "base/beijing.h"
 #include "base/folded_number.h"
 #include "base/wiped_buf.h"
@@ -306,23 +307,41 @@ static enum gz_err add_scan(struct loan_grouping *g, struct bytes contract_no,
     return GZ_OK;
 }
 
+/* A person can name the loan of a file whose name fits none, or several. */
+static enum gz_err group_scan_as_chosen(struct loan_grouping *g, struct loan_scan *scan,
+                                        const char *cause)
+{
+    DEFER(buf_fini) struct buf common = {0};
+    struct import_scan        *file = scan->file;
+    const struct bytes         number =
+        bytes_str(scan_choice_find(scan->choices, file->name, "").contract_no);
+    bool is_known = false;
+    file->lacks_loan = true;
+    if (number.n > 0) TRY(is_contract_number(g, number, &is_known));
+    if (is_known) return add_scan(g, number, scan);
+    TRY(paper_name_add_common(&(struct paper_path){.text = bytes_str(file->name)}, &common));
+    file->common_name = pool_copy_string(scan->pool, buf_bytes(&common));
+    file->unused_because = number.n > 0 ? "没有所填的合同：请核对编号，或先导入贷款" : cause;
+    return GZ_OK;
+}
+
 static enum gz_err group_scan(struct loan_grouping *g, struct import_scan *file)
 {
-    DEFER(json_unref) json_t    *contracts = NULL;
-    struct loan_scan             scan = {.file = file};
+    DEFER(json_unref) json_t *contracts = NULL;
+    struct loan_scan scan = {file, .choices = g->source->scan_choices, .pool = g->source->pool};
     const struct scan_name_query query = {file->name, date_in_beijing(g->source->now),
                                           is_contract_number, g};
     TRY(scan_name_read(&query, &scan.name));
-    file->unused_because = scan.name.unusable_because;
-    if (file->unused_because != NULL) return GZ_OK;
+    if (scan.name.unusable_because != NULL)
+        return group_scan_as_chosen(g, &scan, scan.name.unusable_because);
     if (scan.name.contract_no.n > 0) return add_scan(g, scan.name.contract_no, &scan);
     TRY(find_loans_of_person(g, scan.name.person, &contracts));
-    if (json_array_size(contracts) == 0)
-        file->unused_because = "没有哪笔贷款的当事人是该证件号码：请核对，或先导入贷款";
-    else if (json_array_size(contracts) > 1 && scan.name.paper != LOAN_PAPER_IDENTITY)
-        file->unused_because = "此人有几笔贷款：请在文件名中加上合同编号";
-    else
-        JSON_EACH(no, contracts) TRY(add_scan(g, json_string_bytes(no), &scan));
+    const bool is_chosen = scan_choice_find(scan.choices, file->name, "").contract_no[0] != 0;
+    if (json_array_size(contracts) == 0 || is_chosen)
+        return group_scan_as_chosen(g, &scan,
+                                    "没有哪笔贷款的当事人是该证件号码：请核对，或先导入贷款");
+    scan.is_of_several = json_array_size(contracts) > 1;
+    JSON_EACH(no, contracts) TRY(add_scan(g, json_string_bytes(no), &scan));
     return GZ_OK;
 }
 

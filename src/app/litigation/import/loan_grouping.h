@@ -6,6 +6,9 @@
 struct loan_scan {
     struct import_scan *file;
     struct scan_name    name;
+    struct scan_choices choices;
+    struct memory_pool *pool;          /* of the source */
+    bool                is_of_several; /* it names only a person, who has several loans */
 };
 struct loan_group {
     const char *contract_no;

@@ -3,7 +3,9 @@
 
 #include "app/litigation/import/import_comparison.h"
 #include "app/litigation/import/loan_revision.h"
+#include "app/loan/loan_paper.h"
 #include "base/text.h"
+#include "base/wiped_buf.h"
 #include "litigation/lenient_text_compare.h"
 
 #define FORMAT(...) imported_entry_format(r->item, __VA_ARGS__)
@@ -11,11 +13,20 @@
 /* Somebody who can have a paper. A firm's head is one beside his firm. */
 struct paper_holder {
     const char *name, *number, *role, *thing, *signed_on;
-    bool        is_firm;
+    bool        is_firm, is_head;
 };
 struct paper_holders {
     struct paper_holder *all;
     size_t               n;
+};
+/* A scan with what its name, or else a person, says of it. */
+struct scanned_paper {
+    struct import_scan *file;
+    struct bytes        person; /* the number in its name */
+    enum loan_paper     paper;
+    const char         *party; /* a role, a chosen name, or "" */
+    const char         *stored_name;
+    bool                is_chosen;
 };
 
 /* Reads a field of a party, which is either an entry or a stored record. */
@@ -35,34 +46,58 @@ static void add_holders(const struct loan_revision *r, const struct imported_ent
                              OF("role"),
                              OF("security.object"),
                              OF(is_guarantor ? "guarantee.signed_on" : "security.signed_on"),
-                             true};
+                             .is_firm = true};
     if (h.number[0] != 0) POOL_APPEND(&r->item->pool, *list, &h);
     if (h.number[0] != 0 && OF("person.name")[0] != 0) h.name = OF("person.name");
+    h.is_head = h.number[0] != 0;
     h.number = OF("id_number");
     h.is_firm = false;
     if (h.number[0] != 0) POOL_APPEND(&r->item->pool, *list, &h);
 #undef OF
 }
 
-static bool can_hold(const struct paper_holder *h, const struct loan_scan *scan)
+static bool file_says(const struct scanned_paper *scan, const char *word)
 {
-    if (scan->name.paper == LOAN_PAPER_GUARANTEE) return strcmp(h->role, "保证人") == 0;
-    if (scan->name.paper == LOAN_PAPER_SECURITY)
-        return strcmp(h->role, "抵押人") == 0 || strcmp(h->role, "出质人") == 0;
-    if (strstr(scan->file->name, "身份证") != NULL && scan->name.person.n == 0) return !h->is_firm;
-    return h->is_firm || strstr(scan->file->name, "执照") == NULL || scan->name.person.n > 0;
+    return strstr(scan->file->name, word) != NULL;
 }
 
-/* 张三 is not named by a file of 张三丰. */
-static bool is_named(struct paper_holders all, const struct paper_holder *h,
-                     const struct loan_scan *scan)
+/* A firm's role is its head's too, but only for his identity card. */
+static bool is_party(const struct paper_holder *h, const struct scanned_paper *scan)
 {
-    if (scan->name.person.n > 0) return id_numbers_match(scan->name.person, bytes_str(h->number));
+    if (strcmp(scan->party, h->name) == 0) return true;
+    if (strcmp(scan->party, PAPER_OF_HEAD) == 0) return h->is_head;
+    if (h->is_head && !file_says(scan, "身份证")) return false;
+    if (strcmp(scan->party, PAPER_OF_BORROWER) == 0)
+        return imported_loan_is_main_role(bytes_str(h->role));
+    return strcmp(scan->party, h->role) == 0;
+}
+
+static bool can_hold(const struct paper_holder *h, const struct scanned_paper *scan)
+{
+    if (scan->paper == LOAN_PAPER_GUARANTEE) return strcmp(h->role, "保证人") == 0;
+    if (scan->paper == LOAN_PAPER_SECURITY)
+        return strcmp(h->role, "抵押人") == 0 || strcmp(h->role, "出质人") == 0;
+    if (scan->party[0] != 0 && !is_party(h, scan)) return false;
+    if (scan->person.n > 0 || strcmp(scan->party, h->name) == 0) return true;
+    if (file_says(scan, "身份证")) return !h->is_firm;
+    return h->is_firm || !file_says(scan, "执照");
+}
+
+/* 张三 is not named by a file of 张三丰, nor by the folder of a file that names somebody else. */
+static bool is_named(struct paper_holders all, const struct paper_holder *h,
+                     const struct scanned_paper *scan)
+{
+    if (scan->is_chosen && scan->party[0] != 0) return is_party(h, scan);
+    if (scan->person.n > 0) return id_numbers_match(scan->person, bytes_str(h->number));
+    const char *own = (const char *)paper_name_without_folders(bytes_str(scan->file->name)).p;
+    const char *text = scan->file->name;
+    POOL_EACH(other, all)
+        if (strstr(own, other->name) != NULL) text = own;
     POOL_EACH(other, all)
         if (strlen(other->name) > strlen(h->name) && strstr(other->name, h->name) != NULL &&
-            strstr(scan->file->name, other->name) != NULL)
+            strstr(text, other->name) != NULL)
             return false;
-    return strstr(scan->file->name, h->name) != NULL;
+    return strstr(text, h->name) != NULL;
 }
 
 static void add_once(struct loan_revision *r, struct paper_holders *list,
@@ -73,24 +108,26 @@ static void add_once(struct loan_revision *r, struct paper_holders *list,
     POOL_APPEND(&r->item->pool, *list, h);
 }
 
-/* A file that names nobody belongs to the only one who can hold it. The owners of one thing count
- * as one. Only a contract of security can be several persons'. */
+/* A file that names nobody belongs to the only one who can hold it, unless it is an identity
+ * document with a strange name, such as a spouse's. The owners of one thing count as one. Only a
+ * contract of security can be several persons'. */
 static struct paper_holders find_holders(struct loan_revision *r, struct paper_holders all,
-                                         const struct loan_scan *scan)
+                                         const struct scanned_paper *scan)
 {
     struct paper_holders named = {0}, possible = {0};
-    bool                 names_anybody = scan->name.person.n > 0, is_one_thing = true;
+    bool                 must_be_named = scan->person.n > 0, is_one_thing = true;
+    must_be_named |= scan->is_chosen && (scan->paper == LOAN_PAPER_IDENTITY || scan->party[0] != 0);
     POOL_EACH(h, all) {
-        names_anybody |= is_named(all, h, scan) && !imported_loan_is_main_role(bytes_str(h->role));
+        must_be_named |= is_named(all, h, scan) && !imported_loan_is_main_role(bytes_str(h->role));
         if (!can_hold(h, scan)) continue;
         if (is_named(all, h, scan)) add_once(r, &named, h);
         add_once(r, &possible, h);
         is_one_thing &=
             possible.n > 0 && h->thing[0] != 0 && strcmp(h->thing, possible.all->thing) == 0;
     }
-    if (scan->name.paper == LOAN_PAPER_IDENTITY && named.n > 1) return (struct paper_holders){0};
-    if (named.n > 0 || names_anybody) return named;
-    if (scan->name.paper == LOAN_PAPER_SECURITY && is_one_thing && possible.n > 1) possible.n = 1;
+    if (scan->paper == LOAN_PAPER_IDENTITY && named.n > 1) return (struct paper_holders){0};
+    if (named.n > 0 || must_be_named) return named;
+    if (scan->paper == LOAN_PAPER_SECURITY && is_one_thing && possible.n > 1) possible.n = 1;
     return possible.n == 1 ? possible : named;
 }
 
@@ -117,17 +154,19 @@ static bool is_reassigned(const struct loan_revision *r, const char *sm3,
     return false;
 }
 
-static enum gz_err add_paper(struct loan_revision *r, const struct loan_scan *scan,
+static enum gz_err add_paper(struct loan_revision *r, const struct scanned_paper *scan,
                              const struct paper_holder *h)
 {
-    const enum loan_paper paper = scan->name.paper;
-    const char           *name = scan->file->name, *before = "";
+    const enum loan_paper paper = scan->paper;
+    const char           *name = scan->stored_name, *before = "";
     const struct hash     digest = hash_of(SUITE_GM, scan->file->content);
     char                  sm3[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(digest.b), sm3);
+    scan->file->is_used = true;
     LOAN_PAPER_EACH(s, r->stored, paper, bytes_str(h->number)) {
         if (loan_revision_has_or_had(r, s, "file_sm3", sm3)) return GZ_OK;
-        if (strcmp(loan_revision_text(r, s, "upload_name"), name) == 0) before = "同名的另一文件";
+        if (paper_name_ends_alike(loan_field_value(r->stored, s, "upload_name"), bytes_str(name)))
+            before = "同名的另一文件";
     }
     const char *label =
         FORMAT("%s%s%s", h->name, h->name[0] != 0 ? "的" : "", loan_paper_labels[paper]);
@@ -141,25 +180,74 @@ static enum gz_err add_paper(struct loan_revision *r, const struct loan_scan *sc
                     (&(struct import_change){label, before, name, NULL}));
     else POOL_APPEND(&r->item->pool, r->item->facts, (&(struct import_fact){label, name}));
     return import_records_add(
-        r->records,
-        &(struct import_record){LOAN_PAPER_KIND,
-                                IMPORT_FIELDS("paper", loan_paper_labels[paper], "subject.number",
-                                              h->number, "upload_name", name, "file_sm3", sm3,
-                                              "occurred_on", day_of_paper(r, paper, h)),
-                                .files = {scan->file->content}});
+        r->records, &(struct import_record){
+                        LOAN_PAPER_KIND,
+                        IMPORT_FIELDS("paper", loan_paper_labels[paper], "subject.number",
+                                      h->number, "upload_name", name, "file_sm3", sm3, "known_by",
+                                      scan->is_chosen ? PAPER_KNOWN_BY_LOOK : PAPER_KNOWN_BY_NAME,
+                                      "occurred_on", day_of_paper(r, paper, h)),
+                        .files = {scan->file->content}});
+}
+
+/* --- what a scan is --------------------------------------------------------------------------- */
+
+/* Lists the file for a person, and applies what he has chosen. */
+static enum gz_err apply_choice(const struct loan_scan *scan, const struct paper_path *path,
+                                struct scanned_paper *paper)
+{
+    DEFER(wiped_buf_fini) struct buf common = {0}, parties = {0};
+    TRY(paper_name_add_common(path, &common));
+    for (size_t i = 0; i < path->parties_n; i++)
+        TRY(buf_addf(&parties, "%.*s\n", (int)path->parties[i].n,
+                     (const char *)path->parties[i].p));
+    scan->file->common_name = pool_copy_string(scan->pool, buf_bytes(&common));
+    scan->file->parties = pool_copy_string(scan->pool, buf_bytes(&parties));
+    const struct scan_choice c =
+        scan_choice_find(scan->choices, scan->file->name, scan->file->common_name);
+    paper->is_chosen = c.paper[0] != 0 || c.party[0] != 0;
+    if (c.paper[0] != 0) paper->paper = loan_paper_of_label(bytes_str(c.paper));
+    if (c.party[0] != 0) paper->party = c.party;
+    return pool_check_for_failed_allocation(scan->pool);
+}
+
+/* Returns cause and remedy, or NULL. */
+static const char *why_unusable(struct loan_revision *r, struct paper_holders all,
+                                const struct loan_scan *scan, const struct scanned_paper *paper)
+{
+    if (paper->paper == LOAN_PAPERS)
+        return paper->is_chosen ? "未选作起诉材料"
+                                : "文件名不能说明它是起诉材料：确需使用的，请选择种类";
+    if (scan->is_of_several && paper->paper != LOAN_PAPER_IDENTITY)
+        return "此人有几笔贷款：请填写合同编号";
+    if (paper->paper >= LOAN_PAPER_IDENTITY && find_holders(r, all, paper).n == 0)
+        return "无法确定属于该贷款的哪位当事人：请选择，或在文件名中写明其姓名";
+    return scan->file->content.n == 0 ? "提交时未能对应，没有保存：请再次上传" : NULL;
 }
 
 static enum gz_err add_scan(struct loan_revision *r, struct paper_holders all,
-                            const struct loan_scan *scan)
+                            const struct loan_scan *scan, struct paper_path path)
 {
-    static const char cause[] = "无法确定属于该贷款的哪位当事人：请在文件名中写明其姓名或证件号码";
-    if (scan->name.paper < LOAN_PAPER_IDENTITY)
-        return add_paper(r, scan, &(struct paper_holder){.name = "", .number = ""});
-    const struct paper_holders holders = find_holders(r, all, scan);
-    POOL_EACH(h, holders) TRY(add_paper(r, scan, h));
-    if (holders.n > 0) return GZ_OK;
-    scan->file->unused_because = cause;
-    imported_entry_notice(r->item, FORMAT("未使用 %s，%s", scan->file->name, cause));
+    DEFER(wiped_buf_fini) struct buf stored = {0};
+    path.text = bytes_str(scan->file->name);
+    path.contract_no = scan->name.contract_no;
+    path.person = scan->name.person;
+    TRY(paper_name_add_stored(&path, &stored));
+    const struct paper_name name = paper_name_read(&path);
+    struct scanned_paper    paper = {scan->file, path.person, name.paper, name.role,
+                                     .stored_name =
+                                         pool_copy_string(&r->item->pool, buf_bytes(&stored))};
+    if (scan->file->lacks_loan || why_unusable(r, all, scan, &paper) != NULL)
+        TRY(apply_choice(scan, &path, &paper));
+    const char *cause = why_unusable(r, all, scan, &paper);
+    if (cause != NULL) {
+        scan->file->unused_because = cause;
+        scan->file->lacks_loan |= scan->is_of_several;
+        return GZ_OK;
+    }
+    if (paper.paper < LOAN_PAPER_IDENTITY)
+        return add_paper(r, &paper, &(struct paper_holder){.name = "", .number = ""});
+    const struct paper_holders holders = find_holders(r, all, &paper);
+    POOL_EACH(h, holders) TRY(add_paper(r, &paper, h));
     return GZ_OK;
 }
 
@@ -169,6 +257,13 @@ enum gz_err loan_revision_of_scans(struct loan_revision *r, const struct loan_gr
     if (group->scans.n == 0) return GZ_OK;
     POOL_EACH(e, r->loan->parties) add_holders(r, *e, NULL, &all);
     UNMATCHED_EACH(s, r, "loan.party") add_holders(r, NULL, s, &all);
-    POOL_EACH(scan, group->scans) TRY(add_scan(r, all, scan));
+    struct bytes *names = pool_alloc(&r->item->pool, (all.n + 1) * sizeof *names);
+    if (names == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < all.n; i++) names[i] = bytes_str(all.all[i].name);
+    const struct paper_path path = {
+        .borrower = bytes_str(r->item->borrower == NULL ? "" : r->item->borrower),
+        .parties = names,
+        .parties_n = all.n};
+    POOL_EACH(scan, group->scans) TRY(add_scan(r, all, scan, path));
     return GZ_OK;
 }

@@ -40,6 +40,7 @@ app_sources += files(
   'loan_revision_scans.c',
   'loan_revision_terms.c',
   'repayment_reversal.c',
+  'scan_choice.c',
   'scan_name.c',
   'sheet_answer.c',
   'sheet_assignment.c',

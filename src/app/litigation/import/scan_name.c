@@ -2,9 +2,9 @@
 
 #include <string.h>
 
+#include "app/loan/paper_name.h"
 #include "base/ascii.h"
 #include "base/identity_document.h"
-#include "base/words.h"
 #include "litigation/lenient_text_compare.h"
 
 enum {
@@ -123,72 +123,29 @@ static void find_person(struct bytes text, struct date today, struct scan_name *
     }
 }
 
-/* --- the words in a name ---------------------------------------------------------------------- */
-
-/* The first row that fits counts: 抵押借款合同 is the loan's contract. */
-static const struct {
-    enum loan_paper    paper;
-    const char *const *words;
-} wordings[] = {
-    {LOAN_PAPER_REPAYMENTS, WORDS("还款明细", "还款流水", "还款记录")},
-    {LOAN_PAPERS, WORDS("催收", "通知", "回执", "判决", "裁定", "调解", "征信", "授权", "流水",
-                        "申请", "展期", "补充协议", "结婚证", "户口", "还款计划")},
-    {LOAN_PAPER_IDENTITY, WORDS("身份证", "执照", "护照", "通行证", "证件")},
-    {LOAN_PAPER_CONTRACT, WORDS("借款合同", "贷款合同", "授信合同", "借款协议", "贷款协议")},
-    {LOAN_PAPER_SECURITY, WORDS("抵押", "质押", "他项", "不动产", "登记证", "房产证")},
-    {LOAN_PAPER_GUARANTEE, WORDS("保证", "担保合同", "担保书", "担保函")},
-    {LOAN_PAPER_NOTE, WORDS("借据", "凭证")},
-    {LOAN_PAPER_CONTRACT, WORDS("合同", "协议")}};
-
-static bool find_wording(struct bytes text, struct scan_name *out)
+static enum gz_err find_contracts(const struct scan_name_query *q, struct bytes text,
+                                  struct scan_name *out)
 {
-    for (size_t i = 0; i < COUNT_OF(wordings); i++) {
-        if (!words_any_in(text, wordings[i].words)) continue;
-        out->paper = wordings[i].paper;
-        if (out->paper == LOAN_PAPERS)
-            out->unusable_because = "不是合同、借据、证件或担保材料：请在案件页面补充证据";
-        return true;
-    }
-    return false;
+    for (size_t from = 0; from < text.n; from++)
+        if (can_begin_number(text, from)) TRY(find_contracts_from(q, text, from, out));
+    return GZ_OK;
 }
 
-static struct bytes last_part_of(struct bytes path)
-{
-    size_t from = path.n;
-    while (from > 0 && path.p[from - 1] != '/') from--;
-    return bytes_slice(path, from, path.n);
-}
-
-/* Without a word in the file's name or its folder's, the number in the file's name decides. */
-static void find_paper(struct bytes path, struct scan_name *out)
-{
-    const struct bytes file = last_part_of(path);
-    const bool         names_contract = out->contract_no.n > 0 && out->contract_no.p >= file.p;
-    const bool         names_person = out->person.n > 0 && out->person.p >= file.p;
-    if (find_wording(file, out)) return;
-    out->paper = names_person ? LOAN_PAPER_IDENTITY : LOAN_PAPER_CONTRACT;
-    if (names_person && !names_contract) return;
-    const struct bytes folder =
-        last_part_of(bytes_slice(path, 0, file.n < path.n ? path.n - file.n - 1 : 0));
-    /* A folder such as 抵押贷款 or 合同及证件 says nothing of one file. */
-    const bool is_mixed = words_any_in(folder, WORDS("贷款", "及", "和", "、", "资料"));
-    if (names_contract && !is_mixed && find_wording(folder, out)) return;
-    if (names_contract == names_person)
-        out->unusable_because = "看不出是什么材料：请在文件名中写明，如“借款合同”或“身份证”";
-}
-
+/* A ZIP may be named after the first of several loans, so its files' own numbers come first. */
 enum gz_err scan_name_read(const struct scan_name_query *q, struct scan_name *out)
 {
     const char        *dot = strrchr(q->path, '.');
     const bool         has_extension = dot != NULL && strchr(dot, '/') == NULL;
     const struct bytes path = {(const uint8_t *)q->path,
                                has_extension ? (size_t)(dot - q->path) : strlen(q->path)};
+    const struct bytes inside = paper_name_without_zip(path);
+    const struct bytes zip = bytes_slice(path, 0, path.n - inside.n);
     *out = (struct scan_name){0};
-    for (size_t from = 0; from < path.n; from++)
-        if (can_begin_number(path, from)) TRY(find_contracts_from(q, path, from, out));
-    find_person(path, q->today, out);
+    TRY(find_contracts(q, inside, out));
+    if (out->contract_no.n == 0) TRY(find_contracts(q, zip, out));
+    find_person(inside, q->today, out);
+    if (out->contract_no.n == 0 && out->person.n == 0) find_person(zip, q->today, out);
     if (out->contract_no.n == 0 && out->person.n == 0)
         out->unusable_because = "文件名中没有已知的合同编号或证件号码：请核对，或先导入贷款";
-    if (out->unusable_because == NULL) find_paper(path, out);
     return GZ_OK;
 }

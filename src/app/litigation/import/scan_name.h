@@ -1,6 +1,8 @@
-/* Reads from a scan's file name what paper it is, and whose. It never looks into the file. */
+/* Reads from a scan's file name whose it is. app/loan/paper_name.h then reads what it is. */
 #pragma once
-#include "app/loan/loan_paper.h"
+#include "base/bytes.h"
+#include "base/date.h"
+#include "base/err.h"
 
 struct scan_name_query {
     const char *path; /* with its folders */
@@ -11,8 +13,7 @@ struct scan_name_query {
 };
 /* The texts point into the path. At least one is there, unless the scan is unusable. */
 struct scan_name {
-    enum loan_paper paper;
-    struct bytes    contract_no, person; /* an identity number or a credit code */
-    const char     *unusable_because;    /* cause and remedy in Chinese, or NULL */
+    struct bytes contract_no, person; /* an identity number or a credit code */
+    const char  *unusable_because;    /* cause and remedy in Chinese, or NULL */
 };
 enum gz_err scan_name_read(const struct scan_name_query *q, struct scan_name *out);

@@ -8,6 +8,7 @@
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/omitted_delay.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/settings/contract_title.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
@@ -457,7 +458,8 @@ static struct debtor_letter_values letter_values_without_amounts(
         .borrower = contract_record_field(loan, "borrower.name"),
         .contract_no = first_nonempty_text(loan_field_value(f, contract, "contract_no"),
                                            contract_record_field(loan, "contract_no")),
-        .contract_title = resolve_contract_term_for_letter(loan, "title", (struct bytes){0}),
+        .contract_title =
+            resolve_contract_term_for_letter(loan, "title", contract_title_find(loan->settings, f)),
         .clause = resolve_contract_term_for_letter(
             loan, "clauses/acceleration", loan_field_value(f, contract, "clause.acceleration")),
         .amount = money_or_zero(terms_from_note_is_unconfirmed(f, contract, "amount")

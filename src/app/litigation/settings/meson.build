@@ -2,6 +2,7 @@ app_sources += files(
   'bank_licence.c',
   'bank_particulars.c',
   'change_suit_settings.c',
+  'contract_title.c',
   'first_settings.c',
   'lacking_settings.c',
   'suit_settings_form.c',

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/litigation/collected/fill_suit_from_robot_data.h"
+#include "app/litigation/settings/contract_title.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/apply_record_corrections.h"
 #include "app/litigation/suit/recorded_collateral.h"
@@ -235,7 +236,7 @@ static void set_amended_contract_terms(json_t *contract, const struct loan_calc_
 /* A guarantee without a document of its own is part of the loan contract, and takes its title. */
 static void set_default_guarantee_titles(json_t *suit)
 {
-    json_t *title = json_object_get(json_object_get(suit, "contract"), "title");
+    json_t *title = json_path_get(suit, "contract/title");
     JSON_EACH(d, json_object_get(suit, "defendants")) {
         json_t *guarantee = json_object_get(d, "guarantee");
         if (guarantee != NULL && title != NULL && json_object_get(guarantee, "title") == NULL)
@@ -299,7 +300,8 @@ static enum gz_err set_suit_contract(json_t *suit, const struct loan_facts *f,
     json_t *recorded = NULL;
     json_t *text = suit_settings_contract_template(settings, f);
     TRY(suit_contract_from_record(f, &recorded));
-    json_t   *contract = text == NULL ? json_object() : json_deep_copy(text);
+    json_t *contract = text == NULL ? json_object() : json_deep_copy(text);
+    json_member_set(contract, "title", contract_title_find(settings, f));
     const int failed = json_object_update_recursive(contract, recorded);
     json_decref(recorded);
     cite_recorded_jurisdiction_clause(f, contract);

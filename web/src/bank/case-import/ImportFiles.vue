@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { onMounted, onUnmounted, ref } from 'vue'
-import { readDroppedFiles } from '../intake/file-selection'
+import { filePath, readDroppedFiles } from '../intake/file-selection'
 import { IMPORTS } from './types'
 
 /** The chosen files. More can be dropped anywhere on the page, and replace those of their name. */
@@ -12,7 +12,7 @@ const isOver = ref(false)
 
 const addFiles = (added: File[]) => {
   const wanted = added.filter(({ name }) => !/^(\.|~\$)/.test(name))
-  const kept = props.files.filter(({ name }) => !wanted.some((file) => file.name === name))
+  const kept = props.files.filter((old) => !wanted.some((file) => filePath(file) === filePath(old)))
   if (wanted.length) emit('change', [...kept, ...wanted])
 }
 const removeFile = (file: File) =>
@@ -39,7 +39,7 @@ onUnmounted(() => EVENTS.forEach((name) => removeEventListener(name, onDrag)))
   <section class="panel drop" :class="{ over: isOver }" aria-label="上传文件">
     <ul v-if="files.length" class="what files">
       <li v-for="(file, i) in files.slice(0, FILES_SHOWN)" :key="i">
-        <span translate="no">{{ file.name }}</span>
+        <span translate="no">{{ filePath(file) }}</span>
         <button type="button" class="link" @click="removeFile(file)">移除</button>
       </li>
       <li v-if="files.length > FILES_SHOWN">等 {{ files.length }} 个文件</li>
@@ -54,7 +54,8 @@ onUnmounted(() => EVENTS.forEach((name) => removeEventListener(name, onDrag)))
         >或<a :href="`${IMPORTS}/template?kind=cases`" download>案件模板</a>。
       </p>
       <p class="note">
-        扫描件以合同编号或证件号码命名，可压缩为 ZIP，也可以日后单独上传。每次合计至多 100 MB。
+        扫描件的文件名或文件夹须有合同编号或证件号码，可压缩为 ZIP，也可以日后单独上传。每次合计至多
+        100 MB。
       </p>
     </div>
     <input ref="input" type="file" multiple hidden @change="onChosen" />

@@ -2,12 +2,14 @@
 import { computed, ref, watch } from 'vue'
 import { formatYuan } from '../../common/format'
 import ViewTabs from '../ui/ViewTabs.vue'
+import DoubtfulScans from './DoubtfulScans.vue'
 import PreviewRow from './PreviewRow.vue'
 import { commonRemarks, VERDICTS } from './remarks'
-import type { Item, Preview } from './types'
+import type { Item, Preview, ScanChoice } from './types'
 
 /** What an import would do, item by item, with the problems first. */
-const props = defineProps<{ preview: Preview; name: string }>()
+const props = defineProps<{ preview: Preview; name: string; draft: string; isFixed: boolean }>()
+const emit = defineEmits<{ assign: [choices: ScanChoice[]] }>()
 const PAGE_ROWS = 50
 const ORDER = Object.keys(VERDICTS) as Item['verdict'][]
 const tab = ref('all')
@@ -16,6 +18,8 @@ const remark = ref(-1)
 const page = ref(0)
 const scansShown = ref(10)
 const showsRoutine = ref(false)
+const hasNewChoices = ref(false)
+const refusedScans = computed(() => props.preview.unused_scans.filter((scan) => !scan.is_doubtful))
 watch([tab, search, remark, showsRoutine], () => (page.value = 0))
 
 const isLoan = computed(() => props.preview.kind !== 'cases')
@@ -102,7 +106,8 @@ const toggleRemark = (index: number) => {
       <p v-if="preview.scans" class="soft">
         扫描件 {{ preview.scans }} 份，{{ preview.scans - preview.unused_scans.length }} 份已对应。
       </p>
-      <slot />
+      <p v-if="hasNewChoices" class="soon">扫描件的选择已更改：请重新预览后提交。</p>
+      <slot v-else />
     </div>
     <ul v-if="common.length" class="remarks" aria-label="共同的原因">
       <li v-for="(one, i) in common" :key="i">
@@ -112,12 +117,21 @@ const toggleRemark = (index: number) => {
         </button>
       </li>
     </ul>
-    <div v-if="preview.unused_scans.length" class="remarks">
-      <h3 class="soon">{{ preview.unused_scans.length }} 份扫描件不会导入</h3>
-      <p v-for="(scan, i) in preview.unused_scans.slice(0, scansShown)" :key="i">
+    <DoubtfulScans
+      v-if="preview.doubtful_scans?.length"
+      :scans="preview.doubtful_scans"
+      :chosen="preview.scan_choices ?? []"
+      :draft="draft"
+      :is-fixed="isFixed"
+      @change="hasNewChoices = true"
+      @assign="(choices) => emit('assign', choices)"
+    />
+    <div v-if="refusedScans.length" class="remarks">
+      <h3 class="soon">{{ refusedScans.length }} 份扫描件不会导入</h3>
+      <p v-for="(scan, i) in refusedScans.slice(0, scansShown)" :key="i">
         <span translate="no">{{ scan.name }}</span> <span class="soft">{{ scan.cause }}</span>
       </p>
-      <p v-if="preview.unused_scans.length > scansShown">
+      <p v-if="refusedScans.length > scansShown">
         <button type="button" class="link" @click="scansShown += 200">显示更多</button>
       </p>
     </div>

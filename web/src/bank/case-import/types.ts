@@ -11,5 +11,7 @@ export type Column = Sheet['columns'][number]
 export type Question = Schemas['SheetQuestion']
 export type Field = Survey['kinds'][number]['fields'][number]
 export type Choices = Schemas['SheetChoices']
+export type ScanChoice = Schemas['ScanChoice']
+export type DoubtfulScan = NonNullable<Preview['doubtful_scans']>[number]
 
 export const IMPORTS = '/api/case-imports'

@@ -1,7 +1,7 @@
 import { onUnmounted, ref, shallowRef, type Ref, type ShallowRef } from 'vue'
 import { getJson, postForm, postJson } from '../../common/client'
-import { normalisedFileName } from '../intake/file-selection'
-import { IMPORTS, type Choices, type Draft, type Survey } from './types'
+import { filePath, normalisedFileName } from '../intake/file-selection'
+import { IMPORTS, type Choices, type Draft, type ScanChoice, type Survey } from './types'
 
 const FIRST_POLL_MS = 150
 const POLL_MS = 1500
@@ -37,7 +37,7 @@ const formOf = (files: File[], choices?: Choices) => {
   for (const file of files) {
     const field = isSheetFile(file) ? 'sheet' : 'scan'
     const part = `${field}/${++counts[field]}`
-    names[part] = normalisedFileName(file)
+    names[part] = field === 'scan' ? filePath(file) : normalisedFileName(file)
     form.append(part, file, 'file')
   }
   form.append('event', JSON.stringify({ act: 'upload', names, choices }))
@@ -53,6 +53,8 @@ export interface DraftControls {
   upload: (files: File[]) => void
   /** Sends the choices in `survey`. With `try`, the server makes the preview too. */
   choose: (act: 'choose' | 'try', survey?: Survey) => void
+  /** Makes the preview again with these choices. */
+  assignScans: (choices: ScanChoice[]) => void
   review: (id: number) => void
   discard: () => void
   reload: () => void
@@ -65,6 +67,7 @@ export const useDraft = (mayImport: boolean): DraftControls => {
   const files = shallowRef<File[]>([])
   const error = ref('')
   let version: string | undefined
+  let scans: ScanChoice[] = []
   let latest = 0
   let sending: Promise<unknown> = Promise.resolve()
   onUnmounted(() => latest++)
@@ -74,6 +77,7 @@ export const useDraft = (mayImport: boolean): DraftControls => {
     for (let wait = FIRST_POLL_MS; isCurrent(); wait = Math.min(2 * wait, POLL_MS)) {
       draft.value = answer
       version = answer.draft
+      scans = answer.preview?.scan_choices ?? scans
       if (answer.state !== 'working') {
         if (answer.survey || answer.state !== 'failed') survey.value = answer.survey
         return
@@ -105,6 +109,7 @@ export const useDraft = (mayImport: boolean): DraftControls => {
   const forget = () => {
     survey.value = undefined
     files.value = []
+    scans = []
   }
   const discard = () => {
     forget()
@@ -123,15 +128,19 @@ export const useDraft = (mayImport: boolean): DraftControls => {
     const [before, after] = [files.value.filter(isSheetFile), chosen.filter(isSheetFile)]
     const hasSameSheets = before.length === after.length && after.every((f) => before.includes(f))
     const kept = hasSameSheets && after.length ? survey.value : undefined
-    const form = formOf(chosen, kept && choicesOf(kept))
+    const form = formOf(chosen, { ...(kept && choicesOf(kept)), scans })
     survey.value = undefined
     files.value = chosen
     send(() => postForm(IMPORTS.replace('/api/', '/api/with-files/'), form), '正在上传')
   }
   const choose = (act: 'choose' | 'try', edited = survey.value) => {
-    const choices = edited && choicesOf(edited)
+    const choices = { ...(edited && choicesOf(edited)), scans }
     survey.value = edited
     send(() => postJson(IMPORTS, { act, draft: version, choices }), '正在读取表格')
+  }
+  const assignScans = (choices: ScanChoice[]) => {
+    scans = choices
+    choose('try')
   }
   const review = (id: number) => {
     forget()
@@ -142,5 +151,5 @@ export const useDraft = (mayImport: boolean): DraftControls => {
     send(() => getJson(`${IMPORTS}/draft`))
   }
   if (mayImport) reload()
-  return { draft, survey, files, error, upload, choose, review, discard, reload }
+  return { draft, survey, files, error, upload, choose, assignScans, review, discard, reload }
 }

@@ -17,6 +17,11 @@ export const LIMITS = '单个批量文件不超过 256 MiB，单个原件不超�
  */
 export const normalisedFileName = (file: File): string => file.name.normalize('NFC')
 
+const droppedPaths = new WeakMap<File, string>()
+/** Returns a file's name with the folders in which it was dropped. */
+export const filePath = (file: File): string =>
+  (droppedPaths.get(file) ?? file.name).normalize('NFC')
+
 const isOriginalDocumentFile = (name: string) => /\.(pdf|ofd|jpe?g|png|tiff?)$/i.test(name)
 /**
  * Whether this is a system, temporary or marker file, which is skipped. The server rejects the same
@@ -74,6 +79,7 @@ export const validateChosenFiles = ({
 
 interface DroppedFileOrFolder {
   isFile: boolean
+  fullPath: string
   file: (done: (file: File) => void, failed: () => void) => void
   createReader: () => {
     readEntries: (done: (some: DroppedFileOrFolder[]) => void, failed: () => void) => void
@@ -83,6 +89,7 @@ interface DroppedFileOrFolder {
 const listFilesRecursively = async (entry: DroppedFileOrFolder): Promise<File[]> => {
   if (entry.isFile) {
     const file = await new Promise<File | null>((done) => entry.file(done, () => done(null)))
+    if (file && entry.fullPath) droppedPaths.set(file, entry.fullPath.replace(/^\//, ''))
     return file ? [file] : []
   }
   const reader = entry.createReader()

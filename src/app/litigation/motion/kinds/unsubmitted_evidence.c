@@ -1,6 +1,7 @@
 #include "app/litigation/motion/kinds/unsubmitted_evidence.h"
 
 #include "app/litigation/correction/suit_correction_forms.h"
+#include "app/litigation/draft/scan_binding.h"
 #include "app/litigation/draft/select_suit_evidence.h"
 #include "app/litigation/filing/court_filing_rules.h"
 #include "app/litigation/motion/kinds/motion_document_json.h"
@@ -145,10 +146,11 @@ static enum gz_err fit_evidence_to_size_limit(struct motion_builder *d, const st
     const struct litigation_context                       *l = d->context->l;
     DEFER(court_sync_state_fini) struct court_sync_state   feed = {0};
     DEFER(screening_results_fini) struct screening_results found = {0};
-    if (!l->has_court) return GZ_OK;
+    if (!l->has_court) return scan_binding_apply(l, f, UINT64_MAX, evidence);
     TRY(court_sync_state_get(l->db, &feed));
     const uint64_t max =
         court_file_size_limit(&feed, "name", json_member_bytes(d->file.parties, "court"));
+    TRY(scan_binding_apply(l, f, max, evidence));
     TRY(evidence_shrink_oversized_files(l, f, max, evidence, &found));
     POOL_EACH(one, found) motion_add_reviewer_warning(d, json_string(one->message));
     return GZ_OK;

@@ -1,0 +1,88 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import DoubtfulScanRow from './DoubtfulScanRow.vue'
+import type { DoubtfulScan, ScanChoice } from './types'
+
+/** The scans whose names do not tell what they are. Those of one name share a row and a choice. */
+const props = defineProps<{
+  scans: DoubtfulScan[]
+  chosen: ScanChoice[]
+  draft: string
+  isFixed: boolean
+}>()
+const emit = defineEmits<{ change: []; assign: [choices: ScanChoice[]] }>()
+const NAMES_AT_ONCE = 20
+const choices = ref(new Map(props.chosen.map((choice) => [choice.name, choice])))
+const isChanged = ref(false)
+const namesShown = ref(NAMES_AT_ONCE)
+const opened = ref(new Set<string>())
+
+const usedIn = (scans: DoubtfulScan[]) => scans.filter(({ cause }) => !cause).length
+/** A reviewer must see what was assigned, so that comes first. */
+const groups = computed(() => {
+  const byName = new Map<string, DoubtfulScan[]>()
+  for (const scan of props.scans)
+    byName.set(scan.common_name, [...(byName.get(scan.common_name) ?? []), scan])
+  return [...byName].sort(([, a], [, b]) => Number(!usedIn(a)) - Number(!usedIn(b)))
+})
+const choose = (choice: ScanChoice) => {
+  choices.value.set(choice.name, choice)
+  isChanged.value = true
+  emit('change')
+}
+const toggle = (name: string) => opened.value.delete(name) || opened.value.add(name)
+</script>
+
+<template>
+  <div class="remarks" role="group" aria-label="须人工指定的扫描件">
+    <h3 class="soon">
+      {{ scans.length }} 份扫描件的文件名不能说明其用途，已指定 {{ usedIn(scans) }} 份
+    </h3>
+    <p class="soft">未指定的不导入，也不保存。证据将送达被告，内部材料请勿指定。</p>
+    <template v-for="[name, files] in groups.slice(0, namesShown)" :key="name">
+      <DoubtfulScanRow
+        :name="files.length > 1 ? name : files[0]!.name"
+        :scans="files"
+        :choices="choices"
+        :draft="draft"
+        :is-fixed="isFixed"
+        @choose="choose"
+      >
+        <button v-if="files.length > 1" type="button" class="link" @click="toggle(name)">
+          {{ opened.has(name) ? '收起' : `逐份查看这 ${files.length} 份` }}
+        </button>
+      </DoubtfulScanRow>
+      <DoubtfulScanRow
+        v-for="file in opened.has(name) ? files : []"
+        :key="file.index"
+        class="member"
+        :name="file.name"
+        :scans="[file]"
+        :choices="choices"
+        :draft="draft"
+        :is-fixed="isFixed"
+        @choose="choose"
+      />
+    </template>
+    <p v-if="groups.length > namesShown">
+      <button type="button" class="link" @click="namesShown += NAMES_AT_ONCE">显示更多</button>
+    </p>
+    <p v-if="isChanged" class="apply">
+      <el-button type="primary" @click="emit('assign', [...choices.values()])"
+        >按所选重新预览</el-button
+      >
+    </p>
+  </div>
+</template>
+
+<style scoped>
+.member {
+  margin-left: 32px;
+}
+.apply {
+  position: sticky;
+  bottom: 0;
+  padding: 8px 0;
+  background: var(--paper);
+}
+</style>
