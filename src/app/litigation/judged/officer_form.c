@@ -367,8 +367,10 @@ bool officer_form_adopts_court_part(struct officer_form *f, const json_t *reques
  * because a released program refuses it by changing these words. */
 static void add_stated_priorities(struct officer_form *f)
 {
-    const struct filed_claim *claim = &f->suit->debt->claim;
-    if (strstr(json_member_str(f->statement, "other"), claim->collateral_claim) == NULL) return;
+    const struct filed_claim    *claim = &f->suit->debt->claim;
+    const struct operative_part *plan = f->suit->debt->plan_terms;
+    const bool is_agreed = f->beside.definition.document_kind == DECIDED_BY_SETTLEMENT;
+    if (is_agreed && (plan == NULL || strstr(plan->other, claim->collateral_claim) == NULL)) return;
     for (size_t i = 0; i < claim->collateral.n; i++)
         json_member_set(f->statement, operative_part_form_key("priority", (int)i + 1).key,
                         bytes_str(priority_labels[true]));
