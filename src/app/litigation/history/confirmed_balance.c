@@ -1,8 +1,10 @@
 #include "app/litigation/history/confirmed_balance.h"
 
+#include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
 #include "host/json_type_conversions.h"
+#include "litigation/suit_field_schema.h"
 #include "store/people/user_account.h"
 
 const struct balance_component confirmed_balance_components[OWED_BALANCES] = {
@@ -164,11 +166,53 @@ static bool keeps_counted_delay_interest(const struct confirmed_balance *b)
            strcmp(b->entry->entered.reason, BALANCE_FROM_SHEET) == 0;
 }
 
+#define BEFORE_DECISION "balances_before_decision"
+
+/* A decision that was corrected or revoked later was known all the same. */
+static bool shows_decision(const struct voucher_record *r)
+{
+    return bytes_eq(r->kind, BYTES_LIT(ENTERED_KIND)) &&
+           spaced_list_contains_word(BYTES_LIT("decided settlement_served effective"),
+                                     voucher_recorded(r, BYTES_LIT("event")));
+}
+
+enum gz_err confirmed_balance_note_undecided(const struct loan_facts *f,
+                                             struct suit_in_history  *suit)
+{
+    DEFER(buf_fini) struct buf records = {0};
+    if (!suit_reference_is_imported(suit->reference)) return GZ_OK;
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (!bytes_equal_c_string(voucher_recorded(r, BYTES_LIT("suit")), suit->reference))
+            continue;
+        if (shows_decision(r)) break;
+        if (!bytes_eq(voucher_recorded(r, BYTES_LIT("event")), BYTES_LIT("balance"))) continue;
+        TRY(buf_add(&records, r->id));
+        TRY(buf_add_byte(&records, ' '));
+    }
+    json_member_set(suit->judgment_json, BEFORE_DECISION, buf_bytes(&records));
+    return GZ_OK;
+}
+
+/* A balance from before the decision was known follows the contract, whatever its day. Earlier
+ * releases stopped the sum instead, and a reviewer may have kept the balance then. */
+static bool gives_way_to_orders(const struct loan_history *h, const struct suit_in_history *suit,
+                                const struct judgment_entry *balance)
+{
+    if (suit->part->is_stand_in) return false;
+    const struct debt_stop asked = {
+        STOP_NEWER_PART, .source = judgment_current_operative_part(h, suit->reference)->record};
+    return spaced_list_contains_word(json_member_bytes(suit->judgment_json, BEFORE_DECISION),
+                                     bytes_str(balance->record)) &&
+           !debt_stop_is_harmless(suit, &asked);
+}
+
 void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history *suit)
 {
     struct debt_restarts *restarts = &suit->judged.terms.restarts;
     POOL_EACH(e, suit->entries) {
-        if (!judgment_entry_is_in_force(e, ENTRY_IS_BALANCE)) continue;
+        if (!judgment_entry_is_in_force(e, ENTRY_IS_BALANCE) || gives_way_to_orders(h, suit, e))
+            continue;
         struct confirmed_balance *b = pool_alloc(&h->pool, sizeof *b);
         if (b == NULL) return;
         *b = confirmed_balance_of_entry(suit, e);

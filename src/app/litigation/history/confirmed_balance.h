@@ -45,6 +45,10 @@ bool    confirmed_balance_counts_without_decision(const struct loan_history    *
 /* Returns the stand-in for a suit that has a balance but no operative part, or else NULL. */
 struct operative_part *confirmed_balance_stand_in(struct loan_history          *h,
                                                   const struct suit_in_history *suit);
+/* Notes in suit->judgment_json, which is cached, the balances that an imported suit got before any
+ * decision was recorded. An operative part replaces them. */
+enum gz_err            confirmed_balance_note_undecided(const struct loan_facts *f,
+                                                        struct suit_in_history  *suit);
 /* Adds the approved balances to suit->judged, whose terms must be set. A balance replaces those
  * entered before it for the same or a later day. */
 void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history *suit);

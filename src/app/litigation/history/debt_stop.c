@@ -137,6 +137,24 @@ static enum gz_err stop_for_earlier_money(struct loan_history *h, struct suit_in
     return GZ_OK;
 }
 
+/* The orders have replaced this balance. Principal that it shows as repaid after their sums must
+ * not be claimed again. */
+static void stop_if_balance_had_less_principal(struct loan_history *h, struct suit_in_history *suit,
+                                               const struct judgment_entry *balance)
+{
+    const struct judgment_debt_terms *terms = &suit->judged.terms;
+    const struct debt_restart         then = confirmed_balance_of_entry(suit, balance).restart;
+    const int64_t                     paid = confirmed_balance_money_until(suit, then.day) -
+                         confirmed_balance_money_until(suit, terms->deducted_until);
+    if (then.day <= terms->deducted_until) return;
+    if (then.balances[OWED_PRINCIPAL] + paid + LOAN_LITTLE_FEN >= terms->awarded[OWED_PRINCIPAL])
+        return;
+    debt_stop_add(
+        h, suit,
+        (struct debt_stop){STOP_BOOKS, balance->on, balance->record,
+                           .detail = "台账的本金少于判项：请登记其间的回款，或核定余额。"});
+}
+
 static enum gz_err add_stops_of_entries(struct loan_history *h, struct suit_in_history *suit)
 {
     const struct judgment_entry *part = judgment_current_operative_part(h, suit->reference);
@@ -161,7 +179,10 @@ static enum gz_err add_stops_of_entries(struct loan_history *h, struct suit_in_h
         debt_stop_add(h, suit,
                       (struct debt_stop){STOP_FURTHER_ORDERS, part->on, part->record,
                                          .detail = part->part->further_orders});
-    if (part != NULL && balance != NULL && strcmp(balance->related_record, part->record) != 0)
+    const bool is_replaced =
+        balance != NULL && balance->related_record[0] == 0 && suit->judged.balance == NULL;
+    if (part != NULL && is_replaced) stop_if_balance_had_less_principal(h, suit, balance);
+    else if (part != NULL && balance != NULL && strcmp(balance->related_record, part->record) != 0)
         debt_stop_add(h, suit,
                       (struct debt_stop){STOP_NEWER_PART, balance->on, .source = part->record});
     return suit->judged.balance == NULL ? GZ_OK : stop_for_earlier_money(h, suit);

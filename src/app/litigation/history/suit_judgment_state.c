@@ -415,6 +415,7 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
         const char *reference = suit->reference;
         if (suit->judgment_json == NULL) continue;
         decode_judgment_entries(suit, &history->pool);
+        TRY(confirmed_balance_note_undecided(f, suit));
         later_papers_add_entered(history, suit);
         const struct suit_repayment_filter loan =
             suit_repayment_filter_build(f, calculation, history, reference);

@@ -400,7 +400,10 @@ static void read_judgment_entries(struct stored_case *s)
         if (import_comparison_setter(s->balance) == SET_BY_IMPORT)
             s->imported_balance_day = recorded_text(s, s->balance, "day");
     }
-    s->is_balance_special = entered[0] != 0 || (has_orders && s->balance == NULL);
+    const bool follows_orders =
+        has_orders &&
+        loan_history_suit_by_reference(s->history, s->row.reference)->judged.balance == NULL;
+    s->is_balance_special = entered[0] != 0 || follows_orders;
     if (s->balance != NULL) read_balance_values(s);
     const struct enforcement_agreement agreement = enforcement_agreement_of(
         s->history, loan_history_suit_by_reference(s->history, s->row.reference));
