@@ -319,6 +319,15 @@ static bool is_overtaken_by_judgment(const struct loan_history *h, const struct 
     return e != NULL && loan_event_days_since_1970(e) >= days_since_1970_or_zero(row->from);
 }
 
+/* While an enforcement runs, the bank has nothing to apply for. */
+static void silence_if_already_applied(const struct loan_history *h, struct deadline *row)
+{
+    if (row->code != LAST_DAY_ENFORCE) return;
+    const struct loan_event *step =
+        suit_last_event_of_kinds(h, row->suit, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
+    if (loan_event_kind_is_in(step, ON(ENFORCEMENT))) row->level = DEADLINE_QUIET;
+}
+
 enum gz_err deadline_rows_calculate(const struct loan_history *history, struct date day,
                                     const struct loan_event *extra_event, struct deadline_rows *out)
 {
@@ -363,6 +372,7 @@ enum gz_err deadline_rows_calculate(const struct loan_history *history, struct d
     earliest_deadlines_revise_rows(history, day, &all);
     TRY(fee_refund_deadlines_add(history, day, &all));
     TRY(enforcement_deadlines_add(history, day, pool, &all));
+    POOL_EACH(row, all) silence_if_already_applied(history, row);
     POOL_EACH(row, all) mark_pending_waiver_or_court_inquiry(history, day, row);
     return deadline_rows_copy(all.all, all.n, out);
 }
