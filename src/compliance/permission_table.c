@@ -171,7 +171,7 @@ static const struct permission permissions[ACTS] = {
                         .code = CODE_FRESH, .needs_reason = true},
     [ACT_FEE_READ] = {ROW("fee.read", LITIGATORS | TREASURER | CHIEF, UNIT, CLEAR, "查看诉讼费用")},
     [ACT_FEE_PAY] = {ROW("fee.pay", OFFICER | TREASURER, UNIT, NOTHING, "登记缴费")},
-    [ACT_REPORT_READ] = {ROW("report.read", REVIEWER | CHIEF, UNIT, CLEAR, "查看报表")},
+    [ACT_REPORT_READ] = {ROW("report.read", LITIGATORS | CHIEF, UNIT, CLEAR, "查看报表")},
     [ACT_PROCESS_READ] = {ROW("process.read", STAFF | BORROWER, UNIT, MASKED,
                               "查看投诉、补偿、应急事件和退出计划")},
     [ACT_GRIEVANCE_ENTER] = {ROW("grievance.enter", STAFF | BORROWER, UNIT, MASKED,

@@ -27,7 +27,7 @@
       "/suits?stage=stopped", "余额核定")                                                          \
     X(LACKS_DAYS, "lacks_days", DAY_OFFICER, "件案件的日期不详",                                   \
       "相关期限按最早可能的日期提醒，或无法计算：请查阅案卷补齐。", "查看清单", "", "查看清单",    \
-      PLACE_PAGE, "/suits/import", "日期不详")                                                     \
+      PLACE_PAGE, "/suits?stage=undated", "日期不详")                                              \
     X(BALANCE_REVIEW, "balance_review", DAY_REVIEWER, "件案件的余额核定待复核",                    \
       "请对照文书批准；登记有误的，请撤销。", "复核", "", "复核", PLACE_PROGRESS, NULL,            \
       "余额核定")                                                                                  \

@@ -244,7 +244,7 @@ def check_unknown_days(life, far):
         ["履行期限届满日"]], lacks)
     rows = [task for task in life.officer.todo_items() if task["code"] == "lacks_days"]
     check("and one row of 待办事项", [(one["who"], one["to"]) for one in rows]
-          == [("5 件案件的日期不详", "/suits/import")], rows)
+          == [("5 件案件的日期不详", "/suits?stage=undated")], rows)
     check("no application prints an unknown day, or comes too early",
           "裁判日不详" in str(life.officer.ask(f"suits/{ended}/motions"))
           and "履行期限不详" in str(life.officer.ask(f"suits/{agreed}/motions")))

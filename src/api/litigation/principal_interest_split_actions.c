@@ -91,17 +91,28 @@ static int64_t form_amount_in_fen(const struct form *form, const char *key)
     return money_fen(sum);
 }
 
+static struct loan_sums typed_split(const struct form *form)
+{
+    return (struct loan_sums){
+        form_amount_in_fen(form, "principal"), form_amount_in_fen(form, "interest"),
+        form_amount_in_fen(form, "penalty"), form_amount_in_fen(form, "compound")};
+}
+
+static enum gz_err leave_unsplit(int64_t amount_fen, json_t *body, struct buf *preview)
+{
+    for (size_t i = 0; i < PARTS; i++) json_object_del(body, part_fields[i].key);
+    TRY(json_put(body, "unsplit", json_of_money(money_of_fen(amount_fen))));
+    return buf_add_str(preview, "依次抵充费用、利息、本金。");
+}
+
 /* Checks that the principal and interest amounts that staff typed in add up to the repayment's
  * total, and describes that split. `by_contract` is the split that the loan contract prescribes, or
  * NULL. */
-static enum gz_err check_typed_repayment_split(struct form            *form,
+static enum gz_err check_typed_repayment_split(const struct form      *form,
                                                const struct loan_sums *by_contract,
                                                struct buf *preview, struct buf *why)
 {
-    TRY(form_read(form, part_fields, why));
-    const struct loan_sums books = {
-        form_amount_in_fen(form, "principal"), form_amount_in_fen(form, "interest"),
-        form_amount_in_fen(form, "penalty"), form_amount_in_fen(form, "compound")};
+    const struct loan_sums books = typed_split(form);
     if (loan_sums_total(books) != form_amount_in_fen(form, total_field.key)) {
         TRY(append_yuan_sum("各项合计", loan_sums_total(books), why));
         return refuse(why, GZ_MALFORMED, "，与“还款金额”不符：请按账面填写各项金额");
@@ -134,9 +145,17 @@ enum gz_err repayment_split_into_principal_interest(const struct litigation_cont
     struct new_repayment paid = {.note = json_member_bytes(form.values, "note_no"),
                                  .amount_fen = form_amount_in_fen(&form, total_field.key)};
     TRY(date_decode(json_member_bytes(form.values, "occurred_at"), &paid.day));
+    const bool is_by_books = json_member_is(form.values, split_field.key, BY_BOOKS);
+    if (is_by_books) TRY(form_read(&form, part_fields, &call->why));
+    if (!can_split_by_contract(f)) {
+        if (loan_sums_total(typed_split(&form)) == 0)
+            return leave_unsplit(paid.amount_fen, body, preview);
+        TRY(check_typed_repayment_split(&form, NULL, preview, &call->why));
+        return buf_add_str(preview, "欠款仍依次抵充费用、利息、本金。");
+    }
     const enum gz_err e = repayment_split_unrecorded_payment(
         f, suit_settings_interest_rules(l->settings, f), paid, &split, &obstacle);
-    if (json_member_is(form.values, split_field.key, BY_BOOKS))
+    if (is_by_books)
         return check_typed_repayment_split(&form, e == GZ_OK ? &split : NULL, preview, &call->why);
     if (e == GZ_CONFLICT) {
         TRY(buf_add(&call->why, buf_bytes(&obstacle)));

@@ -272,6 +272,13 @@ static json_t *note_number_without_drawdown(const struct loan_facts *f)
                  : json_of_bytes(loan_field_value(f, loan_contract_or_ledger(f), "contract_no"));
 }
 
+json_t *record_edit_notes_to_repay(const struct loan_facts *f)
+{
+    json_t *notes = notes_named_in_records(f, "loan.drawdown");
+    if (json_array_size(notes) == 0) json_array_append_new(notes, note_number_without_drawdown(f));
+    return notes;
+}
+
 /* Builds one field of the form for adding a loan record. A timestamp field asks only for a date,
  * because people seldom know the exact time. A loan note number is chosen from a list, to avoid
  * typing errors. */
@@ -453,6 +460,7 @@ static enum gz_err copy_form_values_to_record(const struct kind                 
                             json_string(x.defaults_to_zero && text[0] == 0 ? "0.00" : text));
     }
     if (a->channel != NULL) json_object_set_new(fields, "channel", json_string(a->channel));
+    filled += json_object_set(fields, "unsplit", json_object_get(body, "unsplit")) == 0;
     return amounts == 0 || filled > 0 ? GZ_OK
                                       : refuse(&call->why, GZ_MALFORMED, "请至少填写一项金额");
 }
@@ -527,14 +535,14 @@ static enum gz_err submit_loan_sale_or_write_off_for_review(const struct litigat
         review_form_for_sale_or_write_off(form_trim_whitespace(json_member_bytes(body, "status")));
     if (form == NULL) return refuse(&call->why, GZ_MALFORMED, "状态：请从列表中选择");
     const bool  knows_buyer = json_object_get(body, "buyer") != NULL;
-    const char *buyer = knows_buyer ? "buyer" : "party.name";
+    const char *buyer = json_member_str(body, knows_buyer ? "buyer" : "party.name");
     if (knows_buyer && strcmp(form->event, "sold") == 0 &&
-        form_trim_whitespace(json_member_bytes(body, buyer)).n == 0)
+        form_trim_whitespace(bytes_str(buyer)).n == 0)
         return refuse(&call->why, GZ_MALFORMED, "“受让人”未填写");
     DEFER(json_unref)
-    json_t *request_body = json_pack(
-        "{s:s, s:s, s:s, s:s}", "event", form->event, "on", json_member_str(body, "occurred_at"),
-        "buyer", json_member_str(body, buyer), "until", json_member_str(body, "notified_on"));
+    json_t *request_body = json_pack("{s:s, s:s, s:s, s:s}", "event", form->event, "on",
+                                     json_member_str(body, "occurred_at"), "buyer", buyer, "until",
+                                     json_member_str(body, "notified_on"));
     return submit_record_for_review(l, f, call, request_body, out);
 }
 

@@ -17,6 +17,8 @@ json_t *correct_field_button_json(const struct kind *kind, const struct kind_fie
 /* Returns a new array of the actions that add a record to the loan. */
 json_t *buttons_for_adding_records_json(const struct litigation_context *l,
                                         const struct loan_facts *f, struct date today);
+/* Returns a new array of the note numbers that a repayment can have. */
+json_t *record_edit_notes_to_repay(const struct loan_facts *f);
 
 /* Gets the file uploaded for a form field; *out is empty if there is none. GZ_MALFORMED: there are
  * several, or the file is empty. */

@@ -172,6 +172,20 @@ static bool is_field_needed(const struct loan_entry *e, enum loan_field field)
            !loan_entry_is_imported(e);
 }
 
+/* Only an import may omit a repayment's parts. Other sources write zeros beside an unsplit sum. */
+static void drop_zeros_of_unsplit_repayment(struct loan_entry *e)
+{
+    static const enum loan_field parts[] = {LOAN_PRINCIPAL, LOAN_INTEREST, LOAN_PENALTY,
+                                            LOAN_COMPOUND};
+    if (!loan_entry_has_field(e, LOAN_UNSPLIT) || loan_entry_numeric_value(e, LOAN_UNSPLIT) == 0)
+        return;
+    if (loan_entry_is_imported(e)) return;
+    for (size_t i = 0; i < COUNT_OF(parts); i++)
+        if (loan_entry_numeric_value(e, parts[i]) != 0) return;
+    for (size_t i = 0; i < COUNT_OF(parts); i++)
+        *find_entry_field_value(e, parts[i]) = (struct parsed_loan_field){0};
+}
+
 static void parse_entry_field_values(struct loan_entry *e)
 {
     struct parsed_loan_field *v = e->values;
@@ -186,6 +200,7 @@ static void parse_entry_field_values(struct loan_entry *e)
     /* A contract whose day of signing is unknown is placed at the start of its term. */
     const bool is_undated = e->use == LOAN_USE_COUNTS && !loan_entry_has_field(e, LOAN_OCCURRED_AT);
     e->day = (int32_t)loan_entry_numeric_value(e, is_undated ? LOAN_TERM_START : LOAN_OCCURRED_AT);
+    drop_zeros_of_unsplit_repayment(e);
     /* It counts as interest until it is divided (unsplit_repayment.h), to keep the total. */
     if (loan_entry_has_field(e, LOAN_UNSPLIT))
         find_entry_field_value(e, LOAN_INTEREST)->number +=

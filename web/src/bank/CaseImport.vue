@@ -9,7 +9,6 @@ import ImportFiles from './case-import/ImportFiles.vue'
 import ImportHistory from './case-import/ImportHistory.vue'
 import ImportPreview from './case-import/ImportPreview.vue'
 import SheetColumns from './case-import/SheetColumns.vue'
-import UndatedCases from './case-import/UndatedCases.vue'
 import UnknownWords from './case-import/UnknownWords.vue'
 import './case-import/import.css'
 import { IMPORTS, type Import, type Sheet, type Survey } from './case-import/types'
@@ -185,7 +184,6 @@ const submitOrDecide = async (action: PageAction, values: Values) => {
       <EmptyState v-else-if="!data.imports.length" kind="empty" title="暂无导入记录" />
       <ImportHistory v-else :imports="data.imports" :run="actOnImport" />
     </section>
-    <UndatedCases v-if="step === 'file' && data?.undated.length" :cases="data.undated" />
   </div>
 </template>
 

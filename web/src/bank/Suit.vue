@@ -25,6 +25,7 @@ import ClaimCalculation from './suit/ClaimCalculation.vue'
 import RobotCollectedData from './suit/RobotCollectedData.vue'
 import RecordDeliveryStatus from './suit/RecordDeliveryStatus.vue'
 import EditableFactList from './suit/EditableFactList.vue'
+import EnterReceipt from './suit/EnterReceipt.vue'
 import EvidenceList from './suit/EvidenceList.vue'
 import CurrentTasks from './suit/CurrentTasks.vue'
 import CustomTextEditor from './suit/CustomTextEditor.vue'
@@ -177,6 +178,8 @@ onUnmounted(
   router.afterEach((to, from) => to.fullPath === from.fullPath && tabs.value?.scrollIntoView()),
 )
 
+const receipt = ref<InstanceType<typeof EnterReceipt>>()
+
 const timeline = computed(() => buildTimeline(page.value?.history ?? [], facts.value?.story))
 const state = computed(() => {
   const suit = page.value
@@ -209,6 +212,12 @@ const reloadAndShowReassignment = async (message: string) => {
         <StatusBadge :tone="state!.tone">{{ state!.word }}</StatusBadge>
         <StatusBadge v-if="page.taken_over" tone="wait">依法院清单接管</StatusBadge>
         <StatusBadge v-if="origin" tone="wait">{{ origin }}</StatusBadge>
+        <el-button
+          v-if="isFiled && hasPermission('suit.mend')"
+          class="push no-print"
+          @click="receipt?.open()"
+          >登记回款</el-button
+        >
       </div>
       <div class="soft facts">
         <span v-if="caseNumber">{{ caseNumber }}</span>
@@ -227,6 +236,12 @@ const reloadAndShowReassignment = async (message: string) => {
         {{ reassignmentMessage }}
       </p>
     </div>
+    <EnterReceipt
+      :key="`receipt ${page.reference}`"
+      ref="receipt"
+      :reference="page.reference"
+      @changed="reloadSuitData"
+    />
     <OwedToday
       v-if="page.owed"
       :owed="page.owed"

@@ -20,7 +20,7 @@ import { useListedMemos } from './suits/memos'
 import { describeMeasure, type ListedLoan, type SuitListRow as Row } from './suits/rows'
 import { parseSort, sortAfterClick, sortRows } from './suits/sorting'
 import { useCaseSources } from './suits/sources'
-import { describeTotal, totalOf } from './suits/total'
+import { describeCaveats, describeRecovered, describeTotal, totalOf } from './suits/total'
 import { NO_FILTER, WHOLE_TAB, useUrlSyncedFilter } from './suits/url-filter'
 import * as views from './suits/views'
 import ActionButtons from './ui/ActionButtons.vue'
@@ -33,21 +33,24 @@ import type { PageAction, Values } from './ui/types'
 /** The one list of overdue loans and suits. suits/views.ts describes its tabs. */
 const today = computed(() => session.value!.today)
 const { filter, change } = useUrlSyncedFilter()
-const view = computed(
-  () => views.VIEWS.find(({ key }) => key === filter.value.view) ?? views.VIEWS[0]!,
-)
+const view = computed(() => views.viewOfFilter(filter.value))
 const { answers, rows, error, isLoaded, reload } = useCaseSources(
   computed(() => view.value.key),
   filter,
 )
 
 const branches = computed(() => [...new Set(rows.value.map((row) => row.branch))].filter(Boolean))
+const courts = computed(() =>
+  [...new Set(rows.value.flatMap((row) => row.court || []))].sort((a, b) =>
+    a.localeCompare(b, 'zh'),
+  ),
+)
 const memos = useListedMemos(() => !!filter.value.q)
 const filtered = computed(() =>
   views.filterRows(rows.value, filter.value, today.value, memos.searchTextOf),
 )
 const tabs = computed(() =>
-  views.VIEWS.map((tab) => ({
+  views.VIEWS.filter((tab) => !tab.isFilter).map((tab) => ({
     ...tab,
     n: answers.value.list && filtered.value.filter((row) => views.isInView(row, tab)).length,
   })),
@@ -62,6 +65,8 @@ const found = computed(() => {
   return isLoaded.value ? sortRows(inStage, view.value, sort.value) : []
 })
 const total = computed(() => totalOf(found.value))
+const recovered = computed(() => describeRecovered(found.value))
+const caveats = computed(() => describeCaveats(found.value))
 // When the last case leaves the chosen stage, show the cases in their new stages.
 watch([found, filter], ([now, asked], [before, askedBefore]) => {
   if (asked === askedBefore && asked.stage && before.length && !now.length) change({ stage: '' })
@@ -127,12 +132,14 @@ const selectionLabel = computed(() => {
   return news && `昨日以来${line?.what ?? '有新进展'}`
 })
 const conditions = computed(() => {
-  const { stage, batch, q, branch, within, officer } = filter.value
+  const { stage, batch, q, branch, court, idle, within, officer } = filter.value
   return joinFilterLabels(
     stage && '按阶段筛选',
     batch,
     selectionLabel.value,
     branch,
+    court,
+    idle && `${idle} 个月无进展`,
     officer && `${found.value[0]?.suit?.officer ?? ''}经办`,
     within && `${within} 天内到期`,
     q && `含“${q}”`,
@@ -145,7 +152,7 @@ const unscreened = computed(() =>
 
 <template>
   <PageHeader :title="heading[0] ?? name">
-    {{ heading[1] ?? '点击借款人打开案件，点击“情况”展开详情。' }}
+    <template v-if="heading[1]" #default>{{ heading[1] }}</template>
     <template #do>
       <template v-if="view.key === 'hearing' && found.length">
         <a v-if="answers.hearing?.mine" href="/api/hearings/calendar?whose=mine" download
@@ -166,13 +173,15 @@ const unscreened = computed(() =>
         :rows="() => memos.prepareExport(found)"
         :columns="memos.addColumns(views.exportedColumns(view))"
         :printed-columns="views.printedColumns(view)"
-        :filter="joinFilterLabels(conditions, unscreened, describeTotal(total))"
+        :filter="
+          joinFilterLabels(conditions, unscreened, describeTotal(total), recovered, ...caveats)
+        "
       />
     </template>
   </PageHeader>
   <section class="panel" aria-label="诉讼案件">
     <ViewTabs
-      :model-value="view.key"
+      :model-value="view.isFilter ? 'all' : view.key"
       :views="tabs"
       label="贷款和案件分类"
       @update:model-value="(key) => change({ ...WHOLE_TAB, view: key })"
@@ -181,6 +190,7 @@ const unscreened = computed(() =>
       :filter="filter"
       :rows="inView"
       :branches="branches"
+      :courts="courts"
       :batches="view.key === 'filing' ? answers.filing?.batches : undefined"
       @change="change"
     />
@@ -213,7 +223,13 @@ const unscreened = computed(() =>
       :name="answers.filing!.new_batch"
       :is-by-hand="answers.filing!.is_by_hand"
     />
-    <ListTotal v-if="found.length" :count="found.length" :total="total" />
+    <ListTotal
+      v-if="found.length"
+      :count="found.length"
+      :total="total"
+      :recovered="recovered"
+      :caveats="caveats"
+    />
     <CaseTable
       v-if="isLoaded && listed.length"
       v-slot="{ row }"
@@ -222,7 +238,6 @@ const unscreened = computed(() =>
       :view="view"
       :filter="filter"
       :chosen="chosen"
-      :has-steps="!!answers.steps"
       :sort="sort"
       @choose="choose"
       @sort="(column) => change({ sort: sortAfterClick(sort, column) })"
@@ -235,7 +250,7 @@ const unscreened = computed(() =>
       <WorklistItem v-else-if="view.key === 'settlement' && row.settlement" :item="row.settlement">
         <ActionButtons :acts="row.settlement.acts" :run="settle(row.settlement.key)" />
       </WorklistItem>
-      <ul v-else-if="view.key === 'enforcement' && row.enforcement?.measures.length">
+      <ul v-else-if="view.key.startsWith('enforc') && row.enforcement?.measures.length">
         <li v-for="(one, i) in row.enforcement.measures" :key="i">{{ describeMeasure(one) }}</li>
       </ul>
       <LoanScreeningResults

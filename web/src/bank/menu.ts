@@ -49,7 +49,7 @@ const CASES: MenuEntryKey[] = ['suits', 'fees', 'notices']
 
 /** Each role's menu, in groups. The first entry is the start page. */
 const MENUS: Record<string, MenuEntryKey[][]> = {
-  officer: [['today'], CASES, ['intake', 'grievances', 'accounts', 'settings']],
+  officer: [['today'], [...CASES, 'reports'], ['intake', 'grievances', 'accounts', 'settings']],
   reviewer: [['review', 'today'], CASES, ['reports', 'exports', 'accounts', 'settings']],
   chief: [['reports', 'today'], CASES, ['grievances', 'alarms', 'accounts', 'settings']],
   protection: [['grievances', 'today'], CASES, ['compliance', 'settings']],

@@ -76,8 +76,8 @@ test('a ledger with its own words is assigned, previewed, approved and imported'
   await tap(officer, '放弃本次上传')
   await sees(officer, '将表格和扫描件拖至此处')
 
-  await officer.reload()
-  await officer.getByRole('row', { name: '民初501号' }).getByRole('link').click()
+  await officer.goto(`${BANK}/suits?stage=undated`)
+  await officer.getByRole('row', { name: '民初501号' }).locator('td.name a').click()
   await sees(officer, '生效日不详')
   await checkPage(officer, 'import-undated')
   assert.doesNotMatch(await officer.locator('main').textContent(), /NaN|undefined/)

@@ -228,7 +228,7 @@ test('what the court transfers counts once, and the last yuan ends all reminders
   await enter('effective', 8, { until: day(5) })
   await duty('enforceable')
   await listedAs('enforceable')
-  assert.ok(await isUnderTab('胜诉未结清'))
+  assert.ok(await isUnderTab('已裁判'))
   await checkPage(yu, 'judged-list')
   await narrow(yu, 'judged-list')
   await show()
@@ -281,7 +281,7 @@ test('what the court transfers counts once, and the last yuan ends all reminders
   await checkPage(yu, 'judged-paid')
   await listedAs('paid')
   assert.ok(await isUnderTab('已结束'))
-  assert.ok(!(await isUnderTab('胜诉未结清')))
+  assert.ok(!(await isUnderTab('已裁判')))
 })
 
 test('a suit that was not drafted here has a page, and a balance gives its debt', async () => {

@@ -84,7 +84,7 @@ test('a reviewer lands on the queue, whose draw a reload does not change', async
   await heading(feng, '9 件待复核')
   assert.deepEqual((await menuOf(feng)).slice(0, 2), ['复核9', '待办事项'])
   assert.equal((await menuOf(yu))[0], '待办事项')
-  assert.equal((await menuOf(yu)).length, 7)
+  assert.equal((await menuOf(yu)).length, 8)
   assert.equal((await ask(yu, 'reviews')).close.n, 0)
   const queue = await ask(feng, 'reviews')
   const marked = (mark) => queue.close.rows.filter((row) => row.marks.includes(mark))

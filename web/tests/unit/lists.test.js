@@ -2,9 +2,26 @@
 import { expect, test } from 'vitest'
 import { joinRows, suitToListRow } from '../../src/bank/suits/rows'
 import { parseSort, sortAfterClick, sortRows } from '../../src/bank/suits/sorting'
-import { describeTotal, totalOf } from '../../src/bank/suits/total'
-import { VIEWS, filterRows, isInStage, rowsOfView } from '../../src/bank/suits/views'
-import { CASE_STATES, RECORDS_CHANGED_BADGE, suitStateBadge } from '../../src/common/case-states'
+import {
+  describeCaveats,
+  describeRecovered,
+  describeTotal,
+  totalOf,
+} from '../../src/bank/suits/total'
+import {
+  VIEWS,
+  exportedColumns,
+  filterRows,
+  isInStage,
+  isInView,
+  rowsOfView,
+} from '../../src/bank/suits/views'
+import {
+  CASE_STATES,
+  RECORDS_CHANGED_BADGE,
+  STAGES,
+  suitStateBadge,
+} from '../../src/common/case-states'
 import { sortFilingsByUrgency, filingPagePath } from '../../src/court/filings/review-queue'
 
 const TODAY = '2026-03-01'
@@ -64,6 +81,13 @@ test.each([
   ['due', (on) => ({ due: on && { on } }), ['2025-12-31', '2026-01-02', '2029-01-01', undefined]],
   ['step', (rank) => ({ step: rank && { rank } }), [1, 2, 10, undefined]],
   ['officer', (officer) => ({ suit: { officer } }), ['曹文博', '冯志强', '于雅静', undefined]],
+  ['recovered', (recovered) => ({ suit: { recovered } }), ['0.00', '9.50', '100.00', undefined]],
+  ['court', (court) => ({ court }), ['安平法院', '澜屿法院', '青棠法院', undefined]],
+  [
+    'progress',
+    (day) => ({ suit: { last_progress: day?.endsWith('2') ? { after: day } : { on: day } } }),
+    ['2025-12-31', '2026-01-02', '2026-02-01', undefined],
+  ],
   ['lines', (reason) => ({ reason }), ['第 2 期', '第 10 期', '台账导入', '']],
   [
     'stage',
@@ -131,6 +155,53 @@ const rowsOf = (suits, loans = []) => {
   const all = suits.map((one, i) => ({ ...suit, reference: `S${i}`, contract_no: `C${i}`, ...one }))
   return joinRows({ list: { loans, suits: all } })
 }
+
+test('a suit is idle from the same day three months earlier, unless it has ended or is to be heard', () => {
+  const at = (last_progress, more) => ({
+    last_progress: { what: '立案', ...last_progress },
+    ...more,
+  })
+  const rows = rowsOf([
+    at({ on: '2025-12-01' }),
+    at({ after: '2024-05-26' }),
+    at({}),
+    at({ on: '2025-12-02' }),
+    at({ on: '2024-01-01' }, { progress: { code: 'paid' } }),
+    {},
+    at({ on: '2024-01-01' }),
+  ])
+  rows.at(-1).hearing = { on: '2026-03-09' }
+  expect(filterRows(rows, { q: '', idle: 3 }, TODAY)).toEqual(rows.slice(0, 3))
+})
+
+test('an unknown recovery is never summed or exported as 0', () => {
+  const last_progress = { what: '立案' }
+  const rows = rowsOf([
+    { last_progress, recovered: '1000.00' },
+    { last_progress, recovered_since: '20.00' },
+    { last_progress, owed: { omits_delay: true } },
+    { state: 'drafted' },
+  ])
+  expect(
+    [
+      [0, 1],
+      [0, 4],
+      [2, 4],
+      [3, 4],
+    ].map((range) => describeRecovered(rows.slice(...range))),
+  ).toEqual(['已收回 1,000.00 元', '已收回至少 1,020.00 元（2 件不详）', '已收回不详', ''])
+  const [, cell] = exportedColumns(viewOf('all')).find(([name]) => name === '已收回（元）')
+  expect(rows.map(cell)).toEqual(['1000.00', '不详', '不详', undefined])
+  expect(describeCaveats(rows)).toEqual(['1 件的加倍利息未核算'])
+})
+
+test.each(STAGES)('a suit in the stage %s is under exactly one tab', (code) => {
+  const tabs = VIEWS.filter((view) => !view.isFilter && view.key !== 'all')
+  for (const row of rowsOf(
+    ['filed', 'fee'].map((stage) => ({ progress: { code }, filed: { stage } })),
+  ))
+    expect(tabs.filter((view) => isInView(row, view))).toHaveLength(1)
+})
 
 test('a debt that starts from a balance says so', () => {
   const loan = { result: 'ready', owed: { total: '158100.00' } }
@@ -220,8 +291,9 @@ test.each([
   ['supplement', undefined, 'filing'],
   ['fee', undefined, 'filing'],
   ['heard', undefined, 'trial'],
-  ['suspended', undefined, 'unpaid'],
-  ['enforcing', { is_sold: true, total: '5.00' }, 'unpaid'],
+  ['enforceable', undefined, 'judged'],
+  ['suspended', undefined, 'enforcing'],
+  ['enforcing', { is_sold: true, total: '5.00' }, 'enforcing'],
   ['enforcing', { is_sold: true }, 'ended'],
   ['paid', undefined, 'ended'],
   ['rejected', undefined, 'ended'],

@@ -4,6 +4,7 @@
 #include "api/litigation/case_prefetch.h"
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "api/litigation/progress/judgment_debt_view.h"
+#include "api/litigation/progress/receipt_entry.h"
 #include "api/litigation/record_edit_actions.h"
 #include "api/litigation/suit_list_page.h"
 #include "app/litigation/judged/balance_entry.h"
@@ -56,6 +57,12 @@ static struct decided_suit_context decided_suit_context_of(const struct decided_
                                          c->loan.today,     c->l->bank,      c->l->db};
 }
 
+static struct receipt_entry_context receipt_context_of(struct decided_suit_request *c)
+{
+    return (struct receipt_entry_context){c->l, &c->loan, c->suit.reference,
+                                          c->is_judged || c->debt.lacks_decision};
+}
+
 static json_t *full_win_json(const struct judgment_debt_summary *debt)
 {
     const struct operative_part *p =
@@ -78,7 +85,9 @@ static enum gz_err get_decided_suit(void *ctx, struct page_call *call, json_t **
                                                                         &c.loan, &call->who,
                                                                         c.l->db},
                                         stages));
+    const struct receipt_entry_context receipt = receipt_context_of(&c);
     *answer = JSON_OBJECT_OF(PUT("is_judged", c.is_judged),
+                             PUT_IF_ANY("receipt", receipt_entry_action_json(&receipt, &call->who)),
                              PUT_IF(c.is_judged, "debt", judgment_debt_view_json(&c.debt)),
                              PUT_IF_ANY("full_win", full_win_json(&c.debt)),
                              PUT("stages", json_incref(stages)));
@@ -133,10 +142,25 @@ static enum gz_err begin_entry(const struct decided_suit_request *c, struct page
         .loan_id = c->loan.facts.matter_id,
         .form = call->body,
         .why = &call->why};
+    if (asks_for_act(call, "receipt")) return GZ_OK;
     if (!c->is_judged && !(c->debt.lacks_decision && asks_for_act_on_balance(call)))
         return refuse(&call->why, GZ_CONFLICT,
                       "本案尚无判决或调解书：已收到的，请先在“期限”中登记");
     return read_form_field_upload(call, "proof", &out->scan);
+}
+
+static enum gz_err post_receipt(struct decided_suit_request *c, struct page_call *call,
+                                json_t **answer)
+{
+    DEFER(buf_fini) struct buf         says = {0};
+    const struct receipt_entry_context receipt = receipt_context_of(c);
+    struct judgment_entry_request      x;
+    TRY(begin_entry(c, call, &x));
+    TRY(receipt_entry_enter(&receipt, &x, &says));
+    c->l->on_new_records(c->l->ctx);
+    return json_assign_or_fail_if_null(
+        answer,
+        JSON_OBJECT_OF(PUT("says", buf_bytes(&says)), PUT("record", json_string(x.record))));
 }
 
 static enum gz_err post_decided_suit_action(void *ctx, struct page_call *call, json_t **answer)
@@ -144,13 +168,14 @@ static enum gz_err post_decided_suit_action(void *ctx, struct page_call *call, j
     DEFER(decided_suit_request_fini) struct decided_suit_request c = {0};
     const struct decided_suit_action                            *act = judged_acts;
     TRY(load_decided_suit(ctx, call, &c));
+    if (asks_for_act(call, "receipt")) return post_receipt(&c, call, answer);
     while (act < judged_acts + COUNT_OF(judged_acts) && !asks_for_act(call, act->action_name))
         act++;
     if (act == judged_acts + COUNT_OF(judged_acts))
         return refuse(&call->why, GZ_MALFORMED,
                       "请写明 act：in_full、upheld、judgment、settlement、paper、transfer、"
                       "correction、agreement、same、apart、for_remainder、"
-                      "lead、stop、no_change、balance、approve_balance、take_back");
+                      "lead、stop、no_change、balance、approve_balance、take_back、receipt");
     struct judgment_entry_request x;
     TRY(begin_entry(&c, call, &x));
     TRY(act->run(&x));

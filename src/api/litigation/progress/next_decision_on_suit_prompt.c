@@ -6,6 +6,7 @@
 #include "api/ui_action_button.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/omitted_delay.h"
+#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/lists/todo_row_text.h"
 #include "app/litigation/lists/todo_stake.h"
@@ -173,6 +174,10 @@ static json_t *prompt_for_outlook_json(const struct loan_deadlines  *loan,
                          omitted_delay_name(suit, &debt), "未核算", "says", "请核定含",
                          omitted_delay_name(suit, &debt), "的余额；没有或不再主张的填 0。",
                          "is_waiting", true);
+    if (stage == STAGE_PAYING && unknown_days_lack_pay_by(loan->history, suit->reference))
+        return json_pack("{s:s, s:s, s:b}", "title", "履行期限不详", "says",
+                         unknown_days_pay_by_advice(loan->history, suit->reference), "is_waiting",
+                         true);
     return json_pack("{s:s, s:s, s:b}", "title", outlooks[stage].title, "says",
                      outlooks[stage].message, "is_waiting", true);
 }

@@ -2,6 +2,7 @@ api_sources += files(
   'suit_correction_buttons.c',
   'suit_facts_correction_page.c',
   'buttons_to_fix_suit_draft.c',
+  'missing_day_action.c',
   'motion_json.c',
   'motion_page.c',
   'staff_response_to_draft_problem.c',

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "api/litigation/document_seal_status_json.h"
+#include "api/litigation/suit/missing_day_action.h"
 #include "api/ui_action_button.h"
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/motion/kinds/court_case_file.h"
@@ -48,14 +49,15 @@ static enum gz_err add_new_motion_form(const struct motion_suit_context *suit,
                                        json_t *list)
 {
     DEFER(buf_fini) struct buf why = {0};
-    json_t                    *act = NULL;
+    json_t                    *act = NULL, *missing_day = NULL;
     const char                *code = motion_kind_code(kind);
     TRY(ignore_error_that_has_user_message(
         motion_build_form_reusing_case_file(suit, kind, file, &act, &why), &why));
     json_object_update_new(
         act, json_pack("{s:s, s:s, s:{s:s}}", "key", code, "event", "draft", "with", "kind", code));
-    json_t *offer =
-        json_pack("{s:s, s:s, s:o*}", "kind", code, "title", motion_kind_title(kind), "act", act);
+    if (act == NULL && kind == MOTION_ENFORCEMENT) TRY(missing_day_action_json(suit, &missing_day));
+    json_t *offer = json_pack("{s:s, s:s, s:o*, s:o*}", "kind", code, "title",
+                              motion_kind_title(kind), "act", act, "missing_day", missing_day);
     json_member_set(offer, "why", buf_bytes(&why));
     return json_append(list, offer);
 }

@@ -6,10 +6,13 @@
 
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/lists/enforcement_list_row.h"
+#include "app/litigation/lists/last_progress.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
 #include "host/json_type_conversions.h"
@@ -126,8 +129,35 @@ static bool is_debt_separate(const struct loan_history *history, const char *sui
     return true;
 }
 
-/* Stores the debt of a suit, or of the loan if suit is NULL, as JSON text. Text takes less memory
- * than an object, and lists are assembled from text anyway. */
+static json_t *last_progress_json(struct last_progress p)
+{
+    if (p.what == NULL) return NULL;
+    return JSON_OBJECT_OF(
+        PUT_IF(p.on.year != 0, "on", p.on),
+        PUT_IF(p.on.year == 0 && p.newest_known.year != 0, "after", p.newest_known),
+        PUT("what", p.what));
+}
+
+/* What a suit that was not drafted here had recovered earlier is unknown until somebody says. */
+static json_t *progress_and_cash_json(const struct loan_history *history, const char *reference,
+                                      struct date day)
+{
+    const struct suit_in_history *suit = loan_history_suit_by_reference(history, reference);
+    const struct money            recorded = money_of_fen(suit_recovered_fen(suit));
+    const struct optional_amount  all = suit->is_entered ? suit_totals_all_cash(history, suit)
+                                                         : (struct optional_amount){true, recorded};
+    DEFER(json_unref) json_t     *lacks = json_array();
+    for (unsigned days = unknown_days_needed(history, reference); days != 0; days &= days - 1)
+        json_array_append_new(lacks, json_string(unknown_days_label(days)));
+    return JSON_OBJECT_OF(
+        PUT_IF(all.is_known, "recovered", all.sum),
+        PUT_IF(!all.is_known && money_fen(recorded) > 0, "recovered_since", recorded),
+        PUT_IF_ANY("last_progress", last_progress_json(last_progress_of_suit(history, suit, day))),
+        PUT_IF(json_array_size(lacks) > 0, "lacks", json_incref(lacks)));
+}
+
+/* Stores what the list's row of a suit, or of the loan if suit is NULL, takes from the history, as
+ * JSON text. Text takes less memory than an object, and lists are assembled from text anyway. */
 static enum gz_err cache_debt_as_json(const struct loan_history *history, const char *suit,
                                       struct cached_deadlines_for_day *to)
 {
@@ -137,7 +167,11 @@ static enum gz_err cache_debt_as_json(const struct loan_history *history, const 
         TRY(json_put(debt, "is_repeated", json_true()));
     if (suit != NULL && history->suits.n > 1)
         TRY(json_put(debt, "is_separate", json_boolean(is_debt_separate(history, suit))));
-    TRY(debt == NULL ? GZ_MEMORY : json_add_text(debt, &text));
+    DEFER(json_unref)
+    json_t *row =
+        suit == NULL ? json_object() : progress_and_cash_json(history, suit, date_of_days(to->day));
+    TRY(json_put(row, "owed", json_incref(debt)));
+    TRY(json_add_text(row, &text));
     json_t *kept = json_stringn((const char *)text.p, text.n);
     return json_put(to->debts, suit == NULL ? "" : suit, kept);
 }

@@ -94,8 +94,8 @@ struct optional_amount deadline_cache_loan_debt(struct deadline_cache *b, struct
                                                 int64_t loan_id);
 
 /* Returns today's debts as a new JSON object, keyed by loan ID and then by suit reference ("" for
- * the whole loan). Each value is debt_brief_json's result as text. Just after start-up, some loans
- * may be missing, so that lists need not wait. Thread-safe. */
+ * the whole loan). Each value is the text of an object with `owed` and a suit's other list members.
+ * Just after start-up, some loans may be missing, so that lists need not wait. Thread-safe. */
 enum gz_err deadline_cache_debts_json(struct deadline_cache *b, struct date today, json_t **out);
 
 /* The facts that determine a filed suit's stage, copied from its loan's history. */

@@ -678,8 +678,8 @@ struct suit_list_json_writer {
     struct buf   *out;
 };
 
-/* Appends the debt as the field "owed" and closes the row's JSON object. A suit that no court has
- * received yet shows the debt of the whole loan. */
+/* Appends the members of the cached object with the debt, which closes the row's JSON object. A
+ * suit that no court has received yet shows the debt of the whole loan. */
 static enum gz_err append_debt_and_end_json_row(const struct suit_list_json_writer *x,
                                                 int64_t loan_id, const char *suit)
 {
@@ -687,7 +687,7 @@ static enum gz_err append_debt_and_end_json_row(const struct suit_list_json_writ
     (void)snprintf(id, sizeof id, "%lld", (long long)loan_id);
     const json_t *debts = json_object_get(x->debts, id);
     const char   *owed = json_member_str(debts, json_object_get(debts, suit) != NULL ? suit : "");
-    return buf_add_all(x->out, owed[0] == 0 ? "" : ",\"owed\":", owed, "}");
+    return owed[0] == 0 ? buf_add_byte(x->out, '}') : buf_add_all(x->out, ",", owed + 1);
 }
 
 static enum gz_err write_suit_row_json(void *ctx, const struct cached_suit *s)

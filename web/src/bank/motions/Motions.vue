@@ -45,7 +45,7 @@ watch(states, (_, before) => before !== undefined && emit('changed'))
 
 const panel = ref<HTMLElement>()
 const forms = ref<InstanceType<typeof ActionButtons>>()
-const acts = computed(() => offers.value.flatMap((offer) => offer.act ?? []))
+const acts = computed(() => offers.value.flatMap((offer) => offer.act ?? offer.missing_day ?? []))
 const kind = ref('')
 const wanted = computed(() => offers.value.find((offer) => offer.kind === kind.value))
 /**
@@ -54,7 +54,24 @@ const wanted = computed(() => offers.value.find((offer) => offer.kind === kind.v
  */
 const formResetKey = ref(0)
 
+const openForm = async (wantedKind: string) => {
+  kind.value = wantedKind
+  formResetKey.value++
+  await nextTick()
+  const act = wanted.value?.act ?? wanted.value?.missing_day
+  if (act) await forms.value?.toggleFormOrRunAction(act)
+  panel.value?.scrollIntoView({ block: 'nearest' })
+}
+/** Once the missing day is saved, the motion's own form follows. */
+const supplyDay = async (motionKind: string, action: PageAction, values: Values) => {
+  await sendAction(`/api/suits/${props.loan}/days`, action, values)
+  await reload()
+  await openForm(motionKind)
+  emit('changed')
+}
 const draftMotion = async (action: PageAction, values: Values) => {
+  const waiting = offers.value.find((offer) => offer.missing_day?.key === action.key)
+  if (waiting) return supplyDay(waiting.kind, action, values)
   const { says } = await sendAction(`/api/suits/${props.reference}/motions`, action, values)
   await reload()
   return says
@@ -67,11 +84,7 @@ const openMotionFormFromUrl = async () => {
   const { motion, ...query } = route.query
   if (!data.value || typeof motion !== 'string') return
   await router.replace({ query: { ...query, view: 'course' } })
-  kind.value = motion
-  formResetKey.value++
-  await nextTick()
-  if (wanted.value?.act) await forms.value?.toggleFormOrRunAction(wanted.value.act)
-  panel.value?.scrollIntoView({ block: 'nearest' })
+  await openForm(motion)
 }
 watch([data, () => route.query.motion], openMotionFormFromUrl)
 </script>
@@ -88,7 +101,7 @@ watch([data, () => route.query.motion], openMotionFormFromUrl)
     </EmptyState>
     <div class="new">
       <h2>向法院申请</h2>
-      <p v-if="wanted?.why" class="urgent" role="alert">
+      <p v-if="wanted?.why && !wanted.missing_day" class="urgent" role="alert">
         暂无法起草{{ wanted.title }}。{{ wanted.why }}
         <RouterLink v-if="kind === 'amendment'" :to="`/loans/${loan}?back=/suits/${reference}`"
           >查看并更正记录</RouterLink

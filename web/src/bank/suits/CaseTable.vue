@@ -7,10 +7,10 @@ import { useKeyboardShortcuts } from '../../common/keyboard'
 import { hasPermission, session } from '../../common/session'
 import { useVirtualScroll } from '../../common/virtual-scroll'
 import { formatShortDate } from '../ui/short-date'
-import type { SuitListRow as Row } from './rows'
+import { UNKNOWN, recoveredOf, shortCourtName, type SuitListRow as Row } from './rows'
 import type { ListSort, SortColumn } from './sorting'
 import type { SuitListFilter } from './url-filter'
-import { linesOf, type ListView } from './views'
+import { linesOf, progressLinesOf, type ListView } from './views'
 
 /** The table of every tab. The slot holds the details of the open row. */
 const props = defineProps<{
@@ -18,21 +18,32 @@ const props = defineProps<{
   view: ListView
   filter: SuitListFilter
   chosen: Set<string>
-  hasSteps: boolean
   sort: ListSort
 }>()
 const emit = defineEmits<{ choose: [rows: Row[], isChosen: boolean]; sort: [column: SortColumn] }>()
 const open = defineModel<string>('open')
 
 /** Each column's class, and the orders that its heading offers. */
-const HEADINGS: [string, Partial<Record<SortColumn, string>>][] = [
-  ['name', { borrower: '借款人' }],
-  ['sum right', { total: '欠款（元）' }],
-  ['stage', { stage: '案件阶段' }],
-  ['lines', { lines: '情况' }],
-  ['step', { step: '下一步', due: '日期' }],
-  ['officer', { officer: '经办人' }],
-]
+type Heading = [string, Partial<Record<SortColumn, string>>]
+const headings = computed((): Heading[] => {
+  const stage: Heading = ['stage', { stage: '案件阶段' }]
+  const middle: Heading[] = props.view.lines
+    ? [stage, ['lines', { lines: '情况' }]]
+    : [
+        ['recovered right', { recovered: '已收回（元）' }],
+        stage,
+        ['court', { court: '法院' }],
+        ['lines', { progress: '最近进展' }],
+      ]
+  return [
+    ['name', { borrower: '借款人' }],
+    ['sum right', { total: '欠款（元）' }],
+    ...middle,
+    ['step', { step: '下一步', due: '日期' }],
+    ['officer', { officer: '经办人' }],
+  ]
+})
+const shownLines = (row: Row) => (props.view.lines ? linesOf : progressLinesOf)(row, props.view)
 const direction = computed(() => (props.sort.isDescending ? 'descending' : 'ascending'))
 
 /** The sizes in px must match the CSS. The spare rows make up for the height of an open row. */
@@ -88,7 +99,7 @@ useKeyboardShortcuts({
 
 <template>
   <div class="frame">
-    <table :aria-rowcount="rows.length + 1">
+    <table :class="{ wide: !view.lines }" :aria-rowcount="rows.length + 1">
       <caption v-if="session?.holidays_until" class="note right">
         {{
           `${session.holidays_until + 1} 年起的节假日安排尚未公布，其间的届满日可能顺延。`
@@ -106,7 +117,7 @@ useKeyboardShortcuts({
             />
           </th>
           <th
-            v-for="[name, orders] in HEADINGS"
+            v-for="[name, orders] in headings"
             :key="name"
             :class="name"
             :aria-sort="sort.column in orders ? direction : undefined"
@@ -151,10 +162,22 @@ useKeyboardShortcuts({
             </td>
             <td class="sum right num">
               {{ row.total && formatYuan(row.total) }}
-              <p class="note">{{ row.totalLabel }}</p>
+              <p class="note" :title="row.suit?.owed?.stopped?.says">{{ row.totalLabel }}</p>
+            </td>
+            <td v-if="!view.lines" class="recovered right num">
+              <span v-if="recoveredOf(row) === UNKNOWN" class="soft">{{ UNKNOWN }}</span>
+              <template v-else-if="row.suit?.last_progress">{{
+                formatYuan(row.suit.recovered!)
+              }}</template>
+              <p v-if="row.suit?.recovered_since" class="note">
+                至少 {{ formatYuan(row.suit.recovered_since) }}
+              </p>
             </td>
             <td class="stage">
               <StatusBadge :tone="row.state.tone">{{ row.state.word }}</StatusBadge>
+            </td>
+            <td v-if="!view.lines" class="court">
+              <p :title="row.court">{{ row.court && shortCourtName(row.court) }}</p>
             </td>
             <td class="lines">
               <button
@@ -163,20 +186,18 @@ useKeyboardShortcuts({
                   urgent: view.key === 'hearing' && (row.hearing?.clash || !row.hearing?.goer),
                 }"
                 :aria-expanded="open === row.key"
-                :title="linesOf(row, view).join('\n') || '详情'"
+                :title="shownLines(row).join('\n') || '详情'"
                 @click="toggle(row)"
               >
-                <span v-for="(line, k) in linesOf(row, view)" :key="k" :class="{ note: k }">{{
+                <span v-for="(line, k) in shownLines(row)" :key="k" :class="{ note: k }">{{
                   line
                 }}</span>
               </button>
             </td>
             <td class="step">
               <p v-if="row.step">
-                <RouterLink :to="row.step.to">{{ row.step.act }}</RouterLink>
-                <span v-if="!row.step.act.includes(row.step.kind)">&ensp;{{ row.step.kind }}</span>
+                <RouterLink :to="row.step.to" :title="row.step.kind">{{ row.step.act }}</RouterLink>
               </p>
-              <p v-else-if="hasSteps && !row.due" class="note">暂无待办</p>
               <p
                 v-if="row.due"
                 class="note"
@@ -191,7 +212,7 @@ useKeyboardShortcuts({
             </td>
           </tr>
           <tr v-if="open === row.key" class="no-print">
-            <td colspan="7" class="detail">
+            <td :colspan="headings.length + 1" class="detail">
               <div class="stack"><slot :row="row" /></div>
             </td>
           </tr>
@@ -259,6 +280,21 @@ input {
 .stage,
 .officer {
   width: 11%;
+}
+.recovered {
+  width: 11%;
+}
+.court {
+  width: 9%;
+}
+.wide .step {
+  width: 16%;
+}
+.wide .officer {
+  width: 7%;
+}
+.wide .sum {
+  width: 10%;
 }
 .stage .mark {
   white-space: normal;
@@ -330,6 +366,9 @@ button span {
   table {
     min-width: 950px;
   }
+  .wide {
+    min-width: 1020px;
+  }
   th {
     position: sticky;
     top: 52px;
@@ -345,8 +384,7 @@ button span {
     white-space: nowrap;
   }
 }
-/* In the second range, the menu stands beside the page and takes the table's room. */
-@media screen and (max-width: 1015px), screen and (min-width: 1101px) and (max-width: 1200px) {
+@media screen and (max-width: 1279px) {
   .frame {
     position: relative;
     overflow-x: auto;
@@ -358,6 +396,7 @@ button span {
 /* On a phone, a row is a card of three lines, and the headings are a bar of orders. */
 @media screen and (max-width: 760px) {
   table,
+  .wide,
   caption,
   thead,
   tbody,
@@ -366,7 +405,8 @@ button span {
     display: block;
     min-width: 0;
   }
-  table {
+  table,
+  .wide {
     display: flex;
     flex-direction: column;
   }
@@ -385,9 +425,13 @@ button span {
     height: auto;
     box-shadow: none;
   }
-  tr > th:not(.tick),
-  .case > td:not(.tick) {
+  table tr > th:not(.tick),
+  table .case > td:not(.tick) {
     width: auto;
+  }
+  tr > .recovered,
+  tr > .court {
+    display: none;
   }
   th {
     display: flex;

@@ -2,15 +2,16 @@
 import { computed } from 'vue'
 import { STAGES } from '../../common/case-states'
 import OfficerFilter from '../officers/OfficerFilter.vue'
-import type { SuitListRow } from './rows'
-import type { SuitListFilter } from './url-filter'
-import { NO_BATCH, isInStage } from './views'
+import { shortCourtName, type SuitListRow } from './rows'
+import { WHOLE_TAB, type SuitListFilter } from './url-filter'
+import { NO_BATCH, VIEWS, isInStage } from './views'
 
 /** The list's filters. `rows` are the tab's rows in all stages. */
 const props = defineProps<{
   filter: SuitListFilter
   rows: SuitListRow[]
   branches: string[]
+  courts: string[]
   batches?: { name: string }[]
 }>()
 const emit = defineEmits<{ change: [changes: Partial<SuitListFilter>] }>()
@@ -20,6 +21,7 @@ const stages = computed(() => {
   const names = new Map([
     ['any', '全部案件'],
     ['stopped', '欠款待核定'],
+    ['undated', '日期不详'],
     ...[...there].sort(([a], [b]) => STAGES.indexOf(a) - STAGES.indexOf(b)),
   ])
   if (!names.has(props.filter.stage)) names.set(props.filter.stage, '所选阶段')
@@ -32,11 +34,15 @@ const stages = computed(() => {
 })
 type Option = { value: string | number; label?: string }
 const selects = computed<[keyof SuitListFilter, string, Option[]][]>(() => [
+  ['court', '法院', props.courts.map((value) => ({ value, label: shortCourtName(value) }))],
+  ['idle', '最近进展', [1, 3, 6, 12].map((value) => ({ value, label: `${value} 个月无进展` }))],
   ['stage', '案件阶段', stages.value],
   ['within', '截止日期', [7, 30, 90].map((value) => ({ value, label: `${value} 天内到期` }))],
   ['batch', '批次', props.batches?.map(({ name }) => ({ value: name || NO_BATCH })) ?? []],
   ['branch', '支行', props.branches.length > 1 ? props.branches.map((value) => ({ value })) : []],
 ])
+const SELECTIONS = VIEWS.filter((view) => view.isFilter)
+const selection = computed(() => SELECTIONS.find(({ key }) => key === props.filter.view)?.key)
 </script>
 
 <template>
@@ -64,6 +70,15 @@ const selects = computed<[keyof SuitListFilter, string, Option[]][]>(() => [
       :model-value="filter.officer"
       @update:model-value="(officer) => emit('change', { officer })"
     />
+    <el-select
+      :model-value="selection"
+      clearable
+      placeholder="更多条件"
+      aria-label="更多条件"
+      @update:model-value="(view?: string) => emit('change', { ...WHOLE_TAB, view: view ?? 'all' })"
+    >
+      <el-option v-for="{ key, name } in SELECTIONS" :key="key" :value="key" :label="name" />
+    </el-select>
   </div>
 </template>
 
@@ -77,6 +92,10 @@ const selects = computed<[keyof SuitListFilter, string, Option[]][]>(() => [
 }
 .el-input {
   width: 224px;
+}
+.court,
+.idle {
+  width: 144px;
 }
 .stage,
 .batch {

@@ -37,7 +37,7 @@ export interface SuitListRow {
   /** The first limitation or guarantee period to end. */
   expiry?: Deadline
   /** The tab of the row's stage. A repaid loan that is listed only for its settlement has none. */
-  view?: 'loans' | 'filing' | 'trial' | 'unpaid' | 'ended'
+  view?: 'loans' | 'filing' | 'trial' | 'judged' | 'enforcing' | 'ended'
   /** The row's value in the filter of stages, and that value's name. */
   stage: string
   stageName: string
@@ -59,6 +59,8 @@ export interface SuitListRow {
   searchText?: string
 }
 type Deadline = { on: string; name: string; isOfCourt?: boolean }
+
+export const UNKNOWN = '不详'
 
 /** The second remedy of the stop `not_due`. It is also the reason given for many loans at once. */
 export const DECLARE_DUE = '以起诉状宣布提前到期'
@@ -86,9 +88,11 @@ const amountCellForDebt = (
         ? '已核销'
         : owed.remainder
           ? '另有未判本金'
-          : owed.is_estimate
-            ? '估算'
-            : undefined,
+          : owed.lacks_rate
+            ? '利率不详'
+            : owed.is_estimate
+              ? '估算'
+              : undefined,
 })
 const amountCellForSuit = (suit: ListedSuit): Pick<SuitListRow, 'total' | 'totalLabel'> =>
   suit.owed?.total || suit.owed?.is_sold || suit.owed?.stopped
@@ -136,11 +140,25 @@ const recordsChangedNote = (suit: ListedSuit): string | undefined => {
  * Returns the tab on which a suit is listed. A suit whose whole claim was sold counts as ended,
  * because the bank can no longer collect it.
  */
-const tabForSuit = ({ state, progress, owed }: ListedSuit): SuitListRow['view'] => {
+const tabForSuit = ({ state, progress, owed, filed }: ListedSuit): SuitListRow['view'] => {
   if (state === 'dropped' || hasCaseEnded(progress)) return 'ended'
-  if (isSuitWonButUnpaid(progress)) return owed?.is_sold && !owed.total ? 'ended' : 'unpaid'
-  return hasNoCaseNumberYet(progress) || progress?.code === 'fee' ? 'filing' : 'trial'
+  if (isSuitWonButUnpaid(progress)) {
+    if (owed?.is_sold && !owed.total) return 'ended'
+    return /^(enforcing|suspended)$/.test(progress!.code) ? 'enforcing' : 'judged'
+  }
+  // A court may set the hearing while the fee is still unpaid.
+  const waitsForBank = progress?.code === 'fee' || /^(fee|supplement)$/.test(filed?.stage ?? '')
+  return hasNoCaseNumberYet(progress) || waitsForBank ? 'filing' : 'trial'
 }
+export const isWonButUnpaid = ({ view }: SuitListRow): boolean =>
+  view === 'judged' || view === 'enforcing'
+
+/** The cash that a suit has brought in, or 不详. A row that no court has received has neither. */
+export const recoveredOf = ({ suit }: SuitListRow): string | undefined =>
+  suit?.last_progress && (suit.recovered ?? UNKNOWN)
+/** The newest day on which the suit is known to have moved. */
+export const progressDayOf = ({ suit }: SuitListRow): string | undefined =>
+  suit?.last_progress?.on ?? suit?.last_progress?.after
 
 export const suitToListRow = (suit: ListedSuit): SuitListRow => {
   const { progress, filed } = suit
@@ -283,6 +301,10 @@ const nearestDeadline = (row: SuitListRow) =>
     deadline('和解', row.settlement?.due),
     deadline('法院审查', row.stage === 'received' ? row.filing?.review_by : null),
   ].reduce((first, one) => (one && (!first || one.on < first.on) ? one : first))
+
+/** 云汀市青棠区人民法院 becomes 青棠区法院. */
+export const shortCourtName = (court: string): string =>
+  court.replace(/^.+?市(?=.{2,}[区县]人民法院$)/, '').replace('人民法院', '法院')
 
 export const describeMeasure = (one: ApiSchemas['EnforcementMeasure']): string => {
   const until = one.until && `${one.name === '拍卖' ? '定于' : '至'} ${one.until}`

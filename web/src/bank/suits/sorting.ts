@@ -1,6 +1,6 @@
 // The order of the list of cases. The browser holds all rows, so an order covers the whole list.
 import { STAGES } from '../../common/case-states'
-import { toFen, type SuitListRow as Row } from './rows'
+import { progressDayOf, toFen, type SuitListRow as Row } from './rows'
 import { linesOf, type ListView } from './views'
 
 type SortValue = string | number | bigint | undefined
@@ -19,7 +19,10 @@ const nextStepKey = ({ step, view, due }: Row) =>
 const SORT_VALUES = {
   borrower: (row) => row.borrower || undefined,
   total: (row) => (row.total ? toFen(row.total) : undefined),
+  recovered: ({ suit }) => (suit?.recovered ? toFen(suit.recovered) : undefined),
   stage: stageRank,
+  court: (row) => row.court || undefined,
+  progress: progressDayOf,
   lines: (row, view) => view.linesOrder?.(row) ?? (linesOf(row, view).join() || undefined),
   step: (row) => (row.step || (row.due && row.view !== 'ended') ? nextStepKey(row) : undefined),
   due: (row) => row.due?.on,
@@ -41,7 +44,9 @@ export const parseSort = (text: string, view: ListView): ListSort => {
 
 /** The `sort` after a click on a column's heading. Sums begin with the largest. */
 export const sortAfterClick = (now: ListSort, column: SortColumn): string =>
-  (now.column === column ? !now.isDescending : column === 'total') ? `-${column}` : column
+  (now.column === column ? !now.isDescending : column === 'total' || column === 'recovered')
+    ? `-${column}`
+    : column
 
 const pinyin = new Intl.Collator('zh-CN', { numeric: true })
 const compareKeys = (a: NonNullable<SortValue>, b: NonNullable<SortValue>) => +(a > b) - +(a < b)
@@ -52,7 +57,7 @@ export const sortRows = (
   view: ListView,
   { column, isDescending }: ListSort,
 ): Row[] => {
-  const isText = ['borrower', 'lines', 'officer'].includes(column)
+  const isText = ['borrower', 'court', 'lines', 'officer'].includes(column)
   const compare = (a: SortValue, b: SortValue) => {
     if (a === undefined || b === undefined) return +(a === undefined) - +(b === undefined)
     const order = isText ? pinyin.compare(String(a), String(b)) : compareKeys(a, b)

@@ -11,8 +11,8 @@ import type { SuitListFilter } from './url-filter'
 
 /** Loads the list of cases. The two long lists of details wait until their view is opened. */
 export const useCaseSources = (view: Ref<string>, filter: Ref<SuitListFilter>) => {
-  const [filingOpened, enforcementOpened] = ['filing', 'enforcement'].map(
-    (key) => new Promise((opened) => watchEffect(() => view.value === key && opened(key))),
+  const [filingOpened, enforcementOpened] = [['filing'], ['enforcement', 'enforcing']].map(
+    (keys) => new Promise((opened) => watchEffect(() => keys.includes(view.value) && opened(keys))),
   )
   const list = useLoad(() => getDataOrThrow(bank.GET('/api/suits')), 300)
   const steps = usePolledData('/api/today/steps', () => bank.GET('/api/today/steps'))
@@ -59,7 +59,11 @@ export const useCaseSources = (view: Ref<string>, filter: Ref<SuitListFilter>) =
     enforcement: details.enforcement.data.value,
     todos: todos.value,
   }))
-  const own = computed(() => details[view.value as keyof typeof details] ?? list)
+  const own = computed(() =>
+    view.value === 'enforcing'
+      ? details.enforcement
+      : (details[view.value as keyof typeof details] ?? list),
+  )
   return {
     answers,
     reload,

@@ -1,6 +1,13 @@
 // The total above the list of cases. It never counts a debt twice, and names all that it leaves out.
 import { formatYuan } from '../../common/format'
-import { sumAmounts, toFen, type SuitListRow as Row } from './rows'
+import {
+  UNKNOWN,
+  isWonButUnpaid,
+  recoveredOf,
+  sumAmounts,
+  toFen,
+  type SuitListRow as Row,
+} from './rows'
 
 type Amount = (row: Row) => string | undefined
 const owedOf = (row: Row) => (row.loan ?? row.suit)?.owed
@@ -10,7 +17,7 @@ const provisionalDebtOf: Amount = (row) => owedOf(row)?.stopped?.total
 const remainderOf: Amount = (row) => owedOf(row)?.remainder?.principal
 
 const sumOf = (rows: Row[], amount: Amount) => sumAmounts(rows.flatMap((row) => amount(row) ?? []))
-const isPursuedAtCourt = (row: Row) => row.view === 'trial' || row.view === 'unpaid'
+const isPursuedAtCourt = (row: Row) => row.view === 'trial' || isWonButUnpaid(row)
 
 /**
  * Of the rows of one loan, returns those that count. Suits at court add up, unless the server says
@@ -91,3 +98,20 @@ export const describeTotal = ({ sum, estimates, omitted }: ListTotal): string =>
   ]
     .filter(Boolean)
     .join('，')
+
+/** The cash of the listed suits. Where a suit's total is unknown, the sum is only the least. */
+export const describeRecovered = (rows: Row[]): string => {
+  const sued = rows.filter(recoveredOf)
+  const unknown = sued.filter((row) => recoveredOf(row) === UNKNOWN).length
+  const sum = sumOf(sued, ({ suit }) => suit?.recovered ?? suit?.recovered_since)
+  if (!sued.length) return ''
+  if (!unknown) return `已收回 ${formatYuan(sum)} 元`
+  if (unknown === sued.length && !Number(sum)) return '已收回不详'
+  return `已收回至少 ${formatYuan(sum)} 元（${unknown} 件不详）`
+}
+
+/** What holds for too many rows to be said in each. */
+export const describeCaveats = (rows: Row[]): string[] => {
+  const n = rows.filter((row) => row.suit?.owed?.omits_delay).length
+  return n ? [`${n} 件的加倍利息未核算`] : []
+}

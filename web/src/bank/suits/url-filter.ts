@@ -9,8 +9,20 @@ export const listAddress = ref('/suits')
  * of a row of 待办事项, and `duties` says whose items that page showed.
  */
 export const WHOLE_TAB = { stage: '', batch: '', news: '', todo: '', duties: '' }
-/** `within` is in days, and `officer` an account. `case` is a row that a link opens at the top. */
-export const NO_FILTER = { ...WHOLE_TAB, q: '', branch: '', within: 0, officer: 0, case: '' }
+/**
+ * `within` is in days, `idle` in months, and `officer` an account. `case` is a row that a link opens
+ * at the top.
+ */
+export const NO_FILTER = {
+  ...WHOLE_TAB,
+  q: '',
+  branch: '',
+  court: '',
+  idle: 0,
+  within: 0,
+  officer: 0,
+  case: '',
+}
 export type SuitListFilter = typeof NO_FILTER & { view: string; sort: string }
 
 /** The names of tabs that only links and bookmarks still use. */

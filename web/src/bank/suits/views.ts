@@ -5,20 +5,25 @@ import { normaliseVariantCharacters } from './character-variants'
 import {
   describeAmountTotal,
   describeMeasure,
+  isWonButUnpaid,
+  progressDayOf,
+  recoveredOf,
   type ListAnswers,
   type SuitListRow as Row,
 } from './rows'
 import type { SuitListFilter } from './url-filter'
 
-/** A tab of the list of cases. */
+/** A tab of the list of cases, which is a stage, or a selection that crosses the stages. */
 export interface ListView {
   key: string
   name: string
+  /** It is chosen among the filters, and has no tab. */
+  isFilter?: boolean
   /** Without it, the tab lists the rows whose `view` is its key. */
   has?: (row: Row) => unknown
   /** The page's title, if there is more to say than the tab's name, and the line below it. */
   heading?: (rows: Row[], answers: ListAnswers) => [string | undefined, string | undefined]
-  /** The two lines of the column 情况. */
+  /** The two lines of the column 情况, which replaces 已收回, 法院 and 最近进展. */
   lines?: (row: Row) => (string | undefined)[]
   /** If that column is a timetable, its order. The tab then opens in this order. */
   linesOrder?: (row: Row) => string
@@ -31,9 +36,9 @@ const counted = (rows: Row[], has: (row: Row) => unknown, words: string) => {
   const n = rows.filter(has).length
   return n ? `${n} ${words}` : undefined
 }
-const screeningHeading: ListView['heading'] = (rows) => [
-  counted(rows, (row) => row.loan?.result === 'ready', '笔逾期贷款可起诉'),
-  '逾期贷款每日自动筛查。点击列名可以排序。',
+const usualLines = (row: Row) => [
+  row.reason,
+  row.loan ? row.since && `${formatShortDate(row.since)}起逾期` : row.court,
 ]
 const describeOpenFees = (rows: Row[]) => {
   const unpaid = rows.filter((row) => row.filing?.fee_open || isInStage(row, 'fee'))
@@ -41,13 +46,29 @@ const describeOpenFees = (rows: Row[]) => {
   return `待缴诉讼费 ${describeAmountTotal(unpaid.map((row) => row.filing?.fee_open))}`
 }
 
+const ENFORCEMENT_COLUMNS: ExportColumn<Row>[] = [
+  ['执行案号', (row) => row.enforcement?.number],
+  ['申请或立案日', (row) => row.enforcement?.since, 'date'],
+  ['欠款与另案重复', (row) => (row.isDebtRepeated ? '是' : '')],
+  ['执行措施', (row) => row.enforcement?.measures.map(describeMeasure).join('；')],
+  ['下一执行期限', (row) => row.enforcement?.next?.on, 'date'],
+  ['执行期限事项', ({ enforcement: one }) => join(one?.next?.name, one?.next?.about)],
+]
+
 export const VIEWS: ListView[] = [
-  { key: 'all', name: '全部', has: (row) => row.view, heading: screeningHeading },
-  { key: 'loans', name: '待起诉', heading: screeningHeading },
+  { key: 'all', name: '全部', has: (row) => row.view },
+  {
+    key: 'loans',
+    name: '待起诉',
+    heading: (rows) => [
+      counted(rows, (row) => row.loan?.result === 'ready', '笔逾期贷款可起诉'),
+      undefined,
+    ],
+    lines: usualLines,
+  },
   {
     key: 'filing',
     name: '批量立案',
-    has: (row) => row.view === 'filing' || isInStage(row, 'fee') || isInStage(row, 'supplement'),
     heading: (rows) => [
       counted(rows, (row) => row.filing?.waits_for_bank, '件案件待本行处理'),
       rows.length
@@ -68,9 +89,13 @@ export const VIEWS: ListView[] = [
     ],
   },
   { key: 'trial', name: '审理中' },
+  { key: 'judged', name: '已裁判' },
+  { key: 'enforcing', name: '执行中', columns: ENFORCEMENT_COLUMNS },
+  { key: 'ended', name: '已结束' },
   {
     key: 'hearing',
     name: '开庭安排',
+    isFilter: true,
     has: (row) => row.hearing,
     linesOrder: ({ hearing }) => `${hearing?.on} ${hearing?.hour ?? ''}`,
     heading: (rows) => [
@@ -101,65 +126,88 @@ export const VIEWS: ListView[] = [
   {
     key: 'settlement',
     name: '和解',
+    isFilter: true,
     has: (row) => row.settlement || row.stage === 'settlement',
     heading: (_, { settlement }) => [settlement?.title, settlement?.context],
     lines: ({ settlement: one, court }) =>
       one ? [join(one.state, one.says), one.next] : ['已出调解书', court],
   },
-  { key: 'unpaid', name: '胜诉未结清' },
+  { key: 'unpaid', name: '胜诉未结清', isFilter: true, has: isWonButUnpaid },
   {
     key: 'enforcement',
     name: '强制执行',
+    isFilter: true,
     has: (row) => /^(enforceable|enforcing|suspended)$/.test(row.suit?.progress?.code ?? ''),
-    heading: (rows) => [`执行案件 ${rows.length} 件`, '执行案号和执行措施请在该案的“期限”中登记。'],
-    lines: ({ enforcement: one, court, reason }) => [
+    heading: (rows) => [`执行案件 ${rows.length} 件`, undefined],
+    lines: ({ enforcement: one, court, reason, suit }) => [
       one?.number ?? (one?.since ? '执行案号未登记' : court),
       join(
         one?.owed.stopped && reason,
         ...(one?.measures.map((measure) => !measure.has_ended && measure.name) ?? []),
-        Number(one?.recovered) && `已收回 ${formatYuan(one!.recovered)} 元`,
+        Number(suit?.recovered) && `已收回 ${formatYuan(suit!.recovered!)} 元`,
       ),
     ],
-    columns: [
-      ['执行案号', (row) => row.enforcement?.number],
-      ['申请或立案日', (row) => row.enforcement?.since, 'date'],
-      ['欠款与另案重复', (row) => (row.isDebtRepeated ? '是' : '')],
-      ['已收回（元）', (row) => row.enforcement?.recovered, 'money'],
-      ['执行措施', (row) => row.enforcement?.measures.map(describeMeasure).join('；')],
-      ['下一执行期限', (row) => row.enforcement?.next?.on, 'date'],
-      ['执行期限事项', ({ enforcement: one }) => join(one?.next?.name, one?.next?.about)],
-    ],
+    columns: ENFORCEMENT_COLUMNS,
   },
-  { key: 'ended', name: '已结束' },
 ]
+
+/** Two of the filter's stages select cases that lack something, and the rows then say what. */
+const LINES_OF_STAGE: Record<string, ListView['lines']> = {
+  stopped: usualLines,
+  undated: ({ suit, court }) => [suit?.lacks && `缺少${suit.lacks.join('、')}`, court],
+}
+export const viewOfFilter = ({ view, stage }: Pick<SuitListFilter, 'view' | 'stage'>): ListView => {
+  const found = VIEWS.find(({ key }) => key === view) ?? VIEWS[0]!
+  return stage === 'stopped' || stage === 'undated'
+    ? { ...found, lines: LINES_OF_STAGE[stage] }
+    : found
+}
 
 export const isInView = (row: Row, view: ListView): boolean =>
   view.has ? !!view.has(row) : row.view === view.key
 export const linesOf = (row: Row, view: ListView): string[] =>
-  (
-    view.lines?.(row) ?? [
-      row.reason,
-      row.loan ? row.since && `${formatShortDate(row.since)}起逾期` : row.court,
-    ]
-  ).flatMap((line) => line || [])
+  (view.lines ?? usualLines)(row).flatMap((line) => line || [])
 
-export const printedColumns = (view: ListView): ExportColumn<Row>[] => [
+const describeProgress = ({ suit }: Row) => {
+  const { what, on, after } = suit?.last_progress ?? {}
+  return what && join(what, !on && (after ? `日期不详（${after} 以后）` : '日期不详'))
+}
+/** The two lines of the column 最近进展. A row that no court has received says how it stands. */
+export const progressLinesOf = (row: Row, view: ListView): string[] => {
+  const { what, on, after } = row.suit?.last_progress ?? {}
+  if (!what) return linesOf(row, view).filter((line) => line !== row.court)
+  return [on ?? (after ? `${after} 以后` : '日期不详'), what]
+}
+
+const listColumns = (view: ListView): ExportColumn<Row>[] => [
   ['借款人', (row) => row.borrower],
   ['合同号', (row) => row.contractNo],
   ['案号', (row) => row.number],
   ['欠款（元）', (row) => row.total, 'money'],
   ['金额说明', (row) => row.totalLabel],
+  ['已收回（元）', recoveredOf, 'money'],
   ['状态', (row) => row.state.word],
+  ['法院', (row) => row.court],
+  ['最近进展日', (row) => row.suit?.last_progress?.on, 'date'],
+  ['最近进展', describeProgress],
   ['情况', (row) => linesOf(row, view).join('；')],
   ['下一步', (row) => row.step && `${row.step.kind}：${row.step.act}`],
   ['期限事项', (row) => row.due?.name],
   ['截止日期', (row) => row.due?.on, 'date'],
   ['经办人', (row) => row.suit?.officer],
 ]
+/** A sheet of paper has room only for what the screen shows. */
+export const printedColumns = (view: ListView): ExportColumn<Row>[] => {
+  const omitted = view.lines
+    ? ['已收回（元）', '法院', '最近进展日', '最近进展']
+    : ['情况', '期限事项']
+  return listColumns(view).filter(([name]) => !omitted.includes(name))
+}
 export const exportedColumns = (view: ListView): ExportColumn<Row>[] => [
-  ...printedColumns(view),
+  ...listColumns(view),
   ['支行', (row) => row.branch],
-  ['法院', (row) => row.court],
+  ['已登记回款（元）', (row) => row.suit?.recovered_since, 'money'],
+  ['缺少的日期', (row) => row.suit?.lacks?.join('、')],
   ['案件编号', (row) => row.suit?.reference],
   ['逾期起始日', (row) => row.since, 'date'],
   ['最早届满', (row) => row.expiry?.on, 'date'],
@@ -180,6 +228,18 @@ const searchTextOf = (row: Row) => {
   return (row.searchText = normalise(join(borrower, numbers, court, branch, measures)))
 }
 
+/** The same day of an earlier month. It only serves for comparison, and need not exist. */
+const monthsBefore = (day: string, months: number) => {
+  const month = Number(day.slice(0, 4)) * 12 + Number(day.slice(5, 7)) - 1 - months
+  return `${Math.floor(month / 12)}-${String((month % 12) + 1).padStart(2, '0')}${day.slice(7)}`
+}
+/** An open suit without known progress after `since`. One that awaits its hearing is not idle. */
+const isIdle = (row: Row, since: string) =>
+  !!row.suit?.last_progress &&
+  row.view !== 'ended' &&
+  !row.hearing &&
+  (progressDayOf(row) ?? '') <= since
+
 /** Applies the filters that all tabs share. `memosOf` returns a row's memos, normalised. */
 export const filterRows = (
   rows: Row[],
@@ -187,22 +247,26 @@ export const filterRows = (
   today: string,
   memosOf?: (row: Row) => string,
 ): Row[] => {
-  const { branch, officer, within } = filter
+  const { branch, court, idle, officer, within } = filter
+  const idleSince = idle ? monthsBefore(today, idle) : ''
   const text = normalise(filter.q)
   const isNear = (due: Row['due']) => due && daysBetween(today, due.on) <= within
   return rows.filter(
     (row) =>
       (!branch || row.branch === branch) &&
+      (!court || row.court === court) &&
+      (!idle || isIdle(row, idleSince)) &&
       (!officer || row.suit?.officer_id === officer) &&
       (!within || isNear(row.due) || isNear(row.expiry)) &&
       (!text || searchTextOf(row).includes(text) || memosOf?.(row).includes(text)),
   )
 }
 
-/** Besides a stage's code, `any` selects all suits, and `stopped` those whose sum is stopped. */
+/** `any` selects all suits, `stopped` those with a stopped sum, and `undated` those that lack a day. */
 export const isInStage = ({ suit, stage }: Row, wanted: string): boolean => {
   if (wanted === 'any') return !!suit
   if (wanted === 'stopped') return !!suit?.owed?.stopped
+  if (wanted === 'undated') return !!suit?.lacks
   // A court may set the hearing while the fee is still unpaid.
   return (
     stage === wanted || (['fee', 'supplement'].includes(wanted) && suit?.filed?.stage === wanted)

@@ -1,0 +1,217 @@
+#include "api/litigation/progress/receipt_entry.h"
+
+#include <string.h>
+
+#include "api/litigation/record_edit_actions.h"
+#include "api/ui_action_button.h"
+#include "app/form/input_form.h"
+#include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/settings/suit_settings.h"
+#include "app/loan/party_named_in_record.h"
+#include "app/loan/repayment_allocation.h"
+#include "base/refusal.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+
+#define BY_COURT       "法院划转"
+#define ASK(form, ...) form_declare_and_read_field(form, &(struct form_field){__VA_ARGS__}, NULL)
+
+/* --- the form --------------------------------------------------------------------------------- */
+
+static const struct loan_event *find_filing(const struct receipt_entry_context *c)
+{
+    return suit_last_event_of_kinds(c->loan->history, c->reference, ON(FILED));
+}
+
+static json_t *list_defendants(const struct receipt_entry_context *c)
+{
+    json_t *names = json_array();
+    POOL_EACH(party, c->loan->history->parties)
+        if (suit_has_current_defendant(c->loan->history, c->reference, party->key))
+            json_array_append_new(names, json_string(party->label));
+    return names;
+}
+
+/* A filing that lists no notes claims them all. */
+static json_t *list_sued_notes(const struct receipt_entry_context *c)
+{
+    DEFER(json_unref) json_t    *all = record_edit_notes_to_repay(&c->loan->facts);
+    const struct identifier_list sued = find_filing(c)->notes;
+    json_t                      *numbers = json_array();
+    JSON_EACH(number, all) {
+        const struct note_asset_or_party_key key =
+            note_asset_or_party_key_from_name(json_string_bytes(number));
+        if (identifier_list_contains(sued, bytes_str(key.text))) json_array_append(numbers, number);
+    }
+    if (json_array_size(numbers) == 0) json_array_extend(numbers, all);
+    return numbers;
+}
+
+static void define_form(struct form *form, const struct receipt_entry_context *c)
+{
+    static const struct form_field_display_condition by_court = {"payer", {BY_COURT}};
+    DEFER(json_unref) json_t *defendants = list_defendants(c), *notes = list_sued_notes(c);
+    DEFER(json_unref) json_t *payers = json_copy(defendants);
+    if (c->takes_transfers) json_array_insert_new(payers, 0, json_string(BY_COURT));
+    ASK(form, "on", "到账日", .type = TYPED_DAY);
+    ASK(form, "amount", "金额", .type = TYPED_MONEY);
+    ASK(form, "payer", "付款方", TYPED_CHOICE, .options = payers);
+    if (json_array_size(notes) > 1)
+        ASK(form, "note_no", "借据编号", TYPED_CHOICE, .is_optional = c->takes_transfers,
+            .options = notes, .hint = c->takes_transfers ? "法院划转的不必选择。" : NULL);
+    if (c->takes_transfers && json_array_size(defendants) > 1)
+        ASK(form, "party", "被执行人", TYPED_CHOICE, .is_optional = true, .options = defendants,
+            .when = &by_court);
+    if (c->takes_transfers)
+        ASK(form, "seized_on", "划拨或成交裁定日", TYPED_DAY, .is_optional = true,
+            .when = &by_court, .hint = "该笔款项的利息计至该日。");
+    ASK(form, "voucher_no", "核心交易流水号", TYPED_TEXT, .is_optional = true, .max = 40);
+}
+
+json_t *receipt_entry_action_json(const struct receipt_entry_context *c, const struct account *who)
+{
+    DEFER(form_fini) struct form form = {0};
+    if (find_filing(c) == NULL || !account_role_allows(who, ACT_SUIT_AMEND)) return NULL;
+    define_form(&form, c);
+    return ui_action_button_json(&(struct ui_action_button){
+        "receipt", .name = "登记回款", .fields_json = json_incref(form.fields)});
+}
+
+/* --- storing the money ------------------------------------------------------------------------ */
+
+struct receipt {
+    struct new_repayment paid;
+    struct bytes         payer, voucher_no;
+};
+
+static struct bytes answer_to(const struct form *form, const char *key)
+{
+    return json_member_bytes(form->values, key);
+}
+
+static enum gz_err decode_receipt(const struct form *form, struct receipt *out)
+{
+    struct money amount;
+    *out = (struct receipt){{.note = answer_to(form, "note_no")},
+                            answer_to(form, "payer"),
+                            answer_to(form, "voucher_no")};
+    TRY(money_decode(answer_to(form, "amount"), &amount));
+    out->paid.amount_fen = money_fen(amount);
+    return date_decode(answer_to(form, "on"), &out->paid.day);
+}
+
+static enum gz_err enter_transfer(struct form *form, struct judgment_entry_request *x)
+{
+    TRY(json_put(form->values, "way", json_string(MONEY_FROM_COURT)));
+    x->form = form->values;
+    return enter_received_enforcement_money(x);
+}
+
+static bool is_already_received(const struct suit_in_history *suit, const struct receipt *r)
+{
+    POOL_EACH(known, suit->receipts)
+        if (date_to_days(known->on) == date_to_days(r->paid.day) &&
+            payment_breakdown_total(known->parts) == r->paid.amount_fen &&
+            (r->voucher_no.n == 0 || bytes_equal_c_string(r->voucher_no, known->number)))
+            return true;
+    return false;
+}
+
+/* A repayment that names nobody is the borrower's. Only a number tells namesakes apart. */
+static void name_payer(const struct loan_history *h, struct bytes label, json_t *fields)
+{
+    const char *borrower = loan_history_borrower_key(h);
+    POOL_EACH(party, h->parties) {
+        if (!bytes_equal_c_string(label, party->label)) continue;
+        if (borrower != NULL && strcmp(party->key, borrower) == 0) continue;
+        json_member_set(fields, "party.name", bytes_str(party->name));
+        if (strcmp(party->label, party->name) != 0)
+            json_member_set(fields, PARTY_NUMBER_FIELD, bytes_str(party->key));
+    }
+}
+
+/* The record has the contract's split if the loan's records give one, and else only the sum. */
+static enum gz_err build_repayment_fields(const struct receipt_entry_context *c,
+                                          const struct receipt *r, json_t **out)
+{
+    DEFER(buf_fini) struct buf obstacle = {0};
+    struct loan_facts         *f = &c->loan->facts;
+    struct loan_sums           split = {0};
+    TRY(due_by_complaint_apply(c->loan->history, f));
+    const enum gz_err e = repayment_split_unrecorded_payment(
+        f, suit_settings_interest_rules(c->l->settings, f), r->paid, &split, &obstacle);
+    if (e != GZ_CONFLICT) TRY(e);
+    *out = JSON_OBJECT_OF(
+        PUT("note_no", r->paid.note), PUT("occurred_at", r->paid.day),
+        PUT("principal", money_of_fen(split.principal)),
+        PUT("interest", money_of_fen(split.interest)), PUT("penalty", money_of_fen(split.penalty)),
+        PUT("compound", money_of_fen(split.compound)), PUT("transaction_no", r->voucher_no),
+        PUT_IF(e != GZ_OK, "unsplit", money_of_fen(r->paid.amount_fen)));
+    name_payer(c->loan->history, r->payer, *out);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+/* The officer has said that no court paid this money, so nobody need be asked that again. */
+static enum gz_err set_apart_from_transfers(const struct suit_in_history *suit,
+                                            struct judgment_entry_request x)
+{
+    DEFER(json_unref) json_t *entry = JSON_OBJECT_OF(PUT("about", json_string(x.record)));
+    POOL_EACH(m, suit->received_payments)
+        if (m->is_staff_entered_transfer)
+            return store_judgment_record(&x, entry,
+                                         (struct judgment_record_and_audit_labels){
+                                             "apart", "还款不是执行款", "repayment_set_apart", &x});
+    return GZ_OK;
+}
+
+static enum gz_err enter_repayment(const struct receipt_entry_context *c, struct receipt r,
+                                   struct judgment_entry_request *x)
+{
+    DEFER(json_unref) json_t     *notes = list_sued_notes(c), *fields = NULL;
+    const struct suit_in_history *suit =
+        loan_history_suit_by_reference(c->loan->history, c->reference);
+    if (json_array_size(notes) == 1) r.paid.note = json_string_bytes(json_array_get(notes, 0));
+    if (r.paid.note.n == 0) return refuse(x->why, GZ_MALFORMED, "“借据编号”未选择");
+    if (date_to_days(r.paid.day) < days_since_1970_or_zero(find_filing(c)->on))
+        return refuse(x->why, GZ_MALFORMED, "“到账日”早于起诉日：起诉前的还款请在贷款页面补录");
+    if (is_already_received(suit, &r))
+        return refuse(x->why, GZ_CONFLICT,
+                      "该日已有一笔相同的回款：确为另一笔的，请填写其核心交易流水号");
+    TRY(build_repayment_fields(c, &r, &fields));
+    const struct manual_loan_record record = {x->loan_id, "loan.repayment", .fields = fields};
+    TRY(enter_loan_record_by_hand(&x->by, &record, x->record, x->why));
+    return set_apart_from_transfers(suit, *x);
+}
+
+static enum gz_err describe_entry(const struct receipt_entry_context *c, const struct receipt *r,
+                                  struct bytes warnings, struct buf *says)
+{
+    const struct optional_amount owed =
+        debt_total_owed_on_day(c->loan->history, c->reference, c->loan->today);
+    TRY(buf_add_str(says, "已登记回款 "));
+    TRY(money_add_grouped(money_of_fen(r->paid.amount_fen), says));
+    TRY(buf_add_str(says, " 元。"));
+    if (owed.is_known && r->paid.amount_fen > money_fen(owed.sum))
+        TRY(buf_add_str(says, "金额多于欠款，请核对。"));
+    return buf_add(says, warnings);
+}
+
+enum gz_err receipt_entry_enter(const struct receipt_entry_context *c,
+                                struct judgment_entry_request *x, struct buf *says)
+{
+    DEFER(form_fini) struct form form = {.body = x->form, .today = c->loan->today};
+    struct receipt               r;
+    if (!account_role_allows(x->by.who, ACT_SUIT_AMEND))
+        return refuse(x->why, GZ_DENIED, permission_refusal(ACT_SUIT_AMEND));
+    if (find_filing(c) == NULL)
+        return refuse(x->why, GZ_CONFLICT, "本案尚未起诉：请在贷款页面补录还款");
+    define_form(&form, c);
+    TRY(form_finish_and_report_errors(&form, x->why));
+    TRY(decode_receipt(&form, &r));
+    TRY(bytes_equal_c_string(r.payer, BY_COURT) ? enter_transfer(&form, x)
+                                                : enter_repayment(c, r, x));
+    return describe_entry(c, &r, buf_bytes(x->why), says);
+}

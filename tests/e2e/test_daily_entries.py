@@ -1,0 +1,185 @@
+#!/usr/bin/python3
+"""The entries of an ordinary day work on imported cases, and the list of cases follows them. All
+people are invented."""
+from datetime import date
+from decimal import Decimal
+
+from support.bank.ledger_bank import ENFORCED, JUDGED, PENDING, LedgerBank, case
+from support.bank.sheet_import import SheetImport
+from support.consortium import ROOT, Checks, Consortium
+from support.court.judgment_files import prefilled_values
+from support.year.simulation import set_simulated_date
+
+from old_loans import NUMBERS, as_workbook
+
+check = Checks()
+TODAY = date(2026, 12, 30)
+LOAN = {"合同编号": "HT-1", "借据编号": "JJ-1", "借款人": "岑望舒",
+        "借款人证件号码": NUMBERS["岑望舒"], "经办支行": "青棠支行", "合同签订日": "2025-06-09",
+        "放款金额": "100000", "合同金额": "100000", "合同起始日": "2025-06-10",
+        "合同到期日": "2026-06-10", "放款日": "2025-06-10", "到期日": "2026-06-10",
+        "年利率": "3.6%", "罚息上浮幅度": "50%", "还款方式": "利随本清", "是否计收复利": "不计收",
+        "余额基准日": "2026-09-30", "本金余额": "100000", "欠息": "3650", "欠罚息": "1695"}
+
+
+def owed(bank, suit):
+    """The page and the list count from different histories, and must agree."""
+    page, row = bank.officer.must_send(f"suits/{suit}")["owed"], bank.listed(suit)["owed"]
+    sums = [one.get("total") or one.get("stopped", {}).get("cause") for one in (page, row)]
+    return sums[0] if sums[0] == sums[1] else sums
+
+
+def receive(bank, suit, payer, amount, on="2026-12-10", **more):
+    return bank.officer.send(f"suits/{suit}/judged", {
+        "act": "receipt", "on": on, "amount": amount, "payer": payer} | more)
+
+
+def check_receipts(bank):
+    pending, enforced = bank.import_cases(
+        case(1, PENDING), case(2, ENFORCED, 保证人="闻竹君", 保证方式="连带", 累计收回="30000"))
+    form = bank.officer.must_send(f"suits/{enforced}/judged").get("receipt", {"fields": []})
+    asked = [one for one in form["fields"] if not one.get("optional")]
+    check("a receipt needs a day, a sum and its payer",
+          [one["key"] for one in asked] == ["on", "amount", "payer"]
+          and asked[2]["choices"] == ["法院划转", "石青禾", "闻竹君"], form)
+    said = receive(bank, pending, "石青禾", "2,000")
+    check("a repayment lowers a pending case's balance", owed(bank, pending) == "101000.00", said)
+    check("the same one is not entered twice", receive(bank, pending, "石青禾", "2000")[0] == 409)
+    receive(bank, enforced, "法院划转", "5000")
+    receive(bank, enforced, "闻竹君", "700", on="2026-12-11")
+    stages = bank.officer.must_send(f"suits/{enforced}/judged")["stages"]
+    items = next(stage["items"] for stage in stages if stage["key"] == "money")
+    check("a court's money and a guarantor's are told apart", owed(bank, enforced) == "97300.00"
+          and [one["says"] for one in items] == ["闻竹君，还款", "法院执行款"], items)
+    for payer, amount, on in (("路人", "1", "2026-12-10"), ("石青禾", "0", "2026-12-10"),
+                              ("石青禾", "1", "2026-12-31"), ("石青禾", "1", "2023-12-31")):
+        check(f"{amount} from {payer} on {on} is refused",
+              receive(bank, enforced, payer, amount, on)[0] == 400)
+    check("a reviewer adds no repayment", bank.reviewer.send(f"suits/{pending}/judged", {
+        "act": "receipt", "on": "2026-12-12", "amount": "1", "payer": "石青禾"})[0] == 403)
+    loan = bank.officer.must_send(f"suits/{pending}")["id"]
+    for n, split in enumerate(("按合同顺序", "按账面"), 1):
+        said = bank.officer.send(f"loans/{loan}/events", {
+            "act": "add", "what": "loan.repayment", "note_no": "AJ-1", "split": split,
+            "occurred_at": f"2026-12-2{n}", "total": f"{n}00"})
+        check(f"the loan's own form takes a mere sum {split}", said[0] == 200, said)
+    check("a sum above the debt is pointed out", owed(bank, pending) == "100700.00"
+          and "多于" in str(receive(bank, pending, "石青禾", "200000", on="2026-12-28")))
+    rows = [bank.listed(suit) for suit in (pending, enforced)]
+    check("the list has the money, and an unknown total is not zero",
+          [(row.get("recovered"), row.get("recovered_since")) for row in rows]
+          == [(None, "202300.00"), ("35700.00", None)], rows)
+    check("and the newest payment", rows[1].get("last_progress")
+          == {"on": "2026-12-11", "what": "收到还款"}, rows)
+
+
+def check_receipts_under_contract(bank):
+    sheet = SheetImport(bank.officer, {"贷款.xlsx": as_workbook({"贷款": [LOAN]})})
+    sheet.preview()
+    sheet.carry_out(bank.reviewer)
+    bank.chain.wait_for_jobs()
+    loan = bank.officer.must_send("loans/find", {"text": "HT-1"})["loans"][0]["id"]
+    bank.officer.must_send(f"suits/{loan}/days", {
+        "act": "enter", "event": "filed", "on": "2026-11-02", "parties": "岑望舒"},
+        proof=(ROOT / "tests/support/loans/scan.png").read_bytes())
+    suit = bank.officer.must_send(f"suits/{loan}/days")["suits"][0]["reference"]
+    before = Decimal(owed(bank, suit))
+    check("no court pays before a decision", receive(bank, suit, "法院划转", "1")[0] == 400)
+    said = receive(bank, suit, "岑望舒", "2000", on="2026-12-30")
+    check("a sum follows the contract", Decimal(owed(bank, suit)) == before - 2000, said)
+    said = receive(bank, suit, "岑望舒", str(before), on="2026-12-30")
+    page = bank.officer.must_send(f"loans/{loan}/records")["loan"]
+    check("one that it cannot split pays the principal all the same",
+          owed(bank, suit) == "0.00" and page["left"] == "0.00", (said, page))
+
+
+def enter_judgment(bank, suit, on):
+    bank.officer.must_send(f"suits/{suit}/days", {
+        "act": "enter", "event": "decided", "on": on, "suit": suit, "reason": "对照判决书"})
+    stages = bank.officer.must_send(f"suits/{suit}/judged")["stages"]
+    offer = next(act for stage in stages for act in stage["acts"] if act["key"] == "judgment")
+    bank.officer.must_send(f"suits/{suit}/judged", prefilled_values(offer) | {
+        "act": "judgment", "principal": "100000", "interest": "4000", "fee": "1000", "days": "10",
+        "counted_until": "2026-09-30", "runs": "不再计息", "day_base": "360",
+        **dict.fromkeys(("penalty", "compound", "costs"), "0")})
+
+
+def check_judgments(bank):
+    later, earlier, repaid = bank.import_cases(case(11, PENDING), case(12, PENDING),
+                                               case(13, PENDING, 本金="90000"))
+    for suit, on in ((later, "2026-12-21"), (earlier, "2026-10-20"), (repaid, "2026-12-21")):
+        enter_judgment(bank, suit, on)
+    sums = [owed(bank, suit) for suit in (later, earlier)]
+    check("a judgment replaces the pending case's balance", sums == ["105000.00"] * 2, sums)
+    check("but it does not hide that the ledger had less principal", owed(bank, repaid) == "books")
+    receive(bank, repaid, "石青禾", "10000", on="2026-10-15")
+    check("until that payment is entered", owed(bank, repaid) == "95000.00", owed(bank, repaid))
+    next_month = bank.upload([case(11, PENDING, 余额基准日="2026-12-28", 利息="3500")])
+    [item] = next_month.preview()["items"]
+    check("next month's ledger does not displace the judgment", item["verdict"] == "conflict", item)
+
+
+def enforcement_offer(bank, suit):
+    return next(offer for offer in bank.officer.must_send(f"suits/{suit}/motions")["offers"]
+                if offer["kind"] == "enforcement")
+
+
+def supply_days(bank, suit, **days):
+    act = enforcement_offer(bank, suit).get("missing_day", {"fields": [], "with": {}})
+    check(f"the application asks for {list(days)}",
+          [one["key"] for one in act["fields"] if not one.get("optional")] == list(days), act)
+    said = bank.officer.send(f"suits/{suit}/days", act["with"] | days | {"act": "enter"})
+    check("and takes them", said[0] == 200, said)
+
+
+def check_missing_days(bank):
+    judged, undated, running = bank.import_cases(
+        case(21, JUDGED), case(22, JUDGED, 裁判日="", 履行期限届满日="2025-01-02"),
+        case(23, ENFORCED))
+    row = bank.listed(judged)
+    check("an unknown time to pay is not shown as running",
+          row["owed"].get("lacks_pay_by") and row.get("lacks") == ["履行期限届满日"], row)
+    supply_days(bank, judged, until="2025-01-02")
+    supply_days(bank, undated, on="2024-12-02")
+    offers = [enforcement_offer(bank, suit) for suit in (judged, undated, running)]
+    check("then it can be drafted", ["act" in one for one in offers] == [True, True, False]
+          and not any("missing_day" in one for one in offers)
+          and bank.listed(judged)["progress"]["code"] == "enforceable", offers)
+    rows = bank.officer.must_send("today?duties=all&open=all")["duties"]
+    tasks = [(one.get("suit"), row["code"]) for row in rows for one in row.get("loans") or [row]]
+    check("a running enforcement has no task to apply for it",
+          (judged, "enforce") in tasks and (running, "enforce") not in tasks, tasks)
+
+
+def check_last_progress(bank):
+    rows = [case(31, ENFORCED), case(32, ENFORCED, 累计收回="0"), case(33, ENFORCED),
+            case(34, JUDGED, 执行结果="执行中"), case(35, PENDING, 开庭日期="2026-11-05"),
+            case(36, ENFORCED, 执行结果="终本", 执行结束日="2025-06-30")]
+    suits = bank.import_cases(*rows)
+    day = {"余额基准日": "2026-11-30"}
+    bank.import_cases(rows[0] | day | {"利息": "3600"}, rows[1] | day | {"累计收回": "800"},
+                      rows[2] | day | {"本金": "95000"})
+    loan = bank.officer.must_send(f"suits/{suits[0]}")["id"]
+    bank.officer.must_send(f"suits/{loan}/memos", {"act": "add", "text": "电话无人接听"})
+    found = [bank.listed(suit).get("last_progress") for suit in suits]
+    check("a memo or a routine balance is no progress, and no day is invented", found == [
+        {"on": "2024-12-30", "what": "申请执行"}, {"on": "2026-11-30", "what": "台账收回"},
+        {"on": "2026-11-30", "what": "本金减少"}, {"after": "2024-12-23", "what": "申请执行"},
+        {"on": "2026-11-05", "what": "开庭"}, {"on": "2025-06-30", "what": "终结本次执行"}], found)
+    check("an officer opens the reports", bank.officer.send("reports/recoveries")[0] == 200)
+
+
+def main():
+    set_simulated_date(TODAY)
+    with Consortium() as chain:
+        bank = LedgerBank(chain)
+        check_receipts(bank)
+        check_receipts_under_contract(bank)
+        check_judgments(bank)
+        check_missing_days(bank)
+        check_last_progress(bank)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
