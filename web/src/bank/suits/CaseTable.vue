@@ -287,15 +287,6 @@ input {
 .court {
   width: 9%;
 }
-.wide .step {
-  width: 16%;
-}
-.wide .officer {
-  width: 7%;
-}
-.wide .sum {
-  width: 10%;
-}
 .stage .mark {
   white-space: normal;
 }
@@ -366,9 +357,6 @@ button span {
   table {
     min-width: 950px;
   }
-  .wide {
-    min-width: 1020px;
-  }
   th {
     position: sticky;
     top: 52px;
@@ -384,7 +372,24 @@ button span {
     white-space: nowrap;
   }
 }
+@media (min-width: 761px) {
+  .wide .step {
+    width: 16%;
+  }
+  .wide .officer {
+    width: 7%;
+  }
+  .wide .sum {
+    width: 10%;
+  }
+}
 @media screen and (max-width: 1279px) {
+  .court {
+    display: none;
+  }
+}
+/* In the second range, the menu stands beside the page and takes the table's room. */
+@media screen and (max-width: 1015px), screen and (min-width: 1101px) and (max-width: 1200px) {
   .frame {
     position: relative;
     overflow-x: auto;
@@ -396,7 +401,6 @@ button span {
 /* On a phone, a row is a card of three lines, and the headings are a bar of orders. */
 @media screen and (max-width: 760px) {
   table,
-  .wide,
   caption,
   thead,
   tbody,
@@ -405,8 +409,7 @@ button span {
     display: block;
     min-width: 0;
   }
-  table,
-  .wide {
+  table {
     display: flex;
     flex-direction: column;
   }
@@ -425,8 +428,8 @@ button span {
     height: auto;
     box-shadow: none;
   }
-  table tr > th:not(.tick),
-  table .case > td:not(.tick) {
+  tr > th:not(.tick),
+  .case > td:not(.tick) {
     width: auto;
   }
   tr > .recovered,
