@@ -64,7 +64,7 @@ enum gz_err certificate_list_add_file(struct certificate_list         *list,
     if (stated == 0)
         (void)snprintf(lookup, sizeof lookup, "  %.4s-%.4s-%.4s-%.4s", code, code + 4, code + 8,
                        code + 12);
-    (void)snprintf(line.digests, sizeof line.digests, "%.*s%s\nSM3 %s%s%.*s", (int)r->entry.id.n,
+    (void)snprintf(line.digests, sizeof line.digests, "%.*s%s\n%s%s%.*s", (int)r->entry.id.n,
                    (const char *)r->entry.id.p, lookup, sm3,
                    file->corrected_by.n > 0 ? "\n此后被更正，见 " : "", (int)file->corrected_by.n,
                    file->corrected_by.n > 0 ? (const char *)file->corrected_by.p : "");
@@ -107,7 +107,7 @@ static enum gz_err write_list_head(struct writing *w, const struct certificate_l
 
 static enum gz_err write_column_heads(struct writing *w, const struct certificate_list *list)
 {
-    const char     *digests = list->witnesses.n > 0 ? "存证编号、查询码和哈希值" : "存证编号和哈希值";
+    const char *digests = list->witnesses.n > 0 ? "存证编号、查询码和 SM3" : "存证编号和 SM3";
     struct page_row head = {.cells_n = 3, .above_pt = 8, .tinted = true, .kept = true};
     head.cells[0] = (struct page_cell){BYTES_LIT("页码"), PAGE_LABEL, PAGE_LEFT, PAGES_PT};
     head.cells[1] = (struct page_cell){bytes_str(digests), PAGE_LABEL, PAGE_LEFT, 0};
