@@ -14,6 +14,7 @@ struct fee_sheet {
     size_t                share_sentence;
     int64_t               announced; /* a total that stands before its parts */
     int64_t               general;   /* an item that is only called 诉讼费 */
+    struct orders_phrase *part;      /* the amount after 其中 */
     struct orders_phrase *payer;     /* the defendants whom this sentence has named */
     int64_t               bearers;   /* a bit for each defendant who answers for the fee */
     bool                  has_acceptance_fee, has_unnamed_items, is_unsound;
@@ -110,6 +111,29 @@ static bool sums_up_items(const struct fee_sheet *s, const struct orders_phrase 
            (s->has_acceptance_fee || orders_phrase_value(amount, SYMBOL_MONEY) == s->open);
 }
 
+/* In 其中400元…，其余…, each part of the defendants' share has its own payee. */
+static void read_part(struct fee_sheet *s, struct orders_phrase *amount)
+{
+    const int64_t part = orders_phrase_value(amount, SYMBOL_MONEY);
+    if (s->open != 0 || part >= s->unpaid) return;
+    s->share = part;
+    s->share_sentence = amount->sentence;
+    s->part = amount;
+    orders_reader_cite(s->r, READ_FEE_TO_BANK, amount);
+}
+
+static void read_unknown_word(struct fee_sheet *s, struct orders_phrase *word)
+{
+    const bool follows_part = s->part != NULL && s->part->sentence == word->sentence;
+    const struct orders_symbols next_two = {word->symbols.all, 2};
+    word->is_placed = s->announced != 0 && orders_phrase_has(word, INCLUDES);
+    if (!follows_part || word + 1 == s->r->phrases.all + s->r->phrases.n ||
+        orders_symbols_match(next_two, U"其余") == 0)
+        return;
+    word->is_placed = word[1].is_placed = true;
+    s->share = s->unpaid;
+}
+
 static void read_amount(struct fee_sheet *s, struct orders_phrase *amount)
 {
     struct orders_phrase *before = word_before(s->r, amount);
@@ -126,6 +150,8 @@ static void read_amount(struct fee_sheet *s, struct orders_phrase *amount)
         else halve(s, amount);
     } else if (means(before, PHRASE_TOTAL)) {
         check_total(s, before, amount);
+    } else if (amount > s->r->phrases.all && orders_phrase_has(amount - 1, U"其中")) {
+        read_part(s, amount);
     }
 }
 
@@ -188,9 +214,7 @@ static void read_phrase(struct fee_sheet *s, struct orders_phrase *phrase)
         phrase->is_placed = orders_phrase_value(phrase, SYMBOL_MONEY) == s->refundable;
         break;
     case PHRASE_HALVED: phrase->is_placed = orders_phrase_has(phrase, U"已"); break;
-    case PHRASE_UNKNOWN:
-        phrase->is_placed = s->announced != 0 && orders_phrase_has(phrase, INCLUDES);
-        break;
+    case PHRASE_UNKNOWN: read_unknown_word(s, phrase); break;
     case PHRASE_DUE_DAY:
     case PHRASE_DAYS:
     case PHRASE_AT_ONCE:
