@@ -84,10 +84,15 @@ void repayment_form_add_total_and_split_fields(const struct loan_facts *f,
     if (!can_split_by_contract(f)) fields[first + 1].initial_value = BY_BOOKS;
 }
 
+static struct bytes answer_to(const struct form *form, const char *key)
+{
+    return json_member_bytes(form->values, key);
+}
+
 static int64_t form_amount_in_fen(const struct form *form, const char *key)
 {
     struct money sum = {0};
-    (void)(money_decode(json_member_bytes(form->values, key), &sum) == GZ_OK);
+    (void)(money_decode(answer_to(form, key), &sum) == GZ_OK);
     return money_fen(sum);
 }
 
@@ -142,10 +147,10 @@ enum gz_err repayment_split_into_principal_interest(const struct litigation_cont
     struct loan_sums             split = {0};
     if (json_object_get(body, total_field.key) == NULL) return GZ_OK;
     TRY(form_read(&form, fields, &call->why));
-    struct new_repayment paid = {.note = json_member_bytes(form.values, "note_no"),
+    struct new_repayment paid = {.note = answer_to(&form, "note_no"),
                                  .amount_fen = form_amount_in_fen(&form, total_field.key)};
-    TRY(date_decode(json_member_bytes(form.values, "occurred_at"), &paid.day));
-    const bool is_by_books = json_member_is(form.values, split_field.key, BY_BOOKS);
+    TRY(date_decode(answer_to(&form, "occurred_at"), &paid.day));
+    const bool is_by_books = bytes_eq(answer_to(&form, split_field.key), BYTES_LIT(BY_BOOKS));
     if (is_by_books) TRY(form_read(&form, part_fields, &call->why));
     if (!can_split_by_contract(f)) {
         if (loan_sums_total(typed_split(&form)) == 0)
