@@ -128,7 +128,7 @@ class ClickHands:
 
     def enter(self, person, name, entry, has_paper=False):
         [form] = [f for f in person.ask(f"cases/{name}")["forms"] if f["code"] == entry["code"]]
-        is_service = any(f["name"] == "way" and f["is_needed"] for f in form["fields"])
+        is_service = entry["code"] != "heard" and any(f["name"] == "way" for f in form["fields"])
         day = "开庭日期" if entry["code"] == "hearing" else "送达日期" if is_service else "发生日期"
         labels = {"code": "流程节点", "on": day, **{f["name"]: f["label"] for f in form["fields"]}}
         if is_service:

@@ -40,19 +40,12 @@ def check_form(life, form):
     return answers
 
 
-def check_docket_forms(life):
+def check_published_parties(life):
     page = life.clerk.ask(life.case)
-    ways = {form["code"]: field["is_needed"] for form in page["forms"] for field in form["fields"]
-            if field["name"] == "way"}
-    check("each service needs a way", ways.pop("heard") is False and all(ways.values()), ways)
     listed = life.judge.ask(f"{life.case}/sitting")["judgment"]["parties"]
     check("only A's complaint was published", all(
         [one["label"] for one in parties if one.get("was_published")] == [A]
         for parties in (page["parties"], listed)), (page["parties"], listed))
-    days = life.officer.ask(f"suits/{life.suit}/days")
-    ways = [field for act in days["acts"] for field in act.get("fields", [])
-            if field["key"] == "served_by"]
-    check("at the bank too", ways and not any(field["optional"] for field in ways), ways)
 
 
 def browse(life):
@@ -119,7 +112,7 @@ def main():
         life.serve_complaint()
         answers = check_form(life, life.enter_judgment(reword(life.hear())))
         life.go_to(SERVED)
-        check_docket_forms(life)
+        check_published_parties(life)
         browse(life)
         life.adopt_at_bank()
         life.go_to(APPLIED)

@@ -159,10 +159,7 @@ static json_t *event_form_field_json(const struct deadline_action_context *o, co
     const struct loan_history                       *history = o->loan->history;
     DEFER(json_unref) json_t *known = manual_entry_value_text(history, previous_values, m);
     if (known == NULL && can_omit_event_form_field(o, field, choices)) return NULL;
-    /* Only released programs and sheets may leave out the suit, or the way of a service. */
-    const bool is_needed =
-        m->is_list || strcmp(m->key, "suit") == 0 || strcmp(m->key, "served_by") == 0;
-    const bool is_optional = field->is_optional && !is_needed;
+    const bool is_optional = field->is_optional && !m->is_list && strcmp(m->key, "suit") != 0;
     const bool is_draft = strcmp(event, "filed") == 0 && choices != NULL;
     if (known == NULL && m->is_list) known = join_party_note_or_asset_names(history, m->type);
     if (known == NULL && (is_draft || (json_array_size(choices) == 1 && !field->is_optional)))

@@ -445,13 +445,6 @@ static json_t *service_method_choices_json(void)
     return choices;
 }
 
-/* Released programs may leave out the way of a service. Whoever attended needs no summons. */
-static bool is_needed_on_page(const struct docket_entry_form *form, const char *key)
-{
-    if (strcmp(key, "way") == 0) return strcmp(form->code, "heard") != 0;
-    return word_is_in_list(form->required_fields, key);
-}
-
 static json_t *form_fields_json(const struct docket_form_context *r)
 {
     const struct court_case_progress *progress = r->court_case->progress;
@@ -472,10 +465,11 @@ static json_t *form_fields_json(const struct docket_form_context *r)
                           : f->check == check_outcome_is_allowed_for_entry ? outcome_choices_json(r)
                           : f->check == read_service_method ? service_method_choices_json()
                                                             : NULL;
-        (void)json_array_append_new(
-            fields, json_pack("{s:s, s:s, s:s, s:b, s:o*}", "name", f->key, "label", f->label,
-                              "kind", m->kind, "is_needed", is_needed_on_page(r->form, f->key),
-                              "choices", choices));
+        (void)json_array_append_new(fields,
+                                    json_pack("{s:s, s:s, s:s, s:b, s:o*}", "name", f->key, "label",
+                                              f->label, "kind", m->kind, "is_needed",
+                                              word_is_in_list(r->form->required_fields, f->key),
+                                              "choices", choices));
     }
     return fields;
 }

@@ -7,13 +7,16 @@ export type Field = components['schemas']['ActField']
 /** A form's input, keyed by field. */
 export type Values = Record<string, string>
 export type FilesByField = Record<string, File[]>
+/** Released scripts may leave out the way of a service, but a person must choose it. */
+const asAskedOfPerson = (field: Field): Field =>
+  field.key === 'served_by' ? { ...field, optional: false } : field
 /**
  * Returns the form fields to show. A field with a `when` condition is shown only if another field
  * (`when.key`) has one of the values in `when.is`, or any non-blank value if that list is empty.
  * A superseded field is only for released scripts.
  */
 export const askedFields = (fields: Field[], values: Values): Field[] =>
-  fields.filter(({ when, is_superseded: isSuperseded }) => {
+  fields.map(asAskedOfPerson).filter(({ when, is_superseded: isSuperseded }) => {
     if (isSuperseded) return false
     const answer = (when && values[when.key]) ?? ''
     return !when || (when.is.length ? when.is.includes(answer) : !!answer.trim())

@@ -120,7 +120,10 @@ const lacksReason = computed(
     (isContradicted.value && !resultReason.value.trim()) ||
     (reading.value?.needs_reason && !paperReason.value.trim()),
 )
-/** The server lets older programs omit the served paper and the result of an appeal. */
+/**
+ * The server lets older programs omit the served paper, the way of a service and the result of an
+ * appeal. A party who attended a hearing needs no summons, and so no way.
+ */
 const isNeeded = ({
   name,
   is_needed,
@@ -128,6 +131,7 @@ const isNeeded = ({
 }: CourtCase['forms'][number]['fields'][number]) =>
   is_needed ||
   ['paper', 'published_on'].includes(name) ||
+  (name === 'way' && code.value !== 'heard') ||
   (code.value === 'appeal_decision' && choices.length > 1)
 const isComplete = computed(
   () =>
