@@ -15,8 +15,9 @@ struct fee_sheet {
     int64_t               announced; /* a total that stands before its parts */
     int64_t               general;   /* an item that is only called 诉讼费 */
     struct orders_phrase *part;      /* the amount after 其中 */
-    struct orders_phrase *payer;     /* the defendants whom this sentence has named */
-    int64_t               bearers;   /* a bit for each defendant who answers for the fee */
+    bool                  part_lacks_payee;
+    struct orders_phrase *payer;   /* the defendants whom this sentence has named */
+    int64_t               bearers; /* a bit for each defendant who answers for the fee */
     bool                  has_acceptance_fee, has_unnamed_items, is_unsound;
 };
 
@@ -107,8 +108,9 @@ static void check_total(struct fee_sheet *s, struct orders_phrase *name,
 static bool sums_up_items(const struct fee_sheet *s, const struct orders_phrase *name,
                           const struct orders_phrase *amount)
 {
-    return is_general_name(name) &&
-           (s->has_acceptance_fee || orders_phrase_value(amount, SYMBOL_MONEY) == s->open);
+    const bool equals_several =
+        orders_phrase_value(amount, SYMBOL_MONEY) == s->open && s->open != s->last_item;
+    return is_general_name(name) && (s->has_acceptance_fee || equals_several);
 }
 
 /* In 其中400元…，其余…, each part of the defendants' share has its own payee. */
@@ -119,6 +121,7 @@ static void read_part(struct fee_sheet *s, struct orders_phrase *amount)
     s->share = part;
     s->share_sentence = amount->sentence;
     s->part = amount;
+    s->part_lacks_payee = true;
     orders_reader_cite(s->r, READ_FEE_TO_BANK, amount);
 }
 
@@ -131,7 +134,7 @@ static void read_unknown_word(struct fee_sheet *s, struct orders_phrase *word)
         orders_symbols_match(next_two, U"其余") == 0)
         return;
     word->is_placed = word[1].is_placed = true;
-    s->share = s->unpaid;
+    s->share = s->part_lacks_payee ? 0 : s->unpaid;
 }
 
 static void read_amount(struct fee_sheet *s, struct orders_phrase *amount)
@@ -185,6 +188,7 @@ static void read_payee(struct fee_sheet *s, struct orders_phrase *payee)
         return;
     }
     if (payer != NULL) payer->is_placed = true;
+    s->part_lacks_payee = false;
     orders_reader_cite(s->r, READ_FEE_TO_BANK, payee);
     if (payee->meaning != PHRASE_TO_COURT) s->r->out->fee_to_bank += paid;
     s->unpaid -= paid;
@@ -259,6 +263,7 @@ void fee_reading_add(struct orders_reader *r)
     POOL_EACH(phrase, r->phrases)
         if (phrase->topic == TOPIC_FEE && !phrase->is_placed) read_phrase(&s, phrase);
     doubt_unread_words(&s);
+    if (s.part_lacks_payee) orders_reader_doubt(r, READ_FEE_TO_BANK, 0);
     s.is_unsound |= s.announced != 0 && s.announced != p->fee_total;
     /* It equals the other items together, so it may be their total. */
     s.is_unsound |= s.general != 0 && 2 * s.general == p->fee_total;

@@ -56,11 +56,21 @@ static bool stands_in_brackets_of_sum(const struct orders_reader *r, const struc
     return has_words;
 }
 
+/* 另计 awards the period's interest besides the sum. */
+static bool is_counted_apart(const struct orders_reader *r, const struct interest_run *run)
+{
+    POOL_EACH(phrase, r->phrases)
+        if (phrase->clause == run->slots[RUN_UNTIL]->clause && orders_phrase_has(phrase, U"另"))
+            return is_in_brackets_of_sum(r, phrase);
+    return false;
+}
+
 /* So does a closed period in the sum's brackets, with any rate and base. */
 static bool calculates_sum(const struct orders_reader *r, const struct interest_run *run)
 {
     const int32_t until = day_of(run->slots[RUN_UNTIL]), counted = r->out->part.counted_until;
     if (until == NO_DAY || (counted != 0 && until > counted)) return false;
+    if (is_counted_apart(r, run)) return false;
     return (run->names & ~r->awarded) == 0 && stands_in_brackets_of_sum(r, run);
 }
 
@@ -255,8 +265,23 @@ static struct orders_phrase *drop_first_run(struct period_maker *m)
     return until;
 }
 
-/* Drops the runs that only explain the sums. Their last day is that of the sums, unless a further
- * sum follows, which may run longer. Returns false in doubt. */
+/* Whether a sum may run beyond the last explained day. That holds for one that follows the day, and
+ * for a penalty without brackets before the ordinary interest, which ends earlier. */
+static bool has_unexplained_sum(const struct orders_reader *r, const struct orders_phrase *until)
+{
+    const struct orders_phrase *interest = NULL, *penalty = NULL;
+    POOL_EACH(source, r->sources) {
+        if (source->phrase == NULL || !is_sum_of_interest(r, source->phrase)) continue;
+        if (source->phrase > until) return true;
+        if (source->field == READ_INTEREST) interest = source->phrase;
+        if (source->field == READ_PENALTY) penalty = source->phrase;
+    }
+    if (interest == NULL || penalty == NULL) return false;
+    return penalty < interest && penalty[1].meaning != PHRASE_OPEN;
+}
+
+/* Drops the runs that only explain the sums, whose last day is that of the sums. Returns false in
+ * doubt. */
 static bool drop_explanations(struct period_maker *m)
 {
     struct orders_reader *r = m->r;
@@ -266,9 +291,7 @@ static bool drop_explanations(struct period_maker *m)
         until = drop_first_run(m);
         if (day_of(until) > day_of(latest)) latest = until;
     }
-    POOL_EACH(phrase, r->phrases)
-        if (*counted == 0 && until != NULL && phrase > until && is_sum_of_interest(r, phrase))
-            return false;
+    if (*counted == 0 && until != NULL && has_unexplained_sum(r, until)) return false;
     if (latest == NULL && m->runs.n > 0 && explains_sum(r, m->runs.all)) latest = drop_first_run(m);
     if (day_of(latest) >= *counted) {
         *counted = day_of(latest);

@@ -98,21 +98,20 @@ static bool is_fee_field(enum reading_field field)
     return field >= READ_FEE_TOTAL && field <= READ_FEE_TO_BANK;
 }
 
-/* A security for 上述债务及诉讼费 makes its sentence look like one on the fee. */
-static bool may_give_security(const struct orders_phrase *phrase, enum reading_field field)
+/* Courts also award a lawyer's fee in the paragraph on their own. */
+static bool names_lawyer(const struct orders_phrase *phrase)
 {
-    const bool is_on_security =
-        (phrase->meaning >= PHRASE_JOINT && phrase->meaning <= PHRASE_OWNER_LIMIT) ||
-        orders_phrase_has(phrase, U"押");
-    return field >= READ_LIABILITY && is_on_security;
+    return !phrase->is_placed && orders_phrase_has(phrase, U"律|代");
 }
 
 /* Whether the phrase of an unread sentence leaves room for an order on this field. */
 static bool may_concern(const struct orders_phrase *phrase, enum reading_field field)
 {
+    /* A security is given in any words. With 及诉讼费, its sentence looks like one on the fee. */
+    if (field >= READ_LIABILITY) return true;
     if (phrase->topic == TOPIC_FEE)
         return is_fee_field(field) || phrase->meaning == PHRASE_SUM_NAME ||
-               may_give_security(phrase, field);
+               (field == READ_COSTS && names_lawyer(phrase));
     if (is_fee_field(field)) return orders_phrase_has(phrase, U"费");
     if (field == READ_DAMAGES || field == READ_COSTS)
         return !phrase->is_placed && orders_phrase_has(phrase, U"m|费|金|损|赔");
@@ -147,17 +146,32 @@ static bool is_silent(const struct orders_reader *r, enum reading_field field, i
     return true;
 }
 
-/* 罚息3195 is a figure too, although it lacks its unit. */
-static bool is_unplaced_figure(const struct orders_reader *r, const struct orders_phrase *phrase)
+static bool follows_name_of_sum(const struct orders_reader *r, const struct orders_phrase *at)
 {
-    const struct orders_phrase *before = orders_reader_neighbour(r, phrase, -1);
-    const bool                  is_named = before != NULL && before->meaning == PHRASE_SUM_NAME;
-    if (phrase->is_placed || phrase->topic == TOPIC_FEE) return false;
-    return orders_phrase_has(phrase, U"m") || (is_named && phrase->symbols.all->number_length > 0);
+    do at = orders_reader_neighbour(r, at, -1);
+    while (at != NULL && (at->meaning == PHRASE_COMMA || at->meaning == PHRASE_OPEN ||
+                          at->meaning == PHRASE_AS_OF || orders_phrase_has(at, U"人|民|币")));
+    return at != NULL && at->meaning == PHRASE_SUM_NAME;
 }
 
-/* If every figure has found its sum, an unread sentence gives the other sums none. It may still
- * award costs by their receipts. */
+/* 罚息3195 is a figure too, although it lacks its unit. 金额以清单为准 has its figure elsewhere. */
+static bool is_unplaced_figure(const struct orders_reader *r, const struct orders_phrase *phrase)
+{
+    if (phrase->is_placed) return false;
+    if (phrase->topic == TOPIC_FEE) return phrase->meaning == PHRASE_SUM_NAME;
+    if (phrase->topic == TOPIC_PAYMENT && orders_phrase_has(phrase, U"额|单")) return true;
+    return orders_phrase_has(phrase, U"m") ||
+           (phrase->symbols.all->number_length > 0 && follows_name_of_sum(r, phrase));
+}
+
+/* Costs need no figure, since a court may award them by their receipts or as a share. */
+static bool may_award_costs(const struct orders_phrase *phrase)
+{
+    if (names_lawyer(phrase)) return true;
+    return !phrase->is_placed && phrase->topic != TOPIC_FEE && orders_phrase_has(phrase, U"费|损");
+}
+
+/* If every figure has found its sum, an unread sentence gives the other sums none. */
 static unsigned find_sums_without_figure(const struct orders_reader *r)
 {
     unsigned names = NAMES(READ_PENALTY) | NAMES(READ_COMPOUND) | NAMES(READ_COSTS);
@@ -168,8 +182,7 @@ static unsigned find_sums_without_figure(const struct orders_reader *r)
             return 0;
     POOL_EACH(phrase, r->phrases) {
         if (is_unplaced_figure(r, phrase)) return 0;
-        if (!phrase->is_placed && phrase->topic != TOPIC_FEE && orders_phrase_has(phrase, U"费"))
-            names &= ~NAMES(READ_COSTS);
+        if (may_award_costs(phrase)) names &= ~NAMES(READ_COSTS);
     }
     return names & ~r->awarded;
 }

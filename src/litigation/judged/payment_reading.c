@@ -168,24 +168,33 @@ static bool suggests_schedule(const struct orders_reader *r, const struct orders
                               int64_t day)
 {
     if (is_due_day(phrase)) return orders_phrase_value(phrase, SYMBOL_DATE) != day;
-    if (phrase->meaning != PHRASE_UNKNOWN || phrase->topic != TOPIC_PAYMENT) return false;
-    return orders_phrase_has(phrase, U"t|每|月|年") ||
-           (orders_phrase_has(phrase, U"余") && sentence_has(r, phrase, 1, PHRASE_PAYS));
+    if (phrase->topic != TOPIC_PAYMENT) return false;
+    if (phrase->meaning == PHRASE_DAYS || phrase->meaning == PHRASE_AT_ONCE) return true;
+    const struct orders_phrase *next = orders_reader_neighbour(r, phrase, 1);
+    if (phrase->meaning == PHRASE_UNTIL) return next != NULL && next->meaning == PHRASE_PAYS;
+    if (phrase->meaning != PHRASE_UNKNOWN && phrase->meaning != PHRASE_LINK) return false;
+    if (orders_phrase_has(phrase, U"余")) return sentence_has(r, phrase, 1, PHRASE_PAYS);
+    return orders_phrase_has(phrase, phrase->meaning == PHRASE_LINK ? U"分期" : U"t|每|月|年");
 }
 
-/* The words on the day give the instalment, and the sums its amount. A sum in a later sentence may
- * be owed only after a default. */
+/* The words on the day give the instalment, and the sums its amount. A sum in a later sentence, or
+ * after words such as 如 or 逾期, may be owed only after a default. */
 static void cite_single_instalment(struct orders_reader *r, const struct orders_phrase *last)
 {
-    bool is_sound = r->awarded != 0;
+    bool is_sound = r->awarded != 0, follows_condition = false;
     POOL_EACH(source, r->sources) is_sound &= source->field > READ_COSTS || source->phrase != NULL;
     POOL_EACH(phrase, r->phrases) {
         const bool is_sum = phrase->meaning == PHRASE_AMOUNT && phrase->topic == TOPIC_PAYMENT;
-        if (is_sum) is_sound &= phrase->is_placed && phrase->sentence <= last->sentence;
+        follows_condition |= !phrase->is_placed && orders_phrase_has(phrase, U"如|若|逾|未|否");
+        if (is_sum)
+            is_sound &=
+                phrase->is_placed && phrase->sentence <= last->sentence && !follows_condition;
         if (is_due_day(phrase) || (is_sum && phrase->is_placed))
             orders_reader_cite(r, READ_INSTALMENTS, phrase);
     }
-    if (!is_sound) orders_reader_doubt(r, READ_INSTALMENTS, 0);
+    if (is_sound) return;
+    orders_reader_doubt(r, READ_INSTALMENTS, 0);
+    if ((r->awarded & NAMES(READ_DAMAGES)) != 0) orders_reader_doubt(r, READ_DAMAGES, 0);
 }
 
 /* A settlement with one day for everything has one instalment. In a schedule, the sums after a day

@@ -80,6 +80,7 @@ static struct text describe(const struct decision_reading *r)
                   {"interest", READ_INTEREST, p->sums.interest},
                   {"penalty", READ_PENALTY, p->sums.penalty},
                   {"compound", READ_COMPOUND, p->sums.compound},
+                  {"damages", READ_DAMAGES, p->sums.damages},
                   {"costs", READ_COSTS, p->sums.costs},
                   {"days", READ_DAYS_TO_PAY, p->days_to_pay * 100},
                   {"end", READ_INTEREST_END, p->interest_end * 100},
@@ -319,6 +320,9 @@ static void the_calculation_of_a_sum_is_no_further_interest(void **state)
         PRINCIPAL "及截至2026年3月2日的利息2556元（利息按年利率5.4%计算）。" FEE,
         PRINCIPAL "、利息2556元（自2025年12月22日起按年利率5.4%计算）。" FEE,
         PRINCIPAL "、利息930元（罚息" CALCULATION "）。" FEE,
+        PRINCIPAL "、利息930元（" CALCULATION "的利息另计）。" FEE,
+        PRINCIPAL "、罚息2556元、利息930元（自2025年11月21日至12月21日按年利率3.6%计算），"
+                  "此后按年利率5.4%计算。" FEE,
         PRINCIPAL "、利息930元（自2025年11月21日至12月21日按年利率3.6%计算）、罚息2556元，"
                   "此后按年利率5.4%计算。" FEE};
     (void)state;
@@ -337,6 +341,7 @@ static void a_total_of_fees_is_not_added_to_its_parts(void **state)
         {"诉讼费3075元（含案件受理费2475元、公告费600元）", "fee=3075 unread=0"},
         {"诉讼费3075元，包括案件受理费2475元、公告费600元", "fee=3075 unread=0"},
         {"诉讼费2475元、保全费1720元", "fee=4195"},
+        {"公告费600元，诉讼费600元", "fee=? total=?"},
         {"诉讼费3075元，案件受理费2475元，公告费600元", "fee=? total=?"},
         {"案件受理费2475元，保全费1720元，合计诉讼费4200元", "fee=? total=?"},
         {"诉讼费3075元（含公告费600元）", "fee=? total=?"},
@@ -357,9 +362,50 @@ static void an_unread_sentence_after_the_fee_may_name_its_payee(void **state)
     expect(PRINCIPAL "；被告登报道歉。" FEE, "bank=0", false);
 }
 
+static void a_part_of_the_fee_needs_its_own_payee(void **state)
+{
+#define ADVANCED PRINCIPAL "。受理费2475元，公告费600元，由被告林晓岚负担，其中600元已由原告垫付"
+    (void)state;
+    expect(ADVANCED "，其余径付原告。", "bank=?", false);
+    expect(ADVANCED "，其余向本院交纳。", "bank=?", false);
+    expect(ADVANCED "。", "bank=?", false);
+}
+
+static void zero_is_not_proposed_for_a_sum_that_unread_words_may_award(void **state)
+{
+    static const struct {
+        const char        *orders;
+        enum reading_field field;
+        bool               is_zero;
+    } rows[] = {{"，罚息以银行系统记载为准。" FEE, READ_PENALTY, true},
+                {"，罚息以银行系统记载为准。" FEE, READ_COSTS, true},
+                {"，罚息：3195。" FEE, READ_PENALTY, false},
+                {"，罚息为人民币3195。" FEE, READ_PENALTY, false},
+                {"，罚息（截至2026年3月2日为3195）。" FEE, READ_PENALTY, false},
+                {"，并支付罚息（金额以欠款清单为准）。" FEE, READ_PENALTY, false},
+                {"，并按本金的3%赔偿原告聘请律师的支出。" FEE, READ_COSTS, false},
+                {"，并赔偿原告实现债权的损失（凭票）。" FEE, READ_COSTS, false},
+                {"。受理费5862元，律师费5000元，由被告负担。", READ_COSTS, false},
+                {"。受理费5862元，罚息3195元，由被告负担。", READ_PENALTY, false},
+                {"。受理费5862元，原告支出的代理费5000元，由被告负担。", READ_COSTS, false}};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(rows); i++) {
+        DEFER(pool_fini) struct memory_pool pool = {0};
+        struct text                         orders = {""};
+        add(&orders, PRINCIPAL "及利息930元%s", rows[i].orders);
+        const struct decision_reading r = read_paper(HEADING, orders.all, &pool);
+        const bool                    is_zero = (r.sums_without_figure >> rows[i].field & 1) != 0 ||
+                             decision_reading_value(&r, rows[i].field, 0).state == READING_SILENT;
+        if (is_zero != rows[i].is_zero) fail_msg("%s", orders.all);
+    }
+}
+
 static void a_security_for_the_fee_too_is_not_refused_by_silence(void **state)
 {
     (void)state;
+    expect(PRINCIPAL "；原告就上述债务及诉讼费有权拍卖被告的房产并先行受偿。" FEE, "priority=?",
+           false);
+    expect(PRINCIPAL "。" FEE "被告周明远负保证责任。", "liable=debtor,?,?", false);
     expect(PRINCIPAL "；原告就上述债务及诉讼费对抵押的房产变价受偿。" FEE, "priority=?", false);
     expect(PRINCIPAL "；上述债务及诉讼费由被告周明远承担连带责任。" FEE, "liable=debtor,?,?",
            false);
@@ -384,6 +430,13 @@ static void a_settlement_with_one_day_is_read_and_a_schedule_is_not(void **state
         {BY_DAY "；被告林晓岚如未按期付清，原告可就余款申请执行。" FEE,
          "principal=240000 instalments=2026-05-30:240000"},
         {BY_DAY "；被告林晓岚如未按期付清，另付违约金5000元。" FEE, "instalments=?"},
+        {BY_DAY "，如逾期，另付违约金5000元。" FEE, "instalments=? damages=?"},
+        {BY_DAY "，逾期支付违约金5000元。" FEE, "instalments=? damages=?"},
+        {BY_DAY "、违约金500元。" FEE, "instalments=2026-05-30:240500 damages=500"},
+        {BY_DAY "；剩余本金另行归还。" FEE, "principal=? instalments=?"},
+        {BY_DAY "，至2026年8月30日付清利息3300元。" FEE, "principal=? instalments=?"},
+        {"被告林晓岚于本调解书生效之日支付原告利息3300元；" BY_DAY "。" FEE, "instalments=?"},
+        {"被告林晓岚于2026年5月30日前分期归还原告本金240000元。" FEE, "instalments=?"},
         {BY_DAY "及利息3300元的一半。" FEE, "instalments=?"},
         {BY_DAY "，于2026年6月30日前支付利息3300元。" FEE, "principal=? instalments=?"},
         {BY_DAY "；余款另行付清。" FEE, "principal=? instalments=?"},
@@ -544,6 +597,8 @@ int main(void)
         cmocka_unit_test(the_calculation_of_a_sum_is_no_further_interest),
         cmocka_unit_test(a_total_of_fees_is_not_added_to_its_parts),
         cmocka_unit_test(an_unread_sentence_after_the_fee_may_name_its_payee),
+        cmocka_unit_test(a_part_of_the_fee_needs_its_own_payee),
+        cmocka_unit_test(zero_is_not_proposed_for_a_sum_that_unread_words_may_award),
         cmocka_unit_test(a_security_for_the_fee_too_is_not_refused_by_silence),
         cmocka_unit_test(interest_after_the_day_that_follows_the_sums_has_no_gap),
         cmocka_unit_test(a_settlement_with_one_day_is_read_and_a_schedule_is_not),
