@@ -168,12 +168,33 @@ static void built_in_forms(void **state)
                GZ_MISSING);
 }
 
+/* The contract may come from the bank's own system, and only the payments from a sheet. */
+static void the_evidence_list_promises_nothing_from_an_import(void **state)
+{
+    struct suit_exhibit      payments = *(const struct suit_exhibit *)suit.evidence.first;
+    struct suit_facts        imported = suit;
+    const struct bytes       none = {0}, ending = BYTES_LIT("事后从表格或扫描件导入。");
+    struct template_error    f = {0};
+    struct document_template form;
+    struct paper             list;
+    (void)state;
+    payments.source = BYTES_LIT("台账导入");
+    payments.timing = BYTES_LIT("含导入的记录");
+    payments.timing_tone = BYTES_LIT("warn");
+    imported.evidence = (struct suit_struct_array){.first = &payments, .n = 1};
+    assert_ok(document_template_load(PAPER_EVIDENCE, none, none, &arena, &form, &f));
+    assert_ok(document_make_for_suit(PAPER_EVIDENCE, &form, &imported, &arena, &list, &f));
+    if (memmem(list.foot.p, list.foot.n, ending.p, ending.n) == NULL)
+        fail_msg("%.*s", (int)list.foot.n, list.foot.p);
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_forms_say),
         cmocka_unit_test(what_is_wrong_with_a_form),
         cmocka_unit_test(built_in_forms),
+        cmocka_unit_test(the_evidence_list_promises_nothing_from_an_import),
     };
     if (argc < 2 || read_suit(argv[1]) != 0) return 1;
     RUN_TESTS(tests);
