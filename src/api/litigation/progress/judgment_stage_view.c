@@ -93,7 +93,7 @@ static void add_rows_for_collateral(const struct filed_claim    *claim,
                                             priority_labels[one->is_granted], "is_less",
                                             !one->is_granted));
     for (size_t i = 0; i < claim->collateral.n; i++)
-        if (open_priorities_include(part, (int)i + 1))
+        if (open_priorities_include(claim, part, (int)i + 1))
             post_judgment_stage_add_labelled_row(
                 stage, "优先受偿",
                 json_sprintf("%s：未登记，请对照文书更正登记", claim->collateral.all[i]));

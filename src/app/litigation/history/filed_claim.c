@@ -400,9 +400,18 @@ static bool words_grant_priority(const char *other)
            strstr(other, "无") == NULL && strstr(other, "驳回") == NULL;
 }
 
+static bool words_name_only_some(struct collateral_names claimed, const char *other)
+{
+    size_t named = 0;
+    POOL_EACH(name, claimed) named += strstr(other, *name) != NULL;
+    return named > 0 && named < claimed.n;
+}
+
 bool filed_claim_loses_priority(const struct filed_claim *claim, const struct operative_part *p)
 {
-    if (p->priorities.n == 0) return claim->collateral.n > 0 && !words_grant_priority(p->other);
+    if (claim->collateral.n == 0) return false;
+    if (p->priorities.n == 0)
+        return !words_grant_priority(p->other) || words_name_only_some(claim->collateral, p->other);
     for (size_t i = 0; i < claim->collateral.n; i++)
         if (!operative_part_grants_priority(p, (int)i + 1)) return true;
     return false;

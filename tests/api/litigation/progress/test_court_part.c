@@ -384,6 +384,14 @@ static void a_security_without_an_answer_is_shown_as_unknown(void **state)
     assert_stage_has(&d, "货车：未登记");
 }
 
+static void words_on_one_of_two_securities_do_not_answer_for_the_other(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_secured(state);
+    take_step(&d, enter_judgment, "{'fee':'0','other':'原告对房屋优先受偿'}");
+    assert_stage_has(&d, "货车：未登记");
+    assert_true(filed_claim_loses_priority(&d.debt.claim, d.debt.operative_part));
+}
+
 static void a_settlement_has_an_answer_for_each_security(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_secured(state);
@@ -678,6 +686,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_correction_puts_the_waived_appeal_in_doubt),
         INSTALLED_TEST(the_officer_enters_a_refused_priority_by_hand),
         INSTALLED_TEST(a_security_without_an_answer_is_shown_as_unknown),
+        INSTALLED_TEST(words_on_one_of_two_securities_do_not_answer_for_the_other),
         INSTALLED_TEST(a_settlement_has_an_answer_for_each_security),
         INSTALLED_TEST(further_orders_stay_with_the_entry_and_nothing_is_green),
         INSTALLED_TEST(the_page_says_what_the_court_has_compared),

@@ -17,7 +17,7 @@ enum gz_err enforcement_securities_ask(struct motion_builder *d, const struct mo
     const struct form_choice      verdicts[] = {
              {priority_labels[true], NULL}, {priority_labels[false], NULL}, {0}};
     for (int item = 1; (size_t)item <= claimed.n; item++) {
-        if (!open_priorities_include(loan->debt.operative_part, item)) continue;
+        if (!open_priorities_include(&loan->debt.claim, loan->debt.operative_part, item)) continue;
         DEFER(json_unref) json_t *key = question_key(loan, item);
         DEFER(json_unref) json_t *label = json_sprintf("%s的优先受偿权", claimed.all[item - 1]);
         if (key == NULL || label == NULL) return GZ_MEMORY;
@@ -42,7 +42,7 @@ void enforcement_securities_apply(struct motion_builder *d, struct memory_pool *
     out->priorities = (struct collateral_priorities){0};
     POOL_EACH(one, entered->priorities) POOL_APPEND(pool, out->priorities, one);
     for (int item = 1; (size_t)item <= claimed.n; item++) {
-        if (!open_priorities_include(entered, item)) continue;
+        if (!open_priorities_include(&d->debt.claim, entered, item)) continue;
         DEFER(json_unref) json_t *key = question_key(d, item);
         pool->has_failed |= key == NULL;
         const char *answer = key == NULL ? "" : json_member_str(d->values, json_string_value(key));
