@@ -99,6 +99,29 @@ bool keeper_file_fits(const char *folder, struct db *db)
            generation > 0 && strcmp(head.label, label) == 0;
 }
 
+static bool is_key_among(const struct key *key, const struct key *keys, size_t n)
+{
+    for (size_t i = 0; i < n; i++)
+        if (memcmp(keys[i].public_key, key->public_key, key->public_n) == 0) return true;
+    return false;
+}
+
+bool keepers_are_among(const struct keepers *k, const struct key *keys, size_t n)
+{
+    for (size_t i = 0; i < k->readers.keys_n; i++)
+        if (!is_key_among(&k->readers.keys[i], keys, n)) return false;
+    return true;
+}
+
+bool keepers_open_file(const struct keepers *k, const char *folder)
+{
+    DEFER(buf_fini) struct buf unheard = {0};
+    struct envelope_header     head;
+    uint64_t                   generation = 0;
+    return read_escrow_key_generation(folder, &head, &generation, &unheard) == GZ_OK &&
+           generation > 0 && keepers_are_among(k, head.keys, head.keys_n);
+}
+
 enum gz_err escrow_file_check_key_generation(const char *folder, uint64_t db_key_generation,
                                              struct buf *why)
 {

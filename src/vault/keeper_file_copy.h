@@ -11,3 +11,7 @@ bool        keeper_file_read(const char *folder, const struct unwrap_key *key, s
                              uint64_t *generation);
 /* Whether `folder` has an escrow file of the master keys that open `db`, judged by its header. */
 bool        keeper_file_fits(const char *folder, struct db *db);
+/* Whether each custodian's key is one of `keys`. */
+bool        keepers_are_among(const struct keepers *k, const struct key *keys, size_t n);
+/* Whether each custodian's key opens the escrow file in `folder`, judged by its header. */
+bool        keepers_open_file(const struct keepers *k, const char *folder);

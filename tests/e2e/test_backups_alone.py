@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """The backups of a bank alone do not stop silently: on a full disk, after a week, and without
-their disk. Nor is one called usable that lacks its master keys."""
+their disk. Nor is one called usable that one recovery key cannot restore."""
 import os
+import re
 import shutil
 import tempfile
 import time
@@ -55,6 +56,55 @@ def check_backup_without_keys(bank, place):
           and "备份可用" not in checked.stdout and "一起保存" in checked.stdout, checked)
 
 
+def check_changed_keys(bank, place):
+    """A custodian has left, and only `keeper_keys` names his successor."""
+    settings, earlier, key = bank.config.read_text(), backups(bank)[-1], place / "successor.pem"
+    public = run("keygen", "--purpose", "backup", "--name", "successor", "--out", key).stdout
+    bank.config.write_text(re.sub(r'(?<=keeper_keys: \[")[^"]+', public.strip(), settings))
+    restart(bank)
+    made = back_up(bank, "--to", place / "changed")
+    for done in made, back_up(bank, "check", place / "changed"), back_up(bank, "check", earlier):
+        check("no success is claimed that a recovery key cannot deliver", done.returncode == 0
+              and not re.search("备份可用|即可恢复", done.stdout), done)
+    copy = place / "copy"
+    done = run("restore", place / "changed", "--folder", copy,
+               "--key", bank.folder / "recovery-keys/recovery-1.pem")
+    recovered = run("keepers", "recover", "--config", copy / "config.yaml", "--key", key,
+                    "--from", copy)
+    check("the one file still restores with two keys",
+          f"--from {copy}\n" in done.stdout and recovered.returncode == 0, (done, recovered))
+    bank.config.write_text(settings)
+
+
+def check_damaged_backup(bank, officer):
+    folder = bank.folder / "backups"
+    for _ in range(3):
+        back_up(bank)
+    *_, good, newest = backups(bank)
+    os.truncate(newest, newest.stat().st_size // 2)
+    check("a backup that has failed its test is red on home",
+          back_up(bank, "check").returncode == 1 and "backup_failed" in duties(officer))
+    check("and is not downloaded", officer.call("GET", "backup/file")[0] == 404)
+    spare_bytes = sum(one.stat().st_size for one in backups(bank)[:-1])
+    fill(folder, RESERVE - spare_bytes + 2 * good.stat().st_size - newest.stat().st_size // 2)
+    back_up(bank)
+    check("the good one before it makes no room", good.exists(), backups(bank))
+    (folder / "filler").unlink()
+    check("a new backup ends that", back_up(bank).returncode == 0
+          and "backup_failed" not in duties(officer))
+
+
+def check_full_data_disk(bank):
+    for _ in range(6):
+        back_up(bank)
+    before = backups(bank)
+    fill(bank.folder, RESERVE - before[-1].stat().st_size)
+    made = back_up(bank)
+    check("the oldest make room on the data's own disk too", made.returncode == 0
+          and before[-1].exists() and len(backups(bank)) <= len(before), (made, backups(bank)))
+    (bank.folder / "filler").unlink()
+
+
 def check_full_disk(bank, officer):
     folder = bank.folder / "backups"
     assert back_up(bank).returncode == back_up(bank, "check").returncode == 0
@@ -89,9 +139,9 @@ def check_weekly_copy(bank, officer):
     check("but not seven", "copy" in duties(restart(bank, 7)))
 
 
-def check_lost_folder(bank, place):
+def check_lost_folder(bank):
     bank.stop()
-    (bank.folder / "backups").rename(place / "lost")
+    (bank.folder / "backups").rename(bank.folder / "lost")
     officer = restart(bank, 37)
     alarms = until(lambda: officer.call("GET", "alarms")[1],
                    lambda page: "今日处理" in page["title"])
@@ -111,14 +161,22 @@ def main():
         bank.submit_first_loan()
         until((bank.folder / "backups/master-keys.sealed").exists)
         check_backup_without_keys(bank, Path(name))
+        check_changed_keys(bank, Path(name))
         bank.stop()
-        with Disk(bank.folder / "backups", "100m"):
-            check_full_disk(bank, restart(bank))
+        with Disk(bank.folder / "backups", "120m"):
+            officer = restart(bank)
+            check_full_disk(bank, officer)
+            check_damaged_backup(bank, officer)
             bank.stop()
         bank.start()
         assert back_up(bank, "--to", bank.folder / "backups").returncode == 0
         check_weekly_copy(bank, bank.sign_in(OFFICER))
-        check_lost_folder(bank, Path(name))
+        bank.stop()
+        with Disk(bank.folder, "150m"):
+            bank.start()
+            check_full_data_disk(bank)
+            check_lost_folder(bank)
+            bank.stop()
     check.finish()
 
 

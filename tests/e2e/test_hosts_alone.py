@@ -89,6 +89,16 @@ def open_to_colleagues(first, desk):
     check("what nginx refuses is taken back", done.returncode == 1 and "网关未作改动" in done.stdout
           and not first.path("/etc/nginx/conf.d/guzheng-pages.conf").exists(), done)
     first.path("/etc/nginx/conf.d/broken.conf").unlink()
+    must_run(first, "systemctl start nginx && systemd-run --unit other python3 -m http.server 443")
+    until(lambda: first.run("curl -s http://127.0.0.1:443/").returncode == 0)
+    done = first.run(f"guzheng start --pages https://{FIRST}")
+    check("a port that another program holds is named",
+          done.returncode == 1 and "443" in done.stdout and "网关未作改动" in done.stdout, done)
+    must_run(first, "systemctl stop other nginx && mv /usr/sbin/nginx /root")
+    done = first.run(f"guzheng start --pages https://{FIRST}")
+    check("without nginx the bank starts, and says what is left",
+          done.returncode == 0 and "apt install nginx" in done.stdout, done)
+    must_run(first, "mv /root/nginx /usr/sbin")
     said = must_run(first, f"guzheng start --pages https://{FIRST}")
     root = until(lambda: fetch_root(desk, FIRST, said))
     officer, reviewer = (Browser(FIRST, root, user, passwords[user])
@@ -117,8 +127,9 @@ def restore(spare, desk, download, key):
         spare.path(f"/root/{name}").chmod(0o600)
     command = "guzheng restore bank.gzbackup --key key.pem"
     done = spare.run(f"{command} --folder bank")
-    check("root does not restore into its own home", done.returncode == 1
-          and "去掉 --folder" in done.stdout and not spare.path("/root/bank").exists(), done)
+    check("root's trial in its own home is told the way, and takes no master key",
+          done.returncode == 0 and "去掉 --folder" in done.stdout
+          and not spare.path("/var/lib/guzheng-keys/bank").exists(), done)
     said = must_run(spare, f"{command} --by 王敏")
     check("one command restores and starts", re.search("已恢复到.*正在启动服务", said, re.S), said)
     check("it does not overwrite a bank",

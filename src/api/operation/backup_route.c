@@ -18,7 +18,8 @@ json_t *backup_summary_json(const char *file, const struct backup_label *label,
                           PUT("bytes", summary->bytes), PUT("sum", summary->checksum_list_hash),
                           PUT_IF(summary->needs_object_store, "needs_object_store", json_true()),
                           PUT_IF(summary->has_master_keys, "has_master_keys", json_true()),
-                          PUT_IF(summary->needs_escrow_file, "needs_escrow_file", json_true()));
+                          PUT_IF(summary->needs_escrow_file, "needs_escrow_file", json_true()),
+                          PUT_IF(summary->needs_other_key, "needs_other_key", json_true()));
 }
 
 static enum gz_err read_absolute_path_member(const json_t *request, const char *name,

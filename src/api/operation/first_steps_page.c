@@ -108,9 +108,9 @@ static enum gz_err get_backup_file(void *ctx, struct page_call *call, json_t **a
     (void)answer;
     backup_state_read(p->bank->folder, &state);
     const bool is_incomplete = source.carries_master_keys && !state.has_master_keys;
-    if (p->backup_folder[0] == 0 || is_incomplete ||
+    if (p->backup_folder[0] == 0 || is_incomplete || state.is_damaged ||
         backup_find_newest(p->backup_folder, &source.label, path) != GZ_OK)
-        return refuse(&call->why, GZ_MISSING, "没有可下载的备份：请先备份");
+        return refuse(&call->why, GZ_MISSING, "没有完好的备份可供下载：请先备份");
     return backup_download_reply(call, path, p->bank->folder);
 }
 

@@ -23,6 +23,7 @@ struct backup_content_summary {
     bool needs_object_store; /* some evidence files are in an object store, not in the backup */
     bool has_master_keys;    /* it carries their escrow file, as the backup of a bank alone does */
     bool needs_escrow_file;  /* it should carry that file, but an older release left it beside it */
+    bool needs_other_key;    /* one of today's recovery keys does not open both it and that file */
 };
 
 struct backup_writer;

@@ -224,6 +224,7 @@ enum gz_err backup_find_spares(const struct backup_shelf *shelf, struct backup_s
 {
     DEFER(folder_list_fini) struct folder_list list = {0};
     char                                       path[BACKUP_PATH_SIZE];
+    unsigned                                   newer_n = 0;
     *out = (struct backup_spares){0};
     TRY(folder_list_read(shelf->folder, has_backup_extension, &list));
     for (int i = list.n - 1; i >= 0; i--) {
@@ -232,7 +233,7 @@ enum gz_err backup_find_spares(const struct backup_shelf *shelf, struct backup_s
         if (!read_label_of_own_backup(shelf, list.entries[i]->d_name, path, &l) ||
             stat(path, &st) != 0)
             continue;
-        const bool is_newest = out->newest_backup_bytes == 0;
+        const bool is_newest = newer_n++ <= (shelf->is_newest_damaged ? 1U : 0U);
         if (is_newest) out->newest_backup_bytes = (uint64_t)st.st_size;
         if (is_newest || l.made_ms == shelf->tested_made_ms) continue;
         out->bytes += (uint64_t)st.st_size;

@@ -68,12 +68,14 @@ struct backup_shelf {
     int64_t                    tested_made_ms;
     /* No other installation writes here, so a backup under another genesis is an earlier one. */
     bool                       is_exclusive;
+    bool                       is_newest_damaged;
 };
 /* Removes old backups once the new backup `shelf->own` exists. It keeps the newest `keep_count`.
  * Backups encrypted with outdated master keys are always removed. */
 enum gz_err backup_prune(const struct backup_shelf *shelf, unsigned keep_count);
 
-/* The backups that may make room for a new one: all but the newest and the tested one. */
+/* The backups that may make room for a new one: all but the tested one, the newest, and the one
+ * before a damaged newest. */
 struct backup_spares {
     uint64_t bytes, newest_backup_bytes;
     char     oldest[BACKUP_PATH_SIZE]; /* "": there is none. */

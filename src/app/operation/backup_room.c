@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "app/operation/backup_archive.h"
+#include "compliance/metric_alarm_thresholds.h"
 #include "host/disk_room.h"
 #include "host/host.h"
 
@@ -27,15 +28,22 @@ bool backup_room_remove_oldest(const struct backup_shelf *shelf)
     return true;
 }
 
-static bool is_data_crowded(const struct backup_shelf *shelf)
+/* If other files have filled the disk so far that the intake stays stopped, backups go in vain. */
+static bool do_spares_crowd_data(const struct backup_shelf *shelf)
 {
     struct backup_spares spares;
-    return backup_find_spares(shelf, &spares) == GZ_OK &&
+    struct statvfs       disk;
+    if (backup_find_spares(shelf, &spares) != GZ_OK || statvfs(shelf->folder, &disk) != 0)
+        return false;
+    const enum alarm_level without_them =
+        metric_disk_space_alarm_level((uint64_t)disk.f_bavail * disk.f_frsize + spares.bytes,
+                                      (uint64_t)disk.f_blocks * disk.f_frsize);
+    return without_them != ALARM_RED &&
            disk_would_be_full(shelf->folder, spares.newest_backup_bytes);
 }
 
 void backup_room_keep_for_data(const struct backup_shelf *shelf)
 {
-    while (is_data_crowded(shelf))
+    while (do_spares_crowd_data(shelf))
         if (!backup_room_remove_oldest(shelf)) return;
 }

@@ -111,11 +111,16 @@ void backup_runner_close(struct backup_runner **d)
 
 /* --- functions that are called with task_lock held -------------------------------------------- */
 
-static bool is_configured_backup_folder(const struct backup_runner *d, const char *folder)
+static bool is_same_file(const char *path, const char *other)
 {
     struct stat a, b;
-    return stat(folder, &a) == 0 && stat(d->options.backup_folder, &b) == 0 &&
-           a.st_dev == b.st_dev && a.st_ino == b.st_ino;
+    return stat(path, &a) == 0 && stat(other, &b) == 0 && a.st_dev == b.st_dev &&
+           a.st_ino == b.st_ino;
+}
+
+static bool is_configured_backup_folder(const struct backup_runner *d, const char *folder)
+{
+    return is_same_file(folder, d->options.backup_folder);
 }
 
 /* Raises an alarm and returns true if a backup folder that was used before has disappeared. A
@@ -225,7 +230,8 @@ static struct backup_shelf configured_shelf(const struct backup_runner *d,
     return (struct backup_shelf){.folder = d->options.backup_folder,
                                  .own = own,
                                  .tested_made_ms = d->state.tested_backup_made_ms,
-                                 .is_exclusive = d->options.source.carries_master_keys};
+                                 .is_exclusive = d->options.source.carries_master_keys,
+                                 .is_newest_damaged = d->state.is_damaged};
 }
 
 static enum gz_err create_backup_making_room(const struct backup_runner *d, const char *folder,
@@ -287,6 +293,7 @@ static enum gz_err make_backup_and_save_state(struct backup_runner *d, const cha
         s.is_on_data_disk = is_on_data_disk(d, folder);
         s.folder_backup_generation = s.generation;
         s.has_master_keys = out->content.has_master_keys;
+        s.is_damaged = false;
         d->next_test_ms = 0;
         alarm_set_level(ALARM_BACKUP_OLD, "not_made", ALARM_NONE);
         if (may_remove) remove_old_backups(d, &out->label);
@@ -307,15 +314,32 @@ static enum gz_err find_backup_to_test(const struct backup_runner *d, const char
     return refusef(why, GZ_MISSING, "%s 中没有本进程的备份：请先运行 guzheng backup", location);
 }
 
+/* A test that could not be carried out says nothing about the backup. */
+static void note_whether_newest_is_damaged(struct backup_runner *d, const char *file,
+                                           enum gz_err tested)
+{
+    struct backup_state s = d->state;
+    char                newest[BACKUP_PATH_SIZE];
+    s.is_damaged = tested == GZ_MISSING || tested == GZ_MALFORMED || tested == GZ_MISMATCH ||
+                   tested == GZ_CORRUPT;
+    if (s.is_damaged == d->state.is_damaged || (tested != GZ_OK && !s.is_damaged)) return;
+    if (backup_find_newest(d->options.backup_folder, &d->options.source.label, newest) == GZ_OK &&
+        is_same_file(file, newest))
+        save_backup_state(d, &s);
+}
+
 /* Tests a backup by a trial restore. A passed test is saved only for the newest backup, which is
  * the backup that a restore would use. */
 static enum gz_err test_backup_and_save_state(struct backup_runner *d, const char *location,
                                               char                       file[BACKUP_PATH_SIZE],
                                               struct backup_test_result *out, struct buf *why)
 {
-    struct backup_state s = d->state;
     TRY(find_backup_to_test(d, location, file, why));
-    TRY(backup_test_by_trial_restore(&d->options.check_options, file, d->scratch, out, why));
+    const enum gz_err e =
+        backup_test_by_trial_restore(&d->options.check_options, file, d->scratch, out, why);
+    note_whether_newest_is_damaged(d, file, e);
+    TRY(e);
+    struct backup_state s = d->state;
     log_line(LOG_INFO, "backup", "checked records=%llu certificates=%llu",
              (unsigned long long)out->records, (unsigned long long)out->certificates);
     const int64_t made_s = backup_made_at(&out->label).s;

@@ -56,6 +56,7 @@ void backup_state_read(const char *folder, struct backup_state *out)
     out->is_backup_folder_gone = json_member_bool(j, "shelf_is_gone");
     out->is_on_data_disk = json_member_bool(j, "shelf_is_on_data_disk");
     out->has_master_keys = json_member_bool(j, "shelf_has_master_keys");
+    out->is_damaged = json_member_bool(j, "shelf_is_damaged");
 }
 
 enum gz_err backup_state_write(const char *folder, const struct backup_state *s)
@@ -68,7 +69,7 @@ enum gz_err backup_state_write(const char *folder, const struct backup_state *s)
         PUT("proved_ms", s->tested_backup_made_ms), PUT("settings", s->config_hash),
         PUT("shelf", s->backup_folder_id), PUT("shelf_is_on_data_disk", s->is_on_data_disk),
         PUT("shelf_is_gone", (bool)((int)s->is_backup_folder_gone)),
-        PUT("shelf_has_master_keys", s->has_master_keys));
+        PUT("shelf_has_master_keys", s->has_master_keys), PUT("shelf_is_damaged", s->is_damaged));
     return write_json_file(folder, STATE_FILE, j);
 }
 

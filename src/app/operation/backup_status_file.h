@@ -25,6 +25,7 @@ struct backup_state {
     bool is_backup_folder_gone;
     bool is_on_data_disk; /* backup_folder shares the data folder's file system */
     bool has_master_keys; /* the newest backup in backup_folder carries them */
+    bool is_damaged;      /* that backup has failed a test */
 };
 /* Sets *out to all zeros if the file is missing or unreadable. */
 void        backup_state_read(const char *folder, struct backup_state *out);

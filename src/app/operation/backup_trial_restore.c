@@ -216,13 +216,24 @@ static enum gz_err verify_sample_of_certificates(struct trial_restore      *r,
     return GZ_OK;
 }
 
+static bool does_each_recovery_key_restore(const struct trial_restore *r)
+{
+    const struct keepers  *keepers = r->options->source->bank->keepers;
+    struct envelope_header head;
+    return envelope_read_header(r->backup.fd, BACKUP_KIND, &head) == GZ_OK &&
+           keepers_are_among(keepers, head.keys, head.keys_n) &&
+           keepers_open_file(keepers, r->folder);
+}
+
 /* The test opens the data with this machine's master keys, which are lost with its disk. */
 static enum gz_err check_master_keys_survive(struct trial_restore          *r,
                                              struct backup_content_summary *out)
 {
     char path[BACKUP_PATH_SIZE];
     out->has_master_keys = keeper_file_fits(r->folder, r->db);
-    out->needs_escrow_file = r->options->source->carries_master_keys && !out->has_master_keys;
+    if (!r->options->source->carries_master_keys) return GZ_OK;
+    out->needs_escrow_file = !out->has_master_keys;
+    out->needs_other_key = out->has_master_keys && !does_each_recovery_key_restore(r);
     (void)snprintf(path, sizeof path, "%s", r->backup.path);
     if (!out->needs_escrow_file || keeper_file_fits(dirname(path), r->db)) return GZ_OK;
     return refuse(&r->error_text, GZ_MISSING,

@@ -356,6 +356,9 @@ static enum gz_err finish_backup(struct backup_in_progress *m, struct created_ba
     uint64_t           generation = 0;
     TRY(backup_writer_end(m->writer, m->source->signer, &made->content));
     made->content.has_master_keys = m->escrow_file.n > 0;
+    made->content.needs_other_key =
+        bank != NULL && made->content.has_master_keys &&
+        !keepers_are_among(bank->keepers, m->source->readers.keys, m->source->readers.keys_n);
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank == NULL ? NULL : bank->gate);
     if (bank != NULL) TRY(backup_read_master_key_generation(bank, &generation));
     return generation == made->label.generation ? rename_backup_to_final_name(m, made)

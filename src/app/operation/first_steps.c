@@ -55,7 +55,8 @@ static enum gz_err find_backup_trouble(const struct backup_state *s, enum backup
     TRY(alarm_list_init(&list));
     if (s->is_backup_folder_gone) *out = BACKUP_TROUBLE_FOLDER_GONE;
     else if (has_backup_alarm(&list, "not_made")) *out = BACKUP_TROUBLE_NOT_MADE;
-    else if (has_backup_alarm(&list, "not_checked")) *out = BACKUP_TROUBLE_NOT_CHECKED;
+    else if (s->is_damaged || has_backup_alarm(&list, "not_checked"))
+        *out = BACKUP_TROUBLE_NOT_CHECKED;
     else *out = is_backup_overdue(s) ? BACKUP_TROUBLE_OVERDUE : BACKUP_TROUBLE_NONE;
     return GZ_OK;
 }

@@ -385,14 +385,6 @@ static enum gz_err lay_escrow_file(const char *folder, const struct escrow_besid
     return escrow_file_check_key_generation(folder, r->key_generation, why);
 }
 
-/* A stray copy of the master keys would outlive the next destruction of a loan. */
-static enum gz_err remove_escrow_file(const char *folder)
-{
-    char path[BACKUP_PATH_SIZE];
-    TRY(path_join(folder, KEEPER_FILE, path, sizeof path));
-    return folder_remove(path);
-}
-
 /* --- running the whole restore ---------------------------------------------------------------- */
 
 static enum gz_err open_backup_private_key(const char *path, struct unwrap_key **out,
@@ -452,7 +444,6 @@ enum gz_err restore_backup(const struct backup_restore_options *o, struct restor
     }
     enum gz_err e = prepare_restored_folder_for_startup(&t, &out->backup);
     if (e == GZ_OK && o->finish != NULL) TRY(o->finish(o->ctx, out, key, why));
-    if (e == GZ_OK) e = remove_escrow_file(t.path);
     if (e == GZ_OK) e = rename_restored_config(&t, out->backup.manifest);
     if (e != GZ_OK) TRY(buf_addf(why, "写入 %s 时出错：请检查磁盘", o->target_folder));
     t.clear_on_exit = e != GZ_OK;

@@ -20,8 +20,8 @@ struct backup_restore_options {
     /* Optional. It runs once the key and the backup are open, and before anything is written. */
     enum gz_err (*before_writing)(void);
     /* Optional. It runs last, and its failure undoes the restore. The configuration is still named
-     * BACKUP_CONFIG_FILE. If `key` opens an escrow file in the backup or beside it, the target
-     * folder has that file during this call. */
+     * BACKUP_CONFIG_FILE. The target folder has the backup's escrow file, or one from beside the
+     * backup that `key` opens. This call must remove it once it is not needed. */
     enum gz_err (*finish)(void *ctx, const struct restored_backup *r, const struct unwrap_key *key,
                           struct buf *why);
     void *ctx;

@@ -56,17 +56,22 @@ static int print_backup_result(const struct backup_options *o, const json_t *ans
 {
     if (answer == NULL) return STATUS_REFUSED;
     if (o->is_json) return json_dumpf(answer, stdout, JSON_INDENT(1)) != 0 || putchar('\n') == EOF;
-    const char *verdict = json_member_bool(answer, "needs_escrow_file")
-                              ? "备份完好，但须与同一目录的 " KEEPER_FILE " 一起保存"
-                              : "备份可用";
+    const bool  needs_other_key = json_member_bool(answer, "needs_other_key");
+    const char *verdict = needs_other_key ? "备份完好" : "备份可用";
+    if (json_member_bool(answer, "needs_escrow_file"))
+        verdict = "备份完好，但须与同一目录的 " KEEPER_FILE " 一起保存";
     printf("%s：%s\n", o->is_check ? verdict : "已备份", json_member_str(answer, "file"));
     backup_print_summary(answer);
     if (o->is_check)
         printf("  已恢复并核查 %lld 条记录、%lld 个原件、%lld 条存证，核验 %lld 张证书\n",
                json_member_int(answer, "records"), json_member_int(answer, "originals"),
                json_member_int(answer, "entries"), json_member_int(answer, "certificates"));
-    else if (json_member_bool(answer, "has_master_keys")) puts("  凭该文件和任一恢复密钥即可恢复");
-    else if (json_member_int(answer, "generation") > 0) puts("  主密钥不在备份中，须另行保管");
+    else if (!json_member_bool(answer, "has_master_keys")) {
+        if (json_member_int(answer, "generation") > 0) puts("  主密钥不在备份中，须另行保管");
+    } else if (!needs_other_key) puts("  凭该文件和任一恢复密钥即可恢复");
+    if (needs_other_key)
+        puts("  注意：现用的恢复密钥不都能单独恢复它。请把 keeper_keys 的公钥都列入 backup_keys，"
+             "重启后重新备份");
     return fflush(stdout) != 0;
 }
 

@@ -3,19 +3,24 @@
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/wiped_buf.h"
 #include "cli/init_template.h"
 #include "cli/operation/packaged_service.h"
 #include "host/file.h"
+#include "host/http_client.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
 #define NGINX      "/usr/sbin/nginx"
 #define TLS_FOLDER "/etc/guzheng/tls"
+#define UNCHANGED  "网关未作改动："
 
 enum { PUBLIC_MODE = 0644, SECRET_MODE = 0600 };
+enum { ASK_TRIES = 25, ASK_PAUSE_NS = 200 * 1000 * 1000, ASK_MS = 500, ANSWER_MAX = 4096 };
 enum gateway_file { GATEWAY_CHAIN, GATEWAY_KEY, GATEWAY_ROOT, GATEWAY_SERVER, GATEWAY_FILES };
 
 struct gateway_paths {
@@ -59,8 +64,7 @@ enum gz_err pages_gateway_prepare(struct init_transaction *r, struct pages_gatew
 {
     struct gateway_paths paths;
     if (!init_address_decode(g->url, &g->at)) return GZ_MALFORMED;
-    if (g->own_folder == NULL && access(NGINX, X_OK) != 0)
-        return init_print_error(r, "其他电脑须经 nginx 访问：请先执行 apt install nginx");
+    g->lacks_nginx = g->own_folder == NULL && access(NGINX, X_OK) != 0;
     TRY(find_gateway_paths(g, &paths));
     if (g->chain_path != NULL) return read_certificate(r, g, g->chain_path, g->key_path);
     if (access(paths.of[GATEWAY_CHAIN], F_OK) != 0)
@@ -117,6 +121,41 @@ static bool load_nginx(void)
            packaged_service_run((const char *[]){NGINX, NULL});
 }
 
+/* A reload succeeds even if nginx then cannot take the port. On a port with TLS, nginx answers a
+ * plain request with a sentence of its own. */
+static bool does_nginx_hold_port(unsigned port)
+{
+    DEFER(http_client_free) struct http_client *client = NULL;
+    char                                        url[sizeof "http://127.0.0.1:4294967295/"];
+    (void)snprintf(url, sizeof url, "http://127.0.0.1:%u/", port);
+    if (http_client_new(&client) != GZ_OK) return false;
+    for (unsigned i = 0; i < ASK_TRIES; i++) {
+        DEFER(http_answer_fini) struct http_answer answer = {0};
+        if (http_get(client, url, ASK_MS, ANSWER_MAX, &answer) == GZ_OK &&
+            buf_add_byte(&answer.body, 0) == GZ_OK &&
+            strstr((const char *)answer.body.p, "was sent to HTTPS port") != NULL)
+            return true;
+        (void)nanosleep(&(struct timespec){.tv_nsec = ASK_PAUSE_NS}, NULL);
+    }
+    return false;
+}
+
+static enum gz_err put_gateway_to_work(struct init_transaction *r, const struct pages_gateway *g,
+                                       const struct gateway_paths    *paths,
+                                       const struct gateway_contents *wanted)
+{
+    if (g->lacks_nginx) (void)!folder_make("/etc/nginx/conf.d", INIT_PUBLIC);
+    if (write_gateway_files(paths, wanted) != GZ_OK)
+        return init_print_error(r, "无法写入网关的文件，" UNCHANGED "请检查磁盘");
+    if (g->own_folder != NULL || g->lacks_nginx) return GZ_OK;
+    if (!load_nginx())
+        return init_print_error(r, "nginx 未能加载配置，" UNCHANGED "请排除上述原因，再执行本命令");
+    if (does_nginx_hold_port(g->at.port)) return GZ_OK;
+    return init_print_error(
+        r, "nginx 未能使用端口 %u，" UNCHANGED "请停止占用它的程序，或在 --pages 中另选端口",
+        g->at.port);
+}
+
 enum gz_err pages_gateway_open(struct init_transaction *r, const struct pages_gateway *g,
                                long pages_port)
 {
@@ -127,9 +166,7 @@ enum gz_err pages_gateway_open(struct init_transaction *r, const struct pages_ga
     for (size_t i = 0; i < GATEWAY_FILES; i++)
         if (access(paths.of[i], F_OK) == 0)
             TRY(init_read_file(r, NULL, paths.of[i], &before.of[i]));
-    const bool is_written = write_gateway_files(&paths, &wanted) == GZ_OK;
-    if (is_written && (g->own_folder != NULL || load_nginx())) return GZ_OK;
-    (void)!write_gateway_files(&paths, &before);
-    return init_print_error(r, "%s，网关未作改动：请排除上述原因，再执行本命令",
-                            is_written ? "nginx 未能加载配置" : "无法写入网关的文件");
+    const enum gz_err e = put_gateway_to_work(r, g, &paths, &wanted);
+    if (e != GZ_OK) (void)!write_gateway_files(&paths, &before);
+    return e;
 }

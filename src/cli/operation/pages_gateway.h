@@ -13,6 +13,8 @@ struct pages_gateway {
     const char                *chain_path, *key_path; /* The bank's own certificate, or NULL. */
     /* The bank's folder, if the files are only written there. NULL: root installs them. */
     const char                *own_folder;
+    /* Root's files then wait in their places, where nginx finds them once it is installed. */
+    bool                       lacks_nginx;
     struct init_address        at;
     struct gateway_certificate certificate;
     char thumbprint[THUMBPRINT_SIZE]; /* "" unless PCs must be told to trust a root. */

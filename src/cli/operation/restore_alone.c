@@ -1,5 +1,6 @@
 #include "cli/operation/restore_alone.h"
 
+#include <stdio.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -13,13 +14,13 @@
 #include "process/process_store.h"
 #include "vault/keeper_file.h"
 
-/* Returns NULL for the backup of anything but a bank alone on SQLite. */
+/* Returns NULL for the backup of anything but a bank alone. */
 static struct config *read_config_of_bank_alone(const char *folder, const struct backup_reader *b)
 {
     DEFER(buf_fini) struct buf unheard = {0};
     struct config             *config = NULL;
     char                       path[BACKUP_PATH_SIZE];
-    if (b->label.role != BACKUP_BANK || backup_manifest_postgres_info(b->manifest) != NULL ||
+    if (b->label.role != BACKUP_BANK ||
         path_join(folder, BACKUP_CONFIG_FILE, path, sizeof path) != GZ_OK ||
         config_read(path, bank_config, bank_config_n, &config, &unheard) != GZ_OK)
         return NULL;
@@ -56,23 +57,36 @@ static enum gz_err let_backups_resume(const struct config *config)
     return backup_state_write(config_text(config, "folder"), &(struct backup_state){0});
 }
 
+/* A stray copy of the master keys would outlive the next destruction of a loan. */
+static enum gz_err remove_escrow_file(const char *folder)
+{
+    char path[BACKUP_PATH_SIZE];
+    TRY(path_join(folder, KEEPER_FILE, path, sizeof path));
+    return folder_remove(path);
+}
+
 enum gz_err restore_alone_finish(void *ctx, const struct restored_backup *r,
                                  const struct unwrap_key *key, struct buf *why)
 {
     struct restore_alone             *a = ctx;
     DEFER(config_free) struct config *config = read_config_of_bank_alone(a->folder, &r->backup);
     DEFER(buf_fini) struct buf        unheard = {0};
-    if (config == NULL && !a->is_for_service) return GZ_OK;
-    if (config == NULL)
+    if (config == NULL && !a->is_for_service) return remove_escrow_file(a->folder);
+    /* The master keys are checked against the database, whose server is yet to be started. */
+    const bool is_on_postgres = backup_manifest_postgres_info(r->backup.manifest) != NULL;
+    if (a->is_for_service && (config == NULL || is_on_postgres))
         return refuse(why, GZ_MALFORMED,
-                      "这不是单独启动的银行的备份：请用 --folder 给出目录，按《备份与恢复》操作");
-    if (is_root_restoring_for_service(r->backup.manifest))
-        return refuse(why, GZ_DENIED,
-                      "以 root 恢复到 --folder 的，服务无法使用：请去掉 --folder，加上 --by 姓名；"
-                      "只作试恢复的，请在命令前加上 runuser -u guzheng --");
-    const enum gz_err e =
-        recover_master_keys(a->folder, config, key, a->is_for_service ? why : &unheard);
-    if (a->is_for_service) TRY(e);
-    a->has_master_keys = e == GZ_OK;
+                      "这不是单独启动的银行的备份，或其数据库是 PostgreSQL："
+                      "请用 --folder 给出目录，按《备份与恢复》操作");
+    if (a->is_for_service) {
+        TRY(recover_master_keys(a->folder, config, key, why));
+        a->has_master_keys = true;
+    } else if (is_root_restoring_for_service(r->backup.manifest)) {
+        puts("注意：以 root 恢复到 --folder 的，服务无法使用，只能用于查看。"
+             "要恢复银行，请去掉 --folder，加上 --by 姓名");
+    } else if (!is_on_postgres)
+        a->has_master_keys = recover_master_keys(a->folder, config, key, &unheard) == GZ_OK;
+    if (a->has_master_keys) TRY(remove_escrow_file(a->folder));
+    a->keeps_escrow_file = keeper_file_is_in(a->folder);
     return let_backups_resume(config);
 }

@@ -14,6 +14,7 @@
 #include "host/json_type_conversions.h"
 #include "host/stream.h"
 #include "host/version.h"
+#include "vault/keeper_file.h"
 
 static void print_backup_provenance(const struct backup_reader *b)
 {
@@ -38,13 +39,16 @@ static const char *resolve_restored_path(const char *folder, const json_t *confi
 }
 
 static void print_master_key_instructions(const struct backup_restore_options *o,
-                                          const struct restored_backup        *r)
+                                          const struct restored_backup        *r,
+                                          const struct restore_alone          *alone)
 {
     const char   *from = o->custodian_folder != NULL ? o->custodian_folder : o->journal_folder;
     const char   *row;
     const json_t *place;
     char          path[BACKUP_PATH_SIZE];
-    if (o->is_files_only) puts("- 放入数据库现用的那一代主密钥（不在备份中），权限 0600：");
+    if (alone->keeps_escrow_file) from = o->target_folder;
+    if (alone->keeps_escrow_file) puts("- 取回主密钥，再删除该目录中的 " KEEPER_FILE "：");
+    else if (o->is_files_only) puts("- 放入数据库现用的那一代主密钥（不在备份中），权限 0600：");
     else
         printf("- 放入第 %llu 代的主密钥（不在备份中），权限 0600：\n",
                (unsigned long long)r->key_generation);
@@ -111,7 +115,8 @@ static void print_steps_after_restore(const struct backup_restore_options *o,
     const json_t                     *manifest = r->backup.manifest;
     puts("后续步骤：");
     print_postgres_restore_steps(o, r);
-    if (r->key_generation > 0 && !alone->has_master_keys) print_master_key_instructions(o, r);
+    if (r->key_generation > 0 && !alone->has_master_keys)
+        print_master_key_instructions(o, r, alone);
     print_config_paths_outside_folder(o->target_folder, manifest);
     if (role == BACKUP_BANK)
         printf(

@@ -323,6 +323,7 @@ static enum gz_err announce_bank(const struct start *s, bool is_service)
         PUT_IF(s->gateway.thumbprint[0] != 0, "thumbprint", s->gateway.thumbprint),
         PUT_IF(s->gateway.url != NULL && s->gateway.own_folder != NULL, "gateway_file",
                PAGES_GATEWAY_FILE),
+        PUT_IF(s->gateway.lacks_nginx, "lacks_nginx", json_true()),
         PUT_IF(s->accounts.passwords.n > 0, "passwords", json_true()));
     if (values == NULL) return GZ_MEMORY;
     TRY(init_template_fill("bank-started.txt", values, &head));
