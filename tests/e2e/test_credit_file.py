@@ -75,7 +75,9 @@ def signed_guarantee(signer):
 
 def credit_file(guarantee):
     """The photographs are packed in the order of their names' bytes."""
-    pages = {f"借款合同第{n}页.jpg": photograph(n) for n in sorted(PAGES, key=str)}
+    marks = {3: "（第3页）", 9: "第九页", 10: "第１０页", 12: "-尾页"}
+    pages = {f"借款合同{marks.get(n, f'第{n}页')}.jpg": photograph(n)
+             for n in sorted(PAGES, key=str)}
     return pages | {f"{name}.pdf": scan(name, "内部材料") for name in INTERNAL} | {
         "岑望舒身份证反面.jpg": photograph(14), "岑望舒身份证正面.jpg": photograph(13),
         f"{NUMBERS[GUARANTOR]}.jpg": photograph(15), "保证合同.pdf": guarantee,
@@ -118,6 +120,34 @@ def check_import(bank, guarantee):
     assert finished_import(bank.officer, number)["imported"] == 2
 
 
+def check_misleading_paths(bank):
+    def previewed(*names):
+        return bank.upload([], {name: scan(name) if name.endswith(".pdf") else as_zip(
+            {"借款合同.pdf": scan(name)}) for name in names})
+
+    def used(*names):
+        listed = previewed(*names).draft["preview"]["doubtful_scans"]
+        return [name for name in names if not any(row["name"].startswith(name) for row in listed)]
+
+    for rule, right, *wrong in (
+            ("a paper with another loan's number is listed", "XD-101/借款合同BZ-1.pdf",
+             "XD-101/XD-099借款合同.pdf", "XD-101/XD-99/借据.pdf", "XD-101/XD-1012借款合同.pdf"),
+            ("so is one that a strange folder sets apart", "王经理/XD-101/借款合同.pdf",
+             "王经理/作废/XD-101/借款合同.pdf"),
+            ("and a bare number in a strange folder", "XD-101.pdf", "律师意见/XD-102/XD-102.pdf"),
+            ("a loan's own ZIP counts like its folder", "XD-102借据.pdf", "XD-101作废.zip")):
+        found = used(right, *wrong)
+        check(rule, found == [right], found)
+    one = previewed("XD-101/岑望舒证照.pdf", f"XD-101/{GUARANTOR}证照.pdf")
+    for role, holder in (("借款人", "岑望舒"), ("保证人", GUARANTOR)):
+        one.scan_choices = [{"name": "证照", "paper": "身份证件", "party": role}]
+        one.preview()
+        taken = [row["name"] for row in one.draft["preview"]["doubtful_scans"]
+                 if "cause" not in row]
+        check(f"a choice of {role} for one name takes no file that names somebody else",
+              taken == [f"XD-101/{holder}证照.pdf"], taken)
+
+
 def check_replacement(bank):
     reference = bank.draft("XD-101")
     bank.carry_out(bank.upload([], {"补传.zip": as_zip({
@@ -151,6 +181,8 @@ def check_pages(files, listed):
         "居民身份证", "居民身份证", "《个人借款合同》", "《保证合同》", "借据及放款记录",
         "还款明细", "欠款明细", "借据及放款凭证（扫描件）"], list(shown))
     card, other_card, contract, _, note, statement, _, own_note = shown.values()
+    check("bound scans are called imported, as a single one is",
+          all("事后导入" in listed[n][-1] for n in range(4)), listed)
     check("the pages are in the order of their names",
           [card, other_card, contract, own_note] == [[13, 14], [15], [20, *PAGES[1:]], [16]], shown)
     check("the assigned file is the statement", "逐笔还款" in statement[0], statement)
@@ -198,6 +230,8 @@ def check_signature(files, guarantee, place):
           (colours(files[EVIDENCE], page), colours(guarantee, 1)))
     check("the checklist has the signed original uploaded",
           f"{name}（带电子签名" in texts_of(files[CHECKLIST])[0], texts_of(files[CHECKLIST]))
+    check("and tells that the seal consents to electronic service",
+          "同意电子送达" in texts_of(files[CHECKLIST])[0], texts_of(files[CHECKLIST]))
 
 
 def check_firm(bank):
@@ -220,6 +254,7 @@ def main():
         alone.start()
         bank = ScanningBank(alone, 合同名称="个人借款合同")
         check_import(bank, guarantee)
+        check_misleading_paths(bank)
         reference = check_replacement(bank)
         files = bank.package(reference)
         for name, content in (files | {"policy": (alone.folder / "policy").read_bytes()}).items():

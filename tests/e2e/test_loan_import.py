@@ -112,6 +112,10 @@ def check_at_court(bank):
     check("it verifies every exhibit, and the contract's two files are one",
           [one["result"] for one in page["evidence"] if "借款合同" in one["name"]] == ["late"],
           page["evidence"])
+    [fixing] = [one["fixing"] for one in page["evidence"] if "借款合同" in one["name"]]
+    check("the bound contract has its own day, and is not said to be made for the suit",
+          "basis" not in fixing and fixing["short"] == "事后导入"
+          and fixing.get("happened") == str(SHEETS[LOANS][2]["签约日"]), fixing)
     bank.approve(bank.upload(files={"XD-103借据.pdf": scan("借据")})[0])
     check("a further scan does not outdate a filed suit",
           "changes" not in bank.officer.must_send(f"suits/{bank.reference}"))

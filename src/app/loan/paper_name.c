@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "base/ascii.h"
+#include "base/date.h"
 #include "base/text.h"
 #include "base/words.h"
 
@@ -112,6 +113,42 @@ static size_t read_chinese_number(struct bytes text, unsigned *out)
     return at;
 }
 
+static size_t count_digits(struct bytes text, size_t from)
+{
+    size_t n = 0;
+    while (from + n < text.n && ascii_is_digit(text.p[from + n])) n++;
+    return n;
+}
+
+/* Cameras and scanners write the day into a name, as in 20250315. */
+static bool is_day(struct bytes digits)
+{
+    uint64_t n;
+    return digits.n == 8 && text_to_u64(digits, UINT32_MAX, &n) == GZ_OK &&
+           date_is_real((struct date){(int)(n / 10000), (int)(n / 100 % 100), (int)(n % 100)});
+}
+
+/* Returns the bytes at the front that are `number`, or differ from it only in digits; or 0. */
+static size_t read_number_like(struct bytes text, struct bytes number)
+{
+    const size_t front = count_digits(text, 0);
+    if (count_digits(number, 0) == number.n) {
+        const struct bytes digits = bytes_slice(text, 0, front);
+        return front == number.n && (bytes_eq(digits, number) || !is_day(digits)) ? front : 0;
+    }
+    size_t at = 0;
+    for (size_t i = 0; i < number.n;) {
+        const size_t wanted = count_digits(number, i), found = count_digits(text, at);
+        const bool   is_alike = wanted > 0 ? found > 0
+                                           : starts_in_any_case(bytes_slice(text, at, text.n),
+                                                                bytes_slice(number, i, i + 1));
+        if (!is_alike) return 0;
+        at += wanted > 0 ? found : 1;
+        i += wanted > 0 ? wanted : 1;
+    }
+    return at;
+}
+
 static struct word read_latin_word(struct bytes text)
 {
     size_t letters = 0;
@@ -140,6 +177,7 @@ static struct word read_other_word(struct bytes text)
     size_t   n = 0;
     unsigned number;
     if (is_letter(text.p[0])) return read_latin_word(text);
+    if (ascii_is_digit(text.p[0])) return (struct word){WORD_MARK, count_digits(text, 0), NULL};
     const uint32_t rune = text_next_rune(text, &n);
     if (rune == U'第' || rune == U'共' || rune == U'（' || rune == '(')
         return (struct word){WORD_MARK,
@@ -147,14 +185,18 @@ static struct word read_other_word(struct bytes text)
     return (struct word){is_mark(rune) ? WORD_MARK : WORD_UNKNOWN, n, NULL};
 }
 
-/* Returns the word at the front of a text that is not empty. */
+/* Returns the word at the front of a text that is not empty. A number like the contract's is that
+ * of another loan, such as the one that this loan has renewed. */
 static struct word read_word(const struct paper_path *path, struct bytes text)
 {
     struct word found = {0};
     if (starts_in_any_case(text, path->person))
         return (struct word){WORD_PERSON_NO, path->person.n, NULL};
-    if (starts_in_any_case(text, path->contract_no))
-        return (struct word){WORD_CONTRACT_NO, path->contract_no.n, NULL};
+    const size_t number_n = read_number_like(text, path->contract_no);
+    const bool   is_own =
+        number_n == path->contract_no.n && starts_in_any_case(text, path->contract_no);
+    if (number_n > 0)
+        return (struct word){is_own ? WORD_CONTRACT_NO : WORD_UNKNOWN, number_n, NULL};
     for (const struct bytes *name = path->parties; name < path->parties + path->parties_n; name++)
         if (name->n > found.n && bytes_starts(text, *name))
             found = (struct word){
@@ -255,8 +297,17 @@ static enum loan_paper find_implied_paper(unsigned file, unsigned all)
     return is_contract ? LOAN_PAPER_CONTRACT : LOAN_PAPERS;
 }
 
-/* A folder that holds loans' own folders may have any name. So may a ZIP whose files say what they
- * are. */
+/* A ZIP, or a folder above the loan's own, may have any name if it only carries the files: it holds
+ * all of this loan's, and the `inner` words tell both the loan and the paper. */
+static bool is_mere_carrier(const struct paper_path *path, const struct part *part, unsigned inner,
+                            bool is_above_loan)
+{
+    const bool holds_all = (size_t)(part->text.p - path->text.p) + path->own_n < path->text.n;
+    const bool tells_loan = (inner & (HAS(WORD_CONTRACT_NO) | HAS(WORD_PERSON_NO))) != 0;
+    const bool tells_paper = (inner & (ANY_PAPER | HAS(WORD_ANY_CONTRACT))) != 0;
+    return (part->is_zip || is_above_loan) && holds_all && tells_loan && tells_paper;
+}
+
 struct paper_name paper_name_read(const struct paper_path *path)
 {
     const struct paper_name unknown = {LOAN_PAPERS, ""};
@@ -267,8 +318,7 @@ struct paper_name paper_name_read(const struct paper_path *path)
         const bool  is_file = end == path->text.n;
         struct part part = take_part(path, &end);
         if ((part.words & HAS(WORD_UNKNOWN)) != 0) {
-            const bool is_named = (all & (ANY_PAPER | HAS(WORD_ANY_CONTRACT))) != 0;
-            if (is_above_loan || (part.is_zip && is_named)) continue;
+            if (is_mere_carrier(path, &part, all, is_above_loan)) continue;
             return unknown;
         }
         if (names_several_papers(part.words) && is_file) return unknown;
@@ -339,23 +389,44 @@ bool paper_name_ends_alike(struct bytes a, struct bytes b)
     return bytes_eq(cut_to_depth_of(a, b), cut_to_depth_of(b, a));
 }
 
-/* A contract of security comes before the proof of its registration. */
+/* Returns the bytes of the number at the front, in Chinese or in digits of either width. */
+static size_t read_page_number(struct bytes text, unsigned long long *out)
+{
+    unsigned chinese;
+    size_t   taken = read_chinese_number(text, &chinese);
+    *out = chinese;
+    if (taken > 0) return taken;
+    for (size_t at = 0; at < text.n; taken = at) {
+        const uint32_t rune = text_next_rune(text, &at);
+        const uint32_t digit = rune - (rune >= U'０' ? U'０' : '0');
+        if (digit > 9 || *out >= UINT64_MAX / 100) break;
+        *out = *out * 10 + digit;
+    }
+    return taken;
+}
+
+/* Only words and numbers count, so that 合同（第3页） stands between 合同2 and 合同-4. A contract
+ * of security comes before the proof of its registration. */
 static void write_order_key(struct bytes name, char out[ORDER_KEY_SIZE])
 {
-    static const char *const ranks[][2] = {{"正", "1"},       {"人像", "1"}, {"反", "2"},
-                                           {"背", "2"},       {"国徽", "2"}, {"抵押合同", "!"},
-                                           {"质押合同", "!!"}};
-    size_t                   n = 0;
+    static const char *const ranks[][2] = {
+        {"正", "1"},        {"人像", "1"},      {"反", "2"},      {"背", "2"},   {"国徽", "2"},
+        {"抵押合同", "!"},  {"质押合同", "!!"}, {"封面", "#"},    {"首页", "$"}, {"签字页", "\xfe"},
+        {"签章页", "\xfe"}, {"盖章页", "\xfe"}, {"尾页", "\xff"}, {"第", ""},    {"页", ""}};
+    size_t n = 0;
     for (name = without_extension(name); name.n > 0 && n + TEXT_U64_SIZE < ORDER_KEY_SIZE;) {
-        unsigned number;
-        size_t   taken = read_chinese_number(name, &number);
-        if (taken > 0) n += (size_t)snprintf(out + n, TEXT_U64_SIZE, "%u", number);
+        unsigned long long number;
+        size_t             taken = read_page_number(name, &number);
+        if (taken > 0) n += (size_t)snprintf(out + n, TEXT_U64_SIZE, "%llu.", number);
         for (size_t i = 0; taken == 0 && i < COUNT_OF(ranks); i++) {
             if (!bytes_starts(name, bytes_str(ranks[i][0]))) continue;
             taken = strlen(ranks[i][0]);
             n += (size_t)snprintf(out + n, TEXT_U64_SIZE, "%s", ranks[i][1]);
         }
-        if (taken == 0) out[n++] = (char)name.p[taken++];
+        if (taken == 0 && (!is_mark(text_next_rune(name, &taken)) || is_letter(name.p[0]))) {
+            memcpy(out + n, name.p, taken);
+            n += taken;
+        }
         name = bytes_slice(name, taken, name.n);
     }
     out[n] = 0;

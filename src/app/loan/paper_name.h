@@ -21,6 +21,7 @@ struct paper_path {
     struct bytes        borrower;
     const struct bytes *parties; /* the names of the loan's persons and firms */
     size_t              parties_n;
+    size_t              own_n; /* the bytes of `text` below the folder with all the loan's files */
 };
 struct paper_name {
     enum loan_paper paper; /* LOAN_PAPERS: only a person can tell */

@@ -1,5 +1,6 @@
 #include "app/court/evidence/evidence_item_check.h"
 
+#include "app/loan/loan_paper.h"
 #include "app/verify/known_kinds.h"
 #include "app/verify/report_fixing.h"
 #include "base/text.h"
@@ -117,6 +118,17 @@ static void add_cited_record_to_delay_statistics(const json_t                  *
     if (is_correction && fixing_days(&f) > 0 && item->result < GATE_LATE) item->result = GATE_LATE;
 }
 
+/* A contract is older than the suit, although its scans were bound for it. It has the day that
+ * they state, but is proved unaltered only since the binding. */
+static void date_binding_by_its_scans(struct verified_evidence_item *item)
+{
+    const json_t *scan = json_array_get(item->records, 0);
+    if (!bytes_eq(json_string_member_bytes(scan, "kind"), BYTES_LIT(LOAN_PAPER_KIND))) return;
+    item->recording_delay = (struct fixing){.happened = recording_delay_from_json(scan).happened,
+                                            .fixed = item->recording_delay.fixed,
+                                            .is_imported = item->recording_delay.is_imported};
+}
+
 /* Verifies the records that an exhibit cites. They count as fully checked only if the submitted
  * records are exactly those that the exhibit's certificate cites, each once. Otherwise a filer
  * could submit the promptly recorded ones and withhold the late ones. */
@@ -144,6 +156,9 @@ static enum gz_err verify_cited_records(struct evidence_verifier             *g,
     item->recording_delay.basis.is_checked = is_whole;
     for (size_t i = 0; i < submitted->records_n; i++)
         add_cited_record_to_delay_statistics(json_array_get(item->records, i), item);
+    const bool is_binding =
+        bytes_eq(json_string_member_bytes(fields, "title"), BYTES_LIT(LOAN_PAPER_BINDING));
+    if (is_binding && is_whole) date_binding_by_its_scans(item);
     return GZ_OK;
 }
 

@@ -35,7 +35,9 @@ enum gz_err evidence_event_and_cosigning_dates(const struct bank *bank, const st
     *out = event_and_cosigning_dates(bank, f, r);
     if (loan_paper_is_binding(r) && cited.n > 0) {
         /* The paper is older than the suit, although its scans were bound for it. */
-        out->happened = event_and_cosigning_dates(bank, f, cited.rows[0]).happened;
+        const struct fixing scan = event_and_cosigning_dates(bank, f, cited.rows[0]);
+        out->happened = scan.happened;
+        out->is_imported = scan.is_imported;
         return GZ_OK;
     }
     if (!is_record_kind_suit_exhibit(r->kind) ||

@@ -90,6 +90,7 @@ enum gz_err upload_checklist_write(const struct upload_checklist *c, struct font
                         "合并件是副本，不带电子签名。在线提交的，另将以下原件上传到同一栏目：\n"));
     TRY(buf_add(&text, buf_bytes(&c->signed_files)));
     TRY(buf_addf(&text,
+                 "起诉状和送达地址确认书已勾选同意电子送达，盖章即为确认。\n"
                  "在窗口提交的，另按被告人数备起诉状和证据副本%zu份。\n"
                  "法院要核验电子签名或存证的，请提供“原件”文件夹，合并件无法核验。\n"
                  "提交后，请在案件页点击“登记已提交”。",

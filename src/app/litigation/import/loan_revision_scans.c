@@ -27,6 +27,7 @@ struct scanned_paper {
     const char         *party; /* a role, a chosen name, or "" */
     const char         *stored_name;
     bool                is_chosen;
+    bool                is_party_shared; /* chosen once for all files of this name */
 };
 
 /* Reads a field of a party, which is either an entry or a stored record. */
@@ -84,10 +85,9 @@ static bool can_hold(const struct paper_holder *h, const struct scanned_paper *s
 }
 
 /* 张三 is not named by a file of 张三丰, nor by the folder of a file that names somebody else. */
-static bool is_named(struct paper_holders all, const struct paper_holder *h,
-                     const struct scanned_paper *scan)
+static bool is_in_path(struct paper_holders all, const struct paper_holder *h,
+                       const struct scanned_paper *scan)
 {
-    if (scan->is_chosen && scan->party[0] != 0) return is_party(h, scan);
     if (scan->person.n > 0) return id_numbers_match(scan->person, bytes_str(h->number));
     const char *own = (const char *)paper_name_without_folders(bytes_str(scan->file->name)).p;
     const char *text = scan->file->name;
@@ -98,6 +98,28 @@ static bool is_named(struct paper_holders all, const struct paper_holder *h,
             strstr(text, other->name) != NULL)
             return false;
     return strstr(text, h->name) != NULL;
+}
+
+/* The borrower's name may only label the loan, except in the name of an identity document. */
+static bool path_names_holder(struct paper_holders all, const struct scanned_paper *scan)
+{
+    const char *own = (const char *)paper_name_without_folders(bytes_str(scan->file->name)).p;
+    POOL_EACH(h, all) {
+        if (!is_in_path(all, h, scan)) continue;
+        if (!imported_loan_is_main_role(bytes_str(h->role))) return true;
+        if (scan->paper == LOAN_PAPER_IDENTITY && strstr(own, h->name) != NULL) return true;
+    }
+    return scan->person.n > 0 && scan->paper == LOAN_PAPER_IDENTITY;
+}
+
+/* A person has seen only one of the files that share a choice, so it overrules no other's name. */
+static bool is_named(struct paper_holders all, const struct paper_holder *h,
+                     const struct scanned_paper *scan)
+{
+    if (!scan->is_chosen || scan->party[0] == 0) return is_in_path(all, h, scan);
+    if (scan->is_party_shared && path_names_holder(all, scan) && !is_in_path(all, h, scan))
+        return false;
+    return is_party(h, scan);
 }
 
 static void add_once(struct loan_revision *r, struct paper_holders *list,
@@ -207,6 +229,7 @@ static enum gz_err apply_choice(const struct loan_scan *scan, const struct paper
     paper->is_chosen = c.paper[0] != 0 || c.party[0] != 0;
     if (c.paper[0] != 0) paper->paper = loan_paper_of_label(bytes_str(c.paper));
     if (c.party[0] != 0) paper->party = c.party;
+    paper->is_party_shared = scan_choice_find(scan->choices, scan->file->name, "").party[0] == 0;
     return pool_check_for_failed_allocation(scan->pool);
 }
 
@@ -251,6 +274,16 @@ static enum gz_err add_scan(struct loan_revision *r, struct paper_holders all,
     return GZ_OK;
 }
 
+/* Returns the length of the path of the innermost folder that holds all scans of the loan. */
+static size_t measure_shared_folder(const struct loan_group *group)
+{
+    const char *first = group->scans.all[0].file->name;
+    size_t      n = strlen(first);
+    POOL_EACH(scan, group->scans)
+        while (n > 0 && (first[n - 1] != '/' || strncmp(first, scan->file->name, n) != 0)) n--;
+    return n;
+}
+
 enum gz_err loan_revision_of_scans(struct loan_revision *r, const struct loan_group *group)
 {
     struct paper_holders all = {0};
@@ -260,10 +293,14 @@ enum gz_err loan_revision_of_scans(struct loan_revision *r, const struct loan_gr
     struct bytes *names = pool_alloc(&r->item->pool, (all.n + 1) * sizeof *names);
     if (names == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < all.n; i++) names[i] = bytes_str(all.all[i].name);
-    const struct paper_path path = {
-        .borrower = bytes_str(r->item->borrower == NULL ? "" : r->item->borrower),
-        .parties = names,
-        .parties_n = all.n};
-    POOL_EACH(scan, group->scans) TRY(add_scan(r, all, scan, path));
+    const size_t      shared_n = measure_shared_folder(group);
+    struct paper_path path = {.borrower =
+                                  bytes_str(r->item->borrower == NULL ? "" : r->item->borrower),
+                              .parties = names,
+                              .parties_n = all.n};
+    POOL_EACH(scan, group->scans) {
+        path.own_n = strlen(scan->file->name) - shared_n;
+        TRY(add_scan(r, all, scan, path));
+    }
     return GZ_OK;
 }

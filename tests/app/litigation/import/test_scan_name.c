@@ -33,7 +33,7 @@ static struct paper_path path_of(const char *text)
     static const struct bytes parties[] = {BYTES_LIT("张三"), BYTES_LIT("孙立峰")};
     const struct scan_name    name = read_name(text);
     return (struct paper_path){bytes_str(text), name.contract_no, name.person,
-                               parties[0],      parties,          COUNT_OF(parties)};
+                               parties[0],      parties,          .parties_n = COUNT_OF(parties)};
 }
 
 static enum loan_paper paper_of(const char *text)
@@ -55,6 +55,7 @@ static void a_name_gives_its_contract_person_and_paper(void **state)
         {"抵押贷款/HT-1_2.jpg", "HT-1", "", LOAN_PAPER_CONTRACT},
         {"借字2025第1号补.pdf", "借字2025第1号补", "", LOAN_PAPER_CONTRACT},
         {"HT-1/合同.pdf", "HT-1", "", LOAN_PAPER_CONTRACT},
+        {"20250001/借据/IMG_20250315_1.jpg", "20250001", "", LOAN_PAPER_NOTE},
         {"HT-1.zip/借款合同.pdf", "HT-1", "", LOAN_PAPER_CONTRACT},
         {"HT-1/借款合同/IMG_01.jpg", "HT-1", "", LOAN_PAPER_CONTRACT},
         {"青棠支行.zip/2026年第一批影像/HT-1.pdf", "HT-1", "", LOAN_PAPER_CONTRACT},
@@ -88,6 +89,7 @@ static void a_doubtful_name_is_not_used(void **state)
                                         "HT-12_3.jpg",
                                         "HT-1、HT-12.pdf",
                                         "HT-1催收函.pdf",
+                                        "20250001/20240099借款合同.pdf",
                                         "HT-1不良贷款责任认定书.pdf",
                                         "HT-1配偶身份证.pdf",
                                         "HT-1李四身份证.pdf",
@@ -135,11 +137,19 @@ static void a_path_has_a_common_and_a_stored_name(void **state)
 
 static void pages_are_ordered_by_their_names(void **state)
 {
-    static const char *const pairs[][2] = {
-        {"合同第2页.jpg", "合同第10页.jpg"},           {"合同第九页.jpg", "合同第十页.jpg"},
-        {"合同第十二页.jpg", "合同第二十页.jpg"},      {"合同.jpg", "合同 (2).jpg"},
-        {"身份证正面.jpg", "身份证反面.jpg"},          {"补传/HT-1/合同1.jpg", "合同2.jpg"},
-        {"HT-1/抵押合同/2.jpg", "HT-1/他项权证/1.jpg"}};
+    static const char *const pairs[][2] = {{"合同第2页.jpg", "合同第10页.jpg"},
+                                           {"合同第九页.jpg", "合同第十页.jpg"},
+                                           {"合同第十二页.jpg", "合同第二十页.jpg"},
+                                           {"合同.jpg", "合同 (2).jpg"},
+                                           {"身份证正面.jpg", "身份证反面.jpg"},
+                                           {"补传/HT-1/合同1.jpg", "合同2.jpg"},
+                                           {"合同首页.jpg", "合同第2页.jpg"},
+                                           {"合同封面.jpg", "合同首页.jpg"},
+                                           {"合同第2页.jpg", "合同盖章页.jpg"},
+                                           {"合同第2页.jpg", "合同第03页.jpg"},
+                                           {"HT-1_9.jpg", "HT-1_10.jpg"},
+                                           {"合同1-9.jpg", "合同2-1.jpg"},
+                                           {"HT-1/抵押合同/2.jpg", "HT-1/他项权证/1.jpg"}};
     (void)state;
     for (size_t i = 0; i < COUNT_OF(pairs); i++)
         if (paper_name_compare(bytes_str(pairs[i][0]), bytes_str(pairs[i][1])) >= 0)
