@@ -64,6 +64,8 @@ static void add_item(struct fee_sheet *s, struct orders_phrase *name, struct ord
         s->announced = cents;
         return;
     }
+    /* In 受理费3075元（公告费600元）, the bracket may hold a part or a further item. */
+    s->is_unsound |= lists_parts(r, amount);
     p->fee_total += cents;
     s->open += cents;
     s->last_item = cents;

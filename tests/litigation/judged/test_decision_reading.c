@@ -345,6 +345,7 @@ static void a_total_of_fees_is_not_added_to_its_parts(void **state)
         {"诉讼费3075元，案件受理费2475元，公告费600元", "fee=? total=?"},
         {"案件受理费2475元，保全费1720元，合计诉讼费4200元", "fee=? total=?"},
         {"诉讼费3075元（含公告费600元）", "fee=? total=?"},
+        {"案件受理费3075元（公告费600元）", "fee=? total=?"},
         {"案件受理费3075元（含公告费600元）", "fee=? total=?"}};
     (void)state;
     for (size_t i = 0; i < COUNT_OF(fees); i++) {
