@@ -82,9 +82,7 @@ const reportLineIndentLevel = (line: string) => Math.min(3, line.search(/\S/) / 
     >
   </p>
   <p v-if="importedCount" class="imported">
-    {{
-      importedCount
-    }}
+    {{ importedCount }}
     份证据系原告事后从表格或扫描件导入，或依据导入的记录制作。存证不能证明其此前的状态，真实性须结合原件、原始账目审查。
   </p>
   <ol v-if="filing.evidence.length">
