@@ -79,6 +79,13 @@ static bool may_have_other_files(const struct loan_facts *then, const struct loa
     return false;
 }
 
+static bool has_imported_scans(const struct loan_facts *f)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++)
+        if (bytes_eq(f->rows.records[i].kind, BYTES_LIT(LOAN_PAPER_KIND))) return true;
+    return false;
+}
+
 enum gz_err evidence_changes_find(const struct litigation_context *l,
                                   const struct loan_snapshot *then, const struct loan_snapshot *now,
                                   enum evidence_changes_wanted wanted, json_t *rows)
@@ -86,6 +93,7 @@ enum gz_err evidence_changes_find(const struct litigation_context *l,
     DEFER(suit_evidence_list_free) struct suit_evidence_list *before = NULL, *after = NULL;
     if (then->suit == NULL || now->suit == NULL) return GZ_OK;
     if (!may_have_other_files(&then->facts, &now->facts)) return GZ_OK;
+    if (wanted == EVIDENCE_WITHDRAWN_SCANS && !has_imported_scans(&then->facts)) return GZ_OK;
     TRY(select_files(l, then, wanted, &before));
     TRY(select_files(l, now, wanted, &after));
     for (size_t i = 0; i < before->n; i++) {
