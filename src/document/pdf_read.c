@@ -254,17 +254,14 @@ static enum gz_err read_all(struct reading *r, struct bytes pdf, struct buf *out
 
 /* --- limits ----------------------------------------------------------------------------------- */
 
-#if defined(__SANITIZE_ADDRESS__)
-enum { LIMITED = 0 };
-#elif defined(__has_feature)
-#if __has_feature(address_sanitizer)
-enum { LIMITED = 0 }; /* it reserves more than any limit */
-#else
-enum { LIMITED = 1 };
-#endif
-#else
-enum { LIMITED = 1 };
-#endif
+/* NOLINTNEXTLINE(bugprone-reserved-identifier): the sanitizer has this name. */
+extern void __asan_init(void) __attribute__((weak));
+
+/* AddressSanitizer's allocator ends the program where the usual one reports a lack of memory. */
+static bool has_sanitizer_allocator(void)
+{
+    return __asan_init != NULL;
+}
 
 /* The library unpacks what the file says without a limit of its own; what it cannot get it reports
  * as an error. */
@@ -277,7 +274,7 @@ static void limit_memory(struct rlimit *before)
     getrlimit(RLIMIT_AS, before);
     struct rlimit now = *before;
     const rlim_t  wanted = pages * (rlim_t)sysconf(_SC_PAGESIZE) + PDF_MEMORY_MAX;
-    if (!LIMITED || pages == 0 || wanted >= before->rlim_cur) return;
+    if (has_sanitizer_allocator() || pages == 0 || wanted >= before->rlim_cur) return;
     now.rlim_cur = wanted;
     setrlimit(RLIMIT_AS, &now);
 }
