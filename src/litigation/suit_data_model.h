@@ -20,7 +20,7 @@ struct suit_plaintiff {
     struct bytes              at, name, address, registered, credit_code, type, ownership;
     const struct suit_person *head;
     const struct suit_service {
-        struct bytes at, address, receiver, phone, email;
+        struct bytes at, address, receiver, phone, email, e_service;
     } * service;
     struct suit_struct_array agents; /* the plaintiff's litigation agents (suit_person) */
 };

@@ -12,7 +12,8 @@ struct suit_stage_wording suit_substage_wording(enum suit_substage detail)
     static const struct suit_stage_wording table[STAGE_DETAILS_N] = {
         [DETAIL_AWAITING_MONEY] = {.code = "awaiting_money", .label = DETAIL_AWAITING_MONEY_WORDS},
         [DETAIL_FEE_SENT] = {.code = "fee_sent", .label = DETAIL_FEE_SENT_WORDS},
-        [DETAIL_RESERVED] = {"delay_reserved", DETAIL_RESERVED_WORDS, "warn"}};
+        [DETAIL_RESERVED] = {"delay_reserved", DETAIL_RESERVED_WORDS, "warn"},
+        [DETAIL_LACKS_PAY_BY] = {"lacks_pay_by", DETAIL_LACKS_PAY_BY_WORDS, "warn"}};
     return table[detail];
 }
 

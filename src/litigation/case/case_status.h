@@ -45,12 +45,20 @@ struct suit_stage_wording {
 };
 struct suit_stage_wording suit_stage_wording(enum suit_stage stage);
 
-/* Labels that replace the stage's: money is on its way, or delay interest is reserved. */
+/* Labels that replace the stage's: money is on its way, delay interest is reserved, or nothing
+ * shows whether the time to pay has ended. */
 #define DETAIL_AWAITING_MONEY_WORDS "执行完毕，款项待到账"
 #define DETAIL_FEE_SENT_WORDS       "已付待到账"
 #define DETAIL_RESERVED_WORDS       "已清偿，部分利息未核算"
-enum suit_substage { DETAIL_NONE, DETAIL_AWAITING_MONEY, DETAIL_FEE_SENT, DETAIL_RESERVED };
-enum { STAGE_DETAILS_N = DETAIL_RESERVED + 1 };
+#define DETAIL_LACKS_PAY_BY_WORDS   "履行期限不详"
+enum suit_substage {
+    DETAIL_NONE,
+    DETAIL_AWAITING_MONEY,
+    DETAIL_FEE_SENT,
+    DETAIL_RESERVED,
+    DETAIL_LACKS_PAY_BY
+};
+enum { STAGE_DETAILS_N = DETAIL_LACKS_PAY_BY + 1 };
 /* The code is NULL for DETAIL_NONE, and the colour is NULL if the stage's own holds. */
 struct suit_stage_wording suit_substage_wording(enum suit_substage detail);
 
@@ -90,6 +98,7 @@ struct case_status_known_to_bank {
     bool        is_court_fee_in_transit; /* the bank has paid, and the court has not confirmed it */
     bool        omits_delay;             /* the debt leaves out delay interest that is unknown */
     bool        is_claim_sold;           /* the bank has sold the whole adjudicated claim */
+    bool        lacks_pay_by;            /* nothing shows whether the time to pay has ended */
     struct date pay_by; /* due date of the first unpaid instalment; year 0: unknown */
 };
 
