@@ -124,13 +124,14 @@ def attached(w):
 
 
 def searched(w):
-    """The time grows no faster than the file."""
-    size = 2 * 1024 * 1024
+    """The time grows no faster than the file. The files are so large that a search which began
+    anew at each range would exceed the limit."""
+    size = 16 * 1024 * 1024
     for what, filling in [("loose ranges", b"j" * 2000), ("in a string that never ends", b"(")]:
         part = b"/ByteRange " + filling
         begin = time.monotonic()
-        got = result(w.signed + b"9 0 obj\n" + part * min(size // len(part), 20000), w.roots)
-        check(what, time.monotonic() - begin < 3, (got, time.monotonic() - begin))
+        got = result(w.signed + b"9 0 obj\n" + part * min(size // len(part), 200000), w.roots)
+        check(what, time.monotonic() - begin < 30, (got, time.monotonic() - begin))
 
 
 def changed(w):

@@ -50,6 +50,15 @@ static enum gz_err slow(void *ctx, const struct http_request *r, struct http_rep
     return buf_add_str(&reply->body, "slow");
 }
 
+static sem_t is_held, may_answer;
+
+static enum gz_err held(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    (void)ctx, (void)r, (void)reply;
+    (void)sem_post(&is_held);
+    return sem_wait(&may_answer) == 0 ? GZ_OK : GZ_IO;
+}
+
 static enum gz_err who(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
     (void)ctx, (void)r;
@@ -72,7 +81,7 @@ static const struct http_route routes[] = {
     {"POST", "/a/", echo, BODY_MAX}, {"GET", "/exact", echo, 0},
     {"GET", "/busy", busy, 0},       {"GET", "/slow", slow, 0},
     {"POST", "/only-post", echo, 0}, {"PUT", "/put", put, 0},
-    {"GET", "/who", who, 0},
+    {"GET", "/who", who, 0},         {"GET", "/held", held, 0},
 };
 static char                context[] = "ctx";
 static struct http_server *server;
@@ -396,7 +405,7 @@ static void head_has_headers_only(void **state)
     assert_string_equal(strstr(got, "\r\n\r\n"), "\r\n\r\n");
 }
 
-/* Handlers that sleep and clients that send half a request: another one is answered at once. */
+/* A request is answered while a handler waits and other clients have sent half of theirs. */
 static void slow_ones_block_nobody(void **state)
 {
     (void)state;
@@ -407,12 +416,14 @@ static void slow_ones_block_nobody(void **state)
         fds[i] = connect_raw();
         assert_true(write(fds[i], half, sizeof half - 1) > 0);
     }
-    static const char ask[] = "GET /slow HTTP/1.1\r\nHost: x\r\n\r\n";
+    static const char ask[] = "GET /held HTTP/1.1\r\nHost: x\r\n\r\n";
     const int         fd = connect_raw();
+    assert_true(sem_init(&is_held, 0, 0) == 0 && sem_init(&may_answer, 0, 0) == 0);
     assert_true(write(fd, ask, sizeof ask - 1) > 0);
-    const int64_t begun = clock_monotonic_ms();
-    assert_int_equal(get("/exact"), 200);
-    assert_true(clock_monotonic_ms() - begun < 300);
+    assert_int_equal(sem_wait(&is_held), 0);
+    const int status = get("/exact");
+    (void)sem_post(&may_answer);
+    assert_int_equal(status, 200);
     for (size_t i = 0; i < COUNT_OF(fds); i++) (void)close(fds[i]);
     (void)close(fd);
 }
