@@ -1,3 +1,6 @@
+/* An original is an object named by 32 hex digits. Above 1 MiB, that object holds only the 46-byte
+ * header, and NAME.segments holds the rest. Segments are normally uploaded before the transaction.
+ */
 #include "vault/object_store.h"
 
 #include <errno.h>

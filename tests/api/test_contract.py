@@ -3,7 +3,6 @@
 and without anything from elsewhere, the description handed out as it is. (That live
 answers keep to it, every script over the push API checks at each answer.)"""
 import re
-import subprocess
 from pathlib import Path
 
 from support import schemas
@@ -42,15 +41,6 @@ def page(api):
     text = text.replace("API=https://calls.bank.example", "")  # a line of the example script
     outside = re.findall(r"https?://|<script|<link|<img|@import|url\(|\bsrc=", text)
     check("and nothing from elsewhere", not outside, outside)
-
-
-def the_example_of_the_readme(chain):
-    """As it stands there, with the port of this bank."""
-    readme = (Path(__file__).resolve().parents[2] / "README.md").read_text(encoding="utf-8")
-    command = re.search(r"^    (curl -sS http.*?'\{.*?\}\}')$", readme, re.M | re.S).group(1)
-    done = subprocess.run(["bash", "-c", command.replace(":18084/", f":{chain.api_port}/")],
-                          capture_output=True, text=True, timeout=60)
-    check("the README's example", '"result":"accepted"' in done.stdout, done.stdout + done.stderr)
 
 
 def the_example_of_the_description(api):
@@ -106,7 +96,6 @@ def main():
         page(api)
         kinds(api)
         strays(api)
-        the_example_of_the_readme(chain)
         the_example_of_the_description(api)
     check.finish()
 

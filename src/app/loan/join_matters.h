@@ -1,7 +1,13 @@
 /* Older releases could store one loan's records in several separate parts, called matters. This
  * module indexes those parts by contract number, and merges parts with the same number into one
  * loan. A destroyed part stays separate, because its number cannot be read. Callers must not be in
- * a transaction or hold the lock against encryption key changes. */
+ * a transaction or hold the lock against encryption key changes.
+ *
+ * - The head is the matter whose suit is furthest along, or else the one with the contract. A
+ *   duplicate unfiled suit is dropped, and two filed suits raise an alarm.
+ * - Repeats, corrections and annotations go into their target's matter, and consents stay in their
+ *   source's matter. Everything else goes into the head.
+ * - An exhibit can cite about 80 records of other matters. */
 #pragma once
 #include "app/bank.h"
 

@@ -3,6 +3,10 @@
  * tallies after it, and a court sees the empty period. docs/dev/threat-model.md gives the limits.
  * loan_facts_read leaves tallies out.
  *
+ * After downtime one tally catches up. After an upgrade, or the arrival of a loan's first records,
+ * tallies begin at the next files_in_by. No tally is recorded during an unconfirmed restore or
+ * after the service has ended, when records may be missing.
+ *
  * Callers must not be in a transaction or hold the key_gate. Afterwards they must have the new
  * records published. */
 #pragma once

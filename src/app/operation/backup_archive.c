@@ -1,3 +1,14 @@
+/* A backup is an envelope (vault/encrypted_envelope.h) whose pieces of 64 KiB form one stream of
+ * entries. A "text" is a 32-bit big-endian length followed by that many bytes.
+ *
+ *   'D', text                                       a folder
+ *   'F', text, texts up to an empty one, 32 bytes   a file: path, content, SM3
+ *   'E', text, 64 bytes                             the end: a public key and its signature
+ *
+ * Paths are relative, without empty parts, "." or "..", and there are no links. The receipt key
+ * signs, or the cosigning key of a witness or node. The signed lines are "guzheng/backup/v1", the
+ * header's label, and the hex SM3 of a list with one line "SUM  PATH" per file. A restore leaves
+ * that list in BACKUP_LIST_FILE. */
 #include "app/operation/backup_archive.h"
 
 #include <errno.h>

@@ -1,6 +1,7 @@
 /* *p says how far the continuous backup has been written, and includes the secret ID of its current
  * file. This function encrypts that ID by XOR with a keyed hash of the file's number and length.
- * The hash key survives a change of the master key. */
+ * A reader of PostgreSQL's WAL could otherwise forge a continuation of the journal. The hash key
+ * survives a change of the master key. */
 #pragma once
 #include "store/operation/incremental_backup_position.h"
 #include "vault/vault.h"

@@ -1,3 +1,6 @@
+/* These files are not staged, but stored inside their transaction: pushed and batch originals (the
+ * last step only, if they are large), confirmed scans, robots' collections, reports, a filing's
+ * receipt and verification report, and papers from a court's case system. */
 #include "app/record/pre_transaction_file_staging.h"
 
 #include "app/record/item_disclosures.h"

@@ -16,7 +16,9 @@ bool paper_doubts_are_none(const struct decision_shelf *shelf, const struct judg
 
 /* Stops the sum for what a released request has left open, and for a paper that contradicts the
  * current entry and that its officer has not seen. That paper is read, so this may run Poppler and
- * OCR. The suit must have its operative part. */
+ * OCR. It also checks unpaid entries of versions that read no paper, but does not recognise their
+ * scans. It checks nothing after a correcting ruling, nor an entry that repeats data which the
+ * court has compared. The suit must have its operative part. */
 enum gz_err paper_doubts_stop_sum(const struct litigation_context *l, struct loan_history *h,
                                   struct suit_in_history *suit);
 /* Appends a sentence for each reason and answer of the judge and the officer. `entry` may be NULL.

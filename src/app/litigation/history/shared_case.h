@@ -54,7 +54,8 @@ void shared_case_release(struct shared_cases **cases); /* Use with DEFER. */
 enum gz_err loan_history_build_alone(const struct litigation_context *l, const struct loan_facts *f,
                                      struct date today, struct loan_history **out);
 /* Builds the history of another loan of a case that `sibling` has already read and divided.
- * `suit` may be NULL. loan_history.c implements this too. */
+ * That costs one history, where the first of n loans costs n + 2. `suit` may be NULL.
+ * loan_history.c implements this too. */
 enum gz_err loan_history_build_beside(const struct litigation_context *l, struct loaded_suit *suit,
                                       const struct loan_facts   *f,
                                       const struct loan_history *sibling,

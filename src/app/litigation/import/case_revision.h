@@ -1,4 +1,6 @@
-/* Compares a row with the case that is already there, and decides what an import may write. */
+/* Compares a row with the case that is already there, and decides what an import may write. It
+ * reports only the faults that the changes bring. The values of one group, such as a balance, are
+ * written together or not at all. A change that fits only together with a conflict is withheld. */
 #pragma once
 #include "app/litigation/import/ledger_parties.h"
 

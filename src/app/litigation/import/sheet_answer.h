@@ -1,6 +1,9 @@
 /* The fields that have no column of their own. The page asks for those that are needed, and an
  * answer gives the field one value for the whole sheet, or another field's column. A field without
- * an answer is unknown. */
+ * an answer is unknown.
+ *
+ * An identity takes no value, an amount only zero, and only granted amounts share a column. Only
+ * shared columns and common terms are remembered for the same headings. */
 #pragma once
 #include "app/litigation/import/sheet_layout.h"
 

@@ -1,4 +1,4 @@
-/* Lets staff enter details of a decided suit that the court's docket lacks (docs/dev/claims.md).
+/* Lets staff enter details of a decided suit that the docket lacks (docs/dev/judged-debt.md).
  * Each function atomically stores a case.judgment record and an audit log entry. The caller must
  * then have the record put on the evidence chain.
  *
