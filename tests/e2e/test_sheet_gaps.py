@@ -174,18 +174,39 @@ def check_unknown_months(desk):
         for no in ("M-PART", "M-WHOLE")]))
     desk.carry_out(desk.upload([
         ledger(no, "2026-07-31", total)
-        for no, total in (("M-ONCE", "0"), ("M-TWICE", "100"), ("M-BARE", ""))]))
+        for no, total in (("M-ONCE", "0"), ("M-TWICE", "100"), ("M-BLANK", "100"),
+                          ("M-BARE", ""))]))
     desk.carry_out(desk.upload([ledger("M-TWICE", "2026-09-30", "100"),
+                                ledger("M-BLANK", "2026-09-30", "", 本金="7000"),
                                 ledger("M-BARE", "2026-09-30", "", 本金="8000")]))
     until(lambda: desk.suit("M-BARE")["owed"]["total"] == "8000.00")
     until(lambda: not desk.reviewer.must_send("reports/recoveries").get("left"))
     for name, contract, months in (
             ("one repayment makes no month known", "M-PART", range(4, 14)),
             ("repayments that explain a balance do, up to its day", "M-WHOLE", range(7, 14)),
-            ("the months between a sheet and its import are unknown", "M-ONCE", range(8, 13)),
+            ("all months after a sole sheet are unknown", "M-ONCE", range(8, 14)),
             ("and all after the last of several", "M-TWICE", [6, 7, 10, 11, 12, 13]),
+            ("a blank total does not say that nothing came", "M-BLANK", range(6, 14)),
             ("balances without totals tell no cash", "M-BARE", range(6, 14))):
         check(name, unknown(contract) == list(months), unknown(contract))
+
+
+def check_falls(desk):
+    """June's fall has no cash, August's rise covers two falls, and September's only a part."""
+    for day, principal, total in (
+            ("05-31", 90000, 100), ("06-30", 87000, 100), ("07-31", 82000, ""),
+            ("08-31", 78000, 9600), ("09-30", 76000, 10100)):
+        desk.carry_out(desk.upload([{
+            "合同编号": "FALL", "借款人": "石青禾", "起诉日": "2025-01-06", "年利率": "0",
+            "余额基准日": f"2025-{day}", "本金": str(principal), "累计收回": str(total)}]))
+    until(lambda: desk.suit("FALL")["owed"]["total"] == "76000.00")
+    report = until(lambda: desk.reviewer.must_send(
+        "reports/recoveries?from=2025-05-01&to=2025-09-30"), lambda report: not report.get("left"))
+    found = {line["key"]: [line["figures"].get(name) for name in ("ledger_cash", "lowered")]
+             for line in report["month"] if {"ledger_cash", "lowered"} & set(line["figures"])}
+    check("a fall that is the ledger's cash is no adjustment", found == {
+        "2025-06": [None, "3000.00"], "2025-08": ["9500.00", None],
+        "2025-09": ["500.00", "1500.00"]}, found)
 
 
 def check_extensions(desk):
@@ -400,6 +421,7 @@ def main():
         check_answers(desk)
         check_paid_without_rate(desk)
         check_unknown_months(desk)
+        check_falls(desk)
     check.finish()
 
 

@@ -47,18 +47,20 @@ static int64_t corrected_total(struct stated_totals list, const struct stated_to
     return least;
 }
 
-/* A payment that the ledger shows late explains a later rise. */
+/* Each total has an item, which is 0 unless it has risen. A payment that the ledger shows late
+ * explains a later rise. */
 static struct dated_sums list_rises(struct stated_totals totals, struct dated_sums payments,
                                     struct memory_pool *pool)
 {
     struct dated_sums rises = {0};
     int64_t           unexplained = 0;
+    if (totals.n > 0) POOL_APPEND(pool, rises, (&(struct dated_sum){totals.all->sum.day, 0}));
     for (size_t i = 1; i < totals.n; i++) {
         const struct stated_total *t = &totals.all[i], *before = t - 1;
         unexplained += corrected_total(totals, t) - corrected_total(totals, before) -
                        sum_between(payments, before->sum.day, t->sum.day);
-        if (unexplained > 0 && !t->is_correction)
-            POOL_APPEND(pool, rises, (&(struct dated_sum){t->sum.day, unexplained}));
+        const bool is_cash = unexplained > 0 && !t->is_correction;
+        POOL_APPEND(pool, rises, (&(struct dated_sum){t->sum.day, is_cash ? unexplained : 0}));
         if (unexplained > 0 || t->is_correction) unexplained = 0;
     }
     return rises;

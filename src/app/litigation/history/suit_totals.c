@@ -18,7 +18,12 @@ static void read_totals_record(const struct loan_facts *f, const struct voucher_
                                struct suit_totals *out)
 {
     out->claimed = read_amount_field(f, r, "claimed");
+    const struct optional_amount before = out->recovered;
     out->recovered = read_amount_field(f, r, "recovered");
+    /* A sheet that only repeats the sum does not include the receipts since its first day. */
+    if (voucher_is_imported(r) && before.is_known && out->recovered.is_known &&
+        money_fen(before.sum) == money_fen(out->recovered.sum))
+        return;
     if (date_decode(loan_field_value(f, r, "recovered_until"), &out->recovered_until) != GZ_OK)
         out->recovered.is_known = false;
 }

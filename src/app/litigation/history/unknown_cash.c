@@ -116,16 +116,14 @@ static void add_unsued_spans(const struct loan_facts *f, const struct loan_calc_
 struct sheets_of_suit {
     int32_t         imported_on, last_imported_on; /* the first sheet, and the latest one */
     struct day_span days;                          /* to which the sheets count */
-    int32_t         first_total_on, typed_total_on;
+    struct day_span in_all, in_year; /* to which their 累计收回 and 本年收回 count */
+    int32_t         typed_total_on;
 };
 
-static void note_sheet(struct sheets_of_suit *s, const struct voucher_record *r, int32_t day)
+static void widen_span(struct day_span *span, int32_t day)
 {
-    if (day == 0) return;
-    if (s->days.first == 0) s->days.first = day;
-    if (day <= s->days.last) return;
-    s->days.last = day;
-    s->last_imported_on = day_of_import(r);
+    if (span->first == 0) span->first = day;
+    span->last = later_of(span->last, day);
 }
 
 static struct sheets_of_suit read_sheets(const struct loan_facts *f, const char *suit)
@@ -134,46 +132,63 @@ static struct sheets_of_suit read_sheets(const struct loan_facts *f, const char 
     for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
          r++) {
         if (!bytes_equal_c_string(loan_field_value(f, r, "suit"), suit)) continue;
-        const int32_t total_on =
-            record_is_current_and_of_kind(f, r, TOTALS_KIND)
-                ? later_of(day_in(f, r, "recovered_until"), day_in(f, r, "in_year_until"))
-                : 0;
+        const bool    is_total = record_is_current_and_of_kind(f, r, TOTALS_KIND);
+        const int32_t in_all_on = is_total ? day_in(f, r, "recovered_until") : 0;
+        const int32_t in_year_on = is_total ? day_in(f, r, "in_year_until") : 0;
         if (!voucher_is_imported(r)) {
-            s.typed_total_on = later_of(s.typed_total_on, total_on);
+            s.typed_total_on = later_of(s.typed_total_on, in_all_on);
             continue;
         }
-        if (s.imported_on == 0) s.imported_on = day_of_import(r);
-        if (s.first_total_on == 0) s.first_total_on = total_on;
-        const bool is_balance = bytes_equal_c_string(loan_field_value(f, r, "event"), "balance");
-        note_sheet(&s, r, is_balance ? day_in(f, r, "day") : total_on);
+        const bool    is_balance = bytes_equal_c_string(loan_field_value(f, r, "event"), "balance");
+        const int32_t day = is_balance ? day_in(f, r, "day") : later_of(in_all_on, in_year_on);
+        if (s.imported_on == 0) s.imported_on = s.last_imported_on = day_of_import(r);
+        if (day > s.days.last) s.last_imported_on = day_of_import(r);
+        widen_span(&s.days, day);
+        widen_span(&s.in_all, in_all_on);
+        widen_span(&s.in_year, in_year_on);
     }
     return s;
 }
 
-/* After a sole sheet, staff record the payments here. A second one shows that the bank goes on
- * keeping them in its ledger, until staff type a later total. */
-static int32_t last_awaited_day(const struct sheets_of_suit *s)
+/* Nothing shows that staff record each payment here, until they type a later total. A source system
+ * does report them, unless a second sheet shows that the bank goes on with its ledger. */
+static int32_t last_awaited_day(const struct sheets_of_suit *s, const struct loan_calc_result *a)
 {
     if (s->typed_total_on > s->days.last) return s->typed_total_on;
-    return s->days.first < s->days.last ? NO_END : s->last_imported_on - 1;
+    if (s->days.first < s->days.last) return NO_END;
+    for (size_t i = 0; i < a->notes_n; i++)
+        if (has_reported_repayment(&a->notes[i])) return s->last_imported_on - 1;
+    return NO_END;
 }
 
-static void add_spans_of_suit(const struct loan_facts *f, struct loan_history *h, const char *suit)
+static void add_spans_of_suit(const struct sheets_of_suit *s, const struct loan_calc_result *a,
+                              struct loan_history *h, const char *suit)
 {
-    const struct sheets_of_suit s = read_sheets(f, suit);
-    if (s.days.last == 0) return;
-    if (s.first_total_on != s.days.first && s.days.first < s.days.last)
+    /* The rises come from 本年收回 only if no sheet has 累计收回 (ledger_cash.h). */
+    const struct day_span told = s->in_all.last != 0 ? s->in_all : s->in_year;
+    const bool            has_total = told.last != 0;
+    if (told.first != s->days.first && s->days.first < s->days.last)
         add_span(h, suit, UNTOLD,
-                 (struct day_span){s.imported_on,
-                                   s.first_total_on != 0 ? s.first_total_on : s.days.last});
-    const int32_t first = s.first_total_on != 0 ? s.days.last + 1 : s.imported_on;
-    add_span(h, suit, UNKNOWN_CASH_AWAITED, (struct day_span){first, last_awaited_day(&s)});
+                 (struct day_span){s->imported_on, has_total ? told.first : s->days.last});
+    if (has_total) add_span(h, suit, UNTOLD, (struct day_span){told.last + 1, s->days.last});
+    const int32_t first = has_total ? s->days.last + 1 : s->imported_on;
+    add_span(h, suit, UNKNOWN_CASH_AWAITED, (struct day_span){first, last_awaited_day(s, a)});
 }
 
 void unknown_cash_add_to_history(const struct loan_facts *f, const struct loan_calc_result *a,
                                  struct loan_history *h)
 {
     add_unsued_spans(f, a, h);
-    POOL_EACH(suit, h->suits)
-        if (suit->is_entered) add_spans_of_suit(f, h, suit->reference);
+    POOL_EACH(suit, h->suits) {
+        if (!suit->is_entered) continue;
+        const struct sheets_of_suit sheets = read_sheets(f, suit->reference);
+        if (sheets.imported_on != 0) add_spans_of_suit(&sheets, a, h, suit->reference);
+    }
+}
+
+bool unknown_cash_concerns_suit(const struct loan_history *h, const char *suit)
+{
+    POOL_EACH(remark, h->remarks)
+        if (remark->kind == EVENT_PAID && bytes_equal_c_string(remark->suit, suit)) return true;
+    return false;
 }

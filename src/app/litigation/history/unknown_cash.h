@@ -9,3 +9,4 @@
 
 void unknown_cash_add_to_history(const struct loan_facts *f, const struct loan_calc_result *a,
                                  struct loan_history *h);
+bool unknown_cash_concerns_suit(const struct loan_history *h, const char *suit);

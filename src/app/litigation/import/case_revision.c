@@ -326,6 +326,21 @@ static void list_differences(const struct value_comparison *x)
             (struct import_change){.before = IN_FORCE(value), GIVEN(value), x->conflicts[value]});
 }
 
+/* An unchanged total says that nothing has come in, which a blank one does not. */
+static case_value_set find_restated_totals(const struct value_comparison *x,
+                                           const struct case_revision    *r)
+{
+    const struct stored_case *s = x->stored;
+    const size_t total = GIVEN(COL_RECOVERED)[0] != 0 ? COL_RECOVERED : COL_RECOVERED_IN_YEAR;
+    if (!(r->changed & CASE_VALUE(COL_BALANCE_DAY)) || GIVEN(total)[0] == 0) return 0;
+    if (x->differing & CASE_VALUE(total)) return 0;
+    const char *until =
+        total == COL_RECOVERED
+            ? import_comparison_field(&s->facts, s->totals, "recovered_until", x->given->pool).text
+            : s->in_year_until;
+    return strcmp(r->recovered_until, until) > 0 ? CASE_VALUE(total) : 0;
+}
+
 static size_t count_routine_changes(const struct value_comparison *x, case_value_set changed)
 {
     if (IN_FORCE(COL_BALANCE_DAY)[0] == 0 || !is_later_balance(x)) return 0;
@@ -367,6 +382,7 @@ struct case_revision case_revision_of_stored(struct imported_case *given, struct
     withhold_dependent_changes(&x);
     list_differences(&x);
     r.changed = accepted_values(&x);
+    r.restated = find_restated_totals(&x, &r);
     item->routine_changes_n = count_routine_changes(&x, r.changed);
     r.revised = check_changes(&x, r.changed);
     POOL_EACH(fault, r.revised.faults)

@@ -11,6 +11,7 @@ struct case_revision {
      * parties who become defendants. */
     struct imported_case revised;
     case_value_set       changed;
+    case_value_set       restated; /* the totals that a later sheet states unchanged */
     const char          *recovered_until;
     bool                 is_row_outdated; /* a newer sheet has been imported: it only fills gaps */
 

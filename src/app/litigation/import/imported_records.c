@@ -222,10 +222,11 @@ static enum gz_err stop_sum_for_agreement(const struct case_writer *w)
 
 static enum gz_err add_totals(const struct case_writer *w)
 {
-    const char *until = w->r->recovered_until;
-    const bool  has_year = (w->r->changed & CASE_VALUE(COL_RECOVERED_IN_YEAR)) != 0;
-    if (!(w->r->changed & CASE_TOTALS)) return GZ_OK;
-    if (!(w->r->changed & CASE_VALUE(COL_RECOVERED)))
+    const char          *until = w->r->recovered_until;
+    const case_value_set stated = w->r->changed | w->r->restated;
+    const bool           has_year = (stated & CASE_VALUE(COL_RECOVERED_IN_YEAR)) != 0;
+    if (!(stated & CASE_TOTALS)) return GZ_OK;
+    if (!(stated & CASE_VALUE(COL_RECOVERED)))
         until = w->stored == NULL ? ""
                                   : import_comparison_field(&w->stored->facts, w->stored->totals,
                                                             "recovered_until", w->c->pool)

@@ -1,6 +1,7 @@
 #include "app/litigation/lists/suit_report_figures.h"
 
 #include "app/litigation/history/judgment_remainder.h"
+#include "app/litigation/history/unknown_cash.h"
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/history/stopped_debt.h"
@@ -15,6 +16,15 @@ const struct report_figure_name_and_unit figure_shapes[SUIT_FIGURES_N] = {
 static int64_t figure_or_absent_if_not_positive(int64_t value)
 {
     return value > 0 ? value : FIGURE_ABSENT;
+}
+
+static bool may_have_cash_beside_receipts(const struct loan_history    *h,
+                                          const struct suit_in_history *suit)
+{
+    POOL_EACH(rise, suit->totals.ledger.rises)
+        if (rise->amount > 0) return true;
+    return suit->totals.ledger.unknown_until.year != 0 ||
+           unknown_cash_concerns_suit(h, suit->reference);
 }
 
 /* Returns the length of a stage in days, but at least 0: a debt may be paid before the decision
@@ -100,8 +110,7 @@ enum gz_err suit_figures_calculate(const struct loan_history *h, const struct su
     if (suit_last_event_of_kinds(h, reference, ON(SUPPLEMENT_DUE)) != NULL)
         values[SUIT_FIGURE_SUPPLEMENTED] = 1;
     values[SUIT_FIGURE_RECOVERED] = figure_or_absent_if_not_positive(suit_recovered_fen(suit));
-    if (suit->totals.ledger.unknown_until.year != 0 || suit->totals.ledger.rises.n > 0)
-        values[SUIT_FIGURE_UNKNOWN_CASH] = 1;
+    if (may_have_cash_beside_receipts(h, suit)) values[SUIT_FIGURE_UNKNOWN_CASH] = 1;
     values[SUIT_FIGURE_FEES] = figure_or_absent_if_not_positive(out->fee.paid);
     values[SUIT_FIGURE_REFUNDS] =
         figure_or_absent_if_not_positive(suit_figures_expected_refund(out, -1));

@@ -52,6 +52,23 @@ static void copy_spans_of_unknown_cash(const struct loan_history *h, struct memo
     }
 }
 
+/* A balance falls by the cash that the ledger has counted since its previous total. That part of
+ * the fall is 台账收回, and so no adjustment (核定调减). */
+static void take_ledger_cash_out_of_falls(struct dated_sums rises, struct debt_adjustments list)
+{
+    for (size_t i = 1; i < rises.n; i++) {
+        int64_t cash = rises.all[i].amount;
+        for (size_t k = list.n; k-- > 0;) {
+            struct debt_adjustment *fall = &list.all[k];
+            if (fall->day <= rises.all[i - 1].day || fall->day > rises.all[i].day) continue;
+            if (fall->amount >= 0) continue;
+            const int64_t both = cash < -fall->amount ? cash : -fall->amount;
+            fall->amount += both;
+            cash -= both;
+        }
+    }
+}
+
 static void copy_receipts_and_fee_payments(const struct suit_report_figures_with_history *m,
                                            struct suit_report_snapshot                   *to,
                                            struct suit_report_entry                      *s)
@@ -72,7 +89,9 @@ static void copy_receipts_and_fee_payments(const struct suit_report_figures_with
     POOL_EACH(one, from->fee_entered.other_fees) POOL_APPEND(&to->pool, s->other_fees, one);
     POOL_EACH(one, from->fee_entered.refunds) POOL_APPEND(&to->pool, s->refunds, one);
     POOL_EACH(one, from->judged.adjustments) POOL_APPEND(&to->pool, s->adjustments, one);
-    POOL_EACH(one, from->totals.ledger.rises) POOL_APPEND(&to->pool, s->ledger.rises, one);
+    take_ledger_cash_out_of_falls(from->totals.ledger.rises, s->adjustments);
+    POOL_EACH(one, from->totals.ledger.rises)
+        if (one->amount > 0) POOL_APPEND(&to->pool, s->ledger.rises, one);
     POOL_EACH(one, from->totals.ledger.year_rests)
         POOL_APPEND(&to->pool, s->ledger.year_rests, one);
     s->ledger.unknown_until = from->totals.ledger.unknown_until;

@@ -19,9 +19,11 @@ struct example {
 static void describe(const char *front, struct dated_sums list, char *text, size_t size)
 {
     char day[DATE_TEXT_SIZE];
-    POOL_EACH(one, list)
+    POOL_EACH(one, list) {
+        if (front[0] == 0 && one->amount == 0) continue; /* The total has not risen. */
         (void)snprintf(text + strlen(text), size - strlen(text), "%s%s:%lld ", front,
                        date_encode(date_of_days(one->day), day), (long long)one->amount);
+    }
 }
 
 static void add_totals(const struct dated_sum *all, int typed_on, struct stated_totals *list,
