@@ -66,6 +66,7 @@ static const struct suit_field_schema service_facts[] = {
     NEEDED(service, TEXT, receiver, "原告收件人"),
     NEEDED(service, TEXT, phone, "原告收件电话"),
     OPTIONAL(service, TEXT, email, "原告电子邮箱"),
+    OPTIONAL(service, TEXT, e_service, "原告是否同意电子送达", .choices = "是 否 未表态"),
 };
 static const struct suit_object_schema head_group = GROUP(person, head_facts);
 static const struct suit_object_schema firm_head_group = GROUP(person, firm_head_facts);

@@ -21,7 +21,7 @@ TYPED = {
     "收件人": "于雅静", "收件电话": "15410000012", "受诉法院": COURT, "合同名称": "借款合同",
     "合同签订地点": PLACE, "是循环额度": "否", "利率条款": "第三条", "罚息条款": "第五条"}
 # Words in the labels that the first release of that form did not have.
-ADDED = ("代理人", "还款", "宽限期", "复利", "计息", "提前到期", "上浮")
+ADDED = ("代理人", "还款", "宽限期", "复利", "计息", "提前到期", "上浮", "电子送达")
 
 check = Checks()
 
@@ -80,7 +80,8 @@ def check_first_form(bank):
               if not one.get("optional") and not one.get("known")}
     check("it insists on one agent and the rules of interest, and presumes none",
           "代理人二姓名" not in needed
-          and needed >= {"代理人一姓名", "代理人一权限", "复利", "计息年天数"}, needed)
+          and needed >= {"代理人一姓名", "代理人一权限", "复利", "计息年天数", "同意电子送达"},
+          needed)
     first["fields"] = [one for one in first["fields"] if one.get("known") or one["label"] in TYPED]
     status, said = bank.save(bank.page_act("first"), TYPED | {"代理人一姓名": "于雅静"})
     check("half an agent is refused", status == 400 and "代理人一电话" in said["detail"], said)

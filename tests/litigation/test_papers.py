@@ -490,10 +490,26 @@ def described():
     check("every member is described", len(names) > 100 and not lost, lost)
 
 
+def electronic_service():
+    """A suit without the member was drafted by a release that always consented."""
+    suit = example("form-2024")
+    released = [papers(suit, kind)[1] for kind in ("complaint", "others")]
+    for answer, yes, no in (("是", "☑", "□"), ("否", "□", "☑"), ("未表态", "□", "□")):
+        suit["plaintiff"]["service"]["e_service"] = answer
+        both = [papers(suit, kind)[1] for kind in ("complaint", "others")]
+        row = "".join(rows(suit).get("A9", []))
+        check(f"electronic service: {answer}", f"电子送达：同意{yes} 不同意{no}" in both[1]
+              and row.startswith(f"是{yes} 方式：短信{yes}") and f"邮箱{yes}" in row
+              and row.endswith(f"否{no}") and (both == released) == (answer == "是"), row)
+        filed = str(rows(suit, "filing").get("plaintiff.1.electronic_service"))
+        check("and the filing says the same",
+              ("短信" in filed, "不同意" in filed) == (yes == "☑", no == "☑"), filed)
+
+
 def main():
     for part in (examples, sources, described, rules, several_at_once, declared_due, heirs,
                  foreigners, securities, many_notes, plain_text, bankruptcy, refusals, own_form,
-                 own_sentences, served_before_amendment):
+                 own_sentences, served_before_amendment, electronic_service):
         part()
     return 1 if FAILED else 0
 

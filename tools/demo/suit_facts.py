@@ -18,7 +18,7 @@ PLAINTIFF = {
     "head": {"name": "冯志强", "post": "行长", "phone": "15410000001",
              "id_number": "379999197403180179"},
     "service": {"address": f"{ADDRESS} 鲁商示范银行法律事务部", "receiver": "于雅静",
-                "phone": "15410000012", "email": "falv@lushang.example"},
+                "phone": "15410000012", "email": "falv@lushang.example", "e_service": "是"},
     "agents": [
         {"name": "于雅静", "employer": LENDER, "post": "法务经办", "phone": "15410000012",
          "id_number": "379999198809260421", "special": True},

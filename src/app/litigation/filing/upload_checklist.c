@@ -1,5 +1,6 @@
 #include "app/litigation/filing/upload_checklist.h"
 
+#include "app/litigation/settings/electronic_service.h"
 #include "base/wiped_buf.h"
 #include "document/court_document_pdf.h"
 #include "litigation/suit_claim_amounts.h"
@@ -73,6 +74,14 @@ static enum gz_err list_documents_to_sign(const struct suit_seal_checklist *s, s
     return buf_add_str(out, "\n");
 }
 
+static const char *describe_electronic_service(struct bytes answer)
+{
+    if (bytes_eq(answer, BYTES_LIT(ELECTRONIC_SERVICE_UNSAID)))
+        return "文书未勾选是否同意电子送达：请在盖章时勾选，或在“设置”中选择后重新起草。";
+    return bytes_eq(answer, BYTES_LIT("否")) ? "文书已勾选不同意电子送达。"
+                                             : "文书已勾选同意电子送达，盖章即为确认。";
+}
+
 enum gz_err upload_checklist_write(const struct upload_checklist *c, struct fonts *fonts,
                                    const struct suit_seal_checklist *documents, struct buf *out)
 {
@@ -90,11 +99,11 @@ enum gz_err upload_checklist_write(const struct upload_checklist *c, struct font
                         "合并件是副本，不带电子签名。在线提交的，另将以下原件上传到同一栏目：\n"));
     TRY(buf_add(&text, buf_bytes(&c->signed_files)));
     TRY(buf_addf(&text,
-                 "起诉状和送达地址确认书已勾选同意电子送达，盖章即为确认。\n"
+                 "%s\n"
                  "在窗口提交的，另按被告人数备起诉状和证据副本%zu份。\n"
                  "法院要核验电子签名或存证的，请提供“原件”文件夹，合并件无法核验。\n"
                  "提交后，请在案件页点击“登记已提交”。",
-                 f->defendants.n));
+                 describe_electronic_service(f->plaintiff->service->e_service), f->defendants.n));
     const struct court_document_row page = {
         .cells_n = 2, .cells = {BYTES_LIT("提交前核对清单"), buf_bytes(&text)}};
     return court_document_render_pdf(

@@ -1,5 +1,6 @@
 #include "app/litigation/settings/bank_particulars.h"
 
+#include "app/litigation/settings/electronic_service.h"
 #include "app/litigation/settings/suit_settings_form.h"
 #include "host/host.h"
 #include "host/json_path.h"
@@ -16,6 +17,13 @@ static bool is_field_at(const struct settings_form_field_definition *f, const ch
     return bytes_starts(bytes_str(f->path), bytes_str(path));
 }
 
+static bool has_changed(const struct settings_form_field_definition *f, const char *filed,
+                        const char *now)
+{
+    return is_field_at(f, ELECTRONIC_SERVICE_PATH) ? electronic_service_has_changed(filed, now)
+                                                   : strcmp(filed, now) != 0;
+}
+
 struct bank_particulars bank_particulars_read(const json_t *settings, const struct loan_facts *f,
                                               const json_t *suit)
 {
@@ -29,7 +37,7 @@ struct bank_particulars bank_particulars_read(const json_t *settings, const stru
     for (const struct settings_form_field_definition *s = setting_fields;
          s < setting_fields + setting_fields_n; s++) {
         const char *filed = setting_value_as_text(s, suit);
-        if (!is_field_at(s, "plaintiff/") || strcmp(filed, setting_value_as_text(s, now)) == 0)
+        if (!is_field_at(s, "plaintiff/") || !has_changed(s, filed, setting_value_as_text(s, now)))
             continue;
         const bool is_name = filed[0] != 0 && is_field_at(s, "plaintiff/name");
         if ((filed[0] != 0 && s->type == SETTING_CREDIT_CODE) ||

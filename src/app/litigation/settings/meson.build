@@ -3,6 +3,7 @@ app_sources += files(
   'bank_particulars.c',
   'change_suit_settings.c',
   'contract_title.c',
+  'electronic_service.c',
   'first_settings.c',
   'lacking_settings.c',
   'suit_settings_form.c',

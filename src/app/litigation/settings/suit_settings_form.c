@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/settings/bank_licence.h"
+#include "app/litigation/settings/electronic_service.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_path.h"
@@ -80,8 +81,11 @@ const struct settings_form_field_definition setting_fields[] = {
     FIELD("service", "plaintiff/service/address", "原告送达地址", TEXT),
     FIELD("service", "plaintiff/service/receiver", "收件人", TEXT),
     FIELD("service", "plaintiff/service/phone", "收件电话", PHONE,
-          .hint = "文书将写明本行同意以该号码接收电子送达的短信，请填写手机号。"),
+          .hint = "同意电子送达的，法院向该号码发送短信，请填写手机号。"),
     FIELD("service", "plaintiff/service/email", "电子邮箱", EMAIL, MAY_LACK),
+    FIELD("service", ELECTRONIC_SERVICE_PATH, "同意电子送达", CHOICE, MAY_LACK, ASKED,
+          .choices = SETTING_UNSET "、是、否", .is_kept_if_omitted = true,
+          .hint = "未设置时：文书上留空，盖章时手工勾选；机器人立案时填“不同意”。"),
     AGENT("0", "代理人一", SETTING_ASKED),
     AGENT("1", "代理人二", SETTING_LATER),
     FIELD("court", "court", "受诉法院", COURT),

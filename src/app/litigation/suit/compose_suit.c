@@ -5,6 +5,7 @@
 
 #include "app/litigation/collected/fill_suit_from_robot_data.h"
 #include "app/litigation/settings/contract_title.h"
+#include "app/litigation/settings/electronic_service.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/apply_record_corrections.h"
 #include "app/litigation/suit/recorded_collateral.h"
@@ -368,6 +369,7 @@ enum gz_err suit_compose(const struct loan_facts *f, const struct loan_claim *cl
     TRY(set_suit_claim(suit, claim));
     json_object_set_new(suit, "evidence", json_array());
     TRY(merge_sources(f, settings, collected, input, suit, why));
+    TRY(electronic_service_mark_unsaid(suit));
     mark_guarantees_included_in_loan_contract(suit);
     TRY(loan_obligations_decode(f, collected, suit, &obligations));
     TRY(suit_selection_write(&obligations, suit));

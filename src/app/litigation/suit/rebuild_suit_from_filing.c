@@ -146,12 +146,11 @@ static void add_loan_notes_from_filing(json_t *suit, const json_t *filing_data)
         char          name[64] = "drawdown_amount";
         const json_t *paid = i == 0 ? json_object_get(elements, "principal_paid") : NULL;
         if (i > 0) (void)snprintf(name, sizeof name, "drawdown_amount.%zu", i + 1);
-        json_t *note = json_pack("{s:O, s:{}}", "no", json_array_get(subject, i), "paid");
+        json_t *note = json_pack("{s:O, s:{s:O*}}", "no", json_array_get(subject, i), "paid",
+                                 "principal", paid);
         copy_json_member(note, "amount", elements, name);
         if (pleaded_declaration_read(elements).is_made_now)
             json_object_set_new(note, "due_by_complaint", json_true());
-        if (paid != NULL)
-            json_object_set(json_object_get(note, "paid"), "principal", (json_t *)(uintptr_t)paid);
         json_array_append_new(notes, note);
     }
 }

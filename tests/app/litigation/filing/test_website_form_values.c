@@ -43,6 +43,22 @@ static json_t *defendant(const json_t *suit, size_t i)
     return json_array_get(json_object_get(suit, "defendants"), i);
 }
 
+static void only_consent_is_consent_to_electronic_service(void **state)
+{
+    static const char *const rows[][2] = {
+        {NULL, "同意"}, {"是", "同意"}, {"否", "不同意"}, {"未表态", "不同意"}};
+    DEFER(json_unref) json_t *suit = load_suit("firm-accelerated");
+    json_t *service = json_object_get(json_object_get(suit, "plaintiff"), "service");
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(rows); i++) {
+        DEFER(json_unref) json_t  *a = NULL;
+        DEFER(buf_fini) struct buf why = {0};
+        if (rows[i][0] != NULL) json_object_set_new(service, "e_service", json_string(rows[i][0]));
+        assert_ok(make_application(suit, &a, &why));
+        assert_member(a, "电子送达", rows[i][1]);
+    }
+}
+
 static void parties_are_as_sites_want_them(void **state)
 {
     DEFER(json_unref) json_t  *suit = load_suit("firm-accelerated");
@@ -152,6 +168,7 @@ int main(int argc, char **argv)
     folder = argv[1];
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(parties_are_as_sites_want_them),
+        cmocka_unit_test(only_consent_is_consent_to_electronic_service),
         cmocka_unit_test(a_city_may_be_called_as_its_province),
         cmocka_unit_test(the_agent_has_a_phone_of_his_own),
         cmocka_unit_test(all_that_is_missing_is_told_at_once),

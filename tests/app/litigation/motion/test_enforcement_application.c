@@ -1,5 +1,6 @@
 /* What an application for enforcement asks, says and brings, in the prescribed words. */
 #include "app/litigation/motion/motion_kinds_fixture.h"
+#include "app/litigation/settings/electronic_service.h"
 
 static void enter_judged(struct sued *x, enum gz_err (*step)(struct judgment_entry_request *),
                          const char  *answers)
@@ -338,6 +339,7 @@ static void a_new_paper_has_todays_head_agents_and_address(void **state)
     assert_says(text_at(x, LETTER), "住所地云汀市新街1号，负责人梁振宇");
     assert_says(text_at(x, "papers/2/rows/0/1"), "受委托人：何平");
     assert_says(text_at(x, "papers/3/rows/0/1"), "收件人：孙丽");
+    assert_says(text_at(x, "papers/3/rows/0/1"), "同意□ 不同意□");
     assert_says(shown_at(x->text, "notices"), "与起诉时不同");
 
     judge_case(x);
@@ -357,6 +359,17 @@ static void a_new_paper_has_todays_head_agents_and_address(void **state)
     compose_motion(x, MOTION_ENFORCEMENT, "{}");
     assert_says(text_at(x, LETTER), "申请人：" WHO);
     assert_says(shown_at(x->text, "notices"), "原告信息不全");
+}
+
+static void only_another_word_on_electronic_service_needs_new_papers(void **state)
+{
+    struct sued *x = sued_open(state);
+    assert_false(electronic_service_has_changed("", "是")); /* A release has drafted that suit. */
+    compose_motion(x, MOTION_WITHDRAWAL, PAID);
+    assert_null(json_path_get(x->text, "papers/1"));
+    set_plaintiff(x, "{'service':{'e_service':'否'}}");
+    compose_motion(x, MOTION_WITHDRAWAL, PAID);
+    assert_says(shown_at(x->text, "papers"), "同意□ 不同意☑");
 }
 
 static void enforcement_brings_the_licence_from_the_settings(void **state)
@@ -427,6 +440,7 @@ int main(int argc, char **argv)
         SUED_TEST(enforcement_says_when_seized_money_arrived_and_interest_stopped),
         SUED_TEST(a_mediation_is_enforced_for_the_instalments_that_are_due),
         SUED_TEST(a_new_paper_has_todays_head_agents_and_address),
+        SUED_TEST(only_another_word_on_electronic_service_needs_new_papers),
         SUED_TEST(enforcement_brings_the_licence_from_the_settings),
         cmocka_unit_test(a_shop_and_a_firm_are_named_as_in_the_complaint),
     };

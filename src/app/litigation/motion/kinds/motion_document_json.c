@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "document/court_document_pdf.h"
+#include "app/litigation/settings/electronic_service.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
@@ -199,8 +200,10 @@ enum gz_err motion_document_from_template(const char *template_name, const json_
     }
     DEFER(suit_parsed_for_printing_fini) struct suit_parsed_for_printing today = {0};
     DEFER(json_unref)
-    json_t *applicant = json_pack("{s:O*}", "plaintiff", json_object_get(facts, "applicant"));
+    json_t *applicant =
+        json_pack("{s:o*}", "plaintiff", json_deep_copy(json_object_get(facts, "applicant")));
     if (json_object_size(applicant) > 0) {
+        TRY(electronic_service_mark_unsaid(applicant));
         TRY(suit_parse_for_printing(applicant, &today));
         suit.plaintiff = parsed_suit_get_facts(today.suit)->plaintiff;
     }

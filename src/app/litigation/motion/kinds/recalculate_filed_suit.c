@@ -116,8 +116,9 @@ static void restore_fields_from_filed_suit(const json_t *filed, json_t *suit)
         (void)json_object_set(suit, "preserved", json_object_get(filed, "preserved"));
     /* A suit that was rebuilt from the court's data lacks "form", the name of the complaint's
      * template. Its plaintiff is then not copied either. */
-    if (json_object_get(filed, "form") == NULL) return;
-    json_object_set(suit, "form", json_object_get(filed, "form"));
+    json_t *form = json_object_get(filed, "form");
+    if (form == NULL) return;
+    json_object_set(suit, "form", form);
     json_object_set(suit, "plaintiff", json_object_get(filed, "plaintiff"));
 }
 
