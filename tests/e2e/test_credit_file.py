@@ -230,8 +230,39 @@ def check_signature(files, guarantee, place):
           (colours(files[EVIDENCE], page), colours(guarantee, 1)))
     check("the checklist has the signed original uploaded",
           f"{name}（带电子签名" in texts_of(files[CHECKLIST])[0], texts_of(files[CHECKLIST]))
-    check("and tells that the seal consents to electronic service",
-          "同意电子送达" in texts_of(files[CHECKLIST])[0], texts_of(files[CHECKLIST]))
+
+
+def check_electronic_service(bank, reference, files):
+    def boxes():
+        papers = str(ask(bank.officer, f"suits/{reference}/papers"))
+        return re.search("电子送达：同意(.) 不同意(.)", papers).groups()
+
+    check("no box is ticked while the settings do not say", boxes() == ("□", "□"), boxes())
+    check("and the checklist has one ticked by hand",
+          "未勾选是否同意电子送达" in texts_of(files[CHECKLIST])[0], texts_of(files[CHECKLIST]))
+    [act] = [form["act"] for form in ask(bank.reviewer, "settings")["places"][0]["forms"]
+             if form["key"] == "service"]
+    ask(bank.reviewer, "settings", act["with"] | {"act": "service"} | {
+        one["key"]: one.get("known", "") for one in act["fields"]} | {
+        "plaintiff/service/e_service": "否", "reason": "只收纸质文书"})
+    check("an answer outdates the draft, and changes none of its papers",
+          "同意电子送达" in str(ask(bank.officer, f"suits/{reference}").get("changes"))
+          and boxes() == ("□", "□"))
+    bank.draft("XD-101")
+    check("the next draft has it", boxes() == ("□", "☑"), boxes())
+
+
+def check_other_extension(bank):
+    def notes_after(files):
+        bank.carry_out(bank.upload([], files))
+        evidence = ask(bank.officer, f"suits/{bank.draft('XD-102')}")["evidence"]
+        return [row["pages"] for row in evidence if row.get("annex") == "original"]
+
+    pdf = {"XD-102借据.pdf": scan("借据")}
+    found = notes_after(pdf)
+    check("a scan replaces one of its name with another extension", found == [1], found)
+    found = notes_after(pdf | {"XD-102借据.jpg": photograph(22)})
+    check("two such files of one upload are two pages", found == [2], found)
 
 
 def check_firm(bank):
@@ -252,7 +283,7 @@ def main():
         place = Path(os.environ.get("SHOTS") or folder)
         guarantee = signed_guarantee(Authority(Path(folder) / "ca").person(GUARANTOR))
         alone.start()
-        bank = ScanningBank(alone, 合同名称="个人借款合同")
+        bank = ScanningBank(alone, 合同名称="个人借款合同", 同意电子送达="")
         check_import(bank, guarantee)
         check_misleading_paths(bank)
         reference = check_replacement(bank)
@@ -265,6 +296,8 @@ def main():
         check_certificates(files, check_pages(files, listed), place)
         check_signature(files, guarantee, place)
         check_firm(bank)
+        check_other_extension(bank)
+        check_electronic_service(bank, reference, files)
     check.finish()
 
 

@@ -26,11 +26,20 @@ static bool agree_in(const struct voucher_record *a, const struct voucher_record
     return bytes_eq(voucher_recorded(a, bytes_str(field)), voucher_recorded(b, bytes_str(field)));
 }
 
-/* The same paper may come again with fewer or more of its folders. */
+/* An import stores all records of a loan at one time. */
+static bool are_of_one_upload(const struct voucher_record *a, const struct voucher_record *b)
+{
+    return a->is_planned || b->is_planned ? a->is_planned && b->is_planned
+                                          : a->received_ms == b->received_ms;
+}
+
+/* The same paper may come again with fewer or more of its folders, or in another format. But two
+ * formats in one upload are two pages. */
 static bool replaces_scan(const struct voucher_record *later, const struct voucher_record *r)
 {
     if (!bytes_eq(later->kind, r->kind)) return false;
     const struct bytes a = name_of_scan(later), b = name_of_scan(r);
+    if (are_of_one_upload(later, r) && paper_name_differs_in_extension(a, b)) return false;
     return paper_name_ends_alike(a, b) && agree_in(later, r, "subject.number") &&
            (bytes_eq(a, b) || agree_in(later, r, "paper"));
 }

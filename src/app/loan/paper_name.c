@@ -72,7 +72,7 @@ static const struct {
     {WORD_COLLECTION,
      WORDS("资料", "材料", "档案", "影像", "图片", "文件", "文件夹", "新建", "归档", "压缩",
            "压缩包", "信贷", "不良", "逾期", "诉讼", "起诉", "证据", "客户", "全部", "批", "批次",
-           "上传", "补传", "导入", "移交", "更正")}};
+           "上传", "补传", "导入", "移交", "更正", "户", "两户", "笔", "两笔")}};
 
 struct word {
     unsigned    kind;
@@ -233,6 +233,34 @@ struct bytes paper_name_without_zip(struct bytes path)
     return has_zip ? bytes_slice(path, end, path.n) : path;
 }
 
+/* Returns the bytes at the front that end a name, such as the 支行 of 青棠支行 or 等三; or 0. */
+static size_t read_end_of_name(struct bytes text)
+{
+    unsigned number;
+    for (const char *const *end = WORDS("支行", "分行", "银行", "经理", "等"); *end != NULL; end++)
+        if (bytes_starts(text, bytes_str(*end)))
+            return strlen(*end) +
+                   read_chinese_number(bytes_slice(text, strlen(*end), text.n), &number);
+    return 0;
+}
+
+/* Whether its unknown words only say whose files these are, as in 王经理 or 张三等两户. */
+static bool names_only_owners(const struct paper_path *path, struct bytes text)
+{
+    bool is_in_name = false;
+    for (size_t n = 0; text.n > 0; text = bytes_slice(text, n, text.n)) {
+        n = read_end_of_name(text);
+        is_in_name &= n == 0;
+        if (n > 0) continue;
+        const struct word word = read_word(path, text);
+        const bool        is_one_character = word.kind < WORD_MARK && word.n == strlen("和");
+        if (is_in_name && word.kind != WORD_UNKNOWN && !is_one_character) return false;
+        is_in_name |= word.kind == WORD_UNKNOWN;
+        n = word.n;
+    }
+    return !is_in_name;
+}
+
 static struct bytes without_extension(struct bytes path)
 {
     size_t at = path.n;
@@ -257,8 +285,9 @@ static struct part take_part(const struct paper_path *path, size_t *end)
     if (is_file && (part.words & (HAS(WORD_COLLECTION) | HAS(WORD_LETTERS))) != 0)
         part.words |= HAS(WORD_UNKNOWN);
     if (is_file) return part;
-    if (bytes_ends(part.text, BYTES_LIT("支行")) || bytes_ends(part.text, BYTES_LIT("分行")))
-        part.words = 0;
+    const bool is_branch =
+        bytes_ends(part.text, BYTES_LIT("支行")) || bytes_ends(part.text, BYTES_LIT("分行"));
+    if (is_branch && names_only_owners(path, part.text)) part.words = 0;
     part.words &= ~(HAS(WORD_ADJUNCT) | HAS(WORD_COLLECTION) | HAS(WORD_LETTERS) | HAS(WORD_CODE));
     return part;
 }
@@ -297,14 +326,15 @@ static enum loan_paper find_implied_paper(unsigned file, unsigned all)
     return is_contract ? LOAN_PAPER_CONTRACT : LOAN_PAPERS;
 }
 
-/* A ZIP, or a folder above the loan's own, may have any name if it only carries the files: it holds
- * all of this loan's, and the `inner` words tell both the loan and the paper. */
+/* A ZIP, or a folder above the loan's own, may be named after anybody if it only carries the files:
+ * it holds all of this loan's, and the `inner` words tell both the loan and the paper. */
 static bool is_mere_carrier(const struct paper_path *path, const struct part *part, unsigned inner,
                             bool is_above_loan)
 {
     const bool holds_all = (size_t)(part->text.p - path->text.p) + path->own_n < path->text.n;
     const bool tells_loan = (inner & (HAS(WORD_CONTRACT_NO) | HAS(WORD_PERSON_NO))) != 0;
     const bool tells_paper = (inner & (ANY_PAPER | HAS(WORD_ANY_CONTRACT))) != 0;
+    if (!names_only_owners(path, part->text)) return false;
     return (part->is_zip || is_above_loan) && holds_all && tells_loan && tells_paper;
 }
 
@@ -386,7 +416,14 @@ static struct bytes cut_to_depth_of(struct bytes path, struct bytes other)
 
 bool paper_name_ends_alike(struct bytes a, struct bytes b)
 {
-    return bytes_eq(cut_to_depth_of(a, b), cut_to_depth_of(b, a));
+    return bytes_eq(without_extension(cut_to_depth_of(a, b)),
+                    without_extension(cut_to_depth_of(b, a)));
+}
+
+bool paper_name_differs_in_extension(struct bytes a, struct bytes b)
+{
+    return paper_name_ends_alike(a, b) &&
+           !bytes_eq(paper_name_without_folders(a), paper_name_without_folders(b));
 }
 
 /* Returns the bytes of the number at the front, in Chinese or in digits of either width. */

@@ -36,7 +36,8 @@ enum gz_err       paper_name_add_stored(const struct paper_path *path, struct bu
 
 struct bytes paper_name_without_zip(struct bytes path);
 struct bytes paper_name_without_folders(struct bytes path);
-/* Whether the two are equal, apart from outer folders that only one of them has. */
+/* Whether the two are equal, apart from extensions and outer folders that only one has. */
 bool         paper_name_ends_alike(struct bytes a, struct bytes b);
+bool         paper_name_differs_in_extension(struct bytes a, struct bytes b); /* but ends alike */
 /* Orders two files of one paper as its pages: 第2页 before 第十页, and 正面 before 反面. */
 int          paper_name_compare(struct bytes a, struct bytes b);

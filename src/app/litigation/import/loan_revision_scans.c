@@ -21,13 +21,14 @@ struct paper_holders {
 };
 /* A scan with what its name, or else a person, says of it. */
 struct scanned_paper {
-    struct import_scan *file;
-    struct bytes        person; /* the number in its name */
-    enum loan_paper     paper;
-    const char         *party; /* a role, a chosen name, or "" */
-    const char         *stored_name;
-    bool                is_chosen;
-    bool                is_party_shared; /* chosen once for all files of this name */
+    struct import_scan       *file;
+    struct bytes              person; /* the number in its name */
+    enum loan_paper           paper;
+    const char               *party; /* a role, a chosen name, or "" */
+    const char               *stored_name;
+    bool                      is_chosen;
+    bool                      is_party_shared; /* chosen once for all files of this name */
+    const struct import_scan *twin;            /* of this upload, with another extension; or NULL */
 };
 
 /* Reads a field of a party, which is either an entry or a stored record. */
@@ -176,20 +177,42 @@ static bool is_reassigned(const struct loan_revision *r, const char *sm3,
     return false;
 }
 
+static void write_digest(const struct import_scan *file, char out[2 * HASH_SIZE + 1])
+{
+    const struct hash digest = hash_of(SUITE_GM, file->content);
+    text_to_hex(BYTES_OF(digest.b), out);
+}
+
+static bool is_in_force(const struct loan_revision *r, const char *sm3, enum loan_paper paper,
+                        const struct paper_holder *h)
+{
+    LOAN_PAPER_EACH(s, r->stored, paper, bytes_str(h->number))
+        if (loan_revision_has_or_had(r, s, "file_sm3", sm3)) return true;
+    return false;
+}
+
+/* A new twin replaces the stored file, which must therefore be stored again beside it. */
+static bool has_new_twin(const struct loan_revision *r, const struct scanned_paper *scan,
+                         const struct paper_holder *h)
+{
+    char sm3[2 * HASH_SIZE + 1];
+    if (scan->twin == NULL) return false;
+    write_digest(scan->twin, sm3);
+    return !is_in_force(r, sm3, scan->paper, h) && !is_reassigned(r, sm3, h);
+}
+
 static enum gz_err add_paper(struct loan_revision *r, const struct scanned_paper *scan,
                              const struct paper_holder *h)
 {
     const enum loan_paper paper = scan->paper;
     const char           *name = scan->stored_name, *before = "";
-    const struct hash     digest = hash_of(SUITE_GM, scan->file->content);
     char                  sm3[2 * HASH_SIZE + 1];
-    text_to_hex(BYTES_OF(digest.b), sm3);
+    write_digest(scan->file, sm3);
     scan->file->is_used = true;
-    LOAN_PAPER_EACH(s, r->stored, paper, bytes_str(h->number)) {
-        if (loan_revision_has_or_had(r, s, "file_sm3", sm3)) return GZ_OK;
+    if (is_in_force(r, sm3, paper, h) && !has_new_twin(r, scan, h)) return GZ_OK;
+    LOAN_PAPER_EACH(s, r->stored, paper, bytes_str(h->number))
         if (paper_name_ends_alike(loan_field_value(r->stored, s, "upload_name"), bytes_str(name)))
             before = "同名的另一文件";
-    }
     const char *label =
         FORMAT("%s%s%s", h->name, h->name[0] != 0 ? "的" : "", loan_paper_labels[paper]);
     if (is_reassigned(r, sm3, h)) {
@@ -247,8 +270,19 @@ static const char *why_unusable(struct loan_revision *r, struct paper_holders al
     return scan->file->content.n == 0 ? "提交时未能对应，没有保存：请再次上传" : NULL;
 }
 
+static const struct import_scan *find_twin(const struct loan_group  *group,
+                                           const struct import_scan *file)
+{
+    POOL_EACH(other, group->scans)
+        if (other->file->content.n > 0 &&
+            paper_name_differs_in_extension(bytes_str(other->file->name), bytes_str(file->name)))
+            return other->file;
+    return NULL;
+}
+
 static enum gz_err add_scan(struct loan_revision *r, struct paper_holders all,
-                            const struct loan_scan *scan, struct paper_path path)
+                            const struct loan_scan *scan, struct paper_path path,
+                            const struct import_scan *twin)
 {
     DEFER(wiped_buf_fini) struct buf stored = {0};
     path.text = bytes_str(scan->file->name);
@@ -256,9 +290,13 @@ static enum gz_err add_scan(struct loan_revision *r, struct paper_holders all,
     path.person = scan->name.person;
     TRY(paper_name_add_stored(&path, &stored));
     const struct paper_name name = paper_name_read(&path);
-    struct scanned_paper    paper = {scan->file, path.person, name.paper, name.role,
+    struct scanned_paper    paper = {scan->file,
+                                     path.person,
+                                     name.paper,
+                                     name.role,
                                      .stored_name =
-                                         pool_copy_string(&r->item->pool, buf_bytes(&stored))};
+                                         pool_copy_string(&r->item->pool, buf_bytes(&stored)),
+                                     .twin = twin};
     if (scan->file->lacks_loan || why_unusable(r, all, scan, &paper) != NULL)
         TRY(apply_choice(scan, &path, &paper));
     const char *cause = why_unusable(r, all, scan, &paper);
@@ -300,7 +338,7 @@ enum gz_err loan_revision_of_scans(struct loan_revision *r, const struct loan_gr
                               .parties_n = all.n};
     POOL_EACH(scan, group->scans) {
         path.own_n = strlen(scan->file->name) - shared_n;
-        TRY(add_scan(r, all, scan, path));
+        TRY(add_scan(r, all, scan, path, find_twin(group, scan->file)));
     }
     return GZ_OK;
 }

@@ -60,6 +60,7 @@ static void a_name_gives_its_contract_person_and_paper(void **state)
         {"HT-1/借款合同/IMG_01.jpg", "HT-1", "", LOAN_PAPER_CONTRACT},
         {"青棠支行.zip/2026年第一批影像/HT-1.pdf", "HT-1", "", LOAN_PAPER_CONTRACT},
         {"HT-12等两户.zip/HT-1个人借款合同（第十二页）.jpg", "HT-1", "", LOAN_PAPER_CONTRACT},
+        {"太和支行影像.zip/HT-1借据.pdf", "HT-1", "", LOAN_PAPER_NOTE},
         {"王经理/HT-1张三/借据JJ-7001.pdf", "HT-1", "", LOAN_PAPER_NOTE},
         {"HT-1/保证合同/孙立峰.pdf", "HT-1", "", LOAN_PAPER_GUARANTEE},
         {"HT-1_抵押合同及登记证明.pdf", "HT-1", "", LOAN_PAPER_SECURITY},
@@ -105,6 +106,10 @@ static void a_doubtful_name_is_not_used(void **state)
                                         "HT-1/配偶/身份证.jpg",
                                         "律师意见/HT-1.pdf",
                                         "律师意见.zip/HT-1.pdf",
+                                        "作废.zip/HT-1借款合同.pdf",
+                                        "作废/HT-1/借款合同.pdf",
+                                        "青棠支行作废.zip/HT-1借款合同.pdf",
+                                        "作废-青棠支行.zip/HT-1借款合同.pdf",
                                         "征信报告/379999198704120115.pdf",
                                         "HT-1/借款合同/379999198704120115.jpg",
                                         "HT-1/IMG_1.jpg",
@@ -155,6 +160,7 @@ static void pages_are_ordered_by_their_names(void **state)
         if (paper_name_compare(bytes_str(pairs[i][0]), bytes_str(pairs[i][1])) >= 0)
             fail_msg("%s", pairs[i][0]);
     assert_true(paper_name_ends_alike(BYTES_LIT("影像/HT-1.pdf"), BYTES_LIT("HT-1.pdf")));
+    assert_true(paper_name_ends_alike(BYTES_LIT("HT-1.jpg"), BYTES_LIT("HT-1.pdf")));
     assert_false(paper_name_ends_alike(BYTES_LIT("甲/1.jpg"), BYTES_LIT("乙/1.jpg")));
 }
 
