@@ -1,5 +1,6 @@
 #include "app/verify/report_fixing.h"
 
+#include "app/loan/loan_paper.h"
 #include "app/verify/known_kinds.h"
 #include "base/beijing.h"
 #include "core/self_signed.h"
@@ -29,6 +30,10 @@ struct fixing report_fixing(const struct verify_report *r)
     if (!r->has_entry || (!is_proven && verify_stated_time(r) == 0)) return f;
     if (is_proven)
         f.fixed = date_in_beijing((struct time){(int64_t)verify_time_shown(r, r->proven_time), 0});
+    /* A paper is older than the binding of its scans, whose certificate does not tell its day. */
+    if (is_record_kind_suit_exhibit(r->entry.kind) &&
+        discloses(r, "title", "\"" LOAN_PAPER_BINDING "\""))
+        return f;
     /* An exhibit that cites no records is an existing document, which staff have uploaded. */
     f.is_made = is_record_kind_suit_exhibit(r->entry.kind) && !discloses(r, "records_n", "\"0\"");
     f.is_imported = discloses(r, "source_system", "\"" IMPORT_SOURCE_SYSTEM "\"");

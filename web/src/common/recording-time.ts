@@ -111,6 +111,10 @@ const dayInBeijing = (ms: number): string | undefined => {
 /** Today's date in Beijing by this device's clock, for pages that have no session. */
 export const todayInBeijing = (): string => dayInBeijing(Date.now())!
 
+/** Whether an exhibit only joins the scans of one paper, which is older than the suit. */
+export const isBindingOfScans = ({ entry, disclosed }: Pick<Report, 'entry' | 'disclosed'>) =>
+  entry?.kind === 'case.exhibit' && disclosed.title === '扫描件合订本'
+
 /**
  * Reads the event date and the recording date from a verified certificate. If the certificate is
  * for a document generated for a lawsuit, that document's source records are marked as not checked.
@@ -121,6 +125,7 @@ export const recordingDatesFromReport = ({
   proven_time,
 }: Report): EvidenceRecordingDates => {
   const fixed = proven_time ? dayInBeijing(proven_time * 1000) : undefined
+  if (isBindingOfScans({ entry, disclosed })) return { fixed }
   if (entry?.kind === 'case.exhibit')
     return { fixed, basis: { records: 0, at_once: 0, days: 0, checked: false } }
   const { occurred_at: at, occurred_on: on } = disclosed

@@ -2,6 +2,7 @@
 import type { Result } from 'verify-core'
 import { computed, ref } from 'vue'
 import {
+  isBindingOfScans,
   timelineDateRange,
   recordingDatesFromReport,
   todayInBeijing,
@@ -101,7 +102,8 @@ const isRecordedLate = (certificate: VerifiedCertificate) =>
 const isExhibitMadeFromRecords = (certificate: VerifiedCertificate) =>
   hasCertificatePassed(certificate) &&
   certificate.report.entry?.kind === 'case.exhibit' &&
-  certificate.report.disclosed.records_n !== '0'
+  certificate.report.disclosed.records_n !== '0' &&
+  !isBindingOfScans(certificate.report)
 const made = computed(() => {
   const n = countRecords(isExhibitMadeFromRecords)
   return n > 0 ? [{ tone: 'warn' as const, says: t.value.severalMade(n) }] : []

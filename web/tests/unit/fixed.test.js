@@ -32,6 +32,18 @@ test('the days of a certificate are those of Beijing', () => {
   expect(recordingDatesFromReport({ disclosed: {}, proven_time })).toEqual({ fixed: '2026-03-02' })
 })
 
+test('bound scans are neither made for the suit nor timely', () => {
+  const occurred_at = '2026-03-02T01:00:00Z'
+  const dates = (title) =>
+    recordingDatesFromReport({
+      entry: { kind: 'case.exhibit' },
+      disclosed: { title, occurred_at },
+      proven_time: Date.parse(occurred_at) / 1000,
+    })
+  expect(describeRecordingDelay(dates('还款明细'))).toContain('为起诉制作')
+  expect(dates('扫描件合订本')).toEqual({ fixed: '2026-03-02' })
+})
+
 test('a record with a day alone is late from the end of that day', () => {
   const recorded_at = '2026-03-02T00:30:00+08:00'
   const report = (occurred_on) => ({

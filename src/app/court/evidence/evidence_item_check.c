@@ -141,6 +141,11 @@ static enum gz_err verify_cited_records(struct evidence_verifier             *g,
     DEFER(json_unref) json_t   *fields = disclosed_fields_json(paper);
     uint64_t                    cited_n = 0;
     (void)!text_to_u64(json_string_member_bytes(fields, "records_n"), UINT64_MAX, &cited_n);
+    const bool is_binding =
+        is_record_kind_suit_exhibit(paper->entry.kind) &&
+        bytes_eq(json_string_member_bytes(fields, "title"), BYTES_LIT(LOAN_PAPER_BINDING));
+    /* Only its scans can show that a binding is more than a paper made for the suit. */
+    item->recording_delay.is_made |= is_binding && item->recording_delay.fixed.year != 0;
     bool is_whole = item->recording_delay.is_made && cited_n == submitted->records_n;
     for (size_t i = 0; i < submitted->records_n; i++) {
         DEFER(verified_certificate_fini) struct verified_certificate c = {0};
@@ -156,8 +161,6 @@ static enum gz_err verify_cited_records(struct evidence_verifier             *g,
     item->recording_delay.basis.is_checked = is_whole;
     for (size_t i = 0; i < submitted->records_n; i++)
         add_cited_record_to_delay_statistics(json_array_get(item->records, i), item);
-    const bool is_binding =
-        bytes_eq(json_string_member_bytes(fields, "title"), BYTES_LIT(LOAN_PAPER_BINDING));
     if (is_binding && is_whole) date_binding_by_its_scans(item);
     return GZ_OK;
 }
