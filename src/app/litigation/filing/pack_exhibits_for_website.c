@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/litigation/draft/scan_binding.h"
 #include "base/refusal.h"
 #include "document/pdf_archive.h"
 #include "document/signature/pdf_signature_find.h"
@@ -77,7 +78,13 @@ static enum gz_err add_merged_exhibit_range(struct exhibit_packer *p, size_t fro
 {
     DEFER(buf_fini) struct buf joined = {0}, whole = {0};
     if (from == until) return GZ_OK;
-    const struct pdf_join_list some = {until - from, p->exhibits->pdfs + from};
+    DEFER(pdf_join_list_fini) struct pdf_join_list some = {0};
+    for (size_t i = from; i < until; i++) {
+        struct buf *pages;
+        size_t      pages_n;
+        TRY(pdf_join_list_add_empty_buffer(&some, &pages));
+        TRY(scan_binding_make_pages(buf_bytes(&p->exhibits->pdfs[i]), pages, &pages_n));
+    }
     TRY(pdf_join_list_merge(&some, &joined));
     TRY(attach_signed_originals(p, from, until, buf_bytes(&joined), &whole));
     if (whole.n > 0) return add_packed_file(p, FILE_WITH_ORIGINALS, buf_bytes(&whole));

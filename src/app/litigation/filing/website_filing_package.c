@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/draft/scan_binding.h"
 #include "app/litigation/filing/document_seal_status.h"
 #include "app/litigation/filing/pack_exhibits_for_website.h"
 #include "app/litigation/filing/upload_slot.h"
@@ -66,6 +67,16 @@ static enum gz_err sort_document_into_upload_field(void *ctx, const char *file_n
                                   pdf);
 }
 
+/* A PDF that cannot be opened is added as it is, so that merging it tells why. */
+static enum gz_err add_identity_pages(struct bytes pdf, struct pdf_join_list *list)
+{
+    DEFER(buf_fini) struct buf pages = {0};
+    size_t                     pages_n;
+    const enum gz_err          e = scan_binding_make_pages(pdf, &pages, &pages_n);
+    if (e == GZ_MEMORY || e == GZ_BUSY) return e;
+    return pdf_join_list_add_copy(list, e == GZ_OK ? buf_bytes(&pages) : pdf);
+}
+
 static enum gz_err add_exhibit_as_pdf(const struct litigation_context *l,
                                       const struct suit_exhibit       *e,
                                       struct pdfs_by_upload_field *all, struct buf *why)
@@ -80,7 +91,7 @@ static enum gz_err add_exhibit_as_pdf(const struct litigation_context *l,
     TRY(drawn);
     const struct bytes pdf = buf_bytes(&page);
     if (bytes_eq(e->kind, BYTES_LIT("identity")))
-        TRY(pdf_join_list_add_copy(&all->by_field[UPLOAD_IDENTITY], pdf));
+        TRY(add_identity_pages(pdf, &all->by_field[UPLOAD_IDENTITY]));
     return pdf_join_list_add_copy(&all->exhibits, pdf);
 }
 

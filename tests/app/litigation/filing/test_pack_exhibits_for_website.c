@@ -9,6 +9,7 @@
 #include "check.h"
 #include "document/pdf_page_count.h"
 #include "document/pdf_surface.h"
+#include "document/recognition/poppler_pdf_tools.h"
 
 enum { MB = 1024 * 1024 };
 
@@ -102,6 +103,37 @@ static void check_refusal(const char *kinds, struct website_file_limits room, co
     assert(got.files.n == 0 && bytes_starts(buf_bytes(&why), bytes_str(said)));
 }
 
+static bool shows_ink(const struct buf *pdf)
+{
+    DEFER(picture_fini) struct picture page = {0};
+    assert_ok(pdf_tool_render_at_size(buf_bytes(pdf), 0, 200, &page));
+    for (size_t i = 0; i < (size_t)page.width * (size_t)page.height; i++)
+        if (page.pixels[i] >> 24 < 100) return true;
+    return false;
+}
+
+/* Only the document's own form says how to draw this value. */
+static void check_value_without_appearance(void)
+{
+    static const char form[] =
+        "%PDF-1.7\n1 0 obj << /Type /Catalog /Pages 2 0 R /AcroForm << /Fields [4 0 R] "
+        "/DA (/Own 90 Tf 0 g) /DR << /Font << /Own << /Type /Font /Subtype /Type1 "
+        "/BaseFont /Helvetica >> >> >> >> >> endobj\n"
+        "2 0 obj << /Type /Pages /Kids [3 0 R] /Count 1 >> endobj\n"
+        "3 0 obj << /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Annots [4 0 R] >> endobj\n"
+        "4 0 obj << /Subtype /Widget /FT /Tx /T (sum) /V (888888) /F 4 "
+        "/Rect [100 300 500 420] >> endobj\ntrailer << /Root 1 0 R /Size 5 >>\n%%EOF\n";
+    DEFER(pdf_join_list_fini) struct pdf_join_list exhibits = {0};
+    DEFER(received_fini) struct received           got = {0};
+    DEFER(buf_fini) struct buf                     why = {0};
+    assert_ok(pdf_join_list_add_copy(&exhibits, bytes_str(form)));
+    make_exhibits("p", &exhibits);
+    assert(shows_ink(&exhibits.pdfs[0]));
+    assert_ok(website_exhibits_pack(&exhibits, (struct website_file_limits){1, MB}, receive_file,
+                                    &got, &why));
+    assert(shows_ink(&got.files.pdfs[0]));
+}
+
 int main(void)
 {
     check_packing("", 5, "");
@@ -111,5 +143,6 @@ int main(void)
     check_packing("psp", 1, "-附件内有签名原件;");
     check_refusal("ps", (struct website_file_limits){5, 100}, "证据 2 带有电子签名");
     check_refusal("pp", (struct website_file_limits){0, MB}, "证据材料过大");
+    check_value_without_appearance();
     return 0;
 }
