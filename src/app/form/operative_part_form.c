@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "app/form/unstated_priority.h"
 #include "app/operative_part_fields.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
@@ -139,6 +140,10 @@ static void declare_defendant_fields(struct form                                
 /* The offered form requires each verdict, and a released request may lack it. */
 static void declare_collateral_fields(struct form *form, const struct operative_part_form *f)
 {
+    const bool        is_agreed = f->document_kind == DECIDED_BY_SETTLEMENT;
+    const char *const labels[] = {priority_labels[false], priority_labels[true],
+                                  is_agreed ? PRIORITY_UNSTATED : NULL, NULL};
+    const char *const hint = is_agreed ? NULL : "文书未写明的，请选“不予支持”。";
     for (size_t i = 0; i < f->collateral.n; i++) {
         DEFER(json_unref) json_t *label = json_sprintf("%s的优先受偿权", f->collateral.all[i]);
         const struct party_form_field_key field = operative_part_form_key("priority", (int)i + 1);
@@ -147,8 +152,8 @@ static void declare_collateral_fields(struct form *form, const struct operative_
             declare_choice_field(form,
                                  (struct form_field){field.key, json_string_value(label),
                                                      .is_optional = form->body != NULL,
-                                                     .hint = "文书未写明的，请选“不予支持”。"},
-                                 priority_labels, f->initial_values);
+                                                     .hint = hint},
+                                 labels, f->initial_values);
     }
     if (f->collateral.n > 0) declare_section(form, f, SECTION_COLLATERAL);
 }

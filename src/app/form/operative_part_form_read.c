@@ -2,6 +2,7 @@
  * checks that the fields agree with each other. */
 #include "app/form/interest_period_form.h"
 #include "app/form/operative_part_form.h"
+#include "app/form/unstated_priority.h"
 #include "app/operative_part_fields.h"
 #include "base/wiped_buf.h"
 #include "host/json_type_conversions.h"
@@ -214,7 +215,8 @@ static void read_priorities(struct operative_part_form_reader *r)
     for (int item = 1; (size_t)item <= r->definition->collateral.n; item++) {
         const char *label = form_field_text(r, operative_part_form_key("priority", item).key);
         const struct collateral_priority one = {item, strcmp(label, priority_labels[true]) == 0};
-        if (label[0] != 0) POOL_APPEND(r->pool, r->part.priorities, &one);
+        if (label[0] != 0 && strcmp(label, PRIORITY_UNSTATED) != 0)
+            POOL_APPEND(r->pool, r->part.priorities, &one);
     }
 }
 

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "app/form/interest_period_form.h"
+#include "app/form/unstated_priority.h"
 #include "base/text.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -154,6 +155,15 @@ static bool is_probably_zero(const struct paper_form *f, const struct paper_fiel
     return (f->reading->sums_without_figure >> field->rule->source & 1) != 0;
 }
 
+static void propose_unstated_priorities(const struct paper_form *f, json_t *known)
+{
+    if (f->form->document_kind != DECIDED_BY_SETTLEMENT) return;
+    for (int item = 1; (size_t)item <= f->form->collateral.n; item++)
+        if (decision_reading_value(f->reading, READ_PRIORITY, item).state == READING_SILENT)
+            (void)json_object_set_new(known, operative_part_form_key("priority", item).key,
+                                      json_string(PRIORITY_UNSTATED));
+}
+
 static json_t *propose_from_paper(const struct paper_form *f, struct memory_pool *pool)
 {
     const struct operative_part p = paper_form_read_part(f, pool);
@@ -166,6 +176,7 @@ static json_t *propose_from_paper(const struct paper_form *f, struct memory_pool
         if (field.read.state == READING_EMPTY && !is_probably_zero(f, &field)) continue;
         if (json_object_set(known, key, answer) != 0) return NULL;
     }
+    propose_unstated_priorities(f, known);
     if (is_known(f, READ_PERIODS)) interest_period_form_prefill_undated(&p, known);
     if (decision_reading_value(f->reading, READ_DAY_BASE, 0).state == READING_STATED)
         return json_incref(known);

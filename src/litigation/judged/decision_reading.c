@@ -75,6 +75,14 @@ static void read_orders(struct orders_reader *r)
     fee_reading_add(r);
 }
 
+/* A judgment's silence refuses a priority, and a settlement's leaves it as it is. */
+static bool decides_on_priority(const struct decision_reading *reading, int item)
+{
+    const enum reading_state state = decision_reading_value(reading, READ_PRIORITY, item).state;
+    return reading->part.document_kind == DECIDED_BY_SETTLEMENT ? state == READING_STATED
+                                                                : state != READING_EMPTY;
+}
+
 /* Keeps the rows that were read. A defendant whom wholly read orders do not name is not liable. */
 static void drop_empty_rows(struct decision_reading *out)
 {
@@ -88,8 +96,7 @@ static void drop_empty_rows(struct decision_reading *out)
     p->liable.n = n;
     n = 0;
     POOL_EACH(priority, p->priorities)
-        if (decision_reading_value(out, READ_PRIORITY, priority->item).state != READING_EMPTY)
-            p->priorities.all[n++] = *priority;
+        if (decides_on_priority(out, priority->item)) p->priorities.all[n++] = *priority;
     p->priorities.n = n;
 }
 

@@ -114,10 +114,18 @@ static int32_t stated_first_day(const struct period_maker *m, const struct order
     return day <= counted ? NO_DAY : day == counted + 1 ? 0 : day;
 }
 
+/* 某日以后 may or may not include that day. Only a last day next to it tells. */
+static bool has_doubtful_first_day(const struct period_maker *m, const struct orders_phrase *from)
+{
+    if (from->meaning != PHRASE_AFTER || !orders_phrase_has(from, U"后")) return false;
+    return stated_first_day(m, from) != 0 && day_of(from) != m->r->out->part.deducted_until;
+}
+
 static int32_t first_day_of_first_period(const struct period_maker *m,
                                          const struct interest_run *run)
 {
-    if (run->slots[RUN_FROM] != NULL) return stated_first_day(m, run->slots[RUN_FROM]);
+    const struct orders_phrase *from = run->slots[RUN_FROM];
+    if (from != NULL) return has_doubtful_first_day(m, from) ? NO_DAY : stated_first_day(m, from);
     if (m->periods.n > 0) return m->periods.n == 1 ? m->periods.all->from : NO_DAY;
     if ((m->r->awarded & INTEREST_NAMES) != 0) return m->r->out->part.counted_until ? 0 : NO_DAY;
     const struct orders_phrase *rate = run->slots[RUN_RATE];
@@ -140,6 +148,7 @@ static int32_t first_day(const struct period_maker *m, const struct interest_run
     const int32_t day = stated_first_day(m, from);
     if (has_own_base && day == before->from) return day;
     if (last != NO_DAY) return day == last + 1 ? day : NO_DAY;
+    if (has_doubtful_first_day(m, from)) return NO_DAY;
     /* A predecessor that runs until payment does not end here. */
     return day > before->from && run[-1].slots[RUN_UNTIL] == NULL ? day : NO_DAY;
 }

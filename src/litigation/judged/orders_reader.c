@@ -171,8 +171,22 @@ static bool may_award_costs(const struct orders_phrase *phrase)
     return !phrase->is_placed && phrase->topic != TOPIC_FEE && orders_phrase_has(phrase, U"费|损");
 }
 
-/* If every figure has found its sum, an unread sentence gives the other sums none. */
-static unsigned find_sums_without_figure(const struct orders_reader *r)
+/* 其后罚息 and 自某日起的罚息 run on, while 罚息以系统记载为准 may be a sum. */
+static bool names_later_interest(const struct orders_reader *r, const struct orders_phrase *name)
+{
+    bool has_start = false;
+    POOL_EACH(phrase, r->phrases) {
+        if (phrase->clause != name->clause) continue;
+        if (phrase->meaning == PHRASE_UNTIL) return false;
+        has_start |= phrase->meaning == PHRASE_FROM || phrase->meaning == PHRASE_AFTER ||
+                     phrase->meaning == PHRASE_THEREAFTER;
+    }
+    return has_start;
+}
+
+/* If every figure has found its sum, an unread sentence gives none to a sum that it does not name.
+ */
+static unsigned find_sums_without_figure(const struct orders_reader *r, const bool *is_unread)
 {
     unsigned names = NAMES(READ_PENALTY) | NAMES(READ_COMPOUND) | NAMES(READ_COSTS);
     if (r->awarded == 0 || !reaches_end(r, READ_PRINCIPAL)) return 0;
@@ -183,6 +197,9 @@ static unsigned find_sums_without_figure(const struct orders_reader *r)
     POOL_EACH(phrase, r->phrases) {
         if (is_unplaced_figure(r, phrase)) return 0;
         if (may_award_costs(phrase)) names &= ~NAMES(READ_COSTS);
+        if (phrase->meaning == PHRASE_SUM_NAME && is_unread[phrase->sentence] &&
+            !names_later_interest(r, phrase))
+            names &= ~sums_reading_names(phrase);
     }
     return names & ~r->awarded;
 }
@@ -219,6 +236,6 @@ void orders_reader_finish(struct orders_reader *r)
             if (is_silent(r, field, number, is_unread))
                 POOL_APPEND(r->pool, r->out->values, &value);
         }
-    r->out->sums_without_figure = find_sums_without_figure(r);
+    r->out->sums_without_figure = find_sums_without_figure(r, is_unread);
     list_unread(r, is_unread);
 }

@@ -51,6 +51,7 @@ struct desk {
     struct buf                 why;
     json_t                    *known, *body, *page;
     bool                       has_house; /* The claim has this collateral. */
+    bool                       is_settled;
 };
 
 static void desk_fini(struct desk *d)
@@ -67,10 +68,11 @@ static void open_form(struct desk *d, const char *orders, const struct form_fiel
 {
     DEFER(form_fini) struct form form = {0};
     char                         text[2048];
+    const char                  *lead = d->is_settled ? "协议如下：\n" : "判决如下：\n";
     (void)snprintf(text, sizeof text,
-                   "民事判决书\n（2026）鲁9902民初1号\n原告：示范银行。\n%s%s\n如不服本判决，"
+                   "民事%s\n（2026）鲁9902民初1号\n原告：示范银行。\n%s%s\n如不服本判决，"
                    "可以上诉。\n\f",
-                   orders[0] == 0 ? "" : "判决如下：\n", orders);
+                   d->is_settled ? "调解书" : "判决书", orders[0] == 0 ? "" : lead, orders);
     static const char  *house = "云汀市槐安路8号房屋";
     struct reading_case suit = names;
     suit.collateral = &(struct reading_collateral){.name = house};
@@ -78,6 +80,7 @@ static void open_form(struct desk *d, const char *orders, const struct form_fiel
     assert_ok(decision_reading_make(bytes_str(text), &suit, &d->pool, &d->reading));
     d->definition = (struct operative_part_form){
         DECIDED_BY_JUDGMENT, 20804, 360, true, fees, .defendants = {defendants, 2}};
+    if (d->is_settled) d->definition.document_kind = DECIDED_BY_SETTLEMENT;
     d->definition.collateral = (struct collateral_names){&house, d->has_house};
     d->paper.form = &d->definition;
     d->paper.reading = &d->reading;
@@ -414,6 +417,17 @@ static void an_unread_security_needs_an_answer(void **state)
     assert_confirmed(&silent, "{" ASKED "}", 0);
 }
 
+static void a_silent_settlement_refuses_no_security(void **state)
+{
+    DEFER(desk_fini) struct desk d = {.has_house = true, .is_settled = true};
+    (void)state;
+    open_form(&d, "被告林晓岚于2026年12月30日前归还原告本金240000元。" FEE, bank_fees);
+    assert_has(d.known, "{'priority.1':'未写明'}");
+    assert_confirmed(&d, "{" ASKED ",'counted_until':'2026-03-02','on_default':'其余各期一并到期'}",
+                     0);
+    assert_int_equal(d.part.priorities.n, 0);
+}
+
 static void each_unread_field_whose_blank_would_decide_needs_an_answer(void **state)
 {
     static const char *const answers[][2] = {
@@ -518,6 +532,7 @@ int main(void)
         cmocka_unit_test(an_unread_limit_of_two_sureties_is_not_given_to_each_unasked),
         cmocka_unit_test(a_liability_beyond_the_claim_needs_a_reason),
         cmocka_unit_test(an_unread_security_needs_an_answer),
+        cmocka_unit_test(a_silent_settlement_refuses_no_security),
         cmocka_unit_test(each_unread_field_whose_blank_would_decide_needs_an_answer),
         cmocka_unit_test(sums_without_a_figure_are_proposed_as_zero),
         cmocka_unit_test(the_bearers_of_no_fee_contradict_nothing),

@@ -378,7 +378,13 @@ static void zero_is_not_proposed_for_a_sum_that_unread_words_may_award(void **st
         const char        *orders;
         enum reading_field field;
         bool               is_zero;
-    } rows[] = {{"，罚息以银行系统记载为准。" FEE, READ_PENALTY, true},
+    } rows[] = {{"，罚息以银行系统记载为准。" FEE, READ_PENALTY, false},
+                {"及罚息、复利（具体见银行系统）。" FEE, READ_COMPOUND, false},
+                {"。罚息据实结算。" FEE, READ_PENALTY, false},
+                {"，自2026年1月2日至2026年3月2日的罚息以系统为准。" FEE, READ_PENALTY, false},
+                {"，其后罚息按合同约定据实计算。" FEE, READ_PENALTY, true},
+                {"，自2026年3月3日起的罚息据实计算。" FEE, READ_PENALTY, true},
+                {"，罚息以银行系统记载为准。" FEE, READ_COMPOUND, true},
                 {"，罚息以银行系统记载为准。" FEE, READ_COSTS, true},
                 {"，罚息：3195。" FEE, READ_PENALTY, false},
                 {"，罚息为人民币3195。" FEE, READ_PENALTY, false},
@@ -420,6 +426,16 @@ static void interest_after_the_day_that_follows_the_sums_has_no_gap(void **state
     expect(SUMS "，2026年3月2日之后的利息按年利率5.4%计算。" FEE, "periods=[0,年利率5.4%]", false);
     expect(SUMS "，自2026年3月3日次日起按年利率5.4%计算利息。" FEE,
            "periods=[2026-03-04,年利率5.4%]", false);
+}
+
+static void interest_after_another_day_has_no_certain_first_day(void **state)
+{
+    (void)state;
+    expect(PRINCIPAL "及2026年3月3日以后的利息，按年利率5.4%计算至还清之日。" FEE, "periods=?",
+           false);
+    expect(PRINCIPAL "、利息930元，2026年3月3日以后的利息按年利率5.4%计算。" FEE, "periods=?",
+           false);
+    expect(SUMS "，2026年3月9日之后的利息按年利率5.4%计算。" FEE, "periods=?", false);
 }
 
 static void a_settlement_with_one_day_is_read_and_a_schedule_is_not(void **state)
@@ -602,6 +618,7 @@ int main(void)
         cmocka_unit_test(zero_is_not_proposed_for_a_sum_that_unread_words_may_award),
         cmocka_unit_test(a_security_for_the_fee_too_is_not_refused_by_silence),
         cmocka_unit_test(interest_after_the_day_that_follows_the_sums_has_no_gap),
+        cmocka_unit_test(interest_after_another_day_has_no_certain_first_day),
         cmocka_unit_test(a_settlement_with_one_day_is_read_and_a_schedule_is_not),
         cmocka_unit_test(values_and_unread_sentences_have_their_words),
         cmocka_unit_test(other_papers_give_no_sums),

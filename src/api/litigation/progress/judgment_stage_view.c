@@ -4,6 +4,7 @@
 
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "app/litigation/judged/open_priorities.h"
+#include "app/litigation/judged/uncompared_award.h"
 #include "app/litigation/history/agreed_repayment_plan.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/paper_doubts.h"
@@ -96,7 +97,10 @@ static void add_rows_for_collateral(const struct filed_claim    *claim,
         if (open_priorities_include(claim, part, (int)i + 1))
             post_judgment_stage_add_labelled_row(
                 stage, "优先受偿",
-                json_sprintf("%s：未登记，请对照文书更正登记", claim->collateral.all[i]));
+                json_sprintf("%s：%s", claim->collateral.all[i],
+                             part->document_kind == DECIDED_BY_SETTLEMENT
+                                 ? "调解书未写明或未登记，不等于放弃"
+                                 : "未登记，请对照文书更正登记"));
     if (part->is_collateral_first)
         json_array_append_new(stage->facts,
                               json_pack("{s:s, s:s, s:b}", "name", "实现担保的顺序", "says",
@@ -304,8 +308,15 @@ static void offer_judgment_entry_actions(const struct post_judgment_context *o,
         add_button_to_enter_operative_part(o, DECIDED_BY_SETTLEMENT, is_agreed, stage);
 }
 
+static bool is_uncompared_judgment(const struct judgment_debt_summary *debt)
+{
+    return debt->decision_kind != DECIDED_BY_SETTLEMENT && !debt->claim.lacks_complaint &&
+           uncompared_award_exists(&debt->claim, debt->operative_part);
+}
+
 static bool is_granted_in_full(const struct judgment_debt_summary *debt)
 {
+    if (is_uncompared_judgment(debt)) return false;
     return debt->decision_kind != DECIDED_BY_SETTLEMENT && !debt->is_less_than_claimed &&
            !debt->claim.has_unread_amendment && !debt->claim.lacks_complaint;
 }
@@ -473,7 +484,8 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
         unknown_days_lack_time_to_pay(o->suit.history, o->suit.reference) && !debt->is_paid;
     const struct decision_shelf shelf = decided_suit_shelf(&o->suit);
     const bool is_unshown_win = is_granted_in_full(debt) && !paper_doubts_are_none(&shelf, entry);
-    const bool is_in_doubt = suit_judgment_is_in_doubt(debt->suit) || lacks_days || is_unshown_win;
+    const bool is_in_doubt = suit_judgment_is_in_doubt(debt->suit) || lacks_days ||
+                             is_unshown_win || is_uncompared_judgment(debt);
     post_judgment_stage_set_status(
         stage, is_less || is_twice || is_due || differs || is_in_doubt ? "warn" : "ok",
         is_due ? "法院判项有变更" : judgment_outcome_label(debt),
@@ -488,6 +500,10 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
         post_judgment_stage_add_text(
             stage, json_string("法院已退还诉讼费，但判项仍登记为全部由被告向本行支付。"
                                "已退还部分不能再向被告主张：请更正判项中的诉讼费。"));
+    if (is_uncompared_judgment(debt) &&
+        uncompared_award_lacks_service(&debt->claim, debt->operative_part))
+        post_judgment_stage_add_text(
+            stage, json_string("起诉状副本的送达日不详，无法核对罚息的起算日：请登记送达。"));
     if (lacks_days)
         post_judgment_stage_add_text(
             stage, json_sprintf("履行期限不详：%s",

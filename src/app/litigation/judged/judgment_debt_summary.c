@@ -6,6 +6,8 @@
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/judged/court_settlement_from_plan.h"
+#include "app/litigation/judged/open_priorities.h"
+#include "app/litigation/judged/uncompared_award.h"
 #include "base/wiped_buf.h"
 #include "litigation/security_wording.h"
 
@@ -205,7 +207,7 @@ static bool awards_less_than_claimed(const struct judgment_debt_summary *d,
 {
     const struct operative_part *sent = court_operative_part_if_ready(d->suit);
     if ((sent != NULL && sent->dismisses_rest) || p->is_collateral_first || p->own_fee > 0 ||
-        filed_claim_loses_priority(&d->claim, p))
+        open_priorities_leave_refusal(&d->claim, p))
         return true;
     if (p->is_limit_shared) return true;
     if (lacks_a_defendant(&d->claim, p) || lacks_interest_up_to_cutoff(&d->claim, p)) return true;
@@ -248,7 +250,7 @@ const struct operative_part *judgment_debt_summary_full_win(const struct judgmen
     if (d->claim.has_unread_amendment || d->claim.has_own_claims) return NULL;
     if (p->days_to_pay > USUAL_DAYS_TO_PAY_MAX || has_worded_orders(&d->claim, p->other))
         return NULL;
-    return awards_less_than_claimed(d, p) ? NULL : p;
+    return awards_less_than_claimed(d, p) || uncompared_award_exists(&d->claim, p) ? NULL : p;
 }
 
 /* Without a balance, the sum itself needs the day. */

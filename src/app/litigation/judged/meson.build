@@ -11,4 +11,5 @@ app_sources += files(
   'court_settlement_from_plan.c',
   'parse_operative_part_form.c',
   'print_recovered_payments.c',
+  'uncompared_award.c',
 )

@@ -7,3 +7,6 @@
 /* `item` counts from 1, in the order of the complaint. */
 bool open_priorities_include(const struct filed_claim *claim, const struct operative_part *p,
                              int item);
+bool open_priorities_exist(const struct filed_claim *claim, const struct operative_part *p);
+/* Whether the part refuses a priority, which an open one is not. */
+bool open_priorities_leave_refusal(const struct filed_claim *claim, const struct operative_part *p);

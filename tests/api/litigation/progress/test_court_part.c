@@ -272,7 +272,7 @@ static void what_the_court_refuses_is_not_green_and_not_enforced(void **state)
          "担保物为房屋、货车", "原告就"},
         {JOINT PRIORITIES(true) ",'other':'原告对租金亦优先受偿'}", "全部支持",
          "优先受偿；准予受偿的担保物为房屋", "申请人在"},
-        {JOINT "'other':''}", "部分支持", "连带", "优先"},
+        {JOINT "'other':''}", "判项已登记", "连带", "优先"},
         {JOINT PRIORITIES(true) ",'collateral_first':true}", "部分支持",
          "担保物清偿后仍不足的部分承担连带", "债务承担连带"},
         {SECURED("'part':'none'") PRIORITIES(true) "}", "部分支持", "房屋中林晓岚享有的份额、货车",
@@ -382,6 +382,37 @@ static void a_security_without_an_answer_is_shown_as_unknown(void **state)
     DEFER(judged_desk_fini) struct judged_desk d = open_secured(state);
     take_step(&d, enter_judgment, "{'fee':'0','other':'','priority.1':'支持'}");
     assert_stage_has(&d, "货车：未登记");
+    assert_stage_has(&d, "\"state\":\"判项已登记\"");
+    assert_false(d.debt.is_less_than_claimed);
+}
+
+static const char *tone_if_service_is_unknown(struct judged_desk *d)
+{
+    DEFER(json_unref) json_t *stages = json_array();
+    read_debt(d);
+    d->debt.claim.penalty_from = LOAN_NEVER;
+    d->debt.claim.lowest_rate = 43500 * (int64_t)PPM;
+    assert_ok(post_judgment_append_stages(
+        &(struct post_judgment_context){suit_of(d), &(struct loan_deadlines){.history = d->history},
+                                        &d->officer, litigation_of(d).db},
+        stages));
+    const json_t *stage = json_array_get(stages, json_array_size(stages) - 1);
+    const bool    is_full = json_member_is(stage, "state", "全部支持");
+    assert_int_equal(judgment_debt_summary_full_win(&d->debt) != NULL, is_full);
+    assert_int_equal(json_member_is(stage, "tone", "ok"), is_full);
+    return is_full ? "ok" : "warn";
+}
+
+static void a_late_penalty_is_no_full_win_while_the_service_is_unknown(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    confirm(&d, 10, "{'text_compared':true}");
+    take_step(&d, enter_judgment, "{}");
+    assert_string_equal(tone_if_service_is_unknown(&d), "ok");
+    /* The sums go on for two months, with more than the contract's interest. */
+    confirm(&d, 11, "{'text_compared':true,'counted_until':'2026-11-30','penalty':'8400.00'}");
+    take_step(&d, enter_judgment, "{'replaces':true}");
+    assert_string_equal(tone_if_service_is_unknown(&d), "warn");
 }
 
 static void words_on_one_of_two_securities_do_not_answer_for_the_other(void **state)
@@ -686,6 +717,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_correction_puts_the_waived_appeal_in_doubt),
         INSTALLED_TEST(the_officer_enters_a_refused_priority_by_hand),
         INSTALLED_TEST(a_security_without_an_answer_is_shown_as_unknown),
+        INSTALLED_TEST(a_late_penalty_is_no_full_win_while_the_service_is_unknown),
         INSTALLED_TEST(words_on_one_of_two_securities_do_not_answer_for_the_other),
         INSTALLED_TEST(a_settlement_has_an_answer_for_each_security),
         INSTALLED_TEST(further_orders_stay_with_the_entry_and_nothing_is_green),

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/form/unstated_priority.h"
 #include "app/litigation/judged/open_priorities.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -14,8 +15,11 @@ static json_t *question_key(const struct motion_builder *loan, int item)
 enum gz_err enforcement_securities_ask(struct motion_builder *d, const struct motion_builder *loan)
 {
     const struct collateral_names claimed = loan->debt.claim.collateral;
-    const struct form_choice      verdicts[] = {
-             {priority_labels[true], NULL}, {priority_labels[false], NULL}, {0}};
+    const bool                    is_agreed = loan->debt.decision_kind == DECIDED_BY_SETTLEMENT;
+    const struct form_choice      verdicts[] = {{priority_labels[true], NULL},
+                                                {priority_labels[false], NULL},
+                                                {is_agreed ? PRIORITY_UNSTATED : NULL, NULL},
+                                                {0}};
     for (int item = 1; (size_t)item <= claimed.n; item++) {
         if (!open_priorities_include(&loan->debt.claim, loan->debt.operative_part, item)) continue;
         DEFER(json_unref) json_t *key = question_key(loan, item);
@@ -27,7 +31,8 @@ enum gz_err enforcement_securities_ask(struct motion_builder *d, const struct mo
             TYPED_CHOICE,
             .is_optional = d->answers != NULL,
             .choices = verdicts,
-            .hint = "判项未登记此项，请对照文书选择。文书未写明的，请选“不予支持”。"};
+            .hint = is_agreed ? "请对照调解书选择。未写明的，不能凭调解书申请优先受偿。"
+                              : "判项未登记此项，请对照文书选择。文书未写明的，请选“不予支持”。"};
         TRY(motion_add_form_field(d, &field, NULL));
     }
     return GZ_OK;
@@ -46,12 +51,13 @@ void enforcement_securities_apply(struct motion_builder *d, struct memory_pool *
         DEFER(json_unref) json_t *key = question_key(d, item);
         pool->has_failed |= key == NULL;
         const char *answer = key == NULL ? "" : json_member_str(d->values, json_string_value(key));
+        const bool  has_verdict = answer[0] != 0 && strcmp(answer, PRIORITY_UNSTATED) != 0;
         const struct collateral_priority stated = {item,
                                                    strcmp(answer, priority_labels[true]) == 0};
-        if (answer[0] != 0) POOL_APPEND(pool, out->priorities, &stated);
+        if (has_verdict) POOL_APPEND(pool, out->priorities, &stated);
         motion_add_reviewer_warning(
             d, json_sprintf("判项未登记%s的优先受偿权，%s：请对照文书核对。", claimed.all[item - 1],
-                            answer[0] == 0      ? "申请书未列入"
+                            !has_verdict        ? "申请书未列入"
                             : stated.is_granted ? "经办人确认文书支持，申请书已列入"
                                                 : "经办人确认文书不予支持，申请书未列入"));
     }
