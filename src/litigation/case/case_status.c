@@ -130,6 +130,8 @@ static enum suit_substage suit_substage_shown_to_bank(const struct case_status_k
     if (stage == STAGE_ENFORCING && bank->milestones.enforcement == ENFORCEMENT_PAID)
         return DETAIL_AWAITING_MONEY;
     if (stage == STAGE_PAID && bank->omits_delay) return DETAIL_RESERVED;
+    if ((stage == STAGE_PAYING || stage == STAGE_SETTLEMENT) && bank->lacks_pay_by)
+        return DETAIL_LACKS_PAY_BY;
     const bool is_before_decision = stage >= STAGE_RECEIVED && stage <= STAGE_HEARD;
     return bank->is_court_fee_in_transit && is_before_decision ? DETAIL_FEE_SENT : DETAIL_NONE;
 }

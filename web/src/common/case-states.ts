@@ -81,11 +81,8 @@ export const suitStateBadge = (suit: {
   progress?: CaseStage
   is_changed?: boolean
   is_at_counter?: boolean
-  owed?: { lacks_pay_by?: boolean }
 }): { word: string; tone: Tone } | undefined => {
   if (suit.state === 'dropped') return undefined
-  if (suit.owed?.lacks_pay_by && /^(paying|settlement)$/.test(suit.progress?.code ?? ''))
-    return { word: '履行期限不详', tone: 'warn' }
   if (suit.progress && (suit.progress.detail || !BEFORE_NUMBER.includes(suit.progress.code)))
     return caseStageBadge(suit.progress)
   if (suit.is_at_counter) return { word: '已提交法院', tone: 'info' }

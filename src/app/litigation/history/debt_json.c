@@ -165,16 +165,10 @@ static json_t *debt_summary_json(const struct loan_history *h, const struct loan
         json_true_or_omitted(d->is_written_off));
 }
 
-static bool lacks_pay_by(const struct loan_debt *d)
-{
-    return d->is_in_force && d->sums.total > 0 && loan_debt_latest_pay_by(d).year == 0;
-}
-
 json_t *debt_brief_json(const struct loan_history *h, const char *suit, struct date day)
 {
     const struct loan_debt d = get_debt_or_unknown_on_error(h, suit, day);
     json_t                *owed = debt_summary_json(h, &d, day);
-    json_object_set_new(owed, "lacks_pay_by", json_true_or_omitted(lacks_pay_by(&d)));
     if (suit != NULL && omitted_delay_is_statutory(loan_history_suit_by_reference(h, suit), &d))
         json_object_set_new(owed, "omits_delay", json_true());
     if (suit != NULL && omitted_delay_lacks_rate(loan_history_suit_by_reference(h, suit)))
@@ -263,7 +257,6 @@ json_t *debt_full_json(const struct loan_history *h, const char *suit, struct da
     const struct loan_debt     d = get_debt_or_unknown_on_error(h, suit, day);
     DEFER(json_unref) json_t  *owed = debt_summary_json(h, &d, day);
     if (explain_debt(h, &d, &explanation) != GZ_OK) return NULL;
-    json_object_set_new(owed, "lacks_pay_by", json_true_or_omitted(lacks_pay_by(&d)));
     json_object_set_new(owed, "remainder", debt_remainder_json(find_open_remainder(h, suit)));
     json_t *more = json_pack("{s:o, s:s%, s:o*}", "parts", debt_breakdown_json(&d), "says",
                              (const char *)explanation.p, explanation.n, "principal",

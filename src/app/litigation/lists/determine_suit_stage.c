@@ -97,6 +97,7 @@ static enum gz_err add_judgment_debt_status_to_case_status(const struct loan_his
     facts->milestones.is_in_force = debt.is_in_force;
     facts->milestones.is_on_appeal &= !debt.is_in_force;
     facts->pay_by = debt.awaits_nightly_files ? day : loan_debt_latest_pay_by(&debt);
+    facts->lacks_pay_by = debt.is_in_force && facts->pay_by.year == 0;
     facts->is_claim_sold = debt.is_all_sold;
     if (debt.is_enforced_with_shortfall)
         facts->debt =

@@ -242,7 +242,8 @@ bool cached_suit_update_stage(struct cached_suit *s, const struct case_status_kn
     {PROGRESS(code, words, tone, ""),                                                              \
      PROGRESS(code, words, tone, DETAIL("awaiting_money", DETAIL_AWAITING_MONEY_WORDS)),           \
      PROGRESS(code, words, tone, DETAIL("fee_sent", DETAIL_FEE_SENT_WORDS)),                       \
-     PROGRESS(code, words, "warn", DETAIL("delay_reserved", DETAIL_RESERVED_WORDS))},
+     PROGRESS(code, words, "warn", DETAIL("delay_reserved", DETAIL_RESERVED_WORDS)),               \
+     PROGRESS(code, words, "warn", DETAIL("lacks_pay_by", DETAIL_LACKS_PAY_BY_WORDS))},
     static const char *const members[][STAGE_DETAILS_N] = {SUIT_STAGES(PROGRESS_MEMBERS)};
     const char *const        before = s->progress;
     const struct case_status at = suit_stage_from_facts(

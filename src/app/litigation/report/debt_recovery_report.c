@@ -129,6 +129,13 @@ static void add_long_event_to_months(struct report_accumulator                 *
         accumulate_recovery_figures(f, span, &x->out->year_so_far);
 }
 
+/* A detail that several stages can have gets one line. */
+static enum suit_stage stage_of_line(const struct suit_figures *suit)
+{
+    if (suit->detail == DETAIL_LACKS_PAY_BY) return STAGE_PAYING;
+    return suit->detail == DETAIL_FEE_SENT ? STAGE_FEE : suit->stage;
+}
+
 static enum gz_err add_event_to_report(void *ctx, const struct debt_recovery_event *e)
 {
     struct report_accumulator                *x = ctx;
@@ -137,9 +144,7 @@ static enum gz_err add_event_to_report(void *ctx, const struct debt_recovery_eve
     const struct debt_recovery_report_figures f = report_figures_of_recovery_event(e);
     accumulate_recovery_figures(&f, spans, &x->out->total);
     if (e->kind == RECOVERY_OF_OPEN_SUIT)
-        accumulate_recovery_figures(
-            &f, spans,
-            &x->stages[suit->detail == DETAIL_FEE_SENT ? STAGE_FEE : suit->stage][suit->detail]);
+        accumulate_recovery_figures(&f, spans, &x->stages[stage_of_line(suit)][suit->detail]);
     if (spans_several_days(e)) add_long_event_to_months(x, e, &f);
     if ((spans & 1u << SPAN_UNTIL) != 0) {
         const int month =

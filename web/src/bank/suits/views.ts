@@ -127,7 +127,7 @@ export const VIEWS: ListView[] = [
     key: 'settlement',
     name: '和解',
     isFilter: true,
-    has: (row) => row.settlement || row.stage === 'settlement',
+    has: (row) => row.settlement || row.suit?.progress?.code === 'settlement',
     heading: (_, { settlement }) => [settlement?.title, settlement?.context],
     lines: ({ settlement: one, court }) =>
       one ? [join(one.state, one.says), one.next] : ['已出调解书', court],
