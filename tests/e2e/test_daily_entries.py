@@ -73,6 +73,25 @@ def check_receipts(bank):
           == {"on": "2026-12-11", "what": "收到还款"}, rows)
 
 
+def check_equal_receipts(bank):
+    typed, booked, other = bank.import_cases(*(case(n, ENFORCED) for n in (51, 52, 53)))
+    receive(bank, typed, "石青禾", "5000", voucher_no="HX1")
+    said = receive(bank, typed, "法院划转", "5000", on="2026-12-12")
+    check("a court's transfer after a debtor's equal payment is other money",
+          owed(bank, typed) == "93000.00", (said, owed(bank, typed)))
+    check("unless it has the same number",
+          receive(bank, typed, "法院划转", "5000", on="2026-12-14", voucher_no="HX1")[0] == 409)
+    for suit, contract, answer, left in ((booked, "AJ-52", "同一笔", "98000.00"),
+                                         (other, "AJ-53", "另一笔", "93000.00")):
+        bank.officer.must_send(f"loans/{bank.officer.must_send(f'suits/{suit}')['id']}/events", {
+            "act": "add", "what": "loan.repayment", "note_no": contract, "split": "按合同顺序",
+            "occurred_at": "2026-12-10", "total": "5000"})
+        said = receive(bank, suit, "法院划转", "5000", on="2026-12-12")
+        check("the officer is asked about a repayment of nobody", said[0] == 409, said)
+        said = receive(bank, suit, "法院划转", "5000", on="2026-12-12", equal_repayment=answer)
+        check(f"and the debt follows {answer}", owed(bank, suit) == left, (said, owed(bank, suit)))
+
+
 def check_receipts_under_contract(bank):
     sheet = SheetImport(bank.officer, {"贷款.xlsx": as_workbook({"贷款": [LOAN]})})
     sheet.preview()
@@ -138,7 +157,10 @@ def check_missing_days(bank):
         case(23, ENFORCED))
     row = bank.listed(judged)
     check("an unknown time to pay is not shown as running",
-          row["owed"].get("lacks_pay_by") and row.get("lacks") == ["履行期限届满日"], row)
+          row["progress"].get("detail", {}).get("code") == "lacks_pay_by"
+          and row.get("lacks") == ["履行期限届满日"], row)
+    lines = [line["key"] for line in bank.reviewer.must_send("reports/recoveries")["stage"]]
+    check("nor counted so", lines.count("lacks_pay_by") == 1, lines)
     supply_days(bank, judged, until="2025-01-02")
     supply_days(bank, undated, on="2024-12-02")
     offers = [enforcement_offer(bank, suit) for suit in (judged, undated, running)]
@@ -175,6 +197,7 @@ def main():
         bank = LedgerBank(chain)
         check_receipts(bank)
         check_receipts_under_contract(bank)
+        check_equal_receipts(bank)
         check_judgments(bank)
         check_missing_days(bank)
         check_last_progress(bank)

@@ -17,6 +17,7 @@ api_sources += files(
   'recovered_money_stage_view.c',
   'appeal_and_enforcement_views.c',
   'decided_suit_page.c',
+  'equal_repayment.c',
   'receipt_entry.c',
   'judgment_stage_view.c',
   'post_judgment_stage_views.c',

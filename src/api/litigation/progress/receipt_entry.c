@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "api/litigation/progress/equal_repayment.h"
 #include "api/litigation/record_edit_actions.h"
 #include "api/ui_action_button.h"
 #include "app/form/input_form.h"
@@ -15,8 +16,10 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/lenient_text_compare.h"
 
 #define BY_COURT       "法院划转"
+#define OTHER_MONEY    "另一笔"
 #define ASK(form, ...) form_declare_and_read_field(form, &(struct form_field){__VA_ARGS__}, NULL)
 
 /* --- the form --------------------------------------------------------------------------------- */
@@ -53,8 +56,9 @@ static json_t *list_sued_notes(const struct receipt_entry_context *c)
 static void define_form(struct form *form, const struct receipt_entry_context *c)
 {
     static const struct form_field_display_condition by_court = {"payer", {BY_COURT}};
-    DEFER(json_unref) json_t *defendants = list_defendants(c), *notes = list_sued_notes(c);
-    DEFER(json_unref) json_t *payers = json_copy(defendants);
+    static const struct form_choice sameness[] = {{"同一笔", NULL}, {OTHER_MONEY, NULL}, {0}};
+    DEFER(json_unref) json_t       *defendants = list_defendants(c), *notes = list_sued_notes(c);
+    DEFER(json_unref) json_t       *payers = json_copy(defendants);
     if (c->takes_transfers) json_array_insert_new(payers, 0, json_string(BY_COURT));
     ASK(form, "on", "到账日", .type = TYPED_DAY);
     ASK(form, "amount", "金额", .type = TYPED_MONEY);
@@ -68,6 +72,9 @@ static void define_form(struct form *form, const struct receipt_entry_context *c
     if (c->takes_transfers)
         ASK(form, "seized_on", "划拨或成交裁定日", TYPED_DAY, .is_optional = true,
             .when = &by_court, .hint = "该笔款项的利息计至该日。");
+    if (c->takes_transfers && equal_repayment_may_exist(c))
+        ASK(form, "equal_repayment", "与已登记的等额还款", TYPED_CHOICE, .is_optional = true,
+            .choices = sameness, .when = &by_court, .hint = "没有等额还款的，不必选择。");
     ASK(form, "voucher_no", "核心交易流水号", TYPED_TEXT, .is_optional = true, .max = 40);
 }
 
@@ -103,11 +110,33 @@ static enum gz_err decode_receipt(const struct form *form, struct receipt *out)
     return date_decode(answer_to(form, "on"), &out->paid.day);
 }
 
-static enum gz_err enter_transfer(struct form *form, struct judgment_entry_request *x)
+static enum gz_err enter_transfer(const struct receipt_entry_context *c, struct form *form,
+                                  const struct receipt *r, struct judgment_entry_request *x)
 {
+    DEFER(json_unref) json_t     *equal = json_array();
+    const struct bytes            answer = answer_to(form, "equal_repayment");
+    const struct reported_payment transfer = {days_since_1970_or_zero(r->paid.day),
+                                              r->paid.amount_fen, r->voucher_no,
+                                              .payer = answer_to(form, "party")};
+    TRY(equal_repayment_find(c, transfer, equal, x->why));
+    if (json_array_size(equal) > 0 && answer.n == 0)
+        return refuse(x->why, GZ_CONFLICT,
+                      "到账日前后已登记金额相同的还款：请对照凭证，选择是同一笔还是另一笔");
     TRY(json_put(form->values, "way", json_string(MONEY_FROM_COURT)));
     x->form = form->values;
-    return enter_received_enforcement_money(x);
+    TRY(enter_received_enforcement_money(x));
+    if (!bytes_equal_c_string(answer, OTHER_MONEY)) return GZ_OK;
+    JSON_EACH(record, equal) TRY(equal_repayment_set_apart(*x, json_string_value(record)));
+    return GZ_OK;
+}
+
+static bool has_number_of_transfer(const struct suit_in_history *suit, const struct receipt *r)
+{
+    POOL_EACH(m, suit->received_payments)
+        if (m->is_staff_entered_transfer && r->voucher_no.n > 0 &&
+            id_numbers_match(r->voucher_no, bytes_str(m->transaction_no)))
+            return true;
+    return false;
 }
 
 static bool is_already_received(const struct suit_in_history *suit, const struct receipt *r)
@@ -154,19 +183,6 @@ static enum gz_err build_repayment_fields(const struct receipt_entry_context *c,
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-/* The officer has said that no court paid this money, so nobody need be asked that again. */
-static enum gz_err set_apart_from_transfers(const struct suit_in_history *suit,
-                                            struct judgment_entry_request x)
-{
-    DEFER(json_unref) json_t *entry = JSON_OBJECT_OF(PUT("about", json_string(x.record)));
-    POOL_EACH(m, suit->received_payments)
-        if (m->is_staff_entered_transfer)
-            return store_judgment_record(&x, entry,
-                                         (struct judgment_record_and_audit_labels){
-                                             "apart", "还款不是执行款", "repayment_set_apart", &x});
-    return GZ_OK;
-}
-
 static enum gz_err enter_repayment(const struct receipt_entry_context *c, struct receipt r,
                                    struct judgment_entry_request *x)
 {
@@ -180,10 +196,13 @@ static enum gz_err enter_repayment(const struct receipt_entry_context *c, struct
     if (is_already_received(suit, &r))
         return refuse(x->why, GZ_CONFLICT,
                       "该日已有一笔相同的回款：确为另一笔的，请填写其核心交易流水号");
+    if (has_number_of_transfer(suit, &r))
+        return refuse(x->why, GZ_CONFLICT, "该流水号已登记为执行款：请核对流水号和付款方");
     TRY(build_repayment_fields(c, &r, &fields));
     const struct manual_loan_record record = {x->loan_id, "loan.repayment", .fields = fields};
     TRY(enter_loan_record_by_hand(&x->by, &record, x->record, x->why));
-    return set_apart_from_transfers(suit, *x);
+    /* The officer could have named the court as the payer, so no transfer is this money. */
+    return c->takes_transfers ? equal_repayment_set_apart(*x, x->record) : GZ_OK;
 }
 
 static enum gz_err describe_entry(const struct receipt_entry_context *c, const struct receipt *r,
@@ -211,7 +230,7 @@ enum gz_err receipt_entry_enter(const struct receipt_entry_context *c,
     define_form(&form, c);
     TRY(form_finish_and_report_errors(&form, x->why));
     TRY(decode_receipt(&form, &r));
-    TRY(bytes_equal_c_string(r.payer, BY_COURT) ? enter_transfer(&form, x)
+    TRY(bytes_equal_c_string(r.payer, BY_COURT) ? enter_transfer(c, &form, &r, x)
                                                 : enter_repayment(c, r, x));
     return describe_entry(c, &r, buf_bytes(x->why), says);
 }

@@ -136,6 +136,8 @@ static json_t *describe_share(const struct received_payment *m)
 static void add_received_payment_items(const struct post_judgment_context *o, json_t *items)
 {
     const struct judgment_debt_summary *debt = o->suit.debt;
+    bool                                has_transfer = false;
+    POOL_EACH(m, debt->received) has_transfer |= m->is_staff_entered_transfer;
     for (size_t i = debt->received.n; i-- > 0;) {
         const struct received_payment *m = &debt->received.all[i];
         const bool                     is_overlooked =
@@ -155,7 +157,7 @@ static void add_received_payment_items(const struct post_judgment_context *o, js
                          share == NULL ? "" : json_string_value(share));
         if (m->is_staff_entered_transfer && m->other_contract == NULL)
             post_judgment_add_button_to_revoke_entry(o, actions, "撤销", m->record);
-        if (m->not_duplicate_record[0] != 0)
+        if (m->not_duplicate_record[0] != 0 && has_transfer)
             post_judgment_add_button_to_revoke_entry(o, actions, "标记为同一笔执行款",
                                                      m->not_duplicate_record);
         add_button_for_remainder(o, m, actions);
