@@ -110,7 +110,7 @@ def check_balances(desk, suit, row):
                and "stopped" not in desk.life.debt(suit), desk.life.debt(suit))
     old = desk.preview(row | {"本金": "1"})
     desk.check("an earlier one changes nothing", old["verdict"] == "equal"
-               and "早于现行" in str(old["notices"]), old)
+               and "比系统中的旧" in str(old["notices"]), old)
     return later
 
 

@@ -129,7 +129,7 @@ def check_rates(bank):
     check("a later day's rate is a new one, and the same day's a correction",
           [before for before, _ in changes(items["HT-2"])] == ["", ""]
           and len(bank.records("HT-2", "loan.rate")) == 1
-          and "罚息利率未作比较" not in str(items["HT-2"]["notices"])
+          and "核对利率和罚息利率" not in str(items["HT-2"]["notices"])
           and ("3.60", "3.00") in changes(items["HT-4"]), items)
     check("a mere balance is routine",
           [no for no, item in items.items() if item.get("is_routine")] == ["HT-3"], items)

@@ -52,17 +52,16 @@ const lacking = computed(() => {
   const unconfirmed = sheets.flatMap((s) => s.columns).filter((c) => c.needs_confirmation).length
   const missing = sheets.flatMap((s) => s.missing)
   const wrong = sheets.flatMap((s) => s.questions).find(({ fault }) => fault)
-  if (missing.length) return `还有必需的列未对应：${missing.join('、')}。`
+  if (missing.length) return `请指定哪一列是：${missing.join('、')}。`
   if (wrong) return `${wrong.label}：${wrong.fault}`
-  return unconfirmed ? `还有 ${unconfirmed} 列金额或利率待核对：请确认含义和单位后勾选。` : ''
+  return unconfirmed ? `还有 ${unconfirmed} 列待核对：请核对单位，勾选“已核对”。` : ''
 })
 
 const nextActs = computed((): PageAction[] => {
   if (!draft.value.preview?.can_go_ahead) return []
   if (!isFixed.value) return [{ key: 'submit', name: '提交复核', main: true }]
   if (reviewed.value?.state !== 'waiting' || reviewed.value.is_own) return []
-  const says =
-    '批准后按本预览写入新增和变更的内容，案件的余额即为本人批准的核定余额。导入不能整批撤销。'
+  const says = '批准后立即导入，欠款从表中的余额起算。导入后不能整批撤销。'
   const giveBack = { key: 'return', name: '退回', fields: [{ key: 'reason', label: '理由' }] }
   return hasPermission('suit.confirm')
     ? [{ key: 'approve', name: '批准导入', main: true, says }, giveBack]
@@ -88,7 +87,6 @@ const submitOrDecide = async (action: PageAction, values: Values) => {
 
 <template>
   <PageHeader title="导入贷款和案件">
-    复核人批准后导入，不通知客户和法院。
     <template #do>
       <el-button v-if="draft.preview || survey || isFixed" @click="work.discard">{{
         isFixed ? '关闭预览' : '放弃本次上传'
@@ -135,7 +133,7 @@ const submitOrDecide = async (action: PageAction, values: Values) => {
         >
       </template>
       <p v-if="draft.preview.has_rest && draft.preview.can_go_ahead" class="soft">
-        有误的不导入，也不影响其余的。请下载后按所注原因修改，再次上传。
+        有误的行不导入，其余照常。请下载有误的行，改正后再次上传。
       </p>
       <ActionButtons :acts="nextActs" :run="submitOrDecide" />
     </ImportPreview>

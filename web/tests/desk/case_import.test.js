@@ -37,7 +37,7 @@ test('a ledger with its own words is assigned, previewed, approved and imported'
   await officer.getByLabel('选择经办支行').waitFor()
   await officer.getByLabel('“归属”导入为').selectOption('sub_branch')
   await officer.getByLabel('“全额担保”导入为').selectOption({ label: '连带' })
-  await sees(officer, '列金额或利率待核对')
+  await sees(officer, '列待核对')
   assert.ok(!(await officer.getByLabel('已核对“判决利率”').isChecked()))
   assert.ok(await officer.getByRole('button', { name: '预览导入结果' }).isDisabled())
   await checkWideAndNarrow(officer, 'import-columns')

@@ -79,7 +79,7 @@ static void drop_unusable_compound_rate(const struct gap_search *x)
     if (imported_case_is_above_zero(x->given, COL_COMPOUND_RATE) &&
         imported_case_is_above_zero(x->given, COL_INTEREST) && is_unknown(x, COL_PENALTY))
         set_aside(x, COL_COMPOUND_RATE, COL_COMPOUND_RATE,
-                  "罚息复利不详：“利息”可能含罚息，暂不续计复利。没有罚息的请填 0。");
+                  "罚息复利不详：暂不计算复利。请补填，没有的填 0。");
 }
 
 /* --- steps and freezes ------------------------------------------------------------------------ */

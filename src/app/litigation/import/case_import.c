@@ -142,7 +142,7 @@ enum gz_err case_import_upload(const struct case_import_request *r, json_t **ans
     if (r->bundle->files.n == 0)
         return refuse(r->why, GZ_MALFORMED, "未上传文件：请选择表格或扫描件");
     if (import_bundle_count(r->bundle, BUNDLED_MAPPING) > 0)
-        return refuse(r->why, GZ_MALFORMED, "在页面上对应各列时不使用映射：请只上传表格和扫描件");
+        return refuse(r->why, GZ_MALFORMED, "不需要映射文件：请只上传表格和扫描件");
     TRY(import_desk_add(r->desk, &order, r->bundle, r->why));
     return case_import_show_draft(r, answer);
 }
@@ -351,8 +351,7 @@ enum gz_err case_import_approve(const struct case_import_request *r, json_t **an
         return refuse(r->why, GZ_DENIED, "本人提交的台账须由另一人复核");
     TRY(r->draft != 0 ? hold_seen_preview(r, &d) : preview_waiting(r, &order, &own, &survey));
     const struct import_preview *seen = d != NULL ? &d->preview : &own;
-    if (!seen->can_go_ahead)
-        return refuse(r->why, GZ_CONFLICT, "该批台账现有错误，或案件均已存在：请重新查看后退回");
+    if (!seen->can_go_ahead) return refuse(r->why, GZ_CONFLICT, "该批已没有可导入的内容：请退回");
     order.reviewed.decided_by = r->who->id;
     return answer_decision(r, import_storage_approve(r->l, &order.reviewed, seen), answer);
 }

@@ -160,7 +160,7 @@ static enum gz_err read_loan(const struct case_import_check *x, struct checked_c
     if (e == GZ_OK && (c->stored.history->parties.n == 0 ||
                        loan_branch_is_in_user_scope(&x->source->permit, &c->lent_by)))
         return GZ_OK;
-    FAULT(COL_CONTRACT, "该贷款属于其他支行、已销毁或无法读取：请核对编号，或删去本行");
+    FAULT(COL_CONTRACT, "该贷款属于其他支行、已销毁或无法读取：请核对编号，或删去该行");
     stored_case_fini(&c->stored);
     c->lent_by = (struct loan_branch){0};
     return GZ_OK;
@@ -241,10 +241,10 @@ static void compare_with_records(const struct loan_history *h, struct checked_ca
         if (key != NULL) p->key = key;
         else if (h->parties.n > 0)
             FAULT(imported_case_party_column(p, PARTY_NAME),
-                  "与该合同已存证的当事人不符：请核对名称和证件号码，漏记的先在贷款详情页补录");
+                  "与系统中该合同的当事人不符：请核对名称和证件号码，漏记的先在贷款详情页补录");
     }
     if (is_known && c->given.parties.n > 0 && !has_common_borrower)
-        FAULT(COL_BORROWERS, "在该合同已存证的记录中不是借款人：请核对合同编号和各当事人的地位");
+        FAULT(COL_BORROWERS, "不是系统中该合同的借款人：请核对合同编号和姓名");
     bool        has_drawdown = false, is_lent = false;
     const char *first_day = imported_case_first_day(&c->given);
     POOL_EACH(e, h->events) {
@@ -252,7 +252,7 @@ static void compare_with_records(const struct loan_history *h, struct checked_ca
         is_lent |= e->kind == EVENT_LENT && strcmp(iso_date_text_of(e->on).text, first_day) <= 0;
     }
     if (has_drawdown && !is_lent && first_day[0] != 0)
-        FAULT(COL_FILED, "早于已存证的放款日：请核对日期和合同编号");
+        FAULT(COL_FILED, "早于系统中的放款日：请核对日期和合同编号");
 }
 
 static enum gz_err check_new_case(const struct case_import_check *x, struct checked_case *c,
@@ -393,7 +393,7 @@ enum gz_err case_import_check_row(struct case_import_check *x, struct checked_ca
     set_aside_impossible_totals(c);
     if (!is_compared && !x->source->only_adds && names_only_a_loan(c)) {
         item->verdict = IMPORT_EQUAL;
-        add_notice(item, "该贷款尚未起诉，本行也没有经办人、案号和诉讼日期，不导入。");
+        add_notice(item, "该行没有经办人、案号和诉讼日期，按尚未起诉处理，不导入。");
         return GZ_OK;
     }
     case_gap_set_aside(&c->given, is_compared ? &c->stored : NULL, c->row->place.row);

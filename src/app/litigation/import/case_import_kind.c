@@ -93,14 +93,14 @@ static json_t *describe_gaps(const struct imported_case *c)
          "调解书是否计加倍利息不详：暂不计算，执行申请书将声明保留。"},
         {has_balance && LACKS(COL_INTEREST), "利息未填：基准日之前的利息按 0 计算。"},
         {is_decided && LACKS(COL_PAY_BY),
-         "履行期限届满日不详：期限按最早可能的日期提醒，加倍利息从能确定逾期之日起算。"},
+         "履行期限届满日不详：请补填，否则申请执行时效和加倍利息可能不准。"},
         {is_decided && has_balance && LACKS(COL_DELAY_INTEREST) &&
              strcmp(c->values[COL_DELAY], "不计") != 0,
          "加倍利息未填：基准日及此前的部分不计入欠款，执行申请书将声明保留。没有的请填 0。"},
         {fen_of(c, COL_FEE) + fen_of(c, COL_COSTS) > fen_of(c, COL_PRINCIPAL),
          "诉讼费和其他费用多于本金：请核对这几列的金额单位。"},
         {strcmp(c->values[COL_END], END_AGREED) == 0,
-         "执行和解：按执行中导入，欠款标为待核定。请在该案的“期限”中登记和解日期，再登记条款。"},
+         "执行和解：按执行中导入，欠款标为待核定。请导入后在该案页面登记和解日期和条款。"},
         {c->arbitration[0] != 0,
          "仲裁案号存为备注，未填生效日的以裁决日为生效日。依据仲裁文书的执行申请书请另行起草。"}};
     json_t *list = json_array();
@@ -125,7 +125,7 @@ static json_t *describe_cells_set_aside(const struct checked_case *c)
             json_array_append_new(list, json_string(gap));
             continue;
         }
-        json_array_append_new(list, json_sprintf("%s“%s”%s，仅存为备注：请导入后在“备注”页签中登记",
+        json_array_append_new(list, json_sprintf("%s“%s”%s，仅存为备注：请导入后在该案页面登记",
                                                  import_sheet_label(place.sheet, column),
                                                  cell->written, cell->set_aside));
     }
@@ -194,7 +194,7 @@ static void describe_case(struct import_item *item, const json_t *same_number)
 /* A loan's share of its case's money depends on the other loans, which are previewed apart. */
 static enum gz_err withhold_shared_debt(const struct case_import_check *x, struct import_item *item)
 {
-    const char *notice = "本案的回款由几笔贷款分摊，导入后重新计算：今日欠款请届时在案件中查看。";
+    const char *notice = "本案有几笔贷款：今日欠款请导入后在该案页面查看。";
     bool        is_shared;
     TRY(case_number_check_shares_money(x, item->plan, &is_shared));
     if (!is_shared) return GZ_OK;

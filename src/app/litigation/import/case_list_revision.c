@@ -130,7 +130,8 @@ static void compare_party(const struct list_comparison *x, const struct imported
     if (given->is_guarantor != p->party.is_guarantor && why_case_is_closed(x) == NULL) {
         case_list_revision_note(
             x->item, imported_case_party_column(given, PARTY_NAME), NULL,
-            (struct import_change){.before = "", name, "此人在本案中的地位不同：请在该案页面更正"});
+            (struct import_change){
+                .before = "", name, "此人在系统中是另一种当事人：请在该案页面更正"});
         return;
     }
     for (enum party_field field = 0; field < PARTY_FIELDS; field++) {
@@ -158,7 +159,7 @@ static const char *why_party_cannot_join(const struct list_comparison *x,
     if (why_case_is_closed(x) != NULL) return why_case_is_closed(x);
     POOL_EACH(p, x->stored->parties)
         if (known == NULL && p->ledger_key[0] == 0)
-            return "该合同已存证的当事人中没有此人：漏记的，请先在贷款详情页补录";
+            return "系统中该合同没有此人：漏记的，请先在贷款详情页补录";
     const struct manual_entry *filed = x->stored->steps[IMPORTED_FILING];
     POOL_EACH(e, x->stored->entries)
         if (known != NULL && filed != NULL && strcmp(e->first_record, filed->first_record) == 0 &&

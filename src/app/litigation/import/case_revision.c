@@ -9,7 +9,7 @@
 
 #define ENFORCEMENT_DAYS CASE_VALUE_RANGE(COL_APPLIED, COL_ENDED)
 #define BALANCE_SUMS     CASE_VALUE_RANGE(COL_PRINCIPAL, COL_COSTS)
-#define DEPENDS          "与本行未采用的修改相关，一并不导入"
+#define DEPENDS          "该行另有未导入的修改，此项也不导入"
 
 /* The values that are compared. Those of one set are written together or not at all. */
 static const case_value_set groups[] = {
@@ -191,9 +191,7 @@ static void forget_earlier_sums(struct value_comparison *x, const char *recovere
         GIVEN(COL_RECOVERED) = "";
     if (!is_earlier) return;
     CASE_VALUE_EACH(value, CASE_BALANCE_VALUES) GIVEN(value) = "";
-    add_notice(
-        x,
-        "余额基准日早于现行的核定余额，本行的余额不导入：基准日有误的，请在该案撤销余额后重新导入。");
+    add_notice(x, "表中的余额比系统中的旧，不导入：基准日有误的，请在该案撤销余额后重新导入。");
 }
 
 /* --- conflicts -------------------------------------------------------------------------------- */
@@ -230,14 +228,13 @@ static const char *why_balance_needs_staff(const struct value_comparison *x)
 {
     const struct stored_case *s = x->stored;
     const char               *day = GIVEN(COL_BALANCE_DAY);
-    if (s->is_balance_special)
-        return "本案按判项或另定的方式计算，或有余额待复核：请在该案页面核定余额";
+    if (s->is_balance_special) return "本案的余额不能由表格更新：请在该案页面核定余额";
     if (day[0] != 0 && strcmp(day, s->revoked_balance_day) == 0)
         return "该日的余额已由本行人员撤销，不再导入：请在该案页面核定余额";
     const struct suit_in_history *suit =
         loan_history_suit_by_reference(s->history, s->row.reference);
     if (!is_later_balance(x) && debt_stop_has_cause(suit, STOP_EARLIER_MONEY))
-        return "核定后又有基准日之前的回款：请在该案页面重新核定余额";
+        return "系统中补登过该基准日之前的回款：请在该案页面重新核定余额";
     return NULL;
 }
 

@@ -48,8 +48,8 @@ void equal_balances_refuse_unconfirmed(const struct import_item *item)
         if (import_row_text(at->row, LOANS_BALANCE_SCOPE)[0] != 0) continue;
         for (const struct import_place *other = item->rows.all; other < at; other++)
             if (repeats_balance(other->row, at->row))
-                import_sheet_fault(at->sheet, at->row, LOANS_PRINCIPAL,
-                                   "与同一合同的另一笔借据相同：确是各借据的余额的，请在“对应各列”"
-                                   "中回答“余额口径”；是合同总余额的，请按借据分列");
+                import_sheet_fault(
+                    at->sheet, at->row, LOANS_PRINCIPAL,
+                    "与同一合同的另一笔借据相同：填的是合同总余额的，请按借据分开填写；确实相同的，请回到“对应各列”选择“余额口径”");
     }
 }

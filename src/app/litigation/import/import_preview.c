@@ -180,7 +180,7 @@ static enum gz_err write_refused_rows(struct preview_writer *w)
     if (w->counts[IMPORT_WRONG] == 0 || w->r->source.only_adds) return GZ_OK;
     POOL_EACH(place, w->companions)
         import_sheet_fault(place->sheet, place->row, IMPORT_WHOLE_ROW,
-                           "本行无误，因同一合同的其他行有误而一并退回");
+                           "同一合同的其他行有误，请改正后一并上传");
     const enum gz_err e = sheet_export_refused_rows(&w->r->file, &w->out->rest);
     return e == GZ_MISSING ? GZ_OK : e;
 }

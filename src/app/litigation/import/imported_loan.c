@@ -397,7 +397,7 @@ static void read_repayment(struct imported_loan *loan, struct import_place at)
         if (HAS(column)) parts = (parts < 0 ? 0 : parts) + fen_in(at, column);
     const int64_t total = HAS(REPAID_TOTAL) ? fen_in(at, REPAID_TOTAL) : parts;
     if (total < 0 && !at.row->is_wrong) FAULT(REPAID_TOTAL, "未填写：请填写总额，或本金和利息");
-    if (total < parts) FAULT(REPAID_TOTAL, "少于本行各项之和：请核对");
+    if (total < parts) FAULT(REPAID_TOTAL, "少于该行各项之和：请核对");
     if (is_before(loan->today, day_in(at, REPAID_DAY))) FAULT(REPAID_DAY, "晚于今日：请核对");
     if (repayment_reversal_is_mixed(at.row))
         FAULT(REPAID_TOTAL, "金额有正有负：请把冲正和还款分两行填写");

@@ -226,7 +226,7 @@ static void check_lengths(struct import_place at, const struct party_columns *li
     for (const struct imported_column *d = list->details; d->field != NULL; d++)
         if (CELL(d->column).n > 1) require_one_each(at, list->names, d->column);
     if (list->things != 0 && CELL(list->things).n > 1 && CELL(list->names).n > 1)
-        FAULT(list->things, "有几件担保物和几名所有人，无法对应：请复制本行，每行写一件担保物");
+        FAULT(list->things, "有几件担保物和几名所有人，无法对应：请复制该行，每行写一件担保物");
 }
 
 /* Appends a word to a value that every row may add to. */

@@ -338,8 +338,7 @@ static enum gz_err group_scan(struct loan_grouping *g, struct import_scan *file)
     TRY(find_loans_of_person(g, scan.name.person, &contracts));
     const bool is_chosen = scan_choice_find(scan.choices, file->name, "").contract_no[0] != 0;
     if (json_array_size(contracts) == 0 || is_chosen)
-        return group_scan_as_chosen(g, &scan,
-                                    "没有哪笔贷款的当事人是该证件号码：请核对，或先导入贷款");
+        return group_scan_as_chosen(g, &scan, "系统中没有该证件号码：请核对，或先导入贷款");
     scan.is_of_several = json_array_size(contracts) > 1;
     JSON_EACH(no, contracts) TRY(add_scan(g, json_string_bytes(no), &scan));
     return GZ_OK;

@@ -93,7 +93,7 @@ static enum gz_err read_stored_loan(const struct loan_import *x, struct loan_pla
     if (e != GZ_OK ||
         (contract != NULL && !loan_branch_is_in_user_scope(&x->source->permit, &item->lent_by))) {
         item->lent_by = (struct loan_branch){0};
-        refuse_loan(item, "该贷款属于其他支行、已销毁或无法读取：请核对编号，或删去本行");
+        refuse_loan(item, "该贷款属于其他支行、已销毁或无法读取：请核对编号，或删去该行");
         return GZ_OK;
     }
     if (contract == NULL && p->loan.item->borrower == NULL)

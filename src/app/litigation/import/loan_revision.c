@@ -316,8 +316,7 @@ static void pass_over_penalty_of_other_rate(struct loan_revision        *r,
     const exact gap = (exact)rate_of(penalty->text) * agreed -
                       (exact)rate_of(STORED(contract, "penalty_rate")) * now;
     if ((gap < 0 ? -gap : gap) > (exact)RATE_PER_CENT / 50 * agreed)
-        imported_entry_notice(r->item,
-                              "本行的利率与已有合同的不同，罚息利率未作比较：请对照合同核对");
+        imported_entry_notice(r->item, "利率与系统中的合同不同：请对照合同核对利率和罚息利率");
 }
 
 /* Lists the terms that neither this sheet nor an earlier one has stated. `stored` may be NULL. */
@@ -477,7 +476,7 @@ enum gz_err loan_revision_make(struct loan_revision *r, const struct loan_group 
     r->is_outdated = has_later_balance(r);
     if (r->is_outdated)
         imported_entry_notice(
-            r->item, "已有基准日更晚的余额，欠款仍按它核对：其日期有误的，请在贷款详情页更正");
+            r->item, "系统中已有更新的余额，欠款以它为准：其日期有误的，请在贷款详情页更正");
     TRY(pool_check_for_failed_allocation(&r->item->pool));
     TRY(loan_revision_of_terms(r));
     TRY(revise_contract(r));

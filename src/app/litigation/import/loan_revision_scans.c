@@ -267,7 +267,7 @@ static const char *why_unusable(struct loan_revision *r, struct paper_holders al
         return "此人有几笔贷款：请填写合同编号";
     if (paper->paper >= LOAN_PAPER_IDENTITY && find_holders(r, all, paper).n == 0)
         return "无法确定属于该贷款的哪位当事人：请选择，或在文件名中写明其姓名";
-    return scan->file->content.n == 0 ? "提交时未能对应，没有保存：请再次上传" : NULL;
+    return scan->file->content.n == 0 ? "该文件没有保存：请再次上传" : NULL;
 }
 
 static const struct import_scan *find_twin(const struct loan_group  *group,

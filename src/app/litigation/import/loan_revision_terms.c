@@ -195,7 +195,8 @@ static void revise_maturity(struct loan_revision *r, struct revised_note *note)
         set_value(note->entry, FIRST_END, first[0] != 0 ? first : TEXT(note->entry, "term.end"),
                   LOANS_DUE);
         imported_entry_notice(
-            r->item, "旧表的到期日更早，视为此后已展期：有误的，请将“原到期日”更正为现到期日");
+            r->item,
+            "表中的到期日早于系统中的，按已展期处理：有误的，请将“原到期日”更正为现到期日");
         return;
     }
     if (first[0] == 0 || keeps_earlier_maturity(r, note, first))

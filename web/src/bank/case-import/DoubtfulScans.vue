@@ -38,7 +38,7 @@ const toggle = (name: string) => opened.value.delete(name) || opened.value.add(n
     <h3 class="soon">
       {{ scans.length }} 份扫描件的文件名不能说明其用途，已指定 {{ usedIn(scans) }} 份
     </h3>
-    <p class="soft">未指定的不导入，也不保存。证据将送达被告，内部材料请勿指定。</p>
+    <p class="soft">请选择各是什么材料，未选择的不导入。证据将送达被告，内部材料请选“不导入”。</p>
     <template v-for="[name, files] in groups.slice(0, namesShown)" :key="name">
       <DoubtfulScanRow
         :name="files.length > 1 ? name : files[0]!.name"

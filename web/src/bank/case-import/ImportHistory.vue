@@ -65,7 +65,7 @@ const resultOf = ({ imported, changed = 0, existing, refused }: Import) =>
             />
             {{ resultOf(one) }}
             <p v-if="one.overtaken" class="urgent">
-              {{ one.overtaken }} 项在复核后有变动，未予覆盖：请重新上传原文件，再次比较。
+              {{ one.overtaken }} 项在复核后又被修改，没有导入：请重新上传原文件。
             </p>
             <p v-else-if="one.state === 'lapsed' || (one.refused && !one.has_rest)" class="urgent">
               其余未导入：请重新上传原文件，已导入的不会重复。

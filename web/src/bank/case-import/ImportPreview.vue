@@ -93,7 +93,7 @@ const toggleRemark = (index: number) => {
       <p v-if="preview.reading?.unread_sheets.length" class="soon">
         未导入的工作表：<span translate="no">{{ preview.reading.unread_sheets.join('、') }}</span>
       </p>
-      <p v-if="sums" class="soft">请与首张表的合计核对：{{ sums }}。</p>
+      <p v-if="sums" class="soft">请与原表（第一张）的合计核对：{{ sums }}。</p>
       <p v-if="preview.reading?.passed_lines?.length" class="note">
         第 {{ preview.reading.passed_lines.join('、') }} 行是合计、表头、说明或示例，已跳过。
       </p>
@@ -162,7 +162,7 @@ const toggleRemark = (index: number) => {
             <th class="verdict">结果</th>
             <th class="who">借款人和合同</th>
             <th class="figure right">账面余额（元）</th>
-            <th v-if="isLoan" class="figure right">同日计算（元）</th>
+            <th v-if="isLoan" class="figure right">系统试算（元）</th>
             <th class="figure right">今日欠款（元）</th>
             <th class="figure">最近的期限</th>
             <th>变更和待处理事项</th>

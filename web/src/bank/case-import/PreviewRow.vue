@@ -49,7 +49,7 @@ const differs = computed(() => {
       <p class="note">{{ item.balance_on }}</p>
     </td>
     <td v-else></td>
-    <td v-if="isLoan && item.debt_on_balance_day" class="right" data-label="同日计算的欠款">
+    <td v-if="isLoan && item.debt_on_balance_day" class="right" data-label="系统试算">
       <span class="num">{{ formatYuan(item.debt_on_balance_day) }}</span>
       <p v-if="differs" class="note soon">与账面不同</p>
     </td>

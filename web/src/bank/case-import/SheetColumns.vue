@@ -112,7 +112,7 @@ const chooseUnit = (column: Column, unit: string) =>
               </option>
             </select>
             <p v-if="column.resembles" class="note soon">
-              是否为“{{ column.resembles }}”？备注不参与计算
+              如果是“{{ column.resembles }}”，请改选；备注不参与计算
             </p>
             <p v-else-if="addendsOf(column)" class="note soon">与{{ addendsOf(column) }}相加</p>
             <span v-else-if="column.use !== 'text'" class="note origin">{{

@@ -26,7 +26,7 @@ const setMeaning = (field: Field, word: string, means?: string) => {
   <section class="panel import-part" aria-label="表中的用语">
     <div class="bar">
       <h2>表中的用语和名称</h2>
-      <span v-if="!isFixed" class="note">选择一次，适用于全表。未选择的按原文读取。</span>
+      <span v-if="!isFixed" class="note">请选择各写法指什么。未选择的按原文导入。</span>
     </div>
     <table class="sheet rows">
       <thead>
