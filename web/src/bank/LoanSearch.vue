@@ -5,6 +5,7 @@ import EmptyState from '../common/EmptyState.vue'
 import StatusBadge from '../common/StatusBadge.vue'
 import { getDataOrThrow } from '../common/client'
 import { useKeyboardShortcuts } from '../common/keyboard'
+import { hasPermission } from '../common/session'
 import { useLoad } from '../common/use-load'
 import ListExportButtons from '../common/ListExportButtons.vue'
 import type { ExportColumn } from '../common/list-export'
@@ -24,7 +25,8 @@ import { suitLabel } from './suit/types'
  * the browser's history state and never in the URL, because URLs are logged.
  */
 const router = useRouter()
-const searchTextFromHistoryState = () => (history.state as { sought?: string } | null)?.sought ?? ''
+const searchState = () => history.state as { sought?: string; wantsList?: boolean } | null
+const searchTextFromHistoryState = () => searchState()?.sought ?? ''
 const text = ref(searchTextFromHistoryState())
 const cursor = ref(0)
 const fetchSearchResults = (text: string, rowLimit?: 'all') =>
@@ -45,7 +47,23 @@ onUnmounted(
   }),
 )
 const startLoanSearch = () =>
-  router.push({ path: '/loans', state: { sought: text.value.trim() }, force: true })
+  router.push({
+    path: '/loans',
+    state: { sought: text.value.trim(), wantsList: true },
+    force: true,
+  })
+const mayOpenCases = () => hasPermission('suit.read')
+const addressOf = ({ id, suit }: { id: string; suit?: string }) =>
+  suit && mayOpenCases() ? `/suits/${suit}` : `/loans/${id}`
+// The header's search opens the case itself if it has found nothing else.
+watch(data, (now) => {
+  if (!now || now.has_more || now.is_behind || searchState()?.wantsList || !mayOpenCases()) return
+  const [only, ...others] = new Set([
+    ...now.loans.map(({ suit }) => suit),
+    ...now.suits.map(({ reference }) => reference),
+  ])
+  if (only && !others.length) void router.replace(`/suits/${only}`)
+})
 // Move the focus out of the search field, so that the keys J, K and Enter work.
 watch(data, (now) => {
   if (now?.loans[0] ?? now?.suits[0]) document.querySelector('main')?.focus({ preventScroll: true })
@@ -67,7 +85,7 @@ useKeyboardShortcuts({
   k: () => (cursor.value = Math.max(0, cursor.value - 1)),
   Enter: () => {
     const [loan, suit] = [loans.value[cursor.value], found.value?.suits[0]]
-    if (loan ?? suit) void router.push(loan ? `/loans/${loan.id}` : `/suits/${suit?.reference}`)
+    if (loan ?? suit) void router.push(loan ? addressOf(loan) : `/suits/${suit?.reference}`)
   },
 })
 
@@ -100,7 +118,6 @@ const fetchAllMatchingSuits = async () =>
 
 <template>
   <PageHeader :title="title">
-    可查询本机构权限范围内的全部贷款，含已结清贷款。
     <template #do>
       <RouterLink to="/exports">批量导出</RouterLink>
     </template>
@@ -126,8 +143,8 @@ const fetchAllMatchingSuits = async () =>
     <EmptyState
       v-if="found?.is_behind"
       kind="partial"
-      title="部分贷款尚未建立索引，结果可能不完整"
-      says="系统升级或接收大文件后需要几分钟建立索引，其间可按完整合同号查询。"
+      title="结果可能不完整"
+      says="新导入的贷款几分钟后才能查到。请稍后再查，或输入完整的合同号。"
     />
     <section v-if="found && loans.length" class="panel wide" tabindex="0" aria-label="贷款查询结果">
       <table class="sheet">
@@ -145,7 +162,7 @@ const fetchAllMatchingSuits = async () =>
         <tbody>
           <tr v-for="(loan, i) in loans" :key="loan.id" :class="{ cursor: i === cursor }">
             <th scope="row">
-              <RouterLink :to="`/loans/${loan.id}`">{{ loan.borrower || '借款人不详' }}</RouterLink>
+              <RouterLink :to="addressOf(loan)">{{ loan.borrower || '借款人不详' }}</RouterLink>
             </th>
             <td>
               <template v-for="(part, k) in loan.found_in?.split(found.asked)" :key="k"
@@ -154,7 +171,12 @@ const fetchAllMatchingSuits = async () =>
               >
               <RevealMasked v-if="loan.reveal" :key="found.asked" :field="loan.reveal" />
             </td>
-            <td class="num soft">{{ loan.contract_no }}</td>
+            <td class="num soft">
+              <RouterLink v-if="loan.suit" :to="`/loans/${loan.id}`">{{
+                loan.contract_no
+              }}</RouterLink>
+              <template v-else>{{ loan.contract_no }}</template>
+            </td>
             <td class="right num">{{ formatOutstandingPrincipal(loan) }}</td>
             <td class="right num">
               <span v-if="judgmentDebtLabel(loan)" class="note"

@@ -125,7 +125,8 @@ test('a suit that was handed in at the counter is followed on paper', async () =
   const kept = await yu.evaluate(async (url) => (await fetch(url)).text(), BANK + scan)
   assert.ok(kept.startsWith('%PDF'))
 
-  await yu.getByLabel('查找姓名').fill('（2026）鲁9902民初77号')
+  await yu.goto(`${BANK}/loans`)
+  await yu.getByRole('main').getByRole('textbox').fill('（2026）鲁9902民初77号')
   await yu.keyboard.press('Enter')
   await yu.getByRole('cell', { name: '手工登记的案件' }).waitFor()
 })

@@ -86,8 +86,9 @@ static void add_debt_and_stage_to_loan_row(const struct litigation_context *l,
     if (json_member_bool(owed, "is_sold")) set_debt_sale_details(f, history, owed);
     json_object_set_new(row, "owed", owed);
     mark_loan_row_if_settlement_paid(history, today, row);
-    if (suit_get_shown_for_loan(l->db, f->matter_id, &s) == GZ_OK)
-        (void)(add_suit_stage_to_page_json(&loaded, history, today, row) == GZ_OK);
+    if (suit_get_shown_for_loan(l->db, f->matter_id, &s) != GZ_OK) return;
+    json_object_set_new(row, "suit", json_string(s.reference));
+    (void)(add_suit_stage_to_page_json(&loaded, history, today, row) == GZ_OK);
 }
 
 json_t *loan_row_json(const struct litigation_context *l, const struct loan_facts *f,
