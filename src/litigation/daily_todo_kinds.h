@@ -33,7 +33,7 @@ enum daily_todo_staff_role { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
       "记录有变更")                                                                                \
     DAY_TASKS_OF_RULINGS(X)                                                                        \
     X(DISPUTED, "disputed", DAY_OFFICER, "件案件须与法院核对",                                     \
-      "双方登记的内容不一致。查明前不能视为法院已收件。", "查看", "", "查看", PLACE_CASE, NULL,    \
+      "本行与法院的登记不一致，请向法院核实是否已收件。", "查看", "", "查看", PLACE_CASE, NULL,    \
       "与法院核对")                                                                                \
     X(TAKEN_THOUGH_DROPPED, "taken_though_dropped", DAY_OFFICER | DAY_REVIEWER,                    \
       "件已放弃的案件法院仍已收件", "如不撤诉，法院将继续审理。", "作出决定",                      \
@@ -72,8 +72,8 @@ enum daily_todo_staff_role { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
       "请向法院申请退费并提交收款账户，到账后登记。金额以法院文书为准。", "办理退费", "",          \
       "办理退费", PLACE_DAYS, "/fees?list=refunds", "退费")                                        \
     X(SET_BACK, "set_back", DAY_OFFICER | DAY_REVIEWER, "次恢复尚未完成",                          \
-      "数据库落后于账本，已暂停存证；数据接收不受影响。", "接管", "", "接管", PLACE_PAGE,          \
-      "/restored", "恢复")                                                                         \
+      "系统已从备份恢复，接管后新记录才能存证。", "接管", "", "接管", PLACE_PAGE, "/restored",     \
+      "恢复")                                                                                      \
     X(FOUND, "found", DAY_OFFICER | DAY_REVIEWER, "件法院清单中的申请，本行无记录",                \
       "其缴费、补正期限照常计算；也可能是本行密钥被盗用。", "核实", "", "核实", PLACE_PAGE,        \
       "/restored", "恢复")                                                                         \
@@ -83,13 +83,14 @@ enum daily_todo_staff_role { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
     X(MOTION_REVIEW, "motion_review", DAY_REVIEWER, "件案件的申请待复核",                          \
       "批准后方可提交法院，期限照常计算。", "复核", "一份申请待复核。", "复核", PLACE_PAGE,        \
       "/review", "复核申请")                                                                       \
-    X(MOTION, "motion", DAY_OFFICER, "件案件的申请尚未提交法院", "以法院收件为准，期限照常计算。", \
-      "继续办理", "一份申请尚未提交法院。", "继续办理", PLACE_PROGRESS, NULL, "申请")              \
+    X(MOTION, "motion", DAY_OFFICER, "件案件的申请尚未提交法院",                                   \
+      "请在期限内提交，以法院收件为准。", "继续办理", "一份申请尚未提交法院。", "继续办理",        \
+      PLACE_PROGRESS, NULL, "申请")                                                                \
     X(STATUS_REVIEW, "status_review", DAY_REVIEWER, "笔贷款的转让或核销待复核",                    \
       "复核同意前，该笔贷款照常催收和起诉。", "复核", "债权转让或核销待复核。", "复核",            \
       PLACE_PAGE, "/review", "贷款状态")                                                           \
     X(PARTY_UNCLEAR, "party_unclear", DAY_OFFICER, "笔贷款的记录无法确定当事人",                   \
-      "指明前，该记录不影响任何人的期限，也不向客户显示。", "指明当事人",                          \
+      "请指明是哪位当事人，否则该记录不用于计算期限。", "指明当事人",                              \
       "记录所写的姓名对应多人，或证件号码不符。", "指明当事人", PLACE_LOAN, NULL, "当事人不明")    \
     DAY_TASKS_OF_DRAFTS(X)                                                                         \
     X(SUE, "sue", DAY_OFFICER, "笔逾期贷款可起诉", "起诉前，诉讼时效和保证期间照常计算。",         \

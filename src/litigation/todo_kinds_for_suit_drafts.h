@@ -4,9 +4,9 @@
 #define DAY_TASKS_OF_DRAFTS(X)                                                                     \
     X(APPROVE, "approve", DAY_REVIEWER, "件起诉材料待复核", "复核通过后方可提交法院。", "复核",    \
       "起诉材料待复核。", "复核", PLACE_REVIEW, "/review", "复核")                                 \
-    X(HAND_IN, "hand_in", DAY_OFFICER, "件已复核的起诉材料待提交",                                 \
-      "诉讼时效自法院收件时方才中断。", "提交", "起诉材料已复核，尚未提交法院。", "提交",          \
-      PLACE_CASE, "/filings?stage=ready", "提交")                                                  \
+    X(HAND_IN, "hand_in", DAY_OFFICER, "件已复核的起诉材料待提交", "法院收件后，诉讼时效才中断。", \
+      "提交", "起诉材料已复核，尚未提交法院。", "提交", PLACE_CASE, "/filings?stage=ready",        \
+      "提交")                                                                                      \
     X(REDRAFT, "redraft", DAY_OFFICER, "件起诉材料起草后记录有变更",                               \
       "重新起草前，不能复核或提交。", "查看", "起草后记录有变更。", "处理变更", PLACE_SUIT, NULL,  \
       "记录有变更")                                                                                \

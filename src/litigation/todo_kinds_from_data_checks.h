@@ -17,17 +17,17 @@
       PLACE_DAYS, NULL, "款项待到账")                                                              \
     X(MONEY_EXPECTED, "money_expected", DAY_OFFICER, "件案件的执行措施应有款项到账",               \
       MONEY_EXPECTED_ADVICE, "登记执行款", "", "办理", PLACE_PROGRESS, NULL, "款项待到账")         \
-    X(AGREEMENT, "agreement", DAY_OFFICER, "件案件的执行和解待处理", "各期情况见“案件进展”。",     \
+    X(AGREEMENT, "agreement", DAY_OFFICER, "件案件的执行和解待处理", "各期情况见案件页面。",       \
       "办理", "", "办理", PLACE_PROGRESS, NULL, "执行和解")                                        \
     X(SUM_STOPPED, "sum_stopped", DAY_OFFICER, "件案件的欠款待核定",                               \
-      "核定前，欠款暂停计算，客户页面不显示金额。", "核定余额", "", "办理", PLACE_PROGRESS,        \
+      "请核定余额，否则欠款不再计算，客户也查不到金额。", "核定余额", "", "办理", PLACE_PROGRESS,  \
       "/suits?stage=stopped", "余额核定")                                                          \
     X(OLD_STOPS, "old_stops", DAY_OFFICER, "件案件的欠款因升级前的登记而待核定",                   \
-      "核定前，欠款暂停计算，客户页面不显示金额。", "查看清单", "", "查看清单", PLACE_PAGE,        \
+      "请核定余额，否则欠款不再计算，客户也查不到金额。", "查看清单", "", "查看清单", PLACE_PAGE,  \
       "/suits?stage=stopped", "余额核定")                                                          \
     X(LACKS_DAYS, "lacks_days", DAY_OFFICER, "件案件的日期不详",                                   \
-      "相关期限按最早可能的日期提醒，或无法计算：请查阅案卷补齐。", "查看清单", "", "查看清单",    \
-      PLACE_PAGE, "/suits?stage=undated", "日期不详")                                              \
+      "请查阅案卷补填日期，否则期限可能算不准。", "查看清单", "", "查看清单", PLACE_PAGE,          \
+      "/suits?stage=undated", "日期不详")                                                          \
     X(BALANCE_REVIEW, "balance_review", DAY_REVIEWER, "件案件的余额核定待复核",                    \
       "请对照文书批准；登记有误的，请撤销。", "复核", "", "复核", PLACE_PROGRESS, NULL,            \
       "余额核定")                                                                                  \
@@ -37,8 +37,8 @@
       "请对照凭证确认；登记有误的，请更正或撤销。", "复核", "", "复核", PLACE_DAYS, NULL,          \
       "复核登记")                                                                                  \
     X(REMAINDER_CHECK, "remainder_check", DAY_OFFICER, "件已结清的案件可能留有未到期本金",         \
-      "核对前，其余本金不计欠款和期限。", "核对判项", "", "核对判项", PLACE_PROGRESS, NULL,        \
-      "判决")                                                                                      \
+      "请对照判决核对，否则未判的本金不计入欠款，也不提醒期限。", "核对判项", "", "核对判项",      \
+      PLACE_PROGRESS, NULL, "判决")                                                                \
     X(OTHER_BORROWER, "other_borrower", DAY_REVIEWER, "件导入案件的合同编号下有另一借款人",        \
       "欠款已暂停计算。请对照合同和判决划分记录。", "划分记录", "", "划分记录", PLACE_DAYS, NULL,  \
       "划分记录")                                                                                  \

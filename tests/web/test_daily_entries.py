@@ -18,6 +18,19 @@ CASES = [
          此后的加倍利息="照计"),
     case(105, PENDING, 借款人="许秀玉", 开庭日期="2027-01-20"),
     case(106, PENDING, 借款人="沈立", 法院="澜屿县人民法院", 累计收回="500")]
+NAMES = "孔海刚 杨建 岑望舒 温秋实 池映雪 路望川 纪南星 云汀市青棠区百味农产品有限公司".split()
+FREEZE = {"查封财产": "尾号0392账户", "财产种类": "存款", "查封日": "2026-01-20"}
+# The second import gives the to-do page more tasks than a screen holds.
+BUSY = [case(201 + n, model, 借款人=name, 本金=str(83_517 * (n + 1)), 年利率="6.525", **cells)
+        for n, (name, (model, cells)) in enumerate(zip(NAMES, [
+            (JUDGED, {"履行期限届满日": "2024-12-30", "生效日": "2024-12-05"}),
+            (PENDING, {"开庭日期": "2026-12-31"}),
+            (PENDING, {"开庭日期": "2027-01-06"}),
+            (ENFORCED, FREEZE | {"查封到期日": "2027-01-08"}),
+            (ENFORCED, FREEZE | {"查封到期日": "2027-01-12"}),
+            (ENFORCED, FREEZE | {"查封到期日": "2027-01-12"}),
+            (JUDGED, {"履行期限届满日": "2026-06-30"}),
+            (ENFORCED, FREEZE | {"查封到期日": "2027-01-05"})], strict=True))]
 
 
 def main():
@@ -28,6 +41,8 @@ def main():
             "BANK": f"http://127.0.0.1:{bank.port}", "PASSWORD": PASSWORDS["yu"],
             "SUITS": " ".join(suits)})
         check("the morning's jobs are done", run_browser_test(world, "daily_entries", []))
+        bank.import_cases(*BUSY)
+        check("a busy morning fits the screen", run_browser_test(world, "busy_morning", []))
     check.finish()
 
 

@@ -36,12 +36,18 @@ test('each sees what waits for him, and a button leads to where it is done', asy
       ?.flatMap((duty) => duty.loans ?? [duty])
       .find((duty) => duty.suit === reference && duty.says.startsWith('复核人已退回'))
   }
-  await reviewer.getByText('起诉材料待复核。').first().waitFor()
+  await reviewer
+    .getByRole('link', { name: /^复核：/ })
+    .first()
+    .waitFor()
   await checkPage(reviewer, 'today-reviewer')
 
   bankCase('feng', 'return', reference, '--reason', '利息重算')
   const officer = await open('yu')
-  await officer.getByText('复核人已退回起诉材料。').first().waitFor()
+  await officer
+    .getByRole('link', { name: /^修改：/ })
+    .first()
+    .waitFor()
   assert.equal(await officer.getByRole('link', { name: /^复核：/ }).count(), 0)
   await checkPage(officer, 'today')
   const { act, to } = await rowOf(officer)
@@ -67,7 +73,7 @@ test('nothing due: it says so, and names the next date', async () => {
     return route.fulfill({ response: answer, json })
   })
   await page.getByRole('heading', { name: '本人今日无到期事项' }).waitFor()
-  await page.getByText('缴费、补正、开庭的下一期限为 2031年3月5日。').waitFor()
+  await page.getByText('下一次缴费、补正或开庭：2031年3月5日。').waitFor()
   await page.getByText('暂无待办事项').waitFor()
   await checkPage(page, 'today-nothing')
 })

@@ -66,7 +66,9 @@ const found = computed(() => {
 })
 const total = computed(() => totalOf(found.value))
 const recovered = computed(() => describeRecovered(found.value))
-const caveats = computed(() => describeCaveats(found.value))
+const caveats = computed(() =>
+  [view.value.sums?.(found.value, answers.value) || [], describeCaveats(found.value)].flat(),
+)
 // When the last case leaves the chosen stage, show the cases in their new stages.
 watch([found, filter], ([now, asked], [before, askedBefore]) => {
   if (asked === askedBefore && asked.stage && before.length && !now.length) change({ stage: '' })
@@ -119,8 +121,8 @@ const settle = (loan: string) => async (action: PageAction, values: Values) => {
 
 const heading = computed(() => {
   const kind = answers.value.todos?.[0]?.kind
-  if (kind) return [`${kind} ${found.value.length} 件`]
-  return (isLoaded.value && view.value.heading?.(found.value, answers.value)) || []
+  if (kind) return `${kind} ${found.value.length} 件`
+  return isLoaded.value ? view.value.heading?.(found.value, answers.value) : undefined
 })
 const name = computed(() => (view.value.key === 'all' ? '诉讼案件' : view.value.name))
 const menuCounts = useMenuCounts()
@@ -140,6 +142,7 @@ const conditions = computed(() => {
     branch,
     court,
     idle && `${idle} 个月无进展`,
+    views.RECOVERIES[filter.value.recovered]?.name,
     officer && `${found.value[0]?.suit?.officer ?? ''}经办`,
     within && `${within} 天内到期`,
     q && `含“${q}”`,
@@ -151,8 +154,7 @@ const unscreened = computed(() =>
 </script>
 
 <template>
-  <PageHeader :title="heading[0] ?? name">
-    <template v-if="heading[1]" #default>{{ heading[1] }}</template>
+  <PageHeader :title="heading ?? name">
     <template #do>
       <template v-if="view.key === 'hearing' && found.length">
         <a v-if="answers.hearing?.mine" href="/api/hearings/calendar?whose=mine" download
@@ -209,7 +211,7 @@ const unscreened = computed(() =>
       v-if="unscreened"
       kind="partial"
       :title="unscreened"
-      says="列表尚不完整：当前显示上次筛查的结果，新增逾期贷款稍后列出。"
+      says="列表尚不完整，请稍后刷新。"
     >
       <el-button size="small" @click="reload">刷新</el-button>
     </EmptyState>
@@ -272,7 +274,7 @@ const unscreened = computed(() =>
       v-else-if="isLoaded && !memos.isLoading.value"
       kind="empty"
       title="暂无符合条件的案件"
-      :says="conditions || '贷款逾期后自动列入“待起诉”，此后随案件进展转入各页签。'"
+      :says="conditions"
     >
       <el-button v-if="conditions" @click="change(NO_FILTER)">清除条件</el-button>
       <RouterLink v-else-if="hasPermission('suit.enter')" to="/suits/import"

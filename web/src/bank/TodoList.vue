@@ -72,7 +72,7 @@ const work = computed(() => today.value?.work_due ?? [])
 const heading = computed(() => {
   if (!today.value) return '待办事项'
   const must = today.value.due_now
-  if (must) return `${must} 项待办须今日办结`
+  if (must) return `今日须办 ${must} 项`
   if (today.value.unseen) return '期限计算尚未完成'
   return whose.value === 'mine' ? '本人今日无到期事项' : '今日无到期事项'
 })
@@ -81,8 +81,8 @@ const context = computed(() => {
   const ofWork = due_now! > counts!.must ? `其中工单 ${due_now! - counts!.must} 项。` : ''
   // Beyond the list, the server knows only the days of fees, supplements and hearings.
   const on = counts!.next_on ?? (next && daysBetween(now, next.date) > LISTED_DAYS && next.date)
-  const of = counts!.next_on ? '' : '缴费、补正、开庭的'
-  const coming = on && !due_now ? `${of}下一期限为 ${formatDateWithYearIfFar(now, on)}。` : ''
+  const of = counts!.next_on ? '下一项到期' : '下一次缴费、补正或开庭'
+  const coming = on && !due_now ? `${of}：${formatDateWithYearIfFar(now, on)}。` : ''
   return `${monthDay(now)}，星期${chineseWeekday(now)}。${ofWork}${coming}`
 })
 
@@ -93,7 +93,13 @@ const onTodosReassigned = (message: string) => {
   statusMessage.value = message
   void Promise.all([reloadTodoList(), menuCounts.reload()])
 }
+const explainedKey = ref('')
+/** Only a group needs the server, which lists its items. */
 const toggleTodoExpanded = (todo: TodoItem) => {
+  if (todo.n === 1) {
+    explainedKey.value = explainedKey.value === todo.key ? '' : todo.key
+    return
+  }
   limits.value = { rows: limits.value.rows }
   updateUrlQuery({ open: opened.value === todo.key ? undefined : todo.key })
 }
@@ -114,16 +120,16 @@ useKeyboardShortcuts({
   j: () => moveRowCursor(1),
   k: () => moveRowCursor(-1),
   m: () => (whose.value = whose.value === 'mine' ? 'all' : 'mine'),
-  ' ': () => chosen.value && chosen.value.n > 1 && toggleTodoExpanded(chosen.value),
+  ' ': () => chosen.value && toggleTodoExpanded(chosen.value),
   Enter: () => {
     if (chosen.value) void router.push(actionAddress(chosen.value, whose.value))
   },
   Escape: () => {
     if (reassigningKey.value) reassigningKey.value = ''
+    else if (explainedKey.value) explainedKey.value = ''
     else updateUrlQuery(opened.value ? { open: undefined } : { on: undefined })
   },
 })
-const shared = computed(() => ({ whose: whose.value, cursor: cursor.value }) as const)
 
 const COLUMNS: ExportColumn<Partial<TodoItem>>[] = [
   ['截止日期', (duty) => duty.on, 'date'],
@@ -142,7 +148,7 @@ const fetchAllTodosForExport = async (): Promise<Partial<TodoItem>[]> => [
 </script>
 
 <template>
-  <PageHeader :title="heading">
+  <PageHeader :title="heading" class="head">
     <template v-if="today">{{ context }}</template>
     <template #do>
       <button
@@ -180,9 +186,9 @@ const fetchAllTodosForExport = async (): Promise<Partial<TodoItem>[]> => [
     v-if="today?.unseen"
     class="panel above"
     kind="partial"
-    title="列表尚不完整"
-    :says="`另有 ${today.unseen} 笔贷款正在计算期限，完成后陆续列出。`"
+    :title="`另有 ${today.unseen} 笔贷款正在计算期限，稍后列出`"
   />
+  <FirstSteps />
   <div v-if="today" class="day">
     <div class="stack list">
       <ReassignTodosForm
@@ -203,7 +209,6 @@ const fetchAllTodosForExport = async (): Promise<Partial<TodoItem>[]> => [
           查看全部日期
         </button>
       </p>
-      <FirstSteps />
       <WorklistDeadlines v-if="work.length" :items="work" />
       <section v-if="groups.length" class="panel">
         <template v-for="group in groups" :key="group.name">
@@ -213,15 +218,17 @@ const fetchAllTodosForExport = async (): Promise<Partial<TodoItem>[]> => [
               v-for="duty in group.duties"
               :key="duty.key"
               v-model:reassigning-key="reassigningKey"
-              v-bind="shared"
+              :whose="whose"
+              :cursor="cursor"
+              :explained-key="explainedKey"
               :duty="duty"
-              @toggle="toggleTodoExpanded(duty)"
+              @toggle="toggleTodoExpanded"
               @more="limits = { ...limits, loans: duty.loans!.length + ROWS_PER_LOAD }"
               @handed="onTodosReassigned"
             />
           </ul>
           <p v-if="group.unlisted" class="rest">
-            本组共 {{ group.n }} 件，另有 {{ group.unlisted }} 行未列出。<button
+            另有 {{ group.unlisted }} 行。<button
               type="button"
               class="link no-print"
               @click="limits = { ...limits, rows: group.duties.length + ROWS_PER_LOAD }"
@@ -236,7 +243,7 @@ const fetchAllTodosForExport = async (): Promise<Partial<TodoItem>[]> => [
         <EmptyState
           kind="empty"
           :title="day ? '该日无到期事项' : '暂无待办事项'"
-          says="30 天内到期的时效、保证期间、缴费、补正、开庭、上诉和执行事项将自动在此列示。"
+          says="各项期限在到期前 30 天列入本页。"
         />
       </section>
     </div>
@@ -247,28 +254,36 @@ const fetchAllTodosForExport = async (): Promise<Partial<TodoItem>[]> => [
       @choose="updateUrlQuery({ on: $event })"
     />
     <aside class="stack beside no-print">
-      <p class="note">
-        {{
-          today.has_reminders
-            ? '到期前无人查看的，系统将发送消息提醒；当日到期仍未办理的，下午再次提醒。'
-            : '未配置消息提醒：请每个工作日查看本页。'
-        }}
-      </p>
+      <p v-if="!today.has_reminders" class="note">未配置消息提醒，请每个工作日查看本页。</p>
       <JobsAndUpdatesPanel :today="today" />
     </aside>
   </div>
 </template>
 
 <style scoped>
+.head.top {
+  align-items: center;
+  margin: -8px 0 8px;
+}
+.head :deep(.says) {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  gap: 0 12px;
+}
+.band {
+  padding-block: 5px;
+}
 .day {
   display: grid;
-  grid-template: 'list weeks' auto 'list beside' 1fr / minmax(0, 1fr) 320px;
-  gap: var(--s4);
+  grid-template: 'list weeks' auto 'list beside' 1fr / minmax(0, 1fr) 236px;
+  gap: var(--s3);
   align-items: start;
 }
 .list {
   grid-area: list;
   grid-template-columns: minmax(0, 1fr);
+  gap: var(--s3);
 }
 .weeks {
   grid-area: weeks;
@@ -291,7 +306,7 @@ const fetchAllTodosForExport = async (): Promise<Partial<TodoItem>[]> => [
   color: var(--ink-2);
   font-size: var(--t-table);
 }
-@media (max-width: 1100px) {
+@media (max-width: 1300px) {
   .day {
     grid-template: 'weeks' 'list' 'beside' / minmax(0, 1fr);
   }

@@ -41,7 +41,7 @@ const menu = (page, name) => tap(page.getByRole('navigation', { name: '主菜单
 const hasSteps = async (page, titles) => {
   await menu(page, '待办事项')
   await region(page, '运维事项').waitFor()
-  const shown = () => region(page, '开始使用').locator('li b').allInnerTexts()
+  const shown = () => region(page, '开始使用').getByRole('link').allInnerTexts()
   await until(async () => (await shown()).join() === titles.join(), `the steps ${titles}`)
 }
 
@@ -79,8 +79,8 @@ part('both replace their passwords, and the empty list leads to the settings', a
   reviewer = await signInFirst('fuhe')
   await hasSteps(reviewer, ['填写诉讼设置', '导入贷款和案件'])
   await checkStep(reviewer, 'steps')
-  await checkNarrow(reviewer, 'steps', region(reviewer, '开始使用').locator('li > span'))
-  await tap(reviewer, '打开设置')
+  await checkNarrow(reviewer, 'steps', region(reviewer, '开始使用'))
+  await tap(reviewer, '填写诉讼设置')
   await sees(reviewer, '完成首次设置')
   await checkStep(reviewer, 'settings-empty')
   await fill(region(reviewer, '本行的设置'), JSON.parse(SETTINGS))
@@ -102,19 +102,19 @@ const ANSWERS = {
 }
 
 part('a sheet of balances in the words of the bank is previewed with its scans', async () => {
-  await tap(officer, '打开导入')
+  await tap(officer, '导入贷款和案件')
   await sees(officer, '将表格和扫描件拖至此处')
   await checkStep(officer, 'import-empty')
   const files = ['不良贷款.xlsx', '影像.zip'].map((name) => `${FOLDER}/${name}`)
   await officer.locator('input[type=file]').setInputFiles(files)
-  await sees(officer, '还有必需的列未对应')
+  await sees(officer, '请指定哪一列是')
   await checkStep(officer, 'import-guessed')
   for (const [heading, field] of Object.entries(COLUMNS))
     await officer.getByLabel(`“${heading}”导入为`).selectOption({ label: field })
   for (const [field, value] of Object.entries(ANSWERS))
     await officer.getByLabel(`选择${field}`).selectOption(value)
   await officer.getByLabel('“息月清本尾清”导入为').selectOption({ label: '按月付息到期还本' })
-  await sees(officer, '列金额或利率待核对')
+  await sees(officer, '列待核对')
   assert.doesNotMatch(await officer.getByLabel('“逾期加收比例”的单位').innerText(), /利率/)
   for (const box of await officer.getByRole('checkbox', { name: '已核对' }).all()) await box.check()
   await tap(officer, '预览导入结果')

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { joinRows, suitToListRow } from '../../src/bank/suits/rows'
 import { parseSort, sortAfterClick, sortRows } from '../../src/bank/suits/sorting'
 import {
+  commonLabelOf,
   describeCaveats,
   describeRecovered,
   describeTotal,
@@ -174,6 +175,30 @@ test('a suit is idle from the same day three months earlier, unless it has ended
   expect(filterRows(rows, { q: '', idle: 3 }, TODAY)).toEqual(rows.slice(0, 3))
 })
 
+test('an unknown recovery is never filtered as none', () => {
+  const last_progress = { what: '立案' }
+  const rows = rowsOf([
+    { last_progress, recovered: '1000.00' },
+    { last_progress, recovered: '0.00' },
+    { last_progress, recovered_since: '20.00' },
+    { last_progress, recovered_since: '0.00' },
+    { state: 'drafted' },
+  ])
+  const keys = (recovered) => filterRows(rows, { q: '', recovered }, TODAY).map(({ key }) => key)
+  expect(['some', 'none', 'unknown'].map(keys)).toEqual([['S0', 'S2'], ['S1'], ['S2', 'S3']])
+})
+
+test('a label that most debts carry is said once, above the table', () => {
+  const [unrated, rated] = [{ total: '1.00', lacks_rate: true }, { total: '1.00' }]
+  const rows = rowsOf([...Array(4).fill({ owed: unrated }), ...Array(4).fill({ owed: rated })])
+  expect([rows.slice(0, 7), rows, rows.slice(0, 1)].map(commonLabelOf)).toEqual([
+    '利率不详',
+    undefined,
+    undefined,
+  ])
+  expect(describeCaveats(rows)).toEqual(['4 件的年利率或复利利率不详，相应利息未计入'])
+})
+
 test('an unknown recovery is never summed or exported as 0', () => {
   const last_progress = { what: '立案' }
   const rows = rowsOf([
@@ -267,7 +292,7 @@ test('the title of an export states the total and what it leaves out', () => {
 
 test('a claim or a fee without an amount is not 0', () => {
   const rows = rowsOf([{ total: '5.00' }, { progress: { code: 'fee' } }])
-  expect(viewOf('filing').heading(rows)[1]).toMatch(/5.00 元（另有 1 件金额不明）.*费 金额不明/)
+  expect(viewOf('filing').sums(rows)).toMatch(/5.00 元（另有 1 件金额不明）.*费 金额不明/)
 })
 
 test.each([

@@ -21,6 +21,7 @@ static enum gz_err set_case_step(const struct todo_display_row *r, size_t rank, 
     json_t *step =
         JSON_OBJECT_OF(PUT("kind", todo_row_kind(r)), PUT("act", todo_row_button_label(r)),
                        PUT("to", buf_bytes(&link)), PUT("rank", rank),
+                       PUT_IF(todo_row_may_have_expired(r), "is_doubtful", true),
                        PUT_IF(on.year != 0 && r->first_item->group != TODOS_COURT, "on", on));
     return json_put(steps, key, step);
 }

@@ -20,7 +20,7 @@ static const struct group_wording {
     TODO_GROUPS(TODO_GROUP_ROW)
 #undef TODO_GROUP_ROW
 };
-static const struct group_wording stakes[STAKES_N] = {{"today", "须今日办结"},
+static const struct group_wording stakes[STAKES_N] = {{"today", "今日须办"},
                                                       {"right", "权利可能丧失"},
                                                       {"money", "款项待收回"},
                                                       {"work", "其他待办"},
@@ -205,7 +205,12 @@ static enum gz_err set_todo_row_texts(const struct todo_display_row *r, json_t *
     json_object_set_new(row, "act", json_string(todo_row_button_label(r)));
     json_object_set_new(row, "to", json_of_bytes_or_null(buf_bytes(&link)));
     json_object_set_new(row, "kind", json_string(todo_row_kind(r)));
+    if (d->law != NULL) json_object_set_new(row, "law", json_string(d->law));
+    if (r->n > 1 && r->n <= TODO_ITEMS_APART)
+        copy_todo_text_to_json_field(row, "first_party", r->list, d->text.party);
     if (r->n > 1) return GZ_OK;
+    if (strcmp(d->code, "hearing") == 0)
+        copy_todo_text_to_json_field(row, "place", r->list, d->text.details);
     copy_todo_text_to_json_field(row, "missed", r->list, d->text.missed);
     copy_todo_text_to_json_field(row, "hour", r->list, d->text.time_of_day);
     copy_todo_text_to_json_field(row, "loan", r->list, d->text.loan);
@@ -231,6 +236,7 @@ static enum gz_err append_todo_row_json(const struct todo_display_row *r, json_t
         PUT("n", r->n), PUT("is_change", (bool)(d->group == TODOS_CHANGE)),
         PUT("is_court", (bool)(d->group == TODOS_COURT)), PUT("is_waiting", d->is_pending_task),
         PUT("is_shared", d->is_for_whole_role), PUT("who", party_or_count_json(r, total.cases_n)),
+        PUT_IF(todo_row_may_have_expired(r), "is_doubtful", true),
         PUT("stake", stakes[todo_stake_of(d, r->list->today)].name));
     TRY(json_append(rows, row));
     set_todo_row_totals(r, &total, row);

@@ -15,7 +15,7 @@ enum { PLAN_WEEK_DAYS = 7, PLAN_NOTICE_DAYS = 30 };
 static const struct todo_next_step offer_step =
     SETTLEMENT_STEP("offer", "还款方案待本行审批。", "查看方案", "和解审批");
 static const struct todo_next_step request_step =
-    SETTLEMENT_STEP("request", "已达成和解，尚未按现行方案申请调解书。和解协议不能申请强制执行。",
+    SETTLEMENT_STEP("request", "已达成和解，请向法院申请调解书：仅凭和解协议不能申请执行。",
                     "查看和解", "申请调解书");
 static const struct todo_next_step instalment_step =
     SETTLEMENT_STEP("instalment", "提醒借款人按期还款，并核对到账。", "查看和解", "和解分期还款");
@@ -27,7 +27,7 @@ static const struct todo_next_step fulfilled_step =
     SETTLEMENT_STEP("kept", "和解方案已履行完毕：请在核心系统减免所列余额，案件未结的申请撤诉。",
                     "查看和解", "办理减免");
 static const struct todo_next_step unbroken_step = SETTLEMENT_STEP(
-    "unbroken", "还款记录迟到，借款人并未违约，但已发出通知或向法院提交材料：请撤回或更正。",
+    "unbroken", "借款人已按期还款，并未违约：请撤回或更正已发出的通知和已交法院的材料。",
     "查看和解", "撤回误发材料");
 static const struct todo_next_step unfulfilled_step = SETTLEMENT_STEP(
     "unkept", "还款被冲正，方案并未履行完毕：请冲正已入账的减免，撤回已向法院提交的申请。",

@@ -57,6 +57,7 @@ struct todo_item {
     struct money                          amount;
     /* A static caption for the item's amount; NULL if the item shows no amount. */
     const char                           *amount_label;
+    const char                           *law; /* a deadline's statute, as a static text, or NULL */
     bool                                  is_debt_known; /* `amount` is the loan's checked debt */
     /* If not 0, the item begins a row of this many items of one kind (todo_kind_rows.h). */
     size_t                                joined_n;

@@ -199,6 +199,7 @@ static struct todo_item todo_of_deadline(const struct todo_list             *l,
                           .is_held = r->row->state == DEADLINE_SUSPENDED_BY_SUIT,
                           .due_on = r->row->last,
                           .latest = r->row->latest,
+                          .law = r->row->wording->legal_source,
                           .rights_at_risk_n = r->row->rights_at_stake};
     const int64_t    left = date_to_days(d.due_on) - date_to_days(l->today);
     d.group = r->row->who == DEADLINE_OF_COURT ? TODOS_COURT
@@ -302,6 +303,12 @@ static enum gz_err assign_and_append_deadline_todo(struct todo_list             
     return todo_list_add(l, d);
 }
 
+/* A pending suit keeps such a right, and no letter can add to that. Its day is never due. */
+static bool leaves_nothing_to_do(const struct todo_item *d)
+{
+    return d->next_step == todo_next_step_by_id(NEXT_HELD);
+}
+
 /* Adds a deadline to the to-do list. Deadlines that need the same action on the same day share one
  * item. The item's index is stored in `item_indexes`, which has one element per deadline of the
  * loan. */
@@ -314,6 +321,7 @@ static enum gz_err add_deadline_todo(struct todo_list *l, struct deadline_todo_c
     r->todo = todo_of_deadline(l, r);
     find_suit_of_deadline(l, r);
     r->todo.next_step = choose_next_step_for_deadline_todo(l, r);
+    if (leaves_nothing_to_do(&r->todo)) r->todo.group = TODOS_OPEN;
     item_indexes[n] = todo_list_size(l);
     for (size_t i = 0; i < n; i++) {
         struct todo_item *d = todo_list_at(l, item_indexes[i]);

@@ -41,12 +41,12 @@ static enum gz_err describe_consequence(const struct todo_display_row *r, struct
     if (date_to_days(d->due_on) >= date_to_days(r->list->today))
         return buf_add_all(out, "逾期则", loss, "。");
     if (!d->is_doubtful) return buf_add_all(out, "期限已过：", loss, "。");
-    TRY(buf_add_str(out, "按从严口径期限已过，仍可争取"));
+    TRY(buf_add_str(out, "可能已过期，请立即办理"));
     if (r->n == 1 && d->latest.year != 0) {
-        TRY(buf_add_str(out, "至"));
+        TRY(buf_add_str(out, "，至多可争取到"));
         TRY(add_date_text(d->latest, r->list->today, out));
     }
-    return buf_add_all(out, "；否则", loss, "。");
+    return buf_add_all(out, "。逾期则", loss, "。");
 }
 
 static enum gz_err warn_of_rights_lost_if_suit_is_withdrawn(const struct todo_display_row *r,
@@ -55,8 +55,13 @@ static enum gz_err warn_of_rights_lost_if_suit_is_withdrawn(const struct todo_di
     size_t rights = 0;
     for (size_t i = 0; i < r->n; i++) rights += r->first_item[i].rights_at_risk_n;
     if (rights == 0) return GZ_OK;
-    return buf_addf(out, "如%s撤诉或被驳回起诉，%zu 项权利的期限已届满。",
+    return buf_addf(out, "%s如撤诉或被驳回起诉，将有 %zu 项权利过期。",
                     r->n == 1 ? "本案" : "这些案件", rights);
+}
+
+bool todo_row_may_have_expired(const struct todo_display_row *r)
+{
+    return r->first_item->is_doubtful && r->first_item->group != TODOS_COURT;
 }
 
 bool todo_row_has_one_day(const struct todo_display_row *r)

@@ -25,5 +25,9 @@ const char *todo_row_button_label(const struct todo_display_row *r);
  * handled one by one. */
 enum gz_err todo_row_append_action_url(const struct todo_display_row *r, struct buf *out);
 
+/* Whether the bank's own last day has passed only on the strictest count. A court's period may
+ * have been extended too, but the bank loses nothing by it. */
+bool todo_row_may_have_expired(const struct todo_display_row *r);
+
 /* A row that joins a kind may hold several days, of which its first item has the earliest. */
 bool todo_row_has_one_day(const struct todo_display_row *r);

@@ -156,10 +156,13 @@ static void a_suit_s_duties_say_what_hangs_on_it(void **state)
                "court service 1000.00 - /suits/S1?right=service\n",
                "group", "code", "amount", "hour", "to");
     CHECK_PAGE(&w.yu, SHOW_MINE, "待缴诉讼费\n当前欠款\n当前欠款\n", "amount_label");
+    CHECK_PAGE(&w.yu, SHOW_MINE,
+               "交纳办法22; 民诉解释199, 213, 318 -\n民诉法139, 146 青棠区法院第三法庭\n"
+               "民诉法128, 担保解释31 -\n",
+               "law", "place");
     const char *says = page_lines(&w.yu, SHOW_MINE, (const char *[]){"says", NULL});
     assert_non_null(strstr(
-        says,
-        "按撤回上诉处理。如本案撤诉或被驳回起诉，1 项权利的期限已届满。\n青棠区法院第三法庭。"));
+        says, "按撤回上诉处理。本案如撤诉或被驳回起诉，将有 1 项权利过期。\n青棠区法院第三法庭。"));
 }
 
 #define SURETY(key, mode)                                                                          \
@@ -183,6 +186,16 @@ static void a_letter_is_offered_against_joint_guarantors_alone(void **state)
               SURETY("G", ",'mode':'joint'") ",{'event':'demand','on':'2026-12-20','party':'G',"
                                              "'sure':false}");
     CHECK_PAGE(&w.yu, SHOW_MINE, "guarantee 2026-12-25 办理送达\n", "code", "on", "act");
+}
+
+static void a_right_that_a_suit_keeps_is_not_due_on_its_day(void **state)
+{
+    (void)state;
+    give_loan(1, "2026-06-22",
+              SURETY("G", ",'mode':'general'") STEP("filed", "12-21", ",'parties':['B','G']"));
+    give_suit(1, SUIT_DROPPED);
+    CHECK_PAGE(&w.yu, SHOW_MINE, "open guarantee 2026-12-22 work 查看案件\n", "group", "code", "on",
+               "stake", "act");
 }
 
 static json_int_t number_at(const json_t *page, const char *list, size_t at, const char *member)
@@ -381,6 +394,7 @@ int main(void)
         WITH_BANK(what_only_waits_has_no_day),
         WITH_BANK(a_suit_s_duties_say_what_hangs_on_it),
         WITH_BANK(a_letter_is_offered_against_joint_guarantors_alone),
+        WITH_BANK(a_right_that_a_suit_keeps_is_not_due_on_its_day),
         WITH_BANK(many_are_counted_and_few_listed),
         WITH_BANK(a_judgment_ends_the_reminders_of_earlier_steps),
         WITH_BANK(a_case_is_not_due_because_its_court_is_late),

@@ -78,7 +78,7 @@ const clearDraftingResults = () => (drafting.results = [])
         件</span
       >
       <progress :value="drafting.results.length" :max="drafting.of" aria-label="已完成的件数" />
-      <p v-if="drafting.isWaiting" class="soft">新记录正在存证，完成后自动继续生成。</p>
+      <p v-if="drafting.isWaiting" class="soft">正在存证，稍后自动继续。</p>
       <span class="note">可浏览其他页面，请勿关闭浏览器</span>
     </template>
     <template v-else>
@@ -132,7 +132,7 @@ const clearDraftingResults = () => (drafting.results = [])
         v-if="hidden"
         >，其中 {{ hidden }} 件不在当前条件内</i
       ><i v-if="notDue.length">，{{ notDue.length }} 件有本金尚未到期</i
-      ><i v-if="onBooks.length">，{{ onBooks.length }} 件的记录不能解释账面余额</i
+      ><i v-if="onBooks.length">，{{ onBooks.length }} 件的还款记录与账面余额不符</i
       ><i v-if="stopped">，{{ stopped }} 件暂不能起诉</i></span
     >
     <el-button

@@ -9,6 +9,7 @@ import { useVirtualScroll } from '../../common/virtual-scroll'
 import { formatShortDate } from '../ui/short-date'
 import { UNKNOWN, recoveredOf, shortCourtName, type SuitListRow as Row } from './rows'
 import type { ListSort, SortColumn } from './sorting'
+import { commonLabelOf } from './total'
 import type { SuitListFilter } from './url-filter'
 import { linesOf, progressLinesOf, type ListView } from './views'
 
@@ -74,8 +75,14 @@ const choosable = computed(() =>
 const hasAll = computed(() => choosable.value.every((row) => props.chosen.has(row.key)))
 const toggle = (row: Row) => (open.value = open.value === row.key ? undefined : row.key)
 const daysLeft = (on: string) => daysBetween(session.value!.today, on)
+const NEAR_DAYS = 90
+const isNear = (on: string) => daysLeft(on) <= NEAR_DAYS
 const describeDay = (on: string) =>
-  formatShortDate(on) + (daysLeft(on) <= 90 ? `，${daysLeftText(session.value!.today, on)}` : '')
+  formatShortDate(on) + (isNear(on) ? `，${daysLeftText(session.value!.today, on)}` : '')
+/** A suit's distant deadline is no next step, so it shows only while the list is sorted by it. */
+const showsDay = ({ step, due, loan }: Row) =>
+  due && (step?.on || loan || isNear(due.on) || props.sort.column === 'due')
+const commonLabel = computed(() => commonLabelOf(props.rows))
 
 const router = useRouter()
 const cursor = ref(0)
@@ -160,9 +167,15 @@ useKeyboardShortcuts({
               </p>
               <p class="note" :title="row.contractNo">{{ row.number || row.contractNo }}</p>
             </td>
-            <td class="sum right num">
+            <td class="sum right num" :title="row.totalLabel">
               {{ row.total && formatYuan(row.total) }}
-              <p class="note" :title="row.suit?.owed?.stopped?.says">{{ row.totalLabel }}</p>
+              <p
+                v-if="row.totalLabel !== commonLabel"
+                class="note"
+                :title="row.suit?.owed?.stopped?.says"
+              >
+                {{ row.totalLabel }}
+              </p>
             </td>
             <td v-if="!view.lines" class="recovered right num">
               <span v-if="recoveredOf(row) === UNKNOWN" class="soft">{{ UNKNOWN }}</span>
@@ -198,8 +211,11 @@ useKeyboardShortcuts({
               <p v-if="row.step">
                 <RouterLink :to="row.step.to" :title="row.step.kind">{{ row.step.act }}</RouterLink>
               </p>
+              <p v-if="row.step?.is_doubtful" class="note urgent" :title="row.step.on">
+                可能已过期
+              </p>
               <p
-                v-if="row.due"
+                v-else-if="row.due && showsDay(row)"
                 class="note"
                 :class="{ urgent: !row.due.isOfCourt && daysLeft(row.due.on) <= 7 }"
               >
@@ -375,6 +391,10 @@ button span {
 @media (min-width: 761px) {
   .wide .step {
     width: 16%;
+  }
+  .wide .stage {
+    width: 12%;
+    padding-left: 16px;
   }
   .wide .officer {
     width: 7%;

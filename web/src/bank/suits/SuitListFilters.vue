@@ -4,7 +4,7 @@ import { STAGES } from '../../common/case-states'
 import OfficerFilter from '../officers/OfficerFilter.vue'
 import { shortCourtName, type SuitListRow } from './rows'
 import { WHOLE_TAB, type SuitListFilter } from './url-filter'
-import { NO_BATCH, VIEWS, isInStage } from './views'
+import { NO_BATCH, RECOVERIES, VIEWS, isInStage } from './views'
 
 /** The list's filters. `rows` are the tab's rows in all stages. */
 const props = defineProps<{
@@ -33,16 +33,33 @@ const stages = computed(() => {
   })
 })
 type Option = { value: string | number; label?: string }
-const selects = computed<[keyof SuitListFilter, string, Option[]][]>(() => [
+type Select = [key: keyof SuitListFilter, name: string, options: Option[]]
+/** These are offered under 更多条件, and get a field of their own once they are chosen. */
+const FURTHER: Select[] = [
+  [
+    'recovered',
+    '已收回',
+    Object.entries(RECOVERIES).map(([value, { name }]) => ({ value, label: name })),
+  ],
+  ['within', '截止日期', [7, 30, 90].map((value) => ({ value, label: `${value} 天内到期` }))],
+]
+const selects = computed((): Select[] => [
   ['court', '法院', props.courts.map((value) => ({ value, label: shortCourtName(value) }))],
   ['idle', '最近进展', [1, 3, 6, 12].map((value) => ({ value, label: `${value} 个月无进展` }))],
   ['stage', '案件阶段', stages.value],
-  ['within', '截止日期', [7, 30, 90].map((value) => ({ value, label: `${value} 天内到期` }))],
   ['batch', '批次', props.batches?.map(({ name }) => ({ value: name || NO_BATCH })) ?? []],
   ['branch', '支行', props.branches.length > 1 ? props.branches.map((value) => ({ value })) : []],
+  ...FURTHER.filter(([key]) => props.filter[key]),
 ])
 const SELECTIONS = VIEWS.filter((view) => view.isFilter)
 const selection = computed(() => SELECTIONS.find(({ key }) => key === props.filter.view)?.key)
+const FURTHER_OPTIONS = FURTHER.flatMap(([key, , options]) =>
+  options.map(({ value, label }) => ({ label: label!, change: { [key]: value } })),
+)
+const chooseFurther = (chosen = 'all') => {
+  const option = FURTHER_OPTIONS.find(({ label }) => label === chosen)
+  emit('change', option?.change ?? { ...WHOLE_TAB, view: chosen })
+}
 </script>
 
 <template>
@@ -75,8 +92,9 @@ const selection = computed(() => SELECTIONS.find(({ key }) => key === props.filt
       clearable
       placeholder="更多条件"
       aria-label="更多条件"
-      @update:model-value="(view?: string) => emit('change', { ...WHOLE_TAB, view: view ?? 'all' })"
+      @update:model-value="chooseFurther"
     >
+      <el-option v-for="{ label } in FURTHER_OPTIONS" :key="label" :value="label" />
       <el-option v-for="{ key, name } in SELECTIONS" :key="key" :value="key" :label="name" />
     </el-select>
   </div>

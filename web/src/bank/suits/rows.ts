@@ -61,6 +61,8 @@ export interface SuitListRow {
 type Deadline = { on: string; name: string; isOfCourt?: boolean }
 
 export const UNKNOWN = '不详'
+export const ESTIMATED = '估算'
+export const RATE_UNKNOWN = '利率不详'
 
 /** The second remedy of the stop `not_due`. It is also the reason given for many loans at once. */
 export const DECLARE_DUE = '以起诉状宣布提前到期'
@@ -89,9 +91,9 @@ const amountCellForDebt = (
         : owed.remainder
           ? '另有未判本金'
           : owed.lacks_rate
-            ? '利率不详'
+            ? RATE_UNKNOWN
             : owed.is_estimate
-              ? '估算'
+              ? ESTIMATED
               : undefined,
 })
 const amountCellForSuit = (suit: ListedSuit): Pick<SuitListRow, 'total' | 'totalLabel'> =>
@@ -187,7 +189,7 @@ export const suitToListRow = (suit: ListedSuit): SuitListRow => {
     reason:
       recordsChangedNote(suit) ??
       (suit.owed?.stopped && describeStoppedSum(suit.owed)) ??
-      (suit.owed?.lacks_rate ? '利率不详' : undefined) ??
+      (suit.owed?.lacks_rate ? RATE_UNKNOWN : undefined) ??
       (suit.owed?.omits_delay ? '加倍利息未核算' : undefined) ??
       origin ??
       (number ? '' : suit.reference),
@@ -224,7 +226,14 @@ const markCasesOfTodos = (
       bareRow(suit || loan, todo.who, contractNo, { word: '有待办', tone: 'wait' })
     if (row.isOfTodoRow) continue
     row.isOfTodoRow = true
-    row.step = { kind, act, to: to ?? `/suits/${row.key}`, rank, on: on ?? undefined }
+    row.step = {
+      kind,
+      act,
+      to: to ?? `/suits/${row.key}`,
+      rank,
+      on: on ?? undefined,
+      is_doubtful: todo.is_doubtful,
+    }
     row.due = on ? { on, name: kind, isOfCourt: todo.is_court } : nearestDeadline(row)
     rows.set(row.key, row)
   }

@@ -1,6 +1,8 @@
 // The total above the list of cases. It never counts a debt twice, and names all that it leaves out.
 import { formatYuan } from '../../common/format'
 import {
+  ESTIMATED,
+  RATE_UNKNOWN,
   UNKNOWN,
   isWonButUnpaid,
   recoveredOf,
@@ -112,6 +114,20 @@ export const describeRecovered = (rows: Row[]): string => {
 
 /** What holds for too many rows to be said in each. */
 export const describeCaveats = (rows: Row[]): string[] => {
-  const n = rows.filter((row) => row.suit?.owed?.omits_delay).length
-  return n ? [`${n} 件的加倍利息未核算`] : []
+  const caveats: [number, string][] = [
+    [
+      rows.filter((row) => owedOf(row)?.lacks_rate).length,
+      '的年利率或复利利率不详，相应利息未计入',
+    ],
+    [rows.filter((row) => row.suit?.owed?.omits_delay).length, '的加倍利息未核算'],
+  ]
+  return caveats.flatMap(([n, words]) => (n ? `${n} 件${words}` : []))
 }
+
+const MANY_ROWS = 4
+/** The label that most of many debts carry. The total states it, so their rows do not repeat it. */
+export const commonLabelOf = (rows: Row[]): string | undefined =>
+  [ESTIMATED, RATE_UNKNOWN].find((label) => {
+    const n = rows.filter((row) => row.totalLabel === label).length
+    return n >= MANY_ROWS && 2 * n > rows.length
+  })

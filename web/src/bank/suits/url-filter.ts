@@ -10,8 +10,8 @@ export const listAddress = ref('/suits')
  */
 export const WHOLE_TAB = { stage: '', batch: '', news: '', todo: '', duties: '' }
 /**
- * `within` is in days, `idle` in months, and `officer` an account. `case` is a row that a link opens
- * at the top.
+ * `within` is in days, `idle` in months, and `officer` an account. `recovered` is a key of
+ * RECOVERIES. `case` is a row that a link opens at the top.
  */
 export const NO_FILTER = {
   ...WHOLE_TAB,
@@ -19,6 +19,7 @@ export const NO_FILTER = {
   branch: '',
   court: '',
   idle: 0,
+  recovered: '',
   within: 0,
   officer: 0,
   case: '',

@@ -3,6 +3,7 @@ import type { ExportColumn } from '../../common/list-export'
 import { formatShortDate } from '../ui/short-date'
 import { normaliseVariantCharacters } from './character-variants'
 import {
+  UNKNOWN,
   describeAmountTotal,
   describeMeasure,
   isWonButUnpaid,
@@ -21,8 +22,10 @@ export interface ListView {
   isFilter?: boolean
   /** Without it, the tab lists the rows whose `view` is its key. */
   has?: (row: Row) => unknown
-  /** The page's title, if there is more to say than the tab's name, and the line below it. */
-  heading?: (rows: Row[], answers: ListAnswers) => [string | undefined, string | undefined]
+  /** The page's title, if there is more to say than the tab's name. */
+  heading?: (rows: Row[], answers: ListAnswers) => string | undefined
+  /** What the tab adds to the total above the table. */
+  sums?: (rows: Row[], answers: ListAnswers) => string | undefined
   /** The two lines of the column 情况, which replaces 已收回, 法院 and 最近进展. */
   lines?: (row: Row) => (string | undefined)[]
   /** If that column is a timetable, its order. The tab then opens in this order. */
@@ -60,22 +63,15 @@ export const VIEWS: ListView[] = [
   {
     key: 'loans',
     name: '待起诉',
-    heading: (rows) => [
-      counted(rows, (row) => row.loan?.result === 'ready', '笔逾期贷款可起诉'),
-      undefined,
-    ],
+    heading: (rows) => counted(rows, (row) => row.loan?.result === 'ready', '笔逾期贷款可起诉'),
     lines: usualLines,
   },
   {
     key: 'filing',
     name: '批量立案',
-    heading: (rows) => [
-      counted(rows, (row) => row.filing?.waits_for_bank, '件案件待本行处理'),
-      rows.length
-        ? `标的额 ${describeAmountTotal(rows.map((row) => row.suit?.total))}，` +
-          `${describeOpenFees(rows)}。`
-        : undefined,
-    ],
+    heading: (rows) => counted(rows, (row) => row.filing?.waits_for_bank, '件案件待本行处理'),
+    sums: (rows) =>
+      `标的额 ${describeAmountTotal(rows.map((row) => row.suit?.total))}，${describeOpenFees(rows)}`,
     lines: ({ filing, reason, court, number }) => [
       filing && filing.says !== number ? filing.says : reason,
       join(filing?.received_on && `${formatShortDate(filing.received_on)}收件`, court),
@@ -98,12 +94,10 @@ export const VIEWS: ListView[] = [
     isFilter: true,
     has: (row) => row.hearing,
     linesOrder: ({ hearing }) => `${hearing?.on} ${hearing?.hour ?? ''}`,
-    heading: (rows) => [
+    heading: (rows) =>
       counted(rows, (row) => row.hearing?.clash, '场庭审冲突，须更换出庭人员') ??
-        counted(rows, (row) => !row.hearing?.goer, '场庭审未指定出庭人员') ??
-        counted(rows, Boolean, '场庭审均已指定出庭人员'),
-      '无人到庭的，按撤诉处理。展开一行即可指定出庭人员。',
-    ],
+      counted(rows, (row) => !row.hearing?.goer, '场庭审未指定出庭人员') ??
+      counted(rows, Boolean, '场庭审均已指定出庭人员'),
     lines: ({ hearing: one }) =>
       one
         ? [
@@ -128,7 +122,8 @@ export const VIEWS: ListView[] = [
     name: '和解',
     isFilter: true,
     has: (row) => row.settlement || row.suit?.progress?.code === 'settlement',
-    heading: (_, { settlement }) => [settlement?.title, settlement?.context],
+    heading: (_, { settlement }) => settlement?.title,
+    sums: (_, { settlement }) => settlement?.context,
     lines: ({ settlement: one, court }) =>
       one ? [join(one.state, one.says), one.next] : ['已出调解书', court],
   },
@@ -138,7 +133,7 @@ export const VIEWS: ListView[] = [
     name: '强制执行',
     isFilter: true,
     has: (row) => /^(enforceable|enforcing|suspended)$/.test(row.suit?.progress?.code ?? ''),
-    heading: (rows) => [`执行案件 ${rows.length} 件`, undefined],
+    heading: (rows) => `执行案件 ${rows.length} 件`,
     lines: ({ enforcement: one, court, reason, suit }) => [
       one?.number ?? (one?.since ? '执行案号未登记' : court),
       join(
@@ -240,6 +235,13 @@ const isIdle = (row: Row, since: string) =>
   !row.hearing &&
   (progressDayOf(row) ?? '') <= since
 
+/** A suit whose earlier cash is unknown never counts as one without cash. */
+export const RECOVERIES: Record<string, { name: string; has: (row: Row) => boolean }> = {
+  some: { name: '有回款', has: ({ suit }) => Number(suit?.recovered ?? suit?.recovered_since) > 0 },
+  none: { name: '无回款', has: (row) => Number(recoveredOf(row)) === 0 },
+  unknown: { name: '已收回不详', has: (row) => recoveredOf(row) === UNKNOWN },
+}
+
 /** Applies the filters that all tabs share. `memosOf` returns a row's memos, normalised. */
 export const filterRows = (
   rows: Row[],
@@ -249,6 +251,7 @@ export const filterRows = (
 ): Row[] => {
   const { branch, court, idle, officer, within } = filter
   const idleSince = idle ? monthsBefore(today, idle) : ''
+  const recovery = RECOVERIES[filter.recovered]
   const text = normalise(filter.q)
   const isNear = (due: Row['due']) => due && daysBetween(today, due.on) <= within
   return rows.filter(
@@ -256,6 +259,7 @@ export const filterRows = (
       (!branch || row.branch === branch) &&
       (!court || row.court === court) &&
       (!idle || isIdle(row, idleSince)) &&
+      (!recovery?.has || recovery.has(row)) &&
       (!officer || row.suit?.officer_id === officer) &&
       (!within || isNear(row.due) || isNear(row.expiry)) &&
       (!text || searchTextOf(row).includes(text) || memosOf?.(row).includes(text)),

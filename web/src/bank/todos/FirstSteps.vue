@@ -5,54 +5,48 @@ import { useLoad } from '../../common/use-load'
 import { bank } from '../api-client'
 import OperatorDuties from './OperatorDuties.vue'
 
-/** Leads a new bank through its first steps, below the operator's duties. */
-const LINKS: Record<string, { to: string; name: string }> = {
-  settings: { to: '/settings', name: '打开设置' },
-  hotline: { to: '/settings', name: '打开设置' },
-  import: { to: '/suits/import', name: '打开导入' },
+/** One line with a new bank's first steps and the operator's duties. */
+const PAGES: Record<string, string> = {
+  settings: '/settings',
+  hotline: '/settings',
+  import: '/suits/import',
 }
 const POLL_S = 10
-/** These steps are the operator's, and so stand in the line of his duties. */
-const DUTIES = ['backup', 'recovery_keys']
 
 const loaded = useLoad(() => getDataOrThrow(bank.GET('/api/first-steps')))
 const { data } = loaded
-const steps = computed(() => data.value?.steps.filter(({ key }) => !DUTIES.includes(key)) ?? [])
+/** The steps without a page are the operator's, and stand among his duties. */
+const steps = computed(() => data.value?.steps.filter(({ key }) => PAGES[key]) ?? [])
 loaded.startPolling(POLL_S, () => !!(steps.value.length || data.value?.duties.length))
 </script>
 
 <template>
-  <OperatorDuties v-if="data" :page="data" @changed="loaded.reload()" />
-  <section v-if="steps.length" class="panel" aria-label="开始使用">
-    <h2 class="band">开始使用</h2>
-    <ul>
-      <li v-for="step in steps" :key="step.key">
-        <b>{{ step.title }}</b>
-        <span class="soft">{{ step.says }}</span>
-        <RouterLink v-if="LINKS[step.key]" :to="LINKS[step.key]!.to">{{
-          LINKS[step.key]!.name
-        }}</RouterLink>
-      </li>
-    </ul>
-  </section>
+  <div v-if="data" class="first no-print">
+    <section v-if="steps.length" class="panel steps" aria-label="开始使用">
+      开始使用：
+      <RouterLink v-for="step in steps" :key="step.key" :to="PAGES[step.key]!" :title="step.says">{{
+        step.title
+      }}</RouterLink>
+    </section>
+    <OperatorDuties :page="data" @changed="loaded.reload()" />
+  </div>
 </template>
 
 <style scoped>
-li {
-  display: grid;
-  grid-template-columns: 140px minmax(0, 1fr) auto;
-  gap: 12px;
+.first {
+  display: flex;
+  flex-wrap: wrap;
   align-items: baseline;
-  padding: 10px 16px;
-  overflow-wrap: anywhere;
+  gap: 0 8px;
 }
-li + li {
-  border-top: 1px solid var(--line);
+.first > * {
+  flex: 1 1 auto;
+  margin-bottom: var(--s3);
 }
-@media (max-width: 700px) {
-  li {
-    grid-template-columns: minmax(0, 1fr);
-    gap: 2px;
-  }
+.steps {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 2px 12px;
+  padding: 8px 16px;
 }
 </style>

@@ -1,10 +1,14 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import type { ApiSchemas, TodoOverview } from '../menu-counts'
 
 /**
  * The to-do list's side panel. It shows running background jobs and the updates since yesterday.
  */
-defineProps<{ today: TodoOverview }>()
+const props = defineProps<{ today: TodoOverview }>()
+
+/** The count of received records leads to no case, so it is no news for an officer. */
+const news = computed(() => props.today.since.filter(({ link }) => link !== '/intake'))
 
 const percentDone = (job: ApiSchemas['Job']) => (job.of ? (job.done / job.of) * 100 : 0)
 </script>
@@ -29,10 +33,10 @@ const percentDone = (job: ApiSchemas['Job']) => (job.of ? (job.done / job.of) * 
         <p class="note">{{ job.says }}</p>
       </div>
     </section>
-    <section v-if="today.since.length" class="panel side">
+    <section v-if="news.length" class="panel side">
       <h2 class="band">昨日以来</h2>
       <dl class="since">
-        <template v-for="item in today.since" :key="item.what">
+        <template v-for="item in news" :key="item.what">
           <dt>
             <RouterLink :to="item.link">{{ item.what }}</RouterLink>
           </dt>
@@ -71,7 +75,7 @@ const percentDone = (job: ApiSchemas['Job']) => (job.of ? (job.done / job.of) * 
 .job .el-progress {
   margin: 4px 0;
 }
-@media (min-width: 700px) and (max-width: 1100px) {
+@media (min-width: 700px) and (max-width: 1300px) {
   .stack {
     grid-template-columns: 1fr 1fr;
   }

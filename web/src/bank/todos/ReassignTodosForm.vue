@@ -54,7 +54,7 @@ const reassignTodos = async () => {
     <el-button @click="emit('close')">取消</el-button>
     <p v-if="error" class="urgent" role="alert">{{ error }}</p>
     <p v-else-if="duty === 'mine'" class="note">
-      仅转办当前列出的待办，此后新增的仍归案件的经办人；整案转交请使用“移交案件”。
+      只转办现有的待办。更换案件的经办人，请在“诉讼案件”中勾选后移交。
     </p>
   </form>
 </template>

@@ -1,133 +1,120 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import HolidayNote from '../../common/HolidayNote.vue'
-import StatusBadge from '../../common/StatusBadge.vue'
-import { daysBetween, formatYuan } from '../../common/format'
+import { formatYuan } from '../../common/format'
+import { expandLawCitations } from '../../common/law-citation'
 import { hasPermission, session } from '../../common/session'
-import DeadlineBadge from '../ui/DeadlineBadge.vue'
 import { formatShortDate } from '../ui/short-date'
 import type { TodoItem, AssigneeFilter } from '../menu-counts'
 import ReassignTodosForm from './ReassignTodosForm.vue'
 import { actionAddress, casesAddress } from './single-todos'
+import { describeWhen, lookOfWhen, subjectOf } from './todo-line'
 
 /**
- * Shows one to-do item, or a group of similar items with their loans below. `reassigningKey` is the
- * key of the row whose reassignment form is open.
+ * One line for a to-do item, or for a group of similar items. It opens to its consequence, statute
+ * and assignee, and a group to its items too. `explainedKey` is the key of the open single item, and
+ * `reassigningKey` that of the row whose reassignment form is open.
  */
 const props = defineProps<{
   duty: TodoItem
   whose: AssigneeFilter
   cursor: string
+  explainedKey: string
   isMember?: boolean
-  /** What the row above already says for all of its members. */
-  said?: string
-  /** The row above has said the day too. */
-  isDaySaid?: boolean
 }>()
 const reassigningKey = defineModel<string>('reassigningKey', { required: true })
-defineEmits<{ toggle: []; more: []; handed: [says: string] }>()
+defineEmits<{ toggle: [duty: TodoItem]; more: []; handed: [says: string] }>()
 
-const daysSince = (isoDate: string) => daysBetween(isoDate, session.value!.today)
-const isPast = computed(() => !!props.duty.on && daysSince(props.duty.on) > 0)
-const waited = computed(() => {
-  if (!props.duty.since) return '可随时办理'
-  return daysSince(props.duty.since) > 0 ? `已等待 ${daysSince(props.duty.since)} 天` : '今日新增'
-})
+const today = computed(() => session.value!.today)
+const isOpen = computed(() =>
+  props.duty.n > 1 ? !!props.duty.loans : props.explainedKey === props.duty.key,
+)
 const name = computed(() => `${props.duty.kind} ${props.duty.who}`)
 const owner = computed(() => {
   const { owner, unowned, n } = props.duty
   return owner ?? (unowned < n ? `${unowned} 件未分配` : '未分配')
 })
-const act = computed(() => (props.duty.to ? props.duty.act : '查看案件'))
-const buttonType = computed(() =>
-  props.duty.stake === 'today' && !props.isMember ? 'primary' : undefined,
+/** Such a row only counts what another page lists. */
+const isSummary = computed(() => props.duty.is_shared && !props.duty.loan && !props.duty.suit)
+const isOfJudgments = computed(() => ['part_due', 'appeal'].includes(props.duty.code))
+const aside = computed(
+  () => props.duty.missed ?? props.duty.place ?? (props.isMember ? props.duty.contract_no : ''),
 )
 </script>
 
 <template>
   <li :class="{ member: isMember }">
     <div class="duty" :class="{ cursor: cursor === duty.key }" tabindex="-1">
-      <span v-if="isDaySaid && duty.on" class="when note num">{{ duty.hour }}</span>
-      <span v-else-if="!duty.on" class="when note">{{ waited }}</span>
-      <DeadlineBadge v-else-if="!isPast" class="when" :on="duty.on" :hour="duty.hour" />
-      <span v-else class="when">
-        <StatusBadge v-if="duty.stake === 'today'" tone="bad" plain clock
-          >已过 {{ daysSince(duty.on) }} 天</StatusBadge
+      <span class="when num" :class="lookOfWhen(duty, today)">{{ describeWhen(duty, today) }}</span>
+      <button type="button" class="kind" :aria-expanded="isOpen" @click="$emit('toggle', duty)">
+        {{ subjectOf(duty) }}<span class="sr">的详情：{{ duty.who }}</span>
+      </button>
+      <div class="who">
+        <h3 :title="duty.first_party ?? duty.who">
+          <template v-if="duty.n > 1">
+            <span v-if="duty.first_party" class="party">{{ duty.first_party }} 等</span>
+            <RouterLink :to="casesAddress(duty, whose)">{{ duty.who }}</RouterLink>
+          </template>
+          <RouterLink v-else-if="isSummary && duty.to" :to="duty.to" class="party">{{
+            duty.who
+          }}</RouterLink>
+          <span v-else class="party">{{ duty.who }}</span>
+        </h3>
+        <RouterLink
+          v-if="duty.n > 1 && isOfJudgments && hasPermission('suit.waive')"
+          class="no-print"
+          :to="{ path: '/today/judgments', query: { duties: whose } }"
+          >批量办理</RouterLink
         >
-        <span v-else class="note">已过 {{ daysSince(duty.on) }} 天</span>
-        <span class="note num date">{{ formatShortDate(duty.on) }}</span>
-      </span>
-      <div class="kind">
-        {{ isMember ? '' : duty.kind }}
-        <button
-          v-if="!duty.is_shared"
-          type="button"
-          class="owner"
-          :class="{ nobody: duty.unowned, quiet: whose === 'mine' && !duty.unowned }"
-          :aria-label="`${owner}，处理人：${name}`"
-          :aria-expanded="reassigningKey === duty.key"
-          @click="reassigningKey = reassigningKey === duty.key ? '' : duty.key"
+        <span class="aside note" :class="{ soon: duty.missed }" :title="aside">{{ aside }}</span>
+        <span
+          v-if="!duty.is_shared && (whose === 'all' || duty.unowned)"
+          class="note"
+          :class="{ soon: duty.unowned }"
+          >{{ owner }}</span
         >
-          {{ owner }}
-        </button>
       </div>
-      <div class="what">
-        <h3>
-          <RouterLink v-if="duty.n > 1" :to="casesAddress(duty, whose)">{{ duty.who }}</RouterLink>
-          <template v-else>{{ duty.who }}</template>
-          <span v-if="isMember" class="note num">{{ duty.contract_no }}</span>
+      <span class="sum num" :title="duty.amount_label">
+        <span v-if="duty.amount_omits" class="note soon">至少</span>
+        {{ duty.amount && formatYuan(duty.amount) }}
+      </span>
+      <RouterLink
+        class="act no-print"
+        :to="actionAddress(duty, whose)"
+        :aria-label="`${duty.act}：${name}`"
+        >{{ duty.act }}</RouterLink
+      >
+    </div>
+    <div v-if="isOpen" class="about">
+      <p>{{ duty.says }}<HolidayNote v-if="!duty.hour" :on="duty.on" /></p>
+      <p v-if="duty.law" class="note">依据：{{ expandLawCitations(duty.law) }}</p>
+      <p class="facts note">
+        <span v-if="duty.on"
+          >{{ formatShortDate(duty.on)
+          }}{{ duty.last_on && `至${formatShortDate(duty.last_on)}` }}</span
+        >
+        <span v-if="duty.contract_no">合同 {{ duty.contract_no }}</span>
+        <span v-if="duty.amount"
+          >{{ duty.amount_label }} {{ formatYuan(duty.amount) }} 元{{
+            duty.amount_omits ? `，另有 ${duty.amount_omits} 件金额未定` : ''
+          }}</span
+        >
+        <span v-if="!duty.is_shared">
+          处理人：{{ owner }}
           <button
-            v-if="duty.n > 1"
             type="button"
             class="link no-print"
-            :aria-expanded="!!duty.loans"
-            @click="$emit('toggle')"
+            :aria-label="`转办：${name}`"
+            :aria-expanded="reassigningKey === duty.key"
+            @click="reassigningKey = reassigningKey === duty.key ? '' : duty.key"
           >
-            {{ duty.loans ? '收起' : '逐件查看' }}<span class="sr">：{{ name }}</span>
+            转办
           </button>
-          <RouterLink
-            v-if="
-              duty.n > 1 &&
-              ['part_due', 'appeal'].includes(duty.code) &&
-              hasPermission('suit.waive')
-            "
-            class="link no-print"
-            :to="{ path: '/today/judgments', query: { duties: whose } }"
-            >批量办理</RouterLink
-          >
-        </h3>
-        <p v-if="duty.last_on">
-          最早 <span class="num">{{ formatShortDate(duty.on!) }}</span>，最晚
-          <span class="num">{{ formatShortDate(duty.last_on) }}</span>。
-        </p>
-        <b v-if="duty.missed" class="urgent">{{ duty.missed }}</b>
-        <p v-if="duty.says !== said">
-          {{ duty.says }}<HolidayNote v-if="!duty.hour" :on="duty.on" />
-        </p>
-      </div>
-      <span class="sum num">
-        <template v-if="duty.amount">
-          <span class="note label">{{ duty.amount_label }}</span>
-          {{ formatYuan(duty.amount) }} 元
-          <span v-if="duty.amount_omits" class="note omitted"
-            >{{ duty.amount_omits }} 件金额未定，未计入</span
-          >
-        </template>
-      </span>
-      <RouterLink v-slot="{ href, navigate }" :to="actionAddress(duty, whose)" custom>
-        <el-button
-          tag="a"
-          class="no-print"
-          :href="href"
-          :type="buttonType"
-          :aria-label="`${act}：${name}`"
-          @click="navigate"
-          >{{ act }}</el-button
-        >
-      </RouterLink>
+        </span>
+      </p>
     </div>
     <ReassignTodosForm
-      v-if="reassigningKey === duty.key"
+      v-if="isOpen && reassigningKey === duty.key"
       :duty="duty.key"
       :whose="whose"
       :owner="duty.unowned === duty.n ? 0 : duty.owner_id || undefined"
@@ -142,13 +129,13 @@ const buttonType = computed(() =>
         :duty="loan"
         :whose="whose"
         :cursor="cursor"
-        :said="duty.says"
-        :is-day-said="!duty.last_on"
+        :explained-key="explainedKey"
         is-member
+        @toggle="$emit('toggle', $event)"
         @handed="$emit('handed', $event)"
       />
       <li v-if="duty.loans.length < duty.n" class="member rest">
-        另有 {{ duty.n - duty.loans.length }} 件未列出。<button
+        另有 {{ duty.n - duty.loans.length }} 件。<button
           type="button"
           class="link no-print"
           @click="$emit('more')"
@@ -165,119 +152,147 @@ li + li,
 .member {
   border-top: 1px solid var(--line);
 }
-.duty {
-  display: grid;
-  grid-template-columns: 118px 84px minmax(0, 1fr) 128px 128px;
-  gap: 2px var(--s3);
-  align-items: baseline;
-  padding: 11px var(--s4) 11px 13px;
-  border-left: 3px solid transparent;
-  outline: 0;
-}
 .member {
   background: var(--sunk);
 }
-.member .duty {
-  padding-top: 6px;
-  padding-bottom: 6px;
+.duty {
+  position: relative;
+  display: grid;
+  grid-template-columns: 104px 184px minmax(0, 1fr) 124px 114px;
+  gap: 0 8px;
+  align-items: center;
+  min-height: 36px;
+  padding: 0 var(--s4) 0 13px;
+  border-left: 3px solid transparent;
+  outline: 0;
 }
 .duty.cursor {
   background: var(--brand-soft);
   border-left-color: var(--brand);
 }
-h3 {
-  font-size: 15px;
-  overflow-wrap: anywhere;
-}
-.member h3 {
-  font-size: var(--t-body);
-  font-weight: 500;
-}
-h3 .link,
-h3 .note {
-  margin-left: 6px;
-  font-size: var(--t-table);
-  font-weight: 400;
-}
 .when,
-.kind,
-.what p,
+.about,
 .rest {
   font-size: var(--t-table);
 }
-.kind,
-.what p,
-.rest {
-  color: var(--ink-2);
-}
-.date,
-.label {
-  display: block;
-}
-.rest {
-  padding: 9px var(--s4);
-}
-.sum {
-  text-align: right;
-  white-space: nowrap;
-}
-.omitted {
-  display: block;
-  color: var(--warn);
-  white-space: normal;
-}
-.el-button {
-  width: 128px;
-}
-.owner {
-  display: block;
-  padding: 0;
+.kind {
+  position: relative;
+  min-height: 24px;
+  padding: 0 0 0 14px;
   border: 0;
   background: none;
-  color: var(--ink-3);
-  font-size: 12px;
+  line-height: 1.25;
   text-align: left;
   cursor: pointer;
 }
-.owner::after {
+.kind::before {
   content: '';
-  display: inline-block;
-  margin: 0 0 3px 6px;
-  padding: 2px;
-  border: solid;
+  position: absolute;
+  top: calc(50% - 4px);
+  left: 0;
+  padding: 3px;
+  border: solid var(--brand);
   border-width: 0 1.5px 1.5px 0;
+  transform: rotate(-45deg);
+}
+.kind[aria-expanded='true']::before {
   transform: rotate(45deg);
 }
-.nobody {
-  color: var(--bad);
+.who,
+h3 {
+  display: flex;
+  gap: 0 8px;
+  align-items: baseline;
+  min-width: 0;
+  white-space: nowrap;
 }
-/* In the user's own list the assignee is obvious, so it appears only on hover, for reassigning. */
-.duty:not(:hover):not(.cursor) .quiet:not(:focus) {
-  opacity: 0;
+h3 {
+  column-gap: 4px;
+  font-size: var(--t-body);
+  font-weight: 400;
 }
-@media screen and (max-width: 760px) {
+.party,
+.aside {
+  overflow: hidden;
+  text-overflow: ellipsis;
+}
+.aside {
+  flex: 1 1 0;
+}
+.aside:not(:empty) {
+  min-width: 7.5em;
+}
+.sum,
+.act {
+  justify-self: end;
+  white-space: nowrap;
+}
+.about {
+  display: grid;
+  gap: 2px;
+  padding: 0 var(--s4) 8px 142px;
+  color: var(--ink-2);
+}
+.facts {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 16px;
+}
+.rest {
+  padding: 7px var(--s4);
+  color: var(--ink-2);
+}
+@media screen and (max-width: 860px) {
   .duty {
-    grid-template-columns: auto minmax(0, 1fr) auto;
+    grid-template: 'kind when act' 'who who sum' / minmax(0, 1fr) auto auto;
+    padding-block: 6px;
   }
-  .what {
-    grid-area: 2 / 1 / 3 / 4;
+  .when {
+    grid-area: when;
+  }
+  .kind {
+    grid-area: kind;
+  }
+  .who {
+    grid-area: who;
+    flex-wrap: wrap;
+    padding-left: 14px;
+    white-space: normal;
+  }
+  h3 {
+    display: block;
+    white-space: normal;
+  }
+  h3 .party + a {
+    margin-left: 4px;
   }
   .sum {
-    display: none;
+    grid-area: sum;
+  }
+  .act {
+    grid-area: act;
+  }
+  .about {
+    padding-left: 30px;
   }
 }
 @media print {
-  li {
-    break-inside: auto;
-  }
   .duty,
   .duty.cursor {
+    grid-template-columns: 104px 184px minmax(0, 1fr) 124px;
     border-left: 0;
-    grid-template-columns: 108px 84px minmax(0, 1fr) 128px;
-    padding: 6px 8px;
     break-inside: avoid;
   }
-  .owner::after {
+  .who,
+  h3 {
+    flex-wrap: wrap;
+    white-space: normal;
+  }
+  .duty,
+  .kind {
+    position: static;
+  }
+  .kind::before {
     display: none;
   }
 }

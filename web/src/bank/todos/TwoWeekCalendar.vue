@@ -37,7 +37,7 @@ ol {
   display: grid;
   grid-template-columns: repeat(7, 1fr);
   gap: 2px;
-  padding: 8px 12px 12px;
+  padding: 6px;
   text-align: center;
 }
 .dow {
@@ -86,7 +86,7 @@ b {
 [aria-pressed='true'] {
   box-shadow: inset 0 0 0 2px var(--brand);
 }
-@media (max-width: 1100px) {
+@media (max-width: 1300px) {
   h2,
   .dow {
     display: none;

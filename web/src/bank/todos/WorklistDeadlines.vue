@@ -28,7 +28,7 @@ li {
   gap: 12px;
   align-items: center;
   justify-items: start;
-  padding: 10px 16px;
+  padding: 7px 16px;
 }
 li + li {
   border-top: 1px solid var(--line);
