@@ -345,7 +345,7 @@ def check_ranges(life):
             case(507, **NO_EFFECT, 裁判日="2024.12.20")]
     rows = [row | plain_debt for row in rows]
     gaps = str(upload(life.officer, as_csv(table(rows[:1])))["cases"][0]["gaps"])
-    check("the preview names the gaps", "最早可能" in gaps and "声明保留" in gaps, gaps)
+    check("the preview names the gaps", "届满日不详：请补填" in gaps and "声明保留" in gaps, gaps)
     unenforced, ended, bare, undecided, late, december = import_cases(life, *rows)
     check("the two years run from the judgment's own day, and end on a working day",
           earliest(life, december) == {"enforce": ("2026-12-21", "running")})
