@@ -1,5 +1,5 @@
 /* How a suit has reached its court, or is on its way there. Every route leads to the same state,
- * so code asks the predicates below and does not test for a route. Pure. */
+ * so code asks the predicates below, and tests for a route only where routes differ. Pure. */
 #pragma once
 #include <stdbool.h>
 
