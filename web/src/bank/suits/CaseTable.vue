@@ -407,6 +407,9 @@ button span {
   .court {
     display: none;
   }
+  .wide th.officer {
+    width: 10%;
+  }
 }
 /* In the second range, the menu stands beside the page and takes the table's room. */
 @media screen and (max-width: 1015px), screen and (min-width: 1101px) and (max-width: 1200px) {
