@@ -155,6 +155,7 @@ const struct route     route_table[] = {
     {BANK, "POST /api/suits/{id}/days:difference", ACT_SUIT_CONFIRM, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/days", ACT_SUIT_ENTER, ASKS_ROLE},
     {BANK, "GET /api/suits/{id}/course", ACT_SUIT_READ, ASKS_ROLE},
+    {BANK, "GET /api/suits/{id}/timeline", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "GET /api/suits/{id}/hearing", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "POST /api/suits/{id}/hearing", ACT_SUIT_ASSIGN, ASKS_ROLE},
     {BANK, "GET /api/suits/{id}/memos", ACT_SUIT_READ, ASKS_ROLE},

@@ -173,6 +173,25 @@ def check_missing_days(bank):
           (judged, "enforce") in tasks and (running, "enforce") not in tasks, tasks)
 
 
+def check_timelines(bank, suits):
+    def rows_of(suit):
+        return bank.officer.must_send(f"suits/{suit}/timeline")["rows"]
+
+    rows = rows_of(suits[0])
+    check("the timeline is newest first, and folds the earlier balances",
+          [(row["what"], row.get("is_routine")) for row in rows[:4]]
+          == [("备注", None), ("台账余额", None), ("台账余额", True), ("已申请执行", None)], rows)
+    cash = [(row["on"], row["amount"]) for row in rows_of(suits[1]) if row["kind"] == "money"]
+    check("a ledger's rise is shown once", cash == [("2026-11-30", "800.00")], cash)
+    events = [row for row in rows_of(suits[3]) if row["kind"] == "event"]
+    check("an undated event keeps its place, and gets no day",
+          (events[0]["what"], events[0].get("on"), events[1]["on"])
+          == ("已申请执行", None, "2024-12-23"), events)
+    loan = bank.officer.must_send(f"suits/{suits[0]}")["id"]
+    check("a loan's timeline has what belongs to no suit",
+          [row["says"] for row in rows_of(loan)] == ["电话无人接听"], rows_of(loan))
+
+
 def check_last_progress(bank):
     rows = [case(31, ENFORCED), case(32, ENFORCED, 累计收回="0"), case(33, ENFORCED),
             case(34, JUDGED, 执行结果="执行中"), case(35, PENDING, 开庭日期="2026-11-05"),
@@ -188,6 +207,7 @@ def check_last_progress(bank):
         {"on": "2024-12-30", "what": "申请执行"}, {"on": "2026-11-30", "what": "台账收回"},
         {"on": "2026-11-30", "what": "本金减少"}, {"after": "2024-12-23", "what": "申请执行"},
         {"on": "2026-11-05", "what": "开庭"}, {"on": "2025-06-30", "what": "终结本次执行"}], found)
+    check_timelines(bank, suits)
     check("an officer opens the reports", bank.officer.send("reports/recoveries")[0] == 200)
 
 

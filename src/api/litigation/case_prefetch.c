@@ -10,6 +10,7 @@
 #include "store/litigation/filing.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/kept_status.h"
+#include "store/litigation/loan_memo_table.h"
 #include "store/litigation/loan_settlement_row.h"
 #include "store/litigation/manual_suit_edit.h"
 #include "store/litigation/motion_row.h"
@@ -40,6 +41,7 @@ static enum gz_err foresee_by_ids(struct db *db, const struct suit *s)
     (void)!identity_rehearse_key(db, loan);
     (void)!manual_suit_edit_newest_id(db, loan, &id);
     (void)!manual_suit_edit_list(db, loan, NULL, NULL);
+    (void)!loan_memo_row_list(db, loan, NULL, NULL);
     (void)!settlement_row_get_state(db, loan, &(enum settlement_state){0});
     (void)!settlement_row_read_encrypted(db, loan, &(struct buf){0});
     (void)!loan_data_collected_by_robots_get(db, loan, &(struct loan_data_collected_by_robots){0});

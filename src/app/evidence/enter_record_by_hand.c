@@ -155,7 +155,7 @@ static enum gz_err explain_loan_assignment_error(enum gz_err e, struct buf *why)
     if (e == GZ_CONFLICT)
         return refuse(why, e,
                       "在此更正不会同步变更期限：请在该笔贷款的“期限”中更正或撤销；判项、"
-                      "执行款在案件的“案件进展”中更正");
+                      "执行款在案件的“案件动态”中更正");
     if (e != GZ_MISSING) return e;
     return refuse(why, e, "该合同或记录不存在，或属于其他支行：请核对编号");
 }

@@ -258,7 +258,7 @@ static void add_enforcement_decision_prompt(const struct post_judgment_context *
             stage, "wait", debt->calculated.is_in_force ? "履行期未届满" : "尚未生效", NULL);
     if (debt->calculated.effective_on.year == 0 && debt->decision_kind == DECIDED_BY_SETTLEMENT)
         post_judgment_stage_add_text(
-            stage, json_string("调解书自最后一方签收起生效：法院未告知的，请在“期限”中登记。"));
+            stage, json_string("调解书自最后一方签收起生效：法院未告知的，请在“登记进展”中登记。"));
     if (!is_due) return;
     offer_enforcement_application(o, row, is_waived, stage);
     if (row != NULL && step == NULL) offer_deadline_waiver_action(o, row, stage);
@@ -313,6 +313,6 @@ void post_judgment_fill_enforcement_stage(const struct post_judgment_context *o,
                                        iso_date_text_of(loan_event_date(step)).text);
     else add_enforcement_decision_prompt(o, step, stage);
     if ((debt->unknown_days & UNKNOWN_EFFECT) && debt->calculated.is_in_force)
-        post_judgment_stage_add_text(stage, json_string("生效日不详：请在“期限”中补齐。"));
+        post_judgment_stage_add_text(stage, json_string("生效日不详，请补填。"));
     add_debtor_asset_leads_to_stage(o, stage);
 }

@@ -24,7 +24,7 @@ static void add_stop_item(const struct post_judgment_context *o, const struct de
                 .extra_body_fields =
                     json_pack("{s:s, s:s}", "way", PAID_IN_KIND, "measure", stop->source),
                 .name = "登记抵债金额",
-                .says = "欠款自裁定生效日起扣减。已计入“回款”的，请勿重复登记。"},
+                .says = "欠款自裁定生效日起扣减。已登记为回款的，请勿重复登记。"},
             judgment_form_fields_json(define_value_in_kind_form, &o->suit));
     if (stop->cause != STOP_SAME_MONEY && !debt_stop_needs_fact(stop) &&
         account_role_allows(o->who, ACT_SUIT_CONFIRM))
@@ -37,8 +37,12 @@ static void add_stop_item(const struct post_judgment_context *o, const struct de
             judgment_form_fields_json(define_reason_only_form, &o->suit));
     if (stop->cause == STOP_MARKED)
         post_judgment_add_button_to_revoke_entry(o, actions, "撤销", stop->source);
-    json_t *says = json_sprintf("%s%s%s", debt_stop_wordings[stop->cause].label,
-                                stop->detail[0] == 0 ? "" : "：", stop->detail);
+    json_t *says =
+        debt_stop_is_imported_agreement(stop)
+            ? json_string(
+                  "执行和解的条款未登记：请在“登记进展”中以“执行措施”登记和解日期，再登记条款")
+            : json_sprintf("%s%s%s", debt_stop_wordings[stop->cause].label,
+                           stop->detail[0] == 0 ? "" : "：", stop->detail);
     json_array_append_new(items,
                           JSON_OBJECT_OF(PUT("key", json_string(key.text)), PUT("on", stop->since),
                                          PUT("says", says), PUT("acts", actions),
@@ -164,10 +168,7 @@ void post_judgment_fill_balance_stage(const struct post_judgment_context *o,
     if (debt_stop_has_cause(suit, STOP_EFFECT_UNKNOWN))
         post_judgment_stage_add_text(stage, json_string("补齐生效日后，方可按判项计算欠款。"));
     else if (is_stopped)
-        post_judgment_stage_add_text(
-            stage,
-            json_string(
-                "系统不计算下列事项，欠款已暂停计算。期限照常计算，函件和申请书仍可按暂计金额起草。"));
+        post_judgment_stage_add_text(stage, json_string("函件和申请书可先按暂计金额起草。"));
     if (pending != NULL) offer_approval(o, pending, stage);
     else offer_balance_form(o, stage->actions);
 }

@@ -130,8 +130,7 @@ enum gz_err case_loans_view_append(const struct litigation_context *l,
         TRY(loan != v.own ? add_other_loan(&v, loan)
                           : add_fact(&v, json_sprintf("%s（本页）", loan->contract_no),
                                      describe_debt_of_loan(h, reference, &v.total)));
-    return json_append(stages,
-                       stage_json(&v, describe_total(v.total, c->loans.n),
-                                  "本页的其他金额只是本笔贷款的。执行款和执行申请只在其中一笔登记，"
-                                  "即适用于全案；保证人和担保物只对所担保的贷款负责。"));
+    return json_append(stages, stage_json(&v, describe_total(v.total, c->loans.n),
+                                          "本页金额仅为本笔贷款。执行款和执行申请在任一笔登记，"
+                                          "即适用于全案；保证人和担保物只对所担保的贷款负责。"));
 }

@@ -128,7 +128,7 @@ static const char *form_field_hint(const struct manual_form_field_spec *field)
     if (strcmp(field->definition->key, "rest") == 0) return "未选择时视为已退清。";
     if (field->definition->type == ENTERED_MONEY)
         return "仅在多付时填写，列入待退费。正常缴费请留空。";
-    if (field->definition->type == ENTERED_HOUR) return "格式如 09:00。";
+    if (field->definition->type == ENTERED_HOUR) return "如 09:00。";
     if (field->is_optional && field->definition->type == ENTERED_PARTY)
         return "未选择时默认为借款人。";
     return field->is_optional && field->definition->type == ENTERED_LOAN_NOTE
@@ -232,7 +232,9 @@ static json_t *button_to_enter_event_json(const struct deadline_action_context *
         {"proof", "证明材料", TYPED_FILE, .is_optional = old != NULL || !form->needs_scan,
          .hint = old == NULL ? NULL : "未上传时沿用原文件。"},
         {"reason", old == NULL ? "说明" : "理由", .is_optional = old == NULL,
-         .hint = old != NULL || form->needs_scan ? NULL : "无证明材料的，请写明信息来源。"},
+         .hint = old != NULL || form->needs_scan || strcmp(form->event, "hearing") == 0
+                     ? NULL
+                     : "无证明材料的，请写明信息来源。"},
         received_decision_comes_with(loan_event_kind_from_name(bytes_str(form->event)))
             ? (struct form_field)RECEIVED_DECISION_REASON_FIELD
             : (struct form_field){0},

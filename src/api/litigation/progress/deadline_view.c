@@ -142,8 +142,8 @@ json_t *manual_entry_title_json(const struct manual_entry *entry)
                : json_string(title);
 }
 
-static json_t *manually_entered_event_json(struct db *db, const struct deadline_action_context *o,
-                                           const struct manual_entry *entry)
+json_t *deadline_view_entry_json(struct db *db, const struct deadline_action_context *o,
+                                 const struct manual_entry *entry)
 {
     static const char *const states[] = {"counts", "replaced", "taken_back", "waits", "sent_back"};
     DEFER(wiped_buf_fini) struct buf description = {0}, misfit = {0};
@@ -173,7 +173,7 @@ json_t *deadline_waiver_json(struct db *db, const struct deadline_action_context
     const struct optional_amount owed = debt_total_owed_on_day(history, NULL, history->day);
     return json_pack("{s:s, s:s, s:o*, s:o, s:o*, s:b}", "loan", o->loan->facts.matter, "borrower",
                      history->borrower, "total", owed.is_known ? json_of_money(owed.sum) : NULL,
-                     "entry", manually_entered_event_json(db, o, entry), "row",
+                     "entry", deadline_view_entry_json(db, o, entry), "row",
                      row == NULL ? NULL : deadline_row_json(history, row), "is_status", is_status);
 }
 
@@ -209,7 +209,7 @@ enum gz_err deadline_view_json(const struct litigation_context *l, struct loaded
     json_t *asks = json_array(), *entered = json_array(), *possible = json_array();
     POOL_EACH(q, questions) json_array_append_new(asks, question_to_staff_about_suit_json(o, q));
     POOL_EACH(entry, o->loan->manual_entries)
-        json_array_append_new(entered, manually_entered_event_json(l->db, o, entry));
+        json_array_append_new(entered, deadline_view_entry_json(l->db, o, entry));
     json_t *acts = buttons_to_enter_all_loan_events_json(o, buf_bytes(&events), possible);
     if (!o->loan->history->ledger_questions.is_open &&
         json_array_append_new(acts, discrepancy_question_offer_assignment(o)) == 0)

@@ -12,6 +12,9 @@
 enum gz_err deadline_view_json(const struct litigation_context *l, struct loaded_suit *s,
                                const struct deadline_action_context *o,
                                const struct todo_list *todos, json_t **out);
+/* Encodes an event that staff have entered, with its actions (API schema EnteredEvent). */
+json_t     *deadline_view_entry_json(struct db *db, const struct deadline_action_context *o,
+                                     const struct manual_entry *entry);
 /* Encodes a staff member's request to waive a deadline, which awaits a reviewer (API schema
  * Waiver). */
 json_t     *deadline_waiver_json(struct db *db, const struct deadline_action_context *o,

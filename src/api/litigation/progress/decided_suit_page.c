@@ -83,7 +83,7 @@ static enum gz_err get_decided_suit(void *ctx, struct page_call *call, json_t **
     if (c.is_judged || c.debt.lacks_decision)
         TRY(post_judgment_append_stages(&(struct post_judgment_context){decided_suit_context_of(&c),
                                                                         &c.loan, &call->who,
-                                                                        c.l->db},
+                                                                        c.l->db, false},
                                         stages));
     const struct receipt_entry_context receipt = receipt_context_of(&c);
     *answer = JSON_OBJECT_OF(PUT("is_judged", c.is_judged),
@@ -92,6 +92,26 @@ static enum gz_err get_decided_suit(void *ctx, struct page_call *call, json_t **
                              PUT_IF_ANY("full_win", full_win_json(&c.debt)),
                              PUT("stages", json_incref(stages)));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+enum gz_err decided_suit_page_add_stages(struct litigation_context *l, const struct page_call *call,
+                                         struct loaded_suit *suit, struct loan_deadlines *loan,
+                                         json_t *page)
+{
+    DEFER(judgment_debt_summary_fini) struct judgment_debt_summary debt = {0};
+    const char                                                    *reference = suit->row->reference;
+    json_t                                                        *stages = json_array();
+    TRY(json_put(page, "judged", stages));
+    TRY(case_loans_view_append(l, &call->permit, loan->history, reference, stages));
+    const enum gz_err e = judgment_debt_summary_read(l, suit, loan->history, loan->today, &debt);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    const struct post_judgment_context o = {
+        {reference, loan->history, &debt, loan->today, l->bank, l->db},
+        loan,
+        &call->who,
+        l->db,
+        .is_for_timeline = true};
+    return post_judgment_append_stages(&o, stages);
 }
 
 static const struct decided_suit_action {
@@ -145,7 +165,7 @@ static enum gz_err begin_entry(const struct decided_suit_request *c, struct page
     if (asks_for_act(call, "receipt")) return GZ_OK;
     if (!c->is_judged && !(c->debt.lacks_decision && asks_for_act_on_balance(call)))
         return refuse(&call->why, GZ_CONFLICT,
-                      "本案尚无判决或调解书：已收到的，请先在“期限”中登记");
+                      "本案尚无判决或调解书：已收到的，请先在“登记进展”中登记");
     return read_form_field_upload(call, "proof", &out->scan);
 }
 

@@ -150,8 +150,9 @@ enum gz_err defendant_documents_json(const struct litigation_context *l, const s
             append_labelled_text_if_set(statements, "效力", "已被此后的申请或答复取代");
         if (given == NULL) TRY(motion_list_filed_responses(l, suit, &given));
         json_t *paper = json_pack(
-            "{s:o, s:b, s:O, s:o*}", "step", suit_progress_step_json(s, e), "is_late",
-            is_defendant_document_late(s, e, stored), "statements", statements, "response",
+            "{s:o, s:o, s:b, s:O, s:o*}", "key", suit_progress_step_key_json(e), "step",
+            suit_progress_step_json(s, e), "is_late", is_defendant_document_late(s, e, stored),
+            "statements", statements, "response",
             response_to_defendant_document_json(
                 (struct defendant_document_docket_entry){status, &s->docket, e}, given));
         if (json_array_insert_new(list, 0, paper) != 0) return GZ_MEMORY;

@@ -459,12 +459,11 @@ static json_t *why_judgment_form_not_prefilled(const struct judgment_debt_summar
     if (debt->operative_part != NULL && debt->suit->part_due_on.year == 0)
         return json_string(
             "二审结果未登记，所列为一审判项。请对照二审文书登记；发回重审或撤销原判的，"
-            "请在“期限”中登记“二审裁判结果”。");
+            "请在“登记进展”中登记“二审裁判结果”。");
     if (debt->operative_part != NULL)
         return json_string("法院已撤销此前发来的判项：请对照文书核对，并通过“更正登记”重新确认。");
     if (debt->suit->is_entered)
-        return json_string(
-            "请对照文书登记，以计算对方当前欠款。历年回款不全的，可在“回款”中核定余额。");
+        return json_string("请对照文书登记，以计算对方当前欠款。历年回款不全的，可直接核定余额。");
     return json_string("判项尚未登记。请对照文书登记，以计算对方当前欠款。");
 }
 
@@ -526,7 +525,7 @@ static void add_appeal_result(const struct docket_summary *course,
         (course->appeal_result == RESULT_UNKNOWN ||
          appeal_paper_contradicts(course->appeal_paper_says, course->appeal_result)))
         post_judgment_stage_add_text(
-            stage, json_sprintf("系统从二审文书读出“%s”，请对照文书和流程记录核对二审结果。",
+            stage, json_sprintf("系统从二审文书读出“%s”，请对照文书核对二审结果。",
                                 appeal_paper_label(course->appeal_paper_says)));
 }
 
@@ -540,12 +539,11 @@ static void add_correcting_rulings(const struct post_judgment_context *o,
         const bool is_entered = one->record[0] != 0;
         json_t    *actions = json_array();
         if (is_entered) post_judgment_add_button_to_revoke_entry(o, actions, "撤销", one->record);
-        json_array_append_new(stage->items,
-                              JSON_OBJECT_OF(PUT("key", one->key), PUT("on", one->on),
-                                             PUT("says", is_entered ? "补正裁定（本行登记）"
-                                                                    : "补正裁定，见流程记录"),
-                                             PUT("acts", actions),
-                                             PUT_IF(is_entered, "scan", one->record)));
+        json_array_append_new(
+            stage->items,
+            JSON_OBJECT_OF(PUT("key", one->key), PUT("on", one->on),
+                           PUT("says", is_entered ? "补正裁定" : "法院发来的补正裁定"),
+                           PUT("acts", actions), PUT_IF(is_entered, "scan", one->record)));
     }
     json_t *form = judgment_form_fields_json(correction_entry_define_form, &o->suit);
     post_judgment_add_action_button(o, stage->actions, enter, form);

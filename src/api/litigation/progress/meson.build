@@ -1,5 +1,7 @@
 api_sources += files(
   'case_loans_view.c',
+  'case_summary_view.c',
+  'case_timeline.c',
   'discrepancy_question_to_staff.c',
   'suit_progress_request_context.c',
   'suit_progress_page.c',

@@ -30,14 +30,12 @@
 static const struct suit_stage_guidance {
     const char *possible_events, *title, *message;
 } outlooks[SUIT_STAGES_N] = {
-    [STAGE_RECEIVED] = {"supplement_due accepted returned refused withdrawn", "待法院审查立案",
-                        "法院已收件，尚未立案。"},
+    [STAGE_RECEIVED] = {"supplement_due accepted returned refused withdrawn", "待法院审查立案", ""},
     [STAGE_SUPPLEMENT] = {.possible_events = "supplemented accepted returned refused withdrawn"},
     [STAGE_FEE] = {"fee_paid served " PENDING_EVENTS, "待缴纳诉讼费", "逾期未缴纳的，按撤诉处理。"},
-    [STAGE_SERVICE] = {"fee_due served " PENDING_EVENTS, "待法院送达起诉状",
-                       "各被告的送达情况见“案件进展”。"},
-    [STAGE_HEARING] = {PENDING_EVENTS, "待开庭", "开庭安排和出庭人员见“案件进展”。"},
-    [STAGE_HEARD] = {PENDING_EVENTS, "待法院判决", "收到纸质裁判文书的，请在“期限”中登记。"},
+    [STAGE_SERVICE] = {"fee_due served " PENDING_EVENTS, "待法院送达起诉状", ""},
+    [STAGE_HEARING] = {PENDING_EVENTS, "待开庭", ""},
+    [STAGE_HEARD] = {PENDING_EVENTS, "待法院判决", ""},
     [STAGE_JUDGED] = {"decision_served appealed appeal_served appeal_accepted effective",
                       "待判决生效", "各方上诉期届满且无人上诉的，判决生效。"},
     [STAGE_APPEAL] = {"appealed appeal_served appeal_accepted answered hearing final_served "
@@ -46,24 +44,50 @@ static const struct suit_stage_guidance {
     [STAGE_PAYING] = {IN_FORCE_EVENTS, "待对方履行判决", "履行期届满仍未付清的，可申请执行。"},
     [STAGE_SETTLEMENT] = {"settlement_served effective " IN_FORCE_EVENTS, "待对方履行调解书",
                           "任何一期逾期未付的，可申请执行。"},
-    [STAGE_ENFORCEABLE] = {"enforcement " IN_FORCE_EVENTS, "履行期已届满，对方未付清",
-                           "申请执行的情况见“案件进展”。"},
+    [STAGE_ENFORCEABLE] = {"enforcement " IN_FORCE_EVENTS, "履行期已届满，对方未付清", ""},
     [STAGE_ENFORCING] = {"enforcement_numbered " MEASURE_EVENTS
                          " enforcement_ended " IN_FORCE_EVENTS,
-                         "待法院执行", "收到执行款或发现财产线索的，请在“案件进展”中登记。"},
+                         "待法院执行", ""},
     [STAGE_SUSPENDED] = {"enforcement " MEASURE_EVENTS " enforcement_ended", "法院已终结本次执行",
                          "发现财产后可随时申请恢复执行。"},
-    [STAGE_PAID] = {"enforcement_ended refunded", "本案已结清", "回款明细见“案件进展”。"},
+    [STAGE_PAID] = {"enforcement_ended refunded", "本案已结清", ""},
     [STAGE_WITHDRAWN] = {.possible_events = "refunded"},
     [STAGE_REJECTED] = {.possible_events = "appealed appeal_accepted accepted refunded"},
-    [STAGE_LOST] = {"decision_served appealed effective retrial_asked", "判决未支持本行的请求",
-                    "上诉和申请再审的期限见“期限”。"},
+    [STAGE_LOST] = {"decision_served appealed effective retrial_asked", "判决未支持本行的请求", ""},
     [STAGE_SOLD] = {"decision_served appealed effective enforcement_ended refunded", "债权已转让",
                     "催收和申请执行由受让人办理。"},
     [STAGE_UNRECORDED] =
         {"decided decision_served settlement_served effective withdrawn dismissed enforcement",
          "结果待登记", "请对照裁判文书登记。"},
 };
+
+/* The events that most often come next, the likeliest first. */
+static const char *const likely_events[SUIT_STAGES_N][5] = {
+    [STAGE_READY] = {"filed"},
+    [STAGE_RECEIVED] = {"accepted", "supplement_due", "preserved"},
+    [STAGE_SUPPLEMENT] = {"supplemented", "accepted"},
+    [STAGE_FEE] = {"fee_paid", "hearing", "served", "preserved"},
+    [STAGE_SERVICE] = {"hearing", "served", "fee_due", "preserved", "decision_served"},
+    [STAGE_HEARING] = {"hearing", "decision_served", "settlement_served", "preserved"},
+    [STAGE_HEARD] = {"decision_served", "decided", "settlement_served", "hearing"},
+    [STAGE_JUDGED] = {"effective", "decision_served", "appealed"},
+    [STAGE_APPEAL] = {"appeal_decided", "final_served", "hearing", "appeal_accepted"},
+    [STAGE_PAYING] = {"enforcement", "refunded"},
+    [STAGE_SETTLEMENT] = {"effective", "settlement_served", "enforcement"},
+    [STAGE_ENFORCEABLE] = {"enforcement", "preserved"},
+    [STAGE_ENFORCING] = {"enforcement_numbered", "preserved", "measure", "enforcement_ended"},
+    [STAGE_SUSPENDED] = {"enforcement", "preserved", "measure"},
+    [STAGE_PAID] = {"enforcement_ended", "released", "refunded"},
+    [STAGE_WITHDRAWN] = {"refunded", "released"},
+    [STAGE_UNRECORDED] = {"decided", "effective"}};
+
+json_t *next_decision_likely_events_json(enum suit_stage stage)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < COUNT_OF(likely_events[stage]) && likely_events[stage][i] != NULL; i++)
+        json_array_append_new(list, json_string(likely_events[stage][i]));
+    return list;
+}
 
 /* The first urgent deadline, the first approaching deadline and the enforcement deadline that the
  * bank must still meet in a suit. Each is NULL if there is none. */
@@ -151,8 +175,7 @@ static json_t *prompt_to_enforce_json(const struct next_decision_context *x,
                                       const struct deadline              *row)
 {
     return json_pack("{s:s, s:s, s:i}", "title", "履行期已届满，是否申请执行", "says",
-                     "对方未付清。申请越晚，查找财产越困难。", "row",
-                     (int)(row - x->action_context->loan->rows.all));
+                     "对方未付清。", "row", (int)(row - x->action_context->loan->rows.all));
 }
 
 static json_t *prompt_for_question_json(const struct next_decision_context    *x,
@@ -260,7 +283,7 @@ static enum gz_err describe_next_todo(const struct next_decision_context *x,
     TRY(todo_row_describe(&r, &says));
     TRY(todo_row_append_action_url(&r, &to));
     json_t *todo = JSON_OBJECT_OF(
-        PUT("kind", todo_row_kind(&r)), PUT("act", todo_row_button_label(&r)),
+        PUT("kind", todo_row_kind(&r)), PUT("code", d->code), PUT("act", todo_row_button_label(&r)),
         PUT("to", buf_bytes(&to)), PUT_IF(d->due_on.year != 0, "on", d->due_on),
         PUT_IF(d->text.missed != 0, "missed", todo_list_text_at(x->todos, d->text.missed)),
         PUT("is_about_complaint", is_step_about_complaint(d)));

@@ -2,6 +2,7 @@
  * events that can happen next. They are the fields "next" and "possible" in
  * data/api/pages/bank/days.json. */
 #pragma once
+#include "litigation/case/case_status.h"
 #include "api/litigation/progress/open_questions_about_suits.h"
 #include "app/litigation/lists/todo_list.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
@@ -22,3 +23,6 @@ enum gz_err prompt_for_next_decision_on_suit_json(const struct next_decision_con
  * loan's deadlines and the stages of its suits. These are only suggestions: the server accepts
  * other events too, because courts do not report every step. */
 enum gz_err append_possible_event_names(const struct deadline_action_context *o, struct buf *names);
+
+/* Returns a new array with the names of the events that most often follow this stage. */
+json_t *next_decision_likely_events_json(enum suit_stage stage);

@@ -138,8 +138,7 @@ static void add_question_on_how_suit_ended(struct suit_question_builder *x)
     if (days & UNKNOWN_EFFECT)
         add_question_to_staff_about_suit(
             x, days & UNKNOWN_DECISION ? "请补齐裁判日和生效日" : "请补齐生效日",
-            "补齐之前，本行的期限按最早可能的日期提醒，或无法计算，可能已经届满。",
-            "decided settlement_served effective");
+            "缺少生效日，请补填：申请执行的期限可能已过。", "decided settlement_served effective");
     else if (x->suit->is_end_unknown)
         add_question_to_staff_about_suit(
             x, "请登记结案方式",
@@ -176,7 +175,7 @@ static void add_ambiguous_party_question(struct suit_question_builder        *x,
         buf_addf(&message,
                  "%s的“%s”记录写的是“%s”，有多名当事人使用该姓名或名称，或所写的证件号码不符。%s",
                  date_in_chinese(r->on).text, r->kind_label, r->name,
-                 r->is_transfer ? "请在“案件进展”中撤销该笔款项，选择付款人后重新登记。"
+                 r->is_transfer ? "请在“案件动态”中撤销该笔款项，选择付款人后重新登记。"
                                 : "指明前，该记录不影响任何人的期限，也不向客户显示。") != GZ_OK;
     const struct unresolved_suit_question q = {"", "请指明当事人",
                                                pool_copy_string(x->pool, buf_bytes(&message)), "",

@@ -4,6 +4,12 @@
 
 #include "api/litigation/progress/suit_progress_request_context.h"
 #include "api/litigation/progress/suit_progress_stages.h"
+#include "api/litigation/progress/case_summary_view.h"
+#include "api/litigation/progress/case_timeline.h"
+#include "api/litigation/progress/decided_suit_page.h"
+#include "api/litigation/progress/next_decision_on_suit_prompt.h"
+#include "api/litigation/suit/suit_totals_view.h"
+#include "host/json_object_builder.h"
 #include "api/litigation/progress/defendant_documents_json.h"
 #include "api/litigation/progress/hearing_calendar.h"
 #include "api/litigation/progress/hearing_view.h"
@@ -33,7 +39,8 @@ static enum gz_err require_upcoming_hearing(const struct suit_progress_request *
                                             struct page_call                   *call)
 {
     if (c->hearing.suit != NULL) return GZ_OK;
-    return refuse(&call->why, GZ_CONFLICT, "本案暂无开庭安排：已收到传票的，请先在“期限”中登记");
+    return refuse(&call->why, GZ_CONFLICT,
+                  "本案暂无开庭安排：已收到传票的，请先在“登记进展”中登记");
 }
 
 static enum gz_err get_hearing(void *ctx, struct page_call *call, json_t **answer)
@@ -158,38 +165,105 @@ static enum gz_err read_docket_and_document_numbers(struct suit_progress_request
                                         assign_court_document_number, document_numbers);
 }
 
+/* Everything from which a suit's stages and steps are built. */
+struct progress_view {
+    struct suit_progress_request request;
+    struct suit_as_filed         court_record;
+    json_t                      *rules, *document_numbers;
+    struct hearing_goer          attendee;
+    struct suit_progress_inputs  inputs;
+};
+
+static void progress_view_fini(struct progress_view *v)
+{
+    suit_as_filed_fini(&v->court_record);
+    json_decref(v->rules);
+    json_decref(v->document_numbers);
+    suit_progress_request_fini(&v->request);
+}
+
+static enum gz_err open_progress_view(const struct litigation_pages_context *p,
+                                      struct page_call *call, const char *suit,
+                                      struct progress_view *v)
+{
+    struct suit_progress_request *c = &v->request;
+    TRY(suit_progress_request_open(p, call, suit, c));
+    v->document_numbers = json_object();
+    if (c->reference[0] != 0) {
+        TRY(read_docket_and_document_numbers(c, &v->court_record, v->document_numbers));
+        TRY(court_filing_rules_read(c->l->db, &v->rules));
+        TRY(hearing_goer_get(c->l->db, c->loan.facts.matter_id, c->reference, &v->attendee));
+    }
+    v->inputs = (struct suit_progress_inputs){
+        .action_context = {&c->loan, &call->who, NULL},
+        .reference = c->reference,
+        .court_record = v->court_record.status.stored == NULL ? NULL : &v->court_record,
+        .docket = v->court_record.status.progress.docket,
+        .labels = json_object_get(v->rules, "labels"),
+        .document_numbers = v->document_numbers,
+        .next_hearing = c->hearing.suit == NULL ? NULL : c,
+        .attendee = &v->attendee};
+    return GZ_OK;
+}
+
 static enum gz_err get_suit_progress(void *ctx, struct page_call *call, json_t **answer)
 {
-    DEFER(suit_progress_request_fini) struct suit_progress_request c = {0};
-    DEFER(json_unref) json_t                      *rules = NULL, *papers = json_object();
-    DEFER(suit_as_filed_fini) struct suit_as_filed held = {0};
+    DEFER(progress_view_fini) struct progress_view v = {0};
+    struct suit_progress_request                  *c = &v.request;
     struct case_status                             status;
-    struct hearing_goer                            attendee;
-    TRY(suit_progress_request_open(ctx, call, http_query(call->request, "suit"), &c));
-    TRY(read_docket_and_document_numbers(&c, &held, papers));
-    TRY(suit_stage_read(&c.loaded, c.reference, c.loan.history, c.loan.today, &status));
-
-    TRY(court_filing_rules_read(c.l->db, &rules));
-    TRY(hearing_goer_get(c.l->db, c.loan.facts.matter_id, c.reference, &attendee));
-    const struct suit_progress_inputs source = {.action_context = {&c.loan, &call->who, NULL},
-                                                .reference = c.reference,
-                                                .court_record =
-                                                    held.status.stored == NULL ? NULL : &held,
-                                                .docket = held.status.progress.docket,
-                                                .labels = json_object_get(rules, "labels"),
-                                                .document_numbers = papers,
-                                                .next_hearing = c.hearing.suit == NULL ? NULL : &c,
-                                                .attendee = &attendee};
-    json_t                           *answered = NULL;
-    TRY(defendant_documents_json(c.l, &c.suit, &source, &answered));
+    json_t                                        *answered = NULL;
+    TRY(open_progress_view(ctx, call, http_query(call->request, "suit"), &v));
+    TRY(suit_stage_read(&c->loaded, c->reference, c->loan.history, c->loan.today, &status));
+    TRY(defendant_documents_json(c->l, &c->suit, &v.inputs, &answered));
     *answer =
-        json_pack("{s:o, s:o, s:o*}", "stages", suit_progress_stages_json(&source), "progress",
+        json_pack("{s:o, s:o, s:o*}", "stages", suit_progress_stages_json(&v.inputs), "progress",
                   suit_stage_json(status.stage, status.detail), "defendant_papers", answered);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
+/* Adds what only a suit has: its stages, the defendants' papers and the events to expect. */
+static enum gz_err add_suit_to_timeline(struct progress_view *v, const struct page_call *call,
+                                        json_t *page)
+{
+    struct suit_progress_request *c = &v->request;
+    struct case_status            status;
+    json_t                       *answered = NULL;
+    TRY(suit_stage_read(&c->loaded, c->reference, c->loan.history, c->loan.today, &status));
+    TRY(json_put(page, "likely", next_decision_likely_events_json(status.stage)));
+    TRY(json_put(page, "course", suit_progress_stages_json(&v->inputs)));
+    TRY(decided_suit_page_add_stages(c->l, call, &c->loaded, &c->loan, page));
+    TRY(defendant_documents_json(c->l, &c->suit, &v->inputs, &answered));
+    return answered == NULL ? GZ_OK : json_put(page, "defendant_papers", answered);
+}
+
+static enum gz_err get_timeline(void *ctx, struct page_call *call, json_t **answer)
+{
+    DEFER(progress_view_fini) struct progress_view v = {.request.may_lack_suit = true};
+    DEFER(loan_memos_fini) struct loan_memos       memos = {0};
+    const struct suit_progress_request            *c = &v.request;
+    TRY(open_progress_view(ctx, call, "", &v));
+    TRY(loan_memos_read(c->l->bank, c->l->db, c->loan.facts.matter_id, &memos));
+    v.inputs.is_for_timeline = true;
+
+    const struct case_timeline_inputs in = {&v.inputs, &memos, c->l->db};
+    const struct suit_totals_view     totals = {
+            {c->l->bank, c->l->db, &call->who, &call->permit, call->now},
+            &c->loan.facts,
+            c->loan.history,
+            loan_history_suit_by_reference(c->loan.history, c->reference)};
+    DEFER(json_unref)
+    json_t *page = JSON_OBJECT_OF(PUT("rows", case_timeline_json(&in)),
+                                  PUT("summary", case_summary_view_json(&in)));
+    if (page == NULL) return GZ_MEMORY;
+    TRY(suit_totals_view_add_to_page(&totals, page));
+    if (c->suit.id != 0) TRY(add_suit_to_timeline(&v, call, page));
+    *answer = json_incref(page);
+    return GZ_OK;
+}
+
 const struct page_route progress_page_routes[] = {
     {"GET /api/suits/{id}/course", get_suit_progress},
+    {"GET /api/suits/{id}/timeline", get_timeline},
     {"GET /api/suits/{id}/hearing", get_hearing},
     {"POST /api/suits/{id}/hearing", post_assign_hearing_attendee},
     {"GET /api/hearings", get_hearings},

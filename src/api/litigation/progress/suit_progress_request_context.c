@@ -28,7 +28,7 @@ static enum gz_err load_suit_by_reference(struct suit_progress_request *c,
     TRY(e);
     TRY(loan_deadlines_read_using_loaded_suit(c->l, &call->permit, matter_id, &c->loaded,
                                               date_in_beijing(call->now), &c->loan));
-    if (c->suit.id != 0) return GZ_OK;
+    if (c->suit.id != 0 || (c->may_lack_suit && suit[0] == 0)) return GZ_OK;
     if (loan_history_suit_by_reference(c->loan.history, suit)->reference[0] == 0) return GZ_MISSING;
     e = suit_get(db, bytes_str(suit), &c->suit);
     return e == GZ_MISSING ? GZ_OK : e;

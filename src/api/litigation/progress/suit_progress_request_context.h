@@ -10,14 +10,15 @@ struct suit_progress_request {
     struct litigation_context *l;
     struct loan_deadlines      loan;
     const char                *reference;
+    bool        may_lack_suit; /* The caller sets this if the reference "" may stand for no suit. */
     /* The suit's database row. Its id is 0 if the suit is known only from manually entered
      * events. */
-    struct suit                suit;
-    struct loaded_suit         loaded;
+    struct suit suit;
+    struct loaded_suit  loaded;
     /* The next hearing. If there is none, hearing.suit is NULL, and the list of hearings and the
      * attendee choices are empty. */
-    struct hearing             hearing;
-    struct hearing_list        all_hearings;
+    struct hearing      hearing;
+    struct hearing_list all_hearings;
     json_t    *suit_json;        /* The suit's stored JSON, borrowed from `loaded`; NULL if none. */
     struct buf attendee_choices; /* The possible attendees (choose_hearing_attendee.h). */
 };

@@ -390,7 +390,7 @@ static const struct {
 
 json_t *suit_progress_stages_json(const struct suit_progress_inputs *s)
 {
-    DEFER(json_unref) json_t  *steps = suit_progress_steps_json(s);
+    DEFER(json_unref) json_t  *steps = s->is_for_timeline ? NULL : suit_progress_steps_json(s);
     const struct loan_history *history = s->action_context.loan->history;
     json_t                    *list = json_array();
     for (size_t i = 0; i < COUNT_OF(progress_stages); i++) {

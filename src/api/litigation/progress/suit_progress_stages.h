@@ -1,4 +1,4 @@
-/* The 案件进展 (case progress) view of a suit: the state of each stage, with its steps and
+/* The progress of a suit: the state of each stage, with its steps and
  * available actions. Uses neither the clock nor the database. */
 #pragma once
 #include "api/litigation/progress/suit_progress_steps.h"

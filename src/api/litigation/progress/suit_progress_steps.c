@@ -38,12 +38,10 @@ static const struct {
     {"fee", "fee_due fee_paid fee_voucher refunded fee refund"},
 };
 
-/* Returns the stage of a suit under which a step with this event code is shown. Unknown codes go
- * under the stage "filing". */
-static const char *suit_stage_of_event_code(struct bytes code)
+const char *suit_progress_stage_of_code(const char *code)
 {
-    for (size_t i = 0; code.n > 0 && i < COUNT_OF(staged_codes); i++)
-        if (spaced_list_contains_word(bytes_str(staged_codes[i].codes), code))
+    for (size_t i = 0; code[0] != 0 && i < COUNT_OF(staged_codes); i++)
+        if (spaced_list_contains_word(bytes_str(staged_codes[i].codes), bytes_str(code)))
             return staged_codes[i].stage;
     return "filing";
 }
@@ -132,13 +130,13 @@ static void set_hearing_time(const struct suit_progress_inputs *s, const struct 
 /* Returns the stage of the suit under which a docket entry is shown. If the suit ended without a
  * judgment, the court's decisions are only procedural rulings, and are shown under the stage
  * "ended". */
-static const char *suit_stage_of_docket_entry(const struct suit_progress_inputs *s,
-                                              const struct docket_entry         *entry)
+const char *suit_progress_stage_of(const struct suit_progress_inputs *s,
+                                   const struct docket_entry         *entry)
 {
     const struct loan_history *history = s->action_context.loan->history;
     const char                *code =
         entry->code == DOCKET_OTHER ? entry->code_name : docket_code_name(entry->code);
-    const char *stage = suit_stage_of_event_code(bytes_str(code));
+    const char *stage = suit_progress_stage_of_code(code);
     if (entry->is_interlocutory) return "service";
     if (strcmp(stage, "judgment") != 0 || suit_has_known_decision(history, s->reference))
         return stage;
@@ -161,6 +159,11 @@ json_t *suit_progress_step_json(const struct suit_progress_inputs *s,
     return step;
 }
 
+json_t *suit_progress_step_key_json(const struct docket_entry *entry)
+{
+    return json_sprintf("docket-%zu", entry->index);
+}
+
 static void add_manual_event_to_suit_steps(const struct suit_progress_inputs *s,
                                            const struct manual_entry *entry, json_t *stages)
 {
@@ -171,8 +174,8 @@ static void add_manual_event_to_suit_steps(const struct suit_progress_inputs *s,
         entry->kind == EVENT_ASKED || entry->review == REVIEW_PREFERS_MANUAL_ENTRY ||
         entry->review == REVIEW_VERIFIED)
         return;
-    const struct bytes code = bytes_str(is_waiver ? entry->code : entry->form->event);
-    json_t            *papers = json_array();
+    const char *code = is_waiver ? entry->code : entry->form->event;
+    json_t     *papers = json_array();
     (void)(manual_entry_describe_fields(loan->history, entry, &description) == GZ_OK);
     if (entry->scan_record[0] != 0)
         json_array_append_new(papers,
@@ -183,7 +186,7 @@ static void add_manual_event_to_suit_steps(const struct suit_progress_inputs *s,
         json_pack("{s:s, s:o, s:s, s:o, s:b}", "on", iso_date_text_of(entry->on).text, "what",
                   manual_entry_title_json(entry), "says", "", "papers", papers, "is_entered", 1);
     json_member_set(step, "says", is_waiver ? bytes_str(entry->reason) : buf_bytes(&description));
-    insert_step_by_date(stages, suit_stage_of_event_code(code), json_incref(step));
+    insert_step_by_date(stages, suit_progress_stage_of_code(code), json_incref(step));
     if (entry->on.year == 0) json_object_del(step, "on");
     json_decref(step);
 }
@@ -192,8 +195,7 @@ json_t *suit_progress_steps_json(const struct suit_progress_inputs *s)
 {
     json_t *stages = json_object();
     DOCKET_EACH(e, &s->docket)
-        insert_step_by_date(stages, suit_stage_of_docket_entry(s, e),
-                            suit_progress_step_json(s, e));
+        insert_step_by_date(stages, suit_progress_stage_of(s, e), suit_progress_step_json(s, e));
     POOL_EACH(entry, s->action_context.loan->manual_entries)
         add_manual_event_to_suit_steps(s, entry, stages);
     return stages;

@@ -21,6 +21,7 @@ struct suit_progress_inputs {
     /* The loaded data of the suit's next hearing; NULL if there is none. */
     const struct suit_progress_request *next_hearing;
     const struct hearing_goer *attendee; /* The hearing's attendee, even if the hearing is past. */
+    bool is_for_timeline; /* The timeline has the steps, so the stages leave them out. */
 };
 
 /* Returns a new JSON object that maps each stage of the suit to its steps, newest first (schema
@@ -30,6 +31,12 @@ json_t     *suit_progress_steps_json(const struct suit_progress_inputs *s);
  * reference. */
 json_t     *suit_progress_step_json(const struct suit_progress_inputs *s,
                                     const struct docket_entry         *entry);
+/* Returns a new string that tells the entry from the suit's other steps. */
+json_t     *suit_progress_step_key_json(const struct docket_entry *entry);
+/* Both return the key of the stage under which a step is shown. Unknown codes give "filing". */
+const char *suit_progress_stage_of(const struct suit_progress_inputs *s,
+                                   const struct docket_entry         *entry);
+const char *suit_progress_stage_of_code(const char *code);
 /* Returns the ID of the party that a docket entry names, as the loan's history uses it, or "" if
  * the entry names none. The result is borrowed. */
 const char *docket_entry_party_key(const struct suit_progress_inputs *s,

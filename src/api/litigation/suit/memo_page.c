@@ -97,6 +97,11 @@ static json_t *delete_action_json(const struct loan_memo *memo)
         .says = "删除后无法恢复。"});
 }
 
+json_t *memo_page_actions_on(const struct account *who, const struct loan_memo *memo)
+{
+    return may_delete_memo(who, memo) ? json_pack("[o]", delete_action_json(memo)) : json_array();
+}
+
 static enum gz_err keep_memo_text(struct form_value *v)
 {
     ((struct loan_memo *)v->form->ctx)->text = json_string_value(v->json);
@@ -111,10 +116,7 @@ static enum gz_err add_totals_to_answer(struct memo_request *r, json_t *answer)
     struct suit_totals_view v;
     if (r->suit.id == 0) return GZ_OK;
     TRY(read_totals_view(r, &v));
-    if (v.suit->reference[0] == 0) return GZ_OK;
-    json_t *totals = suit_totals_view_json(v.history, v.suit);
-    TRY(json_put(answer, "totals", totals));
-    return suit_totals_view_add_actions(&v, totals);
+    return suit_totals_view_add_to_page(&v, answer);
 }
 
 static enum gz_err get_memos(void *ctx, struct page_call *call, json_t **answer)

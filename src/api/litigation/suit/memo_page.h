@@ -2,7 +2,11 @@
  * beside them (data/api/pages/bank/memos.json). */
 #pragma once
 #include "api/litigation/suit_list_page.h"
+#include "app/loan/loan_memo.h"
 
 /* The handlers of these routes take a struct litigation_pages_context * as ctx. */
 extern const struct page_route memo_page_routes[];
 extern const size_t            memo_page_routes_n;
+
+/* Returns a new array of the actions that this user may take on the memo. */
+json_t *memo_page_actions_on(const struct account *who, const struct loan_memo *memo);

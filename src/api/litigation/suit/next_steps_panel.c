@@ -83,7 +83,7 @@ static const char *advice_on_reporting_loan_changes(const struct next_steps_pane
     const enum motion_state *state = n->view->status.motions.state;
     if (motion_state_is_at_court(state[MOTION_AMENDMENT]) ||
         motion_state_is_at_court(state[MOTION_EVIDENCE]))
-        return "以下为与最初起诉材料的对比。已提交法院的申请和补充证据见“案件进展”。";
+        return "以下为与最初起诉材料的对比。已提交法院的申请和补充证据见“案件动态”。";
     return "起诉材料仍为原内容。如需告知法院，请起草申请书或补充证据清单。";
 }
 

@@ -104,8 +104,11 @@ static json_t *write_off_action_json(const struct suit_totals_view *v)
     return correct_field_button_json(kind, kind_field_named(kind, bytes_str(name)), v->facts, r);
 }
 
-enum gz_err suit_totals_view_add_actions(const struct suit_totals_view *v, json_t *totals)
+enum gz_err suit_totals_view_add_to_page(const struct suit_totals_view *v, json_t *page)
 {
+    if (v->suit->reference[0] == 0) return GZ_OK;
+    json_t *totals = suit_totals_view_json(v->history, v->suit);
+    TRY(json_put(page, "totals", totals));
     if (v->suit->is_entered && account_role_allows(v->by.who, ACT_SUIT_ENTER))
         TRY(json_put(totals, "act", totals_action_json(v)));
     json_t *write_off =

@@ -12,8 +12,8 @@ struct suit_totals_view {
 };
 /* Returns a new SuitTotals (data/api/pages/bank/memos.json), without the actions. */
 json_t     *suit_totals_view_json(const struct loan_history *h, const struct suit_in_history *suit);
-/* Adds to that object the actions that this user may take. */
-enum gz_err suit_totals_view_add_actions(const struct suit_totals_view *v, json_t *totals);
+/* Adds that object with this user's actions as `totals`, unless the view's suit is empty. */
+enum gz_err suit_totals_view_add_to_page(const struct suit_totals_view *v, json_t *page);
 /* Records the totals in `form`, in place of all earlier ones. Refuses as enter_record_by_hand.h. */
 enum gz_err suit_totals_view_enter(const struct suit_totals_view *v, const json_t *form,
                                    struct buf *why);

@@ -233,7 +233,8 @@ static enum gz_err require_scan_or_reason(const struct deadline_action_request *
     if (form->needs_scan && x->handed_in_version == 0)
         return refuse(x->why, GZ_MALFORMED,
                       "“证明材料”未上传：该事项关系到权利是否存续，请上传扫描件");
-    if (reason_of_entry(x)[0] != 0) return GZ_OK;
+    /* A summons names its own source, and entering it only adds a reminder. */
+    if (reason_of_entry(x)[0] != 0 || strcmp(form->event, "hearing") == 0) return GZ_OK;
     return refuse(x->why, GZ_MALFORMED, "“证明材料”未上传：无文书的，请在说明中写明信息来源");
 }
 

@@ -220,8 +220,9 @@ static enum gz_err check_same_filing_channel(const struct litigation_context    
     struct website_filing_row s;
     if (existing->main_filing->row.id == 0) return GZ_OK;
     if (hand_in_owns_filing(&existing->main_filing->row))
-        return refuse(why, GZ_CONFLICT,
-                      "本案已在窗口提交法院，再次提交将构成重复：登记有误的，请先在“期限”中撤销");
+        return refuse(
+            why, GZ_CONFLICT,
+            "本案已在窗口提交法院，再次提交将构成重复：登记有误的，请先在“案件动态”中撤销");
     const enum gz_err e = website_filing_get(l->db, existing->main_filing->row.id, &s);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (site != NULL) site->original_filing = s;

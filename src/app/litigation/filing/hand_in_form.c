@@ -66,7 +66,7 @@ static enum gz_err choose_purpose(struct hand_in_form *f, struct buf *why)
     struct suit_at_court       c;
     const struct suit_filings *filings;
     if (f->suit->row->state == SUIT_DROPPED)
-        return refuse(why, GZ_CONFLICT, "本案已放弃：法院确已收件的，请在“期限”中登记为另案");
+        return refuse(why, GZ_CONFLICT, "本案已放弃：法院确已收件的，请在“登记进展”中登记为另案");
     TRY(suit_at_court_read(f->l, f->suit, &c));
     TRY(loaded_suit_get_filings_of_kinds(f->suit, 0, &filings));
     if (!c.has_arrived) f->purpose = HAND_IN_COMPLAINT;

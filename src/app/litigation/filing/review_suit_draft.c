@@ -223,7 +223,7 @@ static enum gz_err refuse_drop_if_told_by_staff(struct db *db, const struct suit
     DEFER(suit_filings_fini) struct suit_filings filings = {0};
     TRY(suit_filings_load_without_statuses(db, s->id, &filings));
     if (!suit_route_is_told_by_staff(suit_at_court_route(s->state, &filings))) return GZ_OK;
-    return refuse(why, GZ_CONFLICT, "法院已收到本案：请申请撤诉；登记有误的，请在“期限”中撤销");
+    return refuse(why, GZ_CONFLICT, "法院已收到本案：请申请撤诉；登记有误的，请在“案件动态”中撤销");
 }
 
 enum gz_err suit_apply_review(const struct litigation_context *l, const struct account *by,

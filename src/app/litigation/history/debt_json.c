@@ -97,12 +97,23 @@ static struct date debt_calculation_date(const struct loan_history *h, const str
     return loan_sums_total(d->contract_debt) > 0 ? h->day : day;
 }
 
+bool debt_stop_is_imported_agreement(const struct debt_stop *stop)
+{
+    return stop->cause == STOP_MARKED && strcmp(stop->detail, AGREEMENT_STOP) == 0;
+}
+
+static const char *label_of_stop(const struct debt_stop *stop)
+{
+    return debt_stop_wordings[debt_stop_is_imported_agreement(stop) ? STOP_AGREEMENT : stop->cause]
+        .label;
+}
+
 json_t *debt_stop_json(const struct loan_debt *d)
 {
     if (d->stop == NULL) return NULL;
     const struct debt_stop_wording *cause = &debt_stop_wordings[d->stop->cause];
     return JSON_OBJECT_OF(PUT("on", d->stop->since), PUT("cause", cause->code),
-                          PUT("says", cause->label),
+                          PUT("says", label_of_stop(d->stop)),
                           PUT_IF(d->basis != DEBT_UNKNOWN, "total", money_of_fen(d->sums.total)),
                           PUT_IF(d->basis != DEBT_UNKNOWN, "principal",
                                  money_of_fen(d->sums.balances[OWED_PRINCIPAL])));
@@ -110,7 +121,7 @@ json_t *debt_stop_json(const struct loan_debt *d)
 
 enum gz_err debt_append_stop_text(const struct loan_debt *d, struct buf *out)
 {
-    TRY(buf_add_all(out, "欠款待核定：", debt_stop_wordings[d->stop->cause].label, "。"));
+    TRY(buf_add_all(out, "欠款待核定：", label_of_stop(d->stop), "。"));
     if (d->basis == DEBT_UNKNOWN) return GZ_OK;
     TRY(buf_add_all(out, "暂计至", date_in_chinese(d->stop->since).text, "为 "));
     TRY(money_add_grouped(money_of_fen(d->sums.total), out));
@@ -215,14 +226,12 @@ static enum gz_err explain_debt(const struct loan_history *h, const struct loan_
         return buf_add_str(out, "裁判结果或判项尚未登记，欠款以裁判文书为准。");
     if (d->is_plan_fulfilled && d->sums.total == 0)
         return buf_add_str(out, "和解方案已履行完毕，借款人和保证人均无欠款。");
-    const struct operative_part *part =
-        suit == NULL ? NULL : loan_history_suit_by_reference(h, suit)->part;
-    TRY(buf_add_str(out, d->basis == DEBT_JUDGMENT && part != NULL && part->is_stand_in
-                             ? "判项未登记，已扣除回款。"
-                             : debt_bases[d->basis].explanation));
+    const bool has_balance =
+        suit != NULL && loan_history_suit_by_reference(h, suit)->judged.balance != NULL;
+    if (!has_balance || d->basis == DEBT_UNKNOWN || d->basis == DEBT_MIXED)
+        TRY(buf_add_str(out, debt_bases[d->basis].explanation));
     if (d->basis == DEBT_UNKNOWN) return GZ_OK;
-    if (suit != NULL && loan_history_suit_by_reference(h, suit)->judged.balance != NULL)
-        TRY(buf_add_str(out, "余额已经核定，从核定的余额起算。"));
+    if (has_balance) TRY(buf_add_str(out, "按核定的余额续算，已扣除此后的回款。"));
     if (loan_sums_total(d->contract_debt) > 0 && awaits_service_of_complaint(h))
         TRY(explain_awaited_service(h, out));
     TRY(debt_describe_remainder(find_open_remainder(h, NULL), out));

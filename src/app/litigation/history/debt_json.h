@@ -14,6 +14,10 @@ struct optional_amount debt_total_owed_on_day(const struct loan_history *h, cons
 json_t *debt_brief_json(const struct loan_history *h, const char *suit, struct date day);
 json_t *debt_full_json(const struct loan_history *h, const char *suit, struct date day);
 
+/* Imports store this reason, so it must not be reworded. */
+#define AGREEMENT_STOP "台账记载执行和解：请在“期限”中登记和解日期，再登记和解条款"
+/* Whether the stop is a ledger's word that there is an 执行和解. */
+bool        debt_stop_is_imported_agreement(const struct debt_stop *stop);
 /* Describes the stop of a provisional debt (the schema `StoppedSum`). NULL: it has none. */
 json_t     *debt_stop_json(const struct loan_debt *d);
 /* Appends the sentences that give a provisional debt's cause, and its sum with its day. */

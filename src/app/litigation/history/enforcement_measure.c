@@ -152,12 +152,12 @@ static void stop_for_stay(const struct loan_facts *f, struct loan_history *h,
     const struct bytes       reason = recorded_with_measure(f, e, "stay_reason");
     const struct loan_event *end = enforcement_measure_lifting(h, e);
     if (bytes_equal_c_string(reason, STAY_FOR_OTHER_REASON)) return;
-    debt_stop_add(
-        h, suit,
-        (struct debt_stop){reason.n == 0 ? STOP_STAY_UNSTATED : STOP_STAY, e->on, e->record,
-                           reason.n == 0 ? "请在“期限”的已登记事项中更正该条，选择中止原因。"
-                                         : "中止期间不计加倍利息，请核定余额。",
-                           .is_from_old_data = enforcement_measure_is_old(f, e)});
+    debt_stop_add(h, suit,
+                  (struct debt_stop){reason.n == 0 ? STOP_STAY_UNSTATED : STOP_STAY, e->on,
+                                     e->record,
+                                     reason.n == 0 ? "请在“案件动态”中更正该条，选择中止原因。"
+                                                   : "中止期间不计加倍利息，请核定余额。",
+                                     .is_from_old_data = enforcement_measure_is_old(f, e)});
     const struct confirmed_balance *b = suit->judged.balance;
     if (end == NULL || b == NULL || b->restart.day < date_to_days(e->on)) return;
     if (b->restart.day < date_to_days(end->on) ||
@@ -195,7 +195,7 @@ void enforcement_measure_add_stops(const struct loan_facts *f, struct loan_histo
             debt_stop_add(
                 h, suit,
                 (struct debt_stop){STOP_MEASURE_LIFTED, end->on, end->record,
-                                   .detail = "不再以物抵债的，请在“回款”中撤销抵债金额。"});
+                                   .detail = "不再以物抵债的，请在“案件动态”中撤销抵债金额。"});
     }
 }
 

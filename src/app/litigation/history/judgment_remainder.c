@@ -165,9 +165,9 @@ static void stop_for_later_doubts(struct loan_history *h, struct suit_in_history
                 if (share_of_repayment(suit, m->record) > 0)
                     debt_stop_add(
                         h, suit,
-                        (struct debt_stop){STOP_SAME_MONEY, m->on, m->record,
-                                           .detail =
-                                               "还款可能是后案的执行款，请在后案的“回款”中选择。"});
+                        (struct debt_stop){
+                            STOP_SAME_MONEY, m->on, m->record,
+                            .detail = "还款可能是后案的执行款，请在后案的“案件动态”中选择。"});
 }
 
 static bool add_judged_payment(struct loan_remainder *r, const struct received_payment *m)

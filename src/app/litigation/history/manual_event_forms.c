@@ -78,7 +78,7 @@ const struct manual_entry_form entered_forms[] = {
      "请按执行案件受理通知书填写。恢复执行另有案号的，请再次登记。", false},
     {"measure", "执行措施", "on=采取日 suit measure party?=被执行人 thing? until?=届满日或拍卖日 stay_reason?",
      "查封、冻结请登记“查封、冻结或者续行”，以便提醒续行。"
-     "到账的款项、和解条款和抵债金额，请随后在“案件进展”中登记。", false},
+     "到账的款项、和解条款和抵债金额，请随后另行登记。", false},
     {"measure_lifted", "解除执行措施", "on=解除日 suit measure party?=被执行人 thing?",
      "流拍、撤回拍卖、和解不再履行、中止后恢复执行的，也在此登记。", false},
     {"enforcement_ended", "执行结束", "on=结束日 suit how", NULL, true},

@@ -183,7 +183,7 @@ static enum gz_err stop_for_repayment(const struct doubt_search *x, const struct
     const struct debt_stop stop = {
         STOP_UNMATCHED_MONEY, date_of_days(e->day), pool_copy_string(&x->history->pool, r->id),
         .detail = twin == NULL
-                      ? "找不到该记录的借据或所冲正的还款，请对照账务核对“回款”。"
+                      ? "找不到该记录的借据或所冲正的还款，请对照账务核对回款。"
                       : "另有金额或流水号相同的还款，暂均计入。重复的，请在贷款详情页将其中一笔的"
                         "金额更正为 0。"};
     if (!was_doubted_by_releases(x, e, twin)) return add_unreleased_stop(x, stop, r->received_ms);

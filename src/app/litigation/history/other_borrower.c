@@ -17,8 +17,7 @@ enum gz_err other_borrower_add_to_history(const struct loan_facts *f, struct loa
         buf_bytes(&text));
     POOL_EACH(suit, h->suits)
         if (suit->judgment_json != NULL)
-            debt_stop_add(
-                h, suit,
-                (struct debt_stop){STOP_OTHER_BORROWER, .detail = "请复核人在“期限”中划分记录。"});
+            debt_stop_add(h, suit,
+                          (struct debt_stop){STOP_OTHER_BORROWER, .detail = "请复核人划分记录。"});
     return GZ_OK;
 }

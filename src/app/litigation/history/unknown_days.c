@@ -159,8 +159,8 @@ const char *unknown_days_pay_by_advice(const struct loan_history *h, const char 
         return "二审文书不是维持原判，一审的履行期限不再适用。请更正二审结果（法院登记的，"
                "请联系法院更正），再登记二审的判项；期限确已届满的，也可核定含加倍利息的余额。";
     if (unknown_days_lack_time_to_pay(h, suit))
-        return "请对照文书在判项中填写“履行天数”，或在“期限”中登记“判决或调解书生效”的付款期限。";
-    return "请对照文书，在“期限”中登记或更正“判决或调解书生效”，填写付款期限。";
+        return "请对照文书在判项中填写“履行天数”，或在“登记进展”中登记“判决或调解书生效”的付款期限。";
+    return "请对照文书，登记或更正“判决或调解书生效”，填写付款期限。";
 }
 
 bool unknown_days_defer_delay_interest(const struct loan_history    *h,
@@ -324,9 +324,9 @@ static bool sum_needs_day_of_effect(const struct suit_in_history *suit)
 void unknown_days_stop_sum(struct loan_history *h, struct suit_in_history *suit)
 {
     if ((unknown_days_of(h, suit->reference) & UNKNOWN_EFFECT) && sum_needs_day_of_effect(suit))
-        debt_stop_add(h, suit,
-                      (struct debt_stop){STOP_EFFECT_UNKNOWN,
-                                         .detail = "请在“期限”中登记或更正“判决或调解书生效”。"});
+        debt_stop_add(
+            h, suit,
+            (struct debt_stop){STOP_EFFECT_UNKNOWN, .detail = "请登记或更正“判决或调解书生效”。"});
     else if (unknown_days_defer_delay_interest(h, suit)) stop_if_least_sum_is_paid(h, suit);
     else if (suit->judged.balance == NULL && unknown_days_lack_time_to_pay(h, suit->reference) &&
              !are_days_overtaken(h, suit))

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "app/evidence/enter_record_by_hand.h"
+#include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/unknown_days.h"
 #include "base/wiped_buf.h"

@@ -22,8 +22,6 @@ enum imported_step {
 #define IMPORT_REASON_FRONT "台账导入（"
 /* An application's reason has the day of an enforcement that has no number. */
 #define ENFORCED_ON_FRONT "；执行立案日 "
-/* The reason for which an import stops the sum. */
-#define AGREEMENT_STOP "台账记载执行和解：请在“期限”中登记和解日期，再登记和解条款"
 
 struct imported_field {
     const char *name; /* in the record; NULL ends a list */

@@ -4,6 +4,7 @@
 
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/deadline/enforcement_progress.h"
+#include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/enforcement_agreement.h"
 #include "app/litigation/history/suit_progress.h"

@@ -27,7 +27,7 @@ const char *agreement_entry_obstacle(const struct decided_suit_context *s)
 {
     const struct enforcement_agreement a = enforcement_agreement_of(s->history, s->debt->suit);
     if (a.measure == NULL || a.is_lifted)
-        return "请先登记判项，并在“期限”中以“执行措施”登记与借款人的执行和解";
+        return "请先登记判项，并在“登记进展”中以“执行措施”登记与借款人的执行和解";
     if (a.entry != NULL) return "和解条款已登记：有误的，请先撤销";
     if (agreed_plan_is_in_force(&s->history->plan) ||
         s->history->plan.agreed_day >= date_to_days(a.measure->on))

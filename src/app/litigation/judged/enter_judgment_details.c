@@ -58,7 +58,7 @@ static enum gz_err check_decision_has_day(const struct judgment_entry_request *x
 {
     return suit_summarise_decision(x->suit.history, x->suit.reference).latest_on.year != 0
                ? GZ_OK
-               : refuse(x->why, GZ_CONFLICT, "裁判日不详：请先对照文书，在“期限”中登记或更正");
+               : refuse(x->why, GZ_CONFLICT, "裁判日不详：请先对照文书，登记或更正");
 }
 
 /* Sets the instance and the day of the decision whose orders are being entered. */

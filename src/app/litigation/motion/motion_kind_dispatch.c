@@ -90,7 +90,7 @@ static const char *obstacle_of_entered_suit(const struct motion_suit_context *m)
     const struct suit_in_history *suit =
         loan_history_suit_by_reference(m->history, m->suit->reference);
     if (!suit->is_entered) return NULL;
-    if (suit->court[0] == 0) return "受诉法院未登记：请在“期限”中更正“已在窗口起诉”，填写法院";
+    if (suit->court[0] == 0) return "受诉法院未登记：请在“案件动态”中更正“已在窗口起诉”，填写法院";
     return suit_settings_for_branch(m->l->settings, m->facts) == NULL
                ? "该支行的原告尚未设置：请分行复核人在“设置”中补填"
                : NULL;

@@ -51,8 +51,8 @@ const char *settlement_why_no_offer_is_possible(const struct settlement_being_up
         return SETTLEMENT_ASK_BRANCH;
     if (d->is_sold) return "债权已转让，本行不能和解";
     if (d->stop != NULL && d->stop->cause == STOP_AGREEMENT)
-        return "已登记执行和解：请在“案件进展”中登记和解条款";
-    if (d->stop != NULL) return "欠款待核定：请先在“案件进展”中核定余额";
+        return "已登记执行和解：请在“登记进展”中登记和解条款";
+    if (d->stop != NULL) return "欠款待核定：请先核定余额";
     if (d->basis == DEBT_UNKNOWN) return "当前欠款无法计算：请先补齐记录或登记判项";
     return d->sums.total == 0 ? "这笔贷款没有逾期欠款" : NULL;
 }

@@ -86,7 +86,7 @@ static enum gz_err check_appealable(struct motion_builder *d, const struct appea
 {
     if (a == NULL && motion_has_court_decided_suit(d))
         return refuse(d->why, GZ_CONFLICT,
-                      "本案无判决：调解书不能上诉；已有判决但未显示的，请先在“期限”中登记");
+                      "本案无判决：调解书不能上诉；已有判决但未显示的，请先在“登记进展”中登记");
     if (a == NULL)
         return refuse(d->why, GZ_CONFLICT,
                       "无可上诉的裁判：仅判决及不予受理、驳回起诉、移送管辖的一审裁定可以上诉");
@@ -127,7 +127,7 @@ static json_t *describe_appeal_deadline(const struct motion_builder *d, struct d
 {
     if (last.year == 0)
         return json_string(
-            "上诉期尚无法计算：上诉期自本行收到裁判的次日起算，请在“期限”中核对收到日期。");
+            "上诉期尚无法计算：上诉期自本行收到裁判的次日起算，请在“案件动态”中核对收到日期。");
     const struct formatted_amount_or_date day = format_date_for_display(last);
     if (!motion_is_date_before_today(d, last))
         return json_sprintf("上诉状最迟须于%s提交法院。", day.text);

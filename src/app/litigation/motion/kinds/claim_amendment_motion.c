@@ -346,7 +346,7 @@ static void amend_defendants(struct motion_builder *d, json_t *filing_json, json
     if (json_array_size(dropped) > 0)
         motion_add_reviewer_warning(
             d, json_sprintf(
-                   "不再起诉%s：对其的保证期间和诉讼时效不再因本案而得以维持，请先查看“期限”。",
+                   "不再起诉%s：对其的保证期间和诉讼时效不再因本案而得以维持，请先查看本案的期限。",
                    json_string_value(names)));
 }
 

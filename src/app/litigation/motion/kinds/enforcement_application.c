@@ -60,7 +60,7 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
         (UNKNOWN_DECISION | UNKNOWN_END | (debt->calculated.is_in_force ? 0 : UNKNOWN_EFFECT));
     if (unknown != 0)
         return refuse_all(d->why, GZ_CONFLICT, unknown_days_label(unknown),
-                          "不详，而申请书须写明：请对照文书，在“期限”中登记或更正");
+                          "不详，而申请书须写明：请对照文书，登记或更正");
     if (debt_stop_has_cause(debt->suit, STOP_EARLY_SERVICE))
         return refuse(d->why, GZ_CONFLICT,
                       "公告送达的日期或生效日过早，裁判可能尚未生效：请先核对并更正");
@@ -507,7 +507,7 @@ static void warn_about_title(struct motion_builder *d)
         (course->appeal_court == NULL || course->appeal_number == NULL))
         motion_add_reviewer_warning(
             d, json_string(
-                   "申请书缺少二审法院或二审案号：请在“期限”中登记“二审裁判结果”后重新起草。"));
+                   "申请书缺少二审法院或二审案号：请在“登记进展”中登记“二审裁判结果”后重新起草。"));
 }
 
 static enum gz_err write_requests(struct motion_builder *d, json_t **out)

@@ -1,0 +1,111 @@
+#include "api/litigation/progress/case_summary_view.h"
+
+#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/omitted_delay.h"
+#include "app/litigation/history/stopped_debt.h"
+#include "app/litigation/history/suit_progress.h"
+#include "host/json_object_builder.h"
+#include "base/chinese_date.h"
+#include "store/litigation/loan_settlement_row.h"
+#include "app/loan/conflicting_borrowers.h"
+
+#include <string.h>
+
+static void add_field(json_t *list, const char *name, const char *says)
+{
+    json_array_append_new(list, JSON_OBJECT_OF(PUT("name", name), PUT("says", says)));
+}
+
+static json_t *describe_basis(const struct suit_in_history *suit, const struct loan_debt *d,
+                              struct date today)
+{
+    static const char *const        bases[] = {[DEBT_UNKNOWN] = "",
+                                               [DEBT_CONTRACT] = "按合同计算，不含诉讼费",
+                                               [DEBT_JUDGMENT] = "按判项计算",
+                                               [DEBT_SETTLEMENT] = "按调解书计算",
+                                               [DEBT_MIXED] = "按裁判文书和合同计算",
+                                               [DEBT_BALANCE] = ""};
+    const struct confirmed_balance *b = suit->judged.balance;
+    if (b == NULL) return json_string(bases[d->basis]);
+    const struct date on = b->entry->on;
+    const char       *source =
+        strcmp(b->entry->entered.reason, BALANCE_FROM_SHEET) == 0 ? "台账" : "核定";
+    return on.year == today.year ? json_sprintf("按%d月%d日%s余额续算", on.month, on.day, source)
+                                 : json_sprintf("按%s%s余额续算", date_in_chinese(on).text, source);
+}
+
+static json_t *list_doubts(const struct loan_history *h, const struct suit_in_history *suit,
+                           const struct loan_debt *d)
+{
+    json_t *doubts = json_array();
+    if (omitted_delay_lacks_rate(suit))
+        add_field(doubts, suit->judged.balance->lacks_rate ? "后续利息" : "后续复利", "利率不详");
+    if (omitted_delay_is_statutory(suit, d))
+        add_field(doubts, "加倍利息",
+                  d->sums.balances[OWED_DELAY_INTEREST] > 0 ? "未计全" : "未计入");
+    if (d->basis == DEBT_JUDGMENT && !d->is_in_force && !d->is_enforced_with_shortfall)
+        add_field(doubts, "判决", "未登记生效");
+    if (h->plan.standing.state == INSTALMENT_PLAN_RUNNING)
+        add_field(doubts, "和解履行中", "违约后应还");
+    if (d->has_unreliable_records) add_field(doubts, "贷款记录", "待核对");
+    if (d->is_sold && !d->is_all_sold) add_field(doubts, "部分借据", "已转让");
+    return doubts;
+}
+
+static const char *role_of_party(const struct party_in_history *party)
+{
+    if (party->is_owner) return "担保物提供人";
+    if (!party->is_guarantor) return "借款人";
+    if (party->mode == GUARANTEE_MODE_GENERAL) return "一般保证人";
+    return party->mode == GUARANTEE_MODE_JOINT ? "连带保证人" : "保证人";
+}
+
+static json_t *list_parties(const struct loan_history *h, const struct suit_in_history *suit)
+{
+    json_t    *parties = json_array();
+    const bool is_filed = suit_last_event_of_kinds(h, suit->reference, ON(FILED)) != NULL;
+    POOL_EACH(party, h->parties) {
+        const bool is_left_out =
+            is_filed && !suit_has_current_defendant(h, suit->reference, party->key);
+        json_array_append_new(parties, JSON_OBJECT_OF(PUT("name", role_of_party(party)),
+                                                      PUT("says", party->label),
+                                                      PUT_IF(is_left_out, "mark", "未起诉")));
+    }
+    POOL_EACH(e, h->events)
+        if (e->kind == EVENT_MORTGAGE)
+            add_field(parties, "担保物",
+                      loan_history_asset_name(h, loan_event_text_as_c_string(e->asset)));
+    return parties;
+}
+
+static json_t *list_loan_fields(const struct case_timeline_inputs *in, const struct loan_facts *f)
+{
+    json_t            *fields = json_array();
+    const struct bytes branch = loan_lender_or_sub_branch_name(f, "sub_branch");
+    if (branch.n > 0)
+        json_array_append_new(fields, JSON_OBJECT_OF(PUT("name", "支行"), PUT("says", branch)));
+    for (size_t i = in->memos->n; i-- > 0;)
+        if (case_timeline_is_field(in->memos, &in->memos->all[i]))
+            add_field(fields, in->memos->all[i].label, in->memos->all[i].text);
+    return fields;
+}
+
+json_t *case_summary_view_json(const struct case_timeline_inputs *in)
+{
+    const struct loan_deadlines            *loan = in->progress->action_context.loan;
+    const struct loan_history              *h = loan->history;
+    const char                             *reference = in->progress->reference;
+    const struct suit_in_history           *suit = loan_history_suit_by_reference(h, reference);
+    const struct debt_suit_and_party_filter scope = {reference[0] == 0 ? NULL : reference, NULL};
+    struct loan_debt                        debt;
+    enum settlement_state                   settlement = SETTLEMENT_NONE;
+    if (stopped_debt_provisional(h, scope, loan->today, &debt) != GZ_OK)
+        debt = (struct loan_debt){.basis = DEBT_UNKNOWN};
+    const enum gz_err e = settlement_row_get_state(in->db, loan->facts.matter_id, &settlement);
+    if (e != GZ_OK && e != GZ_MISSING) return NULL;
+    return JSON_OBJECT_OF(PUT("basis", describe_basis(suit, &debt, loan->today)),
+                          PUT("doubts", list_doubts(h, suit, &debt)),
+                          PUT("parties", list_parties(h, suit)),
+                          PUT("loan", list_loan_fields(in, &loan->facts)),
+                          PUT("has_settlement", (bool)(settlement != SETTLEMENT_NONE)));
+}

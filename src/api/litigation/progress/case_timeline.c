@@ -1,0 +1,430 @@
+#include "api/litigation/progress/case_timeline.h"
+
+#include "api/litigation/progress/deadline_actions.h"
+#include "api/litigation/progress/deadline_view.h"
+#include "api/litigation/progress/post_judgment_stage_views.h"
+#include "api/litigation/suit/memo_page.h"
+#include "api/ui_action_button.h"
+#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/enforcement_agreement.h"
+#include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/history/suit_judgment_state.h"
+#include "app/litigation/history/unknown_days.h"
+#include "base/beijing.h"
+#include "base/wiped_buf.h"
+#include "host/json_object_builder.h"
+#include "host/json_ref.h"
+#include "litigation/suit_field_schema.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* In the order of a suit, which decides between the rows of one day. */
+enum part {
+    PART_FILING,
+    PART_FEE,
+    PART_SERVICE,
+    PART_PRESERVATION,
+    PART_HEARING,
+    PART_ENDED,
+    PART_JUDGMENT,
+    PART_APPEAL,
+    PART_ENFORCEMENT,
+    PART_AGREEMENT,
+    PART_MONEY,
+    PART_BALANCE,
+    PART_MEMO
+};
+/* The parts before PART_MONEY are stages, and these are their keys. */
+static const char *const part_codes[] = {
+    "filing", "fee",         "service",   "preservation", "hearing", "ended", "judgment",
+    "appeal", "enforcement", "agreement", "money",        "balance", "memo"};
+
+struct timeline_row {
+    enum part   part;
+    struct date on;           /* absent if it is unknown */
+    int32_t     place;        /* the day by which the row is ordered, in days since 1970 */
+    size_t      number;       /* the order in which the rows were found */
+    bool        is_milestone; /* Its stage's state belongs here rather than on a newer row. */
+    bool        is_routine;   /* Pages fold it away. */
+    bool        shows_stage;
+    json_t     *shown; /* its words, papers and actions */
+};
+struct timeline {
+    const struct case_timeline_inputs    *in;
+    const struct deadline_action_context *offer;
+    const struct loan_history            *history;
+    const struct suit_in_history         *suit;
+    struct {
+        struct timeline_row *all;
+        size_t               n;
+    } rows;
+    json_t            *owner; /* holds each row's `shown` */
+    struct memory_pool pool;
+};
+
+static void timeline_fini(struct timeline *t)
+{
+    json_decref(t->owner);
+    pool_fini(&t->pool);
+}
+
+/* Takes ownership of row.shown. */
+static void add_row(struct timeline *t, struct timeline_row row)
+{
+    row.number = t->rows.n;
+    if (row.on.year != 0) row.place = days_since_1970_or_zero(row.on);
+    if (json_array_append_new(t->owner, row.shown) == 0) POOL_APPEND(&t->pool, t->rows, &row);
+    else t->pool.has_failed = true;
+}
+
+static enum part part_of_stage(const char *stage)
+{
+    enum part part = PART_ENFORCEMENT;
+    while (part > PART_FILING && strcmp(part_codes[part], stage) != 0) part--;
+    return part;
+}
+
+/* --- what the court has reported -------------------------------------------------------------- */
+
+static void add_docket_rows(struct timeline *t)
+{
+    const struct suit_progress_inputs *s = t->in->progress;
+    const docket_code_set              milestones = DOCKET_BIT(ACCEPTED) | DOCKET_BIT(HEARING);
+    DOCKET_EACH(e, &s->docket) {
+        const bool is_decision =
+            docket_entry_decides_claim(e) && suit_has_known_decision(t->history, s->reference);
+        const bool is_dated_hearing = e->code == DOCKET_HEARING && e->occurs_on.year != 0;
+        json_t    *shown = suit_progress_step_json(s, e);
+        json_object_set_new(shown, "key", suit_progress_step_key_json(e));
+        add_row(t, (struct timeline_row){
+                       is_decision ? PART_JUDGMENT : part_of_stage(suit_progress_stage_of(s, e)),
+                       is_dated_hearing ? e->occurs_on : e->on,
+                       days_since_1970_or_zero(e->recorded_on),
+                       .is_milestone = is_decision || docket_entry_has_code(e, milestones),
+                       .is_routine = e->code == DOCKET_RECORDS, .shown = shown});
+    }
+}
+
+/* --- what staff have entered ------------------------------------------------------------------ */
+
+static int32_t place_of_entry(const struct loan_history *h, const struct manual_entry *entry)
+{
+    const struct loan_event_list *const lists[] = {&h->events, &h->enforcement_steps, &h->remarks};
+    for (size_t i = 0; i < COUNT_OF(lists); i++)
+        POOL_EACH(e, *lists[i])
+            if (e->record != NULL && strcmp(e->record, entry->record) == 0)
+                return loan_event_days_since_1970(e);
+    return 0;
+}
+
+static bool is_listed(const char *list, const char *word)
+{
+    return spaced_list_contains_word(bytes_str(list), bytes_str(word));
+}
+
+/* The row's line leaves out what the page shows elsewhere, and the labels that a value implies. */
+static enum gz_err summarise_entry(const struct loan_history *h, const struct manual_entry *entry,
+                                   struct buf *out)
+{
+    struct bytes rest = bytes_str(entry->form->field_list);
+    /* An import only presumes that an undated decision has taken effect. */
+    if (entry->kind == EVENT_EFFECTIVE && entry->on.year == 0)
+        TRY(buf_add_str(out, "尚未生效的请撤销"));
+    for (struct manual_form_field_spec at; manual_entry_form_next_field(&rest, &at);) {
+        const char *key = at.definition->key;
+        if (is_listed("on code suit court parties notes things kind served_by", key)) continue;
+        DEFER(json_unref)
+        json_t *value = manual_entry_value_text(h, entry->field_values, at.definition);
+        if (value == NULL) continue;
+        const bool is_plain = is_listed("case_no party thing measure how result way", key);
+        TRY(buf_add_all(out, out->n == 0 ? "" : "，", is_plain ? "" : at.label, is_plain ? "" : " ",
+                        json_string_value(value)));
+    }
+    return GZ_OK;
+}
+
+/* The terms of an 执行和解 stand on the row of the measure that they belong to. */
+static enum part part_of_entry(const struct timeline *t, const struct manual_entry *entry)
+{
+    const loan_event_set decisions = ON(DECIDED) | ON(APPEAL_DECIDED) | ON(SETTLEMENT_SERVED);
+    if (decisions & ON_KIND(entry->kind)) return PART_JUDGMENT;
+    if (entry->kind == EVENT_MEASURE && t->suit->part != NULL) {
+        const struct loan_event *agreed = enforcement_agreement_of(t->history, t->suit).measure;
+        if (agreed != NULL && agreed->record != NULL && strcmp(agreed->record, entry->record) == 0)
+            return PART_AGREEMENT;
+    }
+    return part_of_stage(suit_progress_stage_of_code(
+        entry->kind == EVENT_WAIVED ? entry->code : entry->form->event));
+}
+
+static void add_entry_row(struct timeline *t, const struct manual_entry *entry)
+{
+    DEFER(wiped_buf_fini) struct buf    says = {0};
+    DEFER(pool_fini) struct memory_pool texts = {0};
+    const bool                          is_hearing = entry->kind == EVENT_HEARING;
+    const loan_event_set                milestones = ON(ACCEPTED) | ON(HEARING) | ON(DECIDED) |
+                                      ON(APPEAL_DECIDED) | ON(SETTLEMENT_SERVED) | ON(ENFORCEMENT) |
+                                      ON(ENFORCEMENT_NUMBERED) | ON(ENFORCEMENT_ENDED);
+    const bool is_void = entry->state != ENTERED_IN_FORCE && entry->state != ENTERED_AWAITS_REVIEW;
+    const struct loan_event hearing =
+        is_hearing ? manual_entry_to_event(entry->field_values, &texts) : (struct loan_event){0};
+    if (!is_hearing) t->pool.has_failed |= summarise_entry(t->history, entry, &says) != GZ_OK;
+
+    add_row(
+        t,
+        (struct timeline_row){
+            part_of_entry(t, entry), is_hearing ? hearing.until : entry->on,
+            place_of_entry(t->history, entry),
+            .is_milestone = (milestones & ON_KIND(entry->kind)) != 0, .is_routine = is_void,
+            .shown = JSON_OBJECT_OF(
+                PUT("key", entry->record),
+                PUT("what", is_hearing ? json_string("排定开庭") : manual_entry_title_json(entry)),
+                PUT("says", buf_bytes(&says)), PUT_IF(hearing.time.n > 0, "hour", hearing.time),
+                PUT("entry", deadline_view_entry_json(t->in->db, t->offer, entry)))});
+}
+
+static void add_entry_rows(struct timeline *t)
+{
+    POOL_EACH(entry, t->offer->loan->manual_entries)
+        if (entry->suit[0] == 0 || strcmp(entry->suit, t->in->progress->reference) == 0)
+            add_entry_row(t, entry);
+}
+
+/* A ledger or a court may tell of a decision's effect, and not of the decision. Its row then comes
+ * before all that follows from it. */
+static void add_row_for_untold_decision(struct timeline *t)
+{
+    const char *reference = t->suit->reference;
+    int32_t     place = days_since_1970_or_zero(t->offer->loan->today);
+    if (!suit_has_known_decision(t->history, reference) && t->suit->part == NULL) return;
+    if (confirmed_balance_counts_without_decision(t->history, t->suit)) return;
+    POOL_EACH(row, t->rows) {
+        if (row->part < PART_JUDGMENT || row->is_routine) continue;
+        if (row->part == PART_JUDGMENT && row->is_milestone) return;
+        if (row->place < place) place = row->place;
+    }
+    const struct date         on = unknown_days_decision_date(t->history, reference);
+    const bool                is_agreed = unknown_days_hide_settlement(t->history, reference);
+    DEFER(json_unref) json_t *known = JSON_OBJECT_OF(PUT("suit", reference));
+    add_row(t, (struct timeline_row){
+                   PART_JUDGMENT, on, place - 1, .is_milestone = true,
+                   .shown = JSON_OBJECT_OF(
+                       PUT("key", "decision"), PUT("what", is_agreed ? "调解" : "裁判"),
+                       PUT_IF(on.year == 0, "acts",
+                              buttons_to_enter_named_events_json(
+                                  t->offer, is_agreed ? "settlement_served" : "decided", known)))});
+}
+
+/* --- money ------------------------------------------------------------------------------------ */
+
+static enum gz_err describe_split(struct payment_breakdown p, struct buf *out)
+{
+    const struct {
+        const char *name;
+        int64_t     fen;
+    } parts[] = {
+        {"费用", p.costs}, {"利息", p.interest}, {"本金", p.principal}, {"多收", p.excess}};
+    for (size_t i = 0; i < COUNT_OF(parts); i++) {
+        if (parts[i].fen == 0) continue;
+        TRY(buf_add_all(out, out->n == 0 ? "" : "，", parts[i].name, " "));
+        TRY(money_add_grouped(money_of_fen(parts[i].fen), out));
+    }
+    return GZ_OK;
+}
+
+/* A repayment is a record of the loan, and is corrected where the loan's records are. */
+static json_t *links_to_repayment(const struct timeline *t, const char *record)
+{
+    POOL_EACH(m, t->suit->received_payments)
+        if (strcmp(m->record, record) == 0 &&
+            (m->is_staff_entered_transfer || m->other_contract != NULL))
+            return json_array();
+    DEFER(json_unref)
+    json_t *to = json_sprintf("/loans/%s?record=%s&back=/suits/%s", t->offer->loan->facts.matter,
+                              record, t->suit->reference);
+    return json_pack(
+        "[o]", ui_action_button_json(&(struct ui_action_button){
+                   "record", .name = "查看或更正还款记录", .link_path = json_string_value(to)}));
+}
+
+static void add_receipt_row(struct timeline *t, const struct suit_recovered_payment *m)
+{
+    DEFER(buf_fini) struct buf says = {0};
+    t->pool.has_failed |= describe_split(m->parts, &says) != GZ_OK;
+    const char *what = m->is_in_kind                           ? "以物抵债"
+                       : strcmp(m->way, MONEY_FROM_COURT) == 0 ? "收到执行款"
+                       : strcmp(m->way, COSTS_FROM_PAYER) == 0 ? "收到费用"
+                                                               : "收到还款";
+    add_row(t, (struct timeline_row){
+                   PART_MONEY, m->on,
+                   .shown = JSON_OBJECT_OF(
+                       PUT("key", m->record), PUT("what", what), PUT("says", buf_bytes(&says)),
+                       PUT("amount", money_of_fen(payment_breakdown_total(m->parts))),
+                       PUT("acts", links_to_repayment(t, m->record)))});
+}
+
+static void add_stated_cash_row(struct timeline *t, struct timeline_row row, const char *what,
+                                int64_t cash_fen)
+{
+    row.part = PART_MONEY;
+    row.shown = JSON_OBJECT_OF(PUT("key", json_sprintf("cash-%zu", t->rows.n)), PUT("what", what),
+                               PUT("says", "未逐笔列出"), PUT("amount", money_of_fen(cash_fen)));
+    add_row(t, row);
+}
+
+/* The stated total includes the ledger's rises. Its rest had arrived before the first of them. */
+static void add_money_rows(struct timeline *t)
+{
+    const struct earlier_cash earlier = suit_totals_earlier_cash(t->history, t->suit);
+    struct timeline_row       before = {.on = earlier.until};
+    int64_t                   rest = earlier.fen;
+    POOL_EACH(m, t->suit->receipts) add_receipt_row(t, m);
+    POOL_EACH(rise, t->suit->totals.ledger.rises) {
+        if (rise->amount == 0) continue;
+        if (before.place == 0) before = (struct timeline_row){.place = rise->day - 1};
+        rest -= rise->amount;
+        add_stated_cash_row(t, (struct timeline_row){.on = date_of_days(rise->day)},
+                            rise->amount > 0 ? "台账收回" : "台账收回调减", rise->amount);
+    }
+    if (earlier.is_known && rest > 0) add_stated_cash_row(t, before, "此前累计收回", rest);
+}
+
+/* --- balances and other entries about the judgment -------------------------------------------- */
+
+static bool is_ledger_balance(const struct judgment_entry *e)
+{
+    return judgment_entry_is_in_force(e, ENTRY_IS_BALANCE) &&
+           strcmp(e->entered.reason, BALANCE_FROM_SHEET) == 0;
+}
+
+static bool has_later_ledger_balance(const struct suit_in_history *suit,
+                                     const struct judgment_entry  *e)
+{
+    POOL_EACH(later, suit->entries)
+        if (later > e && is_ledger_balance(later)) return true;
+    return false;
+}
+
+static void add_balance_row(struct timeline *t, const struct judgment_entry *e)
+{
+    const struct confirmed_balance b = confirmed_balance_of_entry(t->suit, e);
+    const char                    *what = is_ledger_balance(e) ? "台账余额"
+                                          : b.approval == NULL ? "待复核的余额"
+                                                               : "核定的余额";
+    add_row(t, (struct timeline_row){
+                   PART_BALANCE, e->on,
+                   .is_routine = is_ledger_balance(e) && has_later_ledger_balance(t->suit, e),
+                   .shown = JSON_OBJECT_OF(PUT("key", e->record), PUT("what", what),
+                                           PUT("amount", money_of_fen(b.total)))});
+}
+
+static void add_judgment_entry_rows(struct timeline *t)
+{
+    POOL_EACH(e, t->suit->entries) {
+        const struct date entered_on = date_in_beijing(e->entered.at);
+        if (judgment_entry_is_in_force(e, ENTRY_IS_BALANCE)) add_balance_row(t, e);
+        if (judgment_entry_is_in_force(e, ENTRY_IS_NO_CHANGE))
+            add_row(t,
+                    (struct timeline_row){PART_BALANCE, entered_on,
+                                          .shown = JSON_OBJECT_OF(PUT("key", e->record),
+                                                                  PUT("what", "确认不影响欠款"))});
+        if (judgment_entry_is_in_force(e, ENTRY_IS_ASSET_LEAD))
+            add_row(t, (struct timeline_row){
+                           PART_ENFORCEMENT, entered_on,
+                           .shown = JSON_OBJECT_OF(
+                               PUT("key", e->record), PUT("what", "财产线索"),
+                               PUT("says", json_sprintf("%s：%s", e->party_name, e->asset_lead)))});
+    }
+}
+
+/* --- memos ------------------------------------------------------------------------------------ */
+
+bool case_timeline_is_field(const struct loan_memos *memos, const struct loan_memo *memo)
+{
+    enum { FIELD_BYTES_MAX = 60 };
+    if (memo->label[0] == 0 || strlen(memo->text) > FIELD_BYTES_MAX) return false;
+    if (strcmp(memo->label, "备注") == 0) return false;
+    POOL_EACH(newer, *memos)
+        if (newer < memo && strcmp(newer->label, memo->label) == 0) return false;
+    return true;
+}
+
+static void add_memo_rows(struct timeline *t)
+{
+    const struct loan_memos *memos = t->in->memos;
+    for (size_t i = memos->n; i-- > 0;) {
+        const struct loan_memo *memo = &memos->all[i];
+        struct account          author;
+        const bool has_author = account_get_by_id(t->in->db, memo->author_id, &author) == GZ_OK;
+        add_row(t, (struct timeline_row){
+                       PART_MEMO, date_in_beijing((struct time){.s = memo->at_ms / 1000}),
+                       .is_routine = case_timeline_is_field(memos, memo),
+                       .shown = JSON_OBJECT_OF(
+                           PUT("key", json_sprintf("memo-%lld", (long long)memo->id)),
+                           PUT("what", memo->label[0] == 0 ? "备注" : memo->label),
+                           PUT("says", memo->text),
+                           PUT_IF(has_author, "by", memo->label[0] == 0 ? author.person : "台账"),
+                           PUT("acts", memo_page_actions_on(t->offer->who, memo)))});
+    }
+}
+
+/* --- ordering and encoding -------------------------------------------------------------------- */
+
+static int compare_newest_first(const void *left, const void *right)
+{
+    const struct timeline_row *a = left, *b = right;
+    if (a->place != b->place) return a->place > b->place ? -1 : 1;
+    if (a->part != b->part) return a->part > b->part ? -1 : 1;
+    return a->number > b->number ? -1 : 1;
+}
+
+/* A stage's state stands on its newest milestone, or else on its newest row. */
+static void choose_row_for_stage(struct timeline *t, enum part stage)
+{
+    struct timeline_row *chosen = NULL;
+    POOL_EACH(row, t->rows) {
+        if (row->part != stage || row->is_routine) continue;
+        if (chosen == NULL || (row->is_milestone && !chosen->is_milestone)) chosen = row;
+    }
+    if (chosen != NULL) chosen->shows_stage = true;
+}
+
+static enum gz_err append_row_json(const struct timeline_row *row, json_t *list)
+{
+    const bool is_stage = row->part < PART_MONEY;
+    json_t    *place = JSON_OBJECT_OF(PUT("kind", is_stage ? "event" : part_codes[row->part]),
+                                      PUT_IF(row->on.year != 0, "on", row->on),
+                                      PUT("place", date_of_days(row->place)),
+                                      PUT_IF(row->is_routine, "is_routine", json_true()),
+                                      PUT_IF(row->shows_stage, "stage", part_codes[row->part]));
+    if (json_object_update_new(row->shown, place) != 0) return GZ_MEMORY;
+    return json_append(list, json_incref(row->shown));
+}
+
+json_t *case_timeline_json(const struct case_timeline_inputs *in)
+{
+    const struct deadline_action_context *offer = &in->progress->action_context;
+    DEFER(json_unref) json_t             *list = json_array();
+    DEFER(timeline_fini)
+    struct timeline t = {
+        in, offer, offer->loan->history,
+        loan_history_suit_by_reference(offer->loan->history, in->progress->reference),
+        .owner = json_array()};
+    add_docket_rows(&t);
+    add_entry_rows(&t);
+    if (t.suit->reference[0] != 0) {
+        add_row_for_untold_decision(&t);
+        add_money_rows(&t);
+        add_judgment_entry_rows(&t);
+    }
+    add_memo_rows(&t);
+    if (pool_check_for_failed_allocation(&t.pool) != GZ_OK) return NULL;
+
+    if (t.rows.n > 0) qsort(t.rows.all, t.rows.n, sizeof *t.rows.all, compare_newest_first);
+    for (enum part stage = PART_FILING; stage < PART_MONEY; stage++)
+        choose_row_for_stage(&t, stage);
+    POOL_EACH(row, t.rows)
+        if (append_row_json(row, list) != GZ_OK) return NULL;
+    return json_incref(list);
+}
