@@ -23,7 +23,7 @@ from bench_today import processor_ms
 from table import head, row
 
 SUITS, MONTHS, PAID, ENTRIES, CALLS, BAR = 5000, 60, 48, 100, 30, "at most 100"
-FIRST, THEN = ["", "/papers", "/facts"], ["/days", "/course", "/motions", "/judged"]
+FIRST, THEN = ["", "/papers", "/facts"], ["/days", "/timeline", "/motions"]
 TRIAL: list[dict[str, Any]] = [
     {"code": "service_failed", "party": 2}, {"code": "served", "party": 2},
     {"code": "party_evidence", "party": 2}, {"code": "notice", "text": "举证通知书"},

@@ -17,6 +17,7 @@ from suit_year_hands import PAPER, needs_scan
 PICTURE = {"name": "扫描件.png", "content": base64.b64encode(SCAN).decode()}
 RULING = {"name": "裁定书.pdf", "content": base64.b64encode(PAPER).decode()}
 RULINGS = {"refuse": "裁定不予受理", "deem-withdrawn": "裁定按撤诉处理"}
+RENAMED = {"更正登记": "更正判项", "撤销登记": "撤销判项"}
 APPROVAL = [["press", r"(确认 \d+ 项提醒并)?批准(?!这)"]]
 DECISIONS = {"accept": [["press", "登记立案"], ["pressIfAsked", "仍登记"]],
              "supplement": [["press", "要求补正"], ["untick"],
@@ -41,10 +42,14 @@ def moves_of(act, values, near):
         return [["press", "添加补充内容", near], ["type", "补充的内容", values["text"]],
                 ["type", "修改原因", values["why"]], ["press", "保存修改"]]
     moves = [["press", re.escape(act["name"]), near]]
+    if act["key"] == "transfer":
+        moves = [["press", "登记回款"], ["press", "更多选项"]]
+    if act["name"] in RENAMED:
+        moves = [["press", f"({act['name']}|{RENAMED[act['name']]})", near]]
     if act["key"] in ("judgment", "settlement"):
         return moves + moves_beside_paper(act, values)
     if near == "向法院申请":
-        moves = [["motion", act["name"], act["key"]]]
+        moves = [["motion", act["name"]]]
     for field in act.get("fields", []):
         is_scan = needs_scan(field)
         if is_scan or field["key"] in values:

@@ -10,14 +10,18 @@ from support.consortium import Checks, Consortium
 
 check = Checks()
 CASES = [
-    case(101, ENFORCED, 借款人="孔桂国", 累计收回="40000", 保证人="何芳文", 保证方式="连带"),
+    case(101, ENFORCED, 借款人="孔桂国", 累计收回="40000", 保证人="何芳文", 保证方式="连带",
+         代理律所="云汀正则"),
     case(102, JUDGED, 借款人="严英春", 累计收回="0"),
     case(103, ENFORCED, 借款人="曹立芳", 执行结果="终本", 执行结束日="2025-09-30",
          累计收回="12000"),
     case(104, JUDGED, 借款人="云汀瑞丰养殖专业合作社", 执行结果="执行中", 本金="1263413.78",
          此后的加倍利息="照计"),
     case(105, PENDING, 借款人="许秀玉", 开庭日期="2027-01-20"),
-    case(106, PENDING, 借款人="沈立", 法院="澜屿县人民法院", 累计收回="500")]
+    case(106, PENDING, 借款人="沈立", 法院="澜屿县人民法院", 累计收回="500"),
+    case(107, PENDING, 借款人="邵文海", 法院="澜屿县人民法院", 裁判日="2026-10-12"),
+    case(108, JUDGED, 借款人="田晓梅", 法院="澜屿县人民法院", 结案方式="调解", 本金="0", 利息="0",
+         累计收回="103000")]
 NAMES = "孔海刚 杨建 岑望舒 温秋实 池映雪 路望川 纪南星 云汀市青棠区百味农产品有限公司".split()
 FREEZE = {"查封财产": "尾号0392账户", "财产种类": "存款", "查封日": "2026-01-20"}
 # The second import gives the to-do page more tasks than a screen holds.
@@ -37,6 +41,9 @@ def main():
     with Consortium() as chain:
         bank = LedgerBank(chain)
         suits = bank.import_cases(*CASES)
+        bank.officer.must_send(f"suits/{suits[6]}/days", {
+            "act": "enter", "event": "appealed", "on": "2026-10-26", "suit": suits[6],
+            "party": "邵文海", "reason": "法院电话告知"})
         world = SimpleNamespace(environment={
             "BANK": f"http://127.0.0.1:{bank.port}", "PASSWORD": PASSWORDS["yu"],
             "SUITS": " ".join(suits)})

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, afterEach, before, test } from 'node:test'
+import { showDetails } from './case_page.js'
 import { issued } from './cases.js'
 import { reloadUntil } from './wait.js'
 import {
@@ -106,6 +107,7 @@ test('the decided suits show the same debt to the officer and on the phone', asy
   for (const [i, stage] of ['判决', '调解书'].entries()) {
     const [, number, person] = lines[i].split(' ')
     await officer.locator('tr', { hasText: number }).locator('td.name a').click()
+    await showDetails(officer)
     await officer.getByRole('region', { name: stage }).getByText('不含法院退费').waitFor()
     const owed = await officer.locator('.owed b').first().innerText()
     const phone = await openPage(browser, `${CUSTOMERS}/phone`, 390)

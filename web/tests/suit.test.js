@@ -62,10 +62,10 @@ test('claim, evidence and papers stand on every screen, and keys change between 
       suit.total,
     )
     await checkPage(page, `suit-claim-${width}`)
-    await page.keyboard.press(suit.filed.case_number ? '3' : '2')
+    await page.keyboard.press('4')
     await page.getByText('项全部一致').waitFor()
     await checkPage(page, `suit-evidence-${width}`)
-    await page.keyboard.press(suit.filed.case_number ? '4' : '3')
+    await page.keyboard.press('3')
     await page.getByRole('heading', { name: '民事起诉状' }).waitFor()
     await checkPage(page, `suit-papers-${width}`)
     await page.context().close()

@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { waitUnfolded } from '../tests/case_page.js'
 import { bankCase, clerkOf, contractPapers, officerOf } from '../tests/cases.js'
 import { addStaff } from '../tests/filer.js'
 import { identify } from '../tests/party.js'
@@ -205,9 +206,7 @@ const takeCourse = async (suit) => {
   await officer.goto('/suits?view=hearing')
   await take('hearings', officer, [suit.filed.case_number])
   await officer.goto(`/suits/${suit.reference}?view=course`)
-  await take('suit-course', officer, [officer.locator('.stage').getByText(ROOM)], {
-    from: officer.getByRole('tablist'),
-  })
+  await take('suit-course', officer, [officer.locator('.timeline').getByText(ROOM)])
   await officer.goto(`/suits/${suit.reference}?motion=preservation`)
   const form = officer.locator('main .acts form')
   await take('suit-motion', officer, [form.locator('textarea')], { from: form })
@@ -252,14 +251,16 @@ const takeJudgment = async (suit) => {
   await enter('decision_served', { party: '本行' })
   await call(officer, `${path}/judged`, { act: 'in_full' })
   await officer.goto(`/${path}`)
+  await waitUnfolded(officer.locator('.day'))
   await take('suit-deadlines', officer, [officer.locator('a[href$="motion=appeal"]')])
+  const memo = '已电话联系借款人，对方称下月回款后先还一部分。'
+  await call(officer, `${path}/memos`, { act: 'add', text: memo })
+  await officer.reload()
+  await take('suit-memos', officer, [memo])
+  await officer.locator('.timeline section:has(.state) button.title').first().click()
   await take('suit-judgment', officer, [officer.locator('.stage table')], {
     from: officer.getByRole('tablist'),
   })
-  const memo = '已电话联系借款人，对方称下月回款后先还一部分。'
-  await call(officer, `${path}/memos`, { act: 'add', text: memo })
-  await officer.goto(`/${path}?view=memos`)
-  await take('suit-memos', officer, [memo], { from: officer.getByRole('tablist') })
   await officer.goto('/today')
   await take('today', officer, [suit.borrower])
 }

@@ -205,7 +205,7 @@ const columns = computed<ExportColumn<RecoveryReportRow>[]>(() => [
     </p>
     <p v-if="report.unrated" class="note">
       {{ report.unrated }}
-      件案件的起诉金额或截至期末的收回金额不详，未计入累计收回率：可在案件的“备注”中登记。
+      件案件的起诉金额或截至期末的收回金额不详，未计入累计收回率：可在案件页的“更多”中登记。
     </p>
     <ReportChart
       v-if="report.monthly_cash.some(Number)"

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { after, test } from 'node:test'
+import { fromMenu } from '../case_page.js'
 import { bankCase } from '../cases.js'
 import {
   BANK,
@@ -111,8 +112,8 @@ test('duties go to the deputy and come back', async () => {
 
 test('suits change hands on their page and from the list', async () => {
   const page = await openPage(browser, `${BANK}/suits?view=filing`)
-  const hand = async (successor) => {
-    await press(page, '移交案件')
+  const hand = async (successor, open) => {
+    await open()
     await page.getByLabel(successor).check()
     await page.getByLabel('移交原因').fill('分工调整')
     await checkPage(page, `hand-to-${successor}`)
@@ -121,15 +122,15 @@ test('suits change hands on their page and from the list', async () => {
   }
   await signIn(page, 'feng')
   await page.getByLabel('全选当前列出的案件').check()
-  await hand('林晓楠')
+  await hand('林晓楠', () => press(page, '移交案件'))
   await page.getByRole('cell', { name: '林晓楠' }).waitFor()
   await page.getByText('全部经办人').click({ force: true })
   await page.getByRole('option', { name: '林晓楠' }).click()
   await page.waitForURL(/officer=\d/)
   await page.locator('td.name a').click()
   await page.getByText('经办 林晓楠').waitFor()
-  await hand('于雅静')
-  await page.getByRole('tab', { name: '案件进展' }).click()
+  await hand('于雅静', () => fromMenu(page, '更多', '移交案件'))
+  await page.getByRole('tab', { name: '案件动态' }).click()
   await page.getByText('案件由林晓楠移交给于雅静：分工调整').waitFor()
 })
 

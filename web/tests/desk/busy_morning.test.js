@@ -36,16 +36,16 @@ test('ten tasks are in sight, one line each, and a task opens to its statute', a
 
 test('the cases with cash are filtered, summed and exported', async () => {
   await page.goto(`${BANK}/suits`)
-  await sees(page, '共 14 件')
+  await sees(page, '共 16 件')
   await checkPage(page, 'busy-list')
   const doubtful = page.getByRole('row', { name: '可能已过期' }).locator('td.step a')
   assert.deepEqual(await doubtful.allInnerTexts(), ['申请续行保全'], 'a slow court is no loss')
   await page.locator('.el-select', { has: page.getByLabel('更多条件') }).click()
   await page.getByRole('option', { name: '有回款' }).click()
-  await sees(page, /共 3 件，.*已收回 5\d,500\.00 元/)
+  await sees(page, /共 4 件，.*已收回 15\d,500\.00 元/)
   await checkPage(page, 'busy-list-cash')
   const names = (await savedRows(page)).map((row) => row['借款人'])
-  assert.deepEqual(names.sort(), ['孔桂国', '曹立芳', '沈立'].sort())
+  assert.deepEqual(names.sort(), ['孔桂国', '曹立芳', '沈立', '田晓梅'].sort())
 })
 
 test('the search opens the only case that it finds, and lists several', async () => {
@@ -58,10 +58,10 @@ test('the search opens the only case that it finds, and lists several', async ()
     await find(text)
     await opens()
     await page.goBack()
-    await sees(page, '共 3 件')
+    await sees(page, '共 4 件')
   }
   await find('民初10')
-  await sees(page, '6 件诉讼')
+  await sees(page, '8 件诉讼')
   await page.getByRole('main').getByRole('textbox').fill('孔桂国')
   await page.keyboard.press('Enter')
   await sees(page, '找到 1 笔贷款')

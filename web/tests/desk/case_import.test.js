@@ -1,6 +1,7 @@
 // A ledger's way from its upload to a supplied day. tests/e2e/test_case_import.py runs this.
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { eventRow, fromMenu } from '../case_page.js'
 import { download, savedRows } from '../lists.js'
 import { sees, tap } from '../party.js'
 import { typedByUsers } from '../screen_text.js'
@@ -96,13 +97,13 @@ test('a memo is added, found and exported', async () => {
   assert.match(row['备注'], /^2023年上门两次\s/)
   await page.getByRole('link', { name: '池映雪' }).click()
   await sees(page, '累计收回')
-  await page.getByRole('tab', { name: '备注' }).click()
+  await tap(page.getByRole('group', { name: '筛选动态' }), '备注')
   await sees(page, '<b>已搬家</b>')
-  await tap(page, '添加备注')
   await page.locator('main textarea').fill('已约下周三面谈')
-  await page.locator('main button[type=submit]').click()
-  await page.locator('article', { hasText: '已约下周三面谈' }).waitFor()
-  await tap(page, '更正金额')
+  await tap(page, '添加备注')
+  await eventRow(page, '已约下周三面谈').waitFor()
+  await fromMenu(page, '更多', '登记起诉金额和此前收回')
+  await page.getByLabel('起诉金额').waitFor()
   await checkPage(page, 'case-memos')
 })
 

@@ -1,7 +1,8 @@
-// Two suits after their case numbers: what the case system tells stands in 案件进展, somebody is sent to
+// Two suits after their case numbers: what the case system tells stands in 案件动态, somebody is sent to
 // each hearing, and the last days lead to the forms of their motions.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { checkAllActionsPlaced, eventRow, showDetails, waitUnfolded } from '../case_page.js'
 import { checkPage } from '../world.js'
 import { narrow } from './calls.js'
 import { playCourtSide } from './court_side.js'
@@ -52,11 +53,14 @@ test('the course comes first, with who was served and who was not', async () => 
   await tell(one, '保全', { thing: '1', kind: '存款', until: day(-25) })
   await hears(one, -12, '09:00', '第三法庭')
   await goTo(yu, `/suits/${one.reference}`)
-  await stage('立案').getByText(one.number).first().waitFor()
+  await yu.locator('.top').getByText(one.number).waitFor()
+  await stage('开庭').waitFor()
+  await checkPage(yu, 'course-folded')
+  await showDetails(yu)
   assert.match(await stage('送达').innerText(), /林晓蓝\s+\S+未能送达/)
   const { stages } = await must('yu', `suits/${two.reference}/course`)
   assert.equal(stages.find(({ key }) => key === 'service').state, '已全部送达')
-  assert.match(await stage('开庭').innerText(), /未指定出庭人员[^]*09:00[^]*第三法庭[^]*傅嘉懿/)
+  assert.match(await stage('开庭').innerText(), /第三法庭[^]*09:00[^]*未指定出庭人员[^]*傅嘉懿/)
   await checkPage(yu, 'course')
   await narrow(yu, 'course')
   await yu.locator('.top .line').getByText('待开庭').waitFor()
@@ -66,6 +70,7 @@ test('the course comes first, with who was served and who was not', async () => 
     .evaluate((it) => it.getBoundingClientRect().bottom + scrollY)
   assert.ok(tabs <= 768, `the tabs end ${tabs} px below the top`)
   await yu.setViewportSize({ width: 1440, height: 900 })
+  await checkAllActionsPlaced(yu, one.reference)
   await press(yu, '更正地址')
   await yu.getByText('以下为下一版本的内容').waitFor()
   assert.equal(await yu.getByRole('link', { name: '告知法院' }).count(), 1)
@@ -76,6 +81,7 @@ test('who goes is chosen, and is told when a court moves a hearing into his way'
   await goTo(yu, '/today')
   await yu.getByRole('link', { name: '指定出庭人员' }).click()
   await act(stage('开庭'), '指定出庭人员', { 出庭人员: '冯志强' })
+  await showDetails(yu)
   await stage('开庭').getByText('授权委托书未列明冯志强').waitFor()
   const far = await ask('yu', `suits/${one.reference}/hearing`, { who: '曹文博（澜屿支行）' })
   assert.equal(far.http, 400)
@@ -143,15 +149,13 @@ soak('new evidence and a payment lead to the motions that tell the court', async
   await checkPage(yu, 'course-paid')
 })
 
-soak('a case number that was entered by hand puts the course first too', async () => {
+soak('a case number that was entered by hand is shown and found', async () => {
   const { reference } = await must('yu', `suits/${loans.four.id}/draft`, {})
   await approve(reference)
   await must('yu', `suits/${reference}/file`, {})
   await atStage(reference, 'review')
   await goTo(yu, `/suits/${reference}`)
   await yu.getByText('法院审查中').waitFor()
-  const tabs = await yu.getByRole('tab').allInnerTexts()
-  assert.ok(tabs.findIndex((name) => name.startsWith('案件进展')) > 0, tabs.join())
   const entry = { act: 'enter', event: 'accepted', on: day(0), suit: reference, reason: '邮寄' }
   await must('yu', `suits/${reference}/days`, { ...entry, case_no: '（2026）鲁9902民初77号' })
   await yu.reload()
@@ -160,7 +164,7 @@ soak('a case number that was entered by hand puts the course first too', async (
     const { suits } = await must('yu', 'loans/find', { text: '民初77号' })
     return suits[0]?.reference === reference
   })
-  assert.match(await yu.getByRole('tab').first().innerText(), /案件进展/)
+  assert.match(await yu.getByRole('tab').first().innerText(), /案件动态/)
 })
 
 test('a last day leads to its motion, says how far that is, and goes when the court has it', async () => {
@@ -172,18 +176,11 @@ test('a last day leads to its motion, says how far that is, and goes when the co
   await yu.getByRole('link', { name: '起草上诉状' }).click()
   const motions = yu.getByRole('region', { name: '向法院申请' })
   await fill(motions, { 上诉请求: '改判支持律师费', 事实与理由: '合同第六条有约定' })
-  await yu
-    .getByRole('region', { name: /^(期限|下一步)$/ })
-    .getByText('民事上诉状：草稿')
-    .waitFor()
-  await yu.getByRole('region', { name: '判决', exact: true }).getByText('裁判文书送达').waitFor()
-  assert.equal(
-    await yu
-      .locator('#view')
-      .getByRole('heading', { name: /^(判决|裁判)$/ })
-      .count(),
-    1,
+  await waitUnfolded(
+    yu.getByRole('region', { name: /^(期限|下一步)$/ }).getByText('民事上诉状：草稿'),
   )
+  await eventRow(yu, '裁判文书送达').waitFor()
+  assert.equal(await yu.getByRole('region', { name: /^(判决|裁判)$/ }).count(), 1)
   await checkPage(yu, 'course-judged')
   assert.equal((await duties('appeal'))[0].act, '继续办理')
 
@@ -208,7 +205,7 @@ test('a settlement asks for its day of effect, and the board sorts cases by stag
   await yu.locator('tr', { hasText: one.number }).getByText('调解履行中').waitFor()
   await checkPage(yu, 'course-board')
   await goTo(yu, task.to)
-  await act(yu.locator('.ask', { hasText: '调解书自最后一方' }), '判决或调解书生效', {
+  await act(yu.locator('.ask, .next', { hasText: '调解书自最后一方' }), '判决或调解书生效', {
     生效日: day(0),
     证明材料: SCAN,
   })

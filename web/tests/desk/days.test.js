@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { enterEvent, waitUnfolded } from '../case_page.js'
 import { BANK, FOLDER, checkPage, passwordOf } from '../world.js'
 import { SCAN, act, approve, ask, atStage, day, fill, must, now, press, until } from './mending.js'
 import { GUARANTEE, feng, goTo, guaranteed, playRows, title, yu } from './rows.js'
@@ -145,7 +146,7 @@ test('a suit that came back is brought again, at the counter', async () => {
   assert.equal((await ask('yu', `suits/${reference}/review`, dropped)).http, 409)
   await goTo(yu, `/suits/${reference}`)
   await yu.getByText('法院审查中').waitFor()
-  await enter('裁定不予受理', { 收到裁定日: day(0), 证明材料: SCAN })
+  await enterEvent(yu, '裁定不予受理', { 收到裁定日: day(0), 证明材料: SCAN })
   await days(yu).getByText('按较早的日期办理').waitFor()
   await yu.getByText('法院审查中').waitFor({ state: 'detached' })
   const listed = async (list) => JSON.stringify(await must('yu', list))
@@ -172,7 +173,7 @@ test('a suit that came back is brought again, at the counter', async () => {
   await title(yu, '可以提交法院')
   const isListed = async () => JSON.stringify(await must('yu', 'filings')).includes(second)
   await until(isListed, 'its place among the suits to hand in')
-  await unfold(yu)
+  await waitUnfolded(row(yu, '诉讼时效'))
   await act(row(yu, '诉讼时效'), '已在窗口起诉', { 法院收件日: day(0), 证明材料: SCAN })
   await now(yu).waitFor({ state: 'detached' })
   assert.match((await ask('yu', `suits/${second}/file`, {})).detail, /已在窗口提交法院/)

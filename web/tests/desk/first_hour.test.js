@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { after, test } from 'node:test'
+import { enterEvent, eventRow } from '../case_page.js'
 import { fill } from '../forms.js'
 import { sees, tap } from '../party.js'
 import { reloadUntil, until } from '../wait.js'
@@ -216,12 +217,8 @@ part('one suit is downloaded and handed in, and then all the others', async () =
 })
 
 const enter = async (name, values) => {
-  const days = region(officer, '期限')
-  await days.getByRole('button', { name: '登记', exact: true }).click()
-  await days.locator('.el-select').first().click()
-  await officer.getByRole('option', { name, exact: true }).click()
-  await fill(days, values)
-  await days.locator('.entered', { hasText: name }).first().waitFor({ state: 'attached' })
+  await enterEvent(officer, name, values)
+  await eventRow(officer, name).waitFor()
 }
 
 part('weeks later, a judgment in other words leads to the enforcement application', async () => {
@@ -253,8 +250,11 @@ part('weeks later, a judgment in other words leads to the enforcement applicatio
   await enter('判决或调解书生效', { 生效日: day(40), 证明材料: paper('通知.pdf') })
   await tap(region(officer, '下一步'), '起草执行申请书')
   await region(officer, '向法院申请').locator('button[type=submit]').click()
-  await sees(region(officer, '向法院申请'), '提交复核')
+  await sees(officer.getByRole('article', { name: '执行申请书' }), '提交复核')
   await sees(officer, '申请执行202,')
-  await officer.getByRole('link', { name: /^民事判决书/ }).waitFor()
+  await officer
+    .getByRole('article')
+    .getByRole('link', { name: /^民事判决书/ })
+    .waitFor()
   await checkStep(officer, 'enforcement')
 })

@@ -3,6 +3,7 @@
 // tests/web/test_further_orders.py runs this once for each STEP.
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { showDetails } from '../case_page.js'
 import { sees, tap } from '../party.js'
 import { typedByUsers } from '../screen_text.js'
 import { until } from '../wait.js'
@@ -21,6 +22,7 @@ after(() => closeBrowser(browser))
 const openStage = async () => {
   const page = await openPage(browser, `${BANK}/suits/${SUIT}?view=course`)
   await signIn(page, 'officer', PASSWORD)
+  await showDetails(page)
   return page.getByRole('region', { name: '判决', exact: true })
 }
 
@@ -80,6 +82,7 @@ testIn(
       return page.includes('法院判项待采用')
     }, "the court's operative part")
     await stage.page().reload()
+    await showDetails(stage.page())
     await isMarked(stage)
   },
 )

@@ -2,6 +2,8 @@
 // not appeal, and what the court transfers counts once.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { checkAllActionsPlaced, desk, enterEvent, eventRow, fromMenu } from '../case_page.js'
+import { fromRowMenu, showDetails, submit } from '../case_page.js'
 import { fillField } from '../forms.js'
 import { checkPage } from '../world.js'
 import { narrow } from './calls.js'
@@ -32,8 +34,17 @@ const duties = async () =>
 const duty = (code) => until(async () => (await duties()).find((one) => one.code === code), code)
 const show = async () => {
   await goTo(yu, '/today')
-  await stage('回款').waitFor({ state: 'detached' })
+  await stage('当前欠款').waitFor({ state: 'detached' })
   await goTo(yu, `/suits/${loan.reference}?view=course`)
+  await showDetails(yu)
+}
+const recovered = (sum) =>
+  stage('当前欠款')
+    .getByText(RegExp(`已收回\\s*${sum}`))
+    .waitFor()
+const receive = async (values) => {
+  await press(yu.locator('.top'), '登记回款')
+  await submit(desk(yu), { ...values, 付款方: '法院划转' })
 }
 const repay = (ago, principal) => {
   const sums = { principal, interest: '0.00', penalty: '0.00' }
@@ -93,14 +104,18 @@ const enterBesideScan = async (form) => {
 test('a judgment waits for its operative part, which stands beside what was asked', async () => {
   await open(yu, loan)
   await draftProved(loan)
+  await yu.setViewportSize({ width: 1366, height: 768 })
+  await yu.reload()
+  await yu.getByText(/^期限 \d 项/).waitFor()
+  const { y } = await yu.getByRole('heading', { name: '民事起诉状' }).boundingBox()
+  assert.ok(y < 600, `the complaint begins ${y} px below the top`)
+  assert.ok(await yu.locator('.reminders .demand').first().isHidden())
+  await checkPage(yu, 'case-draft')
+  await yu.setViewportSize({ width: 1440, height: 900 })
   await approve(loan.reference)
   await open(yu, loan)
-  const days = yu.getByRole('region', { name: '期限' })
-  await press(days, '登记')
-  await days.locator('.el-select').first().click()
-  await yu.getByRole('option', { name: '已在窗口起诉' }).click()
-  await fill(days, { 法院收件日: day(25), 证明材料: SCAN })
-  await days.getByText('已登记，期限').waitFor()
+  await enterEvent(yu, '已在窗口起诉', { 法院收件日: day(25), 证明材料: SCAN })
+  await yu.getByText('已登记，期限').waitFor()
   assert.deepEqual((await judged()).stages, [])
   assert.equal((await ask('yu', `suits/${loan.reference}/judged`, { act: 'in_full' })).http, 409)
 
@@ -132,7 +147,8 @@ test('a judgment waits for its operative part, which stands beside what was aske
   assert.equal(appeal, `/suits/${loan.reference}?motion=appeal`)
   await checkPage(yu, 'judged')
   await act(stage('下一步'), '不上诉', { 理由: '差额是另案的' })
-  await stage('上诉').getByText('待复核').waitFor()
+  await stage('上诉').getByText('待复核').first().waitFor()
+  await checkAllActionsPlaced(yu, loan.reference)
 })
 
 /** Two clicks lead from 待办事项 to the form, and debt and button are in sight between them. */
@@ -140,7 +156,7 @@ const checkWayToEnforcement = async () => {
   await hasNextStep(loan.reference, '执行')
   await goTo(yu, '/today')
   await yu.getByRole('list', { name: '款项待收回' }).getByRole('link', { name: '申请执行' }).click()
-  for (const name of ['下一步', '向法院申请', '申请执行']) await stage(name).waitFor()
+  for (const name of ['下一步', '判决']) await stage(name).waitFor()
   const { y } = await stage('当前欠款').boundingBox()
   assert.ok(y > 0 && y < 250, `the debt is ${y} px below the top`)
   assert.deepEqual(await buttons(/^不?申请(强制)?执行|执行申请书/), [
@@ -193,11 +209,13 @@ const checkEnforcementList = async (total) => {
   await yu.getByText('无符合条件的案件').waitFor()
   await show()
   await stage('申请执行').getByText('（2026）鲁9902执7号').first().waitFor()
+  await checkAllActionsPlaced(yu, loan.reference)
 }
 
 /** Stops the sum three times over, and answers each cause on the page. */
 const answerStops = async () => {
-  const [balance, agreement, money] = ['余额核定', '执行和解', '回款'].map(stage)
+  const [balance, agreement] = ['余额核定', '执行和解'].map(stage)
+  const money = eventRow(yu, '收到执行款')
   await enter('measure', 1, { measure: '以物抵债', thing: '轿车' })
   await enter('measure', 1, { measure: '执行和解' })
   await repay(2, '500.00')
@@ -210,17 +228,19 @@ const answerStops = async () => {
   assert.equal(await stage('当前欠款').locator('b').first().innerText(), '待核定')
   await hasNextStep(loan.reference, '拍卖日')
   await checkPage(yu, 'judged-questions')
+  await checkAllActionsPlaced(yu, loan.reference)
   await act(money, '确认为同一笔', {})
   await money.getByText('已核对').waitFor()
-  await act(balance, '登记抵债金额', { 裁定生效日: day(1), 抵债金额: '6000' })
-  await money.getByText('另有以物抵债 6,000.00 元').waitFor()
+  await press(balance, '登记抵债金额')
+  await submit(desk(yu), { 裁定生效日: day(1), 抵债金额: '6000' })
+  await stage('当前欠款').getByText('另有以物抵债 6,000.00 元').waitFor()
   await act(agreement, '登记和解条款', {
     分期: `${day(-9)} 40000\n${day(-40)} 1000`,
     各期按时付清后: '其余债务不免除',
     和解协议或笔录: SCAN,
   })
   await balance.waitFor({ state: 'detached' })
-  await money.getByText('已收回 60,000.00 元').waitFor()
+  await recovered('60,000.00')
   await checkPage(yu, 'judged-agreement')
 }
 
@@ -234,33 +254,32 @@ test('what the court transfers counts once, and the last yuan ends all reminders
   await show()
   await head().getByText('待申请执行').waitFor()
   await stage('下一步').getByText('是否申请执行').waitFor()
-  const [enforcing, money] = [stage('申请执行'), stage('回款')]
+  const money = eventRow(yu, '收到执行款')
   await checkWayToEnforcement()
   for (const 财产线索 of ['望海街2号的房屋', '鲁B00000 货车'])
-    await act(enforcing, '登记财产线索', { 财产所有人: '冯远山', 财产线索 })
-  await act(enforcing.locator('li', { hasText: '货车' }), '删除线索', { 理由: '已经报废' })
-  await enforcing.getByText('货车').waitFor({ state: 'detached' })
-
-  await act(money, '登记执行款', { 到账日: day(2), 金额: '30000' })
+    await fromMenu(yu, '登记进展', '登记财产线索', { 财产所有人: '冯远山', 财产线索 })
+  await fromRowMenu(eventRow(yu, '货车'), '删除线索', { 理由: '已经报废' })
+  await eventRow(yu, '货车').waitFor({ state: 'detached' })
+  await press(yu.locator('.top'), '登记回款')
+  await press(desk(yu), '更多选项')
+  await desk(yu).getByText('款项类型').waitFor()
+  await submit(desk(yu), { 到账日: day(2), 金额: '30000' })
   await repay(1, '30000.00')
   await show()
   await money.getByText('视为同一笔款项').waitFor()
-  await money.getByText('已收回 30,000.00 元').waitFor()
-  await stage('当前欠款')
-    .getByText(/已收回\s*30,000.00 元/)
-    .waitFor()
+  await recovered('30,000.00')
   await checkPage(yu, 'judged-enforcement')
   await narrow(yu, 'judged-enforcement')
   assert.equal((await must('yu', `suits/${loan.reference}`)).changes, undefined)
   await act(money, '标记为不同款项', {})
-  await money.getByText('已收回 60,000.00 元').waitFor()
+  await recovered('60,000.00')
 
   const { debt } = await judged()
   await checkOneDebt(debt.owed.total)
   await checkEnforcementList(debt.owed.total)
   await answerStops()
   const { principal } = (await judged()).debt.owed
-  await act(money, '登记执行款', { 到账日: day(0), 金额: principal })
+  await receive({ 到账日: day(0), 金额: principal })
   const { owed } = (await judged()).debt
   assert.equal(owed.total, owed.delay)
   assert.equal(
@@ -273,8 +292,8 @@ test('what the court transfers counts once, and the last yuan ends all reminders
     0,
     'never says 「已结清」: while the doubled interest is left',
   )
-  await act(money, '登记执行款', { 到账日: day(0), 金额: owed.total })
-  await money.getByText('已清偿').waitFor()
+  await receive({ 到账日: day(0), 金额: owed.total })
+  await stage('当前欠款').getByText('已清偿').waitFor()
   await head().getByText('已结清').waitFor()
   await until(async () => (await duties()).length === 0, 'the end of all duties')
   await hasNextStep(loan.reference, undefined)
@@ -303,15 +322,11 @@ test('a suit that was not drafted here has a page, and a balance gives its debt'
   await goTo(yu, `/suits/${encodeURIComponent(suit)}`)
   await head().getByText('手工登记', { exact: true }).waitFor()
   await hasNextStep(suit, '判决')
-  assert.deepEqual(await yu.getByRole('tab').allInnerTexts(), [
-    '案件进展',
-    '当事人',
-    '和解',
-    '备注',
-  ])
+  assert.deepEqual(await yu.getByRole('tab').allInnerTexts(), ['案件动态', '当事人和担保'])
   const balance = { 核定基准日: day(0), 本金: '60,000', 此后的利息: '不再计息', 理由: '按台账核定' }
-  await act(stage('回款'), '核定余额', { ...balance, 依据的文书: SCAN })
-  await stage('余额核定').getByText('待复核的余额').waitFor()
+  await press(stage('当前欠款'), '核定余额')
+  await submit(desk(yu), { ...balance, 依据的文书: SCAN })
+  await eventRow(yu, '待复核的余额').waitFor()
   const { stages } = await must('feng', `suits/${suit}/judged`)
   const approval = stages.flatMap(({ acts }) => acts).find(({ key }) => key === 'approve_balance')
   await must('feng', `suits/${suit}/judged`, { act: approval.key, ...approval.with })

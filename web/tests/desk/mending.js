@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
+import { submit } from '../case_page.js'
 import { clerkOf } from '../cases.js'
 import { fill } from '../forms.js'
 import { until } from '../wait.js'
@@ -127,11 +128,5 @@ export const press = (within, name) =>
 /** An act with its form, until the server has taken it. */
 export const act = async (within, name, values) => {
   await press(within, name)
-  if (!values) return
-  await fill(within, values)
-  const refusal = within.locator('.acts form .refusal')
-  await until(async () => {
-    if (await refusal.count()) assert.fail(await refusal.innerText())
-    return !(await within.locator('.acts form').count())
-  }, `the end of ${name}`)
+  if (values) await submit(within, values)
 }

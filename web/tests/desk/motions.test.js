@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { after, before, test } from 'node:test'
+import { showDetails } from '../case_page.js'
 import { bankCase } from '../cases.js'
 import * as world from '../world.js'
 import { callsOf, heading, narrow, press, until } from './calls.js'
@@ -84,6 +85,7 @@ test('it is written, given back with a reason, and approved with its paper open'
 
 test('the service has sealed what went by itself', async () => {
   await yu.reload()
+  await showDetails(yu)
   await card('财产保全申请书').getByText('已盖章').waitFor()
   const link = card('财产保全申请书').getByRole('link', { name: '财产保全申请书' })
   const pdf = await yu.request.get(BANK + (await link.getAttribute('href')))

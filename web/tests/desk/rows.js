@@ -1,6 +1,7 @@
 // How a row of a table of sentences is played: an officer and a reviewer, each in a window.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
+import { unfold, waitUnfolded } from '../case_page.js'
 import { bringIfAsked, keepAccount } from '../robot.js'
 import { BANK, closeBrowser, openBrowser, openPage, signIn } from '../world.js'
 import { Loan, SCAN, act, at, day, demand, fill, must, now, press, push, until } from './mending.js'
@@ -19,6 +20,7 @@ export const open = async (page, loan) => {
   await now(page).waitFor({ state: 'detached' })
   await goTo(page, `/suits/${loan.id}`)
   await now(page).waitFor()
+  await unfold(page)
 }
 /** Waits until 待办事项, the case's page and the list of cases agree on this next step. */
 export const hasNextStep = (reference, kind) =>
@@ -173,7 +175,7 @@ export const playRows = (rows, others, spoilOthers) => {
       await open(yu, loan)
       await row.opened?.(loan)
       const here = demand(yu, row.says)
-      await here.waitFor().catch(async () => assert.fail(await now(yu).innerText()))
+      await waitUnfolded(here).catch(async () => assert.fail(await now(yu).innerText()))
       assert.doesNotMatch(await now(yu).innerText(), /guzheng|--|\.yaml|matters|branches/)
       if (row.end) return row.end(here, loan)
       await row.mend(here, loan)

@@ -1,6 +1,7 @@
 // The pages of a stopped sum, and the officer's balance. tests/web/test_further_orders.py runs this.
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { desk } from '../case_page.js'
 import { sees, tap } from '../party.js'
 import { typedByUsers } from '../screen_text.js'
 import { BANK, checkPage, closeBrowser, openBrowser } from '../world.js'
@@ -28,10 +29,10 @@ test('the officer finds the case and enters its balance', async () => {
   await sees(page, '文书另有判项')
   await checkPage(page, 'stopped-list')
   await page.goto(`${BANK}/suits/${SUIT}?view=course`)
-  await sees(page.getByRole('region', { name: '回款', exact: true }), '暂计至')
+  await sees(page.getByRole('region', { name: '当前欠款', exact: true }), '暂计至')
   await checkPage(page, 'stopped-case')
-  const stage = page.getByRole('region', { name: '余额核定' })
-  await tap(stage, '核定余额')
+  const stage = desk(page)
+  await tap(page.getByRole('region', { name: '当前欠款' }), '核定余额')
   await stage.getByLabel('核定基准日').fill(TODAY)
   await stage.getByLabel(/^本金/).fill('600')
   await stage.getByRole('radio', { name: '按判项' }).check()
@@ -43,6 +44,6 @@ test('the officer finds the case and enters its balance', async () => {
   })
   await checkPage(page, 'stopped-form')
   await stage.locator('button[type=submit]').click()
-  await sees(stage, '调减')
+  await sees(page.getByRole('region', { name: '余额核定' }), '调减')
   await checkPage(page, 'stopped-entered')
 })

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { createInterface } from 'node:readline'
 import { addCourt } from '../answers.js'
+import { fromMenu, searchMenus, showDetails, unfold } from '../case_page.js'
 import { fillField } from '../forms.js'
 import { typedByUsers } from '../screen_text.js'
 import {
@@ -75,12 +76,31 @@ const nearest = (buttons, words) => {
   return distances.findIndex((steps) => steps < Infinity && steps === Math.min(...distances))
 }
 
+/** On a case's page, an action may stand in a fold or in a menu. */
+const pressInMenus = async (page, name, near) => {
+  const menus = page.locator('main .menu > button')
+  const own = await menus.evaluateAll(nearest, near)
+  const chooseIn = (isWanted) =>
+    searchMenus(page, async (items, menu) => {
+      const item = items.filter({ hasText: new RegExp(`^\\s*${name}`) }).first()
+      if (!(await item.count()) || !(await isWanted(menu))) return false
+      await item.click()
+      return true
+    })
+  const isNearest = (menu) =>
+    menu.evaluate((one, at) => one === document.querySelectorAll('main .menu')[at], own)
+  return (near && (await chooseIn(isNearest))) || chooseIn(() => true)
+}
 const press = async (page, name, near = '') => {
   const buttons = page.locator('main').getByRole('button', { name: new RegExp(`^${name}`) })
   for (const end = Date.now() + PATIENCE_MS; ; await settle(page)) {
-    await buttons.first().waitFor()
+    await unfold(page)
+    if (await page.locator('.timeline').count()) await showDetails(page)
+    const isOnCase = (await page.locator('main .menu').count()) > 0
     const at = await buttons.evaluateAll(nearest, near)
     if (at >= 0) return buttons.nth(at).click()
+    if (isOnCase && (await buttons.count())) return buttons.first().click()
+    if (isOnCase && (await pressInMenus(page, name, near))) return
     assert.ok(Date.now() < end, `no ${name} near ${near}`)
   }
 }
@@ -95,14 +115,7 @@ const openForm = (page) => page.locator('main :is(.acts, .beside-paper) form').f
 const placeOf = (page, key) => openForm(page).locator(`[data-key="${key}"]`)
 const moves = {
   press,
-  /** A motion that meets a deadline has a link above the tabs in place of its button. */
-  motion: (page, name, kind) =>
-    page
-      .getByRole('region', { name: '向法院申请' })
-      .getByRole('button', { name, exact: true })
-      .or(page.locator(`main a[href$="?motion=${kind}"]:visible`))
-      .first()
-      .click(),
+  motion: (page, name) => fromMenu(page, '向法院申请', name),
   /** What the page asks only now and then. */
   pressIfAsked: async (page, name) => {
     const button = page.getByRole('button', { name: new RegExp(`^${name}`) })

@@ -121,7 +121,7 @@ h3 {
 .acts:has(form) {
   grid-column: 1 / -1;
 }
-@media (max-width: 1240px) {
+@container (max-width: 1000px) {
   .day {
     grid-template-columns: 150px 210px minmax(0, 1fr);
     row-gap: 4px;
@@ -130,7 +130,7 @@ h3 {
     grid-column: 3;
   }
 }
-@media (max-width: 720px) {
+@container (max-width: 640px) {
   .day {
     display: block;
   }

@@ -13,58 +13,31 @@ import { sendAction } from '../ui/send-action'
 import type { PageAction } from '../ui/types'
 import DeadlineRow from './DeadlineRow.vue'
 import ManualDeadlineEvent from './ManualDeadlineEvent.vue'
-import NextStepCard from './NextStepCard.vue'
 import OtherSuitsOfLoan from './OtherSuitsOfLoan.vue'
 import { NEAR_DAYS, deadlineKey, type Deadline, type ActionHandler } from './types'
 
 /**
  * Lists a loan's deadlines and the manually entered events that affect them. The URL parameter
- * `?right=CODE` highlights the deadlines with that code. A card with the suit's next step comes
- * first, unless the parent's card (`hasCard`) offers it. A change of `reloadTrigger` reloads the
+ * `?right=CODE` highlights the deadlines with that code. A change of `reloadTrigger` reloads the
  * list.
  */
-const props = defineProps<{
-  loan: string
-  suit?: string
-  hasCard?: boolean
-  reloadTrigger?: unknown
-}>()
+const props = defineProps<{ loan: string; reloadTrigger?: unknown }>()
 const emit = defineEmits<{ changed: [] }>()
 const route = useRoute()
 const { data, error, reload } = useLoad(() =>
-  getDataOrThrow(
-    bank.GET('/api/suits/{id}/days', {
-      params: { path: { id: props.suit || props.loan }, query: { next: 'todo' } },
-    }),
-  ),
+  getDataOrThrow(bank.GET('/api/suits/{id}/days', { params: { path: { id: props.loan } } })),
 )
 watch(() => props.reloadTrigger, reload)
 
 const isHighlightedByUrl = (row: Deadline) => row.code === route.query.right
-const WEEK_DAYS = 7
-const next = computed(() =>
-  !props.hasCard || data.value?.next?.todo?.is_about_complaint === false
-    ? data.value?.next
-    : undefined,
-)
-const nextRow = computed(() => data.value?.rows[next.value?.row ?? -1])
-const nextAsk = computed(() => data.value?.asks[next.value?.ask ?? -1])
-const asks = computed(() => data.value?.asks.filter((ask) => ask !== nextAsk.value) ?? [])
-
-/** A case's page folds the court's overdue deadlines away, since they only call for a reminder. */
 const isCourtLate = (row: Deadline) => row.who === 'court' && row.state !== 'running'
-const needsBankAction = (row: Deadline) => row.who === 'bank' || (!props.suit && isCourtLate(row))
-/**
- * Deadlines more than this many days ahead are collapsed. If the card with the case's next step is
- * shown, the limit is one week, so that the page's tabs stay visible without scrolling.
- */
-const foldAfterDays = computed(() => (next.value ? WEEK_DAYS : NEAR_DAYS))
+const needsBankAction = (row: Deadline) => row.who === 'bank' || isCourtLate(row)
 const isDistantDeadline = ({ state, last, level, motion, waits_for_review }: Deadline) => {
   if (motion || waits_for_review) return false
   if (!last || (state === 'held' && !level)) return true
-  return daysBetween(session.value!.today, last) > foldAfterDays.value
+  return daysBetween(session.value!.today, last) > NEAR_DAYS
 }
-const rows = computed(() => data.value?.rows.filter((row) => row !== nextRow.value) ?? [])
+const rows = computed(() => data.value?.rows ?? [])
 const near = computed(() =>
   rows.value.filter(
     (row) => isHighlightedByUrl(row) || (needsBankAction(row) && !isDistantDeadline(row)),
@@ -77,25 +50,13 @@ const firstFar = computed(() => far.value.find((row) => row.state === 'running' 
 const entered = computed(() =>
   [...(data.value?.entered ?? [])].reverse().sort((a, b) => b.on.localeCompare(a.on)),
 )
-const end = computed(() => (props.suit ? data.value?.ends[props.suit] : undefined))
-/**
- * Whether the bank can sue on this loan again. False once the loan is repaid or a later suit
- * exists.
- */
-const maySueAgain = computed(
-  () =>
-    data.value?.rows.some((row) => row.code === 'limitation') &&
-    data.value.suits.at(-1)?.reference === props.suit,
-)
-const offersMotion = computed(() => nextRow.value?.acts?.[0]?.to?.includes('?motion='))
-defineExpose({ isLoaded: computed(() => !!data.value), offersMotion })
 
 const section = ref<HTMLElement>()
 watch(
   () => data.value && route.query.right,
   (right) => {
     const marked = section.value?.querySelector('.marked') ?? section.value
-    if (right && right !== nextRow.value?.code) marked?.scrollIntoView({ block: 'nearest' })
+    if (right) marked?.scrollIntoView({ block: 'nearest' })
   },
   { flush: 'post' },
 )
@@ -126,12 +87,8 @@ watch(chosen, async () => {
  */
 const statusMessage = ref('')
 const hasEntered = ref(false)
-/** A case's history has the entries too, so its page opens them only if one needs this user. */
 const isEnteredOpen = computed(() =>
-  entered.value.some(
-    ({ state, misfit, acts }) =>
-      misfit || (props.suit ? acts[0]?.key === 'confirm' : hasEntered.value || state === 'waits'),
-  ),
+  entered.value.some(({ state, misfit }) => misfit || hasEntered.value || state === 'waits'),
 )
 const run: ActionHandler = async (action: PageAction, values, files) => {
   statusMessage.value = ''
@@ -146,28 +103,11 @@ const run: ActionHandler = async (action: PageAction, values, files) => {
 </script>
 
 <template>
-  <NextStepCard
-    v-if="next"
-    class="no-print"
-    :next="next"
-    :suit="suit"
-    :row="nextRow"
-    :acts="next.acts ?? nextRow?.acts ?? nextAsk?.acts ?? []"
-    :run="run"
-  />
-  <slot name="card" />
-  <section
-    ref="section"
-    class="panel days"
-    :class="{ 'no-print': suit !== undefined }"
-    aria-label="期限"
-  >
+  <section ref="section" class="panel days" aria-label="期限">
     <div class="top">
       <h2>期限</h2>
       <p v-if="data && !data.rows.length" class="soft">暂无需跟踪的期限。</p>
-      <p v-else-if="data && !near.length" class="soft">
-        本行 {{ foldAfterDays }} 天内无{{ nextRow ? '其他' : '' }}待办期限。
-      </p>
+      <p v-else-if="data && !near.length" class="soft">本行 {{ NEAR_DAYS }} 天内无待办期限。</p>
       <p v-if="statusMessage" class="soft" role="status">{{ statusMessage }}</p>
       <el-button
         v-if="data?.acts.length"
@@ -197,14 +137,10 @@ const run: ActionHandler = async (action: PageAction, values, files) => {
         </p>
         <ActionButtons v-else ref="form" :key="act.key" :acts="[act]" :run="run" />
       </div>
-      <div v-if="end" class="part">
-        <p>{{ longDate(end.on) }}，{{ end.title }}。期限已重新计算，按较早的日期办理。</p>
-        <slot v-if="maySueAgain" name="ended" />
-      </div>
-      <OtherSuitsOfLoan class="part" :suits="data.suits" :current-suit="suit" />
-      <div v-for="ask in asks" :key="ask.suit + ask.says" class="part ask">
+      <OtherSuitsOfLoan class="part" :suits="data.suits" />
+      <div v-for="ask in data.asks" :key="ask.suit + ask.says" class="part ask">
         <p>{{ ask.says }}</p>
-        <ActionButtons :acts="ask.acts" small place="near" :run="run" />
+        <ActionButtons :acts="ask.acts" small :run="run" />
       </div>
       <ul>
         <DeadlineRow
@@ -229,11 +165,7 @@ const run: ActionHandler = async (action: PageAction, values, files) => {
           </ul>
         </details>
         <details v-if="theirs.length">
-          <summary>
-            法院和对方的期限 {{ theirs.length }} 项{{
-              theirs.some(isCourtLate) ? '，法院有逾期' : ''
-            }}
-          </summary>
+          <summary>法院和对方的期限 {{ theirs.length }} 项</summary>
           <ul>
             <DeadlineRow v-for="row in theirs" :key="deadlineKey(row)" :row="row" :run="run" />
           </ul>
@@ -257,6 +189,7 @@ const run: ActionHandler = async (action: PageAction, values, files) => {
 
 <style scoped>
 .days {
+  container-type: inline-size;
   margin-bottom: var(--s2);
   scroll-margin: 80px;
 }

@@ -2,15 +2,14 @@
 import StatusBadge from '../../common/StatusBadge.vue'
 import ActionButtons from '../ui/ActionButtons.vue'
 import { formatShortDate } from '../ui/short-date'
-import type { ManualDeadlineEventData, ActionHandler } from './types'
+import {
+  VOID_ENTRY_LABELS as GONE,
+  type ManualDeadlineEventData,
+  type ActionHandler,
+} from './types'
 
 /** A manually entered event with its proof. A corrected or revoked entry stays, struck through. */
 defineProps<{ entry: ManualDeadlineEventData; loan: string; run: ActionHandler }>()
-const GONE: Partial<Record<ManualDeadlineEventData['state'], string>> = {
-  replaced: '已更正',
-  taken_back: '已撤销',
-  sent_back: '复核退回',
-}
 </script>
 
 <template>

@@ -17,7 +17,7 @@ const act = computed((): PageAction => {
     key: 'drop',
     name: '重新起诉',
     main: true,
-    says: '本案就此结束，新案另行编号。补充的证据、更正和补充内容均转入新案，欠款按今日重新计算后提交复核。',
+    says: '本案结束，另建新案。已补充的证据和更正转入新案，欠款按今日重新计算。',
     with: { version, reason: '法院已结案，重新起诉' },
     not: refused.drop ? '由本案起草人或复核人办理。' : undefined,
   }
@@ -29,5 +29,5 @@ const dropSuitAndStartNew = async (dropAction: PageAction) => {
 </script>
 
 <template>
-  <ActionButtons :acts="[act]" :run="dropSuitAndStartNew" />
+  <ActionButtons :acts="[act]" place="top" :run="dropSuitAndStartNew" />
 </template>

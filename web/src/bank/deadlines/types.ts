@@ -16,3 +16,10 @@ export const NEAR_DAYS = 30
 
 export const deadlineKey = (row: Deadline): string =>
   [row.code, row.note, row.party, row.suit, row.thing].join('\n')
+
+/** The states in which an entry no longer counts. */
+export const VOID_ENTRY_LABELS: Partial<Record<ManualDeadlineEventData['state'], string>> = {
+  replaced: '已更正',
+  taken_back: '已撤销',
+  sent_back: '复核退回',
+}

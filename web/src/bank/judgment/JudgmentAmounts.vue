@@ -1,11 +1,9 @@
 <script setup lang="ts">
-import { formatYuan, longDate } from '../../common/format'
-import type { JudgmentStage } from './types'
+import { formatYuan } from '../../common/format'
+import type { CaseStage } from '../case/types'
 
-/** The claimed and awarded amounts side by side. The page's heading has today's debt. */
-defineProps<{ stage: JudgmentStage }>()
-const listAmounts = (rows: JudgmentStage['owed'] = []) =>
-  rows.map((row) => `${row.what} ${formatYuan(row.owed)} 元`).join('；')
+/** The claimed and awarded amounts side by side. */
+defineProps<{ stage: CaseStage }>()
 </script>
 
 <template>
@@ -31,12 +29,6 @@ const listAmounts = (rows: JudgmentStage['owed'] = []) =>
   <template v-for="row in stage.sums" :key="row.what">
     <p v-if="row.note" class="note">{{ row.what }}{{ row.note }}。</p>
   </template>
-  <p v-if="stage.provisional_on && stage.owed?.length" class="soft">
-    暂计至{{ longDate(stage.provisional_on) }}：{{ listAmounts(stage.owed) }}。
-  </p>
-  <p v-else-if="stage.owed?.at(-1)?.code === 'daily'" class="soft">
-    欠款{{ listAmounts(stage.owed.slice(-1)) }}。
-  </p>
 </template>
 
 <style scoped>
@@ -50,6 +42,10 @@ td {
 }
 th:first-child {
   padding-left: 0;
+}
+.less {
+  color: var(--bad);
+  font-weight: 600;
 }
 thead th {
   font-size: 12px;

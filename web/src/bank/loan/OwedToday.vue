@@ -2,8 +2,8 @@
 import { longDate, formatYuan } from '../../common/format'
 import { formatAmountOwed, type AmountOwed } from './amount-owed'
 
-/** Today's debt. `booked` is the principal in the bank's books. The slot names `recovered`. */
-defineProps<{ owed: AmountOwed; booked?: string; recovered?: string }>()
+/** Today's debt. `booked` is the principal in the bank's books. */
+defineProps<{ owed: AmountOwed; booked?: string }>()
 </script>
 
 <template>
@@ -18,9 +18,6 @@ defineProps<{ owed: AmountOwed; booked?: string; recovered?: string }>()
         <dd class="num">{{ formatYuan(part.amount) }}</dd>
       </div>
     </dl>
-    <p v-if="recovered" class="push">
-      <span class="soft"><slot /></span><b class="num">{{ formatYuan(recovered) }} 元</b>
-    </p>
     <p class="note says">
       {{ owed.says }}<template v-if="owed.buyer">受让人：{{ owed.buyer }}。</template
       ><template v-if="owed.notified_on"

@@ -19,8 +19,8 @@ import {
 } from './motions'
 
 /**
- * Shows one motion with its status, documents and actions. `showsSuit` selects a short layout with
- * a link to the suit, for lists that span several suits.
+ * Shows one motion's documents and actions. `showsSuit` selects a short layout with a heading and a
+ * link to the suit, for lists that span several suits. In a timeline, its row is the heading.
  */
 const props = defineProps<{ motion: Motion; showsSuit?: boolean }>()
 defineEmits<{ done: [] }>()
@@ -54,13 +54,16 @@ const reports = computed(() => fromCourt.value.filter(({ name }) => name.endsWit
 </script>
 
 <template>
-  <article :id="motion.reference" :aria-label="motion.title">
-    <header>
+  <component
+    :is="showsSuit ? 'article' : 'div'"
+    class="motion"
+    :aria-label="showsSuit ? motion.title : undefined"
+  >
+    <header v-if="showsSuit">
       <h3>
-        <template v-if="showsSuit"
-          ><RouterLink :to="`/suits/${motion.suit}?view=course`">{{ motion.borrower }}</RouterLink
-          >&ensp;</template
-        >{{ motion.title }}
+        <RouterLink :to="`/suits/${motion.suit}?view=course`">{{
+          motion.borrower
+        }}</RouterLink>&ensp;{{ motion.title }}
       </h3>
       <StatusBadge :tone="TONES[motion.state]">{{ motion.label }}</StatusBadge>
       <span v-if="motion.handed_in_on" class="note"
@@ -125,18 +128,20 @@ const reports = computed(() => fromCourt.value.filter(({ name }) => name.endsWit
       @done="$emit('done')"
     />
     <details v-if="!showsSuit" class="no-print">
-      <summary class="note">办理记录</summary>
+      <summary class="note">办理记录（{{ motion.reference }}）</summary>
       <EventHistory :events="motion.story" />
       <a v-for="{ name, url } in reports" :key="url" :href="url" download>{{ name }}</a>
     </details>
-  </article>
+  </component>
 </template>
 
 <style scoped>
-article {
+.motion {
   display: grid;
   grid-template-columns: minmax(0, 1fr);
   gap: 8px;
+}
+article {
   padding: 14px 16px;
 }
 article + article {

@@ -11,7 +11,7 @@ import { reassignmentCount } from './reassignments'
  * The button and form for reassigning suits to another officer. The form is fetched on demand,
  * because the eligible officers depend on the suits' sub-branches.
  */
-const props = defineProps<{ suits: string[]; link?: boolean }>()
+const props = defineProps<{ suits: string[]; isOpenedByParent?: boolean }>()
 const emit = defineEmits<{ done: [says: string] }>()
 const act = ref<PageAction>()
 const refusal = ref('')
@@ -34,6 +34,7 @@ const openReassignForm = async () => {
   }
   isAsking.value = false
 }
+if (props.isOpenedByParent) void openReassignForm()
 const reassignSuits = async (action: PageAction, values: Values) => {
   const named = { ...action, with: { suits: props.suits } }
   emit('done', (await sendAction<{ says: string }>('/api/handovers', named, values)).says)
@@ -50,7 +51,11 @@ const reassignSuits = async (action: PageAction, values: Values) => {
       :run="reassignSuits"
       @close="closeReassignForm"
     />
-    <el-button v-else type="primary" :link="link" :loading="isAsking" @click="openReassignForm"
+    <el-button
+      v-else-if="!isOpenedByParent"
+      type="primary"
+      :loading="isAsking"
+      @click="openReassignForm"
       >移交案件</el-button
     >
     <span v-if="refusal" class="urgent" role="alert">{{ refusal }}</span>
@@ -62,11 +67,6 @@ const reassignSuits = async (action: PageAction, values: Values) => {
   flex: 1 0 100%;
   order: 1;
   margin-top: 6px;
-}
-.is-link {
-  height: auto;
-  padding: 0;
-  vertical-align: baseline;
 }
 .urgent {
   margin-left: 12px;

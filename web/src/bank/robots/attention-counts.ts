@@ -40,9 +40,8 @@ export const useRobotAttentionCount = (): Ref<number> => {
 }
 
 /** A robot that is not running now counts too, since the tasks wait for it. */
-export const mayStartCollection = computed(
-  () => hasPermission('robot.collect') && waiting.value.has_robot,
-)
+export const hasRobot = computed(() => waiting.value.has_robot)
+export const mayStartCollection = computed(() => hasPermission('robot.collect') && hasRobot.value)
 
 /** The same number, divided between the tabs where the work is done. */
 export const robotTabCounts = computed<Record<string, number>>(() => ({

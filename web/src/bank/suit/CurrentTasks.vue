@@ -22,11 +22,19 @@ import type { DryRunResponse, SuitIssueToResolve, DraftSuitResponse, SuitPageDat
  * Shows what must be done next in a suit, with the buttons for doing it. The server supplies the
  * texts and actions, and this component sends each action to the right endpoint.
  */
-const props = defineProps<{ page: SuitPageData }>()
+const props = defineProps<{
+  page: SuitPageData
+  /** Another step is due before these tasks. */ isSecond?: boolean
+}>()
 const emit = defineEmits<{ done: [reference?: string] }>()
 
 const id = computed(() => props.page.reference || props.page.id)
 const here = computed(() => `/suits/${id.value}`)
+/** What the pre-suit check only points out is folded, so that what stops the suit stands alone. */
+const isReminder = ({ from, grade }: SuitIssueToResolve) =>
+  from === 'screening' && grade === 'notice'
+const demands = computed(() => props.page.now?.demands.filter((one) => !isReminder(one)) ?? [])
+const reminders = computed(() => props.page.now?.demands.filter(isReminder) ?? [])
 const isDrafting = ref(false)
 const checked = ref<DryRunResponse>()
 /**
@@ -134,16 +142,16 @@ const dispatchSuitAction = async (
 </script>
 
 <template>
-  <section v-if="page.now" class="panel now no-print" aria-label="当前待办">
+  <section v-if="page.now" class="now no-print" aria-label="当前待办">
     <div class="head">
       <h2>{{ page.now.title }}</h2>
       <DeadlineBadge v-if="page.now.due" :on="page.now.due" long />
       <p v-if="page.now.says" class="soft">{{ page.now.says }}</p>
       <p v-if="page.clerk_says" class="clerk">法院意见：{{ page.clerk_says }}</p>
     </div>
-    <ol v-if="page.now.demands.length" class="demands">
+    <ol v-if="demands.length" class="demands">
       <IssueToResolveRow
-        v-for="(demand, i) in page.now.demands"
+        v-for="(demand, i) in demands"
         :key="demand.key"
         :demand="demand"
         :number="i + 1"
@@ -155,7 +163,6 @@ const dispatchSuitAction = async (
       :changes="page.now.changes"
       :records="page.new_records"
     />
-    <p v-if="page.now.fixed.length" class="note">无需处理：{{ page.now.fixed.join('；') }}。</p>
     <SuitSealingPanel
       v-if="page.now.may_seal"
       :key="page.version"
@@ -165,28 +172,81 @@ const dispatchSuitAction = async (
     <p v-if="statusMessage" class="soft" role="status">{{ statusMessage }}</p>
     <p v-if="hasPendingAction(here)" class="soft">已确认，即将发出。</p>
     <p v-if="isDrafting" class="soft" role="status">正在整理证据并存证，通常需要数秒。</p>
-    <div v-if="offersPackage" class="package">
-      <DownloadPackages :references="[page.reference]" is-primary @downloaded="emit('done')" />
+    <div v-if="offersPackage || buttons.length" class="do">
+      <div v-if="offersPackage" class="package">
+        <DownloadPackages
+          :references="[page.reference]"
+          :is-primary="!isSecond"
+          @downloaded="emit('done')"
+        />
+      </div>
+      <ActionButtons
+        v-if="buttons.length"
+        v-show="!hasPendingAction(here)"
+        :key="id"
+        :place="isSecond ? 'near' : 'top'"
+        :acts="buttons"
+        :run="dispatchSuitAction"
+      />
     </div>
-    <ActionButtons
-      v-if="buttons.length"
-      v-show="!hasPendingAction(here)"
-      :key="id"
-      place="top"
-      :acts="buttons"
-      :run="dispatchSuitAction"
-    />
     <CourtDryRunResult v-if="checked && !page.changes" :checked="checked" />
+    <details v-if="reminders.length || page.now.fixed.length" class="reminders">
+      <summary :class="{ soon: reminders.length }">
+        {{
+          reminders.length
+            ? `提醒 ${reminders.length} 项`
+            : `已自动处理 ${page.now.fixed.length} 项`
+        }}
+      </summary>
+      <ol>
+        <IssueToResolveRow
+          v-for="(demand, i) in reminders"
+          :key="demand.key"
+          :demand="demand"
+          :number="i + 1"
+          :run="(act, values, files) => dispatchSuitAction(act, values, files, demand)"
+        />
+      </ol>
+      <p v-if="page.now.fixed.length" class="note">无需处理：{{ page.now.fixed.join('；') }}。</p>
+    </details>
   </section>
 </template>
 
 <style scoped>
 .now {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: 14px;
-  padding: 16px 20px;
-  margin-bottom: var(--s4);
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px 16px;
+}
+.now > * {
+  flex: 1 0 100%;
+  min-width: 0;
+}
+.now > .head {
+  flex: 1 1 260px;
+}
+.now > .do {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px;
+}
+.now > .head + .do {
+  flex: 0 1 auto;
+}
+.now > .do:has(form),
+.do > :has(form) {
+  flex: 1 0 100%;
+}
+summary {
+  font-size: var(--t-table);
+  color: var(--ink-2);
+}
+summary.soon {
+  color: var(--warn);
+}
+.reminders ol {
+  margin-top: 6px;
 }
 .package {
   display: flex;
@@ -201,10 +261,12 @@ const dispatchSuitAction = async (
 }
 .head h2 {
   margin-right: 14px;
+  font-size: 15px;
 }
 .head p {
   flex: 1 0 100%;
   margin-top: 2px;
+  font-size: var(--t-table);
   overflow-wrap: anywhere;
 }
 .head .clerk {

@@ -55,9 +55,7 @@ const saveCustomText = async () => {
 <template>
   <section ref="panel" class="own" aria-label="补充内容">
     <h2>补充内容</h2>
-    <p class="note">
-      金额、日期和姓名取自记录，如需修改请更正“当事人”或还款记录。以下三部分可添加补充内容，重新起草后仍予保留。
-    </p>
+    <p class="note">金额、日期和姓名请在“当事人和担保”或还款记录中更正。</p>
     <div v-for="part in parts" :key="part.name" class="part">
       <h3>
         {{ part.name }}
@@ -111,7 +109,6 @@ const saveCustomText = async () => {
           记录中没有{{ findAmountsNotInDocuments(part.text, papers).join('、') }}，请核对。
         </p>
       </template>
-      <p v-else class="note">暂无补充内容。</p>
     </div>
   </section>
 </template>

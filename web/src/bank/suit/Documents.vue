@@ -12,7 +12,7 @@ import { traceFigureOrigin } from './figure-origin'
 import { courtDocumentTitle, type SuitEdit, type SuitPageData, type SuitDocuments } from './types'
 
 const LIST = 'evidence-list.pdf'
-/** The documents tab. Clicking a figure in a document shows where the figure comes from. */
+/** The documents tab. Clicking a figure shows in the page's side column where it comes from. */
 const props = defineProps<{ page: SuitPageData; papers?: SuitDocuments; story?: SuitEdit[] }>()
 
 const chosen = ref('complaint.pdf')
@@ -46,15 +46,11 @@ const evidenceNameByNumber = (number: number) =>
 </script>
 
 <template>
-  <section v-if="!paper" class="panel">
-    <EmptyState
-      kind="empty"
-      title="暂无法生成文书"
-      says="缺少的内容见上方提示。补齐后将自动生成起诉状等文书。"
-    />
+  <section v-if="!paper">
+    <EmptyState kind="empty" title="暂无法生成文书" says="请先处理上方所列的问题。" />
   </section>
   <div v-else class="papers">
-    <nav class="panel list no-print" aria-label="文书">
+    <nav class="list no-print" aria-label="文书">
       <button
         v-for="p in list"
         :key="p.name"
@@ -71,10 +67,10 @@ const evidenceNameByNumber = (number: number) =>
           >第 {{ page.version }} 版{{
             page.is_later_draft ? '（未确认为法院所收版本）' : ''
           }}</template
-        ><template v-else>尚未起草，当前为预览。证据将在起草时列入。</template>
+        ><template v-else>预览，起草时列入证据</template>
       </p>
     </nav>
-    <div class="panel shown">
+    <div class="shown">
       <div class="tools no-print">
         <span v-if="seal?.how" class="sealed note"
           ><a :href="sealedDocumentUrl(page.reference!, seal)" target="_blank" rel="noopener"
@@ -99,95 +95,89 @@ const evidenceNameByNumber = (number: number) =>
         @pick="figure = $event"
       />
     </div>
-    <aside class="panel lineage no-print">
-      <div aria-live="polite">
-        <template v-if="figure && origin">
-          <p class="note">数据来源</p>
-          <h2>{{ origin.name }}</h2>
-          <p class="figure num" :class="{ words: figure.text.length > 14 }">{{ figure.text }}</p>
-          <template v-if="origin.formula.length">
-            <h3>计算方法</h3>
-            <p v-for="line in origin.formula" :key="line" class="how">{{ line }}</p>
-          </template>
-          <h3>来源</h3>
-          <ol>
-            <li v-for="source in origin.sources" :key="source.id + source.label">
-              <p>
-                <b>{{ source.record }}</b><span class="num">{{
-                  formatAsYuanIfAmount(source.value)
-                }}</span>
-              </p>
-              <p class="note">
-                {{ source.system }}，{{ source.label }}，{{
-                  source.at.slice(0, 16).replace('T', ' ')
-                }}
-              </p>
-            </li>
-            <li v-if="origin.fallbackText">{{ origin.fallbackText }}</li>
-          </ol>
-          <template v-if="figure.evidence.length">
-            <h3>证据</h3>
+    <Teleport defer to="#case-side"
+      ><aside class="panel lineage no-print">
+        <div aria-live="polite">
+          <template v-if="figure && origin">
+            <p class="note">数据来源</p>
+            <h2>{{ origin.name }}</h2>
+            <p class="figure num" :class="{ words: figure.text.length > 14 }">{{ figure.text }}</p>
+            <template v-if="origin.formula.length">
+              <h3>计算方法</h3>
+              <p v-for="line in origin.formula" :key="line" class="how">{{ line }}</p>
+            </template>
+            <h3>来源</h3>
             <ol>
-              <li v-for="number in figure.evidence" :key="number" class="proof">
-                <a
-                  :href="evidenceOriginalUrl(evidenceItemByNumber(number)?.id ?? '')"
-                  target="_blank"
-                  rel="noopener"
-                  >证据 {{ number }}&emsp;{{ evidenceNameByNumber(number) }}</a
-                ><StatusBadge
-                  :tone="evidenceItemByNumber(number)?.is_intact ? 'ok' : 'bad'"
-                  plain
-                  >{{ evidenceItemByNumber(number)?.check }}</StatusBadge
-                >
+              <li v-for="source in origin.sources" :key="source.id + source.label">
+                <p>
+                  <b>{{ source.record }}</b><span class="num">{{
+                    formatAsYuanIfAmount(source.value)
+                  }}</span>
+                </p>
+                <p class="note">
+                  {{ source.system }}，{{ source.label }}，{{
+                    source.at.slice(0, 16).replace('T', ' ')
+                  }}
+                </p>
               </li>
+              <li v-if="origin.fallbackText">{{ origin.fallbackText }}</li>
             </ol>
+            <template v-if="figure.evidence.length">
+              <h3>证据</h3>
+              <ol>
+                <li v-for="number in figure.evidence" :key="number" class="proof">
+                  <a
+                    :href="evidenceOriginalUrl(evidenceItemByNumber(number)?.id ?? '')"
+                    target="_blank"
+                    rel="noopener"
+                    >证据 {{ number }}&emsp;{{ evidenceNameByNumber(number) }}</a
+                  ><StatusBadge
+                    :tone="evidenceItemByNumber(number)?.is_intact ? 'ok' : 'bad'"
+                    plain
+                    >{{ evidenceItemByNumber(number)?.check }}</StatusBadge
+                  >
+                </li>
+              </ol>
+            </template>
           </template>
-        </template>
-        <template v-else>
-          <h2>内容来源</h2>
-          <p class="soft tip">点击文书中带虚线的内容，可在此查看其来源、计算方法和证据。</p>
-        </template>
-      </div>
-      <slot />
-    </aside>
+          <template v-else>
+            <h2>内容来源</h2>
+            <p class="soft tip">点击文书中带虚线的内容，可在此查看其来源、计算方法和证据。</p>
+          </template>
+        </div>
+        <slot /></aside
+    ></Teleport>
   </div>
 </template>
 
 <style scoped>
-.papers {
-  display: grid;
-  grid-template-columns: 168px minmax(0, 1fr) 300px;
-  gap: var(--s4);
-  align-items: start;
-}
 .list {
-  padding: 6px 0;
-  position: sticky;
-  top: 68px;
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 2px;
+  padding: 8px 12px 0;
 }
 .list button {
-  display: block;
-  width: 100%;
+  display: flex;
+  align-items: center;
+  gap: 6px;
   border: 0;
-  border-left: 3px solid transparent;
+  border-radius: var(--radius);
   background: none;
-  padding: 8px 14px 8px 11px;
+  padding: 3px 8px;
   cursor: pointer;
-  text-align: left;
-  font-size: 13px;
+  font-size: var(--t-table);
 }
 .list .on {
   background: var(--brand-soft);
-  border-color: var(--brand);
   font-weight: 600;
 }
 .list p {
-  padding: 12px 14px 6px;
-  border-top: 1px solid var(--line);
-  margin-top: 6px;
+  margin-left: auto;
+  padding: 0 4px;
 }
 .list .word {
-  display: flex;
   font-size: 12px;
   font-weight: 400;
 }
@@ -202,7 +192,7 @@ const evidenceNameByNumber = (number: number) =>
   flex-wrap: wrap;
   gap: 4px 16px;
   justify-content: flex-end;
-  padding: 10px 16px;
+  padding: 4px 16px 8px;
   border-bottom: 1px solid var(--line);
   font-size: 13px;
 }
@@ -251,34 +241,7 @@ const evidenceNameByNumber = (number: number) =>
   margin-top: 6px;
   font-size: 13px;
 }
-@media (max-width: 1240px) {
-  .papers {
-    grid-template-columns: minmax(0, 1fr) 280px;
-  }
-  .list {
-    grid-column: 1 / -1;
-    position: static;
-    display: flex;
-    overflow-x: auto;
-    padding: 0 8px;
-  }
-  .list button {
-    width: auto;
-    border-left: 0;
-    border-bottom: 3px solid transparent;
-    white-space: nowrap;
-    padding: 9px 12px;
-  }
-  .list p {
-    border: 0;
-    margin: 0;
-    white-space: nowrap;
-  }
-}
-@media (max-width: 860px) {
-  .papers {
-    grid-template-columns: minmax(0, 1fr);
-  }
+@media (max-width: 1100px) {
   .lineage {
     position: sticky;
     top: auto;

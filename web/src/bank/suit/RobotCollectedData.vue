@@ -149,7 +149,6 @@ const requestRobotCollection = async () => {
   display: grid;
   grid-template-columns: minmax(0, 1fr);
   gap: var(--s4);
-  margin-top: var(--s4);
 }
 header {
   display: flex;

@@ -48,7 +48,7 @@ const runSettlementAction = async (action: PageAction, values: Values) => {
     <el-button size="small" @click="reload">重试</el-button>
   </EmptyState>
   <EmptyState v-else-if="!data" kind="loading" />
-  <div v-if="data" class="cols">
+  <div v-if="data" class="stack">
     <div class="stack">
       <section class="panel" aria-label="和解状态">
         <div class="bar">

@@ -15,6 +15,8 @@ const props = defineProps<{
   small?: boolean
   quiet?: boolean
   place?: ActionPlace
+  /** Only the form is drawn. The parent opens it, from a menu for example. */
+  hidesButtons?: boolean
   /**
    * Performs the action and may return a message. If it throws, the form shows the error and keeps
    * its input.
@@ -28,8 +30,10 @@ const props = defineProps<{
 const emit = defineEmits<{ done: [act: PageAction, values: Values]; close: [] }>()
 
 const id = useId()
-const isShownElsewhere = useSoleActions(props)
-const buttons = computed(() => props.acts.filter((action) => !isShownElsewhere(action)))
+const { isShownElsewhere, mayBeFilled } = useSoleActions(props)
+const buttons = computed(() =>
+  props.acts.filter((action) => !props.hidesButtons && !isShownElsewhere(action)),
+)
 /**
  * The key of the action whose form is open. Storing the key keeps the form open when a reload
  * replaces the action objects. A parent that switches between items must therefore set a different
@@ -44,6 +48,12 @@ const refusal = ref('')
 const isBusy = ref(false)
 const form = ref<HTMLFormElement>()
 const fields = computed(() => askedFields(open.value?.fields ?? [], values))
+/** 所属案件 is not asked of a loan that has only one suit. */
+const shownFields = computed(() =>
+  fields.value.filter(
+    ({ key, choices, known }) => !(key === 'suit' && known && choices?.length === 1),
+  ),
+)
 /** The values to send. Input in a field that is now hidden is omitted. */
 const visibleFieldValues = (): Values =>
   Object.fromEntries(fields.value.map(({ key }) => [key, values[key]!]))
@@ -89,7 +99,7 @@ const isReady = computed(() => isFull.value && (!isPreviewed.value || !!previewe
 const isExternalEventEntry = (action: PageAction) =>
   action.event === 'enter' && !action.with?.replaces
 const actionButtonProps = (action: PageAction) => ({
-  type: (props.quiet ? !isExternalEventEntry(action) : action.main)
+  type: (props.quiet ? !isExternalEventEntry(action) : action.main && mayBeFilled())
     ? ('primary' as const)
     : undefined,
   size: props.small ? ('small' as const) : undefined,
@@ -132,8 +142,9 @@ defineExpose({ toggleFormOrRunAction, ensureActionFormOpen })
 <template>
   <div class="acts no-print" :class="{ quiet }" @keydown.esc.stop="closeActionForm">
     <form v-if="open" ref="form" :aria-label="open.name" @submit.prevent="submitAction(open)">
+      <h3 v-if="hidesButtons">{{ open.name }}</h3>
       <p v-if="open.says" class="then">{{ open.says }}</p>
-      <template v-for="field in fields" :key="field.key">
+      <template v-for="field in shownFields" :key="field.key">
         <p v-if="field.heading">
           <b>{{ field.heading }}</b>
         </p>
@@ -161,6 +172,7 @@ defineExpose({ toggleFormOrRunAction, ensureActionFormOpen })
           }}</el-button
         >
         <el-button text @click="closeActionForm">取消</el-button>
+        <slot name="beside-submit" />
       </div>
     </form>
     <div v-else-if="buttons.length || $slots.default" class="row">

@@ -10,18 +10,25 @@ const key: InjectionKey<{ offers: Set<Offer>; suit: () => string | undefined }> 
 export const provideSoleActions = (suit: () => string | undefined): void =>
   provide(key, { offers: shallowReactive(new Set<Offer>()), suit })
 
-/** Returns a test of whether an earlier place has the action's button. */
-export const useSoleActions = (own: Offer): ((action: PageAction) => boolean) => {
+interface SoleActions {
+  /** Whether an earlier place has the action's button. */
+  isShownElsewhere: (action: PageAction) => boolean
+  /** On a case's page only the next step has a filled button. */
+  mayBeFilled: () => boolean
+}
+export const useSoleActions = (own: Offer): SoleActions => {
   const page = inject(key, undefined)
-  if (!page || !own.place) return () => false
+  const mayBeFilled = () => !page || own.place === 'top'
+  if (!page || !own.place) return { isShownElsewhere: () => false, mayBeFilled }
   page.offers.add(own)
   onUnmounted(() => page.offers.delete(own))
   const identity = ({ to, key, event, with: given }: PageAction) =>
     to ?? (event === 'draft' ? `/suits/${page.suit()}?motion=${key}` : JSON.stringify([key, given]))
-  return (action) =>
+  const isShownElsewhere = (action: PageAction) =>
     [...page.offers].some(
       ({ acts, place }) =>
         PLACES.indexOf(place!) < PLACES.indexOf(own.place!) &&
         acts.some((other) => identity(other) === identity(action)),
     )
+  return { isShownElsewhere, mayBeFilled }
 }
