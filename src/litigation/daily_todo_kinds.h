@@ -72,10 +72,10 @@ enum daily_todo_staff_role { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
       "请向法院申请退费并提交收款账户，到账后登记。金额以法院文书为准。", "办理退费", "",          \
       "办理退费", PLACE_DAYS, "/fees?list=refunds", "退费")                                        \
     X(SET_BACK, "set_back", DAY_OFFICER | DAY_REVIEWER, "次恢复尚未完成",                          \
-      "系统已从备份恢复，接管后新记录才能存证。", "接管", "", "接管", PLACE_PAGE, "/restored",     \
+      "系统已从备份恢复：请接管，否则不能存证。", "接管", "", "接管", PLACE_PAGE, "/restored",     \
       "恢复")                                                                                      \
     X(FOUND, "found", DAY_OFFICER | DAY_REVIEWER, "件法院清单中的申请，本行无记录",                \
-      "其缴费、补正期限照常计算；也可能是本行密钥被盗用。", "核实", "", "核实", PLACE_PAGE,        \
+      "是本行提交的，请按期缴费、补正；否则密钥可能被盗用。", "核实", "", "核实", PLACE_PAGE,      \
       "/restored", "恢复")                                                                         \
     X(ROBOT_ASKS, "robot_asks", DAY_OFFICER | DAY_REVIEWER, "个机器人待应答",                      \
       "15 分钟内无人应答的，机器人将先处理其他任务，稍后再次询问。", "应答", "", "应答",           \
@@ -93,7 +93,7 @@ enum daily_todo_staff_role { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
       "请指明是哪位当事人，否则该记录不用于计算期限。", "指明当事人",                              \
       "记录所写的姓名对应多人，或证件号码不符。", "指明当事人", PLACE_LOAN, NULL, "当事人不明")    \
     DAY_TASKS_OF_DRAFTS(X)                                                                         \
-    X(SUE, "sue", DAY_OFFICER, "笔逾期贷款可起诉", "起诉前，诉讼时效和保证期间照常计算。",         \
+    X(SUE, "sue", DAY_OFFICER, "笔逾期贷款可起诉", "请尽早起诉，以免诉讼时效或保证期间届满。",     \
       "办理起诉", "", "办理起诉", PLACE_PAGE, "/suits?view=ready", "起诉")                         \
     X(SCANS, "scans", DAY_OFFICER | DAY_REVIEWER, "份扫描件待确认",                                \
       "确认后方可作为证据，其内容方可写入起诉状。", "核对", "", "核对", PLACE_PAGE,                \

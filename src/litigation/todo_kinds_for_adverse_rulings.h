@@ -8,7 +8,7 @@
       PLACE_CASE, NULL, "案件终止")                                                                \
     X(ABSENT, "absent", DAY_OFFICER | DAY_REVIEWER, "件案件法院登记本行未到庭",                    \
       "无正当理由的，可以按撤诉处理，保证人可能因此免责。", "查看",                                \
-      "法院登记本行未到庭，可能按撤诉处理。", "查看", PLACE_CASE, NULL, "未到庭")                  \
+      "法院登记本行未到庭，请立即书面说明理由。", "查看", PLACE_CASE, NULL, "未到庭")              \
     X(TRANSFER, "transfer", DAY_OFFICER, "件案件被裁定移送其他法院",                               \
       "原定开庭不再进行。可以上诉的，上诉期自收到裁定起算。", "查看", "法院裁定移送管辖。",        \
       "查看", PLACE_CASE, NULL, "移送管辖")                                                        \

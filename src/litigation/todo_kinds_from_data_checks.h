@@ -37,7 +37,7 @@
       "请对照凭证确认；登记有误的，请更正或撤销。", "复核", "", "复核", PLACE_DAYS, NULL,          \
       "复核登记")                                                                                  \
     X(REMAINDER_CHECK, "remainder_check", DAY_OFFICER, "件已结清的案件可能留有未到期本金",         \
-      "请对照判决核对，否则未判的本金不计入欠款，也不提醒期限。", "核对判项", "", "核对判项",      \
+      "请对照判决填写未到期本金，否则不计入欠款，也不提醒期限。", "核对判项", "", "核对判项",      \
       PLACE_PROGRESS, NULL, "判决")                                                                \
     X(OTHER_BORROWER, "other_borrower", DAY_REVIEWER, "件导入案件的合同编号下有另一借款人",        \
       "欠款已暂停计算。请对照合同和判决划分记录。", "划分记录", "", "划分记录", PLACE_DAYS, NULL,  \

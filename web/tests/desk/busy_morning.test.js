@@ -23,7 +23,7 @@ test('ten tasks are in sight, one line each, and a task opens to its statute', a
   const boxes = await lines.evaluateAll((all) => all.map((one) => one.getBoundingClientRect()))
   assert.ok(boxes[9].bottom <= SCREEN.height, `the tenth task ends at ${boxes[9].bottom} px`)
   assert.ok(Math.max(...boxes.map(({ height }) => height)) < 40)
-  assert.doesNotMatch(await page.locator('main').innerText(), /逾期则|依据：/)
+  assert.doesNotMatch(await page.locator('main').innerText(), /逾期后果：|依据：/)
   await lines.filter({ hasText: '孔海刚' }).getByRole('button').first().click()
   await sees(page, /依据：.*民事诉讼法/)
   await lines.getByRole('button', { name: /续行保全期限.*2 件/ }).click()

@@ -93,7 +93,8 @@ static void drop_end_without_result(const struct gap_search *x)
 /* The appeal is entered all the same, so that the first judgment never passes for the last. */
 static void warn_of_undated_appeal(const struct gap_search *x)
 {
-    const char *cause = "二审裁判日不详：补齐后才能起草执行申请书；撤回上诉的，请撤销该条登记。";
+    const char *cause =
+        "二审裁判日不详：补齐后才能起草执行申请书；撤回上诉的，请导入后撤销二审结果的登记。";
     if (!is_unknown(x, COL_APPEAL_DECIDED)) return;
     if (GIVEN(COL_APPEAL_RESULT)[0] != 0) x->row->cells[COL_APPEAL_RESULT].set_aside = cause;
     else if (GIVEN(CASE_APPEAL_NUMBER)[0] != 0 && imported_case_is_final(x->given))

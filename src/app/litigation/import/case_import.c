@@ -369,7 +369,7 @@ enum gz_err case_import_return(const struct case_import_request *r, json_t **ans
     struct case_import_row row = {0};
     TRY(find_waiting(r, &row));
     if (row.asked_by != r->who->id && !account_role_allows(r->who, ACT_SUIT_CONFIRM))
-        return refuse(r->why, GZ_DENIED, "台账由提交人撤回，或由复核人退回");
+        return refuse(r->why, GZ_DENIED, "只有提交人可以撤回，或由复核人退回：请联系其办理");
     if (!text_says_something(r->reason) || r->reason.n >= sizeof row.reason)
         return refuse(r->why, GZ_MALFORMED, "“理由”未填写或过长：请在 100 字以内写明");
     memcpy(row.reason, r->reason.p, r->reason.n);

@@ -194,7 +194,7 @@ static void describe_case(struct import_item *item, const json_t *same_number)
 /* A loan's share of its case's money depends on the other loans, which are previewed apart. */
 static enum gz_err withhold_shared_debt(const struct case_import_check *x, struct import_item *item)
 {
-    const char *notice = "本案有几笔贷款：今日欠款请导入后在该案页面查看。";
+    const char *notice = "本案有多笔贷款：今日欠款请导入后在该案页面查看。";
     bool        is_shared;
     TRY(case_number_check_shares_money(x, item->plan, &is_shared));
     if (!is_shared) return GZ_OK;

@@ -131,7 +131,9 @@ static void compare_party(const struct list_comparison *x, const struct imported
         case_list_revision_note(
             x->item, imported_case_party_column(given, PARTY_NAME), NULL,
             (struct import_change){
-                .before = "", name, "此人在系统中是另一种当事人：请在该案页面更正"});
+                .before = "",
+                name,
+                "此人是借款人还是保证人，与系统不一致：系统有误的，请在该案页面更正"});
         return;
     }
     for (enum party_field field = 0; field < PARTY_FIELDS; field++) {

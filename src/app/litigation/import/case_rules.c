@@ -133,7 +133,7 @@ static void check_rates(struct imported_case *c)
             FAULT(rate, "不在 1%% 至 36%% 之间：请按“6.525%%”填写年利率，不再计息的填 0");
     }
     if (ABOVE_ZERO(COL_COMPOUND_RATE) && HAS(COL_RATE) && !ABOVE_ZERO(COL_RATE))
-        FAULT(COL_COMPOUND_RATE, "本金已不再计息：请核对这两个利率");
+        FAULT(COL_COMPOUND_RATE, "年利率为 0，复利年利率却不为 0：请核对");
 }
 
 static void check_balance(struct imported_case *c)

@@ -38,8 +38,9 @@ bool import_comparison_is_higher(const char *given, const char *in_force)
 
 const char *import_comparison_conflict(enum import_setter setter)
 {
-    return setter == SET_BY_FEED ? "以来源系统或法院的记录为准：有误的请对方更正"
-                                 : "已有手工登记：有误的请在该案页面更正";
+    return setter == SET_BY_FEED
+               ? "以来源系统或法院的记录为准：有误的，请联系该系统的管理人员或法院更正"
+               : "已有手工登记：有误的请在该案页面更正";
 }
 
 enum import_difference import_comparison_note(struct import_item *item, const char *label,

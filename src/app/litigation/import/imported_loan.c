@@ -233,7 +233,7 @@ static void read_note(struct imported_loan *loan, struct import_place at)
     const char         *title = imported_entry_format(item, "借据%s", TEXT(COLUMN_NOTE));
     if (loan->notes.n > 0 &&
         (!HAS(COLUMN_NOTE) || imported_entry_find(loan->notes.all[0], "note_no") == NULL)) {
-        FAULT(COLUMN_NOTE, "同一合同有几行：请每行都填写借据编号");
+        FAULT(COLUMN_NOTE, "同一合同有多行：请每行都填写借据编号");
         return;
     }
     struct imported_entry *note = find_or_add_for_note(
@@ -340,8 +340,9 @@ static void complete_contract(struct imported_loan *loan, struct note_rows rows)
     set_penalty_rate(loan, first);
     POOL_EACH(n, rows)
         if (n->penalty_rate >= 0 && (first->penalty_rate < 0 || !has_same_surcharge(first, n)))
-            imported_entry_notice(loan->item,
-                                  "各借据的罚息上浮幅度不同，只记入最早一笔的：请对照合同核对罚息");
+            imported_entry_notice(
+                loan->item,
+                "各借据的罚息上浮幅度不同，系统只记录最早一笔借据的幅度：请对照合同核对罚息");
     copy_borrower_to_contract(loan);
 }
 

@@ -226,7 +226,7 @@ static void check_lengths(struct import_place at, const struct party_columns *li
     for (const struct imported_column *d = list->details; d->field != NULL; d++)
         if (CELL(d->column).n > 1) require_one_each(at, list->names, d->column);
     if (list->things != 0 && CELL(list->things).n > 1 && CELL(list->names).n > 1)
-        FAULT(list->things, "有几件担保物和几名所有人，无法对应：请复制该行，每行写一件担保物");
+        FAULT(list->things, "有多件担保物和多名所有人，无法对应：请复制该行，每行写一件担保物");
 }
 
 /* Appends a word to a value that every row may add to. */
@@ -290,7 +290,7 @@ static void read_list(struct imported_loan *loan, struct import_place at,
 void imported_loan_read_parties(struct imported_loan *loan, struct import_place at)
 {
     if (CELL(LOANS_BORROWER).n > 1)
-        FAULT(LOANS_BORROWER, "有几人：请只写主借款人，其余写在“共同借款人”列");
+        FAULT(LOANS_BORROWER, "填有多人：请只写主借款人，其余写在“共同借款人”列");
     if ((TEXT(LOANS_SECURITY_MAX)[0] == 0) != (TEXT(LOANS_SECURITY_FIXED)[0] == 0))
         FAULT(LOANS_SECURITY_FIXED, "最高额担保须有最高债权额和债权确定日：请同时填写，或均不填写");
     POOL_EACH(word, CELL(LOANS_SECURED))

@@ -196,7 +196,7 @@ static enum gz_err group_row_by_note(struct loan_grouping *g, struct import_plac
         import_sheet_fault(at.sheet, at.row, COLUMN_CONTRACT, "未填写：请填写合同编号或借据编号");
     else
         import_sheet_fault(at.sheet, at.row, COLUMN_NOTE,
-                           "没有该借据，或几笔贷款都有该编号：请核对，或一并填写合同编号");
+                           "没有该借据，或多笔贷款都有该编号：请核对，或一并填写合同编号");
     return GZ_OK;
 }
 

@@ -253,7 +253,7 @@ const struct revised_note *loan_revision_find_note(struct loan_revision  *r,
     }
     if (r->notes.n == 0)
         FAULT(e, COLUMN_CONTRACT, "没有该合同的放款：请核对编号，或与“贷款”表一并导入");
-    else if (given.n == 0) FAULT(e, COLUMN_NOTE, "未填写：该合同有几笔借据，请写明是哪一笔");
+    else if (given.n == 0) FAULT(e, COLUMN_NOTE, "未填写：该合同有多笔借据，请写明是哪一笔");
     else FAULT(e, COLUMN_NOTE, "该合同没有这笔借据：请核对，或与“贷款”表一并导入");
     return NULL;
 }

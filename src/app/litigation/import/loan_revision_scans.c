@@ -264,7 +264,7 @@ static const char *why_unusable(struct loan_revision *r, struct paper_holders al
         return paper->is_chosen ? "未选作起诉材料"
                                 : "文件名不能说明它是起诉材料：确需使用的，请选择种类";
     if (scan->is_of_several && paper->paper != LOAN_PAPER_IDENTITY)
-        return "此人有几笔贷款：请填写合同编号";
+        return "此人有多笔贷款：请填写合同编号";
     if (paper->paper >= LOAN_PAPER_IDENTITY && find_holders(r, all, paper).n == 0)
         return "无法确定属于该贷款的哪位当事人：请选择，或在文件名中写明其姓名";
     return scan->file->content.n == 0 ? "该文件没有保存：请再次上传" : NULL;

@@ -93,7 +93,7 @@ static enum gz_err find_contracts_from(const struct scan_name_query *q, struct b
         TRY(q->is_contract(q->ctx, part, &is_known));
         if (!is_known) continue;
         if (out->contract_no.n > 0 && !id_numbers_match(part, out->contract_no))
-            out->unusable_because = "文件名符合几个合同编号：请只写一个，页码写作“第2页”";
+            out->unusable_because = "文件名符合多个合同编号：请只写一个，页码写作“第2页”";
         out->contract_no = part;
     }
     return GZ_OK;
@@ -118,7 +118,7 @@ static void find_person(struct bytes text, struct date today, struct scan_name *
         at += run.n;
         if (!is_persons_number(run, today, out->contract_no) || run.n < out->person.n) continue;
         if (run.n == out->person.n && !id_numbers_match(run, out->person))
-            out->unusable_because = "文件名中有几个证件号码：请每人一个文件";
+            out->unusable_because = "文件名中有多个证件号码：请按人分开扫描";
         out->person = run;
     }
 }

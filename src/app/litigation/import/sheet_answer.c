@@ -45,7 +45,7 @@ static const struct question {
     {"loans", "interest_complete",
      "起诉状将声明保留其余利息。欠息已含表外欠息和罚息、算到基准日的，请选“是”",
      .with = "interest"},
-    {"loans", "balance_scope", "几笔借据余额相同的合同不导入", .applies = equal_balances_exist},
+    {"loans", "balance_scope", "多笔借据余额相同的合同不导入", .applies = equal_balances_exist},
     {"loans", "guarantee_mode", "补齐后才能起草", .with = "guarantors"},
     {"loans", "guarantee_months", "补齐后才能起草", .with = "guarantors"}};
 

@@ -18,7 +18,7 @@ static const struct todo_next_step request_step =
     SETTLEMENT_STEP("request", "已达成和解，请向法院申请调解书：仅凭和解协议不能申请执行。",
                     "查看和解", "申请调解书");
 static const struct todo_next_step instalment_step =
-    SETTLEMENT_STEP("instalment", "提醒借款人按期还款，并核对到账。", "查看和解", "和解分期还款");
+    SETTLEMENT_STEP("instalment", "请提醒借款人按期还款，并核对到账。", "查看和解", "和解分期还款");
 static const struct todo_next_step broken_step = SETTLEMENT_STEP(
     "broken",
     "借款人未按和解方案还款，可以起诉或继续诉讼。已申请调解书而不再同意的，请立即告知法院。",

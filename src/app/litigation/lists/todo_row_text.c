@@ -39,14 +39,14 @@ static enum gz_err describe_consequence(const struct todo_display_row *r, struct
         return buf_add_all(out, todo_row_text_at(r, d->text.action), "，否则", loss, "。");
     if (strcmp(d->code, "hearing") == 0) return buf_add_all(out, loss, "。");
     if (date_to_days(d->due_on) >= date_to_days(r->list->today))
-        return buf_add_all(out, "逾期则", loss, "。");
+        return buf_add_all(out, "逾期后果：", loss, "。");
     if (!d->is_doubtful) return buf_add_all(out, "期限已过：", loss, "。");
     TRY(buf_add_str(out, "可能已过期，请立即办理"));
     if (r->n == 1 && d->latest.year != 0) {
-        TRY(buf_add_str(out, "，至多可争取到"));
+        TRY(buf_add_str(out, "；按最宽的算法，届满日为"));
         TRY(add_date_text(d->latest, r->list->today, out));
     }
-    return buf_add_all(out, "。逾期则", loss, "。");
+    return buf_add_all(out, "。逾期后果：", loss, "。");
 }
 
 static enum gz_err warn_of_rights_lost_if_suit_is_withdrawn(const struct todo_display_row *r,
