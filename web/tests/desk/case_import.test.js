@@ -103,7 +103,7 @@ test('a memo is added, found and exported', async () => {
   await tap(page, '添加备注')
   await eventRow(page, '已约下周三面谈').waitFor()
   await fromMenu(page, '更多', '登记起诉金额和此前收回')
-  await page.getByLabel('起诉金额').waitFor()
+  await page.getByLabel('起诉金额（元）').waitFor()
   await checkPage(page, 'case-memos')
 })
 

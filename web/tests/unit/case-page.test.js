@@ -11,7 +11,7 @@ const stage = (key, more) => ({
   ...{ key, name: key, state: '', tone: 'info' },
   ...{ says: [], facts: [], items: [], acts: [], ...more },
 })
-const row = (key, on, more) => ({ key, kind: 'event', on, place: on, what: key, ...more })
+const row = (key, on, more) => ({ key, kind: 'event', on, what: key, ...more })
 const build = (timeline, { history = [], edits = [], motions = [] } = {}) => {
   const page = { id: 'L', reference: 'S', history }
   return buildRows({
@@ -84,10 +84,10 @@ test('a payment has the actions and questions of its item, and no item is lost',
 test('a row without a day asks for it, and is never given one', () => {
   const undated = {
     ...row('立案'),
-    place: '2024-01-01',
     acts: [act('accepted', { event: 'enter' })],
   }
-  const [shown] = build({ rows: [undated] }).rows
+  const { rows } = build({ rows: [row('判决', '2024-12-02'), undated, row('起诉', '2024-01-05')] })
+  const shown = rows[1]
   expect([shown.on, shown.remedies[0].name]).toEqual([undefined, '补填日期'])
 })
 

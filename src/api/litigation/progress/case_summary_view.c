@@ -4,6 +4,7 @@
 #include "app/litigation/history/omitted_delay.h"
 #include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/unknown_days.h"
 #include "host/json_object_builder.h"
 #include "base/chinese_date.h"
 #include "store/litigation/loan_settlement_row.h"
@@ -44,7 +45,8 @@ static json_t *list_doubts(const struct loan_history *h, const struct suit_in_hi
         add_field(doubts, "加倍利息",
                   d->sums.balances[OWED_DELAY_INTEREST] > 0 ? "未计全" : "未计入");
     if (d->basis == DEBT_JUDGMENT && !d->is_in_force && !d->is_enforced_with_shortfall)
-        add_field(doubts, "判决", "未登记生效");
+        add_field(doubts, "判决",
+                  unknown_days_of(h, suit->reference) & UNKNOWN_EFFECT ? "生效日不详" : "尚未生效");
     if (h->plan.standing.state == INSTALMENT_PLAN_RUNNING)
         add_field(doubts, "和解履行中", "违约后应还");
     if (d->has_unreliable_records) add_field(doubts, "贷款记录", "待核对");

@@ -393,12 +393,11 @@ static void choose_row_for_stage(struct timeline *t, enum part stage)
 static enum gz_err append_row_json(const struct timeline_row *row, json_t *list)
 {
     const bool is_stage = row->part < PART_MONEY;
-    json_t    *place = JSON_OBJECT_OF(PUT("kind", is_stage ? "event" : part_codes[row->part]),
-                                      PUT_IF(row->on.year != 0, "on", row->on),
-                                      PUT("place", date_of_days(row->place)),
-                                      PUT_IF(row->is_routine, "is_routine", json_true()),
-                                      PUT_IF(row->shows_stage, "stage", part_codes[row->part]));
-    if (json_object_update_new(row->shown, place) != 0) return GZ_MEMORY;
+    json_t    *standing = JSON_OBJECT_OF(PUT("kind", is_stage ? "event" : part_codes[row->part]),
+                                         PUT_IF(row->on.year != 0, "on", row->on),
+                                         PUT_IF(row->is_routine, "is_routine", json_true()),
+                                         PUT_IF(row->shows_stage, "stage", part_codes[row->part]));
+    if (json_object_update_new(row->shown, standing) != 0) return GZ_MEMORY;
     return json_append(list, json_incref(row->shown));
 }
 

@@ -125,6 +125,7 @@ watch([() => theCase.motions, () => route.query.motion], async () => {
 const send = async (action: PageAction, values: Values, files: FilesByField) => {
   await theCase.send(action, values, files)
   if (action.key === 'missing_day') openMotion(wantedMotion.value)
+  else wantedMotion.value = ''
 }
 const isMotion = computed(() =>
   theCase.opened

@@ -69,7 +69,7 @@ const newestBalance = computed(() => shown.value.find(({ kind }) => kind === 'ba
     <ol v-if="shown.length" class="timeline" aria-label="案件动态">
       <TimelineRow
         v-for="row in shown"
-        :key="row.key + row.place"
+        :key="row.key + row.on"
         :row="row"
         :shows-details="showsDetails"
       >

@@ -91,7 +91,7 @@ const handOutItems = (stage: CaseStage, rows: CaseRow[], loan: string): CaseStag
     const { key, on, amount, says } = item
     let row = rows.find((one) => one.key === key)
     if (!row && stage.key === 'money' && on)
-      rows.push((row = rowOf({ key, kind: 'money', on, place: on, what: '回款', amount, says })))
+      rows.push((row = rowOf({ key, kind: 'money', on, what: '回款', amount, says })))
     if (!row) return [item, ...questions]
     row.acts.unshift(...item.acts)
     row.links.push(...scanLink(loan, '扫描件', item.scan))
@@ -130,7 +130,7 @@ const rowForStage = (stage: CaseStage, rows: CaseRow[]): CaseRow => {
   const row = rows.find((one) => one.stage === stage.key) ?? rows.find((one) => one.stage === host)
   if (row) return row
   const { key, name, on } = stage
-  rows.push(rowOf({ key, kind: 'event', on, place: on ?? '', what: name, stage: key }))
+  rows.push(rowOf({ key, kind: 'event', on, what: name, stage: key }))
   return rows.at(-1)!
 }
 
@@ -200,7 +200,7 @@ const rowOfMotion = (motion: Motion): CaseRow => {
   const on = motion.handed_in_on ?? motion.story[0]?.at.slice(0, 10)
   const isSettled = /^(counter|received|accepted|replaced|dropped)$/.test(motion.state)
   return {
-    ...rowOf({ key: motion.reference, kind: 'event', on, place: on ?? '', what: motion.title }),
+    ...rowOf({ key: motion.reference, kind: 'event', on, what: motion.title }),
     marks: [{ word: motion.label, tone: TONES[motion.state] }],
     motion,
     isOpen: !isSettled || !!motion.fee || motion.defects.length > 0,
@@ -217,10 +217,25 @@ const rowsOfHistory = ({ page, timeline, edits }: RowSources): CaseRow[] => {
     .reverse()
     .sort((a, b) => b.at.localeCompare(a.at))
     .map(({ at, on = at.slice(0, 10), what, by, code }, i) => ({
-      ...rowOf({ key: `history-${i}`, kind: 'event', on, place: on, what, by }),
+      ...rowOf({ key: `history-${i}`, kind: 'event', on, what, by }),
       is_routine: isAtCourt && code !== 'suit_handed_over',
     }))
 }
+
+/** A row without a day stays above the next one that has a day, and below the one before it. */
+const dayBelow = (rows: CaseRow[], at: number): string => {
+  const above = rows
+    .slice(0, at)
+    .filter(({ on }) => on)
+    .at(-1)?.on
+  const below = rows.slice(at).find(({ on }) => on)?.on ?? ''
+  return above && above < below ? above : below
+}
+const sortNewestFirst = (rows: CaseRow[]): CaseRow[] =>
+  rows
+    .map((row, i) => ({ row, day: row.on ?? dayBelow(rows, i) }))
+    .sort((a, b) => b.day.localeCompare(a.day))
+    .map(({ row }) => row)
 
 /** Returns the rows, newest first, and the side column's stages with the items that are no rows. */
 export const buildRows = (sources: RowSources): { rows: CaseRow[]; beside: CaseStage[] } => {
@@ -231,7 +246,7 @@ export const buildRows = (sources: RowSources): { rows: CaseRow[]; beside: CaseS
   addSubmissions(rows, sources)
   const all = [...sources.motions.map(rowOfMotion), ...rows, ...rowsOfHistory(sources)]
   return {
-    rows: all.sort((a, b) => b.place.localeCompare(a.place)),
+    rows: sortNewestFirst(all),
     beside: stages.filter(isBesideTimeline),
   }
 }
