@@ -389,7 +389,7 @@ def check_answers(desk):
         "act": "correct", "record": note["id"], "field": "rate", "value": "6", "reason": "原件"})
     item = items_of(desk.upload([row | {"余额基准日": str(DAY + timedelta(9))}]))["K1"]
     check("one rate for the whole file does not undo a correction by staff",
-          "调为" not in str(item["changes"]) and "手工登记" in str(item["changes"]), item)
+          "调为" not in str(item["changes"]) and "本行人员登记" in str(item["changes"]), item)
 
 
 def check_paid_without_rate(desk):
