@@ -1,11 +1,36 @@
 #include "app/litigation/judged/parse_operative_part_form.h"
 
+#include "app/form/unstated_priority.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/operative_part_fields.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+
+static bool calls_priority_unstated(const struct filed_claim *claim, const json_t *request)
+{
+    for (int item = 1; (size_t)item <= claim->collateral.n; item++)
+        if (json_member_is(request, operative_part_form_key("priority", item).key,
+                           PRIORITY_UNSTATED))
+            return true;
+    return false;
+}
+
+/* The form proposes the complaint's claim to priority as another order, which an application for
+ * enforcement would repeat. */
+static enum gz_err check_worded_priority(const struct filed_claim    *claim,
+                                         const struct operative_part *p, const json_t *request,
+                                         struct buf *why)
+{
+    if (claim->collateral.n == 0 || strstr(p->other, claim->collateral_claim) == NULL) return GZ_OK;
+    POOL_EACH(one, p->priorities)
+        if (!one->is_granted)
+            return refuse(why, GZ_MALFORMED, "“其他判项”仍列有未获支持的优先受偿权：请删除");
+    return calls_priority_unstated(claim, request)
+               ? refuse(why, GZ_MALFORMED, "“其他判项”仍列有调解书未写明的优先受偿权：请删除")
+               : GZ_OK;
+}
 
 /* Refuses what only the loan and the suit show to be wrong. Pages ask for a reason of its own if
  * the principal exceeds the claim; a released request has only its grounds. */
@@ -26,9 +51,7 @@ static enum gz_err check_award_against_claim(const struct decided_suit_context *
         p->grounds[0] == 0)
         return refuse(why, GZ_MALFORMED,
                       "“本金”多于请求金额：请核对；文书确实如此的，请写明裁判理由");
-    POOL_EACH(one, p->priorities)
-        if (!one->is_granted && strstr(p->other, s->debt->claim.collateral_claim) != NULL)
-            return refuse(why, GZ_MALFORMED, "“其他判项”仍列有未获支持的优先受偿权：请删除");
+    TRY(check_worded_priority(&s->debt->claim, p, request, why));
     if (is_lent) return GZ_OK;
     return refuse(why, GZ_MALFORMED,
                   p->counted_until != 0 ? "“计息截止日”早于放款日：请对照文书核对日期"

@@ -1,0 +1,63 @@
+#!/usr/bin/python3
+"""The suit of support/suits/mortgage_suit.py ends in a settlement that is silent on the flat."""
+from datetime import timedelta
+
+from support.consortium import Checks, Consortium
+from support.court.judgment_files import prefilled_values
+from support.court.judgment_pdfs import text_to_pdf
+from support.suits.mortgage_suit import FILED, FLAT, HEARD, B, MortgageSuit
+from support.suits.motions import draft, motion_api_path
+from support.suits.settlements import pdf_text
+from support.waiting import until
+from support.year.simulation import set_simulated_date
+
+check = Checks()
+
+
+def settle(life):
+    def offers():
+        return [act for stage in life.officer.ask(route)["stages"] for act in stage["acts"]
+                if act["key"] == "settlement"]
+
+    route = f"suits/{life.suit}/judged"
+    life.go_to(HEARD)
+    life.judge.ask(f"{life.case}/docket",
+                   {"code": "decision", "result": "mediation", "text": "分期归还"},
+                   "paper/1", ("调解书.pdf", text_to_pdf("民事调解书")))
+    life.judge.ask(f"{life.case}/docket", {"code": "effective", "on": str(HEARD), "text": "签收"})
+    life.submit()
+    [form] = until(offers)[:1]
+    answers = prefilled_values(form) | form.get("with", {}) | {
+        "act": "settlement", "principal": "400000", "interest": "0", "penalty": "0",
+        "compound": "0", "costs": "0", "fee": "0", "runs": "不再计息", "delay": "照计",
+        "on_default": "只能执行到期的各期", "instalments": f"{HEARD + timedelta(1)} 400000",
+        "priority.1": "未写明"}
+    said = life.officer.send(route, answers)
+    check("the proposed words do not grant what the settlement does not say",
+          "未写明的优先受偿权" in str(said), said)
+    life.officer.ask(route, answers | {"other": ""})
+
+
+def main():
+    set_simulated_date(FILED - timedelta(1))
+    with Consortium() as chain:
+        life = MortgageSuit(chain)
+        phone = life.open_phone(B)
+        life.serve_complaint()
+        settle(life)
+        page = until(lambda: phone.ask(f"suits/{life.suit}"),
+                     lambda page: page["standing"]["has_decision"])
+        check("the phone calls the priority neither granted nor refused",
+              page.get("collateral") == {"things": [FLAT], "is_granted": False}, page)
+        life.go_to(HEARD + timedelta(7))
+        officer = life.bank_staff()[0]
+        motion = draft(officer, life.suit, "enforcement", **{f"priority.{life.suit}.1": "未写明"})
+        text = "".join(pdf_text(life.officer.ask(f"{motion_api_path(motion)}/papers/1")).split())
+        check("the application claims no priority by the settlement",
+              "400,000.00" in text and "优先受偿" not in text, text)
+        check("and the reviewer is told", "申请书未列入" in str(motion), motion)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
