@@ -237,7 +237,11 @@ def check_electronic_service(bank, reference, files):
         papers = str(ask(bank.officer, f"suits/{reference}/papers"))
         return re.search("电子送达：同意(.) 不同意(.)", papers).groups()
 
+    def is_reviewer_told(suit):
+        return "未选择是否同意电子送达" in str(ask(bank.reviewer, f"reviews/{suit}")["to_confirm"])
+
     check("no box is ticked while the settings do not say", boxes() == ("□", "□"), boxes())
+    check("the reviewer is told", is_reviewer_told(bank.draft("XD-102")))
     check("and the checklist has one ticked by hand",
           "未勾选是否同意电子送达" in texts_of(files[CHECKLIST])[0], texts_of(files[CHECKLIST]))
     [act] = [form["act"] for form in ask(bank.reviewer, "settings")["places"][0]["forms"]
@@ -249,7 +253,7 @@ def check_electronic_service(bank, reference, files):
           "同意电子送达" in str(ask(bank.officer, f"suits/{reference}").get("changes"))
           and boxes() == ("□", "□"))
     bank.draft("XD-101")
-    check("the next draft has it", boxes() == ("□", "☑"), boxes())
+    check("the next draft has it", boxes() == ("□", "☑") and not is_reviewer_told(reference))
 
 
 def check_other_extension(bank):

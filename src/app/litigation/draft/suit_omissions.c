@@ -1,6 +1,7 @@
 #include "app/litigation/draft/suit_omissions.h"
 
 #include "app/litigation/draft/render_suit_documents.h"
+#include "app/litigation/settings/electronic_service.h"
 #include "app/litigation/suit/mentioned_securities.h"
 #include "app/loan/loan_paper.h"
 #include "base/wiped_buf.h"
@@ -109,6 +110,9 @@ static enum gz_err ask_about_absences(const struct suit_facts *s, json_t *list)
     const struct suit_clauses *clauses = s->contract->clauses;
     if (s->plaintiff->agents.n == 0)
         TRY(json_append(list, json_string("本案不委托诉讼代理人，由负责人本人办理")));
+    if (bytes_eq(s->plaintiff->service->e_service, BYTES_LIT(ELECTRONIC_SERVICE_UNSAID)))
+        TRY(json_append(list, json_string("“设置”未选择是否同意电子送达：文书上留空，"
+                                          "机器人立案时填“不同意”")));
     if (clauses->jurisdiction == NULL)
         TRY(json_append(list, json_string("合同没有管辖或仲裁条款")));
     if (clauses->service.n == 0) TRY(json_append(list, json_string("合同没有送达地址条款")));
