@@ -120,6 +120,12 @@ test('a row of 待办事项 lists exactly its cases, each once and with that ite
   expect(joinRows({ list, steps, todos })[1].step.to).toBe('/first')
 })
 
+test('the day of a right that a suit keeps only informs', () => {
+  const dueOf = (group) =>
+    joinRows({ list, todos: [{ suit: 'S1', on: TODAY, group, is_court: false }] })[1].due
+  expect(['open', 'due'].map((group) => dueOf(group).onlyInforms)).toEqual([true, false])
+})
+
 test('a loan that the later sheet of its sub-branch lacks is questioned', () => {
   const loans = [
     { ...loan, id: 'old', books_on: '2026-01-31' },

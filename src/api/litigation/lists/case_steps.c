@@ -9,20 +9,26 @@
 #include "host/json_text.h"
 #include "host/json_type_conversions.h"
 
-/* Makes the item the step of the case `key`, in place of any other. A day that the court has
- * missed is left out, because it would hide the bank's own next deadline. */
+/* A day that the court has missed would hide the bank's own next deadline, and so would that of a
+ * right which a pending suit keeps. */
+static bool has_day_for_bank(const struct todo_item *d)
+{
+    return d->due_on.year != 0 && d->group != TODOS_COURT &&
+           d->next_step != todo_next_step_by_id(NEXT_HELD);
+}
+
+/* Makes the item the step of the case `key`, in place of any other. */
 static enum gz_err set_case_step(const struct todo_display_row *r, size_t rank, const char *key,
                                  json_t *steps)
 {
     DEFER(buf_fini) struct buf link = {0};
-    const struct date          on = r->first_item->due_on;
     if (key[0] == 0) return GZ_OK;
     TRY(todo_row_append_action_url(r, &link));
     json_t *step =
         JSON_OBJECT_OF(PUT("kind", todo_row_kind(r)), PUT("act", todo_row_button_label(r)),
                        PUT("to", buf_bytes(&link)), PUT("rank", rank),
                        PUT_IF(todo_row_may_have_expired(r), "is_doubtful", true),
-                       PUT_IF(on.year != 0 && r->first_item->group != TODOS_COURT, "on", on));
+                       PUT_IF(has_day_for_bank(r->first_item), "on", r->first_item->due_on));
     return json_put(steps, key, step);
 }
 

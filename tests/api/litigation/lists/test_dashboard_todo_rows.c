@@ -190,12 +190,19 @@ static void a_letter_is_offered_against_joint_guarantors_alone(void **state)
 
 static void a_right_that_a_suit_keeps_is_not_due_on_its_day(void **state)
 {
+    DEFER(todo_list_fini) struct todo_list l;
+    DEFER(buf_fini) struct buf             text = {0};
     (void)state;
     give_loan(1, "2026-06-22",
               SURETY("G", ",'mode':'general'") STEP("filed", "12-21", ",'parties':['B','G']"));
     give_suit(1, SUIT_DROPPED);
     CHECK_PAGE(&w.yu, SHOW_MINE, "open guarantee 2026-12-22 work 查看案件\n", "group", "code", "on",
                "stake", "act");
+    read_list(&w.yu, &l);
+    assert_ok(case_steps_write_json(&l, &text));
+    assert_ok(buf_add_byte(&text, 0));
+    assert_non_null(strstr((const char *)text.p, "查看案件"));
+    assert_null(strstr((const char *)text.p, "2026-12-22"));
 }
 
 static json_int_t number_at(const json_t *page, const char *list, size_t at, const char *member)

@@ -217,7 +217,7 @@ useKeyboardShortcuts({
               <p
                 v-else-if="row.due && showsDay(row)"
                 class="note"
-                :class="{ urgent: !row.due.isOfCourt && daysLeft(row.due.on) <= 7 }"
+                :class="{ urgent: !row.due.onlyInforms && daysLeft(row.due.on) <= 7 }"
               >
                 {{ row.step?.on ? '' : row.due.name }} {{ describeDay(row.due.on) }}
               </p>

@@ -1,6 +1,7 @@
 import type { components } from '../../api/bank'
 import { suitOrigin } from '../suit/types'
 import { describeStoppedSum } from '../loan/amount-owed'
+import { onlyInforms } from '../todos/todo-line'
 import type { Tone } from '../../common/StatusBadge.vue'
 import { formatYuan } from '../../common/format'
 import { hasPermission } from '../../common/session'
@@ -58,7 +59,7 @@ export interface SuitListRow {
   /** Made by the first search. */
   searchText?: string
 }
-type Deadline = { on: string; name: string; isOfCourt?: boolean }
+type Deadline = { on: string; name: string; onlyInforms?: boolean }
 
 export const UNKNOWN = '不详'
 export const ESTIMATED = '估算'
@@ -234,7 +235,7 @@ const markCasesOfTodos = (
       on: on ?? undefined,
       is_doubtful: todo.is_doubtful,
     }
-    row.due = on ? { on, name: kind, isOfCourt: todo.is_court } : nearestDeadline(row)
+    row.due = on ? { on, name: kind, onlyInforms: onlyInforms(todo) } : nearestDeadline(row)
     rows.set(row.key, row)
   }
 }

@@ -31,11 +31,13 @@ export const describeWhen = (todo: TodoItem, today: string): string => {
   return todo.last_on ? `${day}起` : [day, todo.hour].filter(Boolean).join(' ')
 }
 
+export const onlyInforms = (todo: TodoItem): boolean =>
+  todo.is_court || (todo.group === 'open' && !todo.is_waiting)
+
 /** Only a day that the bank can still meet has a colour. */
 export const lookOfWhen = (todo: TodoItem, today: string): 'urgent' | 'soon' | 'soft' => {
   if (todo.stake === 'today') return 'urgent'
-  const onlyInforms = todo.is_court || (todo.group === 'open' && !todo.is_waiting)
-  const left = todo.on && !onlyInforms ? daysBetween(today, todo.on) : Infinity
+  const left = todo.on && !onlyInforms(todo) ? daysBetween(today, todo.on) : Infinity
   if (left < 0 || left > AMBER_DAYS) return 'soft'
   return left <= RED_DAYS ? 'urgent' : 'soon'
 }
