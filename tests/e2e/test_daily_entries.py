@@ -8,6 +8,7 @@ from support.bank.ledger_bank import ENFORCED, JUDGED, PENDING, LedgerBank, case
 from support.bank.sheet_import import SheetImport
 from support.consortium import ROOT, Checks, Consortium
 from support.court.judgment_files import prefilled_values
+from support.evidence_client import Api
 from support.year.simulation import set_simulated_date
 
 from old_loans import NUMBERS, as_workbook
@@ -90,6 +91,52 @@ def check_equal_receipts(bank):
         check("the officer is asked about a repayment of nobody", said[0] == 409, said)
         said = receive(bank, suit, "法院划转", "5000", on="2026-12-12", equal_repayment=answer)
         check(f"and the debt follows {answer}", owed(bank, suit) == left, (said, owed(bank, suit)))
+
+
+def check_doubled_receipts(bank):
+    moved, repaid, direct, reported = bank.import_cases(*(case(n, ENFORCED) for n in range(61, 65)))
+    for suit, payer in ((moved, "法院划转"), (repaid, "石青禾")):
+        receive(bank, suit, payer, "5000", voucher_no="HX7")
+        said = receive(bank, suit, payer, "5000", on="2026-12-11", voucher_no="HX7")
+        check(f"{payer} pays no number and sum again on another day",
+              said[0] == 409 and owed(bank, suit) == "98000.00", (said, owed(bank, suit)))
+    bank.officer.must_send(f"loans/{bank.officer.must_send(f'suits/{direct}')['id']}/events", {
+        "act": "add", "what": "loan.repayment", "note_no": "AJ-63", "split": "按合同顺序",
+        "occurred_at": "2026-12-10", "total": "5000", "channel": "手机银行"})
+    said = receive(bank, direct, "法院划转", "5000", on="2026-12-12")
+    check("nobody is asked about money that came by phone, which never counts as the court's",
+          said[0] == 200 and owed(bank, direct) == "93000.00", (said, owed(bank, direct)))
+    status, _, answer = Api(bank.chain).post({
+        "event_number": "R64", "source": "demo", "kind": "loan.repayment", "matter": "AJ-64",
+        "fields": {"contract_no": "AJ-64", "note_no": "AJ-64", "occurred_on": "2026-12-10",
+                   "principal": "5000.00", "interest": "0.00", "penalty": "0.00"}})
+    assert status < 300, answer
+    bank.chain.wait_for_jobs()
+    said = receive(bank, reported, "法院划转", "5000", on="2026-12-12")
+    check("the officer is told that a reported repayment counts as the same money",
+          "按同一笔计算" in str(said) and owed(bank, reported) == "98000.00",
+          (said, owed(bank, reported)))
+
+
+def check_later_totals(bank):
+    def cash(suit):
+        row, page = bank.listed(suit), bank.officer.must_send(f"suits/{suit}")
+        return row.get("recovered"), row.get("recovered_since"), "lacks_later_cash" in page
+
+    rows = [case(n, ENFORCED, 累计收回="1000") for n in (71, 72, 73)]
+    blank, same, _ = suits = bank.import_cases(*rows)
+    for suit in suits:
+        receive(bank, suit, "石青禾", "500", on="2026-11-10")
+    bank.import_cases(*(row | {"余额基准日": "2026-11-30", "利息": "2500", "累计收回": total}
+                        for row, total in zip(rows, ("", "1000", "1500"), strict=True)))
+    found = [cash(suit) for suit in suits]
+    check("a receipt counts once, and a blank total leaves only the least", found == [
+        (None, "1500.00", True), ("1500.00", None, False), ("1500.00", None, False)], found)
+    check("an unchanged total is no progress",
+          bank.listed(same)["last_progress"]["on"] == "2026-11-10", bank.listed(same))
+    bank.officer.must_send(f"suits/{blank}/memos", {
+        "act": "totals", "recovered": "1800", "recovered_until": "2026-11-30"})
+    check("a typed total completes it", cash(blank) == ("1800.00", None, False), cash(blank))
 
 
 def check_receipts_under_contract(bank):
@@ -218,6 +265,8 @@ def main():
         check_receipts(bank)
         check_receipts_under_contract(bank)
         check_equal_receipts(bank)
+        check_doubled_receipts(bank)
+        check_later_totals(bank)
         check_judgments(bank)
         check_missing_days(bank)
         check_last_progress(bank)

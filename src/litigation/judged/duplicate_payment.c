@@ -1,5 +1,7 @@
 #include "litigation/judged/duplicate_payment.h"
 
+#include <string.h>
+
 #include "litigation/namesake_party_labels.h"
 #include "litigation/lenient_text_compare.h"
 
@@ -92,6 +94,11 @@ static void match_parts(const struct reported_payments *p, struct payment_pair a
             if ((chosen >> i & 1) != 0) pair_payments(p, parts[i], MATCH_BY_PARTS);
         return;
     }
+}
+
+bool duplicate_payment_is_direct_channel(const char *channel)
+{
+    return strcmp(channel, "手机银行") == 0 || strcmp(channel, "网上银行") == 0;
 }
 
 void duplicate_payments_find(const struct reported_payments *p)

@@ -39,6 +39,8 @@ struct reported_payments {
      * receives the doubts. */
     enum payment_pairing    *pairs;
 };
+/* Whether only the payer himself can send money through this channel of a repayment. */
+bool duplicate_payment_is_direct_channel(const char *channel);
 /* Fills in the outputs. The total received is then the transfers plus the part of each repayment
  * that is no duplicate. */
 void duplicate_payments_find(const struct reported_payments *p);

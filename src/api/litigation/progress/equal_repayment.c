@@ -23,23 +23,35 @@ static bool is_set_apart(const struct suit_in_history *suit, const char *record)
     return false;
 }
 
-static bool may_be_courts_money(const struct receipt_entry_context *c, const char *record)
+static const struct voucher_record *record_of(const struct receipt_entry_context  *c,
+                                              const struct suit_recovered_payment *m)
 {
-    const struct voucher_record *r =
-        loan_record_by_evidence_number(&c->loan->facts, bytes_str(record));
+    return loan_record_by_evidence_number(&c->loan->facts, bytes_str(m->record));
+}
+
+static bool may_be_courts_money(const struct receipt_entry_context  *c,
+                                const struct suit_recovered_payment *m)
+{
+    const struct voucher_record *r = record_of(c, m);
     return r != NULL && bytes_eq(r->kind, BYTES_LIT("loan.repayment")) &&
-           bytes_eq(r->source, BYTES_LIT(ENTERED_SOURCE)) && !is_set_apart(suit_of(c), record);
+           !duplicate_payment_is_direct_channel(m->way) && !is_set_apart(suit_of(c), m->record);
+}
+
+static bool is_typed(const struct voucher_record *r)
+{
+    return bytes_eq(r->source, BYTES_LIT(ENTERED_SOURCE));
 }
 
 bool equal_repayment_may_exist(const struct receipt_entry_context *c)
 {
     POOL_EACH(known, suit_of(c)->receipts)
-        if (may_be_courts_money(c, known->record)) return true;
+        if (may_be_courts_money(c, known) && is_typed(record_of(c, known))) return true;
     return false;
 }
 
 enum gz_err equal_repayment_find(const struct receipt_entry_context *c,
-                                 struct reported_payment transfer, json_t *records, struct buf *why)
+                                 struct reported_payment transfer, struct equal_repayments *out,
+                                 struct buf *why)
 {
     DEFER(pool_fini) struct memory_pool  pool = {0};
     const struct suit_recovered_payments known = suit_of(c)->receipts;
@@ -55,13 +67,15 @@ enum gz_err equal_repayment_find(const struct receipt_entry_context *c,
             return refuse(why, GZ_CONFLICT, "该流水号已登记为当事人的还款：请核对流水号和付款方");
         p.repayments[m - known.all] = (struct reported_payment){
             days_since_1970_or_zero(m->on), payment_breakdown_total(m->parts), bytes_str(m->number),
-            bytes_str(m->payer), .is_marked_separate = !may_be_courts_money(c, m->record)};
+            bytes_str(m->payer), .is_marked_separate = !may_be_courts_money(c, m)};
         if (has_number) return GZ_OK; /* The number says that it is the same money. */
     }
     duplicate_payments_find(&p);
-    POOL_EACH(m, known)
-        if (p.repayments[m - known.all].duplicate_amount > 0)
-            TRY(json_append(records, json_string(m->record)));
+    POOL_EACH(m, known) {
+        if (p.repayments[m - known.all].duplicate_amount == 0) continue;
+        if (is_typed(record_of(c, m))) TRY(json_append(out->typed, json_string(m->record)));
+        else out->has_reported = true;
+    }
     return GZ_OK;
 }
 

@@ -110,23 +110,41 @@ static enum gz_err decode_receipt(const struct form *form, struct receipt *out)
     return date_decode(answer_to(form, "on"), &out->paid.day);
 }
 
+/* A core system may use a number again on another day, but hardly for the same sum. */
+static bool repeats_number_and_sum(const struct suit_in_history *suit, const struct receipt *r)
+{
+    const bool is_transfer = bytes_equal_c_string(r->payer, BY_COURT);
+    POOL_EACH(known, suit->receipts) {
+        const bool is_of_same_way = (strcmp(known->way, MONEY_FROM_COURT) == 0) == is_transfer;
+        if (is_of_same_way && r->voucher_no.n > 0 &&
+            id_numbers_match(r->voucher_no, bytes_str(known->number)) &&
+            payment_breakdown_total(known->parts) == r->paid.amount_fen)
+            return true;
+    }
+    return false;
+}
+
 static enum gz_err enter_transfer(const struct receipt_entry_context *c, struct form *form,
                                   const struct receipt *r, struct judgment_entry_request *x)
 {
-    DEFER(json_unref) json_t     *equal = json_array();
+    DEFER(json_unref) json_t     *typed = json_array();
+    struct equal_repayments       equal = {.typed = typed};
     const struct bytes            answer = answer_to(form, "equal_repayment");
     const struct reported_payment transfer = {days_since_1970_or_zero(r->paid.day),
                                               r->paid.amount_fen, r->voucher_no,
                                               .payer = answer_to(form, "party")};
-    TRY(equal_repayment_find(c, transfer, equal, x->why));
-    if (json_array_size(equal) > 0 && answer.n == 0)
+    TRY(equal_repayment_find(c, transfer, &equal, x->why));
+    if (json_array_size(typed) > 0 && answer.n == 0)
         return refuse(x->why, GZ_CONFLICT,
                       "到账日前后已登记金额相同的还款：请对照凭证，选择是同一笔还是另一笔");
     TRY(json_put(form->values, "way", json_string(MONEY_FROM_COURT)));
     x->form = form->values;
     TRY(enter_received_enforcement_money(x));
+    if (equal.has_reported)
+        TRY(buf_add_str(x->why, "到账日前后另有等额还款，两者按同一笔计算："
+                                "不是同一笔的，请点击“标记为不同款项”。"));
     if (!bytes_equal_c_string(answer, OTHER_MONEY)) return GZ_OK;
-    JSON_EACH(record, equal) TRY(equal_repayment_set_apart(*x, json_string_value(record)));
+    JSON_EACH(record, typed) TRY(equal_repayment_set_apart(*x, json_string_value(record)));
     return GZ_OK;
 }
 
@@ -230,6 +248,8 @@ enum gz_err receipt_entry_enter(const struct receipt_entry_context *c,
     define_form(&form, c);
     TRY(form_finish_and_report_errors(&form, x->why));
     TRY(decode_receipt(&form, &r));
+    if (repeats_number_and_sum(loan_history_suit_by_reference(c->loan->history, c->reference), &r))
+        return refuse(x->why, GZ_CONFLICT, "已登记流水号和金额都相同的回款：请核对流水号");
     TRY(bytes_equal_c_string(r.payer, BY_COURT) ? enter_transfer(c, &form, &r, x)
                                                 : enter_repayment(c, r, x));
     return describe_entry(c, &r, buf_bytes(x->why), says);

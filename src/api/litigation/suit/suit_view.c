@@ -5,6 +5,7 @@
 #include "app/audit_note.h"
 #include "app/docket_decoding.h"
 #include "app/docket_text.h"
+#include "app/litigation/history/unknown_cash.h"
 #include "app/litigation/draft/remainder_suit.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/lists/determine_suit_stage.h"
@@ -382,6 +383,8 @@ static enum gz_err add_suit_stage_and_debt_to_page(const struct litigation_conte
     TRY(json_put(page, "recovered", json_of_money(money_of_fen(suit_recovered_fen(suit)))));
     const struct optional_amount all_cash = suit_totals_all_cash(history, suit);
     if (all_cash.is_known) TRY(json_put(page, "recovered_in_all", json_of_money(all_cash.sum)));
+    if (unknown_cash_follows_total(history, suit))
+        TRY(json_put(page, "lacks_later_cash", json_true()));
     json_t *owed = debt_full_json(history, v->row.id == 0 ? NULL : v->row.reference, v->today);
     return json_put(page, "owed", owed);
 }

@@ -113,17 +113,16 @@ static struct reported_payment *convert_payments_for_duplicate_check(
         list.n == 0 ? NULL : pool_alloc(pool, list.n * sizeof *reported);
     for (size_t i = 0; reported != NULL && i < list.n; i++) {
         const struct received_payment *m = &list.all[i];
-        reported[i] =
-            (struct reported_payment){days_since_1970_or_zero(m->on),
-                                      m->amount,
-                                      bytes_str(m->transaction_no),
-                                      bytes_str(m->payer),
-                                      .is_sent_by_payer = strcmp(m->channel, "手机银行") == 0 ||
-                                                          strcmp(m->channel, "网上银行") == 0 ||
-                                                          strcmp(m->channel, COSTS_FROM_PAYER) == 0,
-                                      .is_marked_separate = m->not_duplicate_record[0] != 0,
-                                      .is_in_kind = m->is_in_kind,
-                                      .is_from_old_data = m->is_from_old_data};
+        reported[i] = (struct reported_payment){
+            days_since_1970_or_zero(m->on),
+            m->amount,
+            bytes_str(m->transaction_no),
+            bytes_str(m->payer),
+            .is_sent_by_payer = duplicate_payment_is_direct_channel(m->channel) ||
+                                strcmp(m->channel, COSTS_FROM_PAYER) == 0,
+            .is_marked_separate = m->not_duplicate_record[0] != 0,
+            .is_in_kind = m->is_in_kind,
+            .is_from_old_data = m->is_from_old_data};
     }
     return reported;
 }

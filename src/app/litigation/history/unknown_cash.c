@@ -192,3 +192,14 @@ bool unknown_cash_concerns_suit(const struct loan_history *h, const char *suit)
         if (remark->kind == EVENT_PAID && bytes_equal_c_string(remark->suit, suit)) return true;
     return false;
 }
+
+bool unknown_cash_follows_total(const struct loan_history *h, const struct suit_in_history *suit)
+{
+    if (!suit->totals.recovered.is_known) return false;
+    POOL_EACH(remark, h->remarks)
+        if (remark->kind == EVENT_PAID && bytes_equal_c_string(remark->suit, suit->reference) &&
+            bytes_equal_c_string(remark->code, UNTOLD) &&
+            date_to_days(remark->until) > date_to_days(suit->totals.recovered_until))
+            return true;
+    return false;
+}

@@ -6,6 +6,7 @@
 
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/history/unknown_cash.h"
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/lists/enforcement_list_row.h"
@@ -146,12 +147,14 @@ static json_t *progress_and_cash_json(const struct loan_history *history, const 
     const struct money            recorded = money_of_fen(suit_recovered_fen(suit));
     const struct optional_amount  all = suit->is_entered ? suit_totals_all_cash(history, suit)
                                                          : (struct optional_amount){true, recorded};
-    DEFER(json_unref) json_t     *lacks = json_array();
+    const bool                is_whole = all.is_known && !unknown_cash_follows_total(history, suit);
+    const struct money        least = all.is_known ? all.sum : recorded;
+    DEFER(json_unref) json_t *lacks = json_array();
     for (unsigned days = unknown_days_needed(history, reference); days != 0; days &= days - 1)
         json_array_append_new(lacks, json_string(unknown_days_label(days)));
     return JSON_OBJECT_OF(
-        PUT_IF(all.is_known, "recovered", all.sum),
-        PUT_IF(!all.is_known && money_fen(recorded) > 0, "recovered_since", recorded),
+        PUT_IF(is_whole, "recovered", all.sum),
+        PUT_IF(!is_whole && money_fen(least) > 0, "recovered_since", least),
         PUT_IF_ANY("last_progress", last_progress_json(last_progress_of_suit(history, suit, day))),
         PUT_IF(json_array_size(lacks) > 0, "lacks", json_incref(lacks)));
 }

@@ -20,7 +20,7 @@ const summary = computed(() => theCase.timeline?.summary)
 const recovered = computed((): { name: string; sum?: string }[] => {
   const { recovered_in_all: inAll, recovered: sum, reference } = theCase.page
   if (!theCase.isFiled || !sum) return []
-  if (inAll) return [{ name: '累计收回', sum: inAll }]
+  if (inAll) return [{ name: theCase.page.lacks_later_cash ? '至少收回' : '累计收回', sum: inAll }]
   if (!suitOrigin(reference)) return [{ name: '已收回', sum }]
   return [{ name: '累计收回' }, ...(sum === '0.00' ? [] : [{ name: '已登记回款', sum }])]
 })

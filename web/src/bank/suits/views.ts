@@ -201,7 +201,7 @@ export const printedColumns = (view: ListView): ExportColumn<Row>[] => {
 export const exportedColumns = (view: ListView): ExportColumn<Row>[] => [
   ...listColumns(view),
   ['支行', (row) => row.branch],
-  ['已登记回款（元）', (row) => row.suit?.recovered_since, 'money'],
+  ['至少收回（元）', (row) => row.suit?.recovered_since, 'money'],
   ['缺少的日期', (row) => row.suit?.lacks?.join('、')],
   ['案件编号', (row) => row.suit?.reference],
   ['逾期起始日', (row) => row.since, 'date'],
