@@ -94,11 +94,51 @@ test('a row without a day asks for it, and is never given one', () => {
 test('登记进展 begins with what is due, then the likeliest, and keeps every event', () => {
   const days = { acts: ['a', 'b', 'c', 'd'].map((key) => act(key)), possible: ['a', 'c'] }
   const stages = listStages({
-    judged: [stage('judgment', { acts: [act('agreement', { main: true })] })],
+    judged: [stage('judgment', { tone: 'warn', acts: [act('agreement', { main: true })] })],
   })
   const { now, others } = progressMenu(days, stages, ['d', 'c'])
   expect([keys(now), keys(others)]).toEqual([
     ['agreement', 'c', 'a'],
     ['b', 'd'],
   ])
+})
+
+test('an entry that is only possible does not come before the likeliest event', () => {
+  const days = { acts: [act('preserved')], possible: ['preserved'] }
+  const judged = [stage('judgment', { acts: [act('judgment', { main: true })] })]
+  expect(keys(progressMenu(days, listStages({ judged }), ['preserved']).now)).toEqual([
+    'preserved',
+    'judgment',
+  ])
+})
+
+test("a payment that is not among the suit's receipts is not shown as recovered", () => {
+  const items = ['R', 'other'].map((key) => ({ key, on: '2026-03-01', says: '', acts: [] }))
+  const { rows } = build({
+    rows: [row('R', '2026-03-01', { kind: 'money' })],
+    judged: [stage('money', { items })],
+  })
+  expect(rows.map((one) => one.uncounted)).toEqual([undefined, '不另计入本案收回'])
+})
+
+test('a warning that no link answers is read without opening its row', () => {
+  const warningsOf = (key, more) =>
+    build({
+      rows: [row('判决', '2026-01-05', { stage: 'judgment' })],
+      judged: [stage(key, { tone: 'warn', says: ['请核对'], ...more })],
+    }).rows[0].warnings
+  expect(warningsOf('judgment')).toEqual(['请核对'])
+  expect(warningsOf('enforcement')).toEqual(['请核对'])
+  expect(warningsOf('judgment', { tone: 'info' })).toEqual([])
+  expect(warningsOf('judgment', { acts: [act('judgment', { main: true })] })).toEqual([])
+  expect(warningsOf('appeal', { until: '2026-01-20' })).toEqual([])
+})
+
+test('a lapsed freeze is marked although another one holds', () => {
+  const facts = [{ name: '账户', says: '已失效', tone: 'bad' }]
+  const { rows } = build({
+    rows: [row('查封', '2026-01-05', { stage: 'preservation' })],
+    course: [stage('preservation', { tone: 'ok', says: '', facts })],
+  })
+  expect(rows[0].marks).toEqual([{ word: '部分保全已失效', tone: 'bad' }])
 })

@@ -45,7 +45,7 @@ static struct settlement_status_texts settlement_status_texts_of(
         return (struct settlement_status_texts){"已出调解书", "info",
                                                 s->remainder_to_waive > 0
                                                     ? "调解书已履行完毕：请在核心系统减免余额。"
-                                                    : "各期还款以调解书为准，见案件进展。"};
+                                                    : "各期还款以调解书为准，见“案件动态”。"};
     if (s->misjudged.was_acted_on)
         return (struct settlement_status_texts){
             by_state[s->state_machine.state].state, "warn",

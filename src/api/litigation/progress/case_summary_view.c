@@ -1,8 +1,10 @@
 #include "api/litigation/progress/case_summary_view.h"
 
+#include "api/litigation/progress/post_judgment_stage_views.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/omitted_delay.h"
 #include "app/litigation/history/stopped_debt.h"
+#include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/history/unknown_days.h"
 #include "host/json_object_builder.h"
@@ -35,18 +37,29 @@ static json_t *describe_basis(const struct suit_in_history *suit, const struct l
                                  : json_sprintf("按%s%s余额续算", date_in_chinese(on).text, source);
 }
 
+static const char *why_not_in_force(const struct loan_history    *h,
+                                    const struct suit_in_history *suit)
+{
+    if (suit_appeal_is_pending(h, suit->reference)) return "二审中，未生效";
+    return unknown_days_of(h, suit->reference) & UNKNOWN_EFFECT ? "生效日不详" : "尚未生效";
+}
+
 static json_t *list_doubts(const struct loan_history *h, const struct suit_in_history *suit,
                            const struct loan_debt *d)
 {
-    json_t *doubts = json_array();
+    const struct confirmed_balance *balance = suit->judged.balance;
+    json_t                         *doubts = json_array();
+    if (balance != NULL && balance->total > 0 && post_judgment_ledger_lacks_interest(balance))
+        add_field(doubts, "此前利息", "台账未填");
+    if (suit->declaration.awaits_service && !suit_has_known_decision(h, suit->reference))
+        add_field(doubts, "提前到期", "送达日未登记");
     if (omitted_delay_lacks_rate(suit))
-        add_field(doubts, suit->judged.balance->lacks_rate ? "后续利息" : "后续复利", "利率不详");
+        add_field(doubts, balance->lacks_rate ? "后续利息" : "后续复利", "利率不详");
     if (omitted_delay_is_statutory(suit, d))
         add_field(doubts, "加倍利息",
                   d->sums.balances[OWED_DELAY_INTEREST] > 0 ? "未计全" : "未计入");
     if (d->basis == DEBT_JUDGMENT && !d->is_in_force && !d->is_enforced_with_shortfall)
-        add_field(doubts, "判决",
-                  unknown_days_of(h, suit->reference) & UNKNOWN_EFFECT ? "生效日不详" : "尚未生效");
+        add_field(doubts, "判决", why_not_in_force(h, suit));
     if (h->plan.standing.state == INSTALMENT_PLAN_RUNNING)
         add_field(doubts, "和解履行中", "违约后应还");
     if (d->has_unreliable_records) add_field(doubts, "贷款记录", "待核对");

@@ -9,6 +9,7 @@
 #include "app/litigation/history/enforcement_agreement.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/suit_judgment_state.h"
+#include "app/litigation/history/suit_progress.h"
 #include "app/litigation/history/unknown_days.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
@@ -85,24 +86,47 @@ static enum part part_of_stage(const char *stage)
     return part;
 }
 
+/* A hearing may be brought forward, so the one that counts need not have the latest day. */
+static bool is_superseded_hearing(const struct timeline *t, struct date on)
+{
+    const struct loan_event *last =
+        suit_last_event_of_kinds(t->history, t->in->progress->reference, ON(HEARING));
+    return last != NULL && days_since_1970_or_zero(last->until) != days_since_1970_or_zero(on);
+}
+
+/* Returns whether the next summons came before the day of this entry's hearing. */
+static bool is_moved_hearing(const struct timeline *t, const struct manual_entry *entry,
+                             struct date on)
+{
+    bool follows_entry = false;
+    POOL_EACH(e, t->history->events) {
+        if (e->kind != EVENT_HEARING || !bytes_equal_c_string(e->suit, entry->suit)) continue;
+        if (follows_entry && days_since_1970_or_zero(e->until) != days_since_1970_or_zero(on))
+            return loan_event_days_since_1970(e) < days_since_1970_or_zero(on);
+        follows_entry |= e->record != NULL && strcmp(e->record, entry->record) == 0;
+    }
+    return false;
+}
+
 /* --- what the court has reported -------------------------------------------------------------- */
 
 static void add_docket_rows(struct timeline *t)
 {
     const struct suit_progress_inputs *s = t->in->progress;
-    const docket_code_set              milestones = DOCKET_BIT(ACCEPTED) | DOCKET_BIT(HEARING);
     DOCKET_EACH(e, &s->docket) {
         const bool is_decision =
             docket_entry_decides_claim(e) && suit_has_known_decision(t->history, s->reference);
         const bool is_dated_hearing = e->code == DOCKET_HEARING && e->occurs_on.year != 0;
-        json_t    *shown = suit_progress_step_json(s, e);
+        const bool is_current_hearing =
+            e->code == DOCKET_HEARING && !is_superseded_hearing(t, e->occurs_on);
+        json_t *shown = suit_progress_step_json(s, e);
         json_object_set_new(shown, "key", suit_progress_step_key_json(e));
-        add_row(t, (struct timeline_row){
-                       is_decision ? PART_JUDGMENT : part_of_stage(suit_progress_stage_of(s, e)),
-                       is_dated_hearing ? e->occurs_on : e->on,
-                       days_since_1970_or_zero(e->recorded_on),
-                       .is_milestone = is_decision || docket_entry_has_code(e, milestones),
-                       .is_routine = e->code == DOCKET_RECORDS, .shown = shown});
+        add_row(
+            t, (struct timeline_row){
+                   is_decision ? PART_JUDGMENT : part_of_stage(suit_progress_stage_of(s, e)),
+                   is_dated_hearing ? e->occurs_on : e->on, days_since_1970_or_zero(e->recorded_on),
+                   .is_milestone = is_decision || is_current_hearing || e->code == DOCKET_ACCEPTED,
+                   .is_routine = e->code == DOCKET_RECORDS, .shown = shown});
     }
 }
 
@@ -163,25 +187,27 @@ static void add_entry_row(struct timeline *t, const struct manual_entry *entry)
     DEFER(wiped_buf_fini) struct buf    says = {0};
     DEFER(pool_fini) struct memory_pool texts = {0};
     const bool                          is_hearing = entry->kind == EVENT_HEARING;
-    const loan_event_set                milestones = ON(ACCEPTED) | ON(HEARING) | ON(DECIDED) |
-                                      ON(APPEAL_DECIDED) | ON(SETTLEMENT_SERVED) | ON(ENFORCEMENT) |
+    const loan_event_set milestones = ON(ACCEPTED) | ON(DECIDED) | ON(APPEAL_DECIDED) |
+                                      ON(SETTLEMENT_SERVED) | ON(ENFORCEMENT) |
                                       ON(ENFORCEMENT_NUMBERED) | ON(ENFORCEMENT_ENDED);
     const bool is_void = entry->state != ENTERED_IN_FORCE && entry->state != ENTERED_AWAITS_REVIEW;
     const struct loan_event hearing =
         is_hearing ? manual_entry_to_event(entry->field_values, &texts) : (struct loan_event){0};
     if (!is_hearing) t->pool.has_failed |= summarise_entry(t->history, entry, &says) != GZ_OK;
+    const bool is_milestone = is_hearing ? !is_superseded_hearing(t, hearing.until)
+                                         : (milestones & ON_KIND(entry->kind)) != 0;
+    json_t    *what = !is_hearing                                 ? manual_entry_title_json(entry)
+                      : is_moved_hearing(t, entry, hearing.until) ? json_string("原定开庭（已改期）")
+                                                                  : json_string("排定开庭");
 
-    add_row(
-        t,
-        (struct timeline_row){
-            part_of_entry(t, entry), is_hearing ? hearing.until : entry->on,
-            place_of_entry(t->history, entry),
-            .is_milestone = (milestones & ON_KIND(entry->kind)) != 0, .is_routine = is_void,
-            .shown = JSON_OBJECT_OF(
-                PUT("key", entry->record),
-                PUT("what", is_hearing ? json_string("排定开庭") : manual_entry_title_json(entry)),
-                PUT("says", buf_bytes(&says)), PUT_IF(hearing.time.n > 0, "hour", hearing.time),
-                PUT("entry", deadline_view_entry_json(t->in->db, t->offer, entry)))});
+    add_row(t, (struct timeline_row){
+                   part_of_entry(t, entry), is_hearing ? hearing.until : entry->on,
+                   place_of_entry(t->history, entry), .is_milestone = is_milestone,
+                   .is_routine = is_void,
+                   .shown = JSON_OBJECT_OF(
+                       PUT("key", entry->record), PUT("what", what), PUT("says", buf_bytes(&says)),
+                       PUT_IF(hearing.time.n > 0, "hour", hearing.time),
+                       PUT("entry", deadline_view_entry_json(t->in->db, t->offer, entry)))});
 }
 
 static void add_entry_rows(struct timeline *t)
@@ -261,33 +287,40 @@ static void add_receipt_row(struct timeline *t, const struct suit_recovered_paym
                    .shown = JSON_OBJECT_OF(
                        PUT("key", m->record), PUT("what", what), PUT("says", buf_bytes(&says)),
                        PUT("amount", money_of_fen(payment_breakdown_total(m->parts))),
+                       PUT_IF(m->is_in_kind, "uncounted", "不计入现金收回"),
                        PUT("acts", links_to_repayment(t, m->record)))});
 }
 
-static void add_stated_cash_row(struct timeline *t, struct timeline_row row, const char *what,
+static void add_stated_cash_row(struct timeline *t, struct date on, const char *what,
                                 int64_t cash_fen)
 {
-    row.part = PART_MONEY;
-    row.shown = JSON_OBJECT_OF(PUT("key", json_sprintf("cash-%zu", t->rows.n)), PUT("what", what),
-                               PUT("says", "未逐笔列出"), PUT("amount", money_of_fen(cash_fen)));
-    add_row(t, row);
+    const char *says = cash_fen > 0 ? "未逐笔列出" : "各笔合计多于台账的累计收回，请核对";
+    add_row(t, (struct timeline_row){
+                   PART_MONEY, on,
+                   .shown = JSON_OBJECT_OF(PUT("key", json_sprintf("cash-%zu", t->rows.n)),
+                                           PUT("what", what), PUT("says", says),
+                                           PUT("amount", money_of_fen(cash_fen)))});
 }
 
-/* The stated total includes the ledger's rises. Its rest had arrived before the first of them. */
+/* The rows add up to the suit's total. The stated total includes the ledger's rises, and its rest
+ * had arrived by the sheet before the first of them. The rest is negative if the newest sheet has
+ * less than the rises and the receipts together. */
 static void add_money_rows(struct timeline *t)
 {
     const struct earlier_cash earlier = suit_totals_earlier_cash(t->history, t->suit);
-    struct timeline_row       before = {.on = earlier.until};
+    const struct dated_sums   rises = t->suit->totals.ledger.rises;
+    struct date               before_rises = earlier.until;
     int64_t                   rest = earlier.fen;
     POOL_EACH(m, t->suit->receipts) add_receipt_row(t, m);
-    POOL_EACH(rise, t->suit->totals.ledger.rises) {
-        if (rise->amount == 0) continue;
-        if (before.place == 0) before = (struct timeline_row){.place = rise->day - 1};
-        rest -= rise->amount;
-        add_stated_cash_row(t, (struct timeline_row){.on = date_of_days(rise->day)},
-                            rise->amount > 0 ? "台账收回" : "台账收回调减", rise->amount);
+    for (size_t i = rises.n; i-- > 1;) {
+        if (rises.all[i].amount == 0) continue;
+        before_rises = date_of_days(rises.all[i - 1].day);
+        rest -= rises.all[i].amount;
+        add_stated_cash_row(t, date_of_days(rises.all[i].day), "台账收回", rises.all[i].amount);
     }
-    if (earlier.is_known && rest > 0) add_stated_cash_row(t, before, "此前累计收回", rest);
+    if (!earlier.is_known) return;
+    if (rest > 0) add_stated_cash_row(t, before_rises, "此前累计收回", rest);
+    if (rest < 0) add_stated_cash_row(t, earlier.until, "与台账的差额", rest);
 }
 
 /* --- balances and other entries about the judgment -------------------------------------------- */

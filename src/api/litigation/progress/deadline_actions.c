@@ -124,7 +124,7 @@ static const char *form_field_hint(const struct manual_form_field_spec *field)
     if (strcmp(field->definition->key, "fee_kind") == 0)
         return "法院在线通知的受理费，无需填写种类和金额。";
     if (strcmp(field->definition->key, RESULT_REASON_KEY) == 0)
-        return "系统核对所附的文书，提示不符时才须填写本项或下一项。";
+        return "通常留空。系统提示与文书不符时再填写。";
     if (strcmp(field->definition->key, "rest") == 0) return "未选择时视为已退清。";
     if (field->definition->type == ENTERED_MONEY)
         return "仅在多付时填写，列入待退费。正常缴费请留空。";

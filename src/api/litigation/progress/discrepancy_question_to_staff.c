@@ -37,9 +37,9 @@ static const struct discrepancy_question_wording {
                         .advice = "期限已按法院的登记计算。请撤销本行的登记，或请法院更正。"},
     [CHECK_MONEY_AWAITED] =
         {DETAIL_AWAITING_MONEY_WORDS,
-         "请向法院领款，到账后登记执行款；确实不会到账的，由复核人确认差额。",
+         "请向法院领款，到账后登记回款；确实不会到账的，由复核人确认差额。",
          {"difference", .name = "确认差额",
-          .says = "该差额不再计入欠款，也不计入收回，案件显示已结清。可在“已登记事项”中撤销。",
+          .says = "该差额不再计入欠款，也不计入收回，案件显示已结清。可在“案件动态”中撤销。",
           .fields = reason_fields}},
     [CHECK_MONEY_EXPECTED] = {"款项待到账", .advice = MONEY_EXPECTED_ADVICE},
     [CHECK_AGREEMENT] = {"执行和解待处理", .advice = ""},

@@ -100,7 +100,7 @@ static void add_rows_for_collateral(const struct filed_claim    *claim,
                 json_sprintf("%s：%s", claim->collateral.all[i],
                              part->document_kind == DECIDED_BY_SETTLEMENT
                                  ? "调解书未写明或未登记，不等于放弃"
-                                 : "未登记，请对照文书更正登记"));
+                                 : "未登记，请对照文书更正判项"));
     if (part->is_collateral_first)
         json_array_append_new(stage->facts,
                               json_pack("{s:s, s:s, s:b}", "name", "实现担保的顺序", "says",

@@ -2,6 +2,7 @@
  * data/api/pages/bank/judged.json): money recovered, enforcement, appeal and judgment. */
 #pragma once
 #include "api/ui_action_button.h"
+#include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/judged/judgment_forms.h"
 #include "app/litigation/deadline/loan_deadlines.h"
 #include "store/people/user_account.h"
@@ -39,6 +40,8 @@ void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
 /* Returns the address of a stored paper as a new string, or NULL. `paper` may be NULL. */
 json_t *post_judgment_paper_address(const struct decided_suit_context *s,
                                     const struct received_decision    *paper);
+/* Returns whether the balance comes from a ledger whose cell for the interest was blank. */
+bool    post_judgment_ledger_lacks_interest(const struct confirmed_balance *b);
 /* Appends the button that marks an event as changing the debt. */
 void    post_judgment_offer_stop(const struct post_judgment_context *o, json_t *actions);
 /* Returns whether the judgment is not yet final and staff have not yet entered what it orders. The

@@ -227,7 +227,7 @@ static void add_warnings_on_uncertain_debt_amount(const struct judgment_debt_sum
         post_judgment_stage_add_text(
             stage,
             json_string("对方曾逾期付款，调解书约定的违约责任尚未计入欠款。"
-                        "请更正登记，填写逾期违约金或逾期利率；不再主张的，逾期违约金填 0。"));
+                        "请更正判项，填写逾期违约金或逾期利率；不再主张的，逾期违约金填 0。"));
     } else if (debt->is_estimate && !debt->calculated.is_delay_deferred) {
         post_judgment_stage_add_text(
             stage, json_string("利息按系统所载最近一期 LPR 估算：请运维人员导入此后公布的 LPR。"));

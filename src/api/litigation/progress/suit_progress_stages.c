@@ -289,6 +289,8 @@ static void fill_preservation_stage(struct suit_stage_builder *g)
         add_labelled_text_to_suit_stage(g, row->asset_name, describe_end_of_freeze(g, row),
                                         is_over ? "bad" : NULL);
     }
+    const bool have_all_lapsed = first == NULL && json_array_size(g->facts) > 0;
+    if (have_all_lapsed && g->source->is_for_timeline) set_stage_state(g, "bad", "保全已失效", "");
     if (first == NULL) return;
     const bool is_near = first->level != DEADLINE_QUIET;
     DEFER(json_unref)

@@ -147,16 +147,15 @@ enum gz_err later_papers_stop_sum(struct db *db, struct loan_history *h,
     const struct court_operative_part *sent = suit->court_part;
     POOL_EACH(one, suit->course.corrections) {
         const struct debt_stop stop = {STOP_CORRECTION, one->on, one->key,
-                                       .detail = "请在“判决”中对照裁定核对判项。"};
+                                       .detail = "请对照裁定核对判项。"};
         if (!is_ruling_covered(suit, part, one)) TRY(add_stop(db, h, suit, stop, one->recorded_ms));
     }
     if (part != NULL && rests_on_struck_ruling(suit, part))
-        debt_stop_add(
-            h, suit,
-            (struct debt_stop){STOP_CORRECTION, part->on, part->record,
-                               .detail = "判项所依据的补正裁定已撤销。请在“判决”中重新核对。"});
+        debt_stop_add(h, suit,
+                      (struct debt_stop){STOP_CORRECTION, part->on, part->record,
+                                         .detail = "判项所依据的补正裁定已撤销。请重新核对判项。"});
     if (!has_unseen_court_data(suit, part)) return GZ_OK;
-    struct debt_stop stop = {STOP_NEWER_DATA, .detail = "请在“判决”中核对并重新登记。"};
+    struct debt_stop stop = {STOP_NEWER_DATA, .detail = "请核对并重新登记判项。"};
     int64_t          known_ms = part == NULL ? 0 : time_to_ms(part->entered.at);
     if (sent != NULL) {
         stop.since = sent->confirmed_on;

@@ -473,7 +473,7 @@ static enum gz_err parse_manual_entry_form(const struct loan_history *history, s
         manual_entry_form_of_event(json_member_str(input.body, "event"));
     struct manual_entry_field_parse_context x = {.history = history};
     DEFER(form_fini) struct form            form = input;
-    if (kind == NULL) return refuse(why, GZ_MALFORMED, "事项类型不存在：请从“登记”中选择");
+    if (kind == NULL) return refuse(why, GZ_MALFORMED, "事项类型不存在：请从“登记进展”中选择");
     DEFER(json_unref) json_t *entry = json_pack("{s:s}", "event", kind->event);
     form.ctx = &x;
     for (struct bytes rest = bytes_str(kind->field_list);

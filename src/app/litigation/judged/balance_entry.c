@@ -6,7 +6,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
-#define NO_PART "本案尚无欠款金额：请先在“判决”中登记判项，或核定余额"
+#define NO_PART "本案尚无欠款金额：请先登记判项，或核定余额"
 #define ASK(form, known, ...)                                                                      \
     form_declare_and_read_field(form, &(struct form_field){__VA_ARGS__}, known)
 

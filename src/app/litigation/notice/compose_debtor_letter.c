@@ -256,7 +256,7 @@ const char *why_no_letter_is_allowed_for_loan(const struct loan_data_for_letters
     if (loan_debt_awaits_enforcement_proceeds(&d) && is_debt_fully_paid(&d))
         return "本案已执行完毕，不能再向债务人催收：款项未到账的，请向法院领款";
     if (d.sums.lacks_late_penalty_figures && is_debt_fully_paid(&d))
-        return "调解书的违约责任尚未登记：请先在案件中更正登记，填写逾期违约金或逾期利率";
+        return "调解书的违约责任尚未登记：请先在案件中更正判项，填写逾期违约金或逾期利率";
     if (is_decided && is_debt_fully_paid(&d))
         return why_paid_judgment_needs_no_letter(loan->history, suit, &d);
     if (is_decided && kind == NOTICE_ACCELERATION && loan_sums_total(d.contract_debt) == 0)

@@ -26,6 +26,20 @@ const caseFields = computed(() => {
 </script>
 
 <template>
+  <section v-if="loans" class="panel" :aria-label="loans.name">
+    <h2>{{ loans.name }}</h2>
+    <p :class="{ soon: loans.tone === 'warn' }">{{ loans.state }}</p>
+    <dl>
+      <div v-for="({ name, says }, i) in loans.facts" :key="i">
+        <dt>{{ name }}</dt>
+        <dd>{{ says }}</dd>
+      </div>
+    </dl>
+    <p v-for="{ key, name, to } in loans.acts" :key="key">
+      <RouterLink :to="to!">{{ name }}</RouterLink>
+    </p>
+    <p v-for="words in loans.says" :key="words" class="note">{{ words }}</p>
+  </section>
   <section v-if="summary?.parties.length" class="panel" aria-label="当事人概要">
     <h2>{{ theCase.isFiled ? '被告' : '债务人' }}</h2>
     <dl>
@@ -57,20 +71,6 @@ const caseFields = computed(() => {
         <dd class="num">{{ says }}</dd>
       </div>
     </dl>
-  </section>
-  <section v-if="loans" class="panel" :aria-label="loans.name">
-    <h2>{{ loans.name }}</h2>
-    <p :class="{ soon: loans.tone === 'warn' }">{{ loans.state }}</p>
-    <dl>
-      <div v-for="({ name, says }, i) in loans.facts" :key="i">
-        <dt>{{ name }}</dt>
-        <dd>{{ says }}</dd>
-      </div>
-    </dl>
-    <p v-for="{ key, name, to } in loans.acts" :key="key">
-      <RouterLink :to="to!">{{ name }}</RouterLink>
-    </p>
-    <p v-for="words in loans.says" :key="words" class="note">{{ words }}</p>
   </section>
 </template>
 

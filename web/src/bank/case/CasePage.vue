@@ -106,6 +106,10 @@ watch(
           期限加载失败：{{ theCase.errors.days }}
           <button type="button" class="link" @click="theCase.reload">重试</button>
         </p>
+        <p v-if="theCase.errors.timeline && view !== 'course'" class="urgent" role="alert">
+          案件动态加载失败：{{ theCase.errors.timeline }}
+          <button type="button" class="link" @click="theCase.reload">重试</button>
+        </p>
         <OtherDeadlines v-if="theCase.days" :days="theCase.days" :next="next" />
       </div>
       <div :class="{ panel: isOnePanel }">

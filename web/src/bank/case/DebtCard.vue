@@ -51,7 +51,7 @@ const acts = computed(() => [
     <b class="num" :class="{ soon: !owed.total }"
       >{{ formatAmountOwed(owed) }}<small v-if="owed.total"> 元</small></b
     >
-    <p v-if="!owed.total" class="soft">{{ owed.says }}</p>
+    <p v-if="!owed.total || theCase.errors.timeline" class="soft">{{ owed.says }}</p>
     <dl>
       <div v-for="part in owed.parts" :key="part.name">
         <dt>{{ part.name }}</dt>
@@ -88,7 +88,7 @@ const acts = computed(() => [
     </section>
     <StageItems v-else :items="balance?.items ?? []" is-narrow />
     <div class="basis">
-      <details v-if="owed.total && summary" class="note">
+      <details v-if="owed.total && summary && !theCase.errors.timeline" class="note">
         <summary>{{ summary.basis || '计算说明' }}</summary>
         <p>{{ owed.says }}</p>
       </details>

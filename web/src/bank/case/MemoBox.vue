@@ -23,6 +23,12 @@ const add = async () => {
   }
   isBusy.value = false
 }
+/** An input method takes Enter to confirm the letters typed so far. */
+const addOnEnter = (event: Event) => {
+  if ((event as KeyboardEvent).isComposing) return
+  event.preventDefault()
+  void add()
+}
 </script>
 
 <template>
@@ -34,7 +40,7 @@ const add = async () => {
       :autosize="{ minRows: 1, maxRows: 8 }"
       aria-label="备注"
       placeholder="写一条备注（仅本行可见）"
-      @keydown.enter.exact.prevent="add"
+      @keydown.enter.exact="addOnEnter"
     />
     <el-button v-if="text.trim()" native-type="submit" :loading="isBusy">添加备注</el-button>
     <p v-if="refusal" class="urgent" role="alert">{{ refusal }}</p>

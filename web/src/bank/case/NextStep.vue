@@ -38,6 +38,7 @@ const offered = computed((): CaseAction[] => {
 const ANSWERS: Record<string, string> = {
   hearing: 'attend',
   agreement: 'agreement',
+  money_expected: 'transfer',
   sum_stopped: 'balance',
   balance_review: 'approve_balance',
 }
@@ -50,7 +51,8 @@ const resolve = (action: CaseAction): CaseAction | undefined => {
     return all.find((one) => one.besidePaper && one.main) ?? action
   const key = action.key === 'goer' ? 'attend' : ANSWERS[props.next.todo?.code ?? '']
   const isElsewhere = !!route.query.view && route.query.view !== 'course'
-  return all.find((one) => one.key === key && one.main) ?? (isElsewhere ? action : undefined)
+  const isUrged = (one: CaseAction) => one.main || key === 'transfer'
+  return all.find((one) => one.key === key && isUrged(one)) ?? (isElsewhere ? action : undefined)
 }
 const acts = computed(() =>
   offered.value.flatMap((action, i) => {
@@ -77,7 +79,10 @@ const day = computed(() =>
           :hour="row?.time"
           long
         />
-        <span v-else-if="day" class="soft num">{{ longDate(day) }}前<HolidayNote :on="day" /></span>
+        <span v-else-if="day && row?.code === 'hearing'" class="soft num"
+          >{{ longDate(day) }} {{ row.time }}</span
+        >
+        <span v-else-if="day" class="soft num">截止 {{ longDate(day) }}<HolidayNote :on="day" /></span>
         <h2>{{ next.title }}</h2>
         <b v-if="next.todo?.missed" class="urgent">{{ next.todo.missed }}</b>
         <span v-if="row?.code !== 'appeal'" class="soft">{{ row?.thing ?? row?.party }}</span>

@@ -95,7 +95,7 @@ const run: ActionHandler = (action, values, files) =>
         ><template v-if="first"
           >，最早为{{ first.kind }} {{ longDate(first.last!)
           }}<HolidayNote v-if="isUrgent" :on="first.last" /></template
-        ><template v-if="isCourtLate">，法院有逾期</template>
+        ><template v-if="isCourtLate">，法院已超期，可询问</template>
       </summary>
       <ul>
         <DeadlineRow

@@ -57,6 +57,9 @@ const sendOrders = async (action: PageAction, values: Values) => {
   await theCase.send({ ...action, route: 'judged' } as CaseAction, values)
   isOpen.value = true
 }
+const isRecovered = computed(
+  () => props.row.kind === 'money' && !props.row.uncounted && !props.row.amount?.startsWith('-'),
+)
 const label = computed(() => {
   const { motion, stages, stage } = props.row
   return motion?.title ?? stages.find(({ key }) => key === stage)?.name
@@ -115,7 +118,8 @@ const label = computed(() => {
             <span v-else class="note">{{ name }}（尚未从法院取回）</span>
           </template>
           <span v-if="row.by" class="note">{{ row.by }}</span>
-          <span v-if="row.amount" class="num amount">{{ formatYuan(row.amount) }}</span>
+          <span v-if="row.uncounted" class="note">{{ row.uncounted }}</span>
+          <span v-if="row.amount" class="num" :class="{ recovered: isRecovered }">{{ formatYuan(row.amount) }}</span>
         </p>
         <MenuButton
           v-if="row.acts.length"
@@ -149,6 +153,9 @@ const label = computed(() => {
         <MotionCard v-if="row.motion" :motion="row.motion" @done="theCase.reload" />
         <p v-for="note in row.notes" :key="note" class="note">{{ note }}</p>
         <StageItems :items="row.questions" />
+      </div>
+      <div v-else-if="row.warnings.length" class="below details">
+        <p v-for="words in row.warnings" :key="words" class="soft">{{ words }}</p>
       </div>
       <OperativePartEntry
         v-if="entering"
@@ -235,7 +242,7 @@ button.title:hover {
 .memo .says {
   flex: 1 1 60%;
 }
-.money .amount {
+.recovered {
   color: var(--ok);
   font-weight: 600;
 }

@@ -15,8 +15,9 @@ export const progressMenu = (
   const events = routed('days', days?.acts)
   const possible = events.filter(({ key }) => days!.possible?.includes(key))
   const entries = actionsAt('progress', stages)
+  const urging = stages.filter(({ tone }) => tone === 'warn')
   const first = [
-    ...entries.filter(({ main }) => main),
+    ...actionsAt('progress', urging).filter(({ main }) => main),
     ...likely.flatMap((key) => possible.filter((event) => event.key === key)),
   ]
   const rest = [...entries, ...possible].filter((action) => !first.includes(action))

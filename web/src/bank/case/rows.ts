@@ -24,6 +24,7 @@ const rowOf = (line: Line): CaseRow => ({
   links: [],
   acts: [],
   remedies: [],
+  warnings: [],
   notes: [],
   stages: [],
   questions: [],
@@ -87,11 +88,13 @@ const groupItems = (items: StageItem[]): [StageItem, ...StageItem[]][] => {
 
 /** Moves each item to its row, and returns the stage with the items that have none. */
 const handOutItems = (stage: CaseStage, rows: CaseRow[], loan: string): CaseStage => {
+  // The server has a row for each receipt. Other money is in an earlier total or another suit.
+  const uncounted = '不另计入本案收回'
   const items = groupItems(stage.items).flatMap(([item, ...questions]) => {
     const { key, on, amount, says } = item
     let row = rows.find((one) => one.key === key)
     if (!row && stage.key === 'money' && on)
-      rows.push((row = rowOf({ key, kind: 'money', on, what: '回款', amount, says })))
+      rows.push((row = rowOf({ key, kind: 'money', on, what: '回款', amount, says, uncounted })))
     if (!row) return [item, ...questions]
     row.acts.unshift(...item.acts)
     row.links.push(...scanLink(loan, '扫描件', item.scan))
@@ -104,6 +107,7 @@ const handOutItems = (stage: CaseStage, rows: CaseRow[], loan: string): CaseStag
 }
 
 const needsAttention = ({ tone }: CaseStage) => tone === 'warn' || tone === 'bad'
+const isLapsed = ({ tone }: CaseStage['facts'][number]) => tone === 'bad'
 /** The next step or a deadline offers these. */
 const meetsDeadline = ({ key, to }: CaseAction) => key === 'waive' || !!to?.includes('?motion=')
 
@@ -121,6 +125,11 @@ const markStage = (row: CaseRow, stage: CaseStage) => {
   const remedy =
     acts.find(({ main }) => main) ?? (needsAttention(stage) && acts.find(({ to }) => to))
   if (remedy && !isDeadline) row.remedies.push(remedy)
+  const isExplained = ['judgment', 'appeal', 'enforcement', 'fee'].includes(stage.key)
+  if (isExplained && needsAttention(stage) && !remedy && !isDeadline)
+    row.warnings.push(...stage.says)
+  if (stage.key === 'preservation' && stage.tone !== 'bad' && stage.facts.some(isLapsed))
+    row.marks.push({ word: '部分保全已失效', tone: 'bad' })
   row.isOpen ||= stage.key === 'hearing' && stage.tone === 'bad'
 }
 

@@ -35,6 +35,8 @@ export interface CaseRow extends Omit<Schemas['TimelineRow'], 'acts'> {
   acts: CaseAction[]
   /** The actions that answer a mark, drawn as links beside it. */
   remedies: CaseAction[]
+  /** What a mark asks for, if no remedy does. */
+  warnings: string[]
   /** The members from here on are the row's details. */
   notes: string[]
   stages: CaseStage[]

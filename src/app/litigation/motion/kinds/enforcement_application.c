@@ -70,14 +70,13 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
         return refuse_all(d->why, GZ_CONFLICT, "付款期限尚未届满：",
                           format_date_for_display(debt->enforce_from).text, "起可以申请执行");
     if (debt->operative_part == NULL)
-        return refuse(d->why, GZ_CONFLICT,
-                      "判项尚未登记：请先在“判决”中对照裁判文书登记，或核定余额");
+        return refuse(d->why, GZ_CONFLICT, "判项尚未登记：请先对照裁判文书登记，或核定余额");
     if (judgment_debt_summary_awaits_pay_by(debt))
         return refuse_all(d->why, GZ_CONFLICT, "履行期限不详：",
                           unknown_days_pay_by_advice(d->context->history, debt->suit->reference));
     if (debt->calculated.sums.lacks_late_penalty_figures && debt->owed.overdue == 0)
         return refuse(d->why, GZ_CONFLICT,
-                      "调解书的违约责任尚未登记：请先更正登记，填写逾期违约金或逾期利率");
+                      "调解书的违约责任尚未登记：请先更正判项，填写逾期违约金或逾期利率");
     if (json_array_size(debt->orders) == 0)
         return refuse(d->why, GZ_CONFLICT, "裁判未支持本行任何款项，无需执行");
     return GZ_OK;
@@ -233,7 +232,7 @@ static void show_debt_figures_to_reviewer(struct motion_builder *d, int64_t requ
     if (owed->damages != 0) show_amount_to_reviewer(d, "违约金", owed->damages);
     if (d->debt.calculated.sums.lacks_late_penalty_figures)
         motion_add_reviewer_warning(
-            d, json_string("调解书的违约责任尚未登记，未计入申请金额：请先更正登记。"));
+            d, json_string("调解书的违约责任尚未登记，未计入申请金额：请先更正判项。"));
     else if (d->debt.is_estimate && !d->debt.calculated.is_delay_deferred)
         motion_add_reviewer_warning(
             d, json_string("利息按系统所载最近一期 LPR 估算：请核对此后的 LPR。"));
