@@ -4,10 +4,9 @@ pages make. The bank, three witnesses, the courts' platform and the simulated ca
 machine. The bank's review is not counted, and the clerks accept each suit without reading it. The
 bank asks the court for news every second; by default it does so every minute.
 
-Then it measures how much longer the suits' files take to reach the case system. The peer is the
-program of commit 413e2156, which sends no files. run-bench.sh builds it.
+Then it measures how much longer the suits' files take to reach the case system.
 
-    GUZHENG=build/guzheng BENCH_EARLIER=PROGRAM bench/bench_case_numbers.py [SUITS]
+    GUZHENG=build/guzheng bench/bench_case_numbers.py [SUITS]
 """
 import os
 import subprocess
@@ -28,7 +27,6 @@ from support.court.court_services import PASSWORD, CourtServices, filing_statuse
 from support.page_client import PageClient
 from support.waiting import until
 
-from earlier import IS_EARLIER, NAME, compare, measure_earlier
 from table import head, row
 
 SUITS = int(sys.argv[1]) if len(sys.argv) > 1 else 200
@@ -139,7 +137,7 @@ def measure() -> dict[str, Any]:
                 post(clerks[status["court"]], f"filings/ccb.sd/{reference}/acts", {"act": "accept"})
             wait_for_filings(chain, "CAST(status AS TEXT) LIKE '%\"case_number\"%'")
         numbered = time.monotonic()
-        files = 0 if IS_EARLIER else wait_for_files(chain)
+        files = wait_for_files(chain)
         files_s = time.monotonic() - numbered
         if len({status["case_number"] for status in filing_statuses(desk).values()}) != SUITS:
             sys.exit("not every suit has a case number of its own")
@@ -147,14 +145,13 @@ def measure() -> dict[str, Any]:
 
 
 def main() -> None:
-    head("from draft to case number, seconds", NAME)
-    earlier, ours = measure_earlier(measure).get("steps", {}), measure()
+    head("from draft to case number, seconds")
+    ours = measure()
     total = sum(ours["steps"].values())
     row(f"{SUITS} suits, review not counted", f"{total:.1f}", 0,
         "at most 60" if SUITS == 200 else "")
-    compare("  the same beside the peer", total, sum(earlier.values()), "at most 0.8 x")
     for name, seconds in ours["steps"].items():
-        compare(f"  {name}", seconds, earlier.get(name))
+        row(f"  {name}", f"{seconds:.1f}")
     for name, seconds in ours["used"].items():
         row(f"  of processor, {name}", f"{seconds:.1f}")
     row(f"then until their {ours['files']} files are sent", f"{ours['files_s']:.1f}", 0,

@@ -1,8 +1,7 @@
 #!/usr/bin/python3
 """Pushes with the keys in a simulated SDF device, beside keys in files: `bench_device.py [REQUESTS
 A ROUND]`. A signature takes 1 ms in each of eight sessions, besides the simulator's arithmetic on
-this machine's processors. The rounds alternate, and the medians are compared. Keys in files are
-also measured beside the release that had no devices."""
+this machine's processors. The rounds alternate, and the medians are compared."""
 import json
 import subprocess
 import sys
@@ -13,10 +12,8 @@ from support.consortium import PROGRAM, Consortium
 from support.evidence_client import open_api, repayment
 from support.sdf_device import SIMULATOR
 
-from earlier import compare, measure_earlier
 from table import head, row
 
-PEER = "7e9f391f"
 BUILD = Path(PROGRAM).parent
 CONNECTIONS, ROUNDS = 64, 3
 REQUESTS = sys.argv[1] if len(sys.argv) > 1 else "10000"
@@ -31,17 +28,7 @@ def measure(chain: Consortium, number: int) -> float:
     return accepted * 10**6 / us
 
 
-def measure_files() -> dict[str, float]:
-    subprocess.run(["ninja", "-C", BUILD, "bench/push_client"], check=True, capture_output=True)
-    with Consortium() as chain:
-        open_api(chain)
-        return {"rate": median(measure(chain, i) for i in range(3 * ROUNDS))}
-
-
 def main() -> None:
-    if earlier := measure_earlier(measure_files):
-        head(f"pushes/s, {CONNECTIONS} connections", PEER)
-        compare("keys in files", measure_files()["rate"], earlier["rate"], "1 x")
     if len(sys.argv) == 1:  # a trial at another size uses what is built
         subprocess.run(["ninja", "-C", BUILD, "bench/push_client", "tests/libsdf_simulator.so"],
                        check=True, capture_output=True)

@@ -3,10 +3,9 @@
 into the bank's statuses and last days. Each suit gets a hearing and, if more entries are asked for,
 its judge, a service and the day for proof. Bank, platform, three courts and the case system share
 this machine. Nine suits are drafted and filed; the others are their copies (copy_suits.c), each
-with a receipt of its own and a loan of 29 records. The peer is the program of commit 7e9f391f,
-which run-bench.sh builds. Each program's suits are copied by the copy_suits of its own build.
+with a receipt of its own and a loan of 29 records.
 
-    GUZHENG=build/guzheng BENCH_EARLIER=PROGRAM bench/bench_docket.py [ENTRIES [ENTRIES_A_SUIT]]
+    GUZHENG=build/guzheng bench/bench_docket.py [ENTRIES [ENTRIES_A_SUIT]]
 """
 import json
 import os
@@ -31,10 +30,8 @@ from support.suits.defendant_phone_checks import sign_in_officer
 from bench_looks import TODAY, due, life
 from bench_pages import wait_until
 from bench_province import CaseSystem, configure
-from earlier import compare, measure_earlier
-from table import head
+from table import head, row
 
-PEER = "7e9f391f"
 SIZES, LOT = [10_000, 1], 100
 HEARING = TODAY + timedelta(days=30)
 Suit = tuple[str, str, str]  # reference, the receipt's number, a defendant
@@ -181,15 +178,15 @@ def measure(entries: int, each: int) -> dict[str, float]:
 def main() -> None:
     schemas.Api.is_checking = False
     entries, each = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
-    head(f"docket: {entries} entries, {each} a suit, seconds", PEER)
-    earlier, ours = measure_earlier(partial(measure, entries, each)), measure(entries, each)
-    for name, work, bar in (("platform", "until the platform has them", ""),
-                            ("statuses", "until the bank's statuses have them", ""),
-                            ("today", "until the page of today has them", "at most 1 x"),
-                            ("list", "until the list of suits has them", "at most 1 x"),
-                            ("court", "  of processor, platform", ""),
-                            ("bank", "  of processor, bank", "")):
-        compare(work, ours[name], earlier.get(name), bar)
+    head(f"docket: {entries} entries, {each} a suit, seconds")
+    seconds = measure(entries, each)
+    for name, work in (("platform", "until the platform has them"),
+                       ("statuses", "until the bank's statuses have them"),
+                       ("today", "until the page of today has them"),
+                       ("list", "until the list of suits has them"),
+                       ("court", "  of processor, platform"),
+                       ("bank", "  of processor, bank")):
+        row(work, f"{seconds[name]:.1f}")
 
 
 if __name__ == "__main__":

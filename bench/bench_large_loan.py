@@ -1,9 +1,9 @@
 #!/usr/bin/python3
 """How much longer a loan with 20,000 records takes to read than one with 2,000: on its page, in the
 search, with `guzheng find` and in screening. Each loan note has 100 weekly instalments and is in
-default, and one record in a hundred is a correction. The peer is the program of commit 413e2156.
+default, and one record in a hundred is a correction.
 
-    GUZHENG=build/guzheng BENCH_EARLIER=PROGRAM bench/bench_large_loan.py [RECORDS]
+    GUZHENG=build/guzheng bench/bench_large_loan.py [RECORDS]
 """
 import http.client
 import json
@@ -18,7 +18,6 @@ from support.loans.claim_examples import BankWithoutLoans, ExampleLoan, push_exa
 from support.waiting import until
 
 from bench_looks import TODAY, due, record
-from earlier import IS_EARLIER, NAME, compare, measure_earlier
 from table import head, row
 
 LARGE = int(sys.argv[1]) if len(sys.argv) > 1 else 20000
@@ -26,7 +25,7 @@ SIZES = (LARGE // 10, LARGE)
 WEEKS, WEEKS_PAID, RECORDS_PER_NOTE = 100, 96, 200
 BEGIN = TODAY - timedelta(weeks=WEEKS + 1)
 TERMS = {"rate": "3.6", "term.end": str(BEGIN + timedelta(weeks=WEEKS))}
-TURNS = 1 if IS_EARLIER else 5  # The earlier program takes much longer.
+TURNS = 5
 
 
 def note_records(no: str) -> list[dict[str, Any]]:
@@ -117,8 +116,6 @@ def time_loan(desk: BankWithoutLoans, listed: dict[str, Any]) -> dict[str, float
 def measure() -> dict[str, Any]:
     with Consortium() as chain:
         desk = BankWithoutLoans(chain)
-        if IS_EARLIER:  # Its search for records without a drawdown would occupy a core for hours.
-            chain.databases["bank"].sql("UPDATE stray_feed SET after_record = ?", 2 * LARGE)
         for size in SIZES:
             import_loan(chain, size)
         listed = until(lambda: json.loads(fetch(desk, "suits"))["loans"],
@@ -130,12 +127,12 @@ def measure() -> dict[str, Any]:
 
 
 def main() -> None:
-    head("a large loan, ms", NAME)
-    earlier, ours = measure_earlier(measure), measure()
+    head("a large loan, ms")
+    ours = measure()
     small, large = map(str, SIZES)
     for work in ours[large]:
         for size in small, large:
-            compare(f"{work}, {size} records", ours[size][work], earlier.get(size, {}).get(work))
+            row(f"{work}, {size} records", f"{ours[size][work]:.1f}")
         row("  times as long", f"{ours[large][work] / ours[small][work]:.1f}", 0, "at most 12")
 
 

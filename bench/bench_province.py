@@ -4,10 +4,9 @@ lists are then the longest; a tenth waits for a decision, the others have their 
 more clerk accepts a full batch of clean suits meanwhile.
 
 Then it measures the slowest list after a start, after a takeover and at midnight. A standby opens
-the database only once it has the lease, so a start after `kill -9` stands for the takeover. The
-peer of these rows is the program of commit 413e2156 on the same database. run-bench.sh builds it.
+the database only once it has the lease, so a start after `kill -9` stands for the takeover.
 
-    GUZHENG=build/guzheng BENCH_EARLIER=PROGRAM bench/bench_province.py [FILINGS [CLERKS]]
+    GUZHENG=build/guzheng bench/bench_province.py [FILINGS [CLERKS]]
 """
 import http.client
 import json
@@ -34,7 +33,6 @@ from support.court.court_restore import CourtPageClient
 from support.waiting import is_listening, until
 
 from check_digits import credit_code
-from earlier import NAME
 from table import head, row
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -220,13 +218,13 @@ class RestartedCourt:
         self.staff: dict[str, Any] = {}
         self.advance_clock(0)
 
-    def start(self, program: str) -> None:
+    def start(self) -> None:
         """Returns when the process's fifth second begins, or later if it does not listen yet."""
         begin = time.monotonic()
         library, = Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1")
         with open(self.chain.folder / "court.log", "ab") as log:
             self.chain.children["court"] = child = subprocess.Popen(
-                [program, "court", "--config", self.chain.place / "platform.yaml"],
+                [PROGRAM, "court", "--config", self.chain.place / "platform.yaml"],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log,
                 env={**os.environ, "LD_PRELOAD": str(library), "FAKETIME_CACHE_DURATION": "1",
                      "FAKETIME_TIMESTAMP_FILE": str(self.clock),
@@ -260,11 +258,11 @@ class RestartedCourt:
         self.clock.with_suffix(".new").write_text(f"+{self.ahead_s}\n", encoding="ascii")
         self.clock.with_suffix(".new").replace(self.clock)
 
-    def measure(self, program: str) -> dict[str, float]:
-        self.start(program)
+    def measure(self) -> dict[str, float]:
+        self.start()
         waits = {"after a start": self.slowest_list_ms(WATCHED_S)}
         self.chain.kill("court")
-        self.start(program)
+        self.start()
         waits["after a takeover"] = self.slowest_list_ms(WATCHED_S)
         to_midnight_s = DAY_S - (int(time.time()) + self.ahead_s + BEIJING_S) % DAY_S
         self.advance_clock(max(0, to_midnight_s - BEFORE_MIDNIGHT_S - CLOCK_READ_S))
@@ -277,12 +275,10 @@ class RestartedCourt:
 
 def measure_restarts(chain: Any, port: int) -> None:
     chain.stop("court")
-    court, program = RestartedCourt(chain, port), os.environ.get("BENCH_EARLIER")
-    ours = court.measure(str(PROGRAM))
-    earlier = court.measure(program) if program else {}
-    head("courts: the slowest list, ms", NAME)
+    ours = RestartedCourt(chain, port).measure()
+    head("courts: the slowest list, ms")
     for moment, wait_ms in ours.items():
-        row(moment, wait_ms, earlier.get(moment, 0), "at most 300")
+        row(moment, wait_ms, 0, "at most 300")
 
 
 def main() -> None:

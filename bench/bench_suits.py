@@ -1,9 +1,8 @@
 #!/usr/bin/python3
 """Suits a second: loans in default screened, calculated, drafted with their exhibits, and their
-papers drawn as PDF, by a running bank and three courts on this machine. The peer for the first
-`case list` is the program of commit 413e2156.
+papers drawn as PDF, by a running bank and three courts on this machine.
 
-    GUZHENG=build/guzheng BENCH_EARLIER=PROGRAM bench/bench_suits.py
+    GUZHENG=build/guzheng bench/bench_suits.py
 """
 import http.client
 import json
@@ -16,7 +15,6 @@ from pathlib import Path
 
 from support.consortium import PROGRAM, Consortium
 
-from earlier import NAME, compare, measure_earlier
 from table import head, row
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -76,15 +74,9 @@ def list_after_import(chain: Consortium) -> dict[str, float]:
     return {"listed": listed, "rate": listed / (time.monotonic() - begin)}
 
 
-def measure_list() -> dict[str, float]:
-    with Consortium() as chain:
-        return list_after_import(chain)
-
-
 def main() -> None:
     tempfile.tempdir = sys.argv[1] if len(sys.argv) > 1 else None
-    head("suits", NAME)
-    earlier = measure_earlier(measure_list)
+    head("suits")
     with Consortium() as chain:
         ours = list_after_import(chain)
         ask = ["--user", "yu", "--socket", chain.socket, "--json"]
@@ -100,8 +92,7 @@ def main() -> None:
         if len(list(chain.folder.glob("papers/*/complaint.pdf"))) != len(references):
             sys.exit("not all papers were written")
         print(f"{ours['listed']} loans in default, {len(references)} suits", file=sys.stderr)
-        compare("loans listed a second, just after import", ours["rate"], earlier.get("rate"),
-                "4 x")
+        row("loans listed a second, just after import", ours["rate"])
         row("suits drafted a second, of all in default",
             f"{len(references) / (drafted - screened):.1f}", 0, "10")
         chosen = [d["id"] for d in drafts if d["outcome"] == "drafted"]

@@ -20,22 +20,6 @@ else
     echo
 fi
 
-# A benchmark that imports bench/earlier.py compares with an earlier release: the commit in its
-# PEER, or else 413e2156. This prints the path of that program, which is built once.
-earlier_program() {
-    local commit tree
-    grep -qs '^from earlier ' "$1" || return 0
-    commit=$(sed -n 's/^PEER = "\(.*\)"$/\1/p' "$1")
-    tree=$build/bench-${commit:=413e2156}
-    mkdir -p "$tree"
-    if [ -x "$tree/build/guzheng" ] || { git archive "$commit" | tar -x -C "$tree" &&
-        command make -C "$tree" build BUILD=build; } >"$data/earlier" 2>&1; then
-        echo "$tree/build/guzheng"
-    else
-        echo "Commit $commit is left out, it cannot be built: $(tail -1 "$data/earlier")" >&2
-    fi
-}
-
 echo "$(nproc) cores,$(grep -m1 'model name' /proc/cpuinfo | cut -d: -f2-), $(uname -sr)"
 echo
 make() { ninja -C "$build" "$@" >"$data/ninja" || { cat "$data/ninja" >&2; exit 1; }; }
@@ -47,7 +31,7 @@ core_speed()
 # A benchmark that fails does not stop the others.
 measure() # each noun in turn
 {
-    local source noun begun command earlier failed=()
+    local source noun begun command failed=()
     for source in bench/bench_*.c bench/bench_*.py; do
         noun=$(basename "${source%.*}" | cut -d_ -f2-)
         [ $# -eq 0 ] || [[ " $* " == *" $noun "* ]] || continue
@@ -58,11 +42,9 @@ measure() # each noun in turn
             make guzheng
             command=("$source")
         fi
-        earlier=${BENCH_EARLIER:-$(earlier_program "$source")}
         BENCH_SM2=$(core_speed)
         begun=$SECONDS
-        BENCH_EARLIER=$earlier GUZHENG=$build/guzheng "${command[@]}" </dev/null ||
-            failed+=("$noun")
+        GUZHENG=$build/guzheng "${command[@]}" </dev/null || failed+=("$noun")
         echo "The benchmark $noun took $((SECONDS - begun)) s."
     done
     [ ${#failed[@]} -eq 0 ] || { echo "These benchmarks failed: ${failed[*]}"; return 1; }
