@@ -407,10 +407,10 @@ static enum gz_err add_amendment_documents(struct motion_builder          *d,
     if (!r->only_costs_remain)
         json_object_set(facts, "counted_until", json_object_get(elements, "interest_until"));
     json_object_set(facts, "basis", json_object_get(r->suit, "basis"));
-    json_object_set(facts, "amount", json_object_get(filing_json, "amount"));
-    if (!json_equal(json_object_get(filing_json, "amount"),
-                    json_object_get(d->file.claim, "amount")))
-        json_object_set(facts, "total", json_object_get(d->file.claim, "amount"));
+    json_t *amended = json_object_get(filing_json, "amount");
+    json_t *claimed = json_object_get(d->file.claim, "amount");
+    json_object_set(facts, "amount", amended);
+    if (!json_equal(amended, claimed)) json_object_set(facts, "total", claimed);
     amend_defendants(d, filing_json, facts);
     DEFER(json_unref) json_t *joined = json_incref(json_object_get(facts, "joined"));
     TRY(motion_add_templated_document(d, "amendment_request", "forms/motion-amendment", facts));
