@@ -82,7 +82,9 @@ const day = computed(() =>
         <span v-else-if="day && row?.code === 'hearing'" class="soft num"
           >{{ longDate(day) }} {{ row.time }}</span
         >
-        <span v-else-if="day" class="soft num">截止 {{ longDate(day) }}<HolidayNote :on="day" /></span>
+        <span v-else-if="day" class="soft num"
+          >截止 {{ longDate(day) }}<HolidayNote :on="day"
+        /></span>
         <h2>{{ next.title }}</h2>
         <b v-if="next.todo?.missed" class="urgent">{{ next.todo.missed }}</b>
         <span v-if="row?.code !== 'appeal'" class="soft">{{ row?.thing ?? row?.party }}</span>

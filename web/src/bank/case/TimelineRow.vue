@@ -119,7 +119,9 @@ const label = computed(() => {
           </template>
           <span v-if="row.by" class="note">{{ row.by }}</span>
           <span v-if="row.uncounted" class="note">{{ row.uncounted }}</span>
-          <span v-if="row.amount" class="num" :class="{ recovered: isRecovered }">{{ formatYuan(row.amount) }}</span>
+          <span v-if="row.amount" class="num" :class="{ recovered: isRecovered }">{{
+            formatYuan(row.amount)
+          }}</span>
         </p>
         <MenuButton
           v-if="row.acts.length"
