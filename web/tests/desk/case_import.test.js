@@ -79,7 +79,7 @@ test('a ledger with its own words is assigned, previewed, approved and imported'
 
   await officer.goto(`${BANK}/suits?stage=undated`)
   await officer.getByRole('row', { name: '民初501号' }).locator('td.name a').click()
-  await sees(officer, '生效日不详')
+  await sees(eventRow(officer, '判决或调解书生效'), '日期不详')
   await checkPage(officer, 'import-undated')
   assert.doesNotMatch(await officer.locator('main').textContent(), /NaN|undefined/)
 })
