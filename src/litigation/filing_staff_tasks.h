@@ -37,14 +37,14 @@
     X(22, CHANGED, "changed", STAYS, "记录有变更，法院所收仍为原内容：请补正、变更请求或撤诉")     \
     X(23, DISMISSED, "dismissed", STAYS, "裁定驳回起诉：请决定上诉，或修改后重新起诉")             \
     X(24, GATEWAY, "gateway", PASSES, "请求超过网关上限 (413)，无需改材料：请运维人员调高上限")    \
-    X(25, PARTY_PAPER, "party_paper", STAYS, "法院转来被告的材料：请在“案件进展”中查阅")           \
+    X(25, PARTY_PAPER, "party_paper", STAYS, "法院转来被告的材料：请在“案件动态”中查阅")           \
     X(26, RESPONSE_DUE, "response_due", STAYS,                                                     \
-      "被告的证据或管辖权异议待回应：请在“案件进展”中起草意见")                                    \
+      "被告的证据或管辖权异议待回应：请在“案件动态”中起草意见")                                    \
     X(27, SETTLEMENT_DECLINED, "settlement_declined", STAYS,                                       \
       "被告不同意调解方案：请重新协商后再次申请，或继续诉讼")                                      \
     X(28, ABSENT, "absent", STAYS, "法院登记本行未到庭，可能按撤诉处理：请立即书面说明理由")       \
     X(29, TRANSFER, "transfer", STAYS,                                                             \
-      "法院裁定移送管辖，原定开庭不再进行：请在“案件进展”中查阅裁定，在“期限”中核对上诉期")
+      "法院裁定移送管辖，原定开庭不再进行：请在“案件动态”中查阅裁定，并核对上诉期")
 enum filing_staff_task {
     FILING_TASK_NONE,
 #define FILING_TASK_ENUM(number, constant, name, life, sentence) FILING_TASK_##constant = number,

@@ -178,7 +178,7 @@ enum gz_err translate_bank_values_to_suit_terms(const struct suit_term_translati
             json_array_append_new(
                 untranslated,
                 json_pack("[s, O, s]", from, text,
-                          "请在“当事人”中手工填写；如需今后自动采用，请运维人员添加对照"));
+                          "请在“当事人和担保”中手工填写；如需今后自动采用，请运维人员添加对照"));
         if (written.n == 0) continue;
         TRY(json_put(values, name, json_stringn((const char *)written.p, written.n)));
     }
@@ -230,7 +230,7 @@ enum gz_err suit_normalise_postal_address(const struct suit_term_translations *t
         }
     if (!is_whole && !is_completed)
         *missing_part_advice =
-            "地址未从省份写起：请核实后在“当事人”中更正；如需今后自动补全，请运维人员添加";
+            "地址未从省份写起：请核实后在“当事人和担保”中更正；如需今后自动补全，请运维人员添加";
     else if (!contains_any_of(yaml_get(t->address_rules, "门牌"), address))
         *missing_part_advice = "地址未具体到门牌号：请核实后补全";
     return buf_add(out, address);

@@ -275,7 +275,7 @@ enum gz_err ocr_file_into_collected_data(const struct ocr_context_for_loan_docum
     const struct single_document_ocr_context s = {
         r->output, json_member_str(file, "system"), place,
         is_new ? "本项图像识别结果存疑：请在“识别待确认”中对照图片核对"
-               : "本项图像识别结果存疑：请对照影像核实，再在“当事人”中填写",
+               : "本项图像识别结果存疑：请对照影像核实，再在“当事人和担保”中填写",
         is_new};
     if (!is_document_needed_for_suit(r->output->pages, file, is_pdf) ||
         !ensure_ocr_engine_open(reader))

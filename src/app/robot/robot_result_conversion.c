@@ -83,7 +83,7 @@ static enum gz_err report_unusable_addresses(const struct values_read_from_pages
         TRY(report_unconvertible_page_value(
             c, card, "详细地址", text,
             "该客户无可用地址：地址已失效，或其类型、状态无对应关系。"
-            "请在“当事人”中手工填写，或请运维人员补入 suit-terms.yaml"));
+            "请在“当事人和担保”中手工填写，或请运维人员补入 suit-terms.yaml"));
     }
     return GZ_OK;
 }
@@ -204,7 +204,7 @@ static enum gz_err report_values_robot_could_not_read(
         const json_t *text = json_object_get(one, "text");
         TRY(report_value_robot_could_not_parse(
             c, system, one, text == NULL ? nothing : text,
-            "请在“当事人”中手工填写；如需今后自动采用，请运维人员补入词典"));
+            "请在“当事人和担保”中手工填写；如需今后自动采用，请运维人员补入词典"));
     }
     JSON_EACH(one, json_object_get(result, "lacking")) {
         DEFER(buf_fini) struct buf advice = {0};

@@ -72,7 +72,7 @@ test('the course comes first, with who was served and who was not', async () => 
   await yu.setViewportSize({ width: 1440, height: 900 })
   await checkAllActionsPlaced(yu, one.reference)
   await press(yu, '更正地址')
-  await yu.getByText('以下为下一版本的内容').waitFor()
+  await yu.getByText('以下内容含起诉后的更正').waitFor()
   assert.equal(await yu.getByRole('link', { name: '告知法院' }).count(), 1)
 })
 

@@ -147,7 +147,7 @@ test('a suit that came back is brought again, at the counter', async () => {
   await goTo(yu, `/suits/${reference}`)
   await yu.getByText('法院审查中').waitFor()
   await enterEvent(yu, '裁定不予受理', { 收到裁定日: day(0), 证明材料: SCAN })
-  await days(yu).getByText('按较早的日期办理').waitFor()
+  await days(yu).getByText('按较早的办理').waitFor()
   await yu.getByText('法院审查中').waitFor({ state: 'detached' })
   const listed = async (list) => JSON.stringify(await must('yu', list))
   await until(async () => (await listed('filings')).includes('"裁定不予受理"'), 'the board')

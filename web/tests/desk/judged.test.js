@@ -266,7 +266,7 @@ test('what the court transfers counts once, and the last yuan ends all reminders
   await submit(desk(yu), { 到账日: day(2), 金额: '30000' })
   await repay(1, '30000.00')
   await show()
-  await money.getByText('视为同一笔款项').waitFor()
+  await money.getByText('按同一笔款项计算').waitFor()
   await recovered('30,000.00')
   await checkPage(yu, 'judged-enforcement')
   await narrow(yu, 'judged-enforcement')

@@ -375,7 +375,7 @@ test('what robots read and no table knows is entered by hand', async () => {
   await inCustomers({ 工作单位: '晓蓝商行', 民族: '99' })(loan)
   await goTo(yu, `/suits/${loan.id}?view=collected`)
   await yu.getByText('请运维人员添加对照').first().waitFor()
-  await press(yu, '在“当事人”中手工填写')
+  await press(yu, '在“当事人和担保”中手工填写')
   await yu.getByText('民族', { exact: true }).waitFor()
 })
 

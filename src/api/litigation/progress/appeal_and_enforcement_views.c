@@ -82,7 +82,7 @@ static void add_appeal_decision_prompt(const struct post_judgment_context *o,
             stage, less > 0 ? sentence_with_yuan_json("判决金额比请求少 ", less, "。")
                             : json_string("判决未支持全部请求。"));
     if (!is_waiting)
-        post_judgment_stage_add_text(stage, json_string("决定不上诉的也请登记，以停止每日提醒。"));
+        post_judgment_stage_add_text(stage, json_string("决定不上诉的，请点击“不上诉”。"));
     offer_deadline_waiver_action(o, row, stage);
     add_link_to_draft_a_motion(o, "appeal", (struct ui_action_button){.name = "上诉"}, stage);
 }
@@ -305,7 +305,7 @@ void post_judgment_fill_enforcement_stage(const struct post_judgment_context *o,
     if (debt->calculated.is_sold) {
         post_judgment_stage_set_status(stage, "wait", "债权已转让", NULL);
         post_judgment_stage_add_text(stage,
-                                     json_string("应由受让人申请执行，或申请变更为申请执行人。"));
+                                     json_string("申请执行由受让人办理；已在执行的，由其申请变更申请执行人。"));
         return;
     }
     if (is_running)

@@ -40,7 +40,7 @@ static void add_stop_item(const struct post_judgment_context *o, const struct de
     json_t *says =
         debt_stop_is_imported_agreement(stop)
             ? json_string(
-                  "执行和解的条款未登记：请在“登记进展”中以“执行措施”登记和解日期，再登记条款")
+                  "执行和解的条款未登记：请在“登记进展”中选择“执行措施”，登记和解后再填条款")
             : json_sprintf("%s%s%s", debt_stop_wordings[stop->cause].label,
                            stop->detail[0] == 0 ? "" : "：", stop->detail);
     json_array_append_new(items,

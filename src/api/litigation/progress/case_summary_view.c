@@ -61,7 +61,7 @@ static json_t *list_doubts(const struct loan_history *h, const struct suit_in_hi
     if (d->basis == DEBT_JUDGMENT && !d->is_in_force && !d->is_enforced_with_shortfall)
         add_field(doubts, "判决", why_not_in_force(h, suit));
     if (h->plan.standing.state == INSTALMENT_PLAN_RUNNING)
-        add_field(doubts, "和解履行中", "违约后应还");
+        add_field(doubts, "和解履行中", "以上为违约后应还");
     if (d->has_unreliable_records) add_field(doubts, "贷款记录", "待核对");
     if (d->is_sold && !d->is_all_sold) add_field(doubts, "部分借据", "已转让");
     return doubts;

@@ -154,7 +154,7 @@ static enum gz_err summarise_entry(const struct loan_history *h, const struct ma
     struct bytes rest = bytes_str(entry->form->field_list);
     /* An import only presumes that an undated decision has taken effect. */
     if (entry->kind == EVENT_EFFECTIVE && entry->on.year == 0)
-        TRY(buf_add_str(out, "尚未生效的请撤销"));
+        TRY(buf_add_str(out, "如尚未生效，请撤销本条"));
     for (struct manual_form_field_spec at; manual_entry_form_next_field(&rest, &at);) {
         const char *key = at.definition->key;
         if (is_listed("on code suit court parties notes things kind served_by", key)) continue;
@@ -294,7 +294,7 @@ static void add_receipt_row(struct timeline *t, const struct suit_recovered_paym
 static void add_stated_cash_row(struct timeline *t, struct date on, const char *what,
                                 int64_t cash_fen)
 {
-    const char *says = cash_fen > 0 ? "未逐笔列出" : "各笔合计多于台账的累计收回，请核对";
+    const char *says = cash_fen > 0 ? "未逐笔列出" : "所列回款合计多于台账的累计收回，请核对是否重复登记";
     add_row(t, (struct timeline_row){
                    PART_MONEY, on,
                    .shown = JSON_OBJECT_OF(PUT("key", json_sprintf("cash-%zu", t->rows.n)),

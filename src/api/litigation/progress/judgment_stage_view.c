@@ -463,7 +463,7 @@ static json_t *why_judgment_form_not_prefilled(const struct judgment_debt_summar
     if (debt->operative_part != NULL)
         return json_string("法院已撤销此前发来的判项：请对照文书核对，并通过“更正登记”重新确认。");
     if (debt->suit->is_entered)
-        return json_string("请对照文书登记，以计算对方当前欠款。历年回款不全的，可直接核定余额。");
+        return json_string("请对照文书登记，以计算对方当前欠款。历年回款记录不全的，可改用“核定余额”。");
     return json_string("判项尚未登记。请对照文书登记，以计算对方当前欠款。");
 }
 
@@ -502,7 +502,7 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
     if (is_uncompared_judgment(debt) &&
         uncompared_award_lacks_service(&debt->claim, debt->operative_part))
         post_judgment_stage_add_text(
-            stage, json_string("起诉状副本的送达日不详，无法核对罚息的起算日：请登记送达。"));
+            stage, json_string("起诉状副本的送达日不详，无法核对罚息的起算日：请登记“起诉状送达被告”。"));
     if (lacks_days)
         post_judgment_stage_add_text(
             stage, json_sprintf("履行期限不详：%s",

@@ -131,7 +131,7 @@ static json_t *prompt_for_approaching_deadline_json(const struct next_decision_c
     const int place = (int)(row - x->action_context->loan->rows.all);
     if (row->code == LAST_DAY_APPEAL)
         return json_pack("{s:o, s:s, s:i}", "title", appeal_prompt_title(x), "says",
-                         "决定不上诉的也请登记，以停止每日提醒。", "row", place);
+                         "决定不上诉的，请点击“不上诉”。", "row", place);
     if (row->fee_sent[0] != 0)
         return json_pack("{s:s, s:s++, s:i}", "title", row->wording->label, "says", row->fee_sent,
                          "。", row->is_paid ? FEE_SENT_ADVICE : "请缴纳其余部分", "row", place);

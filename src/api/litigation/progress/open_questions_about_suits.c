@@ -88,8 +88,8 @@ static void add_questions_about_incomplete_docket(struct suit_question_builder *
     if (x->suit->course.unread > 0 &&
         suit_event_ending_without_judgment(x->loan->history, reference) == NULL)
         add_question_to_staff_about_suit(
-            x, "请核对流程记录",
-            "法院推送的流程记录中有无法识别的节点，可能遗漏期限。请对照法院文书补录。",
+            x, "请补登案件进展",
+            "法院发来的部分进展无法识别，可能遗漏期限。请对照法院文书登记。",
             "served proof_due hearing decision_served");
 }
 
@@ -97,7 +97,7 @@ static void add_questions_on_unserved_defendants(struct suit_question_builder *x
 {
     const char *remedy =
         x->suit->course.unserved_on.year != 0
-            ? "。已查明新地址的，请先更正，再以变更申请告知法院；无法查明的，请申请公告送达。"
+            ? "。已查明新地址的，请先更正地址，再起草申请书告知法院；无法查明的，请申请公告送达。"
             : "。此后已提交变更申请；其中未载明新地址的，仍须告知法院。";
     POOL_EACH(unserved, x->suit->course.unserved) {
         const char *message =

@@ -142,7 +142,7 @@ static enum gz_err enter_transfer(const struct receipt_entry_context *c, struct 
     TRY(enter_received_enforcement_money(x));
     if (equal.has_reported)
         TRY(buf_add_str(x->why, "到账日前后另有等额还款，两者按同一笔计算："
-                                "不是同一笔的，请点击“标记为不同款项”。"));
+                                "不是同一笔的，请展开该笔回款，点击“标记为不同款项”。"));
     if (!bytes_equal_c_string(answer, OTHER_MONEY)) return GZ_OK;
     JSON_EACH(record, typed) TRY(equal_repayment_set_apart(*x, json_string_value(record)));
     return GZ_OK;

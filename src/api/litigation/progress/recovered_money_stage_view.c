@@ -81,7 +81,7 @@ static void list_repayments_duplicating_court_payout(const struct post_judgment_
                                                .says = "该笔还款为另行支付：两笔均从欠款中扣除。"};
         post_judgment_add_action_button(o, actions, apart, NULL);
         json_t *item =
-            payment_item_json(share, json_string("核心系统报送的还款，视为同一笔款项"), actions);
+            payment_item_json(share, json_string("另有该笔还款记录，按同一笔款项计算"), actions);
         json_object_set_new(item, "is_counted_above", json_true());
         json_array_append_new(items, item);
     }
@@ -152,7 +152,7 @@ static void add_received_payment_items(const struct post_judgment_context *o, js
             json_sprintf("%s%s%s%s%s%s", m->payer, m->payer[0] == 0 ? "" : "，", m->channel,
                          seized == NULL ? "" : json_string_value(seized),
                          !is_deducted                        ? ""
-                         : debt->operative_part->is_stand_in ? "（核定基准日及此前）"
+                         : debt->operative_part->is_stand_in ? "（不再从余额中扣除）"
                                                              : "（文书已扣除）",
                          share == NULL ? "" : json_string_value(share));
         if (m->is_staff_entered_transfer && m->other_contract == NULL)

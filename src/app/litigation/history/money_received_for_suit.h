@@ -8,7 +8,7 @@
 #define PAID_IN_KIND     "以物抵债"
 #define COSTS_FROM_PAYER "对方直接付的费用"
 
-#define SAME_MONEY_ADVICE "请对照凭证，在“回款”中选择是否为同一笔"
+#define SAME_MONEY_ADVICE "请对照凭证，在该笔回款下选择是否为同一笔"
 
 /* One sum that the bank has received: a repayment from its books, or a transfer that staff have
  * entered by hand. Amounts are in fen, and an absent text is "". */

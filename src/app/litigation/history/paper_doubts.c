@@ -13,7 +13,7 @@
 #include "host/json_ref.h"
 #include "litigation/suit_field_schema.h"
 
-#define CORRECTION_ADVICE "请对照文书更正登记；登记无误的，由复核人确认。"
+#define CORRECTION_ADVICE "请对照文书更正判项；登记无误的，由复核人确认。"
 /* Begins the source of a stop for an appeal's paper that does not uphold the judgment. */
 #define SOURCE_APPEAL "appeal/"
 

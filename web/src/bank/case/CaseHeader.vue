@@ -205,7 +205,7 @@ const finishReassignment = async (says: string) => {
         class="link note"
         @click="open(transfer)"
       >
-        更多选项：以物抵债、费用、抵充顺序、凭证
+        更多选项：以物抵债、费用、凭证等
       </button>
     </ActionForm>
     <p v-else-if="wanted?.why && !wanted.action" class="panel urgent" role="alert">

@@ -75,7 +75,9 @@ const run: ActionHandler = (action, values, files) =>
   <section class="others" aria-label="期限">
     <div v-if="end" class="part">
       <p>
-        <b>{{ end.title }}</b>&emsp;<span class="soft">期限已重新计算，按较早的日期办理。</span>
+        <b>{{ end.title }}</b>&emsp;<span class="soft"
+          >期限已重新计算；列有两个日期的，按较早的办理。</span
+        >
       </p>
       <SueAgainButton v-if="maySueAgain" :page="theCase.page" />
     </div>

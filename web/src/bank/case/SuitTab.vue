@@ -79,7 +79,7 @@ const save: SuitEditHandler = async (action, values, files) => {
       says="请先处理上方所列的问题。"
     />
     <div v-else-if="isAtCourt" class="tell">
-      <p class="note">以下为下一版本的内容。{{ staysAtCourt }}</p>
+      <p class="note">以下内容含起诉后的更正。{{ staysAtCourt }}</p>
       <ActionButtons :acts="informCourtLinks" small place="tab" />
     </div>
     <EditableFactList

@@ -36,7 +36,7 @@ const tableHeadersInScriptOrder = (table: ApiSchemas['RobotReading']) => {
       </template>
     </dl>
     <p class="note">
-      这些值按原样保留，不会自动写入起诉材料。如需使用，请在案件的“当事人”中手工填写；名称或代码有变的，请运维人员补充词典。
+      这些值按原样保留，不会自动写入起诉材料。如需使用，请在案件的“当事人和担保”中手工填写；名称或代码有变的，请运维人员补充词典。
     </p>
   </section>
   <section v-for="(reading, i) in readings" :key="i" class="panel">

@@ -75,7 +75,7 @@ const SHOWN = 3
         <StatusBadge tone="bad" plain>无可用机器人</StatusBadge>
         <div>
           <h3>排队中的任务无机器人领取</h3>
-          <p>请运维人员启动机器人。急需的内容可在案件的“当事人”中手工填写。</p>
+          <p>请运维人员启动机器人。急需的内容可在案件的“当事人和担保”中手工填写。</p>
         </div>
       </li>
       <li v-for="group in stopped" :key="group.key">

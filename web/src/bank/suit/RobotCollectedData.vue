@@ -81,7 +81,7 @@ const requestRobotCollection = async () => {
         采集结果已存证，编号
         <span class="num" translate="no">{{ data.record }}</span> 。如有错误，请<RouterLink
           :to="{ query: { view: 'parties' } }"
-          >在“当事人”中更正</RouterLink
+          >在“当事人和担保”中更正</RouterLink
         >。
       </p>
     </section>
@@ -127,7 +127,7 @@ const requestRobotCollection = async () => {
     <section v-if="data.unknown.length" class="panel">
       <h2 class="who">{{ data.unknown.length }} 项未读取到或无法转换为标准格式，未予采用</h2>
       <p class="foot">
-        <RouterLink :to="{ query: { view: 'parties' } }">在“当事人”中手工填写</RouterLink>
+        <RouterLink :to="{ query: { view: 'parties' } }">在“当事人和担保”中手工填写</RouterLink>
       </p>
       <table>
         <tbody>
