@@ -294,12 +294,15 @@ static void add_receipt_row(struct timeline *t, const struct suit_recovered_paym
 static void add_stated_cash_row(struct timeline *t, struct date on, const char *what,
                                 int64_t cash_fen)
 {
+    char        digits[MONEY_TEXT_SIZE];
+    json_t     *amount = json_sprintf("%s%s", cash_fen < 0 ? "-" : "",
+                                      money_encode(money_of_fen(llabs(cash_fen)), digits));
     const char *says = cash_fen > 0 ? "未逐笔列出" : "所列回款合计多于台账的累计收回，请核对是否重复登记";
     add_row(t, (struct timeline_row){
                    PART_MONEY, on,
                    .shown = JSON_OBJECT_OF(PUT("key", json_sprintf("cash-%zu", t->rows.n)),
                                            PUT("what", what), PUT("says", says),
-                                           PUT("amount", money_of_fen(cash_fen)))});
+                                           PUT("amount", amount))});
 }
 
 /* The rows add up to the suit's total. The stated total includes the ledger's rises, and its rest
