@@ -11,8 +11,8 @@ static const struct {
                            "仍需起诉的，请用 guzheng case draft --decide 说明理由，再由另一人复核"},
     [ADVICE_FILE_ON_WEBSITE] = {"本案在法院网站上办理：请在“诉讼案件”中展开本案后提交",
                                 "本案在法院网站上办理：请用 guzheng case file --site"},
-    [ADVICE_CORRECT_FOR_WEBSITE] = {"被告在“当事人和担保”中更正，代理人在“设置”中修改，复核后再提交",
-                                    "请补齐、复核后再提交"},
+    [ADVICE_CORRECT_FOR_WEBSITE] =
+        {"被告在“当事人和担保”中更正，代理人在“设置”中修改，复核后再提交", "请补齐、复核后再提交"},
     [ADVICE_ATTACH_WITHDRAWAL] = {"请选择已签章的撤诉申请书 (PDF)",
                                   "请用 --request 附上签章的撤诉申请书 (PDF)"},
     [ADVICE_WITHDRAW_IN_PERSON] =

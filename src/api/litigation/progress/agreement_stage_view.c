@@ -30,7 +30,8 @@ void post_judgment_fill_agreement_stage(const struct post_judgment_context *o,
 {
     static const struct ui_action_button enter = {
         "agreement", .name = "登记和解条款",
-        .says = "和解当日起的回款和抵债金额均计入各期。分期以外另有付款或抵债的，请各作为一期填写。",
+        .says =
+            "和解当日起的回款和抵债金额均计入各期。分期以外另有付款或抵债的，请各作为一期填写。",
         .is_primary = true};
     const struct enforcement_agreement a =
         enforcement_agreement_of(o->suit.history, o->suit.debt->suit);

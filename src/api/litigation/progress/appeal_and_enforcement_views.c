@@ -304,8 +304,8 @@ void post_judgment_fill_enforcement_stage(const struct post_judgment_context *o,
     if (step == NULL && judgment_is_neither_final_nor_recorded(o)) return;
     if (debt->calculated.is_sold) {
         post_judgment_stage_set_status(stage, "wait", "债权已转让", NULL);
-        post_judgment_stage_add_text(stage,
-                                     json_string("申请执行由受让人办理；已在执行的，由其申请变更申请执行人。"));
+        post_judgment_stage_add_text(
+            stage, json_string("申请执行由受让人办理；已在执行的，由其申请变更申请执行人。"));
         return;
     }
     if (is_running)

@@ -34,7 +34,8 @@ static const struct discrepancy_question_wording {
           .says = "欠款、期限和客户所见内容均改按本行的登记计算。请同时联系法院更正。",
           .fields = paper_fields}},
     [CHECK_DOMICILE] = {"请核对被告的住所",
-                        .advice = "期限已按法院的登记计算。本行登记有误的，请撤销；否则请联系法院更正。"},
+                        .advice =
+                            "期限已按法院的登记计算。本行登记有误的，请撤销；否则请联系法院更正。"},
     [CHECK_MONEY_AWAITED] =
         {DETAIL_AWAITING_MONEY_WORDS,
          "请向法院领款，到账后登记回款；确实不会到账的，由复核人确认差额。",

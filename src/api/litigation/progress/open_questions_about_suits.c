@@ -88,8 +88,7 @@ static void add_questions_about_incomplete_docket(struct suit_question_builder *
     if (x->suit->course.unread > 0 &&
         suit_event_ending_without_judgment(x->loan->history, reference) == NULL)
         add_question_to_staff_about_suit(
-            x, "请补登案件进展",
-            "法院发来的部分进展无法识别，可能遗漏期限。请对照法院文书登记。",
+            x, "请补登案件进展", "法院发来的部分进展无法识别，可能遗漏期限。请对照法院文书登记。",
             "served proof_due hearing decision_served");
 }
 

@@ -67,7 +67,8 @@ static enum gz_err build_amendment_data(struct motion_builder *d, const struct r
     if (json_equal(suit, bare)) newest = json_incref(line);
     else if (e == GZ_OK) e = suit_to_court_filing_json(suit, &newest);
     if (e == GZ_MALFORMED)
-        return refuse(d->why, GZ_CONFLICT, "案件信息不全，无法生成诉讼请求：请先在“当事人和担保”中补填");
+        return refuse(d->why, GZ_CONFLICT,
+                      "案件信息不全，无法生成诉讼请求：请先在“当事人和担保”中补填");
     TRY(e);
     json_t *elements = json_object_get(line, "elements");
     json_object_set(elements, "claims_text", json_path_get(newest, "elements/claims_text"));

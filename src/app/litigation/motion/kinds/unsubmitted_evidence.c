@@ -227,7 +227,8 @@ static enum gz_err add_evidence_list_document(struct motion_builder *d, const js
     TRY(suit_evidence_store_items(listed, items));
     const enum gz_err e = motion_document_from_suit(listed, PAPER_EVIDENCE, &list);
     if (e == GZ_MALFORMED)
-        return refuse(d->why, GZ_CONFLICT, "案件信息不全，无法生成证据清单：请先在“当事人和担保”中补填");
+        return refuse(d->why, GZ_CONFLICT,
+                      "案件信息不全，无法生成证据清单：请先在“当事人和担保”中补填");
     TRY(e);
     TRY(motion_fill_template(d, "forms/motion-evidence", json_pack("{s:O*}", "reasons", remarks),
                              &head));
