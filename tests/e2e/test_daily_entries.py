@@ -100,9 +100,15 @@ def check_doubled_receipts(bank):
         said = receive(bank, suit, payer, "5000", on="2026-12-11", voucher_no="HX7")
         check(f"{payer} pays no number and sum again on another day",
               said[0] == 409 and owed(bank, suit) == "98000.00", (said, owed(bank, suit)))
-    bank.officer.must_send(f"loans/{bank.officer.must_send(f'suits/{direct}')['id']}/events", {
+    loan = f"loans/{bank.officer.must_send(f'suits/{direct}')['id']}"
+    bank.officer.must_send(f"{loan}/events", {
         "act": "add", "what": "loan.repayment", "note_no": "AJ-63", "split": "按合同顺序",
-        "occurred_at": "2026-12-10", "total": "5000", "channel": "手机银行"})
+        "occurred_at": "2026-12-10", "total": "5000"})
+    [paid] = [one["id"] for one in bank.officer.must_send(f"{loan}/records")["records"]
+              if one["kind"] == "loan.repayment"]
+    bank.officer.must_send(f"{loan}/events", {
+        "act": "correct", "record": paid, "field": "channel", "value": "手机银行",
+        "reason": "对照凭证"})
     said = receive(bank, direct, "法院划转", "5000", on="2026-12-12")
     check("nobody is asked about money that came by phone, which never counts as the court's",
           said[0] == 200 and owed(bank, direct) == "93000.00", (said, owed(bank, direct)))
