@@ -317,6 +317,9 @@ static bool is_uncompared_judgment(const struct judgment_debt_summary *debt)
 static bool is_granted_in_full(const struct judgment_debt_summary *debt)
 {
     if (is_uncompared_judgment(debt)) return false;
+    /* Only the court's data say whether a claim in the officer's own words was dismissed. */
+    if (debt->claim.has_own_claims && court_operative_part_if_ready(debt->suit) == NULL)
+        return false;
     return debt->decision_kind != DECIDED_BY_SETTLEMENT && !debt->is_less_than_claimed &&
            !debt->claim.has_unread_amendment && !debt->claim.lacks_complaint;
 }
@@ -463,7 +466,8 @@ static json_t *why_judgment_form_not_prefilled(const struct judgment_debt_summar
     if (debt->operative_part != NULL)
         return json_string("法院已撤销此前发来的判项：请对照文书核对，并通过“更正登记”重新确认。");
     if (debt->suit->is_entered)
-        return json_string("请对照文书登记，以计算对方当前欠款。历年回款记录不全的，可改用“核定余额”。");
+        return json_string(
+            "请对照文书登记，以计算对方当前欠款。历年回款记录不全的，可改用“核定余额”。");
     return json_string("判项尚未登记。请对照文书登记，以计算对方当前欠款。");
 }
 
@@ -502,7 +506,8 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
     if (is_uncompared_judgment(debt) &&
         uncompared_award_lacks_service(&debt->claim, debt->operative_part))
         post_judgment_stage_add_text(
-            stage, json_string("起诉状副本的送达日不详，无法核对罚息的起算日：请登记“起诉状送达被告”。"));
+            stage,
+            json_string("起诉状副本的送达日不详，无法核对罚息的起算日：请登记“起诉状送达被告”。"));
     if (lacks_days)
         post_judgment_stage_add_text(
             stage, json_sprintf("履行期限不详：%s",

@@ -213,6 +213,21 @@ static void an_amendment_of_unknown_sums_is_not_granted(void **state)
     NEVER_SAYS("全部支持", assert_true(says(&d, "判项已登记")));
 }
 
+/* The form has no field for such a claim, or for its dismissal. */
+static void a_claim_in_the_officers_words_is_not_granted_by_equal_sums(void **state)
+{
+    DEFER(json_unref) json_t *suit = json_sprintf("{'own_claims':['解除合同'],%s", &SUIT[1]);
+    DEFER(judged_desk_fini)
+    struct judged_desk d = {.sued = draft_suit_saying(state, json_string_value(suit)),
+                            .officer = {.name = "yu", .branch = "一支行", .role = ROLE_OFFICER},
+                            .today = "2025-05-10",
+                            .settings = json_object()};
+    add_filing(&d.sued, "S", "{'subject':['JJ-1']," BOTH "}", DOCKET(SERVED));
+    await_trusted_clock(&d);
+    take_step(&d, enter_judgment, "{}");
+    NEVER_SAYS("全部支持", assert_true(says(&d, "判项已登记")));
+}
+
 static void time_alone_ends_no_stage(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-09-10", DOCKET(SERVED));
@@ -237,6 +252,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(interest_by_a_longer_year_is_less),
         INSTALLED_TEST(a_defendant_whom_the_entry_lacks_is_not_held_liable),
         INSTALLED_TEST(an_amendment_of_unknown_sums_is_not_granted),
+        INSTALLED_TEST(a_claim_in_the_officers_words_is_not_granted_by_equal_sums),
         INSTALLED_TEST(an_early_effect_is_in_doubt_with_and_without_a_part),
         INSTALLED_TEST(time_alone_ends_no_stage),
         INSTALLED_TEST(a_judgment_goes_through_an_appeal_to_its_enforcement),
