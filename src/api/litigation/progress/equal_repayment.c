@@ -16,6 +16,8 @@ static const struct suit_in_history *suit_of(const struct receipt_entry_context 
 
 static bool is_set_apart(const struct suit_in_history *suit, const char *record)
 {
+    POOL_EACH(m, suit->received_payments)
+        if (strcmp(m->record, record) == 0 && m->not_duplicate_record[0] != 0) return true;
     POOL_EACH(e, suit->entries)
         if (judgment_entry_is_in_force(e, ENTRY_IS_NOT_DUPLICATE) && e->transfer_record[0] == 0 &&
             strcmp(e->related_record, record) == 0)

@@ -6,6 +6,7 @@
 #include "api/litigation/record_edit_actions.h"
 #include "api/ui_action_button.h"
 #include "app/form/input_form.h"
+#include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/suit_progress.h"
@@ -110,18 +111,44 @@ static enum gz_err decode_receipt(const struct form *form, struct receipt *out)
     return date_decode(answer_to(form, "on"), &out->paid.day);
 }
 
+struct known_money {
+    struct date on;
+    int64_t     fen;
+    const char *number, *way;
+};
+typedef bool (*money_test)(struct known_money known, const struct receipt *r);
+
+static bool is_among_receipts(struct suit_recovered_payments list, money_test is_same,
+                              const struct receipt *r)
+{
+    POOL_EACH(m, list)
+        if (is_same(
+                (struct known_money){m->on, payment_breakdown_total(m->parts), m->number, m->way},
+                r))
+            return true;
+    return false;
+}
+
+/* A suit's receipts lack the repayments that its imported balance allows for. */
+static bool is_known_money(const struct receipt_entry_context *c, money_test is_same,
+                           const struct receipt *r)
+{
+    const struct loan_history    *h = c->loan->history;
+    const struct suit_in_history *suit = loan_history_suit_by_reference(h, c->reference);
+    POOL_EACH(m, suit->received_payments)
+        if (is_same((struct known_money){m->on, m->amount, m->transaction_no, m->channel}, r))
+            return true;
+    return is_among_receipts(suit->receipts, is_same, r) ||
+           is_among_receipts(h->unsued_receipts, is_same, r);
+}
+
 /* A core system may use a number again on another day, but hardly for the same sum. */
-static bool repeats_number_and_sum(const struct suit_in_history *suit, const struct receipt *r)
+static bool repeats_number_and_sum(struct known_money known, const struct receipt *r)
 {
     const bool is_transfer = bytes_equal_c_string(r->payer, BY_COURT);
-    POOL_EACH(known, suit->receipts) {
-        const bool is_of_same_way = (strcmp(known->way, MONEY_FROM_COURT) == 0) == is_transfer;
-        if (is_of_same_way && r->voucher_no.n > 0 &&
-            id_numbers_match(r->voucher_no, bytes_str(known->number)) &&
-            payment_breakdown_total(known->parts) == r->paid.amount_fen)
-            return true;
-    }
-    return false;
+    return (strcmp(known.way, MONEY_FROM_COURT) == 0) == is_transfer && r->voucher_no.n > 0 &&
+           id_numbers_match(r->voucher_no, bytes_str(known.number)) &&
+           known.fen == r->paid.amount_fen;
 }
 
 static enum gz_err enter_transfer(const struct receipt_entry_context *c, struct form *form,
@@ -157,14 +184,10 @@ static bool has_number_of_transfer(const struct suit_in_history *suit, const str
     return false;
 }
 
-static bool is_already_received(const struct suit_in_history *suit, const struct receipt *r)
+static bool repeats_day_and_sum(struct known_money known, const struct receipt *r)
 {
-    POOL_EACH(known, suit->receipts)
-        if (date_to_days(known->on) == date_to_days(r->paid.day) &&
-            payment_breakdown_total(known->parts) == r->paid.amount_fen &&
-            (r->voucher_no.n == 0 || bytes_equal_c_string(r->voucher_no, known->number)))
-            return true;
-    return false;
+    return date_to_days(known.on) == date_to_days(r->paid.day) && known.fen == r->paid.amount_fen &&
+           (r->voucher_no.n == 0 || bytes_equal_c_string(r->voucher_no, known.number));
 }
 
 /* A repayment that names nobody is the borrower's. Only a number tells namesakes apart. */
@@ -211,7 +234,7 @@ static enum gz_err enter_repayment(const struct receipt_entry_context *c, struct
     if (r.paid.note.n == 0) return refuse(x->why, GZ_MALFORMED, "“借据编号”未选择");
     if (date_to_days(r.paid.day) < days_since_1970_or_zero(find_filing(c)->on))
         return refuse(x->why, GZ_MALFORMED, "“到账日”早于起诉日：起诉前的还款请在贷款页面补录");
-    if (is_already_received(suit, &r))
+    if (is_known_money(c, repeats_day_and_sum, &r))
         return refuse(x->why, GZ_CONFLICT,
                       "该日已有一笔相同的回款：确为另一笔的，请填写其核心交易流水号");
     if (has_number_of_transfer(suit, &r))
@@ -228,10 +251,14 @@ static enum gz_err describe_entry(const struct receipt_entry_context *c, const s
 {
     const struct optional_amount owed =
         debt_total_owed_on_day(c->loan->history, c->reference, c->loan->today);
+    const struct confirmed_balance *balance =
+        loan_history_suit_by_reference(c->loan->history, c->reference)->judged.balance;
     TRY(buf_add_str(says, "已登记回款 "));
     TRY(money_add_grouped(money_of_fen(r->paid.amount_fen), says));
     TRY(buf_add_str(says, " 元。"));
-    if (owed.is_known && r->paid.amount_fen > money_fen(owed.sum))
+    if (balance != NULL && date_to_days(r->paid.day) <= date_to_days(balance->entry->on))
+        TRY(buf_add_str(says, "到账日不晚于余额基准日，不再从余额中扣除：请核对余额。"));
+    else if (owed.is_known && r->paid.amount_fen > money_fen(owed.sum))
         TRY(buf_add_str(says, "金额多于欠款，请核对。"));
     return buf_add(says, warnings);
 }
@@ -248,7 +275,7 @@ enum gz_err receipt_entry_enter(const struct receipt_entry_context *c,
     define_form(&form, c);
     TRY(form_finish_and_report_errors(&form, x->why));
     TRY(decode_receipt(&form, &r));
-    if (repeats_number_and_sum(loan_history_suit_by_reference(c->loan->history, c->reference), &r))
+    if (is_known_money(c, repeats_number_and_sum, &r))
         return refuse(x->why, GZ_CONFLICT, "已登记流水号和金额都相同的回款：请核对流水号");
     TRY(bytes_equal_c_string(r.payer, BY_COURT) ? enter_transfer(c, &form, &r, x)
                                                 : enter_repayment(c, r, x));

@@ -7,6 +7,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "litigation/judged/duplicate_payment.h"
+#include "litigation/lenient_text_compare.h"
 
 void received_payment_list_insert(struct received_payment_list *list, struct received_payment m,
                                   struct memory_pool *pool)
@@ -62,6 +63,23 @@ int64_t fen_waived_on_suit_notes(const struct suit_repayment_filter *scope,
                : 0;
 }
 
+/* A typed repayment gives way to the record that the core system reports under its number. What
+ * staff have said of it is then said of that record. */
+static bool stands_for_record(const struct suit_repayment_filter *scope,
+                              const struct received_payment *m, const char *record)
+{
+    const struct loan_calc_result *a = scope->calculation;
+    if (strcmp(m->record, record) == 0) return true;
+    for (size_t i = 0; m->transaction_no[0] != 0 && i < a->entries_n; i++) {
+        const struct loan_entry *e = &a->entries[i];
+        if (e->use == LOAN_USE_DUPLICATE &&
+            bytes_equal_c_string(scope->facts->rows.records[e->record_index].id, record))
+            return id_numbers_match(loan_entry_text(e, LOAN_TRANSACTION_NO),
+                                    bytes_str(m->transaction_no));
+    }
+    return false;
+}
+
 struct received_payment received_payment_from_repayment(const struct suit_repayment_filter *scope,
                                                         const struct loan_entry            *e,
                                                         const struct suit_in_history       *suit,
@@ -82,7 +100,7 @@ struct received_payment received_payment_from_repayment(const struct suit_repaym
         .not_duplicate_record = ""};
     POOL_EACH(entry, suit->entries)
         if (judgment_entry_is_in_force(entry, ENTRY_IS_NOT_DUPLICATE) &&
-            entry->transfer_record[0] == 0 && strcmp(entry->related_record, m.record) == 0)
+            entry->transfer_record[0] == 0 && stands_for_record(scope, &m, entry->related_record))
             m.not_duplicate_record = entry->record;
     return m;
 }
