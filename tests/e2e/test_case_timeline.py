@@ -4,7 +4,8 @@ from datetime import date
 from decimal import Decimal
 
 from support.bank.ledger_bank import ENFORCED, PENDING, LedgerBank, case
-from support.consortium import Checks, Consortium
+from support.consortium import ROOT, Checks, Consortium
+from support.evidence_client import Api
 from support.year.simulation import set_simulated_date
 
 check = Checks()
@@ -40,6 +41,89 @@ def check_money(bank, suit):
           sum(amounts) == Decimal(page["totals"]["recovered_in_all"]), (amounts, page["totals"]))
 
 
+def receive(bank, suit, payer, on, **more):
+    return bank.officer.send(f"suits/{suit}/judged", {
+        "act": "receipt", "on": on, "amount": "500", "payer": payer} | more)
+
+
+def cash_rows(bank, suit):
+    return [(row["on"], row["amount"]) for row in timeline(bank, suit)["rows"]
+            if row["kind"] == "money"]
+
+
+def check_late_money(bank):
+    rows = [case(n, ENFORCED, 累计收回="1000") for n in (11, 12, 13)]
+    early, booked, explained = bank.import_cases(*rows)
+    said = receive(bank, early, "石青禾", "2026-10-15", voucher_no="HX1")
+    check("the officer is told that a balance allows for earlier money", "基准日" in str(said),
+          said)
+    again = [receive(bank, early, "石青禾", "2026-10-15")[0],
+             receive(bank, early, "石青禾", "2026-10-16", voucher_no="HX1")[0]]
+    check("and does not enter it twice", again == [409, 409], again)
+
+    receive(bank, booked, "石青禾", "2026-12-10", voucher_no="HX2")
+    receive(bank, booked, "法院划转", "2026-12-12")
+    status, _, answer = Api(bank.chain).post({
+        "event_number": "R12", "source": "demo", "kind": "loan.repayment", "matter": "AJ-12",
+        "fields": {"contract_no": "AJ-12", "note_no": "AJ-12", "occurred_on": "2026-12-10",
+                   "principal": "500.00", "interest": "0.00", "penalty": "0.00",
+                   "transaction_no": "HX2"}})
+    assert status < 300, answer
+    row = bank.listed(booked)
+    check("a debtor's payment stays apart from the court's once the core system reports it",
+          (row["recovered"], row["owed"].get("total")) == ("2000.00", "102000.00"), row)
+
+    receive(bank, explained, "石青禾", "2026-11-20")
+    bank.import_cases(rows[2] | {"余额基准日": "2026-11-30", "利息": "2500", "累计收回": "1500"})
+    check("the first total keeps its day if receipts explain the next one",
+          cash_rows(bank, explained) == [("2026-11-20", "500.00"), ("2026-10-31", "1000.00")],
+          cash_rows(bank, explained))
+    bank.officer.must_send(f"suits/{explained}/memos", {
+        "act": "totals", "recovered": "4000", "recovered_until": "2026-12-15"})
+    check("but not after an officer has raised it",
+          cash_rows(bank, explained)[0] == ("2026-12-15", "3500.00"), cash_rows(bank, explained))
+
+
+def check_order_of_hearings(bank):
+    def hearings(suit):
+        return [(row["on"], "改期" in row["what"], "stage" in row)
+                for row in timeline(bank, suit)["rows"] if "开庭" in row["what"]]
+
+    def progress(suit):
+        return tuple(bank.listed(suit)["last_progress"].values())
+
+    second = case(25, PENDING, 开庭日期="2026-11-05")
+    moved, late, hour, withdrawn, twice, imported = bank.import_cases(
+        *(case(n, PENDING) for n in range(21, 25)), second,
+        case(26, PENDING, 开庭日期="2027-01-05"))
+    for suit in (moved, withdrawn):
+        enter(bank, suit, "hearing", on="2026-10-01", until="2026-11-05")
+    enter(bank, moved, "hearing", on="2026-10-20", until="2027-02-01")
+    bank.officer.must_send(f"suits/{withdrawn}/days", {
+        "act": "enter", "event": "withdrawn", "suit": withdrawn, "on": "2026-10-20"},
+        proof=(ROOT / "tests/support/loans/scan.png").read_bytes())
+    found = [progress(moved), progress(withdrawn)]
+    check("a hearing that was moved or needless is no progress",
+          found == [("2026-10-20", "排期开庭"), ("2026-10-20", "撤诉")], found)
+
+    enter(bank, late, "hearing", on="2026-12-20", until="2027-02-10")
+    enter(bank, late, "hearing", on="2026-12-01", until="2027-01-10")
+    check("an older summons that is entered later moves nothing", hearings(late)
+          == [("2027-02-10", False, True), ("2027-01-10", True, False)], hearings(late))
+    enter(bank, hour, "hearing", on="2026-12-01", until="2027-02-10", time="9:00")
+    enter(bank, hour, "hearing", on="2026-12-20", until="2027-02-10", time="14:30")
+    check("another hour moves a hearing too", hearings(hour)
+          == [("2027-02-10", False, True), ("2027-02-10", True, False)], hearings(hour))
+    bank.import_cases(second | {"余额基准日": "2026-11-30", "开庭日期": "2027-02-01"})
+    check("a sheet's next hearing does not say that the past one was moved", hearings(twice)
+          == [("2027-02-01", False, True), ("2026-11-05", False, False)], hearings(twice))
+    enter(bank, imported, "hearing", on="2024-02-01", until="2024-03-10")
+    due = [row["last"] for row in bank.officer.must_send(f"suits/{imported}/days")["rows"]
+           if row["code"] == "hearing"]
+    check("a long past summons does not displace a sheet's coming hearing", due == ["2027-01-05"]
+          and bank.listed(imported)["progress"]["code"] == "hearing", (due, hearings(imported)))
+
+
 def check_hearing(bank, suit):
     enter(bank, suit, "hearing", on="2026-12-28", until="2027-03-10", time="9:00")
     rows = [(row["on"], row["what"], row.get("stage")) for row in timeline(bank, suit)["rows"][:2]]
@@ -68,6 +152,8 @@ def main():
         check_money(bank, paying)
         check_hearing(bank, summoned)
         check_doubts(bank, *others)
+        check_late_money(bank)
+        check_order_of_hearings(bank)
     check.finish()
 
 

@@ -7,12 +7,14 @@
 #include "api/ui_action_button.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/enforcement_agreement.h"
+#include "app/litigation/history/hearing_order.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/history/unknown_days.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
+#include "document/imported_record.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "litigation/suit_field_schema.h"
@@ -94,17 +96,11 @@ static bool is_superseded_hearing(const struct timeline *t, struct date on)
     return last != NULL && days_since_1970_or_zero(last->until) != days_since_1970_or_zero(on);
 }
 
-/* Returns whether the next summons came before the day of this entry's hearing. */
-static bool is_moved_hearing(const struct timeline *t, const struct manual_entry *entry,
-                             struct date on)
+static bool is_moved_hearing(const struct timeline *t, const struct manual_entry *entry)
 {
-    bool follows_entry = false;
-    POOL_EACH(e, t->history->events) {
-        if (e->kind != EVENT_HEARING || !bytes_equal_c_string(e->suit, entry->suit)) continue;
-        if (follows_entry && days_since_1970_or_zero(e->until) != days_since_1970_or_zero(on))
-            return loan_event_days_since_1970(e) < days_since_1970_or_zero(on);
-        follows_entry |= e->record != NULL && strcmp(e->record, entry->record) == 0;
-    }
+    POOL_EACH(e, t->history->events)
+        if (e->kind == EVENT_HEARING && e->record != NULL && strcmp(e->record, entry->record) == 0)
+            return hearing_order_is_moved(t->history, e, t->offer->loan->today);
     return false;
 }
 
@@ -194,11 +190,11 @@ static void add_entry_row(struct timeline *t, const struct manual_entry *entry)
     const struct loan_event hearing =
         is_hearing ? manual_entry_to_event(entry->field_values, &texts) : (struct loan_event){0};
     if (!is_hearing) t->pool.has_failed |= summarise_entry(t->history, entry, &says) != GZ_OK;
-    const bool is_milestone = is_hearing ? !is_superseded_hearing(t, hearing.until)
+    const bool is_moved = is_hearing && is_moved_hearing(t, entry);
+    const bool is_milestone = is_hearing ? !is_moved && !is_superseded_hearing(t, hearing.until)
                                          : (milestones & ON_KIND(entry->kind)) != 0;
-    json_t    *what = !is_hearing                                 ? manual_entry_title_json(entry)
-                      : is_moved_hearing(t, entry, hearing.until) ? json_string("原定开庭（已改期）")
-                                                                  : json_string("排定开庭");
+    json_t *what = is_hearing ? json_string(is_moved ? "原定开庭（已改期）" : "排定开庭")
+                              : manual_entry_title_json(entry);
 
     add_row(t, (struct timeline_row){
                    part_of_entry(t, entry), is_hearing ? hearing.until : entry->on,
@@ -297,7 +293,8 @@ static void add_stated_cash_row(struct timeline *t, struct date on, const char *
     char        digits[MONEY_TEXT_SIZE];
     json_t     *amount = json_sprintf("%s%s", cash_fen < 0 ? "-" : "",
                                       money_encode(money_of_fen(llabs(cash_fen)), digits));
-    const char *says = cash_fen > 0 ? "未逐笔列出" : "所列回款合计多于台账的累计收回，请核对是否重复登记";
+    const char *says =
+        cash_fen > 0 ? "未逐笔列出" : "所列回款合计多于台账的累计收回，请核对是否重复登记";
     add_row(t, (struct timeline_row){
                    PART_MONEY, on,
                    .shown = JSON_OBJECT_OF(PUT("key", json_sprintf("cash-%zu", t->rows.n)),
@@ -305,24 +302,46 @@ static void add_stated_cash_row(struct timeline *t, struct date on, const char *
                                            PUT("amount", amount))});
 }
 
-/* The rows add up to the suit's total. The stated total includes the ledger's rises, and its rest
- * had arrived by the sheet before the first of them. The rest is negative if the newest sheet has
- * less than the rises and the receipts together. */
+static bool has_typed_total(const struct timeline *t)
+{
+    const struct loan_facts *f = &t->offer->loan->facts;
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++)
+        if (record_is_current_and_of_kind(f, r, TOTALS_KIND) && !voucher_is_imported(r) &&
+            bytes_equal_c_string(loan_field_value(f, r, "suit"), t->suit->reference))
+            return true;
+    return false;
+}
+
+/* The cash that has no row of its own is the first sheet's, unless staff have corrected a total or
+ * it includes repayments from before the import. Then it had arrived before the first rise. */
+static struct date day_of_earlier_cash(const struct timeline *t, struct date until)
+{
+    const struct suit_totals *totals = &t->suit->totals;
+    const struct dated_sums   rises = totals->ledger.rises;
+    if (rises.n > 1 && date_to_days(until) == date_to_days(totals->recovered_until) &&
+        !has_typed_total(t))
+        return date_of_days(rises.all[0].day);
+    for (size_t i = 1; i < rises.n; i++)
+        if (rises.all[i].amount != 0) return date_of_days(rises.all[i - 1].day);
+    return until;
+}
+
+/* The rows add up to the suit's total, which includes the ledger's rises. Its rest is negative if
+ * the newest sheet has less than the rises and the receipts together. */
 static void add_money_rows(struct timeline *t)
 {
     const struct earlier_cash earlier = suit_totals_earlier_cash(t->history, t->suit);
-    const struct dated_sums   rises = t->suit->totals.ledger.rises;
-    struct date               before_rises = earlier.until;
     int64_t                   rest = earlier.fen;
     POOL_EACH(m, t->suit->receipts) add_receipt_row(t, m);
-    for (size_t i = rises.n; i-- > 1;) {
-        if (rises.all[i].amount == 0) continue;
-        before_rises = date_of_days(rises.all[i - 1].day);
-        rest -= rises.all[i].amount;
-        add_stated_cash_row(t, date_of_days(rises.all[i].day), "台账收回", rises.all[i].amount);
+    POOL_EACH(rise, t->suit->totals.ledger.rises) {
+        if (rise->amount == 0) continue;
+        rest -= rise->amount;
+        add_stated_cash_row(t, date_of_days(rise->day), "台账收回", rise->amount);
     }
     if (!earlier.is_known) return;
-    if (rest > 0) add_stated_cash_row(t, before_rises, "此前累计收回", rest);
+    if (rest > 0)
+        add_stated_cash_row(t, day_of_earlier_cash(t, earlier.until), "此前累计收回", rest);
     if (rest < 0) add_stated_cash_row(t, earlier.until, "与台账的差额", rest);
 }
 

@@ -5,6 +5,7 @@
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/court_reported_appeal.h"
+#include "app/litigation/history/hearing_order.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history/received_decision.h"
 #include "app/litigation/history/suit_progress.h"
@@ -422,5 +423,6 @@ enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts
             entered_service_is_publication(e->kind, e->field_values))
             TRY(add_manual_entry_to_history(e, history));
     unknown_days_place_events(history);
+    hearing_order_place_undated(f, history);
     return add_fee_entries_to_history(&entries, history);
 }

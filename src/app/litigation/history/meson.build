@@ -12,6 +12,7 @@ app_sources += files(
   'other_borrower.c',
   'entered_suit.c',
   'hand_in.c',
+  'hearing_order.c',
   'later_papers.c',
   'suit_at_court.c',
   'enforcement_agreement.c',

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/history/enforcement_measure.h"
+#include "app/litigation/history/hearing_order.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/suit_progress.h"
 
@@ -40,10 +41,11 @@ struct candidate {
     bool        is_undated;
 };
 struct search {
-    const char      *suit;
-    int32_t          filed, today;
-    struct candidate newest;
-    int32_t          newest_known;
+    const struct loan_history *history;
+    const char                *suit;
+    int32_t                    filed, today;
+    struct candidate           newest;
+    int32_t                    newest_known;
 };
 
 static void consider(struct search *s, struct candidate c)
@@ -62,6 +64,12 @@ static const char *name_of_step(const struct loan_event *e, const char *usual)
     return loan_event_has_choice_value(e, ENFORCEMENT_END_PAID) ? "执行完毕" : usual;
 }
 
+static bool may_have_been_held(const struct search *s, const struct loan_event *hearing)
+{
+    return hearing->until.year != 0 && !hearing_order_is_needless(s->history, hearing) &&
+           !hearing_order_is_moved(s->history, hearing, date_of_days(s->today));
+}
+
 static void consider_event(struct search *s, const struct loan_event *e)
 {
     const int32_t day = loan_event_days_since_1970(e);
@@ -70,7 +78,7 @@ static void consider_event(struct search *s, const struct loan_event *e)
     if (e->suit.n == 0 ? day < s->filed : !bytes_equal_c_string(e->suit, s->suit)) return;
     while (rank < COUNT_OF(steps) && steps[rank].kind != e->kind) rank++;
     if (rank == COUNT_OF(steps)) return;
-    if (e->kind == EVENT_HEARING && e->until.year != 0)
+    if (e->kind == EVENT_HEARING && may_have_been_held(s, e))
         consider(s, (struct candidate){"开庭", days_since_1970_or_zero(e->until), .rank = rank});
     /* A freeze or a summons can come at any stage, so an undated one has no place in the order. */
     if (is_undated && loan_event_kind_is_in(e, ON(PRESERVED) | ON(HEARING))) return;
@@ -99,7 +107,7 @@ struct last_progress last_progress_of_suit(const struct loan_history    *h,
 {
     const struct loan_event *filing = suit_last_event_of_kinds(h, suit->reference, ON(FILED));
     if (filing == NULL) return (struct last_progress){0};
-    struct search s = {suit->reference, loan_event_days_since_1970(filing),
+    struct search s = {h, suit->reference, loan_event_days_since_1970(filing),
                        .today = days_since_1970_or_zero(today)};
     POOL_EACH(e, h->events) consider_event(&s, e);
     POOL_EACH(e, h->enforcement_steps) consider_event(&s, e);
