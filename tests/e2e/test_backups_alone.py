@@ -76,6 +76,22 @@ def check_changed_keys(bank, place):
     bank.config.write_text(settings)
 
 
+def check_files_of_start(bank, place):
+    """The running process has read these files long ago, and does not notice the damage."""
+    other_key = (bank.folder / "http.pem").read_bytes()
+    for n, (name, content) in enumerate((
+            ("log.pem", b""), ("submission.pem", other_key), ("receipt.pem", other_key),
+            ("genesis.json", b"{"), ("suits.json", b'{"branches": [{"court": "x}]}'))):
+        file, folder = bank.folder / name, place / f"damaged-{n}"
+        sound = file.read_bytes()
+        file.write_bytes(content)
+        assert back_up(bank, "--to", folder).returncode == 0
+        file.write_bytes(sound)
+        checked = back_up(bank, "check", folder)
+        check(f"a backup with a {name} that stops the start is not usable",
+              checked.returncode == 1 and name in checked.stderr, checked)
+
+
 def check_damaged_backup(bank, officer):
     folder = bank.folder / "backups"
     for _ in range(3):
@@ -160,6 +176,7 @@ def main():
         bank.sign_in(OFFICER)
         bank.submit_first_loan()
         until((bank.folder / "backups/master-keys.sealed").exists)
+        check_files_of_start(bank, Path(name))
         check_backup_without_keys(bank, Path(name))
         check_changed_keys(bank, Path(name))
         bank.stop()

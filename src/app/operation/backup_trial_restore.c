@@ -246,6 +246,8 @@ static enum gz_err check_restored_backup(struct trial_restore *r, struct backup_
     const struct bank *live = r->options->source->bank;
     TRY(open_restored_databases(r));
     TRY(check_master_keys_survive(r, &out->content));
+    TRY(r->options->check_files_of_start(r->options->source, r->backup.manifest, r->folder,
+                                         &r->error_text));
     TRY(open_catalog_of_record_types(r));
     r->bank = (struct bank){.suite = live->suite,
                             .organisation = live->organisation,

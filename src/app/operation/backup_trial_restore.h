@@ -16,6 +16,10 @@ struct backup_test_options {
     struct object_store_options      objects;
     /* The chain's genesis.json, and the earlier lists of trusted signing keys (may be empty). */
     struct bytes                     genesis, earlier_policies;
+    /* Checks the keys and settings that a start reads, in a backup that is unpacked in `folder`. */
+    enum gz_err (*check_files_of_start)(const struct process_to_back_up *source,
+                                        const json_t *manifest, const char *folder,
+                                        struct buf *why);
 };
 struct backup_test_result {
     struct backup_label           label;
