@@ -269,6 +269,53 @@ def check_other_extension(bank):
     check("two such files of one upload are two pages", found == [2], found)
 
 
+def check_assigned_again(bank):
+    """A scanner gives its files the same names again, and a person corrects a wrong choice."""
+    def assign(files, *choices, paths=None):
+        one = bank.upload([], files)
+        one.scan_choices = [{"name": name, "paper": paper, "party": party, "contract_no": "XD-107"}
+                            for name, (paper, party) in zip(paths or files, choices)]
+        changes = one.preview()["items"][0]["changes"]
+        bank.carry_out(one)
+        return str(changes)
+
+    row = LOAN | MORTGAGE | {"协议号": "XD-107", "借据号": "JJ7107", "产权人": "岑望舒",
+                             "抵押登记": "未登记"}
+    bank.carry_out(bank.upload([row], {f"XD-107/{name}.jpg": photograph(n) for name, n in (
+        ("借款合同", 1), ("保证合同", 2), ("岑望舒身份证", 3), (f"{GUARANTOR}身份证", 4))}))
+    card, guarantee = {"甲.jpg": photograph(5)}, {"乙.jpg": photograph(6)}
+    assign({"IMG_1.jpg": photograph(7), "丙.jpg": photograph(8)} | card | guarantee,
+           ("借款合同", ""), ("抵押或质押材料", ""), ("身份证件", "借款人"), ("借款合同", ""))
+    said = assign({"IMG_1.jpg": photograph(9)} | card | guarantee,
+                  ("还款明细", ""), ("身份证件", "保证人"), ("保证合同", ""))
+    check("the preview tells which earlier choices end", said.count("原用作") == 2, said)
+    paths = ["丁.zip/1.jpg", "戊.zip/1.jpg"]
+    assign({path[:-6]: as_zip({"1.jpg": photograph(n)}) for n, path in enumerate(paths, 10)},
+           ("借据", ""), ("借据", ""), paths=paths)
+    assign({"己.jpg": photograph(12)}, ("借款合同", ""))
+    one = bank.upload([], {"XD-107/己.jpg": photograph(12)})
+    one.scan_choices = [{"name": "XD-107/己.jpg", "paper": "不导入"}]
+    unused = one.preview()["unused_scans"]
+    check("a stored file that is now left out is said to stay", "不使用" in str(unused), unused)
+    bank.carry_out(bank.upload([], {"XD-107还款明细.jpg": photograph(12)}))
+    reference = bank.draft("XD-107")
+    assert bank.approve(reference)[0] == 200
+    pdf = bank.package(reference)[EVIDENCE]
+    shown = {}
+    for page, text in enumerate(texts_of(pdf), 1):
+        if label := LABEL.fullmatch(text):
+            shown.setdefault(label[1], set()).add(number_of_photograph(pdf, page))
+    for rule, *exhibits in (
+            ("a file of the same name does not replace a page of another paper", {1, 7}),
+            ("a file under its right name leaves the wrong paper", {1, 7}, {9, 12}),
+            ("a card that is assigned again leaves its first holder", {3}, {4, 5}),
+            ("and a guarantee leaves the loan's contract", {1, 7}, {2, 6}),
+            ("two files of one upload are both used, whatever their names", {10, 11})):
+        check(rule, all(one in shown.values() for one in exhibits), shown)
+    check("an unregistered mortgage has no proof of its registration",
+          "登记证明" not in str(ask(bank.officer, f"suits/{reference}/papers")))
+
+
 def check_firm(bank):
     reference = bank.draft("XD-102")
     papers = str(ask(bank.officer, f"suits/{reference}/papers"))
@@ -301,6 +348,7 @@ def main():
         check_signature(files, guarantee, place)
         check_firm(bank)
         check_other_extension(bank)
+        check_assigned_again(bank)
         check_electronic_service(bank, reference, files)
     check.finish()
 

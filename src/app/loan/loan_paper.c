@@ -26,11 +26,32 @@ static bool agree_in(const struct voucher_record *a, const struct voucher_record
     return bytes_eq(voucher_recorded(a, bytes_str(field)), voucher_recorded(b, bytes_str(field)));
 }
 
+bool loan_paper_is_assigned(const struct voucher_record *r)
+{
+    return bytes_eq(voucher_recorded(r, BYTES_LIT("known_by")), BYTES_LIT(PAPER_KNOWN_BY_LOOK));
+}
+
 /* An import stores all records of a loan at one time. */
 static bool are_of_one_upload(const struct voucher_record *a, const struct voucher_record *b)
 {
     return a->is_planned || b->is_planned ? a->is_planned && b->is_planned
                                           : a->received_ms == b->received_ms;
+}
+
+/* A person assigns a file because its name says nothing, as a scanner's IMG_1 does. Another file of
+ * that name replaces it only as the same paper, in a later upload. The same file takes its new use
+ * under any name, except that several persons may have signed one contract of security. */
+static bool replaces_assigned_scan(const struct voucher_record *later,
+                                   const struct voucher_record *r)
+{
+    const bool is_same_paper = agree_in(later, r, "paper"),
+               is_same_file = agree_in(later, r, "file_sm3");
+    const bool is_later_upload = !are_of_one_upload(later, r);
+    if (is_same_paper && agree_in(later, r, "subject.number"))
+        return paper_name_ends_alike(name_of_scan(later), name_of_scan(r)) &&
+               (is_same_file || is_later_upload);
+    const enum loan_paper paper = loan_paper_of_label(voucher_recorded(r, BYTES_LIT("paper")));
+    return is_same_file && is_later_upload && (!is_same_paper || paper == LOAN_PAPER_IDENTITY);
 }
 
 /* The same paper may come again with fewer or more of its folders, or in another format. But two
@@ -40,6 +61,7 @@ static bool replaces_scan(const struct voucher_record *later, const struct vouch
     if (!bytes_eq(later->kind, r->kind)) return false;
     const struct bytes a = name_of_scan(later), b = name_of_scan(r);
     if (are_of_one_upload(later, r) && paper_name_differs_in_extension(a, b)) return false;
+    if (loan_paper_is_assigned(r)) return replaces_assigned_scan(later, r);
     return paper_name_ends_alike(a, b) && agree_in(later, r, "subject.number") &&
            (bytes_eq(a, b) || agree_in(later, r, "paper"));
 }

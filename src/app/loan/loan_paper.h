@@ -17,6 +17,8 @@ enum loan_paper          loan_paper_of_label(struct bytes label); /* or LOAN_PAP
 enum loan_paper loan_paper_in_force(const struct loan_facts *f, const struct voucher_record *r);
 /* Whether it would be in force, but only a name that does not say so has made it that paper. */
 bool            loan_paper_needs_look(const struct loan_facts *f, const struct voucher_record *r);
+/* Whether a person has said at its import what it is. */
+bool            loan_paper_is_assigned(const struct voucher_record *r);
 bool            loan_paper_is_binding(const struct voucher_record *r);
 /* Sorts the scans of one paper into the order of its pages. */
 void            loan_paper_sort(const struct voucher_record **scans, size_t n);

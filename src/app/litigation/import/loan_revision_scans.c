@@ -201,15 +201,31 @@ static bool has_new_twin(const struct loan_revision *r, const struct scanned_pap
     return !is_in_force(r, sm3, scan->paper, h) && !is_reassigned(r, sm3, h);
 }
 
+/* Describes the earlier choice for this very file that the new one ends (loan_paper.c), or "". */
+static const char *describe_ended_use(const struct loan_revision *r,
+                                      const struct scanned_paper *scan, const char *sm3)
+{
+    UNMATCHED_EACH(s, r, LOAN_PAPER_KIND) {
+        if (!loan_paper_is_assigned(s) || !loan_revision_has_or_had(r, s, "file_sm3", sm3))
+            continue;
+        const enum loan_paper paper = loan_paper_in_force(r->stored, s);
+        if (paper == LOAN_PAPERS || (paper == scan->paper && paper != LOAN_PAPER_IDENTITY))
+            continue;
+        return FORMAT("原用作%s%s", paper == scan->paper ? "他人的" : "", loan_paper_labels[paper]);
+    }
+    return "";
+}
+
 static enum gz_err add_paper(struct loan_revision *r, const struct scanned_paper *scan,
                              const struct paper_holder *h)
 {
     const enum loan_paper paper = scan->paper;
-    const char           *name = scan->stored_name, *before = "";
+    const char           *name = scan->stored_name;
     char                  sm3[2 * HASH_SIZE + 1];
     write_digest(scan->file, sm3);
     scan->file->is_used = true;
     if (is_in_force(r, sm3, paper, h) && !has_new_twin(r, scan, h)) return GZ_OK;
+    const char *before = describe_ended_use(r, scan, sm3);
     LOAN_PAPER_EACH(s, r->stored, paper, bytes_str(h->number))
         if (paper_name_ends_alike(loan_field_value(r->stored, s, "upload_name"), bytes_str(name)))
             before = "同名的另一文件";
@@ -256,10 +272,19 @@ static enum gz_err apply_choice(const struct loan_scan *scan, const struct paper
     return pool_check_for_failed_allocation(scan->pool);
 }
 
+static bool is_stored_as_assigned(const struct loan_revision *r, const struct scanned_paper *paper)
+{
+    char sm3[2 * HASH_SIZE + 1];
+    write_digest(paper->file, sm3);
+    return describe_ended_use(r, paper, sm3)[0] != 0;
+}
+
 /* Returns cause and remedy, or NULL. */
 static const char *why_unusable(struct loan_revision *r, struct paper_holders all,
                                 const struct loan_scan *scan, const struct scanned_paper *paper)
 {
+    if (paper->paper == LOAN_PAPERS && paper->is_chosen && is_stored_as_assigned(r, paper))
+        return "此前已导入，仍会列为证据：请在贷款详情页把其“材料种类”更正为“不使用”";
     if (paper->paper == LOAN_PAPERS)
         return paper->is_chosen ? "未选作起诉材料"
                                 : "文件名不能说明它是起诉材料：确需使用的，请选择种类";
