@@ -23,6 +23,20 @@ struct books_claim books_claim_summarise(const struct loan_calc_result *a)
     return all;
 }
 
+/* A source system that reports the note's repayments vouches for them itself. */
+bool books_claim_lacks_balance(const struct loan_note *n)
+{
+    for (size_t i = 0; i < n->payments_n; i++)
+        if (!n->payments[i]->record->is_typed) return false;
+    return n->is_sued && n->balance == NULL && loan_entry_is_imported(n->drawdown);
+}
+
+bool books_claim_is_only_written_off(const struct loan_note *n)
+{
+    return n->is_sued && loan_entry_is_imported(n->drawdown) && n->balance != NULL &&
+           n->balance->day >= n->written_off_on && n->payments_n == 0;
+}
+
 bool books_claim_is_calculation_title(struct bytes title)
 {
     return bytes_eq(title, BYTES_LIT(CALCULATION_TITLE)) ||

@@ -15,6 +15,11 @@ struct books_claim {
 };
 struct books_claim books_claim_summarise(const struct loan_calc_result *a);
 
+/* Whether an imported note is claimed although nothing shows what has been repaid: it has no
+ * balance, or only one from after its write-off and no repayment. */
+bool books_claim_lacks_balance(const struct loan_note *n);
+bool books_claim_is_only_written_off(const struct loan_note *n);
+
 /* Whether an exhibit of this title states the calculation of a claim. */
 bool        books_claim_is_calculation_title(struct bytes title);
 /* Returns a note's member "balance" in a suit, or NULL if it starts from its records. */

@@ -1,6 +1,7 @@
 #include "app/litigation/draft/screen_imported_loan.h"
 
 #include "app/litigation/history/suit_progress.h"
+#include "app/loan/books_claim.h"
 #include "app/loan/loan_paper.h"
 #include "app/loan/terms_from_note.h"
 #include "base/wiped_buf.h"
@@ -60,29 +61,20 @@ static enum gz_err screen_day_of_balance(struct screened_loan *s)
 static enum gz_err screen_notes_without_balance(struct screened_loan *s)
 {
     const struct loan_calc_result *a = &s->claim.calculation;
-    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++) {
-        bool is_vouched_for = n->balance != NULL || !loan_entry_is_imported(n->drawdown);
-        for (size_t i = 0; i < n->payments_n; i++)
-            is_vouched_for |= !n->payments[i]->record->is_typed;
-        if (n->is_sued && !is_vouched_for)
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
+        if (books_claim_lacks_balance(n))
             return screening_results_add_with_reason(&s->findings, SCREENING_SCREEN_RECORDS,
                                                      BYTES_LIT("缺少账面余额，不能确定已还多少"),
                                                      "请导入本金余额、欠息及其基准日");
-    }
     return GZ_OK;
 }
 
 /* Without any repayment, the records would claim all that was drawn. */
-static bool has_only_written_off_balance(const struct loan_note *n)
-{
-    return rests_on_balance(n) && n->balance->day >= n->written_off_on && n->payments_n == 0;
-}
-
 static enum gz_err screen_written_off_notes(struct screened_loan *s)
 {
     const struct loan_calc_result *a = &s->claim.calculation;
     for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
-        if (has_only_written_off_balance(n))
+        if (books_claim_is_only_written_off(n))
             return screening_results_add(&s->findings, SCREENING_SCREEN_BALANCE_WRITTEN_OFF,
                                          &n->no);
     return GZ_OK;

@@ -19,6 +19,7 @@
 #include "app/litigation/history/flag_payments_to_verify.h"
 #include "app/litigation/history/settlement_effective_date.h"
 #include "app/litigation/settings/suit_settings.h"
+#include "app/loan/books_claim.h"
 #include "app/loan/loan_calculation_input.h"
 #include "base/beijing.h"
 #include "base/folded_number.h"
@@ -182,7 +183,8 @@ static enum gz_err add_events_derived_from_records(const struct litigation_conte
 /* Returns the title of the first blocking screening result that makes the loan's amounts
  * unreliable, or "" if there is none. These block a suit but do not affect the amounts: the choice
  * of the books, a default that is not proved, principal not yet due, a repayment today, and a
- * party's death or bankruptcy. */
+ * party's death or bankruptcy. An imported note without a usable balance makes them unreliable too.
+ */
 static const char *find_reason_loan_amounts_are_unreliable(const struct loan_calc_result *a)
 {
     for (const struct loan_screening_result *x = a->findings; x < a->findings + a->findings_n; x++)
@@ -191,6 +193,10 @@ static const char *find_reason_loan_amounts_are_unreliable(const struct loan_cal
             x->code != SCREENING_LOAN_NOT_DUE && x->code != SCREENING_LOAN_PAID_TODAY &&
             x->code != SCREENING_LOAN_PARTY_GONE && x->code != SCREENING_LOAN_PARTY_BANKRUPT)
             return screening_finding_definition_of(x->code)->title;
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++) {
+        if (books_claim_lacks_balance(n)) return "缺少账面余额";
+        if (books_claim_is_only_written_off(n)) return "缺少核销前的余额";
+    }
     return "";
 }
 
