@@ -197,9 +197,34 @@ static void set_aside_incomplete_balance(struct import_place at)
         at.row->cells[column].set_aside = HAS(LOANS_PRINCIPAL) ? "余额基准日不详" : "本金余额不详";
 }
 
+/* Returns the row's count of overdue days, or -1. None is in -30, 3个月 or 90天以上. */
+static int overdue_days_in(struct import_place at)
+{
+    const char *cell = TEXT(LOANS_OVERDUE_DAYS), *rest = cell;
+    for (const char *const *word = WORDS("已", "逾期", " "); *word != NULL; word++)
+        if (bytes_starts(bytes_str(rest), bytes_str(*word))) rest += strlen(*word);
+    rest += strspn(rest, "0123456789. ");
+    return rest[0] == 0 || strcmp(rest, "天") == 0 || strcmp(rest, "日") == 0 ? only_number_in(cell)
+                                                                              : -1;
+}
+
+/* Some books keep the day of arrears that have been paid, or count only the principal's. A day that
+ * rest days have moved is no contradiction. */
+static void set_aside_contradicted_overdue_day(struct import_place at)
+{
+    enum { HOLIDAY_DAYS = 10 };
+    const int         days = overdue_days_in(at);
+    const struct date since = day_in(at, LOANS_OVERDUE_SINCE), on = day_in(at, LOANS_BALANCE_DAY);
+    if (since.year == 0 || on.year == 0) return;
+    if (days == 0 && is_before(since, on))
+        import_sheet_set_aside(at.sheet, at.row, LOANS_OVERDUE_SINCE, "逾期天数为 0");
+    if (days > date_to_days(on) - date_to_days(since) + 1 + HOLIDAY_DAYS)
+        import_sheet_set_aside(at.sheet, at.row, LOANS_OVERDUE_SINCE, "按逾期天数推算的日期更早");
+}
+
 static void read_overdue_days(struct imported_entry *balance, struct import_place at)
 {
-    const int days = only_number_in(TEXT(LOANS_OVERDUE_DAYS));
+    const int days = overdue_days_in(at);
     if (!HAS(LOANS_OVERDUE_DAYS)) return;
     const struct date lent_on = day_in(at, LOANS_LENT), balance_on = day_in(at, LOANS_BALANCE_DAY);
     const bool        has_both_days = lent_on.year != 0 && balance_on.year != 0;
@@ -243,6 +268,7 @@ static void read_note(struct imported_loan *loan, struct import_place at)
         &loan->balances, (struct imported_entry){BALANCE_KIND, title, item, .place = at});
     if (note == NULL || balance == NULL) return;
     imported_entry_copy_cells(note, at, note_columns, 0);
+    set_aside_contradicted_overdue_day(at);
     imported_entry_copy_cells(balance, at, balance_columns, 0);
     set_aside_incomplete_balance(at);
     read_interest_day(note, at);
