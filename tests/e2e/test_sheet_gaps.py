@@ -389,7 +389,80 @@ def check_answers(desk):
         "act": "correct", "record": note["id"], "field": "rate", "value": "6", "reason": "原件"})
     item = items_of(desk.upload([row | {"余额基准日": str(DAY + timedelta(9))}]))["K1"]
     check("one rate for the whole file does not undo a correction by staff",
-          "调为" not in str(item["changes"]) and "本行人员登记" in str(item["changes"]), item)
+          "调为" not in str(item["changes"]) and "手工登记" in str(item["changes"]), item)
+
+
+def check_remembered_answers(desk):
+    """A second file corrects single rows. The third has the headings of the first."""
+    def third_file(row, answers, corrected, *new_rows):
+        first = desk.upload([row])
+        for label, value in answers.items():
+            first.answer(label, **{"column" if value in row else "value": value})
+        desk.carry_out(first)
+        desk.carry_out(desk.upload([row | corrected]))
+        return desk.upload([row | {"余额基准日": str(TODAY - timedelta(11))} | cells
+                            for cells in ({}, *new_rows)])
+
+    def applied(item):
+        return [one["label"] for one in item["changes"] if "conflict" not in one]
+
+    row = loan("KEPT", 保证人="闻竹君", 保证人证件号码=NUMBERS["闻竹君"], 借据编号="")
+    del row["年利率"]
+    one = third_file(
+        row, {"年利率": "7.2%", "罚息上浮幅度": "50%", "保证期间": "三年", "合同签订日": "放款日"},
+        {"年利率": "6%", "罚息上浮幅度": "20%", "保证期间": "六个月", "合同签订日": "2025-04-01"},
+        {"合同编号": "KEPT-NEW"})
+    items = desk.carry_out(one)
+    check("a remembered answer overwrites no loan's own terms, and still serves a new loan",
+          [items[no]["debt_today"] for no in ("KEPT", "KEPT-NEW")] == ["158175.00", "158325.00"]
+          and len(applied(items["KEPT"])) == 1, items)
+    row["余额基准日"] = items["KEPT"]["balance_on"]
+    stored = items_of(desk.upload([row | {"保证期间": "六个月"}]))["KEPT"]
+    check("nor does the approved import", "保证期间" not in str(stored["changes"]), stored)
+    one = desk.upload([row])
+    one.answer("保证期间", "两年")
+    check("an answer that is given anew corrects them",
+          "保证期间" in str(applied(items_of(one)["KEPT"])), one.draft["preview"])
+    answers = {"年利率": "7.2%", "此后的加倍利息": "照计", "保证方式": "连带"}
+    row = {name: cell for name, cell in case(22, "KEPT-CASE").items() if name not in answers}
+    item = items_of(third_file(row, answers, {"年利率": "3.6%", "此后的加倍利息": "不计",
+                                              "保证方式": "一般"}))["KEPT-CASE"]
+    check("a case keeps its own terms too, and takes the new balance",
+          applied(item) == ["余额基准日"] and item["debt_today"] == "100610.00", item)
+
+
+def check_overdue_days(desk):
+    def row(n, days, since=""):
+        return loan(f"DAYS-{n}", 到期日="2028-04-14", 还款方式="等额本息", 欠息="900",
+                    罚息上浮幅度="50%", 逾期天数=days, 首次逾期日=since)
+
+    cells = ["90", "90天", "逾期 90 天", "90.0", "-30", "(30)", "3个月", "2期", "M3", "90天以上"]
+    items = items_of(desk.upload([row(n, days) for n, days in enumerate(cells)]))
+    refused = [days for days, item in zip(cells, items.values()) if item["faults"]]
+    check("only a count of days is one", refused == cells[4:], refused)
+    first, late = DAY - timedelta(199), DAY - timedelta(20)
+    whole, contradicted, cured = items_of(desk.upload([
+        row(0, "200", str(first)), row(1, "200", str(late)), row(2, "0", str(first))])).values()
+    check("a first overdue day after the counted one postpones no deadline",
+          contradicted["deadline_on"] == whole["deadline_on"]
+          and "首次逾期日" in str(contradicted["notices"]), contradicted)
+    check("and one beside a count of zero shows no default", "无逾期" in str(cured["stops"]), cured)
+
+
+def check_letters_without_balance(desk):
+    rows = [loan(no, 罚息上浮幅度="50%", **cells) for no, cells in (
+        ("SUM-KNOWN", {}), ("SUM-UNDATED", {"余额基准日": ""}),
+        ("SUM-OFF", {"核销日": "2026-06-30"}))]
+    desk.carry_out(desk.upload(rows))
+    for row in rows:
+        no = row["合同编号"]
+        found = desk.officer.must_send("loans/find", {"text": no})["loans"][0]["id"]
+        [letter] = desk.officer.must_send("notices/write",
+                                          {"loans": [found], "kind": "demand"})["letters"]
+        text = str(desk.officer.must_send(f"notices/{letter['number']}"))
+        sums = re.findall("本金([0-9,.]+)元", text)
+        check(f"the letter for {no} demands no principal that the sheet shows as repaid",
+              set(sums) == ({"150,000.00"} if no == "SUM-KNOWN" else set()), sums)
 
 
 def check_paid_without_rate(desk):
@@ -422,6 +495,9 @@ def main():
         check_paid_without_rate(desk)
         check_unknown_months(desk)
         check_falls(desk)
+        check_overdue_days(desk)
+        check_letters_without_balance(desk)
+        check_remembered_answers(desk)
     check.finish()
 
 

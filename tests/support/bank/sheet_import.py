@@ -56,6 +56,7 @@ class SheetImport:
              "confirmed": confirms or not column["needs_confirmation"]}
             for column in sheet["columns"]], "fields": [
             {key: question[key] for key in ("field", "value", "column") if key in question}
+            | ({"remembered": True} if question["origin"] == "remembered" else {})
             for question in sheet["questions"] if "origin" in question]}
             for sheet in self.survey["sheets"]]
         words = [{"field": field["field"], "word": one["word"], "means": one["means"]}

@@ -1,6 +1,7 @@
 #include "app/litigation/import/case_list_revision.h"
 
 #include "app/litigation/import/case_rules.h"
+#include "app/litigation/import/sheet_answer.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "base/words.h"
@@ -51,6 +52,9 @@ static bool note_if_different(const struct list_comparison *x, size_t column, co
                                                 : why_case_is_closed(x);
     if (difference == VALUE_EQUAL) return false;
     if (difference == VALUE_CHANGED && x->revision->is_row_outdated) conflict = ROW_IS_OUTDATED;
+    if (difference == VALUE_CHANGED && x->item->rows.n > 0 &&
+        sheet_answer_only_fills_gap(x->item->rows.all->sheet, column))
+        conflict = SHEET_ANSWER_KEPT_OUT;
     case_list_revision_note(x->item, column, whose,
                             (struct import_change){.before = in_force.text, given, conflict});
     return conflict == NULL;

@@ -3,6 +3,7 @@
 #include "app/litigation/import/case_list_revision.h"
 #include "app/litigation/import/case_rules.h"
 #include "app/litigation/import/import_sheet.h"
+#include "app/litigation/import/sheet_answer.h"
 
 #define GIVEN(value)    x->given->values[value]
 #define IN_FORCE(value) x->stored->in_force.values[value]
@@ -238,6 +239,22 @@ static const char *why_balance_needs_staff(const struct value_comparison *x)
     return NULL;
 }
 
+/* Such a conflict holds back nothing else, so that the month's balance still enters. */
+static void forget_remembered_answers(struct value_comparison *x)
+{
+    for (size_t column = 0; x->item->rows.n > 0 && column < CASE_COLUMNS; column++) {
+        if (!sheet_answer_only_fills_gap(x->item->rows.all->sheet, column)) continue;
+        if (import_comparison_of(GIVEN(column), stored_case_value(x->stored, column)) !=
+            VALUE_CHANGED)
+            continue;
+        case_list_revision_note(x->item, column, NULL,
+                                (struct import_change){.before = IN_FORCE(column),
+                                                       GIVEN(column),
+                                                       SHEET_ANSWER_KEPT_OUT});
+        GIVEN(column) = "";
+    }
+}
+
 static void find_conflicts(struct value_comparison *x)
 {
     for (size_t i = 0; i < COUNT_OF(groups); i++)
@@ -375,6 +392,7 @@ struct case_revision case_revision_of_stored(struct imported_case *given, struct
     compare_hearings(&x);
     compare_years_of_recovered_sums(&x, r.recovered_until);
     forget_earlier_sums(&x, r.recovered_until);
+    forget_remembered_answers(&x);
     find_conflicts(&x);
     withhold_dependent_changes(&x);
     list_differences(&x);

@@ -5,6 +5,7 @@
 #include "app/litigation/import/import_comparison.h"
 #include "app/litigation/import/import_sheet.h"
 #include "app/litigation/import/loan_column.h"
+#include "app/litigation/import/sheet_answer.h"
 #include "app/loan/terms_from_note.h"
 #include "base/folded_number.h"
 #include "base/wiped_buf.h"
@@ -126,6 +127,35 @@ const char *loan_revision_label(const struct loan_revision *r, const struct impo
     return e->title;
 }
 
+static int64_t rate_of(const char *text)
+{
+    int64_t rate;
+    return input_rate_decode(bytes_str(text), &rate) ? rate : 0;
+}
+
+/* Whether the sheet's penalty rate is to its rate as the stored contract's is. */
+static bool has_agreed_surcharge(const struct loan_revision  *r,
+                                 const struct voucher_record *contract)
+{
+    const int64_t now = rate_of(TEXT(r->loan->contract, "rate")),
+                  agreed = rate_of(STORED(contract, "rate"));
+    const exact gap = (exact)rate_of(TEXT(r->loan->contract, "penalty_rate")) * agreed -
+                      (exact)rate_of(STORED(contract, "penalty_rate")) * now;
+    return (gap < 0 ? -gap : gap) <= (exact)RATE_PER_CENT / 50 * agreed;
+}
+
+/* Returns why the cell may not change what an import has stored, or NULL. */
+static const char *why_import_is_kept(const struct loan_revision *r, const struct voucher_record *s,
+                                      const struct imported_value *v)
+{
+    if (r->is_outdated)
+        return "本表的余额基准日早于已有的余额，视为旧表，不覆盖：请用最新的表，或在贷款详情页更正";
+    if (v->place.sheet->kind != &loans_sheet_kind || strcmp(v->field, TERMS_FROM_NOTE_FIELD) == 0)
+        return NULL;
+    if (v->column == LOANS_SURCHARGE && has_agreed_surcharge(r, s)) return NULL;
+    return sheet_answer_only_fills_gap(v->place.sheet, v->column) ? SHEET_ANSWER_KEPT_OUT : NULL;
+}
+
 static enum gz_err compare_value(struct loan_revision *r, const struct imported_entry *e,
                                  const struct voucher_record *s, const struct imported_value *v)
 {
@@ -134,10 +164,9 @@ static enum gz_err compare_value(struct loan_revision *r, const struct imported_
     if (import_comparison_of(v->text, in_force) == VALUE_EQUAL) return GZ_OK;
     if (means_the_same(v->field, v->text, in_force.text)) return GZ_OK;
     const char *label = loan_revision_label(r, e, v->field);
-    if (r->is_outdated && import_comparison_of(v->text, in_force) == VALUE_CHANGED) {
-        const struct import_change change = {
-            label, in_force.text, v->text,
-            "本表的余额基准日早于已有的余额，视为旧表，不覆盖：请用最新的表，或在贷款详情页更正"};
+    const char *conflict = why_import_is_kept(r, s, v);
+    if (conflict != NULL && import_comparison_of(v->text, in_force) == VALUE_CHANGED) {
+        const struct import_change change = {label, in_force.text, v->text, conflict};
         POOL_APPEND(&r->item->pool, r->item->changes, &change);
         return GZ_OK;
     }
@@ -296,12 +325,6 @@ static bool follows_its_note(const struct loan_revision *r, const struct voucher
     return false;
 }
 
-static int64_t rate_of(const char *text)
-{
-    int64_t rate;
-    return input_rate_decode(bytes_str(text), &rate) ? rate : 0;
-}
-
 /* The row's penalty rate belongs to the row's rate, which may not be the contract's. One with the
  * contract's surcharge needs no remark, because the calculation lets it follow the rate. */
 static void pass_over_penalty_of_other_rate(struct loan_revision        *r,
@@ -310,12 +333,9 @@ static void pass_over_penalty_of_other_rate(struct loan_revision        *r,
     struct imported_value       *penalty = imported_entry_find(r->loan->contract, "penalty_rate");
     const struct imported_value *rate = imported_entry_find(r->loan->contract, "rate");
     if (penalty == NULL || rate == NULL || rate->use == VALUE_STATED) return;
-    const int64_t now = rate_of(rate->text), agreed = rate_of(STORED(contract, "rate"));
-    if (now == agreed) return;
+    if (rate_of(rate->text) == rate_of(STORED(contract, "rate"))) return;
     penalty->use = VALUE_AT_FIRST;
-    const exact gap = (exact)rate_of(penalty->text) * agreed -
-                      (exact)rate_of(STORED(contract, "penalty_rate")) * now;
-    if ((gap < 0 ? -gap : gap) > (exact)RATE_PER_CENT / 50 * agreed)
+    if (!has_agreed_surcharge(r, contract))
         imported_entry_notice(r->item, "利率与系统中的合同不同：请对照合同核对利率和罚息利率");
 }
 

@@ -73,14 +73,17 @@ static enum gz_err revise_rate(struct loan_revision *r, const struct revised_not
     const struct voucher_record *s = find_rate_in_force(r, note, day);
     struct imported_entries      list = {0};
     if (rate == NULL) return GZ_OK;
-    const bool is_new = is_new_rate(r, note, s, day);
-    if (!is_new && s == note->stored) return GZ_OK;
+    const bool is_kept_out =
+        sheet_answer_only_fills_gap(rate->place.sheet, LOANS_RATE) && STORED(s, "rate")[0] != 0;
+    const bool is_new = !is_kept_out && is_new_rate(r, note, s, day);
+    if (!is_new && !is_kept_out && s == note->stored) return GZ_OK;
     struct imported_entry *e = imported_entry_add(
         &list, (struct imported_entry){"loan.rate", FORMAT("%s的利率调整", note->entry->title),
                                        r->item, .place = rate->place});
     if (e == NULL) return GZ_MEMORY;
     imported_entry_set(e, *rate);
     rate->use = VALUE_AT_FIRST;
+    if (!is_new && s == note->stored) e->title = note->entry->title;
     if (!is_new) return loan_revision_compare_values(r, e, s);
     set_value(e, "note_no", note->number, COLUMN_NOTE);
     set_value(e, "from", day, LOANS_BALANCE_DAY);

@@ -148,6 +148,16 @@ const struct field_answer *sheet_answer_find(const struct import_sheet *s, size_
     return NULL;
 }
 
+bool sheet_answer_only_fills_gap(const struct import_sheet *s, size_t field)
+{
+    const struct field_answer *a = sheet_answer_find(s, field);
+    if (a == NULL || a->origin != BY_MEMORY) return false;
+    return a->column == NULL ||
+           spaced_list_contains_word(
+               BYTES_LIT("signed_on contract_amount contract_from contract_to"),
+               bytes_str(a->choice.field));
+}
+
 static enum gz_err add_answer(struct import_sheet *s, struct field_choice choice,
                               enum use_origin origin)
 {
@@ -157,7 +167,8 @@ static enum gz_err add_answer(struct import_sheet *s, struct field_choice choice
     struct field_answer a = {field, origin,
                              .choice = {s->kind->columns[field].key,
                                         sheet_layout_copy_text(s->pool, bytes_str(choice.value)),
-                                        pool_copy_string(s->pool, bytes_str(choice.column))}};
+                                        pool_copy_string(s->pool, bytes_str(choice.column)),
+                                        origin == BY_MEMORY}};
     if (a.choice.column[0] != 0) a.fault = take_shared_column(s, &a);
     else TRY(take_value(s, &a));
     if (a.fault != NULL)
@@ -186,13 +197,15 @@ enum gz_err sheet_answer_settle_all(struct import_sheet *s)
                               *earlier = sheet_assignment_remembered(s);
     const char *day = NULL;
     if (chosen != NULL)
-        POOL_EACH(choice, chosen->fields) TRY(add_answer(s, *choice, BY_CHOICE));
+        POOL_EACH(choice, chosen->fields)
+            TRY(add_answer(s, *choice, choice->is_remembered ? BY_MEMORY : BY_CHOICE));
     if (earlier != NULL)
         POOL_EACH(choice, earlier->fields)
             if (holds_for_next_file(choice)) TRY(add_answer(s, *choice, BY_MEMORY));
     /* An upload that a release stored has no answers, and must read as its submitter saw it. */
     if (s->file->reading->source.remembered != NULL && has_field(s, "principal"))
         TRY(sheet_title_find_day(s, &day));
-    return day == NULL ? GZ_OK
-                       : add_answer(s, (struct field_choice){BALANCE_DAY, day, ""}, BY_GUESS);
+    return day == NULL
+               ? GZ_OK
+               : add_answer(s, (struct field_choice){BALANCE_DAY, day, .column = ""}, BY_GUESS);
 }

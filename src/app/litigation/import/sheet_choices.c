@@ -88,6 +88,7 @@ static struct sheet_choice take_sheet(struct decoding *d, const json_t *json)
         struct field_choice field = {.field = take_text(d, one, "field")};
         field.value = take_text(d, one, "value");
         field.column = take_text(d, one, "column");
+        field.is_remembered = json_is_true(take_member(d, one, "remembered"));
         POOL_APPEND(d->pool, sheet.fields, &field);
     }
     return sheet;
@@ -120,8 +121,10 @@ static enum gz_err encode_sheet(const struct sheet_choice *sheet, json_t *sheets
 {
     DEFER(json_unref) json_t *columns = json_array(), *fields = json_array();
     POOL_EACH(f, sheet->fields)
-        TRY(json_append(fields, JSON_OBJECT_OF(PUT("field", f->field), PUT("value", f->value),
-                                               PUT("column", f->column))));
+        TRY(json_append(fields,
+                        JSON_OBJECT_OF(PUT("field", f->field), PUT("value", f->value),
+                                       PUT("column", f->column),
+                                       PUT_IF(f->is_remembered, "remembered", f->is_remembered))));
     POOL_EACH(c, sheet->columns)
         TRY(json_append(
             columns, JSON_OBJECT_OF(PUT("heading", c->heading), PUT("use", c->use),

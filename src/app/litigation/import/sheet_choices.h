@@ -39,6 +39,7 @@ struct column_choice {
  * column that another field has. If both are "", the field is unknown. */
 struct field_choice {
     const char *field, *value, *column;
+    bool        is_remembered; /* It was given for an earlier file, and only taken over. */
 };
 struct sheet_choice {
     const char *name;

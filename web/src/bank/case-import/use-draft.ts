@@ -17,7 +17,12 @@ const choicesOf = (survey: Survey): Choices => ({
     kind,
     fields: questions
       .filter(({ origin }) => origin)
-      .map(({ field, value, column }) => ({ field, value, column })),
+      .map(({ field, value, column, origin }) => ({
+        field,
+        value,
+        column,
+        ...(origin === 'remembered' && { remembered: true }),
+      })),
     columns: columns.map(({ heading, use, unit, needs_confirmation: isOpen }) => ({
       heading,
       use,
