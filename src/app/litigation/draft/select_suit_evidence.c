@@ -335,8 +335,10 @@ static enum gz_err add_imported_papers(struct evidence_selection_context *x,
         scans[n++] = r;
     }
     loan_paper_sort(scans, n);
-    if (paper == LOAN_PAPER_SECURITY && item_template.title.n == 0)
-        item_template.title = title_of_bare_contract(scans, n);
+    if (paper == LOAN_PAPER_SECURITY)
+        item_template.title = recorded_collateral_is_bare_mortgage(x->f, number)
+                                  ? BYTES_LIT("抵押合同")
+                                  : title_of_bare_contract(scans, n);
     for (size_t i = 0; i < n; i++) TRY(add_record_file_to_evidence(x, item_template, scans[i], 1));
     return GZ_OK;
 }
@@ -356,25 +358,15 @@ static enum gz_err add_imported_papers_of_securities(struct evidence_selection_c
 {
     const struct bytes number = bytes_str(defendant_id_number_or_name(defendant));
     bool               owns_collateral = false;
-    bool               is_bare_mortgage = true; /* It is known to be unregistered. */
-    JSON_EACH(item, json_object_get(x->suit, "collateral")) {
-        if (!security_wording_has_owner(json_member_bytes(item, "owner"), label)) continue;
-        owns_collateral = true;
-        is_bare_mortgage &=
-            json_member_is(item, "kind", "抵押") && json_member_bytes(item, "registered").n == 0 &&
-            recorded_collateral_is_unregistered(x->f, json_member_bytes(item, "object"));
-    }
+    JSON_EACH(item, json_object_get(x->suit, "collateral"))
+        owns_collateral |= security_wording_has_owner(json_member_bytes(item, "owner"), label);
     if (json_object_get(defendant, "guarantee") != NULL)
         TRY(add_imported_papers(x,
                                 (struct suit_evidence_item){.kind = "guarantee", .subject = label},
                                 LOAN_PAPER_GUARANTEE, number));
     if (!owns_collateral) return GZ_OK;
-    return add_imported_papers(
-        x,
-        (struct suit_evidence_item){.kind = "security",
-                                    .subject = label,
-                                    .title = bytes_str(is_bare_mortgage ? "抵押合同" : "")},
-        LOAN_PAPER_SECURITY, number);
+    return add_imported_papers(x, (struct suit_evidence_item){.kind = "security", .subject = label},
+                               LOAN_PAPER_SECURITY, number);
 }
 
 static enum gz_err add_papers_of_defendants_to_evidence(struct evidence_selection_context *x)

@@ -85,3 +85,20 @@ enum gz_err recorded_collateral_add(const struct loan_facts *f, const json_t *de
             TRY(add_item(f, &f->rows.records[i], defendants, list));
     return json_array_size(list) == 0 ? GZ_OK : json_put(suit, "collateral", json_incref(list));
 }
+
+bool recorded_collateral_is_bare_mortgage(const struct loan_facts *f, struct bytes number)
+{
+    bool has_any = false;
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++) {
+        const char *kind = kind_of_collateral(f, r);
+        if (kind == NULL || (!bytes_eq(loan_field_value(f, r, "id_number"), number) &&
+                             !bytes_eq(loan_field_value(f, r, "credit_code"), number)))
+            continue;
+        if (kind != security_wording_kinds[SECURED_BY_MORTGAGE] ||
+            !bytes_eq(loan_field_value(f, r, "security.registered"), BYTES_LIT("未登记")))
+            return false;
+        has_any = true;
+    }
+    return has_any;
+}
