@@ -2,6 +2,8 @@
  * issuing and verifying sample evidence certificates. The test starts no bank server and sends
  * nothing. */
 #pragma once
+#include <jansson.h>
+
 #include "app/operation/create_backup.h"
 
 /* A backup's test verifies this many certificates, spread evenly over the records. */
