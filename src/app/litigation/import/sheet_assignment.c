@@ -265,7 +265,7 @@ static const struct {
     "表内欠息 表外欠息 表内利息 表外利息 表内欠息余额 表外欠息余额 表内应收利息 表外应收利息"
     {"loans", "interest", ON_AND_OFF_BOOKS},
     {"cases", "interest", ON_AND_OFF_BOOKS},
-    {"cases", "penalty", "罚息 复利 复息"},
+    {"cases", "penalty", "罚息 复利 复息 欠罚息 欠复利 尚欠罚息 尚欠复利"},
     {"cases", "costs", "律师费 保全费 公告费 评估费"}};
 
 static bool is_addend(const struct attempt *t, size_t column, const char *headings)
@@ -309,6 +309,43 @@ static enum gz_err apply_guesses(struct attempt *t, struct kind_field *fields)
     return GZ_OK;
 }
 
+/* As 欠息（含罚息） includes 罚息. */
+static bool says_it_includes(const char *whole, const char *part)
+{
+    const char *included = strstr(whole, "不含") == NULL ? strstr(whole, "含") : NULL;
+    if (included == NULL) return false;
+    return (strstr(included, "罚") != NULL && strstr(part, "罚") != NULL) ||
+           (strstr(included, "复") != NULL && strstr(part, "复") != NULL);
+}
+
+/* 其中：罚息 beside a plain 欠息 may also be a part of another sum, so a person can overrule it. */
+static bool is_included(const struct attempt *t, size_t part, size_t whole)
+{
+    const char *of_part = t->sheet->layout->columns.all[part].heading,
+               *of_whole = t->sheet->layout->columns.all[whole].heading;
+    if (says_it_includes(of_whole, of_part)) return true;
+    return t->uses[part].choice == NULL && strstr(of_part, "其中") != NULL &&
+           strstr(of_whole, "其中") == NULL;
+}
+
+static bool is_used_as(const struct attempt *t, size_t column, const char *fields)
+{
+    const size_t field = t->uses[column].field;
+    return field < KEPT_AS_TEXT && is_listed(fields, bytes_str(t->kind->columns[field].key));
+}
+
+/* The parts of a debt are added, so one that the interest includes would count twice. */
+static void keep_included_parts_as_text(struct attempt *t)
+{
+    const size_t n = t->sheet->layout->columns.n;
+    for (size_t whole = 0; whole < n; whole++)
+        for (size_t part = 0; is_used_as(t, whole, "interest") && part < n; part++) {
+            if (!is_used_as(t, part, "penalty compound") || !is_included(t, part, whole)) continue;
+            t->uses[part].field = KEPT_AS_TEXT;
+            t->uses[part].origin = BY_GUESS;
+        }
+}
+
 static enum gz_err try_kind(struct import_sheet *s, const struct sheet_kind *k, struct attempt *t)
 {
     *t = (struct attempt){s, k, .fields = sheet_layout_fields(s->pool, k, NAMED_BY_KEY)};
@@ -325,7 +362,9 @@ static enum gz_err try_kind(struct import_sheet *s, const struct sheet_kind *k, 
     leave_out_what_is_no_data(t);
     apply_template_headings(t);
     if (s->file->reading->source.choices != NULL) propose_sums(t);
-    return apply_guesses(t, (struct kind_field *)(uintptr_t)t->fields.fields);
+    TRY(apply_guesses(t, (struct kind_field *)(uintptr_t)t->fields.fields));
+    keep_included_parts_as_text(t);
+    return GZ_OK;
 }
 
 /* --- choosing the kind ------------------------------------------------------------------------ */
