@@ -39,6 +39,9 @@ def check_money(bank, suit):
     amounts = [Decimal(row["amount"]) for row in page["rows"] if row["kind"] == "money"]
     check("the rows add up to the total, also if a sheet lags behind the receipts",
           sum(amounts) == Decimal(page["totals"]["recovered_in_all"]), (amounts, page["totals"]))
+    check("and the first total stays as its sheet has stated it",
+          [cash_rows(bank, suit)[i] for i in (0, -1)]
+          == [("2026-12-20", "-1400.00"), ("2026-10-31", "1000.00")], cash_rows(bank, suit))
 
 
 def receive(bank, suit, payer, on, **more):

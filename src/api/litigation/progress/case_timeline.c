@@ -302,29 +302,50 @@ static void add_stated_cash_row(struct timeline *t, struct date on, const char *
                                            PUT("amount", amount))});
 }
 
+static bool is_total_of_suit(const struct timeline *t, const struct voucher_record *r)
+{
+    const struct loan_facts *f = &t->offer->loan->facts;
+    return record_is_current_and_of_kind(f, r, TOTALS_KIND) &&
+           bytes_equal_c_string(loan_field_value(f, r, "suit"), t->suit->reference);
+}
+
 static bool has_typed_total(const struct timeline *t)
 {
     const struct loan_facts *f = &t->offer->loan->facts;
     for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
          r++)
-        if (record_is_current_and_of_kind(f, r, TOTALS_KIND) && !voucher_is_imported(r) &&
-            bytes_equal_c_string(loan_field_value(f, r, "suit"), t->suit->reference))
-            return true;
+        if (is_total_of_suit(t, r) && !voucher_is_imported(r)) return true;
     return false;
 }
 
-/* The cash that has no row of its own is the first sheet's, unless staff have corrected a total or
- * it includes repayments from before the import. Then it had arrived before the first rise. */
-static struct date day_of_earlier_cash(const struct timeline *t, struct date until)
+/* What the sheet of that day has stated beyond the receipts until then. */
+static int64_t cash_of_sheet(const struct timeline *t, struct date on)
+{
+    const struct loan_facts *f = &t->offer->loan->facts;
+    struct money             total = money_of_fen(0);
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++)
+        if (is_total_of_suit(t, r) &&
+            bytes_equal_c_string(loan_field_value(f, r, "recovered_until"),
+                                 iso_date_text_of(on).text))
+            (void)money_decode(loan_field_value(f, r, "recovered"), &total);
+    return money_fen(total) - suit_totals_cash_until(t->suit, on);
+}
+
+/* The cash that has no row of its own is the first sheet's, which keeps its sum if a later one has
+ * less. If staff have corrected a total, or the cash includes repayments from before the import, it
+ * had arrived before the first rise. */
+static struct dated_sum find_first_cash(const struct timeline *t, struct dated_sum rest)
 {
     const struct suit_totals *totals = &t->suit->totals;
     const struct dated_sums   rises = totals->ledger.rises;
-    if (rises.n > 1 && date_to_days(until) == date_to_days(totals->recovered_until) &&
-        !has_typed_total(t))
-        return date_of_days(rises.all[0].day);
+    if (rises.n > 1 && rest.day == date_to_days(totals->recovered_until) && !has_typed_total(t)) {
+        const int64_t stated = cash_of_sheet(t, date_of_days(rises.all[0].day));
+        return (struct dated_sum){rises.all[0].day, stated > rest.amount ? stated : rest.amount};
+    }
     for (size_t i = 1; i < rises.n; i++)
-        if (rises.all[i].amount != 0) return date_of_days(rises.all[i - 1].day);
-    return until;
+        if (rises.all[i].amount != 0) return (struct dated_sum){rises.all[i - 1].day, rest.amount};
+    return rest;
 }
 
 /* The rows add up to the suit's total, which includes the ledger's rises. Its rest is negative if
@@ -340,8 +361,12 @@ static void add_money_rows(struct timeline *t)
         add_stated_cash_row(t, date_of_days(rise->day), "台账收回", rise->amount);
     }
     if (!earlier.is_known) return;
-    if (rest > 0)
-        add_stated_cash_row(t, day_of_earlier_cash(t, earlier.until), "此前累计收回", rest);
+    const struct dated_sum first =
+        find_first_cash(t, (struct dated_sum){days_since_1970_or_zero(earlier.until), rest});
+    if (first.amount > 0) {
+        add_stated_cash_row(t, date_of_days(first.day), "此前累计收回", first.amount);
+        rest -= first.amount;
+    }
     if (rest < 0) add_stated_cash_row(t, earlier.until, "与台账的差额", rest);
 }
 
