@@ -453,7 +453,9 @@ def check_letters_without_balance(desk):
     rows = [loan(no, 罚息上浮幅度="50%", **cells) for no, cells in (
         ("SUM-KNOWN", {}), ("SUM-UNDATED", {"余额基准日": ""}),
         ("SUM-OFF", {"核销日": "2026-06-30"}))]
-    desk.carry_out(desk.upload(rows))
+    items = desk.carry_out(desk.upload(rows))
+    check("a loan without a usable balance has no known debt",
+          ["debt_today" in item for item in items.values()] == [True, False, False], items)
     for row in rows:
         no = row["合同编号"]
         found = desk.officer.must_send("loans/find", {"text": no})["loans"][0]["id"]
@@ -463,6 +465,23 @@ def check_letters_without_balance(desk):
         sums = re.findall("本金([0-9,.]+)元", text)
         check(f"the letter for {no} demands no principal that the sheet shows as repaid",
               set(sums) == ({"150,000.00"} if no == "SUM-KNOWN" else set()), sums)
+
+
+def check_included_parts(desk):
+    """Each sheet has other words for its parts, because the choices for a heading are kept."""
+    def debt(row, cells):
+        row = {name: cell for name, cell in row.items() if name not in ("欠息", "利息", "罚息复利")}
+        one = desk.upload([row | cells])
+        one.assign(next(iter(cells)), "interest")
+        return items_of(one)["PART"]["bank_balance"]
+
+    for kind, row in ("loan", loan("PART", 罚息上浮幅度="50%")), ("case", case(23, "PART")):
+        debts = [debt(row, cells) for cells in (
+            {"欠息": "7875"}, {"欠息（不含罚息）": "7000", "罚息": "875"},
+            {"欠息（含罚息）": "7800", "尚欠罚息": "800", "复利": "75"},
+            {"欠息（含罚息、复利）": "7875", "罚息": "800", "复利": "75"},
+            {"欠息": "7875", "其中：罚息": "875"})]
+        check(f"a {kind}'s penalty interest counts once", len(set(debts)) == 1, debts)
 
 
 def check_paid_without_rate(desk):
@@ -498,6 +517,7 @@ def main():
         check_overdue_days(desk)
         check_letters_without_balance(desk)
         check_remembered_answers(desk)
+        check_included_parts(desk)
     check.finish()
 
 

@@ -200,6 +200,17 @@ static const char *find_reason_loan_amounts_are_unreliable(const struct loan_cal
     return "";
 }
 
+/* With neither a usable balance nor a repayment, an imported note would claim all that was drawn.
+ */
+static bool is_repaid_sum_unknown(const struct loan_calc_result *a)
+{
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
+        if (n->payments_n == 0 &&
+            (books_claim_lacks_balance(n) || books_claim_is_only_written_off(n)))
+            return true;
+    return false;
+}
+
 /* Returns the fen repaid on the loan note on the last day that the claim includes, which is the day
  * before the claim's date. */
 static int64_t fen_repaid_on_last_day_of_claim(const struct loan_calc_result *a,
@@ -293,7 +304,8 @@ static enum gz_err add_notes_and_arrears_to_history(const struct loan_calc_input
         loan_calculate_claim(&later, &memory, &next, &why) == GZ_MEMORY)
         return GZ_MEMORY;
     if (a->notes_n == 0) h->notes.whole = status_of_loan_without_notes(a);
-    h->is_counted = a->default_status == LOAN_IN_ORDER || a->claim.notes_n > 0;
+    h->is_counted =
+        a->default_status == LOAN_IN_ORDER || (a->claim.notes_n > 0 && !is_repaid_sum_unknown(a));
     if (a->default_status != LOAN_IN_ORDER) h->doubt = find_reason_loan_amounts_are_unreliable(a);
     for (size_t i = 0; i < a->notes_n; i++) {
         const struct loan_note *n = &a->notes[i];

@@ -89,12 +89,13 @@ static enum gz_err set_outcome_of_loan(const struct litigation_context *l, struc
     TRY(draft_forecast_add(l, now, s));
     add_findings(&s->findings, item);
     if (a->day.year == 0) return GZ_OK;
-    if (s->claim.notes_n > 0) item->debt_today = known_sum(loan_sums_total(a->claimed));
     set_balance(a, item);
     TRY(balance_cause_find(&s->claim.input, a, &cause));
     if (cause != BALANCE_AGREES) add_sentence(item, &item->notices, balance_cause_advice(cause));
     if (s->history == NULL)
         TRY(loan_history_build_from_records(l, &s->facts, asked.today, &s->history));
+    if (s->claim.notes_n > 0 && s->history->is_counted)
+        item->debt_today = known_sum(loan_sums_total(a->claimed));
     return set_first_deadline(s->history, item);
 }
 
