@@ -407,8 +407,14 @@ button span {
   .court {
     display: none;
   }
+}
+/* An open row spans the hidden column too, which would then take half of the free width. */
+@media screen and (min-width: 761px) and (max-width: 1279px) {
   .wide th.officer {
     width: 10%;
+  }
+  .wide th.lines {
+    width: 16%;
   }
 }
 /* In the second range, the menu stands beside the page and takes the table's room. */
