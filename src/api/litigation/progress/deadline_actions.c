@@ -228,13 +228,14 @@ static json_t *button_to_enter_event_json(const struct deadline_action_context *
                                   event_form_field_json(o, form->event, &at, choices, old)) == 0;
         if (is_asked && choices != NULL && json_array_size(choices) == 0) return NULL;
     }
+    const char             *source_hint = strcmp(form->event, "hearing") == 0
+                                              ? "可以注明信息来源，也可以留空。"
+                                              : "无证明材料的，请写明信息来源。";
     const struct form_field proof[] = {
         {"proof", "证明材料", TYPED_FILE, .is_optional = old != NULL || !form->needs_scan,
          .hint = old == NULL ? NULL : "未上传时沿用原文件。"},
         {"reason", old == NULL ? "说明" : "理由", .is_optional = old == NULL,
-         .hint = old != NULL || form->needs_scan || strcmp(form->event, "hearing") == 0
-                     ? NULL
-                     : "无证明材料的，请写明信息来源。"},
+         .hint = old != NULL || form->needs_scan ? NULL : source_hint},
         received_decision_comes_with(loan_event_kind_from_name(bytes_str(form->event)))
             ? (struct form_field)RECEIVED_DECISION_REASON_FIELD
             : (struct form_field){0},
