@@ -27,7 +27,7 @@ static enum gz_err set_case_step(const struct todo_display_row *r, size_t rank, 
     json_t *step =
         JSON_OBJECT_OF(PUT("kind", todo_row_kind(r)), PUT("act", todo_row_button_label(r)),
                        PUT("to", buf_bytes(&link)), PUT("rank", rank),
-                       PUT_IF(todo_row_may_have_expired(r), "is_doubtful", true),
+                       PUT_IF(todo_row_may_have_expired(r), "is_doubtful", json_true()),
                        PUT_IF(has_day_for_bank(r->first_item), "on", r->first_item->due_on));
     return json_put(steps, key, step);
 }
