@@ -274,7 +274,7 @@ def check_assigned_again(bank):
     def assign(files, *choices, paths=None):
         one = bank.upload([], files)
         one.scan_choices = [{"name": name, "paper": paper, "party": party, "contract_no": "XD-107"}
-                            for name, (paper, party) in zip(paths or files, choices)]
+                            for name, (paper, party) in zip(paths or files, choices, strict=False)]
         changes = one.preview()["items"][0]["changes"]
         bank.carry_out(one)
         return str(changes)

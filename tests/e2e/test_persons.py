@@ -282,8 +282,8 @@ def check_ledger(w):
     w.officer.must_send(f"suits/{loan.reference}/review",
                         {"act": "drop", "version": 1, "reason": "已另行起诉"})
     seen = w.officer.must_send("case-imports", {"act": "preview"}, sheet=as_csv(table([row])))
-    check("in the other order, the row is refused", "不是系统中该合同的借款人" in str(seen["faults"]),
-          seen)
+    check("in the other order, the row is refused",
+          "不是系统中该合同的借款人" in str(seen["faults"]), seen)
 
     row |= {"借款人": NAME, "借款人证件号码": loan.who, "案号": old_case(1, today)["案号"]}
     kept = w.officer.must_send("case-imports", {"act": "submit"}, sheet=as_csv(table([row])))

@@ -438,7 +438,7 @@ def check_overdue_days(desk):
 
     cells = ["90", "90天", "逾期 90 天", "90.0", "-30", "(30)", "3个月", "2期", "M3", "90天以上"]
     items = items_of(desk.upload([row(n, days) for n, days in enumerate(cells)]))
-    refused = [days for days, item in zip(cells, items.values()) if item["faults"]]
+    refused = [days for days, item in zip(cells, items.values(), strict=True) if item["faults"]]
     check("only a count of days is one", refused == cells[4:], refused)
     first, late = DAY - timedelta(199), DAY - timedelta(20)
     whole, contradicted, cured = items_of(desk.upload([

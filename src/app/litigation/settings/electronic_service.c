@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "host/json_path.h"
-#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
 
 enum gz_err electronic_service_mark_unsaid(json_t *holder)
 {
