@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 """How long the page of one long case takes: a loan with four years of monthly repayments, a docket
 of 100 entries up to the enforcement, in a bank with thousands of suits (copy_suits.c). All routes
-that the page asks are asked as a browser does: three at once, and the others when the first is
-there. One person sees all suits.
+that its timeline needs are asked as a browser does: the suit first, and then the others at
+once. One person sees all suits.
 
     GUZHENG=build/guzheng bench/bench_case.py [SUITS]
 """
@@ -23,7 +23,7 @@ from bench_today import processor_ms
 from table import head, row
 
 SUITS, MONTHS, PAID, ENTRIES, CALLS, BAR = 5000, 60, 48, 100, 30, "at most 100"
-FIRST, THEN = ["", "/papers", "/facts"], ["/days", "/timeline", "/motions"]
+THEN, TABS = ["/days", "/timeline", "/motions"], ["/papers", "/facts"]
 TRIAL: list[dict[str, Any]] = [
     {"code": "service_failed", "party": 2}, {"code": "served", "party": 2},
     {"code": "party_evidence", "party": 2}, {"code": "notice", "text": "举证通知书"},
@@ -76,15 +76,14 @@ def open_page(pool: ThreadPoolExecutor, browsers: dict[str, Browser], reference:
     def ask(route: str) -> Any:
         return pool.submit(browsers[route].get, f"suits/{reference}{route}")
     begin = time.monotonic()
-    first = [ask(route) for route in FIRST]
-    first[0].result()
-    for answer in first + [ask(route) for route in THEN]:
+    ask("").result()
+    for answer in [ask(route) for route in THEN]:
         answer.result()
     return (time.monotonic() - begin) * 1000
 
 
 def measure(desk: Any, name: str, reference: str) -> None:
-    browsers = {route: Browser(desk, "yu") for route in FIRST + THEN}
+    browsers = {route: Browser(desk, "yu") for route in ["", *THEN, *TABS]}
     with ThreadPoolExecutor(len(browsers)) as pool:
         before_ms = processor_ms(desk.chain)
         waits_ms = [open_page(pool, browsers, reference) for _ in range(CALLS)]
@@ -94,7 +93,8 @@ def measure(desk: Any, name: str, reference: str) -> None:
         before_ms = processor_ms(desk.chain)
         for _ in range(CALLS):
             browser.get(f"suits/{reference}{route}")
-        row(f"  of that, suits/ID{route}", (processor_ms(desk.chain) - before_ms) / CALLS)
+        row(f"  {'for a tab' if route in TABS else 'of that'}, suits/ID{route}",
+            (processor_ms(desk.chain) - before_ms) / CALLS)
 
 
 def main() -> None:

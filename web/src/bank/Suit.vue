@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
 import { getDataOrThrow } from '../common/client'
@@ -22,16 +22,27 @@ const {
   reload,
   startPolling,
 } = useLoad(() => getDataOrThrow(bank.GET('/api/suits/{id}', { params: params.value })))
+/** The timeline needs neither the papers nor the editable facts, so they wait for their tabs. */
+const needsContent = ref(false)
 const {
   data: papers,
   error: noPapers,
   reload: reloadPapers,
-} = useLoad(() => getDataOrThrow(bank.GET('/api/suits/{id}/papers', { params: params.value })))
+} = useLoad(async () =>
+  needsContent.value
+    ? getDataOrThrow(bank.GET('/api/suits/{id}/papers', { params: params.value }))
+    : undefined,
+)
 const {
   data: facts,
   error: noFacts,
   reload: reloadFacts,
-} = useLoad(() => getDataOrThrow(bank.GET('/api/suits/{id}/facts', { params: params.value })))
+} = useLoad(async () =>
+  needsContent.value
+    ? getDataOrThrow(bank.GET('/api/suits/{id}/facts', { params: params.value }))
+    : undefined,
+)
+watch(needsContent, () => Promise.all([reloadPapers(), reloadFacts()]))
 const reloadSuitData = async () => {
   await Promise.all([reload(), reloadPapers(), reloadFacts()])
 }
@@ -73,6 +84,7 @@ const failure = computed(() =>
     :papers="papers"
     :facts="facts"
     :reload="reloadSuitData"
+    @content="needsContent = true"
     @done="reloadAfterAction"
   />
 </template>

@@ -27,7 +27,7 @@ const props = defineProps<{
   facts?: EditableSuitFacts
   reload: () => Promise<void>
 }>()
-const emit = defineEmits<{ done: [reference?: string] }>()
+const emit = defineEmits<{ content: []; done: [reference?: string] }>()
 const route = useRoute()
 const router = useRouter()
 const theCase = provideCase(props)
@@ -45,7 +45,7 @@ const requestedTab = computed(() =>
 const views = computed(() => {
   const { reference, evidence, filed, is_at_counter: isAtCounter } = props.page
   const course = { key: 'course', name: '案件动态' }
-  const papers = { key: 'papers', name: `文书 ${props.papers?.papers.length || ''}` }
+  const papers = { key: 'papers', name: '文书' }
   const claim = { key: 'claim', name: '欠款计算' }
   const proof = { key: 'evidence', name: `证据 ${(reference && evidence.length) || ''}` }
   const parties = { key: 'parties', name: '当事人和担保' }
@@ -134,7 +134,13 @@ watch(
             :reload-trigger="page"
             @changed="reload"
           />
-          <SuitTab v-else :view="view" :papers="papers" :facts="facts" />
+          <SuitTab
+            v-else
+            :view="view"
+            :papers="papers"
+            :facts="facts"
+            @vue:mounted="emit('content')"
+          />
         </div>
       </div>
     </div>
