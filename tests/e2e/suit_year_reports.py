@@ -8,7 +8,7 @@ from suit_facts import COURTS
 from suit_year_checks import unequal
 from suit_year_loan import fen_of, half_fee, yuan
 
-COUNTS = ["suits", "unpriced", "unrated", "supplemented", "decided"]
+COUNTS = ["suits", "unpriced", "unrated", "unknown_cash", "supplemented", "decided"]
 SUMS = ["claimed", "tried", "awarded", "recovered", "recovered_before", "priced_recovered",
         "rate_base", "owed", "provisional", "fees", "costs"]
 STAGES = {"accept_days": ("filed", "accepted"), "trial_days": ("accepted", "decided"),
