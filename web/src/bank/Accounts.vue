@@ -5,10 +5,10 @@ import EmptyState from '../common/EmptyState.vue'
 import { getDataOrThrow } from '../common/client'
 import { longDate } from '../common/format'
 import { useLoad } from '../common/use-load'
-import { completeSignIn } from '../common/session'
 import StaffTable from './accounts/StaffTable.vue'
 import { listStaffMembers, type StaffMember } from './accounts/staff-list'
 import { bank } from './api-client'
+import { loadSession } from './load-session'
 import ActionButtons from './ui/ActionButtons.vue'
 import PageHeader from './ui/PageHeader.vue'
 import WorklistItem from './ui/WorklistItem.vue'
@@ -39,10 +39,7 @@ const makeAccountActionSender =
       a.unit.localeCompare(b.unit, 'zh'),
     )
     void menuCounts.reload()
-    // Reload the session too, because the server sends its warnings about accounts with the
-    // session.
-    const [{ data }] = await Promise.all([bank.GET('/api/session'), reload()])
-    if (data) completeSignIn(data)
+    await Promise.all([loadSession(), reload()])
     statusMessage.value = person ? `${person}：${answer.says}` : answer.says
     scrollTo(0, 0)
   }

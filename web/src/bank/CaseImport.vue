@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import EmptyState from '../common/EmptyState.vue'
-import { getDataOrThrow, getJson, postJson } from '../common/client'
-import { hasPermission, session, type Session } from '../common/session'
+import { getDataOrThrow, postJson } from '../common/client'
+import { hasPermission } from '../common/session'
 import { useLoad } from '../common/use-load'
 import { bank } from './api-client'
 import ImportFiles from './case-import/ImportFiles.vue'
@@ -13,6 +13,7 @@ import UnknownWords from './case-import/UnknownWords.vue'
 import './case-import/import.css'
 import { IMPORTS, type Import, type Sheet, type Survey } from './case-import/types'
 import { useDraft } from './case-import/use-draft'
+import { loadSession } from './load-session'
 import ActionButtons from './ui/ActionButtons.vue'
 import PageHeader from './ui/PageHeader.vue'
 import type { PageAction, Values } from './ui/types'
@@ -71,7 +72,7 @@ const post = async (body: object) => {
   const answer = (await postJson(IMPORTS, body)) as { id?: number }
   submitted.value = answer.id ?? 0
   await reload()
-  session.value = (await getJson('/api/session')) as Session
+  await loadSession()
 }
 const actOnImport = async ({ id }: Import, { key: act }: PageAction, values: Values) => {
   if (act === 'review') return work.review(id)

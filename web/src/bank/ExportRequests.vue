@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { downloadResponseAsFile } from '../common/client'
-import { completeSignIn } from '../common/session'
 import WorklistPage from './WorklistPage.vue'
-import { bank } from './api-client'
+import { loadSession } from './load-session'
 
 const isBusy = ref(false)
 const failure = ref<{ number: string; why: string }>()
@@ -16,14 +15,10 @@ const downloadExport = async (number: string, reload: () => unknown) => {
   await reload()
   isBusy.value = false
 }
-const reloadSessionNotices = async () => {
-  const { data } = await bank.GET('/api/session')
-  if (data) completeSignIn(data)
-}
 </script>
 
 <template>
-  <WorklistPage source="/api/exports" name="导出申请" @answer="reloadSessionNotices">
+  <WorklistPage source="/api/exports" name="导出申请" @answer="loadSession">
     <template #actions="{ item, reload }">
       <p v-if="item.has_file">
         <el-button type="primary" :loading="isBusy" @click="downloadExport(item.key, reload)"

@@ -127,7 +127,7 @@ part('a sheet of balances in the words of the bank is previewed with its scans',
 })
 
 part('the second person approves the import, and the loans are backed up', async () => {
-  await reviewer.reload()
+  await menu(reviewer, '待办事项')
   await sees(reviewer, '有台账待复核')
   await checkStep(reviewer, 'import-waiting')
   await menu(reviewer, '复核')
