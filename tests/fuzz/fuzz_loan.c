@@ -62,6 +62,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     require(json_calculation_run_in_arena(loan_input_decode, text, &memory.input, &refusals, &in) ==
             GZ_OK);
     require(loan_calculate_claim(&in.input, &memory.result, &answer, &why) == GZ_OK);
+    require(answer.notes != NULL); /* Callers add notes_n to it, also where that is 0. */
     check_claim(&answer);
     check_course(&in.input);
     check_next_look(in.input, &answer);

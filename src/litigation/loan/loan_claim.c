@@ -119,7 +119,6 @@ static enum gz_err calculate_all_loan_notes(struct loan_calculation *c,
     loan_apply_status_records(c);
     for (size_t i = 0; i < c->notes_n; i++) TRY(calculate_and_check_note_claim(c, &c->notes[i]));
     TRY(combine_claims_of_notes(c, out));
-    out->notes = c->notes;
     out->notes_n = c->notes_n;
     out->default_status =
         out->claim.notes_n > 0 || c->is_undecided ? LOAN_IN_DEFAULT : LOAN_IN_ORDER;
@@ -147,6 +146,7 @@ static enum gz_err run_loan_calculation_steps(struct loan_calculation *c, void *
     TRY(list_distinct_loan_parties(c, out));
     TRY(loan_determine_contract_terms(c));
     TRY(loan_create_notes_from_drawdowns(c, LOAN_NOTES_MAX));
+    out->notes = c->notes;
     *contract = c->contract;
     if (contract->record != NULL) out->contract = contract;
     if (contract->record != NULL && c->notes_n > 0) TRY(calculate_all_loan_notes(c, out));
