@@ -73,3 +73,28 @@ const char *date_encode(struct date d, char out[DATE_TEXT_SIZE])
     }
     return out;
 }
+
+bool date_is_known(struct date d)
+{
+    return d.year != 0;
+}
+
+bool date_is_before(struct date a, struct date b)
+{
+    return date_is_known(a) && date_is_known(b) && date_to_days(a) < date_to_days(b);
+}
+
+bool date_is_same(struct date a, struct date b)
+{
+    return date_is_known(a) && a.year == b.year && a.month == b.month && a.day == b.day;
+}
+
+struct date date_earlier(struct date a, struct date b)
+{
+    return !date_is_known(a) || date_is_before(b, a) ? b : a;
+}
+
+struct date date_later(struct date a, struct date b)
+{
+    return !date_is_known(a) || date_is_before(a, b) ? b : a;
+}

@@ -59,7 +59,7 @@ static fen min_fen_amount(fen a, fen b)
     return a < b ? a : b;
 }
 
-static bool date_is_before(struct date a, struct date b)
+static bool is_earlier_day(struct date a, struct date b)
 {
     return date_to_days(a) < date_to_days(b);
 }
@@ -67,7 +67,7 @@ static bool date_is_before(struct date a, struct date b)
 /* Returns the later of two dates. An absent date (the year 0) is ignored. */
 static struct date later_date(struct date a, struct date b)
 {
-    return b.year != 0 && (a.year == 0 || date_is_before(a, b)) ? b : a;
+    return b.year != 0 && (a.year == 0 || is_earlier_day(a, b)) ? b : a;
 }
 
 static struct date add_days(struct date day, int days)
@@ -102,12 +102,12 @@ static void apply_acceleration_ruling(struct claim_recalculation_state *r,
     const struct date claimed = note->accelerated_on;
     const bool        is_moved = r->facts->acceleration == ACCELERATION_MOVED;
     struct date       due = r->facts->due_on;
-    r->out->has_open_term |= claimed.year != 0 || date_is_before(r->claim_cutoff, note->maturity);
+    r->out->has_open_term |= claimed.year != 0 || is_earlier_day(r->claim_cutoff, note->maturity);
     if (r->facts->acceleration == ACCELERATION_AS_CLAIMED) return;
     if (is_moved) due = later_date(due, claimed.year != 0 ? claimed : r->claim_cutoff);
-    if (due.year != 0 && date_is_before(note->maturity, due)) due = note->maturity;
-    note->accelerated_on = is_moved && date_is_before(due, note->maturity) ? due : (struct date){0};
-    r->has_later_term |= claimed.year != 0 && (!is_moved || date_is_before(claimed, due));
+    if (due.year != 0 && is_earlier_day(note->maturity, due)) due = note->maturity;
+    note->accelerated_on = is_moved && is_earlier_day(due, note->maturity) ? due : (struct date){0};
+    r->has_later_term |= claimed.year != 0 && (!is_moved || is_earlier_day(claimed, due));
     r->found_cutoff = later_date(r->found_cutoff, due);
 }
 
@@ -115,9 +115,9 @@ static void add_note_days_to_result(const struct claim_loan_note *note,
                                     struct recalculated_claim    *out)
 {
     const struct date due = note->accelerated_on.year != 0 ? note->accelerated_on : note->maturity;
-    if (out->all_due_on.year == 0 || date_is_before(due, out->all_due_on)) out->all_due_on = due;
+    if (out->all_due_on.year == 0 || is_earlier_day(due, out->all_due_on)) out->all_due_on = due;
     if (out->first_unpaid_day.year == 0 ||
-        date_is_before(note->interest_from, out->first_unpaid_day))
+        is_earlier_day(note->interest_from, out->first_unpaid_day))
         out->first_unpaid_day = note->interest_from;
     out->accelerated_on = later_date(out->accelerated_on, note->accelerated_on);
     if (!note->from_books) return;
@@ -157,7 +157,7 @@ static enum gz_err apply_service_of_complaint(struct claim_recalculation_state *
         struct claim_loan_note *note = &notes[i];
         *note = r->in.notes[i];
         const struct date due = later_date(r->facts->served_on, note->interest_from);
-        if (note->accelerated_on.year == 0 && date_is_before(due, note->maturity))
+        if (note->accelerated_on.year == 0 && is_earlier_day(due, note->maturity))
             note->accelerated_on = due;
         add_note_days_to_result(note, r->out);
     }
@@ -188,9 +188,9 @@ static void move_interest_cutoff_past_later_repayments(struct claim_recalculatio
 {
     for (size_t i = 0; i < r->facts->repayments_n; i++) {
         const struct claim_payment paid = r->facts->repayments[i];
-        if (date_is_before(paid.date, r->out->first_unpaid_day))
+        if (is_earlier_day(paid.date, r->out->first_unpaid_day))
             r->out->obstacle = OBSTACLE_EARLIER_REPAYMENT;
-        if (date_is_before(paid.date, r->claim_cutoff)) continue;
+        if (is_earlier_day(paid.date, r->claim_cutoff)) continue;
         r->out->repaid_later += money_fen(paid.amount);
         r->found_cutoff = later_date(r->found_cutoff, add_days(paid.date, 1));
     }
@@ -258,7 +258,7 @@ static enum gz_err calculate_debt_up_to_cutoff(const struct claim_recalculation_
     for (size_t i = 0; i < in->payments_n; i++) all[i] = in->payments[i];
     for (size_t i = 0; i < r->facts->repayments_n; i++) {
         const struct claim_payment paid = r->facts->repayments[i];
-        if (!date_is_before(paid.date, cutoff)) continue;
+        if (!is_earlier_day(paid.date, cutoff)) continue;
         const struct booked_repayment *b = take_booked_repayment(r->facts->booked, paid, is_taken);
         if (b == NULL) all[in->payments_n++] = paid;
         else TRY(add_booked_repayment(b, errors->arena, &notes[b->note]));
@@ -372,7 +372,7 @@ static enum gz_err recalculate_claim_from_json(struct bytes              claim_j
     if (r.out->obstacle != OBSTACLE_NONE) return GZ_OK;
     TRY(calculate_award_as_of_complaint(&r, errors));
     TRY(apply_service_of_complaint(&r, errors->arena));
-    return r.is_served || date_is_before(r.claim_cutoff, r.found_cutoff)
+    return r.is_served || is_earlier_day(r.claim_cutoff, r.found_cutoff)
                ? calculate_award_with_post_claim_interest(&r, errors)
                : GZ_OK;
 }

@@ -7,7 +7,7 @@ static bool rate_text_is_zero(struct bytes rate)
     return rate.n == 0 || bytes_eq(rate, BYTES_LIT("0"));
 }
 
-static bool date_is_before(struct date a, struct date b)
+static bool is_earlier_day(struct date a, struct date b)
 {
     return date_to_days(a) < date_to_days(b);
 }
@@ -45,7 +45,7 @@ static enum gz_err sum_drawdowns_and_repayments(const struct suit_facts *s, stru
         TRY(money_add(d->drawn, n->amount, &d->drawn));
         TRY(money_add(d->paid_principal, n->paid->principal, &d->paid_principal));
         TRY(money_add(d->paid_interest, n->paid->interest, &d->paid_interest));
-        if (i == 0 || date_is_before(n->drawn_on, d->first_drawn)) d->first_drawn = n->drawn_on;
+        if (i == 0 || is_earlier_day(n->drawn_on, d->first_drawn)) d->first_drawn = n->drawn_on;
     }
     return GZ_OK;
 }
@@ -57,8 +57,8 @@ static bool notes_have_same_interest_rates(const struct suit_claim_note *a,
     if (!bytes_eq(a->annual_rate, b->annual_rate) || a->rate_steps.n != b->rate_steps.n)
         return false;
     for (size_t i = 0; i < a->rate_steps.n; i++)
-        if (!bytes_eq(x[i].annual_rate, y[i].annual_rate) || date_is_before(x[i].from, y[i].from) ||
-            date_is_before(y[i].from, x[i].from))
+        if (!bytes_eq(x[i].annual_rate, y[i].annual_rate) || is_earlier_day(x[i].from, y[i].from) ||
+            is_earlier_day(y[i].from, x[i].from))
             return false;
     return true;
 }
@@ -95,13 +95,13 @@ static void derive_due_dates(const struct suit_facts *s, struct suit_derived *d)
     d->matured = true;
     for (size_t i = 0; i < s->claim->notes.n; i++) {
         const struct suit_claim_note *n = &notes[i];
-        if (!date_is_before(n->maturity, s->claim->cutoff)) d->matured = false;
-        if (i == 0 || date_is_before(d->last_maturity, n->maturity)) d->last_maturity = n->maturity;
+        if (!is_earlier_day(n->maturity, s->claim->cutoff)) d->matured = false;
+        if (i == 0 || is_earlier_day(d->last_maturity, n->maturity)) d->last_maturity = n->maturity;
         if (!notes_have_same_interest_rates(n, &notes[0])) d->rates_differ = true;
         struct date *first =
             is_note_due_by_complaint(s, i) ? &d->complaint_served_on : &d->accelerated_on;
         if (n->accelerated_on.year > 0 &&
-            (first->year == 0 || date_is_before(n->accelerated_on, *first)))
+            (first->year == 0 || is_earlier_day(n->accelerated_on, *first)))
             *first = n->accelerated_on;
     }
 }
@@ -174,11 +174,11 @@ static enum gz_err derive_interest_paid_through_date(const struct suit_facts *s,
     for (size_t i = 0; i < s->notes.n && i < s->claim->notes.n; i++) {
         struct date through;
         TRY(find_note_interest_paid_through_date(s, i, &through));
-        if (i > 0 && !date_is_before(through, earliest)) continue;
+        if (i > 0 && !is_earlier_day(through, earliest)) continue;
         earliest = through;
         drawn_on = notes[i].drawn_on;
     }
-    if (!date_is_before(earliest, drawn_on)) d->paid_through = earliest;
+    if (!is_earlier_day(earliest, drawn_on)) d->paid_through = earliest;
     return GZ_OK;
 }
 
@@ -282,7 +282,7 @@ enum gz_err suit_compute_derived_values(struct arena *arena, struct suit_facts *
     if (d == NULL) return GZ_MEMORY;
     d->next = s->claim->cutoff;
     d->last = day_before(d->next);
-    if (date_is_before(s->overdue_since, d->next))
+    if (is_earlier_day(s->overdue_since, d->next))
         d->overdue_days = (uint64_t)(date_to_days(d->next) - date_to_days(s->overdue_since));
     TRY(money_add(r->interest, r->penalty, &d->interest));
     TRY(money_add(d->interest, r->compound, &d->interest));

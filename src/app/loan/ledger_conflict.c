@@ -10,10 +10,6 @@
 #include "host/json_type_conversions.h"
 #include "litigation/person_identity.h"
 
-#define EACH_RECORD(r, f)                                                                          \
-    for (const struct voucher_record *r = (f)->rows.records;                                       \
-         r < (f)->rows.records + (f)->rows.records_n; r++)
-
 /* --- comparing persons with the ledger -------------------------------------------------------- */
 
 static struct person_identity identity_in(const struct loan_facts     *f,
@@ -65,21 +61,21 @@ static bool is_borrowers_party_record(const struct loan_facts *f, const struct v
 /* A contract names one borrower. The others have party records. */
 static bool has_co_borrower_in_ledger(const struct ledger_conflict *c)
 {
-    EACH_RECORD(r, c->facts)
-    if (record_is_current_and_of_kind(c->facts, r, "loan.party") &&
-        bytes_eq(loan_field_value(c->facts, r, "role"), BYTES_LIT("共同借款人")) &&
-        ledger_names(c, "borrower", r))
-        return true;
+    LOAN_RECORD_EACH(r, c->facts)
+        if (record_is_current_and_of_kind(c->facts, r, "loan.party") &&
+            bytes_eq(loan_field_value(c->facts, r, "role"), BYTES_LIT("共同借款人")) &&
+            ledger_names(c, "borrower", r))
+            return true;
     return false;
 }
 
 /* A borrower's party record may arrive before his contract, and speaks for it until then. */
 static bool is_borrower_known_otherwise(const struct ledger_conflict *c)
 {
-    EACH_RECORD(r, c->facts)
-    if (record_is_current_and_of_kind(c->facts, r, "loan.contract") ||
-        (is_borrowers_party_record(c->facts, r) && ledger_names(c, "borrower", r)))
-        return true;
+    LOAN_RECORD_EACH(r, c->facts)
+        if (record_is_current_and_of_kind(c->facts, r, "loan.contract") ||
+            (is_borrowers_party_record(c->facts, r) && ledger_names(c, "borrower", r)))
+            return true;
     return false;
 }
 
@@ -133,8 +129,7 @@ static bool is_strangers(const struct ledger_conflict *c, const struct voucher_r
 struct ledger_conflict ledger_conflict_find(const struct loan_facts *f)
 {
     struct ledger_conflict c = {.facts = f};
-    EACH_RECORD(r, f)
-    {
+    LOAN_RECORD_EACH(r, f) {
         if (!record_is_current_and_of_kind(f, r, LEDGER_KIND)) continue;
         DEFER(json_unref) json_t *parties = json_parse(loan_field_value(f, r, "parties"));
         const struct bytes        answers = voucher_recorded(r, BYTES_LIT("assignment"));
@@ -145,8 +140,8 @@ struct ledger_conflict ledger_conflict_find(const struct loan_facts *f)
         c.answers = json_parse(answers);
     }
     if (json_array_size(c.parties) == 0) return c;
-    EACH_RECORD(r, f)
-    if (c.stranger == NULL && is_strangers(&c, r)) c.stranger = r;
+    LOAN_RECORD_EACH(r, f)
+        if (c.stranger == NULL && is_strangers(&c, r)) c.stranger = r;
     return c;
 }
 
@@ -166,8 +161,7 @@ static bool came_with_own_contract(const struct ledger_conflict *c, const struct
 {
     bool has_own_contract = false;
     if (is_borrowers_party_record(c->facts, r)) return false;
-    EACH_RECORD(other, c->facts)
-    {
+    LOAN_RECORD_EACH(other, c->facts) {
         if (other == c->stranger) break;
         has_own_contract |= record_is_current_and_of_kind(c->facts, other, "loan.contract");
     }
@@ -215,16 +209,14 @@ struct ledger_questions ledger_conflict_questions(const struct loan_facts *f,
     struct ledger_questions                            list = {0};
     int64_t                                            since_ms = 0;
     if (json_array_size(c.parties) == 0) return list;
-    EACH_RECORD(r, f)
-    {
+    LOAN_RECORD_EACH(r, f) {
         const bool is_other = names_other_borrower(&c, r);
         if (list.n == 0 && (is_other || bytes_eq(r->kind, BYTES_LIT(LEDGER_KIND))))
             since_ms = r->received_ms;
         if (is_other) add_question(&c, borrower_key(f, r), identity_in(f, r).name, pool, &list);
     }
     if (list.n == 0) return list;
-    EACH_RECORD(r, f)
-    {
+    LOAN_RECORD_EACH(r, f) {
         const struct bytes note = loan_field_value(f, r, "note_no");
         if (is_about_the_debt(r) && note.n > 0)
             add_question(&c, key_of("note", note), note, pool, &list);

@@ -25,6 +25,9 @@ struct loan_facts {
     struct loan_basis        basis; /* Its text is in `basis_text`, or outlives the facts. */
     struct buf               basis_text;
 };
+#define LOAN_RECORD_EACH(r, f)                                                                     \
+    for (const struct voucher_record *(r) = (f)->rows.records;                                     \
+         (r) < (f)->rows.records + (f)->rows.records_n; (r)++)
 void        loan_facts_fini(struct loan_facts *f); /* Wipes and frees. Use with DEFER. */
 /* Sets f->remainder to a copy of `r`. Does nothing if `r` is NULL. */
 enum gz_err loan_facts_set_remainder(struct loan_facts *f, const struct loan_remainder *r);

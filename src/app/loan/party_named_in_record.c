@@ -5,10 +5,6 @@
 #include "litigation/lenient_text_compare.h"
 #include "litigation/suit_field_schema.h"
 
-#define EACH_RECORD(r, f)                                                                          \
-    for (const struct voucher_record *(r) = (f)->rows.records;                                     \
-         (r) < (f)->rows.records + (f)->rows.records_n; (r)++)
-
 static bool is_same_name(struct bytes recorded, struct bytes name)
 {
     return name.n > 0 && texts_compare_leniently(recorded, name) == TEXTS_SAME;
@@ -33,8 +29,7 @@ bool loan_has_two_parties_named(const struct loan_facts *f, struct bytes name)
 {
     struct bytes first = {0};
     if (name.n == 0) return false;
-    EACH_RECORD(r, f)
-    {
+    LOAN_RECORD_EACH(r, f) {
         const struct bytes number = party_id_if_name_matches(f, r, name);
         if (first.n == 0) first = number;
         else if (number.n > 0 && !id_numbers_match(first, number)) return true;
@@ -44,10 +39,10 @@ bool loan_has_two_parties_named(const struct loan_facts *f, struct bytes name)
 
 bool loan_has_parties_with_same_name(const struct loan_facts *f)
 {
-    EACH_RECORD(r, f)
-    if (record_is_current_and_of_kind(f, r, "loan.party") &&
-        loan_has_two_parties_named(f, loan_field_value(f, r, "name")))
-        return true;
+    LOAN_RECORD_EACH(r, f)
+        if (record_is_current_and_of_kind(f, r, "loan.party") &&
+            loan_has_two_parties_named(f, loan_field_value(f, r, "name")))
+            return true;
     return false;
 }
 
@@ -63,8 +58,7 @@ struct bytes record_party_id_number(const struct loan_facts *f, const struct vou
         spaced_list_contains_word(BYTES_LIT("宣布提前到期 解除合同"),
                                   loan_field_value(f, r, "notice_kind")))
         return number;
-    EACH_RECORD(other, f)
-    {
+    LOAN_RECORD_EACH(other, f) {
         if (!record_is_current_and_of_kind(f, other, "loan.notice") ||
             !bytes_eq(loan_field_value(f, other, "notice_no"), letter) ||
             !is_same_name(loan_field_value(f, other, "party.name"), name))
@@ -82,14 +76,14 @@ const char *record_party_display_name(const struct loan_facts *f, const struct v
     struct namesake_label_input own = {loan_field_value(f, r, "party.name"),
                                        record_party_id_number(f, r), 0};
     if (own.id_number.n == 0) return party_label_with_namesake_suffix(&own, pool);
-    EACH_RECORD(party, f)
-    if (record_is_current_and_of_kind(f, party, "loan.party") &&
-        id_numbers_match(party_id_or_credit_code(f, party), own.id_number))
-        own.name = loan_field_value(f, party, "name");
-    EACH_RECORD(party, f)
-    if (record_is_current_and_of_kind(f, party, "loan.party"))
-        lengthen_id_suffix_to_distinguish_namesake(&own, loan_field_value(f, party, "name"),
-                                                   party_id_or_credit_code(f, party));
+    LOAN_RECORD_EACH(party, f)
+        if (record_is_current_and_of_kind(f, party, "loan.party") &&
+            id_numbers_match(party_id_or_credit_code(f, party), own.id_number))
+            own.name = loan_field_value(f, party, "name");
+    LOAN_RECORD_EACH(party, f)
+        if (record_is_current_and_of_kind(f, party, "loan.party"))
+            lengthen_id_suffix_to_distinguish_namesake(&own, loan_field_value(f, party, "name"),
+                                                       party_id_or_credit_code(f, party));
     return party_label_with_namesake_suffix(&own, pool);
 }
 
@@ -114,8 +108,7 @@ static bool is_name_of_firm_representative(const struct loan_facts          *f,
     if (me->id_number.n == 0 || !is_same_name(loan_field_value(f, me->party, "person.name"), name))
         return false;
     bool is_anothers = false;
-    EACH_RECORD(r, f)
-    {
+    LOAN_RECORD_EACH(r, f) {
         const struct bytes number = party_id_if_name_matches(f, r, name);
         if (id_numbers_match(number, me->id_number)) return true;
         is_anothers |= number.n > 0;

@@ -32,7 +32,7 @@ bool docket_entry_names_party_in_mask(const struct docket_entry *entry, uint64_t
     return (party_mask_of_docket_entry(entry) & party_mask) != 0;
 }
 
-static bool date_is_before(struct date a, struct date b)
+static bool is_earlier_day(struct date a, struct date b)
 {
     return date_to_days(a) < date_to_days(b);
 }
@@ -58,8 +58,8 @@ struct service_date_range {
 
 static void extend_service_date_range(struct service_date_range *s, struct date day)
 {
-    if (s->n == 0 || date_is_before(day, s->first)) s->first = day;
-    if (s->n == 0 || date_is_before(s->last, day)) s->last = day;
+    if (s->n == 0 || is_earlier_day(day, s->first)) s->first = day;
+    if (s->n == 0 || is_earlier_day(s->last, day)) s->last = day;
     s->n++;
 }
 
@@ -75,7 +75,7 @@ static struct working_day_date earliest_defence_deadline(
         const struct working_day_date last = defence_deadline_of_party(
             d, party_number,
             service_by_party[party_number].n > 0 ? service_by_party[party_number].last : served_on);
-        if (first.date.year == 0 || date_is_before(last.date, first.date)) first = last;
+        if (first.date.year == 0 || is_earlier_day(last.date, first.date)) first = last;
     }
     return first.date.year != 0 ? first : deadline_of_duty_started_on(LAST_DAY_ANSWER, served_on);
 }
@@ -108,13 +108,13 @@ static enum gz_err find_when_complaint_was_served(
     out->served_on = own.n > 0 ? own.first : nameless.first;
     out->answer_by = earliest_defence_deadline(
         d, own.n > 0 ? person.party_mask & named : person.party_mask, of_place, out->served_on);
-    out->is_service_date_certain = !date_is_before(out->served_on, latest);
+    out->is_service_date_certain = !is_earlier_day(out->served_on, latest);
     const enum domicile domicile = domicile_of_person(d, person.party_mask);
     out->answer_days = deadline_length_in_days(LAST_DAY_ANSWER, domicile);
     out->appeal_days = deadline_length_in_days(LAST_DAY_APPEAL, domicile);
     out->may_answer =
-        !date_is_before(period_end_moved_to_working_day(latest, out->answer_days).date, today) ||
-        !date_is_before(out->answer_by.date, today);
+        !is_earlier_day(period_end_moved_to_working_day(latest, out->answer_days).date, today) ||
+        !is_earlier_day(out->answer_by.date, today);
     return GZ_OK;
 }
 
@@ -190,7 +190,7 @@ static enum gz_err apply_service_of_decision(struct defendant_stage_scan_state *
     if (entry->on.year == 0) return is_other_place ? GZ_OK : GZ_MALFORMED;
     const struct date last =
         deadline_adjusted_for_domicile(w->docket, entry->party, LAST_DAY_APPEAL, entry->on).date;
-    if (is_other_place && !date_is_before(last, w->status.appeal_by)) return GZ_OK;
+    if (is_other_place && !is_earlier_day(last, w->status.appeal_by)) return GZ_OK;
     w->appeal_party_bit = party_mask_of_docket_entry(entry);
     w->status.appeal_by = last;
     return GZ_OK;
@@ -283,7 +283,7 @@ static enum defendant_case_stage defendant_stage_after_judgment(
     const struct defendant_case_status *at = &w->status;
     if (w->is_small_claim) return at->stage == PARTY_JUDGED ? PARTY_PAST_APPEAL : at->stage;
     if (at->appeal_by.year == 0 || w->has_appealed) return at->stage;
-    if (!date_is_before(at->appeal_by, today)) return PARTY_MAY_APPEAL;
+    if (!is_earlier_day(at->appeal_by, today)) return PARTY_MAY_APPEAL;
     return at->stage == PARTY_JUDGED ? PARTY_PAST_APPEAL : at->stage;
 }
 
@@ -300,7 +300,7 @@ static enum defendant_case_stage defendant_stage_as_of_today(
         return defendant_stage_after_judgment(w, today);
     if (stage == PARTY_SERVED) return w->status.may_answer ? PARTY_SERVED : PARTY_WAITING;
     const bool is_past = stage == PARTY_HEARING && w->status.entry->occurs_on.year != 0 &&
-                         date_is_before(w->status.entry->occurs_on, today);
+                         is_earlier_day(w->status.entry->occurs_on, today);
     return is_past ? PARTY_HEARD : stage;
 }
 

@@ -10,10 +10,6 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-#define LOAN_RECORD_EACH(r, f)                                                                     \
-    for (const struct voucher_record *(r) = (f)->rows.records;                                     \
-         (r) < (f)->rows.records + (f)->rows.records_n; (r)++)
-
 static json_t *encode_party(const struct imported_party *p, struct date today)
 {
     const bool  is_firm = imported_case_is_firm(p, today);

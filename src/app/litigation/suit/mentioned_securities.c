@@ -8,10 +8,6 @@
 #include "litigation/lenient_text_compare.h"
 #include "litigation/namesake_party_labels.h"
 
-#define EACH_RECORD(r, f)                                                                          \
-    for (const struct voucher_record *r = (f)->rows.records;                                       \
-         r < (f)->rows.records + (f)->rows.records_n; r++)
-
 static bool is_own_record(const struct loan_facts *f, const struct voucher_record *r,
                           const char *kind)
 {
@@ -74,8 +70,7 @@ static void add_for_provider_entered_by_staff(const struct loan_person *p,
 
 static void add_for_providers(const struct loan_facts *f, struct loan_obligations *o)
 {
-    EACH_RECORD(r, f)
-    {
+    LOAN_RECORD_EACH(r, f) {
         if (!is_own_record(f, r, "loan.party")) continue;
         const struct bytes role = loan_field_value(f, r, "role");
         if (bytes_eq(role, BYTES_LIT("抵押人")))
@@ -98,11 +93,11 @@ static bool is_known_guarantor(const struct loan_facts *f, const struct loan_obl
         if (texts_compare_leniently(bytes_str(p->name), name) != TEXTS_DIFFER &&
             (p->is_mistaken || loan_obligations_find(o, p, GROUND_GUARANTOR) != NULL))
             return true;
-    EACH_RECORD(r, f)
-    if (bytes_eq(r->kind, BYTES_LIT("loan.party")) &&
-        bytes_eq(loan_field_value(f, r, "role"), BYTES_LIT("保证人")) &&
-        bytes_eq(voucher_recorded(r, BYTES_LIT("name")), name))
-        return true;
+    LOAN_RECORD_EACH(r, f)
+        if (bytes_eq(r->kind, BYTES_LIT("loan.party")) &&
+            bytes_eq(loan_field_value(f, r, "role"), BYTES_LIT("保证人")) &&
+            bytes_eq(voucher_recorded(r, BYTES_LIT("name")), name))
+            return true;
     POOL_EACH(s, o->securities)
         if (s->kind == SECURED_BY_GUARANTEE && bytes_eq(bytes_str(s->owners), name)) return true;
     return false;
@@ -175,8 +170,7 @@ static void add_for_overview(struct security_overview said, struct loan_obligati
 struct security_overview mentioned_securities_of_contracts(const struct loan_facts *f)
 {
     struct security_overview all = {0};
-    EACH_RECORD(r, f)
-    {
+    LOAN_RECORD_EACH(r, f) {
         if (!is_own_record(f, r, "loan.contract")) continue;
         const struct security_overview one =
             security_wording_read(loan_field_value(f, r, "guarantee"));
@@ -195,9 +189,9 @@ void mentioned_securities_add(const struct loan_facts *f, const json_t *collecte
     const json_t *ledger =
         collected_first_item_of_type(json_object_get(collected, "cards"), CARD_LOAN);
     add_for_providers(f, o);
-    EACH_RECORD(r, f)
-    if (is_own_record(f, r, "loan.contract"))
-        add_for_named_guarantors(f, loan_field_value(f, r, "guarantor.name"), o);
+    LOAN_RECORD_EACH(r, f)
+        if (is_own_record(f, r, "loan.contract"))
+            add_for_named_guarantors(f, loan_field_value(f, r, "guarantor.name"), o);
     add_for_overview(mentioned_securities_of_contracts(f), o);
     if (ledger != NULL)
         add_for_overview(
