@@ -21,7 +21,8 @@ TYPED = {
     "收件人": "于雅静", "收件电话": "15410000012", "受诉法院": COURT, "合同名称": "借款合同",
     "合同签订地点": PLACE, "是循环额度": "否", "利率条款": "第三条", "罚息条款": "第五条"}
 # Words in the labels that the first release of that form did not have.
-ADDED = ("代理人", "还款", "宽限期", "复利", "计息", "提前到期", "上浮", "电子送达")
+ADDED = ("代理人", "还款", "宽限期", "复利", "计息", "提前到期", "上浮", "电子送达", "费用承担",
+         "送达条款", "管辖")
 
 check = Checks()
 
@@ -78,10 +79,17 @@ def check_first_form(bank):
     check("one form asks for what a complaint needs, the name once", asked == list(TYPED), asked)
     needed = {one["label"] for one in first["fields"]
               if not one.get("optional") and not one.get("known")}
-    check("it insists on one agent and the rules of interest, and presumes none",
-          "代理人二姓名" not in needed
-          and needed >= {"代理人一姓名", "代理人一权限", "复利", "计息年天数", "同意电子送达"},
-          needed)
+    check("it insists on one agent",
+          "代理人二姓名" not in needed and needed >= {"代理人一姓名", "代理人一权限"}, needed)
+    known = {one["label"]: one.get("known") for one in first["fields"]}
+    check("a choice with a stated default begins as unset, which presumes nothing", all(
+        known[label] == "不设"
+        for label in ("还款日遇节假日", "还款顺序", "复利", "计息年天数", "同意电子送达")), known)
+    check("it asks for the clauses on costs, service and jurisdiction",
+          set(known) >= {"费用承担条款", "送达条款", "管辖条款", "管辖条款原文"}, known)
+    status, said = bank.save(first, TYPED | {"管辖条款": "第十四条"})
+    check("a jurisdiction clause needs its text",
+          status == 400 and "管辖条款原文" in said["detail"], said)
     first["fields"] = [one for one in first["fields"] if one.get("known") or one["label"] in TYPED]
     status, said = bank.save(bank.page_act("first"), TYPED | {"代理人一姓名": "于雅静"})
     check("half an agent is refused", status == 400 and "代理人一电话" in said["detail"], said)

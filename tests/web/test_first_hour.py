@@ -25,6 +25,11 @@ from old_loans import as_workbook, as_zip
 
 LOANS = make_loans(30)
 BORROWER = LOANS[0].row["用信主体"]
+JURISDICTION = "由贷款人住所地人民法院管辖"
+# The order of repayment keeps the answer with which the form begins.
+SETTINGS = {label: text for label, text in FIRST_SETTINGS.items() if label != "还款顺序"} | {
+    "费用承担条款": "第十一条", "送达条款": "第十三条", "管辖条款": "第十四条",
+    "管辖条款原文": JURISDICTION}
 JUDGMENT = [
     "云汀市青棠区人民法院", "民事判决书", "（2027）鲁9902民初7号", "判决如下：",
     f"一、限被告{BORROWER}于本判决生效后三日内归还原告本金200000元及利息2200元；",
@@ -78,7 +83,7 @@ def check_filing_papers(path):
                  if name.endswith(".pdf")}
     complaint = next(text for name, text in texts.items() if "01_起诉状" in name)
     lacking = [fact for fact in (BANK, FIRST_SETTINGS["受诉法院"], BORROWER, "XD-101", "200,000.00",
-                                 "按月计息、到期一次性还本") if fact not in complaint]
+                                 "按月计息、到期一次性还本", JURISDICTION) if fact not in complaint]
     check("the complaint has what the settings and the workbook say", not lacking, lacking)
     check("the agent of the first settings has a power of attorney", any(
         "授权委托书" in text and FIRST_SETTINGS["代理人一身份证号"] in text
@@ -111,7 +116,7 @@ def main():
             world = SimpleNamespace(environment={
                 "BANK": f"http://127.0.0.1:{bank.port}", "FOLDER": name, "BORROWER": BORROWER,
                 "ONE_TIME": json.dumps(bank.one_time), "PASSWORD": PASSWORD,
-                "SETTINGS": json.dumps(FIRST_SETTINGS), "LOANS": str(len(LOANS))})
+                "SETTINGS": json.dumps(SETTINGS), "LOANS": str(len(LOANS))})
             if check("the hour is played to its end", run_browser_test(world, "first_hour", []),
                      bank.log.read_text()[-3000:]):
                 check_complaints(BankStaffClient(bank.port, OFFICER, PASSWORD), LOANS)

@@ -83,6 +83,7 @@ part('both replace their passwords, and the empty list leads to the settings', a
   await checkNarrow(reviewer, 'steps', region(reviewer, '开始使用'))
   await tap(reviewer, '填写诉讼设置')
   await sees(reviewer, '完成首次设置')
+  await sees(reviewer, /^待填写：原告住所地、原告信用代码、原告类型等 \d+ 项$/)
   await checkStep(reviewer, 'settings-empty')
   await fill(region(reviewer, '本行的设置'), JSON.parse(SETTINGS))
   await reviewer.getByText('尚未填写').waitFor({ state: 'detached' })

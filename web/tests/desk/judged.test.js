@@ -262,7 +262,7 @@ test('what the court transfers counts once, and the last yuan ends all reminders
   await eventRow(yu, '货车').waitFor({ state: 'detached' })
   await press(yu.locator('.top'), '登记回款')
   await press(desk(yu), '更多选项')
-  await desk(yu).getByText('款项类型').waitFor()
+  await desk(yu).getByText('款项类型').first().waitFor()
   await submit(desk(yu), { 到账日: day(2), 金额: '30000' })
   await repay(1, '30000.00')
   await show()

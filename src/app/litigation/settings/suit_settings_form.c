@@ -59,7 +59,7 @@ const size_t setting_forms_n = COUNT_OF(setting_forms);
         AGENT_FIELD(at, who, first, "id_number", "身份证号", ID_NUMBER),                           \
         AGENT_FIELD(at, who, first, "special", "权限", TRUTH, .choices = "特别授权、一般授权")
 #define TERM(name, label, words, advice)                                                           \
-    FIELD("terms", "terms/" name, label, CHOICE, MAY_LACK, ASKED,                                  \
+    FIELD("terms", "terms/" name, label, CHOICE, MAY_LACK, OFFERED,                                \
           .choices = SETTING_UNSET "、" words, .hint = (advice))
 
 const struct settings_form_field_definition setting_fields[] = {
@@ -83,7 +83,7 @@ const struct settings_form_field_definition setting_fields[] = {
     FIELD("service", "plaintiff/service/phone", "收件电话", PHONE,
           .hint = "同意电子送达的，法院向该号码发送短信，请填写手机号。"),
     FIELD("service", "plaintiff/service/email", "电子邮箱", EMAIL, MAY_LACK),
-    FIELD("service", ELECTRONIC_SERVICE_PATH, "同意电子送达", CHOICE, MAY_LACK, ASKED,
+    FIELD("service", ELECTRONIC_SERVICE_PATH, "同意电子送达", CHOICE, MAY_LACK, OFFERED,
           .choices = SETTING_UNSET "、是、否", .is_kept_if_omitted = true,
           .hint = "未设置时：文书上留空，盖章时手工勾选；机器人立案时填“不同意”。"),
     AGENT("0", "代理人一", SETTING_ASKED),
@@ -115,13 +115,16 @@ const struct settings_form_field_definition setting_fields[] = {
     FIELD("text", "contract/clauses/compound", "复利条款", TEXT, MAY_LACK, OFFERED),
     FIELD("text", "contract/clauses/acceleration", "提前到期条款", TEXT, MAY_LACK, OFFERED,
           .hint = "合同有此条款的请务必填写，否则起诉未到期的贷款时逐件提醒。"),
-    FIELD("text", "contract/clauses/costs", "费用承担条款", TEXT, MAY_LACK),
-    FIELD("text", "contract/clauses/service", "送达条款", TEXT, MAY_LACK),
+    FIELD("text", "contract/clauses/costs", "费用承担条款", TEXT, MAY_LACK, OFFERED,
+          .hint = "约定律师费等由借款人承担的条款，是请求这些费用的依据。"),
+    FIELD("text", "contract/clauses/service", "送达条款", TEXT, MAY_LACK, OFFERED,
+          .hint = "约定诉讼文书送达地址的条款。合同有此条款的请务必填写。"),
     FIELD("text", "contract/clauses/guarantee", "保证条款", TEXT, MAY_LACK,
           .is_kept_if_omitted = true),
-    FIELD("text", "contract/clauses/jurisdiction/no", "管辖条款", TEXT, .need = SETTING_TOGETHER),
+    FIELD("text", "contract/clauses/jurisdiction/no", "管辖条款", TEXT, .need = SETTING_TOGETHER,
+          OFFERED, .hint = "合同有此条款的请务必填写编号和原文，否则起诉状写作“无”。"),
     FIELD("text", "contract/clauses/jurisdiction/text", "管辖条款原文", LONG,
-          .need = SETTING_TOGETHER),
+          .need = SETTING_TOGETHER, OFFERED),
     FIELD("penalty", "terms/" LOAN_SURCHARGE_SETTING, "罚息上浮幅度（%）", SURCHARGE, MAY_LACK,
           OFFERED,
           .hint =

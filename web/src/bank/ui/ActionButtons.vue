@@ -57,7 +57,15 @@ const shownFields = computed(() =>
 /** The values to send. Input in a field that is now hidden is omitted. */
 const visibleFieldValues = (): Values =>
   Object.fromEntries(fields.value.map(({ key }) => [key, values[key]!]))
-const isFull = computed(() => fields.value.every((f) => f.optional || values[f.key]?.trim()))
+const unanswered = computed(() => fields.value.filter((f) => !f.optional && !values[f.key]?.trim()))
+const isFull = computed(() => !unanswered.value.length)
+const LABELS_NAMED = 3
+/** Why the submit button is disabled. */
+const unansweredLabels = computed(() => {
+  const labels = unanswered.value.map(({ label }) => label)
+  const rest = labels.length > LABELS_NAMED ? `等 ${labels.length} 项` : ''
+  return labels.slice(0, LABELS_NAMED).join('、') + rest
+})
 
 const TYPING_MS = 250
 const previewed = ref<{ says: string; isRefusal?: boolean }>()
@@ -173,6 +181,7 @@ defineExpose({ toggleFormOrRunAction, ensureActionFormOpen })
         >
         <el-button text @click="closeActionForm">取消</el-button>
         <slot name="beside-submit" />
+        <span v-if="!isFull" class="note unanswered">待填写：{{ unansweredLabels }}</span>
       </div>
     </form>
     <div v-else-if="buttons.length || $slots.default" class="row">
