@@ -269,6 +269,14 @@ def check_other_extension(bank):
     check("two such files of one upload are two pages", found == [2], found)
 
 
+def check_signed_file_stays_apart(bank, guarantee):
+    bank.carry_out(bank.upload([], {"XD-102/保证合同第2页.pdf": guarantee}))
+    evidence = ask(bank.officer, f"suits/{bank.draft('XD-102')}")["evidence"]
+    pages = [row["pages"] for row in evidence if row["kind"] == "guarantee"]
+    check("a signed file is not bound with the rest of its paper", sorted(pages) == [1, 2],
+          evidence)
+
+
 def check_assigned_again(bank):
     """A scanner gives its files the same names again, and a person corrects a wrong choice."""
     def assign(files, *choices, paths=None):
@@ -349,6 +357,7 @@ def main():
         check_firm(bank)
         check_other_extension(bank)
         check_assigned_again(bank)
+        check_signed_file_stays_apart(bank, guarantee)
         check_electronic_service(bank, reference, files)
     check.finish()
 

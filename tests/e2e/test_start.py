@@ -274,10 +274,14 @@ def check_gateway(check, bank, place):
     subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=own",
                     "-addext", "subjectAltName=IP:10.1.0.2", "-out", chain, "-keyout", key],
                    check=True, capture_output=True)
+    expired = place / "expired.crt"
+    subprocess.run(["openssl", "x509", "-in", chain, "-key", key, "-days", "-1", "-out", expired],
+                   check=True, capture_output=True)
     before, own = contents(bank.folder), ["--certificate", chain, "--certificate-key", key]
     for options, cause in ((["--pages", "https://10.1.0.3", *own], "SAN"),
                            ([*pages, *own[:3], gateway / "10.1.0.2.key"], "不是一对"),
                            ([*pages, *own[:3], chain], "私钥不是 PEM"),
+                           ([*pages, "--certificate", expired, *own[2:]], "证书已过期"),
                            (["--pages", f"https://10.1.0.2:{bank.port}"], "另选端口")):
         check_refused(check, [*bank.command(), *options], cause)
     check("no refusal has changed a file", contents(bank.folder) == before)
