@@ -441,12 +441,23 @@ def check_overdue_days(desk):
     refused = [days for days, item in zip(cells, items.values(), strict=True) if item["faults"]]
     check("only a count of days is one", refused == cells[4:], refused)
     first, late = DAY - timedelta(199), DAY - timedelta(20)
-    whole, contradicted, cured = items_of(desk.upload([
-        row(0, "200", str(first)), row(1, "200", str(late)), row(2, "0", str(first))])).values()
+    whole, contradicted, cured, paid, doubtful, *in_default = items_of(desk.upload([
+        row(0, "200", str(first)), row(1, "200", str(late)),
+        row(2, "0", str(first)) | {"欠息天数": "0"}, row(3, "0", str(first)) | {"欠息": "0"},
+        row(4, "0", str(first)), row(5, "0") | {"欠息天数": "200"},
+        row(6, "20", str(late)) | {"欠息天数": "200"}, row(7, "200") | {"欠息天数": "20"},
+        row(8, "0", str(first)) | {"欠息": "15580", "欠息天数": "半年"},
+        row(9, "0") | {"欠息": "15580"}])).values()
     check("a first overdue day after the counted one postpones no deadline",
           contradicted["deadline_on"] == whole["deadline_on"]
           and "首次逾期日" in str(contradicted["notices"]), contradicted)
-    check("and one beside a count of zero shows no default", "无逾期" in str(cured["stops"]), cured)
+    check("one beside a count of zero shows no default if no interest is overdue",
+          all("无逾期" in str(item["stops"]) for item in (cured, paid)), (cured, paid))
+    check("and needs a reason if the interest may only have accrued",
+          "欠息可能尚未到期" in str(doubtful["stops"]), doubtful)
+    check("overdue interest is a default, and the larger count dates it",
+          [item.get("deadline_on") for item in in_default[:4]] == [whole["deadline_on"]] * 4
+          and all(item["stops"] == whole["stops"] for item in in_default), in_default)
 
 
 def check_letters_without_balance(desk):

@@ -41,6 +41,24 @@ static bool repays_principal_at_end(const struct loan_calculation *c, const stru
            (method.n > end.n && bytes_eq(bytes_slice(method, method.n - end.n, method.n), end));
 }
 
+static int64_t interest_for_days(const struct loan_note *n, int64_t principal, int64_t rate,
+                                 int32_t days)
+{
+    return (int64_t)divide_round_half_up((exact)principal * rate * days,
+                                         (exact)RATE_WHOLE * n->day_base);
+}
+
+/* More interest than one period's cannot all have accrued since the last due day. Without a rate,
+ * nobody can tell. */
+static bool owes_more_than_accrued(const struct loan_calculation *c, const struct loan_note *n)
+{
+    const struct book_balance *b = &n->books->balance;
+    if (!loan_entry_has_field(n->drawdown, LOAN_RATE)) return false;
+    const int64_t rate = value_timeline_value_on_day(&n->rates, b->day + 1);
+    const int64_t accrued = interest_for_days(n, b->principal, rate, interest_period_days(c, n));
+    return book_balance_interest(b) > accrued + LOAN_LITTLE_FEN;
+}
+
 /* --- the default ------------------------------------------------------------------------------ */
 
 /* Some books call the whole loan overdue once an instalment is. Only maturity or an acceleration
@@ -72,10 +90,14 @@ static bool states_arrears(const struct book_balance *b)
            (!b->denies_arrears && b->penalty + b->compound > LOAN_LITTLE_FEN);
 }
 
-static bool shows_arrears(const struct book_balance *b)
+/* A count of zero overdue days may be the principal's alone, so it overrules only the interest that
+ * may have accrued. */
+static bool shows_arrears(const struct loan_calculation *c, const struct loan_note *n)
 {
+    const struct book_balance *b = &n->books->balance;
     if (b->principal + book_balance_interest(b) <= LOAN_LITTLE_FEN) return false;
-    return states_arrears(b) || (!b->denies_arrears && b->interest > LOAN_LITTLE_FEN);
+    if (states_arrears(b) || owes_more_than_accrued(c, n)) return true;
+    return !b->denies_arrears && b->interest > LOAN_LITTLE_FEN;
 }
 
 static bool are_stated_arrears_paid_by(const struct loan_note *n, int32_t day)
@@ -115,7 +137,7 @@ static void find_default(struct loan_calculation *c, struct loan_note *n)
     const bool                 is_stated = b->overdue_since != BOOK_BALANCE_UNKNOWN;
     books->is_estimate =
         all_due > b->day && !is_overdue_part_known(n) && !repays_principal_at_end(c, n);
-    const bool is_behind = shows_arrears(b) && (all_due <= b->day || !are_arrears_made_up(c, n));
+    const bool is_behind = shows_arrears(c, n) && (all_due <= b->day || !are_arrears_made_up(c, n));
     n->overdue_since = is_all_due ? all_due : LOAN_NEVER;
     const int32_t latest = is_stated && b->overdue_since < b->day ? b->overdue_since : b->day;
     if (is_behind && latest < n->overdue_since)
@@ -272,13 +294,6 @@ static void set_split_of_unsplit_repayment(struct loan_calculation *c, const str
     }
 }
 
-static int64_t interest_for_days(const struct loan_note *n, int64_t principal, int64_t rate,
-                                 int32_t days)
-{
-    return (int64_t)divide_round_half_up((exact)principal * rate * days,
-                                         (exact)RATE_WHOLE * n->day_base);
-}
-
 /* Returns the most interest that everything drawn could have borne up to a day. */
 static int64_t most_interest_until(const struct loan_note *n, int32_t day)
 {
@@ -377,8 +392,18 @@ static void report_acceleration_without_arrears(struct loan_calculation *c,
     if (n->accelerated_on == LOAN_NEVER) return;
     const bool began_later = b->overdue_since >= n->accelerated_on;
     const bool were_paid = n->accelerated_on > b->day && are_stated_arrears_paid_by(n, c->day);
-    if (!shows_arrears(b) || began_later || were_paid)
+    if (!shows_arrears(c, n) || began_later || were_paid)
         LOAN_REPORT(c, CALLED_WITHOUT_ARREARS, .note = n);
+}
+
+/* Some books keep the day of arrears that have been paid. Beside a count of zero, a day more than a
+ * period ago is therefore no proof. */
+static bool may_state_former_arrears(const struct loan_calculation *c, const struct loan_note *n)
+{
+    const struct book_balance *b = &n->books->balance;
+    if (!b->denies_arrears || b->overdue_principal > 0) return false;
+    return b->overdue_since != BOOK_BALANCE_UNKNOWN &&
+           b->day - b->overdue_since > interest_period_days(c, n);
 }
 
 /* Interest that has only accrued is no breach, and so no ground to declare the loan due. Nor are
@@ -386,11 +411,11 @@ static void report_acceleration_without_arrears(struct loan_calculation *c,
 static void report_unproved_default(struct loan_calculation *c, const struct loan_note *n)
 {
     const struct book_balance *b = &n->books->balance;
-    const int64_t              period =
-        interest_for_days(n, b->principal, n->claim_input.annual_rate, interest_period_days(c, n));
-    const bool has_matured = n->moved_maturity <= b->day;
-    const bool may_be_accrued =
-        !has_matured && shows_arrears(b) && !states_arrears(b) && b->interest <= period;
+    const bool                 has_matured = n->moved_maturity <= b->day;
+    const bool                 is_proved =
+        (states_arrears(b) && !may_state_former_arrears(c, n)) || owes_more_than_accrued(c, n);
+    const bool has_rate = loan_entry_has_field(n->drawdown, LOAN_RATE);
+    const bool may_be_accrued = has_rate && !has_matured && shows_arrears(c, n) && !is_proved;
     const bool may_be_made_up =
         loan_note_all_due_day(n) >= c->day && are_stated_arrears_paid_by(n, c->day);
     if (may_be_accrued || may_be_made_up)

@@ -246,6 +246,36 @@ static void a_later_principal_alone_is_only_compared(void **state)
     }
 }
 
+static void a_principal_after_a_write_off_is_not_compared(void **state)
+{
+    (void)state;
+    LOAN(l, SHEET);
+    lend_matured_loan(&l);
+    ADD(&l, "loan.status", "occurred_on", "2027-01-02", "status", "核销");
+    BALANCE(&l, "2027-01-03", "0.00", "overdue_days", "264");
+    assert_int_equal(calculate(&l), 15810000);
+    assert_false(FOUND(&l, BALANCE));
+}
+
+static bool are_twin_repayments_doubted(const char *day)
+{
+    LOAN(l, SHEET);
+    lend_matured_loan(&l);
+    l.system = CORE;
+    REPAY(&l, day, "principal", "1000.00", "interest", "0.00", "penalty", "0.00");
+    REPAY(&l, day, "principal", "1000.00", "interest", "0.00", "penalty", "0.00");
+    calculate(&l);
+    assert_non_null(l.result.notes->books);
+    return FOUND(&l, TWIN);
+}
+
+static void twin_repayments_matter_only_after_the_balance(void **state)
+{
+    (void)state;
+    assert_false(are_twin_repayments_doubted("2026-12-31"));
+    assert_true(are_twin_repayments_doubted("2027-01-04"));
+}
+
 static void a_suit_on_the_records_is_stopped_by_a_lower_principal_alone(void **state)
 {
     (void)state;
@@ -327,6 +357,36 @@ static void records_that_explain_their_balance_stay_the_basis(void **state)
     assert_true(loan_basis_may_keep_records(&l.result));
 }
 
+static void a_plan_that_fits_no_rate_cannot_be_the_basis(void **state)
+{
+    (void)state;
+    LOAN(l, CORE);
+    lend(&l, "36000.00", "2025-06-15", "等额本金");
+    ADD(&l, "loan.repayment_plan", "note_no", "1", "occurred_on", "2025-04-15", "instalment", "1",
+        "due_date", "2025-05-15", "principal", "18000.00", "interest", "300.00");
+    ADD(&l, "loan.repayment_plan", "note_no", "1", "occurred_on", "2025-04-15", "instalment", "2",
+        "due_date", "2025-06-15", "principal", "18000.00", "interest", "50.00");
+    BALANCE(&l, "2026-12-31", "36000.00", "balance.interest", "6000.00");
+    calculate(&l);
+    assert_true(FOUND(&l, RATE));
+    assert_non_null(l.result.notes->books);
+    assert_false(l.result.notes->books->may_keep_records);
+}
+
+static void a_default_that_only_the_books_show_is_claimed_on_them(void **state)
+{
+    (void)state;
+    LOAN(l, SHEET);
+    ADD(&l, "loan.contract", "occurred_on", "2026-04-15", "amount", "200000.00", "rate", "7.2",
+        "term.start", "2026-04-15", "term.end", "2027-04-14", "penalty_rate", "10.8", "day_base",
+        "360");
+    ADD(&l, "loan.drawdown", "note_no", "1", "amount", "200000.00", "rate", "7.2", "occurred_on",
+        "2026-04-15", "term.end", "2027-04-14", "repayment_method", "利随本清");
+    BALANCE(&l, "2026-12-31", "200000.00", "balance.interest", "10440.00", "balance.overdue",
+            "50000.00", "overdue_since", "2026-11-01");
+    assert_int_equal(calculate(&l), 21066500);
+}
+
 static void a_typed_balance_yields_to_a_source_systems_and_none_counts_after_a_write_off(
     void **state)
 {
@@ -390,6 +450,68 @@ static void one_periods_interest_proves_no_default(void **state)
     assert_int_equal(l.result.default_status, LOAN_IN_ORDER);
 }
 
+/* A month's interest on this loan is 930.00. */
+static void owe_interest_beside_zero_days(struct sample_loan *l, const char *interest,
+                                          const char *field, const char *value)
+{
+    l->n = 0;
+    lend(l, "200000.00", "2028-04-14", "按月付息到期还本");
+    BALANCE(l, "2026-12-31", "150000.00", "balance.interest", interest, "overdue_days", "0", field,
+            value);
+    calculate(l);
+}
+
+static void zero_overdue_days_do_not_overrule_more_than_a_periods_interest(void **state)
+{
+    (void)state;
+    LOAN(l, SHEET);
+    owe_interest_beside_zero_days(&l, "930.00", "balance.penalty", "0.00");
+    assert_int_equal(l.result.default_status, LOAN_IN_ORDER);
+    owe_interest_beside_zero_days(&l, "932.00", "balance.overdue", "0.00");
+    assert_int_equal(l.result.default_status, LOAN_IN_DEFAULT);
+    assert_true(FOUND(&l, NOT_DUE) && !FOUND(&l, BOOKS_ACCRUED));
+    assert_int_not_equal(day_of_event(&l, EVENT_MISSED), 0);
+    owe_interest_beside_zero_days(&l, "0.00", "balance.penalty", "15580.00");
+    assert_int_equal(l.result.default_status, LOAN_IN_DEFAULT);
+    assert_false(FOUND(&l, BOOKS_ACCRUED));
+}
+
+static void zero_overdue_days_hold_while_the_rate_is_unknown(void **state)
+{
+    (void)state;
+    LOAN(l, SHEET);
+    ADD(&l, "loan.contract", "borrower.name", "张三");
+    ADD(&l, "loan.drawdown", "note_no", "1");
+    BALANCE(&l, "2026-12-31", "150000.00", "balance.interest", "900.00", "overdue_days", "0");
+    calculate(&l);
+    assert_int_equal(l.result.default_status, LOAN_IN_ORDER);
+}
+
+static void an_old_first_overdue_day_beside_zero_days_needs_more_interest(void **state)
+{
+    (void)state;
+    LOAN(l, SHEET);
+    owe_interest_beside_zero_days(&l, "900.00", "overdue_since", "2026-12-15");
+    assert_true(l.result.default_status == LOAN_IN_DEFAULT && !FOUND(&l, BOOKS_ACCRUED));
+    owe_interest_beside_zero_days(&l, "15580.00", "overdue_since", "2026-01-21");
+    assert_true(l.result.default_status == LOAN_IN_DEFAULT && !FOUND(&l, BOOKS_ACCRUED));
+    owe_interest_beside_zero_days(&l, "900.00", "overdue_since", "2026-01-21");
+    assert_true(l.result.default_status == LOAN_IN_DEFAULT && FOUND(&l, BOOKS_ACCRUED));
+}
+
+static void a_first_overdue_day_alone_shows_and_dates_the_default(void **state)
+{
+    (void)state;
+    LOAN(l, SHEET);
+    lend_in_instalments(&l);
+    BALANCE(&l, "2026-12-31", "441806.52", "balance.interest", "0.00", "overdue_since",
+            "2026-12-15");
+    calculate(&l);
+    assert_int_equal(l.result.default_status, LOAN_IN_DEFAULT);
+    assert_true(l.result.notes->books->is_default_day_known);
+    assert_int_equal(day_of_event(&l, EVENT_MISSED), DAY(2026, 12, 15));
+}
+
 static void the_complaint_counts_through_a_later_acceleration(void **state)
 {
     (void)state;
@@ -434,9 +556,16 @@ static void an_acceleration_needs_arrears(void **state)
     (void)state;
     assert_false(is_acceleration_doubted("2026-10-01", "overdue_since", "2026-08-15", "9000.00"));
     assert_true(is_acceleration_doubted("2026-10-01", "overdue_since", "2026-11-15", "5.00"));
-    assert_true(is_acceleration_doubted("2026-10-01", "overdue_days", "0", "5.00"));
+    assert_false(is_acceleration_doubted("2026-10-01", "overdue_days", "0", "5.00"));
     assert_false(is_acceleration_doubted("2026-12-20", "overdue_days", "90", "5.00"));
     assert_true(is_acceleration_doubted("2026-12-20", "overdue_days", "90", "9000.00"));
+    LOAN(l, SHEET);
+    lend_in_instalments(&l);
+    BALANCE(&l, "2026-11-30", "430000.00", "balance.interest", "1400.00", "overdue_days", "0");
+    ADD(&l, "loan.notice", "occurred_on", "2026-10-01", "notice_kind", "宣布提前到期", "delivery",
+        "已送达");
+    calculate(&l);
+    assert_true(FOUND(&l, CALLED_WITHOUT_ARREARS));
 }
 
 static void arrears_that_were_paid_since_prove_no_default(void **state)
@@ -676,6 +805,14 @@ int main(void)
         cmocka_unit_test(a_sheet_without_interest_or_history_claims_none),
         cmocka_unit_test(no_part_of_a_split_repayment_vanishes),
         cmocka_unit_test(impossible_arrears_stop_the_suit),
+        cmocka_unit_test(a_principal_after_a_write_off_is_not_compared),
+        cmocka_unit_test(twin_repayments_matter_only_after_the_balance),
+        cmocka_unit_test(a_plan_that_fits_no_rate_cannot_be_the_basis),
+        cmocka_unit_test(a_default_that_only_the_books_show_is_claimed_on_them),
+        cmocka_unit_test(zero_overdue_days_do_not_overrule_more_than_a_periods_interest),
+        cmocka_unit_test(zero_overdue_days_hold_while_the_rate_is_unknown),
+        cmocka_unit_test(an_old_first_overdue_day_beside_zero_days_needs_more_interest),
+        cmocka_unit_test(a_first_overdue_day_alone_shows_and_dates_the_default),
         cmocka_unit_test(books_cannot_make_a_running_loan_due),
         cmocka_unit_test(an_acceleration_needs_arrears),
         cmocka_unit_test(arrears_that_were_paid_since_prove_no_default),

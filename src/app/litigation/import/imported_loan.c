@@ -193,14 +193,16 @@ static void read_interest_day(struct imported_entry *note, struct import_place a
 static void set_aside_incomplete_balance(struct import_place at)
 {
     if (HAS(LOANS_BALANCE_DAY) && HAS(LOANS_PRINCIPAL)) return;
+    const char *cause = HAS(LOANS_PRINCIPAL) ? "余额基准日不详" : "本金余额不详";
     for (size_t column = LOANS_PRINCIPAL; column <= LOANS_OVERDUE_DAYS; column++)
-        at.row->cells[column].set_aside = HAS(LOANS_PRINCIPAL) ? "余额基准日不详" : "本金余额不详";
+        at.row->cells[column].set_aside = cause;
+    at.row->cells[LOANS_INTEREST_OVERDUE_DAYS].set_aside = cause;
 }
 
-/* Returns the row's count of overdue days, or -1. None is in -30, 3个月 or 90天以上. */
-static int overdue_days_in(struct import_place at)
+/* Returns a cell's count of days, or -1. None is in -30, 3个月 or 90天以上. */
+static int days_in(struct import_place at, size_t column)
 {
-    const char *cell = TEXT(LOANS_OVERDUE_DAYS), *rest = cell;
+    const char *cell = TEXT(column), *rest = cell;
     for (const char *const *word = WORDS("已", "逾期", " "); *word != NULL; word++)
         if (bytes_starts(bytes_str(rest), bytes_str(*word))) rest += strlen(*word);
     rest += strspn(rest, "0123456789. ");
@@ -208,15 +210,54 @@ static int overdue_days_in(struct import_place at)
                                                                               : -1;
 }
 
-/* Some books keep the day of arrears that have been paid, or count only the principal's. A day that
+/* Returns why a filled cell is no count of this note's overdue days, or NULL. */
+static const char *find_fault_of_count(struct import_place at, size_t column)
+{
+    const struct date lent_on = day_in(at, LOANS_LENT), balance_on = day_in(at, LOANS_BALANCE_DAY);
+    const int         days = days_in(at, column);
+    if (!HAS(column)) return NULL;
+    if (days < 0) return "无法识别：请只写天数，如 90";
+    if (!date_is_known(lent_on) || !date_is_known(balance_on)) return NULL;
+    return days > date_to_days(balance_on) - date_to_days(lent_on) + 1
+               ? "推算的逾期起日早于放款日：请核对"
+               : NULL;
+}
+
+/* Releases kept the interest's count as a memo, so a wrong one refuses no row. */
+static void check_overdue_days(struct import_place at)
+{
+    const char *fault = find_fault_of_count(at, LOANS_OVERDUE_DAYS);
+    if (fault != NULL) FAULT(LOANS_OVERDUE_DAYS, "%s", fault);
+    fault = find_fault_of_count(at, LOANS_INTEREST_OVERDUE_DAYS);
+    if (fault != NULL) import_sheet_set_aside(at.sheet, at.row, LOANS_INTEREST_OVERDUE_DAYS, fault);
+}
+
+/* The larger count applies. The interest's zero says nothing about the principal. */
+static size_t column_of_overdue_days(struct import_place at)
+{
+    const int of_interest = days_in(at, LOANS_INTEREST_OVERDUE_DAYS);
+    return of_interest > 0 && of_interest > days_in(at, LOANS_OVERDUE_DAYS)
+               ? LOANS_INTEREST_OVERDUE_DAYS
+               : LOANS_OVERDUE_DAYS;
+}
+
+/* 逾期天数 may count only the principal's days. */
+static bool may_owe_overdue_interest(struct import_place at)
+{
+    if (days_in(at, LOANS_INTEREST_OVERDUE_DAYS) == 0) return false;
+    return fen_in(at, LOANS_INTEREST) > 0 || fen_in(at, LOANS_PENALTY) > 0 ||
+           fen_in(at, LOANS_COMPOUND) > 0;
+}
+
+/* Some books keep the day of arrears that have been paid, or give only the principal's. A day that
  * rest days have moved is no contradiction. */
 static void set_aside_contradicted_overdue_day(struct import_place at)
 {
     enum { HOLIDAY_DAYS = 10 };
-    const int         days = overdue_days_in(at);
+    const int         days = days_in(at, column_of_overdue_days(at));
     const struct date since = day_in(at, LOANS_OVERDUE_SINCE), on = day_in(at, LOANS_BALANCE_DAY);
-    if (since.year == 0 || on.year == 0) return;
-    if (days == 0 && is_before(since, on))
+    if (!date_is_known(since) || !date_is_known(on)) return;
+    if (days == 0 && date_is_before(since, on) && !may_owe_overdue_interest(at))
         import_sheet_set_aside(at.sheet, at.row, LOANS_OVERDUE_SINCE, "逾期天数为 0");
     if (days > date_to_days(on) - date_to_days(since) + 1 + HOLIDAY_DAYS)
         import_sheet_set_aside(at.sheet, at.row, LOANS_OVERDUE_SINCE, "按逾期天数推算的日期更早");
@@ -224,18 +265,12 @@ static void set_aside_contradicted_overdue_day(struct import_place at)
 
 static void read_overdue_days(struct imported_entry *balance, struct import_place at)
 {
-    const int days = overdue_days_in(at);
-    if (!HAS(LOANS_OVERDUE_DAYS)) return;
-    const struct date lent_on = day_in(at, LOANS_LENT), balance_on = day_in(at, LOANS_BALANCE_DAY);
-    const bool        has_both_days = lent_on.year != 0 && balance_on.year != 0;
-    if (days < 0) FAULT(LOANS_OVERDUE_DAYS, "无法识别：请只写天数，如 90");
-    else if (has_both_days && days > date_to_days(balance_on) - date_to_days(lent_on) + 1)
-        FAULT(LOANS_OVERDUE_DAYS, "推算的逾期起日早于放款日：请核对");
-    else
-        imported_entry_set(balance,
-                           (struct imported_value){"overdue_days",
-                                                   imported_entry_format(balance->item, "%d", days),
-                                                   at, LOANS_OVERDUE_DAYS, VALUE_STATED});
+    const size_t column = column_of_overdue_days(at);
+    const int    days = days_in(at, column);
+    if (days < 0) return;
+    const char *count = imported_entry_format(balance->item, "%d", days);
+    imported_entry_set(balance,
+                       (struct imported_value){"overdue_days", count, at, column, VALUE_STATED});
 }
 
 static void read_write_off(struct imported_loan *loan, struct import_place at)
@@ -268,6 +303,7 @@ static void read_note(struct imported_loan *loan, struct import_place at)
         &loan->balances, (struct imported_entry){BALANCE_KIND, title, item, .place = at});
     if (note == NULL || balance == NULL) return;
     imported_entry_copy_cells(note, at, note_columns, 0);
+    check_overdue_days(at);
     set_aside_contradicted_overdue_day(at);
     imported_entry_copy_cells(balance, at, balance_columns, 0);
     set_aside_incomplete_balance(at);

@@ -80,7 +80,7 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
     [LOANS_OVERDUE_SINCE] = {"overdue_since", "首次逾期日", FIELD_DATE, 0, NULL,
         "首次逾期日期 逾期起日 逾期起始日 逾期起始日期 逾期开始日期 逾期日期 最早逾期日 最早逾期日期"},
     [LOANS_OVERDUE_DAYS] = {"overdue_days", "逾期天数", FIELD_TEXT, 0, NULL,
-        "当前逾期天数 连续逾期天数 拖欠天数  本息逾期天数"},
+        "当前逾期天数 连续逾期天数 拖欠天数 本息逾期天数 本金逾期天数"},
     [LOANS_INTEREST_COMPLETE] = {"interest_complete", "欠息是否完整", FIELD_TEXT, 0, "是", NULL,
         .advice = "是或否：欠息是否含表外欠息、罚息和复利，并计至余额基准日",
         .words = SHEET_WORDS({"是", "是 完整"}, {"否", "否 不完整"})},
@@ -196,6 +196,8 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         "原到期日期 原借据到期日 原合同到期日 原定到期日 原始到期日 展期前到期日 首次到期日"},
     [LOANS_EXTENDED] = {"extended", "是否展期", FIELD_TEXT, 0, NULL, "展期标志 展期标识",
         .words = SHEET_WORDS({"是", "是 展期 已展期 Y"}, {"否", "否 未展期 非展期 N"})},
+    [LOANS_INTEREST_OVERDUE_DAYS] = {"interest_overdue_days", "欠息天数", FIELD_TEXT,
+        COLUMN_LENIENT, NULL, "利息逾期天数 利息拖欠天数"},
 };
 
 static const struct sheet_column plans[PLANS_COLUMNS] = {
