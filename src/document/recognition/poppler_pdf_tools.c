@@ -179,21 +179,28 @@ static enum gz_err run_pdf_tool(struct bytes file, const char *const *arguments,
 
 /* --- Running Poppler's tools to count pages, render them and extract text --------------------- */
 
+/* pdfinfo prints a PDF's title and producer as they are, and copiers end them with a zero
+ * character. Returns the number after the last `label`, which none of those texts can be; or -1. */
+static long read_info_number(struct bytes info, struct bytes label)
+{
+    for (size_t at = info.n; at-- > 0;)
+        if (bytes_starts(bytes_slice(info, at, info.n), label))
+            return strtol((const char *)info.p + at + label.n, NULL, 10);
+    return -1;
+}
+
 static enum gz_err count_pdf_pages(struct bytes file, const struct tool_limits *limits, unsigned *n)
 {
     static const char *const   arguments[] = {"pdfinfo", "/dev/fd/3", NULL};
-    static const char          head[] = "\nPages:";
     DEFER(buf_fini) struct buf out = {0};
     TRY(tool_spawn_and_wait(
         file, &(struct tool_command){arguments, limits, .output_max = INFO_BYTES_MAX}, &out));
     TRY(buf_add_byte(&out, 0));
-    const char *at = strstr((const char *)out.p, head);
-    const long  pages = at == NULL ? 0 : strtol(at + strlen(head), NULL, 10);
+    const long pages = read_info_number(buf_bytes(&out), BYTES_LIT("\nPages:"));
     if (pages < 1 || pages > INT32_MAX) return GZ_MALFORMED;
     /* The page count that pdfinfo prints is only what the PDF claims. So also check the page size:
      * pdfinfo reports a width of 0 if even the first page is missing. */
-    at = strstr(at, "\nPage size:");
-    if (at != NULL && strtol(strchr(at, ':') + 1, NULL, 10) == 0) return GZ_MALFORMED;
+    if (read_info_number(buf_bytes(&out), BYTES_LIT("\nPage size:")) == 0) return GZ_MALFORMED;
     *n = (unsigned)pages;
     return GZ_OK;
 }
