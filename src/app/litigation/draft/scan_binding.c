@@ -12,9 +12,9 @@
 #include "document/signature/pdf_signature.h"
 #include "host/turn.h"
 #include "litigation/exhibit_source_citation.h"
+#include "vault/vault.h"
 
 enum { PAGE_FRAME_SIZE = 4096 }; /* what a page adds to its picture, generously */
-enum { BOUND_BYTES_MAX = 100 * 1024 * 1024 };
 
 /* Binding needs several times the scans' size in memory, and drafts are made in parallel. */
 static pthread_mutex_t turn = PTHREAD_MUTEX_INITIALIZER;
@@ -126,7 +126,7 @@ enum gz_err scan_binding_apply(const struct litigation_context *l, const struct 
     struct binding b = {.l = l,
                         .f = f,
                         .list = list,
-                        .bytes_max = bytes_max < BOUND_BYTES_MAX ? bytes_max : BOUND_BYTES_MAX};
+                        .bytes_max = bytes_max < VAULT_PLAIN_MAX ? bytes_max : VAULT_PLAIN_MAX};
     size_t         kept = 0;
     for (size_t i = 0; i < list->n;) {
         TRY(collect_scans(&b, i));

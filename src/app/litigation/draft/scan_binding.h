@@ -4,8 +4,8 @@
 #pragma once
 #include "app/litigation/draft/select_suit_evidence.h"
 
-/* Replaces adjacent scans of one paper with one item, or with as few as a limit on a file's size
- * allows. */
+/* Replaces adjacent scans of one paper with one item, or with as few as fit into `bytes_max` and
+ * into the vault. */
 enum gz_err scan_binding_apply(const struct litigation_context *l, const struct loan_facts *f,
                                uint64_t bytes_max, struct suit_evidence_list *list);
 /* Whether the first evidence number is that of a bound PDF with the second among its scans. */

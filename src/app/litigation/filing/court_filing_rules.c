@@ -8,6 +8,7 @@
 #include "host/json_type_conversions.h"
 #include "host/request_pacer.h"
 #include "intake/original.h"
+#include "vault/vault.h"
 
 enum { LINES = 100, BATCH = 8 * 1024 * 1024 };
 
@@ -66,7 +67,7 @@ uint64_t court_file_size_limit(const struct court_sync_state *f, const char *mat
     JSON_EACH(court, courts) {
         const json_int_t max = json_member_int(court, "file_bytes");
         if (max > 0 && bytes_eq(json_member_bytes(court, match_field), match_value))
-            return (uint64_t)max;
+            return max < VAULT_PLAIN_MAX ? (uint64_t)max : VAULT_PLAIN_MAX;
     }
     return UINT64_MAX;
 }

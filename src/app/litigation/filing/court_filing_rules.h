@@ -26,7 +26,8 @@ enum gz_err         court_find_code_by_name(const struct court_sync_state *f, st
                                             char code[COURT_CODE_MAX + 1]);
 /* Returns a court's limit on file size in bytes. The court is the one whose `match_field` ("name"
  * or "code") equals `match_value`. UINT64_MAX: it sets no limit, or accepts no online filings.
- * Until the rules are fetched, it returns the limit that is common among courts. */
+ * Until the rules are fetched, it returns the limit that is common among courts. A filing's
+ * files are stored whole, so a limit above the vault's counts as the vault's. */
 uint64_t            court_file_size_limit(const struct court_sync_state *f, const char *match_field,
                                           struct bytes match_value);
 /* Returns true if the court wants to receive all records of each sued loan. Courts that run an

@@ -9,7 +9,7 @@ enum { DRAFT_GROUP = 100 };
 struct parallel_draft_job {
     struct buf        loan_identifier; /* The loan's internal identifier or its contract number. */
     struct suit_draft draft;
-    enum gz_err       error; /* the error that ended this draft, explained in `why` */
+    enum gz_err       error; /* what ended this draft; `why` explains all but a fatal one */
     struct buf        why;
     /* True once the exhibits are stored as evidence records */
     bool              has_recorded_exhibits;
