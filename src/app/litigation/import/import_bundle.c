@@ -151,6 +151,15 @@ static enum gz_err add_zip_member(zip_t *zip, const char *zip_name, zip_uint64_t
         out, (struct bundled_file){BUNDLED_SCAN, name, "", {content.p, stat.size}}, why);
 }
 
+/* Word and OFD files are ZIP files too, but their pictures are no scans. A program may upload a ZIP
+ * without naming it. */
+static bool is_zip_of_scans(const struct bundled_file *file)
+{
+    const char *dot = strrchr(file->name, '.');
+    return file->role == BUNDLED_SCAN && bytes_starts(file->content, BYTES_LIT("PK")) &&
+           (dot == NULL || strcasecmp(dot, ".zip") == 0);
+}
+
 static enum gz_err add_zip_members(const struct bundled_file *file, struct import_bundle *out,
                                    struct buf *why)
 {
@@ -174,10 +183,12 @@ static enum gz_err add_zip_members(const struct bundled_file *file, struct impor
 
 static enum gz_err check_scan_opens(struct bytes content, struct buf *why)
 {
+    if (content_type_of(content)[0] == 0)
+        return refuse(why, GZ_MALFORMED,
+                      "不是 PDF、JPEG 或 PNG 文件：Word、OFD 等文件请另存为 PDF。"
+                      "压缩包须为 ZIP，其中不能再有表格或压缩包");
     if (content.n > ORIGINAL_COURT_MAX) return refuse(why, GZ_MALFORMED, BIG_SCAN);
-    if (content_type_of(content)[0] != 0) return uploaded_file_check_can_be_opened(content, why);
-    return refuse(why, GZ_MALFORMED,
-                  "不是 PDF、JPEG 或 PNG 文件：请转换格式。表格和压缩包不能放在压缩包内");
+    return uploaded_file_check_can_be_opened(content, why);
 }
 
 static enum gz_err note_fault_of_scan(struct import_bundle *b, struct bundled_file *scan,
@@ -197,10 +208,8 @@ enum gz_err import_bundle_unpack(const struct import_bundle *b, struct import_pr
                                  struct import_bundle *out, struct buf *why)
 {
     POOL_EACH(file, b->files) {
-        const bool is_scan = file->role == BUNDLED_SCAN;
-        if (is_scan && bytes_starts(file->content, BYTES_LIT("PK")))
-            TRY(add_zip_members(file, out, why));
-        else if (!is_scan || !is_folder_or_litter(file->name))
+        if (is_zip_of_scans(file)) TRY(add_zip_members(file, out, why));
+        else if (file->role != BUNDLED_SCAN || !is_folder_or_litter(file->name))
             TRY(import_bundle_add(out, *file, why));
     }
     progress->total = import_bundle_count(out, BUNDLED_SCAN);
