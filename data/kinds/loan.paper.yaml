@@ -9,7 +9,7 @@ retention_days: 10950
 common: true
 fields:
   - {name: contract_no, label: 合同编号, type: text, max: 40, class: C2, mask: last6, store: business, required: true}
-  - {name: paper, label: 材料种类, type: enum, choices: [借款合同, 借据, 身份证件, 保证合同, 抵押或质押材料, 不使用, 还款明细], class: C1, mask: none, required: true}
+  - {name: paper, label: 材料种类, type: enum, choices: [借款合同, 借据, 身份证件, 保证合同, 抵押或质押材料, 不使用, 还款明细, 其他材料], class: C1, mask: none, required: true}
   - {name: subject.number, label: 所涉当事人的证件号码或代码, type: text, max: 64, class: C2, mask: hidden, required: false}
   - {name: upload_name, label: 上传时的文件名, type: text, max: 400, class: C2, mask: hidden, required: false}
   - {name: known_by, label: 材料种类的依据, type: enum, choices: [文件名, 人工核对], class: C1, mask: none, required: false}

@@ -178,16 +178,14 @@ def check_pages(files, listed):
     check("each page says that it is a copy, and where the list has it",
           [LABEL.findall(text) for text in texts[front:front + len(labels)]] == labels)
     check("each paper is one exhibit", [name for _, name in shown] == [
-        "居民身份证", "居民身份证", "《个人借款合同》", "《保证合同》", "借据及放款记录",
-        "还款明细", "欠款明细", "借据及放款凭证（扫描件）"], list(shown))
-    card, other_card, contract, _, note, statement, _, own_note = shown.values()
+        "居民身份证", "居民身份证", "《个人借款合同》", "《保证合同》", "借据及放款凭证",
+        "还款明细", "欠款明细"], list(shown))
+    card, other_card, contract, _, note, statement, _ = shown.values()
     check("bound scans are called imported, as a single one is",
           all("事后导入" in listed[n][-1] for n in range(4)), listed)
     check("the pages are in the order of their names",
-          [card, other_card, contract, own_note] == [[13, 14], [15], [20, *PAGES[1:]], [16]], shown)
+          [card, other_card, contract, note] == [[13, 14], [15], [20, *PAGES[1:]], [16]], shown)
     check("the assigned file is the statement", "逐笔还款" in statement[0], statement)
-    check("the note prints only what the sheet said",
-          "现执行年利率7.20%" in note[0] and "小微企业主" not in "".join(texts), note)
     check("no internal paper is anywhere in the package", not any(
         "内部材料" in "".join(texts_of(file)) for file in files.values() if file[:4] == b"%PDF"))
     return texts[front + len(labels):]
@@ -196,8 +194,8 @@ def check_pages(files, listed):
 def check_certificates(files, behind, place):
     printed = [text for text in behind if "存证证书打印件" in text]
     originals = [name for name in files if re.fullmatch(r"原件/证据[^/]*\.(pdf|jpg)", name)]
-    check("twenty files take at most two pages of certificates",
-          len(originals) == 20 and 1 <= len(printed) <= 2, (originals, len(printed)))
+    check("nineteen files take at most two pages of certificates",
+          len(originals) == 19 and 1 <= len(printed) <= 2, (originals, len(printed)))
     for name in originals:
         digest = tool("openssl", "dgst", "-sm3", "-r", content=files[name]).decode().split()[0]
         verified = run("verify", "--policy", place / "policy", "--json",
@@ -260,7 +258,7 @@ def check_other_extension(bank):
     def notes_after(files):
         bank.carry_out(bank.upload([], files))
         evidence = ask(bank.officer, f"suits/{bank.draft('XD-102')}")["evidence"]
-        return [row["pages"] for row in evidence if row.get("annex") == "original"]
+        return [row["pages"] for row in evidence if row["kind"] == "drawdown"]
 
     pdf = {"XD-102借据.pdf": scan("借据")}
     found = notes_after(pdf)

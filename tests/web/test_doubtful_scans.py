@@ -15,13 +15,13 @@ from old_loans import old_loans, scan
 
 check = Checks()
 FILES = ("XD-101/借款合同.pdf", "XD-101/账卡.pdf", "XD-101/律师意见.pdf", "XD-102/借款合同.pdf",
-         "XD-102/账卡.pdf", "XD-102/老板证照.pdf")
+         "XD-102/账卡.pdf", "XD-102/老板证照.pdf", "XD-102/股东会决议.pdf", "待起诉/XD-102/借据.pdf")
 
 
 def main():
     with tempfile.TemporaryDirectory() as folder, Alone(folder) as alone:
         for name in FILES:
-            (Path(folder) / name).parent.mkdir(exist_ok=True)
+            (Path(folder) / name).parent.mkdir(parents=True, exist_ok=True)
             (Path(folder) / name).write_bytes(scan(Path(name).stem, name))
         alone.start()
         bank = ScanningBank(alone)

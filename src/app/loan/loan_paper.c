@@ -2,9 +2,13 @@
 
 #include "document/imported_record.h"
 #include "litigation/lenient_text_compare.h"
+#include "litigation/suit_json_reader.h"
 
-const char *const loan_paper_labels[LOAN_PAPERS] = {"借款合同", "借据",     "还款明细",
-                                                    "身份证件", "保证合同", "抵押或质押材料"};
+const char *const loan_paper_labels[LOAN_PAPERS] = {
+    [LOAN_PAPER_CONTRACT] = "借款合同",      [LOAN_PAPER_NOTE] = "借据",
+    [LOAN_PAPER_REPAYMENTS] = "还款明细",    [LOAN_PAPER_OTHER] = "其他材料",
+    [LOAN_PAPER_IDENTITY] = "身份证件",      [LOAN_PAPER_GUARANTEE] = "保证合同",
+    [LOAN_PAPER_SECURITY] = "抵押或质押材料"};
 
 enum { NAMES_MAX = 64 };
 
@@ -118,6 +122,14 @@ bool loan_paper_needs_look(const struct loan_facts *f, const struct voucher_reco
     return paper != LOAN_PAPERS && !is_known_as(f, r, paper) && !is_uploaded_again(f, r);
 }
 
+struct bytes loan_paper_title(const struct loan_facts *f, const struct voucher_record *r)
+{
+    const struct bytes title = paper_name_title(
+        &(struct paper_path){.text = loan_field_value(f, r, "upload_name"),
+                             .contract_no = voucher_recorded(r, BYTES_LIT("contract_no"))});
+    return suit_text_is_printable(title) ? title : (struct bytes){0};
+}
+
 bool loan_paper_is_binding(const struct voucher_record *r)
 {
     return bytes_eq(voucher_recorded(r, BYTES_LIT("title")), BYTES_LIT(LOAN_PAPER_BINDING)) &&
@@ -152,6 +164,32 @@ const struct voucher_record *loan_paper_next(const struct loan_facts *f, enum lo
         if (loan_paper_in_force(f, r) == paper) return r;
     }
     return NULL;
+}
+
+enum gz_err loan_paper_list(const struct loan_facts *f, enum loan_paper paper, struct bytes number,
+                            const struct voucher_record *scans[LOAN_PAPER_SCANS_MAX], size_t *n)
+{
+    *n = 0;
+    LOAN_PAPER_EACH(r, f, paper, number) {
+        if (*n == LOAN_PAPER_SCANS_MAX) return GZ_LIMIT;
+        scans[(*n)++] = r;
+    }
+    loan_paper_sort(scans, *n);
+    return GZ_OK;
+}
+
+/* A printed note adds nothing to the signed one if it only repeats one row of a sheet. But nobody
+ * has said which of several notes a scan shows, and a plan or a source's record is evidence too. */
+bool loan_paper_replaces_printed_note(const struct loan_facts *f)
+{
+    size_t notes_n = 0;
+    LOAN_RECORD_EACH(r, f) {
+        if (record_is_current_and_of_kind(f, r, "loan.repayment_plan")) return false;
+        if (!record_is_current_and_of_kind(f, r, "loan.drawdown")) continue;
+        if (!voucher_is_imported(r)) return false;
+        notes_n++;
+    }
+    return notes_n == 1;
 }
 
 const struct voucher_record *loan_paper_of_contract(const struct loan_facts *f)

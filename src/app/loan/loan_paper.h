@@ -19,6 +19,8 @@ enum loan_paper loan_paper_in_force(const struct loan_facts *f, const struct vou
 bool            loan_paper_needs_look(const struct loan_facts *f, const struct voucher_record *r);
 /* Whether a person has said at its import what it is. */
 bool            loan_paper_is_assigned(const struct voucher_record *r);
+/* What its file's name calls a paper of the kind LOAN_PAPER_OTHER. It may be empty. */
+struct bytes    loan_paper_title(const struct loan_facts *f, const struct voucher_record *r);
 bool            loan_paper_is_binding(const struct voucher_record *r);
 /* Sorts the scans of one paper into the order of its pages. */
 void            loan_paper_sort(const struct voucher_record **scans, size_t n);
@@ -31,6 +33,12 @@ const struct voucher_record *loan_paper_next(const struct loan_facts *f, enum lo
 #define LOAN_PAPER_EACH(r, f, paper, number)                                                       \
     for (const struct voucher_record *(r) = loan_paper_next(f, paper, number, NULL); (r) != NULL;  \
          (r) = loan_paper_next(f, paper, number, r))
+enum { LOAN_PAPER_SCANS_MAX = 400 };
+/* Lists those scans in the order of their pages. GZ_LIMIT: there are too many. */
+enum gz_err loan_paper_list(const struct loan_facts *f, enum loan_paper paper, struct bytes number,
+                            const struct voucher_record *scans[LOAN_PAPER_SCANS_MAX], size_t *n);
+/* Whether a scan of the note leaves no need to print the note from the records. */
+bool        loan_paper_replaces_printed_note(const struct loan_facts *f);
 /* Returns the record whose first file is the contract, or its first page. Without such a file it
  * returns the contract's own record, or NULL. */
 const struct voucher_record *loan_paper_of_contract(const struct loan_facts *f);

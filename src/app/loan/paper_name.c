@@ -326,30 +326,40 @@ static enum loan_paper find_implied_paper(unsigned file, unsigned all)
     return is_contract ? LOAN_PAPER_CONTRACT : LOAN_PAPERS;
 }
 
+/* Whether the `inner` words tell the loan and the paper without their folder. A bare 合同 does not,
+ * in a folder that speaks of some paper. */
+static bool is_clear_without(const struct part *folder, unsigned inner)
+{
+    const bool folder_names_paper = (folder->words & (ANY_PAPER | HAS(WORD_TOPIC))) != 0;
+    if ((inner & (HAS(WORD_CONTRACT_NO) | HAS(WORD_PERSON_NO))) == 0) return false;
+    if ((inner & ANY_PAPER) != 0) return true;
+    return (inner & HAS(WORD_ANY_CONTRACT)) != 0 && !folder_names_paper;
+}
+
 /* A ZIP, or a folder above the loan's own, may be named after anybody if it only carries the files:
- * it holds all of this loan's, and the `inner` words tell both the loan and the paper. */
-static bool is_mere_carrier(const struct paper_path *path, const struct part *part, unsigned inner,
+ * it holds all of this loan's. */
+static bool is_mere_carrier(const struct paper_path *path, const struct part *part,
                             bool is_above_loan)
 {
     const bool holds_all = (size_t)(part->text.p - path->text.p) + path->own_n < path->text.n;
-    const bool tells_loan = (inner & (HAS(WORD_CONTRACT_NO) | HAS(WORD_PERSON_NO))) != 0;
-    const bool tells_paper = (inner & (ANY_PAPER | HAS(WORD_ANY_CONTRACT))) != 0;
-    if (!names_only_owners(path, part->text)) return false;
-    return (part->is_zip || is_above_loan) && holds_all && tells_loan && tells_paper;
+    return (part->is_zip || is_above_loan) && holds_all && names_only_owners(path, part->text);
 }
 
 struct paper_name paper_name_read(const struct paper_path *path)
 {
-    const struct paper_name unknown = {LOAN_PAPERS, ""};
+    const struct paper_name unknown = {LOAN_PAPERS, "", .paper_in_folder = LOAN_PAPERS};
     struct paper_name       name = unknown;
     unsigned                file = 0, all = 0;
     bool                    is_above_loan = false;
     for (size_t end = path->text.n; end > 0;) {
-        const bool  is_file = end == path->text.n;
-        struct part part = take_part(path, &end);
+        const size_t part_end = end;
+        const bool   is_file = end == path->text.n;
+        struct part  part = take_part(path, &end);
         if ((part.words & HAS(WORD_UNKNOWN)) != 0) {
-            if (is_mere_carrier(path, &part, all, is_above_loan)) continue;
-            return unknown;
+            if (!is_clear_without(&part, all)) return unknown;
+            if (name.folder.n == 0 && !is_mere_carrier(path, &part, is_above_loan))
+                name.folder = bytes_slice(path->text, 0, part_end + 1);
+            continue;
         }
         if (names_several_papers(part.words) && is_file) return unknown;
         if (names_several_papers(part.words)) part.words &= ~(ANY_PAPER | HAS(WORD_ANY_CONTRACT));
@@ -363,7 +373,42 @@ struct paper_name paper_name_read(const struct paper_path *path)
         all |= part.words;
     }
     if (name.paper == LOAN_PAPERS) name.paper = find_implied_paper(file, all);
-    return name;
+    if (name.folder.n == 0) return name;
+    if (name.paper == LOAN_PAPERS) return unknown;
+    return (struct paper_name){LOAN_PAPERS, name.role, name.folder, name.paper};
+}
+
+/* Removes the loan's number and what joins it, and the page or count at the end. */
+static struct bytes trim_title(const struct paper_path *path, struct bytes text)
+{
+    size_t from = 0, to = 0;
+    for (size_t at = 0; at < text.n;) {
+        const struct bytes rest = bytes_slice(text, at, text.n);
+        const struct word  word = read_word(path, rest);
+        const bool         is_number = word.kind == WORD_CONTRACT_NO || word.kind == WORD_PERSON_NO;
+        const bool         is_joint = strchr(" _-+.", rest.p[0]) != NULL;
+        const bool         is_closing = at == to && to > 0 &&
+                                words_any_in(bytes_slice(rest, 0, word.n), WORDS("）", ")", "》"));
+        if (at == from && (is_number || is_joint)) from += word.n;
+        at += word.n;
+        if (is_closing || (word.kind != WORD_MARK && !is_number)) to = at;
+    }
+    return bytes_slice(text, from, to);
+}
+
+/* A folder above the loan's own says whose files these are, and is none of the court's business. */
+struct bytes paper_name_title(const struct paper_path *path)
+{
+    const unsigned telling =
+        ANY_PAPER | HAS(WORD_ANY_CONTRACT) | HAS(WORD_TOPIC) | HAS(WORD_UNKNOWN);
+    struct bytes title = {0};
+    for (size_t end = path->text.n; end > 0;) {
+        const bool        is_file = end == path->text.n;
+        const struct part part = take_part(path, &end);
+        if (title.n == 0 && (part.words & telling) != 0) title = trim_title(path, part.text);
+        if ((is_file && title.n > 0) || (part.words & HAS(WORD_CONTRACT_NO)) != 0) return title;
+    }
+    return (struct bytes){0};
 }
 
 static enum gz_err add_common_parts(const struct paper_path *path, size_t end, struct buf *out)

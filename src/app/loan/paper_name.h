@@ -7,6 +7,7 @@ enum loan_paper {
     LOAN_PAPER_CONTRACT,
     LOAN_PAPER_NOTE,
     LOAN_PAPER_REPAYMENTS, /* the core system's own statement */
+    LOAN_PAPER_OTHER,      /* further evidence, which only a person's choice admits */
     LOAN_PAPER_IDENTITY,   /* this and the following belong to one party */
     LOAN_PAPER_GUARANTEE,
     LOAN_PAPER_SECURITY,
@@ -26,8 +27,15 @@ struct paper_path {
 struct paper_name {
     enum loan_paper paper; /* LOAN_PAPERS: only a person can tell */
     const char     *role;  /* one of the two above, a party's role, or "" */
+    /* If only unknown folders around a clear name keep the paper unknown: the path up to them, with
+     * its last slash, and the paper that it is if a person accepts them. */
+    struct bytes    folder;
+    enum loan_paper paper_in_folder;
 };
 struct paper_name paper_name_read(const struct paper_path *path);
+/* Returns the words of the path that name a further paper, without the loan's number and the page;
+ * or nothing if it has none, as IMG_1.jpg. */
+struct bytes      paper_name_title(const struct paper_path *path);
 /* Appends what the path shares with the same paper of other loans and with its other pages. */
 enum gz_err       paper_name_add_common(const struct paper_path *path, struct buf *out);
 /* Appends the path as it is stored. A ZIP's name becomes a folder, or is left out if it says

@@ -44,7 +44,8 @@ static bool paper_concerns_person(const struct loan_facts *f, const struct perso
 {
     const struct bytes    number = loan_field_value(f, r, "subject.number");
     const enum loan_paper paper = loan_paper_in_force(f, r);
-    if (paper == LOAN_PAPERS) return false;
+    /* Nobody has said whom a further paper concerns. */
+    if (paper == LOAN_PAPERS || paper == LOAN_PAPER_OTHER) return false;
     return paper < LOAN_PAPER_IDENTITY || (number.n > 0 && bytes_eq(number, me->id_number));
 }
 

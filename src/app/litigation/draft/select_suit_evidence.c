@@ -324,17 +324,33 @@ static struct bytes title_of_bare_contract(const struct voucher_record *const *s
     return (struct bytes){0};
 }
 
+/* The scans with one title are the pages of one paper. */
+static enum gz_err add_further_imported_papers(struct evidence_selection_context *x)
+{
+    const struct voucher_record *scans[LOAN_PAPER_SCANS_MAX];
+    struct bytes                 titles[LOAN_PAPER_SCANS_MAX];
+    size_t                       n;
+    TRY(loan_paper_list(x->f, LOAN_PAPER_OTHER, (struct bytes){0}, scans, &n));
+    for (size_t i = 0; i < n; i++) titles[i] = loan_paper_title(x->f, scans[i]);
+    for (size_t first = 0; first < n; first++) {
+        const struct suit_evidence_item like = {
+            .kind = "other", .subject = titles[first], .title = titles[first]};
+        for (size_t i = first; i < n; i++) {
+            if (scans[i] == NULL || !bytes_eq(titles[i], like.title)) continue;
+            TRY(add_record_file_to_evidence(x, like, scans[i], 1));
+            scans[i] = NULL;
+        }
+    }
+    return GZ_OK;
+}
+
 static enum gz_err add_imported_papers(struct evidence_selection_context *x,
                                        struct suit_evidence_item          item_template,
                                        enum loan_paper paper, struct bytes number)
 {
-    const struct voucher_record *scans[EVIDENCE_LINKS_MAX];
-    size_t                       n = 0;
-    LOAN_PAPER_EACH(r, x->f, paper, number) {
-        if (n == COUNT_OF(scans)) return GZ_LIMIT;
-        scans[n++] = r;
-    }
-    loan_paper_sort(scans, n);
+    const struct voucher_record *scans[LOAN_PAPER_SCANS_MAX];
+    size_t                       n;
+    TRY(loan_paper_list(x->f, paper, number, scans, &n));
     if (paper == LOAN_PAPER_SECURITY)
         item_template.title = recorded_collateral_is_bare_mortgage(x->f, number)
                                   ? BYTES_LIT("抵押合同")
@@ -484,21 +500,30 @@ static enum gz_err add_repayments_to_evidence(struct evidence_selection_context 
     return GZ_OK;
 }
 
+static enum gz_err add_notes_to_evidence(struct evidence_selection_context *x)
+{
+    const size_t                    first = x->out->n;
+    const bool                      scan_suffices = loan_paper_replaces_printed_note(x->f);
+    const struct suit_evidence_item scan = {.kind = "drawdown",
+                                            .annex_kind = scan_suffices ? NULL : "original",
+                                            .subject = BYTES_LIT("扫描件")};
+    TRY(add_imported_papers(x, scan, LOAN_PAPER_NOTE, (struct bytes){0}));
+    if (scan_suffices && x->out->n > first) return GZ_OK;
+    return add_loan_statement_to_evidence(x, "drawdown", "借据及放款记录", VOUCHER_NOTE);
+}
+
 static enum gz_err add_contracts_to_evidence(struct evidence_selection_context *x)
 {
     const struct loan_screening_result *agreed =
         loan_find_screening_result(&x->claim->calculation, SCREENING_LOAN_SUPPLEMENT);
-    const struct bytes        nobody = {0};
-    struct suit_evidence_item annex = {
+    const struct bytes              nobody = {0};
+    const struct suit_evidence_item annex = {
         .kind = "contract", .annex_kind = "original", .subject = BYTES_LIT("其余扫描件")};
     const struct suit_evidence_item own = {.kind = "contract"};
     const struct voucher_record    *contract = loan_first_contract(x->f);
     const bool                      is_scanned = loan_paper_of_contract(x->f) != contract;
     if (!is_scanned) TRY(add_record_to_evidence(x, "contract", nobody, contract));
     TRY(add_imported_papers(x, is_scanned ? own : annex, LOAN_PAPER_CONTRACT, nobody));
-    annex.kind = "drawdown";
-    annex.subject = BYTES_LIT("扫描件");
-    TRY(add_imported_papers(x, annex, LOAN_PAPER_NOTE, nobody));
     for (size_t i = 0; agreed != NULL && i < agreed->records_n; i++)
         TRY(add_record_to_evidence(
             x, "contract", BYTES_LIT(EVIDENCE_ABOUT_SUPPLEMENT),
@@ -730,9 +755,10 @@ enum gz_err evidence_select_for_suit(const struct litigation_context *litigation
     TRY(add_papers_of_defendants_to_evidence(&x));
     TRY(add_identity_checks_to_evidence(&x));
     TRY(add_contracts_to_evidence(&x));
-    TRY(add_loan_statement_to_evidence(&x, "drawdown", "借据及放款记录", VOUCHER_NOTE));
+    TRY(add_notes_to_evidence(&x));
     TRY(add_repayments_to_evidence(&x));
     TRY(add_delivered_notices_to_evidence(&x));
+    TRY(add_further_imported_papers(&x));
     TRY(add_evidence_chosen_by_staff(&x));
     TRY(add_interest_calculation_to_evidence(&x));
     TRY(add_guarantor_notices_to_evidence(&x));

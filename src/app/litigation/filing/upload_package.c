@@ -64,6 +64,7 @@ struct package {
     struct buf                           folder;
     struct pdf_join_list                 slots[UPLOAD_SLOTS_N];
     struct labelled_pdfs                 evidence[PARTS_N];
+    struct buf                           sealed_table; /* shown in place of its exhibit; or empty */
     struct certificate_list              certificates;
     json_t                              *directory;
     bool                                 has_turn;
@@ -80,6 +81,7 @@ static void package_fini(struct package *p)
         pdf_join_list_fini(&p->evidence[i].pdfs);
         buf_fini(&p->evidence[i].labels);
     }
+    wiped_buf_fini(&p->sealed_table);
     certificate_list_fini(&p->certificates);
     json_decref(p->directory);
     /* Each request has another thread, whose heap would keep what one package has freed. */
@@ -195,6 +197,28 @@ static bool is_uploaded_alone(const struct upload_slot_document *d)
            d->slot == UPLOAD_SERVICE_ADDRESS;
 }
 
+static bool is_debt_table(const struct suit_exhibit *e)
+{
+    return bytes_eq(e->kind, BYTES_LIT("calculation"));
+}
+
+/* The table of the debt is both a document and an exhibit, and is shown once. A sealed one takes
+ * the exhibit's place, unless the list of evidence would then give wrong pages. */
+static enum gz_err add_debt_table(struct package *p, const struct document_seal_status *document,
+                                  struct bytes pdf)
+{
+    const struct suit_facts   *f = parsed_suit_get_facts(p->documents.parsed);
+    const struct suit_exhibit *e = f->evidence.first;
+    size_t                     pages;
+    TRY(pdf_count_pages(pdf, &pages));
+    for (size_t i = 0; i < f->evidence.n; i++) {
+        if (!is_debt_table(&e[i])) continue;
+        if (document->sealed_version.state == SEAL_NONE) return GZ_OK;
+        if (e[i].pages == pages) return buf_add(&p->sealed_table, pdf);
+    }
+    return add_to_evidence(&p->evidence[PART_TABLES], pdf);
+}
+
 static enum gz_err add_document(struct package *p, struct document_seal_status *document,
                                 struct bytes pdf)
 {
@@ -210,6 +234,8 @@ static enum gz_err add_document(struct package *p, struct document_seal_status *
         return add_upload(p, stem, pdf);
     }
     if (d->slot != UPLOAD_EVIDENCE) return pdf_join_list_add_copy(&p->slots[d->slot], pdf);
+    if (document->unrendered_document.kind == PAPER_INTEREST)
+        return add_debt_table(p, document, pdf);
     const bool is_list = document->unrendered_document.kind == PAPER_EVIDENCE;
     return add_to_evidence(&p->evidence[is_list ? PART_LIST : PART_TABLES], pdf);
 }
@@ -266,7 +292,12 @@ static enum gz_err add_pages_of_file(struct package *p, struct exhibit_file *f,
 {
     DEFER(wiped_buf_fini) struct buf pdf = {0};
     const struct suit_exhibit       *e = f->exhibit;
-    const enum gz_err                read = scan_binding_make_pages(original, &pdf, &f->pages);
+    if (is_debt_table(e) && p->sealed_table.n > 0) {
+        f->pages = e->pages;
+        return pdf_join_list_add_copy(&p->evidence[PART_EXHIBITS].pdfs,
+                                      buf_bytes(&p->sealed_table));
+    }
+    const enum gz_err read = scan_binding_make_pages(original, &pdf, &f->pages);
     if (read == GZ_MEMORY || read == GZ_BUSY || (read != GZ_OK && f->is_bound)) return read;
     if (!f->is_bound && (read != GZ_OK || f->pages != e->pages)) {
         f->pages = e->pages;

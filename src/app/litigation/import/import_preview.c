@@ -225,10 +225,11 @@ static json_t *list_doubtful_scans(const struct import_source *source)
         struct bytes rest = bytes_str(text_or_empty(scan->parties)), name;
         while (bytes_take_line(&rest, &name)) json_array_append_new(parties, JSON_OF(name));
         json_array_append_new(
-            list, JSON_OBJECT_OF(PUT("index", scan->index), PUT("name", scan->name),
-                                 PUT("common_name", scan->common_name),
-                                 PUT("lacks_loan", scan->lacks_loan), PUT("parties", parties),
-                                 PUT_IF_ANY("cause", why_scan_is_unused(scan))));
+            list,
+            JSON_OBJECT_OF(PUT("index", scan->index), PUT("name", scan->name),
+                           PUT("common_name", scan->common_name),
+                           PUT_IF_ANY("folder", scan->folder), PUT("lacks_loan", scan->lacks_loan),
+                           PUT("parties", parties), PUT_IF_ANY("cause", why_scan_is_unused(scan))));
     }
     return list;
 }

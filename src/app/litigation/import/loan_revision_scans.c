@@ -9,6 +9,8 @@
 #include "litigation/lenient_text_compare.h"
 
 #define FORMAT(...) imported_entry_format(r->item, __VA_ARGS__)
+/* A scan outlives the item of its loan. */
+#define KEPT(...) pool_copy_string(scan->pool, bytes_str(FORMAT(__VA_ARGS__)))
 
 /* Somebody who can have a paper. A firm's head is one beside his firm. */
 struct paper_holder {
@@ -29,6 +31,11 @@ struct scanned_paper {
     bool                      is_chosen;
     bool                      is_party_shared; /* chosen once for all files of this name */
     const struct import_scan *twin;            /* of this upload, with another extension; or NULL */
+    const struct import_scan *rival; /* of this upload, with this name but other content; or NULL */
+};
+struct scanned_papers {
+    struct scanned_paper *all;
+    size_t                n;
 };
 
 /* Reads a field of a party, which is either an entry or a stored record. */
@@ -283,11 +290,18 @@ static bool is_stored_as_assigned(const struct loan_revision *r, const struct sc
 static const char *why_unusable(struct loan_revision *r, struct paper_holders all,
                                 const struct loan_scan *scan, const struct scanned_paper *paper)
 {
+    const char *folder = paper->file->folder;
     if (paper->paper == LOAN_PAPERS && paper->is_chosen && is_stored_as_assigned(r, paper))
         return "此前已导入，仍会列为证据：请在贷款详情页把其“材料种类”更正为“不使用”";
+    if (paper->paper == LOAN_PAPERS && paper->is_chosen) return "未选作起诉材料";
+    if (paper->paper == LOAN_PAPERS && folder != NULL)
+        return KEPT("“%.*s”不是常见的文件夹名称：请确认其中是起诉材料", (int)strlen(folder) - 1,
+                    folder);
     if (paper->paper == LOAN_PAPERS)
-        return paper->is_chosen ? "未选作起诉材料"
-                                : "文件名不能说明它是起诉材料：确需使用的，请选择种类";
+        return "文件名或所在文件夹不能说明它是起诉材料：确需使用的，请选择种类";
+    if (paper->rival != NULL && !paper->is_chosen)
+        return KEPT("与“%s”同名而内容不同：请为要用的一份选择种类；都要用的，请按页序改名后再传",
+                    paper->rival->name);
     if (scan->is_of_several && paper->paper != LOAN_PAPER_IDENTITY)
         return "此人有多笔贷款：请填写合同编号";
     if (paper->paper >= LOAN_PAPER_IDENTITY && find_holders(r, all, paper).n == 0)
@@ -305,25 +319,57 @@ static const struct import_scan *find_twin(const struct loan_group  *group,
     return NULL;
 }
 
-static enum gz_err add_scan(struct loan_revision *r, struct paper_holders all,
-                            const struct loan_scan *scan, struct paper_path path,
-                            const struct import_scan *twin)
+/* Stored under one name, the later file would replace the earlier without a word. */
+static const struct import_scan *find_rival(struct scanned_papers       papers,
+                                            const struct scanned_paper *paper)
 {
-    DEFER(wiped_buf_fini) struct buf stored = {0};
+    const struct bytes name = bytes_str(paper->stored_name);
+    POOL_EACH(other, papers) {
+        const struct bytes other_name = bytes_str(other->stored_name);
+        if (other->paper == paper->paper && paper_name_ends_alike(name, other_name) &&
+            !paper_name_differs_in_extension(name, other_name) &&
+            !bytes_eq(other->file->content, paper->file->content))
+            return other->file;
+    }
+    return NULL;
+}
+
+/* `path` has what all scans of the loan share. */
+static struct paper_path path_of_scan(const struct loan_scan *scan, struct paper_path path,
+                                      size_t shared_n)
+{
     path.text = bytes_str(scan->file->name);
     path.contract_no = scan->name.contract_no;
     path.person = scan->name.person;
+    path.own_n = path.text.n - shared_n;
+    return path;
+}
+
+static enum gz_err read_scan(struct loan_revision *r, struct paper_holders all,
+                             const struct loan_scan *scan, struct paper_path path,
+                             struct scanned_paper *out)
+{
+    DEFER(wiped_buf_fini) struct buf stored = {0};
+    const struct paper_name          name = paper_name_read(&path);
     TRY(paper_name_add_stored(&path, &stored));
-    const struct paper_name name = paper_name_read(&path);
-    struct scanned_paper    paper = {scan->file,
-                                     path.person,
-                                     name.paper,
-                                     name.role,
-                                     .stored_name =
-                                         pool_copy_string(&r->item->pool, buf_bytes(&stored)),
-                                     .twin = twin};
-    if (scan->file->lacks_loan || why_unusable(r, all, scan, &paper) != NULL)
-        TRY(apply_choice(scan, &path, &paper));
+    *out =
+        (struct scanned_paper){scan->file, path.person, name.paper, name.role,
+                               .stored_name = pool_copy_string(&r->item->pool, buf_bytes(&stored))};
+    if (name.folder.n > 0) {
+        scan->file->folder = pool_copy_string(scan->pool, name.folder);
+        if (scan_choice_accepts_folder(scan->choices, scan->file->folder))
+            out->paper = name.paper_in_folder;
+    }
+    const bool needs_person =
+        scan->file->lacks_loan || name.folder.n > 0 || why_unusable(r, all, scan, out) != NULL;
+    return needs_person ? apply_choice(scan, &path, out) : GZ_OK;
+}
+
+static enum gz_err add_scan(struct loan_revision *r, struct paper_holders all,
+                            const struct loan_scan *scan, struct paper_path path,
+                            struct scanned_paper paper)
+{
+    if (paper.rival != NULL) TRY(apply_choice(scan, &path, &paper));
     const char *cause = why_unusable(r, all, scan, &paper);
     if (cause != NULL) {
         scan->file->unused_because = cause;
@@ -356,14 +402,22 @@ enum gz_err loan_revision_of_scans(struct loan_revision *r, const struct loan_gr
     struct bytes *names = pool_alloc(&r->item->pool, (all.n + 1) * sizeof *names);
     if (names == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < all.n; i++) names[i] = bytes_str(all.all[i].name);
-    const size_t      shared_n = measure_shared_folder(group);
-    struct paper_path path = {.borrower =
-                                  bytes_str(r->item->borrower == NULL ? "" : r->item->borrower),
-                              .parties = names,
-                              .parties_n = all.n};
-    POOL_EACH(scan, group->scans) {
-        path.own_n = strlen(scan->file->name) - shared_n;
-        TRY(add_scan(r, all, scan, path, find_twin(group, scan->file)));
+    const char             *borrower = r->item->borrower == NULL ? "" : r->item->borrower;
+    const size_t            shared_n = measure_shared_folder(group);
+    const struct paper_path path = {
+        .borrower = bytes_str(borrower), .parties = names, .parties_n = all.n};
+
+    const struct scanned_papers papers = {
+        pool_alloc(&r->item->pool, group->scans.n * sizeof *papers.all), group->scans.n};
+    const struct loan_scan *scans = group->scans.all;
+    if (papers.all == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < papers.n; i++)
+        TRY(read_scan(r, all, &scans[i], path_of_scan(&scans[i], path, shared_n), &papers.all[i]));
+    for (size_t i = 0; i < papers.n; i++) {
+        struct scanned_paper paper = papers.all[i];
+        paper.twin = find_twin(group, paper.file);
+        paper.rival = find_rival(papers, &paper);
+        TRY(add_scan(r, all, &scans[i], path_of_scan(&scans[i], path, shared_n), paper));
     }
     return GZ_OK;
 }

@@ -22,6 +22,14 @@ static bool take_choice_text(const json_t *choice, const char *member, struct me
     return true;
 }
 
+static bool is_offered(const struct scan_choice *c)
+{
+    if (bytes_ends(bytes_str(c->name), BYTES_LIT("/")) && strcmp(c->paper, SCAN_AS_NAMED) == 0)
+        return true;
+    return c->paper[0] == 0 || strcmp(c->paper, SCAN_LEFT_OUT) == 0 ||
+           loan_paper_of_label(bytes_str(c->paper)) != LOAN_PAPERS;
+}
+
 enum gz_err scan_choice_decode_all(const json_t *choices, struct memory_pool *pool,
                                    struct scan_choices *out, struct buf *why)
 {
@@ -35,9 +43,7 @@ enum gz_err scan_choice_decode_all(const json_t *choices, struct memory_pool *po
             !take_choice_text(one, "party", pool, &c.party) ||
             !take_choice_text(one, "contract_no", pool, &c.contract_no))
             return refuse(why, GZ_MALFORMED, UNREADABLE);
-        if (c.paper[0] != 0 && strcmp(c.paper, SCAN_LEFT_OUT) != 0 &&
-            loan_paper_of_label(bytes_str(c.paper)) == LOAN_PAPERS)
-            return refuse(why, GZ_MALFORMED, UNREADABLE);
+        if (!is_offered(&c)) return refuse(why, GZ_MALFORMED, UNREADABLE);
         POOL_APPEND(pool, *out, &c);
     }
     return pool_check_for_failed_allocation(pool);
@@ -64,4 +70,9 @@ struct scan_choice scan_choice_find(struct scan_choices choices, const char *pat
     if (own.paper[0] != 0) return own;
     return (struct scan_choice){path, shared.paper, own.party[0] != 0 ? own.party : shared.party,
                                 own.contract_no};
+}
+
+bool scan_choice_accepts_folder(struct scan_choices choices, const char *folder)
+{
+    return strcmp(scan_choice_find(choices, folder, "").paper, SCAN_AS_NAMED) == 0;
 }

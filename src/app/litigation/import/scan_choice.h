@@ -14,12 +14,15 @@ struct import_scan {
     /* The kind sets the rest. Its texts live in the source's pool. */
     bool         is_used, lacks_loan;
     const char  *common_name; /* NULL unless it takes a person's choice (scan_choice.h) */
+    const char  *folder;      /* the front of `name`, if only that is in doubt; or NULL */
     const char  *parties;     /* the names of its loan's parties, each with a line feed; or NULL */
 };
 
 /* `name` is a file's path, or a name that several files share (paper_name_add_common). The others
- * are "" if nothing was chosen. `paper` is one of loan_paper_labels, or SCAN_LEFT_OUT. */
+ * are "" if nothing was chosen. `paper` is one of loan_paper_labels, or SCAN_LEFT_OUT. With
+ * SCAN_AS_NAMED, `name` is a folder, whose files are taken for what their own names say. */
 #define SCAN_LEFT_OUT "不导入"
+#define SCAN_AS_NAMED "按文件名"
 struct scan_choice {
     const char *name, *paper, *party /* a name or a role */, *contract_no;
 };
@@ -35,3 +38,4 @@ json_t            *scan_choice_encode_all(struct scan_choices choices);
 /* A file's own choice comes before that of its name. Only its own can name a contract. */
 struct scan_choice scan_choice_find(struct scan_choices choices, const char *path,
                                     const char *common_name);
+bool               scan_choice_accepts_folder(struct scan_choices choices, const char *folder);

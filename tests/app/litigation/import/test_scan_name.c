@@ -140,6 +140,50 @@ static void a_path_has_a_common_and_a_stored_name(void **state)
     }
 }
 
+static void a_strange_folder_around_a_clear_name_is_named(void **state)
+{
+    static const struct {
+        const char     *path, *folder;
+        enum loan_paper paper;
+    } cases[] = {{"待起诉/HT-1/借款合同.pdf", "待起诉/", LOAN_PAPER_CONTRACT},
+                 {"扫描件汇总.zip/HT-1/张三身份证.jpg", "扫描件汇总.zip/", LOAN_PAPER_IDENTITY},
+                 {"法务部/待起诉/HT-1合同.pdf", "法务部/待起诉/", LOAN_PAPER_CONTRACT},
+                 {"待起诉/保证合同/HT-1合同.pdf", "待起诉/", LOAN_PAPER_GUARANTEE},
+                 {"保证合同草稿/HT-1/合同.pdf", "", LOAN_PAPERS},
+                 {"待起诉/HT-1/律师意见.pdf", "", LOAN_PAPERS},
+                 {"待起诉/HT-1/配偶/身份证.jpg", "", LOAN_PAPERS},
+                 {"律师意见/HT-1.pdf", "", LOAN_PAPERS}};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
+        const struct paper_path path = path_of(cases[i].path);
+        const struct paper_name name = paper_name_read(&path);
+        if (name.paper != LOAN_PAPERS || name.paper_in_folder != cases[i].paper ||
+            !bytes_eq(name.folder, bytes_str(cases[i].folder)))
+            fail_msg("%s", cases[i].path);
+    }
+}
+
+static void a_further_paper_keeps_its_name(void **state)
+{
+    static const char *const cases[][2] = {{"待起诉/HT-1/催收通知书.pdf", "催收通知书"},
+                                           {"HT-1_股东会决议第2页.jpg", "股东会决议"},
+                                           {"展期协议-HT-1 (2).jpg", "展期协议"},
+                                           {"HT-1/2025年3月催收函.pdf", "2025年3月催收函"},
+                                           {"HT-1/催收函（第二次）第1页.jpg", "催收函（第二次）"},
+                                           {"HT-1/张三送达地址确认书.pdf", "张三送达地址确认书"},
+                                           {"HT-1/共同还款承诺书/IMG_01.jpg", "共同还款承诺书"},
+                                           {"HT-1催收回执/1.jpg", "催收回执"},
+                                           {"法务部/HT-1/IMG_01.jpg", ""},
+                                           {"法务部/IMG_01.jpg", ""},
+                                           {"", ""}};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
+        const struct paper_path path = path_of(cases[i][0]);
+        if (!bytes_eq(paper_name_title(&path), bytes_str(cases[i][1]))) fail_msg("%s", cases[i][0]);
+        assert_int_equal(paper_of(cases[i][0]), LOAN_PAPERS);
+    }
+}
+
 static void pages_are_ordered_by_their_names(void **state)
 {
     static const char *const pairs[][2] = {{"合同第2页.jpg", "合同第10页.jpg"},
@@ -170,6 +214,8 @@ int main(void)
         cmocka_unit_test(a_name_gives_its_contract_person_and_paper),
         cmocka_unit_test(a_doubtful_name_is_not_used),
         cmocka_unit_test(a_path_has_a_common_and_a_stored_name),
+        cmocka_unit_test(a_strange_folder_around_a_clear_name_is_named),
+        cmocka_unit_test(a_further_paper_keeps_its_name),
         cmocka_unit_test(pages_are_ordered_by_their_names),
     };
     RUN_TESTS(tests);

@@ -20,6 +20,7 @@ const PAPERS: Record<string, string[]> = {
   身份证件: ['借款人', '法定代表人', '共同借款人', '保证人', '抵押人', '出质人'],
   保证合同: ['保证人'],
   抵押或质押材料: ['抵押人', '出质人'],
+  其他材料: [],
   不导入: [],
 }
 const PICTURE_TRIES = 8
@@ -32,6 +33,9 @@ const choice = computed(() =>
   own.value?.paper ? own.value : { ...props.choices.get(first.value.common_name), ...own.value },
 )
 const roles = computed(() => PAPERS[choice.value.paper ?? ''] ?? [])
+/** Several persons may have signed one contract, but a card is one person's. */
+const partyLabel = (party: string) =>
+  roles.value.includes(party) && choice.value.paper !== '身份证件' ? `全部${party}` : party
 const names = computed(() => (isSingle.value ? [...new Set(first.value.parties)] : []))
 const causes = computed(() => [...new Set(props.scans.flatMap(({ cause }) => cause ?? []))])
 const set = (member: 'paper' | 'party' | 'contract_no', event: Event) => {
@@ -61,14 +65,16 @@ const retry = () => setTimeout(() => tries.value++, RETRY_MS * (1 + tries.value)
         <span translate="no">{{ name }}</span> <slot />
       </p>
       <p v-for="cause in causes" :key="cause" class="soft">{{ cause }}</p>
-      <p v-if="isFixed">{{ [choice.contract_no, choice.party, choice.paper].join(' ') }}</p>
+      <p v-if="isFixed">
+        {{ [choice.contract_no, partyLabel(choice.party ?? ''), choice.paper].join(' ') }}
+      </p>
       <p v-else class="choice">
         <select
           :value="choice.paper ?? ''"
           :aria-label="`“${name}”用作`"
           @change="set('paper', $event)"
         >
-          <option value="">未指定</option>
+          <option value="">{{ first.cause || choice.paper ? '未指定' : '按文件名' }}</option>
           <option v-for="(_, paper) in PAPERS" :key="paper">{{ paper }}</option>
         </select>
         <select
@@ -78,7 +84,9 @@ const retry = () => setTimeout(() => tries.value++, RETRY_MS * (1 + tries.value)
           @change="set('party', $event)"
         >
           <option value="">选择当事人</option>
-          <option v-for="party in [...names, ...roles]" :key="party">{{ party }}</option>
+          <option v-for="party in [...names, ...roles]" :key="party" :value="party">
+            {{ partyLabel(party) }}
+          </option>
         </select>
         <input
           v-if="isSingle && first.lacks_loan"
@@ -88,6 +96,9 @@ const retry = () => setTimeout(() => tries.value++, RETRY_MS * (1 + tries.value)
           :aria-label="`“${name}”的合同编号`"
           @input="set('contract_no', $event)"
         />
+      </p>
+      <p v-if="choice.paper === '其他材料'" class="note">
+        以文件名列入证据清单。其中的催收、展期等事实须另行登记，才影响期限和欠款。
       </p>
     </div>
   </div>

@@ -25,11 +25,21 @@ const groups = computed(() => {
     byName.set(scan.common_name, [...(byName.get(scan.common_name) ?? []), scan])
   return [...byName].sort(([, a], [, b]) => Number(!usedIn(a)) - Number(!usedIn(b)))
 })
+const AS_NAMED = '按文件名'
+/** The folders whose own names alone are in doubt, with the number of their files. */
+const folders = computed(() => {
+  const counts = new Map<string, number>()
+  for (const { folder } of props.scans)
+    if (folder) counts.set(folder, 1 + (counts.get(folder) ?? 0))
+  return [...counts]
+})
 const choose = (choice: ScanChoice) => {
   choices.value.set(choice.name, choice)
   isChanged.value = true
   emit('change')
 }
+const acceptFolder = (name: string, event: Event) =>
+  choose({ name, paper: (event.target as HTMLInputElement).checked ? AS_NAMED : '' })
 const toggle = (name: string) => opened.value.delete(name) || opened.value.add(name)
 </script>
 
@@ -39,6 +49,16 @@ const toggle = (name: string) => opened.value.delete(name) || opened.value.add(n
       {{ scans.length }} 份扫描件的文件名不能说明其用途，已指定 {{ usedIn(scans) }} 份
     </h3>
     <p class="soft">请选择各是什么材料，未选择的不导入。证据将送达被告，内部材料请选“不导入”。</p>
+    <label v-for="[folder, count] in folders" :key="folder">
+      <input
+        type="checkbox"
+        :checked="choices.get(folder)?.paper === AS_NAMED"
+        :disabled="isFixed"
+        @change="acceptFolder(folder, $event)"
+      />
+      “<span translate="no">{{ folder.slice(0, -1) }}</span
+      >”中是起诉材料，其中 {{ count }} 份按各自的文件名采用
+    </label>
     <template v-for="[name, files] in groups.slice(0, namesShown)" :key="name">
       <DoubtfulScanRow
         :name="files.length > 1 ? name : files[0]!.name"
