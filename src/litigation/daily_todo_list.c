@@ -146,6 +146,7 @@ struct daily_todo_group daily_todo_make_task_for_suit(const struct suit_todo_inp
                           : kind == DAY_HAND_IN ? suit->approved_on
                                                 : suit->drafted_on;
     if (kind == DAY_MOTION_REVIEW) t.waiting_since = suit->motion_review_on;
+    if (kind == DAY_LACKING) t.waiting_since = suit->lacking_since;
     if (kind == DAY_MOTION) t.waiting_since = suit->motion_work_on;
     return t;
 }
@@ -159,6 +160,8 @@ uint64_t daily_todo_kinds_of_suit(const struct suit_todo_input *suit,
                       (suit->is_delivery_unknown ? DAY_BIT(DAY_UNKNOWN) : 0);
     /* Staff who abandoned the suit know that it has ended, so they get no task about that. */
     if (suit->suit == SUIT_DROPPED) needed &= ~DAY_BIT(DAY_STOPPED);
+    if (date_is_known(suit->lacking_since))
+        needed = (needed | DAY_BIT(DAY_LACKING)) & ~DAY_BIT(DAY_HAND_IN);
     if (suit->motion_review_on.year != 0) needed |= DAY_BIT(DAY_MOTION_REVIEW);
     if (suit->motion_work_on.year != 0) needed |= DAY_BIT(DAY_MOTION);
     for (size_t k = 0; k < DAY_TASK_KINDS && needed >> k != 0; k++)

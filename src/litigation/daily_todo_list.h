@@ -22,13 +22,14 @@ struct suit_todo_input {
     bool            has_reason_to_continue;
     struct date     drafted_on, approved_on, told_on;
     struct date     change_due;
+    struct date  lacking_since; /* the day of a file that lacks the loan, until that is checked */
     /* The day since which one of the suit's motions has been waiting for a reviewer's approval
      * (motion_review_on), or for an officer to work on it (motion_work_on). */
-    struct date     motion_review_on, motion_work_on;
+    struct date  motion_review_on, motion_work_on;
     /* The deadlines for paying the court fee, supplying missing material, and filing the suit's
      * documents. */
-    struct date     fee_due, supplement_due, filing_due;
-    struct money    total, fee; /* the amount claimed, and the unpaid part of the court fee */
+    struct date  fee_due, supplement_due, filing_due;
+    struct money total, fee; /* the amount claimed, and the unpaid part of the court fee */
 };
 
 enum daily_todo_urgency {

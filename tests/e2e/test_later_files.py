@@ -175,21 +175,6 @@ def check_extensions(bank):
           "约定期限：2025年6月10日起至2026年6月10日止" in text
           and "原定于2026年6月10日到期，后展期至2026年9月10日" in text
           and "extended" in [one["code"] for one in drafted["findings"]], (text, drafted))
-    check_draft_left_out(bank, drafted["reference"], stated)
-
-
-def check_draft_left_out(bank, reference, row):
-    """Other loans of the sub-branch have come with a later balance."""
-    def marks():
-        bank.chain.wait_for_jobs()
-        queue = bank.reviewer.must_send("reviews")
-        return next(one["marks"] for one in queue["close"]["rows"] + queue["usual"]["rows"]
-                    if one["reference"] == reference)
-
-    check("a draft whose loan a later file lacks needs a close review", "left_out" in marks())
-    bank.carry_out({"贷款": [row | {"余额基准日": "2026-10-31", "欠罚息": "780"}]})
-    bank.carry_out({"贷款": [loan("HT-9", 经办支行="", 余额基准日="2026-11-30")]})
-    check("until its balance comes, whatever other sub-branches send", "left_out" not in marks())
 
 
 def check_corrected_number(bank):

@@ -265,6 +265,7 @@ static const char *action_text(struct bytes action)
                  {"suit_change_told", "提示起诉后记录有变更"},
                  {"suit_change_reasoned", "说明按原内容继续的理由"},
                  {"suit_change_confirmed", "确认按原内容继续"},
+                 {"suit_still_owed", "核实表中没有的贷款仍有欠款"},
                  {"suit_taken_over", "由法院清单接管诉讼"},
                  {"found_filing_assigned", "指明法院所收诉讼的贷款"},
                  {"found_filing_noted", "核实法院所收的申请"},

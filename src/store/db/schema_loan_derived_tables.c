@@ -83,3 +83,21 @@ const char schema_tally_plans[] = "CREATE TABLE tally_plan ("
                                   " id INTEGER PRIMARY KEY CHECK (id = 1),"
                                   " at_ms INTEGER NOT NULL"
                                   ") STRICT;";
+
+/* Creates the table of the sheets in which loans have stood (sheet_presence.h). */
+const char schema_sheet_presences[] =
+    "CREATE TABLE sheet_presence ("
+    " loan_id INTEGER PRIMARY KEY REFERENCES matter (id),"
+    " suit_id INTEGER NOT NULL,"
+    " lender TEXT NOT NULL,"
+    " sub_branch TEXT NOT NULL,"
+    " is_case INTEGER NOT NULL,"
+    " is_listed INTEGER NOT NULL,"
+    " first_day INTEGER NOT NULL,"
+    " last_day INTEGER NOT NULL,"
+    " newest_day INTEGER NOT NULL,"
+    " answered_day INTEGER NOT NULL,"
+    " place INTEGER NOT NULL"
+    ") STRICT;"
+    "CREATE INDEX sheet_presence_branch ON sheet_presence (lender, sub_branch, is_case, loan_id);"
+    "CREATE INDEX sheet_presence_place ON sheet_presence (place);";

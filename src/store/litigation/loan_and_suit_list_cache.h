@@ -7,7 +7,7 @@
 #include "store/db/db.h"
 
 /* Increment this format version to make a new release rebuild all cached list entries. */
-enum { OVERVIEW_FORM = 22 };
+enum { OVERVIEW_FORM = 23 };
 
 struct cached_list_entry {
     /* suit_id is 0 if the cached list entry is for the loan itself. */

@@ -128,9 +128,9 @@ test('the day of a right that a suit keeps only informs', () => {
 
 test('a loan that the later sheet of its sub-branch lacks is questioned', () => {
   const loans = [
-    { ...loan, id: 'old', books_on: '2026-01-31' },
+    { ...loan, id: 'old', books_on: '2026-01-31', is_lacking: true },
     { ...loan, id: 'new', books_on: '2026-02-28' },
-    { ...loan, id: 'elsewhere', books_on: '2026-01-31', sub_branch: '西区' },
+    { ...loan, id: 'beside a supplement', books_on: '2026-01-31' },
   ]
   const questioned = joinRows({ list: { loans, suits: [] } }).filter((row) => row.reason)
   expect(questioned.map((row) => row.key)).toEqual(['old'])

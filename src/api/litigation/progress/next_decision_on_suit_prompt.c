@@ -271,6 +271,7 @@ static bool is_step_about_complaint(const struct todo_item *d)
 {
     for (enum daily_todo_kind k = DAY_APPROVE; k <= DAY_COMPLETE; k++)
         if (d->next_step == todo_next_step_for_task_kind(k)) return true;
+    if (d->next_step == todo_next_step_for_task_kind(DAY_LACKING)) return true;
     return d->task == DAY_CHANGED || d->task == DAY_UNTAKEN || strcmp(d->code, "supplement") == 0 ||
            d->next_step == todo_next_step_by_id(NEXT_AWAIT_REVIEW);
 }

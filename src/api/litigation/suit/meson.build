@@ -12,6 +12,7 @@ api_sources += files(
   'litigation_settings_page.c',
   'suit_zip_export.c',
   'hand_in_route.c',
+  'lacking_question.c',
   'next_steps_panel.c',
   'suit_page.c',
   'suit_view.c',

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "api/litigation/suit/buttons_to_fix_suit_draft.h"
+#include "api/litigation/suit/lacking_question.h"
 #include "api/litigation/suit/next_steps_panel_state.h"
 #include "api/ui_action_button.h"
 #include "app/litigation/filing/court_filing_rules.h"
@@ -320,28 +321,47 @@ static json_t *question_about_version_json(const struct next_steps_panel_state *
                      "demands", "changes", "fixed", "acts", actions);
 }
 
+static enum gz_err add_lone_lacking_question(const struct next_steps_panel_state *n, json_t *page)
+{
+    if (!lacking_question_is_open(n->view)) return GZ_OK;
+    return json_put(page, "now", lacking_question_panel(&n->call->who, n->view, "", json_array()));
+}
+
+/* The panel's title, message and actions. */
+static json_t *panel_head_json(const struct next_steps_panel_state *n)
+{
+    json_t *acts = suit_panel_actions_json(n);
+    if (lacking_question_is_open(n->view))
+        return lacking_question_panel(&n->call->who, n->view,
+                                      n->is_outdated ? suit_panel_message(n) : "", acts);
+    return json_pack("{s:o, s:s, s:o}", "title", suit_panel_title(n), "says", suit_panel_message(n),
+                     "acts", acts);
+}
+
 enum gz_err next_steps_panel_add_to_page(const struct litigation_context *l,
                                          const struct page_call *call, struct suit_view *v,
                                          json_t *page)
 {
     DEFER(next_steps_panel_fini)
     struct next_steps_panel_state n = {.l = l, .call = call, .view = v};
-    if (v->status.route == SUIT_ROUTE_ENTERED) return GZ_OK;
+    if (v->status.route == SUIT_ROUTE_ENTERED) return add_lone_lacking_question(&n, page);
     TRY(next_steps_panel_load(&n));
     TRY(load_hand_in(&n));
     if (n.is_at_court && v->status.is_version_unknown)
-        return json_put(page, "now", question_about_version_json(&n));
-    if (n.is_at_court && !n.is_outdated) return GZ_OK;
+        return lacking_question_is_open(v) ? add_lone_lacking_question(&n, page)
+                                           : json_put(page, "now", question_about_version_json(&n));
+    if (n.is_at_court && !n.is_outdated) return add_lone_lacking_question(&n, page);
     const struct change_request_answer end =
         change_requests_find_answer(&n.open_items, OPEN_ITEM_END);
     if (next_steps_panel_has_work_left(&n) && end.is_given)
         return json_put(page, "now", next_steps_panel_json_if_not_suing(&n, &end));
     TRY(next_steps_panel_list_problems(&n));
     const struct date due = n.is_at_court ? v->task.due : v->status.status->supplement.due_by;
-    json_t *now = json_pack("{s:o, s:s, s:o*, s:O, s:O, s:o, s:o}", "title", suit_panel_title(&n),
-                            "says", suit_panel_message(&n), "due", json_of_date_unless_unset(due),
-                            "demands", n.problems_json, "changes", n.loan_changes, "fixed",
-                            auto_corrected_problems_json(&n), "acts", suit_panel_actions_json(&n));
+    json_t           *now = panel_head_json(&n);
+    (void)json_object_update_new(now, json_pack("{s:o*, s:O, s:O, s:o}", "due",
+                                                json_of_date_unless_unset(due), "demands",
+                                                n.problems_json, "changes", n.loan_changes, "fixed",
+                                                auto_corrected_problems_json(&n)));
     if (v->row.state == SUIT_APPROVED && next_steps_panel_has_work_left(&n) && !n.is_outdated &&
         (!n.needs_new_draft || court_status_asks_only_for_missing_seal(v->status.status)))
         json_object_set_new(now, "may_seal", json_true());

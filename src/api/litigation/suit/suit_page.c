@@ -15,6 +15,7 @@
 #include "app/litigation/deadline/screen_suit_for_expired_rights.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/filing/file_suit.h"
+#include "app/litigation/filing/lacking_loan.h"
 #include "app/litigation/filing/review_suit_draft.h"
 #include "app/litigation/filing/upload_package.h"
 #include "app/litigation/suit/suit_evidence_list.h"
@@ -104,6 +105,7 @@ static enum gz_err choose_version_to_pack(struct suit_page_request *c, struct su
     if (c->view.status.is_filed && !is_unsent_supplement) return GZ_OK;
     if (c->view.problems.changes.rows != NULL)
         return refuse(why, GZ_CONFLICT, "起草后记录有变更：请重新起草，复核通过后再下载");
+    if (!c->view.status.is_filed) TRY(lacking_loan_refuse_filing(c->l->db, &c->view.row, why));
     return refuse_if_rights_expired(&c->view.problems.findings, why);
 }
 
@@ -198,6 +200,8 @@ static enum gz_err save_staff_response_to_draft_problem(struct suit_page_request
                                                         json_t                  **answer)
 {
     (void)answer;
+    if (c->view.row.id != 0 && json_member_is(c->page->body, "act", "still_owed"))
+        return lacking_loan_confirm_owed(c->l->db, &c->page->who, &c->view.row, &c->page->why);
     return draft_problem_store_staff_response(c->l, c->page, &c->view);
 }
 

@@ -17,6 +17,7 @@
 #include "app/litigation/draft/screen_loan_for_suit.h"
 #include "app/litigation/draft/render_suit_documents.h"
 #include "app/litigation/draft/suit_fact_provenance.h"
+#include "app/litigation/filing/lacking_loan.h"
 #include "app/litigation/filing/loan_changes_after_filing.h"
 #include "app/litigation/filing/review_suit_draft.h"
 #include "app/litigation/history/debt_json.h"
@@ -174,6 +175,7 @@ static const char *suit_history_event_label(struct bytes action)
         {HAND_IN_AUDIT_ACTION, "登记已提交"},
         {"suit_filed_again", "按原内容再次提交法院"},
         {"suit_taken_over", "依法院清单接管"},
+        {LACKING_LOAN_ANSWERED, "核实表中没有的贷款仍有欠款"},
         {"suit_change_reasoned", "记录有变更，说明按原内容继续的理由"},
         {"suit_change_confirmed", "确认按原内容继续"}};
     for (size_t i = 0; i < COUNT_OF(label); i++)
@@ -292,6 +294,8 @@ static struct suit_permission filing_permission_of(const struct account   *who,
 {
     if (v->row.state != SUIT_APPROVED) return refused_permission(BYTES_LIT("复核通过后方可提交"));
     if (v->problems.changes.rows != NULL) return refused_permission(bytes_str(outdated));
+    if (date_is_known(v->lacking_since) && !v->status.is_filed)
+        return refused_permission(BYTES_LIT(LACKING_LOAN_REFUSAL));
     if (needs_corrected_documents(v))
         return refused_permission(
             BYTES_LIT("请先按法院所列事项修改并重新起草，经另一人复核后再提交补正。"));
@@ -402,10 +406,23 @@ static enum gz_err create_suit_page_base_json(const struct litigation_context *l
     return GZ_OK;
 }
 
+/* A new draft is asked about before the screening job has noted it as the loan's suit. */
+static enum gz_err load_lacking_file(struct db *db, struct suit_view *v)
+{
+    struct sheet_presence p;
+    if (v->row.id == 0 || v->row.state == SUIT_DROPPED) return GZ_OK;
+    TRY(lacking_loan_of_suit(db, &v->row, &p));
+    const bool is_draft = !v->status.is_filed && v->row.state != SUIT_ENTERED;
+    if (p.loan_id != 0 && (is_draft || p.undecided_suit_id == v->row.id))
+        v->lacking_since = date_of_days(p.file_day);
+    return GZ_OK;
+}
+
 enum gz_err suit_view_prepare_page(const struct litigation_context *l, const struct account *who,
                                    struct suit_view *v)
 {
     TRY(load_task_to_report_loan_change(l, v));
+    TRY(load_lacking_file(l->db, v));
     v->may.approve = review_permission_of(who, v, SUIT_APPROVE);
     v->may.give_back = review_permission_of(who, v, SUIT_RETURN);
     v->may.drop = review_permission_of(who, v, SUIT_DROP);

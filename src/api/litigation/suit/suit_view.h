@@ -33,6 +33,7 @@ struct suit_view {
     /* The to-do task of informing the court that the loan has changed. task.from_seq is 0 if there
      * is no such task. */
     struct changed_loan_task task;
+    struct date lacking_since; /* the day of a file that lacks the loan, until that is checked */
     struct {
         struct suit_permission approve, give_back, drop, draft, file;
     } may;

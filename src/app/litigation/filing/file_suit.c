@@ -16,6 +16,7 @@
 #include "app/litigation/filing/electronic_seal_client.h"
 #include "app/litigation/filing/apply_website_robot_report.h"
 #include "app/litigation/filing/hand_in_repair.h"
+#include "app/litigation/filing/lacking_loan.h"
 #include "app/litigation/filing/requested_changes_to_draft.h"
 #include "app/litigation/filing/upload_filing_files.h"
 #include "app/litigation/history/hand_in.h"
@@ -533,6 +534,7 @@ static enum gz_err file_suit(const struct litigation_context *l, const struct ac
                                             .main_filing_id = existing.main_filing->row.id};
     TRY(suit_check_draft_up_to_date(l, by, &s, &approved.newest_record_seq, why));
     TRY(check_rights_not_expired(l, &existing.suit, why));
+    if (filing_kind_of(&f) != FILING_OF_SUPPLEMENT) TRY(lacking_loan_refuse_filing(l->db, &s, why));
     TRY(suit_add_missing_seals_for_filing(l, by, &s, why));
     f.approved = s.content_hash;
     TRY(site == NULL ? build_suit_filing_package(l, &s, &p, why)

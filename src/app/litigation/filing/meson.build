@@ -14,6 +14,7 @@ app_sources += files(
   'file_suit.c',
   'hand_in_form.c',
   'hand_in_repair.c',
+  'lacking_loan.c',
   'filing_state_label.c',
   'court_filing_json.c',
   'update_filing_state.c',

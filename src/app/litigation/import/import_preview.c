@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "app/litigation/import/import_comparison.h"
+#include "app/litigation/import/lacking_preview.h"
 #include "app/litigation/import/sheet_export.h"
 #include "app/litigation/import/sheet_survey.h"
 #include "app/loan/paper_name.h"
@@ -266,6 +267,8 @@ static enum gz_err encode_preview(struct preview_writer *w)
     DEFER(json_unref) json_t *reading = json_object();
     const bool                has_sheets = w->r->file.sheets.n > 0;
     if (has_sheets) TRY(sheet_survey_add_reading(&w->r->file, reading));
+    DEFER(json_unref) json_t *lacking = json_array();
+    TRY(lacking_preview_list(w->r, lacking));
     TRY(write_refused_rows(w));
     TRY(mark_unused_scans(w->r, &out->is_left_out));
     return json_assign_or_fail_if_null(
@@ -277,6 +280,7 @@ static enum gz_err encode_preview(struct preview_writer *w)
                        PUT("unused_scans", json_incref(unused)),
                        PUT("doubtful_scans", list_doubtful_scans(&w->r->source)),
                        PUT("scan_choices", scan_choice_encode_all(w->r->source.scan_choices)),
+                       PUT("lacking", json_incref(lacking)),
                        PUT("has_rest", (bool)(out->rest.n > 0)),
                        PUT_IF(has_sheets, "reading", json_incref(reading))));
 }

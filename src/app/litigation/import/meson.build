@@ -29,6 +29,7 @@ app_sources += files(
   'imported_memos.c',
   'imported_records.c',
   'imported_steps.c',
+  'lacking_preview.c',
   'ledger_assignment.c',
   'ledger_parties.c',
   'loan_column.c',

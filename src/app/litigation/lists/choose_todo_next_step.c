@@ -33,6 +33,8 @@ static const struct todo_next_step *merge_filing_tasks_into_deadline_todo(
     struct deadline_todo_context *r)
 {
     const struct todo_next_step *step = merge_suit_tasks_into_deadline_todo(r, OF_PAPERS);
+    if (step == NULL && r->has_suit_page && !r->suit_state->task_facts.is_filed)
+        step = merge_suit_tasks_into_deadline_todo(r, DAY_BIT(DAY_LACKING));
     if (step == NULL) step = merge_suit_tasks_into_deadline_todo(r, OF_SENDING);
     if (step != NULL && is_date_earlier(r->todo.due_on, r->suit_state->task_facts.filing_due))
         r->suit_state->task_facts.filing_due = r->todo.due_on;

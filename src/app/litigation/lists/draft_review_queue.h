@@ -26,7 +26,7 @@ enum {
     X(4, NOTICE, "notice")                                                                         \
     X(5, GREATEST, "greatest")                                                                     \
     X(6, CHANCE, "chance")                                                                         \
-    X(8, LEFT_OUT, "left_out") /* set by the list cache (sheet_days.h) */
+    X(8, LEFT_OUT, "left_out") /* set by the list cache (lacking_cache.h) */
 
 enum reason_to_review_draft_closely {
 #define REVIEW_MARK_ENUM(bit, constant, name) REVIEW_##constant = 1 << (bit),

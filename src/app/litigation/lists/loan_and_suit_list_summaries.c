@@ -7,7 +7,6 @@
 #include "app/litigation/lists/staff_entered_suit_outcome.h"
 #include "app/litigation/lists/defaulted_borrower_name.h"
 #include "app/litigation/lists/draft_review_queue.h"
-#include "app/litigation/lists/sheet_days.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/deadline/screen_suit_for_expired_rights.h"
 #include "app/litigation/draft/draft_forecast.h"
@@ -205,7 +204,6 @@ enum gz_err build_list_summary_of_screened_loan(const struct litigation_context 
         json_object_set(row, "overdue_since", json_object_get(s->suit, "overdue_since"));
     }
     set_debt_from_books(row, &s->claim);
-    sheet_days_put(&s->facts, row);
     TRY(set_first_limitation_or_guarantee_expiry(row, history, today));
     json_object_set_new(row, "id", json_string(s->facts.matter));
     screened_loan_add_contract_and_borrower_json(s, row);
@@ -262,7 +260,6 @@ static enum gz_err set_limitation_expiry_in_suit_row(const struct litigation_con
     enum gz_err e = loan_history_read_records(l, s->row->matter_id, &f);
     if (e == GZ_OK) e = loan_history_build_for_suit(l, s, &f, today, &history);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
-    sheet_days_put(&f, row);
     const struct suit_in_history *suit = loan_history_suit_by_reference(history, s->row->reference);
     if (suit_route_is_told_by_staff(route)) {
         json_object_set_new(row, "is_at_counter", json_true());

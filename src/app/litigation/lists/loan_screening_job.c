@@ -5,6 +5,7 @@
 
 #include "app/litigation/history/case_identity.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
+#include "app/litigation/lists/sheet_days.h"
 #include "app/litigation/draft/screen_loan_for_suit.h"
 #include "app/litigation/filing/hand_in_repair.h"
 #include "app/litigation/history/loan_history_json.h"
@@ -128,6 +129,7 @@ struct loan_screening_outcome {
     int64_t              default_day;
 
     struct unstored_list_summaries suit_overviews;
+    struct sheet_presence          presence; /* its loan_id is 0 if it is not to be stored */
 };
 
 static void screening_outcome_fini(struct loan_screening_outcome *x)
@@ -262,6 +264,7 @@ static enum gz_err screen_loan_for_suit_if_in_default(
         l, &(struct loan_screening_request){.loan = bytes_str(m.handle), .today = today}, &s,
         &why));
     x->next_screening_ms = next_screening_ms_of_healthy_loan(l, &s.claim.calculation);
+    sheet_days_read(&s.facts, &x->presence);
     x->history = s.history;
     s.history = NULL;
     if (x->history == NULL) TRY(build_loan_history(l, &s.facts, &s.claim, x));
@@ -316,6 +319,7 @@ static enum gz_err read_loan_history(const struct litigation_context *l, struct 
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     TRY(loan_history_read_records(l, x->overview.matter_id, &f));
+    sheet_days_read(&f, &x->presence);
     return loan_history_build_for_suit(l, suit, &f, today, &x->history);
 }
 
@@ -405,6 +409,18 @@ static int64_t first_default_day_of_suable_notes(const struct loan_history *hist
     return first == 0 || is_debt_ended_by_plan(history, history->day) ? 0 : first;
 }
 
+/* A loan whose history cannot be built keeps what was known of it. */
+static enum gz_err prepare_sheet_presence(const struct litigation_context                *l,
+                                          const struct loan_facts_for_pre_suit_screening *flags,
+                                          struct loan_screening_outcome                  *x)
+{
+    const bool is_from_sheet = x->presence.last_day != 0 && x->history != NULL;
+    if (is_from_sheet || !flags->is_not_destroyed_or_merged)
+        x->presence.loan_id = x->overview.matter_id;
+    x->presence.is_listed = flags->is_sued || x->overview.encrypted_entry.n > 0;
+    return is_from_sheet ? sheet_days_complete(l, x->history, &x->presence) : GZ_OK;
+}
+
 static enum gz_err screen_due_loan(const struct litigation_context *l, int64_t loan_id,
                                    struct loan_screening_outcome *x)
 {
@@ -429,6 +445,7 @@ static enum gz_err screen_due_loan(const struct litigation_context *l, int64_t l
         TRY(hand_in_repair_loan(l, loan_id, x->history));
         TRY(case_identity_update_index(l, loan_id, x->history));
     }
+    TRY(prepare_sheet_presence(l, &flags, x));
     x->default_day = first_default_day_of_suable_notes(x->history);
     return x->needs_history ? settlement_refresh_if_stale(l, loan_id, x->history) : GZ_OK;
 }
@@ -467,6 +484,7 @@ static enum gz_err store_screening_batch(struct db *db, struct screening_batch *
                                        &is_overtaken));
         if (is_overtaken) continue;
         if (x->should_store_overview) TRY(list_cache_put(db, &x->overview));
+        if (x->presence.loan_id != 0) TRY(sheet_presence_put(db, &x->presence));
         /* A loan in default gets records which prove that none of its evidence is missing. Update
          * their schedule from the day of default, unless the loan's data is unreadable. */
         if (x->needs_history && !x->has_history_failed)

@@ -3,6 +3,7 @@ app_sources += files(
   'officer_caseload.c',
   'filed_case_list_row.c',
   'cached_loan.c',
+  'lacking_cache.c',
   'last_progress.c',
   'choose_hearing_attendee.c',
   'deadline_cache.c',

@@ -1,71 +1,93 @@
 #include "app/litigation/lists/sheet_days.h"
 
-#include <string.h>
-
+#include "app/evidence/enter_record_by_hand.h"
+#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/suit_judgment_state.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/loan/loan_access_scope.h"
 #include "document/imported_record.h"
 #include "litigation/loan/loan_record_fields.h"
 
-#define MEMBER "sheet_days"
+static int32_t day_in_field(const struct loan_facts *f, const struct voucher_record *r,
+                            const char *field)
+{
+    struct date day;
+    const bool  is_day = loan_parse_beijing_date(loan_field_value(f, r, field), &day) == GZ_OK;
+    return is_day ? (int32_t)date_to_days(day) : 0;
+}
 
-struct latest_sheet {
-    const struct loan_branch *lent_by;
-    int32_t                   day;
+/* A case's balance from staff counts only once it is approved, which the history knows. */
+static bool is_balance_of_case_sheet(const struct loan_facts *f, const struct voucher_record *r)
+{
+    return record_is_current_and_of_kind(f, r, JUDGMENT_KIND) && voucher_is_imported(r) &&
+           bytes_eq(voucher_recorded(r, BYTES_LIT("event")), BYTES_LIT("balance"));
+}
+
+struct sheet_balance sheet_days_balance_of(const struct loan_facts     *f,
+                                           const struct voucher_record *r)
+{
+    if (is_balance_of_case_sheet(f, r))
+        return (struct sheet_balance){day_in_field(f, r, "day"), true, true};
+    if (!record_is_current_and_of_kind(f, r, "loan.balance")) return (struct sheet_balance){0};
+    const int32_t day = day_in_field(f, r, "occurred_on");
+    return (struct sheet_balance){day != 0 ? day : day_in_field(f, r, "occurred_at"),
+                                  .is_imported = voucher_is_imported(r)};
+}
+
+void sheet_days_read(const struct loan_facts *f, struct sheet_presence *p)
+{
+    LOAN_RECORD_EACH(r, f) {
+        const struct sheet_balance b = sheet_days_balance_of(f, r);
+        if (b.day > p->newest_day) p->newest_day = b.day;
+        if (b.day == 0 || !b.is_imported) continue;
+        if (p->first_day == 0 || b.day < p->first_day) p->first_day = b.day;
+        if (b.day < p->last_day) continue;
+        p->last_day = b.day;
+        p->is_case = b.is_case;
+    }
+}
+
+struct suit_search {
+    const struct loan_history *history;
+    int64_t                    undecided_id;
 };
 
-static int32_t day_of_balance(const struct loan_facts *f, const struct voucher_record *r)
+static bool is_undecided(const struct loan_history *h, const struct suit_metadata *s)
 {
-    struct bytes text = loan_field_value(f, r, "occurred_on");
-    struct date  day;
-    if (text.n == 0) text = loan_field_value(f, r, "occurred_at");
-    return loan_parse_beijing_date(text, &day) == GZ_OK ? (int32_t)date_to_days(day) : 0;
+    if (s->state == SUIT_DRAFTING || s->state == SUIT_DROPPED) return false;
+    return suit_event_ending_without_judgment(h, s->reference) == NULL &&
+           !suit_has_known_decision(h, s->reference) &&
+           !loan_history_suit_by_reference(h, s->reference)->is_end_unknown;
 }
 
-void sheet_days_put(const struct loan_facts *f, json_t *summary)
+static enum gz_err note_newest_undecided_suit(void *ctx, const struct suit_metadata *s)
 {
-    struct sheet_days days = {0};
-    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
-         r++) {
-        if (!record_is_current_and_of_kind(f, r, "loan.balance")) continue;
-        const int32_t day = day_of_balance(f, r);
-        if (day > days.newest) days.newest = day;
-        if (day > days.imported && voucher_is_imported(r)) days.imported = day;
-    }
-    if (days.imported != 0)
-        json_object_set_new(summary, MEMBER, json_pack("[i, i]", days.imported, days.newest));
-}
-
-struct sheet_days sheet_days_take(json_t *summary)
-{
-    struct sheet_days days = {0};
-    (void)json_unpack(summary, "{s?[i, i]}", MEMBER, &days.imported, &days.newest);
-    json_object_del(summary, MEMBER);
-    return days;
-}
-
-static struct latest_sheet *find_branch(const struct buf *latest, const struct loan_branch *lent_by)
-{
-    struct latest_sheet *all = (void *)latest->p;
-    for (size_t i = 0; i < latest->n / sizeof *all; i++)
-        if (strcmp(all[i].lent_by->sub_branch, lent_by->sub_branch) == 0 &&
-            strcmp(all[i].lent_by->lender, lent_by->lender) == 0)
-            return &all[i];
-    return NULL;
-}
-
-enum gz_err sheet_days_note(struct buf *latest, const struct loan_branch *lent_by,
-                            struct sheet_days days)
-{
-    if (days.imported == 0) return GZ_OK;
-    const struct latest_sheet own = {lent_by, days.imported};
-    struct latest_sheet      *known = find_branch(latest, lent_by);
-    if (known == NULL) return buf_add(latest, (struct bytes){(const uint8_t *)&own, sizeof own});
-    if (own.day > known->day) *known = own;
+    struct suit_search *x = ctx;
+    if (s->id > x->undecided_id && is_undecided(x->history, s)) x->undecided_id = s->id;
     return GZ_OK;
 }
 
-bool sheet_days_are_left_out(const struct buf *latest, const struct loan_branch *lent_by,
-                             struct sheet_days days)
+static bool is_known_to_be_paid(const struct loan_history *h)
 {
-    const struct latest_sheet *known = days.imported == 0 ? NULL : find_branch(latest, lent_by);
-    return known != NULL && days.newest < known->day;
+    const struct optional_amount debt = debt_total_owed_on_day(h, NULL, h->day);
+    return debt.is_known && money_fen(debt.sum) == 0;
+}
+
+enum gz_err sheet_days_complete(const struct litigation_context *l, const struct loan_history *h,
+                                struct sheet_presence *p)
+{
+    struct suit_search suits = {.history = h};
+    const enum gz_err  e = loan_branch_of(l->bank, l->db, p->loan_id, &p->lent_by);
+    if (e == GZ_MISSING) p->last_day = 0;
+    else TRY(e);
+    POOL_EACH(suit, h->suits) {
+        const struct confirmed_balance *b = suit->judged.balance;
+        if (b != NULL && days_since_1970_or_zero(b->entry->on) > p->newest_day)
+            p->newest_day = days_since_1970_or_zero(b->entry->on);
+    }
+    p->is_listed = p->is_listed && !is_known_to_be_paid(h);
+    TRY(suit_list_metadata_of_loan(l->db, p->loan_id, note_newest_undecided_suit, &suits));
+    p->undecided_suit_id = suits.undecided_id;
+    return GZ_OK;
 }

@@ -1,23 +1,19 @@
-/* A loan that a later sheet of its sub-branch lacks may have been settled since. The list summaries
- * keep the days by which that is found. */
+/* Derives from a loan's records in which sheets it has stood (filing/lacking_loan.h). */
 #pragma once
-#include <jansson.h>
+#include "app/litigation/history/loan_history.h"
+#include "store/people/sheet_presence.h"
 
-#include "app/loan/loan_facts_from_records.h"
-#include "base/buf.h"
-#include "store/people/loan_branch.h"
-
-/* The days of a loan's newest imported balance, and of its newest from any source. Both are 0 if no
- * sheet has brought one. */
-struct sheet_days {
-    int32_t imported, newest;
+/* A balance as a record states it: of one note, or of an imported case. */
+struct sheet_balance {
+    int32_t day; /* 0: the record is no balance */
+    bool    is_case, is_imported;
 };
-void              sheet_days_put(const struct loan_facts *f, json_t *summary);
-/* Takes them out of the summary, which may be NULL. */
-struct sheet_days sheet_days_take(json_t *summary);
+struct sheet_balance sheet_days_balance_of(const struct loan_facts     *f,
+                                           const struct voucher_record *r);
 
-/* `latest` gathers the day of each sub-branch's latest sheet. It borrows `lent_by`. */
-enum gz_err sheet_days_note(struct buf *latest, const struct loan_branch *lent_by,
-                            struct sheet_days days);
-bool        sheet_days_are_left_out(const struct buf *latest, const struct loan_branch *lent_by,
-                                    struct sheet_days days);
+/* Sets the days and the kind of sheet. The days are 0 if no sheet has brought a balance. */
+void        sheet_days_read(const struct loan_facts *f, struct sheet_presence *p);
+/* Then adds the branch, and what the history says of the debt and the suits. The caller has set
+ * loan_id, and is_listed if the loan is in default or sued. */
+enum gz_err sheet_days_complete(const struct litigation_context *l, const struct loan_history *h,
+                                struct sheet_presence *p);

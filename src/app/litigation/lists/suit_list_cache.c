@@ -7,8 +7,8 @@
 
 #include "app/litigation/lists/draft_review_queue.h"
 #include "app/litigation/lists/filed_case_list_row.h"
+#include "app/litigation/lists/lacking_cache.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
-#include "app/litigation/lists/sheet_days.h"
 #include "app/loan/loan_access_scope.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -49,14 +49,12 @@ struct loan_list_row {
     char        *row_json; /* the row's JSON fields; NULL: nothing to list */
     char         id[ENTRY_MATTER_SIZE + 1];
     struct owner_branch_of_list_row owner;
-    struct sheet_days               sheet;
 };
 struct suit_list_row {
     /* True if the cached suit has to be rebuilt, and its branch looked up again. */
     bool                            is_stale;
     struct cached_suit              cached;
     struct owner_branch_of_list_row owner;
-    struct sheet_days               sheet;
 };
 
 struct suit_list_cache {
@@ -77,6 +75,7 @@ struct suit_list_cache {
     json_t    *rules;
 
     struct stage_facts_of_all_suits stage_inputs;
+    struct lacking_cache            lacking;
 
     bool                   has_stale, is_unsorted;
     size_t                 loans_n, loans_cap;
@@ -125,6 +124,7 @@ void suit_list_cache_free(struct suit_list_cache **cache)
     (void)pthread_mutex_destroy(&b->lock);
     db_close(&b->db);
     buf_fini(&b->rules_text);
+    buf_fini(&b->lacking.rows);
     buf_fini(&b->stage_inputs.all);
     json_decref(b->rules);
     free(b->loans);
@@ -154,7 +154,7 @@ static void unlock_list_cache(pthread_mutex_t **lock)
 /* Appends a loan's row to the cached list, or marks the loan as removed if `row` is NULL.
  * sort_and_deduplicate_loans later drops the loan's previous row. */
 static enum gz_err append_listed_loan(struct suit_list_cache *b, const struct cached_list_entry *o,
-                                      const json_t *row, struct sheet_days sheet)
+                                      const json_t *row)
 {
     if (b->loans_n == b->loans_cap) {
         const size_t          cap = b->loans_cap == 0 ? 1024 : 2 * b->loans_cap;
@@ -169,7 +169,6 @@ static enum gz_err append_listed_loan(struct suit_list_cache *b, const struct ca
                               .log_position = o->change_number,
                               .first_expiry_day = ends.year == 0 ? INT64_MAX : date_to_days(ends),
                               .is_stale = true,
-                              .sheet = sheet,
                               .row_json = row == NULL ? NULL : json_dump_without_braces(row)};
     if (row != NULL && l.row_json == NULL) return GZ_MEMORY;
     (void)snprintf(l.id, sizeof l.id, "%s", json_member_str(row, "id"));
@@ -264,6 +263,12 @@ static enum gz_err update_suit_metadata(void *ctx, const struct suit_metadata *m
 
 /* --- loading changes from the database -------------------------------------------------------- */
 
+static void drop_members_of_earlier_releases(json_t *summary)
+{
+    json_object_del(summary, "lender");
+    json_object_del(summary, "sheet_days");
+}
+
 /* Caches a changed list summary of a loan or suit. If the summary cannot be decrypted, as for a
  * destroyed loan, its row is taken off the list. */
 static enum gz_err load_list_summary_into_cache(void *ctx, const struct cached_list_entry *o)
@@ -276,14 +281,11 @@ static enum gz_err load_list_summary_into_cache(void *ctx, const struct cached_l
                                     : list_summary_decrypt(b->bank, b->db, o, &opened, NULL);
     if (e != GZ_OK && e != GZ_ERASED && e != GZ_CORRUPT) return e;
     DEFER(json_unref) json_t *row = e == GZ_OK ? opened : NULL;
-    /* List summaries stored by earlier releases have the field "lender", which is unused. */
-    json_object_del(row, "lender");
-    const struct sheet_days sheet = sheet_days_take(row);
-    if (o->suit_id == 0) TRY(append_listed_loan(b, o, row, sheet));
+    drop_members_of_earlier_releases(row);
+    if (o->suit_id == 0) TRY(append_listed_loan(b, o, row));
     else {
         TRY(mark_suit_stale(b, o->suit_id, &s));
         TRY(cached_suit_set_list_summary(s, row));
-        b->suits[o->suit_id]->sheet = sheet;
     }
     b->overview_log_position = o->change_number;
     return GZ_OK;
@@ -487,22 +489,13 @@ static enum gz_err rebuild_loan_if_stale(void *ctx, size_t i)
 }
 
 /* The mark depends on other loans, so no stored summary has it. */
-static enum gz_err mark_drafts_left_out(struct suit_list_cache *b)
+static void mark_suit_if_lacking(const struct suit_list_cache *b, struct cached_suit *s)
 {
-    DEFER(buf_fini) struct buf latest = {0};
-    for (const struct loan_list_row *l = b->loans; l < b->loans + b->loans_n; l++)
-        TRY(sheet_days_note(&latest, &l->owner.lent_by, l->sheet));
-    for (size_t i = 0; i < b->suits_n; i++)
-        if (b->suits[i] != NULL)
-            TRY(sheet_days_note(&latest, &b->suits[i]->owner.lent_by, b->suits[i]->sheet));
-    for (size_t i = 0; i < b->suits_n; i++) {
-        struct suit_list_row *s = b->suits[i];
-        if (s == NULL || s->cached.review.version == 0) continue;
-        s->cached.review.review_reasons &= ~(unsigned)REVIEW_LEFT_OUT;
-        if (sheet_days_are_left_out(&latest, &s->owner.lent_by, s->sheet))
-            s->cached.review.review_reasons |= REVIEW_LEFT_OUT;
-    }
-    return GZ_OK;
+    const struct sheet_presence *p = lacking_cache_find(&b->lacking, s->loan_id);
+    const bool                   is_lacking = p != NULL && p->undecided_suit_id == s->metadata.id;
+    s->derived.task_facts.lacking_since = is_lacking ? date_of_days(p->file_day) : (struct date){0};
+    s->review.review_reasons &= ~(unsigned)REVIEW_LEFT_OUT;
+    if (is_lacking) s->review.review_reasons |= REVIEW_LEFT_OUT;
 }
 
 static enum gz_err rebuild_stale_rows(struct suit_list_cache *b)
@@ -524,8 +517,8 @@ static enum gz_err rebuild_stale_rows(struct suit_list_cache *b)
                              &(struct suit_range){b, &b->suits[i]}));
         struct loan_list_row *l = find_cached_loan_row(b, s->cached.metadata.matter_id);
         if (l != NULL && is_drafted_and_not_dropped(&s->cached)) l->is_sued = true;
+        mark_suit_if_lacking(b, &s->cached);
     }
-    TRY(mark_drafts_left_out(b));
     b->has_stale = false;
     b->load_count++;
     return GZ_OK;
@@ -547,6 +540,7 @@ static enum gz_err read_changes(void *ctx, size_t step)
                                      b));
     TRY(mark_loans_stale_on_branch_change(b));
     TRY(reload_court_rules(b));
+    TRY(lacking_cache_refresh(&b->lacking, b->db, b->screening_backlog, &b->has_stale));
     return b->has_stale ? rebuild_stale_rows(b) : GZ_OK;
 }
 
@@ -561,6 +555,7 @@ static enum gz_err foresee_changes(void *ctx, size_t step)
                                         b);
     (void)!mark_loans_stale_on_branch_change(b);
     (void)!reload_court_rules(b);
+    (void)!sheet_presence_version(b->db, &(uint64_t){0});
     return GZ_OK;
 }
 
@@ -716,6 +711,8 @@ enum gz_err suit_list_cache_write_json(struct suit_list_cache          *b,
         if (l->is_sued || !is_row_in_access_scope(who, &l->owner)) continue;
         counts[l->verdict]++;
         TRY(buf_add_all(out, comma_and_brace_before_json_row(out), l->row_json));
+        if (lacking_cache_find(&b->lacking, l->matter_id) != NULL)
+            TRY(buf_add_str(out, ",\"is_lacking\":true"));
         TRY(append_debt_and_end_json_row(&x, l->matter_id, ""));
     }
     return buf_addf(out,
@@ -758,8 +755,7 @@ enum gz_err suit_list_cache_loan_row(struct suit_list_cache          *b,
     TRY(list_cache_get(b->db, l->matter_id, 0, &o));
     if (o.encrypted_entry.n == 0) return GZ_MISSING;
     TRY(list_summary_decrypt(b->bank, b->db, &o, out, &detail));
-    json_object_del(*out, "lender");
-    (void)sheet_days_take(*out);
+    drop_members_of_earlier_releases(*out);
     return json_object_update(*out, detail) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -18,7 +18,8 @@
 enum { WEEK_DAYS = 7, INSTALMENT_NOTICE_DAYS = 30 };
 
 #define OF_REVIEWERS (DAY_BIT(DAY_APPROVE) | DAY_BIT(DAY_CONFIRM) | DAY_BIT(DAY_MOTION_REVIEW))
-#define OF_CHANGES   (DAY_BIT(DAY_CHANGED) | DAY_BIT(DAY_CONFIRM) | DAY_BIT(DAY_REDRAFT))
+#define OF_CHANGES                                                                                 \
+    (DAY_BIT(DAY_CHANGED) | DAY_BIT(DAY_CONFIRM) | DAY_BIT(DAY_REDRAFT) | DAY_BIT(DAY_LACKING))
 
 enum gz_err todo_list_begin(struct todo_list *l)
 {

@@ -96,7 +96,7 @@ const enterHandIn = async (action: PageAction, values: Values, files: FilesByFie
   if (refused[0]) throw new Error(refused[0].why)
 }
 
-const ANSWERS = ['explain', 'mended', 'again', 'end', 'undo']
+const ANSWERS = ['explain', 'mended', 'again', 'end', 'undo', 'still_owed']
 const postAnswerToIssue = (action: PageAction, values?: Values) =>
   sendAction(`/api${here.value}/answers`, action, values)
 /**

@@ -112,6 +112,11 @@ const deadline = (name: string, on?: string | null) => (on ? { on, name } : unde
 const expiryOf = ({ expiry }: ListedLoan | ListedSuit) =>
   deadline(expiry?.guarantor ? '保证期间' : '诉讼时效', expiry?.on)
 
+const reasonOf = (loan: ListedLoan): string => {
+  if (loan.is_lacking && loan.result !== 'stop') return '最新的表中没有该笔，请核实是否已结清'
+  return loan.reason ?? (loan.rules_unchecked ? `${loan.rules_unchecked} 项未检查` : '')
+}
+
 const loanToListRow = (loan: ListedLoan): SuitListRow => ({
   key: loan.id,
   loan,
@@ -126,7 +131,7 @@ const loanToListRow = (loan: ListedLoan): SuitListRow => ({
   stage: `loan_${loan.result}`,
   stageName: RESULTS[loan.result].word,
   state: RESULTS[loan.result],
-  reason: loan.reason ?? (loan.rules_unchecked ? `${loan.rules_unchecked} 项未检查` : ''),
+  reason: reasonOf(loan),
 })
 
 /**
@@ -240,22 +245,8 @@ const markCasesOfTodos = (
   }
 }
 
-/** A loan that its sub-branch's later sheet lacks may have been settled since. */
-const markLoansLeftOut = (rows: SuitListRow[]) => {
-  const newest = new Map<string, string>()
-  for (const { branch, loan } of rows)
-    if (loan?.books_on && loan.books_on > (newest.get(branch) ?? ''))
-      newest.set(branch, loan.books_on)
-  for (const row of rows) {
-    const day = newest.get(row.branch) ?? ''
-    if (row.loan?.books_on && row.loan.books_on < day && row.loan.result !== 'stop')
-      row.reason = `没有 ${day} 的余额，请核实是否已结清`
-  }
-}
-
 export const joinRows = (answers: ListAnswers): SuitListRow[] => {
   const rows = new Map(answers.list?.loans.map((loan) => [loan.id, loanToListRow(loan)]))
-  markLoansLeftOut([...rows.values()])
   for (const suit of answers.list?.suits ?? []) rows.set(suit.reference, suitToListRow(suit))
   /** Another answer may be newer than the list, and may have a suit that the list still lacks. */
   const update = (reference: string, news: Partial<ListedSuit>, more: Partial<SuitListRow>) => {

@@ -1,0 +1,122 @@
+#include "app/litigation/filing/lacking_loan.h"
+
+#include <string.h>
+
+#include "base/refusal.h"
+#include "host/host.h"
+#include "litigation/memory_pool.h"
+#include "store/evidence/audit.h"
+#include "store/evidence/joined_matter.h"
+#include "store/evidence/matter.h"
+
+static bool is_missing_from_file(const struct sheet_presence *p, int32_t day)
+{
+    return p->is_listed && p->newest_day < day;
+}
+
+/* A loan that the file itself brings was not listed. One that it shows as paid or cured was. */
+static bool is_carried_into_file(const struct sheet_presence *p, int32_t day)
+{
+    return p->first_day < day && day <= p->last_day;
+}
+
+static bool is_full_file(struct sheet_presences peers, int32_t day, int32_t earlier_full_day)
+{
+    size_t carried_n = 0, missing_n = 0;
+    POOL_EACH(p, peers) {
+        carried_n += is_carried_into_file(p, day);
+        missing_n += is_missing_from_file(p, day) && !is_missing_from_file(p, earlier_full_day);
+    }
+    return carried_n > 0 && carried_n >= missing_n;
+}
+
+/* Returns the earliest day after `day` on which a loan was last in a sheet, or 0. */
+static int32_t next_file_day(struct sheet_presences peers, int32_t day)
+{
+    int32_t next = 0;
+    POOL_EACH(p, peers)
+        if (p->last_day > day && (next == 0 || p->last_day < next)) next = p->last_day;
+    return next;
+}
+
+static int32_t last_full_file_day(struct sheet_presences peers)
+{
+    int32_t full = 0;
+    for (int32_t day = next_file_day(peers, 0); day != 0; day = next_file_day(peers, day))
+        if (is_full_file(peers, day, full)) full = day;
+    return full;
+}
+
+static bool are_peers(const struct sheet_presence *a, const struct sheet_presence *b)
+{
+    return a->is_case == b->is_case && strcmp(a->lent_by.sub_branch, b->lent_by.sub_branch) == 0 &&
+           strcmp(a->lent_by.lender, b->lent_by.lender) == 0;
+}
+
+bool lacking_loan_take_peers(struct sheet_presences *rest, struct sheet_presences *peers)
+{
+    if (rest->n == 0) return false;
+    *peers = (struct sheet_presences){rest->all, 1};
+    while (peers->n < rest->n && are_peers(rest->all, &rest->all[peers->n])) peers->n++;
+    *rest = (struct sheet_presences){rest->all + peers->n, rest->n - peers->n};
+    return true;
+}
+
+void lacking_loan_find_files(struct sheet_presences rows)
+{
+    for (struct sheet_presences peers; lacking_loan_take_peers(&rows, &peers);) {
+        const int32_t day = last_full_file_day(peers);
+        POOL_EACH(p, peers) p->file_day = day;
+    }
+}
+
+static bool is_answered(const struct sheet_presence *p)
+{
+    return p->answered_day == p->newest_day;
+}
+
+bool lacking_loan_needs_check(const struct sheet_presence *p)
+{
+    return is_missing_from_file(p, p->file_day) && !is_answered(p);
+}
+
+enum gz_err lacking_loan_of_suit(struct db *db, const struct suit *s, struct sheet_presence *out)
+{
+    DEFER(buf_fini) struct buf peers = {0};
+    struct sheet_presence      own;
+    int64_t                    loan_id;
+    *out = (struct sheet_presence){0};
+    TRY(joined_matter_loan(db, s->matter_id, &loan_id));
+    const enum gz_err e = sheet_presence_get(db, loan_id, &own);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    if (!own.is_listed || is_answered(&own)) return GZ_OK;
+    TRY(sheet_presence_list_peers(db, &own, &peers));
+    own.file_day = last_full_file_day(sheet_presences_in(&peers));
+    if (lacking_loan_needs_check(&own)) *out = own;
+    return GZ_OK;
+}
+
+enum gz_err lacking_loan_refuse_filing(struct db *db, const struct suit *s, struct buf *why)
+{
+    struct sheet_presence lacking;
+    TRY(lacking_loan_of_suit(db, s, &lacking));
+    return lacking.loan_id == 0 ? GZ_OK : refuse(why, GZ_CONFLICT, LACKING_LOAN_REFUSAL);
+}
+
+enum gz_err lacking_loan_confirm_owed(struct db *db, const struct account *by, const struct suit *s,
+                                      struct buf *why)
+{
+    struct sheet_presence lacking;
+    struct matter         m;
+    DB_BEGIN(db);
+    TRY(lacking_loan_of_suit(db, s, &lacking));
+    if (lacking.loan_id == 0) return refuse(why, GZ_CONFLICT, "本项已无需核实：请刷新页面");
+    TRY(sheet_presence_answer(db, &lacking));
+    TRY(matter_get_id(db, lacking.loan_id, &m));
+    TRY(audit_add(db, &(struct audit){.at_ms = time_to_ms(clock_now()),
+                                      .action = BYTES_LIT(LACKING_LOAN_ANSWERED),
+                                      .matter = bytes_str(m.handle),
+                                      .who = bytes_str(by->name),
+                                      .detail = bytes_str(s->reference)}));
+    return db_commit(db);
+}

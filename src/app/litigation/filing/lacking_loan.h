@@ -1,0 +1,32 @@
+/* A settled loan often just leaves the bank's monthly sheet. This is the one rule for which listed
+ * loans a file lacks.
+ *
+ * The balances of one day, and later ones, count as one file, however many uploads brought them. It
+ * is a *full* file if it has at least half of the loans that the sub-branch's earlier sheets of its
+ * kind have listed. Loans that an earlier full file lacked are not expected again. A listed loan is
+ * lacking while it has no balance as late as the last full file. */
+#pragma once
+#include "base/date.h"
+#include "store/people/sheet_presence.h"
+#include "store/litigation/suit_table.h"
+#include "store/people/user_account.h"
+
+#define LACKING_LOAN_ANSWERED "suit_still_owed" /* the action in the audit log */
+#define LACKING_LOAN_REFUSAL  "最新的表中没有该笔贷款：请先在案件页核实是否已结清"
+
+/* Splits off the first rows that are of one sub-branch and kind of sheet. False: none is left. */
+bool lacking_loan_take_peers(struct sheet_presences *rest, struct sheet_presences *peers);
+/* Sets each row's file_day to the day of its last full file, or to 0. Peers must be side by side.
+ */
+void lacking_loan_find_files(struct sheet_presences rows);
+/* Whether the row's file lacks the loan, and nobody has said since that it is still owed. */
+bool lacking_loan_needs_check(const struct sheet_presence *p);
+
+/* Reads the row of a suit's loan if the loan needs that check, and else gives {0}. */
+enum gz_err lacking_loan_of_suit(struct db *db, const struct suit *s, struct sheet_presence *out);
+/* GZ_CONFLICT, with *why, if the suit's loan needs the check. */
+enum gz_err lacking_loan_refuse_filing(struct db *db, const struct suit *s, struct buf *why);
+/* Stores that the loan is still owed. That holds until it gets another balance. Call it outside a
+ * transaction. GZ_CONFLICT, with *why: nothing is asked. */
+enum gz_err lacking_loan_confirm_owed(struct db *db, const struct account *by, const struct suit *s,
+                                      struct buf *why);

@@ -1,0 +1,39 @@
+/* In which monthly sheets each loan has stood, so that the loans that a later sheet lacks can be
+ * found without decrypting any. The screening job derives the rows from the records. Only
+ * `answered_day` is an act of staff. Days count from 1970. Writing requires a transaction. */
+#pragma once
+#include "base/buf.h"
+#include "store/people/loan_branch.h"
+
+struct sheet_presence {
+    int64_t            loan_id;
+    int64_t            undecided_suit_id; /* filed or not; 0: none */
+    struct loan_branch lent_by;
+    bool               is_case;   /* its last sheet was one of cases, and not of loans */
+    bool               is_listed; /* it is in default or sued, and not known to be paid */
+    /* The days of its first and last balance from a sheet, or 0, and of its last from anywhere. */
+    int32_t            first_day, last_day, newest_day;
+    int32_t            answered_day; /* the newest_day for which staff said that it is still owed */
+    int32_t            file_day;     /* not stored; see lacking_loan.h */
+};
+struct sheet_presences {
+    struct sheet_presence *all;
+    size_t                 n;
+};
+static inline struct sheet_presences sheet_presences_in(const struct buf *rows)
+{
+    return (struct sheet_presences){(void *)rows->p, rows->n / sizeof(struct sheet_presence)};
+}
+
+/* Keeps the answer. A presence without days only empties the row that the loan may have. */
+enum gz_err sheet_presence_put(struct db *db, const struct sheet_presence *p);
+enum gz_err sheet_presence_answer(struct db *db, const struct sheet_presence *p);
+/* GZ_MISSING: no sheet has had the loan. */
+enum gz_err sheet_presence_get(struct db *db, int64_t loan_id, struct sheet_presence *out);
+/* Both append rows, with those of one sub-branch and kind of sheet side by side. The second reads
+ * only the sub-branch and kind of `p`. */
+enum gz_err sheet_presence_list(struct db *db, struct buf *out);
+enum gz_err sheet_presence_list_peers(struct db *db, const struct sheet_presence *p,
+                                      struct buf *out);
+/* Gives a number that rises with each change to a row. */
+enum gz_err sheet_presence_version(struct db *db, uint64_t *out);
