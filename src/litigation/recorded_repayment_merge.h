@@ -51,6 +51,9 @@ struct recorded_repayment {
     /* It is one of the later repayments that are too small to need a ruling. */
     bool        is_small;
     bool        is_adopted_unasked;
+    /* It is dated up to the day of the complaint's balance, but was recorded after the complaint.
+     * It is not deducted again, although the balance may lack it. */
+    bool        is_admitted_late;
     /* Empty if not disclosed. Only the judge reads the payer. */
     struct bytes         channel, payer;
     /* The rest is set only for REPAYMENT_UNCOUNTED. */

@@ -68,7 +68,7 @@ class Suits(ImportedSuits):
 
     def repay(self, loan, on, principal, paid_interest):
         status, _, answer = Api(self.chain).post({
-            "event_number": f"R-{loan['协议号']}", "source": "demo", "kind": "loan.repayment",
+            "event_number": f"R-{loan['协议号']}-{on}", "source": "demo", "kind": "loan.repayment",
             "matter": loan["协议号"], "fields": {
                 "contract_no": loan["协议号"], "note_no": loan["借据号"], "occurred_on": str(on),
                 "principal": principal, "interest": paid_interest, "penalty": "0.00"}})
@@ -130,8 +130,19 @@ def check_corrected_balance(life, suit):
           rows)
     page = life.contest(suit)
     check("a repayment before the balance's day is not deducted again",
-          not page["recorded_repayments"] and page["sum"]["result"]["found"]["total"] == "147000.00"
-          and page["topic-6"]["is_open"], page)
+          page["sum"]["result"]["found"]["total"] == "147000.00" and page["topic-6"]["is_open"],
+          page)
+    check("but the judge sees that it was entered after filing, and no earlier one",
+          [(one["on"], one["amount"], one.get("is_admitted_late"))
+           for one in page["recorded_repayments"]] == [(str(BOOKS), "3000.00", True)]
+          and "起诉后补录" in page["topic-5"]["remark"], page)
+    for issue in page["issues"]:
+        if issue["is_open"]:
+            life.find(suit, "save", issue=issue["key"], result="proved", text="已核对账务")
+    life.hear(suit)
+    has_all("and his draft does not deny it", life.judgment(suit),
+            "于2026年3月15日收到还款3,000.00元。账面余额是否已计入上述款项，【请补充】",
+            without=["不能证明借款人另有"])
     page = life.find(suit, "save", issue="topic-5", result="partly", text="有收据为证",
                      repayments=[{"on": str(BOOKS), "amount": "500.00"}])
     check("and one that the judge finds gives no sum",
@@ -188,7 +199,7 @@ def check_judgment(life, suit):
     text = life.judgment(suit)
     has_all("the judgment rests on the statement, and prints one sum of interest", text,
             "《欠款明细》载明，截至2026年3月15日账面尚欠本金441,806.52元、利息7,690.11元",
-            "现执行年利率7.2%", "借款于2026年4月2日提前到期", UNCHECKED,
+            "现执行年利率7.2%", "借款于2026年4月2日提前到期", UNCHECKED, "不能证明借款人另有",
             f"偿还借款本金{PRINCIPAL:,}元，并支付截至2026年4月10日的利息{INTEREST:,}元；",
             f"以本金{PRINCIPAL:,}元为基数、按年利率10.8%计算的罚息",
             without=["利息0.00", "罚息0.00", "不详元", "存证记录连续", "含罚息、复利"])
@@ -220,6 +231,8 @@ def main():
         portal = DefendantPortal(chain)
         life = Suits(chain, FILED, gateway)
         life.import_rows(RUNNING, ITEMISED, MISTYPED)
+        life.repay(MISTYPED, BOOKS - timedelta(30), "100.00", "0.00")
+        life.submit()
         suits = [life.draft(one) for one in (RUNNING, ITEMISED, MISTYPED)]
         running, itemised, mistyped = suits
         check("the reviewer is warned of an older platform",

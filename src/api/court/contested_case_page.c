@@ -98,17 +98,21 @@ static json_t *alleged_repayments_json(const struct case_award_calculation *a,
 }
 
 /* Lists the loan's recorded repayments with the judge's ruling on each. A repayment that the
- * complaint already mentions is listed only if the judge has also entered it in a finding. */
+ * complaint already mentions is listed only if the judge has also entered it in a finding, or if it
+ * was admitted late. */
 static json_t *recorded_repayments_json(const struct case_award_calculation *a)
 {
     json_t *list = json_array();
     POOL_EACH(r, a->compared.repayment_review.repayments) {
-        if (r->relation == REPAYMENT_IN_COMPLAINT && !r->is_entered_by_judge) continue;
+        if (r->relation == REPAYMENT_IN_COMPLAINT && !r->is_entered_by_judge &&
+            !r->is_admitted_late)
+            continue;
         json_t *row = recorded_repayment_json(r);
         (void)json_object_update_new(
             row, JSON_OBJECT_OF(
                      PUT("ruling", repayment_ruling_name(r->ruling)),
                      PUT_IF(r->is_adopted_unasked, "is_adopted_unasked", json_true()),
+                     PUT_IF(r->is_admitted_late, "is_admitted_late", json_true()),
                      PUT_IF(r->payer.n > 0, "payer", r->payer),
                      PUT_IF(uncounted_repayments_count_twins(&a->compared.repayment_review, r) > 0,
                             "has_twin", json_true()),

@@ -8,14 +8,19 @@
 #include "litigation/loan/loan_remainder.h"
 #include "litigation/loan_event.h"
 
-struct bytes claim_from_disclosed_exhibit_field(const struct voucher *v, const char *field)
+const struct voucher_record *claim_from_disclosed_exhibit(const struct voucher *v)
 {
-    struct bytes text = {0};
+    const struct voucher_record *exhibit = NULL;
     for (size_t i = 0; i < v->records_n; i++)
         if (bytes_eq(v->records[i].kind, BYTES_LIT("case.exhibit")) &&
             books_claim_is_calculation_title(voucher_value(v, &v->records[i], "title").text))
-            text = voucher_value(v, &v->records[i], field).text;
-    return text;
+            exhibit = &v->records[i];
+    return exhibit;
+}
+
+struct bytes claim_from_disclosed_exhibit_field(const struct voucher *v, const char *field)
+{
+    return voucher_value(v, claim_from_disclosed_exhibit(v), field).text;
 }
 
 static json_t *interest_settings_from_disclosed_exhibit(const struct voucher *v)

@@ -13,9 +13,10 @@
  * `served_on`, unless absent, is the day on which the service of a complaint made the loan due.
  * GZ_MISSING: the records give no claim. GZ_LIMIT: the loan is too large.
  * GZ_MALFORMED: the costs are invalid, or a record hides a needed field. */
-enum gz_err  claim_from_disclosed_records(const struct voucher *records, struct date cutoff,
-                                          struct date served_on, json_t *costs, json_t **out);
-/* Returns a field of the newest calculation exhibit (利息计算表 or 欠款明细) among the records. */
+enum gz_err claim_from_disclosed_records(const struct voucher *records, struct date cutoff,
+                                         struct date served_on, json_t *costs, json_t **out);
+/* Return the newest calculation exhibit (利息计算表 or 欠款明细) or NULL, and one of its fields. */
+const struct voucher_record *claim_from_disclosed_exhibit(const struct voucher *v);
 struct bytes claim_from_disclosed_exhibit_field(const struct voucher *v, const char *field);
 /* Whether the penalty interest in `claim` (may be NULL) rests on the surcharge that the calculation
  * exhibit states, which is only the plaintiff's word. */

@@ -107,8 +107,8 @@ class Life:
                        for place in self.places(suit)[1:])):
             self.clerk.ask(f"cases/ccb.sd/{suit}/docket", step)
 
-    def decide(self, suit):
-        """Seals the draft, confirms the form as it is, and has the bank accept the data."""
+    def hear(self, suit):
+        """Enters the attendance, and finds each defendant liable as claimed."""
         case = f"cases/ccb.sd/{suit}"
         until(lambda: self.judge.ask(case)["records"]["result"] == "whole")
         state = self.judge.ask(f"{case}/sitting")
@@ -118,6 +118,11 @@ class Life:
         for one in state["liabilities"]:
             self.judge.ask(f"{case}/findings",
                            {"act": "save", "issue": one["key"], "result": one["claimed"]})
+
+    def decide(self, suit):
+        """Seals the draft, confirms the form as it is, and has the bank accept the data."""
+        case = f"cases/ccb.sd/{suit}"
+        self.hear(suit)
         text = remove_draft_marks("\n".join(docx_paragraphs(
             self.judge.ask(f"{case}/judgment.docx"))))
         self.judge.ask(f"{case}/docket", {"code": "decision", "result": "judgment"}, "paper/1",

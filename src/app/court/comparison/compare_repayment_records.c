@@ -187,6 +187,18 @@ static void add_booked_repayment(const struct complaint_comparison_context *c,
         POOL_APPEND(&out->pool, out->booked, &one);
 }
 
+/* The bank has entered it after the statement of the debt, and may have overlooked it there. */
+static bool is_admitted_after_complaint(const struct complaint_comparison_context *c,
+                                        const struct credited_repayment           *p)
+{
+    const struct voucher        *filed = &c->evidence->rows;
+    const struct voucher_record *exhibit = claim_from_disclosed_exhibit(filed);
+    if (exhibit == NULL || p->entry->note == NULL || p->is_matched) return false;
+    const int32_t balance_day = loan_basis_balance_day(voucher_value(filed, exhibit, "basis").text,
+                                                       p->entry->note->normalised_no);
+    return p->entry->day <= balance_day && p->record->seq > exhibit->seq;
+}
+
 static void add_repayment_to_review(const struct complaint_comparison_context *c,
                                     const struct credited_repayment *p, int64_t cutoff_day,
                                     struct repayment_review *out)
@@ -194,6 +206,8 @@ static void add_repayment_to_review(const struct complaint_comparison_context *c
     struct recorded_repayment one =
         repayment_review_read(out, &known_records(c)->rows, p->record, p->paid);
     one.relation = classify_repayment_against_claim(c, p, cutoff_day, out);
+    one.is_admitted_late =
+        one.relation == REPAYMENT_IN_COMPLAINT && is_admitted_after_complaint(c, p);
     one.needs_ruling = one.relation == REPAYMENT_UNCOUNTED;
     if (one.needs_ruling) one.cause = REPAYMENT_UNCITED;
     if (one.relation == REPAYMENT_IN_COMPLAINT ||
@@ -282,7 +296,8 @@ enum gz_err comparison_check_repayments(const struct complaint_comparison_contex
         row.reason = "claims_unclear";
     if (repayment_review_contradicts_complaint(c->review)) {
         row.result = COMPARISON_DIFFERS;
-    } else if (repayment_review_has_uncounted(c->review)) {
+    } else if (repayment_review_has_uncounted(c->review) ||
+               repayment_review_has_late_admission(c->review)) {
         row.result = COMPARISON_DOUBTFUL;
     } else if (repayment_review_is_complete(c->review) && !c->review->has_unexplained) {
         row.result = COMPARISON_MATCHES;

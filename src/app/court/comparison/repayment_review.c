@@ -62,6 +62,13 @@ bool repayment_review_has_uncounted(const struct repayment_review *r)
     return recorded_repayments_total(&r->repayments, REPAYMENT_UNCOUNTED).n > 0;
 }
 
+bool repayment_review_has_late_admission(const struct repayment_review *r)
+{
+    POOL_EACH(one, r->repayments)
+        if (one->is_admitted_late) return true;
+    return false;
+}
+
 static int64_t overclaimed_amount_in_fen(const struct repayment_review *r)
 {
     return r->is_recalculated ? money_fen(r->claimed) - money_fen(r->recalculated) : 0;
@@ -109,6 +116,8 @@ enum gz_err repayment_review_describe_summary(const struct repayment_review *r, 
     if (r->books_on.year != 0)
         TRY(buf_add_all(out, "；原告按账面余额起诉，", date_in_chinese(r->books_on).text,
                         "及此前的还款未经核对"));
+    if (repayment_review_has_late_admission(r))
+        TRY(buf_add_str(out, "；原告起诉后补录了余额日或此前的还款，重算未再扣减"));
     if (r->has_unreadable) TRY(buf_add_str(out, "；有还款记录无法读取，未能重算"));
     TRY(append_repayment_total_of_one_kind(r, REPAYMENT_OMITTED, out));
     TRY(append_over_or_underclaimed_amount(r, out));
@@ -143,12 +152,18 @@ struct repayment_words repayment_review_describe_cause(const struct recorded_rep
     return out;
 }
 
+static const char *label_of_repayment(const struct recorded_repayment *r)
+{
+    return r->is_admitted_late ? "起诉后补录，不晚于余额日" : repayment_relation_label(r->relation);
+}
+
 static enum gz_err describe_uncounted_repayments(const struct repayment_review *r, struct buf *out)
 {
     size_t n = 0;
     POOL_EACH(one, r->repayments) {
-        if (one->relation == REPAYMENT_IN_COMPLAINT || ++n > RECORDS_LISTED_MAX) continue;
-        TRY(buf_addf(out, "%s：%s，", repayment_relation_label(one->relation),
+        const bool is_news = one->relation != REPAYMENT_IN_COMPLAINT || one->is_admitted_late;
+        if (!is_news || ++n > RECORDS_LISTED_MAX) continue;
+        TRY(buf_addf(out, "%s：%s，", label_of_repayment(one),
                      date_in_chinese(one->paid.date).text));
         TRY(money_add_grouped(one->paid.amount, out));
         TRY(buf_add_str(out, "元"));
@@ -202,16 +217,15 @@ json_t *recorded_repayment_json(const struct recorded_repayment *r)
 {
     const bool                   is_uncounted = r->relation == REPAYMENT_UNCOUNTED;
     const struct repayment_words cause = repayment_review_describe_cause(r);
-    return JSON_OBJECT_OF(PUT("key", r->key), PUT("on", r->paid.date),
-                          PUT("amount", r->paid.amount),
-                          PUT("kind", repayment_relation_name(r->relation)),
-                          PUT("kind_label", repayment_relation_label(r->relation)),
-                          PUT("is_counted", (bool)(r->ruling == REPAYMENT_COUNTED)),
-                          PUT_IF(r->channel.n > 0, "channel", r->channel),
-                          PUT_IF(is_uncounted, "cause", causes[r->cause].name),
-                          PUT_IF(is_uncounted, "cause_words", cause.text),
-                          PUT_IF_ANY("changed_on", json_of_date_unless_unset(r->changed_on)),
-                          PUT_IF(is_uncounted, "needs_ruling", r->needs_ruling));
+    return JSON_OBJECT_OF(
+        PUT("key", r->key), PUT("on", r->paid.date), PUT("amount", r->paid.amount),
+        PUT("kind", repayment_relation_name(r->relation)), PUT("kind_label", label_of_repayment(r)),
+        PUT("is_counted", (bool)(r->ruling == REPAYMENT_COUNTED)),
+        PUT_IF(r->channel.n > 0, "channel", r->channel),
+        PUT_IF(is_uncounted, "cause", causes[r->cause].name),
+        PUT_IF(is_uncounted, "cause_words", cause.text),
+        PUT_IF_ANY("changed_on", json_of_date_unless_unset(r->changed_on)),
+        PUT_IF(is_uncounted, "needs_ruling", r->needs_ruling));
 }
 
 static enum gz_err add_gaps_and_uncounted_repayments_to_json(const struct repayment_review *r,

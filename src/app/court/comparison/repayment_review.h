@@ -47,6 +47,7 @@ struct recorded_repayment repayment_review_read(struct repayment_review     *r,
 bool                      repayment_review_is_empty(const struct repayment_review *r);
 /* Whether an uncounted repayment needs a ruling, or has needed one. */
 bool                      repayment_review_has_uncounted(const struct repayment_review *r);
+bool                      repayment_review_has_late_admission(const struct repayment_review *r);
 
 /* Whether the loan's records contradict the complaint. They do if:
  * - the records that the plaintiff submitted fail the completeness check,

@@ -13,7 +13,8 @@
 #include "litigation/lenient_text_compare.h"
 
 enum { PLACE_SIZE = 64, ELEMENTS_MAX = 5 };
-#define NEWER_BALANCE_REMARK "原告此后的账面余额有变动，重算未予计入，请向原告核实"
+#define LATE_ADMISSION_REMARK "原告起诉后补录了不晚于余额日的还款，请核实账面余额是否已计入"
+#define NEWER_BALANCE_REMARK  "原告此后的账面余额有变动，重算未予计入，请向原告核实"
 
 static struct issue_outcome undecided_outcome(const char *remark)
 {
@@ -139,8 +140,10 @@ static const char *reason_records_are_doubtful(const struct inputs_for_deciding_
 {
     if (topic == TOPIC_SUM && has_uncounted_repayment(b, REPAYMENT_UNDECIDED))
         return "有还款尚待采纳或不予采纳，见" RECORDS_TITLE;
-    if ((topic == TOPIC_SUM || topic == TOPIC_REPAYMENT) && b->repayment_review->has_newer_balance)
-        return NEWER_BALANCE_REMARK;
+    const bool is_about_money = topic == TOPIC_SUM || topic == TOPIC_REPAYMENT;
+    if (is_about_money && b->repayment_review->has_newer_balance) return NEWER_BALANCE_REMARK;
+    if (is_about_money && repayment_review_has_late_admission(b->repayment_review))
+        return LATE_ADMISSION_REMARK;
     if (topic != TOPIC_REPAYMENT) return NULL;
     if (repayment_review_contradicts_complaint(b->repayment_review))
         return "原告的全部记录有问题或与起诉状不符，见" RECORDS_TITLE;
@@ -159,6 +162,9 @@ static const char *reason_to_recheck_judges_finding(const struct inputs_for_deci
         return "原告的全部记录有问题或与起诉状不符，请核对本项认定";
     if (issue_is_about_dispute_topic(topic, TOPIC_SUM) && b->repayment_review->has_newer_balance)
         return NEWER_BALANCE_REMARK;
+    if (issue_is_about_dispute_topic(topic, TOPIC_SUM) &&
+        repayment_review_has_late_admission(b->repayment_review))
+        return LATE_ADMISSION_REMARK;
     for (size_t i = 0; i < b->evidence->exhibits_n; i++)
         if (dispute_exhibit_concerns_issue(&b->evidence->exhibits[i], topic) &&
             is_exhibit_rejected(b, &b->evidence->exhibits[i]))

@@ -53,6 +53,7 @@ struct drafted_findings {
     /* Three lists of repayments for the judgment: those that the complaint omitted, those made
      * after its cutoff date, and those that the judge has rejected. */
     struct suit_struct_array repayments, later, declined;
+    struct suit_struct_array admitted; /* those that are admitted late, and not deducted */
     struct bytes             annual_rate, penalty_rate;
     bool                     refuses_compound, is_moved, is_rejected;
     bool                     is_lent; /* The contract and the drawdown are both found as claimed. */
@@ -139,6 +140,7 @@ static const struct suit_field_schema finding_facts[] = {
     FOUND(LIST, repayments, .group = &repayment_group),
     FOUND(LIST, later, .group = &repayment_group),
     FOUND(LIST, declined, .group = &repayment_group),
+    FOUND(LIST, admitted, .group = &repayment_group),
     FOUND(TEXT, annual_rate),
     FOUND(TEXT, penalty_rate),
     FOUND(TRUTH, refuses_compound),
@@ -221,6 +223,7 @@ static void add_recorded_repayment_to_draft(const struct recorded_repayment *r,
         paid.text = draft_sanitise_sentences(pool, r->reason);
         DRAFT_APPEND(pool, out->declined, &paid);
     } else if (r->is_small && r->ruling == REPAYMENT_UNDECIDED) return;
+    else if (r->is_admitted_late) DRAFT_APPEND(pool, out->admitted, &paid);
     else if (r->relation == REPAYMENT_LATER) DRAFT_APPEND(pool, out->later, &paid);
     else if (r->relation == REPAYMENT_OMITTED || r->ruling == REPAYMENT_ADOPTED)
         DRAFT_APPEND(pool, out->repayments, &paid);

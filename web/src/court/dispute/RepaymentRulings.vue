@@ -77,6 +77,9 @@ const sendRepaymentRuling = (request: JudicialFindingRequest) =>
               >不予采纳</el-button
             >
           </template>
+          <StatusBadge v-else-if="r.is_admitted_late" tone="warn" plain
+            >未再扣减，请核实余额是否已计入</StatusBadge
+          >
           <b v-else>{{ RULINGS[r.ruling] }}</b>
           <el-button
             v-if="canFind && r.ruling === 'cancelled'"
