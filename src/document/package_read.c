@@ -69,7 +69,7 @@ static enum gz_err clean_name(struct reading *r, const char *raw, char out[PACKA
     for (struct bytes rest = bytes_str(text); rest.n > 0;) {
         const size_t       slash = bytes_find(rest, '/');
         const struct bytes part = bytes_slice(rest, 0, slash);
-        rest = bytes_slice(rest, slash == rest.n ? slash : slash + 1, rest.n);
+        rest = bytes_slice(rest, slash < rest.n ? slash + 1 : rest.n, rest.n);
         if (bytes_eq(part, BYTES_LIT("..")) || (n == 0 && is_drive(part)))
             return refuse(r, bad_name);
         if (part.n == 0 || bytes_eq(part, BYTES_LIT("."))) continue;

@@ -155,7 +155,8 @@ static struct bytes take_until_separator(struct bytes *rest, const char *separat
     const uint8_t *at =
         rest->n == 0 ? NULL : memmem(rest->p, rest->n, separator, strlen(separator));
     const struct bytes part = bytes_slice(*rest, 0, at == NULL ? rest->n : (size_t)(at - rest->p));
-    *rest = bytes_slice(*rest, at == NULL ? rest->n : part.n + strlen(separator), rest->n);
+    *rest = bytes_slice(*rest, part.n, rest->n);
+    if (at != NULL) *rest = bytes_slice(*rest, strlen(separator), rest->n);
     return part;
 }
 

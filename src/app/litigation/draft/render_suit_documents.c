@@ -93,7 +93,7 @@ static enum gz_err for_each_accompanying_letter(struct parsed_suit *s, suit_rows
             if (bytes_eq(all.rows[i].cells[0], bytes_str(names[k][0]))) word = names[k][1];
         const bool is_first = i == 0 || !bytes_eq(all.rows[i].cells[0], all.rows[i - 1].cells[0]);
         if (is_first) (void)snprintf(name, sizeof name, "%s.pdf", word);
-        else (void)snprintf(name, sizeof name, "%s-%zu.pdf", word, i);
+        else (void)snprintf(name, sizeof name, "%s-%u.pdf", word, (unsigned)i);
         one.rows = &all.rows[i];
         one.rows_n = 1;
         TRY(visit(ctx, name, &one));
