@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """The user manuals and the READMEs match the product: their pictures are exactly those that `make
-screenshots` takes, each name in bold occurs in the sources, and each help link has its heading."""
+screenshots` takes, each name in bold occurs in the sources, and each help link has its heading. The
+READMEs' figures are those of the page on performance."""
 import re
 import sys
 from functools import cache
@@ -23,6 +24,7 @@ SCREENS = {"case-import": BANK, "personal-data": BANK, "privacy": BANK,
            "accounts": BANK, "reports": BANK, "judge": COURT,
            "verify": ["web/src/open"], "auditor": [*BANK, "web/src/open"],
            "README": TOUR, "README.zh": TOUR, "tutorial": TOUR, "tutorial.zh": TOUR}
+FIGURE = r"\d+(?:,\d{3})*"
 HAN = "[一-鿿]"
 HELP_LINK = re.compile(r"(?<!fileUrl\()'([a-z0-9_-]+)\.html(?:#([^']+))?'")  # not downloads
 
@@ -68,5 +70,20 @@ def dangling_help_links():
         if manual not in headings or (heading and heading not in headings[manual]):
             yield f"a help link opens {manual}.html#{heading}, which does not exist"
 
+def unmeasured_figures():
+    """A row's two figures must stand in the section that the row links."""
+    parts = re.split(r"^## (.+)$", read(ROOT / "docs/dev/performance.md"), flags=re.M)
+    sections = {title.lower().replace(" ", "-"): re.findall(FIGURE, text)
+                for title, text in zip(parts[1::2], parts[2::2], strict=True)}
+    for page in READMES[:2]:
+        rows = re.findall(r"^\|.*performance\.md#([\w-]+)\)[^|]*(\|.*)", read(page), re.M)
+        if not rows:
+            yield f"{page.name} has no figures"
+        for section, cells in rows:
+            for figure in re.findall(FIGURE, cells):
+                if figure not in sections[section]:
+                    yield f"{page.name}: performance.md#{section} does not have {figure}"
+
 if __name__ == "__main__":
-    sys.exit("\n".join([*wrong_pictures(), *unknown_names(), *dangling_help_links()]) or 0)
+    sys.exit("\n".join([*wrong_pictures(), *unknown_names(), *dangling_help_links(),
+                        *unmeasured_figures()]) or 0)
