@@ -3,13 +3,15 @@
 Checkstyle, ansible-lint, and the workspace web/ by its own scripts `lint` and `types`.
 
 `lint.py [ROOT [BUILD]]` passes on what the tools say. Status 1: a defect; 2: a tool is not to be
-had. Files from before this check stand in tools/lint-exempt.txt and are left alone.
+had. Files from before this check stand in tools/lint-exempt.txt and are left alone,
+except that every header must compile alone.
 GUZHENG_SOAK=1: the analyzer follows the paths of each function as far as it does by default.
 C files that passed before and have not changed are not analysed again (lint_cache.py).
 SINCE=COMMIT: only the files that differ from this commit are checked.
 `lint.py ROOT BUILD --install` only installs ruff and mypy.
 """
 import fcntl
+import json
 import os
 import re
 import shutil
@@ -26,6 +28,9 @@ from tidy import tracked
 SUFFIXES = (".c", ".h", ".py", ".sh", ".java", ".yml")
 EXEMPT = "tools/lint-exempt.txt"
 PYTHON_TOOLS = ["ruff==0.17.8", "mypy==2.5.0"]
+# These are parts of the file that includes them, and use its definitions.
+FRAGMENTS = {Path("src/core/crypto/sm2_field_x86.h"), Path("src/core/crypto/sm3_lanes.h")}
+LIBRARY_FOLDER = re.compile(r" -(?:I|isystem)(/\S+)")
 ANALYZER_STEPS = 25000  # in a function; with its default, 225,000, C takes four times as long
 
 
@@ -121,6 +126,20 @@ def check_c(root: Path, build: Path, files: list[Path]) -> bool:
     return is_formatted and all(good)
 
 
+def check_headers_alone(root: Path, build: Path, headers: list[Path]) -> bool:
+    """The build cannot notice that a header lacks an #include, because a precompiled header or an
+    earlier #include may supply it."""
+    commands = json.loads((build / "compile_commands.json").read_bytes())
+    libraries = {folder for one in commands for folder in LIBRARY_FOLDER.findall(one["command"])}
+    command = [program("gcc"), "-fsyntax-only", "-std=c2x", "-D_GNU_SOURCE", "-Werror",
+               "-Iinclude", "-Isrc", "-Itests", f"-I{build}/src",
+               *(f"-isystem{folder}" for folder in sorted(libraries)), "-x", "c", os.devnull]
+    with ThreadPoolExecutor(os.cpu_count()) as pool:
+        good = list(pool.map(lambda path: passes(root, [*command, "-include", path]),
+                             (path for path in headers if path not in FRAGMENTS)))
+    return all(good)
+
+
 def check_python(root: Path, build: Path, files: list[Path]) -> bool:
     if not files:
         return True
@@ -167,10 +186,13 @@ def main() -> int:
     new, stale = new_files(root)
     for line in stale:
         print(line)
+    headers = [path.relative_to(root) for path in tracked(root)
+               if path.suffix == ".h" and path.is_file()]
     with_web = True
     if since := os.environ.get("SINCE"):
         changed = changed_since(root, since)
         new = [path for path in new if path in changed]
+        headers = [path for path in headers if path in changed]
         with_web = any(path.is_relative_to(top) for path in changed for top in ("web", "data/api"))
     try:
         if sys.argv[3:] == ["--install"]:
@@ -183,6 +205,7 @@ def main() -> int:
                 check_java(root, [path for path in new if path.suffix == ".java"]),
                 check_ansible(root, new),
                 not with_web or check_web(root),
+                check_headers_alone(root, build, headers),
                 check_c(root, build, [path for path in new if path.suffix in (".c", ".h")])]
     except MissingToolError as missing:
         print(f"lint: {missing}", file=sys.stderr)

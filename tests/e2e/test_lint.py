@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """tools/lint.py reports a new file of each language by name and line, and leaves an exempt one
-alone. Skipped (77) where its tools are not to be had."""
+alone unless it is a header that lacks an #include. Skipped (77) where its tools are not to be
+had."""
 import os
 import shutil
 import subprocess
@@ -23,6 +24,9 @@ GOOD = {"src/base/good.c": "int one(void);\nint one(void)\n{\n    return 1;\n}\n
         "tools/good.py": "def size(text: str) -> int:\n    return len(text)\n"}
 CALLER = {"src/base/part.c": '#include "old.h"\nint part(int n);\nint part(int n)\n{\n'
                              "    return n / PARTS;\n}\n"}
+# The source compiles, because it includes first what its header lacks.
+LEANING = {"src/base/leaning.h": "#pragma once\nbool is_on(void);\n",
+           "src/base/leaning.c": '#include <stdbool.h>\n\n#include "leaning.h"\n'}
 OLD = {name.format("old"): text for name, text in BAD.items()}
 LIST = "# Old\nsrc/base: old\ntools: old\ntests: old\n"
 CASES = [
@@ -41,20 +45,38 @@ CASES = [
      ["1 new files"]),
     ("the same source after its header has changed",
      {**OLD, **CALLER, "src/base/old.h": "enum { PARTS = 0 };\n"}, LIST, 1, ["src/base/part.c:5:"]),
+    ("a header that lacks an #include", {**OLD, **LEANING}, LIST, 1, ["src/base/leaning.h:2:"]),
+    ("the same header, though it is exempt", {**OLD, **LEANING}, LIST + "src/base: leaning\n", 1,
+     ["src/base/leaning.h:2:"]),
     ("a name that no file has", OLD, LIST + "tools: gone\n", 1, [f"{EXEMPT}:5: no gone"]),
 ]
 
 
-def lint(files: dict[str, str]) -> tuple[int, str]:
+def commit(folder: str) -> None:
+    git = ["git", "-C", folder, "-c", "user.name=test", "-c", "user.email=test@example.org"]
+    for words in (["init"], ["add", "."], ["commit", "-m", "before"]):
+        subprocess.run([*git, *words], capture_output=True, check=True)
+
+
+def write(folder: str, files: dict[str, str]) -> None:
+    for name, text in files.items():
+        path = Path(folder) / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text)
+
+
+def lint(files: dict[str, str], changes: dict[str, str] | None = None) -> tuple[int, str]:
+    """`changes` are made after a commit of `files`, which SINCE then names."""
     with tempfile.TemporaryDirectory() as folder:
         for name in (".clang-format", ".clang-tidy", "pyproject.toml"):
             shutil.copy(TREE / name, folder)
-        for name, text in files.items():
-            path = Path(folder) / name
-            path.parent.mkdir(parents=True, exist_ok=True)
-            path.write_text(text)
+        write(folder, files)
+        if changes:
+            commit(folder)
+            write(folder, changes)
         out = subprocess.run([TREE / "tools/lint.py", folder, BUILD], capture_output=True,
-                             text=True, check=False)
+                             text=True, check=False,
+                             env={**os.environ, "SINCE": "HEAD" if changes else ""})
         return out.returncode, out.stdout + out.stderr
 
 
@@ -68,7 +90,10 @@ def main() -> int:
         good = got == status and all(part in text for part in said) and "old." not in text
         print(("ok   " if good else "FAIL ") + what + ("" if good else f": {got} {text}"))
         failed += not good
-    return 1 if failed else 0
+    got, text = lint({**OLD, **LEANING, EXEMPT: LIST}, {"src/base/old.h": "size_t size(void);\n"})
+    good = got == 1 and "src/base/old.h:1:" in text and "leaning" not in text
+    print(("ok   " if good else f"FAIL {got} {text} ") + "SINCE compiles only the changed header")
+    return 1 if failed or not good else 0
 
 
 if __name__ == "__main__":
