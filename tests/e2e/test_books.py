@@ -233,7 +233,17 @@ def check_filing(bank, loan):
             return "".join(pdf_text(z.read(name)) for name in z.namelist() if "清单" in name)
 
     check("the checklist asks for the core system's statement", "核心系统的还款明细" in checklist())
-    bank.approve(bank.upload(files={f"{loan.contract}还款明细.pdf": scan("还款明细")})[0])
+    one, _ = bank.upload(files={f"{loan.contract}{name}.pdf": scan(name)
+                                for name in ("还款明细", "借据", "股东会决议")})
+    one.scan_choices = [{"name": "股东会决议", "paper": "其他材料"}]
+    one.preview()
+    bank.approve(one)
+    phone = DefendantPhone(bank, bank.port, ROWS[loan.contract]["证件号"])
+    seen = {row["id"] for row in phone.ask(f"loans/{loan.id}/records")["records"]}
+    hidden = [row["says"] for row in bank.records(loan.contract, "loan.paper")
+              if row["id"] not in seen]
+    check("the borrower sees his scans, except the further paper",
+          len(hidden) == 1 and "其他材料" in hidden[0], hidden)
     assert not loan.stops(not_due="宣布")
     check("and a scan supplies it",
           "核心系统的还款明细" not in checklist() and "还款明细" in loan.paper("evidence"))
@@ -242,6 +252,8 @@ def check_filing(bank, loan):
                  lambda page: page.get("records", {}).get("result") in ("whole", "withheld"))
     check("the court finds no other sum",
           "differs" not in {one["result"] for one in page["checks"]}, page["checks"])
+    has_all("it gets the further paper, and the note's scan alone", str(page), "股东会决议",
+            "借据及放款凭证", without=["借据及放款记录"])
 
 
 def check_newer_balances(bank, loan):

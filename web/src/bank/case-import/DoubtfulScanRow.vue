@@ -36,6 +36,7 @@ const roles = computed(() => PAPERS[choice.value.paper ?? ''] ?? [])
 /** Several persons may have signed one contract, but a card is one person's. */
 const partyLabel = (party: string) =>
   roles.value.includes(party) && choice.value.paper !== '身份证件' ? `全部${party}` : party
+const unchosen = computed(() => (first.value.cause || choice.value.paper ? '未指定' : '按文件名'))
 const names = computed(() => (isSingle.value ? [...new Set(first.value.parties)] : []))
 const causes = computed(() => [...new Set(props.scans.flatMap(({ cause }) => cause ?? []))])
 const set = (member: 'paper' | 'party' | 'contract_no', event: Event) => {
@@ -66,7 +67,9 @@ const retry = () => setTimeout(() => tries.value++, RETRY_MS * (1 + tries.value)
       </p>
       <p v-for="cause in causes" :key="cause" class="soft">{{ cause }}</p>
       <p v-if="isFixed">
-        {{ [choice.contract_no, partyLabel(choice.party ?? ''), choice.paper].join(' ') }}
+        {{
+          [choice.contract_no, partyLabel(choice.party ?? ''), choice.paper || unchosen].join(' ')
+        }}
       </p>
       <p v-else class="choice">
         <select
@@ -74,7 +77,7 @@ const retry = () => setTimeout(() => tries.value++, RETRY_MS * (1 + tries.value)
           :aria-label="`“${name}”用作`"
           @change="set('paper', $event)"
         >
-          <option value="">{{ first.cause || choice.paper ? '未指定' : '按文件名' }}</option>
+          <option value="">{{ unchosen }}</option>
           <option v-for="(_, paper) in PAPERS" :key="paper">{{ paper }}</option>
         </select>
         <select
