@@ -82,9 +82,11 @@ def check_formats(bank):
         "XD-201借据.pdf": described_pdf("扫描\nPages: 0"),
         "XD-201还款明细.pdf": described_pdf("Canon\0", pages=b"9 0 R")}))
     check("a producer's text neither damages a PDF nor hides its lack of pages",
-          list(found) == ["XD-201还款明细.pdf"] and "没有页面" in found["XD-201还款明细.pdf"], found)
+          list(found) == ["XD-201还款明细.pdf"]
+          and "没有页面" in found["XD-201还款明细.pdf"], found)
     one = bank.upload([loan("XD-201")], {
-        "XD-201借款合同.docx": as_zip({"word/media/image1.png": picture("PNG"), "word/a.xml": b"-"}),
+        "XD-201借款合同.docx": as_zip({"word/media/image1.png": picture("PNG"),
+                                       "word/a.xml": b"-"}),
         "XD-201借款合同.ofd": as_zip({"Doc_0/Res/image7.png": picture("PNG")}),
         "XD-201.ZIP": as_zip({"借据.pdf": scan("借据")}),
         "": as_zip({"XD-201还款明细.pdf": scan("还款明细")})})
@@ -192,7 +194,8 @@ def check_heavy_paper(bank):
     photograph = file.getvalue()
     n = 66 * MIB // len(photograph) + 1
     bank.carry_out(bank.upload([loan("XD-205")], card("XD-205") | {
-        f"XD-205/借款合同第{page}页.jpg": photograph[:2] + b"\xff\xfe\0\4%02d" % page + photograph[2:]
+        f"XD-205/借款合同第{page}页.jpg":
+        photograph[:2] + b"\xff\xfe\0\4%02d" % page + photograph[2:]
         for page in range(1, n + 1)}))
     reference = bank.draft("XD-205")
     parts = [int(row[3]) for row in exhibits(bank, reference) if row[0] == "《借款合同》"]

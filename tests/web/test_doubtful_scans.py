@@ -15,7 +15,8 @@ from old_loans import old_loans, scan
 
 check = Checks()
 FILES = ("XD-101/借款合同.pdf", "XD-101/账卡.pdf", "XD-101/律师意见.pdf", "XD-102/借款合同.pdf",
-         "XD-102/账卡.pdf", "XD-102/老板证照.pdf", "XD-102/股东会决议.pdf", "待起诉/XD-102/借据.pdf")
+         "XD-102/账卡.pdf", "XD-102/老板证照.pdf", "XD-102/股东会决议.pdf",
+         "待起诉/XD-102/借据.pdf")
 
 
 def main():

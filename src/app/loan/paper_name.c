@@ -345,37 +345,48 @@ static bool is_mere_carrier(const struct paper_path *path, const struct part *pa
     return (part->is_zip || is_above_loan) && holds_all && names_only_owners(path, part->text);
 }
 
+/* What a path has said so far, from its file outwards. */
+struct path_reading {
+    struct paper_name name;
+    unsigned          file, all; /* HAS of each kind of word */
+    bool              is_above_loan;
+};
+
+/* Returns false if the part contradicts what lies in it. */
+static bool add_known_part(struct path_reading *r, struct part part, bool is_file)
+{
+    if (names_several_papers(part.words) && is_file) return false;
+    if (names_several_papers(part.words)) part.words &= ~(ANY_PAPER | HAS(WORD_ANY_CONTRACT));
+    if (r->name.paper == LOAN_PAPERS && (part.words & ANY_PAPER) != 0) {
+        r->name.paper = (enum loan_paper)__builtin_ctz(part.words);
+        if (!fits_named_paper(r->name.paper, r->all)) return false;
+    }
+    if (r->name.role[0] == 0 && part.role != NULL) r->name.role = part.role;
+    if (is_file) r->file = part.words;
+    else r->is_above_loan |= (part.words & (HAS(WORD_CONTRACT_NO) | HAS(WORD_PERSON_NO))) != 0;
+    r->all |= part.words;
+    return true;
+}
+
 struct paper_name paper_name_read(const struct paper_path *path)
 {
     const struct paper_name unknown = {LOAN_PAPERS, "", .paper_in_folder = LOAN_PAPERS};
-    struct paper_name       name = unknown;
-    unsigned                file = 0, all = 0;
-    bool                    is_above_loan = false;
+    struct path_reading     r = {.name = unknown};
     for (size_t end = path->text.n; end > 0;) {
-        const size_t part_end = end;
-        const bool   is_file = end == path->text.n;
-        struct part  part = take_part(path, &end);
-        if ((part.words & HAS(WORD_UNKNOWN)) != 0) {
-            if (!is_clear_without(&part, all)) return unknown;
-            if (name.folder.n == 0 && !is_mere_carrier(path, &part, is_above_loan))
-                name.folder = bytes_slice(path->text, 0, part_end + 1);
+        const size_t      part_end = end;
+        const struct part part = take_part(path, &end);
+        if ((part.words & HAS(WORD_UNKNOWN)) == 0) {
+            if (!add_known_part(&r, part, part_end == path->text.n)) return unknown;
             continue;
         }
-        if (names_several_papers(part.words) && is_file) return unknown;
-        if (names_several_papers(part.words)) part.words &= ~(ANY_PAPER | HAS(WORD_ANY_CONTRACT));
-        if (name.paper == LOAN_PAPERS && (part.words & ANY_PAPER) != 0) {
-            name.paper = (enum loan_paper)__builtin_ctz(part.words);
-            if (!fits_named_paper(name.paper, all)) return unknown;
-        }
-        if (name.role[0] == 0 && part.role != NULL) name.role = part.role;
-        if (is_file) file = part.words;
-        else is_above_loan |= (part.words & (HAS(WORD_CONTRACT_NO) | HAS(WORD_PERSON_NO))) != 0;
-        all |= part.words;
+        if (!is_clear_without(&part, r.all)) return unknown;
+        if (r.name.folder.n == 0 && !is_mere_carrier(path, &part, r.is_above_loan))
+            r.name.folder = bytes_slice(path->text, 0, part_end + 1);
     }
-    if (name.paper == LOAN_PAPERS) name.paper = find_implied_paper(file, all);
-    if (name.folder.n == 0) return name;
-    if (name.paper == LOAN_PAPERS) return unknown;
-    return (struct paper_name){LOAN_PAPERS, name.role, name.folder, name.paper};
+    if (r.name.paper == LOAN_PAPERS) r.name.paper = find_implied_paper(r.file, r.all);
+    if (r.name.folder.n == 0) return r.name;
+    if (r.name.paper == LOAN_PAPERS) return unknown;
+    return (struct paper_name){LOAN_PAPERS, r.name.role, r.name.folder, r.name.paper};
 }
 
 /* Removes the loan's number and what joins it, and the page or count at the end. */
