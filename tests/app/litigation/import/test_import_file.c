@@ -494,7 +494,7 @@ static void an_ordinary_export_is_read(void **state)
               "{}");
     expect_no_fault(&r);
     expect_in(r.preview, "'passed_lines':[3,4]");
-    expect_in(r.survey, "'values':['30'],'use':'text'");
+    expect_in(r.survey, "'values':['30'],'use':'interest_overdue_days'");
 }
 
 static void merged_and_hidden_rows_concern_only_themselves(void **state)
