@@ -478,23 +478,6 @@ def check_letters_without_balance(desk):
               set(sums) == ({"150,000.00"} if no == "SUM-KNOWN" else set()), sums)
 
 
-def check_included_parts(desk):
-    """Each sheet has other words for its parts, because the choices for a heading are kept."""
-    def debt(row, cells):
-        row = {name: cell for name, cell in row.items() if name not in ("欠息", "利息", "罚息复利")}
-        one = desk.upload([row | cells])
-        one.assign(next(iter(cells)), "interest")
-        return items_of(one)["PART"]["bank_balance"]
-
-    for kind, row in ("loan", loan("PART", 罚息上浮幅度="50%")), ("case", case(23, "PART")):
-        debts = [debt(row, cells) for cells in (
-            {"欠息": "7875"}, {"欠息（不含罚息）": "7000", "罚息": "875"},
-            {"欠息（含罚息）": "7800", "尚欠罚息": "800", "复利": "75"},
-            {"欠息（含罚息、复利）": "7875", "罚息": "800", "复利": "75"},
-            {"欠息": "7875", "其中：罚息": "875"})]
-        check(f"a {kind}'s penalty interest counts once", len(set(debts)) == 1, debts)
-
-
 def check_paid_without_rate(desk):
     desk.carry_out(desk.upload([case(20, "NO-RATE", 年利率=""), case(
         21, "ENDED", 年利率="", 加倍利息="", 此后的加倍利息="", 执行结果="执行完毕",
@@ -528,7 +511,6 @@ def main():
         check_overdue_days(desk)
         check_letters_without_balance(desk)
         check_remembered_answers(desk)
-        check_included_parts(desk)
     check.finish()
 
 

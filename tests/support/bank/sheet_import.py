@@ -33,10 +33,11 @@ def finished_import(staff, number):
 
 
 class SheetImport:
-    """`staff` is a signed-in PageClient. `sheets` and `scans` map file names to contents."""
+    """`staff` is a signed-in PageClient. `sheets` and `scans` map file names to contents.
+    A released client ticks single columns, and knows neither the sum nor the sheet's total."""
 
-    def __init__(self, staff, sheets, scans=None):
-        self.staff, self.scan_choices = staff, []
+    def __init__(self, staff, sheets, scans=None, *, is_released=False):
+        self.staff, self.scan_choices, self.is_released = staff, [], is_released
         files = {f"{field}/{n}": file for field, some in (("sheet", sheets), ("scan", scans or {}))
                  for n, file in enumerate(some.items(), 1)}
         ask(staff, ROUTE, {"act": "upload", "names": {part: files[part][0] for part in files}},
@@ -50,14 +51,33 @@ class SheetImport:
     def columns(self):
         return [column for sheet in self.survey["sheets"] for column in sheet["columns"]]
 
+    def debt(self):
+        """Returns the sum that the page shows for the first sheet with one."""
+        return next(sheet["debt"] for sheet in self.survey["sheets"] if "debt" in sheet)
+
+    def is_debt_part(self, sheet, column):
+        return any(field["value"] == column["use"] and field.get("is_debt_part")
+                   for kind in self.survey["kinds"] if kind["value"] == sheet["kind"]
+                   for field in kind["fields"])
+
+    def needs_confirmation(self, sheet, column):
+        if self.is_released or not self.is_debt_part(sheet, column):
+            return column["needs_confirmation"]
+        return sheet.get("debt", {}).get("needs_confirmation", True)
+
+    def choice_of_total(self, sheet):
+        total = {key: value for key, value in sheet.get("debt", {}).items() if key == "total"}
+        return {} if self.is_released else {"debt": total}
+
     def send(self, act, *, confirms=False):
         sheets = [{"name": sheet["name"], "kind": sheet["kind"], "columns": [
             {**{key: column[key] for key in ("heading", "use", "unit") if key in column},
-             "confirmed": confirms or not column["needs_confirmation"]}
+             "confirmed": confirms or not self.needs_confirmation(sheet, column)}
             for column in sheet["columns"]], "fields": [
             {key: question[key] for key in ("field", "value", "column") if key in question}
             | ({"remembered": True} if question["origin"] == "remembered" else {})
             for question in sheet["questions"] if "origin" in question]}
+            | self.choice_of_total(sheet)
             for sheet in self.survey["sheets"]]
         words = [{"field": field["field"], "word": one["word"], "means": one["means"]}
                  for field in self.survey["words"] for one in field["words"] if "means" in one]
@@ -77,6 +97,22 @@ class SheetImport:
         for column in columns:
             column.pop("unit", None)
             column.update({"use": use, "unit": unit} if unit else {"use": use})
+        self.send("choose")
+
+    def choose_total(self, heading):
+        """An empty heading says that no column is the whole debt."""
+        self.debt()["total"] = heading
+        self.send("choose")
+
+    def adopt_proposal(self):
+        sheet = next(one for one in self.survey["sheets"] if "debt" in one)
+        proposed = {one["heading"]: one for one in sheet["debt"]["difference"]["proposal"]}
+        assert proposed, sheet["debt"]
+        for column in sheet["columns"]:
+            if self.is_debt_part(sheet, column):
+                column["use"] = "text"
+            column.update(proposed.get(column["heading"], {}))
+        sheet["debt"]["needs_confirmation"] = True
         self.send("choose")
 
     def questions(self):

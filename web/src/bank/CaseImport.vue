@@ -10,6 +10,7 @@ import ImportHistory from './case-import/ImportHistory.vue'
 import ImportPreview from './case-import/ImportPreview.vue'
 import SheetColumns from './case-import/SheetColumns.vue'
 import UnknownWords from './case-import/UnknownWords.vue'
+import { isDebtPart } from './case-import/debt-parts'
 import './case-import/import.css'
 import { IMPORTS, type Import, type Sheet, type Survey } from './case-import/types'
 import { useDraft } from './case-import/use-draft'
@@ -50,12 +51,16 @@ const changeWords = (words: Survey['words']) => work.choose('choose', { ...surve
 /** What the person must still do before the preview, or ''. */
 const lacking = computed(() => {
   const sheets = survey.value?.sheets.filter(({ kind }) => kind !== 'none') ?? []
-  const unconfirmed = sheets.flatMap((s) => s.columns).filter((c) => c.needs_confirmation).length
+  const unconfirmed = sheets.flatMap((s) =>
+    s.columns.filter((c) => c.needs_confirmation && !isDebtPart(survey.value!.kinds, s, c)),
+  ).length
   const missing = sheets.flatMap((s) => s.missing)
   const wrong = sheets.flatMap((s) => s.questions).find(({ fault }) => fault)
   if (missing.length) return `请指定哪一列是：${missing.join('、')}。`
   if (wrong) return `${wrong.label}：${wrong.fault}`
-  return unconfirmed ? `还有 ${unconfirmed} 列待核对：请核对单位，勾选“已核对”。` : ''
+  if (unconfirmed) return `还有 ${unconfirmed} 列待核对：请核对单位，勾选“已核对”。`
+  const isSumOpen = sheets.some(({ debt }) => debt?.needs_confirmation)
+  return isSumOpen ? '欠款的各列待核对：请核对“欠款构成”中的算式，勾选“已核对”。' : ''
 })
 
 const nextActs = computed((): PageAction[] => {

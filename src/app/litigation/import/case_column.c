@@ -2,6 +2,8 @@
 
 #define LIST  .separators = SHEET_NAMES
 #define LINES .separators = SHEET_LINES
+#define PART  (COLUMN_WEIGHTY | COLUMN_DEBT_PART)
+#define COST  (PART | COLUMN_LEGAL_COST)
 
 /* A column leaves out the members that it does not need. */
 #pragma GCC diagnostic ignored "-Wmissing-field-initializers"
@@ -95,17 +97,17 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
         "查封到期日期 查封到期时间 查封期限 冻结到期日 保全到期日 保全期限", LIST},
     [COL_BALANCE_DAY] = {"balance_on", "余额基准日", FIELD_DATE, 0, "2026-09-30",
         "基准日 余额日期 数据日期 统计日期 截至日期 计息截止日"},
-    [COL_PRINCIPAL] = {"principal", "本金", FIELD_MONEY, COLUMN_WEIGHTY, "100000.00",
+    [COL_PRINCIPAL] = {"principal", "本金", FIELD_MONEY, PART, "100000.00",
         "本金余额 剩余本金 尚欠本金 欠款本金 结欠本金 未还本金 贷款余额"},
-    [COL_INTEREST] = {"interest", "利息", FIELD_MONEY, COLUMN_WEIGHTY, "310.00",
+    [COL_INTEREST] = {"interest", "利息", FIELD_MONEY, PART, "310.00",
         "欠息 利息余额 尚欠利息 结欠利息 未还利息 应收利息 应收未收利息"},
-    [COL_PENALTY] = {"penalty", "罚息复利", FIELD_MONEY, COLUMN_WEIGHTY, "4423.67",
+    [COL_PENALTY] = {"penalty", "罚息复利", FIELD_MONEY, PART, "4423.67",
         "罚息 复利 罚息及复利 罚息和复利 罚复息 逾期利息 尚欠罚息"},
-    [COL_DELAY_INTEREST] = {"delay_interest", "加倍利息", FIELD_MONEY, COLUMN_WEIGHTY, NULL,
+    [COL_DELAY_INTEREST] = {"delay_interest", "加倍利息", FIELD_MONEY, COST, NULL,
         "迟延履行利息 迟延利息 迟延履行金 加倍部分债务利息"},
-    [COL_FEE] = {"fee", "诉讼费", FIELD_MONEY, COLUMN_WEIGHTY, "1197.00",
+    [COL_FEE] = {"fee", "诉讼费", FIELD_MONEY, COST, "1197.00",
         "诉讼费用 受理费 案件受理费 垫付诉讼费"},
-    [COL_COSTS] = {"costs", "其他费用", FIELD_MONEY, COLUMN_WEIGHTY, NULL,
+    [COL_COSTS] = {"costs", "其他费用", FIELD_MONEY, COST, NULL,
         "实现债权费用 律师费 保全费 公告费 评估费 违约金"},
     [COL_RATE] = {"yearly_rate", "年利率", FIELD_RATE, 0, "6.525%",
         "利率 判决利率 逾期利率 罚息利率 逾期年利率 月利率 月利率‰ 月利率（‰）"},

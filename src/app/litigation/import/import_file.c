@@ -4,6 +4,7 @@
 
 #include "app/litigation/import/sheet_answer.h"
 #include "app/litigation/import/sheet_assignment.h"
+#include "app/litigation/import/sheet_debt.h"
 #include "app/litigation/import/sheet_rows.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
@@ -213,11 +214,18 @@ static enum gz_err read_chosen_sheet(struct import_sheet *s, struct buf *why)
     TRY(sheet_answer_settle_all(s));
     TRY(check_assignment(s, &is_usable));
     TRY(check_units_of_whole_sheet(s, is_usable, why));
-    POOL_EACH(c, s->layout->columns)
-        if (c->needs_confirmation)
+    POOL_EACH(c, s->layout->columns) {
+        const bool is_in_sum = sheet_debt_is_shown(s) && sheet_debt_is_part(s, c);
+        if (c->needs_confirmation && !is_in_sum)
             import_sheet_block(s, c, "待确认：请核对本列是否为“%s”，以及它的单位",
                                s->kind->columns[c->use.field].heading);
-    return is_usable ? sheet_rows_read(s, why) : GZ_OK;
+    }
+    if (!is_usable) return GZ_OK;
+    TRY(sheet_debt_begin(s));
+    TRY(sheet_rows_read(s, why));
+    if (sheet_debt_is_shown(s) && sheet_debt_needs_confirmation(s->layout->debt))
+        import_sheet_block(s, NULL, "待确认：请核对欠款由哪几列相加，以及它们的单位");
+    return GZ_OK;
 }
 
 static void record_sheet_choices(const struct import_sheet *s, struct sheet_choices *out)
@@ -228,6 +236,8 @@ static void record_sheet_choices(const struct import_sheet *s, struct sheet_choi
                                              c->stated, !c->needs_confirmation};
         POOL_APPEND(&out->pool, sheet.columns, &column);
     }
+    sheet.shows_debt = sheet_debt_is_shown(s);
+    if (sheet.shows_debt) sheet.total = sheet_debt_decided_total(s);
     POOL_EACH(answer, s->layout->answers) POOL_APPEND(&out->pool, sheet.fields, &answer->choice);
     POOL_APPEND(&out->pool, out->sheets, &sheet);
 }

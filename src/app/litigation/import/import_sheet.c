@@ -28,8 +28,8 @@ void import_sheet_fault_in(struct import_sheet *s, struct import_row *row, size_
         row->cells[field].is_wrong = true;
         const bool is_first = own == NULL || own == s->layout->of_field[field];
         fault.heading = is_first ? import_sheet_heading(s, field) : own->heading;
-        if (own != NULL) sheet_layout_letters(own->cell, fault.letters);
-    }
+    } else if (own != NULL) fault.heading = own->heading;
+    if (own != NULL) sheet_layout_letters(own->cell, fault.letters);
     POOL_APPEND(s->pool, row->faults, &fault);
     POOL_APPEND(s->pool, s->file->faults, &fault);
 }

@@ -272,6 +272,7 @@ static void keep_only_as_proposal(struct sheet_choice *sheet)
 {
     if (strcmp(sheet->kind, USE_NONE) == 0) sheet->kind = "";
     sheet->fields.n = 0;
+    sheet->total = NULL;
     POOL_EACH(column, sheet->columns) {
         column->is_confirmed = false;
         if (strcmp(column->use, USE_NONE) == 0 || strcmp(column->use, USE_AS_TEXT) == 0)

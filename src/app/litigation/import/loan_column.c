@@ -6,6 +6,7 @@
 #define ASKED    COLUMN_REQUIRED_HEADING
 #define SIGNED   (COLUMN_SIGNED | COLUMN_NONE_IS_ZERO)
 #define IDS      COLUMN_IDENTITIES
+#define INTEREST (COLUMN_DEBT_PART | COLUMN_NONE_IS_ZERO)
 
 enum { INSTALMENT_ROWS_MAX = 200000 };
 
@@ -67,13 +68,13 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         "罚息上浮 罚息上浮比例 罚息浮动比例 逾期上浮 逾期上浮比例 逾期加收比例 逾期加罚比例"},
     [LOANS_BALANCE_DAY] = {"balance_on", "余额基准日", FIELD_DATE, ASKED, "2026-09-30",
         "数据日期 统计日期 截止日期 截至日期 余额日期 报表日期 基准日"},
-    [LOANS_PRINCIPAL] = {"principal", "本金余额", FIELD_MONEY, ASKED, "100000.00",
+    [LOANS_PRINCIPAL] = {"principal", "本金余额", FIELD_MONEY, ASKED | COLUMN_DEBT_PART, "100000.00",
         "借据余额 贷款余额 剩余本金 尚欠本金 结欠本金 未还本金 余额"},
-    [LOANS_INTEREST] = {"interest", "欠息", FIELD_MONEY, ASKED | COLUMN_NONE_IS_ZERO, "200.00",
+    [LOANS_INTEREST] = {"interest", "欠息", FIELD_MONEY, ASKED | INTEREST, "200.00",
         "欠息余额 欠息金额 欠还利息 拖欠利息 尚欠利息 结欠利息 应收未收利息 利息"},
-    [LOANS_PENALTY] = {"penalty", "欠罚息", FIELD_MONEY, COLUMN_NONE_IS_ZERO, "5250.00",
+    [LOANS_PENALTY] = {"penalty", "欠罚息", FIELD_MONEY, INTEREST, "5250.00",
         "罚息 罚息余额 拖欠罚息 尚欠罚息 结欠罚息 应收罚息"},
-    [LOANS_COMPOUND] = {"compound", "欠复利", FIELD_MONEY, COLUMN_NONE_IS_ZERO, "10.50",
+    [LOANS_COMPOUND] = {"compound", "欠复利", FIELD_MONEY, INTEREST, "10.50",
         "复利 复息 复利余额 拖欠复利 尚欠复利 结欠复利 应收复利"},
     [LOANS_OVERDUE] = {"overdue_principal", "逾期本金", FIELD_MONEY, 0, NULL,
         "逾期本金余额 拖欠本金 逾期贷款余额 到期未还本金"},

@@ -1,5 +1,6 @@
 #include "app/litigation/import/sheet_assignment.h"
 
+#include "app/litigation/import/sheet_debt.h"
 #include "app/litigation/import/sheet_export.h"
 #include "compliance/tripwire.h"
 #include "intake/column_mapping_guess.h"
@@ -84,8 +85,7 @@ static void cut_ending(struct bytes *text, const char *ending)
     if (bytes_ends(*text, bytes_str(ending))) text->n -= strlen(ending);
 }
 
-/* Whether amounts below this merged heading mean what their own headings say. */
-static bool is_plain_group(const struct sheet_kind *k, const char *group)
+bool sheet_assignment_is_plain_group(const struct sheet_kind *k, const char *group)
 {
     static const char *const endings[] = {"情况", "明细", "构成", "信息", "金额", "其中"};
     static const char *const times[] = {"当前", "目前", "现", "期末", "月末", "日", "底", "末"};
@@ -122,7 +122,7 @@ static void compare_heading(struct attempt *t, size_t i)
     }
     const size_t alone = find_resembled_field(t, name, NAME_PARTIAL);
     if (alone == UNDECIDED || t->kind->columns[alone].type != FIELD_MONEY) return;
-    if (is_plain_group(t->kind, c->group)) return;
+    if (sheet_assignment_is_plain_group(t->kind, c->group)) return;
     t->probes[i] = (struct bytes){0};
     *own = UNDECIDED;
 }
@@ -166,7 +166,8 @@ static bool is_marked_as_left_out(const struct file_column *c)
 }
 
 /* A person may choose one field twice: amounts are added, and of others he is told. What is
- * remembered gives way to an earlier choice. */
+ * remembered gives way to an earlier choice. A memo of other headings may be a part of a sum
+ * here. */
 static void apply_choices(struct attempt *t, const struct sheet_choice *sheet, bool is_remembered)
 {
     const bool is_for_such_sheet = !is_remembered || has_same_headings(sheet, t->sheet->layout);
@@ -181,7 +182,7 @@ static void apply_choices(struct attempt *t, const struct sheet_choice *sheet, b
             if (is_remembered && field < KEPT_AS_TEXT &&
                 (t->kind->columns[field].type == FIELD_MONEY ? was_taken : t->is_taken)[field])
                 continue;
-            if (field == UNDECIDED) continue;
+            if (field == UNDECIDED || (field == KEPT_AS_TEXT && !is_for_such_sheet)) continue;
             take_field(t, use, field);
             use->origin = is_remembered ? BY_MEMORY : BY_CHOICE;
             use->choice = choice;
@@ -257,6 +258,18 @@ static void apply_template_headings(struct attempt *t)
     }
 }
 
+/* The guesser would take 本息余额 for the principal. */
+static void keep_totals_as_text(struct attempt *t)
+{
+    const struct sheet_layout *l = t->sheet->layout;
+    for (size_t i = 0; i < l->columns.n; i++) {
+        if (t->uses[i].field != UNDECIDED) continue;
+        if (!sheet_debt_names_total(t->kind, &l->columns.all[i])) continue;
+        t->uses[i].field = KEPT_AS_TEXT;
+        t->uses[i].origin = BY_GUESS;
+    }
+}
+
 /* The columns into which ledgers split one amount. */
 static const struct {
     const char *kind, *field, *headings;
@@ -309,43 +322,6 @@ static enum gz_err apply_guesses(struct attempt *t, struct kind_field *fields)
     return GZ_OK;
 }
 
-/* As 欠息（含罚息） includes 罚息. */
-static bool says_it_includes(const char *whole, const char *part)
-{
-    const char *included = strstr(whole, "不含") == NULL ? strstr(whole, "含") : NULL;
-    if (included == NULL) return false;
-    return (strstr(included, "罚") != NULL && strstr(part, "罚") != NULL) ||
-           (strstr(included, "复") != NULL && strstr(part, "复") != NULL);
-}
-
-/* 其中：罚息 beside a plain 欠息 may also be a part of another sum, so a person can overrule it. */
-static bool is_included(const struct attempt *t, size_t part, size_t whole)
-{
-    const char *of_part = t->sheet->layout->columns.all[part].heading,
-               *of_whole = t->sheet->layout->columns.all[whole].heading;
-    if (says_it_includes(of_whole, of_part)) return true;
-    return t->uses[part].choice == NULL && strstr(of_part, "其中") != NULL &&
-           strstr(of_whole, "其中") == NULL;
-}
-
-static bool is_used_as(const struct attempt *t, size_t column, const char *fields)
-{
-    const size_t field = t->uses[column].field;
-    return field < KEPT_AS_TEXT && is_listed(fields, bytes_str(t->kind->columns[field].key));
-}
-
-/* The parts of a debt are added, so one that the interest includes would count twice. */
-static void keep_included_parts_as_text(struct attempt *t)
-{
-    const size_t n = t->sheet->layout->columns.n;
-    for (size_t whole = 0; whole < n; whole++)
-        for (size_t part = 0; is_used_as(t, whole, "interest") && part < n; part++) {
-            if (!is_used_as(t, part, "penalty compound") || !is_included(t, part, whole)) continue;
-            t->uses[part].field = KEPT_AS_TEXT;
-            t->uses[part].origin = BY_GUESS;
-        }
-}
-
 static enum gz_err try_kind(struct import_sheet *s, const struct sheet_kind *k, struct attempt *t)
 {
     *t = (struct attempt){s, k, .fields = sheet_layout_fields(s->pool, k, NAMED_BY_KEY)};
@@ -361,10 +337,11 @@ static enum gz_err try_kind(struct import_sheet *s, const struct sheet_kind *k, 
     apply_chosen_and_remembered(t);
     leave_out_what_is_no_data(t);
     apply_template_headings(t);
-    if (s->file->reading->source.choices != NULL) propose_sums(t);
-    TRY(apply_guesses(t, (struct kind_field *)(uintptr_t)t->fields.fields));
-    keep_included_parts_as_text(t);
-    return GZ_OK;
+    if (s->file->reading->source.choices != NULL) {
+        keep_totals_as_text(t);
+        propose_sums(t);
+    }
+    return apply_guesses(t, (struct kind_field *)(uintptr_t)t->fields.fields);
 }
 
 /* --- choosing the kind ------------------------------------------------------------------------ */

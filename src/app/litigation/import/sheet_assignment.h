@@ -4,11 +4,13 @@
 #include "app/litigation/import/sheet_layout.h"
 
 /* Whether any of the kinds, a list that ends with NULL, knows the heading. */
-bool                       sheet_assignment_knows(const void *kinds, struct bytes heading);
+bool        sheet_assignment_knows(const void *kinds, struct bytes heading);
+/* Whether amounts below this merged heading mean what their own headings say. */
+bool        sheet_assignment_is_plain_group(const struct sheet_kind *k, const char *group);
 /* Sets s->kind, which stays NULL if the sheet is left out, and the columns' uses. */
-enum gz_err                sheet_assignment_make(struct import_sheet *s);
+enum gz_err sheet_assignment_make(struct import_sheet *s);
 /* Takes the guesses back, for a client that shows them to nobody. */
-void                       sheet_assignment_drop_guesses(struct import_sheet *s);
+void        sheet_assignment_drop_guesses(struct import_sheet *s);
 /* Returns what a person chose for this sheet, or for the last one with its headings, or NULL. */
 const struct sheet_choice *sheet_assignment_chosen(const struct import_sheet *s);
 const struct sheet_choice *sheet_assignment_remembered(const struct import_sheet *s);

@@ -126,6 +126,11 @@ static bool cut_suffix(struct bytes *text, const char *suffix)
     return has_it;
 }
 
+static bool cut_wan(struct bytes *text)
+{
+    return cut_suffix(text, "万元") || cut_suffix(text, "万");
+}
+
 static enum column_unit unit_of_cell(const struct cell_reading *c)
 {
     return c->own == NULL ? IN_NONE : c->own->unit;
@@ -135,8 +140,7 @@ static enum column_unit unit_of_cell(const struct cell_reading *c)
 static struct conversion conversion_of(const struct cell_reading *c, struct bytes *text)
 {
     struct conversion to = c->conversion;
-    if (to.sheet == SHEET_MONEY && !to.fen && (cut_suffix(text, "万元") || cut_suffix(text, "万")))
-        to.power = WAN_POWER;
+    if (to.sheet == SHEET_MONEY && !to.fen && cut_wan(text)) to.power = WAN_POWER;
     if (unit_of_cell(c) == IN_PERMILLE_MONTH) (void)cut_suffix(text, "‰");
     if (to.sheet == SHEET_TEXT) to.sheet = SHEET_NAME;
     if (HAS(COLUMN_IDENTITIES)) to.sheet = SHEET_ID_NUMBER;
@@ -407,4 +411,36 @@ enum gz_err sheet_cells_read_answer(struct row_reading *r, size_t field, struct 
     struct conversion typed = {0};
     typed_cell_enable_lenient_parsing(&r->sheet->layout->mapped.fields[field], &typed);
     return read_field(r, field, NULL, typed, text);
+}
+
+/* --- amounts that no field takes -------------------------------------------------------------- */
+
+/* A trillion yuan. A row of smaller amounts can be added without overflow. */
+#define AMOUNT_FEN_MAX INT64_C(100000000000000)
+
+/* A formula's result is seldom rounded to the fen. */
+static struct bytes cut_fractions_of_fen(struct bytes text, int power)
+{
+    const size_t end = bytes_find(text, '.') + 1 + (size_t)(2 + power);
+    for (size_t i = end; i < text.n; i++)
+        if (!ascii_is_digit(text.p[i])) return text;
+    if (end < text.n) text.n = end;
+    return text;
+}
+
+enum gz_err sheet_cells_read_amount(struct bytes text, int power, int64_t *fen)
+{
+    enum { AMOUNT_SIZE_MAX = 256 };
+    uint8_t           memory[4 * AMOUNT_SIZE_MAX + CONVERSION_ROOM];
+    struct arena      arena = {.p = memory, .cap = sizeof memory};
+    struct conversion to = {0};
+    enum cell_defect  defect = CELL_NONE;
+    struct money      amount;
+    if (field_is_blank_text(text) || text.n > AMOUNT_SIZE_MAX) return GZ_OK;
+    typed_cell_enable_lenient_parsing(&(struct kind_field){.type = FIELD_MONEY}, &to);
+    to.power = cut_wan(&text) ? WAN_POWER : power;
+    TRY(conversion_apply(&to, cut_fractions_of_fen(text, to.power), &arena, &text, &defect));
+    if (defect != CELL_NONE || money_decode(text, &amount) != GZ_OK) return GZ_OK;
+    if (money_fen(amount) < AMOUNT_FEN_MAX) *fen = money_fen(amount);
+    return GZ_OK;
 }

@@ -13,3 +13,5 @@ enum gz_err sheet_cells_read(struct row_reading *r, size_t index, size_t field, 
 /* The same for a value that a mapping gives every row, or a person does. */
 enum gz_err sheet_cells_read_constant(struct row_reading *r, size_t field, struct bytes text);
 enum gz_err sheet_cells_read_answer(struct row_reading *r, size_t field, struct bytes text);
+/* Reads an amount in 10^power yuan for no field. *fen stays as it is if the text is none. */
+enum gz_err sheet_cells_read_amount(struct bytes text, int power, int64_t *fen);

@@ -69,6 +69,13 @@ static enum column_unit take_unit(struct decoding *d, const json_t *object, cons
     return IN_NONE;
 }
 
+static void take_debt(struct decoding *d, const json_t *debt, struct sheet_choice *sheet)
+{
+    sheet->shows_debt = debt != NULL;
+    if (debt != NULL && take_member(d, debt, "total") != NULL)
+        sheet->total = take_text(d, debt, "total");
+}
+
 static struct sheet_choice take_sheet(struct decoding *d, const json_t *json)
 {
     struct sheet_choice sheet = {.name = take_text(d, json, "name")};
@@ -91,6 +98,7 @@ static struct sheet_choice take_sheet(struct decoding *d, const json_t *json)
         field.is_remembered = json_is_true(take_member(d, one, "remembered"));
         POOL_APPEND(d->pool, sheet.fields, &field);
     }
+    take_debt(d, take_member(d, json, "debt"), &sheet);
     return sheet;
 }
 
@@ -131,9 +139,12 @@ static enum gz_err encode_sheet(const struct sheet_choice *sheet, json_t *sheets
                                     PUT_IF(c->unit != IN_NONE, "unit", units[c->unit].name),
                                     PUT_IF(c->stated != IN_NONE, "stated", units[c->stated].name),
                                     PUT_IF(c->unit != IN_NONE, "confirmed", c->is_confirmed))));
-    return json_append(sheets, JSON_OBJECT_OF(PUT("name", sheet->name), PUT("kind", sheet->kind),
-                                              PUT("columns", json_incref(columns)),
-                                              PUT("fields", json_incref(fields))));
+    return json_append(sheets,
+                       JSON_OBJECT_OF(PUT("name", sheet->name), PUT("kind", sheet->kind),
+                                      PUT("columns", json_incref(columns)),
+                                      PUT("fields", json_incref(fields)),
+                                      PUT_IF(sheet->shows_debt, "debt",
+                                             JSON_OBJECT_OF(PUT_IF_ANY("total", sheet->total)))));
 }
 
 enum gz_err sheet_choices_encode(const struct sheet_choices *c, json_t **out)

@@ -52,6 +52,9 @@ struct sheet_choice {
         struct field_choice *all;
         size_t               n;
     } fields;
+    /* The client shows the debt as a sum and compares it with the sheet's total (sheet_debt.h). */
+    bool        shows_debt;
+    const char *total; /* that column's heading; "" if none is the whole debt; NULL if unsaid */
 };
 /* `means` is "" if the cell is to count as empty. The word is then kept as labelled text. */
 struct word_choice {

@@ -25,6 +25,9 @@ enum sheet_column_trait {
     COLUMN_REQUIRED_HEADING = 1 << 9,
     COLUMN_PROPORTION = 1 << 10, /* of a rate: a share of another rate, so it has no period */
     COLUMN_SIGNED = 1 << 11,     /* of an amount: it may be negative */
+    /* Of an amount: the debt is the sum of these, and the first is the principal (sheet_debt.h). */
+    COLUMN_DEBT_PART = 1 << 12,
+    COLUMN_LEGAL_COST = 1 << 13, /* of such a part: costs or delay interest, which 本息 may omit */
 };
 /* The bank's own names. The reader only replaces them as a person chose; the kind checks them. */
 enum sheet_names { NAMES_NONE, NAMES_OFFICERS, NAMES_SUB_BRANCHES, NAMES_COURTS, NAMES_KINDS };

@@ -5,6 +5,7 @@
 
 #include "app/form/input_form.h"
 #include "app/litigation/import/sheet_assignment.h"
+#include "app/litigation/import/sheet_debt.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -234,7 +235,7 @@ static enum gz_err find_stated_units(struct import_sheet *s, struct stated_units
     return GZ_OK;
 }
 
-static enum column_unit unit_of_power(int power)
+enum column_unit sheet_layout_unit_of_power(int power)
 {
     if (power == 0) return IN_YUAN;
     return power == WAN_POWER ? IN_WAN : power == FEN_POWER ? IN_FEN : IN_STATED;
@@ -277,7 +278,7 @@ static enum gz_err settle_unit(struct import_sheet *s, struct file_column *c,
     const struct sheet_unit own = s->layout->text.head->units[c->cell];
     const struct sheet_unit stated = own.says == UNIT_UNSAID ? of_table : own;
     if (type_of_column(s, c) == FIELD_RATE) TRY(guess_unit_of_rate(s, c));
-    else if (stated.says == UNIT_YUAN) c->stated = unit_of_power(stated.power);
+    else if (stated.says == UNIT_YUAN) c->stated = sheet_layout_unit_of_power(stated.power);
     c->unit = c->stated == IN_NONE ? IN_YUAN : c->stated;
     if (has_valid_unit_choice(s, c) && c->use.choice->unit != IN_NONE)
         c->unit = c->use.choice->unit;
@@ -348,13 +349,24 @@ static bool has_unit_from_memory_alone(const struct import_sheet *s, const struc
     return c->stated == IN_NONE && c->unit != IN_YUAN;
 }
 
-static bool is_confirmed(const struct import_sheet *s, const struct file_column *c)
+static bool has_doubtful_unit(const struct import_sheet *s, const struct file_column *c)
 {
-    const bool is_chosen = has_valid_unit_choice(s, c) && c->use.is_confirmed;
-    if (has_unit_from_memory_alone(s, c)) return false;
-    if (s->layout->unit_doubt != NULL && type_of_column(s, c) == FIELD_MONEY)
-        return is_chosen && c->use.origin == BY_CHOICE;
-    return is_chosen || is_as_in_template(s, c);
+    return s->layout->unit_doubt != NULL && type_of_column(s, c) == FIELD_MONEY;
+}
+
+static bool is_confirmed_by_person(const struct import_sheet *s, const struct file_column *c)
+{
+    if (!has_valid_unit_choice(s, c) || !c->use.is_confirmed) return false;
+    if (has_doubtful_unit(s, c)) return c->use.origin == BY_CHOICE;
+    return !has_unit_from_memory_alone(s, c);
+}
+
+/* The sum of a debt is confirmed even under the template's headings, which say nothing of 万元. */
+static bool is_beyond_doubt(const struct import_sheet *s, const struct file_column *c)
+{
+    if (sheet_debt_is_part(s, c) && sheet_debt_is_shown(s)) return false;
+    if (has_unit_from_memory_alone(s, c) || has_doubtful_unit(s, c)) return false;
+    return is_as_in_template(s, c);
 }
 
 enum gz_err sheet_layout_check_units(struct import_sheet *s)
@@ -367,7 +379,11 @@ enum gz_err sheet_layout_check_units(struct import_sheet *s)
             l->unit_doubt = "金额的单位不是元，但部分单元格仅按该单位显示，实际数值为元："
                             "请将这些单元格的格式改为常规，使金额与写明的单位一致";
     if (s->file->reading->source.choices == NULL) return GZ_OK;
-    POOL_EACH(c, l->columns) c->needs_confirmation = c->unit != IN_NONE && !is_confirmed(s, c);
+    POOL_EACH(c, l->columns) {
+        if (c->unit == IN_NONE) continue;
+        c->is_confirmed_by_person = is_confirmed_by_person(s, c);
+        c->needs_confirmation = !c->is_confirmed_by_person && !is_beyond_doubt(s, c);
+    }
     return GZ_OK;
 }
 
@@ -426,6 +442,7 @@ enum gz_err sheet_layout_map(struct import_sheet *s)
     place_columns(s);
     l->unit_doubt = NULL;
     TRY(find_stated_units(s, &stated));
+    l->table_power = stated.head.unit.power;
     for (size_t i = 0; i < m->columns_n; i++) {
         struct file_column   *c = l->of_mapping[i];
         const enum field_type type = type_of_column(s, c);

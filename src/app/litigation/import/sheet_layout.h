@@ -27,6 +27,7 @@ struct file_column {
     enum column_unit  unit, stated;
     int               power; /* an amount is in 10^power yuan */
     bool              needs_confirmation;
+    bool              is_confirmed_by_person; /* and not just by the template's heading */
 };
 /* What a field takes in place of a column of its own (sheet_answer.h). */
 struct field_answer {
@@ -57,7 +58,9 @@ struct sheet_layout {
     struct buf          merges;      /* struct worksheet_merge, of those below the headings */
     size_t              hidden_rows; /* they are read like the others */
     struct file_column *of_mapping[IMPORT_COLUMNS_MAX], *of_field[CATALOG_FIELDS_MAX];
-    const char         *unit_doubt; /* why the units that the sheet states cannot be used */
+    const char         *unit_doubt;  /* why the units that the sheet states cannot be used */
+    int                 table_power; /* of the unit that the sheet states for all its amounts */
+    struct sheet_debt  *debt;        /* or NULL */
     bool                is_read;
 };
 
@@ -94,13 +97,14 @@ enum gz_err sheet_layout_check_units(struct import_sheet *s);
 void        sheet_layout_follow_mapping(struct import_sheet *s);
 /* The fields are named by their keys for the guesser, and else by their headings. */
 enum field_naming { NAMED_BY_KEY, NAMED_BY_HEADING };
-struct kind sheet_layout_fields(struct memory_pool *pool, const struct sheet_kind *k,
-                                enum field_naming naming);
-void        sheet_layout_letters(size_t cell, char out[3]);
+struct kind      sheet_layout_fields(struct memory_pool *pool, const struct sheet_kind *k,
+                                     enum field_naming naming);
+enum column_unit sheet_layout_unit_of_power(int power);
+void             sheet_layout_letters(size_t cell, char out[3]);
 /* Copies text as it was written, with its lines, but without other hidden characters. */
-const char *sheet_layout_copy_text(struct memory_pool *pool, struct bytes text);
+const char      *sheet_layout_copy_text(struct memory_pool *pool, struct bytes text);
 /* The same on one line, fit for a terminal. */
-const char *sheet_layout_copy_heading(struct memory_pool *pool, struct bytes text);
+const char      *sheet_layout_copy_heading(struct memory_pool *pool, struct bytes text);
 
 /* Notes a fault that holds back every row. `column` may be NULL. */
 __attribute__((format(printf, 3, 4))) void import_sheet_block(struct import_sheet      *s,

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "app/litigation/import/sheet_cells.h"
+#include "app/litigation/import/sheet_debt.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "base/words.h"
@@ -240,6 +241,7 @@ static enum gz_err read_row(struct sheet_reading *t, struct row_reading *r, stru
     }
     spread_merged_cells(t, r, row);
     TRY(read_cells(r, row));
+    TRY(sheet_debt_check_row(s, row, &r->row));
     POOL_APPEND(s->pool, s->rows, &r->row);
     s->layout->reading.rows++;
     return GZ_OK;

@@ -4,6 +4,7 @@
 
 #include "app/litigation/import/sheet_answer.h"
 #include "app/litigation/import/sheet_assignment.h"
+#include "app/litigation/import/sheet_debt_survey.h"
 #include "compliance/tripwire.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -38,10 +39,12 @@ static enum gz_err encode_field(const struct sheet_column *c, json_t *fields)
     DEFER(json_unref) json_t *units = json_array();
     TRY(add_unit_options(c, units));
     return json_append(
-        fields, JSON_OBJECT_OF(PUT("value", c->key), PUT("label", c->heading),
-                               PUT("required", (bool)((c->traits & COLUMN_REQUIRED) != 0)),
-                               PUT_IF(c->type == FIELD_MONEY, "is_amount", json_true()),
-                               PUT_IF(json_array_size(units) > 0, "units", json_incref(units))));
+        fields,
+        JSON_OBJECT_OF(PUT("value", c->key), PUT("label", c->heading),
+                       PUT("required", (bool)((c->traits & COLUMN_REQUIRED) != 0)),
+                       PUT_IF(c->type == FIELD_MONEY, "is_amount", json_true()),
+                       PUT_IF((c->traits & COLUMN_DEBT_PART) != 0, "is_debt_part", json_true()),
+                       PUT_IF(json_array_size(units) > 0, "units", json_incref(units))));
 }
 
 static enum gz_err encode_kind(const struct sheet_kind *k, json_t *kinds)
@@ -149,22 +152,23 @@ static enum gz_err encode_sheet(const struct import_sheet *s, const struct surve
                                 json_t *sheets)
 {
     DEFER(json_unref) json_t  *columns = json_array(), *missing = json_array();
-    DEFER(json_unref) json_t  *questions = json_array();
+    DEFER(json_unref) json_t  *questions = json_array(), *debt = NULL;
     const struct sheet_layout *l = s->layout;
     POOL_EACH(c, l->columns) TRY(encode_column(s, c, columns));
+    TRY(sheet_debt_survey_encode(s, &debt));
     for (size_t i = 0; s->kind != NULL && i < s->kind->columns_n; i++) {
         if (sheet_assignment_lacks(s, i))
             TRY(json_append(missing, json_string(s->kind->columns[i].heading)));
         TRY(encode_question(s, i, names, questions));
     }
     return json_append(
-        sheets,
-        JSON_OBJECT_OF(
-            PUT("name", s->name), PUT("kind", s->kind == NULL ? USE_NONE : s->kind->name),
-            PUT("header_line", l->text.head == NULL ? 0U : l->text.head->line),
-            PUT_IF(l->is_read, "rows", s->rows.n + s->unreadable.n),
-            PUT_IF_ANY("unit_doubt", l->unit_doubt), PUT("missing", json_incref(missing)),
-            PUT("columns", json_incref(columns)), PUT("questions", json_incref(questions))));
+        sheets, JSON_OBJECT_OF(
+                    PUT("name", s->name), PUT("kind", s->kind == NULL ? USE_NONE : s->kind->name),
+                    PUT("header_line", l->text.head == NULL ? 0U : l->text.head->line),
+                    PUT_IF(l->is_read, "rows", s->rows.n + s->unreadable.n),
+                    PUT_IF_ANY("unit_doubt", l->unit_doubt), PUT("missing", json_incref(missing)),
+                    PUT("columns", json_incref(columns)), PUT("questions", json_incref(questions)),
+                    PUT_IF(debt != NULL, "debt", json_incref(debt))));
 }
 
 /* --- words ------------------------------------------------------------------------------------ */

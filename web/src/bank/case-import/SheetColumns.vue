@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import SheetDebt from './SheetDebt.vue'
 import SheetQuestions from './SheetQuestions.vue'
+import { isDebtPart, withoutOutdatedSum } from './debt-parts'
 import type { Column, Sheet, Survey } from './types'
 
 /** One sheet of the upload: what it holds, and what each of its columns means. */
@@ -20,10 +22,21 @@ const unitsOf = (column: Column) => fields.value.find(({ value }) => value === c
 const unitOf = (column: Column) =>
   unitsOf(column)?.find(({ value }) => value === column.unit)?.label
 const valueOf = (event: Event) => (event.target as HTMLSelectElement).value
+const hasOwnTick = (column: Column) =>
+  !!unitsOf(column) && !isDebtPart(props.kinds, props.sheet, column)
+const changeSheet = (sheet: Sheet) =>
+  emit('change', withoutOutdatedSum(props.kinds, props.sheet, sheet))
 
 /** Without columns, the server guesses them anew for the kind. */
 const chooseKind = (event: Event) =>
-  emit('change', { ...props.sheet, kind: valueOf(event), columns: [], missing: [], questions: [] })
+  emit('change', {
+    ...props.sheet,
+    kind: valueOf(event),
+    columns: [],
+    missing: [],
+    questions: [],
+    debt: undefined,
+  })
 const isAmount = (use?: string) => fields.value.some((one) => one.value === use && one.is_amount)
 const addendsOf = (column: Column) =>
   props.sheet.columns
@@ -38,7 +51,7 @@ const changeColumn = (column: Column, change: Partial<Column>) => {
     if (other === column) return { ...other, ...change }
     return isTaken(other) ? { ...other, use: 'text', unit: undefined } : other
   })
-  emit('change', { ...props.sheet, columns })
+  changeSheet({ ...props.sheet, columns })
 }
 const chooseUse = (column: Column, use: string) =>
   changeColumn(column, { use, unit: undefined, needs_confirmation: true })
@@ -67,12 +80,7 @@ const chooseUnit = (column: Column, unit: string) =>
       <p class="note" translate="no">{{ sheet.columns.map((c) => c.heading).join('、') }}</p>
     </div>
     <template v-else>
-      <SheetQuestions
-        :sheet="sheet"
-        :fields="fields"
-        :is-fixed="isFixed"
-        @change="emit('change', $event)"
-      />
+      <SheetQuestions :sheet="sheet" :fields="fields" :is-fixed="isFixed" @change="changeSheet" />
       <p v-if="sheet.unit_doubt" class="remarks soon">{{ sheet.unit_doubt }}</p>
     </template>
     <table v-if="kind" class="sheet rows">
@@ -88,7 +96,7 @@ const chooseUnit = (column: Column, unit: string) =>
         <tr
           v-for="column in sheet.columns"
           :key="column.letters"
-          :class="{ open: unitsOf(column) && column.needs_confirmation }"
+          :class="{ open: hasOwnTick(column) && column.needs_confirmation }"
         >
           <th scope="row" translate="no">
             <span class="note letters">{{ column.letters }}</span>{{ column.heading }}
@@ -111,7 +119,8 @@ const chooseUnit = (column: Column, unit: string) =>
                 {{ one.label }}
               </option>
             </select>
-            <p v-if="column.resembles" class="note soon">
+            <span v-if="column.heading === sheet.debt?.total" class="note origin">用于核对</span>
+            <p v-else-if="column.resembles" class="note soon">
               如果是“{{ column.resembles }}”，请改选；备注不参与计算
             </p>
             <p v-else-if="addendsOf(column)" class="note soon">与{{ addendsOf(column) }}相加</p>
@@ -132,7 +141,7 @@ const chooseUnit = (column: Column, unit: string) =>
                   {{ one.label }}
                 </option>
               </select>
-              <label class="confirm nowrap">
+              <label v-if="hasOwnTick(column)" class="confirm nowrap">
                 <input
                   type="checkbox"
                   :checked="!column.needs_confirmation"
@@ -147,6 +156,14 @@ const chooseUnit = (column: Column, unit: string) =>
         </tr>
       </tbody>
     </table>
+    <SheetDebt
+      v-if="kind && sheet.debt"
+      :sheet="sheet"
+      :debt="sheet.debt"
+      :fields="fields"
+      :is-fixed="isFixed"
+      @change="changeSheet"
+    />
   </section>
 </template>
 

@@ -1,6 +1,7 @@
 import { onUnmounted, ref, shallowRef, type Ref, type ShallowRef } from 'vue'
 import { getJson, postForm, postJson } from '../../common/client'
 import { filePath, normalisedFileName } from '../intake/file-selection'
+import { needsConfirmation } from './debt-parts'
 import { IMPORTS, type Choices, type Draft, type ScanChoice, type Survey } from './types'
 
 const FIRST_POLL_MS = 150
@@ -12,10 +13,11 @@ const FILES_MAX = 250
 const isSheetFile = (file: File) => /\.(xls[xmb]?|et|ods|csv|tsv|txt)$/i.test(file.name)
 
 const choicesOf = (survey: Survey): Choices => ({
-  sheets: survey.sheets.map(({ name, kind, columns, questions }) => ({
-    name,
-    kind,
-    fields: questions
+  sheets: survey.sheets.map((sheet) => ({
+    name: sheet.name,
+    kind: sheet.kind,
+    debt: { total: sheet.debt?.total },
+    fields: sheet.questions
       .filter(({ origin }) => origin)
       .map(({ field, value, column, origin }) => ({
         field,
@@ -23,11 +25,11 @@ const choicesOf = (survey: Survey): Choices => ({
         column,
         ...(origin === 'remembered' && { remembered: true }),
       })),
-    columns: columns.map(({ heading, use, unit, needs_confirmation: isOpen }) => ({
-      heading,
-      use,
-      unit,
-      confirmed: !isOpen,
+    columns: sheet.columns.map((column) => ({
+      heading: column.heading,
+      use: column.use,
+      unit: column.unit,
+      confirmed: !needsConfirmation(survey.kinds, sheet, column),
     })),
   })),
   words: survey.words.flatMap(({ field, words }) =>

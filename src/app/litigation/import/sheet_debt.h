@@ -1,0 +1,55 @@
+/* A sheet checks itself. Each row's parts of the debt must add up to the sheet's own total, and a
+ * person confirms one row as a sum in yuan, because a total shows no wrong unit. */
+#pragma once
+#include "app/litigation/import/sheet_layout.h"
+#include "intake/row_reader.h"
+
+enum { DEBT_NO_AMOUNT = -1 };
+
+/* A column that is a part of the debt, or an unused one that holds amounts. */
+struct debt_column {
+    const struct file_column *column;
+    size_t                    index; /* in the mapping */
+    int                       power; /* its amounts are in 10^power yuan */
+    bool                      is_part;
+};
+struct debt_row {
+    unsigned line;
+    int64_t *amounts; /* in fen, by the index of the debt_column; or DEBT_NO_AMOUNT */
+};
+struct debt_rows {
+    struct debt_row *all; /* only the first ones */
+    size_t           n, count;
+};
+struct sheet_debt {
+    const struct import_sheet *sheet;
+    struct {
+        struct debt_column *all;
+        size_t              n;
+    } columns;                       /* the parts come first, in the order of the kind's table */
+    const struct debt_column *total; /* or NULL */
+    bool                      may_omit_costs; /* the total is only of principal and interest */
+    struct debt_row           shown; /* with the most parts; its line is 0 if none has any */
+    struct debt_rows          fitting, differing;
+};
+
+/* Whether the client shows the sum and the total. Released ones do not, and get no stop by them. */
+bool        sheet_debt_is_shown(const struct import_sheet *s);
+/* Whether the heading names the total of a row's debt, as 本息合计 does. */
+bool        sheet_debt_names_total(const struct sheet_kind *k, const struct file_column *c);
+bool        sheet_debt_is_part(const struct import_sheet *s, const struct file_column *c);
+/* Sets s->layout->debt, unless the sheet has no part of a debt. The units must be settled. */
+enum gz_err sheet_debt_begin(struct import_sheet *s);
+/* Notes a row whose cells have been read, and stops it if it does not add up. */
+enum gz_err sheet_debt_check_row(struct import_sheet *s, const struct row *cells,
+                                 struct import_row *row);
+bool        sheet_debt_needs_confirmation(const struct sheet_debt *d);
+/* Returns the total's heading, "" if a person has said that no column is the whole debt, or NULL.
+ */
+const char *sheet_debt_decided_total(const struct import_sheet *s);
+
+/* These take the parts from `is_part`, by the index of the debt_column, or as they are assigned
+ * if that is NULL. */
+int64_t sheet_debt_sum(const struct sheet_debt *d, const struct debt_row *row, const bool *is_part);
+bool    sheet_debt_adds_up(const struct sheet_debt *d, const struct debt_row *row,
+                           const bool *is_part);
