@@ -10,6 +10,8 @@ static const struct outdated_reason_definition {
     int         working_days_to_act;
     const char *remedy;
 } rows[CHANGE_REASONS_N] = {
+    {"cured", 1,
+     "已无逾期，尚有未到期本金：请撤回起诉；继续诉讼的，请登记起诉状送达日，再变更诉讼请求"},
     {"settled", 1, "已无逾期未还款项：请撤回起诉"},
     /* After a sale of the claim, the buyer may apply to replace the plaintiff. LAW 民诉解释#249 */
     {"sold", 1, "债权已转让：请告知法院，并由受让人申请变更当事人"},

@@ -6,18 +6,19 @@
 /* The reasons why a suit's documents no longer match the loan's records, as bit flags. The most
  * serious comes first. The database stores their names, not these values. */
 enum suit_outdated_reason {
-    CHANGE_SETTLED = 1 << 0,      /* nothing is overdue any more */
-    CHANGE_SOLD = 1 << 1,         /* the claim was assigned to a buyer; this blocks a suit */
-    CHANGE_PARTY_CEASED = 1 << 2, /* a party is dead or deregistered; this blocks a suit */
-    CHANGE_BANKRUPT = 1 << 3,     /* a party is bankrupt; this blocks a suit */
+    CHANGE_CURED = 1 << 0,        /* with CHANGE_SETTLED: principal is left that is not yet due */
+    CHANGE_SETTLED = 1 << 1,      /* nothing is overdue any more */
+    CHANGE_SOLD = 1 << 2,         /* the claim was assigned to a buyer; this blocks a suit */
+    CHANGE_PARTY_CEASED = 1 << 3, /* a party is dead or deregistered; this blocks a suit */
+    CHANGE_BANKRUPT = 1 << 4,     /* a party is bankrupt; this blocks a suit */
     CHANGE_NEWLY_BLOCKED =
-        1 << 4,                /* a new problem found by the pre-filing checks blocks the suit */
-    CHANGE_PARTY = 1 << 5,     /* the list of parties, or a party's name or number, has changed */
-    CHANGE_AMOUNTS = 1 << 6,   /* the amounts owed on the claim's calculation date have changed */
-    CHANGE_PAID = 1 << 7,      /* a payment was made on or after the claim's calculation date */
-    CHANGE_DOCUMENTS = 1 << 8, /* another detail in the documents has changed, such as an address */
+        1 << 5,                /* a new problem found by the pre-filing checks blocks the suit */
+    CHANGE_PARTY = 1 << 6,     /* the list of parties, or a party's name or number, has changed */
+    CHANGE_AMOUNTS = 1 << 7,   /* the amounts owed on the claim's calculation date have changed */
+    CHANGE_PAID = 1 << 8,      /* a payment was made on or after the claim's calculation date */
+    CHANGE_DOCUMENTS = 1 << 9, /* another detail in the documents has changed, such as an address */
 };
-enum { CHANGE_REASONS_N = 9 };
+enum { CHANGE_REASONS_N = 10 };
 
 /* Returns the stored name, such as "paid", of one reason why a suit is outdated. `bit_index` is the
  * position of the reason's flag. */

@@ -106,6 +106,13 @@ json_t *books_claim_encode_for_defendant(const json_t *suit)
                        : JSON_OBJECT_OF(PUT("on", date_of_days(newest)), PUT("is_lump", is_lump));
 }
 
+bool books_claim_is_drafted_as_complete(const json_t *suit)
+{
+    JSON_EACH(note, json_object_get(suit, "notes"))
+        if (json_is_false(json_path_get(note, "balance/is_complete"))) return false;
+    return json_object_get(suit, "basis") != NULL;
+}
+
 void books_claim_append_split_payments(const json_t *claim, json_t *list)
 {
     static const char *const parts[] = {"principal", "interest", "penalty", "compound"};

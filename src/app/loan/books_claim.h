@@ -34,6 +34,8 @@ enum gz_err books_claim_keep_basis(const json_t *suit, struct loan_facts *f);
 int32_t     books_claim_all_due_day(const json_t *suit);
 /* Returns {"on", "is_lump"} for the newest balance from which a suit starts, or NULL. */
 json_t     *books_claim_encode_for_defendant(const json_t *suit);
+/* Whether every balance of a drafted suit is said to have all interest. */
+bool        books_claim_is_drafted_as_complete(const json_t *suit);
 /* Appends {"on", "amount"} for each repayment of a claim that keeps its own split. */
 void        books_claim_append_split_payments(const json_t *claim, json_t *list);
 /* Whether a filing's elements give all interest as one sum. */

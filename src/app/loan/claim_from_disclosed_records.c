@@ -93,8 +93,8 @@ static struct loan_basis basis_of_disclosed_exhibit(const struct voucher *record
                                                     struct date           cutoff)
 {
     const struct bytes balances = claim_from_disclosed_exhibit_field(records, "basis");
-    return (struct loan_basis){balances.n > 0 ? LOAN_BASIS_OF_SUIT : LOAN_BASIS_RECORDS, balances,
-                               days_since_1970_or_zero(cutoff)};
+    return (struct loan_basis){balances.n > 0 ? LOAN_BASIS_OF_EXHIBIT : LOAN_BASIS_RECORDS,
+                               balances, days_since_1970_or_zero(cutoff)};
 }
 
 static enum gz_err add_books_to_claim(const struct loan_calc_result *a, json_t *claim)

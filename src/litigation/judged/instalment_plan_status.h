@@ -2,20 +2,11 @@
  * The result depends only on the terms, the payments and the day. Amounts are fen, and days count
  * from 1970. Pure. */
 #pragma once
-#include <stddef.h>
-#include <stdint.h>
+#include "litigation/dated_sum.h"
 
 enum { OWED_NEVER = INT32_MAX, OWED_INSTALMENTS_MAX = 120 };
 
 struct judgment_debt_terms; /* defined in judgment_debt.h */
-struct dated_sum {
-    int32_t day;
-    int64_t amount;
-};
-struct dated_sums {
-    struct dated_sum *all;
-    size_t            n;
-};
 
 /* The state of an instalment plan. The numbers are stored in a cache, so only append new values. */
 enum instalment_plan_state {

@@ -2,6 +2,7 @@
  * days are counted since 1970. Pure. */
 #pragma once
 #include "litigation/prefiling_screening_results.h"
+#include "litigation/loan/balance_verdict.h"
 #include "litigation/loan/parsed_loan_record.h"
 
 enum { BOOK_BALANCE_UNKNOWN = -1 };
@@ -29,17 +30,28 @@ bool book_balance_supersedes(const struct loan_entry *e, const struct loan_entry
  * calculated. */
 bool book_balance_is_disputed_by(enum screening_finding_code code);
 
+/* Why a note has left the basis of its suit for a balance. */
+enum books_departure {
+    DEPARTURE_NONE,
+    DEPARTURE_MONEY,          /* The books fell by more than the known money. */
+    DEPARTURE_NO_ARREARS,     /* The known money has cured or settled the books. */
+    DEPARTURE_RISE,           /* The books have corrected the principal upwards. */
+    DEPARTURE_LESS_PRINCIPAL, /* They have less principal than the suit would claim. */
+};
+
 /* What a note that starts from a balance has besides. */
 struct note_books {
-    struct book_balance balance;
+    struct book_balance  balance;
     /* The day of the default if the books or the maturity give one. Otherwise the note's own
      * `overdue_since` is only the latest possible day. */
-    bool                is_default_day_known;
-    int32_t             earliest_default_day;
-    bool                is_estimate;      /* the overdue part of the principal is unknown */
-    bool                awaits_choice;    /* a source system sent the note */
-    bool                may_keep_records; /* they can be calculated, and claim no more principal */
-    bool                is_above_later_principal; /* a later record states less principal */
+    bool                 is_default_day_known;
+    int32_t              earliest_default_day;
+    bool                 is_estimate;      /* the overdue part of the principal is unknown */
+    bool                 awaits_choice;    /* a source system sent the note */
+    bool                 may_keep_records; /* they can be calculated, and claim no more principal */
+    bool                 is_above_later_principal; /* a later record states less principal */
+    bool                 keeps_default; /* It is blank where the last one stated arrears. */
+    enum books_departure departure;
     /* The money by which newer balances have departed from a suit's basis. */
-    int64_t             unexplained;
+    int64_t              unexplained;
 };

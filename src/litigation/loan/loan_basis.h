@@ -9,13 +9,14 @@ enum loan_basis_rule {
     LOAN_BASIS_USUAL,
     LOAN_BASIS_BOOKS,   /* the same, without that stop */
     LOAN_BASIS_RECORDS, /* a balance is only compared */
-    /* Each note keeps the basis on which a suit was drafted, until a newer balance shows money
-     * that the records do not explain. It then starts from that balance. */
+    /* Each note keeps the basis on which a suit was drafted, until a newer balance departs from
+     * it (enum books_departure). It then starts from that balance. */
     LOAN_BASIS_OF_SUIT,
+    LOAN_BASIS_OF_EXHIBIT, /* the same at a court, which keeps a named balance even if it lags */
 };
 struct loan_basis {
     enum loan_basis_rule rule;
-    /* These two are for LOAN_BASIS_OF_SUIT. `balances` is the text of loan_basis_encode, and the
+    /* These two are for the last two rules. `balances` is the text of loan_basis_encode, and the
      * notes that it lacks start from their records. `cutoff` is the first day that the suit does
      * not count, since 1970. */
     struct bytes         balances;

@@ -52,7 +52,7 @@ static bool is_same_screening_result(const struct loan_screening_result         
 
 static bool has_money_after_balance(const struct loan_note *n)
 {
-    return n->books->unexplained != 0 ||
+    return n->books->departure != DEPARTURE_NONE ||
            (n->payments_n > 0 && n->payments[n->payments_n - 1]->day > n->books->balance.day);
 }
 
@@ -86,7 +86,7 @@ static bool has_same_parties(const struct loan_calc_result                 *now,
 static bool is_in_balance_of_suit(const struct loan_entry *e)
 {
     const struct note_books *books = e->note->books;
-    return books != NULL && books->unexplained == 0 && e->day <= books->balance.day;
+    return books != NULL && books->departure == DEPARTURE_NONE && e->day <= books->balance.day;
 }
 
 /* Money that only a newer balance shows counts as a repayment does. */
@@ -103,14 +103,24 @@ static int64_t sum_repayments_since_day(const struct loan_calc_result *now, int6
     return sum;
 }
 
-static bool has_balance_risen(const struct loan_calc_result *now)
+static bool have_books_corrected_principal(const struct loan_calc_result *now)
 {
     for (const struct loan_note *n = now->notes; n < now->notes + now->notes_n; n++)
-        if (n->books != NULL && n->books->unexplained < 0) return true;
+        if (n->books != NULL &&
+            (n->books->unexplained < 0 || n->books->departure == DEPARTURE_LESS_PRINCIPAL))
+            return true;
     return false;
 }
 
-/* Earlier versions let a reason claim principal that the books show as repaid. */
+static bool has_note_on_books(const struct loan_calc_result *now)
+{
+    for (const struct loan_note *n = now->notes; n < now->notes + now->notes_n; n++)
+        if (n->books != NULL) return true;
+    return false;
+}
+
+/* Earlier versions let a reason claim principal that the books show as repaid. Without a whole
+ * balance, the note has nothing else to start from. */
 static bool was_drafted_above_books(const struct loan_calc_input                  *q,
                                     const struct loan_calc_result                 *now,
                                     const struct loan_claim_saved_with_draft_suit *suit)
@@ -160,7 +170,8 @@ enum gz_err loan_find_changes_since_suit_was_drafted(
     const char **why)
 {
     /* The digest lacks some fields of a balance. */
-    const bool                           is_on_books = q->basis.balances.n > 0;
+    const bool is_on_books =
+        q->basis.balances.n > 0 || (q->basis.rule == LOAN_BASIS_OF_SUIT && has_note_on_books(now));
     struct loan_changes_since_suit_draft s = {
         .are_records_unchanged = !is_on_books && hash_eq(now->records_digest, suit->records_digest),
         .repaid_since = sum_repayments_since_day(now, date_to_days(suit->day)),
@@ -173,7 +184,7 @@ enum gz_err loan_find_changes_since_suit_was_drafted(
                 s.change_kinds |= LOAN_CHANGE_NEWLY_BLOCKED;
         if (!has_same_parties(now, suit)) s.change_kinds |= LOAN_CHANGE_PARTIES;
         if (!s.has_recalculated || sums_differ(s.recalculated, s.at_drafting) ||
-            has_balance_risen(now))
+            have_books_corrected_principal(now))
             s.change_kinds |= LOAN_CHANGE_AMOUNTS;
         if (loan_changes_have_material_payments(&s, 0)) s.change_kinds |= LOAN_CHANGE_REPAID;
     }

@@ -15,7 +15,6 @@ enum {
 struct loan_sums {
     int64_t principal, interest, penalty, compound;
 };
-
 /* The amounts due on one day of a repayment plan. Interest falls due that day only if `interest` is
  * above zero. */
 struct loan_instalment {
@@ -99,11 +98,11 @@ struct loan_note {
     /* The number of instalments in the claim's schedule, including those not yet due. */
     size_t                 instalments_n;
     struct bytes repayment_method; /* the repayment method, in the wording of the court's form */
+    struct balance_series          balances;      /* each with its record as its source */
     const struct loan_entry       *balance;       /* the balance record that counts, or NULL */
     struct bank_balance_comparison bank_balances; /* on the books, only beside a history */
     struct note_books             *books;         /* NULL unless the claim starts from `balance` */
 };
-
 static inline int64_t loan_sums_total(struct loan_sums s)
 {
     return s.principal + s.interest + s.penalty + s.compound;
@@ -111,6 +110,8 @@ static inline int64_t loan_sums_total(struct loan_sums s)
 int32_t          loan_note_all_due_day(const struct loan_note *n); /* by maturity or acceleration */
 /* Returns the maturity before an extension that the drawdown states, or LOAN_NEVER. */
 int32_t          loan_note_first_maturity(const struct loan_note *n);
+/* Returns the principal of a note on the books that is not in default, and otherwise 0. */
+int64_t          loan_note_principal_not_due(const struct loan_note *n);
 /* Whether a balance of the bank's that includes the newest repayment was compared with ours. */
 bool             loan_note_has_current_balance(const struct loan_note *n);
 /* Returns a repayment record's principal, interest, penalty interest and compound interest. */

@@ -88,14 +88,7 @@ static void report_gaps(struct loan_calculation *c, const struct loan_note *n)
 
 /* --- finding balances ------------------------------------------------------------------------- */
 
-enum balance_need { ANY_BALANCE, WHOLE_BALANCE };
-
-/* The books of a note that is written off or sold no longer show what can be claimed. */
-static int32_t last_day_of_books(const struct loan_calculation *c, const struct loan_note *n)
-{
-    const int32_t end = n->written_off_on < n->sold_on ? n->written_off_on : n->sold_on;
-    return end <= c->day ? end - 1 : c->day;
-}
+enum balance_need { ANY_BALANCE, COUNTING_BALANCE, WHOLE_BALANCE /* one that counts, too */ };
 
 /* Returns the newest balance up to a day, or NULL. */
 static const struct loan_entry *find_balance(const struct loan_calculation *c,
@@ -107,44 +100,42 @@ static const struct loan_entry *find_balance(const struct loan_calculation *c,
     for (size_t i = 0; i < all->n && all->list[i]->day <= until; i++) {
         const struct loan_entry *e = all->list[i];
         if (!loan_entry_applies_to_note(e, n)) continue;
+        if (need != ANY_BALANCE && note_balances_pass_over(n, e->day)) continue;
         if (need == WHOLE_BALANCE && !book_balance_decode(e).is_whole) continue;
         if (found == NULL || book_balance_supersedes(e, found)) found = e;
     }
     return found;
 }
 
-/* Returns the balance with which the records are compared. */
+static bool keeps_basis_of_suit(const struct loan_calculation *c)
+{
+    const enum loan_basis_rule rule = c->input->basis.rule;
+    return rule == LOAN_BASIS_OF_SUIT || rule == LOAN_BASIS_OF_EXHIBIT;
+}
+
+/* Returns the balance with which the records are compared. If none counts, one that is booked out
+ * shows why. */
 static const struct loan_entry *find_balance_to_compare(const struct loan_calculation *c,
                                                         const struct loan_note        *n)
 {
     const struct loan_basis basis = c->input->basis;
-    int32_t                 until = last_day_of_books(c, n);
     if (basis.rule == LOAN_BASIS_RECORDS) return find_balance(c, n, c->day, ANY_BALANCE);
-    if (basis.rule == LOAN_BASIS_OF_SUIT && basis.cutoff <= until) until = basis.cutoff - 1;
-    const struct loan_entry *e = find_balance(c, n, until, ANY_BALANCE);
-    return e != NULL || basis.rule == LOAN_BASIS_OF_SUIT ? e
-                                                         : find_balance(c, n, c->day, ANY_BALANCE);
+    if (keeps_basis_of_suit(c)) return find_balance(c, n, basis.cutoff - 1, COUNTING_BALANCE);
+    const struct loan_entry *e = find_balance(c, n, c->day, COUNTING_BALANCE);
+    return e != NULL ? e : find_balance(c, n, c->day, ANY_BALANCE);
 }
 
-/* Returns the newest whole balance, or NULL. An imported note has nothing else, so without one its
- * principal alone serves to list it. */
-static const struct loan_entry *find_start(const struct loan_calculation *c,
-                                           const struct loan_note        *n)
+/* An imported note has nothing else, so without a whole balance its principal alone serves to list
+ * it. */
+const struct loan_entry *note_basis_find_start(const struct loan_calculation *c,
+                                               const struct loan_note        *n)
 {
-    const struct loan_entry *whole = find_balance(c, n, last_day_of_books(c, n), WHOLE_BALANCE);
+    const struct loan_entry *whole = find_balance(c, n, c->day, WHOLE_BALANCE);
     if (whole != NULL || !loan_entry_is_imported(n->drawdown)) return whole;
-    return find_balance(c, n, last_day_of_books(c, n), ANY_BALANCE);
+    return find_balance(c, n, c->day, COUNTING_BALANCE);
 }
 
 /* --- starting from a balance ------------------------------------------------------------------ */
-
-/* The state of the calculation before one note's steps, and what its records gave. */
-struct basis_choice {
-    struct loan_calculation *c;
-    struct loan_note        *n;
-    size_t                   first_problem;
-    bool                     was_undecided, is_calculable;
-};
 
 static bool is_doubt_about_repayment(enum screening_finding_code code)
 {
@@ -163,14 +154,18 @@ static bool is_outdated_by_books(const struct loan_note *n, enum screening_findi
     return code != SCREENING_LOAN_EXTENDED && code != SCREENING_LOAN_CALLED_OFF;
 }
 
-static enum gz_err start_from_balance(const struct basis_choice *x, const struct loan_entry *e,
-                                      struct note_books books)
+enum gz_err note_basis_start_from_balance(const struct basis_choice *x, const struct loan_entry *e,
+                                          struct note_books books)
 {
     struct loan_calculation *c = x->c;
     struct loan_note        *n = x->n;
     n->books = arena_alloc(c->arena, sizeof *n->books);
     if (n->books == NULL) return GZ_MEMORY;
+    const struct judged_balance *judged = balance_verdict_of_day(&n->balances, e->day);
     books.balance = book_balance_decode(e);
+    books.balance.is_complete &= !judged->has_stopped_interest;
+    books.keeps_default =
+        judged->standing_arrears == ARREARS_STATED && judged->arrears != ARREARS_STATED;
     *n->books = books;
     n->balance = e;
     loan_problems_withdraw(c, x->first_problem, is_outdated_by_books, n);
@@ -245,91 +240,9 @@ static enum gz_err start_from_books(const struct basis_choice *x, const struct l
                                          x->is_calculable && n->is_sued &&
                                          b->our_principal - b->principal <= LOAN_LITTLE_FEN};
     if (!has_history(x, start->day)) n->bank_balances = (struct bank_balance_comparison){0};
-    TRY(start_from_balance(x, start, books));
+    TRY(note_basis_start_from_balance(x, start, books));
     if (!books.awaits_choice) report_difference_from_history(x->c, n);
     return GZ_OK;
-}
-
-/* --- keeping the basis of a suit -------------------------------------------------------------- */
-
-/* Finds the money in a newer balance that the recorded repayments do not explain. Interest may be
- * higher, because the suit then claims less. A rise of the principal is negative.
- * `before` is the previous balance, or NULL. */
-static enum gz_err find_unexplained_money(const struct basis_choice *x,
-                                          const struct loan_entry   *before,
-                                          const struct book_balance *b, int64_t *out)
-{
-    const struct loan_note *n = x->n;
-    struct loan_sums        ours;
-    TRY(note_balance_on_day(x->c, n, b->day, &ours));
-    const int64_t less_principal = ours.principal - b->principal;
-    const int64_t less_interest = loan_sums_total(ours) - ours.principal - book_balance_interest(b);
-    int64_t       fall = 0;
-    if (before != NULL) {
-        const struct book_balance then = book_balance_decode(before);
-        fall =
-            then.principal + book_balance_interest(&then) - b->principal - book_balance_interest(b);
-        for (size_t i = 0; i < n->payments_n; i++)
-            if (n->payments[i]->day > then.day && n->payments[i]->day <= b->day)
-                fall -= loan_sums_total(loan_sums_of_repayment(n->payments[i]));
-    }
-    const bool is_principal_changed =
-        (n->books != NULL ? llabs(less_principal) : less_principal) > LOAN_LITTLE_FEN;
-    const bool is_interest_short =
-        b->is_complete && less_interest > note_interest_tolerance(x->c, n, b->day, ours.principal);
-    *out = (is_principal_changed ? llabs(less_principal) : 0) +
-           (is_interest_short ? less_interest : 0);
-    if (fall > LOAN_LITTLE_FEN && fall > *out) *out = fall;
-    if (is_principal_changed && less_principal < 0) *out = less_principal;
-    return GZ_OK;
-}
-
-static enum gz_err follow_newer_balances(const struct basis_choice *x, int32_t after)
-{
-    const struct parsed_loan_record_list *all = &x->c->entries_by_kind[LOAN_KIND_BALANCE];
-    struct loan_note                     *n = x->n;
-    const struct loan_entry              *before = n->balance;
-    int64_t                               unexplained = 0;
-    for (size_t i = 0; i < all->n && all->list[i]->day <= last_day_of_books(x->c, n); i++) {
-        const struct loan_entry *e = all->list[i];
-        if (e->day <= after || e != find_balance(x->c, n, e->day, WHOLE_BALANCE)) continue;
-        const struct book_balance b = book_balance_decode(e);
-        int64_t                   money;
-        TRY(find_unexplained_money(x, before, &b, &money));
-        before = e;
-        if (money == 0) continue;
-        if (n->is_sued) unexplained += money;
-        n->bank_balances = (struct bank_balance_comparison){0};
-        TRY(start_from_balance(x, e, (struct note_books){.unexplained = unexplained}));
-    }
-    /* No claim can start from a principal alone, so that is only compared. */
-    const struct loan_entry *newest =
-        find_balance(x->c, n, last_day_of_books(x->c, n), ANY_BALANCE);
-    if (n->books != NULL || newest == NULL || newest->day <= after ||
-        book_balance_decode(newest).is_whole)
-        return GZ_OK;
-    n->balance = newest;
-    return note_compare_with_bank_balances(x->c, n);
-}
-
-/* Returns the balance from which a suit's note starts, or NULL for its records. If a correction
- * has moved the suit's balance to another day, the newest one takes its place. */
-static const struct loan_entry *find_start_of_suit(const struct basis_choice *x)
-{
-    const int32_t day = loan_basis_balance_day(x->c->input->basis.balances, x->n->normalised_no);
-    if (day == 0) return x->is_calculable ? NULL : find_start(x->c, x->n);
-    const struct loan_entry *e = find_balance(x->c, x->n, day, ANY_BALANCE);
-    const bool counts = e != NULL && e->day == day && day <= last_day_of_books(x->c, x->n);
-    return counts ? e : find_start(x->c, x->n);
-}
-
-static enum gz_err keep_basis_of_suit(const struct basis_choice *x)
-{
-    const struct loan_entry *start = find_start_of_suit(x);
-    if (start == NULL) return follow_newer_balances(x, x->c->input->basis.cutoff - 1);
-    x->n->bank_balances = (struct bank_balance_comparison){0};
-    TRY(start_from_balance(x, start, (struct note_books){0}));
-    return follow_newer_balances(x, start->day);
 }
 
 /* --- calculating a note ----------------------------------------------------------------------- */
@@ -341,23 +254,18 @@ static enum gz_err calculate_from_records(struct loan_calculation *c, struct loa
     TRY(loan_remainder_apply(c, n));
     TRY(note_compute_interest(c, n));
     note_find_default(c, n);
-    TRY(note_calculate_claim(c, n));
-    return n->balance == NULL ? GZ_OK : note_compare_with_bank_balances(c, n);
+    return note_calculate_claim(c, n);
 }
 
 static enum gz_err choose_basis(struct basis_choice *x, enum gz_err from_records)
 {
     struct loan_calculation *c = x->c;
     struct loan_note        *n = x->n;
-    const bool               has_steps_run =
-        from_records == GZ_OK || (from_records == GZ_LIMIT && n->rates.n > 0);
-    if (!has_steps_run || c->input->basis.rule == LOAN_BASIS_RECORDS || n->remainder != NULL)
-        return from_records;
-    const struct loan_entry *start = find_start(c, n);
+    if (c->input->basis.rule == LOAN_BASIS_RECORDS || n->remainder != NULL) return from_records;
+    const struct loan_entry *start = note_basis_find_start(c, n);
     x->is_calculable = from_records == GZ_OK && !lacks_terms(n) &&
                        !loan_problems_include(c, x->first_problem, prevents_calculation, n);
-    if (c->input->basis.rule == LOAN_BASIS_OF_SUIT && (start != NULL || x->is_calculable))
-        return keep_basis_of_suit(x);
+    if (keeps_basis_of_suit(c) && (start != NULL || x->is_calculable)) return suit_basis_keep(x);
     if (start == NULL) return from_records;
     bool needs_books =
         !x->is_calculable || n->bank_balances.is_unexplained || records_miss_default(n, start);
@@ -365,11 +273,34 @@ static enum gz_err choose_basis(struct basis_choice *x, enum gz_err from_records
     return needs_books ? start_from_books(x, start) : GZ_OK;
 }
 
+/* A lagging balance is passed over, but no paper claims principal that it shows as repaid. */
+static enum gz_err report_lagging_principal(struct loan_calculation *c, const struct loan_note *n)
+{
+    const struct judged_balance *b = balance_verdict_newest(&n->balances);
+    struct loan_sums             ours;
+    if (c->input->basis.rule == LOAN_BASIS_RECORDS || n->remainder != NULL) return GZ_OK;
+    if (!n->is_sued || b == NULL || b->verdict != BALANCE_LAGS) return GZ_OK;
+    TRY(note_balance_on_day(c, n, b->day, &ours));
+    if (ours.principal - b->principal > LOAN_LITTLE_FEN)
+        LOAN_REPORT(c, BOOKS_SPLIT, .note = n, .record = b->source,
+                    .message_args = {loan_format_day(c, b->day), loan_format_yuan(c, b->principal),
+                                     loan_format_yuan(c, ours.principal)});
+    return GZ_OK;
+}
+
 enum gz_err note_basis_calculate(struct loan_calculation *c, struct loan_note *n)
 {
     struct basis_choice x = {c, n, c->reports_n, .was_undecided = c->is_undecided};
+    enum gz_err         from_records = calculate_from_records(c, n);
+    const bool          has_steps_run =
+        from_records == GZ_OK || (from_records == GZ_LIMIT && n->rates.n > 0);
+    if (!has_steps_run) return from_records;
+    TRY(note_balances_judge(c, n));
     n->balance = find_balance_to_compare(c, n);
-    TRY(choose_basis(&x, calculate_from_records(c, n)));
+    if (from_records == GZ_OK && n->balance != NULL)
+        from_records = note_compare_with_bank_balances(c, n);
+    if (from_records != GZ_LIMIT) TRY(from_records);
+    TRY(choose_basis(&x, from_records));
     report_gaps(c, n);
-    return GZ_OK;
+    return report_lagging_principal(c, n);
 }

@@ -9,10 +9,35 @@ void        note_basis_admit_incomplete_terms(struct loan_calculation *c);
  * with the books only if the note has a balance record. */
 enum gz_err note_basis_calculate(struct loan_calculation *c, struct loan_note *n);
 
+/* Returns the newest whole balance that counts, or NULL. */
+const struct loan_entry *note_basis_find_start(const struct loan_calculation *c,
+                                               const struct loan_note        *n);
+
+/* The state of the calculation before one note's steps, and what its records gave. */
+struct basis_choice {
+    struct loan_calculation *c;
+    struct loan_note        *n;
+    size_t                   first_problem;
+    bool                     was_undecided, is_calculable;
+};
+/* Calculates the note anew from a balance, whose figures it adds to `books`. */
+enum gz_err note_basis_start_from_balance(const struct basis_choice *x, const struct loan_entry *e,
+                                          struct note_books books);
+/* Calculates the note under LOAN_BASIS_OF_SUIT or LOAN_BASIS_OF_EXHIBIT. */
+enum gz_err suit_basis_keep(const struct basis_choice *x);
+
+/* Sets n->balances. The note's repayments, rates and acceleration are loaded already. */
+enum gz_err note_balances_judge(struct loan_calculation *c, struct loan_note *n);
+/* Whether no balance of that day counts. */
+bool        note_balances_pass_over(const struct loan_note *n, int32_t day);
+
 /* Replaces the note's default and claim by those that follow from n->books. Its repayments, plans
  * and rates are loaded already. */
 enum gz_err         note_books_calculate(struct loan_calculation *c, struct loan_note *n);
 struct note_arrears note_books_arrears_on_day(const struct loan_note *n, int32_t day);
+enum stated_arrears note_books_stated_arrears(const struct loan_calculation *c,
+                                              const struct loan_note        *n,
+                                              const struct book_balance     *b);
 
 /* --- the parts of the calculation from records that both bases use ---------------------------- */
 

@@ -50,9 +50,9 @@ static int64_t interest_for_days(const struct loan_note *n, int64_t principal, i
 
 /* More interest than one period's cannot all have accrued since the last due day. Without a rate,
  * nobody can tell. */
-static bool owes_more_than_accrued(const struct loan_calculation *c, const struct loan_note *n)
+static bool owes_more_than_accrued(const struct loan_calculation *c, const struct loan_note *n,
+                                   const struct book_balance *b)
 {
-    const struct book_balance *b = &n->books->balance;
     if (!loan_entry_has_field(n->drawdown, LOAN_RATE)) return false;
     const int64_t rate = value_timeline_value_on_day(&n->rates, b->day + 1);
     const int64_t accrued = interest_for_days(n, b->principal, rate, interest_period_days(c, n));
@@ -92,12 +92,23 @@ static bool states_arrears(const struct book_balance *b)
 
 /* A count of zero overdue days may be the principal's alone, so it overrules only the interest that
  * may have accrued. */
+enum stated_arrears note_books_stated_arrears(const struct loan_calculation *c,
+                                              const struct loan_note        *n,
+                                              const struct book_balance     *b)
+{
+    if (b->principal + book_balance_interest(b) <= LOAN_LITTLE_FEN) return ARREARS_DENIED;
+    if (b->overdue_principal > 0 || b->overdue_since != BOOK_BALANCE_UNKNOWN) return ARREARS_STATED;
+    if (states_arrears(b) || owes_more_than_accrued(c, n, b)) return ARREARS_OF_INTEREST;
+    if (b->denies_arrears) return ARREARS_DENIED;
+    if (b->interest > LOAN_LITTLE_FEN) return ARREARS_OF_INTEREST;
+    if (!b->is_whole) return ARREARS_UNSTATED;
+    return b->overdue_principal == 0 ? ARREARS_DENIED : ARREARS_NO_INTEREST;
+}
+
 static bool shows_arrears(const struct loan_calculation *c, const struct loan_note *n)
 {
-    const struct book_balance *b = &n->books->balance;
-    if (b->principal + book_balance_interest(b) <= LOAN_LITTLE_FEN) return false;
-    if (states_arrears(b) || owes_more_than_accrued(c, n)) return true;
-    return !b->denies_arrears && b->interest > LOAN_LITTLE_FEN;
+    return n->books->keeps_default ||
+           balance_verdict_shows_default(note_books_stated_arrears(c, n, &n->books->balance));
 }
 
 static bool are_stated_arrears_paid_by(const struct loan_note *n, int32_t day)
@@ -262,6 +273,7 @@ static enum gz_err follow_principal(struct loan_calculation *c, struct loan_note
     for (size_t i = 0; i < all->n; i++) {
         const struct loan_entry *e = all->list[i];
         if (!loan_entry_applies_to_note(e, n) || (e->day >= own->day && e != own->entry)) continue;
+        if (e != own->entry && note_balances_pass_over(n, e->day)) continue;
         const int64_t stated = n->drawn - loan_entry_numeric_value(e, LOAN_BALANCE);
         if (repaid < 0) {
             repaid = stated;
@@ -413,7 +425,7 @@ static void report_unproved_default(struct loan_calculation *c, const struct loa
     const struct book_balance *b = &n->books->balance;
     const bool                 has_matured = n->moved_maturity <= b->day;
     const bool                 is_proved =
-        (states_arrears(b) && !may_state_former_arrears(c, n)) || owes_more_than_accrued(c, n);
+        (states_arrears(b) && !may_state_former_arrears(c, n)) || owes_more_than_accrued(c, n, b);
     const bool has_rate = loan_entry_has_field(n->drawdown, LOAN_RATE);
     const bool may_be_accrued = has_rate && !has_matured && shows_arrears(c, n) && !is_proved;
     const bool may_be_made_up =
@@ -431,8 +443,7 @@ static const struct loan_entry *find_later_principal(const struct loan_calculati
     const struct loan_entry              *last = note_last_repayment_with_balance(n);
     for (size_t i = 0; i < all->n; i++) {
         const struct loan_entry *e = all->list[i];
-        const bool               counts = loan_entry_applies_to_note(e, n) && e->day <= c->day &&
-                            e->day < n->written_off_on && e->day < n->sold_on;
+        const bool counts = loan_entry_applies_to_note(e, n) && !note_balances_pass_over(n, e->day);
         if (counts && (last == NULL || e->day >= last->day)) last = e;
     }
     if (last == NULL || last->day <= n->books->balance.day) return NULL;

@@ -624,19 +624,19 @@ static unsigned changes_of_suit_with_reason(const char *principal, const char *i
     LOAN(l, CORE);
     lend(&l, "36000.00", "2025-04-25", "利随本清");
     BALANCE(&l, "2026-12-31", principal, "balance.interest", interest);
-    l.basis = (struct loan_basis){LOAN_BASIS_OF_SUIT, .cutoff = (int32_t)DAY(2027, 1, 6)};
+    l.basis.rule = LOAN_BASIS_RECORDS;
     calculate(&l);
-    const struct loan_screening_result *stop = loan_find_screening_result(&l.result, code);
-    assert_non_null(stop);
     const struct screening_result_in_draft_suit answered = {
-        bytes_str(screening_finding_definition_of(code)->code), stop->note->no, 1,
-        &stop->records[0]->record->event_id};
+        bytes_str(screening_finding_definition_of(code)->code), BYTES_LIT("1"), 1,
+        &l.records[l.n - 1].event_id};
     const struct loan_claim_saved_with_draft_suit suit = {l.day, l.result.records_digest,
                                                           .claimed = l.result.claimed,
                                                           .findings_n = 1, .findings = &answered};
-    const struct loan_calc_input                  q = input_of(&l);
-    struct loan_changes_since_suit_draft          since;
-    const char                                   *why;
+    l.basis = (struct loan_basis){LOAN_BASIS_OF_SUIT, .cutoff = (int32_t)DAY(2027, 1, 6)};
+    calculate(&l);
+    const struct loan_calc_input         q = input_of(&l);
+    struct loan_changes_since_suit_draft since;
+    const char                          *why;
     assert_ok(loan_find_changes_since_suit_was_drafted(&q, &l.result, &suit, &since, &why));
     return since.change_kinds;
 }
@@ -658,8 +658,8 @@ static void a_newer_balance_changes_a_suit_only_by_unexplained_money(void **stat
     assert_int_equal(l.result.notes->books->balance.day, DAY(2026, 12, 31));
     assert_int_equal(changes_after_newer_balance(&l, "150000.00", "9900.00", "是"), 0);
     assert_int_equal(changes_after_newer_balance(&l, "150000.00", "7875.00", "否"), 0);
-    assert_int_equal(changes_after_newer_balance(&l, "150000.00", "7875.00", "是"),
-                     LOAN_CHANGE_REPAID);
+    assert_int_equal(changes_after_newer_balance(&l, "150000.00", "7875.00", "是"), 0);
+    assert_int_equal(changes_after_newer_balance(&l, "149999.00", "7875.00", "是"), 0);
     assert_int_equal(changes_after_newer_balance(&l, "150000.00", "7000.00", "否"),
                      LOAN_CHANGE_REPAID);
     assert_int_equal(changes_after_newer_balance(&l, "160000.00", "9270.00", "否"),
@@ -669,6 +669,80 @@ static void a_newer_balance_changes_a_suit_only_by_unexplained_money(void **stat
     assert_int_equal(changes_after_newer_balance(&l, "140000.00", "0.00", "是"),
                      LOAN_CHANGE_REPAID);
     assert_int_equal(loan_sums_total(claim_of_complaint(&l, (struct date){2027, 2, 1})), 14000000);
+}
+
+/* Returns the debt at the end of January, after payments on the 10th and the 20th. */
+static int64_t debt_after_january(const char *first, const char *second, const char *principal,
+                                  const char *penalty, enum balance_verdict verdict)
+{
+    LOAN(l, SHEET);
+    lend_matured_loan(&l);
+    l.day = (struct date){2027, 2, 1};
+    BALANCE(&l, "2027-01-31", principal, "balance.interest", "0.00", "balance.penalty", penalty,
+            "interest_complete", "是");
+    if (first != NULL) REPAY(&l, "2027-01-10", "unsplit", first);
+    if (second != NULL) REPAY(&l, "2027-01-20", "unsplit", second);
+    const int64_t debt = calculate(&l);
+    assert_int_equal(l.result.notes->balances.all[1].verdict, verdict);
+    return debt;
+}
+
+static void the_debt_runs_on_from_the_last_balance_that_counts(void **state)
+{
+    (void)state;
+    static const struct {
+        const char          *first, *second, *principal, *penalty;
+        enum balance_verdict verdict;
+        int64_t              debt;
+    } examples[] = {
+        {NULL, NULL, "150000.00", "7875.00", BALANCE_IS_ROUTINE, 15787500},
+        {"10000.00", NULL, "150000.00", "9270.00", BALANCE_LAGS, 14925865},
+        {"10000.00", NULL, "148280.00", "978.65", BALANCE_IS_ROUTINE, 14925865},
+        {"10000.00", NULL, "140000.00", "9204.00", BALANCE_IS_ROUTINE, 14920400},
+        {"10000.00", "2000.00", "150000.00", "7270.00", BALANCE_LAGS, 14725305},
+        {"2000.00", NULL, "150000.00", "7875.00", BALANCE_LAGS, 15727000},
+        {"1000.00", NULL, "150000.00", "9270.00", BALANCE_IS_ROUTINE, 15927000},
+        {NULL, NULL, "140000.00", "0.00", BALANCE_FELL, 14000000},
+        {NULL, NULL, "0.00", "0.00", BALANCE_IS_ZERO, 0},
+    };
+    for (size_t i = 0; i < COUNT_OF(examples); i++)
+        assert_int_equal(debt_after_january(examples[i].first, examples[i].second,
+                                            examples[i].principal, examples[i].penalty,
+                                            examples[i].verdict),
+                         examples[i].debt);
+}
+
+static void a_suit_claims_no_more_principal_than_the_newest_balance(void **state)
+{
+    (void)state;
+    LOAN(l, SHEET);
+    lend_matured_loan(&l);
+    REPAY(&l, "2027-01-10", "unsplit", "10000.00");
+    assert_int_equal(changes_after_newer_balance(&l, "148280.00", "978.65", "是"),
+                     LOAN_CHANGE_REPAID);
+    assert_int_equal(l.result.notes->books->departure, DEPARTURE_NONE);
+    changes_after_newer_balance(&l, "140000.00", "9204.00", "是");
+    assert_int_equal(l.result.notes->books->departure, DEPARTURE_LESS_PRINCIPAL);
+    assert_int_equal(l.result.claimed.principal, 14000000);
+}
+
+static void a_lagging_balance_with_less_principal_stops_a_new_claim(void **state)
+{
+    (void)state;
+    LOAN(l, SHEET);
+    lend_matured_loan(&l);
+    l.day = (struct date){2027, 2, 1};
+    REPAY(&l, "2027-01-10", "unsplit", "3000.00");
+    REPAY(&l, "2027-01-30", "unsplit", "5000.00");
+    BALANCE(&l, "2027-01-31", "147000.00", "balance.interest", "9250.00");
+    calculate(&l);
+    assert_true(FOUND(&l, BOOKS_SPLIT));
+    l.n -= 3;
+    REPAY(&l, "2027-01-10", "principal", "3000.00");
+    REPAY(&l, "2027-01-30", "unsplit", "5000.00");
+    BALANCE(&l, "2027-01-31", "147000.00", "balance.interest", "9250.00");
+    calculate(&l);
+    assert_int_equal(count_stops_and_reminders(&l), 0);
 }
 
 /* --- a balance in place of its history -------------------------------------------------------- */
@@ -800,6 +874,9 @@ int main(void)
         cmocka_unit_test(the_complaint_counts_through_a_later_acceleration),
         cmocka_unit_test(an_old_draft_that_claims_repaid_principal_is_outdated),
         cmocka_unit_test(a_newer_balance_changes_a_suit_only_by_unexplained_money),
+        cmocka_unit_test(the_debt_runs_on_from_the_last_balance_that_counts),
+        cmocka_unit_test(a_suit_claims_no_more_principal_than_the_newest_balance),
+        cmocka_unit_test(a_lagging_balance_with_less_principal_stops_a_new_claim),
         cmocka_unit_test(a_later_principal_alone_is_only_compared),
         cmocka_unit_test(a_suit_on_the_records_is_stopped_by_a_lower_principal_alone),
         cmocka_unit_test(a_sheet_without_interest_or_history_claims_none),

@@ -129,6 +129,7 @@ const submitOrDecide = async (action: PageAction, values: Values) => {
       :draft="draft.draft ?? ''"
       :is-fixed="isFixed"
       @assign="work.assignScans"
+      @explain="work.explainZeros"
     >
       <template #links>
         <a

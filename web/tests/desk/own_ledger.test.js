@@ -74,7 +74,7 @@ test("next month's file needs no choice, and its routine balances are one line",
   assert.equal(await officer.getByLabel('填写余额基准日').inputValue(), LATER)
   await tap(officer, '预览导入结果')
   await sees(officer, /可导入案件 12 件$/)
-  await sees(officer, /\d+ 件只有新基准日的余额/)
+  await sees(officer, /\d+ 件的新余额未见异常/)
   assert.equal(await preview.getByText('TZ-002').count(), 0)
   await checkPage(officer, 'ledger-next-month')
   await tap(preview, '展开')

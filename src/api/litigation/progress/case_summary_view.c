@@ -31,8 +31,7 @@ static json_t *describe_basis(const struct suit_in_history *suit, const struct l
     const struct confirmed_balance *b = suit->judged.balance;
     if (b == NULL) return json_string(bases[d->basis]);
     const struct date on = b->entry->on;
-    const char       *source =
-        strcmp(b->entry->entered.reason, BALANCE_FROM_SHEET) == 0 ? "台账" : "核定";
+    const char       *source = confirmed_balance_is_from_sheet(b->entry) ? "台账" : "核定";
     return on.year == today.year ? json_sprintf("按%d月%d日%s余额续算", on.month, on.day, source)
                                  : json_sprintf("按%s%s余额续算", date_in_chinese(on).text, source);
 }
@@ -44,6 +43,24 @@ static const char *why_not_in_force(const struct loan_history    *h,
     return unknown_days_of(h, suit->reference) & UNKNOWN_EFFECT ? "生效日不详" : "尚未生效";
 }
 
+static void add_doubts_about_books(const struct loan_history *h, const struct suit_in_history *suit,
+                                   json_t *doubts)
+{
+    const struct date lagging =
+        note_in_history_lagging_day(h, suit->reference[0] == 0 ? NULL : suit->reference);
+    int64_t not_due = 0;
+    if (date_is_known(lagging))
+        add_field(doubts, LAGGING_BALANCE_WORDS, date_in_chinese(lagging).text);
+    if (omitted_delay_has_stopped_interest(suit)) add_field(doubts, "台账利息", "已停计");
+    POOL_EACH(note, h->notes)
+        if (suit->part == NULL && note_in_history_is_claimed(h, suit->reference, note->key))
+            not_due += note->principal_not_due;
+    if (not_due > 0)
+        json_array_append_new(
+            doubts, JSON_OBJECT_OF(PUT("name", "未到期本金"),
+                                   PUT("says", sentence_with_yuan_json("", not_due, ""))));
+}
+
 static json_t *list_doubts(const struct loan_history *h, const struct suit_in_history *suit,
                            const struct loan_debt *d)
 {
@@ -51,6 +68,7 @@ static json_t *list_doubts(const struct loan_history *h, const struct suit_in_hi
     json_t                         *doubts = json_array();
     if (balance != NULL && balance->total > 0 && post_judgment_ledger_lacks_interest(balance))
         add_field(doubts, "此前利息", "台账未填");
+    add_doubts_about_books(h, suit, doubts);
     if (suit->declaration.awaits_service && !suit_has_known_decision(h, suit->reference))
         add_field(doubts, "提前到期", "送达日未登记");
     if (omitted_delay_lacks_rate(suit))

@@ -374,8 +374,7 @@ static void add_money_rows(struct timeline *t)
 
 static bool is_ledger_balance(const struct judgment_entry *e)
 {
-    return judgment_entry_is_in_force(e, ENTRY_IS_BALANCE) &&
-           strcmp(e->entered.reason, BALANCE_FROM_SHEET) == 0;
+    return judgment_entry_is_in_force(e, ENTRY_IS_BALANCE) && confirmed_balance_is_from_sheet(e);
 }
 
 static bool has_later_ledger_balance(const struct suit_in_history *suit,
@@ -386,17 +385,28 @@ static bool has_later_ledger_balance(const struct suit_in_history *suit,
     return false;
 }
 
+static const char *why_balance_is_passed_over(const struct suit_in_history *suit,
+                                              const struct judgment_entry  *e)
+{
+    const struct judged_balance *b =
+        balance_verdict_of_day(&suit->judged.balances, days_since_1970_or_zero(e->on));
+    if (b == NULL || balance_verdict_counts(b)) return NULL;
+    return b->verdict == BALANCE_LAGS ? LAGGING_BALANCE_WORDS "，未采用" : "已核销或转让，未采用";
+}
+
 static void add_balance_row(struct timeline *t, const struct judgment_entry *e)
 {
     const struct confirmed_balance b = confirmed_balance_of_entry(t->suit, e);
     const char                    *what = is_ledger_balance(e) ? "台账余额"
                                           : b.approval == NULL ? "待复核的余额"
                                                                : "核定的余额";
+    const char                    *passed_over = why_balance_is_passed_over(t->suit, e);
     add_row(t, (struct timeline_row){
                    PART_BALANCE, e->on,
                    .is_routine = is_ledger_balance(e) && has_later_ledger_balance(t->suit, e),
                    .shown = JSON_OBJECT_OF(PUT("key", e->record), PUT("what", what),
-                                           PUT("amount", money_of_fen(b.total)))});
+                                           PUT("amount", money_of_fen(b.total)),
+                                           PUT_IF_ANY("says", passed_over))});
 }
 
 static void add_judgment_entry_rows(struct timeline *t)

@@ -246,18 +246,29 @@ static enum gz_err enter_repayment(const struct receipt_entry_context *c, struct
     return c->takes_transfers ? equal_repayment_set_apart(*x, x->record) : GZ_OK;
 }
 
+/* Returns the first balance that counts and is of that day or a later one, or NULL. */
+static const struct judged_balance *find_balance_since(const struct suit_in_history *suit,
+                                                       struct date                   day)
+{
+    POOL_EACH(b, suit->judged.balances)
+        if (balance_verdict_counts(b) && b->day >= date_to_days(day)) return b;
+    return NULL;
+}
+
 static enum gz_err describe_entry(const struct receipt_entry_context *c, const struct receipt *r,
                                   struct bytes warnings, struct buf *says)
 {
     const struct optional_amount owed =
         debt_total_owed_on_day(c->loan->history, c->reference, c->loan->today);
-    const struct confirmed_balance *balance =
-        loan_history_suit_by_reference(c->loan->history, c->reference)->judged.balance;
+    const struct judged_balance *balance = find_balance_since(
+        loan_history_suit_by_reference(c->loan->history, c->reference), r->paid.day);
     TRY(buf_add_str(says, "已登记回款 "));
     TRY(money_add_grouped(money_of_fen(r->paid.amount_fen), says));
     TRY(buf_add_str(says, " 元。"));
-    if (balance != NULL && date_to_days(r->paid.day) <= date_to_days(balance->entry->on))
-        TRY(buf_add_str(says, "到账日不晚于余额基准日，不再从余额中扣除：请核对余额。"));
+    if (balance != NULL && balance->last != NULL && balance->verdict != BALANCE_IS_CONFIRMED)
+        TRY(buf_add_str(says, "其后的台账余额已计入该笔的，不重复扣除；未计入的，照常扣除。"));
+    else if (balance != NULL)
+        TRY(buf_add_str(says, "到账日不晚于余额基准日，不再从余额中扣除：未计入的，请核定余额。"));
     else if (owed.is_known && r->paid.amount_fen > money_fen(owed.sum))
         TRY(buf_add_str(says, "金额多于欠款，请核对。"));
     return buf_add(says, warnings);

@@ -231,6 +231,7 @@ static void add_buttons_to_draft_motions(const struct next_steps_panel_state *n,
     }
     if (n->view->task.from_seq != 0)
         is_wanted[n->is_settled ? MOTION_WITHDRAWAL : MOTION_AMENDMENT] = true;
+    if ((n->view->task.change_reason_bits & CHANGE_CURED) != 0) is_wanted[MOTION_AMENDMENT] = true;
     if (!n->is_settled && n->view->task.from_seq != 0 &&
         (n->view->task.change_reason_bits & CHANGE_SOLD) != 0)
         add_button_to_substitute_plaintiff(n, actions);

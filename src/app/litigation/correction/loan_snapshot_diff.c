@@ -69,11 +69,17 @@ static enum gz_err add_difference_row(json_t *rows, json_t *label, json_t *befor
     return json_array_append(rows, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
+enum gz_err loan_diff_add_text_row(const char *label, struct bytes before, struct bytes after,
+                                   json_t *rows)
+{
+    return add_difference_row(rows, json_string(label), text_or_none_label(before),
+                              text_or_none_label(after));
+}
+
 enum gz_err loan_diff_add_blocking_finding_row(const char *title, struct bytes message,
                                                json_t *rows)
 {
-    return add_difference_row(rows, json_string(title), json_value_display_text(NULL),
-                              text_or_none_label(message));
+    return loan_diff_add_text_row(title, (struct bytes){0}, message, rows);
 }
 
 enum gz_err loan_diff_describe_rows(const json_t *rows, struct buf *out)

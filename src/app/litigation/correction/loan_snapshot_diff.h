@@ -32,6 +32,9 @@ enum gz_err loan_snapshot_diff_court_documents(const struct loan_snapshot *then,
  * defendants. */
 enum gz_err loan_snapshot_diff_parties(const struct loan_snapshot *then,
                                        const struct loan_snapshot *now, json_t *rows);
+/* Appends a row with two texts, of which an empty one reads （无）. */
+enum gz_err loan_diff_add_text_row(const char *label, struct bytes before, struct bytes after,
+                                   json_t *rows);
 /* Appends to the list of differences a row that reports a new problem which blocks the suit. */
 enum gz_err loan_diff_add_blocking_finding_row(const char *title, struct bytes message,
                                                json_t *rows);

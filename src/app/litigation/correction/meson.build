@@ -1,5 +1,6 @@
 app_sources += files(
   'correct_suit.c',
+  'balance_changes.c',
   'collateral_form.c',
   'suit_correction_builder.c',
   'suit_correction_forms.c',

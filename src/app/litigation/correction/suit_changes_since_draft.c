@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "app/litigation/collected/load_robot_and_scan_data.h"
+#include "app/litigation/correction/balance_changes.h"
 #include "app/litigation/correction/correction_history.h"
 #include "app/litigation/correction/evidence_changes.h"
 #include "app/litigation/correction/loan_snapshot_diff.h"
@@ -44,6 +45,15 @@ void suit_changes_fini(struct suit_changes *c)
     *c = (struct suit_changes){0};
 }
 
+/* Leaves empty lists, and keeps the sequence number. */
+static void reset_changes(struct suit_changes *c)
+{
+    const uint64_t seq = c->seq;
+    suit_changes_fini(c);
+    *c = (struct suit_changes){
+        .rows = json_array(), .records = json_array(), .repayments = json_array(), .seq = seq};
+}
+
 /* --- loading the loan as it was at one moment ------------------------------------------------- */
 
 /* The inputs for finding what has changed since a suit was drafted. The suit is composed from them
@@ -56,15 +66,20 @@ struct suit_change_detection_context {
     /* The drafted suit, and the loan calculation stored with it (may be NULL). */
     json_t                          *draft, *stored_calculation;
     json_t                          *corrections;
-    bool                             is_since_draft;
+    uint64_t                         seq; /* the last record that the suit or its task knows */
+    bool                             is_since_draft, has_new_records;
+    bool is_unsent; /* No court has or may have the suit, and it is not dropped. */
+    bool is_final;  /* It is sent and needs no supplement, so no setting or evidence outdates it. */
+    /* True if an older release drafted on balances that had no verdicts, or despite one. */
+    bool has_unjudged_balances;
     /* True if the draft must be checked against all of the loan's records, even if none is new. */
-    bool                             needs_full_recheck;
+    bool needs_full_recheck;
     /* True if an older software release made the draft, without looking for failed identity checks
      * and undelivered notices. */
-    bool                             is_unscreened;
+    bool is_unscreened;
     /* The bank's suit settings as they were at drafting, if they have changed since and may have
      * outdated the draft. Otherwise NULL. */
-    const json_t                    *older_settings;
+    const json_t *older_settings;
 };
 static void suit_change_detection_context_fini(struct suit_change_detection_context *x)
 {
@@ -92,8 +107,12 @@ static struct date day_after_last_repayment(const struct loan_calc_result *calcu
     for (const struct loan_entry *e = calculation->entries;
          e < calculation->entries + calculation->entries_n; e++)
         if (is_repayment_that_reduces_debt(e) && e->day >= day) day = e->day + 1;
-    const int32_t books_on = days_since_1970_or_zero(books_claim_summarise(calculation).day);
-    if (books_on >= day) day = books_on + 1;
+    for (const struct loan_note *n = calculation->notes;
+         n < calculation->notes + calculation->notes_n; n++) {
+        if (n->books == NULL || n->books->balance.day < day) continue;
+        if (n->overdue_since != LOAN_NEVER || n->books->departure != DEPARTURE_NONE)
+            day = n->books->balance.day + 1;
+    }
     return date_of_days(day);
 }
 
@@ -325,18 +344,8 @@ static enum gz_err list_differences_between_loan_snapshots(const struct loan_sna
                                                out->rows));
     }
     if ((out->reasons & (CHANGE_SETTLED | CHANGE_AMOUNTS | CHANGE_PAID)) == 0) return GZ_OK;
+    if ((out->reasons & CHANGE_CURED) != 0) return GZ_OK; /* No claim is left, but a debt is. */
     return loan_snapshot_diff_sums_owed(then, now, out->rows);
-}
-
-/* Sets *out to whether the suit was sent and needs no supplement. Only new records can outdate such
- * a suit. */
-static enum gz_err is_suit_sent_and_complete(struct loaded_suit *s, bool *out)
-{
-    const struct suit_filings *filings;
-    TRY(loaded_suit_get_filings_of_kinds(s, 1u << FILING_OF_SUIT, &filings));
-    *out = !filing_is_unsent(&filings->first_instance->row) &&
-           filings->first_instance->status.progress.state != COURT_SUPPLEMENT_DUE;
-    return GZ_OK;
 }
 
 static enum gz_err list_changed_evidence(const struct suit_change_detection_context *x,
@@ -344,10 +353,8 @@ static enum gz_err list_changed_evidence(const struct suit_change_detection_cont
                                          const struct loan_snapshot *now, struct suit_changes *out)
 {
     const size_t before = json_array_size(out->rows);
-    bool         is_sent;
-    TRY(is_suit_sent_and_complete(x->suit, &is_sent));
-    TRY(evidence_changes_find(x->l, then, now,
-                              is_sent ? EVIDENCE_WITHDRAWN_SCANS : EVIDENCE_ANY_CHANGE, out->rows));
+    TRY(evidence_changes_find(
+        x->l, then, now, x->is_final ? EVIDENCE_WITHDRAWN_SCANS : EVIDENCE_ANY_CHANGE, out->rows));
     for (size_t i = before; i < json_array_size(out->rows); i++) {
         TRY(add_row_to_document_text_changes(out, json_array_get(out->rows, i)));
         out->reasons |= CHANGE_DOCUMENTS;
@@ -356,12 +363,12 @@ static enum gz_err list_changed_evidence(const struct suit_change_detection_cont
 }
 
 static enum gz_err compare_loan_then_and_now(const struct suit_change_detection_context *x,
-                                             uint64_t seq, struct suit_changes *out)
+                                             struct suit_changes                        *out)
 {
     DEFER(loan_snapshot_fini) struct loan_snapshot then = {0}, now = {0};
     DEFER(json_unref) json_t                      *summary = json_object();
     TRY(load_loan_snapshot_as_of_record(
-        x, seq, x->older_settings != NULL ? x->older_settings : x->l->settings, &then));
+        x, x->seq, x->older_settings != NULL ? x->older_settings : x->l->settings, &then));
     TRY(load_loan_snapshot_as_of_record(x, out->seq, x->l->settings, &now));
     if (x->is_since_draft) {
         json_decref(then.claim_sums);
@@ -375,6 +382,9 @@ static enum gz_err compare_loan_then_and_now(const struct suit_change_detection_
     if (x->needs_full_recheck)
         TRY(report_blocking_problems_not_overridden(x, &now.claim_today.calculation, out));
     TRY(add_new_adverse_records(x->is_unscreened ? NULL : &then.facts, &now, out));
+    TRY(balance_changes_find(&then, &now, x->is_since_draft ? x->draft : NULL, out));
+    if (x->has_unjudged_balances && x->is_unsent)
+        TRY(balance_changes_find_stopped_interest(&now, x->draft, out));
     /* A repayment normally affects the claim only from the next day. But if today's repayment has
      * cleared all arrears, report the loan as settled at once. */
     if (out->reasons != 0 && now.claim.calculation.default_status == LOAN_IN_ORDER &&
@@ -388,35 +398,76 @@ static enum gz_err compare_loan_then_and_now(const struct suit_change_detection_
     return list_new_records_since_draft(&then, &now, out);
 }
 
-/* Decides whether to recheck a drafted suit although its loan has no new record. An unsent suit is
- * rechecked if the bank's interest rules may have changed since drafting. A sent suit is rechecked
- * only if an older release drafted it for a merged loan, because records may then have been
- * overlooked. */
-static enum gz_err decide_if_draft_needs_full_recheck(struct suit_change_detection_context *x,
-                                                      const struct newest_loan_record      *newest)
+/* --- finding under which rules the suit was drafted ------------------------------------------- */
+
+/* An unsent suit is rechecked if the bank's interest rules may have changed since drafting. A sent
+ * suit is rechecked only if an older release drafted it for a merged loan, because records may then
+ * have been overlooked. */
+static bool needs_full_recheck(const struct suit_change_detection_context *x, bool is_merged_loan)
 {
-    const struct suit_filings *filings;
-    const bool                 has_same_terms =
-        x->stored_calculation != NULL &&
-        take_saved_interest_rules_and_compare(x->l->settings, x->stored_calculation);
-    if (has_same_terms || x->suit->row->state == SUIT_DROPPED) return GZ_OK;
-    TRY(loaded_suit_get_filings_of_kinds(x->suit, 1u << FILING_OF_SUIT, &filings));
-    x->needs_full_recheck = filing_is_unsent(&filings->first_instance->row) ||
-                            (x->stored_calculation == NULL && newest->is_merged_loan);
-    return GZ_OK;
+    if (x->stored_calculation == NULL) return x->is_unsent || is_merged_loan;
+    return !take_saved_interest_rules_and_compare(x->l->settings, x->stored_calculation) &&
+           x->is_unsent;
 }
 
-/* Flags an unsent draft that an older release made without checking for failed identity checks and
- * undelivered notices, so that those checks are run now. */
-static enum gz_err flag_if_draft_skipped_adverse_record_check(
-    struct suit_change_detection_context *x)
+static enum gz_err find_whether_draft_met_balances(const struct suit_change_detection_context *x,
+                                                   bool                                       *out)
+{
+    DEFER(screening_results_fini) struct screening_results decided = {0};
+    TRY(loaded_suit_read_pre_filing_checks(x->suit, &decided));
+    *out = is_screening_result_overridden(&decided, SCREENING_LOAN_BALANCE);
+    if (*out) return GZ_OK;
+    return loan_has_record_of_kind(x->l->db, x->suit->row->matter_id, BYTES_LIT("loan.balance"),
+                                   out);
+}
+
+/* Takes the draft's marks out of its stored calculation. Changed settings, such as a new agent or
+ * address, outdate only a suit that is not final. */
+static enum gz_err read_rules_of_draft(struct suit_change_detection_context *x, bool is_merged_loan)
+{
+    TRY(loaded_suit_read_claim_calculation(x->suit, &x->stored_calculation));
+    const bool   is_live = x->suit->row->state != SUIT_DROPPED;
+    const size_t settings = take_settings_version_from_saved_claim(x->stored_calculation);
+    const bool   has_verdicts = json_member_int(x->stored_calculation, ADVERSE_SCREENED_MEMBER) >=
+                              DRAFT_HAS_JUDGED_BALANCES;
+    const bool is_screened = json_object_del(x->stored_calculation, ADVERSE_SCREENED_MEMBER) == 0;
+    x->needs_full_recheck = needs_full_recheck(x, is_merged_loan) && is_live;
+    x->is_unscreened = !is_screened && x->is_unsent;
+    if (is_live && !x->is_final && settings < settings_version_number(x->l->settings))
+        x->older_settings = settings_at_version(x->l->settings_store, settings);
+    if (has_verdicts || !is_live || x->seq == 0) return GZ_OK;
+    return find_whether_draft_met_balances(x, &x->has_unjudged_balances);
+}
+
+static enum gz_err read_context(struct suit_change_detection_context *x, uint64_t *newest_seq)
 {
     const struct suit_filings *filings;
-    const bool is_screened = json_object_del(x->stored_calculation, ADVERSE_SCREENED_MEMBER) == 0;
-    if (is_screened || x->suit->row->state == SUIT_DROPPED) return GZ_OK;
+    struct newest_loan_record  newest;
+    TRY(newest_record_that_can_affect_suit(x->l->db, x->suit->row->matter_id, x->seq, &newest));
+    x->has_new_records = newest.seq != 0;
+    *newest_seq = x->has_new_records ? newest.seq : x->seq;
     TRY(loaded_suit_get_filings_of_kinds(x->suit, 1u << FILING_OF_SUIT, &filings));
-    x->is_unscreened = filing_is_unsent(&filings->first_instance->row);
-    return GZ_OK;
+    const bool is_unsent = filing_is_unsent(&filings->first_instance->row);
+    x->is_unsent = is_unsent && x->suit->row->state != SUIT_DROPPED;
+    x->is_final =
+        !is_unsent && filings->first_instance->status.progress.state != COURT_SUPPLEMENT_DUE;
+    return x->is_since_draft ? read_rules_of_draft(x, newest.is_merged_loan) : GZ_OK;
+}
+
+/* --- the rules -------------------------------------------------------------------------------- */
+
+/* GZ_MISSING: the suit has no claim of its own to compare. */
+static enum gz_err load_draft_for_change_detection(struct suit_change_detection_context *x)
+{
+    const int64_t loan_id = x->suit->row->matter_id;
+    if (x->seq == 0) return GZ_MISSING;
+    TRY(loaded_suit_get_json(x->suit, &x->draft));
+    const char *cutoff = json_string_value(json_path_get(x->draft, "claim/cutoff"));
+    if (cutoff == NULL || suit_is_rebuilt_from_filing(x->draft)) return GZ_MISSING;
+    TRY(date_decode(bytes_str(cutoff), &x->cutoff));
+    x->today = date_later(date_in_beijing(clock_now()), x->cutoff);
+    TRY(suit_manual_edits_read(x->l->bank, x->l->db, loan_id, &x->corrections));
+    return matter_get_id(x->l->db, loan_id, &x->matter);
 }
 
 static enum gz_err screen_old_draft_for_adverse_records(
@@ -427,68 +478,29 @@ static enum gz_err screen_old_draft_for_adverse_records(
     return add_new_adverse_records(NULL, &now, out);
 }
 
-/* Finds the settings under which the suit was drafted, if they have changed since. Changed
- * settings, such as a new agent or address, outdate only a suit that is not sent yet, or for which
- * the court has requested a supplement. */
-static enum gz_err find_settings_used_for_draft(struct suit_change_detection_context *x)
+static bool may_loan_differ(const struct suit_change_detection_context *x)
 {
-    const struct suit_filings *filings;
-    const size_t number = take_settings_version_from_saved_claim(x->stored_calculation);
-    if (number >= settings_version_number(x->l->settings) || x->suit->row->state == SUIT_DROPPED)
-        return GZ_OK;
-    TRY(loaded_suit_get_filings_of_kinds(x->suit, 1u << FILING_OF_SUIT, &filings));
-    if (filing_is_unsent(&filings->first_instance->row) ||
-        filings->first_instance->status.progress.state == COURT_SUPPLEMENT_DUE)
-        x->older_settings = settings_at_version(x->l->settings_store, number);
-    return GZ_OK;
+    return x->has_new_records || x->needs_full_recheck || x->has_unjudged_balances ||
+           x->older_settings != NULL;
 }
 
-static enum gz_err load_draft_for_change_detection(const struct suit                    *s,
-                                                   struct suit_change_detection_context *x)
+/* The calculation repeats the reasons that staff have dealt with, so a reason counts only with a
+ * row. A verdict has a row of its own (balance_changes.h). */
+static enum gz_err add_changes_of_loan(struct suit_change_detection_context *x,
+                                       struct suit_changes                  *out)
 {
-    TRY(loaded_suit_get_json(x->suit, &x->draft));
-    const char *cutoff = json_string_value(json_path_get(x->draft, "claim/cutoff"));
-    if (cutoff == NULL || suit_is_rebuilt_from_filing(x->draft)) return GZ_MISSING;
-    TRY(date_decode(bytes_str(cutoff), &x->cutoff));
-    x->today = date_in_beijing(clock_now());
-    if (date_to_days(x->today) < date_to_days(x->cutoff)) x->today = x->cutoff;
-    TRY(suit_manual_edits_read(x->l->bank, x->l->db, s->matter_id, &x->corrections));
-    return matter_get_id(x->l->db, s->matter_id, &x->matter);
-}
-
-static enum gz_err find_suit_changes(const struct litigation_context *l, struct loaded_suit *s,
-                                     uint64_t seq, bool is_since_draft, struct suit_changes *out)
-{
-    DEFER(suit_change_detection_context_fini)
-    struct suit_change_detection_context x = {.l = l, .suit = s, .is_since_draft = is_since_draft};
-    DEFER(suit_changes_fini) struct suit_changes c = {0};
-    struct newest_loan_record                    newest;
-    bool                                         is_unchanged = false;
-    TRY(newest_record_that_can_affect_suit(l->db, s->row->matter_id, seq, &newest));
-    *out = (struct suit_changes){.seq = newest.seq == 0 ? seq : newest.seq};
-    if (newest.seq == 0) TRY(is_suit_sent_and_complete(s, &is_unchanged));
-    if (is_unchanged) return GZ_OK;
-    if (is_since_draft) TRY(loaded_suit_read_claim_calculation(s, &x.stored_calculation));
-    if (is_since_draft) TRY(decide_if_draft_needs_full_recheck(&x, &newest));
-    if (is_since_draft) TRY(find_settings_used_for_draft(&x));
-    if (is_since_draft) TRY(flag_if_draft_skipped_adverse_record_check(&x));
-    const bool may_differ = newest.seq != 0 || x.needs_full_recheck || x.older_settings != NULL;
-    if (seq == 0 || (!may_differ && !x.is_unscreened)) return GZ_OK;
-    enum gz_err e = load_draft_for_change_detection(s->row, &x);
+    if (!may_loan_differ(x) && !x->is_unscreened) return GZ_OK;
+    enum gz_err e = load_draft_for_change_detection(x);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    c = (struct suit_changes){
-        .rows = json_array(), .records = json_array(), .repayments = json_array(), .seq = out->seq};
-    e = may_differ ? compare_loan_then_and_now(&x, seq, &c)
-                   : screen_old_draft_for_adverse_records(&x, &c);
+    e = may_loan_differ(x) ? compare_loan_then_and_now(x, out)
+                           : screen_old_draft_for_adverse_records(x, out);
     if (e == GZ_LIMIT) {
-        c.reasons = CHANGE_NEWLY_BLOCKED;
+        out->reasons = CHANGE_NEWLY_BLOCKED;
         e = loan_diff_add_blocking_finding_row("不能起草", bytes_str("记录或借据过多，无法核对"),
-                                               c.rows);
+                                               out->rows);
     }
-    if (e != GZ_OK || json_array_size(c.rows) == 0) return e;
-    *out = c;
-    c = (struct suit_changes){0};
-    return GZ_OK;
+    if (json_array_size(out->rows) == 0) reset_changes(out);
+    return e;
 }
 
 /* Lists the staff's corrections that were made too late to be in the drafted suit. They are found
@@ -515,14 +527,12 @@ static json_t *display_text_or_none(const json_t *row, const char *member)
     return json_string(text[0] == 0 ? "（无）" : text);
 }
 
-static enum gz_err add_corrections_since_draft(const struct litigation_context *l,
-                                               struct loaded_suit *s, struct suit_changes *out)
+static enum gz_err add_corrections_since_draft(struct suit_change_detection_context *x,
+                                               struct suit_changes                  *out)
 {
     DEFER(json_unref) json_t *story = NULL;
-    TRY(read_corrections_since_draft(l, s, &story));
+    TRY(read_corrections_since_draft(x->l, x->suit, &story));
     JSON_EACH(entry, story) {
-        if (out->rows == NULL) out->rows = json_array();
-        if (out->records == NULL) out->records = json_array();
         json_t *row = json_pack("{s:O, s:O*, s:o, s:o}", "what", json_object_get(entry, "name"),
                                 "topic", json_object_get(entry, "topic"), "before",
                                 display_text_or_none(entry, "before"), "after",
@@ -532,21 +542,6 @@ static enum gz_err add_corrections_since_draft(const struct litigation_context *
         out->reasons |= CHANGE_DOCUMENTS;
         out->is_corrected = true;
     }
-    return GZ_OK;
-}
-
-/* Discards the changes found since the draft if a court has decided the suit. Nothing can be
- * amended or withdrawn then, and payments count against the judgment. */
-static enum gz_err clear_changes_if_suit_decided(const struct litigation_context *l,
-                                                 struct loaded_suit *s, struct suit_changes *c)
-{
-    DEFER(loan_history_free) struct loan_history *history = NULL;
-    const uint64_t                                seq = c->seq;
-    if (c->rows == NULL || s->row->state != SUIT_APPROVED) return GZ_OK;
-    TRY(loan_history_build_for_suit(l, s, NULL, date_in_beijing(clock_now()), &history));
-    if (!suit_has_known_decision(history, s->row->reference)) return GZ_OK;
-    suit_changes_fini(c);
-    c->seq = seq;
     return GZ_OK;
 }
 
@@ -576,31 +571,29 @@ static enum gz_err explain_if_settlement_plan_blocks_suit(const struct litigatio
 
 /* Adds a row to the list of changes if a settlement plan now forbids suing. For example, the suit
  * was drafted after a missed instalment, and the debtor has since caught up. */
-static enum gz_err add_row_if_settlement_blocks_suit(const struct litigation_context *l,
-                                                     struct loaded_suit              *s,
-                                                     struct suit_changes             *out)
+static enum gz_err add_row_if_settlement_blocks_suit(struct suit_change_detection_context *x,
+                                                     struct suit_changes                  *out)
 {
     const char *message = NULL;
-    TRY(explain_if_settlement_plan_blocks_suit(l, s, &message));
+    TRY(explain_if_settlement_plan_blocks_suit(x->l, x->suit, &message));
     if (message == NULL) return GZ_OK;
-    if (out->rows == NULL) out->rows = json_array();
-    if (out->records == NULL) out->records = json_array();
     out->reasons |= CHANGE_NEWLY_BLOCKED;
     return loan_diff_add_blocking_finding_row("和解方案", bytes_str(message), out->rows);
 }
 
 /* It needs no new record, so it is looked for in every unsent draft with imported evidence. */
-static enum gz_err add_row_if_scan_needs_look(const struct litigation_context *l,
-                                              struct loaded_suit *s, struct suit_changes *out)
+static enum gz_err add_row_if_scan_needs_look(struct suit_change_detection_context *x,
+                                              struct suit_changes                  *out)
 {
+    const struct litigation_context         *l = x->l;
+    struct loaded_suit                      *s = x->suit;
     DEFER(loan_facts_fini) struct loan_facts facts = {0};
     DEFER(json_unref) json_t                *rows = json_array();
     struct matter                            matter;
     json_t                                  *draft;
-    bool                                     is_sent, has_scans;
+    bool                                     has_scans;
     if (s->row->state != SUIT_DRAFTED && s->row->state != SUIT_APPROVED) return GZ_OK;
-    TRY(is_suit_sent_and_complete(s, &is_sent));
-    if (is_sent) return GZ_OK;
+    if (x->is_final) return GZ_OK;
     TRY(loan_has_record_of_kind(l->db, s->row->matter_id, BYTES_LIT(LOAN_PAPER_KIND), &has_scans));
     if (!has_scans) return GZ_OK;
     TRY(loaded_suit_get_json(s, &draft));
@@ -610,22 +603,59 @@ static enum gz_err add_row_if_scan_needs_look(const struct litigation_context *l
     if (e != GZ_OK) return is_loan_data_fault(e) ? GZ_OK : e;
     TRY(evidence_changes_find_unchecked(&facts, draft, rows));
     if (json_array_size(rows) == 0) return GZ_OK;
-    if (out->rows == NULL) out->rows = json_array();
-    if (out->records == NULL) out->records = json_array();
     out->reasons |= CHANGE_NEWLY_BLOCKED;
     return json_array_extend(out->rows, rows) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* Nothing can be amended or withdrawn once a court has decided the suit, and payments count against
+ * the judgment. */
+static enum gz_err clear_changes_if_suit_decided(struct suit_change_detection_context *x,
+                                                 struct suit_changes                  *out)
+{
+    DEFER(loan_history_free) struct loan_history *history = NULL;
+    if (json_array_size(out->rows) == 0 || x->suit->row->state != SUIT_APPROVED) return GZ_OK;
+    TRY(loan_history_build_for_suit(x->l, x->suit, NULL, date_in_beijing(clock_now()), &history));
+    if (suit_has_known_decision(history, x->suit->row->reference)) reset_changes(out);
+    return GZ_OK;
+}
+
+enum change_scope { CHANGES_OF_LOAN, CHANGES_OF_ANY_KIND };
+
+/* Every rule of the scope runs, and decides for itself whether it concerns the suit. */
+static const struct change_rule {
+    enum gz_err (*apply)(struct suit_change_detection_context *x, struct suit_changes *out);
+    enum change_scope scope;
+} change_rules[] = {
+    {add_changes_of_loan, CHANGES_OF_LOAN},
+    {add_corrections_since_draft, CHANGES_OF_ANY_KIND},
+    {add_row_if_settlement_blocks_suit, CHANGES_OF_ANY_KIND},
+    {add_row_if_scan_needs_look, CHANGES_OF_ANY_KIND},
+    {clear_changes_if_suit_decided, CHANGES_OF_LOAN},
+};
+
+static enum gz_err find_suit_changes(struct suit_change_detection_context asked,
+                                     enum change_scope scope, struct suit_changes *out)
+{
+    DEFER(suit_change_detection_context_fini) struct suit_change_detection_context x = asked;
+    DEFER(suit_changes_fini) struct suit_changes                                   found = {0};
+    TRY(read_context(&x, &found.seq));
+    reset_changes(&found);
+    for (size_t i = 0; i < COUNT_OF(change_rules); i++)
+        if (change_rules[i].scope <= scope) TRY(change_rules[i].apply(&x, &found));
+    if (found.rows == NULL) return GZ_MEMORY;
+    *out = (struct suit_changes){.seq = found.seq};
+    if (json_array_size(found.rows) == 0) return GZ_OK;
+    *out = found;
+    found = (struct suit_changes){0};
+    return GZ_OK;
 }
 
 enum gz_err suit_changes_find_since_draft(const struct litigation_context *l, struct loaded_suit *s,
                                           struct suit_changes *out)
 {
-    uint64_t seen = 0;
-    TRY(loaded_suit_get_last_record_seq(s, &seen));
-    TRY(find_suit_changes(l, s, seen, true, out));
-    TRY(add_corrections_since_draft(l, s, out));
-    TRY(add_row_if_settlement_blocks_suit(l, s, out));
-    TRY(add_row_if_scan_needs_look(l, s, out));
-    return clear_changes_if_suit_decided(l, s, out);
+    struct suit_change_detection_context x = {.l = l, .suit = s, .is_since_draft = true};
+    TRY(loaded_suit_get_last_record_seq(s, &x.seq));
+    return find_suit_changes(x, CHANGES_OF_ANY_KIND, out);
 }
 
 enum gz_err suit_changes_find_since_record(const struct litigation_context *l,
@@ -634,8 +664,16 @@ enum gz_err suit_changes_find_since_record(const struct litigation_context *l,
 {
     uint64_t seen = 0;
     TRY(loaded_suit_get_last_record_seq(s, &seen));
-    TRY(find_suit_changes(l, s, seq, seq == seen, out));
-    return clear_changes_if_suit_decided(l, s, out);
+    const struct suit_change_detection_context x = {
+        .l = l, .suit = s, .seq = seq, .is_since_draft = seq == seen};
+    return find_suit_changes(x, CHANGES_OF_LOAN, out);
+}
+
+enum gz_err suit_changes_find_since_told(const struct litigation_context *l, struct loaded_suit *s,
+                                         uint64_t seq, struct suit_changes *out)
+{
+    const struct suit_change_detection_context x = {.l = l, .suit = s, .seq = seq};
+    return find_suit_changes(x, CHANGES_OF_LOAN, out);
 }
 
 /* --- reporting the changes -------------------------------------------------------------------- */

@@ -30,6 +30,9 @@ enum gz_err suit_changes_find_since_draft(const struct litigation_context *l, st
 enum gz_err suit_changes_find_since_record(const struct litigation_context *l,
                                            struct loaded_suit *s, uint64_t seq,
                                            struct suit_changes *out);
+/* Like the second, if staff have also dealt with all that was wrong with the draft itself. */
+enum gz_err suit_changes_find_since_told(const struct litigation_context *l, struct loaded_suit *s,
+                                         uint64_t seq, struct suit_changes *out);
 /* If the loan has changed, adds to the JSON object `to` the differences ("changes"), their kinds
  * ("since"), the "new_records", and whether nothing is overdue any more ("is_settled"). */
 enum gz_err suit_changes_add_to_json(const struct suit_changes *c, json_t *to);

@@ -25,3 +25,5 @@ enum gz_err screen_adverse_records(const struct loan_facts *f, const struct loan
 /* The JSON field, stored with a draft's calculation, that marks the draft as screened for adverse
  * records. Drafts made by older releases lack it. */
 #define ADVERSE_SCREENED_MEMBER "is_screened"
+/* Its value if the balances had their verdicts too. Before that, it was true. */
+enum { DRAFT_HAS_JUDGED_BALANCES = 2 };

@@ -305,7 +305,7 @@ enum gz_err suit_draft_store(const struct litigation_context *l, const struct ac
     DEFER(json_unref) json_t *counted = loan_claim_encode_snapshot(&d->loan.claim);
     if (decided == NULL || counted == NULL) return GZ_MEMORY;
     TRY(save_interest_rules_with_draft_claim(l->settings, counted));
-    TRY(json_put(counted, ADVERSE_SCREENED_MEMBER, json_true()));
+    TRY(json_put(counted, ADVERSE_SCREENED_MEMBER, json_integer(DRAFT_HAS_JUDGED_BALANCES)));
     json_t *history = NULL;
     TRY(correction_history_list(l->db, &d->loan.facts, d->loan.manual_edits, 0, &history));
     DEFER(json_unref)

@@ -264,6 +264,19 @@ static enum gz_err find_last_record_known_to_court_or_staff(
     return GZ_OK;
 }
 
+/* A corrected rule raises a task without any new record. Its end then shows in no sequence number
+ * after the draft's, so the amendment or the audit log must tell. */
+static enum gz_err find_whether_draft_was_dealt_with(struct loaded_suit                        *s,
+                                                     const struct filing_with_loan_change_task *c,
+                                                     uint64_t seen, bool *out)
+{
+    uint64_t reported_seq = 0;
+    if (c->task.from_seq == 0)
+        TRY(find_last_record_seq_reported_to_staff(s->db, s->row, &reported_seq));
+    *out = reported_seq == seen || (c->is_amended && c->task.amended_seq == seen);
+    return GZ_OK;
+}
+
 /* Returns true if the court must be told of the changes. Payments after the hearing need no report,
  * because they count in the enforcement. */
 static bool must_notify_court(const struct filing_with_loan_change_task *c,
@@ -293,6 +306,14 @@ enum gz_err loaded_suit_check_loan_changes(const struct litigation_context *l,
         if (found != NULL && !found->is_corrected && from == seen && found->seq >= before.until_seq)
             changes = found;
         else TRY(suit_changes_find_since_record(l, s, from, &own));
+    }
+    bool was_dealt_with = false;
+    if (changes->rows != NULL && from == seen && !filing_is_unsent(&c.filing->row))
+        TRY(find_whether_draft_was_dealt_with(s, &c, seen, &was_dealt_with));
+    if (was_dealt_with) {
+        suit_changes_fini(&own);
+        TRY(suit_changes_find_since_told(l, s, from, &own));
+        changes = &own;
     }
     if (changes->rows == NULL && before.from_seq == 0) return GZ_OK;
     DB_BEGIN(l->db);
@@ -344,8 +365,8 @@ enum gz_err suit_list_loan_changes_since_filing(const struct litigation_context 
 static bool amendment_covers_changes(const struct changed_loan_task     *t,
                                      struct changes_covered_by_amendment covered)
 {
-    return t->from_seq != 0 && covered.seq > t->from_seq &&
-           (t->change_reason_bits & ~covered.reasons) == 0;
+    const bool is_newer = covered.seq > t->from_seq || covered.seq >= t->until_seq;
+    return t->from_seq != 0 && is_newer && (t->change_reason_bits & ~covered.reasons) == 0;
 }
 
 enum gz_err attach_amendment_to_loan_change_task(struct db *db, int64_t main_filing_id,

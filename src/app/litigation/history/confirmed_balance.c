@@ -1,6 +1,7 @@
 #include "app/litigation/history/confirmed_balance.h"
 
 #include "app/evidence/enter_record_by_hand.h"
+#include "app/litigation/history/case_balances.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
 #include "host/json_type_conversions.h"
@@ -28,6 +29,11 @@ static const char *balance_text(const struct judgment_entry *entry, const char *
 static int64_t balance_fen(const struct judgment_entry *entry, const char *key)
 {
     return money_fen(json_member_money(entry->stored, key));
+}
+
+bool confirmed_balance_is_from_sheet(const struct judgment_entry *entry)
+{
+    return strcmp(entry->entered.reason, BALANCE_FROM_SHEET) == 0;
 }
 
 static bool has_compound_rate(const struct confirmed_balance *b)
@@ -126,8 +132,8 @@ bool confirmed_balance_counts_without_decision(const struct loan_history    *h,
     return h->notes.n == 0 && suit == &h->suits.all[h->suits.n - 1];
 }
 
-struct operative_part *confirmed_balance_stand_in(struct loan_history          *h,
-                                                  const struct suit_in_history *suit)
+/* Returns the day of the first balance from which a suit without orders runs, or 0. */
+static int32_t find_first_balance_day(struct loan_history *h, const struct suit_in_history *suit)
 {
     const struct suit_decision_summary j = suit_summarise_decision(h, suit->reference);
     const int32_t                      decided =
@@ -140,7 +146,19 @@ struct operative_part *confirmed_balance_stand_in(struct loan_history          *
         if (e->related_record[0] != 0) first = 0; /* It rests on a part that no longer counts. */
         else if (first == 0 || b.restart.day < first) first = b.restart.day;
     }
-    struct operative_part *p = first == 0 ? NULL : pool_alloc(&h->pool, sizeof *p);
+    if (first == 0) return 0;
+    const struct balance_series judged = case_balances_judge(h, suit, first, NULL);
+    POOL_EACH(b, judged)
+        if (balance_verdict_counts(b)) return b->day;
+    return 0;
+}
+
+struct operative_part *confirmed_balance_stand_in(struct loan_history          *h,
+                                                  const struct suit_in_history *suit)
+{
+    const struct suit_decision_summary j = suit_summarise_decision(h, suit->reference);
+    const int32_t                      first = find_first_balance_day(h, suit);
+    struct operative_part             *p = first == 0 ? NULL : pool_alloc(&h->pool, sizeof *p);
     if (p == NULL) return NULL;
     *p = operative_part_make_empty(j.document_kind == DECIDED_BY_UNKNOWN ? DECIDED_BY_JUDGMENT
                                                                          : j.document_kind);
@@ -163,7 +181,7 @@ struct operative_part *confirmed_balance_stand_in(struct loan_history          *
 static bool keeps_counted_delay_interest(const struct confirmed_balance *b)
 {
     return b->restart.delay_sum == RESTART_DELAY_UNKNOWN && b->total > 0 &&
-           strcmp(b->entry->entered.reason, BALANCE_FROM_SHEET) == 0;
+           confirmed_balance_is_from_sheet(b->entry);
 }
 
 #define BEFORE_DECISION "balances_before_decision"
@@ -207,18 +225,24 @@ static bool gives_way_to_orders(const struct loan_history *h, const struct suit_
            !debt_stop_is_harmless(suit, &asked);
 }
 
+static struct date day_since_which_interest_stands(const struct judged_balance *b)
+{
+    if (!b->has_stopped_interest) return (struct date){0};
+    while (b->has_stopped_interest) b = b->last;
+    return date_of_days(b->day);
+}
+
 void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history *suit)
 {
     struct debt_restarts *restarts = &suit->judged.terms.restarts;
-    POOL_EACH(e, suit->entries) {
-        if (!judgment_entry_is_in_force(e, ENTRY_IS_BALANCE) || gives_way_to_orders(h, suit, e))
-            continue;
+    suit->judged.balances =
+        case_balances_judge(h, suit, confirmed_balance_first_day(h, suit), gives_way_to_orders);
+    POOL_EACH(judged, suit->judged.balances) {
+        if (!balance_verdict_counts(judged)) continue;
         struct confirmed_balance *b = pool_alloc(&h->pool, sizeof *b);
         if (b == NULL) return;
-        *b = confirmed_balance_of_entry(suit, e);
-        if (b->approval == NULL || b->restart.day < confirmed_balance_first_day(h, suit)) continue;
-        while (restarts->n > 0 && restarts->all[restarts->n - 1].day >= b->restart.day)
-            restarts->n--;
+        *b = *(const struct confirmed_balance *)judged->source;
+        b->interest_stopped_on = day_since_which_interest_stands(judged);
         if (restarts->n > 0 && keeps_counted_delay_interest(b))
             b->restart.delay_sum = RESTART_DELAY_AS_COUNTED;
         POOL_APPEND(&h->pool, *restarts, &b->restart);

@@ -21,10 +21,12 @@ struct confirmed_balance {
     bool                         is_unreadable; /* a named rate cannot be parsed */
     /* A ledger left these open. What is unknown does not run, and the bank reserves it. */
     bool                         lacks_rate, lacks_compound_rate, lacks_rule_of_delay;
-    int64_t                      total;
+    struct date interest_stopped_on; /* The ledger has added no interest since this day. */
+    int64_t     total;
 };
 #define BALANCE_NO_COMPOUND "不计"
 #define BALANCE_FROM_SHEET  "依据本行案件台账" /* the reason of an imported balance */
+bool                         confirmed_balance_is_from_sheet(const struct judgment_entry *entry);
 /* Decodes an entry of the kind ENTRY_IS_BALANCE. The result borrows from the entry and the suit. */
 struct confirmed_balance     confirmed_balance_of_entry(const struct suit_in_history *suit,
                                                         const struct judgment_entry  *entry);
@@ -49,8 +51,7 @@ struct operative_part *confirmed_balance_stand_in(struct loan_history          *
  * decision was recorded. An operative part replaces them. */
 enum gz_err            confirmed_balance_note_undecided(const struct loan_facts *f,
                                                         struct suit_in_history  *suit);
-/* Adds the approved balances to suit->judged, whose terms must be set. A balance replaces those
- * entered before it for the same or a later day. */
+/* Adds the balances that count (case_balances.h) to suit->judged, whose terms must be set. */
 void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history *suit);
 
 /* Returns 照计, 不计 or 暂未核算. */

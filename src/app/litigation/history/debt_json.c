@@ -266,6 +266,10 @@ json_t *debt_full_json(const struct loan_history *h, const char *suit, struct da
     const struct loan_debt     d = get_debt_or_unknown_on_error(h, suit, day);
     DEFER(json_unref) json_t  *owed = debt_summary_json(h, &d, day);
     if (explain_debt(h, &d, &explanation) != GZ_OK) return NULL;
+    const struct date lagging = note_in_history_lagging_day(h, suit);
+    if (date_is_known(lagging) && buf_add_all(&explanation, date_in_chinese(lagging).text,
+                                              "的" LAGGING_BALANCE_WORDS, "，未予采用。") != GZ_OK)
+        return NULL;
     json_object_set_new(owed, "remainder", debt_remainder_json(find_open_remainder(h, suit)));
     json_t *more = json_pack("{s:o, s:s%, s:o*}", "parts", debt_breakdown_json(&d), "says",
                              (const char *)explanation.p, explanation.n, "principal",

@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "app/litigation/history/money_received_for_suit.h"
-#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/case_balances.h"
 #include "app/litigation/history/stopped_debt.h"
 #include "base/beijing.h"
 #include "litigation/suit_field_schema.h"
@@ -111,12 +111,13 @@ bool debt_stop_is_answered(const struct suit_in_history *suit, const struct debt
 }
 
 /* Only a person can tell whether a balance allows for money that was reported or reversed after it
- * was entered. */
+ * was entered. A sheet's balance has its verdict instead. */
 static enum gz_err stop_for_earlier_money(struct loan_history *h, struct suit_in_history *suit)
 {
     DEFER(wiped_buf_fini) struct buf detail = {0};
     const struct judgment_entry     *entry = suit->judged.balance->entry;
-    int64_t                          more =
+    if (confirmed_balance_is_from_sheet(entry)) return GZ_OK;
+    int64_t more =
         confirmed_balance_money_until(suit, suit->judged.balance->restart.day) - entry->amount;
     struct debt_stop_key source;
     /* An import states no amount. It allows for what was recorded before it, and evidence numbers
@@ -155,19 +156,24 @@ static void stop_if_balance_had_less_principal(struct loan_history *h, struct su
                            .detail = "台账的本金少于判项：请登记其间的回款，或核定余额。"});
 }
 
+/* Returns the newest approved balance that is not booked out, even if the orders replace it. */
+static const struct judgment_entry *find_newest_balance(struct loan_history          *h,
+                                                        const struct suit_in_history *suit)
+{
+    const struct balance_series  all = case_balances_judge(h, suit, 0, NULL);
+    const struct judged_balance *b = balance_verdict_newest(&all);
+    return b == NULL ? NULL : ((const struct confirmed_balance *)b->source)->entry;
+}
+
 static enum gz_err add_stops_of_entries(struct loan_history *h, struct suit_in_history *suit)
 {
     const struct judgment_entry *part = judgment_current_operative_part(h, suit->reference);
-    const struct judgment_entry *balance = NULL;
-    POOL_EACH(e, suit->entries) {
+    const struct judgment_entry *balance = find_newest_balance(h, suit);
+    POOL_EACH(e, suit->entries)
         if (judgment_entry_is_in_force(e, ENTRY_IS_STOP))
             debt_stop_add(
                 h, suit,
                 (struct debt_stop){STOP_MARKED, e->on, e->record, .detail = e->entered.reason});
-        if (judgment_entry_is_in_force(e, ENTRY_IS_BALANCE) &&
-            confirmed_balance_of_entry(suit, e).approval != NULL)
-            balance = e;
-    }
     if (part != NULL && suit_lacks_appeal_result(h, suit->reference))
         debt_stop_add(
             h, suit,

@@ -3,6 +3,7 @@
 #include "app/litigation/history/remainder_state.h"
 #include "app/litigation/history/debt_stop.h"
 #include "litigation/judged/judgment_debt.h"
+#include "litigation/loan/balance_verdict.h"
 #include "litigation/loan_event.h"
 
 struct received_payment_list {
@@ -18,6 +19,11 @@ struct debt_adjustments {
     } * all;
     size_t n;
 };
+/* What the loan's records add to the verdicts on a suit's balances (case_balances.h). */
+struct ledger_facts {
+    struct dated_sums bookings_out; /* the days of write-offs and sales, without amounts */
+    struct dated_sums waivers;
+};
 struct judged_debt_inputs {
     struct judgment_debt_terms terms; /* derived from the operative part */
     bool is_unreadable; /* a stored rate cannot be parsed, so the debt cannot be calculated */
@@ -30,6 +36,8 @@ struct judged_debt_inputs {
     struct identifier_list  payers;
     struct debt_stops       stops; /* in a complete history, only those that are not answered */
     struct debt_adjustments adjustments;
-    /* The newest confirmed balance, from which the calculation starts again, or NULL. */
+    /* The newest balance that counts, from which the calculation starts again, or NULL. */
     const struct confirmed_balance *balance;
+    struct balance_series           balances; /* also those that are passed over */
+    struct ledger_facts             ledger;
 };

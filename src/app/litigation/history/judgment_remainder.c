@@ -226,6 +226,7 @@ static struct bytes add_judged_note(struct loan_history *h, size_t index, const 
     const struct note_asset_or_party_key key = note_asset_or_party_key_from_name(bytes_str(name));
     note.key = pool_copy_string(&h->pool, bytes_str(key.text));
     note.overdue = (struct loan_sums){0};
+    note.balances = (struct balance_series){0};
     POOL_APPEND(&h->pool, h->notes, &note);
     for (size_t i = 0, n = h->events.n; i < n; i++) {
         struct loan_event e = h->events.all[i];

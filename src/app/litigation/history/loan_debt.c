@@ -419,15 +419,6 @@ enum gz_err stopped_debt_list_steps(const struct loan_history *h, const char *su
 
 /* --- adding up the debt over a loan's notes and suits ----------------------------------------- */
 
-/* A suit that lists no loan notes claims all notes of the loan. */
-static bool is_note_claimed_by_suit(const struct loan_history *h, const char *suit,
-                                    const char *note)
-{
-    const struct loan_event *filed = suit_last_event_of_kinds(h, suit, ON(FILED));
-    return filed == NULL || filed->notes.n == 0 ||
-           identifier_list_contains(filed->notes, bytes_str(note));
-}
-
 static bool is_suit_decided(const struct loan_history *h, const struct suit_in_history *suit)
 {
     return suit->is_end_unknown || suit_has_known_decision(h, suit->reference);
@@ -446,7 +437,7 @@ static bool is_note_in_own_debt(const struct loan_history *h, const char *note,
 {
     POOL_EACH(suit, h->suits)
         if ((earlier_suit == NULL || suit > earlier_suit) && has_own_debt(h, suit) &&
-            is_note_claimed_by_suit(h, suit->reference, note))
+            note_in_history_is_claimed(h, suit->reference, note))
             return true;
     return false;
 }
@@ -454,7 +445,7 @@ static bool is_note_in_own_debt(const struct loan_history *h, const char *note,
 bool loan_note_has_court_decision(const struct loan_history *h, const char *note)
 {
     POOL_EACH(suit, h->suits)
-        if (is_suit_decided(h, suit) && is_note_claimed_by_suit(h, suit->reference, note))
+        if (is_suit_decided(h, suit) && note_in_history_is_claimed(h, suit->reference, note))
             return true;
     return false;
 }
@@ -466,7 +457,7 @@ static bool is_superseded_by_later_suits(const struct loan_history    *h,
 {
     bool has_note = false;
     POOL_EACH(note, h->notes) {
-        if (!is_note_claimed_by_suit(h, suit->reference, note->key)) continue;
+        if (!note_in_history_is_claimed(h, suit->reference, note->key)) continue;
         if (!is_note_in_own_debt(h, note->key, suit)) return false;
         has_note = true;
     }
@@ -511,8 +502,8 @@ bool loan_debt_suits_share_note(const struct loan_history *h, const char *suit,
                                 const char *other_suit)
 {
     POOL_EACH(note, h->notes)
-        if (is_note_claimed_by_suit(h, suit, note->key) &&
-            is_note_claimed_by_suit(h, other_suit, note->key))
+        if (note_in_history_is_claimed(h, suit, note->key) &&
+            note_in_history_is_claimed(h, other_suit, note->key))
             return true;
     return false;
 }
@@ -555,7 +546,7 @@ static void set_sold_and_written_off_flags(const struct loan_history *h, const c
     d->is_sold |= h->notes.whole.is_sold;
     d->is_written_off |= h->notes.whole.is_written_off;
     POOL_EACH(note, h->notes) {
-        if (suit != NULL && !is_note_claimed_by_suit(h, suit, note->key)) continue;
+        if (!note_in_history_is_claimed(h, suit, note->key)) continue;
         d->is_sold |= note->is_sold;
         d->is_written_off |= note->is_written_off;
         has_own |= !note->is_sold;
@@ -574,7 +565,7 @@ static void add_arrears_of_notes_without_judgment(const struct loan_history     
     struct loan_sums overdue = {0};
     bool             has_note = false;
     POOL_EACH(note, h->notes) {
-        if ((scope.suit != NULL && !is_note_claimed_by_suit(h, scope.suit, note->key)) ||
+        if (!note_in_history_is_claimed(h, scope.suit, note->key) ||
             is_note_in_own_debt(h, note->key, NULL))
             continue;
         if (agreed_plan_has_settled_note(&h->plan, note->key, day)) d->is_plan_fulfilled = true;
@@ -621,7 +612,7 @@ static void clear_debt_if_plan_fulfilled(const struct loan_history *h, const cha
     if (confirmed_balance_outlasts_plan(h, loan_history_suit_by_reference(h, suit), day)) return;
     bool is_covered = false;
     POOL_EACH(note, h->notes) {
-        if (!is_note_claimed_by_suit(h, suit, note->key)) continue;
+        if (!note_in_history_is_claimed(h, suit, note->key)) continue;
         if (agreed_plan_has_settled_note(&h->plan, note->key, day)) is_covered = true;
         else if (loan_sums_total(note->overdue) > 0 &&
                  was_note_in_default_by(h, note->key, decided_on))

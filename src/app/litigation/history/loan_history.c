@@ -182,16 +182,18 @@ static enum gz_err add_events_derived_from_records(const struct litigation_conte
 
 /* Returns the title of the first blocking screening result that makes the loan's amounts
  * unreliable, or "" if there is none. These block a suit but do not affect the amounts: the choice
- * of the books, a default that is not proved, principal not yet due, a repayment today, and a
- * party's death or bankruptcy. An imported note without a usable balance makes them unreliable too.
+ * of the books, a payment's split, a default that is not proved, principal not yet due, a repayment
+ * today, and a party's death or bankruptcy. An imported note without a usable balance makes them
+ * unreliable too.
  */
 static const char *find_reason_loan_amounts_are_unreliable(const struct loan_calc_result *a)
 {
     for (const struct loan_screening_result *x = a->findings; x < a->findings + a->findings_n; x++)
         if (screening_finding_definition_of(x->code)->level == SCREENING_STOP &&
             !loan_basis_is_question(x) && x->code != SCREENING_LOAN_BOOKS_ACCRUED &&
-            x->code != SCREENING_LOAN_NOT_DUE && x->code != SCREENING_LOAN_PAID_TODAY &&
-            x->code != SCREENING_LOAN_PARTY_GONE && x->code != SCREENING_LOAN_PARTY_BANKRUPT)
+            x->code != SCREENING_LOAN_BOOKS_SPLIT && x->code != SCREENING_LOAN_NOT_DUE &&
+            x->code != SCREENING_LOAN_PAID_TODAY && x->code != SCREENING_LOAN_PARTY_GONE &&
+            x->code != SCREENING_LOAN_PARTY_BANKRUPT)
             return screening_finding_definition_of(x->code)->title;
     for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++) {
         if (books_claim_lacks_balance(n)) return "缺少账面余额";
@@ -312,14 +314,16 @@ static enum gz_err add_notes_and_arrears_to_history(const struct loan_calc_input
         const struct loan_note *then = next.notes_n == a->notes_n ? &next.notes[i] : NULL;
         const struct note_asset_or_party_key key = note_asset_or_party_key_from_name(n->no);
         const int64_t paid = then == NULL ? 0 : fen_repaid_on_last_day_of_claim(&next, then);
-        struct loan_note_in_history note = {.key = pool_copy_string(&h->pool, bytes_str(key.text)),
-                                            .is_sold = n->is_sold,
-                                            .is_written_off = n->written_off_on != LOAN_NEVER};
-        if (n->is_sued && paid == 0) note.overdue = n->claimed;
+        if (i == h->notes.n) POOL_APPEND(&h->pool, h->notes, &(struct loan_note_in_history){0});
+        TRY(pool_check_for_failed_allocation(&h->pool));
+        struct loan_note_in_history *note = &h->notes.all[i];
+        note->key = pool_copy_string(&h->pool, bytes_str(key.text));
+        note->is_sold = n->is_sold;
+        note->is_written_off = n->written_off_on != LOAN_NEVER;
+        note->overdue = (struct loan_sums){0};
+        if (n->is_sued && paid == 0) note->overdue = n->claimed;
         else if (n->is_sued && then->is_sued)
-            note.overdue = debt_after_todays_payments(n->claimed, paid, then->claimed);
-        if (i < h->notes.n) h->notes.all[i] = note;
-        else POOL_APPEND(&h->pool, h->notes, &note);
+            note->overdue = debt_after_todays_payments(n->claimed, paid, then->claimed);
     }
     return GZ_OK;
 }
@@ -374,7 +378,7 @@ struct history_pass {
     const struct loan_history *trial; /* see void_entries_spare_paid_suits */
     struct shared_cases       *cases;
     struct loan_history       *built;
-    bool                       has_spared;
+    bool                       has_spared, is_apart_from_case;
 };
 
 /* Builds the loan's history from its records and from `a`, the result of calculating its debt. That
@@ -392,7 +396,9 @@ static enum gz_err run_history_pass(const struct litigation_context *l, const st
     h->borrower = pool_copy_string(&h->pool, find_field_in_loan_records(f, "borrower.name"));
     h->day = q->day;
     h->open_day = earliest_due_day_not_overdue(l->bank, h->day);
+    h->is_apart_from_case = pass->is_apart_from_case;
     TRY(add_notes_and_arrears_to_history(q, a, h));
+    note_in_history_copy_balances(f, a, h);
     TRY(add_events_derived_from_records(l, f, already_loaded, q, h));
     TRY(docket_events_add_to_history(l, f->matter_id, already_loaded, h, &appeals));
     loan_history_label_parties(h);
@@ -442,7 +448,7 @@ static enum gz_err run_history_passes(const struct history_sources  *s,
                                       const struct loan_calc_result *a, struct loan_history **out)
 {
     DEFER(loan_history_free) struct loan_history *trial = NULL;
-    struct history_pass                           pass = {.cases = s->cases};
+    struct history_pass pass = {.cases = s->cases, .is_apart_from_case = s->is_alone};
     TRY(run_history_pass(s->l, s->f, s->already_loaded, q, a, &pass));
     if (pass.has_spared) {
         pass.trial = trial = pass.built;

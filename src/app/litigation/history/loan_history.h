@@ -8,17 +8,13 @@
 #include "app/litigation/history/history_item_keys.h"
 #include "app/litigation/history/judged_debt_inputs.h"
 #include "app/litigation/history/loan_party_lookup.h"
+#include "app/litigation/history/note_in_history.h"
 #include "app/litigation/history/discrepancies_to_verify.h"
 #include "app/litigation/history/suit_recovered_payment.h"
 #include "app/litigation/history/suit_totals.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/loan/ledger_conflict.h"
 
-struct loan_note_in_history {
-    const char      *key;     /* events refer to the loan note by this key */
-    struct loan_sums overdue; /* the arrears under the contract, after the day's payments */
-    bool             is_sold, is_written_off, is_partly_sold; /* partly: only in notes.whole */
-};
 struct suit_in_history {
     const char            *reference, *court, *case_number;
     const char            *state;        /* the court's status code; "" if no court has reported */
@@ -69,6 +65,7 @@ struct loan_history {
     struct discrepancies_to_verify checks;
     struct ledger_questions        ledger_questions; /* not cached */
     struct shared_cases           *shared_cases;     /* shared_case.h; NULL if none; not cached */
+    bool is_apart_from_case; /* it is built only to divide its case's money; not cached */
     struct frozen_asset_label_list things;
     struct suit_recovered_payments unsued_receipts; /* paid in default, and outside every suit */
     struct {

@@ -91,6 +91,7 @@ static const struct json_field_to_member_mapping suit_members[] = {
     OWN(suit_in_history, totals.claimed, SUM), OWN(suit_in_history, totals.recovered, SUM),
     OWN(suit_in_history, totals.recovered_until, DATE),
     OWN(suit_in_history, totals.written_off_on, DATE),
+    OWN(suit_in_history, totals.has_unknown_cash, FLAG),
     OWN(suit_in_history, totals.ledger.unknown_until, DATE),
     OWN(suit_in_history, judged.is_upholding_contradicted, FLAG),
     OWN(suit_in_history, costs, NUMBER), OWN(suit_in_history, payment_code, TEXT),
@@ -212,6 +213,8 @@ static json_t *encode_suit(const struct suit_in_history *s)
     ENCODE_LIST(&s->fee_entered, payments, payment_members, json, failed);
     ENCODE_LIST(&s->fee_entered, other_fees, payment_members, json, failed);
     ENCODE_LIST(&s->fee_entered, refunds, payment_members, json, failed);
+    ENCODE_LIST(&s->judged.ledger, bookings_out, payment_members, json, failed);
+    ENCODE_LIST(&s->judged.ledger, waivers, payment_members, json, failed);
     ENCODE_LIST(&s->judged, stops, stop_members, json, failed);
     ENCODE_LIST(&s->totals.ledger, rises, payment_members, json, failed);
     ENCODE_LIST(&s->totals.ledger, year_rests, payment_members, json, failed);
@@ -342,6 +345,8 @@ static void decode_cached_suit(const json_t *cached, struct loan_history *h,
     DECODE_LIST(h, &suit->fee_entered, payments, payment_members, cached);
     DECODE_LIST(h, &suit->fee_entered, other_fees, payment_members, cached);
     DECODE_LIST(h, &suit->fee_entered, refunds, payment_members, cached);
+    DECODE_LIST(h, &suit->judged.ledger, bookings_out, payment_members, cached);
+    DECODE_LIST(h, &suit->judged.ledger, waivers, payment_members, cached);
     suit->judgment_json = json_incref(json_object_get(cached, "judged"));
     restore_judgment_details_from_json(h, suit);
     DECODE_LIST(h, &suit->judged, stops, stop_members, cached);

@@ -1,16 +1,17 @@
 #include "app/litigation/history/money_doubts.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/stopped_debt.h"
+#include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "litigation/judged/duplicate_payment.h"
 #include "litigation/lenient_text_compare.h"
-#include "litigation/loan/book_balance.h"
 #include "litigation/loan/repeated_repayment.h"
 #include "litigation/namesake_party_labels.h"
 #include "store/litigation/newest_loan_record.h"
@@ -229,6 +230,15 @@ static bool was_recorded_before(const struct voucher_record *r, const struct jud
     return bytes_cmp(r->id, bytes_str(entry->record)) < 0;
 }
 
+/* A sheet's balance counts only if it has taken the money since the last one. */
+static bool was_judged_with(const struct doubt_search *x, int32_t day)
+{
+    POOL_EACH(b, x->suit->judged.balances)
+        if (balance_verdict_counts(b) && b->day >= day)
+            return b->last != NULL && b->verdict != BALANCE_IS_CONFIRMED;
+    return false;
+}
+
 /* Whether the figures from which the debt runs allow for what `r` says about a waiver of `day`. A
  * court cannot have deducted what the bank recorded only after the decision. */
 static bool is_in_starting_figures(const struct doubt_search *x, int32_t day,
@@ -236,7 +246,7 @@ static bool is_in_starting_figures(const struct doubt_search *x, int32_t day,
 {
     const struct judged_debt_inputs *judged = &x->suit->judged;
     if (judged->balance != NULL && day <= judged->balance->restart.day)
-        return was_recorded_before(r, judged->balance->entry);
+        return was_recorded_before(r, judged->balance->entry) || was_judged_with(x, day);
     if (day > judged->terms.deducted_until && day >= x->scope->since_day) return false;
     const struct date decided_on =
         suit_summarise_decision(x->history, x->suit->reference).latest_on;
@@ -274,40 +284,32 @@ static enum gz_err stop_for_waiver(const struct doubt_search *x, const struct lo
 
 /* --- newer balances --------------------------------------------------------------------------- */
 
-static bool is_balance_for_suit(const struct doubt_search *x, const struct loan_entry *e)
+static bool is_note_of_suit(const struct doubt_search *x, const struct loan_note_in_history *note)
 {
-    return e->kind == LOAN_KIND_BALANCE && entry_counts(e) && e->note != NULL &&
-           is_entry_for_claimed_loan_note(x->scope, e) && e->day < e->note->written_off_on &&
-           e->day < e->note->sold_on;
+    return x->scope->notes.n == 0 ||
+           identifier_list_contains(x->scope->notes, bytes_str(note->key));
 }
 
-/* Returns the note's newest balance up to a day, or NULL. */
-static const struct loan_entry *find_balance(const struct doubt_search *x,
-                                             const struct loan_note *note, int32_t until)
+/* Returns the principal that the books give the suit's notes on a day. */
+static int64_t booked_principal(const struct doubt_search *x, int32_t day)
 {
-    const struct loan_calc_result *a = x->scope->calculation;
-    const struct loan_entry       *found = NULL;
-    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++)
-        if (is_balance_for_suit(x, e) && e->note == note && e->day <= until &&
-            (found == NULL || book_balance_supersedes(e, found)))
-            found = e;
-    return found;
+    int64_t sum = 0;
+    POOL_EACH(note, x->history->notes) {
+        int64_t own = 0;
+        POOL_EACH(b, note->balances)
+            if (b->day <= day && balance_verdict_counts(b)) own = b->principal;
+        if (is_note_of_suit(x, note)) sum += own;
+    }
+    return sum;
 }
 
-/* Returns by how much the principal or the total fell, beyond the repayments and waivers. */
-static int64_t unrecorded_fall(const struct doubt_search *x, const struct loan_entry *before,
-                               const struct loan_entry *after)
+/* A bank corrects its books if the court finds less principal than they have. */
+static bool has_followed_judgment(const struct doubt_search *x, const struct judged_balance *b)
 {
-    const struct loan_calc_result *a = x->scope->calculation;
-    const struct book_balance then = book_balance_decode(before), now = book_balance_decode(after);
-    const int64_t less_interest = book_balance_interest(&then) - book_balance_interest(&now);
-    int64_t       fall = then.principal - now.principal;
-    if (then.is_whole && now.is_whole && less_interest > 0) fall += less_interest;
-    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++)
-        if (e->kind == LOAN_KIND_REPAYMENT && entry_counts(e) && e->note == after->note &&
-            e->day > then.day && e->day <= now.day)
-            fall -= entry_fen(e);
-    return fall;
+    const struct operative_part *part = x->suit->part;
+    const int64_t judged = x->suit->judged.terms.awarded[OWED_PRINCIPAL] + part->not_due;
+    return !part->is_stand_in && b->last->principal - b->principal > LOAN_LITTLE_FEN &&
+           llabs(booked_principal(x, b->day) - judged) <= LOAN_LITTLE_FEN;
 }
 
 /* Returns the transfers that the books may have taken between two days, without a repayment. */
@@ -321,39 +323,65 @@ static int64_t unbooked_transfers(const struct doubt_search *x, int32_t after, i
     return sum;
 }
 
-static enum gz_err stop_for_balance(const struct doubt_search *x, const struct loan_entry *e,
+static enum gz_err stop_for_balance(const struct doubt_search *x, const struct judged_balance *b,
                                     int64_t unexplained)
 {
     DEFER(wiped_buf_fini) struct buf detail = {0};
-    const struct voucher_record     *r = record_of_entry(x, e);
-    TRY(money_add_grouped(money_of_fen(unexplained), &detail));
-    TRY(buf_add_str(
-        &detail,
-        " 元没有对应的回款。请登记回款或核定余额；仅调整账面的，请复核人确认不影响欠款。"));
+    const struct voucher_record     *r =
+        loan_record_by_evidence_number(x->scope->facts, bytes_str(b->source));
+    if (unexplained > LOAN_LITTLE_FEN) {
+        TRY(money_add_grouped(money_of_fen(unexplained), &detail));
+        TRY(buf_add_str(&detail, " 元没有对应的回款。"));
+    } else TRY(buf_add_str(&detail, "账面余额为零，但判项尚未付清。"));
+    TRY(buf_add_str(&detail, "请登记回款或核定余额；仅调整账面的，请复核人确认不影响欠款。"));
     TRY(buf_add_byte(&detail, 0));
-    const struct debt_stop stop = {STOP_BOOKS, date_of_days(e->day),
-                                   pool_copy_string(&x->history->pool, r->id),
+    const struct debt_stop stop = {STOP_BOOKS, date_of_days(b->day), b->source,
                                    .detail = (const char *)detail.p};
     return add_unreleased_stop(x, stop, r->received_ms);
 }
 
-/* Compares each balance with the one before it. A transfer explains only one fall. */
+/* The transfers that may still explain a fall, over all of the suit's notes. */
+struct spare_transfers {
+    int32_t first_day, last_day;
+    int64_t used;
+};
+
+/* Returns what is left of a fall after the repayments and the transfers, of which each explains
+ * only one fall. The books may take a transfer some days before or after its own day. */
+static int64_t explain_fall(const struct doubt_search *x, const struct loan_note *note,
+                            const struct judged_balance *b, struct spare_transfers *spare)
+{
+    if (b->last == NULL) return 0;
+    if (b->last->day < spare->first_day) spare->first_day = b->last->day;
+    if (b->day > spare->last_day) spare->last_day = b->day;
+    const int64_t fall =
+        b->fall - balance_verdict_money_between(&note->balances, b->last->day, b->day);
+    if (fall <= 0 || has_followed_judgment(x, b)) return 0;
+    const int64_t left = unbooked_transfers(x, spare->first_day, spare->last_day) - spare->used;
+    spare->used += fall < left ? fall : left;
+    return balance_verdict_unexplained(b) > 0 && fall > left ? fall - left : 0;
+}
+
+/* money_doubts_spare_ended_debt lifts the stop if known money has paid the judgment. */
+static bool has_cleared_books(const struct doubt_search *x, const struct judged_balance *b)
+{
+    const bool was_zero = b->last != NULL && b->last->verdict == BALANCE_IS_ZERO;
+    return b->verdict == BALANCE_IS_ZERO && !was_zero && booked_principal(x, b->day) == 0;
+}
+
 static enum gz_err stop_for_balances(const struct doubt_search *x)
 {
     const struct loan_calc_result *a = x->scope->calculation;
-    int32_t                        first_day = INT32_MAX, last_day = INT32_MIN;
-    int64_t                        transferred = 0;
-    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
-        if (!is_balance_for_suit(x, e) || is_before_start_of_debt(x, e->day)) continue;
-        const struct loan_entry *before = find_balance(x, e->note, e->day - 1);
-        if (before == NULL || e != find_balance(x, e->note, e->day)) continue;
-        if (before->day < first_day) first_day = before->day;
-        if (e->day > last_day) last_day = e->day;
-        const int64_t fall = unrecorded_fall(x, before, e);
-        if (fall <= 0) continue;
-        const int64_t spare = unbooked_transfers(x, first_day, last_day) - transferred;
-        transferred += fall < spare ? fall : spare;
-        if (fall - spare > LOAN_LITTLE_FEN) TRY(stop_for_balance(x, e, fall - spare));
+    struct spare_transfers         spare = {INT32_MAX, INT32_MIN, 0};
+    for (size_t i = 0; i < a->notes_n; i++) {
+        const struct loan_note_in_history *note = &x->history->notes.all[i];
+        if (!is_note_of_suit(x, note)) continue;
+        POOL_EACH(b, note->balances) {
+            if (!balance_verdict_counts(b) || is_before_start_of_debt(x, b->day)) continue;
+            const int64_t unexplained = explain_fall(x, &a->notes[i], b, &spare);
+            if (unexplained > LOAN_LITTLE_FEN || has_cleared_books(x, b))
+                TRY(stop_for_balance(x, b, unexplained));
+        }
     }
     return GZ_OK;
 }

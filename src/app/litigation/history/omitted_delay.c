@@ -47,14 +47,24 @@ bool omitted_delay_lacks_rate(const struct suit_in_history *suit)
     return b != NULL && (b->lacks_rate || b->lacks_compound_rate);
 }
 
+bool omitted_delay_has_stopped_interest(const struct suit_in_history *suit)
+{
+    return suit->judged.balance != NULL && date_is_known(suit->judged.balance->interest_stopped_on);
+}
+
+static bool omits_ordinary_interest(const struct suit_in_history *suit)
+{
+    return omitted_delay_lacks_rate(suit) || omitted_delay_has_stopped_interest(suit);
+}
+
 bool omitted_delay_exists(const struct suit_in_history *suit, const struct loan_debt *d)
 {
-    return omitted_delay_is_statutory(suit, d) || omitted_delay_lacks_rate(suit);
+    return omitted_delay_is_statutory(suit, d) || omits_ordinary_interest(suit);
 }
 
 const char *omitted_delay_name(const struct suit_in_history *suit, const struct loan_debt *d)
 {
-    if (!omitted_delay_lacks_rate(suit)) return "加倍利息";
+    if (!omits_ordinary_interest(suit)) return "加倍利息";
     return omitted_delay_is_statutory(suit, d) ? "后续利息和加倍利息" : "后续利息";
 }
 
@@ -64,10 +74,21 @@ static enum gz_err name_interest_without_rate(const struct confirmed_balance *b,
                        b->lacks_rate ? "利息" : "复利");
 }
 
+static enum gz_err name_stopped_interest(const struct confirmed_balance *b, struct buf *out)
+{
+    return buf_add_all(out, date_in_chinese(b->interest_stopped_on).text, "至",
+                       date_in_chinese(date_of_days(b->restart.day)).text, "的利息");
+}
+
 enum gz_err omitted_delay_describe(const struct suit_in_history *suit, const struct loan_debt *d,
                                    struct buf *out)
 {
     const struct date last = omitted_delay_last_day(suit, d);
+    if (omitted_delay_has_stopped_interest(suit)) {
+        TRY(buf_add_str(out, "台账未计"));
+        TRY(name_stopped_interest(suit->judged.balance, out));
+        TRY(buf_add_str(out, "。"));
+    }
     if (omitted_delay_lacks_rate(suit)) {
         TRY(buf_add_str(out, "利率不详，"));
         TRY(name_interest_without_rate(suit->judged.balance, out));
@@ -86,7 +107,11 @@ enum gz_err omitted_delay_reserve(const struct suit_in_history *suit, const stru
 {
     const struct date last = omitted_delay_last_day(suit, d);
     const bool        has_delay = last.year != 0 || lacks_rule_of_delay(suit);
-    if (!has_delay && !omitted_delay_lacks_rate(suit)) return GZ_OK;
+    if (!has_delay && !omits_ordinary_interest(suit)) return GZ_OK;
+    if (omitted_delay_has_stopped_interest(suit)) {
+        TRY(name_stopped_interest(suit->judged.balance, out));
+        TRY(buf_add_str(out, has_delay || omitted_delay_lacks_rate(suit) ? "，以及" : ""));
+    }
     if (omitted_delay_lacks_rate(suit)) {
         TRY(name_interest_without_rate(suit->judged.balance, out));
         TRY(buf_add_str(out, has_delay ? "，以及" : ""));

@@ -8,7 +8,7 @@
 #include "app/litigation/history/paper_doubts.h"
 #include "app/litigation/history/money_doubts.h"
 #include "app/litigation/history/money_received_for_suit.h"
-#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/case_balances.h"
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/history/unknown_days.h"
@@ -227,7 +227,7 @@ static void set_current_operative_part(struct loan_history *history, struct suit
     *judged = (struct judged_debt_inputs){
         operative_part_debt_terms(suit->part, day, &history->pool),
         .is_unreadable = entry != NULL && entry->is_unreadable, .stops = judged->stops,
-        .is_upholding_contradicted = judged->is_upholding_contradicted};
+        .ledger = judged->ledger, .is_upholding_contradicted = judged->is_upholding_contradicted};
     confirmed_balance_apply_all(history, suit);
     POOL_EACH(m, suit->received_payments) judgment_add_recovery(history, m, judged);
 }
@@ -432,6 +432,8 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
             json_object_set_new(suit->judgment_json, "remitted",
                                 json_of_money(money_of_fen(suit->waived_fen)));
         mark_dead_or_deregistered_parties(f, calculation, history);
+        case_balances_note_facts(calculation, history, suit);
+        note_in_history_add_transfers(history, suit);
         set_current_operative_part(history, suit);
         TRY(loan_history_check_out_of_memory(history));
         if (suit->part != NULL && !suit->part->is_stand_in) {

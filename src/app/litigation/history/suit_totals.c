@@ -82,8 +82,10 @@ static void read_totals_of_suit(const struct loan_facts *f, struct loan_history 
 
 void suit_totals_add_to_history(const struct loan_facts *f, struct loan_history *h)
 {
-    POOL_EACH(suit, h->suits)
+    POOL_EACH(suit, h->suits) {
         if (suit->is_entered) read_totals_of_suit(f, h, suit);
+        else suit->totals.has_unknown_cash = note_in_history_shows_unknown_cash(h, suit->reference);
+    }
 }
 
 int64_t suit_totals_cash_until(const struct suit_in_history *suit, struct date until)

@@ -195,6 +195,7 @@ bool unknown_cash_concerns_suit(const struct loan_history *h, const char *suit)
 
 bool unknown_cash_follows_total(const struct loan_history *h, const struct suit_in_history *suit)
 {
+    if (suit->totals.has_unknown_cash) return true;
     if (!suit->totals.recovered.is_known) return false;
     POOL_EACH(remark, h->remarks)
         if (remark->kind == EVENT_PAID && bytes_equal_c_string(remark->suit, suit->reference) &&

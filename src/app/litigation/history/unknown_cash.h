@@ -10,5 +10,6 @@
 void unknown_cash_add_to_history(const struct loan_facts *f, const struct loan_calc_result *a,
                                  struct loan_history *h);
 bool unknown_cash_concerns_suit(const struct loan_history *h, const char *suit);
-/* Whether a sheet after the suit's stated total has none. All its cash is then only the least. */
+/* Whether a sheet after the suit's stated total has none, or its notes' books have fallen without a
+ * known payment. All its cash is then only the least. */
 bool unknown_cash_follows_total(const struct loan_history *h, const struct suit_in_history *suit);

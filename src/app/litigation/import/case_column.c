@@ -129,6 +129,8 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
     [COL_HEARING] = {"hearing_on", "开庭日期", FIELD_DATE, COLUMN_LENIENT, NULL,
         "开庭日 开庭时间 下次开庭日期"},
     [COL_HEARING_HOUR] = {"hearing_hour", "开庭时刻", FIELD_TEXT, COLUMN_LENIENT, NULL, "开庭时间"},
+    [COL_WRITE_OFF_MARK] = {"write_off_mark", "核销标志", FIELD_TEXT, COLUMN_LENIENT, NULL,
+        "是否核销 核销状态 核销本金 核销金额"},
 };
 /* clang-format on */
 

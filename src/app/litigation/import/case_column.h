@@ -50,6 +50,7 @@ enum case_column {
     COL_RECOVERED_IN_YEAR,
     COL_HEARING,
     COL_HEARING_HOUR,
+    COL_WRITE_OFF_MARK,
     CASE_COLUMNS
 };
 extern const struct sheet_kind case_sheet_kind;

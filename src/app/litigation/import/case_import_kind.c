@@ -63,7 +63,8 @@ static enum gz_err list_records(const struct import_item *item, const struct imp
                                         .author = w->author == NULL ? "" : w->author->name};
     const struct imported_origin origin = {
         out->reference, out->reason, w->reviewer == NULL ? "" : w->reviewer->name, &c->lent_by};
-    return imported_records_list(&c->revision, &origin, &out->list);
+    TRY(imported_records_list(&c->revision, &origin, &out->list));
+    return import_balances_add_records(item, &out->list);
 }
 
 /* --- what the preview says -------------------------------------------------------------------- */
@@ -236,7 +237,12 @@ static enum gz_err check_case(void *state, size_t index, enum import_purpose pur
     if (item->verdict == IMPORT_NEW) TRY(case_number_check_describe(x, c, &same_number));
     if (source->only_adds)
         return json_assign_or_fail_if_null(&item->released, encode_released_case(c, same_number));
-    if (purpose == IMPORT_TO_WRITE || !is_planned) return GZ_OK;
+    if (!is_planned) return GZ_OK;
+    import_balances_note_row(item, NULL, TEXT(COL_PRINCIPAL),
+                             import_row_text(place.row, COL_WRITE_OFF_MARK));
+    TRY(import_balances_explain_zeros(source, &records.list, item));
+    if (purpose == IMPORT_TO_WRITE) return GZ_OK;
+    TRY(import_balances_add_records(item, &records.list));
     describe_case(item, same_number);
     TRY(import_outcome_calculate(source->l, &records.list, item));
     return withhold_shared_debt(x, item);

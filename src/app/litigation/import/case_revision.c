@@ -355,11 +355,12 @@ static case_value_set find_restated_totals(const struct value_comparison *x,
     return strcmp(r->recovered_until, until) > 0 ? CASE_VALUE(total) : 0;
 }
 
+/* The balance's verdict decides whether they are. */
 static size_t count_routine_changes(const struct value_comparison *x, case_value_set changed)
 {
-    if (IN_FORCE(COL_BALANCE_DAY)[0] == 0 || !is_later_balance(x)) return 0;
-    if (import_comparison_is_higher(GIVEN(COL_PRINCIPAL), IN_FORCE(COL_PRINCIPAL))) return 0;
-    return (size_t)__builtin_popcountll(changed & CASE_VALUE_RANGE(COL_BALANCE_DAY, COL_COSTS));
+    const case_value_set routine = CASE_VALUE_RANGE(COL_BALANCE_DAY, COL_COSTS) |
+                                   CASE_VALUE(COL_RECOVERED) | CASE_VALUE(COL_RECOVERED_IN_YEAR);
+    return is_later_balance(x) ? (size_t)__builtin_popcountll(changed & routine) : 0;
 }
 
 static void warn_of_void_balance(const struct value_comparison *x, const struct case_revision *r)
@@ -398,7 +399,7 @@ struct case_revision case_revision_of_stored(struct imported_case *given, struct
     list_differences(&x);
     r.changed = accepted_values(&x);
     r.restated = find_restated_totals(&x, &r);
-    item->routine_changes_n = count_routine_changes(&x, r.changed);
+    item->routine_changes_n += count_routine_changes(&x, r.changed);
     r.revised = check_changes(&x, r.changed);
     POOL_EACH(fault, r.revised.faults)
         imported_case_fault(given, fault->column, "%s", fault->cause);

@@ -67,7 +67,8 @@ enum import_verdict import_comparison_verdict(const struct import_item *item)
 
 bool import_comparison_is_routine(const struct import_item *item)
 {
-    return item->verdict == IMPORT_CHANGED && item->routine_changes_n == item->changes.n;
+    return item->verdict == IMPORT_CHANGED && item->routine_changes_n == item->changes.n &&
+           import_balances_are_routine(&item->balances);
 }
 
 /* A correction has the source of the record that it corrects, so only its system tells who made

@@ -29,7 +29,7 @@ enum import_difference import_comparison_note(struct import_item *item, const ch
 const char            *import_comparison_conflict(enum import_setter setter);
 /* Returns what the changes make of an item that is already there: equal, changed or conflict. */
 enum import_verdict    import_comparison_verdict(const struct import_item *item);
-/* Whether a later day's balance is all that the item brings. */
+/* Whether the item brings balances that need no look, and besides only memos and totals. */
 bool                   import_comparison_is_routine(const struct import_item *item);
 
 /* Who made a record, which may be a correction or NULL. */

@@ -2,6 +2,7 @@
  * their plans, repayments and scans. An item is what is accepted or refused whole, such as a case's
  * row, or a loan with all its rows and scans. */
 #pragma once
+#include "app/litigation/import/import_balances.h"
 #include "app/litigation/import/scan_choice.h"
 #include "app/litigation/litigation_context.h"
 #include "base/money.h"
@@ -25,6 +26,7 @@ struct import_source {
      * already there is then IMPORT_EQUAL, and is not compared. */
     bool                             only_adds;
     struct scan_choices              scan_choices;
+    struct zero_choices              zero_choices;
     struct memory_pool              *pool;
 };
 
@@ -66,7 +68,8 @@ struct import_item {
     struct { struct import_place *all; size_t n; }  rows;
     struct { struct import_fact *all; size_t n; }   facts; /* a few, such as 案号 or 扫描件 */
     struct { struct import_change *all; size_t n; } changes;
-    size_t routine_changes_n; /* those of them that only bring the balance of a later day */
+    size_t routine_changes_n; /* those that only bring a later balance, a memo or a total */
+    struct import_balances balances;
 
     struct import_sum debt_today, debt_on_balance_day, bank_balance;
     struct date       balance_on, deadline_on;

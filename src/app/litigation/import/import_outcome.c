@@ -46,8 +46,8 @@ static void set_balance(const struct loan_calc_result *a, struct import_item *it
     bool    is_comparable = true;
     for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++) {
         const struct bank_balance_comparison *b = &n->bank_balances;
-        const struct loan_entry              *e = n->balance;
-        if (e == NULL) continue;
+        if (n->balances.n == 0) continue;
+        const struct loan_entry *e = n->balances.all[n->balances.n - 1].source;
         bank += loan_entry_numeric_value(e, LOAN_BALANCE) +
                 loan_entry_numeric_value(e, LOAN_BALANCE_INTEREST) +
                 loan_entry_numeric_value(e, LOAN_BALANCE_PENALTY) +
@@ -166,8 +166,10 @@ static enum gz_err set_outcome(const struct litigation_context *l,
     *why = "";
     if (s.facts.rows.records_n == 0) return GZ_OK;
     TRY(find_whether_sued(l->db, &s.facts, &is_sued));
-    return is_sued ? set_outcome_of_case(l, records->now, &s, item)
-                   : set_outcome_of_loan(l, records->now, &s, item);
+    TRY(is_sued ? set_outcome_of_case(l, records->now, &s, item)
+                : set_outcome_of_loan(l, records->now, &s, item));
+    if (s.history != NULL) import_balances_list(&s.facts, s.history, item);
+    return GZ_OK;
 }
 
 /* One loan that cannot be calculated must not end the preview of the others. */

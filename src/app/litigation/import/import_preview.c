@@ -109,21 +109,23 @@ static json_t *encode_item(const struct import_item *item, json_t *faults)
                                                       PUT("after", text_or_empty(change->after)),
                                                       PUT_IF_ANY("conflict", change->conflict)));
 #define PUT_SUM(name, sum) PUT_IF((sum).is_known, name, (sum).amount)
-    return JSON_OBJECT_OF(PUT("verdict", verdict_names[item->verdict]),
-                          PUT_IF(import_comparison_is_routine(item), "is_routine", (bool)true),
-                          PUT_IF(first != NULL, "sheet", first->sheet->name),
-                          PUT_IF(first != NULL, "line", first->row->line),
-                          PUT("contract_no", text_or_empty(item->contract_no)),
-                          PUT("borrower", text_or_empty(item->borrower)), PUT("facts", facts),
-                          PUT("changes", changes), PUT_SUM("debt_today", item->debt_today),
-                          PUT_SUM("debt_on_balance_day", item->debt_on_balance_day),
-                          PUT_SUM("bank_balance", item->bank_balance),
-                          PUT_IF_ANY("balance_on", json_of_date_unless_unset(item->balance_on)),
-                          PUT_IF_ANY("deadline_on", json_of_date_unless_unset(item->deadline_on)),
-                          PUT_IF_ANY("deadline_label", item->deadline_label),
-                          PUT("stops", encode_sentences(item->stops)),
-                          PUT("notices", encode_sentences(item->notices)),
-                          PUT("faults", json_incref(faults)));
+    return JSON_OBJECT_OF(
+        PUT("verdict", verdict_names[item->verdict]),
+        PUT_IF(import_comparison_is_routine(item), "is_routine", (bool)true),
+        PUT_IF(first != NULL, "sheet", first->sheet->name),
+        PUT_IF(first != NULL, "line", first->row->line),
+        PUT("contract_no", text_or_empty(item->contract_no)),
+        PUT("borrower", text_or_empty(item->borrower)), PUT("facts", facts),
+        PUT("changes", changes), PUT("balances", import_balances_encode(&item->balances)),
+        PUT_IF(item->balances.asks_zero, "asks_zero", (bool)true),
+        PUT_SUM("debt_today", item->debt_today),
+        PUT_SUM("debt_on_balance_day", item->debt_on_balance_day),
+        PUT_SUM("bank_balance", item->bank_balance),
+        PUT_IF_ANY("balance_on", json_of_date_unless_unset(item->balance_on)),
+        PUT_IF_ANY("deadline_on", json_of_date_unless_unset(item->deadline_on)),
+        PUT_IF_ANY("deadline_label", item->deadline_label),
+        PUT("stops", encode_sentences(item->stops)),
+        PUT("notices", encode_sentences(item->notices)), PUT("faults", json_incref(faults)));
 }
 
 static const char *key_of_row(const struct preview_writer *w, const struct import_sheet *sheet,
@@ -281,6 +283,7 @@ static enum gz_err encode_preview(struct preview_writer *w)
                        PUT("doubtful_scans", list_doubtful_scans(&w->r->source)),
                        PUT("scan_choices", scan_choice_encode_all(w->r->source.scan_choices)),
                        PUT("lacking", json_incref(lacking)),
+                       PUT("zeros", zero_choice_encode_all(&w->r->source.zero_choices)),
                        PUT("has_rest", (bool)(out->rest.n > 0)),
                        PUT_IF(has_sheets, "reading", json_incref(reading))));
 }
@@ -293,6 +296,8 @@ enum gz_err import_preview_make(struct import_reading *r, struct import_progress
     if (r->choices != NULL) TRY(sheet_choices_encode(&r->file.choices, &out->choices));
     if (r->source.scan_choices.n > 0)
         TRY(json_put(out->choices, "scans", scan_choice_encode_all(r->source.scan_choices)));
+    if (r->choices != NULL)
+        TRY(json_put(out->choices, "zeros", zero_choice_encode_all(&r->source.zero_choices)));
     TRY(import_reading_open_items(r, why));
     progress->total = r->items_n;
     for (progress->done = 0; progress->done < r->items_n; progress->done++) {

@@ -53,6 +53,7 @@ enum gz_err import_reading_begin(struct import_reading *r, struct buf *why)
     TRY(pool_check_for_failed_allocation(&r->pool));
     if (r->choices != NULL) TRY(sheet_choices_decode(r->choices, &r->chosen, why));
     TRY(scan_choice_decode_all(r->choices, &r->pool, &r->source.scan_choices, why));
+    TRY(zero_choice_decode_all(r->choices, &r->pool, &r->source.zero_choices, why));
     source.files = files.all;
     source.files_n = files.n;
     return files.n == 0 ? GZ_OK : import_file_read(&source, &r->file, why);

@@ -486,6 +486,8 @@ static void keep_cells_of_loan(struct imported_loan *loan, struct import_place a
 {
     POOL_EACH(text, at.row->texts)
         imported_memos_add(&loan->memos, loan->item, text->label, text->text);
+    imported_memos_add(&loan->memos, loan->item, import_sheet_label(at.sheet, LOANS_WRITE_OFF_MARK),
+                       TEXT(LOANS_WRITE_OFF_MARK));
     for (size_t column = 0; column < LOANS_COLUMNS; column++) {
         const struct import_cell *cell = &at.row->cells[column];
         if (cell->set_aside == NULL || cell->written == NULL) continue;

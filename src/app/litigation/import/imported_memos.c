@@ -53,6 +53,7 @@ enum gz_err imported_memos_compare(struct imported_memos *memos, struct import_i
             memos->all[kept_n++] = *memo;
     }
     memos->n = kept_n;
+    item->routine_changes_n += kept_n;
     return pool_check_for_failed_allocation(&item->pool);
 }
 

@@ -90,6 +90,8 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         .words = SHEET_WORDS({"固定利率", "固定利率 固定 是 不调整"},
                              {"", "浮动利率 浮动 否 LPR LPR浮动 LPR加点"})},
     [LOANS_WRITTEN_OFF] = {"written_off_on", "核销日", FIELD_DATE, 0, NULL, "核销日期 核销时间"},
+    [LOANS_WRITE_OFF_MARK] = {"write_off_mark", "核销标志", FIELD_TEXT, 0, NULL,
+        "是否核销 核销状态 核销本金 核销金额"},
     [LOANS_SECURED] = {"secured_by", "担保方式", FIELD_TEXT, 0, "保证",
         "担保类型 担保种类 主担保方式 主要担保方式", .separators = SHEET_NAMES "+＋/",
         .words = SHEET_WORDS(

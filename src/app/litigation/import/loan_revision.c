@@ -394,24 +394,18 @@ static bool has_later_balance(const struct loan_revision *r)
     return false;
 }
 
-static bool is_routine_balance(const struct loan_revision *r, const struct imported_entry *e,
-                               const struct revised_note *note)
-{
-    const struct voucher_record *last = loan_revision_newest_balance(r, note);
-    return last != NULL && !r->is_outdated &&
-           !import_comparison_is_higher(TEXT(e, "balance"), STORED(last, "balance"));
-}
-
 static enum gz_err revise_balance(struct loan_revision *r, struct imported_entry *e,
                                   const struct revised_note *note)
 {
     if (TEXT(e, "occurred_on")[0] == 0 || TEXT(e, "balance")[0] == 0) return GZ_OK;
     set_note_number(e, note->number);
+    import_balances_note_row(r->item, note->number, TEXT(e, "balance"),
+                             import_row_text(e->place.row, LOANS_WRITE_OFF_MARK));
     UNMATCHED_EACH(s, r, BALANCE_KIND)
         if (loan_revision_is_of_note(r, s, note->number) &&
             loan_revision_has_or_had(r, s, "occurred_on", TEXT(e, "occurred_on")))
             return loan_revision_compare(r, e, s);
-    r->item->routine_changes_n += is_routine_balance(r, e, note);
+    r->item->routine_changes_n += !r->is_outdated;
     return loan_revision_add(
         r, e, FORMAT("本金 %s 元，欠息 %s 元", TEXT(e, "balance"), TEXT(e, "balance.interest")));
 }

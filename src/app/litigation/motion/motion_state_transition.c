@@ -65,7 +65,8 @@ struct changes_covered_by_amendment loan_changes_reported_by_amendment(const str
     const unsigned of_people = CHANGE_PARTY | CHANGE_DOCUMENTS | CHANGE_PARTY_CEASED;
     return (struct changes_covered_by_amendment){
         .seq = (uint64_t)json_member_int(m->drafted, "seen_seq"),
-        .reasons = CHANGE_SETTLED | CHANGE_PAID | CHANGE_AMOUNTS | CHANGE_NEWLY_BLOCKED |
+        .reasons = CHANGE_CURED | CHANGE_SETTLED | CHANGE_PAID | CHANGE_AMOUNTS |
+                   CHANGE_NEWLY_BLOCKED |
                    (json_path_get(m->text, "line/participants") != NULL ? of_people : 0)};
 }
 

@@ -3,13 +3,15 @@ import { computed, ref, watch } from 'vue'
 import { formatYuan } from '../../common/format'
 import ViewTabs from '../ui/ViewTabs.vue'
 import DoubtfulScans from './DoubtfulScans.vue'
+import LackingLoans from './LackingLoans.vue'
 import PreviewRow from './PreviewRow.vue'
+import { countsOfMonth, isLaterFile, lookOf, rankOfLook, ZERO_MEANINGS } from './month'
 import { commonRemarks, VERDICTS } from './remarks'
-import type { Item, Preview, ScanChoice } from './types'
+import type { Item, Preview, ScanChoice, ZeroChoices, ZeroMeaning } from './types'
 
 /** What an import would do, item by item, with the problems first. */
 const props = defineProps<{ preview: Preview; name: string; draft: string; isFixed: boolean }>()
-const emit = defineEmits<{ assign: [choices: ScanChoice[]] }>()
+const emit = defineEmits<{ assign: [choices: ScanChoice[]]; explain: [choices: ZeroChoices] }>()
 const PAGE_ROWS = 50
 const ORDER = Object.keys(VERDICTS) as Item['verdict'][]
 const tab = ref('all')
@@ -38,8 +40,24 @@ const tabs = computed(() => [
 ])
 const common = computed(() => commonRemarks(props.preview.items))
 const commonTexts = computed(() => common.value.map(({ text }) => text))
+const isLater = computed(() => isLaterFile(props.preview))
+const monthCounts = computed(() =>
+  countsOfMonth(props.preview)
+    .map(({ name, n }) => `${name} ${n} ${unit.value}`)
+    .join('，'),
+)
 const rankOf = (item: Item) => 2 * ORDER.indexOf(item.verdict) + Number(!item.stops.length)
-const sorted = computed(() => [...props.preview.items].sort((a, b) => rankOf(a) - rankOf(b)))
+/** In a later file, the balances that need a look follow the wrong rows. */
+const rankInMonth = (item: Item) => {
+  if (!isLater.value || item.verdict === 'wrong') return -1
+  return lookOf(item) ? rankOfLook(item) : Number.MAX_SAFE_INTEGER
+}
+const sorted = computed(() =>
+  props.preview.items
+    .map((item) => ({ item, first: rankInMonth(item), second: rankOf(item) }))
+    .sort((a, b) => a.first - b.first || a.second - b.second)
+    .map(({ item }) => item),
+)
 const matching = computed(() =>
   sorted.value.filter(
     (item) =>
@@ -48,7 +66,7 @@ const matching = computed(() =>
       `${item.contract_no} ${item.borrower}`.includes(search.value.trim()),
   ),
 )
-/** Rows whose only news is a later day's balance are one line, unless a person looks for some. */
+/** Rows whose balances need no look are one line, unless a person looks for some. */
 const routineN = computed(() =>
   search.value.trim() || remark.value >= 0
     ? 0
@@ -73,6 +91,24 @@ const otherColumns = computed(() => {
   const all = { 存为备注: memos, 不导入: reading?.passed_over ?? [] }
   return Object.fromEntries(Object.entries(all).filter(([, columns]) => columns.length))
 })
+const lacking = computed(() =>
+  tab.value === 'all' && page.value === 0 && remark.value < 0
+    ? (props.preview.lacking ?? []).filter((loan) =>
+        `${loan.contract_no} ${loan.borrower}`.includes(search.value.trim()),
+      )
+    : [],
+)
+
+const zerosN = computed(() => props.preview.items.filter((item) => item.asks_zero).length)
+const zeros = computed(() => props.preview.zeros ?? {})
+const awaitsZeros = computed(() => zerosN.value > 0 && !zeros.value.means && !props.isFixed)
+const meaningOf = ({ contract_no: number }: Item) =>
+  zeros.value.rows?.find((row) => row.contract_no === number)?.means ?? zeros.value.means
+const explainRow = ({ contract_no: number }: Item, event: Event) => {
+  const means = (event.target as HTMLSelectElement).value as ZeroMeaning
+  const others = zeros.value.rows?.filter((row) => row.contract_no !== number) ?? []
+  emit('explain', { ...zeros.value, rows: [...others, { contract_no: number, means }] })
+}
 const toggleRemark = (index: number) => {
   remark.value = remark.value === index ? -1 : index
   tab.value = 'all'
@@ -86,6 +122,7 @@ const toggleRemark = (index: number) => {
       <slot name="links" />
     </div>
     <div class="remarks">
+      <p v-if="isLater" class="month">与上次余额核对：{{ monthCounts }}。</p>
       <p v-for="(one, i) in preview.blocking" :key="i" class="urgent">
         整份文件不能导入。<span translate="no">{{ one.sheet }} {{ one.cell }}</span>
         {{ one.column }}：{{ one.cause }}
@@ -107,7 +144,23 @@ const toggleRemark = (index: number) => {
         扫描件 {{ preview.scans }} 份，{{ preview.scans - preview.unused_scans.length }} 份已对应。
       </p>
       <p v-if="hasNewChoices" class="soon">扫描件的选择已更改：请重新预览后提交。</p>
-      <slot v-else />
+      <div v-if="zerosN" role="radiogroup" aria-label="余额为零的原因" class="zeros">
+        <span :class="{ soon: awaitsZeros }"
+          >{{ zerosN }} {{ unit }}的余额为零，没有对应的回款。{{
+            awaitsZeros ? '请选择原因，然后提交：' : '原因：'
+          }}</span
+        >
+        <label v-for="(text, means) in ZERO_MEANINGS" :key="means">
+          <input
+            type="radio"
+            name="zeros"
+            :checked="means === (zeros.means ?? (isFixed ? 'repaid' : ''))"
+            :disabled="isFixed"
+            @change="emit('explain', { ...zeros, means })"
+          />{{ text }}
+        </label>
+      </div>
+      <slot v-if="!hasNewChoices && !awaitsZeros" />
     </div>
     <ul v-if="common.length" class="remarks" aria-label="共同的原因">
       <li v-for="(one, i) in common" :key="i">
@@ -147,7 +200,7 @@ const toggleRemark = (index: number) => {
       </div>
       <p v-if="routineN" class="remarks">
         <span
-          >{{ routineN }} {{ unit }}只有新基准日的余额，照常导入。<button
+          >{{ routineN }} {{ unit }}的新余额未见异常，照常导入。<button
             type="button"
             class="link"
             @click="showsRoutine = !showsRoutine"
@@ -156,15 +209,22 @@ const toggleRemark = (index: number) => {
           </button></span
         >
       </p>
-      <table v-if="listed.length" class="sheet rows">
+      <table v-if="listed.length || lacking.length" class="sheet rows">
         <thead>
           <tr>
             <th class="verdict">结果</th>
             <th class="who">借款人和合同</th>
-            <th class="figure right">账面余额（元）</th>
-            <th v-if="isLoan" class="figure right">系统试算（元）</th>
+            <template v-if="isLater">
+              <th class="figure right">上次余额（元）</th>
+              <th class="figure right">已知回款（元）</th>
+              <th class="figure right">本次余额（元）</th>
+            </template>
+            <template v-else>
+              <th class="figure right">账面余额（元）</th>
+              <th v-if="isLoan" class="figure right">系统试算（元）</th>
+            </template>
             <th class="figure right">今日欠款（元）</th>
-            <th class="figure">最近的期限</th>
+            <th v-if="!isLater" class="figure">最近的期限</th>
             <th>变更和待处理事项</th>
           </tr>
         </thead>
@@ -175,7 +235,22 @@ const toggleRemark = (index: number) => {
             :item="item"
             :common="commonTexts"
             :is-loan="isLoan"
-          />
+            :is-later="isLater"
+          >
+            <p v-if="item.asks_zero && zeros.means">
+              <select
+                :aria-label="`${item.contract_no} 余额为零的原因`"
+                :value="meaningOf(item)"
+                :disabled="isFixed"
+                @change="explainRow(item, $event)"
+              >
+                <option v-for="(text, means) in ZERO_MEANINGS" :key="means" :value="means">
+                  {{ text }}
+                </option>
+              </select>
+            </p>
+          </PreviewRow>
+          <LackingLoans :loans="lacking" />
         </tbody>
       </table>
     </template>
@@ -186,17 +261,26 @@ const toggleRemark = (index: number) => {
 .bar .answer {
   font-size: var(--t-section);
 }
+.month {
+  font-weight: 600;
+}
+.zeros {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 4px 16px;
+}
 .only {
   margin-left: 8px;
   white-space: nowrap;
 }
 .verdict {
-  width: 100px;
+  width: 120px;
 }
 .who {
-  width: 21%;
+  width: 18%;
 }
 .figure {
-  width: 122px;
+  width: 136px;
 }
 </style>

@@ -13,6 +13,8 @@ export type Question = Schemas['SheetQuestion']
 export type Field = Survey['kinds'][number]['fields'][number]
 export type Choices = Schemas['SheetChoices']
 export type ScanChoice = Schemas['ScanChoice']
+export type ZeroChoices = Schemas['ZeroChoices']
+export type ZeroMeaning = Schemas['ZeroMeaning']
 export type DoubtfulScan = NonNullable<Preview['doubtful_scans']>[number]
 
 export const IMPORTS = '/api/case-imports'

@@ -2,7 +2,14 @@ import { onUnmounted, ref, shallowRef, type Ref, type ShallowRef } from 'vue'
 import { getJson, postForm, postJson } from '../../common/client'
 import { filePath, normalisedFileName } from '../intake/file-selection'
 import { needsConfirmation } from './debt-parts'
-import { IMPORTS, type Choices, type Draft, type ScanChoice, type Survey } from './types'
+import {
+  IMPORTS,
+  type Choices,
+  type Draft,
+  type ScanChoice,
+  type Survey,
+  type ZeroChoices,
+} from './types'
 
 const FIRST_POLL_MS = 150
 const POLL_MS = 1500
@@ -62,6 +69,7 @@ export interface DraftControls {
   choose: (act: 'choose' | 'try', survey?: Survey) => void
   /** Makes the preview again with these choices. */
   assignScans: (choices: ScanChoice[]) => void
+  explainZeros: (choices: ZeroChoices) => void
   review: (id: number) => void
   discard: () => void
   reload: () => void
@@ -75,6 +83,7 @@ export const useDraft = (mayImport: boolean): DraftControls => {
   const error = ref('')
   let version: string | undefined
   let scans: ScanChoice[] = []
+  let zeros: ZeroChoices = {}
   let latest = 0
   let sending: Promise<unknown> = Promise.resolve()
   onUnmounted(() => latest++)
@@ -85,6 +94,7 @@ export const useDraft = (mayImport: boolean): DraftControls => {
       draft.value = answer
       version = answer.draft
       scans = answer.preview?.scan_choices ?? scans
+      zeros = answer.preview?.zeros ?? zeros
       if (answer.state !== 'working') {
         if (answer.survey || answer.state !== 'failed') survey.value = answer.survey
         return
@@ -117,6 +127,7 @@ export const useDraft = (mayImport: boolean): DraftControls => {
     survey.value = undefined
     files.value = []
     scans = []
+    zeros = {}
   }
   const discard = () => {
     forget()
@@ -135,18 +146,23 @@ export const useDraft = (mayImport: boolean): DraftControls => {
     const [before, after] = [files.value.filter(isSheetFile), chosen.filter(isSheetFile)]
     const hasSameSheets = before.length === after.length && after.every((f) => before.includes(f))
     const kept = hasSameSheets && after.length ? survey.value : undefined
+    if (!kept) zeros = {}
     const form = formOf(chosen, { ...(kept && choicesOf(kept)), scans })
     survey.value = undefined
     files.value = chosen
     send(() => postForm(IMPORTS.replace('/api/', '/api/with-files/'), form), '正在上传')
   }
   const choose = (act: 'choose' | 'try', edited = survey.value) => {
-    const choices = { ...(edited && choicesOf(edited)), scans }
+    const choices = { ...(edited && choicesOf(edited)), scans, zeros }
     survey.value = edited
     send(() => postJson(IMPORTS, { act, draft: version, choices }), '正在读取表格')
   }
   const assignScans = (choices: ScanChoice[]) => {
     scans = choices
+    choose('try')
+  }
+  const explainZeros = (choices: ZeroChoices) => {
+    zeros = choices
     choose('try')
   }
   const review = (id: number) => {
@@ -158,5 +174,17 @@ export const useDraft = (mayImport: boolean): DraftControls => {
     send(() => getJson(`${IMPORTS}/draft`))
   }
   if (mayImport) reload()
-  return { draft, survey, files, error, upload, choose, assignScans, review, discard, reload }
+  return {
+    draft,
+    survey,
+    files,
+    error,
+    upload,
+    choose,
+    assignScans,
+    explainZeros,
+    review,
+    discard,
+    reload,
+  }
 }

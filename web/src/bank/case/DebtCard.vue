@@ -16,12 +16,15 @@ const money = computed(() => stage('money'))
 const balance = computed(() => stage('balance'))
 const summary = computed(() => theCase.timeline?.summary)
 
-/** An imported case without a stated total may have recovered more than is entered here. */
+/**
+ * More may have been recovered than is entered here: in an imported case without a stated total,
+ * and after a fall of the books that no known money explains.
+ */
 const recovered = computed((): { name: string; sum?: string }[] => {
   const { recovered_in_all: inAll, recovered: sum, reference } = theCase.page
   if (!theCase.isFiled || !sum) return []
   if (inAll) return [{ name: theCase.page.lacks_later_cash ? '至少收回' : '累计收回', sum: inAll }]
-  if (!suitOrigin(reference)) return [{ name: '已收回', sum }]
+  if (!suitOrigin(reference) && !theCase.page.lacks_later_cash) return [{ name: '已收回', sum }]
   return [{ name: '累计收回' }, ...(sum === '0.00' ? [] : [{ name: '已登记回款', sum }])]
 })
 const daily = computed(

@@ -81,6 +81,16 @@ static enum gz_err build_amendment_data(struct motion_builder *d, const struct r
 
 /* --- finding what has changed in the claim ---------------------------------------------------- */
 
+static struct money amount_of_claim(const json_t *filing_json)
+{
+    return json_member_money(filing_json, "amount");
+}
+
+static const json_t *elements_of_claim(const json_t *filing_json)
+{
+    return json_object_get(filing_json, "elements");
+}
+
 static bool is_same_party(const json_t *a, const json_t *b)
 {
     return id_numbers_match(json_member_bytes(a, "id_number"), json_member_bytes(b, "id_number"));
@@ -129,8 +139,8 @@ static int64_t principal_and_interest_paid_fen(const json_t *elements)
 static const char *claim_difference_code(const json_t *before, const json_t *after)
 {
     static const char *const text_fields[] = {"security_claim", "other_claims"};
-    const json_t            *a = json_object_get(before, "elements");
-    const json_t            *b = json_object_get(after, "elements");
+    const json_t            *a = elements_of_claim(before);
+    const json_t            *b = elements_of_claim(after);
     if (have_defendants_changed(before, after)) return "party";
     for (size_t i = 0; i < COUNT_OF(sums); i++)
         if (!is_total_of_stated_parts(b, i) &&
@@ -149,7 +159,8 @@ static const char *claim_difference_code(const json_t *before, const json_t *aft
 static int32_t last_day_of_money(const struct loan_note *n)
 {
     const int32_t paid = n->payments_n == 0 ? 0 : n->payments[n->payments_n - 1]->day;
-    const int32_t shown = n->books != NULL && n->books->unexplained > 0 ? n->books->balance.day : 0;
+    const int32_t shown =
+        n->books != NULL && n->books->departure == DEPARTURE_MONEY ? n->books->balance.day : 0;
     return paid > shown ? paid : shown;
 }
 
@@ -166,11 +177,11 @@ static bool has_payment_since(const struct motion_builder *d, const struct recal
     return false;
 }
 
-static bool has_balance_risen_since(const struct loan_calc_result *a, struct date day)
+static bool has_departed_since(const struct loan_calc_result *a, enum books_departure departure,
+                               int64_t day)
 {
     for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
-        if (n->books != NULL && n->books->unexplained < 0 &&
-            n->books->balance.day >= date_to_days(day))
+        if (n->books != NULL && n->books->departure == departure && n->books->balance.day >= day)
             return true;
     return false;
 }
@@ -183,17 +194,24 @@ static enum gz_err find_amendment_reason(struct motion_builder          *d,
 {
     DEFER(recalculated_suit_fini) struct recalculated_suit then = {0};
     DEFER(json_unref) json_t                              *members = NULL;
-    const json_t *elements = json_object_get(d->file.claim, "elements");
+    const json_t *elements = elements_of_claim(d->file.claim);
     struct date   cutoff = d->day, last;
     if (date_decode(json_member_bytes(elements, "interest_until"), &last) == GZ_OK)
         cutoff = date_of_days(date_to_days(last) + 1);
     *reason = "recount";
-    if (has_balance_risen_since(&now->claim.calculation, cutoff)) return GZ_OK;
+    const struct loan_calc_result *a = &now->claim.calculation;
+    if (has_departed_since(a, DEPARTURE_RISE, date_to_days(cutoff))) return GZ_OK;
     *reason = now->only_costs_remain ? "cleared" : "paid";
     if (has_payment_since(d, now, cutoff)) return GZ_OK;
+    *reason = "recount";
+    if (has_departed_since(a, DEPARTURE_LESS_PRINCIPAL, date_to_days(cutoff))) return GZ_OK;
     TRY(suit_recalculate_until(d, cutoff, &then));
     TRY(build_amendment_data(d, &then, &members));
     *reason = claim_difference_code(d->file.claim, members);
+    /* Principal that the books lacked before the suit was no payment during it. */
+    if (*reason != NULL && strcmp(*reason, "paid") == 0 &&
+        has_departed_since(a, DEPARTURE_LESS_PRINCIPAL, INT32_MIN))
+        *reason = "recount";
     if (now->only_costs_remain && money_fen(json_member_money(elements, "principal")) > 0)
         *reason = "cleared";
     return GZ_OK;
@@ -215,8 +233,8 @@ static json_t *describe_amendment(const struct motion_builder *d, const json_t *
     if (amendment_changes_only_contacts(d))
         return json_sprintf("变更%s，诉讼请求不变", json_string_value(changed_labels));
     return json_sprintf("诉讼请求由%s变更为%s",
-                        format_yuan_for_display(json_member_money(d->file.claim, "amount")).text,
-                        format_yuan_for_display(json_member_money(filing_json, "amount")).text);
+                        format_yuan_for_display(amount_of_claim(d->file.claim)).text,
+                        format_yuan_for_display(amount_of_claim(filing_json)).text);
 }
 
 static enum gz_err build_amendment_form(struct motion_builder *d)
@@ -266,10 +284,9 @@ static void add_amendment_figures_for_review(struct motion_builder *d, const jso
 {
     static const char *const text_fields[][2] = {{"security_claim", "担保"},
                                                  {"other_claims", "其他请求"}};
-    const json_t            *a = json_object_get(d->file.claim, "elements"),
-                 *b = json_object_get(filing_json, "elements");
-    add_amount_change_for_review(d, "标的总额", json_member_money(d->file.claim, "amount"),
-                                 json_member_money(filing_json, "amount"));
+    const json_t *a = elements_of_claim(d->file.claim), *b = elements_of_claim(filing_json);
+    add_amount_change_for_review(d, "标的总额", amount_of_claim(d->file.claim),
+                                 amount_of_claim(filing_json));
     for (size_t i = 0; i < COUNT_OF(sums); i++) {
         if (is_total_of_stated_parts(b, i)) continue;
         const struct money before = json_member_money(a, sums[i].element);
@@ -357,8 +374,7 @@ static void add_amendment_warnings(struct motion_builder *d, const struct recalc
                                    const json_t *filing_json)
 {
     const struct loan_event *hearing = motion_latest_suit_event(d, ON(HEARING));
-    const int                order = money_cmp(json_member_money(filing_json, "amount"),
-                                               json_member_money(d->file.claim, "amount"));
+    const int order = money_cmp(amount_of_claim(filing_json), amount_of_claim(d->file.claim));
     json_array_extend(json_object_get(d->text, "notices"),
                       json_object_get(d->kind_data, "notices"));
     if (r->only_costs_remain)
@@ -399,7 +415,7 @@ static enum gz_err add_amendment_documents(struct motion_builder          *d,
                                            const struct recalculated_suit *r, json_t *filing_json)
 {
     DEFER(json_unref) json_t *bare = suit_copy_with_placeholder_evidence(r->suit);
-    const json_t             *elements = json_object_get(filing_json, "elements");
+    const json_t             *elements = elements_of_claim(filing_json);
     /* The template's facts start as a copy of d->kind_data, which holds the reason for the
      * amendment and the changed contact details. */
     json_t                   *table = NULL, *facts = json_copy(d->kind_data);

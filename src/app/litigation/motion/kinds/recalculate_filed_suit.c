@@ -291,12 +291,30 @@ static bool is_payment_after_stored_draft(const struct motion_builder   *d,
     return d->answers == NULL && finding->id == SCREENING_LOAN_PAID_TODAY;
 }
 
+/* Nothing overdue is not nothing owed, and a paper that said so would be an admission.
+ * LAW 最高人民法院关于民事诉讼证据的若干规定#3 */
+static enum gz_err refuse_if_principal_is_left(struct motion_builder          *d,
+                                               const struct recalculated_suit *r)
+{
+    const struct loan_calc_result *a = &r->claim.calculation;
+    int64_t                        left = 0;
+    if (!r->only_costs_remain) return GZ_OK;
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
+        if (n->overdue_since == LOAN_NEVER && court_case_file_claims_loan_note(&d->file, n->no))
+            left += n->drawn - value_timeline_value_on_day(&n->repaid, LOAN_NEVER);
+    if (left <= LOAN_LITTLE_FEN) return GZ_OK;
+    return refuse_all(d->why, GZ_CONFLICT, "已无逾期，尚欠未到期本金",
+                      format_yuan_for_display(money_of_fen(left)).text,
+                      "：继续诉讼的，请先登记起诉状送达借款人的日期；否则请撤回起诉");
+}
+
 enum gz_err recalculated_suit_run_pre_filing_checks(struct motion_builder          *d,
                                                     const struct recalculated_suit *r,
                                                     json_t                        **warnings)
 {
     DEFER(screening_results_fini) struct screening_results found = {0};
     DEFER(json_unref) json_t                              *warning_texts = json_array();
+    TRY(refuse_if_principal_is_left(d, r));
     if (claims_note_that_nothing_declares_due(d, r))
         return refuse(d->why, GZ_CONFLICT,
                       "无法重新计算：有本金尚未到期：寄出提前到期通知，送达后再起草");

@@ -1,0 +1,91 @@
+#include "app/litigation/history/case_balances.h"
+
+#include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/history/suit_judgment_state.h"
+
+enum { SHEET_DAY_BASE = 360 };
+
+/* Buying a loan back does not turn the zero of its sale into a payment. */
+static bool books_out(const struct loan_entry *e)
+{
+    if (e->kind != LOAN_KIND_STATUS || e->use != LOAN_USE_COUNTS) return false;
+    return loan_entry_text_is(e, LOAN_STATUS, "核销") ||
+           loan_entry_text_is(e, LOAN_STATUS, "债权转让");
+}
+
+void case_balances_note_facts(const struct loan_calc_result *a, struct loan_history *h,
+                              struct suit_in_history *suit)
+{
+    const struct suit_repayment_filter scope =
+        suit_repayment_filter_build(NULL, a, h, suit->reference);
+    struct ledger_facts *facts = &suit->judged.ledger;
+    *facts = (struct ledger_facts){0};
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
+        const struct dated_sum waiver = {e->day, fen_waived_on_suit_notes(&scope, e)};
+        if (waiver.amount > 0) POOL_APPEND(&h->pool, facts->waivers, &waiver);
+        if (books_out(e))
+            POOL_APPEND(&h->pool, facts->bookings_out, &(struct dated_sum){.day = e->day});
+    }
+}
+
+static int32_t last_booking_out(const struct suit_in_history *suit, int32_t until)
+{
+    int32_t last = 0;
+    POOL_EACH(booking, suit->judged.ledger.bookings_out)
+        if (booking->day <= until && booking->day > last) last = booking->day;
+    return last;
+}
+
+/* A blank sum of a case counts as zero, as it does in its debt. */
+static struct judged_balance read_balance(const struct suit_in_history   *suit,
+                                          const struct confirmed_balance *b)
+{
+    const int64_t *sums = b->restart.balances;
+    const int64_t  costs = sums[OWED_COURT_FEE] + sums[OWED_COSTS];
+    return (struct judged_balance){
+        .source = b,
+        .day = b->restart.day,
+        .booked_out_on = last_booking_out(suit, b->restart.day),
+        .principal = sums[OWED_PRINCIPAL],
+        .interest = b->total - sums[OWED_PRINCIPAL] - sums[OWED_DELAY_INTEREST] - costs,
+        .costs = costs,
+        .delay_interest = sums[OWED_DELAY_INTEREST],
+        .rate = b->restart.interest == RESTART_AT_NAMED_RATE ? b->restart.rate.fixed_rate : 0,
+        .origin =
+            confirmed_balance_is_from_sheet(b->entry) ? BALANCE_FROM_BOOKS : BALANCE_CONFIRMED};
+}
+
+/* Money has the day from which the debt deducts it. The shares of a case's money are not known
+ * while its loans are read one by one. */
+static void list_known_money(struct loan_history *h, const struct suit_in_history *suit,
+                             struct balance_series *s)
+{
+    const struct judged_debt_inputs since_first = {.terms.deducted_until = s->all->day};
+    if (h->is_apart_from_case) return;
+    POOL_EACH(waiver, suit->judged.ledger.waivers) POOL_APPEND(&h->pool, s->money, waiver);
+    POOL_EACH(m, suit->received_payments) {
+        const struct dated_sum paid = {judgment_day_of_recovery(m, &since_first), m->amount};
+        POOL_APPEND(&h->pool, s->money, &paid);
+    }
+}
+
+struct balance_series case_balances_judge(struct loan_history          *h,
+                                          const struct suit_in_history *suit, int32_t first_day,
+                                          case_balance_test is_void)
+{
+    struct balance_series s = {.day_base = SHEET_DAY_BASE, .is_of_case = true};
+    POOL_EACH(e, suit->entries) {
+        if (!judgment_entry_is_in_force(e, ENTRY_IS_BALANCE)) continue;
+        if (is_void != NULL && is_void(h, suit, e)) continue;
+        struct confirmed_balance *b = pool_alloc(&h->pool, sizeof *b);
+        if (b == NULL) break;
+        *b = confirmed_balance_of_entry(suit, e);
+        if (b->approval == NULL || b->restart.day < first_day) continue;
+        while (s.n > 0 && s.all[s.n - 1].day >= b->restart.day) s.n--;
+        const struct judged_balance read = read_balance(suit, b);
+        POOL_APPEND(&h->pool, s, &read);
+    }
+    if (s.n > 1) list_known_money(h, suit, &s);
+    balance_verdict_judge_all(&s);
+    return s;
+}

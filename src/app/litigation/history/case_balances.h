@@ -1,0 +1,17 @@
+/* The approved balances of a suit, with their verdicts (litigation/loan/balance_verdict.h). Only
+ * those from a sheet are judged. */
+#pragma once
+#include "app/litigation/history/confirmed_balance.h"
+
+/* Notes in suit->judged what the verdicts need of the loan's records, so that it is cached. */
+void case_balances_note_facts(const struct loan_calc_result *a, struct loan_history *h,
+                              struct suit_in_history *suit);
+
+typedef bool (*case_balance_test)(const struct loan_history *h, const struct suit_in_history *suit,
+                                  const struct judgment_entry *balance);
+/* Judges the balances from `first_day` on, without those that `is_void` accepts, which may be NULL.
+ * A balance replaces those entered before it for the same or a later day. The source of each is
+ * its struct confirmed_balance. All is in the history's pool. */
+struct balance_series case_balances_judge(struct loan_history          *h,
+                                          const struct suit_in_history *suit, int32_t first_day,
+                                          case_balance_test is_void);

@@ -1,0 +1,211 @@
+#include "app/litigation/import/import_balances.h"
+
+#include "app/litigation/history/case_balances.h"
+#include "app/litigation/import/import_comparison.h"
+#include "app/litigation/import/import_records.h"
+#include "base/beijing.h"
+#include "host/json_object_builder.h"
+#include "litigation/suit_field_schema.h"
+
+/* --- the balances of a file ------------------------------------------------------------------- */
+
+/* The judged balances of a note, or of the case if `note` is NULL. */
+struct balance_line {
+    const char           *note;
+    struct balance_series series;
+    bool                  is_written_off;
+};
+
+static struct balance_line line_of_note(const struct loan_note_in_history *note)
+{
+    return (struct balance_line){note->number, note->balances, note->is_written_off};
+}
+
+/* A sheet concerns the loan's newest suit. One whose balances are all booked out has no debt that
+ * would have judged them. */
+static struct balance_line line_of_case(struct loan_history *h)
+{
+    if (h->suits.n == 0) return (struct balance_line){0};
+    const struct suit_in_history *suit = &h->suits.all[h->suits.n - 1];
+    return (struct balance_line){.series = suit->part != NULL
+                                               ? suit->judged.balances
+                                               : case_balances_judge(h, suit, 0, NULL),
+                                 .is_written_off = date_is_known(suit->totals.written_off_on)};
+}
+
+static bool is_planned(const struct loan_facts *f, const struct balance_line *line,
+                       const struct judged_balance *b)
+{
+    const struct confirmed_balance *of_case = b->source;
+    const struct bytes id = bytes_str(line->note != NULL ? b->source : of_case->entry->record);
+    LOAN_RECORD_EACH(r, f)
+        if (r->is_planned && (bytes_eq(r->id, id) || bytes_eq(r->corrects, id))) return true;
+    return false;
+}
+
+static struct balance_figures figures_of(const struct judged_balance *b)
+{
+    if (b == NULL) return (struct balance_figures){0};
+    return (struct balance_figures){date_of_days(b->day), money_of_fen(b->principal),
+                                    money_of_fen(balance_verdict_total(b))};
+}
+
+static void list_balances_of_line(const struct loan_facts *f, struct balance_line line,
+                                  struct import_item *item)
+{
+    POOL_EACH(b, line.series) {
+        if (!is_planned(f, &line, b)) continue;
+        const struct import_balance listed = {
+            line.note == NULL ? NULL : pool_copy_string(&item->pool, bytes_str(line.note)),
+            b->verdict,
+            figures_of(b->last),
+            figures_of(b),
+            money_of_fen(b->known_money),
+            balance_verdict_needs_look(&line.series, b)};
+        POOL_APPEND(&item->pool, item->balances, &listed);
+    }
+}
+
+void import_balances_list(const struct loan_facts *f, struct loan_history *h,
+                          struct import_item *item)
+{
+    POOL_EACH(note, h->notes) list_balances_of_line(f, line_of_note(note), item);
+    list_balances_of_line(f, line_of_case(h), item);
+}
+
+bool import_balances_are_routine(const struct import_balances *balances)
+{
+    POOL_EACH(b, *balances)
+        if (b->needs_look) return false;
+    return balances->n > 0;
+}
+
+static json_t *encode_figures(struct balance_figures b)
+{
+    if (!date_is_known(b.on)) return NULL;
+    return JSON_OBJECT_OF(PUT("on", b.on), PUT("principal", b.principal), PUT("total", b.total));
+}
+
+json_t *import_balances_encode(const struct import_balances *balances)
+{
+    json_t *list = json_array();
+    POOL_EACH(b, *balances)
+        json_array_append_new(list, JSON_OBJECT_OF(PUT_IF_ANY("note", b->note),
+                                                   PUT("verdict", balance_verdict_name(b->verdict)),
+                                                   PUT_IF_ANY("last", encode_figures(b->last)),
+                                                   PUT("known_money", b->known_money),
+                                                   PUT("now", encode_figures(b->now)),
+                                                   PUT("needs_look", b->needs_look)));
+    return list;
+}
+
+/* --- what a zero means ------------------------------------------------------------------------ */
+
+/* The mark is a word, or the sum that was written off. Any other text marks nothing, and the page
+ * then asks. */
+static bool marks_write_off(const char *cell)
+{
+    return spaced_list_contains_word(BYTES_LIT("是 核销 已核销 Y y √"), bytes_str(cell)) ||
+           (cell[strspn(cell, "0123456789.,")] == 0 && strpbrk(cell, "123456789") != NULL);
+}
+
+void import_balances_note_row(struct import_item *item, const char *note, const char *principal,
+                              const char *write_off_mark)
+{
+    if (principal[0] == 0 || import_comparison_is_higher(principal, "1.00")) return;
+    const struct cleared_row row = {note, .is_marked = marks_write_off(write_off_mark)};
+    POOL_APPEND(&item->pool, item->balances.cleared, &row);
+}
+
+static struct balance_line find_line(struct loan_history *h, const char *number)
+{
+    if (number == NULL) return line_of_case(h);
+    POOL_EACH(note, h->notes)
+        if (note->number != NULL && strcmp(note->number, number) == 0) return line_of_note(note);
+    return (struct balance_line){0};
+}
+
+/* Returns the first of the balances without principal with which the series ends, or NULL. */
+static const struct judged_balance *find_first_without_principal(const struct balance_series *s)
+{
+    size_t at = s->n;
+    while (at > 0 && s->all[at - 1].principal <= LOAN_LITTLE_FEN) at--;
+    return at == s->n ? NULL : &s->all[at];
+}
+
+/* A stored loan's first balance has no last one, so only its debt before the file could tell. */
+static bool is_unexplained_zero(const struct balance_series *s, const struct judged_balance *b)
+{
+    if (b->verdict != BALANCE_IS_ZERO) return false;
+    if (b->last != NULL) return balance_verdict_unexplained(b) > 0;
+    return balance_verdict_money_between(s, INT32_MIN, b->day) == 0;
+}
+
+struct zero_question {
+    const struct loan_facts *facts;
+    enum zero_meaning        answer;
+    bool                     is_stored; /* The loan was there before the file. */
+};
+
+static void explain_zero(const struct zero_question *q, struct balance_line line,
+                         struct cleared_row *row, struct import_item *item)
+{
+    const struct judged_balance *first = find_first_without_principal(&line.series);
+    if (first == NULL) return;
+    const struct judged_balance *newest = &line.series.all[line.series.n - 1];
+    if (newest->verdict == BALANCE_IS_BOOKED_OUT) return;
+    if (row->is_marked && !line.is_written_off) {
+        row->status = "核销";
+        row->on = date_of_days(first->day);
+        return;
+    }
+    if (!q->is_stored || !is_planned(q->facts, &line, newest)) return;
+    if (!is_unexplained_zero(&line.series, newest)) return;
+    item->balances.asks_zero = true;
+    row->on = date_of_days(newest->day);
+    if (q->answer == ZERO_WRITTEN_OFF) row->status = "核销";
+    if (q->answer == ZERO_SOLD) row->status = "债权转让";
+}
+
+static void list_change(const struct cleared_row *row, struct import_item *item)
+{
+    const char *day = pool_copy_string(&item->pool, bytes_str(iso_date_text_of(row->on).text));
+    POOL_APPEND(&item->pool, item->changes, (&(struct import_change){row->status, "", day, NULL}));
+    if (item->verdict != IMPORT_NEW) item->verdict = IMPORT_CHANGED;
+}
+
+/* The preview reports a loan that cannot be read or calculated. */
+enum gz_err import_balances_explain_zeros(const struct import_source  *source,
+                                          const struct import_records *records,
+                                          struct import_item          *item)
+{
+    DEFER(loan_facts_fini) struct loan_facts      f = {0};
+    DEFER(loan_history_free) struct loan_history *h = NULL;
+    const char                                   *why;
+    if (item->balances.cleared.n == 0 || source->only_adds) return GZ_OK;
+    enum gz_err e = import_records_read_facts(records, source->l->db, &f, &why);
+    if (e == GZ_OK)
+        e = loan_history_build_from_records(source->l, &f, date_in_beijing(source->now), &h);
+    if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : GZ_OK;
+    const struct zero_question q = {&f, zero_choice_find(&source->zero_choices, item->contract_no),
+                                    .is_stored = item->verdict != IMPORT_NEW};
+    POOL_EACH(row, item->balances.cleared) {
+        explain_zero(&q, find_line(h, row->note), row, item);
+        if (row->status != NULL) list_change(row, item);
+    }
+    TRY(loan_history_check_out_of_memory(h));
+    return pool_check_for_failed_allocation(&item->pool);
+}
+
+enum gz_err import_balances_add_records(const struct import_item *item,
+                                        struct import_records    *records)
+{
+    POOL_EACH(row, item->balances.cleared) {
+        if (row->status == NULL) continue;
+        const struct iso_date_text day = iso_date_text_of(row->on);
+        const char *const *fields = IMPORT_FIELDS("status", row->status, "occurred_on", day.text,
+                                                  "note_no", row->note == NULL ? "" : row->note);
+        TRY(import_records_add(records, &(struct import_record){"loan.status", .fields = fields}));
+    }
+    return GZ_OK;
+}

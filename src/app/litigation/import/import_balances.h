@@ -1,0 +1,57 @@
+/* The month's reconciliation of one item: the verdicts on the balances that a file brings
+ * (litigation/loan/balance_verdict.h), and the write-offs and sales that its zeros stand for. */
+#pragma once
+#include "app/litigation/import/zero_choice.h"
+#include "base/money.h"
+#include "litigation/loan/balance_verdict.h"
+
+struct import_item;
+struct import_records;
+struct import_source;
+struct loan_facts;
+struct loan_history;
+
+struct balance_figures {
+    struct date  on; /* absent if there is no such balance */
+    struct money principal, total;
+};
+struct import_balances {
+    struct import_balance {
+        const char            *note; /* NULL for a case */
+        enum balance_verdict   verdict;
+        struct balance_figures last, now;
+        struct money           known_money;
+        bool                   needs_look;
+    } * all;
+    size_t n;
+    /* The rows without principal. */
+    struct {
+        struct cleared_row {
+            const char *note;      /* NULL for a case */
+            bool        is_marked; /* The sheet marks it as written off. */
+            const char *status;    /* of the loan, to be recorded for `on`; or NULL */
+            struct date on;
+        } * all;
+        size_t n;
+    } cleared;
+    bool asks_zero; /* A new balance is zero, and no known money explains it. */
+};
+
+/* The kind calls this for each row that has a balance, with the texts of its two cells. */
+void import_balances_note_row(struct import_item *item, const char *note, const char *principal,
+                              const char *write_off_mark);
+/* Decides what the item's zeros mean, with `records` taken as written, and lists that among its
+ * changes. It does the same for a preview and for writing. Call it outside a transaction. */
+enum gz_err import_balances_explain_zeros(const struct import_source  *source,
+                                          const struct import_records *records,
+                                          struct import_item          *item);
+/* Adds the records for what has been decided. */
+enum gz_err import_balances_add_records(const struct import_item *item,
+                                        struct import_records    *records);
+
+/* Lists the balances that the planned records among `f` add or correct. */
+void    import_balances_list(const struct loan_facts *f, struct loan_history *h,
+                             struct import_item *item);
+/* Whether there are balances, and none needs a look. */
+bool    import_balances_are_routine(const struct import_balances *balances);
+json_t *import_balances_encode(const struct import_balances *balances);
