@@ -276,6 +276,30 @@ def check_newer_balances(bank, loan):
     has_all("a higher balance is a correction", text, "160,300.00", "更正", without=["归还了"])
 
 
+def check_earlier_repayment(bank, loan):
+    """The loan's first balance is twenty days old, and others have followed."""
+    def enter(act, ago, **more):
+        return bank.officer.send(f"loans/{loan.id}/events", {
+            "act": act, "what": "loan.repayment", "note_no": f"J-{loan.contract}",
+            "occurred_at": str(day(ago)), "total": "20000", "split": "按合同顺序"} | more)[1]
+
+    def owed():
+        bank.chain.wait_for_jobs()
+        return loan.page()["owed"]["total"]
+
+    said = enter("preview", 19)
+    check("a repayment between two balances is not called included",
+          "抵充" in said["says"] and "balance_record" not in said, said)
+    check("a typed split must still add up",
+          "不符" in enter("preview", 20, split="按账面", principal="1")["detail"])
+    before, said = owed(), enter("add", 20)
+    has_all("one up to the first balance's day is", said["says"], written(day(20)), "视为已计入",
+            "更正账面余额", without=["抵充", "罚息"])
+    first = bank.records(loan.contract, "loan.balance")[0]
+    check("it changes no debt, and that balance is offered for correction",
+          owed() == before and said["balance_record"] == first["id"] and said["needs_review"], said)
+
+
 def check_judged_debt(bank, loan):
     def owed():
         bank.chain.wait_for_jobs()
@@ -324,6 +348,7 @@ def main():
         check_typed_balance(bank, loans[RUNNING])
         check_filing(bank, loans[RUNNING])
         check_newer_balances(bank, loans[AMENDED])
+        check_earlier_repayment(bank, loans[AMENDED])
         check_judged_debt(bank, loans[JUDGED])
         check_enforcement(bank, loans[JUDGED])
     check.finish()

@@ -103,11 +103,27 @@ static struct loan_sums typed_split(const struct form *form)
         form_amount_in_fen(form, "penalty"), form_amount_in_fen(form, "compound")};
 }
 
-static enum gz_err leave_unsplit(int64_t amount_fen, json_t *body, struct buf *preview)
+static enum gz_err leave_unsplit(int64_t amount_fen, json_t *body)
 {
     for (size_t i = 0; i < PARTS; i++) json_object_del(body, part_fields[i].key);
-    TRY(json_put(body, "unsplit", json_of_money(money_of_fen(amount_fen))));
-    return buf_add_str(preview, "依次抵充费用、利息、本金。");
+    return json_put(body, "unsplit", json_of_money(money_of_fen(amount_fen)));
+}
+
+static enum gz_err check_total_of_typed_split(const struct form *form, struct buf *why)
+{
+    const int64_t total = loan_sums_total(typed_split(form));
+    if (total == form_amount_in_fen(form, total_field.key)) return GZ_OK;
+    TRY(append_yuan_sum("各项合计", total, why));
+    return refuse(why, GZ_MALFORMED, "，与“还款金额”不符：请按账面填写各项金额");
+}
+
+static enum gz_err describe_inclusion(struct including_balance balance,
+                                      struct repayment_effect *effect)
+{
+    effect->balance_record = balance.record->id;
+    return buf_add_all(effect->says, date_in_chinese(balance.day).text,
+                       "的账面余额视为已计入该笔还款，欠款不再扣减。"
+                       "该余额其实未计入的，请在补录后更正账面余额；已起诉的，再变更诉讼请求。");
 }
 
 /* Checks that the principal and interest amounts that staff typed in add up to the repayment's
@@ -118,10 +134,7 @@ static enum gz_err check_typed_repayment_split(const struct form      *form,
                                                struct buf *preview, struct buf *why)
 {
     const struct loan_sums books = typed_split(form);
-    if (loan_sums_total(books) != form_amount_in_fen(form, total_field.key)) {
-        TRY(append_yuan_sum("各项合计", loan_sums_total(books), why));
-        return refuse(why, GZ_MALFORMED, "，与“还款金额”不符：请按账面填写各项金额");
-    }
+    TRY(check_total_of_typed_split(form, why));
     TRY(buf_add_str(preview, "按账面登记："));
     TRY(describe_repayment_split(books, preview));
     const int64_t more = by_contract == NULL ? 0 : books.principal - by_contract->principal;
@@ -135,8 +148,10 @@ static enum gz_err check_typed_repayment_split(const struct form      *form,
 enum gz_err repayment_split_into_principal_interest(const struct litigation_context *l,
                                                     const struct loan_facts         *f,
                                                     struct page_call *call, json_t *body,
-                                                    struct buf *preview)
+                                                    struct repayment_effect *effect)
 {
+    struct buf                  *preview = effect->says;
+    struct including_balance     balance;
     const struct form_field      fields[] = {{"note_no", "借据编号", .type = TYPED_TEXT},
                                              {"occurred_at", "还款日", .type = TYPED_DAY},
                                              total_field,
@@ -153,13 +168,21 @@ enum gz_err repayment_split_into_principal_interest(const struct litigation_cont
     const bool is_by_books = bytes_eq(answer_to(&form, split_field.key), BYTES_LIT(BY_BOOKS));
     if (is_by_books) TRY(form_read(&form, part_fields, &call->why));
     if (!can_split_by_contract(f)) {
-        if (loan_sums_total(typed_split(&form)) == 0)
-            return leave_unsplit(paid.amount_fen, body, preview);
+        if (loan_sums_total(typed_split(&form)) == 0) {
+            TRY(leave_unsplit(paid.amount_fen, body));
+            return buf_add_str(preview, "依次抵充费用、利息、本金。");
+        }
         TRY(check_typed_repayment_split(&form, NULL, preview, &call->why));
         return buf_add_str(preview, "欠款仍依次抵充费用、利息、本金。");
     }
-    const enum gz_err e = repayment_split_unrecorded_payment(
-        f, suit_settings_interest_rules(l->settings, f), paid, &split, &obstacle);
+    const struct interest_rules rules = suit_settings_interest_rules(l->settings, f);
+    TRY(repayment_find_including_balance(f, rules, form.today, paid, &balance));
+    if (balance.record != NULL) {
+        TRY(is_by_books ? check_total_of_typed_split(&form, &call->why)
+                        : leave_unsplit(paid.amount_fen, body));
+        return describe_inclusion(balance, effect);
+    }
+    const enum gz_err e = repayment_split_unrecorded_payment(f, rules, paid, &split, &obstacle);
     if (is_by_books)
         return check_typed_repayment_split(&form, e == GZ_OK ? &split : NULL, preview, &call->why);
     if (e == GZ_CONFLICT) {

@@ -9,17 +9,23 @@
 
 #define RESPLIT_KEY "resplit"
 
+/* What the repayment form answers. */
+struct repayment_effect {
+    struct buf  *says;
+    struct bytes balance_record; /* of a balance that is taken to include it; borrowed, or empty */
+};
+
 /* Adds two fields to the repayment form: the total amount, and how to split it into principal and
  * interest. `fields` has n elements and needs space for two more. */
 void        repayment_form_add_total_and_split_fields(const struct loan_facts *f,
                                                       struct form_field *fields, size_t n);
-/* Splits a repayment's total into principal and interest, and describes the split in *preview. If
+/* Splits a repayment's total into principal and interest, and describes the split in *effect. If
  * the user chose to split by the contract, the amounts are written to `body`, a copy of call->body.
  * A body without `total`, as older clients send it, stays unchanged. */
 enum gz_err repayment_split_into_principal_interest(const struct litigation_context *l,
                                                     const struct loan_facts         *f,
                                                     struct page_call *call, json_t *body,
-                                                    struct buf *preview);
+                                                    struct repayment_effect *effect);
 
 /* Returns a new action that splits the recorded repayments into principal and interest again, by
  * the contract. Returns NULL if all splits already agree with the contract. */

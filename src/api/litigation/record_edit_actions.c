@@ -20,6 +20,7 @@
 #include "base/identity_document.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "intake/kind_field.h"
@@ -467,8 +468,9 @@ static enum gz_err copy_form_values_to_record(const struct kind                 
 
 /* The result of an action: the new record's ID and the message for the user. */
 struct record_edit_result {
-    char       record_id[ENTRY_ID_SIZE + 1];
-    struct buf message;
+    char                    record_id[ENTRY_ID_SIZE + 1];
+    struct buf              message;
+    struct repayment_effect repayment; /* It writes to `message`. */
 };
 
 static void record_edit_result_fini(struct record_edit_result *o)
@@ -562,7 +564,7 @@ static enum gz_err run_add_record_action(const struct litigation_context *l,
     if (is_balance_form(a)) return submit_balance_for_review(l, a, f, call, out);
     TRY(buf_add_str(&out->message, "已补录。"));
     if (strcmp(a->key, "loan.repayment") == 0)
-        TRY(repayment_split_into_principal_interest(l, f, call, body, &out->message));
+        TRY(repayment_split_into_principal_interest(l, f, call, body, &out->repayment));
     const struct manual_record_context x = manual_record_context_of(l, call);
     struct manual_loan_record added = {.loan_id = f->matter_id, .kind = a->kind, .fields = fields};
     TRY(copy_form_values_to_record(kind, a, body, call, fields));
@@ -580,7 +582,7 @@ static enum gz_err dispatch_record_edit_action(const struct litigation_context *
     const bool                         is_addition = strcmp(act, "add") == 0;
     if (strcmp(act, "preview") == 0) {
         DEFER(json_unref) json_t *body = json_deep_copy(call->body);
-        return repayment_split_into_principal_interest(l, f, call, body, &out->message);
+        return repayment_split_into_principal_interest(l, f, call, body, &out->repayment);
     }
     if (is_addition && !json_member_is(call->body, "what", RESPLIT_KEY))
         return run_add_record_action(l, f, call, out);
@@ -595,12 +597,16 @@ enum gz_err record_edit_handle_request(const struct litigation_context *l,
                                        const struct loan_facts *f, struct page_call *call,
                                        json_t **answer)
 {
-    DEFER(record_edit_result_fini) struct record_edit_result done = {0};
+    DEFER(record_edit_result_fini)
+    struct record_edit_result done = {.repayment.says = &done.message};
     TRY(dispatch_record_edit_action(l, f, call, &done));
     const struct bytes notices = buf_bytes(&call->why);
     if (notices.n > 0) TRY(buf_add_str(&done.message, "请核对："));
     TRY(buf_add(&done.message, notices));
-    *answer = json_pack("{s:o, s:s, s:b}", "says", json_of_bytes(buf_bytes(&done.message)),
-                        "record", done.record_id, "needs_review", notices.n > 0);
+    const struct bytes balance = done.repayment.balance_record;
+    *answer = JSON_OBJECT_OF(PUT("says", buf_bytes(&done.message)),
+                             PUT("record", bytes_str(done.record_id)),
+                             PUT("needs_review", (bool)(notices.n > 0 || balance.n > 0)),
+                             PUT_IF(balance.n > 0, "balance_record", balance));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }

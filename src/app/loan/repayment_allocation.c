@@ -68,6 +68,32 @@ enum gz_err repayment_split_unrecorded_payment(const struct loan_facts *f,
     return GZ_OK;
 }
 
+/* A source system's note is on the books only by choice, and its missing record is the remedy. */
+static bool starts_from_first_balance(const struct loan_note *n)
+{
+    return n->books != NULL && !n->books->awaits_choice && n->balances.n > 0;
+}
+
+enum gz_err repayment_find_including_balance(const struct loan_facts *f,
+                                             struct interest_rules    interest_rules,
+                                             struct date today, struct new_repayment paid,
+                                             struct including_balance *out)
+{
+    DEFER(loan_claim_fini) struct loan_claim c = {0};
+    *out = (struct including_balance){0};
+    if (loan_newest_record_of_kind(f, "loan.balance", 0) == NULL) return GZ_OK;
+    TRY(loan_claim_calculate(f, interest_rules, day_after(today), &c));
+    for (const struct loan_note *n = c.calculation.notes;
+         n < c.calculation.notes + c.calculation.notes_n; n++) {
+        if (!id_numbers_match(n->no, paid.note) || !starts_from_first_balance(n)) continue;
+        const struct judged_balance *first = &n->balances.all[0];
+        if (date_to_days(paid.day) <= first->day)
+            *out = (struct including_balance){loan_claim_source_record_of_entry(&c, first->source),
+                                              date_of_days(first->day)};
+    }
+    return GZ_OK;
+}
+
 /* Takes one repayment's `amount` out of *remaining_sums, the day's total payments, starting with
  * principal. Returns how much was taken from principal and from each kind of interest. */
 static struct loan_sums deduct_repayment_principal_first(struct loan_sums *remaining_sums,

@@ -16,6 +16,17 @@ enum gz_err repayment_split_unrecorded_payment(const struct loan_facts *f,
                                                struct new_repayment paid, struct loan_sums *out,
                                                struct buf *why);
 
+/* The first balance of a note whose debt starts from the books. A repayment that is dated up to its
+ * day is taken to be in it. One between two balances is left to the verdict (balance_verdict.h). */
+struct including_balance {
+    const struct voucher_record *record; /* NULL: no balance is taken to include the repayment */
+    struct date                  day;
+};
+enum gz_err repayment_find_including_balance(const struct loan_facts *f,
+                                             struct interest_rules    interest_rules,
+                                             struct date today, struct new_repayment paid,
+                                             struct including_balance *out);
+
 struct misallocated_repayment {
     /* The repayment's record, borrowed from the loan's records. */
     const struct voucher_record *record;

@@ -70,17 +70,22 @@ const stop = watch(data, async (now) => {
   if (act) await adding.value?.toggleFormOrRunAction(act)
 })
 const goBackOrReloadAfterEdit = () => (back.value ? router.push(back.value) : reload())
+type EntryAnswer = { says: string; needs_review: boolean; balance_record?: string }
+/** The balance that is taken to include the repayment that was just entered. */
+const includingBalance = ref<string>()
+watch(id, () => (includingBalance.value = undefined))
 const previewNewRecord = async (action: PageAction, values: Values) => {
   const url = `/api/loans/${id.value}/events`
-  return (await sendAction<{ says: string }>(url, { ...action, event: 'preview' }, values)).says
+  return (await sendAction<EntryAnswer>(url, { ...action, event: 'preview' }, values)).says
 }
 const addLoanRecord = async (action: PageAction, values: Values, files: FilesByField) => {
-  const { says, needs_review } = await sendAction<{ says: string; needs_review: boolean }>(
+  const { says, needs_review, balance_record } = await sendAction<EntryAnswer>(
     `/api/loans/${id.value}/events`,
     action,
     values,
     files,
   )
+  includingBalance.value = balance_record
   // If the server says that the edit needs review, stay on this page instead of returning to the
   // page in `?back=`.
   await (needs_review ? reload() : goBackOrReloadAfterEdit())
@@ -143,6 +148,12 @@ const addLoanRecord = async (action: PageAction, values: Values, files: FilesByF
         :run="addLoanRecord"
         :preview="previewNewRecord"
       />
+      <RouterLink
+        v-if="includingBalance"
+        :to="{ query: { record: includingBalance, field: 'balance', back: back || undefined } }"
+        replace
+        >更正账面余额</RouterLink
+      >
     </section>
     <OwedToday v-if="owed" :owed="owed" :booked="bookedPrincipal" />
     <Deadlines
