@@ -175,6 +175,9 @@ def check_units(desk):
     desk.check("a total finds one part in another unit", "15,595.00" in outcomes(one)[0])
     one.assign("本金余额", "principal", "wan")
     desk.check("until its unit is chosen", outcomes(one) == ["165580.00"], one.debt())
+    one = desk.upload({"本金余额（分）": "15000000.00", "本息合计（万元）": "15"})
+    desk.check("each column has the unit that it states",
+               outcomes(one) == ["150000.00"] and one.debt()["fitting_rows"] == 1, one.debt())
     one = desk.upload({"剩余本金": "15", "尚欠利息": "0.36", "挂账": "1.198", "应收总数": "16.558"})
     for heading, use in (("剩余本金", "principal"), ("尚欠利息", "interest")):
         one.assign(heading, use, "wan")

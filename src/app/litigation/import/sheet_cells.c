@@ -421,7 +421,8 @@ enum gz_err sheet_cells_read_answer(struct row_reading *r, size_t field, struct 
 /* A formula's result is seldom rounded to the fen. */
 static struct bytes cut_fractions_of_fen(struct bytes text, int power)
 {
-    const size_t end = bytes_find(text, '.') + 1 + (size_t)(2 + power);
+    const int    places = power > -2 ? power + 2 : 1; /* A point needs a digit after it. */
+    const size_t end = bytes_find(text, '.') + 1 + (size_t)places;
     for (size_t i = end; i < text.n; i++)
         if (!ascii_is_digit(text.p[i])) return text;
     if (end < text.n) text.n = end;

@@ -266,7 +266,7 @@ enum gz_err sheet_debt_check_row(struct import_sheet *s, const struct row *cells
                                  struct import_row *row)
 {
     struct sheet_debt    *d = s->layout->debt;
-    int64_t               fen[IMPORT_COLUMNS_MAX];
+    int64_t               fen[IMPORT_COLUMNS_MAX] = {0};
     const struct debt_row amounts = {row->line, fen};
     if (d == NULL) return GZ_OK;
     for (size_t i = 0; i < d->columns.n; i++) {
