@@ -2,6 +2,7 @@
  * (litigation/loan/balance_verdict.h), and the write-offs and sales that its zeros stand for. */
 #pragma once
 #include "app/litigation/import/zero_choice.h"
+#include "base/date.h"
 #include "base/money.h"
 #include "litigation/loan/balance_verdict.h"
 
