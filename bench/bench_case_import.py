@@ -7,7 +7,8 @@ The same banks preview a workbook of as many loans, each with twelve rows of pla
 The peer is LibreOffice, which only opens that workbook and saves its sheets as CSV.
 
 Two further banks preview, import and list these loans: one with their histories, and one from the
-sheet of balances alone, which must be no slower. The argument `balances` runs only this comparison.
+sheet of balances alone, which must be no slower. The second then previews the next day's file.
+The argument `balances` runs only these two banks.
 
     GUZHENG=build/guzheng bench/bench_case_import.py [CASES [SUITS [PAGES [PLANS]]]]
     GUZHENG=build/guzheng bench/bench_case_import.py balances [LOANS]
@@ -153,6 +154,17 @@ def are_loans_listed(desk: Any, loans: int) -> bool:
     return not page["left"] and sum("total" in one for one in page["loans"]) == loans
 
 
+def measure_second_file(desk: Any, balances: list[dict[str, str]]) -> None:
+    """Every tenth balance has fallen."""
+    later = [one | {"余额基准日": str(date.today()), "欠息": "2510.00" if n % 10 else "0.00"}
+             for n, one in enumerate(balances)]
+    workbook = as_workbook({"贷款": later})
+    begin = time.monotonic()
+    items = SheetImport(desk.pages["yu"], {"贷款.xlsx": workbook}).preview()["items"]
+    row("a second file previewed, ms", (time.monotonic() - begin) * 1000, 0, "at most 30000")
+    assert sum(not item.get("is_routine") for item in items) == len(later[::10])
+
+
 def import_loans(sheets: Sheets) -> tuple[float, float]:
     """Returns the milliseconds of the preview, and from the approval until all debts are listed."""
     workbook, loans = as_workbook(sheets), len(sheets["贷款"])
@@ -170,6 +182,8 @@ def import_loans(sheets: Sheets) -> tuple[float, float]:
         listed = time.monotonic()
         on_books = sum("books_on" in one for one in desk.get_page("suits")["loans"])
         assert on_books == (0 if "还款" in sheets else loans), on_books
+        if on_books:
+            measure_second_file(desk, sheets["贷款"])
         desk.court.close()
     return (previewed - begin) * 1000, (listed - approved) * 1000
 
