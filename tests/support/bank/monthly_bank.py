@@ -84,9 +84,9 @@ class MonthlyBank(CaseCommands):
         found = self.officer.must_send("loans/find", {"text": contract})["loans"]
         return next(one["id"] for one in found if one["contract_no"] == contract)
 
-    def draft(self, contract):
+    def draft(self, contract, **decisions):
         route = f"suits/{self.loan_id(contract)}/draft"
-        return until(lambda: self.officer.must_send(route, {"decisions": {}}),
+        return until(lambda: self.officer.must_send(route, {"decisions": decisions}),
                      lambda said: "unpublished" not in str(said) and said["outcome"] != "waiting")
 
     def approve(self, suit):

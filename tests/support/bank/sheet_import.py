@@ -38,6 +38,7 @@ class SheetImport:
 
     def __init__(self, staff, sheets, scans=None, *, is_released=False):
         self.staff, self.scan_choices, self.is_released = staff, [], is_released
+        self.zeros = None
         files = {f"{field}/{n}": file for field, some in (("sheet", sheets), ("scan", scans or {}))
                  for n, file in enumerate(some.items(), 1)}
         ask(staff, ROUTE, {"act": "upload", "names": {part: files[part][0] for part in files}},
@@ -83,7 +84,8 @@ class SheetImport:
                  for field in self.survey["words"] for one in field["words"] if "means" in one]
         ask(self.staff, ROUTE, {"act": act, "draft": self.draft["draft"],
                                 "choices": {"sheets": sheets, "words": words,
-                                            "scans": self.scan_choices}})
+                                            "scans": self.scan_choices}
+                                | ({"zeros": self.zeros} if self.zeros else {})})
         self.draft = finished_draft(self.staff)
 
     def set_kind(self, name, kind):

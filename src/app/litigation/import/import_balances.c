@@ -151,7 +151,7 @@ static void explain_zero(const struct zero_question *q, struct balance_line line
                          struct cleared_row *row, struct import_item *item)
 {
     const struct judged_balance *first = find_first_without_principal(&line.series);
-    if (first == NULL) return;
+    if (first == NULL || line.series.all == NULL) return;
     const struct judged_balance *newest = &line.series.all[line.series.n - 1];
     if (newest->verdict == BALANCE_IS_BOOKED_OUT) return;
     if (row->is_marked && !line.is_written_off) {

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { formatYuan } from '../../common/format'
 import MonthCells from './MonthCells.vue'
-import { LOOKS, lookOf } from './month'
+import { LOOKS, lookOf, repeatsBalance } from './month'
 import { remarksOf, VERDICTS } from './remarks'
 import type { Item } from './types'
 
@@ -16,14 +16,18 @@ const look = computed(() => {
 })
 const badge = computed(() => look.value ?? VERDICTS[props.item.verdict])
 const showsAll = ref(false)
+const allChanges = computed(() =>
+  props.item.changes
+    .filter((change) => !props.isLater || !repeatsBalance(props.item, change))
+    .sort((a, b) => Number(!a.conflict) - Number(!b.conflict)),
+)
 const changes = computed(() =>
-  [...props.item.changes]
-    .sort((a, b) => Number(!a.conflict) - Number(!b.conflict))
-    .slice(0, showsAll.value ? undefined : CHANGES_SHOWN),
+  allChanges.value.slice(0, showsAll.value ? undefined : CHANGES_SHOWN),
 )
 const remarks = computed(() =>
   remarksOf(props.item)
     .map((one) => ({ ...one, isCommon: props.common.includes(one.text) }))
+    .filter((one) => !one.isCommon || !look.value || props.item.verdict === 'new')
     .sort((a, b) => Number(a.isCommon) - Number(b.isCommon)),
 )
 const withGroupedDigits = (text: string) =>
@@ -81,9 +85,9 @@ const differs = computed(() => {
         >
         <template v-if="change.conflict">（不覆盖：{{ change.conflict }}）</template>
       </p>
-      <p v-if="item.changes.length > changes.length">
+      <p v-if="allChanges.length > changes.length">
         <button type="button" class="link" @click="showsAll = true">
-          显示全部 {{ item.changes.length }} 处变更
+          显示全部 {{ allChanges.length }} 处变更
         </button>
       </p>
       <component

@@ -30,6 +30,10 @@ export const lookOf = (item: Item): Look | undefined =>
   ORDER.find((look) => item.balances?.some((one) => one.needs_look && one.verdict === look))
 export const rankOfLook = (item: Item): number => ORDER.indexOf(lookOf(item) ?? 'first')
 
+/** The month's three figures show a new balance, so its line among the changes would repeat them. */
+export const repeatsBalance = (item: Item, change: Item['changes'][number]): boolean =>
+  !change.before && !!item.balances?.some(({ now }) => change.label.endsWith(`${now.on} 的余额`))
+
 /** A later file is one that has a balance to compare, or lacks a loan. */
 export const isLaterFile = ({ items, lacking }: Preview): boolean =>
   !!lacking?.length || items.some((item) => item.asks_zero || item.balances?.some((b) => b.last))

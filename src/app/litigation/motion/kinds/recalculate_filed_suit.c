@@ -305,7 +305,7 @@ static enum gz_err refuse_if_principal_is_left(struct motion_builder          *d
     if (left <= LOAN_LITTLE_FEN) return GZ_OK;
     return refuse_all(d->why, GZ_CONFLICT, "已无逾期，尚欠未到期本金",
                       format_yuan_for_display(money_of_fen(left)).text,
-                      "：继续诉讼的，请先登记起诉状送达借款人的日期；否则请撤回起诉");
+                      "：继续诉讼的，请登记起诉状的送达日，次日起可以起草；否则请撤回起诉");
 }
 
 enum gz_err recalculated_suit_run_pre_filing_checks(struct motion_builder          *d,

@@ -1,0 +1,222 @@
+#!/usr/bin/python3
+"""Each verdict on a later balance reaches the preview, the debt, the drafts and the tasks: for an
+imported loan, a pushed one and an imported case. All people are invented."""
+from datetime import date
+
+from support.bank.monthly_bank import (BORROWER, CASES, LOANS, MonthlyBank, case_row, loan_row,
+                                       scans_of)
+from support.consortium import Checks, Consortium
+from support.court.judgment_files import prefilled_values
+from support.evidence_client import Api
+from support.suits import motions
+from support.suits.settlements import pdf_text
+from support.year.simulation import set_simulated_date
+
+check = Checks()
+TODAY, NEXT_MONTH = date(2026, 11, 4), date(2026, 12, 3)
+OCTOBER, NOVEMBER = "2026-10-31", "2026-11-30"
+# Each is sued on 150,000.00 and 7,875.00, and bears 45.00 a day. The last is still running.
+(REPAID_DRAFT, REPAID, PUSHED, WRITTEN_OFF, FLAGGED, STILL, FELL, LATE, CURED) = SUED = [
+    f"HT-{n}" for n in range(1, 10)]
+RUNNING = {"放款金额": "500000", "合同金额": "500000", "到期日": "2030-06-10",
+           "合同到期日": "2030-06-10", "还款方式": "等额本息"}
+ENFORCED = {"裁判日": "2025-12-02", "生效日": "2025-12-23", "履行期限届满日": "2025-12-27",
+            "申请执行日": "2025-12-30", "此后的加倍利息": "不计"}
+
+
+def loan(number, day, principal, penalty, **cells):
+    return loan_row(number, 余额基准日=day, 本金余额=principal, 欠息="0", 欠罚息=penalty,
+                    欠息是否完整="是", 核销标志="", 逾期天数="") | cells
+
+
+def case(n, day, principal="120000", interest="8000", **cells):
+    return case_row(n, 余额基准日=day, 本金=principal, 利息=interest, 年利率="0", 核销日="",
+                    核销标志="", **ENFORCED) | cells
+
+
+def looks(preview):
+    """The verdicts of the rows that are not folded."""
+    return {item["contract_no"]: [one["verdict"] for one in item.get("balances", [])]
+            for item in preview["items"] if not item.get("is_routine")}
+
+
+class Bank(MonthlyBank):
+    def page(self, contract):
+        self.chain.wait_for_jobs()
+        [suit] = [one["reference"] for one in self.officer.must_send("suits")["suits"]
+                  if one["contract_no"] == contract]
+        return self.officer.must_send(f"suits/{suit}")
+
+    def suit(self, contract):
+        return self.page(contract)["reference"]
+
+    def owed(self, contract):
+        owed = self.page(contract)["owed"]
+        return owed.get("total") or owed["stopped"]["cause"]
+
+    def acts(self, contract):
+        return {act["key"] for act in self.page(contract).get("now", {}).get("acts", [])}
+
+    def changed(self):
+        """The contracts of the filed suits that have the task of a changed loan."""
+        tasks = self.tasks()
+        contracts = {one["reference"]: one["contract_no"]
+                     for one in self.officer.must_send("suits")["suits"]}
+        return sorted(contracts[one["suit"]] for one in tasks if one["code"] == "changed")
+
+    def receive(self, contract, on, amount):
+        return self.officer.must_send(f"suits/{self.suit(contract)}/judged", {
+            "act": "receipt", "on": on, "amount": amount, "payer": "法院划转"})
+
+    def enter(self, contract, event, on, **more):
+        suit = self.suit(contract)
+        self.officer.must_send(f"suits/{suit}/days", {
+            "act": "enter", "event": event, "on": str(on), "suit": suit, "reason": "对照文书"} | more)
+
+    def amendment(self, contract):
+        motion = motions.draft(self.officer, self.suit(contract), "amendment")
+        paper = self.officer.must_send(f"{motions.motion_api_path(motion)}/papers/1")
+        return "".join(pdf_text(paper).split())
+
+    def carry_out_with_zeros(self, sheet, rows, zeros):
+        one = self.upload(sheet, rows)
+        one.zeros = zeros
+        preview = one.preview()
+        assert one.carry_out(self.reviewer)["state"] == "done"
+        return preview
+
+
+def sue(bank):
+    rows = [loan(number, OCTOBER, "150000", "7875") for number in SUED[:-1]]
+    rows.append(loan(CURED, OCTOBER, "400000", "900", 欠息="9000", 逾期天数="90", **RUNNING))
+    bank.carry_out(LOANS, rows, scans_of(SUED))
+    for number in SUED:
+        said = bank.draft(number, **{"not_due": "宣布"} if number == CURED else {})
+        bank.approve(said["reference"])
+        assert bank.download(said["reference"]) is None
+        if number != REPAID_DRAFT:
+            assert bank.hand_in(said["reference"], TODAY) is None
+            bank.enter(number, "accepted", TODAY, case_no=f"(2026)鲁9902民初{number[3:]}号")
+
+
+def push_zero(bank):
+    status, _, answer = Api(bank.chain).post({
+        "event_number": "B1", "source": "demo", "kind": "loan.balance", "matter": PUSHED,
+        "fields": {"contract_no": PUSHED, "note_no": f"JJ-{PUSHED}", "occurred_on": NOVEMBER,
+                   "balance": "0.00", "balance.interest": "0.00"}})
+    assert status < 300, answer
+
+
+def import_november(bank):
+    bank.repay(LATE, f"JJ-{LATE}", "2026-11-10", "10000")
+    push_zero(bank)
+    rows = [loan(number, NOVEMBER, "0", "0") for number in (REPAID_DRAFT, REPAID, WRITTEN_OFF)]
+    rows += [loan(FLAGGED, NOVEMBER, "0", "0", 核销标志="已核销"),
+             loan(STILL, NOVEMBER, "150000", "7875"), loan(FELL, NOVEMBER, "140000", "0"),
+             loan(LATE, NOVEMBER, "150000", "9225"),
+             loan(CURED, NOVEMBER, "360000", "0", 逾期天数="0", **RUNNING)]
+    preview = bank.carry_out_with_zeros(LOANS, rows, {
+        "means": "repaid", "rows": [{"contract_no": WRITTEN_OFF, "means": "written_off"}]})
+    check("the preview lists what needs a look, and folds the rest", looks(preview) == {
+        REPAID_DRAFT: ["zero"], REPAID: ["zero"], WRITTEN_OFF: ["booked_out"],
+        FLAGGED: ["booked_out"], FELL: ["fell"], LATE: ["lags"], CURED: ["cured"]}, looks(preview))
+    items = {item["contract_no"]: item for item in preview["items"]}
+    check("it asks about the zeros that nothing explains",
+          [no for no in items if items[no].get("asks_zero")] == [REPAID_DRAFT, REPAID, WRITTEN_OFF])
+    [late] = items[LATE]["balances"]
+    check("a row has the last balance, the known money and the new balance",
+          (late["last"]["total"], late["known_money"], late["now"]["total"])
+          == ("157875.00", "10000.00", "159225.00"), late)
+
+
+def check_suits(bank):
+    check("only a verdict or a payment raises a task",
+          bank.changed() == [REPAID, PUSHED, FELL, LATE, CURED], bank.changed())
+    suit = bank.suit(REPAID_DRAFT)
+    check("a repaid loan's draft is outdated", "记录有变更" in str(bank.download(suit)),
+          bank.download(suit))
+    said = bank.hand_in(suit, NEXT_MONTH)
+    check("and gets its task if it was handed in all the same",
+          REPAID_DRAFT in bank.changed(), said)
+    for number in (REPAID, PUSHED):
+        page = bank.page(number)
+        check("a repaid loan's suit is to be withdrawn, and its cash is unknown",
+              "withdrawal" in bank.acts(number) and page["lacks_later_cash"], page)
+    sums = [bank.owed(number) for number in (WRITTEN_OFF, FLAGGED, LATE)]
+    check("a write-off and a late ledger are passed over",
+          sums == ["159315.00", "159315.00", "149303.13"], sums)
+    summary = bank.officer.must_send(f"suits/{bank.suit(LATE)}/timeline")["summary"]
+    check("the page says so", {"name": "账面未见全部回款", "says": "2026年11月30日"}
+          in summary["doubts"], summary)
+    check("a fall is told as a payment", "归还了" in bank.amendment(FELL))
+    check("interest that has only stopped is not", "归还" not in str(bank.page(STILL).get("now")))
+
+
+def check_cured_suit(bank):
+    check("a cured loan's task names what is left, and offers both ways",
+          "360,000.00" in str(bank.page(CURED)) and {"withdrawal", "amendment"} <= bank.acts(CURED),
+          bank.page(CURED))
+    said = bank.officer.send(f"suits/{bank.suit(CURED)}/motions",
+                             {"act": "draft", "kind": "amendment"})
+    check("no amendment says that it is repaid", "尚欠未到期本金" in str(said), said)
+    bank.enter(CURED, "served", "2026-12-01", party=BORROWER)
+    text = bank.amendment(CURED)
+    check("after the service it claims the rest", "360,000.00" in text and "还清" not in text, text)
+
+
+def check_cases(bank):
+    booked, flagged, sold, repaid, late, later, routine = (f"AJ-{n}" for n in range(21, 28))
+    bank.carry_out(CASES, [case(n, OCTOBER) for n in range(21, 28)])
+    bank.receive(late, "2026-11-20", "20000")
+    rows = [case(21, NOVEMBER, "0", "0", 核销日="2026-11-25"),
+            case(22, NOVEMBER, "0", "0", 核销标志="120,000.00"), case(23, NOVEMBER, "0", "0"),
+            case(24, NOVEMBER, "0", "0"), *(case(n, NOVEMBER) for n in (25, 26, 27))]
+    preview = bank.carry_out_with_zeros(CASES, rows, {
+        "means": "sold", "rows": [{"contract_no": repaid, "means": "repaid"}]})
+    check("a sheet of cases is reconciled too", looks(preview) == {
+        booked: ["booked_out"], flagged: ["booked_out"], sold: ["booked_out"], repaid: ["zero"],
+        late: ["lags"]}, looks(preview))
+    bank.receive(later, "2026-11-20", "20000")
+    sums = [bank.owed(number) for number in (booked, flagged, repaid, routine)]
+    check("a write-off discharges nothing",
+          sums == ["128000.00", "128000.00", "0.00", "128000.00"], sums)
+    check("nor does a sale", "已结清" not in str(bank.page(sold)), bank.page(sold))
+    sums = [bank.owed(number) for number in (late, later)]
+    check("a payment stays deducted, whichever was entered first", sums == ["108000.00"] * 2, sums)
+    again = bank.upload(CASES, rows).preview()
+    check("the same file has nothing more to write", again["counts"]["equal"] == 7, again)
+    bank.carry_out(CASES, [case(28, NOVEMBER, "0", "0", 核销日="2026-11-25")])
+    check("a first balance that is booked out leaves the debt unknown",
+          not bank.page("AJ-28")["owed"].get("total"), bank.page("AJ-28")["owed"])
+
+
+def check_judged_principal(bank):
+    bank.enter(STILL, "decided", NEXT_MONTH, days="10")
+    route = f"suits/{bank.suit(STILL)}/judged"
+    offer = next(act for stage in bank.officer.must_send(route)["stages"] for act in stage["acts"]
+                 if act["key"] == "judgment")
+    bank.officer.must_send(route, prefilled_values(offer) | {
+        "act": "judgment", "principal": "129012", "days": "10", "counted_until": OCTOBER,
+        "runs": "不再计息", "day_base": "360",
+        **dict.fromkeys(("interest", "penalty", "compound", "costs", "fee"), "0")})
+    bank.go_to(date(2026, 12, 10))
+    bank.carry_out(LOANS, [loan(STILL, "2026-12-07", "129012", "0")])
+    check("books that follow the judgment stop nothing", bank.owed(STILL) == "129012.00")
+    bank.carry_out(LOANS, [loan(STILL, "2026-12-08", "120000", "0")])
+    check("a further fall does", "账面余额减少" in str(bank.page(STILL)["owed"]), bank.page(STILL))
+
+
+def main():
+    set_simulated_date(TODAY)
+    with Consortium() as chain:
+        bank = Bank(chain)
+        sue(bank)
+        bank.go_to(NEXT_MONTH)
+        for step in (import_november, check_suits, check_cured_suit, check_cases,
+                     check_judged_principal):
+            step(bank)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
