@@ -34,11 +34,15 @@ fields:
   - {name: guarantee.title, label: 保证合同名称, type: text, max: 64, class: C1, mask: none, required: false}
   - {name: guarantee.extended_to, label: 保证人书面同意展期至, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
   - {name: guarantee.signed_on, label: 保证合同签订日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
+  - {name: guarantee.in_contract, label: 保证是否载于借款合同, type: enum, choices: [是, 否], class: C1, mask: none, required: false}
+  - {name: guarantee.is_max, label: 是否最高额保证, type: enum, choices: [是, 否], class: C1, mask: none, required: false}
   - {name: security.object, label: 担保物, type: text, max: 256, class: C2, mask: hidden, required: false}   # 抵押人、出质人：每件担保物、每名所有人一条记录
   - {name: security.signed_on, label: 担保合同签订日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
   - {name: security.registered, label: 担保登记种类, type: enum, choices: [正式, 预告, 未登记], class: C1, mask: none, required: false}
   - {name: security.max, label: 担保物的最高债权额, type: money, positive: true, class: C2, mask: hidden, store: business, required: false}
   - {name: security.fixed_on, label: 担保债权的确定日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
+  - {name: security.in_contract, label: 抵质押是否载于借款合同, type: enum, choices: [是, 否], class: C1, mask: none, required: false}
+  - {name: security.is_max, label: 是否最高额抵质押, type: enum, choices: [是, 否], class: C1, mask: none, required: false}
   - {name: occurred_at, label: 采集时间, type: time, class: C2, mask: none, store: business, required: true}
   - {name: occurred_on, label: 采集日期, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}   # 来源只有日期时，代替 occurred_at
   - {name: file/1, label: 证件影像, type: file, class: C2, mask: hidden, required: false}

@@ -26,6 +26,7 @@ struct debtor_letter_values {
     bool         is_person;
     struct bytes mode; /* the addressee's type of guarantee: "joint" or "general" */
     struct money max;
+    bool         lacks_max; /* the guarantee has a maximum, whose amount is unknown */
 
     struct bytes lender, receiver, phone; /* the sending bank, its contact person and their phone */
     struct bytes account_name, account_number, account_bank; /* the sender's receiving account */

@@ -32,6 +32,7 @@ const struct suit_field_schema motion_fact_list[MOTION_FACTS_N] = {
     ASKED(TEXT, instance),
     ASKED(TEXT, awarded),
     ASKED(TEXT, calculated),
+    ASKED(TEXT, head_office),
     ASKED(TEXT, rates),
     ASKED(TEXT, contracts),
     ASKED(TEXT, reserved),

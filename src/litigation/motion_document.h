@@ -17,13 +17,14 @@ struct motion_template_values {
      * document the values came from, but a motion's values have no such source. */
     struct bytes at;
     struct bytes case_number, reason, words, decision, debtors, above;
-    struct bytes enforcement_number, appeal_number, instance, awarded, calculated, rates;
-    struct bytes account_name, account_number, account_bank;
-    struct bytes contracts, reserved;
-    struct date  asked_on, counted_until, decided_on, effective_on, pay_by, ended_on;
-    struct date  stopped_on; /* the day of a provisional sum */
-    struct date  corrected_on;
-    struct money amount, total, paid;
+    struct bytes enforcement_number, appeal_number, instance, awarded, calculated, rates,
+        head_office;
+    struct bytes             account_name, account_number, account_bank;
+    struct bytes             contracts, reserved;
+    struct date              asked_on, counted_until, decided_on, effective_on, pay_by, ended_on;
+    struct date              stopped_on; /* the day of a provisional sum */
+    struct date              corrected_on;
+    struct money             amount, total, paid;
     struct suit_struct_array requests, reasons, things, renewed,
         changed; /* lists of the items that the motion prints */
     struct suit_struct_array instalments, payments,
@@ -32,7 +33,7 @@ struct motion_template_values {
     /* The parties that the motion adds, drops or is directed against, as arrays of suit_party. */
     struct suit_struct_array joined, dropped, respondents;
 };
-enum { MOTION_FACTS_N = 40 };
+enum { MOTION_FACTS_N = 41 };
 extern const struct suit_field_schema motion_fact_list[MOTION_FACTS_N];
 
 /* Builds the motion's document in the arena from a template such as "forms/motion-appeal". Only the

@@ -22,6 +22,9 @@ struct security_overview {
 /* Reads free text such as 房产抵押+连带保证, 信用 or 无抵押. */
 struct security_overview security_wording_read(struct bytes text);
 
+/* The `registered` or `is_max` of a suit's collateral that nobody has stated. Absence means no. */
+#define SECURITY_UNKNOWN "不详"
+
 #define SECURITY_OWNERS_SEPARATOR "、"
 /* Takes the next name from a list such as 张三、李四. Returns false at the end. */
 bool security_wording_take_owner(struct bytes *rest, struct bytes *owner);

@@ -11,11 +11,20 @@ struct suit_balance {
     struct money principal, overdue_principal;
     bool         is_lump, is_complete; /* as in struct book_balance */
     bool         is_rate_current;      /* the note's rate is today's, and may not be the first */
+    bool         lacks_compound;       /* the books are silent about compound interest */
 };
 
 /* What holds for all balances of a suit together. */
 struct suit_on_books {
     struct bytes at;
-    bool         has_lump, reserves_interest, has_current_rate;
+    bool         has_lump, reserves_interest, has_current_rate, lacks_compound;
     bool         lacks_default_day; /* the suit's `overdue_since` is only the latest possible day */
+};
+
+/* The bank's balances of a note that starts from its records, if they differ from the claim. */
+struct suit_books {
+    struct bytes at, no, reason;
+    struct date  as_of;
+    struct money principal, interest, difference;
+    bool         has_interest;
 };

@@ -72,6 +72,18 @@ static enum gz_err check_party_has_required_exhibits(const struct suit_facts    
                                      succession_proof_document_title(p->stands_for->why), p->label);
 }
 
+/* Certificates that come without the contract are only annexes. LAW 民法典#400, 427 */
+static struct bytes title_of_missing_security(const struct suit_facts           *s,
+                                              const struct suit_collateral_item *item)
+{
+    const struct suit_exhibit *e = s->evidence.first;
+    for (size_t i = 0; i < s->evidence.n; i++)
+        if (bytes_eq(e[i].kind, BYTES_LIT("security")) &&
+            exhibit_is_about_party(&e[i], item->owner))
+            return bytes_str(bytes_eq(item->kind, BYTES_LIT("质押")) ? "质押合同" : "抵押合同");
+    return BYTES_LIT("担保合同及登记证明");
+}
+
 static enum gz_err check_exhibit_integrity_and_date(const struct suit_facts       *s,
                                                     const struct suit_exhibit     *e,
                                                     struct suit_document_problems *d)
@@ -98,8 +110,10 @@ enum gz_err suit_check_evidence(const struct suit_facts *s, struct suit_document
         TRY(check_party_has_required_exhibits(s, &parties[i], d));
     TRY(report_if_exhibit_missing(s, d, "contract", s->contract->title, anybody));
     for (size_t i = 0; i < s->collateral.n; i++)
-        TRY(report_if_exhibit_missing(s, d, "security", BYTES_LIT("担保合同及登记证明"),
-                                      collateral[i].owner));
+        if (!collateral[i].in_contract)
+            TRY(report_if_exhibit_missing(s, d, "security",
+                                          title_of_missing_security(s, &collateral[i]),
+                                          collateral[i].owner));
     TRY(report_if_exhibit_missing(s, d, "drawdown", BYTES_LIT("借据及放款凭证"), anybody));
     /* On the books, the checklist asks for the core system's statement instead. */
     if (s->derived->on_books == NULL)

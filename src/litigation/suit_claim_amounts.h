@@ -71,6 +71,7 @@ struct suit_declared_base {
 struct suit_guarantors { /* guarantors with the same terms, whom documents name together */
     struct bytes             at, mode;
     struct money             max;
+    bool                     lacks_max;
     struct suit_struct_array members; /* the guarantors in this group (suit_party) */
 };
 struct suit_succession { /* the successors of a dead, deregistered or merged debtor */
@@ -94,7 +95,7 @@ struct suit_derived {
     /* interest is paid through this day; year 0: none was ever paid */
     struct date                   paid_through;
     uint64_t                      overdue_days, pages;
-    bool                          matured, rates_differ;
+    bool                          matured, rates_differ, is_head_office;
     bool                          terms_differ; /* some note does not end with the contract */
     /* The claimed interest, with penalty and compound interest */
     struct money                  interest;
@@ -103,10 +104,9 @@ struct suit_derived {
     struct suit_struct_array      borrowers, guarantors, persons, firms;
     /* Who signed as a borrower or guarantor, sued or not, as arrays of suit_party. */
     struct suit_struct_array      signed_borrowers, signed_guarantors;
-    /* The guarantors, grouped by equal terms (suit_guarantors items) */
-    struct suit_struct_array      guarantees;
-    /* One suit_succession for each dead, deregistered or merged debtor whose successors are
-     * sued. */
+    struct suit_struct_array      guarantees; /* grouped by equal terms (suit_guarantors) */
+    struct suit_struct_array      priorities; /* the collateral, with one item for each maximum */
+    /* One suit_succession for each dead or closed debtor whose successors are sued. */
     struct suit_struct_array      successions;
     /* The amounts that keep bearing penalty and compound interest, as arrays of
      * suit_interest_base. */

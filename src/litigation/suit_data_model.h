@@ -27,9 +27,9 @@ struct suit_plaintiff {
 struct suit_guarantee {
     struct bytes at, mode, title;
     struct date  signed_on, demanded_on;
-    uint64_t     months;      /* the agreed guarantee period; 0: none was agreed */
-    struct money max;         /* the guarantee's maximum amount; 0: there is none */
-    bool         in_contract; /* the guarantee is a clause of the loan contract */
+    uint64_t     months; /* the agreed guarantee period; 0: none was agreed */
+    struct money max;    /* the guarantee's maximum amount; 0: there is none */
+    bool         in_contract /* a clause of the loan contract */, lacks_max /* it has one */;
 };
 struct suit_party {
     struct bytes at, role, kind, name, address, phone, id_number, people, employer, post, residence,
@@ -53,7 +53,7 @@ struct suit_contract {
     struct bytes at, title, no, place, method, bp;
     struct date  signed_on, from, to;
     struct money amount;
-    bool         revolving;
+    bool         revolving, lacks_day_base /* no record or setting states it */;
     const struct suit_clauses {
         struct bytes at, rate, penalty, compound, acceleration, costs, service, guarantee;
         const struct suit_jurisdiction {
@@ -62,9 +62,10 @@ struct suit_contract {
     } * clauses;
 };
 struct suit_collateral_item {
-    struct bytes at, owner, kind, object, registered, why;
+    struct bytes at, owner, kind, object, registered, why, is_max /* only without `max` */;
     struct date  signed_on, fixed_on;
     struct money max;
+    bool         in_contract, is_max_shared /* with the owner's things of the same terms */;
 };
 struct suit_note {
     struct bytes at, no;
@@ -89,12 +90,6 @@ struct suit_exhibit {
     const struct suit_party *party;  /* the defendant that the exhibit is about, or NULL */
     struct suit_struct_array things; /* the assets covered (suit_collateral_item) */
 };
-struct suit_books { /* the bank's book balances of a loan note, if they differ from the claim */
-    struct bytes at, no, reason;
-    struct date  as_of;
-    struct money principal, interest, difference;
-    bool         has_interest;
-};
 struct suit_facts {
     struct bytes                 at, form, court, mediation, basis /* as in loan_basis.h */;
     struct date                  date, overdue_since, reminded_on;
@@ -117,4 +112,5 @@ struct suit_facts {
     } * preserve;
     struct suit_struct_array   supplement; /* replies to the court's request for material */
     const struct suit_derived *derived;
+    uint64_t                   wording; /* SUIT_WORDING when it was drafted, or 0 */
 };

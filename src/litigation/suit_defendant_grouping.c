@@ -163,6 +163,12 @@ static enum gz_err append_party_to_group(struct arena *arena, const struct suit_
     return GZ_OK;
 }
 
+static bool has_terms_of(const struct suit_guarantors *group, const struct suit_guarantee *g)
+{
+    return bytes_eq(group->mode, g->mode) && amounts_are_equal(group->max, g->max) &&
+           group->lacks_max == g->lacks_max;
+}
+
 static enum gz_err group_guarantors_by_terms(struct arena *arena, struct suit_derived *d)
 {
     const struct suit_party *from = d->guarantors.first;
@@ -173,16 +179,54 @@ static enum gz_err group_guarantors_by_terms(struct arena *arena, struct suit_de
     for (size_t i = 0; i < n; i++) {
         const struct suit_guarantee *g = from[i].guarantee;
         size_t                       k = 0;
-        while (k < d->guarantees.n &&
-               (!bytes_eq(groups[k].mode, g->mode) || !amounts_are_equal(groups[k].max, g->max)))
-            k++;
+        while (k < d->guarantees.n && !has_terms_of(&groups[k], g)) k++;
         if (k == d->guarantees.n) d->guarantees.n++;
         groups[k].at = g->at;
         groups[k].mode = g->mode;
         groups[k].max = g->max;
+        groups[k].lacks_max = g->lacks_max;
         TRY(append_party_to_group(arena, &from[i], n, &groups[k].members, &storage[k]));
     }
     d->guarantees.first = groups;
+    return GZ_OK;
+}
+
+static bool share_one_maximum(const struct suit_collateral_item *a,
+                              const struct suit_collateral_item *b)
+{
+    return a->is_max_shared && b->is_max_shared && amounts_are_equal(a->max, b->max) &&
+           bytes_eq(a->owner, b->owner) && bytes_eq(a->kind, b->kind) &&
+           bytes_eq(a->registered, b->registered) && date_is_same(a->signed_on, b->signed_on) &&
+           date_is_same(a->fixed_on, b->fixed_on);
+}
+
+static enum gz_err append_object(struct arena *arena, struct bytes object, struct bytes *list)
+{
+    const struct bytes separator = BYTES_LIT("、");
+    const size_t       n = list->n + separator.n + object.n;
+    uint8_t           *all = arena_alloc(arena, n + 1);
+    if (all == NULL) return GZ_MEMORY;
+    memcpy(all, list->p, list->n);
+    memcpy(all + list->n, separator.p, separator.n);
+    memcpy(all + n - object.n, object.p, object.n);
+    *list = (struct bytes){all, n};
+    return GZ_OK;
+}
+
+/* Things under one maximum are claimed together, or each would get all of it. LAW 民法典#420 */
+static enum gz_err group_collateral_by_maximum(struct arena *arena, const struct suit_facts *s,
+                                               struct suit_derived *d)
+{
+    const struct suit_collateral_item *from = s->collateral.first;
+    struct suit_collateral_item       *groups = arena_array(arena, s->collateral.n, sizeof *groups);
+    if (groups == NULL) return GZ_MEMORY;
+    d->priorities.first = groups;
+    for (size_t i = 0; i < s->collateral.n; i++) {
+        size_t k = 0;
+        while (k < d->priorities.n && !share_one_maximum(&groups[k], &from[i])) k++;
+        if (k == d->priorities.n) groups[d->priorities.n++] = from[i];
+        else TRY(append_object(arena, from[i].object, &groups[k].object));
+    }
     return GZ_OK;
 }
 
@@ -276,6 +320,7 @@ enum gz_err suit_derive_and_group_defendants(struct arena *arena, struct suit_fa
     TRY(filter_defendants(arena, s, is_firm, &d->firms));
     TRY(list_signers(arena, s, d));
     TRY(group_guarantors_by_terms(arena, d));
+    TRY(group_collateral_by_maximum(arena, s, d));
     TRY(group_successors_by_debtor(arena, s, d));
     d->estate = deceased_borrower_name(d);
     d->served_on_successors = was_served_on_successors(d);

@@ -133,6 +133,7 @@ static enum gz_err summarise_balances(struct arena *arena, const struct suit_fac
         if (b == NULL) continue;
         all->has_lump |= b->is_lump;
         all->reserves_interest |= !b->is_complete;
+        all->lacks_compound |= b->lacks_compound;
         all->has_current_rate |= b->is_rate_current;
         all->lacks_default_day |= b->default_on.year == 0;
         d->on_books = all;
@@ -275,11 +276,27 @@ static enum gz_err collect_claimed_costs(struct arena *arena, const struct suit_
     return GZ_OK;
 }
 
+/* A branch's name continues after its bank's, as in 某某银行股份有限公司青棠支行. */
+bool suit_is_name_of_head_office(struct bytes name)
+{
+    if (bytes_ends(name, BYTES_LIT("分公司"))) return false;
+    return bytes_ends(name, BYTES_LIT("公司")) || bytes_ends(name, BYTES_LIT("银行"));
+}
+
+bool suit_has_agreed_service_address(const struct suit_facts *s)
+{
+    const struct suit_party *borrowers = s->derived->borrowers.first;
+    for (size_t i = 0; i < s->derived->borrowers.n; i++)
+        if (borrowers[i].service_address.n > 0) return true;
+    return false;
+}
+
 enum gz_err suit_compute_derived_values(struct arena *arena, struct suit_facts *s)
 {
     const struct suit_result *r = s->result;
     struct suit_derived      *d = arena_alloc(arena, sizeof *d);
     if (d == NULL) return GZ_MEMORY;
+    d->is_head_office = suit_is_name_of_head_office(s->plaintiff->name);
     d->next = s->claim->cutoff;
     d->last = day_before(d->next);
     if (is_earlier_day(s->overdue_since, d->next))

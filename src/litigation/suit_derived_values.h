@@ -3,6 +3,16 @@
 #include "base/arena.h"
 #include "litigation/suit_claim_amounts.h"
 
+/* A seal is bound to a paper's text, and a filed paper must read as it was filed. So a template
+ * corrects a sentence only for the suits that were drafted with the correction. */
+enum { SUIT_WORDING = 1 };
+
+/* Whether the plaintiff of this name is the bank itself, and no branch. */
+bool suit_is_name_of_head_office(struct bytes name);
+
+/* Whether a borrower has agreed on an address for service. It needs the derived values. */
+bool suit_has_agreed_service_address(const struct suit_facts *s);
+
 /* Fills s->derived and the derived fields of the parties, notes and exhibits, in the arena. The
  * suit must have all required fields. GZ_LIMIT: a total overflows struct money. */
 enum gz_err suit_compute_derived_values(struct arena *arena, struct suit_facts *s);

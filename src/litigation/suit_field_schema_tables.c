@@ -93,9 +93,12 @@ static const struct suit_field_schema collateral_facts[] = {
     NEEDED(collateral_item, TEXT, kind, "担保方式", .choices = "抵押 质押"),
     NEEDED(collateral_item, TEXT, object, "担保物"),
     NEEDED(collateral_item, DATE, signed_on, "担保合同签订日期"),
-    OPTIONAL(collateral_item, TEXT, registered, "登记种类", .choices = "正式 预告"),
+    OPTIONAL(collateral_item, TEXT, registered, "登记种类", .choices = "正式 预告 不详"),
     OPTIONAL(collateral_item, MONEY, max, "最高债权额", .flags = FACT_ABOVE_ZERO),
     OPTIONAL(collateral_item, DATE, fixed_on, "担保债权的确定日期"),
+    OPTIONAL(collateral_item, TEXT, is_max, "是否最高额担保", .choices = "是 不详"),
+    OPTIONAL(collateral_item, TRUTH, is_max_shared, "是否共用最高债权额"),
+    OPTIONAL(collateral_item, TRUTH, in_contract, "担保是否约定在借款合同中"),
 };
 static const struct suit_object_schema collateral_group =
     GROUP(collateral_item, collateral_facts, .max = 100);
@@ -104,11 +107,11 @@ static const struct suit_field_schema guarantee_facts[] = {
     NEEDED(guarantee, TEXT, mode, "保证方式", .choices = "joint general"),
     NEEDED(guarantee, TEXT, title, "保证合同名称"),
     NEEDED(guarantee, DATE, signed_on, "保证合同签订日期"),
-    NEEDED(guarantee, NUMBER, months, "保证期间的月数（未约定填 null）",
-           .flags = FACT_NONE_ALLOWED),
+    NEEDED(guarantee, NUMBER, months, "保证期间（未约定的也须写明）", .flags = FACT_NONE_ALLOWED),
     OPTIONAL(guarantee, MONEY, max, "最高债权额", .flags = FACT_ABOVE_ZERO),
     OPTIONAL(guarantee, DATE, demanded_on, "向保证人请求的日期"),
     OPTIONAL(guarantee, TRUTH, in_contract, "保证是否约定在借款合同中"),
+    OPTIONAL(guarantee, TRUTH, lacks_max, "最高债权额是否不详"),
     VIEW(guarantee, NUMERAL, in_months, months),
     VIEW(guarantee, YEARS, in_years, months),
 };
@@ -211,6 +214,7 @@ static const struct suit_field_schema  contract_facts[] = {
      NEEDED(contract, DATE, to, "借款到期日"),
      NEEDED(contract, TEXT, method, "还款方式"),
      OPTIONAL(contract, TEXT, bp, "加点基点数"),
+     OPTIONAL(contract, TRUTH, lacks_day_base, "计息年天数是否未载明"),
      VIEW(contract, BELOW_ZERO, bp_below, bp),
      NEEDED(contract, GROUP, clauses, "合同条款编号", .group = &clauses_group),
 };
@@ -311,6 +315,7 @@ static const struct suit_field_schema balance_facts[] = {
     OPTIONAL(balance, TRUTH, is_lump, "账面欠息是否未分项"),
     OPTIONAL(balance, TRUTH, is_complete, "账面欠息是否完整"),
     OPTIONAL(balance, TRUTH, is_rate_current, "利率是否为现执行利率"),
+    OPTIONAL(balance, TRUTH, lacks_compound, "账面是否未列复利"),
 };
 static const struct suit_object_schema balance_group = GROUP(balance, balance_facts);
 
@@ -449,6 +454,7 @@ static const struct suit_field_schema suit_facts_facts[] = {
     OPTIONAL(facts, LIST, own_facts, "补充的事实与理由", .group = &own_group),
     OPTIONAL(facts, LIST, own_claims, "补充的其他请求", .group = &own_group),
     OPTIONAL(facts, LIST, own_remarks, "补充的其他说明", .group = &own_group),
+    OPTIONAL(facts, NUMBER, wording, "文书措辞的版本"),
 };
 const struct suit_object_schema suit_group = GROUP(facts, suit_facts_facts);
 
@@ -468,6 +474,7 @@ static const struct suit_field_schema declared_facts[] = {
 static const struct suit_field_schema guarantors_facts[] = {
     FACT(guarantors, TEXT, mode),
     FACT(guarantors, MONEY, max),
+    FACT(guarantors, TRUTH, lacks_max),
     FACT(guarantors, LIST, members, .group = &party_group, .from = "/defendants"),
 };
 static const struct suit_field_schema succession_facts[] = {
@@ -480,6 +487,7 @@ static const struct suit_field_schema on_books_facts[] = {
     FACT(on_books, TRUTH, has_lump, .from = "."),
     FACT(on_books, TRUTH, reserves_interest, .from = "."),
     FACT(on_books, TRUTH, has_current_rate, .from = "."),
+    FACT(on_books, TRUTH, lacks_compound, .from = "."),
     FACT(on_books, TRUTH, lacks_default_day, .from = "."),
 };
 static const struct suit_object_schema on_books_group = GROUP(on_books, on_books_facts);
@@ -505,6 +513,7 @@ static const struct suit_field_schema derived_facts[] = {
     FACT(derived, NUMBER, overdue_days, .from = "/overdue_since /claim/cutoff"),
     FACT(derived, NUMBER, pages, .from = "/evidence"),
     FACT(derived, TRUTH, matured, .from = "/claim/notes /claim/cutoff"),
+    FACT(derived, TRUTH, is_head_office, .from = "/plaintiff/name"),
     FACT(derived, TRUTH, rates_differ, .from = "/claim/notes"),
     FACT(derived, TRUTH, terms_differ, .from = "/notes /contract/to"),
     FACT(derived, MONEY, interest, .from = "/result/interest /result/penalty /result/compound"),
@@ -520,6 +529,7 @@ static const struct suit_field_schema derived_facts[] = {
     FACT(derived, LIST, persons, PARTIES),
     FACT(derived, LIST, firms, PARTIES),
     FACT(derived, LIST, guarantees, .group = &guarantors_group, .from = "/defendants"),
+    FACT(derived, LIST, priorities, .group = &collateral_group, .from = "/collateral"),
     FACT(derived, LIST, successions, .group = &succession_group, .from = "/defendants"),
     FACT(derived, LIST, later_penalty, .group = &bearing_group, .from = "/result/notes"),
     FACT(derived, LIST, later_compound, .group = &bearing_group, .from = "/result/notes"),

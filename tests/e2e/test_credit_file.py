@@ -10,7 +10,7 @@ from datetime import date
 from pathlib import Path
 
 from PIL import Image
-from support.alone import Alone
+from support.alone import Alone, save_contract_text
 from support.bank.scanning_bank import ScanningBank
 from support.bank.sheet_import import ROUTE, approve, ask, finished_import, review
 from support.consortium import Checks, run
@@ -323,10 +323,16 @@ def check_assigned_again(bank):
 
 
 def check_firm(bank):
+    loan = ask(bank.officer, "loans/find", {"text": "XD-102"})["loans"][0]["id"]
+    said = ask(bank.officer, f"suits/{loan}/draft", {"decisions": {}})
+    check("a company's suit stops while the settings have only the contract for persons",
+          said["outcome"] == "stopped" and "other_text" in str(said), said)
+    bank.carry_out(bank.upload([FIRMS | MORTGAGE | {"合同名称": "流动资金借款合同"}], {}))
+    save_contract_text(bank.reviewer, "流动资金借款合同")
     reference = bank.draft("XD-102")
     papers = str(ask(bank.officer, f"suits/{reference}/papers"))
-    check("a company is not said to have signed the contract for persons",
-          "《借款合同》" in papers and "个人借款合同" not in papers)
+    check("and then cites its own contract",
+          "《流动资金借款合同》第四条、第六条" in papers and "个人借款合同" not in papers)
     check("nor is a mortgage's contract said to prove its registration", "登记证明" not in papers)
     assert bank.approve(reference)[0] == 200
     bank.carry_out(bank.upload([], {"XD-102借据.jpg": photograph(21)}))

@@ -318,7 +318,7 @@ def check_papers_again(bank):
     check("a scan that staff have rejected stays out", items["XD-106"]["verdict"] == "conflict",
           items)
     check("a separate guarantee does not borrow the contract's day",
-          "保证合同签订日期" in str(items["XD-107"]["stops"]), items)
+          "请补填：保证合同签订日" in str(items["XD-107"]["stops"]), items)
 
 
 def check_doubtful_sheets(bank):
@@ -329,7 +329,8 @@ def check_doubtful_sheets(bank):
     [guaranteed] = rows_of("XD-102", 协议号="XD-701", 借据号="O2")
     at_once = guaranteed | {"协议号": "XD-702", "借据号": "O3",
                             "保证合同签订日": guaranteed["签约日"]}
-    rows = [old, guaranteed, at_once,
+    as_clause = at_once | {"协议号": "XD-705", "借据号": "O6", "保证是否载于借款合同": "是"}
+    rows = [old, guaranteed | {"保证是否载于借款合同": "是"}, at_once, as_clause,
             *rows_of("XD-103", 协议号="XD-703", 借据号="O4", 抵押登记="未登记"),
             *rows_of("XD-103", 协议号="XD-704", 借据号="O5")]
     _, items = bank.upload({LOANS: rows, REPAID: paid})
@@ -339,8 +340,8 @@ def check_doubtful_sheets(bank):
 
     check("never says 「可起诉」: the balance is a year old",
           loans_with("notices", "余额已超过") == ["XD-700"], items)
-    check("never says 「可起诉」: a guarantee of another day lacks its paper",
-          loans_with("stops", "保证合同") == ["XD-701"], items)
+    check("never says 「可起诉」: a guarantee lacks its paper, unless it is a clause of that day",
+          loans_with("stops", "保证合同") == ["XD-701", "XD-702"], items)
     check("never says 「可起诉」: the mortgage is not registered",
           loans_with("notices", "抵押未登记") == ["XD-703"], items)
 

@@ -1,4 +1,5 @@
 """A bank that `guzheng start` has started alone, with the sessions of its two first accounts."""
+import json
 import re
 import shutil
 import signal
@@ -109,4 +110,16 @@ def save_first_settings(reviewer, typed=FIRST_SETTINGS):
     values = {one["key"]: typed.get(one["label"], one.get("known", "")) for one in act["fields"]}
     status, answer = reviewer.call("POST", "settings",
                                    values | act.get("with", {}) | {"act": "first"})
+    assert status == 200, answer
+
+
+def save_contract_text(reviewer, title, version=""):
+    """Adds the clauses of a second text, which loans name by its title."""
+    seen = re.search(r'"seen": (\d+)', json.dumps(reviewer.call("GET", "settings")[1]))[1]
+    status, answer = reviewer.call("POST", "settings", {
+        "act": "text", "for": {"template_id": title, "template_version": version},
+        "reason": "单位的合同", "seen": int(seen), "contract/title": title,
+        "contract/place": "云汀市青棠区", "contract/revolving": "否",
+        "contract/clauses/rate": "第四条", "contract/clauses/penalty": "第六条",
+        "contract/clauses/compound": "第六条", "contract/clauses/guarantee": "第十二条"})
     assert status == 200, answer

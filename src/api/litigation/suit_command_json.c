@@ -123,8 +123,11 @@ static enum gz_err add_what_approval_confirms(const struct litigation_context *l
     struct matter                            m;
     if (s->row->state != SUIT_DRAFTED) return GZ_OK;
     TRY(matter_get_id(l->db, s->row->matter_id, &m));
-    TRY(loan_facts_read_contract(l->bank, l->db, false, bytes_str(m.handle), &f));
-    return suit_omissions_add_to_json(&f, s, to);
+    const enum gz_err e =
+        loan_facts_read_up_to_record(l->bank, l->db, bytes_str(m.handle), INT64_MAX, &f);
+    TRY(e == GZ_LIMIT ? loan_facts_read_contract(l->bank, l->db, false, bytes_str(m.handle), &f)
+                      : e);
+    return suit_omissions_add_to_json(l->settings, &f, s, to);
 }
 
 enum gz_err suit_show_command_json(const struct litigation_context *l, struct bytes reference,

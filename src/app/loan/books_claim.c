@@ -49,6 +49,8 @@ json_t *books_claim_encode_balance(const struct loan_calc_result *a, const struc
     const struct book_balance *b = &n->books->balance;
     const bool                 is_rate_current = loan_entry_is_imported(n->drawdown) &&
                                  !loan_entry_text_is(a->contract, LOAN_RATE_TYPE, "固定利率");
+    const bool lacks_compound =
+        !b->is_lump && !b->is_complete && !loan_entry_has_field(b->entry, LOAN_BALANCE_COMPOUND);
     return JSON_OBJECT_OF(
         PUT("as_of", date_of_days(b->day)), PUT("principal", money_of_fen(b->principal)),
         PUT_IF(b->overdue_principal > 0 &&
@@ -56,7 +58,37 @@ json_t *books_claim_encode_balance(const struct loan_calc_result *a, const struc
                "overdue_principal", money_of_fen(b->overdue_principal)),
         PUT_IF(n->books->is_default_day_known, "default_on", date_of_days(n->overdue_since)),
         PUT("is_lump", b->is_lump), PUT("is_complete", b->is_complete),
-        PUT("is_rate_current", is_rate_current));
+        PUT("is_rate_current", is_rate_current),
+        PUT_IF(lacks_compound, "lacks_compound", lacks_compound));
+}
+
+static void join_lump_rows_of_note(json_t *steps, size_t note_number)
+{
+    json_t *first = NULL;
+    for (size_t i = 0; i < json_array_size(steps); i++) {
+        json_t *step = json_array_get(steps, i);
+        if (!json_member_is(step, "kind", "books") ||
+            json_integer_value(json_object_get(step, "note")) != (json_int_t)note_number)
+            continue;
+        if (first == NULL) {
+            json_object_set_new(first = step, "name", json_string("利息"));
+            continue;
+        }
+        const int64_t fen = money_fen(json_member_money(first, "amount")) +
+                            money_fen(json_member_money(step, "amount"));
+        json_object_set_new(first, "amount", json_of_money(money_of_fen(fen)));
+        json_array_remove(steps, i--);
+    }
+}
+
+void books_claim_join_lump_rows(const struct loan_calc_result *a, json_t *result)
+{
+    size_t number = 0;
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++) {
+        number += n->is_sued;
+        if (n->is_sued && n->books != NULL && n->books->balance.is_lump)
+            join_lump_rows_of_note(json_object_get(result, "steps"), number);
+    }
 }
 
 enum gz_err books_claim_add_basis(const struct loan_calc_result *a, json_t *suit)

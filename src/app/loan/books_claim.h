@@ -40,3 +40,6 @@ bool        books_claim_is_drafted_as_complete(const json_t *suit);
 void        books_claim_append_split_payments(const json_t *claim, json_t *list);
 /* Whether a filing's elements give all interest as one sum. */
 bool        books_claim_is_filed_as_lump(const json_t *elements);
+/* The complaint states a lump of interest as one sum, so the rows of `result` must too, even if the
+ * books list the compound interest apart. */
+void        books_claim_join_lump_rows(const struct loan_calc_result *a, json_t *result);

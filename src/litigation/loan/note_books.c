@@ -132,10 +132,15 @@ static int32_t first_possible_due_day(const struct loan_calculation *c, const st
     return has_due_days ? n->rows[0].due : n->drawn_on + 1;
 }
 
-/* A note in instalments, or an accelerated one, has usually been in default since earlier. */
+/* Any other note may have missed its interest or an instalment earlier, unless the books say that
+ * no interest from before its maturity is owed. */
 static bool defaults_at_maturity(const struct loan_calculation *c, const struct loan_note *n)
 {
-    return n->overdue_since == n->moved_maturity && repays_principal_at_end(c, n);
+    const struct book_balance *b = &n->books->balance;
+    const bool                 owes_no_interest = b->is_complete && b->interest == 0;
+    return n->overdue_since == n->moved_maturity &&
+           (bytes_eq(method_of(c, n), BYTES_LIT(REPAID_AT_ONCE)) ||
+            (repays_principal_at_end(c, n) && owes_no_interest));
 }
 
 static void find_default(struct loan_calculation *c, struct loan_note *n)

@@ -134,7 +134,7 @@ static enum gz_err get_draft_for_review(void *ctx, struct page_call *call, json_
     TRY(next_steps_panel_add_to_page(l, call, &v, page));
     TRY(add_draft_documents_to_json(&v.loaded, shown));
     TRY(add_previous_draft_to_json(l, &v.row, shown));
-    TRY(suit_omissions_add_to_json(&v.facts, &v.loaded, shown));
+    TRY(suit_omissions_add_to_json(l->settings, &v.facts, &v.loaded, shown));
     *answer = json_incref(shown);
     return GZ_OK;
 }

@@ -99,6 +99,7 @@ static enum gz_err load_template_field_names(struct complaint_builder *l)
     for (const struct template_row *r = form.rows; r != NULL; r = r->next)
         TRY(register_field_from_template_row(l, r));
     TRY(add_template_field(l, &l->complaint_fields, BYTES_LIT("reserves"), BYTES_LIT("text")));
+    TRY(add_template_field(l, &l->complaint_fields, BYTES_LIT("lacks_limit"), BYTES_LIT("text")));
     /* Other filers may send the field "other_security". Our bank never does, so its template lacks
      * the field, and it is added here. */
     return add_template_field(l, &l->complaint_fields, BYTES_LIT("other_security"),
@@ -169,7 +170,7 @@ static size_t highest_field_number_suffix(const json_t *elements)
 }
 
 /* The elements hold only the securities that are claimed. The facts name the others, for which the
- * courts' rules have no element. */
+ * courts' rules have no element. Nor have they one for an unknown maximum. */
 static json_t *elements_with_reservation(const json_t *filing)
 {
     json_t     *elements = json_copy(json_object_get(filing, "elements"));
@@ -177,6 +178,8 @@ static json_t *elements_with_reservation(const json_t *filing)
     const bool  names_unclaimed_guarantee = strstr(facts, "为上述债务提供保证。") != NULL;
     if (strstr(facts, "不构成放弃") != NULL || names_unclaimed_guarantee)
         json_member_set(elements, "reserves", BYTES_LIT("是"));
+    if (strstr(json_member_str(elements, "other_facts"), "的最高额担保情况不详") != NULL)
+        json_member_set(elements, "lacks_limit", BYTES_LIT("是"));
     return elements;
 }
 

@@ -1,5 +1,6 @@
 #include "app/litigation/correction/collateral_form.h"
 
+#include "app/litigation/suit/loan_obligations.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
@@ -18,7 +19,9 @@ enum gz_err collateral_form_check_owner(const struct suit_correction_builder *x,
     /* Also accept the current owner of any collateral, who may no longer be a defendant because the
      * heirs are sued instead. */
     JSON_EACH(asset, json_object_get(x->next_draft.suit, "collateral"))
-        if (security_wording_has_owner(json_member_bytes(asset, "owner"), name)) return GZ_OK;
+        if (security_wording_has_owner(bytes_str(loan_obligations_decode_collateral(asset).owners),
+                                       name))
+            return GZ_OK;
     return refuse(x->why, GZ_MALFORMED,
                   "请选择担保物所属的被告；所有人尚未列为被告的，请先添加被告");
 }
@@ -48,10 +51,19 @@ static json_t *find_same_collateral(const json_t *list, const json_t *asset, con
         DEFER(json_unref) json_t *rest = json_copy(known);
         (void)json_object_del(rest, "owner");
         if (!json_equal(rest, asset)) continue;
-        *owners = json_member_str(known, "owner");
+        *owners = loan_obligations_decode_collateral(known).owners;
         return known;
     }
     return NULL;
+}
+
+/* The form has no field for these. An uploaded contract shows that the security has its own. */
+static void keep_recorded_terms(const struct suit_correction_builder *x, json_t *before,
+                                json_t *asset)
+{
+    (void)json_object_set(asset, "is_max_shared", json_object_get(before, "is_max_shared"));
+    if (x->request->files_n == 0 && loan_obligations_decode_collateral(before).is_in_contract)
+        json_object_set_new(asset, "in_contract", json_true());
 }
 
 /* The same collateral entered for a second owner stays one item, with one claim to priority. */
@@ -62,7 +74,8 @@ enum gz_err collateral_form_apply(struct suit_correction_builder *x)
     const char                      *known_owners = "";
     DEFER(json_unref)
     json_t *asset =
-        TYPED_MEMBERS(x, "kind", "object", "signed_on", "registered", "max", "fixed_on");
+        TYPED_MEMBERS(x, "kind", "object", "signed_on", "registered", "max", "fixed_on", "is_max");
+    if (correction_form_value(x, "max")[0] != 0) (void)json_object_del(asset, "is_max");
     json_t *before = NULL;
     if (json_object_get(x->request->body, "item") != NULL)
         TRY(correction_find_list_item_named_in_request(x, list, &before));
@@ -75,6 +88,7 @@ enum gz_err collateral_form_apply(struct suit_correction_builder *x)
     if ((correction_form_value(x, "max")[0] == 0) != (correction_form_value(x, "fixed_on")[0] == 0))
         return refuse(x->why, GZ_MALFORMED,
                       "最高额担保须有“最高债权额”和“债权确定日”：请同时填写，或均不填写");
+    keep_recorded_terms(x, before, asset);
     if (json_equal(before, asset) && x->request->files_n == 0)
         return correction_refuse_as_unchanged(x);
     TRY(correction_add_files_as_evidence(

@@ -9,4 +9,5 @@ app_sources += files(
   'next_draft_preview.c',
   'suit_changes_since_draft.c',
   'loan_snapshot_diff.c',
+  'unfounded_statements.c',
 )

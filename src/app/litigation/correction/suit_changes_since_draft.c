@@ -7,6 +7,7 @@
 #include "app/litigation/correction/correction_history.h"
 #include "app/litigation/correction/evidence_changes.h"
 #include "app/litigation/correction/loan_snapshot_diff.h"
+#include "app/litigation/correction/unfounded_statements.h"
 #include "app/litigation/draft/remainder_suit.h"
 #include "app/litigation/draft/screen_for_adverse_evidence.h"
 #include "app/litigation/history/suit_judgment_state.h"
@@ -461,6 +462,7 @@ static enum gz_err load_draft_for_change_detection(struct suit_change_detection_
 {
     const int64_t loan_id = x->suit->row->matter_id;
     if (x->seq == 0) return GZ_MISSING;
+    if (x->matter.handle[0] != 0) return GZ_OK; /* an earlier rule has loaded it */
     TRY(loaded_suit_get_json(x->suit, &x->draft));
     const char *cutoff = json_string_value(json_path_get(x->draft, "claim/cutoff"));
     if (cutoff == NULL || suit_is_rebuilt_from_filing(x->draft)) return GZ_MISSING;
@@ -607,6 +609,34 @@ static enum gz_err add_row_if_scan_needs_look(struct suit_change_detection_conte
     return json_array_extend(out->rows, rows) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
+/* A suit that staff have handed in on paper was never sent, but is filed all the same. */
+static enum gz_err is_handed_in(const struct suit_change_detection_context *x, bool *out)
+{
+    DEFER(loan_history_free) struct loan_history *history = NULL;
+    TRY(loan_history_build_for_suit(x->l, x->suit, NULL, x->today, &history));
+    *out = suit_last_event_of_kinds(history, x->suit->row->reference, ON(FILED)) != NULL;
+    return GZ_OK;
+}
+
+static enum gz_err add_rows_of_unfounded_statements(struct suit_change_detection_context *x,
+                                                    struct suit_changes                  *out)
+{
+    DEFER(loan_snapshot_fini) struct loan_snapshot now = {0};
+    const size_t                                   before = json_array_size(out->rows);
+    json_t                                        *draft;
+    bool                                           is_filed = false;
+    if (!x->is_unsent || x->seq == 0) return GZ_OK;
+    TRY(loaded_suit_get_json(x->suit, &draft));
+    if (!unfounded_statements_are_possible(draft)) return GZ_OK;
+    enum gz_err e = load_draft_for_change_detection(x);
+    if (e == GZ_OK && x->suit->row->state == SUIT_APPROVED) e = is_handed_in(x, &is_filed);
+    if (is_filed) return GZ_OK;
+    if (e == GZ_OK) e = load_loan_snapshot_as_of_record(x, out->seq, x->l->settings, &now);
+    if (e == GZ_OK) e = unfounded_statements_find(x->l->settings, draft, &now, out->rows);
+    if (json_array_size(out->rows) > before) out->reasons |= CHANGE_DOCUMENTS;
+    return is_loan_data_fault(e) ? GZ_OK : e;
+}
+
 /* Nothing can be amended or withdrawn once a court has decided the suit, and payments count against
  * the judgment. */
 static enum gz_err clear_changes_if_suit_decided(struct suit_change_detection_context *x,
@@ -630,6 +660,7 @@ static const struct change_rule {
     {add_corrections_since_draft, CHANGES_OF_ANY_KIND},
     {add_row_if_settlement_blocks_suit, CHANGES_OF_ANY_KIND},
     {add_row_if_scan_needs_look, CHANGES_OF_ANY_KIND},
+    {add_rows_of_unfounded_statements, CHANGES_OF_ANY_KIND},
     {clear_changes_if_suit_decided, CHANGES_OF_LOAN},
 };
 

@@ -5,6 +5,7 @@
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/security_wording.h"
 #include "litigation/suit_field_schema.h"
 #include "litigation/suit_json_reader.h"
 
@@ -109,7 +110,7 @@ static const struct correction_form forms[] = {
     {"guarantee", "correct", "填写保证合同", REVIEWED, {
         FIELD("mode", "保证方式", CHOICE,
               .choices = FORM_CHOICES({"连带责任保证", "joint"}, {"一般保证", "general"})),
-        FIELD("title", "合同名称", TEXT, OPTIONAL, .hint = "保证条款载于借款合同的，无需填写。"),
+        FIELD("title", "合同名称", TEXT, OPTIONAL, .hint = "保证条款载于借款合同的，请留空。"),
         FIELD("signed_on", "签订日", DAY),
         FIELD("months", "保证期间（月）", WHOLE, .hint = "三年填 36；未约定的填 0。",
               .max = MONTHS_MAX, .check = guarantee_months_to_json_value),
@@ -124,9 +125,13 @@ static const struct correction_form forms[] = {
         FIELD("object", "担保物", TEXT, .hint = "按登记证明填写坐落和证号。"),
         FIELD("signed_on", "签订日", DAY),
         FIELD("registered", "登记", CHOICE,
-              .choices = FORM_CHOICES({"正式登记", "正式"}, {"预告登记", "预告"}, {"没有登记", ""})),
+              .choices = FORM_CHOICES({"正式登记", "正式"}, {"预告登记", "预告"}, {"没有登记", ""},
+                                      WORD(SECURITY_UNKNOWN))),
         FIELD("max", "最高债权额", MONEY, OPTIONAL),
         FIELD("fixed_on", "债权确定日", ANY_DAY, OPTIONAL, .hint = "仅最高额担保填写。"),
+        FIELD("is_max", "未填最高债权额的", CHOICE, OPTIONAL,
+              .choices = FORM_CHOICES({"不是最高额担保", ""}, {"是最高额担保，金额不详", "是"},
+                                      {"不详", SECURITY_UNKNOWN})),
         SOURCE, REMARK,
         FIELD("file", "合同和登记证明", FILE, OPTIONAL, .hint = "列为证据；起诉前须提供。")}},
     {"defendant", "correct", "添加被告", "其余信息和证件，请在添加后于该被告名下补填。", {

@@ -9,6 +9,8 @@ app_sources += files(
   'evidence_list_json.c',
   'generated_exhibit.c',
   'identity_paper.c',
+  'security_exhibit.c',
+  'security_questions.c',
   'select_suit_evidence.c',
   'add_loan_problems_to_screening.c',
   'contract_file_check.c',

@@ -1,10 +1,14 @@
 #include "app/litigation/draft/screen_imported_loan.h"
 
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/settings/contract_title.h"
+#include "app/litigation/settings/suit_settings.h"
 #include "app/loan/books_claim.h"
 #include "app/loan/loan_paper.h"
 #include "app/loan/terms_from_note.h"
 #include "base/wiped_buf.h"
+#include "document/imported_record.h"
+#include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
@@ -131,8 +135,46 @@ static enum gz_err screen_unchecked_scans(struct screened_loan *s)
     return GZ_OK;
 }
 
-enum gz_err screen_imported_loan(struct screened_loan *s)
+static enum gz_err report_missing_maximum(struct screened_loan *s, const char *label,
+                                          const char *list, size_t index, const char *member)
 {
+    DEFER(buf_fini) struct buf place = {0};
+    const struct bytes         fill = bytes_str(label);
+    TRY(buf_addf(&place, "/%s/%zu/%s", list, index, member));
+    TRY(screening_results_add(&s->findings, SCREENING_PAPER_MISSING, &fill));
+    struct screening_result *added = screening_results_last_added(&s->findings);
+    added->place = pool_copy_string(&s->findings.pool, buf_bytes(&place));
+    added->missing_field_label = label;
+    return pool_check_for_failed_allocation(&s->findings.pool);
+}
+
+/* A judgment on a security with a maximum must state it. LAW 民法典#420, 690 */
+static enum gz_err screen_missing_maximums(struct screened_loan *s)
+{
+    size_t  i;
+    json_t *one;
+    json_array_foreach(json_object_get(s->suit, "defendants"), i, one)
+        if (json_is_true(json_path_get(one, "guarantee/lacks_max")))
+            TRY(report_missing_maximum(s, "保证最高债权额", "defendants", i, "guarantee/max"));
+    json_array_foreach(json_object_get(s->suit, "collateral"), i, one)
+        if (json_member_is(one, "is_max", "是"))
+            TRY(report_missing_maximum(s, "抵质押最高债权额", "collateral", i, "max"));
+    return GZ_OK;
+}
+
+static enum gz_err screen_contract_text(const json_t *settings, struct screened_loan *s)
+{
+    if (!contract_title_is_of_other_text(settings, &s->facts)) return GZ_OK;
+    const struct bytes title = suit_settings_contract_title(settings, &s->facts);
+    return screening_results_add(&s->findings, SCREENING_SCREEN_OTHER_TEXT, &title);
+}
+
+enum gz_err screen_imported_loan(const json_t *settings, struct screened_loan *s)
+{
+    if (voucher_is_imported(loan_first_contract(&s->facts))) {
+        TRY(screen_missing_maximums(s));
+        TRY(screen_contract_text(settings, s));
+    }
     TRY(advise_on_missing_plans(s));
     TRY(screen_terms_from_note(s));
     TRY(screen_unchecked_scans(s));

@@ -3,4 +3,4 @@
 #include "app/litigation/draft/screen_loan_for_suit.h"
 
 /* Requires s->history. */
-enum gz_err screen_imported_loan(struct screened_loan *s);
+enum gz_err screen_imported_loan(const json_t *settings, struct screened_loan *s);

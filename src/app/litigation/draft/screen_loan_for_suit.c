@@ -215,7 +215,7 @@ static enum gz_err screen_unregistered_mortgages(const struct loan_obligations *
     POOL_EACH(one, o->securities) {
         if (one->kind != SECURED_BY_MORTGAGE || one->state != SECURITY_CLAIMED) continue;
         const struct bytes object = bytes_str(one->object);
-        if (!one->is_registered && recorded_collateral_is_unregistered(&s->facts, object))
+        if (!one->may_be_registered && recorded_collateral_is_unregistered(&s->facts, object))
             TRY(screening_results_add(&s->findings, SCREENING_SCREEN_UNREGISTERED, &object));
     }
     return GZ_OK;
@@ -257,7 +257,7 @@ enum gz_err loan_screen_facts(const struct litigation_context     *l,
     if (s->suit != NULL) {
         TRY(screen_earlier_suits_and_time_limits(l, asked, s));
         TRY(screen_omissions(l, asked, collected, s));
-        TRY(screen_imported_loan(s));
+        TRY(screen_imported_loan(l->settings, s));
         TRY(screen_contract_signatures(&s->facts, &s->claim, &s->findings));
         TRY(screen_adverse_records(&s->facts, &s->claim, s->suit, &s->findings));
         TRY(find_conflicts_with_robot_data(&s->facts, s->suit, collected, &s->findings));

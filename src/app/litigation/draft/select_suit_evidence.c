@@ -11,7 +11,7 @@
 #include "app/litigation/draft/record_printout.h"
 #include "app/litigation/draft/render_suit_documents.h"
 #include "app/litigation/draft/scan_binding.h"
-#include "app/litigation/suit/recorded_collateral.h"
+#include "app/litigation/draft/security_exhibit.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/screening_results.h"
@@ -29,7 +29,6 @@
 #include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
 #include "litigation/loan/loan_remainder.h"
-#include "litigation/security_wording.h"
 #include "litigation/suit_derived_values.h"
 #include "litigation/suit_field_schema.h"
 #include "store/evidence/record.h"
@@ -309,21 +308,6 @@ static const json_t *sued_individual_of(const json_t *defendant)
                                                       : NULL;
 }
 
-/* The usual title of a security's papers also names the proof of its registration. Returns another
- * if the scans are known to be only the contract. */
-static struct bytes title_of_bare_contract(const struct voucher_record *const *scans, size_t n)
-{
-    for (const char *const *title = WORDS("抵押合同", "质押合同"); *title != NULL; title++) {
-        bool is_all = true;
-        for (size_t i = 0; i < n; i++) {
-            const struct bytes name = voucher_recorded(scans[i], BYTES_LIT("upload_name"));
-            is_all &= words_any_in(name, WORDS(*title)) && !words_any_in(name, WORDS("证"));
-        }
-        if (is_all) return bytes_str(*title);
-    }
-    return (struct bytes){0};
-}
-
 /* The scans with one title are the pages of one paper. */
 static enum gz_err add_further_imported_papers(struct evidence_selection_context *x)
 {
@@ -351,10 +335,6 @@ static enum gz_err add_imported_papers(struct evidence_selection_context *x,
     const struct voucher_record *scans[LOAN_PAPER_SCANS_MAX];
     size_t                       n;
     TRY(loan_paper_list(x->f, paper, number, scans, &n));
-    if (paper == LOAN_PAPER_SECURITY)
-        item_template.title = recorded_collateral_is_bare_mortgage(x->f, number)
-                                  ? BYTES_LIT("抵押合同")
-                                  : title_of_bare_contract(scans, n);
     for (size_t i = 0; i < n; i++) TRY(add_record_file_to_evidence(x, item_template, scans[i], 1));
     return GZ_OK;
 }
@@ -372,17 +352,16 @@ static enum gz_err add_identity_paper(struct evidence_selection_context *x,
 static enum gz_err add_imported_papers_of_securities(struct evidence_selection_context *x,
                                                      json_t *defendant, struct bytes label)
 {
-    const struct bytes number = bytes_str(defendant_id_number_or_name(defendant));
-    bool               owns_collateral = false;
-    JSON_EACH(item, json_object_get(x->suit, "collateral"))
-        owns_collateral |= security_wording_has_owner(json_member_bytes(item, "owner"), label);
+    const struct bytes        number = bytes_str(defendant_id_number_or_name(defendant));
+    struct suit_evidence_item papers;
     if (json_object_get(defendant, "guarantee") != NULL)
         TRY(add_imported_papers(x,
                                 (struct suit_evidence_item){.kind = "guarantee", .subject = label},
                                 LOAN_PAPER_GUARANTEE, number));
-    if (!owns_collateral) return GZ_OK;
-    return add_imported_papers(x, (struct suit_evidence_item){.kind = "security", .subject = label},
-                               LOAN_PAPER_SECURITY, number);
+    if (!security_exhibit_describe(x->suit, label, stated_security_scans(x->f, number),
+                                   &x->out->labels, &papers))
+        return GZ_OK;
+    return add_imported_papers(x, papers, LOAN_PAPER_SECURITY, number);
 }
 
 static enum gz_err add_papers_of_defendants_to_evidence(struct evidence_selection_context *x)

@@ -1,13 +1,15 @@
 #include "app/litigation/draft/suit_omissions.h"
 
 #include "app/litigation/draft/render_suit_documents.h"
+#include "app/litigation/draft/security_questions.h"
+#include "app/litigation/settings/contract_title.h"
 #include "app/litigation/settings/electronic_service.h"
 #include "app/litigation/suit/mentioned_securities.h"
 #include "app/loan/loan_paper.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
-#include "litigation/suit_claim_amounts.h"
+#include "litigation/suit_derived_values.h"
 
 static enum gz_err describe_security(struct bytes owners, struct bytes kind, struct buf *out)
 {
@@ -115,7 +117,8 @@ static enum gz_err ask_about_absences(const struct suit_facts *s, json_t *list)
                                           "机器人立案时填“不同意”")));
     if (clauses->jurisdiction == NULL)
         TRY(json_append(list, json_string("合同没有管辖或仲裁条款")));
-    if (clauses->service.n == 0) TRY(json_append(list, json_string("合同没有送达地址条款")));
+    if (clauses->service.n == 0 && !suit_has_agreed_service_address(s))
+        TRY(json_append(list, json_string("合同没有送达地址条款")));
     return s->preserved != NULL ? GZ_OK : json_append(list, json_string("本行未申请诉前保全"));
 }
 
@@ -126,8 +129,8 @@ static enum gz_err ask_about_scans(const struct loan_facts *f, json_t *list)
     return json_append(list, json_string("导入的扫描件确属本案（系统只按文件名对应，未核对内容）"));
 }
 
-enum gz_err suit_omissions_add_to_json(const struct loan_facts *f, struct loaded_suit *draft,
-                                       json_t *answer)
+enum gz_err suit_omissions_add_to_json(const json_t *settings, const struct loan_facts *f,
+                                       struct loaded_suit *draft, json_t *answer)
 {
     DEFER(parsed_suit_free) struct parsed_suit *parsed = NULL;
     DEFER(json_unref) json_t                   *list = json_array();
@@ -137,6 +140,9 @@ enum gz_err suit_omissions_add_to_json(const struct loan_facts *f, struct loaded
     const struct suit_facts *s = parsed_suit_get_facts(parsed);
     if (s->derived == NULL) return GZ_OK; /* It has no papers, and cannot be approved. */
     TRY(ask_about_securities(f, s, list));
+    TRY(security_questions_add(f, s, list));
+    if (contract_title_is_of_other_text(settings, f))
+        TRY(json_append(list, json_string("该笔贷款的合同条款与“设置”中个人合同的条款相同")));
     TRY(ask_about_omissions(s, list));
     TRY(ask_about_absences(s, list));
     TRY(ask_about_scans(f, list));

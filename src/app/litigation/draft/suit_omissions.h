@@ -11,5 +11,5 @@
  * LAW 民法典#435 */
 enum gz_err suit_omissions_screen(const struct loan_obligations *o, struct screening_results *out);
 /* Adds "to_confirm" to `answer`: the sentences that a reviewer confirms by approving the draft. */
-enum gz_err suit_omissions_add_to_json(const struct loan_facts *f, struct loaded_suit *draft,
-                                       json_t *answer);
+enum gz_err suit_omissions_add_to_json(const json_t *settings, const struct loan_facts *f,
+                                       struct loaded_suit *draft, json_t *answer);

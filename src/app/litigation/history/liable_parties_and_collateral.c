@@ -244,7 +244,7 @@ static enum gz_err add_undescribed_mortgage(const struct party_and_collateral_co
 /* A pledge in the bank's possession does not expire. LAW 担保解释#44 */
 static bool can_expire(const struct loan_security *s)
 {
-    return s->kind == SECURED_BY_MORTGAGE || s->is_registered;
+    return s->kind == SECURED_BY_MORTGAGE || s->may_be_registered;
 }
 
 /* A security of unstated kind may be a guarantee, which ends first, unless somebody has only

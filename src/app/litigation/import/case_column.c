@@ -1,9 +1,10 @@
 #include "app/litigation/import/case_column.h"
 
-#define LIST  .separators = SHEET_NAMES
-#define LINES .separators = SHEET_LINES
-#define PART  (COLUMN_WEIGHTY | COLUMN_DEBT_PART)
-#define COST  (PART | COLUMN_LEGAL_COST)
+#define LIST   .separators = SHEET_NAMES
+#define LINES  .separators = SHEET_LINES
+#define PART   (COLUMN_WEIGHTY | COLUMN_DEBT_PART)
+#define COST   (PART | COLUMN_LEGAL_COST)
+#define COMMON COLUMN_COMMON_TERM
 
 /* A column leaves out the members that it does not need. */
 #pragma GCC diagnostic ignored "-Wmissing-field-initializers"
@@ -15,12 +16,12 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
         LIST, .max = 40},
     [COL_BORROWERS] = {"borrowers", "借款人", FIELD_TEXT, COLUMN_REQUIRED_HEADING, "张三",
         "借款人名称 借款人姓名 客户 客户名称 客户姓名 户名 债务人 被告 被执行人", LIST},
-    [COL_SUB_BRANCH] = {"sub_branch", "经办支行", FIELD_TEXT, COLUMN_REQUIRED_HEADING, "某某支行",
+    [COL_SUB_BRANCH] = {"sub_branch", "经办支行", FIELD_TEXT, COLUMN_REQUIRED_HEADING | COMMON, "某某支行",
         "支行 支行名称 所属支行 经办行 经办机构 机构 机构名称 所属机构 网点",
         .names = NAMES_SUB_BRANCHES},
-    [COL_OFFICER] = {"officer", "经办人", FIELD_TEXT, COLUMN_REQUIRED_HEADING, "姓名或登录名",
+    [COL_OFFICER] = {"officer", "经办人", FIELD_TEXT, COLUMN_REQUIRED_HEADING | COMMON, "姓名或登录名",
         "经办人员 客户经理 管户经理 管户人 责任人 清收责任人", .names = NAMES_OFFICERS},
-    [COL_COURT] = {"court", "法院", FIELD_TEXT, COLUMN_REQUIRED_HEADING, "某某县人民法院",
+    [COL_COURT] = {"court", "法院", FIELD_TEXT, COLUMN_REQUIRED_HEADING | COMMON, "某某县人民法院",
         "管辖法院 受理法院 一审法院 审理法院 立案法院 法院名称", .names = NAMES_COURTS},
     [COL_NUMBERS] = {"case_numbers", "案号", FIELD_TEXT,
         COLUMN_REQUIRED_HEADING | COLUMN_CASE_NUMBERS,
@@ -37,7 +38,7 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
         "保证人证件号 保证人身份证号 担保人证件号码 担保人证件号 担保人身份证号", LIST},
     [COL_GUARANTOR_HOMES] = {"guarantor_homes", "保证人住所", FIELD_TEXT, 0, NULL,
         "保证人住址 保证人地址 担保人住所 担保人住址 担保人地址", LINES},
-    [COL_GUARANTEES] = {"guarantees", "保证方式", FIELD_TEXT, 0, "连带",
+    [COL_GUARANTEES] = {"guarantees", "保证方式", FIELD_TEXT, COMMON, "连带",
         "保证类型 保证责任 担保方式", LIST, .advice = "连带或一般",
         .words = SHEET_WORDS(
             {"joint", "连带 连带责任 连带保证 连带责任保证 连带担保 连带责任担保"},
@@ -109,10 +110,10 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
         "诉讼费用 受理费 案件受理费 垫付诉讼费"},
     [COL_COSTS] = {"costs", "其他费用", FIELD_MONEY, COST, NULL,
         "实现债权费用 律师费 保全费 公告费 评估费 违约金"},
-    [COL_RATE] = {"yearly_rate", "年利率", FIELD_RATE, 0, "6.525%",
+    [COL_RATE] = {"yearly_rate", "年利率", FIELD_RATE, COMMON, "6.525%",
         "利率 判决利率 逾期利率 罚息利率 逾期年利率 月利率 月利率‰ 月利率（‰）"},
-    [COL_COMPOUND_RATE] = {"compound_rate", "复利年利率", FIELD_RATE, 0, "6.525%", "复利利率"},
-    [COL_DELAY] = {"delay", "此后的加倍利息", FIELD_TEXT, COLUMN_NO_SIGNS, "照计",
+    [COL_COMPOUND_RATE] = {"compound_rate", "复利年利率", FIELD_RATE, COMMON, "6.525%", "复利利率"},
+    [COL_DELAY] = {"delay", "此后的加倍利息", FIELD_TEXT, COLUMN_NO_SIGNS | COMMON, "照计",
         .advice = "照计或不计", .words = SHEET_WORDS({"照计", "照计"}, {"不计", "不计"})},
     /* Releases passed over the columns from here on, so nothing in them may refuse a sheet. */
     [COL_CLAIMED] = {"claimed", "起诉金额", FIELD_MONEY, COLUMN_LENIENT, "128000.00",

@@ -63,11 +63,31 @@ static void set_balance(const struct loan_calc_result *a, struct import_item *it
     if (is_comparable) item->debt_on_balance_day = known_sum(ours);
 }
 
+/* Asks for a missing field under the heading of its column, if the complaint has another name. */
+static const char *name_gap(const struct screening_result *missing)
+{
+    static const struct {
+        const char *place_begins, *place_ends, *sentence;
+    } gaps[] = {{"/defendants/0/", "/type", "请补填：单位类型"},
+                {"/defendants/0/", "/ownership", "请补填：所有制性质"},
+                {"/defendants/0/", "0/address", "请补填：借款人住所"},
+                {"/defendants/", "/guarantee", "请补填：保证方式"},
+                {"/defendants/", "/guarantee/signed_on", "请补填：保证合同签订日"},
+                {"/defendants/", "/guarantee/months", "请补填：保证期间（没有约定的填“未约定”）"},
+                {"/collateral/", "/signed_on", "请补填：抵质押合同签订日"}};
+    const struct bytes place = bytes_str(missing->place == NULL ? "" : missing->place);
+    for (size_t i = 0; i < COUNT_OF(gaps); i++)
+        if (bytes_starts(place, bytes_str(gaps[i].place_begins)) &&
+            bytes_ends(place, bytes_str(gaps[i].place_ends)))
+            return gaps[i].sentence;
+    return missing->reason;
+}
+
 /* A title has no figures, so the preview can count it. Only the reason says what is missing. */
 static void add_findings(const struct screening_results *findings, struct import_item *item)
 {
     POOL_EACH(one, *findings) {
-        const char *text = one->id == SCREENING_PAPER_MISSING ? one->reason : one->title;
+        const char *text = one->id == SCREENING_PAPER_MISSING ? name_gap(one) : one->title;
         if (one->level == SCREENING_STOP) add_sentence(item, &item->stops, text);
         if (one->level == SCREENING_NOTICE) add_sentence(item, &item->notices, text);
         if (one->id == SCREENING_LOAN_BOOKS)

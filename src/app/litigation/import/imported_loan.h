@@ -21,6 +21,8 @@ struct imported_loan {
 enum gz_err imported_loan_read(struct imported_loan *loan);
 /* The part of that which reads one row's persons and securities. */
 void        imported_loan_read_parties(struct imported_loan *loan, struct import_place at);
+/* Whether the borrower in a row of loans is a firm, and not a person or a shop. */
+bool        imported_loan_is_of_company(const struct import_row *row);
 /* Whether a party's role is that of the contract's own borrower. */
 bool        imported_loan_is_main_role(struct bytes role);
 /* A firm's or a shop's credit code, or else the person's identity number, or "". */

@@ -1,11 +1,14 @@
 /* Reads the persons and securities in a row of loans. */
 #include <string.h>
 
+#include "app/form/input_form.h"
 #include "app/litigation/import/import_sheet.h"
 #include "app/litigation/import/imported_loan.h"
 #include "app/litigation/import/loan_column.h"
+#include "app/litigation/import/sheet_answer.h"
 #include "base/ascii.h"
 #include "base/identity_document.h"
+#include "base/text.h"
 #include "base/words.h"
 #include "litigation/suit_field_schema.h"
 
@@ -31,14 +34,21 @@ static const struct imported_column firm_details[] = {{LOANS_HEAD, "person.name"
                                                       {LOANS_OWNERSHIP, "enterprise.ownership"},
                                                       {0}};
 static const struct imported_column guarantee_details[] = {
-    {LOANS_GUARANTEE_MODE, "guarantee.mode"},        {LOANS_GUARANTEE_MONTHS, "guarantee.months"},
-    {LOANS_GUARANTEE_MAX, "guarantee.max"},          {LOANS_GUARANTEE_TITLE, "guarantee.title"},
-    {LOANS_GUARANTEE_SIGNED, "guarantee.signed_on"}, {0}};
+    {LOANS_GUARANTEE_MODE, "guarantee.mode"},
+    {LOANS_GUARANTEE_MONTHS, "guarantee.months"},
+    {LOANS_GUARANTEE_MAX, "guarantee.max"},
+    {LOANS_GUARANTEE_TITLE, "guarantee.title"},
+    {LOANS_GUARANTEE_SIGNED, "guarantee.signed_on"},
+    {LOANS_GUARANTEE_IN_CONTRACT, "guarantee.in_contract"},
+    {LOANS_GUARANTEE_IS_MAX, "guarantee.is_max"},
+    {0}};
 static const struct imported_column security_details[] = {
     {LOANS_SECURITY_SIGNED, "security.signed_on"},
     {LOANS_SECURITY_REGISTERED, "security.registered"},
     {LOANS_SECURITY_MAX, "security.max"},
     {LOANS_SECURITY_FIXED, "security.fixed_on"},
+    {LOANS_SECURITY_IN_CONTRACT, "security.in_contract"},
+    {LOANS_SECURITY_IS_MAX, "security.is_max"},
     {0}};
 static const struct imported_column no_details[] = {{0}};
 static const struct party_columns   lists[] = {
@@ -116,10 +126,22 @@ static bool is_credit_code(struct bytes number)
     return number.p[0] == '9' || !has_birthday;
 }
 
+static bool is_code_of_shop(const char *credit_code)
+{
+    return strncmp(credit_code, "92", 2) == 0;
+}
+
 static const char *main_role_of(const struct row_person *p)
 {
     if (!p->is_firm) return "小微企业主";
-    return strncmp(p->number, "92", 2) == 0 ? "个体工商户" : "企业";
+    return is_code_of_shop(p->number) ? "个体工商户" : "企业";
+}
+
+bool imported_loan_is_of_company(const struct import_row *row)
+{
+    const char *number = import_row_text(row, LOANS_BORROWER_ID);
+    if (number[0] == 0) return sounds_like_firm(import_row_text(row, LOANS_BORROWER));
+    return is_credit_code(bytes_str(number)) && !is_code_of_shop(number);
 }
 
 static struct row_person read_person(const struct imported_loan *loan, struct import_place at,
@@ -185,6 +207,30 @@ static void set_first_value(struct imported_entry *e, struct import_place at, si
     imported_entry_set(e, (struct imported_value){field, text, at, column, VALUE_AT_FIRST});
 }
 
+/* An answer for the whole sheet is not meant for a shop if it describes companies, nor for a
+ * security whose maximum is in the row. */
+static bool is_answer_for_others(struct import_place at, size_t column, const struct row_person *p)
+{
+    if (sheet_answer_find(at.sheet, column) == NULL) return false;
+    switch (column) {
+    case LOANS_HEAD_POST:
+    case LOANS_FIRM_TYPE:
+    case LOANS_OWNERSHIP: return is_code_of_shop(p->number);
+    case LOANS_GUARANTEE_IS_MAX: return CELL(LOANS_GUARANTEE_MAX).n > 0;
+    case LOANS_SECURITY_IS_MAX: return CELL(LOANS_SECURITY_MAX).n > 0;
+    default: return false;
+    }
+}
+
+static void copy_details(struct imported_entry *e, struct import_place at,
+                         const struct imported_column *table, const struct row_person *p)
+{
+    for (; table->field != NULL; table++)
+        if (!is_answer_for_others(at, table->column, p))
+            set_value(e, at, table->column, table->field,
+                      import_row_value(at.row, table->column, p->index));
+}
+
 static void add_party(struct imported_loan *loan, struct import_place at,
                       const struct party_columns *list, const struct row_person *p)
 {
@@ -201,9 +247,9 @@ static void add_party(struct imported_loan *loan, struct import_place at,
         {list->names + PHONES, list->has_phones ? "phone" : NULL},
         {0}};
     imported_entry_copy_cells(e, at, contact, p->index);
-    imported_entry_copy_cells(e, at, list->details, p->index);
+    copy_details(e, at, list->details, p);
     if (list->role != NULL || !p->is_firm) return;
-    imported_entry_copy_cells(e, at, firm_details, 0);
+    copy_details(e, at, firm_details, p);
     set_value(e, at, LOANS_HEAD_ID, "id_number", TEXT(LOANS_HEAD_ID));
 }
 
@@ -214,6 +260,29 @@ static void require_one_each(struct import_place at, size_t names, size_t detail
     if (CELL(detail).n > 0 && CELL(detail).n != CELL(names).n && !CELL(names).is_wrong)
         FAULT(detail, "有 %zu 项，而“%s”有 %zu 项：请按相同顺序逐项填写，用分号隔开，不详的写“无”",
               CELL(detail).n, import_sheet_heading(at.sheet, names), CELL(names).n);
+}
+
+/* One address may contain a comma, so commas divide a cell only if each person then has one. */
+static void divide_homes_at_commas(struct import_place at, size_t names)
+{
+    struct import_cell *homes = &CELL(names + HOMES), divided = *homes;
+    if (homes->n != 1 || CELL(names).n < 2) return;
+    const struct bytes text = bytes_str(homes->all[0]);
+    divided.all = NULL;
+    divided.n = 0;
+    for (size_t from = 0, to = 0; to < text.n;) {
+        const size_t   before = to;
+        const uint32_t rune = text_next_rune(text, &to);
+        const bool     is_comma = rune == ',' || rune == U'，';
+        if (!is_comma && to < text.n) continue;
+        const struct bytes part =
+            form_trim_whitespace(bytes_slice(text, from, is_comma ? before : to));
+        const bool  is_gap = spaced_list_contains_word(BYTES_LIT("无 不详"), part);
+        const char *home = is_gap ? "" : pool_copy_string(at.sheet->pool, part);
+        POOL_APPEND(at.sheet->pool, divided, &home);
+        from = to;
+    }
+    if (divided.n == CELL(names).n) *homes = divided;
 }
 
 static void check_lengths(struct import_place at, const struct party_columns *list)
@@ -266,6 +335,7 @@ static void read_list(struct imported_loan *loan, struct import_place at,
                       const struct party_columns *list)
 {
     const size_t things_n = list->things == 0 ? 0 : CELL(list->things).n;
+    divide_homes_at_commas(at, list->names);
     check_lengths(at, list);
     mention_ownerless_things(loan, at, list);
     for (size_t i = 0; i < CELL(list->names).n; i++) {
@@ -293,6 +363,9 @@ void imported_loan_read_parties(struct imported_loan *loan, struct import_place 
         FAULT(LOANS_BORROWER, "填有多人：请只写主借款人，其余写在“共同借款人”列");
     if ((TEXT(LOANS_SECURITY_MAX)[0] == 0) != (TEXT(LOANS_SECURITY_FIXED)[0] == 0))
         FAULT(LOANS_SECURITY_FIXED, "最高额担保须有最高债权额和债权确定日：请同时填写，或均不填写");
+    if (CELL(LOANS_TEMPLATE).n == 0 && imported_loan_is_of_company(at.row))
+        set_value(loan->contract, at, LOANS_FIRM_TEMPLATE, "template_id",
+                  TEXT(LOANS_FIRM_TEMPLATE));
     POOL_EACH(word, CELL(LOANS_SECURED))
         mention_in_contract(loan, at, LOANS_SECURED, "guarantee", *word);
     for (size_t i = 0; i < COUNT_OF(lists); i++) read_list(loan, at, &lists[i]);

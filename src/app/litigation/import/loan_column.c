@@ -1,12 +1,16 @@
 #include "app/litigation/import/loan_column.h"
 
-#define LIST     .separators = SHEET_NAMES
-#define LINES    .separators = SHEET_LINES, .max = 256
-#define REQUIRED COLUMN_REQUIRED
-#define ASKED    COLUMN_REQUIRED_HEADING
-#define SIGNED   (COLUMN_SIGNED | COLUMN_NONE_IS_ZERO)
-#define IDS      COLUMN_IDENTITIES
-#define INTEREST (COLUMN_DEBT_PART | COLUMN_NONE_IS_ZERO)
+#define LIST      .separators = SHEET_NAMES
+#define LINES     .separators = SHEET_LINES, .max = 256
+#define REQUIRED  COLUMN_REQUIRED
+#define ASKED     COLUMN_REQUIRED_HEADING
+#define SIGNED    (COLUMN_SIGNED | COLUMN_NONE_IS_ZERO)
+#define IDS       COLUMN_IDENTITIES
+#define INTEREST  (COLUMN_DEBT_PART | COLUMN_NONE_IS_ZERO)
+#define COMMON    COLUMN_COMMON_TERM
+#define GRANTED   COLUMN_GRANTED
+#define STAND_IN  COLUMN_STAND_IN
+#define YES_OR_NO .words = SHEET_WORDS({"是", "是"}, {"否", "否"})
 
 enum { INSTALMENT_ROWS_MAX = 200000 };
 
@@ -33,23 +37,23 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         "住所 住所地 住址 地址 居住地址 家庭住址 户籍地址 联系地址 借款人住址 借款人地址", LINES},
     [LOANS_BORROWER_PHONE] = {"borrower_phone", "借款人电话", FIELD_PHONE, COLUMN_LENIENT, NULL,
         "电话 联系电话 联系手机 手机 手机号 手机号码 联系方式 借款人手机号", LIST},
-    [LOANS_SUB_BRANCH] = {"sub_branch", "经办支行", FIELD_TEXT, 0, "某某支行",
+    [LOANS_SUB_BRANCH] = {"sub_branch", "经办支行", FIELD_TEXT, COMMON, "某某支行",
         "支行 支行名称 所属支行 经办行 经办机构 机构 机构名称 所属机构 贷款机构 网点",
         .names = NAMES_SUB_BRANCHES},
-    [LOANS_OFFICER] = {"officer", "经办人", FIELD_TEXT, 0, NULL,
+    [LOANS_OFFICER] = {"officer", "经办人", FIELD_TEXT, COMMON, NULL,
         "经办人员 客户经理 管户经理 管户人 责任人 清收责任人", .names = NAMES_OFFICERS},
-    [LOANS_SIGNED] = {"signed_on", "合同签订日", FIELD_DATE, 0, "2025-03-03",
+    [LOANS_SIGNED] = {"signed_on", "合同签订日", FIELD_DATE, STAND_IN, "2025-03-03",
         "签订日期 签订日 签约日 签约日期 签署日期 合同签订日期 合同日期"},
-    [LOANS_AMOUNT] = {"lent", "放款金额", FIELD_MONEY, ASKED, "100000.00",
+    [LOANS_AMOUNT] = {"lent", "放款金额", FIELD_MONEY, ASKED | GRANTED, "100000.00",
         "借据金额 贷款金额 借款金额 发放金额 放款额 出账金额"},
     [LOANS_LENT] = {"lent_on", "放款日", FIELD_DATE, ASKED, "2025-03-05",
         "放款日期 放款时间 发放日 发放日期 起息日 起息日期 借款日期 出账日期 借据起始日 "
         "借据生效日期 生效日期"},
     [LOANS_DUE] = {"due_on", "到期日", FIELD_DATE, ASKED, "2026-03-05",
         "借据到期日 借据到期日期 到期日期 贷款到期日 止息日 止期 展期到期日 展期后到期日"},
-    [LOANS_RATE] = {"rate", "年利率", FIELD_RATE, ASKED, "6%",
+    [LOANS_RATE] = {"rate", "年利率", FIELD_RATE, ASKED | COMMON, "6%",
         "借据利率 利率 执行利率 执行年利率 贷款利率 月利率 执行月利率"},
-    [LOANS_METHOD] = {"method", "还款方式", FIELD_TEXT, ASKED, "按月付息到期还本",
+    [LOANS_METHOD] = {"method", "还款方式", FIELD_TEXT, ASKED | COMMON, "按月付息到期还本",
         "还款方法 还本付息方式 偿还方式",
         .words = SHEET_WORDS(
             {"按月付息到期还本", "按月付息到期还本 按月付息，到期还本 按月付息、到期还本 先息后本 "
@@ -60,11 +64,12 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
             {"等额本息", "等额本息 按月等额本息"}, {"等额本金", "等额本金 按月等额本金"},
             {"利随本清", "利随本清 到期一次性还本付息 到期一次还本付息 一次性还本付息"},
             {"随借随还", "随借随还"}, {"分期还本", "分期还本 按还款计划 不规则还款"})},
-    [LOANS_INTEREST_DAY] = {"interest_day", "付息日", FIELD_TEXT, 0, "21",
+    [LOANS_INTEREST_DAY] = {"interest_day", "付息日", FIELD_TEXT, COMMON, "21",
         "还息日 扣息日 结息日 每月还款日 每月付息日 约定还款日 扣款日"},
-    [LOANS_PENALTY_RATE] = {"penalty_rate", "罚息年利率", FIELD_RATE, 0, "9%",
+    [LOANS_PENALTY_RATE] = {"penalty_rate", "罚息年利率", FIELD_RATE, COMMON, "9%",
         "罚息利率 逾期利率 逾期年利率 逾期执行利率"},
-    [LOANS_SURCHARGE] = {"penalty_surcharge", "罚息上浮幅度", FIELD_RATE, COLUMN_PROPORTION, NULL,
+    [LOANS_SURCHARGE] = {"penalty_surcharge", "罚息上浮幅度", FIELD_RATE,
+        COLUMN_PROPORTION | COMMON, NULL,
         "罚息上浮 罚息上浮比例 罚息浮动比例 逾期上浮 逾期上浮比例 逾期加收比例 逾期加罚比例"},
     [LOANS_BALANCE_DAY] = {"balance_on", "余额基准日", FIELD_DATE, ASKED, "2026-09-30",
         "数据日期 统计日期 截止日期 截至日期 余额日期 报表日期 基准日"},
@@ -82,10 +87,10 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         "首次逾期日期 逾期起日 逾期起始日 逾期起始日期 逾期开始日期 逾期日期 最早逾期日 最早逾期日期"},
     [LOANS_OVERDUE_DAYS] = {"overdue_days", "逾期天数", FIELD_TEXT, 0, NULL,
         "当前逾期天数 连续逾期天数 拖欠天数 本息逾期天数 本金逾期天数"},
-    [LOANS_INTEREST_COMPLETE] = {"interest_complete", "欠息是否完整", FIELD_TEXT, 0, "是", NULL,
+    [LOANS_INTEREST_COMPLETE] = {"interest_complete", "欠息是否完整", FIELD_TEXT, COMMON, "是",
         .advice = "是或否：欠息是否含表外欠息、罚息和复利，并计至余额基准日",
         .words = SHEET_WORDS({"是", "是 完整"}, {"否", "否 不完整"})},
-    [LOANS_RATE_TYPE] = {"rate_type", "利率是否固定", FIELD_TEXT, 0, NULL,
+    [LOANS_RATE_TYPE] = {"rate_type", "利率是否固定", FIELD_TEXT, COMMON, NULL,
         "利率类型 利率方式 利率调整方式",
         .words = SHEET_WORDS({"固定利率", "固定利率 固定 是 不调整"},
                              {"", "浮动利率 浮动 否 LPR LPR浮动 LPR加点"})},
@@ -97,30 +102,31 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         .words = SHEET_WORDS(
             {"信用", "信用 信用贷款 纯信用 无担保"},
             {"保证", "保证 保证担保 保证贷款 联保 连带保证 连带责任保证"},
-            {"抵押", "抵押 抵押担保 抵押贷款 房产抵押 最高额抵押"},
+            {"抵押", "抵押 抵押担保 抵押贷款 房产抵押"},
+            {"最高额保证", "最高额保证"}, {"最高额抵押", "最高额抵押"}, {"最高额质押", "最高额质押"},
             {"质押", "质押 质押担保 质押贷款 存单质押"}, {"其他担保", "其他担保 组合担保"})},
-    [LOANS_LIMIT] = {"contract_amount", "合同金额", FIELD_MONEY, 0, "100000.00",
+    [LOANS_LIMIT] = {"contract_amount", "合同金额", FIELD_MONEY, GRANTED | STAND_IN, "100000.00",
         "授信额度 授信金额 合同额度 协议金额 贷款金额 借款金额"},
-    [LOANS_TERM_START] = {"contract_from", "合同起始日", FIELD_DATE, 0, "2025-03-05",
+    [LOANS_TERM_START] = {"contract_from", "合同起始日", FIELD_DATE, STAND_IN, "2025-03-05",
         "合同起始日期 合同生效日 合同生效日期 额度起始日"},
-    [LOANS_TERM_END] = {"contract_to", "合同到期日", FIELD_DATE, 0, "2026-03-05",
+    [LOANS_TERM_END] = {"contract_to", "合同到期日", FIELD_DATE, STAND_IN, "2026-03-05",
         "合同到期日期 合同终止日 额度到期日"},
-    [LOANS_TEMPLATE] = {"template_id", "合同文本编号", FIELD_TEXT, 0, NULL,
-        "文本模板编号 合同模板"},
-    [LOANS_TEMPLATE_VERSION] = {"template_version", "合同文本版本", FIELD_TEXT, 0, NULL,
+    [LOANS_TEMPLATE] = {"template_id", "合同文本编号", FIELD_TEXT, COMMON, NULL,
+        "文本模板编号 合同模板 合同名称 借款合同名称"},
+    [LOANS_TEMPLATE_VERSION] = {"template_version", "合同文本版本", FIELD_TEXT, COMMON, NULL,
         "文本模板版本 合同版本", .max = 32},
-    [LOANS_COMPOUND_RULE] = {"compound_rule", "是否计收复利", FIELD_TEXT, COLUMN_NO_SIGNS, "计收",
+    [LOANS_COMPOUND_RULE] = {"compound_rule", "是否计收复利", FIELD_TEXT, COLUMN_NO_SIGNS | COMMON, "计收",
         "是否计复利 复利标志", .words = SHEET_WORDS({"计收", "计收 是"}, {"不计收", "不计收 否"},
             {"按罚息利率计收", "按罚息利率计收 按罚息利率"})},
-    [LOANS_ALLOCATION] = {"allocation", "还款顺序", FIELD_TEXT, 0, NULL, "清偿顺序 扣款顺序",
+    [LOANS_ALLOCATION] = {"allocation", "还款顺序", FIELD_TEXT, COMMON, NULL, "清偿顺序 扣款顺序",
         .words = SHEET_WORDS({"费用利息本金", "费用利息本金 先息后本"}, {"先本后息", "先本后息"},
                              {"逾期90天后先本后息", "逾期90天后先本后息"})},
-    [LOANS_DAY_BASE] = {"day_base", "计息年天数", FIELD_TEXT, 0, "360", "计息基础 年计息天数",
+    [LOANS_DAY_BASE] = {"day_base", "计息年天数", FIELD_TEXT, COMMON, "360", "计息基础 年计息天数",
         .words = SHEET_WORDS({"360", "360 360天"}, {"365", "365 365天"})},
-    [LOANS_REST_DAYS] = {"rest_days", "节假日顺延", FIELD_TEXT, 0, NULL, "节假日是否顺延",
+    [LOANS_REST_DAYS] = {"rest_days", "节假日顺延", FIELD_TEXT, COMMON, NULL, "节假日是否顺延",
         .words = SHEET_WORDS({"顺延", "顺延 是"}, {"仅到期日顺延", "仅到期日顺延"},
                              {"不顺延", "不顺延 否"})},
-    [LOANS_CURRENCY] = {"currency", "币种", FIELD_TEXT, 0, NULL, "币别 贷款币种 借据币种",
+    [LOANS_CURRENCY] = {"currency", "币种", FIELD_TEXT, COMMON, NULL, "币别 贷款币种 借据币种",
         .advice = "人民币，不支持外币贷款", .words = SHEET_WORDS({"人民币", "人民币 CNY RMB 156"})},
     [LOANS_SERVICE_ADDRESS] = {"service_address", "约定送达地址", FIELD_TEXT, 0, NULL, "送达地址",
         .max = 256},
@@ -154,19 +160,19 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         "保证人住址 保证人地址 担保人住所 担保人住址 担保人地址", LINES},
     [LOANS_GUARANTOR_PHONES] = {"guarantor_phones", "保证人电话", FIELD_PHONE, COLUMN_LENIENT, NULL,
         "保证人手机号 担保人电话", LIST},
-    [LOANS_GUARANTEE_MODE] = {"guarantee_mode", "保证方式", FIELD_TEXT, 0, "连带",
+    [LOANS_GUARANTEE_MODE] = {"guarantee_mode", "保证方式", FIELD_TEXT, COMMON, "连带",
         "保证类型 保证责任", LIST,
         .words = SHEET_WORDS({"连带责任保证", "连带 连带责任 连带保证 连带责任保证 连带责任担保"},
                              {"一般保证", "一般 一般保证 一般责任保证"})},
-    [LOANS_GUARANTEE_MONTHS] = {"guarantee_months", "保证期间", FIELD_TEXT, 0, "三年",
+    [LOANS_GUARANTEE_MONTHS] = {"guarantee_months", "保证期间", FIELD_TEXT, COMMON, "三年",
         "保证期限 保证期间月数", LIST,
         .words = SHEET_WORDS({"36", "三年 3年 36个月 36"}, {"24", "两年 二年 2年 24个月 24"},
                              {"12", "一年 1年 12个月 12"}, {"6", "六个月 6个月 半年 6"},
                              {"18", "十八个月 18个月 18"}, {"48", "四年 4年 48个月 48"},
                              {"60", "五年 5年 60个月 60"}, {"0", "未约定 没有约定 0"})},
-    [LOANS_GUARANTEE_MAX] = {"guarantee_max", "保证最高债权额", FIELD_MONEY, 0, NULL, "最高保证额"},
-    [LOANS_GUARANTEE_TITLE] = {"guarantee_title", "保证合同名称", FIELD_TEXT, 0, NULL, NULL, LIST},
-    [LOANS_GUARANTEE_SIGNED] = {"guarantee_signed_on", "保证合同签订日", FIELD_DATE, 0, NULL,
+    [LOANS_GUARANTEE_MAX] = {"guarantee_max", "保证最高债权额", FIELD_MONEY, GRANTED, NULL, "最高保证额"},
+    [LOANS_GUARANTEE_TITLE] = {"guarantee_title", "保证合同名称", FIELD_TEXT, COMMON, NULL, NULL, LIST},
+    [LOANS_GUARANTEE_SIGNED] = {"guarantee_signed_on", "保证合同签订日", FIELD_DATE, STAND_IN, NULL,
         "保证合同签订日期", LIST},
     [LOANS_MORTGAGED] = {"mortgaged", "抵押物", FIELD_TEXT, COLUMN_EMPTY_IS_NONE, NULL,
         "抵押物名称 抵押物描述 抵押物坐落 抵押财产 押品 押品名称", LINES},
@@ -184,16 +190,16 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         "出质人证件号 出质人身份证号", LIST},
     [LOANS_PLEDGOR_HOMES] = {"pledgor_homes", "出质人住所", FIELD_TEXT, 0, NULL,
         "出质人住址 出质人地址", LINES},
-    [LOANS_SECURITY_SIGNED] = {"security_signed_on", "抵质押合同签订日", FIELD_DATE, 0, NULL,
+    [LOANS_SECURITY_SIGNED] = {"security_signed_on", "抵质押合同签订日", FIELD_DATE, STAND_IN, NULL,
         "抵押合同签订日 抵押合同签订日期 质押合同签订日 质押合同签订日期"},
     [LOANS_SECURITY_REGISTERED] = {"security_registered", "抵质押登记", FIELD_TEXT, 0, NULL,
         "抵押登记 质押登记 登记情况 是否登记",
         .words = SHEET_WORDS({"正式", "正式登记 正式 已登记 已办理 是"}, {"预告", "预告登记 预告"},
                              {"未登记", "未登记 未办理 否"})},
-    [LOANS_SECURITY_MAX] = {"security_max", "抵质押最高债权额", FIELD_MONEY, 0, NULL, "最高抵押额"},
+    [LOANS_SECURITY_MAX] = {"security_max", "抵质押最高债权额", FIELD_MONEY, GRANTED, NULL, "最高抵押额"},
     [LOANS_SECURITY_FIXED] = {"security_fixed_on", "抵质押债权确定日", FIELD_DATE, 0, NULL,
         "债权确定日"},
-    [LOANS_BALANCE_SCOPE] = {"balance_scope", "余额口径", FIELD_TEXT, 0, NULL,
+    [LOANS_BALANCE_SCOPE] = {"balance_scope", "余额口径", FIELD_TEXT, COMMON, NULL,
         .words = SHEET_WORDS({"借据", "每笔借据各自的余额 借据 按借据"})},
     [LOANS_FIRST_DUE] = {"first_due_on", "原到期日", FIELD_DATE, 0, NULL,
         "原到期日期 原借据到期日 原合同到期日 原定到期日 原始到期日 展期前到期日 首次到期日"},
@@ -201,6 +207,14 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         .words = SHEET_WORDS({"是", "是 展期 已展期 Y"}, {"否", "否 未展期 非展期 N"})},
     [LOANS_INTEREST_OVERDUE_DAYS] = {"interest_overdue_days", "欠息天数", FIELD_TEXT,
         COLUMN_LENIENT, NULL, "利息逾期天数 利息拖欠天数"},
+    [LOANS_GUARANTEE_IN_CONTRACT] = {"guarantee_in_contract", "保证是否载于借款合同", FIELD_TEXT, 0,
+        LIST, YES_OR_NO},
+    [LOANS_GUARANTEE_IS_MAX] = {"guarantee_is_max", "是否最高额保证", FIELD_TEXT, 0, LIST, YES_OR_NO},
+    [LOANS_SECURITY_IN_CONTRACT] = {"security_in_contract", "抵质押是否载于借款合同", FIELD_TEXT, 0,
+        NULL, "抵押是否载于借款合同", YES_OR_NO},
+    [LOANS_SECURITY_IS_MAX] = {"security_is_max", "是否最高额抵质押", FIELD_TEXT, 0, NULL,
+        "是否最高额抵押 是否最高额质押", YES_OR_NO},
+    [LOANS_FIRM_TEMPLATE] = {"firm_template", "单位借款的合同名称", FIELD_TEXT, COMMON},
 };
 
 static const struct sheet_column plans[PLANS_COLUMNS] = {

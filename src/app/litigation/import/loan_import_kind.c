@@ -147,7 +147,7 @@ static void find_branch(const struct loan_import *x, struct loan_plan *p, struct
 static void keep_officer(const struct loan_import *x, struct imported_loan *loan)
 {
     const struct import_place at = loan->contract->place;
-    const char               *named = import_row_text(at.row, LOANS_OFFICER), *person = "";
+    const char               *named = import_row_text(at.row, LOANS_OFFICER), *person = named;
     const struct account     *all = (const void *)x->officers.accounts.p;
     if (named[0] == 0) return;
     for (size_t i = 0; i < x->officers.accounts.n / sizeof *all; i++) {
@@ -157,10 +157,6 @@ static void keep_officer(const struct loan_import *x, struct imported_loan *loan
         if (is_named && loan_branch_is_in_user_scope(&permit, &loan->item->lent_by))
             person = all[i].person;
     }
-    if (person[0] == 0)
-        import_sheet_fault(at.sheet, at.row, LOANS_OFFICER,
-                           "此人没有可办理该支行贷款的经办账号：请选择一名现任经办人，或将该列作为"
-                           "备注保留");
     imported_memos_add(&loan->memos, loan->item, "经办人", person);
 }
 

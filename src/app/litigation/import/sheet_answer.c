@@ -1,16 +1,70 @@
 #include "app/litigation/import/sheet_answer.h"
 
 #include "app/litigation/import/equal_balances.h"
+#include "app/litigation/import/imported_loan.h"
+#include "app/litigation/import/loan_column.h"
 #include "app/litigation/import/sheet_assignment.h"
 #include "app/litigation/import/sheet_cells.h"
 #include "app/litigation/import/sheet_title.h"
 #include "base/wiped_buf.h"
 #include "base/words.h"
-#include "litigation/suit_field_schema.h"
 
 #define BALANCE_DAY "balance_on"
 
 /* --- what is asked ---------------------------------------------------------------------------- */
+
+/* Whether a row fills the first column, and not the second. */
+static bool has_row_without(const struct import_sheet *s, size_t filled, size_t empty)
+{
+    POOL_EACH(row, s->rows)
+        if (row->cells[filled].n > 0 && (empty == LOANS_COLUMNS || row->cells[empty].n == 0))
+            return true;
+    return false;
+}
+
+static bool has_guarantor(const struct import_sheet *s)
+{
+    return has_row_without(s, LOANS_GUARANTORS, LOANS_COLUMNS);
+}
+
+static bool has_untitled_guarantee(const struct import_sheet *s)
+{
+    return has_row_without(s, LOANS_GUARANTORS, LOANS_GUARANTEE_TITLE);
+}
+
+static bool has_unlimited_guarantee(const struct import_sheet *s)
+{
+    return has_row_without(s, LOANS_GUARANTORS, LOANS_GUARANTEE_MAX);
+}
+
+static bool has_collateral(const struct import_sheet *s)
+{
+    return has_row_without(s, LOANS_MORTGAGED, LOANS_COLUMNS) ||
+           has_row_without(s, LOANS_PLEDGED, LOANS_COLUMNS);
+}
+
+static bool has_unlimited_collateral(const struct import_sheet *s)
+{
+    return has_row_without(s, LOANS_MORTGAGED, LOANS_SECURITY_MAX) ||
+           has_row_without(s, LOANS_PLEDGED, LOANS_SECURITY_MAX);
+}
+
+static size_t count_companies(const struct import_sheet *s)
+{
+    size_t n = 0;
+    POOL_EACH(row, s->rows) n += imported_loan_is_of_company(row);
+    return n;
+}
+
+static bool has_company(const struct import_sheet *s)
+{
+    return count_companies(s) > 0;
+}
+
+static bool has_companies_and_persons(const struct import_sheet *s)
+{
+    return has_company(s) && count_companies(s) < s->rows.n;
+}
 
 /* A field is asked for if the sheet has the field `with`, lacks `unless`, and `applies`. */
 static const struct question {
@@ -47,7 +101,21 @@ static const struct question {
      .with = "interest"},
     {"loans", "balance_scope", "多笔借据余额相同的合同不导入", .applies = equal_balances_exist},
     {"loans", "guarantee_mode", "补齐后才能起草", .with = "guarantors"},
-    {"loans", "guarantee_months", "补齐后才能起草", .with = "guarantors"}};
+    {"loans", "guarantee_months", "补齐后才能起草", .with = "guarantors"},
+    {"loans", "guarantee_in_contract", "须有保证合同的扫描件才能起草",
+     .applies = has_untitled_guarantee},
+    {"loans", "guarantee_signed_on", "另有保证合同的不能起草", .applies = has_guarantor},
+    {"loans", "guarantee_is_max", "由复核人逐案确认", .applies = has_unlimited_guarantee},
+    {"loans", "security_in_contract", "须有抵押或质押合同的扫描件才能起草",
+     .applies = has_collateral},
+    {"loans", "security_signed_on", "另有抵押或质押合同的不能起草", .applies = has_collateral},
+    {"loans", "security_registered", "起诉状写明登记情况不详", .applies = has_collateral},
+    {"loans", "security_is_max", "起诉状写明不详", .applies = has_unlimited_collateral},
+    {"loans", "head_post", "单位的贷款不能起草", .applies = has_company},
+    {"loans", "firm_type", "单位的贷款不能起草", .applies = has_company},
+    {"loans", "ownership", "单位的贷款不能起草", .applies = has_company},
+    {"loans", "firm_template", "视为与个人使用同一合同文本；该文本是个人合同的，单位的贷款不能起草",
+     .unless = "template_id", .applies = has_companies_and_persons}};
 
 static size_t find_field(const struct sheet_kind *k, const char *key)
 {
@@ -83,13 +151,6 @@ const char *sheet_answer_question(const struct import_sheet *s, size_t field)
 
 /* --- what may be answered --------------------------------------------------------------------- */
 
-/* What was agreed or drawn may well be one figure. What is still owed or was paid never is. */
-static bool is_granted_amount(const struct sheet_column *c)
-{
-    return spaced_list_contains_word(BYTES_LIT("lent contract_amount guarantee_max security_max"),
-                                     bytes_str(c->key));
-}
-
 bool sheet_answer_may_share(const struct import_sheet *s, size_t field, const struct file_column *c)
 {
     if (c->use.field >= KEPT_AS_TEXT) return false;
@@ -97,7 +158,7 @@ bool sheet_answer_may_share(const struct import_sheet *s, size_t field, const st
                               *other = &s->kind->columns[c->use.field];
     if (own->type != other->type || ((own->traits ^ other->traits) & COLUMN_PROPORTION) != 0)
         return false;
-    return own->type != FIELD_MONEY || (is_granted_amount(own) && is_granted_amount(other));
+    return own->type != FIELD_MONEY || (own->traits & other->traits & COLUMN_GRANTED) != 0;
 }
 
 static const char *take_shared_column(const struct import_sheet *s, struct field_answer *a)
@@ -152,10 +213,7 @@ bool sheet_answer_only_fills_gap(const struct import_sheet *s, size_t field)
 {
     const struct field_answer *a = sheet_answer_find(s, field);
     if (a == NULL || a->origin != BY_MEMORY) return false;
-    return a->column == NULL ||
-           spaced_list_contains_word(
-               BYTES_LIT("signed_on contract_amount contract_from contract_to"),
-               bytes_str(a->choice.field));
+    return a->column == NULL || (s->kind->columns[field].traits & COLUMN_STAND_IN) != 0;
 }
 
 static enum gz_err add_answer(struct import_sheet *s, struct field_choice choice,
@@ -177,18 +235,12 @@ static enum gz_err add_answer(struct import_sheet *s, struct field_choice choice
     return pool_check_for_failed_allocation(s->pool);
 }
 
-/* Only what a bank's loans have in common. Another file with the same headings has other days,
- * sums, persons and events, and may be another contract's statement. */
-static bool holds_for_next_file(const struct field_choice *choice)
+static bool holds_for_next_file(const struct import_sheet *s, const struct field_choice *choice)
 {
-    static const char lasting[] =
-        "sub_branch officer court guarantees yearly_rate compound_rate delay rate rate_type "
-        "penalty_rate penalty_surcharge method interest_day interest_complete balance_scope "
-        "template_id template_version compound_rule allocation day_base rest_days currency "
-        "guarantee_mode guarantee_months guarantee_title";
-    return choice->column[0] != 0 ||
-           (choice->value[0] != 0 &&
-            spaced_list_contains_word(bytes_str(lasting), bytes_str(choice->field)));
+    const size_t field = find_field(s->kind, choice->field);
+    const bool   is_common =
+        field != UNDECIDED && (s->kind->columns[field].traits & COLUMN_COMMON_TERM) != 0;
+    return choice->column[0] != 0 || (choice->value[0] != 0 && is_common);
 }
 
 enum gz_err sheet_answer_settle_all(struct import_sheet *s)
@@ -201,7 +253,7 @@ enum gz_err sheet_answer_settle_all(struct import_sheet *s)
             TRY(add_answer(s, *choice, choice->is_remembered ? BY_MEMORY : BY_CHOICE));
     if (earlier != NULL)
         POOL_EACH(choice, earlier->fields)
-            if (holds_for_next_file(choice)) TRY(add_answer(s, *choice, BY_MEMORY));
+            if (holds_for_next_file(s, choice)) TRY(add_answer(s, *choice, BY_MEMORY));
     /* An upload that a release stored has no answers, and must read as its submitter saw it. */
     if (s->file->reading->source.remembered != NULL && has_field(s, "principal"))
         TRY(sheet_title_find_day(s, &day));

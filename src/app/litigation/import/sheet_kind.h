@@ -28,6 +28,13 @@ enum sheet_column_trait {
     /* Of an amount: the debt is the sum of these, and the first is the principal (sheet_debt.h). */
     COLUMN_DEBT_PART = 1 << 12,
     COLUMN_LEGAL_COST = 1 << 13, /* of such a part: costs or delay interest, which 本息 may omit */
+    /* Of an amount: it was agreed or drawn, so two such may share a column. What is still owed or
+     * was paid never does. */
+    COLUMN_GRANTED = 1 << 14,
+    /* A bank's loans have it in common, so a value for the whole sheet is remembered. Another file
+     * with the same headings has other days, sums, persons and events. */
+    COLUMN_COMMON_TERM = 1 << 15,
+    COLUMN_STAND_IN = 1 << 16, /* another column that is remembered for it only fills a gap */
 };
 /* The bank's own names. The reader only replaces them as a person chose; the kind checks them. */
 enum sheet_names { NAMES_NONE, NAMES_OFFICERS, NAMES_SUB_BRANCHES, NAMES_COURTS, NAMES_KINDS };

@@ -63,6 +63,18 @@ static bool is_borrower_named_in_contract(const struct loan_data_for_letters *lo
                             code.n > 0 ? code : contract_record_field(loan, "borrower.id_number"));
 }
 
+/* A guarantor of unknown mode has no guarantee in a suit's JSON, but his maximum still binds. */
+static json_t *addressee_of(const struct loan_obligations *o, const struct loan_person *p)
+{
+    const struct loan_obligation *promise = loan_obligations_find(o, p, GROUND_GUARANTOR);
+    json_t                       *addressee = suit_selection_defendant(o, p);
+    if (promise != NULL && promise->guarantee.json == NULL && promise->guarantee.max_fen > 0)
+        json_object_set_new(
+            addressee, "guarantee",
+            json_pack("{s:o}", "max", json_of_money(money_of_fen(promise->guarantee.max_fen))));
+    return addressee;
+}
+
 static enum gz_err build_list_of_letter_addressees(const struct litigation_context *l,
                                                    struct loan_data_for_letters    *loan)
 {
@@ -76,7 +88,7 @@ static enum gz_err build_list_of_letter_addressees(const struct litigation_conte
     TRY(json_put(loan->parties_and_collateral, "defendants", loan->parties = json_array()));
     POOL_EACH(p, o.persons)
         if (!p->is_mistaken && !loan_obligations_is_succeeded(&o, p))
-            TRY(json_append(loan->parties, suit_selection_defendant(&o, p)));
+            TRY(json_append(loan->parties, addressee_of(&o, p)));
     return GZ_OK;
 }
 
@@ -451,6 +463,7 @@ static struct debtor_letter_values letter_values_without_amounts(
                      json_object_get(party, "name") == NULL,
         .mode = text_at_path(party, "guarantee/mode"),
         .max = money_or_zero(text_at_path(party, "guarantee/max")),
+        .lacks_max = json_is_true(json_path_get(party, "guarantee/lacks_max")),
         .lender = first_nonempty_text(text_at_path(branch, "plaintiff/name"),
                                       loan_lender_or_sub_branch_name(f, "lender")),
         .receiver = text_at_path(branch, "plaintiff/service/receiver"),

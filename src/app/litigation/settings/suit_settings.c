@@ -158,12 +158,26 @@ json_t *suit_settings_for_branch(const json_t *settings, const struct loan_facts
                                          loan_lender_or_sub_branch_name(f, "sub_branch")));
 }
 
+static struct bytes title_of_text(const json_t *row)
+{
+    return json_string_bytes(json_path_get(row, "contract/title"));
+}
+
+/* A sheet may give the title of the text that has no number. */
 static json_t *find_row_of_contract_text(const json_t *settings, const struct loan_facts *f)
 {
     const struct voucher_record *first = loan_first_contract(f);
-    return settings_row_find(
-        settings, settings_scope_of_loan("texts", loan_field_value(f, first, "template_id"),
-                                         loan_field_value(f, first, "template_version")));
+    const struct bytes           id = loan_field_value(f, first, "template_id"), none = {0};
+    const struct bytes           version = loan_field_value(f, first, "template_version");
+    json_t *row = settings_row_find(settings, settings_scope_of_loan("texts", id, version));
+    if (row != NULL || id.n == 0) return row;
+    row = settings_row_find(settings, settings_scope_of_loan("texts", none, none));
+    return bytes_eq(title_of_text(row), id) ? row : NULL;
+}
+
+struct bytes suit_settings_contract_title(const json_t *settings, const struct loan_facts *f)
+{
+    return title_of_text(find_row_of_contract_text(settings, f));
 }
 
 struct interest_rules suit_settings_interest_rules(const json_t            *settings,
@@ -254,6 +268,11 @@ bool take_saved_interest_rules_and_compare(const json_t *settings, json_t *claim
 json_t *suit_settings_contract_template(const json_t *settings, const struct loan_facts *f)
 {
     return json_object_get(find_row_of_contract_text(settings, f), "contract");
+}
+
+bool suit_settings_have_own_text(const json_t *settings, const struct loan_facts *f)
+{
+    return settings_scope_of("texts", find_row_of_contract_text(settings, f)).names[0].n > 0;
 }
 
 static enum gz_err is_same_contract_number(struct bytes normalised, struct bytes typed,

@@ -9,16 +9,20 @@
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/apply_record_corrections.h"
 #include "app/litigation/suit/recorded_collateral.h"
+#include "app/litigation/suit/stated_security.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/suit_parties_from_records.h"
 #include "app/litigation/suit/suit_selection.h"
 #include "app/loan/books_claim.h"
+#include "app/loan/loan_paper.h"
 #include "base/refusal.h"
+#include "base/words.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
 #include "litigation/loan/loan_remainder.h"
+#include "litigation/suit_derived_values.h"
 
 /* --- merging the data that staff have entered ------------------------------------------------- */
 
@@ -73,7 +77,7 @@ static bool is_suit_field_filled_automatically(const char *member)
 {
     static const char *const members[] = {"notes",       "claim",    "result",  "overdue_since",
                                           "reminded_on", "books",    "annexes", "plan_differences",
-                                          "signers",     "reserved", "basis"};
+                                          "signers",     "reserved", "basis",   "wording"};
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (strcmp(member, members[i]) == 0) return true;
     return false;
@@ -120,11 +124,11 @@ static json_t *find_drafted_person(const struct loan_facts *f, const json_t *eve
     return own < json_array_size(all_drafted) ? NULL : known;
 }
 
-static bool has_collateral(const json_t *list, const json_t *item)
+static bool has_collateral(const json_t *list, json_t *item)
 {
+    const char *object = loan_obligations_decode_collateral(item).object;
     JSON_EACH(known, list)
-        if (json_equal(json_object_get(known, "object"), json_object_get(item, "object")))
-            return true;
+        if (strcmp(loan_obligations_decode_collateral(known).object, object) == 0) return true;
     return false;
 }
 
@@ -213,7 +217,16 @@ static enum gz_err set_suit_claim(json_t *suit, const struct loan_claim *claim)
     TRY(loan_claim_encode_for_complaint(claim, &input, &result));
     json_object_set(suit, "claim", input);
     json_object_set(suit, "result", result);
+    books_claim_join_lump_rows(&claim->calculation, result);
     return books_claim_add_basis(&claim->calculation, suit);
+}
+
+/* A repayment plan may show the contract's days in a year. The books do not. */
+static bool lacks_day_base(const struct loan_calc_result *a)
+{
+    if (loan_entry_has_field(a->contract, LOAN_DAY_BASE)) return false;
+    return date_is_known(books_claim_summarise(a).day) ||
+           loan_find_screening_result(a, SCREENING_LOAN_DAY_BASE) != NULL;
 }
 
 /* Sets the contract's amount and end date as amended by supplementary agreements, and the repayment
@@ -228,33 +241,40 @@ static void set_amended_contract_terms(json_t *contract, const struct loan_calc_
         json_of_money(money_of_fen(loan_entry_numeric_value(a->contract, LOAN_AMOUNT))));
     json_object_set_new(contract, "to",
                         json_of_date(date_of_days(loan_entry_day(a->contract, LOAN_TERM_END))));
+    if (lacks_day_base(a)) json_object_set_new(contract, "lacks_day_base", json_true());
     if (n->repayment_method.n > 0)
         json_object_set_new(contract, "method", json_of_bytes(n->repayment_method));
 }
 
 /* --- completing and tidying the suit's defendants --------------------------------------------- */
 
-/* A guarantee without a document of its own is part of the loan contract, and takes its title. */
-static void set_default_guarantee_titles(json_t *suit)
+/* A guarantee that its record places in the loan contract takes that contract's title. */
+static void give_title_to_guarantee_clauses(json_t *defendants, json_t *title)
 {
-    json_t *title = json_path_get(suit, "contract/title");
-    JSON_EACH(d, json_object_get(suit, "defendants")) {
+    JSON_EACH(d, defendants) {
         json_t *guarantee = json_object_get(d, "guarantee");
-        if (guarantee != NULL && title != NULL && json_object_get(guarantee, "title") == NULL)
-            json_object_set(guarantee, "title", title);
+        if (json_object_del(guarantee, "in_contract") == 0)
+            (void)json_object_set(guarantee, "title", title);
     }
 }
 
-/* Sets "in_contract" on each guarantee that is part of the loan contract. Court documents then cite
- * the loan contract's clauses for it, and the contract is filed only once. */
-static void mark_guarantees_included_in_loan_contract(json_t *suit)
+/* After all sources are merged, the title alone says whether a guarantee is part of the loan
+ * contract. Court documents then cite that contract's clauses for it, and it is filed only once. A
+ * guarantee without a title is a paper of its own, which the evidence must hold. */
+static void complete_guarantees(json_t *defendants, const json_t *contracts_title)
 {
-    const json_t *title = json_path_get(suit, "contract/title");
-    JSON_EACH(d, json_object_get(suit, "defendants")) {
-        json_t *guarantee = json_object_get(d, "guarantee");
-        if (json_equal(json_object_get(guarantee, "title"), title))
-            json_object_set_new(guarantee, "in_contract", json_true());
-        else (void)json_object_del(guarantee, "in_contract");
+    JSON_EACH(d, defendants) {
+        json_t *g = json_object_get(d, "guarantee");
+        (void)json_object_update_missing_new(
+            g, json_pack("{s:s}", "title", loan_paper_labels[LOAN_PAPER_GUARANTEE]));
+        const struct guarantee_terms terms = loan_obligations_decode_terms(g);
+        const bool                   is_clause = json_equal(terms.title, contracts_title);
+        if (is_clause) json_object_set_new(g, "in_contract", json_true());
+        else (void)json_object_del(g, "in_contract");
+        if (terms.has_max) (void)json_object_del(g, "lacks_max");
+        else if (!is_clause &&
+                 words_any_in(json_string_bytes(terms.title), WORDS(SECURITY_MAXIMUM_WORD)))
+            json_object_set_new(g, "lacks_max", json_true());
     }
 }
 
@@ -294,9 +314,9 @@ static void cite_recorded_jurisdiction_clause(const struct loan_facts *f, json_t
 }
 
 /* Sets the suit's "contract" from the settings for the contract template, overridden by the values
- * in the contract's record. */
+ * in the contract's record. *out is that member, borrowed. */
 static enum gz_err set_suit_contract(json_t *suit, const struct loan_facts *f,
-                                     const json_t *settings)
+                                     const json_t *settings, json_t **out)
 {
     json_t *recorded = NULL;
     json_t *text = suit_settings_contract_template(settings, f);
@@ -306,7 +326,8 @@ static enum gz_err set_suit_contract(json_t *suit, const struct loan_facts *f,
     const int failed = json_object_update_recursive(contract, recorded);
     json_decref(recorded);
     cite_recorded_jurisdiction_clause(f, contract);
-    json_object_set_new(suit, "contract", contract);
+    TRY(json_put(suit, "contract", contract));
+    *out = contract;
     return failed != 0 ? GZ_MEMORY : GZ_OK;
 }
 
@@ -358,19 +379,22 @@ enum gz_err suit_compose(const struct loan_facts *f, const struct loan_claim *cl
     const struct suit_staff_input input = answers != NULL ? *answers : (struct suit_staff_input){0};
     if (suit == NULL) return GZ_MEMORY;
     TRY(copy_branch_settings_to_suit(suit, f, settings, why));
+    DEFER(json_unref) json_t *defendants = suit_defendants_from_records(f);
+    json_t                   *contract = NULL;
     json_object_set_new(suit, "date", json_of_date(today));
-    json_object_set_new(suit, "defendants", suit_defendants_from_records(f));
-    const enum gz_err e = set_suit_contract(suit, f, settings);
+    json_object_set_new(suit, "wording", json_integer(SUIT_WORDING));
+    TRY(json_put(suit, "defendants", json_incref(defendants)));
+    const enum gz_err e = set_suit_contract(suit, f, settings, &contract);
     if (e == GZ_MALFORMED) (void)buf_add_str(why, "借款合同记录的日期不可用：请先更正该记录");
     TRY(e);
-    set_amended_contract_terms(json_object_get(suit, "contract"), &claim->calculation);
-    set_default_guarantee_titles(suit);
+    set_amended_contract_terms(contract, &claim->calculation);
+    give_title_to_guarantee_clauses(defendants, json_object_get(contract, "title"));
     TRY(set_suit_loan_notes(suit, &claim->calculation));
     TRY(set_suit_claim(suit, claim));
     json_object_set_new(suit, "evidence", json_array());
     TRY(merge_sources(f, settings, collected, input, suit, why));
     TRY(electronic_service_mark_unsaid(suit));
-    mark_guarantees_included_in_loan_contract(suit);
+    complete_guarantees(defendants, json_path_get(suit, "contract/title"));
     TRY(loan_obligations_decode(f, collected, suit, &obligations));
     TRY(suit_selection_write(&obligations, suit));
     if (json_array_size(input.edits) > 0)

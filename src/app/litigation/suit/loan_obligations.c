@@ -185,6 +185,7 @@ struct guarantee_terms loan_obligations_decode_terms(json_t *json)
                       "signed_on", &day, "months", &months, "max", &max, "demanded_on", &demanded);
     if (bytes_eq(json_string_bytes(mode), BYTES_LIT("joint"))) t.mode = GUARANTEE_MODE_JOINT;
     if (bytes_eq(json_string_bytes(mode), BYTES_LIT("general"))) t.mode = GUARANTEE_MODE_GENERAL;
+    t.title = title;
     t.is_whole = mode != NULL && title != NULL && day != NULL && months != NULL;
     const json_int_t n = json_integer_value(months);
     t.has_months =
@@ -310,7 +311,8 @@ struct loan_security loan_obligations_decode_collateral(json_t *item)
                               .owners = json_member_str(item, "owner"),
                               .object = json_member_str(item, "object"),
                               .omitted_because = json_member_str(item, "why"),
-                              .is_registered = json_member_bytes(item, "registered").n > 0};
+                              .may_be_registered = json_member_bytes(item, "registered").n > 0,
+                              .is_in_contract = json_member_bool(item, "in_contract")};
     if (strcmp(dropped, DROPPED_LEFT_OUT) == 0) s.state = SECURITY_LEFT_OUT;
     if (strcmp(dropped, DROPPED_REPLACED) == 0) s.state = SECURITY_REPLACED;
     if (strcmp(dropped, DROPPED_MISTAKEN) == 0) s.state = SECURITY_MISTAKEN;

@@ -28,6 +28,7 @@ extern const char *const loan_obligations_roles[GROUNDS]; /* as a suit's JSON na
 
 struct guarantee_terms {
     json_t                               *json; /* borrowed; NULL: nothing is known */
+    const json_t                         *title;
     enum loan_event_multiple_choice_value mode;
     bool                                  has_months, has_max, is_per_instalment;
     bool                                  is_whole; /* a complaint can state the terms */
@@ -57,7 +58,7 @@ struct loan_security {
     json_t                 *details; /* as a suit's collateral has it; borrowed, or NULL */
     const char             *owners;  /* security_wording.h */
     const char             *object, *omitted_because;
-    bool                    is_registered;
+    bool                    may_be_registered, is_in_contract;
 };
 
 struct loan_obligations {

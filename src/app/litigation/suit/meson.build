@@ -7,6 +7,7 @@ app_sources += files(
   'court_name.c',
   'answers_to_suit_draft_problems.c',
   'filing_encryption.c',
+  'stated_security.c',
   'suit_as_filed.c',
   'suit_versions.c',
   'lazy_loaded_suit.c',

@@ -1,9 +1,13 @@
 #include "app/litigation/suit/recorded_collateral.h"
 
+#include "app/litigation/suit/stated_security.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/loan/conflicting_borrowers.h"
+#include "app/loan/loan_claim_calculation.h"
 #include "app/loan/party_classification.h"
 #include "base/wiped_buf.h"
+#include "base/words.h"
+#include "document/imported_record.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/security_wording.h"
@@ -44,11 +48,53 @@ static enum gz_err add_owner(const struct loan_facts *f, const struct voucher_re
     return buf_add(owners, name);
 }
 
+/* A sheet's row has one maximum for all its things, and gives each of them a record. */
+static bool shares_maximum(const struct loan_facts *f, const struct voucher_record *r)
+{
+    if (!voucher_is_imported(r) || loan_field_value(f, r, "security.max").n == 0) return false;
+    LOAN_RECORD_EACH(other, f) {
+        bool is_alike = voucher_is_imported(other) &&
+                        kind_of_collateral(f, other) == kind_of_collateral(f, r) &&
+                        !describe_same_thing(f, other, r);
+        for (const char *const *field =
+                 WORDS("name", "security.max", "security.signed_on", "security.fixed_on");
+             is_alike && *field != NULL; field++)
+            is_alike = bytes_eq(loan_field_value(f, other, *field), loan_field_value(f, r, *field));
+        if (is_alike) return true;
+    }
+    return false;
+}
+
+/* A complaint denies what its item lacks, and a denial is an admission. So the item says 不详
+ * wherever the record is silent. LAW 最高人民法院关于民事诉讼证据的若干规定#3 */
+static void set_terms(const struct loan_facts *f, const struct voucher_record *r, json_t *item)
+{
+    const struct bytes       registered = loan_field_value(f, r, "security.registered");
+    const struct bytes       max = loan_field_value(f, r, "security.max");
+    const enum stated_answer has_maximum = stated_security_has_maximum(f, r);
+    struct date              contracts_day;
+    if (stated_security_in_contract(f, r) == STATED_YES) {
+        json_object_set_new(item, "in_contract", json_true());
+        if (loan_parse_beijing_date(loan_field_value(f, loan_first_contract(f), "occurred_at"),
+                                    &contracts_day) == GZ_OK)
+            json_object_set_new(item, "signed_on", json_of_date(contracts_day));
+    }
+    json_member_set(item, "signed_on", loan_field_value(f, r, "security.signed_on"));
+    json_member_set(item, "max", max);
+    json_member_set(item, "fixed_on", loan_field_value(f, r, "security.fixed_on"));
+    if (max.n == 0 && has_maximum != STATED_NO)
+        json_member_set(item, "is_max",
+                        bytes_str(has_maximum == STATED_YES ? "是" : SECURITY_UNKNOWN));
+    if (shares_maximum(f, r)) json_object_set_new(item, "is_max_shared", json_true());
+    if (!bytes_eq(registered, BYTES_LIT("未登记")))
+        json_member_set(item, "registered",
+                        registered.n > 0 ? registered : BYTES_LIT(SECURITY_UNKNOWN));
+}
+
 static enum gz_err add_item(const struct loan_facts *f, const struct voucher_record *first,
                             const json_t *defendants, json_t *list)
 {
     DEFER(wiped_buf_fini) struct buf owners = {0};
-    const struct bytes               registered = loan_field_value(f, first, "security.registered");
     for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
          r++) {
         if (!describe_same_thing(f, r, first)) continue;
@@ -58,10 +104,7 @@ static enum gz_err add_item(const struct loan_facts *f, const struct voucher_rec
     json_t *item = json_pack("{s:s}", "kind", kind_of_collateral(f, first));
     json_member_set(item, "owner", buf_bytes(&owners));
     json_member_set(item, "object", loan_field_value(f, first, "security.object"));
-    json_member_set(item, "signed_on", loan_field_value(f, first, "security.signed_on"));
-    json_member_set(item, "max", loan_field_value(f, first, "security.max"));
-    json_member_set(item, "fixed_on", loan_field_value(f, first, "security.fixed_on"));
-    if (!bytes_eq(registered, BYTES_LIT("未登记"))) json_member_set(item, "registered", registered);
+    set_terms(f, first, item);
     return json_append(list, item);
 }
 
@@ -84,21 +127,4 @@ enum gz_err recorded_collateral_add(const struct loan_facts *f, const json_t *de
         if (kind_of_collateral(f, &f->rows.records[i]) != NULL)
             TRY(add_item(f, &f->rows.records[i], defendants, list));
     return json_array_size(list) == 0 ? GZ_OK : json_put(suit, "collateral", json_incref(list));
-}
-
-bool recorded_collateral_is_bare_mortgage(const struct loan_facts *f, struct bytes number)
-{
-    bool has_any = false;
-    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
-         r++) {
-        const char *kind = kind_of_collateral(f, r);
-        if (kind == NULL || (!bytes_eq(loan_field_value(f, r, "id_number"), number) &&
-                             !bytes_eq(loan_field_value(f, r, "credit_code"), number)))
-            continue;
-        if (kind != security_wording_kinds[SECURED_BY_MORTGAGE] ||
-            !bytes_eq(loan_field_value(f, r, "security.registered"), BYTES_LIT("未登记")))
-            return false;
-        has_any = true;
-    }
-    return has_any;
 }

@@ -10,5 +10,3 @@ enum gz_err recorded_collateral_add(const struct loan_facts *f, const json_t *de
                                     json_t *suit);
 /* Whether a record says that this thing is not registered. Silence does not say so. */
 bool        recorded_collateral_is_unregistered(const struct loan_facts *f, struct bytes object);
-/* Whether all that the person with this number has provided is an unregistered mortgage. */
-bool        recorded_collateral_is_bare_mortgage(const struct loan_facts *f, struct bytes number);

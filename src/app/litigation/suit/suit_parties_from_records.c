@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/suit/stated_security.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/loan/ledger_conflict.h"
 #include "app/loan/loan_claim_calculation.h"
@@ -76,20 +77,6 @@ static json_t *build_defendant_from_record(const struct loan_facts     *f,
     return d;
 }
 
-/* A guarantee without a title counts as part of the loan contract, unless it has a scan, or a sheet
- * gives it another day than the contract's. */
-static bool has_own_guarantee_paper(const struct loan_facts *f, const struct voucher_record *r)
-{
-    struct date own, of_contract;
-    if (loan_paper_next(f, LOAN_PAPER_GUARANTEE, party_id_or_credit_code(f, r), NULL) != NULL)
-        return true;
-    return voucher_is_imported(r) &&
-           loan_parse_beijing_date(loan_field_value(f, r, "guarantee.signed_on"), &own) == GZ_OK &&
-           loan_parse_beijing_date(loan_field_value(f, loan_first_contract(f), "occurred_at"),
-                                   &of_contract) == GZ_OK &&
-           date_to_days(own) != date_to_days(of_contract);
-}
-
 /* Returns the guarantee's terms from the guarantor's record, or NULL if the record lacks the mode
  * (joint or general). */
 static json_t *guarantee_terms_from_record(const struct loan_facts     *f,
@@ -102,16 +89,24 @@ static json_t *guarantee_terms_from_record(const struct loan_facts     *f,
     if (mode.n == 0) return NULL;
     json_t *g =
         json_pack("{s:s}", "mode", bytes_eq(mode, BYTES_LIT("一般保证")) ? "general" : "joint");
-    const bool has_paper = has_own_guarantee_paper(f, r);
-    if (has_paper) json_member_set(g, "title", bytes_str(loan_paper_labels[LOAN_PAPER_GUARANTEE]));
-    /* A sheet that does not date a separate guarantee says nothing about its day. */
-    const bool is_separate = has_paper || loan_field_value(f, r, "guarantee.title").n > 0;
-    const bool is_undated = is_separate && voucher_is_imported(r);
+    /* A source system names a guarantee's title and day if they are not the loan contract's, and
+     * the reviewer confirms that. A sheet's silence says nothing. LAW 民法典#685 */
+    const enum stated_answer in_contract = stated_security_in_contract(f, r);
+    const bool               is_imported = voucher_is_imported(r);
+    const bool               is_clause =
+        in_contract == STATED_YES || (in_contract == STATED_NOTHING && !is_imported);
+    const bool has_contracts_day = recorded_day.n == 0 && (is_clause || !is_imported);
+    if (is_clause) json_object_set_new(g, "in_contract", json_true());
+    if (in_contract == STATED_NO)
+        json_member_set(g, "title", bytes_str(loan_paper_labels[LOAN_PAPER_GUARANTEE]));
     json_member_set(g, "title", loan_field_value(f, r, "guarantee.title"));
     json_member_set(g, "max", loan_field_value(f, r, "guarantee.max"));
-    if (loan_parse_beijing_date(recorded_day.n > 0 || is_undated
-                                    ? recorded_day
-                                    : loan_field_value(f, loan_first_contract(f), "occurred_at"),
+    if (loan_field_value(f, r, "guarantee.max").n == 0 &&
+        stated_security_has_maximum(f, r) == STATED_YES)
+        json_object_set_new(g, "lacks_max", json_true());
+    if (loan_parse_beijing_date(has_contracts_day
+                                    ? loan_field_value(f, loan_first_contract(f), "occurred_at")
+                                    : recorded_day,
                                 &day) == GZ_OK)
         json_object_set_new(g, "signed_on", json_of_date(day));
     if (text_to_u64(loan_field_value(f, r, "guarantee.months"), INT32_MAX, &months) == GZ_OK)

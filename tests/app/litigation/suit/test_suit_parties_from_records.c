@@ -104,7 +104,8 @@ static void a_guarantors_record_says_what_he_has_promised(void **state)
     DEFER(json_unref) json_t   *list = suit_defendants_from_records(&f);
     DEFER(json_unref)
     json_t *wanted =
-        json_quoted("{'mode':'general','months':null,'max':'9.00','signed_on':'2026-01-05'}");
+        json_quoted("{'mode':'general','months':null,'max':'9.00','signed_on':'2026-01-05',"
+                    "'in_contract':true}");
     (void)state;
     assert_true(json_equal(json_object_get(json_array_get(list, 0), "guarantee"), wanted));
     assert_null(json_object_get(json_array_get(list, 1), "guarantee"));

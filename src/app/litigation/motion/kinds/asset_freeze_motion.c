@@ -12,6 +12,7 @@
 #include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/suit_derived_values.h"
 
 enum {
     /* The most characters that courts accept in the description of one asset */
@@ -326,6 +327,8 @@ static enum gz_err add_asset_freeze_documents(struct motion_builder         *d,
     DEFER(json_unref) json_t *facts = debt_figures_for_motion_template(d, amount);
     TRY(json_put(facts, "things", json_incref(assets->new_lines)));
     TRY(json_put(facts, "renewed", json_incref(assets->renewal_lines)));
+    if (suit_is_name_of_head_office(json_member_bytes(d->applicant.plaintiff, "name")))
+        TRY(json_put(facts, "head_office", json_string("是")));
     if (json_array_size(assets->new_lines) > 0)
         TRY(motion_add_templated_document(d, "preservation_request", "forms/motion-preservation",
                                           json_incref(facts)));
