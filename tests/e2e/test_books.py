@@ -290,6 +290,9 @@ def check_earlier_repayment(bank, loan):
     said = enter("preview", 19)
     check("a repayment between two balances is not called included",
           "抵充" in said["says"] and "balance_record" not in said, said)
+    said = enter("preview", 15)
+    check("nor is one of a later balance's own day",
+          "照常扣减" in said.get("says", "") and "balance_record" not in said, said)
     check("a typed split must still add up",
           "不符" in enter("preview", 20, split="按账面", principal="1")["detail"])
     before, said = owed(), enter("add", 20)
@@ -298,6 +301,12 @@ def check_earlier_repayment(bank, loan):
     first = bank.records(loan.contract, "loan.balance")[0]
     check("it changes no debt, and that balance is offered for correction",
           owed() == before and said["balance_record"] == first["id"] and said["needs_review"], said)
+    loan.ask(f"suits/{loan.reference}/judged",
+             {"act": "receipt", "on": str(day(0)), "amount": "600", "payer": "岑望舒"})
+    enter("add", 2, total="400")
+    enter("add", 3, total="500")
+    check("repayments that are entered out of order do not pay the same interest",
+          Decimal(owed()) <= Decimal(before) - 1500, (before, owed()))
 
 
 def check_judged_debt(bank, loan):

@@ -253,7 +253,9 @@ def main():
                 "code": "served", "party": life.places(suit)[1], "way": "post", "on": str(SERVED)})
         check_defendant(visit(life, portal, running))
         life.repay(RUNNING, REPAID, "20000.00", "10000.00")
-        life.repay(MISTYPED, BOOKS, "3000.00", "0.00")
+        life.officer.ask(f"loans/{life.find_loan(MISTYPED)}/events", {
+            "act": "add", "what": "loan.repayment", "note_no": MISTYPED["借据号"],
+            "occurred_at": str(BOOKS), "total": "3000.00", "split": "按合同顺序"})
         life.import_rows(MISTYPED | {"结欠本金": "140000.00", "表内外挂账": "7000.00"},
                          ITEMISED | {"数据日期": str(REPAID), "结欠本金": "140000.00"})
 

@@ -125,12 +125,19 @@ class Bank(MonthlyBank):
         form = {"act": "add", "what": "loan.repayment", "occurred_at": str(payment.on),
                 "note_no": loan.number if account.is_case else f"JJ-{loan.number}",
                 "total": yuan(payment.amount), "split": "按合同顺序"}
-        types_split = loan.principal_first and not payment.settles and self.rng.random() < 0.5
-        # The contract's order is refused for more than the program knows to be owed.
-        if types_split or self.officer.send(route, form)[0] != 200:
-            principal = min(payment.amount, fen(self.loan_page(account)["owed"]["principal"]))
-            self.officer.must_send(route, form | {"split": "按账面", "principal": yuan(principal),
-                                                  "interest": yuan(payment.amount - principal)})
+        if loan.principal_first and not payment.settles and self.rng.random() < 0.5:
+            form |= {"split": "按账面", "principal": form["total"]}
+        status, said = self.officer.send(route, form)
+        if status == 200:
+            return
+        # What is paid beyond the debt that the program knows is entered apart, as interest.
+        excess = re.search(r"欠款多 ([\d,.]+) 元", said["detail"])
+        rest = fen(excess[1]) if excess else payment.amount
+        assert excess or "未逾期" in said["detail"], (said, form, account)
+        if rest < payment.amount:
+            self.officer.must_send(route, form | {"total": yuan(payment.amount - rest)})
+        self.officer.must_send(route, form | {"split": "按账面", "total": yuan(rest),
+                                              "interest": yuan(rest)})
 
     def enter(self, account, payment):
         """A case gets only transfers or only repayments, since staff must match one with the other

@@ -109,6 +109,14 @@ static enum gz_err leave_unsplit(int64_t amount_fen, json_t *body)
     return json_put(body, "unsplit", json_of_money(money_of_fen(amount_fen)));
 }
 
+static enum gz_err put_split(struct loan_sums split, json_t *body)
+{
+    for (size_t i = 0; i < PARTS; i++)
+        TRY(json_put(body, part_fields[i].key,
+                     json_of_money(money_of_fen(repayment_component_at_index(split, i)))));
+    return GZ_OK;
+}
+
 static enum gz_err check_total_of_typed_split(const struct form *form, struct buf *why)
 {
     const int64_t total = loan_sums_total(typed_split(form));
@@ -117,11 +125,14 @@ static enum gz_err check_total_of_typed_split(const struct form *form, struct bu
     return refuse(why, GZ_MALFORMED, "，与“还款金额”不符：请按账面填写各项金额");
 }
 
-static enum gz_err describe_inclusion(struct including_balance balance,
-                                      struct repayment_effect *effect)
+static enum gz_err describe_balance(struct repayment_on_books books,
+                                    struct repayment_effect  *effect)
 {
-    effect->balance_record = balance.record->id;
-    return buf_add_all(effect->says, date_in_chinese(balance.day).text,
+    if (books.including_balance == NULL)
+        return buf_add_str(effect->says,
+                           "同日的账面余额已计入该笔的，不重复扣减；未计入的，照常扣减。");
+    effect->balance_record = books.including_balance->id;
+    return buf_add_all(effect->says, date_in_chinese(books.balance_day).text,
                        "的账面余额视为已计入该笔还款，欠款不再扣减。"
                        "该余额其实未计入的，请在补录后更正账面余额；已起诉的，再变更诉讼请求。");
 }
@@ -151,7 +162,7 @@ enum gz_err repayment_split_into_principal_interest(const struct litigation_cont
                                                     struct repayment_effect *effect)
 {
     struct buf                  *preview = effect->says;
-    struct including_balance     balance;
+    struct repayment_on_books    books;
     const struct form_field      fields[] = {{"note_no", "借据编号", .type = TYPED_TEXT},
                                              {"occurred_at", "还款日", .type = TYPED_DAY},
                                              total_field,
@@ -176,11 +187,11 @@ enum gz_err repayment_split_into_principal_interest(const struct litigation_cont
         return buf_add_str(preview, "欠款仍依次抵充费用、利息、本金。");
     }
     const struct interest_rules rules = suit_settings_interest_rules(l->settings, f);
-    TRY(repayment_find_including_balance(f, rules, form.today, paid, &balance));
-    if (balance.record != NULL) {
+    TRY(repayment_find_on_books(f, rules, form.today, paid, &books));
+    if (books.including_balance != NULL || books.is_on_day_of_balance) {
         TRY(is_by_books ? check_total_of_typed_split(&form, &call->why)
                         : leave_unsplit(paid.amount_fen, body));
-        return describe_inclusion(balance, effect);
+        return describe_balance(books, effect);
     }
     const enum gz_err e = repayment_split_unrecorded_payment(f, rules, paid, &split, &obstacle);
     if (is_by_books)
@@ -190,9 +201,7 @@ enum gz_err repayment_split_into_principal_interest(const struct litigation_cont
         TRY(buf_add_str(&call->why, "：请核对；无误的，请选择“" BY_BOOKS "”并填写各项金额"));
     }
     TRY(e);
-    for (size_t i = 0; i < PARTS; i++)
-        TRY(json_put(body, part_fields[i].key,
-                     json_of_money(money_of_fen(repayment_component_at_index(split, i)))));
+    TRY(books.is_left_unsplit ? leave_unsplit(paid.amount_fen, body) : put_split(split, body));
     TRY(buf_add_str(preview, BY_CONTRACT "抵充："));
     TRY(describe_repayment_split(split, preview));
     return buf_add_str(preview, "。");

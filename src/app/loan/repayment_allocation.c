@@ -69,28 +69,30 @@ enum gz_err repayment_split_unrecorded_payment(const struct loan_facts *f,
 }
 
 /* A source system's note is on the books only by choice, and its missing record is the remedy. */
-static bool starts_from_first_balance(const struct loan_note *n)
+static bool is_on_books(const struct loan_note *n)
 {
-    return n->books != NULL && !n->books->awaits_choice && n->balances.n > 0;
+    return n->books != NULL && !n->books->awaits_choice;
 }
 
-enum gz_err repayment_find_including_balance(const struct loan_facts *f,
-                                             struct interest_rules    interest_rules,
-                                             struct date today, struct new_repayment paid,
-                                             struct including_balance *out)
+enum gz_err repayment_find_on_books(const struct loan_facts *f,
+                                    struct interest_rules interest_rules, struct date today,
+                                    struct new_repayment paid, struct repayment_on_books *out)
 {
     DEFER(loan_claim_fini) struct loan_claim c = {0};
-    *out = (struct including_balance){0};
+    *out = (struct repayment_on_books){0};
     if (loan_newest_record_of_kind(f, "loan.balance", 0) == NULL) return GZ_OK;
     TRY(loan_claim_calculate(f, interest_rules, day_after(today), &c));
-    for (const struct loan_note *n = c.calculation.notes;
-         n < c.calculation.notes + c.calculation.notes_n; n++) {
-        if (!id_numbers_match(n->no, paid.note) || !starts_from_first_balance(n)) continue;
-        const struct judged_balance *first = &n->balances.all[0];
-        if (date_to_days(paid.day) <= first->day)
-            *out = (struct including_balance){loan_claim_source_record_of_entry(&c, first->source),
-                                              date_of_days(first->day)};
-    }
+    const struct loan_note *n = c.calculation.notes, *end = n + c.calculation.notes_n;
+    while (n < end && !id_numbers_match(n->no, paid.note)) n++;
+    if (n == end || n->balances.n == 0) return GZ_OK;
+    const struct judged_balance *first = &n->balances.all[0];
+    out->is_left_unsplit = is_on_books(n) || loan_entry_is_imported(n->drawdown);
+    out->is_on_day_of_balance =
+        is_on_books(n) &&
+        balance_verdict_of_day(&n->balances, (int32_t)date_to_days(paid.day)) != NULL;
+    if (!is_on_books(n) || date_to_days(paid.day) > first->day) return GZ_OK;
+    out->including_balance = loan_claim_source_record_of_entry(&c, first->source);
+    out->balance_day = date_of_days(first->day);
     return GZ_OK;
 }
 

@@ -16,16 +16,21 @@ enum gz_err repayment_split_unrecorded_payment(const struct loan_facts *f,
                                                struct new_repayment paid, struct loan_sums *out,
                                                struct buf *why);
 
-/* The first balance of a note whose debt starts from the books. A repayment that is dated up to its
- * day is taken to be in it. One between two balances is left to the verdict (balance_verdict.h). */
-struct including_balance {
-    const struct voucher_record *record; /* NULL: no balance is taken to include the repayment */
-    struct date                  day;
+/* What the balances of an imported note, or of one on the books, mean for a new repayment. */
+struct repayment_on_books {
+    /* A debt that starts from a balance keeps a repayment's stated split. A calculated one must not
+     * be stored then, because a payment or balance that comes later can outdate it. */
+    bool                         is_left_unsplit;
+    /* A balance has the same day. The debt starts after that day, so no split can be shown. */
+    bool                         is_on_day_of_balance;
+    /* The first balance, if the debt starts from the books and the repayment is dated up to its
+     * day; else NULL. One between two balances is left to the verdict (balance_verdict.h). */
+    const struct voucher_record *including_balance;
+    struct date                  balance_day;
 };
-enum gz_err repayment_find_including_balance(const struct loan_facts *f,
-                                             struct interest_rules    interest_rules,
-                                             struct date today, struct new_repayment paid,
-                                             struct including_balance *out);
+enum gz_err repayment_find_on_books(const struct loan_facts *f,
+                                    struct interest_rules interest_rules, struct date today,
+                                    struct new_repayment paid, struct repayment_on_books *out);
 
 struct misallocated_repayment {
     /* The repayment's record, borrowed from the loan's records. */

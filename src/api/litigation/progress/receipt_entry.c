@@ -203,7 +203,8 @@ static void name_payer(const struct loan_history *h, struct bytes label, json_t 
     }
 }
 
-/* The record has the contract's split if the loan's records give one, and else only the sum. */
+/* The record has the contract's split if the loan's records give one that lasts, and else only the
+ * sum. */
 static enum gz_err build_repayment_fields(const struct receipt_entry_context *c,
                                           const struct receipt *r, json_t **out)
 {
@@ -211,8 +212,13 @@ static enum gz_err build_repayment_fields(const struct receipt_entry_context *c,
     struct loan_facts         *f = &c->loan->facts;
     struct loan_sums           split = {0};
     TRY(due_by_complaint_apply(c->loan->history, f));
-    const enum gz_err e = repayment_split_unrecorded_payment(
-        f, suit_settings_interest_rules(c->l->settings, f), r->paid, &split, &obstacle);
+    const struct interest_rules rules = suit_settings_interest_rules(c->l->settings, f);
+    struct repayment_on_books   books;
+    TRY(repayment_find_on_books(f, rules, c->loan->today, r->paid, &books));
+    const enum gz_err e =
+        books.is_left_unsplit
+            ? GZ_CONFLICT
+            : repayment_split_unrecorded_payment(f, rules, r->paid, &split, &obstacle);
     if (e != GZ_CONFLICT) TRY(e);
     *out = JSON_OBJECT_OF(
         PUT("note_no", r->paid.note), PUT("occurred_at", r->paid.day),
