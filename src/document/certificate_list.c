@@ -69,7 +69,7 @@ enum gz_err certificate_list_add_file(struct certificate_list         *list,
                    file->corrected_by.n > 0 ? "\n此后被更正，见 " : "", (int)file->corrected_by.n,
                    file->corrected_by.n > 0 ? (const char *)file->corrected_by.p : "");
     (void)snprintf(line.time, sizeof line.time, "%.10s %.5s\n%s", time, time + DATE_TEXT_SIZE,
-                   stated != 0 ? "本行自称" : "法院共签");
+                   stated != 0 ? "本行自称" : "机构共签");
     list->has_self_signed |= stated != 0;
     list->policy = r->version->policy;
     if (stated == 0) TRY(name_witnesses(file, &list->witnesses));

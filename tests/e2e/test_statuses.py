@@ -29,7 +29,7 @@ def one_away(chain, check):
           "固证    照常进行：部分法院无响应" in answer.stdout, answer.stdout)
     answer = until(lambda: reconcile(chain), lambda a: "不完整" not in a.stdout)
     check("never says 「比对一致」: one court is away", answer.returncode == 0
-          and answer.stdout.startswith("与 2 家法院一致，1 家未比对\n")
+          and answer.stdout.startswith("与 2 家机构一致，1 家未比对\n")
           and "比对一致" not in answer.stdout
           and "无响应，未比对：court.sd\n" in answer.stdout, answer.stdout)
 
@@ -63,7 +63,7 @@ def two_away(chain, check):
     check("what waits for the courts is no difference", answer.returncode == 0
           and f"等待共签  {rows(folder)} 条" in answer.stdout, answer.stdout)
     check("never says 「比对一致」: two of three courts are away", "比对一致" not in answer.stdout
-          and answer.stdout.startswith("与 1 家法院一致，2 家未比对\n"), answer.stdout)
+          and answer.stdout.startswith("与 1 家机构一致，2 家未比对\n"), answer.stdout)
     return rows(folder)
 
 

@@ -431,7 +431,7 @@ test('the chain: its state, a fingerprint, and one member that is behind', async
   const said = programSays(join(FOLDER, 'policy'), [certificate])
   for (const site of [BANK, COURT]) {
     const page = await openPage(browser, `${site}/chain`)
-    await page.getByText('3 家法院均在同步留存').waitFor()
+    await page.getByText('3 家机构均在同步留存').waitFor()
     await page.fill('#fingerprint', said.entry.fingerprint)
     await page.keyboard.press('Enter')
     await page.getByText(`账本第 ${said.position.index.toLocaleString('en-US')} 号`).waitFor()
@@ -467,7 +467,7 @@ test('the chain: its state, a fingerprint, and one member that is behind', async
   await page.getByText('court.lx 落后，正在追赶。3 家中有 2 家共签即可，存证不受影响').waitFor()
   assert.match(
     await page.locator('h1').innerText(),
-    /^部分法院未同步/,
+    /^部分机构未同步/,
     'never says 「正常」: on the page of the chain, while one court is behind',
   )
   await checkPage(page, 'open-chain-behind')
@@ -481,7 +481,7 @@ test('the chain: its state, a fingerprint, and one member that is behind', async
   await page.getByText('新证据须待其恢复后存证。已存证的证据不受影响').waitFor()
   await checkPage(page, 'open-chain-held')
   await show((c) => (c.waiting_since = c.time))
-  await page.getByText('法院有响应，但自').waitFor()
+  await page.getByText('各机构有响应，但自').waitFor()
   await show((c) => (c.members[2].standing = 'frozen'))
   await page.getByText('court.lx 已由各成员表决冻结或暂停，不能提交').waitFor()
   await page.getByText('已冻结').waitFor()

@@ -385,7 +385,7 @@ test('a suit in plain words, from the answer to the evidence', async () => {
   await page.context().setOffline(true)
   await page.click('button:has-text("核对这份文件")')
   await page.waitForSelector('text=签好以后没有改过')
-  await page.waitForSelector('text=/[23] 家法院都有记录/') // two suffice, and the third may be slow
+  await page.waitForSelector('text=/[23] 家机构都有记录/') // two suffice, and the third may be slow
   await page.waitForSelector('text=这只说明文件没有改动')
   await checkPage(page, 'phone-evidence')
   await page.context().setOffline(false)

@@ -28,7 +28,7 @@ void comparison_print_verdict(const json_t *result)
         printf("%s", is_sample ? "抽样部分无差异，其余未比对" : "比对一致：无差异");
     else {
         printf("%s", is_sample ? "抽样部分" : "");
-        if (whole > 0) printf("与 %lld 家法院一致", whole);
+        if (whole > 0) printf("与 %lld 家机构一致", whole);
         else printf("未发现差异");
         if (behind > 0) printf("，%lld 家的副本不完整，缺少的部分未比对", behind);
         if (silent > 0) printf("，%lld 家未比对", silent);

@@ -59,9 +59,9 @@ const zh = {
   ownPolicy: '使用自备的公钥文件',
   ownPolicySays: '从可信法院取得的策略文件',
   toChain: '查看链上状态',
-  toChainSays: '各法院是否正常留存记录',
+  toChainSays: '各机构是否正常留存记录',
   can: '核验可证明',
-  cans: ['文件与存证时是否一致', '文件最迟于何时已存在', '留有记录的法院数量'],
+  cans: ['文件与存证时是否一致', '文件最迟于何时已存在', '留有记录的机构数量'],
   cannot: '核验不能证明',
   cannots: ['文件内容是否属实', '是否为本人签署', '此后是否另有约定'],
   working: (done: number, of: number) =>
@@ -95,7 +95,7 @@ const zh = {
     '证书内容已被改动',
     '该文件与存证时的文件不符',
     '账本中无此记录',
-    '法院的共签不成立',
+    '各机构的共签不成立',
     '证书所称的时间前后矛盾',
     '所附时间戳不成立',
     '节点上的记录与此不符',
@@ -137,8 +137,8 @@ const zh = {
     files: (n: number) =>
       n === 0 ? '证书未披露文件' : `所提供的${n > 1 ? ` ${n} 份文件均` : '文件'}与存证时一致`,
     inclusion: (index: number) =>
-      `位于账本第 ${formatCount(index)} 号（自 0 起），与法院共签的内容一致`,
-    checkpoint: (names: string[]) => `${names.length} 家法院已共签：${names.join('、')}`,
+      `位于账本第 ${formatCount(index)} 号（自 0 起），与各机构共签的内容一致`,
+    checkpoint: (names: string[]) => `${names.length} 家机构已共签：${names.join('、')}`,
     times: (lag: string) => `登记后${lag}完成共签`,
   },
   lag: (ms: number) =>
@@ -194,7 +194,7 @@ const zh = {
   trust: '核验结果的可信依据',
   trustWhy: '核验全部在本设备上完成，离线亦可使用。法院和银行发布同一份网页，可对照公告核对：',
   page: '网页',
-  keys: '法院公钥',
+  keys: '机构公钥',
   keysOwn: '自备的公钥文件',
   keysBack: '恢复使用本站公钥',
   noPage: '暂无法计算，请联网后查看',
@@ -240,7 +240,7 @@ const zh = {
   policyBad: '公钥文件不可用',
   policyBadSays: (why: string, remedy?: string) =>
     `${why}。${remedy || '请重新从可信的法院取得。'}`,
-  policyNone: '法院公钥尚未加载',
+  policyNone: '机构公钥尚未加载',
   policyNoneSays: '请联网后重试，或提供从法院取得的策略文件。',
   failed: '核验未能完成',
   failedSays: '本设备内存可能不足，或文件正被其他程序占用。请关闭其他页面后重试。',
@@ -251,30 +251,30 @@ const zh = {
     starting: '启动中',
     stopped: '已停止',
     slow: '有延迟',
-    partly: '部分法院未同步',
+    partly: '部分机构未同步',
     unknown: '状态未知',
     fixedIn: (ms: number) =>
       ms < 100
         ? '新证据平均存证用时不足 0.1 秒'
         : `新证据平均存证用时 ${(ms / 1000).toFixed(1)} 秒`,
     goesOn: '新证据照常存证',
-    waits: '新证据待法院共签',
-    starts: '正在与各法院核对，完成后开始接收新证据',
+    waits: '新证据待共签',
+    starts: '正在与各机构核对，完成后开始接收新证据',
     stops: '当前不接收新证据。已存证的证据不受影响',
     holds: '银行数据由旧副本恢复，正在确认无其他副本在写入。新证据照常接收，确认后存证',
-    allLevel: (n: number) => `${n} 家法院均在同步留存。`,
+    allLevel: (n: number) => `${n} 家机构均在同步留存。`,
     behind: (names: string[]) => `${names.join('、')} 落后，正在追赶。`,
     silent: (names: string[]) => `${names.join('、')} 当前无法连接。`,
     unaffected: (needed: number | null, n: number) =>
       needed === null
-        ? '其余法院满足共签数量要求，存证不受影响。'
+        ? '其余机构满足共签数量要求，存证不受影响。'
         : `${n} 家中有 ${needed} 家共签即可，存证不受影响。`,
     affected: (needed: number | null, n: number) =>
-      (needed === null ? '其余法院不满足共签数量要求' : `${n} 家中须有 ${needed} 家共签方可存证`) +
+      (needed === null ? '其余机构不满足共签数量要求' : `${n} 家中须有 ${needed} 家共签方可存证`) +
       '，新证据须待其恢复后存证。已存证的证据不受影响。',
     barred: (names: string[]) => `${names.join('、')} 已由各成员表决冻结或暂停，不能提交。`,
     unsigned: (since: string) =>
-      `法院有响应，但自 ${since} 起无新的共签，新证据待共签。已存证的证据不受影响。`,
+      `各机构有响应，但自 ${since} 起无新的共签，新证据待共签。已存证的证据不受影响。`,
     find: '按查询码或哈希值（数字指纹）查询存证记录',
     findHint: '二维码下方的 16 位查询码，或哈希值',
     findGo: '查询',
@@ -302,10 +302,10 @@ const zh = {
     findBy: (when: string) => `不晚于 ${when} 存证`,
     findByLater: (when: string) =>
       `暂时无法确认此次共签（${when}）是否为最早的一次，实际存证时间可能更早，请查看证书或稍后再查询`,
-    findWaits: '待法院共签',
+    findWaits: '待共签',
     findCorrected: (by: number) => `已由第 ${formatCount(by)} 号更正，请以更正后的记录为准`,
     findFailed: '查询失败，请稍后重试。',
-    members: '各法院',
+    members: '各机构',
     member: '机构',
     size: '已共签至',
     behindBy: '落后',
@@ -377,12 +377,12 @@ const en: typeof zh = {
   ownPolicy: 'Use a key file of your own',
   ownPolicySays: 'The policy file that a court you trust gave you',
   toChain: 'See the chain',
-  toChainSays: 'Whether all courts keep their copies',
+  toChainSays: 'Whether all members keep their copies',
   can: 'The result tells',
   cans: [
     'whether this is the very file that was fixed',
     'by when at the latest it existed',
-    'how many courts hold a record',
+    'how many members hold a record',
   ],
   cannot: 'It does not tell',
   cannots: [
@@ -422,7 +422,7 @@ const en: typeof zh = {
     'The certificate has been altered',
     'This is not the file that was fixed',
     'The ledger has no such record',
-    'The courts have not cosigned this',
+    'The members have not cosigned this',
     'The stated times contradict each other',
     'An attached timestamp does not hold',
     'The node has another record there',
@@ -470,9 +470,9 @@ const en: typeof zh = {
             'files that were',
           ),
     inclusion: (index) =>
-      `Index ${formatCount(index)} (from 0) of the ledger that the courts cosigned`,
+      `Index ${formatCount(index)} (from 0) of the ledger that the members cosigned`,
     checkpoint: (names) =>
-      `${formatCountWithNoun(names.length, 'court')} signed: ${names.join(', ')}`,
+      `${formatCountWithNoun(names.length, 'member')} signed: ${names.join(', ')}`,
     times: (lag) => `Cosigned ${lag} after it was recorded`,
   },
   lag: (ms) =>
@@ -535,7 +535,7 @@ const en: typeof zh = {
   trustWhy:
     'Everything is computed on your device, off line too. Courts and bank publish the same page; compare it with their notice:',
   page: 'Page',
-  keys: 'Court keys',
+  keys: "Members' keys",
   keysOwn: 'Your key file',
   keysBack: "Use this site's again",
   noPage: 'Not known off line',
@@ -583,7 +583,7 @@ const en: typeof zh = {
   policyBad: 'The key file cannot be used',
   policyBadSays: (why, remedy) =>
     `Reason: ${why}. ${remedy || 'Take it anew from a court that you trust.'}`,
-  policyNone: 'The keys of the courts are not here yet',
+  policyNone: 'The keys of the members are not here yet',
   policyNoneSays: 'Try again with a network, or add the policy file that a court gave you.',
   failed: 'The check did not finish',
   failedSays:
@@ -595,17 +595,17 @@ const en: typeof zh = {
     starting: 'Starting',
     stopped: 'Stopped',
     slow: 'Delayed',
-    partly: 'Not all courts',
+    partly: 'Not all members',
     unknown: 'Not known yet',
     fixedIn: (ms) =>
       `New evidence is fixed in ${ms < 100 ? 'under 0.1' : (ms / 1000).toFixed(1)} s on average`,
     goesOn: 'New evidence is being fixed',
-    waits: 'New evidence waits for the courts to cosign',
-    starts: 'It compares with the courts, then takes new evidence',
+    waits: 'New evidence waits for the members to cosign',
+    starts: 'It compares with the members, then takes new evidence',
     stops: 'It takes no new evidence now. What is fixed is not affected',
     holds:
       'The bank was restored from an older copy, and makes sure that no other one writes. New evidence is taken, and fixed afterwards',
-    allLevel: (n) => `All ${n} courts keep their copies.`,
+    allLevel: (n) => `All ${n} members keep their copies.`,
     behind: (names) => `${names.join(', ')}: behind, catching up.`,
     silent: (names) => `${names.join(', ')}: no answer now.`,
     unaffected: (needed, n) =>
@@ -619,7 +619,7 @@ const en: typeof zh = {
       ', so new evidence waits for them. What is fixed is not affected.',
     barred: (names) => `${names.join(', ')}: frozen or suspended by the members, submits nothing.`,
     unsigned: (since) =>
-      `The courts answer but have cosigned nothing since ${since}; new evidence waits. What is fixed is not affected.`,
+      `The members answer but have cosigned nothing since ${since}; new evidence waits. What is fixed is not affected.`,
     find: 'Look up a code or fingerprint',
     findHint: 'The 16 characters under the QR code, or a fingerprint',
     findGo: 'Find',
@@ -651,10 +651,10 @@ const en: typeof zh = {
     findBy: (when) => `fixed not later than ${when}`,
     findByLater: (when) =>
       `this cosignature (${when}) cannot now be confirmed as the first; it may have been fixed earlier, as its certificate tells`,
-    findWaits: 'waits for the courts to cosign',
+    findWaits: 'waits for the members to cosign',
     findCorrected: (by) => `corrected by index ${formatCount(by)}, which counts`,
     findFailed: 'The search did not work. Try again later.',
-    members: 'Courts',
+    members: 'Members',
     member: 'Member',
     size: 'Cosigned up to',
     behindBy: 'Behind by',

@@ -74,7 +74,7 @@ const formatBeijingDateTime = (unixSeconds: number): string => {
   const at = new Date((unixSeconds + 8 * 3600) * 1000).toISOString()
   return `${longDate(at)} ${+at.slice(11, 13)}时${at.slice(14, 16)}分`
 }
-const courts = computed(() => Object.keys(report.value?.times.witnesses ?? {}).length)
+const signers = computed(() => Object.keys(report.value?.times.witnesses ?? {}).length)
 /**
  * The dates on which the evidence arose and was recorded. They come from the certificate once this
  * phone has verified it, and from the server until then. The summary of a generated document's
@@ -148,7 +148,7 @@ const verdict = computed(() => {
         </div>
         <ul>
           <li>和存证时的文件一样</li>
-          <li>{{ courts }} 家法院都有记录</li>
+          <li>{{ signers }} 家机构都有记录</li>
           <li v-if="report.proven_time">
             存证时间是 {{ formatBeijingDateTime(report.proven_time) }}
           </li>

@@ -75,7 +75,7 @@ const downloadFileName = (fileNumber: string) =>
           <p v-else>{{ describeRecordingDelay(recordingDatesFromReport(data.report)) }}</p>
           <p class="small">
             刚才在您的手机上核对过，{{ Object.keys(data.report.times.witnesses).length }}
-            家法院见证了存证。这只说明没有改动，不说明内容一定对。
+            家机构都有这条记录。这只说明没有改动，不说明内容一定对。
           </p>
         </template>
         <SelfSignedNote
