@@ -27,7 +27,7 @@ const char *tripwire_hint(enum tripwire t)
 
 enum { CARD_MIN = 13, CARD_MAX = 19, TRACK_REST_MIN = 7, HOLDER_MAX = 30, RUN_MAX = 40 };
 
-static bool is_luhn(const uint8_t *p, size_t n)
+bool tripwire_is_luhn(const uint8_t *p, size_t n)
 {
     unsigned sum = 0;
     for (size_t i = 0; i < n; i++) {
@@ -50,7 +50,7 @@ static bool is_track_rest(struct bytes text, size_t at)
 static bool ends_with_card(const uint8_t *p, size_t n)
 {
     for (size_t k = CARD_MIN; k <= CARD_MAX && k <= n; k++)
-        if (is_luhn(p + n - k, k)) return true;
+        if (tripwire_is_luhn(p + n - k, k)) return true;
     return false;
 }
 

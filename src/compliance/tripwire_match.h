@@ -11,6 +11,8 @@ enum tripwire tripwire_at_digits(struct bytes text, size_t at);
 enum tripwire tripwire_at_blob(struct bytes text, size_t at, size_t *end);
 /* Decimal fractions apart by commas or blanks. *end: behind the last of them. */
 enum tripwire tripwire_at_vector(struct bytes text, size_t at, size_t *end);
+/* Whether these digits end with the check digit of a bank card. */
+bool          tripwire_is_luhn(const uint8_t *p, size_t n);
 
 static inline bool tripwire_is_digit(uint8_t c)
 {

@@ -16,6 +16,7 @@ app_sources += files(
   'loan_party_roles.c',
   'loan_access_scope.c',
   'loan_memo.c',
+  'loan_memo_masking.c',
   'conflicting_borrowers.c',
   'ledger_conflict.c',
   'loan_calculation_input.c',

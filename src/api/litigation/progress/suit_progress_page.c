@@ -15,6 +15,7 @@
 #include "api/litigation/progress/hearing_view.h"
 #include "app/litigation/lists/filed_case_list_row.h"
 #include "app/litigation/lists/determine_suit_stage.h"
+#include "app/loan/loan_memo_masking.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -243,6 +244,8 @@ static enum gz_err get_timeline(void *ctx, struct page_call *call, json_t **answ
     const struct suit_progress_request            *c = &v.request;
     TRY(open_progress_view(ctx, call, "", &v));
     TRY(loan_memos_read(c->l->bank, c->l->db, c->loan.facts.matter_id, &memos));
+    if (loan_memos_are_masked_for(&call->who))
+        TRY(loan_memos_mask(c->l->bank, c->l->db, c->loan.facts.matter_id, &memos));
     v.inputs.is_for_timeline = true;
 
     const struct case_timeline_inputs in = {&v.inputs, &memos, c->l->db};

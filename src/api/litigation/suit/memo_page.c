@@ -7,7 +7,7 @@
 #include "app/litigation/import/case_export.h"
 #include "app/litigation/litigation_context_pool.h"
 #include "app/loan/loan_access_scope.h"
-#include "app/loan/loan_memo.h"
+#include "app/loan/loan_memo_masking.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -129,6 +129,8 @@ static enum gz_err get_memos(void *ctx, struct page_call *call, json_t **answer)
     DEFER(memo_request_fini) struct memo_request r = {0};
     DEFER(json_unref) json_t                    *list = json_array();
     TRY(open_memo_request(ctx, call, &r));
+    if (loan_memos_are_masked_for(&call->who))
+        TRY(loan_memos_mask(r.l->bank, r.l->db, r.loan_id, &r.memos));
     POOL_EACH(memo, r.memos) {
         json_t *shown = NULL;
         TRY(make_memo_json(r.l->db, memo, &shown));
@@ -212,15 +214,16 @@ static enum gz_err add_list_key_of_suit(void *keys, const struct suit *s)
 }
 
 static enum gz_err add_listed_memos(const struct litigation_context *l,
-                                    const struct permission_request *permit, int64_t loan_id,
-                                    json_t *loans)
+                                    const struct page_call *call, int64_t loan_id, json_t *loans)
 {
     DEFER(loan_memos_fini) struct loan_memos memos = {0};
     DEFER(json_unref) json_t                *keys = json_array(), *list = json_array();
     struct matter                            loan;
-    enum gz_err e = loan_check_user_access(l->bank, l->db, permit, loan_id);
+    enum gz_err e = loan_check_user_access(l->bank, l->db, &call->permit, loan_id);
     if (e == GZ_OK) e = loan_memos_read(l->bank, l->db, loan_id, &memos);
     if (e != GZ_OK) return e == GZ_MISSING || e == GZ_ERASED ? GZ_OK : e;
+    if (http_query(call->request, "masked") != NULL || loan_memos_are_masked_for(&call->who))
+        TRY(loan_memos_mask(l->bank, l->db, loan_id, &memos));
     TRY(matter_get_id(l->db, loan_id, &loan));
     TRY(json_append(keys, json_string(loan.handle)));
     TRY(suit_list_of_loan(l->db, loan_id, add_list_key_of_suit, keys));
@@ -283,8 +286,7 @@ static enum gz_err get_all_memos(void *ctx, struct page_call *call, json_t **ans
     TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
     TRY(loan_memo_row_list_loans(l->db, &ids));
     const int64_t *all = (const void *)ids.p;
-    for (size_t i = 0; i < ids.n / sizeof *all; i++)
-        TRY(add_listed_memos(l, &call->permit, all[i], loans));
+    for (size_t i = 0; i < ids.n / sizeof *all; i++) TRY(add_listed_memos(l, call, all[i], loans));
     audit_note_set_number_of_items_listed(json_array_size(loans));
     return json_assign_or_fail_if_null(answer, JSON_OBJECT_OF(PUT("loans", json_incref(loans)),
                                                               PUT("totals", json_incref(totals))));

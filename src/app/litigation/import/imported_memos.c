@@ -5,6 +5,7 @@
 #include "app/litigation/import/import_comparison.h"
 #include "app/loan/loan_memo.h"
 #include "base/wiped_buf.h"
+#include "compliance/personal_numbers.h"
 #include "store/litigation/loan_memo_table.h"
 
 static bool has_whole_lines(const char *text, const char *lines)
@@ -35,6 +36,17 @@ void imported_memos_add(struct imported_memos *memos, struct import_item *item, 
     POOL_APPEND(pool, *memos, &memo);
 }
 
+/* An export has masks in place of personal numbers, and importing it must not destroy those. */
+static enum gz_err restore_masked_numbers(struct imported_memo *memo, const char *stored,
+                                          struct memory_pool *pool)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    if (strchr(memo->text, '*') == NULL) return GZ_OK;
+    TRY(personal_numbers_restore(bytes_str(memo->text), bytes_str(stored), &text));
+    memo->text = pool_copy_string(pool, buf_bytes(&text));
+    return GZ_OK;
+}
+
 enum gz_err imported_memos_compare(struct imported_memos *memos, struct import_item *item,
                                    const struct litigation_context *l, int64_t loan_id)
 {
@@ -48,6 +60,7 @@ enum gz_err imported_memos_compare(struct imported_memos *memos, struct import_i
             if (memo->replaced_id != 0 || strcmp(old->label, memo->label) != 0) continue;
             in_force = (struct import_value){old->text, SET_BY_IMPORT};
             memo->replaced_id = old->id;
+            TRY(restore_masked_numbers(memo, old->text, &item->pool));
         }
         if (import_comparison_note(item, memo->label, memo->text, in_force) != VALUE_EQUAL)
             memos->all[kept_n++] = *memo;

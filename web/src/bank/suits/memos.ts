@@ -8,6 +8,7 @@ import type { SuitListRow as Row } from './rows'
 import { normalise } from './views'
 
 type Memo = components['schemas']['Memo']
+type Listed = components['schemas']['ListedMemos']
 type Cases = Record<string, Record<string, string>>
 type Sum = 'claimed' | 'recovered_before' | 'recovered_in_all'
 
@@ -39,6 +40,14 @@ const readCases = async (rows: Row[]) => {
 
 const filedSum = ({ suit }: Row) => (suit?.filed || suit?.is_at_counter ? suit.total : undefined)
 
+const byListKey = <T>(listed: Listed | undefined, valueOf: (memos: Memo[]) => T) =>
+  new Map(
+    listed?.loans.flatMap(({ keys, memos }) => {
+      const value = valueOf(memos)
+      return keys.map((key) => [key, value] as const)
+    }),
+  )
+
 /** The memos and totals of the listed cases. Only a search or an export loads them. */
 export const useListedMemos = (isSearching: () => boolean) => {
   let isWanted = isSearching()
@@ -50,19 +59,16 @@ export const useListedMemos = (isSearching: () => boolean) => {
     return reload()
   }
   watch(isSearching, (now) => now && !isWanted && load())
-  const byKey = computed(
-    () =>
-      new Map(
-        data.value?.loans.flatMap(({ keys, memos }) => {
-          const searchText = normalise(memos.map(({ text }) => text).join('，'))
-          return keys.map((key) => [key, { memos, searchText }] as const)
-        }),
-      ),
+  const searchTexts = computed(() =>
+    byListKey(data.value, (memos) => normalise(memos.map(({ text }) => text).join('，'))),
   )
-  const totalsOf = (row: Row) => data.value?.totals[row.key]
+  /** An export loads the memos for itself, with personal numbers masked. */
+  const masked = shallowRef<Listed>()
+  const maskedMemos = computed(() => byListKey(masked.value, (memos) => memos))
+  const totalsOf = (row: Row) => masked.value?.totals[row.key]
   const statedSum = (row: Row, sum: Sum) =>
     totalsOf(row)?.is_entered ? (totalsOf(row)?.[sum] ?? '不详') : undefined
-  const memosOf = (row: Row) => byKey.value.get(row.key)?.memos ?? []
+  const memosOf = (row: Row) => maskedMemos.value.get(row.key) ?? []
   const labelled = (label: string) => (row: Row) =>
     memosOf(row).find((memo) => memo.label === label)?.text
   const exported = shallowRef({ labels: [] as string[], cases: {} as Cases })
@@ -100,11 +106,11 @@ export const useListedMemos = (isSearching: () => boolean) => {
     error,
     isLoading,
     load,
-    searchTextOf: (row: Row) => byKey.value.get(row.key)?.searchText ?? '',
+    searchTextOf: (row: Row) => searchTexts.value.get(row.key) ?? '',
     /** Returns the rows once the columns have fresh values for them. */
     prepareExport: async (rows: Row[]) => {
-      await load()
-      if (error.value) throw new Error(error.value)
+      const query = { masked: 'true' } as const
+      masked.value = await getDataOrThrow(bank.GET('/api/memos', { params: { query } }))
       const labels = new Set(rows.flatMap(memosOf).flatMap(({ label }) => label ?? []))
       labels.delete('备注')
       exported.value = { labels: [...labels], cases: await readCases(rows) }

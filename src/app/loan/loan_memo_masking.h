@@ -1,0 +1,14 @@
+/* Masks identity, telephone and card numbers in a loan's memos, for an export and for staff who do
+ * not work on cases. The loan's own contract and note numbers stay whole. */
+#pragma once
+#include "app/loan/loan_memo.h"
+#include "store/people/user_account.h"
+
+/* Officers and reviewers need the numbers to reach people and to trace payments. */
+static inline bool loan_memos_are_masked_for(const struct account *who)
+{
+    return !account_role_allows(who, ACT_SUIT_ENTER);
+}
+/* Replaces the texts in *memos. Call it without the key lock. */
+enum gz_err loan_memos_mask(const struct bank *bank, struct db *db, int64_t loan_id,
+                            struct loan_memos *memos);
