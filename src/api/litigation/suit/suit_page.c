@@ -12,6 +12,7 @@
 #include "api/litigation/suit/suit_view.h"
 #include "api/socket_command_helpers.h"
 #include "app/error_advice_texts.h"
+#include "app/litigation/deadline/loan_work_during_business_suspension.h"
 #include "app/litigation/deadline/screen_suit_for_expired_rights.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/filing/file_suit.h"
@@ -103,6 +104,7 @@ static enum gz_err choose_version_to_pack(struct suit_page_request *c, struct su
                                       out->version == c->view.row.version &&
                                       suit_has_requested_corrections(out, &c->view.status);
     if (c->view.status.is_filed && !is_unsent_supplement) return GZ_OK;
+    TRY(new_business_check_first_filing(c->l, &c->view.loaded, c->page->now, why));
     if (c->view.problems.changes.rows != NULL)
         return refuse(why, GZ_CONFLICT, "起草后记录有变更：请重新起草，复核通过后再下载");
     if (!c->view.status.is_filed) TRY(lacking_loan_refuse_filing(c->l->db, &c->view.row, why));

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/error_advice_texts.h"
+#include "app/litigation/deadline/loan_work_during_business_suspension.h"
 #include "app/litigation/deadline/screen_suit_for_expired_rights.h"
 #include "app/litigation/filing/court_requested_supplement.h"
 #include "app/litigation/filing/loan_changes_after_filing.h"
@@ -529,6 +530,7 @@ static enum gz_err file_suit(const struct litigation_context *l, const struct ac
     TRY(load_existing_filings(l, &s, &existing));
     TRY(check_same_filing_channel(l, &existing, site, why));
     if (is_suit_version_in_transit(&existing, &s)) return GZ_OK;
+    TRY(new_business_check_first_filing(l, &existing.suit, clock_now(), why));
     TRY(choose_new_or_existing_filing(&existing, &s, &f, why));
     struct filing_preconditions approved = {.suit = &s,
                                             .main_filing_id = existing.main_filing->row.id};

@@ -25,7 +25,8 @@ struct robot_order_to_file_on_website {
  * - GZ_MISSING: there is no such suit, or its court accepts no online filings.
  * - GZ_CONFLICT: the suit is not approved or sealed, its loan's records have changed, a right
  *   has expired (screen_suit_for_expired_rights.h), or the court already has the suit.
- * - GZ_BUSY: an earlier attempt may still take effect, or the court's rules are not known yet. */
+ * - GZ_BUSY: an earlier attempt may still take effect, the court's rules are not known yet, or an
+ *   incident has suspended new business. */
 enum gz_err suit_submit_to_court(const struct litigation_context *l, const struct account *by,
                                  struct bytes reference, struct bytes batch, struct buf *why);
 /* The route for filing through the website of a court without an API. `create_robot_task` is called
