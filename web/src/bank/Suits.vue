@@ -286,6 +286,7 @@ const unscreened = computed(() =>
   <BulkActions
     :chosen="chosenRows"
     :hidden="chosenRows.length - chosenListed.length"
+    :is-in-filing-tab="view.key === 'filing'"
     :robots="robots"
     @collect="collect(chosenRows)"
     @draft="draft"

@@ -51,7 +51,11 @@ const CASES: MenuEntryKey[] = ['suits', 'fees', 'notices']
 const MENUS: Record<string, MenuEntryKey[][]> = {
   officer: [['today'], [...CASES, 'reports'], ['intake', 'grievances', 'accounts', 'settings']],
   reviewer: [['review', 'today'], CASES, ['reports', 'exports', 'accounts', 'settings']],
-  chief: [['reports', 'today'], CASES, ['grievances', 'alarms', 'accounts', 'settings']],
+  chief: [
+    ['reports', 'today'],
+    CASES,
+    ['grievances', 'alarms', 'compliance', 'accounts', 'settings'],
+  ],
   protection: [['grievances', 'today'], CASES, ['compliance', 'settings']],
   treasurer: [['fees'], ['compensations', 'today']],
   operator: [['alarms', 'today'], ['intake'], ['incidents', 'accounts', 'compliance']],

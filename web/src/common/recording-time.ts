@@ -26,6 +26,10 @@ export interface EvidenceRecordingDates {
 
 export const SELF_SIGNED_LABEL = '本行自行存证，未经第三方见证'
 
+/** Whether all of these records are published, in a log that courts have joined. */
+export const isOnChain = (records: { fixing?: { is_self_signed?: boolean } | null }[]): boolean =>
+  records.length > 0 && records.every(({ fixing }) => fixing && !fixing.is_self_signed)
+
 /** A delay of up to this many days is normal, because of nightly batches and weekends. */
 const LATE_DAYS = 3
 const IMPORT_SOURCE_SYSTEM = '台账导入'

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, onMounted, reactive, ref } from 'vue'
-import { SELF_SIGNED_LABEL } from '../../common/recording-time'
+import { SELF_SIGNED_LABEL, isOnChain } from '../../common/recording-time'
+import ChainLink from '../ui/ChainLink.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { downloadResponseAsFile } from '../../common/client'
 import ListExportButtons from '../../common/ListExportButtons.vue'
@@ -77,6 +78,7 @@ const COLUMNS: ExportColumn<RecordTableRow>[] = [
   <section class="panel" aria-label="记录">
     <div class="bar">
       <h2>{{ heading }}</h2>
+      <ChainLink v-if="isOnChain(records)" />
       <template v-if="chosen.size">
         <span class="soft no-print">已选 {{ chosen.size }} 份</span>
         <el-button

@@ -11,7 +11,7 @@ import { reassignmentCount } from './reassignments'
  * The button and form for reassigning suits to another officer. The form is fetched on demand,
  * because the eligible officers depend on the suits' sub-branches.
  */
-const props = defineProps<{ suits: string[]; isOpenedByParent?: boolean }>()
+const props = defineProps<{ suits: string[]; isOpenedByParent?: boolean; isSecondary?: boolean }>()
 const emit = defineEmits<{ done: [says: string] }>()
 const act = ref<PageAction>()
 const refusal = ref('')
@@ -53,7 +53,7 @@ const reassignSuits = async (action: PageAction, values: Values) => {
     />
     <el-button
       v-else-if="!isOpenedByParent"
-      type="primary"
+      :type="isSecondary ? 'default' : 'primary'"
       :loading="isAsking"
       @click="openReassignForm"
       >移交案件</el-button

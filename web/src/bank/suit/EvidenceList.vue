@@ -6,11 +6,13 @@ import RecordingTimeline from '../../common/RecordingTimeline.vue'
 import { getDataOrThrow } from '../../common/client'
 import {
   SELF_SIGNED_LABEL,
+  isOnChain,
   timelineDateRange,
   describeRecordingDelay,
   recordingDelayBadge,
   isRecordedLate,
 } from '../../common/recording-time'
+import ChainLink from '../ui/ChainLink.vue'
 import { longDate, monthDay } from '../../common/format'
 import { session } from '../../common/session'
 import { bank } from '../api-client'
@@ -126,6 +128,7 @@ const evidenceOriginalUrl = (fileId: string) =>
           >{{ again ? '已重新核验。' : `起草时核验，${monthDay(page.suit?.date ?? '')}。`
           }}{{ late ? '延迟存证的情况对法院和被告均可见。' : '' }}
         </span>
+        <ChainLink v-if="!wrong.length && isOnChain(items)" />
         <el-button class="no-print" size="small" :loading="isVerifying" @click="reverifyEvidence"
           >重新核验</el-button
         >

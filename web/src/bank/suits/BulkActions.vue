@@ -25,6 +25,7 @@ import {
 const props = defineProps<{
   chosen: SuitListRow[]
   hidden: number
+  isInFilingTab: boolean
   robots: RobotCollectionRequest
 }>()
 const emit = defineEmits<{
@@ -50,6 +51,14 @@ const stopped = computed(
 )
 const sum = computed(() => describeAmountTotal(props.chosen.map((row) => row.total)))
 const hasApproved = computed(() => props.chosen.some((row) => row.suit?.state === 'approved'))
+const leadsToFiling = computed(
+  () =>
+    !props.isInFilingTab &&
+    hasPermission('suit.file') &&
+    props.chosen.some(
+      ({ suit }) => suit?.state === 'approved' && !suit.filed && !suit.is_at_counter,
+    ),
+)
 const outcome = ref('')
 const showOutcome = (says: string) => {
   outcome.value = says
@@ -165,6 +174,12 @@ const clearDraftingResults = () => (drafting.results = [])
         >，其中 {{ hidden }} 件不在当前条件内</i
       ></span
     >
+    <el-button
+      v-if="leadsToFiling"
+      type="primary"
+      @click="$router.push('/suits?view=filing&stage=ready')"
+      >前往批量立案</el-button
+    >
     <DownloadPackages v-if="hasApproved" :references="keys" />
     <BulkHandIn
       v-if="hasApproved && hasPermission('suit.enter')"
@@ -172,7 +187,7 @@ const clearDraftingResults = () => (drafting.results = [])
       @changed="emit('changed')"
       @done="showOutcome"
     />
-    <ReassignCases :suits="keys" @done="showOutcome" />
+    <ReassignCases :suits="keys" :is-secondary="hasApproved" @done="showOutcome" />
     <el-button text @click="emit('clear')">取消选择</el-button>
   </section>
   <section v-else-if="outcome" class="bulk run no-print" aria-label="批量移交">
