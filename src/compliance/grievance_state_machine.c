@@ -148,7 +148,10 @@ static void apply_grievance_event(struct procedure *p, const struct procedure_ev
         g->paused_days = g->extensions = 0;
         procedure_add_side_effect(effects, THEN_TELL_CUSTOMER, "restarted");
         break;
-    case GRIEVANCE_WITHDRAW: report_grievance_to_regulator(g, effects); break;
+    case GRIEVANCE_WITHDRAW:
+        g->is_late |= today > reply_deadline_promised_to_customer(g);
+        report_grievance_to_regulator(g, effects);
+        break;
     case GRIEVANCE_APPEAL:
         g->appeal_deadline = today + GRIEVANCE_REVIEW_DAYS;
         procedure_add_side_effect(effects, THEN_TELL, "chief appeal");

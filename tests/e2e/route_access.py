@@ -430,6 +430,64 @@ def check_masked(doors: RouteClients, staff: list[Person], borrower: str, check:
           and contract in chief and borrower in chief, (operator, chief))
 
 
+def check_customer_steps(doors: RouteClients, people: dict[str, list[Person]], number: str,
+                         check: Any) -> None:
+    """Withdrawing and restarting share their routes with steps that all staff may enter."""
+    customer, contract = people["phone"][-1], doors.things["contract"]
+    staff = [who for who in people["bank"] if who.place != "far"
+             and who.role not in ("nobody", "clerk")]
+    staff += [doors.staff("bank", role, "house", "云汀分行") for role in ("treasurer", "protection")]
+
+    def on_phone(method: str, path: str, body: Any = None) -> Any:
+        status, text, _ = send(doors.at, "phone", method, f"/phone/api/{path}",
+                               body and json.dumps(body), customer.headers)
+        assert status == 200, text
+        return json.loads(text)
+
+    def is_taken(door: str, who: Person, path: str, step: dict[str, str]) -> bool:
+        if door == "bank":
+            status = send(doors.at, door, "POST", f"/api/{path}/events", json.dumps(step),
+                          who.headers)[0]
+            assert status in (200, 403), (who, status)
+            return status == 200
+        name, case = path.split("/")
+        return run_with_stdin(PASSWORD, name[:-1], step["act"], case, *(
+            f"{key}={value}" for key, value in step.items() if key != "act"),
+            "--user", who.said["user"], "--socket", doors.chain.socket).returncode == 0
+
+    def begin(name: str) -> str:
+        first = {"act": "receive", "channel": "letter"} if name == "grievances" else {
+            "act": "claim", "loss": "10"}
+        return name + "/" + doors.page(staff[0], name, first | {
+            "reason": "半夜催收", "loan": contract, "person": number})["number"]
+
+    handlers = {"protection", "chief"}
+    for name, step, roles in (
+            ("grievances", {"act": "add", "whose": "staff"}, {who.role for who in staff}),
+            ("grievances", {"act": "add", "whose": "customer"}, handlers),
+            ("grievances", {"act": "add", "whose": "authority"}, handlers),
+            ("grievances", {"act": "withdraw"}, handlers),
+            ("compensations", {"act": "withdraw"}, handlers)):
+        for door in ("bank", "bank socket"):
+            path, taken = begin(name), set()
+            for who in staff:
+                if is_taken(door, who, path, step | {"reason": "已和解"}):
+                    taken.add(who.role)
+                    last, path = path, begin(name) if step["act"] == "withdraw" else path
+            check(f"{door}: {step} of {name} is taken by {sorted(roles)}", taken == roles, taken)
+        newest = on_phone("GET", last)["story"][0]
+        check("and the phone says that the bank entered it", newest["what"].endswith("（由银行登记）")
+              and ("可以重新提交" in newest["says"]) == (step["act"] == "withdraw"), newest)
+    path = begin("grievances")
+    offered = {act["key"]: act for act in doors.page(staff[0], path)["acts"]}
+    check("an officer is offered only the internal note", list(offered) == ["add"]
+          and offered["add"]["fields"][0]["choices"] == ["内部备注"], offered)
+    for act in ("add", "withdraw"):
+        on_phone("POST", f"{path}/events", {"act": act, "reason": "已和解"})
+    check("the customer takes both steps in his own name",
+          [step["what"] for step in on_phone("GET", path)["story"][:2]] == ["撤回投诉", "补充情况"])
+
+
 def check_route_access(doors: RouteClients, pages_port: int, served: dict[str, str],
                        check: Any) -> None:
     """served: the suit's reference and court, and the identity number of its borrower."""
@@ -449,6 +507,7 @@ def check_route_access(doors: RouteClients, pages_port: int, served: dict[str, s
         "kind": "preservation", "amount": "1000.00", "other": "一处房产"})["motion"]["reference"]
     doors.let_robots_work(officer)
     check_masked(doors, people["bank"], row["borrower"], check)
+    check_customer_steps(doors, people, served["number"], check)
     shown = [doors.ask(route, far, doors.things)[0] for route in ROUTES for far in
              people["bank socket"][2:4] if route.name == "POST /control/cases:show"]
     check("commands reach every sub-branch", shown == [200, 200], shown)

@@ -74,7 +74,8 @@ def missed_and_recorded(check, chain):
     check("the bank counts the shipped drills and the rehearsal of the exit",
           passed_at(chain) == dict.fromkeys([*shipped, "exit"]))
     brought = chain.folder / "brought.json"
-    brought.write_text(json.dumps(report | {"name": "disk-full", "passed": True}))
+    brought.write_text(json.dumps(report | {"name": "disk-full", "passed": True,
+                                            "expectations": []}))
     run("drill", "record", brought, "--socket", chain.socket)
     check("and knows when one was passed",
           passed_at(chain)["disk-full"][:19] == report["ended_at"][:19], passed_at(chain))

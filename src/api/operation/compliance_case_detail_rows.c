@@ -193,6 +193,51 @@ static enum gz_err add_case_details_shown_only_to_staff(const struct case_detail
     return GZ_OK;
 }
 
+struct responsible_staff_search {
+    const struct procedure *procedure;
+    enum act                permission;
+    bool                    is_found;
+};
+
+static enum gz_err note_if_account_may_act(void *ctx, const struct account *a)
+{
+    struct responsible_staff_search *x = ctx;
+    x->is_found |= !a->is_disabled && account_role_allows(a, x->permission) &&
+                   !account_names_contain(&x->procedure->accused_accounts, bytes_str(a->name));
+    return GZ_OK;
+}
+
+/* Names the roles to open if no account may take a step, as at a bank with only two accounts. */
+static enum gz_err add_missing_role_row(const struct case_detail_rows_builder *s, const char *step,
+                                        enum act permission)
+{
+    struct responsible_staff_search x = {&s->procedure_case->state_machine, permission, false};
+    const char                     *separator = "";
+    if (permission == ACT_NONE) return GZ_OK;
+    TRY(account_list_staff(s->view->user.db, note_if_account_may_act, &x));
+    if (x.is_found) return GZ_OK;
+    TRY(buf_add_all(s->text, "尚无账号可以", step, "：请在“人员与权限”中开设"));
+    for (enum role role = 0; role < ROLES; role++) {
+        if (!permission_names(permission, role)) continue;
+        TRY(buf_add_all(s->text, separator, role_label(role)));
+        separator = "或";
+    }
+    return append_detail_row(s, "缺少岗位", "账号");
+}
+
+static enum gz_err add_missing_role_rows(const struct case_detail_rows_builder *s)
+{
+    const struct procedure             *p = &s->procedure_case->state_machine;
+    const struct compliance_state_info *state = compliance_case_state_info(p);
+    if (p->kind != PROCEDURE_INCIDENT || p->state == INCIDENT_CLOSED)
+        return add_missing_role_row(s, state->next_task_label, state->responsible_permission);
+    /* Reporting and ending an incident are the duties of different roles. */
+    const unsigned next = p->state == INCIDENT_ONGOING ? INCIDENT_RECOVER : INCIDENT_CLOSE;
+    const struct compliance_event_form *form = &procedure_tables[p->kind].forms[next];
+    TRY(add_missing_role_row(s, "登记已报送", state->responsible_permission));
+    return add_missing_role_row(s, form->label, form->permission);
+}
+
 enum gz_err procedure_add_case_detail_rows(const struct compliance_page_context *v,
                                            const struct compliance_case *f, json_t *facts)
 {
@@ -205,6 +250,7 @@ enum gz_err procedure_add_case_detail_rows(const struct compliance_page_context 
     const int64_t                         due = procedure_next_deadline_day(&f->state_machine);
     if (f->row.matter_id != 0) TRY(add_contract_number_to_case_details(&s));
     if (f->row.matter_id != 0 && f->row.person[0] != 0) TRY(add_customer_name_row(&s));
+    if (!s.is_for_customer) TRY(add_missing_role_rows(&s));
     TRY(of_kind[f->row.kind](&s));
     if (due != 0 && f->row.kind != PROCEDURE_EXIT &&
         !holidays_are_known_for_year(date_of_days(due).year))

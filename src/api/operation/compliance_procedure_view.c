@@ -60,6 +60,22 @@ static json_t *name_of_event_author_json(const struct compliance_page_context *v
     return staff_name_json(v, json_member_bytes(event, "by"));
 }
 
+/* Whether staff entered a step that the customer could have taken on the phone. */
+static bool is_entered_for_customer(const struct compliance_event_form *form, const json_t *event)
+{
+    const bool is_step_of_customer =
+        form->permission == ACT_GRIEVANCE_ENTER || form->permission == ACT_COMPENSATION_ENTER;
+    return is_step_of_customer && !json_member_is(event, "role", "customer");
+}
+
+static json_t *step_label_json(const struct compliance_page_context *v,
+                               const struct compliance_event_form *form, const json_t *event)
+{
+    if (!is_customer_view(v)) return json_string(form->label);
+    return json_sprintf("%s%s", form->phone_label,
+                        is_entered_for_customer(form, event) ? "（由银行登记）" : "");
+}
+
 static enum gz_err add_case_history(const struct compliance_page_context *v,
                                     const struct compliance_case *f, json_t *history)
 {
@@ -74,11 +90,13 @@ static enum gz_err add_case_history(const struct compliance_page_context *v,
         TRY(buf_reserve(&text, 1));
         TRY(compliance_case_append_event_as_text(v->user.db, f, i,
                                                  case_event_visibility_for_user(v, f, &e), &text));
+        if (is_customer_view(v) && json_member_is(event, "event", "withdraw") &&
+            is_entered_for_customer(form, event))
+            TRY(buf_add_str(&text, "如果您没有要求撤回，可以重新提交，或通过本页的其他渠道投诉。"));
         json_array_append_new(
-            history, json_pack("{ss% ss so ss%}", "at", json_member_str(event, "at"),
-                               strlen("2026-03-05T09:30"), "what",
-                               is_customer_view(v) ? form->phone_label : form->label, "by",
-                               name_of_event_author_json(v, event), "says", text.p, text.n));
+            history, json_pack("{ss% so so ss%}", "at", json_member_str(event, "at"),
+                               strlen("2026-03-05T09:30"), "what", step_label_json(v, form, event),
+                               "by", name_of_event_author_json(v, event), "says", text.p, text.n));
     }
     return GZ_OK;
 }
@@ -94,11 +112,22 @@ static struct procedure_event dummy_event_to_test_if_action_allowed(
     struct due_incident_report due[INCIDENT_REPORTS];
     if (p->kind == PROCEDURE_EXIT && p->state >= EXIT_PLANNED && p->state < EXIT_FINISHED)
         e.choice = p->state - EXIT_PLANNED;
+    if (p->kind == PROCEDURE_GRIEVANCE && event_kind == GRIEVANCE_ADD) e.choice = ADDED_BY_STAFF;
     if (incident_list_due_reports(p, due) > 0) {
         e.choice = due[0].authority;
         e.method = due[0].kind;
     }
     return e;
+}
+
+/* Staff who may not restart a complaint's period are offered only the internal note. */
+static void limit_sources_of_new_facts(const struct compliance_page_context *v, json_t *field)
+{
+    static const struct procedure_event restart = {GRIEVANCE_ADD, .choice = ADDED_BY_CUSTOMER};
+    if (!compliance_event_is_barred(&v->user, PROCEDURE_GRIEVANCE, &restart)) return;
+    json_t *note = json_array_get(json_object_get(field, "choices"), ADDED_BY_STAFF);
+    json_object_set(field, "known", note);
+    json_object_set_new(field, "choices", json_pack("[O]", note));
 }
 
 static enum gz_err add_compliance_case_button(const struct compliance_page_context *v,
@@ -118,6 +147,7 @@ static enum gz_err add_compliance_case_button(const struct compliance_page_conte
     if ((refusal != STEP_ACCEPTED && !is_explained) ||
         permission_check(&permit, NULL) != VERDICT_ALLOWED)
         return GZ_OK;
+    if (compliance_event_is_barred(&v->user, p->kind, &e)) return GZ_OK;
     TRY(compliance_form_add_fields(&v->user, f, &form));
     JSON_EACH(field, form.fields) {
         const json_t *choices = json_object_get(field, "choices");
@@ -125,6 +155,7 @@ static enum gz_err add_compliance_case_button(const struct compliance_page_conte
             json_object_set(field, "known", json_array_get(choices, e.choice));
         if (json_member_is(field, "key", "kind"))
             json_object_set(field, "known", json_array_get(choices, e.method));
+        if (json_member_is(field, "key", "whose")) limit_sources_of_new_facts(v, field);
     }
     json_t *act = ui_action_button_json(&(struct ui_action_button){
         .key = procedure_machines[p->kind]->event_rules[event_kind].name,

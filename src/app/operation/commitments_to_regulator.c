@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "app/operation/declaration_to_regulator.h"
+#include "app/operation/emergency_drills.h"
 #include "app/operation/record_operations_report.h"
 #include "app/procedure/complaint_and_incident_statistics.h"
 #include "base/beijing.h"
@@ -18,6 +19,7 @@ enum { PROOF_TEXT_SIZE = 256, RECENT_AUDIT_LINES = 200 };
 struct evidence_that_commitment_is_met {
     struct time at; /* When the bank last demonstrably met the commitment; 0 if never. */
     bool        is_broken;
+    bool        lacks_standard; /* The bank has not set the figure to measure it against. */
     char        outcome_text[PROOF_TEXT_SIZE];
 };
 enum commitment_responsible_party { KEPT_BY_PRODUCT, KEPT_BY_OPERATOR, KEPT_OUTSIDE };
@@ -97,18 +99,20 @@ static enum gz_err find_latest_report_outcome(const struct commitment_check_cont
     return GZ_OK;
 }
 
+/* Without a name, all built-in drills count. */
 static enum gz_err find_latest_drill_outcome(const struct commitment_check_context  *s,
                                              const char                             *drill_name,
                                              struct evidence_that_commitment_is_met *out)
 {
-    static const char *const outcomes[] = {"passed", "failed"};
-    for (size_t i = 0; i < COUNT_OF(outcomes); i++) {
-        struct evidence_that_commitment_is_met proof = {0};
-        char                                   prefix[PROOF_TEXT_SIZE];
-        (void)snprintf(prefix, sizeof prefix, "drill:%s:%s:", outcomes[i], drill_name);
-        TRY(find_latest_report_outcome(s, prefix, &proof));
-        if (proof.at.s >= out->at.s) *out = proof;
-    }
+    struct drill_result drill;
+    TRY(drill_name == NULL ? drills_read_deciding_result(s->db, &drill)
+                           : drill_read_newest_result(s->db, drill_name, &drill));
+    if (drill.at.s == 0) return GZ_OK;
+    out->at = drill.at;
+    out->is_broken = drill.has_failed;
+    (void)snprintf(out->outcome_text, sizeof out->outcome_text, "%s%s：%s",
+                   drill_name == NULL ? " " : "", drill_name == NULL ? drill.name : "",
+                   drill.has_failed ? "未通过" : "通过");
     return GZ_OK;
 }
 
@@ -161,12 +165,27 @@ static enum gz_err check_complaints_answered_in_time(const struct commitment_che
                                                      const char *audit_action,
                                                      struct evidence_that_commitment_is_met *out)
 {
-    size_t late;
+    struct overdue_complaints late;
     TRY(count_overdue_complaints(s->bank, s->db, s->now, &late));
-    if (late == 0) return find_last_audited_action_time(s, audit_action, out);
+    if (late.open + late.withdrawn == 0) return find_last_audited_action_time(s, audit_action, out);
     out->is_broken = true;
-    (void)snprintf(out->outcome_text, sizeof out->outcome_text,
-                   "%zu 件未办结的投诉超过了承诺的期限", late);
+    if (late.open > 0)
+        (void)snprintf(out->outcome_text, sizeof out->outcome_text,
+                       "%zu 件未办结的投诉超过了承诺的期限", late.open);
+    else
+        (void)snprintf(out->outcome_text, sizeof out->outcome_text,
+                       "近 12 个月有 %zu 件投诉超期未答复即撤回", late.withdrawn);
+    return GZ_OK;
+}
+
+/* Without a floor, any balance would count as a sufficient fund. */
+static enum gz_err check_compensation_fund(const struct commitment_check_context  *s,
+                                           const char                             *audit_action,
+                                           struct evidence_that_commitment_is_met *out)
+{
+    out->lacks_standard = config_integer(s->config, "fund_least") == 0;
+    if (!out->lacks_standard) return find_last_audited_action_time(s, audit_action, out);
+    (void)snprintf(out->outcome_text, sizeof out->outcome_text, "未设置准备金下限（fund_least）");
     return GZ_OK;
 }
 
@@ -215,8 +234,8 @@ static const struct regulatory_commitment promises[] = {
      find_last_audited_action_time, "incident.lead", .label = "处置事件"},
     {"grievances", "投诉在 7 个工作日内答复，公示两种渠道", "guzheng grievance list --late",
      check_complaints_answered_in_time, "grievance.handle", .label = "办理投诉"},
-    {"compensation", "风险补偿与风险准备金", "guzheng compensation fund",
-     find_last_audited_action_time, "compensation.pay", "补足准备金或支付", .alarms = {"fund_low"},
+    {"compensation", "风险补偿与风险准备金", "guzheng compensation fund", check_compensation_fund,
+     "compensation.pay", "补足准备金或支付", .alarms = {"fund_low"},
      .note = "资金和保单在产品范围外"},
     {"exit", "有序退出", "guzheng exit --rehearse", find_latest_drill_outcome, "exit",
      .label = "退出演练"},
@@ -224,7 +243,7 @@ static const struct regulatory_commitment promises[] = {
      .note = "须部署网关或国密隧道（TLCP）"},
     {"load", "上线前压力测试", "guzheng drill run load", find_latest_drill_outcome, "load",
      "压力测试", .keeper = KEPT_BY_OPERATOR},
-    {"drills", "定期演练和培训", "guzheng drill list", find_latest_report_outcome, "drill:", "演练",
+    {"drills", "定期演练和培训", "guzheng drill list", find_latest_drill_outcome, NULL, "演练",
      .alarms = {"drill_due"}, .keeper = KEPT_BY_OPERATOR},
     {"assessments", "各项评估在有效期内", NULL, check_if_declared_assessment_expired, "评估", "",
      .keeper = KEPT_BY_OPERATOR},
@@ -250,6 +269,7 @@ static const char *commitment_fulfilment_status_code(
     const struct regulatory_commitment *p, const struct evidence_that_commitment_is_met *proof)
 {
     if (proof->is_broken) return "broken";
+    if (proof->lacks_standard) return "operator";
     if (p->keeper != KEPT_BY_PRODUCT) return p->keeper == KEPT_OUTSIDE ? "outside" : "operator";
     return proof->at.s != 0 ? "held" : "unproven";
 }

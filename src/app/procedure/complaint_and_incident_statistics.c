@@ -118,30 +118,39 @@ enum gz_err compliance_statistics_compute(const struct bank *bank, struct db *db
     return GZ_OK;
 }
 
+enum { YEAR_S = 366 * 24 * 3600 };
+
 struct overdue_complaint_count {
-    const struct bank *bank;
-    struct db         *db;
-    int64_t            today;
-    size_t             n;
+    const struct bank         *bank;
+    struct db                 *db;
+    int64_t                    today;
+    struct overdue_complaints *out;
 };
+
+/* Only an answer sets the last day for an appeal. */
+static bool has_ended_late_and_unanswered(const struct procedure *p)
+{
+    return p->grievance.is_late && p->grievance.appeal_deadline == 0;
+}
 
 static enum gz_err count_complaint_if_overdue(void *ctx, const struct procedure_row *row)
 {
     struct overdue_complaint_count                    *c = ctx;
     DEFER(compliance_case_fini) struct compliance_case f = {.row = *row};
     TRY(compliance_case_load(c->bank, c->db, &f));
-    c->n += grievance_is_late(&f.state_machine, c->today) ||
-            (f.state_machine.state == GRIEVANCE_REVIEW &&
-             procedure_next_deadline_day(&f.state_machine) < c->today);
+    const struct procedure *p = &f.state_machine;
+    const bool              is_review_overdue =
+        p->state == GRIEVANCE_REVIEW && procedure_next_deadline_day(p) < c->today;
+    if (p->state == GRIEVANCE_CLOSED) c->out->withdrawn += has_ended_late_and_unanswered(p);
+    else c->out->open += grievance_is_late(p, c->today) || is_review_overdue;
     return GZ_OK;
 }
 
 enum gz_err count_overdue_complaints(const struct bank *bank, struct db *db, struct time now,
-                                     size_t *out)
+                                     struct overdue_complaints *out)
 {
-    struct overdue_complaint_count c = {bank, db, procedure_day_of(now.s), 0};
-    TRY(compliance_case_rows_visit(db, PROCEDURE_GRIEVANCE, PROCEDURE_NOT_ENDED,
-                                   count_complaint_if_overdue, &c));
-    *out = c.n;
-    return GZ_OK;
+    struct overdue_complaint_count c = {bank, db, procedure_day_of(now.s), out};
+    *out = (struct overdue_complaints){0};
+    return compliance_case_rows_visit(db, PROCEDURE_GRIEVANCE, now.s - YEAR_S,
+                                      count_complaint_if_overdue, &c);
 }

@@ -16,8 +16,14 @@ struct complaint_and_incident_totals {
 enum gz_err compliance_statistics_compute(const struct bank *bank, struct db *db, struct time from,
                                           struct time                           to,
                                           struct complaint_and_incident_totals *out);
-/* Counts the open complaints that missed their first promised answer date, even if they were
- * extended or answered since, or whose review is overdue. The caller must not hold the lock that
- * blocks key rotation (the key gate). */
+
+struct overdue_complaints {
+    /* Open complaints that missed their first promised answer date, even if they were extended or
+     * answered since, or whose review is overdue. */
+    size_t open;
+    /* Complaints that ended late and unanswered in the last twelve months. */
+    size_t withdrawn;
+};
+/* The caller must not hold the lock that blocks key rotation (the key gate). */
 enum gz_err count_overdue_complaints(const struct bank *bank, struct db *db, struct time now,
-                                     size_t *out);
+                                     struct overdue_complaints *out);

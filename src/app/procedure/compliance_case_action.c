@@ -48,6 +48,21 @@ const char *compliance_refusal_message(enum event_refusal refusal)
     }
 }
 
+static bool is_withdrawal_or_restart(enum procedure_kind kind, const struct procedure_event *e)
+{
+    if (kind == PROCEDURE_COMPENSATION) return e->kind == COMPENSATION_WITHDRAW;
+    if (kind != PROCEDURE_GRIEVANCE) return false;
+    const bool is_restart = e->kind == GRIEVANCE_ADD && e->choice != ADDED_BY_STAFF;
+    return is_restart || e->kind == GRIEVANCE_WITHDRAW;
+}
+
+bool compliance_event_is_barred(const struct compliance_user_context *u, enum procedure_kind kind,
+                                const struct procedure_event *e)
+{
+    return is_withdrawal_or_restart(kind, e) && !compliance_user_is_customer(u) &&
+           !account_role_allows(u->account, ACT_GRIEVANCE_HANDLE);
+}
+
 struct compliance_case_change {
     const struct compliance_user_context *user;
     struct buf                           *why;
@@ -155,6 +170,9 @@ static enum gz_err check_case_event_allowed(struct compliance_case_change *t)
     if (refusal != STEP_ACCEPTED)
         return refuse(t->why, refusal == STEP_ROLE ? GZ_DENIED : GZ_CONFLICT,
                       compliance_refusal_message(refusal));
+    if (compliance_event_is_barred(t->user, t->loaded_case.row.kind, &t->decoded_event))
+        return refuse(t->why, GZ_DENIED,
+                      "撤回和登记客户或转办单位的新情况，须由消保岗或负责人办理");
     if (json_member_is(t->event_json, "why", "mediation") && t->attachment == NULL)
         return refuse(t->why, GZ_MALFORMED, "调解须在“附件”中上传客户的同意书");
     if (is_grievance && t->decoded_event.kind == GRIEVANCE_ADD &&

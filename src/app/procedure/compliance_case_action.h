@@ -19,5 +19,11 @@ struct compliance_action_request {
  * key rotation. */
 enum gz_err compliance_case_run_action(const struct compliance_user_context *u,
                                        struct compliance_action_request *r, struct buf *why);
+/* Only the customer, or staff who handle complaints, may withdraw a complaint or a claim, or enter
+ * new facts that restart a complaint's period. Other staff could use these events to get rid of a
+ * complaint about themselves. */
+bool compliance_event_is_barred(const struct compliance_user_context *u, enum procedure_kind kind,
+                                const struct procedure_event *e);
+
 /* Returns a sentence for the user with the cause of a refusal and its remedy. */
 const char *compliance_refusal_message(enum event_refusal refusal);

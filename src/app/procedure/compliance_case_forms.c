@@ -68,7 +68,7 @@ static const struct compliance_event_form grievance_forms[] = {
          ATTACHMENT}, "暂停办理"},
     [GRIEVANCE_RESUME] = {"恢复办理", .permission = ACT_GRIEVANCE_HANDLE, .phone_label = "恢复办理"},
     [GRIEVANCE_ADD] = {"补充情况", .permission = ACT_GRIEVANCE_ENTER,
-        "客户或转办单位提出新情况的，答复期限从今天重新计算。",
+        "客户或转办单位提出新情况的，由消保岗或负责人登记，答复期限从今天重新计算。",
         {{SLOT_CHOICE, .field = {"whose", "情况来源", ONE_OF({"客户", "customer"},
             {"转办单位", "authority"}, {"内部备注", "staff"})}, "customer"},
          REASON("补充内容"), AGAINST, ATTACHMENT}, "补充情况"},
@@ -149,7 +149,8 @@ static const struct compliance_event_form incident_forms[] = {
         "客户将看到原文，发出后不能撤回。请写明涉及的信息、原因、可能的危害和补救措施。",
         {REASON("告知内容"), PERSON("person", "不填为全部客户")}},
     [INCIDENT_STOP_NEW] = {"暂停新业务", .permission = ACT_INCIDENT_LEAD,
-        "存证、已有案件和期限将满的贷款照常办理。恢复须由另一人操作。", {REASON("暂停原因")}},
+        "起草和首次提交法院随即暂停；存证、已提交的案件和期限将满的贷款照常办理。"
+        "恢复须由另一人操作。", {REASON("暂停原因")}},
     [INCIDENT_RESUME_NEW] = {"恢复新业务", .permission = ACT_INCIDENT_RESUME, NULL, {REASON("恢复依据")}},
     [INCIDENT_RECOVER] = {"登记故障排除", .permission = ACT_INCIDENT_MEND, NULL, {REASON("处置措施")}},
     [INCIDENT_RELAPSE] = {"登记复发", .permission = ACT_INCIDENT_MEND, NULL, {REASON("复发情况")}},

@@ -72,14 +72,14 @@ void format_emergency_drill_report_id(const char *drill_name, enum emergency_dri
                    outcome == DRILL_PASSED ? "passed" : "failed", drill_name, (long long)ended_s);
 }
 
-enum gz_err last_passed_emergency_drill_time(struct db *db, const char *drill_name,
-                                             int64_t *ended_s)
+enum gz_err last_emergency_drill_time(struct db *db, const char *drill_name,
+                                      enum emergency_drill_outcome outcome, int64_t *ended_s)
 {
     static const char sql[] =
         "SELECT coalesce(max(CAST(substr(number, length(number) - 11) AS BIGINT)), 0) FROM record"
         " WHERE source = 'guzheng' AND number BETWEEN ? AND ? AND kind = 'operation.report'";
     char first[WORK_DRILL_NUMBER_SIZE], last[WORK_DRILL_NUMBER_SIZE];
-    format_emergency_drill_report_id(drill_name, DRILL_PASSED, 0, first);
-    format_emergency_drill_report_id(drill_name, DRILL_PASSED, INT64_C(999999999999), last);
+    format_emergency_drill_report_id(drill_name, outcome, 0, first);
+    format_emergency_drill_report_id(drill_name, outcome, INT64_C(999999999999), last);
     return DB_VALUE(ended_s, db, sql, first, last);
 }

@@ -37,6 +37,6 @@ enum { WORK_DRILL_NUMBER_SIZE = 64 };
 enum emergency_drill_outcome { DRILL_PASSED, DRILL_FAILED };
 void format_emergency_drill_report_id(const char *drill_name, enum emergency_drill_outcome outcome,
                                       int64_t ended_s, char out[WORK_DRILL_NUMBER_SIZE]);
-/* Returns when the emergency drill with this name was last passed, or 0 if never. */
-enum gz_err last_passed_emergency_drill_time(struct db *db, const char *drill_name,
-                                             int64_t *ended_s);
+/* Returns when the emergency drill with this name last ended with this outcome, or 0 if never. */
+enum gz_err last_emergency_drill_time(struct db *db, const char *drill_name,
+                                      enum emergency_drill_outcome outcome, int64_t *ended_s);
