@@ -1,7 +1,9 @@
 #!/usr/bin/python3
-"""The first hour of a bank alone, in a browser: from an empty folder and one sheet of balances to
-thirty filed suits and an enforcement application, with no edited file and no restart.
+"""The first hour of a bank alone, in a browser: from an empty folder and one sheet of balances, with
+firms, guarantors and mortgages, to thirty filed suits and an enforcement application, with no
+edited file and no restart.
 `test_first_hour.py package` plays it on the program of the Debian package."""
+import io
 import json
 import os
 import sys
@@ -57,6 +59,9 @@ def words_of_books(loan):
     return [f"截至{day.year}年{day.month}月{day.day}日，尚欠本金{yuan(loan.principal)}",
             yuan(loan.interest), yuan(loan.principal + loan.interest),
             *(row[name] for name in ("用信主体", "担保人", "押品") if name in row),
+            *(["是☑ 正式登记☑", "担保额度：无", "《抵押合同》"] if "押品" in row else []),
+            *(["《保证合同》，连带责任保证"] if "担保人" in row else []),
+            *(["有限责任公司☑", "职务：执行董事"] if row["用信主体"].endswith("公司") else []),
             *(f"{name[1:]}{yuan(int(row[name].replace('.', '')))}" for name in ("欠罚息", "欠复利")
               if row.get(name, "0.00") != "0.00")]
 
@@ -102,6 +107,24 @@ def check_filing_papers(path):
           "由原告事后" in first_page and rest.startswith("1页"), first_page)
 
 
+def check_secured_package(officer):
+    """A company's loan with a mortgage and a guarantor. SHOTS keeps the package."""
+    row = next(loan.row for loan in LOANS if {"押品", "担保人"} <= set(loan.row))
+    suit = next(one["reference"] for one in officer.must_send("suits")["suits"]
+                if one["contract_no"] == row["协议号"])
+    content = officer.must_send(f"suits/{suit}/package", {"reason": "核对"})
+    if "SHOTS" in os.environ:
+        Path(os.environ["SHOTS"], "担保.zip").write_bytes(content)
+    with zipfile.ZipFile(io.BytesIO(content)) as package:
+        text = "".join("".join(pdf_text(package.read(name)).split())
+                       for name in package.namelist() if name.endswith(".pdf"))
+    lacking = [words for words in ("抵押合同及登记证明", "他项权证", "抵押，正式登记", "《保证合同》")
+               if words not in text]
+    denied = [words for words in ("未登记", "登记情况不详", "保证条款") if words in text]
+    check("a secured package holds what its complaint relies on, and denies none of it",
+          not lacking and not denied, (lacking, denied))
+
+
 def main():
     with tempfile.TemporaryDirectory() as name:
         place = Path(name)
@@ -119,7 +142,9 @@ def main():
                 "SETTINGS": json.dumps(SETTINGS), "LOANS": str(len(LOANS))})
             if check("the hour is played to its end", run_browser_test(world, "first_hour", []),
                      bank.log.read_text()[-3000:]):
-                check_complaints(BankStaffClient(bank.port, OFFICER, PASSWORD), LOANS)
+                officer = BankStaffClient(bank.port, OFFICER, PASSWORD)
+                check_complaints(officer, LOANS)
+                check_secured_package(officer)
                 check_filing_papers(place / "立案材料.zip")
     check.finish()
 

@@ -42,19 +42,19 @@ def borrower_cells(n):
               "证件号": credit_code(1 if kind == FIRM else 2, REGION, f"MA0KD{n:03}")}
     if kind == SHOP:
         return cells | {"用信主体": f"青棠区{name}茶叶店"}
-    return cells | {"用信主体": f"云汀市{name}食品有限公司", "法人职务": "执行董事",
-                    "企业类型": "有限公司", "所有制": "私营"}
+    return cells | {"用信主体": f"云汀市{name}食品有限公司"}
 
 
 def security_cells(n, row):
+    """As a core system exports them: without their days, registration or maximum."""
     kind = SECURITIES[n % len(SECURITIES)]
     name, number, address = make_person(len(SURNAMES) * len(GIVEN_NAMES) - 1 - n // 3)
-    return {"主担保方式": kind} | {
-        "信用": {},
-        "保证": {"担保人": name, "担保人证件号": number, "担保人住址": address, "保证类型": "连带",
-               "保证期限": "3年", "保证合同签订日": row["签约日"]},
-        "抵押": {"押品": f"{row['联系地址']}房产", "产权人": row["用信主体"], "抵押登记": "已登记",
-               "抵押合同签订日": row["签约日"]}}[kind]
+    guarantor = {"担保人": name, "担保人证件号": number, "担保人住址": address, "保证类型": "连带",
+                 "保证期限": "3年"}
+    mortgage = {"押品": f"{row['联系地址']}房产", "产权人": row["用信主体"]}
+    if kind == "抵押" and row["用信主体"].endswith("公司"):
+        return {"主担保方式": "抵押+保证"} | mortgage | guarantor
+    return {"主担保方式": kind} | {"信用": {}, "保证": guarantor, "抵押": mortgage}[kind]
 
 
 def keep_books(n, method, start, through):
@@ -78,7 +78,8 @@ def make_loan(n, today):
     interest += note.not_due(note.day)[0]
     total = interest + penalty + compound
     row = {"协议号": f"XD-{n + 101}", "借据号": f"JJ{n + 7001}", **borrower_cells(n),
-           "网点": "青棠支行", "签约日": str(start - timedelta(2)),
+           "网点": "青棠支行", "客户经理": "赵明远",
+           "签约日": str(start - timedelta(2)),
            "投放（万元）": f"{note.drawn / 1_000_000:g}", "起息日": str(start),
            "止息日": str(note.maturity), "执行利率": f"{note.rate / 10_000:g}%",
            "逾期加收比例": "50%", "偿还方式": OWN_WORDS.get(method, method),
@@ -103,7 +104,7 @@ def make_scans(rows):
                 "担保人", "担保人证件号"):
             if name in row:
                 files[f"证件/{row[number]}.pdf"] = scan("证件", row[name], row[number])
-        for column, title in ("担保人", "保证合同"), ("押品", "抵押合同及登记证明"):
+        for column, title in ("担保人", "保证合同"), ("押品", "抵押合同"), ("押品", "他项权证"):
             if column in row:
                 files[f"{contract}_{title}.pdf"] = scan(title, f"主合同：{contract}", row[column])
     return files

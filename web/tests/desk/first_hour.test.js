@@ -101,6 +101,13 @@ const ANSWERS = {
   合同起始日: 'column:起息日',
   合同到期日: 'column:止息日',
   欠息是否完整: 'value:是',
+  单位类型: 'value:有限责任公司',
+  所有制性质: 'value:民营',
+  保证合同签订日: 'column:签约日',
+  是否最高额保证: 'value:否',
+  抵质押合同签订日: 'column:签约日',
+  抵质押登记: 'value:正式登记',
+  是否最高额抵质押: 'value:否',
 }
 
 part('a sheet of balances in the words of the bank is previewed with its scans', async () => {
@@ -115,10 +122,13 @@ part('a sheet of balances in the words of the bank is previewed with its scans',
     await officer.getByLabel(`“${heading}”导入为`).selectOption({ label: field })
   for (const [field, value] of Object.entries(ANSWERS))
     await officer.getByLabel(`选择${field}`).selectOption(value)
+  await officer.getByLabel('填写法定代表人职务').fill('执行董事')
+  await officer.getByLabel('填写法定代表人职务').press('Enter')
   await officer.getByLabel('“息月清本尾清”导入为').selectOption({ label: '按月付息到期还本' })
   await sees(officer, '列待核对')
   assert.doesNotMatch(await officer.getByLabel('“逾期加收比例”的单位').innerText(), /利率/)
   for (const box of await officer.getByRole('checkbox', { name: '已核对' }).all()) await box.check()
+  await checkStep(officer, 'import-answered')
   await tap(officer, '预览导入结果')
   await sees(officer, `可导入贷款 ${LOANS} 笔`)
   await sees(officer, /扫描件 (\d+) 份，\1 份已对应/)
