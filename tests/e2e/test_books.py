@@ -290,9 +290,9 @@ def check_earlier_repayment(bank, loan):
     said = enter("preview", 19)
     check("a repayment between two balances is not called included",
           "抵充" in said["says"] and "balance_record" not in said, said)
-    said = enter("preview", 15)
-    check("nor is one of a later balance's own day",
-          "照常扣减" in said.get("says", "") and "balance_record" not in said, said)
+    for said in (enter("preview", 15), enter("preview", 16)):
+        check("nor is one of a later balance's own day, or of the day before",
+              "照常扣减" in said.get("says", "") and "balance_record" not in said, said)
     check("a typed split must still add up",
           "不符" in enter("preview", 20, split="按账面", principal="1")["detail"])
     before, said = owed(), enter("add", 20)

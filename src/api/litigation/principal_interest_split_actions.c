@@ -130,7 +130,7 @@ static enum gz_err describe_balance(struct repayment_on_books books,
 {
     if (books.including_balance == NULL)
         return buf_add_str(effect->says,
-                           "同日的账面余额已计入该笔的，不重复扣减；未计入的，照常扣减。");
+                           "当日或次日的账面余额已计入该笔的，不重复扣减；未计入的，照常扣减。");
     effect->balance_record = books.including_balance->id;
     return buf_add_all(effect->says, date_in_chinese(books.balance_day).text,
                        "的账面余额视为已计入该笔还款，欠款不再扣减。"
@@ -188,7 +188,7 @@ enum gz_err repayment_split_into_principal_interest(const struct litigation_cont
     }
     const struct interest_rules rules = suit_settings_interest_rules(l->settings, f);
     TRY(repayment_find_on_books(f, rules, form.today, paid, &books));
-    if (books.including_balance != NULL || books.is_on_day_of_balance) {
+    if (books.including_balance != NULL || books.is_next_to_balance) {
         TRY(is_by_books ? check_total_of_typed_split(&form, &call->why)
                         : leave_unsplit(paid.amount_fen, body));
         return describe_balance(books, effect);

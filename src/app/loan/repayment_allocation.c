@@ -87,10 +87,11 @@ enum gz_err repayment_find_on_books(const struct loan_facts *f,
     if (n == end || n->balances.n == 0) return GZ_OK;
     const struct judged_balance *first = &n->balances.all[0];
     out->is_left_unsplit = is_on_books(n) || loan_entry_is_imported(n->drawdown);
-    out->is_on_day_of_balance =
-        is_on_books(n) &&
-        balance_verdict_of_day(&n->balances, (int32_t)date_to_days(paid.day)) != NULL;
-    if (!is_on_books(n) || date_to_days(paid.day) > first->day) return GZ_OK;
+    const int32_t day = (int32_t)date_to_days(paid.day);
+    out->is_next_to_balance =
+        out->is_left_unsplit && (balance_verdict_of_day(&n->balances, day) != NULL ||
+                                 balance_verdict_of_day(&n->balances, day + 1) != NULL);
+    if (!is_on_books(n) || day > first->day) return GZ_OK;
     out->including_balance = loan_claim_source_record_of_entry(&c, first->source);
     out->balance_day = date_of_days(first->day);
     return GZ_OK;

@@ -21,8 +21,9 @@ struct repayment_on_books {
     /* A debt that starts from a balance keeps a repayment's stated split. A calculated one must not
      * be stored then, because a payment or balance that comes later can outdate it. */
     bool                         is_left_unsplit;
-    /* A balance has the same day. The debt starts after that day, so no split can be shown. */
-    bool                         is_on_day_of_balance;
+    /* A balance is of its day or the next. The debt of that time starts from it, so no split can be
+     * shown. */
+    bool                         is_next_to_balance;
     /* The first balance, if the debt starts from the books and the repayment is dated up to its
      * day; else NULL. One between two balances is left to the verdict (balance_verdict.h). */
     const struct voucher_record *including_balance;
