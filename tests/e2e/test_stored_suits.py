@@ -44,7 +44,8 @@ def check_suits(officer, reviewer):
     check("a suit that was handed in gets its task",
           until(lambda: changed_suits(officer)) == [HANDED_IN])
     motion = motions.draft(officer, HANDED_IN, "amendment")
-    text = "".join(pdf_text(officer.must_send(f"{motions.motion_api_path(motion)}/papers/1")).split())
+    paper = officer.must_send(f"{motions.motion_api_path(motion)}/papers/1")
+    text = "".join(pdf_text(paper).split())
     check("its amendment claims the books, and states no payment during the suit",
           "150,000.00" in text and "更正" in text and "归还了" not in text, text)
 

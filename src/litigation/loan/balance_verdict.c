@@ -79,20 +79,49 @@ int64_t balance_verdict_money_between(const struct balance_series *s, int32_t af
 
 /* --- the verdicts ----------------------------------------------------------------------------- */
 
+static bool states_no_debt(const struct judged_balance *b)
+{
+    return !exceeds(balance_verdict_total(b), 0);
+}
+
+/* A first balance has no last one, so any earlier money may explain it. */
+bool balance_verdict_is_unexplained_zero(const struct balance_series *s,
+                                         const struct judged_balance *b)
+{
+    if (!states_no_debt(b)) return false;
+    if (b->last == NULL) return balance_verdict_money_between(s, INT32_MIN, b->day) == 0;
+    return exceeds(b->fall, b->known_money);
+}
+
+/* Nobody writes off or sells a paid debt, so the zeros that lead up to that day were no payment. */
+static bool leads_up_to_booking_out(const struct balance_series *s, const struct judged_balance *b)
+{
+    if (s->booked_out_on <= b->day || !balance_verdict_is_unexplained_zero(s, b)) return false;
+    for (; b < s->all + s->n && b->day < s->booked_out_on; b++)
+        if (!states_no_debt(b)) return false;
+    return true;
+}
+
 /* A write-off discharges nothing, although the books then show zero. LAW 民法典#557 */
 static bool is_booked_out(const struct balance_series *s, const struct judged_balance *b)
 {
+    if (leads_up_to_booking_out(s, b)) return true;
     if (b->booked_out_on == 0) return false;
     if (!s->is_of_case) return true;
     return !exceeds(b->principal, 0) && (b->last == NULL || b->last->day < b->booked_out_on);
 }
 
-/* A blank in place of the last balance's interest is no zero. */
+/* Whether the balance is blank where the last one that stated its interest had some. */
+static bool has_blank_interest(const struct judged_balance *b)
+{
+    if (b->interest != BALANCE_UNSTATED) return false;
+    while (b != NULL && b->interest == BALANCE_UNSTATED) b = b->last;
+    return b != NULL && exceeds(b->interest, 0);
+}
+
 static bool is_zero(const struct judged_balance *b)
 {
-    if (b->last != NULL && b->interest == BALANCE_UNSTATED && exceeds(b->last->interest, 0))
-        return false;
-    return !exceeds(balance_verdict_total(b), 0);
+    return states_no_debt(b) && !has_blank_interest(b);
 }
 
 /* Whoever types a balance knows of the money that is recorded. */
@@ -169,13 +198,21 @@ int64_t balance_verdict_unexplained(const struct judged_balance *b)
     return may_show_money && exceeds(b->fall, b->known_money) ? b->fall - b->known_money : 0;
 }
 
-/* The allowance can hide a small payment, so known money without any fall is listed too. */
+enum balance_doubt balance_verdict_doubt(const struct judged_balance *b)
+{
+    if (b->verdict != BALANCE_IS_ROUTINE) return BALANCE_UNDOUBTED;
+    if (exceeds(b->known_money, 0) && !exceeds(b->fall, 0)) return BALANCE_HAS_NOT_FALLEN;
+    if (has_blank_interest(b)) return BALANCE_HAS_BLANK_INTEREST;
+    return exceeds(-fall_of_total(b), comparable_total(b->last, b)) ? BALANCE_HAS_DOUBLED
+                                                                    : BALANCE_UNDOUBTED;
+}
+
+/* A principal that moves after a write-off may show that the write-off was a mistake. */
 bool balance_verdict_needs_look(const struct balance_series *s, const struct judged_balance *b)
 {
     if (b->verdict == BALANCE_IS_ZERO || b->verdict == BALANCE_IS_BOOKED_OUT)
-        return b == s->all || b[-1].verdict != b->verdict;
-    if (b->verdict != BALANCE_IS_ROUTINE) return true;
-    return exceeds(b->known_money, 0) && !exceeds(b->fall, 0);
+        return b == s->all || b[-1].verdict != b->verdict || b[-1].principal != b->principal;
+    return b->verdict != BALANCE_IS_ROUTINE || balance_verdict_doubt(b) != BALANCE_UNDOUBTED;
 }
 
 static int compare_day_with_balance(const void *day, const void *balance)

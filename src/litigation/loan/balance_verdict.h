@@ -56,8 +56,9 @@ struct judged_balance {
 struct balance_series {
     struct judged_balance *all; /* by day, and at most one for a day */
     size_t                 n;
-    struct dated_sums      money;      /* repayments, transfers and waivers, in any order */
-    int32_t                all_due_on; /* by maturity or acceleration; or INT32_MAX */
+    struct dated_sums      money;         /* repayments, transfers and waivers, in any order */
+    int32_t                all_due_on;    /* by maturity or acceleration; or INT32_MAX */
+    int32_t                booked_out_on; /* the latest write-off or sale of all, or 0 */
     int                    day_base;
     bool                   is_of_case; /* Its ledger may go on carrying a written-off debt. */
 };
@@ -73,8 +74,20 @@ int64_t balance_verdict_unexplained(const struct judged_balance *b);
 int64_t balance_verdict_money_between(const struct balance_series *s, int32_t after, int32_t until);
 /* Returns all that the balance states. */
 int64_t balance_verdict_total(const struct judged_balance *b);
+/* Whether the balance has only zeros and blanks, and the known money does not explain that. */
+bool    balance_verdict_is_unexplained_zero(const struct balance_series *s,
+                                            const struct judged_balance *b);
+
+/* Why a person should look at a routine balance. */
+enum balance_doubt {
+    BALANCE_UNDOUBTED,
+    BALANCE_HAS_NOT_FALLEN, /* despite known money, which the allowance can hide */
+    BALANCE_HAS_BLANK_INTEREST,
+    BALANCE_HAS_DOUBLED,
+};
+enum balance_doubt balance_verdict_doubt(const struct judged_balance *b);
 /* Whether the month's reconciliation lists the balance, which is one of `s`. */
-bool    balance_verdict_needs_look(const struct balance_series *s, const struct judged_balance *b);
+bool balance_verdict_needs_look(const struct balance_series *s, const struct judged_balance *b);
 
 /* These return the balance of that day, and the newest one that is not booked out; or NULL. */
 const struct judged_balance *balance_verdict_of_day(const struct balance_series *s, int32_t day);

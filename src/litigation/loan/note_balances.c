@@ -60,27 +60,53 @@ static struct claim_loan_note find_penalty_terms(struct loan_calculation *c, str
     return n.claim_input;
 }
 
+static bool leaves_blank(const struct loan_entry *e, const struct loan_entry *earlier,
+                         enum loan_field field)
+{
+    return !loan_entry_has_field(e, field) &&
+           loan_entry_numeric_value(earlier, field) > LOAN_LITTLE_FEN;
+}
+
+/* A blank part of the interest is no payment, unless the stated interest may include that part. */
+static bool omits_part_of_interest(const struct balance_series *s, const struct judged_balance *b)
+{
+    const struct judged_balance *whole = b;
+    do {
+        if (whole == s->all) return false;
+    } while ((--whole)->interest == BALANCE_UNSTATED);
+    if (b->origin == BALANCE_TYPED || balance_verdict_total(b) <= LOAN_LITTLE_FEN) return false;
+    if (!leaves_blank(b->source, whole->source, LOAN_BALANCE_PENALTY) &&
+        !leaves_blank(b->source, whole->source, LOAN_BALANCE_COMPOUND))
+        return false;
+    const int64_t paid = balance_verdict_money_between(s, whole->day, b->day);
+    return whole->interest - paid - b->interest > LOAN_LITTLE_FEN;
+}
+
 static void read_balance(const struct loan_calculation *c, const struct loan_note *n,
                          const struct claim_loan_note *terms, struct judged_balance *b)
 {
     const struct book_balance stated = book_balance_decode(b->source);
     const bool is_typed = stated.entry->record->is_typed && !loan_entry_is_imported(stated.entry);
     const int64_t rate = value_timeline_value_on_day(&n->rates, b->day);
-    const int32_t booked_out_on = n->written_off_on < n->sold_on ? n->written_off_on : n->sold_on;
-    if (booked_out_on <= b->day) b->booked_out_on = booked_out_on;
+    if (n->balances.booked_out_on <= b->day) b->booked_out_on = n->balances.booked_out_on;
     b->principal = stated.principal;
     b->interest = stated.is_whole ? book_balance_interest(&stated) : BALANCE_UNSTATED;
     b->costs = BALANCE_UNSTATED;
     b->rate = b->day >= n->balances.all_due_on && rate > 0 ? claim_penalty_rate(terms, rate) : rate;
     b->origin = is_typed ? BALANCE_TYPED : BALANCE_FROM_BOOKS;
+    if (stated.is_whole && omits_part_of_interest(&n->balances, b)) b->interest = BALANCE_UNSTATED;
     b->arrears = note_books_stated_arrears(c, n, &stated);
+    if (b->interest == BALANCE_UNSTATED && !balance_verdict_shows_default(b->arrears))
+        b->arrears = ARREARS_UNSTATED;
 }
 
 enum gz_err note_balances_judge(struct loan_calculation *c, struct loan_note *n)
 {
     struct balance_series *s = &n->balances;
     const bool             has_maturity = loan_entry_has_field(n->drawdown, LOAN_TERM_END);
-    *s = (struct balance_series){.all_due_on =
+    const int32_t booked_out_on = n->written_off_on < n->sold_on ? n->written_off_on : n->sold_on;
+    *s = (struct balance_series){.booked_out_on = booked_out_on == LOAN_NEVER ? 0 : booked_out_on,
+                                 .all_due_on =
                                      has_maturity ? loan_note_all_due_day(n) : n->accelerated_on,
                                  .day_base = n->day_base};
     if (c->entries_by_kind[LOAN_KIND_BALANCE].n == 0) return GZ_OK;
@@ -96,6 +122,12 @@ bool note_balances_pass_over(const struct loan_note *n, int32_t day)
 {
     const struct judged_balance *b = balance_verdict_of_day(&n->balances, day);
     return b == NULL || !balance_verdict_counts(b);
+}
+
+bool note_balances_is_whole(const struct loan_note *n, const struct loan_entry *e)
+{
+    const struct judged_balance *b = balance_verdict_of_day(&n->balances, e->day);
+    return book_balance_decode(e).is_whole && (b == NULL || b->interest != BALANCE_UNSTATED);
 }
 
 int64_t loan_note_principal_not_due(const struct loan_note *n)

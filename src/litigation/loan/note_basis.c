@@ -101,7 +101,7 @@ static const struct loan_entry *find_balance(const struct loan_calculation *c,
         const struct loan_entry *e = all->list[i];
         if (!loan_entry_applies_to_note(e, n)) continue;
         if (need != ANY_BALANCE && note_balances_pass_over(n, e->day)) continue;
-        if (need == WHOLE_BALANCE && !book_balance_decode(e).is_whole) continue;
+        if (need == WHOLE_BALANCE && !note_balances_is_whole(n, e)) continue;
         if (found == NULL || book_balance_supersedes(e, found)) found = e;
     }
     return found;
@@ -206,7 +206,7 @@ static enum gz_err find_hidden_repayment(const struct basis_choice *x,
     *is_found = false;
     if (has_repayment_until(x->n, x->n->balance->day) || !loan_entry_is_imported(x->n->drawdown))
         return GZ_OK;
-    *is_found = x->n->is_sued && !book_balance_decode(x->n->balance).is_whole;
+    *is_found = x->n->is_sued && !note_balances_is_whole(x->n, x->n->balance);
     if (*is_found || !b.is_complete) return GZ_OK;
     TRY(note_balance_on_day(x->c, x->n, b.day, &ours));
     *is_found = loan_sums_total(ours) - b.principal - book_balance_interest(&b) > LOAN_LITTLE_FEN;

@@ -30,6 +30,8 @@ enum gz_err suit_basis_keep(const struct basis_choice *x);
 enum gz_err note_balances_judge(struct loan_calculation *c, struct loan_note *n);
 /* Whether no balance of that day counts. */
 bool        note_balances_pass_over(const struct loan_note *n, int32_t day);
+/* Whether a claim can start from the balance, because it leaves out no part of its interest. */
+bool        note_balances_is_whole(const struct loan_note *n, const struct loan_entry *e);
 
 /* Replaces the note's default and claim by those that follow from n->books. Its repayments, plans
  * and rates are loaded already. */

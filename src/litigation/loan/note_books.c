@@ -452,7 +452,7 @@ static const struct loan_entry *find_later_principal(const struct loan_calculati
         if (counts && (last == NULL || e->day >= last->day)) last = e;
     }
     if (last == NULL || last->day <= n->books->balance.day) return NULL;
-    return last->kind == LOAN_KIND_BALANCE && book_balance_decode(last).is_whole ? NULL : last;
+    return last->kind == LOAN_KIND_BALANCE && note_balances_is_whole(n, last) ? NULL : last;
 }
 
 /* A later record that states less principal than is claimed shows that repayments are missing. */

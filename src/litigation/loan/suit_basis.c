@@ -53,13 +53,21 @@ static enum gz_err find_departure(const struct basis_choice *x, const struct jud
     return GZ_OK;
 }
 
-/* Only a note that was still claimed has left its suit. */
+/* A note that a balance has settled or cured comes back if a later one shows arrears again. */
+static bool has_relapsed(const struct loan_note *n, const struct judged_balance *b)
+{
+    const bool has_left = !n->is_sued && n->books != NULL && n->books->departure != DEPARTURE_NONE;
+    return has_left && balance_verdict_shows_default(b->standing_arrears);
+}
+
+/* Only a note that was still claimed has left its suit, and only a rise undoes that. */
 static enum gz_err restart_from_balance(const struct basis_choice *x, const struct loan_entry *e,
                                         struct note_books books)
 {
     struct loan_note       *n = x->n;
     const struct note_books before = n->books == NULL ? (struct note_books){0} : *n->books;
-    if (!n->is_sued) books = (struct note_books){.departure = before.departure};
+    const bool is_undone = before.departure != DEPARTURE_NONE && books.departure == DEPARTURE_RISE;
+    if (!n->is_sued && !is_undone) books = (struct note_books){.departure = before.departure};
     books.unexplained += before.unexplained;
     n->bank_balances = (struct bank_balance_comparison){0};
     return note_basis_start_from_balance(x, e, books);
@@ -86,8 +94,9 @@ static enum gz_err follow_newer_balances(const struct basis_choice *x, int32_t a
         if (!is_whole(b)) continue;
         TRY(find_departure(x, b, money, &books));
         money = 0;
-        if (books.departure != DEPARTURE_NONE && !is_explained_by_records(n, &books))
-            TRY(restart_from_balance(x, entry_of(b), books));
+        const bool has_departed =
+            books.departure != DEPARTURE_NONE && !is_explained_by_records(n, &books);
+        if (has_departed || has_relapsed(n, b)) TRY(restart_from_balance(x, entry_of(b), books));
     }
     /* No claim can start from a principal alone, so that is only compared. */
     if (n->books != NULL || newest == NULL || is_whole(newest)) return GZ_OK;

@@ -156,6 +156,33 @@ static void the_ledger_of_a_case_may_carry_a_written_off_debt(void **state)
     assert_ptr_equal(balance_verdict_newest(&l.series), b);
 }
 
+static void only_an_unexplained_zero_leads_up_to_a_write_off(void **state)
+{
+    (void)state;
+    struct ledger l;
+    open_ledger(&l);
+    l.series.booked_out_on = FEBRUARY + 1;
+    const struct judged_balance *zero = add(&l, JANUARY, 0, 0);
+    assert_int_equal(judge_newest(&l), BALANCE_IS_BOOKED_OUT);
+    add(&l, FEBRUARY, YUAN(150000), YUAN(10530));
+    judge_newest(&l);
+    assert_int_equal(zero->verdict, BALANCE_IS_ZERO);
+    l.series.n--;
+    pay(&l, JANUARY, YUAN(157875));
+    assert_int_equal(judge_newest(&l), BALANCE_IS_ZERO);
+}
+
+static void a_second_blank_is_no_zero_either(void **state)
+{
+    (void)state;
+    struct ledger l;
+    open_ledger(&l);
+    add(&l, JANUARY, 0, BALANCE_UNSTATED);
+    const struct judged_balance *b = add(&l, FEBRUARY, 0, BALANCE_UNSTATED);
+    assert_int_equal(judge_newest(&l), BALANCE_IS_ROUTINE);
+    assert_int_equal(balance_verdict_doubt(b), BALANCE_HAS_BLANK_INTEREST);
+}
+
 static void only_stated_freedom_from_arrears_cures_a_running_loan(void **state)
 {
     (void)state;
@@ -200,6 +227,8 @@ int main(void)
         cmocka_unit_test(only_a_balance_from_the_books_lags),
         cmocka_unit_test(a_total_has_only_what_both_balances_state),
         cmocka_unit_test(the_ledger_of_a_case_may_carry_a_written_off_debt),
+        cmocka_unit_test(only_an_unexplained_zero_leads_up_to_a_write_off),
+        cmocka_unit_test(a_second_blank_is_no_zero_either),
         cmocka_unit_test(only_stated_freedom_from_arrears_cures_a_running_loan),
         cmocka_unit_test(interest_that_has_not_risen_has_stopped),
     };

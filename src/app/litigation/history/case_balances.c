@@ -73,7 +73,9 @@ struct balance_series case_balances_judge(struct loan_history          *h,
                                           const struct suit_in_history *suit, int32_t first_day,
                                           case_balance_test is_void)
 {
-    struct balance_series s = {.day_base = SHEET_DAY_BASE, .is_of_case = true};
+    struct balance_series s = {.booked_out_on = last_booking_out(suit, INT32_MAX),
+                               .day_base = SHEET_DAY_BASE,
+                               .is_of_case = true};
     POOL_EACH(e, suit->entries) {
         if (!judgment_entry_is_in_force(e, ENTRY_IS_BALANCE)) continue;
         if (is_void != NULL && is_void(h, suit, e)) continue;

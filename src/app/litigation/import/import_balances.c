@@ -13,12 +13,11 @@
 struct balance_line {
     const char           *note;
     struct balance_series series;
-    bool                  is_written_off;
 };
 
 static struct balance_line line_of_note(const struct loan_note_in_history *note)
 {
-    return (struct balance_line){note->number, note->balances, note->is_written_off};
+    return (struct balance_line){note->number, note->balances};
 }
 
 /* A sheet concerns the loan's newest suit. One whose balances are all booked out has no debt that
@@ -29,8 +28,7 @@ static struct balance_line line_of_case(struct loan_history *h)
     const struct suit_in_history *suit = &h->suits.all[h->suits.n - 1];
     return (struct balance_line){.series = suit->part != NULL
                                                ? suit->judged.balances
-                                               : case_balances_judge(h, suit, 0, NULL),
-                                 .is_written_off = date_is_known(suit->totals.written_off_on)};
+                                               : case_balances_judge(h, suit, 0, NULL)};
 }
 
 static bool is_planned(const struct loan_facts *f, const struct balance_line *line,
@@ -61,7 +59,8 @@ static void list_balances_of_line(const struct loan_facts *f, struct balance_lin
             figures_of(b->last),
             figures_of(b),
             money_of_fen(b->known_money),
-            balance_verdict_needs_look(&line.series, b)};
+            balance_verdict_needs_look(&line.series, b),
+            balance_verdict_doubt(b)};
         POOL_APPEND(&item->pool, item->balances, &listed);
     }
 }
@@ -88,14 +87,17 @@ static json_t *encode_figures(struct balance_figures b)
 
 json_t *import_balances_encode(const struct import_balances *balances)
 {
-    json_t *list = json_array();
+    static const char *const doubts[] = {[BALANCE_HAS_NOT_FALLEN] = "not_fallen",
+                                         [BALANCE_HAS_BLANK_INTEREST] = "blank_interest",
+                                         [BALANCE_HAS_DOUBLED] = "doubled"};
+    json_t                  *list = json_array();
     POOL_EACH(b, *balances)
-        json_array_append_new(list, JSON_OBJECT_OF(PUT_IF_ANY("note", b->note),
-                                                   PUT("verdict", balance_verdict_name(b->verdict)),
-                                                   PUT_IF_ANY("last", encode_figures(b->last)),
-                                                   PUT("known_money", b->known_money),
-                                                   PUT("now", encode_figures(b->now)),
-                                                   PUT("needs_look", b->needs_look)));
+        json_array_append_new(
+            list, JSON_OBJECT_OF(
+                      PUT_IF_ANY("note", b->note), PUT("verdict", balance_verdict_name(b->verdict)),
+                      PUT_IF_ANY("last", encode_figures(b->last)),
+                      PUT("known_money", b->known_money), PUT("now", encode_figures(b->now)),
+                      PUT("needs_look", b->needs_look), PUT_IF_ANY("doubt", doubts[b->doubt])));
     return list;
 }
 
@@ -133,12 +135,17 @@ static const struct judged_balance *find_first_without_principal(const struct ba
     return at == s->n ? NULL : &s->all[at];
 }
 
-/* A stored loan's first balance has no last one, so only its debt before the file could tell. */
-static bool is_unexplained_zero(const struct balance_series *s, const struct judged_balance *b)
+/* Returns the first of the last balances that only a person can explain, or NULL. He has done so
+ * already if an earlier one of them is a whole zero. */
+static const struct judged_balance *find_unexplained_zero(const struct balance_series *s)
 {
-    if (b->verdict != BALANCE_IS_ZERO) return false;
-    if (b->last != NULL) return balance_verdict_unexplained(b) > 0;
-    return balance_verdict_money_between(s, INT32_MIN, b->day) == 0;
+    const struct judged_balance *found = NULL;
+    for (size_t i = s->n; i-- > 0 && balance_verdict_total(&s->all[i]) <= LOAN_LITTLE_FEN;) {
+        const struct judged_balance *b = &s->all[i];
+        if (b->verdict == BALANCE_IS_ZERO && i + 1 < s->n) return NULL;
+        if (balance_verdict_counts(b) && balance_verdict_is_unexplained_zero(s, b)) found = b;
+    }
+    return found;
 }
 
 struct zero_question {
@@ -151,18 +158,17 @@ static void explain_zero(const struct zero_question *q, struct balance_line line
                          struct cleared_row *row, struct import_item *item)
 {
     const struct judged_balance *first = find_first_without_principal(&line.series);
-    if (first == NULL || line.series.all == NULL) return;
-    const struct judged_balance *newest = &line.series.all[line.series.n - 1];
-    if (newest->verdict == BALANCE_IS_BOOKED_OUT) return;
-    if (row->is_marked && !line.is_written_off) {
+    if (first == NULL) return;
+    if (row->is_marked && first->booked_out_on == 0 && first->verdict != BALANCE_IS_BOOKED_OUT) {
         row->status = "核销";
         row->on = date_of_days(first->day);
         return;
     }
-    if (!q->is_stored || !is_planned(q->facts, &line, newest)) return;
-    if (!is_unexplained_zero(&line.series, newest)) return;
+    const struct judged_balance *zero = find_unexplained_zero(&line.series);
+    if (zero == NULL || !q->is_stored) return;
+    if (!is_planned(q->facts, &line, &line.series.all[line.series.n - 1])) return;
     item->balances.asks_zero = true;
-    row->on = date_of_days(newest->day);
+    row->on = date_of_days(zero->day);
     if (q->answer == ZERO_WRITTEN_OFF) row->status = "核销";
     if (q->answer == ZERO_SOLD) row->status = "债权转让";
 }

@@ -23,6 +23,7 @@ struct import_balances {
         struct balance_figures last, now;
         struct money           known_money;
         bool                   needs_look;
+        enum balance_doubt     doubt;
     } * all;
     size_t n;
     /* The rows without principal. */

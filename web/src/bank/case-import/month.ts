@@ -2,7 +2,7 @@ import type { Tone } from '../../common/StatusBadge.vue'
 import type { Item, Preview, ZeroMeaning } from './types'
 
 export type Balance = NonNullable<Item['balances']>[number]
-type Look = Balance['verdict'] | 'lacking'
+type Look = Exclude<Balance['verdict'], 'routine'> | NonNullable<Balance['doubt']> | 'lacking'
 
 /** Why the month's reconciliation lists a row, in the order in which it does. */
 export const LOOKS: Record<Look, { name: string; tone: Tone; says?: string }> = {
@@ -11,9 +11,15 @@ export const LOOKS: Record<Look, { name: string; tone: Tone; says?: string }> = 
   fell: { name: '余额减少', tone: 'warn', says: '减少额多于已知回款' },
   rose: { name: '本金增加', tone: 'warn', says: '按更正处理' },
   lags: { name: '未见回款', tone: 'warn', says: '账面未见全部回款，欠款仍从上次余额续算' },
-  booked_out: { name: '核销或转让', tone: 'info', says: '欠款不因账面冲减而消灭' },
+  booked_out: {
+    name: '核销或转让',
+    tone: 'info',
+    says: '本次余额不采用，欠款照常续算；登记有误的，请在贷款详情页更正',
+  },
   lacking: { name: '本表缺少', tone: 'warn', says: '请核实是否已结清，欠款照常续算' },
-  routine: { name: '有回款未减少', tone: 'info', says: '请核对账面是否已计入该笔回款' },
+  doubled: { name: '欠款倍增', tone: 'warn', says: '请核对金额和单位' },
+  blank_interest: { name: '欠息未填', tone: 'warn', says: '利息从上次余额续算；已还清的请填 0' },
+  not_fallen: { name: '有回款未减少', tone: 'info', says: '请核对账面是否已计入该笔回款' },
   confirmed: { name: '已核定', tone: 'info' },
   first: { name: '新增', tone: 'info' },
 }
@@ -27,7 +33,9 @@ export const ZERO_MEANINGS: Record<ZeroMeaning, string> = {
 
 /** Returns the gravest reason to look at the item, if it has one. */
 export const lookOf = (item: Item): Look | undefined =>
-  ORDER.find((look) => item.balances?.some((one) => one.needs_look && one.verdict === look))
+  ORDER.find((look) =>
+    item.balances?.some((one) => one.needs_look && (one.doubt ?? one.verdict) === look),
+  )
 export const rankOfLook = (item: Item): number => ORDER.indexOf(lookOf(item) ?? 'first')
 
 /** The month's three figures show a new balance, so its line among the changes would repeat them. */

@@ -1,0 +1,97 @@
+#!/usr/bin/python3
+"""A verdict holds when the next file repeats, completes or undoes its balance, and when files come
+in the wrong order. All people are invented."""
+from datetime import date
+
+from support.bank.monthly_bank import CASES, LOANS, scans_of
+from support.consortium import Checks, Consortium
+from support.year.simulation import set_simulated_date
+
+from test_later_balances import NOVEMBER, OCTOBER, RUNNING, TODAY, Bank, case, loan
+
+check = Checks()
+DECEMBER = "2026-12-31"
+(DATED, REVERSED, KEPT_INTEREST, BLANK_PART, BLANK_ZERO, RESTORED, MISTAKEN, RELAPSED,
+ HALF_CURED) = SUED = [f"HT-{n}" for n in range(1, 10)]
+RUNS_ON = "160710.00"  # October's 157,875.00, and 45.00 for each day since
+WRITTEN_OFF = {"means": "written_off", "rows": [{"contract_no": RESTORED, "means": "repaid"}]}
+
+
+def row(number, day, principal, penalty, **cells):
+    running = RUNNING if number in (RELAPSED, HALF_CURED) else {}
+    return loan(number, day, principal, penalty, **{"核销日": ""} | running | cells)
+
+
+def items_of(preview):
+    return {item["contract_no"]: item for item in preview["items"]}
+
+
+def sue(bank):
+    rows = [row(number, OCTOBER, "150000", "7875") for number in SUED[:-2]]
+    rows += [row(number, OCTOBER, "400000", "900", 欠息="9000", 逾期天数="90") for number in SUED[-2:]]
+    bank.carry_out(LOANS, rows, scans_of(SUED))
+    bank.carry_out(CASES, [case(n, OCTOBER) for n in (21, 22)])
+    for number in SUED:
+        suit = bank.draft(number, **{"not_due": "宣布"} if number in SUED[-2:] else {})["reference"]
+        bank.approve(suit)
+        assert bank.download(suit) is None and bank.hand_in(suit, TODAY) is None
+        bank.enter(number, "accepted", TODAY, case_no=f"(2026)鲁9902民初{number[3:]}号")
+
+
+def check_wrong_order(bank):
+    for day in (DECEMBER, NOVEMBER):
+        bank.carry_out(LOANS, [row(REVERSED, day, "0", "0", 核销标志="是"),
+                               row(KEPT_INTEREST, day, "0", "7875", 核销标志="是")])
+    sums = [bank.owed(number) for number in (REVERSED, KEPT_INTEREST)]
+    check("an earlier flag that comes later dates the write-off", sums == [RUNS_ON] * 2, sums)
+
+
+def check_november(bank):
+    items = items_of(bank.carry_out_with_zeros(LOANS, [
+        *(row(number, NOVEMBER, "0", "0") for number in (DATED, RESTORED, MISTAKEN)),
+        row(BLANK_PART, NOVEMBER, "150000", ""), row(BLANK_ZERO, NOVEMBER, "0", "", 欠息=""),
+        row(RELAPSED, NOVEMBER, "360000", "0", 逾期天数="0"),
+        row(HALF_CURED, NOVEMBER, "400000", "", 欠息="", 逾期天数="0")], WRITTEN_OFF))
+    check("a blank in place of the penalty interest is listed, and is no payment",
+          items[BLANK_PART]["balances"][0].get("doubt") == "blank_interest"
+          and bank.owed(BLANK_PART) == RUNS_ON and BLANK_PART not in bank.changed(),
+          (items[BLANK_PART], bank.owed(BLANK_PART)))
+    check("no principal beside blank interest is asked about", items[BLANK_ZERO].get("asks_zero"))
+    check("blank interest cures nothing", items[HALF_CURED]["balances"][0]["verdict"] == "routine")
+    items = items_of(bank.carry_out_with_zeros(
+        CASES, [case(21, NOVEMBER, "0", "0"), case(22, NOVEMBER, "120000", "800000")], WRITTEN_OFF))
+    check("a total that has doubled is listed", not items["AJ-22"].get("is_routine"), items)
+
+
+def check_december(bank):
+    bank.carry_out(LOANS, [row(MISTAKEN, NOVEMBER, "150000", "9225")])
+    items = items_of(bank.carry_out(LOANS, [
+        row(DATED, DECEMBER, "0", "0", 核销日="2026-12-02"), row(BLANK_ZERO, DECEMBER, "0", "0"),
+        row(RESTORED, DECEMBER, "150000", "10620"), row(MISTAKEN, DECEMBER, "50000", "0"),
+        row(RELAPSED, DECEMBER, "360000", "50", 欠息="2200", 逾期天数="21")]))
+    bank.carry_out(CASES, [case(21, DECEMBER, "0", "0", 核销日="2026-12-02")])
+    sums = [bank.owed(number) for number in (DATED, BLANK_ZERO, "AJ-21")]
+    check("a zero before the write-off's day is no payment",
+          sums == [RUNS_ON, RUNS_ON, "128000.00"], sums)
+    check("a written-off loan whose principal moves is listed",
+          not items[MISTAKEN].get("is_routine"), items[MISTAKEN])
+    text = bank.amendment(RESTORED)
+    check("a restored balance is a correction", "更正" in text and "归还了" not in text, text)
+    check("new arrears end the advice to withdraw",
+          "amendment" in bank.acts(RELAPSED) and "已无逾期" not in str(bank.page(RELAPSED)["now"]),
+          bank.page(RELAPSED)["now"])
+
+
+def main():
+    set_simulated_date(TODAY)
+    with Consortium() as chain:
+        bank = Bank(chain)
+        sue(bank)
+        bank.go_to(date(2027, 1, 3))
+        for step in (check_wrong_order, check_november, check_december):
+            step(bank)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
