@@ -73,9 +73,9 @@ def begin(bank):
 
 
 def check_parts_of_files(bank):
-    new = [f"HT-{n}" for n in range(40, 51)]
-    preview = bank.upload(LOANS, loans("2026-10-15", STAYING[:1] + new)).preview()
-    check("new loans do not make a supplement a full file", lacking(preview) == [], preview)
+    preview = bank.carry_out(LOANS, loans("2026-10-15", ["HT-32", "HT-33"], 经办支行=""))
+    check("new loans do not make a supplement a full file",
+          (lacking(preview), bank.marked()) == ([], []), bank.marked())
     preview = bank.carry_out(LOANS, loans(OCTOBER, STAYING[:4]))
     check("four of ten loans are no full file",
           (lacking(preview), bank.asked(), bank.marked()) == ([], [], []), bank.asked())
