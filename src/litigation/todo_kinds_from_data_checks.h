@@ -6,8 +6,9 @@
     "请向法院领款，到账后登记执行款；流拍或不再有款项的，登记“解除执行措施”。"
 
 #define DAY_TASKS_OF_CHECKS(X)                                                                     \
-    X(LACKING, "lacking", DAY_OFFICER, "件案件的贷款不在最新的表中", "已结清的贷款不能继续起诉。", \
-      "核实", "最新的表中没有该笔贷款，请核实是否已结清。", "核实", PLACE_SUIT, NULL, "是否结清")  \
+    X(LACKING, "lacking", DAY_OFFICER, "件案件的贷款没有新的余额", "已结清的贷款不能继续起诉。",   \
+      "核实", "贷款或其中的借据没有新的余额，请核实是否已结清。", "核实", PLACE_SUIT, NULL,        \
+      "是否结清")                                                                                  \
     X(PART_DIFFERS, "part_differs", DAY_OFFICER, "件案件的判项数据与文书不一致",                   \
       "欠款可能有误：请对照文书重新登记判项。", "核对", "", "核对判项", PLACE_PROGRESS, NULL,      \
       "判决")                                                                                      \

@@ -81,6 +81,16 @@ enum gz_err set_last_record_checked_for_unknown_contract(struct db *db, int64_t 
     return DB_RUN(db, "UPDATE stray_feed SET after_record = ?", last_record_id);
 }
 
+enum gz_err loan_count_drawdowns(struct db *db, int64_t loan_id, int64_t *out)
+{
+    // clang-format off
+    static const char sql[] =
+        "SELECT count(*) FROM record r WHERE r.matter_id IN " MATTERS_OF("?1")
+        " AND r.kind = 'loan.drawdown'";
+    // clang-format on
+    return DB_VALUE(out, db, sql, loan_id);
+}
+
 enum gz_err loan_previous_uncorrected_drawdown(struct db *db, int64_t loan_id, int64_t *record_id)
 {
     // clang-format off

@@ -50,6 +50,7 @@ enum gz_err read_records_to_check_for_unknown_contract(
 /* Records that all records up to last_record_id were checked for naming an unknown contract or loan
  * note. Requires a transaction. */
 enum gz_err set_last_record_checked_for_unknown_contract(struct db *db, int64_t last_record_id);
+enum gz_err loan_count_drawdowns(struct db *db, int64_t loan_id, int64_t *out);
 /* Advances *record_id, which is INT64_MAX at first, to the loan's next older drawdown that has no
  * correction. GZ_MISSING: none is left. */
 enum gz_err loan_previous_uncorrected_drawdown(struct db *db, int64_t loan_id, int64_t *record_id);

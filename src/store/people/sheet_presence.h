@@ -10,8 +10,9 @@ struct sheet_presence {
     int64_t            undecided_suit_id; /* filed or not; 0: none */
     struct loan_branch lent_by;
     bool               is_case;   /* its last sheet was one of cases, and not of loans */
-    bool               is_listed; /* it is in default or sued, and not known to be paid */
-    /* The days of its first and last balance from a sheet, or 0, and of its last from anywhere. */
+    bool               is_listed; /* it is in default or sued, and not paid, sold or written off */
+    /* The days of its first and last balance from a sheet, or 0, and of its last from anywhere.
+     * Among several notes that are still owed, the oldest such day is `newest_day`. */
     int32_t            first_day, last_day, newest_day;
     int32_t            answered_day; /* the newest_day for which staff said that it is still owed */
     int32_t            file_day;     /* not stored; see lacking_loan.h */

@@ -1,5 +1,6 @@
 #include "api/litigation/progress/discrepancy_question_to_staff.h"
 
+#include "api/litigation/progress/deadline_actions.h"
 #include "api/ui_action_button.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
 #include "app/litigation/history/judgment_remainder.h"
@@ -61,6 +62,13 @@ static const struct discrepancy_question_wording {
     [CHECK_EARLY_SERVICE] = {"公告送达的日期或生效日过早", .advice = ""},
     [CHECK_PART_DIFFERS] = {"法院的判项数据与文书不一致",
                             .advice = "请对照文书重新登记判项。在此之前，所列欠款可能有误。"},
+    [CHECK_CLAIM_PAID] = {"起诉后欠款已还清", .advice = "收到准许撤诉的裁定后，请登记。"},
+    [CHECK_CLAIM_FELL] =
+        {"起诉后欠款减少",
+         "系统没有本案的起诉状，请自行起草变更诉讼请求申请书，提交后由复核人确认。",
+         {"verify", .name = "确认已告知法院",
+          .says = "法院已知悉该余额，或诉讼请求无需变更。余额再减少的，另行提醒。",
+          .fields = reason_fields}},
 };
 
 struct unresolved_suit_question question_to_staff_about_discrepancy(
@@ -86,9 +94,22 @@ json_t *discrepancy_question_offer_assignment(const struct deadline_action_conte
         .fields_json = ledger_assignment_fields(o->loan->history)});
 }
 
+static json_t *buttons_to_withdraw(const struct deadline_action_context *o, const char *suit)
+{
+    DEFER(json_unref) json_t     *known = json_pack("{s:s}", "suit", suit);
+    DEFER(json_unref) json_t     *to = json_sprintf("/suits/%s?motion=withdrawal", suit);
+    const struct ui_action_button draft = {"withdrawal", .name = "起草撤诉申请书",
+                                           .link_path = json_string_value(to), .is_primary = true};
+    json_t                       *acts = buttons_to_enter_named_events_json(o, "withdrawn", known);
+    if (account_role_allows(o->who, ACT_SUIT_DRAFT))
+        (void)json_array_insert_new(acts, 0, ui_action_button_json(&draft));
+    return acts;
+}
+
 json_t *actions_to_resolve_discrepancy_json(const struct deadline_action_context *o,
                                             const struct discrepancy_to_verify   *check)
 {
+    if (check->kind == CHECK_CLAIM_PAID) return buttons_to_withdraw(o, check->suit);
     const bool                 is_awaited = check->kind == CHECK_MONEY_AWAITED;
     const struct manual_entry *entry =
         is_awaited ? NULL : loan_deadlines_find_manual_entry(o->loan, check->record);

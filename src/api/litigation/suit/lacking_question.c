@@ -32,9 +32,10 @@ json_t *lacking_question_panel(const struct account *who, const struct suit_view
     DEFER(json_unref) json_t *answers = list_answers(who, v), *others = acts;
     if (json_array_extend(answers, others) != 0) return NULL;
     const bool is_at_court = v->status.is_filed || v->row.state == SUIT_ENTERED;
-    json_t    *says = json_sprintf(
-           "本支行%s的表中没有该笔贷款，欠款照常计算。%s%s", date_in_chinese(v->lacking_since).text,
-        is_at_court ? "已结清的，须撤回起诉。" : "核实前不能提交法院。", advice);
+    json_t    *says =
+        json_sprintf("本支行%s的表已导入，该笔贷款或其中的借据没有新的余额，欠款照常计算。%s%s",
+                     date_in_chinese(v->lacking_since).text,
+                     is_at_court ? "已结清的，须撤回起诉。" : "核实前不能提交法院。", advice);
     return JSON_OBJECT_OF(PUT("title", "请核实该笔贷款是否已结清"), PUT("says", says),
                           PUT("acts", json_incref(answers)), PUT("demands", json_array()),
                           PUT("changes", json_array()), PUT("fixed", json_array()));

@@ -670,6 +670,7 @@ enum gz_err confirm_manual_entry(struct deadline_action_request *x)
     const struct discrepancy_to_verify *c = find_discrepancy_awaiting_review(x, CHECK_SETTLED);
     if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_ENFORCEMENT_ENDED);
     if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_OPERATIVE_PART);
+    if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_CLAIM_FELL);
     TRY(begin_entry_for_reviewer_decision(x, REVIEW_VERIFIED, c));
     return record_reviewer_decision(x, REVIEW_VERIFIED, c, "hand_entry_verified");
 }

@@ -9,9 +9,13 @@
 #include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
 
+/* Some banks date each row by its last booking. */
+enum { FILE_SPAN_DAYS = 7 };
+
+/* A loan of which only some notes are missing counts as one that the file has. */
 static bool is_missing_from_file(const struct sheet_presence *p, int32_t day)
 {
-    return p->is_listed && p->newest_day < day;
+    return p->is_listed && p->newest_day < day && p->last_day < day;
 }
 
 /* A loan that the file itself brings was not listed. One that it shows as paid or cured was. */
@@ -75,9 +79,14 @@ static bool is_answered(const struct sheet_presence *p)
     return p->answered_day == p->newest_day;
 }
 
+bool lacking_loan_is_before_file(const struct sheet_presence *p, int32_t day)
+{
+    return day < p->file_day - FILE_SPAN_DAYS;
+}
+
 bool lacking_loan_needs_check(const struct sheet_presence *p)
 {
-    return is_missing_from_file(p, p->file_day) && !is_answered(p);
+    return p->is_listed && lacking_loan_is_before_file(p, p->newest_day) && !is_answered(p);
 }
 
 enum gz_err lacking_loan_of_suit(struct db *db, const struct suit *s, struct sheet_presence *out)

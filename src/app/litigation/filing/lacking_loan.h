@@ -4,7 +4,8 @@
  * The balances of one day, and later ones, count as one file, however many uploads brought them. It
  * is a *full* file if it has at least half of the loans that the sub-branch's earlier sheets of its
  * kind have listed. Loans that an earlier full file lacked are not expected again. A listed loan is
- * lacking while it has no balance as late as the last full file. */
+ * lacking while it, or a note that it still owes on, has no balance from the week before the last
+ * full file or later. */
 #pragma once
 #include "base/date.h"
 #include "store/people/sheet_presence.h"
@@ -12,13 +13,15 @@
 #include "store/people/user_account.h"
 
 #define LACKING_LOAN_ANSWERED "suit_still_owed" /* the action in the audit log */
-#define LACKING_LOAN_REFUSAL  "最新的表中没有该笔贷款：请先在案件页核实是否已结清"
+#define LACKING_LOAN_REFUSAL  "贷款或其中的借据没有新的余额：请先在案件页核实是否已结清"
 
 /* Splits off the first rows that are of one sub-branch and kind of sheet. False: none is left. */
 bool lacking_loan_take_peers(struct sheet_presences *rest, struct sheet_presences *peers);
 /* Sets each row's file_day to the day of its last full file, or to 0. Peers must be side by side.
  */
 void lacking_loan_find_files(struct sheet_presences rows);
+/* Whether a balance of that day is too old to belong to the row's file. */
+bool lacking_loan_is_before_file(const struct sheet_presence *p, int32_t day);
 /* Whether the row's file lacks the loan, and nobody has said since that it is still owed. */
 bool lacking_loan_needs_check(const struct sheet_presence *p);
 

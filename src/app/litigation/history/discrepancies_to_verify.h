@@ -27,6 +27,8 @@ enum discrepancy_kind {
     CHECK_AGREEMENT,      /* an 执行和解 on paper is broken, or leaves a rest to waive */
     CHECK_OTHER_BORROWER, /* app/loan/ledger_conflict.h */
     CHECK_EARLY_SERVICE, /* a publication leaves the effect in doubt, and there is no sum to stop */
+    CHECK_CLAIM_PAID,    /* entered_claim.h */
+    CHECK_CLAIM_FELL,    /* entered_claim.h; its record is the newest balance */
 };
 /* One discrepancy or manual entry that a person must verify. An absent text is "". */
 struct discrepancy_to_verify {

@@ -8,6 +8,7 @@
 #include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/history/enforcement_agreement.h"
 #include "app/litigation/history/enforcement_measure.h"
+#include "app/litigation/history/entered_claim.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/unknown_cash.h"
@@ -428,6 +429,7 @@ static enum gz_err run_history_pass(const struct litigation_context *l, const st
     TRY(enforcement_measure_expect_money(h));
     TRY(debt_stop_finish_history(h));
     TRY(flag_payments_for_verification(f, q, a, h));
+    TRY(entered_claim_check_all(h));
     find_records_naming_party_ambiguously(h, f, a);
     TRY(loan_history_check_out_of_memory(h));
     pass->built = h;

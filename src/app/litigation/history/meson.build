@@ -12,6 +12,7 @@ app_sources += files(
   'due_by_complaint.c',
   'entered_service.c',
   'other_borrower.c',
+  'entered_claim.c',
   'entered_suit.c',
   'hand_in.c',
   'hearing_order.c',

@@ -4,20 +4,26 @@
 
 #include "app/litigation/filing/lacking_loan.h"
 #include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/shared_case.h"
 #include "app/litigation/import/case_column.h"
 #include "app/litigation/import/import_records.h"
 #include "app/litigation/import/import_sheet.h"
 #include "app/litigation/import/loan_column.h"
 #include "app/litigation/lists/sheet_days.h"
 #include "app/loan/loan_access_scope.h"
+#include "base/beijing.h"
+#include "host/host.h"
 #include "host/json_object_builder.h"
 #include "host/json_type_conversions.h"
+#include "litigation/lenient_text_compare.h"
+#include "store/evidence/stray.h"
 
 /* --- the loans of the upload ------------------------------------------------------------------ */
 
 struct uploaded_loan {
-    int64_t loan_id;
-    int32_t day; /* of its balance; 0 if its row has none */
+    int64_t     loan_id;
+    int32_t     day;  /* of its balance; 0 if its row has none */
+    const char *note; /* "" if its row names none */
 };
 struct uploaded_loans {
     struct uploaded_loan *all;
@@ -37,7 +43,7 @@ static enum gz_err add_uploaded_loan(struct import_reading *r, const struct impo
     const bool           is_case = r->kind == &case_import_kind;
     const char          *number = import_row_text(row, is_case ? COL_CONTRACT : COLUMN_CONTRACT);
     const char          *day = import_row_text(row, is_case ? COL_BALANCE_DAY : LOANS_BALANCE_DAY);
-    struct uploaded_loan loan = {0};
+    struct uploaded_loan loan = {.note = is_case ? "" : import_row_text(row, COLUMN_NOTE)};
     struct date          on;
     if (number[0] == 0) return GZ_OK;
     const enum gz_err e =
@@ -59,10 +65,16 @@ static enum gz_err find_uploaded_loans(struct import_reading *r, struct uploaded
     return GZ_OK;
 }
 
-static const struct uploaded_loan *find_in_upload(struct uploaded_loans upload, int64_t loan_id)
+static struct uploaded_loans rows_of_loan(struct uploaded_loans upload, int64_t loan_id)
 {
     const struct uploaded_loan key = {.loan_id = loan_id};
-    return upload.n == 0 ? NULL : bsearch(&key, upload.all, upload.n, sizeof key, compare_uploaded);
+    struct uploaded_loans      rows = {0};
+    if (upload.n > 0) rows.all = bsearch(&key, upload.all, upload.n, sizeof key, compare_uploaded);
+    if (rows.all == NULL) return rows;
+    while (rows.all > upload.all && rows.all[-1].loan_id == loan_id) rows.all--;
+    while (rows.all + rows.n < upload.all + upload.n && rows.all[rows.n].loan_id == loan_id)
+        rows.n++;
+    return rows;
 }
 
 /* --- a lacking loan's last balance ------------------------------------------------------------ */
@@ -119,15 +131,49 @@ static struct last_balance find_last_balance(const struct loan_facts *f, bool is
     return sum;
 }
 
-/* A loan that was just destroyed, or cannot be read, must not end the preview. */
-static enum gz_err append_lacking_loan(const struct litigation_context *l,
-                                       const struct sheet_presence *p, json_t *out)
+/* A row without a note's number is that of the loan's only note. */
+static bool has_note(struct uploaded_loans rows, const struct loan_note_in_history *note)
+{
+    POOL_EACH(row, rows)
+        if (row->note[0] == 0 || id_numbers_match(bytes_str(row->note), bytes_str(note->number)))
+            return true;
+    return false;
+}
+
+/* Adds up the notes that neither the loan's uploaded rows nor the rest of the file have. The day is
+ * the oldest of theirs. It stays 0 if there is no such note, or if staff have answered for it. */
+static enum gz_err add_lacking_notes(const struct litigation_context *l, const struct loan_facts *f,
+                                     const struct sheet_presence *p, struct uploaded_loans rows,
+                                     struct last_balance *sum)
+{
+    DEFER(loan_history_free) struct loan_history *h = NULL;
+    TRY(loan_history_build_alone(l, f, date_in_beijing(clock_now()), &h));
+    POOL_EACH(note, h->notes) {
+        const struct judged_balance *b = sheet_days_last_of_expected_note(h, note);
+        if (b == NULL || has_note(rows, note) || !lacking_loan_is_before_file(p, b->day)) continue;
+        sum->principal += b->principal;
+        sum->total += balance_verdict_total(b);
+        if (sum->day == 0 || b->day < sum->day) sum->day = b->day;
+    }
+    if (sum->day == p->answered_day) sum->day = 0;
+    return GZ_OK;
+}
+
+/* `rows` are the loan's own in the upload. */
+static enum gz_err append_if_lacking(const struct litigation_context *l,
+                                     const struct sheet_presence *p, struct uploaded_loans rows,
+                                     json_t *out)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
-    const enum gz_err                        e = loan_history_read_records(l, p->loan_id, &f);
-    if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : GZ_OK;
+    struct last_balance                      last = {0};
+    int64_t                                  notes_n = 0;
+    if (rows.n == 0 ? !lacking_loan_needs_check(p) : !p->is_listed) return GZ_OK;
+    if (!p->is_case) TRY(loan_count_drawdowns(l->db, p->loan_id, &notes_n));
+    if (rows.n > 0 && notes_n <= 1) return GZ_OK;
+    TRY(loan_history_read_records(l, p->loan_id, &f));
+    if (notes_n > 1) TRY(add_lacking_notes(l, &f, p, rows, &last));
+    if (rows.n == 0 && last.day == 0) last = find_last_balance(&f, p->is_case);
     const struct voucher_record *contract = loan_contract_or_ledger(&f);
-    const struct last_balance    last = find_last_balance(&f, p->is_case);
     if (contract == NULL || last.day == 0) return GZ_OK;
     json_t *balance = JSON_OBJECT_OF(PUT("on", date_of_days(last.day)),
                                      PUT("principal", money_of_fen(last.principal)),
@@ -155,9 +201,9 @@ static struct sheet_presences select_rows(const struct import_reading *r,
 static void apply_upload(struct uploaded_loans upload, struct sheet_presences rows)
 {
     POOL_EACH(p, rows) {
-        const struct uploaded_loan *loan = find_in_upload(upload, p->loan_id);
-        if (loan != NULL && loan->day > p->last_day) p->last_day = loan->day;
-        if (p->last_day > p->newest_day) p->newest_day = p->last_day;
+        const struct uploaded_loans own = rows_of_loan(upload, p->loan_id);
+        POOL_EACH(row, own)
+            if (row->day > p->last_day) p->last_day = row->day;
     }
 }
 
@@ -165,8 +211,9 @@ static void apply_upload(struct uploaded_loans upload, struct sheet_presences ro
 static bool is_part_of_full_file(struct uploaded_loans upload, struct sheet_presences peers)
 {
     POOL_EACH(p, peers) {
-        const struct uploaded_loan *loan = find_in_upload(upload, p->loan_id);
-        if (loan != NULL && loan->day == p->file_day) return true;
+        const struct uploaded_loans own = rows_of_loan(upload, p->loan_id);
+        POOL_EACH(row, own)
+            if (row->day == p->file_day) return true;
     }
     return false;
 }
@@ -183,9 +230,11 @@ enum gz_err lacking_preview_list(struct import_reading *r, json_t *out)
     lacking_loan_find_files(rest);
     while (lacking_loan_take_peers(&rest, &peers)) {
         if (!is_part_of_full_file(upload, peers)) continue;
-        POOL_EACH(p, peers)
-            if (lacking_loan_needs_check(p) && find_in_upload(upload, p->loan_id) == NULL)
-                TRY(append_lacking_loan(r->l, p, out));
+        POOL_EACH(p, peers) {
+            /* A loan that was just destroyed, or cannot be read, must not end the preview. */
+            const enum gz_err e = append_if_lacking(r->l, p, rows_of_loan(upload, p->loan_id), out);
+            if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
+        }
     }
     return GZ_OK;
 }

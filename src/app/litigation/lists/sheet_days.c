@@ -74,6 +74,43 @@ static bool is_known_to_be_paid(const struct loan_history *h)
     return debt.is_known && money_fen(debt.sum) == 0;
 }
 
+static bool is_booked_out(const struct loan_note_in_history *note)
+{
+    return note->is_written_off || (note->is_sold && !note->is_partly_sold);
+}
+
+static bool is_note_paid(const struct loan_history *h, const struct loan_note_in_history *note)
+{
+    return h->is_counted && loan_sums_total(note->overdue) == 0 && note->principal_not_due == 0;
+}
+
+/* A loan that is sold or written off leaves the bank's sheet, although its debt runs on. */
+static bool has_left_books(const struct loan_history *h)
+{
+    bool has_booked_out = is_booked_out(&h->notes.whole);
+    POOL_EACH(note, h->notes) {
+        if (!is_booked_out(note) && !is_note_paid(h, note)) return false;
+        has_booked_out |= is_booked_out(note);
+    }
+    return has_booked_out;
+}
+
+const struct judged_balance *sheet_days_last_of_expected_note(
+    const struct loan_history *h, const struct loan_note_in_history *note)
+{
+    if (note->balances.n == 0 || is_booked_out(note) || is_note_paid(h, note)) return NULL;
+    const struct judged_balance *last = &note->balances.all[note->balances.n - 1];
+    return balance_verdict_total(last) > 0 ? last : NULL;
+}
+
+static void lower_to_oldest_note(const struct loan_history *h, struct sheet_presence *p)
+{
+    POOL_EACH(note, h->notes) {
+        const struct judged_balance *last = sheet_days_last_of_expected_note(h, note);
+        if (last != NULL && last->day < p->newest_day) p->newest_day = last->day;
+    }
+}
+
 enum gz_err sheet_days_complete(const struct litigation_context *l, const struct loan_history *h,
                                 struct sheet_presence *p)
 {
@@ -81,12 +118,13 @@ enum gz_err sheet_days_complete(const struct litigation_context *l, const struct
     const enum gz_err  e = loan_branch_of(l->bank, l->db, p->loan_id, &p->lent_by);
     if (e == GZ_MISSING) p->last_day = 0;
     else TRY(e);
+    if (!p->is_case && h->notes.n > 1) lower_to_oldest_note(h, p);
     POOL_EACH(suit, h->suits) {
         const struct confirmed_balance *b = suit->judged.balance;
         if (b != NULL && days_since_1970_or_zero(b->entry->on) > p->newest_day)
             p->newest_day = days_since_1970_or_zero(b->entry->on);
     }
-    p->is_listed = p->is_listed && !is_known_to_be_paid(h);
+    p->is_listed = p->is_listed && !has_left_books(h) && !is_known_to_be_paid(h);
     TRY(suit_list_metadata_of_loan(l->db, p->loan_id, note_newest_undecided_suit, &suits));
     p->undecided_suit_id = suits.undecided_id;
     return GZ_OK;

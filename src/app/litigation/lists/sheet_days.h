@@ -11,6 +11,10 @@ struct sheet_balance {
 struct sheet_balance sheet_days_balance_of(const struct loan_facts     *f,
                                            const struct voucher_record *r);
 
+/* Returns the note's newest balance if the next sheet should have the note too, or else NULL. */
+const struct judged_balance *sheet_days_last_of_expected_note(
+    const struct loan_history *h, const struct loan_note_in_history *note);
+
 /* Sets the days and the kind of sheet. The days are 0 if no sheet has brought a balance. */
 void        sheet_days_read(const struct loan_facts *f, struct sheet_presence *p);
 /* Then adds the branch, and what the history says of the debt and the suits. The caller has set

@@ -417,19 +417,26 @@ static enum gz_err add_todo_about_judgment(struct todo_list                 *l,
     return todo_list_store_text(l, reference, &todo_list_at(l, todo_list_size(l) - 1)->text.suit);
 }
 
-const enum daily_todo_kind todo_task_of_check[] = {
-    [CHECK_SUM_STOPPED] = DAY_SUM_STOPPED,        [CHECK_OLD_STOP] = DAY_OLD_STOPS,
-    [CHECK_BALANCE] = DAY_BALANCE_REVIEW,         [CHECK_DATE_CONFLICT] = DAY_TWO_SOURCES,
-    [CHECK_DOMICILE] = DAY_TWO_SOURCES,           [CHECK_MONEY_AWAITED] = DAY_AWAITING_MONEY,
-    [CHECK_ENFORCEMENT_ENDED] = DAY_ENDED_REVIEW, [CHECK_SETTLED] = DAY_SETTLED_REVIEW,
-    [CHECK_OPERATIVE_PART] = DAY_PART_REVIEW,     [CHECK_PART_DIFFERS] = DAY_PART_DIFFERS,
-    [CHECK_MONEY_EXPECTED] = DAY_MONEY_EXPECTED,  [CHECK_AGREEMENT] = DAY_AGREEMENT,
-    [CHECK_REMAINDER] = DAY_REMAINDER_CHECK,      [CHECK_OTHER_BORROWER] = DAY_OTHER_BORROWER,
-    [CHECK_EARLY_SERVICE] = DAY_EARLY_SERVICE};
+const enum daily_todo_kind todo_task_of_check[] = {[CHECK_SUM_STOPPED] = DAY_SUM_STOPPED,
+                                                   [CHECK_OLD_STOP] = DAY_OLD_STOPS,
+                                                   [CHECK_BALANCE] = DAY_BALANCE_REVIEW,
+                                                   [CHECK_DATE_CONFLICT] = DAY_TWO_SOURCES,
+                                                   [CHECK_DOMICILE] = DAY_TWO_SOURCES,
+                                                   [CHECK_MONEY_AWAITED] = DAY_AWAITING_MONEY,
+                                                   [CHECK_ENFORCEMENT_ENDED] = DAY_ENDED_REVIEW,
+                                                   [CHECK_SETTLED] = DAY_SETTLED_REVIEW,
+                                                   [CHECK_OPERATIVE_PART] = DAY_PART_REVIEW,
+                                                   [CHECK_PART_DIFFERS] = DAY_PART_DIFFERS,
+                                                   [CHECK_MONEY_EXPECTED] = DAY_MONEY_EXPECTED,
+                                                   [CHECK_AGREEMENT] = DAY_AGREEMENT,
+                                                   [CHECK_REMAINDER] = DAY_REMAINDER_CHECK,
+                                                   [CHECK_OTHER_BORROWER] = DAY_OTHER_BORROWER,
+                                                   [CHECK_EARLY_SERVICE] = DAY_EARLY_SERVICE,
+                                                   [CHECK_CLAIM_PAID] = DAY_CHANGED,
+                                                   [CHECK_CLAIM_FELL] = DAY_CHANGED};
 
-/* Adds a to-do item that asks staff to verify a discrepancy or manual entry in a loan's data. A
- * loan's discrepancies that lead to the same task share one item. Any reviewer with access to the
- * loan may answer one that needs a reviewer. */
+/* Adds a to-do item for a discrepancy in a loan's data. Those that lead to the same task share one
+ * item. Any reviewer with access to the loan may answer one that needs a reviewer. */
 static enum gz_err add_discrepancy_todo(struct todo_list *l, const struct loan_deadlines_view *loan,
                                         const struct discrepancy_to_verify *discrepancy)
 {

@@ -58,6 +58,8 @@ static const struct todo_next_step named_steps[NEXT_STEPS] = {
                         .link_target = PLACE_LOAN},
     [NEXT_OF_SUIT] = {"of_suit", NULL, "办理", .link_target = PLACE_DAYS},
     [NEXT_OF_LOAN] = {"of_loan", NULL, "办理", .link_target = PLACE_LOAN},
+    [NEXT_TELL_COURT] = {"tell_court", "", "办理", .link_target = PLACE_DAYS,
+                         .title = "记录有变更"},
 };
 
 static const struct todo_next_step task_steps[] = {

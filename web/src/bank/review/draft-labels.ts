@@ -10,7 +10,7 @@ const CLOSE_REVIEW_REASONS: Record<DraftAwaitingReview['marks'][number], string>
   notice: '有提醒',
   greatest: '同批金额最大',
   chance: '随机抽查',
-  left_out: '最新的贷款表中没有该笔，请核实是否已结清',
+  left_out: '贷款或借据没有新的余额，请核实是否已结清',
 }
 /**
  * Lists the reasons why a draft needs close review. The reason "largest amount in its batch" is

@@ -113,7 +113,7 @@ const expiryOf = ({ expiry }: ListedLoan | ListedSuit) =>
   deadline(expiry?.guarantor ? '保证期间' : '诉讼时效', expiry?.on)
 
 const reasonOf = (loan: ListedLoan): string => {
-  if (loan.is_lacking && loan.result !== 'stop') return '最新的表中没有该笔，请核实是否已结清'
+  if (loan.is_lacking && loan.result !== 'stop') return '贷款或借据没有新的余额，请核实是否已结清'
   return loan.reason ?? (loan.rules_unchecked ? `${loan.rules_unchecked} 项未检查` : '')
 }
 
