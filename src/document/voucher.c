@@ -100,11 +100,21 @@ static const struct line lines[] = {
     {FROM_DRAWDOWN, "transaction_no", NULL, SHOW_TEXT, false},
 };
 
+/* Beside a credit code, a contract has the identity document of the firm's head. */
+static bool is_of_borrowers_head(const struct voucher *v, const struct voucher_record *r,
+                                 const char *name)
+{
+    return bytes_starts(bytes_str(name), BYTES_LIT("borrower.id_")) &&
+           voucher_value(v, r, "borrower.credit_code").text.n > 0;
+}
+
 static enum gz_err write_line(struct voucher_writer *x, const struct voucher_record *r,
                               const struct line *line)
 {
     DEFER(buf_fini) struct buf value = {0}, label = {0};
     if (voucher_value(x->v, r, line->name).text.n == 0) return GZ_OK;
+    if (x->v->is_for_suit && is_of_borrowers_head(x->v, r, line->name))
+        TRY(buf_add_str(&label, "负责人"));
     if (line->label != NULL) TRY(buf_add_str(&label, line->label));
     else TRY(fonts_add_text(x->w.fonts, voucher_label(x->v, r, line->name), &label));
     TRY(buf_add_byte(&label, 0));

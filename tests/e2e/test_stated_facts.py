@@ -4,17 +4,20 @@ nevertheless are outdated. All people are invented.
 
 `test_stated_facts.py FILE`, with that release as GUZHENG, writes the stored bank anew."""
 import json
+import re
+import subprocess
 import sys
 import tarfile
 import tempfile
 from datetime import date
 
-from support.alone import OFFICER, PASSWORD, REVIEWER, Alone, save_first_settings
+from support.alone import BANK, OFFICER, PASSWORD, REVIEWER, Alone, save_first_settings
 from support.bank.sheet_import import SheetImport, ask
-from support.consortium import ROOT, Checks
+from support.consortium import PROGRAM, ROOT, Checks
 from support.documents.minimal_files import pdf
 from support.loans.stated_loans import CO_BORROWER, GUARANTOR, NUMBERS, SIGNED, STATED_LOANS
 from support.suits.motions import BankStaffClient
+from support.suits.settlements import pdf_text
 from support.waiting import until
 
 from old_cases import as_csv
@@ -163,6 +166,30 @@ def check_questions(officer, reviewer):
           again["保证合同签订日"].get("column") and not again["抵质押登记"].get("value"), again)
 
 
+def check_other_papers(officer, reviewer):
+    clause = {"抵质押是否载于借款合同": "是", "抵质押合同签订日": str(SIGNED)}
+    upload(officer, make_loan("NEW-5", "company", ("借据", "最高额抵押合同"), **clause),
+           make_loan("NEW-6", "company", ("保证方式",))).carry_out(reviewer)
+    page = ask(officer, f"suits/{draft(officer, 'NEW-5')}")
+    exhibits = {one["kind"]: one for one in page["suit"]["evidence"]}
+    check("a certificate does not get the contract's day",
+          "happened_on" in exhibits["guarantee"] and "happened_on" not in exhibits["security"],
+          exhibits)
+    route = f"suits/{page['reference']}/evidence/{exhibits['drawdown']['id']}"
+    note = pdf_text(ask(officer, route))
+    check("a company's note does not give it its head's identity card", "负责人证件号码" in note, note)
+    suit = page["suit"] | {"preserve": {"property": ["借款人的存款"]}}
+    branch = suit["plaintiff"] | {"name": f"{BANK}青棠支行"}
+    applicants = [re.search("申请人系(.*?)，", subprocess.run(
+        [PROGRAM, "papers", "others"], input=json.dumps(one), capture_output=True, text=True,
+        check=True).stdout)[1] for one in (suit, suit | {"plaintiff": branch})]
+    check("only a branch calls itself one", applicants == ["商业银行", "商业银行分支机构"], applicants)
+    [written] = ask(officer, "notices/write",
+                    {"loans": [find_loan(officer, "NEW-6")], "kind": "guarantor"})["letters"]
+    letter = str(ask(officer, f"notices/{written['number']}"))
+    check("a guarantor of unknown mode keeps his maximum", "最高债权额150,000.00元" in letter, letter)
+
+
 def main():
     if sys.argv[1:]:
         write_stored_bank(sys.argv[1])
@@ -174,6 +201,7 @@ def main():
                              for user in (OFFICER, REVIEWER))
         check_stored_suits(officer, reviewer)
         check_questions(officer, reviewer)
+        check_other_papers(officer, reviewer)
     check.finish()
 
 

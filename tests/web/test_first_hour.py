@@ -1,6 +1,6 @@
 #!/usr/bin/python3
-"""The first hour of a bank alone, in a browser: from an empty folder and one sheet of balances, with
-firms, guarantors and mortgages, to thirty filed suits and an enforcement application, with no
+"""The first hour of a bank alone, in a browser: from an empty folder and one sheet of balances,
+with firms, guarantors and mortgages, to thirty filed suits and an enforcement application, with no
 edited file and no restart.
 `test_first_hour.py package` plays it on the program of the Debian package."""
 import io

@@ -3,6 +3,7 @@
 
 #include "app/litigation/import/import_comparison.h"
 #include "app/litigation/import/loan_revision.h"
+#include "app/litigation/suit/stated_security.h"
 #include "app/loan/loan_paper.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -162,8 +163,11 @@ static struct paper_holders find_holders(struct loan_revision *r, struct paper_h
 }
 
 static const char *day_of_paper(const struct loan_revision *r, enum loan_paper paper,
-                                const struct paper_holder *h)
+                                const char *name, const struct paper_holder *h)
 {
+    /* A certificate was not issued on the day of the contract. */
+    if (paper == LOAN_PAPER_SECURITY && !stated_security_read_name(bytes_str(name)).has_contract)
+        return "";
     if (paper == LOAN_PAPER_GUARANTEE || paper == LOAN_PAPER_SECURITY) return h->signed_on;
     if (paper != LOAN_PAPER_CONTRACT) return "";
     const char *stated =
@@ -253,7 +257,7 @@ static enum gz_err add_paper(struct loan_revision *r, const struct scanned_paper
                         IMPORT_FIELDS("paper", loan_paper_labels[paper], "subject.number",
                                       h->number, "upload_name", name, "file_sm3", sm3, "known_by",
                                       scan->is_chosen ? PAPER_KNOWN_BY_LOOK : PAPER_KNOWN_BY_NAME,
-                                      "occurred_on", day_of_paper(r, paper, h)),
+                                      "occurred_on", day_of_paper(r, paper, name, h)),
                         .files = {scan->file->content}});
 }
 

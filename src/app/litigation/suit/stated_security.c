@@ -46,24 +46,32 @@ static struct bytes name_of_scan(const struct voucher_record *scan)
 
 /* --- scans ------------------------------------------------------------------------------------ */
 
-static bool note_contents(struct bytes name, struct security_scans *all)
+static struct security_scans read_words(struct bytes name)
 {
-    const bool is_contract = words_any_in(name, WORDS("押合同", "押担保合同", "押协议"));
-    const bool is_registration = words_any_in(name, WORDS("他项", "登记证"));
-    const bool is_title_deed = words_any_in(name, WORDS("不动产权证", "房产证"));
-    all->has_contract |= is_contract;
-    all->has_registration |= is_registration;
-    all->has_title_deed |= is_title_deed;
-    return is_contract || is_registration || is_title_deed;
+    struct security_scans said = {words_any_in(name, WORDS("押合同", "押担保合同", "押协议")),
+                                  words_any_in(name, WORDS("他项", "登记证")),
+                                  .has_title_deed =
+                                      words_any_in(name, WORDS("不动产权证", "房产证"))};
+    said.has_unnamed = !said.has_contract && !said.has_registration && !said.has_title_deed;
+    return said;
+}
+
+/* The folders count only if the file's own name tells nothing. */
+struct security_scans stated_security_read_name(struct bytes path)
+{
+    const struct security_scans own = read_words(paper_name_without_folders(path));
+    return own.has_unnamed ? read_words(path) : own;
 }
 
 struct security_scans stated_security_scans(const struct loan_facts *f, struct bytes number)
 {
     struct security_scans all = {0};
     LOAN_PAPER_EACH(scan, f, LOAN_PAPER_SECURITY, number) {
-        const struct bytes path = name_of_scan(scan);
-        if (!note_contents(paper_name_without_folders(path), &all) && !note_contents(path, &all))
-            all.has_unnamed = true;
+        const struct security_scans one = stated_security_read_name(name_of_scan(scan));
+        all.has_contract |= one.has_contract;
+        all.has_registration |= one.has_registration;
+        all.has_title_deed |= one.has_title_deed;
+        all.has_unnamed |= one.has_unnamed;
     }
     return all;
 }

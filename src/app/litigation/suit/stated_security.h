@@ -20,4 +20,5 @@ struct security_scans {
     bool has_contract, has_registration, has_title_deed;
     bool has_unnamed; /* a person has assigned a file whose name tells nothing */
 };
+struct security_scans stated_security_read_name(struct bytes path); /* of one scan */
 struct security_scans stated_security_scans(const struct loan_facts *f, struct bytes number);
