@@ -145,9 +145,6 @@ static enum gz_err compare_contract(const json_t *settings, const struct compare
     TRY(add_row_if(has_other_text,
                    (struct statement){.what = "所引用的合同条款", "另一文本的条款", "尚未设置"},
                    x->rows));
-    TRY(add_row_if(x->today->contract != NULL && x->today->contract->lacks_day_base,
-                   (struct statement){.what = "计息年天数的来源", "借款合同", "本行填报"},
-                   x->rows));
     TRY(add_row_if(s->contract->clauses->service.n == 0 && suit_has_agreed_service_address(s),
                    (struct statement){.what = "送达地址条款", "无", "有，条款编号不详"}, x->rows));
     return add_row_if(s->preserve != NULL && s->derived->is_head_office,
