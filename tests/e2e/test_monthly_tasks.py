@@ -20,8 +20,8 @@ def first_notes(day, numbers, **cells):
 
 
 def second_note(day, number, principal="50000", penalty="2625"):
-    return first_notes(day, [number], 借据编号=f"JJ2-{number}", 放款金额="50000", 本金余额=principal,
-                       欠罚息=penalty)
+    return first_notes(day, [number], 借据编号=f"JJ2-{number}", 放款金额="50000",
+                       本金余额=principal, 欠罚息=penalty)
 
 
 def carry_out_with_zeros(bank, sheet, rows, means, exceptions):
@@ -100,11 +100,13 @@ def check_pending_cases(bank):
     acts = buttons(bank.officer, fell)
     check("an officer can neither amend a missing complaint nor end the task",
           not {"amendment", "verify"} & set(acts), acts)
-    answer = {"act": "verify", "reason": "已当庭变更"} | buttons(bank.reviewer, fell)["verify"]["with"]
-    bank.reviewer.must_send(f"suits/{fell}/days", answer)
+    answer = buttons(bank.reviewer, fell)["verify"]["with"]
+    bank.reviewer.must_send(f"suits/{fell}/days",
+                            {"act": "verify", "reason": "已当庭变更"} | answer)
     bank.officer.must_send(f"suits/{zero}/days", {
         "act": "enter", "event": "withdrawn", "on": str(TODAY), "suit": zero, "reason": "对照文书"})
-    bank.carry_out(CASES, cases("2026-12-15", [FELL], 本金="60000") + cases("2026-12-15", [MISTYPED]))
+    bank.carry_out(CASES, cases("2026-12-15", [FELL], 本金="60000")
+                   + cases("2026-12-15", [MISTYPED]))
     check("the answer, the withdrawal and a corrected balance end it",
           sorted(changed(bank)) == [RECEIVED], changed(bank))
     bank.carry_out(CASES, cases(DECEMBER, [FELL], 本金="50000"))
