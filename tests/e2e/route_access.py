@@ -436,7 +436,8 @@ def check_customer_steps(doors: RouteClients, people: dict[str, list[Person]], n
     customer, contract = people["phone"][-1], doors.things["contract"]
     staff = [who for who in people["bank"] if who.place != "far"
              and who.role not in ("nobody", "clerk")]
-    staff += [doors.staff("bank", role, "house", "云汀分行") for role in ("treasurer", "protection")]
+    staff += [doors.staff("bank", role, "house", "云汀分行")
+              for role in ("treasurer", "protection")]
 
     def on_phone(method: str, path: str, body: Any = None) -> Any:
         status, text, _ = send(doors.at, "phone", method, f"/phone/api/{path}",
@@ -476,7 +477,8 @@ def check_customer_steps(doors: RouteClients, people: dict[str, list[Person]], n
                     last, path = path, begin(name) if step["act"] == "withdraw" else path
             check(f"{door}: {step} of {name} is taken by {sorted(roles)}", taken == roles, taken)
         newest = on_phone("GET", last)["story"][0]
-        check("and the phone says that the bank entered it", newest["what"].endswith("（由银行登记）")
+        check("and the phone says that the bank entered it",
+              newest["what"].endswith("（由银行登记）")
               and ("可以重新提交" in newest["says"]) == (step["act"] == "withdraw"), newest)
     path = begin("grievances")
     offered = {act["key"]: act for act in doors.page(staff[0], path)["acts"]}

@@ -95,7 +95,8 @@ def check_drills(bank):
     for figures in ({"records": {"lost": 500}}, {"checks": [{"is_met": True}, {"is_met": False}]},
                     {"expectations": [{"is_met": False}]}, {"broken": "进程退出"}):
         answer = record("exit", 20, True, **figures)
-        check(f"a pass is refused with {figures}", answer.returncode != 0 and "却载明" in answer.stderr
+        check(f"a pass is refused with {figures}",
+              answer.returncode != 0 and "却载明" in answer.stderr
               and bank.promise("exit")["state"] == "unproven", answer)
     record("backup-restored", 20, False)
     record("exit", 21, True, records={"lost": 0}, checks=[{"is_met": True}], broken=None)
@@ -142,8 +143,8 @@ def check_stop(bank, incident):
     check("what was handed in can be entered and downloaded",
           entered["filed"] and download(handed_in)[0] == 200, entered)
     officer.ask(f"suits/{officer.ask(f'suits/{frozen}')['id']}/days", {
-        "act": "enter", "event": "preserved", "on": "2026-09-25", "thing": "工资账户", "kind": "存款"},
-        "proof/1")
+        "act": "enter", "event": "preserved", "on": "2026-09-25", "thing": "工资账户",
+        "kind": "存款"}, "proof/1")
     answer = download(frozen)
     check("a freeze before the suit exempts the loan", STOPPED not in str(answer), answer)
     bank.act("operator", incident, "resume_new")
@@ -172,8 +173,9 @@ def check_masking(bank):
 
     suit = import_case(WHOLE)
     officer.ask(f"suits/{suit}/memos", {"act": "add", "text": "改打 15410000009"})
-    check("an officer reads and searches the numbers", listed("officer") == WHOLE
-          and WHOLE["配偶身份证号"] in str(officer.ask(f"suits/{suit}/timeline")), listed("officer"))
+    check("an officer reads and searches the numbers",
+          listed("officer") == WHOLE
+          and WHOLE["配偶身份证号"] in str(officer.ask(f"suits/{suit}/timeline")))
     exported = listed("officer", "?masked=true")
     check("an export masks them, but not the loan's own", exported == MASKED, exported)
     for role in ("protection", "chief"):
@@ -181,13 +183,14 @@ def check_masking(bank):
         check(f"{role} gets them masked on every page", listed(role) == MASKED
               and pages.count("154****0009") == 2 and WHOLE["配偶身份证号"] not in pages
               and "15410000" not in pages, pages)
-    again = {label if label == "备注" else f"导入的{label}": text for label, text in exported.items()}
+    again = {label if label == "备注" else f"导入的{label}": text
+             for label, text in exported.items()}
     item = upload(again).preview()["items"][0]
     check("importing the export changes nothing", item["verdict"] == "equal", item)
     import_case(again | {"备注": "其兄电话154****0008，已停机", "导入的配偶手机": "15410000001"})
+    edited = WHOLE | {"备注": "其兄电话15410000008，已停机", "配偶手机": "15410000001"}
     check("an edited cell keeps its masked number, and a new number replaces the old",
-          listed("officer") == WHOLE | {"备注": "其兄电话15410000008，已停机", "配偶手机": "15410000001"},
-          listed("officer"))
+          listed("officer") == edited, listed("officer"))
 
 
 def check_later_days(bank, held):
