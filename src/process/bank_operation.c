@@ -2,19 +2,26 @@
 
 #include "api/operation/shutdown_evidence_export.h"
 #include "app/procedure/complaint_channels.h"
+#include "app/procedure/compliance_case.h"
 #include "app/record/intake_closed.h"
 #include "jobs/alarm_message_job.h"
 #include "process/process.h"
 #include "process/process_config.h"
 #include "store/people/procedure_row.h"
 
-enum gz_err bank_operation_recall_exit(struct db_pool *pool)
+enum gz_err bank_operation_recall_exit(const struct bank *bank)
 {
-    struct procedure_row plan;
-    DB_SESSION(db, pool);
-    const enum gz_err e = procedure_row_of_exit(db, &plan);
-    if (e == GZ_OK && plan.state >= EXIT_SHUT) stop_accepting_records_permanently();
-    return e == GZ_MISSING ? GZ_OK : e;
+    DEFER(compliance_case_fini) struct compliance_case plan = {0};
+    DB_SESSION(db, bank->pool);
+    const enum gz_err e = procedure_row_of_exit(db, &plan.row);
+    if (e != GZ_OK || plan.row.state < EXIT_SHUT) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(compliance_case_load(bank, db, &plan));
+    for (size_t i = 0; i < json_array_size(plan.events); i++) {
+        const struct procedure_event step = compliance_case_event_at(&plan, i);
+        if (step.kind == EXIT_SIGN && EXIT_FROZEN + step.choice == EXIT_SHUT)
+            intake_close(date_of_days(event_beijing_day_number(&step.by)));
+    }
+    return intake_is_closed() ? GZ_OK : GZ_CORRUPT;
 }
 
 static enum gz_err register_compliance_procedure_routes(const struct config    *config,
@@ -22,8 +29,11 @@ static enum gz_err register_compliance_procedure_routes(const struct config    *
                                                         struct pages           *pages,
                                                         struct bank_operation  *o)
 {
-    o->procedures = (struct procedure_route_context){
-        l->page.bank, {l, bank_litigation_house}, .ctx = o->ctx, .on_recorded = o->recorded};
+    o->procedures = (struct procedure_route_context){l->page.bank,
+                                                     {l, bank_litigation_house},
+                                                     .ctx = o->ctx,
+                                                     .on_recorded = o->recorded,
+                                                     .days = l->page.days};
     for (size_t i = 0; i < config_count(config, "call_list"); i++)
         TRY(buf_add_all(&o->procedures.incident_call_list, i > 0 ? "\n" : "",
                         config_text_at(config, "call_list", i)));

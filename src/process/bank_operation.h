@@ -33,4 +33,4 @@ void        bank_operation_close(struct bank_operation *o);
 void        bank_operation_add_phone(struct bank_operation *o, struct page_site *phone);
 /* Stops accepting new records if the bank has shut down the service for good (`guzheng exit`). Call
  * this before any batch file is read. */
-enum gz_err bank_operation_recall_exit(struct db_pool *pool);
+enum gz_err bank_operation_recall_exit(const struct bank *bank);

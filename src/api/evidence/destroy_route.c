@@ -2,6 +2,7 @@
 
 #include "api/permit_route.h"
 #include "app/evidence/destroy_matter.h"
+#include "app/litigation/lists/open_case.h"
 #include "app/operation/journal.h"
 #include "base/refusal.h"
 #include "host/host.h"
@@ -25,7 +26,8 @@ enum gz_err destroy_route(const struct destroy_site *s, struct bytes body, struc
     /* Other writes may go on without the journal's disk, but the escrow file lies on it. */
     if (journal_try(db, why) != GZ_OK)
         return refuse(why, GZ_BUSY, "备份流水无法写入，不能更换主密钥，未销毁：请排除后重试\n");
-    TRY(destroy_matter(&bank, db, s->operators, s->operators_n, text, clock_now(), why));
+    TRY(destroy_matter(&bank, db, s->operators, s->operators_n, text, clock_now(),
+                       open_case_find_in_loan, why));
     reply->status = 200;
     reply->content_type = "application/json";
     return buf_add_str(&reply->body, "{}");

@@ -16,6 +16,7 @@
 #include "app/loan/ledger_conflict.h"
 #include "app/loan/party_named_in_record.h"
 #include "app/record/corrected_field.h"
+#include "app/record/intake_closed.h"
 #include "base/beijing.h"
 #include "base/identity_document.h"
 #include "base/refusal.h"
@@ -401,8 +402,10 @@ static json_t *button_for_adding_record_json(const struct litigation_context    
     json_t *owner = json_array(),
            *name = is_balance_form(a) ? json_string(a->name) : json_sprintf("补录%s", a->name);
     DEFER(json_unref)
-    json_t    *explanation = json_sprintf("%s登记后即存证，不可删除。", a->explanation);
-    const bool is_repayment = strcmp(a->key, "loan.repayment") == 0;
+    json_t *explanation = json_sprintf(
+        "%s登记后即存证，不可删除。%s", a->explanation,
+        intake_is_closed() && strcmp(a->kind, "loan.repayment") == 0 ? REPAYMENT_NOT_SENT : "");
+    const bool                   is_repayment = strcmp(a->key, "loan.repayment") == 0;
     /* The array has three extra slots: two for form fields that are inserted below, and one for the
      * terminating {0}. */
     struct form_field            fields[ADDED_FIELDS_MAX + 3] = {0};

@@ -4,11 +4,13 @@
 #include "app/operation/declaration_to_regulator.h"
 #include "app/operation/public_statistics.h"
 #include "app/procedure/complaint_channels.h"
+#include "app/record/intake_closed.h"
 #include "app/record/issue_certificate.h"
 #include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_type_conversions.h"
 #include "host/turn.h"
 
 /* The public statistics stay cached for 50 times as long as they took to compute, so that visitors
@@ -37,6 +39,7 @@ static enum gz_err refresh_cached_about_response(struct about_page *page, struct
     DEFER(json_unref)
     json_t *about = json_pack("{sO* so so}", "declaration", page->declaration, "figures", figures,
                               "channels", complaint_channels_json());
+    if (intake_is_closed()) TRY(json_put(about, "ended_on", json_of_date(intake_closed_on())));
     page->cached_response.n = 0;
     TRY(json_add_text(about, &page->cached_response));
     page->fresh_until_ms = begun_ms + REST_FACTOR * (clock_monotonic_ms() - begun_ms + 1);

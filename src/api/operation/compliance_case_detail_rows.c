@@ -1,11 +1,14 @@
 #include "api/operation/compliance_procedure_view.h"
+#include "app/litigation/lists/deadline_cache.h"
 #include "app/loan/loan_party_roles.h"
 #include "app/procedure/compliance_case_text.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "compliance/masking.h"
 #include "host/json_type_conversions.h"
 #include "litigation/working_day_calendar.h"
+#include "store/people/exit_customer.h"
 
 struct case_detail_rows_builder {
     const struct compliance_page_context *view;
@@ -113,6 +116,53 @@ static enum gz_err add_incident_detail_rows(const struct case_detail_rows_builde
     return GZ_OK;
 }
 
+enum { OPEN_CASES_NAMED_MAX = 50 };
+
+struct open_case_list {
+    struct buf text;
+    size_t     n;
+    bool       is_clear;
+};
+
+static void open_case_list_fini(struct open_case_list *l)
+{
+    wiped_buf_fini(&l->text);
+}
+
+static enum gz_err add_case_if_open(void *ctx, const struct suit_report_figures_with_history *c)
+{
+    struct open_case_list *l = ctx;
+    if (!c->figures->is_open || ++l->n > OPEN_CASES_NAMED_MAX) return GZ_OK;
+    TRY(buf_add_str(&l->text, l->n > 1 ? "、" : ""));
+    TRY(mask_add(l->is_clear ? MASK_NONE : MASK_LAST6, bytes_str(c->history->contract_no),
+                 &l->text));
+    return buf_add_all(&l->text, "（", suit_stage_wording(c->figures->stage).label, "）");
+}
+
+/* Adds what the end of the service leaves behind. Neither prevents the signature. */
+static enum gz_err add_rows_before_shut(const struct case_detail_rows_builder *s)
+{
+    const struct compliance_user_context *u = &s->view->user;
+    DEFER(open_case_list_fini)
+    struct open_case_list cases = {.is_clear = account_role_allows(u->account, ACT_SUIT_LIST)};
+    int64_t               loans_n;
+    TRY(exit_customers_count_loans_without(u->db, &loans_n));
+    if (loans_n > 0)
+        TRY(buf_addf(s->text, "%lld 笔贷款没有带证件号码的当事人，收不到通知", (long long)loans_n));
+    TRY(append_detail_row(s, "须另行通知", ""));
+    if (loans_n > 0 || s->procedure_case->state_machine.exit.customers.unreceived > 0)
+        TRY(append_detail_row(s, "未送达名单",
+                              "由运维岗执行 guzheng exit export，保管人解密后见 unreached.txt"));
+    TRY(deadline_cache_each_suit(s->view->days, &u->permit, date_in_beijing(s->view->now),
+                                 add_case_if_open, &cases));
+    if (cases.n == 0) return GZ_OK;
+    TRY(buf_addf(s->text, "%zu 件未审结或未结清。终止服务后不再接收还款，欠款停止计算，", cases.n));
+    TRY(buf_add_str(s->text, "还款也不再报送法院。合同编号："));
+    TRY(buf_add(s->text, buf_bytes(&cases.text)));
+    return append_detail_row(s, "未了结案件",
+                             cases.n > OPEN_CASES_NAMED_MAX ? "等，其余见诉讼案件列表" : "");
+}
+
 static enum gz_err add_shutdown_detail_rows(const struct case_detail_rows_builder *s)
 {
     const struct service_shutdown_plan *x = &s->procedure_case->state_machine.exit;
@@ -131,6 +181,7 @@ static enum gz_err add_shutdown_detail_rows(const struct case_detail_rows_builde
                  (long long)x->customers.customers_n, (long long)x->customers.unsent,
                  (long long)x->customers.unreceived));
     TRY(append_detail_row(s, "客户", ""));
+    if (s->procedure_case->state_machine.state < EXIT_SHUT) TRY(add_rows_before_shut(s));
     return add_due_regulator_report_row(s, "人民银行", "报告");
 }
 
@@ -161,9 +212,7 @@ static enum gz_err add_customer_name_row(const struct case_detail_rows_builder *
         u->bank, u->db, json_member_bytes(json_array_get(s->procedure_case->events, 0), "loan"),
         &facts));
     if (!loan_find_person_by_id_hash(u->bank, &facts, hash, &person)) return GZ_OK;
-    struct bytes name = loan_field_value(&facts, person.party, "person.name");
-    if (name.n == 0) name = loan_field_value(&facts, person.party, "name");
-    TRY(mask_add(is_clear ? MASK_NONE : MASK_NAME, name, s->text));
+    TRY(mask_add(is_clear ? MASK_NONE : MASK_NAME, person.own_name, s->text));
     return append_detail_row(s, "客户", "");
 }
 

@@ -36,7 +36,8 @@ static struct compliance_page_context procedure_view_for_request(
     return (struct compliance_page_context){{site->bank, db, &call->who, call->permit},
                                             call->now,
                                             buf_bytes(&site->incident_call_list),
-                                            json_member_bool(call->body, "late")};
+                                            json_member_bool(call->body, "late"),
+                                            site->days};
 }
 
 static enum gz_err find_requested_procedure_case(const struct compliance_page_context *v,

@@ -13,6 +13,7 @@ struct procedure_route_context {
     struct buf         incident_call_list; /* One line for each person to call in an incident. */
     void              *ctx;
     void (*on_recorded)(void *ctx);
+    struct deadline_cache *days;
 };
 /* The handlers of these routes take a struct procedure_route_context * as ctx. */
 extern const struct page_route procedure_page_routes[], procedure_phone_routes[];

@@ -11,6 +11,7 @@ struct compliance_page_context {
     /* If true, lists only the customer complaints, however old, that missed their promised reply
      * date. */
     bool                           is_late_only;
+    struct deadline_cache         *days; /* knows the open cases */
 };
 enum gz_err procedure_list_json(const struct compliance_page_context *v, enum procedure_kind kind,
                                 json_t **out);

@@ -15,7 +15,8 @@ bool customer_may_negotiate_settlement(const struct loan_facts          *f,
                                        const struct person_role_in_loan *customer)
 {
     return (customer->role == PERSON_BORROWER || customer->role == PERSON_OWNER) &&
-           customer->id_number.n > 0 && !loan_has_conflicting_borrowers(f);
+           customer->id_number.n > 0 && !customer->is_only_in_ledger &&
+           !loan_has_conflicting_borrowers(f);
 }
 
 enum gz_err customer_app_add_settlement_summary(const struct customer_app_request *v,

@@ -108,7 +108,7 @@ static enum gz_err open_data_subject(const struct privacy_request_context *x,
     /* The URL identifies the person only by position among the loan's parties, and positions can
      * shift. A request that changes data must therefore also give the ID of the person's record. */
     if (x->body != NULL &&
-        !bytes_eq(json_member_bytes(x->body, "party"), out->subject.party.party->id))
+        !json_member_is(x->body, "party", data_subject_key_of(&out->subject).text))
         return refuse(x->why, GZ_CONFLICT, "当事人已变更：请刷新页面");
     return GZ_OK;
 }

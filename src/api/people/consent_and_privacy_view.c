@@ -2,6 +2,7 @@
 
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/party_visible_records.h"
+#include "app/record/intake_closed.h"
 #include "base/wiped_buf.h"
 #include "host/json_type_conversions.h"
 #include "store/evidence/matter.h"
@@ -125,14 +126,15 @@ enum gz_err data_subject_consents_json(const struct privacy_request_context *x,
     *out = json_pack(
         "{so so s[]}", "name", privacy_masked_text_json(x, MASK_NAME, s->name), "contract_no",
         privacy_masked_text_json(x, MASK_LAST6, data_subject_contract_no(s)), "authorisations");
-    json_member_set(*out, "party", s->party.party->id);
-    json_member_set(*out, "role", loan_field_value(s->loan, s->party.party, "role"));
+    TRY(json_put(*out, "party", json_string(data_subject_key_of(s).text)));
+    json_member_set(*out, "role", s->party.role_label);
+    if (intake_is_closed()) TRY(json_put(*out, "has_service_ended", json_true()));
     for (enum agreement a = AGREEMENT_BUSINESS; a < AGREEMENTS; a++) {
         if (!data_subject_may_consent_to(s, a)) continue;
         json_t *one = agreement_consents_json(s, &texts, a, date_in_beijing(x->now));
         TRY(json_append(json_object_get(*out, "authorisations"), one));
     }
-    if (contract != NULL && !s->has_ambiguous_borrower)
+    if (contract != NULL && !s->has_ambiguous_borrower && !s->party.is_only_in_ledger)
         json_object_set_new(*out, "contract",
                             add_agreement_version_and_text_to_json(s, &texts, AGREEMENT_CONTRACT,
                                                                    contract, json_object()));

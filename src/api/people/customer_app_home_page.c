@@ -1,11 +1,13 @@
 /* GET home lists the customer's loans and the suits that have been served on the customer. */
 #include "api/people/customer_app_handlers.h"
+#include "app/litigation/filing/known_case.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/conflicting_borrowers.h"
 #include "app/loan/customer_loan_summary.h"
 #include "app/people/customer_loans.h"
+#include "app/record/intake_closed.h"
 #include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_object_builder.h"
@@ -24,29 +26,26 @@ struct customer_home_page_builder {
     struct time                        now;
     struct date                        today;
     struct court_data_freshness        freshness;
-    json_t                            *suits, *loans;
+    json_t                            *suits, *loans, *ledger_loans, *imported_cases;
     size_t unreadable_count; /* The number of loans that cannot be shown now. */
 };
 
 /* Returns the borrower's name, for a customer such as a guarantor who is not the borrower. */
 static struct bytes borrower_name_of(const struct loan_facts *f)
 {
-    for (size_t i = 0; i < f->rows.records_n; i++) {
-        struct person_role_in_loan p;
-        if (!loan_read_person_role_from_party_record(f, &f->rows.records[i], &p) ||
-            record_names_conflicting_borrower(f, p.party))
-            continue;
-        if (p.role == PERSON_BORROWER || p.role == PERSON_OWNER)
-            return loan_field_value(f, p.party, "name");
-    }
-    return (struct bytes){NULL, 0};
+    DEFER(loan_customers_fini) struct loan_customers customers = {0};
+    if (loan_customers_read(f, &customers) != GZ_OK) return (struct bytes){0};
+    POOL_EACH(p, customers)
+        if ((p->role == PERSON_BORROWER || p->role == PERSON_OWNER) &&
+            !record_names_conflicting_borrower(f, p->party))
+            return p->name;
+    return (struct bytes){0};
 }
 
 static json_t *debtor_details_json(const struct loan_facts *f, const struct person_role_in_loan *me)
 {
     if (me->role == PERSON_BORROWER) return json_null();
-    return json_of_bytes_or_null(me->role == PERSON_OWNER ? loan_field_value(f, me->party, "name")
-                                                          : borrower_name_of(f));
+    return json_of_bytes_or_null(me->role == PERSON_OWNER ? me->name : borrower_name_of(f));
 }
 
 static json_t *home_suit_row_json(const struct customer_loan_with_suit *p)
@@ -84,6 +83,7 @@ static json_t *home_loan_row_json(const struct customer_home_page_builder *h,
         PUT("borrowed_on", l->borrowed_on), PUT("is_drawn", l->is_drawn), PUT("role", role),
         PUT("debtor", debtor), PUT("left", l->outstanding_principal),
         PUT("overdue_days", l->lacks_default_day && late < 1 ? 1 : late),
+        PUT_IF(intake_is_closed(), "has_service_ended", json_true()),
         PUT_IF(l->lacks_default_day, "lacks_default_day", json_true()),
         PUT("next_due", json_of_date_or_null(l->next_due)), PUT("reaches_today", l->is_up_to_date));
 }
@@ -121,6 +121,33 @@ static enum gz_err add_loan_row_to_home(struct customer_home_page_builder    *h,
     return json_put(row, "judged", judged);
 }
 
+/* Names the loan and whom to ask, from the ledger alone. */
+static enum gz_err add_ledger_loan_to_home(struct customer_home_page_builder    *h,
+                                           const struct customer_loan_with_suit *p)
+{
+    const struct loan_facts     *f = &p->facts;
+    const struct voucher_record *ledger = p->customer.party;
+    const struct bytes           branch = loan_field_value(f, ledger, "sub_branch"),
+                       phone = suit_settings_repayment_account(h->context->suit_settings, f).phone;
+    return json_append(
+        h->ledger_loans,
+        JSON_OBJECT_OF(PUT("contract_no", loan_field_value(f, ledger, "contract_no")),
+                       PUT("role", customer_loan_role_name(p->customer.role)),
+                       PUT_IF(branch.n > 0, "branch", branch), PUT_IF(phone.n > 0, "call", phone)));
+}
+
+static enum gz_err add_imported_case_to_home(struct customer_home_page_builder    *h,
+                                             const struct customer_loan_with_suit *p)
+{
+    const struct litigation_context l = {
+        .bank = h->context->bank, .db = h->context->db, .settings = h->context->suit_settings};
+    const struct suit_in_history *known = NULL;
+    if (p->history != NULL) TRY(known_case_find(&l, &p->facts, p->history, &p->customer, &known));
+    if (known == NULL) return GZ_OK;
+    return json_append(h->imported_cases, JSON_OBJECT_OF(PUT("court", known->court),
+                                                         PUT("case_number", known->case_number)));
+}
+
 static enum gz_err load_and_add_loan_to_home(struct customer_home_page_builder *h,
                                              const uint8_t person[PERSON_HASH_SIZE],
                                              int64_t       matter_id)
@@ -139,6 +166,8 @@ static enum gz_err load_and_add_loan_to_home(struct customer_home_page_builder *
     TRY(mark_court_data_stale_if_updates_missing(h->context->db, matter_id, &h->freshness));
     TRY(customer_loan_with_suit_load(h->context, h->now, &f, &me, &p));
     TRY(add_served_suit_to_home(h, &p));
+    TRY(add_imported_case_to_home(h, &p));
+    if (me.is_only_in_ledger) return add_ledger_loan_to_home(h, &p);
     /* Hide the loan if an unrelated borrower's records carry the same contract number, because the
      * amounts could then be that other person's. */
     const bool has_stranger = loan_has_conflicting_borrowers(&p.facts);
@@ -205,11 +234,15 @@ enum gz_err customer_app_get_home_page(const struct customer_app_request *s, str
 {
     DEFER(json_unref) json_t         *suits = json_array();
     DEFER(json_unref) json_t         *loans = json_array();
+    DEFER(json_unref) json_t         *ledger_loans = json_array();
+    DEFER(json_unref) json_t         *imported_cases = json_array();
     struct customer_home_page_builder h = {.context = s,
                                            .now = call->now,
                                            .today = date_in_beijing(call->now),
                                            .suits = suits,
-                                           .loans = loans};
+                                           .loans = loans,
+                                           .ledger_loans = ledger_loans,
+                                           .imported_cases = imported_cases};
     uint8_t                           person[PERSON_HASH_SIZE];
     bool                              is_behind;
     TRY(customer_identity_hash_of_account(&call->who, person));
@@ -220,6 +253,11 @@ enum gz_err customer_app_get_home_page(const struct customer_app_request *s, str
                         (json_int_t)h.unreadable_count, "is_behind", is_behind, "court_news",
                         customer_app_court_sync_status_json(&h.freshness));
     if (*answer == NULL) return GZ_MEMORY;
+    if (json_array_size(ledger_loans) > 0)
+        TRY(json_put(*answer, "ledger_loans", json_incref(ledger_loans)));
+    if (json_array_size(imported_cases) > 0)
+        TRY(json_put(*answer, "imported_cases", json_incref(imported_cases)));
+    if (intake_is_closed()) TRY(json_put(*answer, "has_service_ended", json_true()));
     TRY(add_flag_if_customer_warned_of_incident(s->db, person, *answer));
     return add_service_shutdown_notice_flag(s->db, person, *answer);
 }

@@ -34,7 +34,9 @@ static enum gz_err read_loan_of_signed_in_customer(const struct page_call   *cal
     TRY((filter == RECORDS_ALL ? loan_facts_read_with_unpublished_records : loan_facts_read)(
         v->bank, v->db, false, call->path_values[0], &l->facts, &why));
     TRY(customer_find_role_in_loan(v->bank, v->db, &l->facts, person, &l->customer));
-    return loan_has_conflicting_borrowers(&l->facts) ? GZ_MISSING : GZ_OK;
+    const bool may_be_anothers =
+        l->customer.is_only_in_ledger || loan_has_conflicting_borrowers(&l->facts);
+    return may_be_anothers ? GZ_MISSING : GZ_OK;
 }
 
 enum gz_err customer_app_loan_open(const struct customer_app_context *app, struct page_call *call,

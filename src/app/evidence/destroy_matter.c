@@ -33,7 +33,8 @@ struct job {
     struct buf           wire;  /* as it was signed */
     struct note          note;
     struct destroy_order order;
-    struct matter        matter; /* the head of the loan */
+    struct matter        matter;       /* the head of the loan */
+    const char          *case_refusal; /* NULL if no case stands in the way */
     struct buf           memory, who;
     struct buf          *why;
 };
@@ -75,16 +76,18 @@ static enum gz_err read_order(struct job *j, const struct key *operators, size_t
     return e == GZ_OK ? GZ_OK : refuse(j, e, said);
 }
 
-static enum gz_err find_matter(struct job *j)
+static enum gz_err find_loan_id(const struct job *j, int64_t *id)
 {
     DEFER(record_fini) struct record r = {0};
-    int64_t                          id = 0;
-    enum gz_err                      e;
-    if (j->order.record.n > 0) {
-        e = record_get(j->db, j->order.record, &r);
-        id = r.matter_id;
-    } else e = search_matter(j->db, j->order.matter, &id);
-    if (e == GZ_OK) e = joined_matter_loan(j->db, id, &id);
+    if (j->order.record.n > 0) TRY(record_get(j->db, j->order.record, &r));
+    else TRY(search_matter(j->db, j->order.matter, &r.matter_id));
+    return joined_matter_loan(j->db, r.matter_id, id);
+}
+
+static enum gz_err find_matter(struct job *j)
+{
+    int64_t     id = 0;
+    enum gz_err e = find_loan_id(j, &id);
     if (e == GZ_OK) e = matter_get_id(j->db, id, &j->matter);
     if (e == GZ_MISSING) return refuse(j, e, "指令所指的贷款或存证不存在");
     TRY(e);
@@ -141,6 +144,23 @@ static enum gz_err check_procedures(struct job *j)
     return GZ_OK;
 }
 
+/* The loan's history can be read only before the keys are locked. The refusal waits for `decide`,
+ * so that an order which is already stored is still carried through. */
+static enum gz_err look_for_open_case(struct job *j, destroy_case_check find_open_case)
+{
+    int64_t     id;
+    bool        is_open = false;
+    enum gz_err e = find_loan_id(j, &id);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    e = find_open_case(j->bank, j->db, id, j->now, &is_open);
+    if (e == GZ_MEMORY) return e;
+    if (e != GZ_OK) j->case_refusal = "无法核对案件是否了结：请运行 guzheng fsck，修复后重试";
+    if (is_open)
+        j->case_refusal = "该笔贷款有未审结或未结清的案件，不能销毁；"
+                          "案件已了结的，请先在案件页面登记 (open_case)";
+    return GZ_OK;
+}
+
 static enum gz_err check_holds(struct job *j)
 {
     size_t n = 0;
@@ -189,6 +209,7 @@ static enum gz_err decide(struct job *j)
     open = j->db;
     TRY(check_holds(j));
     TRY(check_procedures(j));
+    if (j->case_refusal != NULL) return refuse(j, GZ_CONFLICT, j->case_refusal);
     TRY(check_retention(j));
     TRY(store_orders(j));
     open = NULL;
@@ -276,7 +297,8 @@ static enum gz_err refuse_used(struct job *j)
 }
 
 enum gz_err destroy_matter(const struct bank *bank, struct db *db, const struct key *operators,
-                           size_t operators_n, struct bytes order, struct time now, struct buf *why)
+                           size_t operators_n, struct bytes order, struct time now,
+                           destroy_case_check find_open_case, struct buf *why)
 {
     DEFER(job_fini)
     struct job j = {.bank = bank, .db = db, .now = now, .given = order, .why = why};
@@ -287,6 +309,7 @@ enum gz_err destroy_matter(const struct bank *bank, struct db *db, const struct 
         return refuse(&j, GZ_BUSY,
                       "对象存储不可用，或登记的是另一份安装 (guzheng originals claim)：排除后重试");
     TRY(join_matters_all(bank, db));
+    TRY(look_for_open_case(&j, find_open_case));
     if (key_gate_be_alone(bank->gate, LENT_WAIT_MS) != GZ_OK)
         return refuse(&j, GZ_BUSY, "有原件正在传出：请稍后重试");
     DEFER(key_gate_reopen) struct key_gate *gate = bank->gate;

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "app/loan/loan_claim_calculation.h"
+#include "app/record/intake_closed.h"
 #include "litigation/loan/loan_calculation_state.h"
 
 /* Sets *day to `other_day` if that is earlier. A *day with year 0 is unset. */
@@ -146,6 +147,11 @@ enum gz_err customer_loan_summary_calculate(const struct customer_loan_query *qu
         keep_earlier_date(&loan.borrowed_on, n->drawn_on);
         if (!identifier_list_contains(query->excluded_notes, n->no))
             add_loan_note_to_summary(a, n, query->day, &loan);
+    }
+    if (intake_is_closed() && money_fen(loan.outstanding_principal) > 0) {
+        /* No repayment arrives any more, so nobody here knows what is overdue. */
+        loan.is_up_to_date = loan.lacks_default_day = false;
+        loan.overdue_since = (struct date){0};
     }
     if (!loan.is_drawn) loan.borrowed_on = date_of_days(a->contract->day);
     *out = loan;

@@ -1,29 +1,39 @@
-/* The people involved in a loan, according to its corrected party records. */
+/* Who a loan's customers are, according to its corrected party records and its imported ledger. */
 #pragma once
 #include "app/loan/loan_facts_from_records.h"
+#include "litigation/memory_pool.h"
 #include "store/people/person_loan.h"
 
-/* A person and that person's role in the loan. loan_read_person_role_from_party_record reads both
- * from a party record, and returns false if the record has no identity number or an unknown role.
- */
+/* A party and his role in the loan. The texts belong to the loan's facts, and may be empty. */
 struct person_role_in_loan {
     enum loan_participant_role   role;
     struct bytes                 id_number;
-    const struct voucher_record *party;
+    const struct voucher_record *party; /* his party record, or else the ledger that names him */
+    struct bytes                 role_label;
+    struct bytes                 name;      /* of the party, which may be a firm */
+    struct bytes                 own_name;  /* of the person, also if he represents a firm */
+    struct bytes                 firm_code; /* if the party is itself a firm: its credit code */
+    /* Nothing ties the loan's other records to such a party, and the ledger itself reveals a suit.
+     * He therefore sees neither them nor a sum. */
+    bool                         is_only_in_ledger;
 };
-bool loan_read_person_role_from_party_record(const struct loan_facts     *f,
-                                             const struct voucher_record *r,
-                                             struct person_role_in_loan  *out);
-/* Reads a firm's role in the loan from a party record. The role applies to anyone who acts for the
- * firm, so out->id_number stays empty. Returns false if the party is not a firm. */
-bool loan_read_firm_role_from_party_record(const struct loan_facts     *f,
-                                           const struct voucher_record *r,
-                                           struct person_role_in_loan  *out);
-/* Finds the first party record of the person whose identity number has this hash. Returns false if
- * the person has no role in the loan. */
-bool loan_find_person_by_id_hash(const struct bank *bank, const struct loan_facts *f,
-                                 const uint8_t               id_hash[PERSON_HASH_SIZE],
-                                 struct person_role_in_loan *out);
+struct loan_customers {
+    struct person_role_in_loan *all; /* one for each role of each person with an identity number */
+    size_t                      n;
+    struct {
+        struct person_role_in_loan *all;
+        size_t                      n;
+    } unnumbered; /* firms without a representative, and persons known only by name */
+    struct memory_pool pool;
+};
+void        loan_customers_fini(struct loan_customers *c); /* Use with DEFER. */
+/* Lists those with a party record first, and then those whom only an imported ledger names. */
+enum gz_err loan_customers_read(const struct loan_facts *f, struct loan_customers *out);
+/* Finds the first role of the person whose identity number has this hash. Returns false if the
+ * person has none. */
+bool        loan_find_person_by_id_hash(const struct bank *bank, const struct loan_facts *f,
+                                        const uint8_t               id_hash[PERSON_HASH_SIZE],
+                                        struct person_role_in_loan *out);
 
 /* Takes the next loan whose parties have changed, and updates the index that maps persons to their
  * loans. Sets *did_work if it did so. While that loan has records that are not yet on the chain, it

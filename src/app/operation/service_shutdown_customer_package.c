@@ -107,6 +107,12 @@ static enum gz_err add_loan_to_package(struct customer_evidence_package *c, size
     /* A later correction has removed the person from this loan. */
     if (!loan_find_person_by_id_hash(p->bank, &f, c->person, &me)) return GZ_OK;
     TRY(add_loan_retention_note(c, group, &f, &me));
+    if (me.is_only_in_ledger) {
+        const struct bytes branch = loan_field_value(&f, me.party, "sub_branch");
+        TRY(buf_add_all(&c->omitted_text, group, "：合同和还款记录，请问"));
+        TRY(buf_add(&c->omitted_text, branch.n > 0 ? branch : BYTES_LIT("贷款的支行")));
+        return buf_add_str(&c->omitted_text, "。\n");
+    }
     if (loan_has_conflicting_borrowers(&f))
         return buf_addf(&c->omitted_text, "%s：记录需要银行先核对。\n", group);
     for (size_t i = 0; i < f.rows.records_n; i++)

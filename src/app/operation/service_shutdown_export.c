@@ -23,6 +23,7 @@
 #include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/search.h"
+#include "store/people/exit_customer.h"
 
 /* The prefix of export report numbers: "export-1", "export-2" and so on. */
 #define EXPORT_NUMBER "export-"
@@ -33,9 +34,9 @@ struct shutdown_export_state {
     const struct shutdown_package_inputs *inputs;
     const char                           *folder;
     struct shutdown_export_totals         totals;
-    /* The contents of two exported files: kept.txt, which lists the data that the bank retains, and
-     * problems.txt. */
-    struct buf                            retained_list, problems;
+    /* The contents of kept.txt, which lists the data that the bank retains, of unreached.txt, and
+     * of problems.txt. */
+    struct buf                            retained_list, unreached, problems;
     /* For each customer's evidence package, keyed by file name: a remark on the outcome of writing
      * it. */
     json_t                               *remarks;
@@ -50,6 +51,7 @@ static void shutdown_export_state_fini(struct shutdown_export_state *x)
     file_close(&x->fd);
     if (x->temporary_path[0] != 0) (void)unlink(x->temporary_path);
     wiped_buf_fini(&x->retained_list);
+    wiped_buf_fini(&x->unreached);
     buf_fini(&x->problems);
     json_unref(&x->remarks);
 }
@@ -198,37 +200,69 @@ static enum gz_err export_customer_package(struct shutdown_export_state *x, cons
     return json_put(x->remarks, name, json_string(e == GZ_OK ? remark : " ! 未能生成"));
 }
 
+/* Appends each text that is not empty, after two spaces. */
+static enum gz_err add_cells(struct buf *list, const struct bytes *cells, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (cells[i].n == 0) continue;
+        TRY(buf_add_str(list, "  "));
+        TRY(buf_add(list, cells[i]));
+    }
+    return GZ_OK;
+}
+
+/* Adds a line with what staff need to deliver the notice, and to enter that they have. */
+static enum gz_err list_as_unreached(struct shutdown_export_state *x, const struct loan_facts *f,
+                                     const struct person_role_in_loan *p, const char *state)
+{
+    const struct voucher_record *loan =
+        p->is_only_in_ledger ? p->party : loan_contract_or_ledger(f);
+    const struct bytes cells[] = {p->id_number.n > 0 ? p->own_name : p->name,
+                                  p->id_number.n > 0 ? p->id_number : p->firm_code,
+                                  p->role_label,
+                                  loan_field_value(f, p->party, "contract_no"),
+                                  loan_field_value(f, loan, "sub_branch"),
+                                  loan_field_value(f, p->party, "phone")};
+    TRY(buf_add_str(&x->unreached, state));
+    TRY(add_cells(&x->unreached, cells, COUNT_OF(cells)));
+    return buf_add_str(&x->unreached, "\n");
+}
+
 static enum gz_err export_customer_and_add_to_list(struct shutdown_export_state     *x,
                                                    const struct loan_facts          *f,
                                                    const struct person_role_in_loan *customer)
 {
-    uint8_t            person[PERSON_HASH_SIZE];
-    char               hex[2 * PERSON_HASH_SIZE + 1], file[sizeof hex + sizeof "customers/.html"];
-    const struct bytes role = loan_field_value(f, customer->party, "role"),
-                       name = loan_field_value(f, customer->party, "name");
+    uint8_t person[PERSON_HASH_SIZE];
+    char    hex[2 * PERSON_HASH_SIZE + 1], file[sizeof hex + sizeof "customers/.html"];
+    struct shutdown_notice_counts notice;
     lookup_hash_person(x->inputs->bank, customer->id_number, person);
     text_to_hex(BYTES_OF(person), hex);
     (void)snprintf(file, sizeof file, "customers/%s.html", hex);
-    if (json_object_get(x->remarks, file) == NULL) TRY(export_customer_package(x, person, file));
-    return buf_addf(&x->retained_list, "  %s  %.*s  %.*s%s\n", file, (int)role.n, role.p,
-                    (int)name.n, name.p, json_member_str(x->remarks, file));
+    if (json_object_get(x->remarks, file) == NULL) {
+        TRY(export_customer_package(x, person, file));
+        TRY(count_customers_by_shutdown_notice_state(x->inputs->db, person, &notice));
+        if (notice.unreceived > 0)
+            TRY(list_as_unreached(x, f, customer, notice.unsent > 0 ? "未通知" : "未送达"));
+    }
+    const struct bytes cells[] = {bytes_str(file), customer->role_label, customer->name};
+    TRY(add_cells(&x->retained_list, cells, COUNT_OF(cells)));
+    return buf_add_all(&x->retained_list, json_member_str(x->remarks, file), "\n");
 }
 
 static enum gz_err export_customers_of_loan(struct shutdown_export_state *x,
                                             const struct loan_facts      *f)
 {
+    DEFER(loan_customers_fini) struct loan_customers customers = {0};
     const struct bytes number = loan_field_value(f, loan_contract_or_ledger(f), "contract_no");
-    bool               has_customer = false;
+    TRY(loan_customers_read(f, &customers));
     if (number.n > 0)
         TRY(buf_addf(&x->retained_list, "  合同编号 %.*s\n", (int)number.n, number.p));
-    for (size_t i = 0; i < f->rows.records_n; i++) {
-        struct person_role_in_loan who;
-        if (!loan_read_person_role_from_party_record(f, &f->rows.records[i], &who)) continue;
-        has_customer = true;
-        TRY(export_customer_and_add_to_list(x, f, &who));
-    }
-    if (has_customer || number.n == 0) return GZ_OK;
+    POOL_EACH(customer, customers) TRY(export_customer_and_add_to_list(x, f, customer));
+    POOL_EACH(party, customers.unnumbered) TRY(list_as_unreached(x, f, party, "须另行通知"));
+    if (customers.n > 0 || number.n == 0) return GZ_OK;
     x->totals.loans_without_customer++;
+    if (customers.unnumbered.n == 0)
+        TRY(buf_addf(&x->unreached, "须另行通知  没有当事人记录  %.*s\n", (int)number.n, number.p));
     return buf_add_str(&x->retained_list, "  ! 没有带证件号码的当事人记录，须人工交付\n");
 }
 
@@ -331,10 +365,13 @@ static enum gz_err write_encrypted_export(struct shutdown_export_state    *x,
     TRY(file_open(x->temporary_path, O_WRONLY | O_CREAT | O_EXCL, 0600, &x->fd));
     TRY(backup_writer_open(x->fd, &s->readers, &label, s->is_stopping, &x->writer));
     TRY(buf_add_str(&x->retained_list, "留存与交付清单\n\n"));
+    TRY(buf_add_str(&x->unreached,
+                    "未送达清单：状态、姓名、证件号码、身份、合同编号、支行、电话\n\n"));
     TRY(export_all_loans(x));
     TRY(export_records(x, last_id));
     TRY(buf_add(&x->retained_list, buf_bytes(&x->problems)));
     TRY(add_file_to_encrypted_export(x, "kept.txt", &x->retained_list));
+    TRY(add_file_to_encrypted_export(x, "unreached.txt", &x->unreached));
     TRY(add_file_to_encrypted_export(x, "policy.txt", &x->inputs->trust_policy));
     TRY(backup_writer_end(x->writer, s->signer, &(struct backup_content_summary){0}));
     return file_rename(x->temporary_path, path);

@@ -9,7 +9,8 @@
 #include "app/operation/service_shutdown_customer_package.h"
 
 /* The encrypted archive (backup_archive.h) that is exported when the service ends. It holds
- * customers/, certificates/, kept.txt (the list of retained data) and policy.txt. */
+ * customers/, certificates/, kept.txt (the list of retained data), unreached.txt (those whom the
+ * notice has not reached) and policy.txt. */
 #define EXIT_EXPORT_FILE "evidence.gzexport"
 
 struct shutdown_export_totals {

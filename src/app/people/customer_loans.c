@@ -51,19 +51,31 @@ enum gz_err customer_check_loan_access(struct db *db, const uint8_t person[PERSO
     return contains_loan_id(all.ids, all.n, matter_id) ? GZ_OK : GZ_MISSING;
 }
 
+/* The role applies to anyone who acts for the firm, so out->id_number stays empty. */
+static bool acts_for_party(const struct bank *bank, const struct customer_sign_in_data *visit,
+                           const struct person_role_in_loan *party, struct person_role_in_loan *out)
+{
+    if (party->firm_code.n == 0 || !contains_loan_id(visit->firm_hashes, visit->firms_n,
+                                                     lookup_hash_sought(bank, party->firm_code)))
+        return false;
+    *out = *party;
+    out->id_number = BYTES_LIT("");
+    return true;
+}
+
 enum gz_err customer_find_role_in_loan(const struct bank *bank, struct db *db,
                                        const struct loan_facts    *f,
                                        const uint8_t               person[PERSON_HASH_SIZE],
                                        struct person_role_in_loan *out)
 {
-    struct customer_sign_in_data visit;
+    DEFER(loan_customers_fini) struct loan_customers customers = {0};
+    struct customer_sign_in_data                     visit;
     if (loan_find_person_by_id_hash(bank, f, person, out)) return GZ_OK;
     TRY(customer_last_sign_in_get(db, person, &visit));
-    for (size_t i = 0; i < f->rows.records_n; i++) {
-        if (!loan_read_firm_role_from_party_record(f, &f->rows.records[i], out)) continue;
-        const int64_t firm =
-            lookup_hash_sought(bank, loan_field_value(f, out->party, "credit_code"));
-        if (contains_loan_id(visit.firm_hashes, visit.firms_n, firm)) return GZ_OK;
-    }
+    TRY(loan_customers_read(f, &customers));
+    POOL_EACH(party, customers)
+        if (acts_for_party(bank, &visit, party, out)) return GZ_OK;
+    POOL_EACH(party, customers.unnumbered)
+        if (acts_for_party(bank, &visit, party, out)) return GZ_OK;
     return GZ_MISSING;
 }

@@ -1,9 +1,14 @@
 #include "app/privacy/data_subject.h"
 
+#include <stdio.h>
+
 #include "app/loan/conflicting_borrowers.h"
 #include "app/record/lookup_hash.h"
+#include "base/text.h"
 #include "store/evidence/given_consent.h"
 #include "store/evidence/record.h"
+
+enum { KEY_MARK_BYTES = 2 };
 
 void data_subject_fini(struct data_subject *s)
 {
@@ -56,17 +61,17 @@ static enum gz_err add_consent_if_given_by_subject(const struct privacy_request_
 
 /* Finds the firm that the person represents. All of the loan's records about the person are
  * searched, because the person may appear both as a guarantor and as the firm's representative. */
-static void find_company_of_data_subject(struct data_subject *s)
+static enum gz_err find_company_of_data_subject(struct data_subject *s)
 {
-    for (size_t i = 0; i < s->loan->rows.records_n && s->credit_code.n == 0; i++) {
-        struct person_role_in_loan p;
-        if (!loan_read_person_role_from_party_record(s->loan, &s->loan->rows.records[i], &p) ||
-            !bytes_eq(p.id_number, s->party.id_number))
-            continue;
-        s->credit_code = loan_field_value(s->loan, p.party, "credit_code");
-        s->firm = loan_field_value(s->loan, p.party, "enterprise.name");
-        if (s->firm.n == 0) s->firm = loan_field_value(s->loan, p.party, "name");
+    DEFER(loan_customers_fini) struct loan_customers customers = {0};
+    TRY(loan_customers_read(s->loan, &customers));
+    POOL_EACH(p, customers) {
+        if (s->credit_code.n > 0 || !bytes_eq(p->id_number, s->party.id_number)) continue;
+        s->credit_code = loan_field_value(s->loan, p->party, "credit_code");
+        s->firm = loan_field_value(s->loan, p->party, "enterprise.name");
+        if (s->firm.n == 0) s->firm = p->name;
     }
+    return GZ_OK;
 }
 
 enum gz_err data_subject_read(const struct privacy_request_context *x,
@@ -77,9 +82,8 @@ enum gz_err data_subject_read(const struct privacy_request_context *x,
     out->loan = loan;
     out->has_ambiguous_borrower = loan_has_conflicting_borrowers(loan);
     memcpy(out->person_hash, person, PERSON_HASH_SIZE);
-    out->name = loan_field_value(loan, out->party.party, "person.name");
-    if (out->name.n == 0) out->name = loan_field_value(loan, out->party.party, "name");
-    find_company_of_data_subject(out);
+    out->name = out->party.own_name;
+    TRY(find_company_of_data_subject(out));
     for (size_t i = 0; i < loan->rows.records_n; i++)
         if (bytes_eq(loan->rows.records[i].kind, BYTES_LIT("consent.grant")))
             TRY(add_consent_if_given_by_subject(x, out, &loan->rows.records[i]));
@@ -90,12 +94,13 @@ enum gz_err data_subject_read_nth_person_of_loan(const struct privacy_request_co
                                                  const struct loan_facts *loan, uint64_t number,
                                                  struct data_subject *out)
 {
-    for (size_t i = 0; i < loan->rows.records_n; i++) {
-        struct person_role_in_loan p, first;
+    DEFER(loan_customers_fini) struct loan_customers customers = {0};
+    TRY(loan_customers_read(loan, &customers));
+    POOL_EACH(p, customers) {
+        struct person_role_in_loan first;
         uint8_t                    person[PERSON_HASH_SIZE];
-        if (!loan_read_person_role_from_party_record(loan, &loan->rows.records[i], &p)) continue;
-        lookup_hash_person(x->bank, p.id_number, person);
-        if (!loan_find_person_by_id_hash(x->bank, loan, person, &first) || first.party != p.party)
+        lookup_hash_person(x->bank, p->id_number, person);
+        if (!loan_find_person_by_id_hash(x->bank, loan, person, &first) || first.party != p->party)
             continue;
         if (number-- == 1) return data_subject_read(x, loan, person, out);
     }
@@ -117,6 +122,20 @@ bool data_subject_may_consent_to(const struct data_subject *s, enum agreement a)
 {
     return !agreement_concerns_company(a) || s->credit_code.n > 0 ||
            data_subject_latest_consent(s, a) != NULL;
+}
+
+/* One ledger record names several persons, so the end of the hash tells them apart. */
+struct data_subject_key data_subject_key_of(const struct data_subject *s)
+{
+    struct data_subject_key key;
+    const struct bytes      id = s->party.party->id;
+    char                    mark[2 * KEY_MARK_BYTES + 1] = "";
+    if (s->party.is_only_in_ledger)
+        text_to_hex(
+            (struct bytes){s->person_hash + PERSON_HASH_SIZE - KEY_MARK_BYTES, KEY_MARK_BYTES},
+            mark);
+    (void)snprintf(key.text, sizeof key.text, "%.*s%s", (int)id.n, (const char *)id.p, mark);
+    return key;
 }
 
 struct bytes data_subject_contract_no(const struct data_subject *s)

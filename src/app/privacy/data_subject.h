@@ -43,3 +43,9 @@ bool                          agreement_concerns_company(enum agreement a);
  * which a guarantor, for example, may not have. */
 bool         data_subject_may_consent_to(const struct data_subject *s, enum agreement a);
 struct bytes data_subject_contract_no(const struct data_subject *s);
+
+/* The word by which a page names the person whom it has shown. */
+struct data_subject_key {
+    char text[2 * ENTRY_ID_SIZE];
+};
+struct data_subject_key data_subject_key_of(const struct data_subject *s);

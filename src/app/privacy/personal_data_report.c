@@ -69,14 +69,19 @@ static enum gz_err add_stored_data_category(const struct privacy_request_context
     struct retention_end_date_calculation p = {.catalog = x->bank->catalog};
     for (size_t i = 0; i < s->loan->rows.records_n; i++) {
         const struct voucher_record *r = &s->loan->rows.records[i];
-        if (bytes_eq(r->kind, kind->name) && is_record_of_data_subject(s, r))
+        if (bytes_eq(r->kind, kind->name) &&
+            (r == s->party.party || is_record_of_data_subject(s, r)))
             TRY(search_by_uuid(x->db, r->id, extend_retention_end_for_record, &p));
     }
     if (p.records_n == 0) return GZ_OK;
-    json_t *row = json_pack("{ss% sI ss ss% so}", "name", kind->label.p, kind->label.n, "count",
-                            (json_int_t)p.records_n, "ground", grounds[kind->basis], "law",
-                            kind->legal_ground.p, kind->legal_ground.n, "until",
-                            json_of_date(date_of_days(p.last_retention_day)));
+    /* The ledger's own label and ground would reveal a suit. */
+    const bool         is_ledger = bytes_eq(kind->name, BYTES_LIT(LEDGER_KIND));
+    const struct bytes label = is_ledger ? BYTES_LIT("合同编号和当事人信息") : kind->label,
+                       law = is_ledger ? BYTES_LIT("个人信息保护法第十三条第一款第二项")
+                                       : kind->legal_ground;
+    json_t *row = json_pack("{ss% sI ss ss% so}", "name", label.p, label.n, "count",
+                            (json_int_t)p.records_n, "ground", grounds[kind->basis], "law", law.p,
+                            law.n, "until", json_of_date(date_of_days(p.last_retention_day)));
     return json_append(list, row);
 }
 

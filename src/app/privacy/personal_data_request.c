@@ -235,7 +235,7 @@ static enum gz_err grant_data_correction_request(struct data_request_answer_cont
     const struct privacy_request_context    *x = a->x;
     const struct personal_data_request      *r = &a->request;
     DEFER(loan_facts_fini) struct loan_facts loan = {0};
-    struct person_role_in_loan               me;
+    struct person_role_in_loan               me = {0};
     char                                     id[ENTRY_ID_SIZE + 1];
     const char *field = json_member_str(values, "field"), *value = json_member_str(values, "value");
     const bool  is_note = strcmp(field, "note") == 0;
@@ -248,6 +248,9 @@ static enum gz_err grant_data_correction_request(struct data_request_answer_cont
         me.party = is_note ? loan_first_contract(&loan) : NULL;
     if (me.party == NULL)
         return refuse(x->why, GZ_CONFLICT, "当事人的证件号码已变更：“更正项目”请选择其他");
+    if (me.is_only_in_ledger && !is_note)
+        return refuse(x->why, GZ_CONFLICT,
+                      "该客户的信息来自案件台账：请重新导入台账更正，“更正项目”请选择其他");
     DEFER(json_unref)
     json_t *fields = is_note ? json_pack("{ss ss+++}", "reason", "补充说明", "note", "依客户请求 ",
                                          r->number, "：", value)

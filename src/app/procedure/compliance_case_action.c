@@ -391,7 +391,7 @@ enum gz_err compliance_case_run_action(const struct compliance_user_context *u,
     audit_note_add_accessed_object(bytes_str(t.loaded_case.row.number));
     if (t.opens_compensation) TRY(open_compensation_for_complaint(&t));
     TRY(staged_files_commit(&staged, u->db));
-    if (t.closes_intake) stop_accepting_records_permanently();
+    if (t.closes_intake) intake_close(date_of_days(t.loaded_case.state_machine.exit.signed_on));
     r->row = t.loaded_case.row;
     return GZ_OK;
 }

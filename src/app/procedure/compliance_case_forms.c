@@ -181,7 +181,7 @@ static const struct compliance_event_form exit_forms[] = {
         {{SLOT_METHOD, .field = {"way", "送达方式", ONE_OF({"已阅读", "read"}, {"签收", "signed"},
             {"妥投", "delivered"}, {"公告", "published"})}, "read"},
          PERSON("customer", "公告送达可不填，即全部通知已满 45 日的客户")}, "确认收到通知"},
-    [EXIT_SIGN] = {"签署", .permission = ACT_EXIT_SIGN, "终止服务后不再接收数据，退出也不能再取消。",
+    [EXIT_SIGN] = {"签署", .permission = ACT_EXIT_SIGN, "终止服务后不再接收数据，退出也不能再取消。签署前请核对本页的“未了结案件”。",
         {{SLOT_CHOICE, .field = {"step", "退出步骤",
             .type = TYPED_CHOICE, .choices = exit_step_choices}},
          {SLOT_TEXT, .field = {"proof", "依据编号",

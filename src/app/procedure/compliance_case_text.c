@@ -124,6 +124,7 @@ enum gz_err compliance_draft_service_shutdown_notice(const struct compliance_cas
     TRY(buf_addf(out, "本行的贷款存证服务于%s终止。\n原因：%s\n", date_in_chinese(day).text,
                  json_member_str(json_array_get(f->events, 0), "reason")));
     TRY(buf_add_str(out, "您的贷款合同继续有效。请保存证据包，服务终止后仍可核验。\n"
+                         "终止后，本服务不再使用您的授权；贷款本身的授权，请问贷款的支行。\n"
                          "如有疑问或需要投诉，请联系：\n"));
     JSON_EACH(c, channels) {
         const char *phone = json_member_str(c, "phone");

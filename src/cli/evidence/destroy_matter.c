@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "app/evidence/destroy_matter.h"
+#include "app/litigation/lists/open_case.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
 #include "host/error_text.h"
@@ -25,7 +26,7 @@ static const char usage[] =
     "\n"
     "  停止时由本命令办理。完成后立即重做备份：\n"
     "  此前的备份，其密钥由已销毁的主密钥保护，不能再用于恢复。\n"
-    "  条件：理由与依据、保存期限已满、无保全或留存要求、无未办结投诉。\n"
+    "  条件：理由与依据、保存期限已满、无保全或留存要求、无未办结投诉、无未了结案件。\n"
     "  --order  指令文件，一行 JSON，由两名经办人用 guzheng sign-order 签名：\n"
     "  {\"type\":\"guzheng/destroy-order/v1\",\"organisation\":\"本机构\",\n"
     "   \"matter\":\"事项句柄\" 或 \"record\":\"证据编号\",\n"
@@ -127,7 +128,7 @@ static int run(const char *config, const char *order_path, const char *keys_to)
                               .identity = o.vaults[SIDE_IDENTITY],
                               .keepers = &o.keepers};
     const enum gz_err e = destroy_matter(&bank, o.db, o.operators, o.operators_n, buf_bytes(&order),
-                                         clock_now(), &why);
+                                         clock_now(), open_case_find_in_loan, &why);
     return status_done(say(e, &why));
 }
 

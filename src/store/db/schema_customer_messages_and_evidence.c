@@ -39,3 +39,9 @@ const char schema_kept_files[] =
     " UNIQUE (filed_id, file_id)"
     ") STRICT;";
 // clang-format on
+
+/* Imported ledgers name customers too (person_loan.h). They have their own position in the feed, so
+ * that those stored earlier are indexed without reading all other loans again. */
+const char schema_ledger_customers[] =
+    "ALTER TABLE person_feed ADD COLUMN after_ledger INTEGER NOT NULL DEFAULT 0;"
+    "CREATE INDEX record_ledger ON record (id) WHERE kind = 'case.ledger';";

@@ -1,6 +1,7 @@
 #include "store/people/exit_customer.h"
 
 #include "store/db/sql_query_helpers.h"
+#include "store/loan_matters.h"
 
 #define CUSTOMERS_WITH_NOTICES                                                                     \
     " FROM (SELECT DISTINCT person FROM person_loan WHERE person BETWEEN ?1 AND ?2) p"             \
@@ -29,6 +30,20 @@ enum gz_err count_customers_by_shutdown_notice_state(struct db *db, const uint8_
     const int64_t n = column_i64(&q, 0);
     *out = (struct shutdown_notice_counts){n, n - column_i64(&q, 1), n - column_i64(&q, 2),
                                            column_i64(&q, 3), column_i64(&q, 4)};
+    return GZ_OK;
+}
+
+enum gz_err exit_customers_count_loans_without(struct db *db, int64_t *n)
+{
+    // clang-format off
+    static const char sql[] =
+        "SELECT count(*) FROM matter m WHERE length(m.wrapped_key) > 1 AND NOT " IS_JOINED("m.id")
+        " AND NOT EXISTS (SELECT 1 FROM person_loan p WHERE p.matter_id = m.id)"
+        " AND EXISTS (SELECT 1 FROM record r WHERE r.matter_id IN " MATTERS_OF("m.id")
+        "  AND r.kind IN ('loan.contract', 'case.ledger'))";
+    // clang-format on
+    DB_FIRST_ROW(q, db, sql);
+    *n = column_i64(&q, 0);
     return GZ_OK;
 }
 

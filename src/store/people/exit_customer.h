@@ -8,6 +8,8 @@
 
 enum gz_err count_customers_by_shutdown_notice_state(struct db *db, const uint8_t *person_hash,
                                                      struct shutdown_notice_counts *out);
+/* Counts the loans that have no customer, so that no notice can reach their parties. */
+enum gz_err exit_customers_count_loans_without(struct db *db, int64_t *n);
 /* Records the day on which a customer was sent the notice that the bank is ending this service. A
  * day of sending or delivery that is already stored is never overwritten. */
 enum gz_err service_shutdown_notice_mark_sent(struct db *db, const uint8_t *person_hash,

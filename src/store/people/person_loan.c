@@ -53,10 +53,15 @@ enum gz_err person_loan_check(struct db *db, const uint8_t person[PERSON_HASH_SI
 enum gz_err person_index_next_unindexed_record(struct db *db, int64_t *record_id,
                                                int64_t *matter_id)
 {
-    static const char sql[] = "SELECT id, " LOAN_OF(
-        "r.matter_id") " FROM record r"
-                       " WHERE kind IN ('loan.party', 'evidence.correction')"
-                       " AND id > (SELECT after_record FROM person_feed) ORDER BY id LIMIT 1";
+    // clang-format off
+    static const char sql[] =
+        "SELECT r.id, " LOAN_OF("r.matter_id") " FROM record r WHERE r.id IN"
+        " ((SELECT id FROM record WHERE kind IN ('loan.party', 'evidence.correction')"
+        "   AND id > (SELECT after_record FROM person_feed) ORDER BY id LIMIT 1),"
+        "  (SELECT id FROM record WHERE kind = 'case.ledger'"
+        "   AND id > (SELECT after_ledger FROM person_feed) ORDER BY id LIMIT 1))"
+        " ORDER BY r.id LIMIT 1";
+    // clang-format on
     DB_FIRST_ROW(q, db, sql);
     *record_id = column_i64(&q, 0);
     *matter_id = column_i64(&q, 1);
@@ -65,5 +70,9 @@ enum gz_err person_index_next_unindexed_record(struct db *db, int64_t *record_id
 
 enum gz_err person_index_set_last_indexed_record_id(struct db *db, int64_t record_id)
 {
-    return DB_RUN(db, "UPDATE person_feed SET after_record = ?", record_id);
+    static const char sql[] =
+        "UPDATE person_feed SET"
+        " after_record = CASE WHEN after_record < ?1 THEN ?1 ELSE after_record END,"
+        " after_ledger = CASE WHEN after_ledger < ?1 THEN ?1 ELSE after_ledger END";
+    return DB_RUN(db, sql, record_id);
 }

@@ -10,6 +10,7 @@
 
 #include "app/evidence/check_store.h"
 #include "app/evidence/destroy_matter.h"
+#include "app/litigation/lists/open_case.h"
 #include "app/litigation/settings_shelf.h"
 #include "app/record/record_parts.h"
 #include "host/json_ref.h"
@@ -161,8 +162,8 @@ static enum gz_err destroy(struct bank_fixture *f, const struct terms *t, int64_
 {
     DEFER(buf_fini) struct buf order = {0}, why = {0};
     write_order(f, t, &order);
-    const enum gz_err e =
-        destroy_matter(&f->bank, f->db, keys, 2, buf_bytes(&order), days_from_now(days), &why);
+    const enum gz_err e = destroy_matter(&f->bank, f->db, keys, 2, buf_bytes(&order),
+                                         days_from_now(days), open_case_find_in_loan, &why);
     if (e != GZ_OK) assert_true(why.n > 0);
     return e;
 }
@@ -356,9 +357,9 @@ static void an_altered_order_is_nobodys(void **state)
     for (size_t i = 0; i < order.n; i++) {
         DEFER(buf_fini) struct buf why = {0};
         order.p[i] ^= 1;
-        assert_int_not_equal(
-            destroy_matter(&f->bank, f->db, keys, 2, buf_bytes(&order), days_from_now(4000), &why),
-            GZ_OK);
+        assert_int_not_equal(destroy_matter(&f->bank, f->db, keys, 2, buf_bytes(&order),
+                                            days_from_now(4000), open_case_find_in_loan, &why),
+                             GZ_OK);
         order.p[i] ^= 1;
     }
     expect(f, "");

@@ -261,7 +261,7 @@ static void tallies_end_when_the_bank_accepts_no_more_records(void **state)
     open_desk(state, "2026-06-30", &d);
     const struct test_loan x = add_defaulted_loan(&d, "HT-1");
     live_through(&d, "2026-07-02");
-    stop_accepting_records_permanently();
+    intake_close((struct date){2026, 1, 5});
     live_through(&d, "2026-07-10");
     expect_tallies(x, "07-02#3 ");
 }

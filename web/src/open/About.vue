@@ -54,6 +54,11 @@ const formatMonthlyFigures = (m: components['schemas']['MonthFigures']) => ({
     />
     <EmptyState v-else-if="!data" kind="loading" />
     <template v-else>
+      <p v-if="data.ended_on" role="status">
+        <b>本服务已终止</b>（自{{
+          longDate(data.ended_on)
+        }}起）。贷款合同继续履行，已出具的证书仍可核验。
+      </p>
       <template v-if="declared">
         <p class="soft">应用编号 {{ declared.number }} · {{ declared.operator }}</p>
         <p>{{ declared.purpose }}</p>

@@ -34,6 +34,7 @@ const isOverdue = (loan: CustomerLoanSummary): boolean =>
 const hasNothingOverdue = computed(() => {
   const h = home.value
   if (!h || h.suits.length || h.unread || h.is_behind) return false
+  if (h.ledger_loans || h.imported_cases) return false
   return h.loans.length > 0 && h.loans.every((loan) => loan.reaches_today && !isOverdue(loan))
 })
 /**
@@ -55,6 +56,7 @@ const cards = computed(() => {
 const loanStatusBadge = (
   loan: CustomerLoanSummary,
 ): { tone: Tone; word: string; clock?: boolean } => {
+  if (loan.has_service_ended && loan.pay) return { tone: 'wait', word: '还款情况请咨询支行' }
   if (loan.pay_ground === 'plan') return { tone: 'wait', word: '按方案还款中' }
   if (loan.pay_ground === 'plan_kept') return { tone: 'wait', word: '方案已经还完' }
   if (loan.pay_ground === 'plan_broken') return { tone: 'bad', word: '方案已经终止' }
@@ -110,17 +112,29 @@ const signOut = async () => {
 <template>
   <LoadingOrError v-if="!home" :error="error" @again="reload" />
   <template v-else>
+    <section v-if="home.has_service_ended" class="card first">
+      <h2 class="answer">本服务已终止</h2>
+      <p>贷款照常还。以后的还款不会显示在这里，要还多少，请问贷款的支行。</p>
+    </section>
     <template v-for="card in cards" :key="card">
       <section v-if="card === 'suits'" id="first" class="card first">
         <p class="asks">有人起诉我吗？</p>
-        <template v-if="home.suits.length">
+        <template v-if="home.suits.length || home.imported_cases">
           <div v-for="s in home.suits" :key="s.reference" class="suit">
             <SuitStageSummary :facts="s" />
             <RouterLink class="button" :to="`/suits/${s.reference}`"
               >查看起诉内容和应对办法</RouterLink
             >
           </div>
-          <p v-if="mayHaveUnknownSuit" class="partial" role="status">
+          <div v-for="(one, i) in home.imported_cases" :key="i" class="suit">
+            <h2 class="answer">银行起诉过您</h2>
+            <p>{{ one.court }} {{ one.case_number }}</p>
+            <p>
+              这里没有这个案件的文书和进展。请问贷款的支行，或者拨
+              <a href="tel:12368">12368</a>，说出案号查询。
+            </p>
+          </div>
+          <p v-if="mayHaveUnknownSuit && home.suits.length" class="partial" role="status">
             <b>现在查不到新消息。</b><StaleCourtStatusNote :news="home.court_news" />
           </p>
         </template>
@@ -185,7 +199,7 @@ const signOut = async () => {
       <p v-else-if="home.is_behind" class="partial" role="status">
         银行正在整理资料，有的贷款还没有列出来。请稍后再看。
       </p>
-      <p v-else-if="!home.loans.length" class="none">
+      <p v-else-if="!home.loans.length && !home.ledger_loans" class="none">
         没有查到和您有关的贷款。刚签的合同，几分钟后会显示在这里。
       </p>
       <ul>
@@ -210,6 +224,14 @@ const signOut = async () => {
               >
             </span></RouterLink
           >
+        </li>
+        <li v-for="loan in home.ledger_loans" :key="loan.contract_no" class="loan">
+          <p class="ledger">
+            <b>合同 {{ loan.contract_no }}</b>
+            <i v-if="loan.role === 'guarantor'" class="small">您是保证人</i>
+            <i>这里没有这笔贷款的金额和记录，请问{{ loan.branch ?? '贷款的支行' }}。</i>
+            <a v-if="loan.call" :href="`tel:${loan.call}`">拨 {{ loan.call }}</a>
+          </p>
         </li>
       </ul>
       <RouterLink
@@ -267,7 +289,8 @@ const signOut = async () => {
 .first {
   padding: 12px 16px 16px;
 }
-.first > .answer {
+.first > .answer,
+.suit > h2.answer {
   padding: 0;
   font-size: var(--title);
 }
@@ -285,6 +308,10 @@ const signOut = async () => {
 .none,
 .partial {
   margin: 4px 16px 14px;
+}
+.ledger {
+  margin: 0;
+  padding: 12px 16px;
 }
 .pay .button,
 .first .button,

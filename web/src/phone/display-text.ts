@@ -27,7 +27,9 @@ export const isUnderRepaymentPlan = ({ pay_ground }: LoanPaymentInfo): boolean =
  * decision, where the user could mistake it for the amount to pay.
  */
 export const shouldShowPrincipal = (loan: CustomerLoanSummary): boolean =>
-  !loan.judged && /^(contract|claim|plan_broken|secondary|thing)$/.test(loan.pay_ground)
+  !loan.judged &&
+  !loan.has_service_ended &&
+  /^(contract|claim|plan_broken|secondary|thing)$/.test(loan.pay_ground)
 /**
  * Whether the payment summary appears above the suit's details. It does for a repayment plan, a
  * mediated settlement, and a judgment with a payment date.

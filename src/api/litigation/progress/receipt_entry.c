@@ -13,6 +13,7 @@
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/party_named_in_record.h"
 #include "app/loan/repayment_allocation.h"
+#include "app/record/intake_closed.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -85,7 +86,8 @@ json_t *receipt_entry_action_json(const struct receipt_entry_context *c, const s
     if (find_filing(c) == NULL || !account_role_allows(who, ACT_SUIT_AMEND)) return NULL;
     define_form(&form, c);
     return ui_action_button_json(&(struct ui_action_button){
-        "receipt", .name = "登记回款", .fields_json = json_incref(form.fields)});
+        "receipt", .name = "登记回款", .says = intake_is_closed() ? REPAYMENT_NOT_SENT : NULL,
+        .fields_json = json_incref(form.fields)});
 }
 
 /* --- storing the money ------------------------------------------------------------------------ */

@@ -27,6 +27,7 @@ app_sources += files(
   'debt_shown_to_defendant.c',
   'docket_shown_to_defendant.c',
   'case_updates_for_defendant.c',
+  'known_case.c',
   'payment_instructions.c',
   'calculate_payment_due.c',
   'court_api_capabilities.c',

@@ -8,6 +8,7 @@
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/conflicting_borrowers.h"
+#include "app/record/intake_closed.h"
 #include "host/host.h"
 
 enum { ACCOUNT_TAIL = 4 };
@@ -395,16 +396,30 @@ static struct payee_account choose_payment_account(const struct loan_as_seen_by_
         .phone = bank.phone};
 }
 
+/* No repayment arrives after the service has ended, so neither a sum nor a breach is certain. */
+static void withhold_sum_after_service(struct payment_instructions *pay)
+{
+    const enum payment_due_basis ground = pay->due.ground;
+    pay->mediated_settlement = NULL;
+    if (pay->due.kind == PAY_NOTHING) return;
+    pay->due = (struct payment_due){PAY_UNKNOWN,
+                                    .ground = ground == GROUND_PLAN_BROKEN        ? GROUND_CONTRACT
+                                              : ground == GROUND_MEDIATION_BROKEN ? GROUND_MEDIATION
+                                                                                  : ground};
+}
+
 enum gz_err payment_instructions_calculate(const struct loan_as_seen_by_debtor *loan,
                                            struct payment_instructions         *out)
 {
-    const bool is_blind = loan->history == NULL || loan_has_conflicting_borrowers(loan->facts);
+    const bool may_be_anothers =
+        loan->person->is_only_in_ledger || loan_has_conflicting_borrowers(loan->facts);
+    const bool        is_blind = loan->history == NULL || may_be_anothers;
     const enum gz_err e = is_blind ? GZ_MISSING : calculate_payment_due(loan, out);
     if (e == GZ_MEMORY) return e;
     if (e != GZ_OK) out->due = (struct payment_due){.kind = PAY_UNKNOWN};
     if (e != GZ_OK && e != GZ_MISSING)
         log_line(LOG_WARNING, "phone", "a sum cannot be told: %s", err_name(e));
-    if (!loan_has_conflicting_borrowers(loan->facts))
-        out->account = choose_payment_account(loan, &out->due);
+    if (intake_is_closed()) withhold_sum_after_service(out);
+    if (!may_be_anothers) out->account = choose_payment_account(loan, &out->due);
     return GZ_OK;
 }

@@ -2,6 +2,7 @@
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/history/debt_json.h"
 
+#include "app/record/intake_closed.h"
 #include "base/chinese_date.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -125,8 +126,10 @@ enum gz_err debt_append_stop_text(const struct loan_debt *d, struct buf *out)
     if (d->basis == DEBT_UNKNOWN) return GZ_OK;
     TRY(buf_add_all(out, "暂计至", date_in_chinese(d->stop->since).text, "为 "));
     TRY(money_add_grouped(money_of_fen(d->sums.total), out));
-    const bool awaits_assignment = d->stop->cause == STOP_OTHER_BORROWER;
-    return buf_add_all(out, awaits_assignment ? " 元，待划分的还款未扣除" : " 元，此后的回款已扣除",
+    const char *deducted = d->stop->cause == STOP_OTHER_BORROWER ? "待划分的还款未扣除"
+                           : intake_is_closed() ? "服务终止后只扣除人工登记的回款"
+                                                : "此后的回款已扣除";
+    return buf_add_all(out, " 元，", deducted,
                        d->basis == DEBT_MIXED ? "，含照常计算的其他欠款。" : "。");
 }
 

@@ -5,6 +5,7 @@
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/case_balances.h"
 #include "app/litigation/history/stopped_debt.h"
+#include "app/record/intake_closed.h"
 #include "base/beijing.h"
 #include "litigation/suit_field_schema.h"
 #include "base/wiped_buf.h"
@@ -37,6 +38,7 @@ const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
     [STOP_PAPER_CONTRADICTS] = {"paper_contradicts", "文书与登记的判项不符"},
     [STOP_SUPPLIED_VALUE] = {"supplied_value", "判项有未经核对的内容"},
     [STOP_CASE_SHARE] = {"case_share", "涉及同案其他贷款的事项待核对"},
+    [STOP_SERVICE_ENDED] = {"service_ended", SERVICE_ENDED "，不再接收还款数据"},
     [STOP_MARKED] = {"marked", "有影响欠款的事项"},
     [STOP_EARLIER_MONEY] = {"earlier_money", "核定基准日及此前的回款有变化"},
     [STOP_NEWER_PART] = {"newer_part", "核定余额后判项有变更"}};
@@ -84,7 +86,8 @@ bool debt_stop_are_all_old(const struct suit_in_history *suit)
 bool debt_stop_needs_fact(const struct debt_stop *stop)
 {
     if (stop->cause == STOP_PAY_BY_UNKNOWN) return strcmp(stop->source, STOP_SOURCE_DAYS) == 0;
-    return stop->cause == STOP_EFFECT_UNKNOWN || stop->cause == STOP_OTHER_BORROWER;
+    return stop->cause == STOP_EFFECT_UNKNOWN || stop->cause == STOP_OTHER_BORROWER ||
+           stop->cause == STOP_SERVICE_ENDED;
 }
 
 static bool names_stop(const struct judgment_entry *e, const struct debt_stop *stop)
@@ -212,6 +215,12 @@ static bool lacks_its_part(const struct suit_in_history *suit, const struct debt
     return suit->part == NULL && stop->cause != STOP_EARLY_SERVICE;
 }
 
+static bool spares_paid_debt(const struct debt_stop *stop)
+{
+    return stop->is_from_old_data || stop->cause == STOP_APPEAL_UNSTATED ||
+           stop->cause == STOP_SERVICE_ENDED;
+}
+
 /* Only a debt that was paid before the upgrade is spared the old causes. No sum is stopped on a day
  * before the figures from which it is calculated. */
 static enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_history *suit)
@@ -229,8 +238,7 @@ static enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_
             : days_since_1970_or_zero(suit_summarise_decision(h, suit->reference).orders_on);
     POOL_EACH(stop, *stops) {
         if (is_paid && has_money_since_upgrade(h, suit, stop)) stop->is_from_old_data = false;
-        if (lacks_its_part(suit, stop) || debt.is_all_sold ||
-            (is_paid && (stop->is_from_old_data || stop->cause == STOP_APPEAL_UNSTATED)) ||
+        if (lacks_its_part(suit, stop) || debt.is_all_sold || (is_paid && spares_paid_debt(stop)) ||
             debt_stop_is_answered(suit, stop))
             continue;
         if (days_since_1970_or_zero(stop->since) < first) stop->since = date_of_days(first);
@@ -306,6 +314,20 @@ static enum gz_err add_adjustments(struct loan_history *h, struct suit_in_histor
     return e == GZ_CORRUPT ? GZ_OK : e;
 }
 
+/* Nobody can answer this cause, so it comes after the tasks. A sum under the contract has no stop,
+ * and is marked as doubtful instead. */
+static enum gz_err stop_sums_after_service(struct loan_history *h)
+{
+    h->doubt = debt_stop_wordings[STOP_SERVICE_ENDED].label;
+    POOL_EACH(suit, h->suits) {
+        debt_stop_add(h, suit,
+                      (struct debt_stop){STOP_SERVICE_ENDED, intake_closed_on(),
+                                         .detail = "欠款请以核心系统为准。"});
+        TRY(keep_open_stops(h, suit));
+    }
+    return GZ_OK;
+}
+
 enum gz_err debt_stop_finish_history(struct loan_history *h)
 {
     POOL_EACH(suit, h->suits) {
@@ -314,5 +336,5 @@ enum gz_err debt_stop_finish_history(struct loan_history *h)
         add_task_about_early_service(h, suit);
         if (suit->judged.balance != NULL) TRY(add_adjustments(h, suit));
     }
-    return GZ_OK;
+    return intake_is_closed() ? stop_sums_after_service(h) : GZ_OK;
 }

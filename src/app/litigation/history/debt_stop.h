@@ -38,6 +38,7 @@ enum debt_stop_cause {
     STOP_WAIVER_CHANGED = 26, /* a deducted waiver was corrected or reversed since */
     STOP_CASE_SHARE = 27,     /* the loan's share of its case's money is in doubt (shared_case.h) */
     STOP_BOOKS = 28,          /* a newer balance shows money that no record explains */
+    STOP_SERVICE_ENDED = 29,  /* no source system reports repayments any more */
     STOP_CAUSES
 };
 struct debt_stop {

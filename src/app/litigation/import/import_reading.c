@@ -3,6 +3,7 @@
 #include "app/litigation/import/sheet_survey.h"
 #include "app/litigation/lists/reassign_suits.h"
 #include "app/people/known_branches.h"
+#include "app/record/intake_closed.h"
 #include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -124,6 +125,9 @@ enum gz_err import_reading_open_items(struct import_reading *r, struct buf *why)
         struct import_scan *all;
         size_t              n;
     } scans = {0};
+    if (intake_is_closed())
+        return refuse(why, GZ_CONFLICT,
+                      SERVICE_ENDED "，不能再导入：已有案件的进展请在案件页面登记");
     TRY(find_kind_of_import(r, why));
     POOL_EACH(file, r->bundle->files) {
         const struct import_scan scan = {

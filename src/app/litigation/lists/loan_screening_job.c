@@ -17,6 +17,7 @@
 #include "app/loan/join_matters.h"
 #include "app/loan/opened_rows.h"
 #include "app/loan/party_named_in_record.h"
+#include "app/record/intake_closed.h"
 #include "app/record/loan_text_encryption.h"
 #include "app/litigation/history/entered_suit.h"
 #include "base/beijing.h"
@@ -80,7 +81,8 @@ static enum gz_err find_changes_since_last_screening(struct db                  
     const uint64_t               debt_rules_version = 3;
     *to = (struct screening_queue_progress){
         .default_rules_hash = hashes.loan_terms + added->calendar_version,
-        .settings_hash = hashes.all_settings + added->version + debt_rules_version,
+        .settings_hash = hashes.all_settings + added->version + debt_rules_version +
+                         (uint64_t)days_since_1970_or_zero(intake_closed_on()),
         .day = date_to_days(date_in_beijing(clock_now()))};
     TRY(screening_queue_get_progress(db, from));
     TRY(newest_record_id_get(db, &to->last_record_id));

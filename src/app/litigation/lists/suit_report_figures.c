@@ -6,6 +6,7 @@
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/lists/open_case.h"
 
 const struct report_figure_name_and_unit figure_shapes[SUIT_FIGURES_N] = {
 #define SUIT_FIGURE_SHAPE(constant, name, unit) {name, FIGURE_IN_##unit},
@@ -70,7 +71,7 @@ static void add_decision_figures(const struct loan_history *h, const struct suit
 static void set_outstanding_debt_figures(const struct loan_debt *debt, struct suit_figures *out)
 {
     const bool is_known = debt != NULL && debt->basis != DEBT_UNKNOWN && debt->stop == NULL;
-    out->is_open = out->stage < STAGE_PAID || out->stage == STAGE_UNRECORDED;
+    out->is_open = open_case_has_stage(out->stage);
     out->open_debt = is_known ? debt->sums.total : FIGURE_ABSENT;
     out->open_principal = is_known ? debt->sums.balances[OWED_PRINCIPAL] : FIGURE_ABSENT;
 }

@@ -12,6 +12,7 @@
 #include "app/loan/customer_loan_summary.h"
 #include "app/loan/party_classification.h"
 #include "app/loan/party_named_in_record.h"
+#include "app/record/intake_closed.h"
 #include "app/record/lookup_hash.h"
 #include "base/beijing.h"
 #include "litigation/suit_field_schema.h"
@@ -228,9 +229,10 @@ static enum gz_err queue_reminders_for_person(const struct person_to_remind *p)
         find_suit_served_on_defendant(p->l->bank, p->l->db, p->facts->matter_id, &who, &suit);
     if (e != GZ_MISSING) TRY(e == GZ_OK ? remind_customer_of_suit(p, &suit) : e);
     const bool is_borrower = p->person.role == PERSON_BORROWER || p->person.role == PERSON_OWNER;
-    return is_borrower && !loan_has_conflicting_borrowers(p->facts)
-               ? remind_customer_of_payment(p, &suit)
-               : GZ_OK;
+    const bool may_see_sums =
+        !p->person.is_only_in_ledger && !loan_has_conflicting_borrowers(p->facts);
+    if (!is_borrower || !may_see_sums || intake_is_closed()) return GZ_OK;
+    return remind_customer_of_payment(p, &suit);
 }
 
 /* Queues the reminders for every person of the loan. A payment counts as soon as it is recorded,
@@ -252,8 +254,10 @@ static enum gz_err queue_reminders_for_loan(const struct litigation_context *l, 
     p.history = history;
     TRY(loan_facts_set_remainder(&f, judgment_remainder_terms(history)));
     TRY(due_by_complaint_apply(history, &f));
-    for (size_t i = 0; i < f.rows.records_n; i++) {
-        if (!loan_read_person_role_from_party_record(&f, &f.rows.records[i], &p.person)) continue;
+    DEFER(loan_customers_fini) struct loan_customers customers = {0};
+    TRY(loan_customers_read(&f, &customers));
+    POOL_EACH(customer, customers) {
+        p.person = *customer;
         const enum gz_err e = queue_reminders_for_person(&p);
         if (e != GZ_OK) failure = e;
     }

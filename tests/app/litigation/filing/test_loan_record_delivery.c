@@ -146,7 +146,7 @@ static void a_bank_that_accepts_no_more_repayments_vouches_for_nothing(void **st
 {
     DEFER(office_fini) struct office o;
     open_office(state, &o);
-    stop_accepting_records_permanently();
+    intake_close((struct date){2026, 1, 5});
     assert_false(begins_delivery(&o));
 }
 

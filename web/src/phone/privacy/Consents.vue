@@ -16,8 +16,12 @@ const live = computed(
   <LoadingOrError v-if="!data" :error="error" @again="reload" />
   <template v-else>
     <section class="card privacy">
-      <h2>{{ live ? `您有 ${live} 项授权，都可以撤回` : '您现在没有生效的授权' }}</h2>
-      <p v-if="live">撤回以前，会先告诉您有什么影响。</p>
+      <template v-if="data.has_service_ended">
+        <h2>本服务已终止，不再使用您的授权</h2>
+        <p>下面是以前的记录。贷款本身的授权，请问贷款的支行。</p>
+      </template>
+      <h2 v-else>{{ live ? `您有 ${live} 项授权，都可以撤回` : '您现在没有生效的授权' }}</h2>
+      <p v-if="live && !data.has_service_ended">撤回以前，会先告诉您有什么影响。</p>
       <p class="small">合同 {{ data.contract_no }}</p>
     </section>
     <section class="card">
