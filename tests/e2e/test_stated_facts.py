@@ -27,7 +27,8 @@ STORED = ROOT / "tests/released/c737e921/bank.tar.xz"
 STORED_PORT, STORED_ON = 31018, date(2027, 1, 5)
 TEXTS = ("单位借款的合同名称", "合同文本编号", "合同文本版本", "经办人", "核销标志")
 ASKED = ("保证是否载于借款合同", "保证合同签订日", "是否最高额保证", "抵质押是否载于借款合同",
-         "抵质押合同签订日", "抵质押登记", "是否最高额抵质押", "法定代表人职务", "单位类型", "所有制性质")
+         "抵质押合同签订日", "抵质押登记", "是否最高额抵质押", "法定代表人职务", "单位类型",
+         "所有制性质")
 
 
 def make_loan(no, kind, without=(), **cells):
@@ -135,7 +136,8 @@ def check_questions(officer, reviewer):
     two = {"保证人": f"{GUARANTOR}，{CO_BORROWER}", "保证人电话": "", "经办人": "赵明远",
            "保证人证件号码": f"{NUMBERS[GUARANTOR]}，{NUMBERS[CO_BORROWER]}",
            "保证人住所": "望江路21号，望江路22号", "担保方式": "保证、抵押"}
-    row, scans = make_loan("NEW-1", "company", (*ASKED, *limits, "保证合同", "最高额抵押合同"), **two)
+    row, scans = make_loan("NEW-1", "company", (*ASKED, *limits, "保证合同", "最高额抵押合同"),
+                           **two)
     one = upload(officer, (row, [*scans, f"{CO_BORROWER}身份证", "抵押合同"]),
                  make_loan("NEW-2", "trader", (*ASKED, *limits)))
     lacking = {*ASKED, "单位借款的合同名称"} - set(one.questions())
@@ -177,17 +179,20 @@ def check_other_papers(officer, reviewer):
           exhibits)
     route = f"suits/{page['reference']}/evidence/{exhibits['drawdown']['id']}"
     note = pdf_text(ask(officer, route))
-    check("a company's note does not give it its head's identity card", "负责人证件号码" in note, note)
+    check("a company's note does not give it its head's identity card", "负责人证件号码" in note,
+          note)
     suit = page["suit"] | {"preserve": {"property": ["借款人的存款"]}}
     branch = suit["plaintiff"] | {"name": f"{BANK}青棠支行"}
     applicants = [re.search("申请人系(.*?)，", subprocess.run(
         [PROGRAM, "papers", "others"], input=json.dumps(one), capture_output=True, text=True,
         check=True).stdout)[1] for one in (suit, suit | {"plaintiff": branch})]
-    check("only a branch calls itself one", applicants == ["商业银行", "商业银行分支机构"], applicants)
+    check("only a branch calls itself one", applicants == ["商业银行", "商业银行分支机构"],
+          applicants)
     [written] = ask(officer, "notices/write",
                     {"loans": [find_loan(officer, "NEW-6")], "kind": "guarantor"})["letters"]
     letter = str(ask(officer, f"notices/{written['number']}"))
-    check("a guarantor of unknown mode keeps his maximum", "最高债权额150,000.00元" in letter, letter)
+    check("a guarantor of unknown mode keeps his maximum", "最高债权额150,000.00元" in letter,
+          letter)
 
 
 def main():

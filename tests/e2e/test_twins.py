@@ -63,13 +63,15 @@ EXCEPTIONS = {
 EXPECTED = [
     ("company without nothing", "抵押的望江路1号商铺、望江路2号商铺折价", "!元、210,000.00元",
      "抵押合同及登记证明", "《流动资金借款合同》第四条", "有，条款编号不详", "!没有送达地址条款"),
-    ("person without nothing", "《个人借款合同》第三条、第五条、保证条款、抵押条款⏎", "|抵押登记证明|",
+    ("person without nothing", "《个人借款合同》第三条、第五条、保证条款、抵押条款⏎",
+     "|抵押登记证明|",
      "!不是最高额保证", "!的保证载于借款合同", "D12|12. 是否最高额担保（抵押、质押）|是□ 否☑"),
     ("trader without nothing", "|质押合同|"),
     ("company without 抵质押登记", "预告登记□⏎否□", "登记情况不详，仍请求", "抵押，登记情况不详",
      "collateral_registration.1|text|不详"),
     ("person without 是否最高额抵质押", "是□ 否□⏎担保债权的确定时间：不详　担保额度：不详"),
-    ("company without 抵质押最高债权额 抵质押债权确定日 是否最高额抵质押", "请补填：抵质押最高债权额"),
+    ("company without 抵质押最高债权额 抵质押债权确定日 是否最高额抵质押",
+     "请补填：抵质押最高债权额"),
     ("person without 保证是否载于借款合同", "请补填：保证合同签订日"),
     ("trader without 保证合同.pdf", "缺少证据"),
     ("person without 抵质押是否载于借款合同", "请补填：抵质押合同签订日"),
@@ -214,10 +216,10 @@ def read_papers(suit):
         done = subprocess.run([PROGRAM, "papers", paper], input=json.dumps(suit), text=True,
                               capture_output=True, check=False)
         assert done.returncode == 0, done
-        for line in done.stdout.splitlines():
+        for printed in done.stdout.splitlines():
+            # An element's last cell has the numbers of its exhibits.
+            line = printed.rpartition("|")[0] + "|" if paper == "elements" else printed
             key = line.split("|")[0] if paper in ("complaint", "elements", "filing", "site") else ""
-            if paper == "elements":
-                line = line.rpartition("|")[0] + "|"  # without the numbers of its exhibits
             name = f"{paper} {re.sub(r'[.][0-9]+', '', key)}"
             rows[name] = rows.get(name, "") + line + "\n"
     return rows
@@ -240,8 +242,10 @@ def draft_twin(officer, reviewer, twin):
 
 # --- comparing them -----------------------------------------------------------------------------
 
-FACT = re.compile(r"[^\s|⏎（□☑]*☑|\d{4}年\d+月\d+日|\d{4}-\d\d-\d\d|《[^》]+》|第[一二三四五六七八九十百]+条"
-                  r"|[保证抵质押]+条款|[\d.]+%|(?<![\d,.])0\.00|(?<=[|：])无(?=[|　⏎\n])|未登记|登记证明")
+FACT = re.compile("|".join((
+    r"[^\s|⏎（□☑]*☑", r"\d{4}年\d+月\d+日", r"\d{4}-\d\d-\d\d", "《[^》]+》",
+    "第[一二三四五六七八九十百]+条", "[保证抵质押]+条款", r"[\d.]+%", r"(?<![\d,.])0\.00",
+    r"(?<=[|：])无(?=[|　⏎\n])", "未登记", "登记证明")))
 LIMIT = re.compile(r"最高债权额|保留|保证期间为|仍不能履行")
 
 

@@ -118,7 +118,8 @@ def check_secured_package(officer):
     with zipfile.ZipFile(io.BytesIO(content)) as package:
         text = "".join("".join(pdf_text(package.read(name)).split())
                        for name in package.namelist() if name.endswith(".pdf"))
-    lacking = [words for words in ("抵押合同及登记证明", "他项权证", "抵押，正式登记", "《保证合同》")
+    lacking = [words for words in ("抵押合同及登记证明", "他项权证", "抵押，正式登记",
+                                   "《保证合同》")
                if words not in text]
     denied = [words for words in ("未登记", "登记情况不详", "保证条款") if words in text]
     check("a secured package holds what its complaint relies on, and denies none of it",

@@ -4,6 +4,7 @@
 #include "app/loan/party_classification.h"
 #include "document/imported_record.h"
 #include "host/json_ref.h"
+#include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
 #include "litigation/security_wording.h"
 
