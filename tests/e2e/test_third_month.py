@@ -3,16 +3,17 @@
 in the wrong order. All people are invented."""
 from datetime import date
 
-from support.bank.monthly_bank import CASES, LOANS, scans_of
+from support.bank.monthly_bank import CASES, LOANS, loan_row, scans_of
 from support.consortium import Checks, Consortium
+from support.evidence_client import Api
 from support.year.simulation import set_simulated_date
 
 from test_later_balances import NOVEMBER, OCTOBER, RUNNING, TODAY, Bank, case, loan
 
 check = Checks()
 DECEMBER = "2026-12-31"
-(DATED, REVERSED, KEPT_INTEREST, BLANK_PART, BLANK_ZERO, RESTORED, MISTAKEN, RELAPSED,
- HALF_CURED) = SUED = [f"HT-{n}" for n in range(1, 10)]
+(DATED, REVERSED, KEPT_INTEREST, BLANK_PART, BLANK_ZERO, RESTORED, MISTAKEN, TAKEN_BACK, RELAPSED,
+ HALF_CURED) = SUED = [f"HT-{n}" for n in range(1, 11)]
 RUNS_ON = "160710.00"  # October's 157,875.00, and 45.00 for each day since
 WRITTEN_OFF = {"means": "written_off", "rows": [{"contract_no": RESTORED, "means": "repaid"}]}
 
@@ -82,13 +83,69 @@ def check_december(bank):
           bank.page(RELAPSED)["now"])
 
 
+def push(bank, contract, number, kind, **fields):
+    status, _, answer = Api(bank.chain).post({
+        "event_number": f"{contract}-{number}", "source": "demo", "kind": kind, "matter": contract,
+        "fields": {"contract_no": contract, "note_no": f"JJ-{contract}", **fields}})
+    assert status < 300, answer
+
+
+def check_reversal(bank):
+    paid = {"principal": "1720.00", "interest": "0.00", "penalty": "8280.00"}
+    push(bank, TAKEN_BACK, 1, "loan.repayment", occurred_on="2026-11-10", transaction_no="7",
+         **paid)
+    bank.carry_out(LOANS, [row(TAKEN_BACK, NOVEMBER, "148280", "934.16")])
+    assert TAKEN_BACK in bank.changed()
+    push(bank, TAKEN_BACK, 2, "loan.repayment", occurred_on="2026-12-02", transaction_no="8",
+         reverses="7", **paid)
+    check("a balance with a payment that was reversed since is passed over",
+          bank.owed(TAKEN_BACK) == RUNS_ON and TAKEN_BACK not in bank.changed(),
+          (bank.owed(TAKEN_BACK), bank.changed()))
+
+
+def check_shared_case(bank):
+    def owed_after(day, principal, interest):
+        bank.carry_out(CASES, [case(31, day, **number),
+                               case(32, day, principal, interest, **number)])
+        return [bank.owed(contract) for contract in ("AJ-31", "AJ-32")]
+
+    number = {"案号": "(2025)鲁9902民初31号"}
+    owed_after(OCTOBER, "120000", "8000")
+    bank.receive("AJ-32", "2026-11-20", "20000")
+    sums = owed_after(NOVEMBER, "120000", "8000")
+    check("both loans of a case lag", sums == ["118000.00"] * 2, sums)
+    sums = owed_after(DECEMBER, "108000", "0")
+    check("a payment that the books put on one of them counts once",
+          sums == ["128000.00", "108000.00"], sums)
+
+
+def check_report(bank):
+    def unknown():
+        bank.chain.wait_for_jobs()
+        report = bank.reviewer.must_send(f"reports/recoveries?from=2026-11-01&to={NOVEMBER}")
+        return report["total"]["unknown_cash"]
+
+    def push_balance(day, principal, interest):
+        push(bank, "HT-50", day, "loan.balance", occurred_on=day, balance=principal,
+             **{"balance.interest": interest})
+
+    bank.carry_out(LOANS, [loan_row("HT-50")])
+    push(bank, "HT-50", 1, "loan.drawdown", occurred_on="2024-06-10", amount="200000.00",
+         rate="7.2", **{"term.end": "2025-06-10", "payee.account": "6200991111222233334"})
+    push_balance(OCTOBER, "200000.00", "45140.00")
+    before = unknown()
+    push_balance(NOVEMBER, "140000.00", "0.00")
+    check("a pushed loan's fall is unknown cash", unknown() == before + 1, (before, unknown()))
+
+
 def main():
     set_simulated_date(TODAY)
     with Consortium() as chain:
         bank = Bank(chain)
         sue(bank)
         bank.go_to(date(2027, 1, 3))
-        for step in (check_wrong_order, check_november, check_december):
+        for step in (check_wrong_order, check_november, check_december, check_reversal,
+                     check_shared_case, check_report):
             step(bank)
     check.finish()
 

@@ -12,6 +12,7 @@ const char *balance_verdict_name(enum balance_verdict verdict)
 {
     static const char *const names[] = {[BALANCE_IS_CONFIRMED] = "confirmed",
                                         [BALANCE_IS_BOOKED_OUT] = "booked_out",
+                                        [BALANCE_HAS_VOID_PAYMENT] = "void_payment",
                                         [BALANCE_IS_ZERO] = "zero",
                                         [BALANCE_IS_FIRST] = "first",
                                         [BALANCE_LAGS] = "lags",
@@ -111,6 +112,17 @@ static bool is_booked_out(const struct balance_series *s, const struct judged_ba
     return !exceeds(b->principal, 0) && (b->last == NULL || b->last->day < b->booked_out_on);
 }
 
+/* A reversed payment never happened. A balance that has fallen further shows other money too. */
+static bool has_void_payment(const struct balance_series *s, const struct judged_balance *b)
+{
+    int64_t sum = 0;
+    for (size_t i = 0; b->last != NULL && i < s->void_payments.n; i++) {
+        const struct void_payment *m = &s->void_payments.all[i];
+        if (b->last->day < m->day && m->day <= b->day && b->day < m->reversed_on) sum += m->amount;
+    }
+    return exceeds(sum, 0) && !exceeds(b->fall, b->known_money + sum);
+}
+
 /* Whether the balance is blank where the last one that stated its interest had some. */
 static bool has_blank_interest(const struct judged_balance *b)
 {
@@ -154,6 +166,7 @@ static enum balance_verdict find_verdict(const struct balance_series *s,
 {
     if (b->origin == BALANCE_CONFIRMED) return BALANCE_IS_CONFIRMED;
     if (is_booked_out(s, b)) return BALANCE_IS_BOOKED_OUT;
+    if (has_void_payment(s, b)) return BALANCE_HAS_VOID_PAYMENT;
     if (is_zero(b)) return BALANCE_IS_ZERO;
     if (b->last == NULL) return BALANCE_IS_FIRST;
     if (lags(s, b)) return BALANCE_LAGS;
@@ -229,6 +242,6 @@ const struct judged_balance *balance_verdict_of_day(const struct balance_series 
 const struct judged_balance *balance_verdict_newest(const struct balance_series *s)
 {
     for (size_t i = s->n; i-- > 0;)
-        if (s->all[i].verdict != BALANCE_IS_BOOKED_OUT) return &s->all[i];
+        if (!balance_verdict_is_void(&s->all[i])) return &s->all[i];
     return NULL;
 }

@@ -10,6 +10,7 @@
 enum balance_verdict {
     BALANCE_IS_CONFIRMED, /* Staff have confirmed it (余额核定), so it is not judged. */
     BALANCE_IS_BOOKED_OUT,
+    BALANCE_HAS_VOID_PAYMENT, /* It has taken a repayment that was reversed after its day. */
     BALANCE_IS_ZERO,
     BALANCE_IS_FIRST,
     BALANCE_LAGS,
@@ -56,18 +57,30 @@ struct judged_balance {
 struct balance_series {
     struct judged_balance *all; /* by day, and at most one for a day */
     size_t                 n;
-    struct dated_sums      money;         /* repayments, transfers and waivers, in any order */
-    int32_t                all_due_on;    /* by maturity or acceleration; or INT32_MAX */
-    int32_t                booked_out_on; /* the latest write-off or sale of all, or 0 */
-    int                    day_base;
-    bool                   is_of_case; /* Its ledger may go on carrying a written-off debt. */
+    struct dated_sums      money; /* repayments, transfers and waivers, in any order */
+    struct void_payments {
+        struct void_payment {
+            int32_t day, reversed_on;
+            int64_t amount;
+        } * all;
+        size_t n;
+    } void_payments;
+    int32_t all_due_on;    /* by maturity or acceleration; or INT32_MAX */
+    int32_t booked_out_on; /* the latest write-off or sale of all, or 0 */
+    int     day_base;
+    bool    is_of_case; /* Its ledger may go on carrying a written-off debt. */
 };
 void balance_verdict_judge_all(struct balance_series *s);
 
+/* Such a balance does not even limit the principal that a suit claims. */
+static inline bool balance_verdict_is_void(const struct judged_balance *b)
+{
+    return b->verdict == BALANCE_IS_BOOKED_OUT || b->verdict == BALANCE_HAS_VOID_PAYMENT;
+}
 /* A balance that does not count is passed over, and the debt runs on from the last one. */
 static inline bool balance_verdict_counts(const struct judged_balance *b)
 {
-    return b->verdict != BALANCE_IS_BOOKED_OUT && b->verdict != BALANCE_LAGS;
+    return !balance_verdict_is_void(b) && b->verdict != BALANCE_LAGS;
 }
 /* Returns the money that a counting balance shows beyond the known money, or 0. */
 int64_t balance_verdict_unexplained(const struct judged_balance *b);
@@ -89,6 +102,6 @@ enum balance_doubt balance_verdict_doubt(const struct judged_balance *b);
 /* Whether the month's reconciliation lists the balance, which is one of `s`. */
 bool balance_verdict_needs_look(const struct balance_series *s, const struct judged_balance *b);
 
-/* These return the balance of that day, and the newest one that is not booked out; or NULL. */
+/* These return the balance of that day, and the newest one that is not void; or NULL. */
 const struct judged_balance *balance_verdict_of_day(const struct balance_series *s, int32_t day);
 const struct judged_balance *balance_verdict_newest(const struct balance_series *s);

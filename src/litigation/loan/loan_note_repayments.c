@@ -247,7 +247,10 @@ static void apply_payment_reversal(struct loan_calculation                    *c
         LOAN_REPORT(c, REVERSAL, .note = e->note, .record = e);
         return;
     }
-    for (size_t i = 0; i < end; i++) list[i].entry->use = LOAN_USE_REVERSED;
+    for (size_t i = 0; i < end; i++) {
+        if (list[i].entry->use == LOAN_USE_COUNTS) list[i].entry->reversed_on = e->day;
+        list[i].entry->use = LOAN_USE_REVERSED;
+    }
     e->use = LOAN_USE_REVERSAL;
     LOAN_REPORT(c, REVERSED, .note = e->note, .record = e);
 }

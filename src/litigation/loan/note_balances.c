@@ -34,16 +34,22 @@ static enum gz_err list_known_money(struct loan_calculation *c, struct loan_note
 {
     const struct parsed_loan_record_list *all = &c->entries_by_kind[LOAN_KIND_REPAYMENT];
     struct dated_sums                    *money = &n->balances.money;
-    size_t                                own_n = 0;
-    for (size_t i = 0; i < all->n; i++) own_n += all->list[i]->note == n;
+    struct void_payments                 *reversed = &n->balances.void_payments;
+    size_t                                own_n = 0, reversed_n = 0;
+    for (size_t i = 0; i < all->n; i++) {
+        own_n += all->list[i]->note == n;
+        reversed_n += all->list[i]->note == n && all->list[i]->reversed_on != 0;
+    }
+    reversed->all = arena_array(c->arena, reversed_n, sizeof *reversed->all);
     money->all = arena_array(c->arena, own_n, sizeof *money->all);
-    if (money->all == NULL) return GZ_MEMORY;
+    if (money->all == NULL || reversed->all == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < all->n; i++) {
         const struct loan_entry *e = all->list[i];
         const bool is_paid = e->use == LOAN_USE_COUNTS || e->use == LOAN_USE_AFTER_CALCULATION_DATE;
-        if (e->note == n && is_paid)
-            money->all[money->n++] =
-                (struct dated_sum){e->day, loan_sums_total(loan_sums_of_repayment(e))};
+        if (e->note != n || (!is_paid && e->reversed_on == 0)) continue;
+        const int64_t amount = loan_sums_total(loan_sums_of_repayment(e));
+        if (is_paid) money->all[money->n++] = (struct dated_sum){e->day, amount};
+        else reversed->all[reversed->n++] = (struct void_payment){e->day, e->reversed_on, amount};
     }
     return GZ_OK;
 }

@@ -34,7 +34,8 @@ struct loan_entry {
     size_t                    record_index; /* the index in loan_calc_input.records */
     enum loan_record_kind     kind;
     enum record_use_in_claim  use;
-    int32_t                   day;  /* the day of occurred_at, counted since 1970-01-01 */
+    int32_t                   day;         /* the day of occurred_at, counted since 1970-01-01 */
+    int32_t                   reversed_on; /* of a repayment that counted until a reversal; or 0 */
     const struct loan_note   *note; /* NULL: the record concerns all notes, or matches none */
     /* A bit mask of the record's fields that a correction has changed. */
     uint64_t                  corrected;

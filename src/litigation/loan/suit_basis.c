@@ -105,8 +105,8 @@ static enum gz_err follow_newer_balances(const struct basis_choice *x, int32_t a
 }
 
 /* A court repeats the claim from the balance that the exhibit names, even if it lags. At the bank,
- * a payment that is entered late takes the note back to the last balance. If a correction has moved
- * the suit's balance to another day, the newest one takes its place. */
+ * a payment that is entered or reversed late takes the note back to the last balance. If a
+ * correction has moved the suit's balance to another day, the newest one takes its place. */
 static const struct loan_entry *find_start_of_suit(const struct basis_choice *x)
 {
     const struct loan_basis *basis = &x->c->input->basis;
@@ -114,7 +114,7 @@ static const struct loan_entry *find_start_of_suit(const struct basis_choice *x)
     if (day == 0) return x->is_calculable ? NULL : note_basis_find_start(x->c, x->n);
     const struct judged_balance *b = balance_verdict_of_day(&x->n->balances, day);
     if (b == NULL || b->verdict == BALANCE_IS_BOOKED_OUT) return note_basis_find_start(x->c, x->n);
-    if (b->verdict != BALANCE_LAGS || basis->rule == LOAN_BASIS_OF_EXHIBIT) return entry_of(b);
+    if (balance_verdict_counts(b) || basis->rule == LOAN_BASIS_OF_EXHIBIT) return entry_of(b);
     do b = b->last;
     while (!is_whole(b) && b->last != NULL);
     return entry_of(b);

@@ -65,7 +65,7 @@ static void list_known_money(struct loan_history *h, const struct suit_in_histor
     POOL_EACH(waiver, suit->judged.ledger.waivers) POOL_APPEND(&h->pool, s->money, waiver);
     POOL_EACH(m, suit->received_payments) {
         const struct dated_sum paid = {judgment_day_of_recovery(m, &since_first), m->amount};
-        POOL_APPEND(&h->pool, s->money, &paid);
+        if (!m->is_booked_elsewhere) POOL_APPEND(&h->pool, s->money, &paid);
     }
 }
 

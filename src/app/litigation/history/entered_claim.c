@@ -48,7 +48,7 @@ static const struct judged_balance *find_fall(const struct judged_balance *known
         balance_verdict_total(newest) + LOAN_LITTLE_FEN < balance_verdict_total(known);
     if (!has_less_principal(newest, known) && !has_less_in_all) return NULL;
     for (const struct judged_balance *b = known + 1; b <= newest; b++) {
-        if (b->verdict == BALANCE_IS_BOOKED_OUT) continue;
+        if (balance_verdict_is_void(b)) continue;
         if (b->verdict == BALANCE_FELL || has_less_principal(b, known)) return b;
     }
     return NULL;

@@ -36,7 +36,8 @@ struct received_payment {
      * money as any transfer; "" if there is no such record. */
     const char *not_duplicate_record;
 
-    bool is_from_old_data; /* duplicate_payment.h */
+    bool is_booked_elsewhere; /* The books gave this share to another loan of the case. */
+    bool is_from_old_data;    /* duplicate_payment.h */
 
     /* In a case with several loans, `amount` is this loan's share of divided_amount. The contract
      * is NULL unless the money was recorded on another loan (shared_case_money.h). */

@@ -10,7 +10,9 @@ static void copy_balances(const struct loan_facts *f, const struct balance_serie
     to->all = NULL;
     to->n = 0;
     to->money = (struct dated_sums){0};
+    to->void_payments = (struct void_payments){0};
     if (from->n == 0) return;
+    POOL_EACH(reversed, from->void_payments) POOL_APPEND(pool, to->void_payments, reversed);
     POOL_EACH(paid, from->money) POOL_APPEND(pool, to->money, paid);
     POOL_EACH(b, *from) {
         const struct loan_entry *e = b->source;

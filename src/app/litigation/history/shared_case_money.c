@@ -360,6 +360,52 @@ static enum gz_err compare_balances_with_shares(const struct case_division *x,
     return GZ_OK;
 }
 
+struct balance_pair {
+    const struct judged_balance *from, *to;
+};
+
+static bool is_between_balances(const struct case_loan *loan, const struct received_payment *m,
+                                struct balance_pair pair)
+{
+    const int32_t day = judgment_day_of_recovery(m, &loan->suit->judged);
+    return pair.from->day < day && day <= pair.to->day;
+}
+
+static int64_t fall_beyond_shares(const struct case_loan *loan, struct balance_pair pair)
+{
+    const int64_t of_principal = pair.from->principal - pair.to->principal;
+    const int64_t of_total = balance_verdict_total(pair.from) - balance_verdict_total(pair.to);
+    int64_t       fall = of_total > of_principal ? of_total : of_principal;
+    if (fall < 0) fall = 0;
+    POOL_EACH(m, loan->payments)
+        if (is_between_balances(loan, m, pair)) fall -= m->amount;
+    return fall;
+}
+
+static void mark_other_shares(const struct case_division *x, const struct case_loan *taker,
+                              struct balance_pair pair)
+{
+    POOL_EACH(other, *x)
+        POOL_EACH(m, other->loan->payments)
+            if (other->loan != taker && m->is_staff_entered_transfer &&
+                is_between_balances(other->loan, m, pair))
+                m->is_booked_elsewhere = true;
+}
+
+/* The books may put a whole transfer on one loan, and do so late. If its balance has fallen by more
+ * than its share, those of the others do not lag for lack of theirs. */
+static void mark_shares_booked_on(const struct case_division *x, const struct case_loan *taker)
+{
+    struct balance_pair pair = {0};
+    POOL_EACH(b, taker->suit->judged.balances) {
+        if (!balance_verdict_counts(b)) continue;
+        pair.to = b;
+        const int64_t excess = pair.from == NULL ? 0 : fall_beyond_shares(taker, pair);
+        if (excess > ROUNDING_FEN_MAX) mark_other_shares(x, taker, pair);
+        if (excess >= -ROUNDING_FEN_MAX) pair.from = b;
+    }
+}
+
 /* --- dividing all payments -------------------------------------------------------------------- */
 
 /* Seized money counts from the court's ruling, so it may overtake money that arrived before it. */
@@ -389,5 +435,6 @@ enum gz_err shared_case_money_divide(struct shared_case *c, struct memory_pool *
     sort_by_day_of_recovery(payments);
     POOL_EACH(m, payments) TRY(divide_payment(&x, m));
     POOL_EACH(loan, c->loans) TRY(compare_balances_with_shares(&x, loan));
+    POOL_EACH(loan, c->loans) mark_shares_booked_on(&x, loan);
     return pool_check_for_failed_allocation(pool);
 }

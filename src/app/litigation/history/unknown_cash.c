@@ -95,6 +95,16 @@ static struct day_span untold_days_of_note(const struct loan_note *n, int32_t im
     return days;
 }
 
+/* A source system reports its repayments, so only a fall without one leaves cash untold. */
+static void add_spans_of_falls(const struct loan_note *n, int32_t default_on,
+                               struct loan_history *h)
+{
+    POOL_EACH(b, n->balances)
+        if (balance_verdict_unexplained(b) > 0)
+            add_span(h, "", UNTOLD,
+                     (struct day_span){later_of(b->last->day + 1, default_on), b->day});
+}
+
 /* An imported suit tells of its loan's cash. */
 static void add_unsued_spans(const struct loan_facts *f, const struct loan_calc_result *a,
                              struct loan_history *h)
@@ -102,8 +112,11 @@ static void add_unsued_spans(const struct loan_facts *f, const struct loan_calc_
     const int32_t default_on = first_day_of(h, ON(MISSED));
     POOL_EACH(suit, h->suits)
         if (suit_reference_is_imported(suit->reference)) return;
-    const int32_t imported_on = default_on == 0 ? 0 : day_of_first_imported_note(f);
-    for (size_t i = 0; imported_on != 0 && i < a->notes_n; i++) {
+    if (default_on == 0) return;
+    const int32_t imported_on = day_of_first_imported_note(f);
+    for (size_t i = 0; i < a->notes_n; i++) {
+        add_spans_of_falls(&a->notes[i], default_on, h);
+        if (imported_on == 0) continue;
         struct day_span days =
             untold_days_of_note(&a->notes[i], imported_on, first_day_of(h, ON(FILED)));
         days.first = later_of(days.first, default_on);

@@ -16,6 +16,7 @@ export const LOOKS: Record<Look, { name: string; tone: Tone; says?: string }> = 
     tone: 'info',
     says: '本次余额不采用，欠款照常续算；登记有误的，请在贷款详情页更正',
   },
+  void_payment: { name: '回款已冲正', tone: 'info', says: '本次余额含其后冲正的还款，不予采用' },
   lacking: { name: '本表缺少', tone: 'warn', says: '请核实是否已结清，欠款照常续算' },
   doubled: { name: '欠款倍增', tone: 'warn', says: '请核对金额和单位' },
   blank_interest: { name: '欠息未填', tone: 'warn', says: '利息从上次余额续算；已还清的请填 0' },
