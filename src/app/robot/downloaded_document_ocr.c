@@ -84,6 +84,7 @@ static enum gz_err add_document_to_collected_data(const struct single_document_o
 static enum gz_err add_id_cards_and_licences(const struct single_document_ocr_context *s,
                                              const struct loan_facts *f, json_t *ocr_result)
 {
+    recognition_drop_doubtful_scope(ocr_result);
     const enum ocr_document_type of_file =
         ocr_document_type_from_name(json_member_bytes(ocr_result, "kind"));
     DEFER(json_unref)

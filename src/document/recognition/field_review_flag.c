@@ -23,3 +23,13 @@ void recognition_field_mark_confirmed(json_t *field)
     (void)json_object_set_new(field, "confidence",
                               json_integer(recognition_field_confidence(field)));
 }
+
+void recognition_drop_doubtful_scope(json_t *result)
+{
+    json_t *fields = json_object_get(result, "fields");
+    for (size_t i = json_array_size(fields); i > 0; i--) {
+        const json_t *field = json_array_get(fields, i - 1);
+        if (json_member_is(field, "name", "经营范围") && !recognition_field_is_confident(field))
+            (void)json_array_remove(fields, i - 1);
+    }
+}

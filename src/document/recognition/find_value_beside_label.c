@@ -404,7 +404,10 @@ static enum incomplete_value_hint find_hint_that_value_is_incomplete(
             lowest = fminf(lowest, line_position_height(p)),
             highest = fmaxf(highest, line_position_height(p));
     }
-    return highest > 1.5f * lowest ? CELL_ROW_TOO_TALL : end;
+    if (highest > 1.5f * lowest) return CELL_ROW_TOO_TALL;
+    const struct ocr_text_line *last_line = &t->lines[c->lines[c->n - 1]];
+    if (end != CELL_ROW_FULL || unread_ink_is_ruled_out(last_line)) return CELL_NO_WARNING;
+    return unread_ink_is_below(last_line) ? CELL_INK_BELOW : CELL_ROW_FULL;
 }
 
 /* For a number that wraps over several lines, drops the continuation lines that are not plain

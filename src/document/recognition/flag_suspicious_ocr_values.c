@@ -93,8 +93,8 @@ static const char *review_reason_for_address(const struct recognised_field    *v
     const bool ends_in_figure = text.p[text.n - 1] < 0x80 && text.p[text.n - 1] != ')';
     if (c.digits_in_row >= NUMBER_MIN || contains_printed_label(text, kind, false))
         return "可能混入相邻的文字，请对照图片";
-    if (c.unclosed_brackets > 0 ||
-        ends_with_any_of(text, WORDS("省", "市", "县", "镇", "乡", "街道", "单")))
+    if (c.unclosed_brackets > 0 || v->layout_warning == CELL_INK_BELOW ||
+        ends_with_any_of(text, WORDS("省", "市", "县", "镇", "乡", "街道", "单", "之")))
         return "末尾可能缺字，请对照图片";
     const bool is_whole =
         ends_with_any_of(text, WORDS("号", "室", "户", "组", "村", "房", "铺", "层", "）", ")"));

@@ -27,6 +27,8 @@ struct document_type_rules ocr_rules_for_type(const struct ocr_rules *r,
         .titles = yaml_get(k, "题名"),
         .required_words = yaml_get(k, "必印"),
         .excluding_words = yaml_get(k, "不印"),
+        .substitute_words = yaml_get(k, "代印"),
+        .foreign_titles = yaml_get(k, "他名"),
         .fields = yaml_get(k, "字段"),
         .clauses = yaml_get(k, "条款"),
         .party_headings = yaml_get(k, "分栏"),
@@ -142,9 +144,9 @@ static enum gz_err check_map_of_string_lists(const struct yaml_node *map, struct
 static enum gz_err check_document_type_rules(const struct yaml_node *node, struct buf *why)
 {
     /* The first LISTS_N keys in `names` below must have YAML lists as their values. */
-    enum { LISTS_N = 6 };
-    static const char *const names[] = {"凭据",     "题名", "必印", "不印", "栏内标签",
-                                        "其他标签", "字段", "条款", "分栏", "紧连"};
+    enum { LISTS_N = 8 };
+    static const char *const names[] = {"凭据",     "题名",     "必印", "不印", "代印", "他名",
+                                        "栏内标签", "其他标签", "字段", "条款", "分栏", "紧连"};
     if (node->kind != YAML_MAP) return report_rules_error(node, "下面没有规则", why);
     TRY(check_allowed_yaml_keys(node, names, COUNT_OF(names), why));
     const struct yaml_node *signs = yaml_get(node, "凭据"), *fields = yaml_get(node, "字段");

@@ -18,6 +18,9 @@ struct document_type_rules {
     const struct yaml_node *keywords, *titles;
     /* The words that each page of this document type must have, and those that it must not have. */
     const struct yaml_node *required_words, *excluding_words;
+    /* Labels that together stand in for the required words, unless the page has a title that ends
+     * in one of `foreign_titles`. */
+    const struct yaml_node *substitute_words, *foreign_titles;
     const struct yaml_node
         *fields; /* The fields to extract. ocr_field_rule_parse parses one entry. */
     const struct yaml_node     *clauses;

@@ -13,6 +13,7 @@ enum incomplete_value_hint {
     CELL_NO_WARNING,
     /* The value's last row fills the table cell's width, so OCR may have missed a further row. */
     CELL_ROW_FULL,
+    CELL_INK_BELOW, /* The last row is full, and unread ink lies where a further row would begin. */
     /* A line just below the value belongs to no label, and may be part of the value. */
     CELL_ORPHAN_LINE,
     CELL_ROW_TOO_TALL, /* One row is much taller than another, so other text has merged with it. */

@@ -101,6 +101,34 @@ static bool has_keyword_that_excludes_type(const struct page_ocr_text *t,
     return false;
 }
 
+/* Returns true if a row above the first of `labels` ends in one of `titles`. Further down, a
+ * licence itself speaks of permits and reports. */
+static bool has_title_above_labels(const struct page_ocr_text *t, const struct yaml_node *titles,
+                                   const struct yaml_node *labels)
+{
+    unsigned of;
+    for (size_t i = 0, end = 0; titles != NULL && i < t->n; i++) {
+        while (end < t->n && t->places[end].row == t->places[i].row) end++;
+        if (match_lines_against_titles(t, i, end, titles) == TITLE_MATCHES ||
+            match_lines_against_titles(t, i, i + 1, titles) == TITLE_MATCHES)
+            return true;
+        if (count_keywords_found(buf_bytes(&t->lines[i].text), labels, &of) > 0) break;
+    }
+    return false;
+}
+
+/* Glare often takes a character from a licence's golden title, so its labels may stand in. */
+static bool has_required_words(const struct page_ocr_text *t, struct bytes text,
+                               const struct document_type_rules *k)
+{
+    unsigned       of;
+    const unsigned required = count_keywords_found(text, k->required_words, &of);
+    if (required == of) return true;
+    const unsigned substitutes = count_keywords_found(text, k->substitute_words, &of);
+    return of > 0 && substitutes == of &&
+           !has_title_above_labels(t, k->foreign_titles, k->substitute_words);
+}
+
 /* Returns the percentage of a document type's keywords that are on the page, or 0 if the page lacks
  * a required word or title, or has a forbidden word. A cover page has few words besides its title,
  * so it scores at least 50. */
@@ -108,9 +136,9 @@ static unsigned keyword_match_percent(const struct page_ocr_text *t, struct byte
                                       const struct document_type_rules *k)
 {
     enum { COVER_SIGNS = 2 };
-    unsigned       of, all;
+    unsigned       all;
     const unsigned found = count_keywords_found(text, k->keywords, &all);
-    if (found == 0 || count_keywords_found(text, k->required_words, &of) < of ||
+    if (found == 0 || !has_required_words(t, text, k) ||
         has_keyword_that_excludes_type(t, k->excluding_words))
         return 0;
     const unsigned percent = 100 * found / all;

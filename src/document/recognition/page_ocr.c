@@ -400,6 +400,7 @@ enum gz_err page_run_ocr(const struct ocr_models *r, struct picture *p, struct p
     flag_lines_overlapping_unreadable_text(&t);
     TRY(add_diagonal_text_lines_to_page(r, p, &over, &t));
     page_drop_empty_lines(&t);
+    unread_ink_measure(p, &t);
     t.width = p->width, t.height = p->height;
     TRY(page_text_sort_lines(&t));
     TRY(read_rotated_text_boxes(r, p, &sideways, &t));

@@ -88,6 +88,9 @@ bool        recognition_field_is_confident(const json_t *field);
 unsigned    recognition_field_confidence(const json_t *field);
 /* Clears a field's review flag once a person or a bank record has confirmed the value. */
 void        recognition_field_mark_confirmed(json_t *field);
+/* Removes a licence's business scope (经营范围) from a result if it is in doubt. No suit uses that
+ * text, so nobody should have to proofread it. */
+void        recognition_drop_doubtful_scope(json_t *result);
 /* Runs OCR on the file once and extracts two sets of fields: those of the detected document type,
  * and those of a loan contract. The second set also covers the clauses of a guarantee contract. */
 enum gz_err extract_fields_by_own_and_contract_rules(struct recognition_engine *r,

@@ -4,6 +4,7 @@
 #include "document/recognition/table_ruled_lines.h"
 #include "document/recognition/onnx_runtime.h"
 #include "document/recognition/text_line_image.h"
+#include "document/recognition/unread_ink.h"
 
 enum {
     /* The OCR confidence (in percent) given to embedded PDF text that OCR of the page image does
@@ -29,6 +30,7 @@ struct ocr_text_line {
     /* The part of the line that a second OCR reading does not confirm; width 0 if none. */
     struct slanted_box             disputed;
     struct ruled_lines_around_text rules;
+    struct ink_around_line         ink;
     struct character_centres       middles;
     /* In an editable copy of a page's lines, the original line that this one was copied from; else
      * NULL. */

@@ -87,6 +87,7 @@ static enum gz_err store_ocr_result(const struct litigation_context *l,
 {
     DEFER(buf_fini) struct buf why = {0};
     enum gz_err                e = check_ocr_result_against_loan(l, metadata, result, &why);
+    recognition_drop_doubtful_scope(result);
     p->ocr_confidence = lowest_ocr_confidence(result);
     json_object_set_new(metadata, "percent", json_integer(p->ocr_confidence));
     json_object_set(metadata, "result", result);
