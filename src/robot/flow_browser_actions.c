@@ -61,11 +61,17 @@ static json_t *wrap_in_json_array(json_t *value)
     return json_is_array(value) ? json_incref(value) : json_pack("[O]", value);
 }
 
+/* The option 不猜测 (do not guess) makes a step take its texts literally. */
+static bool is_strict(const struct flow_action *a)
+{
+    return json_object_get(a->options, "不猜测") != NULL;
+}
+
 static json_t *build_click_options(const struct flow_runner *p, const struct flow_action *a)
 {
-    return json_pack("{s:o, s:o, s:O*}", "words", look_up_label_synonyms(p, a->argument), "near",
-                     wrap_in_json_array(json_object_get(a->options, "在")), "over",
-                     json_object_get(a->options, "悬停"));
+    return json_pack("{s:o, s:o, s:O*, s:b}", "words", look_up_label_synonyms(p, a->argument),
+                     "near", wrap_in_json_array(json_object_get(a->options, "在")), "over",
+                     json_object_get(a->options, "悬停"), "isStrict", is_strict(a));
 }
 
 /* Opens each menu listed in the step's option 悬停 (hover), by hovering over them in turn. */
@@ -124,7 +130,9 @@ static enum gz_err read_page_retrying_last_click(struct flow_runner *p, const ch
 static enum gz_err do_select_table_row_step(struct flow_runner *p, const struct flow_action *a,
                                             json_t **answer, struct buf *why)
 {
-    DEFER(json_unref) json_t *options = json_pack("{s:o}", "near", wrap_in_json_array(a->argument));
+    DEFER(json_unref)
+    json_t *options =
+        json_pack("{s:o, s:b}", "near", wrap_in_json_array(a->argument), "isStrict", is_strict(a));
     (void)answer;
     return flow_runner_run_page_action(p, "tick", options, flow_action_timeout_ms(a), NULL, why);
 }
@@ -216,8 +224,9 @@ static enum gz_err fill_form_fields(struct flow_runner *p, const struct flow_act
 {
     DEFER(json_unref) json_t *filled = NULL;
     DEFER(json_unref)
-    json_t *options = json_pack("{s:o, s:b}", "fields", describe_fields_to_fill(p, a->argument),
-                                "all", requires_all_fields);
+    json_t *options =
+        json_pack("{s:o, s:b, s:b}", "fields", describe_fields_to_fill(p, a->argument), "all",
+                  requires_all_fields, "isStrict", is_strict(a));
     if (!requires_all_fields)
         TRY(flow_draft_clear_obsolete_fields(p, a, json_object_get(options, "fields")));
     TRY(flow_runner_run_page_action(p, "fill", options, flow_action_timeout_ms(a), &filled, why));
@@ -275,6 +284,7 @@ static json_t *build_page_read_options(const struct flow_runner *p, const struct
     const json_t *min_count_option = json_object_get(a->options, "至少");
     const json_t *must = json_object_get(a->options, "必有");
     const json_t *same = json_object_get(a->options, "核对");
+    const json_t *labels = json_object_get(a->options, "标签");
     for (size_t i = 0; i < n; i++) {
         const json_t *name = json_array_get(a->argument, i);
         json_t       *is = json_object_get(same, json_string_value(name));
@@ -282,6 +292,8 @@ static json_t *build_page_read_options(const struct flow_runner *p, const struct
         if (is != NULL || json_array_contains(must, name))
             json_object_set_new(one, "must", json_true());
         if (is != NULL) json_object_set(one, "is", is);
+        json_t *label = json_object_get(labels, json_string_value(name));
+        if (label != NULL) json_object_set_new(one, "label", json_incref(label));
         json_array_append_new(names, one);
     }
     if (min_count_option != NULL)
@@ -311,6 +323,17 @@ static enum gz_err do_read_fields_step(struct flow_runner *p, const struct flow_
     return flow_extract_page_field_values(p, a, found, answer, why);
 }
 
+/* Fails as the site does, so that the run signs in again and reads the table from a fresh page. */
+static enum gz_err refuse_spoilt_table(struct flow_runner *p, const json_t *found, struct buf *why)
+{
+    const char *reason = json_member_str(found, "refused");
+    if (*reason == 0) return GZ_OK;
+    p->is_table_spoilt = true;
+    return refusef(why, GZ_MALFORMED,
+                   "%s。请稍后重新开始；失败的请求与该表无关的，请在该步骤添加一行 不查请求: 是",
+                   reason);
+}
+
 /* Reads a table page by page. Stops when there is no next page, or when the next page shows the
  * same rows and the site does not claim to have more. */
 static enum gz_err do_read_table_step(struct flow_runner *p, const struct flow_action *a,
@@ -323,6 +346,8 @@ static enum gz_err do_read_table_step(struct flow_runner *p, const struct flow_a
     const size_t              why_length = why->n;
     json_object_set_new(options, "next",
                         label_dictionary_list_synonyms(p->execution->dictionary, next));
+    json_object_set_new(options, "isTrusting",
+                        json_boolean(json_object_get(a->options, "不查请求") != NULL));
     for (int page = 0;; page++) {
         DEFER(json_unref) json_t *found = NULL;
         enum gz_err               e = GZ_OK;
@@ -334,6 +359,7 @@ static enum gz_err do_read_table_step(struct flow_runner *p, const struct flow_a
         else e = flow_runner_run_page_action(p, "table", options, SAME_PAGE_MS, &found, why);
         if (e == GZ_MISSING && page > 0 && why->n == why_length) break;
         TRY(e);
+        TRY(refuse_spoilt_table(p, found, why));
         if (page == PAGES_MAX)
             return refusef(why, GZ_CONFLICT, "表格超过 %d 页，请先在系统中缩小查询范围", PAGES_MAX);
         json_array_append(pages, found);

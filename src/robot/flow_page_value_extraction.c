@@ -1,9 +1,13 @@
 #include "robot/flow_page_value_extraction.h"
 
+#include <stdlib.h>
+
 #include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/fen_amounts_and_rates.h"
+#include "litigation/json_value_parsers.h"
 #include "robot/flow_variable_expansion.h"
 #include "robot/simplified_chinese.h"
 #include "robot/normalise_field_value.h"
@@ -69,10 +73,12 @@ struct page_read_context {
     const char               *page_name; /* The page's name, without personal data. */
     /* The table row, from 1 across all pages; 0 for a labelled field. */
     size_t                    row;
+    json_t                   *doubts; /* The values whose two labels disagree: [{"name","row"}]. */
 };
 
-static void report_unparsed_value(const struct page_read_context *r, const char *name,
-                                  const struct displayed_value *from)
+/* Returns the report, which the run's result owns. */
+static json_t *report_unparsed_value(const struct page_read_context *r, const char *name,
+                                     const struct displayed_value *from)
 {
     json_t *one =
         json_pack("{s:s, s:o, s:o, s:i}", "name", name, "label", json_of_bytes(from->label), "text",
@@ -80,6 +86,7 @@ static void report_unparsed_value(const struct page_read_context *r, const char 
     json_object_set_new(one, "page", json_string(r->page_name));
     if (r->row > 0) json_object_set_new(one, "row", json_integer((json_int_t)r->row));
     json_array_append_new(r->runner->out->unparsed_values, one);
+    return one;
 }
 
 /* Reports page values that stand under an expected label but do not fit the field's type. */
@@ -130,6 +137,55 @@ static enum gz_err normalise_page_value(const struct page_read_context *r, const
     return GZ_OK;
 }
 
+/* --- Values whose two labels disagree --------------------------------------------------------- */
+
+/* A monthly rate is rounded, so it gives the annual one only to within 0.005 percentage points. */
+static bool is_same_value(const struct label_dictionary_entry *entry, struct bytes a,
+                          struct bytes b)
+{
+    int64_t one = 0, other = 0;
+    if (entry != NULL && entry->type == WORD_RATE && input_rate_decode(a, &one) &&
+        input_rate_decode(b, &other))
+        return llabs(one - other) <= RATE_PER_CENT / 200;
+    return bytes_eq(a, b);
+}
+
+static bool has_doubt_about(const json_t *doubts, const char *name)
+{
+    JSON_EACH(doubt, doubts)
+        if (strcmp(json_member_str(doubt, "name"), name) == 0) return true;
+    return false;
+}
+
+/* Marks `value` as doubtful if `rival`, which stands under another word for the same name, differs
+ * after conversion. A column is reported once, at its first such row. */
+static enum gz_err mark_if_rival_differs(const struct page_read_context *r, const char *name,
+                                         const struct displayed_value *chosen, const json_t *value,
+                                         const struct displayed_value *rival)
+{
+    DEFER(buf_fini) struct buf           other = {0};
+    enum normalise_result                end;
+    const struct label_dictionary_entry *entry =
+        label_dictionary_find_entry(r->runner->execution->dictionary, bytes_str(name));
+    const json_t *codes = flow_look_up_variable(r->runner->vars, BYTES_LIT("会话.代码表"));
+    TRY(normalise_field_value(entry, rival, codes, &other, &end));
+    /* What is no value of the name's type, such as the status 已签约 of a contract, is about
+     * something else. */
+    if (end == NORMALISE_UNRECOGNISED || other.n == 0 ||
+        is_same_value(entry, json_string_bytes(value), buf_bytes(&other)))
+        return GZ_OK;
+    DEFER(json_unref) json_t *text = json_of_bytes(rival->text);
+    queue_personal_value_for_masking(r->runner, bytes_str(name), text);
+    if (!has_doubt_about(r->doubts, name)) {
+        json_t *report = report_unparsed_value(r, name, chosen);
+        TRY(json_put(report, "rival",
+                     json_pack("{s:o, s:O}", "label", json_of_bytes(rival->label), "text", text)));
+    }
+    return json_append(r->doubts, json_pack("{s:s, s:I}", "name", name, "row", (json_int_t)r->row));
+}
+
+/* --- Recording what a step has read ----------------------------------------------------------- */
+
 /* Copies the time and screenshot number from `reading` (values read from a page) to the warnings
  * raised by the same script step. */
 static void attach_screenshot_to_warnings(const json_t *warnings, const json_t *reading)
@@ -161,29 +217,41 @@ static enum gz_err record_values_read_from_page(struct flow_runner *p, const str
     return json_append(p->out->read_provenance, reading);
 }
 
+static struct displayed_value displayed_field(const struct flow_action *a, const json_t *field)
+{
+    return (struct displayed_value){.text = json_member_bytes(field, "text"),
+                                    .label = json_member_bytes(field, "label"),
+                                    .unit =
+                                        money_unit_near_value(a, json_object_get(field, "around"))};
+}
+
 enum gz_err flow_extract_page_field_values(struct flow_runner *p, const struct flow_action *a,
                                            const json_t *found, json_t **values, struct buf *why)
 {
     DEFER(json_unref) json_t      *all = json_object();
     DEFER(json_unref) json_t      *kept = json_array();
+    DEFER(json_unref) json_t      *doubts = json_array();
     const json_t                  *fields = json_object_get(found, "fields");
-    const struct page_read_context r = {p, a, why, json_member_str(found, "page"), 0};
+    const struct page_read_context r = {p, a, why, json_member_str(found, "page"), 0, doubts};
     JSON_EACH(item, fields) {
         DEFER(json_unref) json_t    *field = json_copy(item);
         const char                  *name = json_string_value(json_object_get(field, "name"));
         json_t                      *value = NULL;
-        const struct displayed_value from = {
-            .text = json_string_bytes(json_object_get(field, "text")),
-            .label = json_string_bytes(json_object_get(field, "label")),
-            .unit = money_unit_near_value(a, json_object_get(field, "around"))};
+        const struct displayed_value from = displayed_field(a, field);
         TRY(normalise_page_value(&r, name, &from, &value));
         json_object_del(field, "around");
         json_object_set(all, name, value);
         json_object_set_new(field, "value", value);
         json_array_append(kept, field);
+        JSON_EACH(other, json_object_get(found, "rivals")) {
+            const struct displayed_value rival = displayed_field(a, other);
+            if (strcmp(json_member_str(other, "name"), name) == 0)
+                TRY(mark_if_rival_differs(&r, name, &from, value, &rival));
+        }
     }
     report_values_of_wrong_type(r, json_object_get(found, "unfit"));
-    TRY(record_values_read_from_page(p, a, json_pack("{s:O}", "fields", kept)));
+    TRY(record_values_read_from_page(p, a,
+                                     json_pack("{s:O, s:O}", "fields", kept, "doubts", doubts)));
     *values = json_incref(all);
     return GZ_OK;
 }
@@ -197,6 +265,7 @@ static enum gz_err append_normalised_table_rows(struct page_read_context *r, con
     const char *name;
     json_t     *text;
     report_values_of_wrong_type(*r, json_object_get(page, "unfit"));
+    const size_t rows_before = r->row;
     JSON_EACH(item, rows) {
         DEFER(json_unref) json_t *row = json_object();
         r->row++;
@@ -210,6 +279,16 @@ static enum gz_err append_normalised_table_rows(struct page_read_context *r, con
                 .unit = unit};
             TRY(normalise_page_value(r, name, &from, &value));
             json_object_set_new(row, name, value);
+            JSON_EACH(column, json_object_get(page, "rivals")) {
+                const struct displayed_value rival = {
+                    .text = json_string_bytes(
+                        json_array_get(json_object_get(column, "texts"), r->row - rows_before - 1)),
+                    .label = json_member_bytes(column, "label"),
+                    .parent_headers = json_member_bytes(column, "above"),
+                    .unit = unit};
+                if (strcmp(json_member_str(column, "name"), name) == 0)
+                    TRY(mark_if_rival_differs(r, name, &from, value, &rival));
+            }
         }
         json_array_append(out_rows, row);
     }
@@ -220,10 +299,13 @@ enum gz_err flow_extract_page_table_rows(struct flow_runner *p, const struct flo
                                          const json_t *pages, json_t **values, struct buf *why)
 {
     DEFER(json_unref) json_t *all = json_array();
+    DEFER(json_unref) json_t *doubts = json_array();
     json_t                   *heads = json_object_get(json_array_get(pages, 0), "heads");
-    struct page_read_context  r = {p, a, why, json_member_str(json_array_get(pages, 0), "page"), 0};
+    struct page_read_context  r = {p, a,     why, json_member_str(json_array_get(pages, 0), "page"),
+                                   0, doubts};
     JSON_EACH(page, pages) TRY(append_normalised_table_rows(&r, page, all));
-    TRY(record_values_read_from_page(p, a, json_pack("{s:O, s:O}", "rows", all, "heads", heads)));
+    TRY(record_values_read_from_page(
+        p, a, json_pack("{s:O, s:O, s:O}", "rows", all, "heads", heads, "doubts", doubts)));
     *values = json_incref(all);
     return GZ_OK;
 }

@@ -16,6 +16,7 @@ enum gz_err flow_recorder_new(const json_t *parameter_values, enum flow_purpose 
     r->login = json_array();
     r->steps = json_array();
     r->per_session_steps = json_array();
+    r->dropped_actions = json_array();
     r->built_in_flows = flow_describe_built_in_flows();
     r->pending_expiry_texts = json_object();
     r->harmless_expiry_texts = json_object();
@@ -32,6 +33,7 @@ void flow_recorder_free(struct flow_recorder **r)
                             (*r)->steps,
                             (*r)->visible_data,
                             (*r)->upload_files,
+                            (*r)->dropped_actions,
                             (*r)->per_session_steps,
                             (*r)->built_in_flows,
                             (*r)->sign_in_page_text,
@@ -283,6 +285,7 @@ static json_t *build_click_step(const json_t *action)
 
 static enum gz_err record_click_action(struct flow_recorder *r, const json_t *act)
 {
+    r->is_last_action_dropped = false;
     recorder_classify_session_timeout_messages(r, act);
     if (json_member_bool(act, "login")) {
         begin_login_attempt(r);
@@ -356,12 +359,20 @@ static enum gz_err record_unmasking_of_hidden_values(struct flow_recorder *r, co
     return r->unmask_reason == NULL ? GZ_MEMORY : GZ_OK;
 }
 
+static enum gz_err record_dropped_action(struct flow_recorder *r, const json_t *act)
+{
+    r->is_last_action_dropped = true;
+    return json_append(r->dropped_actions, json_string(json_member_str(act, "why")));
+}
+
 static enum gz_err record_download_action(struct flow_recorder *r, const json_t *act)
 {
     const json_t *click = last_recorded_step(r->steps);
     json_t       *near = json_object_get(click, "在");
     (void)act;
-    if (json_object_get(click, "点击") == NULL) return GZ_OK;
+    if (r->is_last_action_dropped || recorded_step_has_key(click, "下载")) return GZ_OK;
+    if (!recorded_step_has_key(click, "点击"))
+        return json_append(r->dropped_actions, json_string("下载文件"));
     json_t *step = json_pack("{s:O}", "下载", json_object_get(click, "点击"));
     if (near != NULL) json_object_set(step, "在", near);
     json_object_set(step, "悬停", json_object_get(click, "悬停"));
@@ -463,6 +474,8 @@ static const struct {
             {"reveal", record_unmasking_of_hidden_values},
             {"download", record_download_action},
             {"picked", drop_clicks_that_only_picked_a_value},
+            {"dropped", record_dropped_action},
+            {"fault", record_dropped_action},
             {"back", record_back_button},
             {"end", finish_flow_recording},
             {"remark", record_site_message_after_click},
@@ -486,7 +499,7 @@ enum gz_err flow_recorder_add_user_action(struct flow_recorder *r, const json_t 
     const char *name = json_member_str(action, "act");
     for (size_t i = 0; i < COUNT_OF(acts); i++)
         if (strcmp(acts[i].name, name) == 0) {
-            if (!space_separated_list_contains("view signs lost remark", name))
+            if (!space_separated_list_contains("view signs lost remark dropped fault", name))
                 TRY(record_window_switch(r, action));
             return acts[i].take(r, action);
         }

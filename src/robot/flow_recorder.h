@@ -32,6 +32,7 @@ void        flow_recorder_free(
  * - undone: the previous click only opened a menu, was cancelled, or was rejected by the site
  *   ("isRed": in red text).
  * - picked {"clicks"}: that many previous clicks only chose a field's value.
+ * - dropped {"why"}: no step can say what the person did. fault {"why"}: the page script failed.
  * - back: the browser's back button. end: the recording is over.
  * Clicks and fields also carry what distinguishes them from others of the same name: "page" (its
  * path), "kind" (equal in all rows of a table), and "says" and "beside" (the labels of a tab and of
@@ -42,6 +43,8 @@ enum gz_err flow_recorder_add_user_action(struct flow_recorder *r, const json_t 
  * {"name","isField","page"}, or returns NULL. */
 json_t       *recorder_describe_first_step(const struct flow_recorder *r);
 size_t        recorder_step_count(const struct flow_recorder *r); /* The number of steps so far. */
+/* Returns how many of the person's actions the flow lacks. */
+size_t        recorder_dropped_count(const struct flow_recorder *r);
 /* Returns the names of the form fields into which the recorded script types a fixed text rather
  * than a variable. */
 json_t       *recorder_fields_with_constant_values(const struct flow_recorder *r);

@@ -30,7 +30,9 @@ struct flow_recorder {
     json_t           *visible_data;
     char             *unmask_reason; /* The reason given for revealing masked values, or NULL. */
     json_t           *upload_files;
-    json_t           *sign_in_page_text,
+    json_t *dropped_actions; /* What the person did and no step says, each as a short text. */
+    bool    is_last_action_dropped;
+    json_t *sign_in_page_text,
         /* The login page's text, and the labels seen after a successful login. */
         *signed_in_labels;
     /* Page texts that may mean that the login has expired. A text is pending when first seen. It

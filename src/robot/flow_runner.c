@@ -398,14 +398,17 @@ static enum gz_err stop_run_for_rejected_password(struct flow_runner *p, struct 
 }
 
 /* Decides what to do after a failed step. GZ_OK means that the run may restart from its last
- * checkpoint. The run gives up if an element is missing twice at the same step. */
+ * checkpoint. The run gives up if an element or a table's rows are missing twice at the same step.
+ */
 static enum gz_err prepare_restart_or_give_up(struct flow_runner *p, enum gz_err e, int restarts,
                                               struct buf *why)
 {
+    const bool is_lacking = e == GZ_MISSING || p->is_table_spoilt;
     const bool may_help = e == GZ_MISSING || e == GZ_DENIED || e == GZ_MALFORMED;
-    const bool is_again = e == GZ_MISSING && p->failed_line == p->out->line &&
+    const bool is_again = is_lacking && p->failed_line == p->out->line &&
                           !browser_retry_unloaded_scripts_and_css(p->execution->browser);
     int64_t number;
+    p->is_table_spoilt = false;
     p->is_site_closed |= browser_rejected_certificate(p->execution->browser);
     if (is_password_rejected(p, e)) return stop_run_for_rejected_password(p, why);
     if (!may_help || is_again || p->is_site_closed || restarts >= RESTARTS_MAX) {
@@ -413,13 +416,13 @@ static enum gz_err prepare_restart_or_give_up(struct flow_runner *p, enum gz_err
         if (e == GZ_DENIED)
             TRY(buf_add_str(why,
                             "。该情况反复出现，该账号可能正被他人使用：请为机器人单独开设账号"));
-        return may_help && e != GZ_MALFORMED ? GZ_MISSING : e;
+        return is_lacking || e == GZ_DENIED ? GZ_MISSING : e;
     }
     log_line(LOG_INFO, "robot", "again from the last safe point line=%u error=%s", p->out->line,
              err_name(e));
-    if (e == GZ_MISSING) p->failed_line = p->out->line;
+    if (is_lacking) p->failed_line = p->out->line;
     /* Recover from a failed page or a lost session by signing in again. */
-    else p->execution->session->is_open = false;
+    if (e != GZ_MISSING) p->execution->session->is_open = false;
     why->n = 0;
     if (e == GZ_MALFORMED) TRY(flow_runner_sleep(p, 2 * (unsigned)restarts + 1));
     return browser_close_other_windows(p->execution->browser);

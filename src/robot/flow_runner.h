@@ -73,9 +73,12 @@ struct flow_result {
     json_t  *output_values;       /* The values of the flow's output variables. */
     /* Where and when each value was read:
      * [{"at","page","address","line","picture","fields":[{"name","label","text","value"}]}]. A
-     * table has "rows" and "heads" instead of "fields". */
+     * table has "rows" and "heads" instead of "fields". "doubts" lists the values whose two labels
+     * disagree, as {"name","row"}; the row counts from 1, and is 0 for a field. */
     json_t  *read_provenance;
-    json_t  *unparsed_values; /* Values that could not be converted to their standard form. */
+    /* Values that could not be converted to their standard form, and those with a "rival": another
+     * {"label","text"} that the page gives for the same name. */
+    json_t  *unparsed_values;
     /* The labels that the robot expected but a page lacked, as a JSON array. Each item has the
      * label's "name", the page's own labels ("words"), the closest of them ("likely"), and a
      * suggested edit to the file of label synonyms ("change": {"file","line","text","is_new"}). Its

@@ -8,31 +8,32 @@ struct flow_runner {
     struct flow_result                 *out;
     json_t                             *vars;
     json_t                             *texts_to_mask; /* Personal data to mask in screenshots. */
-    json_t      *previous_dialog_text;                 /* The dialog texts of the previous step. */
+    json_t  *previous_dialog_text;                     /* The dialog texts of the previous step. */
     /* The options with which to retry the robot's last click; NULL if it must not be retried. */
-    json_t      *last_click;
+    json_t  *last_click;
     /* True once a step that must run only once, such as a submission, has begun. No click is
      * retried after that. */
-    bool         has_begun_once_only_step;
-    unsigned     failed_line; /* The script line that last failed to find its page element. */
+    bool     has_begun_once_only_step;
+    unsigned failed_line; /* The script line that last failed to find its page element. */
     /* True during the login steps, when a password field on the page does not mean that the session
      * has expired. */
-    bool         is_signing_in;
+    bool     is_signing_in;
     /* The website is unavailable, as for maintenance, so retrying is useless. */
-    bool         is_site_closed;
-    json_t      *search_term; /* The value last searched for, such as a contract number, or NULL. */
+    bool     is_site_closed;
+    bool     is_table_spoilt; /* The step has failed because the page's request for its rows did. */
+    json_t  *search_term;     /* The value last searched for, such as a contract number, or NULL. */
     /* True if the current action starts a search on the website, such as for a contract number. */
-    bool         is_starting_search;
+    bool     is_starting_search;
     /* The password-related messages that the page showed before the robot typed the password. They
      * must not be mistaken for a rejection. NULL before typing, and after a successful login. */
-    json_t      *password_hints;
+    json_t  *password_hints;
     /* The message with which the website rejected the typed password, or NULL. */
-    json_t      *password_refusal;
+    json_t  *password_refusal;
     /* How many logins the robot has made since it last read data successfully. */
-    unsigned     sign_in_count;
+    unsigned sign_in_count;
     /* The draft number and fields of the half-completed form that the website has saved. This
      * struct does not own the JSON. */
-    json_t      *draft;
+    json_t  *draft;
     /* The robot script's variable that supplied the values of the form draft saved on the
      * website. */
     struct bytes draft_variable;

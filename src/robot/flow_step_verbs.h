@@ -20,19 +20,19 @@ enum { FLOW_WAIT_S_MAX = 600, FLOW_LATER_MINUTES_MAX = 7 * 24 * 60 };
  * of nested step lists, help text). */
 #define FLOW_VERBS(X)                                                                              \
     X(VERB_OPEN, "打开", FLOW_TEXT, "", "", "打开网址；首页 为该系统的地址")                       \
-    X(VERB_CLICK, "点击", FLOW_TEXT, "在 悬停 最多 可没有", "",                                    \
+    X(VERB_CLICK, "点击", FLOW_TEXT, "在 悬停 最多 可没有 不猜测", "",                             \
       "点击按钮、链接或文字；在 为同一行的文字，悬停 为须先悬停的菜单")                            \
-    X(VERB_FILL, "填写", FLOW_MAP, "最多 可没有", "", "按标签填写或选择")                          \
+    X(VERB_FILL, "填写", FLOW_MAP, "最多 可没有 不猜测", "", "按标签填写或选择")                   \
     X(VERB_FORM, "填表", FLOW_VALUE, "最多", "", "按页面要求的项目填写")                           \
-    X(VERB_TICK, "选中", FLOW_TEXT, "最多 可没有", "", "选中含该文字的行")                         \
+    X(VERB_TICK, "选中", FLOW_TEXT, "最多 可没有 不猜测", "", "选中含该文字的行")                  \
     X(VERB_AGREE, "读完", FLOW_TEXT, "最多", "", "将须知滚动到底，勾选承诺，再点击按钮")           \
     X(VERB_WAIT, "等待", FLOW_TEXT, "最多 可没有", "", "等待文字出现")                             \
     X(VERB_PAUSE, "停顿", FLOW_NUMBER, "", "", "暂停若干秒")                                       \
-    X(VERB_READ, "读取", FLOW_LIST, "存为 必有 可缺 核对 至少 看明文 单位 最多 可没有", "",        \
+    X(VERB_READ, "读取", FLOW_LIST, "存为 必有 可缺 核对 至少 看明文 单位 最多 可没有 标签", "",   \
       "读取标签旁的值；必有 缺失即中止，可缺 缺失不报告，核对 为须相符的值")                       \
-    X(VERB_TABLE, "读表", FLOW_LIST, "存为 必有 可缺 至少 单位 最多 可没有", "",                   \
+    X(VERB_TABLE, "读表", FLOW_LIST, "存为 必有 可缺 至少 单位 最多 可没有 标签 不查请求", "",     \
       "读取表格的全部分页")                                                                        \
-    X(VERB_DOWNLOAD, "下载", FLOW_TEXT, "存为 在 悬停 最多 可没有", "", "点击并保存文件")          \
+    X(VERB_DOWNLOAD, "下载", FLOW_TEXT, "存为 在 悬停 最多 可没有 不猜测", "", "点击并保存文件")   \
     X(VERB_UPLOAD, "上传", FLOW_VALUE, "最多", "", "按材料名称上传文件")                           \
     X(VERB_NOTE_DRAFT, "记住草稿", FLOW_VALUE, "", "", "记录当前正在填写的草稿")                   \
     X(VERB_FIND_DRAFT, "找草稿", FLOW_TEXT, "存为", "",                                            \

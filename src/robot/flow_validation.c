@@ -124,6 +124,13 @@ static bool is_positive_integer_up_to(const struct yaml_node *node, uint64_t max
     return node->kind == YAML_SCALAR && text_to_u64(node->text, max, &v) == GZ_OK && v > 0;
 }
 
+static bool is_map_of_texts(const struct yaml_node *node)
+{
+    for (const struct yaml_node *m = node->first; m != NULL; m = m->next)
+        if (m->kind != YAML_SCALAR || m->text.n == 0) return false;
+    return node->kind == YAML_MAP;
+}
+
 /* Returns the error message for a step's option, or NULL if the option is valid. `argument` is the
  * step's argument. */
 static const char *validate_step_option(const struct yaml_node *argument,
@@ -141,7 +148,7 @@ static const char *validate_step_option(const struct yaml_node *argument,
         return is_positive_integer_up_to(option, argument->count)
                    ? NULL
                    : "须是整数，不超过该步骤读取的名称数量";
-    if (strcmp(key, "可没有") == 0)
+    if (space_separated_list_contains("可没有 不猜测 不查请求", key))
         return bytes_eq(option->text, BYTES_LIT("是")) ? NULL : "只可写“是”；不需要时请删去该行";
     if (strcmp(key, "单位") == 0)
         return sheet_unit_parse(option->text).says == UNIT_YUAN ? NULL
@@ -149,6 +156,8 @@ static const char *validate_step_option(const struct yaml_node *argument,
     if (space_separated_list_contains("必有 可缺 悬停", key))
         return option->kind == YAML_SEQUENCE ? NULL : "须是列表：[甲, 乙]";
     if (strcmp(key, "核对") == 0) return option->kind == YAML_MAP ? NULL : "须写“名称: 值”";
+    if (strcmp(key, "标签") == 0)
+        return is_map_of_texts(option) ? NULL : "须写“名称: 页面上的标签”，如 {欠息: 拖欠利息}";
     if (space_separated_list_contains("存为 叫 凭", key))
         return option->kind == YAML_SCALAR && option->text.n > 0 ? NULL : "须写变量名";
     return NULL;
@@ -162,8 +171,8 @@ static bool yaml_has_key_or_item(const struct yaml_node *node, struct bytes name
     return false;
 }
 
-/* Checks that the options 必有 (required), 可缺 (optional) and 核对 (verify) list only fields that
- * the step reads. */
+/* Checks that the options 必有 (required), 可缺 (optional), 核对 (verify) and 标签 (label) list
+ * only fields that the step reads. */
 static enum gz_err check_option_names_are_read_fields(struct flow_validation_state *c,
                                                       const struct yaml_node       *read_fields,
                                                       const struct yaml_node       *option)
@@ -237,7 +246,7 @@ static enum gz_err validate_step_option_or_sublist(struct flow_validation_state 
     const char *wrong = validate_step_option(step->first, member);
     if (wrong != NULL) return report_flow_error(c, member->line, member->key, wrong);
     TRY(check_node_variables_are_declared(c, member));
-    if (space_separated_list_contains("必有 可缺 核对", key))
+    if (space_separated_list_contains("必有 可缺 核对 标签", key))
         return check_option_names_are_read_fields(c, step->first, member);
     if (strcmp(key, "存为") == 0 || strcmp(key, "叫") == 0)
         return declare_step_variable(c, member->line, member->text);

@@ -1,6 +1,6 @@
 # The scripts that run in the pages that a robot opens, in the order of their needs.
 scripts = []
-foreach name : ['traditional', 'text', 'place', 'stale', 'click', 'hint', 'typed', 'form', 'lists',
+foreach name : ['traditional', 'text', 'place', 'rows', 'failure', 'stale', 'click', 'hint', 'typed', 'form', 'lists',
                 'draft', 'sign_in', 'unit', 'read', 'column', 'table', 'likely', 'survey', 'cover',
                 'frames', 'stalled', 'carry', 'run']
   scripts += files('../../web/robot/' + name + '.js')

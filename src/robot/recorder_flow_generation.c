@@ -36,6 +36,11 @@ size_t recorder_step_count(const struct flow_recorder *r)
            json_array_size(r->steps);
 }
 
+size_t recorder_dropped_count(const struct flow_recorder *r)
+{
+    return json_array_size(r->dropped_actions);
+}
+
 json_t *recorder_fields_with_constant_values(const struct flow_recorder *r)
 {
     json_t     *names = json_array(), *value;

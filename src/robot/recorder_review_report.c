@@ -156,6 +156,8 @@ enum gz_err recorder_write_review_report(const struct flow_recorder *r, const st
 {
     DEFER(json_unref) json_t  *readings = flow_describe_read_steps(f);
     DEFER(buf_fini) struct buf done = {0}, left = {0};
+    TRY(append_name_list_sentence("  以下操作未能录制，请在流程中补写：", r->dropped_actions, "\n",
+                                  &left));
     TRY(report_recorded_login(r, &done));
     JSON_EACH(reading, readings) {
         TRY(write_read_step_summary(r, reading, &done));

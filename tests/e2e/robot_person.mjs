@@ -3,6 +3,7 @@
 // She is no machine: she mistypes, opens the wrong thing, presses Enter, pastes, looks again.
 import { readFileSync } from 'node:fs'
 import { chromium } from '../../web/node_modules/playwright-core/index.mjs'
+import { isHeard } from './recorder_listening.mjs'
 
 const [port, task, given] = process.argv.slice(2)
 const { lay, contract, other, account, values, captcha } = JSON.parse(given)
@@ -16,24 +17,6 @@ const PATIENCE_MS = 60_000
 context.setDefaultTimeout(PATIENCE_MS)
 const page = context.pages()[0]
 
-/** The recorder listens in this window, and knows what she looks at. */
-const isHeard = async (view) => {
-  const session = await context.newCDPSession(view)
-  const worlds = new Set()
-  session.on('Runtime.executionContextCreated', ({ context: { id, name } }) => {
-    if (name === 'guzheng') worlds.add(id)
-  })
-  await session.send('Runtime.enable')
-  for (const until = Date.now() + PATIENCE_MS; Date.now() < until; await view.waitForTimeout(50)) {
-    for (const contextId of worlds) {
-      const asked = { expression: 'window.__robot?.hasLooked?.()', contextId }
-      const answer = await session.send('Runtime.evaluate', asked).catch(() => {})
-      if (!answer) worlds.delete(contextId)
-      if (answer?.result.value) return session.detach()
-    }
-  }
-  throw new Error('the recorder does not listen')
-}
 const exact = (text) => new RegExp(`^\\s*${text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}\\s*$`)
 const press = async (where, text) => {
   const ways = [

@@ -10,11 +10,20 @@
   const harms = (text) => HARMS.test(robot.plain(text)) // also 作 废
   robot.harms = harms
   const LONGEST = 80
+  const LITERAL = 99 // above this score a text is one of the words
+  const textOfBox = (box) =>
+    robot
+      .piecesOf(box)
+      .map((piece) => piece.textContent)
+      .join(' ')
 
   const hasOwnText = (el) =>
     [...el.childNodes].some((node) => node.nodeType === 3 && node.data.trim())
   const wordsOf = (el) => (el.tagName === 'INPUT' ? el.value || el.alt : el.textContent) || ''
   const isOff = (el) => el.disabled || el.getAttribute('aria-disabled') === 'true'
+
+  /** A link to a file may show the folders before its name. */
+  const fileNameIn = (text) => /\/([^/]+\.[a-z]{3,4})\s*$/i.exec(text)?.[1]
 
   /** All that bears one of the words, the best first. near: texts of the same row or box. */
   const bearers = (words, near = []) => {
@@ -33,20 +42,32 @@
         if (!isNamed && (text.length > LONGEST || !isMeant(text))) continue
         const says = Math.max(
           robot.score(text, words),
+          robot.score(fileNameIn(text), words),
           robot.score(el.title || el.getAttribute('aria-label'), words),
         )
         const score = (isNamed ? 100 : says) + (acts ? 8 : 0)
         if (!isNamed && says < LEAST) continue
         const size = sizeAround(el, root, wanted, read)
-        if (size !== null) found.push({ el, score, size })
+        if (size === null) continue
+        const isExact = hasCells(el, wanted)
+        found.push({ el, score, size, isExact, isLiteral: isNamed || says > LITERAL })
       }
     }
-    return found.sort((a, b) => a.size - b.size || b.score - a.score)
+    return found.sort((a, b) => byRow(a, b) || b.score - a.score)
   }
+  /** Whether each text is a whole cell of the element's row. HT-1 is only a part of HT-1-2. */
+  const hasCells = (el, wanted) => {
+    const row = wanted.length > 0 && el.closest('tr, li, [role=row]')
+    if (!row) return false
+    const parts = robot.piecesOf(row).flatMap((piece) => [...piece.querySelectorAll('*')])
+    const texts = parts.map((part) => robot.plain(part.textContent))
+    return wanted.every((want) => !want || texts.includes(want))
+  }
+  const byRow = (a, b) => b.isExact - a.isExact || a.size - b.size
   /** The words of a box, worked out once: many things lie in the same ones. */
   const reader = (known = new Map()) => {
     return (box) => {
-      if (!known.has(box)) known.set(box, robot.plain(box.textContent))
+      if (!known.has(box)) known.set(box, robot.plain(textOfBox(box)))
       return known.get(box)
     }
   }
@@ -133,8 +154,9 @@
   const looksActive = (el) =>
     el.matches(ACTS) || robot.windowOf(el).getComputedStyle(el).cursor === 'pointer'
 
-  const candidates = ({ words, near, isButton }) =>
+  const candidates = ({ words, near, isButton, isStrict }) =>
     bearers(words, near)
+      .filter((f) => !isStrict || (f.isLiteral && (f.isExact || !near?.length)))
       .filter((f) => (f.score >= 95 && !f.el.matches('td, th')) || looksActive(f.el))
       .filter((f) => !isButton || !f.el.closest('label'))
 
@@ -144,13 +166,15 @@
     (el.getAttribute('aria-selected') === 'true' ||
       (/\btab/.test(el.className) && /\b(on|active|current|selected)\b/.test(el.className)))
 
-  /** {words, near, isButton, isAgain}: where to click; isButton: on no label of a box to tick; isAgain:
-   * the same click brought nothing. */
-  robot.click = ({ words, near, isButton, isAgain, over }) => {
+  /** {words, near, isButton, isAgain, isStrict}: where to click; isButton: on no label of a box to tick;
+   * isAgain: the same click brought nothing; isStrict: only on these very words, in a row that has
+   * these very cells. */
+  robot.click = ({ words, near, isButton, isAgain, isStrict, over }) => {
     const key = JSON.stringify([words, near])
-    const found = candidates({ words, near, isButton })
+    const found = candidates({ words, near, isButton, isStrict })
     if (found.length && !isSure(found[0], key)) return { again: true, missing: true }
-    for (const { el } of found) {
+    // Where the row that is meant cannot be used yet, one that only resembles it is no substitute.
+    for (const { el } of found.filter((f) => f.isExact === found[0].isExact)) {
       const point = robot.isShown(el) && !isOff(el) && robot.pointOf(el)
       if (!point) continue
       delete window.__waited
@@ -174,10 +198,10 @@
       ? { point: { ...point, isHover: true } }
       : { again: true, missing: words.slice(0, 1) }
   }
-  /** A notice that lies over the page asks for nothing and has one button: there. */
+  /** A notice that lies over the page asks for nothing, has no table, and has one button: there. */
   robot.noticeButton = () => {
     const [root] = robot.roots()
-    if (root === document.documentElement || root.querySelector('input, select, textarea'))
+    if (root === document.documentElement || root.querySelector('input, select, textarea, th'))
       return null
     const buttons = [...root.querySelectorAll(ACTS)].filter(robot.isShown)
     return buttons.length === 1 && !harms(root.textContent) ? robot.pointOf(buttons[0]) : null
@@ -203,7 +227,7 @@
       .filter(robot.isShown)
       .map((el) => ` ${el.value}`)
       .join('')
-  Object.assign(robot, { textOf, wordsOf })
+  Object.assign(robot, { textOf, wordsOf, fileNameIn })
   /** {any: [words, …]}: which of them is there; -1: none. */
   robot.see = ({ any }) => {
     const roots = robot.documents()
@@ -229,7 +253,7 @@
   robot.at = ({ point }) => ({ point })
 
   /** {near}: ticks the row that says it. */
-  robot.tick = ({ near }) => {
+  robot.tick = ({ near, isStrict }) => {
     const marks = 'input[type=radio], input[type=checkbox]'
     const [wanted, read] = [near.map(robot.plain), reader()]
     const found = robot
@@ -238,10 +262,12 @@
         [...root.querySelectorAll(marks)].map((el) => ({
           el,
           size: sizeAround(el, root, wanted, read),
+          isExact: hasCells(el, wanted),
         })),
       )
       .filter(({ el, size }) => size !== null && robot.isShown(el))
-      .sort((a, b) => a.size - b.size)
+      .filter(({ isExact }) => isExact || !isStrict)
+      .sort(byRow)
     if (!found.length) return { again: true, missing: true }
     if (found[0].el.checked) return {}
     return { point: robot.pointOf(found[0].el) }

@@ -25,11 +25,12 @@
     return { at, label, above: upper.join(' '), kinds, isShown }
   }
   /** What was due is not what was paid, unless the dictionary calls the thing so. */
-  const scoreOf = ({ words, type }, { label, kinds, isShown }) => {
+  const scoreOf = (name, { label, kinds, isShown }) => {
+    const { words, type } = name
     const bare = label.replace(BRACKETS, '')
     const joined = kinds.flatMap((kind) => [kind + bare, bare + kind])
-    const both = Math.max(0, ...joined.map((text) => robot.same(text, words)))
-    const own = robot.same(label, words)
+    const both = Math.max(0, ...joined.map((text) => robot.names(text, name)))
+    const own = robot.names(label, name)
     const begins = (kind) => words.some((word) => word.startsWith(kind.slice(0, 2)))
     const isPlanned = type === '金额' && kinds.some((kind) => PLANNED.test(kind) && !begins(kind))
     if (!both && (!own || isPlanned)) return 0
@@ -38,7 +39,8 @@
   }
 
   /** {found: name → at, over: their upper heads, unfit, twice}. unfit: names whose column holds what cannot be of their sort;
-   * twice: a name that two columns have with other values, and nothing tells which is meant. */
+   * twice: a name that two columns have with other values, and nothing tells which is meant;
+   * rivals: further columns that go by another word for one of the names. */
   const matchColumns = (names, grid) => {
     const columns = grid.heads.map((_, at) => describe(grid, at))
     const texts = (at) => grid.rows.map((cells) => textIn(cells[at]))
@@ -60,7 +62,12 @@
       o.score === t.score &&
       String(texts(o.at)) !== String(texts(t.at)) &&
       !(unitOf(t) && unitOf(o) && t.label !== o.label && String(t.kinds) === String(o.kinds))
+    const isRival = (o) =>
+      o.isShown &&
+      !chosen.some(({ at }) => at === o.at) &&
+      chosen.some((t) => t.name === o.name && t.label !== o.label)
     return {
+      rivals: tries.filter(isRival),
       found: new Map(chosen.map(({ name, at }) => [name, at])),
       unfit: all
         .filter((t) => t.odd !== undefined && isFree(t))

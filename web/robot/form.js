@@ -125,25 +125,32 @@
     if (!scored[0].el.checked) scored[0].el.click()
     return 'done'
   }
+  const promisesList = (el) => el.getAttribute('role') === 'combobox' || el.hasAttribute('list')
   const isSearch = (el) =>
-    el.getAttribute('role') === 'combobox' ||
-    el.hasAttribute('list') ||
-    (el.autocomplete === 'off' && /检索|搜索|选择|关键/.test(el.placeholder))
-  /** What is typed offers a list, and counts only once it was clicked there. */
+    promisesList(el) || (el.autocomplete === 'off' && /检索|搜索|选择|关键/.test(el.placeholder))
+  const wordsBeside = (el) =>
+    [...el.parentElement.querySelectorAll('*')].filter(
+      (e) => !e.children.length && robot.plain(e.textContent) && robot.isShown(e),
+    )
+  /** What is typed may offer a list, and then counts only once it was clicked there. It stands as it
+   * is where the page has done all that the typing began, and no list has come. */
   const search = (el, text) => {
     if (el.__picked === text) return 'done'
     if (el.__typed !== text) {
       el.__typed = text
+      el.__beside = wordsBeside(el).length
+      robot.willCause()
       put(el, text)
       return 'again'
     }
-    const row = el.parentElement
-    const offered = [...row.querySelectorAll('*')].find(
-      (e) => !e.children.length && e.tagName !== 'INPUT' && e.textContent.trim() === text,
-    )
-    if (!offered || !robot.isShown(offered)) return 'again'
-    el.__picked = text
-    return { point: robot.pointOf(offered) }
+    const beside = wordsBeside(el)
+    const offered = beside.find((e) => e.textContent.trim() === text)
+    if (offered) {
+      el.__picked = text
+      return { point: robot.pointOf(offered) }
+    }
+    const mayOffer = promisesList(el) || beside.length > el.__beside || robot.isAwaiting()
+    return mayOffer ? 'again' : 'plain'
   }
   /** A list that opens by a click and takes nothing that is typed; a calendar takes its day. */
   const isShut = (el, text) => {
@@ -200,12 +207,13 @@
     if (field.isGone) return clear(controls)
     if (control.tagName === 'SELECT') return choose(field, group, form)
     if (isMark(control)) return mark(controls, values)
-    if (isShut(control, field.value)) return pick(control, values)
+    if (!form.isStrict && isShut(control, field.value)) return pick(control, values)
     const { text, isLong, most } = written(field, control)
     if (isLong) return { fault: `最多${most}字，现有${text.length}字` }
     const fault = control.type === 'password' ? null : robot.unsendable(control, text)
     if (fault) return { fault }
-    if (isSearch(control)) return search(control, text)
+    const end = !form.isStrict && isSearch(control) ? search(control, text) : 'plain'
+    if (end !== 'plain') return end
     const isOwn = control.readOnly && control.value && field.type !== '日期'
     if (isOwn && field.type !== '金额') return 'done' // the site's own words
     robot.noteTyped(field.name, control, text)
@@ -216,11 +224,12 @@
   }
 
   /** {fields: [{name, words, value, type}], all}: all of them must be there, or (all: false) those
-   * that this page asks for are filled, and what it also wants is told as unknown. */
-  robot.fill = ({ fields, all }) => {
+   * that this page asks for are filled, and what it also wants is told as unknown. isStrict: a text is
+   * typed as it is, and no list is expected. */
+  robot.fill = ({ fields, all, isStrict }) => {
     for (let known = -1; ;) {
       const { found, rest, all: groups } = match(fields)
-      const form = { all: groups, rest, hints: fields.map(({ value }) => value) }
+      const form = { all: groups, rest, isStrict, hints: fields.map(({ value }) => value) }
       const missing = fields.filter((field) => !found.has(field)).map((field) => field.name)
       if (all && missing.length) {
         fillAll(

@@ -45,7 +45,7 @@
     [...guesses.values()].reduce((sum, { score }) => sum + score / 100, found.size) ** 2 /
     model.names.length
 
-  const describe = (fit) => {
+  const describe = (fit, heading) => {
     const { model, found, free, guesses } = fit
     const offerOf = (name) => found.get(name) ?? guesses.get(name)
     const namesOf = (some) => model.names.filter(some).map(({ name }) => name)
@@ -54,7 +54,7 @@
       name.type === '代码' && offerOf(name)?.values.some((v) => CODE.test(v))
     return {
       as: model.as,
-      isSure: isSure(fit),
+      isSure: isSure(fit) || robot.same(heading, model.via) > 0,
       found: namesOf((name) => found.has(name)),
       same: robot.givenAmong(model.names.map((name) => [name.name, offerOf(name)?.values[0]])),
       codes: namesOf(isCoded),
@@ -82,16 +82,17 @@
     )
 
   /** The bank's reading that fits best; null: none does. offers: [{word, values, isMenu}], labels or heads;
-   * match: names → Map(name → its offer), as a robot would find them. found are the names that a robot
+   * match: names → Map(name → its offer), as a robot would find them; heading: the words above them.
+   * found are the names that a robot
    * finds; guesses, those that a word of the page is like; absent, the rest; unused, the words that
    * no name takes; codes, names whose values want the system's list of codes. */
-  robot.modelOf = (verb, offers, match) => {
+  robot.modelOf = (verb, offers, match, heading = '') => {
     const [best] = robot.models
       .filter((model) => model.verb === verb)
       .map((model) => fitOf(model, offers, match(model.names)))
       .filter(Boolean)
       .sort((a, b) => weightOf(b) - weightOf(a))
-    return best ? describe(best) : null
+    return best ? describe(best, heading) : null
   }
 
   /** Of these labels, those that a reading must not come back without: what the bank's flows demand, but

@@ -34,11 +34,18 @@
     const found = new Set(said.flatMap((text) => places.get(text) ?? []))
     return [...found].sort((a, b) => a.at - b.at)
   }
+  /** The text with the flow's variables in place of their values: ${合同编号}借款合同.pdf. */
+  const withVariables = (text) =>
+    values
+      .filter(({ value }) => value.length > 3)
+      .reduce((said, { name, value }) => said.replaceAll(value, () => variable(name)), text)
   const onScreen = (texts) =>
     texts
+      .map((text) => robot.fileNameIn(text ?? '') ?? text)
       .map((text) => clean(text).replace(/^[^\p{L}\p{N}]+|[^\p{L}\p{N}%‰)）]+$/gu, ''))
-      .filter((text) => robot.plain(text) && text.length <= LONGEST && !/[|$]/.test(text))
-      .map((text) => ({ name: text, words: [text] }))
+      .filter((text) => robot.plain(text) && !/[|$]/.test(text))
+      .map((text) => ({ name: withVariables(text), words: [text] }))
+      .filter(({ name }) => name.length <= LONGEST)
   /** Ids that are new on each page are no names. */
   const selectorsOf = (el) => {
     const { tagName, id, classList } = el
@@ -83,7 +90,8 @@
     return all.find(({ words }) => finds(words))?.name ?? null
   }
 
-  const isSame = (a, b) => Boolean(a && b) && (a.contains(b) || b.contains(a))
+  const isSame = (a, b) =>
+    Boolean(a && b) && (a.contains(b) || b.contains(a) || robot.areTwins(a, b))
   const wordsOf = (el) =>
     [el.tagName === 'INPUT' ? el.value || el.alt : el.innerText, el.title].concat(
       el.getAttribute('aria-label'),
@@ -94,8 +102,11 @@
    * else the shortest way to say it. */
   const rowTexts = (el) => {
     const row = el.closest('tr, li, [role=row]') ?? el.parentElement?.parentElement
-    const cells = row ? [...row.children].filter((cell) => !cell.contains(el)) : []
-    const texts = cells.map((cell) => clean(cell.innerText)).filter((text) => text.length > 1)
+    const cells = (row ? robot.piecesOf(row) : []).flatMap((piece) => [...piece.children])
+    const texts = cells
+      .filter((cell) => !cell.contains(el) && !robot.areTwins(cell, el))
+      .map((cell) => clean(cell.innerText))
+      .filter((text) => text.length > 1)
     return {
       given: values.filter(({ value }) => value.length > 3 && texts.includes(value)),
       texts: texts.filter((text) => text.length <= LONGEST),

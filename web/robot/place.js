@@ -76,10 +76,7 @@
   /** Notes the timers that a click has set: a page may ask its server only when one is up. */
   const watchTimers = (win) => {
     const onPress = ({ type }) => {
-      for (const one of type === 'pointerdown' ? every() : []) {
-        one.__awaited?.clear()
-        one.__hasFailed = false
-      }
+      for (const one of type === 'pointerdown' ? every() : []) one.__awaited?.clear()
       goOnWith(0)
     }
     for (const type of ['pointerdown', 'click']) win.addEventListener(type, onPress, true)
@@ -101,9 +98,6 @@
       if (isCaused()) win.__awaited.set(id, cause.deep)
       return Boolean(robot.answers)
     })
-    overhear(win, 'failed', (id) => {
-      win.__hasFailed ||= win.__awaited.has(id)
-    })
     overhear(win, 'asked', (id) => {
       open.delete(id)
       win.__asking = open.size
@@ -118,6 +112,7 @@
     win.__awaited = new Map()
     watchTimers(win)
     watchRequests(win)
+    robot.watchFailures(win)
     // Nobody looks at what moves, and drawing it takes most of the processor's time.
     const still = win.document.createElement('style')
     still.textContent = '* { animation: none !important; transition: none !important }'
@@ -156,8 +151,6 @@
   robot.willCause = () => goOnWith(0)
   /** Something that the last click has begun is not over. */
   robot.isAwaiting = () => every().some((win) => win.__awaited?.size > 0)
-  /** A request that the last click has caused got an error, or no answer. */
-  robot.hasClickFailed = () => every().some((win) => win.__hasFailed)
   /** A file came in place of a page. */
   robot.stays = () => every().forEach((win) => delete win.__leaving)
 })((window.__robot ??= {}))

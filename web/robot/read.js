@@ -25,14 +25,20 @@
   }
   const isHead = (row) => row.cells.length > 1 && [...row.cells].every((c) => c.tagName === 'TH')
 
+  /** Tables of records. Their heads may stand in a table of their own, before that of the rows. */
+  const listsAmong = (tables) => {
+    const hasOnlyHeads = (table) =>
+      table?.rows.length > 0 && !table.querySelector('td') && table.querySelector('thead')
+    const isBody = (table, at) => hasOnlyHeads(tables[at - 1]) && !table.querySelector('th')
+    return new Set(tables.filter((table, at) => [...table.rows].some(isHead) || isBody(table, at)))
+  }
   /** Everything that looks like a label with its value. */
   const pairs = (root) => {
     const found = []
     const add = (label, value) => {
       if (value && robot.isShown(label)) found.push({ label: textOf(label), value })
     }
-    const tables = [...root.querySelectorAll('table')]
-    const lists = new Set(tables.filter((table) => [...table.rows].some(isHead)))
+    const lists = listsAmong([...root.querySelectorAll('table')])
     for (const row of root.querySelectorAll('tr')) {
       if (lists.has(row.closest('table'))) continue
       for (let i = 0; i + 1 < row.cells.length; i += 2) add(row.cells[i], row.cells[i + 1])
@@ -73,7 +79,7 @@
       .flatMap((name) =>
         all
           .filter((pair) => fits(name.type, valueOf(pair)))
-          .map((pair) => ({ name, pair, score: robot.same(pair.label, name.words) })),
+          .map((pair) => ({ name, pair, score: robot.names(pair.label, name) })),
       )
       .filter((t) => t.score > 0)
     for (const { name, pair } of tries.sort((a, b) => b.score - a.score)) {
@@ -83,6 +89,27 @@
     }
     return found
   }
+
+  /** Free pairs that go by another word for the name, and may say something else. */
+  const rivalsOf = (name, pair, free) =>
+    free.filter((other) => {
+      const isOther = robot.plain(other.label) !== robot.plain(pair.label)
+      if (!isOther || !robot.names(other.label, name)) return false
+      const text = valueOf(other)
+      const isNested = other.value.contains(pair.value) || pair.value.contains(other.value)
+      return (
+        robot.plain(text) &&
+        fits(name.type, text) &&
+        !isHidden(text) &&
+        !isNested &&
+        !isUsable(other)
+      )
+    })
+  /** A field of a search form, or the second of two tabs, says nothing about the loan. */
+  const isUsable = ({ value }) =>
+    [value, ...value.querySelectorAll('input, select')].some(
+      (el) => el.matches('input, select') && !el.readOnly && !el.disabled,
+    ) || Boolean(robot.actorOf(value.querySelector('a') ?? value))
 
   /** What is not there although it must be: names that have to be found, or too few of all. */
   const lacking = (names, found, least, unfit) => {
@@ -154,7 +181,9 @@
     const cells = [...used].map(({ value }) => value)
     const stale = !reveal && robot.stale(cells, sought, { pairs: every })
     if (stale) return stale
-    const other = names.find((n) => n.is && found.has(n) && valueOf(found.get(n)) !== n.is)
+    const says = (name) =>
+      [found.get(name), ...rivalsOf(name, found.get(name), free)].map(valueOf).includes(name.is)
+    const other = names.find((name) => name.is && found.has(name) && !says(name))
     if (other) return { again: true, missing: [`${other.name} ${other.is}`] }
     for (const pair of used) if (!isHidden(valueOf(pair))) shown.texts[pair.label] = valueOf(pair)
     const masked = [...found].filter(
@@ -162,7 +191,7 @@
     )
     if (reveal && masked.length) return unmask(masked, shown)
     const around = robot.unitsAround()
-    const fields = [...found].map(([{ name, type }, pair]) => {
+    const describe = ({ name, type }, pair) => {
       const field = { name, label: pair.label, text: shown.texts[pair.label] ?? valueOf(pair) }
       if (type !== '金额' || !/\p{Nd}$/u.test(field.text)) return field
       return {
@@ -170,8 +199,12 @@
         text: field.text + robot.unitBehind(pair.value),
         around: around(pair.value),
       }
-    })
-    return { fields, unfit, page: robot.pageName() }
+    }
+    const fields = [...found].map(([name, pair]) => describe(name, pair))
+    const rivals = [...found].flatMap(([name, pair]) =>
+      rivalsOf(name, pair, free).map((rival) => describe(name, rival)),
+    )
+    return { fields, rivals, unfit, page: robot.pageName() }
   }
 
   /** For tables, and for who records what a person looks at. */

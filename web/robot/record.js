@@ -30,6 +30,10 @@
     return { page: home.location.pathname, kind }
   }
 
+  /** What the person did and no step can say. */
+  const tellDropped = (verb, words) =>
+    tell('dropped', { why: `${verb}“${(words ?? '').trim().slice(0, 30)}”` })
+
   const TYPED =
     /^(text|search|tel|email|url|number|password|textarea|date|month|time|datetime-local)$/
 
@@ -107,7 +111,7 @@
   const tellField = (control, text) => {
     const group = robot.groups().find(({ controls }) => controls.includes(control))
     const name = group && robot.nameField(group)
-    if (!name) return
+    if (!name) return tellDropped('填写', robot.labelOf(control))
     if (isSecret(control) || isSigningIn()) {
       const texts = [name, ...group.texts]
       if (isCaptcha(texts)) tell('captcha', { name })
@@ -243,8 +247,23 @@
     return names.length ? names : robot.tabsLike(words)
   }
 
+  /** The last click, if it was on mere text, with what could be read before it. A page may act on such
+   * a click, as on a whole row, and no robot would make it. */
+  let onText = null
+  const signsOf = (reads) => reads.map(({ verb, heads }) => `${verb} ${heads}`)
+  const tellTextClick = (reads) => {
+    if (!onText || signsOf(reads).every((sign) => onText.signs.includes(sign))) return
+    tellDropped('点击', onText.words)
+    onText = null
+  }
+  const LEAVE_MS = 1000
+  const onLeave = () =>
+    performance.now() - onText?.at < LEAVE_MS && tellDropped('点击', onText.words)
+
   const tellClick = (el) => {
     const actor = robot.actorOf(el)
+    const words = robot.ownText(el)
+    onText = actor ? null : { words, signs: signsOf(robot.view()), at: performance.now() }
     if (!actor || actor.control || turnsPage(actor) || isUpload(actor)) return
     if (entered !== null) hearNothing()
     tellPicked()
@@ -262,7 +281,7 @@
       return
     }
     const how = robot.nameClick(actor)
-    if (!how) return
+    if (!how) return tellDropped('点击', robot.wordsOf(actor))
     hearFaults()
     isAnswer = true
     stood = robot.faults().faults
@@ -356,7 +375,9 @@
     const isNew = String(sign) !== String(look.last)
     if (isNew) tellLost(robot.documents().map(robot.textOf).join('\n'))
     else if (!look.isTold) {
-      tell('view', { reads: robot.view() })
+      const reads = robot.view()
+      tellTextClick(reads)
+      tell('view', { reads })
       tellSigns()
       robot.restPointer()
       if (isAnswer && robot.faults().faults.some((text) => !stood.includes(text))) tell('remark')
@@ -385,6 +406,7 @@
   const listen = (win) => {
     const handlers = { input: onInput, change: onChange, focusout: tellTyped, mousedown: onDown }
     Object.assign(handlers, { click: onClick, keydown: onKey, mouseover: onOver })
+    handlers.beforeunload = onLeave
     win.addEventListener('load', () => robot.guard(robot.restPointer))
     hearAlerts(win)
     hearBack(win)

@@ -57,6 +57,11 @@
     const until = performance.now() + ms
     if (act !== 'cover') robot.uncover()
     if (options?.seeks) robot.willSeek()
+    const subject = options?.seeks?.value ?? (act === 'click' && options.near?.join())
+    if (subject) {
+      robot.watch()
+      robot.turnTo(subject)
+    }
     for (let still = STILL_MS; ; still = Math.min(still * 1.5, STILL_MS_MAX)) {
       robot.watch()
       if (!isAmongFrames && robot.hasForeignFrames()) return { again: true, hasFrames: true }

@@ -26,9 +26,12 @@
       })
     return isSame && count > 0
   }
-  let beforeClick, beforeSearch
+  let beforeClick, beforeSearch, beforeOpening
   robot.willClick = () => (beforeClick = remember())
   robot.willSeek = () => (beforeSearch = remember())
+  robot.willOpen = () => (beforeOpening = remember())
+  /** The cells say what they said before the flow turned to this loan or customer (failure.js). */
+  robot.isUnchanged = (cells) => isAsBefore(cells, beforeOpening)
 
   // --- whose it is ------------------------------------------------------------------------------
 

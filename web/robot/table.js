@@ -258,7 +258,7 @@
       .filter(({ heads }) => said(heads) !== said(best.heads))
       .map(({ el }) => el)
   /** The rows by their names, and a sign by which this page is known again. */
-  const readRows = ({ el, heads, rows, found, over, unfit, odd = [] }) => {
+  const readRows = ({ el, heads, rows, found, rivals, over, unfit, odd = [] }) => {
     const textOf = (cells, at, type) => {
       const text = textIn(cells[at])
       return type === '金额' && /\p{Nd}$/u.test(text) ? text + robot.unitOfRow(heads, cells) : text
@@ -274,13 +274,43 @@
         .match(/第\s*\d+\s*.{0,6}页/g)
         ?.join() ?? ''
     const sign = JSON.stringify([pager, all[0], all.at(-1), all.length])
-    return { rows: all, heads: texts(heads), above: over, around, unfit: [...unfit, ...odd], sign }
+    const others = rivals.map(({ name, label, above, at }) => ({
+      name: name.name,
+      label,
+      above,
+      texts: rows.map((cells) => textOf(cells, at, name.type)),
+    }))
+    const remarks = { unfit: [...unfit, ...odd], rivals: others }
+    return { rows: all, heads: texts(heads), above: over, around, ...remarks, sign }
+  }
+
+  const FAILURE =
+    /^[^如若]{0,8}(请求|加载|查询|系统|服务器?|网络|接口)(异常|失败|错误|出错|超时|繁忙)/
+  /** The page says so in place of the rows. */
+  const showsFailure = ({ el }) =>
+    [el.tBodies?.[0], el.nextElementSibling].some(
+      (box) => box && robot.isShown(box) && FAILURE.test(box.innerText.trim()),
+    )
+  /** Whether a failed request may be the reason for what the table shows (failure.js). isShort: the
+   * page speaks of more rows, and does not lead to them. */
+  const isSpoilt = (grid, read, { page, isShort }) => {
+    const hasFailed = page === 1 ? robot.hasRequestFailed() : robot.hasClickFailed()
+    if (!grid.rows.length) return showsFailure(grid) || (hasFailed && !robot.isAnsweredEmpty())
+    const isOfOther = () =>
+      robot.isUnchanged(grid.rows.flat()) || robot.wereReadBefore(said(grid.heads), read.rows)
+    return hasFailed && (isShort || isOfOther())
+  }
+  /** The page may still send the request again by itself. */
+  const refusal = () => {
+    const why = '网页的数据请求失败，表格为空、不全或仍是之前的内容'
+    return robot.isAwaiting() ? { again: true, missing: [], why } : { refused: why }
   }
 
   /** {names, least, next, seen, page, before}: the rows of this page and where the next one is. seen:
    * the sign of the page before, which may still stand there; page: from 1; before: rows so far;
-   * sought: stale.js. */
-  robot.table = ({ names, least, next, seen, page = 1, before = 0, sought }) => {
+   * sought: stale.js; isTrusting: failed requests do not count. `refused` says that one has spoilt the
+   * table. */
+  robot.table = ({ names, least, next, seen, page = 1, before = 0, sought, isTrusting }) => {
     const all = robot.roots().flatMap(grids)
     const best = bestOf(all, names)
     const lack = lacking(names, best?.found ?? new Map(), least, best?.unfit ?? [])
@@ -300,10 +330,11 @@
     const point = button ? robot.pointOf(button) : null
     // Rows that the page speaks of and nobody has seen are missing.
     const isCut = more && !isLast && (isOld || !point)
-    // The old rows also stay if the request for the next ones has failed.
-    const isRefused = isOld && !isLast && robot.hasClickFailed()
-    if (isCut || isRefused) return { again: true, missing: next.slice(0, 1) }
+    const isShort = isOld ? !isLast || more : more && !point
+    if (!isTrusting && isSpoilt(best, read, { page, isShort })) return refusal()
+    if (isCut) return { again: true, missing: next.slice(0, 1) }
     if (isOld) return { again: true, missing: [] }
+    robot.noteRows(said(best.heads), read.rows)
     return { ...read, next: point, page: robot.pageName() }
   }
 

@@ -94,6 +94,9 @@
     })
     return Math.max(0, ...scores)
   }
+  /** The same for a name of a step. Where the step gives its label, no other counts. */
+  robot.names = (text, { words, label }) =>
+    label ? 100 * forms(text).includes(plain(label)) : robot.same(text, words)
   Object.assign(robot, { plain, simple })
   /** A name in a flow may be a selector: css=#code. */
   robot.selectors = (words) =>

@@ -114,10 +114,24 @@
       values: grid.rows.slice(0, ROWS_SEEN).map((cells) => robot.textIn(cells[at])),
       at,
     }))
+  const HEADING = 'h1, h2, h3, h4, h5, h6, legend'
+  /** Where tables stand one below the other, each has a heading in place of a tab. */
+  const headingOf = ({ el }) => {
+    for (let box = el; box && !box.previousElementSibling?.querySelector('table');) {
+      if (box.matches(HEADING)) return box.textContent
+      box = box.previousElementSibling ?? box.parentElement
+    }
+    return ''
+  }
   const tableModel = (grid) => {
     const offers = columnsIn(grid)
     const match = (names) => mapFound(robot.columnsOf(names, grid), (at) => offers[at])
-    const model = robot.modelOf('读表', offers, match)
+    const model = robot.modelOf(
+      '读表',
+      offers,
+      match,
+      grid.el.caption?.textContent ?? headingOf(grid),
+    )
     return model && { ...model, same: {} } // a robot compares the rows of a table by itself
   }
   const headsOf = ({ heads }) => heads.map((head) => bare(head.textContent)).join('|')
@@ -130,10 +144,20 @@
       .sort((a, b) => b.heads.length - a.heads.length)
   const isMenu = ({ el, heads }) =>
     el.tagName !== 'TABLE' && 2 * heads.filter(isActive).length > heads.length
+  /** The cells of the grid's row in which el stands, or over which it lies in a fixed column. */
+  const cellsAround = ({ rows }, el) => {
+    const row = el?.closest('tr')
+    const pieces = row ? robot.piecesOf(row) : []
+    return rows.find((cells) =>
+      cells.some((cell) => cell.contains(el) || pieces.includes(cell.parentElement)),
+    )
+  }
   /** The widest table, and every one that the bank reads. */
   const tablesOf = (root, used) => {
     const isUsed = (grid) =>
-      grid.el.contains(used) || grid.rows.flat().some((cell) => cell.querySelector(':checked'))
+      grid.el.contains(used) ||
+      cellsAround(grid, used) ||
+      grid.rows.flat().some((cell) => cell.querySelector(':checked'))
     const all = gridsIn(root)
     const widest = all.find((grid) => !isMenu(grid))
     return all.map((grid) => ({
@@ -157,7 +181,7 @@
   /** {heads, list} of the table in whose row el stands; {}: it is in none. list: where the table is one
    * of customers, {as, isOnName}. */
   robot.rowAround = (el) => {
-    const cellsOf = ({ rows }) => rows.find((cells) => cells.some((cell) => cell.contains(el)))
+    const cellsOf = (grid) => cellsAround(grid, el)
     const grid = gridsIn(el.ownerDocument.documentElement).find(cellsOf)
     if (!grid) return {}
     const { as, names = [] } = robot.models.find(({ as }) => as === '名单') ?? {}
@@ -165,6 +189,9 @@
     const at =
       robot.columnsOf(names, grid).get(names[0]) ?? (like?.score >= robot.LIKELY && like.at)
     const named = cellsOf(grid)[at]
-    return { heads: headsOf(grid), list: named ? { as, isOnName: named.contains(el) } : undefined }
+    return {
+      heads: headsOf(grid),
+      list: named ? { as, isOnName: named.contains(el) || robot.areTwins(named, el) } : undefined,
+    }
   }
 })((window.__robot ??= {}))

@@ -4,6 +4,7 @@
 ;(() => {
   // Unlike the window, `performance` keeps its listeners when a page writes its document anew.
   const { performance: line, CustomEvent, setTimeout: set, clearTimeout: clear, fetch } = window
+  const { setInterval: repeat, queueMicrotask: soon } = window
   const { apply } = Reflect
   if (!line?.dispatchEvent || line.isWitnessed) return
   line.isWitnessed = true
@@ -12,9 +13,31 @@
   const tell = (kind, detail) =>
     !line.dispatchEvent(new CustomEvent(`guzheng:${kind}`, { detail, cancelable: true }))
 
+  // A heartbeat is told from a request for data by the timer that sends it.
+  const ROUTINE_MS = { timeout: 1000, interval: 200 }
+  const PROMISES_DEEP = 40 // a library sends a request some promises after it was asked to
+  let timer = ''
+  const endTimerAfter = (promises) =>
+    promises > 0 ? soon(() => endTimerAfter(promises - 1)) : (timer = '')
+  const markTimer = (given, kind) => {
+    const act = given[0]
+    if (typeof act !== 'function' || !(given[1] >= ROUTINE_MS[kind])) return given
+    given[0] = function () {
+      timer = kind
+      try {
+        return apply(act, this, arguments)
+      } finally {
+        endTimerAfter(PROMISES_DEEP)
+      }
+    }
+    return given
+  }
+  window.setInterval = function () {
+    return apply(repeat, window, markTimer(arguments, 'interval'))
+  }
   window.setTimeout = function (_, ms) {
     set(() => tell('due', id), ms)
-    const id = apply(set, window, arguments)
+    const id = apply(set, window, markTimer(arguments, 'timeout'))
     tell('timer', { id, ms: +ms || 0 })
     return id
   }
@@ -23,42 +46,64 @@
     clear(id)
   }
 
+  const [TEXT_MAX, UNHEARD_MAX] = [20000, 100]
   let requests = 0
   let answers = 0
-  /** The status is 0 if no answer came. */
-  const tellAsked = (id, status) => {
+  /** Requests that ended while nobody listened. */
+  const unheard = []
+  const begin = (address, body) => {
+    const id = `request ${++requests}`
+    const sent = typeof body === 'string' ? body : ''
+    return { id, address: `${address}`, sent, timer, isWanted: tell('asking', id) }
+  }
+  /** The status is 0 if no answer came. A long answer is data, and its text is left out. */
+  const tellEnded = (request, status, text) => {
+    if (request.isWanted && text) tell('answer', text)
+    const ended = { ...request, status, text: text.length < TEXT_MAX ? text : '' }
+    if (!tell('ended', ended) && unheard.length < UNHEARD_MAX) unheard[unheard.length] = ended
+  }
+  const tellAsked = ({ id }) => {
     answers++
-    if (status === 0 || status >= 400) tell('failed', id)
     tell('asked', id)
   }
+  line.addEventListener('guzheng:recall', () => {
+    for (let i = 0; i < unheard.length; i++) tell('ended', unheard[i])
+    unheard.length = 0
+  })
   line.addEventListener('guzheng:idle', (event) => answers < requests && event.preventDefault())
   const { stringify } = window.JSON ?? {}
-  const { prototype: request } = XMLHttpRequest
-  const { send } = request
-  request.send = function () {
-    const id = `request ${++requests}`
-    if (tell('asking', id))
-      this.addEventListener('load', () => {
-        const text = this.responseType === 'json' ? stringify(this.response) : this.response
-        if (typeof text === 'string') tell('answer', text)
-      })
-    this.addEventListener('loadend', () => tellAsked(id, this.status))
+  const { prototype: xhr } = XMLHttpRequest
+  const { open, send } = xhr
+  xhr.open = function (_, address) {
+    this.__address = address
+    return apply(open, this, arguments)
+  }
+  xhr.send = function (body) {
+    const request = begin(this.__address, body)
+    const onEnd = () => {
+      const text = this.responseType === 'json' ? stringify(this.response) : this.response
+      tellEnded(request, this.status, typeof text === 'string' ? text : '')
+      tellAsked(request)
+    }
+    this.addEventListener('loadend', onEnd, { once: true })
     return apply(send, this, arguments)
   }
-  window.fetch = function () {
-    const id = `request ${++requests}`
-    const isWanted = tell('asking', id)
+  window.fetch = function (address, options) {
+    const request = begin(address?.url ?? address, options?.body)
     const passOn = (answer) => {
-      if (isWanted && /json|plain/.test(answer.headers.get('content-type')))
+      const end = (text) => tellEnded(request, answer.type === 'opaque' ? 200 : answer.status, text)
+      if (/json|plain/.test(answer.headers.get('content-type')))
         answer
           .clone()
           .text()
-          .then((text) => tell('answer', text), String)
-      tellAsked(id, answer.type === 'opaque' ? 200 : answer.status)
+          .then(end, () => tellEnded(request, 0, ''))
+      else end('')
+      tellAsked(request)
       return answer
     }
     return apply(fetch, window, arguments).then(passOn, (error) => {
-      tellAsked(id, 0)
+      tellEnded(request, 0, '')
+      tellAsked(request)
       throw error
     })
   }

@@ -23,6 +23,14 @@ static void warn_of_unparsed_value(const char *flow, const json_t *warning)
         return;
     }
     if (row > 0) fprintf(stderr, "表格第 %d 行", row);
+    const char *rival = json_member_str(json_object_get(warning, "rival"), "label");
+    if (rival[0] != 0) {
+        fprintf(
+            stderr,
+            "“%s”和“%s”都可能是%s，但内容不同，银行不会采用。请在该步骤写明其一，如 标签: {%s: %s}\n",
+            label, rival, name, name, rival);
+        return;
+    }
     if (label[0] != 0) fprintf(stderr, "“%s”处", label);
     fprintf(stderr, "无法解析“%s”，原文见 unknown\n", name);
 }

@@ -265,7 +265,7 @@ static int write_recorded_script_file(const struct robot_recording_options *o,
     }
     e = flow_parse_yaml(o->out, buf_bytes(&text), &flow, &why);
     printf("已生成 %s：%zu 步，%s\n", o->out, recorder_step_count(r),
-           e == GZ_OK ? "无缺陷" : "仍需修改：");
+           e == GZ_OK && recorder_dropped_count(r) == 0 ? "无缺陷" : "仍需修改：");
     if (e == GZ_OK && recorder_write_review_report(r, flow, &why) != GZ_OK) return STATUS_FAILED;
     stream_write(stdout, &why);
     print_commands_to_test_script(o, r);
