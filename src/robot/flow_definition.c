@@ -156,3 +156,11 @@ bool flow_is_search_button(const char *name)
         if (strstr(name, search_labels[i]) != NULL) return true;
     return false;
 }
+
+bool flow_has_parameter(const struct flow *f, const char *name)
+{
+    for (const struct yaml_node *m = f->parameters == NULL ? NULL : f->parameters->first; m != NULL;
+         m = m->next)
+        if (bytes_eq(m->text, bytes_str(name))) return true;
+    return false;
+}

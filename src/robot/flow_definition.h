@@ -51,3 +51,4 @@ typedef enum gz_err (*flow_visitor)(void *ctx, const struct yaml_node *step, enu
 enum gz_err flow_visit_steps(const struct yaml_node *steps, flow_visitor visit, void *ctx);
 /* Returns true if a button with this name only searches and submits nothing. */
 bool        flow_is_search_button(const char *name);
+bool        flow_has_parameter(const struct flow *f, const char *name);

@@ -309,6 +309,16 @@ static enum gz_err warn_of_missing_field_names(const struct flow_lint_state *a,
     return buf_add_str(a->out, "]\n");
 }
 
+static bool takes_only_what_bank_gives(const struct yaml_node *parameters)
+{
+    if (parameters == NULL || parameters->count == 0) return false;
+    for (const struct yaml_node *m = parameters->first; m != NULL; m = m->next)
+        if (!space_separated_list_contains("合同编号 客户名称 借款人 证件号码",
+                                           (const char *)m->text.p))
+            return false;
+    return true;
+}
+
 static enum gz_err warn_of_differences_from_built_in(const struct flow_lint_state *lint,
                                                      const json_t                 *built_in_flow,
                                                      const json_t                 *read_steps)
@@ -320,10 +330,11 @@ static enum gz_err warn_of_differences_from_built_in(const struct flow_lint_stat
                         : warn_of_missing_field_names(lint, wanted, own));
     }
     const struct yaml_node *given = lint->f->parameters;
-    if (given != NULL && given->count == 1 && yaml_list_contains(given, BYTES_LIT("合同编号")))
-        return GZ_OK;
+    if (takes_only_what_bank_gives(given)) return GZ_OK;
     TRY(append_lint_warning_prefix(lint, (given == NULL ? lint->f->steps : given)->line));
-    return buf_add_str(lint->out, "银行交办采集时仅提供合同编号。请写成 参数: [合同编号]\n");
+    return buf_add_str(lint->out,
+                       "银行交办采集时仅提供合同编号、客户名称（或写作借款人）和证件号码。"
+                       "请从中选用，如 参数: [合同编号]\n");
 }
 
 enum gz_err flow_append_lint_warnings(const struct flow *f, struct buf *out)

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Robots on ledgers that are built from real front-end libraries: test_front_ends.py LIBRARY [short].
+"""Robots on ledgers built from real front-end libraries: test_front_ends.py LIBRARY [short].
 A recording on one loan collects twelve without an edit, a failed request is never taken for a
 table, and a value whose two labels disagree is marked. `short` takes two loans and two faults."""
 import sys

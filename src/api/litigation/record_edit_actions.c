@@ -6,6 +6,9 @@
 #include "api/litigation/principal_interest_split_actions.h"
 #include "api/ui_action_button.h"
 #include "api/page_form_upload.h"
+#include "app/litigation/collected/ledger_balance.h"
+#include "app/litigation/settings/suit_settings.h"
+#include "app/record/robot_collected_data.h"
 #include "app/check_upload_can_be_opened.h"
 #include "app/form/input_form.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
@@ -393,6 +396,51 @@ static void prefill_contract_form(const struct litigation_context *l, const stru
     }
 }
 
+static void set_field_hint(struct form_field *fields, const char *key, json_t *text, json_t *owner)
+{
+    const char *hint = json_string_value(transfer_json_ownership_to_array(owner, text));
+    for (; fields->key != NULL; fields++)
+        if (strcmp(fields->key, key) == 0) fields->hint = hint;
+}
+
+/* Proposes what a robot has read in the ledger, while that is in conflict with the loan. The
+ * officer states the interest, because a ledger's 欠息 is often only a part of it. */
+static void prefill_balance_form(const struct litigation_context *l, const struct loan_facts *f,
+                                 struct date today, struct form_field *fields, json_t *owner)
+{
+    DEFER(json_unref) json_t                *collected = NULL;
+    DEFER(loan_claim_fini) struct loan_claim claim = {0};
+    char day[DATE_TEXT_SIZE], principal[MONEY_TEXT_SIZE], paid[MONEY_TEXT_SIZE];
+    if (collected_data_load(l->bank, l->db, f->matter_id, &collected) != GZ_OK ||
+        collected == NULL ||
+        loan_claim_calculate(f, suit_settings_interest_rules(l->settings, f), today, &claim) !=
+            GZ_OK)
+        return;
+    const struct ledger_balance b = ledger_balance_compare(&claim.calculation, collected);
+    const bool differs = b.verdict == LEDGER_IS_LOWER || b.verdict == LEDGER_IS_HIGHER;
+    if (date_is_known(b.default_on))
+        prefill_field(fields, "overdue_since", bytes_str(date_encode(b.default_on, day)), owner);
+    if (!differs && !(b.verdict == LEDGER_AGREES && date_is_known(b.default_on))) return;
+    (void)money_encode(money_of_fen(b.principal), principal);
+    (void)money_encode(money_of_fen(b.recent_payments), paid);
+    prefill_field(fields, "occurred_at", bytes_str(date_encode(b.day, day)), owner);
+    /* The ledger's figure is that of all notes together. */
+    if (claim.calculation.notes_n == 1)
+        prefill_field(fields, "balance", bytes_str(principal), owner);
+    set_field_hint(
+        fields, "balance",
+        json_sprintf("机器人读到全部借据的本金余额为 %s 元；本系统已知的近期还款为 %s 元。%s",
+                     principal, paid,
+                     b.principal == 0 ? "已核销或转让的，请改为补录贷款状态。" : ""),
+        owner);
+    if (b.interest.n > 0)
+        set_field_hint(
+            fields, "balance.interest",
+            json_sprintf("机器人读到的欠息为 %.*s 元，可能不含罚息、复利和表外欠息，请核实后填写。",
+                         (int)b.interest.n, (const char *)b.interest.p),
+            owner);
+}
+
 static json_t *button_for_adding_record_json(const struct litigation_context         *l,
                                              const struct new_record_form_definition *a,
                                              const struct loan_facts *f, struct date today)
@@ -421,6 +469,7 @@ static json_t *button_for_adding_record_json(const struct litigation_context    
         if (fields[n++].key == NULL) return NULL;
     }
     if (strcmp(a->key, "loan.contract") == 0) prefill_contract_form(l, f, today, fields, owner);
+    if (is_balance_form(a)) prefill_balance_form(l, f, today, fields, owner);
     if (is_repayment) repayment_form_add_total_and_split_fields(f, fields, n);
     if (strcmp(a->key, "loan.status") == 0) add_debt_sale_fields(fields, n);
     return ui_action_button_json(&(struct ui_action_button){

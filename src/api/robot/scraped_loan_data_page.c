@@ -160,6 +160,8 @@ static enum gz_err add_scraped_loan_data_to_json(const struct litigation_context
         TRY(find_records(l->bank, l->db, &q, add_source_event_number_to_json, answer, &q.after));
     }
     add_data_conflicts_to_json(&s.findings, answer);
+    for (size_t i = 0; i < s.findings.compared_n; i++)
+        TRY(json_append(json_object_get(answer, "compared"), json_string(s.findings.compared[i])));
     return add_unrecognised_values_to_json(collected, json_object_get(all, "cards"), answer);
 }
 
@@ -169,8 +171,9 @@ static enum gz_err get_scraped_loan_data(void *ctx, struct page_call *call, json
     DEFER(loan_data_collected_by_robots_fini) struct loan_data_collected_by_robots c = {0};
     DEFER(json_unref) json_t                                                      *collected = NULL;
     DEFER(json_unref)
-    json_t *answer = json_pack("{s:s, s:s, s:s, s:[], s:[], s:[], s:[]}", "state", "none", "at", "",
-                               "record", "", "systems", "facts", "conflicts", "unknown");
+    json_t *answer =
+        json_pack("{s:s, s:s, s:s, s:[], s:[], s:[], s:[], s:[]}", "state", "none", "at", "",
+                  "record", "", "systems", "facts", "conflicts", "unknown", "compared");
     struct matter                                                m;
     int64_t                                                      matter_id = 0;
     DEFER(litigation_context_release) struct litigation_context *l = NULL;

@@ -199,3 +199,11 @@ json_t *screening_results_json(const struct screening_results *f)
     }
     return json_incref(list);
 }
+
+void screening_results_note_compared(struct screening_results *f, const char *label)
+{
+    for (size_t i = 0; i < f->compared_n; i++)
+        if (strcmp(f->compared[i], label) == 0) return;
+    assert(f->compared_n < COMPARED_MAX);
+    f->compared[f->compared_n++] = label;
+}

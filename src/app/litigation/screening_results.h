@@ -7,6 +7,7 @@
 #include "litigation/memory_pool.h"
 
 enum { DECISION_MAX = 400 }; /* the most bytes in an officer's reason for an override */
+enum { COMPARED_MAX = 32 };
 
 struct screening_result {
     enum screening_finding_code id;
@@ -38,6 +39,9 @@ struct screening_results {
     size_t                   blocking_n, warnings_n;
     /* True if the results also cover the validation of the documents drafted for the suit. */
     bool                     is_checked;
+    /* The labels of the values that were compared with what robots have collected. */
+    const char              *compared[COMPARED_MAX];
+    size_t                   compared_n;
     struct memory_pool       pool; /* Owns the strings of the screening results. */
 };
 void screening_results_fini(struct screening_results *f); /* Wipes and frees; use with DEFER. */
@@ -54,6 +58,9 @@ enum gz_err screening_results_add_with_reason(struct screening_results   *f,
 /* Adds a screening result from the JSON that a draft suit has stored. Older drafts stored only
  * "code" and "words" (the message). GZ_CORRUPT: the code is unknown. */
 enum gz_err screening_results_add_stored(struct screening_results *f, json_t *row);
+
+/* Adds a label, which must be a literal, to f->compared unless it is there. */
+void screening_results_note_compared(struct screening_results *f, const char *label);
 
 /* Returns the screening result that was just added, so that the caller can set what it is about. */
 struct screening_result       *screening_results_last_added(const struct screening_results *f);

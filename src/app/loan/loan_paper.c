@@ -192,6 +192,30 @@ bool loan_paper_replaces_printed_note(const struct loan_facts *f)
     return notes_n == 1;
 }
 
+/* A scan's record is outdated once a later record corrects it, even if the later record is of a
+ * different kind. The kinds differ if the customer's consent ended before the correction. */
+bool loan_paper_is_current_scan(const struct loan_facts *f, const struct voucher_record *r,
+                                const char *kind)
+{
+    if (!record_is_current_and_of_kind(f, r, kind)) return false;
+    for (size_t i = 0; r->corrected_by.n > 0 && i < f->rows.records_n; i++) {
+        const struct voucher_record *later = &f->rows.records[i];
+        if (bytes_eq(later->corrects, r->id) && loan_field_value(f, later, "image_kind").n > 0)
+            return false;
+    }
+    return true;
+}
+
+/* A scan passes (通过) if it has the loan's number and names no other borrower. */
+static bool is_recognised_contract(const struct loan_facts *f, const struct voucher_record *r)
+{
+    const bool is_scan = loan_paper_is_current_scan(f, r, "image.recognition") ||
+                         loan_paper_is_current_scan(f, r, "case.scan");
+    return is_scan && bytes_eq(loan_field_value(f, r, "image_kind"), BYTES_LIT("借款合同")) &&
+           bytes_eq(loan_field_value(f, r, "result"), BYTES_LIT("通过")) &&
+           loan_field_value(f, r, "read.name").n > 0;
+}
+
 const struct voucher_record *loan_paper_of_contract(const struct loan_facts *f)
 {
     const struct voucher_record *contract = loan_first_contract(f), *first = NULL;
@@ -199,5 +223,9 @@ const struct voucher_record *loan_paper_of_contract(const struct loan_facts *f)
     LOAN_PAPER_EACH(scan, f, LOAN_PAPER_CONTRACT, (struct bytes){0})
         if (first == NULL || paper_name_compare(name_of_scan(scan), name_of_scan(first)) < 0)
             first = scan;
-    return first != NULL ? first : contract;
+    if (first != NULL) return first;
+    const struct voucher_record *newest = contract;
+    LOAN_RECORD_EACH(r, f)
+        if (is_recognised_contract(f, r)) newest = r;
+    return newest;
 }

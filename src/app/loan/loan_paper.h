@@ -39,6 +39,11 @@ enum gz_err loan_paper_list(const struct loan_facts *f, enum loan_paper paper, s
                             const struct voucher_record *scans[LOAN_PAPER_SCANS_MAX], size_t *n);
 /* Whether a scan of the note leaves no need to print the note from the records. */
 bool        loan_paper_replaces_printed_note(const struct loan_facts *f);
-/* Returns the record whose first file is the contract, or its first page. Without such a file it
- * returns the contract's own record, or NULL. */
+/* Returns true if `r` is a scanned document's record of the given kind, and no later record has
+ * replaced it. */
+bool        loan_paper_is_current_scan(const struct loan_facts *f, const struct voucher_record *r,
+                                       const char *kind);
+/* Returns the record whose first file is the contract, or its first page: the contract's own, an
+ * imported scan, or else a recognised one. Without such a file it returns the contract's own
+ * record, or NULL. */
 const struct voucher_record *loan_paper_of_contract(const struct loan_facts *f);

@@ -70,3 +70,32 @@ const json_t *collected_first_item_of_type(const json_t *items, enum collected_i
         if (collected_item_has_type(card, type)) return card;
     return NULL;
 }
+
+bool collected_item_has_value(const json_t *item, const char *field_name)
+{
+    return json_object_get(json_object_get(item, "values"), field_name) != NULL;
+}
+
+bool collected_item_has_doubts(const json_t *item)
+{
+    return json_member_bool(item, "has_doubts");
+}
+
+size_t collected_count_items_of_type(const json_t *items, enum collected_item_type type)
+{
+    size_t n = 0;
+    JSON_EACH(card, items) n += collected_item_has_type(card, type);
+    return n;
+}
+
+const json_t *collected_ledger_loan(const json_t *collected)
+{
+    return collected_first_item_of_type(json_object_get(collected, "cards"), CARD_LOAN);
+}
+
+/* A result without readings has only the time of its collection. */
+struct bytes collected_ledger_time(const json_t *collected)
+{
+    const struct bytes at = json_member_bytes(collected_ledger_loan(collected), "at");
+    return at.n > 0 ? at : json_member_bytes(collected, "at");
+}

@@ -13,7 +13,8 @@
  *
  * A card holds what one page of one system says about one subject, with the field names of
  * flows/words.yaml and normalised values. "about" is a type from COLLECTED_CARDS. "of" is the
- * identity number or credit code of the person or firm described, or "" if the page names none. */
+ * identity number or credit code of the person or firm described, or "" if the page names none. A
+ * card with "has_doubts" lacks a value whose two labels disagreed. */
 #pragma once
 #include <jansson.h>
 
@@ -62,5 +63,12 @@ enum gz_err collected_data_load(const struct bank *bank, struct db *db, int64_t 
  * about one subject. */
 const char   *collected_item_get_value(const json_t *item, const char *field_name);
 bool          collected_item_has_type(const json_t *item, enum collected_item_type type);
+/* Whether the page has the field, even if it is blank. */
+bool          collected_item_has_value(const json_t *item, const char *field_name);
+bool          collected_item_has_doubts(const json_t *item);
+size_t        collected_count_items_of_type(const json_t *items, enum collected_item_type type);
 /* Returns the first item of this type among those that robots collected, or NULL. */
 const json_t *collected_first_item_of_type(const json_t *items, enum collected_item_type type);
+/* These return the item about the loan in the bank's ledger, or NULL; and when it was read. */
+const json_t *collected_ledger_loan(const json_t *collected);
+struct bytes  collected_ledger_time(const json_t *collected);

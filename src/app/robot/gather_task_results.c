@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/record/robot_collected_data.h"
+#include "app/robot/borrower_search.h"
 #include "app/robot/collected_data_pdf.h"
 #include "app/robot/record_collected_data.h"
 #include "app/robot/gather_screenshots_and_downloads.h"
@@ -20,6 +21,18 @@ struct robot_results_merge_state {
     json_t                                      *collected;
     struct buf                                   contract_no;
 };
+
+static enum gz_err report_strangers(const struct values_read_from_pages_and_scans *c,
+                                    const char                                    *system)
+{
+    DEFER(json_unref)
+    json_t *page =
+        json_pack("{s:s, s:s, s:s, s:i}", "system", system, "page", "", "at", "", "picture", 0);
+    DEFER(json_unref) json_t *nothing = json_string("");
+    return report_unconvertible_page_value(
+        c, page, "按借款人查到的内容", nothing,
+        "其证件号码、信用代码或合同编号与该笔贷款不符，或未能读取：请在该系统中核实");
+}
 
 /* Adds a robot task's outcome to the list "runs" of the collected data and, if the task succeeded,
  * adds the values that it read. */
@@ -45,6 +58,7 @@ static enum gz_err merge_task_result(void *ctx, const struct robot_task *t)
                             why == NULL || t->state == ROBOT_DONE ? "" : why);
     TRY(json_append(json_object_get(x->collected, "runs"), run));
     if (t->state != ROBOT_DONE) return GZ_OK;
+    if (borrower_search_drop_strangers(text)) TRY(report_strangers(&c, (const char *)system.p));
     return collected_data_add_task_result(&c, (const char *)system.p,
                                           json_object_get(text, "result"));
 }

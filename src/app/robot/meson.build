@@ -1,4 +1,5 @@
 app_sources += files(
+  'borrower_search.c',
   'collected_data_pdf.c',
   'record_collected_data.c',
   'gather_screenshots_and_downloads.c',

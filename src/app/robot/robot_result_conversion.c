@@ -44,13 +44,35 @@ static json_t *describe_source_page_of_value_as_json(const char *page, const jso
                      json_member_int(page_report, "picture"));
 }
 
+static const json_t *find_reading_of_value(const json_t *result, const json_t *value)
+{
+    JSON_EACH(r, json_object_get(result, "readings"))
+        if (was_value_read_from_page(r, value)) return r;
+    return NULL;
+}
+
 /* Returns the page, time and screenshot at which the robot read this value. */
 static json_t *find_source_page_of_value(const json_t *result, const json_t *value)
 {
-    JSON_EACH(r, json_object_get(result, "readings"))
-        if (was_value_read_from_page(r, value))
-            return describe_source_page_of_value_as_json(json_member_str(r, "title"), r);
-    return describe_source_page_of_value_as_json("", NULL);
+    const json_t *reading = find_reading_of_value(result, value);
+    json_t       *source =
+        describe_source_page_of_value_as_json(json_member_str(reading, "title"), reading);
+    if (json_array_size(json_object_get(reading, "doubts")) > 0)
+        json_object_set_new(source, "has_doubts", json_true());
+    return source;
+}
+
+/* Returns a copy of a page's values or a table's rows without those whose two labels disagree.
+ * They are neither compared nor printed. */
+static json_t *copy_without_doubts(const json_t *result, const json_t *value)
+{
+    json_t *copy = json_deep_copy(value);
+    JSON_EACH(doubt, json_object_get(find_reading_of_value(result, value), "doubts")) {
+        const size_t row = (size_t)json_member_int(doubt, "row");
+        json_object_del(row == 0 ? copy : json_array_get(copy, row - 1),
+                        json_member_str(doubt, "name"));
+    }
+    return copy;
 }
 
 /* --- adding rows of a result to the collected data -------------------------------------------- */
@@ -60,7 +82,8 @@ static enum gz_err add_robot_result_rows_to_collected_data(
     const json_t *result, const json_t *rows)
 {
     DEFER(json_unref) json_t *where = find_source_page_of_value(result, rows);
-    JSON_EACH(row, rows)
+    DEFER(json_unref) json_t *sure = copy_without_doubts(result, rows);
+    JSON_EACH(row, sure)
         TRY(add_values_read_from_page_or_scan(c, item_type, "", system, where, json_copy(row)));
     return GZ_OK;
 }
@@ -148,15 +171,17 @@ static enum gz_err add_customer_to_collected_data(const struct values_read_from_
     const json_t             *addresses = json_object_get(customer, "地址");
     DEFER(json_unref) json_t *where = find_source_page_of_value(result, file);
     DEFER(json_unref) json_t *list_at = find_source_page_of_value(result, addresses);
-    const char               *of = customer_id_or_credit_code(file);
-    json_t                   *values = json_copy((json_t *)(uintptr_t)file);
+    DEFER(json_unref) json_t *profile = copy_without_doubts(result, file);
+    DEFER(json_unref) json_t *sure_addresses = copy_without_doubts(result, addresses);
+    const char               *of = customer_id_or_credit_code(profile);
+    json_t                   *values = json_copy(profile);
     /* Some systems show a customer's status only in the list of customers, not in the profile. */
     if (json_member_str(file, "客户状态")[0] == 0 && json_member_str(customer, "状态")[0] != 0)
         json_object_set(values, "客户状态", json_object_get(customer, "状态"));
     TRY(add_values_read_from_page_or_scan(c, collected_item_type_name(CARD_CUSTOMER), of, system,
                                           where, values));
-    TRY(choose_addresses_for_suit(c, of, system, list_at, addresses));
-    return add_addresses_to_collected_data(c, of, system, list_at, addresses);
+    TRY(choose_addresses_for_suit(c, of, system, list_at, sure_addresses));
+    return add_addresses_to_collected_data(c, of, system, list_at, sure_addresses);
 }
 
 /* --- converting a robot task's whole result --------------------------------------------------- */
@@ -175,7 +200,7 @@ static enum gz_err convert_result_value_to_collected_items(
     if (!json_is_object(value)) return GZ_OK;
     DEFER(json_unref) json_t *where = find_source_page_of_value(result, value);
     return add_values_read_from_page_or_scan(c, word, "", system, where,
-                                             json_copy((json_t *)(uintptr_t)value));
+                                             copy_without_doubts(result, value));
 }
 
 static enum gz_err report_value_robot_could_not_parse(
@@ -194,6 +219,17 @@ static enum gz_err report_value_robot_could_not_parse(
     return report_unconvertible_page_value(c, card, (const char *)label.p, text, advice);
 }
 
+static json_t *advice_on_unknown_value(const json_t *remark)
+{
+    const json_t *rival = json_object_get(remark, "rival");
+    if (rival == NULL)
+        return json_string("请在“当事人和担保”中手工填写；如需今后自动采用，请运维人员补入词典");
+    return json_sprintf(
+        "页面上另有“%s”为 %s，无法确定哪一项是%s：请对照截图核实，并请运维人员在流程中写明标签",
+        json_member_str(rival, "label"), json_member_str(rival, "text"),
+        json_member_str(remark, "name"));
+}
+
 /* Reports the values that the robot could not interpret, such as an unknown code, and the fields
  * that the robot's script expected but the page lacked. */
 static enum gz_err report_values_robot_could_not_read(
@@ -201,10 +237,11 @@ static enum gz_err report_values_robot_could_not_read(
 {
     DEFER(json_unref) json_t *nothing = json_string("");
     JSON_EACH(one, json_object_get(result, "unknown")) {
-        const json_t *text = json_object_get(one, "text");
-        TRY(report_value_robot_could_not_parse(
-            c, system, one, text == NULL ? nothing : text,
-            "请在“当事人和担保”中手工填写；如需今后自动采用，请运维人员补入词典"));
+        const json_t             *text = json_object_get(one, "text");
+        DEFER(json_unref) json_t *advice = advice_on_unknown_value(one);
+        if (advice == NULL) return GZ_MEMORY;
+        TRY(report_value_robot_could_not_parse(c, system, one, text == NULL ? nothing : text,
+                                               json_string_value(advice)));
     }
     JSON_EACH(one, json_object_get(result, "lacking")) {
         DEFER(buf_fini) struct buf advice = {0};

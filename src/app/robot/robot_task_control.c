@@ -7,6 +7,7 @@
 #include "app/audit_note.h"
 #include "app/record/loan_number.h"
 #include "app/record/loan_text_encryption.h"
+#include "app/robot/borrower_search.h"
 #include "base/beijing.h"
 #include "base/heap_cleanup.h"
 #include "base/wiped_buf.h"
@@ -61,6 +62,24 @@ enum gz_err robot_task_encrypt(const struct robot_task_context *o, const json_t 
 
 /* --- queueing new robot tasks ----------------------------------------------------------------- */
 
+/* The loan is read only for a flow that searches by its borrower. */
+static enum gz_err add_borrower_to_task(const struct robot_task_context *o, const char *flow_name,
+                                        struct bytes contract_no, json_t *task_json)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    const struct flow                       *flow = flow_library_find(o->scripts, flow_name);
+    const char                              *refusal = NULL;
+    if (flow == NULL || flow->purpose != FLOW_COLLECT || !borrower_search_is_used_by(flow))
+        return GZ_OK;
+    const enum gz_err e =
+        loan_facts_read_with_unpublished_records(o->bank, o->db, true, contract_no, &f, &refusal);
+    /* The task of a loan that is too large to read stops for want of its parameter, and the other
+     * loans of the request go on. */
+    if (e == GZ_LIMIT) return GZ_OK;
+    TRY(e);
+    return borrower_search_prepare_task(&f, flow, task_json);
+}
+
 enum gz_err robot_queue_requested_tasks(const struct robot_task_context *o,
                                         const struct robot_task_request *request, struct time now,
                                         int64_t *task_group_id)
@@ -77,8 +96,10 @@ enum gz_err robot_queue_requested_tasks(const struct robot_task_context *o,
                                                     : request->earliest_start_ms,
                                .requested_by = request->requester_id};
         DEFER(json_unref)
-        json_t *text = json_pack("{s:s%, s:O}", "contract_no", request->contract_no.p,
-                                 request->contract_no.n, "parameters", request->parameters);
+        json_t *text =
+            json_pack("{s:s%, s:o}", "contract_no", request->contract_no.p, request->contract_no.n,
+                      "parameters", json_deep_copy(request->parameters));
+        TRY(add_borrower_to_task(o, request->flows[i], request->contract_no, text));
         (void)snprintf(t.script_name, sizeof t.script_name, "%s", request->flows[i]);
         if (request->login != NULL)
             (void)snprintf(t.external_login, sizeof t.external_login, "%s", request->login);

@@ -28,7 +28,8 @@ struct robot_task_context {
 
 enum { ROBOT_LEASE_MS = 90 * 1000, ROBOT_TRIES_MAX = 6 };
 
-/* Decrypts a task's JSON: {"contract_no", "parameters", "saved", "result", "why", "line"}. */
+/* Decrypts a task's JSON: {"contract_no", "parameters", "saved", "result", "why", "line"}, and
+ * "party_numbers" if its flow searches by the borrower (borrower_search.h). */
 enum gz_err robot_task_decrypt(const struct robot_task_context *o, const struct robot_task *t,
                                json_t **task_json);
 /* Encrypts the task's JSON into t->encrypted_data, replacing its previous content. */

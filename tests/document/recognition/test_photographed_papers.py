@@ -23,7 +23,8 @@ def write(page, place, text, size, width=None, colour="#222"):
         draw.text(place, text, colour, font)
         return
     for at, character in enumerate(text):
-        draw.text((place[0] + at * (width - size) / (len(text) - 1), place[1]), character, colour, font)
+        left = place[0] + at * (width - size) / (len(text) - 1)
+        draw.text((left, place[1]), character, colour, font)
 
 
 def licence(address=(LONG + "号",), title="营业执照", more=()):
@@ -112,7 +113,8 @@ def main():
     for what, (_, whole, is_plain) in ADDRESSES.items():
         [field] = [one for one in read[what]["fields"] if one["name"] == "地址"]
         if is_plain:
-            check(f"{what} is whole and unmarked", (field["text"], field["check"]) == (whole, ""), field)
+            check(f"{what} is whole and unmarked",
+                  (field["text"], field["check"]) == (whole, ""), field)
         else:
             check(f"{what} is whole or marked", field["text"] == whole or field["check"], field)
     for what, (_, kind) in KINDS.items():

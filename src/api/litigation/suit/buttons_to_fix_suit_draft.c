@@ -108,6 +108,15 @@ static bool offer_link_to_add_loan_record(const struct draft_problem_context *p,
     return name != NULL;
 }
 
+/* The books also show zero for a debt that is still owed. */
+static bool offer_causes_of_zero_balance(const struct draft_problem_context *p,
+                                         const char *remedy_argument, json_t *actions)
+{
+    add_loan_page_link(p, "已还清：录入账面余额", "add=loan.balance&", actions);
+    add_loan_page_link(p, "已核销或转让：补录贷款状态", "add=loan.status&", actions);
+    return remedy_argument[0] == 0;
+}
+
 static bool offer_link_to_write_demand_letter(const struct draft_problem_context *p,
                                               const char *letter_kind, json_t *actions)
 {
@@ -354,6 +363,7 @@ static bool add_fix_buttons_for_keyword(const struct draft_problem_context *p, s
                     {"record", offer_links_to_loan_records},
                     {"contract", offer_link_to_loan_contract},
                     {"add", offer_link_to_add_loan_record},
+                    {"zero", offer_causes_of_zero_balance},
                     {"settings", offer_link_to_settings_form},
                     {"view", offer_link_to_suit_tab},
                     {"scans", offer_link_to_review_scans},

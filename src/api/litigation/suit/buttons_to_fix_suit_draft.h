@@ -18,6 +18,7 @@
  * end:WAY: decide not to sue in this system: bankrupt, arbitration, lawyer or other
  * resume: revoke that decision
  * draft: draft the suit again
+ * zero: say whether a loan whose ledger shows zero was repaid, written off or sold
  * wait: no button, because the problem resolves itself */
 #pragma once
 #include "app/litigation/correction/next_draft_preview.h"

@@ -1,10 +1,9 @@
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "app/litigation/collected/data_conflict_report.h"
 #include "app/litigation/collected/fill_suit_from_robot_data.h"
-#include "app/loan/loan_claim_calculation.h"
+#include "app/litigation/collected/ledger_repayments.h"
 #include "base/money.h"
 #include "host/json_type_conversions.h"
 #include "litigation/fen_amounts_and_rates.h"
@@ -13,14 +12,13 @@
 #include "litigation/lenient_text_compare.h"
 
 struct loan_vs_robot_data_context {
-    const struct loan_facts       *f;
-    const struct loan_calc_result *calculation;
-    const struct voucher_record   *contract;
-    const json_t                  *suit, *collected, *collected_value_sets;
+    const struct loan_facts     *f;
+    const struct voucher_record *contract;
+    const json_t                *suit, *collected, *collected_value_sets;
     /* The values that a robot read about the loan in the bank's loan ledger; NULL if no ledger was
      * read. */
-    const json_t                  *ledger_loan;
-    struct screening_results      *out;
+    const json_t                *ledger_loan;
+    struct screening_results    *out;
 };
 
 /* --- comparing the loan's terms --------------------------------------------------------------- */
@@ -91,7 +89,9 @@ static enum gz_err compare_loan_term(const struct loan_vs_robot_data_context *x,
                                       ? bytes_str(term->default_value)
                                       : in_record;
     const struct bytes external = collected_value_by_name(x->ledger_loan, term->ledger_key);
-    if (recorded.n == 0 || external.n == 0 || term->is_same(recorded, external)) return GZ_OK;
+    if (recorded.n == 0 || external.n == 0) return GZ_OK;
+    screening_results_note_compared(x->out, term->label);
+    if (term->is_same(recorded, external)) return GZ_OK;
     TRY(buf_add_all(&c.message, term->label, "不一致"));
     TRY(data_conflict_add_source_value(&c, recorded,
                                        describe_record_as_source_of_value(x->f, x->contract)));
@@ -195,6 +195,38 @@ static bool is_guarantor_in_records_or_suit(const struct loan_vs_robot_data_cont
     return is_recorded_guarantor(x, name);
 }
 
+/* A label that the loan's page lacks says nothing, whereas a blank beside it says "none". */
+static bool has_line_of_guarantors(const struct loan_vs_robot_data_context *x)
+{
+    return collected_item_has_value(x->ledger_loan, "保证人");
+}
+
+static bool is_in_table_of_guarantors(const struct loan_vs_robot_data_context *x,
+                                      const struct voucher_record             *r)
+{
+    JSON_EACH(card, x->collected_value_sets) {
+        const struct bytes name = collected_value_by_name(card, "担保人姓名");
+        if (!collected_item_has_type(card, CARD_GUARANTOR)) continue;
+        const bool may_be_him =
+            name.n == 0 || is_same_text(loan_field_value(x->f, r, "name"), name);
+        if (may_be_him || external_value_is_outdated(x->f, r, "name", name, is_same_text))
+            return true;
+    }
+    return false;
+}
+
+/* Whether the ledger names guarantors, and not this recorded one. */
+static bool is_missing_in_ledger(const struct loan_vs_robot_data_context *x,
+                                 const struct voucher_record             *r)
+{
+    const struct bytes line = collected_value_by_name(x->ledger_loan, "保证人");
+    if (has_line_of_guarantors(x))
+        return !name_list_contains(line, loan_field_value(x->f, r, "name")) &&
+               !external_value_is_outdated(x->f, r, "name", line, is_name_in_list);
+    return collected_count_items_of_type(x->collected_value_sets, CARD_GUARANTOR) > 0 &&
+           !is_in_table_of_guarantors(x, r);
+}
+
 static enum gz_err report_guarantor_conflict(const struct loan_vs_robot_data_context *x,
                                              const json_t *collected_guarantor, struct bytes name)
 {
@@ -204,8 +236,9 @@ static enum gz_err report_guarantor_conflict(const struct loan_vs_robot_data_con
     TRY(buf_add_str(&c.message, "保证人不一致"));
     TRY(data_conflict_add_source_value(&c, recorded,
                                        describe_record_as_source_of_value(x->f, x->contract)));
-    TRY(data_conflict_add_source_value(&c, collected_value_by_name(x->ledger_loan, "保证人"),
-                                       origin_of_robot_or_scan_values_json(x->ledger_loan)));
+    if (has_line_of_guarantors(x) || collected_guarantor == NULL)
+        TRY(data_conflict_add_source_value(&c, collected_value_by_name(x->ledger_loan, "保证人"),
+                                           origin_of_robot_or_scan_values_json(x->ledger_loan)));
     if (collected_guarantor != NULL)
         TRY(data_conflict_add_source_value(
             &c, name, origin_of_robot_or_scan_values_json(collected_guarantor)));
@@ -217,10 +250,14 @@ static enum gz_err report_guarantor_conflict(const struct loan_vs_robot_data_con
 static enum gz_err compare_guarantors(const struct loan_vs_robot_data_context *x)
 {
     const struct bytes line = collected_value_by_name(x->ledger_loan, "保证人");
+    if (has_line_of_guarantors(x)) screening_results_note_compared(x->out, "保证人");
     JSON_EACH(card, x->collected_value_sets) {
         const struct bytes name = collected_value_by_name(card, "担保人姓名");
         if (!collected_item_has_type(card, CARD_GUARANTOR) || name.n == 0) continue;
-        if (!name_list_contains(line, name) || !is_guarantor_in_records_or_suit(x, name))
+        screening_results_note_compared(x->out, "保证人");
+        const bool is_missing_in_line =
+            has_line_of_guarantors(x) && !name_list_contains(line, name);
+        if (is_missing_in_line || !is_guarantor_in_records_or_suit(x, name))
             return report_guarantor_conflict(x, card, name);
     }
     for (size_t i = 0; i < x->f->rows.records_n; i++) {
@@ -229,150 +266,13 @@ static enum gz_err compare_guarantors(const struct loan_vs_robot_data_context *x
         if (!record_is_current_and_of_kind(x->f, r, "loan.party") ||
             !bytes_eq(loan_field_value(x->f, r, "role"), BYTES_LIT("保证人")))
             continue;
-        if (!name_list_contains(line, name) &&
-            !external_value_is_outdated(x->f, r, "name", line, is_name_in_list))
-            return report_guarantor_conflict(x, NULL, name);
+        if (is_missing_in_ledger(x, r)) return report_guarantor_conflict(x, NULL, name);
     }
     struct bytes name;
     for (size_t at = 0; next_name_in_list(line, &at, &name);)
         if (!means_no_guarantor(name) && !is_guarantor_in_records_or_suit(x, name))
             return report_guarantor_conflict(x, NULL, name);
     return GZ_OK;
-}
-
-/* --- comparing repayments --------------------------------------------------------------------- */
-
-struct repayment_total_and_last_date {
-    int64_t      amount_fen;
-    struct bytes last_date; /* date of the last repayment; empty: none */
-};
-
-static int64_t parse_signed_amount_fen(struct bytes text)
-{
-    struct money m;
-    const bool   is_negative = text.n > 0 && text.p[0] == '-';
-    if (is_negative) text = bytes_slice(text, 1, text.n);
-    return money_decode(text, &m) != GZ_OK ? 0 : is_negative ? -money_fen(m) : money_fen(m);
-}
-
-static bool is_on_or_before(struct bytes timestamp, struct bytes day)
-{
-    return day.n < 10 || (timestamp.n >= 10 && memcmp(timestamp.p, day.p, 10) <= 0);
-}
-
-static void update_last_repayment_date(struct repayment_total_and_last_date *p,
-                                       struct bytes                          timestamp)
-{
-    if (timestamp.n >= 10 && (p->last_date.n == 0 || memcmp(timestamp.p, p->last_date.p, 10) > 0))
-        p->last_date = bytes_slice(timestamp, 0, 10);
-}
-
-/* Sums the ledger's repayments on a loan note up to the date `until` (empty: all). Reversals (冲正)
- * are subtracted, whichever sign the ledger gives them. */
-static struct repayment_total_and_last_date sum_ledger_repayments(
-    const struct loan_vs_robot_data_context *x, struct bytes note, struct bytes until)
-{
-    static const char *const             parts[] = {"还本", "还息", "还罚息", "还复利"};
-    struct repayment_total_and_last_date p = {0};
-    JSON_EACH(card, x->collected_value_sets) {
-        const struct bytes at = collected_value_by_name(card, "还款日期");
-        const bool is_back = bytes_eq(collected_value_by_name(card, "交易类型"), BYTES_LIT("冲正"));
-        if (!collected_item_has_type(card, CARD_REPAYMENT) ||
-            !bytes_eq(collected_value_by_name(card, "借据编号"), note) ||
-            !is_on_or_before(at, until))
-            continue;
-        for (size_t k = 0; k < COUNT_OF(parts); k++) {
-            const int64_t amount_fen =
-                parse_signed_amount_fen(collected_value_by_name(card, parts[k]));
-            p.amount_fen += is_back ? -llabs(amount_fen) : amount_fen;
-        }
-        update_last_repayment_date(&p, at);
-    }
-    return p;
-}
-
-static struct repayment_total_and_last_date sum_recorded_repayments(
-    const struct loan_vs_robot_data_context *x, struct bytes note, struct bytes until)
-{
-    struct repayment_total_and_last_date p = {0};
-    for (size_t i = 0; i < x->calculation->entries_n; i++) {
-        const struct voucher_record *r = &x->f->rows.records[i];
-        const struct bytes           at = loan_field_value(x->f, r, "occurred_at");
-        const struct loan_entry     *e = &x->calculation->entries[i];
-        if (e->kind != LOAN_KIND_REPAYMENT || e->use == LOAN_USE_DUPLICATE ||
-            !bytes_eq(e->note != NULL ? e->note->no : loan_entry_text(e, LOAN_NOTE_NO), note) ||
-            !is_on_or_before(at, until))
-            continue;
-        p.amount_fen += (loan_entry_has_field(e, LOAN_REVERSES) ? -1 : 1) *
-                        loan_sums_total(loan_sums_of_repayment(e));
-        update_last_repayment_date(&p, at);
-    }
-    return p;
-}
-
-static struct bytes money_text(int64_t amount_fen, char out[32])
-{
-    (void)snprintf(out, 32, "%s%lld.%02lld元", amount_fen < 0 ? "-" : "", llabs(amount_fen) / 100,
-                   llabs(amount_fen) % 100);
-    return bytes_str(out);
-}
-
-/* Reports repayments or reversals that the ledger has after the last recorded repayment, and sets
- * *is_newer if there are any. Without them the suit would claim too much or too little. */
-static enum gz_err report_repayments_only_in_ledger(const struct loan_vs_robot_data_context *x,
-                                                    struct bytes note_number,
-                                                    struct repayment_total_and_last_date external,
-                                                    struct repayment_total_and_last_date recorded,
-                                                    bool                                *is_newer)
-{
-    DEFER(data_conflict_fini)
-    struct data_conflict c = {.id = SCREENING_CONFLICT_REPAYMENT, .mask = MASK_NONE};
-    const int64_t        known =
-        recorded.last_date.n == 0
-                   ? 0
-                   : sum_ledger_repayments(x, note_number, recorded.last_date).amount_fen;
-    char a[32];
-    *is_newer = external.amount_fen != known;
-    if (!*is_newer) return GZ_OK;
-    TRY(buf_addf(&c.message, "借据%.*s有新的还款或冲正尚未存证", (int)note_number.n,
-                 (const char *)note_number.p));
-    TRY(data_conflict_add_source_value(&c, (struct bytes){0},
-                                       describe_record_as_source_of_value(x->f, x->contract)));
-    TRY(data_conflict_add_source_value(&c, money_text(external.amount_fen - known, a),
-                                       origin_of_robot_or_scan_values_json(x->ledger_loan)));
-    return data_conflict_add_to_screening(
-        x->out, &c, "请先将核心系统的还款文件导入存证，再重新起草；台账有误的，说明理由后继续");
-}
-
-/* Compares a loan note's repayments in the ledger and in the records, up to the last date that both
- * cover. Later repayments that only the records have are harmless. */
-static enum gz_err compare_loan_note_repayments(const struct loan_vs_robot_data_context *x,
-                                                const json_t                            *note)
-{
-    DEFER(data_conflict_fini)
-    struct data_conflict c = {.id = SCREENING_CONFLICT_REPAYMENT, .mask = MASK_NONE};
-    const struct bytes   note_number = collected_value_by_name(note, "借据编号");
-    const struct repayment_total_and_last_date external = sum_ledger_repayments(x, note_number,
-                                                                                (struct bytes){0}),
-                                               recorded = sum_recorded_repayments(
-                                                   x, note_number, (struct bytes){0});
-    char a[32], b[32];
-    bool is_newer;
-    TRY(report_repayments_only_in_ledger(x, note_number, external, recorded, &is_newer));
-    if (is_newer || external.last_date.n == 0 || recorded.last_date.n == 0) return GZ_OK;
-    const struct bytes until = memcmp(external.last_date.p, recorded.last_date.p, 10) < 0
-                                   ? external.last_date
-                                   : recorded.last_date;
-    const int64_t      own = sum_recorded_repayments(x, note_number, until).amount_fen,
-                  other = sum_ledger_repayments(x, note_number, until).amount_fen;
-    if (own == other) return GZ_OK;
-    TRY(buf_addf(&c.message, "借据%.*s到%.*s为止的还款不一致", (int)note_number.n,
-                 (const char *)note_number.p, (int)until.n, (const char *)until.p));
-    TRY(data_conflict_add_source_value(&c, money_text(own, a),
-                                       describe_record_as_source_of_value(x->f, x->contract)));
-    TRY(data_conflict_add_source_value(&c, money_text(other, b),
-                                       origin_of_robot_or_scan_values_json(x->ledger_loan)));
-    return data_conflict_add_to_screening(x->out, &c, NULL);
 }
 
 /* --- checking that collected documents belong to this loan ------------------------------------ */
@@ -429,13 +329,11 @@ static enum gz_err report_scans_belonging_to_other_loans(const struct loan_vs_ro
 enum gz_err compare_loan_with_robot_data(const struct loan_facts *f, const json_t *suit,
                                          const json_t *collected, struct screening_results *out)
 {
-    const json_t                            *cards = json_object_get(collected, "cards");
-    DEFER(loan_claim_fini) struct loan_claim claim = {0};
+    const json_t *cards = json_object_get(collected, "cards");
 
     const struct loan_vs_robot_data_context x = {
         .f = f,
         .contract = loan_newest_record_of_kind(f, "loan.contract", 0),
-        .calculation = &claim.calculation,
         .suit = suit,
         .collected = collected,
         .collected_value_sets = cards,
@@ -443,11 +341,8 @@ enum gz_err compare_loan_with_robot_data(const struct loan_facts *f, const json_
         .out = out};
     TRY(report_scans_belonging_to_other_loans(&x));
     if (x.ledger_loan == NULL) return GZ_OK;
-    TRY(loan_claim_classify_records_by_loan_note(f, &claim));
     for (size_t i = 0; i < COUNT_OF(terms); i++) TRY(compare_loan_term(&x, &terms[i]));
     TRY(report_if_ledger_shows_sued_or_settled(&x));
     TRY(compare_guarantors(&x));
-    JSON_EACH(card, cards)
-        if (collected_item_has_type(card, CARD_NOTE)) TRY(compare_loan_note_repayments(&x, card));
-    return GZ_OK;
+    return ledger_repayments_compare(f, cards, out);
 }

@@ -29,11 +29,12 @@ static const struct compared_loan_note_field {
     /* The value's display label, its field in the drawdown's record, and its name in the data read
      * from the loan ledger. */
     const char *label, *record_field, *ledger_key;
+    const char *heading; /* in the list of what was compared */
     bool (*is_same)(struct bytes recorded, struct bytes external);
 } note_values[] = {
-    {"金额", "amount", "借据金额", is_same_amount},
-    {"发放日", "occurred_at", "发放日", is_same_day},
-    {"到期日", "term.end", "借据到期日", is_same_day},
+    {"金额", "amount", "借据金额", "借据金额", is_same_amount},
+    {"发放日", "occurred_at", "发放日", "放款日", is_same_day},
+    {"到期日", "term.end", "借据到期日", "借据到期日", is_same_day},
 };
 
 static enum gz_err compare_loan_note_field(const struct loan_note_vs_ledger_context *x,
@@ -46,7 +47,9 @@ static enum gz_err compare_loan_note_field(const struct loan_note_vs_ledger_cont
     const struct bytes   recorded = loan_field_value(x->f, r, field->record_field),
                        external = collected_value_by_name(ledger_note, field->ledger_key),
                        note_number = loan_field_value(x->f, r, "note_no");
-    if (recorded.n == 0 || external.n == 0 || field->is_same(recorded, external)) return GZ_OK;
+    if (recorded.n == 0 || external.n == 0) return GZ_OK;
+    screening_results_note_compared(x->out, field->heading);
+    if (field->is_same(recorded, external)) return GZ_OK;
     TRY(buf_addf(&c.message, "借据%.*s的%s不一致", (int)note_number.n, (const char *)note_number.p,
                  field->label));
     TRY(data_conflict_add_source_value(&c, recorded, describe_record_as_source_of_value(x->f, r)));
@@ -56,6 +59,14 @@ static enum gz_err compare_loan_note_field(const struct loan_note_vs_ledger_cont
         return data_conflict_add_to_screening(x->out, &c, NULL);
     c.is_warning_only = true;
     return data_conflict_add_to_screening(x->out, &c, conflict_outdated_remedy);
+}
+
+static enum gz_err compare_loan_note(const struct loan_note_vs_ledger_context *x,
+                                     const struct voucher_record *r, const json_t *ledger_note)
+{
+    for (size_t i = 0; i < COUNT_OF(note_values); i++)
+        TRY(compare_loan_note_field(x, r, ledger_note, &note_values[i]));
+    return GZ_OK;
 }
 
 static const struct voucher_record *find_drawdown(const struct loan_note_vs_ledger_context *x,
@@ -70,12 +81,28 @@ static const struct voucher_record *find_drawdown(const struct loan_note_vs_ledg
     return NULL;
 }
 
+/* A loan's only note is the ledger's only note, whatever number a sheet has given it. Returns its
+ * drawdown, or NULL if either side has another number of notes. */
+static const struct voucher_record *find_only_drawdown(const struct loan_note_vs_ledger_context *x)
+{
+    const struct voucher_record *only = NULL;
+    if (collected_count_items_of_type(x->collected_value_sets, CARD_NOTE) != 1) return NULL;
+    LOAN_RECORD_EACH(r, x->f) {
+        if (!record_is_current_and_of_kind(x->f, r, "loan.drawdown")) continue;
+        if (only != NULL) return NULL;
+        only = r;
+    }
+    return only;
+}
+
+/* A note whose number is doubtful may be any. */
 static const json_t *find_ledger_loan_note(const struct loan_note_vs_ledger_context *x,
                                            struct bytes                              note_number)
 {
     JSON_EACH(card, x->collected_value_sets)
         if (collected_item_has_type(card, CARD_NOTE) &&
-            bytes_eq(collected_value_by_name(card, "借据编号"), note_number))
+            (bytes_eq(collected_value_by_name(card, "借据编号"), note_number) ||
+             !collected_item_has_value(card, "借据编号")))
             return card;
     return NULL;
 }
@@ -128,13 +155,14 @@ enum gz_err compare_notes_with_loan_ledger(const struct loan_facts *f, const jso
 {
     const struct loan_note_vs_ledger_context x = {f, collected_value_sets, out};
     const json_t *first = collected_first_item_of_type(collected_value_sets, CARD_NOTE);
+    const struct voucher_record *only = find_only_drawdown(&x);
+    if (only != NULL) return compare_loan_note(&x, only, first);
     JSON_EACH(card, collected_value_sets) {
         const struct bytes loan_note_no = collected_value_by_name(card, "借据编号");
         if (!collected_item_has_type(card, CARD_NOTE) || loan_note_no.n == 0) continue;
         const struct voucher_record *r = find_drawdown(&x, loan_note_no);
         if (r == NULL && is_loan_note_outstanding(card)) TRY(report_unrecorded_loan_note(&x, card));
-        for (size_t k = 0; r != NULL && k < COUNT_OF(note_values); k++)
-            TRY(compare_loan_note_field(&x, r, card, &note_values[k]));
+        if (r != NULL) TRY(compare_loan_note(&x, r, card));
     }
     for (size_t i = 0; first != NULL && i < f->rows.records_n; i++) {
         const struct voucher_record *r = &f->rows.records[i];

@@ -68,6 +68,7 @@ enum gz_err compare_security_with_loan_ledger(const struct loan_facts *f, const 
     const json_t *loan =
         collected_first_item_of_type(json_object_get(collected, "cards"), CARD_LOAN);
     const char *ledger_kinds = loan == NULL ? "" : collected_item_get_value(loan, "担保种类");
+    if (*ledger_kinds != 0) screening_results_note_compared(out, "担保方式");
     for (size_t i = 0; *ledger_kinds != 0 && i < COUNT_OF(securities); i++) {
         const struct loan_security_type *s = &securities[i];
         const struct voucher_record     *party = find_party_record_by_role(f, s->provider_role);

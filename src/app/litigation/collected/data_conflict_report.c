@@ -1,5 +1,8 @@
 #include "app/litigation/collected/data_conflict_report.h"
 
+#include <stdio.h>
+#include <stdlib.h>
+
 #include "host/json_type_conversions.h"
 
 void data_conflict_fini(struct data_conflict *c)
@@ -27,6 +30,14 @@ enum gz_err data_conflict_add_source_value(struct data_conflict *c, struct bytes
     const struct bytes shown = c->mask == MASK_ADDRESS && value.n > 0 ? value : buf_bytes(&masked);
     json_t            *row = json_pack("{s:s%, s:o}", "value", shown.p, shown.n, "source", source);
     return json_append(c->values, row);
+}
+
+enum gz_err data_conflict_add_amount(struct data_conflict *c, int64_t fen, json_t *source)
+{
+    char text[32];
+    (void)snprintf(text, sizeof text, "%s%lld.%02lld元", fen < 0 ? "-" : "", llabs(fen) / 100,
+                   llabs(fen) % 100);
+    return data_conflict_add_source_value(c, bytes_str(text), source);
 }
 
 enum gz_err data_conflict_add_to_screening(struct screening_results *out, struct data_conflict *c,

@@ -26,6 +26,7 @@ void data_conflict_fini(struct data_conflict *c); /* Frees the conflict. Use wit
  * because staff must choose the right one. */
 enum gz_err data_conflict_add_source_value(struct data_conflict *c, struct bytes value,
                                            json_t *source);
+enum gz_err data_conflict_add_amount(struct data_conflict *c, int64_t fen, json_t *source);
 /* Adds the conflict to `out` as a screening result. `remedy` is advice such as "请…"; NULL uses the
  * rule's default. */
 enum gz_err data_conflict_add_to_screening(struct screening_results *out, struct data_conflict *c,

@@ -131,12 +131,15 @@ static bool is_same_collected_value(struct bytes recorded, struct bytes external
     return texts_compare_leniently(recorded, external) != TEXTS_DIFFER;
 }
 
+/* A value that is missing or masked cannot conflict. */
+static bool is_legible(struct bytes external)
+{
+    return external.n > 0 && memchr(external.p, '*', external.n) == NULL;
+}
+
 static enum text_match_result compare_recorded_with_collected(
     const struct party_field_comparison_rule *c, struct bytes recorded, struct bytes external)
 {
-    const bool is_hidden = memchr(external.p, '*', external.n) != NULL;
-    /* The other system's value is missing or masked, so it cannot conflict. */
-    if (external.n == 0 || is_hidden) return TEXTS_SAME;
     if (c->mask == MASK_ADDRESS && is_same_address(recorded, external)) return TEXTS_SAME;
     const enum text_match_result end = texts_compare_leniently(recorded, external);
     return end == TEXTS_SAME_BUT_RARE_CHARS && c->mask != MASK_NAME ? TEXTS_DIFFER : end;
@@ -169,10 +172,12 @@ static enum gz_err compare_party_field(const struct party_comparison_context    
     const char          *remedy = "请确认起诉状采用存证记录的内容";
     if (strcmp(c->record_field, "name") == 0) found.mask = mask_for_party_name(x, party);
     for (size_t i = 0; recorded.n > 0 && i < json_array_size(x->collected_value_sets); i++) {
-        const json_t                *card = json_array_get(x->collected_value_sets, i);
-        const struct bytes           external = party_field_from_collected_values(c, card);
+        const json_t      *card = json_array_get(x->collected_value_sets, i);
+        const struct bytes external = party_field_from_collected_values(c, card);
+        if (!is_legible(external) || !collected_values_describe_party(x, card, party)) continue;
+        screening_results_note_compared(x->out, c->label);
         const enum text_match_result end = compare_recorded_with_collected(c, recorded, external);
-        if (end == TEXTS_SAME || !collected_values_describe_party(x, card, party)) continue;
+        if (end == TEXTS_SAME) continue;
         /* It is no conflict if the other system has the firm's credit code in its field for
          * identity numbers. */
         if (is_number && bytes_eq(external, party_id_or_credit_code(x->f, party))) continue;

@@ -2,6 +2,7 @@
 
 #include "app/litigation/collected/record_scan_as_evidence.h"
 #include "app/litigation/collected/match_scan_to_party.h"
+#include "app/loan/loan_paper.h"
 #include "app/loan/split_scan_into_documents.h"
 #include "document/read_fields.h"
 #include "document/recognition/recognition.h"
@@ -90,7 +91,7 @@ enum gz_err scans_add_to_collected_data(const struct suit_term_translations *ter
     const struct values_read_from_pages_and_scans c = {terms, value_sets, unknown};
     for (size_t i = 0; i < f->rows.records_n; i++)
         for (size_t k = 0; k < COUNT_OF(kinds); k++)
-            if (scan_record_is_current(f, &f->rows.records[i], kinds[k]))
+            if (loan_paper_is_current_scan(f, &f->rows.records[i], kinds[k]))
                 TRY(add_scan_to_collected_data(&c, f, &f->rows.records[i]));
     return GZ_OK;
 }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/loan/confirm_ocr_from_records.h"
+#include "app/loan/loan_paper.h"
 #include "app/loan/split_scan_into_documents.h"
 #include "document/read_fields.h"
 #include "host/json_ref.h"
@@ -275,20 +276,6 @@ static bool scan_has_other_id_document_with_number(const struct loan_facts      
     return false;
 }
 
-/* A scan's record is outdated once a later record corrects it, even if the later record is of a
- * different kind. The kinds differ if the customer's consent ended before the correction. */
-bool scan_record_is_current(const struct loan_facts *f, const struct voucher_record *r,
-                            const char *kind)
-{
-    if (!record_is_current_and_of_kind(f, r, kind)) return false;
-    for (size_t i = 0; r->corrected_by.n > 0 && i < f->rows.records_n; i++) {
-        const struct voucher_record *later = &f->rows.records[i];
-        if (bytes_eq(later->corrects, r->id) && loan_field_value(f, later, "image_kind").n > 0)
-            return false;
-    }
-    return true;
-}
-
 static const char *const scan_kinds[] = {"image.recognition", "case.scan"};
 
 static bool image_shows_identity_document(const struct loan_facts                        *f,
@@ -309,7 +296,7 @@ const struct voucher_record *find_identity_image_record(const struct loan_facts 
     for (size_t k = 0; k < COUNT_OF(scan_kinds) && number.n > 0; k++) {
         for (size_t i = f->rows.records_n; i > 0; i--) {
             const struct voucher_record *r = &f->rows.records[i - 1];
-            if (scan_record_is_current(f, r, scan_kinds[k]) &&
+            if (loan_paper_is_current_scan(f, r, scan_kinds[k]) &&
                 image_shows_identity_document(f, r, p, number))
                 return r;
         }
@@ -336,8 +323,8 @@ bool identity_scan_may_be_misread(const struct loan_facts          *f,
 {
     for (size_t i = 0; i < f->rows.records_n; i++) {
         const struct voucher_record *r = &f->rows.records[i];
-        if ((scan_record_is_current(f, r, scan_kinds[0]) ||
-             scan_record_is_current(f, r, scan_kinds[1])) &&
+        if ((loan_paper_is_current_scan(f, r, scan_kinds[0]) ||
+             loan_paper_is_current_scan(f, r, scan_kinds[1])) &&
             is_image_of_kind(loan_field_value(f, r, "image_kind"),
                              identity_papers[owner].image_kind) &&
             bytes_eq(loan_field_value(f, r, "result"), BYTES_LIT(DIFFERS)))

@@ -42,7 +42,3 @@ const struct voucher_record *find_identity_image_record(const struct loan_facts 
  * then explain why a party's document seems to be missing. */
 bool                         identity_scan_may_be_misread(const struct loan_facts          *f,
                                                           enum identity_document_owner_kind owner);
-/* Returns true if `r` is a scanned document's record of the given kind, and no later record has
- * replaced it. */
-bool scan_record_is_current(const struct loan_facts *f, const struct voucher_record *r,
-                            const char *kind);

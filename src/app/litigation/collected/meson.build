@@ -6,6 +6,8 @@ app_sources += files(
   'compare_notes_with_loan_ledger.c',
   'compare_security_with_loan_ledger.c',
   'confirm_ocr_result.c',
+  'ledger_balance.c',
+  'ledger_repayments.c',
   'load_robot_and_scan_data.c',
   'scan_ocr_queue.c',
   'record_scan_as_evidence.c',

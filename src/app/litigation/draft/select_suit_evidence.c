@@ -499,9 +499,9 @@ static enum gz_err add_contracts_to_evidence(struct evidence_selection_context *
     const struct suit_evidence_item annex = {
         .kind = "contract", .annex_kind = "original", .subject = BYTES_LIT("其余扫描件")};
     const struct suit_evidence_item own = {.kind = "contract"};
-    const struct voucher_record    *contract = loan_first_contract(x->f);
-    const bool                      is_scanned = loan_paper_of_contract(x->f) != contract;
-    if (!is_scanned) TRY(add_record_to_evidence(x, "contract", nobody, contract));
+    const struct voucher_record    *paper = loan_paper_of_contract(x->f);
+    const bool is_scanned = paper != NULL && bytes_eq(paper->kind, BYTES_LIT(LOAN_PAPER_KIND));
+    if (!is_scanned) TRY(add_record_to_evidence(x, "contract", nobody, paper));
     TRY(add_imported_papers(x, is_scanned ? own : annex, LOAN_PAPER_CONTRACT, nobody));
     for (size_t i = 0; agreed != NULL && i < agreed->records_n; i++)
         TRY(add_record_to_evidence(

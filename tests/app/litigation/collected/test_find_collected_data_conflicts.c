@@ -133,6 +133,19 @@ static void a_guarantor_whom_only_the_ledgers_line_names_is_told(void **state)
     assert_found(ALONE, NONE, LOAN("'保证人':'无保证人'"), "");
 }
 
+static void a_label_that_the_page_lacks_contradicts_nothing(void **state)
+{
+#define UNLABELLED LOAN("'担保种类':'保证'")
+#define STRANGER   "{'about':'guarantor','of':'','values':{'担保人姓名':'丙'}," SOURCE "}"
+    (void)state;
+    assert_found(GUARANTEED, NONE, UNLABELLED, "");
+    assert_found(GUARANTEED, NONE, UNLABELLED "," GUARANTOR("'电话':'4'"), "");
+    assert_found(GUARANTEED, NONE, UNLABELLED "," GUARANTOR("'电话':'4'") "," STRANGER,
+                 "停止 conflict_guarantor\n");
+    assert_found(GUARANTEED, "{'defendants':[{'role':'guarantor','name':'丙'}]}",
+                 UNLABELLED "," STRANGER, "停止 conflict_guarantor\n");
+}
+
 /* Where the record says nothing the claim counts 360 days, and interest on interest. */
 static void terms_that_the_record_leaves_out_are_compared(void **state)
 {
@@ -147,7 +160,9 @@ static void terms_that_the_record_leaves_out_are_compared(void **state)
 }
 
 #define NOTE_OF(values) "{'about':'note','of':'','values':{'借据编号':'J1'" values "}," SOURCE "}"
-#define NOTE            NOTE_OF("")
+#define OTHER_NOTE(number, values)                                                                 \
+    "{'about':'note','of':'','values':{'借据编号':'" number "'" values "}," SOURCE "}"
+#define NOTE NOTE_OF("")
 #define REPAID(day, yuan)                                                                          \
     "{'about':'repayment','of':'','values':{'借据编号':'J1','还款日期':'" day "','还本':'" yuan    \
     "'}," SOURCE "}"
@@ -176,7 +191,9 @@ static void notes_of_both_sides_are_the_same(void **state)
         {NOTE ",{'about':'note','of':'','values':{'借据编号':'J2'}," SOURCE "}", 1},
         {NOTE ",{'about':'note','of':'','values':{'借据编号':'J2','借据余额':'0.00'}," SOURCE "}",
          0},
-        {"{'about':'note','of':'','values':{'借据编号':'J2','借据余额':'0.00'}," SOURCE "}", 1},
+        {OTHER_NOTE("J2", ",'借据余额':'0.00'") "," OTHER_NOTE("J3", ",'借据余额':'0.00'"), 1},
+        {OTHER_NOTE("J2", ",'借据金额':'5000.00'"), 0}, /* the only note of both sides */
+        {OTHER_NOTE("J2", ",'借据金额':'6000.00'"), 1},
     };
     const struct loan_facts f = {.rows = {.records_n = COUNT_OF(note), .records = note}};
     (void)state;
@@ -207,6 +224,12 @@ static void a_repayment_that_the_records_lack_stops_the_suit(void **state)
         {NOTE "," REPAID("2026-08-21", "100.00"), false},
         {NOTE "," REPAID("2026-08-21", "100.00") "," REPAID("2026-09-15", "30000.00"), true},
         {NOTE "," REPAID("2026-08-21", "100.00") "," TAKEN_BACK("2026-08-25", "100.00"), true},
+        {"{'about':'repayment','of':'','values':{'还款日期':'2026-09-15','还本':'9.00'}," SOURCE
+         "}",
+         true},
+        {REPAID("2026-08-21",
+                "7.00") ",{'about':'repayment','has_doubts':true,'of':'','values':{}," SOURCE "}",
+         false},
         {NOTE, false}, /* the ledger may hear of it later */
     };
     (void)state;
@@ -282,6 +305,7 @@ int main(void)
         cmocka_unit_test(who_is_dead_stops_a_suit_only_while_he_is_sued),
         cmocka_unit_test(a_corrected_value_is_the_last_word),
         cmocka_unit_test(a_guarantor_whom_only_the_ledgers_line_names_is_told),
+        cmocka_unit_test(a_label_that_the_page_lacks_contradicts_nothing),
         cmocka_unit_test(terms_that_the_record_leaves_out_are_compared),
         cmocka_unit_test(notes_of_both_sides_are_the_same),
         cmocka_unit_test(a_repayment_that_the_records_lack_stops_the_suit),

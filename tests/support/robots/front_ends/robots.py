@@ -24,8 +24,8 @@ def record(library, ledger, number, folder):
     try:
         said = recorder.stderr.readline()  # the browser is open
         person = subprocess.run(
-            ["node", ROOT / "tests/e2e/front_end_person.mjs", port, library, number, USER, PASSWORD],
-            capture_output=True, text=True, check=False, timeout=600)
+            ["node", ROOT / "tests/e2e/front_end_person.mjs", port, library, number, USER,
+             PASSWORD], capture_output=True, text=True, check=False, timeout=600)
         return flow, said + person.stderr + "".join(recorder.communicate("\n", timeout=150))
     finally:
         recorder.kill()

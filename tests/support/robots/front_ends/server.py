@@ -74,7 +74,7 @@ class Ledger:
             rows = [{"name": name} for name in self.loans[number][table]]
         else:
             rows = self.loans[number][table]
-        return 200, {"code": 0, "msg": "", "count": len(rows), "data": rows[10 * page - 10:10 * page]}
+        return 200, {"code": 0, "count": len(rows), "data": rows[10 * page - 10:10 * page]}
 
     def close(self):
         self.server.shutdown()

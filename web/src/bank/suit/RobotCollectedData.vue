@@ -25,16 +25,16 @@ const { data, error, reload } = useLoad(
 watch(() => props.id, reload)
 const stops = computed(() => data.value?.conflicts.filter((c) => c.grade === 'stop').length ?? 0)
 const heading = computed(() => {
-  const { state, conflicts, facts, systems } = data.value!
+  const { state, conflicts, facts, systems, compared } = data.value!
   if (state === 'none') return '暂无机器人采集的内容'
   if (state === 'running' && !facts.length) return '机器人正在采集'
   const open = systems.filter((system) => system.state !== 'done').length
   if (stops.value) return `${stops.value} 处各系统数据不一致，核对前不能起诉`
   if (conflicts.length) return `${conflicts.length} 处数据不一致，复核时确认`
-  if (!facts.length) return '未采集到内容'
-  return open
-    ? `已采集 ${facts.length} 项，另有 ${open} 个系统未完成采集`
-    : `已采集 ${facts.length} 项，各系统数据一致`
+  if (!facts.length && !compared.length) return '未采集到内容'
+  if (open) return `已采集 ${facts.length} 项，另有 ${open} 个系统未完成采集`
+  const agreed = compared.length ? `已比对的 ${compared.length} 项一致` : '未与存证记录比对'
+  return facts.length ? `已采集 ${facts.length} 项，${agreed}` : agreed
 })
 /** The facts grouped by party. Facts about the loan itself come last. */
 const groups = computed(() => {
@@ -77,6 +77,9 @@ const requestRobotCollection = async () => {
           <span v-if="system.why" class="soft">{{ system.why }}</span>
         </li>
       </ul>
+      <p v-if="data.compared.length" class="note foot">
+        已与存证记录比对：{{ data.compared.join('、') }}。其余内容未比对。
+      </p>
       <p v-if="data.record" class="note foot">
         采集结果已存证，编号
         <span class="num" translate="no">{{ data.record }}</span> 。如有错误，请<RouterLink

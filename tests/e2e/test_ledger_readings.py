@@ -1,0 +1,166 @@
+#!/usr/bin/python3
+"""What a robot reads in the ledger is compared with an imported loan, and never changes its debt.
+The test plays the robot, without a browser. All people are invented."""
+import time
+from datetime import date, timedelta
+
+from support.bank.importing_bank import LOANS
+from support.consortium import ROOT, Checks, Consortium
+from support.robots.collecting_bank import CollectingBank, sheet_row
+
+from old_loans import NUMBERS, scans
+
+check = Checks()
+TODAY = date.today()
+BOOKS_DAY, PAID_ON = TODAY - timedelta(5), TODAY - timedelta(2)
+PAID, QUIET, ZERO, SOLD = "XD-1", "XD-2", "XD-3", "XD-4"
+BORROWERS = {PAID: "岑望舒", QUIET: "晏清和", ZERO: "阮青川", SOLD: "蔺远山"}
+FLOWS = {"信贷台账": (ROOT / "flows/loan-ledger.yaml").read_text("utf-8"),
+         "客户系统": (ROOT / "flows/customer.yaml").read_text("utf-8").replace("合同编号", "借款人")
+         .replace("参数: [借款人]", "参数: [借款人, 证件号码]")}
+
+
+def repayment(day, principal):
+    return {"还款日期": str(day), "交易类型": "还款", "还本": principal, "还息": "0.00"}
+
+
+def read(bank, contract, repayments=(), doubts=(), customers=(), **values):
+    """Returns the page of what was collected. bank.parameters gets those of each system's task."""
+    loan = {"合同编号": contract, "借款人": BORROWERS[contract], "贷款余额": "95000.00",
+            "欠息": "1779.27"} | values
+    reading = {"title": "贷款详情", "at": int(time.time() * 1000), "picture": 0,
+               "fields": [{"name": name, "value": value} for name, value in loan.items()],
+               "doubts": [{"name": name, "row": 0} for name in doubts]}
+    notes = [{"借据编号": "JJ77", "借据金额": "100000.00", "发放日": "2025-08-10"}]
+    unknown = [{"name": name, "label": "余额", "text": loan[name],
+                "rival": {"label": "本金余额", "text": "95,000.00"}} for name in doubts]
+    results = {"own-0": {"values": {"合同": loan, "借据": notes, "还款": list(repayments)},
+                         "readings": [reading], "unknown": unknown},
+               "own-1": {"values": {"客户": [{"档案": one, "地址": []} for one in customers]}}}
+
+    def work():
+        bank.parameters = {}
+        while task := bank.worker.call("lease", browser="1", version="1").get("task"):
+            bank.worker.lease, bank.parameters[task["flow"]] = task["lease"], task["parameters"]
+            bank.worker.call("end", task=task["id"], outcome="done", steps=[],
+                             result={"readings": [], "unknown": []} | results[task["flow"]])
+    return bank.collect(contract, work)
+
+
+def conflicts(page):
+    return {one["code"]: one["grade"] for one in page["conflicts"]}
+
+
+def stops(findings):
+    return [code for code, one in findings.items() if one["level"] == "停止"]
+
+
+def add_record(bank, contract, what, **fields):
+    """Returns the new record's number."""
+    form = balance_form(bank, contract)
+    return bank.officer.must_send(f"loans/{bank.loan_id(contract)}/events", {
+        "act": "add", "what": what, "note_no": form["note_no"]["known"], **fields})["record"]
+
+
+def add_reviewed_record(bank, contract, what, **fields):
+    record = add_record(bank, contract, what, **fields)
+    bank.reviewer.must_send(f"suits/{bank.loan_id(contract)}/days",
+                            {"act": "confirm", "record": record})
+
+
+def balance_form(bank, contract):
+    page = bank.officer.must_send(f"loans/{bank.loan_id(contract)}/records")
+    [form] = [one for one in page["additions"] if one["key"] == "loan.balance"]
+    return {field["key"]: field for field in form["fields"]}
+
+
+def claimed(bank):
+    return bank.officer.must_send(f"suits/{bank.drafted['reference']}")["total"]
+
+
+def check_lower_principal(bank):
+    page = read(bank, PAID, 贷款余额="65000.00")
+    check("a lower principal stops the draft, and both figures are named",
+          conflicts(page) == {"conflict_balance": "stop"}
+          and stops(bank.findings(PAID)) == ["conflict_balance"]
+          and all(sum_ in page["conflicts"][0]["reason"] for sum_ in ("95000.00", "65000.00")),
+          page)
+    check("a reason lifts the stop, and the reading has changed no debt",
+          not stops(bank.findings(PAID, conflict_balance="台账读数有误"))
+          and claimed(bank) == "96779.27", bank.drafted)
+    page = read(bank, PAID, [repayment(PAID_ON, "30000.00")], 贷款余额="65000.00")
+    check("a repayment without a note belongs to the loan",
+          "conflict_repayment" in conflicts(page), page)
+    form = balance_form(bank, PAID)
+    check("the form proposes principal and day, and leaves the interest to the officer",
+          (form["balance"]["known"], form["occurred_at"]["known"]) == ("65000.00", str(TODAY))
+          and not form["balance.interest"].get("known")
+          and "1779.27" in str(form["balance.interest"]),
+          form)
+    add_reviewed_record(bank, PAID, "loan.balance", occurred_at=str(TODAY), balance="65000.00",
+                        interest_complete="是", **{"balance.interest": "1800.00"})
+    check("the entered balance settles both conflicts, and is claimed",
+          not stops(bank.findings(PAID)) and claimed(bank) == "66800.00", bank.drafted)
+    check("and nothing is proposed any more", not balance_form(bank, PAID)["balance"].get("known"))
+
+
+def check_agreement(bank):
+    page = read(bank, QUIET, [repayment(BOOKS_DAY, "5000.00")], 贷款余额="94999.00")
+    check("the only notes match, earlier repayments are in the books, and a yuan is no difference",
+          not conflicts(page) and {"本金余额", "借据金额"} <= set(page["compared"])
+          and not {"还款", "电话"} & set(page["compared"]), page)
+    page = read(bank, QUIET, doubts=["贷款余额"], 贷款余额="12.00")
+    check("a doubtful value is shown with both labels, and not compared",
+          not conflicts(page) and "本金余额" not in page["compared"]
+          and "“本金余额”为 95,000.00" in str(page["unknown"]), page)
+    page = read(bank, QUIET, 贷款余额="96000.00", 逾期日期="2026-03-10")
+    check("a higher principal and an earlier default are reminders", conflicts(page).keys()
+          == {"conflict_balance", "conflict_default_day"} and not stops(bank.findings(QUIET)), page)
+    add_record(bank, QUIET, "loan.repayment", occurred_at=str(PAID_ON), principal="3000.00")
+    bank.chain.wait_for_jobs()
+    check("a known payment explains a higher one", not conflicts(read(bank, QUIET)))
+    page = read(bank, QUIET, [repayment(PAID_ON, "3000.00")], 贷款余额="92000.00")
+    check("and agrees once the ledger has booked it",
+          not conflicts(page) and {"本金余额", "还款"} <= set(page["compared"]), page)
+
+
+def check_zero(bank):
+    for contract in (ZERO, SOLD):
+        page = read(bank, contract, 贷款余额="0.00")
+    check("a zero asks for its cause", conflicts(page) == {"conflict_zero": "stop"}, page)
+    check("whose answers are offered", all(words in str(bank.officer.must_send(
+        f"suits/{bank.loan_id(ZERO)}")) for words in ("已还清：", "已核销或转让：")))
+    add_reviewed_record(bank, ZERO, "loan.status", status="核销", occurred_at=str(PAID_ON))
+    check("a written-off loan is still sued for",
+          not stops(bank.findings(ZERO)) and claimed(bank) == "96779.27", bank.drafted)
+
+
+def check_search_by_name(bank):
+    name = BORROWERS[SOLD]
+    page = read(bank, SOLD, customers=[
+        {"客户名称": name, "证件号码": NUMBERS[name], "电话": "15406020001"},
+        {"客户名称": name, "证件号码": NUMBERS["佟见微"], "电话": "15406020002"}])
+    check("only a flow that asks for them gets the borrower's name and number", bank.parameters == {
+        "own-0": {"合同编号": SOLD},
+        "own-1": {"合同编号": SOLD, "借款人": name, "证件号码": NUMBERS[name]}}, bank.parameters)
+    check("what it finds of the borrower counts", "15406020001" in str(page["facts"]), page)
+    page = read(bank, SOLD, customers=[{"客户名称": name, "证件号码": NUMBERS["佟见微"]}])
+    check("a namesake is left out, and contradicts nothing",
+          not conflicts(page) and "按借款人查到的内容" in str(page["unknown"]), page)
+
+
+def main():
+    with Consortium() as chain:
+        bank = CollectingBank(chain, FLOWS)
+        sheets = {LOANS: [sheet_row(contract, name, BOOKS_DAY)
+                          for contract, name in BORROWERS.items()]}
+        bank.approve(bank.upload(sheets, scans(sheets))[0])
+        check_lower_principal(bank)
+        check_agreement(bank)
+        check_zero(bank)
+        check_search_by_name(bank)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
