@@ -383,6 +383,7 @@ static enum gz_err do_download_step(struct flow_runner *p, const struct flow_act
     DEFER(json_unref) json_t  *wanted = build_click_options(p, a);
     DEFER(json_unref) json_t  *options = flow_runner_build_script_options(p, wanted);
     DEFER(buf_fini) struct buf path = {0}, name = {0};
+    json_object_set_new(options, "isFile", json_true());
     TRY(hover_to_open_menus(p, a, why));
     TRY(browser_download(p->execution->browser, options, flow_action_timeout_ms(a), &path, &name,
                          why));

@@ -42,6 +42,7 @@ def read(bank, contract, repayments=(), doubts=(), customers=(), **values):
         bank.parameters = {}
         while task := bank.worker.call("lease", browser="1", version="1").get("task"):
             bank.worker.lease, bank.parameters[task["flow"]] = task["lease"], task["parameters"]
+            task["parameters"].pop("别件编号")
             bank.worker.call("end", task=task["id"], outcome="done", steps=[],
                              result={"readings": [], "unknown": []} | results[task["flow"]])
     return bank.collect(contract, work)
@@ -110,7 +111,7 @@ def check_agreement(bank):
           not conflicts(page) and {"本金余额", "借据金额"} <= set(page["compared"])
           and not {"还款", "电话"} & set(page["compared"]), page)
     page = read(bank, QUIET, doubts=["贷款余额"], 贷款余额="12.00")
-    check("a doubtful value is shown with both labels, and not compared",
+    check("never says 「已比对的」: a doubtful value, which is shown with both labels",
           not conflicts(page) and "本金余额" not in page["compared"]
           and "“本金余额”为 95,000.00" in str(page["unknown"]), page)
     page = read(bank, QUIET, 贷款余额="96000.00", 逾期日期="2026-03-10")

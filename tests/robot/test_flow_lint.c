@@ -119,6 +119,9 @@ static void a_flow_in_place_of_one_of_the_bank_brings_the_same(void **state)
     assert_advice("流程: 影像调阅\n系统: 新平台\n参数: [合同编号]\n结果: [文件]\n步骤:\n"
                   "- {下载: 下载, 存为: 文件}\n",
                   "");
+    assert_advice("流程: 影像调阅\n系统: 新平台\n参数: [客户名称, 证件号码]\n结果: [文件]\n"
+                  "步骤:\n- {下载: 下载, 存为: 文件}\n",
+                  "");
 }
 
 int main(void)

@@ -242,6 +242,19 @@ static void a_click_that_changes_data_is_told(void **state)
     assert_lacks(&r.report, "“提交”可能会");
 }
 
+static void an_action_that_no_step_says_is_told(void **state)
+{
+    (void)state;
+    DEFER(recording_fini)
+    struct recording r = record_loan("[" SEARCH "{`act`:`dropped`,`why`:`点击整行`},"
+                                     "{`act`:`download`}," OWN("乙") "{}]");
+    assert_has(&r.report, "以下操作未能录制");
+    assert_has(&r.report, "点击整行");
+    assert_has(&r.text, "点击: 查询");
+    DEFER(recording_fini) struct recording whole = record_loan("[" SEARCH OWN("乙") "{}]");
+    assert_lacks(&whole.report, "未能录制");
+}
+
 #define STRANGE ",`guesses`:{`还本`:`实收本金`},`unused`:[`账务动作`]"
 
 static void on_a_strange_page_all_that_the_bank_needs_is_demanded(void **state)
@@ -269,6 +282,7 @@ int main(void)
         cmocka_unit_test(errors_are_looked_for_where_a_good_form_gets_no_remark),
         cmocka_unit_test(a_submission_of_another_name_is_no_preparation),
         cmocka_unit_test(a_click_that_changes_data_is_told),
+        cmocka_unit_test(an_action_that_no_step_says_is_told),
         cmocka_unit_test(on_a_strange_page_all_that_the_bank_needs_is_demanded),
     };
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;

@@ -61,6 +61,7 @@
 
   const CAUSE_MS = 100
   const TIMER_MS_MAX = 10000
+  const BRIEF_MS = 100 // so long a library may put off laying out a table
   const TIMERS_DEEP = 2 // a clock sets one timer after the other for ever
   const ANSWER_MAX = 1000
   /** What begins now was brought about by the last click, by way of so many timers. */
@@ -79,16 +80,21 @@
       for (const one of type === 'pointerdown' ? every() : []) one.__awaited?.clear()
       goOnWith(0)
     }
+    const forget = (id) => {
+      win.__awaited.delete(id)
+      win.__brief.delete(id)
+    }
     for (const type of ['pointerdown', 'click']) win.addEventListener(type, onPress, true)
     overhear(win, 'timer', ({ id, ms }) => {
       const { deep } = cause
       if (isCaused() && deep < TIMERS_DEEP && ms <= TIMER_MS_MAX) win.__awaited.set(id, deep)
+      if (win.__awaited.has(id) && ms <= BRIEF_MS) win.__brief.add(id)
     })
     overhear(win, 'due', (id) => {
       if (win.__awaited.has(id)) goOnWith(win.__awaited.get(id) + 1)
-      win.__awaited.delete(id)
+      forget(id)
     })
-    overhear(win, 'cleared', (id) => win.__awaited.delete(id))
+    overhear(win, 'cleared', forget)
   }
   /** Short answers of the server are kept while somebody listens (sign_in.js). */
   const watchRequests = (win) => {
@@ -110,6 +116,7 @@
     if (win.__asking !== undefined) return
     win.__asking = 0
     win.__awaited = new Map()
+    win.__brief = new Set()
     watchTimers(win)
     watchRequests(win)
     robot.watchFailures(win)
@@ -151,6 +158,8 @@
   robot.willCause = () => goOnWith(0)
   /** Something that the last click has begun is not over. */
   robot.isAwaiting = () => every().some((win) => win.__awaited?.size > 0)
+  /** The last click has set a timer that is up in a moment. */
+  robot.hasBriefTimer = () => every().some((win) => win.__brief?.size > 0)
   /** A file came in place of a page. */
   robot.stays = () => every().forEach((win) => delete win.__leaving)
 })((window.__robot ??= {}))

@@ -25,6 +25,23 @@
     })
   const isOver = (answer) => answer.point || !(answer.again || answer.point === null)
 
+  const MOVING_MS_MAX = 1000
+  /** A window that is not in front draws no frames. */
+  const nextFrame = () =>
+    Promise.race([new Promise((goOn) => requestAnimationFrame(() => setTimeout(goOn))), pause(50)])
+  /** A table that a tab has just shown may still be laid out. A click that misses its link would be
+   * noticed only when no file has come for a minute. */
+  const standstill = async (options) => {
+    const until = performance.now() + MOVING_MS_MAX
+    const place = () => JSON.stringify(robot.wouldClick(options)?.getBoundingClientRect())
+    for (let before = place(); before && performance.now() < until;) {
+      await nextFrame()
+      const now = place()
+      if (now === before && !robot.hasBriefTimer()) return
+      before = now
+    }
+  }
+
   /** A link, a pop-up or a redirection may lead out of the system whose work this is. */
   const isAbroad = ({ home, others = [] }) =>
     home &&
@@ -62,6 +79,7 @@
       robot.watch()
       robot.turnTo(subject)
     }
+    if (options?.isFile && !options.isStrict) await standstill(options)
     for (let still = STILL_MS; ; still = Math.min(still * 1.5, STILL_MS_MAX)) {
       robot.watch()
       if (!isAmongFrames && robot.hasForeignFrames()) return { again: true, hasFrames: true }

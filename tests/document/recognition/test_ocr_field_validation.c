@@ -1,7 +1,9 @@
-/* The range for a contract's penalty rate depends on the contract's day. */
+/* The range for a contract's penalty rate depends on the contract's day, and a doubtful business
+ * scope is dropped. */
 #include "document/recognition/ocr_field_validation.h"
 
 #include "check.h"
+#include "document/recognition/recognition.h"
 
 static bool is_penalty_rate_flagged(const char *start, const char *rate, const char *penalty_rate)
 {
@@ -36,9 +38,22 @@ static void every_decimal_counts(void **state)
     assert_true(is_penalty_rate_flagged("2026-01-01", "7.1775", "10.766251"));
 }
 
+static void only_a_doubtful_business_scope_is_dropped(void **state)
+{
+    (void)state;
+    DEFER(json_unref)
+    json_t *result = json_pack("{s:[{s:s,s:s},{s:s,s:s},{s:s}]}", "fields", "name", "名称", "check",
+                               "模糊", "name", "经营范围", "check", "模糊", "name", "经营范围");
+    recognition_drop_doubtful_scope(result);
+    const json_t *fields = json_object_get(result, "fields");
+    assert_int_equal(json_array_size(fields), 2);
+    assert_true(recognition_field_is_confident(json_array_get(fields, 1)));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(the_range_binds_only_earlier_contracts),
-                                       cmocka_unit_test(every_decimal_counts)};
+                                       cmocka_unit_test(every_decimal_counts),
+                                       cmocka_unit_test(only_a_doubtful_business_scope_is_dropped)};
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
 }

@@ -7,7 +7,9 @@ from support.consortium import ROOT, run
 from support.robots.fake_robot import FakeRobot
 from support.waiting import until
 
+from documents import TEMPLATE_VERSION, TEMPLATES
 from old_loans import NUMBERS, address
+from parties import OWNER
 
 
 def sheet_row(contract, borrower, books_day, **cells):
@@ -16,7 +18,9 @@ def sheet_row(contract, borrower, books_day, **cells):
             "联系地址": address(borrower), "网点": "青棠支行", "签约日": "2025-08-10",
             "投放（万元）": "10", "起息日": "2025-08-10", "止息日": "2026-08-10", "执行利率": "7.2%",
             "逾期加收比例": "50%", "偿还方式": "先息后本", "数据日期": str(books_day),
-            "结欠本金": "95000.00", "表内外挂账": "1779.27", "主担保方式": "信用"} | cells
+            "结欠本金": "95000.00", "表内外挂账": "1779.27", "主担保方式": "信用",
+            "授信额度": "100000", "额度起始日": "2025-08-10", "额度到期日": "2026-08-10",
+            "合同模板": TEMPLATES[OWNER][0], "合同版本": TEMPLATE_VERSION} | cells
 
 
 class CollectingBank(ImportingBank):

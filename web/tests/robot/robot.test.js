@@ -354,7 +354,7 @@ test('the next page is found by a sign or an icon; where it must be there, it is
   assert.equal(await turns('共 3 页', { page: 3, before: 2 }), false)
 })
 
-test('a next page whose request has failed is missing, and not the last', async () => {
+test('a next page whose request has failed is refused, and not taken for the last', async () => {
   const names = columns('日期', '金额')
   const table = '<table><tr><th>日期</th><th>金额</th></tr><tr><td>3月</td><td>1</td></tr></table>'
   const byFetch = "fetch('/rows')"
@@ -364,17 +364,17 @@ test('a next page whose request has failed is missing, and not the last', async 
       browser,
       `<div>${table}</div><button onclick="${asks}">下一页</button>`,
     )
-    for (const [answer, missing] of [
-      [(route) => route.fulfill({ status: 500 }), ['下一页']],
-      [(route) => route.abort(), ['下一页']],
-      [(route) => route.fulfill({ status: 200 }), []],
+    for (const [answer, isRefused] of [
+      [(route) => route.fulfill({ status: 500 }), true],
+      [(route) => route.abort(), true],
+      [(route) => route.fulfill({ status: 200 }), false],
     ]) {
       await page.route('**/rows', answer)
       const { next, sign } = await ask(...read(names))
       await page.mouse.click(next.x, next.y)
       await page.waitForFunction(() => !window.__robot.isAwaiting())
       const again = await ask(...read(names, { seen: sign, page: 2, before: 1 }))
-      assert.deepEqual(again.missing, missing, asks)
+      assert.equal('refused' in again, isRefused, asks)
     }
   }
 })

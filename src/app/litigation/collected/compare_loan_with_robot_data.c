@@ -3,7 +3,6 @@
 
 #include "app/litigation/collected/data_conflict_report.h"
 #include "app/litigation/collected/fill_suit_from_robot_data.h"
-#include "app/litigation/collected/ledger_repayments.h"
 #include "base/money.h"
 #include "host/json_type_conversions.h"
 #include "litigation/fen_amounts_and_rates.h"
@@ -343,6 +342,5 @@ enum gz_err compare_loan_with_robot_data(const struct loan_facts *f, const json_
     if (x.ledger_loan == NULL) return GZ_OK;
     for (size_t i = 0; i < COUNT_OF(terms); i++) TRY(compare_loan_term(&x, &terms[i]));
     TRY(report_if_ledger_shows_sued_or_settled(&x));
-    TRY(compare_guarantors(&x));
-    return ledger_repayments_compare(f, cards, out);
+    return compare_guarantors(&x);
 }

@@ -52,7 +52,7 @@ json_t      *describe_record_as_source_of_value(const struct loan_facts     *f,
  * result is empty if the value is missing or `name` is NULL. */
 struct bytes collected_value_by_name(const json_t *value_set, const char *name);
 
-/* Compares the loan's amount, terms, guarantors, repayments, files and state with the data that
+/* Compares the loan's amount, terms, guarantors, files and state with the data that
  * robots have collected from the bank's other systems. */
 enum gz_err compare_loan_with_robot_data(const struct loan_facts *f, const json_t *suit,
                                          const json_t *collected, struct screening_results *out);

@@ -5,6 +5,8 @@
 
 #include "app/litigation/collected/data_conflict_report.h"
 #include "app/litigation/collected/fill_suit_from_robot_data.h"
+#include "app/litigation/collected/ledger_balance.h"
+#include "app/litigation/collected/ledger_repayments.h"
 #include "app/loan/party_classification.h"
 #include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
@@ -300,13 +302,16 @@ static enum gz_err compare_parties_with_collected_data(const struct party_compar
     return e;
 }
 
-enum gz_err find_conflicts_with_robot_data(const struct loan_facts *f, const json_t *suit,
+enum gz_err find_conflicts_with_robot_data(const struct loan_facts       *f,
+                                           const struct loan_calc_result *claim, const json_t *suit,
                                            const json_t *collected, struct screening_results *out)
 {
     const struct party_comparison_context x = {f, suit, json_object_get(collected, "cards"), out};
     if (collected == NULL) return GZ_OK;
     TRY(compare_parties_with_collected_data(&x));
     TRY(compare_loan_with_robot_data(f, suit, collected, out));
+    TRY(ledger_balance_screen(f, claim, collected, out));
+    TRY(ledger_repayments_compare(f, claim, x.collected_value_sets, out));
     TRY(compare_notes_with_loan_ledger(f, suit, x.collected_value_sets, out));
     return compare_security_with_loan_ledger(f, suit, collected, out);
 }

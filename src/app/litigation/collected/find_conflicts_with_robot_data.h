@@ -3,9 +3,11 @@
 #pragma once
 #include "app/litigation/screening_results.h"
 #include "app/loan/loan_facts_from_records.h"
+#include "litigation/loan/loan_claim.h"
 
-/* Compares the loan and its drafted `suit` with the data that robots have collected from other
- * systems (`collected`, may be NULL). Each conflict becomes a screening result that lists the
- * differing values, masked, with their sources. */
-enum gz_err find_conflicts_with_robot_data(const struct loan_facts *f, const json_t *suit,
+/* Compares the loan, its `claim` and its drafted `suit` with the data that robots have collected
+ * from other systems (`collected`, may be NULL). Each conflict becomes a screening result that
+ * lists the differing values, masked, with their sources. */
+enum gz_err find_conflicts_with_robot_data(const struct loan_facts       *f,
+                                           const struct loan_calc_result *claim, const json_t *suit,
                                            const json_t *collected, struct screening_results *out);

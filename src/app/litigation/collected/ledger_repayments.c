@@ -13,7 +13,8 @@ enum { NO_DAY = INT32_MIN };
 /* The repayments of one note, or of the whole loan. */
 struct comparison {
     const struct loan_facts       *f;
-    const struct loan_calc_result *calculation;
+    const struct loan_calc_result *claim;
+    const struct loan_calc_result *calculation; /* of all records, whatever their days */
     const json_t                  *cards;
     struct screening_results      *out;
     struct bytes                   note; /* empty for the whole loan */
@@ -140,7 +141,7 @@ static enum gz_err compare_up_to(const struct comparison *x, int32_t until)
  * are harmless. */
 static enum gz_err compare(struct comparison x, struct bytes note)
 {
-    const struct loan_calc_result *a = x.calculation;
+    const struct loan_calc_result *a = x.claim;
     x.note = note;
     x.books_day = NO_DAY;
     for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
@@ -173,21 +174,24 @@ static bool can_compare_by_note(const json_t *cards)
     return collected_count_items_of_type(cards, CARD_NOTE) > 1;
 }
 
-enum gz_err ledger_repayments_compare(const struct loan_facts *f, const json_t *cards,
+enum gz_err ledger_repayments_compare(const struct loan_facts       *f,
+                                      const struct loan_calc_result *claim, const json_t *cards,
                                       struct screening_results *out)
 {
-    DEFER(loan_claim_fini) struct loan_claim claim = {0};
-    const struct comparison                  x = {
-                         .f = f, .calculation = &claim.calculation, .cards = cards, .out = out};
-    if (collected_count_items_of_type(cards, CARD_REPAYMENT) == 0 || has_doubtful_repayment(cards))
+    DEFER(loan_claim_fini) struct loan_claim records = {0};
+
+    const struct comparison x = {
+        .f = f, .claim = claim, .calculation = &records.calculation, .cards = cards, .out = out};
+    if (collected_first_item_of_type(cards, CARD_LOAN) == NULL ||
+        collected_count_items_of_type(cards, CARD_REPAYMENT) == 0 || has_doubtful_repayment(cards))
         return GZ_OK;
-    TRY(loan_claim_classify_records_by_loan_note(f, &claim));
+    TRY(loan_claim_classify_records_by_loan_note(f, &records));
     if (!can_compare_by_note(cards)) {
         /* A ledger may have dropped the loan's other notes, with their repayments. */
         const struct bytes only = collected_value_by_name(
             collected_first_item_of_type(cards, CARD_REPAYMENT), "借据编号");
         const bool is_named =
-            claim.calculation.notes_n > 1 && collected_count_items_of_type(cards, CARD_NOTE) == 1;
+            records.calculation.notes_n > 1 && collected_count_items_of_type(cards, CARD_NOTE) == 1;
         return compare(x, is_named ? only : (struct bytes){0});
     }
     JSON_EACH(card, cards) {

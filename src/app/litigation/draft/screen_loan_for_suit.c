@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "app/litigation/collected/find_conflicts_with_robot_data.h"
-#include "app/litigation/collected/ledger_balance.h"
 #include "app/litigation/collected/load_robot_and_scan_data.h"
 #include "app/litigation/collected/match_scan_to_party.h"
 #include "app/litigation/deadline/screen_suit_for_expired_rights.h"
@@ -261,8 +260,8 @@ enum gz_err loan_screen_facts(const struct litigation_context     *l,
         TRY(screen_imported_loan(l->settings, s));
         TRY(screen_contract_signatures(&s->facts, &s->claim, &s->findings));
         TRY(screen_adverse_records(&s->facts, &s->claim, s->suit, &s->findings));
-        TRY(find_conflicts_with_robot_data(&s->facts, s->suit, collected, &s->findings));
-        TRY(ledger_balance_screen(&s->facts, &s->claim.calculation, collected, &s->findings));
+        TRY(find_conflicts_with_robot_data(&s->facts, &s->claim.calculation, s->suit, collected,
+                                           &s->findings));
         TRY(screen_unfinished_robot_tasks(s, l->db));
         TRY(screen_pending_scans(s, l->db));
         TRY(report_systems_robots_could_not_read(s, collected));

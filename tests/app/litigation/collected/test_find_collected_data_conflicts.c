@@ -37,6 +37,8 @@ static const struct voucher_record records[] = {RECORD("1", "loan.contract", con
                                                  .fields_n = COUNT_OF(mended),
                                                  .fields = mended}};
 
+static const struct loan_calc_result no_claim;
+
 #define SOURCE "'system':'信贷台账','page':'','at':'','picture':0"
 #define LOAN(values)                                                                               \
     "{'about':'loan','of':'','values':{'证件号码':'1','借款人':'甲'," values "}," SOURCE "}"
@@ -53,7 +55,7 @@ static void assert_found(size_t n, const char *suit_text, const char *cards, con
     DEFER(json_unref) json_t                              *collected = json_quoted(text);
     DEFER(json_unref) json_t                              *suit = json_quoted(suit_text);
     DEFER(screening_results_fini) struct screening_results out = {0};
-    assert_ok(find_conflicts_with_robot_data(&f, suit, collected, &out));
+    assert_ok(find_conflicts_with_robot_data(&f, &no_claim, suit, collected, &out));
     POOL_EACH(one, out) {
         strcat(strcat(found, screening_severity_label(one->level)), " ");
         strcat(strcat(found, screening_finding_definition_of(one->id)->code), "\n");
@@ -203,7 +205,7 @@ static void notes_of_both_sides_are_the_same(void **state)
         DEFER(json_unref) json_t *collected = json_quoted(text);
         DEFER(json_unref) json_t *suit = json_quoted("{'notes':[{'no':'J1'}]}");
         DEFER(screening_results_fini) struct screening_results out = {0};
-        assert_ok(find_conflicts_with_robot_data(&f, suit, collected, &out));
+        assert_ok(find_conflicts_with_robot_data(&f, &no_claim, suit, collected, &out));
         assert_int_equal(out.n, all[i].n);
     }
 }
@@ -240,7 +242,7 @@ static void a_repayment_that_the_records_lack_stops_the_suit(void **state)
         (void)snprintf(text, sizeof text, "{'cards':[%s,%s]}", LOAN("'借款人':'甲'"), all[i].cards);
         DEFER(json_unref) json_t                              *collected = json_quoted(text);
         DEFER(screening_results_fini) struct screening_results out = {0};
-        assert_ok(find_conflicts_with_robot_data(&f, NULL, collected, &out));
+        assert_ok(find_conflicts_with_robot_data(&f, &no_claim, NULL, collected, &out));
         assert_int_equal(out.n, all[i].stops);
     }
 }
@@ -257,7 +259,7 @@ static void a_licence_with_another_head_is_told(void **state)
     json_t *collected = json_quoted("{'cards':[{'about':'licence','of':'9','values':{'名称':"
                                     "'甲乙公司','法定代表人':'丁'}," SOURCE "}]}");
     DEFER(screening_results_fini) struct screening_results out = {0};
-    assert_ok(find_conflicts_with_robot_data(&f, NULL, collected, &out));
+    assert_ok(find_conflicts_with_robot_data(&f, &no_claim, NULL, collected, &out));
     assert_int_equal(out.n, 1);
     assert_string_equal(screening_finding_definition_of(out.all[0].id)->code, "conflict_name");
 }
@@ -286,7 +288,7 @@ static void what_people_have_to_compare_is_not_hidden(void **state)
         json_quoted("{'cards':[{'about':'customer','of':'9','values':{'客户名称':'甲乙公司',"
                     "'登记地址':'某市某区乙路2号','电话':'13800000002'}," SOURCE "}]}");
     DEFER(screening_results_fini) struct screening_results out = {0};
-    assert_ok(find_conflicts_with_robot_data(&f, NULL, collected, &out));
+    assert_ok(find_conflicts_with_robot_data(&f, &no_claim, NULL, collected, &out));
     assert_int_equal(out.n, 2);
     DEFER(json_unref) json_t *sent = screening_results_json(&out);
     char                     *said = json_dumps(sent, 0);
