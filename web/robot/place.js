@@ -111,6 +111,9 @@
     })
     overhear(win, 'answer', (text) => text.length < ANSWER_MAX && robot.answers?.push(text))
   }
+  /** An animation that opens or closes something has to end: Ant Design waits for its event. */
+  const STILL = `* { animation-duration: 1ms !important; transition: none !important }
+    :not([class*=-enter], [class*=-appear], [class*=-leave]) { animation: none !important }`
   /** Counts what each window asks its server for, and notes that it is about to go elsewhere. */
   const watch = (win) => {
     if (win.__asking !== undefined) return
@@ -122,7 +125,7 @@
     robot.watchFailures(win)
     // Nobody looks at what moves, and drawing it takes most of the processor's time.
     const still = win.document.createElement('style')
-    still.textContent = '* { animation: none !important; transition: none !important }'
+    still.textContent = STILL
     win.document.head?.append(still)
     win.navigation?.addEventListener('navigate', (event) => {
       const goes = !event.hashChange && event.downloadRequest === null && !event.canIntercept

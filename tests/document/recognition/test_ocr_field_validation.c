@@ -4,6 +4,7 @@
 
 #include "check.h"
 #include "document/recognition/recognition.h"
+#include "host/json_ref.h"
 
 static bool is_penalty_rate_flagged(const char *start, const char *rate, const char *penalty_rate)
 {
