@@ -57,7 +57,7 @@ EXCEPTIONS = {
     "欠复利": ("0.00", "the same; EXPECTED holds a sheet that does not"),
     "欠息是否完整": ("H8", "the reservation of interest names the balance's day"),
     "首次逾期日": ("日$", "the day by which the loan was overdue; EXPECTED holds its wording"),
-    "他项权证.pdf": ("evidence.*日$", "the contract alone has its stated day, and a bundle has none"),
+    "他项权证.pdf": ("evidence.*日$", "the contract alone has its stated day; a bundle has none"),
     "compound_rule": ("复利☑", "the settings state it for a contract that does not")}
 
 # What a twin's stops, questions and papers must say. A leading ! marks what they must not.
