@@ -395,7 +395,7 @@ static void the_phone_names_the_remainder_without_the_first_suit_served(void **s
     read_debt(&d);
     assert_ok(loan_history_read_records(&l, d.sued.suit.matter_id, &f));
     const struct person_role_in_loan             lin = {PERSON_BORROWER, BYTES_LIT(LIN),
-                                                        loan_first_contract(&f)};
+                                                        .party = loan_first_contract(&f)};
     static const struct suit_served_on_defendant none;
     const struct loan_as_seen_by_debtor          view = {d.settings, &f, &lin, d.history, &none};
     assert_ok(payment_instructions_calculate(&view, &pay));

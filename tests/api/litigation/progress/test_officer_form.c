@@ -489,7 +489,7 @@ static struct payment_due payment_shown_to_borrower(struct judged_desk *d)
     read_debt(d);
     assert_ok(loan_history_read_records(&l, d->sued.suit.matter_id, &f));
     const struct person_role_in_loan lin = {PERSON_BORROWER, BYTES_LIT(LIN),
-                                            loan_first_contract(&f)};
+                                            .party = loan_first_contract(&f)};
     assert_ok(payment_instructions_calculate(
         &(struct loan_as_seen_by_debtor){d->settings, &f, &lin, d->history, &none}, &pay));
     return pay.due;
