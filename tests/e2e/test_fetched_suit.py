@@ -78,7 +78,8 @@ def ledger_loan(files):
                    "贷款余额": "95,000.00", "年利率": "7.2%", "担保方式": "保证"},
             "借据": [{"借据编号": "JJ77", "发放日": "2025-08-10", "借据金额": "100,000.00"}],
             "还款": [{"还款日期": "2026-08-10", "还本": "5,000.00", "还息": "0.00"}],
-            "担保": [{"担保人姓名": GUARANTOR, "证件号码": NUMBERS[GUARANTOR]}], "催收": [], "文件": files}
+            "担保": [{"担保人姓名": GUARANTOR, "证件号码": NUMBERS[GUARANTOR]}], "催收": [],
+            "文件": files}
 
 
 def confirm_open_scans(bank, n):
@@ -100,7 +101,8 @@ def check_suit(bank, ledger):
                           f"folder: {bank.chain.folder / 'robot'}\n", "utf-8")
         bank.chain.start_program("robot", "robot", config)
 
-    files = {f"{name}身份证.jpg": card_of(name, bank.chain.folder) for name in (BORROWER, GUARANTOR)}
+    files = {f"{name}身份证.jpg": card_of(name, bank.chain.folder)
+             for name in (BORROWER, GUARANTOR)}
     files["借款合同.pdf"] = contract_of("YT2025000777", BORROWER)
     ledger.loans = {CONTRACT: ledger_loan(files)}
     page = bank.collect(CONTRACT, start_robot)
@@ -108,7 +110,8 @@ def check_suit(bank, ledger):
           not page["conflicts"] and {"本金余额", "保证人"} <= set(page["compared"]), page)
     confirm_open_scans(bank, 3)
     found = stops(bank)
-    check("another loan's contract is no evidence", len(found) == 1 and "借款合同" in found[0], found)
+    check("another loan's contract is no evidence", len(found) == 1 and "借款合同" in found[0],
+          found)
     ledger.loans[CONTRACT]["文件"] = {"借款合同.pdf": contract_of(CONTRACT, BORROWER)}
     bank.collect(CONTRACT, lambda: None)
     confirm_open_scans(bank, 4)
@@ -131,7 +134,8 @@ def main():
         bank = CollectingBank(chain, {"信贷台账": FLOW},
                               f"地址: {ledger.address}\n用户: {USER}\n密码: '{PASSWORD}'\n")
         row = sheet_row(CONTRACT, BORROWER, date.today() - timedelta(5), 主担保方式="保证",
-                        担保人=GUARANTOR, 担保人证件号=NUMBERS[GUARANTOR], 担保人住址=address(GUARANTOR),
+                        担保人=GUARANTOR, 担保人证件号=NUMBERS[GUARANTOR],
+                        担保人住址=address(GUARANTOR),
                         保证类型="连带", 保证期限="3年", 保证是否载于借款合同="是")
         bank.approve(bank.upload({LOANS: [row]})[0])
         check_suit(bank, ledger)

@@ -92,7 +92,8 @@ def check_failed_requests(check, ledger, folder):
     check("a request that fails once loses no row", len(run.values.get("读到", [])) == 23, run.told)
     ledger.faults = {(empty, "催收", 1): [ERROR] * 9}
     run = run_steps(ledger, folder, reading(empty, "还款", ", 不查请求: 是"))
-    check("a step can switch the check off", run.status == 0 and run.values == {"读到": []}, run.told)
+    check("a step can switch the check off", run.status == 0 and run.values == {"读到": []},
+          run.told)
     ledger.faults = {(long, "催收", 1): [ERROR] * 9}
     run = run_steps(ledger, folder, reading(first, "还款") + reading(long, "还款"))
     check("another table's failure spoils no new rows",
@@ -108,7 +109,8 @@ def check_rival_labels(check, ledger, folder):
     loan = LOANS[number]
     ledger.loans = LOANS | {number: loan | {
         "合同": loan["合同"] | {"应收": "23,456.78", "月息": "3.625‰", "另一编号": "B77"},
-        "还款": [row | {"应还": due} for row, due in zip(loan["还款"], ["1,000", "9,999.00", "5"])]}}
+        "还款": [row | {"应还": due} for row,
+               due in zip(loan["还款"], ["1,000", "9,999.00", "5"], strict=False)]}}
     steps = opening(number) + (
         "  - {读取: [合同编号, 欠息, 年利率], 必有: [欠息], 核对: {合同编号: B77}, 存为: 合同%s}\n"
         "  - 点击: 还款明细\n  - {读表: [还款日期, 还本], 存为: 还款%s}\n"
@@ -118,7 +120,8 @@ def check_rival_labels(check, ledger, folder):
              for one in run.unknown}
     check("values whose two labels disagree are marked with both", run.status == 0 and marks == {
         ("欠息", "应收利息", "拖欠利息", None), ("合同编号", "合同编号", "业务编号", None),
-        ("还本", "本金", "实还本金", 2)} and "标签: {欠息: 拖欠利息}" in run.told, f"{marks}\n{run.told}")
+        ("还本", "本金", "实还本金", 2)} and "标签: {欠息: 拖欠利息}" in run.told,
+        f"{marks}\n{run.told}")
     run = run_steps(ledger, folder, steps % (", 标签: {欠息: 拖欠利息, 合同编号: 业务编号}",
                                              ", 标签: {还本: 实还本金}"))
     interest, rows = run.values.get("读到", [None, []])

@@ -111,9 +111,10 @@
     })
     overhear(win, 'answer', (text) => text.length < ANSWER_MAX && robot.answers?.push(text))
   }
-  /** An animation that opens or closes something has to end: Ant Design waits for its event. */
+  /** Ant Design opens and closes things when their animation ends, so those have to run. */
   const STILL = `* { animation-duration: 1ms !important; transition: none !important }
-    :not([class*=-enter], [class*=-appear], [class*=-leave]) { animation: none !important }`
+    :not([class*=ant-]:is([class*=-enter], [class*=-appear], [class*=-leave])) {
+      animation: none !important }`
   /** Counts what each window asks its server for, and notes that it is about to go elsewhere. */
   const watch = (win) => {
     if (win.__asking !== undefined) return

@@ -33,9 +33,11 @@ def licence(address=(LONG + "号",), title="营业执照", more=()):
         write(page, (270, 300), title, 130 if len(title) < 6 else 70, 700, "#a8842c")
     write(page, (520, 520), "统一社会信用代码 91370100MA3C8Q7X2N", 26)
     y = 620
-    for label, rows in [("名称", ["云汀市青棠区禾丰农资有限公司"]), ("类型", ["有限责任公司"]), ("住所", address),
+    for label, rows in [("名称", ["云汀市青棠区禾丰农资有限公司"]), ("类型", ["有限责任公司"]),
+                        ("住所", address),
                         ("法定代表人", ["岑望舒"]), ("注册资本", ["伍拾万元整"]),
-                        ("成立日期", ["2015年03月12日"]), ("经营范围", ["化肥、农膜销售。"]), *more]:
+                        ("成立日期", ["2015年03月12日"]), ("经营范围", ["化肥、农膜销售。"]),
+                        *more]:
         write(page, (150, y), label, 31, 190)
         for row in rows:
             write(page, (380, y), row, 29)
@@ -47,7 +49,8 @@ def licence(address=(LONG + "号",), title="营业执照", more=()):
 
 def card(address):
     page = Image.new("RGB", (1010, 638), "#e6eef2")
-    for y, label, value in [(70, "姓名", "岑望舒"), (150, "性别", "男"), (230, "出生", "1975 年 3 月 1 日"),
+    for y, label, value in [(70, "姓名", "岑望舒"), (150, "性别", "男"),
+                            (230, "出生", "1975 年 3 月 1 日"),
                             (310, "住址", ""), (520, "公民身份号码", "")]:
         write(page, (60, y + 6), label, 26, colour="#2a5a9a")
         write(page, (180, y), value, 36)
@@ -73,7 +76,8 @@ ADDRESSES = {  # what, its page, the whole address, whether a mark would be need
         (licence([LONG + "号楼", "一"]), LONG + "号楼一", False),
     "a lost stroke after a house number": (licence([LONG + "33号", "一"]), LONG + "33号一", False),
     "a card's third row of one stroke":
-        (card("山东省云汀市白鹭县城关街道东槐荫巷147号之一"), "山东省云汀市白鹭县城关街道东槐荫巷147号之一", False),
+        (card("山东省云汀市白鹭县城关街道东槐荫巷147号之一"),
+         "山东省云汀市白鹭县城关街道东槐荫巷147号之一", False),
     "a building above blank paper": (licence(["山东省云汀市青棠区文化路280号临港工业园8号楼"]),
                                      "山东省云汀市青棠区文化路280号临港工业园8号楼", True),
     "a district above blank paper":
@@ -86,7 +90,8 @@ KINDS = {
     "an application": (licence(title="公司登记申请书"), "unknown"),
     "a credit report": (licence(title="企业信用报告"), "unknown"),
     "a page of particulars": (licence(title="", more=[("登记状态", ["存续"])]), "unknown"),
-    "an invoice": (printed("山东增值税专用发票", "开户行及账号：云汀农商银行 9010112345678", "货物名称　　金额　　税额",
+    "an invoice": (printed("山东增值税专用发票", "开户行及账号：云汀农商银行 9010112345678",
+                           "货物名称　　金额　　税额",
                            "价税合计（大写）　伍仟叁佰元整", "收款人：岑望舒"), "unknown"),
     "a slip that mentions an invoice":
         (printed("电子回单", "付款人：岑望舒", "付款人账号：9010112345678", "收款人：云汀农商银行",
@@ -96,7 +101,7 @@ KINDS = {
 
 def recognise(pages, folder):
     files = [folder / f"{at}.jpg" for at in range(len(pages))]
-    for page, file in zip(pages, files):
+    for page, file in zip(pages, files, strict=False):
         page.filter(ImageFilter.GaussianBlur(0.7)).save(file, quality=85)
     done = subprocess.run([GUZHENG, "recognise", "--json", *files], capture_output=True, text=True,
                           timeout=900, check=False)

@@ -1,5 +1,6 @@
 """A ledger in Django's admin with simpleui: django_ledger.py FOLDER. It shows the loans of
 FOLDER/ledger.json to a user who may only view them, and prints its port."""
+# ruff: noqa: PLC0415 (Django's modules load only after its settings)
 import json
 import sys
 from pathlib import Path
@@ -42,7 +43,8 @@ def define_model(name, title, labels, **more):
     meta = type("Meta", (), {"app_label": "credit", "verbose_name": title,
                              "verbose_name_plural": title})
     return type(name, (models.Model,), fields | more | {
-        "Meta": meta, "__module__": __name__, "__str__": lambda row: getattr(row, [*labels][0])})
+        "Meta": meta, "__module__": __name__,
+        "__str__": lambda row: getattr(row, next(iter(labels)))})
 
 
 def build_ledger():
@@ -61,7 +63,8 @@ def build_ledger():
         for table, model in tables.items():
             model.objects.bulk_create(model(loan=row, **one) for one in loan[table])
     admin.site.register(
-        loan_model, list_display=["合同编号", "借款人", "合同金额", "起始日", "担保方式"], ordering=["id"],
+        loan_model, list_display=["合同编号", "借款人", "合同金额", "起始日", "担保方式"],
+        ordering=["id"],
         search_fields=["合同编号", "借款人", "证件号码"],
         inlines=[type("Rows", (admin.TabularInline,), {"model": model})
                  for model in tables.values()])
