@@ -169,7 +169,24 @@ static bool has_terms_of(const struct suit_guarantors *group, const struct suit_
            group->lacks_max == g->lacks_max;
 }
 
-static enum gz_err group_guarantors_by_terms(struct arena *arena, struct suit_derived *d)
+static bool inherit_one_guarantee(const struct suit_party *a, const struct suit_party *b)
+{
+    return a->inherits_guarantee && b->inherits_guarantee &&
+           bytes_eq(a->stands_for->name, b->stands_for->name);
+}
+
+/* Guarantors in one claim seem to share its maximum, as only the successors of one guarantor do.
+ * A suit of an earlier wording reads as it was filed. LAW 民法典#690 */
+static bool belongs_in_claim(const struct suit_facts *s, const struct suit_guarantors *group,
+                             const struct suit_party *p)
+{
+    const bool has_maximum = group->lacks_max || money_fen(group->max) > 0;
+    if (!has_terms_of(group, p->guarantee)) return false;
+    return !has_maximum || s->wording == 0 || inherit_one_guarantee(group->members.first, p);
+}
+
+static enum gz_err group_guarantors_by_terms(struct arena *arena, const struct suit_facts *s,
+                                             struct suit_derived *d)
 {
     const struct suit_party *from = d->guarantors.first;
     const size_t             n = d->guarantors.n;
@@ -179,7 +196,7 @@ static enum gz_err group_guarantors_by_terms(struct arena *arena, struct suit_de
     for (size_t i = 0; i < n; i++) {
         const struct suit_guarantee *g = from[i].guarantee;
         size_t                       k = 0;
-        while (k < d->guarantees.n && !has_terms_of(&groups[k], g)) k++;
+        while (k < d->guarantees.n && !belongs_in_claim(s, &groups[k], &from[i])) k++;
         if (k == d->guarantees.n) d->guarantees.n++;
         groups[k].at = g->at;
         groups[k].mode = g->mode;
@@ -319,7 +336,7 @@ enum gz_err suit_derive_and_group_defendants(struct arena *arena, struct suit_fa
     TRY(filter_defendants(arena, s, is_natural_person, &d->persons));
     TRY(filter_defendants(arena, s, is_firm, &d->firms));
     TRY(list_signers(arena, s, d));
-    TRY(group_guarantors_by_terms(arena, d));
+    TRY(group_guarantors_by_terms(arena, s, d));
     TRY(group_collateral_by_maximum(arena, s, d));
     TRY(group_successors_by_debtor(arena, s, d));
     d->estate = deceased_borrower_name(d);

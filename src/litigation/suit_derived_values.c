@@ -106,6 +106,16 @@ static void derive_due_dates(const struct suit_facts *s, struct suit_derived *d)
     }
 }
 
+/* A surcharge may only be inferred from a record's penalty rate, and no paper may cite a clause for
+ * it. So papers name it only if the sums need it: the rate has changed, or differs between notes.
+ */
+static bool is_penalty_one_rate(const struct suit_facts *s, const struct suit_derived *d)
+{
+    const struct suit_claim_note *first = s->claim->notes.first;
+    return first->penalty_surcharge.n > 0 && first->rate_steps.n == 0 && !d->rates_differ &&
+           s->result->notes.n > 0;
+}
+
 /* All notes of a contract have the same terms, so this copies the first note's. Missing values get
  * the claim calculation's defaults. */
 static enum gz_err copy_terms_of_first_loan_note(struct arena *arena, const struct suit_facts *s,
@@ -115,6 +125,8 @@ static enum gz_err copy_terms_of_first_loan_note(struct arena *arena, const stru
     if (terms == NULL) return GZ_MEMORY;
     *terms = *(const struct suit_claim_note *)s->claim->notes.first;
     if (terms->day_base == 0) terms->day_base = DEFAULT_DAY_BASE;
+    const struct suit_result_note *calculated = s->result->notes.first;
+    if (s->wording > 0 && is_penalty_one_rate(s, d)) terms->penalty_rate = calculated->penalty_rate;
     if (terms->penalty_surcharge.n == 0) terms->penalty_surcharge = BYTES_LIT("50");
     if (terms->compound_mode.n == 0) terms->compound_mode = BYTES_LIT("contract_then_penalty");
     d->terms = terms;

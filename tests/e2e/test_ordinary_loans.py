@@ -297,7 +297,7 @@ def expect_of_interest(loan, today):
     yield loan.has("early") and not loan.has("estate"), "送达借款人之日"
     yield loan.has("early", "estate"), "送达借款人的债务承担人之日"
     yield not loan.has("early"), "借款于2026年7月3日到期"
-    yield not loan.has("early"), "|提前到期|无|"
+    yield not loan.has("early"), "|提前到期|未主张|"
     yield loan.has("holidays"), "因休息日或宽限期顺延至2026年5月6日"
     yield True, "%÷12×1个月"
     for wrong in ("0.8%", "10.7663", "通知于", "÷336", "÷372", "合同不详"):

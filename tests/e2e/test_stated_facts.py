@@ -15,7 +15,8 @@ from support.alone import BANK, OFFICER, PASSWORD, REVIEWER, Alone, save_first_s
 from support.bank.sheet_import import SheetImport, ask
 from support.consortium import PROGRAM, ROOT, Checks
 from support.documents.minimal_files import pdf
-from support.loans.stated_loans import CO_BORROWER, GUARANTOR, NUMBERS, SIGNED, STATED_LOANS
+from support.loans.stated_loans import (CO_BORROWER, GUARANTOR, NUMBERS, PLEDGOR, SHARES, SIGNED,
+                                        STATED_LOANS)
 from support.suits.motions import BankStaffClient
 from support.suits.settlements import pdf_text
 from support.waiting import until
@@ -195,6 +196,46 @@ def check_other_papers(officer, reviewer):
           letter)
 
 
+def read_draft(officer, reviewer, no):
+    suit = draft(officer, no)
+    return papers(officer, suit), str(ask(reviewer, f"reviews/{suit}")["to_confirm"])
+
+
+def check_maximums(officer, reviewer):
+    two, scans = make_loan(
+        "MAX-1", "company", ("保证合同", "保证人电话"), 保证人=f"{GUARANTOR}、{PLEDGOR}",
+        保证人证件号码=f"{NUMBERS[GUARANTOR]}、{NUMBERS[PLEDGOR]}", 保证人住所="望江路21号；望江路22号")
+    both, deeds = make_loan("MAX-2", "company", ("最高额抵押合同", "他项权证"), 质押物=SHARES,
+                            出质人=PLEDGOR, 出质人证件号码=NUMBERS[PLEDGOR], 出质人住所="望江路5号")
+    card = f"{PLEDGOR}身份证"
+    upload(officer, (two, [*scans, card, f"{GUARANTOR}保证合同", f"{PLEDGOR}保证合同"]),
+           (both, [*deeds, card, f"{PLEDGOR}质押合同", f"{both['抵押人']}抵押合同"])).carry_out(reviewer)
+    text, asked = read_draft(officer, reviewer, "MAX-1")
+    claims = re.findall("判令被告([^。；]*?)在最高债权额150,000.00元范围内", text)
+    check("each guarantor has a claim up to his own maximum",
+          {*claims} == {GUARANTOR, PLEDGOR}, claims)
+    check("the reviewer confirms that they do not share it",
+          f"{GUARANTOR}与{PLEDGOR}的最高债权额分别计算" in asked, asked)
+    _, asked = read_draft(officer, reviewer, "MAX-2")
+    check("one maximum for two owners' things raises a question that names them all",
+          f"望江路1号商铺、望江路2号商铺与{SHARES}的最高债权额分别计算" in asked, asked)
+
+
+def check_denials(officer, reviewer):
+    denials = {"NONE-1": "未约定", "NONE-2": "无约定", "NONE-3": "否"}
+    upload(officer, *(make_loan(no, "company", ("罚息上浮幅度",), 约定送达地址=word, 保证合同名称="未签订")
+                      for no, word in denials.items())).carry_out(reviewer)
+    for no, word in denials.items():
+        text, asked = read_draft(officer, reviewer, no)
+        check(f"{word} is no agreed address",
+              "约定的诉讼文书送达地址" not in text and "没有送达地址条款" in asked, asked)
+    check("未签订 is no title, and raises a question",
+          "未签订" not in text and f"{GUARANTOR}已签订书面保证" in asked, asked)
+    check("a stated penalty rate is printed without a surcharge",
+          "按年利率8.1%计算；" in text and "逾期上浮□" in text and "上浮50" not in text,
+          re.findall(".{9}上浮.{9}", text))
+
+
 def main():
     if sys.argv[1:]:
         write_stored_bank(sys.argv[1])
@@ -207,6 +248,8 @@ def main():
         check_stored_suits(officer, reviewer)
         check_questions(officer, reviewer)
         check_other_papers(officer, reviewer)
+        check_maximums(officer, reviewer)
+        check_denials(officer, reviewer)
     check.finish()
 
 

@@ -83,6 +83,8 @@ EXPECTED = [
     ("company without 首次逾期日 逾期天数", "已经逾期", "!起未按约还款"),
     ("company without 欠复利", "复利未分列", "!复利0.00", "!compound_interest"),
     ("person without 欠罚息", "|利息（含罚息、复利）|截至", "!|43.20元", "!1,264.50"),
+    ("company without 罚息上浮幅度", "|罚息|年利率8.1%|", "!上浮☑", "!上浮50"),
+    ("source without nothing", "|罚息|年利率7.56%|", "!上浮☑", "|提前到期|未主张|起诉状|"),
     ("company without 计息年天数", "计息年天数|360|本行填报"),
     ("company without 单位借款的合同名称 合同文本版本", "合同文本尚未设置"),
     ("company without 单位类型", "请补填：单位类型"),

@@ -40,6 +40,8 @@ static enum gz_err ask_about_guarantee(const struct loan_facts *f, const struct 
     const struct suit_guarantee *g = p->guarantee;
     TRY(ask_if(g->lacks_max, p->label, "提供最高额保证，最高债权额不详", list));
     if (r == NULL) return GZ_OK;
+    TRY(ask_if(stated_security_is_denial(loan_field_value(f, r, "guarantee.title")), p->label,
+               "已签订书面保证（记录写作没有保证合同）", list));
     const bool is_unlimited = !g->lacks_max && money_fen(g->max) == 0;
     const bool has_contracts_day = !voucher_is_imported(r) &&
                                    loan_field_value(f, r, "guarantee.signed_on").n == 0 &&
@@ -64,6 +66,38 @@ static enum gz_err ask_about_collateral(const struct suit_collateral_item *item,
     return ask_if(item->is_max_shared, item->object, "共用一个最高债权额", list);
 }
 
+static enum gz_err ask_if_separate(struct bytes one, struct bytes other, json_t *list)
+{
+    return json_append(list,
+                       json_sprintf("%.*s与%.*s的最高债权额分别计算，不共用", (int)one.n,
+                                    (const char *)one.p, (int)other.n, (const char *)other.p));
+}
+
+static bool is_same_maximum(struct money a, struct money b)
+{
+    return money_fen(a) > 0 && money_cmp(a, b) == 0;
+}
+
+/* A sheet's row has one maximum for all guarantors and one for all things, which they may share.
+ * Each of several claims takes the whole amount. LAW 民法典#420 */
+static enum gz_err ask_about_repeated_maximums(const struct suit_derived *d, json_t *list)
+{
+    const struct suit_guarantors      *groups = d->guarantees.first;
+    const struct suit_collateral_item *things = d->priorities.first;
+    for (size_t i = 0; i < d->guarantees.n; i++)
+        for (size_t k = i + 1; k < d->guarantees.n; k++) {
+            const struct suit_party *one = groups[i].members.first,
+                                    *other = groups[k].members.first;
+            if (is_same_maximum(groups[i].max, groups[k].max))
+                TRY(ask_if_separate(one->label, other->label, list));
+        }
+    for (size_t i = 0; i < d->priorities.n; i++)
+        for (size_t k = i + 1; k < d->priorities.n; k++)
+            if (is_same_maximum(things[i].max, things[k].max))
+                TRY(ask_if_separate(things[i].object, things[k].object, list));
+    return GZ_OK;
+}
+
 enum gz_err security_questions_add(const struct loan_facts *f, const struct suit_facts *s,
                                    json_t *list)
 {
@@ -77,5 +111,6 @@ enum gz_err security_questions_add(const struct loan_facts *f, const struct suit
     }
     for (size_t i = 0; i < s->derived->priorities.n; i++)
         TRY(ask_about_collateral(&priorities[i], list));
-    return GZ_OK;
+    if (!voucher_is_imported(loan_first_contract(f))) return GZ_OK;
+    return ask_about_repeated_maximums(s->derived, list);
 }

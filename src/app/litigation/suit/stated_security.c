@@ -39,6 +39,22 @@ static enum stated_answer answer_in(struct bytes field)
                                               : STATED_NO;
 }
 
+bool stated_security_is_denial(struct bytes text)
+{
+    for (const char *const *start =
+             WORDS("未约定", "无约定", "没有约定", "未签", "尚未签", "没签", "没有签", "未订立");
+         *start != NULL; start++)
+        if (bytes_starts(text, bytes_str(*start))) return true;
+    return bytes_eq(text, BYTES_LIT("否"));
+}
+
+struct bytes stated_security_text(const struct loan_facts *f, const struct voucher_record *r,
+                                  const char *field)
+{
+    const struct bytes text = loan_field_value(f, r, field);
+    return stated_security_is_denial(text) ? (struct bytes){0} : text;
+}
+
 static struct bytes name_of_scan(const struct voucher_record *scan)
 {
     return voucher_recorded(scan, BYTES_LIT("upload_name"));
@@ -83,7 +99,7 @@ static bool has_own_paper(const struct loan_facts *f, const struct voucher_recor
     const struct bytes number = party_id_or_credit_code(f, r);
     if (kind_of(f, r)->paper == LOAN_PAPER_SECURITY)
         return stated_security_scans(f, number).has_contract;
-    return loan_field_value(f, r, "guarantee.title").n > 0 ||
+    return stated_security_text(f, r, "guarantee.title").n > 0 ||
            loan_paper_next(f, LOAN_PAPER_GUARANTEE, number, NULL) != NULL;
 }
 

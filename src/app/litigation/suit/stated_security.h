@@ -22,3 +22,9 @@ struct security_scans {
 };
 struct security_scans stated_security_read_name(struct bytes path); /* of one scan */
 struct security_scans stated_security_scans(const struct loan_facts *f, struct bytes number);
+
+/* Whether a text such as 未约定 or 未签订 says that there is nothing to name. */
+bool         stated_security_is_denial(struct bytes text);
+/* Returns a party's agreed title or address, or an empty text if the field denies it. */
+struct bytes stated_security_text(const struct loan_facts *f, const struct voucher_record *r,
+                                  const char *field);

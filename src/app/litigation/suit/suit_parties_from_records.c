@@ -67,7 +67,7 @@ static json_t *build_defendant_from_record(const struct loan_facts     *f,
         json_object_set_new(d, "operator", proprietor);
     }
     json_member_set(d, "phone", loan_field_value(f, r, "phone"));
-    json_member_set(d, "service_address", loan_field_value(f, r, "service_address"));
+    json_member_set(d, "service_address", stated_security_text(f, r, "service_address"));
     json_member_set(d, "e_service", loan_field_value(f, r, "e_service"));
     /* Flag corrected contact details. Court documents normally call the telephone number and
      * service address "agreed in the contract", which may be untrue after a correction. */
@@ -99,7 +99,7 @@ static json_t *guarantee_terms_from_record(const struct loan_facts     *f,
     if (is_clause) json_object_set_new(g, "in_contract", json_true());
     if (in_contract == STATED_NO)
         json_member_set(g, "title", bytes_str(loan_paper_labels[LOAN_PAPER_GUARANTEE]));
-    json_member_set(g, "title", loan_field_value(f, r, "guarantee.title"));
+    json_member_set(g, "title", stated_security_text(f, r, "guarantee.title"));
     json_member_set(g, "max", loan_field_value(f, r, "guarantee.max"));
     if (loan_field_value(f, r, "guarantee.max").n == 0 &&
         stated_security_has_maximum(f, r) == STATED_YES)
