@@ -204,12 +204,14 @@ def read_draft(officer, reviewer, no):
 def check_maximums(officer, reviewer):
     two, scans = make_loan(
         "MAX-1", "company", ("保证合同", "保证人电话"), 保证人=f"{GUARANTOR}、{PLEDGOR}",
-        保证人证件号码=f"{NUMBERS[GUARANTOR]}、{NUMBERS[PLEDGOR]}", 保证人住所="望江路21号；望江路22号")
+        保证人证件号码=f"{NUMBERS[GUARANTOR]}、{NUMBERS[PLEDGOR]}",
+        保证人住所="望江路21号；望江路22号")
     both, deeds = make_loan("MAX-2", "company", ("最高额抵押合同", "他项权证"), 质押物=SHARES,
                             出质人=PLEDGOR, 出质人证件号码=NUMBERS[PLEDGOR], 出质人住所="望江路5号")
     card = f"{PLEDGOR}身份证"
-    upload(officer, (two, [*scans, card, f"{GUARANTOR}保证合同", f"{PLEDGOR}保证合同"]),
-           (both, [*deeds, card, f"{PLEDGOR}质押合同", f"{both['抵押人']}抵押合同"])).carry_out(reviewer)
+    scans += [card, f"{GUARANTOR}保证合同", f"{PLEDGOR}保证合同"]
+    deeds += [card, f"{PLEDGOR}质押合同", f"{both['抵押人']}抵押合同"]
+    upload(officer, (two, scans), (both, deeds)).carry_out(reviewer)
     text, asked = read_draft(officer, reviewer, "MAX-1")
     claims = re.findall("判令被告([^。；]*?)在最高债权额150,000.00元范围内", text)
     check("each guarantor has a claim up to his own maximum",
@@ -223,7 +225,8 @@ def check_maximums(officer, reviewer):
 
 def check_denials(officer, reviewer):
     denials = {"NONE-1": "未约定", "NONE-2": "无约定", "NONE-3": "否"}
-    upload(officer, *(make_loan(no, "company", ("罚息上浮幅度",), 约定送达地址=word, 保证合同名称="未签订")
+    upload(officer, *(make_loan(no, "company", ("罚息上浮幅度",), 约定送达地址=word,
+                                保证合同名称="未签订")
                       for no, word in denials.items())).carry_out(reviewer)
     for no, word in denials.items():
         text, asked = read_draft(officer, reviewer, no)
