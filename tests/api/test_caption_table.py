@@ -9,6 +9,7 @@ ROOT = Path(__file__).resolve().parents[2]
 TABLE = ROOT / "data/released_captions.tbl"
 # The program joins these captions from the parts that are listed here.
 JOINED = {
+    "借据{}有新的还款或冲正尚未存证": ["借据", "有新的还款或冲正尚未存证"],
     "借款合同签名后被改动": ["借款合同", "签名后被改动"],
     "修改计息规则": ["修改", "计息规则"],
     "补填计息规则": ["补填", "计息规则"],

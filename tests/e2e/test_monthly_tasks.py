@@ -1,13 +1,12 @@
 #!/usr/bin/python3
 """Which notes a monthly file must have, and what a later balance asks of an imported case that is
 still pending. All people are invented."""
+from support.bank.lacking_bank import (DECEMBER, NOVEMBER, OCTOBER, REFUSAL, TODAY, LackingBank,
+                                       cases, lacking, loans)
 from support.bank.monthly_bank import CASES, LOANS, scans_of
 from support.consortium import Checks, Consortium
 from support.suits import motions
 from support.year.simulation import set_simulated_date
-
-from test_lacking_loans import (DECEMBER, NOVEMBER, OCTOBER, REFUSAL, TODAY, Bank, cases, lacking,
-                                loans)
 
 check = Checks()
 DROPPED, PAID_NOTE, EARLY, WRONG, SOLD, WRITTEN_OFF, STAYING = (f"HT-{n}" for n in range(10, 17))
@@ -116,7 +115,7 @@ def check_pending_cases(bank):
 def main():
     set_simulated_date(TODAY)
     with Consortium() as chain:
-        bank = Bank(chain)
+        bank = LackingBank(chain)
         check_notes(bank)
         check_pending_cases(bank)
     check.finish()

@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 """A corrected rule reaches the suits that an earlier release has stored, without any new record.
 
-That release drafted three loans of 200,000.00 with `--decide balance=记录无误`, although their books
-showed 150,000.00. A fourth loan's records agree with its books. All people are invented."""
+That release drafted three loans of 200,000.00 with `--decide balance=记录无误`, although their
+books showed 150,000.00. A fourth loan's records agree with its books. All people are invented."""
 import tarfile
 import tempfile
 from datetime import date

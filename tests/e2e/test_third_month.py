@@ -4,11 +4,11 @@ in the wrong order. All people are invented."""
 from datetime import date
 
 from support.bank.monthly_bank import CASES, LOANS, loan_row, scans_of
+from support.bank.reconciling_bank import (NOVEMBER, OCTOBER, RUNNING, TODAY, ReconcilingBank, case,
+                                           loan)
 from support.consortium import Checks, Consortium
 from support.evidence_client import Api
 from support.year.simulation import set_simulated_date
-
-from test_later_balances import NOVEMBER, OCTOBER, RUNNING, TODAY, Bank, case, loan
 
 check = Checks()
 DECEMBER = "2026-12-31"
@@ -29,7 +29,8 @@ def items_of(preview):
 
 def sue(bank):
     rows = [row(number, OCTOBER, "150000", "7875") for number in SUED[:-2]]
-    rows += [row(number, OCTOBER, "400000", "900", 欠息="9000", 逾期天数="90") for number in SUED[-2:]]
+    rows += [row(number, OCTOBER, "400000", "900", 欠息="9000", 逾期天数="90")
+             for number in SUED[-2:]]
     bank.carry_out(LOANS, rows, scans_of(SUED))
     bank.carry_out(CASES, [case(n, OCTOBER) for n in (21, 22)])
     for number in SUED:
@@ -141,7 +142,7 @@ def check_report(bank):
 def main():
     set_simulated_date(TODAY)
     with Consortium() as chain:
-        bank = Bank(chain)
+        bank = ReconcilingBank(chain)
         sue(bank)
         bank.go_to(date(2027, 1, 3))
         for step in (check_wrong_order, check_november, check_december, check_reversal,
