@@ -4,12 +4,11 @@ the loan contract. A robot fetches the contract and the identity cards from a le
 and the suit is approved without an upload. All people are invented."""
 import sys
 from datetime import date, timedelta
-from pathlib import Path
 from types import SimpleNamespace
 
 from support.bank.importing_bank import LOANS
-from support.consortium import PROGRAM, SKIPPED, Checks, Consortium
-from support.robots.collecting_bank import CollectingBank, sheet_row
+from support.consortium import SKIPPED, Checks, Consortium
+from support.robots.collecting_bank import HAS_ENGINE, CollectingBank, sheet_row
 from support.robots.front_ends import libraries
 from support.robots.front_ends.loans import PASSWORD, USER
 from support.robots.front_ends.server import Ledger
@@ -27,7 +26,7 @@ FLOW = """流程: 台账
 用途: 采集
 人工分钟: 1
 参数: [合同编号]
-结果: [合同, 借据, 还款, 担保]
+结果: [合同, 借据, 还款, 担保, 影像]
 登录:
   - 打开: 首页
   - 填写: {用户名: '${账号.用户}', 密码: '${账号.密码}'}
@@ -108,6 +107,9 @@ def check_suit(bank, ledger):
     page = bank.collect(CONTRACT, start_robot)
     check("the ledger agrees, although its page has no label for the guarantor",
           not page["conflicts"] and {"本金余额", "保证人"} <= set(page["compared"]), page)
+    task = bank.officer.must_send(f"robots/tasks/{page['systems'][0]['task']}")
+    check("the task shows its readings, none of them doubtful",
+          task["readings"] and not any(one["doubts"] for one in task["readings"]), task)
     confirm_open_scans(bank, 3)
     found = stops(bank)
     check("another loan's contract is no evidence", len(found) == 1 and "借款合同" in found[0],
@@ -127,7 +129,7 @@ def check_suit(bank, ledger):
 
 def main():
     home = libraries.install("element")
-    if home is None or not (Path(PROGRAM).resolve().parent / "recognition/.packages").exists():
+    if home is None or not HAS_ENGINE:
         sys.exit(SKIPPED)
     ledger = Ledger("element", home, {})
     with Consortium() as chain:

@@ -3,18 +3,21 @@
 The test plays the robot, without a browser. All people are invented."""
 import time
 from datetime import date, timedelta
+from types import SimpleNamespace
 
 from support.bank.importing_bank import LOANS
 from support.consortium import ROOT, Checks, Consortium
-from support.robots.collecting_bank import CollectingBank, sheet_row
+from support.robots.collecting_bank import HAS_ENGINE, CollectingBank, sheet_row
+from support.waiting import until
 
+import cards
 from old_loans import NUMBERS, scans
 
 check = Checks()
 TODAY = date.today()
 BOOKS_DAY, PAID_ON = TODAY - timedelta(5), TODAY - timedelta(2)
-PAID, QUIET, ZERO, SOLD = "XD-1", "XD-2", "XD-3", "XD-4"
-BORROWERS = {PAID: "岑望舒", QUIET: "晏清和", ZERO: "阮青川", SOLD: "蔺远山"}
+PAID, QUIET, ZERO, SOLD, TWO_NOTES = "XD-1", "XD-2", "XD-3", "XD-4", "XD-5"
+BORROWERS = {PAID: "岑望舒", QUIET: "晏清和", ZERO: "阮青川", SOLD: "蔺远山", TWO_NOTES: "闻竹君"}
 FLOWS = {"信贷台账": (ROOT / "flows/loan-ledger.yaml").read_text("utf-8"),
          "客户系统": (ROOT / "flows/customer.yaml").read_text("utf-8").replace("合同编号", "借款人")
          .replace("参数: [借款人]", "参数: [借款人, 证件号码]")}
@@ -24,14 +27,17 @@ def repayment(day, principal):
     return {"还款日期": str(day), "交易类型": "还款", "还本": principal, "还息": "0.00"}
 
 
-def read(bank, contract, repayments=(), doubts=(), customers=(), **values):
-    """Returns the page of what was collected. bank.parameters gets those of each system's task."""
+def read(bank, contract, repayments=(), doubts=(), customers=(), download=None, **values):
+    """Returns the page of what was collected. bank.parameters gets those of each system's task.
+    The search by name downloads the file at the path `download`."""
     loan = {"合同编号": contract, "借款人": BORROWERS[contract], "贷款余额": "95000.00",
             "欠息": "1779.27"} | values
     reading = {"title": "贷款详情", "at": int(time.time() * 1000), "picture": 0,
                "fields": [{"name": name, "value": value} for name, value in loan.items()],
                "doubts": [{"name": name, "row": 0} for name in doubts]}
     notes = [{"借据编号": "JJ77", "借据金额": "100000.00", "发放日": "2025-08-10"}]
+    if contract == TWO_NOTES:
+        notes.append(notes[0] | {"借据编号": "JJ78"})
     unknown = [{"name": name, "label": "余额", "text": loan[name],
                 "rival": {"label": "本金余额", "text": "95,000.00"}} for name in doubts]
     results = {"own-0": {"values": {"合同": loan, "借据": notes, "还款": list(repayments)},
@@ -43,6 +49,9 @@ def read(bank, contract, repayments=(), doubts=(), customers=(), **values):
         while task := bank.worker.call("lease", browser="1", version="1").get("task"):
             bank.worker.lease, bank.parameters[task["flow"]] = task["lease"], task["parameters"]
             task["parameters"].pop("别件编号")
+            if download and task["flow"] == "own-1":
+                bank.worker.upload_file(task["id"], "download", download.name,
+                                        download.read_bytes())
             bank.worker.call("end", task=task["id"], outcome="done", steps=[],
                              result={"readings": [], "unknown": []} | results[task["flow"]])
     return bank.collect(contract, work)
@@ -60,7 +69,7 @@ def add_record(bank, contract, what, **fields):
     """Returns the new record's number."""
     form = balance_form(bank, contract)
     return bank.officer.must_send(f"loans/{bank.loan_id(contract)}/events", {
-        "act": "add", "what": what, "note_no": form["note_no"]["known"], **fields})["record"]
+        "act": "add", "what": what, "note_no": form["note_no"].get("known"), **fields})["record"]
 
 
 def add_reviewed_record(bank, contract, what, **fields):
@@ -114,6 +123,9 @@ def check_agreement(bank):
     check("never says 「已比对的」: a doubtful value, which is shown with both labels",
           not conflicts(page) and "本金余额" not in page["compared"]
           and "“本金余额”为 95,000.00" in str(page["unknown"]), page)
+    page = read(bank, QUIET, [repayment(PAID_ON, "")], 贷款余额="")
+    check("nor is an amount that could not be read called compared",
+          not {"本金余额", "还款"} & set(page["compared"]), page)
     page = read(bank, QUIET, 贷款余额="96000.00", 逾期日期="2026-03-10")
     check("a higher principal and an earlier default are reminders", conflicts(page).keys()
           == {"conflict_balance", "conflict_default_day"} and not stops(bank.findings(QUIET)), page)
@@ -123,6 +135,23 @@ def check_agreement(bank):
     page = read(bank, QUIET, [repayment(PAID_ON, "3000.00")], 贷款余额="92000.00")
     check("and agrees once the ledger has booked it",
           not conflicts(page) and {"本金余额", "还款"} <= set(page["compared"]), page)
+
+
+def check_two_notes(bank):
+    def enter_balance(note, principal):
+        add_reviewed_record(bank, TWO_NOTES, "loan.balance", note_no=note, occurred_at=str(TODAY),
+                            balance=principal, interest_complete="是",
+                            **{"balance.interest": "1800.00"})
+
+    page = read(bank, TWO_NOTES, 贷款余额="160000.00")
+    check("the principal of two notes is compared as a whole, and proposed for neither",
+          conflicts(page) == {"conflict_balance": "stop"}
+          and not balance_form(bank, TWO_NOTES)["balance"].get("known"), page)
+    enter_balance("JJ77", "95000.00")
+    check("a balance of one note does not explain what was repaid on the other",
+          stops(bank.findings(TWO_NOTES)) == ["conflict_balance"], bank.drafted)
+    enter_balance("JJ78", "65000.00")
+    check("the other's does", not stops(bank.findings(TWO_NOTES)), bank.drafted)
 
 
 def check_zero(bank):
@@ -150,16 +179,36 @@ def check_search_by_name(bank):
           not conflicts(page) and "按借款人查到的内容" in str(page["unknown"]), page)
 
 
+def check_download_by_name(bank):
+    name, card = BORROWERS[SOLD], bank.chain.folder / "身份证背面.jpg"
+    cards.draw_id_back(card, SimpleNamespace(name=name, birth=date(1978, 6, 12),
+                                             id_number=NUMBERS["佟见微"]))
+    read(bank, SOLD, customers=[{"客户名称": name, "证件号码": NUMBERS["佟见微"]}], download=card)
+    [paper] = until(lambda: bank.officer.must_send("recognitions"), seconds=200,
+                    is_so=lambda got: got["reading"] == 0 and got["recognitions"])["recognitions"]
+    check("a paper without a number may be a namesake's, and waits for a person",
+          paper["state"] == "open" and "同名" in str(paper), paper)
+
+
 def main():
     with Consortium() as chain:
         bank = CollectingBank(chain, FLOWS)
-        sheets = {LOANS: [sheet_row(contract, name, BOOKS_DAY)
-                          for contract, name in BORROWERS.items()]}
+        sheets = {LOANS: [sheet_row(contract, BORROWERS[contract], BOOKS_DAY)
+                          for contract in (PAID, ZERO, SOLD)]}
+        # Only of a loan that is repaid at once do the books imply the day of default.
+        sheets[LOANS].append(sheet_row(QUIET, BORROWERS[QUIET], BOOKS_DAY, 偿还方式="利随本清"))
+        sheets[LOANS] += [sheet_row(TWO_NOTES, BORROWERS[TWO_NOTES], BOOKS_DAY, 借据号=note,
+                                    授信额度="200000", 结欠本金=principal, 表内外挂账=interest)
+                          for note, principal, interest in (("JJ77", "95000.00", "1779.27"),
+                                                            ("JJ78", "90000.00", "1700.00"))]
         bank.approve(bank.upload(sheets, scans(sheets))[0])
         check_lower_principal(bank)
         check_agreement(bank)
+        check_two_notes(bank)
         check_zero(bank)
         check_search_by_name(bank)
+        if HAS_ENGINE:
+            check_download_by_name(bank)
     check.finish()
 
 

@@ -50,7 +50,8 @@ enum gz_err scan_store_and_queue_for_ocr(const struct bank *bank, struct db *db,
     DEFER(json_unref)
     json_t *about = JSON_OBJECT_OF(PUT("contract_no", o->contract_no), PUT("source", o->source),
                                    PUT("name", o->name), PUT("sm3", h), PUT("at", now),
-                                   PUT("as", ""), PUT("why", ""), PUT("record", ""));
+                                   PUT("as", ""), PUT("why", ""), PUT("record", ""),
+                                   PUT("by_borrower", o->is_found_by_borrower));
     if (about == NULL) return GZ_MEMORY;
     if (o->ocr_result != NULL && json_object_set(about, "brought", o->ocr_result) != 0)
         return GZ_MEMORY;

@@ -4,6 +4,7 @@
  *   "contract_no", "source" (such as 影像平台), and the file's "name" and "sm3"
  *   "at": when the scan was submitted
  *   "brought": the sender's own OCR result (recognition.h), until it is processed
+ *   "by_borrower": a robot has searched for it by the borrower, so it may be a namesake's
  *   "as": the document type that a person chose, or ""
  *   "why": the reason for a refusal
  *   "result", "record": once it is read, the OCR result and the evidence number
@@ -22,6 +23,7 @@ struct scan_submission {
     /* The OCR result that the uploader supplied with the scan, made without a given document type.
      * NULL if the scan has not been read yet. */
     json_t      *ocr_result;
+    bool         is_found_by_borrower;
 };
 /* Checks by the first bytes whether the file can be a scan. Images that are too large, damaged or
  * in an unsupported format also pass, so that the OCR step can tell staff why they are unusable. */

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/loan/scanned_document_upload.h"
+#include "app/robot/borrower_search.h"
 #include "app/robot/robot_worker_api.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -73,10 +74,13 @@ enum gz_err queue_downloaded_scans(const struct robot_result_gathering_context *
     JSON_EACH(run, runs) {
         DEFER(json_unref) json_t *numbers = json_array();
         const char               *system = json_string_value(json_object_get(run, "system"));
-        struct scan_submission    o = {
-               .matter_id = r->matter_id,
-               .contract_no = r->contract_no,
-               .source = bytes_str(system),
+        const struct flow        *flow =
+            flow_library_find(g->task_context.scripts, json_member_str(run, "flow"));
+        struct scan_submission o = {
+            .matter_id = r->matter_id,
+            .contract_no = r->contract_no,
+            .source = bytes_str(system),
+            .is_found_by_borrower = flow != NULL && borrower_search_is_used_by(flow),
         };
         TRY(robot_file_list_ids(g->task_context.db, json_member_int(run, "task"), ROBOT_DOWNLOAD,
                                 append_number_to_json_array, numbers));

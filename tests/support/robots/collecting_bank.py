@@ -1,15 +1,20 @@
 """A bank whose loans come from a sheet of balances, and whose robots have flows of its own."""
 import shutil
+from pathlib import Path
 
 from support.bank.case_commands import PASSWORDS
 from support.bank.importing_bank import ImportingBank
-from support.consortium import ROOT, run
+from support.consortium import PROGRAM, ROOT, run
 from support.robots.fake_robot import FakeRobot
 from support.waiting import until
 
 from documents import TEMPLATE_VERSION, TEMPLATES
 from old_loans import NUMBERS, address
 from parties import OWNER
+
+# The engine lies beside the shipped program, one folder above the program with hooks.
+ENGINE = Path(PROGRAM).resolve().parents[1] / "recognition"
+HAS_ENGINE = (ENGINE / ".packages").exists()
 
 
 def sheet_row(contract, borrower, books_day, **cells):
@@ -35,6 +40,8 @@ class CollectingBank(ImportingBank):
             shutil.copy(ROOT / "flows" / name, self.flows)
         for at, text in enumerate(flows.values()):
             (self.flows / f"own-{at}.yaml").write_text(text, "utf-8")
+        with open(chain.chain / "bank/config.yaml", "a", encoding="utf-8") as config:
+            config.write(f"recognition: {ENGINE}\n")
         super().__init__(chain)
         self.worker = FakeRobot(chain.socket, None, None, None)
         account = chain.folder / "login"

@@ -25,8 +25,14 @@ static bool has_newer_balance(const struct loan_note *n, int32_t day)
 /* The ledger goes on carrying what a judgment has taken out of a suit over the remainder. */
 static bool is_comparable(const struct loan_note *n, int32_t day)
 {
-    return n->repaid.n > 0 && n->remainder == NULL && !is_booked_out(n, day) &&
-           !has_newer_balance(n, day);
+    return n->repaid.n > 0 && n->remainder == NULL && !is_booked_out(n, day);
+}
+
+/* A newer balance stands in for the principal on the day of the reading, which was no lower. */
+static int64_t least_principal_on_day(const struct loan_note *n, int32_t day)
+{
+    const int32_t known_on = has_newer_balance(n, day) ? n->balance->day : day;
+    return n->drawn - value_timeline_value_on_day(&n->repaid, known_on);
 }
 
 static int64_t sum_recent_payments(const struct loan_note *n, int32_t day)
@@ -87,14 +93,21 @@ struct ledger_balance ledger_balance_compare(const struct loan_calc_result *clai
     if (money_decode(collected_value_by_name(ledger_loan, "贷款余额"), &principal) != GZ_OK)
         return b;
     const int32_t day = (int32_t)date_to_days(b.day);
+    bool          is_any_newer = false, is_any_older_owed = false;
     for (const struct loan_note *n = claim->notes; n < claim->notes + claim->notes_n; n++) {
         if (!is_comparable(n, day)) return b;
         if (n->drawn_on > day) continue;
-        b.own_principal += n->drawn - value_timeline_value_on_day(&n->repaid, day);
+        const int64_t own = least_principal_on_day(n, day);
+        if (has_newer_balance(n, day)) is_any_newer = true;
+        else if (own > 0) is_any_older_owed = true;
+        b.own_principal += own;
         b.recent_payments += sum_recent_payments(n, day);
     }
     b.principal = money_fen(principal);
     b.verdict = verdict_of(&b);
+    /* A newer balance of one note does not explain what was repaid on another. */
+    const bool may_miss_repayment = is_any_older_owed && b.verdict == LEDGER_IS_LOWER;
+    if (is_any_newer && !may_miss_repayment) b.verdict = LEDGER_NOT_COMPARED;
     return b;
 }
 

@@ -74,6 +74,17 @@ static struct repaid sum_in_ledger(const struct comparison *x, int32_t until)
     return sum;
 }
 
+/* A row without a sum is one whose amounts the robot could not read. */
+static bool has_unread_row(const struct comparison *x)
+{
+    JSON_EACH(card, x->cards) {
+        if (!collected_item_has_type(card, CARD_REPAYMENT)) continue;
+        const struct repaid row = read_ledger_row(card);
+        if (row.fen == 0 && row.last_day > x->books_day) return true;
+    }
+    return false;
+}
+
 static struct repaid sum_in_records(const struct comparison *x, int32_t until)
 {
     struct repaid sum = {0, NO_DAY};
@@ -149,7 +160,7 @@ static enum gz_err compare(struct comparison x, struct bytes note)
             x.books_day = n->books->balance.day;
     const struct repaid read = sum_in_ledger(&x, LOAN_NEVER), own = sum_in_records(&x, LOAN_NEVER);
     if (read.last_day == NO_DAY) return GZ_OK;
-    screening_results_note_compared(x.out, "还款");
+    if (!has_unread_row(&x)) screening_results_note_compared(x.out, "还款");
     const int64_t unrecorded = read.fen - sum_in_ledger(&x, own.last_day).fen;
     if (unrecorded != 0) return report_unrecorded(&x, unrecorded);
     return compare_up_to(&x, read.last_day < own.last_day ? read.last_day : own.last_day);

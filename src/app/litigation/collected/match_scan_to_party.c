@@ -224,6 +224,11 @@ struct scan_subject scan_match_to_party(const struct loan_facts *f, const json_t
     return s;
 }
 
+bool scan_subject_is_proven(const struct scan_subject *s)
+{
+    return strcmp(s->match_result, AGREES) == 0;
+}
+
 /* --- finding images of the defendants' identity documents ------------------------------------- */
 
 static const struct identity_image_record_field_names {

@@ -17,6 +17,8 @@ struct scan_subject {
 /* Finds whom a scanned document belongs to, and whether its OCR result matches the loan's
  * records. */
 struct scan_subject scan_match_to_party(const struct loan_facts *f, const json_t *ocr_result);
+/* Whether the scan itself shows the number of the loan or of one of its parties. */
+bool                scan_subject_is_proven(const struct scan_subject *s);
 
 /* Returns the text of the OCR field with this name, or "". */
 const char                  *scan_ocr_field_text(const json_t *ocr_result, const char *name);

@@ -74,8 +74,10 @@ static enum gz_err check_ocr_result_against_loan(const struct litigation_context
     TRY(e);
     scan_confirm_unclear_fields_from_records(&f, result);
     TRY(scan_describe_extra_documents(&f, result, why));
-    const char *doubt = scan_match_to_party(&f, result).confirmation_reason;
-    if (doubt != NULL) TRY(buf_add_str(why, doubt));
+    const struct scan_subject subject = scan_match_to_party(&f, result);
+    if (subject.confirmation_reason != NULL) TRY(buf_add_str(why, subject.confirmation_reason));
+    else if (json_member_bool(metadata, "by_borrower") && !scan_subject_is_proven(&subject))
+        TRY(buf_add_str(why, "该材料按借款人查到，可能属于同名的他人：确属该笔贷款的方可存证"));
     return why->n == 0 ? GZ_OK : GZ_DENIED;
 }
 
