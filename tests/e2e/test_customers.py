@@ -118,6 +118,25 @@ def check_phones(life, enforced, suits):
     check("once served, he reads its number", "民初101号" in str(pending.ask("home")))
 
 
+def check_freeze_numbers(life):
+    """The ledger has the number and the days of a freeze in the columns of enforcement."""
+    hidden = [old_case(n, TODAY, "officer") | UNDECIDED | cells for n, cells in (
+        (21, {"执行案号": "(2024)鲁9902执保21号", "执行立案日": "2024.10.1"}),
+        (30, {"案号": "(2024)鲁9902民初131号、(2024)鲁9902执保31号", "申请执行日": "2024.10.1"}))]
+    shown = [old_case(n, TODAY, "officer") | UNDECIDED | cells for n, cells in (
+        (24, {"执行案号": "(2024)鲁9902执24号"}), (27, {"结案方式": "判决"}),
+        (33, {"生效日": "2024.10.1"}))]
+    cases = SheetImport(life.officer, case_sheet(hidden + shown))
+    assert cases.carry_out(life.reviewer)["imported"] == len(hidden + shown), cases.draft
+    life.submit()
+    for row in hidden + shown:
+        phone = add_phone(life, number_of(row))
+        until(lambda p=phone: p.ask("home").get("ledger_loans"))
+        seen = everything_on(phone)
+        check(f"{row['合同编号']} is named only if it is decided or enforced, and not for a freeze",
+              any(word in seen for word in ("民初", "执保", "人民法院")) == (row in shown), seen)
+
+
 def check_other_borrower(life):
     """The ledger's borrower is not the one whose records have the same contract number."""
     life.world.submit_nightly_batch([STRANGER], TODAY)
@@ -219,7 +238,7 @@ def check_notice(life, operator, plan, phones):
     check("the page counts the same people, and the loan that has no customer",
           f"未送达 {unreached.count('未送达  ')} 人" in facts["客户"]
           and facts["须另行通知"].startswith("1 笔"), facts)
-    check("and names the open cases", facts["未了结案件"].startswith("5 件")
+    check("and names the open cases", facts["未了结案件"].startswith("10 件")
           and "000002（执行中）" in facts["未了结案件"]
           and "000005" not in facts["未了结案件"], facts)
 
@@ -287,6 +306,7 @@ def main():
                   "岑望舒": add_phone(life, NUMBERS["岑望舒"]),
                   "路望川": add_phone(life, number_of(ENFORCED))}
         check_phones(life, phones["路望川"], suits)
+        check_freeze_numbers(life)
         check_other_borrower(life)
         chief, operator = add_staff(life, "chief"), add_staff(life, "operator")
         check_complaints(add_staff(life, "protection"), phones)

@@ -4,6 +4,7 @@
 #include "app/litigation/history/liable_parties_and_collateral.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
+#include "base/words.h"
 
 static bool was_served_on(const struct loan_history *h, const char *suit, const char *party)
 {
@@ -14,11 +15,42 @@ static bool was_served_on(const struct loan_history *h, const char *suit, const 
     return false;
 }
 
+/* An import infers an undated effect from any day of enforcement, so that proves no decision. */
+static bool lists_stated_decision(const struct loan_event_list *events, const char *suit)
+{
+    POOL_EACH(e, *events) {
+        if (!bytes_equal_c_string(e->suit, suit)) continue;
+        const bool has_day = date_is_known(e->on) || date_is_known(e->until);
+        if (e->kind == EVENT_EFFECTIVE && has_day) return true;
+        if (loan_event_kind_is_in(e, ON(DECIDED) | ON(DECISION_SERVED) | ON(SETTLEMENT_SERVED) |
+                                         ON(APPEAL_DECIDED) | ON(FINAL_SERVED)))
+            return true;
+    }
+    return false;
+}
+
+static bool is_stated_as_decided(const struct loan_history *h, const char *suit)
+{
+    return suit_has_known_decision(h, suit) &&
+           (lists_stated_decision(&h->events, suit) || lists_stated_decision(&h->remarks, suit));
+}
+
+/* Ledgers put the days of a freeze (执保) into the columns of enforcement. Only the case number
+ * tells the two apart. */
+static bool has_enforcement_number(const struct loan_history *h, const char *suit)
+{
+    POOL_EACH(e, h->enforcement_steps)
+        if (e->kind == EVENT_ENFORCEMENT_NUMBERED && bytes_equal_c_string(e->suit, suit) &&
+            !words_any_in(e->code, WORDS("执保", "财保")))
+            return true;
+    return false;
+}
+
 static bool is_known_to(const struct loan_history *h, const char *suit, const char *party)
 {
     if (party == NULL || !suit_has_current_defendant(h, suit, party)) return false;
-    return was_served_on(h, suit, party) || suit_has_known_decision(h, suit) ||
-           suit_last_event_of_kinds(h, suit, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED)) != NULL;
+    return was_served_on(h, suit, party) || is_stated_as_decided(h, suit) ||
+           has_enforcement_number(h, suit);
 }
 
 /* The obligations have staff's corrections, so a number that was mistyped finds nobody. */
