@@ -13,6 +13,8 @@ enum {
     CARD_DIGITS_MIN = 16,
     /* People group long numbers by three digits or more, whereas dates have groups of two. */
     GROUP_DIGITS_MIN = 3,
+    SEPARATORS_MAX = 2, /* between two groups, as in (0531) 88880015 */
+    EM_DASH = 0x2014,
     FULL_WIDTH_FIRST = 0xff01,
     FULL_WIDTH_LAST = 0xff5e,
 };
@@ -83,32 +85,56 @@ static bool mask_digits(const char *digits, char out[PERSONAL_NUMBER_SIZE])
 
 /* --- numbers in a text ------------------------------------------------------------------------ */
 
+static bool is_separator(uint32_t r)
+{
+    return r == ' ' || r == '-' || r == ')' || r == '.' || r == EM_DASH;
+}
+
+/* How the digits read so far are divided. */
+struct digit_groups {
+    size_t last; /* the digits in the newest group */
+    bool   has_short_one, has_point;
+};
+
+/* Days and sums of money must not pass for numbers. Only an identity number contains a day. */
+static bool is_grouped_as_number(const struct digit_groups *groups, const char *digits)
+{
+    if (groups->last == 0) return false;
+    if (groups->has_short_one)
+        return strlen(digits) == ID_NUMBER_SIZE && is_identity_number(digits);
+    return !groups->has_point || groups->last >= GROUP_DIGITS_MIN;
+}
+
 /* Finds the longest number that begins at `from` and ends where a group of digits ends. */
 static bool read_number_at(struct bytes text, size_t from, struct personal_number *out)
 {
-    char   digits[PERSONAL_NUMBER_SIZE] = "";
-    size_t n = 0, group = 0;
-    bool   is_found = false;
+    char                digits[PERSONAL_NUMBER_SIZE] = "";
+    size_t              n = 0, separators = 0;
+    struct digit_groups groups = {0};
+    bool                is_found = false;
     for (size_t at = from;;) {
         size_t         end = at;
         const uint32_t r = read_character(text, &at);
         if (is_digit(r)) {
             if (n == sizeof digits - 1) return is_found;
             digits[n++] = (char)r;
-            group++;
+            groups.last++;
+            separators = 0;
             continue;
         }
         if ((r == 'X' || r == 'x') && n == ID_NUMBER_SIZE - 1) {
             digits[n++] = 'X';
             end = at;
         }
-        if (group > 0 && mask_digits(digits, out->masked)) {
+        if (is_grouped_as_number(&groups, digits) && mask_digits(digits, out->masked)) {
             out->from = from;
             out->to = end;
             is_found = true;
         }
-        if (group < GROUP_DIGITS_MIN || (r != ' ' && r != '-' && r != ')')) return is_found;
-        group = 0;
+        if (!is_separator(r) || ++separators > SEPARATORS_MAX) return is_found;
+        groups.has_short_one |= groups.last > 0 && groups.last < GROUP_DIGITS_MIN;
+        groups.has_point |= r == '.';
+        groups.last = 0;
     }
 }
 
@@ -125,8 +151,8 @@ bool personal_number_next(struct bytes text, struct personal_number *n)
     return false;
 }
 
-enum gz_err personal_numbers_mask(struct bytes text, personal_number_exemption is_exempt, void *ctx,
-                                  struct buf *out)
+enum gz_err personal_numbers_mask(struct bytes text, personal_number_exemption is_exempt,
+                                  const void *ctx, struct buf *out)
 {
     size_t done = 0;
     for (struct personal_number n = {0}; personal_number_next(text, &n);) {
@@ -163,11 +189,27 @@ static enum gz_err restore_number(struct buf *text, struct bytes original,
     return buf_add(text, buf_bytes(&restored));
 }
 
+/* Whether the number's mask also stands for something else in the text. */
+static bool is_mask_shared(struct bytes text, const struct personal_number *n)
+{
+    const struct bytes number = bytes_slice(text, n->from, n->to);
+    for (struct personal_number other = {0}; personal_number_next(text, &other);)
+        if (strcmp(other.masked, n->masked) == 0 &&
+            !bytes_eq(bytes_slice(text, other.from, other.to), number))
+            return true;
+    return find_mask(text, 0, n->masked) < text.n;
+}
+
 enum gz_err personal_numbers_restore(struct bytes edited, struct bytes original, struct buf *out)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
+    bool                             has_shared_mask = false;
     TRY(buf_add(&text, edited));
-    for (struct personal_number n = {0}; personal_number_next(original, &n);)
+    for (struct personal_number n = {0}; personal_number_next(original, &n);) {
+        has_shared_mask |=
+            find_mask(edited, 0, n.masked) < edited.n && is_mask_shared(original, &n);
         TRY(restore_number(&text, original, &n));
+    }
+    if (has_shared_mask && !bytes_eq(buf_bytes(&text), original)) return GZ_CONFLICT;
     return buf_add(out, buf_bytes(&text));
 }

@@ -31,6 +31,9 @@ static void numbers_are_masked_as_people_write_them(void **state)
     expect_masked("１５４１０００００07", "154****0007");
     expect_masked("+86 15410000007，+8615410000008", "+86 154****0007，+86154****0008");
     expect_masked("0599-12345678、(010)12345678", "0599****5678、(010****5678");
+    expect_masked("(0531) 88880015", "(0531****0015");
+    expect_masked("379999 1987 04 12 0115", "3****************5");
+    expect_masked("154.1000.0012，154—1000—0016", "154****0012，154****0016");
     expect_masked("卡6200990011223344556", "卡620099*********4556");
     expect_masked("6200 9900 1122 3341 2024", "620099******3341 2024");
     expect_masked("154****0007 15410000007 15499990007", "154****0007 154****0007 154****0007");
@@ -42,6 +45,9 @@ static void other_figures_stay(void **state)
                                         "2024-01-05 2024-02-06",
                                         "2021 2022 2023 2024",
                                         "1,369,626.70 元",
+                                        "154100000.07",
+                                        "1541.00 120.00",
+                                        "2024.01.05 2024.02.06 10",
                                         "（2024）鲁9901民初12345号",
                                         "6200990011223344557",
                                         "154100000071",
@@ -58,12 +64,27 @@ static void an_edit_keeps_the_numbers_that_it_leaves_masked(void **state)
     expect_restored("154****0009", "15410000007", "154****0009");
 }
 
+static void an_edit_beside_a_shared_mask_is_a_conflict(void **state)
+{
+    static const char          original[] = "父15410000007；母15499990007";
+    DEFER(buf_fini) struct buf out = {0};
+    (void)state;
+    for (const char *const *edited =
+             (const char *const[]){"母154****0007", "母154****0007；父154****0007", NULL};
+         *edited != NULL; edited++)
+        assert_int_equal(personal_numbers_restore(bytes_str(*edited), bytes_str(original), &out),
+                         GZ_CONFLICT);
+    expect_restored("母15499990007", original, "母15499990007");
+    expect_restored("154****0007", "15410000007，15410000007", "15410000007");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(numbers_are_masked_as_people_write_them),
         cmocka_unit_test(other_figures_stay),
         cmocka_unit_test(an_edit_keeps_the_numbers_that_it_leaves_masked),
+        cmocka_unit_test(an_edit_beside_a_shared_mask_is_a_conflict),
     };
     RUN_TESTS(tests);
 }

@@ -2,17 +2,32 @@
 
 #include <string.h>
 
-#include "app/loan/loan_facts_from_records.h"
+#include "base/text.h"
 #include "base/wiped_buf.h"
 #include "compliance/personal_numbers.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
 #include "store/evidence/matter.h"
 
-/* An imported case has no records of its notes, so their numbers are a further column. */
-static bool is_heading_of_loan_number(const char *label)
+static bool has_chinese_character(struct bytes text)
+{
+    enum { FIRST = 0x4e00, LAST = 0x9fff };
+    if (!text_is_utf8(text)) return false;
+    for (size_t at = 0; at < text.n;) {
+        const uint32_t r = text_next_rune(text, &at);
+        if (r >= FIRST && r <= LAST) return true;
+    }
+    return false;
+}
+
+/* An imported case has no records of its notes, so their numbers are a further column. A longer
+ * heading, or a word in the cell, may introduce any other number. */
+static bool lists_only_loan_numbers(const struct loan_memo *memo)
 {
     static const char *const headings[] = {"合同号", "合同编号", "借据号", "借据编号"};
     for (size_t i = 0; i < COUNT_OF(headings); i++)
-        if (strstr(label, headings[i]) != NULL) return true;
+        if (strcmp(memo->label, headings[i]) == 0)
+            return !has_chinese_character(bytes_str(memo->text));
     return false;
 }
 
@@ -24,7 +39,7 @@ static bool is_within_word(struct bytes text, const struct personal_number *n, s
     return false;
 }
 
-static bool is_number_of_loan(void *facts, struct bytes text, const struct personal_number *n)
+static bool is_number_of_loan(const void *facts, struct bytes text, const struct personal_number *n)
 {
     const struct loan_facts *f = facts;
     LOAN_RECORD_EACH(r, f)
@@ -36,7 +51,7 @@ static bool is_number_of_loan(void *facts, struct bytes text, const struct perso
 
 static bool has_number_to_mask(const struct loan_memo *memo)
 {
-    return !is_heading_of_loan_number(memo->label) &&
+    return !lists_only_loan_numbers(memo) &&
            personal_number_next(bytes_str(memo->text), &(struct personal_number){0});
 }
 
@@ -53,6 +68,11 @@ static enum gz_err read_numbers_of_loan(const struct bank *bank, struct db *db, 
     return GZ_OK;
 }
 
+enum gz_err loan_memo_mask_text(const struct loan_facts *f, struct bytes text, struct buf *out)
+{
+    return personal_numbers_mask(text, is_number_of_loan, f, out);
+}
+
 enum gz_err loan_memos_mask(const struct bank *bank, struct db *db, int64_t loan_id,
                             struct loan_memos *memos)
 {
@@ -61,8 +81,46 @@ enum gz_err loan_memos_mask(const struct bank *bank, struct db *db, int64_t loan
         DEFER(wiped_buf_fini) struct buf masked = {0};
         if (!has_number_to_mask(memo)) continue;
         if (facts.matter_id == 0) TRY(read_numbers_of_loan(bank, db, loan_id, &facts));
-        TRY(personal_numbers_mask(bytes_str(memo->text), is_number_of_loan, &facts, &masked));
+        TRY(loan_memo_mask_text(&facts, bytes_str(memo->text), &masked));
         memo->text = pool_copy_string(&memos->pool, buf_bytes(&masked));
     }
     return pool_check_for_failed_allocation(&memos->pool);
+}
+
+/* --- the names of assets on a page ------------------------------------------------------------ */
+
+/* A page's other numbers, such as a court's telephone or a party's key, stay whole. */
+static bool stays_whole_on_page(const void *facts, struct bytes text,
+                                const struct personal_number *n)
+{
+    const struct loan_facts *f = facts;
+    LOAN_RECORD_EACH(r, f)
+        if (is_within_word(text, n, voucher_recorded(r, BYTES_LIT("thing"))))
+            return is_number_of_loan(facts, text, n);
+    return true;
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): as deep as our own answers are. */
+static enum gz_err mask_asset_names_in(const struct loan_facts *f, json_t *j)
+{
+    DEFER(wiped_buf_fini) struct buf masked = {0};
+    const char                      *name;
+    json_t                          *inner;
+    JSON_EACH(item, j) TRY(mask_asset_names_in(f, item));
+    json_object_foreach(j, name, inner) TRY(mask_asset_names_in(f, inner));
+    if (json_string_length(j) == 0) return GZ_OK;
+    TRY(personal_numbers_mask(bytes_str(json_string_value(j)), stays_whole_on_page, f, &masked));
+    return json_string_setn(j, (const char *)masked.p, masked.n) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err loan_memo_mask_asset_names(const struct account *who, const struct loan_facts *f,
+                                       json_t **page)
+{
+    if (!loan_memos_are_masked_for(who)) return GZ_OK;
+    /* A cache may share parts of the page. */
+    DEFER(json_unref) json_t *whole = *page;
+    DEFER(json_unref) json_t *copy = json_deep_copy(whole);
+    *page = NULL;
+    TRY(mask_asset_names_in(f, copy));
+    return json_assign_or_fail_if_null(page, json_incref(copy));
 }

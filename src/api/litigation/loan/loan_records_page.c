@@ -12,6 +12,7 @@
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/loan/find_loans.h"
 #include "app/loan/loan_access_scope.h"
+#include "app/loan/loan_memo_masking.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
@@ -180,7 +181,8 @@ static enum gz_err get_loan_record(void *ctx, struct page_call *call, json_t **a
     TRY(open_loan_request_context(ctx, call, ALL_RECORDS, &c));
     const struct voucher_record *r = loan_record_by_evidence_number(&c.facts, call->path_values[1]);
     if (r == NULL) return refuse(&call->why, GZ_MISSING, "该笔贷款下无此记录");
-    return json_assign_or_fail_if_null(answer, loan_record_json(c.l, &c.facts, r, &call->who));
+    TRY(json_assign_or_fail_if_null(answer, loan_record_json(c.l, &c.facts, r, &call->who)));
+    return loan_memo_mask_asset_names(&call->who, &c.facts, answer);
 }
 
 static enum gz_err post_add_or_correct_loan_record(void *ctx, struct page_call *call,

@@ -13,6 +13,7 @@
 #include "app/litigation/import/ledger_assignment.h"
 #include "app/litigation/judged/judgment_debt_summary.h"
 #include "app/litigation/lists/todo_stake.h"
+#include "app/loan/loan_memo_masking.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_type_conversions.h"
@@ -60,8 +61,10 @@ static enum gz_err get_deadlines(void *ctx, struct page_call *call, json_t **ans
     const char                          *next = http_query(call->request, "next");
     if (next != NULL && strcmp(next, "todo") != 0)
         return refuse(&call->why, GZ_MALFORMED, "next 请写 todo，或者不写");
-    if (c.suit.id == 0 || next == NULL)
-        return deadline_view_json(c.l, c.suit.id != 0 ? &c.loaded : NULL, &offer, NULL, answer);
+    if (c.suit.id == 0 || next == NULL) {
+        TRY(deadline_view_json(c.l, c.suit.id != 0 ? &c.loaded : NULL, &offer, NULL, answer));
+        return loan_memo_mask_asset_names(&call->who, &c.loan.facts, answer);
+    }
     const struct litigation_pages_context *p = ctx;
     DEFER(todo_list_fini)
     struct todo_list todos = {.viewer = &call->who,
@@ -71,7 +74,8 @@ static enum gz_err get_deadlines(void *ctx, struct page_call *call, json_t **ans
     TRY(litigation_pages_require_feature_available(p, call));
     TRY(todo_list_read_loan(&todos, p->board, p->days, &call->permit, &c.loan));
     todo_stake_sort(&todos);
-    return deadline_view_json(c.l, &c.loaded, &offer, &todos, answer);
+    TRY(deadline_view_json(c.l, &c.loaded, &offer, &todos, answer));
+    return loan_memo_mask_asset_names(&call->who, &c.loan.facts, answer);
 }
 
 static enum gz_err get_deadlines_if_withdrawn(void *ctx, struct page_call *call, json_t **answer)

@@ -261,7 +261,7 @@ static enum gz_err get_timeline(void *ctx, struct page_call *call, json_t **answ
     TRY(suit_totals_view_add_to_page(&totals, page));
     if (c->suit.id != 0) TRY(add_suit_to_timeline(&v, call, page));
     *answer = json_incref(page);
-    return GZ_OK;
+    return loan_memo_mask_asset_names(&call->who, &c->loan.facts, answer);
 }
 
 const struct page_route progress_page_routes[] = {

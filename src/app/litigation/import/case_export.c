@@ -1,6 +1,7 @@
 #include "app/litigation/import/case_export.h"
 
 #include "app/litigation/import/stored_case.h"
+#include "app/loan/loan_memo_masking.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -77,7 +78,11 @@ static enum gz_err add_list_cells(struct stored_case *s, json_t *cells)
         const struct asset_entries newest = stored_case_find_asset(s, asset);
         if (f != newest.freeze || newest.release != NULL || !fits_into_list(asset, COL_ASSETS))
             continue;
-        for (size_t field = 0; field < FREEZE_FIELDS; field++)
+        DEFER(wiped_buf_fini) struct buf masked = {0};
+        TRY(loan_memo_mask_text(&s->facts, bytes_str(asset), &masked));
+        TRY(add_item_to_list(s, &lists, COL_ASSETS,
+                             pool_copy_string(&s->pool, buf_bytes(&masked))));
+        for (size_t field = FREEZE_KIND; field < FREEZE_FIELDS; field++)
             TRY(add_item_to_list(s, &lists, COL_ASSETS + field, f->freeze.of[field]));
     }
     for (size_t column = 0; column < CASE_COLUMNS; column++)

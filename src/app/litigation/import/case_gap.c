@@ -1,6 +1,8 @@
 #include "app/litigation/import/case_gap.h"
 
 #include "app/litigation/import/import_comparison.h"
+#include "base/wiped_buf.h"
+#include "compliance/personal_numbers.h"
 
 #define GIVEN(value) x->given->values[value]
 
@@ -118,6 +120,29 @@ static const char *kind_in_name(const char *asset)
     return kind;
 }
 
+static bool is_mask_of(const char *masked, const char *name, struct memory_pool *pool)
+{
+    DEFER(wiped_buf_fini) struct buf restored = {0};
+    const enum gz_err e = personal_numbers_restore(bytes_str(masked), bytes_str(name), &restored);
+    pool->has_failed |= e == GZ_MEMORY;
+    return e == GZ_OK && bytes_equal_c_string(buf_bytes(&restored), name);
+}
+
+/* An export masks the numbers in an asset's name, and the name still means the stored asset. */
+static void restore_masked_asset(const struct gap_search *x, struct imported_freeze *f)
+{
+    const char *masked = f->of[FREEZE_ASSET], *found = NULL;
+    if (x->stored == NULL || strchr(masked, '*') == NULL) return;
+    POOL_EACH(stored, x->stored->freezes) {
+        const char *name = stored->freeze.of[FREEZE_ASSET];
+        if (!is_mask_of(masked, name, x->given->pool)) continue;
+        if (found != NULL && strcmp(found, name) != 0)
+            imported_case_fault(x->given, COL_ASSETS, "有几项财产脱敏后相同：请填写完整的号码");
+        found = name;
+    }
+    if (found != NULL) f->of[FREEZE_ASSET] = pool_copy_string(x->given->pool, bytes_str(found));
+}
+
 /* A freeze's kind decides how long it lasts, so none can be entered without it. */
 static void drop_freezes_without_kind(const struct gap_search *x)
 {
@@ -125,6 +150,7 @@ static void drop_freezes_without_kind(const struct gap_search *x)
     if (x->row->cells[COL_ASSETS].n == 0)
         set_aside(x, COL_FROZEN, COL_FROZEN_UNTIL, "查封财产不详：查封只存为备注，不提醒续封。");
     POOL_EACH(f, x->given->freezes) {
+        restore_masked_asset(x, f);
         const bool is_stored =
             x->stored != NULL &&
             stored_case_find_asset(x->stored, f->of[FREEZE_ASSET]).freeze != NULL;

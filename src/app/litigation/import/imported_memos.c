@@ -47,24 +47,48 @@ static enum gz_err restore_masked_numbers(struct imported_memo *memo, const char
     return GZ_OK;
 }
 
+static struct import_change conflict_of_shared_mask(struct memory_pool         *pool,
+                                                    const struct imported_memo *memo,
+                                                    const char                 *stored)
+{
+    return (struct import_change){.label = memo->label,
+                                  .before = pool_copy_string(pool, bytes_str(stored)),
+                                  .after = memo->text,
+                                  .conflict = "有几个号码脱敏后相同，无法区分：请填写完整的号码"};
+}
+
 enum gz_err imported_memos_compare(struct imported_memos *memos, struct import_item *item,
                                    const struct litigation_context *l, int64_t loan_id)
 {
     DEFER(loan_memos_fini) struct loan_memos stored = {0};
     size_t                                   kept_n = 0;
+    struct {
+        struct import_change *all;
+        size_t                n;
+    } conflicts = {0};
     if (memos->n == 0) return GZ_OK;
     TRY(loan_memos_read(l->bank, l->db, loan_id, &stored));
     POOL_EACH(memo, *memos) {
         struct import_value in_force = {0};
+        enum gz_err         restored = GZ_OK;
         POOL_EACH(old, stored) {
             if (memo->replaced_id != 0 || strcmp(old->label, memo->label) != 0) continue;
             in_force = (struct import_value){old->text, SET_BY_IMPORT};
             memo->replaced_id = old->id;
-            TRY(restore_masked_numbers(memo, old->text, &item->pool));
+            restored = restore_masked_numbers(memo, old->text, &item->pool);
         }
+        if (restored == GZ_CONFLICT) {
+            const struct import_change conflict =
+                conflict_of_shared_mask(&item->pool, memo, in_force.text);
+            POOL_APPEND(&item->pool, conflicts, &conflict);
+            continue;
+        }
+        TRY(restored);
         if (import_comparison_note(item, memo->label, memo->text, in_force) != VALUE_EQUAL)
             memos->all[kept_n++] = *memo;
     }
+    /* These come last, because callers pair the kept memos with the first changes. */
+    POOL_EACH(conflict, conflicts) POOL_APPEND(&item->pool, item->changes, conflict);
     memos->n = kept_n;
     item->routine_changes_n += kept_n;
     return pool_check_for_failed_allocation(&item->pool);
