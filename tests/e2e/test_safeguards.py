@@ -3,7 +3,7 @@
 columns, and the marks on the compliance page. All people are invented."""
 import json
 from datetime import date, datetime
-from urllib.parse import quote
+from urllib.parse import quote, unquote
 
 from support.bank.filing_bank import FilingBank
 from support.bank.sheet_import import SheetImport
@@ -21,9 +21,13 @@ STOPPED = "new_business_stopped"
 CONTRACT = "6222020200112233446"  # It has the form and the check digit of a card.
 WHOLE = {"配偶身份证号": "379999198704120115", "配偶手机": "154 1000 0007",
          "扣款卡号": "6200990011223344556", "原编号": f"原 {CONTRACT}",
-         "借据号": "6200990011223344556", "备注": "其兄电话15410000008，待联系"}
+         "借据号": "6200990011223344556", "备注": "其兄电话15410000008，待联系",
+         "借据号及卡号": "6200990011223344556", "亲属": "父15410000031；母15499990031"}
 MASKED = WHOLE | {"配偶身份证号": "3****************5", "配偶手机": "154****0007",
-                  "扣款卡号": "620099*********4556", "备注": "其兄电话154****0008，待联系"}
+                  "扣款卡号": "620099*********4556", "备注": "其兄电话154****0008，待联系",
+                  "借据号及卡号": "620099*********4556", "亲属": "父154****0031；母154****0031"}
+FREEZE = {"查封财产": "工资卡6200990011223341", "财产种类": "存款", "查封日": "2026-06-26",
+          "查封到期日": "2027-06-25"}
 check = Checks()
 
 
@@ -81,7 +85,43 @@ def check_late_complaint(bank, complaint):
     bank.act("protection", complaint, "withdraw")
     row = bank.promise("grievances")
     check("a complaint that ended late and unanswered takes the green mark away",
-          row["state"] == "broken" and "1 件投诉超期未答复" in row["result"], row)
+          row["state"] == "broken" and "1 件投诉未按期答复" in row["result"], row)
+
+
+def check_accused(bank):
+    """Returns the complaint, which is answered late."""
+    complaint = bank.begin("officer", "grievances", act="receive", channel="letter",
+                           received_on="2026-07-01", against="officer")
+    note = {"act": "add", "whose": "staff", "reason": "内部意见"}
+    other = bank.begin("officer", "grievances", act="receive", channel="letter")
+    answer = bank["officer"].send(f"{other}/events", note | {"against": "protection chief"})
+    check("an officer cannot name the handlers as accused, and has no field for it",
+          answer[0] == 403 and "'against'" not in str(bank["officer"].ask(other)["acts"]), answer)
+    bank["officer"].ask(f"{other}/events", note)
+    bank["protection"].ask(f"{other}/events", note | {"against": "officer"})
+    bank.act("protection", other, "withdraw")
+    bank["protection"].ask(f"{complaint}/events", {"act": "assign", "to": "protection"})
+    bank["protection"].ask(f"{complaint}/events", {
+        "act": "answer", "outcome": "not_taken", "way": "unreachable", "reason": "已核实",
+        "loss": "否"})
+    return complaint
+
+
+def check_overdue_work(bank, answered):
+    claim = bank.begin("officer", "compensations", act="claim", loss="5000")
+    check("a claim within its days leaves the mark",
+          bank.promise("compensation")["state"] != "broken")
+    bank.restart_on(date(2026, 11, 2))
+    for key in ("incidents", "compensation"):
+        row = bank.promise(key)
+        check(f"overdue work takes the mark from {key}",
+              (row["state"], row["result"]) == ("broken", "1 件未办结的事项超过了期限"), row)
+    bank.act("protection", claim, "withdraw")
+    check("until it is done", bank.promise("compensation")["state"] != "broken")
+    until(lambda: bank["chief"].ask(answered)["state"] == "已办结")
+    row = bank.promise("grievances")
+    check("a late answer still counts when the complaint is closed",
+          "2 件投诉未按期答复" in row["result"], row)
 
 
 def check_drills(bank):
@@ -93,7 +133,8 @@ def check_drills(bank):
         return run("drill", "record", report, "--socket", bank.chain.socket)
 
     for figures in ({"records": {"lost": 500}}, {"checks": [{"is_met": True}, {"is_met": False}]},
-                    {"expectations": [{"is_met": False}]}, {"broken": "进程退出"}):
+                    {"expectations": [{"is_met": False}]}, {"broken": "进程退出"}, {"lost": 500},
+                    {"records": {"lost": 500.0}}, {"records": {"lost": "500"}}):
         answer = record("exit", 20, True, **figures)
         check(f"a pass is refused with {figures}",
               answer.returncode != 0 and "却载明" in answer.stderr
@@ -153,6 +194,24 @@ def check_stop(bank, incident):
     return held
 
 
+def check_masked_asset(bank, suit):
+    """Returns the export's cells of the freeze."""
+    masked = "工资卡620099******3341"
+    cells = bank["officer"].ask(f"memos?cases={suit}")["cases"][unquote(suit)]
+    check("an export masks a card in an asset's name", cells["查封财产"] == masked, cells)
+    loan = bank["officer"].ask("loans/find", {"text": CONTRACT})["loans"][0]["id"]
+    records = [f"loans/{loan}/records/{one['id']}"
+               for one in bank["officer"].ask(f"loans/{loan}/records")["records"]]
+    for paths in ([f"suits/{suit}/days"], [f"suits/{suit}/days?next=todo"],
+                  [f"suits/{suit}/timeline"], records):
+        for role in ("protection", "chief", "officer"):
+            pages = str([bank[role].ask(path) for path in paths])
+            check(f"only an officer reads it whole: {role}, {paths[0]}",
+                  (FREEZE["查封财产"] in pages, masked in pages)
+                  == (role == "officer", role != "officer"), pages[:300])
+    return {label: cells[label] for label in FREEZE}
+
+
 def check_masking(bank):
     officer = bank["officer"]
 
@@ -171,7 +230,7 @@ def check_masking(bank):
     def listed(role, query=""):
         return cells_of(bank[role].ask(f"memos{query}")["loans"][0]["memos"])
 
-    suit = import_case(WHOLE)
+    suit = import_case(WHOLE | FREEZE)
     officer.ask(f"suits/{suit}/memos", {"act": "add", "text": "改打 15410000009"})
     check("an officer reads and searches the numbers",
           listed("officer") == WHOLE
@@ -183,14 +242,24 @@ def check_masking(bank):
         check(f"{role} gets them masked on every page", listed(role) == MASKED
               and pages.count("154****0009") == 2 and WHOLE["配偶身份证号"] not in pages
               and "15410000" not in pages, pages)
-    again = {label if label == "备注" else f"导入的{label}": text
-             for label, text in exported.items()}
+    freeze = check_masked_asset(bank, suit)
+    again = freeze | {label if label == "备注" else f"导入的{label}": text
+                      for label, text in exported.items()}
     item = upload(again).preview()["items"][0]
     check("importing the export changes nothing", item["verdict"] == "equal", item)
-    import_case(again | {"备注": "其兄电话154****0008，已停机", "导入的配偶手机": "15410000001"})
+    item = upload(again | {"导入的亲属": "母154****0031"}).preview()["items"][0]
+    check("a mask that stands for two numbers is a conflict",
+          "无法区分" in str(item["changes"]) and len(item["changes"]) == 1, item)
+    import_case(again | {"导入的亲属": "母154****0031", "查封到期日": "2027-06-20"}
+                | {"备注": "其兄电话154****0008，已停机", "导入的配偶手机": "15410000001"})
     edited = WHOLE | {"备注": "其兄电话15410000008，已停机", "配偶手机": "15410000001"}
     check("an edited cell keeps its masked number, and a new number replaces the old",
           listed("officer") == edited, listed("officer"))
+    cells = officer.ask(f"memos?cases={suit}")["cases"][unquote(suit)]
+    check("a masked asset is corrected, keeps its number and is not frozen twice",
+          cells["查封到期日"] == "2027-06-20"
+          and "3341" in (days := str(officer.ask(f"suits/{suit}/days")))
+          and "*3341" not in days, cells)
 
 
 def check_later_days(bank, held):
@@ -204,7 +273,7 @@ def check_later_days(bank, held):
     bank["treasurer"].ask("compensations/fund/events",
                           {"act": "fill", "amount": "1", "source": "bank", "voucher": "FK-2"})
     rows = bank["officer"].ask(f"suits/{held}/days")["rows"]
-    bank.restart_on(max(date(2027, 9, 30), date.fromisoformat(
+    bank.restart_on(max(date(2027, 11, 5), date.fromisoformat(
         min(row["last"] for row in rows if row["code"] == "limitation"))))
     check("and no longer", bank.promise("grievances")["state"] != "broken")
     check("a fund above its floor is met", bank.promise("compensation")["state"] == "held")
@@ -212,6 +281,9 @@ def check_later_days(bank, held):
     check("the stop spares a suit whose limitation period is about to end",
           STOPPED not in str(answer)
           and bank["officer"].ask("business")["new_business"] == "stopped", answer)
+    answer = bank.desk.ask("yu", "file", held)
+    check("and lets it be filed", answer[0] == 0
+          and [one["reference"] for one in answer[1]["suits"][0]["filings"]] == [held], answer)
 
 
 def main():
@@ -223,7 +295,9 @@ def main():
         check_drills(bank)
         check_fund_without_floor(bank)
         check_masking(bank)
-        check_later_days(bank, check_stop(bank, incident))
+        held = check_stop(bank, incident)
+        check_overdue_work(bank, check_accused(bank))
+        check_later_days(bank, held)
         bank.desk.court.close()
     check.finish()
 

@@ -130,6 +130,17 @@ static void limit_sources_of_new_facts(const struct compliance_page_context *v, 
     json_object_set_new(field, "choices", json_pack("[O]", note));
 }
 
+static void remove_barred_accused_field(const struct compliance_page_context *v,
+                                        enum procedure_kind kind, struct procedure_event e,
+                                        json_t *fields)
+{
+    e.accused_accounts.n = 1;
+    if (!compliance_event_is_barred(&v->user, kind, &e)) return;
+    for (size_t i = 0; i < json_array_size(fields); i++)
+        if (json_member_is(json_array_get(fields, i), "key", "against"))
+            json_array_remove(fields, i);
+}
+
 static enum gz_err add_compliance_case_button(const struct compliance_page_context *v,
                                               const struct procedure *p, unsigned event_kind,
                                               json_t *actions)
@@ -149,6 +160,7 @@ static enum gz_err add_compliance_case_button(const struct compliance_page_conte
         return GZ_OK;
     if (compliance_event_is_barred(&v->user, p->kind, &e)) return GZ_OK;
     TRY(compliance_form_add_fields(&v->user, f, &form));
+    remove_barred_accused_field(v, p->kind, e, form.fields);
     JSON_EACH(field, form.fields) {
         const json_t *choices = json_object_get(field, "choices");
         if (json_member_is(field, "key", "step") || json_member_is(field, "key", "rule"))

@@ -11,6 +11,7 @@
 #include "host/alarm.h"
 #include "host/json_type_conversions.h"
 #include "store/operation/public_statistics.h"
+#include "store/operation/work_item_deadline.h"
 #include "store/people/audit_line.h"
 #include "witness/log_cosigning_time.h"
 
@@ -36,6 +37,8 @@ struct regulatory_commitment {
     const char                       *note;
     /* In place of `text` for a bank alone, which can keep the commitment but has no chain */
     const char                       *text_alone;
+    /* The work list whose overdue items break the commitment */
+    const char                       *work_list;
 };
 
 static enum gz_err find_last_court_cosignature_time(const struct commitment_check_context  *s,
@@ -167,14 +170,14 @@ static enum gz_err check_complaints_answered_in_time(const struct commitment_che
 {
     struct overdue_complaints late;
     TRY(count_overdue_complaints(s->bank, s->db, s->now, &late));
-    if (late.open + late.withdrawn == 0) return find_last_audited_action_time(s, audit_action, out);
+    if (late.open + late.ended == 0) return find_last_audited_action_time(s, audit_action, out);
     out->is_broken = true;
     if (late.open > 0)
         (void)snprintf(out->outcome_text, sizeof out->outcome_text,
                        "%zu 件未办结的投诉超过了承诺的期限", late.open);
     else
         (void)snprintf(out->outcome_text, sizeof out->outcome_text,
-                       "近 12 个月有 %zu 件投诉超期未答复即撤回", late.withdrawn);
+                       "近 12 个月有 %zu 件投诉未按期答复", late.ended);
     return GZ_OK;
 }
 
@@ -216,7 +219,7 @@ static const struct regulatory_commitment promises[] = {
      .note = "由账本格式保证；起诉材料另行提交法院", .text_alone = "写入账本的只有数字指纹"},
     {"consent", "授权同意、最小必要、脱敏展示（JR/T 0171）", "guzheng history --contract N",
      find_last_consent_time, "consent.enter", "登记客户授权或请求",
-     .note = "缺少所需授权的数据不予接收"},
+     .note = "缺少所需授权的数据不予接收", .work_list = "consents"},
     {"encrypted", "数据加密，身份与业务数据分库保存", "guzheng fsck --config F",
      find_evidence_of_encryption_at_rest, "reconcile-", "加密保存记录",
      .alarms = {"store_damaged", "master_key_wrong"},
@@ -231,12 +234,12 @@ static const struct regulatory_commitment promises[] = {
      find_last_expiry_alarm_check_time, .label = "检查告警", .alarms = {"message_fails"},
      .note = "值班人员由本行安排"},
     {"incidents", "事件分级处置，可单独暂停新业务", "guzheng incident list",
-     find_last_audited_action_time, "incident.lead", .label = "处置事件"},
+     find_last_audited_action_time, "incident.lead", .label = "处置事件", .work_list = "incidents"},
     {"grievances", "投诉在 7 个工作日内答复，公示两种渠道", "guzheng grievance list --late",
      check_complaints_answered_in_time, "grievance.handle", .label = "办理投诉"},
     {"compensation", "风险补偿与风险准备金", "guzheng compensation fund", check_compensation_fund,
      "compensation.pay", "补足准备金或支付", .alarms = {"fund_low"},
-     .note = "资金和保单在产品范围外"},
+     .note = "资金和保单在产品范围外", .work_list = "compensations"},
     {"exit", "有序退出", "guzheng exit --rehearse", find_latest_drill_outcome, "exit",
      .label = "退出演练"},
     {"channels", "传输加密（JR/T 0185）", "guzheng chain status URL", .keeper = KEPT_BY_OPERATOR,
@@ -265,6 +268,38 @@ static const struct alarm_row *find_alarm_contradicting_commitment(
     return NULL;
 }
 
+struct overdue_item_count {
+    const char *work_list;
+    struct time now;
+    size_t      n;
+};
+
+static bool is_overdue(const struct work_item_deadline *due, struct time now)
+{
+    if (due->has_time_of_day) return due->due_at.s < now.s;
+    return date_is_before(date_in_beijing(due->due_at), date_in_beijing(now));
+}
+
+static enum gz_err count_item_if_overdue(void *ctx, const struct work_item_deadline *due)
+{
+    struct overdue_item_count *count = ctx;
+    count->n +=
+        is_overdue(due, count->now) && bytes_eq(due->list_name, bytes_str(count->work_list));
+    return GZ_OK;
+}
+
+static enum gz_err check_work_list(const struct commitment_check_context *s, const char *work_list,
+                                   struct evidence_that_commitment_is_met *out)
+{
+    struct overdue_item_count overdue = {work_list, .now = s->now};
+    TRY(work_item_deadlines_visit_all(s->db, count_item_if_overdue, &overdue));
+    if (overdue.n == 0) return GZ_OK;
+    *out = (struct evidence_that_commitment_is_met){.is_broken = true};
+    (void)snprintf(out->outcome_text, sizeof out->outcome_text, "%zu 件未办结的事项超过了期限",
+                   overdue.n);
+    return GZ_OK;
+}
+
 static const char *commitment_fulfilment_status_code(
     const struct regulatory_commitment *p, const struct evidence_that_commitment_is_met *proof)
 {
@@ -289,6 +324,7 @@ enum gz_err regulatory_commitments_to_json(const struct commitment_check_context
         struct evidence_that_commitment_is_met proof = {0};
         char                                   at[TIME_TEXT_SIZE];
         if (p->find_evidence != NULL) TRY(p->find_evidence(sources, p->subject, &proof));
+        if (p->work_list != NULL) TRY(check_work_list(sources, p->work_list, &proof));
         proof.is_broken |= alarm != NULL;
         json_t *row = json_pack(
             "{ss ss ss ss* ss* so ss* ss*}", "key", p->key, "promise",

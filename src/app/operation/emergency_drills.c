@@ -31,10 +31,18 @@ static bool has_unmet_row(const json_t *rows)
     return false;
 }
 
+/* A report that another program has written may give the count as 500.0 or "500". */
+static bool states_loss(const json_t *figures)
+{
+    const json_t *lost = json_object_get(figures, "lost");
+    if (json_is_string(lost)) return strpbrk(json_string_value(lost), "123456789") != NULL;
+    return json_is_true(lost) || json_number_value(lost) > 0;
+}
+
 /* Returns what in the report's own figures rules out a pass, or NULL. */
 static const char *find_stated_failure(const json_t *report)
 {
-    if (json_member_int(json_object_get(report, "records"), "lost") > 0) return "有记录丢失";
+    if (states_loss(report) || states_loss(json_object_get(report, "records"))) return "有记录丢失";
     if (has_unmet_row(json_object_get(report, "checks"))) return "有核对未达到";
     if (has_unmet_row(json_object_get(report, "expectations"))) return "有用时未达到目标";
     return json_member_str(report, "broken")[0] != 0 ? "演练中断" : NULL;

@@ -127,12 +127,6 @@ struct overdue_complaint_count {
     struct overdue_complaints *out;
 };
 
-/* Only an answer sets the last day for an appeal. */
-static bool has_ended_late_and_unanswered(const struct procedure *p)
-{
-    return p->grievance.is_late && p->grievance.appeal_deadline == 0;
-}
-
 static enum gz_err count_complaint_if_overdue(void *ctx, const struct procedure_row *row)
 {
     struct overdue_complaint_count                    *c = ctx;
@@ -141,7 +135,7 @@ static enum gz_err count_complaint_if_overdue(void *ctx, const struct procedure_
     const struct procedure *p = &f.state_machine;
     const bool              is_review_overdue =
         p->state == GRIEVANCE_REVIEW && procedure_next_deadline_day(p) < c->today;
-    if (p->state == GRIEVANCE_CLOSED) c->out->withdrawn += has_ended_late_and_unanswered(p);
+    if (p->state == GRIEVANCE_CLOSED) c->out->ended += p->grievance.is_late;
     else c->out->open += grievance_is_late(p, c->today) || is_review_overdue;
     return GZ_OK;
 }

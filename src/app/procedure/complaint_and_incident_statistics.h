@@ -21,8 +21,8 @@ struct overdue_complaints {
     /* Open complaints that missed their first promised answer date, even if they were extended or
      * answered since, or whose review is overdue. */
     size_t open;
-    /* Complaints that ended late and unanswered in the last twelve months. */
-    size_t withdrawn;
+    /* Late complaints that ended in the last twelve months, with an answer or without. */
+    size_t ended;
 };
 /* The caller must not hold the lock that blocks key rotation (the key gate). */
 enum gz_err count_overdue_complaints(const struct bank *bank, struct db *db, struct time now,

@@ -56,10 +56,17 @@ static bool is_withdrawal_or_restart(enum procedure_kind kind, const struct proc
     return is_restart || e->kind == GRIEVANCE_WITHDRAW;
 }
 
+/* Whoever is named can no longer act, so naming the handlers would stall the complaint. */
+static bool names_further_accused(enum procedure_kind kind, const struct procedure_event *e)
+{
+    return kind == PROCEDURE_GRIEVANCE && e->kind == GRIEVANCE_ADD && e->accused_accounts.n > 0;
+}
+
 bool compliance_event_is_barred(const struct compliance_user_context *u, enum procedure_kind kind,
                                 const struct procedure_event *e)
 {
-    return is_withdrawal_or_restart(kind, e) && !compliance_user_is_customer(u) &&
+    const bool is_reserved = is_withdrawal_or_restart(kind, e) || names_further_accused(kind, e);
+    return is_reserved && !compliance_user_is_customer(u) &&
            !account_role_allows(u->account, ACT_GRIEVANCE_HANDLE);
 }
 
@@ -172,7 +179,7 @@ static enum gz_err check_case_event_allowed(struct compliance_case_change *t)
                       compliance_refusal_message(refusal));
     if (compliance_event_is_barred(t->user, t->loaded_case.row.kind, &t->decoded_event))
         return refuse(t->why, GZ_DENIED,
-                      "撤回和登记客户或转办单位的新情况，须由消保岗或负责人办理");
+                      "撤回、追加被投诉员工和登记客户或转办单位的新情况，须由消保岗或负责人办理");
     if (json_member_is(t->event_json, "why", "mediation") && t->attachment == NULL)
         return refuse(t->why, GZ_MALFORMED, "调解须在“附件”中上传客户的同意书");
     if (is_grievance && t->decoded_event.kind == GRIEVANCE_ADD &&

@@ -135,12 +135,11 @@ static const struct {
     const char *word, *zh, *en;
     int         status;
 } verdicts[] = {
-    [RECEIPT_KEPT] = {"kept", "承诺已履行：在承诺的时间之前由法院共签固证", "the promise was kept",
+    [RECEIPT_KEPT] = {"kept", "承诺已履行：在承诺的时间之前完成共签固证", "the promise was kept",
                       STATUS_OK},
     [RECEIPT_LATE] = {"late", "承诺已违反：固证迟于承诺的时间", "the promise was broken: late",
                       STATUS_INVALID},
-    [RECEIPT_OMITTED] = {"omitted",
-                         "承诺已违反：承诺时间已过，法院共签的账本中无该记录（漏载的证据）",
+    [RECEIPT_OMITTED] = {"omitted", "承诺已违反：承诺时间已过，共签的账本中无该记录（漏载的证据）",
                          "the promise was broken: the record is not in the log (proof of omission)",
                          STATUS_INVALID},
     [RECEIPT_OPEN] = {"open", "尚未到期：账本中尚无该记录，但承诺时间未到",
