@@ -86,7 +86,9 @@ def check_win(life, phones):
             "全部支持", without=["部分支持", "未支持全部请求"])
     check("and the fee for publication is part of its debt",
           judged["debt"]["given"]["fee"] == "400.00", judged["debt"])
-    pages = [phone.ask(f"suits/{life.suit}") for phone in phones]
+    # The bank may learn of the judgment's service later than of its orders.
+    pages = until(lambda: [phone.ask(f"suits/{life.suit}") for phone in phones],
+                  lambda pages: all("court_fee" in page for page in pages))
     fee = pages[0]["court_fee"]
     check("the phone names both payees", (fee["payee"], fee.get("to_bank")) == ("court", "400.00")
           and float(fee["amount"]) > 4000 and fee["days"] == 7, fee)
