@@ -131,10 +131,9 @@ static bool is_map_of_texts(const struct yaml_node *node)
     return node->kind == YAML_MAP;
 }
 
-/* Returns the error message for a step's option, or NULL if the option is valid. `argument` is the
- * step's argument. */
-static const char *validate_step_option(const struct yaml_node *argument,
-                                        const struct yaml_node *option)
+/* `argument` is the step's argument. */
+static const char *validate_numeric_option(const struct yaml_node *argument,
+                                           const struct yaml_node *option)
 {
     const char *key = (const char *)option->key.p;
     if (strcmp(key, "最多") == 0)
@@ -148,6 +147,14 @@ static const char *validate_step_option(const struct yaml_node *argument,
         return is_positive_integer_up_to(option, argument->count)
                    ? NULL
                    : "须是整数，不超过该步骤读取的名称数量";
+    return NULL;
+}
+
+/* Returns the error message for a step's option, or NULL if the option is valid. */
+static const char *validate_step_option(const struct yaml_node *argument,
+                                        const struct yaml_node *option)
+{
+    const char *key = (const char *)option->key.p;
     if (space_separated_list_contains("可没有 不猜测 不查请求", key))
         return bytes_eq(option->text, BYTES_LIT("是")) ? NULL : "只可写“是”；不需要时请删去该行";
     if (strcmp(key, "单位") == 0)
@@ -160,7 +167,7 @@ static const char *validate_step_option(const struct yaml_node *argument,
         return is_map_of_texts(option) ? NULL : "须写“名称: 页面上的标签”，如 {欠息: 拖欠利息}";
     if (space_separated_list_contains("存为 叫 凭", key))
         return option->kind == YAML_SCALAR && option->text.n > 0 ? NULL : "须写变量名";
-    return NULL;
+    return validate_numeric_option(argument, option);
 }
 
 /* Returns true if `name` is a key of the map or an item of the list. */

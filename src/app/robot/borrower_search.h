@@ -1,6 +1,8 @@
 /* Lets a flow search by the borrower's name or number. Names are shared, so what such a flow finds
  * counts only if it bears the number of one of the loan's parties. */
 #pragma once
+#include <jansson.h>
+
 #include "app/loan/loan_facts_from_records.h"
 #include "robot/flow_definition.h"
 

@@ -33,7 +33,7 @@ static void pay(struct ledger *l, int32_t day, int64_t amount)
 /* The first balance is 157,875.00 of a loan that is all due, and that bears 45.00 a day. */
 static void open_ledger(struct ledger *l)
 {
-    *l = (struct ledger){.series = {l->balances, .money = {l->money}, .day_base = 360}};
+    *l = (struct ledger){.series = {l->balances, .money = {.all = l->money}, .day_base = 360}};
     add(l, DECEMBER, YUAN(150000), YUAN(7875));
 }
 
