@@ -12,8 +12,8 @@ from support.year.simulation import set_simulated_date
 
 check = Checks()
 DECEMBER = "2026-12-31"
-(DATED, REVERSED, KEPT_INTEREST, BLANK_PART, BLANK_ZERO, RESTORED, MISTAKEN, TAKEN_BACK, RELAPSED,
- HALF_CURED) = SUED = [f"HT-{n}" for n in range(1, 11)]
+(DATED, REVERSED, KEPT_INTEREST, BLANK_PART, BLANK_ZERO, RESTORED, MISTAKEN, TAKEN_BACK,
+ MISANSWERED, RELAPSED, HALF_CURED) = SUED = [f"HT-{n}" for n in range(1, 12)]
 RUNS_ON = "160710.00"  # October's 157,875.00, and 45.00 for each day since
 WRITTEN_OFF = {"means": "written_off", "rows": [{"contract_no": RESTORED, "means": "repaid"}]}
 
@@ -50,7 +50,8 @@ def check_wrong_order(bank):
 
 def check_november(bank):
     items = items_of(bank.carry_out_with_zeros(LOANS, [
-        *(row(number, NOVEMBER, "0", "0") for number in (DATED, RESTORED, MISTAKEN)),
+        *(row(number, NOVEMBER, "0", "0")
+          for number in (DATED, RESTORED, MISTAKEN, MISANSWERED)),
         row(BLANK_PART, NOVEMBER, "150000", ""), row(BLANK_ZERO, NOVEMBER, "0", "", 欠息=""),
         row(RELAPSED, NOVEMBER, "360000", "0", 逾期天数="0"),
         row(HALF_CURED, NOVEMBER, "400000", "", 欠息="", 逾期天数="0")], WRITTEN_OFF))
@@ -66,22 +67,49 @@ def check_november(bank):
 
 
 def check_december(bank):
-    bank.carry_out(LOANS, [row(MISTAKEN, NOVEMBER, "150000", "9225")])
-    items = items_of(bank.carry_out(LOANS, [
+    [item] = bank.carry_out(LOANS, [row(MISTAKEN, NOVEMBER, "150000", "9225")])["items"]
+    check("a corrected zero takes its write-off back", "登记有误" in str(item["changes"]), item)
+    bank.carry_out(LOANS, [
         row(DATED, DECEMBER, "0", "0", 核销日="2026-12-02"), row(BLANK_ZERO, DECEMBER, "0", "0"),
         row(RESTORED, DECEMBER, "150000", "10620"), row(MISTAKEN, DECEMBER, "50000", "0"),
-        row(RELAPSED, DECEMBER, "360000", "50", 欠息="2200", 逾期天数="21")]))
+        row(RELAPSED, DECEMBER, "360000", "50", 欠息="2200", 逾期天数="21")])
     bank.carry_out(CASES, [case(21, DECEMBER, "0", "0", 核销日="2026-12-02")])
     sums = [bank.owed(number) for number in (DATED, BLANK_ZERO, "AJ-21")]
     check("a zero before the write-off's day is no payment",
           sums == [RUNS_ON, RUNS_ON, "128000.00"], sums)
-    check("a written-off loan whose principal moves is listed",
-          not items[MISTAKEN].get("is_routine"), items[MISTAKEN])
+    check("so the next balance counts", bank.owed(MISTAKEN) == "50030.00", bank.owed(MISTAKEN))
     text = bank.amendment(RESTORED)
     check("a restored balance is a correction", "更正" in text and "归还了" not in text, text)
     check("new arrears end the advice to withdraw",
           "amendment" in bank.acts(RELAPSED) and "已无逾期" not in str(bank.page(RELAPSED)["now"]),
           bank.page(RELAPSED)["now"])
+
+
+def is_written_off(bank, number):
+    return bool(bank.page(number)["owed"].get("is_written_off"))
+
+
+def check_corrected_zeros(bank):
+    numbers = (41, 42, 43)
+    bank.carry_out(CASES, [case(n, OCTOBER) for n in numbers])
+    bank.carry_out_with_zeros(CASES, [case(41, NOVEMBER, "0", "0"), case(42, NOVEMBER, "0", "0"),
+                                      case(43, NOVEMBER, 核销日=NOVEMBER)], WRITTEN_OFF)
+    bank.carry_out(CASES, [case(41, NOVEMBER), case(43, NOVEMBER, "110000")])
+    marks = [is_written_off(bank, f"AJ-{n}") for n in numbers]
+    check("a case loses only the write-off that its zero stood for", marks == [False, True, True],
+          marks)
+
+    [item] = bank.carry_out(LOANS, [row(MISANSWERED, DECEMBER, "50000", "0")])["items"]
+    check("a written-off loan whose principal moves is listed", not item.get("is_routine"), item)
+    route = f"loans/{bank.loan_id(MISANSWERED)}"
+    assert "books_on" in bank.officer.must_send(route)
+    [status] = [r for r in bank.officer.must_send(f"{route}/records")["records"]
+                if r["kind"] == "loan.status"]
+    bank.officer.must_send(f"{route}/events", {
+        "act": "correct", "record": status["id"], "field": "status", "value": "登记有误",
+        "reason": "误选"})
+    check("staff can take its write-off back", bank.owed(MISANSWERED) == "50030.00",
+          bank.owed(MISANSWERED))
 
 
 def push(bank, contract, number, kind, **fields):
@@ -146,7 +174,7 @@ def main():
         sue(bank)
         bank.go_to(date(2027, 1, 3))
         for step in (check_wrong_order, check_november, check_december, check_reversal,
-                     check_shared_case, check_report):
+                     check_shared_case, check_report, check_corrected_zeros):
             step(bank)
     check.finish()
 

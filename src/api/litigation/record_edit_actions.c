@@ -19,6 +19,7 @@
 #include "app/loan/ledger_conflict.h"
 #include "app/loan/party_named_in_record.h"
 #include "app/record/corrected_field.h"
+#include "app/record/mistaken_status.h"
 #include "app/record/intake_closed.h"
 #include "base/beijing.h"
 #include "base/identity_document.h"
@@ -105,10 +106,13 @@ static json_t *transfer_json_ownership_to_array(json_t *owner, json_t *value)
     return json_array_append_new(owner, value) == 0 ? value : NULL;
 }
 
+enum form_use { FORM_ADDS, FORM_CORRECTS };
+
 /* Converts a field of a record type into a form field. The array `owner` takes ownership of the
  * form field's strings and options. */
 static struct form_field form_field_from_record_field(const struct kind_field *f,
-                                                      struct bytes label, json_t *owner)
+                                                      struct bytes label, enum form_use use,
+                                                      json_t *owner)
 {
     static const enum form_type types[] = {[FIELD_ENUM] = TYPED_CHOICE,
                                            [FIELD_MONEY] = TYPED_MONEY,
@@ -116,7 +120,8 @@ static struct form_field form_field_from_record_field(const struct kind_field *f
                                            [FIELD_FILE] = TYPED_FILE};
     json_t                     *choices = transfer_json_ownership_to_array(owner, json_array());
     for (size_t i = 0; i < f->choices_n; i++)
-        json_array_append_new(choices, json_of_bytes(f->choices[i]));
+        if (use == FORM_CORRECTS || !bytes_eq(f->choices[i], BYTES_LIT(LOAN_STATUS_MISTAKEN)))
+            json_array_append_new(choices, json_of_bytes(f->choices[i]));
     return (struct form_field){
         json_string_value(transfer_json_ownership_to_array(owner, json_of_bytes(f->name))),
         json_string_value(transfer_json_ownership_to_array(owner, json_of_bytes(label))),
@@ -144,8 +149,9 @@ json_t *correct_field_button_json(const struct kind *kind, const struct kind_fie
 {
     if (!is_correctable_on_page(kind, field, f, r)) return NULL;
     DEFER(json_unref) json_t *owner = json_array();
-    struct form_field         value = form_field_from_record_field(field, field->label, owner);
-    const char               *name = value.key;
+    struct form_field         value =
+        form_field_from_record_field(field, field->label, FORM_CORRECTS, owner);
+    const char *name = value.key;
     if (name == NULL) return NULL;
     const struct bytes now = loan_field_value(f, r, name);
     value.key = "value";
@@ -291,7 +297,7 @@ static struct form_field build_field_of_new_record_form(const struct new_record_
                                                         const struct new_record_form_field      *x,
                                                         const struct loan_facts *f, json_t *owner)
 {
-    struct form_field input = form_field_from_record_field(x->field, x->label, owner);
+    struct form_field input = form_field_from_record_field(x->field, x->label, FORM_ADDS, owner);
     const bool        is_note = bytes_eq(x->field->name, BYTES_LIT("note_no"));
     const json_t     *notes = NULL;
     if (is_note)

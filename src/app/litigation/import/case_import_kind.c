@@ -238,9 +238,11 @@ static enum gz_err check_case(void *state, size_t index, enum import_purpose pur
     if (source->only_adds)
         return json_assign_or_fail_if_null(&item->released, encode_released_case(c, same_number));
     if (!is_planned) return GZ_OK;
-    import_balances_note_row(item, NULL, TEXT(COL_PRINCIPAL),
-                             import_row_text(place.row, COL_WRITE_OFF_MARK));
-    TRY(import_balances_explain_zeros(source, &records.list, item));
+    import_balances_note_row(
+        item, (struct balance_cells){NULL, TEXT(COL_BALANCE_DAY), TEXT(COL_PRINCIPAL),
+                                     import_row_text(place.row, COL_WRITE_OFF_MARK),
+                                     import_row_text(place.row, COL_WRITTEN_OFF)});
+    TRY(import_balances_explain_zeros(source, &c->stored.facts, &records.list, item));
     if (purpose == IMPORT_TO_WRITE) return GZ_OK;
     TRY(import_balances_add_records(item, &records.list));
     describe_case(item, same_number);

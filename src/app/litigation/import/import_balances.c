@@ -3,7 +3,9 @@
 #include "app/litigation/history/case_balances.h"
 #include "app/litigation/import/import_comparison.h"
 #include "app/litigation/import/import_records.h"
+#include "app/record/mistaken_status.h"
 #include "base/beijing.h"
+#include "document/imported_record.h"
 #include "host/json_object_builder.h"
 #include "litigation/suit_field_schema.h"
 
@@ -111,12 +113,16 @@ static bool marks_write_off(const char *cell)
            (cell[strspn(cell, "0123456789.,")] == 0 && strpbrk(cell, "123456789") != NULL);
 }
 
-void import_balances_note_row(struct import_item *item, const char *note, const char *principal,
-                              const char *write_off_mark)
+void import_balances_note_row(struct import_item *item, struct balance_cells cells)
 {
-    if (principal[0] == 0 || import_comparison_is_higher(principal, "1.00")) return;
-    const struct cleared_row row = {note, .is_marked = marks_write_off(write_off_mark)};
-    POOL_APPEND(&item->pool, item->balances.cleared, &row);
+    const struct cleared_row cleared = {cells.note,
+                                        .is_marked = marks_write_off(cells.write_off_mark)};
+    const struct carried_row carried = {cells.note, .day = cells.day};
+    if (cells.principal[0] == 0) return;
+    if (!import_comparison_is_higher(cells.principal, "1.00"))
+        POOL_APPEND(&item->pool, item->balances.cleared, &cleared);
+    else if (!cleared.is_marked && cells.written_off_on[0] == 0)
+        POOL_APPEND(&item->pool, item->balances.carried, &carried);
 }
 
 static struct balance_line find_line(struct loan_history *h, const char *number)
@@ -173,32 +179,99 @@ static void explain_zero(const struct zero_question *q, struct balance_line line
     if (q->answer == ZERO_SOLD) row->status = "债权转让";
 }
 
-static void list_change(const struct cleared_row *row, struct import_item *item)
+static const char *copy_day(struct date day, struct import_item *item)
 {
-    const char *day = pool_copy_string(&item->pool, bytes_str(iso_date_text_of(row->on).text));
-    POOL_APPEND(&item->pool, item->changes, (&(struct import_change){row->status, "", day, NULL}));
+    return pool_copy_string(&item->pool, bytes_str(iso_date_text_of(day).text));
+}
+
+static void list_change(struct import_change change, struct import_item *item)
+{
+    POOL_APPEND(&item->pool, item->changes, &change);
     if (item->verdict != IMPORT_NEW) item->verdict = IMPORT_CHANGED;
 }
 
+/* --- a zero that is corrected ----------------------------------------------------------------- */
+
+/* Returns the write-off or sale that an import has stored for the row's day, or NULL. */
+static const struct voucher_record *find_status_of_day(const struct loan_facts  *f,
+                                                       const struct carried_row *row)
+{
+    const struct bytes note = bytes_str(row->note == NULL ? "" : row->note);
+    LOAN_RECORD_EACH(r, f) {
+        if (!record_is_current_and_of_kind(f, r, "loan.status") || !voucher_is_imported(r))
+            continue;
+        const struct bytes status = loan_field_value(f, r, "status");
+        if (spaced_list_contains_word(BYTES_LIT("核销 债权转让"), status) &&
+            bytes_eq(loan_field_value(f, r, "occurred_on"), bytes_str(row->day)) &&
+            bytes_eq(loan_field_value(f, r, "note_no"), note))
+            return r;
+    }
+    return NULL;
+}
+
+static bool has_zero_on(struct balance_line line, const char *day)
+{
+    POOL_EACH(b, line.series)
+        if (strcmp(iso_date_text_of(date_of_days(b->day)).text, day) == 0)
+            return b->principal <= LOAN_LITTLE_FEN;
+    return false;
+}
+
+/* A write-off or sale that only a zero stood for goes with that zero. No later zero can depend on
+ * it, because a file corrects only the newest balance. */
+static enum gz_err follow_corrected_zero(const struct import_source *source,
+                                         const struct loan_facts *stored, struct loan_history *now,
+                                         struct carried_row *row, struct import_item *item)
+{
+    DEFER(loan_history_free) struct loan_history *before = NULL;
+    const struct voucher_record                  *status = find_status_of_day(stored, row);
+    if (status == NULL || has_zero_on(find_line(now, row->note), row->day)) return GZ_OK;
+    TRY(loan_history_build_from_records(source->l, stored, date_in_beijing(source->now), &before));
+    if (!has_zero_on(find_line(before, row->note), row->day)) return GZ_OK;
+    row->status = status;
+    const char *label = pool_copy_string(&item->pool, loan_field_value(stored, status, "status"));
+    list_change((struct import_change){label, row->day, LOAN_STATUS_MISTAKEN, NULL}, item);
+    return GZ_OK;
+}
+
+/* --- the item --------------------------------------------------------------------------------- */
+
+static bool may_concern_zero(const struct loan_facts *stored, const struct import_item *item)
+{
+    POOL_EACH(row, item->balances.carried)
+        if (find_status_of_day(stored, row) != NULL) return true;
+    return item->balances.cleared.n > 0;
+}
+
 /* The preview reports a loan that cannot be read or calculated. */
+static enum gz_err ignore_faults_of_loan(enum gz_err e)
+{
+    return e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : GZ_OK;
+}
+
 enum gz_err import_balances_explain_zeros(const struct import_source  *source,
+                                          const struct loan_facts     *stored,
                                           const struct import_records *records,
                                           struct import_item          *item)
 {
     DEFER(loan_facts_fini) struct loan_facts      f = {0};
     DEFER(loan_history_free) struct loan_history *h = NULL;
     const char                                   *why;
-    if (item->balances.cleared.n == 0 || source->only_adds) return GZ_OK;
+    if (source->only_adds || !may_concern_zero(stored, item)) return GZ_OK;
     enum gz_err e = import_records_read_facts(records, source->l->db, &f, &why);
     if (e == GZ_OK)
         e = loan_history_build_from_records(source->l, &f, date_in_beijing(source->now), &h);
-    if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : GZ_OK;
+    if (e != GZ_OK) return ignore_faults_of_loan(e);
     const struct zero_question q = {&f, zero_choice_find(&source->zero_choices, item->contract_no),
                                     .is_stored = item->verdict != IMPORT_NEW};
     POOL_EACH(row, item->balances.cleared) {
         explain_zero(&q, find_line(h, row->note), row, item);
-        if (row->status != NULL) list_change(row, item);
+        if (row->status != NULL)
+            list_change((struct import_change){row->status, "", copy_day(row->on, item), NULL},
+                        item);
     }
+    POOL_EACH(row, item->balances.carried)
+        TRY(ignore_faults_of_loan(follow_corrected_zero(source, stored, h, row, item)));
     TRY(loan_history_check_out_of_memory(h));
     return pool_check_for_failed_allocation(&item->pool);
 }
@@ -206,6 +279,11 @@ enum gz_err import_balances_explain_zeros(const struct import_source  *source,
 enum gz_err import_balances_add_records(const struct import_item *item,
                                         struct import_records    *records)
 {
+    POOL_EACH(row, item->balances.carried) {
+        const struct import_correction c = {row->status, "status", LOAN_STATUS_MISTAKEN,
+                                            .reason = "该日的账面余额已更正，不再为零"};
+        if (row->status != NULL) TRY(import_records_correct(records, &c));
+    }
     POOL_EACH(row, item->balances.cleared) {
         if (row->status == NULL) continue;
         const struct iso_date_text day = iso_date_text_of(row->on);

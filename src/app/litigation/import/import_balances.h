@@ -11,6 +11,7 @@ struct import_records;
 struct import_source;
 struct loan_facts;
 struct loan_history;
+struct voucher_record;
 
 struct balance_figures {
     struct date  on; /* absent if there is no such balance */
@@ -26,6 +27,14 @@ struct import_balances {
         enum balance_doubt     doubt;
     } * all;
     size_t n;
+    /* The rows with principal that mark no write-off. One may correct a zero. */
+    struct {
+        struct carried_row {
+            const char                  *note, *day;
+            const struct voucher_record *status; /* what that zero stood for; or NULL */
+        } * all;
+        size_t n;
+    } carried;
     /* The rows without principal. */
     struct {
         struct cleared_row {
@@ -39,12 +48,17 @@ struct import_balances {
     bool asks_zero; /* A new balance is zero, and no known money explains it. */
 };
 
-/* The kind calls this for each row that has a balance, with the texts of its two cells. */
-void import_balances_note_row(struct import_item *item, const char *note, const char *principal,
-                              const char *write_off_mark);
+/* The texts of a row's cells, which must outlive the item. `note` is NULL for a case. */
+struct balance_cells {
+    const char *note, *day, *principal, *write_off_mark, *written_off_on;
+};
+/* The kind calls this for each row that has a balance. */
+void        import_balances_note_row(struct import_item *item, struct balance_cells cells);
 /* Decides what the item's zeros mean, with `records` taken as written, and lists that among its
- * changes. It does the same for a preview and for writing. Call it outside a transaction. */
+ * changes. It does the same for a preview and for writing. `stored` has the loan's records before
+ * the file, and must outlive the item. Call it outside a transaction. */
 enum gz_err import_balances_explain_zeros(const struct import_source  *source,
+                                          const struct loan_facts     *stored,
                                           const struct import_records *records,
                                           struct import_item          *item);
 /* Adds the records for what has been decided. */

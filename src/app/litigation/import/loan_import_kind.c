@@ -221,7 +221,7 @@ static enum gz_err check_loan(void *state, size_t index, enum import_purpose pur
         TRY(imported_memos_compare(&p->loan.memos, item, l, p->stored.matter_id));
         item->verdict = import_comparison_verdict(item);
     }
-    TRY(import_balances_explain_zeros(x->source, &p->records, item));
+    TRY(import_balances_explain_zeros(x->source, &p->stored, &p->records, item));
     TRY(import_balances_add_records(item, &p->records));
     return purpose == IMPORT_TO_PREVIEW ? import_outcome_calculate(l, &p->records, item) : GZ_OK;
 }

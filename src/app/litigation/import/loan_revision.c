@@ -399,8 +399,10 @@ static enum gz_err revise_balance(struct loan_revision *r, struct imported_entry
 {
     if (TEXT(e, "occurred_on")[0] == 0 || TEXT(e, "balance")[0] == 0) return GZ_OK;
     set_note_number(e, note->number);
-    import_balances_note_row(r->item, note->number, TEXT(e, "balance"),
-                             import_row_text(e->place.row, LOANS_WRITE_OFF_MARK));
+    import_balances_note_row(
+        r->item, (struct balance_cells){note->number, TEXT(e, "occurred_on"), TEXT(e, "balance"),
+                                        import_row_text(e->place.row, LOANS_WRITE_OFF_MARK),
+                                        import_row_text(e->place.row, LOANS_WRITTEN_OFF)});
     UNMATCHED_EACH(s, r, BALANCE_KIND)
         if (loan_revision_is_of_note(r, s, note->number) &&
             loan_revision_has_or_had(r, s, "occurred_on", TEXT(e, "occurred_on")))
