@@ -176,13 +176,19 @@ static bool inherit_one_guarantee(const struct suit_party *a, const struct suit_
 }
 
 /* Guarantors in one claim seem to share its maximum, as only the successors of one guarantor do.
- * A suit of an earlier wording reads as it was filed. LAW 民法典#690 */
+ * LAW 民法典#690 */
+bool suit_guarantor_may_join_claim(const struct suit_guarantors *group, const struct suit_party *p)
+{
+    const bool has_maximum = group->lacks_max || money_fen(group->max) > 0;
+    return !has_maximum || inherit_one_guarantee(group->members.first, p);
+}
+
+/* A suit of an earlier wording reads as it was filed. */
 static bool belongs_in_claim(const struct suit_facts *s, const struct suit_guarantors *group,
                              const struct suit_party *p)
 {
-    const bool has_maximum = group->lacks_max || money_fen(group->max) > 0;
     if (!has_terms_of(group, p->guarantee)) return false;
-    return !has_maximum || s->wording == 0 || inherit_one_guarantee(group->members.first, p);
+    return s->wording == 0 || suit_guarantor_may_join_claim(group, p);
 }
 
 static enum gz_err group_guarantors_by_terms(struct arena *arena, const struct suit_facts *s,

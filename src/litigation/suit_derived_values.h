@@ -13,6 +13,9 @@ bool suit_is_name_of_head_office(struct bytes name);
 /* Whether a borrower has agreed on an address for service. It needs the derived values. */
 bool suit_has_agreed_service_address(const struct suit_facts *s);
 
+/* Whether a claim on these guarantors, whose terms `p` has too, may also name him. */
+bool suit_guarantor_may_join_claim(const struct suit_guarantors *group, const struct suit_party *p);
+
 /* Fills s->derived and the derived fields of the parties, notes and exhibits, in the arena. The
  * suit must have all required fields. GZ_LIMIT: a total overflows struct money. */
 enum gz_err suit_compute_derived_values(struct arena *arena, struct suit_facts *s);

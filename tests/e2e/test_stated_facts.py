@@ -78,7 +78,22 @@ STORED_SUITS = {
     "LIMIT": ("company", "保证最高债权额", f"{GUARANTOR}的最高债权额"),
     "DAY": ("trader", "首次逾期日 逾期天数 欠息天数", "首次逾期日"),
     "COMPOUND": ("trader", "欠复利", "未分列"), "LUMP": ("trader", "欠罚息", "一个合计"),
-    "SOUND": ("trader", "", None)}
+    "SOUND": ("trader", "", None), "NOWHERE": ("trader", "", "写作已有约定"),
+    "UNSIGNED": ("trader", "", "写作已签订"), "MERGED": ("company", "保证人电话", "各自单列")}
+TWO_GUARANTORS = {"保证人": f"{GUARANTOR}、{PLEDGOR}", "保证人住所": "望江路21号；望江路22号",
+                  "保证人证件号码": f"{NUMBERS[GUARANTOR]}、{NUMBERS[PLEDGOR]}"}
+STORED_CELLS = {"NOWHERE": {"约定送达地址": "未约定"}, "UNSIGNED": {"保证合同名称": "未签订"},
+                "MERGED": TWO_GUARANTORS}
+
+
+def make_stored_loan(no):
+    kind, lacks, _ = STORED_SUITS[no]
+    row, scans = make_loan(f"{no}-1", kind, [*lacks.split(), *["约定送达地址"] * (no != "SERVICE")],
+                           **STORED_CELLS.get(no, {}))
+    if no == "MERGED":
+        scans.remove("保证合同")
+        scans += [f"{PLEDGOR}身份证", f"{GUARANTOR}保证合同", f"{PLEDGOR}保证合同"]
+    return row, scans
 
 
 def write_stored_bank(path):
@@ -87,9 +102,7 @@ def write_stored_bank(path):
         bank.start()
         officer, reviewer = bank.sign_in(OFFICER), bank.sign_in(REVIEWER)
         save_first_settings(reviewer)
-        upload(officer, *(
-            make_loan(f"{no}-1", kind, [*lacks.split(), *["约定送达地址"] * (no != "SERVICE")])
-            for no, (kind, lacks, _) in STORED_SUITS.items())).carry_out(reviewer)
+        upload(officer, *map(make_stored_loan, STORED_SUITS)).carry_out(reviewer)
         suits = {no: draft(officer, f"{no}-1") for no in STORED_SUITS}
         assert all(approve(reviewer, suits[no])[0] == 200 for no in ("APPROVED", "HANDED"))
         ask(officer, f"suits/{suits['HANDED']}/package", {"reason": "立案"})
@@ -202,10 +215,7 @@ def read_draft(officer, reviewer, no):
 
 
 def check_maximums(officer, reviewer):
-    two, scans = make_loan(
-        "MAX-1", "company", ("保证合同", "保证人电话"), 保证人=f"{GUARANTOR}、{PLEDGOR}",
-        保证人证件号码=f"{NUMBERS[GUARANTOR]}、{NUMBERS[PLEDGOR]}",
-        保证人住所="望江路21号；望江路22号")
+    two, scans = make_loan("MAX-1", "company", ("保证合同", "保证人电话"), **TWO_GUARANTORS)
     both, deeds = make_loan("MAX-2", "company", ("最高额抵押合同", "他项权证"), 质押物=SHARES,
                             出质人=PLEDGOR, 出质人证件号码=NUMBERS[PLEDGOR], 出质人住所="望江路5号")
     card = f"{PLEDGOR}身份证"

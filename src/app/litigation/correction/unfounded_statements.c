@@ -88,6 +88,36 @@ static enum gz_err compare_guarantees(const struct compared_suits *x)
     return GZ_OK;
 }
 
+/* One claim for several guarantors reads as if they shared its maximum. */
+static enum gz_err compare_claims_on_guarantors(const struct compared_suits *x)
+{
+    const struct suit_struct_array groups = x->drafted->derived->guarantees;
+    for (size_t i = 0; i < groups.n; i++) {
+        const struct suit_guarantors *group = &ITEMS(suit_guarantors, groups)[i];
+        const struct suit_party      *members = group->members.first;
+        for (size_t k = 1; k < group->members.n; k++)
+            TRY(add_row_if(!suit_guarantor_may_join_claim(group, &members[k]),
+                           (struct statement){members[k].label, "的最高债权额",
+                                              "与其他保证人合写为一项", "各自单列"},
+                           x->rows));
+    }
+    return GZ_OK;
+}
+
+/* A cell such as 未约定 was printed as the agreed address or the guarantee's title. */
+static enum gz_err compare_denials(const struct compared_suits *x)
+{
+    const struct suit_party *all = x->drafted->defendants.first;
+    for (const struct suit_party *p = all; p < all + x->drafted->defendants.n; p++) {
+        TRY(add_row_if(stated_security_is_denial(p->service_address),
+                       (struct statement){p->name, "的送达地址", "写作已有约定", "未约定"},
+                       x->rows));
+        TRY(add_row_if(p->guarantee != NULL && stated_security_is_denial(p->guarantee->title),
+                       (struct statement){p->name, "的保证合同", "写作已签订", "须核实"}, x->rows));
+    }
+    return GZ_OK;
+}
+
 /* Scans without a title of their own were listed as the contract and the proof of registration. */
 static enum gz_err compare_exhibits(const struct compared_suits *x)
 {
@@ -137,6 +167,14 @@ static enum gz_err compare_balances(const struct compared_suits *x)
         (struct statement){.what = "欠款明细的利息", "另列复利", "一个合计"}, x->rows);
 }
 
+static bool has_real_service_address(const struct suit_facts *s)
+{
+    const struct suit_party *borrowers = s->derived->borrowers.first;
+    for (size_t i = 0; i < s->derived->borrowers.n; i++)
+        if (stated_security_is_denial(borrowers[i].service_address)) return false;
+    return suit_has_agreed_service_address(s);
+}
+
 static enum gz_err compare_contract(const json_t *settings, const struct compared_suits *x)
 {
     const struct suit_facts *s = x->drafted;
@@ -145,7 +183,7 @@ static enum gz_err compare_contract(const json_t *settings, const struct compare
     TRY(add_row_if(has_other_text,
                    (struct statement){.what = "所引用的合同条款", "另一文本的条款", "尚未设置"},
                    x->rows));
-    TRY(add_row_if(s->contract->clauses->service.n == 0 && suit_has_agreed_service_address(s),
+    TRY(add_row_if(s->contract->clauses->service.n == 0 && has_real_service_address(s),
                    (struct statement){.what = "送达地址条款", "无", "有，条款编号不详"}, x->rows));
     return add_row_if(s->preserve != NULL && s->derived->is_head_office,
                       (struct statement){.what = "保全申请人", "商业银行分支机构", "商业银行"},
@@ -173,6 +211,8 @@ enum gz_err unfounded_statements_find(const json_t *settings, const json_t *draf
     if (x.drafted->derived == NULL) return GZ_OK; /* It has no papers. */
     TRY(compare_collateral(&x));
     TRY(compare_guarantees(&x));
+    TRY(compare_claims_on_guarantors(&x));
+    TRY(compare_denials(&x));
     TRY(compare_exhibits(&x));
     TRY(compare_balances(&x));
     return compare_contract(settings, &x);
