@@ -1,12 +1,16 @@
 #include "process/expiry_watch.h"
 
+#include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/beijing.h"
 #include "document/signature/signature_roots.h"
 #include "host/host.h"
 #include "host/metric_registry.h"
 #include "host/worker.h"
+#include "process/gateway_folder.h"
 #include "process/process_config.h"
 
 enum { EXPIRY_WHAT_MAX = 60, EXPIRY_POLL_MS = 60 * 1000, ENDLESS_YEAR = 9000 };
@@ -115,6 +119,30 @@ static void set_root_certificate_expiry_metric(const struct config *config, cons
         metric_set(METRIC_EXPIRES, setting, ends.last_s - now_s);
 }
 
+static bool read_gateway_expiry(const char *folder, const char *url, struct certificate_ends *out)
+{
+    const char *host = url + strlen("https://");
+    char        path[PATH_MAX];
+    const int   n =
+        snprintf(path, sizeof path, "%s/%.*s.crt", folder, (int)strcspn(host, ":/"), host);
+    return n < (int)sizeof path && read_certificate_expiry_times(path, out) == GZ_OK;
+}
+
+/* A bank alone has no operator who would list its gateway's certificate in `expires`. */
+static void set_gateway_expiry_metric(const struct config *config, int64_t now_s)
+{
+    const char             *url = config_text(config, "pages_url");
+    char                    own_folder[PATH_MAX];
+    struct certificate_ends ends;
+    if (!process_is_set(config, "keeper_file_with_backups")) return;
+    if (!bytes_starts(bytes_str(url), BYTES_LIT("https://"))) return;
+    (void)snprintf(own_folder, sizeof own_folder, "%s/" GATEWAY_OWN_FOLDER,
+                   config_text(config, "folder"));
+    if (read_gateway_expiry(own_folder, url, &ends) ||
+        read_gateway_expiry(GATEWAY_TLS_FOLDER, url, &ends))
+        metric_set(METRIC_EXPIRES, "工作台的证书", ends.first_s - now_s);
+}
+
 /* Updates the time-to-expiry metrics for the dates and certificates listed in the setting
  * `expires`, and for the trusted root certificates. An unreadable entry in `expires` counts as
  * expired. */
@@ -126,6 +154,7 @@ static void set_configured_expiry_metrics(const struct config *config, int64_t n
         (void)!read_setting_expiry(row, &end_s);
         metric_set(METRIC_EXPIRES, config_text(row, "what"), end_s - now_s);
     }
+    set_gateway_expiry_metric(config, now_s);
     set_root_certificate_expiry_metric(config, "tsa_roots", now_s);
     set_root_certificate_expiry_metric(config, "seal_roots", now_s);
 }

@@ -1,7 +1,7 @@
 /* Updates the metric expires_seconds, the time left until something expires
  * (docs/reference/alarms.md). It covers the dates and certificates in the setting `expires`, the
- * root certificates for timestamps, seals and messages, and the keys of the organisations that file
- * with the court platform. */
+ * root certificates for timestamps, seals and messages, the gateway of a bank alone, and the keys
+ * of the organisations that file with the court platform. */
 #pragma once
 #include "app/court/admitted_filer_keys.h"
 #include "host/config.h"

@@ -106,6 +106,8 @@ def open_to_colleagues(first, desk):
     plain = desk.run(f"curl -s http://{FIRST}:18401/api/session http://{FIRST}/api/session "
                      f"http://{FIRST}:443/api/session").stdout
     check("nothing is offered unencrypted", "signed_out" not in plain, plain)
+    moved = desk.run(f"curl -si http://{FIRST}/").stdout
+    check("the plain address leads to the pages", f"Location: https://{FIRST}" in moved, moved)
     check("the cookie is for TLS only",
           "Secure" in officer.send_request("POST", "session/end").headers["Set-Cookie"])
     return Browser(FIRST, root, OFFICER), reviewer

@@ -272,8 +272,8 @@ def check_gateway(check, bank, place):
     bank.stop()
     chain, key = place / "own.crt", place / "own.key"
     subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=own",
-                    "-addext", "subjectAltName=IP:10.1.0.2", "-out", chain, "-keyout", key],
-                   check=True, capture_output=True)
+                    "-days", "5", "-addext", "subjectAltName=IP:10.1.0.2", "-out", chain,
+                    "-keyout", key], check=True, capture_output=True)
     expired = place / "expired.crt"
     subprocess.run(["openssl", "x509", "-in", chain, "-key", key, "-days", "-1", "-out", expired],
                    check=True, capture_output=True)
@@ -286,9 +286,30 @@ def check_gateway(check, bank, place):
         check_refused(check, [*bank.command(), *options], cause)
     check("no refusal has changed a file", contents(bank.folder) == before)
     said = bank.start(options=[*pages, *own])
+    status = until(lambda: run("status", "--socket", bank.socket).stdout,
+                   lambda status: "expiring" in status)
+    check("a certificate with five days left raises the alarm", "工作台的证书" in status, status)
     check("the bank's own certificate replaces it, and needs no trusting", "root.crt" not in said
           and (gateway / "10.1.0.2.crt").read_text() == chain.read_text()
           and (gateway / "10.1.0.2.key").stat().st_mode & 0o077 == 0, said)
+
+
+def check_newer_backup_is_named(check, place):
+    shelf, key = place / "shelf", place / "first-key.pem"
+    shelf.mkdir()
+    (place / "other").mkdir()
+    with Alone(place / "other") as bank:
+        bank.start(options=["--backups", shelf])
+        until(lambda: list(shelf.glob("*.gzbackup")))
+        assert run("backup", "--socket", bank.socket).returncode == 0
+        bank.stop()
+        shutil.copy(bank.folder / "recovery-keys/recovery-1.pem", key)
+        shutil.rmtree(bank.folder)
+        older, *_, newest = sorted(shelf.glob("*.gzbackup"))
+        said = [run("restore", path, "--key", key, "--folder", place / path.stem).stdout
+                for path in (older, newest)]
+    check("a restore names the newer backup that it can see", str(newest) in said[0]
+          and "更新的备份" in said[0] and "已恢复" in said[1] and "更新的备份" not in said[1], said)
 
 
 def check_named_people(check, bank, place):
@@ -322,6 +343,7 @@ def main():
         check_restore_with_journal(check, bank, Path(name))
         check_gateway(check, bank, Path(name))
         check_named_people(check, bank, Path(name))
+        check_newer_backup_is_named(check, Path(name))
     check.finish()
 
 

@@ -14,12 +14,13 @@
 #include "host/http_client.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
+#include "process/gateway_folder.h"
 
-#define NGINX      "/usr/sbin/nginx"
-#define TLS_FOLDER "/etc/guzheng/tls"
-#define UNCHANGED  "网关未作改动："
+#define NGINX        "/usr/sbin/nginx"
+#define DEFAULT_SITE "/etc/nginx/sites-enabled/default"
+#define UNCHANGED    "网关未作改动："
 
-enum { PUBLIC_MODE = 0644, SECRET_MODE = 0600 };
+enum { PUBLIC_MODE = 0644, SECRET_MODE = 0600, PLAIN_PORT = 80 };
 enum { ASK_TRIES = 25, ASK_PAUSE_NS = 200 * 1000 * 1000, ASK_MS = 500, ANSWER_MAX = 4096 };
 enum gateway_file { GATEWAY_CHAIN, GATEWAY_KEY, GATEWAY_ROOT, GATEWAY_SERVER, GATEWAY_FILES };
 
@@ -36,10 +37,10 @@ static enum gz_err find_gateway_paths(const struct pages_gateway *g, struct gate
 {
     static const char *const endings[] = {".crt", ".key", ".root.crt"};
     char                     real[PATH_MAX];
-    if (g->own_folder == NULL) (void)snprintf(out->folder, sizeof out->folder, TLS_FOLDER);
+    if (g->own_folder == NULL) (void)snprintf(out->folder, sizeof out->folder, GATEWAY_TLS_FOLDER);
     else
         TRY(path_join(realpath(g->own_folder, real) != NULL ? real : g->own_folder,
-                      PAGES_GATEWAY_FOLDER, out->folder, sizeof out->folder));
+                      GATEWAY_OWN_FOLDER, out->folder, sizeof out->folder));
     TRY(path_join(out->folder, g->at.host, out->stem, sizeof out->stem));
     for (size_t i = 0; i < COUNT_OF(endings); i++)
         (void)snprintf(out->of[i], sizeof out->of[i], "%s%s", out->stem, endings[i]);
@@ -98,6 +99,14 @@ static enum gz_err write_gateway_files(const struct gateway_paths    *paths,
     return GZ_OK;
 }
 
+/* Debian's nginx answers there with its welcome page. Where that site was removed, the port may
+ * belong to another program, and asking for it would stop the gateway. */
+static bool may_redirect_plain_port(const struct pages_gateway *g)
+{
+    return g->at.port != PLAIN_PORT &&
+           (access(DEFAULT_SITE, F_OK) == 0 || access(NGINX, F_OK) != 0);
+}
+
 static enum gz_err fill_gateway_files(const struct pages_gateway *g, const char *stem,
                                       long pages_port, struct gateway_contents *out)
 {
@@ -105,7 +114,8 @@ static enum gz_err fill_gateway_files(const struct pages_gateway *g, const char 
     DEFER(json_unref)
     json_t *values = JSON_OBJECT_OF(PUT("host", g->at.host), PUT("port", (int64_t)g->at.port),
                                     PUT("local", (int64_t)pages_port), PUT("stem", stem),
-                                    PUT_IF(root.n > 0, "root", root));
+                                    PUT_IF(root.n > 0, "root", root),
+                                    PUT_IF(may_redirect_plain_port(g), "redirect", g->url));
     if (values == NULL) return GZ_MEMORY;
     TRY(buf_add(&out->of[GATEWAY_CHAIN], buf_bytes(&g->certificate.chain)));
     TRY(buf_add(&out->of[GATEWAY_KEY], buf_bytes(&g->certificate.key)));

@@ -5,8 +5,6 @@
 #include "cli/operation/init_command_options.h"
 
 #define PAGES_GATEWAY_FILE "/etc/nginx/conf.d/guzheng-pages.conf"
-/* Without the package, the gateway's files lie in this folder of the bank's folder. */
-#define PAGES_GATEWAY_FOLDER "gateway"
 
 struct pages_gateway {
     const char                *url;                   /* NULL: this start sets up no gateway. */

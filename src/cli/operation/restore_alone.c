@@ -1,6 +1,7 @@
 #include "cli/operation/restore_alone.h"
 
 #include <stdio.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -57,6 +58,17 @@ static enum gz_err let_backups_resume(const struct config *config)
     return backup_state_write(config_text(config, "folder"), &(struct backup_state){0});
 }
 
+/* The restored bank backs up at once, so a newer backup would no longer be the newest. */
+static void find_newer_backup(const struct config *config, const struct backup_label *restored,
+                              char out[BACKUP_PATH_SIZE])
+{
+    char own_name[BACKUP_NAME_SIZE];
+    backup_file_name(restored, own_name);
+    if (backup_find_newest(config_text(config, "backup_folder"), restored, out) != GZ_OK ||
+        strcmp(strrchr(out, '/') + 1, own_name) <= 0)
+        out[0] = 0;
+}
+
 /* A stray copy of the master keys would outlive the next destruction of a loan. */
 static enum gz_err remove_escrow_file(const char *folder)
 {
@@ -88,5 +100,6 @@ enum gz_err restore_alone_finish(void *ctx, const struct restored_backup *r,
         a->has_master_keys = recover_master_keys(a->folder, config, key, &unheard) == GZ_OK;
     if (a->has_master_keys) TRY(remove_escrow_file(a->folder));
     a->keeps_escrow_file = keeper_file_is_in(a->folder);
+    find_newer_backup(config, &r->backup.label, a->newer_backup);
     return let_backups_resume(config);
 }

@@ -9,6 +9,7 @@ struct restore_alone {
     bool        is_for_service;
     bool        has_master_keys;   /* Set once they are in their place. */
     bool        keeps_escrow_file; /* They are not, so their file has stayed in `folder`. */
+    char        newer_backup[BACKUP_PATH_SIZE]; /* in the bank's backup folder; or "" */
 };
 /* For backup_restore_options.finish, with a struct restore_alone * as ctx. */
 enum gz_err restore_alone_finish(void *ctx, const struct restored_backup *r,

@@ -152,6 +152,11 @@ static enum gz_err restore_and_report(struct backup_restore_options o, struct re
     if (alone->has_master_keys) puts("  主密钥已取回");
     stream_write(stdout, &r.journal_report);
     warn_if_backup_journal_not_replayed(&o, &r);
+    if (alone->newer_backup[0] != 0 && o.journal_folder == NULL)
+        printf("注意：本机有该银行更新的备份，其中较晚的数据没有恢复：\n    %s\n"
+               "  需要这些数据的，请先把该文件复制到别处，再写明它的文件名重新恢复。"
+               "不要只给出目录：银行启动后随即备份，目录中最新的一份只有本次恢复的数据\n",
+               alone->newer_backup);
     if (!alone->is_for_service) print_steps_after_restore(&o, &r, alone);
     return GZ_OK;
 }

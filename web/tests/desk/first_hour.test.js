@@ -158,6 +158,7 @@ part('the second person approves the import, and the loans are backed up', async
   const saved = officer.waitForEvent('download')
   await tap(officer, '下载备份')
   assert.match((await saved).suggestedFilename(), /\.gzbackup$/)
+  assert.equal(await officer.getByText('请下载一份备份').count(), 0)
   assert.match(readFileSync(await (await saved).path(), 'latin1'), /^guzheng\/envelope\/v1 backup/)
   await sees(officer, '最近备份')
   await checkStep(officer, 'steps-done')

@@ -10,9 +10,12 @@ const emit = defineEmits<{ changed: [] }>()
 
 const isOpen = ref(false)
 const isBackingUp = ref(false)
+const isDownloading = ref(false)
 const failure = ref('')
 const advised = computed(() => props.page.duties.filter((duty) => duty.advice))
 const hasAlarms = computed(() => props.page.duties.some((duty) => duty.key === 'alarms'))
+/** The server notes a download when it ends, and only then drops these duties. */
+const awaitsDownload = (key: string) => isDownloading.value && ['backup', 'copy'].includes(key)
 const minuteOf = (time: string) => time.slice(0, 16).replace('T', ' ')
 
 const makeBackup = async () => {
@@ -37,6 +40,7 @@ const download = async () => {
   await makeBackup()
   if (failure.value && !props.page.backup) return
   Object.assign(document.createElement('a'), { href: '/api/backup/file', download: '' }).click()
+  isDownloading.value = true
 }
 </script>
 
@@ -50,7 +54,9 @@ const download = async () => {
     <p class="line">
       <span v-if="page.duties.length">
         <span v-for="duty in page.duties" :key="duty.key" :class="`is-${duty.tone}`"
-          >{{ duty.says }}。</span
+          >{{
+            awaitsDownload(duty.key) ? '已开始下载备份，完成后此提示自动消失' : duty.says
+          }}。</span
         >
       </span>
       <span v-else-if="page.backup" class="soft"
