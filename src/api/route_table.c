@@ -154,6 +154,8 @@ const struct route     route_table[] = {
     {BANK, "POST /api/suits/{id}/days:verify", ACT_SUIT_CONFIRM, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/days:difference", ACT_SUIT_CONFIRM, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/days", ACT_SUIT_ENTER, ASKS_ROLE},
+    {BANK, "GET /api/progress-steps", ACT_SUIT_ENTER, ASKS_ROLE},
+    {BANK, "POST /api/progress-rows", ACT_SUIT_ENTER, ASKS_ROLE},
     {BANK, "GET /api/suits/{id}/course", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "GET /api/suits/{id}/timeline", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "GET /api/suits/{id}/hearing", ACT_SUIT_READ, ASKS_ROLE},

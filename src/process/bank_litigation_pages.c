@@ -12,6 +12,7 @@
 #include "api/litigation/loan/ocr_review_page.h"
 #include "api/litigation/loan/repayment_settlements_page.h"
 #include "api/litigation/progress/suit_progress_page.h"
+#include "api/litigation/progress/bulk_progress_page.h"
 #include "api/litigation/progress/deadline_page.h"
 #include "api/litigation/progress/decided_suit_page.h"
 #include "api/litigation/report/enforcement_cases_page.h"
@@ -42,6 +43,7 @@ void bank_litigation_add_pages(struct bank_litigation *l, struct pages *pages)
     pages_add(pages, &l->page, handover_routes, handover_routes_n);
     pages_add(pages, &l->page, filing_batch_routes, filing_batch_routes_n);
     pages_add(pages, &l->page, deadline_page_routes, deadline_page_routes_n);
+    pages_add(pages, &l->site, bulk_progress_routes, bulk_progress_routes_n);
     pages_add(pages, &l->page, progress_page_routes, progress_page_routes_n);
     pages_add(pages, &l->page, memo_page_routes, memo_page_routes_n);
     pages_add(pages, &l->page, motion_routes, motion_routes_n);

@@ -47,6 +47,7 @@ SAID: dict[str, Any] = {
     "POST /api/filings/file": {"references": ["$suit"]},
     "POST /api/filings/site": {"references": ["$suit"]},
     "POST /api/hand-ins": {"references": ["$suit"]},
+    "POST /api/progress-rows": {"references": ["$suit"], "step": "accepted"},
     "POST /api/filings/withdraw": "?reference=$suit",
     "POST /api/filings/amend": "?reference=$suit",
     "POST /api/filings/done": {"filing": "$suit", "task": "none"},
@@ -103,7 +104,8 @@ WITHOUT_THING = {"GET /api/cases", "GET /api/judgments", "GET /api/forwards", "G
                  "GET /api/agreements", "GET /api/consents", "POST /api/consents/{number}/events",
                  "POST /api/agreements/{number}/events",
                  "GET /api/loans/{id}/consents/{number}/copy",  # Its role reaches every loan.
-                 "GET /api/reviews", "GET /api/waivers", "GET /api/seals", "POST /api/settings"}
+                 "GET /api/reviews", "GET /api/waivers", "GET /api/seals", "POST /api/settings",
+                 "GET /api/progress-steps"}
 # test_procedures.py checks who reaches a complaint.
 WITHOUT_THING |= {route.name for route in ROUTES
                   if re.search("/api/(grievances|compensations|incidents|exit)", route.path)}

@@ -7,6 +7,8 @@ import { hasPermission, session } from '../common/session'
 import FiledCaseDetails from './FiledCaseDetails.vue'
 import SubmitSuits from './SubmitSuits.vue'
 import { useMenuCounts } from './menu-counts'
+import BulkProgress from './progress/BulkProgress.vue'
+import type { ProgressStep } from './progress/table'
 import { mayStartCollection } from './robots/attention-counts'
 import { useRobotCollection } from './robots/collection-request'
 import BulkActions from './suits/BulkActions.vue'
@@ -104,6 +106,29 @@ const toFile = computed(() =>
   (chosenRows.value[0]?.suit ? chosenListed : found).value.filter(isReadyToFile),
 )
 
+/** The table of 登记进展 replaces the list. The cases stay chosen, so that the next step follows. */
+const progress = shallowRef<{ step: ProgressStep; suits: Row[]; otherNames: string[] }>()
+const openProgress = (step: ProgressStep) => {
+  const inOrder = new Set([...chosenListed.value, ...chosenRows.value])
+  const others = rows.value.filter((row) => row.suit && row.view !== 'ended' && !inOrder.has(row))
+  progress.value = {
+    step,
+    suits: [...inOrder],
+    otherNames: others.map((row) => row.borrower),
+  }
+}
+/** The server's list learns of a new entry a moment later. */
+const LIST_LAG_MS = 2000
+const progressOutcome = ref('')
+const closeProgress = (says: string) => {
+  progress.value = undefined
+  progressOutcome.value = says
+  scrollTo(0, 0)
+  reload()
+  setTimeout(reload, LIST_LAG_MS)
+}
+watch([chosen, filter], () => (progressOutcome.value = ''))
+
 const draft = async (loans: ListedLoan[], overrideReasons?: Record<string, string>) => {
   if (drafting.isRunning) return
   await draftSuitsForLoans(loans, overrideReasons)
@@ -154,7 +179,8 @@ const unscreened = computed(() =>
 </script>
 
 <template>
-  <PageHeader :title="heading ?? name">
+  <BulkProgress v-if="progress" v-bind="progress" @close="closeProgress" />
+  <PageHeader v-else :title="heading ?? name">
     <template #do>
       <template v-if="view.key === 'hearing' && found.length">
         <a v-if="answers.hearing?.mine" href="/api/hearings/calendar?whose=mine" download
@@ -181,7 +207,7 @@ const unscreened = computed(() =>
       />
     </template>
   </PageHeader>
-  <section class="panel" aria-label="诉讼案件">
+  <section v-if="!progress" class="panel" aria-label="诉讼案件">
     <ViewTabs
       :model-value="view.isFilter ? 'all' : view.key"
       :views="tabs"
@@ -215,6 +241,7 @@ const unscreened = computed(() =>
     >
       <el-button size="small" @click="reload">刷新</el-button>
     </EmptyState>
+    <p v-if="progressOutcome" class="bar" role="status">{{ progressOutcome }}</p>
     <p v-if="selectionLabel && isLoaded" class="bar">
       仅显示{{ selectionLabel }}的 {{ found.length }} 件。
       <button type="button" class="link" @click="change(WHOLE_TAB)">查看全部</button>
@@ -284,12 +311,14 @@ const unscreened = computed(() =>
     <EmptyState v-else-if="!error" kind="loading" />
   </section>
   <BulkActions
+    v-if="!progress"
     :chosen="chosenRows"
     :hidden="chosenRows.length - chosenListed.length"
     :is-in-filing-tab="view.key === 'filing'"
     :robots="robots"
     @collect="collect(chosenRows)"
     @draft="draft"
+    @progress="openProgress"
     @changed="reload"
     @clear="clearChoice"
   />

@@ -228,6 +228,7 @@ static json_t *button_to_enter_event_json(const struct deadline_action_context *
                                   event_form_field_json(o, form->event, &at, choices, old)) == 0;
         if (is_asked && choices != NULL && json_array_size(choices) == 0) return NULL;
     }
+    const size_t            source_index = json_array_size(fields) + 1;
     const char             *source_hint = strcmp(form->event, "hearing") == 0
                                               ? "可以注明信息来源，也可以留空。"
                                               : "无证明材料的，请写明信息来源。";
@@ -241,7 +242,7 @@ static json_t *button_to_enter_event_json(const struct deadline_action_context *
             : (struct form_field){0},
         {0}};
     if (corrected != NULL) json_member_set(with, "replaces", bytes_str(corrected->record));
-    return ui_action_button_json(&(struct ui_action_button){
+    json_t *button = ui_action_button_json(&(struct ui_action_button){
         .key = form->event,
         .event = "enter",
         .extra_body_fields = json_incref(with),
@@ -249,6 +250,10 @@ static json_t *button_to_enter_event_json(const struct deadline_action_context *
         .says = old == NULL ? form->help_text : "原记录不变，另行登记一条；期限按新记录计算。",
         .fields_json = json_incref(fields),
         .fields = proof});
+    if (old == NULL && strcmp(form->event, "hearing") != 0)
+        json_object_set_new(json_array_get(fields, source_index), "needed_without",
+                            json_string("proof"));
+    return button;
 }
 
 json_t *buttons_to_enter_named_events_json(const struct deadline_action_context *o,

@@ -9,6 +9,7 @@
 #include "api/litigation/suit_list_page.h"
 #include "app/audit_note.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
+#include "app/litigation/deadline/repeated_entry.h"
 #include "app/litigation/history/manual_event_forms.h"
 #include "app/litigation/import/ledger_assignment.h"
 #include "app/litigation/judged/judgment_debt_summary.h"
@@ -18,6 +19,7 @@
 #include "base/refusal.h"
 #include "host/json_type_conversions.h"
 #include "host/json_ref.h"
+#include "host/turn.h"
 #include "store/evidence/search.h"
 #include "store/litigation/suit_table.h"
 #include "store/litigation/rights_waiver_request.h"
@@ -107,7 +109,8 @@ static const struct deadline_action_handler {
      confirm_debt_unrecovered_by_enforcement},
 };
 
-static enum gz_err post_deadline_action(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err run_deadline_action(void *ctx, struct page_call *call, bool only_if_new,
+                                       json_t **answer)
 {
     DEFER(deadline_request_fini) struct deadline_request c = {0};
     const struct deadline_action_handler                *step = days_steps;
@@ -130,6 +133,13 @@ static enum gz_err post_deadline_action(void *ctx, struct page_call *call, json_
         manual_entry_form_of_event(json_member_str(call->body, "event"));
     if (step->run == enter_manual_loan_event && form != NULL)
         audit_note_set_item_description(form->title);
+    const struct manual_entry *repeated = NULL;
+    if (step->run == enter_manual_loan_event && only_if_new)
+        TRY(repeated_entry_find(&x, &repeated));
+    if (repeated != NULL)
+        return json_assign_or_fail_if_null(
+            answer, json_pack("{s:s, s:s, s:b}", "says", "此前已登记，未重复记录。", "record",
+                              repeated->record, "is_repeated", true));
     TRY(step->run(&x));
     c.l->on_new_records(c.l->ctx);
     const struct manual_entry *about =
@@ -139,6 +149,17 @@ static enum gz_err post_deadline_action(void *ctx, struct page_call *call, json_
                         is_status ? step->loan_status_message : step->success_message, "record",
                         x.record, "suit", json_object_get(x.entry, "suit"));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err post_deadline_action(void *ctx, struct page_call *call, json_t **answer)
+{
+    /* A copy may arrive while the first request is still running, and must see its entry. Taking
+     * turns also keeps the tables of all officers together to one core. */
+    static pthread_mutex_t entering = PTHREAD_MUTEX_INITIALIZER;
+    if (!json_member_bool(call->body, "if_new"))
+        return run_deadline_action(ctx, call, false, answer);
+    TURN_TAKE(entering);
+    return run_deadline_action(ctx, call, true, answer);
 }
 
 static bool waives_appeal_against_full_win(const struct litigation_context *l,

@@ -21,6 +21,7 @@ api_sources += files(
   'decided_suit_page.c',
   'equal_repayment.c',
   'receipt_entry.c',
+  'bulk_progress_page.c',
   'judgment_stage_view.c',
   'post_judgment_stage_views.c',
   'judgment_debt_view.c',

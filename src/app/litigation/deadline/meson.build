@@ -1,5 +1,6 @@
 app_sources += files(
   'loan_work_during_business_suspension.c',
+  'repeated_entry.c',
   'validate_manual_event.c',
   'calculate_loan_deadlines.c',
   'earliest_deadlines.c',

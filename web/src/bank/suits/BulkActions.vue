@@ -5,6 +5,8 @@ import { hasPermission } from '../../common/session'
 import DraftLetterButton from '../notices/DraftLetterButton.vue'
 import { MAX_LOANS_PER_LINK } from '../notices/letters'
 import ReassignCases from '../officers/ReassignCases.vue'
+import ProgressMenu from '../progress/ProgressMenu.vue'
+import type { ProgressStep } from '../progress/table'
 import { mayStartCollection } from '../robots/attention-counts'
 import type { RobotCollectionRequest } from '../robots/collection-request'
 import BulkHandIn from './BulkHandIn.vue'
@@ -31,6 +33,7 @@ const props = defineProps<{
 const emit = defineEmits<{
   draft: [loans: ListedLoan[], decisions?: Record<string, string>]
   collect: []
+  progress: [step: ProgressStep]
   changed: []
   clear: []
 }>()
@@ -51,6 +54,9 @@ const stopped = computed(
 )
 const sum = computed(() => describeAmountTotal(props.chosen.map((row) => row.total)))
 const hasApproved = computed(() => props.chosen.some((row) => row.suit?.state === 'approved'))
+const hasFiled = computed(() =>
+  props.chosen.some(({ suit }) => suit?.filed || suit?.is_at_counter || suit?.last_progress),
+)
 const leadsToFiling = computed(
   () =>
     !props.isInFilingTab &&
@@ -186,6 +192,11 @@ const clearDraftingResults = () => (drafting.results = [])
       :references="keys"
       @changed="emit('changed')"
       @done="showOutcome"
+    />
+    <ProgressMenu
+      v-if="hasPermission('suit.enter') && hasFiled"
+      :count="chosen.length"
+      @choose="emit('progress', $event)"
     />
     <ReassignCases :suits="keys" :is-secondary="hasApproved" @done="showOutcome" />
     <el-button text @click="emit('clear')">取消选择</el-button>

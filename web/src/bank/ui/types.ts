@@ -8,19 +8,21 @@ export type Field = components['schemas']['ActField']
 export type Values = Record<string, string>
 export type FilesByField = Record<string, File[]>
 /** Released scripts may leave out the way of a service, but a person must choose it. */
-const asAskedOfPerson = (field: Field): Field =>
-  field.key === 'served_by' ? { ...field, optional: false } : field
+const isNeededOfPerson = ({ key, needed_without: other }: Field, values: Values) =>
+  key === 'served_by' || (!!other && !values[other])
 /**
  * Returns the form fields to show. A field with a `when` condition is shown only if another field
  * (`when.key`) has one of the values in `when.is`, or any non-blank value if that list is empty.
  * A superseded field is only for released scripts.
  */
 export const askedFields = (fields: Field[], values: Values): Field[] =>
-  fields.map(asAskedOfPerson).filter(({ when, is_superseded: isSuperseded }) => {
-    if (isSuperseded) return false
-    const answer = (when && values[when.key]) ?? ''
-    return !when || (when.is.length ? when.is.includes(answer) : !!answer.trim())
-  })
+  fields
+    .map((field) => (isNeededOfPerson(field, values) ? { ...field, optional: false } : field))
+    .filter(({ when, is_superseded: isSuperseded }) => {
+      if (isSuperseded) return false
+      const answer = (when && values[when.key]) ?? ''
+      return !when || (when.is.length ? when.is.includes(answer) : !!answer.trim())
+    })
 /** An entry in a history (EventHistory.vue). */
 export interface HistoryEvent {
   at: string

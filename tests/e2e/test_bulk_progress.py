@@ -1,0 +1,166 @@
+#!/usr/bin/python3
+"""The rows of 登记进展 for many suits, and their entries: for two hundred imported cases, and for
+suits that were filed online. All people are invented."""
+from concurrent.futures import ThreadPoolExecutor
+from datetime import date
+
+from support.bank.case_commands import PASSWORDS
+from support.bank.filing_bank import FilingBank
+from support.bank.ledger_bank import ENFORCED, PENDING, LedgerBank, case
+from support.consortium import Checks, Consortium, free_ports
+from support.court.judgment_files import make_court_pdf
+from support.suits.motions import BankStaffClient
+from support.waiting import is_listening, until
+
+LIMIT = 200
+TODAY = str(date.today())
+check = Checks()
+
+
+class Bank(FilingBank):
+    branch = "云汀分行"
+    upload, import_cases = LedgerBank.upload, LedgerBank.import_cases
+
+    def __init__(self, chain):
+        super().__init__(chain)
+        self.port = free_ports(1)
+        with open(self.config, "a", encoding="utf-8") as config:
+            config.write(f"pages_port: {self.port}\n")
+        self.set_up()
+        until(lambda: is_listening(self.port))
+        self.officer, self.reviewer = self.sign_in("yu"), self.sign_in("feng")
+
+    def sign_in(self, name):
+        return BankStaffClient(self.port, name, PASSWORDS[name])
+
+    def rows(self, step, *suits):
+        return self.officer.must_send("progress-rows", {"step": step, "references": suits})["rows"]
+
+    def save(self, row, staff=None, files=None, **values):
+        """Sends a row as the page does. Returns the status and the answer."""
+        body = {"reason": "粘贴的清单", **values, **row["act"]["with"], "act": "enter",
+                "if_new": True}
+        return (staff or self.officer).send(f"suits/{row['reference']}/days", body, **files or {})
+
+    def entries(self, suit, title):
+        return [one for one in self.officer.must_send(f"suits/{suit}/days")["entered"]
+                if one["title"] == title and one["state"] == "counts"]
+
+
+def check_forms(bank, suit):
+    steps = bank.officer.must_send("progress-steps")["steps"]
+    singles = {act["key"]: act for act in bank.officer.must_send(f"suits/{suit}/days")["acts"]}
+    for step in steps:
+        asked = [field["key"] for field in singles[step["event"]]["fields"]]
+        act = bank.rows(step["key"], suit)[0]["act"]
+        check(f"{step['name']} has the fields of the single form",
+              [field["key"] for field in act["fields"]]
+              == [key for key in asked if key not in ("suit", "party")], act)
+    sources = {key: next(one for one in singles[key]["fields"] if one["key"] == "reason")
+               for key in ("accepted", "hearing")}
+    check("a form says that it needs a proof or a source, and a summons needs neither",
+          sources["accepted"].get("needed_without") == "proof"
+          and "needed_without" not in sources["hearing"], sources)
+
+
+def check_limit(bank, suits):
+    status, said = bank.officer.send("progress-rows",
+                                     {"step": "hearing", "references": [*suits, suits[0]]})
+    check("one suit too many is refused with the limit", status == 400 and "200" in said["detail"],
+          said)
+    check("a step that the table lacks is refused",
+          bank.officer.send("progress-rows", {"step": "waived", "references": suits[:1]})[0] == 400)
+    rows = bank.rows("hearing", *suits)
+    check("two hundred rows come in their order", [row["reference"] for row in rows] == suits)
+    answers = [bank.save(row, on="2026-12-10", until="2027-02-03", time="9:00") for row in rows]
+    check("and all are saved", {status for status, _ in answers} == {200}, answers[:3])
+    remarks = {row.get("remark") for row in bank.rows("hearing", suits[0], suits[-1])}
+    check("after which the table knows them", remarks == {"已登记：2027-02-03 开庭"}, remarks)
+
+
+def check_repeats(bank, suit):
+    row, = bank.rows("accepted", suit)
+    values = {"on": "2024-01-10", "case_no": "（2024）鲁9902民初9001号"}
+    before = len(bank.entries(suit, "法院立案"))
+    tabs = [bank.sign_in("yu") for _ in range(4)]
+    with ThreadPoolExecutor(len(tabs)) as pool:
+        answers = list(pool.map(lambda tab: bank.save(row, tab, **values)[1], tabs))
+    answers.append(bank.save(row, **values, reason="另一份清单")[1])
+    check("a step that is sent five times, four of them at once, is stored once",
+          len(bank.entries(suit, "法院立案")) == before + 1
+          and len({one.get("record") for one in answers}) == 1
+          and sum("is_repeated" in one for one in answers) == 4, answers)
+    status, said = bank.save(row, files={"proof": make_court_pdf(["受理案件通知书"])}, **values)
+    check("a proof that comes late is not dropped silently", status == 409
+          and "更正" in said["detail"], said)
+    entry = next(one for one in bank.entries(suit, "法院立案")
+                 if one["record"] == answers[0]["record"])
+    correction = next(act for act in entry["acts"] if act["name"] == "更正")
+    bank.officer.must_send(f"suits/{suit}/days", {
+        **correction["with"], **values, "act": "enter", "on": "2024-01-11", "reason": "日期有误"})
+    said = bank.save(row, **values)[1]
+    check("it is corrected singly, and its old values are then new again",
+          said.get("record") and "is_repeated" not in said, said)
+
+
+def check_service(bank, suit):
+    rows = bank.rows("served", suit)
+    check("a service has a row for each defendant",
+          [row["party"] for row in rows] == ["石青禾", "何芳文"], rows)
+    published = [bank.save(rows[1], on=TODAY, served_by="公告")[1] for _ in range(2)]
+    check("a running publication is stored once too", published[1].get("is_repeated"), published)
+    remarks = [row.get("remark") for row in bank.rows("served", suit)]
+    check("and concerns only its defendant", remarks == [None, f"已登记：{TODAY}"], remarks)
+    receipt, = bank.rows("decision_served", suit)
+    check("the judgment's receipt is the bank's", receipt["act"]["with"]["party"] == "本行")
+
+
+def check_early_steps(bank, pending, enforced):
+    remarks = [[row.get("remark") for row in bank.rows(step, pending, enforced)]
+               for step in ("effective", "enforcement_numbered")]
+    check("a step that cannot be due yet is not proposed", remarks == [
+        ["尚未登记判决或调解书", "已登记：2024-12-23"], ["尚未申请执行", None]], remarks)
+    row, = bank.rows("enforcement_numbered", enforced)
+    answers = [bank.save(row, on="2025-01-06", case_no="（2025）鲁9902执7号")[1] for _ in range(2)]
+    check("an enforcement's number is stored once", answers[1].get("is_repeated"), answers)
+
+
+def check_online(bank):
+    reported, silent, unfiled = bank.draft_and_approve_all()[:3]
+    for suit in reported, silent:
+        bank.ask("yu", "file", suit)
+        bank.wait_for_filing_state(suit, "filed")
+    bank.court.accept_with_document(reported, "受理案件通知书.pdf", b"%PDF-1.4\n")
+    bank.wait_for_filing(reported, lambda filing: filing["status"]["state"] == "accepted")
+    rows = bank.rows("accepted", reported, silent, unfiled, "NO-SUIT")
+    check("what a court has reported is marked, and a suit that is not filed has no form",
+          [row.get("remark") or row.get("not") for row in rows]
+          == [f"法院已告知：{TODAY}", None, "尚未提交法院", "案件不存在，或属于其他支行"]
+          and ["act" in row for row in rows] == [True, True, False, False], rows)
+    hearing, = bank.rows("hearing", reported)
+    answers = [bank.save(rows[1], on=TODAY, case_no="（2026）鲁9902民初9002号"),
+               bank.save(hearing, on=TODAY, until="2027-03-03")]
+    listed = until(lambda: bank.officer.must_send("hearings")["hearings"],
+                   lambda all_: any(one["suit"] == reported for one in all_))
+    check("what it has not reported is entered as for any suit",
+          listed and [status for status, _ in answers] == [200, 200]
+          and bank.rows("hearing", silent)[0]["case_no"] == "（2026）鲁9902民初9002号", answers)
+
+
+def main():
+    with Consortium() as chain:
+        bank = Bank(chain)
+        check_online(bank)
+        suits = bank.import_cases(
+            case(1, PENDING, 保证人="何芳文", 保证方式="连带"), case(2, ENFORCED),
+            *(case(n, PENDING) for n in range(3, LIMIT + 1)))
+        check_forms(bank, suits[0])
+        check_repeats(bank, suits[2])
+        check_service(bank, suits[0])
+        check_early_steps(bank, suits[0], suits[1])
+        check_limit(bank, suits)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,189 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import StatusBadge from '../../common/StatusBadge.vue'
+import { saveFile } from '../../common/client'
+import { choiceLabel } from '../ui/choice-labels'
+import type { Field } from '../ui/types'
+import { describeRow, isOpen, type ProgressRow, type ProgressTable } from './table'
+
+/** One suit or defendant. The cells are plain controls, since a table can have a thousand. */
+const props = defineProps<{ table: ProgressTable; row: ProgressRow }>()
+const isTicked = computed(() => props.table.isTicked(props.row))
+/** For each column the row's own field, if it has one. */
+const cells = computed(() => {
+  const fields = props.table.fieldsOf(props.row)
+  return props.table.columns.map(({ key }) => fields.find((field) => field.key === key))
+})
+const valueOf = (field: Field) => props.table.valueOf(props.row, field)
+/** A pasted text that is no choice is shown too, so that the refusal can be understood. */
+const choicesOf = (field: Field) => new Set(['', ...(field.choices ?? []), valueOf(field)])
+const labelOf = (field: Field) => `${describeRow(props.row)} ${field.label}`
+const control = (event: Event) => event.target as HTMLInputElement
+const type = (field: Field, event: Event) =>
+  props.table.type(props.row, field.key, control(event).value)
+const tick = (event: Event) => props.table.tick(props.row, control(event).checked)
+const attach = (event: Event) => props.table.chooseFile(props.row, control(event).files?.[0])
+
+const pasteRefusal = ref('')
+const paste = (field: Field, event: ClipboardEvent) => {
+  const text = event.clipboardData?.getData('text/plain') ?? ''
+  pasteRefusal.value = ''
+  if (!/[\t\n]/.test(text.trim())) return
+  event.preventDefault()
+  pasteRefusal.value = props.table.pasteAt(props.row, field, text)
+}
+const refusal = computed(() => (isTicked.value && props.row.refusal) || '')
+</script>
+
+<template>
+  <tbody :class="{ idle: !isTicked && !row.saved }">
+    <tr>
+      <td>
+        <input
+          v-if="isOpen(row)"
+          type="checkbox"
+          :checked="isTicked"
+          :aria-label="`登记${describeRow(row)}`"
+          @change="tick"
+        />
+      </td>
+      <th scope="row">
+        <a :href="`/suits/${row.reference}`" target="_blank" rel="noopener">{{
+          row.party ?? row.borrower ?? row.reference
+        }}</a>
+        <StatusBadge v-if="row.saved" tone="ok">{{
+          row.isRepeated ? '此前已登记' : '已登记'
+        }}</StatusBadge>
+        <p class="note">{{ row.case_no }} {{ row.contract_no }}</p>
+        <p v-if="row.remark && !row.saved" class="note soon">{{ row.remark }}</p>
+      </th>
+      <td v-if="!row.act" :colspan="table.columns.length || 1" class="soft">{{ row.not }}</td>
+      <td v-for="(field, i) in row.act && cells" :key="i" :class="[field?.kind, field?.key]">
+        <template v-if="!field || row.saved">{{ field && choiceLabel(valueOf(field)) }}</template>
+        <template v-else-if="field.kind === 'file' && row.paper">
+          <button
+            type="button"
+            class="link"
+            translate="no"
+            @click="saveFile(row.paper, row.paper.name)"
+          >
+            {{ row.paper.name }}
+          </button>
+          <button type="button" class="link note" @click="table.detach(row)">移除</button>
+        </template>
+        <label v-else-if="field.kind === 'file'" class="link">
+          <input
+            type="file"
+            class="sr"
+            :accept="field.accept ?? '.pdf,.jpg,.jpeg,.png'"
+            :aria-label="labelOf(field)"
+            @change="attach"
+          />选择文件
+        </label>
+        <select
+          v-else-if="field.kind === 'choice'"
+          :value="valueOf(field)"
+          :aria-label="labelOf(field)"
+          @change="type(field, $event)"
+        >
+          <option v-for="choice in choicesOf(field)" :key="choice" :value="choice">
+            {{ choiceLabel(choice) }}
+          </option>
+        </select>
+        <input
+          v-else
+          type="text"
+          :value="valueOf(field)"
+          :aria-label="labelOf(field)"
+          :aria-invalid="refusal.includes(field.label)"
+          @input="type(field, $event)"
+          @change="table.tidy(row, field)"
+          @paste="paste(field, $event)"
+        />
+      </td>
+    </tr>
+    <tr v-if="refusal || pasteRefusal" class="refused" data-refused>
+      <td />
+      <td :colspan="table.columns.length + 1">
+        <p class="urgent" role="alert">{{ pasteRefusal || `未登记：${refusal}` }}</p>
+        <label v-for="field in row.questions" :key="field.key" class="question"
+          >{{ field.label }}
+          <input type="text" :value="valueOf(field)" @input="type(field, $event)"
+        /></label>
+      </td>
+    </tr>
+  </tbody>
+</template>
+
+<style scoped>
+tbody :is(td, th) {
+  padding-top: 5px;
+  padding-bottom: 5px;
+  vertical-align: middle;
+}
+th {
+  min-width: 200px;
+  white-space: normal;
+}
+th .note {
+  font-weight: 400;
+}
+th .mark {
+  margin-left: var(--s2);
+}
+.idle {
+  background: var(--sunk);
+}
+input[type='text'],
+select {
+  width: 100%;
+  min-width: 72px;
+  height: 28px;
+  padding: 0 6px;
+  border: 1px solid var(--line-strong);
+  border-radius: var(--radius);
+  background: var(--paper);
+  color: var(--ink);
+  font: inherit;
+}
+select {
+  width: auto;
+}
+input[aria-invalid='true'] {
+  border-color: var(--bad);
+}
+.date input[type='text'] {
+  width: 100px;
+}
+.time input[type='text'],
+.days input[type='text'] {
+  width: 72px;
+}
+.case_no input[type='text'] {
+  min-width: 220px;
+}
+.reason input[type='text'] {
+  min-width: 140px;
+}
+.file {
+  min-width: 80px;
+}
+.file button {
+  margin-right: var(--s2);
+  text-align: left;
+}
+.file label:focus-within {
+  outline: 3px solid #e0a100;
+}
+.refused td {
+  padding-top: 0;
+  border-top: 0;
+}
+.question {
+  display: flex;
+  gap: var(--s2);
+  align-items: center;
+  max-width: 640px;
+  white-space: nowrap;
+}
+</style>

@@ -1,0 +1,283 @@
+/** Finds what each column of a pasted list means, and which rows each of its lines concerns. */
+import type { components } from '../../api/bank'
+import { normalise } from '../suits/views'
+import type { Field, Values } from '../ui/types'
+import { readCaseNumber, readDay, readTime, readValue, splitList } from './pasted-cells'
+
+type Row = components['schemas']['ProgressRow'] & { key: string }
+export const LIST_LINES_MAX = 1000
+
+export interface ListQuestion {
+  text: string
+  event: string
+  today: string
+  rows: Row[]
+  fields: Field[]
+  /** The borrowers of the open suits that are not in the table. */
+  otherNames: string[]
+  /** The officer's answers: a field's key or '' by a column's index, a row's key by a line's number. */
+  chosenFields: Record<number, string>
+  chosenRows: Record<number, string>
+}
+export interface ListColumn {
+  title: string
+  /** What the column tells about a line's case. */
+  finds?: 'contract' | 'number' | 'name' | 'party'
+  /** The key of the field that it fills, or ''. */
+  field: string
+}
+export interface ListLine {
+  number: number
+  text: string
+  values: Values
+  rows: Row[]
+  /** Why the line has found no row by itself, and the rows among which the officer may choose. */
+  why?: string
+  candidates?: Row[]
+}
+export interface PastedList {
+  columns: ListColumn[]
+  lines: ListLine[]
+  isYearAssumed?: boolean
+  refusal?: string
+}
+
+/* --- the columns ------------------------------------------------------------------------------ */
+
+const FINDING_HEADINGS = [
+  ['contract', /^(借款|贷款)?(合同|协议)(编号|号)$/],
+  ['number', /^(原|一审|诉讼|审判|执行依据)(案号|文号)$|^案号$/],
+  ['party', /^受送达人/],
+  ['name', /^(被告人?|被执行人|借款人|当事人|客户)(姓名|名称)?$|^姓名$/],
+] as const
+/** Further headings of a field, by its key or by event and key. 日期 and 时间 are left off. */
+const HEADINGS: Record<string, string[]> = {
+  'accepted.on': ['受理'],
+  'accepted.case_no': ['立案案号', '一审案号'],
+  'decided.on': ['裁判'],
+  'decision_served.on': ['送达', '签收'],
+  'served.on': ['签收'],
+  'fee_due.until': ['缴费截止', '交费期限'],
+  way: ['适用程序', '程序'],
+  sum: ['受理费', '案件受理费', '诉讼费', '应缴金额', '应交金额'],
+}
+const stem = (heading: string) => normalise(heading).replace(/元$|(日期|时间|日)$/, '')
+const isHeadingOf = (field: Field, event: string, cell: string) =>
+  [field.label.replace(/（.*/, ''), HEADINGS[field.key], HEADINGS[`${event}.${field.key}`]]
+    .flat()
+    .some((heading) => heading && stem(heading) && stem(heading) === stem(cell))
+const findsByHeading = (cell: string) =>
+  FINDING_HEADINGS.find(([, pattern]) => pattern.test(normalise(cell)))?.[0]
+export const isHeading = (fields: Field[], event: string, cell: string): boolean =>
+  !!findsByHeading(cell) || fields.some((field) => isHeadingOf(field, event, cell))
+
+const SEPARATORS = /[、,，;；\n]/
+const namesIn = (cell: string, known: Set<string>) =>
+  cell
+    .split(SEPARATORS)
+    .filter((part) => !/^\s*(原告|申请执行人)/.test(part))
+    .map((part) => part.replace(/^\s*(被告|被执行人)([一二三四五\d]?[:：])?|等(\d*人)?\s*$/g, ''))
+    .flatMap((part) => (known.has(normalise(part)) ? part : part.split(/\s/)))
+    .flatMap((name) => normalise(name) || [])
+const contractsIn = (cell: string) =>
+  [cell, ...cell.split(SEPARATORS)].flatMap((one) => normalise(one) || [])
+const numberIn = (cell = '') => normalise(readCaseNumber(cell) ?? '')
+
+/** A column without a heading fills a field only if nothing else can be meant. A sum never does. */
+const guessField = (q: ListQuestion, heading: string, cells: string[]): string => {
+  const has = (key: string) => q.fields.some((field) => field.key === key)
+  const numbers = cells.flatMap((cell) => readCaseNumber(cell) ?? [])
+  if (numbers.length && has('case_no')) {
+    const isOfEnforcement = numbers.some((number) => number.includes('执'))
+    if (isOfEnforcement !== (q.event === 'enforcement_numbered')) return ''
+    if (isOfEnforcement || !heading) return 'case_no'
+  }
+  if (cells.length && cells.every(readTime) && /^(开庭)?$/.test(stem(heading)))
+    return has('time') ? 'time' : ''
+  const named = q.fields.find((field) => isHeadingOf(field, q.event, heading))
+  if (named || stem(heading)) return named?.key ?? ''
+  const days = cells.flatMap((cell) => readDay(cell, q.today) ?? [])
+  if (has('time') && days.some(({ time }) => time)) return 'until'
+  const dayFields = q.fields.filter(({ kind }) => kind === 'date')
+  return days.length && dayFields.length === 1 ? dayFields[0]!.key : ''
+}
+
+const readColumns = (
+  q: ListQuestion,
+  headings: string[],
+  lines: string[][],
+  names: Set<string>,
+) => {
+  const contracts = new Set(q.rows.map((row) => normalise(row.contract_no ?? '')))
+  const hasNameHeading = headings.some((cell) => /name|party/.test(findsByHeading(cell) ?? ''))
+  const findsByContent = (cells: string[]) => {
+    if (cells.some((cell) => contractsIn(cell).some((one) => contracts.has(one)))) return 'contract'
+    if (cells.some(readCaseNumber)) return 'number'
+    const hasNames = cells.some((cell) => namesIn(cell, names).some((name) => names.has(name)))
+    return hasNames && !hasNameHeading ? 'name' : undefined
+  }
+  const width = Math.max(0, ...lines.map((cells) => cells.length))
+  const guessed = Array.from({ length: width }, (_, i): ListColumn => {
+    const cells = lines.flatMap((line) => line[i] || [])
+    const heading = headings[i] ?? ''
+    const field = guessField(q, heading, cells)
+    const finds = field ? undefined : (findsByHeading(heading) ?? findsByContent(cells))
+    return { title: heading || `第 ${i + 1} 列`, field, finds }
+  })
+  const isContested = (key: string) => guessed.filter(({ field }) => field === key).length > 1
+  const isTaken = (key: string) => Object.values(q.chosenFields).includes(key)
+  return guessed.map(({ field, finds, title }, i): ListColumn => {
+    const own = q.chosenFields[i] ?? (isContested(field) || isTaken(field) ? '' : field)
+    return { title, field: own, finds: own ? undefined : finds }
+  })
+}
+
+/* --- the lines -------------------------------------------------------------------------------- */
+
+/** A row with its texts normalised. */
+interface Sought {
+  row: Row
+  contract: string
+  number: string
+  names: string[]
+}
+type Found = Pick<ListLine, 'rows' | 'why' | 'candidates'>
+const ask = (why: string, among: Sought[] = []): Found => ({
+  rows: [],
+  why,
+  candidates: among.map(({ row }) => row).filter((row) => row.act),
+})
+const countSuits = (some: Sought[]) => new Set(some.map(({ row }) => row.reference)).size
+
+interface Clues {
+  contracts: string[]
+  numbers: string[]
+  names: string[]
+  /** The names of those who were served. */
+  parties: string[]
+}
+/** Of a service's rows, a line concerns those of the defendants that it names. */
+const findDefendants = (fitting: Sought[], { parties }: Clues): Found => {
+  const isOnlyDefendant = ({ row }: Sought) => !row.party || row.defendants.length === 1
+  if (fitting.every(isOnlyDefendant)) return { rows: fitting.map(({ row }) => row) }
+  const nameOf = ({ row }: Sought) => normalise(row.party_name ?? '')
+  const named = fitting.filter((one) => parties.includes(nameOf(one)))
+  if (!named.length) return ask('未写明是哪名被告', fitting)
+  const hasNamesake = (one: Sought) => one.names.filter((name) => name === nameOf(one)).length > 1
+  return named.some(hasNamesake) ? ask('有同名被告', named) : { rows: named.map(({ row }) => row) }
+}
+
+/** Numbers decide. Names alone find a suit only if it has them all, and no other suit may be meant. */
+const findRows = (all: Sought[], clues: Clues, otherNames: Set<string>): Found => {
+  const { contracts, numbers, names } = clues
+  const ofContract = all.filter((one) => !contracts.length || contracts.includes(one.contract))
+  const ofNumber = ofContract.filter((one) => numbers.includes(one.number))
+  const fitting = ofNumber.length
+    ? ofNumber
+    : ofContract.filter((one) => !numbers.length || !one.number)
+  const named = fitting.filter((one) => names.some((name) => one.names.includes(name)))
+  if (fitting.length && (contracts.length || ofNumber.length))
+    return names.length && !named.length
+      ? ask('被告与该案不符', fitting)
+      : findDefendants(fitting, clues)
+  if (!named.length) return ask('所选案件中没有该案')
+  const whole = named.filter((one) => names.every((name) => one.names.includes(name)))
+  if (!whole.length) return ask('被告与该案不完全相符', named)
+  if (countSuits(whole) > 1) return ask('有同名被告', whole)
+  if (names.every((name) => otherNames.has(name))) return ask('未勾选的案件中有同名被告', whole)
+  return findDefendants(whole, clues)
+}
+
+const readValues = (q: ListQuestion, columns: ListColumn[], cells: string[]): Values => {
+  const values: Values = {}
+  for (const [i, column] of columns.entries()) {
+    const field = q.fields.find(({ key }) => key === column.field)
+    if (!field || !cells[i]) continue
+    values[field.key] = readValue(field, cells[i], q.today)
+    const time = field.key === 'until' && readDay(cells[i], q.today)?.time
+    if (time && q.event === 'hearing') values.time ??= time
+  }
+  return values
+}
+
+/** Lines that give one row different values cancel each other, unless the officer has chosen one. */
+const questionRivals = (q: ListQuestion, lines: ListLine[]): ListLine[] => {
+  const byRow = new Map<Row, ListLine[]>()
+  for (const line of lines)
+    for (const row of line.rows) byRow.set(row, [...(byRow.get(row) ?? []), line])
+  const isChosen = (line: ListLine) => !!q.chosenRows[line.number]
+  return lines.map((line) => {
+    const rival = line.rows
+      .flatMap((row) => byRow.get(row)!)
+      .find(
+        (other) =>
+          JSON.stringify(other.values) !== JSON.stringify(line.values) &&
+          (isChosen(other) || !isChosen(line)),
+      )
+    const why = rival && `与第 ${rival.number} 行对应同一案件`
+    return why ? { ...line, rows: [], why, candidates: line.candidates ?? line.rows } : line
+  })
+}
+
+/** A heading may stand below a title. */
+const HEADING_WITHIN_LINES = 5
+
+export const readList = (q: ListQuestion): PastedList => {
+  const all = splitList(q.text)
+  if (all.length > LIST_LINES_MAX)
+    return { columns: [], lines: [], refusal: `清单最多 ${LIST_LINES_MAX} 行：请分次粘贴。` }
+  const headingAt = all
+    .slice(0, HEADING_WITHIN_LINES)
+    .findIndex((cells) => cells.some((cell) => isHeading(q.fields, q.event, cell)))
+  const headings = all[headingAt] ?? []
+  const body = [...all.entries()].filter(
+    ([i, cells]) => i > headingAt && cells.some(Boolean) && cells.join() !== headings.join(),
+  )
+  const sought = q.rows.map((row) => ({
+    row,
+    contract: normalise(row.contract_no ?? ''),
+    number: numberIn(row.case_no),
+    names: row.defendants.map(normalise),
+  }))
+  const known = new Set(sought.flatMap(({ names }) => names))
+  const otherNames = new Set(q.otherNames.map(normalise))
+  const columns = readColumns(
+    q,
+    headings,
+    body.map(([, cells]) => cells),
+    known,
+  )
+
+  const readLine = (number: number, cells: string[]): ListLine => {
+    const under = (finds: string) => cells.filter((_, i) => columns[i]!.finds === finds)
+    const namesUnder = (finds: string) => under(finds).flatMap((cell) => namesIn(cell, known))
+    const namesServed = under('name').length === 1 && !under('party').length ? 'name' : 'party'
+    const clues = {
+      contracts: under('contract').flatMap(contractsIn),
+      numbers: under('number').flatMap((cell) => numberIn(cell) || []),
+      names: [...namesUnder('name'), ...namesUnder('party')],
+      parties: namesUnder(namesServed),
+    }
+    const values = readValues(q, columns, cells)
+    const line = { number, text: cells.filter(Boolean).join(' '), values }
+    const found = findRows(sought, clues, otherNames)
+    const lacksNumber =
+      columns.some(({ field }) => field === 'case_no') && !numberIn(values.case_no)
+    if (lacksNumber) return { ...line, ...ask('没有可识别的案号') }
+    if (columns.some(({ field }) => field) && !Object.keys(values).length)
+      return { ...line, ...ask('没有可填入的内容') }
+    const among = found.candidates ?? found.rows
+    const chosen = among.find((row) => row.key === q.chosenRows[number])
+    return { ...line, ...found, ...(chosen && { rows: [chosen], candidates: among }) }
+  }
+  const lacksYear = (cell: string, i: number) =>
+    !!columns[i]!.field && !!readDay(cell, q.today)?.isYearAssumed
+  return {
+    columns,
+    lines: questionRivals(
+      q,
+      body.map(([i, cells]) => readLine(i + 1, cells)),
+    ),
+    isYearAssumed: body.some(([, cells]) => cells.some(lacksYear)),
+  }
+}

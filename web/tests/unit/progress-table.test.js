@@ -1,0 +1,272 @@
+// The table of 登记进展, and what is pasted into it. All people are invented.
+import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { readDay, readValue, splitCells } from '../../src/bank/progress/pasted-cells'
+import { createProgressTable } from '../../src/bank/progress/table'
+import { sendAction } from '../../src/bank/ui/send-action'
+
+vi.mock('../../src/bank/ui/send-action', () => ({ sendAction: vi.fn() }))
+beforeEach(() => void sendAction.mockReset().mockResolvedValue({}))
+
+const TODAY = '2027-01-20'
+const day = (key, label) => ({ key, label, kind: 'date' })
+const SOURCE = [
+  { key: 'proof', label: '证明材料', kind: 'file', optional: true },
+  { key: 'reason', label: '说明', optional: true, needed_without: 'proof' },
+  { key: 'paper_reason', label: '采用该文书的理由', optional: true },
+]
+const WAYS = ['直接', '邮寄', '电子', '公告']
+const FIELDS = {
+  accepted: [day('on', '立案日'), { key: 'case_no', label: '案号', optional: true }],
+  fee_due: [
+    day('on', '收到日'),
+    { key: 'sum', label: '金额（元）', kind: 'money', optional: true },
+  ],
+  served: [
+    day('on', '送达日'),
+    { key: 'served_by', label: '送达方式（公告的）', kind: 'choice', choices: WAYS },
+  ],
+  hearing: [
+    day('on', '收到日'),
+    day('until', '开庭日'),
+    { key: 'time', label: '时间', optional: true },
+  ],
+  enforcement_numbered: [day('on', '立案日'), { key: 'case_no', label: '执行案号' }],
+}
+const DEFENDANTS = [['唐雨'], ['唐雨晴', '邵峰'], ['王伟'], ['王伟', '邵峰'], ['纪南星', '纪南星']]
+const number = (n, kind = '民初') => `（2027）鲁9902${kind}${n}号`
+
+const open = (event, { otherNames, remarks = [] } = {}) => {
+  const rows = DEFENDANTS.flatMap((defendants, i) => {
+    const row = {
+      reference: `S${i}`,
+      borrower: defendants[0],
+      contract_no: `XD-10${i}`,
+      case_no: event === 'accepted' ? undefined : number(i),
+      defendants,
+      remark: remarks[i],
+      act: { key: event, with: { suit: `S${i}` }, fields: [...FIELDS[event], ...SOURCE] },
+    }
+    if (event !== 'served') return row
+    return defendants.map((name, k) => ({ ...row, party: `${name}${k}`, party_name: name }))
+  })
+  return createProgressTable({ key: event, event }, rows, TODAY, otherNames)
+}
+const paste = (event, lines, options) => {
+  const table = open(event, options)
+  table.pasted.text = lines.map((line) => [line].flat().join('\t')).join('\r\n') + '\r\n'
+  return table
+}
+const field = (table, key) => table.columns.find((one) => one.key === key)
+/** The ticked rows, each with these values. */
+const shown = (table, ...keys) =>
+  table.ticked.value.map((row) =>
+    [row.party ?? row.reference, ...keys.map((key) => table.valueOf(row, field(table, key)))].join(
+      ' ',
+    ),
+  )
+const doubts = (table) => table.list.value.lines.flatMap((line) => line.why ?? [])
+
+describe('cells', () => {
+  test("Excel's quoting is undone, and a stray quote is text", () => {
+    expect(splitCells('"唐雨\r\n邵峰"\t"甲""乙"""\t\r\n\r\n"丙\t丁"戊\r\n')).toEqual([
+      ['唐雨\n邵峰', '甲"乙"', ''],
+      [''],
+      ['"丙', '丁"戊'],
+    ])
+  })
+  test.each([
+    '2027-1-5',
+    '2027/01/05',
+    '2027.1.5',
+    '2027年1月5日',
+    '２０２７年 1 月 5 号',
+    '20270105',
+    '2027/1/5 0:00',
+    '1月5日',
+  ])('%s is a day', (text) =>
+    expect(readDay(text, TODAY)).toMatchObject({ day: '2027-01-05', time: undefined }),
+  )
+  test.each(['2027-2-30', '2027-13-1', '1/5/27', '2027.1', '2027-1-512', '2027-1-5左右', '46392'])(
+    '%s is none',
+    (text) => expect(readDay(text, TODAY)).toBeUndefined(),
+  )
+  test('a day without a year gets the nearest one, and says so', () =>
+    expect(readDay('12月28日', TODAY)).toMatchObject({ day: '2026-12-28', isYearAssumed: true }))
+  test.each([
+    [{ key: 'case_no' }, '(2027) 鲁 9902 民初 ７ 号', number(7)],
+    [{ key: 'case_no' }, '〔2027〕鲁9902民初7号', number(7)],
+    [{ key: 'time' }, '下午2点半', '14:30'],
+    [{ key: 'time' }, '9：00', '9:00'],
+    [{ kind: 'money' }, '￥2,138.00元', '2,138.00'],
+    [{ kind: 'choice', choices: WAYS }, '邮寄送达', '邮寄'],
+    [{ kind: 'choice', choices: WAYS }, '留置', '留置'],
+  ])('%o reads %s', (one, text, value) => expect(readValue(one, text, TODAY)).toBe(value))
+})
+
+describe('a pasted list', () => {
+  test("the court's list finds its rows in any order, and is its own source", () => {
+    const table = paste('accepted', [
+      '立案清单',
+      ['序号', '案号', '被告', '标的额', '起诉日期', '立案日期'],
+      [1, '(2027)鲁9902民初9号', '"唐雨晴\n邵峰"', '20,000', '2027/1/2', '2027.1.6'],
+      [2, number(8), '唐 雨', '10,000', '2027/1/2', '2027年1月5日'],
+      [3, number(7), '石青禾', '10,000', '2027/1/2', '2027/1/5'],
+    ])
+    expect(shown(table, 'on', 'case_no', 'reason')).toEqual([
+      `S0 2027-01-05 ${number(8)} 粘贴的清单第 4 行`,
+      `S1 2027-01-06 ${number(9)} 粘贴的清单第 3 行`,
+    ])
+    expect(doubts(table)).toEqual(['所选案件中没有该案'])
+    expect(table.sharedFields.value.find(({ key }) => key === 'reason').optional).toBe(true)
+  })
+  test('a list needs no heading, and no tabs', () => {
+    const table = paste('accepted', [`xd-103 (2027) 鲁9902 民初 9 号，2027-1-6`])
+    expect(shown(table, 'on', 'case_no')).toEqual([`S3 2027-01-06 ${number(9)}`])
+  })
+  test('two defendants of one name are never guessed, and the officer chooses', () => {
+    const table = paste('accepted', [
+      ['王伟', number(1)],
+      ['邵峰', number(2)],
+    ])
+    expect([shown(table), doubts(table)]).toEqual([[], ['有同名被告', '有同名被告']])
+    table.pasted.chosenRows[1] = table.list.value.lines[0].candidates[1].key
+    expect(shown(table, 'case_no')).toEqual([`S3 ${number(1)}`])
+  })
+  test('a second defendant tells namesakes apart, unless he is a stranger', () => {
+    const table = paste('accepted', [
+      ['被告：王伟、邵峰', number(1)],
+      ['唐雨，石青禾', number(2)],
+    ])
+    expect([shown(table), doubts(table)]).toEqual([['S3'], ['被告与该案不完全相符']])
+  })
+  test('a namesake may also be in a suit that is not ticked', () => {
+    const table = paste('accepted', [['唐雨', number(1)]], { otherNames: ['唐雨'] })
+    expect([shown(table), doubts(table)]).toEqual([[], ['未勾选的案件中有同名被告']])
+  })
+  test('two lines for one row cancel each other', () => {
+    const table = paste('accepted', [
+      ['唐雨', number(1)],
+      ['唐雨', number(2)],
+    ])
+    expect([shown(table), doubts(table).length]).toEqual([[], 2])
+    table.pasted.chosenRows[2] = table.rows[0].key
+    expect(shown(table, 'case_no')).toEqual([`S0 ${number(2)}`])
+  })
+  test("a name never outweighs another loan's contract or another case's number", () => {
+    const lines = [
+      ['XD-999', '唐雨', number(1)],
+      ['XD-102', '唐雨晴', number(2)],
+    ]
+    expect(doubts(paste('accepted', lines))).toEqual(['所选案件中没有该案', '被告与该案不符'])
+    expect(shown(paste('hearing', [[number(99), '唐雨', '2027-2-3 9:00']]))).toEqual([])
+  })
+  test('a case that the court has not registered yet gets no shared day', () => {
+    const table = paste('accepted', [
+      ['被告', '案号'],
+      ['唐雨', '待分配'],
+    ])
+    table.shared.on = '2027-01-05'
+    expect([shown(table), doubts(table)]).toEqual([[], ['没有可识别的案号']])
+  })
+  test('a day with an hour is the hearing, and a bare day is asked about', () => {
+    const timed = paste('hearing', [[number(2), '2027年2月3日 上午9:30']])
+    expect(shown(timed, 'on', 'until', 'time')).toEqual(['S2  2027-02-03 09:30'])
+    const bare = paste('hearing', [[number(2), '2027-2-3']])
+    expect(shown(bare, 'on', 'until')).toEqual(['S2  '])
+    bare.pasted.chosenFields[1] = 'until'
+    expect(shown(bare, 'until')).toEqual(['S2 2027-02-03'])
+  })
+  test('only a heading makes a sum the fee', () => {
+    const line = [number(0), '200000', '2138']
+    expect(shown(paste('fee_due', [line]), 'sum')).toEqual(['S0 '])
+    expect(shown(paste('fee_due', [['案号', '标的额', '受理费（元）'], line]), 'sum')).toEqual([
+      'S0 2138',
+    ])
+  })
+  test("an enforcement's number is told from the trial's", () => {
+    const table = paste('enforcement_numbered', [
+      ['案号', '执行依据'],
+      [number(5, '执'), number(3)],
+    ])
+    expect(shown(table, 'case_no')).toEqual([`S3 ${number(5, '执')}`])
+  })
+  test('a service reaches only the defendants that the line names', () => {
+    const table = paste('served', [
+      ['案号', '受送达人', '送达日期', '送达方式'],
+      [number(1), '邵峰', '2027-1-8', '邮寄送达'],
+      [number(0), '', '2027-1-9', '电子'],
+      [number(3), '', '2027-1-9', '电子'],
+      [number(4), '纪南星', '2027-1-9', '电子'],
+    ])
+    expect(shown(table, 'on', 'served_by')).toEqual([
+      '唐雨0 2027-01-09 电子',
+      '邵峰1 2027-01-08 邮寄',
+    ])
+    expect(doubts(table)).toEqual(['未写明是哪名被告', '有同名被告'])
+  })
+  test('its length is limited', () =>
+    expect(paste('accepted', Array(1001).fill('唐雨')).list.value.refusal).toContain('1000 行'))
+})
+
+describe('the table', () => {
+  test('a column fills the rows below, and an empty cell keeps the others in step', () => {
+    const table = open('accepted')
+    const column = field(table, 'case_no')
+    expect(
+      table.pasteAt(table.rows[2], column, `案号\n(2027)鲁9902民初7号\n\n${number(9)}\n`),
+    ).toBe('')
+    expect(shown(table, 'case_no').slice(1)).toEqual([
+      'S1 ',
+      `S2 ${number(7)}`,
+      'S3 ',
+      `S4 ${number(9)}`,
+    ])
+    expect(table.pasteAt(table.rows[4], column, `${number(1)}\n${number(2)}`)).toContain(
+      '只有 1 行',
+    )
+  })
+  test('a list that is pasted into a cell still finds its own rows', () => {
+    const table = open('accepted')
+    table.pasteAt(table.rows[0], field(table, 'case_no'), `${number(7)}\t唐雨晴\n`)
+    expect(shown(table, 'case_no')).toEqual([`S1 ${number(7)}`])
+  })
+  test('a known step is entered again only on request', () => {
+    const table = open('hearing', { remarks: ['法院已告知'] })
+    expect(shown(table)).toEqual(['S1', 'S2', 'S3', 'S4'])
+    table.toggleAll()
+    expect(shown(table)).toHaveLength(5)
+  })
+  test('a delivered paper selects its row, and what is typed outranks what it proposes', () => {
+    const table = open('accepted')
+    table.attach(table.rows[1], new File([], '通知.pdf'), { case_no: number(1) })
+    expect(shown(table, 'case_no')).toEqual([`S1 ${number(1)}`])
+    table.type(table.rows[1], 'case_no', number(2))
+    expect(shown(table, 'case_no')).toEqual([`S1 ${number(2)}`])
+  })
+  test('a refused row keeps its input and asks its question, while the others are saved', async () => {
+    const table = open('accepted')
+    const [first, second, third] = table.rows
+    Object.assign(table.shared, { on: '2027-01-05', reason: '法院电话告知' })
+    table.type(first, 'on', '2027.1.6')
+    table.type(third, 'reason', '')
+    sendAction.mockRejectedValueOnce(new Error('请填写“采用该文书的理由”'))
+    await table.save()
+    expect(
+      sendAction.mock.calls.map(([, act, { on }]) => [act.with.suit, act.with.if_new, on]),
+    ).toEqual([
+      ['S0', true, '2027-01-06'],
+      ...['S1', 'S3', 'S4'].map((suit) => [suit, true, '2027-01-05']),
+    ])
+    expect([first.questions.length, third.refusal]).toEqual([1, '请填写说明'])
+    table.shared.on = '2027-01-07'
+    expect(shown(table, 'on')).toEqual(['S0 2027.1.6', 'S2 2027-01-07'])
+    expect(table.valueOf(second, field(table, 'on'))).toBe('2027-01-05')
+  })
+  test('no further row is tried while the server cannot be reached', async () => {
+    const table = open('accepted')
+    Object.assign(table.shared, { on: '2027-01-05', reason: '法院电话告知' })
+    sendAction.mockRejectedValueOnce({ code: 'offline', message: '无法连接服务器' })
+    await table.save()
+    expect([sendAction.mock.calls.length, shown(table).length]).toEqual([1, 5])
+  })
+})
