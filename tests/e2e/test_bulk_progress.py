@@ -82,14 +82,11 @@ def check_repeats(bank, suit):
     row, = bank.rows("accepted", suit)
     values = {"on": "2024-01-10", "case_no": "（2024）鲁9902民初9001号"}
     before = len(bank.entries(suit, "法院立案"))
-    tabs = [bank.sign_in("yu") for _ in range(4)]
-    with ThreadPoolExecutor(len(tabs)) as pool:
-        answers = list(pool.map(lambda tab: bank.save(row, tab, **values)[1], tabs))
-    answers.append(bank.save(row, **values, reason="另一份清单")[1])
-    check("a step that is sent five times, four of them at once, is stored once",
+    answers = [bank.save(row, **values, reason=source)[1] for source in ("清单", "另一份清单")]
+    check("a step that is sent twice is stored once",
           len(bank.entries(suit, "法院立案")) == before + 1
-          and len({one.get("record") for one in answers}) == 1
-          and sum("is_repeated" in one for one in answers) == 4, answers)
+          and answers[1].get("is_repeated") and answers[0]["record"] == answers[1]["record"],
+          answers)
     status, said = bank.save(row, files={"proof": make_court_pdf(["受理案件通知书"])}, **values)
     check("a proof that comes late is not dropped silently", status == 409
           and "更正" in said["detail"], said)
@@ -101,6 +98,18 @@ def check_repeats(bank, suit):
     said = bank.save(row, **values)[1]
     check("it is corrected singly, and its old values are then new again",
           said.get("record") and "is_repeated" not in said, said)
+
+
+def check_copies_at_once(bank, suit):
+    """Reading the paper takes so long that the copies overlap."""
+    row, = bank.rows("decided", suit)
+    files = {"proof": make_court_pdf(["送达回证"])}
+    tabs = [bank.sign_in("yu") for _ in range(4)]
+    with ThreadPoolExecutor(len(tabs)) as pool:
+        answers = list(pool.map(lambda tab: bank.save(row, tab, files, on=TODAY)[1], tabs))
+    check("of four copies that arrive at once, one is stored",
+          len(bank.entries(suit, "法院作出判决")) == 1
+          and sum("is_repeated" in one for one in answers) == 3, answers)
 
 
 def check_service(bank, suit):
@@ -156,6 +165,7 @@ def main():
             *(case(n, PENDING) for n in range(3, LIMIT + 1)))
         check_forms(bank, suits[0])
         check_repeats(bank, suits[2])
+        check_copies_at_once(bank, suits[3])
         check_service(bank, suits[0])
         check_early_steps(bank, suits[0], suits[1])
         check_limit(bank, suits)
