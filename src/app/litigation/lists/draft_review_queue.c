@@ -108,15 +108,47 @@ static size_t random_below(size_t n)
     return read_be64(drawn) % n;
 }
 
-/* Groups the newly arrived drafts into a batch, and picks those that the reviewer must check
+/* Many suits are drafted over minutes, while the reviewer's page keeps reading the queue. New
+ * drafts therefore join the newest batch for as long as its largest claim waits. That draft becomes
+ * one of the new drafts, since one of them may be larger. Returns false if a new batch begins. */
+static bool reopen_newest_batch(struct reviewer_drafts *drafts)
+{
+    for (struct waiting_draft *d = drafts->list; d < drafts->list + drafts->n; d++) {
+        if (d->batch_number != drafts->batches_n || (d->review_reasons & REVIEW_GREATEST) == 0)
+            continue;
+        d->review_reasons &= ~(unsigned)REVIEW_GREATEST;
+        d->batch_number = 0;
+        return true;
+    }
+    return false;
+}
+
+/* The tenth is rounded up, so that even in a small batch no draft is sure to escape review. Once
+ * the batch has its spot check, the tenth of those that join it is rounded at random. */
+static size_t count_spot_checks(const struct reviewer_drafts *drafts, size_t usual)
+{
+    for (const struct waiting_draft *d = drafts->list; d < drafts->list + drafts->n; d++)
+        if (d->batch_number == drafts->batches_n && (d->review_reasons & REVIEW_CHANCE) != 0)
+            return (usual + random_below(REVIEW_ONE_IN)) / REVIEW_ONE_IN;
+    return (usual + REVIEW_ONE_IN - 1) / REVIEW_ONE_IN;
+}
+
+static bool has_new_drafts(const struct reviewer_drafts *drafts)
+{
+    for (size_t i = 0; i < drafts->n; i++)
+        if (drafts->list[i].batch_number == 0) return true;
+    return false;
+}
+
+/* Puts the newly arrived drafts into a batch, and picks those that the reviewer must check
  * individually: the largest claim, and a random tenth of the unflagged drafts (Knuth, TAOCP 3.4.2,
- * algorithm S). The tenth is rounded up, so that even in a small batch no draft is sure to escape
- * review. */
+ * algorithm S). */
 static void sample_new_drafts_for_review(struct reviewer_drafts *drafts)
 {
     struct waiting_draft *const end = drafts->list + drafts->n;
     struct waiting_draft       *greatest = NULL;
     size_t                      usual = 0;
+    if (has_new_drafts(drafts) && !reopen_newest_batch(drafts)) drafts->batches_n++;
     for (struct waiting_draft *d = drafts->list; d < end; d++) {
         if (d->batch_number != 0) continue;
         usual += d->review_reasons == 0;
@@ -125,8 +157,7 @@ static void sample_new_drafts_for_review(struct reviewer_drafts *drafts)
     if (greatest == NULL) return;
     usual -= greatest->review_reasons == 0;
     greatest->review_reasons |= REVIEW_GREATEST;
-    drafts->batches_n++;
-    size_t wanted = (usual + REVIEW_ONE_IN - 1) / REVIEW_ONE_IN;
+    size_t wanted = count_spot_checks(drafts, usual);
     for (struct waiting_draft *d = drafts->list; d < end; d++) {
         if (d->batch_number != 0) continue;
         d->batch_number = drafts->batches_n;

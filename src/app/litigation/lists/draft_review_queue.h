@@ -1,9 +1,9 @@
 /* The queue of draft suits that await a reviewer. Unusual drafts and a sample of the rest must be
  * reviewed individually.
  *
- * Drafts that arrive between two readings of the queue form a batch. The sample is the batch's
- * largest claim plus a random tenth of its ordinary drafts. This state is kept only in memory, so
- * after a restart all waiting drafts form one new, unopened batch. */
+ * New drafts form one batch until its largest claim is decided. The sample is the batch's largest
+ * claim plus a random tenth of its ordinary drafts. This state is kept only in memory, so after a
+ * restart all waiting drafts form one new, unopened batch. */
 #pragma once
 #include "app/litigation/lists/suit_list_cache.h"
 #include "app/litigation/litigation_context.h"
