@@ -70,6 +70,19 @@ static void describe_undated_fields_before(struct form *form, const char *next_k
     }
 }
 
+/* Released programs know the first two choices, so the third follows them. */
+static void declare_interest_without_complaint(struct form *form, struct form_field field,
+                                               const struct operative_part_form *f)
+{
+    const bool        has_rate = f->ledger_rate_advice != NULL;
+    const char *const labels[] = {
+        later_interest_labels[CONTINUING_AT_NAMED_RATE], later_interest_labels[CONTINUING_NONE],
+        has_rate ? later_interest_labels[CONTINUING_AT_PENALTY_RATE] : NULL, NULL};
+    field.hint = has_rate ? f->ledger_rate_advice
+                          : "本案没有合同利率的记录。继续计息的，请选“按另定的年利率”并写明利率。";
+    declare_choice_field(form, field, labels, f->initial_values);
+}
+
 static void declare_section(struct form *form, const struct operative_part_form *f,
                             enum operative_section section)
 {
@@ -85,8 +98,8 @@ static void declare_section(struct form *form, const struct operative_part_form 
             field.hint = "上述利息算到哪一天。";
         }
         if (labels == later_interest_labels && !f->has_contract_rates)
-            labels += CONTINUING_AT_NAMED_RATE;
-        if (labels == NULL) declare_prefilled_field(form, &field, f->initial_values);
+            declare_interest_without_complaint(form, field, f);
+        else if (labels == NULL) declare_prefilled_field(form, &field, f->initial_values);
         else declare_choice_field(form, field, labels, f->initial_values);
     }
 }

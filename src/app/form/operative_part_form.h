@@ -33,6 +33,9 @@ struct operative_part_form {
     int                         day_base;
     /* True if the form may offer further interest at the loan contract's rates. */
     bool                        has_contract_rates;
+    /* Without those, the rate of an imported case's ledger can stand for the penalty rate. This
+     * sentence says so. NULL: there is no such rate. */
+    const char                 *ledger_rate_advice;
     /* Extra form fields for the court fee, shown after the awarded sums. They must include the key
      * `fee`, and may include `fee_total`, `fee_to_bank` and `fee_direct`. Without the last two,
      * all of `fee` is paid to the plaintiff. */

@@ -1,6 +1,9 @@
 #include "app/litigation/judged/officer_form.h"
 
+#include <stdio.h>
+
 #include "app/form/interest_period_form.h"
+#include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/paper_doubts.h"
 #include "base/refusal.h"
@@ -259,6 +262,33 @@ static json_t *amended_answers(const struct officer_form *f)
 
 /* --- the suit's form -------------------------------------------------------------------------- */
 
+int64_t officer_form_ledger_rate(const struct judgment_debt_summary *d)
+{
+    struct debt_restart newest = {0};
+    POOL_EACH(e, d->suit->entries) {
+        if (!judgment_entry_is_in_force(e, ENTRY_IS_BALANCE)) continue;
+        const struct confirmed_balance b = confirmed_balance_of_entry(d->suit, e);
+        if (confirmed_balance_is_from_sheet(e) && b.approval != NULL && b.restart.day >= newest.day)
+            newest = b.restart;
+    }
+    const bool is_fixed = newest.interest == RESTART_AT_NAMED_RATE && newest.rate.term == LPR_NONE;
+    return d->claim.lacks_complaint && is_fixed ? newest.rate.fixed_rate : 0;
+}
+
+static void offer_ledger_rate(struct officer_form *f)
+{
+    const int64_t rate = officer_form_ledger_rate(f->suit->debt);
+    char          percent[RATE_TEXT_SIZE], text[256];
+    if (rate == 0) return;
+    (void)snprintf(text, sizeof text, "年利率%s%%", rate_format_as_percent(rate, percent));
+    f->ledger_rate = pool_copy_string(&f->pool, bytes_str(text));
+    (void)snprintf(text, sizeof text,
+                   "“不含复利”按台账的%s计算。合同的罚息利率与此不同，或文书另有写明的，"
+                   "请选“按另定的年利率”。",
+                   f->ledger_rate);
+    f->beside.definition.ledger_rate_advice = pool_copy_string(&f->pool, bytes_str(text));
+}
+
 static void begin_form(const struct decided_suit_context *s, enum decision_document_kind kind,
                        struct officer_form *f)
 {
@@ -266,6 +296,7 @@ static void begin_form(const struct decided_suit_context *s, enum decision_docum
     claim_beside_paper_init(&f->beside, &s->debt->claim, kind, &f->pool);
     f->beside.definition.decided_on =
         days_since_1970_or_zero(suit_summarise_decision(s->history, s->reference).latest_on);
+    offer_ledger_rate(f);
     prepare_statement(f);
 }
 
@@ -394,5 +425,7 @@ json_t *officer_form_json(struct officer_form *f, const json_t *request)
         json_object_update_new(
             beside, JSON_OBJECT_OF(PUT("says", "以下为法官对照文书确认的判项：请核对后采用"),
                                    PUT("reasons", json_array()), PUT("sentences", json_array())));
+    if (f->ledger_rate != NULL)
+        json_object_set_new(beside, "ledger_rate", json_string(f->ledger_rate));
     return JSON_OBJECT_OF(PUT("fields", declared_fields(f)), PUT("paper_form", beside));
 }

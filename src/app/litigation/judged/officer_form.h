@@ -14,6 +14,7 @@ struct officer_form {
     const struct received_decision    *stored_paper;
     /* The keys of the stored papers that were looked at, separated by spaces. */
     struct buf                         papers_seen;
+    const char                        *ledger_rate; /* such as 年利率9%; or NULL */
 };
 void officer_form_fini(struct officer_form *f); /* Use with DEFER. */
 
@@ -43,6 +44,8 @@ bool                  officer_form_adopts_court_part(struct officer_form *f, con
 /* Returns a new object with `fields` and `paper_form`, for what is typed in `request` so far. */
 json_t               *officer_form_json(struct officer_form *f, const json_t *request);
 
+/* Returns the yearly rate, in 10⁻¹², that the ledger of an imported case last stated; or 0. */
+int64_t officer_form_ledger_rate(const struct judgment_debt_summary *d);
 /* Whether the claim is known well enough that a person can state that all of it was granted. */
 bool    officer_form_may_state_in_full(const struct decided_suit_context *s);
 /* Returns the answers of a judgment that grants the claim, as a new object. Their fee is 0. */

@@ -93,6 +93,10 @@ static struct contract_interest contract_of_claim(const struct judgment_debt_sum
                                        rate_or(granted->penalty_rate, -1),
                                        rate_or(granted->compound_rate, 0),
                                        .has_paid_interest = asked->has_paid_interest};
+    /* The form names the ledger's rate beside this one choice, so no other takes it. */
+    if (interest_periods_rule(p->periods) == CONTINUING_AT_PENALTY_RATE &&
+        officer_form_ledger_rate(d) > 0)
+        c.penalty_rate = officer_form_ledger_rate(d);
     if (lacks_compound_until_service(d, p)) c.compound_rate = -1;
     const bool has_bases_of_paper =
         court_operative_part_if_ready(d->suit) != NULL && p->counted_until != 0;

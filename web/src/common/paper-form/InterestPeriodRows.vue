@@ -4,13 +4,14 @@ import DayField from '../DayField.vue'
 import { formatInterestPeriods, parseInterestPeriods } from './interest-periods'
 
 /** Edits the periods of interest as a table. The model is the text that the server reads. */
+defineProps<{ ledgerRate?: string }>()
 const text = defineModel<string>({ required: true })
 const rows = ref(parseInterestPeriods(text.value))
 watch(text, (now) => {
   if (now !== formatInterestPeriods(rows.value)) rows.value = parseInterestPeriods(now)
 })
 watch(rows, (now) => (text.value = formatInterestPeriods(now)), { deep: true })
-const addRow = () => rows.value.push({ on: '本金', from: '', base: '', rate: '' })
+const addRow = (rate = '') => rows.value.push({ on: '本金', from: '', base: '', rate })
 </script>
 
 <template>
@@ -43,7 +44,12 @@ const addRow = () => rows.value.push({ on: '本金', from: '', base: '', rate: '
         >删除</el-button
       >
     </div>
-    <p><el-button data-moves size="small" @click="addRow">添加计息分段</el-button></p>
+    <p>
+      <el-button data-moves size="small" @click="addRow()">添加计息分段</el-button>
+      <el-button v-if="ledgerRate && !rows.length" size="small" @click="addRow(ledgerRate)"
+        >填入台账的{{ ledgerRate }}</el-button
+      >
+    </p>
     <p class="note">
       每段计至下一段的前一日，文书未写明的留空。利率照文书填写，如“月利率3‰上浮50%”。计收复利的，另加一段并选择“利息”。
     </p>

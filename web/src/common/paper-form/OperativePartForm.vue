@@ -72,6 +72,16 @@ const unanswered = computed(() =>
 )
 const isSummary = ref(offered?.state === 'equal' && !unanswered.value.length)
 
+/** A blank sum is unknown. One click says that the paper awards none of these.
+ * It is not about the principal, nor about a limit, for which 0 means none at all. */
+const blankSums = computed(() =>
+  missing.value.filter(({ kind, key }) => kind === 'money' && !/^(principal|max)/.test(key)),
+)
+const lastBlankSum = computed(() =>
+  blankSums.value.length > 1 ? blankSums.value.at(-1) : undefined,
+)
+const stateNoSums = () => blankSums.value.forEach(({ key }) => (values[key] = '0'))
+
 const showsAll = ref(false)
 const refusal = ref('')
 const isRefused = ({ label }: Field) => refusal.value.includes(`“${label}”`)
@@ -196,20 +206,27 @@ defineExpose({ isEdited })
       </div>
       <ValueSummary v-if="isSummary" :fields="fields" :values="values" />
       <template v-else>
-        <PaperFormField
-          v-for="field in fields"
-          v-show="!folded.includes(field)"
-          :id="id + field.key"
-          :key="field.key"
-          v-model="values[field.key]!"
-          v-model:reason="values[`reason.${field.key}`]"
-          :data-key="field.key"
-          :field="{ ...field, optional: !isRequired(field) }"
-          :reading="result?.state === 'read' ? result.fields[field.key] : undefined"
-          :doubt="doubtOf(field)"
-          :is-refused="isRefused(field)"
-          @focusin="active = field.key"
-        />
+        <template v-for="field in fields" :key="field.key">
+          <PaperFormField
+            v-show="!folded.includes(field)"
+            :id="id + field.key"
+            v-model="values[field.key]!"
+            v-model:reason="values[`reason.${field.key}`]"
+            :data-key="field.key"
+            :field="{ ...field, optional: !isRequired(field) }"
+            :reading="result?.state === 'read' ? result.fields[field.key] : undefined"
+            :doubt="doubtOf(field)"
+            :is-refused="isRefused(field)"
+            :ledger-rate="offered?.ledger_rate"
+            @focusin="active = field.key"
+          />
+          <p v-if="field === lastBlankSum" class="zeros">
+            <el-button size="small" @click="stateNoSums">以上空白金额均填 0</el-button>
+            <span class="note"
+              >文书没有{{ blankSums.map(({ label }) => label).join('、') }}的，请点击。</span
+            >
+          </p>
+        </template>
         <p v-if="folded.length">
           <el-button link type="primary" @click="showsAll = true"
             >显示其余 {{ folded.length }} 个栏目</el-button
@@ -299,6 +316,9 @@ form :deep(textarea) {
   margin: 0 6px 0 0;
   accent-color: var(--brand);
   vertical-align: -2px;
+}
+.zeros {
+  margin-left: 116px;
 }
 .el-button + .note {
   margin-left: 8px;

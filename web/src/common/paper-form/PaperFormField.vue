@@ -13,6 +13,7 @@ const props = defineProps<{
   reading?: PaperForm['fields'][string]
   doubt?: PaperForm['reasons'][number]
   isRefused: boolean
+  ledgerRate?: string
 }>()
 const value = defineModel<string>({ required: true })
 const reason = defineModel<string>('reason')
@@ -25,18 +26,23 @@ const isUnread = computed(
 )
 const isProposedZero = computed(() => props.field.known === '0.00' && value.value === '0.00')
 const isFromPaper = computed(() => ['read', 'silent'].includes(props.reading?.state ?? ''))
-/** A value from the paper needs no advice on typing it. */
+/** A value from the paper needs no advice on typing it, unless the ledger supplies its rate. */
+const needsNoHint = computed(
+  () => isFromPaper.value && value.value && !(props.field.key === 'runs' && props.ledgerRate),
+)
 const shownField = computed(() => ({
   ...props.field,
   optional: props.field.optional && !isFromPaper.value && !isPeriods.value && !isDays.value,
-  hint: isPeriods.value || (isFromPaper.value && value.value) ? undefined : props.field.hint,
+  hint: isPeriods.value || needsNoHint.value ? undefined : props.field.hint,
 }))
 </script>
 
 <template>
   <div :class="{ wide: isPeriods, short: isDays }">
     <FormField :id="id" v-model="value" :field="shownField" :is-refused="isRefused">
-      <template v-if="isPeriods" #input><InterestPeriodRows v-model="value" /></template>
+      <template v-if="isPeriods" #input
+        ><InterestPeriodRows v-model="value" :ledger-rate="ledgerRate"
+      /></template>
       <template v-if="!doubt" #aside>
         <span v-if="isUnread && !value && field.optional && !isDays" class="note">未读出</span>
         <StatusBadge v-else-if="isUnread && !value" tone="warn" plain>{{
