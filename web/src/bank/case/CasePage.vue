@@ -2,6 +2,7 @@
 import { computed, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import StatusBadge from '../../common/StatusBadge.vue'
+import NextJudgment from '../judgment/NextJudgment.vue'
 import { hasRobot } from '../robots/attention-counts'
 import CurrentTasks from '../suit/CurrentTasks.vue'
 import RobotCollectedData from '../suit/RobotCollectedData.vue'
@@ -96,6 +97,7 @@ watch(
   <div class="frame" :class="{ whole: theCase.entering }">
     <div class="main">
       <div class="panel step no-print">
+        <NextJudgment :reference="page.reference" />
         <NextStep v-if="next" :next="next" />
         <CurrentTasks :page="page" :is-second="!!next" @done="emit('done', $event)" />
         <p v-if="isDraftAwaitingCosignatures(page.id)" role="status">

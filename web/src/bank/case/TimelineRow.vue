@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, shallowRef, watch } from 'vue'
-import { useRoute } from 'vue-router'
+import { useRoute, useRouter } from 'vue-router'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { formatYuan } from '../../common/format'
 import OperativePartEntry from '../judgment/OperativePartEntry.vue'
+import { continueJudgments } from '../judgment/next-judgment'
 import MotionCard from '../motions/MotionCard.vue'
 import MenuButton from '../ui/MenuButton.vue'
 import type { PageAction, Values } from '../ui/types'
@@ -17,6 +18,7 @@ import { useCase } from './use-case'
 const props = defineProps<{ row: CaseRow; showsDetails: boolean }>()
 const theCase = useCase()
 const route = useRoute()
+const router = useRouter()
 
 const hasDetails = computed(() => {
   const { notes, stages, questions, motion, submission } = props.row
@@ -56,6 +58,8 @@ watch(entering, (action) => action && requestAnimationFrame(() => root.value?.sc
 const sendOrders = async (action: PageAction, values: Values) => {
   await theCase.send({ ...action, route: 'judged' } as CaseAction, values)
   isOpen.value = true
+  const { reference: suit, borrower: who = '' } = theCase.page
+  void continueJudgments({ suit, who }, router)
 }
 const isRecovered = computed(
   () => props.row.kind === 'money' && !props.row.uncounted && !props.row.amount?.startsWith('-'),

@@ -3,6 +3,7 @@ import { computed, onMounted, ref, shallowRef, useId } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
 import OperativePartForm from '../../common/paper-form/OperativePartForm.vue'
 import type { PaperForm } from '../../common/paper-form/paper-check'
+import { judgmentSeries as series } from './next-judgment'
 import FormField from '../ui/FormField.vue'
 import { sendAction } from '../ui/send-action'
 import type { Field, PageAction, Values } from '../ui/types'
@@ -77,6 +78,10 @@ const uploadPaper = async (chosen: File[]) => {
       @done="emit('close')"
       @close="emit('close')"
     >
+      <p v-if="series?.next.suit === reference" role="status">
+        已登记{{ series.entered.who }}的判项。本件：<b>{{ series.next.who }}</b
+        >，尚余 {{ series.left }} 件。
+      </p>
       <p v-if="action.says" class="soft">{{ action.says }}</p>
       <FormField
         v-if="!form.paper || form.paper_form.state === 'unreadable'"
