@@ -182,6 +182,7 @@ const struct route     route_table[] = {
     {BANK, "POST /api/suits/{id}/motions", ACT_SUIT_DRAFT, ASKS_ROLE_WORDS},
     {BANK, "GET /api/suits/{id}/motions/{motion}", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "GET /api/suits/{id}/motions/{motion}/papers/{number}", ACT_SUIT_READ, ASKS_ROLE},
+    {BANK, "POST /api/suits/{id}/motions/{motion}/package", ACT_EVIDENCE_DISCLOSE, ASKS_ROLE},
     {BANK, "POST /api/suits/{id}/motions/{motion}:approve", ACT_SUIT_REVIEW, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/motions/{motion}:return", ACT_SUIT_REVIEW, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/motions/{motion}:drop", ACT_SUIT_DROP, ASKS_ROLE_WORDS},

@@ -259,6 +259,7 @@ static const char *action_text(struct bytes action)
                  {"motion_returned", "退回申请"},
                  {"motion_dropped", "放弃申请"},
                  {"motion_sealed", "申请盖章"},
+                 {"motion_downloaded", "下载申请材料"},
                  {"motion_halted", "申请自动提交法院失败"},
                  {"motion_filed", "申请提交法院"},
                  {"motion_at_counter", "登记申请已在窗口提交"},

@@ -7,6 +7,7 @@
 #include "api/ui_action_button.h"
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/motion/kinds/court_case_file.h"
+#include "app/litigation/motion/kinds/enforcement_claim.h"
 #include "base/beijing.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -50,14 +51,16 @@ static enum gz_err add_new_motion_form(const struct motion_suit_context *suit,
 {
     DEFER(buf_fini) struct buf why = {0};
     json_t                    *act = NULL, *missing_day = NULL;
-    const char                *code = motion_kind_code(kind);
+    const char                *code = motion_kind_code(kind), *drafted_with = NULL;
+    if (kind == MOTION_ENFORCEMENT) TRY(enforcement_claim_find_drafted_loan(suit, &drafted_with));
     TRY(ignore_error_that_has_user_message(
         motion_build_form_reusing_case_file(suit, kind, file, &act, &why), &why));
     json_object_update_new(
         act, json_pack("{s:s, s:s, s:{s:s}}", "key", code, "event", "draft", "with", "kind", code));
     if (act == NULL && kind == MOTION_ENFORCEMENT) TRY(missing_day_action_json(suit, &missing_day));
-    json_t *offer = json_pack("{s:s, s:s, s:o*, s:o*}", "kind", code, "title",
-                              motion_kind_title(kind), "act", act, "missing_day", missing_day);
+    json_t *offer =
+        json_pack("{s:s, s:s, s:o*, s:o*, s:s*}", "kind", code, "title", motion_kind_title(kind),
+                  "act", act, "missing_day", missing_day, "drafted_with", drafted_with);
     json_member_set(offer, "why", buf_bytes(&why));
     return json_append(list, offer);
 }
@@ -195,14 +198,15 @@ static json_t *motion_history_step_json(const json_t *step)
                                             {"dropped", "放弃"},
                                             {"halted", "自动提交法院失败"},
                                             {"at_counter", "登记窗口提交"},
+                                            {"downloaded", "下载材料"},
                                             {"filed", "提交法院"}};
     const struct time        at = {.s = json_member_int(step, "at_ms") / 1000};
-    const char              *label = "";
+    const char              *label = "", *code = json_member_str(step, "act");
     char                     text[TIME_TEXT_SIZE];
     for (size_t i = 0; i < COUNT_OF(labels); i++)
-        if (json_member_is(step, "act", labels[i][0])) label = labels[i][1];
+        if (strcmp(code, labels[i][0]) == 0) label = labels[i][1];
     return json_pack("{s:s#, s:s, s:o, s:O, s:O*}", "at", time_encode(at, BEIJING_MINUTES, text),
-                     (int)strlen("2027-01-21T09:30"), "code", json_member_str(step, "act"), "what",
+                     (int)strlen("2027-01-21T09:30"), "code", code, "what",
                      json_sprintf("第 %d 版：%s", (int)json_member_int(step, "version"), label),
                      "by", json_object_get(step, "by"), "says", json_object_get(step, "says"));
 }
@@ -276,9 +280,10 @@ static enum gz_err load_motion_view(struct motion_view *v)
     if (!motion_state_allows_action(m->state, MOTION_ACTION_DRAFT)) return GZ_OK;
     TRY(motion_choose_filing_channel(v->action_context, &v->route));
     TRY(ensure_loan_snapshot_loaded(v->action_context, v->loan_snapshot));
+    struct motion_suit_context suit = v->loan_snapshot->suit;
+    suit.drafted_ms = m->row.drafted_ms;
     return ignore_error_that_has_user_message(
-        motion_check_up_to_date(&v->loan_snapshot->suit, m->kind, m->text, &v->outdated_reason),
-        &v->outdated_reason);
+        motion_check_up_to_date(&suit, m->kind, m->text, &v->outdated_reason), &v->outdated_reason);
 }
 
 enum gz_err motion_json(const struct motion_action_context *w,
@@ -305,6 +310,7 @@ enum gz_err motion_json(const struct motion_action_context *w,
         PUT("borrower", json_member_as_const(m->drafted, "borrower")),
         PUT("says", json_member_str(m->text, "says")),
         PUT_IF_ANY("amount", json_member_as_const(m->text, "amount")),
+        PUT_IF_ANY("asset_leads", json_member_as_const(m->text, "asset_leads")),
         PUT("figures", json_member_as_const(m->text, "figures")),
         PUT("notices", json_member_as_const(m->text, "notices")),
         PUT("papers", json_incref(papers)), PUT("unsealed", json_integer((int)v.seals.unsealed_n)),

@@ -174,6 +174,24 @@ static enum gz_err get_motion_document_pdf(void *ctx, struct page_call *call, js
     return GZ_OK;
 }
 
+static enum gz_err send_motion_package(void *ctx, struct page_call *call, json_t **answer)
+{
+    DEFER(motion_request_fini) struct motion_request c = {0};
+    (void)answer;
+    TRY(begin_request_and_load_suit(ctx, call, &c));
+    TRY(load_motion_by_reference(&c, call->path_values[1]));
+    audit_note_set_item_description(motion_kind_title(c.action_context.motion.kind));
+    TRY(motion_package_write(&c.action_context, &call->reply->body));
+    call->reply->content_type = "application/zip";
+    call->reply->status = 200;
+    return GZ_OK;
+}
+
+static struct bytes reason_in_request(const struct motion_request *c)
+{
+    return json_member_bytes(c->call->body, "reason");
+}
+
 static enum gz_err create_or_update_motion_draft(struct motion_request *c)
 {
     return motion_create_or_update_draft(&c->action_context, c->action_context.motion.kind,
@@ -192,12 +210,12 @@ static enum gz_err approve_requested_motion(struct motion_request *c)
 
 static enum gz_err return_motion_to_drafter(struct motion_request *c)
 {
-    return motion_return_to_drafter(&c->action_context, json_member_bytes(c->call->body, "reason"));
+    return motion_return_to_drafter(&c->action_context, reason_in_request(c));
 }
 
 static enum gz_err abandon_requested_motion(struct motion_request *c)
 {
-    return motion_discard(&c->action_context, json_member_bytes(c->call->body, "reason"));
+    return motion_discard(&c->action_context, reason_in_request(c));
 }
 
 static enum gz_err stamp_motion_with_official_seal(struct motion_request *c)
@@ -314,5 +332,6 @@ const struct page_route motion_routes[] = {
     {"GET /api/suits/{id}/motions/{motion}", get_motion},
     {"POST /api/suits/{id}/motions/{motion}", post_motion_action},
     {"GET /api/suits/{id}/motions/{motion}/papers/{number}", get_motion_document_pdf},
+    {"POST /api/suits/{id}/motions/{motion}/package", send_motion_package},
 };
 const size_t motion_routes_n = COUNT_OF(motion_routes);

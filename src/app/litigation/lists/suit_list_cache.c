@@ -692,6 +692,10 @@ static enum gz_err write_suit_row_json(void *ctx, const struct cached_suit *s)
     TRY(buf_add_str(x->out, comma_and_brace_before_json_row(x->out)));
     TRY(cached_suit_write_members(s, x->out));
     TRY(buf_add_str(x->out, s->progress));
+    const enum motion_state application =
+        motion_state_if_not_yet_filed(&s->derived.motions, MOTION_ENFORCEMENT);
+    if (application != 0)
+        TRY(buf_add_all(x->out, ",\"application\":\"", motion_state_name(application), "\""));
     return append_debt_and_end_json_row(x, s->loan_id, s->reference);
 }
 

@@ -4,6 +4,7 @@ app_sources += files(
   'motion_draft.c',
   'motion_filing.c',
   'motion_kind_dispatch.c',
+  'motion_package.c',
   'motion_review.c',
   'motion_official_seals.c',
   'motion_state_transition.c',

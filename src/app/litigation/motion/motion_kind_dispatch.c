@@ -8,6 +8,7 @@
 #include "app/litigation/motion/kinds/motion_document_json.h"
 #include "app/litigation/motion/kinds/motion_applicant.h"
 #include "app/litigation/motion/kinds/copy_attachment_as_pdf.h"
+#include "app/litigation/motion/kinds/routine_balances.h"
 #include "app/requested_settlement_json.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/loan_claim_calculation.h"
@@ -63,8 +64,9 @@ static void watch_stops_and_balances(struct motion_builder *d)
     POOL_EACH(stop, suit->judged.stops)
         json_array_append_new(facts, json_string(debt_stop_key_of(stop).text));
     POOL_EACH(e, suit->entries)
-        if (e->kind == ENTRY_IS_BALANCE_APPROVAL || e->kind == ENTRY_IS_NO_CHANGE ||
-            e->kind == ENTRY_IS_STOP)
+        if ((e->kind == ENTRY_IS_BALANCE_APPROVAL || e->kind == ENTRY_IS_NO_CHANGE ||
+             e->kind == ENTRY_IS_STOP) &&
+            !routine_balances_is_later_approval(d->context, e))
             json_array_append_new(facts, json_boolean(e->is_in_force));
     if (suit->judged.balance != NULL)
         json_array_append_new(facts, json_string(suit->judged.balance->entry->record));
@@ -243,7 +245,14 @@ static enum gz_err overlook_small_payments(struct motion_builder *d, const json_
 enum gz_err motion_check_up_to_date(const struct motion_suit_context *m, enum motion_kind kind,
                                     const json_t *motion_json, struct buf *why)
 {
-    DEFER(motion_builder_fini) struct motion_builder d = {.context = m, .why = why};
+    DEFER(loan_history_free) struct loan_history    *earlier = NULL;
+    struct motion_suit_context                       as_drafted = *m;
+    DEFER(motion_builder_fini) struct motion_builder d = {.context = &as_drafted, .why = why};
+    if (motion_states_judged_debt(kind) && routine_balances_may_exist(m)) {
+        TRY(loan_history_build_for_suit(m->l, m->loaded, m->facts, m->today, &earlier));
+        as_drafted.history = earlier;
+        routine_balances_overlook(&as_drafted, earlier);
+    }
     if (date_decode(json_member_bytes(motion_json, "day"), &d.day) != GZ_OK) return GZ_CORRUPT;
     const json_t *basis = json_object_get(motion_json, "basis");
     TRY(overlook_small_payments(&d, basis));

@@ -37,6 +37,7 @@ struct motion_suit_context {
     const struct loan_history       *history;
     struct date                      today;
     const json_t *previous_answers; /* a previous draft's answers, to prefill the form; or NULL */
+    int64_t       drafted_ms;       /* when the motion that is being checked was drafted; or 0 */
 };
 
 /* Builds the web form for a motion of this kind, as a new JSON object {"name", "says" (a

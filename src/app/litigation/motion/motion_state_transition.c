@@ -53,6 +53,7 @@ enum gz_err motion_read_loan_and_check_up_to_date(const struct motion_action_con
                                                   struct motion_loan_snapshot        *out)
 {
     TRY(motion_read_loan_snapshot(w, out));
+    out->suit.drafted_ms = w->motion.row.drafted_ms;
     return motion_check_up_to_date(&out->suit, w->motion.kind, w->motion.text, w->why);
 }
 

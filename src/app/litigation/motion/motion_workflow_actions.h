@@ -92,6 +92,9 @@ enum gz_err motion_choose_filing_channel(const struct motion_action_context *w,
                                          enum motion_filing_channel         *out);
 /* Queues the motion's filing. The caller wakes the job that sends filings. */
 enum gz_err motion_queue_filing(struct motion_action_context *w);
+/* Appends a ZIP whose one folder holds the documents of an approved motion that is still current,
+ * and notes the download in its history. */
+enum gz_err motion_package_write(struct motion_action_context *w, struct buf *out);
 /* Stores that staff filed the motion in person at the court on `day`. `receipt_scan`, the court's
  * receipt, becomes an evidence record, which the caller then has put on the chain. */
 enum gz_err motion_mark_filed_in_person(struct motion_action_context    *w,

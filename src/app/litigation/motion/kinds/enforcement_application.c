@@ -561,7 +561,10 @@ static enum gz_err write_enforcement_application(struct motion_builder *d)
     json_object_set_new(d->text, "amount", json_of_money(amount));
     motion_set_filing_field(d, "amount", json_of_money(amount));
     motion_show_figure_to_reviewer(d, "被申请人", NULL, motion_join_texts(claim.names, NULL, "、"));
-    if (json_array_size(json_object_get(d->values, "property")) == 0)
+    const json_t *leads = json_object_get(d->values, "property");
+    if (json_array_size(leads) > 0)
+        TRY(json_put(d->text, "asset_leads", motion_join_texts(leads, NULL, "；")));
+    else
         motion_add_reviewer_warning(
             d, json_string("未填写财产线索：法院未查到财产的，将终结本次执行程序。"));
     return add_enforcement_documents(d, &claim);

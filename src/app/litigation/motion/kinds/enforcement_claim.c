@@ -4,6 +4,7 @@
 #include "app/litigation/history/shared_case.h"
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
 #include "app/litigation/motion/kinds/enforcement_securities.h"
+#include "app/litigation/motion/kinds/routine_balances.h"
 #include "app/litigation/motion/motion_state_transition.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
@@ -94,6 +95,8 @@ static enum gz_err read_other_loan(const struct motion_builder *d, const struct 
     TRY(loan_history_build_beside(l, &s->loaded, &s->facts, d->context->history, &s->history));
     s->suit = (struct motion_suit_context){l,         &o->row,    &s->loaded,
                                            &s->facts, s->history, .today = d->context->today};
+    s->suit.drafted_ms = d->context->drafted_ms;
+    routine_balances_overlook(&s->suit, s->history);
     o->builder = (struct motion_builder){&s->suit,
                                          d->day,
                                          .dependencies = json_object(),
@@ -143,6 +146,28 @@ enum gz_err enforcement_claim_check_other_loans(struct motion_builder *d, int64_
         *is_provisional |= o.builder.debt.calculated.stop != NULL;
     }
     motion_watch_fact_for_changes(d, "同案的其他贷款", json_incref(watched));
+    return GZ_OK;
+}
+
+enum gz_err enforcement_claim_find_drafted_loan(const struct motion_suit_context *m,
+                                                const char                      **contract_no)
+{
+    const struct shared_case *c = shared_case_of_suit(m->history, m->suit->reference);
+    *contract_no = NULL;
+    if (c == NULL) return GZ_OK;
+    const struct case_loan *own = shared_case_find_loan(c, m->suit->reference);
+    POOL_EACH(loan, c->loans) {
+        DEFER(suit_fini) struct suit row = {0};
+        DEFER(buf_fini) struct buf   list = {0};
+        const struct motion_head    *heads;
+        if (loan == own || why_loans_need_two_applications(own, loan) != NULL) continue;
+        TRY(suit_get(m->l->db, bytes_str(loan->reference), &row));
+        TRY(motion_heads_of_suit(m->l->db, row.id, &list));
+        for (size_t i = motion_summaries_as_array(&list, &heads); i-- > 0;)
+            if (motion_state_is_unfiled(heads[i].state) &&
+                strcmp(heads[i].kind, motion_kind_code(MOTION_ENFORCEMENT)) == 0)
+                *contract_no = loan->contract_no;
+    }
     return GZ_OK;
 }
 

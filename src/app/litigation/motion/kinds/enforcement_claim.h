@@ -23,5 +23,8 @@ enum gz_err enforcement_application_make_claim(struct motion_builder    *d,
  * supply. */
 enum gz_err enforcement_claim_check_other_loans(struct motion_builder *d, int64_t *overdue,
                                                 bool *is_provisional);
+/* Finds another loan of the case whose unfiled application is also for this one, or else NULL. */
+enum gz_err enforcement_claim_find_drafted_loan(const struct motion_suit_context *m,
+                                                const char                      **contract_no);
 /* Makes the claim of the whole case. */
 enum gz_err enforcement_claim_make(struct motion_builder *d, struct enforcement_claim *out);

@@ -17,6 +17,7 @@ app_sources += files(
   'asset_freeze_motion.c',
   'recalculate_filed_suit.c',
   'response_to_defendant.c',
+  'routine_balances.c',
   'settlement_motion.c',
   'withdrawal_motion.c',
 )

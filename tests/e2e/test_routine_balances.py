@@ -1,0 +1,76 @@
+#!/usr/bin/python3
+"""Next month's ledger outdates an approved application for enforcement only where it brings news.
+All people are invented."""
+from support.bank.ledger_bank import JUDGED, PENDING, LedgerBank, case
+from support.consortium import Checks, Consortium
+from support.suits import motions
+
+check = Checks()
+DUE = JUDGED | {"裁判日": "2026-08-03", "生效日": "2026-08-24", "履行期限届满日": "2026-09-03",
+                "年利率": "9", "此后的加倍利息": "照计"}
+# The books have added less than the 750.00 that the rate gives.
+NOVEMBER = {"余额基准日": "2026-11-30", "利息": "3700"}
+# Each case's cells in November's file, and whether they outdate its application.
+NEWS = {101: ({}, False), 102: ({"本金": "90000"}, True), 103: ({"本金": "110000"}, True),
+        104: ({"年利率": "6"}, True), 105: ({"利息": "2000"}, True), 106: ({}, False)}
+SECOND_LOAN = {"合同编号": "AJ-106B"}
+# This case gets its judgment entered, at the rate of its ledger.
+JUDGED_NEWS = {111: ({}, False)}
+
+
+def enter_judgment(bank, suit):
+    for event, day in ("decided", "2026-11-02"), ("effective", "2026-11-20"):
+        bank.officer.must_send(f"suits/{suit}/days", {
+            "act": "enter", "event": event, "on": day, "suit": suit, "reason": "法院电话告知"})
+    stages = bank.officer.must_send(f"suits/{suit}/judged")["stages"]
+    action = next(act for stage in stages for act in stage["acts"] if act["key"] == "judgment")
+    bank.officer.must_send(f"suits/{suit}/judged", action.get("with", {}) | {
+        "act": "judgment", "principal": "100000", "interest": "3000", "penalty": "0",
+        "compound": "0", "costs": "0", "fee": "0", "counted_until": "2026-10-31", "days": "3",
+        "runs": "按合同罚息利率，不计复利", "liable.1": "还款", "damages": "0",
+        "runs_until": "实际清偿之日", "day_base": "360", "beside_paper": "2"})
+
+
+def main():
+    with Consortium() as chain:
+        bank = LedgerBank(chain)
+        undecided = PENDING | {"年利率": "9"}
+        *suits, _ = bank.import_cases(*(case(n, DUE) for n in NEWS),
+                                      *(case(n, undecided) for n in JUDGED_NEWS),
+                                      case(106, DUE) | SECOND_LOAN)
+        for suit in suits[len(NEWS):]:
+            enter_judgment(bank, suit)
+        approved = [motions.approve(bank.officer, bank.reviewer,
+                                    motions.draft(bank.officer, suit, "enforcement"))
+                    for suit in suits]
+
+        def outdated(motion):
+            return bank.officer.must_send(motions.motion_api_path(motion)).get("outdated")
+
+        def download(motion):
+            return bank.officer.send(f"{motions.motion_api_path(motion)}/package",
+                                     {"reason": "申请执行"})[0]
+
+        bank.import_cases(
+            *(case(n, DUE | NOVEMBER | cells) for n, (cells, _) in NEWS.items()),
+            *(case(n, undecided | NOVEMBER | cells) for n, (cells, _) in JUDGED_NEWS.items()),
+            case(106, DUE | NOVEMBER) | SECOND_LOAN)
+        for motion, (n, (cells, is_news)) in zip(approved, (NEWS | JUDGED_NEWS).items(),
+                                                 strict=True):
+            check(f"case {n} with {cells} is {'outdated' if is_news else 'current'}",
+                  bool(outdated(motion)) == is_news, outdated(motion))
+        check("only a current application is packed",
+              (download(approved[0]), download(approved[1])) == (200, 409))
+        again = motions.act(bank.officer, approved[1], "draft")
+        check("a draft on the new balance is current, but is not packed before its approval",
+              not outdated(again) and download(again) == 409, again)
+        bank.import_cases(case(101, DUE, 余额基准日="2026-12-25", 利息="4300"))
+        check("a second routine balance changes nothing", not outdated(approved[0]))
+        bank.officer.must_send(f"suits/{suits[0]}/judged", {
+            "act": "transfer", "on": "2026-12-28", "amount": "5000", "way": "法院执行款"})
+        check("a payment after routine balances outdates the application", outdated(approved[0]))
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
