@@ -19,6 +19,7 @@ import type { PageAction, WorklistGroup, WorklistEntry } from './ui/types'
 import DraftDecision from './review/DraftDecision.vue'
 import MotionDecision from './review/MotionDecision.vue'
 import WaiverDecision from './review/WaiverDecision.vue'
+import { awaitsBulkReview } from './review/applications'
 import {
   BULK_APPROVAL_PAGE,
   approveDraftsInBulk,
@@ -240,6 +241,10 @@ const approveFullWins = async () => {
   await Promise.all([waiverQueue.reload(), menuCounts.reload()])
 }
 
+const hasApplications = computed(
+  () => motions.value.filter(({ motion }) => awaitsBulkReview(motion)).length > 1,
+)
+
 const title = computed(() => {
   if (!queue.data.value || !hasPermission('suit.review')) return '复核'
   return waiting.value ? `${waiting.value} 件待复核` : '暂无待复核的起诉材料'
@@ -276,9 +281,10 @@ const confirmationTasks = computed(() =>
     <template v-for="task in confirmationTasks" :key="task.link"
       >另有 <RouterLink :to="task.link">{{ task.title }}</RouterLink>。</template
     >
-    <template v-if="fullWins.length > 1" #do
-      ><ActionButtons :acts="[fullWinsAction]" :run="approveFullWins"
-    /></template>
+    <template #do>
+      <RouterLink v-if="hasApplications" to="/review/applications">批量批准执行申请</RouterLink>
+      <ActionButtons v-if="fullWins.length > 1" :acts="[fullWinsAction]" :run="approveFullWins" />
+    </template>
   </PageHeader>
   <EmptyState
     v-if="unapproved"

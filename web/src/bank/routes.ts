@@ -42,6 +42,10 @@ export const routes: RouteRecordRaw[] = [
   { path: '/reports/filed', component: () => import('./reports/FiledSuitsReport.vue') },
   { path: '/reports/suits', component: () => import('./reports/SuitsBehindFigure.vue') },
   { path: '/review', component: () => import('./ReviewQueue.vue') },
+  {
+    path: '/review/applications',
+    component: () => import('./review/BulkApplicationReview.vue'),
+  },
   { path: '/suits', component: () => import('./Suits.vue') },
   { path: '/suits/import', component: () => import('./CaseImport.vue') },
   { path: '/suits/:reference', component: () => import('./Suit.vue') },

@@ -6,9 +6,13 @@ import { daysBetween, longDate } from '../../common/format'
 import { session } from '../../common/session'
 import LegalBasis from '../deadlines/LegalBasis.vue'
 import { NEAR_DAYS, type NextCaseStep } from '../deadlines/types'
+import { APPLICATION_PACKAGE, isApproved } from '../motions/applications'
+import { hasPendingMotionDecision, performMotionAction } from '../motions/motions'
+import DownloadPackages from '../suits/DownloadPackages.vue'
 import ActionButtons from '../ui/ActionButtons.vue'
 import DeadlineBadge from '../ui/DeadlineBadge.vue'
 import MenuButton from '../ui/MenuButton.vue'
+import type { FilesByField, PageAction, Values } from '../ui/types'
 import { routed } from './stages'
 import type { CaseAction } from './types'
 import { useCase } from './use-case'
@@ -54,12 +58,34 @@ const resolve = (action: CaseAction): CaseAction | undefined => {
   const isUrged = (one: CaseAction) => one.main || key === 'transfer'
   return all.find((one) => one.key === key && isUrged(one)) ?? (isElsewhere ? action : undefined)
 }
-const acts = computed(() =>
-  offered.value.flatMap((action, i) => {
-    const own = resolve(action)
-    return own ? [{ ...own, main: i === 0 }] : []
-  }),
+/** The approved application for enforcement, if the step is about it. Its own next act leads. */
+const application = computed(() =>
+  ['enforce', 'enforceable', 'motion'].includes(row.value?.code ?? props.next.todo?.code ?? '')
+    ? theCase.motions?.motions.find(
+        (one) =>
+          one.kind === 'enforcement' && isApproved(one.state) && !hasPendingMotionDecision(one),
+      )
+    : undefined,
 )
+const applicationAct = computed(() => {
+  const urged = application.value?.acts.find(
+    ({ key, main }) => main && ['counter', 'file', 'draft'].includes(key),
+  )
+  return urged && { ...urged, route: 'motions' as const }
+})
+const acts = computed((): CaseAction[] => {
+  const own = offered.value.flatMap((action, i) => {
+    const one = resolve(action)
+    return one ? [{ ...one, main: i === 0 && !applicationAct.value }] : []
+  })
+  return applicationAct.value ? [applicationAct.value, ...own] : own
+})
+const run = async (action: PageAction, values: Values, files: FilesByField) => {
+  if (action.key !== applicationAct.value?.key) return theCase.send(action, values, files)
+  const says = await performMotionAction(application.value!, action, values, files)
+  await theCase.reload()
+  theCase.message = says ?? ''
+}
 /** The events that would end the step too stand in a menu, since 登记进展 is their usual place. */
 const isFurtherEntry = ({ event, main }: CaseAction) => event === 'enter' && !main
 const entries = computed(() => acts.value.filter(isFurtherEntry))
@@ -95,13 +121,12 @@ const day = computed(() =>
       </div>
       <p v-if="row?.motion" class="soon">{{ row.motion }}</p>
     </div>
-    <ActionButtons
-      v-if="acts.length"
-      :key="next.title"
-      :acts="buttons"
-      place="top"
-      :run="theCase.send"
-    >
+    <ActionButtons v-if="acts.length" :key="next.title" :acts="buttons" place="top" :run="run">
+      <DownloadPackages
+        v-if="applicationAct?.key === 'counter'"
+        :references="[theCase.page.reference]"
+        :kind="APPLICATION_PACKAGE"
+      />
       <MenuButton
         v-if="entries.length"
         name="登记本项的进展"

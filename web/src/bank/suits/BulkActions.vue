@@ -9,13 +9,18 @@ import ProgressMenu from '../progress/ProgressMenu.vue'
 import type { ProgressStep } from '../progress/table'
 import { mayStartCollection } from '../robots/attention-counts'
 import type { RobotCollectionRequest } from '../robots/collection-request'
+import BulkApplications from './BulkApplications.vue'
 import BulkHandIn from './BulkHandIn.vue'
+import BulkRedraft from './BulkRedraft.vue'
+import CaseRunStatus from './CaseRunStatus.vue'
 import DownloadPackages from './DownloadPackages.vue'
 import { drafting } from './drafting'
 import {
   DECLARE_DUE,
   SUE_ON_BOOKS,
+  awaitsEnforcement,
   describeAmountTotal,
+  isWonButUnpaid,
   type ListedLoan,
   type SuitListRow,
 } from './rows'
@@ -53,7 +58,13 @@ const stopped = computed(
   () => loans.value.length - draftable.value.length - notDue.value.length - onBooks.value.length,
 )
 const sum = computed(() => describeAmountTotal(props.chosen.map((row) => row.total)))
-const hasApproved = computed(() => props.chosen.some((row) => row.suit?.state === 'approved'))
+const hasApproved = computed(() =>
+  props.chosen.some((row) => row.suit?.state === 'approved' && !isWonButUnpaid(row)),
+)
+const hasMainStep = computed(
+  () =>
+    hasApproved.value || props.chosen.some((row) => awaitsEnforcement(row) || row.suit?.is_changed),
+)
 const hasFiled = computed(() =>
   props.chosen.some(({ suit }) => suit?.filed || suit?.is_at_counter || suit?.last_progress),
 )
@@ -186,6 +197,9 @@ const clearDraftingResults = () => (drafting.results = [])
       @click="$router.push('/suits?view=filing&stage=ready')"
       >前往批量立案</el-button
     >
+    <BulkRedraft :chosen="chosen" @changed="emit('changed')" />
+    <BulkApplications :chosen="chosen" @changed="emit('changed')" />
+    <CaseRunStatus :selection="keys.join()" />
     <DownloadPackages v-if="hasApproved" :references="keys" />
     <BulkHandIn
       v-if="hasApproved && hasPermission('suit.enter')"
@@ -198,7 +212,7 @@ const clearDraftingResults = () => (drafting.results = [])
       :count="chosen.length"
       @choose="emit('progress', $event)"
     />
-    <ReassignCases :suits="keys" :is-secondary="hasApproved" @done="showOutcome" />
+    <ReassignCases :suits="keys" :is-secondary="hasMainStep" @done="showOutcome" />
     <el-button text @click="emit('clear')">取消选择</el-button>
   </section>
   <section v-else-if="outcome" class="bulk run no-print" aria-label="批量移交">

@@ -1,18 +1,29 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { downloadPackages, packaging } from './packages'
+import { FILING_PACKAGE, downloadPackages, packaging, type PackageKind } from './packages'
 
-/** The button 下载立案材料 for one suit or many, with its progress and refusals. */
-const props = defineProps<{ references: string[]; isPrimary?: boolean }>()
+/** The button 下载立案材料, or that of another kind, with its progress and refusals. */
+const props = withDefaults(
+  defineProps<{
+    references: string[]
+    isPrimary?: boolean
+    kind?: PackageKind
+    nameOf?: (reference: string) => string
+  }>(),
+  { kind: () => FILING_PACKAGE, nameOf: (reference: string) => reference },
+)
 const emit = defineEmits<{ downloaded: [] }>()
 
 const LIMITS_MB = [5, 10, 20, 50]
 const NO_LIMIT_MB = 256
 const total = computed(() => packaging.references.length)
 const done = computed(() => packaging.packed + packaging.refused.length)
-const isOwn = computed(() => packaging.references.join() === props.references.join())
+const isOwn = computed(
+  () =>
+    packaging.name === props.kind.name && packaging.references.join() === props.references.join(),
+)
 const download = async () => {
-  await downloadPackages([...props.references])
+  await downloadPackages([...props.references], props.kind)
   if (packaging.packed) emit('downloaded')
 }
 </script>
@@ -23,9 +34,14 @@ const download = async () => {
       :type="isPrimary ? 'primary' : undefined"
       :loading="packaging.isRunning"
       @click="download"
-      >下载立案材料</el-button
+      >{{ kind.button }}</el-button
     >
-    <select v-model="packaging.fileMb" aria-label="单个文件的上限" :disabled="packaging.isRunning">
+    <select
+      v-if="kind.name === FILING_PACKAGE.name"
+      v-model="packaging.fileMb"
+      aria-label="单个文件的上限"
+      :disabled="packaging.isRunning"
+    >
       <option :value="0">单个文件：默认上限</option>
       <option v-for="mb in LIMITS_MB" :key="mb" :value="mb">单个文件：{{ mb }} MB 以内</option>
       <option :value="NO_LIMIT_MB">单个文件：不拆分</option>
@@ -43,7 +59,7 @@ const download = async () => {
     >
     <div v-if="isOwn && packaging.refused.length" role="alert" tabindex="0" class="refused urgent">
       <p v-for="{ reference, why } in packaging.refused" :key="reference">
-        {{ total > 1 ? `${reference}：${why}` : why }}
+        {{ total > 1 ? `${nameOf(reference)}：${why}` : why }}
       </p>
     </div>
   </div>

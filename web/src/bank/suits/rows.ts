@@ -158,6 +158,8 @@ const tabForSuit = ({ state, progress, owed, filed }: ListedSuit): SuitListRow['
   const waitsForBank = progress?.code === 'fee' || /^(fee|supplement)$/.test(filed?.stage ?? '')
   return hasNoCaseNumberYet(progress) || waitsForBank ? 'filing' : 'trial'
 }
+export const awaitsEnforcement = ({ suit }: SuitListRow): boolean =>
+  suit?.progress?.code === 'enforceable'
 export const isWonButUnpaid = ({ view }: SuitListRow): boolean =>
   view === 'judged' || view === 'enforcing'
 

@@ -1,0 +1,117 @@
+import { getBlob, getDataOrThrow } from '../../common/client'
+import { bank } from '../api-client'
+import type { PackageKind } from '../suits/packages'
+import { awaitsEnforcement, type SuitListRow } from '../suits/rows'
+import { sendAction } from '../ui/send-action'
+import { askedFields, type FilesByField, type PageAction, type Values } from '../ui/types'
+import { motionApiUrl, type Motion } from './motions'
+
+/** The steps of one suit's application for enforcement, for runs over many (suits/case-run.ts). */
+
+const UNFILED = ['draft', 'review', 'returned', 'approved', 'sending', 'untaken']
+export const isApproved = (state?: string): boolean => state === 'approved' || state === 'untaken'
+
+const readApplication = async (id: string) => {
+  const { motions, offers } = await getDataOrThrow(
+    bank.GET('/api/suits/{id}/motions', { params: { path: { id } } }),
+  )
+  const offer = offers.find(({ kind }) => kind === 'enforcement')
+  return {
+    motion: motions.find(({ kind, state }) => kind === 'enforcement' && UNFILED.includes(state)),
+    offer,
+    covered: offer?.drafted_with && `同案合同 ${offer.drafted_with} 的申请书已包括本笔贷款`,
+  }
+}
+type Application = Awaited<ReturnType<typeof readApplication>>
+
+/** Sends the action at once. The server refuses it if the motion was redrafted meanwhile. */
+export const sendMotionAction = async (
+  motion: Motion,
+  key: string,
+  values?: Values,
+  files?: FilesByField,
+): Promise<Motion> => {
+  const action = { key, name: '', with: { version: motion.version } }
+  return (await sendAction<{ motion: Motion }>(motionApiUrl(motion), action, values, files)).motion
+}
+
+/** A question that has no known answer is for the officer, beside the paper. */
+const knownAnswers = ({ fields = [] }: PageAction): Values => {
+  const known = Object.fromEntries(fields.map(({ key, known }) => [key, known ?? '']))
+  const open = askedFields(fields, known).filter(({ key, optional }) => !optional && !known[key])
+  if (open.length) throw new Error(`请在案件页起草，并填写“${open[0]!.label}”`)
+  return known
+}
+
+const draftAnew = (motion: Motion) => {
+  const redraft = motion.acts.find(({ key }) => key === 'draft')
+  if (!redraft) throw new Error(motion.outdated)
+  return sendMotionAction(motion, 'draft', knownAnswers(redraft))
+}
+
+/**
+ * Drafts the application, or an outdated one again, and submits it for review. A case outside the
+ * stage 待申请执行 only says why: the bank may have decided not to enforce it.
+ */
+export const draftApplication = async (row: SuitListRow): Promise<string | void> => {
+  const suit = row.key
+  const { motion, offer, covered } = await readApplication(suit)
+  if (!awaitsEnforcement(row)) throw new Error(offer?.why ?? '不在待申请执行阶段：请在案件页办理')
+  if (motion?.state === 'returned') throw new Error(`已退回，请在案件页修改：${motion.note ?? ''}`)
+  if (motion && !motion.outdated && motion.state !== 'draft') return `申请书${motion.label}`
+  if (motion)
+    return void (await sendMotionAction(
+      motion.outdated ? await draftAnew(motion) : motion,
+      'submit',
+    ))
+  if (covered) return covered
+  if (!offer?.act) throw new Error(offer?.why ?? '无法起草：请在案件页办理')
+  const url = `/api/suits/${suit}/motions`
+  const drafted = await sendAction<{ motion: Motion }>(url, offer.act, knownAnswers(offer.act))
+  await sendMotionAction(drafted.motion, 'submit')
+}
+
+const approvedMotion = ({ motion, offer, covered }: Application): Motion => {
+  if (!motion) throw new Error(covered || (offer?.why ?? '尚未起草申请书'))
+  if (!isApproved(motion.state)) throw new Error(`申请书当前状态为“${motion.label}”`)
+  if (motion.outdated) throw new Error(motion.outdated)
+  return motion
+}
+
+export const APPLICATION_PACKAGE: PackageKind = {
+  name: '执行材料',
+  button: '下载执行材料',
+  fetch: async (suit, batch) => {
+    const motion = approvedMotion(await readApplication(suit))
+    return getBlob(`${motionApiUrl(motion)}/package`, { method: 'POST', body: '{}' }, batch)
+  },
+}
+
+/** The story begins with the newest step. */
+const isDownloaded = ({ story }: Motion) =>
+  story.find(({ code }) => code === 'downloaded' || code === 'drafted')?.code === 'downloaded'
+
+/**
+ * The entry ends the deadline for enforcement. An application that was approved only after the
+ * download never went to the court, so it must not be entered with the others.
+ */
+export const handInApplication = async (
+  { key: suit }: SuitListRow,
+  values: Values,
+  files: FilesByField,
+): Promise<string | void> => {
+  const application = await readApplication(suit)
+  if (!application.motion && application.covered) return application.covered
+  if (application.motion?.outdated && isDownloaded(application.motion))
+    throw new Error('下载后申请书须重新起草：已将原申请书提交法院的，请在案件页登记')
+  const motion = approvedMotion(application)
+  if (!isDownloaded(motion)) throw new Error('尚未下载执行材料：确已提交法院的，请在案件页登记')
+  await sendMotionAction(motion, 'counter', values, files)
+}
+
+export const sendApplicationOnline = async ({ key: suit }: SuitListRow): Promise<string | void> => {
+  const application = await readApplication(suit)
+  if (application.motion?.state === 'sending') return `申请书${application.motion.label}`
+  if (!application.motion && application.covered) return application.covered
+  await sendMotionAction(approvedMotion(application), 'file')
+}
