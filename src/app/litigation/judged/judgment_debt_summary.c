@@ -177,6 +177,15 @@ static bool lacks_a_defendant(const struct filed_claim *claim, const struct oper
     return false;
 }
 
+/* Only contract interest bears compound interest. A loan that the complaint declares due earns more
+ * of it until the service. */
+static bool claims_later_compound_interest(const struct filed_claim *claim)
+{
+    int64_t rate = 0;
+    (void)rate_parse_percent(bytes_str(claim->compound_rate), &rate);
+    return rate > 0 && (claim->sums.interest > 0 || claim->penalty_from != 0);
+}
+
 /* Returns whether the court awarded less future interest than the bank claimed. Rates are compared
  * numerically, because a judgment may state the contract's own rate as a number. */
 bool court_awarded_less_future_interest(const struct filed_claim    *claim,
@@ -190,8 +199,9 @@ bool court_awarded_less_future_interest(const struct filed_claim    *claim,
                                 interest_period_next_day(p->periods, row) != 0;
         if (is_earlier && principal < p->sums.principal) return true;
     }
-    if (p->periods.n == 0 || interest_periods_rule(p->periods) == CONTINUING_AT_PENALTY_RATE)
-        return true;
+    if (p->periods.n == 0) return true;
+    if (interest_periods_rule(p->periods) == CONTINUING_AT_PENALTY_RATE)
+        return claim->penalty_rate[0] == 0 || claims_later_compound_interest(claim);
     if (interest_periods_rule(p->periods) == CONTINUING_AT_CONTRACT_RATE) return false;
     return claim->penalty_rate[0] == 0 ||
            is_awarded_rate_below_claimed(claim, p, ACCRUES_ON_PRINCIPAL) ||
