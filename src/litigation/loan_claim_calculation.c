@@ -3,6 +3,7 @@
 #include "litigation/claim_input_json.h"
 #include "litigation/claim_payment_allocation.h"
 #include "litigation/statutory_rates.h"
+#include "litigation/unchecked_claim.h"
 
 enum {
     DAYS_OF_BOTH = 26280,  /* 360 × 73 = 365 × 72, a common multiple of both year lengths */
@@ -131,13 +132,19 @@ static unsigned collect_claim_warning_flags(const struct claim_loan_note_account
 enum gz_err claim_calculate(const struct claim_input *in, struct json_input_errors *refusals,
                             struct claim_result *out)
 {
+    TRY(claim_input_check(in, refusals));
+    return unchecked_claim_calculate(in, refusals->arena, out);
+}
+
+enum gz_err unchecked_claim_calculate(const struct claim_input *in, struct arena *arena,
+                                      struct claim_result *out)
+{
     struct claim_loan_note_accounts b;
     struct claim_result             r = {.notes_n = in->notes_n, .input = in};
     struct claim_interest_totals    sums = {0};
-    TRY(claim_input_check(in, refusals));
-    struct loan_note_outstanding *notes = arena_array(refusals->arena, in->notes_n, sizeof *notes);
+    struct loan_note_outstanding   *notes = arena_array(arena, in->notes_n, sizeof *notes);
     if (notes == NULL) return GZ_MEMORY;
-    TRY(claim_loan_note_accounts_open(&b, in, refusals->arena));
+    TRY(claim_loan_note_accounts_open(&b, in, arena));
     TRY(claim_loan_note_accounts_apply_payments(&b));
     for (size_t i = 0; i < in->notes_n; i++)
         add_note_to_claim_totals(&b.accounts[i], &r, &notes[i], &sums);

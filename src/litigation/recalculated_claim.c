@@ -3,6 +3,7 @@
 #include "litigation/claim_interest_account.h"
 #include "litigation/claim_input_json.h"
 #include "litigation/json_calculation_in_growing_arena.h"
+#include "litigation/unchecked_claim.h"
 
 struct claim_recalculation_state {
     const struct claimed_sums           *claimed;
@@ -19,6 +20,13 @@ struct claim_recalculation_state {
 void recalculated_claim_fini(struct recalculated_claim *f)
 {
     buf_fini(&f->memory);
+}
+
+bool recalculated_claim_has_amounts(const struct recalculated_claim *f)
+{
+    return f->obstacle != OBSTACLE_EARLIER_REPAYMENT &&
+           f->obstacle != OBSTACLE_BALANCE_OF_OTHER_DAY &&
+           f->obstacle != OBSTACLE_BALANCE_ABOVE_BOOKS;
 }
 
 bool recalculated_claim_is_reduced(const struct recalculated_claim *f)
@@ -73,6 +81,35 @@ static struct date later_date(struct date a, struct date b)
 static struct date add_days(struct date day, int days)
 {
     return date_of_days(date_to_days(day) + days);
+}
+
+/* --- replacing the books' balance with the one that the judge has found ----------------------- */
+
+static enum gz_err apply_found_balance(const struct claim_recalculation_state *r,
+                                       struct claim_loan_note *notes, struct arena *arena)
+{
+    struct recalculated_claim *out = r->out;
+    struct opening_balance     found = r->facts->balance;
+    out->books = opening_balance_of_notes(notes, r->in.notes_n);
+    if (found.on.year == 0) return GZ_OK;
+    for (int part = 0; part < BALANCE_PARTS; part++) {
+        if (found.parts[part] == BALANCE_AS_BOOKED) found.parts[part] = out->books.parts[part];
+        if (found.parts[part] > out->books.parts[part])
+            out->obstacle = OBSTACLE_BALANCE_ABOVE_BOOKS;
+    }
+    if (out->books.on.year == 0 || date_to_days(found.on) != date_to_days(out->books.on))
+        out->obstacle = OBSTACLE_BALANCE_OF_OTHER_DAY;
+    if (out->obstacle != OBSTACLE_NONE) return GZ_OK;
+    TRY(opening_balance_lower_notes(found, notes, r->in.notes_n, arena));
+    out->found_balance = found;
+    return GZ_OK;
+}
+
+/* A balance that equals the books' cannot allow for a repayment that they are found to lack. */
+static bool is_in_found_balance(const struct recalculated_claim *f, struct claim_payment paid)
+{
+    return f->found_balance.on.year != 0 && !is_earlier_day(f->found_balance.on, paid.date) &&
+           memcmp(f->found_balance.parts, f->books.parts, sizeof f->books.parts) != 0;
 }
 
 /* --- applying the judge's findings of fact to the input of the claim calculation -------------- */
@@ -130,9 +167,10 @@ static enum gz_err apply_judge_findings_to_loan_notes(struct claim_recalculation
 {
     struct claim_loan_note *notes = arena_array(arena, r->in.notes_n, sizeof *notes);
     if (notes == NULL) return GZ_MEMORY;
+    memcpy(notes, r->in.notes, r->in.notes_n * sizeof *notes);
+    TRY(apply_found_balance(r, notes, arena));
     for (size_t i = 0; i < r->in.notes_n; i++) {
         struct claim_loan_note *note = &notes[i];
-        *note = r->in.notes[i];
         note->cutoff = (struct date){0};
         apply_judge_rates_to_note(r, note);
         apply_acceleration_ruling(r, note);
@@ -188,7 +226,8 @@ static void move_interest_cutoff_past_later_repayments(struct claim_recalculatio
 {
     for (size_t i = 0; i < r->facts->repayments_n; i++) {
         const struct claim_payment paid = r->facts->repayments[i];
-        if (is_earlier_day(paid.date, r->out->first_unpaid_day))
+        if (is_earlier_day(paid.date, r->out->first_unpaid_day) &&
+            !is_in_found_balance(r->out, paid) && r->out->obstacle == OBSTACLE_NONE)
             r->out->obstacle = OBSTACLE_EARLIER_REPAYMENT;
         if (is_earlier_day(paid.date, r->claim_cutoff)) continue;
         r->out->repaid_later += money_fen(paid.amount);
@@ -242,6 +281,18 @@ static const struct booked_repayment *take_booked_repayment(struct booked_repaym
     return NULL;
 }
 
+/* A found balance may leave a note without principal, which no other input may do. */
+static enum gz_err check_input_with_repaid_notes(struct claim_input        in,
+                                                 struct json_input_errors *errors)
+{
+    struct claim_loan_note *notes = arena_array(errors->arena, in.notes_n, sizeof *notes);
+    if (notes == NULL) return GZ_MEMORY;
+    in.notes = memcpy(notes, in.notes, in.notes_n * sizeof *notes);
+    for (size_t i = 0; i < in.notes_n; i++)
+        if (money_fen(notes[i].principal) == 0) notes[i].principal = money_of_fen(1);
+    return claim_input_check(&in, errors);
+}
+
 static enum gz_err calculate_debt_up_to_cutoff(const struct claim_recalculation_state *r,
                                                struct date cutoff, struct json_input_errors *errors,
                                                struct claim_result *out)
@@ -258,14 +309,15 @@ static enum gz_err calculate_debt_up_to_cutoff(const struct claim_recalculation_
     for (size_t i = 0; i < in->payments_n; i++) all[i] = in->payments[i];
     for (size_t i = 0; i < r->facts->repayments_n; i++) {
         const struct claim_payment paid = r->facts->repayments[i];
-        if (!is_earlier_day(paid.date, cutoff)) continue;
+        if (!is_earlier_day(paid.date, cutoff) || is_in_found_balance(r->out, paid)) continue;
         const struct booked_repayment *b = take_booked_repayment(r->facts->booked, paid, is_taken);
         if (b == NULL) all[in->payments_n++] = paid;
         else TRY(add_booked_repayment(b, errors->arena, &notes[b->note]));
     }
     in->payments = all;
     in->cutoff = cutoff;
-    return claim_calculate(in, errors, out);
+    TRY(check_input_with_repaid_notes(*in, errors));
+    return unchecked_claim_calculate(in, errors->arena, out);
 }
 
 static struct claim_payment_split sum_amounts_not_yet_due(const struct claim_result *sum)

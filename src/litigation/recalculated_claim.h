@@ -1,50 +1,8 @@
 /* A claim recalculated with the facts that a judge has found. Pure. */
 #pragma once
-#include "litigation/loan_claim_calculation.h"
+#include "litigation/findings_of_fact.h"
 
-enum { TYPED_REPAYMENTS_MAX = 20, FOUND_REPAYMENTS_MAX = 420 };
 #define BOOKS_UNCHECKED_WORDS "以原告账面余额为基础，此前的利息未经复算"
-
-enum loan_acceleration_ruling {
-    ACCELERATION_AS_CLAIMED,
-    ACCELERATION_MOVED,
-    ACCELERATION_REJECTED
-};
-
-/* A recorded repayment on a note that starts from the bank's books. It goes to that note and keeps
- * the parts that it states. Only the rest follows the contract's order. */
-struct booked_repayment {
-    struct claim_payment       paid;
-    size_t                     note; /* its index in the claim */
-    struct claim_split_payment stated;
-};
-struct booked_repayments {
-    struct booked_repayment *all;
-    size_t                   n;
-};
-
-/* The judge's findings of fact that change a claim; {0} changes nothing. A rate that the judge has
- * found applies to every loan note from its first day of unpaid interest. */
-struct judge_findings_of_fact {
-    /* The repayments that the complaint has not deducted: first those that the judge typed in, then
-     * `adopted_n` that the judge accepted from the loan's records. */
-    struct claim_payment          repayments[FOUND_REPAYMENTS_MAX];
-    size_t                        repayments_n, adopted_n;
-    struct booked_repayments      booked; /* Borrowed. Only those among `repayments` count. */
-    bool                          has_rate, has_penalty_rate, has_costs, refuses_compound;
-    int64_t                       rate, penalty_rate; /* in 10⁻¹² */
-    struct money                  costs;
-    enum loan_acceleration_ruling acceleration;
-    /* If the judge moved the loan's acceleration: the new date, used only if later than the
-     * complaint's. If the judge rejected it: the last due date of the instalments to award (year 0:
-     * none). */
-    struct date                   due_on;
-    /* The day on which a complaint that declares the loan due reached the borrower, if it has. The
-     * loan falls due then, unless the judge has moved or rejected the acceleration. */
-    struct date                   served_on;
-    /* The first day without interest, for a settlement that counts further than the complaint. */
-    struct date                   cutoff;
-};
 
 /* The amounts that the complaint asks for, with interest up to its last calculated day. */
 struct claimed_sums {
@@ -64,6 +22,10 @@ enum claim_recalculation_obstacle {
      * claim (this value) or because the complaint asks for none (the next value). */
     OBSTACLE_EXCEEDS_CLAIM,
     OBSTACLE_NO_LATER_INTEREST,
+    /* No amount is calculated, because the found balance is not of the books' day (this value) or
+     * has a part above theirs (the next value). */
+    OBSTACLE_BALANCE_OF_OTHER_DAY,
+    OBSTACLE_BALANCE_ABOVE_BOOKS,
 };
 
 struct recalculated_claim {
@@ -95,7 +57,9 @@ struct recalculated_claim {
     bool        is_penalty_assumed; /* neither the contract nor the judge gives the penalty rate */
     struct date books_on; /* the newest balance from which a note starts; year 0: there is none */
     bool        is_lump;  /* such a balance gives its interest as one sum */
-    struct buf  memory;
+    /* The books' balance, if all notes start from that of one day, and the one found instead. */
+    struct opening_balance books, found_balance;
+    struct buf             memory;
 };
 void recalculated_claim_fini(struct recalculated_claim *f); /* Frees the result's memory. */
 
@@ -109,6 +73,8 @@ enum gz_err claim_recalculate_with_findings(struct bytes                        
                                             const struct claimed_sums           *claimed,
                                             const struct judge_findings_of_fact *facts,
                                             struct recalculated_claim           *out);
+/* Whether anything was calculated. Some obstacles leave only the facts, the days and `books`. */
+bool        recalculated_claim_has_amounts(const struct recalculated_claim *f);
 /* Whether the plaintiff gets less than the claimed sum and the interest on it. */
 bool        recalculated_claim_is_reduced(const struct recalculated_claim *f);
 

@@ -102,10 +102,12 @@ static void mark_as_entered_by_judge(struct recorded_repayment *r)
  * cancelled. Otherwise one that was reversed and booked anew would be deducted twice. */
 enum { RANK_STANDING, RANK_DOUBTFUL, RANK_CANCELLED, RANKS };
 
+/* A late admission does not show that the books have the payment which the judge finds missing. */
 static bool can_match(const struct recorded_repayment *r, int rank)
 {
     const int own = r->needs_ruling ? RANK_DOUBTFUL : RANK_CANCELLED;
-    return !r->is_entered_by_judge && (r->relation != REPAYMENT_UNCOUNTED || own <= rank);
+    if (r->is_entered_by_judge || r->is_admitted_late) return false;
+    return r->relation != REPAYMENT_UNCOUNTED || own <= rank;
 }
 
 /* Looks for a repayment record with the day and amount that the judge entered, and marks it as

@@ -208,6 +208,8 @@ static const char *claim_component_affected_by_issue(const struct case_award_cal
     if (issue_is_about_dispute_topic(issue, TOPIC_REPAYMENT)) return "repayments";
     if (issue_is_about_dispute_topic(issue, TOPIC_RATE)) return "rate";
     if (issue_is_about_dispute_topic(issue, TOPIC_TERM) && a->claim.has_open_term) return "term";
+    if (issue_is_about_dispute_topic(issue, TOPIC_SUM) && a->claim.books.on.year != 0)
+        return "balance";
     return issue_is_about_dispute_topic(issue, TOPIC_COSTS) ? "costs" : NULL;
 }
 
@@ -248,6 +250,8 @@ static json_t *contested_issue_json(const struct case_award_calculation *a,
         PUT("verification",
             dispute_proof_summary_json(c, &a->evidence, &a->compared.repayment_review, issue)),
         PUT_IF_ANY("adjusts", claim_component_affected_by_issue(a, issue)),
+        PUT_IF(issue_is_about_dispute_topic(issue, TOPIC_SUM) && a->claim.books.on.year != 0,
+               "books", recalculated_claim_books_json(&a->claim)),
         PUT_IF(issue_is_about_dispute_topic(issue, TOPIC_TERM), "served_on",
                json_of_date_unless_unset(complaint_service_on_borrower(c))),
         PUT_IF(issue->kind == ISSUE_EVIDENCE_ITEM, "bears_on",

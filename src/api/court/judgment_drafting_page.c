@@ -61,6 +61,7 @@ static enum gz_err get_judgment_drafting_status(void *ctx, struct page_call *cal
         answer, JSON_OBJECT_OF(PUT_IF_ANY("refusal", judgment_draft_refusal_reason(j)),
                                PUT("obstacles", proposed_judgment_obstacles_json(j)),
                                PUT("is_ready", j->is_ready),
+                               PUT_IF(j->is_ready_but_for_amounts, "has_gaps", json_true()),
                                PUT("is_locked", (bool)(stage >= FINDINGS_ENTERED)),
                                PUT("days", json_integer(j->choices.days_to_pay)),
                                PUT("direct", j->choices.is_fee_paid_to_plaintiff),

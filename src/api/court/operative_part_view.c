@@ -92,6 +92,8 @@ json_t *operative_part_view_json(const struct decoded_suit *c, const struct oper
         PUT("is_settlement", (bool)(p->document_kind == DECIDED_BY_SETTLEMENT)),
         PUT_FEN("total", awarded_sums_total(p->sums)), PUT("sums", awarded_sums_json(p->sums)),
         PUT_IF(p->counted_until != 0, "counted_until", date_of_days(p->counted_until)),
+        PUT_IF(p->deducted_until > p->counted_until, "deducted_until",
+               date_of_days(p->deducted_until)),
         PUT_IF(p->periods.n > 0, "later_interest", continuing_interest_json(p)),
         PUT_IF(p->days_to_pay >= 0, "days", json_integer(p->days_to_pay)),
         PUT("fee",

@@ -23,6 +23,17 @@ static json_t *claim_breakdown_json(struct claim_payment_split p)
                      fen_as_yuan_json(claim_payment_split_total(p)));
 }
 
+json_t *recalculated_claim_books_json(const struct recalculated_claim *claim)
+{
+    const int64_t *parts = claim->books.parts;
+    const bool is_split = !claim->is_lump || parts[BALANCE_PENALTY] + parts[BALANCE_COMPOUND] > 0;
+    return JSON_OBJECT_OF(
+        PUT("on", claim->books.on), PUT("principal", money_of_fen(parts[BALANCE_PRINCIPAL])),
+        PUT("interest", money_of_fen(parts[BALANCE_INTEREST])),
+        PUT_IF(is_split, "penalty_interest", money_of_fen(parts[BALANCE_PENALTY])),
+        PUT_IF(is_split, "compound_interest", money_of_fen(parts[BALANCE_COMPOUND])));
+}
+
 static json_t *recalculated_claim_json(const struct recalculated_claim *from_records,
                                        const struct recalculated_claim *from_findings)
 {
@@ -46,6 +57,7 @@ static json_t *recalculated_claim_json(const struct recalculated_claim *from_rec
         PUT_IF_ANY("overpaid", positive_fen_as_yuan_json(from_findings->calculated.overpaid)),
         PUT_IF_ANY("accelerated_on", json_of_date_unless_unset(from_findings->accelerated_on)),
         PUT_IF_ANY("books_on", json_of_date_unless_unset(from_findings->books_on)),
+        PUT_IF(from_findings->found_balance.on.year != 0, "is_balance_found", json_true()),
         PUT_IF(from_findings->is_lump, "is_lump", json_true()),
         PUT("is_penalty_assumed", from_findings->is_penalty_assumed));
 }

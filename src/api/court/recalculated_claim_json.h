@@ -17,3 +17,5 @@ enum calculation_sheet_format { SHEET_AS_JSON, SHEET_AS_PDF };
 enum gz_err reply_with_calculation_sheet(const struct case_dispute    *c,
                                          enum calculation_sheet_format format,
                                          struct page_call             *call);
+/* Returns the books' balance, which the judge can replace, as a new JSON object. */
+json_t     *recalculated_claim_books_json(const struct recalculated_claim *claim);

@@ -71,8 +71,11 @@ static enum gz_err list_calculation_sheet_rows(const struct recalculated_claim *
     struct suit_step *rows = arena_array(arena, n + COUNT_OF(deductions), sizeof *rows);
     if (rows == NULL) return GZ_MEMORY;
     steps = (struct claim_table_row_iterator){.result = &claim->calculated};
-    for (n = 0; claim_table_next_row(&steps, &step); n++)
+    for (n = 0; claim_table_next_row(&steps, &step); n++) {
         TRY(claim_step_to_sheet_row(&step, arena, &rows[n]));
+        if (claim->found_balance.on.year != 0 && step.kind <= STEP_BOOKS)
+            rows[n].formula = BYTES_LIT("本院认定");
+    }
     for (size_t i = 0; i < COUNT_OF(deductions); i++)
         if (deductions[i].amount > 0)
             rows[n++] = (struct suit_step){.kind = BYTES_LIT("deduction"),
@@ -106,7 +109,9 @@ static enum gz_err add_remarks_on_extra_repayments(const struct recalculated_cla
         const bool is_counted = date_to_days(paid.date) <= date_to_days(claim->counted_until);
         TRY(buf_add_all(out, "另认定", date_in_chinese(paid.date).text, "还款"));
         TRY(money_add_grouped(paid.amount, out));
-        TRY(buf_add_str(out, is_counted ? "元，已计入本表。\n" : "元，未计入本表。\n"));
+        if (date_to_days(paid.date) < date_to_days(claim->first_unpaid_day))
+            TRY(buf_add_str(out, "元，已计入认定的余额。\n"));
+        else TRY(buf_add_str(out, is_counted ? "元，已计入本表。\n" : "元，未计入本表。\n"));
     }
     return GZ_OK;
 }
@@ -169,7 +174,10 @@ static enum gz_err write_interest_sheet_footer(const struct recalculated_claim *
 {
     DEFER(buf_fini) struct buf text = {0};
     TRY(buf_add_str(&text, "本表依据原告提交并通过核验的记录计算。\n"));
-    if (claim->books_on.year != 0) TRY(buf_add_str(&text, BOOKS_UNCHECKED_WORDS "。\n"));
+    if (claim->found_balance.on.year != 0)
+        TRY(buf_add_all(&text, "以本院认定的", date_in_chinese(claim->books_on).text,
+                        "的余额为基础。\n"));
+    else if (claim->books_on.year != 0) TRY(buf_add_str(&text, BOOKS_UNCHECKED_WORDS "。\n"));
     TRY(add_remarks_on_extra_repayments(claim, &text));
     TRY(add_remarks_on_rate_and_maturity(claim, &text));
     TRY(explain_penalty_awarded_as_interest(claim, &text));
@@ -191,7 +199,7 @@ enum gz_err award_interest_sheet_make(const struct recalculated_claim *claim,
     struct document_template form;
     struct template_error    fault;
     struct paper             sheet;
-    assert(claim->obstacle != OBSTACLE_EARLIER_REPAYMENT);
+    assert(recalculated_claim_has_amounts(claim));
     TRY(list_calculation_sheet_rows(claim, arena, &result.steps));
     TRY(document_template_load(PAPER_INTEREST, none, none, arena, &form, &fault));
     TRY(document_make_for_suit(PAPER_INTEREST, &form, &facts, arena, &sheet, &fault));

@@ -86,7 +86,9 @@ static const char *explain_why_findings_prevent_award(const struct award_decisio
         !c->has_omitted_repayments)
         return "还款和逾期情况未获认定。请在该项认定中填写未计入的还款，或自行拟写判项。";
     if (c->results.sum == RESULT_NOT_PROVED && !recalculated_claim_is_reduced(c->claim))
-        return "欠款金额未获认定，重算结果却与请求相同。请就还款、利率或提前到期作出认定。";
+        return c->claim->books.on.year != 0
+                   ? "欠款金额未获认定。请在该项认定中填写余额日实际尚欠的本息。"
+                   : "欠款金额未获认定，重算结果却与请求相同。请就还款、利率或提前到期作出认定。";
     for (size_t i = 0; i < c->parties_n; i++)
         if (compare_liability_with_claimed(&c->parties[i]) > 0)
             return "认定的责任重于原告对该被告的请求，判决不得超出诉讼请求。请核对责任承担。";
@@ -103,22 +105,35 @@ static const char *explain_why_claim_was_not_recalculated(const struct award_dec
     return "通过核验的记录不足，或本案涉及多份合同。请查阅利息计算表，或责令原告补充记录。";
 }
 
+static void explain_why_nothing_is_calculated(const struct recalculated_claim *claim,
+                                              char out[AWARD_NO_SUM_SIZE])
+{
+    const char *before = "认定的还款早于欠息起算日（",
+               *after = "），可能改变逾期日期。请责令原告计入该笔还款后重新提交利息计算表。";
+    struct date day = claim->first_unpaid_day;
+    if (claim->obstacle == OBSTACLE_BALANCE_OF_OTHER_DAY) {
+        before = "认定余额的日期（";
+        after = "）不是原告全部借据现在的账面余额日。请重新认定“欠款金额”。";
+        day = claim->facts.balance.on;
+    } else if (claim->obstacle == OBSTACLE_BALANCE_ABOVE_BOOKS) {
+        before = "认定的本金或利息多于原告的账面余额（";
+        after = "），判决不得超出诉讼请求。请核对“欠款金额”的认定。";
+        day = claim->books_on;
+    } else if (claim->books_on.year != 0) {
+        before = "认定的还款不晚于账面余额日（";
+        after = claim->books.on.year != 0
+                    ? "），系统无法重算此前的利息。请在“欠款金额”的认定中填写该日实际尚欠的本息。"
+                    : "），系统无法判断账面是否已经计入。请责令原告提交还款明细，或自行拟写判项。";
+        day = claim->books_on;
+    }
+    (void)snprintf(out, AWARD_NO_SUM_SIZE, "%s%s%s", before, date_in_chinese(day).text, after);
+}
+
 static bool explain_why_no_award_amount(const struct award_decision_input *c,
                                         char                               out[AWARD_NO_SUM_SIZE])
 {
-    const bool is_earlier = c->claim != NULL && c->claim->obstacle == OBSTACLE_EARLIER_REPAYMENT;
-    if (is_earlier && c->claim->books_on.year != 0) {
-        (void)snprintf(out, AWARD_NO_SUM_SIZE,
-                       "认定的还款不晚于账面余额日（%s），系统无法判断账面是否已经计入。"
-                       "请责令原告提交还款明细，或自行拟写判项。",
-                       date_in_chinese(c->claim->books_on).text);
-        return true;
-    }
-    if (is_earlier) {
-        (void)snprintf(out, AWARD_NO_SUM_SIZE,
-                       "认定的还款早于欠息起算日（%s），可能改变逾期日期。"
-                       "请责令原告计入该笔还款后重新提交利息计算表。",
-                       date_in_chinese(c->claim->first_unpaid_day).text);
+    if (c->claim != NULL && !recalculated_claim_has_amounts(c->claim)) {
+        explain_why_nothing_is_calculated(c->claim, out);
         return true;
     }
     const char *why = c->claim == NULL ? explain_why_claim_was_not_recalculated(c)
@@ -197,20 +212,44 @@ static void add_all_continuing_interest_to_award(const struct recalculated_claim
 
 /* --- deciding the award ----------------------------------------------------------------------- */
 
-static bool is_anybody_liable(const struct award_decision_input *c)
+static bool is_anybody_liable(const struct judgment_award *a)
 {
-    for (size_t i = 0; i < c->parties_n; i++)
-        if (c->parties[i].found_liability != LIABLE_NONE) return true;
+    for (size_t i = 0; i < a->parties_n; i++)
+        if (a->parties[i].found_liability != LIABLE_NONE) return true;
     return false;
 }
 
-static bool award_is_less_than_claimed(const struct award_decision_input *c)
+bool award_orders_payment(const struct judgment_award *a)
+{
+    return a->total > 0 || (a->why_no_amount[0] != 0 && is_anybody_liable(a));
+}
+
+static bool refuses_party_security_or_costs(const struct award_decision_input *c)
 {
     for (size_t i = 0; i < c->parties_n; i++)
         if (compare_liability_with_claimed(&c->parties[i]) < 0) return true;
-    return recalculated_claim_is_reduced(c->claim) ||
-           finding_is_not_fully_proved(c->results.security) ||
+    return finding_is_not_fully_proved(c->results.security) ||
            finding_is_not_fully_proved(c->results.costs);
+}
+
+/* Without amounts, only the findings show that the plaintiff gets less than he claims. */
+static bool findings_lower_amounts(const struct award_decision_input *c)
+{
+    const enum docket_entry_outcome results[] = {c->results.contract,  c->results.drawdown,
+                                                 c->results.term,      c->results.rate,
+                                                 c->results.repayment, c->results.sum};
+    for (size_t i = 0; i < COUNT_OF(results); i++)
+        if (finding_is_not_fully_proved(results[i])) return true;
+    return c->claim != NULL && c->claim->facts.repayments_n > 0;
+}
+
+static fen court_fee_of_case(const struct award_decision_input *c)
+{
+    const fen claimed = c->claim != NULL ? c->claim->claimed.total : c->claimed_total;
+    if (claimed <= 0) return 0;
+    const struct court_fee fee = court_fee_for_claim_amount(claimed);
+    return c->procedure == RESULT_SIMPLE || c->procedure == RESULT_SMALL ? fee.halved_fee
+                                                                         : fee.full_fee;
 }
 
 /* Decides the awarded amounts and the court fee. The law leaves the division of the fee to the
@@ -219,16 +258,17 @@ void award_compute_amounts_and_fee(const struct award_decision_input *c, struct 
 {
     const struct recalculated_claim *claim = c->claim;
     *out = (struct judgment_award){.parties = c->parties, .parties_n = c->parties_n};
-    if (explain_why_no_award_amount(c, out->why_no_amount)) return;
-    const struct court_fee fee = court_fee_for_claim_amount(claim->claimed.total);
     out->procedure = c->procedure;
-    out->fee = c->procedure == RESULT_SIMPLE || c->procedure == RESULT_SMALL ? fee.halved_fee
-                                                                             : fee.full_fee;
+    out->fee = court_fee_of_case(c);
+    const bool lacks_amounts = explain_why_no_award_amount(c, out->why_no_amount);
+    out->is_less_than_claimed =
+        refuses_party_security_or_costs(c) ||
+        (lacks_amounts ? findings_lower_amounts(c) : recalculated_claim_is_reduced(claim));
+    if (lacks_amounts) return;
     out->counted_until = claim->counted_until;
     out->accrues_from = date_of_days(date_to_days(claim->counted_until) + 1);
     out->day_base = claim->calculated.input->notes->day_base;
-    out->is_less_than_claimed = award_is_less_than_claimed(c);
-    if (!is_anybody_liable(c)) return;
+    if (!is_anybody_liable(out)) return;
     out->amounts_by_component = claim->awarded;
     out->total = claim->total;
     out->principal_not_due = claim->not_due.principal;
@@ -259,7 +299,7 @@ struct operative_part award_to_operative_part(const struct judgment_award       
     if (a->principal_not_due > 0) p.not_due = (int64_t)a->principal_not_due;
     p.fee_total = (int64_t)a->fee;
     p.is_fee_paid_to_plaintiff = choices.is_fee_paid_to_plaintiff;
-    p.counted_until = (int32_t)date_to_days(a->counted_until);
+    if (a->counted_until.year != 0) p.counted_until = (int32_t)date_to_days(a->counted_until);
     p.day_base = a->day_base;
     p.days_to_pay = choices.days_to_pay;
     for (const struct awarded_continuing_interest *one = a->accruals;
@@ -270,12 +310,12 @@ struct operative_part award_to_operative_part(const struct judgment_award       
         POOL_APPEND(pool, p.periods, &row);
     }
     for (const struct award_defendant *one = a->parties; one < a->parties + a->parties_n; one++) {
-        const bool is_limited =
-            one->limit > 0 && one->found_liability != LIABLE_NONE && a->total > 0;
+        const bool must_pay = one->found_liability != LIABLE_NONE && award_orders_payment(a);
+        const bool is_limited = one->limit > 0 && must_pay;
         const struct liable_party party = {
             "", one->found_liability, is_limited ? (int64_t)one->limit : 0,
             is_limited && one->is_principal_limit, one->party_number};
-        if (one->has_unread_limit && one->found_liability != LIABLE_NONE && a->total > 0) continue;
+        if (one->has_unread_limit && must_pay) continue;
         if (one->found_liability != LIABLE_UNNAMED) POOL_APPEND(pool, p.liable, &party);
     }
     return p;

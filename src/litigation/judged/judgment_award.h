@@ -33,6 +33,7 @@ struct award_decision_input {
     enum docket_entry_outcome     procedure;
     const struct award_defendant *parties;
     size_t                        parties_n;
+    fen                           claimed_total; /* of the complaint, if there is no `claim` */
     bool has_omitted_repayments; /* the recalculation has repayments that the complaint lacks */
     bool has_doubled_repayment;  /* see recorded_repayments_are_doubled */
     bool lacks_penalty_rate;     /* the records have none, and the law lets none be assumed */
@@ -48,7 +49,7 @@ struct awarded_continuing_interest {
 enum { AWARD_NO_SUM_SIZE = 256 };
 struct judgment_award {
     /* A Chinese explanation of why no amount can be awarded, or "" if one can. If there is an
-     * explanation, the only other field set is the list of parties. */
+     * explanation, only the procedure, the whole fee, the parties and the last field are set. */
     char why_no_amount[AWARD_NO_SUM_SIZE];
 
     struct claim_payment_split         amounts_by_component;
@@ -74,6 +75,8 @@ struct judgment_award {
 
 void award_compute_amounts_and_fee(const struct award_decision_input *c,
                                    struct judgment_award             *out);
+/* Whether somebody is to pay, even if the amounts are still unknown. */
+bool award_orders_payment(const struct judgment_award *a);
 
 /* The judge's choices for the judgment's payment period and court fee. {0}: nothing is chosen. */
 struct judge_payment_and_fee_choices {

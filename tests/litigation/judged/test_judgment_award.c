@@ -352,6 +352,64 @@ static void a_released_defendant_is_less_than_claimed(void **state)
     assert_accrues(&d.award, "2026-09-30");
 }
 
+#define BOOKS(principal, rate, maturity)                                                           \
+    "{\"from_books\":true,\"principal\":\"" principal "\",\"books_interest\":\"1000.00\","         \
+    "\"annual_rate\":\"3.6\",\"penalty_rate\":\"" rate "\",\"interest_from\":\"2026-10-01\","      \
+    "\"maturity\":\"" maturity "\"}"
+#define FOUND(day, principal, interest)                                                            \
+    .balance = {{2026, 9, day}, {principal, interest, BALANCE_AS_BOOKED, BALANCE_AS_BOOKED}}
+
+static void a_found_balance_replaces_the_books(void **state)
+{
+    struct trial t = {"{\"notes\":[" BOOKS("60000.00", "7.2", "2026-07-01") "," BOOKS(
+                          "40000.00", "5.4", "2026-06-01") "]," CUTOFF "}",
+                      .facts = {REPAID(1, 12, 5000000), FOUND(30, 5000000, 150000)}};
+    DEFER(decided_fini) struct decided d = {0};
+    (void)state;
+    decide(t, &d); /* The note that fell due first is paid first. */
+    assert_sums(&d.award, "50000.00 1500.00 0.00 0.00 51500.00 1170.00 590.74");
+    assert_accrues(&d.award, "2026-09-30 principal 50000.00@7.2");
+    assert_sheet(&d, "已计入认定的余额");
+
+    /* The later repayment goes to the higher rate: 1,100.00 of interest and 10,500.00. */
+    t.facts = (struct judge_findings_of_fact){REPAID(10, 11, 1160000), FOUND(30, 5000000, 150000)};
+    decide(t, &d);
+    assert_int_equal(d.award.total, 3950000 + 50000 + 790);
+    t.facts = (struct judge_findings_of_fact){FOUND(30, 0, 0)};
+    decide(t, &d);
+    assert_sums(&d.award, "0.00 0.00 0.00 0.00 0.00 1170.00 0.00");
+
+    const struct {
+        struct judge_findings_of_fact facts;
+        const char                   *why;
+    } cases[] = {{{FOUND(29, 5000000, 0)}, "请重新认定"},
+                 {{FOUND(30, 10000001, 0)}, "多于原告的账面余额"},
+                 {{FOUND(30, 1, 200001)}, "多于原告的账面余额"},
+                 {{REPAID(1, 12, 100), FOUND(30, 10000000, 200000)}, "实际尚欠的本息"}};
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
+        t.facts = cases[i].facts;
+        decide(t, &d);
+        assert_non_null(strstr(d.award.why_no_amount, cases[i].why));
+    }
+    decide((struct trial){.facts = {FOUND(30, 0, 0)}}, &d);
+    assert_non_null(strstr(d.award.why_no_amount, "请重新认定"));
+}
+
+static void a_found_balance_pays_the_overdue_principal_first(void **state)
+{
+    const struct trial t = {
+        "{\"from_books\":true,\"principal\":\"100000.00\",\"annual_rate\":\"3.6\","
+        "\"penalty_rate\":\"5.4\",\"interest_from\":\"2026-10-01\",\"maturity\":\"2027-10-01\","
+        "\"schedule\":[{\"due\":\"2026-10-01\",\"principal\":\"30000.00\"}],"
+        "\"cutoff\":\"2026-10-11\"}",
+        .facts = {FOUND(30, 8000000, 0)}};
+    DEFER(decided_fini) struct decided d = {0};
+    (void)state;
+    decide(t, &d);
+    assert_int_equal(d.award.amounts_by_component.principal, 1000000);
+    assert_int_equal(d.award.principal_not_due, 7000000);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -362,6 +420,8 @@ int main(void)
         cmocka_unit_test(without_acceleration_only_due_instalments_count),
         cmocka_unit_test(a_later_acceleration_turns_penalty_into_interest),
         cmocka_unit_test(only_what_is_claimed_accrues),
+        cmocka_unit_test(a_found_balance_replaces_the_books),
+        cmocka_unit_test(a_found_balance_pays_the_overdue_principal_first),
         cmocka_unit_test(each_rate_accrues_on_its_own_notes),
         cmocka_unit_test(a_released_defendant_is_less_than_claimed),
     };

@@ -61,6 +61,9 @@ const BASES = { 本金: '本金', 利息: '欠的利息' }
         <span>合计</span><b class="num">{{ formatYuan(orders.total) }} 元</b>
       </li>
     </ul>
+    <p v-if="orders.deducted_until">
+      到{{ longDate(orders.deducted_until) }}为止还的钱，上面已经扣掉了。
+    </p>
     <p class="limits">
       <b>这是{{ paper }}写的金额，不是今天还欠的。</b
       >后来还的钱和别的变化，这里看不到。还过的不用再还。

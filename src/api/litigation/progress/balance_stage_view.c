@@ -4,6 +4,7 @@
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/judged/balance_entry.h"
+#include "base/chinese_date.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -78,6 +79,15 @@ static enum gz_err describe_balance(const struct post_judgment_context *o,
                        b->entry->entered.reason);
 }
 
+static enum gz_err describe_answer(const struct judgment_entry *e, const char *name,
+                                   struct buf *out)
+{
+    if (e->kind == ENTRY_IS_NO_CHANGE)
+        return buf_add_all(out, name, "确认不影响欠款：", e->entered.reason);
+    return buf_add_all(out, name, "确认判项未扣除", date_in_chinese(e->on).text,
+                       "之后的还款，该日及此前的不再扣除");
+}
+
 static void add_answer_item(const struct post_judgment_context *o, const struct judgment_entry *e,
                             json_t *items)
 {
@@ -86,8 +96,7 @@ static void add_answer_item(const struct post_judgment_context *o, const struct 
     const bool                       is_balance = e->kind == ENTRY_IS_BALANCE;
     const struct confirmed_balance   b = confirmed_balance_of_entry(o->suit.debt->suit, e);
     if (name == NULL || (is_balance ? describe_balance(o, &b, &says)
-                                    : buf_add_all(&says, json_string_value(name),
-                                                  "确认不影响欠款：", e->entered.reason)) != GZ_OK)
+                                    : describe_answer(e, json_string_value(name), &says)) != GZ_OK)
         return;
     json_t *actions = json_array();
     post_judgment_add_button_to_revoke_entry(o, actions, "撤销", e->record);
@@ -133,8 +142,21 @@ static void offer_balance_form(const struct post_judgment_context *o, json_t *ac
             "balance", .name = "核定余额",
             .says = "复核人批准后，欠款从该余额起算。差额在报表中列为调整，不计入收回。",
             .is_primary = o->suit.debt->calculated.stop != NULL &&
-                          !debt_stop_has_cause(o->suit.debt->suit, STOP_EFFECT_UNKNOWN)},
+                          !debt_stop_has_cause(o->suit.debt->suit, STOP_EFFECT_UNKNOWN) &&
+                          !debt_stop_has_cause(o->suit.debt->suit, STOP_DEDUCTION_UNSTATED)},
         judgment_form_fields_json(balance_entry_define_form, &o->suit));
+}
+
+static void offer_deduction_form(const struct post_judgment_context *o,
+                                 const struct debt_stop *stop, json_t *actions)
+{
+    const struct debt_stop_key key = debt_stop_key_of(stop);
+    post_judgment_add_action_button(
+        o, actions,
+        (struct ui_action_button){
+            "deducted", .extra_body_fields = json_pack("{s:s}", "stop", key.text),
+            .name = "确认还款是否已扣除", .says = stop->detail, .is_primary = true},
+        judgment_form_fields_json(balance_entry_define_deduction_form, &o->suit));
 }
 
 void post_judgment_offer_stop(const struct post_judgment_context *o, json_t *actions)
@@ -155,10 +177,14 @@ void post_judgment_fill_balance_stage(const struct post_judgment_context *o,
 {
     const struct suit_in_history *suit = o->suit.debt->suit;
     const struct judgment_entry  *pending = confirmed_balance_pending(suit);
-    POOL_EACH(stop, suit->judged.stops) add_stop_item(o, stop, stage->items);
+    POOL_EACH(stop, suit->judged.stops) {
+        add_stop_item(o, stop, stage->items);
+        if (stop->cause == STOP_DEDUCTION_UNSTATED) offer_deduction_form(o, stop, stage->actions);
+    }
     for (size_t i = suit->entries.n; i-- > 0;) {
         const struct judgment_entry *e = &suit->entries.all[i];
-        if (e->is_in_force && (e->kind == ENTRY_IS_BALANCE || e->kind == ENTRY_IS_NO_CHANGE))
+        if (e->is_in_force && (e->kind == ENTRY_IS_BALANCE || e->kind == ENTRY_IS_NO_CHANGE ||
+                               e->kind == ENTRY_IS_DEDUCTION))
             add_answer_item(o, e, stage->items);
     }
     if (json_array_size(stage->items) == 0 || (suit->part == NULL && pending == NULL)) return;
@@ -167,7 +193,7 @@ void post_judgment_fill_balance_stage(const struct post_judgment_context *o,
                                    is_stopped ? "待核定" : "已核定", NULL);
     if (debt_stop_has_cause(suit, STOP_EFFECT_UNKNOWN))
         post_judgment_stage_add_text(stage, json_string("补齐生效日后，方可按判项计算欠款。"));
-    else if (is_stopped)
+    else if (is_stopped && !debt_stop_has_cause(suit, STOP_DEDUCTION_UNSTATED))
         post_judgment_stage_add_text(stage, json_string("函件和申请书可先按暂计金额起草。"));
     if (pending != NULL) offer_approval(o, pending, stage);
     else offer_balance_form(o, stage->actions);

@@ -414,11 +414,11 @@ static void add_judgment_entry_rows(struct timeline *t)
     POOL_EACH(e, t->suit->entries) {
         const struct date entered_on = date_in_beijing(e->entered.at);
         if (judgment_entry_is_in_force(e, ENTRY_IS_BALANCE)) add_balance_row(t, e);
-        if (judgment_entry_is_in_force(e, ENTRY_IS_NO_CHANGE))
+        if (e->is_in_force && (e->kind == ENTRY_IS_NO_CHANGE || e->kind == ENTRY_IS_DEDUCTION))
             add_row(t,
                     (struct timeline_row){PART_BALANCE, entered_on,
                                           .shown = JSON_OBJECT_OF(PUT("key", e->record),
-                                                                  PUT("what", "确认不影响欠款"))});
+                                                                  PUT("what", e->entered.title))});
         if (judgment_entry_is_in_force(e, ENTRY_IS_ASSET_LEAD))
             add_row(t, (struct timeline_row){
                            PART_ENFORCEMENT, entered_on,

@@ -133,6 +133,7 @@ static const struct decided_suit_action {
     {"lead", "已记录，将写入执行申请书。", enter_tip_on_debtor_assets},
     {"stop", "已登记，欠款待核定。", balance_entry_mark_stop},
     {"no_change", "已确认该事项不影响欠款。", balance_entry_agree_no_change},
+    {"deducted", "已记录，欠款据此计算。", balance_entry_state_deduction},
     {"balance", "已提交，复核人批准后生效。", balance_entry_enter},
     {"approve_balance", "已批准，欠款从该余额起算。", balance_entry_approve},
     {"take_back", "已撤销，原记录保留。", revoke_judgment_entry},
@@ -192,10 +193,11 @@ static enum gz_err post_decided_suit_action(void *ctx, struct page_call *call, j
     while (act < judged_acts + COUNT_OF(judged_acts) && !asks_for_act(call, act->action_name))
         act++;
     if (act == judged_acts + COUNT_OF(judged_acts))
-        return refuse(&call->why, GZ_MALFORMED,
-                      "请写明 act：in_full、upheld、judgment、settlement、paper、transfer、"
-                      "correction、agreement、same、apart、for_remainder、"
-                      "lead、stop、no_change、balance、approve_balance、take_back、receipt");
+        return refuse(
+            &call->why, GZ_MALFORMED,
+            "请写明 act：in_full、upheld、judgment、settlement、paper、transfer、"
+            "correction、agreement、same、apart、for_remainder、"
+            "lead、stop、no_change、balance、approve_balance、take_back、receipt、deducted");
     struct judgment_entry_request x;
     TRY(begin_entry(&c, call, &x));
     TRY(act->run(&x));

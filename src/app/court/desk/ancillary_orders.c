@@ -109,7 +109,6 @@ struct granted_collaterals ancillary_orders_collateral(const struct case_with_de
 {
     struct granted_collaterals list = {0};
     struct granted_collateral  one;
-    if (awarded_sums_total(p->sums) == 0) return list;
     POOL_EACH(priority, p->priorities)
         if (priority->is_granted && find_collateral(c, p, priority->item, &one))
             POOL_APPEND(pool, list, &one);
@@ -192,7 +191,9 @@ void ancillary_orders_finish(const struct case_with_defendants *c, struct memory
                              struct operative_part *p)
 {
     if (p->document_kind != DECIDED_BY_JUDGMENT) return;
-    const struct granted_collaterals granted = ancillary_orders_collateral(c, p, pool);
+    const struct granted_collaterals granted = awarded_sums_total(p->sums) > 0
+                                                   ? ancillary_orders_collateral(c, p, pool)
+                                                   : (struct granted_collaterals){0};
     struct bytes                     other = {0};
     clear_unprinted_choices(c, granted, p);
     POOL_EACH(party, p->liable) {

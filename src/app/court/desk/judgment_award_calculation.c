@@ -85,6 +85,8 @@ static enum gz_err recalculate_claim(struct case_award_calculation *a)
     facts.booked = a->compared.repayment_review.booked;
     if (pleaded_declaration_read(a->dispute->court_case.decoded.filing.elements).is_made_now)
         facts.served_on = complaint_service_on_borrower(a->dispute);
+    /* A draft without amounts still states the findings. */
+    a->claim = (struct recalculated_claim){.facts = facts, .claimed = claimed};
     if (a->compared.recalculated_claim == NULL || recorded_repayments_are_doubled(recorded))
         return GZ_OK;
     TRY(json_add_text(json_object_get(a->compared.recalculated_claim, "question"),
@@ -97,7 +99,7 @@ static enum gz_err recalculate_claim(struct case_award_calculation *a)
         TRY(claim_recalculate_with_findings(buf_bytes(&a->calculation_input), &claimed, &facts,
                                             &a->claim));
     }
-    a->has_claim = a->claim.obstacle != OBSTACLE_EARLIER_REPAYMENT;
+    a->has_claim = recalculated_claim_has_amounts(&a->claim);
     return GZ_OK;
 }
 
@@ -108,6 +110,7 @@ static void decide_award_from_issue_outcomes(struct case_award_calculation *a)
         .claim = a->calculation_input.n > 0 ? &a->claim : NULL,
         .procedure = find_procedure_type(&c->court_case.decoded.status.progress.docket),
         .parties = a->parties,
+        .claimed_total = a->claim.claimed.total,
         .lacks_penalty_rate =
             claim_from_disclosed_lacks_penalty_rate(a->compared.recalculated_claim)};
     enum docket_entry_outcome *const results[] = {

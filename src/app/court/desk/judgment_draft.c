@@ -1,9 +1,9 @@
 #include "app/court/desk/judgment_draft.h"
 
 #include "app/court/desk/ancillary_orders.h"
-#include "app/court/desk/decision_orders.h"
 #include "app/court/desk/defendant_liability.h"
 #include "app/court/desk/judgment_draft_pleadings.h"
+#include "app/court/desk/judgment_orders.h"
 #include "app/court/desk/mainland_domicile_check.h"
 #include "base/chinese_date.h"
 #include "base/refusal.h"
@@ -40,6 +40,8 @@ struct drafted_sums {
     struct money principal, interest, penalty, compound, costs, total, not_due, excess;
     struct date  until;
     bool         is_over_limit, is_reduced, has_penalty, has_compound;
+    bool         orders_payment, lacks_debt, lacks_costs;
+    struct bytes why_no_amount;
 };
 struct drafted_repayment {
     struct date  on;
@@ -61,6 +63,9 @@ struct drafted_findings {
     /* The judge's answers: "yes", "no" or "open", and empty if he was not asked. */
     struct bytes             recourse, termination, other;
     struct suit_struct_array open; /* List of struct draft_list_item: the open questions. */
+    /* The balance that he has found in place of the books'. */
+    struct date              balance_on;
+    struct money             principal, interest;
 };
 struct drafted_balance {
     struct date  on;
@@ -115,11 +120,12 @@ static const struct suit_object_schema collateral_schema =
 
 #define OWED(...) DRAFT_FACT(drafted_sums, __VA_ARGS__)
 static const struct suit_field_schema sum_facts[] = {
-    OWED(MONEY, principal),     OWED(MONEY, interest),   OWED(MONEY, penalty),
-    OWED(MONEY, compound),      OWED(MONEY, costs),      OWED(MONEY, total),
-    OWED(MONEY, not_due),       OWED(MONEY, excess),     OWED(DATE, until),
-    OWED(TRUTH, is_over_limit), OWED(TRUTH, is_reduced), OWED(TRUTH, has_penalty),
-    OWED(TRUTH, has_compound),
+    OWED(MONEY, principal),     OWED(MONEY, interest),       OWED(MONEY, penalty),
+    OWED(MONEY, compound),      OWED(MONEY, costs),          OWED(MONEY, total),
+    OWED(MONEY, not_due),       OWED(MONEY, excess),         OWED(DATE, until),
+    OWED(TRUTH, is_over_limit), OWED(TRUTH, is_reduced),     OWED(TRUTH, has_penalty),
+    OWED(TRUTH, has_compound),  OWED(TRUTH, orders_payment), OWED(TRUTH, lacks_debt),
+    OWED(TRUTH, lacks_costs),   OWED(TEXT, why_no_amount),
 };
 static const struct suit_object_schema sums_group = DRAFT_GROUP(drafted_sums, sum_facts);
 
@@ -152,6 +158,9 @@ static const struct suit_field_schema finding_facts[] = {
     FOUND(TEXT, termination),
     FOUND(TEXT, other),
     FOUND(LIST, open, .group = &draft_list_item_group),
+    FOUND(DATE, balance_on),
+    FOUND(MONEY, principal),
+    FOUND(MONEY, interest),
 };
 static const struct suit_object_schema findings_group =
     DRAFT_GROUP(drafted_findings, finding_facts);
@@ -261,6 +270,9 @@ static struct drafted_findings build_findings_for_draft(const struct proposed_ju
                                    .accelerated_on = a->claim.accelerated_on};
     out.is_lent = bytes_eq(dispute_topic_result_code(a, TOPIC_CONTRACT), BYTES_LIT("proved")) &&
                   bytes_eq(dispute_topic_result_code(a, TOPIC_DRAWDOWN), BYTES_LIT("proved"));
+    out.balance_on = a->claim.found_balance.on;
+    out.principal = money_of_fen(a->claim.found_balance.parts[BALANCE_PRINCIPAL]);
+    out.interest = money_of_fen(opening_balance_all_interest(a->claim.found_balance));
     if (facts->has_rate) out.annual_rate = rate_as_text(pool, facts->rate);
     if (facts->has_penalty_rate) out.penalty_rate = rate_as_text(pool, facts->penalty_rate);
     for (size_t i = 0; i < facts->repayments_n - facts->adopted_n; i++) {
@@ -366,24 +378,42 @@ static void add_drafted_collateral(const struct judged_collateral *collateral,
 
 /* --- adding the awarded sums to the draft judgment -------------------------------------------- */
 
+static struct judgment_order_gaps find_gaps_in_orders(const struct proposed_judgment *j)
+{
+    const struct recalculated_claim *claim = &j->award.claim;
+    const bool are_costs_refused = claim->facts.has_costs && money_fen(claim->facts.costs) == 0;
+    if (j->has_operative_part || !award_orders_payment(&j->award.award))
+        return (struct judgment_order_gaps){0};
+    return (struct judgment_order_gaps){true, claim->claimed.claims_interest_until_paid,
+                                        claim->claimed.parts.costs > 0 && !are_costs_refused};
+}
+
 static struct drafted_sums build_awarded_sums_for_draft(const struct proposed_judgment *j)
 {
     const int64_t                    highest = (int64_t)LEGAL_SUPPORTED_YEARLY_PPM * PPM;
     const struct awarded_sums        sums = j->operative_part.sums;
     const struct recalculated_claim *claim = &j->award.claim;
-    struct drafted_sums              out = {
-                     .principal = money_from_fen_amount(sums.principal),
-                     .interest = money_from_fen_amount(sums.interest),
-                     .penalty = money_from_fen_amount(sums.penalty),
-                     .compound = money_from_fen_amount(sums.compound),
-                     .costs = money_from_fen_amount(sums.costs),
-                     .total = money_from_fen_amount(awarded_sums_total(sums)),
-                     .not_due = money_from_fen_amount(claim->not_due.principal),
-                     .excess = money_from_fen_amount(claim_payment_split_total(claim->excess)),
-                     .until = date_of_days(j->operative_part.counted_until),
-                     .is_reduced = recalculated_claim_is_reduced(claim),
-                     .has_penalty = j->award.award.total > 0 && claim->awarded.penalty > 0,
-                     .has_compound = j->award.award.total > 0 && claim->awarded.compound > 0,
+    const struct judgment_order_gaps gaps = find_gaps_in_orders(j);
+    if (!j->has_operative_part)
+        return (struct drafted_sums){.has_penalty = gaps.later_interest,
+                                     .orders_payment = gaps.debt,
+                                     .lacks_debt = gaps.debt,
+                                     .lacks_costs = gaps.costs,
+                                     .why_no_amount = bytes_str(j->award.award.why_no_amount)};
+    struct drafted_sums out = {
+        .orders_payment = awarded_sums_total(sums) > 0,
+        .principal = money_from_fen_amount(sums.principal),
+        .interest = money_from_fen_amount(sums.interest),
+        .penalty = money_from_fen_amount(sums.penalty),
+        .compound = money_from_fen_amount(sums.compound),
+        .costs = money_from_fen_amount(sums.costs),
+        .total = money_from_fen_amount(awarded_sums_total(sums)),
+        .not_due = money_from_fen_amount(claim->not_due.principal),
+        .excess = money_from_fen_amount(claim_payment_split_total(claim->excess)),
+        .until = date_of_days(j->operative_part.counted_until),
+        .is_reduced = recalculated_claim_is_reduced(claim),
+        .has_penalty = j->award.award.total > 0 && claim->awarded.penalty > 0,
+        .has_compound = j->award.award.total > 0 && claim->awarded.compound > 0,
     };
     POOL_EACH(a, j->operative_part.periods) {
         out.is_over_limit |= a->rate.fixed_rate > highest;
@@ -482,13 +512,18 @@ const char *judgment_draft_refusal_reason(const struct proposed_judgment *j)
     return NULL;
 }
 
-static enum gz_err require_judgment_draftable(const struct proposed_judgment *j, struct buf *why)
+enum draft_gaps { GAPS_REFUSED, GAPS_ALLOWED };
+static enum gz_err require_judgment_draftable(const struct proposed_judgment *j,
+                                              enum draft_gaps gaps, struct buf *why)
 {
     const char *refusal = judgment_draft_refusal_reason(j);
     const bool  is_closed =
         findings_current_stage(j->award.dispute, &j->award.findings) == FINDINGS_CLOSED;
     if (refusal != NULL) return refuse(why, is_closed ? GZ_CONFLICT : GZ_DENIED, refusal);
-    if (j->is_ready) return GZ_OK;
+    if (j->is_ready || (j->is_ready_but_for_amounts && gaps == GAPS_ALLOWED)) return GZ_OK;
+    if (j->is_ready_but_for_amounts)
+        return refuse_all(why, GZ_CONFLICT, "判决金额无法确定，金额留空的草稿须在案件页单独生成。",
+                          j->award.award.why_no_amount);
     TRY(buf_add_str(why, "暂不能生成判决书草稿"));
     POOL_EACH(o, j->obstacles)
         if (!o->is_warning) TRY(buf_add_all(why, "。", o->text));
@@ -515,22 +550,15 @@ static enum gz_err check_signing_day(const struct proposed_judgment *j, struct d
     return GZ_OK;
 }
 
-enum gz_err judgment_draft_write(const struct proposed_judgment *j, struct buf *out,
-                                 struct buf *why)
-{
-    return judgment_draft_write_signed(j, NULL, out, &(bool){false}, why);
-}
-
-enum gz_err judgment_draft_write_signed(const struct proposed_judgment *j,
-                                        const struct judgment_signing *signing, struct buf *out,
-                                        bool *is_final, struct buf *why)
+static enum gz_err write_judgment(const struct proposed_judgment *j,
+                                  const struct judgment_signing *signing, struct buf *out,
+                                  bool *is_final, struct buf *why)
 {
     DEFER(award_calculation_sheet_fini) struct award_calculation_sheet sheet = {0};
     DEFER(pool_fini) struct memory_pool                                pool = {0};
     const struct case_with_defendants *c = &j->award.dispute->court_case;
     DEFER(wiped_buf_fini) struct buf   orders = {0};
-    TRY(require_judgment_draftable(j, why));
-    TRY(decision_orders_write(c, &j->operative_part, &orders));
+    TRY(judgment_orders_write_with_gaps(c, &j->operative_part, find_gaps_in_orders(j), &orders));
     struct judgment_pleadings     trial = judgment_pleadings_collect(&j->award, &pool);
     const struct drafted_findings found = build_findings_for_draft(j, &pool);
     const struct drafted_sums     owed = build_awarded_sums_for_draft(j);
@@ -550,10 +578,26 @@ enum gz_err judgment_draft_write_signed(const struct proposed_judgment *j,
     add_appeal_periods_to_draft(c, &pool, &f.appeals);
     f.lacks_domicile = first_party_with_unchecked_domicile(&c->decoded) != 0;
     TRY(pool_check_for_failed_allocation(&pool));
-    if (f.is_anybody_liable) TRY(award_calculation_sheet_make(&j->award, &sheet, why));
-    return decision_draft_write_docx(
-        c,
-        &(struct decision_draft){"forms/judgment", &judgment_group, &f,
-                                 f.is_anybody_liable ? &sheet.paper : NULL, signing, is_final},
-        out);
+    const bool has_sheet = f.is_anybody_liable && j->has_operative_part;
+    if (has_sheet) TRY(award_calculation_sheet_make(&j->award, &sheet, why));
+    return decision_draft_write_docx(c,
+                                     &(struct decision_draft){"forms/judgment", &judgment_group, &f,
+                                                              has_sheet ? &sheet.paper : NULL,
+                                                              signing, is_final},
+                                     out);
+}
+
+enum gz_err judgment_draft_write(const struct proposed_judgment *j, struct buf *out,
+                                 struct buf *why)
+{
+    TRY(require_judgment_draftable(j, GAPS_ALLOWED, why));
+    return write_judgment(j, NULL, out, &(bool){false}, why);
+}
+
+enum gz_err judgment_draft_write_signed(const struct proposed_judgment *j,
+                                        const struct judgment_signing *signing, struct buf *out,
+                                        bool *is_final, struct buf *why)
+{
+    TRY(require_judgment_draftable(j, GAPS_REFUSED, why));
+    return write_judgment(j, signing, out, is_final, why);
 }

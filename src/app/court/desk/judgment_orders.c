@@ -26,6 +26,7 @@ struct ordered_terms {
     uint64_t                 day_base, days;
     struct suit_struct_array rates, bases, others;
     bool has_days, is_collateral_first, terminates, dismisses_rest, names_freed, is_anybody_liable;
+    bool orders_payment, lacks_debt, lacks_later_interest, lacks_costs;
 };
 struct ordered_fee {
     struct money full, half, preservation, publication, plaintiffs, defendants, part;
@@ -64,6 +65,8 @@ static const struct suit_field_schema term_facts[] = {
     ITEMS(rates), ITEMS(bases), ITEMS(others), OWED(TEXT, periods),
     OWED(TRUTH, has_days), OWED(TRUTH, is_collateral_first), OWED(TRUTH, terminates),
     OWED(TRUTH, dismisses_rest), OWED(TRUTH, names_freed), OWED(TRUTH, is_anybody_liable),
+    OWED(TRUTH, orders_payment), OWED(TRUTH, lacks_debt), OWED(TRUTH, lacks_later_interest),
+    OWED(TRUTH, lacks_costs),
 };
 static const struct suit_field_schema fee_facts[] = {
     FEE(MONEY, full), FEE(MONEY, half), FEE(MONEY, preservation), FEE(MONEY, publication),
@@ -241,11 +244,22 @@ static struct ordered_collateral describe_collateral(const struct case_with_defe
 enum gz_err judgment_orders_write(const struct case_with_defendants *c,
                                   const struct operative_part *p, struct buf *out)
 {
+    return judgment_orders_write_with_gaps(c, p, (struct judgment_order_gaps){0}, out);
+}
+
+enum gz_err judgment_orders_write_with_gaps(const struct case_with_defendants *c,
+                                            const struct operative_part       *p,
+                                            struct judgment_order_gaps gaps, struct buf *out)
+{
     DEFER(pool_fini) struct memory_pool pool = {0};
     const struct granted_collaterals    granted = ancillary_orders_collateral(c, p, &pool);
-    const struct ordered_terms          owed = describe_terms(c, p, &pool);
+    struct ordered_terms                owed = describe_terms(c, p, &pool);
     const struct ordered_fee            fee = describe_fee(c, p);
     struct judgment_order_facts         facts = {.owed = &owed, .fee = &fee};
+    owed.orders_payment = gaps.debt || awarded_sums_total(p->sums) > 0;
+    owed.lacks_debt = gaps.debt;
+    owed.lacks_later_interest = gaps.later_interest;
+    owed.lacks_costs = gaps.costs;
     for (const struct case_defendant *d = c->defendants; d < c->defendants + c->defendants_n; d++) {
         const struct liable_party  undecided = {.party_number = d->position};
         const struct liable_party *party = operative_part_find_liable_party(p, d->position);

@@ -5,3 +5,11 @@
 
 enum gz_err judgment_orders_write(const struct case_with_defendants *c,
                                   const struct operative_part *p, struct buf *out);
+
+/* The orders whose amounts the judge has to fill in. With `debt`, so he must the fee's shares. */
+struct judgment_order_gaps {
+    bool debt, later_interest, costs;
+};
+enum gz_err judgment_orders_write_with_gaps(const struct case_with_defendants *c,
+                                            const struct operative_part       *p,
+                                            struct judgment_order_gaps gaps, struct buf *out);

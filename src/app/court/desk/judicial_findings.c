@@ -6,6 +6,7 @@
 #include "app/court/filing/merge_later_filings.h"
 #include "app/court/filing_status.h"
 #include "app/court/court_chain_records.h"
+#include "app/court/pleaded_facts.h"
 #include "app/form/input_form.h"
 #include "base/chinese_date.h"
 #include "base/refusal.h"
@@ -141,6 +142,25 @@ json_t *findings_json_for_issue(const struct findings *f, const struct disputed_
     return json_object_get(f->by_issue, issue->key);
 }
 
+/* In the order of enum balance_part. */
+static const struct form_field balance_fields[BALANCE_PARTS] = {
+    {"principal", "本金", TYPED_MONEY, true, .may_be_zero = true},
+    {"interest", "利息", TYPED_MONEY, true, .may_be_zero = true},
+    {"penalty_interest", "罚息", TYPED_MONEY, true, .may_be_zero = true},
+    {"compound_interest", "复利", TYPED_MONEY, true, .may_be_zero = true}};
+
+static struct opening_balance decode_found_balance(const json_t *stored)
+{
+    struct opening_balance found = {.on = json_member_date(stored, "balance_on")};
+    for (size_t i = 0; i < BALANCE_PARTS; i++) {
+        struct money sum;
+        found.parts[i] = input_money_decode(json_member_bytes(stored, balance_fields[i].key), &sum)
+                             ? money_fen(sum)
+                             : BALANCE_AS_BOOKED;
+    }
+    return found;
+}
+
 /* A judge's finding on one issue. Its texts are as the judge typed them, or "". */
 struct finding_form_input {
     /* The code of the finding's result, such as "proved", or "joint" for a liability. */
@@ -150,6 +170,7 @@ struct finding_form_input {
     bool                          refuses_compound;
     enum loan_acceleration_ruling acceleration;
     struct date                   accelerated_on, due_by;
+    struct opening_balance        balance;
 };
 
 static enum loan_acceleration_ruling decode_acceleration_ruling(const json_t *stored)
@@ -171,7 +192,8 @@ static struct finding_form_input decode_finding(const json_t *stored)
                                            json_member_is(stored, "compound", "refused"),
                                        .acceleration = decode_acceleration_ruling(stored),
                                        .accelerated_on = json_member_date(stored, "accelerated_on"),
-                                       .due_by = json_member_date(stored, "due_by")};
+                                       .due_by = json_member_date(stored, "due_by"),
+                                       .balance = decode_found_balance(stored)};
 }
 
 const char *finding_liability_code(enum liability liability)
@@ -248,13 +270,14 @@ static bool add_finding_figures_to_facts(struct finding_form_input      finding,
         input_rate_decode(bytes_str(finding.penalty_rate), &facts->penalty_rate);
     facts->has_costs |= input_money_decode(bytes_str(finding.costs), &facts->costs);
     facts->refuses_compound |= finding.refuses_compound;
+    if (finding.balance.on.year != 0) facts->balance = finding.balance;
     if (finding.acceleration != ACCELERATION_AS_CLAIMED) {
         facts->acceleration = finding.acceleration;
         facts->due_on =
             finding.acceleration == ACCELERATION_MOVED ? finding.accelerated_on : finding.due_by;
     }
     return facts->repayments_n > 0 || facts->has_rate || facts->has_penalty_rate ||
-           facts->has_costs || facts->refuses_compound ||
+           facts->has_costs || facts->refuses_compound || facts->balance.on.year != 0 ||
            facts->acceleration != ACCELERATION_AS_CLAIMED;
 }
 
@@ -295,6 +318,18 @@ struct judge_findings_of_fact findings_to_calculation_inputs(const struct case_d
     return facts;
 }
 
+enum gz_err findings_read_facts_of_judgment(const struct case_dispute     *c,
+                                            struct judge_findings_of_fact *out)
+{
+    DEFER(suit_comparison_fini) struct suit_evidence_comparison_result compared = {0};
+    DEFER(findings_fini) struct findings                               f = {0};
+    TRY(findings_read_docketed_or_own_draft(c, &f));
+    if (json_object_size(f.by_repayment) > 0)
+        TRY(suit_comparison_compute(&c->court_case.decoded, &compared));
+    *out = findings_to_calculation_inputs(c, &f, &compared.outcome.repayment_review.repayments);
+    return GZ_OK;
+}
+
 /* --- validating the form for a finding -------------------------------------------------------- */
 
 static enum gz_err validate_interest_rate_field(struct form_value *v)
@@ -326,11 +361,31 @@ static void read_amount_and_rate_fields_of_finding(struct form                 *
         {TOPIC_TERM, {"acceleration", "提前到期", TYPED_CHOICE, true, .choices = accelerations}},
         {TOPIC_TERM, {"accelerated_on", "提前到期日", TYPED_DAY, .is_optional = true}},
         {TOPIC_TERM, {"due_by", "已到期各期计至", TYPED_DAY, .is_optional = true}},
+        {TOPIC_SUM, {"balance_on", "余额日", TYPED_DAY, .is_optional = true}},
         {TOPIC_COSTS, {"costs", "支持的费用", TYPED_MONEY, true, .may_be_zero = true}},
     };
     for (size_t i = 0; i < COUNT_OF(facts); i++)
         if (issue_is_about_dispute_topic(issue, facts[i].topic))
             form_read_field(form, &facts[i].field);
+    for (size_t i = 0; i < BALANCE_PARTS && issue_is_about_dispute_topic(issue, TOPIC_SUM); i++)
+        form_read_field(form, &balance_fields[i]);
+}
+
+/* The balance names its day, because an amended claim may start from another one. */
+static enum gz_err check_found_balance(const struct case_dispute *c, struct opening_balance found,
+                                       struct buf *why)
+{
+    bool is_begun = found.on.year != 0;
+    for (size_t i = 0; i < BALANCE_PARTS; i++) is_begun |= found.parts[i] != BALANCE_AS_BOOKED;
+    if (!is_begun) return GZ_OK;
+    if (!pleaded_facts_are_on_books(&c->court_case.decoded.filing))
+        return refuse(why, GZ_MALFORMED, "本案不按账面余额起诉：请就还款、利率或提前到期作出认定");
+    if (found.parts[BALANCE_PRINCIPAL] == BALANCE_AS_BOOKED ||
+        found.parts[BALANCE_INTEREST] == BALANCE_AS_BOOKED)
+        return refuse(why, GZ_MALFORMED, "认定余额的，“本金”和“利息”均须填写：没有的请填 0");
+    return found.on.year != 0
+               ? GZ_OK
+               : refuse(why, GZ_MALFORMED, "“余额日”未填写：请填写原告账面余额的日期");
 }
 
 static enum gz_err check_figures_agree_with_judges_finding(struct finding_form_input finding,
@@ -368,7 +423,9 @@ static enum gz_err save_draft_finding(const struct case_dispute *c, struct findi
                                                 is_liability || is_uncontested, .max = REASON_MAX});
     read_amount_and_rate_fields_of_finding(&form, issue);
     TRY(form_finish_and_report_errors(&form, why));
-    TRY(check_figures_agree_with_judges_finding(decode_finding(form.values), why));
+    const struct finding_form_input finding = decode_finding(form.values);
+    TRY(check_found_balance(c, finding.balance, why));
+    TRY(check_figures_agree_with_judges_finding(finding, why));
     if (json_object_set(f->by_issue, issue->key, form.values) != 0) return GZ_MEMORY;
     return store_findings(c, f);
 }
@@ -428,6 +485,19 @@ static enum gz_err describe_acceleration(const struct judge_findings_of_fact *fa
     return facts->due_on.year == 0 ? GZ_OK : buf_add_all(out, "，已到期各期计至", day.text);
 }
 
+static enum gz_err describe_found_balance(struct opening_balance found, struct buf *out)
+{
+    if (found.on.year == 0) return GZ_OK;
+    TRY(buf_add_all(out, "。认定截至", date_in_chinese(found.on).text, "尚欠"));
+    for (size_t i = 0; i < BALANCE_PARTS; i++) {
+        if (found.parts[i] == BALANCE_AS_BOOKED) continue;
+        TRY(buf_add_all(out, i == 0 ? "" : "、", balance_fields[i].label, " "));
+        TRY(money_add_grouped(money_of_fen(found.parts[i]), out));
+        TRY(buf_add_str(out, " 元"));
+    }
+    return GZ_OK;
+}
+
 static enum gz_err describe_figures_in_judges_finding(struct finding_form_input finding,
                                                       struct buf               *out)
 {
@@ -445,6 +515,7 @@ static enum gz_err describe_figures_in_judges_finding(struct finding_form_input 
         TRY(buf_add_all(out, "。罚息年利率按 ", finding.penalty_rate, "% 计算"));
     if (facts.refuses_compound) TRY(buf_add_str(out, "。复利不予支持"));
     TRY(describe_acceleration(&facts, out));
+    TRY(describe_found_balance(facts.balance, out));
     if (!facts.has_costs) return GZ_OK;
     TRY(buf_add_str(out, "。支持实现债权的费用 "));
     TRY(money_add_grouped(facts.costs, out));

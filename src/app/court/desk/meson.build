@@ -1,4 +1,5 @@
 app_sources += files(
+  'adopted_repayments.c',
   'ancillary_form.c',
   'ancillary_orders.c',
   'appeal_docket_entry.c',

@@ -1,6 +1,7 @@
 #include "app/court/desk/operative_part_confirmation.h"
 
 #include "app/court/filing_file_storage.h"
+#include "app/court/desk/adopted_repayments.h"
 #include "app/court/desk/ancillary_form.h"
 #include "app/court/desk/ancillary_orders.h"
 #include "app/court/desk/staff_filing_actions.h"
@@ -21,6 +22,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/json_type_conversions.h"
 #include "litigation/case/settlement_request_replies.h"
 #include "litigation/correcting_ruling.h"
 #include "litigation/judged/paper_orders.h"
@@ -238,6 +240,26 @@ static enum gz_err answers_before_reading(const struct case_with_defendants *c,
     return answers_of_part(&proposed->part, out);
 }
 
+/* Proposes the day of the last adopted repayment if the sums that were read are low enough to allow
+ * for all of them. A note above the form says so. */
+static enum gz_err propose_day_of_deduction(const struct decision_document  *decision,
+                                            struct validated_operative_part *form, json_t *known,
+                                            json_t *notes)
+{
+    DEFER(wiped_buf_fini) struct buf note = {0};
+    struct adopted_repayments        paid;
+    if (json_object_size(form->form.errors) > 0) return GZ_OK;
+    TRY(adopted_repayments_find(&form->check.court_case->decoded, &form->part, decision->decided_on,
+                                &paid));
+    if (paid.total == 0) return GZ_OK;
+    TRY(adopted_repayments_add_question(paid, &note));
+    TRY(buf_add_str(&note, "。"));
+    TRY(json_append(notes, json_of_bytes(buf_bytes(&note))));
+    if (!paid.fit_shortfall) return GZ_OK;
+    TRY(json_put(known, "deducted_until", json_of_date(date_of_days(paid.last_day))));
+    return read_and_compare(json_incref(known), NULL, form);
+}
+
 /* The draft fills the form only if the paper has its text, or as the judge's own statement. A
  * stored part fills it for the paper that it was confirmed against, or if nothing can be read. */
 static enum gz_err propose_beside_paper(const struct decision_document   *decision,
@@ -253,7 +275,7 @@ static enum gz_err propose_beside_paper(const struct decision_document   *decisi
     const struct docket *docket = &form->check.court_case->decoded.status.progress.docket;
     if (proposed->stored == NULL) {
         paper->statement = has_draft ? draft : NULL;
-        paper->statement_label = "与草稿相同";
+        paper->statement_label = proposed->is_claim ? "与诉讼请求相同" : "与草稿相同";
     } else if (is_readable && correcting_ruling_outdates_part(docket)) {
         paper->amended = draft;
     } else if (!is_readable || strcmp(proposed->part.pdf_hash, decision->sm3) == 0) {
@@ -272,13 +294,15 @@ enum gz_err prefilled_operative_form_build(const struct case_with_defendants    
     DEFER(case_operative_part_fini) struct case_operative_part           proposed = {0};
     DEFER(validated_operative_part_fini) struct validated_operative_part offer = {0};
     DEFER(form_fini) struct form                                         form = {0};
-    DEFER(json_unref) json_t *draft = NULL, *first = NULL, *known = NULL;
+    DEFER(json_unref) json_t *draft = NULL, *first = NULL, *known = NULL, *notes = json_array();
     struct paper_check       *check = &offer.check;
     begin_check(c, decision, &offer.pool, check);
     TRY(answers_before_reading(c, decision, &proposed, &draft));
     if (decision->first.stored != NULL) TRY(answers_of_part(&decision->first.part, &first));
     check->paper.amended = first;
     if (!decision->is_draft) TRY(propose_beside_paper(decision, &proposed, draft, &offer, &known));
+    if (offer.answers != NULL) TRY(propose_day_of_deduction(decision, &offer, known, notes));
+    check->paper.notes = notes;
     check->definition.initial_values = decision->is_draft ? draft : known;
     operative_part_form_declare_fields(&form, &check->definition);
     add_judge_justification_fields(&form, &c->decoded, decision);
@@ -370,6 +394,21 @@ static enum gz_err check_day_base_is_chosen(const struct operative_part *p, cons
     return refuse(why, GZ_MALFORMED, "“一年的计息天数”未选择：请照文书或合同选择");
 }
 
+/* A released request is not refused. The bank's officer is then asked instead. */
+static enum gz_err check_deduction_is_stated(const struct decision_document        *decision,
+                                             const struct validated_operative_part *p,
+                                             const json_t *answers, struct buf *why)
+{
+    struct adopted_repayments paid;
+    if (paper_form_request_is_released(answers)) return GZ_OK;
+    TRY(adopted_repayments_find(&p->check.court_case->decoded, &p->part, decision->decided_on,
+                                &paid));
+    if (paid.total == 0) return GZ_OK;
+    TRY(buf_add_str(why, "“还款扣减截止日”未填写："));
+    TRY(adopted_repayments_add_question(paid, why));
+    return GZ_MALFORMED;
+}
+
 enum gz_err operative_part_validate(const struct case_with_defendants *court_case,
                                     const struct decision_document *decision, const json_t *answers,
                                     struct validated_operative_part *out, struct buf *why)
@@ -385,6 +424,7 @@ enum gz_err operative_part_validate(const struct case_with_defendants *court_cas
     out->part.case_number = pool_copy_string(&out->pool, bytes_str(c->status.case_number));
     out->part.pdf_hash = pool_copy_string(&out->pool, bytes_str(decision->sm3));
     TRY(check_day_base_is_chosen(&out->part, answers, why));
+    TRY(check_deduction_is_stated(decision, out, answers, why));
     TRY(note_unchecked_start(c, decision, &out->check.paper));
     if (!decision->is_draft)
         TRY(paper_check_conclude(&out->check, answers, &out->form, &out->part, why));

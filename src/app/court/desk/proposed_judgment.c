@@ -72,8 +72,10 @@ static enum gz_err find_obstacles_to_judgment(struct proposed_judgment *j)
     /* A missing finding may yet settle a question. */
     if (gaps.undecided_issues_n == 0) TRY(add_open_questions_to_obstacles(j));
     TRY(warn_of_lacking_records(j));
-    j->is_ready = true;
-    POOL_EACH(o, j->obstacles) j->is_ready &= o->is_warning;
+    bool is_clear = true;
+    POOL_EACH(o, j->obstacles) is_clear &= o->is_warning || o->kind == OBSTACLE_NO_AMOUNT;
+    j->is_ready = is_clear && j->has_operative_part;
+    j->is_ready_but_for_amounts = is_clear && !j->has_operative_part;
     return GZ_OK;
 }
 
@@ -252,7 +254,7 @@ static enum gz_err decide_other_orders(struct proposed_judgment *j)
     DEFER(wiped_buf_fini) struct buf claims = {0};
     if (is_anybody_found_liable(&j->award.award))
         TRY(add_unrejected_claims(j, "other_claims", TOPIC_COSTS, &claims));
-    if (j->award.award.total > 0)
+    if (award_orders_payment(&j->award.award))
         TRY(add_unrejected_claims(j, "other_security", TOPIC_GUARANTEE, &claims));
     if (claims.n == 0) return GZ_OK;
     const struct judgment_answer answer =
@@ -284,6 +286,7 @@ static void decide_further_fees(struct proposed_judgment               *j,
     if (was_published(docket)) p->publication_fee = ASK(j, QUESTION_PUBLICATION_FEE).number;
     j->defendants_court_fee = p->sums.fee;
     p->fee_total += p->preservation_fee + p->publication_fee;
+    if (!j->has_operative_part) return;
     p->sums.fee =
         (int64_t)divide_round_half_up((fen)p->fee_total * p->sums.fee, j->award.award.fee);
     const int64_t publication_share = (int64_t)divide_round_half_up(
@@ -315,12 +318,13 @@ static enum gz_err derive_operative_part(struct proposed_judgment *j)
     struct filed_collateral_item filed;
     const struct judgment_award *award = &j->award.award;
     j->questions.stored = j->award.findings.answers;
-    for (size_t i = 0; award->total > 0 && i < award->parties_n; i++)
+    const bool orders_payment = award_orders_payment(award);
+    for (size_t i = 0; orders_payment && i < award->parties_n; i++)
         decide_unread_limit(j, &j->award.parties[i]);
     j->operative_part = award_to_operative_part(award, j->choices, &j->pool);
     j->operative_part.dismisses_rest = award->is_less_than_claimed;
     decide_day_base(j);
-    for (size_t i = 0; award->total > 0 && filed_suit_collateral_item_at(&suit, i, &filed); i++)
+    for (size_t i = 0; orders_payment && filed_suit_collateral_item_at(&suit, i, &filed); i++)
         decide_priority_and_add_collateral(j, i, filed);
     decide_order_of_recourse(j, filed_suit_element(&suit, "borrower"));
     decide_termination(j, &suit);
@@ -333,7 +337,7 @@ enum gz_err proposed_judgment_derive_operative_part(struct proposed_judgment *j)
 {
     j->choices = resolve_payment_and_fee_choices(j);
     j->has_operative_part = j->award.award.why_no_amount[0] == 0;
-    if (j->has_operative_part) TRY(derive_operative_part(j));
+    TRY(derive_operative_part(j));
     return pool_check_for_failed_allocation(&j->pool);
 }
 

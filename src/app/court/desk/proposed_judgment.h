@@ -28,15 +28,17 @@ struct proposed_judgment {
     struct judgment_obstacles            obstacles;
     /* True if all obstacles are only warnings, so that a draft can be written. */
     bool                                 is_ready;
+    /* Only the amounts are missing, so a draft can be written with gaps for them. */
+    bool                                 is_ready_but_for_amounts;
     /* Payment period and fee split: as the judge chose, or else the defaults. */
     struct judge_payment_and_fee_choices choices;
     /* The operative part grants nothing that depends on a question which is still open. */
     struct judgment_questions            questions;
     int64_t defendants_court_fee; /* Their share of 受理费 alone, in fen. */
 
-    /* Whether `operative_part` is set; false if the award cannot be calculated. The operative part
-     * is provisional while the case is not ready for judgment, and has no case number or PDF yet.
-     * Its texts and lists are allocated in `pool`. */
+    /* False if the award cannot be calculated. `operative_part` then lacks all amounts, and serves
+     * only the draft with gaps. It is provisional while the case is not ready for judgment, and has
+     * no case number or PDF yet. Its texts and lists are allocated in `pool`. */
     bool                  has_operative_part;
     struct operative_part operative_part;
     struct {

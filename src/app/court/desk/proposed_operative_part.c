@@ -112,8 +112,8 @@ static enum gz_err propose_from_complaint(const struct decoded_suit  *c,
     return pool_check_for_failed_allocation(&out->pool);
 }
 
-/* Proposes the operative part of the draft judgment. GZ_MISSING: no amount can be calculated from
- * the findings. */
+/* Proposes the operative part of the draft judgment. If that has no amounts, the claim stands in
+ * for it, unless the findings go against the claim. */
 static enum gz_err propose_from_draft_judgment(const struct decoded_suit  *c,
                                                struct case_operative_part *out)
 {
@@ -121,7 +121,11 @@ static enum gz_err propose_from_draft_judgment(const struct decoded_suit  *c,
     DEFER(proposed_judgment_fini) struct proposed_judgment judgment = {0};
     TRY(dispute_load(&contest, c->desk, c->suit->id));
     TRY(proposed_judgment_calculate(&contest, &judgment));
-    if (!judgment.has_operative_part) return GZ_MISSING;
+    out->is_claim = !judgment.has_operative_part;
+    if (out->is_claim)
+        return judgment.award.award.is_less_than_claimed
+                   ? GZ_MISSING
+                   : propose_from_complaint(c, DECIDED_BY_JUDGMENT, out);
     out->part = judgment.operative_part;
     out->pool = judgment.pool;
     judgment.pool = (struct memory_pool){0};
@@ -197,6 +201,5 @@ enum gz_err operative_part_propose(const struct decoded_suit  *c,
     case_operative_part_fini(out);
     if (c->status.progress.appeal_result == RESULT_CHANGED) return GZ_MISSING;
     if (decision_kind == DECIDED_BY_SETTLEMENT) return propose_from_settlement_plan(c, out);
-    const enum gz_err e = propose_from_draft_judgment(c, out);
-    return e == GZ_MISSING ? propose_from_complaint(c, decision_kind, out) : e;
+    return propose_from_draft_judgment(c, out);
 }

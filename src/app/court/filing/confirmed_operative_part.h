@@ -9,6 +9,7 @@ struct case_operative_part {
      * part. */
     json_t               *stored;
     struct operative_part part;
+    bool                  is_claim; /* A proposed judgment only repeats the complaint. */
     struct memory_pool    pool;
 };
 void case_operative_part_fini(

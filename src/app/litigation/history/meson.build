@@ -9,6 +9,7 @@ app_sources += files(
   'note_in_history.c',
   'debt_json.c',
   'debt_stop.c',
+  'deducted_payments.c',
   'due_by_complaint.c',
   'entered_service.c',
   'other_borrower.c',

@@ -71,21 +71,22 @@ static struct judgment_entry_authorship decode_entry_author(const json_t *stored
 
 struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_pool *pool)
 {
-    static const char *const events[] = {
-        "",          "part",    "transfer",         "apart", "for_remainder", "stop",
-        "no_change", "balance", "balance_approved", "same",  "agreement",     "correction",
-        "paper",     "lead"};
-    const json_t         *answer = json_object_get(stored, "answer");
-    struct judgment_entry e = {.kind = ENTRY_IS_ASSET_LEAD,
-                               .is_in_force = json_member_is(stored, "state", "counts"),
-                               .has_scan = json_object_get(stored, "scan") != NULL,
-                               .is_revoked = answer != NULL,
-                               .entered = decode_entry_author(stored),
-                               .revoked = decode_entry_author(answer),
-                               .on = json_member_date(stored, "day"),
-                               .seized_on = json_member_date(stored, "seized_on"),
-                               .amount = money_fen(json_member_money(stored, "amount")),
-                               .stored = stored};
+    static const char *const events[] = {"",          "part",          "transfer",
+                                         "apart",     "for_remainder", "stop",
+                                         "no_change", "balance",       "balance_approved",
+                                         "same",      "agreement",     "correction",
+                                         "paper",     "deducted",      "lead"};
+    const json_t            *answer = json_object_get(stored, "answer");
+    struct judgment_entry    e = {.kind = ENTRY_IS_ASSET_LEAD,
+                                  .is_in_force = json_member_is(stored, "state", "counts"),
+                                  .has_scan = json_object_get(stored, "scan") != NULL,
+                                  .is_revoked = answer != NULL,
+                                  .entered = decode_entry_author(stored),
+                                  .revoked = decode_entry_author(answer),
+                                  .on = json_member_date(stored, "day"),
+                                  .seized_on = json_member_date(stored, "seized_on"),
+                                  .amount = money_fen(json_member_money(stored, "amount")),
+                                  .stored = stored};
     const struct {
         const char *key, **text;
     } texts[] = {{"record", &e.record},

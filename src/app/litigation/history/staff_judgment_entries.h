@@ -2,8 +2,8 @@
  * entry is stored as a JSON object with the record's fields as texts, and these fields: *
  * - event: "part" (the operative part), "transfer" (money received), "lead", "agreement", "same" or
  * "apart" (whether the repayment `about` is the same money as `transfer`, or without that field, as
- * any transfer). For "stop", "no_change", "balance" and "balance_approved", see balance_entry.h.
- * A "paper" only stores the decision's file.
+ * any transfer). For "stop", "no_change", "balance", "balance_approved" and "deducted", see
+ * balance_entry.h. A "paper" only stores the decision's file.
  * - liable: [{"key", "part", "max"?, "max_principal"?}], the liable parties.
  * - instalments: [{"on", "amount"}].
  * - bases: [{"on", "amount"}], the principal that bears interest up to each day.
@@ -42,6 +42,7 @@ enum judgment_entry_kind {
     ENTRY_IS_AGREEMENT,
     ENTRY_IS_CORRECTION, /* a correcting ruling of the day `on`, with its scan */
     ENTRY_IS_PAPER,
+    ENTRY_IS_DEDUCTION, /* the part `about` has deducted the payments up to the day `on` */
     ENTRY_IS_ASSET_LEAD
 };
 /* Who made or revoked a staff entry about a judgment, when and why. */
@@ -60,16 +61,18 @@ struct judgment_entry {
     int64_t                          amount; /* in fen */
     const char                      *party_name, *payment_channel, *voucher_no, *asset_lead;
     const char                      *transfer_record;
-    const char *effect_asked; /* "" in a transfer from a release that matched payments by date */
+    /* "" in a transfer from a release that matched payments by date, and in a part from one that
+     * did not ask which payments it has deducted. */
+    const char                      *effect_asked;
     /* The terms of an 执行和解. The days are moved off rest days. */
-    struct dated_sums            instalments;
-    const char                  *after_instalments;
-    enum deciding_court_instance instance;
-    enum decision_document_kind  paper_kind;
+    struct dated_sums                instalments;
+    const char                      *after_instalments;
+    enum deciding_court_instance     instance;
+    enum decision_document_kind      paper_kind;
     /* The next members are set for ENTRY_IS_OPERATIVE_PART only. */
-    struct operative_part       *part;
-    const char                  *papers_seen;  /* keys (received_decision.h), separated by spaces */
-    const char                  *paper_reason; /* why a doubted paper is the right one */
+    struct operative_part           *part;
+    const char   *papers_seen;   /* keys (received_decision.h), separated by spaces */
+    const char   *paper_reason;  /* why a doubted paper is the right one */
     const char   *statement;     /* Set if the officer has only taken over the claim or the plan. */
     bool          is_unreadable; /* one of the part's rates cannot be parsed */
     const json_t *stored;        /* the entry's JSON, to prefill the form for a correction */

@@ -1,6 +1,7 @@
 #include "app/litigation/history/suit_judgment_state.h"
 
 #include "app/litigation/history/shared_case.h"
+#include "app/litigation/history/deducted_payments.h"
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/operative_part_from_court.h"
@@ -228,6 +229,9 @@ static void set_current_operative_part(struct loan_history *history, struct suit
         operative_part_debt_terms(suit->part, day, &history->pool),
         .is_unreadable = entry != NULL && entry->is_unreadable, .stops = judged->stops,
         .ledger = judged->ledger, .is_upholding_contradicted = judged->is_upholding_contradicted};
+    const struct judgment_entry *answer =
+        entry == NULL ? NULL : deducted_payments_answer(suit, entry);
+    if (answer != NULL) judged->terms.deducted_until = days_since_1970_or_zero(answer->on);
     confirmed_balance_apply_all(history, suit);
     POOL_EACH(m, suit->received_payments) judgment_add_recovery(history, m, judged);
 }
@@ -442,6 +446,7 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
             TRY(judgment_remainder_split(calculation, history, suit));
             if (judgment_remainder_exists(suit)) set_current_operative_part(history, suit);
             TRY(paper_doubts_stop_sum(l, history, suit));
+            TRY(deducted_payments_stop_sum(l, history, suit));
         }
         TRY(compare_staff_and_court_operative_parts(history, suit));
         if (suit->part != NULL) {

@@ -1,8 +1,10 @@
 #include "app/litigation/judged/balance_entry.h"
 
 #include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/deducted_payments.h"
 #include "base/chinese_date.h"
 #include "base/refusal.h"
+#include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
@@ -59,6 +61,39 @@ void balance_entry_define_form(struct form *form, const struct decided_suit_cont
     ASK(form, NULL, "proof", "依据的文书", .type = TYPED_FILE);
 }
 
+static struct form_choice choice_of_deduction(struct dated_sum total, struct memory_pool *pool)
+{
+    DEFER(wiped_buf_fini) struct buf word = {0};
+    const struct date                day = date_of_days(total.day);
+    char                             code[DATE_TEXT_SIZE];
+    pool->has_failed |=
+        buf_add_all(&word, "已扣除截至", date_in_chinese(day).text, "的还款 ") != GZ_OK ||
+        money_add_grouped(money_of_fen(total.amount), &word) != GZ_OK ||
+        buf_add_str(&word, " 元") != GZ_OK;
+    return (struct form_choice){total.amount == 0 ? "未扣除"
+                                                  : pool_copy_string(pool, buf_bytes(&word)),
+                                pool_copy_string(pool, bytes_str(date_encode(day, code)))};
+}
+
+void balance_entry_define_deduction_form(struct form *form, const struct decided_suit_context *s)
+{
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct doubtful_payments      paid =
+        deducted_payments_in_doubt(s->history, s->debt->suit, &s->debt->claim, &pool);
+    struct form_choice *choices = pool_alloc(&pool, (paid.totals.n + 2) * sizeof *choices);
+    if (choices == NULL) {
+        form->failure = GZ_MEMORY;
+        return;
+    }
+    choices[0] = choice_of_deduction((struct dated_sum){.day = paid.undisputed_until}, &pool);
+    for (size_t i = 0; i < paid.totals.n; i++)
+        choices[i + 1] = choice_of_deduction(paid.totals.all[i], &pool);
+    choices[paid.totals.n + 1] = (struct form_choice){0};
+    if (pool.has_failed) form->failure = GZ_MEMORY;
+    ASK(form, NULL, "on", "判项的金额", TYPED_CHOICE, .choices = choices,
+        .hint = "未扣除的还款，系统从判项的金额中扣除。只扣除了较晚一笔的，请核定余额。");
+}
+
 /* --- stopping the sum, and ending a stop without a balance ------------------------------------ */
 
 static enum gz_err store_balance_act(struct judgment_entry_request *x, const json_t *entry,
@@ -93,6 +128,23 @@ enum gz_err balance_entry_agree_no_change(struct judgment_entry_request *x)
         if (debt_stop_needs_fact(stop)) return refuse(x->why, GZ_CONFLICT, stop->detail);
         TRY(json_put(entry, "stops", json_string(key.text)));
         return store_balance_act(x, entry, "no_change", "确认不影响欠款", "stop_ended");
+    }
+    return refuse(x->why, GZ_CONFLICT, "该事项已处理或已有变化：请刷新页面");
+}
+
+enum gz_err balance_entry_state_deduction(struct judgment_entry_request *x)
+{
+    DEFER(json_unref) json_t *entry = NULL;
+    POOL_EACH(stop, x->suit.debt->suit->judged.stops) {
+        const struct debt_stop_key key = debt_stop_key_of(stop);
+        if (stop->cause != STOP_DEDUCTION_UNSTATED || !judgment_request_names(x, "stop", key.text))
+            continue;
+        const struct judgment_entry *part =
+            judgment_current_operative_part(x->suit.history, x->suit.reference);
+        TRY(read_judgment_entry_form(x, balance_entry_define_deduction_form, &entry));
+        TRY(json_put(entry, "about", json_string(part->record)));
+        TRY(json_put(entry, "stops", json_string(key.text)));
+        return store_balance_act(x, entry, "deducted", "确认还款是否已扣除", "deduction_stated");
     }
     return refuse(x->why, GZ_CONFLICT, "该事项已处理或已有变化：请刷新页面");
 }

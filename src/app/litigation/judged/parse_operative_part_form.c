@@ -77,7 +77,7 @@ static bool lacks_compound_until_service(const struct judgment_debt_summary *d,
 
 /* Only a known complaint has a calculation by the contract. Its term and rates can depend on its
  * service, so they are those of the granted claim. The bases in a court's file with a day for its
- * sums are those of the paper, so earlier repayments do not raise them. */
+ * sums are those of the paper, so no repayment raises them. */
 static struct contract_interest contract_of_claim(const struct judgment_debt_summary *d,
                                                   const struct operative_part        *p,
                                                   struct memory_pool                 *pool)
@@ -98,18 +98,15 @@ static struct contract_interest contract_of_claim(const struct judgment_debt_sum
         officer_form_ledger_rate(d) > 0)
         c.penalty_rate = officer_form_ledger_rate(d);
     if (lacks_compound_until_service(d, p)) c.compound_rate = -1;
-    const bool has_bases_of_paper =
-        court_operative_part_if_ready(d->suit) != NULL && p->counted_until != 0;
+    if (court_operative_part_if_ready(d->suit) != NULL && p->counted_until != 0) return c;
     int32_t last = 0;
     POOL_EACH(paid, asked->repaid) {
-        if (!has_bases_of_paper) POOL_APPEND(pool, c.repaid, paid);
+        POOL_APPEND(pool, c.repaid, paid);
         last = paid->day;
     }
     POOL_EACH(m, d->received) {
         const struct dated_sum paid = {days_since_1970_or_zero(m->on), m->principal};
-        if (paid.amount > 0 && paid.day > last &&
-            (!has_bases_of_paper || paid.day > c.claimed_until))
-            POOL_APPEND(pool, c.repaid, &paid);
+        if (paid.amount > 0 && paid.day > last) POOL_APPEND(pool, c.repaid, &paid);
     }
     return c;
 }
@@ -165,6 +162,7 @@ enum gz_err parse_operative_part_form(struct officer_form *f, const json_t *requ
     json_decref(entry);
     TRY(operative_part_record_encode(&p, entry));
     json_member_set(entry, "not_due_asked", BYTES_LIT("有"));
+    json_member_set(entry, "effect_asked", BYTES_LIT("有"));
     json_member_set(entry, "papers_seen", buf_bytes(&f->papers_seen));
     if (p.outcome.mark == MARK_UNCOMPARED && paper_form_is_stated(&f->beside.form, request))
         json_member_set(entry, "statement", BYTES_LIT("有"));

@@ -65,7 +65,7 @@ static void watch_stops_and_balances(struct motion_builder *d)
         json_array_append_new(facts, json_string(debt_stop_key_of(stop).text));
     POOL_EACH(e, suit->entries)
         if ((e->kind == ENTRY_IS_BALANCE_APPROVAL || e->kind == ENTRY_IS_NO_CHANGE ||
-             e->kind == ENTRY_IS_STOP) &&
+             e->kind == ENTRY_IS_STOP || e->kind == ENTRY_IS_DEDUCTION) &&
             !routine_balances_is_later_approval(d->context, e))
             json_array_append_new(facts, json_boolean(e->is_in_force));
     if (suit->judged.balance != NULL)

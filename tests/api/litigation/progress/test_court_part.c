@@ -5,6 +5,7 @@
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
 #include "app/litigation/judged/enter_judgment_details.h"
+#include "app/litigation/history_fixture.h"
 #include "app/litigation/judged_fixture.h"
 #include "base/text.h"
 #include "host/json_type_conversions.h"
@@ -526,6 +527,29 @@ static void a_struck_settlement_leaves_no_terms_and_no_days(void **state)
     assert_non_null(discrepancy_find_in_history(d.history, CHECK_DATE_CONFLICT, d.record));
 }
 
+static void a_day_that_the_court_did_not_name_is_not_shown_as_the_courts(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    confirm(&d, 10, "{}");
+    take_step(&d, enter_judgment, "{'deducted_until':'2026-11-16'}");
+    assert_stage_has(&d, "还款扣减截止日：法院为未写明，本行登记为2026年11月16日");
+}
+
+/* The court's file names its bases, so a deducted repayment of principal does not raise them. */
+static void the_judges_day_deducts_a_repayment_once(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    record_repayment(d.sued.loan, "2026-11-16", "100000.00", "0.00", "");
+    confirm(&d, 10,
+            "{'principal':'200000.00','deducted_until':'2026-11-16',"
+            "'accrues':[{'on':'principal','base':'200000.00','rate':'3.6'}]}");
+    take_step(&d, enter_judgment, "{}");
+    d.today = "2026-12-30";
+    read_debt(&d);
+    assert_null(d.debt.calculated.stop);
+    assert_int_equal(d.debt.owed.total, 20877804 + 90 * 2000);
+}
+
 static void a_struck_judgment_without_a_pdf_leaves_no_sum(void **state)
 {
     DEFER(judged_desk_fini)
@@ -700,6 +724,8 @@ int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(a_struck_settlement_leaves_no_terms_and_no_days),
+        INSTALLED_TEST(a_day_that_the_court_did_not_name_is_not_shown_as_the_courts),
+        INSTALLED_TEST(the_judges_day_deducts_a_repayment_once),
         INSTALLED_TEST(a_struck_judgment_without_a_pdf_leaves_no_sum),
         INSTALLED_TEST(the_upgrade_leaves_a_paid_case_its_part),
         INSTALLED_TEST(the_upgrade_does_not_spare_an_unpaid_case),

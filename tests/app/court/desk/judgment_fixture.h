@@ -88,6 +88,7 @@ struct trial {
     struct judge_payment_and_fee_choices choices;
     const char                          *answers; /* to the questions of the draft's page */
     const char                          *signing;
+    bool                                 lacks_amounts;
 };
 
 enum { DEFENDANTS_MAX = 4 };
@@ -225,8 +226,9 @@ static inline void decide_trial(const struct trial *t, struct drafted *d)
                        ->result;
     award_compute_amounts_and_fee(&in, &a->award);
     assert_ok(proposed_judgment_derive_operative_part(&d->judgment));
-    assert_true(d->judgment.has_operative_part);
-    d->judgment.is_ready = true;
+    assert_true(d->judgment.has_operative_part != t->lacks_amounts);
+    d->judgment.is_ready = !t->lacks_amounts;
+    d->judgment.is_ready_but_for_amounts = t->lacks_amounts;
 }
 
 static inline void derive_again(struct proposed_judgment *j)
@@ -281,7 +283,7 @@ static inline enum orders_verdict compare_with_orders(const struct drafted *d)
     return result.verdict;
 }
 
-/* Every draft must pass the comparison with its own operative part. */
+/* Every draft that has its amounts must pass the comparison with its own operative part. */
 static inline void draft_judgment(struct trial t, struct drafted *d)
 {
     DEFER(buf_fini) struct buf file = {0}, why = {0};
@@ -294,11 +296,13 @@ static inline void draft_judgment(struct trial t, struct drafted *d)
     DEFER(json_unref)
     json_t *body = read_joined("{'on':'2026-12-20','clerk':'安然'", t.signing, "}");
     assert_ok(judgment_signing_read(body, (struct date){2026, 12, 31}, &signing, &why));
-    assert_ok(judgment_draft_write_signed(&d->judgment, t.signing == NULL ? NULL : &signing, &file,
-                                          &(bool){false}, &why));
+    assert_ok(t.signing == NULL ? judgment_draft_write(&d->judgment, &file, &why)
+                                : judgment_draft_write_signed(&d->judgment, &signing, &file,
+                                                              &(bool){false}, &why));
     keep_file(t.name, buf_bytes(&file));
     read_docx(buf_bytes(&file), &d->text);
-    if (compare_with_orders(d) != ORDERS_EQUAL) fail_msg("the comparison fails on %s", d->text.p);
+    if ((compare_with_orders(d) == ORDERS_EQUAL) == t.lacks_amounts)
+        fail_msg("the comparison fails on %s", d->text.p);
 }
 
 /* The phrases must occur in this order. One that begins with ! must not occur at all. */

@@ -380,12 +380,29 @@ static void each_owner_of_one_house_answers_once_and_for_his_share(void **state)
                 "优先受偿，被告李芳承担担保责任后", "对被告孙丽的诉讼请求");
 }
 
+static void a_draft_without_amounts_keeps_its_other_orders(void **state)
+{
+    DEFER(drafted_fini) struct drafted d = {0};
+    (void)state;
+    draft_judgment((struct trial){"金额留空", .more_parties = SURETIES, .elements = SECURITY,
+                                  .findings = SECURED "," REPAID("2026-01-12", "20000.00"),
+                                  .lacks_amounts = true},
+                   &d);
+    ASSERT_SAYS(&d, "【请补充】判决金额：认定的还款早于", "于2026年1月12日收到还款20,000.00元",
+                "尚欠的款项为【请补充】", "转账凭证与原告的账户流水相符", "关于被告李芳的责任",
+                "一、", "偿还借款本金【请补充】元", "二、", "以【请补充】元为基数",
+                "第一项、第二项确定的债权范围内", "优先受偿", "500,000.00元", "承担连带清偿责任",
+                "的其他诉讼请求", "加倍支付", "减半收取计2,965.84元，由【请补充】负担。", "!附表",
+                "!已经清偿", "!1970");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_absent_borrower_gets_all_nine_parts),
         cmocka_unit_test(the_other_examples_pass_the_comparison),
         cmocka_unit_test(sureties_answer_as_found),
+        cmocka_unit_test(a_draft_without_amounts_keeps_its_other_orders),
         cmocka_unit_test(things_and_estates_limit_the_orders),
         cmocka_unit_test(agents_and_amendments_are_named),
         cmocka_unit_test(interest_above_24_per_cent_needs_a_finding),

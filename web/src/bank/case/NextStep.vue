@@ -56,7 +56,9 @@ const resolve = (action: CaseAction): CaseAction | undefined => {
   const key = action.key === 'goer' ? 'attend' : ANSWERS[props.next.todo?.code ?? '']
   const isElsewhere = !!route.query.view && route.query.view !== 'course'
   const isUrged = (one: CaseAction) => one.main || key === 'transfer'
-  return all.find((one) => one.key === key && isUrged(one)) ?? (isElsewhere ? action : undefined)
+  const answers = (one: CaseAction) =>
+    one.key === key || (key === 'balance' && one.key === 'deducted')
+  return all.find((one) => answers(one) && isUrged(one)) ?? (isElsewhere ? action : undefined)
 }
 /** The approved application for enforcement, if the step is about it. Its own next act leads. */
 const application = computed(() =>

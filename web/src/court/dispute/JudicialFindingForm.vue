@@ -27,6 +27,12 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ go: [key: string] }>()
 const ACCELERATIONS = { '': '按原告主张', moved: '改按其他日期', rejected: '不予支持' }
+const BALANCE_PARTS = [
+  ['principal', '本金'],
+  ['interest', '利息'],
+  ['penalty_interest', '罚息'],
+  ['compound_interest', '复利'],
+] as const
 const savedFindingAsFormValues = () => ({
   result: '',
   text: '',
@@ -40,10 +46,19 @@ const savedFindingAsFormValues = () => ({
   accelerated_on: '',
   due_by: '',
   costs: '',
+  principal: '',
+  interest: '',
+  penalty_interest: '',
+  compound_interest: '',
   ...props.issue.finding,
   repayments: (props.issue.finding?.repayments ?? []).map((row) => ({ ...row })),
 })
 const typed = ref(savedFindingAsFormValues())
+/** A balance that was found for another day must be typed anew. */
+const isBalanceOutdated = computed(() => {
+  const day = props.issue.finding?.balance_on
+  return !!day && day !== props.issue.books?.on
+})
 const storedText = computed(() => JSON.stringify(savedFindingAsFormValues()))
 watch(storedText, () => (typed.value = savedFindingAsFormValues()))
 const isChanged = computed(() => JSON.stringify(typed.value) !== storedText.value)
@@ -94,6 +109,8 @@ const saveFinding = () =>
     const { result, text, ...facts } = typed.value
     facts.accelerated_on = (facts.acceleration === 'moved' && facts.accelerated_on) || ''
     facts.due_by = (facts.acceleration === 'rejected' && facts.due_by) || ''
+    const hasBalance = BALANCE_PARTS.some(([part]) => facts[part])
+    facts.balance_on = (hasBalance && props.issue.books?.on) || ''
     await props.send({
       act: 'save',
       issue: props.issue.key,
@@ -194,6 +211,24 @@ const clearFinding = () => attempt(() => props.send({ act: 'clear', issue: props
             </p>
             <p class="note wide">仅计入已到期的各期本息。不填日期的，计至起诉状的计息截止日。</p>
           </template>
+        </template>
+        <template v-else-if="adjusts === 'balance' && issue.books">
+          <p class="wide">
+            <b>截至{{ longDate(issue.books.on) }}实际尚欠</b>
+            <StatusBadge v-if="isBalanceOutdated" tone="warn" plain
+              >余额日已变更，请按该日重新填写</StatusBadge
+            >
+          </p>
+          <template v-for="[part, word] in BALANCE_PARTS" :key="part">
+            <label v-if="issue.books[part]"
+              >{{ word }}（元，账面为 {{ formatYuan(issue.books[part]) }}）<input
+                v-model="typed[part]"
+                inputmode="decimal"
+            /></label>
+          </template>
+          <p class="note wide">
+            请填写扣除该日及此前全部还款后的金额，系统从该余额起算。不填的，按账面计算。
+          </p>
         </template>
         <label v-else-if="adjusts === 'costs'"
           >支持的费用（元，不支持填 0）<input v-model="typed.costs" inputmode="decimal"

@@ -91,7 +91,10 @@ const { isSending, refusal, attempt } = useFormSubmission()
           </tr>
         </tbody>
       </table>
-      <p v-if="sum.books_on" class="note">
+      <p v-if="sum.books_on && sum.is_balance_found" class="note">
+        以认定的{{ longDate(sum.books_on) }}的余额为基础，该日及此前的还款不再扣减。
+      </p>
+      <p v-else-if="sum.books_on" class="note">
         以原告{{
           longDate(sum.books_on)
         }}的账面余额为基础，此前的利息未经复算，也不随认定的利率或到期日调整。

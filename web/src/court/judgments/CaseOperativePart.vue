@@ -68,6 +68,8 @@ const facts = computed(() => {
     ...part.value.sums.map((sum): [string, string] => [sum.what, `${formatYuan(sum.amount)} 元`]),
     ['合计', `${formatYuan(part.value.total)} 元${asOf}`],
   ]
+  if (part.value.deducted_until)
+    rows.push(['还款', `已扣除至${longDate(part.value.deducted_until)}`])
   if (next) rows.unshift(['下一期', `${longDate(next.on)}前支付 ${formatYuan(next.amount)} 元`])
   if (!later) rows.push(['后续利息', '不再计息'])
   else {

@@ -135,7 +135,7 @@ const openFinalText = () =>
       </li>
     </ul>
     <form
-      v-if="data.fee && (data.is_ready || questions.length)"
+      v-if="data.is_ready || data.has_gaps || questions.length"
       @submit.prevent="downloadDraftJudgment"
     >
       <fieldset class="fields" :disabled="data.is_locked">
@@ -143,7 +143,7 @@ const openFinalText = () =>
           >履行天数（自判决生效之日起）
           <input v-model="choices.days" inputmode="numeric" required />
         </label>
-        <label
+        <label v-if="data.fee"
           >被告负担的受理费（共 {{ formatYuan(data.fee.total) }} 元）
           <input
             v-model="choices.fee"
@@ -151,7 +151,7 @@ const openFinalText = () =>
             :placeholder="`不填的，按建议的 ${formatYuan(data.fee.proposed)} 元`"
           />
         </label>
-        <p class="wide">
+        <p v-if="data.fee" class="wide">
           <label
             ><input v-model="choices.direct" type="checkbox" />
             原告同意由被告直接向其支付受理费</label
@@ -187,8 +187,8 @@ const openFinalText = () =>
         native-type="submit"
         :type="isClear ? 'primary' : undefined"
         :loading="isSending"
-        :disabled="!data.is_ready"
-        >生成判决书草稿</el-button
+        :disabled="!data.is_ready && !data.has_gaps"
+        >{{ data.has_gaps ? '生成金额留空的草稿' : '生成判决书草稿' }}</el-button
       >
       <el-button
         v-if="questions.length && !data.is_locked"
@@ -203,9 +203,7 @@ const openFinalText = () =>
         >前往定稿</el-button
       >
       <el-button v-if="!isOnDisputePage && isClear" @click="emit('judge')">登记判决</el-button>
-      <p class="note">
-        草稿仅本人可见。请补写【请补充】之处，并对照庭审笔录核对到庭人员。确认判项时按相同的金额和天数填入。
-      </p>
+      <p class="note">草稿仅本人可见。请补写【请补充】之处，并对照庭审笔录核对到庭人员。</p>
     </form>
     <p v-else class="note">处理上述事项后可生成草稿，也可以自行拟写判决书。</p>
   </section>

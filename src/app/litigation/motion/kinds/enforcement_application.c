@@ -71,6 +71,9 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
                           format_date_for_display(debt->enforce_from).text, "起可以申请执行");
     if (debt->operative_part == NULL)
         return refuse(d->why, GZ_CONFLICT, "判项尚未登记：请先对照裁判文书登记，或核定余额");
+    /* Unlike other stops, this one needs only the officer's own answer, so it delays no right. */
+    if (debt_stop_has_cause(debt->suit, STOP_DEDUCTION_UNSTATED))
+        return refuse(d->why, GZ_CONFLICT, "判决是否已扣除还款不明：请先“确认还款是否已扣除”");
     if (judgment_debt_summary_awaits_pay_by(debt))
         return refuse_all(d->why, GZ_CONFLICT, "履行期限不详：",
                           unknown_days_pay_by_advice(d->context->history, debt->suit->reference));

@@ -1,0 +1,161 @@
+/* A judgment below the claim, and the repayments between the day of its sums and its own day. */
+#include "app/litigation/history/deducted_payments.h"
+
+#include "api/litigation/progress/judged_debt_fixture.h"
+#include "app/litigation/judged/balance_entry.h"
+#include "litigation/judged/award_shortfall.h"
+
+#define LESS "{'principal':'95000','runs':'不再计息','fee':'0'}"
+
+static bool is_asked(struct judged_desk *d)
+{
+    read_debt(d);
+    return debt_stop_has_cause(d->debt.suit, STOP_DEDUCTION_UNSTATED);
+}
+
+static bool has_task(const struct judged_desk *d, enum discrepancy_kind kind)
+{
+    POOL_EACH(check, d->history->checks)
+        if (check->kind == kind) return true;
+    return false;
+}
+
+static enum gz_err answer(struct judged_desk *d, const char *choice)
+{
+    char typed[512];
+    assert_true(is_asked(d));
+    (void)snprintf(typed, sizeof typed, "{'on':'%s','stop':'%s'}", choice,
+                   debt_stop_key_of(d->debt.calculated.stop).text);
+    return try_step(d, balance_entry_state_deduction, typed);
+}
+
+static void the_officer_says_which_repayments_are_deducted(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
+    take_step(&d, enter_judgment, LESS);
+    assert_debt(&d, "owed/total", "");
+    assert_true(has_task(&d, CHECK_SUM_STOPPED));
+    assert_int_equal(answer(&d, "2025-03-24"), GZ_MALFORMED);
+    assert_ok(answer(&d, "未扣除"));
+    assert_debt(&d, "owed/total", "97980.00");
+    assert_refused(&d, balance_entry_state_deduction, "{'on':'未扣除'}", "请刷新页面");
+    take_step(&d, revoke_judgment_entry, "{'record':true,'reason':'有误'}");
+    assert_ok(answer(&d, "2025-03-25"));
+    assert_debt(&d, "owed/total", "102980.00");
+
+    /* A repayment after the judgment is in no doubt, but one that is reported late is. */
+    record_repayment(d.sued.loan, "2025-05-07", "100.00", "0.00", "");
+    assert_debt(&d, "owed/total", "102880.00");
+    record_repayment(d.sued.loan, "2025-05-06", "700.00", "0.00", "");
+    assert_ok(answer(&d, "已扣除截至2025年3月25日的还款 5,000.00 元"));
+    assert_debt(&d, "owed/total", "102180.00");
+
+    /* The answer is about one entry, and a day in the next one makes it needless. */
+    (void)snprintf(d.record, sizeof d.record, "%s",
+                   judgment_current_operative_part(d.history, d.debt.suit->reference)->record);
+    take_step(&d, enter_judgment, "{'replaces':true,'reason':'更正','principal':'94300'}");
+    assert_true(is_asked(&d));
+    take_step(&d, enter_judgment,
+              "{'replaces':true,'reason':'更正','deducted_until':'2025-05-06'}");
+    assert_debt(&d, "owed/total", "102180.00");
+}
+
+static void a_full_award_has_deducted_nothing(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
+    take_step(&d, enter_judgment, "{'runs':'不再计息','fee':'0'}");
+    assert_debt(&d, "owed/total", "102980.00");
+    take_step(&d, enter_judgment, "{'replaces':true,'reason':'更正','penalty':'0'}");
+    assert_true(is_asked(&d));
+}
+
+static void an_upheld_judgment_cannot_have_deducted_a_later_repayment(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-09-10", DOCKET(JUDGED));
+    take_step(&d, enter_judgment, LESS);
+    record_repayment(d.sued.loan, "2025-07-01", "5000.00", "0.00", "");
+    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(JUDGED "," ENTRY("appeal_decision", "09-01", "")));
+    take_step(&d, enter_judgment_upheld_on_appeal, "{}");
+    assert_false(is_asked(&d));
+}
+
+/* Stores the last part again, as a release stored it. */
+static enum gz_err enter_as_released(struct judgment_entry_request *x)
+{
+    DEFER(json_unref)
+    json_t *entry =
+        json_deep_copy(judgment_current_operative_part(x->suit.history, x->suit.reference)->stored);
+    json_object_del(entry, "effect_asked");
+    return store_judgment_record(
+        x, entry,
+        (struct judgment_record_and_audit_labels){"part", "登记判项", "judgment_entered", x});
+}
+
+static void an_old_entry_joins_the_list_while_it_is_open(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
+    take_step(&d, enter_judgment, LESS);
+    take_step(&d, enter_as_released, "{}");
+    assert_true(is_asked(&d));
+    assert_true(has_task(&d, CHECK_OLD_STOP) && !has_task(&d, CHECK_SUM_STOPPED));
+    record_repayment(d.sued.loan, "2025-05-08", "97980.00", "0.00", "");
+    assert_false(is_asked(&d));
+    assert_debt(&d, "owed/total", "0.00");
+}
+
+/* The claim's 90,000.00 bear 27.00 a day by 360 days, and 26.63 by 365. */
+static void interest_is_compared_on_the_day_of_the_judged_sums(void **state)
+{
+    enum { DAY = 20000 };
+    const struct dated_claim claim = {
+        {9000000, 464400, .costs = 1000}, DAY, 108000000000, 108000000000};
+    const struct {
+        struct awarded_sums sums;
+        int32_t             until;
+        int64_t             lack;
+    } cases[] = {{{9000000, 0, 464400, .costs = 1000}, DAY, 0},
+                 {{8500000, 464400, .costs = 1000}, DAY, 500000},
+                 {{9000000, 464300, .costs = 1000}, DAY, 0},
+                 {{9000000, 464400, .costs = 0}, DAY, 1000},
+                 {{9000000, 491400, .costs = 1000}, DAY + 10, 0},
+                 {{9000000, 464400, .costs = 1000}, DAY + 10, 26630},
+                 {{9000000, 437400, .costs = 1000}, DAY - 10, 0},
+                 {{9000000, 0, .costs = 1000}, 0, 0},
+                 {{9000000, 400000, .costs = 1000}, 0, 64400}};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
+        const struct operative_part p = {.sums = cases[i].sums, .counted_until = cases[i].until};
+        assert_int_equal(award_shortfall(&p, claim), cases[i].lack);
+    }
+}
+
+static void compound_interest_is_lost_only_if_it_was_claimed(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    take_step(&d, enter_judgment, "{'runs':'按合同罚息利率，不计复利'}");
+    assert_debt(&d, "is_less", "true");
+    struct filed_claim claim = d.debt.claim;
+    claim.sums.interest = 0;
+    assert_false(court_awarded_less_future_interest(&claim, d.debt.operative_part));
+    claim = d.debt.claim;
+    strcpy(claim.compound_rate, "0");
+    assert_false(court_awarded_less_future_interest(&claim, d.debt.operative_part));
+}
+
+int main(int argc, char **argv)
+{
+    const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(the_officer_says_which_repayments_are_deducted),
+        INSTALLED_TEST(a_full_award_has_deducted_nothing),
+        INSTALLED_TEST(an_upheld_judgment_cannot_have_deducted_a_later_repayment),
+        INSTALLED_TEST(an_old_entry_joins_the_list_while_it_is_open),
+        cmocka_unit_test(interest_is_compared_on_the_day_of_the_judged_sums),
+        INSTALLED_TEST(compound_interest_is_lost_only_if_it_was_claimed),
+    };
+    assert(argc > 1);
+    (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);
+    RUN_TESTS(tests);
+}

@@ -1,0 +1,349 @@
+#!/usr/bin/python3
+"""Five loans are sued on their books, from filing to the enforcement application. The judge finds
+another balance for one, deducts a repayment in his own words for two, grants one in full, and
+writes the last one's sums by hand. with_released_side.py runs this with an earlier release on one
+side. All people are invented."""
+import os
+import re
+from datetime import date
+from decimal import Decimal
+from functools import partial
+from time import time as unix_time
+from types import SimpleNamespace
+
+from support.consortium import Checks, Consortium, is_cosigned
+from support.court.judgment_files import explain_answers, prefilled_values, remove_draft_marks
+from support.court.judgment_pdfs import text_to_pdf
+from support.defendant_portal import DefendantPortal
+from support.suits import motions
+from support.suits.defendant_phone_checks import DefendantPhone
+from support.suits.imported_suits import ImportedSuits
+from support.suits.settlements import pdf_text
+from support.waiting import until, until_jobs_rest
+from support.year.simulation import set_simulated_date, simulated_unix_time
+
+from documents import TEMPLATE_VERSION, TEMPLATES
+from old_loans import NUMBERS, address
+from parties import OWNER
+
+check = Checks()
+RELEASED = os.environ.get("GUZHENG_RELEASED_SIDE")
+FILED, HEARD, ENFORCED = date(2026, 3, 19), date(2026, 4, 14), date(2026, 6, 1)
+OMITTED = {"on": "2026-01-12", "amount": "20000.00"}
+REASON = "被告提交的转账凭证足以证明该笔还款，原告的账面漏记"
+FOUND = {"result": "partly", "text": REASON, "balance_on": "2026-03-15", "principal": "130000",
+         "interest": "8037"}
+OWN_ORDER = ("一、被告{name}于本判决生效之日起十日内向原告偿还借款本金{principal}元"
+             "及截至{day}的利息{interest}元，此后的罚息按年利率10.8%计算至实际清偿之日止；\n"
+             "二、驳回原告的其他诉讼请求。\n案件受理费1000元，由被告{name}负担。\n")
+
+# By hand, at 10.8 % on 360 days. Interest runs up to the day before, and the time to pay ends on
+# 05-11, since 05-10 is a Sunday. Delay interest of 0.0175 % a day runs on the principal for the 21
+# days from 05-12 to 06-01.
+# 130,000 bears 39.00 a day: 29 days from 03-16 to 04-13, and 77 to 05-31.
+DISPUTED_SUMS = (138037 + 29 * 39, 138037 + 77 * 39 + Decimal("22.75") * 21)
+# 85,000 bears 25.50 a day: 44 days from 03-01 to 04-13, and 92 to 05-31.
+DEDUCTED_SUMS = (90766, 89644 + 92 * Decimal("25.50") + Decimal("312.38"))
+
+
+def row(contract, borrower, day, principal, interest):
+    return {"协议号": contract, "借据号": f"J-{contract}", "用信主体": borrower,
+            "证件号": NUMBERS[borrower], "联系地址": address(borrower), "网点": "青棠支行",
+            "签约日": "2024-09-10", "投放（万元）": "20", "授信额度": "200000",
+            "额度起始日": "2024-09-10", "额度到期日": "2025-09-10", "起息日": "2024-09-10",
+            "止息日": "2025-09-10", "执行利率": "7.2%", "逾期加收比例": "50%",
+            "偿还方式": "等额本息", "主担保方式": "信用", "数据日期": day, "结欠本金": principal,
+            "表内外挂账": interest, "合同模板": TEMPLATES[OWNER][0], "合同版本": TEMPLATE_VERSION}
+
+
+ROWS = [row("XD-911", "邵听澜", "2026-03-15", "150000.00", "8415.00"),
+        *(row(contract, name, "2026-02-28", "90000.00", "4644.00")
+          for contract, name in (("XD-912", "岑望舒"), ("XD-913", "闻竹君"), ("XD-914", "晏清和"),
+                                 ("XD-915", "阮青川")))]
+
+
+class Chain(Consortium):
+    def wait_for_jobs(self):
+        """A released program has no hooks, so the test waits for each of its results."""
+        until_jobs_rest([self.children[name].pid for name in ("bank", "court") if name != RELEASED],
+                        lambda: is_cosigned(self.status()))
+
+
+def has_all(what, text, *words, without=()):
+    wrong = [one for one in words if one not in text] + [one for one in without if one in text]
+    check(what, not wrong, (wrong, text))
+
+
+class Suit:
+    def __init__(self, life, portal, loan):
+        self.life, self.portal, self.loan = life, portal, loan
+        self.reference = life.file(life.draft(loan))
+        self.case, self.judged = f"cases/ccb.sd/{self.reference}", f"suits/{self.reference}/judged"
+        life.accept(self.reference, HEARD)
+        self.place = life.places(self.reference)[1]
+        life.clerk.ask(f"{self.case}/docket",
+                       {"code": "served", "party": self.place, "way": "post"})
+        self.phone = DefendantPhone(SimpleNamespace(config=life.world.bank), life.world.port,
+                                    loan["证件号"])
+        life.people.append(self.phone)
+        self.find = partial(life.find, self.reference)
+
+    def repay(self, on, amount, **split):
+        return self.life.officer.ask(f"loans/{self.life.find_loan(self.loan)}/events", {
+            "act": "add", "what": "loan.repayment", "note_no": self.loan["借据号"],
+            "occurred_at": on, "total": amount, "split": "按合同顺序", **split})
+
+    def hear(self):
+        for issue in self.life.contest(self.reference)["issues"]:
+            if issue["is_open"]:
+                self.find("save", issue=issue["key"], result="proved", text="已核对")
+        self.life.hear(self.reference)
+
+    def draft(self):
+        return self.life.judgment(self.reference)
+
+    def seal(self, text):
+        self.life.judge.ask(f"{self.case}/docket", {"code": "decision", "result": "judgment"},
+                            "paper/1", ("判决书.pdf", text_to_pdf(text)))
+        for place in self.life.places(self.reference):
+            self.life.clerk.ask(f"{self.case}/docket", {"code": "decision_served", "party": place})
+        return self.life.judge.ask(f"{self.case}/operative")
+
+    def seal_own_order(self, principal, day, interest):
+        name = self.loan["用信主体"]
+        number = self.life.clerk.ask(self.case)["case_number"]
+        return self.seal(f"民事判决书\n{number}\n判决如下：\n"
+                         + OWN_ORDER.format(name=name, principal=principal, day=day,
+                                            interest=interest)
+                         + "如不服本判决，可以在判决书送达之日起十五日内提起上诉。")
+
+    def confirm(self, answers):
+        self.life.judge.ask(f"{self.case}/operative", answers)
+
+    def offered(self, key):
+        return [act for stage in self.life.officer.ask(self.judged).get("stages", [])
+                for act in stage["acts"] if act["key"] == key]
+
+    def adopt(self):
+        act = until(lambda: [one for one in self.offered("judgment")
+                             if one["name"] == "采用法院判项"])[0]
+        self.life.officer.ask(self.judged,
+                              {**prefilled_values(act), **act["with"], "act": "judgment"})
+
+    def debt(self):
+        return self.life.debt(self.reference)
+
+    def owed(self):
+        """Returns the sums at the bank and on the phone, each None if none is shown."""
+        self.life.submit()
+        on_phone = until(self.phone.suit_status, lambda status: status and status["judged"])["owed"]
+        return tuple(one and Decimal(one) for one in (self.debt().get("owed", {}).get("total"),
+                                                      on_phone and on_phone["today"]))
+
+    def on_party_page(self):
+        self.portal.ahead_s = simulated_unix_time() - int(unix_time())
+        visitor = self.portal.sign_in_defendant(self.life.clerk.ask(self.case)["case_number"],
+                                                self.loan["证件号"])
+        return visitor.get("suit")[1]["served"]["judgment"]["operative"]
+
+    def take_effect(self):
+        self.life.judge.ask(f"{self.case}/docket", {"code": "effective"})
+        until(self.debt, lambda debt: debt.get("pay_by"))
+
+    def application(self):
+        officer, reviewer = self.life.bank_staff()
+        motion = motions.approve(officer, reviewer,
+                                 motions.draft(officer, self.reference, "enforcement"))
+        paper = self.life.officer.ask(f"{motions.motion_api_path(motion)}/papers/1")
+        return "".join(pdf_text(paper).split())
+
+
+def contest_balance(suit):
+    clerk = suit.life.clerk
+    path = f"{suit.case}/defendants/{suit.place}"
+    paper = clerk.ask(path, {"act": "answer", "on": str(FILED), "answer": {"rows": {
+        "D8": {"agrees": False, "text": "另还过一笔", "paid": [OMITTED]}}}},
+                      "paper/1", ("答辩状.pdf", text_to_pdf("答辩状")))["paper"]
+    clerk.ask(path, {"act": "forward", "paper": paper})
+    check("the clerk sees the claim", suit.life.checks(suit.reference)["本金和利息"]["filed"]
+          == "158415.00")
+
+
+def check_draft_with_gaps(suit):
+    judge, named = suit.life.judge, {"organisation": "ccb.sd", "reference": suit.reference}
+    state = judge.ask(f"{suit.case}/judgment")
+    check("only the sums are missing", state["has_gaps"] and not state["is_ready"], state)
+    has_all("the draft leaves them open, and has all the rest", suit.draft(),
+            "【请补充】判决金额", "被告邵听澜", "另于2026年1月12日还款20,000.00元", REASON,
+            "账面尚欠本金150,000.00元", "偿还借款本金【请补充】元", "加倍支付", "由【请补充】负担",
+            "驳回原告", "如不服本判决", without=["偿还借款本金150", "不足以否定", "1970", "附表"])
+    for more in ({}, {"signing": {"on": str(HEARD), "clerk": "安然"}}):
+        status, answer = judge.send("judgments/drafts", {"cases": [named], **more})
+        check("a batch does not take it", status == 409 and "单独生成" in answer["detail"], answer)
+    check("nor offers it", "draft" not in judge.ask(f"{suit.case}/sitting"))
+    status, answer = judge.send(f"{suit.case}/docket", {"code": "decision", "result": "judgment"},
+                                "paper/1", ("判决书.pdf", text_to_pdf(
+                                    re.sub(r"草\s*稿", "", suit.draft()))))
+    check("and its gaps keep it from the docket", status == 400 and "请补充" in str(answer), answer)
+
+
+def find_balance(suit):
+    page = suit.life.contest(suit.reference)
+    check("the finding on the sum offers the balance", page["topic-6"]["books"]
+          == {"on": "2026-03-15", "principal": "150000.00", "interest": "8415.00"}, page["topic-6"])
+    for wrong, words in (({"interest": ""}, "均须填写"), ({"balance_on": ""}, "余额日"),
+                         ({"result": "proved"}, "不能同时调整"), ({"text": ""}, "理由")):
+        status, answer = suit.life.judge.send(f"{suit.case}/findings",
+                                              {"act": "save", "issue": "topic-6", **FOUND, **wrong})
+        check(f"a finding is refused: {words}", status == 400 and words in str(answer), answer)
+    page = suit.find("save", issue="topic-6", **FOUND)
+    fee = page["award"]["result"]["fee"]
+    check("the judge sees his sums, and the fee in their proportion",
+          page["award"]["result"]["parts"]["total"] == "138037.00"
+          and Decimal(fee["defendants"]) == round(Decimal(fee["total"]) * 138037 / 158415, 2), page)
+    text = suit.draft()
+    has_all("the draft starts from them, and gives his reason", text,
+            f"关于欠款金额的问题。{REASON}",
+            "本院认定，截至2026年3月15日，借款人实际尚欠本金130,000.00元、利息8,037.00元",
+            "偿还借款本金130,000.00元，并支付截至2026年3月15日的利息8,037.00元",
+            "以本金130,000.00元为基数、按年利率10.8%", "已计入认定的余额",
+            without=["不足以否定", "未经复算", "判决金额", "账面余额是否已计入"])
+    return suit.seal(remove_draft_marks(text))
+
+
+def try_disputed_suit(suit):
+    suit.find("save", issue="topic-5", result="partly", text=REASON, repayments=[OMITTED])
+    if RELEASED == "court":
+        suit.hear()
+        page = suit.find("save", issue="topic-6", **FOUND)
+        check("a released platform gives no sum for the finding", "no_sum" in page["award"], page)
+        form = suit.seal_own_order("130000", "2026年3月15日", "8037")
+    else:
+        suit.repay(OMITTED["on"], OMITTED["amount"])  # The bank admits it, but keeps its balance.
+        until(lambda: suit.life.contest(suit.reference)["recorded_repayments"])
+        suit.hear()
+        check_draft_with_gaps(suit)
+        form = find_balance(suit)
+    suit.confirm(prefilled_values(form))
+    suit.adopt()
+    check("clerk and defendant see the judged sum", suit.on_party_page()["total"]
+          == suit.life.clerk.ask(suit.case)["operative"]["confirmed"]["total"] == "138037.00")
+    check("bank and phone add the interest since", suit.owed() == (DISPUTED_SUMS[0],) * 2,
+          suit.owed())
+    check("and the cut is no full win", suit.debt()["is_less"])
+
+
+def check_scan_of_draft_with_gaps(suit):
+    suit.find("save", issue="topic-5", result="partly", text=REASON, repayments=[OMITTED])
+    suit.hear()
+    page = suit.find("save", issue="topic-6", **FOUND | {"balance_on": "2026-02-28",
+                                                         "principal": "0", "interest": "0"})
+    check("a balance of nothing dismisses the claim", page["award"]["result"]["parts"]["total"]
+          == "0.00" and re.search("判决如下：\n驳回原告.*的诉讼请求", suit.draft()), suit.draft())
+    suit.find("save", issue="topic-6", result="partly", text=REASON)
+    form = suit.seal("已签章")
+    check("the claim does not stand in for a draft without sums",
+          "statement" not in form["paper_form"] and "principal" not in prefilled_values(form), form)
+
+
+def deduct_in_own_order(suit):
+    [paid] = until(lambda: suit.life.contest(suit.reference)["recorded_repayments"])
+    suit.find("adopt", keys=[paid["key"]])
+    suit.hear()
+    return suit.seal_own_order("85000", "2026年2月28日", "4644")
+
+
+def check_adopted_repayment_travels(suit):
+    form = deduct_in_own_order(suit)
+    known = prefilled_values(form) | {"beside_paper": "2"}
+    check("the judge's form proposes the day of the adopted repayment",
+          known.get("deducted_until") == "2026-03-25" and "5,000.00" in str(form["paper_form"]),
+          form)
+    status, answer = suit.life.judge.send(f"{suit.case}/operative", known | {"deducted_until": ""})
+    check("and does not go without it", status == 400 and "还款扣减截止日" in str(answer), answer)
+    suit.confirm(known)
+    suit.adopt()
+    check("the repayment is deducted once", suit.owed() == (DEDUCTED_SUMS[0],) * 2, suit.debt())
+    check("the defendant reads that it is", suit.on_party_page()["deducted_until"] == "2026-03-25")
+
+
+def leave_deduction_unstated(suit):
+    suit.confirm(prefilled_values(deduct_in_own_order(suit)) | {"deducted_until": ""})
+    suit.adopt()
+    check("without the judge's day, neither bank nor phone has a sum", suit.owed() == (None, None)
+          and suit.debt()["stopped"]["cause"] == "deduction_unstated", suit.debt())
+    check("and the officer has a task", "sum_stopped" in suit.life.tasks())
+
+
+def check_officers_answer(suit):
+    [offer] = [one for one in suit.life.officer.ask(f"suits/{suit.reference}/motions")["offers"]
+               if one["kind"] == "enforcement"]
+    check("no application is drafted before he answers",
+          "act" not in offer and "是否已扣除" in str(offer), offer)
+    [act] = suit.offered("deducted")
+    choices = act["fields"][0]["choices"]
+    check("he chooses from the payments",
+          choices == ["未扣除", "已扣除截至2026年3月25日的还款 5,000.00 元"], act)
+    suit.life.officer.ask(suit.judged, {"act": "deducted", "on": choices[1], **act["with"]})
+
+
+def check_full_win(suit):
+    suit.hear()
+    suit.seal("已签章")
+    officer = suit.life.officer
+    act = until(lambda: suit.offered("judgment"))[0]
+    until(lambda: officer.ask(f"{suit.judged}/reading", {"act": "judgment"}).get("paper"))
+    officer.ask(suit.judged, explain_answers(partial(officer.ask, f"{suit.judged}/reading"), {
+        "act": act["key"], "principal": "90000", "interest": "4644", "penalty": "0",
+        "compound": "0", "costs": "0", "fee": "0", "counted_until": "2026-02-28", "days": "10",
+        "runs": "按合同罚息利率，不计复利", "liable.1": "还款"}))
+    has_all("no compound interest was claimed, so none is lost", str(officer.ask(suit.judged)),
+            "全部支持", without=["部分支持", "'is_less': True"])
+
+
+def check_application(suit, principal, total):
+    suit.life.submit()
+    check(f"bank and phone show {total}", suit.owed() == (total,) * 2, suit.debt())
+    has_all("and the application asks for that", suit.application(), f"本金{principal}元",
+            f"{total:,.2f}元")
+
+
+def main():
+    set_simulated_date(FILED)
+    with Chain() as chain:
+        portal = DefendantPortal(chain)
+        life = ImportedSuits(chain, FILED)
+        life.import_sheets({"不良清单": ROWS})
+        disputed, adopted, unstated, won, scanned = [Suit(life, portal, loan) for loan in ROWS]
+        contest_balance(disputed)
+
+        life.go_to(HEARD)
+        for suit in (adopted, unstated):
+            suit.repay("2026-03-25", "5000.00")
+        try_disputed_suit(disputed)
+        judged = [disputed]
+        if RELEASED != "court":
+            check_adopted_repayment_travels(adopted)
+            check_scan_of_draft_with_gaps(scanned)
+            judged.append(adopted)
+        if RELEASED != "bank":
+            leave_deduction_unstated(unstated)
+            check_full_win(won)
+            judged.append(unstated)
+
+        life.go_to(ENFORCED)
+        if RELEASED != "bank":  # A released bank stops the sum if its books follow the judgment.
+            corrected = row("XD-911", "邵听澜", "2026-05-31", "130000.00", "11040.00")
+            life.import_sheets({"不良清单": [corrected]}, with_scans=False)
+        for suit in judged:
+            suit.take_effect()
+        check_application(disputed, "130,000.00", DISPUTED_SUMS[1])
+        if unstated in judged:
+            check_officers_answer(unstated)
+        for suit in judged[1:]:
+            check_application(suit, "85,000.00", DEDUCTED_SUMS[1])
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
