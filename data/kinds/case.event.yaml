@@ -57,4 +57,6 @@ fields:
   - {name: books.overdue, label: 账面逾期本金, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: books.overdue_since, label: 账面首次逾期日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
   - {name: books.complete, label: 账面欠息是否完整, type: enum, choices: [是, 否], class: C2, mask: none, store: business, required: false}
+  - {name: payment_code, label: 缴款码, type: text, max: 64, class: C2, mask: last6, store: business, required: false}
+  - {name: number_reason, label: 案号无误的理由, type: text, max: 64, class: C2, mask: hidden, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

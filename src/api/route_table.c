@@ -202,6 +202,7 @@ const struct route     route_table[] = {
     {BANK, "GET /api/filings/{reference}/withdrawal", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "POST /api/filings/file", ACT_SUIT_FILE, ASKS_ROLE},
     {BANK, "POST /api/filings/site", ACT_SUIT_FILE, ASKS_ROLE},
+    {BANK, "POST /api/delivered-papers", ACT_SUIT_ENTER, ASKS_ROLE},
     {BANK, "POST /api/hand-ins", ACT_SUIT_ENTER, ASKS_ROLE},
     {BANK, "POST /api/filings/withdraw", ACT_SUIT_WITHDRAW, ASKS_ROLE},
     {BANK, "POST /api/filings/amend", ACT_SUIT_WITHDRAW, ASKS_ROLE},

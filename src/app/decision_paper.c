@@ -79,13 +79,20 @@ static enum gz_err recognise_text(struct bytes scan, struct decision_paper *out,
     return buf_add(&out->text, buf_bytes(&text));
 }
 
-enum gz_err decision_paper_read(struct bytes file, struct decision_paper *out, struct buf *why)
+enum gz_err decision_paper_read_without_ocr(struct bytes file, struct decision_paper *out,
+                                            struct buf *why)
 {
     const struct hash sm3 = hash_of(SUITE_GM, file);
     text_to_hex(BYTES_OF(sm3.b), out->sm3);
     TRY(decision_paper_check_opens(file, why));
     if (content_is_pdf(file)) TRY(extract_text(file, &out->text, why));
     out->heading = judgment_heading_read(buf_bytes(&out->text));
+    return GZ_OK;
+}
+
+enum gz_err decision_paper_read(struct bytes file, struct decision_paper *out, struct buf *why)
+{
+    TRY(decision_paper_read_without_ocr(file, out, why));
     if (is_scan(file, out)) TRY(recognise_text(file, out, why));
     if (!text_says_something(buf_bytes(&out->text))) out->text.n = 0;
     return GZ_OK;

@@ -25,6 +25,9 @@ enum gz_err decision_paper_open(struct bytes file, const struct expected_paper *
 
 /* The first half, for a stored paper, or where only the heading tells which case is meant. */
 enum gz_err decision_paper_read(struct bytes file, struct decision_paper *out, struct buf *why);
+/* Does the same, but leaves a scan without text. */
+enum gz_err decision_paper_read_without_ocr(struct bytes file, struct decision_paper *out,
+                                            struct buf *why);
 /* The second half. It does no I/O. */
 enum gz_err decision_paper_check(struct decision_paper       *paper,
                                  const struct expected_paper *expected, struct buf *why);

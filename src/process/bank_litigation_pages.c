@@ -19,6 +19,7 @@
 #include "api/litigation/report/court_fees_page.h"
 #include "api/litigation/report/recoveries_page.h"
 #include "api/litigation/report/suit_statistics_page.h"
+#include "api/litigation/progress/delivered_papers_route.h"
 #include "api/litigation/suit/hand_in_route.h"
 #include "api/litigation/suit/memo_page.h"
 #include "api/litigation/suit/motion_page.h"
@@ -32,6 +33,7 @@ void bank_litigation_add_pages(struct bank_litigation *l, struct pages *pages)
     pages_add(pages, &l->page, suits_page_routes, suits_page_routes_n);
     pages_add(pages, &l->site, suit_page_routes, suit_page_routes_n);
     pages_add(pages, &l->site, &hand_in_route, 1);
+    pages_add(pages, &l->site, &delivered_papers_route, 1);
     pages_add(pages, &l->page, disclosure_page_routes, disclosure_page_routes_n);
     pages_add(pages, &l->page, loans_page_routes, loans_page_routes_n);
     pages_add(pages, &l->page, notices_page_routes, notices_page_routes_n);

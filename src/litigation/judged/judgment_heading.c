@@ -184,6 +184,39 @@ bool judgment_heading_names_party(const struct judgment_heading *head, const cha
     return false;
 }
 
+static bool is_start_of_defendant(struct bytes before)
+{
+    static const char *const words[] = {"被告", "被执行人", "被申请人", "申请执行", "与", "诉",
+                                        "和",   "及",       "对",       "、",       ","};
+    if (bytes_ends(before, BYTES_LIT(":"))) before.n--;
+    for (size_t i = 0; i < COUNT_OF(words); i++)
+        if (bytes_ends(before, bytes_str(words[i]))) return true;
+    return false;
+}
+
+static bool is_end_of_defendant(struct bytes after)
+{
+    static const char *const words[] = {",",        "。",   "、",   ";",    "(",      "与",
+                                        "及",       "等",   "的",   "之间", "关于",   "一案",
+                                        "案由",     "金融", "借款", "小额", "信用卡", "银行卡",
+                                        "保证合同", "抵押", "担保", "追偿", "合同"};
+    for (size_t i = 0; i < COUNT_OF(words); i++)
+        if (bytes_starts(after, bytes_str(words[i]))) return true;
+    return after.n == 0;
+}
+
+bool judgment_heading_names_defendant(const struct judgment_heading *head, const char *name)
+{
+    char folded[HEAD_SIZE];
+    copy_normalised_text(bytes_str(name), folded, sizeof folded);
+    const struct bytes text = bytes_str(head->opening);
+    for (const char *at = head->opening; folded[0] != 0 && (at = strstr(at, folded)) != NULL; at++)
+        if (is_start_of_defendant(bytes_slice(text, 0, (size_t)(at - head->opening))) &&
+            is_end_of_defendant(bytes_str(at + strlen(folded))))
+            return true;
+    return false;
+}
+
 bool judgment_heading_text_has_number(const char *text, const char *kind)
 {
     char folded[PAPER_OPENING_SIZE];

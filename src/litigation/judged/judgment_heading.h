@@ -29,6 +29,9 @@ bool judgment_heading_is_numbered_in(const struct judgment_heading *head, const 
 bool judgment_heading_mentions(const struct judgment_heading *head, const char *words);
 /* Whether they hold this name, and not only a longer one that begins with it. */
 bool judgment_heading_names_party(const struct judgment_heading *head, const char *name);
+/* Whether they hold this whole name where a notice names a defendant: after 被告, 与 or 诉, or in
+ * a list. The cause of action may follow it directly, as in 唐雨金融借款合同纠纷. */
+bool judgment_heading_names_defendant(const struct judgment_heading *head, const char *name);
 /* Whether `text` holds a case number that contains `kind`, such as 终. */
 bool judgment_heading_text_has_number(const char *text, const char *kind);
 

@@ -21,6 +21,7 @@ import {
   describeFeeCountAndTotal,
   refundCauseOrPaymentReference,
   feeExportColumns,
+  feeKey,
   feeSumFields,
   statedFeeSum,
   totalFeeAmount,
@@ -40,7 +41,7 @@ const captions = computed(() => FEE_LISTS[list.value])
 
 /** Returns a fee's selection key. It includes the amount, so that a changed fee is deselected. */
 const feeSelectionKey = (fee: CourtFee, feeList = list.value) =>
-  `${feeList} ${fee.suit.reference} ${fee.amount}`
+  `${feeList} ${feeKey(fee)} ${fee.amount}`
 const selectedKeys = reactive(new Set<string>())
 /**
  * The fees whose payment or refund was just entered. The server lists them a moment longer, so the
@@ -85,6 +86,7 @@ const unconfirmed = computed(() => feesInList('sent').filter((fee) => fee.is_lat
 const canEnter = computed(() => hasPermission('fee.pay') && list.value !== 'sent')
 const chosen = computed(() => fees.value.filter((fee) => selectedKeys.has(feeSelectionKey(fee))))
 const sheet = computed(() => (chosen.value.length ? chosen.value : fees.value))
+const hasKinds = computed(() => fees.value.some((fee) => fee.fee_kind))
 const areAllFeesSelected = (feeGroup: CourtFee[]) =>
   feeGroup.every((fee) => selectedKeys.has(feeSelectionKey(fee)))
 const toggleFeeSelection = (feeGroup: CourtFee[]) => {
@@ -130,8 +132,8 @@ const recordPaymentsOrRefunds = async (_: PageAction, { on, voucher, ...values }
     const { refused } = await getDataOrThrow(
       bank.POST(path, { body: { on: on!, voucher: voucher!, items } }),
     )
-    for (const fee of batch) {
-      const why = refused.find((one) => one.reference === fee.suit.reference)?.why
+    for (const [i, fee] of batch.entries()) {
+      const why = refused.find(({ item }) => item === i)?.why
       if (why) refusals.push(`${fee.suit.borrower}：${why}。`)
       else {
         // A partial refund of an unknown sum leaves its row as it is.
@@ -161,7 +163,7 @@ const recordPaymentsOrRefunds = async (_: PageAction, { on, voucher, ...values }
         :rows="sheet"
         :total="{ amount: totalFeeAmount(sheet) }"
         :signatures="list === 'due' ? ['经办', '复核', '财务', '付款日'] : undefined"
-        :columns="feeExportColumns(list)"
+        :columns="feeExportColumns(list, hasKinds)"
         :filter="
           chosen.length
             ? `已选 ${describeFeeCountAndTotal(chosen)}`
@@ -221,11 +223,11 @@ const recordPaymentsOrRefunds = async (_: PageAction, { on, voucher, ...values }
           <td class="right num">{{ group.total && formatYuan(group.total) }}</td>
           <td colspan="2" />
         </tr>
-        <tr v-for="fee in group.fees" :key="fee.suit.reference">
+        <tr v-for="fee in group.fees" :key="feeKey(fee)">
           <td v-if="canEnter">
             <input
               type="checkbox"
-              :aria-label="`选择${fee.suit.borrower}`"
+              :aria-label="`选择${fee.suit.borrower}${fee.fee_kind ?? ''}`"
               :checked="areAllFeesSelected([fee])"
               @change="toggleFeeSelection([fee])"
             />
@@ -238,7 +240,10 @@ const recordPaymentsOrRefunds = async (_: PageAction, { on, voucher, ...values }
             }}</RouterLink>
             <template v-else>{{ fee.suit.borrower }}</template>
           </td>
-          <td class="right num">{{ fee.amount ? formatYuan(fee.amount) : '见法院文书' }}</td>
+          <td class="right num">
+            <span v-if="fee.fee_kind" class="note kind">{{ fee.fee_kind }}</span>
+            {{ fee.amount ? formatYuan(fee.amount) : '见法院文书' }}
+          </td>
           <td v-if="fee.pay_by">
             {{ fee.voucher }} <span class="note">缴费期限 {{ formatShortDate(fee.pay_by) }}</span>
           </td>
@@ -265,6 +270,9 @@ const recordPaymentsOrRefunds = async (_: PageAction, { on, voucher, ...values }
 }
 input {
   vertical-align: middle;
+}
+.kind {
+  margin-right: var(--s2);
 }
 .code {
   user-select: all;

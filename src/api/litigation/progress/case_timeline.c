@@ -157,7 +157,7 @@ static enum gz_err summarise_entry(const struct loan_history *h, const struct ma
         DEFER(json_unref)
         json_t *value = manual_entry_value_text(h, entry->field_values, at.definition);
         if (value == NULL) continue;
-        const bool is_plain = is_listed("case_no party thing measure how result way", key);
+        const bool is_plain = is_listed("case_no party thing measure how result way fee_kind", key);
         TRY(buf_add_all(out, out->n == 0 ? "" : "，", is_plain ? "" : at.label, is_plain ? "" : " ",
                         json_string_value(value)));
     }
@@ -178,6 +178,24 @@ static enum part part_of_entry(const struct timeline *t, const struct manual_ent
         entry->kind == EVENT_WAIVED ? entry->code : entry->form->event));
 }
 
+/* The court's receipt is entered as a payment that states neither a sum nor a voucher. */
+static bool is_receipt_for_voucher(const struct timeline *t, const struct manual_entry *entry)
+{
+    if (entry->kind != EVENT_FEE_PAID || entry->voucher[0] != 0 || entry->sum.fen != 0 ||
+        entry->sum.overpaid != 0)
+        return false;
+    int32_t paid = 0, noticed = 0;
+    POOL_EACH(e, t->offer->loan->manual_entries) {
+        const int32_t day = days_since_1970_or_zero(e->on);
+        if (e->state != ENTERED_IN_FORCE || strcmp(e->suit, entry->suit) != 0 ||
+            day > days_since_1970_or_zero(entry->on))
+            continue;
+        if (e->kind == EVENT_FEE_PAID && e->voucher[0] != 0 && day > paid) paid = day;
+        if (e->kind == EVENT_FEE_DUE && day > noticed) noticed = day;
+    }
+    return paid != 0 && paid >= noticed;
+}
+
 static void add_entry_row(struct timeline *t, const struct manual_entry *entry)
 {
     DEFER(wiped_buf_fini) struct buf    says = {0};
@@ -194,7 +212,8 @@ static void add_entry_row(struct timeline *t, const struct manual_entry *entry)
     const bool is_milestone = is_hearing ? !is_moved && !is_superseded_hearing(t, hearing.until)
                                          : (milestones & ON_KIND(entry->kind)) != 0;
     json_t *what = is_hearing ? json_string(is_moved ? "原定开庭（已改期）" : "排定开庭")
-                              : manual_entry_title_json(entry);
+                   : is_receipt_for_voucher(t, entry) ? json_string("收到法院收据")
+                                                      : manual_entry_title_json(entry);
 
     add_row(t, (struct timeline_row){
                    part_of_entry(t, entry), is_hearing ? hearing.until : entry->on,

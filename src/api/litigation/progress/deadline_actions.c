@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "api/litigation/progress/fee_form.h"
 #include "api/ui_action_button.h"
 #include "app/litigation/lists/motions_that_meet_deadlines.h"
 #include "app/litigation/lists/determine_suit_stage.h"
@@ -16,6 +17,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/judged/appeal_paper.h"
+#include "litigation/judged/delivered_paper.h"
 #include "litigation/suit_field_schema.h"
 
 /* The ways to deal with each kind of deadline:
@@ -114,8 +116,13 @@ static json_t *form_field_choices(const struct deadline_action_context *o, const
     return list;
 }
 
-static const char *form_field_hint(const struct manual_form_field_spec *field)
+static const char *form_field_hint(const char *event, const struct manual_form_field_spec *field)
 {
+    const bool is_notice = strcmp(event, "fee_due") == 0;
+    if (is_notice && strcmp(field->definition->key, "sum") == 0)
+        return "按通知填写；补交的，只填补交部分。";
+    if (is_notice && strcmp(field->definition->key, "fee_kind") == 0)
+        return "一份通知有几种费用的，请逐种登记。";
     if (field->definition->is_list)
         return field->definition->type == ENTERED_ASSET
                    ? "请对照起诉状删除未列入的项目；均未列入的，填“无”。"
@@ -157,6 +164,8 @@ static json_t *event_form_field_json(const struct deadline_action_context *o, co
     static const struct form_field_display_condition if_stayed = {"measure", {"中止执行"}};
     const struct manual_entry_field                 *m = field->definition;
     const struct loan_history                       *history = o->loan->history;
+    /* A reason for one number must not excuse the next. */
+    if (strcmp(m->key, NUMBER_REASON_KEY) == 0) previous_values = NULL;
     DEFER(json_unref) json_t *known = manual_entry_value_text(history, previous_values, m);
     if (known == NULL && can_omit_event_form_field(o, field, choices)) return NULL;
     const bool is_optional = field->is_optional && !m->is_list && strcmp(m->key, "suit") != 0;
@@ -170,7 +179,7 @@ static json_t *event_form_field_json(const struct deadline_action_context *o, co
                                                            : TYPED_TEXT;
     return form_field_to_json(&(struct form_field){
         m->key, field->label, type, is_optional, .options = choices,
-        .initial_value = json_string_value(known), .hint = form_field_hint(field),
+        .initial_value = json_string_value(known), .hint = form_field_hint(event, field),
         .when = strcmp(m->key, "stay_reason") == 0 ? &if_stayed : NULL});
 }
 
@@ -194,7 +203,7 @@ static bool form_asks_for_overpaid_amount(const struct deadline_action_context *
                                           const json_t                         *initial_values,
                                           const struct manual_entry            *corrected)
 {
-    if (corrected != NULL) return money_fen(corrected->overpayment) != 0;
+    if (corrected != NULL) return corrected->sum.overpaid != 0;
     POOL_EACH(suit, o->loan->history->suits)
         if (initial_values == NULL && paid_court_fee_of_suit(o->loan->history, suit).is_paid)
             return true;
@@ -241,6 +250,7 @@ static json_t *button_to_enter_event_json(const struct deadline_action_context *
             ? (struct form_field)RECEIVED_DECISION_REASON_FIELD
             : (struct form_field){0},
         {0}};
+    if (corrected == NULL) fee_form_propose_values(o->loan->history, form, initial_values, fields);
     if (corrected != NULL) json_member_set(with, "replaces", bytes_str(corrected->record));
     json_t *button = ui_action_button_json(&(struct ui_action_button){
         .key = form->event,

@@ -127,6 +127,7 @@ static enum gz_err run_deadline_action(void *ctx, struct page_call *call, bool o
         .context = {c.l->bank, c.l->db, &call->who, &call->permit, call->now},
         .deadlines = &c.loan,
         .input = call->body,
+        .litigation = c.l,
         .why = &call->why};
     TRY(read_form_field_upload(call, "proof", &x.scan));
     const struct manual_entry_form *form =

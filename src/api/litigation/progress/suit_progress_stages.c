@@ -130,7 +130,7 @@ static void fill_court_fee_stage(struct suit_stage_builder *g)
     if (row == NULL && paid == NULL && !has_refund) return;
     const bool    is_due = row != NULL && !row->is_paid;
     const int64_t sum = row == NULL ? fee.paid
-                        : is_due    ? fee.unpaid
+                        : is_due    ? fee.to_pay
                                     : fee.unconfirmed_payment.amount;
     if (sum > 0 && money_add_grouped(money_of_fen(sum), &state) == GZ_OK)
         (void)buf_add_str(&state, " 元");

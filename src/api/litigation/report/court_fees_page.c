@@ -21,14 +21,16 @@ static bool has_fee_payment_or_refund_due(const void *ctx, const struct suit_fig
 }
 
 struct court_fee_row {
-    struct date on;
-    bool        is_late;
-    int64_t     amount; /* In fen; negative if unknown. */
+    struct date   on;
+    bool          is_late;
+    int64_t       amount; /* In fen; negative if unknown. */
     /* An extra JSON field of the row. Each list of fees has a different one. */
-    const char *extra_field_name, *extra_field_value;
-    const char *voucher_number; /* The voucher number of a payment in transit; otherwise NULL. */
+    const char   *extra_field_name, *extra_field_value;
+    const char   *voucher_number; /* The voucher number of a payment in transit; otherwise NULL. */
     /* The due date of a fee that the bank has paid but the court has not yet confirmed. */
-    struct date pay_by;
+    struct date   pay_by;
+    /* Set for a notice that staff have entered with its sum. */
+    enum fee_kind kind;
 };
 /* The three lists on the page of court fees. Each buffer holds a JSON array's elements as text,
  * without the brackets. */
@@ -53,12 +55,33 @@ static enum gz_err add_fee_row(const struct suit_report_entry *s, struct court_f
     TRY(buf_add_all(list, ",\"on\":\"", iso_date_text_of(row.on).text, "\",\"is_late\":",
                     row.is_late ? "true" : "false", ",\"", row.extra_field_name, "\":"));
     TRY(json_add_string(bytes_str(row.extra_field_value), list));
+    if (row.kind != FEE_KIND_UNSTATED)
+        TRY(buf_add_all(list, ",\"fee_kind\":\"", noticed_fee_label(row.kind), "\""));
     if (row.voucher_number != NULL) {
         TRY(buf_add_all(list, ",\"pay_by\":\"", iso_date_text_of(row.pay_by).text,
                         "\",\"voucher\":"));
         TRY(json_add_string(bytes_str(row.voucher_number), list));
     }
     return buf_add_byte(list, '}');
+}
+
+/* Each notice has its own code and last day, and so its own row. Only the suit's deadline, which is
+ * the earliest, is extended over a holiday. */
+static enum gz_err add_entered_notices(const struct suit_report_entry *s, struct date today,
+                                       struct buf *list)
+{
+    const struct date pay_by = s->figures.fee.pay_by;
+    if (pay_by.year == 0) return GZ_OK;
+    POOL_EACH(fee, s->fee_noticed.notices) {
+        struct date last = noticed_fee_last_day(fee);
+        if (date_to_days(last) < date_to_days(pay_by)) last = pay_by;
+        TRY(add_fee_row(s,
+                        (struct court_fee_row){last, date_to_days(today) > date_to_days(last),
+                                               fee->rest, "payment_code", fee->payment_code,
+                                               .kind = fee->kind},
+                        list));
+    }
+    return GZ_OK;
 }
 
 /* Adds the suit to the lists of fees due and fees in transit. It may be in both if the court has
@@ -69,11 +92,12 @@ static enum gz_err add_suit_to_due_and_in_transit_fees(const struct suit_report_
 {
     const struct court_fee_status *fee = &s->figures.fee;
     const int32_t day = days_since_1970_or_zero(today), last = days_since_1970_or_zero(fee->pay_by);
-    const char   *code = fee->unpaid == 0 ? "" : s->payment_code;
+    const char   *code = fee->unpaid == 0 ? s->fee_noticed.other_code : s->payment_code;
 
     const struct court_fee_row due = {fee->pay_by, day > last, fee->unpaid == 0 ? -1 : fee->unpaid,
                                       "payment_code", .extra_field_value = code};
     if (fee->notice_on.year != 0) TRY(add_fee_row(s, due, &sheet->due_rows));
+    TRY(add_entered_notices(s, today, &sheet->due_rows));
     if (fee->unconfirmed_payment.on.year == 0) return GZ_OK;
     const bool is_late =
         day > days_since_1970_or_zero(fee->unconfirmed_payment.on) + FEE_CREDIT_DAYS ||
@@ -85,7 +109,7 @@ static enum gz_err add_suit_to_due_and_in_transit_fees(const struct suit_report_
                                        "payment_code",
                                        has_sum ? s->payment_code : "",
                                        s->voucher,
-                                       fee->pay_by};
+                                       .pay_by = fee->pay_by};
     return add_fee_row(s, sent, &sheet->in_transit_rows);
 }
 
@@ -141,8 +165,9 @@ static enum gz_err get_court_fee_lists(void *ctx, struct page_call *call, json_t
 static enum gz_err record_fee_payment_or_refund(const struct litigation_context   *l,
                                                 struct page_call                  *call,
                                                 struct court_fee_payment_or_refund entry,
-                                                const json_t *item, json_t *refused)
+                                                const json_t *items, size_t index, json_t *refused)
 {
+    const json_t              *item = json_array_get(items, index);
     DEFER(buf_fini) struct buf why = {0};
     entry.loan = json_member_bytes(item, "loan");
     entry.suit = json_member_str(item, "reference");
@@ -157,7 +182,8 @@ static enum gz_err record_fee_payment_or_refund(const struct litigation_context 
     }
     audit_note_mark_last_object_refused(err_name(e));
     if (why.n == 0) TRY(buf_add_str(&why, "未能保存：请重试，仍失败的请联系运维人员"));
-    json_t *row = json_pack("{s:s, s:s%}", "reference", entry.suit, "why", why.p, why.n);
+    json_t *row = json_pack("{s:s, s:s%, s:I}", "reference", entry.suit, "why", why.p, why.n,
+                            "item", (json_int_t)index);
     return json_append(refused, row);
 }
 
@@ -181,7 +207,7 @@ static enum gz_err record_fee_payments_or_refunds(const struct litigation_pages_
     TRY(date_decode(json_member_bytes(form.values, "on"), &entry.on));
     TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
     for (size_t i = 0; i < n; i++)
-        TRY(record_fee_payment_or_refund(l, call, entry, json_array_get(items, i), refused));
+        TRY(record_fee_payment_or_refund(l, call, entry, items, i, refused));
     *answer = json_pack("{s:I, s:O}", "entered", (json_int_t)(n - json_array_size(refused)),
                         "refused", refused);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;

@@ -5,6 +5,8 @@
 
 #include "app/litigation/history/shared_case.h"
 #include "app/litigation/deadline/entered_appeal_paper.h"
+#include "app/litigation/deadline/entered_case_number.h"
+#include "app/litigation/deadline/entered_fee.h"
 #include "app/litigation/deadline/validate_manual_event.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/suit_judgment_state.h"
@@ -37,11 +39,12 @@ void deadline_action_request_fini(struct deadline_action_request *x)
 struct deadline_action_to_store {
     const struct deadline_action_request *request;
     const char                           *audit_action, *title;
+    const char           *event, *about; /* from the entry; set when the action is recorded */
     /* The waiver request that the action concerns; its state is 0 for a new request. */
-    struct waiver_request                 waiver;
+    struct waiver_request waiver;
     /* The state that this action gives to the waiver request; 0 if the action concerns no
      * waiver. */
-    enum waiver_state                     next_waiver_state;
+    enum waiver_state     next_waiver_state;
     const struct manual_loan_record
         *extra_record; /* a further evidence record to store in the same transaction, or NULL */
     /* The court's dates that a reviewer overrules with this action. NULL for any other action. */
@@ -50,6 +53,7 @@ struct deadline_action_to_store {
     struct entered_suit new_suit;       /* Its reference is NULL unless the action begins a suit. */
     struct hand_in      hand_in;        /* Its suit is NULL unless the action tells of a hand-in. */
     const struct manual_entry *revoked; /* the entry that the action takes back, or NULL */
+    struct entered_case_number number;
 };
 
 static enum gz_err update_suit_of_entry(const struct deadline_action_to_store *s,
@@ -78,11 +82,11 @@ static enum gz_err store_waiver_state_and_audit(void *ctx, const char *record)
     struct waiver_request made = {"", x->deadlines->facts.matter_id, x->context.who->id,
                                   WAIVER_PENDING};
     char                  detail[2 * ENTRY_ID_SIZE + 64];
-    const char           *about = json_member_str(x->entry, "about");
     (void)snprintf(made.evidence_number, sizeof made.evidence_number, "%s", record);
-    (void)snprintf(detail, sizeof detail, "%s %s%s%s", json_member_str(x->entry, "event"), record,
-                   about[0] == 0 ? "" : " about ", about);
+    (void)snprintf(detail, sizeof detail, "%s %s%s%s", s->event, record,
+                   s->about[0] == 0 ? "" : " about ", s->about);
     TRY(update_suit_of_entry(s, record));
+    TRY(entered_case_number_claim(x, &s->number));
     if (s->next_waiver_state == WAIVER_PENDING) TRY(waiver_request_add(x->context.db, &made));
     const enum gz_err e =
         s->next_waiver_state > WAIVER_PENDING
@@ -97,22 +101,29 @@ static enum gz_err store_waiver_state_and_audit(void *ctx, const char *record)
                                                     .detail = bytes_str(detail)});
 }
 
+static const char *reason_of_entry(const struct deadline_action_request *x)
+{
+    return json_member_str(x->entry, "reason");
+}
+
 static enum gz_err record_staff_action_on_deadline(struct deadline_action_request *x,
                                                    struct deadline_action_to_store action_to_record)
 {
+    const char *reason = reason_of_entry(x), *party = json_member_str(x->entry, "party");
+    action_to_record.event = json_member_str(x->entry, "event");
+    action_to_record.about = json_member_str(x->entry, "about");
     DEFER(json_unref)
     json_t *fields =
-        json_pack("{s:s, s:s, s:O*, s:O*}", "event", json_member_str(x->entry, "event"), "title",
-                  action_to_record.title, "about", json_object_get(x->entry, "about"), "reason",
-                  json_object_get(x->entry, "reason"));
+        JSON_OBJECT_OF(PUT("event", action_to_record.event), PUT("title", action_to_record.title),
+                       PUT_IF(action_to_record.about[0] != 0, "about", action_to_record.about),
+                       PUT_IF(reason[0] != 0, "reason", reason));
     if (fields == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < entered_members_n; i++)
         json_object_set(fields, entered_members[i].record_field,
                         json_object_get(x->entry, entered_members[i].key));
-    if (json_object_get(x->entry, "party") != NULL)
-        json_object_set_new(
-            fields, "party.name",
-            manual_entry_party_label(x->deadlines->history, json_member_str(x->entry, "party")));
+    if (party[0] != 0)
+        json_object_set_new(fields, "party.name",
+                            manual_entry_party_label(x->deadlines->history, party));
     json_object_set(fields, "fee_asked", json_object_get(x->entry, "fee_asked"));
     if (action_to_record.is_measure) json_object_set_new(fields, "effect_asked", json_string("有"));
     if (action_to_record.overruled_court_dates != NULL)
@@ -130,11 +141,6 @@ static enum gz_err record_staff_action_on_deadline(struct deadline_action_reques
                                          .ctx = &action_to_record,
                                          .next = action_to_record.extra_record};
     return enter_loan_record_by_hand(&x->context, &a, x->record, x->why);
-}
-
-static const char *reason_of_entry(const struct deadline_action_request *x)
-{
-    return json_member_str(x->entry, "reason");
 }
 
 static enum gz_err require_reason_in_entry(const struct deadline_action_request *x)
@@ -256,52 +262,6 @@ static bool duplicates_entry_overruled_by_court(const struct loan_deadlines *loa
     return false;
 }
 
-static enum gz_err check_fee_overpayment_entry(const struct deadline_action_request *x,
-                                               const struct manual_entry            *old,
-                                               const struct loan_event              *event,
-                                               struct money                          overpayment)
-{
-    const struct loan_history    *history = x->deadlines->history;
-    const struct suit_in_history *suit =
-        loan_history_suit_by_reference(history, loan_event_text_as_c_string(event->suit));
-    if (!paid_court_fee_of_suit(history, suit).is_paid)
-        return refuse(x->why, GZ_CONFLICT,
-                      "本案尚无缴费记录：首次缴费的，请将“重复或多缴的金额”留空");
-    POOL_EACH(e, x->deadlines->manual_entries)
-        if (e != old && e->state == ENTERED_IN_FORCE &&
-            bytes_equal_c_string(event->suit, e->suit) &&
-            days_since_1970_or_zero(e->on) == loan_event_days_since_1970(event) &&
-            money_cmp(e->overpayment, overpayment) == 0)
-            return refuse(x->why, GZ_CONFLICT, "该记录已存在：同日多缴数笔的，请更正为合计金额");
-    return GZ_OK;
-}
-
-static enum gz_err check_fee_sum(const struct deadline_action_request *x,
-                                 const struct manual_entry *old, const struct loan_event *event,
-                                 struct entered_fee_sum sum)
-{
-    const struct suit_in_history *suit = loan_history_suit_by_reference(
-        x->deadlines->history, loan_event_text_as_c_string(event->suit));
-    if (sum.fen == 0) return refuse(x->why, GZ_MALFORMED, "“金额（元）”未填写：请按凭证填写");
-    if (event->kind == EVENT_FEE_PAID && sum.kind == FEE_KIND_UNSTATED)
-        return refuse(x->why, GZ_MALFORMED, "“费用种类”未选择：填写金额的，请一并选择");
-    if (sum.kind == FEE_KIND_FIRST_INSTANCE && money_fen(suit->fee.sum) > 0)
-        return refuse(x->why, GZ_CONFLICT, "一审受理费以法院通知的金额为准：请将种类和金额留空");
-    /* The court's receipt for a payment that is on its way is no second payment. */
-    POOL_EACH(e, x->deadlines->manual_entries) {
-        const int32_t day = days_since_1970_or_zero(e->on);
-        if (e != old && e->state == ENTERED_IN_FORCE && e->kind == event->kind &&
-            bytes_equal_c_string(event->suit, e->suit) && e->sum.fen == sum.fen &&
-            e->sum.kind == sum.kind && e->sum.is_part == sum.is_part &&
-            (day == loan_event_days_since_1970(event) ||
-             day == days_since_1970_or_zero(suit->fee_sent.on)))
-            return refuse(x->why, GZ_CONFLICT,
-                          "该笔金额已登记：登记法院收据的，请将种类和金额留空；"
-                          "同日确有数笔的，请更正为合计金额");
-    }
-    return GZ_OK;
-}
-
 static enum gz_err check_event_is_not_duplicate(const struct deadline_action_request *x,
                                                 const struct loan_history            *history,
                                                 const struct manual_entry            *old,
@@ -313,13 +273,7 @@ static enum gz_err check_event_is_not_duplicate(const struct deadline_action_req
             return refuse(x->why, GZ_CONFLICT, "该记录已存在，无需重复登记");
     /* The same event may be entered again in order to add the case number. */
     if (json_object_get(x->entry, "case_no") != NULL) return GZ_OK;
-    const struct money           extra = json_member_money(x->entry, "extra");
-    const struct entered_fee_sum sum = manual_entry_fee_sum(x->entry);
-    if (sum.fen != 0 || sum.kind != FEE_KIND_UNSTATED || sum.is_part)
-        return money_fen(extra) == 0
-                   ? check_fee_sum(x, old, event, sum)
-                   : refuse(x->why, GZ_MALFORMED, "多缴的金额和其他费用请分两次登记");
-    if (money_fen(extra) != 0) return check_fee_overpayment_entry(x, old, event, extra);
+    if (entered_fee_has_sum(x->entry, event->kind)) return entered_fee_check(x, old, event);
     const char                           *suit = loan_event_text_as_c_string(event->suit);
     const struct unconfirmed_fee_payment *sent =
         &loan_history_suit_by_reference(history, suit)->fee_sent;
@@ -348,9 +302,9 @@ static enum gz_err check_deadlines_calculable(const struct deadline_action_reque
 /* Adds to a hand-entered payment of the court fee the amount that the court had asked for. If the
  * payment's entry is being corrected, the amount stored earlier is kept. */
 static void add_fee_asked_by_court_to_payment(const struct loan_history *history,
-                                              const struct manual_entry *old, json_t *entry)
+                                              const struct manual_entry *old, const char *suit,
+                                              json_t *entry)
 {
-    const char        *suit = json_member_str(entry, "suit");
     const struct money asked = loan_history_suit_by_reference(history, suit)->fee.sum;
     const bool         is_kept = old != NULL && strcmp(old->suit, suit) == 0;
     if (money_fen(asked) != 0 && (!is_kept || old->court_fee_charged.is_known))
@@ -445,14 +399,19 @@ enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
     TRY(require_scan_or_reason(x, form, old));
     TRY(check_attached_decision(x, &event));
     TRY(check_deadlines_calculable(x, history, &event));
+    struct entered_case_number number = {0};
+    TRY(entered_case_number_check(x, &event, &number));
     if (old != NULL) json_member_set(x->entry, "about", bytes_str(old->record));
-    if (kind == EVENT_FEE_PAID) add_fee_asked_by_court_to_payment(history, old, x->entry);
+    if (kind == EVENT_FEE_PAID)
+        add_fee_asked_by_court_to_payment(history, old, loan_event_text_as_c_string(event.suit),
+                                          x->entry);
     return record_staff_action_on_deadline(
         x, (struct deadline_action_to_store){.audit_action = old == NULL ? "suit_event_entered"
                                                                          : "suit_event_corrected",
                                              .title = form->title,
                                              .new_suit = suit_begun_by_event(x, &event),
                                              .hand_in = hand_in_told_by_event(x, old, &event),
+                                             .number = number,
                                              .is_measure = kind == EVENT_MEASURE});
 }
 

@@ -16,15 +16,18 @@ enum { ASKED_REST_DAYS = 7 };
 #define ENTERED_BEFORE_SUIT "诉前保全"
 
 struct deadline_action_request {
-    struct manual_record_context context;
-    const struct loan_deadlines *deadlines;
-    const json_t                *input; /* the user's input; its fields depend on the action */
-    struct bytes                 scan;  /* the scanned proof; empty if there is none */
+    struct manual_record_context     context;
+    const struct loan_deadlines     *deadlines;
+    const json_t                    *input; /* the user's input; its fields depend on the action */
+    struct bytes                     scan;  /* the scanned proof; empty if there is none */
     /* The version that an entry of a hand-in names (history/hand_in.h), or 0. */
-    uint64_t                     handed_in_version;
-    struct buf                  *why;
-    json_t                      *entry; /* output, owned: the entry that was recorded */
-    char record[ENTRY_ID_SIZE + 1];     /* output: the new record's evidence number */
+    uint64_t                         handed_in_version;
+    /* Needed only if the input lets the server ask about its case number
+     * (entered_case_number.h). */
+    const struct litigation_context *litigation;
+    struct buf                      *why;
+    json_t                          *entry; /* output, owned: the entry that was recorded */
+    char record[ENTRY_ID_SIZE + 1];         /* output: the new record's evidence number */
 };
 /* Frees the request's `entry`. Use with DEFER. */
 void deadline_action_request_fini(struct deadline_action_request *x);

@@ -7,6 +7,8 @@ app_sources += files(
   'enforcement_progress.c',
   'enter_deadline_event.c',
   'entered_appeal_paper.c',
+  'entered_case_number.c',
+  'entered_fee.c',
   'loan_deadlines.c',
   'fee_refund_deadlines.c',
   'screen_suit_for_expired_rights.c',

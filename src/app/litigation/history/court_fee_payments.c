@@ -39,21 +39,45 @@ static struct court_fee_notice find_fee_notice(const struct loan_history *h, con
     return notice;
 }
 
+/* A judgment may reach the bank without an entry of its own day. One that is older than the notice
+ * shows nothing about that notice's fee, however late it is served on somebody. */
+static bool was_decided_since_payment(const struct loan_history *h, const char *suit,
+                                      int32_t noticed, int32_t paid)
+{
+    const int32_t decided =
+        loan_event_days_since_1970(suit_last_event_of_kinds(h, suit, ON(DECIDED)));
+    if (decided != 0) return decided >= paid && decided > noticed;
+    int32_t served = 0;
+    POOL_EACH(e, h->events)
+        if (loan_event_kind_is_in(e, ON(DECISION_SERVED) | ON(SETTLEMENT_SERVED)) &&
+            bytes_equal_c_string(e->suit, suit) &&
+            (served == 0 || loan_event_days_since_1970(e) < served))
+            served = loan_event_days_since_1970(e);
+    return served >= paid && served > noticed;
+}
+
 /* Returns true if the court has decided the case or accepted the appeal since the fee was paid.
  * That shows that the court has received the fee, which not every court reports. */
 static bool has_case_advanced_since_fee_was_paid(const struct loan_history *h, const char *suit,
                                                  const struct loan_event *notice,
                                                  struct date              paid_on)
 {
-    const int32_t decided =
-        loan_event_days_since_1970(suit_last_event_of_kinds(h, suit, ON(DECIDED)));
+    const int32_t paid = days_since_1970_or_zero(paid_on);
     const int32_t later = loan_event_days_since_1970(
         suit_last_event_of_kinds(h, suit, ON(APPEAL_ACCEPTED) | ON(FINAL_SERVED) | ON(EFFECTIVE)));
     const struct date reviewed = loan_history_suit_by_reference(h, suit)->course.appeal_decided_on;
-    return later >= days_since_1970_or_zero(paid_on) ||
-           days_since_1970_or_zero(reviewed) >= days_since_1970_or_zero(paid_on) ||
-           (decided >= days_since_1970_or_zero(paid_on) &&
-            decided > loan_event_days_since_1970(notice));
+    return later >= paid || days_since_1970_or_zero(reviewed) >= paid ||
+           was_decided_since_payment(h, suit, loan_event_days_since_1970(notice), paid);
+}
+
+/* A summons that comes together with the fee notice shows nothing about the fee. */
+static bool was_summoned_since_payment(const struct loan_history *h, const char *suit,
+                                       const struct loan_event *notice, struct date paid_on)
+{
+    const int32_t summoned =
+        days_since_1970_or_zero(loan_event_date(suit_last_event_of_kinds(h, suit, ON(HEARING))));
+    return summoned >= days_since_1970_or_zero(paid_on) &&
+           summoned > loan_event_days_since_1970(notice);
 }
 
 static void apply_fee_overpayment(const struct loan_history              *h,
@@ -97,6 +121,7 @@ bool fee_payment_apply_to_suit(const struct loan_history              *h,
     const bool               has_ended =
         end != NULL && loan_event_days_since_1970(end) >= loan_event_days_since_1970(notice.event);
     if (is_receipt || has_ended ||
+        (!is_in_status && was_summoned_since_payment(h, suit->reference, notice.event, p->on)) ||
         (is_whole &&
          has_case_advanced_since_fee_was_paid(h, suit->reference, notice.event, p->on))) {
         *sent = (struct unconfirmed_fee_payment){.covered = sent->covered, .voucher = ""};
@@ -106,6 +131,27 @@ bool fee_payment_apply_to_suit(const struct loan_history              *h,
         *sent = (struct unconfirmed_fee_payment){sent->covered, p->on, p->voucher_no,
                                                  is_in_status ? covered - credited : 0, is_whole};
     return false;
+}
+
+bool fee_payment_apply_to_notices(struct loan_history *h, struct entered_fee_sum paid,
+                                  struct date on, struct suit_in_history *suit)
+{
+    struct noticed_fees   *noticed = &suit->fee_noticed;
+    const struct dated_sum payment = {days_since_1970_or_zero(on), paid.fen};
+    const int64_t          excess = noticed_fees_pay(noticed, paid.kind, paid.fen);
+    if (paid.kind != FEE_KIND_FIRST_INSTANCE) {
+        POOL_APPEND(&h->pool, suit->fee_entered.other_fees, &payment);
+        return false;
+    }
+    POOL_APPEND(&h->pool, suit->fee_entered.payments, &payment);
+    suit->fee_entered.amount += paid.fen - excess;
+    if (noticed->first_paid_on.year == 0) noticed->first_paid_on = on;
+    if (excess > 0)
+        apply_fee_overpayment(
+            h, &(struct entered_court_fee_payment){on, .overpayment = money_of_fen(excess)}, suit);
+    /* The event would end the deadline of any other notice too. */
+    return !noticed_fees_have_open(noticed, paid.kind) &&
+           !noticed_fees_have_other_open(h, suit->reference);
 }
 
 bool fee_notice_is_for_other_fee(const struct loan_history *h, const struct suit_in_history *suit,
@@ -139,7 +185,10 @@ struct paid_court_fee paid_court_fee_of_suit(const struct loan_history    *h,
     const int64_t once = entered->amount > confirmed ? entered->amount : confirmed;
     const int64_t total = credited > once + entered->extra ? credited : once + entered->extra;
     const int64_t due = suit->fee.is_known && once > asked ? asked : once;
-    const struct date on = first != NULL ? first->on : suit->fee_sent.on;
+    const struct date noticed = suit->fee_noticed.first_paid_on;
+    const struct date on = first != NULL       ? first->on
+                           : noticed.year != 0 ? noticed
+                                               : suit->fee_sent.on;
     const bool has_refund = suit_last_event_of_kinds(h, suit->reference, ON(REFUNDED)) != NULL;
     return (struct paid_court_fee){.is_paid = on.year != 0 || total > 0,
                                    .first_paid_on = on,

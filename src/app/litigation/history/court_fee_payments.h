@@ -1,12 +1,11 @@
-/* Interprets payments of court fees. A payment that staff have entered stops the reminders to pay,
- * but only the court's confirmation ends the deadline. This module does no I/O. */
+/* Interprets payments of court fees. A payment that staff have entered stops the reminders to pay.
+ * Only the court's confirmation ends the deadline, unless the notice was entered with its sum
+ * (noticed_fees.h). This module does no I/O. */
 #pragma once
+#include "app/litigation/history/noticed_fees.h"
 #include "base/date.h"
 #include "litigation/judged/instalment_plan_status.h"
 #include "litigation/docket_to_loan_events.h"
-
-struct loan_history;
-struct suit_in_history;
 
 /* The bank's payment of a court fee that the court has not confirmed. */
 struct unconfirmed_fee_payment {
@@ -37,13 +36,13 @@ struct staff_entered_fee_payments {
     int64_t           refunded_part; /* what has arrived of the refund that is still open */
 };
 
-#define FEE_OF_FIRST_INSTANCE "一审受理费"
-#define FEE_REFUND_IN_PART    "尚有余款待退"
-/* What staff have stated about the amount of a payment or refund. */
+#define FEE_REFUND_IN_PART "尚有余款待退"
+/* What staff have stated about the amount of a notice, payment or refund. Its text is borrowed. */
 struct entered_fee_sum {
-    int64_t fen; /* 0: not stated */
-    enum { FEE_KIND_UNSTATED, FEE_KIND_FIRST_INSTANCE, FEE_KIND_OTHER } kind;
-    bool is_part; /* more of the refund is to come */
+    int64_t       fen, overpaid; /* 0: not stated */
+    enum fee_kind kind;
+    bool          is_part; /* more of the refund is to come */
+    const char   *payment_code;
 };
 
 /* When the accounting department enters a fee payment, the entry's reason consists of this prefix
@@ -65,6 +64,10 @@ struct entered_court_fee_payment {
 bool fee_payment_apply_to_suit(const struct loan_history              *h,
                                const struct entered_court_fee_payment *p,
                                struct suit_in_history                 *suit);
+/* Applies a payment to the open notices of its kind in suit->fee_noticed. Returns true if the
+ * first instance has its whole fee now; the caller must then add the payment as an event. */
+bool fee_payment_apply_to_notices(struct loan_history *h, struct entered_fee_sum paid,
+                                  struct date on, struct suit_in_history *suit);
 /* Whether a fee notice is open on that day and cannot be about the first instance's fee. */
 bool fee_notice_is_for_other_fee(const struct loan_history *h, const struct suit_in_history *suit,
                                  struct date on);

@@ -287,8 +287,10 @@ enum gz_err set_costs_of_suits_filed_on_paper(const struct litigation_context *l
         TRY(e);
         TRY(suit_versions_open_filed(&loaded, &filed));
         TRY(loaded_suit_get_json(filed.suit, &suit_json));
-        suit->costs =
-            money_fen(decode_optional_amount(json_object_get(suit_json, "result"), "costs").sum);
+        const json_t *sums = json_object_get(suit_json, "result");
+        suit->costs = money_fen(decode_optional_amount(sums, "costs").sum);
+        if (!filed.is_unknown)
+            suit->fee_noticed.claimed = money_fen(decode_optional_amount(sums, "total").sum);
         suit->declaration.notes = pleaded_declaration_list_notes(suit_json, &history->pool);
     }
     return GZ_OK;

@@ -322,8 +322,9 @@ enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_s
     TRY(loaded_suit_get_json(filed.suit, &suit));
     const struct loan_event *decided =
         suit_last_event_of_kinds(history, s->row->reference, ON(DECIDED));
+    const struct suit_in_history *held = loan_history_suit_by_reference(history, s->row->reference);
     *out = (struct filed_claim){
-        .sums.fee = money_fen(loan_history_suit_by_reference(history, s->row->reference)->fee.sum),
+        .sums.fee = money_fen(held->fee.sum) + noticed_fees_of_first_instance(&held->fee_noticed),
         .lacks_complaint = filed.is_unknown || suit_reference_is_entered(s->row->reference),
         .has_own_claims = json_array_size(json_object_get(suit, "own_claims")) > 0,
         .days_to_pay = decided != NULL && decided->has_number ? decided->number : -1};

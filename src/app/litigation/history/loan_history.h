@@ -22,6 +22,7 @@ struct suit_in_history {
     struct optional_amount fee, fee_credited; /* the court fee as charged, and as received */
     struct unconfirmed_fee_payment    fee_sent;
     struct staff_entered_fee_payments fee_entered;
+    struct noticed_fees               fee_noticed;
     struct suit_recovered_payments    receipts;
     struct suit_totals                totals;
     int64_t costs; /* costs claimed in the complaint (实现债权的费用), in fen */

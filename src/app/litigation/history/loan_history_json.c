@@ -104,6 +104,9 @@ static const struct json_field_to_member_mapping suit_members[] = {
     OWN(suit_in_history, remainder.next_due, DATE),
     OWN(suit_in_history, remainder.overdue_since, DATE),
     OWN(suit_in_history, fee_entered.extra_open, NUMBER),
+    OWN(suit_in_history, fee_noticed.other, SMALL),
+    OWN(suit_in_history, fee_noticed.other_code, TEXT),
+    OWN(suit_in_history, fee_noticed.first_paid_on, DATE),
     OWN(suit_in_history, fee_entered.refunded_part, NUMBER),
     OWN(suit_in_history, fee_entered.extra_on, DATE), OWN(suit_in_history, fee_credited, SUM), {0}};
 static const struct json_field_to_member_mapping receipt_members[] = {
@@ -115,6 +118,10 @@ static const struct json_field_to_member_mapping receipt_members[] = {
     OWN(suit_recovered_payment, is_before_import, FLAG), {0}};
 static const struct json_field_to_member_mapping payment_members[] = {
     OWN(dated_sum, day, SMALL), OWN(dated_sum, amount, NUMBER), {0}};
+static const struct json_field_to_member_mapping notice_members[] = {
+    OWN(noticed_fee, kind, SMALL), OWN(noticed_fee, on, DATE), OWN(noticed_fee, until, DATE),
+    OWN(noticed_fee, asked, NUMBER), OWN(noticed_fee, rest, NUMBER),
+    OWN(noticed_fee, payment_code, TEXT), OWN(noticed_fee, has_lapsed, FLAG), {0}};
 static const struct json_field_to_member_mapping stop_members[] = {
     OWN(debt_stop, cause, SMALL), OWN(debt_stop, since, DATE), OWN(debt_stop, source, TEXT),
     OWN(debt_stop, is_from_old_data, FLAG), OWN(debt_stop, detail, TEXT), {0}};
@@ -213,6 +220,7 @@ static json_t *encode_suit(const struct suit_in_history *s)
     ENCODE_LIST(&s->fee_entered, payments, payment_members, json, failed);
     ENCODE_LIST(&s->fee_entered, other_fees, payment_members, json, failed);
     ENCODE_LIST(&s->fee_entered, refunds, payment_members, json, failed);
+    ENCODE_LIST(&s->fee_noticed, notices, notice_members, json, failed);
     ENCODE_LIST(&s->judged.ledger, bookings_out, payment_members, json, failed);
     ENCODE_LIST(&s->judged.ledger, waivers, payment_members, json, failed);
     ENCODE_LIST(&s->judged, stops, stop_members, json, failed);
@@ -345,6 +353,7 @@ static void decode_cached_suit(const json_t *cached, struct loan_history *h,
     DECODE_LIST(h, &suit->fee_entered, payments, payment_members, cached);
     DECODE_LIST(h, &suit->fee_entered, other_fees, payment_members, cached);
     DECODE_LIST(h, &suit->fee_entered, refunds, payment_members, cached);
+    DECODE_LIST(h, &suit->fee_noticed, notices, notice_members, cached);
     DECODE_LIST(h, &suit->judged.ledger, bookings_out, payment_members, cached);
     DECODE_LIST(h, &suit->judged.ledger, waivers, payment_members, cached);
     suit->judgment_json = json_incref(json_object_get(cached, "judged"));

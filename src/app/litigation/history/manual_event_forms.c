@@ -13,6 +13,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/judged/appeal_paper.h"
+#include "litigation/judged/delivered_paper.h"
 #include "litigation/judged/expected_paper.h"
 #include "litigation/terminated_enforcement.h"
 
@@ -36,10 +37,11 @@ const struct manual_entry_form entered_forms[] = {
      "以法院收件凭证所载日期为准。", true},
     {"supplement_due", "法院要求补正", "on=收到日 suit until=补正期限", NULL, false},
     {"supplemented", "已提交补正材料", "on=提交日 suit", NULL, false},
-    {"accepted", "法院立案", "on=立案日 suit case_no? way?", NULL, false},
+    {"accepted", "法院立案", "on=立案日 suit case_no? way? number_reason?", NULL, false},
     {"returned", "法院退回材料", "on=收到日 suit", NULL, false},
     {"refused", "裁定不予受理", "on=收到裁定日 suit", NULL, false},
-    {"fee_due", "收到缴费通知", "on=收到日 suit until?=缴费期限", NULL, false},
+    {"fee_due", "收到缴费通知", "on=收到日 suit until?=缴费期限 fee_kind? sum? payment_code?",
+     NULL, false},
     {"fee_paid", "已缴纳诉讼费", "on=缴费日 suit extra? fee_kind? sum?", NULL, false},
     {"served", "起诉状送达被告", "on=送达日 suit party served_by?",
      "选公告的，系统加上 30 日（在内地没有住所的 60 日），期满才算送达。", false},
@@ -74,7 +76,7 @@ const struct manual_entry_form entered_forms[] = {
     {"refunded", "收到退费", "on=到账日 suit sum? rest?", NULL, false},
     {"retrial_asked", "已申请再审", "on=申请日 suit", NULL, false},
     {"enforcement", "已申请执行", "on=法院收件日 suit", NULL, true},
-    {"enforcement_numbered", "执行立案", "on=立案日 suit case_no=执行案号",
+    {"enforcement_numbered", "执行立案", "on=立案日 suit case_no=执行案号 number_reason?",
      "请按执行案件受理通知书填写。恢复执行另有案号的，请再次登记。", false},
     {"measure", "执行措施", "on=采取日 suit measure party?=被执行人 thing? until?=届满日或拍卖日 stay_reason?",
      "查封、冻结请登记“查封、冻结或者续行”，以便提醒续行。"
@@ -116,9 +118,10 @@ const struct manual_entry_field entered_members[] = {
     {"difference", "difference", "差额（元）", .type = ENTERED_TEXT, .is_informational = true},
     {"extra", "fee_extra", "重复或多缴的金额（元）", .type = ENTERED_MONEY, .is_informational = true},
     {"fee_kind", "fee_kind", "费用种类", .type = ENTERED_CHOICE, .is_informational = true,
-     .choice_labels = {FEE_OF_FIRST_INSTANCE, "上诉费", "保全费", "公告费", "其他费用"},
+     .choice_labels = {FEE_KIND_LABELS},
      .choice_codes = {"first_instance", "appeal", "preservation", "announcement", "other"}},
     {"sum", "fee_sum", "金额（元）", .type = ENTERED_MONEY, .is_informational = true},
+    {"payment_code", "payment_code", "缴款码", .type = ENTERED_TEXT, .is_informational = true},
     {"rest", "fee_rest", "是否退清", .type = ENTERED_CHOICE, .is_informational = true,
      .choice_labels = {"已退清", FEE_REFUND_IN_PART}, .choice_codes = {"none", "open"}},
     {"parties", "parties", "被告", .type = ENTERED_PARTY, .is_list = true},
@@ -154,7 +157,9 @@ const struct manual_entry_field entered_members[] = {
      .is_informational = true},
     {PAPER_REASON_KEY, PAPER_REASON_KEY, PAPER_REASON_LABEL, .type = ENTERED_TEXT,
      .is_informational = true},
-        {"note_no", "books.note_no", "借据", .type = ENTERED_TEXT, .is_informational = true},
+    {NUMBER_REASON_KEY, NUMBER_REASON_KEY, NUMBER_REASON_LABEL, .type = ENTERED_TEXT,
+     .is_informational = true},
+    {"note_no", "books.note_no", "借据", .type = ENTERED_TEXT, .is_informational = true},
     {"balance", "books.principal", "本金余额", .type = ENTERED_TEXT, .is_informational = true},
     {"balance.interest", "books.interest", "欠息", .type = ENTERED_TEXT, .is_informational = true},
     {"balance.penalty", "books.penalty", "罚息", .type = ENTERED_TEXT, .is_informational = true},

@@ -29,13 +29,16 @@ void manual_entries_fini(struct manual_entries *list)
 
 struct entered_fee_sum manual_entry_fee_sum(const json_t *fields)
 {
-    const char *kind = json_member_str(fields, "fee_kind");
+    const char *const *codes = manual_entry_field_by_key("fee_kind")->choice_codes;
+    const char        *said = json_member_str(fields, "fee_kind");
+    enum fee_kind      kind = FEE_KIND_OTHER;
+    while (kind > FEE_KIND_UNSTATED && strcmp(said, noticed_fee_label(kind)) != 0 &&
+           strcmp(said, codes[kind - 1]) != 0)
+        kind--;
     return (struct entered_fee_sum){money_fen(json_member_money(fields, "sum")),
-                                    kind[0] == 0 ? FEE_KIND_UNSTATED
-                                    : strcmp(kind, FEE_OF_FIRST_INSTANCE) == 0
-                                        ? FEE_KIND_FIRST_INSTANCE
-                                        : FEE_KIND_OTHER,
-                                    json_member_is(fields, "rest", FEE_REFUND_IN_PART)};
+                                    money_fen(json_member_money(fields, "extra")), kind,
+                                    json_member_is(fields, "rest", FEE_REFUND_IN_PART),
+                                    json_member_str(fields, "payment_code")};
 }
 
 /* Decodes the record of a manual entry. If the record only revokes, confirms or sends back another
@@ -70,7 +73,6 @@ static struct manual_entry decode_manual_entry_record(const struct voucher_recor
         .related_record = pool_copy_string(&list->pool, voucher_recorded(r, BYTES_LIT("about"))),
         .overruled_court_dates =
             pool_copy_string(&list->pool, voucher_recorded(r, BYTES_LIT("court_days"))),
-        .overpayment = json_member_money(members, "extra"),
         .sum = manual_entry_fee_sum(members),
         .has_result_reason = voucher_recorded(r, BYTES_LIT(RESULT_REASON_KEY)).n > 0,
         .field_values = members};
@@ -193,6 +195,12 @@ static size_t event_insertion_index(const struct loan_event_list *events,
     return at;
 }
 
+static void insert_event_if_any(struct loan_event_list *events, struct loan_event e)
+{
+    if (e.kind != EVENT_UNKNOWN)
+        loan_event_list_insert(events, event_insertion_index(events, &e), e);
+}
+
 static void set_suit_details_from_entry(const json_t *entry, const struct loan_event *event,
                                         struct loan_history *history)
 {
@@ -232,23 +240,48 @@ static bool apply_refund_entry(const struct manual_entry *e, struct loan_history
     return !e->sum.is_part;
 }
 
+static bool is_notice_with_sum(const struct manual_entry *e)
+{
+    return e->kind == EVENT_FEE_DUE && e->sum.fen > 0;
+}
+
+/* Returns true if the notice must be added to the loan's history as an event. A fee that the court
+ * has reported since outweighs the entered sum. */
+static bool apply_fee_notice(const struct manual_entry *e, const struct loan_event *event,
+                             struct loan_history *history, struct suit_in_history *suit)
+{
+    const char *code = pool_copy_string(&history->pool, bytes_str(e->sum.payment_code));
+    if (!is_notice_with_sum(e)) {
+        fee_notice_apply_to_suit(suit);
+        suit->fee_noticed.other_code = code;
+        return true;
+    }
+    if (e->sum.kind != FEE_KIND_FIRST_INSTANCE || money_fen(suit->fee.sum) == 0)
+        noticed_fees_add(history, suit,
+                         (struct noticed_fee){e->sum.kind, e->on, event->until, e->sum.fen,
+                                              e->sum.fen, code, .record = event->record});
+    return false;
+}
+
 /* Applies a court fee notice or fee payment that staff have entered to its suit. Returns true if
  * the entry must also be added to the loan's history as an event. */
-static bool apply_fee_entry(const struct manual_entry *e, struct loan_history *history)
+static bool apply_fee_entry(const struct manual_entry *e, const struct loan_event *event,
+                            struct loan_history *history)
 {
     struct suit_in_history *suit = loan_history_get_or_add_suit(history, e->suit);
     if (suit == NULL) return false;
-    if (e->kind == EVENT_FEE_DUE) {
-        fee_notice_apply_to_suit(suit);
-        return true;
-    }
+    if (e->kind == EVENT_FEE_DUE) return apply_fee_notice(e, event, history, suit);
+    if (noticed_fees_have_open(&suit->fee_noticed, e->sum.kind))
+        return fee_payment_apply_to_notices(history, e->sum, e->on, suit);
+    if (e->sum.fen == 0 && e->sum.overpaid == 0)
+        insert_event_if_any(&history->events, noticed_fees_release(history, suit));
     const char *voucher = pool_copy_string(&history->pool, bytes_str(e->voucher));
     struct staff_entered_fee_payments *fee = &suit->fee_entered;
     const int64_t                      before = fee->amount + fee->extra;
     struct optional_amount             charged = e->court_fee_charged;
     if (e->sum.kind == FEE_KIND_FIRST_INSTANCE)
         charged = (struct optional_amount){true, money_of_fen(fee->amount + e->sum.fen)};
-    if (e->sum.kind == FEE_KIND_OTHER) {
+    if (e->sum.kind > FEE_KIND_FIRST_INSTANCE) {
         const struct dated_sum other = {days_since_1970_or_zero(e->on), e->sum.fen};
         POOL_APPEND(&history->pool, fee->other_fees, &other);
         /* Accounting enters a voucher for the very notice that its sheet lists. */
@@ -258,7 +291,8 @@ static bool apply_fee_entry(const struct manual_entry *e, struct loan_history *h
     }
 
     const bool is_event = fee_payment_apply_to_suit(
-        history, &(struct entered_court_fee_payment){e->on, voucher, charged, e->overpayment},
+        history,
+        &(struct entered_court_fee_payment){e->on, voucher, charged, money_of_fen(e->sum.overpaid)},
         suit);
     const struct dated_sum paid = {days_since_1970_or_zero(e->on),
                                    fee->amount + fee->extra - before};
@@ -381,9 +415,10 @@ static enum gz_err add_manual_entry_to_history(const struct manual_entry *record
         if (event.kind == EVENT_SETTLEMENT_SERVED && !is_remark &&
             bytes_equal_c_string(event.suit, suit->reference))
             suit->settlement_signature_record = event.record;
-    if (loan_event_kind_is_in(&event, OF_FEES) && !apply_fee_entry(recorded, history)) return GZ_OK;
+    if (loan_event_kind_is_in(&event, OF_FEES) && !apply_fee_entry(recorded, &event, history))
+        return GZ_OK;
     if (event.kind == EVENT_REFUNDED && !apply_refund_entry(recorded, history)) return GZ_OK;
-    loan_event_list_insert(list, event_insertion_index(list, &event), event);
+    insert_event_if_any(list, event);
     return GZ_OK;
 }
 
@@ -394,13 +429,19 @@ static enum gz_err add_fee_entries_to_history(const struct manual_entries *entri
 {
     for (int32_t day = 0, next; day != INT32_MAX; day = next) {
         next = INT32_MAX;
+        POOL_EACH(e, *entries)
+            if (e->state == ENTERED_IN_FORCE && is_notice_with_sum(e) &&
+                days_since_1970_or_zero(e->on) == day)
+                TRY(add_manual_entry_to_history(e, history));
         POOL_EACH(e, *entries) {
             const int32_t own = days_since_1970_or_zero(e->on);
             if (e->state != ENTERED_IN_FORCE || !is_court_fee_entry(e)) continue;
-            if (own == day) TRY(add_manual_entry_to_history(e, history));
-            else if (own > day && own < next) next = own;
+            if (own == day && !is_notice_with_sum(e)) TRY(add_manual_entry_to_history(e, history));
+            if (own > day && own < next) next = own;
         }
     }
+    POOL_EACH(suit, history->suits)
+        insert_event_if_any(&history->events, noticed_fees_finish(history, suit));
     return GZ_OK;
 }
 

@@ -29,7 +29,6 @@ struct manual_entry {
     const char *entered_by, *reason, *suit, *code, *case_no;
     struct optional_amount
         court_fee_charged; /* the fee that the court was charging when this payment was entered */
-    struct money overpayment; /* the overpaid part of a fee payment (court_fee_payments.h) */
     struct entered_fee_sum sum;
     /* The evidence number of the record that a reviewer decides on with this entry, if any. */
     const char            *related_record;

@@ -7,6 +7,7 @@ app_sources += files(
   'case_balances.c',
   'confirmed_balance.c',
   'note_in_history.c',
+  'noticed_fees.c',
   'debt_json.c',
   'debt_stop.c',
   'deducted_payments.c',

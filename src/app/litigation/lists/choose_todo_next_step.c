@@ -113,7 +113,7 @@ static const struct todo_next_step *next_step_for_court_fee(struct deadline_todo
         (void)merge_suit_tasks_into_deadline_todo(r, DAY_BIT(DAY_FEE));
         return todo_next_step_by_id(NEXT_FEE_SENT);
     }
-    todo_set_amount(&r->todo, money_of_fen(fee->unpaid), daily_todo_amount_label(DAY_FEE));
+    todo_set_amount(&r->todo, money_of_fen(fee->to_pay), daily_todo_amount_label(DAY_FEE));
     if (!r->has_suit_page || money_fen(r->suit_state->task_facts.fee) == 0)
         return todo_next_step_by_id(NEXT_OF_SUIT);
     (void)merge_suit_tasks_into_deadline_todo(r, DAY_BIT(DAY_FEE));

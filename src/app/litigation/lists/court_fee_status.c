@@ -44,13 +44,18 @@ static void set_court_fee_for_suit_deemed_withdrawn(const struct loan_history   
     const struct loan_event *hearing = suit_last_event_of_kinds(h, reference, ON(HEARING));
     const int32_t            ended =
         loan_event_days_since_1970(suit_last_event_of_kinds(h, reference, ON(DEEMED_WITHDRAWN)));
-    const bool is_credited = money_cmp(suit->fee_credited.sum, suit->fee.sum) >= 0;
-    const bool is_late = notice != NULL && notice->until.year != 0 &&
-                         days_since_1970_or_zero(paid_on) > days_since_1970_or_zero(notice->until);
+    const bool  is_short = noticed_fees_have_open(&suit->fee_noticed, FEE_KIND_FIRST_INSTANCE);
+    const bool  is_credited = !is_short && money_cmp(suit->fee_credited.sum, suit->fee.sum) >= 0;
+    struct date until = notice == NULL ? (struct date){0} : notice->until;
+    POOL_EACH(entered, suit->fee_noticed.notices)
+        if (entered->kind == FEE_KIND_FIRST_INSTANCE) until = entered->until;
+    const bool is_late =
+        until.year != 0 && days_since_1970_or_zero(paid_on) > days_since_1970_or_zero(until);
     const bool was_heard = hearing != NULL && days_since_1970_or_zero(hearing->until) <= ended;
     fee->is_halved =
         days_since_1970_or_zero(paid_on) <= ended && (was_heard || (is_credited && !is_late));
-    fee->unrefunded = is_credited ? 0 : money_fen(suit->fee_credited.sum) / 2;
+    const int64_t received = is_short ? fee->paid_toward_fee : money_fen(suit->fee_credited.sum);
+    fee->unrefunded = is_credited ? 0 : received / 2;
 }
 
 /* Sets how much of the court fee the court will not refund after a judgment or settlement. If the
@@ -116,7 +121,10 @@ struct court_fee_status court_fee_status_of_suit(const struct loan_history    *h
          * freed before this fee status. */
         fee.unconfirmed_payment.voucher = "";
         fee.pay_by = payment->last;
-        if (!fee.unconfirmed_payment.is_whole) fee.notice_on = payment->from;
+        const int64_t noticed = noticed_fees_rest(&suit->fee_noticed);
+        if (noticed > 0 ? suit->fee_noticed.other == OTHER_NOTICE_DUE : !suit->fee_sent.is_whole)
+            fee.notice_on = payment->from;
+        if (fee.notice_on.year == 0 || fee.unpaid > 0) fee.to_pay = fee.unpaid + noticed;
     }
     if (refund != NULL) set_refund_in_court_fee_status(h, suit, refund, paid.first_paid_on, &fee);
     return fee;

@@ -26,9 +26,11 @@ extern const struct fee_refund_cause_texts {
  * date with the year 0 is absent. */
 struct court_fee_status {
     int64_t     paid; /* The amount paid, according to the court or to staff's entries. */
-    /* The amount still to pay. 0 if the court has named no amount, as for an appeal. */
+    /* The amount still to pay of the fee that the court reports. */
     int64_t     unpaid;
-    /* The date of the court's fee notice, while part of the fee is unpaid. */
+    /* That and the rest of the entered notices. 0 if any open notice has no known sum. */
+    int64_t     to_pay;
+    /* The date of a notice that noticed_fees.h does not list, while part of its fee is unpaid. */
     struct date notice_on;
     /* The deadline for paying, until the court confirms that it has the whole fee. */
     struct date pay_by;

@@ -4,9 +4,35 @@
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "store/evidence/search.h"
+
+/* Returns the entered notice whose row the user has paid, or NULL. Released pages name no kind. */
+static const struct noticed_fee *find_paid_notice(const struct loan_deadlines              *loan,
+                                                  const struct court_fee_payment_or_refund *entry)
+{
+    const struct suit_in_history *suit = loan_history_suit_by_reference(loan->history, entry->suit);
+    const enum fee_kind           kind = manual_entry_fee_sum(entry->stated).kind;
+    if (entry->is_refund) return NULL;
+    if (kind == FEE_KIND_UNSTATED &&
+        court_fee_status_of_suit(loan->history, suit, &loan->rows).unpaid ==
+            entry->displayed_due_fen)
+        return NULL;
+    POOL_EACH(fee, suit->fee_noticed.notices)
+        if (noticed_fee_is_open(fee) && fee->rest == entry->displayed_due_fen &&
+            (fee->kind == kind || kind == FEE_KIND_UNSTATED))
+            return fee;
+    return NULL;
+}
+
+static enum gz_err check_period_has_begun(struct date on, struct date from, struct buf *why)
+{
+    if (days_since_1970_or_zero(on) >= days_since_1970_or_zero(from)) return GZ_OK;
+    return refuse_all(why, GZ_CONFLICT, "日期早于期限起算日 ", iso_date_text_of(from).text,
+                      "：请核对；确属提前的，按起算日登记");
+}
 
 /* Validates a court fee payment or refund that staff enter. Its date must not precede the period
  * for paying or refunding, or that deadline would not count as met. A payment is accepted even
@@ -15,24 +41,23 @@ static enum gz_err validate_court_fee_payment_or_refund(
     const struct loan_deadlines *loan, const struct court_fee_payment_or_refund *entry,
     struct buf *why)
 {
-    const struct court_fee_status fee = court_fee_status_of_suit(
-        loan->history, loan_history_suit_by_reference(loan->history, entry->suit), &loan->rows);
-    struct date from = entry->is_refund ? fee.refund_from : fee.notice_on;
+    const struct suit_in_history *suit = loan_history_suit_by_reference(loan->history, entry->suit);
+    const struct court_fee_status fee = court_fee_status_of_suit(loan->history, suit, &loan->rows);
+    struct date                   from = entry->is_refund ? fee.refund_from : fee.notice_on;
     if (!entry->is_refund && fee.pay_by.year == 0 && fee.unpaid > 0)
         from = loan_event_date(suit_last_event_of_kinds(loan->history, entry->suit, ON(FEE_DUE)));
-    if (from.year == 0 && !entry->is_refund && fee.paid > 0)
+    if (from.year == 0 && !entry->is_refund && noticed_fees_rest(&suit->fee_noticed) > 0)
+        TRY(buf_add_str(why, "本笔已登记，或应缴金额已变化：请按最新金额核对"));
+    else if (from.year == 0 && !entry->is_refund && fee.paid > 0)
         TRY(buf_add_all(why,
-                        fee.unconfirmed_payment.on.year == 0
+                        fee.unconfirmed_payment.on.year == 0 && suit->fee_noticed.notices.n == 0
                             ? "法院已收到本笔诉讼费，或案件已结束，已无需办理"
                             : "本笔已登记，或已无需办理",
                         "：请刷新页面；确属重复付款的，请经办人在本案登记多缴的金额"));
     else if (from.year == 0) TRY(buf_add_str(why, "本笔已登记，或已无需办理：请刷新页面"));
     else if (!entry->is_refund && entry->displayed_due_fen != fee.unpaid)
         TRY(buf_add_str(why, "应缴金额已变化：请按最新金额核对"));
-    else if (days_since_1970_or_zero(entry->on) < days_since_1970_or_zero(from))
-        TRY(buf_add_all(why, "日期早于期限起算日 ", iso_date_text_of(from).text,
-                        "：请核对；确属提前的，按起算日登记"));
-    else return GZ_OK;
+    else return check_period_has_begun(entry->on, from, why);
     return GZ_CONFLICT;
 }
 
@@ -48,7 +73,9 @@ enum gz_err record_court_fee_payment_or_refund(const struct litigation_context  
         e = loan_deadlines_read(l, by->permit, loan_id, date_in_beijing(by->now), &loan);
     if (e == GZ_MISSING) TRY(buf_add_str(why, "贷款不存在，或属于其他支行"));
     TRY(e);
-    TRY(validate_court_fee_payment_or_refund(&loan, entry, why));
+    const struct noticed_fee *notice = find_paid_notice(&loan, entry);
+    TRY(notice != NULL ? check_period_has_begun(entry->on, notice->on, why)
+                       : validate_court_fee_payment_or_refund(&loan, entry, why));
     DEFER(json_unref)
     json_t *event = json_pack("{s:s, s:s, s:o, s:s+}", "event",
                               event_shapes[entry->is_refund ? EVENT_REFUNDED : EVENT_FEE_PAID].name,
@@ -56,8 +83,14 @@ enum gz_err record_court_fee_payment_or_refund(const struct litigation_context  
                               FEE_VOUCHER_FRONT, entry->voucher_no);
     if (event == NULL) return GZ_MEMORY;
     static const char *const stated[] = {"fee_kind", "sum", "rest"};
-    for (size_t i = 0; i < COUNT_OF(stated); i++)
-        json_object_set(event, stated[i], json_object_get(entry->stated, stated[i]));
+    if (notice != NULL) TRY(json_put(event, "sum", json_of_money(money_of_fen(notice->rest))));
+    if (notice != NULL)
+        TRY(json_put(event, "fee_kind", json_string(noticed_fee_label(notice->kind))));
+    for (size_t i = 0; i < COUNT_OF(stated); i++) {
+        json_t *value = json_object_get(entry->stated, stated[i]);
+        if (!json_is_string(value) || json_string_length(value) > 0)
+            json_object_set(event, stated[i], value);
+    }
     DEFER(deadline_action_request_fini)
     struct deadline_action_request x = {
         .context = *by, .deadlines = &loan, .input = event, .why = why};

@@ -99,6 +99,19 @@ static void copy_receipts_and_fee_payments(const struct suit_report_figures_with
     s->written_off_on = from->totals.written_off_on;
 }
 
+static void copy_open_fee_notices(const struct noticed_fees *from, struct suit_report_snapshot *to,
+                                  struct suit_report_entry *s)
+{
+    s->fee_noticed.other_code = copy_text_into_report_pool(to, from->other_code);
+    POOL_EACH(fee, from->notices) {
+        if (!noticed_fee_is_open(fee)) continue;
+        struct noticed_fee copy = *fee;
+        copy.payment_code = copy_text_into_report_pool(to, fee->payment_code);
+        copy.record = NULL;
+        POOL_APPEND(&to->pool, s->fee_noticed.notices, &copy);
+    }
+}
+
 static void note_open_case(const struct suit_report_figures_with_history *m,
                            struct suit_report_snapshot *to, struct suit_report_entry *s)
 {
@@ -137,6 +150,7 @@ static enum gz_err copy_suit_into_report(void                                   
                    [REPORT_COURT] = report_group_for_name(to, m->suit->court)},
         .figures = figures,
         .is_further_loan = m->suit->in_case.is_further};
+    copy_open_fee_notices(&m->suit->fee_noticed, to, s);
     if (x->from->with_payments) copy_receipts_and_fee_payments(m, to, s);
     if (x->from->with_payments) note_open_case(m, to, s);
     POOL_APPEND(&to->pool, *to, &s);

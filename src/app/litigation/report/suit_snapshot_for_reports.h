@@ -28,14 +28,15 @@ struct open_case_counts {
 /* One filed suit as reports see it. Its strings are "" when unknown. A snapshot with payments
  * also has an entry without a reference for each loan's unsued receipts. */
 struct suit_report_entry {
-    const char *reference, *loan, *borrower, *contract_no, *case_number, *payment_code;
+    const char         *reference, *loan, *borrower, *contract_no, *case_number, *payment_code;
     /* The voucher number of a fee payment that the court has not confirmed. */
-    const char *voucher;
+    const char         *voucher;
+    struct noticed_fees fee_noticed; /* only the open notices */
     /* The progress of enforcing the suit's judgment, as JSON text. */
-    const char *enforcement;
+    const char         *enforcement;
     /* The suit was not drafted in this system, and is known only from events that staff have
      * entered. */
-    bool        is_manually_entered;
+    bool                is_manually_entered;
     struct report_group_key_and_name groups[REPORT_GROUPINGS_N];
     struct suit_figures              figures;
     /* The IDs of the suit and its officer. */

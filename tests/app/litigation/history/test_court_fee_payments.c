@@ -1,6 +1,7 @@
-/* A voucher ends the request to pay a fee, and only the court ends its deadline. */
+/* A voucher ends the request to pay a fee. It ends the deadline only if it covers a known sum. */
 #include "app/litigation/history/court_fee_payments.h"
 
+#include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/lists/court_fee_status.h"
 #include "app/litigation/entering_fixture.h"
 #include "app/litigation/history_fixture.h"
@@ -185,6 +186,151 @@ static void a_second_payment_is_entered_with_its_sum(void **state)
     assert_int_equal(open_surplus(&d), 4000);
 }
 
+#define FEE_OF(kind, sum) ",'fee_kind':'" kind "','sum':'" sum "'"
+#define ACCEPTANCE(sum)   FEE_OF("first_instance", sum)
+#define FREEZE(sum)       FEE_OF("preservation", sum)
+#define BY_VOUCHER        ",'reason':'凭证号：记-1'"
+
+/* `expected` has the task, its last day and the fen to pay; then the fen paid and to be refunded.
+ * The lists read a cached history, which must give the same. */
+static void assert_fees(const struct desk *d, const char *expected)
+{
+    DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
+    DEFER(json_unref) json_t                        *json = loan_history_encode(days.history);
+    DEFER(loan_history_free) struct loan_history    *cached = NULL;
+    assert_ok(loan_history_decode(json, &cached));
+    const struct loan_history *const histories[] = {days.history, cached};
+    for (size_t i = 0; i < COUNT_OF(histories); i++) {
+        DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+        char                                           said[128];
+        assert_ok(deadline_rows_calculate(histories[i], days.today, NULL, &rows));
+        const struct deadline        *row = deadline_rows_find(&rows, LAST_DAY_FEE, NULL);
+        const struct court_fee_status fee =
+            court_fee_status_of_suit(histories[i], histories[i]->suits.all, &rows);
+        (void)snprintf(
+            said, sizeof said, "%s %d %lld; %lld %lld",
+            row == NULL    ? "done"
+            : row->is_paid ? "waits"
+                           : "pay",
+            fee.pay_by.day, (long long)fee.to_pay, (long long)fee.paid,
+            (long long)(fee.refund_by.year == 0 ? 0 : court_fee_expected_refund(&fee, 10000000)));
+        assert_string_equal(said, expected);
+    }
+}
+
+static struct desk desk_with_notice(void **state, const char *more)
+{
+    struct desk d = desk_open(state, "2026-03-20");
+    desk_enter(&d, "filed", "2026-03-02", "");
+    desk_enter(&d, "fee_due", "2026-03-09", more);
+    return d;
+}
+
+static void assert_refused(struct desk *d, const char *event, const char *on, const char *more,
+                           const char *words)
+{
+    assert_int_not_equal(desk_try(d, event, on, more), GZ_OK);
+    if (strstr(d->why, words) == NULL) fail_msg("%s", d->why);
+}
+
+/* Corrects the notice of 9 March, whose evidence number is updated. */
+static void correct_notice(struct desk *d, char *record, const char *more)
+{
+    char text[256];
+    (void)snprintf(text, sizeof text, ",'replaces':'%s','reason':'法院更正'%s", record, more);
+    desk_enter(d, "fee_due", "2026-03-09", text);
+    memcpy(record, d->record, sizeof d->record);
+}
+
+static void only_the_whole_sum_ends_the_task(void **state)
+{
+    struct desk d = desk_with_notice(state, ACCEPTANCE("2138"));
+    assert_fees(&d, "pay 16 213800; 0 0");
+    assert_refused(&d, "fee_paid", "2026-03-06", ACCEPTANCE("2138"), "早于收到");
+    desk_enter(&d, "fee_paid", "2026-03-10", ACCEPTANCE("2000") BY_VOUCHER);
+    assert_fees(&d, "pay 16 13800; 200000 0");
+    desk_enter(&d, "fee_paid", "2026-03-11", "");
+    desk_enter(&d, "hearing", "2026-03-12", ",'until':'2026-03-13'");
+    desk_enter(&d, "decided", "2026-03-13", "");
+    assert_fees(&d, "pay 16 13800; 200000 0");
+    desk_enter(&d, "fee_paid", "2026-03-16", ACCEPTANCE("138") BY_VOUCHER);
+    assert_fees(&d, "done 0 0; 213800 0");
+    assert_refused(&d, "fee_paid", "2026-03-18", ACCEPTANCE("138"), "无需再登记收据");
+}
+
+static void each_kind_has_its_own_last_day(void **state)
+{
+    struct desk d = desk_with_notice(state, FREEZE("520") ",'until':'2026-03-12'");
+    desk_enter(&d, "fee_due", "2026-03-09", ACCEPTANCE("520"));
+    assert_fees(&d, "pay 12 104000; 0 0");
+    desk_enter(&d, "fee_paid", "2026-03-10", ACCEPTANCE("520") BY_VOUCHER);
+    assert_fees(&d, "pay 12 52000; 52000 0");
+    desk_enter(&d, "fee_paid", "2026-03-10", FREEZE("520") BY_VOUCHER);
+    assert_fees(&d, "done 0 0; 52000 0");
+    desk_enter(&d, "fee_due", "2026-03-11", ACCEPTANCE("80"));
+    assert_fees(&d, "pay 18 8000; 52000 0");
+}
+
+static void a_fee_for_a_freeze_does_not_pay_a_notice_without_a_sum(void **state)
+{
+    struct desk d = desk_with_notice(state, "");
+    assert_refused(&d, "fee_due", "2026-03-09", ACCEPTANCE("2138"), "更正原记录");
+    desk_enter(&d, "fee_due", "2026-03-10", FREEZE("520"));
+    assert_fees(&d, "pay 16 0; 0 0");
+    desk_enter(&d, "fee_paid", "2026-03-11", FREEZE("520") BY_VOUCHER);
+    assert_fees(&d, "pay 16 0; 0 0");
+}
+
+static void a_corrected_notice_is_held_against_the_payment(void **state)
+{
+    struct desk d = desk_with_notice(state, ACCEPTANCE("2138"));
+    char        notice[sizeof d.record];
+    memcpy(notice, d.record, sizeof notice);
+    assert_refused(&d, "fee_due", "2026-03-10", ACCEPTANCE("1069"), "未缴清");
+    assert_refused(&d, "fee_due", "2026-03-10", ",'sum':'1069'", "费用种类");
+    desk_enter(&d, "fee_paid", "2026-03-09", ACCEPTANCE("2138") BY_VOUCHER);
+    assert_fees(&d, "done 0 0; 213800 0");
+    correct_notice(&d, notice, ACCEPTANCE("2318"));
+    assert_fees(&d, "pay 16 18000; 213800 0");
+    correct_notice(&d, notice, ACCEPTANCE("1069"));
+    assert_fees(&d, "done 0 0; 213800 106900");
+}
+
+static void an_unknown_sum_waits_for_a_later_summons(void **state)
+{
+    struct desk d = desk_with_notice(state, ",'fee_kind':'first_instance'");
+    char        notice[sizeof d.record];
+    memcpy(notice, d.record, sizeof notice);
+    desk_enter(&d, "hearing", "2026-03-09", ",'until':'2026-04-13'");
+    desk_enter(&d, "fee_paid", "2026-03-09", BY_VOUCHER);
+    assert_fees(&d, "waits 16 0; 0 0");
+    correct_notice(&d, notice, ACCEPTANCE("2138"));
+    assert_fees(&d, "waits 16 0; 0 0");
+    desk_enter(&d, "hearing", "2026-03-12", ",'until':'2026-04-20'");
+    assert_fees(&d, "done 0 0; 0 0");
+}
+
+static void a_received_judgment_ends_only_the_wait(void **state)
+{
+    struct desk d = desk_with_notice(state, "");
+    desk_enter(&d, "hearing", "2026-03-11", ",'until':'2026-03-12'");
+    desk_enter(&d, "decision_served", "2026-03-17", ",'party':'bank'");
+    assert_fees(&d, "pay 16 0; 0 0");
+    desk_enter(&d, "fee_paid", "2026-03-13", BY_VOUCHER);
+    assert_fees(&d, "done 0 0; 0 0");
+}
+
+static void an_ended_suit_asks_for_nothing_until_a_new_notice(void **state)
+{
+    struct desk d = desk_with_notice(state, ACCEPTANCE("2300"));
+    desk_enter(&d, "fee_paid", "2026-03-10", ACCEPTANCE("1000") BY_VOUCHER);
+    desk_enter(&d, "deemed_withdrawn", "2026-03-17", "");
+    assert_fees(&d, "done 0 0; 100000 50000");
+    desk_enter(&d, "accepted", "2026-03-18", "");
+    desk_enter(&d, "fee_due", "2026-03-18", ACCEPTANCE("1300"));
+    assert_fees(&d, "pay 25 130000; 100000 0");
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -194,6 +340,13 @@ int main(int argc, char **argv)
         cmocka_unit_test(every_refundable_fee_has_its_cause_day_and_sum),
         cmocka_unit_test(a_judgment_refunds_what_the_defendants_do_not_pay_to_the_bank),
         INSTALLED_TEST(a_second_payment_is_entered_with_its_sum),
+        INSTALLED_TEST(only_the_whole_sum_ends_the_task),
+        INSTALLED_TEST(each_kind_has_its_own_last_day),
+        INSTALLED_TEST(a_fee_for_a_freeze_does_not_pay_a_notice_without_a_sum),
+        INSTALLED_TEST(a_corrected_notice_is_held_against_the_payment),
+        INSTALLED_TEST(an_unknown_sum_waits_for_a_later_summons),
+        INSTALLED_TEST(a_received_judgment_ends_only_the_wait),
+        INSTALLED_TEST(an_ended_suit_asks_for_nothing_until_a_new_notice),
     };
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);

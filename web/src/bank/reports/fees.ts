@@ -48,15 +48,20 @@ export const FEE_LISTS = {
 
 export const IN_PART = '尚有余款待退'
 const FEE_KINDS = ['一审受理费', '上诉费', '保全费', '公告费', '其他费用']
+/** A suit has a row for each kind of fee that its notices state. */
+export const feeKey = ({ suit, fee_kind: kind }: CourtFee) =>
+  kind ? `${suit.reference}:${kind}` : suit.reference
 /** Asks for the amount of a refund, or of a fee that only a paper notice states. */
-export const feeSumFields = ({ suit, cause, amount }: CourtFee): Field[] => {
+export const feeSumFields = (fee: CourtFee): Field[] => {
+  const { suit, cause, amount, fee_kind: kind } = fee
   const field = (key: string, label: string) => ({
-    key: `${key}:${suit.reference}`,
+    key: `${key}:${feeKey(fee)}`,
     label,
     optional: true,
   })
-  const heading = `${suit.borrower} ${suit.case_number}`
+  const heading = [suit.borrower, suit.case_number, kind].filter(Boolean).join(' ')
   const sum: Field = { ...field('sum', '金额（元）'), kind: 'money', known: amount, heading }
+  if (kind) return [{ ...sum, label: '实付金额（元）', optional: false }]
   if (!cause)
     return amount ? [] : [sum, { ...field('kind', '费用种类'), kind: 'choice', choices: FEE_KINDS }]
   const hint = '未选择时，少于预计金额的继续列入待退费。'
@@ -70,13 +75,12 @@ export const feeSumFields = ({ suit, cause, amount }: CourtFee): Field[] => {
     },
   ]
 }
-export const statedFeeSum = ({ suit, cause, amount }: CourtFee, values: Values) => {
-  const [sum, fee_kind, rest] = ['sum', 'kind', 'rest'].map(
-    (key) => values[`${key}:${suit.reference}`],
-  )
+export const statedFeeSum = (fee: CourtFee, values: Values) => {
+  const { cause, amount } = fee
+  const [sum, kind, rest] = ['sum', 'kind', 'rest'].map((key) => values[`${key}:${feeKey(fee)}`])
   const isShort =
     cause && parseFloat(sum?.normalize('NFKC').replace(/[^\d.]/g, '') ?? '') < Number(amount)
-  return { sum, fee_kind, rest: rest || (isShort ? IN_PART : undefined) }
+  return { sum, fee_kind: fee.fee_kind ?? kind, rest: rest || (isShort ? IN_PART : undefined) }
 }
 
 export const refundCauseOrPaymentReference = (fee: Partial<CourtFee>) =>
@@ -90,11 +94,10 @@ export const describeFeeCountAndTotal = (fees: CourtFee[]): string => {
   return `${fees.length} 笔，${formatYuan(total)} 元${unknown ? `（${unknown} 笔金额未计）` : ''}`
 }
 
-/**
- * The columns of the exported fee list. A row's fields are optional, because the totals row has
- * only an amount.
- */
-export const feeExportColumns = (list: FeeListKind): ExportColumn<Partial<CourtFee>>[] => [
+/** A column of the exported fee list. Its totals row has only an amount. */
+type FeeColumn = ExportColumn<Partial<CourtFee>>
+const KIND_COLUMN: FeeColumn = ['费用种类', (row) => row.fee_kind]
+export const feeExportColumns = (list: FeeListKind, hasKinds = false): FeeColumn[] => [
   ['法院', (row) => row.suit?.court],
   ['案号', (row) => row.suit?.case_number],
   ['被告', (row) => row.suit?.borrower],
@@ -102,4 +105,5 @@ export const feeExportColumns = (list: FeeListKind): ExportColumn<Partial<CourtF
   [FEE_LISTS[list].sum, (row) => row.amount, 'money'],
   [FEE_LISTS[list].detail, refundCauseOrPaymentReference],
   [FEE_LISTS[list].day, (row) => row.on, 'date'],
+  ...(hasKinds ? [KIND_COLUMN] : []),
 ]

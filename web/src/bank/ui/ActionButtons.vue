@@ -48,10 +48,15 @@ const refusal = ref('')
 const isBusy = ref(false)
 const form = ref<HTMLFormElement>()
 const fields = computed(() => askedFields(open.value?.fields ?? [], values))
-/** 所属案件 is not asked of a loan that has only one suit. */
+/**
+ * 所属案件 is not asked of a loan that has only one suit, and the reason for a case number only
+ * once the server has doubted that number.
+ */
 const shownFields = computed(() =>
-  fields.value.filter(
-    ({ key, choices, known }) => !(key === 'suit' && known && choices?.length === 1),
+  fields.value.filter(({ key, label, choices, known }) =>
+    key === 'number_reason'
+      ? values[key] || refusal.value.includes(label)
+      : !(key === 'suit' && known && choices?.length === 1),
   ),
 )
 /** The values to send. Input in a field that is now hidden is omitted. */

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import DayField from '../../common/DayField.vue'
+import { formatYuan } from '../../common/format'
 import { choiceLabel } from './choice-labels'
 import type { Field } from './types'
 
@@ -100,6 +101,15 @@ const onFilesChosen = (files?: FileList | null) => {
         :autosize="{ minRows: 2, maxRows: 12 }"
         :aria-invalid="isRefused"
       />
+      <button
+        v-for="offer in field.offers"
+        :key="offer.name"
+        type="button"
+        class="link offer"
+        @click="value = offer.value"
+      >
+        {{ offer.name }} {{ formatYuan(offer.value) }}
+      </button>
       <span v-if="$slots.aside" class="aside"><slot name="aside" /></span>
       <p v-if="field.hint" class="note">{{ field.hint }}</p>
     </div>
@@ -145,6 +155,9 @@ const onFilesChosen = (files?: FileList | null) => {
 }
 .aside > :deep(*) {
   margin-left: 10px;
+}
+.offer {
+  margin-left: 12px;
 }
 .date {
   display: inline-block;

@@ -48,7 +48,8 @@ static json_t *describe_fee_refund(const struct motion_builder *d)
     const int64_t claimed = money_fen(json_member_money(d->file.claim, "amount"));
     if (motion_latest_suit_event(d, ON(ACCEPTED)) == NULL)
         return json_string("尚未立案，无需交纳诉讼费。");
-    if (motion_latest_suit_event(d, ON(FEE_PAID)) == NULL && !suit->fee_sent.is_whole)
+    if (motion_latest_suit_event(d, ON(FEE_PAID)) == NULL && !suit->fee_sent.is_whole &&
+        suit->fee_noticed.first_paid_on.year == 0)
         return json_string("诉讼费尚未交纳：撤诉的减半交纳，以法院裁定为准。");
     if (paid == 0 || claimed == 0) return json_string("撤诉的诉讼费减半交纳，多交的可以申请退回。");
     const int64_t back = paid - (int64_t)court_fee_for_claim_amount(claimed).halved_fee;

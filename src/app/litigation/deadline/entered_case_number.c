@@ -1,0 +1,136 @@
+#include "app/litigation/deadline/entered_case_number.h"
+
+#include "app/decision_paper.h"
+#include "app/litigation/history/shared_case.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/loan/loan_access_scope.h"
+#include "base/refusal.h"
+#include "host/json_type_conversions.h"
+#include "litigation/judged/delivered_paper.h"
+
+struct number_check {
+    const struct deadline_action_request *request;
+    const struct suit_in_history         *suit;
+    const char                           *typed;
+    struct case_identity                  identity; /* of the typed number alone */
+    struct buf                            doubts;   /* clauses that each end in "；" */
+};
+
+static void number_check_fini(struct number_check *c)
+{
+    buf_fini(&c->doubts);
+}
+
+/* A proof may be any file, so one that has no text or does not open raises no doubt. */
+static enum gz_err compare_with_proof(struct number_check *c)
+{
+    DEFER(decision_paper_fini) struct decision_paper paper = {0};
+    DEFER(buf_fini) struct buf                       why = {0};
+    if (c->request->scan.n == 0) return GZ_OK;
+    const enum gz_err e = decision_paper_read_without_ocr(c->request->scan, &paper, &why);
+    if (e == GZ_MALFORMED) return GZ_OK;
+    if (e == GZ_BUSY) TRY(buf_add(c->request->why, buf_bytes(&why)));
+    TRY(e);
+    bool is_same;
+    TRY(delivered_paper_has_number(&paper.heading, c->typed, &is_same));
+    if (is_same || paper.heading.case_number[0] == 0) return GZ_OK;
+    TRY(buf_add_str(&c->doubts, "所传文书的案号是"));
+    TRY(delivered_paper_add_number(&paper.heading, &c->doubts));
+    return buf_add_str(&c->doubts, "，与所填的不同；");
+}
+
+/* A court may join several loans of one debtor or guarantor in a case. */
+static bool has_common_defendant(const struct number_check *c, const struct loan_history *other,
+                                 const char *other_suit)
+{
+    const struct loan_history *own = c->request->deadlines->history;
+    POOL_EACH(a, own->parties)
+        POOL_EACH(b, other->parties)
+            if (shared_case_is_same_party(a, b) &&
+                suit_has_current_defendant(own, c->suit->reference, a->key) &&
+                suit_has_current_defendant(other, other_suit, b->key))
+                return true;
+    return false;
+}
+
+static enum gz_err compare_with_loan(struct number_check *c, const struct case_number_row *row,
+                                     bool *is_stranger)
+{
+    const struct litigation_context              *l = c->request->litigation;
+    DEFER(loan_facts_fini) struct loan_facts      f = {0};
+    DEFER(loan_history_free) struct loan_history *h = NULL;
+    struct suit_in_history                       *suit;
+    struct case_identity                          identity;
+    enum gz_err e = loan_history_read_records(l, row->loan_id, &f);
+    if (e == GZ_OK) e = loan_history_build_alone(l, &f, c->request->deadlines->today, &h);
+    if (e == GZ_MISSING || e == GZ_ERASED || e == GZ_CORRUPT) return GZ_OK;
+    TRY(e);
+    TRY(case_identity_find_suit(l->bank, h, row, &suit, &identity));
+    *is_stranger = suit != NULL && case_identity_has_same_court(&identity, &c->identity) &&
+                   !has_common_defendant(c, h, suit->reference);
+    if (!*is_stranger) return GZ_OK;
+    e = loan_check_user_access(l->bank, l->db, c->request->context.permit, row->loan_id);
+    if (e == GZ_MISSING) return buf_add_str(&c->doubts, "该案号已用于其他支行的案件，被告不同；");
+    TRY(e);
+    return buf_add_all(&c->doubts, "该案号已用于", h->borrower, "的案件（合同 ", h->contract_no,
+                       "），被告不同；");
+}
+
+static size_t count_rows_of_others(const struct case_number_rows *rows, int64_t loan_id)
+{
+    size_t n = 0;
+    POOL_EACH(row, *rows) n += row->loan_id != loan_id;
+    return n;
+}
+
+static enum gz_err compare_with_other_suits(struct number_check *c, struct entered_case_number *out)
+{
+    const struct deadline_action_request                *x = c->request;
+    DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
+    struct case_identity                                 own;
+    TRY(case_identity_of_texts(x->context.bank, c->suit->court, c->typed, "", &c->identity));
+    TRY(case_identity_of_suit(x->context.bank, x->deadlines->history, c->suit, &own));
+    if (!c->identity.is_known || case_identity_has_number(&own, c->identity.number)) return GZ_OK;
+    TRY(case_number_index_find(x->context.db, c->identity.number, &rows));
+    out->row = (struct case_number_row){c->identity.number, x->deadlines->facts.matter_id,
+                                        c->suit->is_entered, time_to_ms(x->context.now)};
+    out->others_n = count_rows_of_others(&rows, out->row.loan_id);
+    bool is_stranger = false;
+    for (size_t i = 0; i < rows.n && i < CASE_LOANS_MAX && !is_stranger; i++)
+        if (rows.all[i].loan_id != out->row.loan_id)
+            TRY(compare_with_loan(c, &rows.all[i], &is_stranger));
+    return GZ_OK;
+}
+
+enum gz_err entered_case_number_check(const struct deadline_action_request *x,
+                                      const struct loan_event              *event,
+                                      struct entered_case_number           *out)
+{
+    if (!loan_event_kind_is_in(event, ON(ACCEPTED) | ON(ENFORCEMENT_NUMBERED)) ||
+        json_object_get(x->input, NUMBER_REASON_KEY) == NULL)
+        return GZ_OK;
+    assert(x->litigation != NULL);
+    DEFER(number_check_fini)
+    struct number_check c = {x,
+                             loan_history_suit_by_reference(
+                                 x->deadlines->history, loan_event_text_as_c_string(event->suit)),
+                             .typed = json_member_str(x->entry, "case_no")};
+    if (c.typed[0] == 0) return GZ_OK;
+    out->is_answered = json_object_get(x->entry, NUMBER_REASON_KEY) != NULL;
+    TRY(compare_with_other_suits(&c, out));
+    if (!out->is_answered) TRY(compare_with_proof(&c));
+    if (c.doubts.n == 0 || out->is_answered) return GZ_OK;
+    TRY(buf_add(x->why, buf_bytes(&c.doubts)));
+    return refuse(x->why, GZ_CONFLICT, "请核对案号，确实无误的，请填写“" NUMBER_REASON_LABEL "”");
+}
+
+enum gz_err entered_case_number_claim(const struct deadline_action_request *x,
+                                      const struct entered_case_number     *number)
+{
+    DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
+    if (number->row.loan_id == 0) return GZ_OK;
+    TRY(case_number_index_find(x->context.db, number->row.number, &rows));
+    if (!number->is_answered && count_rows_of_others(&rows, number->row.loan_id) > number->others_n)
+        return refuse(x->why, GZ_CONFLICT, "另一案件刚刚登记了该案号：请核对后重新保存");
+    return case_number_index_add(x->context.db, &number->row);
+}

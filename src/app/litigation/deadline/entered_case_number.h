@@ -1,0 +1,21 @@
+/* Asks about an entered case number that another debtor's suit has at that court, or that differs
+ * from the number on its proof. Staff answer in the field NUMBER_REASON_KEY. A request that lacks
+ * that member comes from a released program, which cannot answer, and is never asked. */
+#pragma once
+#include "app/litigation/deadline/enter_deadline_event.h"
+#include "store/litigation/case_number_index.h"
+
+struct entered_case_number {
+    struct case_number_row row;         /* Its loan is 0 if there is nothing to claim. */
+    size_t                 others_n;    /* the other loans' rows that the check has seen */
+    bool                   is_answered; /* staff have given a reason */
+};
+/* Call this outside a transaction, with *out zeroed. GZ_CONFLICT: x->why has the question.
+ * GZ_BUSY, with x->why: the proof cannot be read now. */
+enum gz_err entered_case_number_check(const struct deadline_action_request *x,
+                                      const struct loan_event              *event,
+                                      struct entered_case_number           *out);
+/* Adds the number to the index in the entry's transaction, since the next entry may come before the
+ * background job does so. GZ_CONFLICT, with x->why: another loan has got it since the check. */
+enum gz_err entered_case_number_claim(const struct deadline_action_request *x,
+                                      const struct entered_case_number     *number);

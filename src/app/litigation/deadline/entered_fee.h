@@ -1,0 +1,10 @@
+/* Checks an entered fee notice, payment or refund against those that the suit already has. */
+#pragma once
+#include "app/litigation/deadline/enter_deadline_event.h"
+
+/* Whether the parsed entry states a sum or an overpayment, or implies that it should. Its sum then
+ * tells it from similar entries, and its day alone does not. */
+bool        entered_fee_has_sum(const json_t *entry, enum loan_event_kind kind);
+/* Checks such an entry. `old` is the entry that it corrects, or NULL. A refusal has x->why. */
+enum gz_err entered_fee_check(const struct deadline_action_request *x,
+                              const struct manual_entry *old, const struct loan_event *event);

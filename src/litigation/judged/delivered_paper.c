@@ -1,0 +1,140 @@
+#include "litigation/judged/delivered_paper.h"
+
+#include <string.h>
+
+#include "base/folded_number.h"
+
+enum { TITLE_WORDS_MAX = 6, TITLE_LINE_SIZE = 36 };
+
+#define OF_ACCEPTANCE "受理案件通知", "受理通知", "立案通知", "受理执行案件通知"
+static const struct proving_title {
+    enum loan_event_kind event;
+    const char          *words[TITLE_WORDS_MAX]; /* The title holds one of these. */
+} proving_titles[] = {
+    {EVENT_ACCEPTED, {OF_ACCEPTANCE}},
+    {EVENT_FEE_DUE, {"交费通知", "缴费通知", "缴款通知", "费用通知", "诉讼费通知", "受理费通知"}},
+    {EVENT_SERVED, {"送达", "公告"}},
+    {EVENT_PROOF_DUE, {"举证通知"}},
+    {EVENT_HEARING, {"传票", "开庭通知", "出庭通知"}},
+    {EVENT_DECIDED, {"判决书"}},
+    {EVENT_DECISION_SERVED, {"判决书", "送达", "公告"}},
+    {EVENT_EFFECTIVE, {"生效"}},
+    {EVENT_ENFORCEMENT, {"收件", "收据", "回执", "凭证"}},
+    {EVENT_ENFORCEMENT_NUMBERED, {OF_ACCEPTANCE}}};
+
+/* A long box of contacts hides the title from the heading's reader. The title then stands directly
+ * before the number. */
+static struct bytes title_of_paper(const struct judgment_heading *head)
+{
+    if (head->title != TITLE_OTHER) return bytes_str(judgment_heading_title_label(head->title));
+    const char *number = strstr(head->opening, head->case_number);
+    if (head->other_title[0] != 0 || number == NULL) return bytes_str(head->other_title);
+    const size_t end = (size_t)(number - head->opening);
+    return bytes_slice(bytes_str(head->opening), end > TITLE_LINE_SIZE ? end - TITLE_LINE_SIZE : 0,
+                       end);
+}
+
+static bool holds_word(struct bytes text, const char *word)
+{
+    return text.n > 0 && memmem(text.p, text.n, word, strlen(word)) != NULL;
+}
+
+/* Notices of acceptance share their title, and only the number tells the procedure. 执保 numbers a
+ * freeze, 民终 an appeal. */
+static bool has_number_of_procedure(const struct judgment_heading *head, enum loan_event_kind event)
+{
+    const struct bytes number = bytes_str(head->case_number);
+    if (number.n == 0 || !delivered_paper_brings_number(event)) return true;
+    if (holds_word(number, "执保") || holds_word(number, "财保") || holds_word(number, "民终"))
+        return false;
+    return holds_word(number, "执") == (event == EVENT_ENFORCEMENT_NUMBERED);
+}
+
+bool delivered_paper_is_for(const struct judgment_heading *head, enum loan_event_kind event)
+{
+    const struct bytes title = title_of_paper(head);
+    /* 不予受理通知书, 退费通知书 and 送达地址确认书 only resemble a wanted title. */
+    if (holds_word(title, "不予") || holds_word(title, "退") || holds_word(title, "确认书"))
+        return false;
+    for (const struct proving_title *t = proving_titles;
+         t < proving_titles + COUNT_OF(proving_titles); t++)
+        for (size_t i = 0; t->event == event && i < TITLE_WORDS_MAX && t->words[i] != NULL; i++)
+            if (holds_word(title, t->words[i])) return has_number_of_procedure(head, event);
+    return false;
+}
+
+bool delivered_paper_brings_number(enum loan_event_kind event)
+{
+    return event == EVENT_ACCEPTED || event == EVENT_ENFORCEMENT_NUMBERED;
+}
+
+static struct bytes number_without_suffix(const struct judgment_heading *head)
+{
+    const struct bytes number = bytes_str(head->case_number);
+    const char        *end = strstr(head->case_number, "号");
+    return end == NULL ? number
+                       : bytes_slice(number, 0, (size_t)(end - head->case_number) + strlen("号"));
+}
+
+enum gz_err delivered_paper_has_number(const struct judgment_heading *head, const char *typed,
+                                       bool *out)
+{
+    DEFER(buf_fini) struct buf printed = {0}, said = {0};
+    TRY(append_normalised_case_number(number_without_suffix(head), &printed));
+    TRY(append_normalised_case_number(bytes_str(typed), &said));
+    *out = printed.n > 0 && bytes_eq(buf_bytes(&printed), buf_bytes(&said));
+    return GZ_OK;
+}
+
+enum gz_err delivered_paper_add_number(const struct judgment_heading *head, struct buf *out)
+{
+    const struct bytes number = number_without_suffix(head);
+    const size_t       year_end = strlen("(2026");
+    if (number.n == 0) return GZ_OK;
+    TRY(buf_add_str(out, "（"));
+    TRY(buf_add(out, bytes_slice(number, 1, year_end)));
+    TRY(buf_add_str(out, "）"));
+    return buf_add(out, bytes_slice(number, year_end + 1, number.n));
+}
+
+static bool names_any_defendant(const struct judgment_heading *head, const struct delivery_case *c)
+{
+    for (size_t i = 0; i < c->defendants.n; i++)
+        if (judgment_heading_names_defendant(head, c->defendants.all[i])) return true;
+    return false;
+}
+
+/* The defendant may have another suit. A case that has its number already is not the one that the
+ * court accepts now, and an enforcement's notice may cite the judgment that it enforces. */
+static bool may_get_new_number(const struct judgment_heading *head, enum loan_event_kind event,
+                               const struct delivery_case *c)
+{
+    if (c->case_number[0] == 0) return true;
+    if (event == EVENT_ACCEPTED) return false;
+    return !judgment_heading_text_has_number(head->opening, "初") ||
+           judgment_heading_mentions(head, c->case_number);
+}
+
+enum gz_err delivered_paper_match(const struct judgment_heading *head, enum loan_event_kind event,
+                                  const struct delivery_case *cases, size_t n,
+                                  struct delivery_match *out)
+{
+    assert(n <= DELIVERY_CASES_MAX);
+    *out = (struct delivery_match){DELIVERY_UNUSED, .fits = {false}};
+    if (!delivered_paper_is_for(head, event)) return GZ_OK;
+    out->outcome = DELIVERY_UNDECIDED;
+    /* Several loans may be one case, and then share the paper. */
+    for (size_t i = 0; i < n; i++) {
+        TRY(delivered_paper_has_number(head, cases[i].case_number, &out->fits[i]));
+        if (out->fits[i]) out->outcome = DELIVERY_MATCHED;
+    }
+    if (out->outcome == DELIVERY_MATCHED || !delivered_paper_brings_number(event)) return GZ_OK;
+    size_t named_n = 0;
+    for (size_t i = 0; i < n; i++) {
+        out->fits[i] =
+            names_any_defendant(head, &cases[i]) && may_get_new_number(head, event, &cases[i]);
+        named_n += out->fits[i];
+    }
+    if (named_n == 1 && head->case_number[0] != 0) out->outcome = DELIVERY_MATCHED;
+    return GZ_OK;
+}

@@ -1,0 +1,183 @@
+#!/usr/bin/python3
+"""A bank alone enters the court's notices: fees with their sums, case numbers that are doubted, and
+a delivery whose papers find their cases. All people are invented."""
+from concurrent.futures import ThreadPoolExecutor
+from datetime import date
+
+from support.bank.ledger_bank import ENFORCED, PENDING, LedgerBank, case
+from support.consortium import Checks, Consortium
+from support.documents import court_notices as notices
+from support.year.simulation import set_simulated_date
+
+check = Checks()
+FILED = PENDING | {"起诉日": "2026-12-01", "立案日": "", "案号": ""}
+
+
+def number(n, kind="民初"):
+    return f"（2026）鲁9902{kind}{n}号"
+
+
+def send(bank, suit, event, proof=None, **values):
+    files = {"proof": proof} if proof else {}
+    return bank.officer.send(f"suits/{suit}/days", {
+        "act": "enter", "event": event, "suit": suit, "on": "2026-12-28", "reason": "法院通知",
+        **values}, **files)
+
+
+def enter(bank, suit, event, **values):
+    status, said = send(bank, suit, event, **values)
+    assert status == 200, said
+
+
+def fee_rows(bank, suit, name="due"):
+    bank.chain.wait_for_jobs()
+    return [row for row in bank.officer.must_send("fees")[name] if row["suit"]["reference"] == suit]
+
+
+def pay(bank, *rows, on="2026-12-29", **stated):
+    """Returns the indexes of the refused rows."""
+    items = [{"loan": row["suit"]["loan"], "reference": row["suit"]["reference"],
+              "amount": row.get("amount", ""), **stated} for row in rows]
+    said = bank.officer.must_send("fees/payments", {"on": on, "voucher": "记-7", "items": items})
+    return [one["item"] for one in said["refused"]]
+
+
+def fields(bank, suit, event):
+    [act] = [act for act in bank.officer.must_send(f"suits/{suit}/days")["acts"]
+             if act["key"] == event]
+    return {field["key"]: field for field in act["fields"]}
+
+
+def fee_tasks(bank, suit):
+    bank.chain.wait_for_jobs()
+    rows = bank.officer.must_send("today?duties=all&rows=1000&open=all&loans=1000")["duties"]
+    return [row for row in rows if row["code"] == "fee" and suit in str(row)]
+
+
+def timeline(bank, suit):
+    return [row["what"] for row in bank.officer.must_send(f"suits/{suit}/timeline")["rows"]]
+
+
+def check_fees(bank, suit):
+    offers = fields(bank, suit, "fee_due")["sum"].get("offers")
+    check("the full and the halved fee are offered", offers == [
+        {"name": "全额", "value": "2300.00"}, {"name": "减半", "value": "1150.00"}], offers)
+    enter(bank, suit, "fee_due", fee_kind="一审受理费", sum="2,138", payment_code="37000001")
+    enter(bank, suit, "fee_due", fee_kind="保全费", sum="520", until="2026-12-31")
+    rows = fee_rows(bank, suit)
+    listed = [(row["fee_kind"], row["amount"], row["payment_code"], row["on"]) for row in rows]
+    check("each fee is listed with its sum, code and day", listed == [
+        ("一审受理费", "2138.00", "37000001", "2027-01-04"),
+        ("保全费", "520.00", "", "2026-12-31")], listed)
+    tasks = fee_tasks(bank, suit)
+    check("the task has their total", "2658.00" in str(tasks), tasks)
+    check("a payment cannot precede the notice", pay(bank, rows[1], on="2026-12-25") == [0])
+    check("a released page pays a row, and only once", pay(bank, rows[1], rows[1]) == [1])
+    check("a short payment is taken", pay(bank, rows[0], fee_kind="一审受理费", sum="2000") == [])
+    enter(bank, suit, "hearing", on="2026-12-30", until="2027-02-01")
+    [rest] = fee_rows(bank, suit)
+    check("its rest stays due, although a summons has come",
+          (rest["amount"], rest["on"]) == ("138.00", "2027-01-04") and fee_tasks(bank, suit), rest)
+    check("the officer's form has that rest",
+          fields(bank, suit, "fee_paid")["sum"].get("known") == "138.00")
+    check("the outdated row is refused", pay(bank, rows[0], rest, on="2026-12-30") == [0])
+    check("the whole sum ends the task, and nothing waits for the court",
+          not fee_rows(bank, suit) + fee_rows(bank, suit, "sent") + fee_tasks(bank, suit))
+    total = bank.reviewer.must_send("reports/recoveries?from=2026-01-01")["total"]
+    check("the report has both fees",
+          (total["fees"], total["other_fees"]) == ("2138.00", "520.00"), total)
+    enter(bank, suit, "withdrawn", on="2026-12-30")
+    refunds = [row.get("amount") for row in fee_rows(bank, suit, "refunds")]
+    check("a withdrawal refunds what exceeds the halved fee", refunds == ["988.00"], refunds)
+
+
+def check_unknown_sum(bank, suit):
+    enter(bank, suit, "fee_due", payment_code="37000002")
+    [row] = fee_rows(bank, suit)
+    check("an unknown sum stays unknown", "amount" not in row and row["payment_code"] == "37000002",
+          row)
+    pay(bank, row)
+    check("its payment waits for the receipt", len(fee_rows(bank, suit, "sent")) == 1)
+    enter(bank, suit, "fee_paid", on="2026-12-30")
+    rows = timeline(bank, suit)
+    check("the timeline has the payment once",
+          rows.count("已缴纳诉讼费") == rows.count("收到法院收据") == 1, rows)
+
+
+def check_numbers(bank, tang, again, shao, wu, far, enforced):
+    def ask(suit, typed, proof=None, event="accepted", reason=""):
+        status, said = send(bank, suit, event, proof, case_no=typed, number_reason=reason)
+        return "" if status == 200 else said["detail"]
+
+    paper = notices.acceptance_notice(number(810), ["唐雨"])
+    said = ask(tang, number(801), paper)
+    check("a proof with another number is questioned",
+          number(810) in said and "案号无误的理由" in said, said)
+    check("another spelling is not", ask(tang, "(2026)鲁9902民初第810号", paper) == "")
+    said = ask(shao, number(810), paper)
+    check("another debtor's number is named at once", "唐雨" in said and "AJ-3" in said, said)
+    check("his other loan may be the same case", ask(again, number(810), notices.scan()) == "")
+    check("another court may have the number", ask(far, number(810)) == "")
+    check("a reason is accepted", ask(shao, number(810), reason="法院合并审理") == "")
+    check("and kept", "法院合并审理" in str(bank.officer.must_send(f"suits/{shao}/timeline")))
+    check("a released request is not asked",
+          send(bank, wu, "accepted", paper, case_no=number(810))[0] == 200)
+    said = [ask(suit, number(15, "执"), event="enforcement_numbered") for suit in enforced[:2]]
+    check("an enforcement's number is checked too", not said[0] and "石青禾" in said[1], said)
+    with ThreadPoolExecutor() as pool:
+        said = list(pool.map(
+            lambda suit: ask(suit, number(16, "执"), event="enforcement_numbered"), enforced[1:]))
+    check("of two requests at one time, one is refused", said.count("") == 1, said)
+
+
+def check_delivery(bank):
+    def match(event, cases, *papers):
+        files = {f"paper/{n}": (None, paper) for n, paper in enumerate(papers, 1)}
+        body = {"event": event, "cases": cases}
+        return bank.officer.call("POST", "delivered-papers", body, files)
+
+    def outcomes(*request):
+        return [(one["outcome"], *one["cases"]) for one in match(*request)[1]["papers"]]
+
+    cases = [{"defendants": ["邵峰"], "case_no": number(811)}, {"defendants": ["唐雨"]}]
+    delivery = notices.first_delivery("〔2026〕鲁9902 民初 900号", ["唐雨"]).values()
+    found = match("accepted", cases, *delivery)[1]["papers"]
+    check("one paper of a delivery is used, and proposes its number",
+          [(one["cases"], one["case_no"]) for one in found if one["outcome"] != "unused"]
+          == [([1], number(900))], found)
+    found = outcomes("accepted", cases, notices.acceptance_notice(number(901), ["唐雨晴"]),
+                     notices.scan(), b"%PDF-1.4 broken", b"text")
+    check("a longer name, a scan and damaged files find no case",
+          found == [("undecided",), ("undecided",), ("faulty",), ("faulty",)], found)
+    for event, paper in [("fee_due", notices.fee_notice(number(811), ["邵峰"])),
+                         ("hearing", notices.summons(number(811))),
+                         ("effective", notices.certificate_of_effect(number(811))),
+                         ("enforcement_numbered",
+                          notices.enforcement_notice(number(3, "执"), ["邵峰"], number(811)))]:
+        found = outcomes(event, cases, paper, *notices.leaflets().values())
+        check(f"the paper for {event} finds its case",
+              found == [("matched", 0)] + [("unused",)] * 5, found)
+    refused = [match("accepted", cases, *[b"x"] * 21)[0], match("accepted", cases * 101, b"x")[0],
+               match("none", cases, b"x")[0], match("accepted", [{"defendants": [1]}], b"x")[0]]
+    check("the limits are kept", refused == [400] * 4, refused)
+
+
+def main():
+    set_simulated_date(date(2026, 12, 30))
+    with Consortium() as chain:
+        bank = LedgerBank(chain)
+        names = ["唐雨", "唐雨", "邵峰", "吴桐"]
+        suits = bank.import_cases(
+            case(1, PENDING, 起诉金额="100000"), case(2, PENDING),
+            *(case(n, FILED, 借款人=name) for n, name in enumerate(names, 3)),
+            case(7, FILED, 借款人="李娜", 法院="澜屿县人民法院"), case(8, ENFORCED),
+            case(9, ENFORCED, 借款人="周岚"), case(10, ENFORCED, 借款人="何川"))
+        check_fees(bank, suits[0])
+        check_unknown_sum(bank, suits[1])
+        check_numbers(bank, *suits[2:7], suits[7:])
+        check_delivery(bank)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
