@@ -129,12 +129,16 @@ enum gz_err delivered_paper_match(const struct judgment_heading *head, enum loan
         if (out->fits[i]) out->outcome = DELIVERY_MATCHED;
     }
     if (out->outcome == DELIVERY_MATCHED || !delivered_paper_brings_number(event)) return GZ_OK;
-    size_t named_n = 0;
+    const struct delivery_case *first = NULL;
+    bool                        is_one_case = true;
     for (size_t i = 0; i < n; i++) {
-        out->fits[i] =
-            names_any_defendant(head, &cases[i]) && may_get_new_number(head, event, &cases[i]);
-        named_n += out->fits[i];
+        const struct delivery_case *c = &cases[i];
+        out->fits[i] = names_any_defendant(head, c) && may_get_new_number(head, event, c);
+        if (out->fits[i] && first == NULL) first = c;
+        else if (out->fits[i])
+            is_one_case &=
+                c->case_number[0] != 0 && strcmp(c->case_number, first->case_number) == 0;
     }
-    if (named_n == 1 && head->case_number[0] != 0) out->outcome = DELIVERY_MATCHED;
+    if (first != NULL && is_one_case && head->case_number[0] != 0) out->outcome = DELIVERY_MATCHED;
     return GZ_OK;
 }

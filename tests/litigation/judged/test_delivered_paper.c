@@ -58,7 +58,7 @@ static void an_enforcement_is_told_by_its_number(void **state)
     assert_match(EVENT_ENFORCEMENT_NUMBERED, ACCEPTANCE ENFORCED ABOUT("唐雨"), "m0");
     assert_match(EVENT_ENFORCEMENT_NUMBERED, ACCEPTANCE ENFORCED ABOUT("吴桐"), "?456");
     assert_match(EVENT_ENFORCEMENT_NUMBERED,
-                 ACCEPTANCE ENFORCED ABOUT("吴桐") "依据（2026）鲁9902民初811号判决", "?56");
+                 ACCEPTANCE ENFORCED ABOUT("吴桐") "依据（2026）鲁9902民初811号判决", "m56");
 }
 
 static void other_events_need_the_number(void **state)

@@ -3,6 +3,7 @@ import { computed, nextTick, onUnmounted, useId } from 'vue'
 import { onBeforeRouteLeave } from 'vue-router'
 import { session } from '../../common/session'
 import FormField from '../ui/FormField.vue'
+import DroppedPapers from './DroppedPapers.vue'
 import PastedList from './PastedList.vue'
 import ProgressTableRow from './ProgressTableRow.vue'
 import { createProgressTable, isOpen, type ProgressStep, type ServedRow } from './table'
@@ -58,6 +59,7 @@ onBeforeRouteLeave(() => !isSending())
           />
         </div>
         <div class="stack">
+          <DroppedPapers :table="table" />
           <PastedList :table="table" />
         </div>
       </div>
@@ -76,6 +78,15 @@ onBeforeRouteLeave(() => !isSending())
               <th scope="col">{{ unit === '人' ? '被告' : '案件' }}</th>
               <th v-for="column in table.columns" :key="column.key" scope="col">
                 {{ column.label.replace(/（[^元]*）$/, '') }}
+                <button
+                  v-for="name in table.offerNames(column)"
+                  :key="name"
+                  type="button"
+                  class="link offer"
+                  @click="table.takeOffer(column, name)"
+                >
+                  填入{{ name }}
+                </button>
               </th>
             </tr>
           </thead>
@@ -131,6 +142,10 @@ fieldset {
 }
 .wide {
   position: relative;
+}
+.offer {
+  margin-left: var(--s2);
+  font-weight: 400;
 }
 .tick {
   width: 42px;

@@ -58,6 +58,7 @@ const HEADINGS: Record<string, string[]> = {
   'decision_served.on': ['送达', '签收'],
   'served.on': ['签收'],
   'fee_due.until': ['缴费截止', '交费期限'],
+  payment_code: ['缴费码', '交款码', '缴款识别码'],
   way: ['适用程序', '程序'],
   sum: ['受理费', '案件受理费', '诉讼费', '应缴金额', '应交金额'],
 }

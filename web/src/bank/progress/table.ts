@@ -126,6 +126,17 @@ export const createProgressTable = (
   const type = (row: ProgressRow, key: string, text: string) =>
     (row.typed = { ...row.typed, [key]: text })
 
+  /** Each row has its own offers, such as the full and the halved fee for its claim. */
+  const offersOf = (row: ProgressRow, { key }: Field) =>
+    row.act?.fields?.find((field) => field.key === key)?.offers ?? []
+  const offerNames = (column: Field) =>
+    new Set(rows.flatMap((row) => offersOf(row, column).map(({ name }) => name)))
+  const takeOffer = (column: Field, name: string) => {
+    for (const row of ticked.value)
+      for (const offer of offersOf(row, column))
+        if (offer.name === name) type(row, column.key, offer.value)
+  }
+
   /** The source is needed only while some ticked row has none of its own. */
   const sharedFields = computed(() => {
     const hasSource = (row: ProgressRow) => row.paper || row.typed.reason || sourceOf(row)
@@ -213,6 +224,8 @@ export const createProgressTable = (
     valueOf,
     fieldsOf,
     type,
+    offerNames,
+    takeOffer,
     pasteAt,
     save,
     /** Tidies a typed cell, so that the officer sees how it was understood. */
