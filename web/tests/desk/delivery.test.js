@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync, readdirSync } from 'node:fs'
 import { after, test } from 'node:test'
-import { enterEvent } from '../case_page.js'
+import { eventRow, fromRowMenu } from '../case_page.js'
 import { fillField } from '../forms.js'
 import { pdfText, sees, tap } from '../party.js'
 import { until } from '../wait.js'
@@ -121,14 +121,14 @@ step('the list has the sums, and only a short payment stays in it', async () => 
 
 step('the single form asks for a reason only after it has doubted the number', async () => {
   await page.getByRole('row').getByRole('link').click()
-  await enterEvent(page, '法院立案')
-  const form = page.getByRole('form', { name: '法院立案' })
-  const values = { 立案日: '2026-12-29', 案号: number(5), 说明: '法院电话告知' }
+  await fromRowMenu(eventRow(page, '法院立案'), '更正')
+  const form = page.getByRole('form', { name: '更正' })
+  const values = { 案号: number(5), 理由: '法院电话告知' }
   for (const [label, value] of Object.entries(values)) await fillField(form, label, value)
   assert.equal(await form.getByLabel('案号无误的理由').count(), 0)
-  await tap(form, '法院立案')
+  await tap(form, '更正')
   await sees(form, '该案号已用于吴桐的案件')
   await form.getByLabel('案号无误的理由').fill('法院合并审理')
-  await tap(form, '法院立案')
+  await tap(form, '更正')
   await form.waitFor({ state: 'detached' })
 })

@@ -55,10 +55,10 @@ static struct manual_entry decode_manual_entry_record(const struct voucher_recor
         json_member_set(members, m->key, voucher_recorded(r, bytes_str(m->record_field)));
     json_member_set(members, "event", event);
     json_member_set(members, "reason", voucher_recorded(r, BYTES_LIT("reason")));
-    if (time_decode(json_member_bytes(members, "on"), &at) == GZ_OK)
+    if (time_decode(voucher_recorded(r, BYTES_LIT("occurred_at")), &at) == GZ_OK)
         json_object_set_new(members, "on", json_of_date(date_in_beijing(at)));
     struct manual_entry e = {
-        .form = manual_entry_form_of_event(json_member_str(members, "event")),
+        .form = manual_entry_form_of_event(pool_copy_string(&list->pool, event)),
         .kind = loan_event_kind_from_name(event),
         .requested_record = manual_entry_requested_record(members),
         .on = json_member_date(members, "on"),
@@ -201,12 +201,13 @@ static void insert_event_if_any(struct loan_event_list *events, struct loan_even
         loan_event_list_insert(events, event_insertion_index(events, &e), e);
 }
 
-static void set_suit_details_from_entry(const json_t *entry, const struct loan_event *event,
-                                        struct loan_history *history)
+static void set_suit_details_from_entry(const struct manual_entry *entry,
+                                        const struct loan_event   *event,
+                                        struct loan_history       *history)
 {
-    const struct bytes court = json_member_bytes(entry, "court"),
-                       number = json_member_bytes(entry, "case_no");
-    const char             *reference = json_member_str(entry, "suit");
+    const struct bytes court = json_member_bytes(entry->field_values, "court"),
+                       number = bytes_str(entry->case_no);
+    const char             *reference = entry->suit;
     struct suit_in_history *suit =
         reference[0] == 0 ? NULL : loan_history_get_or_add_suit(history, reference);
     if (suit == NULL) return;
@@ -409,7 +410,7 @@ static enum gz_err add_manual_entry_to_history(const struct manual_entry *record
     const bool is_remark = unknown_days_is_remark(&event) || event.kind == EVENT_ASKED ||
                            recorded->state == ENTERED_AWAITS_REVIEW;
     struct loan_event_list *list = is_remark ? &history->remarks : &history->events;
-    set_suit_details_from_entry(entry, &event, history);
+    set_suit_details_from_entry(recorded, &event, history);
     received_decision_add_from_entry(recorded, history);
     POOL_EACH(suit, history->suits)
         if (event.kind == EVENT_SETTLEMENT_SERVED && !is_remark &&

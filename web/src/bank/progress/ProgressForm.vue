@@ -78,15 +78,18 @@ onBeforeRouteLeave(() => !isSending())
               <th scope="col">{{ unit === '人' ? '被告' : '案件' }}</th>
               <th v-for="column in table.columns" :key="column.key" scope="col">
                 {{ column.label.replace(/（[^元]*）$/, '') }}
-                <button
-                  v-for="name in table.offerNames(column)"
-                  :key="name"
-                  type="button"
-                  class="link offer"
-                  @click="table.takeOffer(column, name)"
-                >
-                  填入{{ name }}
-                </button>
+                <p class="offers">
+                  <button
+                    v-for="name in table.offerNames(column)"
+                    :key="name"
+                    type="button"
+                    class="link"
+                    :aria-label="`填入${name}`"
+                    @click="table.takeOffer(column, name)"
+                  >
+                    {{ name }}
+                  </button>
+                </p>
               </th>
             </tr>
           </thead>
@@ -143,8 +146,13 @@ fieldset {
 .wide {
   position: relative;
 }
-.offer {
-  margin-left: var(--s2);
+thead th + th + th {
+  padding-right: 6px;
+  padding-left: 6px;
+}
+.offers {
+  display: flex;
+  gap: var(--s2);
   font-weight: 400;
 }
 .tick {

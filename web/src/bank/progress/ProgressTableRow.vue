@@ -162,11 +162,18 @@ input[aria-invalid='true'] {
 .case_no input[type='text'] {
   min-width: 220px;
 }
-.reason input[type='text'] {
-  min-width: 140px;
+tbody th ~ td {
+  padding-right: 6px;
+  padding-left: 6px;
+}
+.sum input[type='text'] {
+  width: 92px;
+}
+.payment_code input[type='text'] {
+  min-width: 120px;
 }
 .file {
-  min-width: 80px;
+  min-width: 140px;
 }
 .file button {
   margin-right: var(--s2);
