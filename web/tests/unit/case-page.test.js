@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest'
 import { furtherActions, progressMenu } from '../../src/bank/case/menus'
 import { buildRows } from '../../src/bank/case/rows'
-import { listStages } from '../../src/bank/case/stages'
+import { actionsAt, listStages } from '../../src/bank/case/stages'
 
 vi.mock('../../src/bank/motions/motions', () => ({ TONES: {} }))
 
@@ -101,6 +101,11 @@ test('登记进展 begins with what is due, then the likeliest, and keeps every 
     ['agreement', 'c', 'a'],
     ['b', 'd'],
   ])
+})
+
+test('the question about deducted repayments is answered beside the debt', () => {
+  const stages = listStages({ judged: [stage('balance', { acts: [act('deducted')] })] })
+  expect(keys(actionsAt('debt', stages))).toEqual(['deducted'])
 })
 
 test('an entry that is only possible does not come before the likeliest event', () => {

@@ -35,6 +35,7 @@ const PLACES: Record<string, Place> = {
   transfer: 'receipt',
   balance: 'debt',
   approve_balance: 'debt',
+  deducted: 'debt',
   judgment: 'progress',
   settlement: 'progress',
   upheld: 'progress',
