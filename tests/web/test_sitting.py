@@ -9,7 +9,7 @@ from types import SimpleNamespace
 from support.bank.bank_pages import BankPageClient
 from support.bank.case_commands import PASSWORDS
 from support.bank.staff_ui import run_browser_test
-from support.consortium import Checks, Consortium
+from support.consortium import Checks, Consortium, run
 from support.court.judgment_pdfs import docx_paragraphs, text_to_pdf, unzip_drafts
 from support.court.undefended_cases import COURT, JUDGE, UndefendedCases
 from support.loans.scripted_loan import PASSWORD, CourtStaffClient
@@ -131,6 +131,35 @@ def check_bank_doubts_effect(w):
           "'无人上诉'" not in page and "待核定" in page, page)
 
 
+def check_enforcement(w, run_pages):
+    """The first case has a doubted effect. An approval sends nothing for a disabled drafter."""
+    w.day += timedelta(IN_FORCE_AFTER_DAYS)
+    w.restart_court()
+    w.start_bank()
+    until(lambda: is_listening(w.courts.pages_port))
+    reviewer = BankPageClient(w.courts.pages_port, "feng", PASSWORDS["feng"])
+
+    def received():
+        return [motion for case in w.heard for motion in reviewer.call(
+            "GET", f"suits/{case['reference']}/motions")[1]["motions"] if "handed_in_on" in motion]
+
+    def change_officer(verb):
+        done = run("account", verb, "--config", w.chain.chain / "bank/config.yaml", "--name", "yu",
+                   "--by", "test")
+        assert done.returncode == 0, done
+
+    run_pages("applications")
+    until(lambda: len(received()) == CASES - 2)
+    change_officer("disable")
+    [last] = reviewer.call("GET", "motions?state=review")[1]["motions"]
+    reviewer.call("POST", f"suits/{last['suit']}/motions/{last['reference']}",
+                  {"act": "approve", "version": last["version"]})
+    change_officer("enable")
+    run_pages("sending")
+    check("the court has each application once",
+          until(lambda: len(received()) == CASES - 1))
+
+
 def check_case_file(w):
     case = next(one for one in w.heard if len(w.defendant_numbers(one["reference"])) > 1)
     items = w.clerk.ask(f"{path_of(case)}/files")["items"]
@@ -244,6 +273,7 @@ def main():
         check_publication_ends(w)
         check_retrial(w)
         check_bank_doubts_effect(w)
+        check_enforcement(w, run_pages)
         counts = [int(word) for word in (chain.folder / "inputs").read_text().split()]
         inputs = sum(counts[::2]) + sum(counts[1::2]) * FULL_SITTING // CASES
         print(f"{inputs} clicks and keys for fifty cases")

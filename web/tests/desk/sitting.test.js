@@ -17,6 +17,7 @@ import {
   signIn,
 } from '../world.js'
 import { typedByUsers } from '../screen_text.js'
+import { reloadUntil } from '../wait.js'
 import { heading, press } from './calls.js'
 
 const CASES = Number(process.env.CASES)
@@ -40,7 +41,7 @@ const enter = async (name, url = `${COURT}/cases`, password = process.env.PASSWO
 }
 before(async () => {
   browser = await openBrowser()
-  if (process.env.PHASE !== 'bank') judge = await enter('judge')
+  if (['hearing', 'effect'].includes(process.env.PHASE)) judge = await enter('judge')
 })
 after(() => closeBrowser(browser))
 
@@ -279,4 +280,38 @@ testIn('effect', 'the effects are confirmed together', async () => {
   await press(judge, `确认生效（${CASES} 件）`)
   await heading(judge, `批量办理 ${CASES} 件，已办完 ${CASES} 件`)
   report(counted.inputs)
+})
+
+const tickEnforceable = async () => {
+  typedByUsers('yu', 'feng')
+  const officer = await enter('yu', `${BANK}/suits?view=judged`, process.env.OFFICER_PASSWORD)
+  await reloadUntil(officer, officer.locator('td', { hasText: '待申请执行' }).nth(CASES - 2))
+  await officer.getByLabel('全选当前列出的案件').check()
+  return officer
+}
+
+testIn('applications', 'approving applications together sends them to the court', async () => {
+  const officer = await tickEnforceable()
+  await press(officer, '起草执行申请书')
+  await sees(officer, `已提交复核 ${CASES - 1} 件`)
+  await sees(officer, '公告送达的日期或生效日过早')
+  const reviewer = await enter('feng', `${BANK}/review/applications`, process.env.REVIEWER_PASSWORD)
+  const warnings = reviewer.getByRole('region', { name: '待确认的提醒' })
+  await warnings.waitFor()
+  await reviewer.getByRole('table').getByRole('checkbox').first().uncheck()
+  for (const box of await warnings.getByRole('checkbox').all()) await box.check()
+  await press(reviewer, `批准 ${CASES - 2} 件`)
+  await sees(reviewer, '批准后自动提交法院')
+  await checkPage(reviewer, 'sitting-applications')
+  await press(reviewer, `批准 ${CASES - 2} 件`)
+  await sees(reviewer, `已批准 ${CASES - 2} 件`)
+})
+
+testIn('sending', 'an application that did not go by itself is sent from the list', async () => {
+  const officer = await enter('yu', `${BANK}/suits?view=judged`, process.env.OFFICER_PASSWORD)
+  await officer.getByLabel('全选当前列出的案件').check()
+  await press(officer, '提交法院')
+  await press(officer, '提交法院')
+  await sees(officer, '已发出 1 件')
+  await checkPage(officer, 'sitting-sent')
 })
