@@ -78,8 +78,7 @@ static void declare_interest_without_complaint(struct form *form, struct form_fi
     const char *const labels[] = {
         later_interest_labels[CONTINUING_AT_NAMED_RATE], later_interest_labels[CONTINUING_NONE],
         has_rate ? later_interest_labels[CONTINUING_AT_PENALTY_RATE] : NULL, NULL};
-    field.hint = has_rate ? f->ledger_rate_advice
-                          : "本案没有合同利率的记录。继续计息的，请选“按另定的年利率”并写明利率。";
+    field.hint = has_rate ? f->ledger_rate_advice : "继续计息的，请选“按另定的年利率”并写明利率。";
     declare_choice_field(form, field, labels, f->initial_values);
 }
 
