@@ -116,7 +116,7 @@ part('one archive and one receipt serve all that were downloaded', async () => {
   await button(bar, '登记窗口提交').click()
   await checkPage(officer, 'together-hand-in')
   await fill(bar, RECEIPT)
-  await bar.getByText(/^已登记 30 件/).waitFor(MANY)
+  await bar.getByText('已登记 30 件，1 件无需办理，2 件未登记').waitFor(MANY)
   await sees(bar, '孔桂国：尚未下载执行材料')
   console.log(`thirty applications: ${inputs} inputs`)
   assert.ok(inputs <= 20, `${inputs} inputs`)

@@ -26,7 +26,10 @@ const hasOnline = computed(() =>
 const borrowerOf = (suit: string) => cases.value.find(({ key }) => key === suit)?.borrower ?? suit
 
 const run = async (verb: string, step: (row: SuitListRow) => Promise<string | void>) => {
-  await runForCases(verb, cases.value, step)
+  // A loan that another loan's application covers learns so only while that one is not yet filed.
+  const hasOwn = ({ suit }: SuitListRow) => Number(!!suit?.application)
+  const inOrder = [...cases.value].sort((a, b) => hasOwn(a) - hasOwn(b))
+  await runForCases(verb, inOrder, step)
   emit('changed')
 }
 const HAND_IN: PageAction = {
