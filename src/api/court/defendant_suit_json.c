@@ -6,6 +6,7 @@
 #include "app/court/comparison/suit_evidence_comparison.h"
 #include "app/court/desk/ancillary_orders.h"
 #include "app/court/evidence/evidence_uploads.h"
+#include "app/court/pleaded_facts.h"
 #include "app/court/filing_json_helpers.h"
 #include "app/court/party/party_litigation_agent.h"
 #include "app/court/party/defendant_document_draft.h"
@@ -127,7 +128,8 @@ static json_t *served_documents_json(const struct case_with_defendants *c,
     if (list_documents_open_to_defendant(c, d, &pool, &documents) != GZ_OK) return NULL;
     json_t *list = json_array();
     POOL_EACH(one, documents) {
-        const char *label = json_member_str(labels, one->document_type);
+        const char *label = pleaded_facts_label_document(
+            &c->decoded.filing, one->document_type, json_member_str(labels, one->document_type));
         (void)json_array_append_new(
             list, json_pack("{s:s, s:s, s:s, s:s}", "slot", one->document_type, "label",
                             label[0] != 0 ? label : one->name, "name", one->name, "sm3", one->sm3));

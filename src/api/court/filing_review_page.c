@@ -21,7 +21,6 @@
 #include "app/court/party/verification_report_pdf.h"
 #include "app/court/cases_lost_in_restore.h"
 #include "app/court/pleaded_facts.h"
-#include "app/loan/books_claim.h"
 #include "base/beijing.h"
 #include "base/text.h"
 #include "document/paper_head.h"
@@ -97,10 +96,8 @@ static json_t *filed_evidence_json(const struct filing_review_context *l)
 
 static const char *label_of_slot(const struct filing_review_context *l, const char *slot)
 {
-    const bool is_statement =
-        strcmp(slot, "interest_table") == 0 && pleaded_facts_are_on_books(&l->decoded_suit.filing);
-    return is_statement ? BOOKS_CLAIM_TITLE
-                        : label_of_code_in_acceptance_rules(l->filing_rules, slot);
+    return pleaded_facts_label_document(&l->decoded_suit.filing, slot,
+                                        label_of_code_in_acceptance_rules(l->filing_rules, slot));
 }
 
 static json_t *filed_documents_json(const struct filing_review_context *l)

@@ -278,13 +278,18 @@ static json_t *evidence_list_json(const struct customer_app_request    *s,
     const json_t *item;
     size_t        i;
     DEFER(json_unref) json_t *items = suit_evidence_list_items(p->served.suit);
+    DEFER(json_unref) json_t *books = books_claim_encode_for_defendant(p->served.suit);
     json_array_foreach(items, i, item) {
-        const bool is_contract = bytes_eq(json_member_bytes(item, "kind"), BYTES_LIT("contract"));
+        const char *kind = json_member_str(item, "kind");
+        json_t     *name = strcmp(kind, "contract") == 0 ? json_copy((json_t *)(uintptr_t)title)
+                           : strcmp(kind, "calculation") == 0 && books != NULL
+                               ? json_string(BOOKS_CLAIM_TITLE)
+                               : json_null();
         json_array_append_new(
             list,
             JSON_OBJECT_OF(
                 PUT("number", (json_int_t)i + 1), PUT("kind", json_member_as_const(item, "kind")),
-                PUT("title", is_contract ? json_copy((json_t *)(uintptr_t)title) : json_null()),
+                PUT("title", name),
                 PUT("about", json_of_bytes_or_null(json_member_bytes(item, "about"))),
                 PUT("on", json_member_as_const(item, "on")),
                 PUT("pages", json_member_as_const(item, "pages")),

@@ -120,3 +120,11 @@ bool pleaded_facts_are_on_books(const struct filing_content *filing)
         if (strstr(item->name, BOOKS_CLAIM_TITLE) != NULL) return true;
     return false;
 }
+
+const char *pleaded_facts_label_document(const struct filing_content *filing, const char *slot,
+                                         const char *usual_label)
+{
+    return strcmp(slot, "interest_table") == 0 && pleaded_facts_are_on_books(filing)
+               ? BOOKS_CLAIM_TITLE
+               : usual_label;
+}

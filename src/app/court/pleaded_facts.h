@@ -16,4 +16,8 @@ int                   pleaded_facts_day_base(const json_t *elements);
 struct date           pleaded_facts_notice_day(const json_t *elements);
 /* Whether the plaintiff files a statement of its books (欠款明细) as the ground of its sums. */
 struct filing_content;
-bool pleaded_facts_are_on_books(const struct filing_content *filing);
+bool        pleaded_facts_are_on_books(const struct filing_content *filing);
+/* Returns the label of a filed document. A claim on the books has a statement of its debt in the
+ * slot of the interest calculation. */
+const char *pleaded_facts_label_document(const struct filing_content *filing, const char *slot,
+                                         const char *usual_label);

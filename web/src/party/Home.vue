@@ -27,6 +27,13 @@ const demand = computed(() => {
   const { role, borrower = '借款人' } = served.value
   return role === 'borrower' ? `银行要${who.value}还` : `银行起诉了${who.value}，说${borrower}欠`
 })
+const hearingOn = computed(() =>
+  served.value.stage === 'hearing' ? served.value.hearing?.at?.slice(0, 10) : undefined,
+)
+/** The hearing stands above the answer's button only if no deadline comes before it. */
+const isHearingFirst = computed(
+  () => !served.value.last_days.some(({ last }) => last < (hearingOn.value ?? '')),
+)
 const claimSummary = computed(() => {
   const count = foundRepayments.value.length
   return count ? `法院查到 ${count} 笔起诉状没有算上的还款` : '银行要什么，这笔钱是怎么算的'
@@ -57,11 +64,7 @@ const sentSummary = computed(() => {
         银行说{{ who }}用财产做了担保。借款没有还清，这些财产可能被拍卖。
       </p>
       <p v-else>{{ served.plaintiff }}说借款没有还清。法院还没有判决。</p>
-      <Deadline
-        v-if="served.stage === 'hearing' && served.hearing?.at"
-        label="开庭的日子"
-        :on="served.hearing.at.slice(0, 10)"
-      />
+      <Deadline v-if="hearingOn && isHearingFirst" label="开庭的日子" :on="hearingOn" />
       <template v-if="suit.state === 'answered'">
         <p class="limits">{{ who }}已经书面答复法院（答辩）。请留意法院的通知和传票。</p>
         <RouterLink class="button quiet" to="/answer">修改或补充答复</RouterLink>
@@ -77,7 +80,7 @@ const sentSummary = computed(() => {
       <p v-if="served.challenge === 'pending'" class="small">
         {{ who }}提出了管辖权异议，正在等法院的裁定。答复的日子不会因此推迟。
       </p>
-      <OtherDeadlines />
+      <OtherDeadlines :hearing-on="isHearingFirst ? undefined : hearingOn" />
     </div>
   </section>
   <SettlementPrompt v-if="!isAskedToSettle" />

@@ -7,8 +7,9 @@ import { OUTCOME_HEADINGS } from './display-text'
 
 /**
  * The defendant's running deadlines, except those that the home page already shows next to a
- * button.
+ * button. They are in the order of their days, with the hearing if it is given.
  */
+const props = defineProps<{ hearingOn?: string }>()
 const days = computed(() => {
   const { last_days, answer_by, judgment, stage } = served.value
   const shown = OUTCOME_HEADINGS[stage] ? judgment : undefined
@@ -33,6 +34,10 @@ const days = computed(() => {
       isWithAnswer: code === 'jurisdiction' && last === answer_by,
     }))
     .filter(({ label }) => label)
+    .concat(
+      props.hearingOn ? { last: props.hearingOn, label: '开庭的日子', isWithAnswer: false } : [],
+    )
+    .sort((a, b) => a.last.localeCompare(b.last))
 })
 </script>
 

@@ -11,7 +11,7 @@ import MediationInstalments from './MediationInstalments.vue'
 import { buildPaymentSummary } from './payment-text'
 import PaymentSummary from './PaymentSummary.vue'
 import LoadingOrError from './LoadingOrError.vue'
-import { partNames, shouldShowPrincipal } from './display-text'
+import { describeUnlistedRepayments, partNames, shouldShowPrincipal } from './display-text'
 
 const id = String(useRoute().params.loan)
 const {
@@ -43,6 +43,7 @@ const past = computed(() =>
 )
 const isGuarantor = computed(() => /^(guarantor|pledger)$/.test(loan.value?.role ?? ''))
 const payments = computed(() => sortByDate(loan.value?.payments).reverse())
+const repaymentNote = computed(() => loan.value && describeUnlistedRepayments(loan.value))
 const owed = computed(() => (loan.value?.pay?.amount ? loan.value.owed : undefined))
 const owedParts = computed(() =>
   partNames(loan.value?.books).flatMap(([key, name]) => {
@@ -152,7 +153,9 @@ const nothingDueText = computed((): string | undefined => {
         <li v-if="loan.contract.rate">
           <span>合同年利率</span><span>{{ loan.contract.rate }}%</span>
         </li>
-        <li v-if="!payments.length"><span>银行还没有还款的记录。</span></li>
+        <li v-if="repaymentNote">
+          <span>{{ repaymentNote }}</span>
+        </li>
       </ul>
       <RouterLink class="link line" :to="`/loans/${id}/records/${loan.contract.record}`">
         <span>借款合同<i class="small">打开合同，保存证书</i></span>

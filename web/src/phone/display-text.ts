@@ -37,6 +37,22 @@ export const shouldShowPrincipal = (loan: CustomerLoanSummary): boolean =>
 export const isPaymentShownFirst = ({ pay, pay_ground }: LoanPaymentInfo): boolean =>
   /^(plan|mediation)/.test(pay_ground) || (pay?.kind === 'judged' && !!pay.by)
 
+/**
+ * Says why repayments are missing from a loan's page, or '' if none can be. A balance that is lower
+ * than the amount drawn shows that the bank has received money which it has not listed.
+ */
+export const describeUnlistedRepayments = (loan: {
+  books?: { on: string } | null
+  payments?: unknown[]
+  drawn: string
+  left: string
+}): string => {
+  const where = '可以带身份证到贷款的支行，请银行打印还款明细。'
+  if (loan.books) return `${longDate(loan.books.on)}和更早的还款，这里没有列全。${where}`
+  if (loan.payments?.length) return ''
+  return loan.left === loan.drawn ? '银行还没有还款的记录。' : `以前的还款这里没有列出。${where}`
+}
+
 /** The plain name of each kind of evidence, and what the bank wants to prove with it. */
 const KINDS: Record<string, [name: string, aim: string]> = {
   identity: ['身份证件', '借款和担保的是谁'],

@@ -106,7 +106,7 @@ const listHearingAndDeadlines = (facts: SuitStageFacts, today: string): KeyDate[
     if (code === 'answer' && isOneDay) keyDate.note = '认为不该由这家法院审理，也请在这天以前提出'
     keyDates.push(keyDate)
   }
-  return keyDates
+  return keyDates.sort((a, b) => a.lastDay!.localeCompare(b.lastDay!))
 }
 
 const describeHearing = ({ hearing, stage }: SuitStatus, today: string): HeadlineAndParagraphs => {
@@ -119,6 +119,10 @@ const describeHearing = ({ hearing, stage }: SuitStatus, today: string): Headlin
   const isOtherRoom = room && hearing.room && room !== hearing.room
   return [`${day}开庭`, isOtherRoom ? `地点改了，不在${room}。` : '']
 }
+
+const isAnswerDueBeforeHearing = ({ stage, hearing, last_days }: SuitStatus): boolean =>
+  stage === 'hearing' &&
+  last_days.some(({ code, last }) => code === 'answer' && last < (hearing?.at?.slice(0, 10) ?? ''))
 
 /**
  * Describes a suit that the court has not decided yet. For a guarantor, the text explains the
@@ -151,6 +155,9 @@ const describeUndecidedSuit = (facts: SuitStageFacts, today: string): HeadlineAn
     return [sued, part, describeClaimedAmount(s) + late, again, goesOn]
   }
   const [headline, ...paragraphs] = describeHearing(s, today)
+  // A hearing is the headline only if it is the nearer day, or has been moved.
+  if (isAnswerDueBeforeHearing(s) && !paragraphs.some(Boolean))
+    return [sued, part, describeClaimedAmount(s) + served + toAnswer, again, goesOn]
   return [headline, ...paragraphs, part, `${sued}，${describeClaimedAmount(s)}${toAnswer}`, goesOn]
 }
 
