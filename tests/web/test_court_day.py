@@ -92,6 +92,11 @@ def draw(clerk):
     return clerk.ask("POST", "batches", {"organisation": "ccb.sd"})
 
 
+def left_out(clerk):
+    return {one["filing"]["reference"]: one["reason"]
+            for one in clerk.ask("GET", "batches")[1]["left_out"]["rows"]}
+
+
 def accept_rest(clerk, batch, *more):
     return clerk.ask("POST", "batches/accept",
                      {"batch": batch["id"], "references": [*references(batch["rest"]), *more]})
@@ -131,7 +136,11 @@ def check_batch(court):
                court.clean.build_filing("VAGUE", address="云汀市"),
                court.clean.build_filing("BARE", evidence=[]))
     check("four clean suits are no batch", draw(clerk)[0] == 409)
+    reasons = left_out(clerk)
+    check("and each suit has its reason", "不足 5 件" in reasons["A3"]
+          and (reasons["VAGUE"], reasons["BARE"]) == ("核对有提示", "未提交证据"), reasons)
     court.file(*(court.clean.build_filing(f"A{n}") for n in range(4, 8)))
+    check("eight are enough", not any(name.startswith("A") for name in left_out(clerk)))
     answer = draw(clerk)
     assert answer[0] == 200, clerk.ask("GET", "inbox?q=A7")
     batch = answer[1]["batches"][0]
@@ -147,6 +156,7 @@ def check_batch(court):
         check("the rest waits for the whole sample", accept_rest(clerk, batch)[0] == 409)
         decide(clerk, reference, "accept")
     decide(clerk, rest[0], "transfer", court=OTHER_COURT)
+    check("a suit that has changed since is left out", "变更" in left_out(court.other)[rest[0]])
     check("another court has no such batch", accept_rest(court.other, batch)[0] == 404
           and court.other.ask("GET", "batches")[1]["batches"] == [])
     check("a number is no reference", accept_rest(clerk, batch, 7)[0] == 400)

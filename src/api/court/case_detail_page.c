@@ -11,6 +11,7 @@
 #include "app/court/desk/mainland_domicile_check.h"
 #include "app/court/desk/mediation_statement.h"
 #include "app/court/desk/follow_up_filings_view.h"
+#include "app/court/desk/pretrial_steps.h"
 #include "app/court/party/case_with_defendants.h"
 #include "base/chinese_date.h"
 #include "base/refusal.h"
@@ -223,6 +224,8 @@ static enum gz_err build_case_page_json(const struct decoded_suit *c, json_t **o
                                                         c->filing.participants_json, c->today};
     const unsigned                           barred =
         account_role_allows(&c->desk->user, ACT_DESK_RULE) ? 0 : FORM_JUDGE_ONLY;
+    struct pretrial_steps pretrial;
+    TRY(pretrial_steps_find(c, &pretrial));
     TRY(decoded_suit_summary_json(c, &page));
     TRY(case_next_steps_list(c, &next));
     TRY(follow_up_filings_json(c, policy, &requests));
@@ -242,6 +245,7 @@ static enum gz_err build_case_page_json(const struct decoded_suit *c, json_t **o
                                   judge_may_add_docket_entry_type(c, DOCKET_BIT(DECISION)))),
         PUT("forms",
             docket_available_forms_json(&entered, barred, docket_entry_types_staff_may_add(c))),
+        PUT_IF_ANY("pretrial", pretrial_steps_json(&pretrial)),
         PUT("progress", suit_stage_json(c->case_status.stage, DETAIL_NONE)));
     if (json_object_update_new(page, members) != 0) return GZ_MEMORY;
     *out = json_incref(page);

@@ -56,8 +56,9 @@ json_t *review_heading_json(const struct review_checklist *checks, const json_t 
         [HEADING_NO_CERTIFICATE] = "份证据未附证书",
         [HEADING_VERIFICATION_PENDING] = "份证据核验中",
         [HEADING_DOUBTFUL] = "处存疑"};
-    size_t n[HEADING_PROBLEM_KINDS] = {0}, at = 0, matching = 0;
-    char   text[HEADING_SIZE];
+    size_t      n[HEADING_PROBLEM_KINDS] = {0}, at = 0, matching = 0;
+    char        text[HEADING_SIZE];
+    const char *tone = "wait"; /* An import alone is a remark, not a problem. */
     count_evidence_problems(evidence, n);
     JSON_EACH(item, json_object_get(supplement_comparison, "items")) {
         n[HEADING_SUPPLEMENT_MISSING] += json_member_is(item, "result", "missing");
@@ -69,10 +70,12 @@ json_t *review_heading_json(const struct review_checklist *checks, const json_t 
         n[HEADING_DOUBTFUL] +=
             check->result == POINT_NOT_COMPARED && checklist_row_needs_attention(check);
     }
-    for (size_t i = 0; i < HEADING_PROBLEM_KINDS; i++)
-        if (n[i] > 0)
-            at += (size_t)snprintf(text + at, sizeof text - at, "%s%zu %s", at == 0 ? "" : "，",
-                                   n[i], labels[i]);
+    for (size_t i = 0; i < HEADING_PROBLEM_KINDS; i++) {
+        if (n[i] == 0) continue;
+        at += (size_t)snprintf(text + at, sizeof text - at, "%s%zu %s", at == 0 ? "" : "，", n[i],
+                               labels[i]);
+        if (i != HEADING_IMPORTED) tone = n[HEADING_MISMATCH] > 0 ? "bad" : "warn";
+    }
     if (at == 0) return heading_for_review_without_problems(matching, checks->n - matching);
-    return json_pack("{s:s, s:s}", "says", text, "tone", n[HEADING_MISMATCH] > 0 ? "bad" : "warn");
+    return json_pack("{s:s, s:s}", "says", text, "tone", tone);
 }

@@ -4,11 +4,14 @@
 #include "api/court/contested_case_page.h"
 #include "api/court/rulings_and_attendance_json.h"
 #include "app/court/desk/decision_draft_docx.h"
+#include "app/court/desk/mainland_domicile_check.h"
+#include "app/court/desk/pretrial_steps.h"
 #include "app/court/desk/proposed_judgment.h"
 #include "app/court/desk/cases_heard_together.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "app/court/desk/service_entry.h"
+#include "litigation/case/hearing_attendance.h"
 
 /* --- JSON for an undecided case: hearing attendance and the judge's findings ------------------ */
 
@@ -75,29 +78,66 @@ static enum gz_err add_attendance_and_findings(const struct case_dispute *c, jso
     return json_put(page, "obstacles", json_incref(json_object_get(attendance, "obstacles")));
 }
 
-/* --- JSON for a decided case: the judgment and its service on the parties --------------------- */
+/* --- JSON for the service of a complaint or a judgment ---------------------------------------- */
 
-static json_t *decision_service_dates_json(const struct decoded_suit *c)
+static json_t *service_json(const struct decoded_suit *c, enum docket_entry_code code,
+                            const struct filed_party *party)
+{
+    const struct court_case_progress *progress = &c->status.progress;
+    const int                         place = party->position;
+    const struct docket_entry        *served =
+        court_case_find_entry_since_decision(progress, DOCKET_BIT_OF(code), place);
+    const struct docket_entry *failed =
+        court_case_find_entry_since_decision(progress, DOCKET_BIT(SERVICE_FAILED), place);
+    return JSON_OBJECT_OF(
+        PUT("party", json_integer(place)), PUT("label", party->label),
+        PUT("role", party->role_name),
+        PUT_IF(served != NULL, "served_on", docket_entry_event_date(served)),
+        PUT_IF(served == NULL && failed != NULL, "failed_on", docket_entry_event_date(failed)),
+        PUT_IF(service_entry_was_published(&progress->docket, place), "was_published", json_true()),
+        PUT_IF_ANY("publication", service_entry_publication_json(&progress->docket, code, place)));
+}
+
+/* `code` is DOCKET_SERVED or DOCKET_DECISION_SERVED. No complaint is served on its plaintiff. */
+static json_t *services_json(const struct decoded_suit *c, enum docket_entry_code code)
 {
     json_t *list = json_array();
-    POOL_EACH(party, c->filing.parties) {
-        if (!court_case_has_party(&c->status.progress, party->position)) continue;
-        const struct docket_entry *served = court_case_find_entry_since_decision(
-            &c->status.progress, DOCKET_BIT(DECISION_SERVED), party->position);
-        (void)json_array_append_new(
-            list,
-            JSON_OBJECT_OF(
-                PUT("party", json_integer(party->position)), PUT("label", party->label),
-                PUT("role", party->role_name),
-                PUT_IF(served != NULL, "served_on", docket_entry_event_date(served)),
-                PUT_IF(service_entry_was_published(&c->status.progress.docket, party->position),
-                       "was_published", json_true()),
-                PUT_IF_ANY("publication", service_entry_publication_json(&c->status.progress.docket,
-                                                                         DOCKET_DECISION_SERVED,
-                                                                         party->position))));
-    }
+    POOL_EACH(party, c->filing.parties)
+        if (court_case_has_party(&c->status.progress, party->position) &&
+            (code != DOCKET_SERVED || party->role != CASE_PLAINTIFF))
+            (void)json_array_append_new(
+                list, domicile_add_to_party_json(c, party->position, service_json(c, code, party)));
     return list;
 }
+
+/* --- JSON for a case before its hearing ------------------------------------------------------- */
+
+static json_t *booked_hearing_json(const struct docket_entry *e)
+{
+    if (e == NULL) return NULL;
+    return JSON_OBJECT_OF(PUT("on", e->occurs_on), PUT_IF(e->has_occurs_at, "at", e->occurs_at),
+                          PUT("room", e->room));
+}
+
+enum gz_err joint_hearing_pretrial_json(const struct decoded_suit *c, json_t **out)
+{
+    DEFER(json_unref) json_t *page = NULL;
+    struct pretrial_steps     steps;
+    TRY(pretrial_steps_find(c, &steps));
+    TRY(decoded_suit_summary_json(c, &page));
+    json_t *members =
+        JSON_OBJECT_OF(PUT("version", c->suit->version), PUT("is_open", steps.is_open),
+                       PUT_IF_ANY("pretrial", pretrial_steps_json(&steps)),
+                       PUT("parties", services_json(c, DOCKET_SERVED)),
+                       PUT_IF(c->status.fee.is_charged, "fee", c->status.fee.amount),
+                       PUT_IF_ANY("hearing", booked_hearing_json(docket_find_last_dated_hearing(
+                                                 &c->status.progress.docket))));
+    if (json_object_update_new(page, members) != 0) return GZ_MEMORY;
+    *out = json_incref(page);
+    return GZ_OK;
+}
+
+/* --- JSON for a decided case ------------------------------------------------------------------ */
 
 static json_t *entered_judgment_json(const struct decoded_suit *c,
                                      const struct docket_entry *judgment)
@@ -114,7 +154,7 @@ static json_t *entered_judgment_json(const struct decoded_suit *c,
             (bool)(docket_find_entry_with_decision_pdf(c->status.stored, docket) != NULL)),
         PUT("is_confirmed",
             (bool)(docket_find_standing_court_decision(docket).operative_part_entry != NULL)),
-        PUT("parties", decision_service_dates_json(c)));
+        PUT("parties", services_json(c, DOCKET_DECISION_SERVED)));
 }
 
 enum gz_err joint_hearing_remaining_work_json(const struct case_dispute *c, json_t **out)

@@ -1,4 +1,4 @@
-/* The routes for hearing and judging many similar cases together
+/* The routes for preparing, hearing and judging many similar cases together
  * (app/court/desk/cases_heard_together.h), described in data/api/pages/court/sitting.json. The
  * handlers take a struct court_staff_api_context * as ctx. */
 #pragma once

@@ -11,21 +11,23 @@
 #include "host/json_type_conversions.h"
 
 /* The groups of the court staff's case lists. The first five sort cases by their next step. They
- * are followed by one group for each stage of a joint hearing of many similar cases. */
+ * are followed by the cases before their hearing, and by one group for each stage of a joint
+ * hearing of many similar cases. */
 enum case_list_group {
     CASES_TO_DECIDE,
     CASES_HEARING,
     CASES_OTHERS,
     CASES_DIFFERING,
     CASES_EARLY_SERVICE,
+    CASES_PRETRIAL,
     CASES_JOINT_HEARING_FIRST,
     CASE_GROUPS = CASES_JOINT_HEARING_FIRST + HEARING_STAGE_DONE
 };
 
 static const char *case_group_name(enum case_list_group group)
 {
-    static const char *const names[] = {"decide", "hearing", "others", "differing",
-                                        "early_service"};
+    static const char *const names[] = {"decide",    "hearing",       "others",
+                                        "differing", "early_service", "pretrial"};
     return group < CASES_JOINT_HEARING_FIRST
                ? names[group]
                : hearing_stage_name(group - CASES_JOINT_HEARING_FIRST);
@@ -73,7 +75,7 @@ static enum gz_err add_case_to_groups(void *ctx, const struct filing_list_row *r
     TRY(listed_suit_read_next_steps(&g->lister, r, &steps));
     while (cached_case_task_read_next(&steps, &step)) {
         const enum case_list_group group = case_group_of_next_step(&step);
-        if (group >= CASES_JOINT_HEARING_FIRST) {
+        if (group >= CASES_PRETRIAL) {
             TRY(add_case_step_to_group(g, group, &step));
         } else if (group == CASES_HEARING ||
                    strcmp(step.assignee_role, g->is_judge ? "judge" : "clerk") == 0) {
@@ -118,7 +120,7 @@ static enum gz_err sort_cases_into_groups(struct case_list_builder *g, size_t st
     const struct bytes                court = permission_requester_unit(&d->permit);
     const struct filing_state_range   all = {COURT_RECEIVED, COURT_DEEMED_WITHDRAWN};
     for (size_t i = 0; i < CASE_GROUPS; i++)
-        g->rows[i].max = i < CASES_JOINT_HEARING_FIRST ? step_rows_max : hearing_stage_rows_max;
+        g->rows[i].max = i < CASES_PRETRIAL ? step_rows_max : hearing_stage_rows_max;
     g->is_judge = account_role_allows(&d->user, ACT_DESK_RULE);
     (void)date_encode(date_in_beijing(d->now), g->today);
     TRY(suit_list_context_begin(&g->lister, court));
@@ -136,10 +138,18 @@ enum gz_err case_list_by_next_step(const struct court_staff_context *d, size_t g
         json_pack("{s:I, s:I}", "today", g.hearings_today, "to_judge",
                   (json_int_t)g.rows[CASES_JOINT_HEARING_FIRST + HEARING_STAGE_HEARD].total);
     TRY(json_put(answer, "to_import", json_integer(g.import_tasks_n)));
-    for (enum case_list_group group = 0; group < CASES_JOINT_HEARING_FIRST; group++)
+    TRY(json_put(answer, "to_prepare", json_integer((json_int_t)g.rows[CASES_PRETRIAL].total)));
+    for (enum case_list_group group = 0; group < CASES_PRETRIAL; group++)
         TRY(json_put(answer, case_group_name(group), top_n_rows_json(&g.rows[group])));
     *out = json_incref(answer);
     return GZ_OK;
+}
+
+enum gz_err case_list_before_hearing(const struct court_staff_context *d, json_t **out)
+{
+    DEFER(case_list_builder_fini) struct case_list_builder g = {.lister.desk = *d};
+    TRY(sort_cases_into_groups(&g, 1, CASE_LIST_STAGE_MAX));
+    return json_assign_or_fail_if_null(out, top_n_rows_json(&g.rows[CASES_PRETRIAL]));
 }
 
 enum gz_err case_list_by_hearing_stage(const struct court_staff_context *d, json_t **out)

@@ -13,6 +13,8 @@ enum { CASE_LIST_STAGE_MAX = 2000 };
  * hearings. */
 enum gz_err case_list_by_next_step(const struct court_staff_context *d, size_t group_max,
                                    json_t **out);
+/* Lists the user's cases with a step that is due before their hearing (schema PretrialCases). */
+enum gz_err case_list_before_hearing(const struct court_staff_context *d, json_t **out);
 /* Lists the user's cases by their stage in a joint hearing of many similar cases (schema Judgments
  * in data/api/pages/court/sitting.json). */
 enum gz_err case_list_by_hearing_stage(const struct court_staff_context *d, json_t **out);

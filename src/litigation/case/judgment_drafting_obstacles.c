@@ -61,7 +61,7 @@ struct judgment_obstacle_scan_state {
     va_end(values);
     const struct judgment_obstacle o = {kind, party_number,
                                         !s->has_hearing_begun && kind <= OBSTACLE_UNFORWARDED,
-                                        pool_copy_string(&s->found->pool, bytes_str(text))};
+                                        .text = pool_copy_string(&s->found->pool, bytes_str(text))};
     POOL_APPEND(&s->found->pool, *s->found, &o);
 }
 

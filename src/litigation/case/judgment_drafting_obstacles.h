@@ -72,6 +72,7 @@ struct judgment_obstacle {
     int         party_number; /* the participant number of the party concerned, or 0 */
     bool        is_warning;
     const char *text; /* a message for the judge, with the party and what to do */
+    bool is_caveat;   /* Nobody can remove it, and the check of the records already states it. */
 };
 struct judgment_obstacles {
     struct judgment_obstacle *all; /* sorted by enum judgment_obstacle_kind */

@@ -15,6 +15,7 @@ const CHAPTERS: [RegExp, string][] = [
   [/^\/cases\/.+\/defendants$/, 'court.html#被告材料'],
   [/^\/cases\/.+\/(contest|sheet)$/, 'judge.html#审理有争议的案件'],
   [/^\/cases\/(judgments|sitting)$/, 'judge.html#批量判决'],
+  [/^\/cases\/(pretrial|preparing)$/, 'court.html#庭前准备'],
   [/^\/cases\/imports$/, 'court.html#人工导入'],
   [/^\/appeals/, 'court.html#二审法院阅卷'],
   [/^\/requests/, 'judge.html#处理申请'],

@@ -18,7 +18,7 @@ vi.hoisted(() => {
 })
 vi.mock('vue-router', () => ({
   useRoute: () => ({ params: {}, query: { cases: 'bank/1' } }),
-  useRouter: () => ({}),
+  useRouter: () => ({ replace: async () => {} }),
 }))
 vi.mock('../../src/court/joint-hearing/joint-hearing-cases', async (original) => ({
   ...(await original()),

@@ -15,7 +15,8 @@ static enum gz_err check_borrower_signed_in_person(const struct complaint_compar
     struct complaint_field_comparison row = {
         .label = "借款人本人签署",
         .json_pointer = SIGNERS_PLACE,
-        .message = "未从证据中读取到签约时的身份核验记录，是否本人签署未核对"};
+        .message = "未从证据中读取到签约时的身份核验记录，是否本人签署未核对",
+        .is_routine = true};
     if (checks.failed != NULL) {
         row.result = COMPARISON_DOUBTFUL;
         row.message = "身份核验未通过，此后没有通过的记录，请审查是否本人签署";

@@ -104,7 +104,8 @@ static enum gz_err compare_party_with_id_document(const struct complaint_compari
     struct complaint_field_comparison     row = {.label = check_label,
                                                  .json_pointer = place,
                                                  .reason = "defendant_unclear",
-                                                 .message = "未读取到该当事人的证件，未核对"};
+                                                 .message = "未读取到该当事人的证件，未核对",
+                                                 .is_routine = true};
     (void)snprintf(check_label, sizeof check_label, "名称、号码（%s）", label);
     (void)snprintf(place, sizeof place, "/participants/%zu/name", party_index);
     if (paper.record == NULL) return comparison_append_check(c, &row);

@@ -275,11 +275,9 @@ static enum gz_err write_repayment_check_message(const struct repayment_review *
     if (r->completeness.verdict == CHAIN_CONTRADICTED)
         TRY(buf_add_str(out, "；原告从备份恢复时丢失过记录的，也会造成矛盾"));
     if (r->has_unexplained) TRY(buf_add_str(out, "；无法核对起诉状计入了哪些还款"));
-    if (r->completeness.periods_n > 0) {
-        TRY(buf_add_str(out, "；"));
-        TRY(repayment_review_describe_record_gaps(r, out));
-        TRY(buf_add_str(out, "，该期间无法排除遗漏"));
-    }
+    /* Lists show this message, so it leaves the periods' days to the review of the records. */
+    if (r->completeness.periods_n > 0)
+        TRY(buf_addf(out, "；有%zu个期间无法排除遗漏", r->completeness.periods_n));
     return buf_add_byte(out, 0);
 }
 

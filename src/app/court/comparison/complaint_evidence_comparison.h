@@ -42,6 +42,8 @@ struct complaint_field_comparison {
     const struct voucher_record *record;
     /* Label of the evidence that the complaint was compared with; NULL: use the record's kind */
     const char                  *source_label;
+    /* Without a record, `message` is the same in every suit, as the default text is. */
+    bool                         is_routine;
 };
 /* Whether the record carries the number of the contract being sued on, ignoring formatting. */
 bool comparison_record_is_for_sued_contract(const struct complaint_comparison_context *c,

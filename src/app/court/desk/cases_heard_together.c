@@ -82,10 +82,12 @@ static enum gz_err add_to_cases_heard_together(const struct court_staff_context 
 }
 
 enum gz_err cases_heard_together_load(const struct court_staff_context *d, const json_t *cases,
-                                      struct cases_heard_together *out, struct buf *why)
+                                      size_t cases_max, struct cases_heard_together *out,
+                                      struct buf *why)
 {
-    if (json_array_size(cases) == 0 || json_array_size(cases) > SITTING_CASES_MAX)
-        return refusef(why, GZ_MALFORMED, "请选择要办理的案件，一次至多 %d 件", SITTING_CASES_MAX);
+    assert(cases_max <= COUNT_OF(out->suits));
+    if (json_array_size(cases) == 0 || json_array_size(cases) > cases_max)
+        return refusef(why, GZ_MALFORMED, "请选择要办理的案件，一次至多 %zu 件", cases_max);
     JSON_EACH(one, cases) TRY(add_to_cases_heard_together(d, one, out, why));
     return GZ_OK;
 }

@@ -1,10 +1,11 @@
-/* A set of similar cases that a judge handles together, from their hearing to the effect of their
+/* A set of similar cases that staff handle together, from their registration to the effect of their
  * judgments. The set is not stored: each request names its cases, and their dockets show their
  * progress. */
 #pragma once
 #include "app/court/filing/decoded_suit.h"
 
-enum { SITTING_CASES_MAX = 50 };
+/* The most cases in a set from the hearing on, and before it. */
+enum { SITTING_CASES_MAX = 50, PRETRIAL_CASES_MAX = 200 };
 enum hearing_stage {
     HEARING_STAGE_SCHEDULED, /* the day of the hearing lies ahead */
     HEARING_STAGE_HEARD,     /* the day of the hearing has come, and there is no judgment yet */
@@ -25,15 +26,16 @@ const struct docket_entry *docket_find_current_judgment(const struct docket *d);
 bool                       case_effect_awaits_confirmation(const struct decoded_suit *c);
 
 struct cases_heard_together {
-    struct filing_row suits[SITTING_CASES_MAX];
+    struct filing_row suits[PRETRIAL_CASES_MAX];
     /* Each suit's filer; borrowed from the request's JSON. */
-    const char       *organisations[SITTING_CASES_MAX];
+    const char       *organisations[PRETRIAL_CASES_MAX];
     size_t            n;
 };
 /* Loads the suits that `cases`, a JSON array of {"organisation", "reference"}, names. A case that
  * is named twice counts once, and one that this court does not have is refused with a message in
  * *why. *out starts as {0}. */
 enum gz_err cases_heard_together_load(const struct court_staff_context *d, const json_t *cases,
-                                      struct cases_heard_together *out, struct buf *why);
+                                      size_t cases_max, struct cases_heard_together *out,
+                                      struct buf *why);
 void        cases_heard_together_fini(
            struct cases_heard_together *s); /* Frees its contents. Use with DEFER. */

@@ -133,6 +133,7 @@ bool dispute_exhibit_concerns_issue(const struct dispute_exhibit *x,
 
 struct proof_summary_lists {
     json_t *proved, *unproved;
+    json_t *caveats; /* those of `unproved` that the check of the records already states */
 };
 #define ADD_PHRASE(list, ...) (void)json_array_append_new(list, json_sprintf(__VA_ARGS__))
 
@@ -198,7 +199,8 @@ static void describe_what_loan_records_prove(const struct repayment_review *reco
     const struct chinese_date  as_of = date_in_chinese(records->completeness.as_of);
     ADD_PHRASE(out.proved, "原告为该笔贷款存证的记录截至%s连续", as_of.text);
     if (repayment_review_describe_record_gaps(records, &periods) == GZ_OK && periods.n > 0)
-        ADD_PHRASE(out.unproved, "%.*s有无遗漏", (int)periods.n, (const char *)periods.p);
+        ADD_PHRASE(out.caveats, "%.*s有无遗漏", (int)periods.n, (const char *)periods.p);
+    (void)json_array_extend(out.unproved, out.caveats);
     ADD_PHRASE(out.unproved, "是否有未存证或%s之后的还款（可调取收款账户的流水）", as_of.text);
 }
 
@@ -206,7 +208,7 @@ json_t *dispute_proof_summary_json(const struct case_dispute *c, const struct di
                                    const struct repayment_review *records,
                                    const struct disputed_issue   *issue)
 {
-    const struct proof_summary_lists out = {json_array(), json_array()};
+    const struct proof_summary_lists out = {json_array(), json_array(), json_array()};
     for (size_t i = 0; i < e->exhibits_n; i++)
         if (dispute_exhibit_concerns_issue(&e->exhibits[i], issue))
             describe_what_exhibit_proves(&e->exhibits[i], out);
@@ -230,5 +232,6 @@ json_t *dispute_proof_summary_json(const struct case_dispute *c, const struct di
         ADD_PHRASE(out.unproved, "%s",
                    issue->kind == ISSUE_TOPIC ? unprovable[issue->number]
                                               : "内容是否真实、合法，是否与本案有关");
-    return json_pack("{s:o, s:o}", "proved", out.proved, "unproved", out.unproved);
+    return json_pack("{s:o, s:o, s:o}", "proved", out.proved, "unproved", out.unproved, "caveats",
+                     out.caveats);
 }

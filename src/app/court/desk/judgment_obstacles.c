@@ -90,6 +90,7 @@ json_t *judgment_obstacles_json(const struct judgment_obstacles *obstacles)
             list,
             JSON_OBJECT_OF(PUT("code", judgment_obstacle_name(o->kind)),
                            PUT_IF(o->party_number > 0, "party", json_integer(o->party_number)),
-                           PUT("is_warning", o->is_warning), PUT("text", o->text)));
+                           PUT("is_warning", o->is_warning), PUT("text", o->text),
+                           PUT_IF(o->is_caveat, "is_caveat", json_true())));
     return list;
 }

@@ -45,9 +45,9 @@ static enum gz_err warn_of_lacking_records(struct proposed_judgment *j)
         TRY(repayment_review_describe_record_gaps(review, &text));
         TRY(buf_add_str(&text, "无法排除遗漏：请向当事人核实该期间有无还款"));
     } else return GZ_OK;
-    const struct judgment_obstacle o = {OBSTACLE_RECORDS, .is_warning = true,
-                                        .text =
-                                            pool_copy_string(&j->obstacles.pool, buf_bytes(&text))};
+    const struct judgment_obstacle o = {
+        OBSTACLE_RECORDS, .is_warning = true, .is_caveat = !review->is_overdue,
+        .text = pool_copy_string(&j->obstacles.pool, buf_bytes(&text))};
     POOL_APPEND(&j->obstacles.pool, j->obstacles, &o);
     return pool_check_for_failed_allocation(&j->obstacles.pool);
 }

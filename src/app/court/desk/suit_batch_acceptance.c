@@ -18,7 +18,7 @@
 #include "store/db/db_bulk.h"
 
 enum { SAMPLE_MIN = 3, SAMPLE_ONE_IN = 10, BATCH_MEMBERS_MIN = SAMPLE_MIN + 2 };
-enum { SUITS_CONSIDERED_MAX = 1000, BATCH_REMARK_SIZE = 128 };
+enum { SUITS_CONSIDERED_MAX = 1000, LEFT_OUT_LISTED_MAX = 200, BATCH_REMARK_SIZE = 128 };
 
 /* The outcome of the clerks' review of a suit in a batch's sample, from best to worst. The whole
  * batch gets the worst outcome in its sample. */
@@ -27,6 +27,11 @@ static const char *const sample_results[] = {"passed", "waiting", "failed"};
 
 /* --- finding the suits that await acceptance -------------------------------------------------- */
 
+struct left_out_suit {
+    struct filing_list_row                   row;
+    struct suit_summary_for_batch_acceptance summary;
+};
+
 struct suits_awaiting_acceptance {
     struct suit_list_context lister;
     /* Array of int64_t: IDs of the suits whose docket lost entries in a database restore. */
@@ -34,6 +39,7 @@ struct suits_awaiting_acceptance {
     /* Arrays of struct filing_list_row: all waiting suits, and those that are in no batch */
     struct buf               waiting, unbatched;
     struct buf batch_ids; /* array of int64_t: IDs of the batches that have waiting suits */
+    struct buf left_out;  /* array of struct left_out_suit */
 };
 
 static void suits_awaiting_acceptance_fini(struct suits_awaiting_acceptance *w)
@@ -43,6 +49,7 @@ static void suits_awaiting_acceptance_fini(struct suits_awaiting_acceptance *w)
     buf_fini(&w->waiting);
     buf_fini(&w->unbatched);
     buf_fini(&w->batch_ids);
+    buf_fini(&w->left_out);
 }
 
 static bool id_set_has(const struct buf *set, int64_t id)
@@ -73,6 +80,14 @@ static const struct filing_list_row *suit_in_array(const struct buf *suits, size
     return (const struct filing_list_row *)(const void *)suits->p + i;
 }
 
+static enum gz_err leave_suit_out(struct suits_awaiting_acceptance        *w,
+                                  const struct filing_list_row            *r,
+                                  struct suit_summary_for_batch_acceptance summary)
+{
+    const struct left_out_suit one = {*r, summary};
+    return buf_add(&w->left_out, (struct bytes){(const uint8_t *)&one, sizeof one});
+}
+
 static enum gz_err foresee_batch_of_suit(void *ctx, size_t i)
 {
     const struct suits_awaiting_acceptance *w = ctx;
@@ -91,7 +106,10 @@ static enum gz_err add_batch_candidate(void *ctx, size_t i)
     TRY(e);
     /* Ignore a suit that has changed since it joined a batch for bulk acceptance. It may, for
      * example, have been transferred here, while its batch belongs to the old court. */
-    return m.change_number == r->change_number ? id_set_add(&w->batch_ids, m.batch_id) : GZ_OK;
+    if (m.change_number == r->change_number) return id_set_add(&w->batch_ids, m.batch_id);
+    if (m.is_sample) return GZ_OK;
+    return leave_suit_out(w, r,
+                          (struct suit_summary_for_batch_acceptance){.exclusion = BATCH_CHANGED});
 }
 
 static enum gz_err find_suits_awaiting_acceptance(struct suits_awaiting_acceptance *w)
@@ -121,8 +139,8 @@ static enum gz_err read_batch_eligibility_of_suit(struct suits_awaiting_acceptan
                                                   struct suit_summary_for_batch_acceptance *out)
 {
     TRY(listed_suit_read_batch_eligibility(&w->lister, r, out));
-    if (r->has_pending_follow_up || id_set_has(&w->lost_entry_suit_ids, r->id))
-        out->is_eligible = false;
+    if (r->has_pending_follow_up) out->exclusion = BATCH_REQUEST_PENDING;
+    if (id_set_has(&w->lost_entry_suit_ids, r->id)) out->exclusion = BATCH_ENTRIES_LOST;
     return GZ_OK;
 }
 
@@ -155,7 +173,7 @@ static enum gz_err visit_unbatched_suit_if_eligible(void *ctx, size_t i)
     const struct filing_list_row            *r = suit_in_array(&x->suits->unbatched, i);
     struct suit_summary_for_batch_acceptance s;
     TRY(read_batch_eligibility_of_suit(x->suits, r, &s));
-    return s.is_eligible ? x->visit(x->ctx, r, &s) : GZ_OK;
+    return s.exclusion == BATCH_ELIGIBLE ? x->visit(x->ctx, r, &s) : leave_suit_out(x->suits, r, s);
 }
 
 /* Visits the suits that passed all automatic checks and are in no batch yet, the earliest review
@@ -219,7 +237,7 @@ static enum gz_err update_suit_change_number_in_batch(struct suits_awaiting_acce
     if (r.change_number == m->change_number || r.state != COURT_RECEIVED || r.is_approved)
         return GZ_OK;
     TRY(read_batch_eligibility_of_suit(w, &r, &s));
-    if (s.is_eligible) m->change_number = r.change_number;
+    if (s.exclusion == BATCH_ELIGIBLE) m->change_number = r.change_number;
     return GZ_OK;
 }
 
@@ -315,15 +333,16 @@ static enum gz_err add_suit_to_batch_status(void *ctx, size_t i)
         b->passed_n += result == SAMPLE_PASSED;
         if (result != SAMPLE_WAITING) return GZ_OK;
     } else {
-        struct suit_summary_for_batch_acceptance s = {0};
+        struct suit_summary_for_batch_acceptance s;
         /* A suit stays in its batch only while its change counter matches the one stored with the
          * batch. Reload the stored counter, which is advanced when the plaintiff merely submits
          * loan records. */
         struct acceptance_batch_suit             now;
         TRY(acceptance_batch_get_suit(w->lister.desk.db, m->filed_id, &now));
-        if (r.change_number == m->change_number || r.change_number == now.change_number)
-            TRY(read_batch_eligibility_of_suit(w, &r, &s));
-        if (!s.is_eligible) return GZ_OK;
+        if (r.change_number != m->change_number && r.change_number != now.change_number)
+            return GZ_OK;
+        TRY(read_batch_eligibility_of_suit(w, &r, &s));
+        if (s.exclusion != BATCH_ELIGIBLE) return leave_suit_out(w, &r, s);
     }
     TRY(read_suit_list_row_json(w, &r, &row));
     return json_array_append(m->is_sample ? b->samples : b->unsampled, row) == 0 ? GZ_OK
@@ -354,17 +373,17 @@ static enum gz_err accept_suit_of_batch(struct court_staff_context       *d,
     DEFER(filing_row_fini) struct filing_row f = {0};
     DEFER(buf_fini) struct buf               name = {0}, why = {0};
     char                                     remark[BATCH_REMARK_SIZE];
-    (void)snprintf(remark, sizeof remark, "批量登记：同批 %zu 件，抽查 %zu 件", b->size,
-                   b->samples_n);
-    TRY(buf_add_all(&name, json_member_str(row, "organisation"), "/",
-                    json_member_str(row, "reference")));
+    const char                              *reference = json_member_str(row, "reference");
+    (void)snprintf(remark, sizeof remark, "批量登记：同批 %zu 件，抽查 %zu 件%s", b->size,
+                   b->samples_n, json_member_int(row, "imported") > 0 ? "；证据涉及事后导入" : "");
+    TRY(buf_add_all(&name, json_member_str(row, "organisation"), "/", reference));
     const struct staff_action_request order = {.action = "accept",
                                                .reference = buf_bytes(&name),
                                                .text = bytes_str(remark),
                                                .text_has_no_names = true,
                                                .version =
                                                    (uint64_t)json_member_int(row, "version")};
-    audit_note_add_accessed_object(json_member_bytes(row, "reference"));
+    audit_note_add_accessed_object(bytes_str(reference));
     const enum gz_err e = staff_action_run_in_transaction(d, &order, &f, &why);
     if (e == GZ_CONFLICT) audit_note_mark_last_object_refused("conflict");
     return e;
@@ -404,36 +423,90 @@ enum gz_err suit_batch_accept(struct court_staff_context *d, int64_t batch_id,
 
 /* --- listing the batches ---------------------------------------------------------------------- */
 
-struct eligible_suits_per_filer {
+static json_int_t count_eligible_suits(const json_t *by_filer, const char *filer)
+{
+    return json_member_int(json_object_get(by_filer, filer), "count");
+}
+
+struct batch_list_builder {
     struct suits_awaiting_acceptance *waiting;
-    json_t                           *by_filer;
+    json_t                           *by_filer, *left_out;
 };
 
-static enum gz_err increment_filers_eligible_suit_count(
-    void *ctx, const struct filing_list_row *r, const struct suit_summary_for_batch_acceptance *s)
+/* A filer's first suits count as too few, until write_left_out_suits knows his total. */
+static enum gz_err count_eligible_suit(void *ctx, const struct filing_list_row *r,
+                                       const struct suit_summary_for_batch_acceptance *s)
 {
-    const struct eligible_suits_per_filer *c = ctx;
-    json_t *count = json_object_get(json_object_get(c->by_filer, s->filer), "count"), *row = NULL;
-    if (count != NULL)
-        return json_integer_set(count, json_integer_value(count) + 1) == 0 ? GZ_OK : GZ_MEMORY;
+    const struct batch_list_builder         *c = ctx;
+    const json_int_t                         n = count_eligible_suits(c->by_filer, s->filer) + 1;
+    struct suit_summary_for_batch_acceptance few = *s;
+    json_t                                  *row = NULL;
+    few.exclusion = BATCH_TOO_FEW;
+    if (n < BATCH_MEMBERS_MIN) TRY(leave_suit_out(c->waiting, r, few));
+    if (n > 1) return json_put(json_object_get(c->by_filer, s->filer), "count", json_integer(n));
     TRY(read_suit_list_row_json(c->waiting, r, &row));
     json_t *first =
         json_pack("{s:s, s:o, s:i}", "organisation", s->filer, "first", row, "count", 1);
     return json_put(c->by_filer, s->filer, first);
 }
 
+static const struct left_out_suit *left_out_suit_at(const struct batch_list_builder *c, size_t i)
+{
+    return (const struct left_out_suit *)(const void *)c->waiting->left_out.p + i;
+}
+
+static enum gz_err foresee_left_out_suit(void *ctx, size_t i)
+{
+    const struct batch_list_builder *c = ctx;
+    return listed_suit_foresee_row(&c->waiting->lister, left_out_suit_at(c, i)->row.id);
+}
+
+static enum gz_err write_left_out_suit(void *ctx, size_t i)
+{
+    static const char *const         reasons[] = {[BATCH_WARNED] = "核对有提示",
+                                                  [BATCH_SUPPLEMENTED] = "补正过，须审查补正是否符合要求",
+                                                  [BATCH_WITHOUT_EVIDENCE] = "未提交证据",
+                                                  [BATCH_UNVERIFIED] = "证据尚未核验或核对完毕",
+                                                  [BATCH_REQUEST_PENDING] = "原告另有申请待处理",
+                                                  [BATCH_ENTRIES_LOST] = "有流程节点待补登",
+                                                  [BATCH_CHANGED] = "抽样后有变更",
+                                                  [BATCH_TOO_FEW] = "该申请人无提示的申请不足 5 件"};
+    const struct batch_list_builder *c = ctx;
+    const struct left_out_suit      *one = left_out_suit_at(c, i);
+    json_t                          *row = NULL;
+    TRY(read_suit_list_row_json(c->waiting, &one->row, &row));
+    return json_append(c->left_out, json_pack("{s:o, s:s}", "filing", row, "reason",
+                                              reasons[one->summary.exclusion]));
+}
+
+/* Sets *total to the number of all such suits, of which the first are written. */
+static enum gz_err write_left_out_suits(struct batch_list_builder *c, size_t *total)
+{
+    struct left_out_suit *all = (void *)c->waiting->left_out.p;
+    size_t                n = 0;
+    for (size_t i = 0; i < c->waiting->left_out.n / sizeof *all; i++)
+        if (all[i].summary.exclusion != BATCH_TOO_FEW ||
+            count_eligible_suits(c->by_filer, all[i].summary.filer) < BATCH_MEMBERS_MIN)
+            all[n++] = all[i];
+    *total = n;
+    return db_read_many(c->waiting->lister.desk.db,
+                        n < LEFT_OUT_LISTED_MAX ? n : LEFT_OUT_LISTED_MAX, foresee_left_out_suit,
+                        write_left_out_suit, c);
+}
+
 enum gz_err suit_batch_list_json(const struct court_staff_context *d, json_t **out)
 {
     DEFER(suits_awaiting_acceptance_fini) struct suits_awaiting_acceptance w = {.lister.desk = *d};
     DEFER(json_unref) json_t *by_filer = json_object(), *filers = json_array();
-    DEFER(json_unref) json_t *batches = json_array();
+    DEFER(json_unref) json_t *batches = json_array(), *left_out = json_array();
+    struct batch_list_builder list = {&w, by_filer, left_out};
     const char               *name;
     json_t                   *one;
+    size_t                    left_out_n = 0;
     TRY(find_suits_awaiting_acceptance(&w));
-    TRY(visit_batch_eligible_suits(&w, increment_filers_eligible_suit_count,
-                                   &(struct eligible_suits_per_filer){&w, by_filer}));
+    TRY(visit_batch_eligible_suits(&w, count_eligible_suit, &list));
     json_object_foreach(by_filer, name, one)
-        if (json_member_int(one, "count") >= BATCH_MEMBERS_MIN &&
+        if (count_eligible_suits(by_filer, name) >= BATCH_MEMBERS_MIN &&
             json_array_append(filers, one) != 0)
             return GZ_MEMORY;
     const int64_t *ids = (const void *)w.batch_ids.p;
@@ -447,6 +520,8 @@ enum gz_err suit_batch_list_json(const struct court_staff_context *d, json_t **o
                         b.samples, "rest", b.unsampled);
         TRY(json_append(batches, one));
     }
-    return json_assign_or_fail_if_null(
-        out, json_pack("{s:O, s:O}", "filers", filers, "batches", batches));
+    TRY(write_left_out_suits(&list, &left_out_n));
+    return json_assign_or_fail_if_null(out, json_pack("{s:O, s:O, s:{s:I, s:O}}", "filers", filers,
+                                                      "batches", batches, "left_out", "total",
+                                                      (json_int_t)left_out_n, "rows", left_out));
 }

@@ -6,8 +6,8 @@
 #pragma once
 #include "app/court/court_staff_context.h"
 
-/* Lists the court's acceptance batches that still have undecided suits, and the filers for whom a
- * new batch can be created. */
+/* Lists the court's acceptance batches that still have undecided suits, the filers for whom a
+ * new batch can be created, and the waiting suits that are left out, each with its reason. */
 enum gz_err suit_batch_list_json(const struct court_staff_context *d, json_t **out);
 
 /* Creates an acceptance batch from the filer's suits, and picks the sample that clerks must review.

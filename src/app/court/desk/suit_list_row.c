@@ -8,6 +8,7 @@
 #include "app/court/desk/suit_supervision.h"
 #include "app/court/desk/defendant_related_tasks.h"
 #include "app/court/desk/cases_heard_together.h"
+#include "app/court/desk/pretrial_steps.h"
 #include "app/court/desk/suit_search_terms.h"
 #include "app/court/filing/clerk_case_corrections.h"
 #include "app/court/filing/filing_review_checklist.h"
@@ -149,6 +150,13 @@ static size_t count_evidence_possibly_recorded_late(const struct evidence_result
     return n;
 }
 
+static size_t count_imported_evidence(const struct evidence_results *results)
+{
+    size_t n = 0;
+    POOL_EACH(item, *results) n += item->is_imported;
+    return n;
+}
+
 static bool was_supplemented(const struct court_status *status)
 {
     return docket_count_entries(&status->progress.docket, DOCKET_BIT(RECEIVED)) > 1;
@@ -175,24 +183,32 @@ static json_t *suit_list_row_json(const struct suit_list_context *l, const struc
         PUT_IF(status->case_number[0] != 0, "case_number", status->case_number),
         PUT("verified", count_verified_evidence(in->results)), PUT("evidence", in->results->n),
         PUT("untimely", count_evidence_possibly_recorded_late(in->results)),
+        PUT("imported", count_imported_evidence(in->results)),
         PUT("hints", review_warnings_json(points)),
         PUT("state_label", suit_judge_referral_state(f) == REFERRAL_DISMISSED
                                ? DISMISSED_WORDS
                                : court_filing_state_label(f->state)));
 }
 
-/* A suit that was supplemented never qualifies for batch acceptance, because only a person can
- * judge whether the supplement meets the court's request. */
+/* Only a person can judge whether a supplement meets the court's request. */
+static enum batch_exclusion find_batch_exclusion(const struct court_status        *status,
+                                                 const struct filing_review_input *in,
+                                                 const struct review_checklist    *points)
+{
+    POOL_EACH(p, *points)
+        if (checklist_row_needs_attention(p)) return BATCH_WARNED;
+    if (was_supplemented(status)) return BATCH_SUPPLEMENTED;
+    if (in->results->n == 0) return BATCH_WITHOUT_EVIDENCE;
+    const bool is_verified = count_verified_evidence(in->results) == in->results->n;
+    return is_verified && in->comparisons != NULL ? BATCH_ELIGIBLE : BATCH_UNVERIFIED;
+}
+
 static struct suit_summary_for_batch_acceptance summarise_batch_eligibility(
     const struct suit_list_context *l, const struct court_status *status,
     const struct filing_review_input *in, const struct review_checklist *points)
 {
-    const size_t                             n = in->results->n;
-    struct suit_summary_for_batch_acceptance s = {
-        .is_eligible = in->comparisons != NULL && !was_supplemented(status) && n > 0 &&
-                       count_verified_evidence(in->results) == n};
-    POOL_EACH(p, *points)
-        if (checklist_row_needs_attention(p)) s.is_eligible = false;
+    struct suit_summary_for_batch_acceptance s = {.exclusion =
+                                                      find_batch_exclusion(status, in, points)};
     memcpy(s.filer, l->filer.name, sizeof s.filer);
     if (money_decode(bytes_str(in->filing->amount), &s.claim) != GZ_OK) s.claim = (struct money){0};
     return s;
@@ -371,6 +387,27 @@ static enum gz_err write_task_row_for_joint_hearing(const struct decoded_suit *c
     return case_task_serialise_for_cache(case_summary, row, out);
 }
 
+/* A later entry of acceptance only changes the procedure. */
+static struct date registration_day(const struct court_status *status)
+{
+    DOCKET_EACH(e, &status->progress.docket)
+        if (e->code == DOCKET_ACCEPTED) return docket_entry_event_date(e);
+    return status->received_on;
+}
+
+static enum gz_err write_task_row_before_hearing(const struct decoded_suit *c, json_t *case_summary,
+                                                 struct buf *out)
+{
+    struct pretrial_steps steps;
+    TRY(pretrial_steps_find(c, &steps));
+    json_t *due = pretrial_steps_json(&steps);
+    if (due == NULL) return GZ_OK;
+    DEFER(json_unref)
+    json_t *row = JSON_OBJECT_OF(PUT("group", "pretrial"), PUT("on", registration_day(&c->status)),
+                                 PUT("pretrial", due));
+    return case_task_serialise_for_cache(case_summary, row, out);
+}
+
 static enum gz_err write_case_task_list_rows(const struct decoded_suit *c, struct buf *out,
                                              int64_t *last_valid_day)
 {
@@ -383,6 +420,7 @@ static enum gz_err write_case_task_list_rows(const struct decoded_suit *c, struc
         TRY(case_task_serialise_for_cache(head, row, out));
     }
     *last_valid_day = next_steps_last_valid_day(c, &steps);
+    TRY(write_task_row_before_hearing(c, head, out));
     return write_task_row_for_joint_hearing(c, head, out);
 }
 

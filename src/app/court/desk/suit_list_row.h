@@ -33,14 +33,24 @@ enum gz_err listed_suit_matches_search(struct suit_list_context *l, const struct
  * field "view". */
 enum gz_err listed_suit_write_row(struct suit_list_context *l, const struct filing_list_row *r,
                                   const char *view, struct buf *out);
+/* Why a waiting suit is in no batch. The last four do not follow from the suit's own content. */
+enum batch_exclusion {
+    BATCH_ELIGIBLE,
+    BATCH_WARNED,
+    BATCH_SUPPLEMENTED,
+    BATCH_WITHOUT_EVIDENCE,
+    BATCH_UNVERIFIED,
+    BATCH_REQUEST_PENDING,
+    BATCH_ENTRIES_LOST,
+    BATCH_CHANGED,
+    BATCH_TOO_FEW,
+};
 /* What is needed to select a suit for batch acceptance. These values are cached beside the suit's
  * list row, so that no JSON has to be parsed. */
 struct suit_summary_for_batch_acceptance {
-    char         filer[FILER_NAME_MAX + 1];
-    struct money claim;
-    /* True if the suit passed all automatic checks, all its evidence is verified, and it was never
-     * supplemented. */
-    bool         is_eligible;
+    char                 filer[FILER_NAME_MAX + 1];
+    struct money         claim;
+    enum batch_exclusion exclusion;
 };
 enum gz_err listed_suit_read_batch_eligibility(struct suit_list_context                 *l,
                                                const struct filing_list_row             *r,

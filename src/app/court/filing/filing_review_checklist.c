@@ -131,9 +131,9 @@ static enum gz_err add_party_checklist_row(const struct checklist_builder *r,
     const bool  is_defendant = party->role == CASE_DEFENDANT;
     const char *trouble = id_number_problem(r, party),
                *member = trouble == NULL ? "name" : "id_number";
-    const char *digit =
-        party_id_has_valid_check_digit(r, party) ? "证件号码校验通过" : "证件号码仅检查格式";
-    char place[64], unchecked[TEXT_SIZE];
+    const bool  has_digit = party_id_has_valid_check_digit(r, party);
+    const char *digit = has_digit ? "证件号码校验通过" : "证件号码仅检查格式";
+    char        place[64], unchecked[TEXT_SIZE];
     if (trouble == NULL && is_defendant) {
         trouble = address_problem(party->address);
         if (trouble != NULL) member = "address";
@@ -152,6 +152,7 @@ static enum gz_err add_party_checklist_row(const struct checklist_builder *r,
                                                               : digit,
                                    .json_pointer = place,
                                    .left_to_check = unchecked,
+                                   .is_routine = trouble == NULL && has_digit,
                                    .result = trouble == NULL ? POINT_NOT_COMPARED : POINT_DIFFERS,
                                    .reason = trouble == NULL ? NULL : "defendant_unclear"});
 }
@@ -211,6 +212,7 @@ static enum gz_err add_row_checking_that_amounts_add_up(
     for (size_t i = 0; i < COUNT_OF(check->part_fields) && check->part_fields[i] != NULL; i++)
         TRY(sum_complaint_field_amounts(r, check->part_fields[i], &parts, &has_parts));
     p.left_to_check = "未列明分项，无法合计";
+    p.is_routine = !has_parts;
     if (!has_parts) return add_checklist_row(r, &p);
     p.left_to_check = NULL;
     p.severity = POINT_OK;
@@ -234,14 +236,16 @@ static enum gz_err add_collateral_row(const struct checklist_builder     *r,
     static const char *const labels[] = {[SECURITY_UNSPECIFIED] = "担保物登记",
                                          [SECURITY_MORTGAGE] = "抵押登记",
                                          [SECURITY_PLEDGE] = "质物交付或出质登记"};
-    const char              *left = "登记证明、是否本人签署，均未核对";
+    static const char        usual[] = "登记证明、是否本人签署，均未核对";
+    const char              *left = usual;
     if (strcmp(item->registration, "无") == 0) left = "起诉状称未办理登记，担保物权是否设立未核对";
     if (strcmp(item->registration, "预告") == 0) left = "起诉状称仅有预告登记，登记证明未核对";
     return add_checklist_row(r, &(struct checklist_row){.group = "请求",
                                                         .label = labels[item->kind],
                                                         .value = item->asset,
                                                         .json_pointer = "/elements/security_claim",
-                                                        .left_to_check = left});
+                                                        .left_to_check = left,
+                                                        .is_routine = left == usual});
 }
 
 static bool pleads_guarantor(json_t *elements)
@@ -270,7 +274,8 @@ static enum gz_err add_security_rows(const struct checklist_builder *r)
                                    .label = "担保责任",
                                    .value = security,
                                    .json_pointer = "/elements/security_claim",
-                                   .left_to_check = "保证期间是否届满、是否本人签署，均未核对"});
+                                   .left_to_check = "保证期间是否届满、是否本人签署，均未核对",
+                                   .is_routine = true});
 }
 
 static enum gz_err add_claim_amount_rows(const struct checklist_builder *r)
@@ -326,7 +331,8 @@ static enum gz_err add_jurisdiction_rows(const struct checklist_builder *r)
                               .severity = is_agreed ? POINT_UNCHECKED : POINT_WAIT,
                               .message = is_agreed ? NULL : "请审查被告住所地、合同履行地",
                               .json_pointer = "/elements/jurisdiction_clause",
-                              .left_to_check = is_agreed ? "系统不解析条款含义，未核对" : NULL};
+                              .left_to_check = is_agreed ? "系统不解析条款含义，未核对" : NULL,
+                              .is_routine = is_agreed};
     TRY(add_checklist_row(r, &p));
     /* The comparison with the evidence may already have searched for duplicate suits. If its result
      * is shown, omit this less reliable row, which trusts the identity and contract numbers that
@@ -343,7 +349,8 @@ static enum gz_err add_jurisdiction_rows(const struct checklist_builder *r)
                                               ? "收件时，平台上无就同一标的起诉同一被告的其他案件"
                                               : "据申请人说明，曾就同一标的起诉",
                                .json_pointer = "/subject",
-                               .left_to_check = "仅比对申请人填写的编号，未按证据核对"};
+                               .left_to_check = "仅比对申请人填写的编号，未按证据核对",
+                               .is_routine = earlier[0] == 0};
     return add_checklist_row(r, &p);
 }
 
@@ -388,7 +395,8 @@ static enum gz_err add_required_document_rows(const struct checklist_builder *r)
                                                      .value = count,
                                                      .severity = POINT_OK,
                                                      .message = "种类齐全，内容未核对，需人工审查",
-                                                     .json_pointer = "/documents"});
+                                                     .json_pointer = "/documents",
+                                                     .is_routine = true});
 }
 
 /* --- checking the evidence -------------------------------------------------------------------- */
@@ -400,7 +408,8 @@ static enum checklist_row_severity severity_of_verification(enum evidence_verifi
     return evidence_result_blocks_filing(g) ? POINT_BAD : POINT_WARN;
 }
 
-/* One row stands for all imported items. */
+/* One row stands for all imported items. It is no warning, because registration examines the form
+ * of a suit and not the weight of its evidence. LAW 民事诉讼法#122, LAW 民事诉讼法#126 */
 static enum gz_err add_row_for_imported_evidence(const struct checklist_builder *r)
 {
     size_t n = 0;
@@ -413,7 +422,7 @@ static enum gz_err add_row_for_imported_evidence(const struct checklist_builder 
     return add_checklist_row(r, &(struct checklist_row){.group = "证据",
                                                         .label = "导入的证据",
                                                         .value = count,
-                                                        .severity = POINT_WARN,
+                                                        .severity = POINT_WAIT,
                                                         .message = "原告事后从表格或扫描件导入",
                                                         .json_pointer = at});
 }
@@ -524,7 +533,8 @@ enum gz_err automatic_check_results_build(const struct filing_review_input *in,
         &r, &(struct checklist_row){
                 .label = "正文和原件",
                 .message = "系统仅读取填报的要素和通知的送达日期，不读取其余正文和 PDF",
-                .json_pointer = "/elements/claims_text"});
+                .json_pointer = "/elements/claims_text",
+                .is_routine = true});
 }
 
 /* --- encoding the clerk's checklist as JSON for the web UI ------------------------------------ */
@@ -550,11 +560,11 @@ static json_t *automatic_check_result_json(const struct checklist_row *p)
     const char *message = is_open || p->left_to_check == NULL ? p->message : p->left_to_check;
     const enum checklist_row_severity tone =
         is_open || p->result == POINT_MATCHES ? p->severity : POINT_WAIT;
-    return JSON_OBJECT_OF(PUT("what", p->label), PUT("result", result_names[p->result]),
-                          PUT("tone", checklist_row_severity_name(tone)),
-                          PUT("says", message == NULL ? "" : message),
-                          PUT_IF_ANY("with", p->compared_with), PUT("at", p->json_pointer),
-                          PUT_IF_ANY("reason", p->reason));
+    return JSON_OBJECT_OF(
+        PUT("what", p->label), PUT("result", result_names[p->result]),
+        PUT("tone", checklist_row_severity_name(tone)), PUT("says", message == NULL ? "" : message),
+        PUT_IF_ANY("with", p->compared_with), PUT("at", p->json_pointer),
+        PUT_IF_ANY("reason", p->reason), PUT_IF(p->is_routine, "is_routine", json_true()));
 }
 
 json_t *automatic_check_results_json(const struct review_checklist *checks)

@@ -34,6 +34,7 @@ struct checklist_row {
     /* Whether the value matches its source. POINT_NOT_COMPARED: only its presence or format was
      * checked. */
     enum checklist_row_result   result;
+    bool is_routine; /* What is left to check is the same in every suit that has this row. */
 };
 struct review_checklist {
     struct checklist_row *all;

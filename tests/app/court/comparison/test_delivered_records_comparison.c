@@ -47,6 +47,17 @@ static void assert_review(const char *says, const char *listed)
             says);
 }
 
+static void assert_period(const char *period)
+{
+    DEFER(complaint_comparison_outcome_fini) struct complaint_comparison_outcome compared = {0};
+    DEFER(buf_fini) struct buf                                                   found = {0};
+    assert_review(WHOLE "；有1个期间无法排除遗漏", "");
+    compare_filing(&compared);
+    assert_ok(repayment_review_describe_record_gaps(&compared.repayment_review, &found));
+    assert_ok(buf_add_byte(&found, 0));
+    assert_string_equal((const char *)found.p, period);
+}
+
 /* Dates the delivered records that have no proven day yet. */
 static void prove_on(const char *day)
 {
@@ -87,7 +98,7 @@ static void only_whole_records_without_a_period_match(void **state)
     standing.periods_without_records[standing.periods_n++] =
         (struct period_without_records){{2026, 7, 2}, {2026, 8, 20}, 49};
     NEVER_SAYS("相符", assert_row(RECORDS_TITLE, "unchecked wait"));
-    assert_review(WHOLE "；2026年7月2日至2026年8月20日（49天），该期间无法排除遗漏", "");
+    assert_period("2026年7月2日至2026年8月20日（49天）");
 }
 
 static void deliver_rate(const char *from, const char *rate)
@@ -369,11 +380,11 @@ static void a_later_claimed_default_hides_no_period(void **state)
     standing.default_on = (struct date){2026, 7, 10};
     assert_row(RECORDS_TITLE, "matches ok");
     standing.default_on = (struct date){2027, 1, 1};
-    assert_review(WHOLE "；2026年7月2日至2026年8月20日（49天），该期间无法排除遗漏", "");
+    assert_period("2026年7月2日至2026年8月20日（49天）");
     standing.default_on = (struct date){2026, 8, 1};
     standing.periods_without_records[standing.periods_n++] =
         (struct period_without_records){{2026, 8, 1}, {2026, 8, 15}, 14};
-    assert_review(WHOLE "；2026年7月2日至2026年8月15日（44天），该期间无法排除遗漏", "");
+    assert_period("2026年7月2日至2026年8月15日（44天）");
 }
 
 static void a_second_contracts_cited_repayment_is_not_omitted(void **state)

@@ -81,7 +81,11 @@ const COLUMNS: ExportColumn<Awaited<ReturnType<typeof fetchRowsForExport>>[numbe
       class="beside-title"
     />
     <h1>{{ heading }}</h1>
-    <CaseListTabs :to-judge="data.to_judge" :to-import="data.to_import" />
+    <CaseListTabs
+      :to-prepare="data.to_prepare"
+      :to-judge="data.to_judge"
+      :to-import="data.to_import"
+    />
     <table v-if="groups.length" class="panel grid">
       <colgroup>
         <col class="when" />

@@ -1,18 +1,20 @@
 <script setup lang="ts">
 import { hasPermission } from '../../common/session'
 import { IMPORTS_PAGE_PATH } from '../case-system/case-files'
+import { PRETRIAL_LIST } from '../pretrial/pretrial-cases'
 
 /**
- * The tabs above the case lists. The prop `toJudge` counts the cases that were heard but have no
- * judgment, and `toImport` counts the cases whose files await import. A tab without its count shows
- * no number.
+ * The tabs above the case lists. A tab without its count shows no number.
  */
-defineProps<{ toJudge?: number; toImport?: number }>()
+defineProps<{ toPrepare?: number; toJudge?: number; toImport?: number }>()
 </script>
 
 <template>
   <nav class="tabs no-print" aria-label="案件列表">
     <RouterLink to="/cases">全部</RouterLink>
+    <RouterLink :to="PRETRIAL_LIST.path"
+      >{{ PRETRIAL_LIST.name }} <span class="num">{{ toPrepare }}</span></RouterLink
+    >
     <RouterLink to="/cases/judgments"
       >待判决 <span class="num">{{ toJudge }}</span></RouterLink
     >

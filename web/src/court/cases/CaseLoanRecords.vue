@@ -31,6 +31,9 @@ const downloadLoanRecordsZip = () =>
   <section class="panel" aria-label="还款记录完整性">
     <h2>还款记录完整性</h2>
     <LoanRecordsCompleteness :records="records"><slot /></LoanRecordsCompleteness>
+    <p v-if="records.uncovered.length && mayActInCase(courtCase, 'desk.rule')" class="note">
+      请向当事人核实上述期间有无还款。
+    </p>
     <p
       v-if="records.result !== 'none' && mayActInCase(courtCase, 'desk.rule')"
       class="choices no-print"

@@ -30,6 +30,7 @@ import {
   type CaseMotion,
   type DocketStep,
 } from './case-actions'
+import { findNextStep } from './next-step'
 import { court } from '../client'
 import { sendRulingOrNotice } from '../filings/filing-actions'
 import { abbreviatePartyNames } from '../filings/review-queue'
@@ -79,6 +80,16 @@ const openDocketStepForm = (prefilledStep: DocketStep) => {
   closeOpenForm()
   entering.value = prefilledStep
 }
+/** A motion comes first, and has its own button. */
+const next = computed(() =>
+  data.value && !openMotions.value.length ? findNextStep(data.value) : undefined,
+)
+const openNextStep = (step: DocketStep) => {
+  if (step.code !== 'notice') return openDocketStepForm(step)
+  closeOpenForm()
+  ruling.value = { act: 'notice', name: '发出通知书' }
+}
+const paperName = computed(() => (ruling.value?.act === 'notice' ? '通知书' : '裁定书'))
 const openMediationForm = () => {
   closeOpenForm()
   isMediating.value = true
@@ -114,10 +125,11 @@ const submitDocketStep = (actionLabel: string, step: DocketStep, attachment?: Fi
   queueDocketStep(data.value!, actionLabel, step)
   closeOpenForm()
 }
-const issueRulingOnMotion = (action: RulingOrNoticeOption, note: string, pdf: File) => {
+const issueRulingOrNotice = (action: RulingOrNoticeOption, note: string, pdf: File) => {
   const seen = {
     ...path.value,
-    ...action.request!,
+    version: data.value!.version,
+    ...action.request,
     name: abbreviatePartyNames(data.value!.defendants),
   }
   void closeFormOnceSent(sendRulingOrNotice(seen, action, note, pdf))
@@ -132,13 +144,17 @@ const issueRulingOnMotion = (action: RulingOrNoticeOption, note: string, pdf: Fi
   <template v-if="data">
     <div class="head">
       <h1>{{ data.heading }}</h1>
-      <el-button
-        v-if="data.forms.length"
-        class="no-print"
-        :aria-expanded="!!entering"
-        @click="openBlankOrRestoredStepForm"
-        >补录流程节点</el-button
-      >
+      <div class="no-print">
+        <el-button
+          v-if="data.forms.length"
+          :aria-expanded="!!entering"
+          @click="openBlankOrRestoredStepForm"
+          >补录流程节点</el-button
+        >
+        <el-button v-if="next" type="primary" @click="openNextStep(next.step)">{{
+          next.name
+        }}</el-button>
+      </div>
     </div>
     <p class="line">
       <template v-if="data.is_above && data.appeals?.case_number">
@@ -251,11 +267,11 @@ const issueRulingOnMotion = (action: RulingOrNoticeOption, note: string, pdf: Fi
       v-if="ruling"
       :key="ruling.name + ruling.request?.reference"
       :title="ruling.name"
-      says="裁定书将随案发送给当事人，发出后不能撤销。"
-      document-name="裁定书"
+      :says="`${paperName}将随案发送给当事人，发出后不能撤销。`"
+      :document-name="paperName"
       :acts="[ruling]"
       :is-sending="isSending"
-      @send="issueRulingOnMotion"
+      @send="issueRulingOrNotice"
       @close="closeOpenForm"
     />
   </template>

@@ -80,6 +80,9 @@ const COLUMNS: ExportColumn<components['schemas']['ForwardRow']>[] = [
     <h1>{{ heading }}</h1>
     <p class="soft">
       起诉状应在立案后 5 日内发送被告。被告的材料应在收到后 5 日内转送，转送前原告无法查看。
+      <RouterLink v-if="data.services.total > 1" to="/cases/pretrial?stage=served"
+        >批量登记送达</RouterLink
+      >
     </p>
     <template v-for="group in groups" :key="group.name">
       <h2>

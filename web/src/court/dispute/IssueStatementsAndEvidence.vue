@@ -1,5 +1,10 @@
 <script setup lang="ts">
-import { describeDefendantOpinion, type CaseDispute, type DisputeIssue } from './disputed-issues'
+import {
+  describeDefendantOpinion,
+  describeUnproved,
+  type CaseDispute,
+  type DisputeIssue,
+} from './disputed-issues'
 import DisputeExhibits from './DisputeExhibits.vue'
 
 /**
@@ -36,7 +41,7 @@ defineProps<{ dispute: CaseDispute; issue: DisputeIssue }>()
     <dt>核验可证明</dt>
     <dd>{{ issue.verification.proved.join('；') || '无' }}。</dd>
     <dt>核验不能证明</dt>
-    <dd>{{ issue.verification.unproved.join('；') }}。</dd>
+    <dd>{{ describeUnproved(issue) }}。</dd>
   </dl>
 </template>
 

@@ -13,6 +13,7 @@ import {
   loadCaseDispute,
   describeDefendantOpinion,
   describeSilentDefendants,
+  describeUnproved,
   type DisputeExhibit,
 } from './disputed-issues'
 
@@ -99,7 +100,7 @@ onUnmounted(() => document.querySelector('.desk > header')?.classList.remove('no
                 <b>证据</b> {{ issue.evidence.map(formatExhibitCitation).join('；') || '无' }}。
               </p>
               <p><b>核验可证明</b> {{ issue.verification.proved.join('；') || '无' }}。</p>
-              <p><b>核验不能证明</b> {{ issue.verification.unproved.join('；') }}。</p>
+              <p><b>核验不能证明</b> {{ describeUnproved(issue) }}。</p>
             </td>
           </tr>
         </tbody>

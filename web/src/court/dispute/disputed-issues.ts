@@ -101,3 +101,7 @@ export const exhibitVerificationBadge = (
   const tones: Record<string, Tone> = { uncertified: 'warn', pending: 'info' }
   return { tone: tones[exhibit.result] ?? 'bad', short: exhibit.result_label }
 }
+
+/** What the checks cannot prove of an issue, apart from the caveats that the page states once. */
+export const describeUnproved = ({ verification: { unproved, caveats } }: DisputeIssue): string =>
+  unproved.filter((phrase) => !caveats?.includes(phrase)).join('；')

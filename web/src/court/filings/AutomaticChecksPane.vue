@@ -6,20 +6,22 @@ import type { FilingCheck } from './filing-review'
 
 /**
  * Shows the results of automatically comparing a filing with its evidence, in three groups:
- * mismatches, items that a person must check, and matches.
+ * mismatches, items that a person must check, and matches. The items that are the same in every suit
+ * are folded.
  */
 const props = defineProps<{ checks: FilingCheck[]; highlighted: Set<FilingCheck> }>()
 defineEmits<{ pick: [check: FilingCheck] }>()
 const GROUPS = [
-  { result: 'differs', tone: 'bad', name: '不符' },
-  { result: 'unchecked', tone: 'wait', name: '需人工审查' },
-  { result: 'matches', tone: 'ok', name: '核对相符' },
+  { result: 'differs', tone: 'bad', name: '不符', isRoutine: false },
+  { result: 'unchecked', tone: 'wait', name: '需人工审查', isRoutine: false },
+  { result: 'unchecked', tone: 'wait', name: '每案均需人工审查', isRoutine: true },
+  { result: 'matches', tone: 'ok', name: '核对相符', isRoutine: false },
 ] as const
 const groups = computed(() =>
   GROUPS.map((g) => ({
     ...g,
     rows: props.checks
-      .filter((c) => c.result === g.result)
+      .filter((c) => c.result === g.result && !!c.is_routine === g.isRoutine)
       .sort((a, b) => Number(b.tone === 'warn') - Number(a.tone === 'warn')),
   })).filter((g) => g.rows.length),
 )
@@ -28,8 +30,19 @@ const formatAmountOrText = (value = '') =>
 </script>
 
 <template>
-  <div v-for="g in groups" :key="g.result" role="group" :aria-label="g.name" :class="g.result">
-    <h3>
+  <component
+    :is="g.isRoutine ? 'details' : 'div'"
+    v-for="g in groups"
+    :key="g.name"
+    role="group"
+    :aria-label="g.name"
+    :class="g.result"
+    :open="(g.isRoutine && g.rows.some((c) => highlighted.has(c))) || undefined"
+  >
+    <summary v-if="g.isRoutine">
+      {{ g.name }}：{{ [...new Set(g.rows.map((c) => c.what))].join('、') }}
+    </summary>
+    <h3 v-else>
       <StatusBadge :tone="g.tone" plain>{{ g.name }}</StatusBadge>
       <span class="num">{{ g.rows.length }}</span>
     </h3>
@@ -49,7 +62,7 @@ const formatAmountOrText = (value = '') =>
         <span>{{ c.with }}</span><em>{{ formatAmountOrText(c.proved) }}</em>
       </span>
     </button>
-  </div>
+  </component>
 </template>
 
 <style scoped>
@@ -58,6 +71,12 @@ h3 {
   justify-content: space-between;
   padding: 10px 14px 2px;
   font-size: 13px;
+}
+summary {
+  padding: 8px 14px 2px;
+  color: var(--ink-2);
+  font-size: 13px;
+  cursor: pointer;
 }
 h3 .mark {
   font-size: inherit;

@@ -111,6 +111,9 @@ const cards = computed(() => [
     batch: undefined,
   })),
 ])
+const countImported = (batch: FilingBatch) =>
+  [...batch.samples, ...batch.rest].filter((filing) => filing.imported).length
+const leftOut = computed(() => data.value?.left_out.rows ?? [])
 const findBatchCardByShortcut = (shortcutKey: string) =>
   cards.value.find((card) => card.action?.key === shortcutKey)
 useKeyboardShortcuts({
@@ -161,6 +164,11 @@ const batchExportColumns = (batch: FilingBatch): ExportColumn<FilingSummary>[] =
       >
       <span v-else class="soft">已决定，即将发出</span>
     </div>
+    <p v-if="batch && countImported(batch)" class="imported soft">
+      下列
+      {{ countImported(batch) }}
+      件的证据涉及原告事后导入，不影响登记立案。该情况随案保留，由法官审查其真实性。
+    </p>
     <table v-if="batch" class="grid" :aria-label="title">
       <thead>
         <tr>
@@ -197,6 +205,48 @@ const batchExportColumns = (batch: FilingBatch): ExportColumn<FilingSummary>[] =
       small
     />
   </section>
+  <section v-if="data && leftOut.length" class="panel">
+    <div class="head">
+      <h2>
+        {{ data.left_out.total }} 件须逐件审查<span
+          v-if="data.left_out.total > leftOut.length"
+          class="note"
+          >（仅列出 {{ leftOut.length }} 件）</span
+        >
+      </h2>
+      <span class="soft">不参加批量登记</span>
+    </div>
+    <table class="grid left-out" aria-label="须逐件审查的申请">
+      <thead>
+        <tr>
+          <th scope="col">被告</th>
+          <th scope="col">编号</th>
+          <th scope="col">原因</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr v-for="{ filing, reason } in leftOut" :key="filingPagePath(filing)">
+          <td>
+            <a
+              :href="filingPagePath(filing)"
+              @click.exact.prevent="
+                startReviewOfFilings(
+                  leftOut.map((one) => one.filing),
+                  filing,
+                )
+              "
+              >{{ abbreviatePartyNames(filing.defendants) }}</a
+            >
+          </td>
+          <td class="num soft">{{ filing.reference }}</td>
+          <td>
+            {{ reason }}
+            <p v-for="({ text }, i) in filing.hints" :key="i" class="soft">{{ text }}</p>
+          </td>
+        </tr>
+      </tbody>
+    </table>
+  </section>
 </template>
 
 <style scoped src="../cases/case-tables.css"></style>
@@ -210,6 +260,15 @@ const batchExportColumns = (batch: FilingBatch): ExportColumn<FilingSummary>[] =
   align-items: center;
   gap: 8px 16px;
   padding: 12px;
+}
+.imported {
+  padding: 0 12px 12px;
+}
+.left-out {
+  table-layout: fixed;
+}
+.left-out th:last-child {
+  width: 50%;
 }
 .head > :last-child {
   margin-left: auto;

@@ -128,7 +128,7 @@ const context = computed(() => {
   if (props.view === 'approved') return '案号由办案系统分配，通常需数秒，分配后在此显示。'
   if (props.view === 'told')
     return '平台数据库由旧备份恢复，这些流程节点曾告知申请人。请逐件核实后补登或否认。'
-  if (props.view === 'notice') return '打开案件并选择已盖章的通知书，原告即可收到。'
+  if (props.view === 'notice') return '上传已盖章的通知书，原告即可收到。'
   if (props.view === 'ruling') return '作出裁定前，案件继续审理。'
   if (props.view !== 'decide' || all.value.length === 0) return ''
   if (urgent.value.length === 0) {
@@ -191,6 +191,12 @@ const fetchRowsForExport = async () => filterAndSortFilings((await fetchFilings(
     />
     <el-button v-if="canBatch && shown.length" class="batch" @click="router.push('/batches')"
       >批量登记<kbd>B</kbd></el-button
+    >
+    <el-button
+      v-if="view === 'notice' && !searchText && shown.length"
+      type="primary"
+      @click="router.push('/cases/pretrial?stage=notice')"
+      >批量发送</el-button
     >
     <el-button
       v-if="view === 'decide' && shown.length"

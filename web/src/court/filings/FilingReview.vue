@@ -192,9 +192,11 @@ const NOTICE: RulingOrNoticeOption[] = [{ act: 'notice', name: '发出通知书'
 const toggleActionForm = (formName: 'supplement' | 'transfer') =>
   isFilingActionAllowed(formName) && (openForm.value = openForm.value === formName ? '' : formName)
 const openProblems = computed(() => (data.value ? describeFilingProblems(data.value) : []))
-/** The note that is added to the docket if the filing is registered despite open problems. */
+/** The note that is added to the docket if the filing has open problems or imported evidence. */
 const remark = computed(() =>
-  openProblems.value.length ? `登记时的核对结果：${data.value?.heading.says}` : undefined,
+  openProblems.value.length || data.value?.evidence.some((item) => item.fixing?.is_imported)
+    ? `登记时的核对结果：${data.value?.heading.says}`
+    : undefined,
 )
 const acceptFilingDespiteProblems = () => {
   if (data.value?.cases.length) openForm.value = 'case'

@@ -7,10 +7,11 @@ const failedOrDoubtfulChecks = (filing: FilingReviewData) =>
 /** Wraps a document's name in Chinese title marks (《》), unless the name already has them. */
 const wrapInChineseTitleMarks = (name = ''): string => (name.includes('《') ? name : `《${name}》`)
 
-/** Returns the problem with an item of evidence, or '' if there is none. */
+/** Returns the problem with an item of evidence, or ''. An import alone is none. */
 const describeExhibitProblem = (item: Exhibit): string => {
   const isUnaltered = /^(matches|late)$/.test(item.result)
-  if (isUnaltered && item.fixing) return item.fixing.tone === 'warn' ? item.fixing.short : ''
+  if (isUnaltered && item.fixing)
+    return item.fixing.tone === 'warn' && !item.fixing.is_imported ? item.fixing.short : ''
   return item.result === 'matches' ? '' : item.result_label
 }
 

@@ -10,12 +10,8 @@ import {
   sendJudicialFinding,
 } from '../dispute/disputed-issues'
 import LiabilityFinding from '../dispute/LiabilityFinding.vue'
-import {
-  caseKeyString,
-  needsJudicialFinding,
-  type ReloadCasesCallback,
-  type JointHearingCase,
-} from './joint-hearing-cases'
+import { caseKeyString, type ReloadCasesCallback } from '../bulk/chosen-cases'
+import { needsJudicialFinding, type JointHearingCase } from './joint-hearing-cases'
 
 /**
  * Lists, for the selected cases, the judicial findings that the judge can make with one click. The
@@ -154,7 +150,7 @@ const findingResultLabel = (topic: OneClickFindingIssue) =>
 
 <style scoped src="../cases/case-tables.css"></style>
 <style scoped src="../ui/form-fields.css"></style>
-<style scoped src="./joint-hearing.css"></style>
+<style scoped src="../bulk/bulk.css"></style>
 <style scoped>
 tr {
   scroll-margin: 120px;

@@ -9,6 +9,7 @@ import { defendantsPagePath } from '../defendants/defendant-actions'
 import {
   isAwaitingJudgment,
   hasUnconfirmedOperativePart,
+  listedObstacles,
   needsJudgmentUpload,
   type JointHearingCase,
 } from './joint-hearing-cases'
@@ -43,7 +44,7 @@ const needs = computed(() => {
     // Each party whose attendance is not yet recorded is a separate obstacle. Show them as one
     // line, because the user records them all in the same table.
     const unheard = courtCase.obstacles.filter((o) => o.code === 'unheard' && o.party)
-    return courtCase.obstacles
+    return listedObstacles(courtCase)
       .filter((o) => !unheard.slice(1).includes(o))
       .map((o) =>
         need(

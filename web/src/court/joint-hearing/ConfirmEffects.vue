@@ -7,12 +7,8 @@ import { session } from '../../common/session'
 import CaseNumberAndDefendants from '../cases/CaseNumberAndDefendants.vue'
 import { casePagePath } from '../cases/case-actions'
 import { useFormSubmission } from '../ui/form-submission'
-import {
-  caseKeyString,
-  hasUnconfirmedEffect,
-  type JointHearingCase,
-  type ReloadCasesCallback,
-} from './joint-hearing-cases'
+import { caseKeyString, type ReloadCasesCallback } from '../bulk/chosen-cases'
+import { hasUnconfirmedEffect, type JointHearingCase } from './joint-hearing-cases'
 
 /** Confirms the calculated days of effect. The server refuses a day that has changed meanwhile. */
 const props = defineProps<{ cases: JointHearingCase[]; refresh: ReloadCasesCallback }>()
@@ -111,4 +107,4 @@ const confirmChosen = () =>
 
 <style scoped src="../cases/case-tables.css"></style>
 <style scoped src="../ui/form-fields.css"></style>
-<style scoped src="./joint-hearing.css"></style>
+<style scoped src="../bulk/bulk.css"></style>

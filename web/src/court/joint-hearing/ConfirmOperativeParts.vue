@@ -10,12 +10,11 @@ import { casePagePath, caseDocumentUrl } from '../cases/case-actions'
 import { court } from '../client'
 import {
   caseKeyString,
-  hasUnconfirmedOperativePart,
   caseNumberOrReference,
   pickCaseKeyFields,
   type ReloadCasesCallback,
-  type JointHearingCase,
-} from './joint-hearing-cases'
+} from '../bulk/chosen-cases'
+import { hasUnconfirmedOperativePart, type JointHearingCase } from './joint-hearing-cases'
 
 /**
  * Lets the judge confirm each judgment's operative part (the court's orders) beside its PDF, one
@@ -150,7 +149,7 @@ useKeyboardShortcuts({ j: () => showAdjacentCase(1), k: () => showAdjacentCase(-
 </template>
 
 <style scoped src="../ui/form-fields.css"></style>
-<style scoped src="./joint-hearing.css"></style>
+<style scoped src="../bulk/bulk.css"></style>
 <style scoped>
 .beside-paper {
   --above-paper: 104px;

@@ -11,13 +11,12 @@ import CaseNumberAndDefendants from '../cases/CaseNumberAndDefendants.vue'
 import { court } from '../client'
 import { useFormSubmission } from '../ui/form-submission'
 import {
-  isAwaitingJudgment,
   caseKeyString,
   caseNumberOrReference,
   pickCaseKeyFields,
   type ReloadCasesCallback,
-  type JointHearingCase,
-} from './joint-hearing-cases'
+} from '../bulk/chosen-cases'
+import { isAwaitingJudgment, type JointHearingCase, listedObstacles } from './joint-hearing-cases'
 import CaseJudgmentObstacles from './CaseJudgmentObstacles.vue'
 
 /**
@@ -28,6 +27,9 @@ const props = defineProps<{ cases: JointHearingCase[]; refresh: ReloadCasesCallb
 const undecided = computed(() => props.cases.filter(isAwaitingJudgment))
 const ready = computed(() =>
   undecided.value.filter((courtCase) => courtCase.draft && !courtCase.is_colleagues),
+)
+const caveatCount = computed(
+  () => ready.value.filter(({ obstacles }) => obstacles.some((o) => o.is_caveat)).length,
 )
 const blocked = computed(() =>
   undecided.value.filter((courtCase) => !ready.value.includes(courtCase)),
@@ -165,6 +167,10 @@ const applyDraftOptionsToAllCases = () =>
       }}</span>
     </div>
     <p v-if="refusal" class="bar refusal" role="alert">{{ refusal }}</p>
+    <p v-if="caveatCount" class="bar soft">
+      {{ caveatCount }}
+      件有一段期间没有存证记录，请向当事人核实其间有无还款。期间见各案的“还款记录完整性”。
+    </p>
     <table v-if="blocked.length" class="grid" aria-label="不能生成草稿的案件">
       <thead>
         <tr>
@@ -210,7 +216,10 @@ const applyDraftOptionsToAllCases = () =>
                   @input="typeFee(courtCase, key, $event)"
               /></label>
             </p>
-            <CaseJudgmentObstacles v-if="courtCase.obstacles.length" :court-case="courtCase" />
+            <CaseJudgmentObstacles
+              v-if="listedObstacles(courtCase).length"
+              :court-case="courtCase"
+            />
           </td>
         </tr>
       </tbody>
@@ -220,7 +229,7 @@ const applyDraftOptionsToAllCases = () =>
 
 <style scoped src="../cases/case-tables.css"></style>
 <style scoped src="../ui/form-fields.css"></style>
-<style scoped src="./joint-hearing.css"></style>
+<style scoped src="../bulk/bulk.css"></style>
 <style scoped>
 .sum {
   width: 140px;

@@ -1,7 +1,7 @@
-import { onUnmounted, shallowReactive } from 'vue'
-import type { LocationQuery, RouteLocationRaw } from 'vue-router'
+import type { RouteLocationRaw } from 'vue-router'
 import type { components } from '../../api/court'
 import { getDataOrThrow } from '../../common/client'
+import { caseKeyString, useCaseLoader, type CaseLoader } from '../bulk/chosen-cases'
 import { court } from '../client'
 import type { CaseKey } from '../defendants/defendant-actions'
 
@@ -12,24 +12,10 @@ import type { CaseKey } from '../defendants/defendant-actions'
 export type JointHearingCase = components['schemas']['SittingCase']
 export const JOINT_HEARING_CASES_MAX = 50
 
-export const caseKeyString = (courtCase: CaseKey): string =>
-  `${courtCase.organisation}/${courtCase.reference}`
-export const pickCaseKeyFields = ({ organisation, reference }: CaseKey): CaseKey => ({
-  organisation,
-  reference,
-})
-export const caseNumberOrReference = (courtCase: CaseKey & { case_number?: string }): string =>
-  courtCase.case_number ?? courtCase.reference
-
 export const bulkJudgmentRoute = (cases: CaseKey[]): RouteLocationRaw => ({
   path: '/cases/sitting',
   query: { cases: cases.map(caseKeyString).join(',') },
 })
-export const parseCaseKeysFromQuery = (query: LocationQuery): CaseKey[] =>
-  [...new Set(String(query.cases ?? '').split(','))].flatMap((key) => {
-    const [organisation, reference] = key.split('/')
-    return organisation && reference ? [{ organisation, reference }] : []
-  })
 
 export const isAwaitingJudgment = (courtCase: JointHearingCase): boolean =>
   courtCase.stage === 'scheduled' || courtCase.stage === 'heard'
@@ -46,49 +32,13 @@ export const hasUnservedJudgment = (courtCase: JointHearingCase): boolean =>
 export const hasUnconfirmedEffect = (courtCase: JointHearingCase): boolean =>
   !!courtCase.judgment?.is_effect_due
 
-export type ReloadCasesCallback = (cases: CaseKey[]) => Promise<void>
-interface JointHearingCaseLoader {
-  /** The loaded cases, keyed by "organisation/reference". The error messages use the same keys. */
-  loaded: Map<string, JointHearingCase>
-  errors: Map<string, string>
-  refresh: ReloadCasesCallback
-  /** Stops loading: the cases that have not been requested yet are skipped. */
-  cancel: () => void
-}
+/** The obstacles that a list shows. A caveat holds for most cases, and stands on the case's page. */
+export const listedObstacles = ({ obstacles }: JointHearingCase): JointHearingCase['obstacles'] =>
+  obstacles.filter((o) => !o.is_caveat)
 
-/**
- * Loads the cases that a judge decides in bulk, two at a time. The server recalculates the claim
- * for each case, so more parallel requests would tie up its threads and the browser's connections.
- */
-export const useJointHearingCaseLoader = (): JointHearingCaseLoader => {
-  const AT_ONCE = 2
-  const loaded = shallowReactive(new Map<string, JointHearingCase>())
-  const errors = shallowReactive(new Map<string, string>())
-  const newest = new Map<string, symbol>()
-  let generation = 0
-  const load = async (courtCase: CaseKey) => {
-    const [key, own] = [caseKeyString(courtCase), Symbol()]
-    newest.set(key, own)
-    const params = { path: pickCaseKeyFields(courtCase) }
-    try {
-      const answer = await getDataOrThrow(
-        court.GET('/api/cases/{organisation}/{reference}/sitting', { params }),
-      )
-      if (newest.get(key) !== own) return
-      loaded.set(key, answer)
-      errors.delete(key)
-    } catch (refused) {
-      errors.set(key, (refused as Error).message)
-    }
-  }
-  const refresh = async (cases: CaseKey[]) => {
-    const [waiting, own] = [[...cases], generation]
-    const work = async () => {
-      while (own === generation && waiting.length) await load(waiting.shift()!)
-    }
-    await Promise.all(Array.from({ length: AT_ONCE }, work))
-  }
-  const cancel = () => void generation++
-  onUnmounted(cancel)
-  return { loaded, errors, refresh, cancel }
-}
+export const useJointHearingCaseLoader = (): CaseLoader<JointHearingCase> =>
+  useCaseLoader((path) =>
+    getDataOrThrow(
+      court.GET('/api/cases/{organisation}/{reference}/sitting', { params: { path } }),
+    ),
+  )

@@ -211,7 +211,7 @@ const submitAttendance = () =>
 
 <style scoped src="../cases/case-tables.css"></style>
 <style scoped src="../ui/form-fields.css"></style>
-<style scoped src="../joint-hearing/joint-hearing.css"></style>
+<style scoped src="../bulk/bulk.css"></style>
 <style scoped>
 table {
   table-layout: fixed;

@@ -12,7 +12,7 @@ import { casePagePath } from '../cases/case-actions'
 import { court } from '../client'
 import { panelIdForJudgmentObstacle } from '../dispute/disputed-issues'
 import { defendantsPagePath, type CaseKey } from '../defendants/defendant-actions'
-import { caseKeyString } from '../joint-hearing/joint-hearing-cases'
+import { caseKeyString } from '../bulk/chosen-cases'
 import { useFormSubmission } from '../ui/form-submission'
 import { isObstacleListedSeparately } from '../cases/case-queries'
 
@@ -76,7 +76,7 @@ const linkToResolveObstacle = (
 }
 const obstacles = computed(() =>
   (data.value?.obstacles ?? [])
-    .filter((o) => o.code !== 'question')
+    .filter((o) => o.code !== 'question' && !o.is_caveat)
     .filter((o) => props.isOnDisputePage || isObstacleListedSeparately(o))
     .map((o) => ({ ...o, panel: panelIdForJudgmentObstacle(o), remedy: linkToResolveObstacle(o) })),
 )

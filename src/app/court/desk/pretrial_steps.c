@@ -1,0 +1,63 @@
+#include "app/court/desk/pretrial_steps.h"
+
+#include "app/court/desk/cases_heard_together.h"
+#include "litigation/case/hearing_attendance.h"
+#include "litigation/case/jurisdiction_dispute_status.h"
+#include "store/court/pending_acceptance_notices.h"
+
+/* A running publication needs no further entry, but one whose day is in doubt does. */
+static bool has_party_to_serve(const struct court_case_progress *c)
+{
+    for (int party = 1; party <= c->participants_n; party++) {
+        if (!court_case_has_party(c, party) || c->roles[party - 1] == CASE_PLAINTIFF) continue;
+        const struct docket_entry *published =
+            service_find_publication(&c->docket, DOCKET_SERVED, party);
+        if (docket_find_last_entry(&c->docket, DOCKET_BIT(SERVED), party) == NULL &&
+            (published == NULL || published->published_on.year == 0))
+            return true;
+    }
+    return false;
+}
+
+/* A fee whose amount the case system has not reported is open until somebody enters its payment. */
+static bool is_fee_open(const struct court_status *s)
+{
+    return s->fee.is_charged
+               ? s->progress.is_fee_unpaid
+               : docket_find_last_entry(&s->progress.docket, DOCKET_BIT(FEE_PAID), 0) == NULL;
+}
+
+enum gz_err pretrial_steps_find(const struct decoded_suit *c, struct pretrial_steps *out)
+{
+    const struct court_case_progress        *progress = &c->status.progress;
+    const struct jurisdiction_dispute_status jurisdiction =
+        jurisdiction_dispute_status_on_day(progress, c->today);
+    struct pretrial_steps s = {.is_open = progress->state == COURT_ACCEPTED &&
+                                          progress->decision == NULL &&
+                                          jurisdiction.stage < JURISDICTION_TO_TRANSFER &&
+                                          hearing_stage_of_case(c) != HEARING_STAGE_HEARD};
+    if (s.is_open) {
+        TRY(acceptance_notice_is_due(c->desk->db, c->suit->id, &s.is_due[PRETRIAL_NOTICE]));
+        s.is_due[PRETRIAL_SERVICE] = has_party_to_serve(progress);
+        s.is_due[PRETRIAL_ASSIGNMENT] =
+            docket_find_last_entry(&progress->docket, DOCKET_BIT(ASSIGNED), 0) == NULL;
+        s.is_due[PRETRIAL_FEE] = is_fee_open(&c->status);
+        s.is_due[PRETRIAL_HEARING] = docket_find_last_dated_hearing(&progress->docket) == NULL &&
+                                     !jurisdiction_dispute_suspends_trial(&jurisdiction);
+    }
+    *out = s;
+    return GZ_OK;
+}
+
+json_t *pretrial_steps_json(const struct pretrial_steps *s)
+{
+    static const char *const names[PRETRIAL_STEPS] = {"notice", "served", "assigned", "fee_paid",
+                                                      "hearing"};
+    json_t                  *list = NULL;
+    for (enum pretrial_step step = 0; step < PRETRIAL_STEPS; step++) {
+        if (!s->is_due[step]) continue;
+        if (list == NULL) list = json_array();
+        (void)json_array_append_new(list, json_string(names[step]));
+    }
+    return list;
+}

@@ -1,0 +1,197 @@
+<script setup lang="ts">
+import { computed, nextTick, reactive, ref, watch } from 'vue'
+import { postJson } from '../../common/client'
+import DayField from '../../common/DayField.vue'
+import { formatYuan, longDate } from '../../common/format'
+import { session } from '../../common/session'
+import {
+  caseKeyString,
+  caseNumberOrReference,
+  type ReloadCasesCallback,
+} from '../bulk/chosen-cases'
+import { casePagePath } from '../cases/case-actions'
+import CaseNumberAndDefendants from '../cases/CaseNumberAndDefendants.vue'
+import { PRETRIAL_STEPS, isStepDue, type PretrialCase } from './pretrial-cases'
+
+/**
+ * Enters one docket step with the same values in each ticked case. Each case is its own request, so
+ * every check of the single step applies. A refused case stays ticked and shows the reason.
+ */
+const props = defineProps<{
+  code: 'assigned' | 'fee_paid' | 'hearing'
+  cases: PretrialCase[]
+  refresh: ReloadCasesCallback
+}>()
+interface StepForm {
+  dayLabel: string
+  fields: { name: string; label: string; type?: string; isOptional?: boolean }[]
+  column: string
+  hint: string
+  describe: (courtCase: PretrialCase) => string
+}
+const FORMS: Record<typeof props.code, StepForm> = {
+  assigned: {
+    dayLabel: '分案日期',
+    fields: [
+      { name: 'judge', label: '承办法官' },
+      { name: 'panel', label: '合议庭（选填）', isOptional: true },
+    ],
+    column: '承办法官',
+    hint: '法官姓名须与其账号一致。勾选已分案的案件，即改分。',
+    describe: ({ judge }) => judge ?? '未分案',
+  },
+  fee_paid: {
+    dayLabel: '缴费日期',
+    fields: [],
+    column: '案件受理费',
+    hint: '请按缴费凭证勾选已缴清的案件。',
+    describe: (one) =>
+      `${one.fee ? `${formatYuan(one.fee)} 元` : '办案系统未提供金额'}，` +
+      (isStepDue(one, 'fee_paid') ? '未登记缴费' : '已缴清'),
+  },
+  hearing: {
+    dayLabel: '开庭日期',
+    fields: [
+      { name: 'time', label: '时间', type: 'time' },
+      { name: 'room', label: '法庭' },
+    ],
+    column: '开庭',
+    hint: '勾选已排期的案件，即改期。传票须另行送达。',
+    describe: (one) => {
+      if (!one.hearing) return isStepDue(one, 'hearing') ? '未排期' : '管辖未定，暂不排期'
+      const { on, at = '', room } = one.hearing
+      return `${longDate(on)} ${at.slice(11, 16)} ${room}`
+    },
+  },
+}
+const form = FORMS[props.code]
+const [isFee, isHearing] = [props.code === 'fee_paid', props.code === 'hearing']
+const today = session.value?.today ?? ''
+const input = reactive<Record<string, string>>({ on: isHearing ? '' : today })
+const isComplete = computed(
+  () => !!input.on && form.fields.every((f) => f.isOptional || input[f.name]?.trim()),
+)
+
+/** A judge and a hearing can be replaced. */
+const canTick = (one: PretrialCase) =>
+  isStepDue(one, props.code) || props.code === 'assigned' || (isHearing && !!one.hearing)
+const due = computed(() => props.cases.filter((one) => isStepDue(one, props.code)))
+/** No payment is presumed, so no fee is ticked at first. */
+const ticked = ref(isFee ? [] : due.value.map(caseKeyString))
+const untick = (keys: string[]) =>
+  (ticked.value = ticked.value.filter((key) => !keys.includes(key)))
+// If a colleague enters the step meanwhile, the next click must not replace it unasked.
+watch(
+  () => due.value.map(caseKeyString),
+  (now, before) => untick(before.filter((key) => !now.includes(key))),
+)
+const chosen = computed(() =>
+  props.cases.filter((one) => canTick(one) && ticked.value.includes(caseKeyString(one))),
+)
+/** Ticking all replaces nothing while some cases still lack the step. */
+const usual = computed(() => (due.value.length ? due.value : props.cases.filter(canTick)))
+const areAllTicked = computed({
+  get: () => !!usual.value.length && usual.value.every((one) => chosen.value.includes(one)),
+  set: (all) => (ticked.value = all ? usual.value.map(caseKeyString) : []),
+})
+
+const refusals = reactive(new Map<string, string>())
+const entered = ref(0)
+const left = ref(0)
+const enterInCase = async (one: PretrialCase, step: object) => {
+  try {
+    await postJson(`/api${casePagePath(one)}/docket`, { ...step, version: one.version })
+    entered.value++
+    untick([caseKeyString(one)])
+  } catch (refused) {
+    refusals.set(caseKeyString(one), (refused as Error).message)
+  }
+  await props.refresh([one])
+}
+const enterInChosenCases = async () => {
+  if (left.value || !isComplete.value) return
+  const step = { ...input, code: props.code }
+  refusals.clear()
+  entered.value = 0
+  left.value = chosen.value.length
+  for (const one of chosen.value) {
+    await enterInCase(one, step)
+    left.value--
+  }
+  await nextTick()
+  document.querySelector('[data-refused]')?.scrollIntoView({ block: 'center' })
+}
+const progress = computed(() =>
+  [
+    entered.value && `已登记 ${entered.value} 件。`,
+    left.value && `还有 ${left.value} 件。`,
+    refusals.size && `${refusals.size} 件登记失败，原因见各行。`,
+  ]
+    .filter(Boolean)
+    .join(''),
+)
+</script>
+
+<template>
+  <div>
+    <div class="bar">
+      <label :for="`${code}-on`">{{ form.dayLabel }}</label>
+      <DayField :id="`${code}-on`" v-model="input.on" :latest="isHearing ? undefined : today" />
+      <label v-for="f in form.fields" :key="f.name"
+        >{{ f.label }}<input v-model="input[f.name]" :type="f.type ?? 'text'" maxlength="200"
+      /></label>
+    </div>
+    <table class="grid" :aria-label="PRETRIAL_STEPS[code].name">
+      <thead>
+        <tr>
+          <th scope="col" class="tick">
+            <input
+              v-model="areAllTicked"
+              type="checkbox"
+              aria-label="选择全部案件"
+              :disabled="!usual.length || left > 0"
+            />
+          </th>
+          <th scope="col" class="case">案号和被告</th>
+          <th scope="col">{{ form.column }}</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr v-for="one in cases" :key="caseKeyString(one)">
+          <td>
+            <input
+              v-if="canTick(one)"
+              v-model="ticked"
+              type="checkbox"
+              :value="caseKeyString(one)"
+              :aria-label="`选择${caseNumberOrReference(one)}`"
+              :disabled="left > 0"
+            />
+          </td>
+          <td><CaseNumberAndDefendants :court-case="one" /></td>
+          <td>
+            {{ form.describe(one) }}
+            <p v-if="refusals.has(caseKeyString(one))" class="refusal" role="alert" data-refused>
+              本次未登记：{{ refusals.get(caseKeyString(one)) }}
+            </p>
+          </td>
+        </tr>
+      </tbody>
+    </table>
+    <div class="bar foot">
+      <el-button
+        type="primary"
+        :disabled="!chosen.length || !isComplete"
+        :loading="left > 0"
+        @click="enterInChosenCases"
+        >{{ PRETRIAL_STEPS[code].name }}（{{ chosen.length }} 件）</el-button
+      >
+      <span class="soft">{{ form.hint }}</span>
+      <span role="status" :class="{ refusal: refusals.size }">{{ progress }}</span>
+    </div>
+  </div>
+</template>
+
+<style scoped src="../cases/case-tables.css"></style>
+<style scoped src="../ui/form-fields.css"></style>
+<style scoped src="../bulk/bulk.css"></style>
