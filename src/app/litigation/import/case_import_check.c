@@ -340,7 +340,7 @@ static bool is_kept_as_memo(const struct checked_case *c, const struct import_ce
     if (cell->written == NULL) return false;
     if (cell->set_aside != NULL) return true;
     if (column == COL_MEMO || column == COL_WRITE_OFF_MARK) return cell->n > 0;
-    return (CASE_VALUE(column) & c->given.unused & CASE_HEARING_VALUES) != 0 && cell->n > 0;
+    return (CASE_VALUE(column) & c->given.unused) != 0 && cell->n > 0;
 }
 
 static void collect_memos_of_row(struct checked_case *c, struct import_place place,

@@ -336,6 +336,24 @@ static void decode_hearing(struct imported_case *c, const struct import_row *row
         if (!HAS(column)) c->unused |= CASE_VALUE(column);
 }
 
+/* Ledgers put the days of a freeze into the columns of enforcement. If the row's only number with
+ * 执 is the freeze's (执保), and nothing else tells of a decision, those days are the freeze's. */
+static void decode_days_of_freeze(struct imported_case *c, const struct imported_case *in_force)
+{
+    static const size_t  days[] = {COL_APPLIED, COL_ENFORCED};
+    struct imported_case rest = *c;
+    bool                 has_freeze_number = false;
+    POOL_EACH(number, c->numbers) has_freeze_number |= CONTAINS(*number, "执保");
+    rest.values[COL_APPLIED] = rest.values[COL_ENFORCED] = "";
+    if (!has_freeze_number || imported_case_is_decided(&rest) ||
+        (in_force != NULL && imported_case_is_decided(in_force)))
+        return;
+    for (size_t i = 0; i < COUNT_OF(days); i++) {
+        c->values[days[i]] = "";
+        c->unused |= CASE_VALUE(days[i]);
+    }
+}
+
 void imported_case_decode(struct imported_case *c, const struct import_row *row,
                           const struct imported_case *in_force)
 {
@@ -349,6 +367,7 @@ void imported_case_decode(struct imported_case *c, const struct import_row *row,
     decode_parties(c, row, true);
     decode_numbers(c, row, in_force);
     decode_arbitration(c);
+    decode_days_of_freeze(c, in_force);
     decode_ruling(c);
     decode_hearing(c, row);
     imported_case_add_freezes(c, row);
