@@ -14,6 +14,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "host/turn.h"
+#include "store/people/api_caller.h"
 #include "store/robot/robot_access.h"
 
 enum { CONTRACTS_MAX = 2000 };
@@ -85,6 +86,20 @@ static enum gz_err note_that_robot_exists(void *has_robot, const struct robot_he
     return GZ_OK;
 }
 
+static enum gz_err note_that_caller_exists(void *has_source, const struct caller *c)
+{
+    (void)c;
+    *(bool *)has_source = true;
+    return GZ_OK;
+}
+
+/* Batch files need a mapping of their columns, and a system that pushes records is a caller. */
+static enum gz_err find_source(const struct robot_task_context *o, bool *has_source)
+{
+    *has_source = catalog_count_mappings(o->bank->catalog) > 0;
+    return *has_source ? GZ_OK : api_caller_list(o->db, note_that_caller_exists, has_source);
+}
+
 static enum gz_err get_counts_of_robot_work_awaiting_staff(void *ctx, struct page_call *call,
                                                            json_t **answer)
 {
@@ -92,12 +107,13 @@ static enum gz_err get_counts_of_robot_work_awaiting_staff(void *ctx, struct pag
     DEFER(robot_page_request_close) struct robot_page_request v = {0};
     TRY(robot_page_request_open(p, call, &v));
     struct robot_pending_work_counts w;
-    bool                             has_robot = false;
+    bool                             has_robot = false, has_source = false;
     TRY(robot_pending_work_counts_get(p->answers, &v.access_checker, &w));
     TRY(robot_heartbeat_list(v.task_context.db, 0, note_that_robot_exists, &has_robot));
-    *answer = json_pack("{s:I, s:I, s:I, s:b}", "questions", (json_int_t)w.questions, "stopped",
-                        (json_int_t)w.stopped_tasks, "scans", (json_int_t)w.scans, "has_robot",
-                        has_robot);
+    TRY(find_source(&v.task_context, &has_source));
+    *answer = json_pack("{s:I, s:I, s:I, s:b, s:b}", "questions", (json_int_t)w.questions,
+                        "stopped", (json_int_t)w.stopped_tasks, "scans", (json_int_t)w.scans,
+                        "has_robot", has_robot, "has_source", has_source);
     return GZ_OK;
 }
 

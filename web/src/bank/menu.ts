@@ -1,4 +1,5 @@
 import { hasPermission, session } from '../common/session'
+import { hasRobot, hasSource, robotTabCounts } from './robots/attention-counts'
 
 /** All menu entries. An entry is shown only to users who have the permission in `act`. */
 const ENTRIES = {
@@ -63,22 +64,37 @@ const MENUS: Record<string, MenuEntryKey[][]> = {
   auditor: [['log'], ['accounts', 'alarms', 'compliance']],
 }
 
-const isMenuEntryAvailable = (key: MenuEntryKey) => hasPermission(ENTRIES[key].act)
+const hasRobotWork = (key: string) => hasRobot.value || !!robotTabCounts.value[key]
+/** These pages are listed only if the bank has a use for them. Their addresses always open. */
+const IS_USED: { [key in MenuEntryKey]?: () => boolean } = {
+  intake: () => hasSource.value || hasRobotWork('robots') || hasRobotWork('scans'),
+  robots: () => hasRobotWork('robots'),
+  scans: () => hasRobotWork('scans'),
+  flows: () => hasRobotWork('robots'),
+}
+const isMenuEntryAvailable = (key: MenuEntryKey) =>
+  hasPermission(ENTRIES[key].act) && (IS_USED[key]?.() ?? true)
 const menuSectionForPath = (path: string) =>
   SECTIONS.find(({ tabs }) => tabs.some((key) => ENTRIES[key].to === path))
 
-export const sectionTabsForPath = (path: string) =>
-  (menuSectionForPath(path)?.tabs ?? []).filter(isMenuEntryAvailable).map((key) => ({
+/** Whoever opens an unlisted page by its address is setting it up, and gets all of its group. */
+export const sectionTabsForPath = (path: string) => {
+  const tabs = (menuSectionForPath(path)?.tabs ?? []).filter((key) =>
+    hasPermission(ENTRIES[key].act),
+  )
+  const listed = tabs.filter(isMenuEntryAvailable)
+  return (listed.some((key) => ENTRIES[key].to === path) ? listed : tabs).map((key) => ({
     ...ENTRIES[key],
     key,
     isRare: LED_WITH[key]?.some((act) => hasPermission(act)) === false,
   }))
+}
 
 export const buildMenuForCurrentUser = () =>
   (MENUS[session.value?.role ?? ''] ?? []).flatMap((group, groupIndex) =>
     group.filter(isMenuEntryAvailable).map((key, i) => {
       const { to, name } = ENTRIES[key]
-      const relatedPaths = sectionTabsForPath(to).map((tab) => tab.to)
+      const relatedPaths = menuSectionForPath(to)?.tabs.map((tab) => ENTRIES[tab].to) ?? []
       return {
         key,
         to,

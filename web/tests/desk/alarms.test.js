@@ -24,6 +24,7 @@ test('the operator has alarms and indicators, and no way to a loan', async () =>
   const headers = { 'Content-Type': 'application/json' }
   const body = JSON.stringify(item)
   await fetch(`${process.env.PUSH}/v1/evidence`, { method: 'POST', headers, body })
+  await page.getByRole('link', { name: /^数据/ }).waitFor()
   assert.deepEqual(await entries(page), [
     '告警',
     '待办事项',

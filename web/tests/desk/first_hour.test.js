@@ -51,6 +51,7 @@ let steps = 0
 const checkStep = async (page, name) => {
   await checkPage(page, `first-${String(++steps).padStart(2, '0')}-${name}`)
   assert.equal(await page.getByRole('button', { name: '提交法院' }).count(), 0, name)
+  assert.doesNotMatch(await page.getByRole('navigation', { name: '主菜单' }).innerText(), /数据/)
   const unearned = /法院已?(共签|见证)|发起机器人采集|与核心系统|核心系统余额/
   assert.doesNotMatch(await page.locator('body').innerText(), unearned, name)
 }

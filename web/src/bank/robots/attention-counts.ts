@@ -4,7 +4,7 @@ import { CURRENT_CAPTIONS } from '../../common/client'
 import { hasPermission, session } from '../../common/session'
 
 const EVERY_MS = 10_000
-const NOTHING = { questions: 0, stopped: 0, scans: 0, has_robot: false }
+const NOTHING = { questions: 0, stopped: 0, scans: 0, has_robot: false, has_source: false }
 const waiting = ref(NOTHING)
 const title = document.title
 
@@ -14,7 +14,7 @@ const refreshAttentionCounts = async (): Promise<void> => {
     headers: { ...CURRENT_CAPTIONS, 'X-Unattended': '1' },
   }).catch(() => undefined)
   if (answer?.status === 401) {
-    waiting.value = { ...NOTHING, has_robot: waiting.value.has_robot }
+    waiting.value = { ...waiting.value, questions: 0, stopped: 0, scans: 0 }
     document.title = `请重新登录 - ${title}`
     return
   }
@@ -41,6 +41,7 @@ export const useRobotAttentionCount = (): Ref<number> => {
 
 /** A robot that is not running now counts too, since the tasks wait for it. */
 export const hasRobot = computed(() => waiting.value.has_robot)
+export const hasSource = computed(() => waiting.value.has_source)
 export const mayStartCollection = computed(() => hasPermission('robot.collect') && hasRobot.value)
 
 /** The same number, divided between the tabs where the work is done. */
