@@ -160,6 +160,7 @@ const struct route     route_table[] = {
     {BANK, "GET /api/suits/{id}/timeline", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "GET /api/suits/{id}/hearing", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "POST /api/suits/{id}/hearing", ACT_SUIT_ASSIGN, ASKS_ROLE},
+    {BANK, "GET /api/suits/{id}/debt", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "GET /api/suits/{id}/memos", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "POST /api/suits/{id}/memos", ACT_SUIT_ENTER, ASKS_ROLE},
     {BANK, "GET /api/memos", ACT_SUIT_LIST, ASKS_ROLE},

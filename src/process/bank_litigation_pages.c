@@ -15,6 +15,7 @@
 #include "api/litigation/progress/bulk_progress_page.h"
 #include "api/litigation/progress/deadline_page.h"
 #include "api/litigation/progress/decided_suit_page.h"
+#include "api/litigation/progress/later_debt_route.h"
 #include "api/litigation/report/enforcement_cases_page.h"
 #include "api/litigation/report/court_fees_page.h"
 #include "api/litigation/report/recoveries_page.h"
@@ -47,6 +48,7 @@ void bank_litigation_add_pages(struct bank_litigation *l, struct pages *pages)
     pages_add(pages, &l->page, deadline_page_routes, deadline_page_routes_n);
     pages_add(pages, &l->site, bulk_progress_routes, bulk_progress_routes_n);
     pages_add(pages, &l->page, progress_page_routes, progress_page_routes_n);
+    pages_add(pages, &l->page, &later_debt_route, 1);
     pages_add(pages, &l->page, memo_page_routes, memo_page_routes_n);
     pages_add(pages, &l->page, motion_routes, motion_routes_n);
     pages_add(pages, &l->page, decided_suit_page_routes, decided_suit_page_routes_n);

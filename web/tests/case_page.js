@@ -97,3 +97,20 @@ export const checkAllActionsPlaced = async (page, reference) => {
     [],
   )
 }
+
+/** The page itself counts what a job takes: each click, and each field that is typed into. */
+export const countInputs = async (page, job) => {
+  await page.evaluate(() => {
+    const isListening = !!window.inputs
+    window.inputs = new Set()
+    if (isListening) return
+    addEventListener('pointerdown', (event) => window.inputs.add(event), true)
+    addEventListener(
+      'input',
+      ({ target }) => target.type === 'radio' || window.inputs.add(target),
+      true,
+    )
+  })
+  await job()
+  return page.evaluate(() => window.inputs.size)
+}

@@ -16,7 +16,7 @@ const MANUALS = {
   'loan-import': '贷款表和扫描件',
   books: '按账面余额起诉',
   lists: '排序和合计',
-  memos: '备注和核销',
+  memos: '备注和提醒',
   'personal-data': '客户信息',
   reviewer: '复核人员',
   reports: '报表与诉讼费',

@@ -1,6 +1,7 @@
 #include "app/loan/loan_memo.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "app/record/loan_text_encryption.h"
 #include "base/wiped_buf.h"
@@ -14,6 +15,15 @@ void loan_memos_fini(struct loan_memos *memos)
     pool_fini(&memos->pool);
 }
 
+const struct loan_memo *loan_memos_find_value(const struct loan_memos *memos, const char *label,
+                                              const struct loan_memo *after)
+{
+    POOL_EACH(memo, *memos)
+        if (label[0] != 0 && (after == NULL || memo > after) && strcmp(memo->label, label) == 0)
+            return memo;
+    return NULL;
+}
+
 /* The author and the time are authenticated with the text, so the row needs no checksum. */
 static struct bytes seal_name_of_memo(const struct loan_memo_row *row, char out[SEAL_NAME_SIZE])
 {
@@ -22,16 +32,19 @@ static struct bytes seal_name_of_memo(const struct loan_memo_row *row, char out[
     return bytes_str(out);
 }
 
-/* The plain text is the label, a zero byte, and the text. */
+/* The plain text is the label, a zero byte, and the text. An edit ends with another zero byte. */
 enum gz_err loan_memo_add(const struct bank *bank, struct db *db, int64_t loan_id,
                           const struct loan_memo *memo)
 {
     DEFER(wiped_buf_fini) struct buf plain = {0}, sealed = {0};
-    struct loan_memo_row             row = {0, loan_id, memo->author_id, .at_ms = memo->at_ms};
+    struct loan_memo_row             row = {0, loan_id, memo->author_id, .at_ms = memo->at_ms,
+                                            .due_day =
+                                    date_is_known(memo->due_on) ? date_to_days(memo->due_on) : 0};
     char                             name[SEAL_NAME_SIZE];
     TRY(buf_add_str(&plain, memo->label));
     TRY(buf_add_byte(&plain, 0));
     TRY(buf_add_str(&plain, memo->text));
+    if (memo->is_edit) TRY(buf_add_byte(&plain, 0));
     TRY(loan_text_encrypt(bank, db, loan_id, seal_name_of_memo(&row, name), buf_bytes(&plain),
                           &sealed));
     row.sealed = buf_bytes(&sealed);
@@ -49,7 +62,8 @@ static enum gz_err decrypt_memo(void *ctx, const struct loan_memo_row *row)
     const struct memo_reader        *x = ctx;
     DEFER(wiped_buf_fini) struct buf plain = {0};
     struct memory_pool              *pool = &x->out->pool;
-    struct loan_memo                 memo = {row->id, row->author_id, row->at_ms, "", DAMAGED_TEXT};
+    struct loan_memo                 memo = {row->id, row->author_id, row->at_ms,
+                                             "",      DAMAGED_TEXT,   .is_done = row->is_done};
     char                             name[SEAL_NAME_SIZE];
     const struct bytes               about = seal_name_of_memo(row, name);
 
@@ -58,9 +72,13 @@ static enum gz_err decrypt_memo(void *ctx, const struct loan_memo_row *row)
     if (e != GZ_CORRUPT) TRY(e);
     const size_t end = bytes_find(buf_bytes(&plain), 0);
     if (e == GZ_OK && end < plain.n) {
+        memo.is_edit = end + 1 < plain.n && plain.p[plain.n - 1] == 0;
         memo.label = pool_copy_string(pool, bytes_slice(buf_bytes(&plain), 0, end));
-        memo.text = pool_copy_string(pool, bytes_slice(buf_bytes(&plain), end + 1, plain.n));
+        memo.text =
+            pool_copy_string(pool, bytes_slice(buf_bytes(&plain), end + 1, plain.n - memo.is_edit));
     }
+    if (row->due_day != 0) memo.due_on = date_of_days(row->due_day);
+    memo.is_superseded = loan_memos_find_value(x->out, memo.label, NULL) != NULL;
     POOL_APPEND(pool, *x->out, &memo);
     return pool_check_for_failed_allocation(pool);
 }

@@ -42,4 +42,17 @@ const char schema_settlements[] =
  * separate migration step, because the courts' database has that table too but no write
  * counters. */
 const char schema_stand_in_counts[] = COUNT_CHANGES("stand_in", "1");
+
+/* The days of memos (store/litigation/loan_memo_table.h). They stand apart from the memos, so that
+ * only a memo with a day outdates the to-do lists. */
+const char schema_memo_reminders[] =
+    "CREATE TABLE memo_reminder ("
+    " memo_id INTEGER PRIMARY KEY REFERENCES loan_memo (id),"
+    " matter_id INTEGER NOT NULL REFERENCES matter (id),"
+    " author_id INTEGER NOT NULL REFERENCES account (id),"
+    " due_day INTEGER NOT NULL,"
+    " is_done INTEGER NOT NULL"
+    ") STRICT;"
+    "CREATE INDEX memo_reminder_open ON memo_reminder (is_done, due_day);"
+    COUNT_CHANGES("memo_reminder", "1");
 // clang-format on

@@ -5,27 +5,44 @@
 
 enum gz_err loan_memo_row_add(struct db *db, const struct loan_memo_row *row)
 {
-    return DB_RUN(
-        db, "INSERT INTO loan_memo (matter_id, written_by, written_ms, sealed) VALUES (?, ?, ?, ?)",
-        row->matter_id, row->author_id, row->at_ms, BLOB(row->sealed));
+    int64_t id;
+    TRY(DB_INSERT(
+        &id, db,
+        "INSERT INTO loan_memo (matter_id, written_by, written_ms, sealed) VALUES (?, ?, ?, ?)",
+        row->matter_id, row->author_id, row->at_ms, BLOB(row->sealed)));
+    if (row->due_day == 0) return GZ_OK;
+    return DB_RUN(db,
+                  "INSERT INTO memo_reminder (memo_id, matter_id, author_id, due_day, is_done)"
+                  " VALUES (?, ?, ?, ?, 0)",
+                  id, row->matter_id, row->author_id, row->due_day);
 }
 
 enum gz_err loan_memo_row_delete(struct db *db, int64_t id)
 {
+    TRY(DB_RUN(db, "DELETE FROM memo_reminder WHERE memo_id = ?", id));
     return DB_CHANGE_ONE(
         db, "UPDATE loan_memo SET sealed = NULL WHERE id = ? AND sealed IS NOT NULL", id);
+}
+
+enum gz_err loan_memo_row_tick_off(struct db *db, int64_t id)
+{
+    return DB_CHANGE_ONE(
+        db, "UPDATE memo_reminder SET is_done = 1 WHERE memo_id = ? AND is_done = 0", id);
 }
 
 enum gz_err loan_memo_row_list(struct db *db, int64_t loan_id, loan_memo_row_visitor visit,
                                void *ctx)
 {
     static const char sql[] =
-        "SELECT id, matter_id, written_by, written_ms, sealed FROM loan_memo"
-        " WHERE sealed IS NOT NULL AND matter_id IN " MATTERS_OF(LOAN_OF("?1")) " ORDER BY id DESC";
+        "SELECT m.id, m.matter_id, m.written_by, m.written_ms, m.sealed, coalesce(r.due_day, 0),"
+        " coalesce(r.is_done, 0) FROM loan_memo m LEFT JOIN memo_reminder r ON r.memo_id = m.id"
+        " WHERE m.sealed IS NOT NULL"
+        " AND m.matter_id IN " MATTERS_OF(LOAN_OF("?1")) " ORDER BY m.id DESC";
     DB_QUERY(q, db, sql, loan_id);
     DB_EACH_ROW(q) {
-        const struct loan_memo_row row = {column_i64(&q, 0), column_i64(&q, 1), column_i64(&q, 2),
-                                          column_i64(&q, 3), column_bytes(&q, 4)};
+        const struct loan_memo_row row = {
+            column_i64(&q, 0),   column_i64(&q, 1), column_i64(&q, 2),     column_i64(&q, 3),
+            column_bytes(&q, 4), column_i64(&q, 5), column_i64(&q, 6) != 0};
         TRY(visit(ctx, &row));
     }
     return GZ_OK;
@@ -39,6 +56,19 @@ enum gz_err loan_memo_row_list_loans(struct db *db, struct buf *ids)
     DB_EACH_ROW(q) {
         const int64_t id = column_i64(&q, 0);
         TRY(buf_add(ids, (struct bytes){(const uint8_t *)&id, sizeof id}));
+    }
+    return GZ_OK;
+}
+
+enum gz_err loan_memo_row_list_due(struct db *db, int64_t day, struct buf *out)
+{
+    static const char sql[] =
+        "SELECT " LOAN_OF("r.matter_id") ", r.author_id, r.due_day FROM memo_reminder r"
+                                         " WHERE r.is_done = 0 AND r.due_day <= ? ORDER BY 1, 3, 2";
+    DB_QUERY(q, db, sql, day);
+    DB_EACH_ROW(q) {
+        const struct due_memo due = {column_i64(&q, 0), column_i64(&q, 1), column_i64(&q, 2)};
+        TRY(buf_add(out, (struct bytes){(const uint8_t *)&due, sizeof due}));
     }
     return GZ_OK;
 }

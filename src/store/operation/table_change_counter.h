@@ -6,7 +6,7 @@
 /* The groups of tables whose writes are counted. These numbers are stored in the database. */
 enum table_group_with_change_counter {
     /* Counts the writes that affect to-do items: those to accounts, to-do assignments, hearing
-     * attendees, filings discovered at a court, settlements and staff absences. */
+     * attendees, filings discovered at a court, settlements, staff absences and memos' days. */
     CHANGES_OF_TODOS = 1,
     /* Counts the writes to robot tasks, robots' questions, scanned documents and merged loans. */
     CHANGES_OF_ROBOTS = 2,

@@ -5,6 +5,8 @@ from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.bank.sheet_import import SheetImport
 from support.court.court_services import CourtServices
 from support.suits.motions import BankStaffClient
+from support.waiting import is_listening, until
+from support.year.simulation import set_simulated_date
 
 from old_loans import as_workbook
 from suit_facts import suit_facts
@@ -27,6 +29,16 @@ class LedgerBank(CaseCommands):
         super().__init__(chain)
         self.port = CourtServices(chain, 0).pages_port
         self.set_up()
+        self.sign_in()
+
+    def restart_on(self, day):
+        self.chain.stop_all()
+        set_simulated_date(day)
+        self.chain.start_all()
+        assert until(lambda: is_listening(self.port)), self.chain.log("bank")
+        self.sign_in()
+
+    def sign_in(self):
         self.officer, self.reviewer = (BankStaffClient(self.port, name, PASSWORDS[name])
                                        for name in ("yu", "feng"))
 

@@ -1,7 +1,14 @@
 // What an officer's morning costs. tests/web/test_daily_entries.py runs this.
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { checkAllActionsPlaced, desk, enterEvent, eventRow, fromRowMenu } from '../case_page.js'
+import {
+  checkAllActionsPlaced,
+  countInputs,
+  desk,
+  enterEvent,
+  eventRow,
+  fromRowMenu,
+} from '../case_page.js'
 import { savedRows } from '../lists.js'
 import { sees } from '../party.js'
 import { typedByUsers } from '../screen_text.js'
@@ -16,22 +23,6 @@ const page = await openPage(browser, `${BANK}/suits/${ENFORCED}`)
 await page.setViewportSize({ width: 1366, height: 768 })
 await signIn(page, 'yu', process.env.PASSWORD)
 
-/** The page itself counts what a job takes: each click, and each field that is typed into. */
-const countInputs = async (job) => {
-  await page.evaluate(() => {
-    const isListening = !!window.inputs
-    window.inputs = new Set()
-    if (isListening) return
-    addEventListener('pointerdown', (event) => window.inputs.add(event), true)
-    addEventListener(
-      'input',
-      ({ target }) => target.type === 'radio' || window.inputs.add(target),
-      true,
-    )
-  })
-  await job()
-  return page.evaluate(() => window.inputs.size)
-}
 const button = (name, within = page) => within.getByRole('button', { name, exact: true })
 const choose = async (filter, name) => {
   await page.locator('.el-select', { has: page.getByLabel(filter, { exact: true }) }).click()
@@ -42,7 +33,7 @@ const listed = () => page.locator('td.name a').allInnerTexts()
 test('a repayment takes five inputs', async () => {
   await sees(page, '103,000.00')
   const form = page.getByRole('form', { name: '登记回款' })
-  const inputs = await countInputs(async () => {
+  const inputs = await countInputs(page, async () => {
     await button('登记回款').click()
     await form.getByLabel('到账日').fill('2026-12-10')
     await form.getByLabel('金额').fill('2000')
@@ -56,7 +47,7 @@ test('a repayment takes five inputs', async () => {
 })
 
 test('a memo takes two inputs, and is taken back by keyboard', async () => {
-  const inputs = await countInputs(async () => {
+  const inputs = await countInputs(page, async () => {
     await page.getByRole('textbox', { name: '备注' }).fill('电话联系保证人，答应月底前还 2 万元')
     await button('添加备注').click()
     await eventRow(page, '答应月底前').waitFor()
@@ -123,7 +114,7 @@ test("a court's idle cases take four inputs, and are summed, sorted and exported
   await sees(page, '共 8 件')
   await reloadUntil(page, page.getByText('收到还款'))
   await checkPage(page, 'daily-list-all')
-  const inputs = await countInputs(async () => {
+  const inputs = await countInputs(page, async () => {
     await choose('法院', '青棠区法院')
     await choose('最近进展', '3 个月无进展')
     await sees(page, /共 3 件，欠款合计 1,4[\d,.]+ 元.*已收回至少 12,000\.00 元（1 件不详）/)
@@ -186,7 +177,7 @@ test('a hearing takes six inputs, and is the likeliest event of a pending case',
   assert.equal(await page.getByRole('menuitem').first().innerText(), '收到开庭传票')
   await checkPage(page, 'daily-menu')
   await page.keyboard.press('Escape')
-  const inputs = await countInputs(async () => {
+  const inputs = await countInputs(page, async () => {
     await enterEvent(page, '收到开庭传票')
     await desk(page).getByLabel('收到日').fill('2026-12-10')
     await desk(page).getByLabel('开庭日').fill('2027-02-03')

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "app/litigation/lists/memo_todos.h"
 #include "app/litigation/lists/todo_row_text.h"
 #include "app/litigation/lists/todo_stake.h"
 #include "host/json_object_builder.h"
@@ -61,7 +62,7 @@ enum gz_err case_steps_write_json(struct todo_list *l, struct buf *out)
     todo_stake_sort(l);
     for (size_t i = todo_list_size(l), rank = i - 1; i-- > 0;) { /* The weightiest is set last. */
         const struct todo_display_row r = {l, todo_list_at(l, i), 1};
-        if (r.first_item->group == TODOS_PROCEDURE) continue;
+        if (r.first_item->group == TODOS_PROCEDURE || memo_todos_include(r.first_item)) continue;
         if (todo_stake_compare(r.first_item, todo_list_at(l, rank), l->today) != 0) rank = i;
         const char *suit = todo_list_text_at(l, r.first_item->text.suit);
         TRY(suit[0] != 0 ? set_case_step(&r, rank, suit, steps)

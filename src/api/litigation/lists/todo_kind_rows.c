@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/lists/memo_todos.h"
 #include "app/litigation/lists/todo_stake.h"
 #include "base/heap_cleanup.h"
 
@@ -74,6 +75,10 @@ static void join_into_row(struct todo_list *l, struct placed_todo *row, size_t n
 static void make_rows_of_kind(struct todo_list *l, struct placed_todo *kind, size_t n)
 {
     const struct todo_item *first = todo_list_at(l, kind->index);
+    if (memo_todos_include(first)) { /* Each has its own words, and so its own row. */
+        for (size_t i = 0; i < n; i++) join_into_row(l, kind + i, 1);
+        return;
+    }
     if (n > TODO_ITEMS_APART || todo_stake_of(first, l->today) == STAKE_REMINDER) {
         join_into_row(l, kind, n);
         return;

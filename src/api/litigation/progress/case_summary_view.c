@@ -1,7 +1,9 @@
 #include "api/litigation/progress/case_summary_view.h"
 
 #include "api/litigation/progress/post_judgment_stage_views.h"
+#include "api/litigation/suit/memo_page.h"
 #include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/omitted_delay.h"
 #include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/suit_judgment_state.h"
@@ -74,8 +76,12 @@ static json_t *list_doubts(const struct loan_history *h, const struct suit_in_hi
     if (omitted_delay_lacks_rate(suit))
         add_field(doubts, balance->lacks_rate ? "后续利息" : "后续复利", "利率不详");
     if (omitted_delay_is_statutory(suit, d))
-        add_field(doubts, "加倍利息",
-                  d->sums.balances[OWED_DELAY_INTEREST] > 0 ? "未计全" : "未计入");
+        json_array_append_new(
+            doubts,
+            JSON_OBJECT_OF(
+                PUT("name", "加倍利息"),
+                PUT("says", d->sums.balances[OWED_DELAY_INTEREST] > 0 ? "未计全" : "未计入"),
+                PUT("part", DELAY_INTEREST_PART)));
     if (d->basis == DEBT_JUDGMENT && !d->is_in_force && !d->is_enforced_with_shortfall)
         add_field(doubts, "判决", why_not_in_force(h, suit));
     if (h->plan.standing.state == INSTALMENT_PLAN_RUNNING)
@@ -117,9 +123,17 @@ static json_t *list_loan_fields(const struct case_timeline_inputs *in, const str
     const struct bytes branch = loan_lender_or_sub_branch_name(f, "sub_branch");
     if (branch.n > 0)
         json_array_append_new(fields, JSON_OBJECT_OF(PUT("name", "支行"), PUT("says", branch)));
-    for (size_t i = in->memos->n; i-- > 0;)
-        if (case_timeline_is_field(in->memos, &in->memos->all[i]))
-            add_field(fields, in->memos->all[i].label, in->memos->all[i].text);
+    /* A column keeps the place of its first value, so that an edit does not move it. */
+    for (size_t i = in->memos->n; i-- > 0;) {
+        const struct loan_memo *first = &in->memos->all[i];
+        const struct loan_memo *memo = loan_memos_find_value(in->memos, first->label, NULL);
+        if (memo == NULL || !memo_page_is_field(memo) ||
+            loan_memos_find_value(in->memos, first->label, first) != NULL)
+            continue;
+        json_array_append_new(fields,
+                              JSON_OBJECT_OF(PUT("name", memo->label), PUT("says", memo->text),
+                                             PUT("memo", memo->id)));
+    }
     return fields;
 }
 

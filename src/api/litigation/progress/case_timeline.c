@@ -14,6 +14,8 @@
 #include "app/litigation/history/unknown_days.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
+#include "base/words.h"
+#include "host/json_type_conversions.h"
 #include "document/imported_record.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -196,6 +198,34 @@ static bool is_receipt_for_voucher(const struct timeline *t, const struct manual
     return paid != 0 && paid >= noticed;
 }
 
+/* An undated filing or application tells nothing beside the dated case number that it led to,
+ * unless staff are asked for its day. */
+static bool is_implied_by_numbering(const struct timeline *t, const struct manual_entry *entry)
+{
+    if (date_is_known(entry->on) ||
+        (entry->kind != EVENT_FILED && entry->kind != EVENT_ENFORCEMENT))
+        return false;
+    const enum loan_event_kind numbering =
+        entry->kind == EVENT_FILED ? EVENT_ACCEPTED : EVENT_ENFORCEMENT_NUMBERED;
+    const unsigned day = entry->kind == EVENT_FILED ? UNKNOWN_FILING : UNKNOWN_APPLICATION;
+    if (unknown_days_needed(t->history, entry->suit) & day) return false;
+    POOL_EACH(other, t->offer->loan->manual_entries)
+        if (other->kind == numbering && other->state == ENTERED_IN_FORCE &&
+            date_is_known(other->on) && strcmp(other->suit, entry->suit) == 0)
+            return true;
+    return false;
+}
+
+/* The title of a freeze's form lists all that the form is for. Its row says which it was. */
+static const char *name_freeze(const struct loan_history *h, const struct manual_entry *entry)
+{
+    DEFER(pool_fini) struct memory_pool texts = {0};
+    const struct loan_event             freeze = manual_entry_to_event(entry->field_values, &texts);
+    const char *asset = loan_history_asset_name(h, loan_event_text_as_c_string(freeze.asset));
+    const bool is_right = words_any_in(bytes_str(asset), WORDS("冻结", "股", "债权", "账户"));
+    return freeze.choice == FROZEN_DEPOSIT || is_right ? "冻结" : "查封";
+}
+
 static void add_entry_row(struct timeline *t, const struct manual_entry *entry)
 {
     DEFER(wiped_buf_fini) struct buf    says = {0};
@@ -213,12 +243,15 @@ static void add_entry_row(struct timeline *t, const struct manual_entry *entry)
                                          : (milestones & ON_KIND(entry->kind)) != 0;
     json_t *what = is_hearing ? json_string(is_moved ? "原定开庭（已改期）" : "排定开庭")
                    : is_receipt_for_voucher(t, entry) ? json_string("收到法院收据")
-                                                      : manual_entry_title_json(entry);
+                   : entry->kind == EVENT_PRESERVED ? json_string(name_freeze(t->history, entry))
+                                                    : manual_entry_title_json(entry);
+    /* A ledger may have no more than that word as the asset's name. */
+    if (bytes_eq(buf_bytes(&says), json_string_bytes(what))) says.n = 0;
 
     add_row(t, (struct timeline_row){
                    part_of_entry(t, entry), is_hearing ? hearing.until : entry->on,
                    place_of_entry(t->history, entry), .is_milestone = is_milestone,
-                   .is_routine = is_void,
+                   .is_routine = is_void || is_implied_by_numbering(t, entry),
                    .shown = JSON_OBJECT_OF(
                        PUT("key", entry->record), PUT("what", what), PUT("says", buf_bytes(&says)),
                        PUT_IF(hearing.time.n > 0, "hour", hearing.time),
@@ -449,14 +482,14 @@ static void add_judgment_entry_rows(struct timeline *t)
 
 /* --- memos ------------------------------------------------------------------------------------ */
 
-bool case_timeline_is_field(const struct loan_memos *memos, const struct loan_memo *memo)
+/* Returns a new string. An edit names the value that it has replaced. */
+static json_t *describe_memo(const struct loan_memos *memos, const struct loan_memo *memo)
 {
-    enum { FIELD_BYTES_MAX = 60 };
-    if (memo->label[0] == 0 || strlen(memo->text) > FIELD_BYTES_MAX) return false;
-    if (strcmp(memo->label, "备注") == 0) return false;
-    POOL_EACH(newer, *memos)
-        if (newer < memo && strcmp(newer->label, memo->label) == 0) return false;
-    return true;
+    const struct loan_memo *old = loan_memos_find_value(memos, memo->label, memo);
+    if (!memo->is_edit) return json_string(memo->text);
+    const char *text = memo->text[0] != 0 ? memo->text : "已清空";
+    return old == NULL || old->text[0] == 0 ? json_string(text)
+                                            : json_sprintf("%s（原为：%s）", text, old->text);
 }
 
 static void add_memo_rows(struct timeline *t)
@@ -466,15 +499,19 @@ static void add_memo_rows(struct timeline *t)
         const struct loan_memo *memo = &memos->all[i];
         struct account          author;
         const bool has_author = account_get_by_id(t->in->db, memo->author_id, &author) == GZ_OK;
-        add_row(t, (struct timeline_row){
-                       PART_MEMO, date_in_beijing((struct time){.s = memo->at_ms / 1000}),
-                       .is_routine = case_timeline_is_field(memos, memo),
-                       .shown = JSON_OBJECT_OF(
-                           PUT("key", json_sprintf("memo-%lld", (long long)memo->id)),
-                           PUT("what", memo->label[0] == 0 ? "备注" : memo->label),
-                           PUT("says", memo->text),
-                           PUT_IF(has_author, "by", memo->label[0] == 0 ? author.person : "台账"),
-                           PUT("acts", memo_page_actions_on(t->offer->who, memo)))});
+        const bool is_imported = memo->label[0] != 0 && !memo->is_edit;
+        add_row(t,
+                (struct timeline_row){
+                    PART_MEMO, date_in_beijing((struct time){.s = memo->at_ms / 1000}),
+                    .is_routine = is_imported && (memo->is_superseded || memo_page_is_field(memo)),
+                    .shown = JSON_OBJECT_OF(
+                        PUT("key", json_sprintf("memo-%lld", (long long)memo->id)),
+                        PUT("what", memo->label[0] == 0 ? "备注" : memo->label),
+                        PUT("says", describe_memo(memos, memo)),
+                        PUT_IF(has_author, "by", is_imported ? "台账" : author.person),
+                        PUT_IF(date_is_known(memo->due_on), "due_on", memo->due_on),
+                        PUT_IF(memo->is_done, "is_done", json_true()),
+                        PUT("acts", memo_page_actions_on(t->offer->who, memo)))});
     }
 }
 

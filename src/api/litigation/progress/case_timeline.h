@@ -12,7 +12,3 @@ struct case_timeline_inputs {
 /* Returns a new array of TimelineRow (data/api/pages/bank/timeline.json), or NULL if out of memory.
  */
 json_t *case_timeline_json(const struct case_timeline_inputs *in);
-
-/* Whether an imported cell is shown as a field of the case: it is short, and its column's newest.
- */
-bool case_timeline_is_field(const struct loan_memos *memos, const struct loan_memo *memo);

@@ -4,7 +4,7 @@
 #include "api/litigation/case_prefetch.h"
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "api/litigation/progress/judgment_debt_view.h"
-#include "api/litigation/progress/receipt_entry.h"
+#include "api/litigation/progress/receipt_correction.h"
 #include "api/litigation/record_edit_actions.h"
 #include "api/litigation/suit_list_page.h"
 #include "app/litigation/judged/balance_entry.h"
@@ -15,6 +15,7 @@
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
+#include "host/turn.h"
 
 struct decided_suit_request {
     struct litigation_context   *l;
@@ -154,6 +155,11 @@ static bool asks_for_act_on_balance(const struct page_call *call)
     return false;
 }
 
+static bool asks_to_change_receipt(const struct page_call *call)
+{
+    return asks_for_act(call, "correct_receipt") || asks_for_act(call, "take_back_receipt");
+}
+
 static enum gz_err begin_entry(const struct decided_suit_request *c, struct page_call *call,
                                struct judgment_entry_request *out)
 {
@@ -164,7 +170,8 @@ static enum gz_err begin_entry(const struct decided_suit_request *c, struct page
         .form = call->body,
         .why = &call->why};
     if (asks_for_act(call, "receipt")) return GZ_OK;
-    if (!c->is_judged && !(c->debt.lacks_decision && asks_for_act_on_balance(call)))
+    if (!c->is_judged && !(c->debt.lacks_decision && asks_for_act_on_balance(call)) &&
+        !asks_to_change_receipt(call))
         return refuse(&call->why, GZ_CONFLICT,
                       "本案尚无判决或调解书：已收到的，请先在“登记进展”中登记");
     return read_form_field_upload(call, "proof", &out->scan);
@@ -177,33 +184,51 @@ static enum gz_err post_receipt(struct decided_suit_request *c, struct page_call
     const struct receipt_entry_context receipt = receipt_context_of(c);
     struct judgment_entry_request      x;
     TRY(begin_entry(c, call, &x));
-    TRY(receipt_entry_enter(&receipt, &x, &says));
+    if (asks_for_act(call, "receipt")) {
+        TRY(receipt_entry_enter(&receipt, &x, &says));
+    } else {
+        const bool is_correction = asks_for_act(call, "correct_receipt");
+        TRY((is_correction ? receipt_correction_correct : receipt_correction_take_back)(&receipt,
+                                                                                        &x));
+        TRY(buf_add_all(&says, is_correction ? "已更正" : "已撤销", "，原记录保留。"));
+        TRY(buf_add(&says, buf_bytes(&call->why)));
+    }
     c->l->on_new_records(c->l->ctx);
     return json_assign_or_fail_if_null(
         answer,
         JSON_OBJECT_OF(PUT("says", buf_bytes(&says)), PUT("record", json_string(x.record))));
 }
 
-static enum gz_err post_decided_suit_action(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err run_decided_suit_action(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(decided_suit_request_fini) struct decided_suit_request c = {0};
     const struct decided_suit_action                            *act = judged_acts;
     TRY(load_decided_suit(ctx, call, &c));
-    if (asks_for_act(call, "receipt")) return post_receipt(&c, call, answer);
+    if (asks_for_act(call, "receipt") || asks_to_change_receipt(call))
+        return post_receipt(&c, call, answer);
     while (act < judged_acts + COUNT_OF(judged_acts) && !asks_for_act(call, act->action_name))
         act++;
     if (act == judged_acts + COUNT_OF(judged_acts))
-        return refuse(
-            &call->why, GZ_MALFORMED,
-            "请写明 act：in_full、upheld、judgment、settlement、paper、transfer、"
-            "correction、agreement、same、apart、for_remainder、"
-            "lead、stop、no_change、balance、approve_balance、take_back、receipt、deducted");
+        return refuse(&call->why, GZ_MALFORMED,
+                      "请写明 act：in_full、upheld、judgment、settlement、paper、transfer、"
+                      "correction、agreement、same、apart、for_remainder、"
+                      "lead、stop、no_change、balance、approve_balance、take_back、receipt、"
+                      "deducted、correct_receipt、take_back_receipt");
     struct judgment_entry_request x;
     TRY(begin_entry(&c, call, &x));
     TRY(act->run(&x));
     c.l->on_new_records(c.l->ctx);
     return json_assign_or_fail_if_null(
         answer, json_pack("{s:s, s:s}", "says", act->success_message, "record", x.record));
+}
+
+static enum gz_err post_decided_suit_action(void *ctx, struct page_call *call, json_t **answer)
+{
+    /* Two corrections of one transfer at once would each enter it anew. */
+    static pthread_mutex_t correcting = PTHREAD_MUTEX_INITIALIZER;
+    if (!asks_to_change_receipt(call)) return run_decided_suit_action(ctx, call, answer);
+    TURN_TAKE(correcting);
+    return run_decided_suit_action(ctx, call, answer);
 }
 
 static enum gz_err post_reading(void *ctx, struct page_call *call, json_t **answer)

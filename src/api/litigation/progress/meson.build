@@ -22,6 +22,8 @@ api_sources += files(
   'decided_suit_page.c',
   'equal_repayment.c',
   'fee_form.c',
+  'later_debt_route.c',
+  'receipt_correction.c',
   'receipt_entry.c',
   'bulk_progress_page.c',
   'judgment_stage_view.c',

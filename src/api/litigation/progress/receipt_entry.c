@@ -12,7 +12,6 @@
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/party_named_in_record.h"
-#include "app/loan/repayment_allocation.h"
 #include "app/record/intake_closed.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
@@ -205,31 +204,48 @@ static void name_payer(const struct loan_history *h, struct bytes label, json_t 
     }
 }
 
-/* The record has the contract's split if the loan's records give one that lasts, and else only the
- * sum. */
+enum gz_err receipt_entry_split(const struct receipt_entry_context *c, const struct loan_facts *f,
+                                struct new_repayment paid, struct loan_sums *out)
+{
+    DEFER(buf_fini) struct buf  obstacle = {0};
+    const struct interest_rules rules = suit_settings_interest_rules(c->l->settings, f);
+    struct repayment_on_books   books;
+    TRY(repayment_find_on_books(f, rules, c->loan->today, paid, &books));
+    const enum gz_err e = books.is_left_unsplit
+                              ? GZ_CONFLICT
+                              : repayment_split_unrecorded_payment(f, rules, paid, out, &obstacle);
+    if (e != GZ_CONFLICT) return e;
+    *out = (struct loan_sums){0};
+    return GZ_OK;
+}
+
 static enum gz_err build_repayment_fields(const struct receipt_entry_context *c,
                                           const struct receipt *r, json_t **out)
 {
-    DEFER(buf_fini) struct buf obstacle = {0};
-    struct loan_facts         *f = &c->loan->facts;
-    struct loan_sums           split = {0};
-    TRY(due_by_complaint_apply(c->loan->history, f));
-    const struct interest_rules rules = suit_settings_interest_rules(c->l->settings, f);
-    struct repayment_on_books   books;
-    TRY(repayment_find_on_books(f, rules, c->loan->today, r->paid, &books));
-    const enum gz_err e =
-        books.is_left_unsplit
-            ? GZ_CONFLICT
-            : repayment_split_unrecorded_payment(f, rules, r->paid, &split, &obstacle);
-    if (e != GZ_CONFLICT) TRY(e);
+    struct loan_sums split = {0};
+    TRY(due_by_complaint_apply(c->loan->history, &c->loan->facts));
+    TRY(receipt_entry_split(c, &c->loan->facts, r->paid, &split));
     *out = JSON_OBJECT_OF(
         PUT("note_no", r->paid.note), PUT("occurred_at", r->paid.day),
         PUT("principal", money_of_fen(split.principal)),
         PUT("interest", money_of_fen(split.interest)), PUT("penalty", money_of_fen(split.penalty)),
         PUT("compound", money_of_fen(split.compound)), PUT("transaction_no", r->voucher_no),
-        PUT_IF(e != GZ_OK, "unsplit", money_of_fen(r->paid.amount_fen)));
+        PUT_IF(loan_sums_total(split) == 0, "unsplit", money_of_fen(r->paid.amount_fen)));
     name_payer(c->loan->history, r->payer, *out);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+enum gz_err receipt_entry_check_repayment(const struct receipt_entry_context *c,
+                                          struct new_repayment paid, struct bytes number,
+                                          struct buf *why)
+{
+    const struct loan_event *filing = find_filing(c);
+    if (filing != NULL && date_to_days(paid.day) < days_since_1970_or_zero(filing->on))
+        return refuse(why, GZ_MALFORMED, "“到账日”早于起诉日：起诉前的还款请在贷款页面补录");
+    if (is_known_money(c, repeats_day_and_sum, &(struct receipt){paid, .voucher_no = number}))
+        return refuse(why, GZ_CONFLICT,
+                      "该日已有一笔相同的回款：确为另一笔的，请填写其核心交易流水号");
+    return GZ_OK;
 }
 
 static enum gz_err enter_repayment(const struct receipt_entry_context *c, struct receipt r,
@@ -240,11 +256,7 @@ static enum gz_err enter_repayment(const struct receipt_entry_context *c, struct
         loan_history_suit_by_reference(c->loan->history, c->reference);
     if (json_array_size(notes) == 1) r.paid.note = json_string_bytes(json_array_get(notes, 0));
     if (r.paid.note.n == 0) return refuse(x->why, GZ_MALFORMED, "“借据编号”未选择");
-    if (date_to_days(r.paid.day) < days_since_1970_or_zero(find_filing(c)->on))
-        return refuse(x->why, GZ_MALFORMED, "“到账日”早于起诉日：起诉前的还款请在贷款页面补录");
-    if (is_known_money(c, repeats_day_and_sum, &r))
-        return refuse(x->why, GZ_CONFLICT,
-                      "该日已有一笔相同的回款：确为另一笔的，请填写其核心交易流水号");
+    TRY(receipt_entry_check_repayment(c, r.paid, r.voucher_no, x->why));
     if (has_number_of_transfer(suit, &r))
         return refuse(x->why, GZ_CONFLICT, "该流水号已登记为执行款：请核对流水号和付款方");
     TRY(build_repayment_fields(c, &r, &fields));

@@ -3,6 +3,7 @@
 #pragma once
 #include "app/litigation/deadline/loan_deadlines.h"
 #include "app/litigation/judged/enter_judgment_details.h"
+#include "app/loan/repayment_allocation.h"
 
 struct receipt_entry_context {
     const struct litigation_context *l;
@@ -16,3 +17,13 @@ json_t *receipt_entry_action_json(const struct receipt_entry_context *c, const s
 /* Stores the money of the form in `x`, and appends the message for the user to *says. */
 enum gz_err receipt_entry_enter(const struct receipt_entry_context *c,
                                 struct judgment_entry_request *x, struct buf *says);
+
+/* Refuses a repayment from before the suit, and one that repeats a known payment. `number` is its
+ * transaction number, or empty. */
+enum gz_err receipt_entry_check_repayment(const struct receipt_entry_context *c,
+                                          struct new_repayment paid, struct bytes number,
+                                          struct buf *why);
+/* Sets *out to the contract's split of a repayment that the records `f` lack, if they give one that
+ * lasts, and else to zeros. */
+enum gz_err receipt_entry_split(const struct receipt_entry_context *c, const struct loan_facts *f,
+                                struct new_repayment paid, struct loan_sums *out);

@@ -8,6 +8,7 @@
 #include "api/litigation/progress/case_timeline.h"
 #include "api/litigation/progress/decided_suit_page.h"
 #include "api/litigation/progress/next_decision_on_suit_prompt.h"
+#include "api/litigation/progress/receipt_correction.h"
 #include "api/litigation/suit/suit_totals_view.h"
 #include "host/json_object_builder.h"
 #include "api/litigation/progress/defendant_documents_json.h"
@@ -232,6 +233,8 @@ static enum gz_err add_suit_to_timeline(struct progress_view *v, const struct pa
     TRY(suit_stage_read(&c->loaded, c->reference, c->loan.history, c->loan.today, &status));
     TRY(json_put(page, "likely", next_decision_likely_events_json(status.stage)));
     TRY(json_put(page, "course", suit_progress_stages_json(&v->inputs)));
+    TRY(json_put(page, "payment_acts",
+                 receipt_correction_actions_json(&c->loan, c->reference, &call->who)));
     TRY(decided_suit_page_add_stages(c->l, call, &c->loaded, &c->loan, page));
     TRY(defendant_documents_json(c->l, &c->suit, &v->inputs, &answered));
     return answered == NULL ? GZ_OK : json_put(page, "defendant_papers", answered);

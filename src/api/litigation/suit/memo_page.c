@@ -1,5 +1,7 @@
 #include "api/litigation/suit/memo_page.h"
 
+#include <string.h>
+
 #include "api/litigation/suit/suit_totals_view.h"
 #include "api/ui_action_button.h"
 #include "app/audit_note.h"
@@ -11,6 +13,7 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
+#include "compliance/personal_numbers.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -18,7 +21,7 @@
 #include "store/evidence/search.h"
 #include "store/litigation/loan_memo_table.h"
 
-enum { EXPORTED_CASES_MAX = 50 };
+enum { EXPORTED_CASES_MAX = 50, LABEL_MAX = 30 };
 #define MEMO_IS_GONE "该条备注已删除：请刷新页面"
 
 struct memo_request {
@@ -79,7 +82,9 @@ static enum gz_err make_memo_json(struct db *db, const struct loan_memo *memo, j
         out,
         JSON_OBJECT_OF(PUT("id", memo->id), PUT("by", author.person),
                        PUT("on", date_in_beijing((struct time){.s = memo->at_ms / 1000})),
-                       PUT_IF(memo->label[0] != 0, "label", memo->label), PUT("text", memo->text)));
+                       PUT_IF(memo->label[0] != 0, "label", memo->label), PUT("text", memo->text),
+                       PUT_IF(date_is_known(memo->due_on), "due_on", memo->due_on),
+                       PUT_IF(memo->is_done, "is_done", json_true())));
 }
 
 static bool may_delete_memo(const struct account *who, const struct loan_memo *memo)
@@ -88,18 +93,51 @@ static bool may_delete_memo(const struct account *who, const struct loan_memo *m
     return memo->author_id == who->id || account_role_allows(who, ACT_SUIT_CONFIRM);
 }
 
+/* Returns the action as a new object whose request names the memo. */
+static json_t *action_on_memo_json(const struct loan_memo *memo, struct ui_action_button act)
+{
+    act.extra_body_fields = json_pack("{s:o}", "memo", json_sprintf("%lld", (long long)memo->id));
+    return ui_action_button_json(&act);
+}
+
 static json_t *delete_action_json(const struct loan_memo *memo)
 {
-    return ui_action_button_json(&(struct ui_action_button){
-        .key = "delete",
-        .extra_body_fields = json_pack("{s:o}", "memo", json_sprintf("%lld", (long long)memo->id)),
-        .name = "删除备注",
-        .says = "删除后无法恢复。"});
+    const char *says = memo->is_superseded
+                           ? "删除后无法恢复。此后导入的台账仍有此内容的，视为新的内容。"
+                       : memo->is_edit ? "删除后无法恢复，该项恢复为修改前的内容。"
+                                       : "删除后无法恢复。";
+    return action_on_memo_json(
+        memo, (struct ui_action_button){"delete", .name = "删除备注", .says = says});
+}
+
+/* An officer who types a long value expects it where he typed it. */
+bool memo_page_is_field(const struct loan_memo *memo)
+{
+    enum { IMPORTED_BYTES_MAX = 60, EDITED_BYTES_MAX = 600 };
+    return memo->label[0] != 0 && strcmp(memo->label, "备注") != 0 && loan_memo_is_current(memo) &&
+           strlen(memo->text) <= (memo->is_edit ? EDITED_BYTES_MAX : IMPORTED_BYTES_MAX);
+}
+
+static bool is_open_reminder(const struct loan_memo *memo)
+{
+    return date_is_known(memo->due_on) && !memo->is_done;
 }
 
 json_t *memo_page_actions_on(const struct account *who, const struct loan_memo *memo)
 {
-    return may_delete_memo(who, memo) ? json_pack("[o]", delete_action_json(memo)) : json_array();
+    const struct ui_action_button edit = {
+        "edit", .name = "修改",
+        .fields = FORM_FIELDS(
+            {"text", "内容", TYPED_LONG, .is_optional = true, .initial_value = memo->text})};
+    json_t *acts = json_array();
+    if (!account_role_allows(who, ACT_SUIT_ENTER)) return acts;
+    if (may_delete_memo(who, memo)) json_array_append_new(acts, delete_action_json(memo));
+    if (is_open_reminder(memo))
+        json_array_append_new(
+            acts, action_on_memo_json(memo, (struct ui_action_button){"done", .name = "办结"}));
+    if (memo->label[0] != 0 && loan_memo_is_current(memo) && !memo_page_is_field(memo))
+        json_array_append_new(acts, action_on_memo_json(memo, edit));
+    return acts;
 }
 
 static enum gz_err keep_memo_text(struct form_value *v)
@@ -108,8 +146,30 @@ static enum gz_err keep_memo_text(struct form_value *v)
     return GZ_OK;
 }
 
+static enum gz_err keep_memo_day(struct form_value *v)
+{
+    if (v->number < date_to_days(v->form->today)) return form_reject_value(v, "不能早于今天");
+    ((struct loan_memo *)v->form->ctx)->due_on = date_of_days(v->number);
+    return GZ_OK;
+}
+
+/* A label becomes a heading of the export, and no heading is masked. */
+static enum gz_err keep_memo_label(struct form_value *v)
+{
+    if (personal_number_next(v->text, &(struct personal_number){0}))
+        return form_reject_value(v, "不能含证件号、电话或卡号：请写在内容中");
+    ((struct loan_memo *)v->form->ctx)->label = json_string_value(v->json);
+    return GZ_OK;
+}
+
+#define TEXT_FIELD "text", "内容", TYPED_LONG, .max = LOAN_MEMO_TYPED_MAX, .check = keep_memo_text
 static const struct form_field memo_fields[] = {
-    {"text", "内容", TYPED_LONG, .max = LOAN_MEMO_TYPED_MAX, .check = keep_memo_text}, {0}};
+    {TEXT_FIELD},
+    {"due_on", "提醒日", TYPED_ANY_DAY, .is_optional = true, .check = keep_memo_day},
+    {0}};
+static const struct form_field new_column_fields[] = {
+    {"label", "名称", TYPED_TEXT, .max = LABEL_MAX, .check = keep_memo_label}, {TEXT_FIELD}, {0}};
+static const struct form_field edit_fields[] = {{TEXT_FIELD, .is_optional = true}, {0}};
 
 static enum gz_err add_totals_to_answer(struct memo_request *r, json_t *answer)
 {
@@ -133,6 +193,7 @@ static enum gz_err get_memos(void *ctx, struct page_call *call, json_t **answer)
         TRY(loan_memos_mask(r.l->bank, r.l->db, r.loan_id, &r.memos));
     POOL_EACH(memo, r.memos) {
         json_t *shown = NULL;
+        if (!loan_memo_is_current(memo)) continue;
         TRY(make_memo_json(r.l->db, memo, &shown));
         TRY(json_append(list, shown));
         if (may_delete_memo(&call->who, memo))
@@ -145,26 +206,76 @@ static enum gz_err get_memos(void *ctx, struct page_call *call, json_t **answer)
     return json_assign_or_fail_if_null(answer, json_incref(page));
 }
 
-static enum gz_err add_typed_memo(struct memo_request *r)
+static enum gz_err store_memo(const struct memo_request *r, struct loan_memo memo)
 {
-    struct loan_memo             memo = {0, r->call->who.id, time_to_ms(r->call->now), .label = ""};
-    DEFER(form_fini) struct form form = {.body = r->call->body, .ctx = &memo};
-    TRY(form_read(&form, memo_fields, &r->call->why));
+    memo.author_id = r->call->who.id;
+    memo.at_ms = time_to_ms(r->call->now);
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(r->l->bank->gate);
     DB_BEGIN(r->l->db);
     TRY(loan_memo_add(r->l->bank, r->l->db, r->loan_id, &memo));
     return db_commit(r->l->db);
 }
 
-static enum gz_err delete_named_memo(struct memo_request *r)
+static enum gz_err add_typed_memo(struct memo_request *r)
 {
-    const struct loan_memo *named = NULL;
-    uint64_t                id = 0;
+    struct loan_memo memo = {.label = ""};
+    DEFER(form_fini)
+    struct form form = {
+        .body = r->call->body, .today = date_in_beijing(r->call->now), .ctx = &memo};
+    TRY(form_read(&form, memo_fields, &r->call->why));
+    return store_memo(r, memo);
+}
+
+static enum gz_err add_column(struct memo_request *r)
+{
+    struct loan_memo             memo = {.label = "", .is_edit = true};
+    DEFER(form_fini) struct form form = {.body = r->call->body, .ctx = &memo};
+    TRY(form_read(&form, new_column_fields, &r->call->why));
+    const struct loan_memo *old = loan_memos_find_value(&r->memos, memo.label, NULL);
+    if (old != NULL && loan_memo_is_current(old))
+        return refuse(&r->call->why, GZ_CONFLICT, "本案已有该项：请修改其内容");
+    return store_memo(r, memo);
+}
+
+static enum gz_err find_named_memo(const struct memo_request *r, const struct loan_memo **out)
+{
+    uint64_t id = 0;
     if (text_to_u64(json_member_bytes(r->call->body, "memo"), INT64_MAX, &id) != GZ_OK)
         return refuse(&r->call->why, GZ_MALFORMED, "请写明 memo：备注的编号");
     POOL_EACH(memo, r->memos)
-        if (memo->id == (int64_t)id) named = memo;
-    if (named == NULL) return refuse(&r->call->why, GZ_CONFLICT, MEMO_IS_GONE);
+        if (memo->id == (int64_t)id) *out = memo;
+    return *out != NULL ? GZ_OK : refuse(&r->call->why, GZ_CONFLICT, MEMO_IS_GONE);
+}
+
+/* The request names the value that its page showed, so that it overwrites no colleague unseen. */
+static enum gz_err edit_column(struct memo_request *r)
+{
+    const struct loan_memo *old = NULL;
+    TRY(find_named_memo(r, &old));
+    struct loan_memo             memo = {.label = old->label, .text = "", .is_edit = true};
+    DEFER(form_fini) struct form form = {.body = r->call->body, .ctx = &memo};
+    if (old->label[0] == 0)
+        return refuse(&r->call->why, GZ_MALFORMED, "备注不能修改：请删除后重新添加");
+    if (old->is_superseded)
+        return refuse(&r->call->why, GZ_CONFLICT, "该项刚被他人修改：请核对后再保存");
+    TRY(form_read(&form, edit_fields, &r->call->why));
+    return strcmp(memo.text, old->text) == 0 ? GZ_OK : store_memo(r, memo);
+}
+
+static enum gz_err tick_off_memo(struct memo_request *r)
+{
+    const struct loan_memo *named = NULL;
+    TRY(find_named_memo(r, &named));
+    DB_BEGIN(r->l->db);
+    const enum gz_err e = loan_memo_row_tick_off(r->l->db, named->id);
+    if (e == GZ_MISSING) return refuse(&r->call->why, GZ_CONFLICT, "该条备注已办结，或未设提醒日");
+    return e == GZ_OK ? db_commit(r->l->db) : e;
+}
+
+static enum gz_err delete_named_memo(struct memo_request *r)
+{
+    const struct loan_memo *named = NULL;
+    TRY(find_named_memo(r, &named));
     if (!may_delete_memo(&r->call->who, named))
         return refuse(&r->call->why, GZ_DENIED, "备注由添加人或复核人删除");
     DB_BEGIN(r->l->db);
@@ -187,9 +298,10 @@ static enum gz_err post_memo_action(void *ctx, struct page_call *call, json_t **
     static const struct {
         const char *name, *says;
         enum gz_err (*run)(struct memo_request *r);
-    } actions[] = {{"add", "已添加。", add_typed_memo},
-                   {"delete", "已删除。", delete_named_memo},
-                   {"totals", "已登记。", enter_typed_totals}};
+    } actions[] = {
+        {"add", "已添加。", add_typed_memo},       {"add_column", "已添加。", add_column},
+        {"edit", "已修改。", edit_column},         {"done", "已办结。", tick_off_memo},
+        {"delete", "已删除。", delete_named_memo}, {"totals", "已登记。", enter_typed_totals}};
     DEFER(memo_request_fini) struct memo_request r = {0};
     TRY(open_memo_request(ctx, call, &r));
     for (size_t i = 0; i < COUNT_OF(actions); i++) {
@@ -197,7 +309,8 @@ static enum gz_err post_memo_action(void *ctx, struct page_call *call, json_t **
         TRY(actions[i].run(&r));
         return json_assign_or_fail_if_null(answer, JSON_OBJECT_OF(PUT("says", actions[i].says)));
     }
-    return refuse(&call->why, GZ_MALFORMED, "请写明 act：add、delete、totals");
+    return refuse(&call->why, GZ_MALFORMED,
+                  "请写明 act：add、delete、totals、add_column、edit、done");
 }
 
 /* --- all cases, for the list's search and export ---------------------------------------------- */
@@ -229,6 +342,7 @@ static enum gz_err add_listed_memos(const struct litigation_context *l,
     TRY(suit_list_of_loan(l->db, loan_id, add_list_key_of_suit, keys));
     POOL_EACH(memo, memos) {
         json_t *shown = NULL;
+        if (!loan_memo_is_current(memo)) continue;
         TRY(make_memo_json(l->db, memo, &shown));
         TRY(json_append(list, shown));
     }

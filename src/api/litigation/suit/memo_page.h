@@ -8,5 +8,7 @@
 extern const struct page_route memo_page_routes[];
 extern const size_t            memo_page_routes_n;
 
+/* Whether a column's value is shown, and edited, beside the case rather than in its timeline. */
+bool    memo_page_is_field(const struct loan_memo *memo);
 /* Returns a new array of the actions that this user may take on the memo. */
 json_t *memo_page_actions_on(const struct account *who, const struct loan_memo *memo);

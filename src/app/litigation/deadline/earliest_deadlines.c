@@ -97,7 +97,7 @@ static bool starts_at_undated_step(const struct loan_history *h, const struct de
 }
 
 static const struct deadline_wording renewal_with_assumed_end = {
-    "renew", "续行保全期限（到期日不详，最早可能）",
+    "renew", "续封（到期日待补）",
     .required_action = "立即对照裁定补齐查封到期日，并申请续行查封、冻结",
     .consequence = "查封、冻结失效，其他债权人的轮候保全生效",
     .legal_source = "保全规定18, 查封规定27, 民诉解释485"};

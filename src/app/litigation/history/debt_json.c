@@ -54,7 +54,7 @@ static struct debt_components split_debt_into_components(const struct judgment_d
         {{"本金", s->balances[OWED_PRINCIPAL]},
          {"利息（含罚息、复利）", s->balances[OWED_INTEREST] + s->balances[OWED_PENALTY]},
          {"违约金", s->balances[OWED_DAMAGES] + s->balances[OWED_LATE_PENALTY]},
-         {"迟延履行期间的加倍利息", s->balances[OWED_DELAY_INTEREST]},
+         {DELAY_INTEREST_PART, s->balances[OWED_DELAY_INTEREST]},
          {"实现债权的费用", s->balances[OWED_COSTS]},
          {"诉讼费", s->balances[OWED_COURT_FEE]}}};
 }

@@ -14,6 +14,8 @@ struct optional_amount debt_total_owed_on_day(const struct loan_history *h, cons
 json_t *debt_brief_json(const struct loan_history *h, const char *suit, struct date day);
 json_t *debt_full_json(const struct loan_history *h, const char *suit, struct date day);
 
+#define DELAY_INTEREST_PART "迟延履行期间的加倍利息" /* the name of that component */
+
 /* Imports store this reason, so it must not be reworded. */
 #define AGREEMENT_STOP "台账记载执行和解：请在“期限”中登记和解日期，再登记和解条款"
 /* Whether the stop is a ledger's word that there is an 执行和解. */

@@ -249,6 +249,15 @@ unsigned unknown_days_of(const struct loan_history *h, const char *suit)
     return days;
 }
 
+static bool has_dated_enforcement_number(const struct loan_history *h, const char *suit)
+{
+    bool is_newest_dated = false;
+    POOL_EACH(e, h->enforcement_steps)
+        if (e->kind == EVENT_ENFORCEMENT_NUMBERED && bytes_equal_c_string(e->suit, suit))
+            is_newest_dated = date_is_known(e->on);
+    return is_newest_dated;
+}
+
 unsigned unknown_days_needed(const struct loan_history *h, const char *suit)
 {
     const struct suit_in_history *own = loan_history_suit_by_reference(h, suit);
@@ -262,9 +271,11 @@ unsigned unknown_days_needed(const struct loan_history *h, const char *suit)
     if (h->notes.n == 0) days &= ~(unsigned)UNKNOWN_FILING;
     if (own->is_end_unknown || suit_has_known_decision(h, suit))
         days &= ~(unsigned)UNKNOWN_ACCEPTANCE;
-    if (has_no_limit) days &= ~(unsigned)UNKNOWN_APPLICATION;
-    if ((has_no_limit || loan_event_kind_is_in(step, ON(ENFORCEMENT))) && !sum_needs_pay_by)
-        days &= ~(unsigned)UNKNOWN_PAY_BY;
+    /* Once an application is withdrawn, the time to apply again runs from its day. */
+    const bool is_running = loan_event_kind_is_in(step, ON(ENFORCEMENT));
+    if (has_no_limit || (is_running && has_dated_enforcement_number(h, suit)))
+        days &= ~(unsigned)UNKNOWN_APPLICATION;
+    if ((has_no_limit || is_running) && !sum_needs_pay_by) days &= ~(unsigned)UNKNOWN_PAY_BY;
     return days;
 }
 

@@ -57,6 +57,25 @@ static struct import_change conflict_of_shared_mask(struct memory_pool         *
                                   .conflict = "有几个号码脱敏后相同，无法区分：请填写完整的号码"};
 }
 
+/* A ledger or an export that does not know of an edit yet has one of the values from the last
+ * import on. */
+static bool is_value_before_edit(const struct loan_memos *stored, const struct loan_memo *newest,
+                                 const char *given)
+{
+    for (const struct loan_memo *old = newest; old != NULL && old->is_edit;) {
+        DEFER(wiped_buf_fini) struct buf text = {0};
+        old = loan_memos_find_value(stored, old->label, old);
+        if (old == NULL) return false;
+        const bool is_restored =
+            personal_numbers_restore(bytes_str(given), bytes_str(old->text), &text) == GZ_OK &&
+            buf_add_byte(&text, 0) == GZ_OK;
+        if (import_comparison_of(is_restored ? (const char *)text.p : given,
+                                 (struct import_value){old->text, SET_BY_IMPORT}) == VALUE_EQUAL)
+            return true;
+    }
+    return false;
+}
+
 enum gz_err imported_memos_compare(struct imported_memos *memos, struct import_item *item,
                                    const struct litigation_context *l, int64_t loan_id)
 {
@@ -69,10 +88,12 @@ enum gz_err imported_memos_compare(struct imported_memos *memos, struct import_i
     if (memos->n == 0) return GZ_OK;
     TRY(loan_memos_read(l->bank, l->db, loan_id, &stored));
     POOL_EACH(memo, *memos) {
-        struct import_value in_force = {0};
-        enum gz_err         restored = GZ_OK;
-        POOL_EACH(old, stored) {
-            if (memo->replaced_id != 0 || strcmp(old->label, memo->label) != 0) continue;
+        const struct loan_memo *old = loan_memos_find_value(&stored, memo->label, NULL);
+        struct import_value     in_force = {0};
+        enum gz_err             restored = GZ_OK;
+        if (is_value_before_edit(&stored, old, memo->text)) continue;
+        if (old != NULL) {
+            memo->follows_edit = old->is_edit;
             in_force = (struct import_value){old->text, SET_BY_IMPORT};
             memo->replaced_id = old->id;
             restored = restore_masked_numbers(memo, old->text, &item->pool);
@@ -98,12 +119,13 @@ enum gz_err imported_memos_write(const struct imported_memos *memos, const struc
                                  int64_t loan_id)
 {
     POOL_EACH(memo, *memos) {
-        const enum gz_err e =
-            memo->replaced_id == 0 ? GZ_OK : loan_memo_row_delete(w->db, memo->replaced_id);
+        const enum gz_err e = memo->replaced_id == 0 || memo->follows_edit
+                                  ? GZ_OK
+                                  : loan_memo_row_delete(w->db, memo->replaced_id);
         if (e != GZ_MISSING) TRY(e);
-        TRY(loan_memo_add(
-            w->bank, w->db, loan_id,
-            &(struct loan_memo){0, w->author->id, time_to_ms(w->now), memo->label, memo->text}));
+        TRY(loan_memo_add(w->bank, w->db, loan_id,
+                          &(struct loan_memo){0, w->author->id, time_to_ms(w->now), memo->label,
+                                              .text = memo->text}));
     }
     return GZ_OK;
 }

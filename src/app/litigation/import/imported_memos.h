@@ -1,11 +1,13 @@
 /* Keeps the columns that an import does not understand with their loan, as memos that have the
- * heading as their label (app/loan/loan_memo.h). A loan has one memo for each label. */
+ * heading as their label (app/loan/loan_memo.h). A new value replaces an imported one. It
+ * supersedes what staff have typed, unless it is only what they have changed. */
 #pragma once
 #include "app/litigation/import/import_kind.h"
 
 struct imported_memo {
     const char *label, *text;
-    int64_t     replaced_id; /* of the stored memo with this label, or 0 */
+    int64_t     replaced_id;  /* of the stored memo with this label, or 0 */
+    bool        follows_edit; /* Staff have typed that memo, so it stays in the timeline. */
 };
 /* It lives in the item's pool. {0} is empty. */
 struct imported_memos {

@@ -31,13 +31,23 @@ static enum gz_err audit_judgment_record(void *labels, const char *record)
                                                .detail = bytes_str(detail)});
 }
 
-enum gz_err store_judgment_record(struct judgment_entry_request *x, const json_t *entry,
-                                  struct judgment_record_and_audit_labels labels)
+/* Returns a new object, or NULL if out of memory. */
+static json_t *record_fields_of_entry(const struct judgment_entry_request *x, const json_t *entry,
+                                      struct judgment_record_and_audit_labels labels)
 {
     DEFER(json_unref) json_t *fields = judgment_entry_to_record_fields(entry);
-    if (json_object_update_new(fields, json_pack("{s:s, s:s, s:s}", "event", labels.event, "title",
-                                                 labels.title, "suit", x->suit.reference)) != 0)
-        return GZ_MEMORY;
+    json_t *heading = json_pack("{s:s, s:s, s:s}", "event", labels.event, "title", labels.title,
+                                "suit", x->suit.reference);
+    return json_object_update_new(fields, heading) == 0 ? json_incref(fields) : NULL;
+}
+
+/* `next` is a further record of the same transaction, or NULL. */
+static enum gz_err store_judgment_records(struct judgment_entry_request *x, const json_t *entry,
+                                          struct judgment_record_and_audit_labels labels,
+                                          const struct manual_loan_record        *next)
+{
+    DEFER(json_unref) json_t *fields = record_fields_of_entry(x, entry, labels);
+    if (fields == NULL) return GZ_MEMORY;
     /* Set the field "proof" to 有 (yes) if a scan is attached, because readers of the record load
      * only its fields, not its files. */
     if (x->scan.n > 0) json_object_set_new(fields, "proof", json_string("有"));
@@ -47,8 +57,15 @@ enum gz_err store_judgment_record(struct judgment_entry_request *x, const json_t
                                          .fields = fields,
                                          .files = {x->scan},
                                          .on_record = audit_judgment_record,
-                                         .ctx = &labels};
+                                         .ctx = &labels,
+                                         .next = next};
     return enter_loan_record_by_hand(&x->by, &a, x->record, x->why);
+}
+
+enum gz_err store_judgment_record(struct judgment_entry_request *x, const json_t *entry,
+                                  struct judgment_record_and_audit_labels labels)
+{
+    return store_judgment_records(x, entry, labels, NULL);
 }
 
 /* --- entering a decision's operative part ----------------------------------------------------- */
@@ -267,7 +284,7 @@ static bool is_duplicate_judgment_entry(const struct decided_suit_context *s,
                                         const struct judgment_entry       *e)
 {
     POOL_EACH(other, s->debt->suit->entries)
-        if (judgment_entry_is_in_force(other, kind) &&
+        if (judgment_entry_is_in_force(other, kind) && strcmp(other->record, e->record) != 0 &&
             days_since_1970_or_zero(other->on) == days_since_1970_or_zero(e->on) &&
             other->amount == e->amount && strcmp(other->voucher_no, e->voucher_no) == 0 &&
             strcmp(other->party_name, e->party_name) == 0 &&
@@ -300,14 +317,10 @@ static enum gz_err link_value_to_measure(const struct judgment_entry_request *x,
                : refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
 }
 
-enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x)
+static enum gz_err check_received_money(const struct judgment_entry_request *x, const json_t *entry)
 {
-    DEFER(json_unref) json_t *entry = NULL;
-    const struct loan_event  *filed =
+    const struct loan_event *filed =
         suit_last_event_of_kinds(x->suit.history, x->suit.reference, ON(FILED));
-    TRY(read_judgment_entry_form(x, define_money_received_form, &entry));
-    TRY(json_put(entry, "effect_asked", json_string("有")));
-    TRY(link_value_to_measure(x, entry));
     const struct judgment_entry e = judgment_entry_decode(entry, NULL);
     if (days_since_1970_or_zero(e.on) < loan_event_days_since_1970(filed))
         return refuse(x->why, GZ_MALFORMED, "“到账日”早于法院收件日：请对照证明材料核对日期");
@@ -324,9 +337,41 @@ enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x)
         is_entered_on_other_loan(&x->suit, &e))
         return refuse(x->why, GZ_CONFLICT,
                       "该日已登记一笔相同的款项：确为另一笔的，请填写其核心交易流水号");
+    return GZ_OK;
+}
+
+enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x)
+{
+    DEFER(json_unref) json_t *entry = NULL;
+    TRY(read_judgment_entry_form(x, define_money_received_form, &entry));
+    TRY(json_put(entry, "effect_asked", json_string("有")));
+    TRY(link_value_to_measure(x, entry));
+    TRY(check_received_money(x, entry));
     return store_judgment_record(
         x, entry,
         (struct judgment_record_and_audit_labels){"transfer", "登记执行款", "transfer_entered", x});
+}
+
+static const struct judgment_record_and_audit_labels taking_back = {
+    "taken_back", "撤销登记", .audit_action = "judged_entry_taken_back"};
+
+enum gz_err correct_received_enforcement_money(struct judgment_entry_request *x,
+                                               const struct judgment_entry   *old,
+                                               const struct judgment_entry *now, const char *reason)
+{
+    DEFER(json_unref) json_t *entry = json_deep_copy(old->stored);
+    DEFER(json_unref)
+    json_t *answer = json_pack("{s:s, s:s}", "about", old->record, "reason", reason);
+    DEFER(json_unref) json_t *revocation = record_fields_of_entry(x, answer, taking_back);
+    if (answer == NULL || revocation == NULL) return GZ_MEMORY;
+    TRY(json_put(entry, "day", json_of_date(now->on)));
+    TRY(json_put(entry, "amount", json_of_money(money_of_fen(now->amount))));
+    TRY(json_put(entry, "seized_on", json_string(iso_date_text_of(now->seized_on).text)));
+    TRY(check_received_money(x, entry));
+    return store_judgment_records(
+        x, entry,
+        (struct judgment_record_and_audit_labels){"transfer", "更正执行款", "transfer_entered", x},
+        &(struct manual_loan_record){x->loan_id, JUDGMENT_KIND, .fields = revocation});
 }
 
 static enum gz_err answer_doubt(struct judgment_entry_request          *x,
@@ -416,9 +461,7 @@ enum gz_err revoke_judgment_entry(struct judgment_entry_request *x)
         if (!judgment_request_names(x, "record", old->record)) continue;
         if (!old->is_in_force) return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
         json_object_set_new(entry, "about", json_string(old->record));
-        return store_judgment_record(x, entry,
-                                     (struct judgment_record_and_audit_labels){
-                                         "taken_back", "撤销登记", "judged_entry_taken_back", x});
+        return store_judgment_record(x, entry, taking_back);
     }
     return refuse(x->why, GZ_MALFORMED, "本案未登记过该条记录：请刷新页面");
 }

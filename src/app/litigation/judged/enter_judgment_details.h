@@ -52,6 +52,12 @@ bool        may_enter_judgment_upheld_on_appeal(const struct decided_suit_contex
 
 /* With a value of property, the optional field "measure" names the 以物抵债 that lacked it. */
 enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x);
+/* Revokes the transfer `old` and stores it anew with this day, sum and day of seizure, in one
+ * transaction. Only those members of `now` are read. */
+enum gz_err correct_received_enforcement_money(struct judgment_entry_request *x,
+                                               const struct judgment_entry   *old,
+                                               const struct judgment_entry   *now,
+                                               const char                    *reason);
 /* These two record whether the repayment "record" is the same money as the transfer "transfer".
  * Without that field, the second sets a matched repayment apart from all transfers. */
 enum gz_err mark_repayment_duplicate(struct judgment_entry_request *x);

@@ -448,16 +448,30 @@ const struct suit_figures *find_suit_figures_in_loan(const struct loan_deadlines
     return &none;
 }
 
-struct optional_amount deadline_cache_loan_debt(struct deadline_cache *b, struct date today,
-                                                int64_t loan_id)
+enum gz_err deadline_cache_visit_loan(struct deadline_cache *b, struct date today, int64_t loan_id,
+                                      listed_deadlines_visitor visit, void *ctx)
 {
     DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
     const int64_t                                 day = date_to_days(today);
     pthread_mutex_lock(held);
     const size_t at = index_of_loan(b, loan_id);
     if (at == b->n || b->loans[at]->id != loan_id || !cached_loan_has_day(b->loans[at], day))
-        return (struct optional_amount){0};
-    return b->loans[at]->days[day % DAYS_HELD].owed;
+        return GZ_MISSING;
+    return visit_cached_day(b->loans[at], b->loans[at]->history, day, visit, ctx);
+}
+
+static enum gz_err copy_debt(void *debt, const struct loan_deadlines_view *loan)
+{
+    *(struct optional_amount *)debt = loan->owed;
+    return GZ_OK;
+}
+
+struct optional_amount deadline_cache_loan_debt(struct deadline_cache *b, struct date today,
+                                                int64_t loan_id)
+{
+    struct optional_amount debt = {0};
+    (void)!deadline_cache_visit_loan(b, today, loan_id, copy_debt, &debt);
+    return debt;
 }
 
 enum gz_err deadline_cache_each_suit(struct deadline_cache *b, const struct permission_request *who,

@@ -23,8 +23,7 @@ struct deadline_cache;
 enum gz_err deadline_cache_new(const struct bank *bank, struct deadline_cache **out);
 void        deadline_cache_free(struct deadline_cache **b); /* Wipes it. Use with DEFER. */
 
-/* Loads changes and precalculates tomorrow's deadlines for about `ms` milliseconds, so that the
- * next query does not have to. Thread-safe. */
+/* Loads changes and precalculates tomorrow's deadlines for about `ms` milliseconds. Thread-safe. */
 enum gz_err deadline_cache_refresh(struct deadline_cache *b, struct date today, int ms,
                                    bool *has_more);
 
@@ -36,8 +35,7 @@ enum gz_err deadline_cache_version(struct deadline_cache *b, struct date today, 
 struct loan_deadlines_view {
     int64_t                    loan_id;
     const struct loan_history *history; /* The loan's history, whose list of events may be empty. */
-    /* The deadlines for the to-do list: those that are urgent, and time limits for the court itself
-     * that are no longer running. */
+    /* For the to-do list: the urgent deadlines, and the court's own that no longer run. */
     struct deadline_rows       todo_rows;
     const struct loan_branch  *lent_by;
     /* Additional deadlines that only the calendar shows */
@@ -54,6 +52,9 @@ typedef enum gz_err (*listed_deadlines_visitor)(void *ctx, const struct loan_dea
  * stays locked while `visit` runs. */
 enum gz_err deadline_cache_each_loan(struct deadline_cache *b, const struct permission_request *who,
                                      struct date today, listed_deadlines_visitor visit, void *ctx);
+/* Visits one loan, whoever may access it, without refreshing. GZ_MISSING: it is not cached. */
+enum gz_err deadline_cache_visit_loan(struct deadline_cache *b, struct date today, int64_t loan_id,
+                                      listed_deadlines_visitor visit, void *ctx);
 /* Visits a history as if it were cached, but without its branch. */
 enum gz_err deadline_cache_visit_history(int64_t loan_id, const struct loan_history *history,
                                          struct date today, listed_deadlines_visitor visit,
@@ -88,8 +89,7 @@ enum gz_err deadline_cache_each_settlement(struct deadline_cache           *b,
                                            const struct permission_request *who, int64_t since,
                                            listed_settlement_visitor visit, void *ctx);
 
-/* Returns the debt on one loan from the cache, without refreshing it. Call deadline_cache_each_loan
- * first. Thread-safe. */
+/* Returns a loan's debt without refreshing, so call deadline_cache_each_loan first. Thread-safe. */
 struct optional_amount deadline_cache_loan_debt(struct deadline_cache *b, struct date today,
                                                 int64_t loan_id);
 

@@ -1,5 +1,6 @@
 app_sources += files(
   'unix_time_to_date.c',
+  'memo_todos.c',
   'officer_caseload.c',
   'open_case.c',
   'filed_case_list_row.c',

@@ -62,8 +62,9 @@ static enum gz_err add_settlement_todo(const struct settlement_todo_context *x, 
     if (!d.is_for_whole_role) {
         /* The to-do items of a repayment plan go to the suit's officer. If the loan has no suit,
          * they go to the person who proposed the plan. */
-        const int64_t               officer = todo_list_suit_officer(l, d.loan_id, "");
-        const struct assignee_query claim = {d.loan_id, d.code, x->lent_by,
+        const struct suit_todo_state *suit = todo_list_find_suit(l, d.loan_id, "");
+        const int64_t                 officer = suit == NULL ? 0 : suit->officer;
+        const struct assignee_query   claim = {d.loan_id, d.code, x->lent_by,
                                              officer != 0 ? officer : x->s->officer};
         TRY(todo_assignee_cache_find(&l->assignees, &claim, &d.assignee));
         d.is_mine = d.assignee == 0 || todo_list_is_viewer_account(l, d.assignee);

@@ -12,8 +12,9 @@
  * permission that reviewers also have; all others need the permission to draft suits. */
 static enum act permission_for_todo(const char *code)
 {
-    static const char *const of_all_staff[] = {"hearing",  "accept",       "service", "trial",
-                                               "judgment", "appeal_trial", "refund",  "slow"};
+    static const char *const of_all_staff[] = {"hearing", "accept",   "service",
+                                               "trial",   "judgment", "appeal_trial",
+                                               "refund",  "slow",     "memo"};
     for (size_t i = 0; i < COUNT_OF(of_all_staff); i++)
         if (strcmp(code, of_all_staff[i]) == 0) return ACT_SUIT_ENTER;
     return ACT_SUIT_DRAFT;

@@ -7,6 +7,7 @@
 #include "app/litigation/history/enforcement_agreement.h"
 #include "app/litigation/lists/choose_todo_next_step.h"
 #include "app/litigation/lists/compliance_todos.h"
+#include "app/litigation/lists/memo_todos.h"
 #include "app/litigation/lists/settlement_todos.h"
 #include "app/litigation/lists/todo_row_text.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
@@ -39,8 +40,7 @@ void todo_list_fini(struct todo_list *l)
     wiped_buf_fini(&l->texts);
 }
 
-/* The list copies its texts, because texts from the suit and deadline caches are valid only during
- * a visitor's callback. */
+/* The list copies its texts, because those of the caches are valid only during a visit. */
 enum gz_err todo_list_store_bytes(struct todo_list *l, struct bytes text, size_t *offset)
 {
     if (text.n == 0) return GZ_OK;
@@ -181,12 +181,11 @@ static void find_suit_of_deadline(const struct todo_list *l, struct deadline_tod
         (reference.n == 0 || bytes_eq(r->suit_state->task_facts.reference, reference));
 }
 
-int64_t todo_list_suit_officer(struct todo_list *l, int64_t loan_id, const char *reference)
+const struct suit_todo_state *todo_list_find_suit(struct todo_list *l, int64_t loan_id,
+                                                  const char *reference)
 {
-    const struct bytes named = bytes_str(reference);
     sort_suits_by_loan(l);
-    const struct suit_todo_state *suit = find_suit_todo_state(&l->suit_states, loan_id, named);
-    return suit == NULL ? 0 : suit->officer;
+    return find_suit_todo_state(&l->suit_states, loan_id, bytes_str(reference));
 }
 
 /* --- to-do items for deadlines ---------------------------------------------------------------- */
@@ -295,9 +294,8 @@ static enum gz_err assign_and_append_deadline_todo(struct todo_list             
                                                    struct deadline_todo_context *r)
 {
     struct todo_item           *d = &r->todo;
-    const struct assignee_query claim = {
-        d->loan_id, d->code, r->loan->lent_by,
-        todo_list_suit_officer(l, d->loan_id, deadline_suit_reference(r->row))};
+    const struct assignee_query claim = {d->loan_id, d->code, r->loan->lent_by,
+                                         r->suit_state == NULL ? 0 : r->suit_state->officer};
     TRY(todo_assignee_cache_find(&l->assignees, &claim, &d->assignee));
     d->is_mine = d->is_mine || d->assignee == 0 || todo_list_is_viewer_account(l, d->assignee);
     TRY(store_todo_texts(l, r));
@@ -760,6 +758,7 @@ enum gz_err todo_list_read(struct todo_list *l, struct suit_list_cache *suits,
                                       todo_list_add_suit_tasks, l));
     TRY(deadline_cache_each_loan(deadlines, who, l->today, todo_list_add_deadlines, l));
     set_todo_amounts_to_current_debt(l, deadlines);
+    TRY(memo_todos_add(l, deadlines, who));
     TRY(todo_list_add_settlements(l, deadlines, who));
     TRY(todo_list_sort_and_finish(l));
     return todo_list_add_compliance_items(l, who);

@@ -58,8 +58,7 @@ enum gz_err todo_list_read_loan(struct todo_list *l, struct suit_list_cache *sui
                                 struct deadline_cache           *deadlines,
                                 const struct permission_request *who,
                                 const struct loan_deadlines     *loan);
-/* Builds a to-do list that has only the deadlines of compliance procedures, such as customers'
- * grievances. */
+/* Builds a list that has only the deadlines of compliance procedures, such as grievances. */
 enum gz_err todo_list_read_compliance_only(struct todo_list                *l,
                                            const struct permission_request *who);
 void        todo_list_fini(struct todo_list *l); /* Wipes and frees the list. Use with DEFER. */
@@ -70,9 +69,10 @@ enum gz_err todo_list_add_suit_tasks(void *list, const struct cached_suit *s);
 enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view *loan);
 enum gz_err todo_list_sort_and_finish(struct todo_list *l);
 
-/* Returns the officer of the loan's suit with this reference, or else of its newest suit, or 0 if
- * it has none. Call this after the last todo_list_add_suit_tasks. */
-int64_t todo_list_suit_officer(struct todo_list *l, int64_t loan_id, const char *reference);
+/* Returns the loan's suit with this reference, or else its newest suit, or NULL if it has none.
+ * Call this after the last todo_list_add_suit_tasks. */
+const struct suit_todo_state *todo_list_find_suit(struct todo_list *l, int64_t loan_id,
+                                                  const char *reference);
 
 /* Copies a text into l->texts and sets *offset to its position, unless it is NULL or empty. */
 enum gz_err todo_list_store_text(struct todo_list *l, const char *text, size_t *offset);

@@ -34,7 +34,7 @@ static enum gz_err describe_consequence(const struct todo_display_row *r, struct
 {
     const struct todo_item *d = r->first_item;
     const char             *loss = todo_row_text_at(r, d->text.consequence);
-    if (d->is_held || (d->is_pending_task && loss[0] == 0)) return GZ_OK;
+    if (d->is_held || loss[0] == 0) return GZ_OK;
     if (d->next_step == todo_next_step_by_id(NEXT_UNCOUNTED))
         return buf_add_all(out, todo_row_text_at(r, d->text.action), "，否则", loss, "。");
     if (strcmp(d->code, "hearing") == 0) return buf_add_all(out, loss, "。");
@@ -43,8 +43,9 @@ static enum gz_err describe_consequence(const struct todo_display_row *r, struct
     if (!d->is_doubtful) return buf_add_all(out, "期限已过：", loss, "。");
     TRY(buf_add_str(out, "可能已过期，请立即办理"));
     if (r->n == 1 && d->latest.year != 0) {
-        TRY(buf_add_str(out, "；按最宽的算法，届满日为"));
+        TRY(buf_add_str(out, "；最迟"));
         TRY(add_date_text(d->latest, r->list->today, out));
+        TRY(buf_add_str(out, "到期"));
     }
     return buf_add_all(out, "。逾期后果：", loss, "。");
 }
@@ -75,9 +76,16 @@ static enum gz_err describe_court_delay(const struct todo_display_row *r, const 
 {
     const struct todo_item *d = r->first_item;
     const bool              has_one_day = todo_row_has_one_day(r);
-    TRY(buf_add_all(out, court[0] == 0 ? "法院" : court, has_one_day ? "的期限为" : "的期限已过"));
-    if (has_one_day) TRY(add_date_text(d->due_on, r->list->today, out));
-    return buf_add_all(out, "，尚无进展。请", todo_row_text_at(r, d->text.action), "；",
+    /* A court seldom tells the bank of a service, so the bank only knows that none is entered. */
+    if (strcmp(d->code, "service") == 0) {
+        TRY(buf_add_str(out, "送达未登记"));
+    } else {
+        TRY(buf_add_all(out, court[0] == 0 ? "法院" : court,
+                        has_one_day ? "的期限为" : "的期限已过"));
+        if (has_one_day) TRY(add_date_text(d->due_on, r->list->today, out));
+        TRY(buf_add_str(out, "，尚无进展"));
+    }
+    return buf_add_all(out, "。请", todo_row_text_at(r, d->text.action), "；",
                        todo_row_text_at(r, d->text.consequence), "。");
 }
 

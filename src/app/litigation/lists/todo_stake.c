@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/lists/memo_todos.h"
+
 /* An undated task about a right ranks with the deadlines that are this many days away. */
 enum { UNDATED_RIGHT_DAYS = 8 };
 
@@ -23,7 +25,8 @@ static enum todo_stake stake_whatever_the_day(const struct todo_item *d)
 {
     const uint64_t task = d->is_pending_task ? DAY_BIT(d->task) : 0;
     if (d->group == TODOS_PROCEDURE) return STAKES_N;
-    if (d->group == TODOS_COURT || task == DAY_BIT(DAY_REFUND)) return STAKE_REMINDER;
+    if (d->group == TODOS_COURT || task == DAY_BIT(DAY_REFUND) || memo_todos_include(d))
+        return STAKE_REMINDER;
     if ((task & money_tasks) != 0 || d->next_step->link_target == PLACE_WORKLIST ||
         d->next_step == todo_next_step_by_id(NEXT_INSTALMENT))
         return STAKE_MONEY;

@@ -124,7 +124,7 @@ static void the_reminder_of_an_imported_freeze_without_an_end_says_so(void **sta
 {
     (void)state;
     DEFER(json_unref) json_t *open = texts_about_freeze("台账1-0004", "");
-    assert_non_null(strstr(json_member_str(open, "name"), "到期日不详，最早可能"));
+    assert_non_null(strstr(json_member_str(open, "name"), "到期日待补"));
     assert_non_null(strstr(json_member_str(open, "todo"), "对照裁定"));
     assert_non_null(strstr(json_member_str(open, "sentence"), "最长至2027年3月2日"));
     assert_non_null(strstr(json_member_str(open, "asset"), "到期日不详"));

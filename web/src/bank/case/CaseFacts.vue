@@ -1,10 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { formatYuan, longDate } from '../../common/format'
+import { hasPermission } from '../../common/session'
 import { suitOrigin } from '../suit/types'
+import OwnColumn from './OwnColumn.vue'
 import { useCase } from './use-case'
 
-/** The parties and securities, the loan with its imported columns, and the case's other loans. */
+/** The parties and securities, the loan with the bank's own columns, and the case's other loans. */
 const theCase = useCase()
 const summary = computed(() => theCase.timeline?.summary)
 const loans = computed(() => theCase.beside.find(({ key }) => key === 'loans'))
@@ -62,15 +64,19 @@ const caseFields = computed(() => {
           }}</RouterLink>
         </dd>
       </div>
-      <div v-for="({ name, says }, i) in summary?.loan" :key="i" translate="no">
-        <dt>{{ name }}</dt>
-        <dd>{{ says }}</dd>
+      <div v-for="field in summary?.loan" :key="`${!field.memo} ${field.name}`" translate="no">
+        <dt>{{ field.name }}</dt>
+        <dd v-if="field.memo && hasPermission('suit.enter')" class="own">
+          <OwnColumn :field="field" />
+        </dd>
+        <dd v-else>{{ field.says }}</dd>
       </div>
       <div v-for="[name, says] in caseFields" :key="name">
         <dt>{{ name }}</dt>
         <dd class="num">{{ says }}</dd>
       </div>
     </dl>
+    <OwnColumn v-if="summary && hasPermission('suit.enter')" />
   </section>
 </template>
 
@@ -97,5 +103,8 @@ dt {
 }
 dd {
   text-align: right;
+}
+.own {
+  flex: 1;
 }
 </style>

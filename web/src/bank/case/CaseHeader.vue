@@ -38,13 +38,12 @@ const state = computed(
 )
 
 /** What stands below the heading in place of an action's form. */
-const refusal = ref('')
 const wantedMotion = ref('')
 const isReassigning = ref(false)
 const formNumber = ref(0)
 const clear = () => {
   theCase.opened = undefined
-  theCase.message = refusal.value = wantedMotion.value = ''
+  theCase.message = theCase.refusal = wantedMotion.value = ''
   isReassigning.value = false
 }
 const open = (action: CaseAction) => {
@@ -91,9 +90,9 @@ const openReceipt = async () => {
     const params = { path: { id: page.value.reference } }
     const { receipt } = await getDataOrThrow(bank.GET('/api/suits/{id}/judged', { params }))
     if (receipt) open({ ...receipt, route: 'judged' })
-    else refusal.value = '本案尚未起诉：请在贷款页面补录还款。'
+    else theCase.refusal = '本案尚未起诉：请在贷款页面补录还款。'
   } catch (error) {
-    refusal.value = (error as Error).message
+    theCase.refusal = (error as Error).message
   }
 }
 
@@ -222,7 +221,7 @@ const finishReassignment = async (says: string) => {
       is-opened-by-parent
       @done="finishReassignment"
     />
-    <p v-if="refusal" class="panel urgent" role="alert">{{ refusal }}</p>
+    <p v-if="theCase.refusal" class="panel urgent" role="alert">{{ theCase.refusal }}</p>
     <p v-if="theCase.errors.motions" class="panel urgent" role="alert">
       申请加载失败：{{ theCase.errors.motions }}
       <button type="button" class="link" @click="theCase.reload">重试</button>

@@ -65,7 +65,7 @@ const newestBalance = computed(() => shown.value.find(({ kind }) => kind === 'ba
     <el-button size="small" @click="theCase.reloadTimeline">重试</el-button>
   </EmptyState>
   <EmptyState v-else-if="!theCase.rows" kind="loading" />
-  <template v-else>
+  <template v-if="theCase.rows">
     <ol v-if="shown.length" class="timeline" aria-label="案件动态">
       <TimelineRow
         v-for="row in shown"

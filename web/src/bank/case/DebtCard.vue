@@ -1,9 +1,10 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { formatYuan, longDate } from '../../common/format'
 import { session } from '../../common/session'
 import { formatAmountOwed, type AmountOwed } from '../loan/amount-owed'
 import { suitOrigin } from '../suit/types'
+import LaterDebt from './LaterDebt.vue'
 import StageItems from './StageItems.vue'
 import { actionsAt } from './stages'
 import { useCase } from './use-case'
@@ -27,6 +28,12 @@ const recovered = computed((): { name: string; sum?: string }[] => {
   if (!suitOrigin(reference) && !theCase.page.lacks_later_cash) return [{ name: '已收回', sum }]
   return [{ name: '累计收回' }, ...(sum === '0.00' ? [] : [{ name: '已登记回款', sum }])]
 })
+/** A doubt about one of the parts stands beside that part's sum. */
+const doubtAbout = (name: string) => summary.value?.doubts.find(({ part }) => part === name)
+const otherDoubts = computed(() =>
+  summary.value?.doubts.filter(({ part }) => !props.owed.parts?.some(({ name }) => name === part)),
+)
+const showsLaterDay = ref(false)
 const daily = computed(
   () => props.owed.total && money.value?.owed?.find(({ code }) => code === 'daily'),
 )
@@ -57,14 +64,17 @@ const acts = computed(() => [
     <p v-if="!owed.total || theCase.errors.timeline" class="soft">{{ owed.says }}</p>
     <dl>
       <div v-for="part in owed.parts" :key="part.name">
-        <dt>{{ part.name }}</dt>
-        <dd class="num">{{ formatYuan(part.amount) }}</dd>
+        <dt>{{ doubtAbout(part.name)?.name ?? part.name }}</dt>
+        <dd class="num">
+          <span v-if="doubtAbout(part.name)" class="soon">{{ doubtAbout(part.name)!.says }}</span>
+          {{ formatYuan(part.amount) }}
+        </dd>
       </div>
       <div v-for="part in provisional" :key="part.code">
         <dt>暂计{{ part.what }}</dt>
         <dd class="num">{{ formatYuan(part.owed) }}</dd>
       </div>
-      <div v-for="doubt in owed.total ? summary?.doubts : []" :key="doubt.name">
+      <div v-for="doubt in owed.total ? otherDoubts : []" :key="doubt.name">
         <dt>{{ doubt.name }}</dt>
         <dd class="soon">{{ doubt.says }}</dd>
       </div>
@@ -101,7 +111,17 @@ const acts = computed(() => [
           {{ action.name }}
         </button>
       </template>
+      <button
+        v-if="owed.total && owed.total !== '0.00'"
+        type="button"
+        class="link no-print"
+        :aria-expanded="showsLaterDay"
+        @click="showsLaterDay = !showsLaterDay"
+      >
+        试算
+      </button>
     </div>
+    <LaterDebt v-if="showsLaterDay" />
   </section>
 </template>
 

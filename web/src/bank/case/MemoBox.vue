@@ -1,11 +1,14 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import DayField from '../../common/DayField.vue'
 import { sendAction } from '../ui/send-action'
+import { submitOnEnter } from './submit-on-enter'
 import { useCase } from './use-case'
 
 const emit = defineEmits<{ added: [] }>()
 const theCase = useCase()
 const [text, refusal, isBusy] = [ref(''), ref(''), ref(false)]
+const day = ref<string>()
 
 const add = async () => {
   if (isBusy.value || !text.value.trim()) return
@@ -14,20 +17,18 @@ const add = async () => {
   refusal.value = ''
   try {
     const action = { key: 'add', name: '添加备注' }
-    await sendAction(`/api/suits/${reference || id}/memos`, action, { text: text.value })
+    await sendAction(`/api/suits/${reference || id}/memos`, action, {
+      text: text.value,
+      due_on: day.value ?? '',
+    })
     text.value = ''
+    day.value = undefined
     await theCase.reloadTimeline()
     emit('added')
   } catch (refused) {
     refusal.value = (refused as Error).message
   }
   isBusy.value = false
-}
-/** An input method takes Enter to confirm the letters typed so far. */
-const addOnEnter = (event: Event) => {
-  if ((event as KeyboardEvent).isComposing) return
-  event.preventDefault()
-  void add()
 }
 </script>
 
@@ -40,9 +41,12 @@ const addOnEnter = (event: Event) => {
       :autosize="{ minRows: 1, maxRows: 8 }"
       aria-label="备注"
       placeholder="写一条备注（仅本行可见）"
-      @keydown.enter.exact="addOnEnter"
+      @keydown.enter.exact="submitOnEnter"
     />
-    <el-button v-if="text.trim()" native-type="submit" :loading="isBusy">添加备注</el-button>
+    <template v-if="text.trim()">
+      <DayField v-model="day" class="day" label="提醒日" placeholder="提醒日（选填）" />
+      <el-button native-type="submit" :loading="isBusy">添加备注</el-button>
+    </template>
     <p v-if="refusal" class="urgent" role="alert">{{ refusal }}</p>
   </form>
 </template>
@@ -56,6 +60,9 @@ form {
 }
 .el-textarea {
   flex: 1 1 160px;
+}
+.day :deep(.el-date-editor) {
+  width: 150px;
 }
 p {
   flex: 1 0 100%;

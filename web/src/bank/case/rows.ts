@@ -1,3 +1,4 @@
+import { longDate } from '../../common/format'
 import { VOID_ENTRY_LABELS } from '../deadlines/types'
 import { TONES, type Motion } from '../motions/motions'
 import type { SuitEdit, SuitPageData } from '../suit/types'
@@ -61,6 +62,12 @@ const offerMissingDay = (row: CaseRow) => {
   if (action) row.remedies.push({ ...action, name: '补填日期', says: '请对照文书填写。', fields })
 }
 
+const markReminder = (row: CaseRow, day: string) => {
+  const word = `${longDate(day)}提醒${row.is_done ? '，已办结' : ''}`
+  row.marks.push({ word, tone: row.is_done ? 'wait' : 'warn' })
+  row.remedies.push(...row.acts.filter(({ key }) => key === 'done'))
+}
+
 const fromServer = ({ acts, ...line }: Timeline['rows'][number], loan: string): CaseRow => {
   const row = rowOf(line.is_records_check ? { ...line, says: '', papers: [] } : line)
   row.acts = routed(row.kind === 'memo' ? 'memos' : 'days', acts)
@@ -71,6 +78,7 @@ const fromServer = ({ acts, ...line }: Timeline['rows'][number], loan: string): 
   }))
   if (row.entry) addEntry(row, loan)
   if (!row.on) offerMissingDay(row)
+  if (row.due_on) markReminder(row, row.due_on)
   return row
 }
 
@@ -112,6 +120,7 @@ const isLapsed = ({ tone }: CaseStage['facts'][number]) => tone === 'bad'
 const meetsDeadline = ({ key, to }: CaseAction) => key === 'waive' || !!to?.includes('?motion=')
 
 const markStage = (row: CaseRow, stage: CaseStage) => {
+  if (stage.is_moot) return
   const isOwn = row.stage === stage.key
   const isOutcome = stage.key === 'judgment' || stage.key === 'agreement'
   const isDeadline = !isOwn && (!!stage.until || stage.acts.some(({ key }) => key === 'waive'))
@@ -252,6 +261,8 @@ export const buildRows = (sources: RowSources): { rows: CaseRow[]; beside: CaseS
   const rows = sources.timeline.rows.map((row) => fromServer(row, id))
   const stages = sources.stages.map((stage) => handOutItems(stage, rows, id))
   for (const stage of stages) if (!isBesideTimeline(stage)) addStage(stage, rows, id)
+  for (const row of rows)
+    row.acts.unshift(...routed('judged', sources.timeline.payment_acts?.[row.key]))
   addSubmissions(rows, sources)
   const all = [...sources.motions.map(rowOfMotion), ...rows, ...rowsOfHistory(sources)]
   return {

@@ -1,4 +1,14 @@
-import { computed, inject, nextTick, provide, reactive, ref, shallowRef, watch } from 'vue'
+import {
+  computed,
+  inject,
+  nextTick,
+  onUnmounted,
+  provide,
+  reactive,
+  ref,
+  shallowRef,
+  watch,
+} from 'vue'
 import type { InjectionKey } from 'vue'
 import { useRouter } from 'vue-router'
 import { getDataOrThrow, postJson } from '../../common/client'
@@ -7,7 +17,7 @@ import { useLoad } from '../../common/use-load'
 import { bank } from '../api-client'
 import { FOLLOW_S } from '../motions/motions'
 import type { EditableSuitFacts, SuitPageData } from '../suit/types'
-import { sendAction } from '../ui/send-action'
+import { lastRefusal, sendAction } from '../ui/send-action'
 import type { FilesByField, PageAction, Values } from '../ui/types'
 import { buildRows } from './rows'
 import { listStages } from './stages'
@@ -92,13 +102,24 @@ const createCase = (suit: LoadedSuit) => {
   }
   /** The last action's result. It stands at the top, because an action may remove its own row. */
   const message = ref('')
+  /** A refusal that has no form to stand in. */
+  const refusal = ref('')
+  // A colleague may have entered something meanwhile. Open forms keep what is typed into them.
+  const reloadOnFocus = () => void (timeline.isLoading.value || reload())
+  addEventListener('focus', reloadOnFocus)
+  onUnmounted(() => removeEventListener('focus', reloadOnFocus))
+  watch(lastRefusal, async (refused) => {
+    await reload()
+    await nextTick()
+    if (refused?.form?.isConnected === false) refusal.value = refused.says
+  })
   /** The action whose form is open below the page's heading. */
   const opened = shallowRef<CaseAction>()
   /** The action whose form is open beside the decision's paper. */
   const entering = shallowRef<PageAction>()
   const send = async (sent: PageAction, values: Values, files?: FilesByField) => {
     const action = sent as CaseAction
-    message.value = ''
+    message.value = refusal.value = ''
     if (action.besidePaper) return void (entering.value = action.besidePaper)
     const says = await post(action, values, files)
     await reload()
@@ -128,6 +149,7 @@ const createCase = (suit: LoadedSuit) => {
     rows: computed(() => joined.value?.rows),
     beside: computed(() => joined.value?.beside ?? []),
     message,
+    refusal,
     opened,
     entering,
     reload,

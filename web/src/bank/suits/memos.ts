@@ -15,7 +15,12 @@ type Sum = 'claimed' | 'recovered_before' | 'recovered_in_all'
 /** A cell of Excel holds 32,767 characters. */
 const CELL_MAX = 32_000
 const exportedText = (memos: Memo[]) => {
-  const text = memos.map(({ on, by, text }) => `${on} ${by}：${text}`).join('\n')
+  const text = memos
+    .map(
+      ({ on, by, text, due_on: due, is_done: isDone }) =>
+        `${on} ${by}：${text}${due && !isDone ? `（${due} 提醒）` : ''}`,
+    )
+    .join('\n')
   return text.length > CELL_MAX
     ? `${[...text].slice(0, CELL_MAX / 2).join('')}…（其余见案件页面）`
     : text

@@ -6,6 +6,7 @@ import { expandLawCitations } from '../../common/law-citation'
 import { hasPermission, session } from '../../common/session'
 import { formatShortDate } from '../ui/short-date'
 import type { TodoItem, AssigneeFilter } from '../menu-counts'
+import DueMemos from './DueMemos.vue'
 import ReassignTodosForm from './ReassignTodosForm.vue'
 import { actionAddress, casesAddress } from './single-todos'
 import { describeWhen, lookOfWhen, subjectOf } from './todo-line'
@@ -66,6 +67,11 @@ const aside = computed(
           :to="{ path: '/today/judgments', query: { duties: whose } }"
           >批量办理</RouterLink
         >
+        <DueMemos
+          v-if="duty.code === 'memo' && duty.loan && hasPermission('suit.read')"
+          :loan="duty.loan"
+          @done="$emit('handed', $event)"
+        />
         <span class="aside note" :class="{ soon: duty.missed }" :title="aside">{{ aside }}</span>
         <span
           v-if="!duty.is_shared && (whose === 'all' || duty.unowned)"
