@@ -19,6 +19,8 @@ from support.suits import motions
 from support.suits.settlements import pdf_text
 from support.waiting import is_listening, until
 
+from suit_year_loan import half_fee, yuan
+
 SCAN = make_court_pdf(["收件凭证"])
 PREVIOUS = os.environ.get("GUZHENG_PREVIOUS")
 
@@ -149,6 +151,10 @@ def check_repaid_after_the_counter(w, s):
     [filing] = w.ask("yu", "status", s.reference)[1]["suits"][0]["filings"]
     check("its status has the entered number",
           filing["status"]["case_number"] == "（2027）示0101民初1号", filing)
+    [notice] = [act for act in w.yu.must_send(f"{s.path}/days")["acts"] if act["key"] == "fee_due"]
+    [offers] = [field["offers"] for field in notice["fields"] if "offers" in field]
+    check("a fee notice is offered the halved fee for the complaint's total",
+          offers[1]["value"] == yuan(half_fee(int(Decimal(s.total) * 100))), offers)
     owed = s.page()["suit"]["result"]["notes"][0]
     first = {part: owed[part] for part in ("interest", "penalty", "compound")}
     s.pay(days=0, principal=str(Decimal("58371.01") - sum(map(Decimal, first.values()))), **first)

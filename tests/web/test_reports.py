@@ -270,6 +270,26 @@ def check_fee_sums(office):
         refunded=100, net_fees=-100)
 
 
+def check_notice_beside_court_fee(office):
+    """The court reports its own fee, and asks for a freeze's on paper."""
+    before = office.sheet(due=3)["due"]
+    reference = before[-1]["suit"]["reference"]
+    route = f"suits/{reference}/days"
+    notice = {"act": "enter", "event": "fee_due", "on": day(0), "suit": reference,
+              "reason": "纸质通知", "fee_kind": "保全费", "sum": "770"}
+    said = office.officer.send(route, notice | {"fee_kind": "一审受理费"})
+    check("the court's sum is not entered again", "以法院通知" in str(said), said)
+    records = [office.officer.ask(route, notice)["record"]]
+    [row] = [row for row in office.sheet(due=4)["due"] if "fee_kind" in row]
+    office.treasurer.ask("fees/payments", batch([row]))
+    check("paying the paper's fee leaves the court's as it was",
+          office.sheet(due=3)["due"] == before and row["amount"] == "770.00")
+    records += [one["record"] for one in office.officer.ask(route)["entered"]
+                if "770" in one["says"] and one["record"] not in records]
+    for record in records:
+        office.officer.ask(route, {"act": "take_back", "record": record, "reason": "登记有误"})
+
+
 def check_unsued_cash(office):
     """Two loans whose drafts were never filed: one is overdue, and one is written off."""
     def repay(suit, note, principal):
@@ -314,8 +334,9 @@ def check_enforcement(office):
 def main():
     with Consortium() as chain:
         office = Office(chain)
-        for step in (check_refusals, check_payments, check_waiting_cases, check_raised_fee,
-                     check_suit_on_paper, check_totals, check_fee_sums, check_unsued_cash):
+        for step in (check_refusals, check_payments, check_notice_beside_court_fee,
+                     check_waiting_cases, check_raised_fee, check_suit_on_paper, check_totals,
+                     check_fee_sums, check_unsued_cash):
             step(office)
         if not os.environ.get("API_ONLY"):
             node = subprocess.check_output([ROOT / "tools/node.sh"], text=True).strip()

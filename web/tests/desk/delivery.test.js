@@ -4,6 +4,7 @@ import { readFileSync, readdirSync } from 'node:fs'
 import { after, test } from 'node:test'
 import { eventRow, fromRowMenu } from '../case_page.js'
 import { fillField } from '../forms.js'
+import { printedPages } from '../lists.js'
 import { pdfText, sees, tap } from '../party.js'
 import { until } from '../wait.js'
 import { BANK, FOLDER, checkPage, closeBrowser, openBrowser, openPage, signIn } from '../world.js'
@@ -108,6 +109,9 @@ step('the list has the sums, and only a short payment stays in it', async () => 
   )
   await page.goto(`${BANK}/fees`)
   await sees(page, '4 笔，4,600.00 元')
+  const [sheet] = await printedPages(page, 'delivery-sheet')
+  assert.match(sheet, /1,150\.0037000026000000000801.*一审受理费.*合计4,600\.00/)
+  await page.reload()
   await page.getByLabel('全选').check()
   await tap(page, '登记缴费')
   const form = page.getByRole('form', { name: '登记缴费' })
