@@ -79,7 +79,7 @@ static void open_form(struct desk *d, const char *orders, const struct form_fiel
     suit.collateral_n = d->has_house;
     assert_ok(decision_reading_make(bytes_str(text), &suit, &d->pool, &d->reading));
     d->definition = (struct operative_part_form){
-        DECIDED_BY_JUDGMENT, 20804, 360, true, fees, .defendants = {defendants, 2}};
+        DECIDED_BY_JUDGMENT, 20804, 360, true, .fee_fields = fees, .defendants = {defendants, 2}};
     if (d->is_settled) d->definition.document_kind = DECIDED_BY_SETTLEMENT;
     d->definition.collateral = (struct collateral_names){&house, d->has_house};
     d->paper.form = &d->definition;
