@@ -9,7 +9,12 @@ export const fillField = async (form, label, value) => {
     return field.getByRole('radio', { name: value }).first().check()
   if (await field.locator('.el-select').count()) {
     await field.locator('.el-select').click()
-    return form.page().getByRole('option', { name: value }).filter({ visible: true }).first().click()
+    return form
+      .page()
+      .getByRole('option', { name: value })
+      .filter({ visible: true })
+      .first()
+      .click()
   }
   const input = field.locator('input, textarea').first()
   await input.fill(value)
