@@ -16,12 +16,14 @@ from support.bank.staff_ui import run_browser_test
 from support.clock import WITH_FAKETIME
 from support.consortium import Checks
 from support.court.judgment_files import make_court_pdf
+from support.documents import court_notices as notices
 from support.loans.balance_sheet import make_person
 from support.waiting import until
 
 from old_loans import as_workbook, as_zip, scan
 
 SUITS, NAMESAKES, GUARANTEED = 30, (3, 17), (5, 12, 26)
+STRAY = "（2027）鲁9902民初999号"
 check = Checks()
 
 
@@ -89,7 +91,18 @@ def judgment(suit):
 
 
 def write_papers(place, suits):
-    (place / "判决书.pdf").write_bytes(judgment(suits[1]))
+    """A delivery is one ZIP for each case. One of the first belongs to none of these suits."""
+    first = {suit["number"]: {
+        "受理案件通知书.pdf": notices.acceptance_notice(suit["number"], suit["defendants"]),
+        "交纳诉讼费用通知书.pdf": notices.fee_notice(suit["number"], suit["defendants"])}
+        for suit in suits}
+    first[STRAY] = notices.first_delivery(STRAY, ["石青禾"])
+    last = {suit["number"]: {"民事判决书.pdf": judgment(suit)} for suit in suits}
+    for folder, deliveries in ("受理", first), ("判决", last):
+        (place / folder).mkdir()
+        for number, files in deliveries.items():
+            (place / folder / f"{number}.zip").write_bytes(notices.gbk_zip(files))
+    (place / "收件凭证.pdf").write_bytes(make_court_pdf(["收件凭证"]))
 
 
 def check_entries(officer, suits):
@@ -97,11 +110,16 @@ def check_entries(officer, suits):
     for suit in suits:
         entries = [one for one in ask(officer, f"suits/{suit['reference']}/days")["entered"]
                    if one["state"] == "counts"]
-        expected = {"法院立案": 1, "起诉状送达被告": len(suit["defendants"]), "收到开庭传票": 1}
-        counts = Counter(one["title"] for one in entries)
-        said = " ".join(one["says"] for one in entries)
-        if any(counts[title] != n for title, n in expected.items()) or suit["number"] not in said:
-            wrong[suit["contract"]] = entries
+        defendants = len(suit["defendants"])
+        expected = dict.fromkeys(("已在窗口起诉", "法院立案", "收到缴费通知", "已缴纳诉讼费",
+                                  "收到开庭传票", "法院作出判决", "判决或调解书生效", "已申请执行",
+                                  "执行立案"), 1) | {"起诉状送达被告": defendants,
+                                                     "收到判决书": 1 + defendants}
+        said = {one["title"]: one["says"] for one in entries}
+        if (Counter(one["title"] for one in entries) != expected
+                or suit["number"] not in said["法院立案"]
+                or suit["enforcement"] not in said["执行立案"]):
+            wrong[suit["contract"]] = [(one["title"], one["says"]) for one in entries]
     check("each suit has each step once, with its own numbers", not wrong, wrong)
 
 

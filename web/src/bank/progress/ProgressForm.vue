@@ -63,7 +63,7 @@ onBeforeRouteLeave(() => !isSending())
           <PastedList :table="table" />
         </div>
       </div>
-      <div class="wide">
+      <div class="wide" tabindex="0" role="group" aria-label="各案内容">
         <table class="sheet" :aria-label="step.name">
           <thead>
             <tr>

@@ -54,7 +54,9 @@ const refusal = computed(() => (isTicked.value && props.row.refusal) || '')
         <StatusBadge v-if="row.saved" tone="ok">{{
           row.isRepeated ? '此前已登记' : '已登记'
         }}</StatusBadge>
-        <p class="note">{{ row.case_no }} {{ row.contract_no }}</p>
+        <p class="note">
+          {{ row.case_no }} <span class="contract">{{ row.contract_no }}</span>
+        </p>
         <p v-if="row.remark && !row.saved" class="note soon">{{ row.remark }}</p>
       </th>
       <td v-if="!row.act" :colspan="table.columns.length || 1" class="soft">{{ row.not }}</td>
@@ -127,6 +129,9 @@ th {
 }
 th .note {
   font-weight: 400;
+}
+.contract {
+  display: inline-block;
 }
 th .mark {
   margin-left: var(--s2);
