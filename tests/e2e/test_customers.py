@@ -19,12 +19,15 @@ from support.suits.lived_suit import InstalmentLoan, Life
 from support.waiting import until
 from support.year.simulation import append_lines, set_simulated_date
 
+from check_digits import id_number
 from old_cases import as_csv, old_case, table
 from old_loans import NUMBERS, old_loans
 
 check = Checks()
 TODAY = date(2026, 6, 1)
 TOLD, LAST = TODAY + timedelta(46), TODAY + timedelta(77)
+ADDED = {name: id_number("379999", "19810304", 701 + n)
+         for n, name in enumerate(("苗听雨", "苗听澜", "苗听松"))}
 STRANGER = ScriptedLoan(2, date(2026, 5, 6), 12)
 UNDECIDED = dict.fromkeys(("裁判日", "生效日", "履行期限届满日"), "")
 ENFORCED, PENDING, PAID, NAMELESS, SHARED = ROWS = [
@@ -135,6 +138,25 @@ def check_freeze_numbers(life):
         seen = everything_on(phone)
         check(f"{row['合同编号']} is named only if it is decided or enforced, and not for a freeze",
               any(word in seen for word in ("民初", "执保", "人民法院")) == (row in shown), seen)
+
+
+def check_added_parties(life):
+    """A sheet of defendants comes after the ledger. Its mortgagor is no defendant."""
+    lines = [["合同编号", "被告", "身份", "身份证号", "联系电话"]] + [
+        [NAMELESS["合同编号"], name, role, ADDED[name], "15430000001"]
+        for name, role in zip(ADDED, ("保证人", "共同借款人", "抵押人"), strict=True)]
+    SheetImport(life.officer, {"被告.csv": as_csv(lines)}).carry_out(life.reviewer)
+    life.submit()
+    *sued, owner = (add_phone(life, number) for number in ADDED.values())
+    for phone in sued:
+        until(lambda p=phone: p.ask("home").get("ledger_loans"))
+        seen = everything_on(phone)
+        check("a party from a further row reads his case, and nothing of the others",
+              NAMELESS["合同编号"] in seen and "民初104号" in seen
+              and not any(number in seen for number in ADDED.values() if number != phone.number),
+              seen)
+    check("one who was only kept as a memo reads nothing",
+          NAMELESS["合同编号"] not in everything_on(owner))
 
 
 def check_other_borrower(life):
@@ -307,6 +329,7 @@ def main():
                   "路望川": add_phone(life, number_of(ENFORCED))}
         check_phones(life, phones["路望川"], suits)
         check_freeze_numbers(life)
+        check_added_parties(life)
         check_other_borrower(life)
         chief, operator = add_staff(life, "chief"), add_staff(life, "operator")
         check_complaints(add_staff(life, "protection"), phones)

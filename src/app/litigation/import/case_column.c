@@ -5,6 +5,7 @@
 #define PART   (COLUMN_WEIGHTY | COLUMN_DEBT_PART)
 #define COST   (PART | COLUMN_LEGAL_COST)
 #define COMMON COLUMN_COMMON_TERM
+#define ADDED  COLUMN_FURTHER
 
 /* A column leaves out the members that it does not need. */
 #pragma GCC diagnostic ignored "-Wmissing-field-initializers"
@@ -32,13 +33,15 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
         "证件号码 证件号 身份证号 身份证号码 借款人证件号 借款人身份证号 借款人身份证号码", LIST},
     [COL_BORROWER_HOMES] = {"borrower_homes", "借款人住所", FIELD_TEXT, 0, NULL,
         "住所 住所地 住址 地址 借款人住址 借款人地址", LINES},
-    [COL_GUARANTORS] = {"guarantors", "保证人", FIELD_TEXT, COLUMN_WEIGHTY | COLUMN_EMPTY_IS_NONE,
-        "李四、王五", "担保人 保证人名称 保证人姓名 担保人名称 担保人姓名 连带保证人", LIST},
-    [COL_GUARANTOR_IDS] = {"guarantor_ids", "保证人证件号码", FIELD_TEXT, COLUMN_IDENTITIES, NULL,
+    [COL_GUARANTORS] = {"guarantors", "保证人", FIELD_TEXT,
+        COLUMN_WEIGHTY | COLUMN_EMPTY_IS_NONE | ADDED, "李四、王五",
+        "担保人 保证人名称 保证人姓名 担保人名称 担保人姓名 连带保证人", LIST},
+    [COL_GUARANTOR_IDS] = {"guarantor_ids", "保证人证件号码", FIELD_TEXT,
+        COLUMN_IDENTITIES | ADDED, NULL,
         "保证人证件号 保证人身份证号 担保人证件号码 担保人证件号 担保人身份证号", LIST},
-    [COL_GUARANTOR_HOMES] = {"guarantor_homes", "保证人住所", FIELD_TEXT, 0, NULL,
+    [COL_GUARANTOR_HOMES] = {"guarantor_homes", "保证人住所", FIELD_TEXT, ADDED, NULL,
         "保证人住址 保证人地址 担保人住所 担保人住址 担保人地址", LINES},
-    [COL_GUARANTEES] = {"guarantees", "保证方式", FIELD_TEXT, COMMON, "连带",
+    [COL_GUARANTEES] = {"guarantees", "保证方式", FIELD_TEXT, COMMON | ADDED, "连带",
         "保证类型 保证责任 担保方式", LIST, .advice = "连带或一般",
         .words = SHEET_WORDS(
             {"joint", "连带 连带责任 连带保证 连带责任保证 连带担保 连带责任担保"},
@@ -83,17 +86,18 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
                              {"执行中", "执行中 正在执行 在执 恢复执行 恢复执行中"},
                              {"执行和解", "执行和解 和解 已和解 和解履行中"},
                              {"", "未申请执行"})},
-    [COL_ASSETS] = {"assets", "查封财产", FIELD_TEXT, COLUMN_WEIGHTY | COLUMN_EMPTY_IS_NONE,
+    [COL_ASSETS] = {"assets", "查封财产", FIELD_TEXT,
+        COLUMN_WEIGHTY | COLUMN_EMPTY_IS_NONE | ADDED,
         "某路1号房产；尾号0001账户", "保全财产 冻结财产 查封物 查封资产 查封冻结财产 保全标的",
         LINES},
-    [COL_ASSET_KINDS] = {"asset_kinds", "财产种类", FIELD_TEXT, 0, "不动产；存款",
+    [COL_ASSET_KINDS] = {"asset_kinds", "财产种类", FIELD_TEXT, ADDED, "不动产；存款",
         "财产类型 查封财产类型 保全财产类型", LIST, .advice = "存款、动产、不动产或其他",
         .words = SHEET_WORDS(
             {"存款", "存款 银行存款 账户 银行账户"}, {"动产", "动产 车辆 设备 汽车 机器设备"},
             {"不动产或其他", "不动产或其他 不动产 房产 房屋 住宅 商铺 厂房 土地 股权 其他"})},
-    [COL_FROZEN] = {"frozen_on", "查封日", FIELD_DATE, COLUMN_WEIGHTY, "2026-03-02",
+    [COL_FROZEN] = {"frozen_on", "查封日", FIELD_DATE, COLUMN_WEIGHTY | ADDED, "2026-03-02",
         "查封日期 查封时间 冻结日期 保全日期 保全时间", LIST},
-    [COL_FROZEN_UNTIL] = {"frozen_until", "查封到期日", FIELD_DATE, COLUMN_WEIGHTY,
+    [COL_FROZEN_UNTIL] = {"frozen_until", "查封到期日", FIELD_DATE, COLUMN_WEIGHTY | ADDED,
         "2029-03-01；2027-03-01",
         "查封到期日期 查封到期时间 查封期限 冻结到期日 保全到期日 保全期限", LIST},
     [COL_BALANCE_DAY] = {"balance_on", "余额基准日", FIELD_DATE, 0, "2026-09-30",
@@ -132,6 +136,22 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
     [COL_HEARING_HOUR] = {"hearing_hour", "开庭时刻", FIELD_TEXT, COLUMN_LENIENT, NULL, "开庭时间"},
     [COL_WRITE_OFF_MARK] = {"write_off_mark", "核销标志", FIELD_TEXT, COLUMN_LENIENT, NULL,
         "是否核销 核销状态 核销本金 核销金额"},
+    /* case_gap.h keeps as memos what cannot be used of these. */
+    [COL_BORROWER_PHONES] = {"borrower_phones", "借款人电话", FIELD_TEXT, 0, NULL,
+        "借款人联系电话 借款人手机 借款人手机号", LIST, .max = 400},
+    [COL_GUARANTOR_PHONES] = {"guarantor_phones", "保证人电话", FIELD_TEXT, ADDED, NULL,
+        "保证人联系电话 保证人手机 保证人手机号 担保人电话 担保人联系电话", LIST, .max = 400},
+    [COL_PARTY] = {"party", "当事人名称", FIELD_TEXT, ADDED, .max = 400},
+    [COL_PARTY_ROLE] = {"party_role", "当事人身份", FIELD_TEXT, ADDED,
+        .advice = "借款人、共同借款人或保证人",
+        .words = SHEET_WORDS({ROLE_WORD_BORROWER, "借款人 主借款人 主债务人"},
+                             {ROLE_WORD_CO_BORROWER, "共同借款人 共借人 共同还款人 共同债务人"},
+                             {"guarantor", "保证人 担保人"},
+                             {"joint", "连带保证人 连带责任保证人"}, {"general", "一般保证人"},
+                             {"", "抵押人 出质人 第三人"})},
+    [COL_PARTY_ID] = {"party_id", "当事人证件号码", FIELD_TEXT, COLUMN_IDENTITIES | ADDED},
+    [COL_PARTY_HOME] = {"party_home", "当事人住所", FIELD_TEXT, ADDED},
+    [COL_PARTY_PHONE] = {"party_phone", "当事人电话", FIELD_TEXT, ADDED, .max = 400},
 };
 /* clang-format on */
 

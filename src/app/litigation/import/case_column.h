@@ -51,6 +51,18 @@ enum case_column {
     COL_HEARING,
     COL_HEARING_HOUR,
     COL_WRITE_OFF_MARK,
+    COL_BORROWER_PHONES,
+    COL_GUARANTOR_PHONES,
+    /* A sheet of defendants has one party in each row. */
+    COL_PARTY,
+    COL_PARTY_ROLE,
+    COL_PARTY_ID,
+    COL_PARTY_HOME,
+    COL_PARTY_PHONE,
     CASE_COLUMNS
 };
+/* The stored words of COL_PARTY_ROLE that mean no guarantor. */
+#define ROLE_WORD_BORROWER    "borrower"
+#define ROLE_WORD_CO_BORROWER "co_borrower"
+
 extern const struct sheet_kind case_sheet_kind;

@@ -84,6 +84,40 @@ static void drop_unusable_compound_rate(const struct gap_search *x)
                   "罚息复利不详：暂不计算复利。请补填，没有的填 0。");
 }
 
+/* --- parties ---------------------------------------------------------------------------------- */
+
+static void keep_as_memo(struct import_cell *cell, const char *cause)
+{
+    if (cell->n > 0) cell->set_aside = cause;
+    cell->n = 0;
+}
+
+static bool is_phone_number(const char *text)
+{
+    enum { SIZE_MIN = 7, SIZE_MOST = 20 };
+    const size_t n = strlen(text);
+    return n >= SIZE_MIN && n <= SIZE_MOST && strspn(text, "0123456789-") == n;
+}
+
+static void drop_unclear_phones(struct import_row *row, size_t names, size_t phones)
+{
+    struct import_cell *cell = &row->cells[phones];
+    bool                is_clear = cell->n == row->cells[names].n;
+    POOL_EACH(phone, *cell) is_clear &= (*phone)[0] == 0 || is_phone_number(*phone);
+    if (!is_clear) keep_as_memo(cell, "电话不是每人一个完整的号码：只存为备注。");
+}
+
+void case_gap_set_aside_party_cells(struct import_row *row)
+{
+    if (row->cells[COL_PARTY].n == 0 || row->cells[COL_PARTY_ROLE].n == 0)
+        for (size_t column = COL_PARTY; column <= COL_PARTY_PHONE; column++)
+            keep_as_memo(&row->cells[column],
+                         "当事人不是借款人或保证人，或名称、身份不详：只存为备注，不列为被告。");
+    drop_unclear_phones(row, COL_BORROWERS, COL_BORROWER_PHONES);
+    drop_unclear_phones(row, COL_GUARANTORS, COL_GUARANTOR_PHONES);
+    drop_unclear_phones(row, COL_PARTY, COL_PARTY_PHONE);
+}
+
 /* --- steps and freezes ------------------------------------------------------------------------ */
 
 static void drop_end_without_result(const struct gap_search *x)

@@ -10,3 +10,5 @@ void case_gap_set_aside(struct imported_case *given, struct stored_case *stored,
 /* Does the same for a further row, whose freezes have just been added to the case. */
 void case_gap_set_aside_freezes(struct imported_case *given, struct stored_case *stored,
                                 struct import_row *row);
+/* Call this for each row before it is decoded. */
+void case_gap_set_aside_party_cells(struct import_row *row);

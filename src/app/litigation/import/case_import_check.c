@@ -3,14 +3,13 @@
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/import/case_export.h"
 #include "app/litigation/import/case_gap.h"
+#include "app/litigation/import/case_grouping.h"
 #include "app/litigation/import/case_list_revision.h"
 #include "app/litigation/import/case_number_check.h"
 #include "app/litigation/import/case_rules.h"
+#include "app/litigation/import/imported_entry.h"
 #include "app/loan/loan_access_scope.h"
 #include "base/beijing.h"
-#include "base/folded_number.h"
-#include "host/json_ref.h"
-#include "host/json_type_conversions.h"
 
 #define FAULT(...)  imported_case_fault(&c->given, __VA_ARGS__)
 #define TEXT(value) c->given.values[value]
@@ -18,60 +17,11 @@
 
 /* --- the rows --------------------------------------------------------------------------------- */
 
-/* A bank's own sheet may number its cases under the same heading. */
-static enum gz_err find_exported_reference(struct db *db, struct case_row *row)
-{
-    POOL_EACH(text, row->place.row->texts) {
-        DEFER(suit_fini) struct suit suit = {0};
-        if (strcmp(text->label, EXPORTED_REFERENCE) != 0) continue;
-        const enum gz_err e = suit_get(db, bytes_str(text->text), &suit);
-        if (e == GZ_OK) row->reference = text->text;
-        else if (e != GZ_MISSING) return e;
-    }
-    return GZ_OK;
-}
-
-/* A sheet of freezes has a row for each asset, and may repeat the case's other cells. */
-static bool only_adds_freezes(const struct import_row *row, const struct import_row *first)
-{
-    for (size_t column = COL_CONTRACT + 1; column < CASE_COLUMNS; column++) {
-        const char *own = row->cells[column].written, *known = first->cells[column].written;
-        if (own == NULL || (column >= COL_ASSETS && column <= COL_FROZEN_UNTIL)) continue;
-        if (column != COL_MEMO && (known == NULL || strcmp(own, known) != 0)) return false;
-    }
-    return row->cells[COL_ASSETS].n > 0;
-}
-
-/* An export has a row for each of a loan's suits. */
-static enum gz_err add_row(struct case_import_check *x, struct import_place place,
-                           json_t *index_by_contract)
-{
-    DEFER(buf_fini) struct buf key = {0};
-    struct case_row            row = {place, .reference = ""};
-    int                        index;
-    if (!x->source->only_adds) TRY(find_exported_reference(x->source->l->db, &row));
-    TRY(folded_number_add(bytes_str(import_row_text(place.row, COL_CONTRACT)), &key));
-    TRY(buf_add_all(&key, " ", row.reference));
-    const char      *name = pool_copy_string(&x->pool, buf_bytes(&key));
-    struct case_row *first =
-        json_unpack(index_by_contract, "{s:i}", name, &index) == 0 ? &x->rows.all[index] : NULL;
-    if (first != NULL && !x->source->only_adds && only_adds_freezes(place.row, first->place.row)) {
-        POOL_APPEND(&x->pool, first->further, &place);
-        return pool_check_for_failed_allocation(&x->pool);
-    }
-    if (first != NULL) row.duplicate_of = first->place.row->line;
-    else TRY(json_put(index_by_contract, name, json_integer((json_int_t)x->rows.n)));
-    POOL_APPEND(&x->pool, x->rows, &row);
-    return pool_check_for_failed_allocation(&x->pool);
-}
-
 enum gz_err case_import_check_open(struct case_import_check *x, const struct import_source *source)
 {
-    DEFER(json_unref) json_t *index_by_contract = json_object();
     x->source = source;
     x->rows_by_number = json_object();
-    for (struct import_sheet *s = source->sheets; s < source->sheets + source->sheets_n; s++)
-        POOL_EACH(row, s->rows) TRY(add_row(x, (struct import_place){s, row}, index_by_contract));
+    TRY(case_grouping_list_rows(x));
     TRY(case_number_check_rows(x));
     TRY(pool_check_for_failed_allocation(&x->pool));
     TRY(known_branches_init(&x->branches, permission_requester_unit(&source->permit)));
@@ -238,11 +188,13 @@ static void compare_with_records(const struct loan_history *h, struct checked_ca
         const char *key = loan_history_find_party_key(h, bytes_str(p->key));
         is_known &= key != NULL;
         has_common_borrower |= key != NULL && !p->is_guarantor && is_borrower(h, key);
+        c->given.row_in_hand = p->row;
         if (key != NULL) p->key = key;
         else if (h->parties.n > 0)
-            FAULT(imported_case_party_column(p, PARTY_NAME),
+            FAULT(imported_case_party_cell(p, PARTY_NAME),
                   "与系统中该合同的当事人不符：请核对名称和证件号码，漏记的先在贷款详情页补录");
     }
+    c->given.row_in_hand = NULL;
     if (is_known && c->given.parties.n > 0 && !has_common_borrower)
         FAULT(COL_BORROWERS, "不是系统中该合同的借款人：请核对合同编号和姓名");
     bool        has_drawdown = false, is_lent = false;
@@ -275,7 +227,9 @@ static enum gz_err check_new_case(const struct case_import_check *x, struct chec
 static bool names_only_a_loan(const struct checked_case *c)
 {
     for (size_t value = COL_NUMBERS; value < CASE_VALUES; value++)
-        if (HAS(value) && value != COL_WRITTEN_OFF && value != COL_MEMO) return false;
+        if (HAS(value) && value != COL_WRITTEN_OFF && value != COL_MEMO &&
+            value != COL_BORROWER_PHONES)
+            return false;
     return c->stored.history != NULL && !HAS(COL_OFFICER);
 }
 
@@ -368,28 +322,66 @@ static enum gz_err collect_memos(const struct case_import_check *x, struct check
     return GZ_OK;
 }
 
-static void add_freezes_of_further_rows(struct checked_case *c, struct stored_case *stored,
-                                        struct import_item *item)
+/* Rows that call only strangers the borrower have a wrong contract number. */
+static void check_borrower_of_party_rows(struct checked_case *c, const struct import_item *item)
+{
+    const struct import_cell  *listed = &c->row->place.row->cells[COL_BORROWERS];
+    const struct import_place *stranger = NULL;
+    POOL_EACH(place, item->rows) {
+        if (strcmp(import_row_text(place->row, COL_PARTY_ROLE), ROLE_WORD_BORROWER) != 0) continue;
+        POOL_EACH(name, *listed)
+            if (strcmp(*name, import_row_text(place->row, COL_PARTY)) == 0) return;
+        stranger = place;
+    }
+    if (stranger != NULL && listed->n > 0)
+        import_sheet_fault(stranger->sheet, stranger->row, COL_PARTY,
+                           "不是该合同的借款人：请核对合同编号；共同借款人请写明身份");
+}
+
+static void add_further_rows(struct checked_case *c, struct stored_case *stored,
+                             struct import_item *item)
 {
     POOL_EACH(place, c->row->further) {
-        imported_case_add_freezes(&c->given, place->row);
+        if (place->row->is_wrong) continue;
+        case_gap_set_aside_party_cells(place->row);
+        imported_case_add_row(&c->given, place->row);
         case_gap_set_aside_freezes(&c->given, stored, place->row);
-        const char *cause = place->row->cells[COL_ASSETS].set_aside;
-        if (cause != NULL) add_notice(item, cause);
+        for (size_t column = 0; column < CASE_COLUMNS; column++) {
+            const char *cause = place->row->cells[column].set_aside;
+            if (cause != NULL && (case_sheet_kind.columns[column].traits & COLUMN_FURTHER) != 0)
+                imported_entry_notice(item, cause);
+        }
     }
+    check_borrower_of_party_rows(c, item);
+}
+
+static void refuse_second_row(struct checked_case *c)
+{
+    const struct case_row *row = c->row;
+    if (row->differing_column == COL_CONTRACT)
+        FAULT(COL_CONTRACT,
+              "与第 %u 行重复：每个合同只导入一件案件，另案请导入后登记；"
+              "补充当事人的行，须有“当事人身份”列",
+              row->duplicate_of);
+    else
+        FAULT(row->differing_column,
+              "与同一合同的第 %u 行不同：补充查封或当事人的行，此列须与之相同或留空；%s",
+              row->duplicate_of,
+              row->differing_column == COL_BORROWERS ? "补充当事人的，须有“当事人身份”列"
+                                                     : "另案请导入后登记");
 }
 
 enum gz_err case_import_check_row(struct case_import_check *x, struct checked_case *c,
                                   struct import_item *item)
 {
     c->given = imported_case_empty(&c->pool, date_in_beijing(x->source->now));
-    if (c->row->duplicate_of != 0)
-        FAULT(COL_CONTRACT, "与第 %u 行重复：每个合同只导入一件案件，另案请导入后登记",
-              c->row->duplicate_of);
+    if (c->row->duplicate_of != 0) refuse_second_row(c);
+    case_gap_set_aside_party_cells(c->row->place.row);
     TRY(read_loan(x, c));
     TRY(read_existing_suit(x, c));
     const bool is_compared = c->existing != NULL && !x->source->only_adds;
     imported_case_decode(&c->given, c->row->place.row, is_compared ? &c->stored.in_force : NULL);
+    if (c->row->duplicate_of != 0 && c->row->differing_column != COL_CONTRACT) return GZ_OK;
     set_aside_impossible_totals(c);
     if (!is_compared && !x->source->only_adds && names_only_a_loan(c)) {
         item->verdict = IMPORT_EQUAL;
@@ -397,7 +389,7 @@ enum gz_err case_import_check_row(struct case_import_check *x, struct checked_ca
         return GZ_OK;
     }
     case_gap_set_aside(&c->given, is_compared ? &c->stored : NULL, c->row->place.row);
-    add_freezes_of_further_rows(c, is_compared ? &c->stored : NULL, item);
+    add_further_rows(c, is_compared ? &c->stored : NULL, item);
     TRY(is_compared ? compare_case(x, c, item) : check_new_case(x, c, item));
     if (is_compared || c->existing == NULL) TRY(collect_memos(x, c, item));
     if (is_compared) item->verdict = import_comparison_verdict(item);

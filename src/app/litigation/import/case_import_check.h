@@ -12,10 +12,12 @@
 struct case_row {
     struct import_place place;
     const char         *reference;    /* of the stored suit that the row names, or "" */
-    unsigned            duplicate_of; /* the line of an earlier row with its contract, or 0 */
+    unsigned            duplicate_of; /* the line of its contract's own row, or 0 */
+    size_t
+        differing_column; /* in which it differs from that row; COL_CONTRACT if it adds nothing */
     /* The totals, and the court, that another row with one of its case numbers states too. */
-    case_value_set      repeated;
-    /* The later rows of its contract that only add freezes. They are part of this row's item. */
+    case_value_set repeated;
+    /* The rows of its contract that only add freezes or parties. They are part of its item. */
     struct {
         struct import_place *all;
         size_t               n;

@@ -206,6 +206,23 @@ static enum gz_err withhold_shared_debt(const struct case_import_check *x, struc
 
 /* --- checking --------------------------------------------------------------------------------- */
 
+static void note_faults_in_rows(const struct import_item *item, const struct imported_case *given)
+{
+    POOL_EACH(fault, given->faults) {
+        struct import_place at = *item->rows.all;
+        POOL_EACH(place, item->rows)
+            if (place->row == fault->row) at = *place;
+        import_sheet_fault(at.sheet, at.row, fault->column, "%s", fault->cause);
+    }
+}
+
+static bool has_wrong_row(const struct import_item *item)
+{
+    POOL_EACH(place, item->rows)
+        if (place->row->is_wrong) return true;
+    return false;
+}
+
 static enum gz_err check_case(void *state, size_t index, enum import_purpose purpose,
                               struct import_item *item)
 {
@@ -224,16 +241,15 @@ static enum gz_err check_case(void *state, size_t index, enum import_purpose pur
     item->contract_no = TEXT(COL_CONTRACT);
     item->borrower = HAS(COL_BORROWERS) || c->existing == NULL ? TEXT(COL_BORROWERS)
                                                                : c->stored.history->borrower;
-    POOL_EACH(fault, c->given.faults)
-        import_sheet_fault(place.sheet, place.row, fault->column, "%s", fault->cause);
+    note_faults_in_rows(item, &c->given);
     const bool is_planned = c->revision.revised.pool != NULL;
-    if (is_planned && !place.row->is_wrong)
+    if (is_planned && !has_wrong_row(item))
         TRY(list_records(item, &(struct import_writing){source->l->bank, .now = source->now},
                          &records));
     if (records.list.faults.n > 0)
         import_sheet_fault(place.sheet, place.row, IMPORT_WHOLE_ROW, "%s：%s",
                            records.list.faults.all->label, records.list.faults.all->hint);
-    if (place.row->is_wrong) return GZ_OK;
+    if (has_wrong_row(item)) return GZ_OK;
     if (item->verdict == IMPORT_NEW) TRY(case_number_check_describe(x, c, &same_number));
     if (source->only_adds)
         return json_assign_or_fail_if_null(&item->released, encode_released_case(c, same_number));

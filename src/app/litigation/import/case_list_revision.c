@@ -112,11 +112,12 @@ static const struct stored_party **pair_parties(const struct list_comparison *x)
     static bool (*const tests[])(const struct imported_party *, const struct stored_party *) = {
         has_number_of, has_name_of, has_place_of};
     const size_t                n = x->given->parties.n;
+    const size_t                tests_n = COUNT_OF(tests) - x->given->has_party_rows;
     const struct stored_party **pairs = pool_alloc(x->given->pool, (n + 1) * sizeof(void *));
     size_t                      places[2] = {0};
     POOL_EACH(p, x->stored->parties)
         if (p->is_sued) p->party.place = ++places[p->party.is_guarantor];
-    for (size_t test = 0; pairs != NULL && test < COUNT_OF(tests); test++)
+    for (size_t test = 0; pairs != NULL && test < tests_n; test++)
         for (size_t i = 0; i < n; i++)
             POOL_EACH(p, x->stored->parties)
                 if (pairs[i] == NULL && !is_paired(pairs, n, p) &&
@@ -154,6 +155,8 @@ static void compare_party(const struct list_comparison *x, const struct imported
     if (!is_changed) return;
     change.party.place = given->place;
     change.party.key = "";
+    change.party.row = given->row;
+    change.party.is_in_party_columns = given->is_in_party_columns;
     case_rules_check_party(x->given, &change.party);
     POOL_APPEND(x->given->pool, x->revision->party_changes, &change);
 }

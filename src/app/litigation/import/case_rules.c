@@ -42,17 +42,19 @@ static bool is_no_whole_name(const char *name)
 void case_rules_check_party(struct imported_case *c, const struct imported_party *p)
 {
     const char  *name = p->of[PARTY_NAME], *number = p->of[PARTY_NUMBER];
-    const size_t names = imported_case_party_column(p, PARTY_NAME),
-                 numbers = imported_case_party_column(p, PARTY_NUMBER);
+    const size_t names = imported_case_party_cell(p, PARTY_NAME),
+                 numbers = imported_case_party_cell(p, PARTY_NUMBER);
     const bool has_number = number[0] != 0, is_firm = imported_case_is_firm(p, c->today);
     const bool is_short = strlen(name) <= strlen("欧阳某某") || CONTAINS(name, "·");
+    c->row_in_hand = p->row;
     if (has_number && is_firm && !check_digit_passes(credit_code_check(bytes_str(number))))
         FAULT(numbers, "第 %zu 项不是有效的身份证号码或统一社会信用代码：请核对", p->place);
     if (!is_firm && !is_short && has_number &&
         CONTAINS(name, "公司", "社", "合伙", "厂", "店", "部", "场", "中心"))
         FAULT(numbers, "第 %zu 项是单位：请填写统一社会信用代码，不填负责人的身份证号码", p->place);
     if (name[0] == 0 || is_no_whole_name(name) ||
-        CONTAINS(name, " ", "　", "/", "／", "夫妇", "夫妻", "公司及", "公司和", "公司等") ||
+        CONTAINS(name, " ", "　", "、", "，", "；", "\n", "/", "／", "夫妇", "夫妻", "公司及",
+                 "公司和", "公司等") ||
         (!is_firm && CONTAINS(name, "等", "(", "（")))
         FAULT(names, "无法确定有哪几人：请写出每人的全名，用顿号隔开，不加说明");
     else if (!is_firm && !has_number && !is_surely_one_person(name))
@@ -60,6 +62,7 @@ void case_rules_check_party(struct imported_case *c, const struct imported_party
     POOL_EACH(other, c->parties)
         if (other != p && strcmp(other->key, p->key) == 0 && p->is_guarantor >= other->is_guarantor)
             FAULT(has_number ? numbers : names, "同一人出现两次：请核对");
+    c->row_in_hand = NULL;
 }
 
 void case_rules_check_freeze(struct imported_case *c, const struct imported_freeze *f)

@@ -245,8 +245,8 @@ static void record_sheet_choices(const struct import_sheet *s, struct sheet_choi
 static enum gz_err read_as_chosen(struct import_file *f, struct buf *why)
 {
     bool has_kind = false;
+    TRY(sheet_assignment_make_all(f));
     POOL_EACH(s, f->sheets) {
-        if (s->layout->columns.n > 0) TRY(sheet_assignment_make(s));
         if (s->kind != NULL) TRY(read_chosen_sheet(s, why));
         record_sheet_choices(s, &f->choices);
         has_kind |= s->kind != NULL;

@@ -24,12 +24,22 @@ typedef uint64_t case_value_set;
 #define END_RUNNING "执行中"
 #define END_AGREED  "执行和解"
 
-enum party_field { PARTY_NAME, PARTY_NUMBER, PARTY_ADDRESS, PARTY_GUARANTEE, PARTY_FIELDS };
+enum party_field {
+    PARTY_NAME,
+    PARTY_NUMBER,
+    PARTY_ADDRESS,
+    PARTY_GUARANTEE,
+    PARTY_PHONE,
+    PARTY_FIELDS
+};
 struct imported_party {
-    const char *of[PARTY_FIELDS]; /* the guarantee is "joint" or "general" */
-    bool        is_guarantor;
-    const char *key;   /* by which the loan's events name the party */
-    size_t      place; /* among the borrowers or the guarantors, from 1 */
+    const char              *of[PARTY_FIELDS]; /* the guarantee is "joint" or "general" */
+    bool                     is_guarantor;
+    const char              *key;   /* by which the loan's events name the party */
+    size_t                   place; /* among the borrowers or the guarantors, from 1 */
+    /* The row that names him, or that gives his number. It is NULL for a stored party. */
+    const struct import_row *row;
+    bool                     is_in_party_columns; /* of that row: COL_PARTY and those after it */
 };
 /* In the order of the columns from COL_ASSETS on. */
 enum freeze_field { FREEZE_ASSET, FREEZE_KIND, FREEZE_ON, FREEZE_UNTIL, FREEZE_FIELDS };
@@ -39,8 +49,9 @@ struct imported_freeze {
     size_t      place;           /* from 1 */
 };
 struct imported_fault {
-    size_t      column; /* or IMPORT_WHOLE_ROW */
-    const char *cause;
+    size_t                   column; /* or IMPORT_WHOLE_ROW */
+    const char              *cause;
+    const struct import_row *row; /* NULL: the case's own */
 };
 /* clang-format off */
 struct imported_case {
@@ -54,6 +65,8 @@ struct imported_case {
     struct { struct imported_fault *all; size_t n; }  faults;
     case_value_set      wrong; /* the columns that have a fault, here or from the reader */
     case_value_set      unused; /* the columns whose cells can only be kept as memos */
+    const struct import_row *row_in_hand; /* the row that faults are now noted for, or NULL */
+    bool                has_party_rows; /* so a party's place says nothing about who he is */
 };
 /* clang-format on */
 
@@ -62,8 +75,8 @@ struct imported_case imported_case_empty(struct memory_pool *pool, struct date t
  * that `in_force` has keeps its spelling, however odd. `in_force` may be NULL. */
 void                 imported_case_decode(struct imported_case *c, const struct import_row *row,
                                           const struct imported_case *in_force);
-/* Adds the freezes of a row. imported_case_decode does that for its own. */
-void imported_case_add_freezes(struct imported_case *c, const struct import_row *row);
+/* Adds the guarantors, the party and the freezes of a further row of the contract. */
+void                 imported_case_add_row(struct imported_case *c, const struct import_row *row);
 /* Notes the first fault of a column. */
 __attribute__((format(printf, 3, 4))) void imported_case_fault(struct imported_case *c,
                                                                size_t column, const char *format,
@@ -89,7 +102,9 @@ bool        imported_case_is_firm(const struct imported_party *p, struct date to
 bool        imported_case_has_same_number(const char *a, const char *b);
 /* The day of the earliest dated step, or else the balance's. */
 const char *imported_case_first_day(const struct imported_case *c);
+/* These return the column of the party's role, and the one in which his row has the field. */
 size_t      imported_case_party_column(const struct imported_party *p, enum party_field field);
+size_t      imported_case_party_cell(const struct imported_party *p, enum party_field field);
 /* The template's heading of a value. */
 const char *imported_case_label(size_t value);
 /* Returns a value as people write it, such as 终本. It is NULL if the column has no word for it. */

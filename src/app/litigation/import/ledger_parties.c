@@ -18,6 +18,7 @@ static json_t *encode_party(const struct imported_party *p, struct date today)
                           PUT("kind", is_firm ? "firm" : "person"), PUT("name", p->of[PARTY_NAME]),
                           PUT_IF(number[0] != 0, is_firm ? "credit_code" : "id_number", number),
                           PUT_IF(address[0] != 0, "address", address),
+                          PUT_IF(p->of[PARTY_PHONE][0] != 0, "phone", p->of[PARTY_PHONE]),
                           PUT_IF(p->of[PARTY_GUARANTEE][0] != 0, "guarantee",
                                  json_pack("{s:s}", "mode", p->of[PARTY_GUARANTEE])));
 }
@@ -33,8 +34,8 @@ static struct imported_party decode_party(const json_t *details, struct memory_p
 {
     const char *name = defendant_name(details), *key = defendant_id_number_or_name(details);
     const char *role = text_at(details, "role"), *address = text_at(details, "address"),
-               *mode = text_at(details, "guarantee/mode");
-    struct imported_party p = {{name, strcmp(key, name) == 0 ? "" : key, address, mode},
+               *mode = text_at(details, "guarantee/mode"), *phone = text_at(details, "phone");
+    struct imported_party p = {{name, strcmp(key, name) == 0 ? "" : key, address, mode, phone},
                                .is_guarantor = strcmp(role, "guarantor") == 0};
     for (size_t i = 0; i < PARTY_FIELDS; i++) p.of[i] = pool_copy_string(pool, bytes_str(p.of[i]));
     return p;

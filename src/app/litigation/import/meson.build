@@ -2,6 +2,7 @@ app_sources += files(
   'case_column.c',
   'case_export.c',
   'case_gap.c',
+  'case_grouping.c',
   'case_import.c',
   'case_import_check.c',
   'case_import_kind.c',

@@ -2,6 +2,7 @@
 
 #include "app/litigation/import/sheet_debt.h"
 #include "app/litigation/import/sheet_export.h"
+#include "base/words.h"
 #include "compliance/tripwire.h"
 #include "intake/column_mapping_guess.h"
 #include "intake/header_text.h"
@@ -213,6 +214,93 @@ const struct sheet_choice *sheet_assignment_remembered(const struct import_sheet
     return NULL;
 }
 
+/* --- headings that only their neighbours explain ---------------------------------------------- */
+
+/* Gives the field, unless it has a column, the first open one with such a heading. */
+static void propose_column(struct attempt *t, const char *key, const char *headings)
+{
+    const size_t field = find_field_of_use(t->kind, key);
+    for (size_t i = 0; field != UNDECIDED && i < t->sheet->layout->columns.n; i++) {
+        const struct bytes name = header_text_read(t->probes[i]).name;
+        const bool         is_open = t->uses[i].field == UNDECIDED ||
+                             (t->uses[i].field == KEPT_AS_TEXT && t->uses[i].origin == BY_GUESS);
+        if (t->is_taken[field] || !is_open || !is_listed(headings, name)) continue;
+        take_field(t, &t->uses[i], field);
+        t->uses[i].origin = BY_GUESS;
+    }
+}
+
+static bool has_column_for(const struct attempt *t, const char *key)
+{
+    const size_t field = find_field_of_use(t->kind, key);
+    for (size_t i = 0; field != UNDECIDED && i < t->sheet->layout->columns.n; i++)
+        if (t->is_taken[field] || find_resembled_field(t, t->probes[i], NAME_PARTIAL) == field)
+            return true;
+    return false;
+}
+
+/* A ledger's 身份 may also say 农户, so a column of roles is known by its cells. */
+static bool holds_roles(const struct attempt *t, size_t column, size_t role_field)
+{
+    const struct sample *sample = t->sheet->layout->sample;
+    size_t               roles = 0;
+    for (size_t i = 0; i < sample->rows_n; i++)
+        for (const struct sheet_word *w = t->kind->columns[role_field].words; w->stored != NULL;
+             w++)
+            roles += is_listed(w->typed, sample->cells[i][column]);
+    return 2 * roles > sample->rows_n;
+}
+
+#define PLAIN_IDS    "证件号码 证件号 身份证号 身份证号码 被告身份证号 被告证件号码"
+#define PLAIN_HOMES  "住所 住所地 住址 地址 联系地址 被告住址"
+#define PLAIN_PHONES "电话 联系电话 联系方式 手机 手机号 手机号码 被告电话"
+
+/* 身份证号 is the borrower's in a ledger, but not in a sheet of defendants or of guarantors. */
+static void propose_party_columns(struct attempt *t)
+{
+    const size_t role = find_field_of_use(t->kind, "party_role");
+    if (role == UNDECIDED) return;
+    for (size_t i = 0; !t->is_taken[role] && i < t->sheet->layout->columns.n; i++) {
+        if (t->uses[i].field != UNDECIDED || !holds_roles(t, i, role)) continue;
+        take_field(t, &t->uses[i], role);
+        t->uses[i].origin = t->uses[i].template_field == role ? BY_TEMPLATE : BY_GUESS;
+    }
+    if (t->is_taken[role]) {
+        propose_column(t, "party",
+                       "当事人名称 当事人 当事人姓名 被告 被告姓名 被告名称 被执行人 姓名 名称");
+        propose_column(t, "party_id", PLAIN_IDS);
+        propose_column(t, "party_home", PLAIN_HOMES);
+        propose_column(t, "party_phone", PLAIN_PHONES);
+    } else if (has_column_for(t, "guarantors") && !has_column_for(t, "borrowers") &&
+               !has_column_for(t, "guarantor_ids") && !has_column_for(t, "principal")) {
+        propose_column(t, "guarantor_ids", PLAIN_IDS);
+        propose_column(t, "guarantor_homes", PLAIN_HOMES);
+        propose_column(t, "guarantor_phones", PLAIN_PHONES);
+    }
+}
+
+/* These count only where the usual heading is absent, and where a person sees the guess. */
+static void propose_rarer_headings(struct attempt *t)
+{
+    if (strcmp(t->kind->name, "cases") != 0) return;
+    propose_column(t, "contract_no", "借据号 借据编号");
+    propose_column(t, "effective_on",
+                   "法律文书生效日 法律文书生效日期 法律文书生效时间 文书生效日 裁判生效日");
+}
+
+/* The guesser would take 客户号 for the customer's name. */
+static void keep_customer_numbers_as_text(struct attempt *t)
+{
+    for (size_t i = 0; i < t->sheet->layout->columns.n; i++) {
+        const struct bytes name = header_text_read(t->probes[i]).name;
+        if (t->uses[i].field != UNDECIDED ||
+            !words_any_in(name, WORDS("客户号", "客户编号", "客户代码", "客户ID", "借款人编号")))
+            continue;
+        t->uses[i].field = KEPT_AS_TEXT;
+        t->uses[i].origin = BY_GUESS;
+    }
+}
+
 static void apply_chosen_and_remembered(struct attempt *t)
 {
     const struct sheet_source *source = &t->sheet->file->reading->source;
@@ -226,6 +314,7 @@ static void apply_chosen_and_remembered(struct attempt *t)
     POOL_EACH(sheet, source->remembered->sheets)
         if (strcmp(sheet->kind, t->kind->name) == 0 && has_same_headings(sheet, t->sheet->layout))
             apply_choices(t, sheet, true);
+    propose_party_columns(t);
     POOL_EACH(sheet, source->remembered->sheets)
         if (strcmp(sheet->kind, t->kind->name) == 0) apply_choices(t, sheet, true);
 }
@@ -340,8 +429,11 @@ static enum gz_err try_kind(struct import_sheet *s, const struct sheet_kind *k, 
     if (s->file->reading->source.choices != NULL) {
         keep_totals_as_text(t);
         propose_sums(t);
+        keep_customer_numbers_as_text(t);
     }
-    return apply_guesses(t, (struct kind_field *)(uintptr_t)t->fields.fields);
+    TRY(apply_guesses(t, (struct kind_field *)(uintptr_t)t->fields.fields));
+    if (s->file->reading->source.choices != NULL) propose_rarer_headings(t);
+    return GZ_OK;
 }
 
 /* --- choosing the kind ------------------------------------------------------------------------ */
@@ -426,6 +518,41 @@ enum gz_err sheet_assignment_make(struct import_sheet *s)
         adopt_attempt(&t);
     }
     return pool_check_for_failed_allocation(s->pool);
+}
+
+/* Whether the sheet has a contract's freezes or parties, and no debt. */
+static bool only_adds_to_contracts(const struct attempt *t)
+{
+    unsigned traits = 0;
+    for (size_t i = 0; i < t->kind->columns_n; i++)
+        if (t->is_taken[i]) traits |= t->kind->columns[i].traits;
+    return t->is_taken[0] && (traits & (COLUMN_FURTHER | COLUMN_DEBT_PART)) == COLUMN_FURTHER;
+}
+
+/* Such a sheet has too few columns to show its kind, but another sheet of the file does. */
+static enum gz_err join_kind_of_other_sheet(struct import_sheet *s)
+{
+    const struct sheet_kind *tried = s->kind;
+    struct attempt           t;
+    POOL_EACH(other, s->file->sheets) {
+        if (other->kind == NULL || other->kind == s->kind || other->kind == tried) continue;
+        tried = other->kind;
+        TRY(try_kind(s, tried, &t));
+        if (!only_adds_to_contracts(&t)) continue;
+        adopt_attempt(&t);
+        break;
+    }
+    return pool_check_for_failed_allocation(s->pool);
+}
+
+enum gz_err sheet_assignment_make_all(struct import_file *f)
+{
+    POOL_EACH(s, f->sheets)
+        if (s->layout->columns.n > 0) TRY(sheet_assignment_make(s));
+    POOL_EACH(s, f->sheets)
+        if (s->layout->columns.n > 0 && find_decided_kind(s) == NULL)
+            TRY(join_kind_of_other_sheet(s));
+    return GZ_OK;
 }
 
 void sheet_assignment_drop_guesses(struct import_sheet *s)

@@ -35,6 +35,8 @@ enum sheet_column_trait {
      * with the same headings has other days, sums, persons and events. */
     COLUMN_COMMON_TERM = 1 << 15,
     COLUMN_STAND_IN = 1 << 16, /* another column that is remembered for it only fills a gap */
+    /* It belongs to a party or a freeze, which a further row of the same contract may add. */
+    COLUMN_FURTHER = 1 << 17,
 };
 /* The bank's own names. The reader only replaces them as a person chose; the kind checks them. */
 enum sheet_names { NAMES_NONE, NAMES_OFFICERS, NAMES_SUB_BRANCHES, NAMES_COURTS, NAMES_KINDS };

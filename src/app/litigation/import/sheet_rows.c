@@ -97,9 +97,13 @@ static void check_total(struct sheet_reading *t, struct stated_total *total, siz
         if (is_sum_of_rows(llabs(fen), llabs(above - money_fen(other->above[field])),
                            (size_t)llabs((int64_t)other->rows_above - (int64_t)total->rows_above)))
             return;
-    import_sheet_fault(
-        s, &total->row, field, "与各行之和不符，全表各行共 %s%s 元：请核对有无漏行、舍入或单位错误",
-        money_fen(all) < 0 ? "-" : "", money_encode(money_of_fen(llabs(money_fen(all))), text));
+    import_sheet_fault(s, &total->row, field, "与各行之和不符，全表各行共 %s%s 元：%s",
+                       money_fen(all) < 0 ? "-" : "",
+                       money_encode(money_of_fen(llabs(money_fen(all))), text),
+                       s->layout->hidden_rows == 0
+                           ? "请核对有无漏行、舍入或单位错误"
+                           : "表中有隐藏或筛选掉的行，合计可能只含可见的行。隐藏的行也会导入："
+                             "请取消筛选和隐藏，删去无须导入的行");
 }
 
 static bool has_wrong_cell(const struct import_sheet *s, size_t field)
@@ -150,17 +154,41 @@ static bool begin_merges(struct sheet_reading *t, const struct row *row)
     return is_wide;
 }
 
-/* People see a merged cell's value in each of its rows. Nobody can tell whose an amount is. */
+/* Whether the rows of the range are one loan's, because its numbers are merged over the same rows.
+ * In a plan or a list of repayments, each row is another sum. */
+static bool is_range_of_one_debt(const struct sheet_reading *t, const struct worksheet_merge *range)
+{
+    const struct import_sheet *s = t->sheet;
+    bool                       has_number = false, has_debt = false;
+    for (size_t i = 0; i < s->layout->text.mapping.columns_n; i++) {
+        const struct worksheet_merge *own = t->merged[i].range;
+        const size_t                  field = s->layout->of_mapping[i]->use.field;
+        if (field >= KEPT_AS_TEXT) continue;
+        const char *key = s->kind->columns[field].key;
+        has_debt |= (s->kind->columns[field].traits & COLUMN_DEBT_PART) != 0;
+        if (strcmp(key, "contract_no") != 0 && strcmp(key, "note_no") != 0) continue;
+        if (own == NULL || own->first_line != range->first_line ||
+            own->last_line != range->last_line)
+            return false;
+        has_number = true;
+    }
+    return has_number && has_debt;
+}
+
+/* People see a merged cell's value in each of its rows. An amount counts once, in the first row, if
+ * the rows are one loan's. Otherwise nobody can tell whose it is. */
 static void spread_merged_cells(struct sheet_reading *t, struct row_reading *r, struct row *row)
 {
     struct import_sheet *s = t->sheet;
     for (size_t i = 0; s->layout->merges.n > 0 && i < s->layout->text.mapping.columns_n; i++) {
         const struct file_column *c = s->layout->of_mapping[i];
         if (t->merged[i].text.n == 0 || t->merged[i].range->last_line < row->line) continue;
-        if (c->use.field < KEPT_AS_TEXT && s->kind->columns[c->use.field].type == FIELD_MONEY)
+        if (c->use.field >= KEPT_AS_TEXT || s->kind->columns[c->use.field].type != FIELD_MONEY)
+            row->cells[i].text = t->merged[i].text;
+        else if (!is_range_of_one_debt(t, t->merged[i].range))
             import_sheet_fault_in(s, &r->row, c->use.field, c,
                                   "金额跨行合并：请取消合并，逐行填写");
-        else row->cells[i].text = t->merged[i].text;
+        else if (t->merged[i].range->first_line < row->line) row->cells[i].text.n = 0;
     }
 }
 
@@ -216,6 +244,16 @@ static bool is_in_second_table(enum cell_defect what)
     return what == CELL_HEADER_CHANGED || what == CELL_UNIT_CHANGED;
 }
 
+/* A row with one cell beside merged ones is no remark, so nobody may be told to delete it. */
+static const char *describe_defect(const struct sheet_reading *t, const struct row *row,
+                                   enum cell_defect what)
+{
+    for (size_t i = 0; what == CELL_LONE && i < t->sheet->layout->text.mapping.columns_n; i++)
+        if (t->merged[i].range != NULL && t->merged[i].range->last_line >= row->line)
+            return "本行除合并的单元格外只有一格有内容：请取消合并，在本行补填编号";
+    return cell_defect_hint(what);
+}
+
 static enum gz_err read_row(struct sheet_reading *t, struct row_reading *r, struct row *row)
 {
     struct import_sheet *s = t->sheet;
@@ -231,7 +269,7 @@ static enum gz_err read_row(struct sheet_reading *t, struct row_reading *r, stru
     for (size_t i = 0; i < row->defects_n; i++) {
         const size_t faults = s->file->faults.n;
         import_sheet_fault(s, &r->row, IMPORT_WHOLE_ROW, "%s",
-                           cell_defect_hint(row->defects[i].what));
+                           describe_defect(t, row, row->defects[i].what));
         if (is_in_second_table(row->defects[i].what)) block_by_faults_since(s->file, faults);
         t->has_lost_row |= row->defects[i].what != CELL_LONE;
     }

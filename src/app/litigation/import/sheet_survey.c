@@ -209,6 +209,7 @@ static enum gz_err encode_words(const struct import_file *f, const struct sheet_
         lists,
         JSON_OBJECT_OF(PUT("field", c->key), PUT("label", c->heading),
                        PUT("options", json_incref(options)), PUT("words", json_incref(words)),
+                       PUT("needs_choice", (bool)!takes_typed_text(c)),
                        PUT_IF(takes_typed_text(c), "example", example_of_answer(c))));
 }
 

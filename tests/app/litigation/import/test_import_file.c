@@ -497,20 +497,13 @@ static void an_ordinary_export_is_read(void **state)
     expect_in(r.survey, "'values':['30'],'use':'interest_overdue_days'");
 }
 
-static void merged_and_hidden_rows_concern_only_themselves(void **state)
+/* Reads a workbook whose third line is hidden. Both lists end with NULL. */
+static void read_merged(struct reading *r, const char *const *rows, const char *const *ranges)
 {
-    static const char *const   rows[] = {HEAD ",本金,走访",
-                                         ROW ",1,已上门",
-                                         "HT-2,李四,,yu,某法院,,2,",
-                                         "HT-3,王五,二支行,yu,某法院,,3,",
-                                         "HT-4,赵六,二支行,yu,某法院,,,",
-                                         "以上数据未经审计"};
     DEFER(buf_fini) struct buf xlsx = {0};
     struct worksheet_draft     draft = {.name = "一"};
-    READING(r);
-    (void)state;
     assert_ok(workbook_begin_sheet(&draft.xml, 1));
-    for (size_t i = 0; i < COUNT_OF(rows); i++) {
+    for (size_t i = 0; rows[i] != NULL; i++) {
         if (i == 2) assert_ok(buf_add_str(&draft.xml, "<row r='3' hidden='1'>"));
         for (const char *at = rows[i]; at != NULL; at = strchr(at, ',')) {
             at += *at == ',';
@@ -520,12 +513,65 @@ static void merged_and_hidden_rows_concern_only_themselves(void **state)
         assert_ok(workbook_end_row(&draft.xml));
         if (i == 1) draft.xml.n -= strlen("<row>");
     }
-    for (const char *const *range = WORDS("A6:H8", "G4:G5", "C2:C3", "H2:H3"); *range != NULL;
-         range++)
-        assert_ok(buf_addf(&draft.xml, "<mergeCell ref='%s'/>", *range));
+    for (; *ranges != NULL; ranges++)
+        assert_ok(buf_addf(&draft.xml, "<mergeCell ref='%s'/>", *ranges));
     assert_ok(workbook_sheets_write(&draft, 1, &xlsx));
     buf_fini(&draft.xml);
-    read_remembering(&r, buf_bytes(&xlsx), "{}", NULL);
+    read_remembering(r, buf_bytes(&xlsx), "{}", NULL);
+}
+
+static void an_amount_that_is_merged_like_its_loan_counts_once(void **state)
+{
+    const char *const *rows = WORDS("合同编号,借据编号,借款人,本金余额,保证人",
+                                    "HT-1,JJ-1,张三,5,李四", ",JJ-2,,,王五", "合计,,,5,");
+    READING(r);
+    (void)state;
+    r.is_of_loans = true;
+    read_merged(&r, rows, WORDS("A2:A3", "B2:B3", "C2:C3", "D2:D3"));
+    expect_no_fault(&r);
+    assert_string_equal(value_at(&r, 0, LOANS_PRINCIPAL), "5.00");
+    assert_string_equal(value_at(&r, 1, LOANS_PRINCIPAL), "");
+    read_merged(&r, rows, WORDS("A2:A3", "C2:C3", "D2:D3"));
+    expect_in(r.preview, "金额跨行合并");
+}
+
+static void a_total_of_the_visible_rows_is_named(void **state)
+{
+    READING(r);
+    (void)state;
+    read_merged(&r, WORDS(HEAD ",本金", ROW ",1", "HT-2,李四,,yu,某法院,,20", "合计,,,,,,1"),
+                (const char *const[]){NULL});
+    assert_true(r.file.is_blocked);
+    expect_in(r.preview, "合计可能只含可见的行");
+}
+
+static void some_headings_are_explained_by_their_neighbours(void **state)
+{
+    READING(r);
+    (void)state;
+    read_text(&r, "借据号,客户号,法律文书生效日,本金,身份\nJJ-1,C9435283,2026-01-05,1,农户\n",
+              "{}");
+    assert_string_equal(value_at(&r, 0, COL_CONTRACT), "JJ-1");
+    assert_string_equal(value_at(&r, 0, COL_BORROWERS), "");
+    assert_string_equal(value_at(&r, 0, COL_EFFECTIVE), "2026-01-05");
+    expect_in(r.survey, "'values':['农户'],'use':'text'");
+    read_text(&r, "借据号,信贷合同编号,借款人全称,保证人,身份证号\nJJ-1,HT-1,张三,李四,1\n", "{}");
+    assert_string_equal(value_at(&r, 0, COL_CONTRACT), "HT-1");
+    assert_string_equal(value_at(&r, 0, COL_BORROWER_IDS), "1");
+    read_text(&r, "合同编号,借款人,姓名,诉讼地位,身份证号\nHT-1,张三,李四,保证人,1\n", "{}");
+    assert_string_equal(value_at(&r, 0, COL_PARTY), "李四");
+    assert_string_equal(value_at(&r, 0, COL_PARTY_ID), "1");
+}
+
+static void merged_and_hidden_rows_concern_only_themselves(void **state)
+{
+    READING(r);
+    (void)state;
+    read_merged(&r,
+                WORDS(HEAD ",本金,走访", ROW ",1,已上门", "HT-2,李四,,yu,某法院,,2,",
+                      "HT-3,王五,二支行,yu,某法院,,3,", "HT-4,赵六,二支行,yu,某法院,,,",
+                      "以上数据未经审计"),
+                WORDS("A6:H8", "G4:G5", "C2:C3", "H2:H3"));
     assert_false(r.file.is_blocked);
     assert_string_equal(value_at(&r, 1, COL_SUB_BRANCH), "一支行");
     expect_in(r.preview, "'n':2,'cells':['G4','G5']");
@@ -731,6 +777,9 @@ int main(void)
         cmocka_unit_test(a_field_shares_a_column_but_not_the_balance),
         cmocka_unit_test(the_day_in_the_title_is_proposed),
         cmocka_unit_test(an_ordinary_export_is_read),
+        cmocka_unit_test(an_amount_that_is_merged_like_its_loan_counts_once),
+        cmocka_unit_test(a_total_of_the_visible_rows_is_named),
+        cmocka_unit_test(some_headings_are_explained_by_their_neighbours),
         cmocka_unit_test(merged_and_hidden_rows_concern_only_themselves),
         cmocka_unit_test(each_unknown_word_is_chosen_once),
         cmocka_unit_test(a_chosen_name_is_one_that_a_cell_could_hold),

@@ -26,7 +26,7 @@ const setMeaning = (field: Field, word: string, means?: string) => {
   <section class="panel import-part" aria-label="表中的用语">
     <div class="bar">
       <h2>表中的用语和名称</h2>
-      <span v-if="!isFixed" class="note">请选择各写法指什么。未选择的按原文导入。</span>
+      <span v-if="!isFixed" class="note">请选择各写法指什么。</span>
     </div>
     <table class="sheet rows">
       <thead>
@@ -56,6 +56,9 @@ const setMeaning = (field: Field, word: string, means?: string) => {
                 {{ option.label }}
               </option>
             </select>
+            <span v-if="field.needs_choice && one.means === undefined" class="note soon">
+              未选择的，所在的行不能导入
+            </span>
             <TypedValue
               v-if="field.example !== undefined"
               :value="typedOf(field, one.means)"

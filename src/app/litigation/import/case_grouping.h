@@ -1,0 +1,7 @@
+/* Finds each contract's own row among all sheets of a file, in whatever order they stand. Its other
+ * rows may add freezes and parties, and repeat its cells. Any other row is a duplicate. */
+#pragma once
+#include "app/litigation/import/case_import_check.h"
+
+/* Fills x->rows, in the file's order. */
+enum gz_err case_grouping_list_rows(struct case_import_check *x);
