@@ -292,7 +292,7 @@ def check_placeholders(life):
     total = life.reviewer.ask(f"reports/recoveries{period}")["total"]
     check("no report counts one", not total.get("filed") and not total.get("decided")
           and not life.reviewer.ask(f"reports{period}")["month"], total)
-    check("the report says how many it omits", life.reviewer.ask("reports").get("undated") == 4)
+    check("the report says how many it omits", life.reviewer.ask("reports").get("undated") == 3)
     debt = life.debt(suit)
     check("an undated 调解书 stays one", debt["paper"] == "民事调解书" and "decided_on" not in debt)
     supply(life, suit, "settlement_served", on="2019-07-07")

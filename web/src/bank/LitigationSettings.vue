@@ -98,11 +98,13 @@ const selectedKey = ref<string>()
 const pageActions = ref<InstanceType<typeof ActionButtons>>()
 const opened = new Map<string, unknown>()
 /**
- * Opens the first matching settings form that applies to the loan named in the URL. Returns false
- * if there is none.
+ * Opens the first matching settings form that applies to the loan named in the URL, or to the whole
+ * bank if the URL names only a form. Returns false if there is none.
  */
 const openForm = async (isMatch: (form: SettingsForm) => boolean) => {
-  const settings = allSettings.value.find((one) => one.is_asked && one.forms.some(isMatch))
+  const applies = (one: BranchOrContractSettings) =>
+    formAsked && !loan ? one.list === 'bank' : one.is_asked
+  const settings = allSettings.value.find((one) => applies(one) && one.forms.some(isMatch))
   const form = settings?.forms.find(isMatch)
   if (!settings || !form) return false
   selectedKey.value = settingsKey(settings)

@@ -7,7 +7,7 @@ import { getDataOrThrow } from '../common/client'
 import { longDate, monthDay } from '../common/format'
 import type { ExportColumn } from '../common/list-export'
 import { useLoad } from '../common/use-load'
-import { session } from '../common/session'
+import { hasPermission, session } from '../common/session'
 import { bank } from './api-client'
 import PageHeader from './ui/PageHeader.vue'
 import ViewTabs from './ui/ViewTabs.vue'
@@ -110,6 +110,7 @@ const seen = computed((): RecoveryReportRow['figures'] =>
 )
 const tables = computed((): { name: string; says: string; figures: RecoveryFigureKey[] }[] => {
   const { stopped, raised, lowered, in_kind } = report.value?.total ?? {}
+  const undated = report.value?.undated
   if (grouping.value === 'stage')
     return [
       {
@@ -133,7 +134,11 @@ const tables = computed((): { name: string; says: string; figures: RecoveryFigur
     ...(in_kind
       ? [{ name: '以物抵债', says: '按裁定生效日统计，不计入收回', figures: IN_KIND }]
       : []),
-    { name: '起诉和裁判', says: '按收件日和裁判日统计', figures: STEPS },
+    {
+      name: '起诉和裁判',
+      says: `按收件日（不详的按立案日）和裁判日统计${undated ? `，${undated} 件因两日均不详未计入起诉` : ''}`,
+      figures: STEPS,
+    },
     { name: '诉讼费用', says: '按缴费日和退费到账日统计', figures: FEES },
     ...(raised || lowered
       ? [{ name: '余额核定的调整', says: '按核定基准日统计，不计入收回', figures: ADJUSTMENTS }]
@@ -201,7 +206,19 @@ const columns = computed<ExportColumn<RecoveryReportRow>[]>(() => [
       >，未计入任何期间。
     </p>
     <p v-if="seen.unknown_cash || seen.ledger_cash" class="note">
-      导入前和最近一份台账之后的收回不详。台账收回是前后两份台账的累计收回之差，不含已登记的回款；“本年收回”中月份不详的只计入全年。
+      <template v-if="report.payments_since"
+        >{{
+          longDate(report.payments_since)
+        }}起按登记的回款计；导入前、该日之前，以及余额减少而未登记回款的，收回不详。</template
+      >
+      <template v-else
+        >导入前和最近一份台账之后的收回不详；已在本系统逐笔登记回款的，请复核人<RouterLink
+          v-if="hasPermission('setting.change')"
+          to="/settings?form=payments"
+          >设置起始日</RouterLink
+        ><template v-else>在“设置”中填写起始日</template>。</template
+      >
+      台账收回是前后两份台账的累计收回之差，不含已登记的回款；“本年收回”中月份不详的只计入全年。
     </p>
     <p v-if="report.unrated" class="note">
       {{ report.unrated }}

@@ -5,7 +5,9 @@
 #include "api/litigation/report/report_url_parameters.h"
 #include "api/litigation/suit_list_page.h"
 #include "app/audit_note.h"
+#include "app/litigation/litigation_context_pool.h"
 #include "app/litigation/report/debt_recovery_report.h"
+#include "app/litigation/settings/suit_settings.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
@@ -16,6 +18,7 @@ static const char *const axis_names[RECOVERY_GROUPINGS_N] = {"month", "branch", 
 
 struct recovery_report_data {
     struct report_period            period;
+    struct date                     payments_since;
     struct suit_report_snapshot     suits;
     struct former_officers_of_suits officers;
 };
@@ -33,6 +36,15 @@ static bool accept_any_suit(const void *ctx, const struct suit_figures *f)
     return true;
 }
 
+static enum gz_err read_payments_since(const struct litigation_pages_context *p,
+                                       struct page_call *call, struct date *out)
+{
+    DEFER(litigation_context_release) struct litigation_context *l = NULL;
+    TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
+    *out = suit_settings_payments_since(l->settings);
+    return GZ_OK;
+}
+
 /* Loads the data of the recovery report for the period in the query. A period that reaches into the
  * future is cut off at today. */
 static enum gz_err read_recoveries(const struct litigation_pages_context *p, struct page_call *call,
@@ -45,10 +57,11 @@ static enum gz_err read_recoveries(const struct litigation_pages_context *p, str
         return refuse(&call->why, GZ_MALFORMED, "起始日期晚于今日：请重新选择统计期间");
     if (days_since_1970_or_zero(out->period.to) > days_since_1970_or_zero(today))
         out->period.to = today;
-    TRY(suit_report_snapshot_read(&(struct suit_report_query){p->board, p->days, &call->permit,
-                                                              today, accept_any_suit,
-                                                              .with_payments = true},
-                                  &out->suits));
+    TRY(read_payments_since(p, call, &out->payments_since));
+    TRY(suit_report_snapshot_read(
+        &(struct suit_report_query){p->board, p->days, &call->permit, today, accept_any_suit,
+                                    .with_payments = true, .payments_since = out->payments_since},
+        &out->suits));
     DB_SESSION(db, p->bank->pool);
     return former_officers_read(db, &out->officers);
 }
@@ -102,12 +115,15 @@ static enum gz_err get_recoveries(void *ctx, struct page_call *call, json_t **an
     TRY(recovery_report_build((struct recovery_report_input){&r.suits, &r.officers}, r.period,
                               &report));
     DEFER(json_unref)
-    json_t *json = JSON_OBJECT_OF(PUT("from", r.period.from), PUT("to", r.period.to),
-                                  PUT("left", suit_list_cache_unscreened_count(p->board)),
-                                  PUT("unrated", count_suits_outside_rate(&r)),
-                                  PUT("total", recovery_figures_json(&report.total)),
-                                  PUT("month_so_far", recovery_figures_json(&report.month_so_far)),
-                                  PUT("year_so_far", recovery_figures_json(&report.year_so_far)));
+    json_t *json =
+        JSON_OBJECT_OF(PUT("from", r.period.from), PUT("to", r.period.to),
+                       PUT("left", suit_list_cache_unscreened_count(p->board)),
+                       PUT("unrated", count_suits_outside_rate(&r)),
+                       PUT_IF(r.suits.undated_n > 0, "undated", r.suits.undated_n),
+                       PUT_IF(r.payments_since.year != 0, "payments_since", r.payments_since),
+                       PUT("total", recovery_figures_json(&report.total)),
+                       PUT("month_so_far", recovery_figures_json(&report.month_so_far)),
+                       PUT("year_so_far", recovery_figures_json(&report.year_so_far)));
     for (enum recovery_report_grouping axis = 0; axis < RECOVERY_GROUPINGS_N; axis++)
         TRY(json_put(json, axis_names[axis], recovery_report_rows_json(report.lines[axis])));
     json_t *cash = json_array();

@@ -7,6 +7,7 @@
 #include "api/litigation/report/report_url_parameters.h"
 #include "api/litigation/suit_list_page.h"
 #include "app/audit_note.h"
+#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/report/suit_report_totals.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -139,6 +140,8 @@ static enum gz_err get_suits_behind_report_figure(void *ctx, struct page_call *c
                       "progress", suit_stage_json(s->figures.stage, s->figures.detail), "figures",
                       report_figures_json(s->figures.values));
         TRY(json_append(rows, row));
+        if (s->figures.unknown_days & UNKNOWN_FILING)
+            TRY(json_put(row, "is_by_acceptance", json_true()));
     }
     audit_note_set_number_of_items_listed(json_array_size(rows));
     *answer = json_pack("{s:O, s:o}", "rows", rows, "total", report_figures_json(total.values));

@@ -101,7 +101,7 @@ static void add_spans_of_falls(const struct loan_note *n, int32_t default_on,
 {
     POOL_EACH(b, n->balances)
         if (balance_verdict_unexplained(b) > 0)
-            add_span(h, "", UNTOLD,
+            add_span(h, "", UNKNOWN_CASH_LASTING,
                      (struct day_span){later_of(b->last->day + 1, default_on), b->day});
 }
 
@@ -121,6 +121,10 @@ static void add_unsued_spans(const struct loan_facts *f, const struct loan_calc_
             untold_days_of_note(&a->notes[i], imported_on, first_day_of(h, ON(FILED)));
         days.first = later_of(days.first, default_on);
         add_span(h, "", UNTOLD, days);
+        const struct balance_series *balances = &a->notes[i].balances;
+        const int32_t before_import = balances->n > 0 ? balances->all->day : imported_on - 1;
+        if (before_import < days.last) days.last = before_import;
+        add_span(h, "", UNKNOWN_CASH_LASTING, days);
     }
 }
 
@@ -186,6 +190,10 @@ static void add_spans_of_suit(const struct sheets_of_suit *s, const struct loan_
     if (has_total) add_span(h, suit, UNTOLD, (struct day_span){told.last + 1, s->days.last});
     const int32_t first = has_total ? s->days.last + 1 : s->imported_on;
     add_span(h, suit, UNKNOWN_CASH_AWAITED, (struct day_span){first, last_awaited_day(s, a)});
+    /* Between two totals, their difference is the cash. */
+    POOL_EACH(b, loan_history_suit_by_reference(h, suit)->judged.balances)
+        if (balance_verdict_unexplained(b) > 0 && (b->last->day < told.first || b->day > told.last))
+            add_span(h, suit, UNKNOWN_CASH_LASTING, (struct day_span){b->last->day + 1, b->day});
 }
 
 void unknown_cash_add_to_history(const struct loan_facts *f, const struct loan_calc_result *a,

@@ -6,6 +6,9 @@
 
 /* The code of a span that follows a suit's last sheet. It counts only while the suit is open. */
 #define UNKNOWN_CASH_AWAITED "awaited_cash"
+/* The code of a span that stays unknown even if the bank enters its payments here: the books fell
+ * in it without a payment, or it precedes the loan's first balance. Other spans overlap it. */
+#define UNKNOWN_CASH_LASTING "lasting_cash"
 
 void unknown_cash_add_to_history(const struct loan_facts *f, const struct loan_calc_result *a,
                                  struct loan_history *h);

@@ -98,7 +98,8 @@ enum gz_err suit_figures_calculate(const struct loan_history *h, const struct su
         loan_event_date(suit_last_event_of_kinds(h, reference, ON(ACCEPTED)));
     int64_t                 *values = out->values;
     const struct loan_event *filed = suit_last_event_of_kinds(h, reference, ON(FILED));
-    out->filed_on = loan_event_date(filed);
+    /* Many ledgers have only the day of registration, which is mostly within a week of it. */
+    out->filed_on = filed != NULL && filed->on.year == 0 ? accepted_on : loan_event_date(filed);
     out->filed_day = loan_event_days_since_1970(filed);
     const struct case_status at = suit_stage_from_facts(
         *facts, SUIT_APPROVED, (struct filing_steps_not_yet_in_docket){0}, day);
@@ -116,7 +117,7 @@ enum gz_err suit_figures_calculate(const struct loan_history *h, const struct su
     values[SUIT_FIGURE_REFUNDS] =
         figure_or_absent_if_not_positive(suit_figures_expected_refund(out, -1));
     values[SUIT_FIGURE_COSTS] = figure_or_absent_if_not_positive(suit->costs);
-    values[SUIT_FIGURE_ACCEPT_DAYS] = stage_duration_days(out->filed_on, accepted_on);
+    values[SUIT_FIGURE_ACCEPT_DAYS] = stage_duration_days(loan_event_date(filed), accepted_on);
     out->fee_paid_on = suit->fee_entered.payments.n == 0
                            ? paid_court_fee_of_suit(h, suit).first_paid_on
                            : loan_event_date(suit_last_event_of_kinds(h, reference, ON(FEE_PAID)));

@@ -47,7 +47,7 @@ extern const struct report_figure_name_and_unit {
 enum { FIGURE_ABSENT = -1 }; /* the figure does not apply to this suit */
 
 struct suit_figures {
-    struct date             filed_on;                  /* absent if not filed, or not known when */
+    struct date             filed_on;                  /* if unknown, the day of acceptance */
     int32_t                 filed_day;                 /* only orders suits; 0: not filed */
     unsigned                unknown_days, needed_days; /* see unknown_days.h */
     enum suit_stage         stage;

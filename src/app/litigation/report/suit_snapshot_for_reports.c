@@ -41,14 +41,35 @@ static struct report_group_key_and_name report_group_for_sub_branch(struct suit_
     return group;
 }
 
-static void copy_spans_of_unknown_cash(const struct loan_history *h, struct memory_pool *pool,
-                                       struct suit_report_entry *s)
+/* Returns the earlier day. A span without an end has no last day. */
+static struct date end_by(struct date last, int32_t limit)
 {
-    POOL_EACH(remark, h->remarks) {
+    return last.year != 0 && date_to_days(last) <= limit ? last : date_of_days(limit);
+}
+
+/* From the day on which the bank enters its payments here, no payment means no cash. That says
+ * nothing about the time before a suit's first balance, when the suit was not here. */
+static void copy_days_of_unknown_cash(const struct suit_report_figures_with_history *m,
+                                      struct date payments_since, struct memory_pool *pool,
+                                      struct suit_report_entry *s)
+{
+    const int32_t                eve = days_since_1970_or_zero(payments_since) - 1;
+    const struct balance_series *balances = &m->suit->judged.balances;
+    struct date                 *until = &s->ledger.unknown_until;
+    *until = m->suit->totals.ledger.unknown_until;
+    if (payments_since.year != 0 && until->year != 0 && balances->n > 0)
+        *until = end_by(*until, balances->all->day > eve ? balances->all->day : eve);
+    POOL_EACH(remark, m->history->remarks) {
         if (remark->kind != EVENT_PAID || !bytes_equal_c_string(remark->suit, s->reference))
             continue;
-        if (s->figures.is_open || !bytes_equal_c_string(remark->code, UNKNOWN_CASH_AWAITED))
-            POOL_APPEND(pool, s->untold, (&(struct report_period){remark->on, remark->until}));
+        if (!s->figures.is_open && bytes_equal_c_string(remark->code, UNKNOWN_CASH_AWAITED))
+            continue;
+        struct report_period span = {remark->on, remark->until};
+        if (payments_since.year != 0 && !bytes_equal_c_string(remark->code, UNKNOWN_CASH_LASTING)) {
+            if (date_to_days(span.from) > eve) continue;
+            span.to = end_by(span.to, eve);
+        }
+        POOL_APPEND(pool, s->untold, &span);
     }
 }
 
@@ -94,8 +115,6 @@ static void copy_receipts_and_fee_payments(const struct suit_report_figures_with
         if (one->amount > 0) POOL_APPEND(&to->pool, s->ledger.rises, one);
     POOL_EACH(one, from->totals.ledger.year_rests)
         POOL_APPEND(&to->pool, s->ledger.year_rests, one);
-    s->ledger.unknown_until = from->totals.ledger.unknown_until;
-    copy_spans_of_unknown_cash(m->history, &to->pool, s);
     s->written_off_on = from->totals.written_off_on;
 }
 
@@ -128,7 +147,7 @@ static enum gz_err copy_suit_into_report(void                                   
     const struct suit_snapshot_query_and_result *x = ctx;
     struct suit_report_snapshot                 *to = x->to;
     struct suit_figures                          figures = *m->figures;
-    if (figures.unknown_days & UNKNOWN_FILING) to->undated_n++;
+    if ((figures.unknown_days & UNKNOWN_FILING) && figures.filed_on.year == 0) to->undated_n++;
     if (!x->from->is_wanted(x->from->ctx, &figures)) return GZ_OK;
     struct suit_report_entry *s = pool_alloc(&to->pool, sizeof *s);
     if (s == NULL) return GZ_MEMORY;
@@ -151,8 +170,11 @@ static enum gz_err copy_suit_into_report(void                                   
         .figures = figures,
         .is_further_loan = m->suit->in_case.is_further};
     copy_open_fee_notices(&m->suit->fee_noticed, to, s);
-    if (x->from->with_payments) copy_receipts_and_fee_payments(m, to, s);
-    if (x->from->with_payments) note_open_case(m, to, s);
+    if (x->from->with_payments) {
+        copy_receipts_and_fee_payments(m, to, s);
+        copy_days_of_unknown_cash(m, x->from->payments_since, &to->pool, s);
+        note_open_case(m, to, s);
+    }
     POOL_APPEND(&to->pool, *to, &s);
     return pool_check_for_failed_allocation(&to->pool);
 }

@@ -62,7 +62,7 @@ struct suit_report_snapshot {
     struct suit_report_entry **all;
     size_t                     n;
     struct memory_pool         pool;
-    size_t                     undated_n; /* the suits without a day of filing, wanted or not */
+    size_t                     undated_n; /* the suits that no period counts, wanted or not */
 };
 void suit_report_snapshot_fini(
     struct suit_report_snapshot *s); /* Wipes and frees; use with DEFER. */
@@ -77,6 +77,7 @@ struct suit_report_query {
     bool (*is_wanted)(const void *ctx, const struct suit_figures *f);
     const void *ctx;
     bool        with_payments;
+    struct date payments_since; /* from when the bank enters all its payments here; or absent */
 };
 enum gz_err suit_report_snapshot_read(const struct suit_report_query *from,
                                       struct suit_report_snapshot    *out);

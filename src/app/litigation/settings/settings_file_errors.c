@@ -30,7 +30,7 @@ static const struct allowed_settings_fields of_rows[] = {
     {{"lender", "sub_branch", "terms", "account"}, &suit_group, "form court mediation plaintiff"},
     {{"template_id", "template_version", "terms"}, &suit_group, "contract"},
     {{"contract_no", "costs", "evidence"}, &suit_group, NULL},
-    {.settings_only = {"name", "hotline"}},
+    {.settings_only = {"name", "hotline", "payments_since"}},
 };
 
 static bool is_allowed_suit_field(const struct allowed_settings_fields *m,

@@ -307,6 +307,12 @@ json_t *suit_settings_for_loan(const json_t *settings, const struct loan_facts *
     return found;
 }
 
+struct date suit_settings_payments_since(const json_t *settings)
+{
+    return json_member_date(settings_row_find(settings, settings_scope_of("bank", NULL)),
+                            "payments_since");
+}
+
 /* --- warnings about unused settings ----------------------------------------------------------- */
 
 enum gz_err suit_settings_warn_of_unknown_contract_nos(const json_t      *settings,

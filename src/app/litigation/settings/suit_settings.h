@@ -48,6 +48,8 @@ bool         suit_settings_have_own_text(const json_t *settings, const struct lo
 /* Returns the settings that staff have entered for this one loan (an entry of the list "matters"),
  * or NULL. */
 json_t      *suit_settings_for_loan(const json_t *settings, const struct loan_facts *f);
+/* Returns the day from which the bank says that it enters all its payments here, or none. */
+struct date  suit_settings_payments_since(const json_t *settings);
 /* Logs a warning for each per-loan entry of the settings (the list "matters") whose contract number
  * matches no loan. Such an entry would otherwise be ignored silently. */
 enum gz_err  suit_settings_warn_of_unknown_contract_nos(const json_t      *settings,

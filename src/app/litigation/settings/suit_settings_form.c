@@ -37,6 +37,9 @@ const struct settings_form_definition setting_forms[] = {
      .hint = "随强制执行申请书提交。换发执照后请重新上传。"},
     {"text", "名称和条款", "texts", "条款编号按合同原文填写，例如“第五条”。", .is_needed = true},
     {"penalty", "罚息", "texts", .hint = "适用于使用该文本的全部贷款；保存后将重新计算欠款。"},
+    {"payments", "回款登记", "bank",
+     .hint =
+         "本行自该日起在本系统登记每一笔回款。报表此后的收回按已登记的回款计，不再写作“不详”。"},
 };
 const size_t setting_forms_n = COUNT_OF(setting_forms);
 
@@ -129,6 +132,8 @@ const struct settings_form_field_definition setting_fields[] = {
           OFFERED,
           .hint =
               "按罚息条款填写，例如 50。合同记录未载明罚息年利率或其低于借款利率的，按此计算。"),
+    FIELD("payments", "payments_since", "逐笔登记的起始日", DATE, MAY_LACK,
+          .hint = "该日以后尚未登记的回款，请先补登。留空的，最近一份台账之后的收回不详。"),
 };
 const size_t setting_fields_n = COUNT_OF(setting_fields);
 
@@ -324,6 +329,9 @@ static struct form_field form_field_for_setting(const struct settings_form_field
                                                 const json_t *choices)
 {
     const bool is_long = f->type == SETTING_LONG, is_phone = f->type == SETTING_PHONE;
+    if (f->type == SETTING_DATE)
+        return (struct form_field){f->path, f->label, TYPED_ANY_DAY,
+                                   .is_optional = f->need == SETTING_OPTIONAL, .hint = f->hint};
     return (struct form_field){.key = f->path,
                                .label = f->label,
                                .type = choices != NULL ? TYPED_CHOICE

@@ -25,6 +25,7 @@ enum setting_type {
     SETTING_ID_NUMBER,
     SETTING_CREDIT_CODE,
     SETTING_DAYS,
+    SETTING_DATE,
     SETTING_SURCHARGE,
     SETTING_ACCOUNT,
     SETTING_FILE, /* an upload, whose value only describes it (bank_licence.h) */

@@ -97,7 +97,7 @@ const columns = computed<ExportColumn<SuitReportRow>[]>(() => [
     <template #before><RouterLink to="/reports">返回清收报表</RouterLink></template>
     <template v-if="report">
       {{ period }}起诉 {{ report.total.suits }} 件，{{ formatYuan(report.total.claimed!) }} 元。
-      <span v-if="report.undated">另有 {{ report.undated }} 件起诉日不详，未计入。</span>
+      <span v-if="report.undated">另有 {{ report.undated }} 件起诉日和立案日不详，未计入。</span>
       <span v-if="report.total.provisional"
         >待核定的欠款暂计 {{ formatYuan(report.total.provisional) }} 元，未计入胜诉未收。</span
       >

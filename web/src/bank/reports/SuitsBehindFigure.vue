@@ -43,7 +43,7 @@ const COLUMNS: ExportColumn<ReportedSuitRow>[] = [
   ['案号', (row) => row.suit.case_number],
   ['支行', (row) => row.suit.sub_branch],
   ['经办人', (row) => row.officer],
-  ['起诉日期', (row) => row.filed_on, 'date'],
+  ['起诉日期', (row) => (row.is_by_acceptance ? '' : row.filed_on), 'date'],
   ['阶段', (row) => caseStageLabel(row.progress)],
   ...shown.map(toExportColumn),
 ]
@@ -96,7 +96,10 @@ const COLUMNS: ExportColumn<ReportedSuitRow>[] = [
             {{ row.suit.court }}
             <p class="note">{{ row.suit.case_number }}</p>
           </td>
-          <td class="num">{{ row.filed_on }}</td>
+          <td class="num">
+            {{ row.filed_on }}
+            <p v-if="row.is_by_acceptance" class="note">立案日</p>
+          </td>
           <td class="nowrap">
             <StatusBadge :tone="row.progress.tone" plain>{{
               caseStageLabel(row.progress)
