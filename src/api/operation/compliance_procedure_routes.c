@@ -6,6 +6,7 @@
 #include "api/socket_command_helpers.h"
 #include "app/audit_note.h"
 #include "app/litigation/lists/compliance_todos.h"
+#include "app/litigation/lists/todo_stake.h"
 #include "app/operation/work_blocking_service_shutdown.h"
 #include "app/procedure/compliance_case_action.h"
 #include "app/record/issue_certificate.h"
@@ -190,7 +191,7 @@ static enum gz_err get_operations_overview(void *ctx, struct page_call *call, js
     TRY(business_state_json(db, answer));
     json_t *work = json_pack("{sO so sI}", "open_grievances", grievances, "due",
                              compliance_todos_to_json(&l, true, (struct date){0}), "due_now",
-                             (json_int_t)todo_list_count_due(&l, false));
+                             (json_int_t)todo_stake_count_due(&l, false));
     return json_object_update_new(*answer, work) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -11,6 +11,7 @@ test.each([
   [{ on: '2026-11-24', last_on: '2026-12-02' }, '11月24日起', 'soft'],
   [{ on: '2026-11-13', stake: 'today' }, '已过 3 天', 'urgent'],
   [{ on: '2024-12-23', stake: 'today', is_doubtful: true }, '可能已过期', 'urgent'],
+  [{ on: '2026-11-20', stake: 'today', is_doubtful: true }, '最迟11月20日', 'urgent'],
   [{ on: '2026-11-13', last_on: '2026-11-15', group: 'open' }, '最久 3 天', 'soft'],
   [{ on: TODAY, is_court: true }, '', 'soft'],
   [{ on: TODAY, group: 'open' }, '今天', 'soft'],

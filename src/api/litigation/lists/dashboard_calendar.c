@@ -74,7 +74,7 @@ static json_t *two_week_calendar_json(const struct todo_list *l, enum todo_owner
     json_t       *days = json_array();
     for (int64_t at = monday; at < monday + FORTNIGHT; at++) {
         const struct date                     day = date_of_days(at);
-        const struct todo_item_and_row_counts n = todo_count_between_days(l, filter, at, at);
+        const struct todo_item_and_row_counts n = todo_count_of_day(l, filter, at);
         json_array_append_new(
             days, json_pack("{s:o, s:b, s:o, s:I, s:I}", "date", json_of_date_or_null(day),
                             "is_rest", date_to_days(first_working_day_on_or_after(day).date) != at,

@@ -3,6 +3,7 @@
 #include "api/litigation/lists/filing_batch_totals.h"
 #include "api/litigation/lists/tasks_after_backup_restore_page.h"
 #include "api/litigation/lists/dashboard_calendar.h"
+#include "app/litigation/lists/todo_stake.h"
 #include "app/litigation/lists/unix_time_to_date.h"
 #include "base/beijing.h"
 #include "host/json_object_builder.h"
@@ -247,8 +248,7 @@ int64_t dashboard_recent_events_start_s(struct date today)
 static json_t *dashboard_body_json(const struct dashboard_totals *t)
 {
     const struct date day = t->todos->today;
-    const size_t      must =
-        todo_count_between_days(t->todos, SHOW_MINE, INT64_MIN, date_to_days(day)).items;
+    const size_t      must = todo_count_due_now(t->todos, SHOW_MINE);
     return json_pack("{s:o, s:I, s:o, s:o, s:o, s:o, s:o}", "today", json_of_date_or_null(day),
                      "must", (json_int_t)must, "groups", tasks_by_urgency_json(&t->tasks), "jobs",
                      background_jobs_json(t), "since", recent_events_json(t), "batches",
@@ -311,7 +311,7 @@ enum gz_err dashboard_build_json(const struct dashboard_inputs *from, struct tod
     *out = dashboard_body_json(&t);
     if (*out == NULL) return GZ_MEMORY;
     json_object_set_new(*out, "has_reminders", json_boolean(from->page->has_reminders));
-    const size_t due_now = todo_list_count_due(l, from->view.owner_filter == SHOW_ALL);
+    const size_t due_now = todo_stake_count_due(l, from->view.owner_filter == SHOW_ALL);
     json_object_set_new(*out, "due_now", json_integer((json_int_t)due_now));
     TRY(dashboard_add_calendar_to_json(l, from->view.owner_filter, *out));
     return dashboard_add_todos_to_json(l, &from->view, *out);

@@ -116,17 +116,25 @@ static void write_key_of_row(const struct todo_display_row *r, char out[TODO_KEY
     }
 }
 
-struct todo_item_and_row_counts todo_count_between_days(const struct todo_list *l,
-                                                        enum todo_owner_filter  filter,
-                                                        int64_t first_day, int64_t last_day)
+size_t todo_count_due_now(const struct todo_list *l, enum todo_owner_filter filter)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < todo_list_size(l); i++) {
+        const struct todo_item *d = todo_list_at(l, i);
+        n += (filter == SHOW_ALL || d->is_mine) && todo_is_due_now(d, l->today);
+    }
+    return n;
+}
+
+struct todo_item_and_row_counts todo_count_of_day(const struct todo_list *l,
+                                                  enum todo_owner_filter filter, int64_t day)
 {
     const struct todo_item         *counted = NULL;
     struct todo_item_and_row_counts n = {0};
     for (size_t i = 0; i < todo_list_size(l); i++) {
         const struct todo_item *d = todo_list_at(l, i);
         if (!todo_has_due_date(d) || (filter != SHOW_ALL && !d->is_mine)) continue;
-        const int64_t day = date_to_days(d->due_on);
-        if (day < first_day || day > last_day) continue;
+        if (date_to_days(d->due_on) != day) continue;
         n.items++;
         n.rows += counted == NULL || !todos_share_display_row(counted, d);
         counted = d;
@@ -333,7 +341,7 @@ static json_t *todo_summary_counts_json(const struct todo_list *l, enum todo_own
         const int64_t day = days_since_1970_or_zero(d->due_on);
         if (day > date_to_days(l->today) && day < next) next = day;
     }
-    const size_t must = todo_count_between_days(l, filter, INT64_MIN, date_to_days(l->today)).items;
+    const size_t must = todo_count_due_now(l, filter);
     return json_pack("{s:I, s:I, s:I, s:o*}", "must", (json_int_t)must, "changed", changed, "own",
                      own, "next_on",
                      next == INT64_MAX ? NULL : json_of_date_or_null(date_of_days(next)));

@@ -47,11 +47,11 @@ void todo_keys_of_item(const struct todo_list *l, const struct todo_item *d,
 struct todo_item_and_row_counts {
     size_t items, rows;
 };
-/* Counts the items and rows that are due from first_day to last_day inclusive. The list must be
- * sorted. */
-struct todo_item_and_row_counts todo_count_between_days(const struct todo_list *l,
-                                                        enum todo_owner_filter  filter,
-                                                        int64_t first_day, int64_t last_day);
+/* Counts the items and rows that have this day. The list must be sorted. */
+struct todo_item_and_row_counts todo_count_of_day(const struct todo_list *l,
+                                                  enum todo_owner_filter filter, int64_t day);
+/* Counts the items under 今日须办. */
+size_t      todo_count_due_now(const struct todo_list *l, enum todo_owner_filter filter);
 /* Adds the to-do rows and their groups to the JSON object `to`. As a side effect, items hidden by
  * the display options are removed from the list `l`. */
 enum gz_err dashboard_add_todos_to_json(struct todo_list *l, const struct todo_display_options *v,

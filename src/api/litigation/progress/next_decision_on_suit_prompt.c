@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "api/litigation/progress/post_judgment_stage_views.h"
+#include "api/litigation/suit/missing_day_action.h"
 #include "api/ui_action_button.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/omitted_delay.h"
@@ -10,7 +11,7 @@
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/lists/todo_row_text.h"
 #include "app/litigation/lists/todo_stake.h"
-#include "app/litigation/deadline/calculate_loan_deadlines.h"
+#include "app/litigation/deadline/earliest_deadlines.h"
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/judged/judgment_debt_summary.h"
 #include "base/wiped_buf.h"
@@ -238,6 +239,36 @@ static bool is_question_of_task(const struct unresolved_suit_question *q, enum d
            (task == DAY_PARTY_UNCLEAR && q->ambiguous_record != NULL);
 }
 
+static json_t *prompt_for_missing_day_json(const struct next_decision_context *x,
+                                           const struct todo_item             *d)
+{
+    const struct deadline_action_context *o = x->action_context;
+    const char                           *reference = x->suit->row->reference;
+    DEFER(json_unref)
+    json_t    *known = JSON_OBJECT_OF(PUT("suit", reference), PUT("party", EVENT_BANK));
+    const bool is_of_freezes = d->next_step == todo_next_step_by_id(NEXT_FREEZE_END);
+    json_t    *acts = json_array(), *prompt = JSON_OBJECT_OF(PUT("acts", acts));
+    if (prompt == NULL) return NULL;
+    if (is_of_freezes && account_role_allows(o->who, ACT_SUIT_ENTER))
+        missing_day_action_add_for_freezes(o->loan, reference, acts);
+    POOL_EACH(q, *x->questions) {
+        if (strcmp(q->suit, reference) != 0) continue;
+        if (!(is_of_freezes ? q->is_about_freezes : q->is_about_end)) continue;
+        DEFER(json_unref)
+        json_t *entries = buttons_to_enter_named_events_json(o, q->answering_events, known);
+        json_array_extend(acts, entries);
+        json_object_set_new(prompt, "ask", json_integer(q - x->questions->all));
+    }
+    return prompt;
+}
+
+/* A freeze without an end day is listed by its latest day. */
+static bool is_listed_on(const struct deadline *row, struct date day)
+{
+    const struct date own = earliest_deadlines_lacks_end_of_freeze(row) ? row->latest : row->last;
+    return days_since_1970_or_zero(own) == date_to_days(day);
+}
+
 /* Finds the deadline or question that has the item's buttons. */
 static json_t *prompt_for_todo_json(const struct next_decision_context *x,
                                     const struct todo_item             *d)
@@ -245,6 +276,9 @@ static json_t *prompt_for_todo_json(const struct next_decision_context *x,
     const struct loan_deadlines *loan = x->action_context->loan;
     const char                  *reference = x->suit->row->reference;
     const struct deadline       *enforcement = find_pending_bank_deadlines(x).enforcement;
+    if (d->next_step == todo_next_step_by_id(NEXT_FREEZE_END) ||
+        d->next_step == todo_next_step_by_id(NEXT_JUDGMENT_RECEIPT))
+        return prompt_for_missing_day_json(x, d);
     if (d->task == DAY_PART_DUE)
         return prompt_to_enter_judgment_json(
             x, loan_history_suit_by_reference(loan->history, reference));
@@ -257,7 +291,7 @@ static json_t *prompt_for_todo_json(const struct next_decision_context *x,
         const char *suit = deadline_suit_reference(row);
         if (strcmp(row->wording->api_name, d->code) != 0 || row->who == DEADLINE_OF_PARTY ||
             (suit[0] != 0 && strcmp(suit, reference) != 0) ||
-            (d->due_on.year != 0 && days_since_1970_or_zero(row->last) != date_to_days(d->due_on)))
+            (d->due_on.year != 0 && !is_listed_on(row, d->due_on)))
             continue;
         return row->code == LAST_DAY_APPEAL && !row->waits_for_review
                    ? prompt_for_approaching_deadline_json(x, row)

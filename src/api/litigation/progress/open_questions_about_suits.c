@@ -3,11 +3,14 @@
 #include <string.h>
 
 #include "api/litigation/progress/discrepancy_question_to_staff.h"
+#include "api/litigation/suit/missing_day_action.h"
 #include "api/ui_action_button.h"
 #include "api/page_form_upload.h"
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/history/manual_event_forms.h"
+#include "app/litigation/history/presumed_effect.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/lists/todo_next_step.h"
 #include "base/chinese_date.h"
 #include "host/json_ref.h"
 #include "host/json_object_builder.h"
@@ -115,6 +118,8 @@ static bool lacks_finality_date(const struct loan_deadlines *loan, const char *s
     static const enum deadline_code signs[] = {LAST_DAY_JUDGMENT, LAST_DAY_APPEAL,
                                                LAST_DAY_APPEAL_TRIAL, LAST_DAY_RETRIAL,
                                                LAST_DAY_ENFORCE};
+    if (presumed_effect_is_awaited(loan->history, suit))
+        return deadline_rows_find(&loan->rows, LAST_DAY_APPEAL, suit) == NULL;
     for (size_t i = 0; i < COUNT_OF(signs); i++)
         if (deadline_rows_find(&loan->rows, signs[i], suit) != NULL) return false;
     return deadline_rows_find(&loan->rows, LAST_DAY_LIMITATION, suit) != NULL &&
@@ -123,11 +128,11 @@ static bool lacks_finality_date(const struct loan_deadlines *loan, const char *s
 
 static void add_question_on_end_of_freeze(struct suit_question_builder *x)
 {
+    const struct unresolved_suit_question q = {x->suit->reference, "请补齐查封到期日",
+                                               "到期日不详，查封随时可能到期。请对照法院文书补填。",
+                                               "preserved released", .is_about_freezes = true};
     if (unknown_days_needed(x->loan->history, x->suit->reference) & UNKNOWN_FREEZE_END)
-        add_question_to_staff_about_suit(
-            x, "请补齐查封到期日",
-            "到期日不详，查封随时可能到期，续行保全暂按查封日提醒。请对照法院文书更正。",
-            "preserved released");
+        POOL_APPEND(x->pool, x->list, &q);
 }
 
 static void add_question_on_how_suit_ended(struct suit_question_builder *x)
@@ -138,6 +143,10 @@ static void add_question_on_how_suit_ended(struct suit_question_builder *x)
         add_question_to_staff_about_suit(
             x, days & UNKNOWN_DECISION ? "请补齐裁判日和生效日" : "请补齐生效日",
             "缺少生效日，请补填：申请执行的期限可能已过。", "decided settlement_served effective");
+    else if (presumed_effect_lacks_receipt_since(x->loan->history, x->suit->reference).year != 0)
+        add_question_to_staff_about_suit(x, "请登记判决书的收到日",
+                                         todo_next_step_by_id(NEXT_JUDGMENT_RECEIPT)->status_text,
+                                         "decision_served effective");
     else if (x->suit->is_end_unknown)
         add_question_to_staff_about_suit(
             x, "请登记结案方式",
@@ -240,6 +249,8 @@ json_t *question_to_staff_about_suit_json(const struct deadline_action_context  
     json_t *acts = q->fact_to_verify != NULL
                        ? actions_to_resolve_discrepancy_json(o, q->fact_to_verify)
                        : buttons_to_enter_named_events_json(o, q->answering_events, known);
+    if (q->is_about_freezes && account_role_allows(o->who, ACT_SUIT_ENTER))
+        missing_day_action_add_for_freezes(o->loan, q->suit, acts);
     if (q->ambiguous_record != NULL && !q->ambiguous_record->is_transfer &&
         account_role_allows(o->who, ACT_SUIT_ENTER))
         json_array_append_new(acts, button_to_resolve_ambiguous_party(o, q->ambiguous_record));

@@ -27,6 +27,7 @@ struct unresolved_suit_question {
      * record fits several parties. */
     const struct ambiguous_party_record *ambiguous_record;
     bool is_about_end; /* It asks how the suit ended, or when its decision took effect. */
+    bool is_about_freezes;
 };
 struct unresolved_suit_questions {
     struct unresolved_suit_question *all;

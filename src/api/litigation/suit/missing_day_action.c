@@ -85,3 +85,38 @@ enum gz_err missing_day_action_json(const struct motion_suit_context *suit, json
                  "missing_day", "enter", request, .name = "补填日期，申请执行",
                  .says = "请对照文书填写。", .fields = fields}));
 }
+
+static void add_action_for_freeze(const struct loan_deadlines *loan,
+                                  const struct loan_event *freeze, json_t *actions)
+{
+    const struct manual_entry *entry = loan_deadlines_find_manual_entry(loan, freeze->record);
+    if (entry == NULL) return;
+    const char *asset = loan_event_text_as_c_string(freeze->asset),
+               *known = loan_history_asset_name(loan->history, asset);
+    DEFER(json_unref) json_t *key = json_sprintf("freeze_end_%zu", json_array_size(actions));
+    DEFER(json_unref) json_t *name = json_sprintf("补填到期日：%s", known[0] != 0 ? known : asset);
+    json_t                   *request = JSON_OBJECT_OF(PUT("reason", "补填日期"));
+    keep_values_of_entry(loan->history, entry, request);
+    json_member_set(request, "suit", freeze->suit);
+    const struct form_field fields[] = {
+        {"on", "查封冻结日", .type = TYPED_DAY},
+        {"until", "到期日", .type = TYPED_ANY_DAY},
+        {"proof", "证明材料", TYPED_FILE, .is_optional = entry->scan_record[0] != 0},
+        {0}};
+    json_array_append_new(
+        actions, ui_action_button_json(&(struct ui_action_button){
+                     json_string_value(key), "enter", request, .name = json_string_value(name),
+                     .says = "请对照裁定填写。", .fields = &fields[entry->on.year != 0]}));
+}
+
+void missing_day_action_add_for_freezes(const struct loan_deadlines *loan, const char *suit,
+                                        json_t *actions)
+{
+    const struct loan_history *h = loan->history;
+    POOL_EACH(e, h->events)
+        if (bytes_equal_c_string(e->suit, suit) && unknown_days_lack_end_of_freeze(h, e))
+            add_action_for_freeze(loan, e, actions);
+    POOL_EACH(e, h->remarks)
+        if (bytes_equal_c_string(e->suit, suit) && unknown_days_is_open_freeze(h, e))
+            add_action_for_freeze(loan, e, actions);
+}

@@ -1,6 +1,7 @@
 #include "app/litigation/deadline/earliest_deadlines.h"
 
 #include "app/litigation/history/day_range.h"
+#include "app/litigation/history/presumed_effect.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/history/unknown_days.h"
 
@@ -58,8 +59,9 @@ void earliest_deadlines_add_events(const struct loan_history *h, struct date day
     POOL_EACH(suit, h->suits) {
         const unsigned days = unknown_days_needed(h, suit->reference);
         if (unknown_days_lack_time_to_pay(h, suit->reference)) drop_time_to_pay(suit, events);
-        if ((days & UNKNOWN_EFFECT) && !may_still_be_appealed(h, suit, day))
-            add_effect(h, suit, day, events);
+        const bool lacks_effect =
+            (days & UNKNOWN_EFFECT) || presumed_effect_is_awaited(h, suit->reference);
+        if (lacks_effect && !may_still_be_appealed(h, suit, day)) add_effect(h, suit, day, events);
         if (!(days & UNKNOWN_FREEZE_END)) continue;
         POOL_EACH(remark, h->remarks) {
             struct loan_event freeze = *remark;
@@ -72,6 +74,12 @@ void earliest_deadlines_add_events(const struct loan_history *h, struct date day
 }
 
 /* --- the rows --------------------------------------------------------------------------------- */
+
+/* A judgment that may not be final yet keeps the deadlines of its earliest possible effect. */
+static unsigned days_in_doubt(const struct loan_history *h, const char *suit)
+{
+    return unknown_days_of(h, suit) | (presumed_effect_is_awaited(h, suit) ? UNKNOWN_EFFECT : 0);
+}
 
 static void mark_as_earliest(struct date day, struct deadline *row)
 {
@@ -105,6 +113,11 @@ static const struct deadline_wording renewal_with_assumed_end = {
 bool earliest_deadlines_is_end_assumed(const struct deadline *row)
 {
     return row->wording == &renewal_with_assumed_end;
+}
+
+bool earliest_deadlines_lacks_end_of_freeze(const struct deadline *row)
+{
+    return row->code == LAST_DAY_RENEW && row->is_earliest && !row->waits_for_review;
 }
 
 static bool starts_at_freeze_without_end(const struct loan_history *h, const struct deadline *row)
@@ -152,7 +165,7 @@ static bool revise_enforcement_period(const struct loan_history *h, struct date 
                                       struct deadline *row)
 {
     const struct suit_in_history *suit = loan_history_suit_by_reference(h, row->suit);
-    const unsigned                days = unknown_days_of(h, row->suit);
+    const unsigned                days = days_in_doubt(h, row->suit);
     const bool                    is_start_known = !(days & (UNKNOWN_EFFECT | UNKNOWN_PAY_BY)) ||
                                 unknown_days_stated_pay_by(h, row->suit).year != 0;
     if (is_start_known && !(days & (UNKNOWN_APPLICATION | UNKNOWN_END))) return true;
@@ -224,7 +237,7 @@ static bool may_have_been_sued_in_time(const struct loan_history *h, struct date
 
 static bool is_court_deadline_known(const struct loan_history *h, const struct deadline *row)
 {
-    const unsigned days = unknown_days_of(h, row->suit);
+    const unsigned days = days_in_doubt(h, row->suit);
     if (row->code == LAST_DAY_SLOW) return !(days & UNKNOWN_APPLICATION);
     if (row->code == LAST_DAY_REFUND) return !(days & UNKNOWN_EFFECT);
     if (row->code == LAST_DAY_APPEAL_TRIAL)
@@ -237,7 +250,7 @@ static bool revise_row(const struct loan_history *h, struct date day, struct dea
 {
     if (row->who == DEADLINE_OF_COURT) return is_court_deadline_known(h, row);
     if (row->code == LAST_DAY_ENFORCE) return revise_enforcement_period(h, day, row);
-    const unsigned days = unknown_days_of(h, row->suit);
+    const unsigned days = days_in_doubt(h, row->suit);
     if (row->code == LAST_DAY_PERFORM) {
         if (!(days & UNKNOWN_EFFECT)) return !(days & UNKNOWN_PAY_BY);
         row->from = (struct date){0};

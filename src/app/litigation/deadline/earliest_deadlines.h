@@ -13,3 +13,6 @@ void earliest_deadlines_revise_rows(const struct loan_history *h, struct date da
 /* Whether a renewal's days follow from the longest statutory time, although a court may have set
  * less. They are then the latest possible days. */
 bool earliest_deadlines_is_end_assumed(const struct deadline *row);
+/* Whether a renewal is due only because its freeze has no end day, and nobody asks to waive it. Its
+ * `latest` is the end of the longest term, or absent if the freeze has no first day either. */
+bool earliest_deadlines_lacks_end_of_freeze(const struct deadline *row);

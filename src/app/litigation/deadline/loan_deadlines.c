@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/history/presumed_effect.h"
 #include "app/loan/loan_access_scope.h"
 #include "store/evidence/matter.h"
 
@@ -26,6 +27,7 @@ enum gz_err loan_deadlines_read_using_loaded_suit(const struct litigation_contex
     TRY(loan_facts_read_without_size_limit(l->bank, l->db, bytes_str(m.handle), &d.facts));
     TRY(manual_entries_read(l->db, &d.facts, &d.manual_entries));
     TRY(loan_history_build_for_suit(l, suit, &d.facts, today, &d.history));
+    presumed_effect_hide_entries(d.history, &d.manual_entries);
     TRY(deadline_rows_calculate(d.history, today, NULL, &d.rows));
     *out = d;
     d = (struct loan_deadlines){0};

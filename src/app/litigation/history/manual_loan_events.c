@@ -7,6 +7,7 @@
 #include "app/litigation/history/court_reported_appeal.h"
 #include "app/litigation/history/hearing_order.h"
 #include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/history/presumed_effect.h"
 #include "app/litigation/history/received_decision.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/history/unknown_days.h"
@@ -465,6 +466,7 @@ enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts
             entered_service_is_publication(e->kind, e->field_values))
             TRY(add_manual_entry_to_history(e, history));
     unknown_days_place_events(history);
+    TRY(presumed_effect_judge_all(f, &entries, history));
     hearing_order_place_undated(f, history);
     return add_fee_entries_to_history(&entries, history);
 }

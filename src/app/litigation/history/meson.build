@@ -47,6 +47,7 @@ app_sources += files(
   'filed_claim.c',
   'claim_beside_paper.c',
   'paper_doubts.c',
+  'presumed_effect.c',
   'received_decision.c',
   'court_reported_appeal.c',
   'settlement_effective_date.c',

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/deadline/earliest_deadlines.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history/unknown_cash.h"
@@ -46,10 +47,25 @@ static bool is_todo_list_deadline(const struct deadline *row)
             row->state != DEADLINE_RUNNING);
 }
 
+/* The deadline of a freeze without an end day is its first day, so all such freezes would be
+ * overdue and hide those that really end. Lists and reminders take the end of its longest term, and
+ * leave it out until that is near. LAW 民诉解释#485 */
+static struct deadline deadline_as_listed(struct deadline row, struct date day)
+{
+    enum { URGENT_DAYS = 30 };
+    if (!earliest_deadlines_lacks_end_of_freeze(&row)) return row;
+    const bool is_near =
+        row.latest.year != 0 && date_to_days(row.latest) - date_to_days(day) <= URGENT_DAYS;
+    row.level = is_near ? DEADLINE_RED : DEADLINE_QUIET;
+    if (is_near) row.last = row.latest;
+    return row;
+}
+
 static bool is_deadline_shown_in_calendar(const struct deadline *deadline)
 {
     return deadline->code == LAST_DAY_FEE || deadline->code == LAST_DAY_SUPPLEMENT ||
-           deadline->code == LAST_DAY_HEARING || deadline->code == LAST_DAY_ACCEPT;
+           deadline->code == LAST_DAY_HEARING || deadline->code == LAST_DAY_ACCEPT ||
+           earliest_deadlines_lacks_end_of_freeze(deadline);
 }
 
 /* Returns the placeholder for a loan whose deadlines cannot be calculated. Any of those deadlines
@@ -88,9 +104,10 @@ static enum gz_err calculate_todo_and_calendar_deadlines(const struct cached_loa
         log_line(LOG_WARNING, "screening", "no last days: %s matter=%lld", err_name(e),
                  (long long)h->id);
     if (e != GZ_OK || h->has_failed) POOL_APPEND(&pool, listed, &uncounted);
-    POOL_EACH(row, *all) {
-        if (is_todo_list_deadline(row)) POOL_APPEND(&pool, listed, row);
-        else if (is_deadline_shown_in_calendar(row)) POOL_APPEND(&pool, ahead, row);
+    POOL_EACH(calculated, *all) {
+        const struct deadline row = deadline_as_listed(*calculated, day);
+        if (is_todo_list_deadline(&row)) POOL_APPEND(&pool, listed, &row);
+        else if (is_deadline_shown_in_calendar(&row)) POOL_APPEND(&pool, ahead, &row);
     }
     TRY(pool_check_for_failed_allocation(&pool));
     TRY(deadline_rows_copy(listed.all, listed.n, &to->todo_rows));

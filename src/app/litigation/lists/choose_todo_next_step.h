@@ -19,6 +19,8 @@ struct deadline_todo_context {
     struct todo_item                  todo;
 };
 
+/* Adds r->todo with the suit, the assignee and the texts of r->row. Defined in todo_list.c. */
+enum gz_err todo_list_add_of_row(struct todo_list *l, struct deadline_todo_context *r);
 /* Returns the action that a deadline's to-do item offers to staff. It also updates the item,
  * r->todo: it merges in the suit's related tasks, assigns a pending review to the viewer if
  * permitted, and adds any court fee's amount. */

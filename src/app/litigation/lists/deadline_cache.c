@@ -7,6 +7,7 @@
 
 #include "app/litigation/lists/cached_loan.h"
 #include "app/litigation/lists/settlement_cache.h"
+#include "app/litigation/history/presumed_effect.h"
 #include "app/litigation/history/unknown_days.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/loan_access_scope.h"
@@ -145,7 +146,8 @@ static bool loan_has_todo_without_deadline(const struct loan_history *history)
         if (suit->is_end_unknown || suit->part_due_on.year != 0 || suit->enforce_from.year != 0 ||
             suit->effect_due_on.year != 0 || suit->remainder.overdue_since.year != 0 ||
             suit->course.unserved_on.year != 0 ||
-            unknown_days_needed(history, suit->reference) != 0)
+            unknown_days_needed(history, suit->reference) != 0 ||
+            presumed_effect_is_awaited(history, suit->reference))
             return true;
     return history->checks.n > 0 || history->unclear_on.year != 0 ||
            history->unreviewed_on.year != 0;

@@ -7,6 +7,7 @@ app_sources += files(
   'cached_loan.c',
   'lacking_cache.c',
   'last_progress.c',
+  'missing_day_todos.c',
   'choose_hearing_attendee.c',
   'deadline_cache.c',
   'deadline_metrics.c',

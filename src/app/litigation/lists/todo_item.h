@@ -87,3 +87,9 @@ static inline bool todo_has_due_date(const struct todo_item *d)
 {
     return d->due_on.year != 0 && d->group < TODOS_COURT;
 }
+/* An item of the group TODOS_DUE may have a later day, which is then only its latest. */
+static inline bool todo_is_due_now(const struct todo_item *d, struct date today)
+{
+    return todo_has_due_date(d) &&
+           (d->group == TODOS_DUE || date_to_days(d->due_on) <= date_to_days(today));
+}

@@ -8,9 +8,10 @@
 #include "app/litigation/lists/choose_todo_next_step.h"
 #include "app/litigation/lists/compliance_todos.h"
 #include "app/litigation/lists/memo_todos.h"
+#include "app/litigation/lists/missing_day_todos.h"
 #include "app/litigation/lists/settlement_todos.h"
 #include "app/litigation/lists/todo_row_text.h"
-#include "app/litigation/deadline/calculate_loan_deadlines.h"
+#include "app/litigation/deadline/earliest_deadlines.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "base/chinese_date.h"
 #include "base/heap_cleanup.h"
@@ -201,7 +202,9 @@ static struct todo_item todo_of_deadline(const struct todo_list             *l,
                           .latest = r->row->latest,
                           .law = r->row->wording->legal_source,
                           .rights_at_risk_n = r->row->rights_at_stake};
-    const int64_t    left = date_to_days(d.due_on) - date_to_days(l->today);
+    const int64_t    left = earliest_deadlines_lacks_end_of_freeze(r->row)
+                                ? 0 /* It may end on any day. */
+                                : date_to_days(d.due_on) - date_to_days(l->today);
     d.group = r->row->who == DEADLINE_OF_COURT ? TODOS_COURT
               : d.urgency == TODO_OVERDUE      ? TODOS_OPEN
               : left <= 0                      ? TODOS_DUE
@@ -302,6 +305,12 @@ static enum gz_err assign_and_append_deadline_todo(struct todo_list             
     return todo_list_add(l, d);
 }
 
+enum gz_err todo_list_add_of_row(struct todo_list *l, struct deadline_todo_context *r)
+{
+    find_suit_of_deadline(l, r);
+    return assign_and_append_deadline_todo(l, r);
+}
+
 /* A pending suit keeps such a right, and no letter can add to that. Its day is never due. */
 static bool leaves_nothing_to_do(const struct todo_item *d)
 {
@@ -359,6 +368,7 @@ static enum gz_err add_todo_for_hearing_attendance(struct todo_list             
 static enum gz_err add_distant_deadline_to_calendar(struct todo_list             *l,
                                                     struct deadline_todo_context *r)
 {
+    if (r->row->code == LAST_DAY_RENEW) return missing_day_todos_add_freeze(l, r->loan, r->row);
     r->todo = todo_of_deadline(l, r);
     find_suit_of_deadline(l, r);
     if (r->has_suit_page) {
@@ -584,6 +594,7 @@ enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view
             TRY(add_todo_arising_from_docket(l, loan, reference, end));
         if (unserved.waiting_since.year != 0)
             TRY(add_todo_arising_from_docket(l, loan, reference, unserved));
+        TRY(missing_day_todos_add_receipt(l, loan, reference));
         TRY(add_todos_about_judgment(l, loan, suit));
         TRY(add_instalment_todos(l, loan, suit));
         TRY(add_fee_refund_todo(l, loan, reference));
@@ -785,15 +796,4 @@ enum gz_err todo_list_read_compliance_only(struct todo_list                *l,
 {
     TRY(buf_add_byte(&l->texts, 0));
     return todo_list_add_compliance_items(l, who);
-}
-
-size_t todo_list_count_due(const struct todo_list *l, bool of_everybody)
-{
-    size_t n = 0;
-    for (size_t i = 0; i < todo_list_size(l); i++) {
-        const struct todo_item *d = todo_list_at(l, i);
-        n += (todo_has_due_date(d) || d->group == TODOS_PROCEDURE) &&
-             (of_everybody || d->is_mine) && date_to_days(d->due_on) <= date_to_days(l->today);
-    }
-    return n;
 }

@@ -85,12 +85,10 @@ enum gz_err todo_list_add_summary_of_tasks(struct todo_list *l, const struct dai
 void todo_list_filter(struct todo_list *l,
                       bool (*is_kept)(const void *ctx, const struct todo_item *d), const void *ctx);
 
-/* Counts the items that are due today or overdue: the viewer's, or everybody's. */
-size_t todo_list_count_due(const struct todo_list *l, bool of_everybody);
 /* Orders items by their groups and days. */
-int    todos_compare_rows(const struct todo_item *a, const struct todo_item *b, struct date today);
+int  todos_compare_rows(const struct todo_item *a, const struct todo_item *b, struct date today);
 /* Returns true if two items are displayed in one row. The sorted list has them side by side. */
-bool   todos_share_display_row(const struct todo_item *a, const struct todo_item *b);
+bool todos_share_display_row(const struct todo_item *a, const struct todo_item *b);
 
 /* Returns true if the account is the current user's. Never compare the IDs directly: this function
  * also notes in l->dependent_accounts that the account needs a personal list and cannot use a

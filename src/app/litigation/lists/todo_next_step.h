@@ -65,6 +65,8 @@ enum todo_next_step_id {
     NEXT_OF_SUIT,
     NEXT_OF_LOAN,
     NEXT_TELL_COURT,
+    NEXT_FREEZE_END,
+    NEXT_JUDGMENT_RECEIPT,
     NEXT_STEPS
 };
 const struct todo_next_step *todo_next_step_by_id(enum todo_next_step_id name);

@@ -30,14 +30,15 @@ static enum todo_stake stake_whatever_the_day(const struct todo_item *d)
     if ((task & money_tasks) != 0 || d->next_step->link_target == PLACE_WORKLIST ||
         d->next_step == todo_next_step_by_id(NEXT_INSTALMENT))
         return STAKE_MONEY;
+    if (d->next_step == todo_next_step_by_id(NEXT_FREEZE_END) ||
+        d->next_step == todo_next_step_by_id(NEXT_JUDGMENT_RECEIPT))
+        return STAKE_RIGHT;
     return (task & right_tasks) != 0 || d->group != TODOS_OPEN ? STAKE_RIGHT : STAKE_WORK;
 }
 
 enum todo_stake todo_stake_of(const struct todo_item *d, struct date today)
 {
-    return todo_has_due_date(d) && date_to_days(d->due_on) <= date_to_days(today)
-               ? STAKE_TODAY
-               : stake_whatever_the_day(d);
+    return todo_is_due_now(d, today) ? STAKE_TODAY : stake_whatever_the_day(d);
 }
 
 /* Past days rank alike here, so that todos_compare_rows puts today's before the backlog. */
@@ -81,4 +82,17 @@ bool todo_stake_is_of_case(const struct todo_list *l, const struct todo_item *d,
 {
     return d->loan_id == loan_id && d->group != TODOS_PROCEDURE &&
            (d->text.suit == 0 || strcmp(todo_list_text_at(l, d->text.suit), reference) == 0);
+}
+
+size_t todo_stake_count_due(const struct todo_list *l, bool of_everybody)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < todo_list_size(l); i++) {
+        const struct todo_item *d = todo_list_at(l, i);
+        const bool              is_due = d->group == TODOS_PROCEDURE
+                                             ? date_to_days(d->due_on) <= date_to_days(l->today)
+                                             : todo_is_due_now(d, l->today);
+        n += is_due && (of_everybody || d->is_mine);
+    }
+    return n;
 }

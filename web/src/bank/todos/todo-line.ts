@@ -28,6 +28,7 @@ export const describeWhen = (todo: TodoItem, today: string): string => {
   if (left < 0 && todo.is_doubtful) return '可能已过期'
   if (left < 0) return `${todo.last_on ? '最久' : '已过'} ${-left} 天`
   const day = ['今天', '明天'][left] ?? formatDateWithYearIfFar(today, todo.on)
+  if (left > 0 && todo.is_doubtful && !todo.last_on) return `最迟${day}`
   return todo.last_on ? `${day}起` : [day, todo.hour].filter(Boolean).join(' ')
 }
 

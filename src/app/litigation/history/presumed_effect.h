@@ -1,0 +1,17 @@
+/* An import enters an undated effect for every decided case whose row has no day of effect. That
+ * entry is only a presumption, and it does not count while the judgment may still be appealed, or
+ * if staff follow the judgment's service themselves. The history then has a remark of the kind
+ * EVENT_ASKED in its place, so that the earliest deadline for enforcement stays. */
+#pragma once
+#include "app/litigation/history/manual_loan_events.h"
+
+/* Sets aside each presumption that does not count. Call it after the entries were added. */
+enum gz_err presumed_effect_judge_all(const struct loan_facts     *f,
+                                      const struct manual_entries *entries, struct loan_history *h);
+/* Removes the entries that were set aside, so that no page lists them. */
+void presumed_effect_hide_entries(const struct loan_history *h, struct manual_entries *entries);
+
+/* Whether the suit's presumption was set aside, and nothing else gives its day of effect yet. */
+bool        presumed_effect_is_awaited(const struct loan_history *h, const char *suit);
+/* Returns the judgment's day if the bank's own period for appeal is unknown too, or else none. */
+struct date presumed_effect_lacks_receipt_since(const struct loan_history *h, const char *suit);
