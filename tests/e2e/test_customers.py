@@ -143,7 +143,7 @@ def check_freeze_numbers(life):
 def check_added_parties(life):
     """A sheet of defendants comes after the ledger. Its mortgagor is no defendant."""
     lines = [["合同编号", "被告", "身份", "身份证号", "联系电话"]] + [
-        [NAMELESS["合同编号"], name, role, ADDED[name], "15430000001"]
+        [ENFORCED["合同编号"], name, role, ADDED[name], "15430000001"]
         for name, role in zip(ADDED, ("保证人", "共同借款人", "抵押人"), strict=True)]
     SheetImport(life.officer, {"被告.csv": as_csv(lines)}).carry_out(life.reviewer)
     life.submit()
@@ -152,11 +152,11 @@ def check_added_parties(life):
         until(lambda p=phone: p.ask("home").get("ledger_loans"))
         seen = everything_on(phone)
         check("a party from a further row reads his case, and nothing of the others",
-              NAMELESS["合同编号"] in seen and "民初104号" in seen
+              ENFORCED["合同编号"] in seen and "民初102号" in seen
               and not any(number in seen for number in ADDED.values() if number != phone.number),
               seen)
     check("one who was only kept as a memo reads nothing",
-          NAMELESS["合同编号"] not in everything_on(owner))
+          ENFORCED["合同编号"] not in everything_on(owner))
 
 
 def check_other_borrower(life):
