@@ -105,6 +105,10 @@ def check_next_month(bank):
 
 def check_refusals(bank):
     own = ledger(20, 借款人证件号码=NUMBERS[BORROWER], 保证人=FIRST)
+    roleless = {"另表": [{"合同编号": "AJ-20", "被告": SECOND, "案号": own["案号"]}], "诉讼": [own]}
+    found = faults(upload(bank, roleless)[1])
+    check("without a role nobody becomes a borrower",
+          [fault[0] for fault in found] == ["另表"] and "当事人身份" in str(found), found)
     for name, row, cause in (
             ("a wrong number",
              defendant(20, SECOND, "保证人", 身份证号="379999196005170010"), "有效"),
@@ -119,10 +123,10 @@ def check_refusals(bank):
         found = faults(upload(bank, {"诉讼": [own], "另表": [row]})[1])
         check(f"{name} is a fault of its own row",
               [fault[:2] for fault in found] == [("另表", 2)] and cause in found[0][2], found)
-    found = faults(upload(bank, {"另表": [{"合同编号": "AJ-20", "被告": SECOND, "案号": own["案号"]}],
-                                 "诉讼": [own]})[1])
-    check("without a role nobody becomes a borrower",
-          [fault[0] for fault in found] == ["另表"] and "当事人身份" in str(found), found)
+    roleless["另表"][0]["联系电话"] = "15430000001"
+    items = upload(bank, roleless)[1]
+    check("nor does he when the column is remembered as that of the parties",
+          [item["verdict"] for item in items] == ["new"] and "不列为被告" in str(items), items)
     found = faults(upload(bank, {"诉讼": [own | {"案号": "", "立案日": ""}, own]})[1])
     check("of two suits in one sheet the first enters",
           [fault[1] for fault in found] == [3], found)

@@ -17,7 +17,8 @@ NAMES = ["".join(parts)
          for parts in product("孔严曹许沈邵田杨温路", ("桂国", "英春", "立芳", "文海", "晓梅"))]
 NEAR = [("工资账户", TODAY.replace(year=2025) + timedelta(left))
         for left in (21, 4, 9, 15, 28, 30)]
-FAR = [(("槐安路房产", "货运车辆", "工资账户")[n % 3], TODAY - timedelta(84 + n)) for n in range(44)]
+FAR = [(("槐安路房产", "货运车辆", "工资账户")[n % 3], TODAY - timedelta(84 + n))
+       for n in range(44)]
 
 
 def main():

@@ -14,7 +14,10 @@ await signIn(page, 'yu', process.env.PASSWORD)
 const lines = page.locator('.duty')
 
 test('six freezes are red in the order of their last days, and the others take one line', async () => {
-  await lines.filter({ hasText: '查封到期日待补' }).getByRole('link', { name: '44 件', exact: true }).waitFor()
+  await lines
+    .filter({ hasText: '查封到期日待补' })
+    .getByRole('link', { name: '44 件', exact: true })
+    .waitFor()
   await checkPage(page, 'freezes-home')
   await lines.first().getByRole('button').first().click()
   await sees(page, 'AJ-2')

@@ -103,7 +103,7 @@ static enum gz_err add_row(struct case_import_check *x, struct import_place plac
     TRY(folded_number_add(bytes_str(import_row_text(place.row, COL_CONTRACT)), &key));
     TRY(buf_add_all(&key, " ", added.row.reference));
     const char *name = pool_copy_string(&x->pool, buf_bytes(&key));
-    if (json_unpack(first_by_contract, "{s:i}", name, &first) == 0) {
+    if (rows->all != NULL && json_unpack(first_by_contract, "{s:i}", name, &first) == 0) {
         size_t *own = &rows->all[first].own;
         added.first = (size_t)first;
         if (!x->source->only_adds && displaces(place, rows->all[*own].row.place)) *own = rows->n;
