@@ -186,9 +186,9 @@ def check_judgments(bank):
     check("but it does not hide that the ledger had less principal", owed(bank, repaid) == "books")
     receive(bank, repaid, "石青禾", "10000", on="2026-10-15")
     check("until that payment is entered", owed(bank, repaid) == "95000.00", owed(bank, repaid))
-    next_month = bank.upload([case(11, PENDING, 余额基准日="2026-12-28", 利息="3500")])
-    [item] = next_month.preview()["items"]
-    check("next month's ledger does not displace the judgment", item["verdict"] == "conflict", item)
+    bank.import_cases(case(11, PENDING, 余额基准日="2026-12-28", 利息="3500"))
+    check("next month's ledger does not displace the judgment", owed(bank, later) == "105000.00",
+          owed(bank, later))
 
 
 def enforcement_offer(bank, suit):

@@ -7,15 +7,17 @@ from support.suits import motions
 
 check = Checks()
 DUE = JUDGED | {"裁判日": "2026-08-03", "生效日": "2026-08-24", "履行期限届满日": "2026-09-03",
-                "年利率": "9", "此后的加倍利息": "照计"}
+                "年利率": "9", "此后的加倍利息": "照计", "核销标志": ""}
 # The books have added less than the 750.00 that the rate gives.
 NOVEMBER = {"余额基准日": "2026-11-30", "利息": "3700"}
 # Each case's cells in November's file, and whether they outdate its application.
 NEWS = {101: ({}, False), 102: ({"本金": "90000"}, True), 103: ({"本金": "110000"}, True),
         104: ({"年利率": "6"}, True), 105: ({"利息": "2000"}, True), 106: ({}, False)}
 SECOND_LOAN = {"合同编号": "AJ-106B"}
-# This case gets its judgment entered, at the rate of its ledger.
-JUDGED_NEWS = {111: ({}, False)}
+# These cases get their judgments entered, at the rate of their ledger.
+JUDGED_NEWS = {111: ({}, False), 112: ({"本金": "60000"}, True), 113: ({"利息": "2000"}, True),
+               114: ({"本金": "0", "利息": "0"}, True),
+               115: ({"本金": "0", "利息": "0", "核销标志": "是"}, False)}
 
 
 def enter_judgment(bank, suit):
@@ -31,10 +33,34 @@ def enter_judgment(bank, suit):
         "runs_until": "实际清偿之日", "day_base": "360", "beside_paper": "2"})
 
 
+def check_ledger_beside_orders(bank, suits, undecided):
+    def owed(suit):
+        said = bank.listed(suit) and bank.officer.must_send(f"suits/{suit}")["owed"]
+        return said.get("total") or said["stopped"]["cause"]
+
+    routine, fallen, _, cleared, _ = suits
+    sums = [owed(suit) for suit in suits]
+    check("the orders fix the debt, and a fall of the ledger stops it",
+          sums[1:] == ["books"] * 3 + sums[:1] and float(sums[0]) > 104400, sums)
+    bank.officer.must_send(f"suits/{fallen}/judged", {
+        "act": "transfer", "on": "2026-11-25", "amount": "40000", "way": "法院执行款"})
+    check("the payment behind the fall ends the stop", 64000 < float(owed(fallen)) < 65000,
+          owed(fallen))
+    bank.officer.must_send(f"suits/{cleared}/judged", {
+        "act": "transfer", "on": "2026-11-22", "amount": "103550", "way": "法院执行款"})
+    check("a zero stops no judgment that is paid", owed(cleared) == "0.00", owed(cleared))
+    bank.import_cases(case(111, undecided, 余额基准日="2026-12-25", 利息="9000"))
+    check("more interest on the books changes nothing", owed(routine) == sums[0], owed(routine))
+    [followed] = bank.import_cases(case(116, undecided, 本金="120000"))
+    enter_judgment(bank, followed)
+    bank.import_cases(case(116, undecided | NOVEMBER))
+    check("nor does a fall to the judged principal", owed(followed) == sums[0], owed(followed))
+
+
 def main():
     with Consortium() as chain:
         bank = LedgerBank(chain)
-        undecided = PENDING | {"年利率": "9"}
+        undecided = PENDING | {"年利率": "9", "核销标志": ""}
         *suits, _ = bank.import_cases(*(case(n, DUE) for n in NEWS),
                                       *(case(n, undecided) for n in JUDGED_NEWS),
                                       case(106, DUE) | SECOND_LOAN)
@@ -69,6 +95,7 @@ def main():
         bank.officer.must_send(f"suits/{suits[0]}/judged", {
             "act": "transfer", "on": "2026-12-28", "amount": "5000", "way": "法院执行款"})
         check("a payment after routine balances outdates the application", outdated(approved[0]))
+        check_ledger_beside_orders(bank, suits[len(NEWS):], undecided)
     check.finish()
 
 

@@ -62,6 +62,11 @@ static enum gz_err describe_balance(const struct post_judgment_context *o,
 {
     struct loan_debt debt = {0};
     memcpy(debt.sums.balances, b->restart.balances, sizeof debt.sums.balances);
+    if (o->suit.debt->suit->judged.balance == NULL &&
+        confirmed_balance_is_beside_orders(o->suit.debt->suit, b->entry)) {
+        TRY(buf_add_str(out, "台账余额，只用于核对，欠款按判项计算："));
+        return b->total == 0 ? buf_add_str(out, "零") : debt_append_breakdown_text(&debt, out);
+    }
     TRY(buf_add_str(out, b->approval == NULL ? "待复核的余额（" : "核定的余额（"));
     TRY(confirmed_balance_name_authors(o->db, b, out));
     TRY(buf_add_all(out, "）：", b->total == 0 ? "已无欠款" : ""));

@@ -185,6 +185,7 @@ static bool keeps_counted_delay_interest(const struct confirmed_balance *b)
 }
 
 #define BEFORE_DECISION "balances_before_decision"
+#define BESIDE_ORDERS   "balances_beside_orders"
 
 /* A decision that was corrected or revoked later was known all the same. */
 static bool shows_decision(const struct voucher_record *r)
@@ -197,19 +198,36 @@ static bool shows_decision(const struct voucher_record *r)
 enum gz_err confirmed_balance_note_undecided(const struct loan_facts *f,
                                              struct suit_in_history  *suit)
 {
-    DEFER(buf_fini) struct buf records = {0};
+    DEFER(buf_fini) struct buf before = {0}, beside = {0};
+    bool                       is_decided = false;
     if (!suit_reference_is_imported(suit->reference)) return GZ_OK;
     for (size_t i = 0; i < f->rows.records_n; i++) {
         const struct voucher_record *r = &f->rows.records[i];
         if (!bytes_equal_c_string(voucher_recorded(r, BYTES_LIT("suit")), suit->reference))
             continue;
-        if (shows_decision(r)) break;
+        is_decided |= shows_decision(r);
         if (!bytes_eq(voucher_recorded(r, BYTES_LIT("event")), BYTES_LIT("balance"))) continue;
-        TRY(buf_add(&records, r->id));
-        TRY(buf_add_byte(&records, ' '));
+        const bool is_beside = voucher_recorded(r, BYTES_LIT(BALANCE_BESIDE_ORDERS)).n > 0;
+        if (is_decided && !is_beside) continue;
+        TRY(buf_add(is_beside ? &beside : &before, r->id));
+        TRY(buf_add_byte(is_beside ? &beside : &before, ' '));
     }
-    json_member_set(suit->judgment_json, BEFORE_DECISION, buf_bytes(&records));
+    json_member_set(suit->judgment_json, BEFORE_DECISION, buf_bytes(&before));
+    json_member_set(suit->judgment_json, BESIDE_ORDERS, buf_bytes(&beside));
     return GZ_OK;
+}
+
+static bool is_noted_as(const char *list, const struct suit_in_history *suit,
+                        const struct judgment_entry *balance)
+{
+    return spaced_list_contains_word(json_member_bytes(suit->judgment_json, list),
+                                     bytes_str(balance->record));
+}
+
+bool confirmed_balance_is_beside_orders(const struct suit_in_history *suit,
+                                        const struct judgment_entry  *balance)
+{
+    return is_noted_as(BESIDE_ORDERS, suit, balance);
 }
 
 /* A balance from before the decision was known follows the contract, whatever its day. Earlier
@@ -218,11 +236,10 @@ static bool gives_way_to_orders(const struct loan_history *h, const struct suit_
                                 const struct judgment_entry *balance)
 {
     if (suit->part->is_stand_in) return false;
+    if (confirmed_balance_is_beside_orders(suit, balance)) return true;
     const struct debt_stop asked = {
         STOP_NEWER_PART, .source = judgment_current_operative_part(h, suit->reference)->record};
-    return spaced_list_contains_word(json_member_bytes(suit->judgment_json, BEFORE_DECISION),
-                                     bytes_str(balance->record)) &&
-           !debt_stop_is_harmless(suit, &asked);
+    return is_noted_as(BEFORE_DECISION, suit, balance) && !debt_stop_is_harmless(suit, &asked);
 }
 
 static struct date day_since_which_interest_stands(const struct judged_balance *b)

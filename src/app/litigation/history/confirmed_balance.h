@@ -24,8 +24,9 @@ struct confirmed_balance {
     struct date interest_stopped_on; /* The ledger has added no interest since this day. */
     int64_t     total;
 };
-#define BALANCE_NO_COMPOUND "不计"
-#define BALANCE_FROM_SHEET  "依据本行案件台账" /* the reason of an imported balance */
+#define BALANCE_NO_COMPOUND   "不计"
+#define BALANCE_FROM_SHEET    "依据本行案件台账" /* the reason of an imported balance */
+#define BALANCE_BESIDE_ORDERS "beside_orders"    /* a field of its record */
 bool                         confirmed_balance_is_from_sheet(const struct judgment_entry *entry);
 /* Decodes an entry of the kind ENTRY_IS_BALANCE. The result borrows from the entry and the suit. */
 struct confirmed_balance     confirmed_balance_of_entry(const struct suit_in_history *suit,
@@ -48,9 +49,12 @@ bool    confirmed_balance_counts_without_decision(const struct loan_history    *
 struct operative_part *confirmed_balance_stand_in(struct loan_history          *h,
                                                   const struct suit_in_history *suit);
 /* Notes in suit->judgment_json, which is cached, the balances that an imported suit got before any
- * decision was recorded. An operative part replaces them. */
+ * decision was recorded, and those beside its orders. An operative part replaces both. */
 enum gz_err            confirmed_balance_note_undecided(const struct loan_facts *f,
                                                         struct suit_in_history  *suit);
+/* Whether a sheet brought the balance while the debt followed its orders. It can only stop it. */
+bool                   confirmed_balance_is_beside_orders(const struct suit_in_history *suit,
+                                                          const struct judgment_entry  *balance);
 /* Adds the balances that count (case_balances.h) to suit->judged, whose terms must be set. */
 void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history *suit);
 

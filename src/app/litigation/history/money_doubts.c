@@ -424,6 +424,5 @@ enum gz_err money_doubts_stop_sum(struct db *db, const struct suit_repayment_fil
         TRY(stop_for_repayment(&x, e));
         if (is_waiver_for_suit(&x, e)) TRY(stop_for_waiver(&x, e));
     }
-    TRY(stop_for_balances(&x));
-    return money_doubts_spare_ended_debt(h, suit);
+    return stop_for_balances(&x);
 }

@@ -457,6 +457,7 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
                 suit_repayment_filter_build(f, calculation, history, reference);
             TRY(money_doubts_stop_sum(l->db, &loan, history, suit));
             TRY(debt_stop_resolve_all(history, suit));
+            TRY(money_doubts_spare_ended_debt(history, suit));
             TRY(set_judgment_payment_dates(history, suit));
         }
         TRY(json_put(suit->judgment_json, "came_in",

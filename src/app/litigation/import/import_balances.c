@@ -28,7 +28,7 @@ static struct balance_line line_of_case(struct loan_history *h)
 {
     if (h->suits.n == 0) return (struct balance_line){0};
     const struct suit_in_history *suit = &h->suits.all[h->suits.n - 1];
-    return (struct balance_line){.series = suit->part != NULL
+    return (struct balance_line){.series = suit->judged.balance != NULL
                                                ? suit->judged.balances
                                                : case_balances_judge(h, suit, 0, NULL)};
 }

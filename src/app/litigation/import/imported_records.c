@@ -191,6 +191,8 @@ static enum gz_err add_balance(const struct case_writer *w)
         add_field(
             &fields, "about",
             pool_copy_string(w->c->pool, voucher_recorded(w->stored->balance, BYTES_LIT("about"))));
+    if (w->stored != NULL && w->stored->follows_orders)
+        add_field(&fields, BALANCE_BESIDE_ORDERS, "是");
     /* Without a rate the interest follows orders that nobody has entered, so none runs. */
     const char *runs = confirmed_balance_interest_labels[bears_interest  ? RESTART_AT_NAMED_RATE
                                                          : HAS(COL_RATE) ? RESTART_WITHOUT_INTEREST

@@ -401,10 +401,12 @@ static void read_judgment_entries(struct stored_case *s)
         if (import_comparison_setter(s->balance) == SET_BY_IMPORT)
             s->imported_balance_day = recorded_text(s, s->balance, "day");
     }
-    const bool follows_orders =
+    s->follows_orders =
         has_orders &&
         loan_history_suit_by_reference(s->history, s->row.reference)->judged.balance == NULL;
-    s->is_balance_special = entered[0] != 0 || follows_orders;
+    const bool rests_on_other_orders =
+        s->follows_orders && s->balance != NULL && recorded_text(s, s->balance, "about")[0] != 0;
+    s->is_balance_special = entered[0] != 0 || rests_on_other_orders;
     if (s->balance != NULL) read_balance_values(s);
     const struct enforcement_agreement agreement = enforcement_agreement_of(
         s->history, loan_history_suit_by_reference(s->history, s->row.reference));

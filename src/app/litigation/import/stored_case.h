@@ -42,6 +42,7 @@ struct stored_case {
 
     const struct voucher_record *balance, *totals, *write_off; /* in force, or NULL */
     bool        is_balance_special; /* a row cannot state it, or one awaits its reviewer */
+    bool        follows_orders;     /* its debt does, so a balance is only compared with them */
     const char *revoked_balance_day; /* the latest that staff have revoked, or "" */
     const char *imported_balance_day; /* of the last balance that an import gave, or "" */
     const char *in_year_until;        /* the day of COL_RECOVERED_IN_YEAR, or "" */
