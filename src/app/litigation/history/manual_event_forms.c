@@ -514,13 +514,15 @@ static json_t *form_field_text_to_json_value(const struct manual_entry_field *m,
 
 struct loan_event manual_entry_to_event(const json_t *entry, struct memory_pool *pool)
 {
-    DEFER(json_unref) json_t *event = json_pack("{s:s}", "event", json_member_str(entry, "event"));
+    const char               *name = json_member_str(entry, "event");
+    DEFER(json_unref) json_t *event = json_pack("{s:s}", "event", name);
     for (const struct manual_entry_field *m = entered_members;
-         m < entered_members + entered_members_n; m++)
-        if (!m->is_informational && json_object_get(entry, m->key) != NULL)
-            json_object_set_new(event, m->key,
-                                form_field_text_to_json_value(m, json_member_str(entry, m->key)));
-    if (json_member_is(entry, "event", event_shapes[EVENT_ENFORCEMENT_NUMBERED].name))
+         m < entered_members + entered_members_n; m++) {
+        const char *text = json_string_value(json_object_get(entry, m->key));
+        if (!m->is_informational && text != NULL)
+            json_object_set_new(event, m->key, form_field_text_to_json_value(m, text));
+    }
+    if (strcmp(name, event_shapes[EVENT_ENFORCEMENT_NUMBERED].name) == 0)
         json_object_set(event, "code", json_object_get(entry, "case_no"));
     if (json_member_is(entry, "how", TERMINATED_LABEL))
         json_object_set_new(event, "code", json_string(TERMINATED_CODE));
