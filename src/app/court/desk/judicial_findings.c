@@ -182,18 +182,23 @@ static enum loan_acceleration_ruling decode_acceleration_ruling(const json_t *st
 
 static struct finding_form_input decode_finding(const json_t *stored)
 {
-    return (struct finding_form_input){.result = json_member_str(stored, "result"),
-                                       .reason = json_member_str(stored, "text"),
-                                       .rate = json_member_str(stored, "rate"),
-                                       .penalty_rate = json_member_str(stored, "penalty_rate"),
-                                       .costs = json_member_str(stored, "costs"),
-                                       .repayments = json_object_get(stored, "repayments"),
-                                       .refuses_compound =
-                                           json_member_is(stored, "compound", "refused"),
-                                       .acceleration = decode_acceleration_ruling(stored),
-                                       .accelerated_on = json_member_date(stored, "accelerated_on"),
-                                       .due_by = json_member_date(stored, "due_by"),
-                                       .balance = decode_found_balance(stored)};
+    struct finding_form_input f = {.repayments = json_object_get(stored, "repayments"),
+                                   .refuses_compound =
+                                       json_member_is(stored, "compound", "refused"),
+                                   .acceleration = decode_acceleration_ruling(stored),
+                                   .accelerated_on = json_member_date(stored, "accelerated_on"),
+                                   .due_by = json_member_date(stored, "due_by"),
+                                   .balance = decode_found_balance(stored)};
+    const struct {
+        const char *key, **text;
+    } texts[] = {{"result", &f.result},
+                 {"text", &f.reason},
+                 {"rate", &f.rate},
+                 {"penalty_rate", &f.penalty_rate},
+                 {"costs", &f.costs}};
+    for (size_t i = 0; i < COUNT_OF(texts); i++)
+        *texts[i].text = json_member_str(stored, texts[i].key);
+    return f;
 }
 
 const char *finding_liability_code(enum liability liability)
