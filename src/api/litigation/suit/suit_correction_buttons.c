@@ -15,9 +15,14 @@
 
 enum { ACT_NAME_SIZE = 512, KEY_DIGEST_SIZE = 8 };
 
+static json_t *defendants_of(const struct next_draft_preview *m)
+{
+    return json_object_get(m->suit, "defendants");
+}
+
 static json_t *defendant_label_in_draft(const struct next_draft_preview *m, const json_t *defendant)
 {
-    return defendant_unique_display_name(json_object_get(m->suit, "defendants"), defendant);
+    return defendant_unique_display_name(defendants_of(m), defendant);
 }
 
 /* Returns a form field as JSON, prefilled from `initial_values`, which may be NULL. */
@@ -27,7 +32,7 @@ static json_t *prefilled_form_field_json(const struct next_draft_preview *m, str
     DEFER(json_unref) json_t *names = json_array(), *shown = NULL;
     if (initial_values != NULL)
         shown = correction_field_display_text(&f, json_object_get(initial_values, f.key));
-    JSON_EACH(d, json_object_get(m->suit, "defendants"))
+    JSON_EACH(d, defendants_of(m))
         if (f.type == TYPED_PARTY) json_array_append_new(names, defendant_label_in_draft(m, d));
     /* Several owners of collateral are offered as they stand. */
     if (f.type == TYPED_PARTY && json_string_length(shown) > 0 &&
@@ -199,7 +204,7 @@ static void add_button_labelled_with_defendant(const struct next_draft_preview *
 static void add_field_buttons_for_all_defendants(const struct next_draft_preview *m,
                                                  const char *const *field_names, json_t *actions)
 {
-    JSON_EACH(d, json_object_get(m->suit, "defendants"))
+    JSON_EACH(d, defendants_of(m))
         for (const char *const *member = field_names; *member != NULL; member++)
             add_button_to_correct_defendant_fact(
                 m, d, party_fact_find_by_suit_field(json_member_str(d, "kind"), *member), NULL,
@@ -362,7 +367,7 @@ static void add_form_buttons_for_named_defendants(const struct next_draft_previe
                                                   const struct screening_result   *finding,
                                                   const char *const *forms, json_t *actions)
 {
-    const json_t *defendants = json_object_get(m->suit, "defendants"), *d;
+    const json_t *defendants = defendants_of(m), *d;
     bool          names_any = false;
     size_t        i;
     json_array_foreach(defendants, i, d) names_any |= screening_names_defendant(finding, d);
@@ -387,7 +392,7 @@ static void add_buttons_to_update_defendant_addresses(const struct next_draft_pr
                                                       const struct screening_result   *finding,
                                                       json_t                          *actions)
 {
-    JSON_EACH(d, json_object_get(m->suit, "defendants")) {
+    JSON_EACH(d, defendants_of(m)) {
         const bool has_moved =
             json_equal(json_object_get(d, "address"), json_path_get(finding->values, "0/value"));
         add_button_to_correct_defendant_fact(

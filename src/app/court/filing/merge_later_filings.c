@@ -20,6 +20,11 @@ struct filing_merge_context {
         *responses_out; /* gets the plaintiff's responses to defendants; may be NULL */
 };
 
+static json_t *participants_of(const json_t *filing_json)
+{
+    return json_object_get(filing_json, "participants");
+}
+
 static json_t *get_or_create_json_array(json_t *filing_json, const char *member)
 {
     json_t *list = json_object_get(filing_json, member);
@@ -89,10 +94,10 @@ static enum gz_err merge_later_filing(void *ctx, const struct filing_row *f)
             return GZ_MEMORY;
     if (is_plaintiff_response(f) && j->responses_out != NULL)
         return plaintiff_responses_add_to_suit(j->responses_out, f, later);
-    const json_t *amended = json_object_get(later, "participants");
+    const json_t *amended = participants_of(later);
     if (amended == NULL || strcmp(f->kind, "amendment") != 0) return GZ_OK;
     json_t *suit_parties =
-        case_participants_apply_amendment(json_object_get(j->filing_json, "participants"), amended);
+        case_participants_apply_amendment(participants_of(j->filing_json), amended);
     return json_put(j->filing_json, "participants", suit_parties);
 }
 
@@ -107,7 +112,7 @@ static enum gz_err mark_dropped_parties(const struct filing_row *f, json_t *fili
     if (memmem(f->status.p, f->status.n, code, sizeof code - 1) == NULL) return GZ_OK;
     DEFER(json_unref) json_t *status = filing_status_load(f);
     TRY(docket_decode(status, &d));
-    json_array_foreach(json_object_get(filing_json, "participants"), i, one) {
+    json_array_foreach(participants_of(filing_json), i, one) {
         const struct docket_entry *last =
             docket_find_last_entry(&d, DOCKET_BIT(JOINED) | DOCKET_BIT(DROPPED), (int)i + 1);
         if (!docket_entry_has_code(last, DOCKET_BIT(DROPPED))) continue;
@@ -176,11 +181,11 @@ enum gz_err merged_filing_json_if_amended(const struct court_staff_context *d,
 json_t *filing_without_dropped_parties(const json_t *filing_json)
 {
     json_t *copy = json_copy((json_t *)(uintptr_t)filing_json), *left = json_array();
-    if (json_object_get(filing_json, "participants") == NULL) {
+    if (participants_of(filing_json) == NULL) {
         json_decref(left);
         return copy;
     }
-    JSON_EACH(one, json_object_get(filing_json, "participants"))
+    JSON_EACH(one, participants_of(filing_json))
         if (json_object_get(one, "is_dropped") == NULL) (void)json_array_append(left, one);
     (void)json_object_set_new(copy, "participants", left);
     return copy;
@@ -202,7 +207,7 @@ static enum gz_err mask_parties_of_filing(void *ctx, const struct filing_row *f)
     const struct party_masking_context *m = ctx;
     DEFER(json_unref) json_t           *filing_json = NULL;
     TRY(staff_decrypt_filing_json(m->desk, f, &filing_json));
-    const json_t *named = json_object_get(filing_json, "participants");
+    const json_t *named = participants_of(filing_json);
     if (named == NULL) return GZ_OK;
     if (f->parent_filing_id != 0 &&
         json_object_set_new(filing_json, "participants",
@@ -215,7 +220,7 @@ enum gz_err merged_filing_mask_parties(const struct court_staff_context *d,
                                        const struct filing_row *suit, const json_t *filing_json,
                                        struct buf *text)
 {
-    struct party_masking_context m = {d, json_object_get(filing_json, "participants"), text};
+    struct party_masking_context m = {d, participants_of(filing_json), text};
     TRY(mask_party_personal_data(filing_json, text));
     if (m.suit_parties == NULL) return GZ_OK;
     TRY(mask_parties_of_filing(&m, suit));
