@@ -28,6 +28,14 @@ static int32_t day_of_orders(const struct loan_history *h, const struct suit_in_
     return days_since_1970_or_zero(is_upheld && first_on.year != 0 ? first_on : entry->on);
 }
 
+/* A borrower can still pay in the courtroom. The court's money of that day enforces the judgment;
+ * only earlier money, from 先予执行, can be in its sums. */
+static bool follows_judgment(const struct received_payment *m, int32_t decided)
+{
+    const int32_t day = days_since_1970_or_zero(m->on);
+    return strcmp(m->channel, MONEY_FROM_COURT) == 0 ? day >= decided : day > decided;
+}
+
 /* Lists the payments from after the sums and after `claimed_until`, up to the judgment. A confirmed
  * balance has replaced the sums, and overlooked_payments.h has shown some payments to be missed. */
 static struct doubtful_payments list_later_payments(const struct loan_history    *h,
@@ -44,7 +52,7 @@ static struct doubtful_payments list_later_payments(const struct loan_history   
     struct dated_sum total = {0};
     POOL_EACH(m, suit->received_payments) {
         const int32_t day = days_since_1970_or_zero(m->on);
-        if (day <= out.undisputed_until || day <= claimed_until || day > decided ||
+        if (day <= out.undisputed_until || day <= claimed_until || follows_judgment(m, decided) ||
             m->amount == 0 || days_since_1970_or_zero(m->booked_on) > day)
             continue;
         if (day == total.day && out.totals.n > 0) out.totals.n--;

@@ -81,6 +81,16 @@ static void an_upheld_judgment_cannot_have_deducted_a_later_repayment(void **sta
     assert_false(is_asked(&d));
 }
 
+static void money_that_enforces_a_judgment_is_not_in_its_sums(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    take_step(&d, enter_judgment, LESS);
+    take_step(&d, enter_received_enforcement_money, "{'on':'2025-05-06','amount':'2000','way':'法院执行款'}");
+    assert_debt(&d, "owed/total", "100980.00");
+    take_step(&d, enter_received_enforcement_money, "{'on':'2025-05-05','amount':'5000','way':'法院执行款'}");
+    assert_true(is_asked(&d));
+}
+
 /* Stores the last part again, as a release stored it. */
 static enum gz_err enter_as_released(struct judgment_entry_request *x)
 {
@@ -151,6 +161,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(the_officer_says_which_repayments_are_deducted),
         INSTALLED_TEST(a_full_award_has_deducted_nothing),
         INSTALLED_TEST(an_upheld_judgment_cannot_have_deducted_a_later_repayment),
+        INSTALLED_TEST(money_that_enforces_a_judgment_is_not_in_its_sums),
         INSTALLED_TEST(an_old_entry_joins_the_list_while_it_is_open),
         cmocka_unit_test(interest_is_compared_on_the_day_of_the_judged_sums),
         INSTALLED_TEST(compound_interest_is_lost_only_if_it_was_claimed),
