@@ -438,7 +438,7 @@ static enum gz_err get_defendant_document_file(void *ctx, struct page_call *call
 static enum gz_err get_filing_batches_to_review(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_staff_api_context *s = ctx;
-    DB_SESSION(db, s->court->records->pool);
+    DB_SESSION_KEEPING_READS(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_for_request(s, db, call);
     return suit_batch_list_json(&d, answer);
 }
