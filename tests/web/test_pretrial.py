@@ -90,7 +90,7 @@ def check_cases(life, suits):
         services.update(party.get("how", "publication" in party and "公告")
                         for party in page["parties"] if party["role"] == "defendant")
     check("each defendant has his own service",
-          services == {"邮寄送达": 36, "直接送达": 1, "公告": 1}, services)
+          services == {"邮寄送达": 35, "直接送达": 1, "公告": 2}, services)
 
 
 def check_repeats(life, suit):
@@ -142,7 +142,7 @@ def main():
         assert run_browser_test(servers, "pretrial", []), "the pages failed"
         check_cases(life, suits)
         check_repeats(life, suits[0])
-        # The pages have published one complaint, and its defendant sees nothing yet.
+        # The pages have published two complaints, and their defendants see nothing yet.
         row, suit = next(
             (row, suit) for row, suit in zip(rows, suits, strict=False)
             if "publication" not in str(life.clerk.ask(f"cases/ccb.sd/{suit}")["parties"]))

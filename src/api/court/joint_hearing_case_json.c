@@ -125,13 +125,15 @@ enum gz_err joint_hearing_pretrial_json(const struct decoded_suit *c, json_t **o
     struct pretrial_steps     steps;
     TRY(pretrial_steps_find(c, &steps));
     TRY(decoded_suit_summary_json(c, &page));
-    json_t *members =
-        JSON_OBJECT_OF(PUT("version", c->suit->version), PUT("is_open", steps.is_open),
-                       PUT_IF_ANY("pretrial", pretrial_steps_json(&steps)),
-                       PUT("parties", services_json(c, DOCKET_SERVED)),
-                       PUT_IF(c->status.fee.is_charged, "fee", c->status.fee.amount),
-                       PUT_IF_ANY("hearing", booked_hearing_json(docket_find_last_dated_hearing(
-                                                 &c->status.progress.docket))));
+    json_t *members = JSON_OBJECT_OF(
+        PUT("version", c->suit->version), PUT("is_open", steps.is_open),
+        PUT_IF_ANY("pretrial", pretrial_steps_json(&steps)),
+        PUT("parties", services_json(c, DOCKET_SERVED)),
+        PUT_IF_ANY("answer_by",
+                   json_of_date_unless_unset(pretrial_last_day_to_answer(&c->status.progress))),
+        PUT_IF(c->status.fee.is_charged, "fee", c->status.fee.amount),
+        PUT_IF_ANY("hearing", booked_hearing_json(
+                                  docket_find_last_dated_hearing(&c->status.progress.docket))));
     if (json_object_update_new(page, members) != 0) return GZ_MEMORY;
     *out = json_incref(page);
     return GZ_OK;

@@ -44,6 +44,13 @@ const step = (name, run) =>
 const sees = (within, text) => within.getByText(text).first().waitFor()
 const ask = async (path) => (await page.request.get(`${COURT}/api/${path}`)).json()
 const sendHeldActs = () => page.clock.fastForward(10_000)
+const enterAsColleague = async (reference, data) => {
+  const answer = await page.request.post(`${COURT}/api/cases/ccb.sd/${reference}/docket`, {
+    headers: { 'X-Csrf-Token': (await ask('session')).csrf },
+    data,
+  })
+  assert.ok(answer.ok(), await answer.text())
+}
 const next = () => press(page, /^下一步/)
 
 /** Writes each [name, text] as a PDF, and returns the paths. */
@@ -130,6 +137,8 @@ step("a case's main button is its next step", async () => {
 step('each defendant is served with his own day and way', async () => {
   const rows = page.getByRole('table', { name: '起诉状送达' }).locator('tbody tr')
   await page.getByRole('radio', { name: '邮寄' }).check()
+  assert.ok(await page.getByRole('button', { name: '填入全部' }).isDisabled())
+  await page.locator('#served-on').fill(TODAY)
   await press(page, '填入全部')
   await rows
     .nth(0)
@@ -141,25 +150,26 @@ step('each defendant is served with his own day and way', async () => {
     .selectOption({ label: '直接' })
   const day = rows.nth(2).getByLabel(/的送达日期$/)
   await day.fill('2020-01-06')
+  const other = (await ask('pretrial')).rows.findLast((row) => row.defendants.length === 1)
+  const [{ party }] = (await ask(`cases/ccb.sd/${other.reference}/pretrial`)).parties
+  const publication = { code: 'served', party, way: 'publication', published_on: TODAY }
+  await enterAsColleague(other.reference, publication)
   await press(page, `登记送达（${DEFENDANTS} 人）`)
-  await sees(page, `已登记 ${DEFENDANTS - 1} 人。1 人登记失败`)
+  await sees(page, `已登记 ${DEFENDANTS - 2} 人。2 人登记失败`)
+  await sees(page.getByRole('row', { name: other.case_number }), '已有变更')
   await sees(rows.nth(2), '早于收件日期')
   assert.equal(await day.inputValue(), '2020-01-06')
   await checkPage(page, 'pretrial-service')
   await day.fill(TODAY)
   await press(page, '登记送达（1 人）')
-  await sees(page, `已登记 ${DEFENDANTS} 人。1 人公告期未满`)
+  await sees(page, `已登记 ${DEFENDANTS - 1} 人。2 人公告期未满`)
   await next()
 })
 
 step("a colleague's assignment is not replaced unasked", async () => {
   const [{ reference, case_number }] = (await ask('pretrial')).rows
-  const { csrf } = await ask('session')
   await page.getByLabel('承办法官').fill(JUDGE)
-  await page.request.post(`${COURT}/api/cases/ccb.sd/${reference}/docket`, {
-    headers: { 'X-Csrf-Token': csrf },
-    data: { code: 'assigned', judge: JUDGE },
-  })
+  await enterAsColleague(reference, { code: 'assigned', judge: JUDGE })
   await press(page, `登记分案（${SUITS} 件）`)
   await sees(page, `已登记 ${SUITS - 1} 件。1 件登记失败`)
   await sees(page.getByRole('row', { name: case_number }), '已有变更')
@@ -178,10 +188,16 @@ step('fees and the hearing are entered for the ticked cases', async () => {
   await page.getByLabel('开庭日期').fill('2020-01-06')
   await page.getByLabel('时间').fill('09:00')
   await page.getByLabel('法庭').fill('第一法庭')
+  await page.getByLabel(`${SUITS} 件届时答辩期未满`).check()
   await press(page, `排期开庭（${SUITS} 件）`)
   await sees(page, new RegExp(`^${SUITS} 件登记失败`))
   await page.getByLabel('开庭日期').fill(HEARD)
-  await press(page, `排期开庭（${SUITS} 件）`)
+  // The two published complaints can still be answered on that day.
+  await press(page, `排期开庭（${SUITS - 2} 件）`)
+  await heading(page, `批量办理 ${SUITS} 件，已办完 ${SUITS - 2} 件`)
+  await checkPage(page, 'pretrial-early')
+  await page.getByLabel('2 件届时答辩期未满').check()
+  await press(page, '排期开庭（2 件）')
   await heading(page, `批量办理 ${SUITS} 件，已办完 ${SUITS} 件`)
   await checkPage(page, 'pretrial-hearing')
 

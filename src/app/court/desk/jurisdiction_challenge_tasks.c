@@ -6,9 +6,7 @@
 
 enum { STEP_TEXT_SIZE = 2048 };
 
-/* Whether the docket has an undecided challenge to jurisdiction. A challenge that the clerk has not
- * yet forwarded does not count, because it appears in the clerk's own task list. */
-static bool has_pending_challenge(const struct court_case_progress *c)
+bool jurisdiction_challenge_is_pending(const struct court_case_progress *c)
 {
     DOCKET_EACH(e, &c->docket)
         if (e->code == DOCKET_JURISDICTION_OBJECTION &&
@@ -31,7 +29,8 @@ bool jurisdiction_challenge_add_tasks(const struct decoded_suit *c, struct next_
         jurisdiction_dispute_status_on_day(&c->status.progress, c->today);
     struct next_step step = of_stage[j.stage];
     char             text[STEP_TEXT_SIZE];
-    if (has_pending_challenge(&c->status.progress)) POOL_APPEND(&steps->pool, *steps, &pending);
+    if (jurisdiction_challenge_is_pending(&c->status.progress))
+        POOL_APPEND(&steps->pool, *steps, &pending);
     if (step.text == NULL) return jurisdiction_dispute_suspends_trial(&j);
     (void)snprintf(text, sizeof text, "%s%s", step.text,
                    j.stage == JURISDICTION_TO_TRANSFER

@@ -1,8 +1,11 @@
 #include "app/court/desk/pretrial_steps.h"
 
 #include "app/court/desk/cases_heard_together.h"
+#include "app/court/desk/jurisdiction_challenge_tasks.h"
+#include "litigation/case/defence_deadline_extension.h"
 #include "litigation/case/hearing_attendance.h"
 #include "litigation/case/jurisdiction_dispute_status.h"
+#include "litigation/loan_event.h"
 #include "store/court/pending_acceptance_notices.h"
 
 /* A running publication needs no further entry, but one whose day is in doubt does. */
@@ -43,10 +46,36 @@ enum gz_err pretrial_steps_find(const struct decoded_suit *c, struct pretrial_st
             docket_find_last_entry(&progress->docket, DOCKET_BIT(ASSIGNED), 0) == NULL;
         s.is_due[PRETRIAL_FEE] = is_fee_open(&c->status);
         s.is_due[PRETRIAL_HEARING] = docket_find_last_dated_hearing(&progress->docket) == NULL &&
+                                     !jurisdiction_challenge_is_pending(progress) &&
                                      !jurisdiction_dispute_suspends_trial(&jurisdiction);
     }
     *out = s;
     return GZ_OK;
+}
+
+/* Returns the day on which the complaint was served, or on which its publication will end. */
+static struct date day_of_service(const struct docket *d, int party)
+{
+    const struct docket_entry *served = docket_find_last_entry(d, DOCKET_BIT(SERVED), party);
+    const struct docket_entry *published = service_find_publication(d, DOCKET_SERVED, party);
+    if (served != NULL) return docket_entry_event_date(served);
+    return published == NULL ? (struct date){0} : service_end_of_publication(d, published);
+}
+
+/* Nobody can be judged by default after a hearing within this period. LAW 民事诉讼法#128 */
+struct date pretrial_last_day_to_answer(const struct court_case_progress *c)
+{
+    struct date last = {0};
+    for (int party = 1; party <= c->participants_n; party++) {
+        const struct date served_on = day_of_service(&c->docket, party);
+        if (!court_case_has_party(c, party) || c->roles[party - 1] != CASE_DEFENDANT ||
+            served_on.year == 0 ||
+            docket_find_last_entry(&c->docket, DOCKET_BIT(DEFENCE), party) != NULL)
+            continue;
+        const struct date own = defence_deadline_of_party(&c->docket, party, served_on).date;
+        if (days_since_1970_or_zero(own) > days_since_1970_or_zero(last)) last = own;
+    }
+    return last;
 }
 
 json_t *pretrial_steps_json(const struct pretrial_steps *s)

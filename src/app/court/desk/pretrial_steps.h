@@ -18,5 +18,8 @@ struct pretrial_steps {
     bool is_due[PRETRIAL_STEPS];
 };
 enum gz_err pretrial_steps_find(const struct decoded_suit *c, struct pretrial_steps *out);
+/* Returns the latest deadline of the defendants who have yet to answer, including those whose
+ * complaint is being published. The year is 0 if none of them has a deadline yet. */
+struct date pretrial_last_day_to_answer(const struct court_case_progress *c);
 /* Returns a new array of the due steps' names, or NULL if none is due. */
 json_t     *pretrial_steps_json(const struct pretrial_steps *s);

@@ -62,12 +62,29 @@ static bool is_acceptance_notice(const struct judgment_heading *head)
             bytes_ends(title, BYTES_LIT("受理通知书")));
 }
 
-static bool mentions_defendant(const struct judgment_heading *head, const struct decoded_suit *c)
+static bool names_defendant(const struct judgment_heading *head, const struct decoded_suit *c)
 {
     POOL_EACH(party, c->filing.parties)
-        if (party->role == CASE_DEFENDANT && judgment_heading_mentions(head, party->name))
+        if (party->role == CASE_DEFENDANT && judgment_heading_names_defendant(head, party->name))
             return true;
     return false;
+}
+
+/* A case system can print many notices into one file, which would all go to the first one's
+ * plaintiff and into its case file. */
+static enum gz_err check_no_other_case(const struct cases_heard_together *s,
+                                       const struct judgment_heading     *head,
+                                       const struct filing_row *own, struct buf *why)
+{
+    for (size_t i = 0; i < s->n; i++) {
+        DEFER(court_status_fini) struct court_status status = {0};
+        if (&s->suits[i] == own) continue;
+        TRY(court_status_parse(buf_bytes(&s->suits[i].status), NULL, &status));
+        if (judgment_heading_mentions(head, status.case_number))
+            return refuse_all(why, GZ_MALFORMED, "文件中还有", status.case_number,
+                              "：请每案一个文件，" SEND_NOTICE_ALONE);
+    }
+    return GZ_OK;
 }
 
 enum gz_err uploaded_paper_match_notice(const struct court_staff_context  *d,
@@ -82,13 +99,15 @@ enum gz_err uploaded_paper_match_notice(const struct court_staff_context  *d,
         return refuse(why, GZ_MALFORMED, "标题不是受理案件通知书：请核对文件，" SEND_NOTICE_ALONE);
     if (notice->heading.is_draft)
         return refuse(why, GZ_MALFORMED, "文书仍有“草稿”等字样：请改传已盖章的正式文书");
+    TRY(check_no_other_case(s, &notice->heading, out->suit, why));
     TRY(decoded_suit_init(&c, d, out->suit));
     /* A batch has consecutive numbers, so one misread digit names another of its cases. */
-    if (notice->is_recognised && !mentions_defendant(&notice->heading, &c))
+    if (notice->is_recognised && !names_defendant(&notice->heading, &c))
         return refuse_all(why, GZ_MALFORMED, "扫描件的案号识别为", c.status.case_number,
                           "，但未读到该案被告的名称：请核对文件，" SEND_NOTICE_ALONE);
     TRY(acceptance_notice_is_due(d->db, out->suit->id, &is_due));
-    return is_due ? GZ_OK
-                  : refuse_all(why, GZ_CONFLICT, c.status.case_number,
-                               "已发出通知书或已终结，无须再次上传");
+    return is_due && c.status.progress.state <= COURT_CONCLUDED
+               ? GZ_OK
+               : refuse_all(why, GZ_CONFLICT, c.status.case_number,
+                            "已发出通知书或已终结，无须再次上传");
 }

@@ -82,6 +82,19 @@ static void all_that_does_not_fit_is_named(void **state)
     assert_asks(points, "/evidence/7", "evidence_differs");
 }
 
+static void an_import_excuses_no_altered_exhibit(void **state)
+{
+    DEFER(json_unref)
+    json_t *points = judge_filing(
+        "{\"kind\":\"first_instance\",\"evidence\":[{\"number\":1},{\"number\":2}]}",
+        "{\"evidence\":["
+        "{\"number\":1,\"result\":\"late\",\"fixing\":{\"tone\":\"warn\",\"is_imported\":true}},"
+        "{\"number\":2,\"result\":\"differs\",\"fixing\":{\"is_imported\":true}}]}");
+    (void)state;
+    assert_false(evidence_comparison_needs_attention(point_at(points, "/evidence/1")));
+    assert_asks(points, "/evidence/2", "evidence_differs");
+}
+
 static json_t *check_filing_text(const char *line, const json_t *evidence, json_t **heading)
 {
     DEFER(json_unref) json_t *l = json_loads(line, 0, NULL), *p = json_loads(policy, 0, NULL);
@@ -156,6 +169,7 @@ int main(void)
         cmocka_unit_test(no_evidence_is_not_unaltered_evidence),
         cmocka_unit_test(a_sound_filing_asks_for_nothing),
         cmocka_unit_test(all_that_does_not_fit_is_named),
+        cmocka_unit_test(an_import_excuses_no_altered_exhibit),
         cmocka_unit_test(what_is_only_there_does_not_match),
         cmocka_unit_test(only_a_check_digit_passes),
     };

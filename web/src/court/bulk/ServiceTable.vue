@@ -26,7 +26,7 @@ import {
 type PartyService = components['schemas']['PartyService']
 const props = defineProps<{
   code: 'served' | 'decision_served'
-  cases: (ListedCase & { parties: PartyService[] })[]
+  cases: (ListedCase & { parties: PartyService[]; version?: number })[]
   refresh: ReloadCasesCallback
 }>()
 const paper = computed(() => (props.code === 'served' ? '起诉状' : '判决书'))
@@ -66,7 +66,10 @@ const filled = computed(() => unservedRows.value.filter((row) => row.on))
 const editServiceRow = (rowKey: string, edits: ServiceInput) =>
   typed.set(rowKey, { ...typed.get(rowKey), ...edits })
 
-const common = reactive({ on: session.value?.today ?? '', method: '' })
+const common = reactive({
+  on: props.code === 'served' ? '' : (session.value?.today ?? ''),
+  method: '',
+})
 const fills = computed((): [string, (role: string) => boolean][] =>
   props.code === 'served'
     ? [['全部', () => true]]
@@ -88,10 +91,17 @@ const fillRowsForRole = (fits: (role: string) => boolean) => {
 
 const left = ref(0)
 const entered = ref(0)
-const recordServiceOnParty = async (courtCase: ListedCase, row: ServiceRow) => {
+/**
+ * A second service on another day would move the party's deadlines. So each entry names the version
+ * that the table shows, or the one that the entry before it made.
+ */
+const recordServiceOnParty = async (seen: ListedCase & { version?: number }, row: ServiceRow) => {
   if (!row.method) return void refusals.set(row.key, '请选择送达方式')
-  const enter = (step: object) =>
-    postJson(`/api${casePagePath(courtCase)}/docket`, { party: row.party, ...step })
+  const enter = async (step: object) => {
+    const body = { party: row.party, version: seen.version, ...step }
+    const status = await postJson(`/api${casePagePath(seen)}/docket`, body)
+    seen.version &&= (status as { version: number }).version
+  }
   try {
     if (row.domicile_question && row.domicile)
       await enter({ code: 'domicile', result: row.domicile })
@@ -107,16 +117,14 @@ const recordServiceForFilledRows = async () => {
   refusals.clear()
   for (const { courtCase, rows } of groups.value) {
     const filledRows = rows.filter((row) => row.on && !row.isEntered)
-    for (const row of filledRows) await recordServiceOnParty(courtCase, row)
+    const seen = { ...courtCase }
+    for (const row of filledRows) await recordServiceOnParty(seen, row)
     if (filledRows.length) await props.refresh([courtCase])
     left.value -= filledRows.length
   }
   await nextTick()
   document.querySelector('[data-refused]')?.scrollIntoView({ block: 'center' })
 }
-const refusedCount = computed(
-  () => unservedRows.value.filter((row) => refusals.has(row.key)).length,
-)
 const selectedOptionValue = (event: Event) => (event.target as HTMLSelectElement).value
 </script>
 
@@ -168,12 +176,7 @@ const selectedOptionValue = (event: Event) => (event.target as HTMLSelectElement
               :why="row.domicile_question"
               @update:model-value="editServiceRow(row.key, { domicile: $event })"
             />
-            <p
-              v-if="!row.isEntered && refusals.has(row.key)"
-              class="refusal"
-              role="alert"
-              data-refused
-            >
+            <p v-if="refusals.has(row.key)" class="refusal" role="alert" data-refused>
               未登记：{{ refusals.get(row.key) }}
             </p>
           </td>
@@ -215,9 +218,9 @@ const selectedOptionValue = (event: Event) => (event.target as HTMLSelectElement
         >
         <span class="soft">请按送达回证填写。未填日期的不登记。公告{{ PUBLICATION_RULE }}</span>
       </template>
-      <span role="status" :class="{ refusal: refusedCount }"
+      <span role="status" :class="{ refusal: refusals.size }"
         >{{ entered ? `已登记 ${entered} 人。` : '' }}{{ left ? `还有 ${left} 人。` : ''
-        }}{{ refusedCount ? `${refusedCount} 人登记失败，原因见各行。` : '' }}{{ summary }}</span
+        }}{{ refusals.size ? `${refusals.size} 人登记失败，原因见各行。` : '' }}{{ summary }}</span
       >
     </div>
   </div>

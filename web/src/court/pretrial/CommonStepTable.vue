@@ -85,13 +85,25 @@ watch(
   () => due.value.map(caseKeyString),
   (now, before) => untick(before.filter((key) => !now.includes(key))),
 )
-const chosen = computed(() =>
+const tickedCases = computed(() =>
   props.cases.filter((one) => canTick(one) && ticked.value.includes(caseKeyString(one))),
+)
+/** One day for all easily falls within one defendant's time to answer, so that needs a consent. */
+const isTooEarly = (one: PretrialCase) =>
+  isHearing && !!input.on && input.on <= (one.answer_by ?? '')
+const earlyCount = computed(() => tickedCases.value.filter(isTooEarly).length)
+const allowsEarly = ref(false)
+watch(
+  () => input.on,
+  () => (allowsEarly.value = false),
+)
+const chosen = computed(() =>
+  tickedCases.value.filter((one) => allowsEarly.value || !isTooEarly(one)),
 )
 /** Ticking all replaces nothing while some cases still lack the step. */
 const usual = computed(() => (due.value.length ? due.value : props.cases.filter(canTick)))
 const areAllTicked = computed({
-  get: () => !!usual.value.length && usual.value.every((one) => chosen.value.includes(one)),
+  get: () => !!usual.value.length && usual.value.every((one) => tickedCases.value.includes(one)),
   set: (all) => (ticked.value = all ? usual.value.map(caseKeyString) : []),
 })
 
@@ -171,6 +183,10 @@ const progress = computed(() =>
           <td><CaseNumberAndDefendants :court-case="one" /></td>
           <td>
             {{ form.describe(one) }}
+            <p v-if="isHearing && one.answer_by" :class="isTooEarly(one) ? 'refusal' : 'soft'">
+              答辩期至{{ longDate(one.answer_by)
+              }}{{ isTooEarly(one) ? '，在所填日期开庭不能缺席判决' : '' }}
+            </p>
             <p v-if="refusals.has(caseKeyString(one))" class="refusal" role="alert" data-refused>
               本次未登记：{{ refusals.get(caseKeyString(one)) }}
             </p>
@@ -185,6 +201,10 @@ const progress = computed(() =>
         :loading="left > 0"
         @click="enterInChosenCases"
         >{{ PRETRIAL_STEPS[code].name }}（{{ chosen.length }} 件）</el-button
+      >
+      <label v-if="earlyCount" class="refusal"
+        ><input v-model="allowsEarly" type="checkbox" :disabled="left > 0" />
+        {{ earlyCount }} 件届时答辩期未满，仍一并排期</label
       >
       <span class="soft">{{ form.hint }}</span>
       <span role="status" :class="{ refusal: refusals.size }">{{ progress }}</span>

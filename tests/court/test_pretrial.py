@@ -1,0 +1,201 @@
+#!/usr/bin/python3
+"""The steps before the hearing are due exactly while the docket lacks them, and uploaded notices
+reach only their own case. The case system gives only numbers. All people are invented."""
+import io
+import json
+import subprocess
+from datetime import date, timedelta
+
+from PIL import Image
+
+from support.consortium import Checks, free_ports
+from support.court.court_client import PDF, ROOT, CourtPlatform, build_filing, filing_party
+from support.court.court_commands import CourtCommands, configure_case_system
+from support.court.court_restore import CourtPageClient
+from support.court.court_services import CourtServices
+from support.court.judgment_pdfs import text_to_pdf
+from support.documents.court_notices import scan
+from support.waiting import until
+
+check = Checks()
+STEPS = ["notice", "served", "assigned", "fee_paid", "hearing"]
+SUITS = ("PLAIN", "ABROAD", "CHALLENGED", "WITHDRAWN", "HEARD", "DECIDED")
+PARTICIPANTS = [filing_party("plaintiff", "91379999MA00000016", name="示例银行"),
+                filing_party("defendant", "379999198501010012", name="宋海", type="person"),
+                filing_party("defendant", "E12345678", name="罗春燕", type="person")]
+
+
+class Court:
+    def __init__(self, chain):
+        self.port, services = free_ports(1), CourtServices(chain, loans=0)
+        configure_case_system(chain, court_step_s=0)
+        shipped, config = ROOT / "data/court/case-system-2020.json", chain.place / "platform.yaml"
+        mapping, rules = (json.loads(path.read_bytes())
+                          for path in (shipped, ROOT / "data/court/policy-1.json"))
+        del mapping["file_path"], mapping["paper_path"], mapping["says"]["fee"]
+        (chain.place / "mapping.json").write_text(json.dumps(mapping), "utf-8")
+        (chain.place / "rules").mkdir()
+        (chain.place / "rules/1.json").write_text(json.dumps({**rules, "sandbox": True}), "utf-8")
+        config.write_text(config.read_text("utf-8").replace(str(shipped), "mapping.json")
+                          + f"policies: rules\npages_port: {self.port}\n", "utf-8")
+        chain.start_all()
+        services.start("cases")
+        self.filer, self.commands = chain.start_platform(), CourtCommands(chain)
+        self.clerk, self.judge, self.other = (CourtPageClient(self.port, name)
+                                              for name in ("clerk", "judge", "other"))
+        self.filer.post(*(build_filing(name, participants=PARTICIPANTS) for name in SUITS),
+                        build_filing("CHARGED", batch="sandbox:accept"), build_filing("WAITING"))
+        for name in SUITS:
+            self.commands.act("clerk", "accept", name)
+        until(lambda: len(self.listed()) == len(SUITS) + 1)
+        self.today = date.fromisoformat(self.clerk.call("GET", "session")[1]["today"])
+
+    def listed(self, user=None):
+        return {row["reference"]: row["pretrial"]
+                for row in (user or self.clerk).call("GET", "pretrial")[1]["rows"]}
+
+    def case(self, name):
+        return self.clerk.call("GET", f"cases/ccb.sd/{name}/pretrial")[1]
+
+    def due(self, name):
+        """Returns the due steps, on which the list and the case must agree."""
+        steps = self.case(name).get("pretrial", [])
+        assert self.listed().get(name, []) == steps, (name, steps, self.listed())
+        return steps
+
+    def send(self, name, code, user=None, pdf=None, **members):
+        return (user or self.clerk).call("POST", f"cases/ccb.sd/{name}/docket",
+                                         {"code": code, **members},
+                                         pdf and {"paper/1": ("a.pdf", pdf)})
+
+    def enter(self, *step, **members):
+        status, answer = self.send(*step, **members)
+        assert status == 200, answer
+        return answer
+
+    def book(self, name, days):
+        self.enter(name, "hearing", on=str(self.today + timedelta(days)), time="09:00", room="一庭")
+
+    def days_to_answer(self, name):
+        last = self.case(name).get("answer_by")
+        return last and (date.fromisoformat(last) - self.today).days
+
+    def notice(self, name, defendant="宋海"):
+        return (f"受理案件通知书\n{self.case(name)['case_number']}\n示例银行：\n"
+                f"你单位与{defendant}金融借款合同纠纷一案，本院已立案受理。\n")
+
+    def upload(self, pdf, names=SUITS, user=None):
+        status, answer = (user or self.clerk).call(
+            "POST", "pretrial/notices",
+            {"cases": [{"organisation": "ccb.sd", "reference": name} for name in names]},
+            {"paper/1": ("a.pdf", pdf)})
+        return status, answer.get("detail", answer.get("reference"))
+
+
+def scan_of(text):
+    drawn = subprocess.check_output(["pdftoppm", "-r", "200", "-gray", "-"],
+                                    input=text_to_pdf(text))
+    file = io.BytesIO()
+    Image.open(io.BytesIO(drawn)).save(file, "PDF", resolution=200)
+    return file.getvalue()
+
+
+def check_ended_cases(court):
+    check("every step is due at first", all(court.due(name) == STEPS for name in SUITS))
+    court.enter("DECIDED", "dismissed", court.judge, PDF)
+    court.book("HEARD", 0)
+    (ruling := court.commands.chain.folder / "ruling.pdf").write_bytes(PDF)
+    assert court.commands.act("judge", "withdraw", "WITHDRAWN", "--ruling", ruling)["state"]
+    for name in "WAITING", "DECIDED", "HEARD", "WITHDRAWN":
+        check(f"{name} has no step", not court.due(name) and not court.case(name)["is_open"])
+    check("a withdrawn case gets no judge",
+          court.send("WITHDRAWN", "assigned", judge="傅")[0] == 409)
+    check("another court sees nothing", court.listed(court.other) == {}
+          and court.other.call("GET", "cases/ccb.sd/PLAIN/pretrial")[0] == 404)
+
+
+def check_notices(court):
+    own = text_to_pdf(court.notice("PLAIN"))
+    for what, answer, status, words in (
+            ("a judge's", court.upload(own, user=court.judge), 403, ""),
+            ("another court's", court.upload(own, user=court.other), 404, ""),
+            ("one for a case that is not ticked", court.upload(own, ["ABROAD"]), 400, "不在本批"),
+            ("too many cases", court.upload(own, ["PLAIN"] * 201), 400, "至多 200 件"),
+            ("a blank scan", court.upload(scan()), 400, "案号"),
+            ("a scan that names another defendant",
+             court.upload(scan_of(court.notice("PLAIN", "宋海涛"))), 400, "未读到该案被告"),
+            ("two notices in one file", court.upload(text_to_pdf(
+                court.notice("ABROAD") + "略\n" * 30 + court.notice("PLAIN"))),
+             400, "每案一个文件"),
+            ("a withdrawn case's", court.upload(text_to_pdf(court.notice("WITHDRAWN"))), 409,
+             "已终结")):
+        check(f"refused: {what}", answer[0] == status and words in answer[1], answer)
+    check("and none was sent", court.due("PLAIN") == court.due("ABROAD") == STEPS)
+    answer = court.upload(scan_of(court.notice("PLAIN")))
+    check("a scan finds its case", answer == (200, "PLAIN") and court.due("PLAIN") == STEPS[1:],
+          answer)
+    check("a second notice is refused", court.upload(own)[0] == 409)
+
+
+def check_plain_case(court):
+    court.enter("PLAIN", "service_failed", party=3)
+    check("no period runs before a service", court.days_to_answer("PLAIN") is None)
+    seen = court.case("PLAIN")["version"]
+    version = court.enter("PLAIN", "served", party=2, way="post", version=seen)["version"]
+    check("one defendant is still to serve", "served" in court.due("PLAIN")
+          and 15 <= court.days_to_answer("PLAIN") < 30)
+    check("a table that has not seen this service enters nothing",
+          court.send("PLAIN", "served", party=3, way="post", version=seen)[0] == 409)
+    court.enter("PLAIN", "defence", party=2, version=version)
+    check("an answer ends the wait for it", court.days_to_answer("PLAIN") is None)
+    court.enter("PLAIN", "dropped", court.judge, party=3)
+    check("a dropped defendant needs no service", court.due("PLAIN") == STEPS[2:])
+    court.enter("PLAIN", "assigned", judge="傅嘉懿")
+    check("an assigned case is only its judge's", court.due("PLAIN") == STEPS[3:]
+          and "PLAIN" not in court.listed(court.judge) and "ABROAD" in court.listed(court.judge))
+    paid = len(court.enter("PLAIN", "fee_paid")["docket"])
+    court.book("PLAIN", 1)
+    check("nothing is left", court.due("PLAIN") == [] and court.case("PLAIN")["is_open"])
+    court.enter("PLAIN", "struck", entry=paid, text="误登")
+    check("a struck payment is due again", court.due("PLAIN") == ["fee_paid"])
+
+
+def check_charged_fee(court):
+    check("a charged fee is due", "fee_paid" in court.due("CHARGED")
+          and "fee" in court.case("CHARGED") and "fee" not in court.case("PLAIN"))
+    court.enter("CHARGED", "fee_paid")
+    check("until it is paid, which happens once", "fee_paid" not in court.due("CHARGED")
+          and court.send("CHARGED", "fee_paid")[0] == 409)
+
+
+def check_publication_abroad(court):
+    def questions():
+        return ["domicile_question" in party for party in court.case("ABROAD")["parties"]]
+    check("a passport raises the question of domicile", questions() == [False, True])
+    court.enter("ABROAD", "served", party=3, way="publication", published_on=str(court.today))
+    court.enter("ABROAD", "served", party=2, way="direct")
+    check("a publication needs no further entry, and its period to answer follows it",
+          "served" not in court.due("ABROAD") and 45 <= court.days_to_answer("ABROAD") < 60)
+    court.enter("ABROAD", "domicile", party=3, result="abroad")
+    check("both periods are doubled abroad",
+          questions() == [False, False] and 90 <= court.days_to_answer("ABROAD") < 105)
+
+
+def check_challenge(court):
+    court.enter("CHALLENGED", "jurisdiction_objection", party=2)
+    check("no hearing is due while a challenge waits", court.due("CHALLENGED") == STEPS[:-1])
+    court.enter("CHALLENGED", "jurisdiction_decided", court.judge, PDF, result="rejected", party=2)
+    check("nor before its ruling is final", court.due("CHALLENGED") == STEPS[:-1])
+
+
+def main():
+    with CourtPlatform() as chain:
+        court = Court(chain)
+        for run in (check_ended_cases, check_notices, check_plain_case, check_charged_fee,
+                    check_publication_abroad, check_challenge):
+            run(court)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
