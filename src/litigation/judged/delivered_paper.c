@@ -97,11 +97,27 @@ enum gz_err delivered_paper_add_number(const struct judgment_heading *head, stru
     return buf_add(out, bytes_slice(number, year_end + 1, number.n));
 }
 
-static bool names_any_defendant(const struct judgment_heading *head, const struct delivery_case *c)
+static bool has_defendant(const struct delivery_case *c, const char *name)
+{
+    for (size_t i = 0; c != NULL && i < c->defendants.n; i++)
+        if (strcmp(c->defendants.all[i], name) == 0) return true;
+    return false;
+}
+
+/* Whether the paper names a defendant of `c` whom `other` lacks. `other` may be NULL. */
+static bool names_defendant_beyond(const struct judgment_heading *head,
+                                   const struct delivery_case *c, const struct delivery_case *other)
 {
     for (size_t i = 0; i < c->defendants.n; i++)
-        if (judgment_heading_names_defendant(head, c->defendants.all[i])) return true;
+        if (!has_defendant(other, c->defendants.all[i]) &&
+            judgment_heading_names_defendant(head, c->defendants.all[i]))
+            return true;
     return false;
+}
+
+static bool is_same_case(const struct delivery_case *a, const struct delivery_case *b)
+{
+    return a == b || (a->case_number[0] != 0 && strcmp(a->case_number, b->case_number) == 0);
 }
 
 /* The defendant may have another suit. A case that has its number already is not the one that the
@@ -113,6 +129,31 @@ static bool may_get_new_number(const struct judgment_heading *head, enum loan_ev
     if (event == EVENT_ACCEPTED) return false;
     return !judgment_heading_text_has_number(head->opening, "初") ||
            judgment_heading_mentions(head, c->case_number);
+}
+
+/* One guarantor may be a defendant in every case of a batch, and in cases outside it. So a case
+ * yields to one of which the paper names more, and its first defendant must be among those named.
+ */
+static void match_by_names(const struct judgment_heading *head, enum loan_event_kind event,
+                           const struct delivery_case *cases, size_t n, struct delivery_match *out)
+{
+    const struct delivery_case *best = NULL;
+    for (size_t i = 0; i < n; i++) {
+        const struct delivery_case *c = &cases[i];
+        out->fits[i] = names_defendant_beyond(head, c, NULL) && may_get_new_number(head, event, c);
+        if (out->fits[i] && names_defendant_beyond(head, c, best)) best = c;
+    }
+    bool is_one_case = true, names_first = false;
+    for (size_t i = 0; i < n; i++) {
+        const struct delivery_case *c = &cases[i];
+        if (!out->fits[i]) continue;
+        if (is_same_case(c, best))
+            names_first |= judgment_heading_names_defendant(head, c->defendants.all[0]);
+        else if (names_defendant_beyond(head, best, c) && !names_defendant_beyond(head, c, best))
+            out->fits[i] = false;
+        else is_one_case = false;
+    }
+    if (is_one_case && names_first && head->case_number[0] != 0) out->outcome = DELIVERY_MATCHED;
 }
 
 enum gz_err delivered_paper_match(const struct judgment_heading *head, enum loan_event_kind event,
@@ -129,16 +170,6 @@ enum gz_err delivered_paper_match(const struct judgment_heading *head, enum loan
         if (out->fits[i]) out->outcome = DELIVERY_MATCHED;
     }
     if (out->outcome == DELIVERY_MATCHED || !delivered_paper_brings_number(event)) return GZ_OK;
-    const struct delivery_case *first = NULL;
-    bool                        is_one_case = true;
-    for (size_t i = 0; i < n; i++) {
-        const struct delivery_case *c = &cases[i];
-        out->fits[i] = names_any_defendant(head, c) && may_get_new_number(head, event, c);
-        if (out->fits[i] && first == NULL) first = c;
-        else if (out->fits[i])
-            is_one_case &=
-                c->case_number[0] != 0 && strcmp(c->case_number, first->case_number) == 0;
-    }
-    if (first != NULL && is_one_case && head->case_number[0] != 0) out->outcome = DELIVERY_MATCHED;
+    match_by_names(head, event, cases, n, out);
     return GZ_OK;
 }

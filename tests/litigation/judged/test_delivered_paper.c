@@ -16,14 +16,17 @@
 static void assert_match(enum loan_event_kind event, const char *text, const char *expected)
 {
     static const char *tang[] = {"唐雨"}, *shao[] = {"邵峰", "云汀商贸（集团）有限公司"},
-                      *li[] = {"李娜"}, *wu[] = {"吴桐"};
+                      *li[] = {"李娜"}, *wu[] = {"吴桐"}, *he[] = {"何川", "青棠担保公司"},
+                      *zhou[] = {"周岚", "青棠担保公司"};
     static const struct delivery_case cases[] = {{"", {tang, 1}},
                                                  {"", {shao, 2}},
                                                  {"", {li, 1}},
                                                  {"", {li, 1}},
                                                  {"(2026) 鲁9902民初第0810号", {wu, 1}},
                                                  {"（2026）鲁9902民初811号", {wu, 1}},
-                                                 {"（2026）鲁9902民初811号", {wu, 1}}};
+                                                 {"（2026）鲁9902民初811号", {wu, 1}},
+                                                 {"", {he, 2}},
+                                                 {"", {zhou, 2}}};
     const struct judgment_heading     head = judgment_heading_read(bytes_str(text));
     struct delivery_match             match;
     assert_ok(delivered_paper_match(&head, event, cases, COUNT_OF(cases), &match));
@@ -39,7 +42,7 @@ static void a_new_number_goes_to_the_only_named_case(void **state)
     assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("唐雨"), "m0");
     assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW "你诉被告：唐\n雨、王五一案", "m0");
     assert_match(EVENT_ACCEPTED, CONTACTS ACCEPTANCE NEW ABOUT("唐雨"), "m0");
-    assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("云汀商贸(集团)有限公司"), "m1");
+    assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("邵峰等"), "m1");
     assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("唐雨晴"), "?");
     assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("欧唐雨"), "?");
     assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("王五") "联系人：唐雨。", "?");
@@ -47,6 +50,16 @@ static void a_new_number_goes_to_the_only_named_case(void **state)
     assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("唐雨、邵峰"), "?01");
     assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("吴桐"), "?");
     assert_match(EVENT_ACCEPTED, ACCEPTANCE ABOUT("唐雨"), "?0");
+}
+
+static void a_guarantor_does_not_decide(void **state)
+{
+    (void)state;
+    assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("何川、青棠担保公司"), "m7");
+    assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("青棠担保公司、周岚"), "m8");
+    assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("何川、周岚、青棠担保公司"), "?78");
+    assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("青棠担保公司等"), "?78");
+    assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("王五、云汀商贸(集团)有限公司"), "?1");
 }
 
 static void an_enforcement_is_told_by_its_number(void **state)
@@ -85,6 +98,7 @@ static void other_titles_are_unused(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(a_new_number_goes_to_the_only_named_case),
+                                       cmocka_unit_test(a_guarantor_does_not_decide),
                                        cmocka_unit_test(an_enforcement_is_told_by_its_number),
                                        cmocka_unit_test(other_events_need_the_number),
                                        cmocka_unit_test(other_titles_are_unused)};
