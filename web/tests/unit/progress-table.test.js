@@ -183,6 +183,22 @@ describe('a pasted list', () => {
       'S0 2138',
     ])
   })
+  test('of two kinds of fee, neither is taken for the sum', () => {
+    const lines = [
+      ['案号', '受理费', '保全费'],
+      [number(0), '2138', '520'],
+    ]
+    expect(shown(paste('fee_due', lines), 'sum')).toEqual(['S0 '])
+  })
+  test("a known hearing's new day keeps the table open", async () => {
+    const lines = DEFENDANTS.map((_, i) => [number(i), '2027-2-3 9:00'])
+    for (const first of [0, 1]) {
+      const table = paste('hearing', lines.slice(first), { remarks: ['已登记：2027-01-25 开庭'] })
+      table.shared.on = TODAY
+      await table.save()
+      expect(table.isFinished()).toBe(first === 1)
+    }
+  })
   test("an enforcement's number is told from the trial's", () => {
     const table = paste('enforcement_numbered', [
       ['案号', '执行依据'],

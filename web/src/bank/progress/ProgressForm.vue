@@ -31,8 +31,7 @@ const unticked = computed(() => table.rows.filter((row) => isOpen(row) && !table
 const close = () => emit('close', outcome.value && `${props.step.name}：${outcome.value}`)
 const save = async () => {
   await table.save()
-  if (table.rows.every((row) => row.saved || (row.remark && !row.paper && !row.tick)))
-    return close()
+  if (table.isFinished()) return close()
   await nextTick()
   document.querySelector('[data-refused]')?.scrollIntoView({ block: 'center' })
 }

@@ -60,7 +60,7 @@ const HEADINGS: Record<string, string[]> = {
   'fee_due.until': ['缴费截止', '交费期限'],
   payment_code: ['缴费码', '交款码', '缴款识别码'],
   way: ['适用程序', '程序'],
-  sum: ['受理费', '案件受理费', '诉讼费', '应缴金额', '应交金额'],
+  sum: ['受理费', '案件受理费', '诉讼费', '应缴金额', '应交金额', '保全费', '公告费', '上诉费'],
 }
 const stem = (heading: string) => normalise(heading).replace(/元$|(日期|时间|日)$/, '')
 const isHeadingOf = (field: Field, event: string, cell: string) =>

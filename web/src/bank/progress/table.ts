@@ -87,12 +87,15 @@ export const createProgressTable = (
 
   /** Once a list or a paper has come, the shared values must not reach a row that it omits. */
   const isSelective = computed(() => !!pasted.text.trim() || rows.some((row) => row.proposed))
-  const isMeant = (row: ProgressRow) =>
-    isOpen(row) &&
-    (!isSelective.value || !!lineOf(row) || !!row.paper || Object.values(row.typed).some(Boolean))
+  const hasInput = (row: ProgressRow) =>
+    !!lineOf(row) || !!row.paper || Object.values(row.typed).some(Boolean)
+  const isMeant = (row: ProgressRow) => isOpen(row) && (!isSelective.value || hasInput(row))
   const isTicked = (row: ProgressRow) => isOpen(row) && (row.tick ?? (isMeant(row) && !row.remark))
   const ticked = computed(() => rows.filter(isTicked))
   const hasAllTicked = computed(() => !!ticked.value.length && rows.filter(isMeant).every(isTicked))
+  /** A list may have news for a step that is known already, such as a hearing's new day. */
+  const isFinished = () =>
+    rows.every((row) => row.saved || (row.remark && !row.tick && !hasInput(row)))
   const toggleAll = () => {
     const tick = !hasAllTicked.value
     for (const row of rows)
@@ -220,6 +223,7 @@ export const createProgressTable = (
     hasAllTicked,
     sending,
     isTicked,
+    isFinished,
     toggleAll,
     valueOf,
     fieldsOf,
