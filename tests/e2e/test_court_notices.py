@@ -11,6 +11,7 @@ from support.year.simulation import set_simulated_date
 
 check = Checks()
 FILED = PENDING | {"起诉日": "2026-12-01", "立案日": "", "案号": ""}
+FEE = {"fee_kind": "一审受理费", "sum": "2300"}
 
 
 def number(n, kind="民初"):
@@ -27,6 +28,10 @@ def send(bank, suit, event, proof=None, **values):
 def enter(bank, suit, event, **values):
     status, said = send(bank, suit, event, **values)
     assert status == 200, said
+
+
+def refusal(bank, suit, event, **values):
+    return send(bank, suit, event, **values)[1].get("detail", "")
 
 
 def fee_rows(bank, suit, name="due"):
@@ -71,6 +76,7 @@ def check_fees(bank, suit):
         ("保全费", "520.00", "", "2026-12-31")], listed)
     tasks = fee_tasks(bank, suit)
     check("the task has their total", "2658.00" in str(tasks), tasks)
+    check("so has the list of cases", bank.listed(suit).get("fee_to_pay") == "2658.00")
     check("a payment cannot precede the notice", pay(bank, rows[1], on="2026-12-25") == [0])
     check("a released page pays a row, and only once", pay(bank, rows[1], rows[1]) == [1])
     check("a short payment is taken", pay(bank, rows[0], fee_kind="一审受理费", sum="2000") == [])
@@ -96,12 +102,59 @@ def check_unknown_sum(bank, suit):
     [row] = fee_rows(bank, suit)
     check("an unknown sum stays unknown", "amount" not in row and row["payment_code"] == "37000002",
           row)
+    check("also in the list of cases", "fee_to_pay" not in bank.listed(suit))
     pay(bank, row)
     check("its payment waits for the receipt", len(fee_rows(bank, suit, "sent")) == 1)
     enter(bank, suit, "fee_paid", on="2026-12-30")
     rows = timeline(bank, suit)
     check("the timeline has the payment once",
           rows.count("已缴纳诉讼费") == rows.count("收到法院收据") == 1, rows)
+
+
+def check_notice_after_payment(bank, suit):
+    enter(bank, suit, "fee_paid", on="2026-12-25", **FEE)
+    said = refusal(bank, suit, "fee_due", **FEE)
+    check("a notice that is dated after its payment is refused", "2026-12-25" in said, said)
+    enter(bank, suit, "fee_due", on="2026-12-24", payment_code="37000003", **FEE)
+    said = [refusal(bank, suit, "fee_due", on="2026-12-23", **FEE),
+            refusal(bank, suit, "fee_due", payment_code="37000003", **FEE)]
+    check("a paid notice is known under another day", all("已缴" in one for one in said), said)
+    check("so nothing is due again", not fee_rows(bank, suit))
+    enter(bank, suit, "fee_due", payment_code="37000004", **FEE)
+    rows = fee_rows(bank, suit)
+    check("but the court may ask for as much again", [row["amount"] for row in rows] == ["2300.00"])
+    with ThreadPoolExecutor() as pool:
+        refused = list(pool.map(lambda _: pay(bank, rows[0], **FEE), range(4)))
+    check("of four payments at one time, one is stored", refused.count([]) == 1, refused)
+    enter(bank, suit, "decided", on="2026-12-30")
+    asked = bank.officer.must_send(f"suits/{suit}/judged")["debt"]["asked"]
+    check("the claim has the fees of both notices", asked["fee"] == "4600.00", asked)
+
+
+def check_doubtful_notices(bank, suit):
+    said = refusal(bank, suit, "fee_due", **FEE | {"sum": "100000"})
+    check("the claim is not taken for its fee", "起诉金额" in said, said)
+    said = refusal(bank, suit, "fee_due", payment_code="3.7E+19")
+    check("nor a code that Excel has rounded", "科学计数法" in said, said)
+    enter(bank, suit, "fee_due", on="2026-12-26", fee_kind="保全费", sum="520")
+    enter(bank, suit, "fee_due", on="2026-12-27", fee_kind="一审受理费")
+    said = [refusal(bank, suit, "fee_due", **FEE),
+            refusal(bank, suit, "fee_due", fee_kind="保全费")]
+    check("one fee is not listed both with and without its sum",
+          all("未缴清" in one for one in said) and len(fee_rows(bank, suit)) == 2, said)
+
+
+def check_case_of_two_loans(bank, first, second):
+    check("no fee is offered for a part of a case's claim",
+          "offers" not in fields(bank, first, "fee_due")["sum"])
+    enter(bank, first, "fee_due", **FEE)
+    said = [refusal(bank, second, "fee_due", on="2026-12-29", **FEE)]
+    pay(bank, *fee_rows(bank, first))
+    said.append(refusal(bank, second, "fee_due", **FEE))
+    check("a case's fee is entered for only one of its loans",
+          all("另一笔贷款" in one for one in said), said)
+    check("another kind of fee may stand on the other",
+          not refusal(bank, second, "fee_due", fee_kind="保全费", sum="520"))
 
 
 def check_numbers(bank, tang, again, shao, wu, far, enforced):
@@ -122,6 +175,9 @@ def check_numbers(bank, tang, again, shao, wu, far, enforced):
     check("and kept", "法院合并审理" in str(bank.officer.must_send(f"suits/{shao}/timeline")))
     check("a released request is not asked",
           send(bank, wu, "accepted", paper, case_no=number(810))[0] == 200)
+    said = [ask(wu, number(14, "执")), ask(enforced[0], number(14), event="enforcement_numbered")]
+    check("a number of the other procedure is questioned",
+          all("案号无误的理由" in one for one in said), said)
     said = [ask(suit, number(15, "执"), event="enforcement_numbered") for suit in enforced[:2]]
     check("an enforcement's number is checked too", not said[0] and "石青禾" in said[1], said)
     with ThreadPoolExecutor() as pool:
@@ -171,10 +227,15 @@ def main():
             case(1, PENDING, 起诉金额="100000"), case(2, PENDING),
             *(case(n, FILED, 借款人=name) for n, name in enumerate(names, 3)),
             case(7, FILED, 借款人="李娜", 法院="澜屿县人民法院"), case(8, ENFORCED),
-            case(9, ENFORCED, 借款人="周岚"), case(10, ENFORCED, 借款人="何川"))
+            case(9, ENFORCED, 借款人="周岚"), case(10, ENFORCED, 借款人="何川"),
+            *(case(n, PENDING, 起诉金额="100000") for n in (11, 12, 13)),
+            case(14, PENDING, 案号="(2024)鲁9902民初13号", 起诉金额="50000"))
         check_fees(bank, suits[0])
         check_unknown_sum(bank, suits[1])
-        check_numbers(bank, *suits[2:7], suits[7:])
+        check_numbers(bank, *suits[2:7], suits[7:10])
+        check_notice_after_payment(bank, suits[10])
+        check_doubtful_notices(bank, suits[11])
+        check_case_of_two_loans(bank, *suits[12:])
         check_delivery(bank)
     check.finish()
 

@@ -70,6 +70,18 @@ test.each(VIEWS.filter(({ key }) => key !== 'hearing'))('$key opens by the next 
     expect(sorted([...rows].reverse(), sort, view)).toEqual(rows)
 })
 
+test('the fees to pay include entered sums, and an unknown one is not zero', () => {
+  const filing = { fee_open: '0.00' }
+  const rows = [
+    { stage: 'fee', filing, suit: { fee_to_pay: '2138.00' } },
+    { stage: 'fee', filing: { fee_open: '50.00' } },
+    { stage: 'fee', filing },
+    { stage: 'received', filing },
+  ]
+  expect(viewOf('filing').sums(rows)).toContain('待缴诉讼费 2,188.00 元（另有 1 件金额不明）')
+  expect(viewOf('filing').sums(rows.slice(3))).toContain('无待缴诉讼费')
+})
+
 test('the hearings open as a timetable', () => {
   const at = (on, hour, rank) => ({ hearing: { on, hour }, step: { rank } })
   const rows = [at('2026-03-02', '09:00', 3), at('2026-03-02', '14:00', 2), at('2026-11-01')]

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "app/litigation/deadline/entered_fee.h"
+#include "app/litigation/history/shared_case.h"
 #include "app/litigation/history/suit_progress.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -39,8 +41,7 @@ static json_t *offer_json(const char *name, fen amount)
  * LAW 诉讼费用交纳办法#16 */
 static void offer_fees_for_claim(const struct suit_in_history *suit, json_t *fields)
 {
-    const int64_t claimed =
-        suit->is_entered ? money_fen(suit->totals.claimed.sum) : suit->fee_noticed.claimed;
+    const int64_t claimed = entered_fee_claim_of_suit(suit);
     if (claimed <= 0 || noticed_fees_of_first_instance(&suit->fee_noticed) > 0) return;
     const struct court_fee fee = court_fee_for_claim_amount(claimed);
     json_object_set_new(
@@ -67,6 +68,7 @@ void fee_form_propose_values(const struct loan_history *h, const struct manual_e
     const struct suit_in_history *suit =
         find_suit_of_form(h, json_member_str(initial_values, "suit"));
     if (suit == NULL) return;
-    if (kind == EVENT_FEE_DUE) offer_fees_for_claim(suit, fields);
-    else prefill_payment(&suit->fee_noticed, fields);
+    if (kind == EVENT_FEE_PAID) prefill_payment(&suit->fee_noticed, fields);
+    /* The fee of a case with several loans does not follow from one loan's claim. */
+    else if (shared_case_of_suit(h, suit->reference) == NULL) offer_fees_for_claim(suit, fields);
 }

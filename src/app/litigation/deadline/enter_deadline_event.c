@@ -273,6 +273,7 @@ static enum gz_err check_event_is_not_duplicate(const struct deadline_action_req
             return refuse(x->why, GZ_CONFLICT, "该记录已存在，无需重复登记");
     /* The same event may be entered again in order to add the case number. */
     if (json_object_get(x->entry, "case_no") != NULL) return GZ_OK;
+    if (event->kind == EVENT_FEE_DUE) TRY(entered_fee_check_notice(x, old, event));
     if (entered_fee_has_sum(x->entry, event->kind)) return entered_fee_check(x, old, event);
     const char                           *suit = loan_event_text_as_c_string(event->suit);
     const struct unconfirmed_fee_payment *sent =

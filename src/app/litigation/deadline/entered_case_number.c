@@ -1,5 +1,7 @@
 #include "app/litigation/deadline/entered_case_number.h"
 
+#include <string.h>
+
 #include "app/decision_paper.h"
 #include "app/litigation/history/shared_case.h"
 #include "app/litigation/history/suit_progress.h"
@@ -53,23 +55,47 @@ static bool has_common_defendant(const struct number_check *c, const struct loan
     return false;
 }
 
+/* Another loan, and its suit with the checked number at the same court. `suit` is NULL if it has
+ * none or cannot be read. */
+struct numbered_loan {
+    struct loan_facts       facts;
+    struct loan_history    *history;
+    struct suit_in_history *suit;
+};
+
+static void numbered_loan_fini(struct numbered_loan *loan)
+{
+    loan_history_free(&loan->history);
+    loan_facts_fini(&loan->facts);
+}
+
+static enum gz_err read_numbered_loan(const struct number_check    *c,
+                                      const struct case_number_row *row, struct numbered_loan *out)
+{
+    const struct litigation_context *l = c->request->litigation;
+    struct case_identity             identity;
+    enum gz_err                      e = loan_history_read_records(l, row->loan_id, &out->facts);
+    if (e == GZ_OK)
+        e = loan_history_build_alone(l, &out->facts, c->request->deadlines->today, &out->history);
+    if (e == GZ_MISSING || e == GZ_ERASED || e == GZ_CORRUPT) return GZ_OK;
+    TRY(e);
+    TRY(case_identity_find_suit(l->bank, out->history, row, &out->suit, &identity));
+    if (out->suit != NULL && !case_identity_has_same_court(&identity, &c->identity))
+        out->suit = NULL;
+    return GZ_OK;
+}
+
 static enum gz_err compare_with_loan(struct number_check *c, const struct case_number_row *row,
                                      bool *is_stranger)
 {
-    const struct litigation_context              *l = c->request->litigation;
-    DEFER(loan_facts_fini) struct loan_facts      f = {0};
-    DEFER(loan_history_free) struct loan_history *h = NULL;
-    struct suit_in_history                       *suit;
-    struct case_identity                          identity;
-    enum gz_err e = loan_history_read_records(l, row->loan_id, &f);
-    if (e == GZ_OK) e = loan_history_build_alone(l, &f, c->request->deadlines->today, &h);
-    if (e == GZ_MISSING || e == GZ_ERASED || e == GZ_CORRUPT) return GZ_OK;
-    TRY(e);
-    TRY(case_identity_find_suit(l->bank, h, row, &suit, &identity));
-    *is_stranger = suit != NULL && case_identity_has_same_court(&identity, &c->identity) &&
-                   !has_common_defendant(c, h, suit->reference);
+    const struct litigation_context               *l = c->request->litigation;
+    DEFER(numbered_loan_fini) struct numbered_loan other = {0};
+    TRY(read_numbered_loan(c, row, &other));
+    const struct loan_history *h = other.history;
+    *is_stranger = other.suit != NULL && !has_common_defendant(c, h, other.suit->reference);
     if (!*is_stranger) return GZ_OK;
-    e = loan_check_user_access(l->bank, l->db, c->request->context.permit, row->loan_id);
+    const enum gz_err e =
+        loan_check_user_access(l->bank, l->db, c->request->context.permit, row->loan_id);
     if (e == GZ_MISSING) return buf_add_str(&c->doubts, "该案号已用于其他支行的案件，被告不同；");
     TRY(e);
     return buf_add_all(&c->doubts, "该案号已用于", h->borrower, "的案件（合同 ", h->contract_no,
@@ -102,6 +128,15 @@ static enum gz_err compare_with_other_suits(struct number_check *c, struct enter
     return GZ_OK;
 }
 
+static enum gz_err compare_with_procedure(struct number_check *c, enum loan_event_kind event)
+{
+    if (event == EVENT_ACCEPTED && strstr(c->typed, "执") != NULL)
+        return buf_add_str(&c->doubts, "所填的是执行案号；");
+    if (event == EVENT_ENFORCEMENT_NUMBERED && strstr(c->typed, "民初") != NULL)
+        return buf_add_str(&c->doubts, "所填的是一审案号；");
+    return GZ_OK;
+}
+
 enum gz_err entered_case_number_check(const struct deadline_action_request *x,
                                       const struct loan_event              *event,
                                       struct entered_case_number           *out)
@@ -117,6 +152,7 @@ enum gz_err entered_case_number_check(const struct deadline_action_request *x,
                              .typed = json_member_str(x->entry, "case_no")};
     if (c.typed[0] == 0) return GZ_OK;
     out->is_answered = json_object_get(x->entry, NUMBER_REASON_KEY) != NULL;
+    TRY(compare_with_procedure(&c, event->kind));
     TRY(compare_with_other_suits(&c, out));
     if (!out->is_answered) TRY(compare_with_proof(&c));
     if (c.doubts.n == 0 || out->is_answered) return GZ_OK;
@@ -133,4 +169,24 @@ enum gz_err entered_case_number_claim(const struct deadline_action_request *x,
     if (!number->is_answered && count_rows_of_others(&rows, number->row.loan_id) > number->others_n)
         return refuse(x->why, GZ_CONFLICT, "另一案件刚刚登记了该案号：请核对后重新保存");
     return case_number_index_add(x->context.db, &number->row);
+}
+
+enum gz_err entered_case_number_visit_joined(const struct deadline_action_request *x,
+                                             const struct suit_in_history         *suit,
+                                             joined_suit_visitor *visit, const void *ctx)
+{
+    DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
+    struct number_check                                  c = {x, .suit = suit};
+    TRY(case_identity_of_suit(x->context.bank, x->deadlines->history, suit, &c.identity));
+    if (!c.identity.has_trial_number || !c.identity.is_known) return GZ_OK;
+    assert(x->litigation != NULL);
+    TRY(case_number_index_find(x->context.db, c.identity.number, &rows));
+    for (size_t i = 0; i < rows.n && i < CASE_LOANS_MAX; i++) {
+        DEFER(numbered_loan_fini) struct numbered_loan other = {0};
+        if (rows.all[i].loan_id == x->deadlines->facts.matter_id) continue;
+        TRY(read_numbered_loan(&c, &rows.all[i], &other));
+        if (other.suit != NULL && has_common_defendant(&c, other.history, other.suit->reference))
+            TRY(visit(ctx, other.suit));
+    }
+    return GZ_OK;
 }

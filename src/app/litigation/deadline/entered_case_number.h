@@ -19,3 +19,10 @@ enum gz_err entered_case_number_check(const struct deadline_action_request *x,
  * background job does so. GZ_CONFLICT, with x->why: another loan has got it since the check. */
 enum gz_err entered_case_number_claim(const struct deadline_action_request *x,
                                       const struct entered_case_number     *number);
+
+/* Visits the other loans' suits that have this suit's court, its trial's number and one of its
+ * defendants. Unlike shared_case.h, this also finds suits that were drafted here. */
+typedef enum gz_err joined_suit_visitor(const void *ctx, const struct suit_in_history *other);
+enum gz_err         entered_case_number_visit_joined(const struct deadline_action_request *x,
+                                                     const struct suit_in_history         *suit,
+                                                     joined_suit_visitor *visit, const void *ctx);

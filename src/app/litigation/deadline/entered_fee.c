@@ -1,6 +1,11 @@
 #include "app/litigation/deadline/entered_fee.h"
 
+#include <string.h>
+
+#include "app/litigation/deadline/entered_case_number.h"
+#include "app/litigation/history/suit_progress.h"
 #include "base/refusal.h"
+#include "litigation/court_fee.h"
 
 static enum gz_err check_fee_overpayment_entry(const struct deadline_action_request *x,
                                                const struct manual_entry            *old,
@@ -29,28 +34,149 @@ static bool is_other_entry_like(const struct manual_entry *e, const struct manua
            bytes_equal_c_string(event->suit, e->suit);
 }
 
-/* A second notice for an unpaid fee may repeat the first, replace it or add to it. Only staff can
- * tell, so they correct the first. */
-static enum gz_err check_notice_is_new(const struct deadline_action_request *x,
-                                       const struct manual_entry            *old,
-                                       const struct loan_event *event, struct entered_fee_sum sum)
+/* --- notices ---------------------------------------------------------------------------------- */
+
+struct new_notice {
+    const struct deadline_action_request *request;
+    const struct manual_entry            *old;
+    const struct loan_event              *event;
+    const struct suit_in_history         *suit;
+    struct entered_fee_sum                sum;
+    int32_t                               day;
+};
+
+/* Returns the suit's first payment of the notice's kind and sum since `day`, or NULL. */
+static const struct manual_entry *find_payment_since(const struct new_notice *n, int32_t day)
 {
-    const struct loan_history *h = x->deadlines->history;
-    const char                *suit = loan_event_text_as_c_string(event->suit);
-    POOL_EACH(e, x->deadlines->manual_entries)
-        if (is_other_entry_like(e, old, event) &&
-            days_since_1970_or_zero(e->on) == loan_event_days_since_1970(event) &&
-            (e->sum.kind == FEE_KIND_UNSTATED || e->sum.kind == sum.kind))
+    const struct manual_entry *first = NULL;
+    POOL_EACH(e, n->request->deadlines->manual_entries)
+        if (e->state == ENTERED_IN_FORCE && e->kind == EVENT_FEE_PAID &&
+            bytes_equal_c_string(n->event->suit, e->suit) && e->sum.kind == n->sum.kind &&
+            e->sum.fen == n->sum.fen && days_since_1970_or_zero(e->on) >= day &&
+            (first == NULL || days_since_1970_or_zero(e->on) < days_since_1970_or_zero(first->on)))
+            first = e;
+    return first;
+}
+
+/* A court may ask for the same sum again, but only after the payment and with another code. */
+static bool repeats_paid_notice(const struct new_notice *n, const struct manual_entry *other)
+{
+    const int32_t              day = days_since_1970_or_zero(other->on);
+    const struct manual_entry *paid = find_payment_since(n, day < n->day ? day : n->day);
+    if (paid == NULL || other->sum.kind != n->sum.kind || other->sum.fen != n->sum.fen)
+        return false;
+    return days_since_1970_or_zero(paid->on) >= (day > n->day ? day : n->day) ||
+           (n->sum.payment_code[0] != 0 &&
+            strcmp(n->sum.payment_code, other->sum.payment_code) == 0);
+}
+
+/* Such a notice would put a paid fee on the accountant's list again. */
+static enum gz_err check_notice_is_unpaid(const struct new_notice *n)
+{
+    const struct deadline_action_request *x = n->request;
+    const struct manual_entry            *paid = find_payment_since(n, 0);
+    if (paid == NULL) return GZ_OK;
+    const int32_t paid_on = days_since_1970_or_zero(paid->on);
+    bool          has_notice = n->day <= paid_on;
+    POOL_EACH(e, x->deadlines->manual_entries) {
+        if (!is_other_entry_like(e, n->old, n->event)) continue;
+        if (repeats_paid_notice(n, e))
             return refuse(x->why, GZ_CONFLICT,
-                          "该日的缴费通知已登记：补填或修改种类、金额的，请更正原记录");
-    if (old != NULL && old->sum.kind == sum.kind) return GZ_OK;
-    POOL_EACH(fee, loan_history_suit_by_reference(h, suit)->fee_noticed.notices)
-        if (fee->kind == sum.kind && noticed_fee_is_open(fee) &&
-            !noticed_fee_lapses_by(h, suit, fee, event->on))
-            return refuse_all(x->why, GZ_CONFLICT, "本案已有未缴清的", noticed_fee_label(sum.kind),
-                              "通知：法院更改金额或要求补交的，请将原记录更正为应缴的总额");
+                          "该通知已登记，且已缴费：确需补交的，请将原记录更正为应缴的总额");
+        has_notice |= (e->sum.kind == FEE_KIND_UNSTATED || e->sum.kind == n->sum.kind) &&
+                      days_since_1970_or_zero(e->on) <= paid_on;
+    }
+    if (has_notice) return GZ_OK;
+    return refuse_all(x->why, GZ_CONFLICT, "本案已于 ", iso_date_text_of(paid->on).text,
+                      " 缴纳该金额：是同一笔的，“收到日”不得晚于该日；"
+                      "是另一笔的，请先补登前一份通知");
+}
+
+static bool has_open_notice_of_kind(const struct new_notice *n)
+{
+    const struct loan_deadlines *loan = n->request->deadlines;
+    const char                  *suit = n->suit->reference;
+    POOL_EACH(fee, n->suit->fee_noticed.notices)
+        if (fee->kind == n->sum.kind && noticed_fee_is_open(fee) &&
+            !noticed_fee_lapses_by(loan->history, suit, fee, n->event->on))
+            return true;
+    /* A notice without a sum is open until a payment follows it. */
+    if (n->suit->fee_sent.is_whole) return false;
+    const int32_t paid =
+        loan_event_days_since_1970(suit_last_event_of_kinds(loan->history, suit, ON(FEE_PAID)));
+    POOL_EACH(e, loan->manual_entries)
+        if (is_other_entry_like(e, n->old, n->event) && e->sum.kind == n->sum.kind &&
+            e->sum.fen == 0 && days_since_1970_or_zero(e->on) > paid &&
+            !noticed_fee_lapses_by(loan->history, suit, &(struct noticed_fee){.on = e->on},
+                                   n->event->on))
+            return true;
+    return false;
+}
+
+/* A pasted line or a delivered paper finds every loan of its case, but the fee is due only once. */
+static enum gz_err check_other_loan_lacks_notice(const void                   *ctx,
+                                                 const struct suit_in_history *other)
+{
+    const struct new_notice *n = ctx;
+    POOL_EACH(fee, other->fee_noticed.notices)
+        if (fee->kind == n->sum.kind &&
+            (noticed_fee_is_open(fee) || days_since_1970_or_zero(fee->on) == n->day))
+            return refuse_all(n->request->why, GZ_CONFLICT, "本案的另一笔贷款已登记",
+                              noticed_fee_label(fee->kind), "：一案的费用只在其中一笔登记全额");
     return GZ_OK;
 }
+
+/* A second notice for an unpaid fee may repeat the first, replace it or add to it. Only staff can
+ * tell, so they correct the first. */
+static enum gz_err check_notice_is_new(const struct new_notice *n)
+{
+    const struct deadline_action_request *x = n->request;
+    POOL_EACH(e, x->deadlines->manual_entries)
+        if (is_other_entry_like(e, n->old, n->event) && days_since_1970_or_zero(e->on) == n->day &&
+            (e->sum.kind == FEE_KIND_UNSTATED || e->sum.kind == n->sum.kind))
+            return refuse(x->why, GZ_CONFLICT,
+                          "该日的缴费通知已登记：补填或修改种类、金额的，请更正原记录");
+    if (n->old != NULL && n->old->sum.kind == n->sum.kind) return GZ_OK;
+    if (has_open_notice_of_kind(n))
+        return refuse_all(x->why, GZ_CONFLICT, "本案已有未缴清的", noticed_fee_label(n->sum.kind),
+                          "通知：补填金额、法院更改金额或要求补交的，请将原记录更正为应缴的总额");
+    return entered_case_number_visit_joined(x, n->suit, check_other_loan_lacks_notice, n);
+}
+
+int64_t entered_fee_claim_of_suit(const struct suit_in_history *suit)
+{
+    return suit->is_entered ? money_fen(suit->totals.claimed.sum) : suit->fee_noticed.claimed;
+}
+
+/* A court's list has the claim beside the fee, and the wrong column is soon taken. */
+static bool is_claim_in_place_of_fee(const struct new_notice *n)
+{
+    const int64_t claimed = entered_fee_claim_of_suit(n->suit);
+    return n->sum.fen == claimed && claimed > 0 &&
+           claimed > (int64_t)court_fee_for_claim_amount(claimed).full_fee;
+}
+
+enum gz_err entered_fee_check_notice(const struct deadline_action_request *x,
+                                     const struct manual_entry *old, const struct loan_event *event)
+{
+    const struct new_notice n = {
+        x,
+        old,
+        event,
+        loan_history_suit_by_reference(x->deadlines->history,
+                                       loan_event_text_as_c_string(event->suit)),
+        manual_entry_fee_sum(x->entry),
+        loan_event_days_since_1970(event)};
+    if (strstr(n.sum.payment_code, "E+") != NULL)
+        return refuse(x->why, GZ_MALFORMED, "“缴款码”已被 Excel 改为科学计数法：请按通知填写");
+    if (is_claim_in_place_of_fee(&n))
+        return refuse(x->why, GZ_MALFORMED, "“金额（元）”与起诉金额相同：请填写应缴的费用");
+    if (n.sum.kind == FEE_KIND_UNSTATED) return GZ_OK;
+    TRY(check_notice_is_new(&n));
+    return n.sum.fen == 0 ? GZ_OK : check_notice_is_unpaid(&n);
+}
+
+/* --- payments and refunds --------------------------------------------------------------------- */
 
 /* A payment settles no notice that arrives later, so that notice would be paid a second time. */
 static enum gz_err check_payment_follows_notice(const struct deadline_action_request *x,
@@ -117,6 +243,5 @@ enum gz_err entered_fee_check(const struct deadline_action_request *x,
         return refuse(x->why, GZ_MALFORMED, "“费用种类”未选择：填写金额的，请一并选择");
     if (sum.kind == FEE_KIND_FIRST_INSTANCE && money_fen(suit->fee.sum) > 0)
         return refuse(x->why, GZ_CONFLICT, "一审受理费以法院通知的金额为准：请将种类和金额留空");
-    return event->kind == EVENT_FEE_DUE ? check_notice_is_new(x, old, event, sum)
-                                        : check_money_is_new(x, old, event, sum);
+    return event->kind == EVENT_FEE_DUE ? GZ_OK : check_money_is_new(x, old, event, sum);
 }

@@ -2,6 +2,12 @@
 #pragma once
 #include "app/litigation/deadline/enter_deadline_event.h"
 
+/* The fen for which the suit was filed, or 0 if they are unknown. */
+int64_t     entered_fee_claim_of_suit(const struct suit_in_history *suit);
+/* Checks any notice, with or without a sum. Its arguments are those of entered_fee_check. */
+enum gz_err entered_fee_check_notice(const struct deadline_action_request *x,
+                                     const struct manual_entry            *old,
+                                     const struct loan_event              *event);
 /* Whether the parsed entry states a sum or an overpayment, or implies that it should. Its sum then
  * tells it from similar entries, and its day alone does not. */
 bool        entered_fee_has_sum(const json_t *entry, enum loan_event_kind kind);

@@ -127,13 +127,20 @@ bool cached_loan_has_day(const struct cached_loan *h, int64_t day)
     return h->days[day % DAYS_HELD].day == day;
 }
 
+static const struct suit_figures *figures_of_suit(const struct loan_history             *history,
+                                                  const char                            *suit,
+                                                  const struct cached_deadlines_for_day *d)
+{
+    return find_suit_figures_in_loan(
+        &(struct loan_deadlines_view){.history = history, .figures = (const void *)d->figures.p},
+        suit);
+}
+
 /* Whether the suit's debt is left out of totals, because another open suit carries it too. */
 static bool is_debt_repeated(const struct loan_history *history, const char *suit,
                              const struct cached_deadlines_for_day *d)
 {
-    const struct suit_figures *f = find_suit_figures_in_loan(
-        &(struct loan_deadlines_view){.history = history, .figures = (const void *)d->figures.p},
-        suit);
+    const struct suit_figures *f = figures_of_suit(history, suit, d);
     return f->is_open && f->open_debt == 0 &&
            money_fen(debt_total_owed_on_day(history, suit, date_of_days(d->day)).sum) > 0;
 }
@@ -191,6 +198,8 @@ static enum gz_err cache_debt_as_json(const struct loan_history *history, const 
     json_t *row =
         suit == NULL ? json_object() : progress_and_cash_json(history, suit, date_of_days(to->day));
     TRY(json_put(row, "owed", json_incref(debt)));
+    const int64_t fee = suit == NULL ? 0 : figures_of_suit(history, suit, to)->fee.to_pay;
+    if (fee > 0) TRY(json_put(row, "fee_to_pay", json_of_money(money_of_fen(fee))));
     TRY(json_add_text(row, &text));
     json_t *kept = json_stringn((const char *)text.p, text.n);
     return json_put(to->debts, suit == NULL ? "" : suit, kept);

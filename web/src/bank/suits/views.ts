@@ -43,10 +43,13 @@ const usualLines = (row: Row) => [
   row.reason,
   row.loan ? row.since && `${formatShortDate(row.since)}起逾期` : row.court,
 ]
+/** A filing has 0.00 whenever its court reports no fee, so that tells nothing of a paper notice. */
+const feeToPay = ({ suit, filing }: Row) =>
+  suit?.fee_to_pay ?? (Number(filing?.fee_open) ? filing?.fee_open : undefined)
 const describeOpenFees = (rows: Row[]) => {
-  const unpaid = rows.filter((row) => row.filing?.fee_open || isInStage(row, 'fee'))
+  const unpaid = rows.filter((row) => feeToPay(row) || isInStage(row, 'fee'))
   if (!unpaid.length) return '无待缴诉讼费'
-  return `待缴诉讼费 ${describeAmountTotal(unpaid.map((row) => row.filing?.fee_open))}`
+  return `待缴诉讼费 ${describeAmountTotal(unpaid.map(feeToPay))}`
 }
 
 const ENFORCEMENT_COLUMNS: ExportColumn<Row>[] = [
