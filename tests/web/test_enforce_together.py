@@ -23,7 +23,8 @@ UNUSUAL = [
     # One application covers both loans of a case.
     case(101, DUE, 合同编号="AJ-101B", 借款人=NAMES[0], 本金="50000"),
     case(141, DUE, 借款人="孔桂国", 保证人="何芳文"),
-    case(142, DUE, 借款人="严英春", 法院="")]
+    case(142, DUE, 借款人="严英春", 法院=""),
+    case(143, DUE, 借款人="常远山", 法院="云汀市白榆区人民法院")]
 AWAITING = [case(151 + n, PENDING, 借款人=name, 年利率=rate)
             for n, (name, rate) in enumerate([("许秀玉", "9"), ("沈立", "9"), ("邵文海", "")])]
 
@@ -42,7 +43,7 @@ def check_archive(path):
         texts = {name.split("/")[0].split("_")[1]: pdf_text(archive.read(name))
                  for name in archive.namelist() if name.endswith("01_强制执行申请书.pdf")}
     check("the archive has a folder for each approved case",
-          len(folders) == len(NAMES) and set(texts) == set(NAMES), folders)
+          len(folders) == len(texts) and set(texts) == {*NAMES, "常远山"}, folders)
     check("each folder has its own debtor's application", all(
         name in texts[name] and f"{100_000 + n:,}.00元" in "".join(texts[name].split())
         for n, name in enumerate(NAMES)), texts[NAMES[0]])
@@ -51,8 +52,8 @@ def check_archive(path):
 def check_applications(bank, suits):
     states = [[one["state"] for one in bank.officer.must_send(f"suits/{suit}/motions")["motions"]]
               for suit in suits]
-    check("each case has one application, and all are handed in",
-          sorted(states) == [[]] * 2 + [["counter"]] * (len(NAMES) + 1), states)
+    check("each case has one application, and those for one court are handed in",
+          sorted(states) == [[], [], ["approved"]] + [["counter"]] * (len(NAMES) + 1), states)
 
 
 def check_judgments(bank, suits):

@@ -69,16 +69,16 @@ const RECEIPT = {
 }
 
 part('the ticked cases are drafted once, and one says why it is not', async () => {
-  await sees(officer, '共 33 件')
+  await sees(officer, '共 34 件')
   await officer.getByLabel('全选当前列出的案件').check()
   assert.equal(await button(bar, '下载执行材料').count(), 0)
   await button(bar, '起草执行申请书').click()
-  await bar.getByText('已提交复核 31 件，1 件无需办理，1 件未提交复核').waitFor(MANY)
+  await bar.getByText('已提交复核 32 件，1 件无需办理，1 件未提交复核').waitFor(MANY)
   await sees(bar, /严英春：受诉法院未登记/)
   await sees(bar, /同案合同 AJ-101B? 的申请书已包括本笔贷款/)
   await checkPage(officer, 'together-drafted')
   await uncounted(() => button(bar, '起草执行申请书').click())
-  await bar.getByText('已提交复核 0 件，32 件无需办理，1 件未提交复核').waitFor(MANY)
+  await bar.getByText('已提交复核 0 件，33 件无需办理，1 件未提交复核').waitFor(MANY)
 })
 
 part('no application with an unconfirmed warning is approved', async () => {
@@ -92,20 +92,20 @@ part('no application with an unconfirmed warning is approved', async () => {
   const labels = warnings.locator('label').filter({ hasNotText: '何芳文' })
   for (const label of await labels.all()) await label.click()
   await checkPage(reviewer, 'together-review')
-  await button(reviewer, '批准 30 件').click()
+  await button(reviewer, '批准 31 件').click()
   await sees(reviewer, '另有 1 件的提醒未确认')
-  await button(reviewer, '批准 30 件').click()
-  await reviewer.getByText('已批准 30 件').waitFor(MANY)
+  await button(reviewer, '批准 31 件').click()
+  await reviewer.getByText('已批准 31 件').waitFor(MANY)
 })
 
 part('one archive and one receipt serve all that were downloaded', async () => {
   await officer.reload()
-  await sees(officer, '共 33 件')
+  await sees(officer, '共 34 件')
   await officer.getByLabel('全选当前列出的案件').check()
   const saved = officer.waitForEvent('download', MANY)
   await button(bar, '下载执行材料').click()
   await (await saved).saveAs(`${FOLDER}/执行材料.zip`)
-  await sees(bar, '已下载 30 件')
+  await sees(bar, '已下载 31 件')
   await sees(bar, '申请书当前状态为“待复核”')
   await uncounted(async () => {
     await region(reviewer, '待确认的提醒').getByLabel('何芳文').check()
@@ -113,6 +113,10 @@ part('one archive and one receipt serve all that were downloaded', async () => {
     await button(reviewer, '批准 1 件').click()
     await sees(reviewer, '已批准 1 件')
   })
+  await sees(bar, '案件分属不同法院')
+  assert.ok(await button(bar, '登记窗口提交').isDisabled())
+  const elsewhere = officer.getByRole('row', { name: '常远山' }).getByRole('checkbox')
+  await uncounted(() => elsewhere.press('Space'))
   await button(bar, '登记窗口提交').click()
   await checkPage(officer, 'together-hand-in')
   await fill(bar, RECEIPT)

@@ -46,15 +46,23 @@ const SEND: PageAction = {
   name: '提交法院',
   says: '在线提交已批准的执行申请书。提交后不可修改。',
 }
+/** The entry ends the deadline for enforcement, so one court's receipt must not serve another's. */
+const courtObstacle = computed(() => {
+  const courts = new Set(
+    cases.value.flatMap(({ suit, court }) => (suit?.application ? [court] : [])),
+  )
+  return courts.size > 1 ? '案件分属不同法院：请按法院分批勾选' : undefined
+})
 const filingActs = computed(() =>
   (hasOnline.value ? [SEND, HAND_IN] : [HAND_IN]).map((action) => ({
     ...action,
-    not: caseRun.isRunning ? '正在办理' : undefined,
+    not: caseRun.isRunning ? '正在办理' : action === HAND_IN ? courtObstacle.value : undefined,
   })),
 )
 /** If no case was entered, the form keeps its input: the day or the receipt may be at fault. */
 const file = async (action: PageAction, values: Values, files: FilesByField) => {
   if (action.key === SEND.key) return run('发出', applications.sendApplicationOnline)
+  if (courtObstacle.value) throw new Error(courtObstacle.value)
   await run('登记', (row) => applications.handInApplication(row, values, files))
   if (!caseRun.done && caseRun.refused.length) throw new Error('各案均未登记，原因见下方。')
 }
