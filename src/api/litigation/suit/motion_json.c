@@ -55,6 +55,12 @@ static enum gz_err add_new_motion_form(const struct motion_suit_context *suit,
     if (kind == MOTION_ENFORCEMENT) TRY(enforcement_claim_find_drafted_loan(suit, &drafted_with));
     TRY(ignore_error_that_has_user_message(
         motion_build_form_reusing_case_file(suit, kind, file, &act, &why), &why));
+    if (act != NULL && drafted_with != NULL) {
+        json_decref(act);
+        act = NULL;
+        TRY(ignore_error_that_has_user_message(enforcement_claim_check_not_drafted(suit, &why),
+                                               &why));
+    }
     json_object_update_new(
         act, json_pack("{s:s, s:s, s:{s:s}}", "key", code, "event", "draft", "with", "kind", code));
     if (act == NULL && kind == MOTION_ENFORCEMENT) TRY(missing_day_action_json(suit, &missing_day));

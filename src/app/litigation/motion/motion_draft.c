@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "app/litigation/filing/filings_known_only_to_court.h"
+#include "app/litigation/motion/kinds/enforcement_claim.h"
 #include "app/litigation/motion/motion_state_transition.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -89,6 +90,8 @@ static enum gz_err compose_motion(struct motion_action_context *w, const json_t 
     struct motion                                               *m = &w->motion;
     TRY(motion_read_loan_snapshot(w, &basis));
     TRY(motion_build_form(&basis.suit, m->kind, &form, w->why));
+    if (m->kind == MOTION_ENFORCEMENT && m->row.id == 0)
+        TRY(enforcement_claim_check_not_drafted(&basis.suit, w->why));
     TRY(motion_compose(&basis.suit, m->kind, answers, &text, w->why));
     TRY(motion_render_each_document(w->l, text, add_document_hash_to_list, papers));
     json_decref(m->drafted);

@@ -171,6 +171,16 @@ enum gz_err enforcement_claim_find_drafted_loan(const struct motion_suit_context
     return GZ_OK;
 }
 
+enum gz_err enforcement_claim_check_not_drafted(const struct motion_suit_context *m,
+                                                struct buf                       *why)
+{
+    const char *contract_no;
+    TRY(enforcement_claim_find_drafted_loan(m, &contract_no));
+    if (contract_no == NULL) return GZ_OK;
+    return refuse_all(why, GZ_CONFLICT, "同案合同 ", contract_no,
+                      " 已有执行申请书在办理中：请在其页面办理，或先予放弃");
+}
+
 /* --- joining the loans' claims ---------------------------------------------------------------- */
 
 struct joined_claims {

@@ -26,5 +26,8 @@ enum gz_err enforcement_claim_check_other_loans(struct motion_builder *d, int64_
 /* Finds another loan of the case whose unfiled application is also for this one, or else NULL. */
 enum gz_err enforcement_claim_find_drafted_loan(const struct motion_suit_context *m,
                                                 const char                      **contract_no);
+/* GZ_CONFLICT: there is such a loan, so a new application would claim both debts again. */
+enum gz_err enforcement_claim_check_not_drafted(const struct motion_suit_context *m,
+                                                struct buf                       *why);
 /* Makes the claim of the whole case. */
 enum gz_err enforcement_claim_make(struct motion_builder *d, struct enforcement_claim *out);
