@@ -57,11 +57,55 @@ def check_ledger_beside_orders(bank, suits, undecided):
     check("nor does a fall to the judged principal", owed(followed) == sums[0], owed(followed))
 
 
+def check_transfers_and_report(bank, undecided):
+    def unknown_cash(month):
+        bank.chain.wait_for_jobs()
+        rows = bank.reviewer.must_send("reports/recoveries/events?from=2026-01-01"
+                                       f"&figure=unknown_cash&by=month&key={month}")["rows"]
+        return {row["suit"]["contract_no"] for row in rows} & {"AJ-121", "AJ-124"}
+
+    # The books take one transfer before its day, and one that is too small to lag a month late.
+    months = {121: ("100000", "100000"), 122: ("90000", "90000"), 123: ("100000", "99500"),
+              124: ("80000", "80000"), 125: ("90000", "80000")}
+    suits = bank.import_cases(*(case(n, undecided) for n in months))
+    for suit in suits:
+        enter_judgment(bank, suit)
+    for suit, on, amount in zip(suits[1:], ("12-02", "11-25", "12-02", "11-25"),
+                                ("10000", "500", "10000", "10000"), strict=True):
+        bank.officer.must_send(f"suits/{suit}/judged", {
+            "act": "transfer", "on": f"2026-{on}", "amount": amount, "way": "法院执行款"})
+    for i, day in enumerate(("2026-11-30", "2026-12-25")):
+        bank.import_cases(*(case(n, undecided | NOVEMBER, 余额基准日=day, 本金=principals[i])
+                            for n, principals in months.items()))
+    stopped = ["stopped" in bank.listed(suit)["owed"] for suit in suits]
+    check("a transfer explains one fall of its size, also in a neighbouring month",
+          stopped == [False, False, False, True, True], stopped)
+    form = next(one for one in bank.reviewer.must_send("settings")["bank"]["forms"]
+                if one["key"] == "payments")
+    bank.reviewer.must_send("settings", form["act"]["with"] | {
+        "act": "payments", "payments_since": "2026-11-01", "reason": "停用台账"})
+    found = [unknown_cash(month) for month in ("2026-11", "2026-12")]
+    check("once payments are entered here, only a fall leaves the cash unknown",
+          found == [{"AJ-124"}, set()], found)
+
+
+def check_one_application_per_case(bank, motion, other_loan):
+    route, request = f"suits/{other_loan}/motions", {"act": "draft", "kind": "enforcement"}
+    offer = next(one for one in bank.officer.must_send(route)["offers"]
+                 if one["kind"] == "enforcement")
+    check("the case's other loan gets no second application", "act" not in offer
+          and "AJ-106 " in offer["why"] and bank.officer.send(route, request)[0] == 409, offer)
+    check("but the first can be drafted again",
+          motions.act(bank.officer, motion, "draft")["version"] == 2)
+    motions.act(bank.officer, motion | {"version": 2}, "drop", reason="改在另一笔贷款申请")
+    check("or be dropped for the other", bank.officer.send(route, request)[0] == 200)
+
+
 def main():
     with Consortium() as chain:
         bank = LedgerBank(chain)
         undecided = PENDING | {"年利率": "9", "核销标志": ""}
-        *suits, _ = bank.import_cases(*(case(n, DUE) for n in NEWS),
+        *suits, second_loan = bank.import_cases(*(case(n, DUE) for n in NEWS),
                                       *(case(n, undecided) for n in JUDGED_NEWS),
                                       case(106, DUE) | SECOND_LOAN)
         for suit in suits[len(NEWS):]:
@@ -96,6 +140,8 @@ def main():
             "act": "transfer", "on": "2026-12-28", "amount": "5000", "way": "法院执行款"})
         check("a payment after routine balances outdates the application", outdated(approved[0]))
         check_ledger_beside_orders(bank, suits[len(NEWS):], undecided)
+        check_one_application_per_case(bank, approved[len(NEWS) - 1], second_loan)
+        check_transfers_and_report(bank, undecided)
     check.finish()
 
 

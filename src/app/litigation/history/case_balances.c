@@ -91,3 +91,28 @@ struct balance_series case_balances_judge(struct loan_history          *h,
     balance_verdict_judge_all(&s);
     return s;
 }
+
+struct balance_series case_balances_of_ledger(struct loan_history          *h,
+                                              const struct suit_in_history *suit)
+{
+    return suit->judged.balance != NULL ? suit->judged.balances
+                                        : case_balances_judge(h, suit, 0, NULL);
+}
+
+bool case_balances_continues_ledger(const struct suit_in_history *suit,
+                                    const struct judged_balance  *b)
+{
+    const struct confirmed_balance *source = b->source;
+    return b->last != NULL && confirmed_balance_is_beside_orders(suit, source->entry);
+}
+
+int32_t case_balances_first_day(const struct suit_in_history *suit)
+{
+    int32_t first = 0;
+    POOL_EACH(e, suit->entries) {
+        if (!judgment_entry_is_in_force(e, ENTRY_IS_BALANCE)) continue;
+        const struct confirmed_balance b = confirmed_balance_of_entry(suit, e);
+        if (b.approval != NULL && (first == 0 || b.restart.day < first)) first = b.restart.day;
+    }
+    return first;
+}

@@ -1,7 +1,6 @@
 #include "app/litigation/history/debt_stop.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/case_balances.h"
@@ -161,61 +160,22 @@ static void stop_if_balance_had_less_principal(struct loan_history *h, struct su
                            .detail = "台账的本金少于判项：请登记其间的回款，或核定余额。"});
 }
 
-static const struct judgment_entry *entry_of(const struct judged_balance *b)
-{
-    return ((const struct confirmed_balance *)b->source)->entry;
-}
-
-/* Such a balance is compared with the last one, and not with the orders. */
-static bool continues_ledger(const struct suit_in_history *suit, const struct judged_balance *b)
-{
-    return b->last != NULL && confirmed_balance_is_beside_orders(suit, entry_of(b));
-}
-
 /* Returns the newest approved balance that is not booked out, even if the orders replace it. */
-static const struct judgment_entry *find_newest_balance(const struct suit_in_history *suit,
-                                                        const struct balance_series  *all)
+static const struct judgment_entry *find_newest_balance(struct loan_history          *h,
+                                                        const struct suit_in_history *suit)
 {
-    for (size_t i = all->n; i-- > 0;)
-        if (!balance_verdict_is_void(&all->all[i]) && !continues_ledger(suit, &all->all[i]))
-            return entry_of(&all->all[i]);
+    const struct balance_series all = case_balances_judge(h, suit, 0, NULL);
+    for (size_t i = all.n; i-- > 0;)
+        if (!balance_verdict_is_void(&all.all[i]) &&
+            !case_balances_continues_ledger(suit, &all.all[i]))
+            return ((const struct confirmed_balance *)all.all[i].source)->entry;
     return NULL;
-}
-
-/* A bank corrects its books if the court finds less principal than they have. */
-static bool has_fallen_to_judged_principal(const struct suit_in_history *suit,
-                                           const struct judged_balance  *b)
-{
-    const int64_t judged = suit->judged.terms.awarded[OWED_PRINCIPAL] + suit->part->not_due;
-    return b->last->principal - b->principal > LOAN_LITTLE_FEN &&
-           llabs(b->principal - judged) <= LOAN_LITTLE_FEN;
-}
-
-/* The orders fix the debt, but a ledger that falls or is cleared shows money that nobody entered.
- */
-static void stop_if_ledger_fell(struct loan_history *h, struct suit_in_history *suit,
-                                const struct balance_series *all)
-{
-    POOL_EACH(b, *all) {
-        if (!continues_ledger(suit, b) || b->day <= suit->judged.terms.deducted_until) continue;
-        const bool is_cleared =
-            b->verdict == BALANCE_IS_ZERO && b->last->verdict != BALANCE_IS_ZERO;
-        const bool has_fallen =
-            balance_verdict_unexplained(b) > 0 && !has_fallen_to_judged_principal(suit, b);
-        if (!is_cleared && !has_fallen) continue;
-        debt_stop_add(h, suit,
-                      (struct debt_stop){STOP_BOOKS, entry_of(b)->on, entry_of(b)->record,
-                                         .detail =
-                                             "台账的余额已减少：请登记其间的回款，或核定余额；"
-                                             "仅调整账面的，请复核人确认不影响欠款。"});
-    }
 }
 
 static enum gz_err add_stops_of_entries(struct loan_history *h, struct suit_in_history *suit)
 {
     const struct judgment_entry *part = judgment_current_operative_part(h, suit->reference);
-    const struct balance_series  balances = case_balances_judge(h, suit, 0, NULL);
-    const struct judgment_entry *balance = find_newest_balance(suit, &balances);
+    const struct judgment_entry *balance = find_newest_balance(h, suit);
     POOL_EACH(e, suit->entries)
         if (judgment_entry_is_in_force(e, ENTRY_IS_STOP))
             debt_stop_add(
@@ -232,7 +192,6 @@ static enum gz_err add_stops_of_entries(struct loan_history *h, struct suit_in_h
         debt_stop_add(h, suit,
                       (struct debt_stop){STOP_FURTHER_ORDERS, part->on, part->record,
                                          .detail = part->part->further_orders});
-    if (part != NULL && suit->judged.balance == NULL) stop_if_ledger_fell(h, suit, &balances);
     const bool is_replaced =
         balance != NULL && balance->related_record[0] == 0 && suit->judged.balance == NULL;
     if (part != NULL && is_replaced) stop_if_balance_had_less_principal(h, suit, balance);

@@ -4,9 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/case_balances.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/stopped_debt.h"
+#include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
@@ -303,13 +304,22 @@ static int64_t booked_principal(const struct doubt_search *x, int32_t day)
     return sum;
 }
 
+/* A balance of a note, or of an imported case's ledger. */
+struct booked_balance {
+    const struct judged_balance *judged;
+    const char                  *record;
+    int64_t                      principal; /* of the whole suit */
+    int64_t                      repaid;    /* the known money since the last one, less transfers */
+};
+
 /* A bank corrects its books if the court finds less principal than they have. */
-static bool has_followed_judgment(const struct doubt_search *x, const struct judged_balance *b)
+static bool has_followed_judgment(const struct doubt_search *x, struct booked_balance booked)
 {
+    const struct judged_balance *b = booked.judged;
     const struct operative_part *part = x->suit->part;
     const int64_t judged = x->suit->judged.terms.awarded[OWED_PRINCIPAL] + part->not_due;
     return !part->is_stand_in && b->last->principal - b->principal > LOAN_LITTLE_FEN &&
-           llabs(booked_principal(x, b->day) - judged) <= LOAN_LITTLE_FEN;
+           llabs(booked.principal - judged) <= LOAN_LITTLE_FEN;
 }
 
 /* Returns the transfers that the books may have taken between two days, without a repayment. */
@@ -323,19 +333,19 @@ static int64_t unbooked_transfers(const struct doubt_search *x, int32_t after, i
     return sum;
 }
 
-static enum gz_err stop_for_balance(const struct doubt_search *x, const struct judged_balance *b,
+static enum gz_err stop_for_balance(const struct doubt_search *x, struct booked_balance b,
                                     int64_t unexplained)
 {
     DEFER(wiped_buf_fini) struct buf detail = {0};
     const struct voucher_record     *r =
-        loan_record_by_evidence_number(x->scope->facts, bytes_str(b->source));
+        loan_record_by_evidence_number(x->scope->facts, bytes_str(b.record));
     if (unexplained > LOAN_LITTLE_FEN) {
         TRY(money_add_grouped(money_of_fen(unexplained), &detail));
         TRY(buf_add_str(&detail, " 元没有对应的回款。"));
     } else TRY(buf_add_str(&detail, "账面余额为零，但判项尚未付清。"));
     TRY(buf_add_str(&detail, "请登记回款或核定余额；仅调整账面的，请复核人确认不影响欠款。"));
     TRY(buf_add_byte(&detail, 0));
-    const struct debt_stop stop = {STOP_BOOKS, date_of_days(b->day), b->source,
+    const struct debt_stop stop = {STOP_BOOKS, date_of_days(b.judged->day), b.record,
                                    .detail = (const char *)detail.p};
     return add_unreleased_stop(x, stop, r->received_ms);
 }
@@ -348,25 +358,59 @@ struct spare_transfers {
 
 /* Returns what is left of a fall after the repayments and the transfers, of which each explains
  * only one fall. The books may take a transfer some days before or after its own day. */
-static int64_t explain_fall(const struct doubt_search *x, const struct loan_note *note,
-                            const struct judged_balance *b, struct spare_transfers *spare)
+static int64_t explain_fall(const struct doubt_search *x, struct booked_balance booked,
+                            struct spare_transfers *spare)
 {
+    const struct judged_balance *b = booked.judged;
     if (b->last == NULL) return 0;
     if (b->last->day < spare->first_day) spare->first_day = b->last->day;
     if (b->day > spare->last_day) spare->last_day = b->day;
-    const int64_t fall =
-        b->fall - balance_verdict_money_between(&note->balances, b->last->day, b->day);
-    if (fall <= 0 || has_followed_judgment(x, b)) return 0;
+    const int64_t fall = b->fall - booked.repaid;
+    if (fall <= 0 || has_followed_judgment(x, booked)) return 0;
     const int64_t left = unbooked_transfers(x, spare->first_day, spare->last_day) - spare->used;
     spare->used += fall < left ? fall : left;
     return balance_verdict_unexplained(b) > 0 && fall > left ? fall - left : 0;
 }
 
 /* money_doubts_spare_ended_debt lifts the stop if known money has paid the judgment. */
-static bool has_cleared_books(const struct doubt_search *x, const struct judged_balance *b)
+static bool has_cleared_books(struct booked_balance booked)
 {
-    const bool was_zero = b->last != NULL && b->last->verdict == BALANCE_IS_ZERO;
-    return b->verdict == BALANCE_IS_ZERO && !was_zero && booked_principal(x, b->day) == 0;
+    const struct judged_balance *b = booked.judged;
+    const bool                   was_zero = b->last != NULL && b->last->verdict == BALANCE_IS_ZERO;
+    return b->verdict == BALANCE_IS_ZERO && !was_zero && booked.principal == 0;
+}
+
+static int64_t repaid_in_ledger(const struct doubt_search *x, const struct balance_series *ledger,
+                                const struct judged_balance *b)
+{
+    const struct judged_debt_inputs since_first = {.terms.deducted_until = ledger->all->day};
+    int64_t                         sum = b->known_money;
+    POOL_EACH(m, x->suit->received_payments) {
+        const int32_t day = judgment_day_of_recovery(m, &since_first);
+        if (b->last->day < day && day <= b->day && !m->is_booked_elsewhere)
+            sum -= m->amount - fen_of_payment_in_bank_books(m);
+    }
+    return sum > 0 ? sum : 0;
+}
+
+/* The orders fix an imported case's debt, but its ledger may show money that nobody entered. */
+static enum gz_err stop_for_ledger(const struct doubt_search *x)
+{
+    struct spare_transfers spare = {INT32_MAX, INT32_MIN, 0};
+    if (x->suit->judged.balance != NULL) return GZ_OK;
+    const struct balance_series ledger = case_balances_of_ledger(x->history, x->suit);
+    POOL_EACH(b, ledger) {
+        if (!balance_verdict_counts(b) || b->last == NULL || is_before_start_of_debt(x, b->day))
+            continue;
+        const struct confirmed_balance *source = b->source;
+        const struct booked_balance     booked = {b, source->entry->record, b->principal,
+                                                  repaid_in_ledger(x, &ledger, b)};
+        const int64_t                   unexplained = explain_fall(x, booked, &spare);
+        if (case_balances_continues_ledger(x->suit, b) &&
+            (unexplained > LOAN_LITTLE_FEN || has_cleared_books(booked)))
+            TRY(stop_for_balance(x, booked, unexplained));
+    }
+    return GZ_OK;
 }
 
 static enum gz_err stop_for_balances(const struct doubt_search *x)
@@ -378,12 +422,16 @@ static enum gz_err stop_for_balances(const struct doubt_search *x)
         if (!is_note_of_suit(x, note)) continue;
         POOL_EACH(b, note->balances) {
             if (!balance_verdict_counts(b) || is_before_start_of_debt(x, b->day)) continue;
-            const int64_t unexplained = explain_fall(x, &a->notes[i], b, &spare);
-            if (unexplained > LOAN_LITTLE_FEN || has_cleared_books(x, b))
-                TRY(stop_for_balance(x, b, unexplained));
+            const int32_t               after = b->last == NULL ? b->day : b->last->day;
+            const struct booked_balance booked = {
+                b, b->source, booked_principal(x, b->day),
+                balance_verdict_money_between(&a->notes[i].balances, after, b->day)};
+            const int64_t unexplained = explain_fall(x, booked, &spare);
+            if (unexplained > LOAN_LITTLE_FEN || has_cleared_books(booked))
+                TRY(stop_for_balance(x, booked, unexplained));
         }
     }
-    return GZ_OK;
+    return stop_for_ledger(x);
 }
 
 /* --- all doubts ------------------------------------------------------------------------------- */

@@ -1,5 +1,6 @@
 #include "app/litigation/history/unknown_cash.h"
 
+#include "app/litigation/history/case_balances.h"
 #include "base/beijing.h"
 #include "document/imported_record.h"
 #include "litigation/suit_draft_state.h"
@@ -190,8 +191,10 @@ static void add_spans_of_suit(const struct sheets_of_suit *s, const struct loan_
     if (has_total) add_span(h, suit, UNTOLD, (struct day_span){told.last + 1, s->days.last});
     const int32_t first = has_total ? s->days.last + 1 : s->imported_on;
     add_span(h, suit, UNKNOWN_CASH_AWAITED, (struct day_span){first, last_awaited_day(s, a)});
+    const struct balance_series ledger =
+        case_balances_of_ledger(h, loan_history_suit_by_reference(h, suit));
     /* Between two totals, their difference is the cash. */
-    POOL_EACH(b, loan_history_suit_by_reference(h, suit)->judged.balances)
+    POOL_EACH(b, ledger)
         if (balance_verdict_unexplained(b) > 0 && (b->last->day < told.first || b->day > told.last))
             add_span(h, suit, UNKNOWN_CASH_LASTING, (struct day_span){b->last->day + 1, b->day});
 }

@@ -22,15 +22,12 @@ static struct balance_line line_of_note(const struct loan_note_in_history *note)
     return (struct balance_line){note->number, note->balances};
 }
 
-/* A sheet concerns the loan's newest suit. One whose balances are all booked out has no debt that
- * would have judged them. */
+/* A sheet concerns the loan's newest suit. */
 static struct balance_line line_of_case(struct loan_history *h)
 {
     if (h->suits.n == 0) return (struct balance_line){0};
-    const struct suit_in_history *suit = &h->suits.all[h->suits.n - 1];
-    return (struct balance_line){.series = suit->judged.balance != NULL
-                                               ? suit->judged.balances
-                                               : case_balances_judge(h, suit, 0, NULL)};
+    return (struct balance_line){.series =
+                                     case_balances_of_ledger(h, &h->suits.all[h->suits.n - 1])};
 }
 
 static bool is_planned(const struct loan_facts *f, const struct balance_line *line,

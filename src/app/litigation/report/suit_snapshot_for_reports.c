@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/history/case_balances.h"
 #include "app/litigation/history/unknown_cash.h"
 #include "app/litigation/history/unknown_days.h"
 
@@ -53,12 +54,12 @@ static void copy_days_of_unknown_cash(const struct suit_report_figures_with_hist
                                       struct date payments_since, struct memory_pool *pool,
                                       struct suit_report_entry *s)
 {
-    const int32_t                eve = days_since_1970_or_zero(payments_since) - 1;
-    const struct balance_series *balances = &m->suit->judged.balances;
-    struct date                 *until = &s->ledger.unknown_until;
+    const int32_t eve = days_since_1970_or_zero(payments_since) - 1;
+    const int32_t first = case_balances_first_day(m->suit);
+    struct date  *until = &s->ledger.unknown_until;
     *until = m->suit->totals.ledger.unknown_until;
-    if (payments_since.year != 0 && until->year != 0 && balances->n > 0)
-        *until = end_by(*until, balances->all->day > eve ? balances->all->day : eve);
+    if (payments_since.year != 0 && until->year != 0 && first != 0)
+        *until = end_by(*until, first > eve ? first : eve);
     POOL_EACH(remark, m->history->remarks) {
         if (remark->kind != EVENT_PAID || !bytes_equal_c_string(remark->suit, s->reference))
             continue;
