@@ -54,6 +54,7 @@ test('a link leads the chief to its alarm, which his note ends', async () => {
     '通知函件',
     '工单',
     '告警',
+    '合规对照',
     '人员与权限',
     '设置',
   ])
