@@ -227,14 +227,27 @@ static enum gz_err correct_repayment(const struct receipt_entry_context *c,
     struct entered_payment now = *old, by_contract = *old;
     now.on = typed->now.on;
     now.fen = typed->now.amount;
-    TRY(receipt_entry_check_repayment(
-        c, (struct new_repayment){.day = now.on, .amount_fen = now.fen},
-        loan_field_value(&c->loan->facts, old->repayment, "transaction_no"), x->why));
     TRY(split_anew(c, &by_contract));
     /* A split that staff have copied from the books holds as long as its sum does. */
     const bool is_by_books = memcmp(by_contract.parts, old->parts, sizeof old->parts) != 0;
     if (!is_by_books || now.fen != old->fen) TRY(split_anew(c, &now));
     return store_changed_fields(x, old, &now, typed->reason);
+}
+
+static struct receipt receipt_after_correction(const struct receipt_entry_context *c,
+                                               const struct entered_payment       *old,
+                                               const struct judgment_entry        *now)
+{
+    const struct judgment_entry *transfer = old->transfer;
+    const bool                   is_by_court =
+        transfer != NULL && strcmp(transfer->payment_channel, MONEY_FROM_COURT) == 0;
+    return (struct receipt){
+        {.day = now->on, .amount_fen = now->amount},
+        bytes_str(is_by_court ? RECEIPT_BY_COURT : ""),
+        transfer != NULL ? bytes_str(transfer->voucher_no)
+                         : loan_field_value(&c->loan->facts, old->repayment, "transaction_no"),
+        bytes_str(old->record),
+        old->fen};
 }
 
 enum gz_err receipt_correction_correct(const struct receipt_entry_context *c,
@@ -249,9 +262,13 @@ enum gz_err receipt_correction_correct(const struct receipt_entry_context *c,
     if (typed.now.amount == old.fen && date_to_days(typed.now.on) == date_to_days(old.on) &&
         days_since_1970_or_zero(typed.now.seized_on) == days_since_1970_or_zero(old.seized_on))
         return refuse(x->why, GZ_CONFLICT, "与当前内容相同，无需更正");
-    return old.transfer != NULL
-               ? correct_received_enforcement_money(x, old.transfer, &typed.now, typed.reason)
-               : correct_repayment(c, x, &old, &typed);
+    const struct receipt r = receipt_after_correction(c, &old, &typed.now);
+    if (typed.now.amount != old.fen) TRY(receipt_entry_check_number(c, &r, x->why));
+    if (old.repayment != NULL) TRY(receipt_entry_check_repayment(c, &r, x->why));
+    TRY(old.transfer != NULL
+            ? correct_received_enforcement_money(x, old.transfer, &typed.now, typed.reason)
+            : correct_repayment(c, x, &old, &typed));
+    return receipt_entry_add_warning(c, &r, x->why);
 }
 
 enum gz_err receipt_correction_take_back(const struct receipt_entry_context *c,

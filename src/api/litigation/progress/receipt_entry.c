@@ -19,7 +19,6 @@
 #include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
 
-#define BY_COURT       "法院划转"
 #define OTHER_MONEY    "另一笔"
 #define ASK(form, ...) form_declare_and_read_field(form, &(struct form_field){__VA_ARGS__}, NULL)
 
@@ -56,11 +55,11 @@ static json_t *list_sued_notes(const struct receipt_entry_context *c)
 
 static void define_form(struct form *form, const struct receipt_entry_context *c)
 {
-    static const struct form_field_display_condition by_court = {"payer", {BY_COURT}};
+    static const struct form_field_display_condition by_court = {"payer", {RECEIPT_BY_COURT}};
     static const struct form_choice sameness[] = {{"同一笔", NULL}, {OTHER_MONEY, NULL}, {0}};
     DEFER(json_unref) json_t       *defendants = list_defendants(c), *notes = list_sued_notes(c);
     DEFER(json_unref) json_t       *payers = json_copy(defendants);
-    if (c->takes_transfers) json_array_insert_new(payers, 0, json_string(BY_COURT));
+    if (c->takes_transfers) json_array_insert_new(payers, 0, json_string(RECEIPT_BY_COURT));
     ASK(form, "on", "到账日", .type = TYPED_DAY);
     ASK(form, "amount", "金额", .type = TYPED_MONEY);
     ASK(form, "payer", "付款方", TYPED_CHOICE, .options = payers);
@@ -91,11 +90,6 @@ json_t *receipt_entry_action_json(const struct receipt_entry_context *c, const s
 
 /* --- storing the money ------------------------------------------------------------------------ */
 
-struct receipt {
-    struct new_repayment paid;
-    struct bytes         payer, voucher_no;
-};
-
 static struct bytes answer_to(const struct form *form, const char *key)
 {
     return json_member_bytes(form->values, key);
@@ -106,7 +100,7 @@ static enum gz_err decode_receipt(const struct form *form, struct receipt *out)
     struct money amount;
     *out = (struct receipt){{.note = answer_to(form, "note_no")},
                             answer_to(form, "payer"),
-                            answer_to(form, "voucher_no")};
+                            .voucher_no = answer_to(form, "voucher_no")};
     TRY(money_decode(answer_to(form, "amount"), &amount));
     out->paid.amount_fen = money_fen(amount);
     return date_decode(answer_to(form, "on"), &out->paid.day);
@@ -123,7 +117,8 @@ static bool is_among_receipts(struct suit_recovered_payments list, money_test is
                               const struct receipt *r)
 {
     POOL_EACH(m, list)
-        if (is_same(
+        if (!bytes_equal_c_string(r->corrected, m->record) &&
+            is_same(
                 (struct known_money){m->on, payment_breakdown_total(m->parts), m->number, m->way},
                 r))
             return true;
@@ -137,7 +132,8 @@ static bool is_known_money(const struct receipt_entry_context *c, money_test is_
     const struct loan_history    *h = c->loan->history;
     const struct suit_in_history *suit = loan_history_suit_by_reference(h, c->reference);
     POOL_EACH(m, suit->received_payments)
-        if (is_same((struct known_money){m->on, m->amount, m->transaction_no, m->channel}, r))
+        if (!bytes_equal_c_string(r->corrected, m->record) &&
+            is_same((struct known_money){m->on, m->amount, m->transaction_no, m->channel}, r))
             return true;
     return is_among_receipts(suit->receipts, is_same, r) ||
            is_among_receipts(h->unsued_receipts, is_same, r);
@@ -146,10 +142,17 @@ static bool is_known_money(const struct receipt_entry_context *c, money_test is_
 /* A core system may use a number again on another day, but hardly for the same sum. */
 static bool repeats_number_and_sum(struct known_money known, const struct receipt *r)
 {
-    const bool is_transfer = bytes_equal_c_string(r->payer, BY_COURT);
+    const bool is_transfer = bytes_equal_c_string(r->payer, RECEIPT_BY_COURT);
     return (strcmp(known.way, MONEY_FROM_COURT) == 0) == is_transfer && r->voucher_no.n > 0 &&
            id_numbers_match(r->voucher_no, bytes_str(known.number)) &&
            known.fen == r->paid.amount_fen;
+}
+
+enum gz_err receipt_entry_check_number(const struct receipt_entry_context *c,
+                                       const struct receipt *r, struct buf *why)
+{
+    if (!is_known_money(c, repeats_number_and_sum, r)) return GZ_OK;
+    return refuse(why, GZ_CONFLICT, "已登记流水号和金额都相同的回款：请核对流水号");
 }
 
 static enum gz_err enter_transfer(const struct receipt_entry_context *c, struct form *form,
@@ -236,13 +239,12 @@ static enum gz_err build_repayment_fields(const struct receipt_entry_context *c,
 }
 
 enum gz_err receipt_entry_check_repayment(const struct receipt_entry_context *c,
-                                          struct new_repayment paid, struct bytes number,
-                                          struct buf *why)
+                                          const struct receipt *r, struct buf *why)
 {
     const struct loan_event *filing = find_filing(c);
-    if (filing != NULL && date_to_days(paid.day) < days_since_1970_or_zero(filing->on))
+    if (filing != NULL && date_to_days(r->paid.day) < days_since_1970_or_zero(filing->on))
         return refuse(why, GZ_MALFORMED, "“到账日”早于起诉日：起诉前的还款请在贷款页面补录");
-    if (is_known_money(c, repeats_day_and_sum, &(struct receipt){paid, .voucher_no = number}))
+    if (is_known_money(c, repeats_day_and_sum, r))
         return refuse(why, GZ_CONFLICT,
                       "该日已有一笔相同的回款：确为另一笔的，请填写其核心交易流水号");
     return GZ_OK;
@@ -256,7 +258,7 @@ static enum gz_err enter_repayment(const struct receipt_entry_context *c, struct
         loan_history_suit_by_reference(c->loan->history, c->reference);
     if (json_array_size(notes) == 1) r.paid.note = json_string_bytes(json_array_get(notes, 0));
     if (r.paid.note.n == 0) return refuse(x->why, GZ_MALFORMED, "“借据编号”未选择");
-    TRY(receipt_entry_check_repayment(c, r.paid, r.voucher_no, x->why));
+    TRY(receipt_entry_check_repayment(c, &r, x->why));
     if (has_number_of_transfer(suit, &r))
         return refuse(x->why, GZ_CONFLICT, "该流水号已登记为执行款：请核对流水号和付款方");
     TRY(build_repayment_fields(c, &r, &fields));
@@ -275,23 +277,20 @@ static const struct judged_balance *find_balance_since(const struct suit_in_hist
     return NULL;
 }
 
-static enum gz_err describe_entry(const struct receipt_entry_context *c, const struct receipt *r,
-                                  struct bytes warnings, struct buf *says)
+enum gz_err receipt_entry_add_warning(const struct receipt_entry_context *c,
+                                      const struct receipt *r, struct buf *says)
 {
     const struct optional_amount owed =
         debt_total_owed_on_day(c->loan->history, c->reference, c->loan->today);
     const struct judged_balance *balance = find_balance_since(
         loan_history_suit_by_reference(c->loan->history, c->reference), r->paid.day);
-    TRY(buf_add_str(says, "已登记回款 "));
-    TRY(money_add_grouped(money_of_fen(r->paid.amount_fen), says));
-    TRY(buf_add_str(says, " 元。"));
     if (balance != NULL && balance->last != NULL && balance->verdict != BALANCE_IS_CONFIRMED)
         TRY(buf_add_str(says, "其后的台账余额已计入该笔的，不重复扣除；未计入的，照常扣除。"));
     else if (balance != NULL)
         TRY(buf_add_str(says, "到账日不晚于余额基准日，不再从余额中扣除：未计入的，请核定余额。"));
-    else if (owed.is_known && r->paid.amount_fen > money_fen(owed.sum))
+    else if (owed.is_known && r->paid.amount_fen - r->corrected_fen > money_fen(owed.sum))
         TRY(buf_add_str(says, "金额多于欠款，请核对。"));
-    return buf_add(says, warnings);
+    return GZ_OK;
 }
 
 enum gz_err receipt_entry_enter(const struct receipt_entry_context *c,
@@ -306,9 +305,12 @@ enum gz_err receipt_entry_enter(const struct receipt_entry_context *c,
     define_form(&form, c);
     TRY(form_finish_and_report_errors(&form, x->why));
     TRY(decode_receipt(&form, &r));
-    if (is_known_money(c, repeats_number_and_sum, &r))
-        return refuse(x->why, GZ_CONFLICT, "已登记流水号和金额都相同的回款：请核对流水号");
-    TRY(bytes_equal_c_string(r.payer, BY_COURT) ? enter_transfer(c, &form, &r, x)
-                                                : enter_repayment(c, r, x));
-    return describe_entry(c, &r, buf_bytes(x->why), says);
+    TRY(receipt_entry_check_number(c, &r, x->why));
+    TRY(bytes_equal_c_string(r.payer, RECEIPT_BY_COURT) ? enter_transfer(c, &form, &r, x)
+                                                        : enter_repayment(c, r, x));
+    TRY(buf_add_str(says, "已登记回款 "));
+    TRY(money_add_grouped(money_of_fen(r.paid.amount_fen), says));
+    TRY(buf_add_str(says, " 元。"));
+    TRY(receipt_entry_add_warning(c, &r, says));
+    return buf_add(says, buf_bytes(x->why));
 }

@@ -18,11 +18,23 @@ json_t *receipt_entry_action_json(const struct receipt_entry_context *c, const s
 enum gz_err receipt_entry_enter(const struct receipt_entry_context *c,
                                 struct judgment_entry_request *x, struct buf *says);
 
-/* Refuses a repayment from before the suit, and one that repeats a known payment. `number` is its
- * transaction number, or empty. */
+#define RECEIPT_BY_COURT "法院划转" /* the payer of a transfer */
+struct receipt {
+    struct new_repayment paid;
+    struct bytes         payer, voucher_no;
+    /* The evidence number and the sum of the payment that this one corrects, if any. */
+    struct bytes         corrected;
+    int64_t              corrected_fen;
+};
+/* Refuses money that repeats the transaction number and the sum of another payment. */
+enum gz_err receipt_entry_check_number(const struct receipt_entry_context *c,
+                                       const struct receipt *r, struct buf *why);
+/* Refuses a repayment from before the suit, and one that repeats another's day and sum. */
 enum gz_err receipt_entry_check_repayment(const struct receipt_entry_context *c,
-                                          struct new_repayment paid, struct bytes number,
-                                          struct buf *why);
+                                          const struct receipt *r, struct buf *why);
+/* Appends a warning if a balance may include the money, or if it exceeds the debt. */
+enum gz_err receipt_entry_add_warning(const struct receipt_entry_context *c,
+                                      const struct receipt *r, struct buf *says);
 /* Sets *out to the contract's split of a repayment that the records `f` lack, if they give one that
  * lasts, and else to zeros. */
 enum gz_err receipt_entry_split(const struct receipt_entry_context *c, const struct loan_facts *f,

@@ -305,6 +305,21 @@ static enum gz_err add_drawdowns_to_timeline(const struct loan_facts *f, json_t 
     return GZ_OK;
 }
 
+/* A repayment that staff have taken back remains, with all of its sums corrected to zero. */
+static const struct voucher_record *find_last_repayment(const struct loan_facts *f)
+{
+    static const char *const parts[] = {"principal", "interest", "penalty", "compound", "unsplit"};
+    const struct voucher_record *last = NULL;
+    LOAN_RECORD_EACH(r, f) {
+        struct money part;
+        if (!record_is_current_and_of_kind(f, r, "loan.repayment")) continue;
+        for (size_t i = 0; i < COUNT_OF(parts); i++)
+            if (voucher_amount(&f->rows, r, parts[i], &part) == GZ_OK && money_fen(part) != 0)
+                last = r;
+    }
+    return last;
+}
+
 enum gz_err suit_loan_timeline_json(const struct loan_facts *f, const json_t *suit, json_t **out)
 {
     DEFER(json_unref) json_t  *list = json_array();
@@ -314,8 +329,7 @@ enum gz_err suit_loan_timeline_json(const struct loan_facts *f, const json_t *su
     static const char *const   repaid[] = {"最近一次还款", "，剩余本金 "};
     TRY(add_timeline_event_with_amount(f, loan_first_contract(f), agreed, "amount", list));
     TRY(add_drawdowns_to_timeline(f, list));
-    TRY(add_timeline_event_with_amount(f, loan_newest_record_of_kind(f, "loan.repayment", 0),
-                                       repaid, "balance", list));
+    TRY(add_timeline_event_with_amount(f, find_last_repayment(f), repaid, "balance", list));
     TRY(add_notices_to_timeline(f, list));
     TRY(buf_add_str(&missed, "自该日起未按期还款"));
     if (since.n > 0) TRY(add_timeline_event(list, since, "warn", &missed));
