@@ -6,12 +6,12 @@ from decimal import Decimal
 from types import SimpleNamespace
 
 from support.bank.case_commands import PASSWORDS
-from support.bank.ledger_bank import ENFORCED, PENDING, LedgerBank, case
+from support.bank.ledger_bank import ENFORCED, JUDGED, PENDING, LedgerBank, case
 from support.bank.sheet_import import SheetImport
 from support.consortium import ROOT, Checks, Consortium, is_cosigned
 from support.evidence_client import Api, contract
 from support.suits.defendant_phone_checks import DefendantPhone
-from support.suits.motions import BankStaffClient
+from support.suits.motions import BankStaffClient, draft, motion_api_path
 from support.waiting import until
 from support.year.simulation import set_simulated_date
 
@@ -222,6 +222,10 @@ def check_repayments(bank):
                           ({"on": "2023-11-10"}, 400), ({"amount": "1", "reason": ""}, 400),
                           ({"amount": "2000", "on": "2026-11-11"}, 409)):
         check(f"the correction {typed} is refused", change(bank, suit, other, **typed)[0] == status)
+    said = change(bank, suit, other, amount="500000")
+    check("a correction beyond the debt is warned of", "多于欠款" in said[1]["says"], said)
+    said = change(bank, suit, other, amount="500")
+    check("and no other", "多于欠款" not in said[1]["says"], said)
     said = change(bank, suit, paid, "撤销")
     check("one that is taken back is gone", owed(bank, suit) == "102500.00"
           and cash(bank) - before == 500 and list(timeline(bank, suit)["payment_acts"]) == [other]
@@ -251,6 +255,30 @@ def check_transfers(bank):
         change(bank, suit, record, amount="900")
     check("other money keeps its kind",
           owed(bank, suit) == "96200.00" and cash(bank) - before == 5900, payments(bank, suit))
+
+
+def check_repeated_numbers(bank):
+    [suit] = bank.import_cases(case(25, ENFORCED))
+    for number, payer in enumerate(("石青禾", "法院划转")):
+        first = receive(bank, suit, payer, f"70{number}", voucher_no=f"V{number}")
+        second = receive(bank, suit, payer, "70", on="2026-11-02", voucher_no=f"V{number}")
+        said = [change(bank, suit, second, amount=f"70{number}")[0],
+                change(bank, suit, first, on="2026-11-11")[0]]
+        check(f"{payer}: a correction repeats no number and sum but its own",
+              said == [409, 200], said)
+
+
+def check_application(bank):
+    [suit] = bank.import_cases(case(26, JUDGED, 履行期限届满日="2024-12-27", 借款人="岑望舒",
+                                    借款人证件号码=NUMBERS["岑望舒"], 借款人住所="云汀市青棠路1号"))
+    paid = receive(bank, suit, "岑望舒", "30000")
+    path = motion_api_path(draft(bank.officer, suit, "enforcement"))
+    change(bank, suit, receive(bank, suit, "岑望舒", "9000"), "撤销")
+    check("an application stays current if a later repayment is taken back",
+          not bank.officer.must_send(path).get("outdated"), bank.officer.must_send(path))
+    change(bank, suit, paid, amount="3000")
+    check("but not if one that it deducts is corrected",
+          bank.officer.must_send(path).get("outdated"))
 
 
 def check_confirmed_balance(bank):
@@ -286,9 +314,13 @@ def check_repayments_under_contract(bank, loan, name):
     change(bank, suit, right, "撤销")
     check(f"{name}: page and phone forget a repayment that is taken back",
           state() == unpaid != expected and len(expected[2]) == 1, (state(), unpaid))
+    check(f"{name}: it is not the last repayment either",
+          "最近一次还款" not in str(bank.officer.must_send(f"suits/{suit}")["history"]))
     said = change(bank, suit, receive(bank, suit, name, "80000", on="2026-11-03"),
                   amount="8000", on="2026-11-10")
     check(f"{name}: a corrected one is split anew", state() == expected, (said, state(), expected))
+    check(f"{name}: and is the last one", {"at": "2026-11-10", "what": "最近一次还款", "tone": ""}
+          in bank.officer.must_send(f"suits/{suit}")["history"])
     now, later = (bank.officer.must_send(f"suits/{suit}/debt?on={day}")
                   for day in ("2026-11-23", "2026-12-03"))
     ten_days = Decimal(now["principal"]) * Decimal("0.054") / 36
@@ -332,6 +364,26 @@ def check_rows(bank):
           and values(bank, frozen).get("执行立案日") == "2024-01-10", shown(frozen))
 
 
+def check_days_of_freezes(bank):
+    rows = [case(n, PENDING, 执行案号=f"(2024)鲁9902{word}{n}号", 执行立案日="2024-01-10")
+            for n, word in ((44, "执保"), (45, "财保"))]
+    suits = bank.import_cases(*rows)
+
+    def steps():
+        return [{row["what"] for row in timeline(bank, suit)["rows"] if row["kind"] == "event"}
+                for suit in suits]
+
+    check("neither number of a freeze is an enforcement", "执行" not in str(steps()), steps())
+    judged = [row | {"裁判日": "2026-10-20"} for row in rows]
+    bank.import_cases(*judged)
+    check("nor when a later file adds the judgment",
+          all("判决" in str(one) and "执行" not in str(one) for one in steps()), steps())
+    check("and the earlier file is still taken",
+          [item["verdict"] for item in bank.upload(rows).preview()["items"]] == ["equal"] * 2)
+    bank.import_cases(*(row | {"申请执行日": "2026-11-20"} for row in judged))
+    check("an application after the judgment is one", all("已申请执行" in one for one in steps()))
+
+
 def main():
     set_simulated_date(date(2026, 11, 16))
     with Consortium() as chain:
@@ -342,9 +394,12 @@ def main():
         check_reminders(bank, push_loan(bank, "TS-1", NAMES[-1], "2027-06-10"))
         check_repayments(bank)
         check_transfers(bank)
+        check_repeated_numbers(bank)
+        check_application(bank)
         check_confirmed_balance(bank)
         check_later_debt(bank)
         check_rows(bank)
+        check_days_of_freezes(bank)
         check_repayments_under_contract(bank, imported, "岑望舒")
         check_repayments_under_contract(bank, push_loan(bank, "TS-2", NAMES[-2], "2026-06-10"),
                                         NAMES[-2])

@@ -5,6 +5,7 @@
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/court_reported_appeal.h"
+#include "app/litigation/history/freeze_days.h"
 #include "app/litigation/history/hearing_order.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history/presumed_effect.h"
@@ -164,6 +165,7 @@ enum gz_err manual_entries_read(struct db *db, const struct loan_facts *f,
     POOL_EACH(e, list)
         if (e->kind == EVENT_WAIVED || e->requested_record != NULL)
             TRY(load_waiver_review_state(db, e));
+    freeze_days_drop_entries(f, &list);
     *out = list;
     list = (struct manual_entries){0};
     return GZ_OK;

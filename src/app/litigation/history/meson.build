@@ -16,6 +16,7 @@ app_sources += files(
   'other_borrower.c',
   'entered_claim.c',
   'entered_suit.c',
+  'freeze_days.c',
   'hand_in.c',
   'hearing_order.c',
   'later_papers.c',

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/history/freeze_days.h"
 #include "app/form/court_hour.h"
 #include "base/ascii.h"
 #include "base/check_digit.h"
@@ -308,7 +309,7 @@ static void decode_number(struct imported_case *c, size_t column, const char *ty
                          : CONTAINS(number, "终") ? CASE_APPEAL_NUMBER
                                                   : COL_NUMBERS;
     const char  *kept = c->values[value];
-    if (CONTAINS(number, "执保", "财保") || strcmp(kept, number) == 0) return;
+    if (freeze_days_has_number(number) || strcmp(kept, number) == 0) return;
     const long later = 2 * (year_of_number(number) - year_of_number(kept)) +
                        CONTAINS(number, "恢") - CONTAINS(kept, "恢");
     if (kept[0] != 0 && (!is_enforcement || later == 0))
@@ -405,19 +406,25 @@ static void decode_hearing(struct imported_case *c, const struct import_row *row
         if (!HAS(column)) c->unused |= CASE_VALUE(column);
 }
 
-/* Ledgers put the days of a freeze into the columns of enforcement. If the row's only number with
- * 执 is the freeze's (执保), and nothing else tells of a decision, those days are the freeze's. */
+static bool precedes_decision(const char *day, const struct imported_case *c)
+{
+    return c != NULL && strcmp(day, c->values[HAS(COL_DECIDED) ? COL_DECIDED : COL_EFFECTIVE]) < 0;
+}
+
+/* Ledgers put the days of a freeze into the columns of enforcement. In a row with a freeze's
+ * number, a day is the freeze's if the decision is later, or if nothing else tells of one. */
 static void decode_days_of_freeze(struct imported_case *c, const struct imported_case *in_force)
 {
     static const size_t  days[] = {COL_APPLIED, COL_ENFORCED};
     struct imported_case rest = *c;
     bool                 has_freeze_number = false;
-    POOL_EACH(number, c->numbers) has_freeze_number |= CONTAINS(*number, "执保");
+    POOL_EACH(number, c->numbers) has_freeze_number |= freeze_days_has_number(*number);
     rest.values[COL_APPLIED] = rest.values[COL_ENFORCED] = "";
-    if (!has_freeze_number || imported_case_is_decided(&rest) ||
-        (in_force != NULL && imported_case_is_decided(in_force)))
-        return;
-    for (size_t i = 0; i < COUNT_OF(days); i++) {
+    const bool is_decided =
+        imported_case_is_decided(&rest) || (in_force != NULL && imported_case_is_decided(in_force));
+    for (size_t i = 0; has_freeze_number && i < COUNT_OF(days); i++) {
+        const char *day = c->values[days[i]];
+        if (is_decided && !precedes_decision(day, c) && !precedes_decision(day, in_force)) continue;
         c->values[days[i]] = "";
         c->unused |= CASE_VALUE(days[i]);
     }
