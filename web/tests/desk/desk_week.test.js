@@ -102,10 +102,20 @@ on('Monday', 'a refusal is still shown when its row has gone', async () => {
 
 on('Friday', 'the promise is one line at home, until it is ticked off', async () => {
   await sees(region('当前欠款'), '103,550.00')
+  await yu.getByRole('textbox', { name: '备注' }).fill('给法官打电话。'.repeat(30))
+  await yu.getByLabel('提醒日').fill('2026-11-20')
+  await button('添加备注').click()
+  await eventRow(yu, '给法官打电话').waitFor()
   await yu.goto(`${BANK}/today`)
   const line = yu.locator('.duty', { hasText: PROMISE })
   await sees(line, /今天[^]*备注提醒[^]*孔桂国/)
   await checkPage(yu, 'week-home')
+  for (const words of ['孔桂国', PROMISE]) {
+    const whole = line.getByText(words, { exact: true })
+    assert.ok(await whole.evaluate((e) => e.scrollWidth <= e.clientWidth), `${words} is cut off`)
+  }
+  await button('办结', line).first().click()
+  await line.getByText('给法官打电话').waitFor({ state: 'detached' })
   await button('办结', line).click()
   await yu.getByText('备注提醒').waitFor({ state: 'detached' })
   await comeBack(feng)

@@ -30,21 +30,32 @@ const tickOff = async (memo: number) => {
 </script>
 
 <template>
-  <template v-for="{ id, text } in due" :key="id">
-    <span class="words" :title="text" translate="no">{{ text }}</span>
-    <button
-      v-if="hasPermission('suit.enter')"
-      type="button"
-      class="link no-print"
-      @click="tickOff(id)"
-    >
-      办结
-    </button>
-  </template>
-  <span v-if="error || refusal" class="words urgent" role="alert">{{ error || refusal }}</span>
+  <div class="memos">
+    <p v-for="{ id, text } in due" :key="id">
+      <span class="words" :title="text" translate="no">{{ text }}</span>
+      <button
+        v-if="hasPermission('suit.enter')"
+        type="button"
+        class="link no-print"
+        @click="tickOff(id)"
+      >
+        办结
+      </button>
+    </p>
+    <p v-if="error || refusal" class="words urgent" role="alert">{{ error || refusal }}</p>
+  </div>
 </template>
 
 <style scoped>
+/* The memos take only the room that the debtor's name leaves. */
+.memos {
+  flex: 99 1 8em;
+  min-width: 0;
+}
+p {
+  display: flex;
+  gap: 8px;
+}
 .words {
   min-width: 0;
   overflow: hidden;
