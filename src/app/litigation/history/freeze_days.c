@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "app/evidence/enter_record_by_hand.h"
-#include "app/litigation/import/imported_steps.h"
 #include "base/words.h"
+#include "document/imported_record.h"
 #include "host/json_type_conversions.h"
 
 #define ON_DECISIONS                                                                               \

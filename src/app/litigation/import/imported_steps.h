@@ -2,6 +2,7 @@
  * the entries, to read them back and to correct them. */
 #pragma once
 #include "app/litigation/import/imported_case.h"
+#include "document/imported_record.h"
 
 /* In the order in which they happen. */
 enum imported_step {
@@ -18,10 +19,6 @@ enum imported_step {
     IMPORTED_STEPS
 };
 #define SETTLEMENT_EVENT "settlement_served" /* stands for the decision's event after 调解 */
-/* How the reasons of an import's entries and hand-overs begin. */
-#define IMPORT_REASON_FRONT "台账导入（"
-/* An application's reason has the day of an enforcement that has no number. */
-#define ENFORCED_ON_FRONT "；执行立案日 "
 
 struct imported_field {
     const char *name; /* in the record; NULL ends a list */
