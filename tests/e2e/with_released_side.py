@@ -1,27 +1,60 @@
 #!/usr/bin/python3
 """Runs a script with the bank or the courts' platform of an earlier release:
-`with_released_side.py bank|court SCRIPT`. GUZHENG_RELEASED names that release's program, which also
-makes the configuration. The script learns the side from GUZHENG_RELEASED_SIDE."""
+`with_released_side.py bank|court SCRIPT`. The release is built once from the clone's history,
+unless GUZHENG_RELEASED names its program. That program also makes the configuration. The script
+learns the side from GUZHENG_RELEASED_SIDE."""
+import fcntl
 import os
 import shlex
+import shutil
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
-from support.consortium import PROGRAM, SKIPPED
+from support.consortium import PROGRAM, ROOT, SKIPPED
 
+BUILD = next(one for one in Path(PROGRAM).parents if (one / "build.ninja").exists())
+RELEASE = "c737e92164ab32a8b137f2cf372a9e475ac9f4d9"
 # What the commands of each side have among their arguments.
 SIGNS = {"bank": "*/demo/bank/*", "court": "*/platform.yaml*"}
 
 
+def run(folder, *command):
+    subprocess.run(command, cwd=folder, check=True)
+
+
+def compile_release(source):
+    """Builds without optimisation, which is fastest. One header then lacks an include."""
+    run(ROOT, "git", "clone", "--quiet", "--shared", "--no-checkout", ".", source)
+    run(source, "git", "checkout", "--quiet", "--detach", RELEASE)
+    header = source / "src/cli/consortium/gov_text.h"
+    header.write_text(header.read_text().replace("<jansson.h>\n",
+                                                 "<jansson.h>\n#include <stdbool.h>\n"))
+    run(source, "meson", "setup", "build", "-Doptimization=0", "-Ddebug=false", "-Dwerror=false")
+    run(source, "ninja", "-C", "build", "--quiet", "guzheng")
+    return source / "build/guzheng"
+
+
+def find_or_build_release():
+    """Returns the release's program from the build folder. Both sides may ask at the same time."""
+    program = BUILD / f"guzheng-{RELEASE[:8]}"
+    with open(program.with_suffix(".lock"), "w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if program.exists():
+            return program
+        if not shutil.which("git") or subprocess.run(["git", "cat-file", "-e", RELEASE], cwd=ROOT,
+                                                     check=False).returncode:
+            print("This copy lacks the release's commit: run `git fetch --unshallow` in a clone")
+            sys.exit(SKIPPED)
+        with tempfile.TemporaryDirectory(dir=BUILD) as scratch:
+            return compile_release(Path(scratch) / "source").rename(program)
+
+
 def main():
     side, script = sys.argv[1:]
-    released = os.environ.get("GUZHENG_RELEASED")
-    if not released:
-        print("GUZHENG_RELEASED does not name the program of an earlier release")
-        sys.exit(SKIPPED)
-    fonts = Path(PROGRAM).parent / "data/fonts"
+    released = os.environ.get("GUZHENG_RELEASED") or str(find_or_build_release())
+    fonts = BUILD / "data/fonts"
     with tempfile.TemporaryDirectory() as folder:
         program = Path(folder) / "guzheng"
         program.write_text(f'#!/bin/sh\ncase "$*" in init-demo*|{SIGNS[side]}) '
