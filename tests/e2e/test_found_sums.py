@@ -246,11 +246,11 @@ def check_scan_of_draft_with_gaps(suit):
           "statement" not in form["paper_form"] and "principal" not in prefilled_values(form), form)
 
 
-def deduct_in_own_order(suit):
+def deduct_in_own_order(suit, interest="4644"):
     [paid] = until(lambda: suit.life.contest(suit.reference)["recorded_repayments"])
     suit.find("adopt", keys=[paid["key"]])
     suit.hear()
-    return suit.seal_own_order("85000", "2026年2月28日", "4644")
+    return suit.seal_own_order("85000", "2026年2月28日", interest)
 
 
 def check_adopted_repayment_travels(suit):
@@ -268,7 +268,10 @@ def check_adopted_repayment_travels(suit):
 
 
 def leave_deduction_unstated(suit):
-    suit.confirm(prefilled_values(deduct_in_own_order(suit)) | {"deducted_until": ""})
+    known = prefilled_values(deduct_in_own_order(suit, "4000"))
+    check("no day is proposed if the repayment does not explain the whole cut",
+          not known.get("deducted_until"), known)
+    suit.confirm(known)
     suit.adopt()
     check("without the judge's day, neither bank nor phone has a sum", suit.owed() == (None, None)
           and suit.debt()["stopped"]["cause"] == "deduction_unstated", suit.debt())
@@ -289,6 +292,11 @@ def check_officers_answer(suit):
 
 def check_full_win(suit):
     suit.hear()
+    if not RELEASED:
+        page = suit.find("save", issue="topic-6", result="partly", text=REASON)
+        check("a doubted balance without a figure is not awarded whole",
+              "未调减" in page["award"].get("no_sum", ""), page["award"])
+        suit.find("save", issue="topic-6", result="proved", text="已核对")
     suit.seal("已签章")
     officer = suit.life.officer
     act = until(lambda: suit.offered("judgment"))[0]
@@ -340,8 +348,9 @@ def main():
         check_application(disputed, "130,000.00", DISPUTED_SUMS[1])
         if unstated in judged:
             check_officers_answer(unstated)
-        for suit in judged[1:]:
-            check_application(suit, "85,000.00", DEDUCTED_SUMS[1])
+            check_application(unstated, "85,000.00", DEDUCTED_SUMS[1] - 644)
+        if adopted in judged:
+            check_application(adopted, "85,000.00", DEDUCTED_SUMS[1])
     check.finish()
 
 

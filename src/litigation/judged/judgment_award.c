@@ -64,6 +64,15 @@ static const char *explain_why_claim_cannot_be_calculated(const struct recalcula
     return NULL;
 }
 
+/* Nobody can recalculate the books, so a doubt about them needs a figure from the judge. */
+static bool leaves_books_unchanged(const struct recalculated_claim *claim)
+{
+    const struct judge_findings_of_fact *f = &claim->facts;
+    return claim->books.on.year != 0 && !recalculated_claim_is_reduced(claim) && !f->has_rate &&
+           !f->has_penalty_rate && !f->refuses_compound &&
+           f->acceleration == ACCELERATION_AS_CLAIMED;
+}
+
 /* Returns a Chinese explanation if the judge's findings prevent calculating an award, or NULL. This
  * applies, for example, if the judge rejected a figure of the plaintiff's without giving
  * another. */
@@ -89,6 +98,8 @@ static const char *explain_why_findings_prevent_award(const struct award_decisio
         return c->claim->books.on.year != 0
                    ? "欠款金额未获认定。请在该项认定中填写余额日实际尚欠的本息。"
                    : "欠款金额未获认定，重算结果却与请求相同。请就还款、利率或提前到期作出认定。";
+    if (finding_is_not_fully_proved(c->results.sum) && leaves_books_unchanged(c->claim))
+        return "欠款金额只获部分认定，却未调减。请在该项认定中填写余额日实际尚欠的本息。";
     for (size_t i = 0; i < c->parties_n; i++)
         if (compare_liability_with_claimed(&c->parties[i]) > 0)
             return "认定的责任重于原告对该被告的请求，判决不得超出诉讼请求。请核对责任承担。";
@@ -118,6 +129,10 @@ static void explain_why_nothing_is_calculated(const struct recalculated_claim *c
     } else if (claim->obstacle == OBSTACLE_BALANCE_ABOVE_BOOKS) {
         before = "认定的本金或利息多于原告的账面余额（";
         after = "），判决不得超出诉讼请求。请核对“欠款金额”的认定。";
+        day = claim->books_on;
+    } else if (claim->found_balance.on.year != 0) {
+        before = "认定的余额与账面相同，却另认定了余额日（";
+        after = "）及此前的还款。账面已计入该款的，请从认定中删去；否则请调减余额。";
         day = claim->books_on;
     } else if (claim->books_on.year != 0) {
         before = "认定的还款不晚于账面余额日（";

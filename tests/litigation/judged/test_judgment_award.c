@@ -385,7 +385,8 @@ static void a_found_balance_replaces_the_books(void **state)
     } cases[] = {{{FOUND(29, 5000000, 0)}, "请重新认定"},
                  {{FOUND(30, 10000001, 0)}, "多于原告的账面余额"},
                  {{FOUND(30, 1, 200001)}, "多于原告的账面余额"},
-                 {{REPAID(1, 12, 100), FOUND(30, 10000000, 200000)}, "实际尚欠的本息"}};
+                 {{REPAID(1, 12, 100), FOUND(30, 10000000, 200000)}, "与账面相同"},
+                 {{REPAID(1, 12, 100)}, "实际尚欠的本息"}};
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         t.facts = cases[i].facts;
         decide(t, &d);

@@ -1,5 +1,7 @@
 #include "app/court/desk/adopted_repayments.h"
 
+#include <stdlib.h>
+
 #include "app/court/desk/judicial_findings.h"
 #include "app/court/desk/proposed_operative_part.h"
 #include "base/chinese_date.h"
@@ -34,7 +36,7 @@ enum gz_err adopted_repayments_find(const struct decoded_suit *c, const struct o
         paid.total += money_fen(facts.repayments[i].amount);
         if (day > paid.last_day) paid.last_day = day;
     }
-    paid.fit_shortfall = shortfall + LITTLE_FEN >= paid.total;
+    paid.fit_shortfall = llabs(shortfall - paid.total) <= LITTLE_FEN;
     if (paid.total > LITTLE_FEN) *out = paid;
     return GZ_OK;
 }

@@ -8,7 +8,7 @@
 struct adopted_repayments {
     int32_t after, last_day; /* the day of the sums, and that of the last repayment */
     int64_t total;           /* in fen; 0: the part leaves no doubt */
-    bool    fit_shortfall;   /* the sums are at least that far below the claim */
+    bool    fit_shortfall;   /* the sums are just that far below the claim */
 };
 /* Finds the adopted repayments that a judgment's sums may allow for without saying so. */
 enum gz_err adopted_repayments_find(const struct decoded_suit *c, const struct operative_part *p,

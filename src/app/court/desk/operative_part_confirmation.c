@@ -240,8 +240,8 @@ static enum gz_err answers_before_reading(const struct case_with_defendants *c,
     return answers_of_part(&proposed->part, out);
 }
 
-/* Proposes the day of the last adopted repayment if the sums that were read are low enough to allow
- * for all of them. A note above the form says so. */
+/* Proposes the day of the last adopted repayment if they explain the whole cut in the sums that
+ * were read. A greater cut may have other causes, so the note above the form then only asks. */
 static enum gz_err propose_day_of_deduction(const struct decision_document  *decision,
                                             struct validated_operative_part *form, json_t *known,
                                             json_t *notes)
