@@ -185,7 +185,13 @@ def check_judgments(bank):
     check("a judgment replaces the pending case's balance", sums == ["105000.00"] * 2, sums)
     check("but it does not hide that the ledger had less principal", owed(bank, repaid) == "books")
     receive(bank, repaid, "石青禾", "10000", on="2026-10-15")
-    check("until that payment is entered", owed(bank, repaid) == "95000.00", owed(bank, repaid))
+    check("once that payment is entered, no claim shows whether the judgment has deducted it",
+          owed(bank, repaid) == "deduction_unstated", owed(bank, repaid))
+    stages = bank.officer.must_send(f"suits/{repaid}/judged")["stages"]
+    [ask] = [act for stage in stages for act in stage["acts"] if act["key"] == "deducted"]
+    bank.officer.must_send(f"suits/{repaid}/judged",
+                           {"act": "deducted", "on": "未扣除", **ask["with"]})
+    check("so the officer says it", owed(bank, repaid) == "95000.00", owed(bank, repaid))
     bank.import_cases(case(11, PENDING, 余额基准日="2026-12-28", 利息="3500"))
     check("next month's ledger does not displace the judgment", owed(bank, later) == "105000.00",
           owed(bank, later))

@@ -27,8 +27,8 @@ static void add_stop_item(const struct post_judgment_context *o, const struct de
                 .name = "登记抵债金额",
                 .says = "欠款自裁定生效日起扣减。已登记为回款的，请勿重复登记。"},
             judgment_form_fields_json(define_value_in_kind_form, &o->suit));
-    if (stop->cause != STOP_SAME_MONEY && !debt_stop_needs_fact(stop) &&
-        account_role_allows(o->who, ACT_SUIT_CONFIRM))
+    if (stop->cause != STOP_SAME_MONEY && stop->cause != STOP_DEDUCTION_UNSTATED &&
+        !debt_stop_needs_fact(stop) && account_role_allows(o->who, ACT_SUIT_CONFIRM))
         post_judgment_add_action_button(
             o, actions,
             (struct ui_action_button){"no_change",

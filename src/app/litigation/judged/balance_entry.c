@@ -125,7 +125,8 @@ enum gz_err balance_entry_agree_no_change(struct judgment_entry_request *x)
         const struct debt_stop_key key = debt_stop_key_of(stop);
         if (!judgment_request_names(x, "stop", key.text)) continue;
         if (stop->cause == STOP_SAME_MONEY) return refuse(x->why, GZ_CONFLICT, SAME_MONEY_ADVICE);
-        if (debt_stop_needs_fact(stop)) return refuse(x->why, GZ_CONFLICT, stop->detail);
+        if (stop->cause == STOP_DEDUCTION_UNSTATED || debt_stop_needs_fact(stop))
+            return refuse(x->why, GZ_CONFLICT, stop->detail);
         TRY(json_put(entry, "stops", json_string(key.text)));
         return store_balance_act(x, entry, "no_change", "确认不影响欠款", "stop_ended");
     }

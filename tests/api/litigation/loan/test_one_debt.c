@@ -460,7 +460,7 @@ static void decide_suit(struct life *l, enum outcome outcome)
     if (outcome == SETTLED)
         enter_step(l, enter_court_settlement,
                    "{" LESS ",'fee':'0','runs':'不再计息','delay':'照计',"
-                   "'on_default':'只能执行到期的各期',"
+                   "'on_default':'只能执行到期的各期','deducted_until':'2025-03-02',"
                    "'instalments':'2025-04-30 30000\\n2025-05-30 50000'}");
     else
         enter_step(l, enter_judgment,

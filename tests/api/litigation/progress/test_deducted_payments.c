@@ -29,6 +29,13 @@ static enum gz_err answer(struct judged_desk *d, const char *choice)
     return try_step(d, balance_entry_state_deduction, typed);
 }
 
+/* Lets the next step replace the part, although the last step was an answer. */
+static void point_at_part(struct judged_desk *d)
+{
+    (void)snprintf(d->record, sizeof d->record, "%s",
+                   judgment_current_operative_part(d->history, d->debt.suit->reference)->record);
+}
+
 static void the_officer_says_which_repayments_are_deducted(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
@@ -52,8 +59,7 @@ static void the_officer_says_which_repayments_are_deducted(void **state)
     assert_debt(&d, "owed/total", "102180.00");
 
     /* The answer is about one entry, and a day in the next one makes it needless. */
-    (void)snprintf(d.record, sizeof d.record, "%s",
-                   judgment_current_operative_part(d.history, d.debt.suit->reference)->record);
+    point_at_part(&d);
     take_step(&d, enter_judgment, "{'replaces':true,'reason':'更正','principal':'94300'}");
     assert_true(is_asked(&d));
     take_step(&d, enter_judgment,
@@ -85,10 +91,85 @@ static void money_that_enforces_a_judgment_is_not_in_its_sums(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
     take_step(&d, enter_judgment, LESS);
-    take_step(&d, enter_received_enforcement_money, "{'on':'2025-05-06','amount':'2000','way':'法院执行款'}");
+    take_step(&d, enter_received_enforcement_money,
+              "{'on':'2025-05-06','amount':'2000','way':'法院执行款'}");
     assert_debt(&d, "owed/total", "100980.00");
-    take_step(&d, enter_received_enforcement_money, "{'on':'2025-05-05','amount':'5000','way':'法院执行款'}");
+    take_step(&d, enter_received_enforcement_money,
+              "{'on':'2025-05-05','amount':'5000','way':'法院执行款'}");
     assert_true(is_asked(&d));
+}
+
+static bool is_partly_deducted(struct judged_desk *d)
+{
+    read_debt(d);
+    return debt_stop_has_cause(d->debt.suit, STOP_UNMATCHED_MONEY);
+}
+
+static void a_day_cannot_cover_more_than_the_sums_lack(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
+    take_step(&d, enter_judgment,
+              "{'principal':'95000','runs':'不再计息','fee':'0','deducted_until':'2025-03-25'}");
+    assert_debt(&d, "owed/total", "102980.00");
+    record_repayment(d.sued.loan, "2025-03-20", "3000.00", "0.00", "");
+    assert_true(is_partly_deducted(&d));
+    assert_debt(&d, "owed/total", "");
+
+    take_step(&d, enter_judgment, "{'replaces':true,'reason':'更正','deducted_until':''}");
+    assert_false(is_partly_deducted(&d));
+    assert_ok(answer(&d, "2025-03-25"));
+    assert_true(is_partly_deducted(&d));
+    point_at_part(&d);
+    take_step(&d, enter_judgment, "{'replaces':true,'reason':'更正','principal':'92000'}");
+    assert_ok(answer(&d, "2025-03-25"));
+    assert_debt(&d, "owed/total", "99980.00");
+}
+
+/* "It changes nothing" could mean either answer. */
+static void a_reviewer_cannot_wave_the_question_away(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    char                                       typed[256];
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
+    take_step(&d, enter_judgment, LESS);
+    assert_true(is_asked(&d));
+    (void)snprintf(typed, sizeof typed, "{'reason':'判决已扣除','stop':'%s'}",
+                   debt_stop_key_of(d.debt.calculated.stop).text);
+    d.officer.role = ROLE_REVIEWER;
+    assert_refused(&d, balance_entry_agree_no_change, typed, "是否已扣除");
+}
+
+static void a_settlement_is_asked_about_unless_its_plan_has_begun(void **state)
+{
+    DEFER(judged_desk_fini)
+    struct judged_desk d =
+        open_desk(state, "2025-05-10",
+                  DOCKET(ACCEPTED "," ENTRY("decision", "05-06", ",'result':'mediation'")));
+    take_step(&d, enter_court_settlement,
+              "{'principal':'95000','runs':'不再计息','fee':'0','delay':'照计',"
+              "'on_default':'只能执行到期的各期','instalments':'2025-06-30 102980'}");
+    record_repayment(d.sued.loan, "2025-05-06", "1000.00", "0.00", "");
+    assert_debt(&d, "owed/total", "101980.00");
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
+    assert_ok(answer(&d, "2025-03-25"));
+    assert_debt(&d, "owed/total", "101980.00");
+    point_at_part(&d);
+    take_step(&d, enter_court_settlement,
+              "{'replaces':true,'reason':'更正','delay':'照计','on_default':'只能执行到期的各期',"
+              "'instalments':'2025-03-31 5000\\n2025-06-30 97980'}");
+    assert_debt(&d, "owed/total", "96980.00");
+}
+
+static void sums_beside_an_unknown_claim_may_allow_for_any_repayment(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    const struct filed_claim                   unknown = {.lacks_complaint = true};
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
+    take_step(&d, enter_judgment, "{'runs':'不再计息','fee':'0'}");
+    assert_false(is_asked(&d));
+    assert_int_equal(
+        deducted_payments_in_doubt(d.history, d.debt.suit, &unknown, &d.debt.pool).totals.n, 1);
 }
 
 /* Stores the last part again, as a release stored it. */
@@ -162,6 +243,10 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_full_award_has_deducted_nothing),
         INSTALLED_TEST(an_upheld_judgment_cannot_have_deducted_a_later_repayment),
         INSTALLED_TEST(money_that_enforces_a_judgment_is_not_in_its_sums),
+        INSTALLED_TEST(a_day_cannot_cover_more_than_the_sums_lack),
+        INSTALLED_TEST(a_reviewer_cannot_wave_the_question_away),
+        INSTALLED_TEST(a_settlement_is_asked_about_unless_its_plan_has_begun),
+        INSTALLED_TEST(sums_beside_an_unknown_claim_may_allow_for_any_repayment),
         INSTALLED_TEST(an_old_entry_joins_the_list_while_it_is_open),
         cmocka_unit_test(interest_is_compared_on_the_day_of_the_judged_sums),
         INSTALLED_TEST(compound_interest_is_lost_only_if_it_was_claimed),
