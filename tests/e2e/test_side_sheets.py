@@ -98,9 +98,41 @@ def check_next_month(bank):
           parties(bank, suit) == first | {
               FIRST: ("guarantor", NUMBERS[FIRST], "15430000004"),
               "王小红": ("guarantor", None, "15430000001")}, parties(bank, suit))
-    items = upload(bank, {"被告": [defendant(10, SECOND, "借款人"),
-                                 defendant(10, SPOUSE, "保证人")]})[1]
-    check("a mistyped contract adds no strangers", "借款人不同" in str(faults(items)), items)
+    stranger, other_number = defendant(10, SECOND, "借款人"), "(2024)鲁9902民初9号"
+    for rows, cause in (
+            ([stranger, defendant(10, SPOUSE, "保证人")], "不是该合同的借款人"),
+            ([defendant(10, BORROWER, "借款人"), stranger], "不是该合同的借款人"),
+            ([stranger | {"案号": ledger(10)["案号"]}], "不是该合同的借款人"),
+            ([defendant(10, SECOND, "保证人", 案号=other_number)], "案号不同"),
+            ([defendant(11, SECOND, "借款人", 案号=other_number)], "没有该合同的案件")):
+        items = upload(bank, {"被告": rows})[1]
+        check("a mistyped contract adds no strangers, and no case",
+              [item["verdict"] for item in items] == ["wrong"] and cause in str(faults(items)),
+              items)
+    many = [guarantor(family + given) for family in "孔严曹许沈邵田杨温路"
+            for given in ("桂国", "英春", "立芳", "文海", "晓梅", "小军")]
+    for sheets in ({"保证人": many[:57]},
+                   {"诉讼": [ledger(12)], "保证人": [row | {"合同编号": "AJ-12"} for row in many]}):
+        items = upload(bank, sheets)[1]
+        check("a case has at most 60 parties", "61 名当事人" in str(faults(items)), faults(items))
+
+
+def check_plain_headings(bank):
+    """Whose 身份证号 is depends on the sheet, and not on what was chosen for another sheet."""
+    guarantor = {"合同编号": "AJ-50", "借款人": BORROWER, "保证人": FIRST,
+                 "身份证号": NUMBERS[FIRST]}
+    suit = carry_out(bank, upload(bank, {
+        "诉讼": [ledger(50)], "保证人": [guarantor],
+        "查封": [freeze(50, "槐安路房产", 查封法院="云汀市中级人民法院")]})[0])["AJ-50"]
+    check("a number that follows a guarantor's name is his", parties(bank, suit) == {
+        BORROWER: ("borrower", None, None), FIRST: ("guarantor", NUMBERS[FIRST], None)},
+        parties(bank, suit))
+    check("the court of a freeze is not the trial court", frozen(bank, suit) == ["槐安路房产"])
+    suit = carry_out(bank, upload(bank, {
+        "诉讼": [ledger(51, 身份证号=NUMBERS[BORROWER], 保证人=FIRST)]})[0])["AJ-51"]
+    check("in a later ledger the same heading is the borrower's", parties(bank, suit) == {
+        BORROWER: ("borrower", NUMBERS[BORROWER], None), FIRST: ("guarantor", None, None)},
+        parties(bank, suit))
 
 
 def check_refusals(bank):
@@ -123,6 +155,10 @@ def check_refusals(bank):
         found = faults(upload(bank, {"诉讼": [own], "另表": [row]})[1])
         check(f"{name} is a fault of its own row",
               [fault[:2] for fault in found] == [("另表", 2)] and cause in found[0][2], found)
+    found = faults(upload(bank, {"诉讼": [own], "另表": [
+        defendant(20, BORROWER, "借款人"), defendant(20, SECOND, "借款人")]})[1])
+    check("a stranger is no borrower beside the true one either",
+          [fault[:2] for fault in found] == [("另表", 3)], found)
     roleless["另表"][0]["联系电话"] = "15430000001"
     items = upload(bank, roleless)[1]
     check("nor does he when the column is remembered as that of the parties",
@@ -168,6 +204,7 @@ def main():
         check_refusals(bank)
         check_orders(bank)
         check_next_month(bank)
+        check_plain_headings(bank)
         check_merged_rows(bank)
         check_unknown_names(bank)
     check.finish()

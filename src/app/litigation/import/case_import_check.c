@@ -207,9 +207,20 @@ static void compare_with_records(const struct loan_history *h, struct checked_ca
         FAULT(COL_FILED, "早于系统中的放款日：请核对日期和合同编号");
 }
 
+/* A sheet of defendants may repeat the case number, but only a ledger shows that there is a suit.
+ */
+static bool has_only_party_rows(const struct checked_case *c)
+{
+    const struct import_cell *cells = c->row->place.row->cells;
+    return cells[COL_PARTY].n > 0 && cells[COL_BORROWERS].n == 0 && !HAS(COL_COURT) &&
+           !HAS(COL_PRINCIPAL) && imported_case_first_day(&c->given)[0] == 0;
+}
+
 static enum gz_err check_new_case(const struct case_import_check *x, struct checked_case *c,
                                   struct import_item *item)
 {
+    if (has_only_party_rows(c))
+        FAULT(COL_CONTRACT, "本文件和系统中都没有该合同的案件：请核对合同编号，或先导入该案");
     case_rules_check_new(&c->given);
     find_branch(x, c);
     item->verdict = c->existing != NULL ? IMPORT_EQUAL : IMPORT_NEW;
@@ -322,19 +333,21 @@ static enum gz_err collect_memos(const struct case_import_check *x, struct check
     return GZ_OK;
 }
 
-/* Rows that call only strangers the borrower have a wrong contract number. */
-static void check_borrower_of_party_rows(struct checked_case *c, const struct import_item *item)
+/* A row that calls a stranger the borrower has a wrong contract number. */
+static void check_borrower_of_party_row(const struct checked_case *c, struct import_place place)
 {
-    const struct import_cell  *listed = &c->row->place.row->cells[COL_BORROWERS];
-    const struct import_place *stranger = NULL;
-    POOL_EACH(place, item->rows) {
-        if (strcmp(import_row_text(place->row, COL_PARTY_ROLE), ROLE_WORD_BORROWER) != 0) continue;
-        POOL_EACH(name, *listed)
-            if (strcmp(*name, import_row_text(place->row, COL_PARTY)) == 0) return;
-        stranger = place;
-    }
-    if (stranger != NULL && listed->n > 0)
-        import_sheet_fault(stranger->sheet, stranger->row, COL_PARTY,
+    const struct import_cell *listed = &c->row->place.row->cells[COL_BORROWERS];
+    const char               *name = import_row_text(place.row, COL_PARTY),
+               *number = import_row_text(place.row, COL_PARTY_ID);
+    if (strcmp(import_row_text(place.row, COL_PARTY_ROLE), ROLE_WORD_BORROWER) != 0) return;
+    POOL_EACH(known, *listed)
+        if (strcmp(*known, name) == 0) return;
+    POOL_EACH(known, c->stored.parties)
+        if (strcmp(known->party.of[PARTY_NAME], name) == 0 ||
+            (number[0] != 0 && strcmp(known->party.of[PARTY_NUMBER], number) == 0))
+            return;
+    if (listed->n + c->stored.parties.n > 0)
+        import_sheet_fault(place.sheet, place.row, COL_PARTY,
                            "不是该合同的借款人：请核对合同编号；共同借款人请写明身份");
 }
 
@@ -352,7 +365,7 @@ static void add_further_rows(struct checked_case *c, struct stored_case *stored,
                 imported_entry_notice(item, cause);
         }
     }
-    check_borrower_of_party_rows(c, item);
+    POOL_EACH(place, item->rows) check_borrower_of_party_row(c, *place);
 }
 
 static void refuse_second_row(struct checked_case *c)

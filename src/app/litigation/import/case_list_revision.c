@@ -209,6 +209,28 @@ static bool is_other_case(const struct list_comparison *x, const struct stored_p
     return true;
 }
 
+/* A row without a borrower has only its case number to show that its contract number is right. */
+static bool has_only_other_number(const struct list_comparison *x)
+{
+    const char *number = x->given->values[COL_NUMBERS],
+               *own = x->stored->in_force.values[COL_NUMBERS];
+    return !imported_case_has(x->given, COL_BORROWERS) && why_case_is_closed(x) == NULL &&
+           number[0] != 0 && own[0] != 0 && strcmp(number, own) != 0;
+}
+
+static void check_new_parties(const struct list_comparison     *x,
+                              const struct stored_party *const *pairs)
+{
+    size_t new_n = 0;
+    for (size_t i = 0; i < x->given->parties.n; i++) new_n += pairs[i] == NULL;
+    if (new_n == 0) return;
+    case_rules_check_party_count(x->given, x->stored->parties.n + new_n);
+    if (has_only_other_number(x))
+        imported_case_fault(
+            x->given, COL_NUMBERS,
+            "与该合同已有案件的案号不同：请核对合同编号；更正案号的，请同时填写借款人");
+}
+
 void case_list_revision_compare_parties(struct imported_case *given, struct case_revision *r,
                                         struct import_item *item)
 {
@@ -219,6 +241,7 @@ void case_list_revision_compare_parties(struct imported_case *given, struct case
         imported_case_fault(
             given, COL_BORROWERS,
             "与该合同已有案件的借款人不同：请核对合同编号；更正名称的，请填写该案的案号");
+    check_new_parties(&x, pairs);
     for (size_t i = 0; i < given->parties.n; i++) {
         const struct imported_party *p = &given->parties.all[i];
         const bool                   is_listed =

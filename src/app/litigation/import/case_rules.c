@@ -1,5 +1,6 @@
 #include "app/litigation/import/case_rules.h"
 
+#include "app/litigation/history/manual_event_forms.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -162,8 +163,17 @@ void case_rules_check_values(struct imported_case *c)
     check_balance(c);
 }
 
+/* The entry of the filing names all defendants, and would be unreadable with more. */
+void case_rules_check_party_count(struct imported_case *c, size_t n)
+{
+    if (n > ENTERED_LIST_MAX)
+        FAULT(COL_CONTRACT, "有 %zu 名当事人，每案至多 %d 名：请核对各行的合同编号", n,
+              ENTERED_LIST_MAX);
+}
+
 void case_rules_check_new(struct imported_case *c)
 {
+    case_rules_check_party_count(c, c->parties.n);
     if (!HAS(COL_BORROWERS)) FAULT(COL_BORROWERS, "未填写：请补填，每件案件占一行");
     POOL_EACH(p, c->parties) case_rules_check_party(c, p);
     case_rules_check_values(c);

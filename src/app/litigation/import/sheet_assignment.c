@@ -166,6 +166,18 @@ static bool is_marked_as_left_out(const struct file_column *c)
     return strstr(c->heading, "不导入") != NULL;
 }
 
+#define PLAIN_IDS    "证件号码 证件号 身份证号 身份证号码 被告身份证号 被告证件号码"
+#define PLAIN_HOMES  "住所 住所地 住址 地址 联系地址 被告住址"
+#define PLAIN_PHONES "电话 联系电话 联系方式 手机 手机号 手机号码 被告电话"
+
+/* Such a heading means another person in a sheet of parties than in a ledger. */
+static bool is_plain_heading_of_party(const struct attempt *t, size_t column, size_t field)
+{
+    return field < KEPT_AS_TEXT && (t->kind->columns[field].traits & COLUMN_FURTHER) != 0 &&
+           is_listed(PLAIN_IDS " " PLAIN_HOMES " " PLAIN_PHONES,
+                     header_text_read(t->probes[column]).name);
+}
+
 /* A person may choose one field twice: amounts are added, and of others he is told. What is
  * remembered gives way to an earlier choice. A memo of other headings may be a part of a sum
  * here. */
@@ -184,6 +196,7 @@ static void apply_choices(struct attempt *t, const struct sheet_choice *sheet, b
                 (t->kind->columns[field].type == FIELD_MONEY ? was_taken : t->is_taken)[field])
                 continue;
             if (field == UNDECIDED || (field == KEPT_AS_TEXT && !is_for_such_sheet)) continue;
+            if (!is_for_such_sheet && is_plain_heading_of_party(t, i, field)) continue;
             take_field(t, use, field);
             use->origin = is_remembered ? BY_MEMORY : BY_CHOICE;
             use->choice = choice;
@@ -216,11 +229,11 @@ const struct sheet_choice *sheet_assignment_remembered(const struct import_sheet
 
 /* --- headings that only their neighbours explain ---------------------------------------------- */
 
-/* Gives the field, unless it has a column, the first open one with such a heading. */
-static void propose_column(struct attempt *t, const char *key, const char *headings)
+/* Gives the field, unless it has a column, the first open one with such a heading from `first`. */
+static void propose_column(struct attempt *t, size_t first, const char *key, const char *headings)
 {
     const size_t field = find_field_of_use(t->kind, key);
-    for (size_t i = 0; field != UNDECIDED && i < t->sheet->layout->columns.n; i++) {
+    for (size_t i = first; field != UNDECIDED && i < t->sheet->layout->columns.n; i++) {
         const struct bytes name = header_text_read(t->probes[i]).name;
         const bool         is_open = t->uses[i].field == UNDECIDED ||
                              (t->uses[i].field == KEPT_AS_TEXT && t->uses[i].origin == BY_GUESS);
@@ -230,13 +243,27 @@ static void propose_column(struct attempt *t, const char *key, const char *headi
     }
 }
 
-static bool has_column_for(const struct attempt *t, const char *key)
+/* Returns the first column that has the field or resembles it, or UNDECIDED. */
+static size_t find_column_for(const struct attempt *t, const char *key)
 {
     const size_t field = find_field_of_use(t->kind, key);
     for (size_t i = 0; field != UNDECIDED && i < t->sheet->layout->columns.n; i++)
-        if (t->is_taken[field] || find_resembled_field(t, t->probes[i], NAME_PARTIAL) == field)
-            return true;
-    return false;
+        if (t->uses[i].field == field ||
+            find_resembled_field(t, t->probes[i], NAME_PARTIAL) == field)
+            return i;
+    return UNDECIDED;
+}
+
+/* Returns the column from which plain headings are a guarantor's, or UNDECIDED. A sheet of
+ * guarantors has no balance, and names a borrower only before them. */
+static size_t find_columns_of_guarantor(const struct attempt *t)
+{
+    const size_t own = find_column_for(t, "guarantors"), borrower = find_column_for(t, "borrowers");
+    if (own == UNDECIDED || find_column_for(t, "guarantor_ids") != UNDECIDED ||
+        find_column_for(t, "principal") != UNDECIDED)
+        return UNDECIDED;
+    if (borrower == UNDECIDED) return 0;
+    return borrower < own ? own : UNDECIDED;
 }
 
 /* A ledger's 身份 may also say 农户, so a column of roles is known by its cells. */
@@ -251,10 +278,6 @@ static bool holds_roles(const struct attempt *t, size_t column, size_t role_fiel
     return 2 * roles > sample->rows_n;
 }
 
-#define PLAIN_IDS    "证件号码 证件号 身份证号 身份证号码 被告身份证号 被告证件号码"
-#define PLAIN_HOMES  "住所 住所地 住址 地址 联系地址 被告住址"
-#define PLAIN_PHONES "电话 联系电话 联系方式 手机 手机号 手机号码 被告电话"
-
 /* 身份证号 is the borrower's in a ledger, but not in a sheet of defendants or of guarantors. */
 static void propose_party_columns(struct attempt *t)
 {
@@ -266,35 +289,37 @@ static void propose_party_columns(struct attempt *t)
         t->uses[i].origin = t->uses[i].template_field == role ? BY_TEMPLATE : BY_GUESS;
     }
     if (t->is_taken[role]) {
-        propose_column(t, "party",
+        propose_column(t, 0, "party",
                        "当事人名称 当事人 当事人姓名 被告 被告姓名 被告名称 被执行人 姓名 名称");
-        propose_column(t, "party_id", PLAIN_IDS);
-        propose_column(t, "party_home", PLAIN_HOMES);
-        propose_column(t, "party_phone", PLAIN_PHONES);
-    } else if (has_column_for(t, "guarantors") && !has_column_for(t, "borrowers") &&
-               !has_column_for(t, "guarantor_ids") && !has_column_for(t, "principal")) {
-        propose_column(t, "guarantor_ids", PLAIN_IDS);
-        propose_column(t, "guarantor_homes", PLAIN_HOMES);
-        propose_column(t, "guarantor_phones", PLAIN_PHONES);
+        propose_column(t, 0, "party_id", PLAIN_IDS);
+        propose_column(t, 0, "party_home", PLAIN_HOMES);
+        propose_column(t, 0, "party_phone", PLAIN_PHONES);
+        return;
     }
+    const size_t first = find_columns_of_guarantor(t);
+    if (first == UNDECIDED) return;
+    propose_column(t, first, "guarantor_ids", PLAIN_IDS);
+    propose_column(t, first, "guarantor_homes", PLAIN_HOMES);
+    propose_column(t, first, "guarantor_phones", PLAIN_PHONES);
 }
 
 /* These count only where the usual heading is absent, and where a person sees the guess. */
 static void propose_rarer_headings(struct attempt *t)
 {
     if (strcmp(t->kind->name, "cases") != 0) return;
-    propose_column(t, "contract_no", "借据号 借据编号");
-    propose_column(t, "effective_on",
+    propose_column(t, 0, "contract_no", "借据号 借据编号");
+    propose_column(t, 0, "effective_on",
                    "法律文书生效日 法律文书生效日期 法律文书生效时间 文书生效日 裁判生效日");
 }
 
-/* The guesser would take 客户号 for the customer's name. */
-static void keep_customer_numbers_as_text(struct attempt *t)
+/* The guesser would take 客户号 for the customer's name, and 查封法院 for the trial court. */
+static void keep_misleading_headings_as_text(struct attempt *t)
 {
     for (size_t i = 0; i < t->sheet->layout->columns.n; i++) {
         const struct bytes name = header_text_read(t->probes[i]).name;
         if (t->uses[i].field != UNDECIDED ||
-            !words_any_in(name, WORDS("客户号", "客户编号", "客户代码", "客户ID", "借款人编号")))
+            !words_any_in(name, WORDS("客户号", "客户编号", "客户代码", "客户ID", "借款人编号",
+                                      "查封法院", "冻结法院", "保全法院", "首封法院")))
             continue;
         t->uses[i].field = KEPT_AS_TEXT;
         t->uses[i].origin = BY_GUESS;
@@ -429,7 +454,7 @@ static enum gz_err try_kind(struct import_sheet *s, const struct sheet_kind *k, 
     if (s->file->reading->source.choices != NULL) {
         keep_totals_as_text(t);
         propose_sums(t);
-        keep_customer_numbers_as_text(t);
+        keep_misleading_headings_as_text(t);
     }
     TRY(apply_guesses(t, (struct kind_field *)(uintptr_t)t->fields.fields));
     if (s->file->reading->source.choices != NULL) propose_rarer_headings(t);
