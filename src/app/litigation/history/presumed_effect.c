@@ -65,7 +65,14 @@ static bool is_final_by_sheet(const struct presumption *p)
     return false;
 }
 
-/* An entry that staff make only after the presumption has begun to count changes nothing. */
+static int32_t last_day_for_appeal(struct date served_on, enum domicile domicile)
+{
+    const int days = deadline_length_in_days(LAST_DAY_APPEAL, domicile);
+    return days_since_1970_or_zero(period_end_moved_to_working_day(served_on, days).date);
+}
+
+/* An entry that staff make only after the presumption has begun to count changes nothing, unless
+ * its step is itself so recent that a period for appeal may still run. */
 static bool is_followed_by_staff(const struct presumption *p)
 {
     const struct voucher_record *presumed = record_if_of_kinds(p, p->entry, ON(EFFECTIVE));
@@ -73,8 +80,11 @@ static bool is_followed_by_staff(const struct presumption *p)
         const struct voucher_record *r =
             record_if_of_kinds(p, e, ON(DECISION_SERVED) | ON_APPEAL | ON(EFFECTIVE));
         if (r == NULL || voucher_is_imported(r)) continue;
-        const struct date entered_on = date_in_beijing((struct time){.s = r->received_ms / 1000});
-        if (r < presumed || date_to_days(entered_on) < p->old_on) return true;
+        const int32_t entered_on =
+            days_since_1970_or_zero(date_in_beijing((struct time){.s = r->received_ms / 1000}));
+        if (r < presumed || entered_on < p->old_on) return true;
+        if (e->on.year != 0 && entered_on <= last_day_for_appeal(e->on, DOMICILE_ABROAD))
+            return true;
     }
     return false;
 }
@@ -92,11 +102,20 @@ static bool has_balance_with_delay_interest(const struct presumption *p)
     return false;
 }
 
+/* A ledger may count the time to pay from the judgment's day. Such a last day shows no effect. */
+static bool is_within_period_for_appeal(const struct presumption *p, struct date day)
+{
+    const struct date from = loan_event_date(LAST(ON(DECIDED) | ON(DECISION_SERVED)));
+    return from.year != 0 && date_to_days(day) <= last_day_for_appeal(from, DOMICILE_MAINLAND);
+}
+
 /* Only a final judgment can be enforced or be overdue. LAW 民事诉讼法#247 */
 static bool is_shown_to_be_overdue(const struct presumption *p)
 {
     const struct date pay_by = p->remark->until;
-    if (pay_by.year != 0 && date_to_days(pay_by) < date_to_days(p->h->day)) return true;
+    if (pay_by.year != 0 && date_to_days(pay_by) < date_to_days(p->h->day) &&
+        !is_within_period_for_appeal(p, pay_by))
+        return true;
     return LAST(ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED)) != NULL ||
            has_balance_with_delay_interest(p);
 }
