@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/litigation/deadline/earliest_deadlines.h"
 #include "app/litigation/lists/todo_assignee.h"
 #include "app/loan/loan_access_scope.h"
 #include "base/beijing.h"
@@ -73,6 +74,12 @@ static struct reminder_deadline deadline_to_reminder_input(const struct deadline
     return d;
 }
 
+static const char *advice_of_deadline(const struct deadline *row)
+{
+    if (earliest_deadlines_lacks_end_of_freeze(row)) return "此为最迟的到期日，查封随时可能到期";
+    return row->is_paid ? row->wording->required_action : NULL;
+}
+
 /* Copies the loan's deadlines that may need a reminder, without any personal data. A reminder
  * normally links to the suit's page. It links to the loan's page if a pending suit has suspended
  * the deadline, or if the suit has no page because it was only entered by hand. */
@@ -97,7 +104,7 @@ static enum gz_err collect_deadlines_to_remind(void *ctx, const struct loan_dead
             .label = row->wording->label,
             .due_on = row->last,
             .is_uncalculated = row->code == LAST_DAY_CODES,
-            .advice = row->is_paid ? row->wording->required_action : NULL};
+            .advice = advice_of_deadline(row)};
         (void)snprintf(d.name, sizeof d.name, "%lld %s %s %s %s", (long long)d.loan_id,
                        row->wording->api_name, iso_date_text_of(row->last).text,
                        deadline_warning_level_name(row->level), row->suit);
