@@ -1,16 +1,16 @@
 #!/usr/bin/python3
 """What follows from the days that a ledger lacks: a judgment's effect, a freeze's end, the day of
 filing, and the time after its last sheet. All people are invented."""
+import re
 from datetime import date, timedelta
 from functools import partial
 
-from support.bank.case_commands import PASSWORDS
 from support.bank.ledger_bank import ENFORCED, PENDING, LedgerBank, case
+from support.bank.reminding_bank import RemindingBank
 from support.bank.sheet_import import SheetImport
 from support.consortium import Checks, Consortium
 from support.court.judgment_files import explain_answers
 from support.loans.scripted_loan import SCAN
-from support.suits.motions import BankStaffClient
 from support.year.simulation import set_simulated_date
 
 from old_loans import NUMBERS, as_workbook
@@ -27,11 +27,7 @@ def day(offset):
 
 class Bank(LedgerBank):
     def go_to(self, offset):
-        self.chain.stop_all()
-        set_simulated_date(TODAY + timedelta(offset))
-        self.chain.start_all()
-        self.officer, self.reviewer = (BankStaffClient(self.port, name, PASSWORDS[name])
-                                       for name in ("yu", "feng"))
+        self.restart_on(TODAY + timedelta(offset))
         self.chain.wait_for_jobs()
 
     def days(self, suit):
@@ -89,6 +85,17 @@ def check_recent_judgments(bank):
     return recent, served
 
 
+def check_running_appeals(bank):
+    early, late = bank.import_cases(case(9, PENDING, 裁判日=day(-12), 履行期限届满日=day(-2)),
+                                    case(10, PENDING, 裁判日=day(-70)))
+    check("a last day to pay within the period for appeal shows no effect",
+          not bank.is_presumed_final(early))
+    for suit in (early, late):
+        bank.enter(suit, "decision_served", on=day(-3), party="bank")
+        check("a judgment that the bank can still appeal is not final, however old it is",
+              not bank.is_presumed_final(suit) and bank.tasks(suit) == {"appeal"}, bank.tasks(suit))
+
+
 def check_judgment_of_staff(bank):
     suits = bank.import_cases(case(11, UNPRICED), case(12, UNPRICED))
     for suit, offset in zip(suits, (-25, -200), strict=True):
@@ -117,6 +124,19 @@ def check_old_judgments(bank, recent, served):
           and "请确认判决生效日" in str(bank.days(served)["asks"]), bank.days(served)["asks"])
 
 
+def check_freeze_reminders(bank, expected):
+    sender = RemindingBank(bank.chain)
+    sender.configure(pages_port="", chat_url_file="",
+                     mail_to="[{account: yu, address: yu@bank.example}]")
+    bank.restart_on(TODAY)
+    mail = sender.collect_messages(1)["yu"]
+    sender.config.write_text(sender.plain, "utf-8")
+    bank.go_to(0)
+    check("a mail names only the urgent freezes, and says that their days are the latest",
+          re.findall(r"续封.*，(2026年.*日)（还有.*最迟", mail) == expected
+          and mail.count("续封") == len(expected), mail)
+
+
 def check_freezes(bank):
     def frozen(n, asset, on):
         return case(n, ENFORCED, 查封财产=asset, 查封日=on)
@@ -142,6 +162,7 @@ def check_freezes(bank):
           == [(suit, None, "right") for suit in (house, car, account, undated)], home["duties"])
     check("the deadlines stay", [bank.deadlines(suit)["renew"] for suit in (soon, car)]
           == [("2025-11-09", True)] * 2)
+    check_freeze_reminders(bank, ["2026年11月9日", "2026年12月5日"])
     page = bank.days(soon)
     check("an urgent one's page offers its renewal",
           page["rows"][page["next"]["row"]]["code"] == "renew")
@@ -181,7 +202,7 @@ def import_october(bank):
 
     import_loans(("DK-QUIET", "2026-10-31", "150000"), ("DK-FELL", "2026-10-31", "150000"))
     return import_loans, bank.import_cases(case(41, ENFORCED), case(42, ENFORCED),
-                                           case(43, ENFORCED, 累计收回="0"))
+                                           *(case(n, ENFORCED, 累计收回="0") for n in (43, 44, 45)))
 
 
 def check_report(bank, import_loans, suits):
@@ -194,8 +215,16 @@ def check_report(bank, import_loans, suits):
     def say(since):
         form = next(one for one in bank.reviewer.must_send("settings")["bank"]["forms"]
                     if one["key"] == "payments")
-        return bank.reviewer.send("settings", form["act"]["with"] | {
+        status = bank.reviewer.send("settings", form["act"]["with"] | {
             "act": "payments", "payments_since": since, "reason": "停用台账"})[0]
+        bank.chain.wait_for_jobs()
+        return status
+
+    def is_cash_whole(suit):
+        signs = {"recovered" in bank.listed(suit),
+                 "lacks_later_cash" not in bank.officer.must_send(f"suits/{suit}")}
+        assert len(signs) == 1, bank.listed(suit)
+        return signs.pop()
 
     bank.officer.must_send(f"suits/{suits[0]}/judged", {
         "act": "transfer", "on": "2026-11-09", "amount": "30000", "way": "法院执行款"})
@@ -211,16 +240,20 @@ def check_report(bank, import_loans, suits):
           unknown("2026-11"))
     lower = {"余额基准日": "2026-11-30", "本金": "73000", "利息": "0"}
     bank.import_cases(case(41, ENFORCED, **lower), case(42, ENFORCED, **lower),
-                      case(43, ENFORCED, **lower, 累计收回="30000"))
+                      case(43, ENFORCED, **lower, 累计收回="30000"),
+                      case(44, ENFORCED, 余额基准日="2026-11-30"), case(45, ENFORCED, **lower))
     import_loans(("DK-QUIET", "2026-11-30", "150000"), ("DK-FELL", "2026-11-30", "140000"))
     check("a fall that neither a payment nor a total explains stays unknown",
-          unknown("2026-11") == {"AJ-11", "AJ-12", "AJ-42", "DK-FELL"} and not unknown("2026-12"),
-          unknown("2026-11"))
+          unknown("2026-11") == {"AJ-11", "AJ-12", "AJ-42", "AJ-45", "DK-FELL"}
+          and not unknown("2026-12"), unknown("2026-11"))
+    check("the list and the case's page agree with the report",
+          is_cash_whole(suits[3]) and not is_cash_whole(suits[4]))
     say("2026-09-01")
     check("an earlier day tells nothing of the time before the first balance",
           {"AJ-41", "DK-QUIET"} <= unknown("2026-10"), unknown("2026-10"))
     say("")
-    check("the statement can be taken back", unknown("2026-12") == everything)
+    check("the statement can be taken back", unknown("2026-12") == everything
+          and not is_cash_whole(suits[3]))
 
 
 def main():
@@ -228,6 +261,7 @@ def main():
     with Consortium() as chain:
         bank = Bank(chain)
         awaited = check_recent_judgments(bank)
+        check_running_appeals(bank)
         check_judgment_of_staff(bank)
         check_freezes(bank)
         check_filings(bank)

@@ -3,9 +3,10 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { sees } from '../party.js'
 import { typedByUsers } from '../screen_text.js'
+import { until } from '../wait.js'
 import { BANK, checkPage, closeBrowser, openBrowser, openPage, signIn } from '../world.js'
 
-typedByUsers('yu', 'feng')
+typedByUsers('yu', 'xue', 'feng')
 const browser = await openBrowser()
 after(() => closeBrowser(browser))
 const page = await openPage(browser, `${BANK}/today`)
@@ -71,6 +72,25 @@ test('the report leads to the day from which payments are entered here', async (
   await checkPage(own, 'payments-since')
   await own.getByLabel('修改原因').press('Enter')
   await sees(own, '已保存并生效。')
-  await own.goto(`${BANK}/reports?from=2026-11-14&to=2026-11-16`)
-  await sees(own, '期间收回 0.00 元')
+  // The loans are calculated again in the background.
+  await until(async () => {
+    await own.goto(`${BANK}/reports?from=2026-11-14&to=2026-11-16`)
+    await sees(own, /今日在办/)
+    return own.getByText('期间收回 0.00 元').first().isVisible()
+  }, 'a plain total')
+})
+
+test('an unknown name says that it refuses its rows, until its meaning is chosen', async () => {
+  await page.goto(`${BANK}/suits/import`)
+  const rows =
+    '合同编号,借款人,案号,经办支行,经办人,法院\nAJ-200,纪南星,(2024)鲁9902民初200号,青堂,老周,青棠法院'
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name: '台账.csv', mimeType: 'text/csv', buffer: Buffer.from(rows) })
+  const notes = page.getByRole('region', { name: '表中的用语' }).getByText('所在的行不能导入')
+  await notes.first().waitFor()
+  await checkPage(page, 'unknown-names')
+  assert.equal(await notes.count(), 2)
+  await page.getByLabel('“青堂”导入为').selectOption({ index: 1 })
+  await notes.nth(1).waitFor({ state: 'detached' })
 })

@@ -58,10 +58,10 @@ static enum gz_err read_recoveries(const struct litigation_pages_context *p, str
     if (days_since_1970_or_zero(out->period.to) > days_since_1970_or_zero(today))
         out->period.to = today;
     TRY(read_payments_since(p, call, &out->payments_since));
-    TRY(suit_report_snapshot_read(
-        &(struct suit_report_query){p->board, p->days, &call->permit, today, accept_any_suit,
-                                    .with_payments = true, .payments_since = out->payments_since},
-        &out->suits));
+    TRY(suit_report_snapshot_read(&(struct suit_report_query){p->board, p->days, &call->permit,
+                                                              today, accept_any_suit,
+                                                              .with_payments = true},
+                                  &out->suits));
     DB_SESSION(db, p->bank->pool);
     return former_officers_read(db, &out->officers);
 }

@@ -424,7 +424,7 @@ static enum gz_err run_history_pass(const struct litigation_context *l, const st
     if (judgment_remainder_release_after_plan(h)) TRY(recalculate_remainder(f, *q, h));
     TRY(add_recovered_payments_to_history(f, q, a, h));
     suit_totals_add_to_history(f, h);
-    unknown_cash_add_to_history(f, a, h);
+    unknown_cash_add_to_history(f, a, suit_settings_payments_since(l->settings), h);
     TRY(enforcement_agreement_follow(f, h));
     TRY(enforcement_measure_expect_money(h));
     TRY(debt_stop_finish_history(h));

@@ -30,6 +30,14 @@ static int32_t later_of(int32_t a, int32_t b)
     return a > b ? a : b;
 }
 
+/* Returns the part before the day from which the bank enters its payments here, which may be
+ * NO_END. From that day on no payment means no cash, unless the books fall without one. */
+static struct day_span part_before(int32_t entered_since, struct day_span days)
+{
+    if (entered_since != NO_END && days.last >= entered_since) days.last = entered_since - 1;
+    return days;
+}
+
 static int32_t day_of_import(const struct voucher_record *r)
 {
     return days_since_1970_or_zero(date_in_beijing((struct time){.s = r->received_ms / 1000}));
@@ -102,13 +110,13 @@ static void add_spans_of_falls(const struct loan_note *n, int32_t default_on,
 {
     POOL_EACH(b, n->balances)
         if (balance_verdict_unexplained(b) > 0)
-            add_span(h, "", UNKNOWN_CASH_LASTING,
+            add_span(h, "", UNTOLD,
                      (struct day_span){later_of(b->last->day + 1, default_on), b->day});
 }
 
 /* An imported suit tells of its loan's cash. */
 static void add_unsued_spans(const struct loan_facts *f, const struct loan_calc_result *a,
-                             struct loan_history *h)
+                             int32_t entered_since, struct loan_history *h)
 {
     const int32_t default_on = first_day_of(h, ON(MISSED));
     POOL_EACH(suit, h->suits)
@@ -121,11 +129,9 @@ static void add_unsued_spans(const struct loan_facts *f, const struct loan_calc_
         struct day_span days =
             untold_days_of_note(&a->notes[i], imported_on, first_day_of(h, ON(FILED)));
         days.first = later_of(days.first, default_on);
-        add_span(h, "", UNTOLD, days);
         const struct balance_series *balances = &a->notes[i].balances;
-        const int32_t before_import = balances->n > 0 ? balances->all->day : imported_on - 1;
-        if (before_import < days.last) days.last = before_import;
-        add_span(h, "", UNKNOWN_CASH_LASTING, days);
+        const int32_t known_since = balances->n > 0 ? balances->all->day + 1 : imported_on;
+        add_span(h, "", UNTOLD, part_before(later_of(entered_since, known_since), days));
     }
 }
 
@@ -180,33 +186,46 @@ static int32_t last_awaited_day(const struct sheets_of_suit *s, const struct loa
 }
 
 static void add_spans_of_suit(const struct sheets_of_suit *s, const struct loan_calc_result *a,
-                              struct loan_history *h, const char *suit)
+                              int32_t entered_since, struct loan_history *h, const char *suit)
 {
     /* The rises come from 本年收回 only if no sheet has 累计收回 (ledger_cash.h). */
     const struct day_span told = s->in_all.last != 0 ? s->in_all : s->in_year;
     const bool            has_total = told.last != 0;
+    const struct day_span before = {s->imported_on, has_total ? told.first : s->days.last},
+                          after = {told.last + 1, s->days.last},
+                          awaited = {has_total ? s->days.last + 1 : s->imported_on,
+                                     last_awaited_day(s, a)};
     if (told.first != s->days.first && s->days.first < s->days.last)
-        add_span(h, suit, UNTOLD,
-                 (struct day_span){s->imported_on, has_total ? told.first : s->days.last});
-    if (has_total) add_span(h, suit, UNTOLD, (struct day_span){told.last + 1, s->days.last});
-    const int32_t first = has_total ? s->days.last + 1 : s->imported_on;
-    add_span(h, suit, UNKNOWN_CASH_AWAITED, (struct day_span){first, last_awaited_day(s, a)});
+        add_span(h, suit, UNTOLD, part_before(entered_since, before));
+    if (has_total) add_span(h, suit, UNTOLD, part_before(entered_since, after));
+    add_span(h, suit, UNKNOWN_CASH_AWAITED, part_before(entered_since, awaited));
     const struct balance_series ledger =
         case_balances_of_ledger(h, loan_history_suit_by_reference(h, suit));
     /* Between two totals, their difference is the cash. */
     POOL_EACH(b, ledger)
         if (balance_verdict_unexplained(b) > 0 && (b->last->day < told.first || b->day > told.last))
-            add_span(h, suit, UNKNOWN_CASH_LASTING, (struct day_span){b->last->day + 1, b->day});
+            add_span(h, suit, UNTOLD, (struct day_span){b->last->day + 1, b->day});
+}
+
+/* The bank's statement says nothing about the time up to the suit's first balance. */
+static void shorten_time_before_import(int32_t entered_since, struct suit_in_history *suit)
+{
+    struct date  *until = &suit->totals.ledger.unknown_until;
+    const int32_t first = case_balances_first_day(suit), last = later_of(entered_since - 1, first);
+    if (first != 0 && last < days_since_1970_or_zero(*until)) *until = date_of_days(last);
 }
 
 void unknown_cash_add_to_history(const struct loan_facts *f, const struct loan_calc_result *a,
-                                 struct loan_history *h)
+                                 struct date payments_since, struct loan_history *h)
 {
-    add_unsued_spans(f, a, h);
+    const int32_t since =
+        payments_since.year == 0 ? NO_END : days_since_1970_or_zero(payments_since);
+    add_unsued_spans(f, a, since, h);
     POOL_EACH(suit, h->suits) {
         if (!suit->is_entered) continue;
         const struct sheets_of_suit sheets = read_sheets(f, suit->reference);
-        if (sheets.imported_on != 0) add_spans_of_suit(&sheets, a, h, suit->reference);
+        if (sheets.imported_on != 0) add_spans_of_suit(&sheets, a, since, h, suit->reference);
+        shorten_time_before_import(since, suit);
     }
 }
 

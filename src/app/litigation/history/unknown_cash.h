@@ -6,12 +6,11 @@
 
 /* The code of a span that follows a suit's last sheet. It counts only while the suit is open. */
 #define UNKNOWN_CASH_AWAITED "awaited_cash"
-/* The code of a span that stays unknown even if the bank enters its payments here: the books fell
- * in it without a payment, or it precedes the loan's first balance. Other spans overlap it. */
-#define UNKNOWN_CASH_LASTING "lasting_cash"
 
+/* `payments_since` is the day from which the bank enters all its payments here, or absent. Call
+ * this after the suits' totals were added. */
 void unknown_cash_add_to_history(const struct loan_facts *f, const struct loan_calc_result *a,
-                                 struct loan_history *h);
+                                 struct date payments_since, struct loan_history *h);
 bool unknown_cash_concerns_suit(const struct loan_history *h, const char *suit);
 /* Whether a sheet after the suit's stated total has none, or its notes' books have fallen without a
  * known payment. All its cash is then only the least. */

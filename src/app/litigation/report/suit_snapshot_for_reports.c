@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/history/case_balances.h"
 #include "app/litigation/history/unknown_cash.h"
 #include "app/litigation/history/unknown_days.h"
 
@@ -42,35 +41,14 @@ static struct report_group_key_and_name report_group_for_sub_branch(struct suit_
     return group;
 }
 
-/* Returns the earlier day. A span without an end has no last day. */
-static struct date end_by(struct date last, int32_t limit)
+static void copy_spans_of_unknown_cash(const struct loan_history *h, struct memory_pool *pool,
+                                       struct suit_report_entry *s)
 {
-    return last.year != 0 && date_to_days(last) <= limit ? last : date_of_days(limit);
-}
-
-/* From the day on which the bank enters its payments here, no payment means no cash. That says
- * nothing about the time before a suit's first balance, when the suit was not here. */
-static void copy_days_of_unknown_cash(const struct suit_report_figures_with_history *m,
-                                      struct date payments_since, struct memory_pool *pool,
-                                      struct suit_report_entry *s)
-{
-    const int32_t eve = days_since_1970_or_zero(payments_since) - 1;
-    const int32_t first = case_balances_first_day(m->suit);
-    struct date  *until = &s->ledger.unknown_until;
-    *until = m->suit->totals.ledger.unknown_until;
-    if (payments_since.year != 0 && until->year != 0 && first != 0)
-        *until = end_by(*until, first > eve ? first : eve);
-    POOL_EACH(remark, m->history->remarks) {
+    POOL_EACH(remark, h->remarks) {
         if (remark->kind != EVENT_PAID || !bytes_equal_c_string(remark->suit, s->reference))
             continue;
-        if (!s->figures.is_open && bytes_equal_c_string(remark->code, UNKNOWN_CASH_AWAITED))
-            continue;
-        struct report_period span = {remark->on, remark->until};
-        if (payments_since.year != 0 && !bytes_equal_c_string(remark->code, UNKNOWN_CASH_LASTING)) {
-            if (date_to_days(span.from) > eve) continue;
-            span.to = end_by(span.to, eve);
-        }
-        POOL_APPEND(pool, s->untold, &span);
+        if (s->figures.is_open || !bytes_equal_c_string(remark->code, UNKNOWN_CASH_AWAITED))
+            POOL_APPEND(pool, s->untold, (&(struct report_period){remark->on, remark->until}));
     }
 }
 
@@ -116,6 +94,8 @@ static void copy_receipts_and_fee_payments(const struct suit_report_figures_with
         if (one->amount > 0) POOL_APPEND(&to->pool, s->ledger.rises, one);
     POOL_EACH(one, from->totals.ledger.year_rests)
         POOL_APPEND(&to->pool, s->ledger.year_rests, one);
+    s->ledger.unknown_until = from->totals.ledger.unknown_until;
+    copy_spans_of_unknown_cash(m->history, &to->pool, s);
     s->written_off_on = from->totals.written_off_on;
 }
 
@@ -173,7 +153,6 @@ static enum gz_err copy_suit_into_report(void                                   
     copy_open_fee_notices(&m->suit->fee_noticed, to, s);
     if (x->from->with_payments) {
         copy_receipts_and_fee_payments(m, to, s);
-        copy_days_of_unknown_cash(m, x->from->payments_since, &to->pool, s);
         note_open_case(m, to, s);
     }
     POOL_APPEND(&to->pool, *to, &s);

@@ -77,7 +77,6 @@ struct suit_report_query {
     bool (*is_wanted)(const void *ctx, const struct suit_figures *f);
     const void *ctx;
     bool        with_payments;
-    struct date payments_since; /* from when the bank enters all its payments here; or absent */
 };
 enum gz_err suit_report_snapshot_read(const struct suit_report_query *from,
                                       struct suit_report_snapshot    *out);

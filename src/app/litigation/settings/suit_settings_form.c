@@ -38,8 +38,7 @@ const struct settings_form_definition setting_forms[] = {
     {"text", "名称和条款", "texts", "条款编号按合同原文填写，例如“第五条”。", .is_needed = true},
     {"penalty", "罚息", "texts", .hint = "适用于使用该文本的全部贷款；保存后将重新计算欠款。"},
     {"payments", "回款登记", "bank",
-     .hint =
-         "本行自该日起在本系统登记每一笔回款。报表此后的收回按已登记的回款计，不再写作“不详”。"},
+     .hint = "本行自该日起在本系统登记每一笔回款。此后的收回按已登记的回款计，不再写作“不详”。"},
 };
 const size_t setting_forms_n = COUNT_OF(setting_forms);
 
