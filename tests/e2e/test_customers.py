@@ -128,7 +128,7 @@ def check_freeze_numbers(life):
         (30, {"案号": "(2024)鲁9902民初131号、(2024)鲁9902执保31号", "申请执行日": "2024.10.1"}))]
     shown = [old_case(n, TODAY, "officer") | UNDECIDED | cells for n, cells in (
         (24, {"执行案号": "(2024)鲁9902执24号"}), (27, {"结案方式": "判决"}),
-        (33, {"生效日": "2024.10.1"}))]
+        (33, {"生效日": "2024.10.1"}), (36, {"裁判日": "2026.5.26", "余额基准日": "2026.5.31"}))]
     cases = SheetImport(life.officer, case_sheet(hidden + shown))
     assert cases.carry_out(life.reviewer)["imported"] == len(hidden + shown), cases.draft
     life.submit()
@@ -260,7 +260,7 @@ def check_notice(life, operator, plan, phones):
     check("the page counts the same people, and the loan that has no customer",
           f"未送达 {unreached.count('未送达  ')} 人" in facts["客户"]
           and facts["须另行通知"].startswith("1 笔"), facts)
-    check("and names the open cases", facts["未了结案件"].startswith("10 件")
+    check("and names the open cases", facts["未了结案件"].startswith("11 件")
           and "000002（执行中）" in facts["未了结案件"]
           and "000005" not in facts["未了结案件"], facts)
 
