@@ -341,7 +341,7 @@ def check_ranges(life):
     rows = [case(501, **NO_EFFECT, 起诉日="2024.4.1", 立案日="2024.4.2", 裁判日="2024.6.17"),
             case(503, **NO_EFFECT), case(506, **no_trial), case(504, **NO_EFFECT, 裁判日=""),
             case(509, **NO_EFFECT, 申请执行日="2026.5.22", 执行立案日="", 执行结果="撤回申请",
-                 执行结束日="2026.5.25", 案号="(2024)鲁9902民初9号"),
+                 执行结束日="2026.5.25", 案号="(2024)鲁9902民初59号"),
             case(507, **NO_EFFECT, 裁判日="2024.12.20")]
     rows = [row | plain_debt for row in rows]
     gaps = str(upload(life.officer, as_csv(table(rows[:1])))["cases"][0]["gaps"])
