@@ -147,11 +147,11 @@ def check_freezes(bank):
 
     before = bank.home()["duty_counts"]["must"]
     month, soon, house, car, account, undated = bank.import_cases(
-        frozen(21, "工资账户", "2025-12-05"), frozen(22, "工资账户", "2025-11-09"),
+        frozen(21, "一批货", "2025-12-05"), frozen(22, "工资账户", "2025-11-09"),
         frozen(23, "槐安路房产；望江路房产", "2026-08-13"), frozen(24, "货运车辆", "2025-11-09"),
         frozen(25, "工资账户", "2025-12-06"), frozen(26, "工资账户", ""))
     home = bank.home()
-    check("a freeze is urgent from 30 days before its longest term, in the order of that day",
+    check("a freeze is urgent from 30 days before its longest term, or a year if of unknown kind",
           items(home, "renew") == [(soon, day(4), "today"), (month, day(30), "today")]
           and home["duty_counts"]["must"] == home["must"] == home["due_now"] == before + 2, home)
     check("and is in the calendar",

@@ -85,7 +85,7 @@ def check_cases(desk):
         "WHOLE", "RATE", "COMPOUND", "DAY", "PAID")] == [
             "101100.00", "100500.00", "101100.00", None, "0.00"], totals)
     notices = {"RATE": "年利率不详", "COMPOUND": "复利年利率不详", "DAY": "余额只存为备注",
-               "SETTLED": "是否计加倍利息不详", "COURT": "暂由提交人经办", "KIND": "不提醒续封",
+               "SETTLED": "是否计加倍利息不详", "COURT": "暂由提交人经办",
                "END": "执行结果不详", "APPEAL": "二审裁判日不详", "PAID": "只存为备注"}
     for contract, words in notices.items():
         check(f"the preview says {words}", words in str(items[contract]["notices"])
@@ -109,8 +109,8 @@ def check_cases(desk):
     check("an appeal without its result is not lost", "'is_second': True" in judged, judged)
     check("an undated balance is a memo", "100000" in str(desk.page("DAY", "memos")))
     days = str(desk.page("KIND", "days"))
-    check("a freeze whose name tells its kind is watched",
-          "槐安路房产" in days and "一批货" not in days)
+    check("a freeze is watched, whether or not its name tells its kind",
+          "槐安路房产" in days and "一批货" in days)
     check("a number in Chinese brackets is read", "（2024）鲁9902民初9号" in str(desk.suit("BARE")))
     again = items_of(desk.upload(rows))
     check("the same gaps change nothing", {one["verdict"] for one in again.values()} == {"equal"},

@@ -30,7 +30,7 @@ const struct manual_entry_form entered_forms[] = {
      "是否构成障碍由法院认定，因此仅影响较晚的届满日。障碍消除后请更正本条。", false},
     {"bankruptcy", "法院受理破产", "on=受理日 party? until?=申报截止日", NULL, false},
     {"claimed", "已申报债权", "on=申报日 party? note?", NULL, true},
-    {"preserved", "查封、冻结或者续行", "on=查封冻结日 suit? thing kind until?=到期日",
+    {"preserved", "查封、冻结或者续行", "on=查封冻结日 suit? thing kind? until?=到期日",
      "续行的，财产按原登记填写。", true},
     {"released", "解除查封、冻结", "on=解除日 thing", NULL, false},
     {"filed", "已在窗口起诉", "on=法院收件日 suit? parties notes? things? court?",
@@ -526,6 +526,10 @@ struct loan_event manual_entry_to_event(const json_t *entry, struct memory_pool 
         json_object_set(event, "code", json_object_get(entry, "case_no"));
     if (json_member_is(entry, "how", TERMINATED_LABEL))
         json_object_set_new(event, "code", json_string(TERMINATED_CODE));
+    /* A freeze of unknown kind is watched as the one that ends soonest. LAW 民诉法解释#485 */
+    if (strcmp(name, event_shapes[EVENT_PRESERVED].name) == 0 &&
+        json_object_get(event, "kind") == NULL)
+        json_object_set_new(event, "kind", json_string("deposit"));
     pool->has_failed |= event == NULL;
     return loan_event_decode(event, pool);
 }

@@ -177,10 +177,9 @@ static void restore_masked_asset(const struct gap_search *x, struct imported_fre
     if (found != NULL) f->of[FREEZE_ASSET] = pool_copy_string(x->given->pool, bytes_str(found));
 }
 
-/* A freeze's kind decides how long it lasts, so none can be entered without it. */
-static void drop_freezes_without_kind(const struct gap_search *x)
+/* A freeze's kind decides how long it may last, and the asset's name often tells it. */
+static void complete_freezes(const struct gap_search *x)
 {
-    size_t kept_n = 0;
     if (x->row->cells[COL_ASSETS].n == 0)
         set_aside(x, COL_FROZEN, COL_FROZEN_UNTIL, "查封财产不详：查封只存为备注，不提醒续封。");
     POOL_EACH(f, x->given->freezes) {
@@ -190,18 +189,13 @@ static void drop_freezes_without_kind(const struct gap_search *x)
             stored_case_find_asset(x->stored, f->of[FREEZE_ASSET]).freeze != NULL;
         if (!is_stored && f->of[FREEZE_KIND][0] == 0)
             f->of[FREEZE_KIND] = kind_in_name(f->of[FREEZE_ASSET]);
-        if (is_stored || f->of[FREEZE_KIND][0] != 0) x->given->freezes.all[kept_n++] = *f;
     }
-    if (kept_n < x->given->freezes.n)
-        set_aside(x, COL_ASSETS, COL_FROZEN_UNTIL,
-                  "财产种类不详：该项查封只存为备注，不提醒续封，请导入后登记。");
-    x->given->freezes.n = kept_n;
 }
 
 void case_gap_set_aside_freezes(struct imported_case *given, struct stored_case *stored,
                                 struct import_row *row)
 {
-    drop_freezes_without_kind(&(struct gap_search){given, stored, row});
+    complete_freezes(&(struct gap_search){given, stored, row});
 }
 
 void case_gap_set_aside(struct imported_case *given, struct stored_case *stored,
@@ -213,5 +207,5 @@ void case_gap_set_aside(struct imported_case *given, struct stored_case *stored,
     drop_unusable_compound_rate(&x);
     drop_end_without_result(&x);
     warn_of_undated_appeal(&x);
-    drop_freezes_without_kind(&x);
+    complete_freezes(&x);
 }
