@@ -213,6 +213,15 @@ bool presumed_effect_is_awaited(const struct loan_history *h, const char *suit)
            find_awaited(h, suit, RECEIPT_AWAITED) != NULL;
 }
 
+/* A judgment may have been served on its own day. LAW 民事诉讼法#171 */
+bool presumed_effect_may_have_come(const struct loan_history *h, const char *suit)
+{
+    const struct date decided_on = loan_event_date(suit_last_event_of_kinds(h, suit, ON(DECIDED)));
+    if (!presumed_effect_is_awaited(h, suit)) return false;
+    return decided_on.year == 0 ||
+           last_day_for_appeal(decided_on, DOMICILE_MAINLAND) < date_to_days(h->day);
+}
+
 struct date presumed_effect_lacks_receipt_since(const struct loan_history *h, const char *suit)
 {
     return loan_event_date(find_awaited(h, suit, RECEIPT_AWAITED));

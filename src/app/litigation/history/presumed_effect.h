@@ -13,5 +13,7 @@ void presumed_effect_hide_entries(const struct loan_history *h, struct manual_en
 
 /* Whether the suit's presumption was set aside, and nothing else gives its day of effect yet. */
 bool        presumed_effect_is_awaited(const struct loan_history *h, const char *suit);
+/* Whether such a judgment is old enough to be final all the same, with delay interest running. */
+bool        presumed_effect_may_have_come(const struct loan_history *h, const char *suit);
 /* Returns the judgment's day if the bank's own period for appeal is unknown too, or else none. */
 struct date presumed_effect_lacks_receipt_since(const struct loan_history *h, const char *suit);

@@ -2,6 +2,7 @@
 
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/day_range.h"
+#include "app/litigation/history/presumed_effect.h"
 #include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
@@ -168,6 +169,7 @@ bool unknown_days_defer_delay_interest(const struct loan_history    *h,
 {
     const struct confirmed_balance *b = suit->judged.balance;
     if (b == NULL || b->total == 0 || !b->restart.has_delay) return false;
+    if (presumed_effect_may_have_come(h, suit->reference)) return true;
     const struct date latest = day_range_latest_pay_by(h, suit);
     if (unknown_days_lack_pay_by(h, suit->reference))
         return latest.year == 0 || date_to_days(latest) > b->restart.day;
