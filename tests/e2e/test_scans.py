@@ -183,7 +183,8 @@ def check_halt(chain, pages, check, number):
     loans = pages.ask("GET", "suits")[1]["loans"]
     loan = next(one for one in loans if one["contract_no"] == number)
     # A thread screens the loan again.
-    findings = until(lambda: pages.ask("GET", f"loans/{loan['id']}")[1]["findings"])
+    findings = until(lambda: [one for one in pages.ask("GET", f"loans/{loan['id']}")[1]["findings"]
+                              if one["code"] != "collecting"])
     check("and drafting says what waits", any(f["code"] == "unread" for f in findings), findings)
     (chain.folder / "engine").symlink_to(Path(PROGRAM).resolve().parent / "recognition")
 

@@ -557,6 +557,8 @@ static void some_headings_are_explained_by_their_neighbours(void **state)
     expect_in(r.survey, "'values':['农户'],'use':'text'");
     read_text(&r, "借据号,信贷合同编号,借款人全称,保证人,身份证号\nJJ-1,HT-1,张三,李四,1\n", "{}");
     assert_string_equal(value_at(&r, 0, COL_CONTRACT), "HT-1");
+    assert_string_equal(value_at(&r, 0, COL_GUARANTOR_IDS), "1");
+    read_text(&r, "合同编号,借款人全称,身份证号,保证人\nHT-1,张三,1,李四\n", "{}");
     assert_string_equal(value_at(&r, 0, COL_BORROWER_IDS), "1");
     read_text(&r, "合同编号,借款人,姓名,诉讼地位,身份证号\nHT-1,张三,李四,保证人,1\n", "{}");
     assert_string_equal(value_at(&r, 0, COL_PARTY), "李四");
