@@ -243,8 +243,8 @@ static void add_entry_row(struct timeline *t, const struct manual_entry *entry)
                                          : (milestones & ON_KIND(entry->kind)) != 0;
     json_t *what = is_hearing ? json_string(is_moved ? "原定开庭（已改期）" : "排定开庭")
                    : is_receipt_for_voucher(t, entry) ? json_string("收到法院收据")
-                   : entry->kind == EVENT_PRESERVED ? json_string(name_freeze(t->history, entry))
-                                                    : manual_entry_title_json(entry);
+                   : entry->kind == EVENT_PRESERVED   ? json_string(name_freeze(t->history, entry))
+                                                      : manual_entry_title_json(entry);
     /* A ledger may have no more than that word as the asset's name. */
     if (bytes_eq(buf_bytes(&says), json_string_bytes(what))) says.n = 0;
 
