@@ -188,7 +188,7 @@ static enum gz_err check_compensation_fund(const struct commitment_check_context
 {
     out->lacks_standard = config_integer(s->config, "fund_least") == 0;
     if (!out->lacks_standard) return find_last_audited_action_time(s, audit_action, out);
-    (void)snprintf(out->outcome_text, sizeof out->outcome_text, "未设置准备金下限（fund_least）");
+    (void)snprintf(out->outcome_text, sizeof out->outcome_text, "未设置准备金下限");
     return GZ_OK;
 }
 
