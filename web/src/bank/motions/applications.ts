@@ -43,7 +43,20 @@ const knownAnswers = ({ fields = [] }: PageAction): Values => {
   return known
 }
 
+/** The story begins with the newest step. */
+const isDownloaded = ({ story }: Motion) =>
+  story.find(({ code }) => code === 'downloaded' || code === 'drafted')?.code === 'downloaded'
+
+/** The court may have a downloaded application, and a new version would replace its text. */
+const refuseIfOutdatedAfterDownload = (motion?: Motion) => {
+  if (motion?.outdated && isDownloaded(motion))
+    throw new Error(
+      '申请书下载后已过时：已提交法院的，请在案件页登记；尚未提交的，请在案件页重新起草',
+    )
+}
+
 const draftAnew = (motion: Motion) => {
+  refuseIfOutdatedAfterDownload(motion)
   const redraft = motion.acts.find(({ key }) => key === 'draft')
   if (!redraft) throw new Error(motion.outdated)
   return sendMotionAction(motion, 'draft', knownAnswers(redraft))
@@ -87,10 +100,6 @@ export const APPLICATION_PACKAGE: PackageKind = {
   },
 }
 
-/** The story begins with the newest step. */
-const isDownloaded = ({ story }: Motion) =>
-  story.find(({ code }) => code === 'downloaded' || code === 'drafted')?.code === 'downloaded'
-
 /**
  * The entry ends the deadline for enforcement. An application that was approved only after the
  * download never went to the court, so it must not be entered with the others.
@@ -102,8 +111,7 @@ export const handInApplication = async (
 ): Promise<string | void> => {
   const application = await readApplication(suit)
   if (!application.motion && application.covered) return application.covered
-  if (application.motion?.outdated && isDownloaded(application.motion))
-    throw new Error('下载后申请书须重新起草：已将原申请书提交法院的，请在案件页登记')
+  refuseIfOutdatedAfterDownload(application.motion)
   const motion = approvedMotion(application)
   if (!isDownloaded(motion)) throw new Error('尚未下载执行材料：确已提交法院的，请在案件页登记')
   await sendMotionAction(motion, 'counter', values, files)
