@@ -291,6 +291,9 @@ enum gz_err set_costs_of_suits_filed_on_paper(const struct litigation_context *l
         suit->costs = money_fen(decode_optional_amount(sums, "costs").sum);
         if (!filed.is_unknown)
             suit->fee_noticed.claimed = money_fen(decode_optional_amount(sums, "total").sum);
+        /* Without its court, the suit's number would find no other loan of its case. */
+        if (!filed.is_unknown && suit->court[0] == 0)
+            suit->court = pool_copy_string(&history->pool, json_member_bytes(suit_json, "court"));
         suit->declaration.notes = pleaded_declaration_list_notes(suit_json, &history->pool);
     }
     return GZ_OK;

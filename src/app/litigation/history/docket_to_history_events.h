@@ -23,6 +23,7 @@ enum gz_err docket_events_add_for_suit(const struct suit_as_filed               
  * events are in the history. */
 void        mark_closed_suits_with_unknown_outcome(struct loan_history *history);
 /* Sets the costs of each suit that was drafted in this system and filed on paper, as its complaint
- * claims them. The history must already have the events that staff have entered. */
+ * claims them, and its court unless staff have named one. The history must already have the events
+ * that staff have entered. */
 enum gz_err set_costs_of_suits_filed_on_paper(const struct litigation_context *l,
                                               struct loan_history             *history);
