@@ -59,4 +59,5 @@ fields:
   - {name: books.complete, label: 账面欠息是否完整, type: enum, choices: [是, 否], class: C2, mask: none, store: business, required: false}
   - {name: payment_code, label: 缴款码, type: text, max: 64, class: C2, mask: last6, store: business, required: false}
   - {name: number_reason, label: 案号无误的理由, type: text, max: 64, class: C2, mask: hidden, required: false}
+  - {name: fee_reason, label: 另行缴费的理由, type: text, max: 64, class: C2, mask: hidden, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

@@ -12,6 +12,7 @@ from support.year.simulation import set_simulated_date
 check = Checks()
 FILED = PENDING | {"起诉日": "2026-12-01", "立案日": "", "案号": ""}
 FEE = {"fee_kind": "一审受理费", "sum": "2300"}
+QUESTION = "另行缴费的理由"
 
 
 def number(n, kind="民初"):
@@ -144,6 +145,47 @@ def check_doubtful_notices(bank, suit):
           all("未缴清" in one for one in said) and len(fee_rows(bank, suit)) == 2, said)
 
 
+def check_notice_without_kind(bank, suit, reverse):
+    enter(bank, suit, "fee_due", on="2026-12-21")
+    said = refusal(bank, suit, "fee_due", **FEE)
+    check("a notice without a kind may be any fee, so staff are asked",
+          QUESTION in said and "2026-12-21" in said and len(fee_rows(bank, suit)) == 1, said)
+    pay(bank, fee_rows(bank, suit)[0], on="2026-12-22")
+    said = [refusal(bank, suit, "fee_due", on="2026-12-27", **FEE),
+            refusal(bank, suit, "fee_due", on="2026-12-26", fee_reason="")]
+    check("also after its payment",
+          all(QUESTION in one for one in said) and not fee_rows(bank, suit), said)
+    enter(bank, suit, "fee_due", fee_kind="公告费", sum="300", fee_reason="公告送达另行收费")
+    check("a second fee is taken with its reason", "公告送达另行收费" in str(
+        bank.officer.must_send(f"suits/{suit}/timeline")))
+
+    enter(bank, reverse, "fee_due", on="2026-12-21", **FEE)
+    said = refusal(bank, reverse, "fee_due", on="2026-12-22")
+    check("the order of the two entries does not matter", QUESTION in said, said)
+    enter(bank, reverse, "fee_paid", on="2026-12-24", **FEE)
+    said = [refusal(bank, reverse, "fee_due", **FEE),
+            refusal(bank, reverse, "fee_due", on="2026-12-23", **FEE | {"sum": "1150"})]
+    check("a paid fee is not listed again unasked, with its sum or from before its payment",
+          all(QUESTION in one for one in said), said)
+    said = refusal(bank, reverse, "fee_due", on="2026-12-29", **FEE | {"sum": "180"})
+    check("a later notice with another sum is a supplement", not said, said)
+
+
+def check_payments_at_one_time(bank, suit):
+    """Each way gives another day, so that the entries are not equal."""
+    for kind in ("一审受理费", "上诉费", "保全费", "公告费"):
+        fee = {"fee_kind": kind, "sum": "520"}
+        enter(bank, suit, "fee_due", on="2026-12-21", **fee)
+        [row] = fee_rows(bank, suit)
+        with ThreadPoolExecutor() as pool:
+            sheet = pool.submit(pay, bank, row, **fee)
+            forms = [pool.submit(refusal, bank, suit, "fee_paid", on=f"2026-12-2{n}", **fee,
+                                 if_new=n == 2) for n in (2, 3, 4)]
+        refused = [one.result() for one in (sheet, *forms)]
+        check(f"the list, the table and the form store one payment of {kind}",
+              sum(not one for one in refused) == 1, refused)
+
+
 def check_case_of_two_loans(bank, first, second):
     check("no fee is offered for a part of a case's claim",
           "offers" not in fields(bank, first, "fee_due")["sum"])
@@ -163,6 +205,8 @@ def check_numbers(bank, tang, again, shao, wu, far, enforced):
         return "" if status == 200 else said["detail"]
 
     paper = notices.acceptance_notice(number(810), ["唐雨"])
+    said = ask(tang, "810")
+    check("an incomplete number is questioned", "不完整" in said and "案号无误的理由" in said, said)
     said = ask(tang, number(801), paper)
     check("a proof with another number is questioned",
           number(810) in said and "案号无误的理由" in said, said)
@@ -229,13 +273,16 @@ def main():
             case(7, FILED, 借款人="李娜", 法院="澜屿县人民法院"), case(8, ENFORCED),
             case(9, ENFORCED, 借款人="周岚"), case(10, ENFORCED, 借款人="何川"),
             *(case(n, PENDING, 起诉金额="100000") for n in (11, 12, 13)),
-            case(14, PENDING, 案号="(2024)鲁9902民初13号", 起诉金额="50000"))
+            case(14, PENDING, 案号="(2024)鲁9902民初13号", 起诉金额="50000"),
+            *(case(n, PENDING) for n in (15, 16, 17)))
         check_fees(bank, suits[0])
         check_unknown_sum(bank, suits[1])
         check_numbers(bank, *suits[2:7], suits[7:10])
         check_notice_after_payment(bank, suits[10])
         check_doubtful_notices(bank, suits[11])
-        check_case_of_two_loans(bank, *suits[12:])
+        check_case_of_two_loans(bank, *suits[12:14])
+        check_notice_without_kind(bank, *suits[14:16])
+        check_payments_at_one_time(bank, suits[16])
         check_delivery(bank)
     check.finish()
 

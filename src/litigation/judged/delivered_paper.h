@@ -9,6 +9,9 @@
 /* The field in which a person says why a doubted case number is right. */
 #define NUMBER_REASON_KEY   "number_reason"
 #define NUMBER_REASON_LABEL "案号无误的理由"
+/* The field in which staff say why a fee notice repeats no earlier one. */
+#define FEE_REASON_KEY   "fee_reason"
+#define FEE_REASON_LABEL "另行缴费的理由"
 
 enum { DELIVERY_CASES_MAX = 200 };
 struct delivery_case {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync, readdirSync } from 'node:fs'
 import { after, test } from 'node:test'
-import { eventRow, fromRowMenu } from '../case_page.js'
+import { enterEvent, eventRow, fromRowMenu } from '../case_page.js'
 import { fillField } from '../forms.js'
 import { printedPages } from '../lists.js'
 import { pdfText, sees, tap } from '../party.js'
@@ -134,5 +134,21 @@ step('the single form asks for a reason only after it has doubted the number', a
   await sees(form, '该案号已用于吴桐的案件')
   await form.getByLabel('案号无误的理由').fill('法院合并审理')
   await tap(form, '更正')
+  await form.waitFor({ state: 'detached' })
+})
+
+step('it asks for a reason only for a fee notice that may repeat another', async () => {
+  await enterEvent(page, '其他事项…')
+  await page.getByRole('menuitem', { name: '收到缴费通知' }).click()
+  const form = page.getByRole('form', { name: '收到缴费通知' })
+  const values = { 收到日: '2026-12-29', 说明: '法院电话告知' }
+  for (const [label, value] of Object.entries(values)) await fillField(form, label, value)
+  const reason = form.getByLabel('另行缴费的理由')
+  assert.equal(await reason.count(), 0)
+  await form.locator('button[type=submit]').click()
+  await sees(form, '2026-12-28 收到的一审受理费通知')
+  await reason.fill('公告送达另行收费')
+  await checkPage(page, 'delivery-second-fee')
+  await form.locator('button[type=submit]').click()
   await form.waitFor({ state: 'detached' })
 })

@@ -11,7 +11,6 @@
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
-#include "host/turn.h"
 
 enum { FEE_BATCH_MAX = 50, FEE_CREDIT_DAYS = 2 };
 
@@ -168,9 +167,6 @@ static enum gz_err record_fee_payment_or_refund(const struct litigation_context 
                                                 struct court_fee_payment_or_refund entry,
                                                 const json_t *items, size_t index, json_t *refused)
 {
-    /* A colleague may enter the same payment at this moment, and one must see the other's. */
-    static pthread_mutex_t entering = PTHREAD_MUTEX_INITIALIZER;
-    TURN_TAKE(entering);
     const json_t              *item = json_array_get(items, index);
     DEFER(buf_fini) struct buf why = {0};
     entry.loan = json_member_bytes(item, "loan");

@@ -7,6 +7,7 @@
 #include "app/litigation/deadline/entered_appeal_paper.h"
 #include "app/litigation/deadline/entered_case_number.h"
 #include "app/litigation/deadline/entered_fee.h"
+#include "app/litigation/deadline/repeated_fee.h"
 #include "app/litigation/deadline/validate_manual_event.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/suit_judgment_state.h"
@@ -21,6 +22,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "host/turn.h"
 #include "store/evidence/audit.h"
 #include "store/litigation/suit_table.h"
 #include "store/litigation/rights_waiver_request.h"
@@ -370,11 +372,11 @@ static enum gz_err check_attached_decision(const struct deadline_action_request 
         json_sprintf("%s%s" PAPER_REASON_LABEL "：%s", own, own[0] == 0 ? "" : "；", reason));
 }
 
-enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
+static enum gz_err check_and_record_event(struct deadline_action_request *x,
+                                          enum loan_event_kind            kind)
 {
     DEFER(json_unref) json_t  *typed = json_deep_copy(x->input);
     const struct manual_entry *old = NULL;
-    const enum loan_event_kind kind = loan_event_kind_from_name(json_member_bytes(typed, "event"));
     if (!event_kind_may_be_entered_by_hand(kind)) json_object_del(typed, "event");
     if (json_object_get(typed, "replaces") != NULL)
         TRY(find_active_manual_entry(x, "replaces", &old));
@@ -397,6 +399,7 @@ enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
     event = entered_service_add_period(history, x->entry, event);
     TRY(entered_appeal_paper_check(x, old, &event));
     TRY(check_event_is_not_duplicate(x, history, old, &event));
+    TRY(repeated_fee_ask(x, old, &event));
     TRY(require_scan_or_reason(x, form, old));
     TRY(check_attached_decision(x, &event));
     TRY(check_deadlines_calculable(x, history, &event));
@@ -414,6 +417,18 @@ enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
                                              .hand_in = hand_in_told_by_event(x, old, &event),
                                              .number = number,
                                              .is_measure = kind == EVENT_MEASURE});
+}
+
+enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
+{
+    /* A colleague may enter the same fee at this moment, and one must see the other's. */
+    static pthread_mutex_t     entering_fee = PTHREAD_MUTEX_INITIALIZER;
+    const enum loan_event_kind kind =
+        loan_event_kind_from_name(json_member_bytes(x->input, "event"));
+    if (!repeated_fee_concerns(kind)) return check_and_record_event(x, kind);
+    TURN_TAKE(entering_fee);
+    TRY(repeated_fee_check_loan_is_current(x));
+    return check_and_record_event(x, kind);
 }
 
 /* --- revoking and reviewing the events that staff have entered -------------------------------- */

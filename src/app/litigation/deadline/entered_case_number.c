@@ -114,7 +114,6 @@ static enum gz_err compare_with_other_suits(struct number_check *c, struct enter
     const struct deadline_action_request                *x = c->request;
     DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
     struct case_identity                                 own;
-    TRY(case_identity_of_texts(x->context.bank, c->suit->court, c->typed, "", &c->identity));
     TRY(case_identity_of_suit(x->context.bank, x->deadlines->history, c->suit, &own));
     if (!c->identity.is_known || case_identity_has_number(&own, c->identity.number)) return GZ_OK;
     TRY(case_number_index_find(x->context.db, c->identity.number, &rows));
@@ -128,8 +127,10 @@ static enum gz_err compare_with_other_suits(struct number_check *c, struct enter
     return GZ_OK;
 }
 
-static enum gz_err compare_with_procedure(struct number_check *c, enum loan_event_kind event)
+static enum gz_err check_shape_of_number(struct number_check *c, enum loan_event_kind event)
 {
+    if (!c->identity.has_trial_number)
+        return buf_add_str(&c->doubts, "所填案号不完整，应有年份、法院代字、案件类型和序号；");
     if (event == EVENT_ACCEPTED && strstr(c->typed, "执") != NULL)
         return buf_add_str(&c->doubts, "所填的是执行案号；");
     if (event == EVENT_ENFORCEMENT_NUMBERED && strstr(c->typed, "民初") != NULL)
@@ -152,7 +153,8 @@ enum gz_err entered_case_number_check(const struct deadline_action_request *x,
                              .typed = json_member_str(x->entry, "case_no")};
     if (c.typed[0] == 0) return GZ_OK;
     out->is_answered = json_object_get(x->entry, NUMBER_REASON_KEY) != NULL;
-    TRY(compare_with_procedure(&c, event->kind));
+    TRY(case_identity_of_texts(x->context.bank, c.suit->court, c.typed, "", &c.identity));
+    TRY(check_shape_of_number(&c, event->kind));
     TRY(compare_with_other_suits(&c, out));
     if (!out->is_answered) TRY(compare_with_proof(&c));
     if (c.doubts.n == 0 || out->is_answered) return GZ_OK;
@@ -185,8 +187,11 @@ enum gz_err entered_case_number_visit_joined(const struct deadline_action_reques
         DEFER(numbered_loan_fini) struct numbered_loan other = {0};
         if (rows.all[i].loan_id == x->deadlines->facts.matter_id) continue;
         TRY(read_numbered_loan(&c, &rows.all[i], &other));
-        if (other.suit != NULL && has_common_defendant(&c, other.history, other.suit->reference))
-            TRY(visit(ctx, other.suit));
+        if (other.suit == NULL || !has_common_defendant(&c, other.history, other.suit->reference))
+            continue;
+        DEFER(manual_entries_fini) struct manual_entries entries = {0};
+        TRY(manual_entries_read(x->context.db, &other.facts, &entries));
+        TRY(visit(ctx, other.suit, &entries));
     }
     return GZ_OK;
 }

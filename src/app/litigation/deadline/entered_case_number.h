@@ -1,6 +1,7 @@
-/* Asks about an entered case number that another debtor's suit has at that court, or that differs
- * from the number on its proof. Staff answer in the field NUMBER_REASON_KEY. A request that lacks
- * that member comes from a released program, which cannot answer, and is never asked. */
+/* Asks about an entered case number that is incomplete, that another debtor's suit has at that
+ * court, or that differs from the number on its proof. Staff answer in the field NUMBER_REASON_KEY.
+ * A request that lacks that member comes from a released program, which cannot answer, and is never
+ * asked. */
 #pragma once
 #include "app/litigation/deadline/enter_deadline_event.h"
 #include "store/litigation/case_number_index.h"
@@ -22,7 +23,8 @@ enum gz_err entered_case_number_claim(const struct deadline_action_request *x,
 
 /* Visits the other loans' suits that have this suit's court, its trial's number and one of its
  * defendants. Unlike shared_case.h, this also finds suits that were drafted here. */
-typedef enum gz_err joined_suit_visitor(const void *ctx, const struct suit_in_history *other);
+typedef enum gz_err joined_suit_visitor(const void *ctx, const struct suit_in_history *other,
+                                        const struct manual_entries *entries);
 enum gz_err         entered_case_number_visit_joined(const struct deadline_action_request *x,
                                                      const struct suit_in_history         *suit,
                                                      joined_suit_visitor *visit, const void *ctx);

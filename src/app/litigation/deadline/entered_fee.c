@@ -115,9 +115,11 @@ static bool has_open_notice_of_kind(const struct new_notice *n)
 
 /* A pasted line or a delivered paper finds every loan of its case, but the fee is due only once. */
 static enum gz_err check_other_loan_lacks_notice(const void                   *ctx,
-                                                 const struct suit_in_history *other)
+                                                 const struct suit_in_history *other,
+                                                 const struct manual_entries  *entries)
 {
     const struct new_notice *n = ctx;
+    (void)entries;
     POOL_EACH(fee, other->fee_noticed.notices)
         if (fee->kind == n->sum.kind &&
             (noticed_fee_is_open(fee) || days_since_1970_or_zero(fee->on) == n->day))
@@ -191,6 +193,13 @@ static enum gz_err check_payment_follows_notice(const struct deadline_action_req
     return GZ_OK;
 }
 
+static bool has_paid_all_notices(const struct noticed_fees *fees, enum fee_kind kind)
+{
+    POOL_EACH(fee, fees->notices)
+        if (fee->kind == kind && fee->rest < fee->asked) return !noticed_fees_have_open(fees, kind);
+    return false;
+}
+
 /* The court's receipt for a payment that is on its way, or has settled its notice, is no second
  * payment. */
 static enum gz_err check_money_is_new(const struct deadline_action_request *x,
@@ -199,9 +208,7 @@ static enum gz_err check_money_is_new(const struct deadline_action_request *x,
 {
     const struct suit_in_history *suit = loan_history_suit_by_reference(
         x->deadlines->history, loan_event_text_as_c_string(event->suit));
-    const bool is_settled = old == NULL && sum.kind == FEE_KIND_FIRST_INSTANCE &&
-                            suit->fee_noticed.first_paid_on.year != 0 &&
-                            !noticed_fees_have_open(&suit->fee_noticed, sum.kind);
+    const bool is_settled = old == NULL && has_paid_all_notices(&suit->fee_noticed, sum.kind);
     POOL_EACH(e, x->deadlines->manual_entries) {
         const int32_t day = days_since_1970_or_zero(e->on);
         if (!is_other_entry_like(e, old, event) || e->sum.fen != sum.fen ||

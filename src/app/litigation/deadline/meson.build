@@ -1,6 +1,7 @@
 app_sources += files(
   'loan_work_during_business_suspension.c',
   'repeated_entry.c',
+  'repeated_fee.c',
   'validate_manual_event.c',
   'calculate_loan_deadlines.c',
   'earliest_deadlines.c',

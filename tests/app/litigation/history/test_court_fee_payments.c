@@ -275,7 +275,8 @@ static void a_fee_for_a_freeze_does_not_pay_a_notice_without_a_sum(void **state)
 {
     struct desk d = desk_with_notice(state, "");
     assert_refused(&d, "fee_due", "2026-03-09", ACCEPTANCE("2138"), "更正原记录");
-    desk_enter(&d, "fee_due", "2026-03-10", FREEZE("520"));
+    assert_refused(&d, "fee_due", "2026-03-10", FREEZE("520"), "另行缴费的理由");
+    desk_enter(&d, "fee_due", "2026-03-10", FREEZE("520") ",'fee_reason':'另行申请保全'");
     assert_fees(&d, "pay 16 0; 0 0");
     desk_enter(&d, "fee_paid", "2026-03-11", FREEZE("520") BY_VOUCHER);
     assert_fees(&d, "pay 16 0; 0 0");
@@ -294,6 +295,32 @@ static void a_corrected_notice_is_held_against_the_payment(void **state)
     assert_fees(&d, "pay 16 18000; 213800 0");
     correct_notice(&d, notice, ACCEPTANCE("1069"));
     assert_fees(&d, "done 0 0; 213800 106900");
+}
+
+static void a_correction_completes_a_notice_without_a_question(void **state)
+{
+    struct desk d = desk_with_notice(state, "");
+    char        notice[sizeof d.record];
+    memcpy(notice, d.record, sizeof notice);
+    correct_notice(&d, notice, ACCEPTANCE("2138"));
+    assert_fees(&d, "pay 16 213800; 0 0");
+}
+
+static enum gz_err pay_after_colleague(struct deadline_action_request *x)
+{
+    DEFER(deadline_action_request_fini) struct deadline_action_request colleague = *x;
+    assert_ok(enter_manual_loan_event(&colleague));
+    return enter_manual_loan_event(x);
+}
+
+static void a_payment_sees_one_that_came_after_the_loan_was_read(void **state)
+{
+    struct desk d = desk_with_notice(state, ACCEPTANCE("2138"));
+    DEFER(json_unref)
+    json_t *paid = json_of_quoted("{'event':'fee_paid','on':'2026-03-10'" ACCEPTANCE("2138") "}");
+    json_object_set_new(paid, "suit", json_string(d.suit));
+    assert_int_equal(desk_send(&d, &d.officer, pay_after_colleague, paid, SCAN), GZ_CONFLICT);
+    assert_fees(&d, "done 0 0; 213800 0");
 }
 
 static void an_unknown_sum_waits_for_a_later_summons(void **state)
@@ -344,6 +371,8 @@ int main(int argc, char **argv)
         INSTALLED_TEST(each_kind_has_its_own_last_day),
         INSTALLED_TEST(a_fee_for_a_freeze_does_not_pay_a_notice_without_a_sum),
         INSTALLED_TEST(a_corrected_notice_is_held_against_the_payment),
+        INSTALLED_TEST(a_correction_completes_a_notice_without_a_question),
+        INSTALLED_TEST(a_payment_sees_one_that_came_after_the_loan_was_read),
         INSTALLED_TEST(an_unknown_sum_waits_for_a_later_summons),
         INSTALLED_TEST(a_received_judgment_ends_only_the_wait),
         INSTALLED_TEST(an_ended_suit_asks_for_nothing_until_a_new_notice),

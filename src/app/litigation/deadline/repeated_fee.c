@@ -1,0 +1,111 @@
+#include "app/litigation/deadline/repeated_fee.h"
+
+#include <string.h>
+
+#include "app/litigation/deadline/entered_case_number.h"
+#include "base/refusal.h"
+#include "litigation/judged/delivered_paper.h"
+
+/* --- a notice that may repeat another --------------------------------------------------------- */
+
+struct fee_question {
+    const struct deadline_action_request *request;
+    const struct manual_entry            *old;
+    struct entered_fee_sum                sum;
+    int32_t                               day;
+    bool                                  is_from_released_program;
+};
+
+static bool is_entry_of(const struct manual_entry *e, enum loan_event_kind kind, const char *suit)
+{
+    return e->state == ENTERED_IN_FORCE && e->kind == kind && strcmp(e->suit, suit) == 0;
+}
+
+static bool was_paid_between(const struct fee_question *q, const struct manual_entries *entries,
+                             const struct manual_entry *other)
+{
+    const int32_t day = days_since_1970_or_zero(other->on);
+    POOL_EACH(e, *entries) {
+        const int32_t paid = days_since_1970_or_zero(e->on);
+        if (is_entry_of(e, EVENT_FEE_PAID, other->suit) &&
+            (e->sum.kind == FEE_KIND_UNSTATED || e->sum.kind == q->sum.kind) &&
+            (day < q->day ? day <= paid && paid < q->day : q->day <= paid && paid < day))
+            return true;
+    }
+    return false;
+}
+
+/* Two notices are two fees if they name different kinds. Within one kind, the second must follow a
+ * payment and have another code or, without both codes, another sum. A blank proves nothing. */
+static bool is_another_fee(const struct fee_question *q, const struct manual_entries *entries,
+                           const struct manual_entry *other)
+{
+    const struct entered_fee_sum a = q->sum, b = other->sum;
+    if (a.kind == FEE_KIND_UNSTATED || b.kind == FEE_KIND_UNSTATED) return false;
+    if (a.kind != b.kind) return true;
+    if (!was_paid_between(q, entries, other)) return false;
+    return a.payment_code[0] != 0 && b.payment_code[0] != 0
+               ? strcmp(a.payment_code, b.payment_code) != 0
+               : a.fen != 0 && b.fen != 0 && a.fen != b.fen;
+}
+
+static enum gz_err ask_about_notices(const void *ctx, const struct suit_in_history *suit,
+                                     const struct manual_entries *entries)
+{
+    const struct fee_question *q = ctx;
+    const bool                 is_own = entries == &q->request->deadlines->manual_entries;
+    POOL_EACH(e, *entries) {
+        if (e == q->old || !is_entry_of(e, EVENT_FEE_DUE, suit->reference) ||
+            is_another_fee(q, entries, e))
+            continue;
+        /* Such a program cannot answer. A suit's notices without sums share one row of the list. */
+        if (q->is_from_released_program && e->sum.fen == 0) continue;
+        return refuse_all(q->request->why, GZ_CONFLICT, is_own ? "本案" : "本案的另一笔贷款",
+                          "已登记 ", iso_date_text_of(e->on).text, " 收到的",
+                          e->sum.kind == FEE_KIND_UNSTATED ? "缴费"
+                                                           : noticed_fee_label(e->sum.kind),
+                          "通知，可能是同一笔费用：是同一笔的，请更正原记录；"
+                          "是另一笔的，请填写“" FEE_REASON_LABEL "”");
+    }
+    return GZ_OK;
+}
+
+enum gz_err repeated_fee_ask(const struct deadline_action_request *x,
+                             const struct manual_entry *old, const struct loan_event *event)
+{
+    if (event->kind != EVENT_FEE_DUE || json_object_get(x->entry, FEE_REASON_KEY) != NULL)
+        return GZ_OK;
+    const struct entered_fee_sum sum = manual_entry_fee_sum(x->entry);
+    /* This correction adds no row to the list. */
+    if (old != NULL && old->sum.kind == sum.kind && (old->sum.fen != 0) == (sum.fen != 0) &&
+        bytes_equal_c_string(event->suit, old->suit))
+        return GZ_OK;
+    const struct fee_question     q = {x, old, sum, loan_event_days_since_1970(event),
+                                       sum.kind == FEE_KIND_UNSTATED &&
+                                           json_object_get(x->input, FEE_REASON_KEY) == NULL};
+    const struct suit_in_history *suit = loan_history_suit_by_reference(
+        x->deadlines->history, loan_event_text_as_c_string(event->suit));
+    TRY(ask_about_notices(&q, suit, &x->deadlines->manual_entries));
+    return entered_case_number_visit_joined(x, suit, ask_about_notices, &q);
+}
+
+/* --- an entry that a colleague makes at the same time ----------------------------------------- */
+
+static size_t count_fee_entries(const struct manual_entries *entries)
+{
+    size_t n = 0;
+    POOL_EACH(e, *entries) n += repeated_fee_concerns(e->kind);
+    return n;
+}
+
+enum gz_err repeated_fee_check_loan_is_current(const struct deadline_action_request *x)
+{
+    DEFER(loan_facts_fini) struct loan_facts         facts = {0};
+    DEFER(manual_entries_fini) struct manual_entries entries = {0};
+    TRY(loan_facts_read_without_size_limit(x->context.bank, x->context.db,
+                                           bytes_str(x->deadlines->facts.matter), &facts));
+    TRY(manual_entries_read(x->context.db, &facts, &entries));
+    if (count_fee_entries(&entries) == count_fee_entries(&x->deadlines->manual_entries))
+        return GZ_OK;
+    return refuse(x->why, GZ_CONFLICT, "本案刚刚登记了一笔费用：请刷新页面，核对后再登记");
+}
