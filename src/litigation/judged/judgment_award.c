@@ -64,11 +64,13 @@ static const char *explain_why_claim_cannot_be_calculated(const struct recalcula
     return NULL;
 }
 
+#define NO_COMMON_BALANCE "各笔借据不是从同一日的账面余额起算，不能合并认定余额。请自行拟写判项。"
+
 /* Nobody can recalculate the books, so a doubt about them needs a figure from the judge. */
 static bool leaves_books_unchanged(const struct recalculated_claim *claim)
 {
     const struct judge_findings_of_fact *f = &claim->facts;
-    return claim->books.on.year != 0 && !recalculated_claim_is_reduced(claim) && !f->has_rate &&
+    return claim->books_on.year != 0 && !recalculated_claim_is_reduced(claim) && !f->has_rate &&
            !f->has_penalty_rate && !f->refuses_compound &&
            f->acceleration == ACCELERATION_AS_CLAIMED;
 }
@@ -94,6 +96,9 @@ static const char *explain_why_findings_prevent_award(const struct award_decisio
     if (c->results.repayment == RESULT_NOT_PROVED && facts->repayments_n == 0 &&
         !c->has_omitted_repayments)
         return "还款和逾期情况未获认定。请在该项认定中填写未计入的还款，或自行拟写判项。";
+    if (finding_is_not_fully_proved(c->results.sum) && leaves_books_unchanged(c->claim) &&
+        c->claim->books.on.year == 0)
+        return "欠款金额未按原告主张认定，而" NO_COMMON_BALANCE;
     if (c->results.sum == RESULT_NOT_PROVED && !recalculated_claim_is_reduced(c->claim))
         return c->claim->books.on.year != 0
                    ? "欠款金额未获认定。请在该项认定中填写余额日实际尚欠的本息。"
@@ -138,7 +143,7 @@ static void explain_why_nothing_is_calculated(const struct recalculated_claim *c
         before = "认定的还款不晚于账面余额日（";
         after = claim->books.on.year != 0
                     ? "），系统无法重算此前的利息。请在“欠款金额”的认定中填写该日实际尚欠的本息。"
-                    : "），系统无法判断账面是否已经计入。请责令原告提交还款明细，或自行拟写判项。";
+                    : "），须认定余额；而" NO_COMMON_BALANCE;
         day = claim->books_on;
     }
     (void)snprintf(out, AWARD_NO_SUM_SIZE, "%s%s%s", before, date_in_chinese(day).text, after);

@@ -396,6 +396,26 @@ static void a_found_balance_replaces_the_books(void **state)
     assert_non_null(strstr(d.award.why_no_amount, "请重新认定"));
 }
 
+static void notes_with_different_balance_days_say_why_they_have_no_sum(void **state)
+{
+    const char *question = "{\"notes\":[" BOOKS(
+        "60000.00", "7.2",
+        "2026-07-01") ",{\"from_books\":true,\"principal\":\"40000.00\",\"annual_rate\":\"3.6\","
+                      "\"interest_from\":\"2026-09-01\",\"maturity\":\"2026-06-01\"}]," CUTOFF "}";
+    const struct trial                 trials[] = {{question, .facts = {REPAID(1, 12, 100)}},
+                                                   {question, .in.results.sum = RESULT_NOT_PROVED},
+                                                   {question, .in.results.sum = RESULT_PARTLY}};
+    DEFER(decided_fini) struct decided d = {0};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(trials); i++) {
+        decide(trials[i], &d);
+        assert_non_null(strstr(d.award.why_no_amount, "各笔借据不是从同一日的账面余额起算"));
+        assert_non_null(strstr(d.award.why_no_amount, "自行拟写判项。"));
+    }
+    decide((struct trial){.question = question}, &d);
+    assert_string_equal(d.award.why_no_amount, "");
+}
+
 static void a_found_balance_pays_the_overdue_principal_first(void **state)
 {
     const struct trial t = {
@@ -422,6 +442,7 @@ int main(void)
         cmocka_unit_test(a_later_acceleration_turns_penalty_into_interest),
         cmocka_unit_test(only_what_is_claimed_accrues),
         cmocka_unit_test(a_found_balance_replaces_the_books),
+        cmocka_unit_test(notes_with_different_balance_days_say_why_they_have_no_sum),
         cmocka_unit_test(a_found_balance_pays_the_overdue_principal_first),
         cmocka_unit_test(each_rate_accrues_on_its_own_notes),
         cmocka_unit_test(a_released_defendant_is_less_than_claimed),
