@@ -78,6 +78,7 @@ class Court:
 
     def days_to_answer(self, name):
         last = self.case(name).get("answer_by")
+        assert last == self.clerk.call("GET", f"cases/ccb.sd/{name}")[1].get("answer_by"), name
         return last and (date.fromisoformat(last) - self.today).days
 
     def notice(self, name, defendant="宋海"):

@@ -208,6 +208,22 @@ step('fees and the hearing are entered for the ticked cases', async () => {
   await heading(page, `批量办理 ${SUITS} 件，已办完 ${SUITS} 件`)
 })
 
+step('the form for one hearing asks for the same consent', async () => {
+  const [{ reference }] = (await ask('judgments')).scheduled.rows
+  await page.goto(`${COURT}/cases/ccb.sd/${reference}`)
+  await press(page, '补录流程节点')
+  await page.getByLabel(/^流程节点/).selectOption('hearing')
+  await page.getByLabel('开庭日期').fill(TODAY)
+  await page.getByLabel(/^时间/).fill('09:00')
+  await page.getByLabel(/^法庭/).fill('第二法庭')
+  await sees(page, /在所填日期开庭不能缺席判决/)
+  const send = page.getByRole('button', { name: '登记', exact: true })
+  assert.ok(await send.isDisabled())
+  await checkPage(page, 'pretrial-single-early')
+  await page.getByLabel('仍按该日排期').check()
+  assert.ok(await send.isEnabled())
+})
+
 step('the judge reads the import and the periods once, and no list has them', async () => {
   const [{ reference }] = (await ask('judgments')).scheduled.rows
   const { records } = await ask(`cases/ccb.sd/${reference}`)

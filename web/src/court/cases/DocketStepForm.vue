@@ -7,6 +7,7 @@ import type { CourtCase, DocketStep } from './case-actions'
 import { useDocketPaper } from './docket-paper'
 import PartyDomicileQuestion from './PartyDomicileQuestion.vue'
 import { PUBLICATION_RULE } from './service'
+import { describeAnswerPeriod, isHearingEarly } from '../pretrial/early-hearing'
 import PdfFilePicker from '../ui/PdfFilePicker.vue'
 import ActionFormPanel from '../ui/ActionFormPanel.vue'
 
@@ -53,6 +54,10 @@ watch(code, () => {
   paper.value = undefined
   input.on = presetDay()
 })
+const day = computed(() => `${input.on ?? ''}`)
+const isTooEarly = computed(() => isHearing.value && isHearingEarly(day.value, props.courtCase))
+const allowsEarly = ref(false)
+watch(day, () => (allowsEarly.value = false))
 const servedParty = computed(() =>
   isService.value ? props.parties.find((p) => `${p.place}` === `${input.party}`) : undefined,
 )
@@ -138,6 +143,7 @@ const isComplete = computed(
     !!form.value &&
     (!!input.on || !hasOwnDay.value) &&
     !lacksReason.value &&
+    (!isTooEarly.value || allowsEarly.value) &&
     !(isOfAppeal.value && isReading.value) &&
     (!!paper.value || !form.value.needs_paper) &&
     fields.value.every((f) => !isNeeded(f) || `${input[f.name] ?? ''}`.trim()),
@@ -194,6 +200,14 @@ useKeyboardShortcuts({ Escape: () => emit('close') })
         />
       </template>
     </div>
+    <p
+      v-if="isHearing && courtCase.answer_by"
+      :class="isTooEarly ? 'objection' : 'soft'"
+      role="status"
+    >
+      {{ describeAnswerPeriod(day, courtCase) }}。
+      <label v-if="isTooEarly"><input v-model="allowsEarly" type="checkbox" /> 仍按该日排期</label>
+    </p>
     <p v-if="isPublication" class="soft">{{ PUBLICATION_RULE }}送达日期由系统计算。</p>
     <p v-if="code === 'assigned'" class="soft">
       合议庭按署名顺序填写，如“审判长张三、审判员李四、人民陪审员王五”。独任审理的不填。

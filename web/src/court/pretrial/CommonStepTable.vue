@@ -11,6 +11,7 @@ import {
 } from '../bulk/chosen-cases'
 import { casePagePath } from '../cases/case-actions'
 import CaseNumberAndDefendants from '../cases/CaseNumberAndDefendants.vue'
+import { describeAnswerPeriod, isHearingEarly } from './early-hearing'
 import { PRETRIAL_STEPS, isStepDue, type PretrialCase } from './pretrial-cases'
 
 /**
@@ -88,9 +89,7 @@ watch(
 const tickedCases = computed(() =>
   props.cases.filter((one) => canTick(one) && ticked.value.includes(caseKeyString(one))),
 )
-/** One day for all easily falls within one defendant's time to answer, so that needs a consent. */
-const isTooEarly = (one: PretrialCase) =>
-  isHearing && !!input.on && input.on <= (one.answer_by ?? '')
+const isTooEarly = (one: PretrialCase) => isHearing && isHearingEarly(input.on, one)
 const earlyCount = computed(() => tickedCases.value.filter(isTooEarly).length)
 const allowsEarly = ref(false)
 watch(
@@ -184,8 +183,7 @@ const progress = computed(() =>
           <td>
             {{ form.describe(one) }}
             <p v-if="isHearing && one.answer_by" :class="isTooEarly(one) ? 'refusal' : 'soft'">
-              答辩期至{{ longDate(one.answer_by)
-              }}{{ isTooEarly(one) ? '，在所填日期开庭不能缺席判决' : '' }}
+              {{ describeAnswerPeriod(input.on, one) }}
             </p>
             <p v-if="refusals.has(caseKeyString(one))" class="refusal" role="alert" data-refused>
               本次未登记：{{ refusals.get(caseKeyString(one)) }}
