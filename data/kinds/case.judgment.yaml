@@ -80,4 +80,5 @@ fields:
   - {name: statement, label: 有无按请求或和解方案填入, type: enum, choices: [有], class: C1, mask: none, required: false}
   - {name: paper_reason, label: 采用该文书的理由, type: text, max: 500, class: C2, mask: hidden, required: false}
   - {name: beside_orders, label: 台账余额仅供与判项核对, type: enum, choices: [是], class: C1, mask: none, required: false}
+  - {name: deducted, label: 判项另已扣除的还款, type: text, max: 6000, class: C2, mask: hidden, store: business, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

@@ -80,6 +80,7 @@ static const struct operative_part_field fields[] = {
      FORM(INTEREST, "deducted_until", "还款扣减截止日", TYPED_ANY_DAY, OPTIONAL,
           .hint = "该日之后的还款，从上述金额中扣除。不填的，只扣除计息截止日之后、"
                   "诉讼请求尚未计入的还款。")},
+    {MEMBER(DATED_SUMS, repayments), "repayments"},
     {MEMBER(DAY, claim_counted_until), .form.key = "claim_counted_until"},
     {MEMBER(FEN, calculated.interest), .form.key = "calculated_interest"},
     {MEMBER(FEN, calculated.penalty), .form.key = "calculated_penalty"},

@@ -96,16 +96,22 @@ json_t *orders_differences_encode(struct orders_differences list)
     return rows;
 }
 
+/* This type has the members of OPERATIVE_PERIODS_TYPE. A bank that knows only deducted_until would
+ * take the skipped repayment as deducted, so it must refuse the part. */
+#define OPERATIVE_SKIPPING_TYPE "guzheng/operative/v3"
+
 json_t *operative_part_to_json(const struct operative_part *p)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
     struct undated_interest             undated;
-    const bool                          is_released =
-        interest_period_words_are_undated(p, &pool, &undated) && p->fee_part_to_plaintiff == 0;
+    const bool is_released = interest_period_words_are_undated(p, &pool, &undated) &&
+                             p->fee_part_to_plaintiff == 0 && !p->skips_repayment;
     const bool is_agreed = p->document_kind == DECIDED_BY_SETTLEMENT;
     if (pool_check_for_failed_allocation(&pool) != GZ_OK) return NULL;
     json_t *json = JSON_OBJECT_OF(
-        PUT("type", is_released ? OPERATIVE_TYPE : OPERATIVE_PERIODS_TYPE),
+        PUT("type", is_released          ? OPERATIVE_TYPE
+                    : p->skips_repayment ? OPERATIVE_SKIPPING_TYPE
+                                         : OPERATIVE_PERIODS_TYPE),
         PUT_IF(is_agreed, "kind", kind_codes[p->document_kind]),
         PUT_IF(is_released, "accrues", undated_rates_encode(undated.rates, p->sums)),
         PUT_IF(is_released && undated.bases.n > 0, "bases", dated_amounts_encode(undated.bases)),
@@ -299,12 +305,14 @@ enum gz_err operative_part_from_json(const json_t *json, struct memory_pool *poo
 {
     bool fits = true;
     if (!json_is_object(json)) return GZ_MALFORMED;
-    if (!json_member_is(json, "type", OPERATIVE_TYPE) &&
+    const bool skips_repayment = json_member_is(json, "type", OPERATIVE_SKIPPING_TYPE);
+    if (!skips_repayment && !json_member_is(json, "type", OPERATIVE_TYPE) &&
         !json_member_is(json, "type", OPERATIVE_PERIODS_TYPE))
         return GZ_MISMATCH;
     const bool is_agreed = read_enum_code(json, "kind", kind_codes, &fits) == DECIDED_BY_SETTLEMENT;
     struct operative_part p =
         operative_part_make_empty(is_agreed ? DECIDED_BY_SETTLEMENT : DECIDED_BY_JUDGMENT);
+    p.skips_repayment = skips_repayment;
     fits = fits && operative_part_fields_decode(json, OPERATIVE_AS_FILE, pool, &p) &&
            p.sums.fee <= p.fee_total && p.preservation_fee + p.publication_fee <= p.fee_total &&
            p.fee_part_to_plaintiff <= p.sums.fee && decode_interest(json, pool, &p) &&

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
-"""Five loans are sued on their books, from filing to the enforcement application. The judge finds
-another balance for one, deducts a repayment in his own words for two, grants one in full, and
+"""Six loans are sued on their books, from filing to the enforcement application. The judge finds
+another balance for one, deducts repayments in his own words for three, grants one in full, and
 writes the last one's sums by hand. with_released_side.py runs this with an earlier release on one
 side. All people are invented."""
 import os
@@ -59,7 +59,7 @@ def row(contract, borrower, day, principal, interest):
 ROWS = [row("XD-911", "邵听澜", "2026-03-15", "150000.00", "8415.00"),
         *(row(contract, name, "2026-02-28", "90000.00", "4644.00")
           for contract, name in (("XD-912", "岑望舒"), ("XD-913", "闻竹君"), ("XD-914", "晏清和"),
-                                 ("XD-915", "阮青川")))]
+                                 ("XD-915", "阮青川"), ("XD-916", "蔺远山")))]
 
 
 class Chain(Consortium):
@@ -267,6 +267,35 @@ def check_adopted_repayment_travels(suit):
     check("the defendant reads that it is", suit.on_party_page()["deducted_until"] == "2026-03-25")
 
 
+def check_earlier_repayment_is_not_swallowed(suit):
+    """The judge cuts the interest by just as much as the repayment that he declines."""
+    listed = until(lambda: suit.life.contest(suit.reference)["recorded_repayments"],
+                   lambda rows: len(rows) == 2)
+    earlier, later = sorted(listed, key=lambda one: one["on"])
+    suit.find("decline", keys=[earlier["key"]], text="留待执行中扣除")
+    suit.find("adopt", keys=[later["key"]])
+    suit.hear()
+    known = prefilled_values(suit.seal_own_order("85000", "2026年2月28日", "4000"))
+    suit.confirm(known | {"deducted_until": "2026-03-25"})
+    if RELEASED == "bank":
+        until(lambda: "格式版本无法识别" in str(suit.life.officer.ask(suit.judged)))
+        check("a released bank refuses the part, and names no sum",
+              "total" not in suit.debt().get("owed", {}), suit.debt())
+        return
+    suit.adopt()
+    check("neither bank nor phone guesses", suit.owed() == (None, None), suit.debt())
+    [act] = suit.offered("deducted")
+    has_all("the officer reads what the court has said", act["says"], "5,644.00",
+            "未列明各笔" if RELEASED else "法院采纳的还款为2026年3月25日 5,000.00 元；")
+    suit.life.officer.ask(suit.judged, {"act": "deducted", "on": "逐笔确认", "payment.1": "未扣除",
+                                        "payment.2": "已扣除", **act["with"]})
+    check("each repayment is deducted once", suit.owed() == (DEDUCTED_SUMS[0] - 2 * 644,) * 2,
+          suit.debt())
+    page = str(suit.life.officer.ask(suit.judged))
+    check("and only one is marked as the judgment's", page.count("（文书已扣除）") == 1
+          and "判项已扣除：2026年3月25日 5,000.00 元" in page, page)
+
+
 def leave_deduction_unstated(suit):
     known = prefilled_values(deduct_in_own_order(suit, "4000"))
     check("no day is proposed if the repayment does not explain the whole cut",
@@ -322,13 +351,16 @@ def main():
         portal = DefendantPortal(chain)
         life = ImportedSuits(chain, FILED)
         life.import_sheets({"不良清单": ROWS})
-        disputed, adopted, unstated, won, scanned = [Suit(life, portal, loan) for loan in ROWS]
+        disputed, adopted, unstated, won, scanned, skipping = [Suit(life, portal, loan)
+                                                               for loan in ROWS]
         contest_balance(disputed)
 
         life.go_to(HEARD)
-        for suit in (adopted, unstated):
+        skipping.repay("2026-03-20", "644.00")
+        for suit in (adopted, unstated, skipping):
             suit.repay("2026-03-25", "5000.00")
         try_disputed_suit(disputed)
+        check_earlier_repayment_is_not_swallowed(skipping)
         judged = [disputed]
         if RELEASED != "court":
             check_adopted_repayment_travels(adopted)

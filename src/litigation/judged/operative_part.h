@@ -30,6 +30,11 @@ struct operative_part {
     int     day_base;       /* the days in a year for interest: 360 or 365 */
     int     days_to_pay; /* days allowed for payment once the decision is final; -1: not stated */
 
+    /* The adopted repayments since the claim's day that the sums allow for, as totals by day. Only
+     * the court's file has them. Empty: there are none, or the file does not say. */
+    struct dated_sums repayments;
+    bool              skips_repayment; /* one up to deducted_until is recorded, but not adopted */
+
     struct interest_periods periods; /* empty if the decision awards no interest beyond its sums */
     enum interest_end_rule  interest_end;
     int32_t interest_until; /* the last day of interest, if the decision names one */

@@ -100,7 +100,7 @@ static void a_file_that_cannot_be_read_whole_is_refused(void **state)
         "{'liable':[{'party':2,'part':'heir'}]}",
         "{'liable':[{'party':2,'part':'joint','max':'much'}]}",
         "{'liable':[{'party':2,'part':'joint'},{'party':2,'part':'none'}]}",
-        "{'type':'guzheng/operative/v3'}"};
+        "{'type':'guzheng/operative/v4'}"};
     for (size_t i = 0; i < COUNT_OF(changes); i++) {
         DEFER(pool_fini) struct memory_pool pool = {0};
         DEFER(json_unref) json_t           *file = read_quoted(FIRST_EXAMPLE);

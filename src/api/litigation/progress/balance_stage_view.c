@@ -89,8 +89,15 @@ static enum gz_err describe_answer(const struct judgment_entry *e, const char *n
 {
     if (e->kind == ENTRY_IS_NO_CHANGE)
         return buf_add_all(out, name, "确认不影响欠款：", e->entered.reason);
-    return buf_add_all(out, name, "确认判项未扣除", date_in_chinese(e->on).text,
-                       "之后的还款，该日及此前的不再扣除");
+    TRY(buf_add_all(out, name, "确认判项未扣除", date_in_chinese(e->on).text,
+                    "之后的还款，该日及此前的不再扣除"));
+    POOL_EACH(paid, e->deducted) {
+        TRY(buf_add_all(out, paid == e->deducted.all ? "。下列还款除外，判项已扣除：" : "、",
+                        date_in_chinese(date_of_days(paid->day)).text, " "));
+        TRY(money_add_grouped(money_of_fen(paid->amount), out));
+        TRY(buf_add_str(out, " 元"));
+    }
+    return GZ_OK;
 }
 
 static void add_answer_item(const struct post_judgment_context *o, const struct judgment_entry *e,

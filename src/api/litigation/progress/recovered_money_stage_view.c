@@ -143,8 +143,9 @@ static void add_received_payment_items(const struct post_judgment_context *o, js
         const bool                     is_overlooked =
             days_since_1970_or_zero(m->booked_on) > days_since_1970_or_zero(m->on);
         const bool is_deducted =
-            debt->operative_part != NULL && !is_overlooked &&
-            days_since_1970_or_zero(m->on) <= debt->suit->judged.terms.deducted_until;
+            debt->operative_part != NULL && !is_overlooked && m->deduction != DEDUCTION_NOT_MADE &&
+            (m->deduction == DEDUCTION_MADE ||
+             days_since_1970_or_zero(m->on) <= debt->suit->judged.terms.deducted_until);
         DEFER(json_unref) json_t *seized = sentence_with_date_json("，利息计至", m->seized_on, "");
         DEFER(json_unref) json_t *share = describe_share(m);
         json_t                   *actions = json_array();

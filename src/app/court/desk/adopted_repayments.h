@@ -13,5 +13,8 @@ struct adopted_repayments {
 /* Finds the adopted repayments that a judgment's sums may allow for without saying so. */
 enum gz_err adopted_repayments_find(const struct decoded_suit *c, const struct operative_part *p,
                                     struct date decided_on, struct adopted_repayments *out);
+/* Sets the part's `repayments` and `skips_repayment`, by which the bank checks its books. */
+enum gz_err adopted_repayments_add_to_part(const struct decoded_suit *c, struct memory_pool *pool,
+                                           struct operative_part *p);
 /* Appends the sentences that ask the judge which day applies, without the last full stop. */
 enum gz_err adopted_repayments_add_question(struct adopted_repayments paid, struct buf *out);

@@ -428,6 +428,7 @@ enum gz_err operative_part_validate(const struct case_with_defendants *court_cas
     TRY(note_unchecked_start(c, decision, &out->check.paper));
     if (!decision->is_draft)
         TRY(paper_check_conclude(&out->check, answers, &out->form, &out->part, why));
+    TRY(adopted_repayments_add_to_part(c, &out->pool, &out->part));
     /* The judge's reason is stored in the filing's status, which must not name anybody, so the
      * parties' names in it are masked. */
     TRY(buf_add(&remark, json_member_bytes(out->form.values, "reason")));

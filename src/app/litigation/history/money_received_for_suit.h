@@ -39,6 +39,9 @@ struct received_payment {
     bool is_booked_elsewhere; /* The books gave this share to another loan of the case. */
     bool is_from_old_data;    /* duplicate_payment.h */
 
+    /* Whether the judged sums allow for it. Unless an officer has said so, its day tells. */
+    enum { DEDUCTION_BY_DAY, DEDUCTION_MADE, DEDUCTION_NOT_MADE } deduction;
+
     /* In a case with several loans, `amount` is this loan's share of divided_amount. The contract
      * is NULL unless the money was recorded on another loan (shared_case_money.h). */
     int64_t     divided_amount;

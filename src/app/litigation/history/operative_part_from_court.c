@@ -64,6 +64,7 @@ static void copy_unrecorded_members(const struct operative_part *p, struct memor
     out->is_compared = p->is_compared;
     out->is_text_compared = p->is_text_compared;
     out->reason = pool_copy_string(pool, bytes_str(p->reason));
+    POOL_EACH(paid, p->repayments) POOL_APPEND(pool, out->repayments, paid);
     POOL_EACH(piece, p->differences) {
         const struct orders_piece copy = {piece->kind, piece->sentence,
                                           pool_copy_string(pool, bytes_str(piece->data)),

@@ -66,6 +66,7 @@ static struct received_payment_list gather_payments(struct case_division *x)
             }
             m.matching_repayments = m.doubtful_repayments = (struct received_payment_list){0};
             m.booked_on = (struct date){0};
+            m.deduction = DEDUCTION_BY_DAY;
             if (m.is_staff_entered_transfer) received_payment_list_insert(&transfers, m, x->pool);
             else add_booked_part(&repayments, m, x->pool);
         }

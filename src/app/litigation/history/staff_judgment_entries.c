@@ -18,8 +18,8 @@ static const char *const entry_texts[] = {
     "amount", "way", "voucher_no", "party.name", "lead", "about", "reason", "seized_on",
     "operative", "credited", "runs", "papers_seen", "statement", "paper_reason"};
 // clang-format on
-static const char *const entry_lists[] = {"liable",  "accrues",    "bases",
-                                          "periods", "priorities", "check"};
+static const char *const entry_lists[] = {"liable",     "accrues", "bases",   "periods",
+                                          "priorities", "check",   "deducted"};
 
 struct entry_field {
     const char *key;
@@ -108,6 +108,9 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
     while (e.kind > ENTRY_IS_OTHER && !json_member_is(stored, "event", events[e.kind])) e.kind--;
     if (e.kind == ENTRY_IS_AGREEMENT &&
         !dated_amounts_decode(json_object_get(stored, "instalments"), pool, &e.instalments))
+        e.kind = ENTRY_IS_OTHER;
+    if (e.kind == ENTRY_IS_DEDUCTION &&
+        !dated_amounts_decode(json_object_get(stored, "deducted"), pool, &e.deducted))
         e.kind = ENTRY_IS_OTHER;
     POOL_EACH(one, e.instalments) one->day = instalment_due_day(*one);
     e.instance = index_in_string_list(court_instance_labels, json_member_str(stored, "instance"));

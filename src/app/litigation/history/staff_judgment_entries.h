@@ -6,6 +6,7 @@
  * balance_entry.h. A "paper" only stores the decision's file.
  * - liable: [{"key", "part", "max"?, "max_principal"?}], the liable parties.
  * - instalments: [{"on", "amount"}].
+ * - deducted: [{"on", "amount"}], the payments after `day` that a part has deducted too.
  * - bases: [{"on", "amount"}], the principal that bears interest up to each day.
  * - rate_text: a named rate in the decision's words; older entries lack it. `rate` has it as a
  * yearly percentage, and is absent if the rate follows the loan prime rate (LPR).
@@ -67,6 +68,7 @@ struct judgment_entry {
     /* The terms of an 执行和解. The days are moved off rest days. */
     struct dated_sums                instalments;
     const char                      *after_instalments;
+    struct dated_sums                deducted; /* further payments of an ENTRY_IS_DEDUCTION */
     enum deciding_court_instance     instance;
     enum decision_document_kind      paper_kind;
     /* The next members are set for ENTRY_IS_OPERATIVE_PART only. */

@@ -173,13 +173,16 @@ bool suit_lacks_appeal_result(const struct loan_history *history, const char *su
 /* LAW 法释〔2014〕8号#3
  * Returns the day from which recovered money reduces the debt, normally the day of arrival. Money
  * from a seizure or an auction counts from the court's ruling instead, but not before the day after
- * the judgment's cutoff date for payments. */
+ * the judgment's cutoff date for payments. An officer's answer about a deduction puts the money on
+ * its side of that date. */
 int32_t judgment_day_of_recovery(const struct received_payment   *m,
                                  const struct judged_debt_inputs *judged)
 {
     const int32_t seized = days_since_1970_or_zero(m->seized_on),
                   open = judged->terms.deducted_until + 1;
     const int32_t arrived = days_since_1970_or_zero(m->booked_on.year != 0 ? m->booked_on : m->on);
+    if (m->deduction == DEDUCTION_MADE && arrived >= open) return open - 1;
+    if (m->deduction == DEDUCTION_NOT_MADE && arrived < open) return open;
     if (seized == 0 || seized > arrived || arrived < open) return arrived;
     return seized > open ? seized : open;
 }
@@ -229,9 +232,7 @@ static void set_current_operative_part(struct loan_history *history, struct suit
         operative_part_debt_terms(suit->part, day, &history->pool),
         .is_unreadable = entry != NULL && entry->is_unreadable, .stops = judged->stops,
         .ledger = judged->ledger, .is_upholding_contradicted = judged->is_upholding_contradicted};
-    const struct judgment_entry *answer =
-        entry == NULL ? NULL : deducted_payments_answer(suit, entry);
-    if (answer != NULL) judged->terms.deducted_until = days_since_1970_or_zero(answer->on);
+    deducted_payments_apply_answer(suit, entry);
     confirmed_balance_apply_all(history, suit);
     POOL_EACH(m, suit->received_payments) judgment_add_recovery(history, m, judged);
 }

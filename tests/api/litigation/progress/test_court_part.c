@@ -4,6 +4,7 @@
 
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
+#include "app/litigation/judged/balance_entry.h"
 #include "app/litigation/judged/enter_judgment_details.h"
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/judged_fixture.h"
@@ -226,7 +227,7 @@ static void a_struck_settlement_gives_no_terms_to_a_later_judgment(void **state)
 static void foreign_data_fill_in_no_form(void **state)
 {
     static const char *const cases[][2] = {
-        {"{'type':'guzheng/operative/v3'}", "格式版本无法识别"},
+        {"{'type':'guzheng/operative/v4'}", "格式版本无法识别"},
         {"{'principal':'很多'}", "内容无法读取"},
         {"{'case_number':'（2026）鲁9902民初1235号'}", "案号与本案不符"},
         {"{'judgment':'cd'}", "不是本案现有的裁判文书"},
@@ -535,6 +536,77 @@ static void a_day_that_the_court_did_not_name_is_not_shown_as_the_courts(void **
     assert_stage_has(&d, "还款扣减截止日：法院为未写明，本行登记为2026年11月16日");
 }
 
+#define ADOPTED(day, amount) "{'on':'2026-" day "','amount':'" amount "'}"
+#define ADOPTED_BOTH                                                                               \
+    "'repayments':[" ADOPTED("10-20", "3000.00") "," ADOPTED("11-16", "5000.00") "],'accrues':[]"
+
+static bool is_asked_about_deduction(struct judged_desk *d)
+{
+    read_debt(d);
+    return debt_stop_has_cause(d->debt.suit, STOP_DEDUCTION_UNSTATED);
+}
+
+static void the_judges_repayments_answer_for_the_officer(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    record_repayment(d.sued.loan, "2026-10-20", "3000.00", "0.00", "");
+    record_repayment(d.sued.loan, "2026-11-16", "4000.00", "0.00", "");
+    record_repayment(d.sued.loan, "2026-11-16", "1000.00", "0.00", "");
+    record_repayment(d.sued.loan, "2026-12-01", "100.00", "0.00", "");
+    confirm(&d, 10, "{'principal':'290000.00','deducted_until':'2026-11-16'," ADOPTED_BOTH "}");
+    take_step(&d, enter_judgment, "{}");
+    assert_false(is_asked_about_deduction(&d));
+    d.today = "2026-12-30";
+    read_debt(&d);
+    assert_int_equal(d.debt.owed.total, 29877804 - 10000);
+    take_step(&d, enter_judgment, "{'replaces':true,'reason':'更正','principal':'289000'}");
+    assert_true(is_asked_about_deduction(&d));
+}
+
+static void the_judges_repayments_must_fit_into_the_cut(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    record_repayment(d.sued.loan, "2026-10-20", "3000.00", "0.00", "");
+    record_repayment(d.sued.loan, "2026-11-16", "5000.00", "0.00", "");
+    confirm(&d, 10, "{'principal':'295000.00','deducted_until':'2026-11-16'," ADOPTED_BOTH "}");
+    take_step(&d, enter_judgment, "{}");
+    assert_true(is_asked_about_deduction(&d));
+}
+
+/* The court's draft counts its sums up to the last adopted repayment. */
+static void sums_of_a_later_day_do_not_swallow_an_unadopted_repayment(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    char                                       typed[512];
+    record_repayment(d.sued.loan, "2026-10-20", "3000.00", "0.00", "");
+    record_repayment(d.sued.loan, "2026-11-16", "5000.00", "0.00", "");
+    confirm(&d, 10, "{'principal':'292000.00','counted_until':'2026-11-16'," ADOPTED_BOTH "}");
+    take_step(&d, enter_judgment, "{}");
+    assert_false(is_asked_about_deduction(&d));
+    record_repayment(d.sued.loan, "2026-11-02", "700.00", "0.00", "");
+    assert_true(is_asked_about_deduction(&d));
+    (void)snprintf(typed, sizeof typed,
+                   "{'on':'逐笔确认','payment.1':'已扣除','payment.2':'未扣除',"
+                   "'payment.3':'已扣除','stop':'%s'}",
+                   debt_stop_key_of(d.debt.calculated.stop).text);
+    take_step(&d, balance_entry_state_deduction, typed);
+    assert_false(is_asked_about_deduction(&d));
+    d.today = "2026-12-30";
+    read_debt(&d);
+    assert_int_equal(d.debt.owed.total, 30077804 - 70000);
+}
+
+static void an_adopted_repayment_of_another_day_is_asked_about(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    record_repayment(d.sued.loan, "2026-10-20", "3000.00", "0.00", "");
+    confirm(&d, 10, "{'principal':'292000.00','deducted_until':'2026-11-16'," ADOPTED_BOTH "}");
+    take_step(&d, enter_judgment, "{}");
+    assert_false(is_asked_about_deduction(&d)); /* The books only lack one. */
+    record_repayment(d.sued.loan, "2026-11-18", "5000.00", "0.00", "");
+    assert_true(is_asked_about_deduction(&d));
+}
+
 /* The court's file names its bases, so a deducted repayment of principal does not raise them. */
 static void the_judges_day_deducts_a_repayment_once(void **state)
 {
@@ -726,6 +798,10 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_struck_settlement_leaves_no_terms_and_no_days),
         INSTALLED_TEST(a_day_that_the_court_did_not_name_is_not_shown_as_the_courts),
         INSTALLED_TEST(the_judges_day_deducts_a_repayment_once),
+        INSTALLED_TEST(the_judges_repayments_answer_for_the_officer),
+        INSTALLED_TEST(the_judges_repayments_must_fit_into_the_cut),
+        INSTALLED_TEST(sums_of_a_later_day_do_not_swallow_an_unadopted_repayment),
+        INSTALLED_TEST(an_adopted_repayment_of_another_day_is_asked_about),
         INSTALLED_TEST(a_struck_judgment_without_a_pdf_leaves_no_sum),
         INSTALLED_TEST(the_upgrade_leaves_a_paid_case_its_part),
         INSTALLED_TEST(the_upgrade_does_not_spare_an_unpaid_case),

@@ -29,6 +29,11 @@ static enum gz_err answer(struct judged_desk *d, const char *choice)
     return try_step(d, balance_entry_state_deduction, typed);
 }
 
+#define EACH(first, second) "逐笔确认','payment.1':'" first "','payment.2':'" second
+#define LATER_ONLY          EACH("未扣除", "已扣除")
+#define STATED(more)        "{'principal':'95000','fee':'0','deducted_until':'2025-03-25'" more "}"
+#define NO_INTEREST         ",'runs':'不再计息'"
+
 /* Lets the next step replace the part, although the last step was an answer. */
 static void point_at_part(struct judged_desk *d)
 {
@@ -58,12 +63,13 @@ static void the_officer_says_which_repayments_are_deducted(void **state)
     assert_ok(answer(&d, "已扣除截至2025年3月25日的还款 5,000.00 元"));
     assert_debt(&d, "owed/total", "102180.00");
 
-    /* The answer is about one entry, and a day in the next one makes it needless. */
+    /* The answer is about one entry, and one day in the next cannot speak for two payments. */
     point_at_part(&d);
     take_step(&d, enter_judgment, "{'replaces':true,'reason':'更正','principal':'94300'}");
     assert_true(is_asked(&d));
     take_step(&d, enter_judgment,
               "{'replaces':true,'reason':'更正','deducted_until':'2025-05-06'}");
+    assert_ok(answer(&d, "2025-05-06"));
     assert_debt(&d, "owed/total", "102180.00");
 }
 
@@ -99,31 +105,64 @@ static void money_that_enforces_a_judgment_is_not_in_its_sums(void **state)
     assert_true(is_asked(&d));
 }
 
-static bool is_partly_deducted(struct judged_desk *d)
-{
-    read_debt(d);
-    return debt_stop_has_cause(d->debt.suit, STOP_UNMATCHED_MONEY);
-}
-
-static void a_day_cannot_cover_more_than_the_sums_lack(void **state)
+static void a_day_stands_for_one_payment_that_explains_the_cut(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
     record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
-    take_step(&d, enter_judgment,
-              "{'principal':'95000','runs':'不再计息','fee':'0','deducted_until':'2025-03-25'}");
+    take_step(&d, enter_judgment, STATED(NO_INTEREST));
     assert_debt(&d, "owed/total", "102980.00");
-    record_repayment(d.sued.loan, "2025-03-20", "3000.00", "0.00", "");
-    assert_true(is_partly_deducted(&d));
-    assert_debt(&d, "owed/total", "");
+    record_repayment(d.sued.loan, "2025-04-01", "100.00", "0.00", "");
+    assert_debt(&d, "owed/total", "102880.00");
 
-    take_step(&d, enter_judgment, "{'replaces':true,'reason':'更正','deducted_until':''}");
-    assert_false(is_partly_deducted(&d));
-    assert_ok(answer(&d, "2025-03-25"));
-    assert_true(is_partly_deducted(&d));
-    point_at_part(&d);
-    take_step(&d, enter_judgment, "{'replaces':true,'reason':'更正','principal':'92000'}");
-    assert_ok(answer(&d, "2025-03-25"));
+    /* An earlier repayment reaches the books late. */
+    record_repayment(d.sued.loan, "2025-03-20", "3000.00", "0.00", "");
+    assert_debt(&d, "owed/total", "");
+    assert_int_equal(answer(&d, LATER_ONLY), GZ_MALFORMED);
+    assert_ok(answer(&d, LATER_ONLY "','payment.3':'未扣除"));
+    assert_debt(&d, "owed/total", "99880.00");
+}
+
+/* The principal lacks just as much as both payments, but 3,000.00 of it was refused. */
+static void another_cut_does_not_hide_an_earlier_repayment(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-03-20", "3000.00", "0.00", "");
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
+    take_step(&d, enter_judgment,
+              "{'principal':'92000','fee':'0','deducted_until':'2025-03-25'" NO_INTEREST "}");
+    assert_debt(&d, "owed/total", "");
+    assert_ok(answer(&d, LATER_ONLY));
+    assert_debt(&d, "owed/total", "96980.00");
+    assert_int_equal(d.debt.suit->judged.recoveries.all[1].day,
+                     days_since_1970_or_zero(day_of_text("2025-03-20")));
+    take_step(&d, revoke_judgment_entry, "{'record':true,'reason':'有误'}");
+    assert_ok(answer(&d, EACH("已扣除", "已扣除")));
     assert_debt(&d, "owed/total", "99980.00");
+}
+
+static void two_payments_of_one_day_are_answered_singly(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-03-25", "2500.00", "0.00", ",'transaction_no':'A1'");
+    record_repayment(d.sued.loan, "2025-03-25", "2500.00", "0.00", ",'transaction_no':'A2'");
+    take_step(&d, enter_judgment, STATED(NO_INTEREST));
+    assert_ok(answer(&d, LATER_ONLY));
+    assert_debt(&d, "owed/total", "100480.00");
+}
+
+static void the_books_may_date_the_deducted_payment_later(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-06-10", DOCKET(JUDGED));
+    take_step(&d, enter_judgment, STATED(NO_INTEREST));
+    record_repayment(d.sued.loan, "2025-05-07", "100.00", "0.00", "");
+    assert_debt(&d, "owed/total", "102880.00");
+    record_repayment(d.sued.loan, "2025-05-08", "5000.00", "0.00", "");
+    assert_ok(answer(&d, "2025-05-08"));
+    assert_debt(&d, "owed/total", "102880.00");
+    record_repayment(d.sued.loan, "2025-06-08", "5000.00", "0.00", "");
+    assert_debt(&d, "owed/total", "97880.00");
+    record_repayment(d.sued.loan, "2025-03-27", "4000.00", "0.00", "");
+    assert_true(is_asked(&d));
 }
 
 /* "It changes nothing" could mean either answer. */
@@ -243,7 +282,10 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_full_award_has_deducted_nothing),
         INSTALLED_TEST(an_upheld_judgment_cannot_have_deducted_a_later_repayment),
         INSTALLED_TEST(money_that_enforces_a_judgment_is_not_in_its_sums),
-        INSTALLED_TEST(a_day_cannot_cover_more_than_the_sums_lack),
+        INSTALLED_TEST(a_day_stands_for_one_payment_that_explains_the_cut),
+        INSTALLED_TEST(another_cut_does_not_hide_an_earlier_repayment),
+        INSTALLED_TEST(two_payments_of_one_day_are_answered_singly),
+        INSTALLED_TEST(the_books_may_date_the_deducted_payment_later),
         INSTALLED_TEST(a_reviewer_cannot_wave_the_question_away),
         INSTALLED_TEST(a_settlement_is_asked_about_unless_its_plan_has_begun),
         INSTALLED_TEST(sums_beside_an_unknown_claim_may_allow_for_any_repayment),
