@@ -1,5 +1,7 @@
 #!/usr/bin/python3
 """A loan that next month's file lacks may have been settled. All people are invented."""
+from datetime import date
+
 from support.bank.case_commands import run_with_stdin
 from support.bank.lacking_bank import (DECEMBER, NOVEMBER, OCTOBER, REFUSAL, SEPTEMBER, TODAY,
                                        LackingBank, cases, lacking, loans)
@@ -7,6 +9,7 @@ from support.bank.monthly_bank import CASES, LOANS, scans_of
 from support.consortium import Checks, Consortium
 from support.evidence_client import Api
 from support.suits.motions import BankStaffClient
+from support.waiting import until
 from support.year.simulation import set_simulated_date
 
 check = Checks()
@@ -133,12 +136,45 @@ def check_stored_files(bank):
     check("files from before an upgrade are checked too", bank.asked() == ["AJ-3", APPROVED])
 
 
+def check_queued_filing(bank):
+    """The court is down while the next file arrives."""
+    def filing():
+        return next(one for row in bank.ask("yu", "status")[1]["suits"] for one in row["filings"]
+                    if one["reference"] == suit)
+
+    suit = bank.suits[DRAFTED]
+    bank.approve(suit)
+    bank.chain.stop("court")
+    status, said = bank.ask("yu", "file", suit)
+    assert status == 0, said
+    bank.go_to(date(2027, 1, 8))
+    bank.carry_out(LOANS, loans("2027-01-07", STAYING[:2]))
+    bank.courts.start("court")
+    found = until(filing, lambda one: one["state"] in ("held", "filed"))
+    check("a queued filing is held when a file lacks its loan",
+          found["state"] == "held" and DRAFTED in bank.asked(), found)
+    if found["state"] != "held":
+        return
+    assert bank.answer(DRAFTED) == 200
+    demands = bank.officer.must_send(f"suits/{suit}")["now"]["demands"]
+    [act] = [act for one in demands if "未发出" in str(one)
+             for act in one["acts"] if act["key"] == "explain"]
+    bank.officer.must_send(f"suits/{suit}/answers",
+                           act["with"] | {"act": "explain", "why": "已核实仍有欠款"})
+    bank.officer.must_send(f"suits/{suit}/draft", {"act": "draft", "decisions": {}})
+    bank.approve(suit)
+    check("after the answer and a review its page offers the filing again",
+          "file" in bank.acts(DRAFTED), bank.acts(DRAFTED))
+    assert bank.ask("yu", "file", suit)[0] == 0
+    until(filing, lambda one: one["state"] == "filed")
+
+
 def main():
     set_simulated_date(TODAY)
     with Consortium() as chain:
         bank = LackingBank(chain)
         for step in (begin, check_parts_of_files, check_stops, check_answers, check_later_balances,
-                     check_cases, check_scope, check_stored_files):
+                     check_cases, check_scope, check_stored_files, check_queued_filing):
             step(bank)
     check.finish()
 

@@ -45,10 +45,10 @@ class MonthlyBank(CaseCommands):
 
     def __init__(self, chain, *, has_court=False):
         super().__init__(chain)
-        courts = CourtServices(chain, 0)
-        self.port = courts.pages_port
+        self.courts = CourtServices(chain, 0)
+        self.port = self.courts.pages_port
         if has_court:
-            courts.start("court")
+            self.courts.start("court")
         self.set_up()
         self.sign_in()
 
