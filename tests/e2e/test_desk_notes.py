@@ -124,6 +124,15 @@ def check_columns(bank):
           and "周敏（原为" in str(timeline(bank, suit)), values(bank, suit))
     bank.import_cases(row)
     check("and the ledger may then go back", values(bank, suit)["执行法官"] == "王芳")
+    edit(bank, suit, "执行法官", "李明")
+    followed = row | {"执行法官": "李明"}
+    [item] = bank.upload([followed | {"案件编号": suit}]).preview()["items"]
+    check("an export that has the edit changes nothing", item["verdict"] == "equal", item)
+    bank.import_cases(followed)
+    [item] = bank.upload([followed]).preview()["items"]
+    check("a ledger follows an edit once", item["verdict"] == "equal", item)
+    bank.import_cases(row)
+    check("and is heard if it then goes back", values(bank, suit)["执行法官"] == "王芳")
 
 
 def check_columns_of_loan(bank, loan):

@@ -327,6 +327,7 @@ static enum gz_err collect_memos(const struct case_import_check *x, struct check
     POOL_EACH(place, item->rows) collect_memos_of_row(c, *place, item);
     if (c->stored.history == NULL) return GZ_OK;
     const size_t first = item->changes.n;
+    c->memos.is_from_export = c->row->reference[0] != 0;
     TRY(imported_memos_compare(&c->memos, item, x->source->l, c->stored.loan_id));
     if (c->revision.stored == NULL) item->changes.n = first;
     else if (c->memos.n > 0) withhold_memos(c, &item->changes.all[first]);

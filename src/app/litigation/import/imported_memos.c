@@ -76,6 +76,14 @@ static bool is_value_before_edit(const struct loan_memos *stored, const struct l
     return false;
 }
 
+/* With this mark the value differs even from a cell that repeats it, so that cell is stored. */
+static const char *mark_as_typed(const char *text, struct memory_pool *pool)
+{
+    DEFER(wiped_buf_fini) struct buf marked = {0};
+    pool->has_failed |= buf_add_all(&marked, text, text[0] == 0 ? "" : "（手工修改）") != GZ_OK;
+    return pool_copy_string(pool, buf_bytes(&marked));
+}
+
 enum gz_err imported_memos_compare(struct imported_memos *memos, struct import_item *item,
                                    const struct litigation_context *l, int64_t loan_id)
 {
@@ -105,6 +113,8 @@ enum gz_err imported_memos_compare(struct imported_memos *memos, struct import_i
             continue;
         }
         TRY(restored);
+        if (old != NULL && old->is_edit && !memos->is_from_export)
+            in_force.text = mark_as_typed(old->text, &item->pool);
         if (import_comparison_note(item, memo->label, memo->text, in_force) != VALUE_EQUAL)
             memos->all[kept_n++] = *memo;
     }

@@ -1,6 +1,7 @@
 /* Keeps the columns that an import does not understand with their loan, as memos that have the
  * heading as their label (app/loan/loan_memo.h). A new value replaces an imported one. It
- * supersedes what staff have typed, unless it is only what they have changed. */
+ * supersedes what staff have typed, unless it is only what they have changed. A ledger that has
+ * followed an edit is noted, so that it is heard if it goes back. */
 #pragma once
 #include "app/litigation/import/import_kind.h"
 
@@ -13,6 +14,7 @@ struct imported_memo {
 struct imported_memos {
     struct imported_memo *all;
     size_t                n;
+    bool is_from_export; /* which repeats an edit, and says nothing of the ledger */
 };
 
 /* Copies both texts, and ignores an empty one. Different texts under one label become its lines. */
