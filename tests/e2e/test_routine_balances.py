@@ -3,6 +3,7 @@
 All people are invented."""
 from support.bank.ledger_bank import JUDGED, PENDING, LedgerBank, case
 from support.consortium import Checks, Consortium
+from support.loans.scripted_loan import SCAN
 from support.suits import motions
 
 check = Checks()
@@ -55,6 +56,80 @@ def check_ledger_beside_orders(bank, suits, undecided):
     enter_judgment(bank, followed)
     bank.import_cases(case(116, undecided | NOVEMBER))
     check("nor does a fall to the judged principal", owed(followed) == sums[0], owed(followed))
+
+
+def confirm_balance(bank, suit, **fields):
+    record = bank.officer.must_send(f"suits/{suit}/judged", {
+        "act": "balance", "on": "2026-11-21", "principal": "100000", "interest": "9000",
+        "fee": "1150", "delay_interest": "0", "delay": "照计", "reason": "对账"} | fields,
+        proof=SCAN)["record"]
+    bank.reviewer.must_send(f"suits/{suit}/judged", {"act": "approve_balance", "record": record})
+
+
+def check_ledger_beside_confirmed_balance(bank, undecided):
+    def owed(n):
+        said = bank.listed(suits[n])["owed"]
+        return said.get("total") or said["stopped"]["cause"]
+
+    def import_month(day, cells_of):
+        rows = [case(n, models[n] | NOVEMBER, 余额基准日=day) | cells
+                for n, cells in cells_of.items()]
+        preview = bank.upload(rows).preview()
+        assert preview["counts"]["changed"] == len(rows), preview["counts"]
+        bank.import_cases(*rows)
+
+    judged, named = {"runs": "按判项"}, {"runs": "按另定的利率", "compound_rate": "不计"}
+    ended = {"runs": "不再计息"}
+    fallen, zero = {"本金": "60000"}, {"本金": "0", "利息": "0"}
+    unpriced = {name: cell for name, cell in DUE.items()
+                if name not in ("余额基准日", "本金", "利息", "年利率")}
+    # Each case's first row, its confirmed balance, November's cells, and whether they stop it.
+    cases = {131: (undecided, judged, {}, False), 132: (undecided, judged, fallen, True),
+             133: (undecided, judged, zero, True),
+             134: (undecided, judged | {"principal": "60000"}, fallen, False),
+             135: (unpriced, ended, {}, False), 136: (unpriced, ended, fallen, True),
+             137: (DUE, named | {"rate_text": "年利率9%", "damages": "500"}, {}, False),
+             138: (DUE, named | {"rate_text": "年利率9%", "base": "50000"}, fallen, True),
+             139: (DUE, ended, {}, False), 140: (DUE, ended, zero, True)}
+    suits = dict(zip(cases, bank.import_cases(*(case(n, one[0]) for n, one in cases.items())),
+                     strict=True))
+    models = {n: undecided if one[0] is undecided else DUE for n, one in cases.items()}
+    for n, (model, fields, _, _) in cases.items():
+        if model is undecided:
+            enter_judgment(bank, suits[n])
+        confirm_balance(bank, suits[n], **fields)
+    before = {n: owed(n) for n in cases}
+    motion = motions.draft(bank.officer, suits[131], "enforcement")
+    import_month("2026-11-30", {n: one[2] for n, one in cases.items()})
+    for n, (_, fields, cells, is_stopped) in cases.items():
+        check(f"after {fields}, a ledger with {cells} {'stops' if is_stopped else 'leaves'} it",
+              before[n] != "books" and owed(n) == ("books" if is_stopped else before[n]), owed(n))
+    check("a routine one outdates no application, and is shown as the ledger's",
+          not bank.officer.must_send(motions.motion_api_path(motion)).get("outdated")
+          and "只用于核对" in str(bank.officer.must_send(f"suits/{suits[131]}/judged")))
+    confirm_balance(bank, suits[132], on="2026-11-30", principal="60000", **judged)
+    again = owed(132)
+    import_month("2026-12-25", {131: fallen, 132: fallen, 137: {"利息": "4300"}, 139: fallen})
+    found = [owed(n) for n in (131, 132, 137, 139)]
+    check("next month is compared too, and an answered fall stops nothing again",
+          again != "books" and found == ["books", again, before[137], "books"], found)
+
+
+def check_payments_before_import(bank):
+    def marks(suit):
+        summary = bank.officer.must_send(f"suits/{suit}/timeline")["summary"]
+        motion = motions.draft(bank.officer, suit, "enforcement")
+        page = bank.officer.must_send(motions.motion_api_path(motion))
+        return ["2026年10月31日之后的回款" in str(one) for one in (summary["doubts"], page)]
+
+    today = bank.officer.must_send("today")["today"]
+    late, current, followed, confirmed = bank.import_cases(
+        case(151, DUE), case(152, DUE, 余额基准日=today), case(153, DUE), case(154, DUE))
+    bank.import_cases(case(153, DUE, 余额基准日=today, 利息="9000"))
+    confirm_balance(bank, confirmed, on=today, runs="不再计息")
+    found = [marks(suit) for suit in (late, current, followed, confirmed)]
+    check("the time between a last ledger and its import is marked until a newer balance",
+          found == [[True, True]] + [[False, False]] * 3, found)
 
 
 def check_transfers_and_report(bank, undecided):
@@ -141,7 +216,9 @@ def main():
         check("a payment after routine balances outdates the application", outdated(approved[0]))
         check_ledger_beside_orders(bank, suits[len(NEWS):], undecided)
         check_one_application_per_case(bank, approved[len(NEWS) - 1], second_loan)
+        check_ledger_beside_confirmed_balance(bank, undecided)
         check_transfers_and_report(bank, undecided)
+        check_payments_before_import(bank)
     check.finish()
 
 

@@ -57,14 +57,22 @@ bool post_judgment_ledger_lacks_interest(const struct confirmed_balance *b)
     return !b->entry->has_scan && json_member_str(b->entry->stored, key)[0] == 0;
 }
 
+static bool is_start_of_debt(const struct suit_in_history *suit, const struct judgment_entry *e)
+{
+    POOL_EACH(b, suit->judged.balances)
+        if (((const struct confirmed_balance *)b->source)->entry == e) return true;
+    return false;
+}
+
 static enum gz_err describe_balance(const struct post_judgment_context *o,
                                     const struct confirmed_balance *b, struct buf *out)
 {
     struct loan_debt debt = {0};
     memcpy(debt.sums.balances, b->restart.balances, sizeof debt.sums.balances);
-    if (o->suit.debt->suit->judged.balance == NULL &&
-        confirmed_balance_is_beside_orders(o->suit.debt->suit, b->entry)) {
-        TRY(buf_add_str(out, "台账余额，只用于核对，欠款按判项计算："));
+    const struct suit_in_history *suit = o->suit.debt->suit;
+    if (confirmed_balance_is_beside_orders(suit, b->entry) && !is_start_of_debt(suit, b->entry)) {
+        TRY(buf_add_all(out, "台账余额，只用于核对",
+                        suit->judged.balance == NULL ? "，欠款按判项计算：" : "："));
         return b->total == 0 ? buf_add_str(out, "零") : debt_append_breakdown_text(&debt, out);
     }
     TRY(buf_add_str(out, b->approval == NULL ? "待复核的余额（" : "核定的余额（"));

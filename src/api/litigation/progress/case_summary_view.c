@@ -8,6 +8,7 @@
 #include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/unknown_cash.h"
 #include "app/litigation/history/unknown_days.h"
 #include "host/json_object_builder.h"
 #include "base/chinese_date.h"
@@ -73,7 +74,7 @@ static json_t *list_doubts(const struct loan_history *h, const struct suit_in_hi
     add_doubts_about_books(h, suit, doubts);
     if (suit->declaration.awaits_service && !suit_has_known_decision(h, suit->reference))
         add_field(doubts, "提前到期", "送达日未登记");
-    if (omitted_delay_lacks_rate(suit))
+    if (balance != NULL && omitted_delay_lacks_rate(suit))
         add_field(doubts, balance->lacks_rate ? "后续利息" : "后续复利", "利率不详");
     if (omitted_delay_is_statutory(suit, d))
         json_array_append_new(
@@ -150,9 +151,16 @@ json_t *case_summary_view_json(const struct case_timeline_inputs *in)
         debt = (struct loan_debt){.basis = DEBT_UNKNOWN};
     const enum gz_err e = settlement_row_get_state(in->db, loan->facts.matter_id, &settlement);
     if (e != GZ_OK && e != GZ_MISSING) return NULL;
+    DEFER(buf_fini) struct buf unentered = {0};
+    if (unknown_cash_name_unentered(&loan->facts, h, reference, in->payments_since, &unentered) !=
+        GZ_OK)
+        return NULL;
+    json_t *doubts = list_doubts(h, suit, &debt);
+    if (unentered.n > 0)
+        json_array_append_new(
+            doubts, JSON_OBJECT_OF(PUT("name", buf_bytes(&unentered)), PUT("says", "待核对")));
     return JSON_OBJECT_OF(PUT("basis", describe_basis(suit, &debt, loan->today)),
-                          PUT("doubts", list_doubts(h, suit, &debt)),
-                          PUT("parties", list_parties(h, suit)),
+                          PUT("doubts", doubts), PUT("parties", list_parties(h, suit)),
                           PUT("loan", list_loan_fields(in, &loan->facts)),
                           PUT("has_settlement", (bool)(settlement != SETTLEMENT_NONE)));
 }

@@ -7,7 +7,8 @@
 struct case_timeline_inputs {
     const struct suit_progress_inputs *progress;
     const struct loan_memos           *memos;
-    struct db                         *db; /* for the names of staff */
+    struct db                         *db;             /* for the names of staff */
+    struct date                        payments_since; /* the setting, or absent */
 };
 /* Returns a new array of TimelineRow (data/api/pages/bank/timeline.json), or NULL if out of memory.
  */

@@ -16,6 +16,7 @@
 #include "api/litigation/progress/hearing_view.h"
 #include "app/litigation/lists/filed_case_list_row.h"
 #include "app/litigation/lists/determine_suit_stage.h"
+#include "app/litigation/settings/suit_settings.h"
 #include "app/loan/loan_memo_masking.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -251,7 +252,8 @@ static enum gz_err get_timeline(void *ctx, struct page_call *call, json_t **answ
         TRY(loan_memos_mask(c->l->bank, c->l->db, c->loan.facts.matter_id, &memos));
     v.inputs.is_for_timeline = true;
 
-    const struct case_timeline_inputs in = {&v.inputs, &memos, c->l->db};
+    const struct case_timeline_inputs in = {&v.inputs, &memos, c->l->db,
+                                            suit_settings_payments_since(c->l->settings)};
     const struct suit_totals_view     totals = {
             {c->l->bank, c->l->db, &call->who, &call->permit, call->now},
             &c->loan.facts,

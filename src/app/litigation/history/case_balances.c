@@ -92,11 +92,30 @@ struct balance_series case_balances_judge(struct loan_history          *h,
     return s;
 }
 
+static bool is_of_staff(const struct loan_history *h, const struct suit_in_history *suit,
+                        const struct judgment_entry *balance)
+{
+    (void)h;
+    (void)suit;
+    return !confirmed_balance_is_from_sheet(balance);
+}
+
+static bool is_ledger_only_compared(const struct suit_in_history *suit)
+{
+    const struct judgment_entry *newest = NULL;
+    POOL_EACH(e, suit->entries)
+        if (judgment_entry_is_in_force(e, ENTRY_IS_BALANCE) && confirmed_balance_is_from_sheet(e))
+            newest = e;
+    return newest != NULL && confirmed_balance_is_beside_orders(suit, newest);
+}
+
+/* A confirmed balance has sums that the ledger never had, so the ledger is held against itself. */
 struct balance_series case_balances_of_ledger(struct loan_history          *h,
                                               const struct suit_in_history *suit)
 {
-    return suit->judged.balance != NULL ? suit->judged.balances
-                                        : case_balances_judge(h, suit, 0, NULL);
+    if (suit->judged.balance == NULL) return case_balances_judge(h, suit, 0, NULL);
+    return is_ledger_only_compared(suit) ? case_balances_judge(h, suit, 0, is_of_staff)
+                                         : suit->judged.balances;
 }
 
 bool case_balances_continues_ledger(const struct suit_in_history *suit,
@@ -115,4 +134,15 @@ int32_t case_balances_first_day(const struct suit_in_history *suit)
         if (b.approval != NULL && (first == 0 || b.restart.day < first)) first = b.restart.day;
     }
     return first;
+}
+
+int32_t case_balances_last_day(const struct suit_in_history *suit)
+{
+    int32_t last = 0;
+    POOL_EACH(e, suit->entries) {
+        if (!judgment_entry_is_in_force(e, ENTRY_IS_BALANCE)) continue;
+        const struct confirmed_balance b = confirmed_balance_of_entry(suit, e);
+        if (b.approval != NULL && b.restart.day > last) last = b.restart.day;
+    }
+    return last;
 }

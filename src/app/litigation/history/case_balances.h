@@ -15,12 +15,13 @@ typedef bool (*case_balance_test)(const struct loan_history *h, const struct sui
 struct balance_series case_balances_judge(struct loan_history          *h,
                                           const struct suit_in_history *suit, int32_t first_day,
                                           case_balance_test is_void);
-/* Returns the balances from which the debt runs. If there are none, it returns those of the ledger,
- * which are booked out or stand beside the orders. */
+/* Returns the balances from which the debt runs. If the ledger's are booked out, or stand beside
+ * the orders or a balance of staff's, it returns those. */
 struct balance_series case_balances_of_ledger(struct loan_history          *h,
                                               const struct suit_in_history *suit);
 /* Whether the balance is compared with the ledger's last one, and not with the orders. */
 bool                  case_balances_continues_ledger(const struct suit_in_history *suit,
                                                      const struct judged_balance  *b);
-/* Returns the day of the first approved balance, even if the orders replace it; or 0. */
+/* These return the day of an approved balance, even if the orders replace it; or 0. */
 int32_t               case_balances_first_day(const struct suit_in_history *suit);
+int32_t               case_balances_last_day(const struct suit_in_history *suit);

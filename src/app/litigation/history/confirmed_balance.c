@@ -230,13 +230,25 @@ bool confirmed_balance_is_beside_orders(const struct suit_in_history *suit,
     return is_noted_as(BESIDE_ORDERS, suit, balance);
 }
 
+static bool has_balance_of_staff(const struct loan_history *h, const struct suit_in_history *suit)
+{
+    POOL_EACH(e, suit->entries)
+        if (judgment_entry_is_in_force(e, ENTRY_IS_BALANCE) &&
+            !confirmed_balance_is_from_sheet(e) &&
+            days_since_1970_or_zero(e->on) >= confirmed_balance_first_day(h, suit) &&
+            confirmed_balance_of_entry(suit, e).approval != NULL)
+            return true;
+    return false;
+}
+
 /* A balance from before the decision was known follows the contract, whatever its day. Earlier
  * releases stopped the sum instead, and a reviewer may have kept the balance then. */
 static bool gives_way_to_orders(const struct loan_history *h, const struct suit_in_history *suit,
                                 const struct judgment_entry *balance)
 {
+    if (confirmed_balance_is_beside_orders(suit, balance))
+        return !suit->part->is_stand_in || has_balance_of_staff(h, suit);
     if (suit->part->is_stand_in) return false;
-    if (confirmed_balance_is_beside_orders(suit, balance)) return true;
     const struct debt_stop asked = {
         STOP_NEWER_PART, .source = judgment_current_operative_part(h, suit->reference)->record};
     return is_noted_as(BEFORE_DECISION, suit, balance) && !debt_stop_is_harmless(suit, &asked);

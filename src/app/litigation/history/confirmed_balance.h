@@ -52,7 +52,8 @@ struct operative_part *confirmed_balance_stand_in(struct loan_history          *
  * decision was recorded, and those beside its orders. An operative part replaces both. */
 enum gz_err            confirmed_balance_note_undecided(const struct loan_facts *f,
                                                         struct suit_in_history  *suit);
-/* Whether a sheet brought the balance while the debt followed its orders. It can only stop it. */
+/* Whether a sheet brought the balance while the debt followed its orders, or a balance of staff's
+ * that no row can state. It can only stop the sum. */
 bool                   confirmed_balance_is_beside_orders(const struct suit_in_history *suit,
                                                           const struct judgment_entry  *balance);
 /* Adds the balances that count (case_balances.h) to suit->judged, whose terms must be set. */

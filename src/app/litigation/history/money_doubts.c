@@ -310,16 +310,20 @@ struct booked_balance {
     const char                  *record;
     int64_t                      principal; /* of the whole suit */
     int64_t                      repaid;    /* the known money since the last one, less transfers */
+    bool                         is_of_case;
 };
 
-/* A bank corrects its books if the court finds less principal than they have. */
+/* A bank corrects its books if the court or its own staff find less principal than they have. */
 static bool has_followed_judgment(const struct doubt_search *x, struct booked_balance booked)
 {
-    const struct judged_balance *b = booked.judged;
-    const struct operative_part *part = x->suit->part;
-    const int64_t judged = x->suit->judged.terms.awarded[OWED_PRINCIPAL] + part->not_due;
-    return !part->is_stand_in && b->last->principal - b->principal > LOAN_LITTLE_FEN &&
-           llabs(booked.principal - judged) <= LOAN_LITTLE_FEN;
+    const struct judged_balance    *b = booked.judged;
+    const struct operative_part    *part = x->suit->part;
+    const struct confirmed_balance *start = x->suit->judged.balance;
+    int64_t                         found = x->suit->judged.terms.awarded[OWED_PRINCIPAL];
+    if (booked.is_of_case && start != NULL) found = start->restart.balances[OWED_PRINCIPAL];
+    else if (part->is_stand_in) return false;
+    return b->last->principal - b->principal > LOAN_LITTLE_FEN &&
+           llabs(booked.principal - found - part->not_due) <= LOAN_LITTLE_FEN;
 }
 
 /* Returns the transfers that the books may have taken between two days, without a repayment. */
@@ -393,19 +397,37 @@ static int64_t repaid_in_ledger(const struct doubt_search *x, const struct balan
     return sum > 0 ? sum : 0;
 }
 
-/* The orders fix an imported case's debt, but its ledger may show money that nobody entered. */
+/* A ledger's first balance has none before it, so only its principal can be compared. */
+static enum gz_err stop_for_first_of_ledger(const struct doubt_search   *x,
+                                            const struct judged_balance *b)
+{
+    const struct confirmed_balance *start = x->suit->judged.balance, *source = b->source;
+    if (start == NULL) return GZ_OK; /* debt_stop.c compares it with the orders. */
+    const struct booked_balance booked = {b, source->entry->record, .principal = b->principal};
+    const int64_t               paid = confirmed_balance_money_until(x->suit, b->day) -
+                         confirmed_balance_money_until(x->suit, start->restart.day);
+    const int64_t unexplained = start->restart.balances[OWED_PRINCIPAL] - paid - b->principal;
+    return unexplained > LOAN_LITTLE_FEN || has_cleared_books(booked)
+               ? stop_for_balance(x, booked, unexplained)
+               : GZ_OK;
+}
+
+/* The orders or staff fix an imported case's debt, but its ledger may show money that nobody
+ * entered. */
 static enum gz_err stop_for_ledger(const struct doubt_search *x)
 {
-    struct spare_transfers spare = {INT32_MAX, INT32_MIN, 0};
-    if (x->suit->judged.balance != NULL) return GZ_OK;
+    struct spare_transfers      spare = {INT32_MAX, INT32_MIN, 0};
     const struct balance_series ledger = case_balances_of_ledger(x->history, x->suit);
     POOL_EACH(b, ledger) {
-        if (!balance_verdict_counts(b) || b->last == NULL || is_before_start_of_debt(x, b->day))
+        if (!balance_verdict_counts(b) || is_before_start_of_debt(x, b->day)) continue;
+        if (b->last == NULL) {
+            TRY(stop_for_first_of_ledger(x, b));
             continue;
+        }
         const struct confirmed_balance *source = b->source;
-        const struct booked_balance     booked = {b, source->entry->record, b->principal,
-                                                  repaid_in_ledger(x, &ledger, b)};
-        const int64_t                   unexplained = explain_fall(x, booked, &spare);
+        const int64_t                   repaid = repaid_in_ledger(x, &ledger, b);
+        const struct booked_balance booked = {b, source->entry->record, b->principal, repaid, true};
+        const int64_t               unexplained = explain_fall(x, booked, &spare);
         if (case_balances_continues_ledger(x->suit, b) &&
             (unexplained > LOAN_LITTLE_FEN || has_cleared_books(booked)))
             TRY(stop_for_balance(x, booked, unexplained));
@@ -425,7 +447,7 @@ static enum gz_err stop_for_balances(const struct doubt_search *x)
             const int32_t               after = b->last == NULL ? b->day : b->last->day;
             const struct booked_balance booked = {
                 b, b->source, booked_principal(x, b->day),
-                balance_verdict_money_between(&a->notes[i].balances, after, b->day)};
+                .repaid = balance_verdict_money_between(&a->notes[i].balances, after, b->day)};
             const int64_t unexplained = explain_fall(x, booked, &spare);
             if (unexplained > LOAN_LITTLE_FEN || has_cleared_books(booked))
                 TRY(stop_for_balance(x, booked, unexplained));

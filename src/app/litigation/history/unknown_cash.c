@@ -2,6 +2,7 @@
 
 #include "app/litigation/history/case_balances.h"
 #include "base/beijing.h"
+#include "base/chinese_date.h"
 #include "document/imported_record.h"
 #include "litigation/suit_draft_state.h"
 
@@ -246,4 +247,18 @@ bool unknown_cash_follows_total(const struct loan_history *h, const struct suit_
             date_to_days(remark->until) > date_to_days(suit->totals.recovered_until))
             return true;
     return false;
+}
+
+enum gz_err unknown_cash_name_unentered(const struct loan_facts *f, const struct loan_history *h,
+                                        const char *suit, struct date payments_since,
+                                        struct buf *out)
+{
+    const struct suit_in_history *own = loan_history_suit_by_reference(h, suit);
+    const int32_t                 since = days_since_1970_or_zero(payments_since),
+                  last = case_balances_last_day(own);
+    if (since == 0 || since > date_to_days(h->day) || !suit_reference_is_imported(suit))
+        return GZ_OK;
+    if (last == 0 || own->part == NULL || date_is_known(own->paid_on)) return GZ_OK;
+    if (last + 1 >= later_of(since, read_sheets(f, suit).imported_on)) return GZ_OK;
+    return buf_add_all(out, date_in_chinese(date_of_days(last)).text, "之后的回款");
 }

@@ -15,3 +15,9 @@ bool unknown_cash_concerns_suit(const struct loan_history *h, const char *suit);
 /* Whether a sheet after the suit's stated total has none, or its notes' books have fallen without a
  * known payment. All its cash is then only the least. */
 bool unknown_cash_follows_total(const struct loan_history *h, const struct suit_in_history *suit);
+/* A bank that enters its payments here sends no further sheet. So nothing corrects an imported debt
+ * for the time from its last balance until the case was imported, or until the bank began to enter
+ * payments. Appends a name for the money of that time, or nothing if there is no such time. */
+enum gz_err unknown_cash_name_unentered(const struct loan_facts *f, const struct loan_history *h,
+                                        const char *suit, struct date payments_since,
+                                        struct buf *out);

@@ -179,6 +179,28 @@ static bool is_later_balance(const struct value_comparison *x)
     return strcmp(GIVEN(COL_BALANCE_DAY), IN_FORCE(COL_BALANCE_DAY)) > 0;
 }
 
+static bool contradicts_terms_of_staff(const struct value_comparison *x)
+{
+    CASE_VALUE_EACH(term, CASE_VALUE_RANGE(COL_RATE, COL_DELAY))
+        if (import_comparison_of(GIVEN(term), stored_case_value(x->stored, term)) ==
+            VALUE_IN_CONFLICT)
+            return true;
+    return false;
+}
+
+/* A later row cannot replace a balance of staff's whose terms it lacks or contradicts. It may still
+ * show money that nobody has entered. */
+static void choose_last_balance(const struct value_comparison *x)
+{
+    struct stored_case           *s = x->stored;
+    const struct suit_in_history *suit =
+        loan_history_suit_by_reference(s->history, s->row.reference);
+    if (s->setters[COL_BALANCE_DAY] != SET_BY_STAFF || !is_later_balance(x)) return;
+    if (suit->part == NULL) return; /* There is no sum to stop. */
+    if (s->only_compares_ledger || s->is_balance_special || contradicts_terms_of_staff(x))
+        stored_case_turn_to_ledger(s);
+}
+
 static void forget_earlier_sums(struct value_comparison *x, const char *recovered_until)
 {
     const struct stored_case *s = x->stored;
@@ -229,6 +251,7 @@ static const char *why_balance_needs_staff(const struct value_comparison *x)
 {
     const struct stored_case *s = x->stored;
     const char               *day = GIVEN(COL_BALANCE_DAY);
+    if (s->has_pending_balance) return "本案有余额核定待复核：请在复核后再次导入";
     if (s->is_balance_special) return "本案的余额不能由表格更新：请在该案页面核定余额";
     if (day[0] != 0 && strcmp(day, s->revoked_balance_day) == 0)
         return "该日的余额已由本行人员撤销，不再导入：请在该案页面核定余额";
@@ -374,6 +397,13 @@ static void warn_of_void_balance(const struct value_comparison *x, const struct 
         add_notice(x, "裁判晚于余额基准日，原余额不再适用：请填写裁判之后的余额。");
 }
 
+static void warn_of_compared_balance(const struct value_comparison *x,
+                                     const struct case_revision    *r)
+{
+    if (x->stored->only_compares_ledger && (r->changed & CASE_BALANCE_VALUES))
+        add_notice(x, "欠款按判项或本行人员核定的余额计算，表中的余额和利率只用于核对。");
+}
+
 static void warn_of_revoked_end(const struct value_comparison *x, const struct case_revision *r)
 {
     if (imported_case_has_ended_enforcement(&x->stored->in_force) &&
@@ -386,6 +416,7 @@ struct case_revision case_revision_of_stored(struct imported_case *given, struct
                                              struct import_item *item)
 {
     struct value_comparison x = {given, s, .item = item};
+    if (suit_reference_is_imported(s->row.reference)) choose_last_balance(&x);
     x.is_row_outdated = is_row_outdated(&x);
     if (suit_reference_is_imported(s->row.reference)) compare_enforcements(&x);
     struct case_revision r = {s, .recovered_until = day_of_revised_sum(&x),
@@ -405,6 +436,7 @@ struct case_revision case_revision_of_stored(struct imported_case *given, struct
         imported_case_fault(given, fault->column, "%s", fault->cause);
     r.revised.values[COL_CONTRACT] = given->values[COL_CONTRACT];
     warn_of_void_balance(&x, &r);
+    warn_of_compared_balance(&x, &r);
     warn_of_revoked_end(&x, &r);
     case_list_revision_compare_parties(given, &r, item);
     case_list_revision_compare_freezes(given, &r, item);

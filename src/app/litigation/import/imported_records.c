@@ -187,12 +187,12 @@ static enum gz_err add_balance(const struct case_writer *w)
     if (bears_interest && imported_case_is_above_zero(w->c, COL_COMPOUND_RATE))
         (void)snprintf(compound, sizeof compound, "年利率%s%%", TEXT(COL_COMPOUND_RATE));
     add_fields_of_values(w, imported_steps_balance, &fields);
-    if (w->stored != NULL && w->stored->balance != NULL)
+    if (w->stored != NULL && w->stored->only_compares_ledger)
+        add_field(&fields, BALANCE_BESIDE_ORDERS, "是");
+    else if (w->stored != NULL && w->stored->balance != NULL)
         add_field(
             &fields, "about",
             pool_copy_string(w->c->pool, voucher_recorded(w->stored->balance, BYTES_LIT("about"))));
-    if (w->stored != NULL && w->stored->follows_orders)
-        add_field(&fields, BALANCE_BESIDE_ORDERS, "是");
     /* Without a rate the interest follows orders that nobody has entered, so none runs. */
     const char *runs = confirmed_balance_interest_labels[bears_interest  ? RESTART_AT_NAMED_RATE
                                                          : HAS(COL_RATE) ? RESTART_WITHOUT_INTEREST

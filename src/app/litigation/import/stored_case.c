@@ -378,13 +378,33 @@ static void read_balance_values(struct stored_case *s)
     for (size_t value = COL_BALANCE_DAY; value <= COL_DELAY; value++) s->setters[value] = setter;
 }
 
+void stored_case_turn_to_ledger(struct stored_case *s)
+{
+    CASE_VALUE_EACH(value, CASE_BALANCE_VALUES)
+        set_stored_value(s, value, (struct import_value){"", SET_BY_NOBODY});
+    s->balance = s->imported_balance;
+    s->is_balance_special = false;
+    s->only_compares_ledger = true;
+    if (s->balance != NULL) read_balance_values(s);
+}
+
+/* A ledger that stands beside a balance of staff's stays there until they confirm another. */
+static bool only_compares_ledger(const struct stored_case *s, bool has_orders)
+{
+    const struct confirmed_balance *start =
+        loan_history_suit_by_reference(s->history, s->row.reference)->judged.balance;
+    if (start == NULL) return has_orders;
+    return !confirmed_balance_is_from_sheet(start->entry) &&
+           recorded_text(s, s->balance, BALANCE_BESIDE_ORDERS)[0] != 0;
+}
+
 /* The history drops a balance from before the decision, which a sheet may still repeat. */
 static void read_judgment_entries(struct stored_case *s)
 {
     DEFER(json_unref) json_t *list = judgment_entries_of_suit(&s->facts, s->row.reference);
     const char               *entered = "";
     bool                      has_orders = false, is_agreed = false;
-    s->revoked_balance_day = s->imported_balance_day = "";
+    s->revoked_balance_day = "";
     JSON_EACH(stored, list) {
         const struct judgment_entry e = judgment_entry_decode(stored, &s->pool);
         const char                 *day = copy_day(s, e.on);
@@ -398,15 +418,11 @@ static void read_judgment_entries(struct stored_case *s)
             continue;
         s->balance = record_of(s, entered);
         entered = "";
-        if (import_comparison_setter(s->balance) == SET_BY_IMPORT)
-            s->imported_balance_day = recorded_text(s, s->balance, "day");
+        if (import_comparison_setter(s->balance) == SET_BY_IMPORT) s->imported_balance = s->balance;
     }
-    s->follows_orders =
-        has_orders &&
-        loan_history_suit_by_reference(s->history, s->row.reference)->judged.balance == NULL;
-    const bool rests_on_other_orders =
-        s->follows_orders && s->balance != NULL && recorded_text(s, s->balance, "about")[0] != 0;
-    s->is_balance_special = entered[0] != 0 || rests_on_other_orders;
+    s->imported_balance_day = recorded_text(s, s->imported_balance, "day");
+    s->only_compares_ledger = only_compares_ledger(s, has_orders);
+    s->has_pending_balance = entered[0] != 0;
     if (s->balance != NULL) read_balance_values(s);
     const struct enforcement_agreement agreement = enforcement_agreement_of(
         s->history, loan_history_suit_by_reference(s->history, s->row.reference));

@@ -41,10 +41,12 @@ struct stored_case {
     struct { const char **all; size_t n; const char *ended_on, *end; } earlier;
 
     const struct voucher_record *balance, *totals, *write_off; /* in force, or NULL */
-    bool        is_balance_special; /* a row cannot state it, or one awaits its reviewer */
-    bool        follows_orders;     /* its debt does, so a balance is only compared with them */
+    const struct voucher_record *imported_balance; /* the last that an import gave, or NULL */
+    bool        is_balance_special; /* a row cannot state it */
+    bool        has_pending_balance;
+    bool        only_compares_ledger; /* its debt follows the orders, or a balance of staff's */
     const char *revoked_balance_day; /* the latest that staff have revoked, or "" */
-    const char *imported_balance_day; /* of the last balance that an import gave, or "" */
+    const char *imported_balance_day; /* or "" */
     const char *in_year_until;        /* the day of COL_RECOVERED_IN_YEAR, or "" */
 };
 /* clang-format on */
@@ -59,6 +61,9 @@ enum gz_err stored_case_read_suit(struct stored_case *s, const struct litigation
 void        stored_case_end_enforcement(struct stored_case *s);
 /* Likewise makes room for another hearing. */
 void        stored_case_end_hearing(struct stored_case *s);
+/* Leaves the debt to the balance that staff have confirmed. A row then follows the ledger's own
+ * last balance, and is only compared. */
+void        stored_case_turn_to_ledger(struct stored_case *s);
 
 static inline struct import_value stored_case_value(const struct stored_case *s, size_t value)
 {

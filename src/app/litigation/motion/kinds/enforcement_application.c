@@ -13,6 +13,7 @@
 #include "app/litigation/motion/kinds/enforcement_attachments.h"
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
 #include "app/litigation/motion/kinds/enforcement_securities.h"
+#include "app/litigation/history/unknown_cash.h"
 #include "app/litigation/history/unknown_days.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
@@ -512,6 +513,19 @@ static void warn_about_title(struct motion_builder *d)
                    "申请书缺少二审法院或二审案号：请在“登记进展”中登记“二审裁判结果”后重新起草。"));
 }
 
+static enum gz_err warn_of_unentered_payments(struct motion_builder *d)
+{
+    DEFER(buf_fini) struct buf        warning = {0};
+    const struct motion_suit_context *m = d->context;
+    TRY(unknown_cash_name_unentered(m->facts, m->history, m->suit->reference,
+                                    suit_settings_payments_since(m->l->settings), &warning));
+    if (warning.n == 0) return GZ_OK;
+    TRY(buf_add_str(&warning,
+                    "可能未登记齐全，申请金额可能偏高：请对照账务核对，有遗漏的先补登。"));
+    motion_add_reviewer_warning(d, json_of_bytes(buf_bytes(&warning)));
+    return GZ_OK;
+}
+
 static enum gz_err write_requests(struct motion_builder *d, json_t **out)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
@@ -537,6 +551,7 @@ enum gz_err enforcement_application_make_claim(struct motion_builder    *d,
             d, json_sprintf("文书另有判项，未写入申请书，请核对金额和被申请人：%s",
                             d->debt.operative_part->further_orders));
     warn_about_title(d);
+    TRY(warn_of_unentered_payments(d));
     TRY(warn_of_enforcement_deadline(d));
     out->names = list_respondent_names(d);
     out->respondents = respondents_json(d);
