@@ -7,6 +7,7 @@
 #include "api/ui_action_button.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/enforcement_agreement.h"
+#include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/hearing_order.h"
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/suit_judgment_state.h"
@@ -223,7 +224,7 @@ static const char *name_freeze(const struct loan_history *h, const struct manual
     const struct loan_event             freeze = manual_entry_to_event(entry->field_values, &texts);
     const char *asset = loan_history_asset_name(h, loan_event_text_as_c_string(freeze.asset));
     const bool is_right = words_any_in(bytes_str(asset), WORDS("冻结", "股", "债权", "账户"));
-    return freeze.choice == FROZEN_DEPOSIT || is_right ? "冻结" : "查封";
+    return is_right ? "冻结" : enforcement_measure_name_freeze(&freeze);
 }
 
 static void add_entry_row(struct timeline *t, const struct manual_entry *entry)

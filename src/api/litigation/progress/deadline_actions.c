@@ -5,6 +5,7 @@
 
 #include "api/litigation/progress/fee_form.h"
 #include "api/ui_action_button.h"
+#include "app/litigation/deadline/needless_freezes.h"
 #include "app/litigation/lists/motions_that_meet_deadlines.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
@@ -429,6 +430,8 @@ json_t *actions_to_meet_or_extend_deadline(const struct deadline_action_context 
     const struct options_for_meeting_deadline *remedies = &remedies_by_deadline[row->code];
     if (remedies->events == NULL) return json_array();
     DEFER(json_unref) json_t *known = deadline_identifying_fields_json(row);
+    if (needless_freezes_include(row))
+        return buttons_to_enter_named_events_json(o, "released", known);
     if (row->is_paid) return actions_to_enter_court_fee_receipt(o, row, known);
     if (remedies->is_party_bank) json_object_set_new(known, "party", json_string(EVENT_BANK));
     json_t *actions =

@@ -231,8 +231,10 @@ static json_t *choose_next_decision_prompt(const struct next_decision_context *x
     return prompt_for_outlook_json(x->action_context->loan, suit, stage);
 }
 
-static bool is_question_of_task(const struct unresolved_suit_question *q, enum daily_todo_kind task)
+static bool is_question_of_task(const struct unresolved_suit_question *q, const struct todo_item *d)
 {
+    const enum daily_todo_kind task = d->task;
+    if (q->is_about_lifting) return d->next_step == todo_next_step_by_id(NEXT_LIFT_FREEZE);
     if (q->fact_to_verify != NULL) return todo_task_of_check[q->fact_to_verify->kind] == task;
     if (q->is_about_end) return task == DAY_END_UNKNOWN || task == DAY_EFFECT_DUE;
     return (task == DAY_UNSERVED && q->unserved_party_key != NULL) ||
@@ -285,7 +287,7 @@ static json_t *prompt_for_todo_json(const struct next_decision_context *x,
     if (d->task == DAY_ENFORCEABLE && enforcement != NULL)
         return prompt_to_enforce_json(x, enforcement);
     POOL_EACH(q, *x->questions)
-        if ((q->suit[0] == 0 || strcmp(q->suit, reference) == 0) && is_question_of_task(q, d->task))
+        if ((q->suit[0] == 0 || strcmp(q->suit, reference) == 0) && is_question_of_task(q, d))
             return prompt_for_question_json(x, q);
     POOL_EACH(row, loan->rows) {
         const char *suit = deadline_suit_reference(row);

@@ -6,6 +6,8 @@
 #include "api/litigation/suit/missing_day_action.h"
 #include "api/ui_action_button.h"
 #include "api/page_form_upload.h"
+#include "app/litigation/deadline/enforcement_progress.h"
+#include "app/litigation/deadline/needless_freezes.h"
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/history/manual_event_forms.h"
 #include "app/litigation/history/presumed_effect.h"
@@ -175,6 +177,23 @@ static bool has_frozen_assets_but_no_suit(const struct loan_deadlines *loan)
            deadline_rows_find(&loan->rows, LAST_DAY_SUE, NULL) == NULL;
 }
 
+/* `is_frozen` is true until one of the suits that ended without a judgment has the question. */
+static void add_question_on_lifting_freezes(struct suit_question_builder *x, bool *is_frozen)
+{
+    const char *reference = x->suit->reference;
+    const bool  has_ended = suit_event_ending_without_judgment(x->loan->history, reference) != NULL;
+    bool        is_asked = has_ended && *is_frozen;
+    POOL_EACH(row, x->loan->rows)
+        is_asked |= needless_freezes_include(row) && freeze_deadline_concerns_suit(row, reference);
+    if (!is_asked) return;
+    const struct unresolved_suit_question q = {reference, "请申请解除保全",
+                                               has_ended ? "诉讼已结束，" LIFT_FREEZE
+                                                         : "债务已清偿，" LIFT_FREEZE,
+                                               "released", .is_about_lifting = true};
+    POOL_APPEND(x->pool, x->list, &q);
+    *is_frozen = false;
+}
+
 static void add_ambiguous_party_question(struct suit_question_builder        *x,
                                          const struct ambiguous_party_record *r)
 {
@@ -206,12 +225,7 @@ struct unresolved_suit_questions list_unresolved_suit_questions(const struct loa
         add_questions_on_unserved_defendants(&x);
         add_question_on_how_suit_ended(&x);
         add_question_on_end_of_freeze(&x);
-        if (!is_frozen ||
-            suit_event_ending_without_judgment(loan->history, suit->reference) == NULL)
-            continue;
-        add_question_to_staff_about_suit(&x, "请申请解除保全", "诉讼已结束，" LIFT_FREEZE,
-                                         "released");
-        is_frozen = false;
+        add_question_on_lifting_freezes(&x, &is_frozen);
     }
     POOL_EACH(record, loan->history->ambiguous_party_records)
         add_ambiguous_party_question(&x, record);

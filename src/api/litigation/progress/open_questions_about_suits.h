@@ -26,8 +26,9 @@ struct unresolved_suit_question {
     /* Set if the question asks staff which party a loan record means, because the name in the
      * record fits several parties. */
     const struct ambiguous_party_record *ambiguous_record;
-    bool is_about_end; /* It asks how the suit ended, or when its decision took effect. */
-    bool is_about_freezes;
+    bool is_about_end;     /* It asks how the suit ended, or when its decision took effect. */
+    bool is_about_freezes; /* It asks for their last days. */
+    bool is_about_lifting;
 };
 struct unresolved_suit_questions {
     struct unresolved_suit_question *all;

@@ -5,6 +5,7 @@
 #include "api/litigation/progress/hearing_view.h"
 #include "api/ui_action_button.h"
 #include "app/litigation/deadline/earliest_deadlines.h"
+#include "app/litigation/deadline/needless_freezes.h"
 #include "app/litigation/lists/court_fee_status.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
@@ -267,6 +268,7 @@ static void fill_service_stage(struct suit_stage_builder *g)
 
 static json_t *describe_end_of_freeze(struct suit_stage_builder *g, const struct deadline *row)
 {
+    if (needless_freezes_include(row)) return json_string("待解除");
     if (row->is_earliest) return json_string("到期日不详，可能已失效");
     return format_day_phrase(g,
                              earliest_deadlines_is_end_assumed(row) ? "到期日不详，最长至" : "至",
@@ -292,6 +294,7 @@ static void fill_preservation_stage(struct suit_stage_builder *g)
     const bool have_all_lapsed = first == NULL && json_array_size(g->facts) > 0;
     if (have_all_lapsed && g->source->is_for_timeline) set_stage_state(g, "bad", "保全已失效", "");
     if (first == NULL) return;
+    if (needless_freezes_include(first)) return set_stage_state(g, "warn", "待申请解除保全", "");
     const bool is_near = first->level != DEADLINE_QUIET;
     DEFER(json_unref)
     json_t *state = is_near ? json_string("待申请续行保全") : json_sprintf("%zu 项保全中", frozen);

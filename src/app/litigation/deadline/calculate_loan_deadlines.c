@@ -1,5 +1,6 @@
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 
+#include "app/litigation/deadline/needless_freezes.h"
 #include "app/litigation/history/suit_progress.h"
 #include <stdlib.h>
 #include <string.h>
@@ -39,6 +40,7 @@ static enum gz_err append_date_between_texts(const char *prefix, struct date d, 
 
 static enum gz_err describe_deadline_dates(const struct deadline *row, struct buf *out)
 {
+    if (needless_freezes_include(row)) return buf_add_str(out, "无须续行，请申请解除");
     if (row->last.year == 0) return buf_add_str(out, "不再受期限限制");
     if (row->code == LAST_DAY_HEARING) {
         TRY(append_date_between_texts("", row->last, row->time[0] == 0 ? "" : " ", out));
@@ -370,6 +372,7 @@ enum gz_err deadline_rows_calculate(const struct loan_history *history, struct d
             !is_overtaken_by_judgment(history, &rows[i]))
             rows[all.n++] = rows[i];
     earliest_deadlines_revise_rows(history, day, &all);
+    needless_freezes_revise_rows(history, day, &all);
     TRY(fee_refund_deadlines_add(history, day, &all));
     TRY(enforcement_deadlines_add(history, day, pool, &all));
     POOL_EACH(row, all) silence_if_already_applied(history, row);

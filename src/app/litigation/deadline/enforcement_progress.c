@@ -82,8 +82,8 @@ static void add_freeze_measure(struct enforcement_measure_list_builder *x,
     if (unknown_days_lack_end_of_freeze(x->h, e)) until = (struct date){0};
     insert_enforcement_measure(
         x, (struct enforcement_measure_row){
-               e->choice == FROZEN_DEPOSIT ? "冻结" : "查封", "", name_of_asset(x->h, e->asset),
-               e->on, until, "", is_over || find_next_asset_event(x->h, e, ON(RELEASED)) != NULL});
+               enforcement_measure_name_freeze(e), "", name_of_asset(x->h, e->asset), e->on, until,
+               "", is_over || find_next_asset_event(x->h, e, ON(RELEASED)) != NULL});
 }
 
 static void add_manually_entered_measure(struct enforcement_measure_list_builder *x,

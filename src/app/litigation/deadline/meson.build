@@ -11,6 +11,7 @@ app_sources += files(
   'entered_case_number.c',
   'entered_fee.c',
   'loan_deadlines.c',
+  'needless_freezes.c',
   'fee_refund_deadlines.c',
   'screen_suit_for_expired_rights.c',
 )

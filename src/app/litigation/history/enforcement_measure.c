@@ -232,3 +232,9 @@ enum gz_err enforcement_measure_expect_money(struct loan_history *h)
     }
     return GZ_OK;
 }
+
+const char *enforcement_measure_name_freeze(const struct loan_event *freeze)
+{
+    if (bytes_equal_c_string(freeze->code, UNKNOWN_KIND_CODE)) return "查封、冻结";
+    return freeze->choice == FROZEN_DEPOSIT ? "冻结" : "查封";
+}

@@ -28,3 +28,8 @@ void        enforcement_measure_add_stops(const struct loan_facts *f, struct loa
                                           struct suit_in_history *suit);
 /* Adds a task for each measure whose money has not arrived to an otherwise complete history. */
 enum gz_err enforcement_measure_expect_money(struct loan_history *h);
+
+/* The code of a freeze whose kind nobody has stated. Its term is then that of a deposit. */
+#define UNKNOWN_KIND_CODE "kind_unknown"
+/* Returns 冻结 or 查封, or both if the freeze's kind is unknown. */
+const char *enforcement_measure_name_freeze(const struct loan_event *freeze);

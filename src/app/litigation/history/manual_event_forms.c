@@ -530,8 +530,10 @@ struct loan_event manual_entry_to_event(const json_t *entry, struct memory_pool 
         json_object_set_new(event, "code", json_string(TERMINATED_CODE));
     /* A freeze of unknown kind is watched as the one that ends soonest. LAW 民诉法解释#485 */
     if (strcmp(name, event_shapes[EVENT_PRESERVED].name) == 0 &&
-        json_object_get(event, "kind") == NULL)
+        json_object_get(event, "kind") == NULL) {
         json_object_set_new(event, "kind", json_string("deposit"));
+        json_object_set_new(event, "code", json_string(UNKNOWN_KIND_CODE));
+    }
     pool->has_failed |= event == NULL;
     return loan_event_decode(event, pool);
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "app/litigation/deadline/earliest_deadlines.h"
+#include "app/litigation/deadline/needless_freezes.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history/unknown_cash.h"
@@ -65,7 +66,7 @@ static bool is_deadline_shown_in_calendar(const struct deadline *deadline)
 {
     return deadline->code == LAST_DAY_FEE || deadline->code == LAST_DAY_SUPPLEMENT ||
            deadline->code == LAST_DAY_HEARING || deadline->code == LAST_DAY_ACCEPT ||
-           earliest_deadlines_lacks_end_of_freeze(deadline);
+           earliest_deadlines_lacks_end_of_freeze(deadline) || needless_freezes_include(deadline);
 }
 
 /* Returns the placeholder for a loan whose deadlines cannot be calculated. Any of those deadlines

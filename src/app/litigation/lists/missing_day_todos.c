@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/litigation/deadline/needless_freezes.h"
 #include "app/litigation/history/presumed_effect.h"
 #include "app/litigation/lists/choose_todo_next_step.h"
 
@@ -33,7 +34,9 @@ enum gz_err missing_day_todos_add_freeze(struct todo_list                 *l,
     for (const struct deadline *earlier = loan->calendar_rows.all; earlier < row; earlier++)
         if (earlier->code == LAST_DAY_RENEW && strcmp(earlier->asset_suit, row->asset_suit) == 0)
             return GZ_OK;
-    return add_task(l, loan, row->asset_suit, NEXT_FREEZE_END, (struct date){0});
+    return add_task(l, loan, row->asset_suit,
+                    needless_freezes_include(row) ? NEXT_LIFT_FREEZE : NEXT_FREEZE_END,
+                    (struct date){0});
 }
 
 enum gz_err missing_day_todos_add_receipt(struct todo_list                 *l,

@@ -4,7 +4,7 @@
 #include "app/litigation/lists/todo_list.h"
 
 /* `row` is one of the loan's calendar rows: a freeze without an end day, whose longest term is not
- * near. The freezes of one suit share their task. */
+ * near, or one that is to be lifted. The freezes of one suit share their task. */
 enum gz_err missing_day_todos_add_freeze(struct todo_list                 *l,
                                          const struct loan_deadlines_view *loan,
                                          const struct deadline            *row);

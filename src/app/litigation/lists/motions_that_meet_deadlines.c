@@ -1,5 +1,6 @@
 #include "app/litigation/lists/motions_that_meet_deadlines.h"
 
+#include "app/litigation/deadline/needless_freezes.h"
 #include "app/litigation/lists/unix_time_to_date.h"
 #include "store/litigation/motion_row.h"
 
@@ -18,7 +19,7 @@ const struct motion_to_meet_deadline *motion_that_meets_deadline(const struct lo
     const struct suit_in_history *suit =
         loan_history_suit_by_reference(history, deadline_suit_reference(row));
     if (suit->reference[0] == 0 || row->who != DEADLINE_OF_BANK ||
-        row->state == DEADLINE_SUSPENDED_BY_SUIT)
+        row->state == DEADLINE_SUSPENDED_BY_SUIT || needless_freezes_include(row))
         return NULL;
     for (size_t i = 0; i < COUNT_OF(row_motions); i++)
         if (row->code == row_motions[i].code) return &row_motions[i];

@@ -62,6 +62,8 @@ static const struct todo_next_step named_steps[NEXT_STEPS] = {
                          .title = "记录有变更"},
     [NEXT_FREEZE_END] = {"freeze_end", "法院可能定有更短的期限，到期未续封即失效：请对照裁定补填。",
                          "补填到期日", PLACE_SUIT, .title = "查封到期日待补"},
+    [NEXT_LIFT_FREEZE] = {"lift_freeze", "已清偿或撤诉：请申请法院解除，解除后登记。", "登记解除",
+                          PLACE_SUIT, .title = "保全待解除"},
     [NEXT_JUDGMENT_RECEIPT] =
         {"judgment_receipt", "判决可能尚未生效。上诉期为收到判决书后 15 日，登记收到日后方可计算。",
          "登记收到日", PLACE_SUIT, .title = "上诉期不详"},

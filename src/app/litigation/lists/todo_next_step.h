@@ -66,6 +66,7 @@ enum todo_next_step_id {
     NEXT_OF_LOAN,
     NEXT_TELL_COURT,
     NEXT_FREEZE_END,
+    NEXT_LIFT_FREEZE,
     NEXT_JUDGMENT_RECEIPT,
     NEXT_STEPS
 };

@@ -5,6 +5,7 @@
 
 #include "app/litigation/deadline/earliest_deadlines.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
+#include "app/litigation/deadline/needless_freezes.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/motion/kinds/motion_builder.h"
 #include "base/refusal.h"
@@ -88,7 +89,8 @@ static enum gz_err list_frozen_assets(const struct motion_builder *d, json_t **o
     POOL_EACH(row, rows) {
         const struct loan_event *measure =
             row->code == LAST_DAY_RENEW ? latest_freeze_of_asset(d, row->asset) : NULL;
-        if (measure != NULL) json_array_append_new(*out, frozen_asset_json(d, row, measure));
+        if (measure != NULL && !needless_freezes_include(row))
+            json_array_append_new(*out, frozen_asset_json(d, row, measure));
     }
     return GZ_OK;
 }

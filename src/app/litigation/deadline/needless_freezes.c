@@ -1,0 +1,69 @@
+#include "app/litigation/deadline/needless_freezes.h"
+
+#include "app/litigation/history/omitted_delay.h"
+#include "app/litigation/history/suit_progress.h"
+
+static const struct deadline_wording lifting = {
+    "renew", "保全", .required_action = "申请解除查封、冻结",
+    .consequence = "未及时申请解除的，须赔偿对方损失", .legal_source = "保全规定23"};
+
+bool needless_freezes_include(const struct deadline *row)
+{
+    return row->wording == &lifting;
+}
+
+/* The freeze also secures the other loans of the case, and the interest that the bank reserves. */
+static bool is_wholly_paid(const struct loan_history *h, const struct suit_in_history *suit,
+                           struct date day)
+{
+    const struct debt_suit_and_party_filter scope = {.suit = suit->reference};
+    struct loan_debt                        debt;
+    if (suit_enforcement_completed_event(h, suit->reference) != NULL) return true;
+    if (suit->in_case.first != NULL && suit->in_case.first[0] != 0) return false;
+    return date_is_known(suit->paid_on) && loan_debt_on_day(h, scope, day, &debt) == GZ_OK &&
+           !omitted_delay_exists(suit, &debt);
+}
+
+/* A lapsed freeze cannot be had back, so a typed payment counts only after its review. */
+static bool awaits_review_of_payment(const struct loan_history *h)
+{
+    POOL_EACH(check, h->checks)
+        if (check->kind == CHECK_SETTLED || check->kind == CHECK_ENFORCEMENT_ENDED) return true;
+    return false;
+}
+
+/* A refusal or dismissal may yet be reversed on appeal, unless a later suit has taken its place.
+ * LAW 保全规定#23 */
+static bool are_all_suits_over(const struct loan_history *h, struct date day)
+{
+    bool is_over = false;
+    POOL_EACH(suit, h->suits) {
+        if (suit_last_event_of_kinds(h, suit->reference, ON(FILED)) == NULL) continue;
+        const struct loan_event *end = suit_event_ending_without_judgment(h, suit->reference);
+        if (end == NULL && !is_wholly_paid(h, suit, day)) return false;
+        is_over = end == NULL || loan_event_kind_is_in(end, ON(WITHDRAWN) | ON(DEEMED_WITHDRAWN));
+    }
+    return is_over && !awaits_review_of_payment(h);
+}
+
+void needless_freezes_revise_rows(const struct loan_history *h, struct date day,
+                                  struct deadline_rows *rows)
+{
+    const bool prepares_suit = deadline_rows_find(rows, LAST_DAY_SUE, NULL) != NULL;
+    size_t     kept_n = 0;
+    if (deadline_rows_find(rows, LAST_DAY_RENEW, NULL) == NULL || prepares_suit ||
+        !are_all_suits_over(h, day))
+        return;
+    POOL_EACH(row, *rows) {
+        if (row->code == LAST_DAY_RENEW) {
+            if (row->state == DEADLINE_EXPIRED) continue;
+            row->wording = &lifting;
+            row->state = DEADLINE_RUNNING;
+            row->level = DEADLINE_QUIET;
+            row->last = row->latest = (struct date){0};
+            row->is_earliest = false;
+        }
+        rows->all[kept_n++] = *row;
+    }
+    rows->n = kept_n;
+}
