@@ -11,13 +11,27 @@ def is_for_today(row):
     return row["level"] or (row["who"] == "court" and row["state"] != "running")
 
 
+def is_being_enforced(events, suit):
+    steps = [e["event"] for e in events
+             if e.get("suit") == suit and e["event"] in ("enforcement", "enforcement_ended")]
+    return steps[-1:] == ["enforcement"]
+
+
+def as_tasks(rows, events):
+    """While an enforcement runs, its period is no task, even if the bank applied late."""
+    return [row | {"level": None}
+            if row["code"] == "enforce" and is_being_enforced(events, row["suit"]) else row
+            for row in rows]
+
+
 def count_rows(borrowers, today):
     """{borrower: his rows}, of the script's own account."""
     lines = (json.dumps({"day": today, "events": b.events(today)}, default=str) for b in borrowers)
     answers = run_with_stdin("\n".join(lines), "calc", "deadlines", "--json").stdout.splitlines()
     refused = [answer for answer in answers if '"rows"' not in answer]
     assert len(answers) == len(borrowers) and not refused, refused
-    return {b: json.loads(answer)["rows"] for b, answer in zip(borrowers, answers, strict=True)}
+    return {b: as_tasks(json.loads(answer)["rows"], b.events(today))
+            for b, answer in zip(borrowers, answers, strict=True)}
 
 
 class DaysWatch:
