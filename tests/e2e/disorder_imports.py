@@ -1,17 +1,16 @@
 """The lives of test_disorder.py whose judged suit comes from the bank's ledger. No court here has
 it, so staff enter its enforcement. The ledger's balance allows for an earlier payment, which the
-core system may report only after the import."""
+core system may report only after the import. That payment then changes no sum, and stops none."""
 import threading
 
 from support.year.borrower import BORROWER, GUARANTOR
 
 from disorder_appeals import AppealHands, number_of
 from disorder_lives import (DAYS, DECIDED, EFFECTIVE, END, ENFORCED, PAY_BY, RIGHT, START, Parts,
-                            Step, noise, step)
+                            Step, step)
 from disorder_money import EnforcedLife, recovery_steps
 from old_cases import as_csv
 from suit_facts import COURTS
-from suit_year_hands import offered
 from suit_year_loan import Claim, Suit, yuan
 
 IMPORTS_FROM = 3001  # the number of the first of these lives
@@ -32,10 +31,9 @@ class ImportedLife(EnforcedLife):
             one for one in OF_IMPORTS if rng.random() < 0.5}
 
     def tell_story(self, _parties, _rng):
-        early = ([Step("pay_early", EARLY, ENFORCED), noise("keep_balance", ENFORCED)]
-                 if "reported late" in self.disorders else [step("pay_early", EARLY)])
+        early = Step("pay_early", EARLY, ENFORCED if "reported late" in self.disorders else EARLY)
         arrives = END if "number late" in self.disorders else ENFORCED
-        return [step("import_suit", ENFORCED), *early, *recovery_steps(self.disorders),
+        return [step("import_suit", ENFORCED), early, *recovery_steps(self.disorders),
                 Step("enter_number", ENFORCED, arrives)]
 
     def edit_ledger(self, row):
@@ -65,11 +63,6 @@ class ImportedLife(EnforcedLife):
     @property
     def cash_before_import(self):
         return self.fen("pay_early") * bool(self.news("pay_early"))
-
-    @property
-    def needs_answer(self):
-        is_late = self.last_of("import_suit", "pay_early", "keep_balance") == "pay_early"
-        return super().needs_answer or (self.is_decided and is_late)
 
     @property
     def unreported_principal(self):
@@ -113,11 +106,6 @@ class ImportHands(AppealHands):
 
     def pay_early(self, life, one):
         return self.pay_at_counter(life, one, "early")
-
-    def keep_balance(self, life, _one):
-        route, reviewer = f"suits/{life.suit.reference}/judged", self.staff.reviewer
-        self.office.act(route, offered(reviewer.ask(route), "no_change"),
-                        {"reason": "台账已扣除"}, by=reviewer)
 
     def enter_number(self, life, one):
         self.enter(life, one, "enforcement_numbered", case_no=number_of(life, "02执"))
