@@ -1,13 +1,15 @@
 #!/usr/bin/python3
 """A loan that next month's file lacks may have been settled. All people are invented."""
+import json
 from datetime import date
 
 from support.bank.case_commands import run_with_stdin
 from support.bank.lacking_bank import (DECEMBER, NOVEMBER, OCTOBER, REFUSAL, SEPTEMBER, TODAY,
                                        LackingBank, cases, lacking, loans)
 from support.bank.monthly_bank import CASES, LOANS, scans_of
-from support.consortium import Checks, Consortium
+from support.consortium import Checks, Consortium, run
 from support.evidence_client import Api
+from support.robots.fake_robot import FakeRobot
 from support.suits.motions import BankStaffClient
 from support.waiting import until
 from support.year.simulation import set_simulated_date
@@ -169,12 +171,42 @@ def check_queued_filing(bank):
     until(filing, lambda one: one["state"] == "filed")
 
 
+def check_robot(bank):
+    """The next file arrives while a robot fills in the court's website."""
+    contract, site = "HT-40", "法院立案网站"
+    bank.carry_out(LOANS, loans("2027-01-07", [contract], 借款人电话="15400000001"),
+                   scans_of([contract]))
+    suit = bank.suits[contract] = bank.draft(contract)["reference"]
+    answers = bank.chain.folder / "answers.json"
+    answers.write_text(json.dumps({"court": "云汀市望海区人民法院"}), encoding="utf-8")
+    assert (said := bank.ask("yu", "draft", contract, "--answers", answers))[0] == 0, said
+    bank.approve(suit)
+    permitted = run("robot", "permission", site, "--by", "test", "--document", "1号", "--hours",
+                    "00:00-24:00", "--every-day", "--rate", 10, "--socket", bank.chain.socket)
+    assert permitted.returncode == 0, permitted.stderr
+    assert (said := bank.ask("yu", "file", suit, "--site"))[0] == 0, said
+    bank.go_to(date(2027, 1, 20))
+    robot = FakeRobot(bank.chain.socket, None, None, None)
+    robot.call("account", system=site, name="lian", by="test",
+               values={"地址": "http://127.0.0.1:1/", "用户": "lian", "密码": "Lian@2026"})
+    task = robot.call("lease", browser="1", version="played")["task"]
+    robot.lease = task["lease"]
+
+    def refusal():
+        return robot.call("beat", task=task["id"], steps=[], submits=True).get("refusal", "")
+    check("a robot may submit a suit whose loan is in the last file", not refusal())
+    bank.carry_out(LOANS, loans("2027-01-19", STAYING[:2]))
+    check("but not once a file lacks it", REFUSAL in refusal(), refusal())
+    check("and it may after the answer", bank.answer(contract) == 200 and not refusal())
+
+
 def main():
     set_simulated_date(TODAY)
     with Consortium() as chain:
         bank = LackingBank(chain)
         for step in (begin, check_parts_of_files, check_stops, check_answers, check_later_balances,
-                     check_cases, check_scope, check_stored_files, check_queued_filing):
+                     check_cases, check_scope, check_stored_files, check_queued_filing,
+                     check_robot):
             step(bank)
     check.finish()
 
