@@ -1,6 +1,6 @@
 #!/usr/bin/python3
-"""The court joins two suits that were drafted here, and its fee is listed only once. All people
-are invented."""
+"""The court joins two suits that were drafted here, so that they share a fee and a freeze. All
+people are invented."""
 from datetime import date, timedelta
 
 from support.bank.importing_bank import LOANS, ImportingBank
@@ -32,11 +32,11 @@ def refusal(bank, suit, event, **values):
     return "" if status == 200 else said["detail"]
 
 
-def file_suit(bank, contract):
+def file_suit(bank, contract, serial):
     assert not bank.stops(contract), bank.codes
     suit = bank.reference
     assert (said := bank.ask("feng", "approve", suit, "--confirm"))[0] == 0, said
-    number = f"（{date.today().year}）鲁9902民初810号"
+    number = f"（{date.today().year}）鲁9902民初{serial}号"
     assert not (said := refusal(bank, suit, "filed")), said
     assert not (said := refusal(bank, suit, "accepted", case_no=number, number_reason="")), said
     return suit
@@ -45,6 +45,35 @@ def file_suit(bank, contract):
 def listed(bank):
     bank.chain.wait_for_jobs()
     return sorted(row.get("amount", "") for row in bank.officer.must_send("fees")["due"])
+
+
+def check_offers(bank, joined, alone):
+    def has_offers(suit):
+        acts = bank.officer.must_send(f"suits/{suit}/days")["acts"]
+        return "减半" in str(next(act for act in acts if act["key"] == "fee_due"))
+
+    found = [has_offers(suit) for suit in (*joined, alone)]
+    check("no fee is offered for a part of a case's claim", found == [False, False, True], found)
+
+
+def freeze_tasks(bank, *suits):
+    bank.chain.wait_for_jobs()
+    items = [one for row in bank.officer.must_send("today?order=kind&open=all")["duties"]
+             for one in row.get("loans", [row]) if one["code"] in ("renew", "lift_freeze")]
+    return [[one["code"] for one in items if one["suit"] == suit] for suit in suits]
+
+
+def check_freezes(bank, joined, alone):
+    for suit in (joined, alone):
+        assert not (said := refusal(bank, suit, "preserved", thing="工资账户", kind="存款",
+                                    until=day(-14))), said
+        assert not (said := refusal(bank, suit, "withdrawn")), said
+    found = freeze_tasks(bank, joined, alone)
+    check("a withdrawn suit's freeze is to be lifted, unless its case has another loan",
+          found == [["renew"], ["lift_freeze"]], found)
+    file_suit(bank, "XD-804", 811)
+    found = freeze_tasks(bank, alone)
+    check("also if that loan's number is entered later", found == [["renew"]], found)
 
 
 def check_fees(bank, first, second):
@@ -65,9 +94,13 @@ def check_fees(bank, first, second):
 def main():
     with Consortium() as chain:
         bank = ImportingBank(chain)
-        sheets = {LOANS: [overdue_loan("XD-801"), overdue_loan("XD-802")]}
+        sheets = {LOANS: [overdue_loan(f"XD-{n}") for n in range(801, 805)]}
         bank.approve(bank.upload(sheets, scans(sheets))[0])
-        check_fees(bank, file_suit(bank, "XD-801"), file_suit(bank, "XD-802"))
+        joined = file_suit(bank, "XD-801", 810), file_suit(bank, "XD-802", 810)
+        alone = file_suit(bank, "XD-803", 811)
+        check_offers(bank, joined, alone)
+        check_fees(bank, *joined)
+        check_freezes(bank, joined[0], alone)
     check.finish()
 
 

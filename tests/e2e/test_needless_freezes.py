@@ -3,47 +3,69 @@
 invented."""
 from datetime import date
 
-from support.bank.ledger_bank import ENFORCED, PENDING, LedgerBank, case
+from support.bank.ledger_bank import ENFORCED, JUDGED, PENDING, LedgerBank, case
 from support.consortium import Checks, Consortium
 from support.year.simulation import set_simulated_date
 
+from old_loans import scan
+
 check = Checks()
 TODAY = date(2026, 11, 5)
+ENDING = {"查封财产": "工资账户", "查封日": "2025-11-20", "查封到期日": "2026-11-19"}
+ZERO = {"本金": "0", "利息": "0"}
+COMPLETE = {"执行结果": "执行完毕", "执行结束日": "2026-10-20"}
+WITHDRAWN = {"结案方式": "撤诉", "裁判日": "2026-10-20"}
+
+
+def tasks(bank, *suits):
+    bank.chain.wait_for_jobs()
+    home = bank.officer.must_send("today?order=kind&open=all")
+    items = [one for row in home["duties"] for one in row.get("loans", [row])
+             if one["code"] in ("renew", "freeze_end", "lift_freeze")]
+    return [[one["code"] for one in items if one["suit"] == suit] for suit in suits]
+
+
+def enter(bank, suit, event, **values):
+    status, said = bank.officer.send(f"suits/{suit}/days", {
+        "act": "enter", "event": event, "on": "2026-11-03", "suit": suit, **values},
+        proof=scan("凭证"))
+    assert status == 200, said
+
+
+def pay(bank, suit, amount):
+    return bank.officer.must_send(f"suits/{suit}/judged", {
+        "act": "transfer", "on": "2026-11-01", "way": "法院执行款", "amount": amount})["record"]
+
+
+def review(bank, suit):
+    asks = bank.reviewer.must_send(f"suits/{suit}/days")["asks"]
+    act = next(one for one in asks if "待复核" in one["title"])["acts"][0]
+    bank.reviewer.must_send(f"suits/{suit}/days", act["with"] | {"act": act["key"]})
 
 
 def check_freezes_of_ended_cases(bank):
-    def asks(*suits):
-        bank.chain.wait_for_jobs()
-        home = bank.officer.must_send("today?order=kind&open=all")
-        items = [one for row in home["duties"] for one in row.get("loans", [row])
-                 if one["code"] in ("renew", "freeze_end", "lift_freeze")]
-        return [[one["code"] for one in items if one["suit"] == suit] for suit in suits]
-
-    ending = {"查封财产": "工资账户", "查封日": "2025-11-20", "查封到期日": "2026-11-19"}
-    zero = {"本金": "0", "利息": "0"}
     owing, paid, closed, withdrawn, endless, lapsed, typed, reserved, shared, _ = bank.import_cases(
-        case(41, ENFORCED | ending), case(42, ENFORCED | ending | zero),
-        case(43, ENFORCED | ending | zero, 执行结果="执行完毕", 执行结束日="2026-10-20"),
-        case(44, PENDING | ending, 结案方式="撤诉", 裁判日="2026-10-20"),
-        case(45, ENFORCED | ending | zero, 查封到期日=""),
-        case(46, ENFORCED | ending | zero, 查封到期日="2026-10-19"), case(47, ENFORCED | ending),
-        case(48, ENFORCED | ending, 此后的加倍利息="照计"),
-        case(49, ENFORCED | ending | zero), case(49, ENFORCED, 合同编号="AJ-49B"))
-    found = asks(owing, paid, closed, withdrawn, endless, lapsed, shared)
+        case(41, ENFORCED | ENDING), case(42, ENFORCED | ENDING | ZERO),
+        case(43, ENFORCED | ENDING | ZERO | COMPLETE),
+        case(44, PENDING | ENDING | WITHDRAWN),
+        case(45, ENFORCED | ENDING | ZERO, 查封到期日=""),
+        case(46, ENFORCED | ENDING | ZERO, 查封到期日="2026-10-19"), case(47, ENFORCED | ENDING),
+        case(48, ENFORCED | ENDING, 此后的加倍利息="照计"),
+        case(49, ENFORCED | ENDING | ZERO), case(49, ENFORCED, 合同编号="AJ-49B"))
+    found = tasks(bank, owing, paid, closed, withdrawn, endless, lapsed, shared)
     check("a paid or withdrawn case's freeze is to be lifted, unless another loan needs it",
           found == [["renew"], *[["lift_freeze"]] * 4, [], ["renew"]], found)
+    payment = pay(bank, typed, "103000")
+    pay(bank, reserved, "104000")
+    check("a payment that awaits its reviewer keeps the renewal", tasks(bank, typed) == [["renew"]])
     for suit in (typed, reserved):
-        bank.officer.must_send(f"suits/{suit}/judged", {
-            "act": "transfer", "on": "2026-11-01", "way": "法院执行款",
-            "amount": "103000" if suit == typed else "104000"})
-    check("a payment that awaits its reviewer keeps the renewal", asks(typed) == [["renew"]])
-    for suit in (typed, reserved):
-        page = bank.reviewer.must_send(f"suits/{suit}/days")
-        act = page["asks"][0]["acts"][0]
-        bank.reviewer.must_send(f"suits/{suit}/days", act["with"] | {"act": act["key"]})
-    found = asks(typed, reserved)
+        review(bank, suit)
+    found = tasks(bank, typed, reserved)
     check("so does interest that the bank has reserved",
           found == [["lift_freeze"], ["renew"]], found)
+    bank.officer.must_send(f"suits/{typed}/judged",
+                           {"act": "take_back", "record": payment, "reason": "款项被退回"})
+    check("a reversed payment brings the renewal back", tasks(bank, typed) == [["renew"]])
     page = bank.officer.must_send(f"suits/{paid}/days?next=todo")
     check("its page asks for the release, and offers no renewal",
           page["asks"][page["next"]["ask"]]["title"] == "请申请解除保全"
@@ -52,7 +74,36 @@ def check_freezes_of_ended_cases(bank):
     bank.officer.must_send(f"suits/{paid}/days", {
         "act": "enter", "event": "released", "on": str(TODAY), "thing": "工资账户",
         "reason": "裁定"})
-    check("the release ends the task", asks(paid) == [[]])
+    check("the release ends the task", tasks(bank, paid) == [[]])
+
+
+def check_freezes_still_needed(bank):
+    cases = {
+        "a blank for the interest": case(61, ENFORCED | ENDING, 本金="0", 利息=""),
+        "a paid judgment that the bank appeals": case(
+            62, PENDING | ENDING | ZERO, 裁判日="2026-10-12"),
+        "a paid loan whose suit is still pending": case(63, PENDING | ENDING | ZERO),
+        "a withdrawal after the judgment": case(64, JUDGED | ENDING),
+        "a freeze that is newer than the withdrawal": case(65, PENDING | WITHDRAWN),
+        "an ended enforcement whose money has not come": case(66, ENFORCED | ENDING),
+        "a withdrawal for one loan of two": case(67, PENDING | ENDING | WITHDRAWN),
+        "an ended enforcement for one loan of two": case(68, ENFORCED | ENDING | ZERO | COMPLETE),
+        "a write-off": case(69, ENFORCED | ENDING | ZERO, 核销日="2026-06-01"),
+        "unpaid costs": case(70, ENFORCED | ENDING | ZERO, 其他费用="2300"),
+        "a withdrawn application for enforcement": case(
+            71, ENFORCED | ENDING | COMPLETE, 执行结果="撤回申请")}
+    suits = bank.import_cases(*cases.values(), case(67, PENDING, 合同编号="AJ-67B"),
+                              case(68, ENFORCED, 合同编号="AJ-68B"))[:len(cases)]
+    _, appealed, _, judged, frozen_anew, ended, *_ = suits
+    enter(bank, appealed, "appealed", party="本行", on="2026-10-20")
+    enter(bank, judged, "withdrawn")
+    enter(bank, frozen_anew, "preserved", thing="货车", kind="动产", until="2026-11-20")
+    enter(bank, ended, "enforcement_ended", how="执行完毕")
+    review(bank, ended)
+    for name, found in zip(cases, tasks(bank, *suits), strict=True):
+        check(f"{name} keeps the renewal", found == ["renew"], found)
+    asks = bank.officer.must_send(f"suits/{judged}/days")["asks"]
+    check("a page that asks for the release then says when to renew", "照常续行" in str(asks), asks)
 
 
 def check_kinds_of_freezes(bank):
@@ -74,6 +125,7 @@ def main():
     with Consortium() as chain:
         bank = LedgerBank(chain)
         check_freezes_of_ended_cases(bank)
+        check_freezes_still_needed(bank)
         check_kinds_of_freezes(bank)
     check.finish()
 

@@ -49,9 +49,9 @@ enum gz_err case_number_index_of_loan(struct db *db, int64_t loan_id, struct cas
 static enum gz_err mark_sharing_loans_changed(struct db *db, const struct case_number_row *row)
 {
     DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
-    if (row->is_entered) TRY(case_number_index_find(db, row->number, &rows));
-    const size_t n = case_number_rows_count_entered(&rows); /* with this row */
-    if (n < 2 || n > CASE_LOANS_MAX + 1) return GZ_OK;
+    TRY(case_number_index_find(db, row->number, &rows)); /* They include this row. */
+    const size_t n = row->is_entered ? case_number_rows_count_entered(&rows) : rows.n;
+    if (rows.n < 2 || n > CASE_LOANS_MAX + 1) return GZ_OK;
     POOL_EACH(one, rows) TRY(loan_mark_changed(db, one->loan_id));
     return GZ_OK;
 }

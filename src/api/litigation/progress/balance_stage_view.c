@@ -50,13 +50,6 @@ static void add_stop_item(const struct post_judgment_context *o, const struct de
                                          PUT_IF(has_scan, "scan", stop->source)));
 }
 
-/* Only an import stores a balance without its paper. In staff's form, a blank means zero. */
-bool post_judgment_ledger_lacks_interest(const struct confirmed_balance *b)
-{
-    const char *key = confirmed_balance_components[OWED_INTEREST].key;
-    return !b->entry->has_scan && json_member_str(b->entry->stored, key)[0] == 0;
-}
-
 static bool is_start_of_debt(const struct suit_in_history *suit, const struct judgment_entry *e)
 {
     POOL_EACH(b, suit->judged.balances)
@@ -84,7 +77,7 @@ static enum gz_err describe_balance(const struct post_judgment_context *o,
         TRY(money_add_grouped(money_of_fen(b->restart.credited), out));
         TRY(buf_add_str(out, "元"));
     }
-    if (post_judgment_ledger_lacks_interest(b))
+    if (confirmed_balance_lacks_interest(b))
         TRY(buf_add_str(out, "。台账未填利息，基准日之前的利息按 0 计算，可能少计"));
     TRY(buf_add_str(out, "。此后的利息"));
     TRY(confirmed_balance_describe_interest(b, out));

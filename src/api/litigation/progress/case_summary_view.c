@@ -69,7 +69,7 @@ static json_t *list_doubts(const struct loan_history *h, const struct suit_in_hi
 {
     const struct confirmed_balance *balance = suit->judged.balance;
     json_t                         *doubts = json_array();
-    if (balance != NULL && balance->total > 0 && post_judgment_ledger_lacks_interest(balance))
+    if (balance != NULL && balance->total > 0 && confirmed_balance_lacks_interest(balance))
         add_field(doubts, "此前利息", "台账未填");
     add_doubts_about_books(h, suit, doubts);
     if (suit->declaration.awaits_service && !suit_has_known_decision(h, suit->reference))

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/deadline/entered_fee.h"
-#include "app/litigation/history/shared_case.h"
+#include "app/litigation/history/case_identity.h"
 #include "app/litigation/history/suit_progress.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -70,5 +70,5 @@ void fee_form_propose_values(const struct loan_history *h, const struct manual_e
     if (suit == NULL) return;
     if (kind == EVENT_FEE_PAID) prefill_payment(&suit->fee_noticed, fields);
     /* The fee of a case with several loans does not follow from one loan's claim. */
-    else if (shared_case_of_suit(h, suit->reference) == NULL) offer_fees_for_claim(suit, fields);
+    else if (!case_identity_is_shared(suit)) offer_fees_for_claim(suit, fields);
 }

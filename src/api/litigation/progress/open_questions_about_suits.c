@@ -182,14 +182,16 @@ static void add_question_on_lifting_freezes(struct suit_question_builder *x, boo
 {
     const char *reference = x->suit->reference;
     const bool  has_ended = suit_event_ending_without_judgment(x->loan->history, reference) != NULL;
-    bool        is_asked = has_ended && *is_frozen;
+    bool        is_needless = false;
     POOL_EACH(row, x->loan->rows)
-        is_asked |= needless_freezes_include(row) && freeze_deadline_concerns_suit(row, reference);
-    if (!is_asked) return;
-    const struct unresolved_suit_question q = {reference, "请申请解除保全",
-                                               has_ended ? "诉讼已结束，" LIFT_FREEZE
-                                                         : "债务已清偿，" LIFT_FREEZE,
-                                               "released", .is_about_lifting = true};
+        is_needless |=
+            needless_freezes_include(row) && freeze_deadline_concerns_suit(row, reference);
+    if (!is_needless && !(has_ended && *is_frozen)) return;
+    const char *says = has_ended ? "诉讼已结束，" LIFT_FREEZE : "债务已清偿，" LIFT_FREEZE;
+    if (!is_needless)
+        says = "诉讼已结束，" LIFT_FREEZE "上诉、执行或同案其他贷款仍需保全的，请照常续行。";
+    const struct unresolved_suit_question q = {reference, "请申请解除保全", says, "released",
+                                               .is_about_lifting = true};
     POOL_APPEND(x->pool, x->list, &q);
     *is_frozen = false;
 }

@@ -40,8 +40,6 @@ void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
 /* Returns the address of a stored paper as a new string, or NULL. `paper` may be NULL. */
 json_t *post_judgment_paper_address(const struct decided_suit_context *s,
                                     const struct received_decision    *paper);
-/* Returns whether the balance comes from a ledger whose cell for the interest was blank. */
-bool    post_judgment_ledger_lacks_interest(const struct confirmed_balance *b);
 /* Appends the button that marks an event as changing the debt. */
 void    post_judgment_offer_stop(const struct post_judgment_context *o, json_t *actions);
 /* Returns whether the judgment is not yet final and staff have not yet entered what it orders. The

@@ -166,3 +166,23 @@ enum gz_err case_identity_update_index(const struct litigation_context *l, int64
     POOL_EACH(row, wanted) is_stored &= has_entry(&stored, row);
     return is_stored ? GZ_OK : replace_entries(l->db, &stored, &wanted);
 }
+
+bool case_identity_is_shared(const struct suit_in_history *suit)
+{
+    return suit->in_case.first != NULL && suit->in_case.first[0] != 0;
+}
+
+enum gz_err case_identity_mark_shared(const struct litigation_context *l, int64_t loan_id,
+                                      struct loan_history *h)
+{
+    POOL_EACH(suit, h->suits) {
+        DEFER(case_number_rows_fini) struct case_number_rows rows = {0};
+        struct case_identity                                 id;
+        if (case_identity_is_shared(suit)) continue;
+        TRY(case_identity_of_suit(l->bank, h, suit, &id));
+        if (id.is_known) TRY(case_number_index_find(l->db, id.number, &rows));
+        POOL_EACH(row, rows)
+            if (row->loan_id != loan_id) suit->in_case.first = suit->reference;
+    }
+    return GZ_OK;
+}

@@ -30,3 +30,9 @@ enum gz_err case_identity_find_suit(const struct bank *bank, const struct loan_h
 /* Makes the index agree with the loan's history. Call this outside a transaction. */
 enum gz_err case_identity_update_index(const struct litigation_context *l, int64_t loan_id,
                                        const struct loan_history *h);
+/* Makes each suit that is in no shared_case.h, but whose number another loan has, the first loan of
+ * a case of its own. Suits that were drafted here and then joined by the court are such suits. */
+enum gz_err case_identity_mark_shared(const struct litigation_context *l, int64_t loan_id,
+                                      struct loan_history *h);
+/* Whether the suit's case has other loans, however they came to be sued. */
+bool        case_identity_is_shared(const struct suit_in_history *suit);

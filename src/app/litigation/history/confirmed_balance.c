@@ -36,6 +36,13 @@ bool confirmed_balance_is_from_sheet(const struct judgment_entry *entry)
     return strcmp(entry->entered.reason, BALANCE_FROM_SHEET) == 0;
 }
 
+/* Only an import stores a balance without its paper. In staff's form, a blank means zero. */
+bool confirmed_balance_lacks_interest(const struct confirmed_balance *b)
+{
+    const char *key = confirmed_balance_components[OWED_INTEREST].key;
+    return !b->entry->has_scan && balance_text(b->entry, key)[0] == 0;
+}
+
 static bool has_compound_rate(const struct confirmed_balance *b)
 {
     return b->compound_text[0] != 0 && strcmp(b->compound_text, BALANCE_NO_COMPOUND) != 0;

@@ -28,6 +28,8 @@ struct confirmed_balance {
 #define BALANCE_FROM_SHEET    "依据本行案件台账" /* the reason of an imported balance */
 #define BALANCE_BESIDE_ORDERS "beside_orders"    /* a field of its record */
 bool                         confirmed_balance_is_from_sheet(const struct judgment_entry *entry);
+/* Whether the balance comes from a ledger whose cell for the interest was blank. */
+bool                         confirmed_balance_lacks_interest(const struct confirmed_balance *b);
 /* Decodes an entry of the kind ENTRY_IS_BALANCE. The result borrows from the entry and the suit. */
 struct confirmed_balance     confirmed_balance_of_entry(const struct suit_in_history *suit,
                                                         const struct judgment_entry  *entry);

@@ -510,7 +510,8 @@ static enum gz_err calculate_debt_and_build_history(struct history_sources s, st
     q.remainder = NULL;
     q.served_complaints = (struct served_complaints){0};
     if (loan_calculate_claim(&q, &memory, &claim, &why) == GZ_MEMORY) return GZ_MEMORY;
-    return build_loan_history(s, &q, &claim, out);
+    TRY(build_loan_history(s, &q, &claim, out));
+    return s.is_alone ? GZ_OK : case_identity_mark_shared(s.l, s.f->matter_id, *out);
 }
 
 enum gz_err loan_history_build_alone(const struct litigation_context *l, const struct loan_facts *f,
