@@ -250,6 +250,31 @@ def check_phone(life):
           Decimal(life.on_phone()["pay"]["amount"]) == before - 3000, life.on_phone())
 
 
+def check_deducted_payment(life):
+    """The judged 10,000.00 of one loan allow for the later of two earlier payments."""
+    judged, other = import_rows(life, row("L-1", 95, "", **RECENT | NO_BALANCE),
+                                row("L-2", 95, "10000", **RECENT))
+    route = f"suits/{judged}/judged"
+    offer = next(act for act in stage(life, judged, "judgment")["acts"] if act["key"] == "judgment")
+    life.officer.ask(route, prefilled_values(offer) | {
+        "act": "judgment", "principal": "10000", "counted_until": "2025-05-01", "runs": "不再计息",
+        "day_base": "360", **dict.fromkeys(("interest", "penalty", "compound", "costs", "fee"), "0")
+    })
+    for on, amount in (("2025-05-10", "1000"), ("2025-05-20", "3000")):
+        transfer(life, judged, amount, on=on, reason="先抵充本笔贷款")
+    question = next(act for act in stage(life, judged, "balance")["acts"]
+                    if act["key"] == "deducted")
+    life.officer.ask(route, {"act": "deducted", "on": "逐笔确认", "payment.1": "未扣除",
+                             "payment.2": "已扣除", **question["with"]})
+    debts = [life.debt(suit)["owed"] for suit in (judged, other)]
+    check("each payment is deducted once",
+          [one["principal"] for one in debts] == ["9000.00", "10000.00"], debts)
+    transfer(life, judged, debts[0]["total"], reason="先抵充本笔贷款")
+    check("so the rest of that loan is no surplus for the other",
+          listed_debts(life, other) == ["10000.00"] and owed(life, judged) == ["0.00"],
+          owed(life, judged, other))
+
+
 def check_unknown_debt(life):
     known, _ = import_rows(life, row("D-1", 4, "1000", **NO_INTEREST),
                            row("D-2", 4, "", **NO_BALANCE))
@@ -538,6 +563,7 @@ def main():
         check_many_loans(life)
         check_phone(life)
         check_previewed_share(life)
+        check_deducted_payment(life)
     check.finish()
 
 

@@ -66,7 +66,6 @@ static struct received_payment_list gather_payments(struct case_division *x)
             }
             m.matching_repayments = m.doubtful_repayments = (struct received_payment_list){0};
             m.booked_on = (struct date){0};
-            m.deduction = DEDUCTION_BY_DAY;
             if (m.is_staff_entered_transfer) received_payment_list_insert(&transfers, m, x->pool);
             else add_booked_part(&repayments, m, x->pool);
         }
@@ -281,10 +280,13 @@ static enum gz_err divide_payment(struct case_division *x, const struct received
 {
     struct divided_payment p = {m, .left = m->amount};
     while (!identifier_list_contains(x->all[p.source].records, bytes_str(m->record))) p.source++;
+    /* That one loan's sums have not deducted the payment says nothing about another's. */
+    struct received_payment elsewhere = *m;
+    if (m->deduction == DEDUCTION_NOT_MADE) elsewhere.deduction = DEDUCTION_BY_DAY;
     for (size_t i = 0; i < x->n; i++) {
         x->debts[i] =
             (struct competing_debt){.tie = tie_to_loan(&x->all[i], x->all[p.source].loan, m)};
-        TRY(measure_debt(&x->all[i], m, &x->debts[i]));
+        TRY(measure_debt(&x->all[i], i == p.source ? m : &elsewhere, &x->debts[i]));
     }
     if (!x->all[p.source].is_unknown) p.left = payment_division_apply(x->debts, x->n, m->amount);
     const struct dated_sum whole = {
