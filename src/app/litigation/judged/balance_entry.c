@@ -93,14 +93,16 @@ static enum gz_err ask_about_each_payment(struct form *form, struct dated_sums p
     static const struct form_field_display_condition if_singly = {"on", {SINGLY}};
     if (form->body != NULL && !json_member_is(form->values, "on", SINGLY)) return GZ_OK;
     for (size_t i = 0; i < payments.n; i++) {
-        DEFER(wiped_buf_fini) struct buf label = {0};
+        DEFER(wiped_buf_fini) struct buf hint = {0};
         const struct payment_key         key = key_of_payment(i);
-        TRY(buf_addf(&label, "第 %zu 笔：%s还款 ", i + 1,
-                     date_in_chinese(date_of_days(payments.all[i].day)).text));
-        TRY(money_add_grouped(money_of_fen(payments.all[i].amount), &label));
-        TRY(buf_add_str(&label, " 元"));
-        TRY(buf_add_byte(&label, 0));
-        ASK(form, NULL, key.text, (const char *)label.p, TYPED_CHOICE, .when = &if_singly,
+        char                             label[48];
+        (void)snprintf(label, sizeof label, "第 %zu 笔", i + 1);
+        TRY(buf_add_all(&hint, date_in_chinese(date_of_days(payments.all[i].day)).text, "还款 "));
+        TRY(money_add_grouped(money_of_fen(payments.all[i].amount), &hint));
+        TRY(buf_add_str(&hint, " 元"));
+        TRY(buf_add_byte(&hint, 0));
+        ASK(form, NULL, key.text, label, TYPED_CHOICE, .when = &if_singly,
+            .hint = (const char *)hint.p,
             .choices = FORM_CHOICES({.word = DEDUCTED}, {.word = "未扣除"}));
     }
     return GZ_OK;
