@@ -3,6 +3,7 @@
 another balance for one, deducts repayments in his own words for three, grants one in full, and
 writes the last one's sums by hand. with_released_side.py runs this with an earlier release on one
 side. All people are invented."""
+import json
 import os
 import re
 from datetime import date
@@ -11,10 +12,12 @@ from functools import partial
 from time import time as unix_time
 from types import SimpleNamespace
 
+from support.bank.case_commands import CaseCommands
 from support.consortium import Checks, Consortium, is_cosigned
 from support.court.judgment_files import explain_answers, prefilled_values, remove_draft_marks
 from support.court.judgment_pdfs import text_to_pdf
 from support.defendant_portal import DefendantPortal
+from support.loans.scripted_loan import PASSWORD
 from support.suits import motions
 from support.suits.defendant_phone_checks import DefendantPhone
 from support.suits.imported_suits import ImportedSuits
@@ -119,6 +122,14 @@ class Suit:
 
     def confirm(self, answers):
         self.life.judge.ask(f"{self.case}/operative", answers)
+
+    def type_of_sent_part(self):
+        _, status = CaseCommands(self.life.chain).ask("officer", "status", password=PASSWORD)
+        [entry] = [one for suit in status["suits"] for filing in suit["filings"]
+                   if filing["reference"] == self.reference
+                   for one in filing["status"]["docket"] if one["code"] == "operative"]
+        path = f"filings/ccb.sd/{self.reference}/files/{entry['files'][0]['sm3']}"
+        return json.loads(self.life.judge.ask(path))["type"]
 
     def offered(self, key):
         return [act for stage in self.life.officer.ask(self.judged).get("stages", [])
@@ -264,6 +275,8 @@ def check_adopted_repayment_travels(suit):
     suit.confirm(known)
     suit.adopt()
     check("the repayment is deducted once", suit.owed() == (DEDUCTED_SUMS[0],) * 2, suit.debt())
+    check("and a released bank can read the part",
+          RELEASED or suit.type_of_sent_part() == "guzheng/operative/v1")
     check("the defendant reads that it is", suit.on_party_page()["deducted_until"] == "2026-03-25")
 
 
@@ -283,6 +296,8 @@ def check_earlier_repayment_is_not_swallowed(suit):
               "total" not in suit.debt().get("owed", {}), suit.debt())
         return
     suit.adopt()
+    check("a part that skips a repayment has a type of its own",
+          RELEASED or suit.type_of_sent_part() == "guzheng/operative/v3")
     check("neither bank nor phone guesses", suit.owed() == (None, None), suit.debt())
     [act] = suit.offered("deducted")
     has_all("the officer reads what the court has said", act["says"], "5,644.00",
