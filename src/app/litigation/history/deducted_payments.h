@@ -1,15 +1,9 @@
-/* A judgment or settlement may have deducted repayments from after the day of the claim. Unless the
- * books agree with the repayments or the day that it names, an officer must say which. */
+/* An officer says which of the payments in doubt (doubtful_payments.h) a judgment or settlement has
+ * deducted. The sum is stopped until he has. */
 #pragma once
-#include "app/litigation/history/filed_claim.h"
+#include "app/litigation/history/doubtful_payments.h"
 #include "app/litigation/history/staff_judgment_entries.h"
 
-struct doubtful_payments {
-    struct dated_sums each;             /* in the order of their days; empty: there is no doubt */
-    struct dated_sums totals;           /* each day with such a payment, and their total up to it */
-    int32_t           undisputed_until; /* the sums allow for the payments up to this day anyway */
-    int32_t           after, decided;   /* the payments between these days are all asked about */
-};
 /* Lists the payments in doubt, whether or not the question is answered. */
 struct doubtful_payments deducted_payments_in_doubt(const struct loan_history    *h,
                                                     const struct suit_in_history *suit,

@@ -11,6 +11,7 @@ app_sources += files(
   'debt_json.c',
   'debt_stop.c',
   'deducted_payments.c',
+  'doubtful_payments.c',
   'due_by_complaint.c',
   'entered_service.c',
   'other_borrower.c',

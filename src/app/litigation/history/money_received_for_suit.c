@@ -9,6 +9,11 @@
 #include "litigation/judged/duplicate_payment.h"
 #include "litigation/lenient_text_compare.h"
 
+int32_t received_payment_booked_day(const struct received_payment *m)
+{
+    return days_since_1970_or_zero(m->booked_on.year != 0 ? m->booked_on : m->on);
+}
+
 void received_payment_list_insert(struct received_payment_list *list, struct received_payment m,
                                   struct memory_pool *pool)
 {

@@ -47,9 +47,11 @@ struct received_payment {
     int64_t     divided_amount;
     const char *other_contract;
 };
+/* Returns booked_on if it is set, or else the payment's own day. */
+int32_t received_payment_booked_day(const struct received_payment *m);
 /* Inserts the payment in date order, after all other payments of the same day. */
-void received_payment_list_insert(struct received_payment_list *list, struct received_payment m,
-                                  struct memory_pool *pool);
+void    received_payment_list_insert(struct received_payment_list *list, struct received_payment m,
+                                     struct memory_pool *pool);
 
 /* Adds both lists to suit->received_payments, such that money which is in both counts once. */
 void received_payment_list_merge(struct suit_in_history      *suit,

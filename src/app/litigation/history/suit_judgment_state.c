@@ -180,7 +180,7 @@ int32_t judgment_day_of_recovery(const struct received_payment   *m,
 {
     const int32_t seized = days_since_1970_or_zero(m->seized_on),
                   open = judged->terms.deducted_until + 1;
-    const int32_t arrived = days_since_1970_or_zero(m->booked_on.year != 0 ? m->booked_on : m->on);
+    const int32_t arrived = received_payment_booked_day(m);
     if (m->deduction == DEDUCTION_MADE && arrived >= open) return open - 1;
     if (m->deduction == DEDUCTION_NOT_MADE && arrived < open) return open;
     if (seized == 0 || seized > arrived || arrived < open) return arrived;

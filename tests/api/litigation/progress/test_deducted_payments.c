@@ -165,6 +165,68 @@ static void the_books_may_date_the_deducted_payment_later(void **state)
     assert_true(is_asked(&d));
 }
 
+static void the_books_may_take_the_deducted_payment_in_parts(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-06-10", DOCKET(JUDGED));
+    take_step(&d, enter_judgment, STATED(NO_INTEREST ",'costs':'0'"));
+    record_repayment(d.sued.loan, "2025-05-08", "4000.00", "0.00", "");
+    assert_debt(&d, "owed/total", "95980.00");
+    record_repayment(d.sued.loan, "2025-05-08", "1000.00", "0.00", "");
+    assert_ok(answer(&d, "2025-05-08"));
+    assert_debt(&d, "owed/total", "99980.00");
+}
+
+/* Forty more days add 600.00 and 5.64 to the claim's interest. */
+#define LATER_SUMS(more)                                                                           \
+    "{'counted_until':'2025-04-09','compound':'45.64','fee':'0'," more NO_INTEREST "}"
+#define CORRECTED(sums) LATER_SUMS("'replaces':true,'reason':'更正'," sums)
+
+static void sums_of_a_later_day_must_show_the_payments_before_it(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    take_step(&d, enter_judgment, LATER_SUMS("'penalty':'4600'"));
+    assert_debt(&d, "owed/total", "108585.64");
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
+    assert_ok(answer(&d, "未扣除"));
+    assert_debt(&d, "owed/total", "103585.64");
+
+    /* The payment went to the principal, or to the costs and the interest. */
+    point_at_part(&d);
+    take_step(&d, enter_judgment, CORRECTED("'principal':'95000','penalty':'4588','costs':'0'"));
+    assert_debt(&d, "owed/total", "100573.64");
+    take_step(&d, enter_judgment, CORRECTED("'principal':'100000','penalty':'2600','costs':'0'"));
+    assert_debt(&d, "owed/total", "103585.64");
+
+    /* A small payment may be lost in the interest's rounding. */
+    record_repayment(d.sued.loan, "2025-03-26", "50.00", "0.00", "");
+    assert_ok(answer(&d, "2025-03-25"));
+    assert_debt(&d, "owed/total", "103535.64");
+
+    /* The court has refused costs and interest, and more than was paid. */
+    point_at_part(&d);
+    take_step(&d, enter_judgment, CORRECTED("'penalty':'1000'"));
+    assert_true(is_asked(&d));
+}
+
+#define AGREED(more)                                                                               \
+    "{'deducted_until':'2025-03-31','fee':'0','delay':'照计','days':'10'" more NO_INTEREST "}"
+
+static void a_settlements_day_stands_unless_its_sums_lack_too_little(void **state)
+{
+    DEFER(judged_desk_fini)
+    struct judged_desk d =
+        open_desk(state, "2025-05-10",
+                  DOCKET(ACCEPTED "," ENTRY("decision", "05-06", ",'result':'mediation'")));
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
+    record_repayment(d.sued.loan, "2025-04-20", "100.00", "0.00", "");
+    take_step(&d, enter_court_settlement, AGREED(",'principal':'90000'"));
+    assert_debt(&d, "owed/total", "97880.00");
+    take_step(&d, enter_court_settlement,
+              AGREED(",'replaces':true,'reason':'更正','principal':'100000'"));
+    assert_ok(answer(&d, "未扣除"));
+    assert_debt(&d, "owed/total", "102880.00");
+}
+
 /* "It changes nothing" could mean either answer. */
 static void a_reviewer_cannot_wave_the_question_away(void **state)
 {
@@ -286,6 +348,9 @@ int main(int argc, char **argv)
         INSTALLED_TEST(another_cut_does_not_hide_an_earlier_repayment),
         INSTALLED_TEST(two_payments_of_one_day_are_answered_singly),
         INSTALLED_TEST(the_books_may_date_the_deducted_payment_later),
+        INSTALLED_TEST(the_books_may_take_the_deducted_payment_in_parts),
+        INSTALLED_TEST(sums_of_a_later_day_must_show_the_payments_before_it),
+        INSTALLED_TEST(a_settlements_day_stands_unless_its_sums_lack_too_little),
         INSTALLED_TEST(a_reviewer_cannot_wave_the_question_away),
         INSTALLED_TEST(a_settlement_is_asked_about_unless_its_plan_has_begun),
         INSTALLED_TEST(sums_beside_an_unknown_claim_may_allow_for_any_repayment),

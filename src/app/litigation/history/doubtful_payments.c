@@ -1,0 +1,344 @@
+#include "app/litigation/history/doubtful_payments.h"
+
+#include <stdlib.h>
+
+#include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/history/operative_part_from_court.h"
+#include "app/litigation/history/suit_judgment_state.h"
+#include "base/chinese_date.h"
+#include "litigation/judged/award_shortfall.h"
+
+static int64_t total_between(struct dated_sums payments, int32_t after, int32_t last)
+{
+    int64_t total = 0;
+    POOL_EACH(paid, payments)
+        if (paid->day > after && paid->day <= last) total += paid->amount;
+    return total;
+}
+
+/* --- the days and payments in question -------------------------------------------------------- */
+
+/* The entry of 维持原判 has the appeal's day, but the sums of the first judgment. */
+static int32_t day_of_orders(const struct loan_history *h, const struct suit_in_history *suit,
+                             const struct judgment_entry *entry)
+{
+    const struct date first_on = suit_summarise_decision(h, suit->reference).first_on;
+    const bool        is_upheld = strcmp(entry->entered.reason, JUDGMENT_UPHELD_REASON) == 0;
+    return days_since_1970_or_zero(is_upheld && first_on.year != 0 ? first_on : entry->on);
+}
+
+static bool is_claim_known(const struct filed_claim *claim)
+{
+    return !claim->lacks_complaint && claim->interest_until.year != 0;
+}
+
+/* Beside an unknown claim, the sums may lack any amount. */
+static int64_t shortfall_of(const struct operative_part *p, const struct filed_claim *claim)
+{
+    if (!is_claim_known(claim)) return INT64_MAX;
+    struct dated_claim asked = {claim->sums,
+                                .until = days_since_1970_or_zero(claim->interest_until)};
+    (void)rate_parse_percent(bytes_str(claim->penalty_rate), &asked.highest_rate);
+    asked.lowest_rate = claim->penalty_from == 0 ? asked.highest_rate : claim->lowest_rate;
+    return award_shortfall(p, asked);
+}
+
+/* The judge's repayments explain only his own sums. */
+static struct dated_sums adopted_by_judge(const struct suit_in_history *suit)
+{
+    const struct operative_part *court = court_operative_part_if_ready(suit), *own = suit->part;
+    if (court == NULL || court->counted_until != own->counted_until ||
+        court->deducted_until != own->deducted_until ||
+        court->sums.principal != own->sums.principal ||
+        awarded_sums_total(court->sums) != awarded_sums_total(own->sums))
+        return (struct dated_sums){0};
+    return court->repayments;
+}
+
+/* The sums may or may not allow for the payments of the days after `after`, up to the decision. */
+struct doubtful_days {
+    int32_t after, decided; /* 0: there are no such days */
+    int32_t of_sums;        /* the last day whose payments the paper as such allows for */
+    bool    is_settlement;
+};
+
+/* A confirmed balance has replaced the sums. A settlement with an instalment up to its own day
+ * counts the earlier payments towards its sums. */
+static struct doubtful_days find_doubtful_days(const struct loan_history    *h,
+                                               const struct suit_in_history *suit,
+                                               const struct filed_claim     *claim,
+                                               struct memory_pool           *pool)
+{
+    const struct judgment_entry *entry = judgment_current_operative_part(h, suit->reference);
+    if (entry == NULL || suit->judged.balance != NULL) return (struct doubtful_days){0};
+    struct operative_part silent = *entry->part;
+    const int32_t         stated = silent.deducted_until, decided = day_of_orders(h, suit, entry);
+    const bool            is_settlement = silent.document_kind == DECIDED_BY_SETTLEMENT;
+    if (silent.instalments.n > 0 && silent.instalments.all[0].day <= decided)
+        return (struct doubtful_days){0};
+    silent.deducted_until = 0;
+    const int32_t of_sums = operative_part_debt_terms(&silent, decided, pool).deducted_until;
+    const int32_t claimed =
+        is_claim_known(claim) ? days_since_1970_or_zero(claim->interest_until) : 0;
+    /* A mere first day of interest says nothing that could be compared with the claim. */
+    const bool is_dated =
+        silent.counted_until != 0 || stated > claimed || adopted_by_judge(suit).n > 0;
+    const int32_t after = claimed > of_sums || (claimed != 0 && is_dated) ? claimed : of_sums;
+    /* The day that a settlement names is agreed, like that of its sums. */
+    return (struct doubtful_days){after, decided, is_settlement && stated != 0 ? stated : of_sums,
+                                  is_settlement};
+}
+
+/* A borrower can still pay before the judgment on its day. But the court's money of that day
+ * enforces it, and any money of a settlement's day performs that. overlooked_payments.h has shown
+ * some payments to be missed, and has booked them later. */
+static bool is_in_doubt(const struct received_payment *m, struct doubtful_days days)
+{
+    const int32_t day = days_since_1970_or_zero(m->on);
+    if (day == days.decided && (days.is_settlement || strcmp(m->channel, MONEY_FROM_COURT) == 0))
+        return false;
+    return day > days.after && day <= days.decided && m->amount > 0 &&
+           received_payment_booked_day(m) <= day;
+}
+
+static struct dated_sums list_payments(const struct suit_in_history *suit,
+                                       struct doubtful_days days, struct memory_pool *pool)
+{
+    struct dated_sums list = {0};
+    POOL_EACH(m, suit->received_payments) {
+        const struct dated_sum paid = {days_since_1970_or_zero(m->on), m->amount};
+        if (is_in_doubt(m, days)) POOL_APPEND(pool, list, &paid);
+    }
+    return list;
+}
+
+/* --- sums that run past the claim's day ------------------------------------------------------- */
+
+/* A payment saves interest, at most 0.05 % a day, and a year of 365 days bears 1/72 less of it than
+ * one of 360. Neither is a cut. */
+static int64_t leeway_of_interest(const struct filed_claim *claim, struct doubtful_days days,
+                                  int64_t paid)
+{
+    const int64_t base = paid + claim->sums.principal / 72;
+    return LOAN_LITTLE_FEN + base * (days.of_sums - days.after) / 2000;
+}
+
+/* Sums as of a day should allow for the payments up to it, but a court knows only those that it was
+ * told of. So they must lack just that much of the claim. A settlement may lack more, since the
+ * parties have agreed on it and yield as they please. */
+static bool shows_earlier_payments(const struct operative_part *p, const struct filed_claim *claim,
+                                   struct doubtful_days days, struct dated_sums booked)
+{
+    const int64_t paid = total_between(booked, days.after, days.of_sums);
+    const bool    has_day = p->counted_until != 0 || days.is_settlement;
+    if (paid <= LOAN_LITTLE_FEN || !has_day || !is_claim_known(claim)) return true;
+    const int64_t cut = shortfall_of(p, claim), leeway = leeway_of_interest(claim, days, paid);
+    if (days.is_settlement) return cut >= paid - leeway;
+    if (llabs(claim->sums.principal - p->sums.principal - paid) <= LOAN_LITTLE_FEN) return true;
+    POOL_EACH(one, booked)
+        if (one->day <= days.of_sums && one->amount > LOAN_LITTLE_FEN && one->amount <= 2 * leeway)
+            return false;
+    return llabs(cut - paid) <= leeway;
+}
+
+/* --- what the court says it has deducted ------------------------------------------------------ */
+
+static int64_t total_of_day(struct dated_sums payments, int32_t day)
+{
+    return total_between(payments, day - 1, day);
+}
+
+/* Whether each day with a payment, up to `last`, has just what the judge has deducted for it. */
+static bool agree_until(struct dated_sums booked, struct dated_sums adopted, int32_t last)
+{
+    int64_t tolerance = LOAN_LITTLE_FEN;
+    for (const struct dated_sum *paid = booked.all; paid < booked.all + booked.n; paid++) {
+        if (paid->day > last || (paid > booked.all && paid[-1].day == paid->day)) continue;
+        tolerance -= llabs(total_of_day(booked, paid->day) - total_of_day(adopted, paid->day));
+        if (tolerance < 0) return false;
+    }
+    return true;
+}
+
+/* One day cannot tell several payments apart, and another cut may be as great as one of them. */
+static bool has_several_until(struct dated_sums booked, int32_t last)
+{
+    size_t n = 0;
+    POOL_EACH(paid, booked) n += paid->day <= last && paid->amount > LOAN_LITTLE_FEN;
+    return n > 1;
+}
+
+/* Whether a judgment says that it has deducted payments beyond the day of its sums. */
+static bool names_further_day(const struct operative_part *p, struct doubtful_days days)
+{
+    return !days.is_settlement && p->deducted_until > days.after &&
+           p->deducted_until > p->counted_until;
+}
+
+/* Books often divide one payment among notes, or into principal and interest. */
+static bool may_be_payment_of(const struct suit_in_history *suit, const struct received_payment *m,
+                              struct dated_sum proved)
+{
+    int64_t of_day = 0;
+    POOL_EACH(part, suit->received_payments)
+        if (date_to_days(part->on) == date_to_days(m->on)) of_day += part->amount;
+    return received_payment_booked_day(m) > proved.day &&
+           (m->amount == proved.amount || of_day == proved.amount);
+}
+
+/* The books may take in a payment that the borrower has proved, with a day after the judgment. So
+ * the next payment of its amount is in doubt. A question about every later one would never end. */
+static bool may_be_booked_late(const struct suit_in_history *suit, const struct received_payment *m,
+                               struct dated_sums lacking)
+{
+    POOL_EACH(proved, lacking) {
+        if (m->is_staff_entered_transfer || !may_be_payment_of(suit, m, *proved)) continue;
+        const struct received_payment *next = suit->received_payments.all;
+        while (!may_be_payment_of(suit, next, *proved)) next++;
+        if (date_to_days(next->on) == date_to_days(m->on)) return true;
+    }
+    return false;
+}
+
+/* Lists what the books lack of the court's payments, singly and as one sum. */
+static struct dated_sums list_lacking(struct dated_sums adopted, struct dated_sums booked,
+                                      int32_t after, struct memory_pool *pool)
+{
+    struct dated_sums lacking = {0};
+    struct dated_sum  all = {0};
+    POOL_EACH(one, adopted) {
+        const struct dated_sum rest = {one->day, one->amount - total_of_day(booked, one->day)};
+        if (rest.day <= after || rest.amount <= LOAN_LITTLE_FEN) continue;
+        POOL_APPEND(pool, lacking, &rest);
+        all = (struct dated_sum){rest.day, all.amount + rest.amount};
+    }
+    if (lacking.n > 1) POOL_APPEND(pool, lacking, &all);
+    return lacking;
+}
+
+static bool is_one_payment_of(struct dated_sums booked, struct dated_sum paid)
+{
+    return !has_several_until(booked, paid.day) &&
+           agree_until(booked, (struct dated_sums){&paid, 1}, paid.day);
+}
+
+/* Whether the sums have deducted just the booked payments up to `until`. A mere day stands for one
+ * payment of that day, as great as the whole cut or that of the principal. */
+static bool is_deduction_certain(const struct suit_in_history *suit,
+                                 const struct filed_claim *claim, struct doubtful_days days,
+                                 struct dated_sums booked, int32_t until)
+{
+    const struct dated_sums adopted = adopted_by_judge(suit);
+    const int64_t           cut = shortfall_of(suit->part, claim);
+    const int64_t           principal_cut = claim->sums.principal - suit->part->sums.principal;
+    if (adopted.n > 0)
+        return agree_until(booked, adopted, until) &&
+               total_between(adopted, days.of_sums, until) - LOAN_LITTLE_FEN <= cut;
+    return is_one_payment_of(booked, (struct dated_sum){until, cut}) ||
+           (is_claim_known(claim) &&
+            is_one_payment_of(booked, (struct dated_sum){until, principal_cut}));
+}
+
+/* Returns whether the books leave a doubt about what the court says it has deducted. What they lack
+ * of it may be among their later payments, so *booked can grow. */
+static bool differs_from_court(const struct suit_in_history *suit, const struct filed_claim *claim,
+                               struct doubtful_days days, struct dated_sums *booked,
+                               struct memory_pool *pool)
+{
+    const int32_t     stated = suit->part->deducted_until;
+    const int32_t     until = stated != 0 ? stated : days.of_sums;
+    struct dated_sum  cuts[] = {{stated, shortfall_of(suit->part, claim)},
+                                {stated, claim->sums.principal - suit->part->sums.principal}};
+    struct dated_sums adopted = adopted_by_judge(suit);
+    if (adopted.n == 0 && !names_further_day(suit->part, days)) return false;
+    if (adopted.n == 0) adopted = (struct dated_sums){cuts, is_claim_known(claim) ? 2 : 1};
+    const struct dated_sums lacking = list_lacking(adopted, *booked, days.after, pool);
+    POOL_EACH(m, suit->received_payments) {
+        const struct dated_sum paid = {days_since_1970_or_zero(m->on), m->amount};
+        if (paid.day > days.decided && may_be_booked_late(suit, m, lacking))
+            POOL_APPEND(pool, *booked, &paid);
+    }
+    return !is_deduction_certain(suit, claim, days, *booked, until) ||
+           (lacking.n > 0 && total_between(*booked, until, OWED_NEVER) > LOAN_LITTLE_FEN);
+}
+
+static struct dated_sums add_up_by_day(struct dated_sums payments, struct memory_pool *pool)
+{
+    struct dated_sums totals = {0};
+    struct dated_sum  total = {0};
+    POOL_EACH(paid, payments) {
+        if (paid->day == total.day && totals.n > 0) totals.n--;
+        total = (struct dated_sum){paid->day, total.amount + paid->amount};
+        POOL_APPEND(pool, totals, &total);
+    }
+    return totals;
+}
+
+/* --- the question ----------------------------------------------------------------------------- */
+
+/* Sums below the claim may allow for a payment from after their day, without saying so. */
+static bool may_hide_payment(const struct operative_part *p, const struct filed_claim *claim,
+                             struct doubtful_days days, struct dated_sums booked)
+{
+    return p->deducted_until == 0 && shortfall_of(p, claim) > 0 &&
+           total_between(booked, days.of_sums, days.decided) > LOAN_LITTLE_FEN;
+}
+
+struct doubtful_payments doubtful_payments_find(const struct loan_history    *h,
+                                                const struct suit_in_history *suit,
+                                                const struct filed_claim     *claim,
+                                                struct memory_pool           *pool)
+{
+    const struct operative_part *p = suit->part;
+    const struct doubtful_days   days = find_doubtful_days(h, suit, claim, pool);
+    if (days.decided == 0) return (struct doubtful_payments){0};
+    struct dated_sums each = list_payments(suit, days, pool);
+    const bool        differs = differs_from_court(suit, claim, days, &each, pool);
+    const bool        is_shown =
+        adopted_by_judge(suit).n > 0 || shows_earlier_payments(p, claim, days, each);
+    if (total_between(each, 0, OWED_NEVER) <= LOAN_LITTLE_FEN) return (struct doubtful_payments){0};
+    return (struct doubtful_payments){
+        each,
+        add_up_by_day(each, pool),
+        p->deducted_until == 0 && days.of_sums < days.after ? days.of_sums : days.after,
+        days.after,
+        days.decided,
+        .are_explained = !differs && is_shown && !may_hide_payment(p, claim, days, each)};
+}
+
+bool doubtful_payments_may_exist(const struct loan_history *h, const struct suit_in_history *suit)
+{
+    const struct judgment_entry *entry = judgment_current_operative_part(h, suit->reference);
+    const bool is_stated = suit->part->deducted_until != 0 || adopted_by_judge(suit).n > 0;
+    POOL_EACH(m, suit->received_payments)
+        if (is_stated || date_to_days(m->on) <= days_since_1970_or_zero(entry->on)) return true;
+    return false;
+}
+
+enum gz_err doubtful_payments_describe(const struct suit_in_history *suit,
+                                       const struct filed_claim *claim, struct dated_sums totals,
+                                       struct buf *out)
+{
+    const struct dated_sum  all = totals.all[totals.n - 1];
+    const struct dated_sums adopted = adopted_by_judge(suit);
+    const int32_t           stated = suit->part->deducted_until;
+    POOL_EACH(one, adopted) {
+        TRY(buf_add_all(out, one == adopted.all ? "法院采纳的还款为" : "、",
+                        date_in_chinese(date_of_days(one->day)).text, " "));
+        TRY(money_add_grouped(money_of_fen(one->amount), out));
+        TRY(buf_add_str(out, " 元"));
+    }
+    if (adopted.n > 0) TRY(buf_add_str(out, "；本行"));
+    else if (stated != 0)
+        TRY(buf_add_all(out, "判项的还款扣减至", date_in_chinese(date_of_days(stated)).text,
+                        "，但未列明各笔；本行"));
+    else if (totals.all[0].day <= suit->part->counted_until)
+        TRY(buf_add_all(out, "判项的金额计至",
+                        date_in_chinese(date_of_days(suit->part->counted_until)).text,
+                        "，但与请求的差额和还款不符；本行"));
+    else TRY(buf_add_str(out, is_claim_known(claim) ? "判项的金额少于请求，而" : "文书作出前，"));
+    TRY(buf_add_all(out, date_in_chinese(date_of_days(all.day)).text, totals.n > 1 ? "及此前" : "",
+                    "有还款 "));
+    TRY(money_add_grouped(money_of_fen(all.amount), out));
+    return buf_add_str(out, " 元。请对照文书，确认判项是否已扣除。");
+}
