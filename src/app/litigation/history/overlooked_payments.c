@@ -17,6 +17,7 @@ struct search {
     int32_t                      decided_on;
     const struct operative_part *part;
     uint64_t                     drafted_seq;
+    int32_t                      first_unclaimed_day; /* after the day of the draft's sums */
     /* How the judgment's sums compare with those of the draft. */
     bool                         has_day, has_principal, has_interest;
     int64_t                      shortfall; /* the fen by which they are lower, without costs */
@@ -55,6 +56,14 @@ static bool is_after_filing(const struct search *s, const struct loan_entry *e)
     return e->day >= s->first_listed_day;
 }
 
+/* No claim has such a payment, so sums of a later day may lack it like one after the filing. */
+static bool is_unclaimed_before_filing(const struct search *s, const struct loan_entry *e)
+{
+    return e->day >= s->first_unclaimed_day && !is_after_filing(s, e) &&
+           fen_repaid_on_suit_notes(&s->any_day, e) > LOAN_LITTLE_FEN &&
+           record_of(s, e)->seq > s->drafted_seq;
+}
+
 static int64_t sum_small_repayments(const struct search *s)
 {
     const struct loan_calc_result *a = s->any_day.calculation;
@@ -66,9 +75,18 @@ static int64_t sum_small_repayments(const struct search *s)
     return sum;
 }
 
+/* A judgment that names a further day has said which payments it allows for. */
+static bool can_overlook(const struct operative_part *p)
+{
+    return p->deducted_until <= p->counted_until && operative_part_day_of_sums(p) != 0;
+}
+
 static bool has_candidate(const struct search *s)
 {
     const struct loan_calc_result *a = s->any_day.calculation;
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++)
+        if (is_unclaimed_before_filing(s, e)) return true;
+    if (!can_overlook(s->part)) return false;
     for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++)
         if (newly_repaid_fen(s, e) > 0 && (is_after_day_of_paper(s, e) || is_after_filing(s, e)))
             return true;
@@ -137,7 +155,8 @@ static enum gz_err compare_with_draft(const struct litigation_context *l, const 
     if (!has_candidate(s)) return GZ_MISSING;
     TRY(loaded_suit_get_json(&loaded, &drafted));
     if (!loan_claim_decode_sums(drafted, &day, &claimed)) return GZ_MISSING;
-    s->has_day = operative_part_day_of_sums(s->part) + 1 == date_to_days(day);
+    s->first_unclaimed_day = days_since_1970_or_zero(day);
+    s->has_day = operative_part_day_of_sums(s->part) + 1 == s->first_unclaimed_day;
     s->has_principal = s->part->sums.principal == claimed.principal;
     s->has_interest = awards_interest_of_draft(s->part, claimed);
     s->shortfall = loan_sums_total(claimed) - awarded_sums_total(s->part->sums) +
@@ -194,7 +213,7 @@ static bool is_overlooked(struct search *s, const struct loan_entry *e)
 {
     const int64_t amount = newly_repaid_fen(s, e);
     const bool    is_small = amount <= LOAN_LITTLE_FEN;
-    if (amount == 0) return false;
+    if (amount == 0 || !can_overlook(s->part)) return false;
     if (is_missed_by_amendment(s, e)) return true;
     if (s->has_day && is_after_day_of_paper(s, e))
         return is_small || (s->has_principal && !draft_counts_payment_on(s, e->day));
@@ -205,14 +224,18 @@ static bool is_overlooked(struct search *s, const struct loan_entry *e)
     return !take_from_shortfall(s, amount) && !may_be_in_court_figures(s, e);
 }
 
+static void list_payment(const struct search *s, const struct loan_entry *e,
+                         struct suit_in_history *suit, struct memory_pool *pool)
+{
+    received_payment_list_insert(&suit->received_payments,
+                                 received_payment_from_repayment(&s->any_day, e, suit, pool), pool);
+}
+
 static void book_after_sums(const struct search *s, const struct loan_entry *e,
                             struct suit_in_history *suit, struct memory_pool *pool)
 {
     const struct date day = date_of_days(operative_part_day_of_sums(s->part) + 1);
-    if (e->day < s->first_listed_day)
-        received_payment_list_insert(&suit->received_payments,
-                                     received_payment_from_repayment(&s->any_day, e, suit, pool),
-                                     pool);
+    if (!is_after_filing(s, e)) list_payment(s, e, suit, pool);
     POOL_EACH(m, suit->received_payments)
         if (bytes_equal_c_string(record_of(s, e)->id, m->record)) m->booked_on = day;
 }
@@ -228,13 +251,13 @@ enum gz_err overlooked_payments_add(const struct litigation_context    *l,
     struct search s = {*scope, scope->since_day, days_since_1970_or_zero(decided_on), .part = p};
     s.is_counted_through_service = suit->declaration.notes.n > 0;
     s.any_day.since_day = 0;
-    if (p->deducted_until > p->counted_until || operative_part_day_of_sums(p) == 0 ||
-        !has_candidate(&s))
-        return GZ_OK;
+    if (!has_candidate(&s)) return GZ_OK;
     const enum gz_err compared = compare_with_draft(l, suit->reference, history, &s);
     if (compared != GZ_OK) return compared == GZ_MISSING ? GZ_OK : compared;
-    for (size_t i = 0; i < scope->calculation->entries_n; i++)
-        if (is_overlooked(&s, &scope->calculation->entries[i]))
-            book_after_sums(&s, &scope->calculation->entries[i], suit, &history->pool);
+    for (size_t i = 0; i < scope->calculation->entries_n; i++) {
+        const struct loan_entry *e = &scope->calculation->entries[i];
+        if (is_overlooked(&s, e)) book_after_sums(&s, e, suit, &history->pool);
+        else if (is_unclaimed_before_filing(&s, e)) list_payment(&s, e, suit, &history->pool);
+    }
     return GZ_OK;
 }

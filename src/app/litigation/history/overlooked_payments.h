@@ -8,7 +8,8 @@
 /* Books them in suit->received_payments on the day after the judgment's sums, unless those sums may
  * come from a newer calculation. If the judgment names an earlier day than the complaint, the
  * repayments in between that the draft did not count are added too. So are those of any amount
- * that an amendment did not count, if the judgment awards its figures. The suit must have its
+ * that an amendment did not count, if the judgment awards its figures. Larger repayments between
+ * the draft's day and the filing are only listed, for doubtful_payments.h. The suit must have its
  * entries and its other received payments. */
 enum gz_err overlooked_payments_add(const struct litigation_context    *l,
                                     const struct suit_repayment_filter *scope,

@@ -208,6 +208,28 @@ static void sums_of_a_later_day_must_show_the_payments_before_it(void **state)
     assert_true(is_asked(&d));
 }
 
+static void a_payment_before_the_filing_is_asked_about_if_no_claim_has_it(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-03-02", "5000.00", "0.00", "");
+    take_step(&d, enter_judgment, LATER_SUMS("'penalty':'4600'"));
+    assert_ok(answer(&d, "未扣除"));
+    assert_debt(&d, "owed/total", "103585.64");
+    point_at_part(&d);
+    take_step(&d, enter_judgment, CORRECTED("'principal':'95000','penalty':'4571','costs':'0'"));
+    assert_debt(&d, "owed/total", "100556.64");
+}
+
+static void a_stated_day_does_not_hide_a_payment_before_the_filing(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-03-02", "3000.00", "0.00", "");
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
+    take_step(&d, enter_judgment, STATED(NO_INTEREST ",'counted_until':''"));
+    assert_ok(answer(&d, LATER_ONLY));
+    assert_debt(&d, "owed/total", "99980.00");
+}
+
 #define AGREED(more)                                                                               \
     "{'deducted_until':'2025-03-31','fee':'0','delay':'照计','days':'10'" more NO_INTEREST "}"
 
@@ -350,6 +372,8 @@ int main(int argc, char **argv)
         INSTALLED_TEST(the_books_may_date_the_deducted_payment_later),
         INSTALLED_TEST(the_books_may_take_the_deducted_payment_in_parts),
         INSTALLED_TEST(sums_of_a_later_day_must_show_the_payments_before_it),
+        INSTALLED_TEST(a_payment_before_the_filing_is_asked_about_if_no_claim_has_it),
+        INSTALLED_TEST(a_stated_day_does_not_hide_a_payment_before_the_filing),
         INSTALLED_TEST(a_settlements_day_stands_unless_its_sums_lack_too_little),
         INSTALLED_TEST(a_reviewer_cannot_wave_the_question_away),
         INSTALLED_TEST(a_settlement_is_asked_about_unless_its_plan_has_begun),
