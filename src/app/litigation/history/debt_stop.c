@@ -21,6 +21,7 @@ const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
     [STOP_REMAINDER_UNSTATED] = {"remainder_unstated", "判决的本金少于未还本金"},
     [STOP_REMAINDER_UNCLEAR] = {"remainder_unclear", "判决未处理的部分须人工核算"},
     [STOP_DEDUCTION_UNSTATED] = {"deduction_unstated", "判决是否已扣除还款不明"},
+    [STOP_UNCLAIMED_MONEY] = {"unclaimed_money", "诉讼请求可能遗漏了还款"},
     [STOP_SAME_MONEY] = {"same_money", "两笔回款可能是同一笔"},
     [STOP_WAIVER] = {"waiver", "减免尚未计入欠款"},
     [STOP_WAIVER_CHANGED] = {"waiver_changed", "已扣除的减免又经更正或冲正"},

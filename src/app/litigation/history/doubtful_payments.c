@@ -6,7 +6,6 @@
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "base/chinese_date.h"
-#include "litigation/judged/award_shortfall.h"
 
 static int64_t total_between(struct dated_sums payments, int32_t after, int32_t last)
 {
@@ -25,22 +24,6 @@ static int32_t day_of_orders(const struct loan_history *h, const struct suit_in_
     const struct date first_on = suit_summarise_decision(h, suit->reference).first_on;
     const bool        is_upheld = strcmp(entry->entered.reason, JUDGMENT_UPHELD_REASON) == 0;
     return days_since_1970_or_zero(is_upheld && first_on.year != 0 ? first_on : entry->on);
-}
-
-static bool is_claim_known(const struct filed_claim *claim)
-{
-    return !claim->lacks_complaint && claim->interest_until.year != 0;
-}
-
-/* Beside an unknown claim, the sums may lack any amount. */
-static int64_t shortfall_of(const struct operative_part *p, const struct filed_claim *claim)
-{
-    if (!is_claim_known(claim)) return INT64_MAX;
-    struct dated_claim asked = {claim->sums,
-                                .until = days_since_1970_or_zero(claim->interest_until)};
-    (void)rate_parse_percent(bytes_str(claim->penalty_rate), &asked.highest_rate);
-    asked.lowest_rate = claim->penalty_from == 0 ? asked.highest_rate : claim->lowest_rate;
-    return award_shortfall(p, asked);
 }
 
 /* The judge's repayments explain only his own sums. */
@@ -79,7 +62,7 @@ static struct doubtful_days find_doubtful_days(const struct loan_history    *h,
     silent.deducted_until = 0;
     const int32_t of_sums = operative_part_debt_terms(&silent, decided, pool).deducted_until;
     const int32_t claimed =
-        is_claim_known(claim) ? days_since_1970_or_zero(claim->interest_until) : 0;
+        filed_claim_is_known(claim) ? days_since_1970_or_zero(claim->interest_until) : 0;
     /* A mere first day of interest says nothing that could be compared with the claim. */
     const bool is_dated =
         silent.counted_until != 0 || stated > claimed || adopted_by_judge(suit).n > 0;
@@ -131,8 +114,9 @@ static bool shows_earlier_payments(const struct operative_part *p, const struct 
 {
     const int64_t paid = total_between(booked, days.after, days.of_sums);
     const bool    has_day = p->counted_until != 0 || days.is_settlement;
-    if (paid <= LOAN_LITTLE_FEN || !has_day || !is_claim_known(claim)) return true;
-    const int64_t cut = shortfall_of(p, claim), leeway = leeway_of_interest(claim, days, paid);
+    if (paid <= LOAN_LITTLE_FEN || !has_day || !filed_claim_is_known(claim)) return true;
+    const int64_t cut = filed_claim_shortfall(claim, p),
+                  leeway = leeway_of_interest(claim, days, paid);
     if (days.is_settlement) return cut >= paid - leeway;
     if (llabs(claim->sums.principal - p->sums.principal - paid) <= LOAN_LITTLE_FEN) return true;
     POOL_EACH(one, booked)
@@ -229,13 +213,13 @@ static bool is_deduction_certain(const struct suit_in_history *suit,
                                  struct dated_sums booked, int32_t until)
 {
     const struct dated_sums adopted = adopted_by_judge(suit);
-    const int64_t           cut = shortfall_of(suit->part, claim);
+    const int64_t           cut = filed_claim_shortfall(claim, suit->part);
     const int64_t           principal_cut = claim->sums.principal - suit->part->sums.principal;
     if (adopted.n > 0)
         return agree_until(booked, adopted, until) &&
                total_between(adopted, days.of_sums, until) - LOAN_LITTLE_FEN <= cut;
     return is_one_payment_of(booked, (struct dated_sum){until, cut}) ||
-           (is_claim_known(claim) &&
+           (filed_claim_is_known(claim) &&
             is_one_payment_of(booked, (struct dated_sum){until, principal_cut}));
 }
 
@@ -247,11 +231,11 @@ static bool differs_from_court(const struct suit_in_history *suit, const struct 
 {
     const int32_t     stated = suit->part->deducted_until;
     const int32_t     until = stated != 0 ? stated : days.of_sums;
-    struct dated_sum  cuts[] = {{stated, shortfall_of(suit->part, claim)},
+    struct dated_sum  cuts[] = {{stated, filed_claim_shortfall(claim, suit->part)},
                                 {stated, claim->sums.principal - suit->part->sums.principal}};
     struct dated_sums adopted = adopted_by_judge(suit);
     if (adopted.n == 0 && !names_further_day(suit->part, days)) return false;
-    if (adopted.n == 0) adopted = (struct dated_sums){cuts, is_claim_known(claim) ? 2 : 1};
+    if (adopted.n == 0) adopted = (struct dated_sums){cuts, filed_claim_is_known(claim) ? 2 : 1};
     const struct dated_sums lacking = list_lacking(adopted, *booked, days.after, pool);
     POOL_EACH(m, suit->received_payments) {
         const struct dated_sum paid = {days_since_1970_or_zero(m->on), m->amount};
@@ -280,7 +264,7 @@ static struct dated_sums add_up_by_day(struct dated_sums payments, struct memory
 static bool may_hide_payment(const struct operative_part *p, const struct filed_claim *claim,
                              struct doubtful_days days, struct dated_sums booked)
 {
-    return p->deducted_until == 0 && shortfall_of(p, claim) > 0 &&
+    return p->deducted_until == 0 && filed_claim_shortfall(claim, p) > 0 &&
            total_between(booked, days.of_sums, days.decided) > LOAN_LITTLE_FEN;
 }
 
@@ -336,7 +320,9 @@ enum gz_err doubtful_payments_describe(const struct suit_in_history *suit,
         TRY(buf_add_all(out, "判项的金额计至",
                         date_in_chinese(date_of_days(suit->part->counted_until)).text,
                         "，但与请求的差额和还款不符；本行"));
-    else TRY(buf_add_str(out, is_claim_known(claim) ? "判项的金额少于请求，而" : "文书作出前，"));
+    else
+        TRY(buf_add_str(out,
+                        filed_claim_is_known(claim) ? "判项的金额少于请求，而" : "文书作出前，"));
     TRY(buf_add_all(out, date_in_chinese(date_of_days(all.day)).text, totals.n > 1 ? "及此前" : "",
                     "有还款 "));
     TRY(money_add_grouped(money_of_fen(all.amount), out));

@@ -18,6 +18,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "litigation/judged/award_shortfall.h"
 #include "store/litigation/motion_row.h"
 
 static json_t *parse_decrypted_json(const struct buf *text)
@@ -406,6 +407,21 @@ static bool words_name_only_some(struct collateral_names claimed, const char *ot
     size_t named = 0;
     POOL_EACH(name, claimed) named += strstr(other, *name) != NULL;
     return named > 0 && named < claimed.n;
+}
+
+bool filed_claim_is_known(const struct filed_claim *claim)
+{
+    return !claim->lacks_complaint && claim->interest_until.year != 0;
+}
+
+int64_t filed_claim_shortfall(const struct filed_claim *claim, const struct operative_part *p)
+{
+    if (!filed_claim_is_known(claim)) return INT64_MAX;
+    struct dated_claim asked = {claim->sums,
+                                .until = days_since_1970_or_zero(claim->interest_until)};
+    (void)rate_parse_percent(bytes_str(claim->penalty_rate), &asked.highest_rate);
+    asked.lowest_rate = claim->penalty_from == 0 ? asked.highest_rate : claim->lowest_rate;
+    return award_shortfall(p, asked);
 }
 
 bool filed_claim_loses_priority(const struct filed_claim *claim, const struct operative_part *p)

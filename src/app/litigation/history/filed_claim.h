@@ -63,6 +63,10 @@ enum gz_err filed_claim_count_through_service(const struct litigation_context *l
                                               struct loaded_suit              *s,
                                               const struct loan_history       *history,
                                               struct filed_claim              *claim);
+bool        filed_claim_is_known(const struct filed_claim *claim);
+/* Returns the fen that the part's sums lack of the claim (award_shortfall.h). Beside an unknown
+ * claim they may lack any amount, so that is INT64_MAX. */
+int64_t     filed_claim_shortfall(const struct filed_claim *claim, const struct operative_part *p);
 bool    filed_claim_loses_priority(const struct filed_claim *claim, const struct operative_part *p);
 /* Returns the claim as a new JSON object, in the format of a judgment that grants the claim in
  * full. The parties' identifiers are left out, because they contain identity numbers. */

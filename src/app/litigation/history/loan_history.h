@@ -42,6 +42,7 @@ struct suit_in_history {
     } entries;
     struct received_payment_list received_payments;
     int64_t                      waived_fen;
+    uint64_t drafted_seq; /* its draft's newest record, or 0 if that was not read; not cached */
     struct operative_part       *part;   /* the current operative part, its stand-in, or NULL */
     struct judged_debt_inputs    judged; /* set together with `part` */
     struct remainder_state       remainder;

@@ -46,6 +46,7 @@ app_sources += files(
   'operative_part_record.c',
   'operative_part_diff.c',
   'overlooked_payments.c',
+  'unclaimed_payments.c',
   'filed_claim.c',
   'claim_beside_paper.c',
   'paper_doubts.c',

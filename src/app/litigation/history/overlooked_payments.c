@@ -253,6 +253,7 @@ enum gz_err overlooked_payments_add(const struct litigation_context    *l,
     s.any_day.since_day = 0;
     if (!has_candidate(&s)) return GZ_OK;
     const enum gz_err compared = compare_with_draft(l, suit->reference, history, &s);
+    suit->drafted_seq = s.drafted_seq;
     if (compared != GZ_OK) return compared == GZ_MISSING ? GZ_OK : compared;
     for (size_t i = 0; i < scope->calculation->entries_n; i++) {
         const struct loan_entry *e = &scope->calculation->entries[i];

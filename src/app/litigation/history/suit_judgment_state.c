@@ -12,6 +12,7 @@
 #include "app/litigation/history/case_balances.h"
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/unclaimed_payments.h"
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "host/json_type_conversions.h"
@@ -457,6 +458,7 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
             const struct suit_repayment_filter loan =
                 suit_repayment_filter_build(f, calculation, history, reference);
             TRY(money_doubts_stop_sum(l->db, &loan, history, suit));
+            TRY(unclaimed_payments_stop_sum(l, &loan, history, suit));
             TRY(debt_stop_resolve_all(history, suit));
             TRY(money_doubts_spare_ended_debt(history, suit));
             TRY(set_judgment_payment_dates(history, suit));

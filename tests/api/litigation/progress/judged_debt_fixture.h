@@ -50,6 +50,35 @@ static inline void assert_refused(struct judged_desk *d, judged_step step, const
         fail_msg("%s: %s", typed, d->why);
 }
 
+static inline uint64_t newest_record_seq(const struct judged_desk *d)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    const struct litigation_context          l = litigation_of(d);
+    assert_ok(loan_history_read_records(&l, d->sued.suit.matter_id, &f));
+    return loan_facts_newest_record_seq(&f);
+}
+
+/* The new draft knows all records so far, whereas the fixture's first one knows none. */
+static inline void replace_draft(struct judged_desk *d, const json_t *suit)
+{
+    const struct litigation_context  l = litigation_of(d);
+    const struct suit_stored_content content = {suit, .last_record_seq = newest_record_seq(d)};
+    assert_ok(suit_content_encrypt(l.bank, l.db, &content, &d->sued.suit));
+    assert_ok(db_begin(l.db));
+    assert_ok(suit_update(l.db, &d->sued.suit));
+    assert_ok(db_commit(l.db));
+}
+
+static inline void let_draft_know_records(struct judged_desk *d)
+{
+    const struct litigation_context l = litigation_of(d);
+    json_t                         *stored;
+    DEFER(loaded_suit_fini)
+    struct loaded_suit loaded = loaded_suit_init(l.bank, l.db, &d->sued.suit);
+    assert_ok(loaded_suit_get_json(&loaded, &stored));
+    replace_draft(d, stored);
+}
+
 static inline void add_amendment(const struct judged_desk *d, const char *reference,
                                  enum motion_state state, const char *quoted)
 {

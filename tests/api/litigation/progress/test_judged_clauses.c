@@ -209,6 +209,10 @@ static void the_claim_supplies_what_the_paper_leaves_to_the_contract(void **stat
         .settings = json_object()};
     add_filing(&d.sued, "S", "{'subject':['JJ-1']," BOTH "}", DOCKET(JUDGED));
     await_trusted_clock(&d);
+    record_repayment(d.sued.loan, "2025-02-01", "50000.00", "0.00", ",'transaction_no':'T1'");
+    let_draft_know_records(&d);
+    /* The books reverse the payment that the draft has counted, and take it anew. */
+    record_repayment(d.sued.loan, "2025-03-10", "50000.00", "0.00", ",'reverses':'T1'");
     record_repayment(d.sued.loan, "2025-02-01", "50000.00", "0.00", "");
     take_step(&d, enter_judgment,
               "{'interest':'0','penalty':'0','counted_until':'2024-12-21'" SIMPLE "}");

@@ -218,6 +218,7 @@ static void money_counts_once_and_ends_the_debt(void **state)
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(UNTIMED));
     take_step(&d, enter_judgment, "{'runs':'不再计息','days':'1200'}");
     record_repayment(d.sued.loan, "2025-02-20", "2.00", "0.00", "");
+    let_draft_know_records(&d);
     record_repayment(d.sued.loan, "2025-04-01", "1000.00", "0.00", ",'party.name':'周建'");
     record_repayment(d.sued.loan, "2025-04-02", "20.00", "0.00",
                      ",'channel':'减免','transaction_no':'W1'");
