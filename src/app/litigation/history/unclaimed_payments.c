@@ -152,12 +152,13 @@ static int64_t later_deductions(const struct search *s)
 
 /* The borrower may have proved the repayments. The principal then lacks just their total, or all
  * sums do, with the interest that they saved: at most 0.05 % a day. The parties to a settlement may
- * yield more. */
+ * yield more. A confirmed balance has replaced the sums, so they show nothing. */
 static bool are_repayments_in_sums(const struct search *s)
 {
     const struct loan_calc_result *a = s->scope->calculation;
     const struct operative_part   *p = s->suit->part;
     int64_t                        paid = later_deductions(s), saved = 0;
+    if (s->suit->judged.balance != NULL) return false;
     for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
         if (!is_unclaimed(s, e)) continue;
         paid += repaid_fen(s, e);

@@ -3,6 +3,7 @@
 
 #include "api/litigation/progress/judged_debt_fixture.h"
 #include "app/litigation/judged/balance_entry.h"
+#include "base/beijing.h"
 
 #define AWARD(more)  "{'runs':'不再计息','fee':'0'" more "}"
 #define AGAIN(more)  AWARD(",'replaces':true,'reason':'更正'" more)
@@ -36,6 +37,15 @@ static void agree_no_change(struct judged_desk *d)
     take_step_as_reviewer(d, balance_entry_agree_no_change, typed);
 }
 
+static void confirm_balance(struct judged_desk *d)
+{
+    d->scan = BYTES_LIT("%PDF-1.7 a");
+    take_step(d, balance_entry_enter,
+              "{'on':'2025-05-09','reason':'扣除还款','delay':'照计','principal':'99600',"
+              "'interest':'0','penalty':'0','costs':'0','runs':'不再计息'}");
+    take_step_as_reviewer(d, balance_entry_approve, "{'record':true}");
+}
+
 static void a_late_repayment_stops_the_sum_until_staff_answer(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
@@ -56,14 +66,8 @@ static void a_late_repayment_stops_the_sum_until_staff_answer(void **state)
     /* The answer covers no further repayment. */
     record_repayment(d.sued.loan, "2025-02-11", "0.00", "400.00", "");
     assert_stopped(&d, "400.00 元");
-    d.scan = BYTES_LIT("%PDF-1.7 a");
-    take_step(&d, balance_entry_enter,
-              "{'on':'2025-05-09','reason':'扣除还款','delay':'照计','principal':'99600',"
-              "'interest':'0','penalty':'0','costs':'0','runs':'不再计息'}");
-    take_step_as_reviewer(&d, balance_entry_approve, "{'record':true}");
+    confirm_balance(&d);
     assert_debt(&d, "owed/total", "99600.00");
-    record_repayment(d.sued.loan, "2025-02-12", "500.00", "0.00", "");
-    assert_stopped(&d, "500.00 元");
 }
 
 static void a_judgment_may_have_deducted_it(void **state)
@@ -82,6 +86,28 @@ static void a_judgment_may_have_deducted_it(void **state)
     assert_stopped(&d, "5,000.00 元");
     take_step(&d, enter_judgment, AGAIN(",'penalty':'4000'"));
     assert_stopped(&d, "5,000.00 元");
+}
+
+static void one_cut_explains_only_one_repayment(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
+    take_step(&d, enter_judgment, AWARD(",'principal':'95000','deducted_until':'2025-03-25'"));
+    assert_debt(&d, "owed/total", "102980.00");
+    record_repayment(d.sued.loan, "2025-02-25", "5000.00", "0.00", "");
+    assert_stopped(&d, "2025年2月25日");
+}
+
+static void a_confirmed_balance_has_only_the_records_before_it(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-01-25", "5000.00", "0.00", "");
+    take_step(&d, enter_judgment, AWARD(",'principal':'95000'"));
+    confirm_balance(&d);
+    assert_debt(&d, "owed/total", "99600.00");
+    record_repayment(d.sued.loan, "2025-02-25", "5000.00", "0.00", "");
+    assert_stopped(&d, "2025年2月25日");
+    assert_int_equal(d.debt.suit->judged.stops.n, 1);
 }
 
 static void a_settlement_may_yield_more(void **state)
@@ -148,15 +174,33 @@ static void an_amendment_has_the_repayments_that_it_knew(void **state)
     assert_stopped(&d, "2025年4月5日还款 5,000.00 元");
 }
 
+static void an_unread_amendment_may_have_counted_what_came_before_the_decision(void **state)
+{
+    char today[DATE_TEXT_SIZE], docket[512];
+    (void)snprintf(
+        docket, sizeof docket,
+        DOCKET(ACCEPTED ",{'code':'decision','result':'judgment','at':'%sT10:00:00+08:00'}"),
+        date_encode(date_in_beijing(clock_now()), today));
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, today, docket);
+    record_repayment(d.sued.loan, "2025-02-08", "10000.00", "0.00", "");
+    take_step(&d, enter_judgment, AWARD(",'principal':'89000','days':'10'"));
+    assert_stopped(&d, "10,000.00 元");
+    add_filing(&d.sued, "A1", "{}", STATUS("received", "04-03", ""));
+    assert_debt(&d, "owed/total", "96980.00");
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(a_late_repayment_stops_the_sum_until_staff_answer),
         INSTALLED_TEST(a_judgment_may_have_deducted_it),
+        INSTALLED_TEST(one_cut_explains_only_one_repayment),
+        INSTALLED_TEST(a_confirmed_balance_has_only_the_records_before_it),
         INSTALLED_TEST(a_settlement_may_yield_more),
         INSTALLED_TEST(a_rebooking_is_no_new_money_but_a_corrected_amount_may_be),
         INSTALLED_TEST(the_books_have_the_repayments_up_to_their_day),
         INSTALLED_TEST(an_amendment_has_the_repayments_that_it_knew),
+        INSTALLED_TEST(an_unread_amendment_may_have_counted_what_came_before_the_decision),
     };
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);
