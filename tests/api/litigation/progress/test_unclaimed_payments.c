@@ -154,8 +154,8 @@ static void the_books_have_the_repayments_up_to_their_day(void **state)
     take_step(&d, enter_judgment, AWARD(""));
     record_repayment(d.sued.loan, "2025-01-31", "0.00", "900.00", "");
     assert_debt(&d, "owed/total", AS_CLAIMED);
-    record_repayment(d.sued.loan, "2025-02-01", "0.00", "800.00", "");
-    record_on(d.sued.loan, "2025-02-28", "loan.balance", "'note_no':'JJ-1','balance':'100000.00'");
+    record_repayment(d.sued.loan, "2025-02-01", "800.00", "0.00", "");
+    record_on(d.sued.loan, "2025-02-28", "loan.balance", "'note_no':'JJ-1','balance':'99200.00'");
     assert_stopped(&d, "800.00 元");
 }
 
@@ -172,6 +172,10 @@ static void an_amendment_has_the_repayments_that_it_knew(void **state)
     assert_debt(&d, "owed/total", "89000.00");
     record_repayment(d.sued.loan, "2025-04-05", "5000.00", "0.00", "");
     assert_stopped(&d, "2025年4月5日还款 5,000.00 元");
+
+    /* A judgment with the amendment's own figures cannot have it, so it is deducted. */
+    take_step(&d, enter_judgment, AGAIN(",'principal':'90000'"));
+    assert_debt(&d, "owed/total", "85000.00");
 }
 
 static void an_unread_amendment_may_have_counted_what_came_before_the_decision(void **state)
