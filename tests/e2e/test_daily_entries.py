@@ -11,7 +11,9 @@ from support.court.judgment_files import prefilled_values
 from support.evidence_client import Api
 from support.year.simulation import set_simulated_date
 
-from old_loans import NUMBERS, as_workbook
+from documents import TEMPLATE_VERSION, TEMPLATES
+from old_loans import NUMBERS, address, as_workbook, scan
+from parties import OWNER
 
 check = Checks()
 TODAY = date(2026, 12, 30)
@@ -197,6 +199,56 @@ def check_judgments(bank):
           owed(bank, later))
 
 
+def sue_on_history(bank, contract, repayment):
+    """Imports a loan with one repayment, and hands its complaint in today."""
+    loan = LOAN | {"合同编号": contract, "借据编号": f"J{contract}",
+                   "借款人住所": address("岑望舒"),
+                   "合同文本编号": TEMPLATES[OWNER][0], "合同文本版本": TEMPLATE_VERSION}
+    book = as_workbook({"贷款": [loan], "还款": [{"合同编号": contract} | repayment]})
+    sheet = SheetImport(bank.officer, {"贷款.xlsx": book}, {
+        f"{contract}{paper}.pdf": scan(paper, contract) for paper in ("借款合同", "岑望舒身份证")})
+    sheet.carry_out(bank.reviewer)
+    bank.chain.wait_for_jobs()
+    [found] = bank.officer.must_send("loans/find", {"text": contract})["loans"]
+    drafted = bank.officer.must_send(f"suits/{found['id']}/draft", {"decisions": {}})
+    assert drafted["outcome"] == "drafted", drafted
+    suit = drafted["reference"]
+    bank.reviewer.must_send(f"suits/{suit}/review",
+                            {"act": "approve", "version": 1, "confirm": True})
+    bank.officer.must_send(f"suits/{suit}/package", {"file_mb": 20})
+    said = bank.officer.must_send("hand-ins", {"references": [suit], "on": str(TODAY)})
+    assert not said["refused"], said
+    return suit
+
+
+def check_late_repayments(bank):
+    def push(number, on, interest):
+        status, _, answer = Api(bank.chain).post({
+            "event_number": number, "source": "core", "kind": "loan.repayment", "matter": "HT-2",
+            "fields": {"contract_no": "HT-2", "note_no": "JHT-2", "transaction_no": number,
+                       "occurred_on": on, "principal": "0.00", "interest": interest,
+                       "penalty": "0.00"}})
+        assert status < 300, answer
+        bank.chain.wait_for_jobs()
+
+    suit = sue_on_history(bank, "HT-2", {"还款日期": "2026-10-21", "还款金额": "2000"})
+    page = bank.officer.must_send(f"suits/{suit}")
+    claimed = page["total"]
+    assert not page["suit"]["claim"]["notes"][0].get("from_books"), page
+    bank.officer.must_send(f"suits/{suit}/days", {
+        "act": "enter", "event": "decided", "on": str(TODAY), "suit": suit, "reason": "对照判决书"})
+    stages = bank.officer.must_send(f"suits/{suit}/judged")["stages"]
+    offer = next(act for stage in stages for act in stage["acts"] if act["key"] == "judgment")
+    bank.officer.must_send(f"suits/{suit}/judged", prefilled_values(offer) | {
+        "act": "judgment", "days": "10", "runs": "不再计息"})
+    push("HX21", "2026-10-21", "2000.00")
+    check("an imported repayment that is pushed after the judgment stops nothing",
+          owed(bank, suit) == claimed, (claimed, owed(bank, suit)))
+    push("HX22", "2026-11-10", "800.00")
+    check("one that the claim lacks stops the judged sum", owed(bank, suit) == "unclaimed_money",
+          owed(bank, suit))
+
+
 def enforcement_offer(bank, suit):
     return next(offer for offer in bank.officer.must_send(f"suits/{suit}/motions")["offers"]
                 if offer["kind"] == "enforcement")
@@ -282,6 +334,7 @@ def main():
         check_judgments(bank)
         check_missing_days(bank)
         check_last_progress(bank)
+        check_late_repayments(bank)
     check.finish()
 
 

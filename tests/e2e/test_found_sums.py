@@ -62,7 +62,7 @@ def row(contract, borrower, day, principal, interest):
 ROWS = [row("XD-911", "邵听澜", "2026-03-15", "150000.00", "8415.00"),
         *(row(contract, name, "2026-02-28", "90000.00", "4644.00")
           for contract, name in (("XD-912", "岑望舒"), ("XD-913", "闻竹君"), ("XD-914", "晏清和"),
-                                 ("XD-915", "阮青川"), ("XD-916", "蔺远山")))]
+                                 ("XD-915", "阮青川"), ("XD-916", "蔺远山"), ("XD-917", "祝南枝")))]
 
 
 class Chain(Consortium):
@@ -334,6 +334,22 @@ def check_officers_answer(suit):
     suit.life.officer.ask(suit.judged, {"act": "deducted", "on": choices[1], **act["with"]})
 
 
+def judge_proved_repayment(suit):
+    suit.find("save", issue="topic-5", result="partly", text=REASON, repayments=[OMITTED])
+    suit.hear()
+    suit.confirm(prefilled_values(suit.seal_own_order("70000", "2026年2月28日", "4644")))
+    suit.adopt()
+
+
+def check_proved_repayment_booked_later(suit):
+    suit.repay("2026-05-19", "300.00")
+    check("another repayment leaves the sum running", all(suit.owed()), suit.debt())
+    suit.repay("2026-05-20", OMITTED["amount"])
+    check("a proved repayment that is booked under a later day is not deducted again",
+          suit.owed() == (None, None) and suit.debt()["stopped"]["cause"] == "unclaimed_money",
+          suit.debt())
+
+
 def check_full_win(suit):
     suit.hear()
     if not RELEASED:
@@ -366,8 +382,8 @@ def main():
         portal = DefendantPortal(chain)
         life = ImportedSuits(chain, FILED)
         life.import_sheets({"不良清单": ROWS})
-        disputed, adopted, unstated, won, scanned, skipping = [Suit(life, portal, loan)
-                                                               for loan in ROWS]
+        disputed, adopted, unstated, won, scanned, skipping, proved = [Suit(life, portal, loan)
+                                                                       for loan in ROWS]
         contest_balance(disputed)
 
         life.go_to(HEARD)
@@ -385,6 +401,8 @@ def main():
             leave_deduction_unstated(unstated)
             check_full_win(won)
             judged.append(unstated)
+        if not RELEASED:
+            judge_proved_repayment(proved)
 
         life.go_to(ENFORCED)
         if RELEASED != "bank":  # A released bank stops the sum if its books follow the judgment.
@@ -398,6 +416,8 @@ def main():
             check_application(unstated, "85,000.00", DEDUCTED_SUMS[1] - 644)
         if adopted in judged:
             check_application(adopted, "85,000.00", DEDUCTED_SUMS[1])
+        if not RELEASED:
+            check_proved_repayment_booked_later(proved)
     check.finish()
 
 

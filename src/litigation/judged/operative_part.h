@@ -30,8 +30,8 @@ struct operative_part {
     int     day_base;       /* the days in a year for interest: 360 or 365 */
     int     days_to_pay; /* days allowed for payment once the decision is final; -1: not stated */
 
-    /* The adopted repayments since the claim's day that the sums allow for, as totals by day. Only
-     * the court's file has them. Empty: there are none, or the file does not say. */
+    /* The adopted repayments that the claim lacks and the sums cover, as totals by day. Only the
+     * court's file has them. Empty: there are none, or the file does not say. */
     struct dated_sums repayments;
     bool              skips_repayment; /* one up to deducted_until is recorded, but not adopted */
 

@@ -56,6 +56,15 @@ static int64_t adopted_on_day(const struct judge_findings_of_fact *facts, int32_
     return total;
 }
 
+static int32_t first_adopted_day(const struct judge_findings_of_fact *facts)
+{
+    int32_t first = INT32_MAX;
+    for (size_t i = 0; i < facts->repayments_n; i++)
+        if (days_since_1970_or_zero(facts->repayments[i].date) < first)
+            first = days_since_1970_or_zero(facts->repayments[i].date);
+    return first;
+}
+
 static int64_t recorded_on_day(const struct recorded_repayments *recorded, int32_t day)
 {
     int64_t total = 0;
@@ -88,11 +97,12 @@ enum gz_err adopted_repayments_add_to_part(const struct decoded_suit *c, struct 
     DEFER(dispute_fini) struct case_dispute dispute = {0};
     struct judge_findings_of_fact           facts;
     struct paper_claim                      claim;
-    const int32_t last = p->deducted_until != 0 ? p->deducted_until : p->counted_until;
-    if (!rests_on_findings(c, p, &claim) || last <= claim.until) return GZ_OK;
+    if (!rests_on_findings(c, p, &claim)) return GZ_OK;
+    const int32_t stated = p->deducted_until != 0 ? p->deducted_until : p->counted_until;
+    const int32_t last = stated != 0 ? stated : claim.until;
     TRY(dispute_load(&dispute, c->desk, c->suit->id));
     TRY(findings_read_facts_of_judgment(&dispute, &facts));
-    for (int32_t day = claim.until + 1; day <= last; day++) {
+    for (int32_t day = first_adopted_day(&facts); day <= last; day++) {
         const struct dated_sum paid = {day, adopted_on_day(&facts, day)};
         if (paid.amount > 0) POOL_APPEND(pool, p->repayments, &paid);
     }

@@ -41,7 +41,7 @@ enum debt_stop_cause {
     STOP_SERVICE_ENDED = 29,  /* no source system reports repayments any more */
     STOP_DEDUCTION_UNSTATED =
         30,                    /* the sums may allow for a later repayment (deducted_payments.h) */
-    STOP_UNCLAIMED_MONEY = 31, /* the claim lacks a repayment (unclaimed_payments.h) */
+    STOP_UNCLAIMED_MONEY = 31, /* the claim's repayments have changed (unclaimed_payments.h) */
     STOP_CAUSES
 };
 struct debt_stop {

@@ -26,16 +26,14 @@ static int32_t day_of_orders(const struct loan_history *h, const struct suit_in_
     return days_since_1970_or_zero(is_upheld && first_on.year != 0 ? first_on : entry->on);
 }
 
-/* The judge's repayments explain only his own sums. */
-static struct dated_sums adopted_by_judge(const struct suit_in_history *suit)
+/* unclaimed_payments.h compares those up to the claim's day. */
+static struct dated_sums adopted_by_judge(const struct suit_in_history *suit,
+                                          const struct filed_claim     *claim)
 {
-    const struct operative_part *court = court_operative_part_if_ready(suit), *own = suit->part;
-    if (court == NULL || court->counted_until != own->counted_until ||
-        court->deducted_until != own->deducted_until ||
-        court->sums.principal != own->sums.principal ||
-        awarded_sums_total(court->sums) != awarded_sums_total(own->sums))
-        return (struct dated_sums){0};
-    return court->repayments;
+    struct dated_sums list = court_operative_part_repayments(suit);
+    for (; list.n > 0 && list.all->day <= days_since_1970_or_zero(claim->interest_until); list.n--)
+        list.all++;
+    return list;
 }
 
 /* The sums may or may not allow for the payments of the days after `after`, up to the decision. */
@@ -65,7 +63,7 @@ static struct doubtful_days find_doubtful_days(const struct loan_history    *h,
         filed_claim_is_known(claim) ? days_since_1970_or_zero(claim->interest_until) : 0;
     /* A mere first day of interest says nothing that could be compared with the claim. */
     const bool is_dated =
-        silent.counted_until != 0 || stated > claimed || adopted_by_judge(suit).n > 0;
+        silent.counted_until != 0 || stated > claimed || adopted_by_judge(suit, claim).n > 0;
     const int32_t after = claimed > of_sums || (claimed != 0 && is_dated) ? claimed : of_sums;
     /* The day that a settlement names is agreed, like that of its sums. */
     return (struct doubtful_days){after, decided, is_settlement && stated != 0 ? stated : of_sums,
@@ -212,7 +210,7 @@ static bool is_deduction_certain(const struct suit_in_history *suit,
                                  const struct filed_claim *claim, struct doubtful_days days,
                                  struct dated_sums booked, int32_t until)
 {
-    const struct dated_sums adopted = adopted_by_judge(suit);
+    const struct dated_sums adopted = adopted_by_judge(suit, claim);
     const int64_t           cut = filed_claim_shortfall(claim, suit->part);
     const int64_t           principal_cut = claim->sums.principal - suit->part->sums.principal;
     if (adopted.n > 0)
@@ -233,7 +231,7 @@ static bool differs_from_court(const struct suit_in_history *suit, const struct 
     const int32_t     until = stated != 0 ? stated : days.of_sums;
     struct dated_sum  cuts[] = {{stated, filed_claim_shortfall(claim, suit->part)},
                                 {stated, claim->sums.principal - suit->part->sums.principal}};
-    struct dated_sums adopted = adopted_by_judge(suit);
+    struct dated_sums adopted = adopted_by_judge(suit, claim);
     if (adopted.n == 0 && !names_further_day(suit->part, days)) return false;
     if (adopted.n == 0) adopted = (struct dated_sums){cuts, filed_claim_is_known(claim) ? 2 : 1};
     const struct dated_sums lacking = list_lacking(adopted, *booked, days.after, pool);
@@ -279,7 +277,7 @@ struct doubtful_payments doubtful_payments_find(const struct loan_history    *h,
     struct dated_sums each = list_payments(suit, days, pool);
     const bool        differs = differs_from_court(suit, claim, days, &each, pool);
     const bool        is_shown =
-        adopted_by_judge(suit).n > 0 || shows_earlier_payments(p, claim, days, each);
+        adopted_by_judge(suit, claim).n > 0 || shows_earlier_payments(p, claim, days, each);
     if (total_between(each, 0, OWED_NEVER) <= LOAN_LITTLE_FEN) return (struct doubtful_payments){0};
     return (struct doubtful_payments){
         each,
@@ -293,7 +291,8 @@ struct doubtful_payments doubtful_payments_find(const struct loan_history    *h,
 bool doubtful_payments_may_exist(const struct loan_history *h, const struct suit_in_history *suit)
 {
     const struct judgment_entry *entry = judgment_current_operative_part(h, suit->reference);
-    const bool is_stated = suit->part->deducted_until != 0 || adopted_by_judge(suit).n > 0;
+    const bool                   is_stated =
+        suit->part->deducted_until != 0 || court_operative_part_repayments(suit).n > 0;
     POOL_EACH(m, suit->received_payments)
         if (is_stated || date_to_days(m->on) <= days_since_1970_or_zero(entry->on)) return true;
     return false;
@@ -304,7 +303,7 @@ enum gz_err doubtful_payments_describe(const struct suit_in_history *suit,
                                        struct buf *out)
 {
     const struct dated_sum  all = totals.all[totals.n - 1];
-    const struct dated_sums adopted = adopted_by_judge(suit);
+    const struct dated_sums adopted = adopted_by_judge(suit, claim);
     const int32_t           stated = suit->part->deducted_until;
     POOL_EACH(one, adopted) {
         TRY(buf_add_all(out, one == adopted.all ? "法院采纳的还款为" : "、",

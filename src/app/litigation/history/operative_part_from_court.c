@@ -208,6 +208,17 @@ void court_operative_part_heed_warning(struct loan_history *h, struct suit_in_hi
     discrepancy_add_to_history(h, doubt, BYTES_LIT(PART_DIFFERS_WORDS));
 }
 
+struct dated_sums court_operative_part_repayments(const struct suit_in_history *suit)
+{
+    const struct operative_part *court = court_operative_part_if_ready(suit), *own = suit->part;
+    if (court == NULL || court->counted_until != own->counted_until ||
+        court->deducted_until != own->deducted_until ||
+        court->sums.principal != own->sums.principal ||
+        awarded_sums_total(court->sums) != awarded_sums_total(own->sums))
+        return (struct dated_sums){0};
+    return court->repayments;
+}
+
 const struct court_operative_part *court_operative_part_to_prefill(
     const struct suit_in_history *suit)
 {

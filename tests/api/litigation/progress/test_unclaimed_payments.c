@@ -1,4 +1,4 @@
-/* A repayment from before the claim's day that the bank records only after the draft. */
+/* The repayments up to the claim's day change after the draft. */
 #include "app/litigation/history/unclaimed_payments.h"
 
 #include "api/litigation/progress/judged_debt_fixture.h"
@@ -46,6 +46,12 @@ static void confirm_balance(struct judged_desk *d)
     take_step_as_reviewer(d, balance_entry_approve, "{'record':true}");
 }
 
+static void correct(const struct judged_desk *d, unsigned event, const char *field, const char *to)
+{
+    record_on(d->sued.loan, "2025-05-09", "evidence.correction",
+              "'corrects':'E%u','field':'%s','value':'%s','reason':'录错'", event, field, to);
+}
+
 static void a_late_repayment_stops_the_sum_until_staff_answer(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
@@ -54,7 +60,7 @@ static void a_late_repayment_stops_the_sum_until_staff_answer(void **state)
     take_step(&d, enter_judgment, AWARD(""));
     assert_debt(&d, "owed/total", AS_CLAIMED);
     record_repayment(d.sued.loan, "2025-02-28", "5000.00", "0.00", NUMBERED("T1"));
-    assert_stopped(&d, "2025年2月28日还款 5,000.00 元");
+    assert_stopped(&d, "2025年2月28日及此前的还款比起草时多 5,000.00 元");
     record_repayment(d.sued.loan, "2025-05-08", "5000.00", "0.00", ",'reverses':'T1'");
     assert_debt(&d, "owed/total", AS_CLAIMED);
 
@@ -65,7 +71,7 @@ static void a_late_repayment_stops_the_sum_until_staff_answer(void **state)
 
     /* The answer covers no further repayment. */
     record_repayment(d.sued.loan, "2025-02-11", "0.00", "400.00", "");
-    assert_stopped(&d, "400.00 元");
+    assert_stopped(&d, "多 700.00 元");
     confirm_balance(&d);
     assert_debt(&d, "owed/total", "99600.00");
 }
@@ -95,7 +101,7 @@ static void one_cut_explains_only_one_repayment(void **state)
     take_step(&d, enter_judgment, AWARD(",'principal':'95000','deducted_until':'2025-03-25'"));
     assert_debt(&d, "owed/total", "102980.00");
     record_repayment(d.sued.loan, "2025-02-25", "5000.00", "0.00", "");
-    assert_stopped(&d, "2025年2月25日");
+    assert_stopped(&d, "多 5,000.00 元");
 }
 
 static void a_confirmed_balance_has_only_the_records_before_it(void **state)
@@ -106,8 +112,7 @@ static void a_confirmed_balance_has_only_the_records_before_it(void **state)
     confirm_balance(&d);
     assert_debt(&d, "owed/total", "99600.00");
     record_repayment(d.sued.loan, "2025-02-25", "5000.00", "0.00", "");
-    assert_stopped(&d, "2025年2月25日");
-    assert_int_equal(d.debt.suit->judged.stops.n, 1);
+    assert_stopped(&d, "多 10,000.00 元");
 }
 
 static void a_settlement_may_yield_more(void **state)
@@ -136,11 +141,34 @@ static void a_rebooking_is_no_new_money_but_a_corrected_amount_may_be(void **sta
     record_repayment(d.sued.loan, "2025-02-10", "800.00", "100.00", NUMBERED("T2"));
     assert_debt(&d, "owed/total", AS_CLAIMED);
     record_repayment(d.sued.loan, "2025-02-10", "600.00", "0.00", NUMBERED("T3"));
-    assert_stopped(&d, "2025年2月10日");
+    assert_stopped(&d, "多 600.00 元");
     record_repayment(d.sued.loan, "2025-05-08", "600.00", "0.00", ",'reverses':'T3'");
-    record_on(d.sued.loan, "2025-05-09", "evidence.correction",
-              "'corrects':'E%u','field':'principal','value':'7000.00','reason':'录错'", corrected);
-    assert_stopped(&d, "2025年1月10日还款 7,000.00 元");
+    correct(&d, corrected, "principal", "7000.00");
+    assert_stopped(&d, "多 6,300.00 元");
+}
+
+static void a_counted_repayment_is_not_deducted_again_under_a_later_day(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-01-10", "700.00", "0.00", "");
+    const unsigned moved = life_events_sent;
+    record_repayment(d.sued.loan, "2025-02-10", "900.00", "0.00", NUMBERED("T1"));
+    let_draft_know_records(&d);
+    take_step(&d, enter_judgment, AWARD(""));
+    correct(&d, moved, "occurred_at", "2025-01-11 10:00:00");
+    assert_debt(&d, "owed/total", AS_CLAIMED);
+    correct(&d, moved, "occurred_at", "2025-04-20 10:00:00");
+    assert_stopped(&d, "少 700.00 元");
+    correct(&d, moved, "occurred_at", "2025-01-10 10:00:00");
+
+    /* The bank cannot enforce more than was awarded, so a mere reversal changes nothing. */
+    record_repayment(d.sued.loan, "2025-05-07", "900.00", "0.00", ",'reverses':'T1'");
+    take_step(&d, enter_received_enforcement_money,
+              "{'on':'2025-05-07','amount':'2000','way':'法院执行款'}");
+    assert_debt(&d, "owed/total", "105980.00");
+    take_step(&d, revoke_judgment_entry, "{'record':true,'reason':'有误'}");
+    record_repayment(d.sued.loan, "2025-05-08", "900.00", "0.00", NUMBERED("T2"));
+    assert_stopped(&d, "少 900.00 元");
 }
 
 static void the_books_have_the_repayments_up_to_their_day(void **state)
@@ -171,7 +199,7 @@ static void an_amendment_has_the_repayments_that_it_knew(void **state)
     take_step(&d, enter_judgment, AWARD(",'principal':'89000'"));
     assert_debt(&d, "owed/total", "89000.00");
     record_repayment(d.sued.loan, "2025-04-05", "5000.00", "0.00", "");
-    assert_stopped(&d, "2025年4月5日还款 5,000.00 元");
+    assert_stopped(&d, "2025年4月10日及此前的还款比起草时多 5,000.00 元");
 
     /* A judgment with the amendment's own figures cannot have it, so it is deducted. */
     take_step(&d, enter_judgment, AGAIN(",'principal':'90000'"));
@@ -202,6 +230,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_confirmed_balance_has_only_the_records_before_it),
         INSTALLED_TEST(a_settlement_may_yield_more),
         INSTALLED_TEST(a_rebooking_is_no_new_money_but_a_corrected_amount_may_be),
+        INSTALLED_TEST(a_counted_repayment_is_not_deducted_again_under_a_later_day),
         INSTALLED_TEST(the_books_have_the_repayments_up_to_their_day),
         INSTALLED_TEST(an_amendment_has_the_repayments_that_it_knew),
         INSTALLED_TEST(an_unread_amendment_may_have_counted_what_came_before_the_decision),
