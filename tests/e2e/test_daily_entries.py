@@ -221,32 +221,53 @@ def sue_on_history(bank, contract, repayment):
     return suit
 
 
-def check_late_repayments(bank):
-    def push(number, on, interest):
-        status, _, answer = Api(bank.chain).post({
-            "event_number": number, "source": "core", "kind": "loan.repayment", "matter": "HT-2",
-            "fields": {"contract_no": "HT-2", "note_no": "JHT-2", "transaction_no": number,
-                       "occurred_on": on, "principal": "0.00", "interest": interest,
-                       "penalty": "0.00"}})
-        assert status < 300, answer
-        bank.chain.wait_for_jobs()
+def push_principal(bank, contract, number, on, amount):
+    status, _, answer = Api(bank.chain).post({
+        "event_number": number, "source": "core", "kind": "loan.repayment", "matter": contract,
+        "fields": {"contract_no": contract, "note_no": f"J{contract}", "transaction_no": number,
+                   "occurred_on": on, "principal": amount, "interest": "0.00", "penalty": "0.00"}})
+    assert status < 300, answer
+    bank.chain.wait_for_jobs()
 
-    suit = sue_on_history(bank, "HT-2", {"还款日期": "2026-10-21", "还款金额": "2000"})
-    page = bank.officer.must_send(f"suits/{suit}")
-    claimed = page["total"]
-    assert not page["suit"]["claim"]["notes"][0].get("from_books"), page
+
+def award(bank, suit, principal_cut=0):
     bank.officer.must_send(f"suits/{suit}/days", {
         "act": "enter", "event": "decided", "on": str(TODAY), "suit": suit, "reason": "对照判决书"})
     stages = bank.officer.must_send(f"suits/{suit}/judged")["stages"]
-    offer = next(act for stage in stages for act in stage["acts"] if act["key"] == "judgment")
-    bank.officer.must_send(f"suits/{suit}/judged", prefilled_values(offer) | {
-        "act": "judgment", "days": "10", "runs": "不再计息"})
-    push("HX21", "2026-10-21", "2000.00")
+    known = prefilled_values(
+        next(act for stage in stages for act in stage["acts"] if act["key"] == "judgment"))
+    bank.officer.must_send(f"suits/{suit}/judged", known | {
+        "act": "judgment", "days": "10", "runs": "不再计息",
+        "principal": str(Decimal(known["principal"]) - principal_cut)})
+
+
+def check_late_repayments(bank):
+    full, cut = (sue_on_history(bank, contract, {"还款日期": "2026-10-21", "还款金额": "2000"})
+                 for contract in ("HT-2", "HT-3"))
+    page = bank.officer.must_send(f"suits/{full}")
+    assert not page["suit"]["claim"]["notes"][0].get("from_books"), page
+    award(bank, full)
+    push_principal(bank, "HT-2", "HX21", "2026-10-21", "2000.00")
     check("an imported repayment that is pushed after the judgment stops nothing",
-          owed(bank, suit) == claimed, (claimed, owed(bank, suit)))
-    push("HX22", "2026-11-10", "800.00")
-    check("one that the claim lacks stops the judged sum", owed(bank, suit) == "unclaimed_money",
-          owed(bank, suit))
+          owed(bank, full) == page["total"], (page["total"], owed(bank, full)))
+    push_principal(bank, "HT-2", "HX22", "2026-11-10", "800.00")
+    check("one that the claim lacks stops the judged sum", owed(bank, full) == "unclaimed_money",
+          owed(bank, full))
+
+    push_principal(bank, "HT-3", "HX31", "2026-11-10", "800.00")
+    award(bank, cut, 800)
+    check("unless the judgment has deducted it",
+          owed(bank, cut) == str(Decimal(page["total"]) - 800), owed(bank, cut))
+    bank.restart_on(date(2026, 12, 31))
+    status, _, answer = Api(bank.chain).post({
+        "event_number": "HX32", "source": "core", "kind": "evidence.correction", "matter": "HT-3",
+        "fields": {"contract_no": "HT-3", "corrects": "HX31", "field": "occurred_on",
+                   "value": "2026-12-31", "reason": "录入有误",
+                   "occurred_at": "2026-12-31T00:00:00+08:00"}})
+    assert status < 300, answer
+    bank.chain.wait_for_jobs()
+    check("which is not deducted again if the books move it to a later day",
+          owed(bank, cut) == "unclaimed_money", owed(bank, cut))
 
 
 def enforcement_offer(bank, suit):

@@ -342,9 +342,11 @@ def judge_proved_repayment(suit):
 
 
 def check_proved_repayment_booked_later(suit):
+    suit.repay("2025-06-10", "28000.00")  # The claim's balance allows for it.
     suit.repay("2026-05-19", "300.00")
     check("another repayment leaves the sum running", all(suit.owed()), suit.debt())
-    suit.repay("2026-05-20", OMITTED["amount"])
+    for part in ("15000.00", "5000.00"):
+        suit.repay("2026-05-20", part)
     check("a proved repayment that is booked under a later day is not deducted again",
           suit.owed() == (None, None) and suit.debt()["stopped"]["cause"] == "unclaimed_money",
           suit.debt())

@@ -573,6 +573,40 @@ static void the_judges_repayments_must_fit_into_the_cut(void **state)
     assert_true(is_asked_about_deduction(&d));
 }
 
+static bool is_asked_about_earlier_money(struct judged_desk *d)
+{
+    read_debt(d);
+    return debt_stop_has_cause(d->debt.suit, STOP_UNCLAIMED_MONEY);
+}
+
+#define PROVED_EARLIER ADOPTED("08-10", "3000.00") "," ADOPTED("09-10", "2000.00")
+
+static void proved_repayments_are_booked_one_by_one(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    confirm(&d, 10,
+            "{'principal':'291000.00','deducted_until':'2026-10-20','accrues':[],"
+            "'repayments':[" PROVED_EARLIER "," ADOPTED("10-20", "4000.00") "]}");
+    take_step(&d, enter_judgment, "{}");
+    record_repayment(d.sued.loan, "2026-08-12", "3000.00", "0.00", "");
+    assert_false(is_asked_about_earlier_money(&d));
+
+    /* This one is too early to be the other that the borrower has proved. */
+    record_repayment(d.sued.loan, "2026-07-01", "2000.00", "0.00", "");
+    assert_true(is_asked_about_earlier_money(&d));
+}
+
+static void a_proved_repayment_must_show_in_the_cut(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    confirm(&d, 10,
+            "{'interest':'0.00','penalty':'0.00','accrues':[],'repayments':[" PROVED_EARLIER "]}");
+    take_step(&d, enter_judgment, "{}");
+    assert_false(is_asked_about_earlier_money(&d));
+    record_repayment(d.sued.loan, "2026-08-10", "3000.00", "0.00", "");
+    assert_true(is_asked_about_earlier_money(&d));
+}
+
 /* The court's draft counts its sums up to the last adopted repayment. */
 static void sums_of_a_later_day_do_not_swallow_an_unadopted_repayment(void **state)
 {
@@ -800,6 +834,8 @@ int main(int argc, char **argv)
         INSTALLED_TEST(the_judges_day_deducts_a_repayment_once),
         INSTALLED_TEST(the_judges_repayments_answer_for_the_officer),
         INSTALLED_TEST(the_judges_repayments_must_fit_into_the_cut),
+        INSTALLED_TEST(proved_repayments_are_booked_one_by_one),
+        INSTALLED_TEST(a_proved_repayment_must_show_in_the_cut),
         INSTALLED_TEST(sums_of_a_later_day_do_not_swallow_an_unadopted_repayment),
         INSTALLED_TEST(an_adopted_repayment_of_another_day_is_asked_about),
         INSTALLED_TEST(a_struck_judgment_without_a_pdf_leaves_no_sum),

@@ -52,6 +52,17 @@ static void correct(const struct judged_desk *d, unsigned event, const char *fie
               "'corrects':'E%u','field':'%s','value':'%s','reason':'录错'", event, field, to);
 }
 
+/* All records then come by the day of the decision. */
+static struct judged_desk open_desk_decided_today(void **state, const char *result)
+{
+    static char today[DATE_TEXT_SIZE];
+    char        docket[512];
+    (void)snprintf(docket, sizeof docket,
+                   DOCKET(ACCEPTED ",{'code':'decision','result':'%s','at':'%sT10:00:00+08:00'}"),
+                   result, date_encode(date_in_beijing(clock_now()), today));
+    return open_desk(state, today, docket);
+}
+
 static void a_late_repayment_stops_the_sum_until_staff_answer(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
@@ -60,18 +71,14 @@ static void a_late_repayment_stops_the_sum_until_staff_answer(void **state)
     take_step(&d, enter_judgment, AWARD(""));
     assert_debt(&d, "owed/total", AS_CLAIMED);
     record_repayment(d.sued.loan, "2025-02-28", "5000.00", "0.00", NUMBERED("T1"));
-    assert_stopped(&d, "2025年2月28日及此前的还款比起草时多 5,000.00 元");
-    record_repayment(d.sued.loan, "2025-05-08", "5000.00", "0.00", ",'reverses':'T1'");
-    assert_debt(&d, "owed/total", AS_CLAIMED);
-
-    record_repayment(d.sued.loan, "2025-02-10", "300.00", "0.00", "");
-    assert_stopped(&d, "300.00 元");
+    assert_stopped(&d, "2025年2月28日及此前的还款，起草后增加了 5,000.00 元");
     agree_no_change(&d);
     assert_debt(&d, "owed/total", AS_CLAIMED);
 
-    /* The answer covers no further repayment. */
-    record_repayment(d.sued.loan, "2025-02-11", "0.00", "400.00", "");
-    assert_stopped(&d, "多 700.00 元");
+    /* The answer covers no other repayment, even of the same amount. */
+    record_repayment(d.sued.loan, "2025-05-08", "5000.00", "0.00", ",'reverses':'T1'");
+    record_repayment(d.sued.loan, "2025-02-11", "5000.00", "0.00", "");
+    assert_stopped(&d, "增加了 5,000.00 元");
     confirm_balance(&d);
     assert_debt(&d, "owed/total", "99600.00");
 }
@@ -101,7 +108,7 @@ static void one_cut_explains_only_one_repayment(void **state)
     take_step(&d, enter_judgment, AWARD(",'principal':'95000','deducted_until':'2025-03-25'"));
     assert_debt(&d, "owed/total", "102980.00");
     record_repayment(d.sued.loan, "2025-02-25", "5000.00", "0.00", "");
-    assert_stopped(&d, "多 5,000.00 元");
+    assert_stopped(&d, "增加了 5,000.00 元");
 }
 
 static void a_confirmed_balance_has_only_the_records_before_it(void **state)
@@ -112,21 +119,30 @@ static void a_confirmed_balance_has_only_the_records_before_it(void **state)
     confirm_balance(&d);
     assert_debt(&d, "owed/total", "99600.00");
     record_repayment(d.sued.loan, "2025-02-25", "5000.00", "0.00", "");
-    assert_stopped(&d, "多 10,000.00 元");
+    assert_stopped(&d, "增加了 10,000.00 元");
 }
 
-static void a_settlement_may_yield_more(void **state)
+#define AGREED ",'delay':'照计','days':'10','costs':'0'"
+
+static void a_settlement_may_yield_more_than_a_known_repayment(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk_decided_today(state, "mediation");
+    record_repayment(d.sued.loan, "2025-02-08", "5000.00", "0.00", "");
+    take_step(&d, enter_court_settlement, AWARD(AGREED));
+    assert_stopped(&d, "5,000.00 元");
+    take_step(&d, enter_court_settlement, AGAIN(AGREED ",'penalty':'0'"));
+    assert_debt(&d, "owed/total", "100980.00");
+}
+
+static void what_a_settlement_yields_hides_no_later_news(void **state)
 {
     DEFER(judged_desk_fini)
     struct judged_desk d =
         open_desk(state, "2025-05-10",
                   DOCKET(ACCEPTED "," ENTRY("decision", "05-06", ",'result':'mediation'")));
+    take_step(&d, enter_court_settlement, AWARD(AGREED ",'penalty':'0'"));
     record_repayment(d.sued.loan, "2025-02-08", "5000.00", "0.00", "");
-    take_step(&d, enter_court_settlement, AWARD(",'delay':'照计','days':'10','costs':'0'"));
     assert_stopped(&d, "5,000.00 元");
-    take_step(&d, enter_court_settlement,
-              AGAIN(",'delay':'照计','days':'10','costs':'0','penalty':'0'"));
-    assert_debt(&d, "owed/total", "100980.00");
 }
 
 static void a_rebooking_is_no_new_money_but_a_corrected_amount_may_be(void **state)
@@ -141,10 +157,10 @@ static void a_rebooking_is_no_new_money_but_a_corrected_amount_may_be(void **sta
     record_repayment(d.sued.loan, "2025-02-10", "800.00", "100.00", NUMBERED("T2"));
     assert_debt(&d, "owed/total", AS_CLAIMED);
     record_repayment(d.sued.loan, "2025-02-10", "600.00", "0.00", NUMBERED("T3"));
-    assert_stopped(&d, "多 600.00 元");
+    assert_stopped(&d, "增加了 600.00 元");
     record_repayment(d.sued.loan, "2025-05-08", "600.00", "0.00", ",'reverses':'T3'");
     correct(&d, corrected, "principal", "7000.00");
-    assert_stopped(&d, "多 6,300.00 元");
+    assert_stopped(&d, "增加了 6,300.00 元");
 }
 
 static void a_counted_repayment_is_not_deducted_again_under_a_later_day(void **state)
@@ -169,6 +185,12 @@ static void a_counted_repayment_is_not_deducted_again_under_a_later_day(void **s
     take_step(&d, revoke_judgment_entry, "{'record':true,'reason':'有误'}");
     record_repayment(d.sued.loan, "2025-05-08", "900.00", "0.00", NUMBERED("T2"));
     assert_stopped(&d, "少 900.00 元");
+    agree_no_change(&d);
+    record_repayment(d.sued.loan, "2025-05-09", "100.00", "0.00", "");
+    assert_debt(&d, "owed/total", "106980.00");
+    record_repayment(d.sued.loan, "2025-05-10", "500.00", "0.00", "");
+    record_repayment(d.sued.loan, "2025-05-10", "0.00", "400.00", "");
+    assert_stopped(&d, "记在2025年5月10日");
 }
 
 static void the_books_have_the_repayments_up_to_their_day(void **state)
@@ -199,7 +221,7 @@ static void an_amendment_has_the_repayments_that_it_knew(void **state)
     take_step(&d, enter_judgment, AWARD(",'principal':'89000'"));
     assert_debt(&d, "owed/total", "89000.00");
     record_repayment(d.sued.loan, "2025-04-05", "5000.00", "0.00", "");
-    assert_stopped(&d, "2025年4月10日及此前的还款比起草时多 5,000.00 元");
+    assert_stopped(&d, "2025年4月10日及此前的还款，起草后增加了 5,000.00 元");
 
     /* A judgment with the amendment's own figures cannot have it, so it is deducted. */
     take_step(&d, enter_judgment, AGAIN(",'principal':'90000'"));
@@ -208,12 +230,7 @@ static void an_amendment_has_the_repayments_that_it_knew(void **state)
 
 static void an_unread_amendment_may_have_counted_what_came_before_the_decision(void **state)
 {
-    char today[DATE_TEXT_SIZE], docket[512];
-    (void)snprintf(
-        docket, sizeof docket,
-        DOCKET(ACCEPTED ",{'code':'decision','result':'judgment','at':'%sT10:00:00+08:00'}"),
-        date_encode(date_in_beijing(clock_now()), today));
-    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, today, docket);
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk_decided_today(state, "judgment");
     record_repayment(d.sued.loan, "2025-02-08", "10000.00", "0.00", "");
     take_step(&d, enter_judgment, AWARD(",'principal':'89000','days':'10'"));
     assert_stopped(&d, "10,000.00 元");
@@ -228,7 +245,8 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_judgment_may_have_deducted_it),
         INSTALLED_TEST(one_cut_explains_only_one_repayment),
         INSTALLED_TEST(a_confirmed_balance_has_only_the_records_before_it),
-        INSTALLED_TEST(a_settlement_may_yield_more),
+        INSTALLED_TEST(a_settlement_may_yield_more_than_a_known_repayment),
+        INSTALLED_TEST(what_a_settlement_yields_hides_no_later_news),
         INSTALLED_TEST(a_rebooking_is_no_new_money_but_a_corrected_amount_may_be),
         INSTALLED_TEST(a_counted_repayment_is_not_deducted_again_under_a_later_day),
         INSTALLED_TEST(the_books_have_the_repayments_up_to_their_day),
