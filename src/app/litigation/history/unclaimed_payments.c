@@ -346,9 +346,9 @@ enum gz_err unclaimed_payments_stop_sum(const struct litigation_context    *l,
                                         struct loan_history *h, struct suit_in_history *suit)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
-    struct comparison                   c = {
-                          l, *scope, scope->since_day, h, suit, &pool, .claim_seq = suit->drafted_seq};
+    struct comparison                   c = {l, *scope, scope->since_day, h, suit, .pool = &pool};
     c.any_day.since_day = 0;
+    c.claim_seq = suit->drafted_seq;
     /* Reading the claim is slow, and an entered suit has none. */
     if (suit->is_entered || suit->part->is_stand_in) return GZ_OK;
     if (court_operative_part_repayments(suit).n == 0 && !may_have_changed(&c)) return GZ_OK;
