@@ -150,15 +150,26 @@ static int32_t eve_of_interest(const struct operative_part *p, int32_t decided_o
     return p->claim_counted_until != 0 ? p->claim_counted_until : decided_on - 1;
 }
 
+/* The sums cannot reflect payments after the decision's date, even if a settlement counts interest
+ * up to a future instalment. Money of a settlement's own day performs it, and each instalment is
+ * part of its sums. */
+static int32_t last_day_in_sums(const struct operative_part *p, int32_t day_of_sums,
+                                int32_t decided_on)
+{
+    const bool is_settlement = p->document_kind == DECIDED_BY_SETTLEMENT;
+    const bool is_too_late = is_settlement ? day_of_sums >= decided_on : day_of_sums > decided_on;
+    const int32_t last = is_too_late ? decided_on - 1 : day_of_sums;
+    const int32_t first_due = p->instalments.n > 0 ? p->instalments.all[0].day : OWED_NEVER;
+    return first_due <= last ? first_due - 1 : last;
+}
+
 struct judgment_debt_terms operative_part_debt_terms(const struct operative_part *p,
                                                      int32_t decided_on, struct memory_pool *pool)
 {
     const bool        has_own_penalty = p->delay == DELAY_INTEREST_REPLACED;
     const int32_t     counted = eve_of_interest(p, decided_on);
     const int32_t     day_of_sums = p->claim_counted_until != 0 ? p->claim_counted_until : counted;
-    /* The sums cannot reflect payments after the decision's date, even if a settlement counts
-     * interest up to a future instalment. */
-    const int32_t     deducted = day_of_sums > decided_on ? decided_on - 1 : day_of_sums;
+    const int32_t     deducted = last_day_in_sums(p, day_of_sums, decided_on);
     struct dated_sums plan = {0};
     POOL_EACH(named, p->instalments) {
         const struct dated_sum due = {instalment_due_day(*named), named->amount};

@@ -5,7 +5,10 @@
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_judgment_state.h"
+#include "app/litigation/history/suit_progress.h"
+#include "base/beijing.h"
 #include "base/chinese_date.h"
+#include "litigation/judged/duplicate_payment.h"
 
 static int64_t total_between(struct dated_sums payments, int32_t after, int32_t last)
 {
@@ -13,6 +16,11 @@ static int64_t total_between(struct dated_sums payments, int32_t after, int32_t 
     POOL_EACH(paid, payments)
         if (paid->day > after && paid->day <= last) total += paid->amount;
     return total;
+}
+
+static int64_t total_of_day(struct dated_sums payments, int32_t day)
+{
+    return total_between(payments, day - 1, day);
 }
 
 /* --- the days and payments in question -------------------------------------------------------- */
@@ -41,10 +49,27 @@ struct doubtful_days {
     int32_t after, decided; /* 0: there are no such days */
     int32_t of_sums;        /* the last day whose payments the paper as such allows for */
     bool    is_settlement;
+    bool    has_late_news; /* see eve_of_late_news */
 };
 
-/* A confirmed balance has replaced the sums. A settlement with an instalment up to its own day
- * counts the earlier payments towards its sums. */
+/* Nothing can be compared with an unknown claim. So its sums are taken to have the payments that
+ * the books had when staff entered them, and those before the filing, which the bank's own
+ * complaint knew. Returns the eve of the first other one, or else `of_sums`. */
+static int32_t eve_of_late_news(const struct loan_history *h, const struct suit_in_history *suit,
+                                const struct judgment_entry *entry, int32_t of_sums)
+{
+    const int32_t filed =
+        loan_event_days_since_1970(suit_last_event_of_kinds(h, suit->reference, ON(FILED)));
+    if (filed == 0 || entry->part->counted_until == 0) return of_sums;
+    POOL_EACH(m, suit->received_payments) {
+        const int32_t day = days_since_1970_or_zero(m->on);
+        const bool    is_late = m->recorded_at.s > entry->entered.at.s;
+        if (is_late && day >= filed && day <= of_sums) return day - 1;
+    }
+    return of_sums;
+}
+
+/* A confirmed balance has replaced the sums. */
 static struct doubtful_days find_doubtful_days(const struct loan_history    *h,
                                                const struct suit_in_history *suit,
                                                const struct filed_claim     *claim,
@@ -55,8 +80,6 @@ static struct doubtful_days find_doubtful_days(const struct loan_history    *h,
     struct operative_part silent = *entry->part;
     const int32_t         stated = silent.deducted_until, decided = day_of_orders(h, suit, entry);
     const bool            is_settlement = silent.document_kind == DECIDED_BY_SETTLEMENT;
-    if (silent.instalments.n > 0 && silent.instalments.all[0].day <= decided)
-        return (struct doubtful_days){0};
     silent.deducted_until = 0;
     const int32_t of_sums = operative_part_debt_terms(&silent, decided, pool).deducted_until;
     const int32_t claimed =
@@ -64,20 +87,31 @@ static struct doubtful_days find_doubtful_days(const struct loan_history    *h,
     /* A mere first day of interest says nothing that could be compared with the claim. */
     const bool is_dated =
         silent.counted_until != 0 || stated > claimed || adopted_by_judge(suit, claim).n > 0;
-    const int32_t after = claimed > of_sums || (claimed != 0 && is_dated) ? claimed : of_sums;
+    const int32_t after = claimed == 0 ? eve_of_late_news(h, suit, entry, of_sums)
+                          : claimed > of_sums || is_dated ? claimed
+                                                          : of_sums;
     /* The day that a settlement names is agreed, like that of its sums. */
     return (struct doubtful_days){after, decided, is_settlement && stated != 0 ? stated : of_sums,
-                                  is_settlement};
+                                  is_settlement, .has_late_news = claimed == 0 && after < of_sums};
+}
+
+/* Only sums that are counted through a settlement's own day may have that day's money, and not
+ * even they if an instalment is then due. */
+static bool is_performed_on_its_day(const struct operative_part *p, struct doubtful_days days)
+{
+    return days.is_settlement &&
+           (p->counted_until != days.decided || total_of_day(p->instalments, days.decided) > 0);
 }
 
 /* A borrower can still pay before the judgment on its day. But the court's money of that day
- * enforces it, and any money of a settlement's day performs that. overlooked_payments.h has shown
- * some payments to be missed, and has booked them later. */
-static bool is_in_doubt(const struct received_payment *m, struct doubtful_days days)
+ * enforces it. overlooked_payments.h has shown some payments to be missed, and has booked them
+ * later. */
+static bool is_in_doubt(const struct operative_part *p, const struct received_payment *m,
+                        struct doubtful_days days)
 {
     const int32_t day = days_since_1970_or_zero(m->on);
-    if (day == days.decided && (days.is_settlement || strcmp(m->channel, MONEY_FROM_COURT) == 0))
-        return false;
+    const bool    is_from_court = strcmp(m->channel, MONEY_FROM_COURT) == 0;
+    if (day == days.decided && (is_from_court || is_performed_on_its_day(p, days))) return false;
     return day > days.after && day <= days.decided && m->amount > 0 &&
            received_payment_booked_day(m) <= day;
 }
@@ -88,9 +122,24 @@ static struct dated_sums list_payments(const struct suit_in_history *suit,
     struct dated_sums list = {0};
     POOL_EACH(m, suit->received_payments) {
         const struct dated_sum paid = {days_since_1970_or_zero(m->on), m->amount};
-        if (is_in_doubt(m, days)) POOL_APPEND(pool, list, &paid);
+        if (is_in_doubt(suit->part, m, days)) POOL_APPEND(pool, list, &paid);
     }
     return list;
+}
+
+/* A plan can begin before its settlement is issued. */
+static int64_t due_before_decision(const struct operative_part *p, struct doubtful_days days)
+{
+    return total_between(p->instalments, 0, days.decided - 1);
+}
+
+/* Payments that make up just the instalments so far are those instalments. */
+static bool are_early_instalments(const struct operative_part *p, struct doubtful_days days,
+                                  struct dated_sums booked)
+{
+    const int64_t due = due_before_decision(p, days);
+    return due > 0 && total_between(booked, days.after, days.decided) == due &&
+           total_between(booked, days.after, days.of_sums) == 0;
 }
 
 /* --- sums that run past the claim's day ------------------------------------------------------- */
@@ -104,18 +153,32 @@ static int64_t leeway_of_interest(const struct filed_claim *claim, struct doubtf
     return LOAN_LITTLE_FEN + base * (days.of_sums - days.after) / 2000;
 }
 
+static bool were_recorded_by_decision(const struct suit_in_history *suit, struct doubtful_days days)
+{
+    POOL_EACH(m, suit->received_payments)
+        if (is_in_doubt(suit->part, m, days) && date_to_days(m->on) <= days.of_sums &&
+            date_to_days(date_in_beijing(m->recorded_at)) > days.decided)
+            return false;
+    return true;
+}
+
 /* Sums as of a day should allow for the payments up to it, but a court knows only those that it was
  * told of. So they must lack just that much of the claim. A settlement may lack more, since the
- * parties have agreed on it and yield as they please. */
-static bool shows_earlier_payments(const struct operative_part *p, const struct filed_claim *claim,
-                                   struct doubtful_days days, struct dated_sums booked)
+ * parties yield as they please, but that explains only the payments that they knew. */
+static bool shows_earlier_payments(const struct suit_in_history *suit,
+                                   const struct filed_claim *claim, struct doubtful_days days,
+                                   struct dated_sums booked)
 {
-    const int64_t paid = total_between(booked, days.after, days.of_sums);
-    const bool    has_day = p->counted_until != 0 || days.is_settlement;
-    if (paid <= LOAN_LITTLE_FEN || !has_day || !filed_claim_is_known(claim)) return true;
+    const struct operative_part *p = suit->part;
+    const int64_t                paid = total_between(booked, days.after, days.of_sums);
+    const bool                   has_day = p->counted_until != 0 || days.is_settlement;
+    if (paid <= LOAN_LITTLE_FEN || !has_day) return true;
+    if (!filed_claim_is_known(claim)) return !days.has_late_news;
     const int64_t cut = filed_claim_shortfall(claim, p),
                   leeway = leeway_of_interest(claim, days, paid);
-    if (days.is_settlement) return cut >= paid - leeway;
+    const bool may_be_instalment = due_before_decision(p, days) > 0;
+    if (days.is_settlement && !may_be_instalment && were_recorded_by_decision(suit, days))
+        return cut >= paid - leeway;
     if (llabs(claim->sums.principal - p->sums.principal - paid) <= LOAN_LITTLE_FEN) return true;
     POOL_EACH(one, booked)
         if (one->day <= days.of_sums && one->amount > LOAN_LITTLE_FEN && one->amount <= 2 * leeway)
@@ -124,11 +187,6 @@ static bool shows_earlier_payments(const struct operative_part *p, const struct 
 }
 
 /* --- what the court says it has deducted ------------------------------------------------------ */
-
-static int64_t total_of_day(struct dated_sums payments, int32_t day)
-{
-    return total_between(payments, day - 1, day);
-}
 
 /* Whether each day with a payment, up to `last`, has just what the judge has deducted for it. */
 static bool agree_until(struct dated_sums booked, struct dated_sums adopted, int32_t last)
@@ -221,28 +279,72 @@ static bool is_deduction_certain(const struct suit_in_history *suit,
             is_one_payment_of(booked, (struct dated_sum){until, principal_cut}));
 }
 
-/* Returns whether the books leave a doubt about what the court says it has deducted. What they lack
- * of it may be among their later payments, so *booked can grow. */
-static bool differs_from_court(const struct suit_in_history *suit, const struct filed_claim *claim,
-                               struct doubtful_days days, struct dated_sums *booked,
-                               struct memory_pool *pool)
+/* Lists what the court says it has deducted. A mere day stands for either cut. */
+static struct dated_sums list_said_by_court(const struct suit_in_history *suit,
+                                            const struct filed_claim     *claim,
+                                            struct doubtful_days days, struct memory_pool *pool)
 {
-    const int32_t     stated = suit->part->deducted_until;
-    const int32_t     until = stated != 0 ? stated : days.of_sums;
-    struct dated_sum  cuts[] = {{stated, filed_claim_shortfall(claim, suit->part)},
-                                {stated, claim->sums.principal - suit->part->sums.principal}};
-    struct dated_sums adopted = adopted_by_judge(suit, claim);
-    if (adopted.n == 0 && !names_further_day(suit->part, days)) return false;
-    if (adopted.n == 0) adopted = (struct dated_sums){cuts, filed_claim_is_known(claim) ? 2 : 1};
-    const struct dated_sums lacking = list_lacking(adopted, *booked, days.after, pool);
+    const struct operative_part *p = suit->part;
+    const struct dated_sum       cut = {p->deducted_until, filed_claim_shortfall(claim, p)};
+    const struct dated_sum of_principal = {cut.day, claim->sums.principal - p->sums.principal};
+    struct dated_sums      said = adopted_by_judge(suit, claim);
+    if (said.n > 0 || !names_further_day(p, days)) return said;
+    said = (struct dated_sums){0};
+    POOL_APPEND(pool, said, &cut);
+    if (filed_claim_is_known(claim)) POOL_APPEND(pool, said, &of_principal);
+    return said;
+}
+
+/* Whether the books leave a doubt about what the court says it has deducted. */
+static bool differs_from_court(const struct suit_in_history *suit, const struct filed_claim *claim,
+                               struct doubtful_days days, struct dated_sums booked,
+                               struct dated_sums lacking)
+{
+    const int32_t stated = suit->part->deducted_until;
+    const int32_t until = stated != 0 ? stated : days.of_sums;
+    return !is_deduction_certain(suit, claim, days, booked, until) ||
+           (lacking.n > 0 && total_between(booked, until, OWED_NEVER) > LOAN_LITTLE_FEN);
+}
+
+/* --- payments that are booked after the decision ---------------------------------------------- */
+
+/* Sums below the claim may have a payment that the books have since reversed. Each item has the day
+ * after which the books may have taken it in again. */
+static struct dated_sums list_reversed(const struct suit_in_history *suit,
+                                       const struct filed_claim *claim, struct doubtful_days days,
+                                       struct dated_sums booked, struct memory_pool *pool)
+{
+    struct dated_sums list = {0};
+    if (filed_claim_shortfall(claim, suit->part) == 0) return list;
+    POOL_EACH(gone, suit->reversed_payments) {
+        const struct dated_sum paid = gone->paid;
+        const int32_t          eve = gone->reversed_on - SAME_DAYS_BEFORE - 1;
+        const struct dated_sum open = {eve > days.decided ? eve : days.decided, paid.amount};
+        const bool             is_replaced = total_of_day(booked, paid.day) == paid.amount;
+        if (paid.day > days.after && paid.day <= days.decided && !is_replaced)
+            POOL_APPEND(pool, list, &open);
+    }
+    return list;
+}
+
+/* Appends the later payments that may be lacking or reversed ones. Returns whether one may be the
+ * latter. */
+static bool add_later_bookings(const struct suit_in_history *suit, struct doubtful_days days,
+                               struct dated_sums lacking, struct dated_sums reversed,
+                               struct dated_sums *booked, struct memory_pool *pool)
+{
+    bool has_rebooking = false;
     POOL_EACH(m, suit->received_payments) {
         const struct dated_sum paid = {days_since_1970_or_zero(m->on), m->amount};
-        if (paid.day > days.decided && may_be_booked_late(suit, m, lacking))
-            POOL_APPEND(pool, *booked, &paid);
+        if (paid.day <= days.decided) continue;
+        const bool is_rebooking = may_be_booked_late(suit, m, reversed);
+        if (is_rebooking || may_be_booked_late(suit, m, lacking)) POOL_APPEND(pool, *booked, &paid);
+        has_rebooking |= is_rebooking;
     }
-    return !is_deduction_certain(suit, claim, days, *booked, until) ||
-           (lacking.n > 0 && total_between(*booked, until, OWED_NEVER) > LOAN_LITTLE_FEN);
+    return has_rebooking;
 }
+
+/* --- the question ----------------------------------------------------------------------------- */
 
 static struct dated_sums add_up_by_day(struct dated_sums payments, struct memory_pool *pool)
 {
@@ -256,8 +358,6 @@ static struct dated_sums add_up_by_day(struct dated_sums payments, struct memory
     return totals;
 }
 
-/* --- the question ----------------------------------------------------------------------------- */
-
 /* Sums below the claim may allow for a payment from after their day, without saying so. */
 static bool may_hide_payment(const struct operative_part *p, const struct filed_claim *claim,
                              struct doubtful_days days, struct dated_sums booked)
@@ -268,16 +368,24 @@ static bool may_hide_payment(const struct operative_part *p, const struct filed_
 
 struct doubtful_payments doubtful_payments_find(const struct loan_history    *h,
                                                 const struct suit_in_history *suit,
-                                                const struct filed_claim     *claim,
+                                                const struct filed_claim     *filed,
                                                 struct memory_pool           *pool)
 {
     const struct operative_part *p = suit->part;
-    const struct doubtful_days   days = find_doubtful_days(h, suit, claim, pool);
+    if (p == NULL) return (struct doubtful_payments){0};
+    const struct filed_claim   behind = filed_claim_behind_sums(filed, p), *claim = &behind;
+    const struct doubtful_days days = find_doubtful_days(h, suit, claim, pool);
     if (days.decided == 0) return (struct doubtful_payments){0};
     struct dated_sums each = list_payments(suit, days, pool);
-    const bool        differs = differs_from_court(suit, claim, days, &each, pool);
-    const bool        is_shown =
-        adopted_by_judge(suit, claim).n > 0 || shows_earlier_payments(p, claim, days, each);
+    if (are_early_instalments(p, days, each)) return (struct doubtful_payments){0};
+    const struct dated_sums said = list_said_by_court(suit, claim, days, pool);
+    const struct dated_sums lacking = list_lacking(said, each, days.after, pool);
+    const struct dated_sums reversed = list_reversed(suit, claim, days, each, pool);
+    const bool has_rebooking = add_later_bookings(suit, days, lacking, reversed, &each, pool);
+    const bool differs =
+        has_rebooking || (said.n > 0 && differs_from_court(suit, claim, days, each, lacking));
+    const bool is_shown =
+        adopted_by_judge(suit, claim).n > 0 || shows_earlier_payments(suit, claim, days, each);
     if (total_between(each, 0, OWED_NEVER) <= LOAN_LITTLE_FEN) return (struct doubtful_payments){0};
     return (struct doubtful_payments){
         each,
@@ -293,18 +401,20 @@ bool doubtful_payments_may_exist(const struct loan_history *h, const struct suit
     const struct judgment_entry *entry = judgment_current_operative_part(h, suit->reference);
     const bool                   is_stated =
         suit->part->deducted_until != 0 || court_operative_part_repayments(suit).n > 0;
+    if (suit->reversed_payments.n > 0) return true;
     POOL_EACH(m, suit->received_payments)
         if (is_stated || date_to_days(m->on) <= days_since_1970_or_zero(entry->on)) return true;
     return false;
 }
 
 enum gz_err doubtful_payments_describe(const struct suit_in_history *suit,
-                                       const struct filed_claim *claim, struct dated_sums totals,
+                                       const struct filed_claim *filed, struct dated_sums totals,
                                        struct buf *out)
 {
-    const struct dated_sum  all = totals.all[totals.n - 1];
-    const struct dated_sums adopted = adopted_by_judge(suit, claim);
-    const int32_t           stated = suit->part->deducted_until;
+    const struct filed_claim behind = filed_claim_behind_sums(filed, suit->part), *claim = &behind;
+    const struct dated_sum   all = totals.all[totals.n - 1];
+    const struct dated_sums  adopted = adopted_by_judge(suit, claim);
+    const int32_t            stated = suit->part->deducted_until;
     POOL_EACH(one, adopted) {
         TRY(buf_add_all(out, one == adopted.all ? "法院采纳的还款为" : "、",
                         date_in_chinese(date_of_days(one->day)).text, " "));
@@ -315,6 +425,8 @@ enum gz_err doubtful_payments_describe(const struct suit_in_history *suit,
     else if (stated != 0)
         TRY(buf_add_all(out, "判项的还款扣减至", date_in_chinese(date_of_days(stated)).text,
                         "，但未列明各笔；本行"));
+    else if (totals.all[0].day <= suit->part->counted_until && !filed_claim_is_known(claim))
+        TRY(buf_add_str(out, "登记判项后，本行补报了还款："));
     else if (totals.all[0].day <= suit->part->counted_until)
         TRY(buf_add_all(out, "判项的金额计至",
                         date_in_chinese(date_of_days(suit->part->counted_until)).text,

@@ -14,11 +14,11 @@ struct doubtful_payments {
 /* Lists the payments that the suit's entered part may have deducted. */
 struct doubtful_payments doubtful_payments_find(const struct loan_history    *h,
                                                 const struct suit_in_history *suit,
-                                                const struct filed_claim     *claim,
+                                                const struct filed_claim     *filed,
                                                 struct memory_pool           *pool);
 /* Returns false only if no claim would leave a doubt. The suit must have an entered part. */
 bool doubtful_payments_may_exist(const struct loan_history *h, const struct suit_in_history *suit);
 /* Appends the sentences that ask about these totals, of which there must be one. */
 enum gz_err doubtful_payments_describe(const struct suit_in_history *suit,
-                                       const struct filed_claim *claim, struct dated_sums totals,
+                                       const struct filed_claim *filed, struct dated_sums totals,
                                        struct buf *out);

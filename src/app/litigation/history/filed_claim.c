@@ -246,6 +246,14 @@ static bool read_sums_of_filing(const json_t *filing_data, uint64_t seen_seq,
     return true;
 }
 
+static void apply_amendment(const json_t *filing_data, uint64_t seen_seq, struct filed_claim *claim)
+{
+    const struct unamended_claim before = {claim->sums, claim->total, claim->interest_until};
+    if (read_sums_of_filing(filing_data, seen_seq, claim) &&
+        claim->unamended.interest_until.year == 0)
+        claim->unamended = before;
+}
+
 /* Reads an amendment's structured data from the motion stored at the bank. That is needed because a
  * filing made on a court's website or at its counter contains only documents. GZ_MISSING: the
  * amendment was filed as a finished PDF, so no motion is stored. */
@@ -281,7 +289,7 @@ static enum gz_err update_claim_from_filing(const struct filed_claim_reader *x,
     const enum gz_err e = is_amendment
                               ? read_motion_filing_data(x, f->reference, &filing_data, &seen_seq)
                               : GZ_MISSING;
-    if (e == GZ_OK) (void)read_sums_of_filing(filing_data, seen_seq, x->current_claim);
+    if (e == GZ_OK) apply_amendment(filing_data, seen_seq, x->current_claim);
     if (e != GZ_MISSING) return e;
     TRY(filing_decrypt_data(x->litigation->bank, x->litigation->db, f, &text));
     filing_data = parse_decrypted_json(&text);
@@ -305,7 +313,7 @@ static enum gz_err apply_amendments_filed_at_counter(const struct filed_claim_re
         TRY(read_motion_filing_data(x, heads[i].reference, &filing_data, &seen_seq));
         if (day_of_member(json_object_get(filing_data, "elements"), "interest_until") >=
             days_since_1970_or_zero(x->current_claim->interest_until))
-            (void)read_sums_of_filing(filing_data, seen_seq, x->current_claim);
+            apply_amendment(filing_data, seen_seq, x->current_claim);
     }
     return GZ_OK;
 }
@@ -412,6 +420,27 @@ static bool words_name_only_some(struct collateral_names claimed, const char *ot
 bool filed_claim_is_known(const struct filed_claim *claim)
 {
     return !claim->lacks_complaint && claim->interest_until.year != 0;
+}
+
+static bool passes_over_amendment(const struct filed_claim *claim, const struct operative_part *p)
+{
+    const int32_t first_day = days_since_1970_or_zero(claim->unamended.interest_until);
+    if (first_day == 0) return false;
+    if (p->sums.principal > claim->sums.principal) return true;
+    return p->counted_until == first_day && first_day != date_to_days(claim->interest_until);
+}
+
+struct filed_claim filed_claim_behind_sums(const struct filed_claim    *claim,
+                                           const struct operative_part *p)
+{
+    struct filed_claim out = *claim;
+    if (!passes_over_amendment(claim, p)) return out;
+    out.sums = claim->unamended.sums;
+    out.total = claim->unamended.total;
+    out.interest_until = claim->unamended.interest_until;
+    out.amended_seq = 0;
+    out.unamended = (struct unamended_claim){0};
+    return out;
 }
 
 int64_t filed_claim_shortfall(const struct filed_claim *claim, const struct operative_part *p)

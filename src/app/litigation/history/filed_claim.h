@@ -11,6 +11,11 @@ struct sued_party {
     enum liability liability;
     const char *max_liability; /* the guarantee's maximum, as written in the suit; NULL if none */
 };
+struct unamended_claim {
+    struct awarded_sums sums;
+    int64_t             total;
+    struct date         interest_until; /* absent if no amendment has changed the sums */
+};
 struct filed_claim {
     /* The sums claimed. Their field `fee` is the court fee that the court has charged. */
     struct awarded_sums sums;
@@ -42,6 +47,7 @@ struct filed_claim {
     bool                    has_unread_amendment;
     /* The loan's newest record when the last amendment was drafted; 0: there is none. */
     uint64_t                amended_seq;
+    struct unamended_claim  unamended;
     /* Staff added a claim in their own words, which no operative part can be compared with. */
     bool                    has_own_claims;
     bool                    is_on_books;
@@ -53,20 +59,24 @@ struct filed_claim {
 };
 /* Reads the bank's current claim in a suit. Call this outside a transaction. The strings and lists
  * in *out point into `history` and `pool`. */
-enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_suit *s,
-                             const struct loan_history *history, struct memory_pool *pool,
-                             struct filed_claim *out);
+enum gz_err        filed_claim_read(const struct litigation_context *l, struct loaded_suit *s,
+                                    const struct loan_history *history, struct memory_pool *pool,
+                                    struct filed_claim *out);
 /* Turns the claim into what a judgment that grants it orders. If the complaint declares the loan
  * due, the rate changes on the day of its service, so the sums are counted through that day. While
  * that day is unknown, the rates become unknown. Call this outside a transaction. */
-enum gz_err filed_claim_count_through_service(const struct litigation_context *l,
-                                              struct loaded_suit              *s,
-                                              const struct loan_history       *history,
-                                              struct filed_claim              *claim);
-bool        filed_claim_is_known(const struct filed_claim *claim);
+enum gz_err        filed_claim_count_through_service(const struct litigation_context *l,
+                                                     struct loaded_suit              *s,
+                                                     const struct loan_history       *history,
+                                                     struct filed_claim              *claim);
+/* Returns the claim from which the part's sums start. A court can pass over an amendment without
+ * refusing it, and the sums then lack the payments that only the amendment has counted. */
+struct filed_claim filed_claim_behind_sums(const struct filed_claim    *claim,
+                                           const struct operative_part *p);
+bool               filed_claim_is_known(const struct filed_claim *claim);
 /* Returns the fen that the part's sums lack of the claim (award_shortfall.h). Beside an unknown
  * claim they may lack any amount, so that is INT64_MAX. */
-int64_t     filed_claim_shortfall(const struct filed_claim *claim, const struct operative_part *p);
+int64_t filed_claim_shortfall(const struct filed_claim *claim, const struct operative_part *p);
 bool    filed_claim_loses_priority(const struct filed_claim *claim, const struct operative_part *p);
 /* Returns the claim as a new JSON object, in the format of a judgment that grants the claim in
  * full. The parties' identifiers are left out, because they contain identity numbers. */

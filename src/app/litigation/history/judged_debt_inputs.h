@@ -10,6 +10,10 @@ struct received_payment_list {
     struct received_payment *all; /* sorted by the day of receipt */
     size_t                   n;
 };
+struct reversed_payment_list {
+    struct reversed_payment *all;
+    size_t                   n;
+};
 /* What confirmed balances have added to the calculated debt, in fen; negative if they lowered it.
  */
 struct debt_adjustments {

@@ -102,6 +102,7 @@ struct received_payment received_payment_from_repayment(const struct suit_repaym
         .record = pool_copy_string(pool, r->id),
         .principal = loan_entry_numeric_value(e, LOAN_PRINCIPAL),
         .is_from_old_data = r->seq <= scope->last_old_seq,
+        .recorded_at = {.s = r->received_ms / 1000},
         .not_duplicate_record = ""};
     POOL_EACH(entry, suit->entries)
         if (judgment_entry_is_in_force(entry, ENTRY_IS_NOT_DUPLICATE) &&
@@ -122,6 +123,7 @@ static struct received_payment received_payment_from_transfer(const struct judgm
                                      .has_scan = e->has_scan,
                                      .seized_on = e->seized_on,
                                      .is_from_old_data = e->effect_asked[0] == 0,
+                                     .recorded_at = e->entered.at,
                                      .is_in_kind = strcmp(e->payment_channel, PAID_IN_KIND) == 0,
                                      .measure_record = e->related_record,
                                      .not_duplicate_record = ""};
@@ -200,6 +202,10 @@ void suit_collect_received_money(const struct suit_repayment_filter *scope,
     const struct loan_calc_result *a = scope->calculation;
     struct received_payment_list   transfers = {0}, repayments = {0};
     for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
+        if (e->reversed_on != 0 && is_entry_for_claimed_loan_note(scope, e)) {
+            const struct reversed_payment gone = {{e->day, repayment_total_fen(e)}, e->reversed_on};
+            POOL_APPEND(pool, suit->reversed_payments, &gone);
+        }
         if (!repayment_matches_suit_filter(scope, e)) continue;
         if (loan_entry_text_is(e, LOAN_CHANNEL, "减免")) suit->waived_fen += repayment_total_fen(e);
         else

@@ -39,6 +39,8 @@ struct received_payment {
     bool is_booked_elsewhere; /* The books gave this share to another loan of the case. */
     bool is_from_old_data;    /* duplicate_payment.h */
 
+    struct time recorded_at;
+
     /* Whether the judged sums allow for it. Unless an officer has said so, its day tells. */
     enum { DEDUCTION_BY_DAY, DEDUCTION_MADE, DEDUCTION_NOT_MADE } deduction;
 
@@ -46,6 +48,10 @@ struct received_payment {
      * is NULL unless the money was recorded on another loan (shared_case_money.h). */
     int64_t     divided_amount;
     const char *other_contract;
+};
+struct reversed_payment {
+    struct dated_sum paid;
+    int32_t          reversed_on;
 };
 /* Returns booked_on if it is set, or else the payment's own day. */
 int32_t received_payment_booked_day(const struct received_payment *m);
@@ -70,8 +76,8 @@ struct suit_repayment_filter {
     int32_t                        since_day;
     uint64_t                       last_old_seq; /* as in the history */
 };
-/* Sets suit->received_payments to the money received for a decided suit, and suit->waived_fen to
- * the amount waived. The suit must already have the entries that staff made about its judgment. */
+/* Sets a decided suit's received_payments, reversed_payments and waived_fen. The suit must already
+ * have the entries that staff made about its judgment. */
 void suit_collect_received_money(const struct suit_repayment_filter *scope,
                                  struct suit_in_history *suit, struct memory_pool *pool);
 

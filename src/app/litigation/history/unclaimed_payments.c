@@ -102,6 +102,7 @@ static enum gz_err read_claim(struct comparison *c)
     TRY(suit_get(l->db, bytes_str(c->suit->reference), &row));
     DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, &row);
     TRY(filed_claim_read(l, &loaded, c->history, c->pool, &c->claim));
+    c->claim = filed_claim_behind_sums(&c->claim, c->suit->part);
     TRY(loaded_suit_get_last_record_seq(&loaded, &c->claim_seq));
     if (c->claim.amended_seq > c->claim_seq) c->claim_seq = c->claim.amended_seq;
     if (has_amendment_of_unknown_records(&c->claim)) c->claim_seq = newest_seq_at_decision(c);

@@ -11,6 +11,7 @@
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/correction/suit_changes_since_draft.h"
 #include "app/record/loan_text_encryption.h"
+#include "base/beijing.h"
 #include "host/json_path.h"
 #include "litigation/reference_data.h"
 #include "store/litigation/motion_row.h"
@@ -19,6 +20,22 @@
 #define UNTIMED                                                                                    \
     ACCEPTED                                                                                       \
     "," ENTRY("decision", "05-06", ",'result':'judgment'") "," ENTRY("effective", "06-03", "")
+
+/* A judgment with the complaint's sums, whatever an amendment has prefilled. */
+#define AS_FIRST_CLAIMED                                                                           \
+    "{'principal':'100000','interest':'940','penalty':'4000','compound':'40','costs':'3000',"      \
+    "'counted_until':'2025-02-28','runs':'不再计息','fee':'0','grounds':'按起诉状判决'}"
+
+/* All records then come by the day of the decision. */
+static inline struct judged_desk open_desk_decided_today(void **state, const char *result)
+{
+    static char today[DATE_TEXT_SIZE];
+    char        docket[512];
+    (void)snprintf(docket, sizeof docket,
+                   DOCKET(ACCEPTED ",{'code':'decision','result':'%s','at':'%sT10:00:00+08:00'}"),
+                   result, date_encode(date_in_beijing(clock_now()), today));
+    return open_desk(state, today, docket);
+}
 
 /* "": there is no such member. Truths are "true" and "false". */
 static inline void assert_debt(struct judged_desk *d, const char *path, const char *text)
@@ -100,6 +117,16 @@ static inline void add_amendment(const struct judged_desk *d, const char *refere
     assert_ok(db_begin(l.db));
     assert_ok(motion_row_put(l.db, &row));
     assert_ok(db_commit(l.db));
+}
+
+/* The amendment knows all records so far, and counts its sums through 10 April 2025. */
+static inline void amend_claim(const struct judged_desk *d, const char *sums)
+{
+    DEFER(json_unref)
+    json_t *motion = json_sprintf(
+        "{'seen_seq':%d,'text':{'line':{'elements':{%s,'interest_until':'2025-04-10'}}}}",
+        (int)newest_record_seq(d), sums);
+    add_amendment(d, "A1", MOTION_COUNTER, json_string_value(motion));
 }
 
 static inline void assert_enforceable_until(struct judged_desk *d, const char *day)

@@ -581,18 +581,36 @@ static bool is_asked_about_earlier_money(struct judged_desk *d)
 
 #define PROVED_EARLIER ADOPTED("08-10", "3000.00") "," ADOPTED("09-10", "2000.00")
 
-static void proved_repayments_are_booked_one_by_one(void **state)
+static struct judged_desk open_with_proved_repayments(void **state)
 {
-    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    struct judged_desk d = open_judged(state);
     confirm(&d, 10,
             "{'principal':'291000.00','deducted_until':'2026-10-20','accrues':[],"
             "'repayments':[" PROVED_EARLIER "," ADOPTED("10-20", "4000.00") "]}");
     take_step(&d, enter_judgment, "{}");
-    record_repayment(d.sued.loan, "2026-08-12", "3000.00", "0.00", "");
+    return d;
+}
+
+static void proved_repayments_are_booked_one_by_one(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_with_proved_repayments(state);
+    record_repayment(d.sued.loan, "2026-08-12", "2500.00", "0.00", "");
+    record_repayment(d.sued.loan, "2026-08-12", "0.00", "500.00", "");
     assert_false(is_asked_about_earlier_money(&d));
 
     /* This one is too early to be the other that the borrower has proved. */
     record_repayment(d.sued.loan, "2026-07-01", "2000.00", "0.00", "");
+    assert_true(is_asked_about_earlier_money(&d));
+}
+
+static void one_later_booking_may_hold_all_proved_repayments(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_with_proved_repayments(state);
+
+    /* doubtful_payments.h looks after the repayment that followed the claim's day. */
+    record_repayment(d.sued.loan, "2026-12-18", "4000.00", "0.00", "");
+    assert_false(is_asked_about_earlier_money(&d));
+    record_repayment(d.sued.loan, "2026-12-21", "9000.00", "0.00", "");
     assert_true(is_asked_about_earlier_money(&d));
 }
 
@@ -835,6 +853,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(the_judges_repayments_answer_for_the_officer),
         INSTALLED_TEST(the_judges_repayments_must_fit_into_the_cut),
         INSTALLED_TEST(proved_repayments_are_booked_one_by_one),
+        INSTALLED_TEST(one_later_booking_may_hold_all_proved_repayments),
         INSTALLED_TEST(a_proved_repayment_must_show_in_the_cut),
         INSTALLED_TEST(sums_of_a_later_day_do_not_swallow_an_unadopted_repayment),
         INSTALLED_TEST(an_adopted_repayment_of_another_day_is_asked_about),

@@ -1,32 +1,16 @@
 /* A judgment below the claim, and the repayments between the day of its sums and its own day. */
 #include "app/litigation/history/deducted_payments.h"
 
-#include "api/litigation/progress/judged_debt_fixture.h"
-#include "app/litigation/judged/balance_entry.h"
+#include "api/litigation/progress/deduction_fixture.h"
 #include "litigation/judged/award_shortfall.h"
 
 #define LESS "{'principal':'95000','runs':'不再计息','fee':'0'}"
-
-static bool is_asked(struct judged_desk *d)
-{
-    read_debt(d);
-    return debt_stop_has_cause(d->debt.suit, STOP_DEDUCTION_UNSTATED);
-}
 
 static bool has_task(const struct judged_desk *d, enum discrepancy_kind kind)
 {
     POOL_EACH(check, d->history->checks)
         if (check->kind == kind) return true;
     return false;
-}
-
-static enum gz_err answer(struct judged_desk *d, const char *choice)
-{
-    char typed[512];
-    assert_true(is_asked(d));
-    (void)snprintf(typed, sizeof typed, "{'on':'%s','stop':'%s'}", choice,
-                   debt_stop_key_of(d->debt.calculated.stop).text);
-    return try_step(d, balance_entry_state_deduction, typed);
 }
 
 #define EACH(first, second) "逐笔确认','payment.1':'" first "','payment.2':'" second
@@ -233,12 +217,11 @@ static void a_stated_day_does_not_hide_a_payment_before_the_filing(void **state)
 #define AGREED(more)                                                                               \
     "{'deducted_until':'2025-03-31','fee':'0','delay':'照计','days':'10'" more NO_INTEREST "}"
 
+#define MEDIATED DOCKET(ACCEPTED "," ENTRY("decision", "05-06", ",'result':'mediation'"))
+
 static void a_settlements_day_stands_unless_its_sums_lack_too_little(void **state)
 {
-    DEFER(judged_desk_fini)
-    struct judged_desk d =
-        open_desk(state, "2025-05-10",
-                  DOCKET(ACCEPTED "," ENTRY("decision", "05-06", ",'result':'mediation'")));
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk_decided_today(state, "mediation");
     record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
     record_repayment(d.sued.loan, "2025-04-20", "100.00", "0.00", "");
     take_step(&d, enter_court_settlement, AGREED(",'principal':'90000'"));
@@ -246,6 +229,105 @@ static void a_settlements_day_stands_unless_its_sums_lack_too_little(void **stat
     take_step(&d, enter_court_settlement,
               AGREED(",'replaces':true,'reason':'更正','principal':'100000'"));
     assert_ok(answer(&d, "未扣除"));
+    assert_debt(&d, "owed/total", "102880.00");
+}
+
+static void what_a_settlement_yields_explains_no_payment_that_is_reported_later(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", MEDIATED);
+    take_step(&d, enter_court_settlement, AGREED(",'penalty':'0','costs':'0'"));
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
+    assert_ok(answer(&d, "未扣除"));
+    assert_debt(&d, "owed/total", "95980.00");
+}
+
+#define PLANNED(more, plan)                                                                        \
+    "{'fee':'0','delay':'照计','on_default':'只能执行到期的各期','instalments':'" plan             \
+    "'" more NO_INTEREST "}"
+#define THROUGH_ITS_DAY ",'counted_until':'2025-05-06'"
+
+static void a_payment_on_a_settlements_day_meets_its_instalment(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", MEDIATED);
+    take_step(&d, enter_court_settlement,
+              PLANNED(THROUGH_ITS_DAY, "2025-05-06 10000\\n2025-06-30 97980"));
+    record_repayment(d.sued.loan, "2025-05-06", "10000.00", "0.00", "");
+    assert_debt(&d, "owed/total", "97980.00");
+}
+
+static void a_settlement_counted_through_its_day_may_have_that_days_payment(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", MEDIATED);
+    record_repayment(d.sued.loan, "2025-05-06", "10000.00", "0.00", "");
+    take_step(&d, enter_court_settlement,
+              PLANNED(THROUGH_ITS_DAY, "2025-05-08 10000\\n2025-06-30 97980"));
+    assert_ok(answer(&d, "未扣除"));
+    assert_debt(&d, "owed/total", "97980.00");
+    take_step(&d, revoke_judgment_entry, "{'record':true,'reason':'有误'}");
+    assert_ok(answer(&d, "2025-05-06"));
+    assert_debt(&d, "owed/total", "107980.00");
+}
+
+static void an_instalment_before_the_day_of_the_sums_is_part_of_them(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", MEDIATED);
+    record_repayment(d.sued.loan, "2025-04-20", "10000.00", "0.00", "");
+    take_step(&d, enter_court_settlement,
+              PLANNED(THROUGH_ITS_DAY, "2025-04-20 10000\\n2025-06-30 97980"));
+    assert_debt(&d, "owed/total", "97980.00");
+}
+
+static void what_a_settlement_yields_hides_no_instalment_that_came_early(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk_decided_today(state, "mediation");
+    record_repayment(d.sued.loan, "2025-04-18", "1000.00", "0.00", "");
+    take_step(&d, enter_court_settlement,
+              PLANNED(THROUGH_ITS_DAY ",'penalty':'0'", "2025-04-20 1000\\n2025-06-30 102980"));
+    assert_ok(answer(&d, "未扣除"));
+    assert_debt(&d, "owed/total", "102980.00");
+}
+
+static void an_instalment_of_its_own_day_explains_no_earlier_payment(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", MEDIATED);
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
+    record_repayment(d.sued.loan, "2025-05-06", "10000.00", "0.00", "");
+    take_step(&d, enter_court_settlement,
+              PLANNED(",'principal':'95000'", "2025-05-06 10000\\n2025-06-30 92980"));
+    assert_ok(answer(&d, "2025-03-25"));
+    assert_debt(&d, "owed/total", "92980.00");
+}
+
+/* The amendment has less interest for the payment, but more for its later day. */
+static void the_complaints_sums_lack_a_payment_that_only_the_amendment_has(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-04-01", "0.00", "500.00", "");
+    amend_claim(&d,
+                "'principal':'100000.00','term_interest':'440.00','penalty_interest':'4615.00'");
+    take_step(&d, enter_judgment, AS_FIRST_CLAIMED);
+    assert_ok(answer(&d, "未扣除"));
+    assert_debt(&d, "owed/total", "107480.00");
+}
+
+static void a_deducted_payment_may_be_booked_anew_under_a_later_day(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-06-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", ",'transaction_no':'T1'");
+    take_step(&d, enter_judgment, LESS);
+    assert_ok(answer(&d, "2025-03-25"));
+    record_repayment(d.sued.loan, "2025-05-20", "100.00", "0.00", "");
+    record_repayment(d.sued.loan, "2025-06-08", "5000.00", "0.00", ",'reverses':'T1'");
+    assert_debt(&d, "owed/total", "102880.00");
+    record_repayment(d.sued.loan, "2025-06-08", "5000.00", "0.00", ",'transaction_no':'T2'");
+    assert_ok(answer(&d, "2025-06-08"));
+    assert_debt(&d, "owed/total", "102880.00");
+
+    /* The question does not depend on an earlier answer, and a full award leaves none. */
+    point_at_part(&d);
+    take_step(&d, enter_judgment, "{'replaces':true,'reason':'更正','principal':'94000'}");
+    assert_true(is_asked(&d));
+    take_step(&d, enter_judgment, "{'replaces':true,'reason':'更正','principal':'100000'}");
     assert_debt(&d, "owed/total", "102880.00");
 }
 
@@ -265,10 +347,7 @@ static void a_reviewer_cannot_wave_the_question_away(void **state)
 
 static void a_settlement_is_asked_about_unless_its_plan_has_begun(void **state)
 {
-    DEFER(judged_desk_fini)
-    struct judged_desk d =
-        open_desk(state, "2025-05-10",
-                  DOCKET(ACCEPTED "," ENTRY("decision", "05-06", ",'result':'mediation'")));
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", MEDIATED);
     take_step(&d, enter_court_settlement,
               "{'principal':'95000','runs':'不再计息','fee':'0','delay':'照计',"
               "'on_default':'只能执行到期的各期','instalments':'2025-06-30 102980'}");
@@ -293,6 +372,22 @@ static void sums_beside_an_unknown_claim_may_allow_for_any_repayment(void **stat
     assert_false(is_asked(&d));
     assert_int_equal(
         deducted_payments_in_doubt(d.history, d.debt.suit, &unknown, &d.debt.pool).totals.n, 1);
+}
+
+static void sums_beside_an_unknown_claim_may_lack_a_payment_that_is_reported_later(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    const struct filed_claim                   unknown = {.lacks_complaint = true};
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
+    take_step(&d, enter_judgment, LATER_SUMS("'penalty':'4600'"));
+    read_debt(&d);
+    const struct suit_in_history *suit = d.debt.suit;
+    assert_int_equal(deducted_payments_in_doubt(d.history, suit, &unknown, &d.debt.pool).each.n, 0);
+    suit->received_payments.all->recorded_at.s += 3600;
+    const struct doubtful_payments asked =
+        deducted_payments_in_doubt(d.history, suit, &unknown, &d.debt.pool);
+    assert_int_equal(asked.each.n, 1);
+    assert_int_equal(asked.undisputed_until, date_to_days(day_of_text("2025-03-24")));
 }
 
 /* Stores the last part again, as a release stored it. */
@@ -375,9 +470,18 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_payment_before_the_filing_is_asked_about_if_no_claim_has_it),
         INSTALLED_TEST(a_stated_day_does_not_hide_a_payment_before_the_filing),
         INSTALLED_TEST(a_settlements_day_stands_unless_its_sums_lack_too_little),
+        INSTALLED_TEST(what_a_settlement_yields_explains_no_payment_that_is_reported_later),
+        INSTALLED_TEST(a_payment_on_a_settlements_day_meets_its_instalment),
+        INSTALLED_TEST(a_settlement_counted_through_its_day_may_have_that_days_payment),
+        INSTALLED_TEST(an_instalment_before_the_day_of_the_sums_is_part_of_them),
+        INSTALLED_TEST(what_a_settlement_yields_hides_no_instalment_that_came_early),
+        INSTALLED_TEST(an_instalment_of_its_own_day_explains_no_earlier_payment),
+        INSTALLED_TEST(the_complaints_sums_lack_a_payment_that_only_the_amendment_has),
+        INSTALLED_TEST(a_deducted_payment_may_be_booked_anew_under_a_later_day),
         INSTALLED_TEST(a_reviewer_cannot_wave_the_question_away),
         INSTALLED_TEST(a_settlement_is_asked_about_unless_its_plan_has_begun),
         INSTALLED_TEST(sums_beside_an_unknown_claim_may_allow_for_any_repayment),
+        INSTALLED_TEST(sums_beside_an_unknown_claim_may_lack_a_payment_that_is_reported_later),
         INSTALLED_TEST(an_old_entry_joins_the_list_while_it_is_open),
         cmocka_unit_test(interest_is_compared_on_the_day_of_the_judged_sums),
         INSTALLED_TEST(compound_interest_is_lost_only_if_it_was_claimed),

@@ -1,5 +1,5 @@
 /* From a docket, what staff enter and the loan's repayments to what is owed under a judgment. */
-#include "api/litigation/progress/judged_debt_fixture.h"
+#include "api/litigation/progress/deduction_fixture.h"
 
 static const char *suit_fact(struct judged_desk *d, const char *member)
 {
@@ -172,6 +172,7 @@ static void instalments_count_where_a_settlement_fixes_the_interest_ahead(void *
         "'instalments':'2025-06-30 50000\\n2025-12-31 57980'}");
     assert_debt(&d, "due", "108160.25");
     record_repayment(d.sued.loan, "2025-04-01", "1000.00", "0.00", "");
+    assert_ok(answer(&d, "2025-04-01"));
     record_repayment(d.sued.loan, "2025-06-30", "45020.00", "4980.00", "");
     assert_debt(&d, "due", "0.00");
     assert_debt(&d, "owed/total", "57980.00");

@@ -3,7 +3,6 @@
 
 #include "api/litigation/progress/judged_debt_fixture.h"
 #include "app/litigation/judged/balance_entry.h"
-#include "base/beijing.h"
 
 #define AWARD(more)  "{'runs':'不再计息','fee':'0'" more "}"
 #define AGAIN(more)  AWARD(",'replaces':true,'reason':'更正'" more)
@@ -52,17 +51,6 @@ static void correct(const struct judged_desk *d, unsigned event, const char *fie
               "'corrects':'E%u','field':'%s','value':'%s','reason':'录错'", event, field, to);
 }
 
-/* All records then come by the day of the decision. */
-static struct judged_desk open_desk_decided_today(void **state, const char *result)
-{
-    static char today[DATE_TEXT_SIZE];
-    char        docket[512];
-    (void)snprintf(docket, sizeof docket,
-                   DOCKET(ACCEPTED ",{'code':'decision','result':'%s','at':'%sT10:00:00+08:00'}"),
-                   result, date_encode(date_in_beijing(clock_now()), today));
-    return open_desk(state, today, docket);
-}
-
 static void a_late_repayment_stops_the_sum_until_staff_answer(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
@@ -93,6 +81,10 @@ static void a_judgment_may_have_deducted_it(void **state)
     assert_debt(&d, "owed/total", "99965.00");
     take_step(&d, enter_judgment, AGAIN(",'principal':'98000','penalty':'1000','costs':'3000'"));
     assert_debt(&d, "owed/total", "102980.00");
+
+    /* The repayment has also saved some interest. */
+    take_step(&d, enter_judgment, AGAIN(",'principal':'98000','penalty':'980','costs':'3000'"));
+    assert_debt(&d, "owed/total", "102960.00");
 
     /* The court has refused something else. */
     take_step(&d, enter_judgment, AGAIN(",'principal':'100000','penalty':'0','costs':'0'"));
@@ -193,6 +185,27 @@ static void a_counted_repayment_is_not_deducted_again_under_a_later_day(void **s
     assert_stopped(&d, "记在2025年5月10日");
 }
 
+static void money_that_left_the_books_may_be_part_of_a_larger_booking(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-02-10", "900.00", "0.00", NUMBERED("T1"));
+    let_draft_know_records(&d);
+    take_step(&d, enter_judgment, AWARD(""));
+    record_repayment(d.sued.loan, "2025-05-07", "900.00", "0.00", ",'reverses':'T1'");
+    record_repayment(d.sued.loan, "2025-05-08", "1500.00", "0.00", "");
+    assert_stopped(&d, "少 900.00 元");
+}
+
+static void a_borrower_who_has_paid_the_judgment_may_have_paid_too_much(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    take_step(&d, enter_judgment, AWARD(""));
+    record_repayment(d.sued.loan, "2025-05-08", AS_CLAIMED, "0.00", "");
+    assert_debt(&d, "owed/total", "0.00");
+    record_repayment(d.sued.loan, "2025-02-08", "5000.00", "0.00", "");
+    assert_stopped(&d, "增加了 5,000.00 元");
+}
+
 static void the_books_have_the_repayments_up_to_their_day(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
@@ -213,11 +226,7 @@ static void an_amendment_has_the_repayments_that_it_knew(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
     record_repayment(d.sued.loan, "2025-02-08", "10000.00", "0.00", "");
-    DEFER(json_unref)
-    json_t *motion = json_sprintf("{'seen_seq':%d,'text':{'line':{'elements':{"
-                                  "'principal':'90000.00','interest_until':'2025-04-10'}}}}",
-                                  (int)newest_record_seq(&d));
-    add_amendment(&d, "A1", MOTION_COUNTER, json_string_value(motion));
+    amend_claim(&d, "'principal':'90000.00'");
     take_step(&d, enter_judgment, AWARD(",'principal':'89000'"));
     assert_debt(&d, "owed/total", "89000.00");
     record_repayment(d.sued.loan, "2025-04-05", "5000.00", "0.00", "");
@@ -226,6 +235,17 @@ static void an_amendment_has_the_repayments_that_it_knew(void **state)
     /* A judgment with the amendment's own figures cannot have it, so it is deducted. */
     take_step(&d, enter_judgment, AGAIN(",'principal':'90000'"));
     assert_debt(&d, "owed/total", "85000.00");
+}
+
+static void a_judgment_may_pass_over_the_amendment(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-02-08", "1500.00", "0.00", "");
+    amend_claim(&d, "'principal':'98500.00','term_interest':'940.00','penalty_interest':'4500.00'");
+    take_step(&d, enter_judgment, AS_FIRST_CLAIMED);
+    assert_stopped(&d, "2025年2月28日及此前的还款，起草后增加了 1,500.00 元");
+    take_step(&d, enter_judgment, AGAIN(",'counted_until':'2025-04-10'"));
+    assert_stopped(&d, "2025年2月28日及此前的还款，起草后增加了 1,500.00 元");
 }
 
 static void an_unread_amendment_may_have_counted_what_came_before_the_decision(void **state)
@@ -249,8 +269,11 @@ int main(int argc, char **argv)
         INSTALLED_TEST(what_a_settlement_yields_hides_no_later_news),
         INSTALLED_TEST(a_rebooking_is_no_new_money_but_a_corrected_amount_may_be),
         INSTALLED_TEST(a_counted_repayment_is_not_deducted_again_under_a_later_day),
+        INSTALLED_TEST(money_that_left_the_books_may_be_part_of_a_larger_booking),
+        INSTALLED_TEST(a_borrower_who_has_paid_the_judgment_may_have_paid_too_much),
         INSTALLED_TEST(the_books_have_the_repayments_up_to_their_day),
         INSTALLED_TEST(an_amendment_has_the_repayments_that_it_knew),
+        INSTALLED_TEST(a_judgment_may_pass_over_the_amendment),
         INSTALLED_TEST(an_unread_amendment_may_have_counted_what_came_before_the_decision),
     };
     assert(argc > 1);
