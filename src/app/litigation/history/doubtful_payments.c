@@ -58,13 +58,14 @@ struct doubtful_days {
 static int32_t eve_of_late_news(const struct loan_history *h, const struct suit_in_history *suit,
                                 const struct judgment_entry *entry, int32_t of_sums)
 {
+    /* The list begins with the filing, if its day is known. */
     const int32_t filed =
         loan_event_days_since_1970(suit_last_event_of_kinds(h, suit->reference, ON(FILED)));
     if (filed == 0 || entry->part->counted_until == 0) return of_sums;
     POOL_EACH(m, suit->received_payments) {
         const int32_t day = days_since_1970_or_zero(m->on);
         const bool    is_late = m->recorded_at.s > entry->entered.at.s;
-        if (is_late && day >= filed && day <= of_sums) return day - 1;
+        if (is_late && day <= of_sums) return day - 1;
     }
     return of_sums;
 }

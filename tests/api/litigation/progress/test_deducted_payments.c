@@ -316,19 +316,30 @@ static void a_deducted_payment_may_be_booked_anew_under_a_later_day(void **state
     record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", ",'transaction_no':'T1'");
     take_step(&d, enter_judgment, LESS);
     assert_ok(answer(&d, "2025-03-25"));
-    record_repayment(d.sued.loan, "2025-05-20", "100.00", "0.00", "");
+    record_repayment(d.sued.loan, "2025-05-20", "5000.00", "0.00", "");
     record_repayment(d.sued.loan, "2025-06-08", "5000.00", "0.00", ",'reverses':'T1'");
-    assert_debt(&d, "owed/total", "102880.00");
+    assert_debt(&d, "owed/total", "97980.00");
     record_repayment(d.sued.loan, "2025-06-08", "5000.00", "0.00", ",'transaction_no':'T2'");
     assert_ok(answer(&d, "2025-06-08"));
-    assert_debt(&d, "owed/total", "102880.00");
+    assert_debt(&d, "owed/total", "97980.00");
 
     /* The question does not depend on an earlier answer, and a full award leaves none. */
     point_at_part(&d);
     take_step(&d, enter_judgment, "{'replaces':true,'reason':'更正','principal':'94000'}");
     assert_true(is_asked(&d));
     take_step(&d, enter_judgment, "{'replaces':true,'reason':'更正','principal':'100000'}");
-    assert_debt(&d, "owed/total", "102880.00");
+    assert_debt(&d, "owed/total", "97980.00");
+}
+
+static void a_rebooking_under_the_same_day_leaves_no_doubt(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-06-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", ",'transaction_no':'T1'");
+    take_step(&d, enter_judgment, STATED(NO_INTEREST));
+    record_repayment(d.sued.loan, "2025-06-01", "5000.00", "0.00", ",'reverses':'T1'");
+    record_repayment(d.sued.loan, "2025-03-25", "4000.00", "1000.00", ",'transaction_no':'T2'");
+    record_repayment(d.sued.loan, "2025-06-08", "5000.00", "0.00", "");
+    assert_debt(&d, "owed/total", "97980.00");
 }
 
 /* "It changes nothing" could mean either answer. */
@@ -478,6 +489,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(an_instalment_of_its_own_day_explains_no_earlier_payment),
         INSTALLED_TEST(the_complaints_sums_lack_a_payment_that_only_the_amendment_has),
         INSTALLED_TEST(a_deducted_payment_may_be_booked_anew_under_a_later_day),
+        INSTALLED_TEST(a_rebooking_under_the_same_day_leaves_no_doubt),
         INSTALLED_TEST(a_reviewer_cannot_wave_the_question_away),
         INSTALLED_TEST(a_settlement_is_asked_about_unless_its_plan_has_begun),
         INSTALLED_TEST(sums_beside_an_unknown_claim_may_allow_for_any_repayment),
