@@ -143,11 +143,17 @@ def check_enforcement(w, run_pages):
         return [motion for case in w.heard for motion in reviewer.call(
             "GET", f"suits/{case['reference']}/motions")[1]["motions"] if "handed_in_on" in motion]
 
+    def count_enforceable():
+        return sum(suit.get("progress", {}).get("code") == "enforceable"
+                   for suit in reviewer.call("GET", "suits")[1]["suits"])
+
     def change_officer(verb):
         done = run("account", verb, "--config", w.chain.chain / "bank/config.yaml", "--name", "yu",
                    "--by", "test")
         assert done.returncode == 0, done
 
+    # The page draws only the rows near its window, so it cannot be asked for their number.
+    until(count_enforceable, lambda count: count >= CASES - 1)
     run_pages("applications")
     until(lambda: len(received()) == CASES - 2)
     change_officer("disable")

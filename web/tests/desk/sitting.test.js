@@ -17,7 +17,6 @@ import {
   signIn,
 } from '../world.js'
 import { typedByUsers } from '../screen_text.js'
-import { reloadUntil } from '../wait.js'
 import { heading, press } from './calls.js'
 
 const CASES = Number(process.env.CASES)
@@ -285,7 +284,7 @@ testIn('effect', 'the effects are confirmed together', async () => {
 const tickEnforceable = async () => {
   typedByUsers('yu', 'feng')
   const officer = await enter('yu', `${BANK}/suits?view=judged`, process.env.OFFICER_PASSWORD)
-  await reloadUntil(officer, officer.locator('td', { hasText: '待申请执行' }).nth(CASES - 2))
+  await officer.locator('td', { hasText: '待申请执行' }).first().waitFor()
   await officer.getByLabel('全选当前列出的案件').check()
   return officer
 }
