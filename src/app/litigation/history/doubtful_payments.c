@@ -96,23 +96,24 @@ static struct doubtful_days find_doubtful_days(const struct loan_history    *h,
                                   is_settlement, .has_late_news = claimed == 0 && after < of_sums};
 }
 
-/* Only sums that are counted through a settlement's own day may have that day's money, and not
- * even they if an instalment is then due. */
-static bool is_performed_on_its_day(const struct operative_part *p, struct doubtful_days days)
+/* Money that is paid in court may already be off a settlement's sums, unless it is just the
+ * instalment of that day. */
+static bool is_instalment_of_day(const struct suit_in_history *suit, int32_t day)
 {
-    return days.is_settlement &&
-           (p->counted_until != days.decided || total_of_day(p->instalments, days.decided) > 0);
+    int64_t paid = 0;
+    POOL_EACH(m, suit->received_payments) paid += date_to_days(m->on) == day ? m->amount : 0;
+    return paid == total_of_day(suit->part->instalments, day);
 }
 
 /* A borrower can still pay before the judgment on its day. But the court's money of that day
  * enforces it. overlooked_payments.h has shown some payments to be missed, and has booked them
  * later. */
-static bool is_in_doubt(const struct operative_part *p, const struct received_payment *m,
+static bool is_in_doubt(const struct suit_in_history *suit, const struct received_payment *m,
                         struct doubtful_days days)
 {
     const int32_t day = days_since_1970_or_zero(m->on);
     const bool    is_from_court = strcmp(m->channel, MONEY_FROM_COURT) == 0;
-    if (day == days.decided && (is_from_court || is_performed_on_its_day(p, days))) return false;
+    if (day == days.decided && (is_from_court || is_instalment_of_day(suit, day))) return false;
     return day > days.after && day <= days.decided && m->amount > 0 &&
            received_payment_booked_day(m) <= day;
 }
@@ -123,23 +124,19 @@ static struct dated_sums list_payments(const struct suit_in_history *suit,
     struct dated_sums list = {0};
     POOL_EACH(m, suit->received_payments) {
         const struct dated_sum paid = {days_since_1970_or_zero(m->on), m->amount};
-        if (is_in_doubt(suit->part, m, days)) POOL_APPEND(pool, list, &paid);
+        if (is_in_doubt(suit, m, days)) POOL_APPEND(pool, list, &paid);
     }
     return list;
 }
 
-/* A plan can begin before its settlement is issued. */
-static int64_t due_before_decision(const struct operative_part *p, struct doubtful_days days)
+/* A plan can begin before its settlement is issued. Payments that make up just the instalments so
+ * far are those instalments, unless the principal lacks as much. */
+static bool are_early_instalments(const struct operative_part *p, const struct filed_claim *claim,
+                                  struct doubtful_days days, struct dated_sums booked)
 {
-    return total_between(p->instalments, 0, days.decided - 1);
-}
-
-/* Payments that make up just the instalments so far are those instalments. */
-static bool are_early_instalments(const struct operative_part *p, struct doubtful_days days,
-                                  struct dated_sums booked)
-{
-    const int64_t due = due_before_decision(p, days);
-    return due > 0 && total_between(booked, days.after, days.decided) == due &&
+    const int64_t due = total_between(p->instalments, 0, days.decided - 1);
+    if (due == 0 || claim->sums.principal - p->sums.principal == due) return false;
+    return total_between(booked, days.after, days.decided) == due &&
            total_between(booked, days.after, days.of_sums) == 0;
 }
 
@@ -151,13 +148,14 @@ static int64_t leeway_of_interest(const struct filed_claim *claim, struct doubtf
                                   int64_t paid)
 {
     const int64_t base = paid + claim->sums.principal / 72;
-    return LOAN_LITTLE_FEN + base * (days.of_sums - days.after) / 2000;
+    const int32_t span = days.of_sums > days.after ? days.of_sums - days.after : 0;
+    return LOAN_LITTLE_FEN + base * span / 2000;
 }
 
 static bool were_recorded_by_decision(const struct suit_in_history *suit, struct doubtful_days days)
 {
     POOL_EACH(m, suit->received_payments)
-        if (is_in_doubt(suit->part, m, days) && date_to_days(m->on) <= days.of_sums &&
+        if (is_in_doubt(suit, m, days) && date_to_days(m->on) <= days.of_sums &&
             date_to_days(date_in_beijing(m->recorded_at)) > days.decided)
             return false;
     return true;
@@ -177,7 +175,7 @@ static bool shows_earlier_payments(const struct suit_in_history *suit,
     if (!filed_claim_is_known(claim)) return !days.has_late_news;
     const int64_t cut = filed_claim_shortfall(claim, p),
                   leeway = leeway_of_interest(claim, days, paid);
-    const bool may_be_instalment = due_before_decision(p, days) > 0;
+    const bool may_be_instalment = total_between(p->instalments, 0, days.decided) > 0;
     if (days.is_settlement && !may_be_instalment && were_recorded_by_decision(suit, days))
         return cut >= paid - leeway;
     if (llabs(claim->sums.principal - p->sums.principal - paid) <= LOAN_LITTLE_FEN) return true;
@@ -309,21 +307,23 @@ static bool differs_from_court(const struct suit_in_history *suit, const struct 
 
 /* --- payments that are booked after the decision ---------------------------------------------- */
 
-/* Sums below the claim may have a payment that the books have since reversed. Each item has the day
- * after which the books may have taken it in again. */
+/* Sums that lack enough of the claim may have a payment that the books have since reversed. The
+ * books may have taken it in again soon after the decision, or around its reversal. Each item has
+ * the day after which to look. */
 static struct dated_sums list_reversed(const struct suit_in_history *suit,
                                        const struct filed_claim *claim, struct doubtful_days days,
                                        struct dated_sums booked, struct memory_pool *pool)
 {
     struct dated_sums list = {0};
-    if (filed_claim_shortfall(claim, suit->part) == 0) return list;
+    const int64_t     cut = filed_claim_shortfall(claim, suit->part);
     POOL_EACH(gone, suit->reversed_payments) {
-        const struct dated_sum paid = gone->paid;
-        const int32_t          eve = gone->reversed_on - SAME_DAYS_BEFORE - 1;
-        const struct dated_sum open = {eve > days.decided ? eve : days.decided, paid.amount};
-        const bool             is_replaced = total_of_day(booked, paid.day) == paid.amount;
-        if (paid.day > days.after && paid.day <= days.decided && !is_replaced)
-            POOL_APPEND(pool, list, &open);
+        const struct dated_sum paid = gone->paid, soon = {days.decided, paid.amount},
+                               later = {gone->reversed_on - SAME_DAYS_BEFORE - 1, paid.amount};
+        if (paid.day <= days.after || paid.day > days.decided) continue;
+        if (total_of_day(booked, paid.day) == paid.amount) continue;
+        if (cut < paid.amount - leeway_of_interest(claim, days, paid.amount)) continue;
+        POOL_APPEND(pool, list, &soon);
+        if (later.day > soon.day) POOL_APPEND(pool, list, &later);
     }
     return list;
 }
@@ -359,11 +359,15 @@ static struct dated_sums add_up_by_day(struct dated_sums payments, struct memory
     return totals;
 }
 
-/* Sums below the claim may allow for a payment from after their day, without saying so. */
+/* Sums below the claim may allow for a payment from after their day, without saying so. Those of
+ * a settlement that are counted through its own day may have that day's, however great they are. */
 static bool may_hide_payment(const struct operative_part *p, const struct filed_claim *claim,
                              struct doubtful_days days, struct dated_sums booked)
 {
-    return p->deducted_until == 0 && filed_claim_shortfall(claim, p) > 0 &&
+    if (p->deducted_until != 0) return false;
+    const bool is_counted_through = days.is_settlement && p->counted_until == days.decided;
+    if (is_counted_through && total_of_day(booked, days.decided) > LOAN_LITTLE_FEN) return true;
+    return filed_claim_shortfall(claim, p) > 0 &&
            total_between(booked, days.of_sums, days.decided) > LOAN_LITTLE_FEN;
 }
 
@@ -378,7 +382,7 @@ struct doubtful_payments doubtful_payments_find(const struct loan_history    *h,
     const struct doubtful_days days = find_doubtful_days(h, suit, claim, pool);
     if (days.decided == 0) return (struct doubtful_payments){0};
     struct dated_sums each = list_payments(suit, days, pool);
-    if (are_early_instalments(p, days, each)) return (struct doubtful_payments){0};
+    if (are_early_instalments(p, claim, days, each)) return (struct doubtful_payments){0};
     const struct dated_sums said = list_said_by_court(suit, claim, days, pool);
     const struct dated_sums lacking = list_lacking(said, each, days.after, pool);
     const struct dated_sums reversed = list_reversed(suit, claim, days, each, pool);

@@ -422,19 +422,38 @@ bool filed_claim_is_known(const struct filed_claim *claim)
     return !claim->lacks_complaint && claim->interest_until.year != 0;
 }
 
-static bool passes_over_amendment(const struct filed_claim *claim, const struct operative_part *p)
+static int64_t interest_of(struct awarded_sums s)
 {
-    const int32_t first_day = days_since_1970_or_zero(claim->unamended.interest_until);
-    if (first_day == 0) return false;
-    if (p->sums.principal > claim->sums.principal) return true;
-    return p->counted_until == first_day && first_day != date_to_days(claim->interest_until);
+    return s.interest + s.penalty + s.compound;
+}
+
+/* The interest of another day says nothing, because it has grown or shrunk with the days. */
+static bool has_interest_of_amendment(const struct filed_claim    *claim,
+                                      const struct operative_part *p)
+{
+    const int64_t interest = interest_of(p->sums);
+    if (interest > interest_of(claim->sums)) return false;
+    return p->counted_until == 0 ? interest != interest_of(claim->unamended.sums)
+                                 : p->counted_until == date_to_days(claim->interest_until);
+}
+
+static bool follows_amendment(const struct filed_claim *claim, const struct operative_part *p)
+{
+    const int32_t first_day = date_to_days(claim->unamended.interest_until);
+    const int64_t first_principal = claim->unamended.sums.principal;
+    const bool    has_first_day =
+        p->counted_until == first_day && first_day != date_to_days(claim->interest_until);
+    if (has_first_day || p->sums.principal > claim->sums.principal) return false;
+    const bool has_changed_principal =
+        claim->sums.principal < first_principal || p->sums.principal > first_principal;
+    return has_changed_principal || has_interest_of_amendment(claim, p);
 }
 
 struct filed_claim filed_claim_behind_sums(const struct filed_claim    *claim,
                                            const struct operative_part *p)
 {
     struct filed_claim out = *claim;
-    if (!passes_over_amendment(claim, p)) return out;
+    if (claim->unamended.interest_until.year == 0 || follows_amendment(claim, p)) return out;
     out.sums = claim->unamended.sums;
     out.total = claim->unamended.total;
     out.interest_until = claim->unamended.interest_until;

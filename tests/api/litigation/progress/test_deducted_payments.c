@@ -280,9 +280,12 @@ static void an_instalment_before_the_day_of_the_sums_is_part_of_them(void **stat
 static void what_a_settlement_yields_hides_no_instalment_that_came_early(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk_decided_today(state, "mediation");
+    char                                       typed[512];
     record_repayment(d.sued.loan, "2025-04-18", "1000.00", "0.00", "");
-    take_step(&d, enter_court_settlement,
-              PLANNED(THROUGH_ITS_DAY ",'penalty':'0'", "2025-04-20 1000\\n2025-06-30 102980"));
+    (void)snprintf(typed, sizeof typed,
+                   PLANNED(THROUGH_ITS_DAY ",'penalty':'0'", "%s 1000\\n%s 102980"), d.today,
+                   iso_date_text_of(date_of_days(date_to_days(day_of_text(d.today)) + 30)).text);
+    take_step(&d, enter_court_settlement, typed);
     assert_ok(answer(&d, "未扣除"));
     assert_debt(&d, "owed/total", "102980.00");
 }
@@ -317,10 +320,10 @@ static void a_deducted_payment_may_be_booked_anew_under_a_later_day(void **state
     take_step(&d, enter_judgment, LESS);
     assert_ok(answer(&d, "2025-03-25"));
     record_repayment(d.sued.loan, "2025-05-20", "5000.00", "0.00", "");
-    record_repayment(d.sued.loan, "2025-06-08", "5000.00", "0.00", ",'reverses':'T1'");
     assert_debt(&d, "owed/total", "97980.00");
+    record_repayment(d.sued.loan, "2025-06-08", "5000.00", "0.00", ",'reverses':'T1'");
     record_repayment(d.sued.loan, "2025-06-08", "5000.00", "0.00", ",'transaction_no':'T2'");
-    assert_ok(answer(&d, "2025-06-08"));
+    assert_ok(answer(&d, LATER_ONLY));
     assert_debt(&d, "owed/total", "97980.00");
 
     /* The question does not depend on an earlier answer, and a full award leaves none. */
@@ -340,6 +343,65 @@ static void a_rebooking_under_the_same_day_leaves_no_doubt(void **state)
     record_repayment(d.sued.loan, "2025-03-25", "4000.00", "1000.00", ",'transaction_no':'T2'");
     record_repayment(d.sued.loan, "2025-06-08", "5000.00", "0.00", "");
     assert_debt(&d, "owed/total", "97980.00");
+}
+
+static void money_paid_in_court_may_be_off_a_settlements_sums(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", MEDIATED);
+    record_repayment(d.sued.loan, "2025-05-06", "10000.00", "0.00", "");
+    take_step(&d, enter_court_settlement, PLANNED(",'principal':'90000'", "2025-06-30 97980"));
+    assert_ok(answer(&d, "2025-05-06"));
+    assert_debt(&d, "owed/total", "97980.00");
+}
+
+/* The sums are not below the claim, because the parties have agreed on more interest. */
+static void an_instalment_explains_only_money_of_its_amount(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", MEDIATED);
+    record_repayment(d.sued.loan, "2025-05-06", "0.00", "1500.00", "");
+    take_step(&d, enter_court_settlement,
+              PLANNED(THROUGH_ITS_DAY ",'penalty':'6000'", "2025-05-06 6000\\n2025-06-30 103980"));
+    assert_ok(answer(&d, "2025-05-06"));
+    assert_debt(&d, "owed/principal", "100000.00");
+    assert_debt(&d, "owed/interest", "6980.00");
+}
+
+static void a_deducted_payment_may_equal_an_early_instalment(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", MEDIATED);
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
+    take_step(&d, enter_court_settlement,
+              PLANNED(",'principal':'95000'", "2025-04-25 5000\\n2025-06-30 97980"));
+    assert_true(is_asked(&d));
+}
+
+static void the_complaints_interest_may_be_carried_past_an_amendment(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-04-01", "0.00", "500.00", "");
+    amend_claim(&d, "'principal':'100000.00','term_interest':'440.00','penalty_interest':'4615.00',"
+                    "'compound_interest':'40.00','costs':'3000.00'");
+    take_step(&d, enter_judgment, "{'fee':'0','penalty':'4000'" NO_INTEREST "}");
+    assert_false(is_asked(&d));
+    take_step(&d, enter_judgment,
+              "{'replaces':true,'reason':'更正','interest':'940','penalty':'4615'}");
+    assert_true(is_asked(&d));
+    take_step(&d, enter_judgment,
+              "{'replaces':true,'reason':'更正','counted_until':'2025-04-20','penalty':'4765'}");
+    assert_ok(answer(&d, "未扣除"));
+    assert_debt(&d, "owed/total", "108245.00");
+}
+
+static void a_reversed_payment_is_suspected_only_if_the_cut_can_hold_it(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-06-10", DOCKET(JUDGED));
+    record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", ",'transaction_no':'T1'");
+    record_repayment(d.sued.loan, "2025-05-20", "5000.00", "0.00", "");
+    record_repayment(d.sued.loan, "2025-06-08", "5000.00", "0.00", ",'reverses':'T1'");
+    take_step(&d, enter_judgment, "{'penalty':'3500','fee':'0'" NO_INTEREST "}");
+    assert_debt(&d, "owed/total", "102480.00");
+    take_step(&d, enter_judgment, "{'replaces':true,'reason':'更正','principal':'95000'}");
+    assert_true(is_asked(&d));
 }
 
 /* "It changes nothing" could mean either answer. */
@@ -362,7 +424,7 @@ static void a_settlement_is_asked_about_unless_its_plan_has_begun(void **state)
     take_step(&d, enter_court_settlement,
               "{'principal':'95000','runs':'不再计息','fee':'0','delay':'照计',"
               "'on_default':'只能执行到期的各期','instalments':'2025-06-30 102980'}");
-    record_repayment(d.sued.loan, "2025-05-06", "1000.00", "0.00", "");
+    record_repayment(d.sued.loan, "2025-05-07", "1000.00", "0.00", "");
     assert_debt(&d, "owed/total", "101980.00");
     record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
     assert_ok(answer(&d, "2025-03-25"));
@@ -370,8 +432,8 @@ static void a_settlement_is_asked_about_unless_its_plan_has_begun(void **state)
     point_at_part(&d);
     take_step(&d, enter_court_settlement,
               "{'replaces':true,'reason':'更正','delay':'照计','on_default':'只能执行到期的各期',"
-              "'instalments':'2025-03-31 5000\\n2025-06-30 97980'}");
-    assert_debt(&d, "owed/total", "96980.00");
+              "'principal':'94000','instalments':'2025-03-31 5000\\n2025-06-30 96980'}");
+    assert_debt(&d, "owed/total", "95980.00");
 }
 
 static void sums_beside_an_unknown_claim_may_allow_for_any_repayment(void **state)
@@ -490,6 +552,11 @@ int main(int argc, char **argv)
         INSTALLED_TEST(the_complaints_sums_lack_a_payment_that_only_the_amendment_has),
         INSTALLED_TEST(a_deducted_payment_may_be_booked_anew_under_a_later_day),
         INSTALLED_TEST(a_rebooking_under_the_same_day_leaves_no_doubt),
+        INSTALLED_TEST(money_paid_in_court_may_be_off_a_settlements_sums),
+        INSTALLED_TEST(an_instalment_explains_only_money_of_its_amount),
+        INSTALLED_TEST(a_deducted_payment_may_equal_an_early_instalment),
+        INSTALLED_TEST(the_complaints_interest_may_be_carried_past_an_amendment),
+        INSTALLED_TEST(a_reversed_payment_is_suspected_only_if_the_cut_can_hold_it),
         INSTALLED_TEST(a_reviewer_cannot_wave_the_question_away),
         INSTALLED_TEST(a_settlement_is_asked_about_unless_its_plan_has_begun),
         INSTALLED_TEST(sums_beside_an_unknown_claim_may_allow_for_any_repayment),
