@@ -412,6 +412,27 @@ bool doubtful_payments_may_exist(const struct loan_history *h, const struct suit
     return false;
 }
 
+/* Nobody would say that a decision has deducted later money, unless told of the reversal. */
+static enum gz_err describe_reversals(const struct suit_in_history *suit, int32_t after,
+                                      struct dated_sums totals, struct buf *out)
+{
+    POOL_EACH(gone, suit->reversed_payments) {
+        if (gone->paid.day <= after) continue;
+        bool    may_be_rebooked = false;
+        int64_t before = 0;
+        POOL_EACH(total, totals) {
+            may_be_rebooked |=
+                total->day > gone->paid.day && total->amount - before >= gone->paid.amount;
+            before = total->amount;
+        }
+        if (!may_be_rebooked) continue;
+        TRY(buf_add_all(out, date_in_chinese(date_of_days(gone->paid.day)).text, "的还款 "));
+        TRY(money_add_grouped(money_of_fen(gone->paid.amount), out));
+        TRY(buf_add_str(out, " 元已冲正，可能改记在此后的日期。"));
+    }
+    return GZ_OK;
+}
+
 enum gz_err doubtful_payments_describe(const struct suit_in_history *suit,
                                        const struct filed_claim *filed, struct dated_sums totals,
                                        struct buf *out)
@@ -420,6 +441,9 @@ enum gz_err doubtful_payments_describe(const struct suit_in_history *suit,
     const struct dated_sum   all = totals.all[totals.n - 1];
     const struct dated_sums  adopted = adopted_by_judge(suit, claim);
     const int32_t            stated = suit->part->deducted_until;
+    const int32_t after = filed_claim_is_known(claim) ? date_to_days(claim->interest_until)
+                                                      : suit->part->counted_until;
+    TRY(describe_reversals(suit, after, totals, out));
     POOL_EACH(one, adopted) {
         TRY(buf_add_all(out, one == adopted.all ? "法院采纳的还款为" : "、",
                         date_in_chinese(date_of_days(one->day)).text, " "));
@@ -436,9 +460,7 @@ enum gz_err doubtful_payments_describe(const struct suit_in_history *suit,
         TRY(buf_add_all(out, "判项的金额计至",
                         date_in_chinese(date_of_days(suit->part->counted_until)).text,
                         "，但与请求的差额和还款不符；本行"));
-    else
-        TRY(buf_add_str(out,
-                        filed_claim_is_known(claim) ? "判项的金额少于请求，而" : "文书作出前，"));
+    else TRY(buf_add_str(out, filed_claim_is_known(claim) ? "判项的金额少于请求，而" : "本行"));
     TRY(buf_add_all(out, date_in_chinese(date_of_days(all.day)).text, totals.n > 1 ? "及此前" : "",
                     "有还款 "));
     TRY(money_add_grouped(money_of_fen(all.amount), out));

@@ -323,6 +323,11 @@ static void a_deducted_payment_may_be_booked_anew_under_a_later_day(void **state
     assert_debt(&d, "owed/total", "97980.00");
     record_repayment(d.sued.loan, "2025-06-08", "5000.00", "0.00", ",'reverses':'T1'");
     record_repayment(d.sued.loan, "2025-06-08", "5000.00", "0.00", ",'transaction_no':'T2'");
+    assert_true(is_asked(&d));
+    assert_string_equal(d.debt.calculated.stop->detail,
+                        "2025年3月25日的还款 5,000.00 元已冲正，可能改记在此后的日期。"
+                        "判项的金额少于请求，而2025年6月8日及此前有还款 10,000.00 元。"
+                        "请对照文书，确认判项是否已扣除。");
     assert_ok(answer(&d, LATER_ONLY));
     assert_debt(&d, "owed/total", "97980.00");
 
