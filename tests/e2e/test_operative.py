@@ -244,6 +244,11 @@ def check_settlement(s):
         **{f"liable.{place}": "连带责任" for place in s.places}, f"liable.{s.places[0]}": "还款"})
     s.accept(s.offered("法院判项待采用")["acts"][0])
     check("so is that of a 调解书", not faults_of(s.sent_file()), faults_of(s.sent_file()))
+    [question] = [act for stage in w.officer.ask(f"suits/{s.loan.suit}/judged")["stages"]
+                  for act in stage.get("acts", []) if act["key"] == "deducted"]
+    check("sums that are counted through the settlement's day may have that day's payments",
+          "100.00" in question["says"], question)
+    s.accept(question, on=w.date_in_days(0))
     judgment = borrower()["judgment"]
     due = judgment["operative"]["next"]
     phone = until(lambda: s.loan.phone.ask("home")["loans"][0],
