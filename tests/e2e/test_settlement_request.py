@@ -327,7 +327,11 @@ def check_backing_out(s, motion, borrower):
     check("the phone names a deferred instalment only once the officer has accepted it",
           (pay["by"], pay["amount"]) == (s.w.date_in_days(17), "2300.00"), pay)
     s.loan.pay("100.00")
-    pay = until(lambda: s.loan.phone.ask("home")["loans"][0]["pay"], lambda later: later != pay)
+    [question] = until(lambda: [act for stage in s.at_bank()["stages"]
+                                for act in stage["acts"] if act["key"] == "deducted"])
+    s.officer.must_send(f"{s.path}/judged", {"act": "deducted", "on": "未扣除", **question["with"]})
+    pay = until(lambda: s.loan.phone.ask("home")["loans"][0]["pay"],
+                lambda later: later["amount"] not in (None, pay["amount"]))
     check("a payment later on the offer's day counts once towards the first instalment",
           known["counted_until"] == s.w.date_in_days(-1) and pay["amount"] == "2200.00",
           (known, pay))

@@ -232,9 +232,11 @@ static bool may_be_booked_late(const struct suit_in_history *suit, const struct 
 {
     POOL_EACH(proved, lacking) {
         if (m->is_staff_entered_transfer || !may_be_payment_of(suit, m, *proved)) continue;
-        const struct received_payment *next = suit->received_payments.all;
-        while (!may_be_payment_of(suit, next, *proved)) next++;
-        if (date_to_days(next->on) == date_to_days(m->on)) return true;
+        POOL_EACH(next, suit->received_payments) {
+            if (!may_be_payment_of(suit, next, *proved)) continue;
+            if (date_to_days(next->on) == date_to_days(m->on)) return true;
+            break;
+        }
     }
     return false;
 }
@@ -441,8 +443,9 @@ enum gz_err doubtful_payments_describe(const struct suit_in_history *suit,
     const struct dated_sum   all = totals.all[totals.n - 1];
     const struct dated_sums  adopted = adopted_by_judge(suit, claim);
     const int32_t            stated = suit->part->deducted_until;
-    const int32_t after = filed_claim_is_known(claim) ? date_to_days(claim->interest_until)
-                                                      : suit->part->counted_until;
+    const int32_t            after = filed_claim_is_known(claim)
+                                         ? days_since_1970_or_zero(claim->interest_until)
+                                         : suit->part->counted_until;
     TRY(describe_reversals(suit, after, totals, out));
     POOL_EACH(one, adopted) {
         TRY(buf_add_all(out, one == adopted.all ? "法院采纳的还款为" : "、",

@@ -439,7 +439,7 @@ static bool has_interest_of_amendment(const struct filed_claim    *claim,
 
 static bool follows_amendment(const struct filed_claim *claim, const struct operative_part *p)
 {
-    const int32_t first_day = date_to_days(claim->unamended.interest_until);
+    const int32_t first_day = days_since_1970_or_zero(claim->unamended.interest_until);
     const int64_t first_principal = claim->unamended.sums.principal;
     const bool    has_first_day =
         p->counted_until == first_day && first_day != date_to_days(claim->interest_until);
