@@ -8,7 +8,6 @@
 #include "api/request_limits.h"
 #include "api/embedded_web_files.h"
 #include "api/web_request_metrics.h"
-#include "api/legacy_client_captions.h"
 #include "api/sensitive_action_checks.h"
 #include "api/sign_in_limiter.h"
 #include "app/audit_note.h"
@@ -538,7 +537,6 @@ enum gz_err page_site_run_request(const struct page_site *s, const struct http_r
     if (outage_explains(e)) e = refuse_for_database_outage(reply);
     web_metrics_count_request(s->listener, found.route,
                               reply->status != 0 ? reply->status : err_status(e), begun_ms);
-    if (e == GZ_OK) return legacy_captions_rewrite_reply(r, reply);
     return e == GZ_DENIED && reply->status != 0 ? GZ_OK : e;
 }
 

@@ -483,15 +483,7 @@ def judgment(case):
         struck = case.call("judge", "docket", {"code": "struck", "text": "登记有误",
                                                "entry": docket.index(entry) + 1})
         assert struck[0] == 200, struck
-    released = case.staff["colleague"]
-    del released.headers["X-Captions"]
-    forms = released.call("GET", f"cases/ccb.sd/{case.reference}")[1]["forms"]
-    check("a program written for the release is asked for no reason",
-          "reason" not in str(forms) and decide("colleague")[0] == 200, forms)
-    lines = case.staff["auditor"].call("POST", "log", {"action": "desk.enter"})[1]["lines"]
-    remarks = [(line["by"], line["reason"]) for line in lines if line.get("reason")]
-    check("but the audit log marks that decision, and no other",
-          remarks == [("colleague", "本案由其他法官承办：未填写代为或提前裁判的理由")], lines[:3])
+    assert decide("colleague", reason="承办法官休假，代为裁判")[0] == 200
     case.find(RATE, "colleague")
     check("after a judgment that came without them, the assigned judge enters them once",
           [case.find("", who, act="enter")[0] for who in ("colleague", "judge", "judge")]

@@ -84,7 +84,7 @@ def is_open(host, port):
 
 def case(new, user, *arguments):
     done = run_with_stdin(PASSWORDS[user], "case", *arguments, "--user", user,
-                          "--socket", new.socket, "--json", "--current-captions")
+                          "--socket", new.socket, "--json")
     return json.loads(done.stdout or "null") or done.stderr
 
 

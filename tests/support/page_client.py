@@ -12,7 +12,6 @@ PREFIXES = {"bank": "/api/", "court": "/api/", "open": "/open/api/", "phone": "/
             "party": "/party/api/"}
 ANSWER_S = 240
 BOUNDARY = "part"
-CURRENT_CAPTIONS = {"X-Captions": "current"}  # the header that the web UI sends
 
 
 class HttpResponse(NamedTuple):
@@ -38,7 +37,7 @@ class PageClient:
 
     def __init__(self, port: int, side: str = "bank") -> None:
         self.port, self.side = port, side
-        self.headers: dict[str, str] = dict(CURRENT_CAPTIONS)
+        self.headers: dict[str, str] = {}
 
     def connect(self) -> http.client.HTTPConnection:
         return http.client.HTTPConnection("127.0.0.1", self.port, timeout=ANSWER_S)
@@ -82,7 +81,7 @@ class PageClient:
         """Signs in. Waits for the port first, which opens later than the command socket. A busy
         server puts off sign-ins with status 429, and a person would then try again."""
         until(lambda: is_listening(self.port))
-        self.headers = dict(CURRENT_CAPTIONS)
+        self.headers = {}
         status, answer = until(lambda: self.call("POST", "session", credentials),
                                lambda said: said[0] != 429)
         assert status == 200, answer

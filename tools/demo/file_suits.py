@@ -59,7 +59,7 @@ class Demonstration:
                  str(self.folder / "court-high/court.sock"), password=self.passwords()[clerk])
 
     def filings(self, references: Iterable[str]) -> list[Filing]:
-        suits = json.loads(self.bank("status", "--json", "--current-captions"))["suits"]
+        suits = json.loads(self.bank("status", "--json"))["suits"]
         filings = [f for suit in suits for f in suit["filings"] if f["reference"] in references]
         return sorted(filings, key=lambda f: str(f["reference"]))
 

@@ -11,7 +11,7 @@ after(() => browser.close())
 /** What the page itself asks the server for. */
 const ask = (page, path) =>
   page.evaluate(async (at) => {
-    const answer = await fetch(at, { headers: { 'X-Captions': 'current' } })
+    const answer = await fetch(at)
     return { status: answer.status, body: await answer.json() }
   }, `/api/${path}`)
 const open = async (...who) => {

@@ -80,7 +80,7 @@ const needsPlace = ({ key, to = '', is_past }) =>
 export const checkAllActionsPlaced = async (page, reference) => {
   const offered = []
   for (const route of ['days', 'course', 'judged', 'memos', 'motions']) {
-    const ask = async (url) => (await fetch(url, { headers: { 'X-Captions': 'current' } })).json()
+    const ask = async (url) => (await fetch(url)).json()
     offered.push(...actionsIn(await page.evaluate(ask, `/api/suits/${reference}/${route}`)))
   }
   await showDetails(page)

@@ -10,13 +10,11 @@ const { GUZHENG } = process.env
 const run = (args, password) =>
   execFileSync(GUZHENG, args, { input: `${password}\n`, encoding: 'utf8', maxBuffer: 1 << 27 })
 
-const AS_JSON = ['--json', '--current-captions']
-
 /** `guzheng case …` as one of FOLDER/accounts. */
 export const bankCase = (user, ...rest) =>
   JSON.parse(
     run(
-      ['case', ...rest, '--user', user, ...AS_JSON, '--socket', `${FOLDER}/bank/bank.sock`],
+      ['case', ...rest, '--user', user, '--json', '--socket', `${FOLDER}/bank/bank.sock`],
       passwordOf(user),
     ),
   )

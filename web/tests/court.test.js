@@ -335,7 +335,6 @@ test('the server itself refuses who may not, whatever the page shows', async () 
       headers: {
         'Content-Type': 'application/json',
         Cookie,
-        'X-Captions': 'current',
         'X-Csrf-Token': csrf,
       },
       body: JSON.stringify({ act }),

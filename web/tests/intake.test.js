@@ -79,7 +79,7 @@ const openCalls = async () => {
     body: JSON.stringify({ user: 'yu', password: passwordOf('yu') }),
   })
   const Cookie = answer.headers.get('set-cookie').split(';')[0]
-  const headers = { Cookie, 'X-Captions': 'current', 'X-Csrf-Token': (await answer.json()).csrf }
+  const headers = { Cookie, 'X-Csrf-Token': (await answer.json()).csrf }
   const call = async (path, body, more = {}) => {
     const method = body === undefined ? 'GET' : 'POST'
     const said = await fetch(`${BANK}/api/${path}`, {

@@ -37,7 +37,7 @@ const openPhone = async (number, width = 390) => {
 const openSuit = (page) => reloadUntil(page, page.locator('text=查看起诉内容'), SERVED_MS)
 const ask = (page, path) =>
   page.evaluate(async (p) => {
-    const answer = await fetch(p, { headers: { 'X-Captions': 'current' } })
+    const answer = await fetch(p)
     return { status: answer.status, text: await answer.text() }
   }, path)
 /** Bytes on the wire, compressed as the browser asks for them. */

@@ -33,7 +33,7 @@ const open = async (path, width, who = ['yu']) => {
 }
 const ask = (page, path) =>
   page.evaluate(async (at) => {
-    const answer = await fetch(at, { headers: { 'X-Captions': 'current' } })
+    const answer = await fetch(at)
     return { status: answer.status, body: await answer.json().catch(() => undefined) }
   }, `/api/${path}`)
 /** The first thing that `wanted` finds in an answer, however busy the machine is. */

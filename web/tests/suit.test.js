@@ -31,7 +31,6 @@ const ask = (page, path, body) =>
         method: body ? 'POST' : 'GET',
         headers: {
           'X-Csrf-Token': csrf,
-          'X-Captions': 'current',
           'Content-Type': 'application/json',
         },
         body: body && JSON.stringify(body),

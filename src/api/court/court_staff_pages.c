@@ -20,7 +20,6 @@
 #include "api/table_export.h"
 #include "api/page_form_upload.h"
 #include "api/upload_size_limits.h"
-#include "api/legacy_client_captions.h"
 #include "app/court/desk/appeal_list.h"
 #include "app/court/desk/hearing_attendance_entry.h"
 #include "app/court/desk/suit_batch_acceptance.h"
@@ -210,7 +209,7 @@ static enum gz_err post_docket_entry(void *ctx, struct page_call *call, json_t *
                                      .reference = filing_name_from_path(call),
                                      .text = json_member_bytes(call->body, "text"),
                                      .docket_fields = call->body,
-                                     .can_give_reason = !legacy_captions_are_wanted(call->request)};
+                                     .can_give_reason = true};
     o.version = (uint64_t)json_member_int(call->body, "version");
     o.entry_id = json_member_int(call->body, "entry");
     (void)page_call_get_uploaded_file(call, "paper", 1, &o.pdf);

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "api/upload_size_limits.h"
-#include "api/legacy_client_captions.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
 #include "cli/kept_session.h"
@@ -61,7 +60,6 @@ static const char usage[] =
     "  --files    文书 (PDF) 与案件数据写入该目录\n"
     "  --into     同 --files，用于多件案件：每件写入该目录下以其编号命名的子目录\n"
     "  --json     按 JSON 输出；--socket PATH 为银行进程的套接字，默认 $GUZHENG_SOCKET\n"
-    "  --current-captions  JSON 中的简短名称采用界面的现行措辞；默认沿用 0.2.1418 的措辞\n"
     "退出码：0 完成，1 被拒绝或须先处理，2 参数错误，4 银行进程无响应\n";
 
 struct suit_command_options {
@@ -70,7 +68,7 @@ struct suit_command_options {
     const char *scanned_document_name, *scan, *output_folder, *on, *way;
     json_t     *decisions;
     uint64_t    version;
-    bool        all, confirm, json, help, via_website, seal_again, current_captions;
+    bool        all, confirm, json, help, via_website, seal_again;
     int         names_n;
     char      **names; /* The contract numbers or suit reference numbers given as arguments. */
 };
@@ -167,7 +165,6 @@ static bool parse_suit_command_options(int argc, char **argv, struct suit_comman
         {"paper", .text = &o->scanned_document_name},
         {"scan", .text = &o->scan},
         {"again", .flag = &o->seal_again},
-        {"current-captions", .flag = &o->current_captions},
         {0}};
     if (!options_parse(argc, argv, options)) return false;
     o->subcommand = optind < argc ? argv[optind] : "";
@@ -230,11 +227,9 @@ static json_t *build_suit_request(const struct suit_command_options *o, struct b
 static enum gz_err print_suit_response(const struct suit_command_options *o, json_t *answer,
                                        bool *needs_user_action)
 {
-    bool is_changed = false;
     if (o->files != NULL) TRY(suit_write_files(answer, o->files));
     if (!o->json) return suit_print_response_as_text(o->subcommand, answer, needs_user_action);
     *needs_user_action = suit_response_needs_user_action(answer);
-    if (!o->current_captions) TRY(legacy_captions_substitute_in_json(answer, &is_changed));
     return json_dumpf(answer, stdout, JSON_INDENT(1)) == 0 && putchar('\n') != EOF ? GZ_OK : GZ_IO;
 }
 

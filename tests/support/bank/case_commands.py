@@ -48,7 +48,7 @@ class CaseCommands:
         """Runs `guzheng case` as `user`. Returns (exit status, JSON output or else stderr)."""
         answer = run_with_stdin(password or PASSWORDS.get(user, "x"), "case", *arguments,
                                 "--user", user, "--socket", self.chain.socket,
-                                "--json", "--current-captions")
+                                "--json")
         return answer.returncode, json.loads(answer.stdout or "null") or answer.stderr
 
 

@@ -40,12 +40,12 @@ class BankWithRobots:
         return answer.returncode, answer.stdout, answer.stderr
 
     def run_case_command(self, user, *arguments):
-        status, out, errors = self.ask("case", user, *arguments, "--json", "--current-captions")
+        status, out, errors = self.ask("case", user, *arguments, "--json")
         return status, json.loads(out or "null") or errors
 
     def draft_suits(self, *arguments):
         """Drafts suits, and returns {contract number: result}."""
-        _, out, errors = self.ask("case", "yu", "draft", *arguments, "--json", "--current-captions")
+        _, out, errors = self.ask("case", "yu", "draft", *arguments, "--json")
         drafts, decoder = {}, json.JSONDecoder()
         while out.strip():  # one JSON object for each contract number
             answer, end = decoder.raw_decode(out.lstrip())

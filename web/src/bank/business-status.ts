@@ -1,6 +1,5 @@
 import { shallowRef } from 'vue'
 import type { components } from '../api/bank'
-import { CURRENT_CAPTIONS } from '../common/client'
 import { session } from '../common/session'
 
 type BusinessStatus = components['schemas']['Business']
@@ -15,7 +14,7 @@ export const businessStatus = shallowRef<BusinessStatus>()
  */
 export const reloadBusinessStatus = async (): Promise<void> => {
   if (!session.value) return
-  const headers = { ...CURRENT_CAPTIONS, 'X-Unattended': '1' }
+  const headers = { 'X-Unattended': '1' }
   businessStatus.value = await fetch('/api/business', { headers })
     .then(async (answer) =>
       answer.ok ? ((await answer.json()) as BusinessStatus) : businessStatus.value,

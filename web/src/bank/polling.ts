@@ -1,4 +1,4 @@
-import { CURRENT_CAPTIONS, getDataOrThrow } from '../common/client'
+import { getDataOrThrow } from '../common/client'
 import { useLoad, type LoadingState } from '../common/use-load'
 
 const EVERY_S = 5
@@ -29,7 +29,7 @@ export const usePolledData = <T extends object>(
   const fetchChanges = async (shown: T, mark: string) => {
     const url = typeof path === 'string' ? path : path()
     const answer = await fetch(`${url}${url.includes('?') ? '&' : '?'}since=${mark}`, {
-      headers: { ...CURRENT_CAPTIONS, 'X-Unattended': '1' },
+      headers: { 'X-Unattended': '1' },
     })
     // Status 204 means no changes. An expired session (401) is ignored here, because the user's
     // next action opens the sign-in dialog.

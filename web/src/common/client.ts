@@ -16,12 +16,6 @@ export class ApiError extends Error {
   }
 }
 
-/**
- * The request header that asks the server for the current wording of its labels. Without it, the
- * server sends the older wording, on which existing API scripts rely.
- */
-export const CURRENT_CAPTIONS = { 'X-Captions': 'current' }
-
 const GATEWAY_REFUSES =
   '文件大小超过网关上限（413），文件本身无误。请运维人员调高网关上限后重新上传。'
 
@@ -65,7 +59,6 @@ const fetchWithSessionRetry = async (
   for (let waits = 0; ;) {
     const attempt = request.clone()
     for (const [name, value] of Object.entries(headers)) attempt.headers.set(name, value)
-    attempt.headers.set('X-Captions', CURRENT_CAPTIONS['X-Captions'])
     if (session.value) attempt.headers.set('X-Csrf-Token', session.value.csrf)
     if (request.method === 'GET' && !wasUserRecentlyActive())
       attempt.headers.set('X-Unattended', '1')

@@ -1,5 +1,5 @@
 import { ref, shallowReactive } from 'vue'
-import { CURRENT_CAPTIONS, postJson } from './client'
+import { postJson } from './client'
 import { session } from './session'
 
 /**
@@ -163,7 +163,7 @@ export const findUnsentActions = async (nameIn: (resource: never) => string): Pr
     }
     const isAlive = locks.some((l) => l.name === key) || pendingActions.some((h) => h.id === id)
     if (isAlive || !user || user !== session.value?.user) continue
-    const answer = await fetch(act.before.url, { headers: CURRENT_CAPTIONS }).catch(() => undefined)
+    const answer = await fetch(act.before.url).catch(() => undefined)
     // The server could not be asked, so the stored action is checked again at the next visit.
     if (!answer || (!answer.ok && answer.status !== 404)) continue
     const resource = (await answer.json()) as Record<string, unknown>

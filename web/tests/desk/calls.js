@@ -11,7 +11,7 @@ export const callsOf = async (user) => {
   const said = JSON.stringify({ user, password: passwordOf(user) })
   const answer = await fetch(`${BANK}/api/session`, { method: 'POST', body: said })
   const Cookie = answer.headers.get('Set-Cookie').split(';')[0]
-  const headers = { Cookie, 'X-Captions': 'current', 'X-Csrf-Token': (await answer.json()).csrf }
+  const headers = { Cookie, 'X-Csrf-Token': (await answer.json()).csrf }
   return async (path, body) => {
     const init = { headers, ...(body && { method: 'POST', body: JSON.stringify(body) }) }
     const told = await fetch(`${BANK}/api/${path}`, init)

@@ -26,7 +26,7 @@ const personAt = async (desk, user) => {
   const body = JSON.stringify({ user, password: passwordOf(user) })
   const session = await fetch(`${desk}/api/session`, { method: 'POST', body })
   const Cookie = session.headers.get('Set-Cookie').split(';')[0]
-  const headers = { Cookie, 'X-Captions': 'current', 'X-Csrf-Token': (await session.json()).csrf }
+  const headers = { Cookie, 'X-Csrf-Token': (await session.json()).csrf }
   return async (path, said) => {
     const isForm = said instanceof FormData
     const answer = await fetch(`${desk}/api/${isForm ? 'with-files/' : ''}${path}`, {

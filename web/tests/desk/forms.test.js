@@ -9,7 +9,7 @@ const headersOf = async (user) => {
   const body = JSON.stringify({ user, password: passwordOf(user) })
   const answer = await fetch(`${BANK}/api/session`, { method: 'POST', body })
   const Cookie = answer.headers.get('Set-Cookie').split(';')[0]
-  return { Cookie, 'X-Captions': 'current', 'X-Csrf-Token': (await answer.json()).csrf }
+  return { Cookie, 'X-Csrf-Token': (await answer.json()).csrf }
 }
 const send = async (path, headers, parts) => {
   const body = new FormData()

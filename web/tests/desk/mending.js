@@ -69,7 +69,7 @@ const signedIn = async (site, user) => {
   const body = JSON.stringify({ user, password: passwordOf(user) })
   const answer = await fetch(`${site}/api/session`, { method: 'POST', body })
   const Cookie = answer.headers.get('Set-Cookie').split(';')[0]
-  return { Cookie, 'X-Captions': 'current', 'X-Csrf-Token': (await answer.json()).csrf }
+  return { Cookie, 'X-Csrf-Token': (await answer.json()).csrf }
 }
 const call = async (site, user, path, body) => {
   if (!sessions.has(user)) sessions.set(user, await signedIn(site, user))

@@ -28,7 +28,7 @@ const ask = (page, path, body) =>
   page.evaluate(
     async ([path, body]) => {
       const { csrf } = await (await fetch('/api/session')).json()
-      const headers = { 'X-Csrf-Token': csrf, 'X-Captions': 'current' }
+      const headers = { 'X-Csrf-Token': csrf }
       const post = { method: 'POST', headers, body: JSON.stringify(body) }
       const answer = await fetch(`/api/${path}`, body ? post : { headers })
       return { status: answer.status, ...(await answer.json()) }

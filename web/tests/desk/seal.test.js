@@ -24,7 +24,7 @@ const callerAt = async (site, user) => {
   const body = JSON.stringify({ user, password: passwordOf(user) })
   const session = await fetch(`${site}/api/session`, { method: 'POST', body })
   const Cookie = session.headers.get('Set-Cookie').split(';')[0]
-  const headers = { Cookie, 'X-Captions': 'current', 'X-Csrf-Token': (await session.json()).csrf }
+  const headers = { Cookie, 'X-Csrf-Token': (await session.json()).csrf }
   return async (path, said) => {
     const how = said && { method: 'POST', body: JSON.stringify(said) }
     const answer = await fetch(`${site}/api/${path}`, { headers, ...how })

@@ -66,7 +66,6 @@ test('an act is sent once, after ten seconds, with the token of the session', as
   expect(fetch).toHaveBeenCalledOnce()
   const [request] = fetch.mock.lastCall
   expect(request.headers.get('X-Csrf-Token')).toBe('token')
-  expect(request.headers.get('X-Captions')).toBe('current')
   expect(await request.json()).toEqual(ACT.body)
   await vi.waitFor(() => expect(acts.hasPendingAction(ACT.page)).toBe(false))
   expect(Object.keys(localStorage)).toEqual([])

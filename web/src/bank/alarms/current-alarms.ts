@@ -1,6 +1,5 @@
 import { computed, onUnmounted, ref, shallowRef, watch, type Ref } from 'vue'
 import type { components } from '../../api/bank'
-import { CURRENT_CAPTIONS } from '../../common/client'
 import { isDatabaseOutageError } from '../../common/database-outage'
 import { session } from '../../common/session'
 import { buildMenuForCurrentUser } from '../menu'
@@ -26,7 +25,7 @@ const describeAlarmLoadFailure = async (response?: Response): Promise<string> =>
 /** Reloads the alarms. The request does not extend the session. */
 export const fetchAlarms = async (): Promise<void> => {
   const requestNumber = ++latest
-  const asking = { headers: { ...CURRENT_CAPTIONS, 'X-Unattended': '1' } }
+  const asking = { headers: { 'X-Unattended': '1' } }
   const answer = await fetch('/api/alarms', asking).catch(() => undefined)
   const loaded = answer?.ok ? ((await answer.json()) as AlarmOverview) : undefined
   const cause = loaded ? '' : await describeAlarmLoadFailure(answer)

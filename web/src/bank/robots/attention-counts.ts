@@ -1,6 +1,5 @@
 import { computed, onUnmounted, ref, watch, type Ref } from 'vue'
 import { useRoute } from 'vue-router'
-import { CURRENT_CAPTIONS } from '../../common/client'
 import { hasPermission, session } from '../../common/session'
 
 const EVERY_MS = 10_000
@@ -11,7 +10,7 @@ const title = document.title
 const refreshAttentionCounts = async (): Promise<void> => {
   if (!hasPermission('robot.read')) return
   const answer = await fetch('/api/robots/waiting', {
-    headers: { ...CURRENT_CAPTIONS, 'X-Unattended': '1' },
+    headers: { 'X-Unattended': '1' },
   }).catch(() => undefined)
   if (answer?.status === 401) {
     waiting.value = { ...waiting.value, questions: 0, stopped: 0, scans: 0 }
