@@ -33,6 +33,8 @@ static const char usage[] =
     "                         含该日。可加 --kind\n"
     "  --source S   仅在该来源中查找（--event, --contract）\n"
     "  --kind K     仅限该类别（--from）\n"
+    "  --json       每条记录一行：id 证据编号，kind 类别，matter 事项句柄，fingerprint 哈希值，\n"
+    "               received_ms 受理时间（Unix 毫秒）\n"
     "退出码：0 找到，1 未找到，2 参数错误，4 银行进程无响应\n";
 
 struct options {

@@ -60,6 +60,16 @@ static const char usage[] =
     "  --files    文书 (PDF) 与案件数据写入该目录\n"
     "  --into     同 --files，用于多件案件：每件写入该目录下以其编号命名的子目录\n"
     "  --json     按 JSON 输出；--socket PATH 为银行进程的套接字，默认 $GUZHENG_SOCKET\n"
+    "  --json 的字段（金额是以元为单位的字符串）：\n"
+    "    list    suits[]：reference 案件编号，contract_no 合同编号，total 请求的欠款合计，\n"
+    "            state（drafting、drafted、returned、approved、dropped；手工登记或导入的为 entered）\n"
+    "    show    suit.result：principal 本金，interest 利息，penalty 罚息，compound 复利，total 合计\n"
+    "            suit.defendants[]：name，以及 id_number（个人）或 credit_code（单位）\n"
+    "    draft   drafts[]：waits 为 true 表示记录尚未固证，请稍后重试\n"
+    "    status  suits[]：reference，以及历次提交 filings[]，各有 reference、state 和 status。\n"
+    "            state 为 filed 表示法院已收件。status 是法院的答复，尚无答复的为 null；\n"
+    "            其 state、case_number、docket 和 evidence 见 docs/api/filing.md。登记已提交的案件，\n"
+    "            status.is_entered_by_hand 为 true，docket 和 evidence 为空\n"
     "退出码：0 完成，1 被拒绝或须先处理，2 参数错误，4 银行进程无响应\n";
 
 struct suit_command_options {
