@@ -4,7 +4,6 @@ another balance for one, deducts repayments in his own words for three, grants o
 writes the last one's sums by hand. with_released_side.py runs this with an earlier release on one
 side. All people are invented."""
 import json
-import os
 import re
 from datetime import date
 from decimal import Decimal
@@ -13,7 +12,7 @@ from time import time as unix_time
 from types import SimpleNamespace
 
 from support.bank.case_commands import CaseCommands
-from support.consortium import Checks, Consortium, is_cosigned
+from support.consortium import Checks, Consortium
 from support.court.judgment_files import explain_answers, prefilled_values, remove_draft_marks
 from support.court.judgment_pdfs import text_to_pdf
 from support.defendant_portal import DefendantPortal
@@ -22,7 +21,7 @@ from support.suits import motions
 from support.suits.defendant_phone_checks import DefendantPhone
 from support.suits.imported_suits import ImportedSuits
 from support.suits.settlements import pdf_text
-from support.waiting import until, until_jobs_rest
+from support.waiting import until
 from support.year.simulation import set_simulated_date, simulated_unix_time
 
 from documents import TEMPLATE_VERSION, TEMPLATES
@@ -30,7 +29,6 @@ from old_loans import NUMBERS, address
 from parties import OWNER
 
 check = Checks()
-RELEASED = os.environ.get("GUZHENG_RELEASED_SIDE")
 FILED, HEARD, ENFORCED = date(2026, 3, 19), date(2026, 4, 14), date(2026, 6, 1)
 OMITTED = {"on": "2026-01-12", "amount": "20000.00"}
 REASON = "被告提交的转账凭证足以证明该笔还款，原告的账面漏记"
@@ -63,13 +61,6 @@ ROWS = [row("XD-911", "邵听澜", "2026-03-15", "150000.00", "8415.00"),
         *(row(contract, name, "2026-02-28", "90000.00", "4644.00")
           for contract, name in (("XD-912", "岑望舒"), ("XD-913", "闻竹君"), ("XD-914", "晏清和"),
                                  ("XD-915", "阮青川"), ("XD-916", "蔺远山"), ("XD-917", "祝南枝")))]
-
-
-class Chain(Consortium):
-    def wait_for_jobs(self):
-        """A released program has no hooks, so the test waits for each of its results."""
-        until_jobs_rest([self.children[name].pid for name in ("bank", "court") if name != RELEASED],
-                        lambda: is_cosigned(self.status()))
 
 
 def has_all(what, text, *words, without=()):
@@ -224,17 +215,11 @@ def find_balance(suit):
 
 def try_disputed_suit(suit):
     suit.find("save", issue="topic-5", result="partly", text=REASON, repayments=[OMITTED])
-    if RELEASED == "court":
-        suit.hear()
-        page = suit.find("save", issue="topic-6", **FOUND)
-        check("a released platform gives no sum for the finding", "no_sum" in page["award"], page)
-        form = suit.seal_own_order("130000", "2026年3月15日", "8037")
-    else:
-        suit.repay(OMITTED["on"], OMITTED["amount"])  # The bank admits it, but keeps its balance.
-        until(lambda: suit.life.contest(suit.reference)["recorded_repayments"])
-        suit.hear()
-        check_draft_with_gaps(suit)
-        form = find_balance(suit)
+    suit.repay(OMITTED["on"], OMITTED["amount"])  # The bank admits it, but keeps its balance.
+    until(lambda: suit.life.contest(suit.reference)["recorded_repayments"])
+    suit.hear()
+    check_draft_with_gaps(suit)
+    form = find_balance(suit)
     suit.confirm(prefilled_values(form))
     suit.adopt()
     check("clerk and defendant see the judged sum", suit.on_party_page()["total"]
@@ -275,8 +260,7 @@ def check_adopted_repayment_travels(suit):
     suit.confirm(known)
     suit.adopt()
     check("the repayment is deducted once", suit.owed() == (DEDUCTED_SUMS[0],) * 2, suit.debt())
-    check("and a released bank can read the part",
-          RELEASED or suit.type_of_sent_part() == "guzheng/operative/v1")
+    check("and the part needs no later type", suit.type_of_sent_part() == "guzheng/operative/v1")
     check("the defendant reads that it is", suit.on_party_page()["deducted_until"] == "2026-03-25")
 
 
@@ -290,18 +274,13 @@ def check_earlier_repayment_is_not_swallowed(suit):
     suit.hear()
     known = prefilled_values(suit.seal_own_order("85000", "2026年2月28日", "4000"))
     suit.confirm(known | {"deducted_until": "2026-03-25"})
-    if RELEASED == "bank":
-        until(lambda: "格式版本无法识别" in str(suit.life.officer.ask(suit.judged)))
-        check("a released bank refuses the part, and names no sum",
-              "total" not in suit.debt().get("owed", {}), suit.debt())
-        return
     suit.adopt()
     check("a part that skips a repayment has a type of its own",
-          RELEASED or suit.type_of_sent_part() == "guzheng/operative/v3")
+          suit.type_of_sent_part() == "guzheng/operative/v3")
     check("neither bank nor phone guesses", suit.owed() == (None, None), suit.debt())
     [act] = suit.offered("deducted")
     has_all("the officer reads what the court has said", act["says"], "5,644.00",
-            "未列明各笔" if RELEASED else "法院采纳的还款为2026年3月25日 5,000.00 元；")
+            "法院采纳的还款为2026年3月25日 5,000.00 元；")
     suit.life.officer.ask(suit.judged, {"act": "deducted", "on": "逐笔确认", "payment.1": "未扣除",
                                         "payment.2": "已扣除", **act["with"]})
     check("each repayment is deducted once", suit.owed() == (DEDUCTED_SUMS[0] - 2 * 644,) * 2,
@@ -354,11 +333,10 @@ def check_proved_repayment_booked_later(suit):
 
 def check_full_win(suit):
     suit.hear()
-    if not RELEASED:
-        page = suit.find("save", issue="topic-6", result="partly", text=REASON)
-        check("a doubted balance without a figure is not awarded whole",
-              "未调减" in page["award"].get("no_sum", ""), page["award"])
-        suit.find("save", issue="topic-6", result="proved", text="已核对")
+    page = suit.find("save", issue="topic-6", result="partly", text=REASON)
+    check("a doubted balance without a figure is not awarded whole",
+          "未调减" in page["award"].get("no_sum", ""), page["award"])
+    suit.find("save", issue="topic-6", result="proved", text="已核对")
     suit.seal("已签章")
     officer = suit.life.officer
     act = until(lambda: suit.offered("judgment"))[0]
@@ -380,7 +358,7 @@ def check_application(suit, principal, total):
 
 def main():
     set_simulated_date(FILED)
-    with Chain() as chain:
+    with Consortium() as chain:
         portal = DefendantPortal(chain)
         life = ImportedSuits(chain, FILED)
         life.import_sheets({"不良清单": ROWS})
@@ -394,32 +372,22 @@ def main():
             suit.repay("2026-03-25", "5000.00")
         try_disputed_suit(disputed)
         check_earlier_repayment_is_not_swallowed(skipping)
-        judged = [disputed]
-        if RELEASED != "court":
-            check_adopted_repayment_travels(adopted)
-            check_scan_of_draft_with_gaps(scanned)
-            judged.append(adopted)
-        if RELEASED != "bank":
-            leave_deduction_unstated(unstated)
-            check_full_win(won)
-            judged.append(unstated)
-        if not RELEASED:
-            judge_proved_repayment(proved)
+        check_adopted_repayment_travels(adopted)
+        check_scan_of_draft_with_gaps(scanned)
+        leave_deduction_unstated(unstated)
+        check_full_win(won)
+        judge_proved_repayment(proved)
 
         life.go_to(ENFORCED)
-        if RELEASED != "bank":  # A released bank stops the sum if its books follow the judgment.
-            corrected = row("XD-911", "邵听澜", "2026-05-31", "130000.00", "11040.00")
-            life.import_sheets({"不良清单": [corrected]}, with_scans=False)
-        for suit in judged:
+        corrected = row("XD-911", "邵听澜", "2026-05-31", "130000.00", "11040.00")
+        life.import_sheets({"不良清单": [corrected]}, with_scans=False)
+        for suit in (disputed, adopted, unstated):
             suit.take_effect()
         check_application(disputed, "130,000.00", DISPUTED_SUMS[1])
-        if unstated in judged:
-            check_officers_answer(unstated)
-            check_application(unstated, "85,000.00", DEDUCTED_SUMS[1] - 644)
-        if adopted in judged:
-            check_application(adopted, "85,000.00", DEDUCTED_SUMS[1])
-        if not RELEASED:
-            check_proved_repayment_booked_later(proved)
+        check_officers_answer(unstated)
+        check_application(unstated, "85,000.00", DEDUCTED_SUMS[1] - 644)
+        check_application(adopted, "85,000.00", DEDUCTED_SUMS[1])
+        check_proved_repayment_booked_later(proved)
     check.finish()
 
 

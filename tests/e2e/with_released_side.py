@@ -1,8 +1,7 @@
 #!/usr/bin/python3
-"""Runs a script with the bank or the courts' platform of an earlier release:
-`with_released_side.py bank|court SCRIPT`. The release is built once from the clone's history,
-unless GUZHENG_RELEASED names its program. That program also makes the configuration. The script
-learns the side from GUZHENG_RELEASED_SIDE."""
+"""Runs a script with the bank or the courts' platform of the oldest supported release:
+`with_released_side.py bank|court SCRIPT`. The release's guzheng_for_tests is built once from the
+clone's history, unless GUZHENG_RELEASED names it. That program also makes the configuration."""
 import fcntl
 import os
 import shlex
@@ -15,7 +14,7 @@ from pathlib import Path
 from support.consortium import PROGRAM, ROOT, SKIPPED
 
 BUILD = next(one for one in Path(PROGRAM).parents if (one / "build.ninja").exists())
-RELEASE = "c737e92164ab32a8b137f2cf372a9e475ac9f4d9"
+RELEASE = "1e58f789ef5aa67e9f23a881e4ac40336c31dc8e"
 # What the commands of each side have among their arguments.
 SIGNS = {"bank": "*/demo/bank/*", "court": "*/platform.yaml*"}
 
@@ -25,15 +24,12 @@ def run(folder, *command):
 
 
 def compile_release(source):
-    """Builds without optimisation, which is fastest. One header then lacks an include."""
+    """Builds without optimisation, which is fastest."""
     run(ROOT, "git", "clone", "--quiet", "--shared", "--no-checkout", ".", source)
     run(source, "git", "checkout", "--quiet", "--detach", RELEASE)
-    header = source / "src/cli/consortium/gov_text.h"
-    header.write_text(header.read_text().replace("<jansson.h>\n",
-                                                 "<jansson.h>\n#include <stdbool.h>\n"))
     run(source, "meson", "setup", "build", "-Doptimization=0", "-Ddebug=false", "-Dwerror=false")
-    run(source, "ninja", "-C", "build", "--quiet", "guzheng")
-    return source / "build/guzheng"
+    run(source, "ninja", "-C", "build", "--quiet", "tests/guzheng_for_tests")
+    return source / "build/tests/guzheng_for_tests"
 
 
 def find_or_build_release():
@@ -56,13 +52,12 @@ def main():
     released = os.environ.get("GUZHENG_RELEASED") or str(find_or_build_release())
     fonts = BUILD / "data/fonts"
     with tempfile.TemporaryDirectory() as folder:
-        program = Path(folder) / "guzheng"
+        program = Path(folder) / "guzheng_for_tests"
         program.write_text(f'#!/bin/sh\ncase "$*" in init-demo*|{SIGNS[side]}) '
                            f'exec {shlex.quote(released)} "$@";; esac\n'
                            f'exec {shlex.quote(PROGRAM)} "$@"\n')
         program.chmod(0o755)
-        environment = {"GUZHENG_FONTS": str(fonts), **os.environ, "GUZHENG": str(program),
-                       "GUZHENG_RELEASED_SIDE": side}
+        environment = {"GUZHENG_FONTS": str(fonts), **os.environ, "GUZHENG": str(program)}
         sys.exit(subprocess.run([sys.executable, script], env=environment, check=False).returncode)
 
 
