@@ -57,14 +57,16 @@ def make_sheet(cases: int) -> bytes:
 
 def measure(desk: Any, sheet: bytes, name: str) -> float:
     begin = time.monotonic()
-    _, kept = desk.pages["yu"].call("POST", "case-imports", {"act": "submit"},
-                                    {"sheet/1": ("sheet", sheet)})
+    upload = SheetImport(desk.pages["yu"], {"台账.csv": sheet})
+    preview = upload.preview()
+    previewed = time.monotonic()
+    assert not preview["reading"]["faults"], preview["reading"]["faults"][:3]
+    draft = review(desk.pages["feng"], upload.submit())
     approved = time.monotonic()
-    assert not kept["faults"], kept["faults"][:3]
-    desk.pages["feng"].call("POST", "case-imports", {"act": "approve", "id": str(kept["id"])})
-    wait_until(lambda: is_listed(desk, kept["new"]), 0.25)
+    approve(desk.pages["feng"], draft)
+    wait_until(lambda: is_listed(desk, preview["counts"]["new"]), 0.25)
     end = time.monotonic()
-    row(f"{name} previewed, s", f"{approved - begin:.1f}", 0, "at most 30")
+    row(f"{name} previewed, s", f"{previewed - begin:.1f}", 0, "at most 30")
     row(f"{name} listed with deadlines, s", f"{end - approved:.1f}", 0, "at most 120")
     return end - begin
 

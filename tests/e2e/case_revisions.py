@@ -194,12 +194,6 @@ def check_drafted_suit(desk):
                preview)
 
 
-def check_released_import(check, life, sheet):
-    """`sheet` was imported without choices, as releases did it."""
-    counts = SheetImport(life.officer, {"台账.csv": sheet}).preview()["counts"]
-    check("an earlier import's rows are equal", counts["equal"] == sum(counts.values()), counts)
-
-
 def check_export(check, life, workbook):
     """`workbook` is the list's own export of all loans and suits."""
     preview = SheetImport(life.officer, {"诉讼案件.xlsx": workbook}).preview()

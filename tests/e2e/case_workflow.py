@@ -61,7 +61,8 @@ def check_choices(check, life, far):
     check("only the preview that was seen is submitted",
           life.officer.send(ROUTE, {"act": "submit", "draft": stale})[0] == 409)
     number = up.submit()
-    check("and only once",
+    check("the reviewer is reminded", "台账待复核" in str(life.reviewer.ask("session")["notices"]))
+    check("it is submitted only once",
           life.officer.send(ROUTE, {"act": "submit", "draft": up.draft["draft"]})[0] == 404)
     check("another sub-branch reaches neither it nor its refused rows",
           far.send(ROUTE, {"act": "review", "id": str(number)})[0] == 404

@@ -3,6 +3,7 @@ it, so staff enter its enforcement. The ledger's balance allows for an earlier p
 core system may report only after the import. That payment then changes no sum, and stops none."""
 import threading
 
+from support.bank.sheet_import import start_import
 from support.year.borrower import BORROWER, GUARANTOR
 
 from disorder_appeals import AppealHands, number_of
@@ -76,7 +77,7 @@ def make_imported_life(number, seed):
 
 
 class ImportHands(AppealHands):
-    # A person has one draft of an import at a time, and the bank refuses a fifth waiting import.
+    # A person has one draft of an import at a time.
     one_upload = threading.Lock()
 
     def import_suit(self, life, _one):
@@ -95,12 +96,9 @@ class ImportHands(AppealHands):
                "利息": yuan(sum(interest)), "年利率": life.note.penalty_rate / 10_000,
                "复利年利率": 0}
         row = life.edit_ledger(row)
-        sheet = ("台账.csv", as_csv([list(row), list(map(str, row.values()))]))
+        sheet = as_csv([list(row), list(map(str, row.values()))])
         with self.one_upload:
-            kept = self.officer.ask("case-imports", {"act": "submit"}, "sheet/1", sheet)
-            assert "id" in kept, kept
-            self.staff.reviewer.ask("case-imports", {"act": "approve", "id": str(kept["id"])})
-        reference = f"台账{kept['id']}-0002"
+            _, [reference] = start_import(self.officer, self.staff.reviewer, sheet)
         yield lambda: self.officer.send(f"suits/{reference}")[0] == 200
         life.suits.append(Suit(reference, Claim(PAY_BY, 0, sum(interest), 0, principal)))
 

@@ -13,6 +13,7 @@ from unittest.mock import patch
 from urllib.parse import quote, unquote
 
 from support.bank.case_commands import run_with_stdin
+from support.bank.sheet_import import preview_sheet, start_import
 from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium
 from support.court.judgment_files import prefilled_values
@@ -54,11 +55,14 @@ ON_APPEAL = {"二审裁判日": "2024.12.20", "二审结果": "调解"}
 DOUBTFUL = [({"此后的加倍利息": "无"}, "此后的加倍利息"),
             (ON_APPEAL | {"结案方式": "调解"}, "结案方式"),
             ({"案号": "(2025)鲁9902民初1号"}, "裁判日"), ({"年利率": "0"}, "复利年利率"),
-            ({"判决生效时间": "2025.1.1"}, ""),
             ({"生效日": "", "履行期限届满日": "2024.1.1"}, "履行期限届满日")]
 NO_EFFECT = {"生效日": "", "履行期限届满日": ""}
 OF_BALANCE = "'on': '2019-09-09', 'amount'|2019年9月9日及此前的加倍利息"
 NO_FILING = {"起诉日": "", "立案日": ""}
+READ = {"保证人": "连知远；连知夏", "案号": "（2024）鲁9902民初1302号",
+        "执行案号": "（2025）鲁9902执1212号", "经办人": "officer", "生效日": "2024-12-27",
+        "余额基准日": "2026-05-01", "本金": "115000.00", "年利率": "6.525%",
+        "复利年利率": "6.525%", "查封财产": "槐安路房产；工资账户"}
 MAPPING = """{kind: case.import, file: cases, source: ledger, charset: utf-8, format: csv,
 spreadsheet: true, event_number: [借款合同], matter: 合同编号,
 columns: {借款合同: 合同编号, 客户: 借款人, 收案: {field: 立案日, date: DD/MM/YYYY}},
@@ -73,8 +77,8 @@ def plain(*rows):
     return as_csv([list(rows[0]), *(list(row.values()) for row in rows)])
 
 
-def upload(who, sheet, act="preview"):
-    return who.ask(ROUTE, {"act": act}, "sheet/1", ("sheet", sheet))
+def faults_of(who, sheet):
+    return preview_sheet(who, sheet)["reading"]["faults"]
 
 
 def command(life, user, *arguments):
@@ -83,11 +87,8 @@ def command(life, user, *arguments):
 
 
 def approve(life, sheet):
-    kept = upload(life.officer, sheet, "submit")
-    assert "id" in kept, kept
-    assert "台账待复核" in str(life.reviewer.ask("session")["notices"])
-    life.reviewer.ask(ROUTE, {"act": "approve", "id": str(kept["id"])})
-    return [quote(f"台账{kept['id']}-{one['line']:04d}") for one in kept["cases"]]
+    _, suits = start_import(life.officer, life.reviewer, sheet)
+    return [quote(suit) for suit in suits]
 
 
 def finish(life):
@@ -110,49 +111,64 @@ def as_workbook(template, lines):
 
 
 def check_reading(life):
-    lines, template = table([case(0), case(1)]), life.officer.ask(f"{ROUTE}/template")
-    text, read = as_csv(lines).decode("utf-8-sig"), upload(life.officer, as_csv(lines))
-    check("a title, two header rows, 万元, lists and a total", read["cases"][1:] == [{
-        "line": 5, "contract_no": "TZ-000002", "parties": ["路望川", "连知远", "连知夏"],
-        "case_number": "（2024）鲁9902民初102号", "enforcement_number": "（2025）鲁9902执12号",
-        "officer": "officer", "effective_on": "2024-12-27", "balance_on": "2026-05-01",
-        "principal": "115000.00", "rate": "6.525", "compound_rate": "6.525", "freezes": 2,
-        "gaps": read["cases"][0]["gaps"]}]
-          and not read["faults"], read)
-    for way, sheet in {
-            "GB 18030": text.encode("gb18030"), "UTF-16": text.replace(",", "\t").encode("utf-16"),
-            "semicolons and CR": text.replace(",", ";").replace("\n", "").encode(),
-            "spaces": text.replace(",", ", ").encode(),
-            "a space under 万元": text.replace("（万元）,", "（万元）, ").encode(),
-            "年月日": re.sub(r"(\d{4})\.(\d+)\.(\d+)", r"\1年\2月\3日", text).encode(),
-            "万 in cells": text.replace("（万元）", "").replace(".5,0.431", ".5万,4310").encode(),
-            "merged cells": as_workbook(template, [[cell.replace("、", "\n") for cell in line]
-                                                   for line in lines])}.items():
-        again = upload(life.officer, sheet)
-        check(f"the same with {way}", again["cases"] == read["cases"]
-              and "8620.00" in str(again["read_as"]["sums"]), again)
-    empty = upload(life.officer, template, "submit")
-    check("the template's example is no case", not empty["faults"] and "id" not in empty, empty)
-    wrong = upload(life.officer, as_csv(table([case(99), *(
-        case(n, **{column: value}) for n, (column, value, _) in enumerate(WRONG))])), "submit")
-    causes = {fault["cell"]: fault["cause"] for fault in wrong["faults"]}
+    lines, template = table([case(1200), case(1201)]), life.officer.ask(f"{ROUTE}/template")
+    text, read = as_csv(lines).decode("utf-8-sig"), preview_sheet(life.officer, as_csv(lines))
+    variants = {
+        "GB 18030": text.encode("gb18030"), "UTF-16": text.replace(",", "\t").encode("utf-16"),
+        "semicolons and CR": text.replace(",", ";").replace("\n", "").encode(),
+        "spaces": text.replace(",", ", ").encode(),
+        "a space under 万元": text.replace("（万元）,", "（万元）, ").encode(),
+        "年月日": re.sub(r"(\d{4})\.(\d+)\.(\d+)", r"\1年\2月\3日", text).encode(),
+        "万 in cells": text.replace("（万元）", "").replace(".5,0.431", ".5万,4310").encode(),
+        "merged cells": as_workbook(template, [[cell.replace("、", "\n") for cell in line]
+                                               for line in lines])}
+    for way, sheet in variants.items():
+        again = preview_sheet(life.officer, sheet)
+        check(f"the same with {way}", [one | {"sheet": ""} for one in again["items"]]
+              == [one | {"sheet": ""} for one in read["items"]]
+              and "8620.00" in str(again["reading"]["read_as"]["sums"]), again)
+    _, suit = approve(life, as_csv(lines))
+    finish(life)
+    cells = life.officer.ask(f"memos?cases={suit}")["cases"][unquote(suit)]
+    facts = {one["label"]: one["value"] for one in read["items"][1]["facts"]}
+    check("a title, two header rows, 万元, lists and a total", unquote(suit).endswith("-0005")
+          and (read["items"][1]["contract_no"], read["items"][1]["borrower"])
+          == ("TZ-001202", "路望川") and READ.items() <= (facts | cells).items(), (cells, facts))
+    for way, sheet in variants.items():
+        counts = preview_sheet(life.officer, sheet)["counts"]
+        check(f"with {way}, every value is the stored one", counts["equal"] == 2, counts)
+
+
+def check_faults(life):
+    empty = preview_sheet(life.officer, life.officer.ask(f"{ROUTE}/template"))
+    check("the template's example is no case",
+          not empty["reading"]["faults"] and not empty["can_go_ahead"], empty)
+    sheet = life.chain.folder / "wrong.csv"
+    sheet.write_bytes(as_csv(table([case(99), *(
+        case(n, **{column: value}) for n, (column, value, _) in enumerate(WRONG))])))
+    causes = {fault["cell"]: fault["cause"] for fault in faults_of(life.officer, sheet.read_bytes())}
     for line, (column, value, cause) in enumerate(WRONG, 5):
         at = list(case(0)).index(column)
         cell = f"{'A' * (at // 26)}{chr(ord('A') + at % 26)}{line}"
         check(f"{cell} {value}: {cause}", cause in causes.get(cell, ""), causes.get(cell))
     for cells, column in DOUBTFUL:
-        faults = upload(life.officer, plain(case(0, **cells)))["faults"]
+        faults = faults_of(life.officer, plain(case(0, **cells)))
         check(f"{cells} is not guessed", column in [one["column"] for one in faults], faults)
-    sound = upload(life.officer, plain(case(0, 保证人="欧阳知远、青禾有限公司云汀分公司", 利息="0",
-                                            执行结果="无", 案号="(2024) 鲁9902 民初 100 号")))
-    check("clear cells of those kinds are read", sound["new"] == 1, sound)
-    unread = upload(life.officer, plain(case(0, 欠息="5", 担保人="路望川", 已收利息="1", 备注="无",
-                                             利息="0", 起诉本金="9")))["faults"]
-    check("a debt or a party under another header is not passed over",
-          [one["cause"].split("”")[0] for one in unread] == ["“欠息", "“担保人"], unread)
-    firm = upload(life.officer, plain(case(0, 借款人="青禾商贸有限公司")))
-    check("a firm is not taken for its head", "是单位" in str(firm["faults"]), firm)
-    check("a sheet with faults is not kept", not life.officer.ask(ROUTE)["imports"])
+    sound = preview_sheet(life.officer, plain(case(
+        0, 保证人="欧阳知远、青禾有限公司云汀分公司", 利息="0", 执行结果="无",
+        案号="(2024) 鲁9902 民初 100 号")))
+    check("clear cells of those kinds are read", sound["counts"]["new"] == 1, sound)
+    firm = faults_of(life.officer, plain(case(0, 借款人="青禾商贸有限公司")))
+    check("a firm is not taken for its head", "是单位" in str(firm), firm)
+    said = command(life, "officer", "submit", sheet, "--confirm")
+    check("the command keeps no sheet with faults", said.returncode == 1
+          and "--skip-wrong" in said.stderr and not life.officer.ask(ROUTE)["imports"], said)
+    sheet.write_bytes(plain(case(0, 欠息="5", 担保人="路望川", 已收利息="1", 备注="无", 利息="0",
+                                 起诉本金="9", 判决生效时间="2025.1.1")))
+    said = command(life, "officer", "submit", sheet)
+    check("a debt, party or day under another header is named, and waits for a confirmation",
+          re.findall("“(.*)”列存为备注，但可能是", said.stdout) == ["欠息", "担保人", "判决生效时间"]
+          and said.returncode == 1 and "--confirm" in said.stderr, said)
 
 
 def check_totals(life):
@@ -160,7 +176,7 @@ def check_totals(life):
         rows = [case(n, 本金=row) if isinstance(row, int)
                 else dict.fromkeys(case(0), "") | {"合同编号": row[:2], "本金": row[2:]}
                 for n, row in enumerate(rows)]
-        return [one["cell"] for one in upload(life.officer, as_csv(table(rows)))["faults"]]
+        return [one["cell"] for one in faults_of(life.officer, as_csv(table(rows)))]
 
     check("totals and subtotals agree", not faults(1, 2, "小计3", 4, "小计4", "合计7")
           and not faults("合计3", 1, 2))
@@ -180,7 +196,7 @@ def check_review(life):
     far.sign_in()
     check("another sub-branch reaches nothing", not far.ask(ROUTE)["imports"]
           and far.send(ROUTE, {"act": "approve", "id": "1"})[0] == 404
-          and "权限范围" in str(upload(far, as_csv(table([case(0)])))["faults"]))
+          and "权限范围" in str(faults_of(far, as_csv(table([case(0)])))))
     said = command(life, "reviewer", "return", "1", "--reason", "传错了", "--json")
     check("a returned file is gone", json.loads(said.stdout)["imports"][0]["state"] == "returned"
           and not life.chain.databases["bank"].sql("SELECT 1 FROM case_import_file"), said)
@@ -344,7 +360,7 @@ def check_ranges(life):
                  执行结束日="2026.5.25", 案号="(2024)鲁9902民初59号"),
             case(507, **NO_EFFECT, 裁判日="2024.12.20")]
     rows = [row | plain_debt for row in rows]
-    gaps = str(upload(life.officer, as_csv(table(rows[:1])))["cases"][0]["gaps"])
+    gaps = str(preview_sheet(life.officer, as_csv(table(rows[:1])))["items"][0]["notices"])
     check("the preview names the gaps", "届满日不详：请补填" in gaps and "声明保留" in gaps, gaps)
     unenforced, ended, bare, undecided, late, december = import_cases(life, *rows)
     check("the two years run from the judgment's own day, and end on a working day",
@@ -506,7 +522,7 @@ def check_recorded_loan(life, loan):
            "经办人": "officer", "法院": "澜屿县人民法院", "案号": "(2026)鲁9921民初9号",
            "起诉日": "2026.4.1", "裁判日": "2026.4.20", "生效日": "2026.5.8",
            "余额基准日": "2026.5.22", "本金": "36000", "年利率": "10", "此后的加倍利息": "不计"}
-    check("recorded parties must agree", "不符" in str(upload(life.officer, plain(row))["faults"]))
+    check("recorded parties must agree", "不符" in str(faults_of(life.officer, plain(row))))
     suit, = approve(life, plain(row | {"借款人": loan.party.name}))
     finish(life)
     check("only the repayment after the balance is deducted",
@@ -530,8 +546,8 @@ def check_crash(life):
     life.officer.sign_in()
     check("the rest follows, once", finish(life) == ("done", CRASHED, 0)
           and sql(entries)[0][0] == before + 9 * CRASHED)
-    check("the same file brings nothing new", upload(life.officer, sheet)["new"] == 0)
-    case_revisions.check_released_import(check, life, sheet)
+    counts = preview_sheet(life.officer, sheet)["counts"]
+    check("the same file brings nothing new", counts["equal"] == CRASHED, counts)
 
 
 def untouched(life):
@@ -556,7 +572,7 @@ def main():
         life.go_to(TODAY)
         other = record_other_loan(life)
         before = untouched(life)
-        check_reading(life)
+        check_faults(life)
         check_totals(life)
         far = check_review(life)
         check_unknown_days(life, far)
@@ -573,6 +589,7 @@ def main():
         case_revisions.check_revisions(check, life)
         case_old_sheets.check_old_sheets(check, life)
         check_twin(life, lived, twin, row)
+        check_reading(life)
         check_crash(life)
         case_workflow.check_workflow(check, life, far)
         if os.environ.get("GUZHENG_TEST_DATABASE") != "postgres":

@@ -5,7 +5,7 @@ from datetime import date, datetime, time
 from decimal import Decimal
 from urllib.parse import quote, unquote
 
-from support.bank.sheet_import import SheetImport
+from support.bank.sheet_import import SheetImport, import_sheet, preview_sheet
 from support.consortium import Checks, Consortium
 from support.court.judgment_files import prefilled_values
 from support.loans.scripted_loan import ScriptedLoan, StaffClient
@@ -35,19 +35,30 @@ def row(contract, number, principal, **cells):
             "年利率": "7.2", "复利年利率": "0", "此后的加倍利息": "照计"} | cells
 
 
-def submit(life, rows, act):
-    sheet = as_csv([list(rows[0]), *(list(one.values()) for one in rows)])
-    answer = life.officer.ask("case-imports", {"act": act}, "sheet/1", ("sheet", sheet))
-    assert not answer["faults"], answer
-    return answer
+def as_sheet(rows):
+    return as_csv([list(rows[0]), *(list(one.values()) for one in rows)])
+
+
+def preview_rows(life, rows):
+    preview = preview_sheet(life.officer, as_sheet(rows))
+    assert not preview["reading"]["faults"], preview
+    return preview
+
+
+def notices(life, rows, word):
+    """Returns for each row the preview's notices that have this word."""
+    return [[notice for notice in item["notices"] if word in notice]
+            for item in preview_rows(life, rows)["items"]]
+
+
+def same_numbers(life, rows):
+    return ["".join(said) for said in notices(life, rows, "案号")]
 
 
 def import_rows(life, *rows):
-    kept = submit(life, rows, "submit")
-    life.reviewer.ask("case-imports", {"act": "approve", "id": str(kept["id"])})
-    until(lambda: life.officer.ask("case-imports")["imports"][0]["state"] == "done")
+    suits = import_sheet(life.officer, life.reviewer, as_sheet(rows))
     life.chain.wait_for_jobs()
-    return [quote(f"台账{kept['id']}-{one['line']:04d}") for one in kept["cases"]]
+    return [quote(suit) for suit in suits]
 
 
 def stage(life, suit, key):
@@ -91,11 +102,11 @@ def forget_index(life):
 def check_example(life):
     rows = row("A-1", 1, "40000", **ENDED), row("A-2", 1, "300000", 利息="25000",
                                                 加倍利息="85000", **ENDED)
-    notes = [one.get("same_number", "") for one in submit(life, rows, "preview")["cases"]]
+    notes = same_numbers(life, rows)
     check("the preview names the earlier row", not notes[0] and "第 2 行" in notes[1], notes)
     suits = small, large = import_rows(life, *rows)
-    note, = submit(life, [row("A-3", 1, "1", 案号="（2022）鲁9902民初01号")], "preview")["cases"]
-    check("and a stored case", unquote(small) in note.get("same_number", ""), note)
+    note, = same_numbers(life, [row("A-3", 1, "1", 案号="（2022）鲁9902民初01号")])
+    check("and a stored case", unquote(small) in note, note)
     check("the two debts", owed(life, *suits) == ["40525.00", "413937.50"], owed(life, *suits))
     before = cash(life)
     record = transfer(life, small, "150000")[1]["record"]
@@ -291,7 +302,7 @@ def check_unknown_time_to_pay(life):
     recent = {"裁判日": "2025.6.1", "生效日": "2025.6.20"}
     rows = (row("Q-1", 40, "1000", 履行期限届满日="2025.6.30", 利息="0", **recent),
             row("Q-2", 40, "1000", 履行期限届满日="", **recent))
-    gaps = ["按 0 计算" in str(one["gaps"]) for one in submit(life, rows, "preview")["cases"]]
+    gaps = [bool(said) for said in notices(life, rows, "按 0 计算")]
     check("the preview says that empty interest counts as none", gaps == [False, True], gaps)
     due, undated = import_rows(life, *rows)
     marks = ["台账未填利息" in str(life.officer.ask(f"suits/{one}/judged"))
@@ -348,7 +359,7 @@ def check_two_decisions(life):
             enforced("W-2", "(2022)鲁9902民初85号；", "200", 起诉金额=""),
             enforced("W-3", "", "30", 起诉金额="7000", 裁判日="2022.6.2"),
             enforced("W-4", "", "4", 起诉金额=""))
-    notes = [one.get("same_number", "") for one in submit(life, rows, "preview")["cases"]]
+    notes = same_numbers(life, rows)
     check("the preview names the enforcement's number too", "第 2 行" in notes[1], notes)
     first, second, third, fourth = import_rows(life, *rows)
     check("a claim repeated under it is no loan's own", kept(life, third)[0][0] is None)
@@ -440,7 +451,7 @@ def check_three_loans(life):
 
 def check_repeated_fee(life):
     rows = [row(f"G-{n}", 7, "1000", 诉讼费="300", **RECENT) for n in (1, 2)]
-    note = submit(life, rows, "preview")["cases"][1]["same_number"]
+    note = same_numbers(life, rows)[1]
     check("the preview names a repeated fee", "诉讼费" in note)
     suits = import_rows(life, *rows)
     check("and it is no checked sum", stops(life, *suits) == [None, "case_share"])
@@ -455,7 +466,7 @@ def check_strangers(life):
     rows = (row("H-1", 8, "1000", **RECENT), row("H-2", 8, "200", 经办支行="白鹭支行", **RECENT),
             row("H-3", 8, "7777", 借款人="连知远", 经办支行="白鹭支行", **RECENT))
     check("the preview names another borrower",
-          "借款人不同" in submit(life, rows, "preview")["cases"][2]["same_number"])
+          "借款人不同" in same_numbers(life, rows)[2])
     own, _, stranger = import_rows(life, *rows)
     local = StaffClient(life.world.port, life.world.bank, "local", "officer", "青棠支行")
     local.sign_in()
@@ -481,7 +492,7 @@ def check_many_loans(life):
         check(f"with one application to {act}", answer[0] == 200, answer)
     answer = life.officer.send(quote(motion_api_path(motion)))
     check("which can be sealed", answer[0] == 200, answer)
-    notes = [one["same_number"] for one in submit(life, rows[30:], "preview")["cases"]]
+    notes = same_numbers(life, rows[30:])
     check("the preview names a placeholder", "不并为一案" in notes[-1], notes[-1])
     enforcement = "(2025)鲁9902执9号"
     linked = [row(f"JE-{n}", 9, "100", **RECENT, 申请执行日="2025.9.1", 案号=enforcement)
@@ -500,11 +511,11 @@ def kept(life, suit):
 
 
 def check_unreadable_cells(life):
-    """A release passed over these columns, so nothing in them may refuse a sheet."""
+    """No debt depends on these columns, so nothing in them may refuse a sheet."""
     def preview(*lines):
-        answer = life.officer.ask("case-imports", {"act": "preview"}, "sheet/1",
-                                  ("sheet", as_csv(list(lines))))
-        return [answer["new"], answer["faults"], answer["read_as"]["passed_over"]]
+        answer = preview_sheet(life.officer, as_csv(list(lines)))
+        reading = answer["reading"]
+        return [answer["counts"]["new"], reading["faults"], reading["read_as"]["passed_over"]]
 
     names = "起诉金额（万元）", "此前已收回", "核销日"
     cells = [dict(zip(names, values, strict=True))
@@ -515,7 +526,7 @@ def check_unreadable_cells(life):
     check("their total may differ", preview(head, line, list(total.values())) == [1, [], []])
     check("a heading may come twice",
           preview([*head, "备注", "备注"], [*line, "甲", "乙"]) == [1, [], []])
-    said = [one.get("unread", []) for one in submit(life, rows, "preview")["cases"]]
+    said = notices(life, rows, "仅存为备注")
     check("the preview names each such cell", [len(one) for one in said] == [3, 2]
           and "起诉金额（万元）“约30”" in said[0][0], said)
     shown = [kept(life, suit) for suit in import_rows(life, *rows)]
@@ -530,7 +541,8 @@ def check_repeated_totals(life):
 
     rows = [stating("R-1", 71, "30万", "500"), stating("S-1", 72, "300000", "0"),
             stating("R-2", "071", "300000", "500"), stating("S-2", 72, "200", "0")]
-    sums = {one["column"]: one["sum"] for one in submit(life, rows, "preview")["read_as"]["sums"]}
+    read_as = preview_rows(life, rows)["reading"]["read_as"]
+    sums = {one["column"]: one["sum"] for one in read_as["sums"]}
     shown = [kept(life, suit) for suit in import_rows(life, *rows)]
     check("a sum that one case's rows repeat is no loan's own", shown == [
         ([None] * 3, {"起诉金额": "30万", "此前已收回": "500"}), (["300000.00", "0.00", None], {}),

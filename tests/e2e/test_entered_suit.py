@@ -8,6 +8,7 @@ import shutil
 from datetime import datetime, timedelta, timezone
 
 from support.bank.case_commands import PASSWORDS, CaseCommands
+from support.bank.sheet_import import import_sheet
 from support.consortium import Checks, Consortium, free_ports
 from support.court.judgment_files import make_court_pdf, prefilled_values
 from support.suits import motions
@@ -140,11 +141,7 @@ class ImportedCase(OldCase):
                "起诉日": today(-400), "裁判日": today(-300), "生效日": today(-280),
                "履行期限届满日": today(-270), "余额基准日": today(-100), "本金": "100000",
                "利息": "5000", "年利率": "3.6", "复利年利率": "0"}
-        kept = w.yu.must_send("case-imports", {"act": "submit"},
-                              sheet=as_csv([list(row), list(row.values())]))
-        assert "id" in kept, kept
-        w.feng.must_send("case-imports", {"act": "approve", "id": str(kept["id"])})
-        self.suit = f"台账{kept['id']}-0002"
+        [self.suit] = import_sheet(w.yu, w.feng, as_csv([list(row), list(row.values())]))
         self.path = f"suits/{self.suit}"
         until(lambda: w.yu.send(self.path)[0] == 200)
         self.loan = w.yu.must_send(self.path)["id"]

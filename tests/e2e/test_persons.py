@@ -8,6 +8,7 @@ import subprocess
 from datetime import date, timedelta
 
 from support.bank.case_commands import PASSWORDS, CaseCommands
+from support.bank.sheet_import import import_sheet, preview_sheet
 from support.consortium import PROGRAM, Checks, Consortium
 from support.court.court_services import CourtServices, filing_statuses
 from support.documents.minimal_files import pdf
@@ -220,10 +221,7 @@ def check_ledger(w):
     today = date.today()
     loan = ExampleLoan(next(numbers), overdue_loan_records("JJ-9")[:2])
     row = old_case(0, today) | {"合同编号": loan.no}
-    kept = w.officer.must_send("case-imports", {"act": "submit"}, sheet=as_csv(table([row])))
-    w.reviewer.must_send("case-imports", {"act": "approve", "id": str(kept["id"])})
-    suit = f"台账{kept['id']}-{kept['cases'][0]['line']:04d}"
-    until(lambda: w.officer.must_send("case-imports")["imports"][0]["state"] != "running")
+    [suit] = import_sheet(w.officer, w.reviewer, as_csv(table([row])))
 
     def state():
         days = w.officer.must_send(f"suits/{suit}/days")
@@ -281,14 +279,12 @@ def check_ledger(w):
             "保证人": "", "保证方式": ""}
     w.officer.must_send(f"suits/{loan.reference}/review",
                         {"act": "drop", "version": 1, "reason": "已另行起诉"})
-    seen = w.officer.must_send("case-imports", {"act": "preview"}, sheet=as_csv(table([row])))
+    seen = preview_sheet(w.officer, as_csv(table([row])))["reading"]
     check("in the other order, the row is refused",
           "不是系统中该合同的借款人" in str(seen["faults"]), seen)
 
     row |= {"借款人": NAME, "借款人证件号码": loan.who, "案号": old_case(1, today)["案号"]}
-    kept = w.officer.must_send("case-imports", {"act": "submit"}, sheet=as_csv(table([row])))
-    w.reviewer.must_send("case-imports", {"act": "approve", "id": str(kept["id"])})
-    until(lambda: w.officer.must_send("case-imports")["imports"][0]["state"] != "running")
+    import_sheet(w.officer, w.reviewer, as_csv(table([row])))
     contract = next(r for r in overdue_loan_records() if r["kind"] == "loan.contract")["fields"]
     loan.add("loan.contract", {**CONTRACT, **contract, "borrower.name": "孙立峰",
                                "borrower.id_number": SPOUSE["id_number"]}, pdf("another contract"))

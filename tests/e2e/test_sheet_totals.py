@@ -12,6 +12,7 @@ from support.alone import OFFICER, REVIEWER, Alone, save_first_settings
 from support.bank.sheet_import import SheetImport, review
 from support.consortium import Checks
 
+import import_command
 from old_cases import as_csv
 from old_loans import NUMBERS
 
@@ -46,14 +47,14 @@ class Desk:
     def __init__(self, officer, reviewer, kind):
         self.officer, self.reviewer, self.kind = officer, reviewer, kind
 
-    def upload(self, *amounts, layout=None, as_xlsx=False, **options):
+    def upload(self, *amounts, layout=None, as_xlsx=False):
         own = {f"档案{layout or next(LAYOUTS)}": "甲"}
         rows = [{"合同编号": f"{self.kind}-{n}"}
                 | (LOAN if self.kind == "loans" else CASE | {"案号": f"（2025）鲁9902民初{n}号"})
                 | cells | own for n, cells in enumerate(amounts, 1)]
         lines = [list(rows[0]), *(list(row.values()) for row in rows)]
         files = {"表.xlsx": as_workbook(lines)} if as_xlsx else {"表.csv": as_csv(lines)}
-        one = SheetImport(self.officer, files, **options)
+        one = SheetImport(self.officer, files)
         assert one.survey["sheets"][0]["kind"] == self.kind, one.survey["sheets"]
         return one
 
@@ -131,10 +132,6 @@ def check_confirmation(desk):
     desk.check("a confirmed one holds for the same headings only",
                [desk.upload(cells, layout=n).debt()["needs_confirmation"] for n in (layout, None)]
                == [False, True])
-    one = desk.upload(cells, is_released=True)
-    one.send("try")
-    desk.check("a released client needs no tick for the template's headings",
-               one.draft["preview"]["can_go_ahead"], one.draft)
 
 
 def check_rows(desk):
@@ -161,12 +158,6 @@ def check_rows(desk):
     desk.check("a column that is not the whole debt stops nothing, nor does it next time",
                "各项之和" not in str(outcomes(one) + outcomes(desk.upload(*rows, layout=layout))))
     desk.check("but it does under other headings", "各项之和" in str(outcomes(desk.upload(*rows))))
-    one = desk.upload(row("1"), is_released=True)
-    desk.check("a released request gets no stop", outcomes(one) == ["157500.00"])
-    seen = review(desk.reviewer, one.submit())
-    desk.check("nor does its review, and its ticks confirm the sum",
-               seen["preview"]["can_go_ahead"] and count_stopped(seen) == 0
-               and not seen["survey"]["sheets"][0]["debt"]["needs_confirmation"], seen)
 
 
 def check_units(desk):
@@ -229,6 +220,7 @@ def main():
             check_late_part(desk)
             check_units(desk)
         check_costs(cases)
+        import_command.check_command(check, bank, officer)
     check.finish()
 
 

@@ -71,11 +71,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     DEFER(import_file_fini) struct import_file file = {0};
     const struct bytes                         input = {data, size};
     const size_t              end = workbook_is_one(input) ? size : bytes_find(input, 0);
-    const struct sheet_source source = {&(struct import_upload){.content = {data, end}}, 1,
+    const struct sheet_source source = {&(struct import_upload){.content = {data, end}},
+                                        1,
                                         (const struct sheet_kind *[]){&case_sheet_kind, NULL},
+                                        &(struct sheet_choices){.total = NULL},
                                         .mapping = bytes_slice(input, end + (end < size), size),
                                         .now = beijing_midnight(today)};
-    (void)read_and_check(&source, &file);
-    if (source.mapping.n == 0) check_survey(source);
+    if (source.mapping.n > 0) (void)read_and_check(&source, &file);
+    else check_survey(source);
     return 0;
 }

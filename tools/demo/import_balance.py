@@ -59,7 +59,7 @@ def main() -> None:
     reviewer.sign_in(user="feng", password=passwords["feng"])
     draft = preview(officer)
     if draft["preview"]["counts"]["wrong"]:
-        sys.exit(f"表格有误：{draft['preview']['faults']}")
+        sys.exit(f"表格有误：{draft['preview']['reading']['faults']}")
     if not draft["preview"]["counts"]["new"]:
         return
     number = str(officer.ask(ROUTE, act="submit", draft=draft["draft"])["id"])

@@ -21,26 +21,34 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
-#define UNKNOWN_ACT "act: preview, submit, list, show, approve or return"
+#define UNKNOWN_ACT "act 有误：请核对请求"
 
 struct import_act {
     const char *name;
     enum gz_err (*run)(const struct case_import_request *r, json_t **answer);
-    bool needs_page;
+    bool changes_draft;
 };
-static const struct import_act acts[] = {
-    {"preview", case_import_preview, false}, {"submit", case_import_submit, false},
-    {"list", case_import_list, false},       {"show", case_import_show, false},
-    {"approve", case_import_approve, false}, {"return", case_import_return, false},
-    {"upload", case_import_upload, true},    {"choose", case_import_choose, true},
-    {"try", case_import_try, true},          {"review", case_import_review, true},
-    {"discard", case_import_discard, true}};
+static const struct import_act page_acts[] = {{"upload", case_import_upload, true},
+                                              {"choose", case_import_choose, true},
+                                              {"try", case_import_try, true},
+                                              {"review", case_import_review, true},
+                                              {"discard", case_import_discard, true},
+                                              {"submit", case_import_submit, false},
+                                              {"approve", case_import_approve, false},
+                                              {"return", case_import_return, false},
+                                              {0}};
+static const struct import_act command_acts[] = {{"preview", .run = case_import_preview_file},
+                                                 {"submit", .run = case_import_submit_file},
+                                                 {"show", .run = case_import_show_waiting},
+                                                 {"approve", .run = case_import_approve_waiting},
+                                                 {"return", .run = case_import_return},
+                                                 {"list", .run = case_import_list},
+                                                 {0}};
 
-static const struct import_act *find_act(const json_t *body)
+static const struct import_act *find_act(const struct import_act *acts, const json_t *body)
 {
-    for (size_t i = 0; i < COUNT_OF(acts); i++)
-        if (bytes_eq(command_request_string_field(body, "act"), bytes_str(acts[i].name)))
-            return &acts[i];
+    for (const struct import_act *act = acts; act->name != NULL; act++)
+        if (bytes_eq(command_request_string_field(body, "act"), bytes_str(act->name))) return act;
     return NULL;
 }
 
@@ -74,9 +82,8 @@ static enum gz_err begin_page_request(const struct import_site *site, struct pag
 /* The body's "names" gives each file's name by its part, such as "scan/1". */
 static enum gz_err bundle_uploaded_files(struct page_call *call, struct import_bundle *out)
 {
-    static const char *const fields[] = {
-        [BUNDLED_SHEET] = "sheet", [BUNDLED_SCAN] = "scan", [BUNDLED_MAPPING] = "mapping"};
-    const json_t *names = json_object_get(call->body, "names");
+    static const char *const fields[] = {[BUNDLED_SHEET] = "sheet", [BUNDLED_SCAN] = "scan"};
+    const json_t            *names = json_object_get(call->body, "names");
     for (size_t role = 0; role < COUNT_OF(fields); role++) {
         struct bundled_file file = {.role = (enum bundled_role)role};
         for (size_t n = 1; page_call_get_uploaded_file(call, fields[role], n, &file.content); n++) {
@@ -92,8 +99,8 @@ static enum gz_err bundle_uploaded_files(struct page_call *call, struct import_b
 
 static enum gz_err post_import_act(void *ctx, struct page_call *call, json_t **answer)
 {
-    const struct import_site                                    *site = ctx;
-    const struct import_act                                     *act = find_act(call->body);
+    const struct import_site *site = ctx;
+    const struct import_act  *act = find_act(page_acts, call->body);
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     DEFER(import_bundle_fini) struct import_bundle               bundle = {0};
     struct case_import_request                                   r;
@@ -102,7 +109,7 @@ static enum gz_err post_import_act(void *ctx, struct page_call *call, json_t **a
     TRY(bundle_uploaded_files(call, &bundle));
     r.bundle = &bundle;
     const enum gz_err e = run_import_act(act, r, call->body, answer);
-    if (act->needs_page) site->on_new_draft(site->ctx);
+    if (act->changes_draft) site->on_new_draft(site->ctx);
     return e;
 }
 
@@ -220,21 +227,21 @@ static enum gz_err run_import_command(const struct import_site *site, const stru
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     DEFER(json_unref) json_t                                    *body = json_parse(r->body);
     DEFER(import_bundle_fini) struct import_bundle               bundle = {0};
-    const struct import_act                                     *act = find_act(body);
+    const struct import_act                                     *act = find_act(command_acts, body);
     struct routed                                                found;
     struct account                                               who;
     if (route_find(AT_BANK_SOCKET, r, body, &found) != GZ_OK)
         return refuse(why, GZ_MALFORMED, UNKNOWN_ACT);
     TRY(litigation_context_acquire(site->pages->site->pool, &l, why));
     TRY(command_authorise_user(l->db, found.route, body, &who, why));
-    if (act == NULL || act->needs_page) return refuse(why, GZ_MALFORMED, UNKNOWN_ACT);
+    if (act == NULL) return refuse(why, GZ_MALFORMED, UNKNOWN_ACT);
     TRY(bundle_encoded_file(command_request_string_field(body, "sheet"), BUNDLED_SHEET, &bundle,
                             why));
     TRY(bundle_encoded_file(command_request_string_field(body, "mapping"), BUNDLED_MAPPING, &bundle,
                             why));
-    return run_import_act(
-        act, (struct case_import_request){l, &who, clock_now(), site->desk, &bundle, .why = why},
-        body, answer);
+    struct case_import_request request = {l, &who, clock_now(), site->desk, &bundle, .why = why};
+    request.skips_wrong_rows = json_is_true(json_object_get(body, "skips_wrong_rows"));
+    return run_import_act(act, request, body, answer);
 }
 
 enum gz_err case_import_routes_command(const struct import_site *site, const struct http_request *r,

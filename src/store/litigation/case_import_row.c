@@ -59,10 +59,10 @@ enum gz_err case_import_row_update(struct db *db, struct case_import_row *row,
                                    enum case_import_state next)
 {
     TRY(DB_CHANGE_ONE(db,
-                      "UPDATE case_import SET state = ?, decided_by = ?, imported = ?,"
+                      "UPDATE case_import SET state = ?, decided_by = ?, total = ?, imported = ?,"
                       " existing = ?, refused = ?, reason = ?, changed = ?, overtaken = ?"
                       " WHERE id = ? AND state = ?",
-                      next, row->decided_by, row->imported, row->existing, row->refused,
+                      next, row->decided_by, row->total, row->imported, row->existing, row->refused,
                       row->reason, row->changed, row->overtaken, row->id, row->state));
     row->state = next;
     return next <= CASE_IMPORT_RUNNING

@@ -34,11 +34,10 @@ def finished_import(staff, number):
 
 class SheetImport:
     """`staff` is a signed-in PageClient. `sheets` and `scans` map file names to contents.
-    A released client ticks single columns, and knows neither the sum nor the sheet's total."""
+    It answers as the page does. Set `zeros` for another meaning of a zero than "repaid"."""
 
-    def __init__(self, staff, sheets, scans=None, *, is_released=False):
-        self.staff, self.scan_choices, self.is_released = staff, [], is_released
-        self.zeros = None
+    def __init__(self, staff, sheets, scans=None):
+        self.staff, self.scan_choices, self.zeros = staff, [], None
         files = {f"{field}/{n}": file for field, some in (("sheet", sheets), ("scan", scans or {}))
                  for n, file in enumerate(some.items(), 1)}
         ask(staff, ROUTE, {"act": "upload", "names": {part: files[part][0] for part in files}},
@@ -62,13 +61,13 @@ class SheetImport:
                    for field in kind["fields"])
 
     def needs_confirmation(self, sheet, column):
-        if self.is_released or not self.is_debt_part(sheet, column):
+        if not self.is_debt_part(sheet, column):
             return column["needs_confirmation"]
         return sheet.get("debt", {}).get("needs_confirmation", True)
 
     def choice_of_total(self, sheet):
         total = {key: value for key, value in sheet.get("debt", {}).items() if key == "total"}
-        return {} if self.is_released else {"debt": total}
+        return {"debt": total}
 
     def send(self, act, *, confirms=False):
         sheets = [{"name": sheet["name"], "kind": sheet["kind"], "columns": [
@@ -133,9 +132,12 @@ class SheetImport:
         self.send("choose")
 
     def preview(self):
-        """Confirms every guess first."""
+        """Confirms every guess first, and says what a zero means if it is asked."""
         self.send("try", confirms=True)
         assert self.draft["state"] == "ready", self.draft.get("says")
+        if not self.zeros and any(one.get("asks_zero") for one in self.draft["preview"]["items"]):
+            self.zeros = {"means": "repaid"}
+            return self.preview()
         return self.draft["preview"]
 
     def rest(self):
@@ -154,3 +156,26 @@ class SheetImport:
         number = self.submit()
         approve(reviewer, review(reviewer, number))
         return finished_import(self.staff, number)
+
+
+def preview_sheet(staff, sheet):
+    return SheetImport(staff, {"台账": sheet}).preview()
+
+
+def start_import(officer, reviewer, sheet):
+    """Submits and approves a sheet of cases without faults. Returns the import's number, and the
+    reference that each row's suit gets if it is new."""
+    upload = SheetImport(officer, {"台账": sheet})
+    preview = upload.preview()
+    assert not preview["reading"]["faults"], preview["reading"]["faults"]
+    number = upload.submit()
+    approve(reviewer, review(reviewer, number))
+    return number, [f"台账{number}-{one['line']:04d}" for one in preview["items"]]
+
+
+def import_sheet(officer, reviewer, sheet):
+    """Returns the references of start_import, once the import is done."""
+    number, suits = start_import(officer, reviewer, sheet)
+    row = finished_import(officer, number)
+    assert row["state"] == "done", row
+    return suits

@@ -2,7 +2,7 @@
 
 #define LIST   .separators = SHEET_NAMES
 #define LINES  .separators = SHEET_LINES
-#define PART   (COLUMN_WEIGHTY | COLUMN_DEBT_PART)
+#define PART   COLUMN_DEBT_PART
 #define COST   (PART | COLUMN_LEGAL_COST)
 #define COMMON COLUMN_COMMON_TERM
 #define ADDED  COLUMN_FURTHER
@@ -28,13 +28,13 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
         COLUMN_REQUIRED_HEADING | COLUMN_CASE_NUMBERS,
         "（2023）鲁9902民初101号", "诉讼案号 一审案号 审判案号 判决书号 案件号", LIST},
     [COL_ENFORCEMENT_NUMBERS] = {"enforcement_numbers", "执行案号", FIELD_TEXT,
-        COLUMN_WEIGHTY | COLUMN_CASE_NUMBERS, "（2023）鲁9902执55号", "执行号 执行案件号", LIST},
+        COLUMN_CASE_NUMBERS, "（2023）鲁9902执55号", "执行号 执行案件号", LIST},
     [COL_BORROWER_IDS] = {"borrower_ids", "借款人证件号码", FIELD_TEXT, COLUMN_IDENTITIES, NULL,
         "证件号码 证件号 身份证号 身份证号码 借款人证件号 借款人身份证号 借款人身份证号码", LIST},
     [COL_BORROWER_HOMES] = {"borrower_homes", "借款人住所", FIELD_TEXT, 0, NULL,
         "住所 住所地 住址 地址 借款人住址 借款人地址", LINES},
     [COL_GUARANTORS] = {"guarantors", "保证人", FIELD_TEXT,
-        COLUMN_WEIGHTY | COLUMN_EMPTY_IS_NONE | ADDED, "李四、王五",
+        COLUMN_EMPTY_IS_NONE | ADDED, "李四、王五",
         "担保人 保证人名称 保证人姓名 担保人名称 担保人姓名 连带保证人", LIST},
     [COL_GUARANTOR_IDS] = {"guarantor_ids", "保证人证件号码", FIELD_TEXT,
         COLUMN_IDENTITIES | ADDED, NULL,
@@ -49,17 +49,17 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
     [COL_FILED] = {"filed_on", "起诉日", FIELD_DATE, 0, "2023-03-01", "起诉日期 起诉时间"},
     [COL_ACCEPTED] = {"accepted_on", "立案日", FIELD_DATE, 0, "2023-03-06",
         "立案日期 立案时间 受理日期 受理时间"},
-    [COL_DECIDED] = {"decided_on", "裁判日", FIELD_DATE, COLUMN_WEIGHTY, "2023-05-06",
+    [COL_DECIDED] = {"decided_on", "裁判日", FIELD_DATE, 0, "2023-05-06",
         "裁判日期 裁判时间 判决日 判决日期 判决时间 一审判决日期 调解日期"},
-    [COL_APPEAL_DECIDED] = {"appeal_decided_on", "二审裁判日", FIELD_DATE, COLUMN_WEIGHTY, NULL,
+    [COL_APPEAL_DECIDED] = {"appeal_decided_on", "二审裁判日", FIELD_DATE, 0, NULL,
         "二审裁判日期 二审判决日 二审判决日期 二审判决时间"},
-    [COL_EFFECTIVE] = {"effective_on", "生效日", FIELD_DATE, COLUMN_WEIGHTY, "2023-05-26",
+    [COL_EFFECTIVE] = {"effective_on", "生效日", FIELD_DATE, 0, "2023-05-26",
         "生效日期 生效时间 判决生效日 判决生效日期 判决生效时间 文书生效日期"},
-    [COL_APPLIED] = {"applied_on", "申请执行日", FIELD_DATE, COLUMN_WEIGHTY, "2023-07-03",
+    [COL_APPLIED] = {"applied_on", "申请执行日", FIELD_DATE, 0, "2023-07-03",
         "申请执行日期 申请执行时间 执行申请日 执行申请日期"},
-    [COL_ENFORCED] = {"enforced_on", "执行立案日", FIELD_DATE, COLUMN_WEIGHTY, "2023-07-05",
+    [COL_ENFORCED] = {"enforced_on", "执行立案日", FIELD_DATE, 0, "2023-07-05",
         "执行立案日期 执行立案时间"},
-    [COL_ENDED] = {"ended_on", "执行结束日", FIELD_DATE, COLUMN_WEIGHTY, "2023-12-20",
+    [COL_ENDED] = {"ended_on", "执行结束日", FIELD_DATE, 0, "2023-12-20",
         "执行结束日期 执行结案日期 终本日 终本日期 终本时间"},
     [COL_PAY_BY] = {"pay_by", "履行期限届满日", FIELD_DATE, 0, "2023-06-05",
         "履行期限 履行期届满日 履行截止日"},
@@ -73,11 +73,11 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
                              {"dismissed", "驳回起诉 裁定驳回 裁定驳回起诉"},
                              {"", "未结案 审理中"})},
     [COL_APPEAL_RESULT] = {"appeal_result", "二审结果", FIELD_TEXT,
-        COLUMN_WEIGHTY | COLUMN_EMPTY_IS_NONE, NULL, "二审裁判结果 二审判决结果",
+        COLUMN_EMPTY_IS_NONE, NULL, "二审裁判结果 二审判决结果",
         .advice = "维持原判、改判或调解",
         .words = SHEET_WORDS({"维持原判", "维持原判 维持"}, {"改判", "改判"}, {"调解", "调解"},
                              {"", "未上诉"})},
-    [COL_END] = {"enforcement_end", "执行结果", FIELD_TEXT, COLUMN_WEIGHTY | COLUMN_EMPTY_IS_NONE,
+    [COL_END] = {"enforcement_end", "执行结果", FIELD_TEXT, COLUMN_EMPTY_IS_NONE,
         "终本", "执行状态 执行情况 执行结案方式",
         .advice = "执行中、执行和解、终本、终结执行、撤回申请或执行完毕",
         .words = SHEET_WORDS({"没有财产而终结", "终本 已终本 终结本次执行 终结本次执行程序"},
@@ -87,7 +87,7 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
                              {"执行和解", "执行和解 和解 已和解 和解履行中"},
                              {"", "未申请执行"})},
     [COL_ASSETS] = {"assets", "查封财产", FIELD_TEXT,
-        COLUMN_WEIGHTY | COLUMN_EMPTY_IS_NONE | ADDED,
+        COLUMN_EMPTY_IS_NONE | ADDED,
         "某路1号房产；尾号0001账户", "保全财产 冻结财产 查封物 查封资产 查封冻结财产 保全标的",
         LINES},
     [COL_ASSET_KINDS] = {"asset_kinds", "财产种类", FIELD_TEXT, ADDED, "不动产；存款",
@@ -95,9 +95,9 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
         .words = SHEET_WORDS(
             {"存款", "存款 银行存款 账户 银行账户"}, {"动产", "动产 车辆 设备 汽车 机器设备"},
             {"不动产或其他", "不动产或其他 不动产 房产 房屋 住宅 商铺 厂房 土地 股权 其他"})},
-    [COL_FROZEN] = {"frozen_on", "查封日", FIELD_DATE, COLUMN_WEIGHTY | ADDED, "2026-03-02",
+    [COL_FROZEN] = {"frozen_on", "查封日", FIELD_DATE, ADDED, "2026-03-02",
         "查封日期 查封时间 冻结日期 保全日期 保全时间", LIST},
-    [COL_FROZEN_UNTIL] = {"frozen_until", "查封到期日", FIELD_DATE, COLUMN_WEIGHTY | ADDED,
+    [COL_FROZEN_UNTIL] = {"frozen_until", "查封到期日", FIELD_DATE, ADDED,
         "2029-03-01；2027-03-01",
         "查封到期日期 查封到期时间 查封期限 冻结到期日 保全到期日 保全期限", LIST},
     [COL_BALANCE_DAY] = {"balance_on", "余额基准日", FIELD_DATE, 0, "2026-09-30",
@@ -119,7 +119,7 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
     [COL_COMPOUND_RATE] = {"compound_rate", "复利年利率", FIELD_RATE, COMMON, "6.525%", "复利利率"},
     [COL_DELAY] = {"delay", "此后的加倍利息", FIELD_TEXT, COLUMN_NO_SIGNS | COMMON, "照计",
         .advice = "照计或不计", .words = SHEET_WORDS({"照计", "照计"}, {"不计", "不计"})},
-    /* Releases passed over the columns from here on, so nothing in them may refuse a sheet. */
+    /* No debt or period depends on the columns from here on, so they refuse no row. */
     [COL_CLAIMED] = {"claimed", "起诉金额", FIELD_MONEY, COLUMN_LENIENT, "128000.00",
         "诉讼标的 诉讼标的额 标的额 起诉标的 诉请金额"},
     [COL_RECOVERED] = {"recovered", "此前已收回", FIELD_MONEY,

@@ -92,21 +92,21 @@ static enum gz_err find_exported_reference(struct db *db, struct case_row *row)
     return GZ_OK;
 }
 
-/* An export has a row for each of a loan's suits. Released clients know no further rows. */
+/* An export has a row for each of a loan's suits. */
 static enum gz_err add_row(struct case_import_check *x, struct import_place place,
                            json_t *first_by_contract, struct grouped_rows *rows)
 {
     DEFER(buf_fini) struct buf key = {0};
     struct grouped_row         added = {{place, .reference = ""}, rows->n, .own = rows->n};
     int                        first;
-    if (!x->source->only_adds) TRY(find_exported_reference(x->source->l->db, &added.row));
+    TRY(find_exported_reference(x->source->l->db, &added.row));
     TRY(folded_number_add(bytes_str(import_row_text(place.row, COL_CONTRACT)), &key));
     TRY(buf_add_all(&key, " ", added.row.reference));
     const char *name = pool_copy_string(&x->pool, buf_bytes(&key));
     if (rows->all != NULL && json_unpack(first_by_contract, "{s:i}", name, &first) == 0) {
         size_t *own = &rows->all[first].own;
         added.first = (size_t)first;
-        if (!x->source->only_adds && displaces(place, rows->all[*own].row.place)) *own = rows->n;
+        if (displaces(place, rows->all[*own].row.place)) *own = rows->n;
     } else TRY(json_put(first_by_contract, name, json_integer((json_int_t)rows->n)));
     POOL_APPEND(&x->pool, *rows, &added);
     return pool_check_for_failed_allocation(&x->pool);
@@ -115,9 +115,7 @@ static enum gz_err add_row(struct case_import_check *x, struct import_place plac
 static void join_own_row(struct case_import_check *x, struct grouped_row *other,
                          struct case_row *own)
 {
-    const size_t column = x->source->only_adds
-                              ? COL_CONTRACT
-                              : find_differing_column(other->row.place.row, own->place.row);
+    const size_t column = find_differing_column(other->row.place.row, own->place.row);
     other->is_further = column == CASE_COLUMNS;
     if (other->is_further) POOL_APPEND(&x->pool, own->further, &other->row.place);
     other->row.duplicate_of = own->place.row->line;

@@ -141,8 +141,6 @@ enum gz_err case_import_upload(const struct case_import_request *r, json_t **ans
     if (no_choices == NULL) return GZ_MEMORY;
     if (r->bundle->files.n == 0)
         return refuse(r->why, GZ_MALFORMED, "未上传文件：请选择表格或扫描件");
-    if (import_bundle_count(r->bundle, BUNDLED_MAPPING) > 0)
-        return refuse(r->why, GZ_MALFORMED, "不需要映射文件：请只上传表格和扫描件");
     TRY(import_desk_add(r->desk, &order, r->bundle, r->why));
     return case_import_show_draft(r, answer);
 }
@@ -225,109 +223,38 @@ enum gz_err case_import_add_scan(const struct case_import_request *r, size_t ind
     return buf_add(out, file->content);
 }
 
-/* --- previews that a request makes itself ----------------------------------------------------- */
-
-/* *survey is set only if the upload has choices. */
-static enum gz_err preview_in_turn(const struct case_import_request *r, struct import_reading shell,
-                                   struct import_preview *out, json_t **survey)
-{
-    DEFER(import_desk_end_turn) struct import_desk *turn = NULL;
-    TRY(import_desk_take_turn(r->desk, &turn, r->why));
-    DEFER(import_reading_fini) struct import_reading reading = shell;
-    TRY(import_reading_begin(&reading, r->why));
-    if (reading.choices == NULL) return import_preview_make_released(&reading, out, r->why);
-    TRY(import_reading_survey(&reading, survey));
-    return import_preview_make(&reading, &(struct import_progress){0}, out, r->why);
-}
-
-static enum gz_err preview_released_upload(const struct case_import_request *r,
-                                           struct import_preview            *out)
-{
-    const size_t sheets_n = import_bundle_count(r->bundle, BUNDLED_SHEET);
-    if (sheets_n == 0) return refuse(r->why, GZ_MALFORMED, "台账未上传或为空：请重新选择文件");
-    if (sheets_n > 1 || import_bundle_count(r->bundle, BUNDLED_SCAN) > 0)
-        return refuse(r->why, GZ_MALFORMED, "“台账”每次只能上传一份：请分别导入");
-    return preview_in_turn(r, (struct import_reading){r->l, r->who, .bundle = r->bundle}, out,
-                           NULL);
-}
-
-static enum gz_err preview_waiting(const struct case_import_request *r,
-                                   const struct draft_order *order, struct import_preview *out,
-                                   json_t **survey)
-{
-    DEFER(stored_import_fini) struct stored_import stored = {0};
-    TRY(import_storage_open(r->l, &order->reviewed, &stored));
-    return preview_in_turn(
-        r,
-        (struct import_reading){r->l, &order->scope_of, &stored.bundle, .choices = stored.choices},
-        out, survey);
-}
-
-enum gz_err case_import_preview(const struct case_import_request *r, json_t **answer)
-{
-    DEFER(import_preview_fini) struct import_preview p = {0};
-    TRY(preview_released_upload(r, &p));
-    return json_assign_or_fail_if_null(answer, json_incref(p.answer));
-}
-
-enum gz_err case_import_show(const struct case_import_request *r, json_t **answer)
-{
-    DEFER(import_preview_fini) struct import_preview p = {0};
-    DEFER(json_unref) json_t                        *survey = NULL;
-    struct draft_order                               order;
-    TRY(order_review(r, &order));
-    TRY(preview_waiting(r, &order, &p, &survey));
-    if (p.choices == NULL) return json_assign_or_fail_if_null(answer, json_incref(p.answer));
-    return json_assign_or_fail_if_null(answer,
-                                       JSON_OBJECT_OF(PUT("state", "ready"), PUT("reviewed", r->id),
-                                                      PUT_IF_ANY("survey", json_incref(survey)),
-                                                      PUT("preview", json_incref(p.answer))));
-}
-
 /* --- submitting and deciding ------------------------------------------------------------------ */
 
-static enum gz_err keep_upload(const struct case_import_request *r,
-                               const struct import_bundle *bundle, const struct import_preview *p,
+static enum gz_err keep_upload(const struct case_import_request *r, const struct import_draft *d,
                                int64_t *id)
 {
+    const struct import_preview *p = &d->preview;
+    if (p->asks.zero) return refuse(r->why, GZ_CONFLICT, "余额为零的原因未选择：请选择后再提交");
+    if (!p->can_go_ahead)
+        return refuse(r->why, GZ_CONFLICT, "没有可导入的内容：请按预览的提示修改后重新上传");
     struct case_import_row row = {
         .asked_by = r->who->id, .asked_ms = time_to_ms(r->now), .total = p->items_n};
     memcpy(row.lender, p->scope.lender, sizeof row.lender);
     memcpy(row.sub_branch, p->scope.sub_branch, sizeof row.sub_branch);
-    if (p->choices != NULL) (void)snprintf(row.kind, sizeof row.kind, "%s", p->kind->name);
-    TRY(import_storage_add(r->l, &row, bundle, p));
+    (void)snprintf(row.kind, sizeof row.kind, "%s", p->kind->name);
+    TRY(import_storage_add(r->l, &row, d->bundle, p));
     *id = row.id;
     return GZ_OK;
 }
 
-static enum gz_err submit_draft(const struct case_import_request *r, json_t **answer)
+enum gz_err case_import_submit(const struct case_import_request *r, json_t **answer)
 {
     DEFER(import_desk_release) struct import_draft *d = NULL;
     int64_t                                         id = 0;
     if (r->id != 0) return refuse(r->why, GZ_CONFLICT, "该批已经提交：请等待复核");
     TRY(hold_seen_preview(r, &d));
-    if (!d->preview.can_go_ahead)
-        return refuse(r->why, GZ_CONFLICT, "没有可导入的内容：请按预览的提示修改后重新上传");
     if (atomic_exchange(&d->is_submitted, true)) return refuse(r->why, GZ_CONFLICT, OUTDATED);
-    const enum gz_err e = keep_upload(r, d->bundle, &d->preview, &id);
+    const enum gz_err e = keep_upload(r, d, &id);
     d->is_submitted = e == GZ_OK;
     TRY(e);
     import_desk_drop(d);
     TRY(case_import_list(r, answer));
     return json_put(*answer, "id", json_integer(id));
-}
-
-enum gz_err case_import_submit(const struct case_import_request *r, json_t **answer)
-{
-    DEFER(import_preview_fini) struct import_preview p = {0};
-    int64_t                                          id = 0;
-    if (r->draft != 0) return submit_draft(r, answer);
-    TRY(preview_released_upload(r, &p));
-    if (p.can_go_ahead) {
-        TRY(keep_upload(r, r->bundle, &p, &id));
-        TRY(json_put(p.answer, "id", json_integer(id)));
-    }
-    return json_assign_or_fail_if_null(answer, json_incref(p.answer));
 }
 
 static enum gz_err answer_decision(const struct case_import_request *r, enum gz_err e,
@@ -340,20 +267,30 @@ static enum gz_err answer_decision(const struct case_import_request *r, enum gz_
     return case_import_list(r, answer);
 }
 
+static enum gz_err order_approval(const struct case_import_request *r, struct draft_order *out)
+{
+    TRY(order_review(r, out));
+    if (out->reviewed.asked_by != r->who->id) return GZ_OK;
+    return refuse(r->why, GZ_DENIED, "本人提交的台账须由另一人复核");
+}
+
+static enum gz_err approve_as_seen(const struct case_import_request *r, struct case_import_row row,
+                                   const struct import_preview *seen, json_t **answer)
+{
+    if (seen->asks.zero)
+        return refuse(r->why, GZ_CONFLICT, "余额为零的原因未选择：请退回，由提交人选择后重新提交");
+    if (!seen->can_go_ahead) return refuse(r->why, GZ_CONFLICT, "该批已没有可导入的内容：请退回");
+    row.decided_by = r->who->id;
+    return answer_decision(r, import_storage_approve(r->l, &row, seen), answer);
+}
+
 enum gz_err case_import_approve(const struct case_import_request *r, json_t **answer)
 {
-    DEFER(import_desk_release) struct import_draft  *d = NULL;
-    DEFER(import_preview_fini) struct import_preview own = {0};
-    DEFER(json_unref) json_t                        *survey = NULL;
-    struct draft_order                               order;
-    TRY(order_review(r, &order));
-    if (order.reviewed.asked_by == r->who->id)
-        return refuse(r->why, GZ_DENIED, "本人提交的台账须由另一人复核");
-    TRY(r->draft != 0 ? hold_seen_preview(r, &d) : preview_waiting(r, &order, &own, &survey));
-    const struct import_preview *seen = d != NULL ? &d->preview : &own;
-    if (!seen->can_go_ahead) return refuse(r->why, GZ_CONFLICT, "该批已没有可导入的内容：请退回");
-    order.reviewed.decided_by = r->who->id;
-    return answer_decision(r, import_storage_approve(r->l, &order.reviewed, seen), answer);
+    DEFER(import_desk_release) struct import_draft *d = NULL;
+    struct draft_order                              order;
+    TRY(order_approval(r, &order));
+    TRY(hold_seen_preview(r, &d));
+    return approve_as_seen(r, order.reviewed, &d->preview, answer);
 }
 
 static enum gz_err store_return(struct db *db, struct case_import_row *row)
@@ -376,4 +313,71 @@ enum gz_err case_import_return(const struct case_import_request *r, json_t **ans
     row.reason[r->reason.n] = 0;
     row.decided_by = r->who->id;
     return answer_decision(r, store_return(r->l->db, &row), answer);
+}
+
+/* --- a command's own draft -------------------------------------------------------------------- */
+
+static enum gz_err make_own_draft(const struct case_import_request *r,
+                                  const struct draft_order *order, struct import_draft **out)
+{
+    TRY(import_desk_hold_own(r->desk, order, r->bundle, out));
+    return import_desk_work_now(*out, r->l, r->why);
+}
+
+/* On the page, a person sees the wrong rows before he submits the others. */
+static bool is_file_refused(const struct case_import_request *r, const struct import_preview *p)
+{
+    return p->is_held_back || (p->wrong_n > 0 && !(r->skips_wrong_rows && p->can_go_ahead));
+}
+
+static enum gz_err preview_file(const struct case_import_request *r, struct import_draft **d,
+                                json_t **answer)
+{
+    const struct draft_order order = {r->who->id, *r->who, .choices = r->choices,
+                                      .wants_preview = true};
+    if (import_bundle_count(r->bundle, BUNDLED_SHEET) == 0)
+        return refuse(r->why, GZ_MALFORMED, "台账未上传或为空：请重新选择文件");
+    TRY(make_own_draft(r, &order, d));
+    const struct import_preview *p = &(*d)->preview;
+    const bool                   asks_to_skip = p->can_go_ahead && is_file_refused(r, p);
+    TRY(json_assign_or_fail_if_null(answer, encode_draft(*d)));
+    TRY(json_put(*answer, "is_refused", json_boolean(is_file_refused(r, p))));
+    return json_put(*answer, "asks",
+                    JSON_OBJECT_OF(PUT("confirmation", p->asks.confirmation),
+                                   PUT("total", p->asks.total), PUT("zero", p->asks.zero),
+                                   PUT("wrong_rows", asks_to_skip)));
+}
+
+enum gz_err case_import_preview_file(const struct case_import_request *r, json_t **answer)
+{
+    DEFER(import_desk_release) struct import_draft *d = NULL;
+    return preview_file(r, &d, answer);
+}
+
+enum gz_err case_import_submit_file(const struct case_import_request *r, json_t **answer)
+{
+    DEFER(import_desk_release) struct import_draft *d = NULL;
+    int64_t                                         id = 0;
+    TRY(preview_file(r, &d, answer));
+    if (is_file_refused(r, &d->preview) || !d->preview.can_go_ahead) return GZ_OK;
+    TRY(keep_upload(r, d, &id));
+    return json_put(*answer, "id", json_integer(id));
+}
+
+enum gz_err case_import_show_waiting(const struct case_import_request *r, json_t **answer)
+{
+    DEFER(import_desk_release) struct import_draft *d = NULL;
+    struct draft_order                              order;
+    TRY(order_review(r, &order));
+    TRY(make_own_draft(r, &order, &d));
+    return json_assign_or_fail_if_null(answer, encode_draft(d));
+}
+
+enum gz_err case_import_approve_waiting(const struct case_import_request *r, json_t **answer)
+{
+    DEFER(import_desk_release) struct import_draft *d = NULL;
+    struct draft_order                              order;
+    TRY(order_approval(r, &order));
+    TRY(make_own_draft(r, &order, &d));
+    return approve_as_seen(r, order.reviewed, &d->preview, answer);
 }

@@ -19,6 +19,7 @@ struct case_import_request {
     int64_t                          id;      /* of a submitted import */
     int64_t                          draft;  /* the number of the draft that `who` has seen, or 0 */
     struct bytes                     reason; /* for returning it */
+    bool                             skips_wrong_rows; /* in a command's file */
     struct buf                      *why;
 };
 
@@ -30,13 +31,16 @@ enum gz_err case_import_review(const struct case_import_request *r, json_t **ans
 enum gz_err case_import_discard(const struct case_import_request *r, json_t **answer);
 enum gz_err case_import_show_draft(const struct case_import_request *r, json_t **answer);
 
-/* Without a draft, these serve released clients, and read the sheet before they answer. Submitting
- * answers as the preview does, and adds "id" if the sheet has new cases and no fault. */
-enum gz_err case_import_preview(const struct case_import_request *r, json_t **answer);
-enum gz_err case_import_show(const struct case_import_request *r, json_t **answer);
-enum gz_err case_import_submit(const struct case_import_request *r, json_t **answer);
+/* A command has no draft on the desk, so these make one with the same checks, and wait for it. The
+ * first two answer with it, with "is_refused", and with "asks": the questions that are open. The
+ * second adds "id" if the file is not refused and has something to write. */
+enum gz_err case_import_preview_file(const struct case_import_request *r, json_t **answer);
+enum gz_err case_import_submit_file(const struct case_import_request *r, json_t **answer);
+enum gz_err case_import_show_waiting(const struct case_import_request *r, json_t **answer);
+enum gz_err case_import_approve_waiting(const struct case_import_request *r, json_t **answer);
 
-/* These answer with the list, as the submission of a draft does. */
+/* These answer with the list. Submitting and approving take the draft that `who` has seen. */
+enum gz_err case_import_submit(const struct case_import_request *r, json_t **answer);
 enum gz_err case_import_list(const struct case_import_request *r, json_t **answer);
 enum gz_err case_import_approve(const struct case_import_request *r, json_t **answer);
 enum gz_err case_import_return(const struct case_import_request *r, json_t **answer);

@@ -169,8 +169,7 @@ static enum gz_err read_existing_suit(const struct case_import_check *x, struct 
     if (reference == NULL) return GZ_OK;
     const char *number = loan_history_suit_by_reference(c->stored.history, reference)->case_number;
     c->existing = number[0] != 0 ? number : reference;
-    return x->source->only_adds ? GZ_OK
-                                : stored_case_read_suit(&c->stored, x->source->l, reference);
+    return stored_case_read_suit(&c->stored, x->source->l, reference);
 }
 
 /* --- a new case ------------------------------------------------------------------------------- */
@@ -223,8 +222,7 @@ static enum gz_err check_new_case(const struct case_import_check *x, struct chec
         FAULT(COL_CONTRACT, "本文件和系统中都没有该合同的案件：请核对合同编号，或先导入该案");
     case_rules_check_new(&c->given);
     find_branch(x, c);
-    item->verdict = c->existing != NULL ? IMPORT_EQUAL : IMPORT_NEW;
-    if (c->existing != NULL) return GZ_OK;
+    item->verdict = IMPORT_NEW;
     if (c->stored.history != NULL) compare_with_records(c->stored.history, c);
     if (HAS(COL_OFFICER)) find_officer(x, c);
     if (c->given.faults.n == 0) TRY(case_number_check_totals(x, c));
@@ -393,11 +391,11 @@ enum gz_err case_import_check_row(struct case_import_check *x, struct checked_ca
     case_gap_set_aside_party_cells(c->row->place.row);
     TRY(read_loan(x, c));
     TRY(read_existing_suit(x, c));
-    const bool is_compared = c->existing != NULL && !x->source->only_adds;
+    const bool is_compared = c->existing != NULL;
     imported_case_decode(&c->given, c->row->place.row, is_compared ? &c->stored.in_force : NULL);
     if (c->row->duplicate_of != 0 && c->row->differing_column != COL_CONTRACT) return GZ_OK;
     set_aside_impossible_totals(c);
-    if (!is_compared && !x->source->only_adds && names_only_a_loan(c)) {
+    if (!is_compared && names_only_a_loan(c)) {
         item->verdict = IMPORT_EQUAL;
         add_notice(item, "该行没有经办人、案号和诉讼日期，按尚未起诉处理，不导入。");
         return GZ_OK;
@@ -405,7 +403,7 @@ enum gz_err case_import_check_row(struct case_import_check *x, struct checked_ca
     case_gap_set_aside(&c->given, is_compared ? &c->stored : NULL, c->row->place.row);
     add_further_rows(c, is_compared ? &c->stored : NULL, item);
     TRY(is_compared ? compare_case(x, c, item) : check_new_case(x, c, item));
-    if (is_compared || c->existing == NULL) TRY(collect_memos(x, c, item));
+    TRY(collect_memos(x, c, item));
     if (is_compared) item->verdict = import_comparison_verdict(item);
     return pool_check_for_failed_allocation(&c->pool);
 }

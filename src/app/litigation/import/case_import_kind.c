@@ -6,7 +6,6 @@
 #include "app/litigation/import/case_number_check.h"
 #include "app/litigation/import/import_outcome.h"
 #include "app/litigation/import/imported_records.h"
-#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
@@ -133,27 +132,6 @@ static json_t *describe_cells_set_aside(const struct checked_case *c)
     return list;
 }
 
-static json_t *encode_released_case(const struct checked_case *c, json_t *same_number)
-{
-    json_t *names = json_array(),
-           *unread = c->existing == NULL ? describe_cells_set_aside(c) : NULL;
-    POOL_EACH(p, c->given.parties) json_array_append_new(names, json_string(p->of[PARTY_NAME]));
-#define CELL(name, value)        PUT(name, TEXT(value))
-#define CELL_IF_ANY(name, value) PUT_IF(HAS(value), name, TEXT(value))
-    return JSON_OBJECT_OF(
-        PUT("line", c->row->place.row->line), CELL("contract_no", COL_CONTRACT),
-        PUT("parties", names), CELL("case_number", COL_NUMBERS),
-        CELL("enforcement_number", COL_ENFORCEMENT_NUMBERS), CELL("officer", COL_OFFICER),
-        CELL("effective_on", COL_EFFECTIVE), CELL("balance_on", COL_BALANCE_DAY),
-        CELL("principal", COL_PRINCIPAL), CELL("rate", COL_RATE),
-        CELL("compound_rate", COL_COMPOUND_RATE), CELL_IF_ANY("claimed", COL_CLAIMED),
-        CELL_IF_ANY("recovered_before", COL_RECOVERED),
-        CELL_IF_ANY("written_off_on", COL_WRITTEN_OFF), CELL_IF_ANY("memo", COL_MEMO),
-        PUT("gaps", describe_gaps(&c->given)), PUT("freezes", c->given.freezes.n),
-        PUT_IF_ANY("existing", c->existing), PUT_IF_ANY("same_number", json_incref(same_number)),
-        PUT_IF_ANY("unread", unread));
-}
-
 static void add_notice(struct import_item *item, const json_t *sentence)
 {
     const char *copy = pool_copy_string(&item->pool, json_string_bytes(sentence));
@@ -251,8 +229,6 @@ static enum gz_err check_case(void *state, size_t index, enum import_purpose pur
                            records.list.faults.all->label, records.list.faults.all->hint);
     if (has_wrong_row(item)) return GZ_OK;
     if (item->verdict == IMPORT_NEW) TRY(case_number_check_describe(x, c, &same_number));
-    if (source->only_adds)
-        return json_assign_or_fail_if_null(&item->released, encode_released_case(c, same_number));
     if (!is_planned) return GZ_OK;
     import_balances_note_row(
         item, (struct balance_cells){NULL, TEXT(COL_BALANCE_DAY), TEXT(COL_PRINCIPAL),

@@ -171,6 +171,7 @@ static void explain_zero(const struct zero_question *q, struct balance_line line
     if (zero == NULL || !q->is_stored) return;
     if (!is_planned(q->facts, &line, &line.series.all[line.series.n - 1])) return;
     item->balances.asks_zero = true;
+    item->balances.is_zero_unanswered = q->answer == ZERO_UNANSWERED;
     row->on = date_of_days(zero->day);
     if (q->answer == ZERO_WRITTEN_OFF) row->status = "核销";
     if (q->answer == ZERO_SOLD) row->status = "债权转让";
@@ -254,7 +255,7 @@ enum gz_err import_balances_explain_zeros(const struct import_source  *source,
     DEFER(loan_facts_fini) struct loan_facts      f = {0};
     DEFER(loan_history_free) struct loan_history *h = NULL;
     const char                                   *why;
-    if (source->only_adds || !may_concern_zero(stored, item)) return GZ_OK;
+    if (!may_concern_zero(stored, item)) return GZ_OK;
     enum gz_err e = import_records_read_facts(records, source->l->db, &f, &why);
     if (e == GZ_OK)
         e = loan_history_build_from_records(source->l, &f, date_in_beijing(source->now), &h);

@@ -46,6 +46,7 @@ struct import_balances {
         size_t n;
     } cleared;
     bool asks_zero; /* A new balance is zero, and no known money explains it. */
+    bool is_zero_unanswered;
 };
 
 /* The texts of a row's cells, which must outlive the item. `note` is NULL for a case. */

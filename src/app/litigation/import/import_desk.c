@@ -10,7 +10,7 @@
 enum {
     DESK_BYTES_MAX = 400 * 1024 * 1024,
     BYTES_PER_ITEM = 4096, /* of a preview, roughly */
-    TURN_TAKERS_MAX = 4,   /* The pages have 16 threads. */
+    TURN_TAKERS_MAX = 4,   /* Each occupies one of the socket's threads. */
 };
 #define BUSY "其他人的导入正在处理：请过一两分钟再试"
 
@@ -82,12 +82,18 @@ static bool make_room_for(struct import_desk *desk, size_t size)
     return true;
 }
 
-static enum gz_err queue_draft(struct import_desk *desk, const struct draft_order *order,
-                               struct draft_files *files, struct buf *why)
+static struct draft_files *take_over_files(struct import_bundle *bundle)
 {
-    struct import_draft **link = find_link_of_account(desk, order->account_id);
-    if (*link != NULL) unlink_draft(link);
-    if (!make_room_for(desk, files->size)) return refuse(why, GZ_BUSY, BUSY);
+    struct draft_files *files = calloc(1, sizeof *files);
+    if (files == NULL) return NULL;
+    *files = (struct draft_files){*bundle, .size = bundle->size, .holders = 1};
+    *bundle = (struct import_bundle){0};
+    return files;
+}
+
+static enum gz_err make_draft(struct import_desk *desk, const struct draft_order *order,
+                              struct draft_files *files, struct import_draft **out)
+{
     struct import_draft *d = calloc(1, sizeof *d);
     if (d == NULL) return GZ_MEMORY;
     /* A number from before a restart must not name a new draft. */
@@ -98,8 +104,17 @@ static enum gz_err queue_draft(struct import_desk *desk, const struct draft_orde
         .files = files,    .holders = 1, .used_ms = clock_monotonic_ms()};
     json_incref(order->choices);
     files->holders++;
-    *find_link_of_account(desk, order->account_id) = d;
+    *out = d;
     return GZ_OK;
+}
+
+static enum gz_err queue_draft(struct import_desk *desk, const struct draft_order *order,
+                               struct draft_files *files, struct buf *why)
+{
+    struct import_draft **link = find_link_of_account(desk, order->account_id);
+    if (*link != NULL) unlink_draft(link);
+    if (!make_room_for(desk, files->size)) return refuse(why, GZ_BUSY, BUSY);
+    return make_draft(desk, order, files, find_link_of_account(desk, order->account_id));
 }
 
 enum gz_err import_desk_new(struct import_desk **out)
@@ -124,12 +139,21 @@ void import_desk_free(struct import_desk **desk)
 enum gz_err import_desk_add(struct import_desk *desk, const struct draft_order *order,
                             struct import_bundle *bundle, struct buf *why)
 {
-    struct draft_files *files = calloc(1, sizeof *files);
+    struct draft_files *files = take_over_files(bundle);
     if (files == NULL) return GZ_MEMORY;
-    *files = (struct draft_files){*bundle, .size = bundle->size, .holders = 1};
-    *bundle = (struct import_bundle){0};
     TURN_TAKE(desk->lock);
     const enum gz_err e = queue_draft(desk, order, files, why);
+    release_files(files);
+    return e;
+}
+
+enum gz_err import_desk_hold_own(struct import_desk *desk, const struct draft_order *order,
+                                 struct import_bundle *bundle, struct import_draft **out)
+{
+    struct draft_files *files = take_over_files(bundle);
+    if (files == NULL) return GZ_MEMORY;
+    TURN_TAKE(desk->lock);
+    const enum gz_err e = make_draft(desk, order, files, out);
     release_files(files);
     return e;
 }
@@ -192,28 +216,7 @@ void import_desk_cancel_all(struct import_desk *desk)
         d->progress.is_cancelled = true;
 }
 
-/* --- turns ------------------------------------------------------------------------------------ */
-
-enum gz_err import_desk_take_turn(struct import_desk *desk, struct import_desk **turn,
-                                  struct buf *why)
-{
-    if (++desk->turn_takers > TURN_TAKERS_MAX) {
-        desk->turn_takers--;
-        return refuse(why, GZ_BUSY, BUSY);
-    }
-    pthread_mutex_lock(&desk->turn);
-    *turn = desk;
-    return GZ_OK;
-}
-
-void import_desk_end_turn(struct import_desk **turn)
-{
-    if (*turn == NULL) return;
-    pthread_mutex_unlock(&(*turn)->turn);
-    (*turn)->turn_takers--;
-}
-
-/* --- the job's work --------------------------------------------------------------------------- */
+/* --- working on one --------------------------------------------------------------------------- */
 
 static enum gz_err unpack_files_of_draft(struct import_draft *d)
 {
@@ -257,7 +260,7 @@ static enum gz_err work_on_upload(struct import_draft *d, const struct litigatio
                                .remembered = &remembered};
     TRY(survey_and_preview(d, &r));
     /* They are remembered before the submission, because a corrected file often comes first. */
-    const bool has_chosen = d->order.wants_preview && r.file.sheets.n > 0;
+    const bool has_chosen = d->order.wants_preview && d->survey != NULL;
     return has_chosen ? import_storage_remember(l, sub_branch, &r.file.choices) : GZ_OK;
 }
 
@@ -267,6 +270,7 @@ static enum gz_err work_on_review(struct import_draft *d, const struct litigatio
     const enum gz_err e = import_storage_open(l, &d->order.reviewed, &stored);
     if (e == GZ_MISSING) return refuse(&d->why, e, "该批已批准、退回或失效：请查看导入记录");
     TRY(e);
+    import_bundle_fini(&d->files->bundle);
     d->files->bundle = stored.bundle; /* The reviewer may look at its scans. */
     d->files->size = stored.bundle.size;
     stored.bundle = (struct import_bundle){0};
@@ -275,13 +279,35 @@ static enum gz_err work_on_review(struct import_draft *d, const struct litigatio
     return survey_and_preview(d, &r);
 }
 
+static enum gz_err work_on_draft(struct import_draft *d, const struct litigation_context *l)
+{
+    return d->order.reviewed.id == 0 ? work_on_upload(d, l) : work_on_review(d, l);
+}
+
+static enum gz_err work_in_turn(struct import_draft *d, const struct litigation_context *l)
+{
+    TURN_TAKE(d->desk->turn);
+    return work_on_draft(d, l);
+}
+
+enum gz_err import_desk_work_now(struct import_draft *draft, const struct litigation_context *l,
+                                 struct buf *why)
+{
+    const enum gz_err e = ++draft->desk->turn_takers > TURN_TAKERS_MAX
+                              ? refuse(&draft->why, GZ_BUSY, BUSY)
+                              : work_in_turn(draft, l);
+    draft->desk->turn_takers--;
+    draft->stage = e == GZ_OK ? DRAFT_READY : DRAFT_FAILED;
+    TRY(buf_add(why, buf_bytes(&draft->why)));
+    return e;
+}
+
 void import_desk_work_on(struct import_draft *draft, struct litigation_pool *pool)
 {
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     TURN_TAKE(draft->desk->turn);
     enum gz_err e = litigation_context_acquire(pool, &l, &draft->why);
-    if (e == GZ_OK)
-        e = draft->order.reviewed.id == 0 ? work_on_upload(draft, l) : work_on_review(draft, l);
+    if (e == GZ_OK) e = work_on_draft(draft, l);
     if (e != GZ_OK && draft->why.n == 0 && !draft->progress.is_cancelled)
         log_line(LOG_WARNING, "suits", "an import's preview failed: %s", err_name(e));
     if (e != GZ_OK) import_preview_fini(&draft->preview);

@@ -63,8 +63,10 @@ struct import_draft *import_desk_hold_next(struct import_desk *desk);
 void                 import_desk_work_on(struct import_draft *draft, struct litigation_pool *pool);
 void                 import_desk_cancel_all(struct import_desk *desk);
 
-/* Only one upload is read at a time, because that takes much memory. A request that reads one
- * itself waits for its turn. GZ_BUSY, with *why: too many are waiting already. */
-enum gz_err import_desk_take_turn(struct import_desk *desk, struct import_desk **turn,
-                                  struct buf *why);
-void        import_desk_end_turn(struct import_desk **turn); /* Use with DEFER. */
+/* For a command: holds a draft that is not on the desk, and takes over *bundle. */
+enum gz_err import_desk_hold_own(struct import_desk *desk, const struct draft_order *order,
+                                 struct import_bundle *bundle, struct import_draft **out);
+/* Finishes such a draft, or fails with *why. Only one upload is read at a time, because that takes
+ * much memory, so this waits for its turn. GZ_BUSY: too many are waiting already. */
+enum gz_err import_desk_work_now(struct import_draft *draft, const struct litigation_context *l,
+                                 struct buf *why);

@@ -147,8 +147,6 @@ static enum gz_err unpack_worksheet(struct import_sheet *s, struct buf *why)
     POOL_EACH(c, l->columns) modes[c->cell] = number_mode_of(s, c);
     TRY(refuse_workbook(workbook_sheets_read(l->workbook, &all, &l->text.made, &result), why));
     if (result.is_cut) return sheet_rows_refuse_too_many(s, why);
-    if (result.defect != CELL_NONE && s->file->reading->source.choices == NULL)
-        return refuse_all(why, GZ_MALFORMED, "表格无法读取。", cell_defect_hint(result.defect));
     if (result.defect != CELL_NONE)
         import_sheet_block(s, NULL, "%s", cell_defect_hint(result.defect));
     l->text.rows = row_cut_end(&l->text.mapping, buf_bytes(&l->text.made));
@@ -215,16 +213,17 @@ static enum gz_err read_chosen_sheet(struct import_sheet *s, struct buf *why)
     TRY(check_assignment(s, &is_usable));
     TRY(check_units_of_whole_sheet(s, is_usable, why));
     POOL_EACH(c, s->layout->columns) {
-        const bool is_in_sum = sheet_debt_is_shown(s) && sheet_debt_is_part(s, c);
-        if (c->needs_confirmation && !is_in_sum)
-            import_sheet_block(s, c, "待确认：请核对本列是否为“%s”，以及它的单位",
-                               s->kind->columns[c->use.field].heading);
+        if (!c->needs_confirmation || sheet_debt_is_part(s, c)) continue;
+        s->file->awaits_confirmation = true;
+        import_sheet_block(s, c, "待确认：请核对本列是否为“%s”，以及它的单位",
+                           s->kind->columns[c->use.field].heading);
     }
     if (!is_usable) return GZ_OK;
     TRY(sheet_debt_begin(s));
     TRY(sheet_rows_read(s, why));
-    if (sheet_debt_is_shown(s) && sheet_debt_needs_confirmation(s->layout->debt))
-        import_sheet_block(s, NULL, "待确认：请核对欠款由哪几列相加，以及它们的单位");
+    if (!sheet_debt_needs_confirmation(s->layout->debt)) return GZ_OK;
+    s->file->awaits_confirmation = true;
+    import_sheet_block(s, NULL, "待确认：请核对欠款由哪几列相加，以及它们的单位");
     return GZ_OK;
 }
 
@@ -236,15 +235,17 @@ static void record_sheet_choices(const struct import_sheet *s, struct sheet_choi
                                              c->stated, !c->needs_confirmation};
         POOL_APPEND(&out->pool, sheet.columns, &column);
     }
-    sheet.shows_debt = sheet_debt_is_shown(s);
-    if (sheet.shows_debt) sheet.total = sheet_debt_decided_total(s);
+    sheet.total = sheet_debt_decided_total(s);
     POOL_EACH(answer, s->layout->answers) POOL_APPEND(&out->pool, sheet.fields, &answer->choice);
     POOL_APPEND(&out->pool, out->sheets, &sheet);
 }
 
 static enum gz_err read_as_chosen(struct import_file *f, struct buf *why)
 {
-    bool has_kind = false;
+    const struct sheet_source *source = &f->reading->source;
+    bool                       has_kind = false;
+    for (size_t i = 0; i < source->files_n; i++) TRY(open_upload(f, &source->files[i], why));
+    if (f->sheets.n == 0) return refuse(why, GZ_MALFORMED, "表格为空：请重新选择文件");
     TRY(sheet_assignment_make_all(f));
     POOL_EACH(s, f->sheets) {
         if (s->kind != NULL) TRY(read_chosen_sheet(s, why));
@@ -261,109 +262,7 @@ static enum gz_err read_as_chosen(struct import_file *f, struct buf *why)
     return pool_check_for_failed_allocation(&f->choices.pool);
 }
 
-/* --- reading for a client that makes no choices ----------------------------------------------- */
-
-/* Prefers a sheet with the required headings and rows, then one with only the headings. */
-static enum gz_err rank_sheet(struct import_sheet *s, unsigned *rank)
-{
-    DEFER(buf_fini) struct buf missing = {0};
-    *rank = 0;
-    if (s->layout->columns.n > 0) TRY(sheet_assignment_make(s));
-    if (s->kind == NULL) return GZ_OK;
-    sheet_assignment_drop_guesses(s);
-    TRY(sheet_assignment_list_missing(s, &missing));
-    *rank = missing.n > 0 ? 1 : s->layout->sample->rows_n == 0 ? 2 : 3;
-    return GZ_OK;
-}
-
-static enum gz_err choose_only_sheet(struct import_file *f, struct import_sheet **out,
-                                     struct buf *why)
-{
-    enum { HAS_ROWS = 3 };
-    unsigned best = 0, rank;
-    POOL_EACH(s, f->sheets) {
-        TRY(rank_sheet(s, &rank));
-        if (rank == HAS_ROWS && best == HAS_ROWS)
-            return refuse_all(why, GZ_MALFORMED, "表格无法读取。",
-                              cell_defect_hint(CELL_WORKBOOK_SHEETS));
-        if (rank <= best) continue;
-        best = rank;
-        *out = s;
-    }
-    return best > 0 ? GZ_OK
-                    : refuse(why, GZ_MALFORMED,
-                             "表格无法读取。前 20 行中未找到列名行：请对照模板检查列名");
-}
-
-static enum gz_err check_template_headings(const struct import_sheet *s, struct buf *why)
-{
-    DEFER(buf_fini) struct buf missing = {0};
-    POOL_EACH(c, s->layout->columns) {
-        const size_t field = c->use.template_field;
-        if (field != UNDECIDED && c->use.field == KEPT_AS_TEXT &&
-            (s->kind->columns[field].traits & COLUMN_LENIENT) == 0)
-            return refuse_all(why, GZ_MALFORMED, "表格无法读取。", c->name, "：",
-                              cell_defect_hint(CELL_HEADER_TWICE));
-    }
-    TRY(sheet_assignment_list_missing(s, &missing));
-    if (missing.n == 0) return GZ_OK;
-    return refusef(why, GZ_MALFORMED,
-                   "表格无法读取。缺少%.*s：请改用模板的列名，或在页面上导入并指定各列",
-                   (int)missing.n, (const char *)missing.p);
-}
-
-/* Nobody looks at a guess here, so one that would change a debt or a right is a fault. */
-static void check_unread(struct import_sheet *read)
-{
-    POOL_EACH(c, read->layout->columns) {
-        if (c->resembles == UNDECIDED) continue;
-        const struct sheet_column *like = &read->kind->columns[c->resembles];
-        if ((like->traits & COLUMN_WEIGHTY) != 0)
-            import_sheet_block(
-                read, NULL,
-                "“%s”列未读取，但可能是“%s”：请改用模板的列名，或在页面上导入并指定该列",
-                c->heading, like->heading);
-    }
-    POOL_EACH(s, read->file->sheets) {
-        if (s == read || s->kind == NULL) continue;
-        if (s->layout->sample->rows_n > 0)
-            import_sheet_block(
-                s, NULL, "工作表“%s”未读取，但可能也是%s：请在页面上导入；无须导入的，请删去或隐藏",
-                s->name, s->kind->label);
-        s->kind = NULL;
-    }
-}
-
-/* An amount that may be set aside must not refuse the sheet by a doubtful unit either. */
-static enum gz_err map_without_doubt(struct import_sheet *s)
-{
-    struct sheet_layout *l = s->layout;
-    TRY(sheet_layout_map(s));
-    if (l->unit_doubt == NULL) return GZ_OK;
-    for (size_t i = 0; i < s->kind->columns_n; i++) {
-        const struct sheet_column *column = &s->kind->columns[i];
-        if (l->of_field[i] == NULL || column->type != FIELD_MONEY) continue;
-        if ((column->traits & COLUMN_LENIENT) == 0) continue;
-        l->of_field[i]->use.field = KEPT_AS_TEXT;
-        l->of_field[i]->label = l->of_field[i]->heading;
-        l->of_field[i] = NULL;
-    }
-    return sheet_layout_map(s);
-}
-
-static enum gz_err read_by_template(struct import_file *f, struct buf *why)
-{
-    struct import_sheet *s = f->sheets.all;
-    TRY(choose_only_sheet(f, &s, why));
-    TRY(check_template_headings(s, why));
-    check_unread(s);
-    TRY(map_without_doubt(s));
-    if (s->layout->workbook != NULL) TRY(unpack_worksheet(s, why));
-    TRY(sheet_layout_check_units(s));
-    if (s->layout->unit_doubt != NULL)
-        return refuse_all(why, GZ_MALFORMED, "表格无法读取。", s->layout->unit_doubt);
-    return sheet_rows_read(s, why);
-}
+/* --- reading by a mapping file ---------------------------------------------------------------- */
 
 /* A mapping chooses its own sheet and unpacks it whole, so the rows are counted beforehand. */
 static enum gz_err count_rows_of_workbook(struct import_sheet *s, struct bytes content,
@@ -401,9 +300,11 @@ static enum gz_err read_by_mapping(struct import_file *f, struct buf *why)
     TRY(import_sheet_refuse(&f->pool, batch_text_open(own, content, &s->layout->text, &refusal),
                             &refusal, why));
     name_sheet(s, bytes_str(s->layout->text.sheet.name));
-    sheet_layout_follow_mapping(s);
-    TRY(pool_check_for_failed_allocation(&f->pool));
-    return sheet_rows_read(s, why);
+    TRY(sheet_layout_follow_mapping(s));
+    TRY(sheet_debt_begin(s));
+    TRY(sheet_rows_read(s, why));
+    record_sheet_choices(s, &f->choices);
+    return pool_check_for_failed_allocation(&f->choices.pool);
 }
 
 /* --- the file --------------------------------------------------------------------------------- */
@@ -416,37 +317,43 @@ static enum gz_err begin_reading(const struct sheet_source *source, struct impor
     if (size == 0) return refuse(why, GZ_MALFORMED, "表格未上传或为空：请重新选择文件");
     if (size + source->mapping.n > IMPORT_FILE_MAX)
         return refuse(why, GZ_LIMIT, IMPORT_FILE_TOO_LARGE);
-    if (source->files_n > (source->choices == NULL ? 1 : IMPORT_SHEETS_MAX))
+    if (source->files_n > (source->mapping.n > 0 ? 1 : IMPORT_SHEETS_MAX))
         return refuse(why, GZ_LIMIT, "文件过多：请分别导入");
     struct file_reading *r = f->reading = pool_alloc(&f->pool, sizeof *f->reading);
     f->sheets.all = pool_alloc(&f->pool, IMPORT_SHEETS_MAX * sizeof *f->sheets.all);
     if (r == NULL || f->sheets.all == NULL) return GZ_MEMORY;
     r->source = *source;
     r->source.kinds = r->kinds;
-    for (size_t i = 0; source->kinds[i] != NULL && (i == 0 || source->choices != NULL); i++) {
+    if (source->mapping.n > 0) r->source.remembered = NULL;
+    for (size_t i = 0; source->kinds[i] != NULL; i++) {
         assert(i + 1 < COUNT_OF(r->kinds));
         r->kinds[i] = source->kinds[i];
     }
     return GZ_OK;
 }
 
-static enum gz_err read_sheets(struct import_file *f, struct buf *why)
+/* A mistyped heading must not switch the comparison with the total off. */
+static void check_total_of_file(struct import_file *f)
 {
-    const struct sheet_source *source = &f->reading->source;
-    if (source->choices == NULL && source->mapping.n > 0) return read_by_mapping(f, why);
-    for (size_t i = 0; i < source->files_n; i++) TRY(open_upload(f, &source->files[i], why));
-    if (f->sheets.n == 0) return refuse(why, GZ_MALFORMED, "表格为空：请重新选择文件");
-    return source->choices == NULL ? read_by_template(f, why) : read_as_chosen(f, why);
+    const char *named = f->reading->source.choices->total;
+    if (named == NULL || named[0] == 0) return;
+    POOL_EACH(sheet, f->choices.sheets)
+        if (sheet->total != NULL && strcmp(sheet->total, named) == 0) return;
+    f->differs_from_total = true;
+    import_sheet_block(f->sheets.all, NULL, "没有可作欠款合计的“%s”列：请核对列名", named);
 }
 
 enum gz_err import_file_read(const struct sheet_source *source, struct import_file *out,
                              struct buf *why)
 {
     TRY(begin_reading(source, out, why));
-    const enum gz_err e = read_sheets(out, why);
+    const enum gz_err e =
+        source->mapping.n > 0 ? read_by_mapping(out, why) : read_as_chosen(out, why);
     for (size_t i = 0; i < out->reading->workbooks.n; i++)
         workbook_sheets_close(&out->reading->workbooks.all[i]);
-    return e == GZ_OK ? pool_check_for_failed_allocation(&out->pool) : e;
+    TRY(e);
+    check_total_of_file(out);
+    return pool_check_for_failed_allocation(&out->pool);
 }
 
 void import_file_fini(struct import_file *f)

@@ -20,13 +20,12 @@ struct import_upload {
 struct sheet_source {
     const struct import_upload     *files; /* together they are read like one workbook */
     size_t                          files_n;
-    const struct sheet_kind *const *kinds; /* what a sheet may be; the list ends with NULL */
-    /* With choices, even empty ones, a person sees the survey, and the rest is guessed. NULL is for
-     * released clients: one sheet of one file, of the first kind, is read, by the template's
-     * headings or by `mapping`, and nothing is guessed. */
-    const struct sheet_choices     *choices;
+    const struct sheet_kind *const *kinds;      /* what a sheet may be; the list ends with NULL */
+    const struct sheet_choices     *choices;    /* what they do not name is guessed */
     const struct sheet_choices     *remembered; /* of earlier files, or NULL */
-    struct bytes                    mapping;    /* the text of a mapping file, or empty */
+    /* The text of a mapping file, or empty. It assigns the columns of one sheet of the first kind,
+     * and nothing is guessed or remembered. */
+    struct bytes                    mapping;
     struct time                     now;
 };
 
@@ -42,8 +41,10 @@ struct import_file {
     } faults;
     /* A fault concerns more than its row, so no row may go ahead: a required column is missing, an
      * amount is not confirmed, or a total differs. */
-    bool                 is_blocked;
-    /* All that was chosen, remembered or guessed, if the source had choices. Store these with the
+    bool is_blocked;
+    bool awaits_confirmation; /* of an amount, a rate or a debt's sum */
+    bool differs_from_total;  /* a row does not add up to its total, or that is not found */
+    /* All that was chosen, remembered or guessed. Store these with the
      * file, so that it reads the same again, and remember them for the next. */
     struct sheet_choices choices;
     struct file_reading *reading; /* the reader's own */

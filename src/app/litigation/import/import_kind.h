@@ -22,9 +22,6 @@ struct import_source {
     struct import_sheet             *sheets; /* some may be left out, or of one kind */
     struct import_scan              *scans;
     size_t                           sheets_n, scans_n;
-    /* The upload came without choices, as releases took it: one sheet of cases. An item that is
-     * already there is then IMPORT_EQUAL, and is not compared. */
-    bool                             only_adds;
     struct scan_choices              scan_choices;
     struct zero_choices              zero_choices;
     struct memory_pool              *pool;
@@ -78,8 +75,7 @@ struct import_item {
      * equal sentences and says them once, so leave a row's own figures out where you can. */
     struct import_sentences stops, notices;
 
-    void   *plan;     /* the kind's own, for `write` */
-    json_t *released; /* if only_adds: its entry in the answer's "cases"; the workflow frees it */
+    void *plan; /* the kind's own, for `write` */
 };
 /* clang-format on */
 enum import_purpose {

@@ -49,37 +49,23 @@ static void count_item(struct preview_writer *w, const struct import_item *item)
     size_t              right_n = 0;
     for (size_t i = 0; i < IMPORT_WRONG; i++) right_n += w->counts[i];
     w->counts[item->verdict]++;
+    w->out->asks.zero |= item->balances.is_zero_unanswered;
     if (item->verdict == IMPORT_WRONG) return;
     if (right_n == 0) *scope = item->lent_by;
     if (strcmp(scope->sub_branch, item->lent_by.sub_branch) != 0) scope->sub_branch[0] = 0;
 }
 
-/* A released client's file is held back by any fault. */
 static void decide_whether_it_goes_ahead(const struct preview_writer *w)
 {
     const struct import_reading *r = w->r;
-    const bool is_held_back = r->source.only_adds ? r->file.faults.n > 0 : r->file.is_blocked;
-    w->out->kind = r->kind;
-    w->out->items_n = r->items_n;
-    w->out->can_go_ahead = !is_held_back && w->counts[IMPORT_NEW] + w->counts[IMPORT_CHANGED] > 0;
-}
-
-enum gz_err import_preview_make_released(struct import_reading *r, struct import_preview *out,
-                                         struct buf *why)
-{
-    DEFER(preview_writer_fini) struct preview_writer w = {r, out, .items = json_array()};
-    TRY(import_reading_open_items(r, why));
-    for (size_t i = 0; i < r->items_n; i++) {
-        DEFER(checked_item_fini) struct checked_item c = {0};
-        TRY(import_reading_check(r, i, IMPORT_TO_WRITE, &c));
-        count_item(&w, &c.item);
-        if (c.item.verdict != IMPORT_WRONG) TRY(json_append(w.items, json_incref(c.item.released)));
-    }
-    decide_whether_it_goes_ahead(&w);
-    TRY(json_assign_or_fail_if_null(
-        &out->answer,
-        JSON_OBJECT_OF(PUT("new", w.counts[IMPORT_NEW]), PUT("cases", json_incref(w.items)))));
-    return sheet_survey_add_reading(&r->file, out->answer);
+    struct import_preview       *out = w->out;
+    out->kind = r->kind;
+    out->items_n = r->items_n;
+    out->wrong_n = w->counts[IMPORT_WRONG];
+    out->asks.confirmation = r->file.awaits_confirmation;
+    out->asks.total = r->file.differs_from_total;
+    out->is_held_back = r->file.is_blocked || out->asks.zero;
+    out->can_go_ahead = !out->is_held_back && w->counts[IMPORT_NEW] + w->counts[IMPORT_CHANGED] > 0;
 }
 
 /* --- the items -------------------------------------------------------------------------------- */
@@ -180,7 +166,7 @@ static enum gz_err sort_faults(struct preview_writer *w, json_t *blocking)
 
 static enum gz_err write_refused_rows(struct preview_writer *w)
 {
-    if (w->counts[IMPORT_WRONG] == 0 || w->r->source.only_adds) return GZ_OK;
+    if (w->counts[IMPORT_WRONG] == 0) return GZ_OK;
     POOL_EACH(place, w->companions)
         import_sheet_fault(place->sheet, place->row, IMPORT_WHOLE_ROW,
                            "同一合同的其他行有误，请改正后一并上传");
@@ -293,11 +279,10 @@ enum gz_err import_preview_make(struct import_reading *r, struct import_progress
 {
     DEFER(preview_writer_fini)
     struct preview_writer w = {r, out, .items = json_array(), .faults_by_row = json_object()};
-    if (r->choices != NULL) TRY(sheet_choices_encode(&r->file.choices, &out->choices));
+    TRY(sheet_choices_encode(&r->file.choices, &out->choices));
     if (r->source.scan_choices.n > 0)
         TRY(json_put(out->choices, "scans", scan_choice_encode_all(r->source.scan_choices)));
-    if (r->choices != NULL)
-        TRY(json_put(out->choices, "zeros", zero_choice_encode_all(&r->source.zero_choices)));
+    TRY(json_put(out->choices, "zeros", zero_choice_encode_all(&r->source.zero_choices)));
     TRY(import_reading_open_items(r, why));
     progress->total = r->items_n;
     for (progress->done = 0; progress->done < r->items_n; progress->done++) {

@@ -4,21 +4,22 @@
 
 struct import_preview {
     json_t                   *answer;
-    json_t                   *choices; /* all that count, to be stored; NULL if none came */
+    json_t                   *choices; /* all that count, to be stored */
     const struct import_kind *kind;
-    size_t                    items_n;
+    size_t                    items_n, wrong_n;
     bool                      can_go_ahead; /* something would be written, and nothing forbids it */
-    struct loan_branch        scope;        /* its sub-branch is empty if it needs wide access */
-    struct buf                fingerprints; /* of the items in turn */
-    struct buf                rest;         /* the workbook of refused rows, or empty */
-    struct buf                is_left_out;  /* a byte for each file of the bundle */
+    bool                      is_held_back; /* by a fault of the whole file, or an open question */
+    struct {
+        bool confirmation, total, zero;
+    } asks;                          /* what a person could still answer */
+    struct loan_branch scope;        /* its sub-branch is empty if it needs wide access */
+    struct buf         fingerprints; /* of the items in turn */
+    struct buf         rest;         /* the workbook of refused rows, or empty */
+    struct buf         is_left_out;  /* a byte for each file of the bundle */
 };
 void import_preview_fini(struct import_preview *p);
 
-/* Both take a reading that has begun, and fail as import_reading_open_items does. The first answers
- * with an ImportPreview, and returns GZ_BUSY if it was cancelled. The second answers a released
- * client with a CaseImportPreview. */
+/* Takes a reading that has begun, and answers with an ImportPreview. It fails as
+ * import_reading_open_items does, and returns GZ_BUSY if it was cancelled. */
 enum gz_err import_preview_make(struct import_reading *r, struct import_progress *progress,
                                 struct import_preview *out, struct buf *why);
-enum gz_err import_preview_make_released(struct import_reading *r, struct import_preview *out,
-                                         struct buf *why);

@@ -40,19 +40,19 @@ enum gz_err import_reading_begin(struct import_reading *r, struct buf *why)
         size_t                n;
     } files = {0};
     struct sheet_source source = {.kinds = list_sheet_kinds(&r->pool),
-                                  .choices = r->choices == NULL ? NULL : &r->chosen,
+                                  .choices = &r->chosen,
                                   .remembered = r->remembered,
                                   .now = clock_now()};
     r->source =
         (struct import_source){r->l, account_build_permission_request(r->scope_of, ACT_SUIT_ENTER),
-                               source.now, .only_adds = r->choices == NULL, .pool = &r->pool};
+                               source.now, .pool = &r->pool};
     POOL_EACH(file, r->bundle->files) {
         const struct import_upload sheet = {bytes_str(file->name), file->content};
         if (file->role == BUNDLED_SHEET) POOL_APPEND(&r->pool, files, &sheet);
         if (file->role == BUNDLED_MAPPING) source.mapping = file->content;
     }
     TRY(pool_check_for_failed_allocation(&r->pool));
-    if (r->choices != NULL) TRY(sheet_choices_decode(r->choices, &r->chosen, why));
+    TRY(sheet_choices_decode(r->choices, &r->chosen, why));
     TRY(scan_choice_decode_all(r->choices, &r->pool, &r->source.scan_choices, why));
     TRY(zero_choice_decode_all(r->choices, &r->pool, &r->source.zero_choices, why));
     source.files = files.all;
@@ -74,7 +74,7 @@ enum gz_err import_reading_survey(struct import_reading *r, json_t **out)
     DEFER(new_officer_candidates_fini) struct new_officer_candidates officers = {0};
     DEFER(known_branches_fini) struct known_branches                 branches = {0};
     struct survey_names                                              names[NAMES_KINDS] = {0};
-    if (r->choices == NULL || r->file.sheets.n == 0) return GZ_OK;
+    if (r->file.sheets.n == 0 || import_bundle_count(r->bundle, BUNDLED_MAPPING) > 0) return GZ_OK;
     DEFER(json_unref) json_t *courts = known_branches_courts(r->l->settings);
     TRY(known_branches_init(&branches, permission_requester_unit(&r->source.permit)));
     TRY(known_branches_read(&branches, r->l->db, r->l->settings));
@@ -114,7 +114,6 @@ static enum gz_err find_kind_of_import(struct import_reading *r, struct buf *why
         r->kind = *kind;
     }
     if (r->kind == NULL && import_bundle_count(r->bundle, BUNDLED_SCAN) > 0) r->kind = of_scans;
-    if (r->kind == NULL && r->choices == NULL) r->kind = import_kinds[0];
     return r->kind != NULL ? GZ_OK
                            : refuse(why, GZ_MALFORMED, "没有要导入的工作表：请选择各工作表的内容");
 }
@@ -148,7 +147,6 @@ enum gz_err import_reading_open_items(struct import_reading *r, struct buf *why)
 void checked_item_fini(struct checked_item *c)
 {
     if (c->item.plan != NULL && c->kind->release_plan != NULL) c->kind->release_plan(c->item.plan);
-    json_decref(c->item.released);
     pool_fini(&c->item.pool);
     *c = (struct checked_item){0};
 }

@@ -10,7 +10,7 @@ struct import_reading {
     const struct litigation_context *l;
     const struct account            *scope_of; /* whose access decides which items are allowed */
     const struct import_bundle      *bundle;   /* unpacked */
-    const json_t                    *choices;  /* NULL for a released client's upload */
+    const json_t                    *choices;  /* SheetChoices */
     const struct sheet_choices      *remembered;
 
     struct memory_pool        pool;
@@ -24,7 +24,7 @@ struct import_reading {
 void        import_reading_fini(struct import_reading *r);
 /* Reads the sheets. GZ_MALFORMED or GZ_LIMIT come with *why. */
 enum gz_err import_reading_begin(struct import_reading *r, struct buf *why);
-/* Answers with a SheetSurvey, or with NULL if there is nothing to assign. */
+/* Answers with a SheetSurvey, or with NULL if there is no sheet or a mapping has assigned it. */
 enum gz_err import_reading_survey(struct import_reading *r, json_t **out);
 /* Sets `kind` and `items_n`. GZ_MALFORMED, with *why: the sheets are of no kind, or of two. */
 enum gz_err import_reading_open_items(struct import_reading *r, struct buf *why);

@@ -6,13 +6,12 @@
 #include "host/json_text.h"
 #include "host/json_type_conversions.h"
 
-/* An upload without choices is one sealed text, as releases wrote it: the mapping's size, the
- * mapping and the sheet. Any other has its choices there, under a label that makes a release fail
- * to open it, and its files in parts. */
-#define AS_RELEASED BYTES_LIT("case import")
-#define AS_CHOICES  BYTES_LIT("import choices")
-#define AS_PART     BYTES_LIT("import part")
-#define AS_REST     BYTES_LIT("import rest")
+/* An upload is its sealed choices, and its files in parts. A row without a kind is from a release
+ * whose command sealed one text instead, under the label that the upload's key has. */
+#define AS_UPLOAD  BYTES_LIT("case import")
+#define AS_CHOICES BYTES_LIT("import choices")
+#define AS_PART    BYTES_LIT("import part")
+#define AS_REST    BYTES_LIT("import rest")
 
 /* A part begins with one byte: this, or a file's role. A file's name and fault follow, each with
  * its NUL, and then the content. */
@@ -52,26 +51,18 @@ static enum gz_err unseal_with_own_key(const struct bank *bank, struct bytes lab
 
 /* --- the upload ------------------------------------------------------------------------------- */
 
-static enum gz_err encode_released_upload(const struct import_bundle *bundle, struct buf *out)
-{
-    struct bytes content[] = {[BUNDLED_SHEET] = {0}, [BUNDLED_MAPPING] = {0}};
-    uint8_t      size[sizeof(uint32_t)];
-    POOL_EACH(file, bundle->files) content[file->role] = file->content;
-    write_be32(size, (uint32_t)content[BUNDLED_MAPPING].n);
-    TRY(buf_add(out, BYTES_OF(size)));
-    TRY(buf_add(out, content[BUNDLED_MAPPING]));
-    return buf_add(out, content[BUNDLED_SHEET]);
-}
-
-static enum gz_err decode_released_upload(struct bytes plain, struct import_bundle *out)
+/* The text is the mapping's size, the mapping and the sheet. Its submitter could not be asked for a
+ * confirmation, which is therefore left to the reviewer, who sees the sum. */
+static enum gz_err decode_released_upload(struct bytes plain, struct stored_import *out)
 {
     DEFER(buf_fini) struct buf why = {0};
     const size_t               middle = sizeof(uint32_t) + read_be32(plain.p);
-    const struct bytes         mapping = bytes_slice(plain, sizeof(uint32_t), middle);
-    TRY(import_bundle_add(out, (struct bundled_file){BUNDLED_MAPPING, "", "", mapping}, &why));
-    return import_bundle_add(
-        out, (struct bundled_file){BUNDLED_SHEET, "", "", bytes_slice(plain, middle, plain.n)},
-        &why);
+    const struct bundled_file  mapping = {BUNDLED_MAPPING, "", "",
+                                          bytes_slice(plain, sizeof(uint32_t), middle)},
+                              sheet = {BUNDLED_SHEET, "", "", bytes_slice(plain, middle, plain.n)};
+    if (mapping.content.n > 0) TRY(import_bundle_add(&out->bundle, mapping, &why));
+    TRY(import_bundle_add(&out->bundle, sheet, &why));
+    return json_assign_or_fail_if_null(&out->choices, json_pack("{s:b}", "confirmed", true));
 }
 
 /* Appends the sealed part after its size. */
@@ -108,11 +99,10 @@ enum gz_err import_storage_add(const struct litigation_context *l, struct case_i
     DEFER(wiped_buf_fini) struct buf       plain = {0};
     DEFER(buf_fini) struct buf             sealed = {0}, parts = {0}, rest = {0};
     uint8_t                                wrapped[VAULT_WRAPPED_SIZE];
-    const bool                             is_released = p->choices == NULL;
-    TRY(is_released ? encode_released_upload(bundle, &plain) : json_add_text(p->choices, &plain));
-    TRY(vault_key_make(l->bank->identity, AS_RELEASED, &key, wrapped));
-    TRY(vault_seal(&key, is_released ? AS_RELEASED : AS_CHOICES, buf_bytes(&plain), &sealed));
-    for (size_t i = 0; !is_released && i < bundle->files.n; i++) {
+    TRY(json_add_text(p->choices, &plain));
+    TRY(vault_key_make(l->bank->identity, AS_UPLOAD, &key, wrapped));
+    TRY(vault_seal(&key, AS_CHOICES, buf_bytes(&plain), &sealed));
+    for (size_t i = 0; i < bundle->files.n; i++) {
         struct bundled_file file = bundle->files.all[i];
         if (p->is_left_out.p[i] != 0) file.content.n = 0;
         TRY(seal_file(&key, &file, &parts));
@@ -130,7 +120,7 @@ static enum gz_err open_key_of_import(const struct litigation_context *l, int64_
 {
     DEFER(buf_fini) struct buf wrapped = {0};
     TRY(case_import_row_get_file(l->db, id, &wrapped, sealed));
-    return vault_key_unwrap(l->bank->identity, AS_RELEASED, buf_bytes(&wrapped), key);
+    return vault_key_unwrap(l->bank->identity, AS_UPLOAD, buf_bytes(&wrapped), key);
 }
 
 /* The seal vouches that this program wrote the part. */
@@ -165,9 +155,9 @@ enum gz_err import_storage_open(const struct litigation_context *l,
     DEFER(wiped_buf_fini) struct buf       sealed = {0}, plain = {0};
     const bool                             is_released = row->kind[0] == 0;
     TRY(open_key_of_import(l, row->id, &key, &sealed));
-    TRY(vault_unseal(&key, is_released ? AS_RELEASED : AS_CHOICES, buf_bytes(&sealed), &plain));
-    if (is_released) return decode_released_upload(buf_bytes(&plain), &out->bundle);
-    TRY(json_assign_or_fail_if_null(&out->choices, json_parse(buf_bytes(&plain))));
+    TRY(vault_unseal(&key, is_released ? AS_UPLOAD : AS_CHOICES, buf_bytes(&sealed), &plain));
+    if (is_released) TRY(decode_released_upload(buf_bytes(&plain), out));
+    else TRY(json_assign_or_fail_if_null(&out->choices, json_parse(buf_bytes(&plain))));
     return open_parts(l->db, row->id, &key, out);
 }
 
@@ -182,9 +172,10 @@ enum gz_err import_storage_approve(const struct litigation_context *l, struct ca
     TRY(buf_add(&plain, buf_bytes(&seen->fingerprints)));
     TRY(vault_seal(&key, AS_PART, buf_bytes(&plain), &part));
     TRY(seal_with_own_key(l->bank, AS_REST, buf_bytes(&seen->rest), &rest));
+    row->total = seen->items_n; /* An upgrade since the submission may read other rows. */
     DB_BEGIN(l->db);
     TRY(case_import_row_update(l->db, row, CASE_IMPORT_RUNNING));
-    if (row->kind[0] != 0) TRY(case_import_row_add_part(l->db, row->id, buf_bytes(&part)));
+    TRY(case_import_row_add_part(l->db, row->id, buf_bytes(&part)));
     TRY(case_import_row_put_rest(l->db, row->id, time_to_ms(clock_now()), buf_bytes(&rest)));
     return db_commit(l->db);
 }

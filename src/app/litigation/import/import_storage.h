@@ -9,8 +9,8 @@ enum { IMPORT_REST_DAYS = 7 };
 
 struct stored_import {
     struct import_bundle bundle;
-    json_t              *choices;      /* NULL if it came without any */
-    struct buf           fingerprints; /* as approved; empty before, and without choices */
+    json_t              *choices;      /* SheetChoices */
+    struct buf           fingerprints; /* as approved; empty before */
 };
 void stored_import_fini(struct stored_import *s);
 

@@ -46,16 +46,16 @@ static enum gz_err take_next_item(struct import_reading *r, struct bytes fingerp
                                   struct case_import_row *row, struct item_batch *batch)
 {
     const size_t   index = count_finished_items(row);
-    const uint8_t *seen =
-        r->source.only_adds ? NULL : fingerprints.p + index * IMPORT_FINGERPRINT_SIZE;
-    if (seen != NULL && !import_verdict_writes((enum import_verdict)seen[0])) {
+    const uint8_t *seen = fingerprints.p + index * IMPORT_FINGERPRINT_SIZE;
+    if (!import_verdict_writes((enum import_verdict)seen[0])) {
         count_verdict(row, (enum import_verdict)seen[0]);
         return GZ_OK;
     }
     struct checked_item *c = &batch->items[batch->n++];
     TRY(import_reading_check(r, index, IMPORT_TO_WRITE, c));
-    const bool is_overtaken = seen != NULL && c->item.verdict != IMPORT_EQUAL &&
-                              memcmp(seen, c->fingerprint, sizeof c->fingerprint) != 0;
+    const bool is_overtaken = c->item.verdict != IMPORT_EQUAL &&
+                              (memcmp(seen, c->fingerprint, sizeof c->fingerprint) != 0 ||
+                               c->item.balances.is_zero_unanswered);
     if (is_overtaken) c->item.verdict = IMPORT_WRONG;
     row->overtaken += is_overtaken;
     count_verdict(row, c->item.verdict);
@@ -96,8 +96,7 @@ static enum gz_err write_items(const struct litigation_context *l, struct case_i
     TRY(import_reading_begin(&r, &why));
     TRY(import_reading_open_items(&r, &why));
     if (r.items_n != row.total) return GZ_MISMATCH;
-    if (!r.source.only_adds && stored.fingerprints.n != row.total * IMPORT_FINGERPRINT_SIZE)
-        return GZ_MISMATCH;
+    if (stored.fingerprints.n != row.total * IMPORT_FINGERPRINT_SIZE) return GZ_MISMATCH;
     const struct import_writing writing = {l->bank, l->db,   r.source.now,
                                            row.id,  &author, &reviewer};
     while (row.state == CASE_IMPORT_RUNNING && !*is_ending) {

@@ -303,7 +303,7 @@ static void propose_party_columns(struct attempt *t)
     propose_column(t, first, "guarantor_phones", PLAIN_PHONES);
 }
 
-/* These count only where the usual heading is absent, and where a person sees the guess. */
+/* These count only where the usual heading is absent. */
 static void propose_rarer_headings(struct attempt *t)
 {
     if (strcmp(t->kind->name, "cases") != 0) return;
@@ -335,7 +335,7 @@ static void apply_chosen_and_remembered(struct attempt *t)
         if (t->uses[i].field == UNDECIDED &&
             is_marked_as_left_out(&t->sheet->layout->columns.all[i]))
             t->uses[i].field = LEFT_OUT;
-    if (source->choices == NULL || source->remembered == NULL) return;
+    if (source->remembered == NULL) return;
     POOL_EACH(sheet, source->remembered->sheets)
         if (strcmp(sheet->kind, t->kind->name) == 0 && has_same_headings(sheet, t->sheet->layout))
             apply_choices(t, sheet, true);
@@ -451,13 +451,11 @@ static enum gz_err try_kind(struct import_sheet *s, const struct sheet_kind *k, 
     apply_chosen_and_remembered(t);
     leave_out_what_is_no_data(t);
     apply_template_headings(t);
-    if (s->file->reading->source.choices != NULL) {
-        keep_totals_as_text(t);
-        propose_sums(t);
-        keep_misleading_headings_as_text(t);
-    }
+    keep_totals_as_text(t);
+    propose_sums(t);
+    keep_misleading_headings_as_text(t);
     TRY(apply_guesses(t, (struct kind_field *)(uintptr_t)t->fields.fields));
-    if (s->file->reading->source.choices != NULL) propose_rarer_headings(t);
+    propose_rarer_headings(t);
     return GZ_OK;
 }
 
@@ -498,7 +496,7 @@ static const char *find_decided_kind(const struct import_sheet *s)
     if (chosen != NULL &&
         (strcmp(chosen->kind, USE_NONE) == 0 || is_offered_kind(source, chosen->kind)))
         return chosen->kind;
-    if (source->choices == NULL || source->remembered == NULL) return NULL;
+    if (source->remembered == NULL) return NULL;
     const struct sheet_choice *named = find_sheet_choice(source->remembered, s->name);
     if (named != NULL && has_same_headings(named, s->layout) &&
         (strcmp(named->kind, USE_NONE) == 0 || is_offered_kind(source, named->kind)))
@@ -529,7 +527,7 @@ static void adopt_attempt(const struct attempt *t)
     }
 }
 
-enum gz_err sheet_assignment_make(struct import_sheet *s)
+static enum gz_err assign_sheet(struct import_sheet *s)
 {
     const char    *decided = find_decided_kind(s);
     struct attempt t;
@@ -573,29 +571,17 @@ static enum gz_err join_kind_of_other_sheet(struct import_sheet *s)
 enum gz_err sheet_assignment_make_all(struct import_file *f)
 {
     POOL_EACH(s, f->sheets)
-        if (s->layout->columns.n > 0) TRY(sheet_assignment_make(s));
+        if (s->layout->columns.n > 0) TRY(assign_sheet(s));
     POOL_EACH(s, f->sheets)
         if (s->layout->columns.n > 0 && find_decided_kind(s) == NULL)
             TRY(join_kind_of_other_sheet(s));
     return GZ_OK;
 }
 
-void sheet_assignment_drop_guesses(struct import_sheet *s)
-{
-    POOL_EACH(c, s->layout->columns) {
-        if (c->use.origin != BY_GUESS || c->use.field >= KEPT_AS_TEXT) continue;
-        s->layout->of_field[c->use.field] = NULL;
-        c->resembles = c->use.field;
-        c->use.field = KEPT_AS_TEXT;
-    }
-}
-
 bool sheet_assignment_lacks(const struct import_sheet *s, size_t field)
 {
-    const struct sheet_column *column = &s->kind->columns[field];
-    const bool                 is_asked = s->file->reading->source.choices != NULL;
-    if (import_sheet_has_column(s, field)) return false;
-    return is_asked ? (column->traits & COLUMN_REQUIRED) != 0 : sheet_assignment_expects(column);
+    return (s->kind->columns[field].traits & COLUMN_REQUIRED) != 0 &&
+           !import_sheet_has_column(s, field);
 }
 
 enum gz_err sheet_assignment_list_missing(const struct import_sheet *s, struct buf *out)

@@ -7,12 +7,9 @@
 bool        sheet_assignment_knows(const void *kinds, struct bytes heading);
 /* Whether amounts below this merged heading mean what their own headings say. */
 bool        sheet_assignment_is_plain_group(const struct sheet_kind *k, const char *group);
-/* Sets s->kind, which stays NULL if the sheet is left out, and the columns' uses. */
-enum gz_err sheet_assignment_make(struct import_sheet *s);
-/* Does so for all sheets of a file. One that only adds freezes or parties follows the others. */
+/* Sets each sheet's kind, which stays NULL if it is left out, and its columns' uses. A sheet that
+ * only adds freezes or parties follows the others. */
 enum gz_err sheet_assignment_make_all(struct import_file *f);
-/* Takes the guesses back, for a client that shows them to nobody. */
-void        sheet_assignment_drop_guesses(struct import_sheet *s);
 /* Returns what a person chose for this sheet, or for the last one with its headings, or NULL. */
 const struct sheet_choice *sheet_assignment_chosen(const struct import_sheet *s);
 const struct sheet_choice *sheet_assignment_remembered(const struct import_sheet *s);

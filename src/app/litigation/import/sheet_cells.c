@@ -70,7 +70,7 @@ static const char *find_chosen_meaning(const struct cell_reading *c, const char 
 static const char *note_word(const struct cell_reading *c, const char *word)
 {
     struct file_reading *reading = c->sheet->file->reading;
-    if (reading->source.choices == NULL || c->own == NULL) return NULL;
+    if (c->own == NULL) return NULL;
     POOL_EACH(noted, reading->words) {
         if (noted->column != c->column || strcmp(noted->word, word) != 0) continue;
         noted->n++;

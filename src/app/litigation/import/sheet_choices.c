@@ -69,11 +69,10 @@ static enum column_unit take_unit(struct decoding *d, const json_t *object, cons
     return IN_NONE;
 }
 
-static void take_debt(struct decoding *d, const json_t *debt, struct sheet_choice *sheet)
+static const char *take_total(struct decoding *d, const json_t *object)
 {
-    sheet->shows_debt = debt != NULL;
-    if (debt != NULL && take_member(d, debt, "total") != NULL)
-        sheet->total = take_text(d, debt, "total");
+    if (object == NULL || take_member(d, object, "total") == NULL) return NULL;
+    return take_text(d, object, "total");
 }
 
 static struct sheet_choice take_sheet(struct decoding *d, const json_t *json)
@@ -98,7 +97,7 @@ static struct sheet_choice take_sheet(struct decoding *d, const json_t *json)
         field.is_remembered = json_is_true(take_member(d, one, "remembered"));
         POOL_APPEND(d->pool, sheet.fields, &field);
     }
-    take_debt(d, take_member(d, json, "debt"), &sheet);
+    sheet.total = take_total(d, take_member(d, json, "debt"));
     return sheet;
 }
 
@@ -107,6 +106,8 @@ enum gz_err sheet_choices_decode(const json_t *json, struct sheet_choices *out, 
     struct decoding d = {.pool = &out->pool};
     const json_t   *sheets = take_list(&d, json, "sheets", SHEETS_MAX);
     const json_t   *words = take_list(&d, json, "words", WORDS_MAX);
+    out->is_all_confirmed = json_is_true(take_member(&d, json, "confirmed"));
+    out->total = take_total(&d, json);
     JSON_EACH(one, sheets) {
         const struct sheet_choice sheet = take_sheet(&d, one);
         POOL_APPEND(d.pool, out->sheets, &sheet);
@@ -139,12 +140,11 @@ static enum gz_err encode_sheet(const struct sheet_choice *sheet, json_t *sheets
                                     PUT_IF(c->unit != IN_NONE, "unit", units[c->unit].name),
                                     PUT_IF(c->stated != IN_NONE, "stated", units[c->stated].name),
                                     PUT_IF(c->unit != IN_NONE, "confirmed", c->is_confirmed))));
-    return json_append(sheets,
-                       JSON_OBJECT_OF(PUT("name", sheet->name), PUT("kind", sheet->kind),
-                                      PUT("columns", json_incref(columns)),
-                                      PUT("fields", json_incref(fields)),
-                                      PUT_IF(sheet->shows_debt, "debt",
-                                             JSON_OBJECT_OF(PUT_IF_ANY("total", sheet->total)))));
+    return json_append(
+        sheets,
+        JSON_OBJECT_OF(PUT("name", sheet->name), PUT("kind", sheet->kind),
+                       PUT("columns", json_incref(columns)), PUT("fields", json_incref(fields)),
+                       PUT("debt", JSON_OBJECT_OF(PUT_IF_ANY("total", sheet->total)))));
 }
 
 enum gz_err sheet_choices_encode(const struct sheet_choices *c, json_t **out)

@@ -52,9 +52,8 @@ struct sheet_choice {
         struct field_choice *all;
         size_t               n;
     } fields;
-    /* The client shows the debt as a sum and compares it with the sheet's total (sheet_debt.h). */
-    bool        shows_debt;
-    const char *total; /* that column's heading; "" if none is the whole debt; NULL if unsaid */
+    /* The heading of the debt's total (sheet_debt.h); "" if no column is that; NULL if unsaid. */
+    const char *total;
 };
 /* `means` is "" if the cell is to count as empty. The word is then kept as labelled text. */
 struct word_choice {
@@ -71,6 +70,9 @@ struct sheet_choices {
         struct word_choice *all;
         size_t              n;
     } words;
+    /* These two answer for every sheet, since a command names no single sheet or column. */
+    bool        is_all_confirmed;
+    const char *total;
 };
 void sheet_choices_fini(struct sheet_choices *c);
 

@@ -14,12 +14,6 @@ enum { TOLERANCE_FEN = 100, KEPT_ROWS = 50 };
 
 /* --- the columns ------------------------------------------------------------------------------ */
 
-bool sheet_debt_is_shown(const struct import_sheet *s)
-{
-    const struct sheet_choice *chosen = sheet_assignment_chosen(s);
-    return chosen != NULL && chosen->shows_debt;
-}
-
 static bool has_trait(const struct import_sheet *s, const struct file_column *c, unsigned trait)
 {
     return c->use.field < KEPT_AS_TEXT && (s->kind->columns[c->use.field].traits & trait) != 0;
@@ -71,6 +65,26 @@ bool sheet_debt_names_total(const struct sheet_kind *k, const struct file_column
     return name.n == 0 && names_debt && (has_interest || says_total);
 }
 
+/* Returns the heading that a person gave the total, now or for the same headings, or NULL. One that
+ * he gave for the whole file leaves alone those of its sheets that lack such a column. */
+static const char *find_chosen_total(const struct import_sheet *s)
+{
+    const char                *of_file = s->file->reading->source.choices->total;
+    const struct sheet_choice *chosen = sheet_assignment_chosen(s),
+                              *earlier = sheet_assignment_remembered(s);
+    if (of_file != NULL &&
+        (of_file[0] == 0 || s->file->sheets.n == 1 || sheet_layout_has_heading(s->layout, of_file)))
+        return of_file;
+    if (chosen != NULL && chosen->total != NULL) return chosen->total;
+    return earlier == NULL ? NULL : earlier->total;
+}
+
+bool sheet_debt_is_total(const struct import_sheet *s, const struct file_column *c)
+{
+    const char *chosen = find_chosen_total(s);
+    return chosen != NULL ? strcmp(chosen, c->heading) == 0 : sheet_debt_names_total(s->kind, c);
+}
+
 /* Counts, days and numbers look like amounts. */
 static bool names_other_number(const struct file_column *c)
 {
@@ -108,7 +122,7 @@ static int power_of_unused(const struct sheet_debt *d, const struct file_column 
     return units[first->cell].says == UNIT_UNSAID ? first->power : l->table_power;
 }
 
-/* The mapping has the assigned columns first. */
+/* The mapping has the assigned columns first. Only a mapping file has absent or left-out ones. */
 static enum gz_err list_columns(struct import_sheet *s, struct sheet_debt *d)
 {
     const struct sheet_layout *l = s->layout;
@@ -116,9 +130,11 @@ static enum gz_err list_columns(struct import_sheet *s, struct sheet_debt *d)
         const struct file_column *c = l->of_mapping[i];
         struct debt_column        one = {c, i, c->power, sheet_debt_is_part(s, c)};
         bool                      is_listed = one.is_part;
-        if (c->use.field == KEPT_AS_TEXT && d->columns.n > 0 && !names_other_number(c)) {
+        if (c->cell == BATCH_NO_CELL) continue;
+        if (c->use.field >= KEPT_AS_TEXT && d->columns.n > 0 && !names_other_number(c)) {
             one.power = power_of_unused(d, c);
-            TRY(has_mostly_amounts(l, &one, &is_listed));
+            if (c->use.field == LEFT_OUT) is_listed = sheet_debt_is_total(s, c);
+            else TRY(has_mostly_amounts(l, &one, &is_listed));
         }
         if (is_listed) POOL_APPEND(s->pool, d->columns, &one);
         TRY(pool_check_for_failed_allocation(s->pool));
@@ -126,22 +142,10 @@ static enum gz_err list_columns(struct import_sheet *s, struct sheet_debt *d)
     return GZ_OK;
 }
 
-/* Returns the heading that a person gave the total, now or for the same headings, or NULL. */
-static const char *find_chosen_total(const struct import_sheet *s)
-{
-    const struct sheet_choice *chosen = sheet_assignment_chosen(s),
-                              *earlier = sheet_assignment_remembered(s);
-    if (chosen != NULL && chosen->total != NULL) return chosen->total;
-    return earlier == NULL ? NULL : earlier->total;
-}
-
 static void find_total(struct sheet_debt *d)
 {
-    const char *chosen = find_chosen_total(d->sheet);
     POOL_EACH(c, d->columns) {
-        const bool is_total = chosen != NULL ? strcmp(chosen, c->column->heading) == 0
-                                             : sheet_debt_names_total(d->sheet->kind, c->column);
-        if (c->is_part || !is_total) continue;
+        if (c->is_part || !sheet_debt_is_total(d->sheet, c->column)) continue;
         d->total = c;
         d->may_omit_costs =
             strstr(c->column->heading, "本息") != NULL && strstr(c->column->heading, "费") == NULL;
@@ -279,5 +283,6 @@ enum gz_err sheet_debt_check_row(struct import_sheet *s, const struct row *cells
     if (!can_be_checked(d, &amounts, row)) return GZ_OK;
     if (sheet_debt_adds_up(d, &amounts, NULL)) return count_row(d, &amounts, &d->fitting);
     TRY(count_row(d, &amounts, &d->differing));
-    return sheet_debt_is_shown(s) ? stop_row(s, &amounts, row) : GZ_OK;
+    s->file->differs_from_total = true;
+    return stop_row(s, &amounts, row);
 }

@@ -33,10 +33,10 @@ struct sheet_debt {
     struct debt_rows          fitting, differing;
 };
 
-/* Whether the client shows the sum and the total. Released ones do not, and get no stop by them. */
-bool        sheet_debt_is_shown(const struct import_sheet *s);
 /* Whether the heading names the total of a row's debt, as 本息合计 does. */
 bool        sheet_debt_names_total(const struct sheet_kind *k, const struct file_column *c);
+/* Whether a person has chosen the column as the total, or else its heading names one. */
+bool        sheet_debt_is_total(const struct import_sheet *s, const struct file_column *c);
 bool        sheet_debt_is_part(const struct import_sheet *s, const struct file_column *c);
 /* Sets s->layout->debt, unless the sheet has no part of a debt. The units must be settled. */
 enum gz_err sheet_debt_begin(struct import_sheet *s);

@@ -9,34 +9,30 @@
 #define SHEET_EXAMPLE "（示例）"
 
 enum sheet_column_trait {
-    COLUMN_REQUIRED = 1 << 0, /* the sheet must have it, and every row must fill it */
-    /* It holds a debt, party, freeze or decision. Where nobody assigns the columns, a heading that
-     * seems to mean this one refuses the sheet instead of being kept as text. */
-    COLUMN_WEIGHTY = 1 << 1,
-    COLUMN_LENIENT = 1 << 2,       /* a cell that cannot be used is set aside, and is no fault */
-    COLUMN_FREE_TEXT = 1 << 3,     /* kept as written, with its lines and at any length */
-    COLUMN_EMPTY_IS_NONE = 1 << 4, /* an empty cell or 无 states a fact, so 不详 is a fault */
-    COLUMN_NO_SIGNS = 1 << 5,      /* even 无 and a dash are faults */
-    COLUMN_NONE_IS_ZERO = 1 << 6,  /* of an amount: 无 means 0, and not "unknown" */
-    COLUMN_IDENTITIES = 1 << 7,    /* of a text: identity numbers or credit codes, unchecked */
-    COLUMN_CASE_NUMBERS = 1 << 8,  /* of a text: in half width, and 号 ends a value */
-    /* The page asks for it if the sheet lacks it. Where nobody can be asked, the sheet must have
-     * it. A row may leave it empty. */
-    COLUMN_REQUIRED_HEADING = 1 << 9,
-    COLUMN_PROPORTION = 1 << 10, /* of a rate: a share of another rate, so it has no period */
-    COLUMN_SIGNED = 1 << 11,     /* of an amount: it may be negative */
+    COLUMN_REQUIRED = 1 << 0,      /* the sheet must have it, and every row must fill it */
+    COLUMN_LENIENT = 1 << 1,       /* a cell that cannot be used is set aside, and is no fault */
+    COLUMN_FREE_TEXT = 1 << 2,     /* kept as written, with its lines and at any length */
+    COLUMN_EMPTY_IS_NONE = 1 << 3, /* an empty cell or 无 states a fact, so 不详 is a fault */
+    COLUMN_NO_SIGNS = 1 << 4,      /* even 无 and a dash are faults */
+    COLUMN_NONE_IS_ZERO = 1 << 5,  /* of an amount: 无 means 0, and not "unknown" */
+    COLUMN_IDENTITIES = 1 << 6,    /* of a text: identity numbers or credit codes, unchecked */
+    COLUMN_CASE_NUMBERS = 1 << 7,  /* of a text: in half width, and 号 ends a value */
+    /* The page asks for it if the sheet lacks it. A row may leave it empty. */
+    COLUMN_REQUIRED_HEADING = 1 << 8,
+    COLUMN_PROPORTION = 1 << 9, /* of a rate: a share of another rate, so it has no period */
+    COLUMN_SIGNED = 1 << 10,    /* of an amount: it may be negative */
     /* Of an amount: the debt is the sum of these, and the first is the principal (sheet_debt.h). */
-    COLUMN_DEBT_PART = 1 << 12,
-    COLUMN_LEGAL_COST = 1 << 13, /* of such a part: costs or delay interest, which 本息 may omit */
+    COLUMN_DEBT_PART = 1 << 11,
+    COLUMN_LEGAL_COST = 1 << 12, /* of such a part: costs or delay interest, which 本息 may omit */
     /* Of an amount: it was agreed or drawn, so two such may share a column. What is still owed or
      * was paid never does. */
-    COLUMN_GRANTED = 1 << 14,
+    COLUMN_GRANTED = 1 << 13,
     /* A bank's loans have it in common, so a value for the whole sheet is remembered. Another file
      * with the same headings has other days, sums, persons and events. */
-    COLUMN_COMMON_TERM = 1 << 15,
-    COLUMN_STAND_IN = 1 << 16, /* another column that is remembered for it only fills a gap */
+    COLUMN_COMMON_TERM = 1 << 14,
+    COLUMN_STAND_IN = 1 << 15, /* another column that is remembered for it only fills a gap */
     /* It belongs to a party or a freeze, which a further row of the same contract may add. */
-    COLUMN_FURTHER = 1 << 17,
+    COLUMN_FURTHER = 1 << 16,
 };
 /* The bank's own names. The reader only replaces them as a person chose; the kind checks them. */
 enum sheet_names { NAMES_NONE, NAMES_OFFICERS, NAMES_SUB_BRANCHES, NAMES_COURTS, NAMES_KINDS };

@@ -88,13 +88,13 @@ struct kind sheet_layout_fields(struct memory_pool *pool, const struct sheet_kin
                                         .document = -1,
                                         .when_field = -1};
     }
-    /* Released mapping files name this kind. */
+    /* Mapping files name this kind. */
     return (struct kind){BYTES_LIT("case.import"), .fields_n = k->columns_n, .fields = fields};
 }
 
 /* --- headings and first rows ------------------------------------------------------------------ */
 
-static bool has_heading(const struct sheet_layout *l, const char *heading)
+bool sheet_layout_has_heading(const struct sheet_layout *l, const char *heading)
 {
     POOL_EACH(c, l->columns)
         if (strcmp(c->heading, heading) == 0) return true;
@@ -111,7 +111,7 @@ static void add_column(struct import_sheet *s, const struct table_head *head, si
     const char *whole =
         c.group[0] == 0 ? c.name : join_texts(s->pool, WORDS(c.group, " / ", c.name));
     c.heading = whole;
-    for (unsigned n = 2; has_heading(l, c.heading) && !s->pool->has_failed; n++) {
+    for (unsigned n = 2; sheet_layout_has_heading(l, c.heading) && !s->pool->has_failed; n++) {
         char number[16];
         (void)snprintf(number, sizeof number, "（%u）", n);
         c.heading = join_texts(s->pool, WORDS(whole, number));
@@ -201,8 +201,8 @@ struct stated_units {
     struct mapping_column columns[IMPORT_COLUMNS_MAX];
 };
 
-/* The reader of batch files takes a unit in a heading that it passes over for the table's. On the
- * page such a column is just another amount, as 评估金额（万元） is, unless it says 单位. */
+/* The reader of batch files takes a unit in a heading that it passes over for the table's. Here
+ * such a column is just another amount, as 评估金额（万元） is, unless it says 单位. */
 static void leave_units_to_their_columns(struct saved_head *head)
 {
     struct batch_header *at = &head->header;
@@ -221,7 +221,7 @@ static enum gz_err find_stated_units(struct import_sheet *s, struct stated_units
     struct mapping       m = l->text.mapping;
     struct batch_refusal doubt = {0};
     out->head = *l->text.head;
-    if (s->file->reading->source.choices != NULL) leave_units_to_their_columns(&out->head);
+    leave_units_to_their_columns(&out->head);
     for (size_t i = 0; i < m.columns_n; i++) {
         out->columns[i] = m.columns[i];
         out->columns[i].conversion.power = 0;
@@ -248,7 +248,6 @@ static enum gz_err guess_unit_of_rate(const struct import_sheet *s, struct file_
     const bool                      is_percent = words_any_in(heading, WORDS("%", "％"));
     struct column_value_test_result fit;
     c->stated = IN_PERCENT;
-    if (s->file->reading->source.choices == NULL) return GZ_OK;
     if (words_any_in(heading, WORDS("月利率", "月息", "‰"))) {
         c->stated = is_percent ? IN_PERCENT_MONTH : IN_PERMILLE_MONTH;
         return GZ_OK;
@@ -356,6 +355,7 @@ static bool has_doubtful_unit(const struct import_sheet *s, const struct file_co
 
 static bool is_confirmed_by_person(const struct import_sheet *s, const struct file_column *c)
 {
+    if (s->file->reading->source.choices->is_all_confirmed) return true;
     if (!has_valid_unit_choice(s, c) || !c->use.is_confirmed) return false;
     if (has_doubtful_unit(s, c)) return c->use.origin == BY_CHOICE;
     return !has_unit_from_memory_alone(s, c);
@@ -364,7 +364,7 @@ static bool is_confirmed_by_person(const struct import_sheet *s, const struct fi
 /* The sum of a debt is confirmed even under the template's headings, which say nothing of 万元. */
 static bool is_beyond_doubt(const struct import_sheet *s, const struct file_column *c)
 {
-    if (sheet_debt_is_part(s, c) && sheet_debt_is_shown(s)) return false;
+    if (sheet_debt_is_part(s, c)) return false;
     if (has_unit_from_memory_alone(s, c) || has_doubtful_unit(s, c)) return false;
     return is_as_in_template(s, c);
 }
@@ -378,7 +378,6 @@ enum gz_err sheet_layout_check_units(struct import_sheet *s)
         if (c->power != 0 && l->text.sheet.has_scaled_format && l->unit_doubt == NULL)
             l->unit_doubt = "金额的单位不是元，但部分单元格仅按该单位显示，实际数值为元："
                             "请将这些单元格的格式改为常规，使金额与写明的单位一致";
-    if (s->file->reading->source.choices == NULL) return GZ_OK;
     POOL_EACH(c, l->columns) {
         if (c->unit == IN_NONE) continue;
         c->is_confirmed_by_person = is_confirmed_by_person(s, c);
@@ -453,26 +452,60 @@ enum gz_err sheet_layout_map(struct import_sheet *s)
     return pool_check_for_failed_allocation(s->pool);
 }
 
-void sheet_layout_follow_mapping(struct import_sheet *s)
+/* --- a mapping file ----------------------------------------------------------------------------
+ */
+
+static struct file_column name_mapped_column(struct import_sheet *s, size_t cell,
+                                             struct bytes header)
+{
+    const char *heading = sheet_layout_copy_heading(s->pool, header);
+    return (struct file_column){
+        cell, heading, heading, "", heading, .use.field = LEFT_OUT, .resembles = UNDECIDED};
+}
+
+/* A mapping passes over the sheet's own total, but the rows must add up to it all the same. */
+static enum gz_err add_total_to_mapping(struct import_sheet *s)
+{
+    struct sheet_layout *l = s->layout;
+    struct batch_header *at = &l->text.head->header;
+    const size_t         n = l->columns.n;
+    for (size_t i = 0; i < at->passed_n && n < IMPORT_COLUMNS_MAX; i++) {
+        const struct bytes       header = l->text.head->names[at->passed[i]];
+        const struct file_column c = name_mapped_column(s, at->passed[i], header);
+        if (!sheet_debt_is_total(s, &c)) continue;
+        struct mapping_column *columns = realloc(l->text.columns, (n + 1) * sizeof *columns);
+        if (columns == NULL) return GZ_MEMORY;
+        columns[n] = (struct mapping_column){header, MAPPING_NO_FIELD, .is_optional = true};
+        l->text.mapping.columns = l->text.columns = columns;
+        l->text.mapping.columns_n = l->columns.n = n + 1;
+        l->columns.all[n] = c;
+        l->of_mapping[n] = &l->columns.all[n];
+        at->cell[n] = c.cell;
+        break;
+    }
+    return GZ_OK;
+}
+
+/* Whoever wrote the mapping has stated each column's use and unit, so they count as confirmed. */
+enum gz_err sheet_layout_follow_mapping(struct import_sheet *s)
 {
     struct sheet_layout  *l = s->layout;
     const struct mapping *m = &l->text.mapping;
-    l->columns.all = pool_alloc(s->pool, m->columns_n * sizeof *l->columns.all);
-    for (size_t i = 0; l->columns.all != NULL && i < m->columns_n; i++) {
+    l->columns.all = pool_alloc(s->pool, (m->columns_n + 1) * sizeof *l->columns.all);
+    if (l->columns.all == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < m->columns_n; i++) {
         const struct mapping_column *from = &m->columns[i];
         struct file_column          *c = l->of_mapping[i] = &l->columns.all[l->columns.n++];
-        const char                  *heading = sheet_layout_copy_heading(s->pool, from->header);
-        *c = (struct file_column){m->head == NULL ? BATCH_NO_CELL : m->head->header.cell[i],
-                                  heading,
-                                  heading,
-                                  "",
-                                  heading,
-                                  .use.field = LEFT_OUT,
-                                  .resembles = UNDECIDED,
-                                  .power = from->conversion.power};
+        *c = name_mapped_column(s, m->head == NULL ? BATCH_NO_CELL : m->head->header.cell[i],
+                                from->header);
         if (from->field == MAPPING_NO_FIELD) continue;
         c->use.field = from->field;
+        c->power = from->conversion.fen ? FEN_POWER : from->conversion.power;
         c->label = label_with_unit(s, s->kind->columns[from->field].heading, c->power);
+        c->is_confirmed_by_person = true;
         l->of_field[from->field] = c;
     }
+    if (m->head == NULL) return GZ_OK;
+    l->table_power = m->head->unit.power;
+    return add_total_to_mapping(s);
 }

@@ -93,8 +93,9 @@ enum gz_err sheet_layout_read_head(struct import_sheet *s, struct buf *why);
 enum gz_err sheet_layout_map(struct import_sheet *s);
 /* Once the whole sheet is there: looks for a unit below it, and asks for confirmations. */
 enum gz_err sheet_layout_check_units(struct import_sheet *s);
-/* Describes the columns of a text that a mapping file opened. */
-void        sheet_layout_follow_mapping(struct import_sheet *s);
+/* Describes the columns of a text that a mapping file opened, and adds the sheet's own total. */
+enum gz_err sheet_layout_follow_mapping(struct import_sheet *s);
+bool        sheet_layout_has_heading(const struct sheet_layout *l, const char *heading);
 /* The fields are named by their keys for the guesser, and else by their headings. */
 enum field_naming { NAMED_BY_KEY, NAMED_BY_HEADING };
 struct kind      sheet_layout_fields(struct memory_pool *pool, const struct sheet_kind *k,

@@ -217,7 +217,7 @@ enum gz_err sheet_survey_encode(const struct import_file *f,
                                 const struct survey_names names[NAMES_KINDS], json_t **out)
 {
     DEFER(json_unref) json_t *kinds = json_array(), *sheets = json_array(), *words = json_array();
-    assert(f->reading->source.choices != NULL);
+    assert(f->reading->source.mapping.n == 0);
     for (const struct sheet_kind *const *k = f->reading->kinds; *k != NULL; k++) {
         TRY(encode_kind(*k, kinds));
         for (size_t i = 0; i < (*k)->columns_n; i++)

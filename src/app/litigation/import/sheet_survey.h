@@ -13,7 +13,7 @@ struct survey_names {
     size_t              n;
 };
 /* SheetSurvey: the sheets, columns and unknown words, with what may be chosen. `names` is indexed
- * by enum sheet_names. */
+ * by enum sheet_names. A file that a mapping has read has no survey. */
 enum gz_err sheet_survey_encode(const struct import_file *f,
                                 const struct survey_names names[NAMES_KINDS], json_t **out);
 /* Adds to a preview: "faults" (SheetFault, the first SURVEY_FAULTS_MAX), "faults_n", "causes"

@@ -12,14 +12,18 @@ enum { ROWS_MAX = 20000, CONTRACT_NO_BYTES_MAX = 256 };
 
 static const char *const meaning_names[ZERO_MEANINGS] = {"", "repaid", "written_off", "sold"};
 
+enum zero_meaning zero_choice_meaning_of(struct bytes name)
+{
+    for (enum zero_meaning means = ZERO_REPAID; means < ZERO_MEANINGS; means++)
+        if (bytes_equal_c_string(name, meaning_names[means])) return means;
+    return ZERO_UNANSWERED;
+}
+
 static bool take_meaning(const json_t *choice, enum zero_meaning *out)
 {
     const json_t *name = json_object_get(choice, "means");
-    *out = ZERO_UNANSWERED;
-    if (name == NULL) return json_is_object(choice);
-    for (*out = ZERO_REPAID; *out < ZERO_MEANINGS; ++*out)
-        if (bytes_equal_c_string(json_string_bytes(name), meaning_names[*out])) return true;
-    return false;
+    *out = zero_choice_meaning_of(json_string_bytes(name));
+    return name == NULL ? json_is_object(choice) : *out != ZERO_UNANSWERED;
 }
 
 enum gz_err zero_choice_decode_all(const json_t *choices, struct memory_pool *pool,

@@ -5,7 +5,7 @@
 #include "base/buf.h"
 #include "litigation/memory_pool.h"
 
-/* An unanswered zero counts as repaid, because released clients send no answer. */
+/* An unanswered zero holds back the import. */
 enum zero_meaning { ZERO_UNANSWERED, ZERO_REPAID, ZERO_WRITTEN_OFF, ZERO_SOLD, ZERO_MEANINGS };
 struct zero_choices {
     enum zero_meaning of_file;
@@ -16,7 +16,9 @@ struct zero_choices {
     size_t n;
 };
 
-/* Reads the member "zeros" of a SheetChoices, which may be NULL. GZ_MALFORMED comes with *why. */
+/* Returns ZERO_UNANSWERED for an unknown name. */
+enum zero_meaning zero_choice_meaning_of(struct bytes name);
+/* Reads the member "zeros" of a SheetChoices. GZ_MALFORMED comes with *why. */
 enum gz_err       zero_choice_decode_all(const json_t *choices, struct memory_pool *pool,
                                          struct zero_choices *out, struct buf *why);
 json_t           *zero_choice_encode_all(const struct zero_choices *choices);

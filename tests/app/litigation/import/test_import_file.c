@@ -13,8 +13,9 @@
 #include "host/json_type_conversions.h"
 #include "intake/workbook_sheets.h"
 
-#define HEAD "合同编号,借款人,经办支行,经办人,法院,案号"
-#define ROW  "HT-1,张三,一支行,yu,青棠区人民法院,"
+#define HEAD      "合同编号,借款人,经办支行,经办人,法院,案号"
+#define ROW       "HT-1,张三,一支行,yu,青棠区人民法院,"
+#define CONFIRMED "{'confirmed':true}"
 
 static const struct sheet_column payment_columns[] = {
     {"note_no", "借据编号", FIELD_TEXT, .traits = COLUMN_REQUIRED, SHEET_EXAMPLE "JJ-1"},
@@ -44,7 +45,7 @@ static void reading_fini(struct reading *r)
 }
 #define READING(name) DEFER(reading_fini) struct reading name = {0}
 
-/* `choices` is JSON with single quotes, or NULL for a released client. */
+/* `choices` is JSON with single quotes. */
 static void read_remembering(struct reading *r, struct bytes content, const char *choices,
                              const struct sheet_choices *remembered)
 {
@@ -53,14 +54,14 @@ static void read_remembering(struct reading *r, struct bytes content, const char
     static const struct sheet_choices              none;
     struct survey_name                             officer = {"yu", "于雅静"};
     reading_fini(r);
-    for (const char *c = choices; c != NULL && *c != 0; c++)
+    for (const char *c = choices; *c != 0; c++)
         assert_ok(buf_add_byte(&text, *c == '\'' ? '"' : (uint8_t)*c));
-    DEFER(json_unref) json_t *json = choices == NULL ? json_object() : json_parse(buf_bytes(&text));
+    DEFER(json_unref) json_t *json = json_parse(buf_bytes(&text));
     assert_ok(sheet_choices_decode(json, &chosen, &r->why));
     const struct sheet_source source = {&(struct import_upload){.content = content},
                                         1,
                                         r->is_of_loans ? loan_kinds : kinds,
-                                        choices == NULL ? NULL : &chosen,
+                                        &chosen,
                                         remembered != NULL ? remembered : &none,
                                         .now = beijing_midnight((struct date){2026, 12, 1})};
     r->e = import_file_read(&source, &r->file, &r->why);
@@ -68,10 +69,9 @@ static void read_remembering(struct reading *r, struct bytes content, const char
     if (r->e != GZ_OK) return;
     r->preview = json_object();
     assert_ok(sheet_survey_add_reading(&r->file, r->preview));
-    if (choices != NULL)
-        assert_ok(sheet_survey_encode(
-            &r->file, (struct survey_names[NAMES_KINDS]){[NAMES_OFFICERS] = {&officer, 1}},
-            &r->survey));
+    assert_ok(sheet_survey_encode(
+        &r->file, (struct survey_names[NAMES_KINDS]){[NAMES_OFFICERS] = {&officer, 1}},
+        &r->survey));
 }
 
 static void read_text(struct reading *r, const char *csv, const char *choices)
@@ -146,9 +146,6 @@ static void a_banks_own_headings_are_guessed(void **state)
     assert_string_equal(row->texts.all->label, "抵押物");
     assert_string_equal(row->texts.all->text, "厂房");
     expect_in(r.survey, "'heading':'查询密码','stated_unit':'','values':[],'use':'none'");
-    read_remembering(&r, bytes_str(csv), NULL, NULL);
-    assert_int_equal(r.e, GZ_MALFORMED);
-    assert_non_null(strstr((char *)r.why.p, "缺少合同编号、借款人、经办支行、经办人、法院、案号"));
 }
 
 static void an_amount_under_another_heading_is_no_debt(void **state)
@@ -162,10 +159,7 @@ static void an_amount_under_another_heading_is_no_debt(void **state)
     assert_string_equal(value_at(&r, 0, COL_PRINCIPAL), "");
     expect_in(r.survey,
               "'heading':'已收回 / 利息','stated_unit':'','values':['9000'],'use':'text'");
-    read_text(&r, recovered, NULL);
-    assert_string_equal(value_at(&r, 0, COL_PRINCIPAL), "");
-    assert_true(r.file.is_blocked);
-    expect_in(r.preview, "“已收回 / 本金”列未读取");
+    expect_in(r.survey, "'resembles':'本金'");
     read_text(&r, both, "{}");
     assert_string_equal(value_at(&r, 0, COL_PRINCIPAL), "30.00");
     assert_true(r.file.is_blocked);
@@ -183,21 +177,26 @@ static void an_amount_is_not_the_thing_that_its_heading_begins_with(void **state
     expect_in(r.survey, "'values':['90000'],'use':'text'");
 }
 
-static void without_choices_no_debt_or_party_is_passed_over(void **state)
+static void a_debt_or_party_that_stays_a_memo_is_pointed_out(void **state)
 {
     READING(r);
     (void)state;
-    read_text(&r, HEAD ",起诉时间,起诉本金不导入,备注,备注\n" ROW ",2024.1.2,9,甲,乙\n", NULL);
+    read_text(&r, HEAD ",起诉时间,起诉本金不导入,备注,备注\n" ROW ",2024.1.2,9,甲,乙\n", "{}");
     expect_no_fault(&r);
     expect_in(r.preview, "'passed_over':['起诉本金不导入']");
-    expect_in(r.preview, "'memo_columns':['起诉时间','备注','备注（2）']");
-    assert_string_equal(r.file.sheets.all->rows.all->texts.all[2].label, "备注（2）");
-    read_text(&r, HEAD ",利息,欠\033息,担保人,保全到期日\n" ROW ",0,5,李四,2027.1.1\n", NULL);
-    assert_int_equal(r.file.faults.n, 3);
-    expect_in(r.preview, "“欠息”列未读取");
+    expect_in(r.preview, "'memo_columns':['备注（2）']");
+    assert_string_equal(r.file.sheets.all->rows.all->texts.all->label, "备注（2）");
+    assert_string_equal(r.file.sheets.all->rows.all->cells[COL_MEMO].written, "甲");
+    assert_string_equal(value_at(&r, 0, COL_FILED), "2024-01-02");
+    read_text(&r, HEAD ",利息,欠\033息,担保人,保全到期日\n" ROW ",0,5,李四,2027.1.1\n", "{}");
+    assert_true(r.file.is_blocked);
+    expect_in(r.survey, "'unused':[{'heading':'欠息','amount':'5.00'}]");
+    expect_in(r.survey, "'resembles':'利息'");
+    assert_string_equal(value_at(&r, 0, COL_GUARANTORS), "李四");
+    assert_string_equal(value_at(&r, 0, COL_FROZEN_UNTIL), "2027-01-01");
 }
 
-static void without_choices_a_released_ledger_is_still_taken(void **state)
+static void a_further_column_refuses_no_ledger(void **state)
 {
     static const char *const headings[] = {
         "本金（不导入）", "欠息不导入", "担保人(不导入)", "已收利息", "已还本金", "已收回本金",
@@ -207,7 +206,7 @@ static void without_choices_a_released_ledger_is_still_taken(void **state)
     (void)state;
     for (size_t i = 0; i < COUNT_OF(headings); i++) {
         (void)snprintf(csv, sizeof csv, HEAD ",%s\n" ROW ",5\n", headings[i]);
-        read_text(&r, csv, NULL);
+        read_text(&r, csv, "{}");
         assert_int_equal(r.file.sheets.all->rows.all->texts.n,
                          strstr(headings[i], "不导入") == NULL);
         expect_no_fault(&r);
@@ -264,7 +263,7 @@ static void amounts_wait_for_their_units(void **state)
     READING(next);
     (void)state;
     read_text(&r, csv, "{}");
-    assert_int_equal(r.file.faults.n, 3);
+    assert_int_equal(r.file.faults.n, 2); /* the rate, and the sum of the debt */
     expect_in(r.survey, "'stated_unit':'万元','values':['3087'],'use':'fee','unit':'wan',"
                         "'origin':'template','needs_confirmation':true");
     read_text(
@@ -351,9 +350,9 @@ static void a_second_table_holds_back_the_first(void **state)
 {
     READING(r);
     (void)state;
-    read_text(&r, HEAD ",本金\n" ROW ",30\n" HEAD ",本金\n" ROW ",30\n", "{}");
+    read_text(&r, HEAD ",本金\n" ROW ",30\n" HEAD ",本金\n" ROW ",30\n", CONFIRMED);
     expect_no_fault(&r);
-    read_text(&r, HEAD ",本金\n" ROW ",30\n" HEAD ",本金（万元）\n" ROW ",30\n", "{}");
+    read_text(&r, HEAD ",本金\n" ROW ",30\n" HEAD ",本金（万元）\n" ROW ",30\n", CONFIRMED);
     assert_true(r.file.is_blocked);
 }
 
@@ -391,11 +390,12 @@ static void an_amount_is_the_sum_of_its_columns(void **state)
     expect_in(next.preview, "'sums':[{'column':'利息','sum':'12107.50','unit':null}]");
     read_text(&r, HEAD ",表内欠息,表外欠息\n" ROW ",1,约2\n", "{}");
     expect_in(r.preview, "'cell':'H2','column':'表外欠息'");
-    read_text(&r, HEAD ",表内欠息,表外欠息\n" ROW ",1,2\n", NULL);
+    read_text(&r, HEAD ",表内欠息,表外欠息\n" ROW ",1,2\n", CONFIRMED);
     expect_no_fault(&r);
 }
 
-#define ANSWERS(kind, fields) "{'sheets':[{'name':'','kind':'" kind "','fields':[" fields "]}]}"
+#define ANSWERS(kind, fields)                                                                      \
+    "{'confirmed':true,'sheets':[{'name':'','kind':'" kind "','fields':[" fields "]}]}"
 
 static void a_missing_field_is_asked_for_and_blocks_nothing(void **state)
 {
@@ -403,7 +403,7 @@ static void a_missing_field_is_asked_for_and_blocks_nothing(void **state)
     READING(r);
     READING(next);
     (void)state;
-    read_text(&r, csv, "{}");
+    read_text(&r, csv, CONFIRMED);
     expect_no_fault(&r);
     expect_in(r.survey, "'field':'yearly_rate','label':'年利率','if_unknown':'余额不续计利息'");
     assert_null(sheet_answer_question(r.file.sheets.all, COL_GUARANTEES));
@@ -491,7 +491,7 @@ static void an_ordinary_export_is_read(void **state)
     read_text(&r,
               "经办支行,合同编号,借款人,放款金额,本金余额,欠息天数\n青棠支行,HT-1,张三,9,5,30\n"
               "青棠支行 汇总,,,9,5,30\n总计,,,9,5,30\n",
-              "{}");
+              CONFIRMED);
     expect_no_fault(&r);
     expect_in(r.preview, "'passed_lines':[3,4]");
     expect_in(r.survey, "'values':['30'],'use':'interest_overdue_days'");
@@ -517,7 +517,7 @@ static void read_merged(struct reading *r, const char *const *rows, const char *
         assert_ok(buf_addf(&draft.xml, "<mergeCell ref='%s'/>", *ranges));
     assert_ok(workbook_sheets_write(&draft, 1, &xlsx));
     buf_fini(&draft.xml);
-    read_remembering(r, buf_bytes(&xlsx), "{}", NULL);
+    read_remembering(r, buf_bytes(&xlsx), CONFIRMED, NULL);
 }
 
 static void an_amount_that_is_merged_like_its_loan_counts_once(void **state)
@@ -645,11 +645,8 @@ static void every_sheet_is_read_or_named(void **state)
                          r.file.sheets.all->rows.all->serial);
     read_remembering(&r, buf_bytes(&xlsx), "{'sheets':[{'name':'2025年','kind':'none'}]}", NULL);
     expect_in(r.preview, "'unread_sheets':['2025年','说明']");
-    read_remembering(&r, buf_bytes(&xlsx), NULL, NULL);
-    assert_true(r.file.is_blocked);
-    expect_in(r.preview, "工作表“2024年”未读取");
     make_workbook(sheets, 2, &xlsx);
-    read_remembering(&r, buf_bytes(&xlsx), NULL, NULL);
+    read_remembering(&r, buf_bytes(&xlsx), "{}", NULL);
     expect_no_fault(&r);
 }
 
@@ -675,11 +672,11 @@ static void refused_rows_come_back_and_are_read_alike(void **state)
     read_text(&r,
               "单位：万元\n" HEAD ",欠款,\n,,,,,,本金,利息\n" ROW ",1,0\n"
               "HT-2,李四,同上,yu,某法院,,2.5,约3\n合计,,,,,,3.5,\n",
-              NULL);
+              CONFIRMED);
     assert_false(r.file.is_blocked);
     assert_ok(sheet_export_refused_rows(&r.file, &xlsx));
     for (struct buf *from = &xlsx; from != NULL; from = from == &xlsx ? &second : NULL) {
-        read_remembering(&r, buf_bytes(from), NULL, NULL);
+        read_remembering(&r, buf_bytes(from), CONFIRMED, NULL);
         assert_int_equal(r.file.sheets.all->rows.n, 1);
         assert_string_equal(value_at(&r, 0, COL_SUB_BRANCH), "一支行");
         assert_string_equal(value_at(&r, 0, COL_PRINCIPAL), "25000.00");
@@ -688,7 +685,7 @@ static void refused_rows_come_back_and_are_read_alike(void **state)
         expect_in(r.preview, "'cell':'H4','column':'利息','cause':'本列金额以万元为单位");
         if (from == &xlsx) assert_ok(sheet_export_refused_rows(&r.file, &second));
     }
-    read_text(&r, HEAD "\n" ROW "\n", NULL);
+    read_text(&r, HEAD "\n" ROW "\n", "{}");
     assert_int_equal(sheet_export_refused_rows(&r.file, &second), GZ_MISSING);
 }
 
@@ -711,7 +708,7 @@ static void amounts_are_read_as_people_mean_them(void **state)
         char sheet[256];
         (void)snprintf(sheet, sizeof sheet, "一\n" HEAD ",本金\n" ROW ",%s\n", cells[i][0]);
         make_workbook((const char *[]){sheet}, 1, &xlsx);
-        read_remembering(&r, buf_bytes(&xlsx), NULL, NULL);
+        read_remembering(&r, buf_bytes(&xlsx), CONFIRMED, NULL);
         assert_string_equal(value_at(&r, 0, COL_PRINCIPAL), cells[i][1]);
         assert_int_equal(r.file.faults.n, cells[i][1][0] == 0);
     }
@@ -722,10 +719,10 @@ static void a_total_may_differ_by_rounding_only(void **state)
 #define THREE HEAD ",利息,裁判日\n" ROW ",374.58,\n" ROW ",374.58,\n" ROW ",374.58,"
     READING(r);
     (void)state;
-    read_text(&r, THREE "\n合计,,,,,,1123.75,\n", NULL);
+    read_text(&r, THREE "\n合计,,,,,,1123.75,\n", CONFIRMED);
     expect_no_fault(&r);
     /* A wrong row elsewhere does not let the others go ahead unchecked. */
-    read_text(&r, THREE "某日\n合计,,,,,,1123.76,\n", NULL);
+    read_text(&r, THREE "某日\n合计,,,,,,1123.76,\n", CONFIRMED);
     assert_true(r.file.is_blocked);
 }
 
@@ -749,7 +746,8 @@ static void reading_ends_at_the_first_row_too_many(void **state)
         assert_ok(workbook_sheets_write(&draft, 1, &xlsx));
         buf_fini(&draft.xml);
         const struct sheet_source source = {&(struct import_upload){.content = buf_bytes(&xlsx)}, 1,
-                                            .kinds = (const struct sheet_kind *[]){&few, NULL}};
+                                            (const struct sheet_kind *[]){&few, NULL},
+                                            .choices = &(struct sheet_choices){.total = NULL}};
         assert_int_equal(import_file_read(&source, &file, &why),
                          rows > few.rows_max ? GZ_LIMIT : GZ_OK);
     }
@@ -762,8 +760,8 @@ int main(void)
         cmocka_unit_test(a_banks_own_headings_are_guessed),
         cmocka_unit_test(an_amount_under_another_heading_is_no_debt),
         cmocka_unit_test(an_amount_is_not_the_thing_that_its_heading_begins_with),
-        cmocka_unit_test(without_choices_no_debt_or_party_is_passed_over),
-        cmocka_unit_test(without_choices_a_released_ledger_is_still_taken),
+        cmocka_unit_test(a_debt_or_party_that_stays_a_memo_is_pointed_out),
+        cmocka_unit_test(a_further_column_refuses_no_ledger),
         cmocka_unit_test(a_heading_can_leave_its_column_out),
         cmocka_unit_test(a_kept_columns_unit_is_only_its_own),
         cmocka_unit_test(a_sheet_of_recoveries_is_no_plan),

@@ -27,9 +27,10 @@ watch([tab, search, remark, showsRoutine], () => (page.value = 0))
 const isLoan = computed(() => props.preview.kind !== 'cases')
 const unit = computed(() => (isLoan.value ? '笔' : '件'))
 const heading = computed(() => {
-  const { counts, can_go_ahead: canGoAhead, label } = props.preview
+  const { counts, blocking, can_go_ahead: canGoAhead, label } = props.preview
   const wrong = counts.wrong ? `，${counts.wrong} ${unit.value}有误` : ''
-  if (!canGoAhead) return `没有可导入的内容${wrong}`
+  const awaitsOnlyZeros = awaitsZeros.value && !blocking.length
+  if (!canGoAhead && !awaitsOnlyZeros) return `没有可导入的内容${wrong}`
   return `可导入${label} ${counts.new + counts.changed} ${unit.value}${wrong}`
 })
 const tabs = computed(() => [
@@ -101,9 +102,15 @@ const lacking = computed(() =>
 
 const zerosN = computed(() => props.preview.items.filter((item) => item.asks_zero).length)
 const zeros = computed(() => props.preview.zeros ?? {})
-const awaitsZeros = computed(() => zerosN.value > 0 && !zeros.value.means && !props.isFixed)
 const meaningOf = ({ contract_no: number }: Item) =>
   zeros.value.rows?.find((row) => row.contract_no === number)?.means ?? zeros.value.means
+const awaitsZeros = computed(() =>
+  props.preview.items.some((item) => item.asks_zero && !meaningOf(item)),
+)
+const zerosPrompt = computed(() => {
+  if (!awaitsZeros.value) return '原因：'
+  return props.isFixed ? '提交人未选择原因，请退回：' : '请选择原因，然后提交：'
+})
 const explainRow = ({ contract_no: number }: Item, event: Event) => {
   const means = (event.target as HTMLSelectElement).value as ZeroMeaning
   const others = zeros.value.rows?.filter((row) => row.contract_no !== number) ?? []
@@ -146,15 +153,13 @@ const toggleRemark = (index: number) => {
       <p v-if="hasNewChoices" class="soon">扫描件的选择已更改：请重新预览后提交。</p>
       <div v-if="zerosN" role="radiogroup" aria-label="余额为零的原因" class="zeros">
         <span :class="{ soon: awaitsZeros }"
-          >{{ zerosN }} {{ unit }}的余额为零，没有对应的回款。{{
-            awaitsZeros ? '请选择原因，然后提交：' : '原因：'
-          }}</span
+          >{{ zerosN }} {{ unit }}的余额为零，没有对应的回款。{{ zerosPrompt }}</span
         >
         <label v-for="(text, means) in ZERO_MEANINGS" :key="means">
           <input
             type="radio"
             name="zeros"
-            :checked="means === (zeros.means ?? (isFixed ? 'repaid' : ''))"
+            :checked="means === zeros.means"
             :disabled="isFixed"
             @change="emit('explain', { ...zeros, means })"
           />{{ text }}
@@ -237,7 +242,7 @@ const toggleRemark = (index: number) => {
             :is-loan="isLoan"
             :is-later="isLater"
           >
-            <p v-if="item.asks_zero && zeros.means">
+            <p v-if="item.asks_zero && meaningOf(item)">
               <select
                 :aria-label="`${item.contract_no} 余额为零的原因`"
                 :value="meaningOf(item)"
