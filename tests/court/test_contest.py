@@ -18,6 +18,7 @@ from support.court.court_commands import (
     RULING, SandboxCaseSystem, configure_case_system, connect_bank_to_platform, filing_status)
 from support.court.court_commands import CourtCommands
 from support.court.court_restore import CourtPageClient
+from support.court.docket_form import send_step
 from support.court.judgment_files import prefilled_values
 from support.waiting import until
 
@@ -81,6 +82,8 @@ class Case:
         return other
 
     def call(self, who, path, body=None, scan=None):
+        if path == "docket":
+            return send_step(self.staff[who], f"cases/ccb.sd/{self.reference}", body, scan)
         return self.staff[who].call("POST" if body else "GET",
                                     f"cases/ccb.sd/{self.reference}/{path}", body,
                                     scan and {"paper/1": ("scan", scan)})
@@ -260,8 +263,8 @@ def remand(case):
     answer = case.call("judge", "operative", first)
     check("a rate above 24 % is confirmed as the paper names it", answer[0] == 200, answer)
     enter("appeal", party=case.borrower)
-    enter("appeal_decision", text="发回重审")
-    check("a remand in words leaves no part to confirm",
+    enter("appeal_decision", result="remanded")
+    check("a remand leaves no part to confirm",
           case.call("judge", "operative", first)[0] == 409)
     enter("assigned", judge="colleague2")
     case.find(f"party-{case.guarantor}", "colleague", result="none")

@@ -9,6 +9,7 @@ import zipfile
 from decimal import Decimal
 
 from support.consortium import Checks, Consortium
+from support.court.docket_form import enter_step
 from support.court.judgment_files import prefilled_values
 from support.court.judgment_pdfs import (
     BODY,
@@ -96,10 +97,10 @@ class Case:
         """Replaces the case's judgment, and returns the form."""
         for place, entry in enumerate(self.judge.ask(self.path)["docket"], 1):
             if entry["code"] == "decision" and entry.get("can_strike"):
-                self.judge.ask(f"{self.path}/docket",
-                               {"code": "struck", "entry": place, "text": "登记有误"})
-        self.judge.ask(f"{self.path}/docket", {"code": "decision", "result": "judgment"},
-                       "paper/1", ("判决书.pdf", pdf))
+                enter_step(self.judge, self.path,
+                           {"code": "struck", "entry": place, "text": "登记有误"})
+        enter_step(self.judge, self.path, {"code": "decision", "result": "judgment"},
+                   ("判决书.pdf", pdf))
         return self.judge.ask(self.form)
 
     def is_refused(self, answers):
@@ -188,8 +189,8 @@ def check_paper_without_text(case, known):
 
 def check_correcting_ruling(case, pdf):
     checked = case.confirm(prefilled_values(case.seal(pdf)) | BESIDE)
-    case.judge.ask(f"{case.path}/docket", {"code": "correcting_ruling", "text": "补正"}, "paper/1",
-                   ("裁定书.pdf", text_to_pdf("民事裁定书\n裁定如下：\n“十日”补正为“三十日”。")))
+    enter_step(case.judge, case.path, {"code": "correcting_ruling", "text": "补正"},
+               ("裁定书.pdf", text_to_pdf("民事裁定书\n裁定如下：\n“十日”补正为“三十日”。")))
     labels = [part["check_label"]
               for part in (checked, case.judge.ask(case.path)["operative"]["confirmed"])]
     check("never says 「已人工核对」: a ruling has corrected the paper since",

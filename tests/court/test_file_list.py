@@ -14,6 +14,7 @@ from support.court.court_client import (
 from support.court.court_commands import (
     CourtCommands, SandboxCaseSystem, configure_case_system, filing_status)
 from support.court.court_restore import CourtPageClient
+from support.court.docket_form import enter_step
 from support.court.registered_suit import ELEMENTS, KEEPER, PARTICIPANTS, SHOP, date_in_days
 from support.defendant_portal import DefendantPortal
 from support.documents.minimal_files import jpeg, pdf
@@ -89,6 +90,9 @@ class Court:
 
     def items_from(self, number):
         return [(i["name"], i["is_restricted"]) for i in self.files()["items"][number - 1:]]
+
+    def enter(self, who, step, scan=None):
+        enter_step(who, "cases/ccb.sd/S", step, scan)
 
     def post(self, who, path, body, scan=None):
         answer = who.call("POST", f"cases/ccb.sd/S/{path}", body,
@@ -191,7 +195,7 @@ def check_zip(court, items):
 
 
 def check_defendants_papers(court, number):
-    court.post(court.clerk, "docket", {"code": "served", "on": date_in_days(0), "party": 2})
+    court.enter(court.clerk, {"code": "served", "on": date_in_days(0), "party": 2})
     keeper = court.page.sign_in_defendant(number, KEEPER, [SHOP])
     answer = keeper.submit("answer", answer={"remarks": "已还两万元"})[1]["number"]
     offer = keeper.submit("propose", months=12, monthly="20,000")[1]["number"]
@@ -239,7 +243,7 @@ def check_later_items(court):
     ruling.write_bytes(pdf("freeze"))
     court.desk.act("judge", "grant", "S-3", "--ruling", ruling)
     for text in "协助冻结通知书", "举证通知书":
-        court.post(court.clerk, "docket", {"code": "notice", "on": date_in_days(0), "text": text},
+        court.enter(court.clerk, {"code": "notice", "on": date_in_days(0), "text": text},
                    pdf(str(text.encode())))
     check("later papers are appended, and all of a preservation are restricted",
           court.items_from(22) == [
@@ -248,11 +252,11 @@ def check_later_items(court):
               ("026_保全申请.pdf", True), ("027_收件回执（财产保全）.pdf", True),
               ("028_裁定书.pdf", True), ("029_协助冻结通知书.pdf", True),
               ("030_举证通知书.pdf", False)], court.items_from(22))
-    court.post(court.judge, "docket", {"code": "decision", "on": date_in_days(0),
+    court.enter(court.judge, {"code": "decision", "on": date_in_days(0),
                                        "result": "ruling"}, pdf("a ruling of another case"))
     check("a judge's upload is appended", court.items_from(31) == [("031_民事裁定书.pdf", False)])
     place = len(filing_status(court.filer, "S")["docket"])
-    court.post(court.judge, "docket", {"code": "struck", "entry": place, "text": "传错了"})
+    court.enter(court.judge, {"code": "struck", "entry": place, "text": "传错了"})
     check("a struck paper keeps its number, and is not downloaded",
           court.files()["items"][30]["is_struck"]
           and not any("031_" in name for name in court.download("all", "S")[1].namelist()))
@@ -284,9 +288,9 @@ def check_changed_marks(court, number):
         (court.other, first), (court.clerk, first), (court.clerk, first), (court.clerk, first + 1))]
     check("he confirms each once, which ends the task", tries == [404, 200, 409, 200]
           and not court.tasks(court.clerk, MARK_TASK), tries)
-    court.post(court.clerk, "docket",
+    court.enter(court.clerk,
                {"code": "notice", "on": date_in_days(0), "text": "被告的和解方案"}, pdf("offer"))
-    court.post(court.clerk, "docket", {"code": "served", "on": date_in_days(0), "party": 3},
+    court.enter(court.clerk, {"code": "served", "on": date_in_days(0), "party": 3},
                pdf("proof"))
     check("an offer and a proof of service that staff upload are restricted",
           [mark for _, mark in court.items_from(first + 3)] == [True, True])

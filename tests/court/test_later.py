@@ -11,6 +11,7 @@ from support.court.court_client import (
     COURT, PDF, ROOT, CourtPlatform, build_filing, filing_document, filing_party, sm3)
 from support.court.court_commands import (
     RULING, CourtCommands, SandboxCaseSystem, configure_case_system, filing_status)
+from support.court.docket_form import SERVICES
 from support.waiting import until
 
 check = Checks()
@@ -56,6 +57,9 @@ class Case:
 
     def enter(self, who, code, *more, **members):
         """Is it taken?"""
+        if code in SERVICES:
+            members["way"] = "direct"
+            more += () if "--on" in more else ("--on", day(0))
         said = [word for name, value in members.items() for word in ("--set", f"{name}={value}")]
         return self.desk.act(who, "docket", self.reference, "--code", code, *said, *more) != 1
 
@@ -228,7 +232,7 @@ def after_the_judgment(chain, case, ruling):
     second = case.ask("appeal", amount="1000.00")
     check("a clerk registers one", case.desk.act("clerk", "register", second["reference"])["state"]
           == "accepted")
-    case.enter("clerk", "appeal_decision")
+    case.enter("clerk", "appeal_decision", result="upheld")
     for place in (1, 2, 4):
         case.enter("clerk", "final_served", party=place)
     check("the judge confirms the day of force", not case.enter("clerk", "effective")

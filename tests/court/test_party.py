@@ -15,6 +15,7 @@ from support.court.court_client import (
     upload_status_as_file)
 from support.court.court_commands import RULING, filing_status
 from support.court.court_restore import CourtPageClient, restore_older_backup
+from support.court.docket_form import enter_step
 from support.court.registered_suit import (
     CARD, COMPLAINT, GUARANTOR, KEEPER, LAWYER, PARTICIPANTS, PRESERVATION, SHOP, RegisteredSuit,
     date_in_days)
@@ -499,8 +500,7 @@ def check_misnamed_card(case):
     number = until(lambda: filing_status(case.filer, "M").get("case_number"))
     clerk, opened = CourtPageClient(case.desk_port, "clerk"), []
     for place, who in enumerate(([KEEPER, [SHOP]], [holder], [NAMESAKE]), 2):
-        clerk.call("POST", "cases/ccb.sd/M/docket",
-                   {"code": "served", "on": date_in_days(0), "party": place})
+        enter_step(clerk, "cases/ccb.sd/M", {"code": "served", "party": place})
         visitor = case.page.sign_in_defendant(number, *who)
         opened.append([visitor.get(f"suit/evidence/{path}")[0] for path in (1, "1/certificate", 2)])
     check("whatever the list calls it, a card opens for its holder alone, and a licence for all",

@@ -13,6 +13,7 @@ from support.court.court_client import PDF, ROOT, CourtPlatform, build_filing, f
 from support.court.court_commands import CourtCommands, configure_case_system
 from support.court.court_restore import CourtPageClient
 from support.court.court_services import CourtServices
+from support.court.docket_form import send_step
 from support.court.judgment_pdfs import text_to_pdf
 from support.documents.court_notices import scan
 from support.waiting import until
@@ -64,9 +65,7 @@ class Court:
         return steps
 
     def send(self, name, code, user=None, pdf=None, **members):
-        return (user or self.clerk).call("POST", f"cases/ccb.sd/{name}/docket",
-                                         {"code": code, **members},
-                                         pdf and {"paper/1": ("a.pdf", pdf)})
+        return send_step(user or self.clerk, f"cases/ccb.sd/{name}", {"code": code, **members}, pdf)
 
     def enter(self, *step, **members):
         status, answer = self.send(*step, **members)

@@ -10,6 +10,7 @@ from support.court.court_client import COURT, CourtPlatform, build_filing, filin
 from support.court.court_commands import CourtCommands, configure_case_system
 from support.court.court_restore import CourtPageClient
 from support.court.court_services import CourtServices
+from support.court.docket_form import enter_step
 from support.waiting import is_listening, until
 
 LISTS = ("inbox?view=decide", "inbox?view=accepted", "inbox?q=JJ-SERVED", "cases", "forwards")
@@ -80,8 +81,8 @@ class Court:
 
 
 def schedule_hearing(court, reference, day):
-    court.ask(f"cases/ccb.sd/{reference}/docket",
-              {"code": "hearing", "on": str(day), "time": "09:00", "room": "第一法庭"})
+    enter_step(court.staff, f"cases/ccb.sd/{reference}",
+               {"code": "hearing", "on": str(day), "time": "09:00", "room": "第一法庭"})
 
 
 def file_suits(court, filer, today):
@@ -94,7 +95,7 @@ def file_suits(court, filer, today):
     for reference in ("SERVED", "HEARD", "NEW"):
         court.ask(f"filings/ccb.sd/{reference}/acts", {"act": "accept"})
     until(lambda: court.ask("counts")["approved"] == 0)
-    court.ask("cases/ccb.sd/SERVED/docket", {"code": "served", "party": 2, "way": "post"})
+    enter_step(court.staff, "cases/ccb.sd/SERVED", {"code": "served", "party": 2, "way": "post"})
     schedule_hearing(court, "HEARD", today + timedelta(HEARD_AFTER_DAYS))
 
 

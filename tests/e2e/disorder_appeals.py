@@ -1,5 +1,6 @@
 """The lives of test_disorder.py whose judgment is struck, corrected or appealed. Whatever title
 remains takes effect on the same day as in the other lives, and the bank applies to enforce it."""
+from support.court.docket_form import enter_step
 from support.court.judgment_files import make_court_pdf, prefilled_values
 from support.year.borrower import BANK, BORROWER
 
@@ -194,8 +195,8 @@ class AppealHands(MoneyHands):
 
     def miscorrect(self, life, one, words="别案的笔误，应予补正。"):
         trial = LateTrial(self.courts, life, one.on)
-        trial.judge.ask(f"cases/{trial.name}/docket", {"code": "correcting_ruling"}, "paper/1",
-                        ("裁定书.pdf", make_court_pdf([words])))
+        enter_step(trial.judge, f"cases/{trial.name}", {"code": "correcting_ruling"},
+                   ("裁定书.pdf", make_court_pdf([words])))
         yield lambda: self.is_at_bank(life)
 
     def strike_correction(self, life, one):

@@ -2,6 +2,7 @@
 conditions, and has arrived when the last of them holds. So all lives wait together."""
 from types import SimpleNamespace
 
+from support.court.docket_form import enter_step
 from support.court.judgment_files import draft_to_pdf, prefilled_values
 from support.evidence_client import Api
 from support.year.borrower import BANK, BORROWER, GUARANTOR
@@ -257,9 +258,10 @@ class Hands:
     def reject_challenge(self, life, step):
         """The ruling is served at once on all but the challenger."""
         trial = LateTrial(self.courts, life, step.on)
-        trial.judge.ask(f"cases/{trial.name}/docket", {
-            "code": "jurisdiction_decided", "party": trial.place_of(BORROWER),
-            "result": "rejected"}, "paper/1", ("裁定书.pdf", PAPER))
+        enter_step(trial.judge, f"cases/{trial.name}",
+                   {"code": "jurisdiction_decided", "party": trial.place_of(BORROWER),
+                    "result": "rejected"},
+                   ("裁定书.pdf", PAPER))
         for party in {BANK, *life.party_names} - {BORROWER}:
             trial.enter("jurisdiction_ruled", party)
         yield lambda: self.is_at_bank(life)

@@ -15,6 +15,7 @@ from support import schemas
 from support.bank.case_commands import run_with_stdin
 from support.consortium import free_ports, run
 from support.court.court_client import SigningKey, signed_headers
+from support.court.registered_suit import date_in_days
 from support.http_api.route_table import ROUTES, Route
 from support.page_client import PREFIXES
 from support.robots.fake_robot import PIXEL, FakeRobot, UnixHttpConnection
@@ -411,8 +412,8 @@ def walk_sent_up(doors: RouteClients, route: Route, above: list[Person],
 
 def check_sent_up(doors: RouteClients, desk: list[Person], check: Any) -> None:
     """The higher court reads the case and changes nothing, and no other court finds it."""
-    for step in ({"code": "jurisdiction_ruled", "party": 1}, {"code": "appeal", "party": 1},
-                 {"code": "sent_up"}):
+    for step in ({"code": "jurisdiction_ruled", "party": 1, "way": "direct", "on": date_in_days(0)},
+                 {"code": "appeal", "party": 1}, {"code": "sent_up"}):
         said = send(doors.at, "court", "POST", f"/api/cases/ccb.sd/{doors.things['suit']}/docket",
                     json.dumps(step), desk[-1].headers)
         assert said[0] == 200, said

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from support.case_system_events import decide_motion, report_case_event
+from support.court.docket_form import enter_step
 from support.court.judgment_files import draft_to_pdf, prefilled_values
 from support.loans.scripted_loan import CourtStaffClient
 from support.waiting import until
@@ -265,8 +266,8 @@ class Trial:
     def enter_draft(self):
         """The unedited draft becomes the judgment."""
         paper = draft_to_pdf(self.judge.ask(f"cases/{self.name}/judgment.docx"))
-        self.judge.ask(f"cases/{self.name}/docket", {"code": "decision", "result": "judgment"},
-                       "paper/1", ("判决书.pdf", paper))
+        enter_step(self.judge, f"cases/{self.name}", {"code": "decision", "result": "judgment"},
+                   ("判决书.pdf", paper))
 
     def confirm_part(self, **typed):
         """确认判项. The judge adds only the reasons that the form requires."""

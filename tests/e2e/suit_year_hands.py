@@ -2,6 +2,7 @@
 suit_year_clicks.py does the same in Chromium."""
 from urllib.parse import urlencode
 
+from support.court.docket_form import enter_step
 from support.waiting import until
 from support.year.simulation import SETTLED_S
 
@@ -105,5 +106,4 @@ class RouteHands:
         assert status == 200, (name, act, said)
 
     def enter(self, person, name, entry, has_paper=False):
-        paper = ("paper/1", ("paper.pdf", PAPER)) * has_paper
-        person.ask(f"cases/{name}/docket", entry, *paper)
+        enter_step(person, f"cases/{name}", entry, PAPER if has_paper else None)

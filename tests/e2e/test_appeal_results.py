@@ -7,6 +7,7 @@ from contextlib import contextmanager, suppress
 from support.case_system_events import report_case_event
 from support.consortium import Checks, Consortium
 from support.court.court_client import sm3
+from support.court.docket_form import enter_step, send_step
 from support.court.judgment_files import make_court_pdf, prefilled_values
 from support.suits.served_suit import BANK, ServedSuit
 from support.waiting import until
@@ -140,7 +141,7 @@ class Suit(ServedSuit):
 
     @contextmanager
     def by_form(self, result):
-        said = self.enter_above(result, self.appeal_paper(result), result_reason="")
+        said = self.enter_above(result, self.appeal_paper(result))
         assert said[0] == 200, said
         self.serve("final_served")
         yield ""
@@ -151,6 +152,14 @@ class Suit(ServedSuit):
         self.report("二审裁判", result=WORDS[result], number=SECOND)
         self.serve("final_served")
         yield ""
+        self.strike_docket_entry("appeal_decision")
+
+    @contextmanager
+    def without_result(self):
+        """Only the case system can report a decision without saying what it is."""
+        self.report("二审裁判", paper=self.appeal_lines(""), number=SECOND)
+        self.serve("final_served")
+        yield
         self.strike_docket_entry("appeal_decision")
 
     @contextmanager
@@ -234,10 +243,10 @@ def check_correction(s, struck):
              court_due=True, bank_tasks={"sum_stopped"}, party_appeal=appeal_by)
     [listed] = s.rulings_page()["rulings"]
     s.add_docket_entry("decision_served", party=BANK)
-    assert s.judge.send(f"{s.case}/docket",
-                        {"code": "decision_served", "party": s.other, "paper": 1})[0] == 400
-    s.judge.ask(f"{s.case}/docket",
-                {"code": "decision_served", "party": s.other, "paper": listed["paper"]})
+    assert send_step(s.judge, s.case,
+                     {"code": "decision_served", "party": s.other, "paper": 1})[0] == 400
+    enter_step(s.judge, s.case,
+               {"code": "decision_served", "party": s.other, "paper": listed["paper"]})
     s.report("裁判送达", who=s.name)
     check("its services are not the judgment's", [e["code"] for e in s.docket()[-3:]]
           == ["ruling_served"] * 3
@@ -293,8 +302,8 @@ def check_papers(s, sums):
     results, freeing = list(WORDS), s.appeal_paper("changed")
     for result, other in zip(results, results[1:] + results[:1], strict=True):
         paper = s.appeal_paper(other)
-        said = [s.enter_above(result, paper, result_reason=""),
-                s.enter_at_bank("appeal_decided", paper, result=result, result_reason="")]
+        said = [s.enter_above(result, paper),
+                s.enter_at_bank("appeal_decided", paper, result=result)]
         check(f"{result} needs a reason beside a paper that says {other}",
               all(status == 400 and "不符" in answer["detail"] for status, answer in said), said)
     read = s.above.ask(f"{s.case}/docket/paper", {"code": "appeal_decision"}, "paper/1",
@@ -303,26 +312,20 @@ def check_papers(s, sums):
     check("a decision is no withdrawal", said[0] == 400 and "改判" in said[1]["detail"], said)
     check("the paper proposes its result", read["appeal"]["results"] == ["changed"], read)
 
-    assert s.enter_at_bank("appeal_decided", freeing, result="upheld")[0] == 200
-    s.expect("an older program's entry at the bank stops the sum", "bank", **stopped)
-    s.take_back_at_bank()
-    for enter in (lambda: s.enter_above("upheld", freeing),
-                  lambda: s.report("二审裁判", result=WORDS["upheld"],
-                                   paper=s.appeal_lines("changed"))):
-        enter()
-        s.serve("final_served")
-        s.expect("as does one at the court, or from the case system", **stopped,
-                 **dict.fromkeys(("court_day", "bank_day", "party_day", "phone_day")),
-                 bank_acts=["judgment", "settlement", "correction"])
-        check("nobody is told 维持原判, or enters it without a reason, and the court has a task",
-              "维持原判" not in str(s.defendant_page()["judgment"])
-              and s.enter_at_bank("appeal_decided", result="upheld", result_reason="")[0] == 400
-              and s.enter_above("upheld", result_reason="")[0] == 400
-              and "与文书不符" in str(s.above.ask("appeals")["open"]["rows"]))
-        assert s.enter_above("upheld", result_reason="所撤销的只是诉讼费")[0] == 200
-        s.expect("with a reason the result counts", **sums)
-        check("and the bank sees it", "只是诉讼费" in str(s.officer.ask(f"{s.route}/course")))
-        assert [s.strike_above("appeal_decision") for _ in range(2)] == [200, 200]
+    s.report("二审裁判", result=WORDS["upheld"], paper=s.appeal_lines("changed"))
+    s.serve("final_served")
+    s.expect("a report that its paper contradicts stops the sum", **stopped,
+             **dict.fromkeys(("court_day", "bank_day", "party_day", "phone_day")),
+             bank_acts=["judgment", "settlement", "correction"])
+    check("nobody is told 维持原判, or enters it without a reason, and the court has a task",
+          "维持原判" not in str(s.defendant_page()["judgment"])
+          and s.enter_at_bank("appeal_decided", result="upheld")[0] == 400
+          and s.enter_above("upheld")[0] == 400
+          and "与文书不符" in str(s.above.ask("appeals")["open"]["rows"]))
+    assert s.enter_above("upheld", result_reason="所撤销的只是诉讼费")[0] == 200
+    s.expect("with a reason the result counts", **sums)
+    check("and the bank sees it", "只是诉讼费" in str(s.officer.ask(f"{s.route}/course")))
+    assert [s.strike_above("appeal_decision") for _ in range(2)] == [200, 200]
 
     with s.by_form("changed"):
         [row] = s.above.ask("appeals/find", {"q": SECOND})["open"]["rows"]
@@ -336,7 +339,7 @@ def check_papers(s, sums):
 
 def check_new_parts(s):
     first = prefilled_values(s.judge.ask(f"{s.case}/operative"))
-    with s.by_form(""):
+    with s.without_result():
         s.expect("without a result the sum is stopped", **NO_SUMS, bank_tasks={"sum_stopped"},
                  bank_acts=["judgment", "upheld", "settlement", "correction"],
                  phone_day="2027-01-11")
@@ -365,7 +368,7 @@ def check_new_parts(s):
 
 def check_late_results(s, sums):
     first = prefilled_values(s.judge.ask(f"{s.case}/operative"))
-    with s.by_form(""):
+    with s.without_result():
         s.confirm(**first)
         s.add_docket_entry("appeal_decision", result="changed")
         s.expect("a late 改判 voids the part that was confirmed before it", **NO_SUMS,

@@ -278,8 +278,7 @@ def check_file(s, clerk):
 
 
 def check_second_instance(s, judge, clerk):
-    assert s.try_add_docket_entry(judge, "appeal_decision", PDF,
-                                  text="驳回上诉，维持原判")[0] == 200
+    assert s.try_add_docket_entry(judge, "appeal_decision", PDF, result="upheld")[0] == 200
     check("the higher court leaves an upheld operative part to the first court",
           [who.send(f"{s.case}/operative")[0] for who in (judge, s.judge)] == [403, 200])
     check("and then has the services to enter",

@@ -8,6 +8,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from time import time as unix_time
 
 from support.consortium import Checks, Consortium
+from support.court.docket_form import enter_step
 from support.court.judgment_pdfs import text_to_pdf
 from support.court.rules_gateway import RulesGateway
 from support.defendant_portal import DefendantPortal
@@ -208,7 +209,7 @@ def check_judgment(life, suit):
 
 
 def check_enforcement(life, portal, suit):
-    life.judge.ask(f"cases/ccb.sd/{suit}/docket", {"code": "effective"})
+    enter_step(life.judge, f"cases/ccb.sd/{suit}", {"code": "effective"})
     judgment = visit(life, portal, suit).get("suit")[1]["served"]["judgment"]
     has_all("the defendant sees the same award", str(judgment["operative"]), str(PRINCIPAL),
             str(INTEREST))
@@ -249,8 +250,9 @@ def main():
 
         life.go_to(HEARD - timedelta(1))
         for suit in suits:
-            life.clerk.ask(f"cases/ccb.sd/{suit}/docket", {
-                "code": "served", "party": life.places(suit)[1], "way": "post", "on": str(SERVED)})
+            enter_step(life.clerk, f"cases/ccb.sd/{suit}",
+                       {"code": "served", "party": life.places(suit)[1], "way": "post",
+                        "on": str(SERVED)})
         check_defendant(visit(life, portal, running))
         life.repay(RUNNING, REPAID, "20000.00", "10000.00")
         life.officer.ask(f"loans/{life.find_loan(MISTYPED)}/events", {

@@ -10,6 +10,7 @@ from support.court.court_client import PDF
 from support.court.court_commands import CourtCommands
 from support.court.court_restore import CourtPageClient
 from support.court.court_services import CourtServices, draft_and_approve_all, file_and_accept_suits
+from support.court.docket_form import enter_step
 from support.defendant_portal import DefendantClient, DefendantPortal
 from support.suits.defendant_phone_checks import (
     DefendantPhone, find_suit_with_guarantor, sign_in_officer)
@@ -106,7 +107,7 @@ class Suit:
         return answer[1]
 
     def enter(self, code, **members):
-        self.post(self.clerk, "docket", {"code": code, **members})
+        enter_step(self.clerk, f"cases/ccb.sd/{self.reference}", {"code": code, **members})
 
     def enter_domicile(self, result):
         self.enter("domicile", party=self.place, result=result)

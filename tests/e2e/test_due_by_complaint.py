@@ -9,6 +9,7 @@ from time import time as unix_time
 from types import SimpleNamespace
 
 from support.consortium import PROGRAM, Checks, Consortium
+from support.court.docket_form import enter_step
 from support.court.judgment_files import prefilled_values
 from support.court.judgment_pdfs import docx_paragraphs, text_to_pdf
 from support.defendant_portal import DefendantPortal
@@ -138,7 +139,7 @@ def file_online(life, online):
     until(lambda: life.clerk.ask("counts")["approved"] == 0)
     for step in ({"code": "assigned", "judge": JUDGE}, {"code": "fee_paid"},
                  {"code": "hearing", "on": str(HEARD), "time": "09:00", "room": "第一法庭"}):
-        life.clerk.ask(f"cases/ccb.sd/{online.suit}/docket", step)
+        enter_step(life.clerk, f"cases/ccb.sd/{online.suit}", step)
 
 
 def serve_online(life, online, twin, unserved):
@@ -146,16 +147,17 @@ def serve_online(life, online, twin, unserved):
     borrower, guarantor = life.places(online.suit)[1:]
 
     def serve(place, on):
-        life.clerk.ask(f"{case}/docket",
-                       {"code": "served", "party": place, "way": "post", "on": str(on)})
+        enter_step(life.clerk, case,
+                   {"code": "served", "party": place, "way": "post", "on": str(on)})
 
     serve(guarantor, date(2026, 3, 25))
     term, _ = term_and_sum(life, online.suit)
     check("service on the guarantor makes nothing due", "尚未送达借款人" in term["remark"], term)
     serve(borrower, date(2026, 3, 26))
     until(lambda: online.owed()["total"] != unserved)
-    life.clerk.ask(f"{case}/docket", {"code": "struck", "text": "日期登记有误",
-                                      "entry": len(life.clerk.ask(case)["docket"])})
+    enter_step(life.clerk, case,
+               {"code": "struck", "text": "日期登记有误",
+                "entry": len(life.clerk.ask(case)["docket"])})
     check("a struck service has no effect", until(lambda: online.owed()["total"] == unserved))
     serve(borrower, SERVED)
     check("the bank's debt is the twin's", until(lambda: online.owed() == twin.owed()),

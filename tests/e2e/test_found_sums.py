@@ -13,6 +13,7 @@ from types import SimpleNamespace
 
 from support.bank.case_commands import CaseCommands
 from support.consortium import Checks, Consortium
+from support.court.docket_form import enter_step, send_step
 from support.court.judgment_files import explain_answers, prefilled_values, remove_draft_marks
 from support.court.judgment_pdfs import text_to_pdf
 from support.defendant_portal import DefendantPortal
@@ -75,8 +76,7 @@ class Suit:
         self.case, self.judged = f"cases/ccb.sd/{self.reference}", f"suits/{self.reference}/judged"
         life.accept(self.reference, HEARD)
         self.place = life.places(self.reference)[1]
-        life.clerk.ask(f"{self.case}/docket",
-                       {"code": "served", "party": self.place, "way": "post"})
+        enter_step(life.clerk, self.case, {"code": "served", "party": self.place, "way": "post"})
         self.phone = DefendantPhone(SimpleNamespace(config=life.world.bank), life.world.port,
                                     loan["证件号"])
         life.people.append(self.phone)
@@ -97,10 +97,10 @@ class Suit:
         return self.life.judgment(self.reference)
 
     def seal(self, text):
-        self.life.judge.ask(f"{self.case}/docket", {"code": "decision", "result": "judgment"},
-                            "paper/1", ("判决书.pdf", text_to_pdf(text)))
+        enter_step(self.life.judge, self.case, {"code": "decision", "result": "judgment"},
+                   ("判决书.pdf", text_to_pdf(text)))
         for place in self.life.places(self.reference):
-            self.life.clerk.ask(f"{self.case}/docket", {"code": "decision_served", "party": place})
+            enter_step(self.life.clerk, self.case, {"code": "decision_served", "party": place})
         return self.life.judge.ask(f"{self.case}/operative")
 
     def seal_own_order(self, principal, day, interest):
@@ -149,7 +149,7 @@ class Suit:
         return visitor.get("suit")[1]["served"]["judgment"]["operative"]
 
     def take_effect(self):
-        self.life.judge.ask(f"{self.case}/docket", {"code": "effective"})
+        enter_step(self.life.judge, self.case, {"code": "effective"})
         until(self.debt, lambda debt: debt.get("pay_by"))
 
     def application(self):
@@ -183,9 +183,8 @@ def check_draft_with_gaps(suit):
         status, answer = judge.send("judgments/drafts", {"cases": [named], **more})
         check("a batch does not take it", status == 409 and "单独生成" in answer["detail"], answer)
     check("nor offers it", "draft" not in judge.ask(f"{suit.case}/sitting"))
-    status, answer = judge.send(f"{suit.case}/docket", {"code": "decision", "result": "judgment"},
-                                "paper/1", ("判决书.pdf", text_to_pdf(
-                                    re.sub(r"草\s*稿", "", suit.draft()))))
+    status, answer = send_step(judge, suit.case, {"code": "decision", "result": "judgment"},
+                               ("判决书.pdf", text_to_pdf(re.sub(r"草\s*稿", "", suit.draft()))))
     check("and its gaps keep it from the docket", status == 400 and "请补充" in str(answer), answer)
 
 

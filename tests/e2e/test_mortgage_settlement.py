@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 from support.consortium import Checks, Consortium
+from support.court.docket_form import enter_step
 from support.court.judgment_files import prefilled_values
 from support.court.judgment_pdfs import text_to_pdf
 from support.suits.mortgage_suit import FILED, FLAT, HEARD, B, MortgageSuit
@@ -21,10 +22,10 @@ def settle(life):
 
     route = f"suits/{life.suit}/judged"
     life.go_to(HEARD)
-    life.judge.ask(f"{life.case}/docket",
-                   {"code": "decision", "result": "mediation", "text": "分期归还"},
-                   "paper/1", ("调解书.pdf", text_to_pdf("民事调解书")))
-    life.judge.ask(f"{life.case}/docket", {"code": "effective", "on": str(HEARD), "text": "签收"})
+    enter_step(life.judge, life.case,
+               {"code": "decision", "result": "mediation", "text": "分期归还"},
+               ("调解书.pdf", text_to_pdf("民事调解书")))
+    enter_step(life.judge, life.case, {"code": "effective", "on": str(HEARD), "text": "签收"})
     life.submit()
     [form] = until(offers)[:1]
     answers = prefilled_values(form) | form.get("with", {}) | {

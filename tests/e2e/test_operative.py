@@ -11,6 +11,7 @@ from support import schemas
 from support.case_system_events import report_case_event
 from support.consortium import Checks, Consortium
 from support.court.court_services import file_and_accept_suits, filing_statuses
+from support.court.docket_form import enter_step
 from support.court.judgment_files import make_court_pdf, prefilled_values
 from support.defendant_portal import DefendantClient
 from support.loans.scripted_loan import CourtStaffClient
@@ -42,8 +43,7 @@ class Suit:
         return self.judge.ask(self.case)
 
     def enter(self, code, pdf=None, **members):
-        paper = ("paper/1", ("文书.pdf", pdf)) if pdf else ()
-        return self.judge.ask(f"{self.case}/docket", {"code": code, **members}, *paper)
+        return enter_step(self.judge, self.case, {"code": code, **members}, pdf)
 
     def strike(self, code):
         place = max(i for i, entry in enumerate(self.page()["docket"], 1)
@@ -349,7 +349,7 @@ def check_old_parts(s, paid, reworded):
     expect("until it is struck", of_the_data)
     s.strike("effective")
     s.enter("appeal", party=s.places[0])
-    s.enter("appeal_decision", text="维持原判")
+    s.enter("appeal_decision", result="upheld")
     check("an appeal's decision does not clear it", s.page()["operative"]["differs"])
 
 

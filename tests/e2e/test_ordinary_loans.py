@@ -12,6 +12,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.consortium import PROGRAM, ROOT, Checks, Consortium, free_ports
 from support.court.court_services import CourtServices, filing_statuses
+from support.court.docket_form import enter_step
 from support.court.judgment_pdfs import docx_paragraphs, text_to_pdf
 from support.documents.minimal_files import pdf
 from support.loans.claim_examples import (NAME, PARTY, BankWithoutLoans, ExampleLoan,
@@ -355,7 +356,7 @@ def read_judgment(w, loan, served):
     place = next(one["place"] for one in w.clerk.ask(case)["parties"] if one["name"] == served)
     for step in ({"code": "assigned", "judge": JUDGE}, {"code": "fee_paid"},
                  {"code": "served", "party": place, "way": "post"}):
-        w.clerk.ask(f"{case}/docket", step)
+        enter_step(w.clerk, case, step)
     page = w.judge.ask(f"{case}/contest")
     term = next(one for one in page["issues"] if one["key"] == "topic-3")
     if not check(f"{loan.line}: service on {served} makes the loan due",

@@ -348,7 +348,8 @@ def check_backup(bank, server):
     (bank.shared / "handed-in/waiting").write_text("an upload")
     (bank.root / "added.txt").write_text("上班 2026-03-07\n", "utf-8")
     for machine in bank.machines:  # also the one that is not active
-        must_run_guzheng("reference", "load", bank.root / "added.txt", "--config", machine.config)
+        must_run_guzheng("reference", "load", bank.root / "added.txt", "--config", machine.config,
+                         "--by", "su", "--reason", "公告")
     shelf, restored = bank.root / "backups", bank.root / "restored"
     must_run_guzheng("backup", "--config", bank.wait_for_active_machine().config, "--to", shelf)
     must_run_guzheng("restore", shelf, "--folder", restored, "--key", bank.root / "backup.pem",

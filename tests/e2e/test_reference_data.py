@@ -8,6 +8,7 @@ from decimal import Decimal
 from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.consortium import Checks, Consortium, free_ports, run
 from support.court.court_services import CourtServices, file_and_accept_suits
+from support.court.docket_form import enter_step
 from support.court.judgment_files import prefilled_values
 from support.court.judgment_pdfs import text_to_pdf
 from support.loans.scripted_loan import CourtStaffClient, StaffClient
@@ -37,7 +38,8 @@ check = Checks()
 def load(config, text, *options, encoding="utf-8"):
     file = config.with_name("added.txt")
     file.write_bytes(text.encode(encoding))
-    return run("reference", "load", file, "--config", config, *options)
+    return run("reference", "load", file, "--config", config,
+               *(options or ("--by", "su", "--reason", "公告")))
 
 
 def version_of(text):
@@ -78,15 +80,17 @@ def check_audit(config, port):
 
     auditor = StaffClient(port, config, "fei", "auditor")
     auditor.sign_in()
-    check("a load without a name is logged under the system's user",
-          audited() and all(line[0].startswith("os:") for line in audited()), audited())
     more = WHOLE + "放假 2027-05-08 2027-05-16 临时\n"
     signed = ("--by", "ren", "--reason", "临时通知")
     before, preview = audited(), load(config, more, "--dry-run", *signed).stdout
     check("a preview lists the changes, and makes none",
           preview.startswith("新增 放假 2027-05-08 至 2027-05-16\n检查通过") and audited() == before
           and "临时" not in run("reference", "show", "--config", config).stdout, preview)
-    check("an empty reason is refused", load(config, more, "--reason", " ").returncode == 1)
+    said = [load(config, more, *options)
+            for options in (signed[:2], signed[2:], (*signed[:3], " "))]
+    check("a load needs its person and its reason",
+          all(one.returncode == 1 and "--reason" in one.stderr for one in said)
+          and audited() == before, said)
     assert load(config, more, *signed).returncode == 0
     corrected = WHOLE + "更正 LPR 2026-01-20 2.8 3.3\n"
     said = load(config, corrected, *signed).stdout
@@ -130,7 +134,7 @@ def check_platform(config, judge, case):
                 if row["next"] == "答辩期届满"]
 
     for party in judge.ask(f"{case}/defendants")["parties"]:
-        judge.ask(f"{case}/docket", {"code": "served", "party": party["place"]})
+        enter_step(judge, case, {"code": "served", "party": party["place"]})
     check("only weekends count at first", answer_days() == ["2028-01-04"], judge.ask("cases"))
     wait_for_alarms(config, "holidays")
     check("check-config names the year", "2028 年" in run("check-config", config).stdout)
@@ -208,10 +212,10 @@ def main():
         judge = CourtStaffClient(port, platform, "fu", "judge", filed["court"])
         judge.sign_in()
         check_platform(platform, judge, case)
-        judge.ask(f"{case}/docket", {"code": "decision", "result": "judgment", "reason": "代班"},
-                  "paper/1", ("判决书.pdf", text_to_pdf("判决")))
+        enter_step(judge, case, {"code": "decision", "result": "judgment", "reason": "代班"},
+                   ("判决书.pdf", text_to_pdf("判决")))
         for party in [*judge.ask(f"{case}/defendants")["parties"], {"place": 1}]:
-            judge.ask(f"{case}/docket", {"code": "decision_served", "party": party["place"]})
+            enter_step(judge, case, {"code": "decision_served", "party": party["place"]})
         check_bank(desk.config, courts.pages_port, suit)
         check_refusals(desk.config)
         check_audit(desk.config, courts.pages_port)

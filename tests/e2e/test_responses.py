@@ -7,6 +7,7 @@ import urllib.request
 from support.bank.case_commands import PASSWORDS
 from support.consortium import Checks, Consortium, free_ports
 from support.court.court_services import file_and_accept_suits, filing_statuses
+from support.court.docket_form import enter_step
 from support.documents.minimal_files import png
 from support.loans.scripted_loan import SCAN, CourtStaffClient
 from support.robots.faulty_proxy import FaultyProxy
@@ -53,7 +54,7 @@ class Suit:
         self.officer, self.reviewer = (motions.BankStaffClient(
             w.courts.pages_port, name, PASSWORDS[name]) for name in ("yu", "feng"))
         self.place = self.defendant()["place"]
-        self.clerk.ask(f"{self.case}/docket", {"code": "served", "party": self.place})
+        enter_step(self.clerk, self.case, {"code": "served", "party": self.place})
 
     def defendant(self):
         return self.judge.ask(f"{self.case}/defendants")["parties"][0]
@@ -80,7 +81,7 @@ class Suit:
         docket = filing_statuses(self.w.desk)[self.reference]["docket"]
         entry = max(i for i, e in enumerate(docket, 1)
                     if e["code"] == code and e["by"] != "platform")
-        self.judge.ask(f"{self.case}/docket", {"code": "struck", "text": "已撤回", "entry": entry})
+        enter_step(self.judge, self.case, {"code": "struck", "text": "已撤回", "entry": entry})
 
     def offer(self, kind):
         offers = self.officer.must_send(f"suits/{self.reference}/motions")["offers"]
@@ -155,7 +156,7 @@ def check_reply(s):
     key = f"{s.place}_{number}"
     answers = {f"request_{key}": "请求驳回异议", f"reasons_{key}": "合同约定由贵院管辖"}
     stale = motions.draft(s.officer, s.reference, REPLY, **answers)
-    s.judge.ask(f"{s.case}/docket", {"code": "jurisdiction_ruled", "party": s.place})
+    enter_step(s.judge, s.case, {"code": "jurisdiction_ruled", "party": s.place})
     until(lambda: not s.is_due())
     check("a ruling ends the task and the draft",
           "outdated" in s.officer.must_send(motions.motion_api_path(stale)))
@@ -178,7 +179,7 @@ def check_other_ends(s):
     s.forward("hand_in", name="对账单")
     s.officer.must_send("filings/done",
                         {"reference": s.reference, "filing": s.reference, "task": "response_due"})
-    s.clerk.ask(f"{s.case}/docket", {"code": "proof_due", "until": s.w.date_in_days(6)})
+    enter_step(s.clerk, s.case, {"code": "proof_due", "until": s.w.date_in_days(6)})
     until(lambda: "proof" in s.loan.officer_todos())
     check("a task that the officer has closed stays closed, and he can still draft",
           not s.is_due() and "act" in s.offer(OPINION))

@@ -82,7 +82,7 @@ def check_before(desk, check, references):
 def mend(desk, reference):
     """What the clerk asks for: drafted anew, approved, and handed in on the site."""
     _, suit = desk.ask("yu", "show", reference)
-    for user, order in (("yu", ["draft", suit["contract_no"]]),
+    for user, order in (("yu", ["draft", suit["contract_no"], "--reply", "材料无误"]),
                         ("feng", ["approve", reference, "--confirm"]),
                         ("yu", ["file", reference, "--site"])):
         status, said = desk.ask(user, *order)

@@ -12,6 +12,7 @@ from support.case_system_events import report_case_event
 from support.consortium import Checks, Consortium, free_ports
 from support.court.court_client import PDF, FilingClient, SigningKey, evidence_item, filing_document
 from support.court.court_services import file_and_accept_suits, filing_statuses
+from support.court.docket_form import enter_step
 from support.court.judgment_files import docx_paragraphs, draft_to_pdf, prefilled_values
 from support.court.judgment_pdfs import remove_draft_marks, text_to_pdf
 from support.defendant_portal import DefendantClient
@@ -76,8 +77,8 @@ class Suit:
         self.loan.act(self.loan.phone, "propose", **self.loan.instalment_plan(**plan))
         self.loan.act(self.w.reviewer, "agree")
 
-    def enter(self, code, *paper, **members):
-        self.judge.ask(f"{self.case}/docket", {"code": code, **members}, *paper)
+    def enter(self, code, paper=None, **members):
+        enter_step(self.judge, self.case, {"code": code, **members}, paper)
 
     def request(self, liability="连带责任"):
         return motions.file(self.officer, self.reviewer, self.reference, "settlement",
@@ -265,7 +266,7 @@ def check_replies(s, motion):
 
 
 def check_new_requests(s, first, borrower):
-    s.clerk.ask(f"{s.case}/docket", {"code": "settlement_consent"}, "paper/1", TRANSCRIPT)
+    enter_step(s.clerk, s.case, {"code": "settlement_consent"}, TRANSCRIPT)
     check("the plaintiff's consent in court has its transcript", s.panel()["consent"]["sm3"])
     second = s.request("不承担责任")
     replaced = motions.wait(s.officer, first, lambda m: m["state"] == "replaced")
@@ -499,7 +500,7 @@ def check_split(s):
     check("the court counts each kind of interest up to the plan's day",
           split(form) == ["310.00", "360.00", "1.12"] and "倒推" not in str(form["warnings"]),
           (split(form), form["warnings"]))
-    s.enter("decision", "paper/1", ("调解书.pdf", text_to_pdf("调解")), result="mediation")
+    s.enter("decision", text_to_pdf("调解"), result="mediation")
     s.enter("decision_served", party=1)
     s.wait_for_bank()
     [act] = (act for stage in s.at_bank()["stages"] for act in stage["acts"]

@@ -10,6 +10,7 @@ from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.bank.mock_app_server import start_mock_app_server
 from support.consortium import Checks, Consortium, free_ports
 from support.court.court_services import file_and_accept_suits
+from support.court.docket_form import enter_step
 from support.court.judgment_pdfs import text_to_pdf
 from support.destruction import order
 from support.loans.scripted_loan import SCAN, CourtStaffClient, StaffClient
@@ -155,7 +156,7 @@ def check_service(w, loan):
                     404, "案件")
     clerk, case = staff[0], f"cases/ccb.sd/{loan.suit}"
     place = clerk.ask(f"{case}/defendants")["parties"][0]["place"]
-    clerk.ask(f"{case}/docket", {"code": "served", "party": place})
+    enter_step(clerk, case, {"code": "served", "party": place})
     until(loan.phone.suit_status)
     w.check("the phone opens the complaint and knows the court's page",
             "民事起诉状" in pdf_text(loan.phone.ask(f"{path}/complaint"))
@@ -193,7 +194,8 @@ def check_arrivals(w, loan, clerk):
             and w.officer.ask(file["href"].removeprefix("/api/")) == SCAN, shown)
     w.officer.ask("filings/done",
                   {"reference": loan.suit, "filing": loan.suit, "task": "party_paper"})
-    clerk.ask(f"cases/ccb.sd/{loan.suit}/docket", {"code": "proof_due", "until": w.date_in_days(6)})
+    enter_step(clerk, f"cases/ccb.sd/{loan.suit}",
+               {"code": "proof_due", "until": w.date_in_days(6)})
     duties = until(loan.officer_todos, lambda found: "proof" in found)
     w.check("other news does not bring the task back", "party_paper" not in duties)
     shown = forward(act="hand_in", name="收条", text="证明已还款")
@@ -232,8 +234,9 @@ def check_mediation(w, loan, judge):
             and "按和解协议制作调解书" in str(judge.ask("cases")), pdf_text(pdf))
     until(lambda: "settlement_request" not in loan.officer_todos())
     decision = text_to_pdf("民事调解书")
-    judge.ask(f"{case}/docket", {"code": "decision", "result": "mediation", "reason": "代班",
-                                 "text": "分期归还"}, "paper/1", ("调解书.pdf", decision))
+    enter_step(judge, case,
+               {"code": "decision", "result": "mediation", "reason": "代班", "text": "分期归还"},
+               ("调解书.pdf", decision))
     motions.wait(officer, motion, lambda m: m["state"] == "accepted")
     until(lambda: "part_due" in loan.officer_todos())
     w.check_refused("an unserved decision stays closed", loan.phone.call("GET", f"{path}/decision"),
@@ -249,7 +252,7 @@ def check_mediation(w, loan, judge):
     until(lambda: {"instalment",
                    "settlement_instalment"} & set(loan.officer_todos()) == {"instalment"})
     w.check("nor does its sum reach the phone", "owed" not in loan.phone.ask(loan.path))
-    judge.ask(f"{case}/docket", {"code": "effective", "on": w.date_in_days(0), "text": "当庭签收"})
+    enter_step(judge, case, {"code": "effective", "on": w.date_in_days(0), "text": "当庭签收"})
     until(lambda: loan.phone.ask(f"{path}/decision") == decision)
 
 

@@ -14,6 +14,7 @@ from support.court.court_client import (
 from support.court.court_commands import CourtCommands
 from support.court.court_commands import RULING, filing_status
 from support.court.court_restore import CourtPageClient
+from support.court.docket_form import enter_step
 from support.defendant_portal import PHOTO, DefendantPortal
 from support.evidence_client import Api
 from support.loans.scripted_loan import StaffClient
@@ -141,7 +142,7 @@ def check_defendants(chain, gateway, page, port):
         return lambda: who.call("POST", f"cases/ccb.sd/S/{path}", body,
                                 scan and {"paper/1": ("scan.pdf", scan)})
     today = clerk.call("GET", "session")[1]["today"]
-    assert enter(clerk, "docket", code="served", on=today, party=2)()[0] == 200
+    enter_step(clerk, "cases/ccb.sd/S", {"code": "served", "party": 2})
     visitor = page.sign_in_defendant(number, DEFENDANT)
 
     def hand_in(name):

@@ -226,7 +226,8 @@ def check_habits(desk, check, life, days):
           == ["party_bankrupt", "number", "supplement", "reversed", "same_payment"], drafted)
     answers = desk.chain.folder / "without.json"
     answers.write_text(json.dumps({"defendants": [
-        {"id_number": life.loan.guarantor.id_number, "sued": False}]}), encoding="utf-8")
+        {"id_number": life.loan.guarantor.id_number, "sued": False, "why": "已申报债权"}]}),
+        encoding="utf-8")
     drafted, shown = draft(desk, life, "--answers", answers)
     suit, paid = shown["suit"], next(e for e in life.diary.events if e.kind == "loan.repayment")
     asked = suit["claim"]["notes"][0]

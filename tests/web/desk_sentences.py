@@ -39,7 +39,7 @@ def prepare(world):
         "number": {"defendants": [{**other, "id_number": "379999197403180170"}]},
         "fee": {"costs": [{"name": "案件受理费", "amount": "2300.00", "date": day(5)}]},
         "voucher": {"costs": [{"name": "律师费", "amount": "3000.00", "date": day(5)}]},
-        "alone": {"defendants": [{"id_number": loan.who, "sued": False}]}}
+        "alone": {"defendants": [{"id_number": loan.who, "sued": False, "why": "下落不明"}]}}
     settings = json.loads(world.settings.read_text("utf-8"))
     settings["matters"] += [{"contract_no": f"HB-{key}", **said[key]} for key in said]
     text = settings["texts"][0]["contract"]

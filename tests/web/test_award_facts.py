@@ -14,6 +14,7 @@ from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium, free_ports
 from support.court.court_services import CourtServices, filing_statuses
+from support.court.docket_form import enter_step
 from support.documents.minimal_files import pdf
 from support.evidence_client import Api
 from support.loans.claim_examples import NAME, PARTY, BankWithoutLoans, ExampleLoan
@@ -172,8 +173,8 @@ def check_questions(w):
     s.claim_more("判令被告交还权属证书")
     s.file()
     s.find_as_claimed()
-    w.judge.ask(f"{s.case}/docket", {"code": "served", "party": 4,
-                                     "published_on": w.judge.ask("session")["today"]})
+    enter_step(w.judge, s.case,
+               {"code": "served", "party": 4, "published_on": w.judge.ask("session")["today"]})
     status, refusal = w.judge.send(f"{s.case}/judgment.docx")
     check("an unread limit blocks the draft", status == 409 and "周建的最高额" in refusal["detail"])
     environment = {"COURT": f"http://127.0.0.1:{w.port}", "PASSWORD": PASSWORD, "CASE": s.case}

@@ -14,6 +14,7 @@ from support.bank.case_commands import run_with_stdin
 from support.bank.mock_app_server import AppMessageHandler, start_mock_app_server
 from support.case_system_events import report_case_event
 from support.consortium import ROOT, Checks, Consortium, free_ports
+from support.court.docket_form import enter_step
 from support.defendant_portal import DefendantClient, DefendantPortal
 from support.documents.upload_samples import BROKEN, all_upload_samples
 from support.loans.scripted_loan import PASSWORD, CourtStaffClient, ScriptedLoan, StaffClient
@@ -191,7 +192,7 @@ def sue_in_october(s):
     shown = json.dumps([get(owner, p) for p in ("home", path, f"{path}/records")])
     check("before service nothing tells of the suit", told() == ["instalment.due"]
           and '"case.' not in shown and '"suit"' not in shown and '"reference"' not in shown)
-    s.clerk.ask(f"{s.case}/docket", {"code": "served", "on": str(OCTOBER), "party": SHOP})
+    enter_step(s.clerk, s.case, {"code": "served", "on": str(OCTOBER), "party": SHOP})
     until(lambda: "suit.served" in told())
 
 
@@ -223,8 +224,8 @@ def hand_in(s):
     check("both certificates prove the same record of March", all(
         status == 0 and report["entry"] == reports[0][1]["entry"]
         and report["entry"]["recorded_at"].startswith(str(MARCH)) for status, report in reports))
-    s.clerk.ask(f"{s.case}/docket",
-                {"code": "hearing", "on": "2026-10-29", "time": "09:00", "room": "第一法庭"})
+    enter_step(s.clerk, s.case,
+               {"code": "hearing", "on": "2026-10-29", "time": "09:00", "room": "第一法庭"})
 
 
 def remind_later(s):

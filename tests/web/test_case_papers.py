@@ -19,6 +19,7 @@ from support.court.court_commands import (
     PASSWORD, SandboxCaseSystem, configure_case_system, connect_bank_to_platform, filing_status)
 from support.court.court_commands import CourtCommands
 from support.court.court_restore import CourtPageClient
+from support.court.docket_form import enter_step
 from support.defendant_portal import PHOTO, DefendantPortal
 from support.documents.self_checking_html import alter_originals, open_embedded_archive
 from support.page_client import PageClient
@@ -94,9 +95,8 @@ class Suit:
         self.day = filing_status(self.filer, self.name)["docket"][-1]["at"][:10]
         self.place, self.defendant = next((i, p) for i, p in enumerate(self.line["participants"], 1)
                                           if p["role"] == "defendant")
-        served = self.clerk.call("POST", f"cases/ccb.sd/{self.name}/docket",
-                                 {"code": "served", "on": self.day, "party": self.place})
-        assert served[0] == 200, served
+        enter_step(self.clerk, f"cases/ccb.sd/{self.name}",
+                   {"code": "served", "on": self.day, "party": self.place})
         self.visitor = self.page.sign_in_defendant(*self.identity())
 
     def identity(self):

@@ -16,6 +16,7 @@ from support.court.court_client import (
     COURT, PDF, ROOT, CourtPlatform, build_filing, filing_document, filing_party)
 from support.court.court_commands import PASSWORD, CourtCommands, filing_status
 from support.court.court_restore import CourtPageClient
+from support.court.docket_form import enter_step
 from support.waiting import until
 
 check = Checks()
@@ -200,7 +201,7 @@ def counts(supervisor):
 def leave_paper_unforwarded(court):
     case, today = "cases/ccb.sd/ANSWERED", court.clerk.ask("GET", "session")[1]["today"]
     until(lambda: filing_status(court.filer, "ANSWERED").get("case_number"))
-    court.clerk.ask("POST", f"{case}/docket", {"code": "served", "on": today, "party": 2})
+    enter_step(court.clerk, case, {"code": "served", "on": today, "party": 2})
     court.clerk.ask("POST", f"{case}/defendants/2", {"act": "hand_in", "name": "收条", "on": today},
                     {"paper/1": ("scan.pdf", PDF)})
 

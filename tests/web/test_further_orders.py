@@ -9,6 +9,7 @@ from support.bank.case_commands import PASSWORDS
 from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium
 from support.court.court_services import file_and_accept_suits
+from support.court.docket_form import enter_step
 from support.court.judgment_files import prefilled_values
 from support.court.judgment_pdfs import PAGE, text_to_pdf
 from support.defendant_portal import DefendantClient
@@ -57,8 +58,8 @@ class Suit:
                        "code": code}
 
     def enter(self, code, text_of_paper=None, **members):
-        paper = ("paper/1", ("判决书.pdf", text_to_pdf(text_of_paper))) if text_of_paper else ()
-        self.judge.ask(f"{self.case}/docket", {"code": code, **members}, *paper)
+        enter_step(self.judge, self.case, {"code": code, **members},
+                   text_of_paper and text_to_pdf(text_of_paper))
 
     def strike_decision(self):
         docket = [entry["code"] for entry in self.judge.ask(self.case)["docket"]]

@@ -7,6 +7,7 @@ from types import SimpleNamespace
 
 from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium
+from support.court.docket_form import enter_step
 from support.court.judgment_files import prefilled_values
 from support.loans.scripted_loan import PASSWORD
 from support.suits import motions
@@ -75,7 +76,7 @@ def check_application(life):
     decision = life.judge.ask(life.case)["decision"]
     check("the appeal period begins when the publication has ended",
           decision["force_on"] == "2026-07-21", decision)
-    life.judge.ask(f"{life.case}/docket", {"code": "effective"})
+    enter_step(life.judge, life.case, {"code": "effective"})
     debt = until(lambda: life.debt(life.suit), lambda debt: "enforce_from" in debt)
     check("and delay interest runs for days, not for weeks",
           300 < float(debt["owed"]["delay"]) < 500, debt)

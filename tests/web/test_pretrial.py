@@ -11,6 +11,7 @@ from types import SimpleNamespace
 from support.bank.sheet_import import SheetImport
 from support.bank.staff_ui import run_browser_test
 from support.consortium import ROOT, Checks, Consortium
+from support.court.docket_form import send_step
 from support.court.judgment_pdfs import text_to_pdf
 from support.defendant_portal import DefendantPortal
 from support.loans.balance_sheet import make_person, make_scans, security_cells
@@ -98,7 +99,7 @@ def check_repeats(life, suit):
     before = life.clerk.ask(path)
     for step in ({"code": "assigned", "judge": JUDGE}, {"code": "fee_paid"},
                  {"code": "hearing", "on": str(HEARD), "time": "09:00", "room": "第一法庭"}):
-        check(f"{step['code']} is stored once", life.clerk.send(f"{path}/docket", step)[0] == 409)
+        check(f"{step['code']} is stored once", send_step(life.clerk, path, step)[0] == 409)
     file = "paper/1", ("a.pdf", text_to_pdf(f"受理案件通知书\n{before['case_number']}\n已立案。"))
     for what, who, count, status, words in (
             ("a second notice", life.clerk, 200, 409, "已发出通知书"),

@@ -10,6 +10,7 @@ from support.bank.bank_pages import BankPageClient
 from support.bank.case_commands import PASSWORDS
 from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium, run
+from support.court.docket_form import enter_step, send_step
 from support.court.judgment_pdfs import docx_paragraphs, text_to_pdf, unzip_drafts
 from support.court.undefended_cases import COURT, JUDGE, UndefendedCases
 from support.loans.scripted_loan import PASSWORD, CourtStaffClient
@@ -80,10 +81,9 @@ def publish_complaint(w):
     path = path_of(w.later[0])
     [party] = w.defendant_numbers(w.later[0]["reference"])
     step = {"code": "served", "party": party, "way": "publication"}
-    refuses("no publication precedes its paper", w.clerk.send(f"{path}/docket", {
+    refuses("no publication precedes its paper", send_step(w.clerk, path, {
         **step, "published_on": str(w.day - timedelta(PUBLICATION_DAYS + 1))}), 400, "早于")
-    w.clerk.ask(f"{path}/docket",
-                {**step, "published_on": str(w.day - timedelta(PUBLICATION_DAYS))})
+    enter_step(w.clerk, path, {**step, "published_on": str(w.day - timedelta(PUBLICATION_DAYS))})
 
 
 def check_publication_runs(w):
@@ -97,10 +97,11 @@ def check_publication_runs(w):
           page)
     check("the fee that was typed in the sitting is in the orders",
           "260" in str(w.judge.ask(f"{path}/judgment")["questions"]))
-    refuses("no reason gives it effect", w.judge.send(f"{path}/docket", {
+    refuses("no reason gives it effect", send_step(w.judge, path, {
         "code": "effective", "on": str(w.day), "text": "各方放弃上诉"}), 409, "公告")
-    refuses("an older page cannot call it served today", w.clerk.send(f"{path}/docket", {
-        "code": "decision_served", "party": party["place"], "text": "公告送达"}), 400, "刊登日期")
+    refuses("nobody can call it served today", send_step(w.clerk, path, {
+        "code": "decision_served", "party": party["place"], "way": "publication",
+        "on": str(w.day)}), 400, "刊登日期")
 
 
 def check_publication_ends(w):
@@ -109,17 +110,16 @@ def check_publication_ends(w):
     check("the platform enters the service when the period ends",
           page["parties"][-1]["served_on"] == str(w.day)
           and page["decision"]["force_on"] > str(w.day + timedelta(APPEAL_DAYS)), page)
-    w.clerk.ask(f"{path}/docket",
-                {"code": "struck", "entry": len(page["docket"]), "text": "有误"})
+    enter_step(w.clerk, path, {"code": "struck", "entry": len(page["docket"]), "text": "有误"})
     check("and its publication is struck with it",
           not {"served_on", "publication"} & w.clerk.ask(path)["parties"][-1].keys())
 
 
 def check_bank_doubts_effect(w):
     case = w.heard[0]
-    w.clerk.ask(f"{path_of(case)}/docket", {
-        "code": "decision_served", "party": w.defendant_numbers(case["reference"])[0],
-        "published_on": str(w.day)})
+    enter_step(w.clerk, path_of(case),
+               {"code": "decision_served", "party": w.defendant_numbers(case["reference"])[0],
+                "published_on": str(w.day)})
     check("an effect before a publication's end is the judge's to correct",
           "生效日期待更正" in w.judge.ask(path_of(case))["heading"])
     w.start_bank()
@@ -202,12 +202,12 @@ def judge_and_remand(w):
     path, guarantor = path_of(w.later[1]), w.defendant_numbers(w.later[1]["reference"])[-1]
     w.judge.ask(f"{path}/findings",
                 {"act": "save", "issue": f"party-{guarantor}", "result": "joint"})
-    w.judge.ask(f"{path}/docket", {"code": "decision", "result": "judgment", "reason": "提前开庭"},
-                "paper/1", ("判决书.pdf", text_to_pdf("民事判决书")))
+    enter_step(w.judge, path, {"code": "decision", "result": "judgment", "reason": "提前开庭"},
+               ("判决书.pdf", text_to_pdf("民事判决书")))
     for step in ({"code": "appeal", "party": guarantor},
                  {"code": "appeal_accepted", "text": APPEAL_NUMBER},
                  {"code": "appeal_decision", "result": "remanded"}):
-        w.judge.ask(f"{path}/docket", step)
+        enter_step(w.judge, path, step)
 
 
 def check_retrial(w):
@@ -215,18 +215,19 @@ def check_retrial(w):
     first_number = w.clerk.ask(path)["case_number"]
     other = CourtStaffClient(w.port, w.config, "second", "judge", COURT, person="周正")
     other.sign_in()
-    w.clerk.ask(f"{path}/docket", {"code": "assigned", "judge": JUDGE})
-    w.clerk.ask(f"{path}/docket",
-                {"code": "hearing", "on": str(w.day), "time": "09:00", "room": "第二法庭"})
+    enter_step(w.clerk, path, {"code": "assigned", "judge": JUDGE})
+    enter_step(w.clerk, path,
+               {"code": "hearing", "on": str(w.day), "time": "09:00", "room": "第二法庭"})
     for words in ("重审的案号", "另行组成合议庭", f"{JUDGE}参加过原审", "尚未认定", "出庭情况"):
         refuses(f"the retrial has no draft: {words}", w.judge.send(f"{path}/judgment.docx"), 409,
                 words)
     panel = {"code": "assigned", "panel": "审判长吴平、审判员周正、人民陪审员郑直"}
     refuses("the panel includes the judge",
-            w.clerk.send(f"{path}/docket", {**panel, "judge": JUDGE}), 400, "合议庭")
-    w.clerk.ask(f"{path}/docket", {**panel, "judge": "周正"})
-    w.clerk.ask(f"{path}/docket", {"code": "accepted", "result": "ordinary",
-                                   "case_number": RETRIAL_NUMBER, "on": str(w.day - timedelta(20))})
+            send_step(w.clerk, path, {**panel, "judge": JUDGE}), 400, "合议庭")
+    enter_step(w.clerk, path, {**panel, "judge": "周正"})
+    enter_step(w.clerk, path,
+               {"code": "accepted", "result": "ordinary", "case_number": RETRIAL_NUMBER,
+                "on": str(w.day - timedelta(20))})
     state = other.ask(f"{path}/sitting")
     other.ask("attendance", {"cases": [{**case, "hearing_on": str(w.day), "parties": [
         {**row, "came_on": str(w.day - timedelta(9)), "way": "post"}
@@ -263,7 +264,7 @@ def main():
             check(f"the pages: {phase}", run_browser_test(servers, "sitting", []))
 
         check_before(w)
-        w.clerk.ask(f"{path_of(w.heard[0])}/docket", {"code": "accepted", "result": "ordinary"})
+        enter_step(w.clerk, path_of(w.heard[0]), {"code": "accepted", "result": "ordinary"})
         publish_complaint(w)
         run_pages("hearing")
         check_after(w)

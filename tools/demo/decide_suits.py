@@ -89,7 +89,8 @@ class Suit:
 
     def serve_decision(self) -> None:
         for party in self.parties[self.count("decision_served"):]:
-            self.enter("decision_served", party=party["place"])
+            self.enter("decision_served", party=party["place"], way="direct",
+                       on=self.judge.ask("session")["today"])
 
     def confirm_force(self) -> None:
         decision = self.judge.ask(self.case)["decision"]

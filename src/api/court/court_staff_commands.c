@@ -1,10 +1,13 @@
 #include "api/court/court_staff_commands.h"
 
+#include <stdio.h>
+
 #include "api/court/staff_case_list.h"
 #include "api/court/case_detail_page.h"
 #include "api/court/filing_review_page.h"
 #include "api/socket_command_helpers.h"
 #include "app/court/desk/staff_filing_actions.h"
+#include "app/court/desk/docket_entry_form.h"
 #include "app/court/desk/manual_docket_entry.h"
 #include "app/court/filing/docket_recovery_after_restore.h"
 #include "app/court/cases_lost_in_restore.h"
@@ -53,10 +56,7 @@ static enum gz_err parse_staff_action_request(const json_t *request, struct staf
     JSON_EACH(reason, reasons)
         if (json_is_string(reason))
             o->reasons[o->reasons_n++] = bytes_str(json_string_value(reason));
-    /* Older clients send the PDF in the field "ruling"; newer ones send it in "paper". */
-    const struct bytes ruling = command_request_string_field(request, "ruling");
-    const struct bytes text =
-        ruling.n > 0 ? ruling : command_request_string_field(request, "paper");
+    const struct bytes text = command_request_string_field(request, "paper");
     TRY(buf_reserve(pdf, text.n + 1));
     if (text.n > 0) TRY(base64_decode(BASE64_STD_PADDED, text, pdf->p, pdf->cap, &pdf->n));
     o->pdf = buf_bytes(pdf);
@@ -164,6 +164,32 @@ static enum gz_err run_staff_command(struct court_staff_api_context *s, const st
     return refuse(why, GZ_MALFORMED, "不支持该状态");
 }
 
+static bool names_field(const struct buf *why, const char *label)
+{
+    char      quoted[128];
+    const int n = snprintf(quoted, sizeof quoted, "“%s”", label);
+    return why->n > 0 && memmem(why->p, why->n, quoted, (size_t)n) != NULL;
+}
+
+/* A refusal names its fields as the page labels them. */
+static enum gz_err add_options_to_refusal(struct buf *why)
+{
+    static const struct {
+        const char *label, *option;
+    } own[] = {{"日期", "--on"},
+               {PAPER_REASON_LABEL, "--paper-reason"},
+               {RESULT_REASON_LABEL, "--set " RESULT_REASON_KEY "=…"}};
+    const struct form_field *f;
+    for (size_t i = 0; i < COUNT_OF(own); i++)
+        if (names_field(why, own[i].label)) TRY(buf_addf(why, " (%s)", own[i].option));
+    for (size_t i = 0; (f = docket_form_field_at(i)) != NULL; i++) {
+        const bool has_own_option = strcmp(f->key, "text") == 0 || strcmp(f->key, "days") == 0;
+        if (names_field(why, f->label))
+            TRY(buf_addf(why, has_own_option ? " (--%s)" : " (--set %s=…)", f->key));
+    }
+    return GZ_OK;
+}
+
 /* Finds the request's route. A request without an "act" field means "list". */
 static enum gz_err find_command_route(const struct http_request *r, json_t *request,
                                       struct routed *out, struct buf *why)
@@ -183,5 +209,6 @@ enum gz_err court_staff_handle_command(void *ctx, const struct http_request *r,
     struct routed              found;
     enum gz_err                e = find_command_route(r, request, &found, &why);
     if (e == GZ_OK) e = run_staff_command(ctx, found.route, request, &answer, &why);
+    if (e != GZ_OK) TRY(add_options_to_refusal(&why));
     return command_write_reply(e, answer, &why, reply);
 }

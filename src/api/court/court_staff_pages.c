@@ -208,8 +208,7 @@ static enum gz_err post_docket_entry(void *ctx, struct page_call *call, json_t *
     struct staff_action_request o = {.action = "docket",
                                      .reference = filing_name_from_path(call),
                                      .text = json_member_bytes(call->body, "text"),
-                                     .docket_fields = call->body,
-                                     .can_give_reason = true};
+                                     .docket_fields = call->body};
     o.version = (uint64_t)json_member_int(call->body, "version");
     o.entry_id = json_member_int(call->body, "entry");
     (void)page_call_get_uploaded_file(call, "paper", 1, &o.pdf);

@@ -4,6 +4,7 @@
 #include "api/court/contested_case_page.h"
 #include "api/court/rulings_and_attendance_json.h"
 #include "app/court/desk/decision_draft_docx.h"
+#include "app/court/desk/decision_papers.h"
 #include "app/court/desk/mainland_domicile_check.h"
 #include "app/court/desk/pretrial_steps.h"
 #include "app/court/desk/proposed_judgment.h"
@@ -92,6 +93,8 @@ static json_t *service_json(const struct decoded_suit *c, enum docket_entry_code
     return JSON_OBJECT_OF(
         PUT("party", json_integer(place)), PUT("label", party->label),
         PUT("role", party->role_name),
+        PUT_IF(code == DOCKET_DECISION_SERVED, "paper",
+               json_integer(decision_papers_number(progress, code))),
         PUT_IF(served != NULL, "served_on", docket_entry_event_date(served)),
         PUT_IF(served == NULL && failed != NULL, "failed_on", docket_entry_event_date(failed)),
         PUT_IF(service_entry_was_published(&progress->docket, place), "was_published", json_true()),

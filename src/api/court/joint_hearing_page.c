@@ -103,10 +103,8 @@ static enum gz_err enter_stamped_judgment_in_docket(struct court_staff_api_conte
                                                        : json_deep_copy(on)),
         PUT("reason", judged->is_unusual ? json_member_str(call->body, "reason") : ""));
     TRY(buf_add_all(&name, judged->organisation, "/", judged->suit->reference));
-    struct staff_action_request o = {.action = "docket",
-                                     .reference = buf_bytes(&name),
-                                     .docket_fields = docket_fields,
-                                     .can_give_reason = true};
+    struct staff_action_request o = {
+        .action = "docket", .reference = buf_bytes(&name), .docket_fields = docket_fields};
     (void)page_call_get_uploaded_file(call, "paper", 1, &o.pdf);
     audit_note_add_accessed_filing(judged->suit->reference, judged->suit->id);
     TURN_TAKE(s->action_lock);

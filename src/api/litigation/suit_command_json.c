@@ -391,7 +391,8 @@ enum gz_err suit_draft_command_json(const struct litigation_context *l, const st
     x->request =
         (struct suit_draft_request){.is_contract_number = no != NULL,
                                     .typed_fields = json_object_get(request, "answers"),
-                                    .override_reasons = json_object_get(request, "decisions")};
+                                    .override_reasons = json_object_get(request, "decisions"),
+                                    .reply = json_string_value(json_object_get(request, "reply"))};
     const enum gz_err e = loans != NULL ? draft_suits_for_selected_loans(x, loans, why)
                           : no != NULL  ? queue_loan_for_suit_drafting(x, bytes_str(no), why)
                                         : draft_suits_for_overdue_loans(x, why);

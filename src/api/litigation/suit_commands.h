@@ -7,7 +7,7 @@
  * without a suit, and "found" is as in status.
  * - show {"reference"} → {…, "suit", "findings"}. "papers": true adds "papers":[{"name","pdf"}] in
  * Base64. With a list "references" instead, the response is {"suits":[…]}.
- * - draft {"contract_no" | "all": true, "answers", "decisions"} → {"drafts":[…]}
+ * - draft {"contract_no" | "all": true, "answers", "decisions", "reply"} → {"drafts":[…]}
  * - approve {"reference","version","confirm"} → as show
  * - return, drop {"reference","version","reason"} → as show
  * - check {"reference"} → the court's validation result with all errors. Nothing is filed.

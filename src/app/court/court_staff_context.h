@@ -52,9 +52,6 @@ struct staff_action_request {
     bool          is_same_person;
     /* For the action `docket`: the fields that the user typed (manual_docket_entry.h). */
     const json_t *docket_fields;
-    /* True if the client's form for manual docket entries lets staff type a reason for an unusual
-     * decision. */
-    bool          can_give_reason;
     bool          text_has_no_names; /* the program wrote `text`, so no names need masking */
 };
 

@@ -17,6 +17,5 @@ enum gz_err paper_reasons_decode(const json_t *request, struct paper_reasons *ou
                    json_member_str(form.values, PAPER_REASON_KEY));
     (void)snprintf(out->for_result, sizeof out->for_result, "%s",
                    json_member_str(form.values, RESULT_REASON_KEY));
-    out->is_result_asked = json_object_get(request, RESULT_REASON_KEY) != NULL;
     return GZ_OK;
 }

@@ -9,8 +9,6 @@ enum { PAPER_REASON_MAX = 200 }; /* in characters */
 struct paper_reasons {
     char for_paper[4 * PAPER_REASON_MAX + 1];  /* PAPER_REASON_KEY */
     char for_result[4 * PAPER_REASON_MAX + 1]; /* RESULT_REASON_KEY */
-    /* The request has that field, even if blank. Older programs lack it, and cannot be asked. */
-    bool is_result_asked;
 };
 /* GZ_MALFORMED: a reason is too long, or no text. */
 enum gz_err paper_reasons_decode(const json_t *request, struct paper_reasons *out, struct buf *why);

@@ -27,6 +27,7 @@ static const char usage[] =
     "       guzheng case show REFERENCE --user NAME [--files FOLDER]\n"
     "       guzheng case show REFERENCE… --user NAME --into FOLDER\n"
     "       guzheng case draft CONTRACT…|--all --user NAME [--answers F] [--decide CODE=REASON]\n"
+    "                    [--reply TEXT]\n"
     "       guzheng case approve REFERENCE --user NAME [--version N] [--confirm]\n"
     "       guzheng case return|drop REFERENCE --user NAME --reason TEXT\n"
     "       guzheng case check REFERENCE… --user NAME\n"
@@ -56,6 +57,7 @@ static const char usage[] =
     "  --answers  本案须由经办填写的事实 (JSON，见 docs/dev/litigation.md)\n"
     "  --decide   筛查结果为暂不能起诉但仍须起草的理由，如 balance=已与核心系统对账\n"
     "             not_due=理由 表示以起诉状宣布提前到期，可与多个合同或 --all 同用\n"
+    "  --reply    复核退回或法院要求补正后，不作修改的理由；用于尚未答复的各项\n"
     "  --confirm  已查看需要确认的提醒\n"
     "  --files    文书 (PDF) 与案件数据写入该目录\n"
     "  --into     同 --files，用于多件案件：每件写入该目录下以其编号命名的子目录\n"
@@ -73,8 +75,8 @@ static const char usage[] =
     "退出码：0 完成，1 被拒绝或须先处理，2 参数错误，4 银行进程无响应\n";
 
 struct suit_command_options {
-    const char *subcommand, *socket, *user, *answers, *reason, *files, *request, *task, *batch,
-        *contract;
+    const char *subcommand, *socket, *user, *answers, *reason, *reply, *files, *request, *task,
+        *batch, *contract;
     const char *scanned_document_name, *scan, *output_folder, *on, *way;
     json_t     *decisions;
     uint64_t    version;
@@ -158,6 +160,7 @@ static bool parse_suit_command_options(int argc, char **argv, struct suit_comman
         {"answers", .text = &o->answers},
         {"decide", .parse_value = parse_decision_option, .parse_target = o},
         {"reason", .text = &o->reason},
+        {"reply", .text = &o->reply},
         {"files", .text = &o->files},
         {"into", .text = &o->output_folder},
         {"request", .text = &o->request},
@@ -221,6 +224,7 @@ static json_t *build_suit_request(const struct suit_command_options *o, struct b
     if (o->decisions != NULL) json_object_set(r, "decisions", o->decisions);
     if (o->version != 0) json_object_set_new(r, "version", json_integer((json_int_t)o->version));
     if (o->reason != NULL) json_object_set_new(r, "reason", json_string(o->reason));
+    if (o->reply != NULL) json_object_set_new(r, "reply", json_string(o->reply));
     if (o->batch != NULL) json_object_set_new(r, "batch", json_string(o->batch));
     if (o->on != NULL) json_object_set_new(r, "on", json_string(o->on));
     if (o->way != NULL) json_object_set_new(r, "way", json_string(o->way));

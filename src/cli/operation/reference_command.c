@@ -10,14 +10,14 @@
 #include "host/command_line_options.h"
 #include "host/file.h"
 #include "host/host.h"
-#include "host/invoking_user.h"
 #include "process/process.h"
 #include "process/process_store.h"
 #include "process/reference_load.h"
 
 static const char usage[] =
     "usage: guzheng reference show --config F\n"
-    "       guzheng reference load FILE --config F [--by NAME --reason TEXT] [--dry-run]\n"
+    "       guzheng reference load FILE --config F --by NAME --reason TEXT\n"
+    "       guzheng reference load FILE --config F --dry-run\n"
     "  补充节假日安排和贷款市场报价利率 (LPR)，无须升级或重启。F 是银行或受理平台的配置。\n"
     "  show  输出已导入的内容，并在标准错误说明其版本和两项数据截至何时\n"
     "  load  检查 FILE，并以其替换已导入的内容，列出新增和删除的各项；有误的不作任何改动。\n"
@@ -26,7 +26,7 @@ static const char usage[] =
     "          上班 日期\n"
     "          LPR 公布日 一年期 五年期以上\n"
     "          更正 LPR 公布日 一年期 五年期以上    （更正程序自带的一期）\n"
-    "  --by、--reason  经办人和理由，与每项改动一同记入操作日志；省略的，记录操作系统的用户名\n"
+    "  --by、--reason  经办人和理由，与每项改动一同记入操作日志\n"
     "  --dry-run       只检查并列出改动，不导入\n"
     "退出码：0 成功，1 拒绝或失败，2 参数错误\n";
 
@@ -55,32 +55,24 @@ static enum gz_err show_reference_data(const struct config *c, struct buf *why)
     return print_version_and_reach(stderr, buf_bytes(&stored), why);
 }
 
-static bool is_absent_or_readable(const char *option)
+static bool is_readable(const char *option)
 {
-    return option == NULL ||
-           (text_is_utf8(bytes_str(option)) && text_says_something(bytes_str(option)));
+    return option != NULL && text_is_utf8(bytes_str(option)) &&
+           text_says_something(bytes_str(option));
 }
 
-/* Released scripts name neither a person nor a reason. The prefix keeps the system's user apart
- * from a login of the same name. */
 static enum gz_err load_reference_data(const struct config *c, const char *file,
                                        struct reference_load load, struct buf *why)
 {
-    DEFER(buf_fini) struct buf text = {0}, changes = {0}, system_user = {0};
-    if (!is_absent_or_readable(load.by) || !is_absent_or_readable(load.reason))
-        return refuse(why, GZ_MALFORMED, "--by 和 --reason 不能为空，且须是 UTF-8 文字");
+    DEFER(buf_fini) struct buf text = {0}, changes = {0};
+    if (!load.is_preview && (!is_readable(load.by) || !is_readable(load.reason)))
+        return refuse(why, GZ_MALFORMED, "请用 --by 和 --reason 写明经办人和理由，须是 UTF-8 文字");
     if (file_read(file, REFERENCE_FILE_MAX, &text) != GZ_OK)
         return refusef(why, GZ_IO, "%s 无法读取或超过 256 KB，请核对文件名和权限", file);
-    const bool is_explained = load.by != NULL && load.reason != NULL;
-    TRY(buf_addf(&system_user, "os:%s%c", invoking_user_login_name(), 0));
-    if (load.by == NULL) load.by = (const char *)system_user.p;
-    if (load.reason == NULL) load.reason = "未填写理由";
     load.text = buf_bytes(&text);
     TRY(reference_load_run(c, &load, &changes, why));
     printf("%.*s%s", (int)changes.n, (const char *)changes.p,
            load.is_preview ? "检查通过，尚未导入。导入后" : "已导入，数秒内生效。");
-    if (!load.is_preview && !is_explained)
-        fputs("今后请用 --by 和 --reason 写明经办人和理由，以便记入操作日志\n", stderr);
     return print_version_and_reach(stdout, load.text, why);
 }
 

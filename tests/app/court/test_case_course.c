@@ -351,14 +351,17 @@ static void assert_typed(const char *code, const char *typed, const char *refusa
 static void what_is_typed_is_refused_by_its_name(void **state)
 {
     (void)state;
-    assert_typed("decision_served", "{'party':1,'on':'2026-03-02'}", "");
+    assert_typed("decision_served", "{'party':1,'on':'2026-03-02','way':'post'}", "");
+    assert_typed("decision_served", "{'party':1,'on':'2026-03-02'}", "“送达方式”未填写");
+    assert_typed("decision_served", "{'party':1,'way':'post'}", "“日期”未填写");
     assert_typed("decision_served", "{'party':1,'on':'2026-03-01'}", "“日期”早于");
     assert_typed("decision_served", "{'party':1,'on':'2026-03-11'}", "“日期”晚于今日");
     assert_typed("decision_served", "{'party':1,'on':20260302}", "“日期”");
-    assert_typed("decision_served", "{'party':'2'}", "“当事人”"); /* an agent */
-    assert_typed("decision_served", "{'party':5}", "“当事人”");
-    assert_typed("served", "{'party':1}", "“当事人”");
-    assert_typed("served", "{'party':3,'until':'2026-04-01'}", "“截止日期”该节点无此项");
+    assert_typed("decision_served", "{'on':'2026-03-02','party':'2'}", "“当事人”"); /* an agent */
+    assert_typed("decision_served", "{'on':'2026-03-02','party':5}", "“当事人”");
+    assert_typed("served", "{'on':'2026-03-02','party':1}", "“当事人”");
+    assert_typed("served", "{'on':'2026-03-02','party':3,'until':'2026-04-01'}",
+                 "“截止日期”该节点无此项");
     assert_typed("hearing", "{'on':'2026-05-11','time':'09:30','room':'一'}", "");
     assert_typed("hearing", "{'on':'2026-05-11','time':'25:30','room':'一'}", "“时间”");
     assert_typed("hearing", "{'time':'09:30','room':'一'}", "“日期”");

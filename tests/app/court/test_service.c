@@ -146,10 +146,8 @@ static void staff_type_the_day_of_publication(void **state)
     assert_entry(TYPED, JUDGED ABROAD, "decision_served", APPEARED("09-01"), "published");
     assert_entry(TYPED, JUDGED, "decision_served", APPEARED("08-24"), "早于所送达的文书");
     assert_entry(TYPED, JUDGED, "final_served", APPEARED("09-01"), "没有可送达的文书");
-    assert_entry(TYPED, JUDGED, "decision_served", SAID("09-23", "公告送达"), "9月24日期满");
-    assert_entry(TYPED, JUDGED, "decision_served", SAID("09-24", "公告送达"), "served 2026-09-24");
-    assert_entry(TYPED, JUDGED PUBLISHED("09-20", "decision_served"), "decision_served",
-                 SAID("09-28", "公告送达"), "10月20日期满");
+    assert_entry(TYPED, JUDGED, "decision_served", SAID("09-23", "公告送达"), "公告刊登日期");
+    assert_entry(TYPED, JUDGED, "decision_served", SAID("09-24", "公告送达"), "公告刊登日期");
     assert_entry(TYPED, BEGUN STEP("08-25", "decision", ",'result':'mediation'"), "decision_served",
                  APPEARED("09-01"), "调解书");
     assert_entry(TYPED, BEGUN, "served", APPEARED("01-05"), "早于所送达的文书");
@@ -178,7 +176,6 @@ static void a_report_never_becomes_an_early_service(void **state)
     assert_entry(REPORTED, JUDGED NOTICE, "decision_served", SAID("09-23", "已送达"), "published");
     assert_entry(REPORTED, JUDGED NOTICE, "decision_served", SAID("09-24", "已送达"), "served");
     assert_entry(REPORTED, JUDGED NOTICE, "decision_served", SAID("09-23", "当面"), "served");
-    assert_entry(TYPED, JUDGED NOTICE, "decision_served", SAID("09-23", "已送达"), "served");
 }
 
 int main(void)

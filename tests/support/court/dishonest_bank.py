@@ -25,6 +25,7 @@ from support.court.court_client import (
     filing_party, sm3)
 from support.court.court_commands import CourtCommands, filing_status
 from support.court.court_restore import CourtPageClient
+from support.court.docket_form import enter_step
 from support.defendant_portal import DefendantPortal
 from support.waiting import until
 
@@ -380,17 +381,19 @@ class DishonestBank(CourtPlatform):
         code, _, answer = filer.ask("POST", "/v1/records", body, "application/json")
         return code, answer
 
-    def call_as_staff(self, user, path, body=None, scan=None):
-        """Calls /api/PATH as a member of the court's staff."""
+    def signed_in(self, user):
         if user not in self.staff:
             self.staff[user] = CourtPageClient(self.desk_port, user)
-        return self.staff[user].call("POST" if body else "GET", path, body,
-                                     scan and {"paper/1": ("scan.pdf", scan)})
+        return self.staff[user]
+
+    def call_as_staff(self, user, path, body=None, scan=None):
+        """Calls /api/PATH as a member of the court's staff."""
+        return self.signed_in(user).call("POST" if body else "GET", path, body,
+                                         scan and {"paper/1": ("scan.pdf", scan)})
 
     def add_docket_entry(self, user, reference, code, scan=None, **members):
         body = {"code": code, "on": str(self.calendar.now().date()), **members}
-        answer = self.call_as_staff(user, f"cases/{BANK}/{reference}/docket", body, scan)
-        assert answer[0] == 200, answer
+        enter_step(self.signed_in(user), f"cases/{BANK}/{reference}", body, scan)
 
     def serve_and_sign_in_borrower(self, reference):
         """Serves the complaint on the borrower, and signs the borrower in at the defendants'

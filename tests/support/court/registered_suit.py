@@ -8,6 +8,7 @@ from support.court.court_client import (
     record_contract)
 from support.court.court_commands import CourtCommands, filing_status
 from support.court.court_restore import CourtPageClient
+from support.court.docket_form import send_step
 from support.defendant_portal import DefendantClient, DefendantPortal
 from support.recovery.backups import make_backup_key
 from support.waiting import until
@@ -60,6 +61,8 @@ class RegisteredSuit:
     def post_as_staff(self, user, path, body, scan):
         if user not in self.staff:
             self.staff[user] = CourtPageClient(self.desk_port, user)
+        if path == "docket":
+            return send_step(self.staff[user], "cases/ccb.sd/S", body, scan)
         return self.staff[user].call("POST", f"cases/ccb.sd/S/{path}", body,
                                      scan and {"paper/1": ("scan.pdf", scan)})
 

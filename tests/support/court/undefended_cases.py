@@ -10,6 +10,7 @@ from support.clock import WITH_FAKETIME
 from support.consortium import COURTS, ROOT, free_ports
 from support.court.court_commands import configure_case_system
 from support.court.court_services import CourtServices, filing_statuses
+from support.court.docket_form import enter_step
 from support.loans.generated_loans import copy_generator_output
 from support.loans.scripted_loan import CourtStaffClient
 from support.waiting import until
@@ -110,7 +111,7 @@ class UndefendedCases:
         for step in ({"code": "assigned", "judge": JUDGE}, {"code": "fee_paid"},
                      {"code": "hearing", "on": str(day), "time": "09:00", "room": "第一法庭"},
                      *({"code": "served", "party": place, "way": "post"} for place in defendants)):
-            self.clerk.ask(f"cases/ccb.sd/{reference}/docket", step)
+            enter_step(self.clerk, f"cases/ccb.sd/{reference}", step)
 
     def restart_on_hearing_day(self):
         """Restarts the court with its clock at noon of the hearing day. The other processes stay

@@ -11,6 +11,7 @@ from typing import Any
 from support.bank.case_commands import run_with_stdin
 from support.case_system_events import report_case_event
 from support.court.judgment_files import explain_answers
+from support.court.registered_suit import date_in_days
 from support.evidence_client import Api
 from support.page_client import PageClient
 from support.suits import motions
@@ -207,7 +208,8 @@ def check_whole_case_on_phones(desk: Any, courts: Any,
     check("the other sees nothing yet", not second.suit_status()
           and second.ask(f"suits/{reference}")["status"] == 404, second.ask("home"))
     enter = (status()["court"], "docket", reference, "--code")
-    courts.run_as_clerk(*enter, "served", "--set", f"party={status()['docket'][-1]['party'] + 1}")
+    courts.run_as_clerk(*enter, "served", "--set", f"party={status()['docket'][-1]['party'] + 1}",
+                        "--set", "way=direct", "--on", date_in_days(0))
     was_shown = until(second.suit_status)
     courts.run_as_clerk(*enter, "struck", "--entry", str(len(status()["docket"])), "--text",
                         "登错了人")

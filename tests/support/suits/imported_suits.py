@@ -3,6 +3,7 @@ from types import SimpleNamespace
 
 from support.bank.sheet_import import SheetImport
 from support.consortium import free_ports
+from support.court.docket_form import enter_step
 from support.court.judgment_pdfs import docx_paragraphs
 from support.loans.scripted_loan import CourtStaffClient, StaffClient
 from support.suits.lived_suit import JUDGE, Life
@@ -70,7 +71,7 @@ class ImportedSuits(Life):
         until(lambda: self.clerk.ask("counts")["approved"] == 0)
         for step in ({"code": "assigned", "judge": JUDGE}, {"code": "fee_paid"},
                      {"code": "hearing", "on": str(heard_on), "time": "09:00", "room": "第一法庭"}):
-            self.clerk.ask(f"cases/ccb.sd/{suit}/docket", step)
+            enter_step(self.clerk, f"cases/ccb.sd/{suit}", step)
 
     def contest(self, suit):
         page = self.judge.ask(f"cases/ccb.sd/{suit}/contest")

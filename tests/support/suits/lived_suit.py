@@ -4,6 +4,7 @@ from datetime import date, datetime, time
 from types import SimpleNamespace
 
 from support.consortium import ROOT, free_ports
+from support.court.docket_form import enter_step
 from support.court.judgment_files import prefilled_values
 from support.court.judgment_pdfs import docx_paragraphs, remove_draft_marks, text_to_pdf
 from support.loans.scripted_loan import CourtStaffClient, ScriptedLoan, StaffClient
@@ -105,7 +106,7 @@ class Life:
                      {"code": "hearing", "on": str(heard_on), "time": "09:00", "room": "第一法庭"},
                      *({"code": "served", "party": place, "way": "post"}
                        for place in self.places(suit)[1:])):
-            self.clerk.ask(f"cases/ccb.sd/{suit}/docket", step)
+            enter_step(self.clerk, f"cases/ccb.sd/{suit}", step)
 
     def hear(self, suit):
         """Enters the attendance, and finds each defendant liable as claimed."""
@@ -125,11 +126,11 @@ class Life:
         self.hear(suit)
         text = remove_draft_marks("\n".join(docx_paragraphs(
             self.judge.ask(f"{case}/judgment.docx"))))
-        self.judge.ask(f"{case}/docket", {"code": "decision", "result": "judgment"}, "paper/1",
-                       ("判决书.pdf", text_to_pdf(text)))
+        enter_step(self.judge, case, {"code": "decision", "result": "judgment"},
+                   ("判决书.pdf", text_to_pdf(text)))
         self.judge.ask(f"{case}/operative", prefilled_values(self.judge.ask(f"{case}/operative")))
         for place in self.places(suit):
-            self.clerk.ask(f"{case}/docket", {"code": "decision_served", "party": place})
+            enter_step(self.clerk, case, {"code": "decision_served", "party": place})
         act = until(lambda: [stage for stage in self.officer.ask(f"suits/{suit}/judged")["stages"]
                              if stage["state"] == "法院判项待采用"])[0]["acts"][0]
         self.officer.ask(f"suits/{suit}/judged",

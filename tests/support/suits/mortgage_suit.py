@@ -4,6 +4,7 @@ and A by publication. Call the steps in their order. All people are invented."""
 from datetime import date, timedelta
 from types import SimpleNamespace
 
+from support.court.docket_form import enter_step
 from support.court.judgment_files import prefilled_values
 from support.court.judgment_pdfs import remove_draft_marks, text_to_pdf
 from support.suits.defendant_phone_checks import DefendantPhone
@@ -70,12 +71,12 @@ class MortgageSuit(ImportedSuits):
     def serve_complaint(self):
         """Ends on the day of A's notice."""
         self.accept(self.suit, HEARD)
-        self.clerk.ask(f"{self.case}/docket", {"code": "accepted", "result": "ordinary"})
+        enter_step(self.clerk, self.case, {"code": "accepted", "result": "ordinary"})
         self.go_to(PUBLISHED)
         b, a = self.places(self.suit)[1:]
         for step in ({"party": b, "way": "post", "on": str(B_SERVED)},
                      {"party": a, "way": "publication", "published_on": str(PUBLISHED)}):
-            self.clerk.ask(f"{self.case}/docket", {"code": "served", **step})
+            enter_step(self.clerk, self.case, {"code": "served", **step})
         self.submit()
 
     def hear(self):
@@ -98,14 +99,14 @@ class MortgageSuit(ImportedSuits):
 
     def enter_judgment(self, text):
         """Returns the judge's form beside the paper."""
-        self.judge.ask(f"{self.case}/docket", {"code": "decision", "result": "judgment"}, "paper/1",
-                       ("判决书.pdf", text_to_pdf(text)))
+        enter_step(self.judge, self.case, {"code": "decision", "result": "judgment"},
+                   ("判决书.pdf", text_to_pdf(text)))
         return self.judge.ask(f"{self.case}/operative")
 
     def serve_judgment(self):
         for place in self.places(self.suit):
-            self.clerk.ask(f"{self.case}/docket",
-                           {"code": "decision_served", "party": place, "way": "post"})
+            enter_step(self.clerk, self.case,
+                       {"code": "decision_served", "party": place, "way": "post"})
 
     def adopt_at_bank(self):
         route = f"suits/{self.suit}/judged"

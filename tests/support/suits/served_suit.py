@@ -6,6 +6,7 @@ from support.bank.case_commands import CaseCommands
 from support.case_system_events import report_case_event
 from support.consortium import free_ports
 from support.court.court_services import CourtServices, draft_and_approve_all, file_and_accept_suits
+from support.court.docket_form import send_step
 from support.defendant_portal import DefendantClient, DefendantPortal
 from support.loans.scripted_loan import CourtStaffClient, StaffClient
 from support.suits.defendant_phone_checks import DefendantPhone, find_suit_with_guarantor
@@ -87,8 +88,7 @@ class ServedSuit:
         return str(date.fromisoformat(self.today) + timedelta(ahead))
 
     def try_add_docket_entry(self, who, code, paper=None, **members):
-        return who.call("POST", f"{self.case}/docket", {"code": code, **members},
-                        paper and {"paper/1": ("裁定书.pdf", paper)})
+        return send_step(who, self.case, {"code": code, **members}, paper)
 
     def add_docket_entry(self, code, paper=None, **members):
         status, answer = self.try_add_docket_entry(self.judge, code, paper, **members)

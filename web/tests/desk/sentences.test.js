@@ -388,7 +388,7 @@ test('a draft that was given back is answered line by line', async () => {
   await sendNow(feng, () => fill(now(feng), { 修改意见: '被告电话是空号\n\n利息请再核一遍' }))
   await title(feng, '复核人已退回，须修改 2 项')
   const again = await ask('yu', `suits/${loan.id}/draft`, { act: 'draft' })
-  assert.deepEqual([again.http, /尚有 2 项未答复/.test(again.detail)], [409, true])
+  assert.deepEqual([again.outcome, /尚有 2 项未答复/.test(again.why)], ['stopped', true])
   const { key } = (await must('yu', `suits/${loan.id}`)).now.demands[0]
   const answer = (user, more) => ask(user, `suits/${loan.id}/answers`, { demand: key, ...more })
   assert.equal((await answer('feng', { act: 'explain', why: '不改' })).http, 403)

@@ -14,8 +14,3 @@ enum gz_err next_steps_panel_add_to_page(const struct litigation_context *l,
  * longer exists, or nothing was edited. call->why has the details. */
 enum gz_err draft_problem_store_staff_response(const struct litigation_context *l,
                                                struct page_call *call, struct suit_view *v);
-/* Returns GZ_CONFLICT if staff try to redraft a rejected suit before answering the requested
- * changes, and the new draft would equal the rejected one. Only requests from the web page are
- * checked, because other API clients have no way to answer. */
-enum gz_err suit_check_redraft_allowed(const struct litigation_context *l, struct page_call *call,
-                                       struct suit_view *v);

@@ -9,10 +9,6 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-/* The maximum length in bytes of the reason that staff give in response to a problem in a draft. A
- * reason for overriding a pre-suit check is limited by DECISION_MAX instead. */
-enum { REASON_MAX = 1500 };
-
 /* A request in which staff respond to a problem that holds up a suit's draft, and that response as
  * the JSON to be stored. */
 struct draft_problem_response_request {
@@ -45,11 +41,8 @@ static json_t *find_message_of_overridable_failed_check(const struct next_steps_
 static enum gz_err copy_reason_into_staff_response(const struct draft_problem_response_request *a,
                                                    size_t max_bytes)
 {
-    json_t      *why = printable_single_line_json_string(json_member_bytes(a->call->body, "why"));
-    const size_t n = json_string_length(why);
-    json_object_set_new(a->answer, "why", why);
-    if (n > 0 && n <= max_bytes) return GZ_OK;
-    return refusef(&a->call->why, GZ_MALFORMED, "请填写理由，最多 %zu 个字", max_bytes / 3);
+    return change_request_answer_put_reason(a->answer, json_member_bytes(a->call->body, "why"),
+                                            max_bytes, &a->call->why);
 }
 
 static enum gz_err store_choice_to_resend_or_not_sue(const struct draft_problem_response_request *a)
@@ -84,7 +77,7 @@ static enum gz_err build_response_to_change_request(const struct next_steps_pane
 {
     json_object_set_new(a->answer, "words", json_string(request->title));
     if (strcmp(a->action_name, "explain") == 0)
-        return copy_reason_into_staff_response(a, REASON_MAX);
+        return copy_reason_into_staff_response(a, CHANGE_REQUEST_REASON_MAX);
     if (strcmp(a->action_name, "again") == 0 && request->from == REQUESTED_BY_COURT)
         return store_choice_to_resend_or_not_sue(a);
     if (strcmp(a->action_name, "mended") != 0)
@@ -101,7 +94,7 @@ static enum gz_err build_staff_response_to_draft_problem(const struct next_steps
     if (is_end) {
         json_object_set_new(a->answer, "words", json_string(""));
         TRY(store_choice_to_resend_or_not_sue(a));
-        return copy_reason_into_staff_response(a, REASON_MAX);
+        return copy_reason_into_staff_response(a, CHANGE_REQUEST_REASON_MAX);
     }
     if (strcmp(a->action_name, "undo") == 0 &&
         change_requests_find_answer(&n->open_items, a->problem_key).is_given)
@@ -127,19 +120,4 @@ enum gz_err draft_problem_store_staff_response(const struct litigation_context *
     TRY(next_steps_panel_load(&n));
     TRY(build_staff_response_to_draft_problem(&n, &a));
     return store_answer_to_suit_draft_problem(l, &call->who, v->facts.matter_id, answer, call->now);
-}
-
-enum gz_err suit_check_redraft_allowed(const struct litigation_context *l, struct page_call *call,
-                                       struct suit_view *v)
-{
-    DEFER(change_requests_fini) struct draft_change_requests d = {0};
-    if (strcmp(json_member_str(call->body, "act"), "draft") != 0) return GZ_OK;
-    if (v->row.id == 0 || v->row.state == SUIT_DRAFTED || v->problems.changes.rows != NULL ||
-        json_object_size(json_object_get(call->body, "answers")) > 0)
-        return GZ_OK;
-    TRY(change_requests_read_with_answers(l, v->facts.matter_id, &v->loaded, &d));
-    if (change_requests_count_unanswered(&d) == 0) return GZ_OK;
-    return refusef(&call->why, GZ_CONFLICT,
-                   "尚有 %zu 项未答复，新版本将与原版本相同：请逐项修改，或点击“不修改，说明理由”",
-                   change_requests_count_unanswered(&d));
 }

@@ -23,6 +23,12 @@ static bool may_be_served(const struct court_case_progress *c, const struct dock
            (e == decision || (ruling_follows_decision(c, e) && docket_entry_precedes(decision, e)));
 }
 
+int decision_papers_number(const struct court_case_progress *c, enum docket_entry_code code)
+{
+    const struct docket_entry *decision = decision_served_by(c, code).newest_entry;
+    return decision == NULL ? 0 : (int)decision->index + 1;
+}
+
 json_t *decision_papers_choices(const struct court_case_progress *c, enum docket_entry_code code)
 {
     const struct docket_entry *decision = decision_served_by(c, code).newest_entry;
@@ -41,28 +47,6 @@ json_t *decision_papers_choices(const struct court_case_progress *c, enum docket
     return json_array_size(choices) > 1 ? json_incref(choices) : NULL;
 }
 
-/* Older programs name no paper. A party who has the decision then gets the ruling that he lacks. */
-static const struct docket_entry *infer_served_paper(const struct court_case_progress *c,
-                                                     const struct docket_entry        *decision,
-                                                     const struct docket_entry        *service)
-{
-    const struct docket_entry *paper = decision;
-    if (court_case_find_entry_since_decision(c, DOCKET_BIT_OF(service->code), service->party) ==
-        NULL)
-        return paper;
-    DOCKET_EACH(e, &c->docket) {
-        if (e == decision || !may_be_served(c, decision, e) ||
-            days_since_1970_or_zero(e->on) > days_since_1970_or_zero(service->on))
-            continue;
-        const struct date served = ruling_status_for_party(c, e, service->party).served_on;
-        if (served.year == 0) return e;
-        if (e->code == DOCKET_CORRECTING_RULING ||
-            days_since_1970_or_zero(served) == days_since_1970_or_zero(service->on))
-            paper = e;
-    }
-    return paper;
-}
-
 enum gz_err decision_papers_name_served(const struct court_case_progress *c,
                                         struct docket_entry_draft *entry, json_t *fields,
                                         struct buf *why)
@@ -72,8 +56,7 @@ enum gz_err decision_papers_name_served(const struct court_case_progress *c,
     if (service.code != DOCKET_DECISION_SERVED && service.code != DOCKET_FINAL_SERVED) return GZ_OK;
     const struct case_decision decision = decision_served_by(c, service.code);
     const size_t               chosen = (size_t)json_member_int(fields, "paper");
-    const struct docket_entry *paper =
-        chosen == 0 ? infer_served_paper(c, decision.newest_entry, &service) : NULL;
+    const struct docket_entry *paper = chosen == 0 ? decision.newest_entry : NULL;
     (void)json_object_del(fields, "paper");
     DOCKET_EACH(e, &c->docket)
         if (e->index + 1 == chosen && may_be_served(c, decision.newest_entry, e)) paper = e;

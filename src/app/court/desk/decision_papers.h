@@ -4,6 +4,8 @@
 #include "app/court/filing/decoded_suit.h"
 #include "app/court/filing_status.h"
 
+/* Returns the number by which a service with this code names the decision itself, or 0. */
+int     decision_papers_number(const struct court_case_progress *c, enum docket_entry_code code);
 /* Returns a new array of the papers that a service with this code may name, each by the number of
  * its docket entry. Returns NULL if there is no choice. */
 json_t *decision_papers_choices(const struct court_case_progress *c, enum docket_entry_code code);

@@ -6,18 +6,17 @@
 #include "app/court/desk/appeal_docket_entry.h"
 #include "app/court/desk/jurisdiction_docket_entry.h"
 #include "app/case_participant_roster.h"
-#include "app/form/input_form.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/case/hearing_attendance.h"
+#include "litigation/case/service.h"
 #include "litigation/case/trial_panel.h"
 #include "litigation/suit_field_schema.h"
 #include "litigation/remand_for_retrial.h"
 #include "app/court/desk/decision_papers.h"
 
 #define DECIDED "decision dismissed concluded"
-#define WAY     "way published_on"
 
 /* The forms for manual docket entries, in the order in which a case proceeds. The web page lists
  * them in this order. */
@@ -25,7 +24,7 @@ static const struct docket_entry_form forms[] = {
     {"assigned", "judge", "panel", "", NULL, 0},
     {"fee_paid", "", "", "", NULL, 0},
     {"accepted", "result", "case_number", "ordinary simple small", NULL, 0},
-    {"served", "party", WAY, "", NULL, FORM_DEFENDANT},
+    {"served", "party way", "published_on", "", NULL, FORM_DEFENDANT},
     {"domicile", "party result", "", "abroad mainland", NULL,
      FORM_DEFENDANT | FORM_AFTER_CASE_ENDED},
     {"service_failed", "party", "", "", NULL, FORM_AFTER_CASE_ENDED},
@@ -36,7 +35,7 @@ static const struct docket_entry_form forms[] = {
      FORM_JUDGE_ONLY | FORM_NEEDS_PDF | FORM_DEFENDANT},
     {"jurisdiction_final", "result", "court", "rejected transferred",
      "appeal appeal_accepted appeal_decision", FORM_NEEDS_PDF},
-    {"jurisdiction_ruled", "party", WAY, "", NULL, 0},
+    {"jurisdiction_ruled", "party way", "published_on", "", NULL, 0},
     {"objection", "party", "", "", NULL, 0},
     {"party_evidence", "party", "", "", NULL, 0},
     {"settlement_offer", "party", "", "", NULL, 0},
@@ -49,7 +48,7 @@ static const struct docket_entry_form forms[] = {
     {"settlement_consent", "", "", "", NULL, FORM_NEEDS_PDF},
     {"proof_due", "until", "", "", NULL, 0},
     {"hearing", "time room", "judge", "", NULL, 0},
-    {"heard", "party result", "came_on " WAY, "present absent", "hearing", 0},
+    {"heard", "party result", "came_on way published_on", "present absent", "hearing", 0},
     {"decision", "result", "days reason", "judgment ruling mediation", NULL,
      FORM_JUDGE_ONLY | FORM_NEEDS_PDF},
     {"dismissed", "", "reason", "", NULL, FORM_JUDGE_ONLY | FORM_NEEDS_PDF},
@@ -57,11 +56,11 @@ static const struct docket_entry_form forms[] = {
      FORM_JUDGE_ONLY},
     {"correcting_ruling", "", "result", "restarts", "decision dismissed",
      FORM_JUDGE_ONLY | FORM_NEEDS_PDF},
-    {"decision_served", "party", "paper " WAY, "", DECIDED " refused withdrawn deemed_withdrawn",
-     FORM_AFTER_CASE_ENDED},
+    {"decision_served", "party way", "paper published_on", "",
+     DECIDED " refused withdrawn deemed_withdrawn", FORM_AFTER_CASE_ENDED},
     {"appeal", "party", "", "", DECIDED " refused jurisdiction_decided jurisdiction_ruled",
      FORM_AFTER_CASE_ENDED},
-    {"appeal_served", "party", WAY, "", "appeal", FORM_AFTER_CASE_ENDED},
+    {"appeal_served", "party way", "published_on", "", "appeal", FORM_AFTER_CASE_ENDED},
     {"appeal_answered", "party", "", "", "appeal", FORM_AFTER_CASE_ENDED},
     {"sent_up", "", "", "", "appeal", FORM_AFTER_CASE_ENDED},
     {"appeal_withdrawn", "party", "", "", "appeal", FORM_AFTER_CASE_ENDED},
@@ -69,7 +68,8 @@ static const struct docket_entry_form forms[] = {
     {"appeal_decision", "", "result case_number",
      "upheld changed settled remanded suit_dismissed suit_withdrawn", "appeal appeal_accepted",
      FORM_AFTER_CASE_ENDED},
-    {"final_served", "party", "paper " WAY, "", "appeal_decision", FORM_AFTER_CASE_ENDED},
+    {"final_served", "party way", "paper published_on", "", "appeal_decision",
+     FORM_AFTER_CASE_ENDED},
     {"effective", "", "until", "", DECIDED, FORM_JUDGE_ONLY},
     {"concluded", "", "", "", "decision dismissed", FORM_JUDGE_ONLY},
     {"enforcement", "", "", "", "decision concluded", 0},
@@ -157,13 +157,16 @@ static enum gz_err check_deadline_field(struct form_value *v)
     return refuse_field_unless_valid(v, ahead >= 0 && ahead <= DOCKET_AHEAD_DAYS_MAX);
 }
 
+static bool is_judged(const struct docket_form_context *r)
+{
+    return docket_entry_has_code(r->court_case->progress->decision, DOCKET_BIT(DECISION));
+}
+
 /* An appeal against a ruling has no other result than a remand. LAW 民事诉讼法#178 */
 static const char *allowed_results(const struct docket_form_context *r)
 {
-    const bool is_judged =
-        docket_entry_has_code(r->court_case->progress->decision, DOCKET_BIT(DECISION));
-    return strcmp(r->form->code, "appeal_decision") == 0 && !is_judged ? "remanded"
-                                                                       : r->form->allowed_results;
+    const bool is_of_appeal = strcmp(r->form->code, "appeal_decision") == 0;
+    return is_of_appeal && !is_judged(r) ? "remanded" : r->form->allowed_results;
 }
 
 static enum gz_err check_outcome_is_allowed_for_entry(struct form_value *v)
@@ -324,6 +327,23 @@ static bool form_has_field_key(const struct docket_entry_form *f, const char *ke
            strcmp(key, "text") == 0;
 }
 
+/* A service names its paper if the case has several, and an appeal against a judgment ends with a
+ * result. Periods and sums follow from both. */
+static bool is_field_needed(const struct docket_form_context *r, const char *key)
+{
+    const enum docket_entry_code code = docket_code_from_name(r->form->code);
+    if (word_is_in_list(r->form->required_fields, key)) return true;
+    if (code == DOCKET_APPEAL_DECISION && strcmp(key, "result") == 0) return is_judged(r);
+    if (strcmp(key, "paper") != 0 || !form_has_field_key(r->form, key)) return false;
+    DEFER(json_unref) json_t *papers = decision_papers_choices(r->court_case->progress, code);
+    return papers != NULL;
+}
+
+const struct form_field *docket_form_field_at(size_t i)
+{
+    return i < COUNT_OF(member_rows) ? &member_rows[i].field : NULL;
+}
+
 /* --- validating the docket entry's date ------------------------------------------------------- */
 
 /* Returns the earliest date allowed for a docket entry: that of its prerequisite step, or else of
@@ -346,7 +366,7 @@ static int64_t earliest_allowed_entry_day(const struct docket_form_context *r)
     return strcmp(r->form->code, "preserved") == 0 ? day - BEFORE_SUIT_DAYS : day;
 }
 
-/* Checks the entry's date, which defaults to today. Only a hearing may be in the future. */
+/* Checks the entry's date. Only a hearing may be in the future. */
 static enum gz_err check_docket_entry_date(struct form_value *v)
 {
     struct docket_form_context *r = v->form->ctx;
@@ -358,6 +378,16 @@ static enum gz_err check_docket_entry_date(struct form_value *v)
                : GZ_OK;
 }
 
+/* Periods run from the day of a service, so it is typed from its receipt. A publication has its own
+ * day instead. */
+static bool may_default_to_today(const struct docket_entry_form *f, const json_t *input)
+{
+    const enum docket_entry_code code = docket_code_from_name(f->code);
+    if ((SERVICE_CODES & DOCKET_BIT_OF(code)) == 0) return code != DOCKET_HEARING;
+    return json_member_bytes(input, "published_on").n > 0 ||
+           service_method_from_text(json_member_str(input, "way")) == SERVICE_PUBLICATION;
+}
+
 static void read_entry_date_field(struct form *form, struct docket_form_context *r)
 {
     const bool    is_hearing = strcmp(r->form->code, "hearing") == 0;
@@ -365,7 +395,7 @@ static void read_entry_date_field(struct form *form, struct docket_form_context 
     char          text[DATE_TEXT_SIZE];
     DEFER(json_unref)
     json_t *today = json_pack("{s:s}", "on", date_encode(r->court_case->today, text));
-    if (!is_hearing &&
+    if (may_default_to_today(r->form, input) &&
         (on == NULL || (json_is_string(on) && form_trim_whitespace(json_string_bytes(on)).n == 0)))
         form->body = today;
     r->is_date_typed = form->body == input;
@@ -387,7 +417,7 @@ enum gz_err docket_form_parse_input(const struct docket_entry_form        *f,
         struct form_field field = m->field;
         if (!form_has_field_key(f, field.key))
             field = (struct form_field){field.key, field.label, .check = refuse_unexpected_field};
-        field.is_optional = !word_is_in_list(f->required_fields, field.key);
+        field.is_optional = !is_field_needed(&r, field.key);
         form_read_field(&form, &field);
     }
     TRY(form_finish_and_report_errors(&form, why));
@@ -468,8 +498,7 @@ static json_t *form_fields_json(const struct docket_form_context *r)
         (void)json_array_append_new(fields,
                                     json_pack("{s:s, s:s, s:s, s:b, s:o*}", "name", f->key, "label",
                                               f->label, "kind", m->kind, "is_needed",
-                                              word_is_in_list(r->form->required_fields, f->key),
-                                              "choices", choices));
+                                              is_field_needed(r, f->key), "choices", choices));
     }
     return fields;
 }

@@ -2,6 +2,7 @@
  * fields each needs, and how the input is validated. Uses neither the clock nor the database. */
 #pragma once
 #include "app/docket_decoding.h"
+#include "app/form/input_form.h"
 #include "base/buf.h"
 #include "base/time.h"
 
@@ -31,6 +32,8 @@ struct docket_entry_form {
 };
 /* Returns the form for this code, or NULL if staff cannot enter the code. */
 const struct docket_entry_form *docket_form_for_code(const char *code);
+/* Returns one of the fields that the forms can have, or NULL after the last. */
+const struct form_field        *docket_form_field_at(size_t i);
 
 /* The case to which a docket entry is being added. All pointers are borrowed. */
 struct docket_form_case_context {

@@ -291,29 +291,20 @@ static enum gz_err check_no_second_decision(const struct manual_entry_context *e
 }
 
 /* Asks for a reason if a judge decides another judge's case, or gives judgment before the hearing,
- * because he has probably opened the wrong case. Older API clients cannot send a reason, so for
- * them the irregularity is only noted in the audit log. */
+ * because he has probably opened the wrong case. */
 static enum gz_err require_reason_for_irregular_decision(const struct manual_entry_context *e)
 {
-    DEFER(buf_fini) struct buf unusual = {0};
-    const struct date          hearing = court_case_hearing_date(e->progress);
+    const struct date hearing = court_case_hearing_date(e->progress);
     if (decision_type_label(e) == NULL || manual_entry_has_code(e, "correcting_ruling") ||
         json_object_get(e->entry_fields, "reason") != NULL)
         return GZ_OK;
     if (case_is_assigned_to_other_judge(e->desk, &e->progress->docket))
-        TRY(buf_add_str(&unusual, "本案由其他法官承办"));
+        TRY(buf_add_str(e->why, "本案由其他法官承办"));
     else if (e->result == RESULT_JUDGMENT && hearing.year != 0 &&
              date_to_days(hearing) > date_to_days(date_in_beijing(e->desk->now)))
-        TRY(buf_addf(&unusual, "本案定于%d月%d日开庭，尚未开庭", hearing.month, hearing.day));
+        TRY(buf_addf(e->why, "本案定于%d月%d日开庭，尚未开庭", hearing.month, hearing.day));
     else return GZ_OK;
-    if (e->request->can_give_reason) {
-        TRY(buf_add(e->why, buf_bytes(&unusual)));
-        return refuse(e->why, GZ_CONFLICT,
-                      "：请核对案件；确需登记的，请填写“代为或提前裁判的理由”");
-    }
-    TRY(buf_add_str(&unusual, "：未填写代为或提前裁判的理由"));
-    audit_note_set_reason(buf_bytes(&unusual));
-    return GZ_OK;
+    return refuse(e->why, GZ_CONFLICT, "：请核对案件；确需登记的，请填写“代为或提前裁判的理由”");
 }
 
 /* Moves the suit to the state `concluded`. Like every change of state, this gets a docket entry
@@ -395,8 +386,7 @@ static void recognise_correcting_ruling(struct manual_entry_context *e)
     (void)json_object_del(e->entry_fields, "result");
 }
 
-/* The paper is the uploaded one, or else the one that the decision already has. An older program
- * cannot give a reason. Its entry is accepted, and its result then counts as not stated. */
+/* The paper is the uploaded one, or else the one that the decision already has. */
 static enum gz_err hold_result_against_paper(struct manual_entry_context *e)
 {
     const struct docket_entry *known =
@@ -409,7 +399,6 @@ static enum gz_err hold_result_against_paper(struct manual_entry_context *e)
     /* A reason that answers nothing must not excuse a paper that comes later. */
     if (!appeal_paper_contradicts(says, e->result)) e->reasons.for_result[0] = 0;
     TRY(add_reading_of_appeal(e, e->entry_fields));
-    if (!e->reasons.is_result_asked) return GZ_OK;
     return appeal_paper_check(says, e->result, bytes_str(e->reasons.for_result), e->why);
 }
 

@@ -80,7 +80,7 @@ static enum gz_err check_publication(const struct docket *d, const struct docket
     return GZ_OK;
 }
 
-/* Older pages and programs give the day of service, and no day of publication. */
+/* An absence may repeat the day of a summons that the case system has reported. */
 enum gz_err service_entry_complete_typed(const struct docket *d, struct docket_entry_draft *entry,
                                          json_t *fields, struct buf *why)
 {
@@ -92,9 +92,11 @@ enum gz_err service_entry_complete_typed(const struct docket *d, struct docket_e
         TRY(check_publication(d, &e, why));
         return enter_publication(d, &e, entry, fields);
     }
+    if (e.code != DOCKET_HEARD)
+        return refuse(why, GZ_MALFORMED, "公告送达的，请填写“公告刊登日期”，送达日期由系统计算");
     if (!service_is_too_early(d, &e)) return GZ_OK;
     return refusef(why, GZ_MALFORMED,
-                   "公告最早于%s期满：请填写“公告刊登日期” (published_on)，送达日期由系统计算；"
+                   "公告最早于%s期满：请填写“公告刊登日期”，送达日期由系统计算；"
                    "不是公告送达的，请选择“送达方式”",
                    date_in_chinese(service_end_of_publication(d, &e)).text);
 }

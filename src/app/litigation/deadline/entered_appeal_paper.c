@@ -51,6 +51,5 @@ enum gz_err entered_appeal_paper_check(struct deadline_action_request *x,
     says = reported_appeal_paper_says(suit, event, says);
     /* A reason that answers nothing must not excuse a paper that comes later. */
     if (!appeal_paper_contradicts(says, result)) (void)json_object_del(x->entry, RESULT_REASON_KEY);
-    if (!reasons.is_result_asked) return GZ_OK;
     return appeal_paper_check(says, result, bytes_str(reasons.for_result), x->why);
 }

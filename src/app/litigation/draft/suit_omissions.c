@@ -6,6 +6,7 @@
 #include "app/litigation/settings/electronic_service.h"
 #include "app/litigation/suit/mentioned_securities.h"
 #include "app/loan/loan_paper.h"
+#include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -28,6 +29,22 @@ static bool has_other_borrower(const struct loan_obligations *o, const struct lo
     return false;
 }
 
+/* The reviewer confirms each omission by its reason. A successor is the reason for leaving out his
+ * predecessor. */
+static enum gz_err require_reason_for_omission(const struct loan_obligations *o,
+                                               const struct loan_person      *p,
+                                               struct screening_results      *out)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    if (!p->is_omitted || text_says_something(bytes_str(p->omitted_because)) ||
+        loan_obligations_is_succeeded(o, p))
+        return GZ_OK;
+    TRY(buf_add_all(&text, "不起诉", p->label,
+                    "须写明理由：请在 --answers 或设置文件 matters 的 defendants 中填写 why"));
+    const struct bytes problem = buf_bytes(&text);
+    return screening_results_add(out, SCREENING_SCREEN_SETTINGS, &problem);
+}
+
 enum gz_err suit_omissions_screen(const struct loan_obligations *o, struct screening_results *out)
 {
     POOL_EACH(s, o->securities) {
@@ -40,6 +57,7 @@ enum gz_err suit_omissions_screen(const struct loan_obligations *o, struct scree
     }
     POOL_EACH(p, o->persons) {
         const struct bytes name = bytes_str(p->name);
+        TRY(require_reason_for_omission(o, p, out));
         if (p->is_only_in_contract && !loan_obligations_is_succeeded(o, p) &&
             has_other_borrower(o, p))
             TRY(screening_results_add(out, SCREENING_SCREEN_BORROWER_OMITTED, &name));

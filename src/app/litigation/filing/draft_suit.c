@@ -191,7 +191,25 @@ static enum gz_err refuse_if_fixed_at_court(const struct litigation_context *l,
     return GZ_OK;
 }
 
-enum gz_err suit_draft_prepare(const struct litigation_context *l,
+/* A suit that a reviewer or a court has sent back is drafted again only with a change or a reply.
+ */
+static enum gz_err require_change_or_reply(const struct litigation_context *l,
+                                           const struct account            *by,
+                                           const struct suit_draft_request *r,
+                                           const struct screened_loan *loan, struct buf *why)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    const enum gz_err            e =
+        remainder_suit_get_current(l->db, loan->history, loan->facts.matter_id, &s);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, &s);
+    if (r->reply != NULL)
+        return change_requests_explain_open(l, by, &loaded, bytes_str(r->reply), why);
+    if (s.state == SUIT_DRAFTED || json_object_size(r->typed_fields) > 0) return GZ_OK;
+    return change_requests_check_redraft(l, &loaded, why);
+}
+
+enum gz_err suit_draft_prepare(const struct litigation_context *l, const struct account *by,
                                const struct suit_draft_request *r, struct time now,
                                struct suit_draft *d, struct buf *why)
 {
@@ -206,6 +224,7 @@ enum gz_err suit_draft_prepare(const struct litigation_context *l,
     if (json_object_size(r->typed_fields) > 0 &&
         (d->typed_fields = json_deep_copy(r->typed_fields)) == NULL)
         return GZ_MEMORY;
+    TRY(require_change_or_reply(l, by, r, &d->loan, why));
     TRY(change_requests_apply_answers_to_draft(l, &d->loan, d->manual_edits));
     TRY(suit_add_differences_from_bank_books(&d->loan.claim, &d->loan.findings, d->loan.suit));
     TRY(validate_documents_without_evidence(&d->loan));

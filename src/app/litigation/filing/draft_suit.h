@@ -1,6 +1,7 @@
 /* Drafts a suit for another person to review. Drafting screens the loan, calculates the claim,
  * selects and verifies the evidence, and generates exhibits for facts that have no file. It has
- * four steps; steps 1 and 3 write nothing. draft_suits_in_parallel runs them for many loans. */
+ * four steps; step 1 writes only the drafter's reply, and step 3 nothing.
+ * draft_suits_in_parallel runs them for many loans. */
 #pragma once
 #include "app/litigation/draft/select_suit_evidence.h"
 #include "app/litigation/draft/screen_loan_for_suit.h"
@@ -28,11 +29,13 @@ struct suit_draft_request {
     /* A person's reasons for overriding blocking screening results, by the result's code, such as
      * {"balance": "…"}. May be NULL. */
     const json_t *override_reasons;
+    /* Why nothing is changed where a reviewer or a court has asked for it. May be NULL. */
+    const char   *reply;
 };
 
 /* Step 1 of drafting a suit: screens the loan and renders its exhibits. GZ_MISSING: there is no
  * such loan. GZ_CONFLICT: screening blocks the suit, and d->loan.findings says why. */
-enum gz_err suit_draft_prepare(const struct litigation_context *l,
+enum gz_err suit_draft_prepare(const struct litigation_context *l, const struct account *by,
                                const struct suit_draft_request *r, struct time now,
                                struct suit_draft *d, struct buf *why);
 /* Step 2 of drafting a suit: gives the suit its reference, and records the exhibits. The HTTP

@@ -73,8 +73,8 @@ static void prepare_draft(void *ctx, size_t thread_index, size_t loan_index)
     KEEP_OPENED_ROWS;
     if (can_draft_job_continue(x, g))
         set_draft_job_outcome(x, g, STEP_PREPARE,
-                              suit_draft_prepare(x->thread_contexts[thread_index], &r, clock_now(),
-                                                 &g->draft, &g->why));
+                              suit_draft_prepare(x->thread_contexts[thread_index], x->by, &r,
+                                                 clock_now(), &g->draft, &g->why));
 }
 
 static void record_draft_exhibits(void *ctx, size_t thread_index, size_t loan_index)

@@ -8,8 +8,11 @@
 #include "app/litigation/correction/suit_changes_since_draft.h"
 #include "app/litigation/draft/remainder_suit.h"
 #include "app/litigation/suit/answers_to_suit_draft_problems.h"
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
+#include "host/host.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "store/litigation/bank_sync_state_with_court.h"
@@ -439,4 +442,47 @@ enum gz_err change_requests_apply_answers_to_draft(const struct litigation_conte
                               did_staff_promise_to_reseal_documents(&d));
     if (json_object_update(stored_edits, taken) != 0) return GZ_MEMORY;
     return json_object_set(loan->suit, "supplement", d.replies) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* --- drafting again --------------------------------------------------------------------------- */
+
+enum gz_err change_request_answer_put_reason(json_t *answer, struct bytes reason, size_t max,
+                                             struct buf *why)
+{
+    TRY(json_put(answer, "why", printable_single_line_json_string(reason)));
+    const size_t n = json_string_length(json_object_get(answer, "why"));
+    return n > 0 && n <= max ? GZ_OK
+                             : refusef(why, GZ_MALFORMED, "请填写理由，最多 %zu 个字", max / 3);
+}
+
+enum gz_err change_requests_explain_open(const struct litigation_context *l,
+                                         const struct account *by, struct loaded_suit *s,
+                                         struct bytes reason, struct buf *why)
+{
+    DEFER(change_requests_fini) struct draft_change_requests d = {0};
+    TRY(change_requests_read_with_answers(l, s->row->matter_id, s, &d));
+    POOL_EACH(asked, d.items) {
+        if (asked->answer.is_given) continue;
+        DEFER(json_unref)
+        json_t *answer = JSON_OBJECT_OF(PUT("key", asked->key), PUT("words", asked->title));
+        TRY(change_request_answer_put_reason(answer, reason, CHANGE_REQUEST_REASON_MAX, why));
+        TRY(store_answer_to_suit_draft_problem(l, by, s->row->matter_id, answer, clock_now()));
+    }
+    return GZ_OK;
+}
+
+enum gz_err change_requests_check_redraft(const struct litigation_context *l, struct loaded_suit *s,
+                                          struct buf *why)
+{
+    DEFER(change_requests_fini) struct draft_change_requests d = {0};
+    DEFER(suit_changes_fini) struct suit_changes             changes = {0};
+    TRY(change_requests_read_with_answers(l, s->row->matter_id, s, &d));
+    const size_t open_n = change_requests_count_unanswered(&d);
+    if (open_n == 0) return GZ_OK;
+    TRY(suit_changes_find_since_draft(l, s, &changes));
+    if (changes.rows != NULL) return GZ_OK;
+    return refusef(
+        why, GZ_CONFLICT,
+        "尚有 %zu 项未答复，新版本将与原版本相同：请逐项修改，或说明不修改的理由 (--reply)",
+        open_n);
 }

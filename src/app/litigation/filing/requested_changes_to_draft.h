@@ -60,11 +60,20 @@ enum gz_err change_requests_read_with_answers(const struct litigation_context *l
 struct change_request_answer change_requests_find_answer(
     const struct draft_change_requests *requests, const char *key);
 /* Returns the number of change requests that staff have not answered. */
-size_t  change_requests_count_unanswered(const struct draft_change_requests *d);
+size_t      change_requests_count_unanswered(const struct draft_change_requests *d);
+/* Answers every open request of the suit with this reason to change nothing. GZ_MALFORMED, with
+ * *why: the reason is blank or too long. */
+enum gz_err change_requests_explain_open(const struct litigation_context *l,
+                                         const struct account *by, struct loaded_suit *s,
+                                         struct bytes reason, struct buf *why);
+/* GZ_CONFLICT, with *why: a request is open and the loan is unchanged, so that a new draft would
+ * equal the one that was sent back. */
+enum gz_err change_requests_check_redraft(const struct litigation_context *l, struct loaded_suit *s,
+                                          struct buf *why);
 /* Returns true if staff have answered a change request since the suit was drafted, or if an answer
  * has become void since then. */
-bool    is_draft_outdated_by_staff_answers(const struct draft_change_requests *d,
-                                           const struct suit                  *s);
+bool        is_draft_outdated_by_staff_answers(const struct draft_change_requests *d,
+                                               const struct suit                  *s);
 /* Filters `changes`, the edits made since the suit was drafted. Returns a new array without the
  * edits that answer a reviewer's or a court's change request. */
 json_t *edits_not_answering_any_request(const struct draft_change_requests *d, const struct suit *s,
@@ -97,6 +106,12 @@ json_t     *change_request_answer_text_for_court(const struct change_request_ans
 /* Returns staff's answers to the court's requests as a supplement's field "replies":
  * [{"code","text"}]. The caller owns the result. */
 json_t *change_requests_court_replies_json(const struct draft_change_requests *d);
+
+enum { CHANGE_REQUEST_REASON_MAX = 1500 }; /* in bytes */
+/* Adds a reason to change nothing to an answer. GZ_MALFORMED, with *why: it is blank, or has more
+ * than `max` bytes. */
+enum gz_err change_request_answer_put_reason(json_t *answer, struct bytes reason, size_t max,
+                                             struct buf *why);
 
 /* Converts a text to one trimmed line that court documents can print, and returns it as a new JSON
  * string. */

@@ -4,12 +4,6 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
-/* Released files and commands may say "sued": false and nothing else. */
-static const char *reason_or_its_lack(const char *reason)
-{
-    return reason[0] != 0 ? reason : "未写明";
-}
-
 static bool is_sued(const struct loan_obligations *o, const struct loan_person *p)
 {
     return !p->is_omitted && !p->is_only_in_contract && !loan_obligations_is_succeeded(o, p);
@@ -62,7 +56,8 @@ static json_t *signer_json(const struct loan_obligations *o, const struct loan_o
         PUT("name", is_sued(o, p) ? p->name : p->label), PUT("label", p->label),
         PUT_IF(one->guarantee.is_whole, "guarantee", json_deep_copy(one->guarantee.json)),
         PUT_IF(is_omitted, "is_omitted", is_omitted),
-        PUT_IF(is_omitted && p->is_omitted, "why", reason_or_its_lack(p->omitted_because)));
+        PUT_IF(is_omitted && p->is_omitted && p->omitted_because[0] != 0, "why",
+               p->omitted_because));
 }
 
 /* Whoever owes on another ground as well is listed for that one only. His collateral names him. */
@@ -105,10 +100,11 @@ static enum gz_err write_signers(const struct loan_obligations *o, json_t *suit)
 
 static json_t *reserved_json(const struct loan_security *s)
 {
-    return JSON_OBJECT_OF(
-        PUT("kind", security_wording_kinds[s->kind]), PUT_IF(s->owners[0] != 0, "owner", s->owners),
-        PUT_IF(s->object[0] != 0, "object", s->object),
-        PUT_IF(s->state == SECURITY_LEFT_OUT, "why", reason_or_its_lack(s->omitted_because)));
+    return JSON_OBJECT_OF(PUT("kind", security_wording_kinds[s->kind]),
+                          PUT_IF(s->owners[0] != 0, "owner", s->owners),
+                          PUT_IF(s->object[0] != 0, "object", s->object),
+                          PUT_IF(s->state == SECURITY_LEFT_OUT && s->omitted_because[0] != 0, "why",
+                                 s->omitted_because));
 }
 
 static enum gz_err write_securities(const struct loan_obligations *o, json_t *suit)

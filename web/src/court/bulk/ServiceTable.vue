@@ -105,7 +105,7 @@ const recordServiceOnParty = async (seen: ListedCase & { version?: number }, row
   try {
     if (row.domicile_question && row.domicile)
       await enter({ code: 'domicile', result: row.domicile })
-    await enter({ code: props.code, ...serviceMembers(row.on!, row.method) })
+    await enter({ code: props.code, paper: row.paper, ...serviceMembers(row.on!, row.method) })
     entered.value++
   } catch (refused) {
     refusals.set(row.key, (refused as Error).message)

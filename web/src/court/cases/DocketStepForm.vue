@@ -125,19 +125,9 @@ const lacksReason = computed(
     (isContradicted.value && !resultReason.value.trim()) ||
     (reading.value?.needs_reason && !paperReason.value.trim()),
 )
-/**
- * The server lets older programs omit the served paper, the way of a service and the result of an
- * appeal. A party who attended a hearing needs no summons, and so no way.
- */
-const isNeeded = ({
-  name,
-  is_needed,
-  choices = [],
-}: CourtCase['forms'][number]['fields'][number]) =>
-  is_needed ||
-  ['paper', 'published_on'].includes(name) ||
-  (name === 'way' && code.value !== 'heard') ||
-  (code.value === 'appeal_decision' && choices.length > 1)
+/** The day of publication is shown only for a publication, which needs it. */
+const isNeeded = ({ name, is_needed }: CourtCase['forms'][number]['fields'][number]) =>
+  is_needed || name === 'published_on'
 const isComplete = computed(
   () =>
     !!form.value &&
@@ -156,7 +146,7 @@ const submitDocketStep = () => {
   const members = [...(hasOwnDay.value ? ['on'] : []), ...fields.value.map((f) => f.name)]
   const step = Object.fromEntries(members.map((name) => [name, `${input[name] ?? ''}`.trim()]))
   if (reading.value?.needs_reason) step.paper_reason = paperReason.value.trim()
-  if (isOfAppeal.value) step.result_reason = isContradicted.value ? resultReason.value.trim() : ''
+  if (isContradicted.value) step.result_reason = resultReason.value.trim()
   if (partyWithUnknownDomicile.value && domicile.value)
     emit('domicile', partyWithUnknownDomicile.value.place, domicile.value)
   emit('send', `登记“${form.value.label}”`, { ...step, code: code.value }, paper.value)
