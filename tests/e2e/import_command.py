@@ -96,7 +96,8 @@ def check_zeros(c):
     zeros = [case(n, {"本金": "0"}, days_ago=1) for n in (7, 8)]
     c.check_refusal("a zero needs its meaning", zeros, [], "--zero", "ML-7：余额为零")
     c.check_refusal("and so does each", zeros, ["--zero", "ML-7=sold"], "--zero")
-    c.check("an unknown meaning is a wrong option", c.submit(zeros, "--zero", "paid").returncode == 2)
+    c.check("an unknown meaning is a wrong option",
+            c.submit(zeros, "--zero", "paid").returncode == 2)
     done, shown = c.carry_out(zeros, "--zero", "written_off", "--zero", "ML-7=sold")
     c.check("each zero is stored with its own meaning", done["changed"] == 2
             and "ML-7 债权转让" in shown and "ML-8 核销" in shown, (done, shown))

@@ -167,7 +167,8 @@ def check_faults(life):
                                  起诉本金="9", 判决生效时间="2025.1.1")))
     said = command(life, "officer", "submit", sheet)
     check("a debt, party or day under another header is named, and waits for a confirmation",
-          re.findall("“(.*)”列存为备注，但可能是", said.stdout) == ["欠息", "担保人", "判决生效时间"]
+          re.findall("“(.*)”列存为备注，但可能是", said.stdout)
+          == ["欠息", "担保人", "判决生效时间"]
           and said.returncode == 1 and "--confirm" in said.stderr, said)
 
 
