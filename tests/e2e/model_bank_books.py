@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from fractions import Fraction
 
 LITTLE = 100  # Differences of up to 1.00 are none.
-DAILY_ALLOWANCE = Fraction(5, 10000)
+DAILY_RATE_MAX = Fraction(5, 10000)
 LATE_DAYS_MAX = 45
 POSTS_INTEREST = {"daily": lambda _day: True, "monthly": lambda day: day.day == 20,
                   "quarterly": lambda day: day.day == 20 and day.month % 3 == 0,
@@ -102,9 +102,7 @@ class Loan:
             return "first"
         money = self.known_money(last.on, new.on)
         principal_fall, total_fall = last.principal - new.principal, last.total - new.total
-        is_unchanged = principal_fall == total_fall == 0
-        daily = self.rate / 360 if is_unchanged else max(DAILY_ALLOWANCE, self.rate / 360)
-        allowance = last.total * daily * (new.on - last.on).days
+        allowance = last.total * self.rate / 360 * (new.on - last.on).days
         if money - principal_fall > LITTLE and money - total_fall - allowance > LITTLE:
             return "lags"
         return "fell" if max(principal_fall, total_fall) - money > LITTLE else "routine"
@@ -125,7 +123,7 @@ class Loan:
         least = min(one.total - self.known_money(one.on) for one in stated)
         most = min(one.total - self.known_money(one.on)
                    + stated[-1].interest_added - one.interest_added
-                   + highest * DAILY_ALLOWANCE * (today - one.on).days
+                   + highest * DAILY_RATE_MAX * (today - one.on).days
                    for one, verdict in self.verdicts() if verdict not in ("booked_out", "lags"))
         return least - LITTLE, max(0, int(most)) + LITTLE
 

@@ -135,6 +135,16 @@ def check_cases(bank):
           not bank.page("AJ-28")["owed"].get("total"), bank.page("AJ-28")["owed"])
 
 
+def check_small_payment(bank):
+    """At 6 % the case bears 20.00 a day, and November's books have all of that."""
+    bank.carry_out(CASES, [case(29, OCTOBER, 年利率="6")])
+    bank.receive("AJ-29", "2026-11-12", "1000")
+    preview = bank.carry_out(CASES, [case(29, NOVEMBER, interest="8600", 年利率="6")])
+    check("books that lack a small payment do not undo it",
+          (looks(preview), bank.owed("AJ-29")) == ({"AJ-29": ["lags"]}, "127660.00"),
+          (looks(preview), bank.owed("AJ-29")))
+
+
 def check_judged_principal(bank):
     bank.enter(STILL, "decided", NEXT_MONTH, days="10")
     route = f"suits/{bank.suit(STILL)}/judged"
@@ -158,7 +168,7 @@ def main():
         sue(bank)
         bank.go_to(NEXT_MONTH)
         for step in (import_november, check_suits, check_cured_suit, check_cases,
-                     check_judged_principal):
+                     check_small_payment, check_judged_principal):
             step(bank)
     check.finish()
 

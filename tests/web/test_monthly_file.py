@@ -32,7 +32,7 @@ def first_file():
 
 def second_file():
     return [loan("SAME1", LATER), loan("SAME2", LATER, interest="9200"), loan("NEW", LATER),
-            loan("SMALL", LATER, interest="9200"), loan("FLAG", LATER, "0", "0", 核销标志="是"),
+            loan("SMALL", LATER), loan("FLAG", LATER, "0", "0", 核销标志="是"),
             loan("LAGS", LATER, interest="9200"), loan("ROSE", LATER, "160000"),
             loan("FELL", LATER, "140000", "0"), loan("ZERO", LATER, "0", "0"),
             loan("GONE", LATER, "0", "0"),

@@ -6,7 +6,7 @@
 #include "litigation/loan/loan_note.h"
 
 /* Few loans bear more than 0.05 % a day, so books add no more than that. */
-static const int64_t daily_allowance = RATE_PER_CENT / 20;
+static const int64_t usual_daily_rate_max = RATE_PER_CENT / 20;
 
 const char *balance_verdict_name(enum balance_verdict verdict)
 {
@@ -58,13 +58,12 @@ static int64_t fall_of_total(const struct judged_balance *b)
     return comparable_total(b->last, b) - comparable_total(b, b->last);
 }
 
-/* Returns the interest that the books may have added since the last balance. Books that have not
- * moved by a fen are given only what the loan bears. */
+/* Returns the interest that the books may have added since the last balance. Without a rate, only
+ * a fall shows that the books have taken any money. */
 static int64_t find_allowance(const struct balance_series *s, const struct judged_balance *b)
 {
-    const bool    is_unchanged = fall_of_principal(b) == 0 && fall_of_total(b) == 0;
-    const int64_t least_rate = is_unchanged ? 0 : daily_allowance * s->day_base;
-    const int64_t rate = b->rate > least_rate ? b->rate : least_rate;
+    if (b->rate == 0 && !exceeds(b->fall, 0)) return 0;
+    const int64_t rate = b->rate > 0 ? b->rate : usual_daily_rate_max * s->day_base;
     return (int64_t)divide_round_half_up((exact)comparable_total(b->last, b) * rate *
                                              (b->day - b->last->day),
                                          (exact)RATE_WHOLE * s->day_base);

@@ -98,7 +98,7 @@ static void read_balance(const struct loan_calculation *c, const struct loan_not
     b->principal = stated.principal;
     b->interest = stated.is_whole ? book_balance_interest(&stated) : BALANCE_UNSTATED;
     b->costs = BALANCE_UNSTATED;
-    b->rate = b->day >= n->balances.all_due_on && rate > 0 ? claim_penalty_rate(terms, rate) : rate;
+    b->rate = rate > 0 ? claim_penalty_rate(terms, rate) : 0; /* Any part of it may be overdue. */
     b->origin = is_typed ? BALANCE_TYPED : BALANCE_FROM_BOOKS;
     if (stated.is_whole && omits_part_of_interest(&n->balances, b)) b->interest = BALANCE_UNSTATED;
     b->arrears = note_books_stated_arrears(c, n, &stated);

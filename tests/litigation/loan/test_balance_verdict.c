@@ -55,21 +55,29 @@ static enum balance_verdict judge_january(int64_t paid, int64_t principal, int64
 static void the_allowance_is_the_interest_that_the_books_may_have_added(void **state)
 {
     (void)state;
-    /* The total has risen by 1,395.00 and the allowance is 2,447.06, with 1.00 of tolerance. */
-    assert_int_equal(judge_january(105306, YUAN(150000), YUAN(9270)), BALANCE_IS_ROUTINE);
-    assert_int_equal(judge_january(105307, YUAN(150000), YUAN(9270)), BALANCE_LAGS);
-    /* Unchanged books are allowed the loan's own rate, which gives 1,468.24. */
+    /* The total has risen by 1,395.00 and the allowance is 1,468.24, with 1.00 of tolerance. */
+    assert_int_equal(judge_january(7424, YUAN(150000), YUAN(9270)), BALANCE_IS_ROUTINE);
+    assert_int_equal(judge_january(7425, YUAN(150000), YUAN(9270)), BALANCE_LAGS);
     assert_int_equal(judge_january(146924, YUAN(150000), YUAN(7875)), BALANCE_IS_ROUTINE);
     assert_int_equal(judge_january(146925, YUAN(150000), YUAN(7875)), BALANCE_LAGS);
 }
 
-static void unchanged_books_of_an_unknown_rate_have_no_allowance(void **state)
+static void books_of_an_unknown_rate_have_an_allowance_only_if_they_fell(void **state)
 {
     (void)state;
     struct ledger l;
     open_ledger(&l);
     pay(&l, JANUARY, YUAN(2));
-    add(&l, JANUARY, YUAN(150000), YUAN(7875))->rate = 0;
+    struct judged_balance *b = add(&l, JANUARY, YUAN(150000), YUAN(7875));
+    b->rate = 0;
+    assert_int_equal(judge_newest(&l), BALANCE_LAGS);
+    b->interest = YUAN(7900);
+    assert_int_equal(judge_newest(&l), BALANCE_LAGS);
+    /* The total has fallen by 75.00, and 0.05 % a day is 2,447.06. */
+    b->interest = YUAN(7800);
+    l.money[0].amount = 252306;
+    assert_int_equal(judge_newest(&l), BALANCE_IS_ROUTINE);
+    l.money[0].amount++;
     assert_int_equal(judge_newest(&l), BALANCE_LAGS);
 }
 
@@ -220,7 +228,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_allowance_is_the_interest_that_the_books_may_have_added),
-        cmocka_unit_test(unchanged_books_of_an_unknown_rate_have_no_allowance),
+        cmocka_unit_test(books_of_an_unknown_rate_have_an_allowance_only_if_they_fell),
         cmocka_unit_test(money_that_the_principal_has_taken_does_not_lag),
         cmocka_unit_test(a_fall_is_what_the_known_money_does_not_explain),
         cmocka_unit_test(a_balance_is_compared_with_the_last_one_that_counted),

@@ -701,7 +701,7 @@ static void the_debt_runs_on_from_the_last_balance_that_counts(void **state)
         {"10000.00", NULL, "140000.00", "9204.00", BALANCE_IS_ROUTINE, 14920400},
         {"10000.00", "2000.00", "150000.00", "7270.00", BALANCE_LAGS, 14725305},
         {"2000.00", NULL, "150000.00", "7875.00", BALANCE_LAGS, 15727000},
-        {"1000.00", NULL, "150000.00", "9270.00", BALANCE_IS_ROUTINE, 15927000},
+        {"1000.00", NULL, "150000.00", "9270.00", BALANCE_LAGS, 15827000},
         {NULL, NULL, "140000.00", "0.00", BALANCE_FELL, 14000000},
         {NULL, NULL, "0.00", "0.00", BALANCE_IS_ZERO, 0},
     };
