@@ -3,6 +3,7 @@ checks."""
 from urllib.parse import unquote
 
 from case_revisions import FREEZE, ROW, Desk, changes
+from support.bank.staff_forms import progress_entry
 
 RUNNING = {"执行结果": "执行中", "执行结束日": ""}
 TERMINATED = {"执行结果": "终结执行", "执行结束日": "2025.3.3"}
@@ -14,8 +15,8 @@ def case(n, **cells):
 
 
 def enter(desk, suit, event, **values):
-    desk.officer.ask(f"suits/{suit}/days", {"act": "enter", "event": event, "reason": "案卷",
-                                            "suit": unquote(suit), **values}, "proof/1")
+    desk.officer.ask(f"suits/{suit}/days", progress_entry({
+        "event": event, "reason": "案卷", "suit": unquote(suit), **values}), "proof/1")
 
 
 def check_unchanged(desk, what, row):

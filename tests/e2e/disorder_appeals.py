@@ -1,5 +1,6 @@
 """The lives of test_disorder.py whose judgment is struck, corrected or appealed. Whatever title
 remains takes effect on the same day as in the other lives, and the bank applies to enforce it."""
+from support.bank.staff_forms import progress_entry
 from support.court.docket_form import enter_step
 from support.court.judgment_files import make_court_pdf, prefilled_values
 from support.year.borrower import BANK, BORROWER
@@ -229,9 +230,9 @@ class AppealHands(MoneyHands):
         yield from self.serve_all(life, one, "二审送达")
 
     def enter_result(self, life, one):
-        self.officer.ask(f"suits/{life.handle}/days", {
-            "act": "enter", "event": "appeal_decided", "on": str(one.on), "result": one.about,
-            "suit": life.suit.reference, "reason": REASON}, "proof/1",
+        self.officer.ask(f"suits/{life.handle}/days", progress_entry({
+            "event": "appeal_decided", "on": str(one.on), "result": one.about,
+            "suit": life.suit.reference, "reason": REASON}), "proof/1",
             ("二审判决书.pdf", make_court_pdf(["判决如下：", f"{RESULTS[one.about]}。"])))
 
     def decide_appeal(self, life, one):

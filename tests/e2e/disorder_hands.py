@@ -2,6 +2,7 @@
 conditions, and has arrived when the last of them holds. So all lives wait together."""
 from types import SimpleNamespace
 
+from support.bank.staff_forms import progress_entry
 from support.court.docket_form import enter_step
 from support.court.judgment_files import draft_to_pdf, prefilled_values
 from support.evidence_client import Api
@@ -152,9 +153,9 @@ class Hands:
                                  amount=yuan(life.judged_debt(step.on)))
 
     def enter(self, life, step, event, **members):
-        self.officer.ask(f"suits/{life.handle}/days", {
-            "act": "enter", "event": event, "on": str(step.on), "suit": life.suit.reference,
-            "reason": REASON, **members}, "proof/1")
+        self.officer.ask(f"suits/{life.handle}/days", progress_entry({
+            "event": event, "on": str(step.on), "suit": life.suit.reference,
+            "reason": REASON, **members}), "proof/1")
 
     def enter_served(self, life, step):
         self.enter(life, step, "served", party=life.party_names[step.about])

@@ -2,6 +2,7 @@
 suit_year_clicks.py does the same in Chromium."""
 from urllib.parse import urlencode
 
+from support.bank.staff_forms import motion_step
 from support.court.docket_form import enter_step
 from support.waiting import until
 from support.year.simulation import SETTLED_S
@@ -74,7 +75,7 @@ class RouteHands:
 
     def approve_motion(self, reviewer, motion):
         reviewer.ask(f"suits/{motion['suit']}/motions/{motion['reference']}",
-                     {"act": "approve", "version": motion["version"]})
+                     motion_step(motion, "approve"))
 
     def sue_again(self, officer, reference):
         version = officer.ask(f"suits/{reference}")["version"]

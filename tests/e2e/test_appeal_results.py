@@ -4,6 +4,7 @@ court, the case system or the bank's officer, is read on all sides, and is taken
 Everything happens on one day. All people are invented."""
 from contextlib import contextmanager, suppress
 
+from support.bank.staff_forms import progress_entry
 from support.case_system_events import report_case_event
 from support.consortium import Checks, Consortium
 from support.court.court_client import sm3
@@ -119,9 +120,9 @@ class Suit(ServedSuit):
                                                   **act.get("with", {}), "act": act["key"]})
 
     def enter_at_bank(self, event, proof=None, **members):
-        return self.officer.send(f"{self.route}/days", {
-            "act": "enter", "event": event, "on": self.today, "suit": self.reference,
-            "reason": "见文书", **members}, *(("proof/1", ("文书.pdf", proof)) if proof else ()))
+        return self.officer.send(f"{self.route}/days", progress_entry({
+            "event": event, "on": self.today, "suit": self.reference,
+            "reason": "见文书", **members}), *(("proof/1", ("文书.pdf", proof)) if proof else ()))
 
     def appeal_lines(self, result):
         title, *orders = PAPERS[result]

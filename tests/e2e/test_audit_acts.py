@@ -8,6 +8,7 @@ from datetime import timedelta
 from support.bank.audit_log import (
     add_staff_account, audit_entry_hash, open_sqlite, read_audit_entries)
 from support.bank.case_commands import OVERDUE, PASSWORDS, CaseCommands, run_with_stdin
+from support.bank.staff_forms import progress_entry, repayment
 from support.callers import beijing_today
 from support.consortium import Checks, Consortium, free_ports
 from support.court.court_services import CourtServices, filing_statuses
@@ -78,11 +79,10 @@ def review(feng, auditor, check):
 def check_loan(yu, auditor, suit, check):
     shown = yu.must_send(f"suits/{suit}")
     contract = shown["suit"]["contract"]["no"]
-    money = {"what": "loan.repayment", "note_no": shown["suit"]["notes"][0]["no"],
-             "occurred_at": str(beijing_today()), "principal": "0.00", "interest": "500.00",
-             "reason": "柜面还款"}
+    money = repayment(shown["suit"]["notes"][0]["no"], beijing_today(), "500.00", split="按账面",
+                      interest="500.00", reason="柜面还款")
     yu.must_send(f"loans/{shown['id']}/events", {**money, "act": "preview"})
-    yu.must_send(f"loans/{shown['id']}/events", {**money, "act": "add"},
+    yu.must_send(f"loans/{shown['id']}/events", money,
                  file=yu.must_send(f"suits/{suit}/papers/head.pdf"))
     yu.must_send(f"suits/{suit}/papers/complaint.docx")
     lines = auditor.find(thing=contract, account="yu")
@@ -100,10 +100,9 @@ def check_loan(yu, auditor, suit, check):
 
 
 def check_case(yu, auditor, suit, number, check):
-    yu.must_send(f"suits/{suit}/days", {"act": "enter", "event": "hearing", "suit": suit,
-                                        "on": str(beijing_today()),
-                                        "until": str(beijing_today() + timedelta(20)),
-                                        "reason": "邮寄送达"})
+    yu.must_send(f"suits/{suit}/days", progress_entry({
+        "event": "hearing", "suit": suit, "on": str(beijing_today()),
+        "until": str(beijing_today() + timedelta(20)), "reason": "邮寄送达"}))
     who = until(lambda: re.findall(r'"choices": \["([^"]+)"', json.dumps(
         yu.send(f"suits/{suit}/hearing")[1], ensure_ascii=False)))[0]
     yu.must_send(f"suits/{suit}/hearing", {"act": "attend", "who": who})
@@ -139,8 +138,8 @@ def check_counter_suits(yu, auditor, draft, check):
                    "enforcement_numbered": f"（2026）示0101执{serial}号"}
         for event in ("filed", "accepted", "decided", "effective", "enforcement",
                       "enforcement_numbered"):
-            entry = {"act": "enter", "event": event, "on": str(beijing_today()), "suit": suit,
-                     "court": "示范县人民法院", "case_no": numbers.get(event, "")}
+            entry = progress_entry({"event": event, "on": str(beijing_today()), "suit": suit,
+                                    "court": "示范县人民法院", "case_no": numbers.get(event, "")})
             suit = yu.must_send(f"suits/{draft}/days", entry, proof=proof)["suit"]
         lines = [line["n"] for line in auditor.find(thing=contract, account="yu")]
         for number in numbers.values():

@@ -10,6 +10,7 @@ from decimal import Decimal
 
 from support.bank.case_commands import PASSWORDS
 from support.bank.importing_bank import LOANS, ImportingBank
+from support.bank.staff_forms import progress_entry, repayment
 from support.consortium import PROGRAM, Checks, Consortium
 from support.evidence_client import Api
 from support.suits import motions
@@ -102,8 +103,8 @@ class Loan:
         assert status < 300, answer
 
     def enter(self, event, **more):
-        self.ask(f"suits/{self.reference}/days", {
-            "act": "enter", "event": event, "on": str(day(0)), "suit": self.reference, **more},
+        self.ask(f"suits/{self.reference}/days", progress_entry({
+            "event": event, "on": str(day(0)), "suit": self.reference, **more}),
             proof=SCAN)
 
     def hand_in(self):
@@ -279,9 +280,8 @@ def check_newer_balances(bank, loan):
 def check_earlier_repayment(bank, loan):
     """The loan's first balance is twenty days old, and others have followed."""
     def enter(act, ago, **more):
-        return bank.officer.send(f"loans/{loan.id}/events", {
-            "act": act, "what": "loan.repayment", "note_no": f"J-{loan.contract}",
-            "occurred_at": str(day(ago)), "total": "20000", "split": "按合同顺序"} | more)[1]
+        return bank.officer.send(f"loans/{loan.id}/events", repayment(
+            f"J-{loan.contract}", day(ago), "20000", act=act) | more)[1]
 
     def owed():
         bank.chain.wait_for_jobs()

@@ -7,6 +7,7 @@ from datetime import date, timedelta
 from decimal import ROUND_HALF_UP, Decimal
 from time import time as unix_time
 
+from support.bank.staff_forms import repayment
 from support.consortium import Checks, Consortium
 from support.court.docket_form import enter_step
 from support.court.judgment_pdfs import text_to_pdf
@@ -255,9 +256,8 @@ def main():
                         "on": str(SERVED)})
         check_defendant(visit(life, portal, running))
         life.repay(RUNNING, REPAID, "20000.00", "10000.00")
-        life.officer.ask(f"loans/{life.find_loan(MISTYPED)}/events", {
-            "act": "add", "what": "loan.repayment", "note_no": MISTYPED["借据号"],
-            "occurred_at": str(BOOKS), "total": "3000.00", "split": "按合同顺序"})
+        life.officer.ask(f"loans/{life.find_loan(MISTYPED)}/events",
+                         repayment(MISTYPED["借据号"], BOOKS, "3000.00"))
         life.import_rows(MISTYPED | {"结欠本金": "140000.00", "表内外挂账": "7000.00"},
                          ITEMISED | {"数据日期": str(REPAID), "结欠本金": "140000.00"})
 

@@ -116,6 +116,8 @@ def check_service(bank, suit):
     rows = bank.rows("served", suit)
     check("a service has a row for each defendant",
           [row["party"] for row in rows] == ["石青禾", "何芳文"], rows)
+    status, said = bank.save(rows[1], on=TODAY)
+    check("a service needs its way", status == 400 and "送达方式" in said["detail"], said)
     published = [bank.save(rows[1], on=TODAY, served_by="公告")[1] for _ in range(2)]
     check("a running publication is stored once too", published[1].get("is_repeated"), published)
     remarks = [row.get("remark") for row in bank.rows("served", suit)]

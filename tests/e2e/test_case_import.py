@@ -14,6 +14,7 @@ from urllib.parse import quote, unquote
 
 from support.bank.case_commands import run_with_stdin
 from support.bank.sheet_import import preview_sheet, start_import
+from support.bank.staff_forms import progress_entry
 from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium
 from support.court.judgment_files import prefilled_values
@@ -449,9 +450,9 @@ def application(life, suit):
 
 
 def import_twin(life, lived):
-    life.officer.ask(f"suits/{lived}/days", {
-        "act": "enter", "event": "preserved", "on": "2026-04-01", "suit": lived,
-        "thing": "工资账户", "kind": "存款", "until": "2027-03-31"}, "proof/1")
+    life.officer.ask(f"suits/{lived}/days", progress_entry({
+        "event": "preserved", "on": "2026-04-01", "suit": lived,
+        "thing": "工资账户", "kind": "存款", "until": "2027-03-31"}), "proof/1")
     life.chain.wait_for_jobs()
     loan, debt = life.loan.loan, life.debt(lived)
     owed = debt["owed"]

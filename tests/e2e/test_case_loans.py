@@ -6,6 +6,7 @@ from decimal import Decimal
 from urllib.parse import quote, unquote
 
 from support.bank.sheet_import import SheetImport, import_sheet, preview_sheet
+from support.bank.staff_forms import motion_step, progress_entry
 from support.consortium import Checks, Consortium
 from support.court.judgment_files import prefilled_values
 from support.loans.scripted_loan import ScriptedLoan, StaffClient
@@ -308,9 +309,9 @@ def check_unknown_time_to_pay(life):
     marks = ["台账未填利息" in str(life.officer.ask(f"suits/{one}/judged"))
              for one in (due, undated)]
     check("and so does the case's page", marks == [False, True], marks)
-    life.officer.ask(f"suits/{due}/days", {
-        "act": "enter", "event": "enforcement", "on": "2026-03-01", "suit": unquote(due),
-        "reason": "法院通知"}, "proof/1")
+    life.officer.ask(f"suits/{due}/days", progress_entry({
+        "event": "enforcement", "on": "2026-03-01", "suit": unquote(due),
+        "reason": "法院通知"}), "proof/1")
     check("an application does not cover a loan that may not have been due",
           has_period(life, undated) and life.debt(undated)["owed"]["delay"] == "0.00",
           life.debt(undated))
@@ -324,9 +325,9 @@ def check_enforcement_number(life):
     first, second = import_rows(life, row("E-1", 5, "1000", **cells), row("E-2", 5, "10", **cells))
     check("without a trial's number, the enforcement's joins them",
           "1,010.00" in stage(life, second, "loans").get("state", ""))
-    life.officer.ask(f"suits/{first}/days", {
-        "act": "enter", "event": "measure", "measure": "执行和解", "on": str(TODAY),
-        "suit": unquote(first), "reason": "法院笔录"}, "proof/1")
+    life.officer.ask(f"suits/{first}/days", progress_entry({
+        "event": "measure", "measure": "执行和解", "on": str(TODAY),
+        "suit": unquote(first), "reason": "法院笔录"}), "proof/1")
     check("an agreement about one loan raises the question for the other",
           "同案合同 E-1" in str(stage(life, second, "balance"))
           and "撤销" not in str(stage(life, second, "balance")["items"][0]),
@@ -488,7 +489,7 @@ def check_many_loans(life):
     check("thirty loans are one case", "2,700.00" in stage(life, first, "loans")["state"])
     motion = draft_application(life, first)
     for person, act in ((life.officer, "submit"), (life.reviewer, "approve")):
-        answer = person.send(quote(motion_api_path(motion)), {"act": act, "version": 1})
+        answer = person.send(quote(motion_api_path(motion)), motion_step(motion, act))
         check(f"with one application to {act}", answer[0] == 200, answer)
     answer = life.officer.send(quote(motion_api_path(motion)))
     check("which can be sealed", answer[0] == 200, answer)

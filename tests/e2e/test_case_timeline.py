@@ -4,6 +4,7 @@ from datetime import date
 from decimal import Decimal
 
 from support.bank.ledger_bank import ENFORCED, PENDING, LedgerBank, case
+from support.bank.staff_forms import progress_entry
 from support.consortium import ROOT, Checks, Consortium
 from support.evidence_client import Api
 from support.year.simulation import set_simulated_date
@@ -21,8 +22,8 @@ def timeline(bank, suit):
 
 
 def enter(bank, suit, event, **values):
-    bank.officer.must_send(f"suits/{suit}/days", {
-        "act": "enter", "event": event, "suit": suit, "reason": "法院电话告知"} | values)
+    bank.officer.must_send(f"suits/{suit}/days", progress_entry({
+        "event": event, "suit": suit, "reason": "法院电话告知"} | values))
 
 
 def check_money(bank, suit):
@@ -102,8 +103,8 @@ def check_order_of_hearings(bank):
     for suit in (moved, withdrawn):
         enter(bank, suit, "hearing", on="2026-10-01", until="2026-11-05")
     enter(bank, moved, "hearing", on="2026-10-20", until="2027-02-01")
-    bank.officer.must_send(f"suits/{withdrawn}/days", {
-        "act": "enter", "event": "withdrawn", "suit": withdrawn, "on": "2026-10-20"},
+    bank.officer.must_send(f"suits/{withdrawn}/days", progress_entry({
+        "event": "withdrawn", "suit": withdrawn, "on": "2026-10-20"}),
         proof=(ROOT / "tests/support/loans/scan.png").read_bytes())
     found = [progress(moved), progress(withdrawn)]
     check("a hearing that was moved or needless is no progress",

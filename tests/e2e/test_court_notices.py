@@ -5,6 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import date
 
 from support.bank.ledger_bank import ENFORCED, PENDING, LedgerBank, case
+from support.bank.staff_forms import fee_item, progress_entry
 from support.consortium import Checks, Consortium
 from support.documents import court_notices as notices
 from support.year.simulation import set_simulated_date
@@ -21,9 +22,9 @@ def number(n, kind="民初"):
 
 def send(bank, suit, event, proof=None, **values):
     files = {"proof": proof} if proof else {}
-    return bank.officer.send(f"suits/{suit}/days", {
-        "act": "enter", "event": event, "suit": suit, "on": "2026-12-28", "reason": "法院通知",
-        **values}, **files)
+    return bank.officer.send(f"suits/{suit}/days", progress_entry({
+        "event": event, "suit": suit, "on": "2026-12-28", "reason": "法院通知",
+        **values}), **files)
 
 
 def enter(bank, suit, event, **values):
@@ -42,8 +43,7 @@ def fee_rows(bank, suit, name="due"):
 
 def pay(bank, *rows, on="2026-12-29", **stated):
     """Returns the indexes of the refused rows."""
-    items = [{"loan": row["suit"]["loan"], "reference": row["suit"]["reference"],
-              "amount": row.get("amount", ""), **stated} for row in rows]
+    items = [fee_item(row, **stated) for row in rows]
     said = bank.officer.must_send("fees/payments", {"on": on, "voucher": "记-7", "items": items})
     return [one["item"] for one in said["refused"]]
 
@@ -79,8 +79,10 @@ def check_fees(bank, suit):
     check("the task has their total", "2658.00" in str(tasks), tasks)
     check("so has the list of cases", bank.listed(suit).get("fee_to_pay") == "2658.00")
     check("a payment cannot precede the notice", pay(bank, rows[1], on="2026-12-25") == [0])
-    check("a released page pays a row, and only once", pay(bank, rows[1], rows[1]) == [1])
-    check("a short payment is taken", pay(bank, rows[0], fee_kind="一审受理费", sum="2000") == [])
+    check("a notice's payment needs its kind and its sum",
+          pay(bank, rows[1], fee_kind="", sum="") == pay(bank, rows[1], sum="") == [0])
+    check("a row is paid, and only once", pay(bank, rows[1], rows[1]) == [1])
+    check("a short payment is taken", pay(bank, rows[0], sum="2000") == [])
     enter(bank, suit, "hearing", on="2026-12-30", until="2027-02-01")
     [rest] = fee_rows(bank, suit)
     check("its rest stays due, although a summons has come",
@@ -125,7 +127,7 @@ def check_notice_after_payment(bank, suit):
     rows = fee_rows(bank, suit)
     check("but the court may ask for as much again", [row["amount"] for row in rows] == ["2300.00"])
     with ThreadPoolExecutor() as pool:
-        refused = list(pool.map(lambda _: pay(bank, rows[0], **FEE), range(4)))
+        refused = list(pool.map(lambda _: pay(bank, rows[0]), range(4)))
     check("of four payments at one time, one is stored", refused.count([]) == 1, refused)
     enter(bank, suit, "decided", on="2026-12-30")
     asked = bank.officer.must_send(f"suits/{suit}/judged")["debt"]["asked"]
@@ -152,7 +154,7 @@ def check_notice_without_kind(bank, suit, reverse):
           QUESTION in said and "2026-12-21" in said and len(fee_rows(bank, suit)) == 1, said)
     pay(bank, fee_rows(bank, suit)[0], on="2026-12-22")
     said = [refusal(bank, suit, "fee_due", on="2026-12-27", **FEE),
-            refusal(bank, suit, "fee_due", on="2026-12-26", fee_reason="")]
+            refusal(bank, suit, "fee_due", on="2026-12-26")]
     check("also after its payment",
           all(QUESTION in one for one in said) and not fee_rows(bank, suit), said)
     enter(bank, suit, "fee_due", fee_kind="公告费", sum="300", fee_reason="公告送达另行收费")
@@ -217,8 +219,8 @@ def check_numbers(bank, tang, again, shao, wu, far, enforced):
     check("another court may have the number", ask(far, number(810)) == "")
     check("a reason is accepted", ask(shao, number(810), reason="法院合并审理") == "")
     check("and kept", "法院合并审理" in str(bank.officer.must_send(f"suits/{shao}/timeline")))
-    check("a released request is not asked",
-          send(bank, wu, "accepted", paper, case_no=number(810))[0] == 200)
+    check("a request without the reason's member is asked too",
+          "案号无误的理由" in refusal(bank, wu, "accepted", case_no=number(810)))
     said = [ask(wu, number(14, "执")), ask(enforced[0], number(14), event="enforcement_numbered")]
     check("a number of the other procedure is questioned",
           all("案号无误的理由" in one for one in said), said)

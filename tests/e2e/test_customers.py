@@ -9,6 +9,7 @@ from types import SimpleNamespace
 from urllib.parse import quote, unquote
 
 from support.bank.sheet_import import SheetImport
+from support.bank.staff_forms import progress_entry
 from support.consortium import Checks, Consortium, run
 from support.destruction import Office, said
 from support.documents.self_checking_html import open_embedded_archive
@@ -108,9 +109,9 @@ def check_phones(life, enforced, suits):
 
     def serve(name):
         suit = suits[PENDING["合同编号"]]
-        life.officer.ask(f"suits/{suit}/days", {
-            "act": "enter", "event": "served", "on": "2026-05-20", "party": name,
-            "suit": unquote(suit), "reason": "案卷"}, "proof/1")
+        life.officer.ask(f"suits/{suit}/days", progress_entry({
+            "event": "served", "on": "2026-05-20", "party": name,
+            "suit": unquote(suit), "reason": "案卷"}), "proof/1")
         life.submit()
 
     serve("连知远")

@@ -6,6 +6,7 @@ from decimal import Decimal
 
 from support.bank.ledger_bank import ENFORCED, JUDGED, PENDING, LedgerBank, case
 from support.bank.sheet_import import SheetImport
+from support.bank.staff_forms import progress_entry, repayment
 from support.consortium import ROOT, Checks, Consortium
 from support.court.judgment_files import prefilled_values
 from support.evidence_client import Api
@@ -62,9 +63,8 @@ def check_receipts(bank):
         "act": "receipt", "on": "2026-12-12", "amount": "1", "payer": "石青禾"})[0] == 403)
     loan = bank.officer.must_send(f"suits/{pending}")["id"]
     for n, split in enumerate(("按合同顺序", "按账面"), 1):
-        said = bank.officer.send(f"loans/{loan}/events", {
-            "act": "add", "what": "loan.repayment", "note_no": "AJ-1", "split": split,
-            "occurred_at": f"2026-12-2{n}", "total": f"{n}00"})
+        said = bank.officer.send(f"loans/{loan}/events",
+                                 repayment("AJ-1", f"2026-12-2{n}", f"{n}00", split=split))
         check(f"the loan's own form takes a mere sum {split}", said[0] == 200, said)
     check("a sum above the debt is pointed out", owed(bank, pending) == "100700.00"
           and "多于" in str(receive(bank, pending, "石青禾", "200000", on="2026-12-28")))
@@ -86,9 +86,8 @@ def check_equal_receipts(bank):
           receive(bank, typed, "法院划转", "5000", on="2026-12-14", voucher_no="HX1")[0] == 409)
     for suit, contract, answer, left in ((booked, "AJ-52", "同一笔", "98000.00"),
                                          (other, "AJ-53", "另一笔", "93000.00")):
-        bank.officer.must_send(f"loans/{bank.officer.must_send(f'suits/{suit}')['id']}/events", {
-            "act": "add", "what": "loan.repayment", "note_no": contract, "split": "按合同顺序",
-            "occurred_at": "2026-12-10", "total": "5000"})
+        bank.officer.must_send(f"loans/{bank.officer.must_send(f'suits/{suit}')['id']}/events",
+                               repayment(contract, "2026-12-10", "5000"))
         said = receive(bank, suit, "法院划转", "5000", on="2026-12-12")
         check("the officer is asked about a repayment of nobody", said[0] == 409, said)
         said = receive(bank, suit, "法院划转", "5000", on="2026-12-12", equal_repayment=answer)
@@ -103,9 +102,7 @@ def check_doubled_receipts(bank):
         check(f"{payer} pays no number and sum again on another day",
               said[0] == 409 and owed(bank, suit) == "98000.00", (said, owed(bank, suit)))
     loan = f"loans/{bank.officer.must_send(f'suits/{direct}')['id']}"
-    bank.officer.must_send(f"{loan}/events", {
-        "act": "add", "what": "loan.repayment", "note_no": "AJ-63", "split": "按合同顺序",
-        "occurred_at": "2026-12-10", "total": "5000"})
+    bank.officer.must_send(f"{loan}/events", repayment("AJ-63", "2026-12-10", "5000"))
     [paid] = [one["id"] for one in bank.officer.must_send(f"{loan}/records")["records"]
               if one["kind"] == "loan.repayment"]
     bank.officer.must_send(f"{loan}/events", {
@@ -153,8 +150,8 @@ def check_receipts_under_contract(bank):
     sheet.carry_out(bank.reviewer)
     bank.chain.wait_for_jobs()
     loan = bank.officer.must_send("loans/find", {"text": "HT-1"})["loans"][0]["id"]
-    bank.officer.must_send(f"suits/{loan}/days", {
-        "act": "enter", "event": "filed", "on": "2026-11-02", "parties": "岑望舒"},
+    bank.officer.must_send(f"suits/{loan}/days", progress_entry({
+        "event": "filed", "on": "2026-11-02", "parties": "岑望舒"}),
         proof=(ROOT / "tests/support/loans/scan.png").read_bytes())
     suit = bank.officer.must_send(f"suits/{loan}/days")["suits"][0]["reference"]
     before = Decimal(owed(bank, suit))
@@ -168,8 +165,8 @@ def check_receipts_under_contract(bank):
 
 
 def enter_judgment(bank, suit, on):
-    bank.officer.must_send(f"suits/{suit}/days", {
-        "act": "enter", "event": "decided", "on": on, "suit": suit, "reason": "对照判决书"})
+    bank.officer.must_send(f"suits/{suit}/days", progress_entry({
+        "event": "decided", "on": on, "suit": suit, "reason": "对照判决书"}))
     stages = bank.officer.must_send(f"suits/{suit}/judged")["stages"]
     offer = next(act for stage in stages for act in stage["acts"] if act["key"] == "judgment")
     bank.officer.must_send(f"suits/{suit}/judged", prefilled_values(offer) | {
@@ -231,8 +228,8 @@ def push_principal(bank, contract, number, on, amount):
 
 
 def award(bank, suit, principal_cut=0):
-    bank.officer.must_send(f"suits/{suit}/days", {
-        "act": "enter", "event": "decided", "on": str(TODAY), "suit": suit, "reason": "对照判决书"})
+    bank.officer.must_send(f"suits/{suit}/days", progress_entry({
+        "event": "decided", "on": str(TODAY), "suit": suit, "reason": "对照判决书"}))
     stages = bank.officer.must_send(f"suits/{suit}/judged")["stages"]
     known = prefilled_values(
         next(act for stage in stages for act in stage["acts"] if act["key"] == "judgment"))

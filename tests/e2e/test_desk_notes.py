@@ -8,6 +8,7 @@ from types import SimpleNamespace
 from support.bank.case_commands import PASSWORDS
 from support.bank.ledger_bank import ENFORCED, JUDGED, PENDING, LedgerBank, case
 from support.bank.sheet_import import SheetImport
+from support.bank.staff_forms import progress_entry
 from support.consortium import ROOT, Checks, Consortium, is_cosigned
 from support.evidence_client import Api, contract
 from support.suits.defendant_phone_checks import DefendantPhone
@@ -61,8 +62,8 @@ def import_loan(bank, row):
 
 
 def sue_at_counter(bank, loan, party):
-    bank.officer.must_send(f"suits/{loan}/days", {
-        "act": "enter", "event": "filed", "on": "2026-11-02", "parties": party}, proof=SCAN)
+    bank.officer.must_send(f"suits/{loan}/days", progress_entry({
+        "event": "filed", "on": "2026-11-02", "parties": party}), proof=SCAN)
     return bank.officer.must_send(f"suits/{loan}/days")["suits"][0]["reference"]
 
 

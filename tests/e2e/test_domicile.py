@@ -5,6 +5,7 @@ import json
 from datetime import date, timedelta
 
 from support.bank.case_commands import CaseCommands, run_with_stdin
+from support.bank.staff_forms import progress_entry
 from support.consortium import Checks, Consortium, free_ports
 from support.court.court_client import PDF
 from support.court.court_commands import CourtCommands
@@ -140,8 +141,8 @@ def check_answer_days(suit):
     for party in suit.at_court("/defendants")["parties"]:
         suit.enter("served", party=party["place"])
     assert until(lambda: suit.at_bank("answer") == [usual, usual]), suit.days()
-    by_hand = {"act": "enter", "event": "abroad", "on": str(suit.today), "suit": suit.reference,
-               "party": suit.name, "reason": "通行证和香港地址"}
+    by_hand = progress_entry({"event": "abroad", "on": str(suit.today), "suit": suit.reference,
+                              "party": suit.name, "reason": "通行证和香港地址"})
     said = suit.days(by_hand)
     check("while the court says nothing, the bank's entry counts",
           suit.at_bank("answer") == [usual, longer], said)
@@ -217,8 +218,8 @@ def check_publication(suit):
                  if step["code"] == "decision_served" and step["party"] == suit.place)
     suit.enter("struck", entry=entry, text="未能送达")
     assert until(lambda: not suit.at_bank("appeal"))
-    by_hand = {"act": "enter", "event": "decision_served", "suit": suit.reference,
-               "party": suit.name, "served_by": "公告", "reason": "人民法院公告网"}
+    by_hand = progress_entry({"event": "decision_served", "suit": suit.reference,
+                              "party": suit.name, "served_by": "公告", "reason": "人民法院公告网"})
     check("the bank's own entry of a publication cannot precede the judgment",
           "早于" in suit.days({**by_hand, "on": str(decided - timedelta(1))}).get("detail", ""))
     said = suit.days({**by_hand, "on": str(decided)})
@@ -244,8 +245,8 @@ def check_publication(suit):
     check("the court's publication overrules an earlier service by hand", until(
         lambda: "法院登记的公告" in str(suit.days()["asks"])) and not suit.at_bank("enforce"),
         suit.days())
-    suit.days({"act": "enter", "event": "effective", "suit": suit.reference,
-               "on": str(decided + timedelta(16)), "reason": "自行推算"})
+    suit.days(progress_entry({"event": "effective", "suit": suit.reference,
+                              "on": str(decided + timedelta(16)), "reason": "自行推算"}))
     refusal = suit.officer.ask(f"suits/{suit.reference}/motions",
                                {"act": "draft", "kind": "enforcement"})
     check("and an earlier effect by hand", "生效日：法院登记的公告" in str(suit.days()["asks"])

@@ -8,6 +8,7 @@ from datetime import date, datetime, time, timedelta
 from time import time as unix_time
 from types import SimpleNamespace
 
+from support.bank.staff_forms import progress_entry
 from support.consortium import PROGRAM, Checks, Consortium
 from support.court.docket_form import enter_step
 from support.court.judgment_files import prefilled_values
@@ -68,9 +69,9 @@ class Desk:
                 if row["code"] == "guarantee"]
 
     def enter(self, event, on, **more):
-        return self.ask(f"suits/{self.suit}/days", {
-            "act": "enter", "event": event, "on": str(on), "suit": self.suit, "reason": "法院告知",
-            **more}, "proof/1")
+        return self.ask(f"suits/{self.suit}/days", progress_entry({
+            "event": event, "on": str(on), "suit": self.suit, "reason": "法院告知",
+            **more}), "proof/1")
 
     def file_at_counter(self):
         self.life.reviewer.ask(f"suits/{self.suit}/review",

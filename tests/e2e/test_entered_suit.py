@@ -9,6 +9,7 @@ from datetime import datetime, timedelta, timezone
 
 from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.bank.sheet_import import import_sheet
+from support.bank.staff_forms import motion_step, progress_entry
 from support.consortium import Checks, Consortium, free_ports
 from support.court.judgment_files import make_court_pdf, prefilled_values
 from support.suits import motions
@@ -78,8 +79,8 @@ class OldCase:
         bank.close()
 
     def enter(self, event, days, **more):
-        return self.w.yu.must_send(f"suits/{self.loan}/days", {
-            "act": "enter", "event": event, "on": today(days), "suit": self.suit, **more},
+        return self.w.yu.must_send(f"suits/{self.loan}/days", progress_entry({
+            "event": event, "on": today(days), "suit": self.suit, **more}),
             proof=self.scan)
 
     def win(self, number):
@@ -198,6 +199,9 @@ def check_application(w, case):
     motion = motions.act(w.yu, motions.draft(w.yu, case.suit, "enforcement"), "submit")
     w.check("the reviewer has a task and a warning", "判项未登记" in str(motion)
             and until(lambda: "申请待复核" in str(w.feng.must_send("today"))), motion)
+    status, said = w.feng.send(motions.motion_api_path(motion),
+                               motion_step(motion, "approve", confirm=False))
+    w.check("which he must confirm", status == 409 and "提醒" in said["detail"], said)
     motion = motions.act(w.feng, motion, "approve")
     pdf = w.yu.must_send(f"{motions.motion_api_path(motion)}/papers/1")
     text = "".join(pdf_text(pdf).split())

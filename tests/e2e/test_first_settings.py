@@ -5,6 +5,7 @@ import json
 
 from support.bank.bank_pages import BankPageClient
 from support.bank.case_commands import PASSWORDS, CaseCommands, run_with_stdin
+from support.bank.staff_forms import settings_change
 from support.consortium import Checks, Consortium, free_ports, run
 from support.loans.claim_examples import ExampleLoan, load_loan_vectors, push_example_loans
 from support.page_client import PageClient
@@ -18,11 +19,12 @@ TYPED = {
     "原告信用代码": "91379999MA0YTFH131", "原告类型": "股份有限公司", "原告所有制": "民营",
     "负责人姓名": "冯志强", "负责人职务": "董事长", "负责人电话": "15410000001",
     "负责人身份证号": "379999197403180179", "原告送达地址": "山东省云汀市青棠区迎宾路66号",
-    "收件人": "于雅静", "收件电话": "15410000012", "受诉法院": COURT, "合同名称": "借款合同",
+    "收件人": "于雅静", "收件电话": "15410000012", "代理人一姓名": "于雅静", "代理人一单位": NAME,
+    "代理人一职务": "客户经理", "代理人一电话": "15410000012",
+    "代理人一身份证号": "379999199005120225", "代理人一权限": "特别授权",
+    "受诉法院": COURT, "合同名称": "借款合同",
     "合同签订地点": PLACE, "是循环额度": "否", "利率条款": "第三条", "罚息条款": "第五条"}
-# Words in the labels that the first release of that form did not have.
-ADDED = ("代理人", "还款", "宽限期", "复利", "计息", "提前到期", "上浮", "电子送达", "费用承担",
-         "送达条款", "管辖")
+NO_AGENT = {label: "" for label in TYPED if label.startswith("代理人")}
 
 check = Checks()
 
@@ -52,11 +54,8 @@ class NewBank(CaseCommands):
         return next(form for place in [page["bank"], *page["places"]] if place["title"] == title
                     for form in place["forms"] if form["key"] == key)
 
-    def save(self, act, typed, user="feng", without=None):
-        values = {one["key"]: typed.get(one["label"], one.get("known", ""))
-                  for one in act["fields"] if one["key"] != without}
-        return self.pages[user].ask("POST", "settings",
-                                    values | act.get("with", {}) | {"act": act["key"]})
+    def save(self, act, typed, user="feng"):
+        return self.pages[user].ask("POST", "settings", settings_change(act, typed))
 
     def hotline(self):
         return PageClient(self.port).call("GET", "about")[1]["channels"][0]["phone"]
@@ -75,7 +74,7 @@ def check_first_form(bank):
     check("no hotline is invented", bank.hotline() == "")
     first = bank.page_act("first")
     asked = [one["label"] for one in first["fields"] if not one.get("known")
-             and not any(word in one["label"] for word in ADDED)]
+             and (not one.get("optional") or one["label"] == "客服电话")]
     check("one form asks for what a complaint needs, the name once", asked == list(TYPED), asked)
     needed = {one["label"] for one in first["fields"]
               if not one.get("optional") and not one.get("known")}
@@ -90,8 +89,12 @@ def check_first_form(bank):
     status, said = bank.save(first, TYPED | {"管辖条款": "第十四条"})
     check("a jurisdiction clause needs its text",
           status == 400 and "管辖条款原文" in said["detail"], said)
-    first["fields"] = [one for one in first["fields"] if one.get("known") or one["label"] in TYPED]
-    status, said = bank.save(bank.page_act("first"), TYPED | {"代理人一姓名": "于雅静"})
+    left_out = [*NO_AGENT, "合同签订地点"]
+    status, said = bank.save(
+        first | {"fields": [one for one in first["fields"] if one["label"] not in left_out]}, TYPED)
+    check("a request without the agent and the place of signing is refused",
+          status == 400 and all(label in said["detail"] for label in left_out), said)
+    status, said = bank.save(first, TYPED | NO_AGENT | {"代理人一姓名": "于雅静"})
     check("half an agent is refused", status == 400 and "代理人一电话" in said["detail"], said)
     check("an officer cannot save it", bank.save(first, TYPED, "yu")[0] == 403)
     status, said = bank.save(first, TYPED | {"客服电话": "见官网", "受诉法院": "青棠"})
@@ -100,8 +103,7 @@ def check_first_form(bank):
     status, said = bank.save(first, TYPED | {"本行名称": "云川农商银行"})
     check("a name that would lock its author out is refused", status == 400, said)
     check("and nothing was saved", bank.settings()["history"] == [])
-    check("it is saved as a released client sends it", (said := bank.save(first, TYPED))[0] == 200,
-          said)
+    check("it is saved", (said := bank.save(first, TYPED))[0] == 200, said)
     check("and what was not answered is no change", not any(
         word in one["title"] for one in bank.settings()["history"] for word in ("计息", "罚息")))
     check("but not twice", bank.save(first, TYPED)[0] == 409)
@@ -122,8 +124,10 @@ def check_sub_branches(bank):
                              {"负责人姓名": "梁振宇", "修改原因": "换届"})
     check("the bank changes its head", status == 200, said)
     status, said = bank.save(bank.form("未载明文本编号的合同", "text")["act"],
-                             {"复利条款": "第五条", "修改原因": "补充"}, without="contract/place")
-    check("a released client does not send the place of signing", status == 200, said)
+                             {"复利条款": "第五条", "修改原因": "补充"})
+    check("it adds a clause", status == 200, said)
+    status, said = bank.save(bank.form("本行", "agents")["act"], NO_AGENT | {"修改原因": "调离"})
+    check("and may later do without an agent", status == 200, said)
 
 
 def check_removal(bank):

@@ -12,6 +12,7 @@ from time import time as unix_time
 from types import SimpleNamespace
 
 from support.bank.case_commands import CaseCommands
+from support.bank.staff_forms import repayment
 from support.consortium import Checks, Consortium
 from support.court.docket_form import enter_step, send_step
 from support.court.judgment_files import explain_answers, prefilled_values, remove_draft_marks
@@ -83,9 +84,8 @@ class Suit:
         self.find = partial(life.find, self.reference)
 
     def repay(self, on, amount, **split):
-        return self.life.officer.ask(f"loans/{self.life.find_loan(self.loan)}/events", {
-            "act": "add", "what": "loan.repayment", "note_no": self.loan["借据号"],
-            "occurred_at": on, "total": amount, "split": "按合同顺序", **split})
+        return self.life.officer.ask(f"loans/{self.life.find_loan(self.loan)}/events",
+                                     repayment(self.loan["借据号"], on, amount) | split)
 
     def hear(self):
         for issue in self.life.contest(self.reference)["issues"]:

@@ -13,6 +13,7 @@ from decimal import Decimal
 from support import consortium
 from support.bank.case_commands import PASSWORDS
 from support.bank.filing_bank import COURTS, FilingBank, open_task_names
+from support.bank.staff_forms import progress_entry
 from support.consortium import Checks, Consortium, free_ports
 from support.court.judgment_files import make_court_pdf
 from support.suits import motions
@@ -114,8 +115,8 @@ class Suit:
             {"Content-Type": "application/json"}), timeout=60).close()
 
     def enter(self, event, **more):
-        return self.w.yu.must_send(f"{self.path}/days", {
-            "act": "enter", "event": event, "on": today(), "suit": self.reference, **more},
+        return self.w.yu.must_send(f"{self.path}/days", progress_entry({
+            "event": event, "on": today(), "suit": self.reference, **more}),
             proof=SCAN)["record"]
 
     def take_back(self, title):

@@ -4,6 +4,7 @@ people are invented."""
 from datetime import date, timedelta
 
 from support.bank.importing_bank import LOANS, ImportingBank
+from support.bank.staff_forms import progress_entry
 from support.consortium import Checks, Consortium
 
 from old_loans import NUMBERS, address, old_loans, scan, scans
@@ -27,8 +28,8 @@ def overdue_loan(contract):
 
 
 def refusal(bank, suit, event, **values):
-    status, said = bank.officer.send(f"suits/{suit}/days", {
-        "act": "enter", "event": event, "on": day(0), "suit": suit, **values}, proof=scan("凭证"))
+    status, said = bank.officer.send(f"suits/{suit}/days", progress_entry({
+        "event": event, "on": day(0), "suit": suit, **values}), proof=scan("凭证"))
     return "" if status == 200 else said["detail"]
 
 
@@ -38,7 +39,7 @@ def file_suit(bank, contract, serial):
     assert (said := bank.ask("feng", "approve", suit, "--confirm"))[0] == 0, said
     number = f"（{date.today().year}）鲁9902民初{serial}号"
     assert not (said := refusal(bank, suit, "filed")), said
-    assert not (said := refusal(bank, suit, "accepted", case_no=number, number_reason="")), said
+    assert not (said := refusal(bank, suit, "accepted", case_no=number)), said
     return suit
 
 
@@ -78,7 +79,7 @@ def check_freezes(bank, joined, alone):
 
 def check_fees(bank, first, second):
     def notice(suit, **values):
-        return refusal(bank, suit, "fee_due", **{"fee_reason": ""} | values)
+        return refusal(bank, suit, "fee_due", **values)
 
     assert not notice(first, **FEE)
     said = notice(second, **FEE | {"fee_reason": "另一笔贷款"})

@@ -8,6 +8,7 @@ from urllib.parse import quote, unquote
 
 from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.bank.sheet_import import SheetImport
+from support.bank.staff_forms import progress_entry
 from support.consortium import PROGRAM, Checks, Consortium
 from support.court.court_services import CourtServices
 from support.suits.motions import BankStaffClient
@@ -226,9 +227,9 @@ def check_course_of_cases(bank):
     items = bank.upload({"案件台账": [rows[1], case(6, JUDGED, 结案方式="撤诉")]})
     check("a past hearing replaces no later one, and a withdrawn suit is not enforceable",
           [items[no]["verdict"] for no in ("AJ-2", "AJ-6")] == ["equal", "wrong"], items)
-    said = bank.officer.send(f"suits/{suits['AJ-1']}/days", {
-        "act": "enter", "event": "hearing", "on": "2026-12-30", "until": "2027-01-12",
-        "time": "9:00", "suit": unquote(suits["AJ-1"]), "reason": "电话通知"})
+    said = bank.officer.send(f"suits/{suits['AJ-1']}/days", progress_entry({
+        "event": "hearing", "on": "2026-12-30", "until": "2027-01-12",
+        "time": "9:00", "suit": unquote(suits["AJ-1"]), "reason": "电话通知"}))
     check("staff may type 9:00", hearings(1) == [("2027-01-12", "09:00")], said)
     bank.carry_out({"查封": [
         {"合同编号": "AJ-1", "查封财产": asset, "财产种类": "房产", "查封日": "2026-02-02",

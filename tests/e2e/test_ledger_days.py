@@ -8,6 +8,7 @@ from functools import partial
 from support.bank.ledger_bank import ENFORCED, PENDING, LedgerBank, case
 from support.bank.reminding_bank import RemindingBank
 from support.bank.sheet_import import SheetImport
+from support.bank.staff_forms import progress_entry
 from support.consortium import Checks, Consortium
 from support.court.judgment_files import explain_answers
 from support.loans.scripted_loan import SCAN
@@ -34,8 +35,8 @@ class Bank(LedgerBank):
         return self.officer.must_send(f"suits/{suit}/days?next=todo")
 
     def enter(self, suit, event, **values):
-        self.officer.must_send(f"suits/{suit}/days", {
-            "act": "enter", "event": event, "suit": suit, "reason": "案卷"} | values)
+        self.officer.must_send(f"suits/{suit}/days", progress_entry({
+            "event": event, "suit": suit, "reason": "案卷"} | values))
 
     def home(self):
         self.chain.wait_for_jobs()

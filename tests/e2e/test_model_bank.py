@@ -13,6 +13,7 @@ from fractions import Fraction
 
 from model_bank_books import LATE_DAYS_MAX, LITTLE, POSTS_INTEREST, Debt, Loan
 from support.bank.monthly_bank import CASES, LOANS, MonthlyBank, case_row, loan_row, scans_of
+from support.bank.staff_forms import repayment
 from support.consortium import Checks, Consortium
 from support.suits import motions
 from support.suits.settlements import pdf_text
@@ -122,9 +123,8 @@ class Bank(MonthlyBank):
         """A typed split is kept. If it names interest that the books never posted, the debt is
         rightly above the bound of rule 1, so staff type only splits that begin with principal."""
         loan, route = account.loan, f"loans/{account.id}/events"
-        form = {"act": "add", "what": "loan.repayment", "occurred_at": str(payment.on),
-                "note_no": loan.number if account.is_case else f"JJ-{loan.number}",
-                "total": yuan(payment.amount), "split": "按合同顺序"}
+        form = repayment(loan.number if account.is_case else f"JJ-{loan.number}", payment.on,
+                         yuan(payment.amount))
         if loan.principal_first and not payment.settles and self.rng.random() < 0.5:
             form |= {"split": "按账面", "principal": form["total"]}
         status, said = self.officer.send(route, form)

@@ -4,6 +4,7 @@ still pending. All people are invented."""
 from support.bank.lacking_bank import (DECEMBER, NOVEMBER, OCTOBER, REFUSAL, TODAY, LackingBank,
                                        cases, lacking, loans)
 from support.bank.monthly_bank import CASES, LOANS, scans_of
+from support.bank.staff_forms import progress_entry
 from support.consortium import Checks, Consortium
 from support.suits import motions
 from support.year.simulation import set_simulated_date
@@ -102,8 +103,8 @@ def check_pending_cases(bank):
     answer = buttons(bank.reviewer, fell)["verify"]["with"]
     bank.reviewer.must_send(f"suits/{fell}/days",
                             {"act": "verify", "reason": "已当庭变更"} | answer)
-    bank.officer.must_send(f"suits/{zero}/days", {
-        "act": "enter", "event": "withdrawn", "on": str(TODAY), "suit": zero, "reason": "对照文书"})
+    bank.officer.must_send(f"suits/{zero}/days", progress_entry({
+        "event": "withdrawn", "on": str(TODAY), "suit": zero, "reason": "对照文书"}))
     bank.carry_out(CASES, cases("2026-12-15", [FELL], 本金="60000")
                    + cases("2026-12-15", [MISTYPED]))
     check("the answer, the withdrawal and a corrected balance end it",

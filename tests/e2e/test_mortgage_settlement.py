@@ -52,6 +52,10 @@ def main():
               page.get("collateral") == {"things": [FLAT], "is_granted": False}, page)
         life.go_to(HEARD + timedelta(7))
         officer = life.bank_staff()[0]
+        status, said = life.officer.send(f"suits/{life.suit}/motions",
+                                         {"act": "draft", "kind": "enforcement"})
+        check("no application is drafted without an answer about the flat",
+              status == 400 and "优先受偿权" in said["detail"], said)
         motion = draft(officer, life.suit, "enforcement", **{f"priority.{life.suit}.1": "未写明"})
         text = "".join(pdf_text(life.officer.ask(f"{motion_api_path(motion)}/papers/1")).split())
         check("the application claims no priority by the settlement",

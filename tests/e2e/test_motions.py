@@ -9,6 +9,7 @@ import zipfile
 from datetime import datetime, timedelta, timezone
 
 from support.bank.case_commands import PASSWORDS, CaseCommands, run_with_stdin
+from support.bank.staff_forms import progress_entry
 from support.consortium import ROOT, Checks, Consortium
 from support.court.court_services import (
     PASSWORD, CourtServices, draft_and_approve_all, file_and_accept_suits)
@@ -198,7 +199,7 @@ def check_amendment(w):
 def check_counter(w):
     suit, check = w.suits[2], w.check
     receipt = scan_of(w, w.yu.must_send(f"suits/{w.suits[0]}/papers/head.pdf"), "1")
-    w.yu.must_send(f"suits/{suit}/days", {"act": "enter", "event": "filed", "on": today()},
+    w.yu.must_send(f"suits/{suit}/days", progress_entry({"event": "filed", "on": today()}),
                    proof=receipt)
     motion = motions.draft(w.yu, suit, "withdrawal", reason="settled")
     motion = motions.approve(w.yu, w.feng, motion)

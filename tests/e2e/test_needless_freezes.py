@@ -4,6 +4,7 @@ invented."""
 from datetime import date
 
 from support.bank.ledger_bank import ENFORCED, JUDGED, PENDING, LedgerBank, case
+from support.bank.staff_forms import progress_entry
 from support.consortium import Checks, Consortium
 from support.year.simulation import set_simulated_date
 
@@ -26,8 +27,8 @@ def tasks(bank, *suits):
 
 
 def enter(bank, suit, event, **values):
-    status, said = bank.officer.send(f"suits/{suit}/days", {
-        "act": "enter", "event": event, "on": "2026-11-03", "suit": suit, **values},
+    status, said = bank.officer.send(f"suits/{suit}/days", progress_entry({
+        "event": event, "on": "2026-11-03", "suit": suit, **values}),
         proof=scan("凭证"))
     assert status == 200, said
 
@@ -71,9 +72,9 @@ def check_freezes_of_ended_cases(bank):
           page["asks"][page["next"]["ask"]]["title"] == "请申请解除保全"
           and "申请续行" not in str(page) + str(bank.officer.must_send(f"suits/{paid}/timeline")),
           page)
-    bank.officer.must_send(f"suits/{paid}/days", {
-        "act": "enter", "event": "released", "on": str(TODAY), "thing": "工资账户",
-        "reason": "裁定"})
+    bank.officer.must_send(f"suits/{paid}/days", progress_entry({
+        "event": "released", "on": str(TODAY), "thing": "工资账户",
+        "reason": "裁定"}))
     check("the release ends the task", tasks(bank, paid) == [[]])
 
 

@@ -3,6 +3,7 @@
 loan stands at 100,625.98 on 12 January 2026, and gets a plan of three instalments on that day."""
 from decimal import Decimal
 
+from support.bank.staff_forms import posted_letter
 from support.consortium import Checks, Consortium
 from support.loans.claim_examples import BankWithoutLoans, push_example_loans
 from support.loans.guaranteed_loan import LAST_PART, PART, push_guaranteed_loan
@@ -85,7 +86,7 @@ def check_late_report(check, desk, reported, replaced):
     until(lambda: reported.duty("broken") and replaced.duty("broken"))
     suit = desk.ask("yu", "draft", reported.loan.no)[1]["drafts"][0]["reference"]
     [letter] = reported.write("demand")["letters"]
-    reported.post(f"notices/{letter['number']}/events", {"act": "post", "tracking": "XA123456789"})
+    reported.post(f"notices/{letter['number']}/events", posted_letter("2026-01-21"))
     replaced.agree(parts="2", **{"from": "2026-02-10"})
     begin_day(desk, "2026-01-22")
     reported.pay("2026-01-20")

@@ -4,6 +4,7 @@ and a second suit claims it. All people are invented."""
 from datetime import date
 from decimal import Decimal
 
+from support.bank.staff_forms import posted_letter
 from support.consortium import Checks, Consortium
 from support.suits.lived_suit import InstalmentLoan, Life
 from support.year.simulation import set_simulated_date
@@ -46,7 +47,7 @@ def accelerate_again(life):
     written = life.officer.ask("notices/write", {"loans": [life.handle], "kind": "call"})
     number = written["letters"][0]["number"]
     letter = life.officer.ask(f"notices/{number}")
-    life.officer.ask(f"notices/{number}/events", {"act": "post", "tracking": "EA123456789CN"})
+    life.officer.ask(f"notices/{number}/events", posted_letter(life.today))
     check("a new notice demands the rest", "320,000.00" in str(letter), letter)
     life.officer.ask(f"notices/{number}/events", {"act": "arrived", "on": str(life.today)},
                      "receipt/1")

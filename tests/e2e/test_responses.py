@@ -5,6 +5,7 @@ import json
 import urllib.request
 
 from support.bank.case_commands import PASSWORDS
+from support.bank.staff_forms import motion_step
 from support.consortium import Checks, Consortium, free_ports
 from support.court.court_services import file_and_accept_suits, filing_statuses
 from support.court.docket_form import enter_step
@@ -134,8 +135,7 @@ def check_opinion(s):
     check("another exhibit outdates the draft", "被告证据" in motion.get("outdated", ""), motion)
     motion = motions.act(s.officer, motion, "draft", **denied, **s.stances(second))
     motion = motions.act(s.officer, motion, "submit")
-    own = s.officer.send(motions.motion_api_path(motion),
-                         {"act": "approve", "version": motion["version"]})
+    own = s.officer.send(motions.motion_api_path(motion), motion_step(motion, "approve"))
     check("its drafter cannot approve it", own[0] == 403, own)
     motion = motions.wait(s.officer, motions.act(s.reviewer, motion, "approve"),
                           lambda m: m["state"] != "sending")

@@ -9,6 +9,7 @@ import sys
 import threading
 
 from support.bank.case_commands import PASSWORDS, CaseCommands
+from support.bank.staff_forms import progress_entry
 from support.case_system_events import decide_motion
 from support.consortium import SKIPPED, Checks, Consortium, free_ports
 from support.court.judgment_files import make_court_pdf
@@ -67,8 +68,8 @@ class RobotMotionSetup:
 
     def enter(self, suit, event, **texts):
         day = self.status(suit)["docket"][-1]["at"][:10]
-        self.yu.must_send(f"suits/{suit}/days", {"act": "enter", "event": event, "on": day,
-                                                 "suit": suit, **texts}, proof=PROOF)
+        self.yu.must_send(f"suits/{suit}/days", progress_entry({
+            "event": event, "on": day, "suit": suit, **texts}), proof=PROOF)
 
     def has_row(self, suit, code):
         return any(row["code"] == code and row["who"] != "party"

@@ -10,6 +10,7 @@ from datetime import date, timedelta
 from support.bank.audit_log import add_staff_account
 from support.bank.bank_pages import PASSWORD
 from support.bank.case_commands import PASSWORDS
+from support.bank.staff_forms import progress_entry
 from support.bank.suit_corrections import DraftedSuit
 from support.consortium import Checks, Consortium
 from support.court.judgment_files import make_court_pdf
@@ -58,8 +59,8 @@ def count_rebuild(bank, viewer):
 def add_hearing(desk, officer, loan, number):
     """Enters a suit with a hearing, and hands the hearing to a new colleague."""
     def enter(event, days, **more):
-        return officer.must_send(f"suits/{loan}/days", {
-            "act": "enter", "event": event, "on": str(date.today() + timedelta(days)), **more},
+        return officer.must_send(f"suits/{loan}/days", progress_entry({
+            "event": event, "on": str(date.today() + timedelta(days)), **more}),
             proof=make_court_pdf(["传票"]))
 
     def list_unhanded():

@@ -2,6 +2,7 @@
 """Next month's ledger outdates an approved application for enforcement only where it brings news.
 All people are invented."""
 from support.bank.ledger_bank import JUDGED, PENDING, LedgerBank, case
+from support.bank.staff_forms import progress_entry
 from support.consortium import Checks, Consortium
 from support.loans.scripted_loan import SCAN
 from support.suits import motions
@@ -23,8 +24,8 @@ JUDGED_NEWS = {111: ({}, False), 112: ({"本金": "60000"}, True), 113: ({"利�
 
 def enter_judgment(bank, suit):
     for event, day in ("decided", "2026-11-02"), ("effective", "2026-11-20"):
-        bank.officer.must_send(f"suits/{suit}/days", {
-            "act": "enter", "event": event, "on": day, "suit": suit, "reason": "法院电话告知"})
+        bank.officer.must_send(f"suits/{suit}/days", progress_entry({
+            "event": event, "on": day, "suit": suit, "reason": "法院电话告知"}))
     stages = bank.officer.must_send(f"suits/{suit}/judged")["stages"]
     action = next(act for stage in stages for act in stage["acts"] if act["key"] == "judgment")
     bank.officer.must_send(f"suits/{suit}/judged", action.get("with", {}) | {

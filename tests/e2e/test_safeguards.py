@@ -7,6 +7,7 @@ from urllib.parse import quote, unquote
 
 from support.bank.filing_bank import FilingBank
 from support.bank.sheet_import import SheetImport
+from support.bank.staff_forms import progress_entry
 from support.consortium import Checks, Consortium, free_ports, run
 from support.loans.scripted_loan import StaffClient
 from support.waiting import until
@@ -183,9 +184,9 @@ def check_stop(bank, incident):
     entered = officer.ask("hand-ins", {"references": [handed_in], "on": str(TODAY)})
     check("what was handed in can be entered and downloaded",
           entered["filed"] and download(handed_in)[0] == 200, entered)
-    officer.ask(f"suits/{officer.ask(f'suits/{frozen}')['id']}/days", {
-        "act": "enter", "event": "preserved", "on": "2026-09-25", "thing": "工资账户",
-        "kind": "存款"}, "proof/1")
+    officer.ask(f"suits/{officer.ask(f'suits/{frozen}')['id']}/days", progress_entry({
+        "event": "preserved", "on": "2026-09-25", "thing": "工资账户",
+        "kind": "存款"}), "proof/1")
     answer = download(frozen)
     check("a freeze before the suit exempts the loan", STOPPED not in str(answer), answer)
     bank.act("operator", incident, "resume_new")

@@ -8,6 +8,7 @@ from contextlib import suppress
 from unittest.mock import patch
 
 from support.bank.case_commands import PASSWORDS
+from support.bank.staff_forms import progress_entry
 from support.case_system_events import report_case_event
 from support.consortium import Checks, Consortium, free_ports
 from support.court.court_client import PDF, FilingClient, SigningKey, evidence_item, filing_document
@@ -146,9 +147,9 @@ def check_on_paper(s):
     days = f"{s.path}/days"
 
     def sign(party):
-        s.officer.must_send(days, {"act": "enter", "event": "settlement_served",
-                                   "on": s.w.date_in_days(0),
-                                   "suit": s.reference, "party": party, "reason": "邮寄送达"})
+        s.officer.must_send(days, progress_entry({
+            "event": "settlement_served", "on": s.w.date_in_days(0), "suit": s.reference,
+            "party": party, "reason": "邮寄送达"}))
         return {row["code"] for row in s.officer.must_send(days)["rows"]}
 
     check("the event is among the likely ones",
@@ -201,8 +202,7 @@ def check_filing_api(s, filer):
 
 def check_request(s):
     form = {field["key"]: field for field in s.offer()["act"]["fields"]}
-    refusal = s.officer.send(f"{s.path}/motions", {
-        "act": "draft", "kind": "settlement", "on_default": form["on_default"]["known"]})
+    refusal = s.officer.send(f"{s.path}/motions", {"act": "draft", "kind": "settlement"})
     check("the officer must choose what becomes of the guarantor",
           "known" not in form[f"liable.{s.guarantor}"] and refusal[0] == 400, refusal)
     stale = motions.draft(s.officer, s.reference, "settlement",

@@ -2,6 +2,7 @@
 pages' routes, each loan by its clerk's habit, and note in the script's account what they did."""
 from collections import Counter
 
+from support.bank.staff_forms import posted_letter, progress_entry
 from support.year.borrower import BANK, BORROWER, GUARANTOR, POST_DAYS, days
 from support.year.court_case import SimulatedCase
 
@@ -17,7 +18,7 @@ class Office:
         self.filed = []  # borrowers whose suits are on their way to a court
 
     def post(self, borrower, number, party, calls):
-        self.officer.ask(f"notices/{number}/events", {"act": "post", "tracking": "EA123456789CN"})
+        self.officer.ask(f"notices/{number}/events", posted_letter(self.today))
         borrower.record_event("demand", self.today, party=party, sure=False)
         borrower.letters.append({"number": number, "party": party, "calls": calls,
                                  "arrives": self.today + days(POST_DAYS)})
@@ -55,7 +56,7 @@ class Office:
     def enter(self, borrower, event, on, **texts):
         self.done[event] += 1
         return self.officer.ask(f"suits/{borrower.handle}/days",
-                                {"act": "enter", "event": event, "on": str(on), **texts}, "proof/1")
+                                progress_entry({"event": event, "on": str(on), **texts}), "proof/1")
 
     def go_to_counter(self, borrower, on):
         entered = self.enter(borrower, "filed", on, court="白鹭县人民法院")

@@ -7,6 +7,7 @@ import subprocess
 import time
 from pathlib import Path
 
+from support.bank.staff_forms import settings_change
 from support.consortium import PROGRAM, ROOT, free_ports, run
 from support.page_client import PageClient
 from support.waiting import until
@@ -107,9 +108,7 @@ class Alone:
 
 def save_first_settings(reviewer, typed=FIRST_SETTINGS):
     act = next(one for one in reviewer.call("GET", "settings")[1]["acts"] if one["key"] == "first")
-    values = {one["key"]: typed.get(one["label"], one.get("known", "")) for one in act["fields"]}
-    status, answer = reviewer.call("POST", "settings",
-                                   values | act.get("with", {}) | {"act": "first"})
+    status, answer = reviewer.call("POST", "settings", settings_change(act, typed))
     assert status == 200, answer
 
 

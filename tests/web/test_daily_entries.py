@@ -5,6 +5,7 @@ from types import SimpleNamespace
 
 from support.bank.case_commands import PASSWORDS
 from support.bank.ledger_bank import ENFORCED, JUDGED, PENDING, LedgerBank, case
+from support.bank.staff_forms import progress_entry
 from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium
 
@@ -42,9 +43,9 @@ def main():
     with Consortium() as chain:
         bank = LedgerBank(chain)
         suits = bank.import_cases(*CASES)
-        bank.officer.must_send(f"suits/{suits[6]}/days", {
-            "act": "enter", "event": "appealed", "on": "2026-10-26", "suit": suits[6],
-            "party": "邵文海", "reason": "法院电话告知"})
+        bank.officer.must_send(f"suits/{suits[6]}/days", progress_entry({
+            "event": "appealed", "on": "2026-10-26", "suit": suits[6],
+            "party": "邵文海", "reason": "法院电话告知"}))
         world = SimpleNamespace(environment={
             "BANK": f"http://127.0.0.1:{bank.port}", "PASSWORD": PASSWORDS["yu"],
             "SUITS": " ".join(suits)})

@@ -9,6 +9,7 @@ from types import SimpleNamespace
 
 from support.bank.case_commands import PASSWORDS
 from support.bank.ledger_bank import JUDGED, PENDING, LedgerBank, case
+from support.bank.staff_forms import progress_entry
 from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium
 from support.court.judgment_files import make_court_pdf
@@ -31,9 +32,9 @@ AWAITING = [case(151 + n, PENDING, 借款人=name, 年利率=rate)
 
 def receive_judgments(bank, suits):
     for suit in suits:
-        bank.officer.must_send(f"suits/{suit}/days", {
-            "act": "enter", "event": "decided", "on": "2026-12-21", "suit": suit,
-            "reason": "法院电话告知"})
+        bank.officer.must_send(f"suits/{suit}/days", progress_entry({
+            "event": "decided", "on": "2026-12-21", "suit": suit,
+            "reason": "法院电话告知"}))
     bank.chain.wait_for_jobs()
 
 

@@ -6,6 +6,7 @@ import subprocess
 from datetime import datetime, timedelta
 from decimal import Decimal
 
+from support.bank.staff_forms import fee_item, progress_entry
 from support.bank.suit_corrections import BankWithWebUi, DraftedSuit
 from support.consortium import ROOT, Checks, Consortium
 from support.court.mock_court import CHINA
@@ -22,8 +23,7 @@ def day(offset):
 
 
 def batch(rows, **changes):
-    items = [{"loan": row["suit"]["loan"], "reference": row["suit"]["reference"],
-              "amount": row.get("amount", "")} for row in rows]
+    items = [fee_item(row) for row in rows]
     return {"on": f"{datetime.now(CHINA):%F}", "voucher": "记-0042", "items": items, **changes}
 
 
@@ -156,8 +156,8 @@ def check_suit_on_paper(office):
     route = f"suits/{office.references[3]}/days"
     suit = "另一件"
     for event, ago in ("filed", 70), ("accepted", 64), ("fee_paid", 62), ("withdrawn", 50):
-        entry = {"act": "enter", "event": event, "on": day(-ago), "suit": suit,
-                 "court": "示范县人民法院"}
+        entry = progress_entry({"event": event, "on": day(-ago), "suit": suit,
+                                "court": "示范县人民法院"})
         suit = office.officer.ask(route, entry, "proof/1")["suit"]
     [refund] = office.sheet(refunds=1)["refunds"]
     check("its refund is overdue", refund["is_late"] and refund["cause"] == "withdrawal", refund)
@@ -221,9 +221,10 @@ def check_refunds(office):
                                        "reason": "并未付款"})
         else:
             [item] = batch([due])["items"]
-            part = item | {"sum": "7000", "rest": "open"}
+            part = item | {"sum": "7,000"}
             said = office.treasurer.ask("fees/refunds", batch(
-                [], items=[part, part, item | {"rest": "open"}, item | {"sum": "-1"}]))
+                [], items=[part, part | {"rest": "open"}, item | {"rest": "open"},
+                           item | {"sum": "-1"}]))
             check("a part is entered once, and only with a sum", said["entered"] == 1, said)
             await_refund(office, "the rest stays due", "210.50", "deemed_withdrawal")
             office.treasurer.ask("fees/refunds", batch([due]))
@@ -252,8 +253,8 @@ def expect_change(office, what, action, **changes):
 def check_fee_sums(office):
     reference = office.references[1]
     route, before = f"suits/{reference}/days", office.sheet()
-    paid = {"act": "enter", "event": "fee_paid", "on": day(0), "suit": reference, "reason": "收据",
-            "fee_kind": "保全费", "sum": "520"}
+    paid = progress_entry({"event": "fee_paid", "on": day(0), "suit": reference, "reason": "收据",
+                           "fee_kind": "保全费", "sum": "520"})
     expect_change(office, "a freeze's fee counts apart", lambda: office.officer.ask(route, paid),
                   other_fees=520, net_fees=520, fees=0)
     check("and does not pay the suit's fee", office.sheet() == before)
@@ -275,8 +276,8 @@ def check_notice_beside_court_fee(office):
     before = office.sheet(due=3)["due"]
     reference = before[-1]["suit"]["reference"]
     route = f"suits/{reference}/days"
-    notice = {"act": "enter", "event": "fee_due", "on": day(0), "suit": reference,
-              "reason": "纸质通知", "fee_kind": "保全费", "sum": "770"}
+    notice = progress_entry({"event": "fee_due", "on": day(0), "suit": reference,
+                             "reason": "纸质通知", "fee_kind": "保全费", "sum": "770"})
     said = office.officer.send(route, notice | {"fee_kind": "一审受理费"})
     check("the court's sum is not entered again", "以法院通知" in str(said), said)
     records = [office.officer.ask(route, notice)["record"]]
@@ -316,7 +317,7 @@ def check_enforcement(office):
 
     for event in "effective", "enforcement":
         officer.ask(f"suits/{reference}/days",
-                    {"act": "enter", "event": event, "on": day(0), "suit": reference}, "proof/1")
+                    progress_entry({"event": event, "on": day(0), "suit": reference}), "proof/1")
     [row] = until(lambda: officer.ask("enforcement")["rows"])
     check("another sub-branch sees no enforcement",
           not office.hire("officer", "别处支行", "far-too").ask("enforcement")["rows"])

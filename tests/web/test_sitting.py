@@ -8,6 +8,7 @@ from types import SimpleNamespace
 
 from support.bank.bank_pages import BankPageClient
 from support.bank.case_commands import PASSWORDS
+from support.bank.staff_forms import motion_step
 from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium, run
 from support.court.docket_form import enter_step, send_step
@@ -159,7 +160,7 @@ def check_enforcement(w, run_pages):
     change_officer("disable")
     [last] = reviewer.call("GET", "motions?state=review")[1]["motions"]
     reviewer.call("POST", f"suits/{last['suit']}/motions/{last['reference']}",
-                  {"act": "approve", "version": last["version"]})
+                  motion_step(last, "approve"))
     change_officer("enable")
     run_pages("sending")
     check("the court has each application once",

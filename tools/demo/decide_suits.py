@@ -172,7 +172,7 @@ def request_settlement(suit: Suit, person: str, first: str, first_on: str) -> No
     for state, who, act in (("draft", officer, "submit"), ("review", reviewer, "approve")):
         if motion["state"] == state:
             motion = who.ask(f"{motions}/{motion['reference']}", act=act,
-                             version=motion["version"])["motion"]
+                             version=motion["version"], confirm=act == "approve")["motion"]
 
 
 def issue_mediation(suit: Suit) -> None:

@@ -26,11 +26,7 @@ static const struct form_field part_fields[PARTS + 1] = {{"interest", "利息", 
 static const struct form_field total_field = {"total", "还款金额", TYPED_MONEY,
                                               .is_marked_required = true};
 static const struct form_field split_field = {
-    "split",
-    "本息拆分",
-    TYPED_CHOICE,
-    .is_optional = true,
-    .initial_value = BY_CONTRACT,
+    "split", "本息拆分", TYPED_CHOICE, .initial_value = BY_CONTRACT,
     .choices = FORM_CHOICES({BY_CONTRACT, NULL}, {BY_BOOKS, NULL})};
 
 /* Returns the i-th of the four parts (principal, interest and so on) into which a repayment is
@@ -80,7 +76,6 @@ void repayment_form_add_total_and_split_fields(const struct loan_facts *f,
     memmove(fields + first + 2, fields + first, (n - first) * sizeof *fields);
     fields[first] = total_field;
     fields[first + 1] = split_field;
-    fields[first + 1].is_optional = false;
     if (!can_split_by_contract(f)) fields[first + 1].initial_value = BY_BOOKS;
 }
 
@@ -171,7 +166,6 @@ enum gz_err repayment_split_into_principal_interest(const struct litigation_cont
     DEFER(form_fini) struct form form = {.body = call->body, .today = date_in_beijing(call->now)};
     DEFER(buf_fini) struct buf   obstacle = {0};
     struct loan_sums             split = {0};
-    if (json_object_get(body, total_field.key) == NULL) return GZ_OK;
     TRY(form_read(&form, fields, &call->why));
     struct new_repayment paid = {.note = answer_to(&form, "note_no"),
                                  .amount_fen = form_amount_in_fen(&form, total_field.key)};

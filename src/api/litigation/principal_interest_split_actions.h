@@ -21,7 +21,7 @@ void        repayment_form_add_total_and_split_fields(const struct loan_facts *f
                                                       struct form_field *fields, size_t n);
 /* Splits a repayment's total into principal and interest, and describes the split in *effect. If
  * the user chose to split by the contract, the amounts are written to `body`, a copy of call->body.
- * A body without `total`, as older clients send it, stays unchanged. */
+ */
 enum gz_err repayment_split_into_principal_interest(const struct litigation_context *l,
                                                     const struct loan_facts         *f,
                                                     struct page_call *call, json_t *body,

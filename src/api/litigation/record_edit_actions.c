@@ -583,8 +583,6 @@ static enum gz_err submit_balance_for_review(const struct litigation_context    
     return submit_record_for_review(l, f, call, form.values, out);
 }
 
-/* Submits a loan's sale or write-off for review. A sale must name its buyer, unless it comes from
- * an older client that has no field "buyer". */
 static enum gz_err submit_loan_sale_or_write_off_for_review(const struct litigation_context *l,
                                                             const struct loan_facts         *f,
                                                             struct page_call                *call,
@@ -594,15 +592,10 @@ static enum gz_err submit_loan_sale_or_write_off_for_review(const struct litigat
     const struct manual_entry_form *form =
         review_form_for_sale_or_write_off(form_trim_whitespace(json_member_bytes(body, "status")));
     if (form == NULL) return refuse(&call->why, GZ_MALFORMED, "状态：请从列表中选择");
-    const bool  knows_buyer = json_object_get(body, "buyer") != NULL;
-    const char *buyer = json_member_str(body, knows_buyer ? "buyer" : "party.name");
-    if (knows_buyer && strcmp(form->event, "sold") == 0 &&
-        form_trim_whitespace(bytes_str(buyer)).n == 0)
-        return refuse(&call->why, GZ_MALFORMED, "“受让人”未填写");
     DEFER(json_unref)
-    json_t *request_body = json_pack("{s:s, s:s, s:s, s:s}", "event", form->event, "on",
-                                     json_member_str(body, "occurred_at"), "buyer", buyer, "until",
-                                     json_member_str(body, "notified_on"));
+    json_t *request_body = json_pack(
+        "{s:s, s:s, s:s, s:s}", "event", form->event, "on", json_member_str(body, "occurred_at"),
+        "buyer", json_member_str(body, "buyer"), "until", json_member_str(body, "notified_on"));
     return submit_record_for_review(l, f, call, request_body, out);
 }
 

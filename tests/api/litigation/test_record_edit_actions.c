@@ -11,8 +11,10 @@
 #include "app/litigation/draft/suit_fact_provenance.h"
 #include "app/litigation/motion/cosigned_suit.h"
 #include "base/beijing.h"
+#include "store/litigation/rights_waiver_request.h"
 
-#define REPAYMENT "'what':'loan.repayment','note_no':'JJ-1','occurred_at':'2024-07-03',"
+#define UNSPLIT   "'what':'loan.repayment','note_no':'JJ-1','occurred_at':'2024-07-03',"
+#define REPAYMENT UNSPLIT "'split':'按合同顺序',"
 #define STATUS    "'act':'add','what':'loan.status','occurred_at':'2025-03-10',"
 #define SALE      "{" STATUS "'status':'债权转让','buyer':'青山资产公司'}"
 
@@ -94,8 +96,10 @@ static void another_split_of_the_books_is_explained_and_can_be_undone(void **sta
     assert_ok(post_act(x, "{'act':'preview'," BOOKED "'principal':'50000'}"));
     assert_non_null(strstr(x->why, "账面多还本金 1,390.00 元"));
     assert_ok(post_act(x, "{'act':'add'," BOOKED "'principal':'50000'}"));
-    /* Released programs send the parts alone. */
-    assert_ok(post_act(x, "{'act':'add'," REPAYMENT "'principal':'1000','transaction_no':'T2'}"));
+    assert_int_equal(post_act(x, "{'act':'add'," UNSPLIT "'principal':'1000'}"), GZ_MALFORMED);
+    assert_true(strstr(x->why, "还款金额") != NULL && strstr(x->why, "本息拆分") != NULL);
+    assert_ok(post_act(x, "{'act':'add'," BOOKED
+                          "'total':'1000','principal':'1000','transaction_no':'T2'}"));
     assert_string_equal(page_says(x, "loan/left"), "49000.00");
     assert_true(is_resplit_offered(x));
     assert_ok(post_act(x, "{'act':'add','what':'resplit'}"));
@@ -149,7 +153,7 @@ static void the_books_hold_where_the_contract_takes_principal_first(void **state
 {
     struct sued *x = *state;
     char         correction[256];
-    assert_ok(post_act(x, "{'act':'add'," REPAYMENT "'principal':'50000'}"));
+    assert_ok(post_act(x, "{'act':'add'," BOOKED "'principal':'50000'}"));
     (void)snprintf(correction, sizeof correction,
                    "{'act':'correct','record':'%s','field':'allocation','value':'先本后息',"
                    "'reason':'合同第八条'}",
@@ -233,15 +237,38 @@ static const char *review_says(struct sued *x, const struct account *who)
     return x->why;
 }
 
-static void a_sale_from_the_released_form_needs_no_buyer(void **state)
+/* An earlier release accepted such a request, which may still await its review. */
+static void store_sale_without_buyer(struct sued *x)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    DEFER(json_unref)
+    json_t *fields =
+        json_of_quoted("{'event':'sold','title':'债权转让','occurred_at':'2025-03-10'}");
+    const struct permission_request permit =
+        account_build_permission_request(&x->officer, ACT_SUIT_AMEND);
+    const struct manual_record_context by = {x->l.bank, x->l.db, &x->officer, &permit, clock_now()};
+    struct waiver_request asked = {"", id_of_loan(x->loan), x->officer.id, WAIVER_PENDING};
+    const struct manual_loan_record sale = {
+        .loan_id = id_of_loan(x->loan), .kind = ENTERED_KIND, .fields = fields};
+    assert_ok(enter_loan_record_by_hand(&by, &sale, last_record, &why));
+    (void)snprintf(asked.evidence_number, sizeof asked.evidence_number, "%s", last_record);
+    assert_ok(db_begin(x->l.db));
+    assert_ok(waiver_request_add(x->l.db, &asked));
+    assert_ok(db_commit(x->l.db));
+}
+
+static void only_a_sale_needs_a_buyer(void **state)
 {
     struct sued         *x = *state;
     const struct account reviewer = add_reviewer(x);
-    assert_ok(post_act(x, "{" STATUS "'status':'债权转让','party.name':'青山资产公司'}"));
+    assert_int_equal(post_act(x, "{" STATUS "'status':'债权转让','party.name':'青山资产公司'}"),
+                     GZ_MALFORMED);
+    assert_non_null(strstr(x->why, "“受让人”未填写"));
+    assert_ok(post_act(x, SALE));
     assert_string_equal(review_says(x, &reviewer), "受让人 青山资产公司");
     assert_ok(answer_request(x, &reviewer, reject_waiver_or_loan_status_change));
 
-    assert_ok(post_act(x, "{" STATUS "'status':'债权转让'}"));
+    store_sale_without_buyer(x);
     assert_string_equal(page_says(x, "loan/owed/is_sold"), "");
     assert_string_equal(review_says(x, &reviewer), "未写明受让人");
     assert_ok(answer_request(x, &reviewer, approve_waiver_or_loan_status_change));
@@ -343,7 +370,7 @@ int main(int argc, char **argv)
         SUED_TEST(a_waiver_of_principal_is_not_split_again),
         SUED_TEST(no_correction_of_a_buy_back_revives_the_sale),
         SUED_TEST(a_sale_waits_on_the_reviewer_s_page_of_today),
-        SUED_TEST(a_sale_from_the_released_form_needs_no_buyer),
+        SUED_TEST(only_a_sale_needs_a_buyer),
         SUED_TEST(no_clerk_writes_a_loan_off_alone)};
     assert(argc > 1);
     if (!sued_prepare(argv)) return 1;

@@ -5,6 +5,7 @@
 
 #include "app/litigation/life_fixture.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
+#include "app/litigation/progress_form.h"
 #include "app/text_pdf.h"
 #include "host/json_object_builder.h"
 
@@ -60,12 +61,16 @@ static inline enum gz_err desk_send(struct desk *d, const struct account *who, d
         step == approve_waiver_or_loan_status_change || step == reject_waiver_or_loan_status_change;
     const struct permission_request permit =
         account_build_permission_request(who, is_review ? ACT_SUIT_CONFIRM : ACT_SUIT_ENTER);
+    DEFER(json_unref) json_t       *settings = json_object();
+    const struct litigation_context l = {
+        .bank = &d->loan.b->f.bank, .db = d->loan.b->f.db, .settings = settings};
     DEFER(deadline_action_request_fini)
     struct deadline_action_request x = {
         .context = {&d->loan.b->f.bank, d->loan.b->f.db, who, &permit, clock_now()},
         .deadlines = &days,
         .input = said,
         .scan = scan,
+        .litigation = &l,
         .why = &why};
     const enum gz_err e = step(&x);
     (void)snprintf(d->why, sizeof d->why, "%.*s", (int)why.n,
@@ -85,6 +90,7 @@ static inline enum gz_err desk_try(struct desk *d, const char *event, const char
     (void)snprintf(text, sizeof text, "{'event':'%s','on':'%s','suit':'%s'%s}", event, on,
                    strcmp(event, "filed") == 0 ? "" : d->suit, more);
     DEFER(json_unref) json_t *said = json_of_quoted(text);
+    progress_form_complete(said);
     return desk_send(d, &d->officer, enter_manual_loan_event, said, SCAN);
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 #include "app/litigation/deadline/enter_deadline_event.h"
 #include "app/litigation/judged_fixture.h"
+#include "app/litigation/progress_form.h"
 #include "app/text_pdf.h"
 
 /* The entry's proof is a PDF with the text `proof`. */
@@ -15,6 +16,7 @@ static inline enum gz_err try_event(struct judged_desk *d, const char *typed, co
         account_build_permission_request(&d->officer, ACT_SUIT_ENTER);
     text_pdf_make(proof, &pdf);
     json_object_update_new(said, json_of_quoted("{'suit':'S','reason':'见裁定'}"));
+    progress_form_complete(said);
     assert_ok(
         loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, day_of_text(d->today), &days));
     DEFER(deadline_action_request_fini)
@@ -23,6 +25,7 @@ static inline enum gz_err try_event(struct judged_desk *d, const char *typed, co
         .deadlines = &days,
         .input = said,
         .scan = buf_bytes(&pdf),
+        .litigation = &l,
         .why = &why};
     const enum gz_err e = enter_manual_loan_event(&x);
     (void)snprintf(d->why, sizeof d->why, "%.*s", (int)why.n,

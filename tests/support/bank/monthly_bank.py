@@ -3,6 +3,7 @@ import json
 
 from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.bank.sheet_import import SheetImport
+from support.bank.staff_forms import repayment
 from support.court.court_services import CourtServices
 from support.suits.motions import BankStaffClient
 from support.waiting import is_listening, until
@@ -105,9 +106,8 @@ class MonthlyBank(CaseCommands):
         return next((one["why"] for one in said["refused"]), None)
 
     def repay(self, contract, note, day, total, **more):
-        return self.officer.must_send(f"loans/{self.loan_id(contract)}/events", {
-            "act": "add", "what": "loan.repayment", "note_no": note, "occurred_at": str(day),
-            "total": total, "split": "按合同顺序"} | more)
+        return self.officer.must_send(f"loans/{self.loan_id(contract)}/events",
+                                      repayment(note, day, total) | more)
 
     def tasks(self, staff=None):
         """Returns everybody's to-do items that concern one loan or suit."""

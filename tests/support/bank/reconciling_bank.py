@@ -2,6 +2,7 @@
 from datetime import date
 
 from support.bank.monthly_bank import MonthlyBank, case_row, loan_row
+from support.bank.staff_forms import progress_entry
 from support.suits import motions
 from support.suits.settlements import pdf_text
 
@@ -53,9 +54,9 @@ class ReconcilingBank(MonthlyBank):
 
     def enter(self, contract, event, on, **more):
         suit = self.suit(contract)
-        self.officer.must_send(f"suits/{suit}/days", {
-            "act": "enter", "event": event, "on": str(on), "suit": suit,
-            "reason": "对照文书"} | more)
+        self.officer.must_send(f"suits/{suit}/days", progress_entry({
+            "event": event, "on": str(on), "suit": suit,
+            "reason": "对照文书"} | more))
 
     def amendment(self, contract):
         motion = motions.draft(self.officer, self.suit(contract), "amendment")

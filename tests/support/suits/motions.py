@@ -4,6 +4,7 @@ from collections.abc import Callable
 from typing import Any
 from urllib.parse import quote
 
+from support.bank.staff_forms import motion_step
 from support.page_client import PageClient
 from support.waiting import until
 
@@ -46,8 +47,8 @@ def draft(officer: BankStaffClient, suit: str, kind: str, **answers: str) -> Any
 def act(who: BankStaffClient, motion: Any, name: str, **fields: Any) -> Any:
     """Performs an action and returns the updated motion. Values of type bytes are sent as files."""
     files = {key: fields.pop(key) for key in list(fields) if isinstance(fields[key], bytes)}
-    return who.must_send(motion_api_path(motion),
-                         {**fields, "act": name, "version": motion["version"]}, **files)["motion"]
+    return who.must_send(motion_api_path(motion), motion_step(motion, name, **fields),
+                         **files)["motion"]
 
 
 def approve(officer: BankStaffClient, reviewer: BankStaffClient, motion: Any) -> Any:

@@ -1,5 +1,6 @@
 """Simulates the court's steps in a suit of test_year.py. The case system reports the steps of a
 suit filed online. For a suit filed at the counter, they arrive by post and staff enter them."""
+from support.bank.staff_forms import progress_entry
 from support.case_system_events import report_case_event
 from support.year.borrower import BANK, BORROWER, days, weighted_choice
 
@@ -97,6 +98,6 @@ class SimulatedCase:
     def enter_as_officer(self, officer, event, on, texts):
         if "party" in texts:
             texts["party"] = self.borrower.party_names.get(texts["party"], BANK)
-        officer.ask(f"suits/{self.borrower.handle}/days", {
-            "act": "enter", "event": event, "on": str(on), "suit": self.reference, **texts},
+        officer.ask(f"suits/{self.borrower.handle}/days", progress_entry({
+            "event": event, "on": str(on), "suit": self.reference, **texts}),
             "proof/1")

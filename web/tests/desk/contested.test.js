@@ -462,7 +462,11 @@ step('he agrees to a plan at the bank, which asks the court for a 调解书', as
   )
   let { motion } = await call('yu', path, { ...answers, act: 'draft', kind: 'settlement' })
   for (const [who, act] of Object.entries({ yu: 'submit', feng: 'approve' }))
-    ({ motion } = await call(who, `${path}/${motion.reference}`, { act, version: motion.version }))
+    ({ motion } = await call(who, `${path}/${motion.reference}`, {
+      act,
+      version: motion.version,
+      confirm: act === 'approve',
+    }))
   await reloadUntil(phone, phone.getByRole('link', { name: '查看方案并答复' }))
 })
 

@@ -188,7 +188,7 @@ test('a last day leads to its motion, says how far that is, and goes when the co
   const motion = `suits/${two.reference}/motions/${reference}`
   await must('yu', motion, { act: 'submit', version })
   assert.equal((await duties('appeal'))[0].act, '查看申请')
-  await must('feng', motion, { act: 'approve', version })
+  await must('feng', motion, { act: 'approve', version, confirm: true })
   await until(async () => !(await duties('appeal')).length, 'the court’s receipt')
 })
 

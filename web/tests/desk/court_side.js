@@ -26,7 +26,11 @@ const asks = async ({ reference }, kind, answers = {}) => {
     ['yu', 'submit'],
     ['feng', 'approve'],
   ])
-    ({ motion } = await must(who, `${path}/${motion.reference}`, { act, version: motion.version }))
+    ({ motion } = await must(who, `${path}/${motion.reference}`, {
+      act,
+      version: motion.version,
+      confirm: act === 'approve',
+    }))
   const state = async () => (await must('yu', `${path}/${motion.reference}`)).state
   await until(async () => (await state()) === 'received', `the receipt of the ${kind}`)
   return () => until(async () => (await state()) === 'accepted', `the answer to the ${kind}`)

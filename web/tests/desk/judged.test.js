@@ -120,7 +120,7 @@ test('a judgment waits for its operative part, which stands beside what was aske
   assert.equal((await ask('yu', `suits/${loan.reference}/judged`, { act: 'in_full' })).http, 409)
 
   await enter('decided', 10, { days: '3' })
-  await enter('decision_served', 9, { party: '本行' })
+  await enter('decision_served', 9, { party: '本行', served_by: '邮寄' })
   await goTo(yu, (await duty('part_due')).to)
   await head().getByText('已判决').waitFor()
   await stage('下一步').getByText('是否上诉').or(stage('下一步').getByText('登记判项')).waitFor()

@@ -111,7 +111,8 @@ test('a guarantee that is about to end is saved by a letter that arrives', async
   await checkPage(page, 'notices-post')
   await press(page.getByRole('form', { name: '邮寄' }), '邮寄')
   await letter().getByText('邮寄单号 109876543210').waitFor()
-  const again = await yu(`notices/${number}/events`, { act: 'post', tracking: '109876543210' })
+  const posted = { act: 'post', tracking: '109876543210' }
+  const again = await yu(`notices/${number}/events`, { ...posted, on: dayIn(0) })
   assert.equal(again.status, 409)
   const sent = await listed('聂远山')
   assert.deepEqual([sent.state, sent.due], ['sent', due], 'sending moves no day')

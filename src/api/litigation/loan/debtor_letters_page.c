@@ -14,11 +14,12 @@
 
 /* --- recording a letter's sending and delivery, or redrafting it ------------------------------ */
 
-/* Reads the body's date "on", which defaults to today. */
-static enum gz_err read_letter_event_date(struct page_call *call, struct date *out)
+/* The day of a dispatch or a delivery may restart the limitation period, so it has no default. */
+static enum gz_err read_letter_event_date(struct page_call *call, const char *label,
+                                          struct date *out)
 {
-    *out = date_in_beijing(call->now);
-    if (json_object_get(call->body, "on") == NULL) return GZ_OK;
+    if (json_member_bytes(call->body, "on").n == 0)
+        return refuse_all(&call->why, GZ_MALFORMED, "请按回执填写“", label, "”");
     if (date_decode(json_member_bytes(call->body, "on"), out) == GZ_OK) return GZ_OK;
     return refuse(&call->why, GZ_MALFORMED, "日期格式应为 2026-01-05");
 }
@@ -39,7 +40,10 @@ static enum gz_err record_letter_sent(const struct debtor_letter_action_context 
     struct letter_dispatch_details s = {.channel = channel,
                                         .tracking = json_member_bytes(call->body, "tracking"),
                                         .phone = json_member_bytes(call->body, "phone")};
-    TRY(read_letter_event_date(call, &s.on));
+    const char                    *label = channel == LETTER_BY_POST   ? "寄出日"
+                                           : channel == LETTER_BY_HAND ? "签收日"
+                                                                       : "发出日";
+    TRY(read_letter_event_date(call, label, &s.on));
     TRY(read_delivery_receipt_file(call, &s.receipt));
     TRY(debtor_letter_record_dispatch(d, call->path_values[0], &s, &call->why));
     d->l->on_new_records(d->l->ctx);
@@ -49,12 +53,10 @@ static enum gz_err record_letter_sent(const struct debtor_letter_action_context 
 static enum gz_err record_letter_outcome(const struct debtor_letter_action_context *d,
                                          struct page_call *call, enum letter_delivery_status state)
 {
-    struct letter_delivery_outcome o = {.state = state};
-    /* Staff must enter the letter's delivery date. Delivery restarts the limitation period, so
-     * defaulting to today could make the period appear to end later than it does. */
-    if (state == LETTER_ARRIVED && json_object_get(call->body, "on") == NULL)
-        return refuse(&call->why, GZ_MALFORMED, "请按回执填写“送达日”");
-    TRY(read_letter_event_date(call, &o.on));
+    struct letter_delivery_outcome o = {.state = state, .on = date_in_beijing(call->now)};
+    /* No deadline depends on the day of a letter's return, so its form has none. */
+    if (state != LETTER_RETURNED)
+        TRY(read_letter_event_date(call, state == LETTER_ARRIVED ? "送达日" : "拒收日", &o.on));
     TRY(read_delivery_receipt_file(call, &o.receipt));
     TRY(debtor_letter_record_outcome(d, call->path_values[0], &o, &call->why));
     d->l->on_new_records(d->l->ctx);

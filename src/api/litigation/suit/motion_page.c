@@ -205,7 +205,9 @@ static enum gz_err submit_motion_for_review(struct motion_request *c)
 
 static enum gz_err approve_requested_motion(struct motion_request *c)
 {
-    return motion_approve(&c->action_context);
+    return motion_approve(&c->action_context, json_member_bool(c->call->body, "confirm")
+                                                  ? MOTION_WARNINGS_CONFIRMED
+                                                  : MOTION_WARNINGS_UNCONFIRMED);
 }
 
 static enum gz_err return_motion_to_drafter(struct motion_request *c)

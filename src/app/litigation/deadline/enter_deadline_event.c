@@ -657,7 +657,7 @@ enum gz_err confirm_debt_unrecovered_by_enforcement(struct deadline_action_reque
     TRY(begin_entry_for_reviewer_decision(x, REVIEW_CONFIRMS_SHORTFALL, c));
     TRY(require_reason_in_entry(x));
     const char *seen = json_member_str(x->input, "difference");
-    if (seen[0] != 0 && !json_member_is(x->entry, "difference", seen))
+    if (strcmp(seen, json_member_str(x->entry, "difference")) != 0)
         return refuse(x->why, GZ_CONFLICT, "差额已有变化：请刷新页面");
     return record_reviewer_decision(x, REVIEW_CONFIRMS_SHORTFALL, c,
                                     "enforcement_difference_confirmed");

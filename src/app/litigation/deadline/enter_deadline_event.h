@@ -22,8 +22,7 @@ struct deadline_action_request {
     struct bytes                     scan;  /* the scanned proof; empty if there is none */
     /* The version that an entry of a hand-in names (history/hand_in.h), or 0. */
     uint64_t                         handed_in_version;
-    /* Needed only if the input lets the server ask about its case number
-     * (entered_case_number.h). */
+    /* Needed to enter a case number or a fee notice, which are compared with other loans. */
     const struct litigation_context *litigation;
     struct buf                      *why;
     json_t                          *entry; /* output, owned: the entry that was recorded */
@@ -65,8 +64,8 @@ enum gz_err let_manual_entry_override_court_docket(struct deadline_action_reques
  * `reason` is optional. */
 enum gz_err confirm_manual_entry(struct deadline_action_request *x);
 /* Records a reviewer's confirmation that the debt left after enforcement cannot be recovered. The
- * input needs `suit` and `reason`. Its optional field `difference` is the unpaid amount shown to
- * the reviewer, and must still be current. */
+ * input needs `suit` and `reason`. If the unpaid amount is known, `difference` must repeat it as it
+ * was shown to the reviewer. */
 enum gz_err confirm_debt_unrecovered_by_enforcement(struct deadline_action_request *x);
 /* Returns why the user `who` may not review the discrepancy `c`, or NULL if he may. */
 const char *why_user_cannot_review_entry(const struct loan_deadlines        *loan,

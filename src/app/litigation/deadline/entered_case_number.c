@@ -142,9 +142,7 @@ enum gz_err entered_case_number_check(const struct deadline_action_request *x,
                                       const struct loan_event              *event,
                                       struct entered_case_number           *out)
 {
-    if (!loan_event_kind_is_in(event, ON(ACCEPTED) | ON(ENFORCEMENT_NUMBERED)) ||
-        json_object_get(x->input, NUMBER_REASON_KEY) == NULL)
-        return GZ_OK;
+    if (!loan_event_kind_is_in(event, ON(ACCEPTED) | ON(ENFORCEMENT_NUMBERED))) return GZ_OK;
     assert(x->litigation != NULL);
     DEFER(number_check_fini)
     struct number_check c = {x,

@@ -1,7 +1,6 @@
 /* Asks about an entered case number that is incomplete, that another debtor's suit has at that
  * court, or that differs from the number on its proof. Staff answer in the field NUMBER_REASON_KEY.
- * A request that lacks that member comes from a released program, which cannot answer, and is never
- * asked. */
+ */
 #pragma once
 #include "app/litigation/deadline/enter_deadline_event.h"
 #include "store/litigation/case_number_index.h"

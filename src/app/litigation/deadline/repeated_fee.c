@@ -13,7 +13,6 @@ struct fee_question {
     const struct manual_entry            *old;
     struct entered_fee_sum                sum;
     int32_t                               day;
-    bool                                  is_from_released_program;
 };
 
 static bool is_entry_of(const struct manual_entry *e, enum loan_event_kind kind, const char *suit)
@@ -58,8 +57,6 @@ static enum gz_err ask_about_notices(const void *ctx, const struct suit_in_histo
         if (e == q->old || !is_entry_of(e, EVENT_FEE_DUE, suit->reference) ||
             is_another_fee(q, entries, e))
             continue;
-        /* Such a program cannot answer. A suit's notices without sums share one row of the list. */
-        if (q->is_from_released_program && e->sum.fen == 0) continue;
         return refuse_all(q->request->why, GZ_CONFLICT, is_own ? "本案" : "本案的另一笔贷款",
                           "已登记 ", iso_date_text_of(e->on).text, " 收到的",
                           e->sum.kind == FEE_KIND_UNSTATED ? "缴费"
@@ -80,9 +77,7 @@ enum gz_err repeated_fee_ask(const struct deadline_action_request *x,
     if (old != NULL && old->sum.kind == sum.kind && (old->sum.fen != 0) == (sum.fen != 0) &&
         bytes_equal_c_string(event->suit, old->suit))
         return GZ_OK;
-    const struct fee_question     q = {x, old, sum, loan_event_days_since_1970(event),
-                                       sum.kind == FEE_KIND_UNSTATED &&
-                                           json_object_get(x->input, FEE_REASON_KEY) == NULL};
+    const struct fee_question     q = {x, old, sum, loan_event_days_since_1970(event)};
     const struct suit_in_history *suit = loan_history_suit_by_reference(
         x->deadlines->history, loan_event_text_as_c_string(event->suit));
     TRY(ask_about_notices(&q, suit, &x->deadlines->manual_entries));

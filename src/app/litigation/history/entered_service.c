@@ -102,9 +102,6 @@ bool entered_service_doubts_effect(const struct loan_history *h, const struct lo
 enum gz_err entered_service_check(const struct loan_history *h, const json_t *entry,
                                   const struct loan_event *event, struct buf *why)
 {
-    if (entered_service_is_too_early(h, entry, event))
-        return refuse(why, GZ_MALFORMED,
-                      "说明中写有公告，但该日公告尚不能期满：请选择送达方式；公告的，填写刊登日");
     if (chosen_method(entry) != SERVICE_PUBLICATION) return GZ_OK;
     if (bytes_equal_c_string(event->party, EVENT_BANK))
         return refuse(why, GZ_MALFORMED, "本行不适用公告送达：请核对受送达人和送达方式");

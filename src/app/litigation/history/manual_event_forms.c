@@ -43,7 +43,7 @@ const struct manual_entry_form entered_forms[] = {
     {"fee_due", "收到缴费通知",
      "on=收到日 suit until?=缴费期限 fee_kind? sum? payment_code? fee_reason?", NULL, false},
     {"fee_paid", "已缴纳诉讼费", "on=缴费日 suit extra? fee_kind? sum?", NULL, false},
-    {"served", "起诉状送达被告", "on=送达日 suit party served_by?",
+    {"served", "起诉状送达被告", "on=送达日 suit party served_by",
      "选公告的，系统加上 30 日（在内地没有住所的 60 日），期满才算送达。", false},
     {"abroad", "被告在内地没有住所", "on=得知日 suit party",
      "住在港澳台或国外的被告，答辩期和上诉期均为 30 日。法院已登记其住所的，以法院为准。", false},
@@ -51,26 +51,26 @@ const struct manual_entry_form entered_forms[] = {
     {"dropped", "撤回对一名被告的起诉", "on=准许日 suit party", NULL, false},
     {"answered", "提出答辩", "on=答辩日 suit party*", NULL, false},
     {"jurisdiction_objection", "提出管辖权异议", "on=提出日 suit party", NULL, false},
-    {"jurisdiction_ruled", "收到管辖裁定", "on=收到日 suit party*=受送达人 served_by?", NULL, false},
+    {"jurisdiction_ruled", "收到管辖裁定", "on=收到日 suit party*=受送达人 served_by", NULL, false},
     {"proof_due", "法院指定举证期限", "on=收到日 suit until=举证期限", NULL, false},
     {"hearing", "收到开庭传票", "on=收到日 suit until=开庭日 time?", NULL, false},
     {"withdrawn", "裁定准许撤诉", "on=收到裁定日 suit", "撤回上诉不属于撤诉，请另行登记。", false},
     {"deemed_withdrawn", "裁定按撤诉处理", "on=收到裁定日 suit", NULL, false},
     {"dismissed", "裁定驳回起诉", "on=收到裁定日 suit", NULL, false},
     {"decided", "法院作出判决", "on=判决日 suit days?", NULL, false},
-    {"decision_served", "收到判决书", "on=收到日 suit party*=受送达人 served_by?",
+    {"decision_served", "收到判决书", "on=收到日 suit party*=受送达人 served_by",
      "上诉期自收到次日起算，以签收日期为准。公告送达的，期满才算送达。", false},
     {"settlement_served", "收到调解书", "on=签收日 suit party*=签收人",
      "调解书不能上诉，自最后一方签收起生效。请逐人登记签收日，或另行登记“判决或调解书生效”。", false},
     {"appealed", "提起上诉", "on=上诉日 suit party*=上诉人", NULL, false},
-    {"appeal_served", "收到上诉状", "on=收到日 suit party*=受送达人 served_by?", NULL, false},
+    {"appeal_served", "收到上诉状", "on=收到日 suit party*=受送达人 served_by", NULL, false},
     {"appeal_accepted", "二审立案", "on=立案日 suit", NULL, false},
     {"appeal_withdrawn", "撤回上诉", "on=收到裁定日 suit party*=上诉人",
      "上诉均已撤回且各方上诉期届满的，一审判决生效。", false},
     {"appeal_decided", "二审裁判结果",
      "on=裁判日 suit result court?=二审法院 case_no?=二审案号 result_reason? paper_reason?",
      "送达请另行登记“收到二审判决书”。发回重审后的新案号，请登记“法院立案”。", false},
-    {"final_served", "收到二审判决书", "on=收到日 suit party*=受送达人 served_by?", NULL, false},
+    {"final_served", "收到二审判决书", "on=收到日 suit party*=受送达人 served_by", NULL, false},
     {"effective", "判决或调解书生效", "on=生效日 suit until?=付款期限",
      "调解书自最后一方签收起生效。申请执行的两年期间自付款期限起算。", false},
     {"refunded", "收到退费", "on=到账日 suit sum? rest?", NULL, false},
@@ -92,7 +92,7 @@ static const struct manual_entry_form row_forms[] = {
 /* The forms for selling or writing off a loan. Each form's title is also the `status` of the
  * loan.status record that is created when a reviewer agrees. */
 static const struct manual_entry_form status_forms[] = {
-    {"sold", "债权转让", "on=发生日 buyer? until?=转让通知送达日", NULL, false},
+    {"sold", "债权转让", "on=发生日 buyer until?=转让通知送达日", NULL, false},
     {"written_off", "核销", "on=发生日", NULL, false},
 };
 /* Its keys are the fields of the loan.balance record that is created when a reviewer agrees. */
@@ -417,6 +417,13 @@ static enum gz_err set_value_to_choice_label(struct form_value *v)
     return form_set_value(v, json_string(v->field->choices[v->number].word));
 }
 
+/* A sheet may tell of an appeal's decision without its result, or of a service without its way.
+ * Earlier releases also stored services without a way, and sales without a buyer. */
+static bool may_be_absent_when_stored(const char *key)
+{
+    return strcmp(key, "result") == 0 || strcmp(key, "served_by") == 0 || strcmp(key, "buyer") == 0;
+}
+
 static void read_form_field(struct form *form, const struct manual_form_field_spec *spec)
 {
     /* The most characters that a user may type into a field for names of parties, loan notes or
@@ -441,8 +448,7 @@ static void read_form_field(struct form *form, const struct manual_form_field_sp
         choices[i] = (struct form_choice){m->choice_labels[i], m->choice_codes[i]};
     f.key = m->key;
     f.label = spec->label;
-    /* A sheet may tell of an appeal's decision without its result. */
-    f.is_optional = spec->is_optional || (form->is_stored && strcmp(m->key, "result") == 0);
+    f.is_optional = spec->is_optional || (form->is_stored && may_be_absent_when_stored(m->key));
     f.choices = choices;
     form_read_field(form, &f);
 }

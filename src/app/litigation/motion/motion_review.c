@@ -73,12 +73,16 @@ static enum gz_err auto_file_approved_motion(const struct motion_action_context 
         &w, &(struct motion_transition){"halted", MOTION_APPROVED, .reason = buf_bytes(&why)});
 }
 
-enum gz_err motion_approve(struct motion_action_context *w)
+enum gz_err motion_approve(struct motion_action_context *w, enum motion_warnings warnings)
 {
     DEFER(motion_loan_snapshot_fini) struct motion_loan_snapshot basis = {0};
     TRY(check_user_may_review_motion(w));
     TRY(motion_check_state_allows_action(w, MOTION_ACTION_APPROVE));
     TRY(motion_read_loan_and_check_up_to_date(w, &basis));
+    const size_t warnings_n = json_array_size(json_object_get(w->motion.text, "notices"));
+    if (warnings_n > 0 && warnings != MOTION_WARNINGS_CONFIRMED)
+        return refusef(w->why, GZ_CONFLICT, "本申请有 %zu 项提醒：请查看并确认后再批准",
+                       warnings_n);
     TRY(motion_transition_commit(
         w, &(struct motion_transition){"approved", MOTION_APPROVED,
                                        .checked_record_seq = basis.newest_record_seq}));

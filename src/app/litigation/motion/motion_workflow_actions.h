@@ -57,8 +57,9 @@ enum gz_err motion_create_or_update_draft(struct motion_action_context *w, enum 
 enum gz_err motion_submit_for_review(struct motion_action_context *w);
 /* Approves the motion, and then applies the bank's seal and files it, where that can be done
  * automatically. If sealing or filing fails, the call still succeeds, and the motion's history has
- * the reason. */
-enum gz_err motion_approve(struct motion_action_context *w);
+ * the reason. GZ_CONFLICT: the motion has warnings, and the reviewer has not confirmed them. */
+enum motion_warnings { MOTION_WARNINGS_UNCONFIRMED, MOTION_WARNINGS_CONFIRMED };
+enum gz_err motion_approve(struct motion_action_context *w, enum motion_warnings warnings);
 enum gz_err motion_return_to_drafter(struct motion_action_context *w, struct bytes reason);
 enum gz_err motion_discard(struct motion_action_context *w, struct bytes reason);
 /* Whether `who` drafted the motion and so may not review it. */

@@ -1,5 +1,6 @@
 #include "app/litigation/report/enter_court_fee_payment.h"
 
+#include "app/form/input_form.h"
 #include "app/litigation/lists/court_fee_status.h"
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/suit_progress.h"
@@ -9,20 +10,15 @@
 #include "host/json_type_conversions.h"
 #include "store/evidence/search.h"
 
-/* Returns the entered notice whose row the user has paid, or NULL. Released pages name no kind. */
+/* Returns the entered notice whose row the user has paid, or NULL. Only such a row has a kind. */
 static const struct noticed_fee *find_paid_notice(const struct loan_deadlines              *loan,
                                                   const struct court_fee_payment_or_refund *entry)
 {
     const struct suit_in_history *suit = loan_history_suit_by_reference(loan->history, entry->suit);
     const enum fee_kind           kind = manual_entry_fee_sum(entry->stated).kind;
-    if (entry->is_refund) return NULL;
-    if (kind == FEE_KIND_UNSTATED &&
-        court_fee_status_of_suit(loan->history, suit, &loan->rows).unpaid ==
-            entry->displayed_due_fen)
-        return NULL;
+    if (entry->is_refund || kind == FEE_KIND_UNSTATED) return NULL;
     POOL_EACH(fee, suit->fee_noticed.notices)
-        if (noticed_fee_is_open(fee) && fee->rest == entry->displayed_due_fen &&
-            (fee->kind == kind || kind == FEE_KIND_UNSTATED))
+        if (noticed_fee_is_open(fee) && fee->rest == entry->displayed_due_fen && fee->kind == kind)
             return fee;
     return NULL;
 }
@@ -61,6 +57,16 @@ static enum gz_err validate_court_fee_payment_or_refund(
     return GZ_CONFLICT;
 }
 
+/* The rest of a refund that is smaller than expected stays due, unless the user says otherwise. */
+static bool is_short_refund(const struct court_fee_payment_or_refund *entry)
+{
+    static const struct form_field sum = {"sum", "金额（元）", .type = TYPED_MONEY};
+    DEFER(form_fini) struct form   form = {.body = entry->stated};
+    form_read_field(&form, &sum);
+    const int64_t refunded = money_fen(json_member_money(form.values, sum.key));
+    return entry->is_refund && refunded > 0 && refunded < entry->displayed_due_fen;
+}
+
 enum gz_err record_court_fee_payment_or_refund(const struct litigation_context          *l,
                                                const struct manual_record_context       *by,
                                                const struct court_fee_payment_or_refund *entry,
@@ -83,9 +89,7 @@ enum gz_err record_court_fee_payment_or_refund(const struct litigation_context  
                               FEE_VOUCHER_FRONT, entry->voucher_no);
     if (event == NULL) return GZ_MEMORY;
     static const char *const stated[] = {"fee_kind", "sum", "rest"};
-    if (notice != NULL) TRY(json_put(event, "sum", json_of_money(money_of_fen(notice->rest))));
-    if (notice != NULL)
-        TRY(json_put(event, "fee_kind", json_string(noticed_fee_label(notice->kind))));
+    if (is_short_refund(entry)) TRY(json_put(event, "rest", json_string(FEE_REFUND_IN_PART)));
     for (size_t i = 0; i < COUNT_OF(stated); i++) {
         json_t *value = json_object_get(entry->stated, stated[i]);
         if (!json_is_string(value) || json_string_length(value) > 0)

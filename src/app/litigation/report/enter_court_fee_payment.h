@@ -4,12 +4,12 @@
 #include "app/litigation/deadline/enter_deadline_event.h"
 
 struct court_fee_payment_or_refund {
-    bool         is_refund;
-    struct date  on;
-    const char  *voucher_no, *suit;
-    struct bytes loan;         /* the loan's public ID */
-    int64_t displayed_due_fen; /* for a payment: the amount shown to the user as due; 0 if none */
-    const json_t *stated;      /* may have the fields fee_kind, sum and rest of the event's form */
+    bool          is_refund;
+    struct date   on;
+    const char   *voucher_no, *suit;
+    struct bytes  loan;              /* the loan's public ID */
+    int64_t       displayed_due_fen; /* the amount shown to the user as due; 0 if none */
+    const json_t *stated; /* may have the fields fee_kind, sum and rest of the event's form */
 };
 /* Records that a court fee was paid or refunded; the caller then has the record put on the chain.
  * On refusal, *why has a message. GZ_MISSING: the loan does not exist or is outside the user's

@@ -316,13 +316,7 @@ static enum gz_err read_patch(const struct litigation_context      *l,
 {
     if (c->is_new_branch && c->values == NULL)
         return json_assign_or_fail_if_null(patch, json_object());
-    const json_t             *row = settings_row_find(l->settings, scope_of_change(c));
-    DEFER(json_unref) json_t *values = json_copy((json_t *)(uintptr_t)c->values);
-    for (const struct settings_form_field_definition *f = setting_fields;
-         f < setting_fields + setting_fields_n; f++)
-        if (f->is_kept_if_omitted && json_object_get(values, f->path) == NULL)
-            TRY(json_put(values, f->path, json_string(setting_value_as_text(f, row))));
-    TRY(setting_form_values_to_json_patch(c->form, values, c->now, patch, why));
+    TRY(setting_form_values_to_json_patch(c->form, c->values, c->now, patch, why));
     return check_bank_name(l, c, *patch, why);
 }
 

@@ -60,9 +60,8 @@ static void add_asked_fields(const struct settings_form_definition *form, const 
     const size_t first = json_array_size(fields);
     for (const struct settings_form_field_definition *f = setting_fields;
          f < setting_fields + setting_fields_n; f++) {
-        struct settings_form_field_definition asked = *f;
         if (!is_field_asked(form, f)) continue;
-        if (f->at_first == SETTING_ASKED) asked.need = SETTING_REQUIRED;
+        const struct settings_form_field_definition asked = setting_field_at_first(f);
         json_array_append_new(fields,
                               setting_field_json(&asked, setting_value_or_default(&asked, row)));
     }
@@ -104,10 +103,9 @@ static enum gz_err check_all_answers(const json_t                         *setti
     for (const struct settings_form_definition *form = setting_forms;
          form < setting_forms + setting_forms_n; form++) {
         if (!is_form_asked(settings, form)) continue;
-        DEFER(json_unref) json_t  *values = answers_to_form(settings, form, c), *patch = NULL;
+        DEFER(json_unref) json_t  *values = answers_to_form(settings, form, c);
         DEFER(buf_fini) struct buf wrong = {0};
-        const enum gz_err          e =
-            setting_form_values_to_json_patch(form, values, c->now, &patch, &wrong);
+        const enum gz_err e = setting_form_check_first_values(form, values, c->now, &wrong);
         if (e == GZ_OK) continue;
         if (e != GZ_MALFORMED) return e;
         if (verdict != GZ_OK) TRY(buf_add_str(why, "\n"));

@@ -86,7 +86,7 @@ const struct settings_form_field_definition setting_fields[] = {
           .hint = "同意电子送达的，法院向该号码发送短信，请填写手机号。"),
     FIELD("service", "plaintiff/service/email", "电子邮箱", EMAIL, MAY_LACK),
     FIELD("service", ELECTRONIC_SERVICE_PATH, "同意电子送达", CHOICE, MAY_LACK, OFFERED,
-          .choices = SETTING_UNSET "、是、否", .is_kept_if_omitted = true,
+          .choices = SETTING_UNSET "、是、否",
           .hint = "未设置时：文书上留空，盖章时手工勾选；机器人立案时填“不同意”。"),
     AGENT("0", "代理人一", SETTING_ASKED),
     AGENT("1", "代理人二", SETTING_LATER),
@@ -109,7 +109,6 @@ const struct settings_form_field_definition setting_fields[] = {
           .hint = "加盖公章的复印件，PDF、JPEG 或 PNG，不超过 5 MB。"),
     FIELD("text", "contract/title", "合同名称", TEXT),
     FIELD("text", "contract/place", "合同签订地点", TEXT, MAY_LACK, ASKED,
-          .is_kept_if_omitted = true,
           .hint = "手机银行、网上银行签订的合同以记录为准；其他合同缺少此项则无法起诉。"),
     FIELD("text", "contract/revolving", "是循环额度", TRUTH, .choices = "是、否"),
     FIELD("text", "contract/clauses/rate", "利率条款", TEXT, .hint = "条款编号，例如“第五条”。"),
@@ -121,8 +120,7 @@ const struct settings_form_field_definition setting_fields[] = {
           .hint = "约定律师费等由借款人承担的条款，是请求这些费用的依据。"),
     FIELD("text", "contract/clauses/service", "送达条款", TEXT, MAY_LACK, OFFERED,
           .hint = "约定诉讼文书送达地址的条款。合同有此条款的请务必填写。"),
-    FIELD("text", "contract/clauses/guarantee", "保证条款", TEXT, MAY_LACK,
-          .is_kept_if_omitted = true),
+    FIELD("text", "contract/clauses/guarantee", "保证条款", TEXT, MAY_LACK),
     FIELD("text", "contract/clauses/jurisdiction/no", "管辖条款", TEXT, .need = SETTING_TOGETHER,
           OFFERED, .hint = "合同有此条款的请务必填写编号和原文，否则起诉状写作“无”。"),
     FIELD("text", "contract/clauses/jurisdiction/text", "管辖条款原文", LONG,
@@ -393,21 +391,49 @@ static enum gz_err convert_plaintiff_agents_to_json_array(json_t *plaintiff)
     return json_put(plaintiff, "agents", list);
 }
 
+static void read_setting(struct form *typed, const struct settings_form_field_definition *f,
+                         struct time now)
+{
+    if (f->need == SETTING_TOGETHER && !is_any_field_in_group_filled(f, typed->body)) return;
+    struct setting_validation_context r = {f, now};
+    DEFER(json_unref) json_t         *choices = setting_choices(f);
+    const struct form_field           field = form_field_for_setting(f, choices);
+    typed->ctx = &r;
+    form_read_field(typed, &field);
+    typed->ctx = NULL;
+}
+
+struct settings_form_field_definition setting_field_at_first(
+    const struct settings_form_field_definition *f)
+{
+    struct settings_form_field_definition first = *f;
+    if (f->at_first == SETTING_ASKED) first.need = SETTING_REQUIRED;
+    return first;
+}
+
+enum gz_err setting_form_check_first_values(const struct settings_form_definition *form,
+                                            const json_t *values, struct time now, struct buf *why)
+{
+    DEFER(form_fini) struct form typed = {.body = values};
+    for (size_t i = 0; i < setting_fields_n; i++) {
+        const struct settings_form_field_definition f = setting_field_at_first(&setting_fields[i]);
+        if (setting_form_has_field(form, &f)) read_setting(&typed, &f, now);
+    }
+    return form_finish_and_report_errors(&typed, why);
+}
+
 enum gz_err setting_form_values_to_json_patch(const struct settings_form_definition *form,
                                               const json_t *values, struct time now, json_t **patch,
                                               struct buf *why)
 {
-    DEFER(json_unref) json_t         *made = json_object();
-    struct setting_validation_context r = {.now = now};
-    DEFER(form_fini) struct form      typed = {.body = values, .ctx = &r};
-    for (r.field = setting_fields; r.field < setting_fields + setting_fields_n; r.field++) {
-        if (!setting_form_has_field(form, r.field)) continue;
-        DEFER(json_unref) json_t *choices = setting_choices(r.field);
-        const struct form_field   field = form_field_for_setting(r.field, choices);
-        if (r.field->need != SETTING_TOGETHER || is_any_field_in_group_filled(r.field, values))
-            form_read_field(&typed, &field);
-        json_t *value = json_object_get(typed.values, field.key);
-        TRY(json_path_set(made, field.key, value != NULL ? json_incref(value) : json_null()));
+    DEFER(json_unref) json_t    *made = json_object();
+    DEFER(form_fini) struct form typed = {.body = values};
+    for (const struct settings_form_field_definition *f = setting_fields;
+         f < setting_fields + setting_fields_n; f++) {
+        if (!setting_form_has_field(form, f)) continue;
+        read_setting(&typed, f, now);
+        json_t *value = json_object_get(typed.values, f->path);
+        TRY(json_path_set(made, f->path, value != NULL ? json_incref(value) : json_null()));
     }
     TRY(form_finish_and_report_errors(&typed, why));
     TRY(convert_plaintiff_agents_to_json_array(json_object_get(made, "plaintiff")));

@@ -36,8 +36,7 @@ enum setting_requirement {
     /* The fields of one group, such as a bank account, must be all filled in or all empty. */
     SETTING_TOGETHER,
 };
-/* How the first settings show a field that may stay empty. The page insists on one that is asked,
- * but a request without it is accepted, as released clients send it. */
+/* How the first settings show a field that may stay empty later. One that is asked is required. */
 enum setting_first_question { SETTING_LATER, SETTING_OFFERED, SETTING_ASKED };
 struct settings_form_field_definition {
     const char                 *form, *path, *label;
@@ -46,7 +45,6 @@ struct settings_form_field_definition {
     enum setting_first_question at_first;
     const char                 *choices; /* the values to choose from, separated by 、 */
     const char                 *hint, *proposed;
-    /* Released clients do not know the field, so an answer without it keeps its value. */
     bool                        is_kept_if_omitted;
 };
 extern const struct settings_form_field_definition setting_fields[];
@@ -92,6 +90,12 @@ json_t     *setting_field_json(const struct settings_form_field_definition *f,
 enum gz_err setting_form_values_to_json_patch(const struct settings_form_definition *form,
                                               const json_t *values, struct time now, json_t **patch,
                                               struct buf *why);
+/* Returns the field as the first settings show and check it. */
+struct settings_form_field_definition setting_field_at_first(
+    const struct settings_form_field_definition *f);
+/* Checks the values entered in a form of the first settings. Errors are as above. */
+enum gz_err setting_form_check_first_values(const struct settings_form_definition *form,
+                                            const json_t *values, struct time now, struct buf *why);
 /* Validates the stored settings of one sub-branch or contract template, as if they had been typed
  * into the form. GZ_MALFORMED: *why names every wrong field. */
 enum gz_err setting_form_validate_stored_values(const struct settings_form_definition *form,

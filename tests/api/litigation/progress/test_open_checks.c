@@ -6,12 +6,14 @@
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/judged/balance_entry.h"
 #include "app/litigation/judged_fixture.h"
+#include "app/litigation/progress_form.h"
 #include "app/text_pdf.h"
 #include "app/litigation/notice/compose_debtor_letter.h"
 
 #define ENFORCED             IN_FORCE "," ENTRY("enforcement_ended", "08-19", ",'result':'paid'")
 #define TRANSFER(on, amount) "{'on':'2025-" on "','amount':'" amount "','way':'法院执行款'}"
 #define ABOUT_LAST           "{'record':true,'suit':'S','reason':'见文书'}"
+#define SHORT_BY(sum)        "{'suit':'S','reason':'见文书','difference':'" sum "'}"
 
 static const struct account reviewer = {.name = "feng", .branch = "一支行", .role = ROLE_REVIEWER};
 
@@ -28,6 +30,7 @@ static enum gz_err try_act(struct judged_desk *d, const struct account          
         loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, day_of_text(d->today), &loan));
     if (json_is_true(json_object_get(said, "record")))
         json_object_set_new(said, "record", json_string(d->record));
+    progress_form_complete(said);
     DEFER(deadline_action_request_fini)
     struct deadline_action_request x = {
         {l.bank, l.db, who, &permit, clock_now()}, &loan, said, text_pdf_receipt(), .why = &why};
@@ -214,7 +217,10 @@ static void a_confirmed_shortfall_clears_no_later_balance(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-09-20", DOCKET(ENFORCED));
     take_step(&d, enter_judgment, "{'runs':'不再计息','fee':'0','costs':'0'}");
-    assert_ok(try_act(&d, &reviewer, confirm_debt_unrecovered_by_enforcement, ABOUT_LAST));
+    assert_int_equal(try_act(&d, &reviewer, confirm_debt_unrecovered_by_enforcement, ABOUT_LAST),
+                     GZ_CONFLICT);
+    assert_ok(
+        try_act(&d, &reviewer, confirm_debt_unrecovered_by_enforcement, SHORT_BY("106152.50")));
     take_step(&d, enter_balance,
               "{'on':'2025-09-15','principal':'600','costs':'0','runs':'不再计息','delay':'不计',"
               "'penalty':'0','interest':'0','fee':'0','reason':'执行回转'}");
@@ -239,7 +245,7 @@ static void enforcement_is_no_money(void **state)
 
     take_step(&d, enter_received_enforcement_money, TRANSFER("09-01", "106000"));
     const struct judged_desk transferred = d;
-    assert_ok(try_act(&d, &reviewer, confirm_debt_unrecovered_by_enforcement, ABOUT_LAST));
+    assert_ok(try_act(&d, &reviewer, confirm_debt_unrecovered_by_enforcement, SHORT_BY("152.50")));
     assert_checks(&d, "手工登记的2025年9月1日法院执行款 106,000.00 元使欠款结清。");
     assert_true(d.debt.is_paid);
     assert_int_equal(d.debt.calculated.shortfall, 15250);

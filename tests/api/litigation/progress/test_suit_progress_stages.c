@@ -56,7 +56,7 @@ static struct desk registered_desk(void **state)
 {
     struct desk d = desk_open(state, "2026-03-20");
     desk_enter(&d, "filed", "2026-03-02", "");
-    desk_enter(&d, "accepted", "2026-03-04", ",'case_no':'民初7号'");
+    desk_enter(&d, "accepted", "2026-03-04", ",'case_no':'（2026）鲁9902民初7号'");
     desk_enter(&d, "served", "2026-03-09", ",'party':'林晓岚'");
     return d;
 }
@@ -69,11 +69,12 @@ static void what_was_entered_makes_the_stages_newest_first(void **state)
                ",'thing':'存款','kind':'deposit','until':'2026-04-10'");
     desk_enter(&d, "proof_due", "2026-03-10", ",'until':'2026-03-30'");
     DEFER(json_unref) json_t *stages = stages_of(&d, &d.officer, NULL);
-    assert_string_equal(lines_of(stages, "key", "state", "on"), "hearing|尚未排期|\n"
-                                                                "preservation|待申请续行保全|\n"
-                                                                "service|1 名被告待法院送达|\n"
-                                                                "fee|待缴|2026-03-25\n"
-                                                                "filing|民初7号|2026-03-04\n");
+    assert_string_equal(lines_of(stages, "key", "state", "on"),
+                        "hearing|尚未排期|\n"
+                        "preservation|待申请续行保全|\n"
+                        "service|1 名被告待法院送达|\n"
+                        "fee|待缴|2026-03-25\n"
+                        "filing|（2026）鲁9902民初7号|2026-03-04\n");
     assert_string_equal(lines_of(part_of_stage(stages, "service", "facts"), "name", "says", "tone"),
                         "林晓岚|3月9日送达，答辩期至3月24日|\n周建|未登记送达|\n");
     assert_non_null(strstr(lines_of(part_of_stage(stages, "preservation", "acts"), "to", "", ""),

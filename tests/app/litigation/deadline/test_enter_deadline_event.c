@@ -45,6 +45,9 @@ static void a_suit_on_paper_runs_to_its_enforcement(void **state)
     desk_enter(&d, "decided", "2026-03-10", ",'days':'10'");
     assert_row(&d, "judgment", "last", "");
     assert_row(&d, "appeal", "last", "2026-03-25");
+    assert_refused(
+        &d, desk_try(&d, "decision_served", "2026-03-10", ",'party':'林晓岚','served_by':null"),
+        "送达方式");
     desk_enter(&d, "decision_served", "2026-03-10", ",'party':'林晓岚'");
     d.today = "2026-04-07";
     assert_row(&d, "enforce", "last", "");

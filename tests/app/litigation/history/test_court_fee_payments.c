@@ -78,7 +78,8 @@ static void a_fee_on_paper_waits_for_the_courts_receipt(void **state)
     assert_fee_row(&d, "已付待到账：2026年3月10日付款，凭证号：记-1");
     desk_enter(&d, "fee_paid", "2026-03-10", "");
     assert_fee_row(&d, "ended");
-    desk_enter(&d, "fee_due", "2026-03-11", "");
+    assert_int_equal(desk_try(&d, "fee_due", "2026-03-11", ""), GZ_CONFLICT);
+    desk_enter(&d, "fee_due", "2026-03-11", ",'fee_reason':'法院要求补交'");
     assert_fee_row(&d, "");
 }
 

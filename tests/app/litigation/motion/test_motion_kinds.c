@@ -87,12 +87,32 @@ static void a_withdrawal_takes_words_of_ones_own_as_text(void **state)
     assert_refused(x, MOTION_WITHDRAWAL, "二审中撤回起诉后不能再起诉");
 }
 
+/* The request attaches this record of the plan. */
+static void record_agreement(struct sued *x)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    char                       id[ENTRY_ID_SIZE + 1];
+    DEFER(json_unref)
+    json_t *terms = json_of_quoted(
+        "{'offer_no':'1','owed':'24245.00','amount':'24245.00','party.name':'林晓岚',"
+        "'plan':'2025-03-21 24245.00','occurred_at':'2025-03-10'}");
+    const struct permission_request permit =
+        account_build_permission_request(&x->officer, ACT_SUIT_AMEND);
+    const struct manual_record_context by = {x->l.bank, x->l.db, &x->officer, &permit, clock_now()};
+    const struct manual_loan_record    agreement = {x->suit.matter_id, "loan.settlement",
+                                                    .fields = terms};
+    assert_ok(enter_loan_record_by_hand(&by, &agreement, id, &why));
+    publish_all(x);
+}
+
 static void motions_follow_the_state_of_a_plan(void **state)
 {
     struct sued *x = sued_open(state);
     store_old_plan(&x->l, x->suit.matter_id, SETTLEMENT_AGREED, "2025-03-10", "2025-03-21",
                    2424500);
-    compose_motion(x, MOTION_SETTLEMENT, "{}");
+    record_agreement(x);
+    assert_misanswered(x, MOTION_SETTLEMENT, "{}", "周建的责任");
+    compose_motion(x, MOTION_SETTLEMENT, "{'liable.3':'连带责任'}");
     x->today = "2025-03-24";
     assert_says(why_stale(x, MOTION_SETTLEMENT), "没有履行中的和解方案");
     x->today = "2025-03-20";

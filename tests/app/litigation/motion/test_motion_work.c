@@ -69,7 +69,7 @@ static void draft_new(struct clerks *c, enum motion_kind kind, const char *answe
 static void pass_review(struct clerks *c)
 {
     assert_ok(motion_submit_for_review(OFFICER(*c)));
-    assert_ok(motion_approve(REVIEWER(*c)));
+    assert_ok(motion_approve(REVIEWER(*c), MOTION_WARNINGS_CONFIRMED));
 }
 
 static void filing_meets(struct clerks *c, enum filing_event_kind kind)
@@ -126,15 +126,15 @@ static void who_has_drafted_it_does_not_approve_in_any_role(void **state)
     promoted.role = ROLE_REVIEWER;
     draft_new(&c, MOTION_WITHDRAWAL, SETTLED);
     assert_ok(motion_submit_for_review(OFFICER(c)));
-    assert_int_equal(motion_approve(OFFICER(c)), GZ_DENIED);
-    assert_int_equal(motion_approve(work_of(&c, &promoted)), GZ_DENIED);
+    assert_int_equal(motion_approve(OFFICER(c), MOTION_WARNINGS_CONFIRMED), GZ_DENIED);
+    assert_int_equal(motion_approve(work_of(&c, &promoted), MOTION_WARNINGS_CONFIRMED), GZ_DENIED);
 
     /* The reviewer has read it, and the officer is quicker. */
     DEFER(motion_action_context_fini) struct motion_action_context late = *REVIEWER(c);
     late.motion = (struct motion){0};
     assert_ok(motion_read(late.l, late.suit, BYTES_LIT("S-M1"), &late.motion));
     assert_ok(motion_discard(OFFICER(c), BYTES_LIT("不撤了")));
-    assert_int_equal(motion_approve(&late), GZ_CONFLICT);
+    assert_int_equal(motion_approve(&late, MOTION_WARNINGS_CONFIRMED), GZ_CONFLICT);
     assert_string_equal(STATE(c), "dropped");
 }
 

@@ -25,7 +25,7 @@ const readApplication = async (id: string) => {
 type Application = Awaited<ReturnType<typeof readApplication>>
 
 /** Sends the action at once. The server refuses it if the motion was redrafted meanwhile. */
-export const sendMotionAction = async (
+const sendMotionAction = async (
   motion: Motion,
   key: string,
   values?: Values,
@@ -33,6 +33,12 @@ export const sendMotionAction = async (
 ): Promise<Motion> => {
   const action = { key, name: '', with: { version: motion.version } }
   return (await sendAction<{ motion: Motion }>(motionApiUrl(motion), action, values, files)).motion
+}
+
+/** Approves at once a motion whose warnings the reviewer has confirmed. */
+export const approveConfirmed = async (motion: Motion): Promise<void> => {
+  const action = { key: 'approve', name: '', with: { version: motion.version, confirm: true } }
+  await sendAction(motionApiUrl(motion), action)
 }
 
 /** A question that has no known answer is for the officer, beside the paper. */

@@ -72,7 +72,7 @@ export const performMotionAction = async (
     name: `${motion.borrower}的${motion.title}`,
     page: location.pathname === '/review' ? motionReviewPath(motion) : motionSuitPath(motion),
     url: motionApiUrl(motion),
-    body: { ...values, act: action.key, version },
+    body: { ...values, ...action.with, act: action.key, version },
     isPersonal: !!values.reason,
     before: { url: motionApiUrl(motion), says: { state, version } },
   })

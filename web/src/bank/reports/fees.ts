@@ -76,11 +76,8 @@ export const feeSumFields = (fee: CourtFee): Field[] => {
   ]
 }
 export const statedFeeSum = (fee: CourtFee, values: Values) => {
-  const { cause, amount } = fee
   const [sum, kind, rest] = ['sum', 'kind', 'rest'].map((key) => values[`${key}:${feeKey(fee)}`])
-  const isShort =
-    cause && parseFloat(sum?.normalize('NFKC').replace(/[^\d.]/g, '') ?? '') < Number(amount)
-  return { sum, fee_kind: fee.fee_kind ?? kind, rest: rest || (isShort ? IN_PART : undefined) }
+  return { sum, fee_kind: fee.fee_kind ?? kind, rest: rest || undefined }
 }
 
 export const refundCauseOrPaymentReference = (fee: Partial<CourtFee>) =>

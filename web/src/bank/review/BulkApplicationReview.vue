@@ -4,7 +4,7 @@ import EmptyState from '../../common/EmptyState.vue'
 import { getDataOrThrow } from '../../common/client'
 import { bank } from '../api-client'
 import { useMenuCounts } from '../menu-counts'
-import { sendMotionAction } from '../motions/applications'
+import { approveConfirmed } from '../motions/applications'
 import { motionDocumentUrl, motionReviewPath, type Motion } from '../motions/motions'
 import CaseRunStatus from '../suits/CaseRunStatus.vue'
 import { CASES_MAX, caseRun, runForCases } from '../suits/case-run'
@@ -89,7 +89,7 @@ const approve = async () => {
     row,
   }))
   await runForCases('批准', cases, async ({ row }) => {
-    await sendMotionAction(row.motion, 'approve')
+    await approveConfirmed(row.motion)
     row.isApproved = true
   })
   await menuCounts.reload()

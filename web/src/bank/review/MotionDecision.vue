@@ -42,7 +42,8 @@ const acts = ref<InstanceType<typeof ActionButtons>>()
 const runMotionAction = (action: PageAction, values: Values) =>
   performMotionAction(props.motion, action, values)
 const approveMotion = () => {
-  if (loadedMotion.value && approval.value) void runMotionAction(approval.value, {})
+  if (loadedMotion.value && approval.value)
+    void runMotionAction({ ...approval.value, with: { confirm: true } }, {})
 }
 useKeyboardShortcuts({
   a: approveMotion,

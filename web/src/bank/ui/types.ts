@@ -7,9 +7,7 @@ export type Field = components['schemas']['ActField']
 /** A form's input, keyed by field. */
 export type Values = Record<string, string>
 export type FilesByField = Record<string, File[]>
-/** Released scripts may leave out the way of a service, but a person must choose it. */
-const isNeededOfPerson = ({ key, needed_without: other }: Field, values: Values) =>
-  key === 'served_by' || (!!other && !values[other])
+const isNeededNow = ({ needed_without: other }: Field, values: Values) => !!other && !values[other]
 /**
  * Returns the form fields to show. A field with a `when` condition is shown only if another field
  * (`when.key`) has one of the values in `when.is`, or any non-blank value if that list is empty.
@@ -17,7 +15,7 @@ const isNeededOfPerson = ({ key, needed_without: other }: Field, values: Values)
  */
 export const askedFields = (fields: Field[], values: Values): Field[] =>
   fields
-    .map((field) => (isNeededOfPerson(field, values) ? { ...field, optional: false } : field))
+    .map((field) => (isNeededNow(field, values) ? { ...field, optional: false } : field))
     .filter(({ when, is_superseded: isSuperseded }) => {
       if (isSuperseded) return false
       const answer = (when && values[when.key]) ?? ''

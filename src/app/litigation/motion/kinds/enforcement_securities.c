@@ -26,11 +26,7 @@ enum gz_err enforcement_securities_ask(struct motion_builder *d, const struct mo
         DEFER(json_unref) json_t *label = json_sprintf("%s的优先受偿权", claimed.all[item - 1]);
         if (key == NULL || label == NULL) return GZ_MEMORY;
         const struct form_field field = {
-            json_string_value(key),
-            json_string_value(label),
-            TYPED_CHOICE,
-            .is_optional = d->answers != NULL,
-            .choices = verdicts,
+            json_string_value(key), json_string_value(label), TYPED_CHOICE, .choices = verdicts,
             .hint = is_agreed ? "请对照调解书选择。未写明的，不能凭调解书申请优先受偿。"
                               : "判项未登记此项，请对照文书选择。文书未写明的，请选“不予支持”。"};
         TRY(motion_add_form_field(d, &field, NULL));

@@ -4,7 +4,7 @@
 #include "app/litigation/motion/kinds/motion_builder.h"
 
 /* Adds the questions to the form of `d`. `loan` is `d`, or another loan of its case, and its debt
- * has been read. A released program may leave the questions unanswered. */
+ * has been read. */
 enum gz_err enforcement_securities_ask(struct motion_builder *d, const struct motion_builder *loan);
 /* Sets *out to the loan's operative part with the answers in d->values, and tells the reviewer of
  * each. It borrows from the part and the pool, which the caller checks. */

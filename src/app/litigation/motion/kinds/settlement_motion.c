@@ -102,14 +102,6 @@ static enum gz_err read_settlement_motion_data(const struct motion_suit_context 
 
 /* --- building the motion's form --------------------------------------------------------------- */
 
-/* Returns whether the request comes from a web client of the previous release, which sends no
- * settlement terms. For such a client the motion is written as before: without the terms, and
- * without the other defendants' liability. */
-static bool is_request_from_older_client(const struct motion_builder *d)
-{
-    return d->answers != NULL && json_object_get(d->answers, "on_default") == NULL;
-}
-
 /* Adds the form field for one defendant's liability. No option is preselected, so that nobody is
  * released or bound unnoticed. */
 static enum gz_err add_form_field_for_defendant_liability(
@@ -164,7 +156,7 @@ static enum gz_err build_settlement_form(struct motion_builder *d)
         return refuse(d->why, GZ_CONFLICT, "法院尚未立案：请在立案后申请，或撤回起诉");
     TRY(court_api_has_capability(d->context->l->db, COURT_CAN_TAKE_PLANS, &takes_plans));
     const bool waits = d->file.is_motion_pending[MOTION_SETTLEMENT];
-    if (waits && (!takes_plans || is_request_from_older_client(d)))
+    if (waits && !takes_plans)
         return refuse(d->why, GZ_CONFLICT,
                       "调解申请已提交：请等待法院办理；方案有变的，请告知法院");
     TRY(read_settlement_motion_data(d->context, &x));
@@ -179,7 +171,7 @@ static enum gz_err build_settlement_form(struct motion_builder *d)
         json_sprintf("%s按已达成的还款方案，请求法院制作调解书。调解书可以申请强制执行；"
                      "法院出具前，缴费、举证和开庭照常。",
                      waits ? "本申请将取代法院已收到的申请，各被告须重新表态。" : ""));
-    return is_request_from_older_client(d) ? GZ_OK : add_settlement_terms_fields(d, &x);
+    return add_settlement_terms_fields(d, &x);
 }
 
 /* --- attaching the settlement agreement as evidence ------------------------------------------- */
@@ -346,10 +338,7 @@ static enum gz_err write_settlement_motion(struct motion_builder *d)
                         json_pack("s+", "请求制作调解书：", json_string_value(terms)));
     motion_show_figure_to_reviewer(d, "诉讼请求", NULL, motion_claimed_amount_text(d));
     motion_show_figure_to_reviewer(d, "和解方案", NULL, json_incref(terms));
-    if (is_request_from_older_client(d))
-        motion_add_reviewer_warning(
-            d, json_string("方案未约定诉讼费、担保人的责任和违约后果：请在法院调解时一并提出。"));
-    else TRY(write_settlement_terms(d, &x, clauses));
+    TRY(write_settlement_terms(d, &x, clauses));
     return motion_add_templated_document(
         d, "settlement_request", "forms/motion-settlement",
         JSON_OBJECT_OF(PUT("effective_on", x.settlement.agreed_on),
