@@ -11,11 +11,30 @@ bool bookings_are_same(struct booking a, struct booking b)
     return a.day == b.day && a.fen == b.fen && strcmp(a.record, b.record) == 0;
 }
 
+struct booking_key {
+    char text[128];
+};
+static struct booking_key key_of_booking(struct booking b)
+{
+    struct booking_key key;
+    (void)snprintf(key.text, sizeof key.text, "%s/%" PRId32 "/%" PRId64, b.record, b.day, b.fen);
+    return key;
+}
+
 const char *bookings_key(struct booking b, struct memory_pool *pool)
 {
-    char key[128];
-    (void)snprintf(key, sizeof key, "%s/%" PRId32 "/%" PRId64, b.record, b.day, b.fen);
-    return pool_copy_string(pool, bytes_str(key));
+    return pool_copy_string(pool, bytes_str(key_of_booking(b).text));
+}
+
+bool bookings_is_own_line(struct booking b, const struct deducted_line *line)
+{
+    return b.day == line->day && b.fen == line->fen &&
+           strcmp(key_of_booking(b).text, line->key) == 0;
+}
+
+static bool is_reversed(const struct placed_booking *b)
+{
+    return b->booking.reversed_on != 0;
 }
 
 bool bookings_may_take_line(const struct deducted_line *line)
@@ -56,8 +75,9 @@ static struct placed_booking *find_booking(const struct booking_places *places, 
 /* Lets `fen` of the booking cover the line. A booking that no longer stands leaves it open. */
 static void cover_line(struct deducted_line *line, struct placed_booking *b, int64_t fen)
 {
-    if (b != NULL) *b = (struct placed_booking){b->booking, BOOKING_IN_SUMS, line->source};
-    if (b != NULL && !b->booking.is_reversed) line->open -= fen;
+    if (b != NULL)
+        *b = (struct placed_booking){b->booking, BOOKING_IN_SUMS, .source = line->source};
+    if (b != NULL && !is_reversed(b)) line->open -= fen;
     else if (line->lost == 0 || fen < line->lost) line->lost = fen;
 }
 
@@ -94,20 +114,18 @@ static bool is_unanswered_on_day(const struct debt_start *start, const struct pl
 /* Books often divide one payment among notes, or into principal and interest. A standing booking
  * comes before a reversed one, which only shows that the line has lost its money. */
 static void link_by_day_and_amount(const struct debt_start *start, struct booking_places *places,
-                                   struct deducted_line *line, bool is_reversed)
+                                   struct deducted_line *line, bool of_reversed)
 {
     const struct placed_booking *equal = NULL;
     int64_t                      of_day = 0;
     POOL_EACH(b, *places) {
-        if (b->booking.is_reversed != is_reversed || !is_unanswered_on_day(start, b, line->day))
-            continue;
+        if (is_reversed(b) != of_reversed || !is_unanswered_on_day(start, b, line->day)) continue;
         of_day += b->booking.fen;
         if (equal == NULL && b->booking.fen == line->open) equal = b;
     }
     if (equal == NULL && of_day != line->open) return;
     POOL_EACH(b, *places) {
-        if (b->booking.is_reversed != is_reversed || !is_unanswered_on_day(start, b, line->day))
-            continue;
+        if (is_reversed(b) != of_reversed || !is_unanswered_on_day(start, b, line->day)) continue;
         if (equal == NULL || b == equal) cover_line(line, b, b->booking.fen);
     }
 }
@@ -160,7 +178,7 @@ static bool is_reversed_booking_asked(const struct debt_start     *start,
         if (line->day == b->booking.day && line->fen >= b->booking.fen) return false;
     POOL_EACH(other, *places)
         if (other->booking.day == b->booking.day && other->booking.fen == b->booking.fen &&
-            (!other->booking.is_reversed || other < b))
+            (!is_reversed(other) || other < b))
             return false;
     return newest_placement(start, b->booking) == NULL;
 }
@@ -179,10 +197,12 @@ struct booking_places bookings_place(const struct debt_start *start, struct book
     link_bookings(start, &places, pool);
     POOL_EACH(b, places) {
         if (b->place == BOOKING_IN_SUMS) continue;
-        const bool is_asked = b->booking.is_reversed
+        const bool is_asked = is_reversed(b)
                                   ? is_reversed_booking_asked(start, &places, b)
                                   : is_standing_booking_asked(start, places.lines, b->booking);
         b->place = is_asked ? BOOKING_ASKED : BOOKING_AFTER_SUMS;
+        const struct placement *said = newest_placement(start, b->booking);
+        b->is_declined = said != NULL && said->is_declined;
         asked += is_asked ? b->booking.fen : 0;
     }
     POOL_EACH(b, places)

@@ -9,7 +9,7 @@ struct booking {
     const char *record;
     int32_t     day;
     int64_t     fen;
-    bool        is_reversed;
+    int32_t     reversed_on; /* 0: it stands */
 };
 struct bookings {
     struct booking *all;
@@ -49,6 +49,7 @@ struct placement {
     /* For ANSWER_IS_LINE, the lines that the booking covers, in this order. For
      * ANSWER_NOT_DEDUCTED, the open lines that the person saw. */
     struct line_keys      lines;
+    bool                  is_declined; /* The court has said that it is not deducted. */
 };
 struct placements {
     struct placement *all; /* A later one replaces an earlier one about the same booking. */
@@ -70,6 +71,7 @@ struct placed_booking {
     struct booking     booking;
     enum booking_place place;  /* A reversed booking reduces no debt, whatever its place. */
     enum line_source   source; /* of its line, if it is in the sums */
+    bool               is_declined;
 };
 struct booking_places {
     struct placed_booking *all; /* in the order of the bookings */
@@ -97,5 +99,7 @@ bool        bookings_may_take_line(const struct deducted_line *line);
  * The money may have bounced. */
 bool        bookings_have_left_line(const struct deducted_line *line);
 bool        bookings_are_same(struct booking a, struct booking b);
+/* Whether ANSWER_DEDUCTED about this booking has made the line. */
+bool        bookings_is_own_line(struct booking b, const struct deducted_line *line);
 /* Returns a name without spaces for the booking's record, day and amount. */
 const char *bookings_key(struct booking b, struct memory_pool *pool);

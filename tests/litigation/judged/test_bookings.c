@@ -8,11 +8,11 @@
 
 #define STANDING(record, day, yuan)                                                                \
     {                                                                                              \
-        record, day, (yuan)*100, false                                                             \
+        record, day, .fen = (yuan)*100                                                             \
     }
 #define REVERSED(record, day, yuan)                                                                \
     {                                                                                              \
-        record, day, (yuan)*100, true                                                              \
+        record, day, (yuan)*100, 200                                                               \
     }
 #define LIST(type, ...)                                                                            \
     {                                                                                              \
@@ -136,7 +136,7 @@ static struct bookings books_on(struct played_story *x, int32_t today)
         const struct story_booking *b = &x->story.bookings[i];
         const char                  record[] = {(char)('a' + i), 0};
         const struct booking one = {pool_copy_string(&x->pool, bytes_str(record)), b->day, b->fen,
-                                    .is_reversed = b->reversed_on <= today};
+                                    .reversed_on = b->reversed_on <= today ? b->reversed_on : 0};
         if (b->recorded_on <= today) POOL_APPEND(&x->pool, books, &one);
     }
     return books;
@@ -204,7 +204,7 @@ static int64_t total_after_sums(struct booking_places places)
 {
     int64_t fen = 0;
     POOL_EACH(b, places)
-        if (b->place == BOOKING_AFTER_SUMS && !b->booking.is_reversed) fen += b->booking.fen;
+        if (b->place == BOOKING_AFTER_SUMS && b->booking.reversed_on == 0) fen += b->booking.fen;
     return fen;
 }
 
@@ -222,7 +222,7 @@ static void check_day(struct played_story *x, int32_t today, uint64_t seed)
         covered += line->fen - line->open;
     }
     POOL_EACH(b, places)
-        if (b->place == BOOKING_IN_SUMS && !b->booking.is_reversed) covered -= b->booking.fen;
+        if (b->place == BOOKING_IN_SUMS && b->booking.reversed_on == 0) covered -= b->booking.fen;
     for (size_t i = books.n; i-- > 0;) POOL_APPEND(&x->pool, backwards, &books.all[i]);
     if (total_after_sums(places) != undeducted || covered != 0 ||
         total_after_sums(bookings_place(&x->start, backwards, &x->pool)) != undeducted)
