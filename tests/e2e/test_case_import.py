@@ -147,7 +147,8 @@ def check_faults(life):
     sheet = life.chain.folder / "wrong.csv"
     sheet.write_bytes(as_csv(table([case(99), *(
         case(n, **{column: value}) for n, (column, value, _) in enumerate(WRONG))])))
-    causes = {fault["cell"]: fault["cause"] for fault in faults_of(life.officer, sheet.read_bytes())}
+    wrong = faults_of(life.officer, sheet.read_bytes())
+    causes = {fault["cell"]: fault["cause"] for fault in wrong}
     for line, (column, value, cause) in enumerate(WRONG, 5):
         at = list(case(0)).index(column)
         cell = f"{'A' * (at // 26)}{chr(ord('A') + at % 26)}{line}"

@@ -6,19 +6,20 @@ import re
 
 import same_checks_bank
 import same_checks_court
+import same_checks_import
 import same_checks_operation
 from same_checks_world import World
 from support.consortium import Checks, Consortium
 from support.http_api.route_table import ROUTES
 
 # In this order: an exit stops new business, and named accounts end the others.
-TABLES = [same_checks_bank.rows, same_checks_court.rows, same_checks_operation.rows]
+TABLES = [same_checks_bank.rows, same_checks_court.rows, same_checks_import.rows,
+          same_checks_operation.rows]
 READS = r"""find | vouchers | certificates.* | backup/check | log:(find|check) | permit:\w+\.read
     | cases:(list|show|status) | court:(list|show|case|chain) | \w+:(list|show)"""
 WITHOUT_PAGE = r"""reconcile | export | drills | destroy | permit:(hold\.(add|end)|loan\.order)
     | robots:(account|permission|lease|beat|paper|save|file\(task\)|ask|answer|end)"""
 WITHOUT_INPUT = "session/end"
-STILL_TO_COME = "case-imports.*"
 # Where acts are stored. A refusal is audited, and background jobs write elsewhere.
 STORED = {
     "bank": ["record WHERE kind <> 'audit.head'", "suit", "suit_hand_in", "sealed_part",
@@ -59,7 +60,7 @@ def check_row(chain, row):
 def check_table_is_whole(tried):
     routes = {route.name.removeprefix("POST /control/") for route in ROUTES
               if route.name.startswith("POST /control/")}
-    exempt = "|".join([READS, WITHOUT_PAGE, WITHOUT_INPUT, STILL_TO_COME])
+    exempt = "|".join([READS, WITHOUT_PAGE, WITHOUT_INPUT])
     wanted = {route for route in routes if not re.fullmatch(exempt, route, re.VERBOSE)}
     check("the table has every command that changes something and has a page", wanted == tried,
           sorted(wanted ^ tried))
