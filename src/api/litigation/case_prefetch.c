@@ -14,7 +14,7 @@
 #include "store/litigation/loan_settlement_row.h"
 #include "store/litigation/manual_suit_edit.h"
 #include "store/litigation/motion_row.h"
-#include "store/litigation/newest_loan_record.h"
+#include "store/litigation/loan_history_cache.h"
 #include "store/litigation/progress_of_sending_records_to_court.h"
 #include "store/litigation/staff_answers_to_suit_draft_problems.h"
 #include "store/litigation/suit_handover.h"
@@ -46,7 +46,7 @@ static enum gz_err foresee_by_ids(struct db *db, const struct suit *s)
     (void)!settlement_row_read_encrypted(db, loan, &(struct buf){0});
     (void)!loan_data_collected_by_robots_get(db, loan, &(struct loan_data_collected_by_robots){0});
     (void)!visit_stored_answers_to_suit_draft_problems(db, loan, NULL, NULL);
-    (void)!newest_loan_record_before_upgrade(db, loan, &(uint64_t){0});
+    (void)!cached_history_get_before_upgrade(db, loan, &(uint64_t){0}, &(struct buf){0});
     (void)!suit_get_newest_of_loan(db, loan, &(struct suit){0});
     (void)!suit_list_of_loan(db, loan, NULL, NULL);
     (void)!motion_heads_of_suit(db, s->id, &(struct buf){0});

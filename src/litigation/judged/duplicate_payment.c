@@ -59,7 +59,7 @@ static void pair_payments(const struct reported_payments *p, struct payment_pair
     r->paired_amount += both;
     if (round > (t->is_in_kind ? MATCH_BY_ANSWER : MATCH_BY_PARTS)) {
         *pairing_of(p, at) = PAIR_DOUBTFUL;
-        if (!t->is_from_old_data || !r->is_from_old_data || round >= NUMBERED_BY_AMOUNT) return;
+        return;
     }
     if (r->duplicate_amount == 0) r->transfer_index = at.transfer;
     if (t->duplicate_amount == 0 && r->day < t->day) t->booked_day = r->day;

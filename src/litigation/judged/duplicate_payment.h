@@ -22,9 +22,6 @@ struct reported_payment {
     bool is_marked_separate; /* for a repayment: a person has said that it is no transfer at all */
     /* For a transfer of property: an equal amount is doubtful, and another one is other money. */
     bool is_in_kind;
-    /* Stored by a release that matched by date. A doubtful pair of such payments stays matched,
-     * unless it has two numbers. */
-    bool is_from_old_data;
 
     int64_t duplicate_amount; /* output: how much of the amount was reported twice */
     int64_t paired_amount;    /* output: the same with the doubtful amounts */

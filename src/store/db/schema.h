@@ -59,7 +59,7 @@ extern const char schema_loan_index[], schema_setting_changes[];
 extern const char schema_demand_answers[], schema_upgrade_mark[], schema_news_mark[];
 extern const char schema_exports[], schema_case_numbers[];
 extern const char schema_waivers[], schema_case_imports[], schema_suit_versions[];
-extern const char schema_import_parts[], schema_sheet_presences[];
+extern const char schema_import_parts[], schema_sheet_presences[], schema_histories_before_70[];
 extern const char schema_customer_phone[], schema_kept_files[], schema_ledger_customers[];
 /* The bank's migration step for letters to debtors (schema_debtor_letters.c). */
 extern const char schema_notice_letters[];

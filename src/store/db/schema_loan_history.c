@@ -14,8 +14,7 @@ const char schema_kept_lives[] =
     "INSERT OR IGNORE INTO loan_look SELECT DISTINCT matter_id, 1, 1 FROM record"
     " WHERE kind IN ('loan.notice', 'loan.status', 'case.event');";
 
-/* Notes the last record that a release saw which matched payments by date (duplicate_payment.h). A
- * database that had no records then has no row. */
+/* The program no longer reads this table or the next. */
 const char schema_upgrade_mark[] =
     "CREATE TABLE upgrade_mark ("
     " id INTEGER PRIMARY KEY CHECK (id = 1),"
@@ -23,8 +22,6 @@ const char schema_upgrade_mark[] =
     ") STRICT;"
     "INSERT INTO upgrade_mark SELECT 1, id FROM record WHERE id = (SELECT max(id) FROM record);";
 
-/* Notes until when a release heard from the courts that did not stop a sum for a later paper
- * (later_papers.h). The time is 0 in a new database. */
 const char schema_news_mark[] =
     "CREATE TABLE news_mark ("
     " id INTEGER PRIMARY KEY CHECK (id = 1),"
@@ -32,3 +29,26 @@ const char schema_news_mark[] =
     ") STRICT;"
     "INSERT INTO news_mark SELECT 1, coalesce(max(t.ms), 0) FROM (SELECT read_ms AS ms"
     " FROM court_feed UNION ALL SELECT at_ms FROM audit WHERE id = (SELECT max(id) FROM audit)) t;";
+
+/* Copies the cached history of each loan with entries about a judgment, before the new program
+ * refreshes it (app/litigation/history/upgrade_mark.h). The copy is encrypted with the loan's key,
+ * and so becomes unreadable when the loan is destroyed. seen_record is 0 if a refresh was due.
+ *
+ * A release that changes the debts of stored cases adds a step with a new table, and names that in
+ * cached_history_get_before_upgrade. The cache has what the earlier copy has kept. */
+#define KEEP_HISTORIES(table)                                                                      \
+    "CREATE TABLE " table " ("                                                                     \
+    " loan_id INTEGER PRIMARY KEY REFERENCES matter (id),"                                         \
+    " seen_record INTEGER NOT NULL,"                                                               \
+    " sealed BLOB NOT NULL"                                                                        \
+    ") STRICT;"                                                                                    \
+    "INSERT INTO " table " SELECT k.loan_id, CASE WHEN k.has_failed <> 0 OR EXISTS"                \
+    " (SELECT 1 FROM loan_look q WHERE q.loan_id = k.loan_id AND q.due_ms <= 0) THEN 0"            \
+    " ELSE (SELECT after_record FROM look_feed) END, k.sealed FROM kept_life k"                    \
+    " WHERE length(k.sealed) > 0 AND EXISTS (SELECT 1 FROM record r"                               \
+    " WHERE r.kind || '' = 'case.judgment' AND r.matter_id IN (SELECT k.loan_id UNION ALL"         \
+    " SELECT j.matter_id FROM joined_matter j WHERE j.loan_id = k.loan_id));"
+
+const char schema_histories_before_70[] =
+    "-- outdates upgrade_mark\n"
+    "-- outdates news_mark\n" KEEP_HISTORIES("history_before_70");

@@ -1,6 +1,7 @@
 #include "store/litigation/loan_history_cache.h"
 
 #include "store/db/sql_query_helpers.h"
+#include "store/loan_matters.h"
 
 enum gz_err cached_history_put(struct db *db, const struct cached_loan_history *history)
 {
@@ -30,4 +31,17 @@ enum gz_err cached_history_list_changed(struct db *db, int64_t after_change_numb
 enum gz_err cached_history_any_refresh_failed(struct db *db, bool *out)
 {
     return DB_VALUE(out, db, "SELECT EXISTS (SELECT 1 FROM kept_life WHERE has_failed <> 0)");
+}
+
+enum gz_err cached_history_get_before_upgrade(struct db *db, int64_t loan_id, uint64_t *seen_seq,
+                                              struct buf *encrypted)
+{
+    // clang-format off
+    static const char sql[] =
+        "SELECT (SELECT count(*) FROM record r WHERE r.matter_id IN " MATTERS_OF("h.loan_id")
+        " AND +r.id <= h.seen_record), h.sealed FROM history_before_70 h WHERE h.loan_id = ?";
+    // clang-format on
+    DB_FIRST_ROW(q, db, sql, loan_id);
+    *seen_seq = column_u64(&q, 0);
+    return buf_add(encrypted, column_bytes(&q, 1));
 }

@@ -2,6 +2,7 @@
  * calculated. The history is encrypted with the loan's keys, and is refreshed with each check of
  * whether the bank can sue (pre_suit_screening_queue.h). */
 #pragma once
+#include "base/buf.h"
 #include "store/db/db.h"
 
 /* The associated data (AAD) with which a loan's cached history is encrypted. */
@@ -26,3 +27,7 @@ enum gz_err cached_history_list_changed(struct db *db, int64_t after_change_numb
 /* Reports whether the last attempt to refresh any loan's history failed. It scans the whole
  * table. */
 enum gz_err cached_history_any_refresh_failed(struct db *db, bool *out);
+/* Appends the loan's encrypted history as the previous release left it. That release had seen at
+ * least the records up to the sequence number *seen_seq. GZ_MISSING: it left none. */
+enum gz_err cached_history_get_before_upgrade(struct db *db, int64_t loan_id, uint64_t *seen_seq,
+                                              struct buf *encrypted);

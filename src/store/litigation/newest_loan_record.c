@@ -58,15 +58,3 @@ enum gz_err loan_has_record_of_kind(struct db *db, int64_t matter_id, struct byt
                               " AND kind || '' = ?2)";
     return DB_VALUE(out, db, sql, matter_id, kind);
 }
-
-enum gz_err newest_loan_record_before_upgrade(struct db *db, int64_t matter_id, uint64_t *seq)
-{
-    static const char sql[] = "SELECT count(*) FROM record a WHERE a.matter_id IN " ALL_MATTERS
-                              " AND +a.id <= (SELECT last_record FROM upgrade_mark WHERE id = 1)";
-    return DB_VALUE(seq, db, sql, matter_id);
-}
-
-enum gz_err newest_court_news_before_upgrade(struct db *db, int64_t *ms)
-{
-    return DB_VALUE(ms, db, "SELECT until_ms FROM news_mark WHERE id = 1");
-}

@@ -20,7 +20,3 @@ enum gz_err newest_record_that_can_affect_suit(struct db *db, int64_t matter_id,
                                                struct newest_loan_record *out);
 /* Reports whether the loan has a record of this kind, without decrypting any record. */
 enum gz_err loan_has_record_of_kind(struct db *db, int64_t matter_id, struct bytes kind, bool *out);
-/* Gives the sequence number of the loan's last record before schema_upgrade_mark ran, or 0. */
-enum gz_err newest_loan_record_before_upgrade(struct db *db, int64_t matter_id, uint64_t *seq);
-/* Gives the time up to which the bank had the courts' news when schema_news_mark ran, or 0. */
-enum gz_err newest_court_news_before_upgrade(struct db *db, int64_t *ms);

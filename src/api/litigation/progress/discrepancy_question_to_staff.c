@@ -47,7 +47,7 @@ static const struct discrepancy_question_wording {
     [CHECK_AGREEMENT] = {"执行和解待处理", .advice = ""},
     [CHECK_SUM_STOPPED] = {"欠款待核定", .advice = STOP_ADVICE},
     [CHECK_REMAINDER] = {"判决是否留有未到期本金", .advice = REMAINDER_ADVICE},
-    [CHECK_OLD_STOP] = {"欠款待核定", .advice = STOP_ADVICE},
+    [CHECK_UPGRADE_STOP] = {"欠款待核定", .advice = STOP_ADVICE},
     [CHECK_BALANCE] = {"余额核定待复核", .advice = "请复核人对照文书批准；登记有误的，请撤销。"},
     [CHECK_ENFORCEMENT_ENDED] = {"执行完毕的登记待复核",
                                  "请复核人对照文书确认；登记有误的，请撤销。", VERIFY_ACT},

@@ -4,7 +4,7 @@
 #include "app/litigation/history/omitted_delay.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/judgment_remainder.h"
-#include "app/litigation/history/money_doubts.h"
+#include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/judged/enter_judgment_details.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -40,10 +40,7 @@ static void ask_whether_same_money(const struct post_judgment_context *o,
         post_judgment_add_action_button(o, actions, answers[i], NULL);
     }
     json_t *item = payment_item_json(
-        m,
-        json_sprintf("该笔还款与上列%s是否为同一笔？%s", transfer->channel,
-                     money_doubts_pair_counts_once(transfer, m) ? "暂按同一笔计算。"
-                                                                : "暂按两笔计算。"),
+        m, json_sprintf("该笔还款与上列%s是否为同一笔？暂按两笔计算。", transfer->channel),
         actions);
     json_object_set_new(item, "key", json_sprintf("%s/%s", transfer->record, m->record));
     json_object_set_new(item, "is_counted_above", json_true());

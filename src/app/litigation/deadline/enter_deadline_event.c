@@ -51,7 +51,6 @@ struct deadline_action_to_store {
         *extra_record; /* a further evidence record to store in the same transaction, or NULL */
     /* The court's dates that a reviewer overrules with this action. NULL for any other action. */
     const char         *overruled_court_dates;
-    bool                is_measure;
     struct entered_suit new_suit;       /* Its reference is NULL unless the action begins a suit. */
     struct hand_in      hand_in;        /* Its suit is NULL unless the action tells of a hand-in. */
     const struct manual_entry *revoked; /* the entry that the action takes back, or NULL */
@@ -127,7 +126,6 @@ static enum gz_err record_staff_action_on_deadline(struct deadline_action_reques
         json_object_set_new(fields, "party.name",
                             manual_entry_party_label(x->deadlines->history, party));
     json_object_set(fields, "fee_asked", json_object_get(x->entry, "fee_asked"));
-    if (action_to_record.is_measure) json_object_set_new(fields, "effect_asked", json_string("有"));
     if (action_to_record.overruled_court_dates != NULL)
         json_object_set_new(fields, "court_days",
                             json_string(action_to_record.overruled_court_dates));
@@ -415,8 +413,7 @@ static enum gz_err check_and_record_event(struct deadline_action_request *x,
                                              .title = form->title,
                                              .new_suit = suit_begun_by_event(x, &event),
                                              .hand_in = hand_in_told_by_event(x, old, &event),
-                                             .number = number,
-                                             .is_measure = kind == EVENT_MEASURE});
+                                             .number = number});
 }
 
 enum gz_err enter_manual_loan_event(struct deadline_action_request *x)

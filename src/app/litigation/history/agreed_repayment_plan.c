@@ -298,8 +298,7 @@ static void mark_notes_settled_by_fulfilled_plan(struct loan_history *h)
     /* Deadlines run on while a sum is stopped, or a later balance is unpaid. */
     POOL_EACH(suit, h->suits) {
         if (suit->paid_on.year == 0 && confirmed_balance_outlasts_plan(h, suit, h->day)) return;
-        POOL_EACH(stop, suit->judged.stops)
-            if (!stop->is_from_old_data && stop->cause != STOP_APPEAL_UNSTATED) return;
+        if (!debt_stop_all_spare_paid_debt(suit)) return;
     }
     h->plan.remainder_to_waive = calculate_debt_to_waive_after_plan(h);
     POOL_EACH(note, h->plan.notes)

@@ -76,10 +76,17 @@ bool debt_stop_has_cause(const struct suit_in_history *suit, enum debt_stop_caus
     return false;
 }
 
-bool debt_stop_are_all_old(const struct suit_in_history *suit)
+/* These causes leave open how much is owed, but do not question a debt that is paid. */
+static bool spares_paid_debt(const struct debt_stop *stop)
+{
+    return stop->cause == STOP_APPEAL_UNSTATED || stop->cause == STOP_PAPER_DIFFERS ||
+           stop->cause == STOP_SERVICE_ENDED;
+}
+
+bool debt_stop_all_spare_paid_debt(const struct suit_in_history *suit)
 {
     POOL_EACH(stop, suit->judged.stops)
-        if (!stop->is_from_old_data) return false;
+        if (!spares_paid_debt(stop)) return false;
     return true;
 }
 
@@ -183,12 +190,10 @@ static enum gz_err add_stops_of_entries(struct loan_history *h, struct suit_in_h
                 h, suit,
                 (struct debt_stop){STOP_MARKED, e->on, e->record, .detail = e->entered.reason});
     if (part != NULL && suit_lacks_appeal_result(h, suit->reference))
-        debt_stop_add(
-            h, suit,
-            (struct debt_stop){STOP_APPEAL_UNSTATED, suit_summarise_decision(h, suit->reference).on,
-                               part->record,
-                               .is_from_old_data = suit->course.appeal_result == RESULT_UNKNOWN &&
-                                                   !suit->course.is_result_asked});
+        debt_stop_add(h, suit,
+                      (struct debt_stop){STOP_APPEAL_UNSTATED,
+                                         suit_summarise_decision(h, suit->reference).on,
+                                         .source = part->record});
     if (part != NULL && part->part->further_orders[0] != 0)
         debt_stop_add(h, suit,
                       (struct debt_stop){STOP_FURTHER_ORDERS, part->on, part->record,
@@ -202,32 +207,13 @@ static enum gz_err add_stops_of_entries(struct loan_history *h, struct suit_in_h
     return suit->judged.balance == NULL ? GZ_OK : stop_for_earlier_money(h, suit);
 }
 
-static bool has_money_since_upgrade(const struct loan_history    *h,
-                                    const struct suit_in_history *suit,
-                                    const struct debt_stop       *stop)
-{
-    POOL_EACH(m, suit->received_payments)
-        if (stop->upgraded_on.year != 0
-                ? days_since_1970_or_zero(m->on) > days_since_1970_or_zero(stop->upgraded_on)
-                : h->last_old_seq > 0 && !m->is_from_old_data)
-            return true;
-    return false;
-}
-
 /* Whether a decision is in force does not depend on its orders, so that doubt needs no part. */
 static bool lacks_its_part(const struct suit_in_history *suit, const struct debt_stop *stop)
 {
     return suit->part == NULL && stop->cause != STOP_EARLY_SERVICE;
 }
 
-static bool spares_paid_debt(const struct debt_stop *stop)
-{
-    return stop->is_from_old_data || stop->cause == STOP_APPEAL_UNSTATED ||
-           stop->cause == STOP_SERVICE_ENDED;
-}
-
-/* Only a debt that was paid before the upgrade is spared the old causes. No sum is stopped on a day
- * before the figures from which it is calculated. */
+/* No sum is stopped on a day before the figures from which it is calculated. */
 static enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_history *suit)
 {
     struct debt_stops *stops = &suit->judged.stops;
@@ -242,7 +228,8 @@ static enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_
             ? suit->judged.balance->restart.day
             : days_since_1970_or_zero(suit_summarise_decision(h, suit->reference).orders_on);
     POOL_EACH(stop, *stops) {
-        if (is_paid && has_money_since_upgrade(h, suit, stop)) stop->is_from_old_data = false;
+        if (upgrade_mark_is_paid(&suit->upgrade) && upgrade_mark_covers_stop(&suit->upgrade, stop))
+            continue;
         if (lacks_its_part(suit, stop) || debt.is_all_sold || (is_paid && spares_paid_debt(stop)) ||
             debt_stop_is_answered(suit, stop))
             continue;
@@ -276,7 +263,7 @@ static enum gz_err add_task_about_stops(struct loan_history *h, const struct sui
     if (pending != NULL || first == NULL) return GZ_OK;
     if (suit->judged.stops.n == 1 && first->cause == STOP_OTHER_BORROWER)
         return GZ_OK; /* own task */
-    if (suit->judged.stops.n == 1 && first->cause == STOP_NEWER_DATA && !first->is_from_old_data)
+    if (suit->judged.stops.n == 1 && first->cause == STOP_NEWER_DATA)
         return GZ_OK; /* The task is to accept those data. */
     /* Imported cases that lack a day have their own list. */
     if (suit->judged.stops.n == 1 && suit_reference_is_imported(suit->reference) &&
@@ -286,7 +273,7 @@ static enum gz_err add_task_about_stops(struct loan_history *h, const struct sui
         if (debt_stop_has_cause(suit, cause))
             TRY(buf_add_all(&causes, debt_stop_wordings[cause].label, "。"));
     const enum discrepancy_kind kind =
-        debt_stop_are_all_old(suit) ? CHECK_OLD_STOP : CHECK_SUM_STOPPED;
+        upgrade_mark_explains_stops(suit) ? CHECK_UPGRADE_STOP : CHECK_SUM_STOPPED;
     discrepancy_add_to_history(
         h, (struct discrepancy_to_verify){kind, suit->reference, "", .since = first->since},
         buf_bytes(&causes));
@@ -339,7 +326,9 @@ enum gz_err debt_stop_finish_history(struct loan_history *h)
         TRY(keep_open_stops(h, suit)); /* A kept plan may have paid the debt meanwhile. */
         TRY(add_task_about_stops(h, suit));
         add_task_about_early_service(h, suit);
-        if (suit->judged.balance != NULL) TRY(add_adjustments(h, suit));
+        if (upgrade_mark_is_paid(&suit->upgrade))
+            suit->judged.adjustments = suit->upgrade.adjustments;
+        else if (suit->judged.balance != NULL) TRY(add_adjustments(h, suit));
     }
     return intake_is_closed() ? stop_sums_after_service(h) : GZ_OK;
 }

@@ -51,11 +51,6 @@ struct debt_stop {
      * number, say. It has no spaces. Stored answers refer to it. */
     const char          *source;
     const char          *detail; /* display text for staff, or "" */
-    /* The event was stored by a release that did not stop for it. It then raises no task of its
-     * own, and does not stop a debt that is paid. */
-    bool                 is_from_old_data;
-    /* The last day of that release, if it was later than `last_old_seq` says. Not cached. */
-    struct date          upgraded_on;
 };
 struct debt_stops {
     struct debt_stop *all;
@@ -76,7 +71,8 @@ enum gz_err debt_stop_finish_history(struct loan_history *h);
 /* Returns the earliest cause that stops the suit's sum on `day`, or NULL. */
 const struct debt_stop *debt_stop_first(const struct suit_in_history *suit, struct date day);
 bool debt_stop_has_cause(const struct suit_in_history *suit, enum debt_stop_cause cause);
-bool debt_stop_are_all_old(const struct suit_in_history *suit);
+/* Whether the suit has no stop that would outlast the payment of its debt. */
+bool debt_stop_all_spare_paid_debt(const struct suit_in_history *suit);
 /* The source of a STOP_PAY_BY_UNKNOWN for an operative part without days for payment. */
 #define STOP_SOURCE_DAYS "days"
 /* Whether only the missing fact itself ends the stop, and neither a reviewer's word nor a balance.

@@ -117,13 +117,8 @@ static enum gz_err ask_about_payments(struct loan_history *h, struct suit_in_his
     TRY(doubtful_payments_describe(suit, claim, totals, &detail));
     TRY(buf_add_byte(&detail, 0));
     const struct debt_stop_key source = source_of_totals(entry, totals);
-    /* The day of the upgrade is not stored, so a paid debt under an old entry is always spared. */
-    const struct debt_stop     stop = {STOP_DEDUCTION_UNSTATED,
-                                       entry->on,
-                                       source.text,
-                                       (const char *)detail.p,
-                                       .is_from_old_data = entry->effect_asked[0] == 0,
-                                       .upgraded_on = h->day};
+    const struct debt_stop     stop = {STOP_DEDUCTION_UNSTATED, entry->on, source.text,
+                                       (const char *)detail.p};
     if (answer == NULL || strcmp(answer->answered_stops, debt_stop_key_of(&stop).text) != 0 ||
         !finds_named_payments(suit, answer))
         debt_stop_add(h, suit, stop);

@@ -17,9 +17,9 @@ enum discrepancy_kind {
     CHECK_SETTLED,           /* only a manual entry says that the debt is settled */
     /* The operative part that staff entered differs from the one that the court sent. */
     CHECK_OPERATIVE_PART,
-    CHECK_SUM_STOPPED, /* debt_stop.h */
-    CHECK_OLD_STOP,    /* only old data stops the sum; all such suits share one task */
-    CHECK_BALANCE,     /* a balance awaits its approval */
+    CHECK_SUM_STOPPED,  /* debt_stop.h */
+    CHECK_UPGRADE_STOP, /* only an upgrade has stopped the sum; such suits share one task */
+    CHECK_BALANCE,      /* a balance awaits its approval */
     /* The court found that the paper contradicts its data, after staff had entered the part. */
     CHECK_PART_DIFFERS,
     CHECK_REMAINDER,      /* an old judgment is paid, but may have left principal open */

@@ -167,8 +167,7 @@ static void stop_for_early_service(const struct docket *d, struct loan_history *
     if (e == NULL || e->on.year == 0) return;
     debt_stop_add(history, suit,
                   (struct debt_stop){STOP_EARLY_SERVICE, e->on, iso_date_text_of(e->on).text,
-                                     "公告期满才视为送达，此后才起算上诉期。请联系法院更正。",
-                                     .is_from_old_data = e->is_too_early});
+                                     "公告期满才视为送达，此后才起算上诉期。请联系法院更正。"});
 }
 
 static enum gz_err add_filed_suit_to_history(struct suit_as_filed *on_file, const char *court_name,

@@ -103,25 +103,21 @@ static bool is_offer_agreed_in_enforcement(struct loan_history          *h,
 }
 
 /* LAW 执行和解规定#15 */
-static void stop_for_agreement(const struct loan_facts *f, struct loan_history *h,
-                               struct suit_in_history *suit, const struct enforcement_agreement *a)
+static void stop_for_agreement(struct loan_history *h, struct suit_in_history *suit,
+                               const struct enforcement_agreement *a)
 {
     const struct instalment_plan_status *s = &h->plan.standing;
     const struct loan_event             *measure = a->is_lifted ? NULL : a->measure;
-    const bool                           is_old =
-        a->entry == NULL && (a->measure != NULL ? enforcement_measure_is_old(f, a->measure)
-                                                : !suit->part->is_not_due_asked);
     if (enforcement_agreement_governs(h, a) || is_offer_agreed_in_enforcement(h, suit, measure)) {
         if (s->state == INSTALMENT_PLAN_BREACHED && s->next_number == 0)
             debt_stop_add(
                 h, suit,
                 (struct debt_stop){STOP_AGREEMENT_LATE, date_of_days(s->paid_on),
                                    iso_date_text_of(date_of_days(h->plan.agreed_day)).text,
-                                   AGREEMENT_LATE_ADVICE, .is_from_old_data = is_old});
+                                   AGREEMENT_LATE_ADVICE});
     } else if (measure != NULL && a->entry == NULL) {
         debt_stop_add(h, suit,
-                      (struct debt_stop){STOP_AGREEMENT, measure->on, measure->record,
-                                         .is_from_old_data = is_old});
+                      (struct debt_stop){STOP_AGREEMENT, measure->on, .source = measure->record});
     } else if (measure != NULL && (a->standing.next_number != 0 ||
                                    strcmp(a->entry->after_instalments, AGREEMENT_ENDS_DEBT) == 0)) {
         debt_stop_add(
@@ -159,12 +155,12 @@ static enum gz_err add_agreement_tasks(struct loan_history *h, const struct suit
     return GZ_OK;
 }
 
-enum gz_err enforcement_agreement_follow(const struct loan_facts *f, struct loan_history *h)
+enum gz_err enforcement_agreement_follow(struct loan_history *h)
 {
     POOL_EACH(suit, h->suits) {
         if (suit->part == NULL) continue;
         const struct enforcement_agreement a = enforcement_agreement_of(h, suit);
-        if (suit->paid_on.year == 0) stop_for_agreement(f, h, suit, &a);
+        if (suit->paid_on.year == 0) stop_for_agreement(h, suit, &a);
         if (enforcement_agreement_governs(h, &a)) TRY(add_agreement_tasks(h, suit, &a));
     }
     return GZ_OK;

@@ -27,4 +27,4 @@ bool                         enforcement_agreement_governs(const struct loan_his
 void                         enforcement_agreement_adopt(struct loan_history *h);
 /* Adds the stops and tasks that follow from each suit's agreement, once h->plan has had its
  * effects. */
-enum gz_err enforcement_agreement_follow(const struct loan_facts *f, struct loan_history *h);
+enum gz_err                  enforcement_agreement_follow(struct loan_history *h);

@@ -72,11 +72,6 @@ static struct bytes recorded_with_measure(const struct loan_facts *f,
     return voucher_recorded(&f->rows.records[i], bytes_str(field));
 }
 
-bool enforcement_measure_is_old(const struct loan_facts *f, const struct loan_event *measure)
-{
-    return recorded_with_measure(f, measure, "effect_asked").n == 0;
-}
-
 static bool is_measure_of(const struct suit_in_history *suit, const struct loan_event *e)
 {
     return e->kind == EVENT_MEASURE && bytes_equal_c_string(e->suit, suit->reference);
@@ -156,8 +151,7 @@ static void stop_for_stay(const struct loan_facts *f, struct loan_history *h,
                   (struct debt_stop){reason.n == 0 ? STOP_STAY_UNSTATED : STOP_STAY, e->on,
                                      e->record,
                                      reason.n == 0 ? "请在“案件动态”中更正该条，选择中止原因。"
-                                                   : "中止期间不计加倍利息，请核定余额。",
-                                     .is_from_old_data = enforcement_measure_is_old(f, e)});
+                                                   : "中止期间不计加倍利息，请核定余额。"});
     const struct confirmed_balance *b = suit->judged.balance;
     if (end == NULL || b == NULL || b->restart.day < date_to_days(e->on)) return;
     if (b->restart.day < date_to_days(end->on) ||
@@ -180,17 +174,15 @@ void enforcement_measure_add_stops(const struct loan_facts *f, struct loan_histo
             !enforcement_measure_concerns_borrower(h, e))
             debt_stop_add(h, suit,
                           (struct debt_stop){STOP_AGREEMENT, e->on, e->record,
-                                             "仅与担保人达成的和解须人工核算。",
-                                             .is_from_old_data = enforcement_measure_is_old(f, e)});
+                                             "仅与担保人达成的和解须人工核算。"});
         if (e->choice != MEASURE_IN_KIND) continue;
         const bool  has_value = has_brought[e - h->enforcement_steps.all];
         const char *key = loan_event_text_as_c_string(e->asset),
                    *name = loan_history_asset_name(h, key);
         if (end == NULL && !has_value)
-            debt_stop_add(h, suit,
-                          (struct debt_stop){STOP_IN_KIND, e->on, e->record,
-                                             name[0] != 0 ? name : key,
-                                             .is_from_old_data = enforcement_measure_is_old(f, e)});
+            debt_stop_add(
+                h, suit,
+                (struct debt_stop){STOP_IN_KIND, e->on, e->record, name[0] != 0 ? name : key});
         if (end != NULL && has_value)
             debt_stop_add(
                 h, suit,

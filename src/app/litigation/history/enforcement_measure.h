@@ -19,8 +19,6 @@ const struct loan_event *enforcement_measure_lifting(const struct loan_history *
                                                      const struct loan_event   *measure);
 /* Returns NULL for a kind of measure that a newer release has stored. */
 const char              *enforcement_measure_label(const struct loan_event *measure);
-/* Whether the measure was stored by a release in which it had no consequences. */
-bool enforcement_measure_is_old(const struct loan_facts *f, const struct loan_event *measure);
 
 /* Stops the sum for stays, property without a value, and an agreement with a guarantor alone. The
  * suit must have its payments. */

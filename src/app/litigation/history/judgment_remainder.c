@@ -28,10 +28,7 @@ static void stop_suit(struct loan_history *h, struct suit_in_history *suit,
                       enum debt_stop_cause cause, const char *detail)
 {
     const struct judgment_entry *entry = judgment_current_operative_part(h, suit->reference);
-    debt_stop_add(h, suit,
-                  (struct debt_stop){cause, entry->on, entry->record, detail,
-                                     .is_from_old_data = entry->part->not_due < 0 &&
-                                                         !entry->part->is_not_due_asked});
+    debt_stop_add(h, suit, (struct debt_stop){cause, entry->on, entry->record, detail});
 }
 
 /* --- dividing the payments (LAW 民法典#560) --------------------------------------------------- */
@@ -91,8 +88,7 @@ static void follow_earlier_stops(struct loan_history *h, struct suit_in_history 
             debt_stop_add(
                 h, suit,
                 (struct debt_stop){STOP_REMAINDER_UNCLEAR, repaid_on, debt_stop_key_of(stop).text,
-                                   "前案欠款待核定，无法确定还款的归属：请先在前案中处理。",
-                                   .is_from_old_data = stop->is_from_old_data});
+                                   "前案欠款待核定，无法确定还款的归属：请先在前案中处理。"});
     }
 }
 
@@ -144,6 +140,21 @@ static enum gz_err release_surplus_between(const struct loan_history *h,
     }
     drop_empty_payments(&suit->received_payments);
     return GZ_OK;
+}
+
+/* A judgment that was paid before an upgrade keeps just the money that it had. */
+static void release_beyond_marked_share(struct suit_in_history *suit)
+{
+    int64_t surplus = -upgrade_mark_share(&suit->upgrade, NULL);
+    POOL_EACH(m, suit->received_payments) surplus += m->amount;
+    for (size_t i = suit->received_payments.n; surplus > 0 && i-- > 0;) {
+        struct received_payment *m = &suit->received_payments.all[i];
+        if (m->is_staff_entered_transfer) continue;
+        const int64_t released = m->amount < surplus ? m->amount : surplus;
+        m->amount -= released;
+        surplus -= released;
+    }
+    drop_empty_payments(&suit->received_payments);
 }
 
 /* A confirmed balance takes back no money that the remainder had received by its day. */
@@ -255,15 +266,15 @@ static void divide_notes(struct loan_history *h, struct suit_in_history *suit, s
     }
 }
 
-/* An old judgment that is paid is not stopped, so it gets a question while the books show unpaid
- * principal. */
+/* A judgment that was paid before an upgrade is not stopped, so it gets a question while the books
+ * show unpaid principal. */
 static void ask_for_remainder(struct loan_history *h, struct suit_in_history *suit, int64_t unpaid)
 {
     struct loan_debt debt;
     stop_suit(h, suit, STOP_REMAINDER_UNSTATED, REMAINDER_ADVICE);
-    if (suit->part->is_not_due_asked || unpaid <= LOAN_LITTLE_FEN ||
-        stopped_debt_ignoring_stops(h, suit->reference, h->day, &debt) != GZ_OK ||
-        debt.sums.total > 0 || debt.is_all_sold)
+    if (!upgrade_mark_is_paid(&suit->upgrade) || suit->part->is_not_due_asked ||
+        unpaid <= LOAN_LITTLE_FEN ||
+        stopped_debt_ignoring_stops(h, suit->reference, h->day, &debt) != GZ_OK || debt.is_all_sold)
         return;
     discrepancy_add_to_history(h,
                                (struct discrepancy_to_verify){
@@ -295,7 +306,8 @@ enum gz_err judgment_remainder_split(const struct loan_calc_result *a, struct lo
     if (part->not_due < 0 && planned > 0 && part->sums.principal < open - LOAN_LITTLE_FEN)
         ask_for_remainder(h, suit, unpaid);
     if (part->not_due <= 0) return GZ_OK;
-    TRY(release_surplus(h, suit));
+    if (upgrade_mark_is_paid(&suit->upgrade)) release_beyond_marked_share(suit);
+    else TRY(release_surplus(h, suit));
     stop_for_later_doubts(h, suit);
     struct loan_remainder *terms = pool_alloc(&h->pool, sizeof *terms);
     if (terms == NULL) return GZ_MEMORY;

@@ -7,7 +7,6 @@
 #include "app/litigation/history/unknown_days.h"
 #include "base/beijing.h"
 #include "litigation/suit_field_schema.h"
-#include "store/litigation/newest_loan_record.h"
 
 /* --- listing the rulings ---------------------------------------------------------------------- */
 
@@ -129,40 +128,26 @@ static bool has_unseen_court_data(const struct suit_in_history *suit,
     return suit->part_due_on.year != 0;
 }
 
-static enum gz_err add_stop(struct db *db, struct loan_history *h, struct suit_in_history *suit,
-                            struct debt_stop stop, int64_t known_ms)
-{
-    int64_t upgraded_ms = 0;
-    TRY(newest_court_news_before_upgrade(db, &upgraded_ms));
-    stop.is_from_old_data = known_ms <= upgraded_ms;
-    stop.upgraded_on = date_in_beijing((struct time){.s = upgraded_ms / 1000});
-    debt_stop_add(h, suit, stop);
-    return GZ_OK;
-}
-
-enum gz_err later_papers_stop_sum(struct db *db, struct loan_history *h,
-                                  struct suit_in_history *suit)
+void later_papers_stop_sum(struct loan_history *h, struct suit_in_history *suit)
 {
     const struct judgment_entry       *part = judgment_current_operative_part(h, suit->reference);
     const struct court_operative_part *sent = suit->court_part;
     POOL_EACH(one, suit->course.corrections) {
         const struct debt_stop stop = {STOP_CORRECTION, one->on, one->key,
                                        .detail = "请对照裁定核对判项。"};
-        if (!is_ruling_covered(suit, part, one)) TRY(add_stop(db, h, suit, stop, one->recorded_ms));
+        if (!is_ruling_covered(suit, part, one)) debt_stop_add(h, suit, stop);
     }
     if (part != NULL && rests_on_struck_ruling(suit, part))
         debt_stop_add(h, suit,
                       (struct debt_stop){STOP_CORRECTION, part->on, part->record,
                                          .detail = "判项所依据的补正裁定已撤销。请重新核对判项。"});
-    if (!has_unseen_court_data(suit, part)) return GZ_OK;
+    if (!has_unseen_court_data(suit, part)) return;
     struct debt_stop stop = {STOP_NEWER_DATA, .detail = "请核对并重新登记判项。"};
-    int64_t          known_ms = part == NULL ? 0 : time_to_ms(part->entered.at);
     if (sent != NULL) {
         stop.since = sent->confirmed_on;
         stop.source = sent->digest;
-        if (sent->recorded_ms > known_ms) known_ms = sent->recorded_ms;
     } else if (part != NULL) {
         stop.source = part->record;
     }
-    return add_stop(db, h, suit, stop, known_ms);
+    debt_stop_add(h, suit, stop);
 }

@@ -7,8 +7,7 @@
  * ruling. The suit must have its entries. */
 void        later_papers_add_entered(struct loan_history *h, struct suit_in_history *suit);
 /* Adds the stops. The suit must have its operative part, compared with the court's. */
-enum gz_err later_papers_stop_sum(struct db *db, struct loan_history *h,
-                                  struct suit_in_history *suit);
+void        later_papers_stop_sum(struct loan_history *h, struct suit_in_history *suit);
 /* Appends the names of all the suit's rulings, as `answered_stops` of an entry has them. */
 enum gz_err later_papers_add_names(const struct suit_in_history *suit, struct buf *out);
 /* Returns the day of the judgment that a ruling can correct, which is absent if it is unknown. */

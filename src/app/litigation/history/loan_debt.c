@@ -653,6 +653,7 @@ static enum gz_err calculate_suit_debt_until_stop(const struct loan_history     
         (purpose == FOR_DEMAND && suit_enforcement_completed_event(h, scope.suit) != NULL))
         stop = NULL;
     TRY(calculate_decided_suit_debt(h, scope, debt_days_under_stop(day, stop), d));
+    upgrade_mark_keep_paid(suit, day, d);
     if (purpose == FOR_DEMAND && loan_debt_awaits_enforcement_proceeds(d))
         mark_debt_cleared(d, OWED_NEVER);
     /* Only the orders show what a surety owes. */
@@ -660,7 +661,7 @@ static enum gz_err calculate_suit_debt_until_stop(const struct loan_history     
         suit->part->is_stand_in && d->liability != LIABLE_DEBTOR && d->sums.total > 0)
         d->basis = DEBT_UNKNOWN;
     clear_debt_if_plan_fulfilled(h, scope.suit, day, d);
-    if (stop == NULL || (d->is_plan_fulfilled && debt_stop_are_all_old(suit)) ||
+    if (stop == NULL || (d->is_plan_fulfilled && debt_stop_all_spare_paid_debt(suit)) ||
         (d->liability == LIABLE_NONE && !suit_judgment_is_in_doubt(suit)))
         return GZ_OK;
     d->stop = stop;

@@ -31,7 +31,6 @@
 #include "litigation/loan/loan_events_from_records.h"
 #include "litigation/loan/loan_remainder.h"
 #include "store/evidence/matter.h"
-#include "store/litigation/newest_loan_record.h"
 
 enum {
     KEY_RUNES_MAX = 64,
@@ -375,20 +374,22 @@ static struct bytes find_field_in_loan_records(const struct loan_facts *f, const
 
 /* --- building a loan's complete history ------------------------------------------------------- */
 
-struct history_pass {
-    const struct loan_history *trial; /* see void_entries_spare_paid_suits */
-    struct shared_cases       *cases;
-    struct loan_history       *built;
-    bool                       has_spared, is_apart_from_case;
+struct history_sources {
+    const struct litigation_context *l;
+    const struct loan_facts         *f;
+    struct loaded_suit              *already_loaded;
+    struct shared_cases             *cases;
+    bool                             is_alone; /* the loan's cases are not looked for */
 };
 
 /* Builds the loan's history from its records and from `a`, the result of calculating its debt. That
  * calculation may be incomplete. */
-static enum gz_err run_history_pass(const struct litigation_context *l, const struct loan_facts *f,
-                                    struct loaded_suit            *already_loaded,
+static enum gz_err run_history_pass(const struct history_sources  *s,
                                     const struct loan_calc_input  *q,
-                                    const struct loan_calc_result *a, struct history_pass *pass)
+                                    const struct loan_calc_result *a, struct loan_history **out)
 {
+    const struct litigation_context              *l = s->l;
+    const struct loan_facts                      *f = s->f;
     DEFER(loan_history_free) struct loan_history *h = loan_history_new();
     struct reported_appeals                       appeals = {0};
     if (h == NULL) return GZ_MEMORY;
@@ -397,17 +398,16 @@ static enum gz_err run_history_pass(const struct litigation_context *l, const st
     h->borrower = pool_copy_string(&h->pool, find_field_in_loan_records(f, "borrower.name"));
     h->day = q->day;
     h->open_day = earliest_due_day_not_overdue(l->bank, h->day);
-    h->is_apart_from_case = pass->is_apart_from_case;
+    h->is_apart_from_case = s->is_alone;
     TRY(add_notes_and_arrears_to_history(q, a, h));
     note_in_history_copy_balances(f, a, h);
-    TRY(add_events_derived_from_records(l, f, already_loaded, q, h));
-    TRY(docket_events_add_to_history(l, f->matter_id, already_loaded, h, &appeals));
+    TRY(add_events_derived_from_records(l, f, s->already_loaded, q, h));
+    TRY(docket_events_add_to_history(l, f->matter_id, s->already_loaded, h, &appeals));
     loan_history_label_parties(h);
     TRY(manual_entries_add_to_history(l->db, f, h));
-    shared_case_add_to_history(pass->cases, h);
-    if (loan_newest_record_of_kind(f, JUDGMENT_KIND, 0) != NULL)
-        TRY(newest_loan_record_before_upgrade(l->db, f->matter_id, &h->last_old_seq));
-    pass->has_spared = h->last_old_seq > 0 && void_entries_spare_paid_suits(&appeals, pass->trial);
+    TRY(upgrade_mark_add_to_history(l, f, a, h));
+    shared_case_add_to_history(s->cases, h);
+    void_entries_spare_marked_suits(&appeals, h);
     TRY(void_entries_mark_events(l->db, &appeals, h));
     TRY(drop_staff_events_contradicted_by_appeals(appeals, h));
     TRY(date_conflicts_resolve(h));
@@ -423,40 +423,18 @@ static enum gz_err run_history_pass(const struct litigation_context *l, const st
     TRY(agreed_plan_add_to_history(l, f, a, h));
     if (judgment_remainder_release_after_plan(h)) TRY(recalculate_remainder(f, *q, h));
     TRY(add_recovered_payments_to_history(f, q, a, h));
+    POOL_EACH(suit, h->suits) upgrade_mark_keep_splits(suit);
     suit_totals_add_to_history(f, h);
     unknown_cash_add_to_history(f, a, suit_settings_payments_since(l->settings), h);
-    TRY(enforcement_agreement_follow(f, h));
+    TRY(enforcement_agreement_follow(h));
     TRY(enforcement_measure_expect_money(h));
     TRY(debt_stop_finish_history(h));
     TRY(flag_payments_for_verification(f, q, a, h));
     TRY(entered_claim_check_all(h));
     find_records_naming_party_ambiguously(h, f, a);
     TRY(loan_history_check_out_of_memory(h));
-    pass->built = h;
+    *out = h;
     h = NULL;
-    return GZ_OK;
-}
-
-struct history_sources {
-    const struct litigation_context *l;
-    const struct loan_facts         *f;
-    struct loaded_suit              *already_loaded;
-    struct shared_cases             *cases;
-    bool                             is_alone; /* the loan's cases are not looked for */
-};
-
-static enum gz_err run_history_passes(const struct history_sources  *s,
-                                      const struct loan_calc_input  *q,
-                                      const struct loan_calc_result *a, struct loan_history **out)
-{
-    DEFER(loan_history_free) struct loan_history *trial = NULL;
-    struct history_pass pass = {.cases = s->cases, .is_apart_from_case = s->is_alone};
-    TRY(run_history_pass(s->l, s->f, s->already_loaded, q, a, &pass));
-    if (pass.has_spared) {
-        pass.trial = trial = pass.built;
-        TRY(run_history_pass(s->l, s->f, s->already_loaded, q, a, &pass));
-    }
-    *out = pass.built;
     return GZ_OK;
 }
 
@@ -472,13 +450,13 @@ static enum gz_err build_with_served_complaints(const struct history_sources  *s
     struct loan_calc_input                        told = *q;
     struct loan_calc_result                       claim = {0};
     const char                                   *why;
-    TRY(run_history_passes(s, q, a, out));
+    TRY(run_history_pass(s, q, a, out));
     if ((*out)->served_complaints.n == 0 || q->served_complaints.n > 0) return GZ_OK;
     first = *out;
     *out = NULL;
     told.served_complaints = first->served_complaints;
     if (loan_calculate_claim(&told, &memory, &claim, &why) == GZ_MEMORY) return GZ_MEMORY;
-    return run_history_passes(s, &told, &claim, out);
+    return run_history_pass(s, &told, &claim, out);
 }
 
 /* Likewise, only the history shows that a suit's case has other loans. */

@@ -6,12 +6,12 @@
 #include "app/litigation/history/docket_date_conflicts.h"
 #include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/history/history_item_keys.h"
-#include "app/litigation/history/judged_debt_inputs.h"
 #include "app/litigation/history/loan_party_lookup.h"
 #include "app/litigation/history/note_in_history.h"
 #include "app/litigation/history/discrepancies_to_verify.h"
 #include "app/litigation/history/suit_recovered_payment.h"
 #include "app/litigation/history/suit_totals.h"
+#include "app/litigation/history/upgrade_mark.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/loan/ledger_conflict.h"
 
@@ -47,6 +47,7 @@ struct suit_in_history {
     struct operative_part       *part;   /* the current operative part, its stand-in, or NULL */
     struct judged_debt_inputs    judged; /* set together with `part` */
     struct remainder_state       remainder;
+    struct upgrade_mark          upgrade;
     struct court_operative_part *court_part; /* as the court sent it, or NULL; not cached */
     bool        are_days_overruled; /* the court's payment period overrides the one staff entered */
     struct date paid_on;            /* the day on which the debt under the judgment was cleared */
@@ -89,7 +90,6 @@ struct loan_history {
     } ambiguous_party_records;
     struct served_complaints served_complaints; /* not cached */
     struct memory_pool       pool; /* owns all of the history's memory except the event lists */
-    uint64_t                 last_old_seq; /* of the records from before the upgrade; not cached */
 };
 struct loan_history *loan_history_new(void);
 void                 loan_history_free(struct loan_history **h);

@@ -88,6 +88,8 @@ static const struct json_field_to_member_mapping suit_members[] = {
     OWN(suit_in_history, declaration.awaits_service, FLAG),
     OWN(suit_in_history, in_case.first, TEXT), OWN(suit_in_history, in_case.is_further, FLAG),
     OWN(suit_in_history, in_case.lacks_totals, FLAG),
+    OWN(suit_in_history, upgrade.paid_on, DATE), OWN(suit_in_history, upgrade.overpaid, NUMBER),
+    OWN(suit_in_history, upgrade.is_paid_by_plan, FLAG),
     OWN(suit_in_history, totals.claimed, SUM), OWN(suit_in_history, totals.recovered, SUM),
     OWN(suit_in_history, totals.recovered_until, DATE),
     OWN(suit_in_history, totals.written_off_on, DATE),
@@ -124,7 +126,7 @@ static const struct json_field_to_member_mapping notice_members[] = {
     OWN(noticed_fee, payment_code, TEXT), OWN(noticed_fee, has_lapsed, FLAG), {0}};
 static const struct json_field_to_member_mapping stop_members[] = {
     OWN(debt_stop, cause, SMALL), OWN(debt_stop, since, DATE), OWN(debt_stop, source, TEXT),
-    OWN(debt_stop, is_from_old_data, FLAG), OWN(debt_stop, detail, TEXT), {0}};
+    OWN(debt_stop, detail, TEXT), {0}};
 static const struct json_field_to_member_mapping adjustment_members[] = {
     OWN(debt_adjustment, day, SMALL), OWN(debt_adjustment, amount, NUMBER),
     OWN(debt_adjustment, principal, NUMBER), {0}};

@@ -352,8 +352,7 @@ static bool apply_publication_entry(const json_t *entry, struct loan_event *even
                           (struct debt_stop){
                               STOP_EARLY_SERVICE, typed.on, event->record,
                               is_too_early ? "请更正本行登记的送达：选择送达方式，公告的填刊登日。"
-                                           : "按本行登记的公告，生效日过早：请核对这两个日期。",
-                              .is_from_old_data = json_member_str(entry, "served_by")[0] == 0});
+                                           : "按本行登记的公告，生效日过早：请核对这两个日期。"});
     const int32_t day = loan_event_days_since_1970(event);
     if (day <= days_since_1970_or_zero(history->day)) return true;
     if (history->look_again.year == 0 || day < date_to_days(history->look_again))

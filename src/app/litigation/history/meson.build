@@ -55,6 +55,7 @@ app_sources += files(
   'court_reported_appeal.c',
   'settlement_effective_date.c',
   'suit_progress.c',
+  'upgrade_mark.c',
   'void_entries.c',
   'suit_recovered_payment.c',
   'suit_totals.c',

@@ -8,17 +8,14 @@
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/suit_judgment_state.h"
-#include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "litigation/judged/duplicate_payment.h"
 #include "litigation/lenient_text_compare.h"
 #include "litigation/loan/repeated_repayment.h"
 #include "litigation/namesake_party_labels.h"
-#include "store/litigation/newest_loan_record.h"
 
 struct doubt_search {
-    struct db                          *db;
     const struct suit_repayment_filter *scope;
     struct loan_history                *history;
     struct suit_in_history             *suit;
@@ -40,18 +37,6 @@ static int64_t entry_fen(const struct loan_entry *e)
     return loan_sums_total(loan_sums_of_repayment(e));
 }
 
-/* Adds a stop of a kind that releases did not have. `known_ms` is when its last record came. */
-static enum gz_err add_unreleased_stop(const struct doubt_search *x, struct debt_stop stop,
-                                       int64_t known_ms)
-{
-    int64_t upgraded_ms = 0;
-    TRY(newest_court_news_before_upgrade(x->db, &upgraded_ms));
-    stop.is_from_old_data = known_ms <= upgraded_ms;
-    stop.upgraded_on = date_in_beijing((struct time){.s = upgraded_ms / 1000});
-    debt_stop_add(x->history, x->suit, stop);
-    return GZ_OK;
-}
-
 static bool is_before_start_of_debt(const struct doubt_search *x, int32_t day)
 {
     const struct judged_debt_inputs *judged = &x->suit->judged;
@@ -62,45 +47,16 @@ static bool is_before_start_of_debt(const struct doubt_search *x, int32_t day)
 
 /* --- a transfer and a repayment --------------------------------------------------------------- */
 
-/* Releases took two numbers as proof of two payments. */
-static bool have_two_numbers(const struct received_payment *transfer,
-                             const struct received_payment *repayment)
-{
-    return transfer->transaction_no[0] != 0 && repayment->transaction_no[0] != 0;
-}
-
-bool money_doubts_pair_counts_once(const struct received_payment *transfer,
-                                   const struct received_payment *repayment)
-{
-    return transfer->is_from_old_data && repayment->is_from_old_data &&
-           !have_two_numbers(transfer, repayment);
-}
-
-/* Money from another loan of the case counts as new, since no release has shared any. */
-static int64_t later_received_ms(const struct doubt_search *x, const char *one, const char *other)
-{
-    const struct voucher *rows = &x->scope->facts->rows;
-    int64_t               ms = INT64_MAX;
-    for (const struct voucher_record *r = rows->records; r < rows->records + rows->records_n; r++)
-        if (bytes_equal_c_string(r->id, one) || bytes_equal_c_string(r->id, other))
-            ms = r->received_ms;
-    return ms;
-}
-
-static enum gz_err stop_for_doubtful_pair(const struct doubt_search     *x,
-                                          const struct received_payment *transfer,
-                                          const struct received_payment *m)
+static void stop_for_doubtful_pair(const struct doubt_search     *x,
+                                   const struct received_payment *transfer,
+                                   const struct received_payment *m)
 {
     struct debt_stop_key pair;
     (void)snprintf(pair.text, sizeof pair.text, "%s/%s", transfer->record, m->record);
     const struct date later =
         date_to_days(m->on) > date_to_days(transfer->on) ? m->on : transfer->on;
-    const struct debt_stop stop = {STOP_SAME_MONEY, later, pair.text, SAME_MONEY_ADVICE "。",
-                                   .is_from_old_data = money_doubts_pair_counts_once(transfer, m)};
-    if (have_two_numbers(transfer, m))
-        return add_unreleased_stop(x, stop, later_received_ms(x, transfer->record, m->record));
-    debt_stop_add(x->history, x->suit, stop);
-    return GZ_OK;
+    debt_stop_add(x->history, x->suit,
+                  (struct debt_stop){STOP_SAME_MONEY, later, pair.text, SAME_MONEY_ADVICE "。"});
 }
 
 /* --- two transfers ---------------------------------------------------------------------------- */
@@ -127,16 +83,17 @@ static bool may_be_typed_twice(const struct received_payment *a, const struct re
            !(is_wholly_booked(a) && is_wholly_booked(b));
 }
 
-static enum gz_err stop_for_transfer(const struct doubt_search *x, const struct received_payment *m)
+static void stop_for_transfer(const struct doubt_search *x, const struct received_payment *m)
 {
-    POOL_EACH(booked, m->doubtful_repayments) TRY(stop_for_doubtful_pair(x, m, booked));
+    POOL_EACH(booked, m->doubtful_repayments) stop_for_doubtful_pair(x, m, booked);
     const struct debt_stop stop = {
         STOP_UNMATCHED_MONEY, m->on, m->record,
         .detail = "同一日登记了两笔金额相同的款项，暂按两笔计算。重复的，请撤销其中一笔。"};
     for (const struct received_payment *other = x->suit->received_payments.all; other < m; other++)
-        if (may_be_typed_twice(other, m))
-            return add_unreleased_stop(x, stop, later_received_ms(x, other->record, m->record));
-    return GZ_OK;
+        if (may_be_typed_twice(other, m)) {
+            debt_stop_add(x->history, x->suit, stop);
+            return;
+        }
 }
 
 /* --- repayments ------------------------------------------------------------------------------- */
@@ -167,30 +124,19 @@ static bool fits_nothing(const struct doubt_search *x, const struct loan_entry *
                                repeated_repayment_may_be_reversed(&books, e));
 }
 
-/* Releases doubted only the records without a note, and only in a suit that was not drafted here.
- */
-static bool was_doubted_by_releases(const struct doubt_search *x, const struct loan_entry *e,
-                                    const struct loan_entry *twin)
-{
-    return x->suit->is_entered && e->note == NULL &&
-           (twin == NULL || (twin->day == e->day && entry_fen(twin) == entry_fen(e)));
-}
-
-static enum gz_err stop_for_repayment(const struct doubt_search *x, const struct loan_entry *e)
+static void stop_for_repayment(const struct doubt_search *x, const struct loan_entry *e)
 {
     const struct voucher_record *r = record_of_entry(x, e);
-    if (is_before_start_of_debt(x, e->day)) return GZ_OK;
+    if (is_before_start_of_debt(x, e->day)) return;
     const struct loan_entry *twin = earlier_record_of_same_money(x, e);
-    if (twin == NULL && !fits_nothing(x, e)) return GZ_OK;
+    if (twin == NULL && !fits_nothing(x, e)) return;
     const struct debt_stop stop = {
         STOP_UNMATCHED_MONEY, date_of_days(e->day), pool_copy_string(&x->history->pool, r->id),
         .detail = twin == NULL
                       ? "找不到该记录的借据或所冲正的还款，请对照账务核对回款。"
                       : "另有金额或流水号相同的还款，暂均计入。重复的，请在贷款详情页将其中一笔的"
                         "金额更正为 0。"};
-    if (!was_doubted_by_releases(x, e, twin)) return add_unreleased_stop(x, stop, r->received_ms);
     debt_stop_add(x->history, x->suit, stop);
-    return GZ_OK;
 }
 
 /* --- waivers ---------------------------------------------------------------------------------- */
@@ -280,7 +226,8 @@ static enum gz_err stop_for_waiver(const struct doubt_search *x, const struct lo
     const struct debt_stop stop = {
         was_deducted ? STOP_WAIVER_CHANGED : STOP_WAIVER, date_of_days(e->day),
         pool_copy_string(&x->history->pool, news->id), .detail = (const char *)detail.p};
-    return add_unreleased_stop(x, stop, news->received_ms);
+    debt_stop_add(x->history, x->suit, stop);
+    return GZ_OK;
 }
 
 /* --- newer balances --------------------------------------------------------------------------- */
@@ -341,8 +288,6 @@ static enum gz_err stop_for_balance(const struct doubt_search *x, struct booked_
                                     int64_t unexplained)
 {
     DEFER(wiped_buf_fini) struct buf detail = {0};
-    const struct voucher_record     *r =
-        loan_record_by_evidence_number(x->scope->facts, bytes_str(b.record));
     if (unexplained > LOAN_LITTLE_FEN) {
         TRY(money_add_grouped(money_of_fen(unexplained), &detail));
         TRY(buf_add_str(&detail, " 元没有对应的回款。"));
@@ -351,7 +296,8 @@ static enum gz_err stop_for_balance(const struct doubt_search *x, struct booked_
     TRY(buf_add_byte(&detail, 0));
     const struct debt_stop stop = {STOP_BOOKS, date_of_days(b.judged->day), b.record,
                                    .detail = (const char *)detail.p};
-    return add_unreleased_stop(x, stop, r->received_ms);
+    debt_stop_add(x->history, x->suit, stop);
+    return GZ_OK;
 }
 
 /* The transfers that may still explain a fall, over all of the suit's notes. */
@@ -483,15 +429,15 @@ enum gz_err money_doubts_spare_ended_debt(const struct loan_history *h,
     return GZ_OK;
 }
 
-enum gz_err money_doubts_stop_sum(struct db *db, const struct suit_repayment_filter *scope,
-                                  struct loan_history *h, struct suit_in_history *suit)
+enum gz_err money_doubts_stop_sum(const struct suit_repayment_filter *scope, struct loan_history *h,
+                                  struct suit_in_history *suit)
 {
-    const struct doubt_search x = {db, scope, h, suit};
-    POOL_EACH(transfer, suit->received_payments) TRY(stop_for_transfer(&x, transfer));
+    const struct doubt_search x = {scope, h, suit};
+    POOL_EACH(transfer, suit->received_payments) stop_for_transfer(&x, transfer);
     for (size_t i = 0; i < scope->calculation->entries_n; i++) {
         const struct loan_entry *e = &scope->calculation->entries[i];
         if (e->kind != LOAN_KIND_REPAYMENT) continue;
-        TRY(stop_for_repayment(&x, e));
+        stop_for_repayment(&x, e);
         if (is_waiver_for_suit(&x, e)) TRY(stop_for_waiver(&x, e));
     }
     return stop_for_balances(&x);

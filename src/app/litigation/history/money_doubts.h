@@ -5,12 +5,9 @@
 #include "app/litigation/history/money_received_for_suit.h"
 
 /* Adds their stops. The suit must have its operative part, its balances and its payments. */
-enum gz_err money_doubts_stop_sum(struct db *db, const struct suit_repayment_filter *scope,
-                                  struct loan_history *h, struct suit_in_history *suit);
+enum gz_err money_doubts_stop_sum(const struct suit_repayment_filter *scope, struct loan_history *h,
+                                  struct suit_in_history *suit);
 /* Drops the stops for waivers that only clear the books of a debt that is over. Call it after all
  * stops are known, and again once a plan is known to be fulfilled. */
 enum gz_err money_doubts_spare_ended_debt(const struct loan_history *h,
                                           struct suit_in_history    *suit);
-/* Whether a release has counted this doubtful pair as one payment, which it then still is. */
-bool        money_doubts_pair_counts_once(const struct received_payment *transfer,
-                                          const struct received_payment *repayment);

@@ -101,7 +101,6 @@ struct received_payment received_payment_from_repayment(const struct suit_repaym
         .transaction_no = pool_copy_string(pool, loan_entry_text(e, LOAN_TRANSACTION_NO)),
         .record = pool_copy_string(pool, r->id),
         .principal = loan_entry_numeric_value(e, LOAN_PRINCIPAL),
-        .is_from_old_data = r->seq <= scope->last_old_seq,
         .recorded_at = {.s = r->received_ms / 1000},
         .not_duplicate_record = ""};
     POOL_EACH(entry, suit->entries)
@@ -122,7 +121,6 @@ static struct received_payment received_payment_from_transfer(const struct judgm
                                      .is_staff_entered_transfer = true,
                                      .has_scan = e->has_scan,
                                      .seized_on = e->seized_on,
-                                     .is_from_old_data = e->effect_asked[0] == 0,
                                      .recorded_at = e->entered.at,
                                      .is_in_kind = strcmp(e->payment_channel, PAID_IN_KIND) == 0,
                                      .measure_record = e->related_record,
@@ -146,8 +144,7 @@ static struct reported_payment *convert_payments_for_duplicate_check(
             .is_sent_by_payer = duplicate_payment_is_direct_channel(m->channel) ||
                                 strcmp(m->channel, COSTS_FROM_PAYER) == 0,
             .is_marked_separate = m->not_duplicate_record[0] != 0,
-            .is_in_kind = m->is_in_kind,
-            .is_from_old_data = m->is_from_old_data};
+            .is_in_kind = m->is_in_kind};
     }
     return reported;
 }
@@ -159,7 +156,7 @@ static enum payment_pairing answer_about_pair(const struct suit_in_history *suit
         if (e->is_in_force && strcmp(e->transfer_record, transfer) == 0 &&
             strcmp(e->related_record, repayment) == 0)
             return e->kind == ENTRY_IS_DUPLICATE ? PAIR_SAID_SAME : PAIR_SAID_APART;
-    return PAIR_UNASKED;
+    return upgrade_mark_pairs(&suit->upgrade, transfer, repayment) ? PAIR_SAID_SAME : PAIR_UNASKED;
 }
 
 /* Gives each transfer its doubtful and its matching repayments, and takes the matched amounts off
@@ -192,7 +189,7 @@ static void pair_received_money(const struct suit_in_history *suit,
     }
     POOL_EACH(m, transfers) {
         const int32_t first = p.transfers[m - transfers.all].booked_day;
-        if (first != 0 && !m->is_from_old_data) m->booked_on = date_of_days(first);
+        if (first != 0) m->booked_on = date_of_days(first);
     }
 }
 

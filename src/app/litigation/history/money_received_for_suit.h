@@ -37,7 +37,6 @@ struct received_payment {
     const char *not_duplicate_record;
 
     bool is_booked_elsewhere; /* The books gave this share to another loan of the case. */
-    bool is_from_old_data;    /* duplicate_payment.h */
 
     struct time recorded_at;
 
@@ -74,7 +73,6 @@ struct suit_repayment_filter {
     struct identifier_list         notes;
     /* Repayments count for the suit from this day on, in days since 1970. */
     int32_t                        since_day;
-    uint64_t                       last_old_seq; /* as in the history */
 };
 /* Sets a decided suit's received_payments, reversed_payments and waived_fen. The suit must already
  * have the entries that staff made about its judgment. */

@@ -136,7 +136,6 @@ enum gz_err court_operative_part_add_to_suit(const struct suit_as_filed *on_file
         COURT_PART_NOT_DOWNLOADED,
         .digest = pool_copy_string(&h->pool, bytes_str(entry->file_hash)),
         .confirmed_on = docket_entry_event_date(entry),
-        .recorded_ms = time_to_ms(entry->recorded_at),
         .remark = pool_copy_string(&h->pool, bytes_str(entry->text)),
         .is_of_first_judgment = decision.newest_entry->code == DOCKET_DECISION &&
                                 decision.newest_entry->result != RESULT_MEDIATION,
@@ -201,8 +200,7 @@ void court_operative_part_heed_warning(struct loan_history *h, struct suit_in_hi
     const struct discrepancy_to_verify doubt = {
         CHECK_PART_DIFFERS, suit->reference, entry->record,
         .since = sent->differs_since.year != 0 ? sent->differs_since : sent->confirmed_on};
-    const struct debt_stop stop = {STOP_PAPER_DIFFERS, doubt.since, entry->record,
-                                   .is_from_old_data = true};
+    const struct debt_stop stop = {STOP_PAPER_DIFFERS, doubt.since, .source = entry->record};
     if (debt_stop_is_answered(suit, &stop)) return;
     debt_stop_add(h, suit, stop);
     discrepancy_add_to_history(h, doubt, BYTES_LIT(PART_DIFFERS_WORDS));

@@ -20,7 +20,6 @@ struct court_operative_part {
     enum court_operative_part_state state;
     const char                     *digest; /* the SM3 digest of the operative part's file */
     struct date confirmed_on; /* the day on which the judge confirmed the operative part */
-    int64_t     recorded_ms;
     /* The docket entry's text, such as why this operative part replaces another. */
     const char *remark;
     bool        is_of_first_judgment;

@@ -5,7 +5,6 @@
 #include "app/litigation/history/claim_beside_paper.h"
 #include "app/litigation/history/operative_part_diff.h"
 #include "app/litigation/history/operative_part_from_court.h"
-#include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/received_decision.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/paper_outcome_json.h"
@@ -171,8 +170,7 @@ static enum gz_err inspect_unseen_paper(struct paper_inspection        *x,
     DEFER(decision_paper_fini) struct decision_paper paper = {0};
     struct debt_stop_key                             source;
     (void)snprintf(source.text, sizeof source.text, "%s/%s", x->entry->record, stored->key);
-    struct debt_stop stop = {STOP_PAPER_CONTRADICTS, x->entry->on, source.text,
-                             .is_from_old_data = x->is_old_entry};
+    struct debt_stop stop = {STOP_PAPER_CONTRADICTS, x->entry->on, .source = source.text};
     enum gz_err      e = received_decision_read(
              shelf, stored, x->is_old_entry ? SCANS_STAY_UNREAD : SCANS_ARE_RECOGNISED, &paper);
     if (e == GZ_MISSING || (e == GZ_OK && paper.text.n == 0)) return GZ_OK;
@@ -201,14 +199,6 @@ static enum gz_err repeats_compared_court_part(const struct paper_inspection *x,
     return GZ_OK;
 }
 
-static bool is_paid(const struct paper_inspection *x)
-{
-    struct loan_debt debt;
-    return stopped_debt_ignoring_stops(x->history, x->suit->reference, x->history->day, &debt) ==
-               GZ_OK &&
-           debt.basis != DEBT_UNKNOWN && debt.sums.total == 0;
-}
-
 static enum gz_err stop_for_unseen_paper(struct paper_inspection *x)
 {
     DEFER(pool_fini) struct memory_pool scratch = {0};
@@ -221,7 +211,7 @@ static enum gz_err stop_for_unseen_paper(struct paper_inspection *x)
     TRY(pool_check_for_failed_allocation(&scratch));
     /* After a correcting ruling, the judgment's own figures prove nothing. */
     if (papers.n == 0 || x->suit->course.corrections.n > 0) return GZ_OK;
-    if (x->is_old_entry && is_paid(x)) return GZ_OK;
+    if (x->is_old_entry && upgrade_mark_is_paid(&x->suit->upgrade)) return GZ_OK;
     TRY(repeats_compared_court_part(x, &x->is_done));
     POOL_EACH(stored, papers) {
         if (x->is_done) break;
@@ -242,9 +232,9 @@ static enum gz_err inspect_upholding_paper(const struct paper_inspection  *x,
         shelf, stored, is_own_scan ? SCANS_ARE_RECOGNISED : SCANS_STAY_UNREAD, &paper);
     struct debt_stop_key source;
     (void)snprintf(source.text, sizeof source.text, SOURCE_APPEAL "%s", stored->key);
-    struct debt_stop stop = {
-        STOP_PAPER_CONTRADICTS, suit_summarise_decision(x->history, shelf->suit).on, source.text,
-        "二审文书不是维持原判。请对照文书核对二审结果。", .is_from_old_data = x->is_old_entry};
+    struct debt_stop stop = {STOP_PAPER_CONTRADICTS,
+                             suit_summarise_decision(x->history, shelf->suit).on, source.text,
+                             "二审文书不是维持原判。请对照文书核对二审结果。"};
     if (e == GZ_BUSY) {
         stop_for_busy_reader(x, stop);
         x->suit->judged.is_upholding_contradicted |= !debt_stop_is_harmless(x->suit, &stop);

@@ -16,6 +16,7 @@ struct case_loan {
     struct date                  pay_by;
     struct received_payment_list payments; /* its shares */
     struct debt_stops            stops;    /* what the other loans leave in doubt */
+    bool has_lost_mark; /* Another loan's money that paid it is reversed (upgrade_mark.h). */
 };
 /* A step of the enforcement that staff have entered for one of the loans. */
 struct case_step {

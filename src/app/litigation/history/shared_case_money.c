@@ -24,6 +24,7 @@ struct loan_in_division {
     /* The rest is about the payment that is being divided. */
     const struct liable_party *payer;
     bool                       is_unknown; /* what the loan owed on that day */
+    int64_t                    kept_share; /* of a loan that was paid before an upgrade */
     bool may_be_due; /* It counts as not due only because its last day for payment is unknown. */
 };
 struct case_division {
@@ -88,6 +89,29 @@ static void reset_worksheet(struct loan_in_division *one)
     suit->judged.recoveries = (struct dated_sums){0};
     suit->judged.payers = (struct identifier_list){0};
     suit->difference.is_known = false;
+}
+
+/* Whether the payment still has as much as the loans that were paid before an upgrade got of it. */
+static bool covers_marked_shares(const struct case_division  *x,
+                                 struct received_payment_list payments, const char *record)
+{
+    int64_t rest = 0;
+    POOL_EACH(m, payments)
+        if (strcmp(m->record, record) == 0) rest += m->amount;
+    POOL_EACH(one, *x) rest -= upgrade_mark_share(&one->loan->suit->upgrade, record);
+    return rest >= 0;
+}
+
+/* A loan's own records do not show a reversal on another loan. */
+static void end_marks_of_reversed_money(const struct case_division  *x,
+                                        struct received_payment_list payments)
+{
+    POOL_EACH(one, *x)
+        POOL_EACH(m, one->loan->suit->upgrade.payments)
+            one->loan->has_lost_mark |=
+                m->share > 0 && !covers_marked_shares(x, payments, m->record);
+    POOL_EACH(one, *x)
+        if (one->loan->has_lost_mark) one->loan->suit->upgrade = (struct upgrade_mark){0};
 }
 
 /* --- what each loan owed when a payment came -------------------------------------------------- */
@@ -259,7 +283,7 @@ static struct received_payment share_of_loan(const struct case_division   *x,
     const struct loan_in_division *one = &x->all[own];
     struct received_payment        m = *p->whole;
     m.divided_amount = m.amount;
-    m.amount = x->debts[own].share + (own == p->source ? p->left : 0);
+    m.amount = one->kept_share + x->debts[own].share + (own == p->source ? p->left : 0);
     m.matching_repayments = (struct received_payment_list){0};
     POOL_EACH(part, p->whole->matching_repayments)
         if (identifier_list_contains(one->records, bytes_str(part->record)))
@@ -275,6 +299,15 @@ static struct received_payment share_of_loan(const struct case_division   *x,
     return m;
 }
 
+/* A loan that was paid before an upgrade keeps its share, and competes for nothing more. */
+static void set_marked_share_aside(struct loan_in_division *one, struct divided_payment *p)
+{
+    const int64_t share = upgrade_mark_share(&one->loan->suit->upgrade, p->whole->record);
+    one->is_unknown = one->may_be_due = false;
+    one->kept_share = share < p->left ? share : p->left;
+    p->left -= one->kept_share;
+}
+
 /* A loan whose own debt is unknown keeps what was recorded on it. */
 static enum gz_err divide_payment(struct case_division *x, const struct received_payment *m)
 {
@@ -286,9 +319,11 @@ static enum gz_err divide_payment(struct case_division *x, const struct received
     for (size_t i = 0; i < x->n; i++) {
         x->debts[i] =
             (struct competing_debt){.tie = tie_to_loan(&x->all[i], x->all[p.source].loan, m)};
-        TRY(measure_debt(&x->all[i], i == p.source ? m : &elsewhere, &x->debts[i]));
+        if (upgrade_mark_is_paid(&x->all[i].loan->suit->upgrade))
+            set_marked_share_aside(&x->all[i], &p);
+        else TRY(measure_debt(&x->all[i], i == p.source ? m : &elsewhere, &x->debts[i]));
     }
-    if (!x->all[p.source].is_unknown) p.left = payment_division_apply(x->debts, x->n, m->amount);
+    if (!x->all[p.source].is_unknown) p.left = payment_division_apply(x->debts, x->n, p.left);
     const struct dated_sum whole = {
         judgment_day_of_recovery(m, &x->all[p.source].loan->suit->judged), m->amount};
     if (!x->all[p.source].is_unknown && x->debts[p.source].tie != TIE_NAMED)
@@ -434,6 +469,7 @@ enum gz_err shared_case_money_divide(struct shared_case *c, struct memory_pool *
     if (x.all == NULL) return pool_check_for_failed_allocation(pool);
     const struct received_payment_list payments = gather_payments(&x);
     TRY(pool_check_for_failed_allocation(pool));
+    if (!c->lacks_a_loan) end_marks_of_reversed_money(&x, payments);
     POOL_EACH(one, x) reset_worksheet(one);
     sort_by_day_of_recovery(payments);
     POOL_EACH(m, payments) TRY(divide_payment(&x, m));

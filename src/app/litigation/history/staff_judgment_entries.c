@@ -13,7 +13,7 @@ const char *const court_instance_labels[] = {"", "一审", "二审", NULL};
 /* The record's fields besides those of operative_part_fields. */
 // clang-format off
 static const char *const entry_texts[] = {
-    "stops", "base", "delay_interest", "transfer", "effect_asked", "after_instalments",
+    "stops", "base", "delay_interest", "transfer", "after_instalments",
     "event", "title", "suit", "paper", "instance", "rate", "compound_rate", "rate_text", "day",
     "amount", "way", "voucher_no", "party.name", "lead", "about", "reason", "seized_on",
     "operative", "credited", "runs", "papers_seen", "statement", "paper_reason"};
@@ -95,7 +95,6 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
                  {"stops", &e.answered_stops},
                  {"party.name", &e.party_name},
                  {"transfer", &e.transfer_record},
-                 {"effect_asked", &e.effect_asked},
                  {"after_instalments", &e.after_instalments},
                  {"way", &e.payment_channel},
                  {"voucher_no", &e.voucher_no},

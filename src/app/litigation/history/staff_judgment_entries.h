@@ -62,9 +62,6 @@ struct judgment_entry {
     int64_t                          amount; /* in fen */
     const char                      *party_name, *payment_channel, *voucher_no, *asset_lead;
     const char                      *transfer_record;
-    /* "" in a transfer from a release that matched payments by date, and in a part from one that
-     * did not ask which payments it has deducted. */
-    const char                      *effect_asked;
     /* The terms of an 执行和解. The days are moved off rest days. */
     struct dated_sums                instalments;
     const char                      *after_instalments;

@@ -379,8 +379,8 @@ struct suit_repayment_filter suit_repayment_filter_build(const struct loan_facts
     const struct loan_event *filed = suit_last_event_of_kinds(history, suit, ON(FILED));
     struct identifier_list   notes = loan_history_suit_by_reference(history, suit)->remainder.notes;
     if (notes.n == 0 && filed != NULL) notes = filed->notes;
-    return (struct suit_repayment_filter){
-        f, a, notes, first_day_payments_count_for_suit(history, suit), history->last_old_seq};
+    return (struct suit_repayment_filter){f, a, notes,
+                                          first_day_payments_count_for_suit(history, suit)};
 }
 
 /* Sets the day of death or deregistration (gone_on) of each party that a status record reports as
@@ -452,12 +452,12 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
         }
         TRY(compare_staff_and_court_operative_parts(history, suit));
         if (suit->part != NULL) {
-            TRY(later_papers_stop_sum(l->db, history, suit));
+            later_papers_stop_sum(history, suit);
             enforcement_measure_add_stops(f, history, suit);
             unknown_days_stop_sum(history, suit);
             const struct suit_repayment_filter loan =
                 suit_repayment_filter_build(f, calculation, history, reference);
-            TRY(money_doubts_stop_sum(l->db, &loan, history, suit));
+            TRY(money_doubts_stop_sum(&loan, history, suit));
             TRY(unclaimed_payments_stop_sum(l, &loan, history, suit));
             TRY(debt_stop_resolve_all(history, suit));
             TRY(money_doubts_spare_ended_debt(history, suit));

@@ -252,17 +252,12 @@ static struct allowance find_allowance(const struct comparison *c, int64_t count
 static enum gz_err add_stop(const struct comparison *c, int32_t day, uint64_t digest,
                             struct buf *detail)
 {
-    const struct judgment_entry *entry =
-        judgment_current_operative_part(c->history, c->suit->reference);
     struct debt_stop_key source;
     (void)snprintf(source.text, sizeof source.text, "%" PRId32 "/%" PRIx64, day, digest);
     TRY(buf_add_byte(detail, 0));
-    /* The day of the upgrade is not stored, so a paid debt under an old entry is always spared. */
     debt_stop_add(c->history, c->suit,
                   (struct debt_stop){STOP_UNCLAIMED_MONEY, date_of_days(day), source.text,
-                                     (const char *)detail->p,
-                                     .is_from_old_data = entry->effect_asked[0] == 0,
-                                     .upgraded_on = c->history->day});
+                                     (const char *)detail->p});
     return GZ_OK;
 }
 

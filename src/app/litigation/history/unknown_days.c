@@ -301,11 +301,9 @@ static void stop_for_time_to_pay(struct loan_history *h, struct suit_in_history 
         debt.sums.total == 0 || debt.effective_on.year == 0)
         return;
     if (debt.is_in_force)
-        debt_stop_add(
-            h, suit,
-            (struct debt_stop){STOP_PAY_BY_UNKNOWN, debt.effective_on, STOP_SOURCE_DAYS,
-                               unknown_days_pay_by_advice(h, suit->reference),
-                               .is_from_old_data = suit->part->outcome.mark == MARK_UNSTATED});
+        debt_stop_add(h, suit,
+                      (struct debt_stop){STOP_PAY_BY_UNKNOWN, debt.effective_on, STOP_SOURCE_DAYS,
+                                         unknown_days_pay_by_advice(h, suit->reference)});
     else if (h->look_again.year == 0 ||
              date_to_days(debt.effective_on) < date_to_days(h->look_again))
         h->look_again = debt.effective_on;

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "app/litigation/history/court_reported_appeal.h"
-#include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/chinese_date.h"
@@ -90,28 +89,12 @@ struct void_papers void_entries_read_docket(const struct docket *d, struct memor
     return papers;
 }
 
-static bool was_paid_before_upgrade(const struct suit_in_history *suit)
+void void_entries_spare_marked_suits(struct reported_appeals *appeals, const struct loan_history *h)
 {
-    POOL_EACH(m, suit->received_payments)
-        if (!m->is_from_old_data &&
-            days_since_1970_or_zero(m->on) <= days_since_1970_or_zero(suit->paid_on))
-            return false;
-    return suit->paid_on.year != 0;
-}
-
-bool void_entries_spare_paid_suits(struct reported_appeals   *appeals,
-                                   const struct loan_history *trial)
-{
-    bool has_spared = false;
-    POOL_EACH(a, *appeals) {
-        if (a->void_papers.n == 0 ||
-            (trial != NULL &&
-             !was_paid_before_upgrade(loan_history_suit_by_reference(trial, a->suit))))
-            continue;
-        a->void_papers = (struct void_papers){0};
-        has_spared = true;
-    }
-    return has_spared;
+    POOL_EACH(a, *appeals)
+        if (a->void_papers.n > 0 &&
+            upgrade_mark_is_paid(&loan_history_suit_by_reference(h, a->suit)->upgrade))
+            a->void_papers = (struct void_papers){0};
 }
 
 /* The bank gave up only the period that it knew, even if the new one starts on the same day. */

@@ -18,10 +18,9 @@ struct void_papers {
 struct reported_appeals;
 
 struct void_papers void_entries_read_docket(const struct docket *d, struct memory_pool *pool);
-/* A suit that was paid before the upgrade keeps its entries. Only a history that counts them can
- * tell: with `trial` NULL, all suits that may be such are spared. Returns whether any is spared. */
-bool               void_entries_spare_paid_suits(struct reported_appeals   *appeals,
-                                                 const struct loan_history *trial);
+/* A suit that was paid before an upgrade keeps its entries (upgrade_mark.h). */
+void               void_entries_spare_marked_suits(struct reported_appeals   *appeals,
+                                                   const struct loan_history *h);
 /* Gives the void events the kind EVENT_UNKNOWN and asks staff about each day. Call this before
  * drop_staff_events_contradicted_by_appeals, which removes them. */
 enum gz_err        void_entries_mark_events(struct db *db, const struct reported_appeals *appeals,

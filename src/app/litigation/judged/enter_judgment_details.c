@@ -344,7 +344,6 @@ enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x)
 {
     DEFER(json_unref) json_t *entry = NULL;
     TRY(read_judgment_entry_form(x, define_money_received_form, &entry));
-    TRY(json_put(entry, "effect_asked", json_string("有")));
     TRY(link_value_to_measure(x, entry));
     TRY(check_received_money(x, entry));
     return store_judgment_record(

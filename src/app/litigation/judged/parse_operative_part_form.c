@@ -162,7 +162,6 @@ enum gz_err parse_operative_part_form(struct officer_form *f, const json_t *requ
     json_decref(entry);
     TRY(operative_part_record_encode(&p, entry));
     json_member_set(entry, "not_due_asked", BYTES_LIT("有"));
-    json_member_set(entry, "effect_asked", BYTES_LIT("有"));
     json_member_set(entry, "papers_seen", buf_bytes(&f->papers_seen));
     if (p.outcome.mark == MARK_UNCOMPARED && paper_form_is_stated(&f->beside.form, request))
         json_member_set(entry, "statement", BYTES_LIT("有"));

@@ -426,7 +426,7 @@ static enum gz_err add_todo_about_judgment(struct todo_list                 *l,
 }
 
 const enum daily_todo_kind todo_task_of_check[] = {[CHECK_SUM_STOPPED] = DAY_SUM_STOPPED,
-                                                   [CHECK_OLD_STOP] = DAY_OLD_STOPS,
+                                                   [CHECK_UPGRADE_STOP] = DAY_OLD_STOPS,
                                                    [CHECK_BALANCE] = DAY_BALANCE_REVIEW,
                                                    [CHECK_DATE_CONFLICT] = DAY_TWO_SOURCES,
                                                    [CHECK_DOMICILE] = DAY_TWO_SOURCES,
@@ -601,7 +601,7 @@ enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view
         l->undated_n += find_suit_figures_in_loan(loan, reference)->needed_days != 0;
     }
     POOL_EACH(check, loan->history->checks) {
-        if (check->kind == CHECK_OLD_STOP) l->old_stops_n++;
+        if (check->kind == CHECK_UPGRADE_STOP) l->old_stops_n++;
         else TRY(add_discrepancy_todo(l, loan, check));
     }
     const struct daily_todo_group unclear = {DAY_PARTY_UNCLEAR,

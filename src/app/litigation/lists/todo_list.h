@@ -44,7 +44,7 @@ struct todo_list {
     struct buf unsued_loans;
     struct loans_ready_to_sue_summary
            suable_summary; /* totals of the loans that could be sued today */
-    size_t old_stops_n;    /* the suits whose sum only old data stops */
+    size_t old_stops_n;    /* the suits whose sum only an upgrade has stopped */
     size_t undated_n;      /* the suits that lack a needed day */
     bool   are_suits_sorted;
 };

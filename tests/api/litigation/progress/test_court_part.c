@@ -8,10 +8,9 @@
 #include "app/litigation/judged/enter_judgment_details.h"
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/judged_fixture.h"
+#include "app/litigation/upgrade_fixture.h"
 #include "base/text.h"
 #include "host/json_type_conversions.h"
-#include "store/db/schema.h"
-#include "store/db/sql_query_helpers.h"
 
 #define CLAIM_WITH(more)                                                                           \
     "{" more                                                                                       \
@@ -687,27 +686,15 @@ static void a_struck_judgment_without_a_pdf_leaves_no_sum(void **state)
     assert_int_equal(d.debt.calculated.basis, DEBT_UNKNOWN);
 }
 
-static enum gz_err pay_as_released(struct judgment_entry_request *x)
-{
-    DEFER(json_unref) json_t *entry = NULL;
-    TRY(read_judgment_entry_form(x, define_money_received_form, &entry));
-    return store_judgment_record(
-        x, entry,
-        (struct judgment_record_and_audit_labels){"transfer", "登记执行款", "transfer_entered", x});
-}
-
 static bool keeps_part_on_upgrade(void **state, const char *payment)
 {
     DEFER(judged_desk_fini)
     struct judged_desk d = open_desk(state, "2025-07-01", DOCKET(ACCEPTED "," WITH_PDF("ab")));
-    struct db         *db = litigation_of(&d).db;
     take_step(&d, enter_judgment, "{'fee':'0','runs':'不再计息','days':'10'}");
     act_on_days(&d, &d.officer, enter_manual_loan_event,
                 "{'event':'effective','on':'2025-06-03','suit':'S','reason':'见证明'}");
-    take_step(&d, pay_as_released, payment);
-    assert_ok(db_begin(db));
-    assert_ok(DB_RUN(db, strstr(schema_upgrade_mark, "INSERT")));
-    assert_ok(db_commit(db));
+    take_step(&d, enter_received_enforcement_money, payment);
+    upgrade_bank(&d);
     replace_decision(&d, WITH_PDF("cd"));
     assert_int_equal(d.debt.is_paid, d.debt.suit->part != NULL);
     assert_int_equal(d.debt.is_paid, d.debt.calculated.effective_on.year != 0);
@@ -826,16 +813,15 @@ static void accepting_data_from_before_a_ruling_does_not_answer_it(void **state)
 static void the_upgrade_lists_unpaid_cases_and_spares_paid_ones(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
-    struct db                                 *db = litigation_of(&d).db;
     confirm(&d, 10, "{}");
     take_step(&d, enter_judgment, "{}");
-    assert_ok(db_begin(db));
-    assert_ok(DB_RUN(db, "UPDATE news_mark SET until_ms = 1803902400000")); /* 1 March 2027 */
-    assert_ok(db_commit(db));
-    assert_int_equal(stop_after(&d, RULING("12-24", "cd")), STOP_CORRECTION);
-    assert_int_equal(d.history->checks.all->kind, CHECK_OLD_STOP);
+    add_to_docket(&d, json_of_quoted(RULING("12-24", "cd")));
+    upgrade_from_release_without_stops(&d, NULL);
+    assert_int_equal(stop_after(&d, NULL), STOP_CORRECTION);
+    assert_int_equal(d.history->checks.all->kind, CHECK_UPGRADE_STOP);
     take_step(&d, enter_received_enforcement_money,
               "{'on':'2027-03-01','amount':'319294.86','way':'法院执行款'}");
+    upgrade_from_release_without_stops(&d, "2027-03-01");
     assert_int_equal(stop_after(&d, NULL), STOP_NONE);
     assert_true(d.debt.is_paid);
     d.today = "2027-03-02";

@@ -1,5 +1,6 @@
 /* A judgment below the claim, and the repayments between the day of its sums and its own day. */
 #include "app/litigation/history/deducted_payments.h"
+#include "app/litigation/upgrade_fixture.h"
 
 #include "api/litigation/progress/deduction_fixture.h"
 #include "litigation/judged/award_shortfall.h"
@@ -468,27 +469,16 @@ static void sums_beside_an_unknown_claim_may_lack_a_payment_that_is_reported_lat
     assert_int_equal(asked.undisputed_until, date_to_days(day_of_text("2025-03-24")));
 }
 
-/* Stores the last part again, as a release stored it. */
-static enum gz_err enter_as_released(struct judgment_entry_request *x)
-{
-    DEFER(json_unref)
-    json_t *entry =
-        json_deep_copy(judgment_current_operative_part(x->suit.history, x->suit.reference)->stored);
-    json_object_del(entry, "effect_asked");
-    return store_judgment_record(
-        x, entry,
-        (struct judgment_record_and_audit_labels){"part", "登记判项", "judgment_entered", x});
-}
-
 static void an_old_entry_joins_the_list_while_it_is_open(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
     record_repayment(d.sued.loan, "2025-03-25", "5000.00", "0.00", "");
     take_step(&d, enter_judgment, LESS);
-    take_step(&d, enter_as_released, "{}");
+    upgrade_from_release_without_stops(&d, NULL);
     assert_true(is_asked(&d));
-    assert_true(has_task(&d, CHECK_OLD_STOP) && !has_task(&d, CHECK_SUM_STOPPED));
+    assert_true(has_task(&d, CHECK_UPGRADE_STOP) && !has_task(&d, CHECK_SUM_STOPPED));
     record_repayment(d.sued.loan, "2025-05-08", "97980.00", "0.00", "");
+    upgrade_from_release_without_stops(&d, "2025-05-08");
     assert_false(is_asked(&d));
     assert_debt(&d, "owed/total", "0.00");
 }

@@ -9,8 +9,7 @@
 #include "app/litigation/judged_fixture.h"
 #include "app/litigation/lists/suit_report_figures.h"
 #include "app/litigation/plan_fixture.h"
-#include "store/db/schema.h"
-#include "store/db/sql_query_helpers.h"
+#include "app/litigation/upgrade_fixture.h"
 
 #define DESK                   DEFER(judged_desk_fini) struct judged_desk d = open_enforced(state)
 #define MONEY(on, amount, way) "{'on':'2025-" on "','amount':'" amount "','way':'" way "'}"
@@ -89,35 +88,22 @@ static void both_payments_count_until_the_officer_answers(void **state)
     assert_int_equal(owed(&d), before);
 }
 
-static enum gz_err pay_as_released(struct judgment_entry_request *x)
-{
-    DEFER(json_unref) json_t *entry = NULL;
-    TRY(read_judgment_entry_form(x, define_money_received_form, &entry));
-    return store_judgment_record(
-        x, entry,
-        (struct judgment_record_and_audit_labels){"transfer", "登记执行款", "transfer_entered", x});
-}
-
-static void upgrade(struct judged_desk *d)
-{
-    struct db *db = litigation_of(d).db;
-    assert_ok(db_begin(db));
-    assert_ok(DB_RUN(db, strstr(schema_upgrade_mark, "INSERT")));
-    assert_ok(db_commit(db));
-}
-
-static void a_stored_match_stays_until_somebody_answers(void **state)
+static void a_paid_case_keeps_a_match_that_is_doubtful_today(void **state)
 {
     DESK;
     REPAY("06-30", "15000.00");
-    take_step(&d, pay_as_released, MONEY("07-04", "10000", "法院执行款"));
-    upgrade(&d);
-    assert_true(stop_of(&d) == STOP_SAME_MONEY && d.debt.recovered == 1500000);
-    assert_true(tasks(&d, CHECK_OLD_STOP) == 1 && tasks(&d, CHECK_SUM_STOPPED) == 0);
-    take_step(&d, pay_as_released, MONEY("07-10", "100000", "法院执行款"));
-    assert_true(owed(&d) == 0 && d.debt.is_paid);
-    answer(&d, mark_repayment_not_duplicate);
-    assert_true(owed(&d) == 0 && d.debt.recovered == 12500000);
+    PAY("07-04", "110000");
+    answer(&d, mark_repayment_duplicate);
+    read_debt(&d);
+    DEFER(json_unref) json_t *matched = json_deep_copy(d.history->suits.all->judgment_json);
+    TAKE_BACK;
+    assert_true(stop_of(&d) == STOP_SAME_MONEY && d.debt.recovered == 12500000);
+    struct suit_in_history *suit = d.history->suits.all;
+    json_object_set(suit->judgment_json, "came_in", json_object_get(matched, "came_in"));
+    suit->paid_on = day_of_text("2025-07-04");
+    cache_history(&d);
+    run_upgrade_step(&d);
+    assert_true(owed(&d) == 0 && d.debt.is_paid && d.debt.recovered == 11000000);
 }
 
 static void a_car_lowers_the_debt_and_is_no_cash(void **state)
@@ -261,21 +247,21 @@ static void a_plan_agreed_in_enforcement_is_an_agreement_too(void **state)
 static void a_repayment_after_the_upgrade_is_not_matched_by_date(void **state)
 {
     DESK;
-    take_step(&d, pay_as_released, MONEY("07-04", "10000", "法院执行款"));
+    PAY("07-04", "10000");
     REPAY("07-05", "3000.00");
-    upgrade(&d);
+    upgrade_from_release_without_stops(&d, NULL);
     REPAY("07-08", "5000.00");
     assert_int_equal(stop_of(&d), STOP_SAME_MONEY);
-    assert_int_equal(d.debt.recovered, 1500000);
+    assert_int_equal(d.debt.recovered, 1800000);
     assert_int_equal(tasks(&d, CHECK_SUM_STOPPED), 1);
 }
 
 static void money_after_the_upgrade_answers_no_old_question(void **state)
 {
     DESK;
-    take_step(&d, pay_as_released, MONEY("07-04", "10000", "法院执行款"));
+    PAY("07-04", "10000");
     REPAY("07-05", "3000.00");
-    upgrade(&d);
+    upgrade_from_release_without_stops(&d, NULL);
     REPAY("06-20", "120000.00");
     assert_int_equal(stop_of(&d), STOP_SAME_MONEY);
     assert_int_equal(tasks(&d, CHECK_SUM_STOPPED), 1);
@@ -312,7 +298,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(the_end_of_a_stay_may_be_entered_late),
         INSTALLED_TEST(a_kept_plan_clears_no_later_balance),
         INSTALLED_TEST(both_payments_count_until_the_officer_answers),
-        INSTALLED_TEST(a_stored_match_stays_until_somebody_answers),
+        INSTALLED_TEST(a_paid_case_keeps_a_match_that_is_doubtful_today),
         INSTALLED_TEST(a_car_lowers_the_debt_and_is_no_cash),
         INSTALLED_TEST(a_stay_stops_the_sum_unless_its_reason_lets_interest_run),
         INSTALLED_TEST(a_measure_has_its_deadline_and_then_its_money),

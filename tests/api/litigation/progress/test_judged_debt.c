@@ -111,7 +111,7 @@ static void a_second_instance_takes_the_place_of_the_first(void **state)
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(JUDGED "," ENTRY("appeal_decision", "09-01", "")));
     assert_debt(&d, "is_entered", "true");
     assert_true(debt_stop_has_cause(d.debt.suit, STOP_APPEAL_UNSTATED));
-    assert_true(debt_stop_are_all_old(d.debt.suit));
+    assert_true(debt_stop_all_spare_paid_debt(d.debt.suit));
     take_step(&d, enter_judgment_upheld_on_appeal, "{}");
     assert_debt(&d, "given/total", "104980.00");
     assert_null(d.debt.calculated.stop);

@@ -9,6 +9,7 @@
 #include "app/litigation/event_fixture.h"
 #include "app/litigation/notice/compose_debtor_letter.h"
 #include "app/litigation/plan_fixture.h"
+#include "app/litigation/upgrade_fixture.h"
 #include "litigation/loan/loan_remainder.h"
 
 #define AWARD(interest, more)                                                                      \
@@ -178,15 +179,30 @@ static void an_old_judgment_is_listed_and_stays_paid(void **state)
 {
     DESK("2025-06-20", AWARD("2760", ""));
     take_step(&d, enter_as_released, "{}");
+    upgrade_from_release_without_stops(&d, NULL);
     assert_int_equal(owed(&d, "S"), -1);
-    assert_non_null(discrepancy_find_in_history(d.history, CHECK_OLD_STOP, ""));
+    assert_non_null(discrepancy_find_in_history(d.history, CHECK_UPGRADE_STOP, ""));
     record_repayment(d.sued.loan, "2025-06-10", "20000.00", "2760.00", "");
+    upgrade_from_release_without_stops(&d, "2025-06-10");
     assert_int_equal(owed(&d, "S"), 0);
     assert_non_null(discrepancy_find_in_history(d.history, CHECK_REMAINDER, ""));
     take_step(&d, enter_judgment, "{'replaces':true,'reason':'补填','not_due':'80000'}");
     read_debt(&d);
     assert_int_equal(d.history->checks.n, 0);
     assert_int_equal(d.debt.suit->remainder.principal, 8000000);
+}
+
+static void a_judgment_paid_before_an_upgrade_leaves_the_same_rest(void **state)
+{
+    DESK("2025-06-20", AWARD("2760", ",'not_due':'80000'"));
+    record_repayment(d.sued.loan, "2025-06-10", "25000.00", "2760.00", "");
+    upgrade_bank(&d);
+    assert_int_equal(d.debt.suit->remainder.principal, 7500000);
+    record_repayment(d.sued.loan, "2025-06-15", "5000.00", "0.00", "");
+    assert_int_equal(owed(&d, "S"), 0);
+    assert_true(upgrade_mark_is_paid(&d.debt.suit->upgrade));
+    assert_int_equal(d.debt.recovered, 2276000);
+    assert_int_equal(d.debt.suit->remainder.principal, 7000000);
 }
 
 static void a_judgment_that_does_not_fit_the_plan_is_not_calculated(void **state)
@@ -420,6 +436,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_letter_about_both_parts_says_what_is_not_due),
         INSTALLED_TEST(an_unexplained_gap_stops_the_sum_until_it_is_answered),
         INSTALLED_TEST(an_old_judgment_is_listed_and_stays_paid),
+        INSTALLED_TEST(a_judgment_paid_before_an_upgrade_leaves_the_same_rest),
         INSTALLED_TEST(a_judgment_that_does_not_fit_the_plan_is_not_calculated),
         INSTALLED_TEST(a_remainder_of_several_notes_is_not_calculated),
         INSTALLED_TEST(what_the_first_judgment_refused_stops_the_second_suit),

@@ -10,6 +10,7 @@
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/judged/balance_entry.h"
 #include "app/litigation/notice/compose_debtor_letter.h"
+#include "app/litigation/upgrade_fixture.h"
 #include "host/json_path.h"
 #include "host/json_type_conversions.h"
 #include "never_says.h"
@@ -248,7 +249,7 @@ static void a_statement_is_not_green_and_a_later_paper_is_held_against_it(void *
     assert_non_null(strstr(reviewer_reads(&d), "未经比对"));
     assert_ok(try_event(&d, "{'event':'decision_served','on':'2025-05-07','party':'bank'}", SMALL));
     assert_int_equal(stop_of(&d), STOP_PAPER_CONTRADICTS);
-    assert_false(debt_stop_are_all_old(d.debt.suit));
+    assert_false(debt_stop_all_spare_paid_debt(d.debt.suit));
     court_sends(&d, FULL);
     assert_int_equal(stop_of(&d), STOP_NONE);
 }
@@ -272,9 +273,11 @@ static void an_old_entry_that_its_paper_contradicts_is_listed_unless_it_is_paid(
     court_sends(&d, FULL);
     assert_int_equal(stop_of(&d), STOP_NONE);
     court_sends(&d, SMALL);
+    upgrade_from_release_without_stops(&d, NULL);
     assert_int_equal(stop_of(&d), STOP_PAPER_CONTRADICTS);
-    assert_non_null(discrepancy_find_in_history(d.history, CHECK_OLD_STOP, ""));
+    assert_non_null(discrepancy_find_in_history(d.history, CHECK_UPGRADE_STOP, ""));
     record_repayment(d.sued.loan, "2025-06-10", "100000.00", "20000.00", "");
+    upgrade_from_release_without_stops(&d, "2025-06-10");
     assert_int_equal(stop_of(&d), STOP_NONE);
     assert_true(d.debt.is_paid);
 }

@@ -6,8 +6,8 @@
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/judged_fixture.h"
 #include "app/litigation/notice/compose_debtor_letter.h"
+#include "app/litigation/upgrade_fixture.h"
 #include "host/json_path.h"
-#include "store/db/sql_query_helpers.h"
 
 #define STOP              "{'on':'2025-06-23','reason':'抵销'}"
 #define BALANCE(on, more) "{'on':'2025-" on "','reason':'见裁定','delay':'照计'," more "}"
@@ -211,23 +211,21 @@ static void a_balance_reopens_a_paid_debt_and_leaves_earlier_cash_alone(void **s
     assert_true(cash[1].parts.excess == 500 && cash[2].parts.costs == 20000);
 }
 
-static bool is_stopped_by_old_data(struct judged_desk *d)
+static bool is_stopped_by_differing_paper(struct judged_desk *d)
 {
     read_debt(d);
     debt_stop_add(d->history, d->history->suits.all,
-                  (struct debt_stop){STOP_PAPER_DIFFERS, day_of_text("2025-06-20"), "x",
-                                     .is_from_old_data = true});
+                  (struct debt_stop){STOP_PAPER_DIFFERS, day_of_text("2025-06-20"), .source = "x"});
     assert_ok(debt_stop_finish_history(d->history));
-    assert_false(has_task(d, CHECK_SUM_STOPPED));
-    return has_task(d, CHECK_OLD_STOP);
+    return has_task(d, CHECK_SUM_STOPPED);
 }
 
-static void old_data_stops_only_an_unpaid_debt(void **state)
+static void a_differing_paper_stops_only_an_unpaid_debt(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_awarded(state);
-    assert_true(is_stopped_by_old_data(&d));
+    assert_true(is_stopped_by_differing_paper(&d));
     PAY(&d, "06-23", "112346.32");
-    assert_false(is_stopped_by_old_data(&d));
+    assert_false(is_stopped_by_differing_paper(&d));
 }
 
 #define WAIVED ",'channel':'减免','transaction_no':'W1'"
@@ -319,24 +317,21 @@ static void what_would_stop_a_claim_stops_a_judged_sum(void **state)
     assert_int_equal(cause_of_stop(&d), STOP_UNMATCHED_MONEY);
 }
 
-static void set_time_of_upgrade(struct judged_desk *d, int64_t ms)
-{
-    struct db *db = litigation_of(d).db;
-    assert_ok(db_begin(db));
-    assert_ok(DB_RUN(db, "UPDATE news_mark SET until_ms = ?", ms));
-    assert_ok(db_commit(db));
-}
-
 static void what_a_release_passed_over_joins_the_list_of_old_stops(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_awarded(state);
     record_repayment(d.sued.loan, "2025-06-20", "2000.00", "0.00", WAIVED);
-    set_time_of_upgrade(&d, 4102444800000); /* in 2100 */
+    upgrade_from_release_without_stops(&d, NULL);
     assert_int_equal(cause_of_stop(&d), STOP_WAIVER);
-    assert_true(has_task(&d, CHECK_OLD_STOP) && !has_task(&d, CHECK_SUM_STOPPED));
+    assert_true(has_task(&d, CHECK_UPGRADE_STOP) && !has_task(&d, CHECK_SUM_STOPPED));
+    upgrade_bank(&d); /* The next upgrade leaves it there. */
+    assert_true(has_task(&d, CHECK_UPGRADE_STOP));
+    take_step(&d, balance_entry_mark_stop, STOP);
+    upgrade_bank(&d);
+    assert_true(!has_task(&d, CHECK_UPGRADE_STOP) && has_task(&d, CHECK_SUM_STOPPED));
     PAY(&d, "06-23", "112346.32");
+    upgrade_from_release_without_stops(&d, "2025-06-23");
     assert_int_equal(owed_today(&d), 0);
-    set_time_of_upgrade(&d, 0);
 }
 
 #define MEDIATED ACCEPTED "," ENTRY("decision", "05-06", ",'result':'mediation'")
@@ -380,7 +375,7 @@ static void an_early_publication_is_one_task_with_or_without_a_part(void **state
     take_step(&d, enter_judgment, "{}");
     read_debt(&d);
     assert_false(has_task(&d, CHECK_EARLY_SERVICE));
-    assert_true(has_task(&d, CHECK_SUM_STOPPED) || has_task(&d, CHECK_OLD_STOP));
+    assert_true(has_task(&d, CHECK_SUM_STOPPED));
 }
 
 int main(int argc, char **argv)
@@ -394,7 +389,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(what_a_balance_did_not_know_stops_the_sum_again),
         INSTALLED_TEST(a_balance_reopens_a_paid_debt_and_leaves_earlier_cash_alone),
         INSTALLED_TEST(an_early_publication_is_one_task_with_or_without_a_part),
-        INSTALLED_TEST(old_data_stops_only_an_unpaid_debt),
+        INSTALLED_TEST(a_differing_paper_stops_only_an_unpaid_debt),
         INSTALLED_TEST(a_waiver_stops_the_sum_until_a_balance_has_it),
         INSTALLED_TEST(a_waiver_stops_nothing_once_reversed_or_after_the_last_payment),
         INSTALLED_TEST(a_typed_number_proves_no_difference),
