@@ -207,7 +207,7 @@ def recorded_decisions(chain):
 
 
 def after_the_judgment(chain, case, ruling):
-    judgment = ("decision", "--days", "10", "--set", "result=judgment")
+    judgment = ("decision", "--days", "10", "--set", "result=judgment", "--set", "reason=提前开庭")
     check("a judgment is the judge's, with its paper", [
         case.enter("clerk", *judgment, "--file", ruling), case.enter("judge", *judgment),
         case.enter("judge", *judgment, "--file", ruling)] == [False, False, True])

@@ -29,7 +29,7 @@ def procedures(w):
                   w.command(w[opener], command, first))
         number = w[opener].ask(path, {"act": first, **answers})["number"]
         w.chain.wait_for_jobs()
-        for role, act in ((role, act) for role in acts for act in acts[role].split()):
+        for role, act in ((who, one) for who, own in acts.items() for one in own.split()):
             is_of_fund = act in ("fill", "release")
             yield Row(f"{path}:{act}", "no answers",
                       w.post(w[role], f"{path}/{'fund' if is_of_fund else number}/events",
