@@ -288,6 +288,16 @@ def check_second_instance(s, judge, clerk):
     check("which leave the effect to the first court", clerk.ask("appeals")["done"]["total"] == 1
           and s.judge.ask(s.case)["decision"]["can_confirm"] and "appeal" not in s.defendant_page())
     assert until(lambda: "enforce" in s.deadlines_by_code("bank"))
+
+    s.strike_docket_entry("appeal_decision")
+    until(lambda: "enforce" not in s.deadlines_by_code("bank"))
+    reports = codes(s).count("appeal_decision")
+    # Only the case system can report a decision without its result.
+    report_case_event(s.courts.case_port, s.number, "二审裁判", on=s.today)
+    until(lambda: codes(s).count("appeal_decision") > reports)
+    for place in (BANK, s.him, s.other):
+        s.add_docket_entry("final_served", party=place)
+    assert until(lambda: "enforce" in s.deadlines_by_code("bank"))
     s.add_docket_entry("decision", PDF + b"% retried\n", result="judgment", reason="发回重审")
     check("if it was a remand, the bank does not take the new judgment for final",
           until(lambda: "enforce" not in s.deadlines_by_code("bank")))
