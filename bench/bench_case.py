@@ -16,6 +16,7 @@ from typing import Any
 from support.bank.suit_corrections import BankWithWebUi
 from support.consortium import Consortium
 from support.loans.claim_examples import ExampleLoan, push_example_loans
+from support.suits.operative_forms import OfficerForm
 
 from bench_looks import TODAY, due, record
 from bench_pages import Browser, add_copies, make_originals, wait_until
@@ -106,9 +107,7 @@ def main() -> None:
         cases = {"before its hearing": make_long_case(desk, 1, []),
                  "in enforcement": make_long_case(desk, 2, JUDGMENT)}
         desk.sign_in_staff()
-        entered = desk.pages["yu"].ask("POST", f"suits/{cases['in enforcement']}/judged",
-                                       {"act": "in_full"})
-        assert entered[0] == 200, entered
+        OfficerForm(desk.pages["yu"], cases["in enforcement"]).submit(is_stated=True)
         add_copies(desk, suits)
         wait_until(lambda: due(chain) == 0, 2)
         for name, reference in cases.items():

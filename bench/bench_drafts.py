@@ -29,6 +29,7 @@ from support.court.judgment_pdfs import (
     unzip_drafts,
 )
 from support.court.undefended_cases import UndefendedCases
+from support.suits.operative_forms import JudgeForm
 
 from table import head, row
 
@@ -77,9 +78,9 @@ def measure_comparison(court: Any, drafts: list[bytes], folder: Path) -> None:
 
     def compare_all() -> None:
         for case in court.heard:
-            form = court.judge.ask(f"cases/ccb.sd/{case['reference']}/operative")
-            if not form["comparison"]["is_matching"]:
-                sys.exit(f"an unedited draft differs: {form['comparison']}")
+            beside = JudgeForm(court.judge, f"cases/ccb.sd/{case['reference']}").beside
+            if beside["state"] != "equal":
+                sys.exit(f"an unedited draft differs: {beside}")
 
     def read_all() -> None:
         for paper in papers:

@@ -22,6 +22,7 @@ from support.page_client import PageClient
 from support.services.round_trips import (
     CASE_ROUTES, CONFIGS, CountedBank, CourtWithWaitingSuits, RoundTripCounter, connect_through,
     fetch_page)
+from support.suits.operative_forms import OfficerForm
 from support.waiting import is_listening, until
 
 import bench_pages
@@ -67,7 +68,7 @@ def count_trips(server: Postgres) -> None:
         case = f"suits/{make_long_case(bank.desk, 1, JUDGMENT)}"
         bank.desk.sign_in_staff()
         officer = bank.desk.pages["yu"]
-        officer.ask("POST", f"{case}/judged", {"act": "in_full"})
+        OfficerForm(officer, case.removeprefix("suits/")).submit(is_stated=True)
         for loan in "new", "known":
             row(f"a single push for a {loan} loan", bank.of_push("HT-100"))
         for route in *CASE_ROUTES, "/days?next=todo":

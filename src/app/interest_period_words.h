@@ -4,7 +4,7 @@
 #include "litigation/judged/operative_part.h"
 
 /* Returns whether the part's interest is one set of named rates from the day after its sums. Papers
- * and files then have their released form, for which *out holds the values. */
+ * then print the rates together and files can have the type v1, for which *out holds the values. */
 bool interest_period_words_are_undated(const struct operative_part *p, struct memory_pool *pool,
                                        struct undated_interest *out);
 /* Appends one period, such as "自2026年2月2日起，以未还本金为基数，按年利率5.4%". */

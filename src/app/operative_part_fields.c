@@ -18,22 +18,6 @@ static const struct form_field_display_condition if_named = {"runs", {"按另定
                                                  if_plan = {"instalments", {NULL}};
 static const struct form_field dated_columns[] = {
     {"on", "日期", .type = TYPED_ANY_DAY}, {"amount", "金额", .type = TYPED_MONEY}, {0}};
-static const struct form_field rate_columns[] = {
-    {"on", "计息对象", TYPED_CHOICE, .choices = FORM_CHOICES({"本金", NULL}, {"利息", NULL}),
-     .error_message = "须为“本金”或“利息”"},
-    {"amount", "基数", .type = TYPED_MONEY},
-    {"rate", "利率", RATE},
-    {0}};
-
-#define SUPERSEDED "已由“计息分段”取代；同时填写的，以此项为准。"
-const struct form_field operative_part_undated_fields[] = {
-    {"rate", "另定利率", RATE, OPTIONAL, .when = &if_named, .hint = SUPERSEDED},
-    {"interest_rate", "欠息的利率", RATE, OPTIONAL, .when = &if_named, .hint = SUPERSEDED},
-    {"rates", "分笔计息", TYPED_ROWS, OPTIONAL, .when = &if_named, .hint = SUPERSEDED,
-     .columns = rate_columns, .lines_max = OPERATIVE_ACCRUALS_MAX},
-    {"bases", "分段计息", TYPED_ROWS, OPTIONAL, .hint = SUPERSEDED, .columns = dated_columns,
-     .lines_max = OWED_BASES_MAX},
-    {0}};
 
 /* A first day or base may be a word, so app/form/interest_period_form.c reads their texts. */
 static const struct form_field period_columns[] = {

@@ -51,8 +51,6 @@ static inline bool operative_part_field_is_recorded(const struct operative_part_
 {
     return f->type != MEMBER_NONE && f->form.key != NULL;
 }
-/* Released requests have these fields in place of `periods`. No page shows them. */
-extern const struct form_field operative_part_undated_fields[];
 
 /* Returns the member's value, or the length of a text or list. */
 int64_t operative_part_field_number(const struct operative_part_field *f,

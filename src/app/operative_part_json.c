@@ -50,7 +50,8 @@ json_t *interest_periods_encode(struct interest_periods list)
     return rows;
 }
 
-json_t *undated_rates_encode(struct interest_periods rates, struct awarded_sums sums)
+/* Encodes the member `accrues` of the type v1, which interest_periods_decode reads too. */
+static json_t *undated_rates_encode(struct interest_periods rates, struct awarded_sums sums)
 {
     json_t *rows = json_array();
     POOL_EACH(row, rates)
@@ -104,18 +105,18 @@ json_t *operative_part_to_json(const struct operative_part *p)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
     struct undated_interest             undated;
-    const bool is_released = interest_period_words_are_undated(p, &pool, &undated) &&
-                             p->fee_part_to_plaintiff == 0 && !p->skips_repayment;
+    const bool fits_v1 = interest_period_words_are_undated(p, &pool, &undated) &&
+                         p->fee_part_to_plaintiff == 0 && !p->skips_repayment;
     const bool is_agreed = p->document_kind == DECIDED_BY_SETTLEMENT;
     if (pool_check_for_failed_allocation(&pool) != GZ_OK) return NULL;
     json_t *json = JSON_OBJECT_OF(
-        PUT("type", is_released          ? OPERATIVE_TYPE
+        PUT("type", fits_v1              ? OPERATIVE_TYPE
                     : p->skips_repayment ? OPERATIVE_SKIPPING_TYPE
                                          : OPERATIVE_PERIODS_TYPE),
         PUT_IF(is_agreed, "kind", kind_codes[p->document_kind]),
-        PUT_IF(is_released, "accrues", undated_rates_encode(undated.rates, p->sums)),
-        PUT_IF(is_released && undated.bases.n > 0, "bases", dated_amounts_encode(undated.bases)),
-        PUT_IF(!is_released, "periods", interest_periods_encode(p->periods)),
+        PUT_IF(fits_v1, "accrues", undated_rates_encode(undated.rates, p->sums)),
+        PUT_IF(fits_v1 && undated.bases.n > 0, "bases", dated_amounts_encode(undated.bases)),
+        PUT_IF(!fits_v1, "periods", interest_periods_encode(p->periods)),
         PUT_IF(p->interest_end != UNTIL_PAID, "accrues_until",
                p->interest_end == UNTIL_NAMED_DAY ? json_of_date(date_of_days(p->interest_until))
                                                   : json_string(end_codes[p->interest_end])),

@@ -6,8 +6,7 @@
 #include "litigation/judged/operative_part.h"
 
 #define OPERATIVE_TYPE "guzheng/operative/v1"
-/* A part whose interest needs `periods`, or whose fee has two payees, has this type. A released
- * bank does not accept it. */
+/* A part whose interest needs `periods`, or whose fee has two payees, has this type. */
 #define OPERATIVE_PERIODS_TYPE "guzheng/operative/v2"
 #define OPERATIVE_SLOT         "operative_part"
 enum { OPERATIVE_FILE_MAX = 256 * 1024 };
@@ -26,8 +25,6 @@ enum gz_err operative_part_from_json(const json_t *json, struct memory_pool *poo
 json_t *interest_periods_encode(struct interest_periods list);
 bool    interest_periods_decode(const json_t *rows, int days_per_year, struct memory_pool *pool,
                                 struct interest_periods *out);
-/* Encodes the released member `accrues`, which interest_periods_decode reads too. */
-json_t *undated_rates_encode(struct interest_periods rates, struct awarded_sums sums);
 json_t *dated_amounts_encode(struct dated_sums list);
 bool    dated_amounts_decode(const json_t *rows, struct memory_pool *pool, struct dated_sums *out);
 json_t *collateral_priorities_encode(struct collateral_priorities list);

@@ -13,7 +13,7 @@ static const char *const kind_codes[] = {"contradicted", "exceeds",  "held",
 const char *paper_outcome_label(const struct operative_part *p)
 {
     if (p->is_compared) return "与文书主文一致";
-    /* A released request can leave a value that nobody has held against the paper. */
+    /* A part of an older release can have a value that nobody has held against the paper. */
     if (paper_outcome_has(p->outcome, REMARK_UNEXPLAINED) ||
         paper_outcome_has(p->outcome, REMARK_SUPPLIED))
         return "未经比对";

@@ -260,8 +260,7 @@ def papers(w):
           and not any("民事判决书" in task for task in w.tasks("A")), notice)
     form = w.page("judge", "GET", f"{case}/operative")[1]
     check("确认判项 compares with it, and finds orders in the case system's own words",
-          form["paper"] == file["sm3"] and form["paper_form"]["state"] == "read"
-          and form["comparison"]["needs_reason"], form)
+          form["paper"] == file["sm3"] and form["paper_form"]["state"] == "read", form)
     is_shown_early = file["sm3"] in json.dumps(visitor.call("GET", "suit")[1])
     w.tell("A", "裁判送达", who="李四", result="已签收")
     w.told("A", "decision_served")

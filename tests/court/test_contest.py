@@ -20,6 +20,7 @@ from support.court.court_commands import CourtCommands
 from support.court.court_restore import CourtPageClient
 from support.court.docket_form import send_step
 from support.court.judgment_files import prefilled_values
+from support.suits.operative_forms import JudgeForm
 from support.waiting import until
 
 CONTRACT, DRAWDOWN, TERM, RATE, REPAYMENT, SUM, GUARANTEE, COSTS = (
@@ -243,7 +244,7 @@ def acceleration(case):
     check("the docket words the new findings",
           len(texts) == 5 and "日提前到期" in texts[1] and "复利不予支持" in texts[2], texts)
     wanted = {"principal": parts["principal"], "penalty": parts["penalty"], "compound": "0.00",
-              "days": "15", "fee": "1000.00", "fee_direct": "直接向原告支付",
+              "days": "15", "fee": "1000.00", "fee_to_bank": "1000.00",
               f"liable.{case.guarantor}": "连带责任"}
     for who in ("judge", "colleague"):
         known = {field["key"]: field.get("known") for field in case.get("operative", who)["fields"]}
@@ -258,21 +259,20 @@ def remand(case):
         answer = case.call("colleague", "docket", {"code": code, **members}, scan)
         assert answer[0] == 200, answer
 
-    first = prefilled_values(case.get("operative")) | {
-        "rate": "年利率27%", "uncompared_reason": "扫描件", f"liable.{case.borrower}": "还款"}
-    answer = case.call("judge", "operative", first)
+    form = JudgeForm(case.staff["judge"], f"cases/ccb.sd/{case.reference}")
+    answer = form.send({"periods": "本金 合同 合同 年利率27%", f"liable.{case.borrower}": "还款"})
     check("a rate above 24 % is confirmed as the paper names it", answer[0] == 200, answer)
     enter("appeal", party=case.borrower)
     enter("appeal_decision", result="remanded")
     check("a remand leaves no part to confirm",
-          case.call("judge", "operative", first)[0] == 409)
+          form.send(only_typed=True)[0] == 409)
     enter("assigned", judge="colleague2")
     case.find(f"party-{case.guarantor}", "colleague", result="none")
     enter("decision", RULING + b"%retrial", result="judgment", days="20")
     known = prefilled_values(case.get("operative", "colleague"))
     check("the judgment after a remand has its own award",
           known[f"liable.{case.guarantor}"] == "不承担责任"
-          and known["periods"] != first["periods"], known)
+          and "27%" not in known["periods"], known)
 
 
 def service_and_silence(case):

@@ -2,7 +2,8 @@
 remains takes effect on the same day as in the other lives, and the bank applies to enforce it."""
 from support.bank.staff_forms import progress_entry
 from support.court.docket_form import enter_step
-from support.court.judgment_files import make_court_pdf, prefilled_values
+from support.court.judgment_files import make_court_pdf
+from support.suits.operative_forms import JudgeForm
 from support.year.borrower import BANK, BORROWER
 
 from disorder_hands import LateTrial
@@ -184,8 +185,7 @@ class AppealHands(MoneyHands):
             yield from super().confirm_part(life, one)
             return
         trial = LateTrial(self.courts, life, one.on)
-        life.first_form = life.first_form or prefilled_values(
-            trial.judge.ask(f"cases/{trial.name}/operative"))
+        life.first_form = life.first_form or JudgeForm(trial.judge, f"cases/{trial.name}").offered
         liable = {f"liable.{trial.place_of(party)}": "还款" if party == BORROWER else "连带责任"
                   for party in life.party_names}
         trial.confirm_part(**life.first_form | liable | {

@@ -4,8 +4,9 @@ from types import SimpleNamespace
 
 from support.bank.staff_forms import progress_entry
 from support.court.docket_form import enter_step
-from support.court.judgment_files import draft_to_pdf, prefilled_values
+from support.court.judgment_files import draft_to_pdf
 from support.evidence_client import Api
+from support.suits.operative_forms import MediationForm
 from support.year.borrower import BANK, BORROWER, GUARANTOR
 from support.year.court_case import ENDS, SAYS, WORDS
 
@@ -19,8 +20,6 @@ from suit_year_staff import REASON
 TITLES = {"enter_served": "送达", "enter_effective": "生效", "confirm_difference": "差额",
           "hand_in": "起诉"}
 ALL_DUE = "其余各期一并到期"
-# A penalty that differs from the paper, or exceeds the claim, needs a reason of its own.
-WITH_REASON = {"beside_paper": "1", "reason.penalty": "原件如此"}
 
 
 class LateTrial(Trial):
@@ -120,7 +119,7 @@ class Hands:
         assert said["entered"] == 1, said
 
     def accept_judgment(self, life, _step):
-        yield lambda: "in_full" in str(self.office.judged(life)["stages"])
+        yield lambda: self.office.may_state_in_full(life)
         self.office.press_judged(life, "judgment", fee=yuan(life.owed_fee))
 
     def accept_part(self, life, _step):
@@ -130,8 +129,7 @@ class Hands:
 
     def type_part(self, life, step):
         self.office.press_judged(life, "judgment", fee=yuan(life.owed_fee), reason=REASON,
-                                 penalty=yuan(life.suit.claim.penalty + SLIPS[step.about]),
-                                 **WITH_REASON)
+                                 penalty=yuan(life.suit.claim.penalty + SLIPS[step.about]))
 
     def type_terms(self, life, _step):
         """The form starts from the plan."""
@@ -288,18 +286,17 @@ class Hands:
         """The form of a replacement starts from the part before it."""
         is_typed = step.about != RIGHT or life.parts.at_court
         LateTrial(self.courts, life, step.on).confirm_part(
-            **{"penalty": yuan(life.suit.claim.penalty + SLIPS[step.about])} if is_typed else {},
-            **{"uncompared_reason": "见补正裁定"} if step.about != RIGHT else {})
+            **{"penalty": yuan(life.suit.claim.penalty + SLIPS[step.about])} if is_typed else {})
         yield lambda: self.is_at_bank(life)
         yield lambda: "正在接收" not in str(self.office.judged(life)["stages"])
 
     def issue(self, life, step):
         """出具调解书, with the form and the draft as they come."""
         trial = LateTrial(self.courts, life, step.on)
-        route, judge = f"cases/{trial.name}/mediation", trial.judge
-        answers = {**prefilled_values(judge.ask(route)), "reason": "代承办法官出具"}
-        paper = draft_to_pdf(judge.ask(f"{route}/draft", answers))
-        assert judge.ask(route, answers, "paper/1", ("调解书.pdf", paper))["is_compared"]
+        form = MediationForm(trial.judge, f"cases/{trial.name}")
+        typed = {"reason": "代承办法官出具"}
+        form.paper = draft_to_pdf(form.draft(typed))
+        assert form.submit(typed, only_typed=True)["is_compared"]
         yield lambda: self.is_at_bank(life)
 
     def mediated(self, life, step):

@@ -157,7 +157,7 @@ class MoneyHands(Hands):
         if life.story != "remainder":
             yield from super().accept_judgment(life, step)
             return
-        yield lambda: "in_full" in str(self.office.judged(life)["stages"])
+        yield lambda: self.office.may_state_in_full(life)
         self.office.press_judged(life, "judgment", principal="80000", not_due="320000", fee="0",
                                  interest="0", penalty="0", compound="0", runs="不再计息")
 

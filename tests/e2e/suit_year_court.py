@@ -5,8 +5,9 @@ from typing import Any
 
 from support.case_system_events import decide_motion, report_case_event
 from support.court.docket_form import enter_step
-from support.court.judgment_files import draft_to_pdf, prefilled_values
+from support.court.judgment_files import draft_to_pdf
 from support.loans.scripted_loan import CourtStaffClient
+from support.suits.operative_forms import JudgeForm
 from support.waiting import until
 from support.year.borrower import BANK, BORROWER, GUARANTOR, days
 from support.year.court_case import ENDS, SAYS, WORDS
@@ -270,12 +271,8 @@ class Trial:
                    ("判决书.pdf", paper))
 
     def confirm_part(self, **typed):
-        """确认判项. The judge adds only the reasons that the form requires."""
-        route = f"cases/{self.name}/operative"
-        form = self.judge.ask(route)
-        reasons = {field["key"]: "已核对文书" for field in form["fields"]
-                   if field["key"].endswith("reason") and not field.get("optional")}
-        self.judge.ask(route, {**prefilled_values(form), **reasons, **typed})
+        """确认判项."""
+        JudgeForm(self.judge, f"cases/{self.name}").submit(typed)
 
     def judge_by_draft(self):
         """The defendants pay their share of the fee to the bank, as under the other judgments."""

@@ -3,7 +3,7 @@ what the page behind it says. Only what no page can know comes from the script: 
 that came by post, and the errands of a loan."""
 from collections import Counter
 
-from support.court.judgment_files import explain_answers, prefilled_values
+from support.suits.operative_forms import OfficerForm
 from support.waiting import until
 from support.year.borrower import BANK, BORROWER, days
 
@@ -181,8 +181,17 @@ class Office:
 
     def press_judged(self, loan, key, **values):
         reference = loan.suit.reference
-        self.act(f"suits/{reference}/judged", offered(self.judged(loan), key), values,
-                 [f"/suits/{reference}?view=course"])
+        act = offered(self.judged(loan), key)
+        if key in ("judgment", "settlement"):
+            form = OfficerForm(self.officer, reference, key)
+            act = form.act | {"fields": form.fields}
+            values = {name: value for name, value in form.answers(values).items()
+                      if name in values or value != form.offered.get(name, "")}
+        self.act(f"suits/{reference}/judged", act, values, [f"/suits/{reference}?view=course"])
+
+    def may_state_in_full(self, loan):
+        has_form = any(act["key"] == "judgment" for act in acts_in(self.judged(loan)))
+        return has_form and "statement" in OfficerForm(self.officer, loan.suit.reference).beside
 
     def type_part(self, loan, key, **decided):
         """The form proposes nothing of the claim. The paper gives it all, but for `decided`."""
@@ -194,10 +203,7 @@ class Office:
             "runs_until": "实际清偿之日", "fee_bearers": "各被告",
             **{f"liable.{n}": "还款" if party == BORROWER else "连带责任"
                for n, party in enumerate(loan.party_names, 1)}} | decided
-        proposed = {"act": key, **prefilled_values(offered(self.judged(loan), key))}
-        route = f"suits/{suit.reference}/judged/reading"
-        self.press_judged(loan, key, **explain_answers(
-            lambda answers: self.officer.ask(route, proposed | answers), typed))
+        self.press_judged(loan, key, **typed)
 
     def enter_settlement(self, loan):
         debt = SettledDebt(loan.note, loan.suit, loan.detours)

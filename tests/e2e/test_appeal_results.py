@@ -9,7 +9,8 @@ from support.case_system_events import report_case_event
 from support.consortium import Checks, Consortium
 from support.court.court_client import sm3
 from support.court.docket_form import enter_step, send_step
-from support.court.judgment_files import make_court_pdf, prefilled_values
+from support.court.judgment_files import make_court_pdf
+from support.suits.operative_forms import JudgeForm, OfficerForm, adopt_court_part
 from support.suits.served_suit import BANK, ServedSuit
 from support.waiting import until
 
@@ -104,20 +105,11 @@ class Suit(ServedSuit):
 
     def confirm(self, by=None, **typed):
         """The judge confirms the operative part, and the officer accepts it. Returns the sums."""
-        route = f"{self.case}/operative"
-        (by or self.judge).ask(route, {
-            **prefilled_values(self.judge.ask(route)), "reason": "按文书",
-            f"liable.{self.other}": "还款", f"liable.{self.him}": "连带责任",
-            "uncompared_reason": "已核对文书", **typed})
+        JudgeForm(by or self.judge, self.case).submit(
+            {f"liable.{self.other}": "还款", f"liable.{self.him}": "连带责任", **typed})
         self.chain.wait_for_jobs()
-        act = self.officer.ask(f"{self.route}/judged")["stages"][-1]["acts"][0]
-        assert act["name"] == "采用法院判项", act
-        self.press(act)
+        adopt_court_part(self.officer, self.reference)
         return dict.fromkeys(NO_SUMS, self.judge.ask(self.case)["operative"]["confirmed"]["total"])
-
-    def press(self, act):
-        self.officer.ask(f"{self.route}/judged", {**prefilled_values({"fields": [], **act}),
-                                                  **act.get("with", {}), "act": act["key"]})
 
     def enter_at_bank(self, event, proof=None, **members):
         return self.officer.send(f"{self.route}/days", progress_entry({
@@ -339,18 +331,18 @@ def check_papers(s, sums):
 
 
 def check_new_parts(s):
-    first = prefilled_values(s.judge.ask(f"{s.case}/operative"))
+    first = JudgeForm(s.judge, s.case).offered
     with s.without_result():
         s.expect("without a result the sum is stopped", **NO_SUMS, bank_tasks={"sum_stopped"},
                  bank_acts=["judgment", "upheld", "settlement", "correction"],
                  phone_day="2027-01-11")
-        s.press({"key": "upheld"})
+        s.officer.ask(f"{s.route}/judged", {"act": "upheld"})
         s.expect("until the officer answers", bank_tasks=set(), bank="paying")
         s.add_docket_entry("appeal_decision", result="changed")
         s.expect("the court's result prevails", **NO_SUMS, bank_tasks={"part_due"},
                  party="appeal_decided", phone_ground="judgment")
         check("a changed judgment's form has no old sum, and nobody enters a second result",
-              "principal" not in prefilled_values(s.judge.ask(f"{s.case}/operative"))
+              "principal" not in JudgeForm(s.judge, s.case).offered
               and s.try_add_docket_entry(s.above, "appeal_decision", result="upheld")[0] == 409
               and s.enter_at_bank("appeal_decided", result="upheld")[0] == 409)
         s.expect("the new part counts on all sides",
@@ -368,7 +360,7 @@ def check_new_parts(s):
 
 
 def check_late_results(s, sums):
-    first = prefilled_values(s.judge.ask(f"{s.case}/operative"))
+    first = JudgeForm(s.judge, s.case).offered
     with s.without_result():
         s.confirm(**first)
         s.add_docket_entry("appeal_decision", result="changed")
@@ -376,8 +368,7 @@ def check_late_results(s, sums):
                  court_due=True)
     s.strike_docket_entry("appeal_decision")
     with s.by_hand("changed"):
-        act = s.officer.ask(f"{s.route}/judged")["stages"][-1]["acts"][0]
-        s.press(act | {"with": act.get("with", {}) | {"penalty": "3", "reason": "改判"}})
+        OfficerForm(s.officer, s.reference).submit({"penalty": "3"})
         with s.by_form("upheld"):
             s.expect("the court's 维持原判 voids the officer's changed sums", **sums)
             s.add_docket_entry("correcting_ruling", make_court_pdf(["应予补正。"]))
@@ -395,13 +386,8 @@ def order_to_pay(s, days, penalty):
 
 
 def check_changed_form(s):
-    route = f"{s.case}/operative"
-
     def confirm(**typed):
-        form = s.judge.ask(route)
-        known = {f["key"]: f["known"] for f in form["fields"]
-                 if "known" in f and not f.get("is_superseded")}
-        return s.judge.send(route, known | {"beside_paper": "1", **typed})
+        return JudgeForm(s.judge, s.case).send(typed, only_typed=True)
 
     paper = make_court_pdf([
         "云汀市中级人民法院", "民事判决书", SECOND, f"上诉人：{s.name}，男。", "判决如下：",

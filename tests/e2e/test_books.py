@@ -15,6 +15,7 @@ from support.consortium import PROGRAM, Checks, Consortium
 from support.evidence_client import Api
 from support.suits import motions
 from support.suits.defendant_phone_checks import DefendantPhone
+from support.suits.operative_forms import OfficerForm
 from support.suits.settlements import pdf_text
 from support.waiting import is_listening, until
 from support.year.simulation import set_simulated_date
@@ -320,7 +321,7 @@ def check_judged_debt(bank, loan):
     route = f"suits/{loan.reference}/judged"
     loan.hand_in()
     loan.enter("decided", days="0")
-    loan.ask(route, {"act": "in_full"})
+    OfficerForm(loan.bank.officer, loan.reference).submit(is_stated=True)
     loan.enter("effective", until=str(day(0)))
     debt = owed()
     check("a judgment in full runs on from the books", debt["given"]["total"] == "157875.00"

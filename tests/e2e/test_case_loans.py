@@ -12,6 +12,7 @@ from support.court.judgment_files import prefilled_values
 from support.loans.scripted_loan import ScriptedLoan, StaffClient
 from support.suits.lived_suit import InstalmentLoan, Life
 from support.suits.motions import motion_api_path
+from support.suits.operative_forms import OfficerForm
 from support.suits.settlements import pdf_text
 from support.waiting import is_listening, until
 from support.year.simulation import set_simulated_date
@@ -249,9 +250,8 @@ def check_phone(life):
              "生效日": "2026.3.23", "履行期限届满日": "2026.3.24"}
     own, other = import_rows(life, row(life.loan.loan.number, 10, "", **cells, **NO_BALANCE),
                              row("K-2", 10, "1000", **cells, **NO_INTEREST, 余额基准日="2026.3.24"))
-    offer = next(act for act in stage(life, own, "judgment")["acts"] if act["key"] == "judgment")
-    life.officer.ask(f"suits/{own}/judged", prefilled_values(offer) | {
-        "act": "judgment", "principal": "900000", "counted_until": "2026-03-11", "runs": "不再计息",
+    OfficerForm(life.officer, own).submit({
+        "principal": "900000", "counted_until": "2026-03-11", "runs": "不再计息", "days": "1",
         "day_base": "360", **dict.fromkeys(("interest", "penalty", "compound", "costs", "fee"), "0")
     })
     life.chain.wait_for_jobs()
@@ -267,9 +267,8 @@ def check_deducted_payment(life):
     judged, other = import_rows(life, row("L-1", 95, "", **RECENT | NO_BALANCE),
                                 row("L-2", 95, "10000", **RECENT))
     route = f"suits/{judged}/judged"
-    offer = next(act for act in stage(life, judged, "judgment")["acts"] if act["key"] == "judgment")
-    life.officer.ask(route, prefilled_values(offer) | {
-        "act": "judgment", "principal": "10000", "counted_until": "2025-05-01", "runs": "不再计息",
+    OfficerForm(life.officer, judged).submit({
+        "principal": "10000", "counted_until": "2025-05-01", "runs": "不再计息", "days": "10",
         "day_base": "360", **dict.fromkeys(("interest", "penalty", "compound", "costs", "fee"), "0")
     })
     for on, amount in (("2025-05-10", "1000"), ("2025-05-20", "3000")):

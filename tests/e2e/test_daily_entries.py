@@ -8,8 +8,8 @@ from support.bank.ledger_bank import ENFORCED, JUDGED, PENDING, LedgerBank, case
 from support.bank.sheet_import import SheetImport
 from support.bank.staff_forms import progress_entry, repayment
 from support.consortium import ROOT, Checks, Consortium
-from support.court.judgment_files import prefilled_values
 from support.evidence_client import Api
+from support.suits.operative_forms import OfficerForm
 from support.year.simulation import set_simulated_date
 
 from documents import TEMPLATE_VERSION, TEMPLATES
@@ -167,10 +167,8 @@ def check_receipts_under_contract(bank):
 def enter_judgment(bank, suit, on):
     bank.officer.must_send(f"suits/{suit}/days", progress_entry({
         "event": "decided", "on": on, "suit": suit, "reason": "对照判决书"}))
-    stages = bank.officer.must_send(f"suits/{suit}/judged")["stages"]
-    offer = next(act for stage in stages for act in stage["acts"] if act["key"] == "judgment")
-    bank.officer.must_send(f"suits/{suit}/judged", prefilled_values(offer) | {
-        "act": "judgment", "principal": "100000", "interest": "4000", "fee": "1000", "days": "10",
+    OfficerForm(bank.officer, suit).submit({
+        "principal": "100000", "interest": "4000", "fee": "1000", "days": "10",
         "counted_until": "2026-09-30", "runs": "不再计息", "day_base": "360",
         **dict.fromkeys(("penalty", "compound", "costs"), "0")})
 
@@ -230,12 +228,9 @@ def push_principal(bank, contract, number, on, amount):
 def award(bank, suit, principal_cut=0):
     bank.officer.must_send(f"suits/{suit}/days", progress_entry({
         "event": "decided", "on": str(TODAY), "suit": suit, "reason": "对照判决书"}))
-    stages = bank.officer.must_send(f"suits/{suit}/judged")["stages"]
-    known = prefilled_values(
-        next(act for stage in stages for act in stage["acts"] if act["key"] == "judgment"))
-    bank.officer.must_send(f"suits/{suit}/judged", known | {
-        "act": "judgment", "days": "10", "runs": "不再计息",
-        "principal": str(Decimal(known["principal"]) - principal_cut)})
+    form = OfficerForm(bank.officer, suit)
+    form.submit({"days": "10", "runs": "不再计息",
+                 "principal": str(Decimal(form.offered["principal"]) - principal_cut)})
 
 
 def check_late_repayments(bank):

@@ -18,6 +18,7 @@ from support.loans.scripted_loan import ScriptedLoan
 from support.suits import motions
 from support.suits.defendant_phone_checks import DefendantPhone
 from support.suits.lived_suit import JUDGE, Life, accelerate
+from support.suits.operative_forms import OfficerForm
 from support.waiting import until
 from support.year.simulation import set_simulated_date, simulated_unix_time
 
@@ -240,7 +241,7 @@ def amend_and_decide(life, online, twin):
 
 def grant_at_counter(counter, through_service):
     counter.enter("decided", HEARD, days="10")
-    counter.ask(f"suits/{counter.suit}/judged", {"act": "in_full"})
+    OfficerForm(counter.life.officer, counter.suit).submit(is_stated=True)
     given = counter.ask(f"suits/{counter.suit}/judged")["debt"]["given"]
     check("a claim granted in full bears the penalty rate only from its service",
           (given["counted_until"], given["total"]) == (str(SERVED), through_service), given)
@@ -259,12 +260,8 @@ def grant_at_counter(counter, through_service):
 def grant_as_filed(counter, periods):
     """Corrects the orders to the complaint's sums with these periods, and returns the debt."""
     route = f"suits/{counter.suit}/judged"
-    judged = counter.ask(route)
-    correction = next(act for stage in judged["stages"] for act in stage.get("acts", [])
-                      if act["key"] == "judgment")
-    asked = judged["debt"]["asked"]
-    counter.ask(route, {
-        **prefilled_values(correction), **correction["with"], "act": "judgment", "reason": "按文书",
+    asked = counter.ask(route)["debt"]["asked"]
+    OfficerForm(counter.life.officer, counter.suit).submit({
         **{key: asked[key] for key in ("interest", "penalty", "compound", "counted_until")},
         "runs": "按另定的年利率", "periods": periods})
     return counter.ask(route)["debt"]["owed"]["total"]

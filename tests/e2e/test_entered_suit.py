@@ -13,6 +13,7 @@ from support.bank.staff_forms import motion_step, progress_entry
 from support.consortium import Checks, Consortium, free_ports
 from support.court.judgment_files import make_court_pdf, prefilled_values
 from support.suits import motions
+from support.suits.operative_forms import OfficerForm
 from support.suits.settlements import pdf_text
 from support.waiting import is_listening, until
 
@@ -349,9 +350,7 @@ def check_parties_and_status(w, case):
 def check_orders(w, case):
     orders = {"principal": "100000", "interest": "5000", "penalty": "0", "compound": "0",
               "costs": "0", "fee": "0", "counted_until": today(-400), "day_base": "360"}
-    offer = case.offer(w.yu, "judgment")
-    known = {f["key"]: f["known"] for f in offer["fields"] if "known" in f}
-    answer = case.act("judgment", **{**known, **orders}, runs="不再计息")
+    answer = OfficerForm(w.yu, case.suit).send(orders | {"runs": "不再计息", "days": "10"})
     w.check("orders are entered without a claim to compare with", answer[0] == 200
             and "全部支持" not in str(w.yu.must_send(f"{case.path}/judged")["stages"])
             and case.debt()["owed"]["principal"] == "100000.00", answer)
@@ -364,19 +363,17 @@ def check_late_paper(w, case):
             "示范县人民法院", "民事判决书", number, "原告：示范银行。", "判决如下：",
             "被告石青禾于本判决生效后十日内归还原告本金20000元。", "如不服本判决，可以上诉。"])
 
-    route, reading = f"{case.path}/judged", f"{case.path}/judged/reading"
+    route = f"{case.path}/judged"
     refused = w.yu.send(route, {"act": "paper"}, proof=paper("（2025）示0101民初78号"))
     w.check("another case's judgment is refused", refused[0] == 400 and "案号" in str(refused),
             refused)
-    read = w.yu.must_send(reading, {"act": "judgment"}, proof=paper(NUMBER))["paper_form"]
-    w.check("a paper is read without being stored", "stopped" not in case.debt()
-            and [one["field"] for one in read["reasons"]][:1] == ["principal"], read)
+    w.check("and stops nothing", "stopped" not in case.debt(), case.debt())
     w.yu.must_send(route, {"act": "paper"}, proof=paper(NUMBER))
-    form = w.yu.must_send(reading, {"act": "judgment"})
-    known = {field["key"]: field.get("known") for field in form["fields"]}
+    form = OfficerForm(w.yu, case.suit)
     w.check("a stored paper stops the sum, and fills the form beside it", "stopped" in case.debt()
-            and known["principal"] == "20000.00"
-            and "20000" in pdf_text(w.yu.must_send(form["paper"].removeprefix("/api/"))), form)
+            and form.offered["principal"] == "20000.00"
+            and "20000" in pdf_text(w.yu.must_send(form.page["paper"].removeprefix("/api/"))),
+            form.page)
 
 
 def check_released(w, case):

@@ -15,13 +15,14 @@ from support.bank.case_commands import CaseCommands
 from support.bank.staff_forms import repayment
 from support.consortium import Checks, Consortium
 from support.court.docket_form import enter_step, send_step
-from support.court.judgment_files import explain_answers, prefilled_values, remove_draft_marks
+from support.court.judgment_files import remove_draft_marks
 from support.court.judgment_pdfs import text_to_pdf
 from support.defendant_portal import DefendantPortal
 from support.loans.scripted_loan import PASSWORD
 from support.suits import motions
 from support.suits.defendant_phone_checks import DefendantPhone
 from support.suits.imported_suits import ImportedSuits
+from support.suits.operative_forms import JudgeForm, OfficerForm, adopt_court_part
 from support.suits.settlements import pdf_text
 from support.waiting import until
 from support.year.simulation import set_simulated_date, simulated_unix_time
@@ -101,7 +102,7 @@ class Suit:
                    ("判决书.pdf", text_to_pdf(text)))
         for place in self.life.places(self.reference):
             enter_step(self.life.clerk, self.case, {"code": "decision_served", "party": place})
-        return self.life.judge.ask(f"{self.case}/operative")
+        return JudgeForm(self.life.judge, self.case)
 
     def seal_own_order(self, principal, day, interest):
         name = self.loan["用信主体"]
@@ -110,9 +111,6 @@ class Suit:
                          + OWN_ORDER.format(name=name, principal=principal, day=day,
                                             interest=interest)
                          + "如不服本判决，可以在判决书送达之日起十五日内提起上诉。")
-
-    def confirm(self, answers):
-        self.life.judge.ask(f"{self.case}/operative", answers)
 
     def type_of_sent_part(self):
         _, status = CaseCommands(self.life.chain).ask("officer", "status", password=PASSWORD)
@@ -127,10 +125,7 @@ class Suit:
                 for act in stage["acts"] if act["key"] == key]
 
     def adopt(self):
-        act = until(lambda: [one for one in self.offered("judgment")
-                             if one["name"] == "采用法院判项"])[0]
-        self.life.officer.ask(self.judged,
-                              {**prefilled_values(act), **act["with"], "act": "judgment"})
+        adopt_court_part(self.life.officer, self.reference)
 
     def debt(self):
         return self.life.debt(self.reference)
@@ -219,7 +214,7 @@ def try_disputed_suit(suit):
     suit.hear()
     check_draft_with_gaps(suit)
     form = find_balance(suit)
-    suit.confirm(prefilled_values(form))
+    form.submit(only_typed=True)
     suit.adopt()
     check("clerk and defendant see the judged sum", suit.on_party_page()["total"]
           == suit.life.clerk.ask(suit.case)["operative"]["confirmed"]["total"] == "138037.00")
@@ -238,7 +233,7 @@ def check_scan_of_draft_with_gaps(suit):
     suit.find("save", issue="topic-6", result="partly", text=REASON)
     form = suit.seal("已签章")
     check("the claim does not stand in for a draft without sums",
-          "statement" not in form["paper_form"] and "principal" not in prefilled_values(form), form)
+          "statement" not in form.beside and "principal" not in form.offered, form.page)
 
 
 def deduct_in_own_order(suit, interest="4644"):
@@ -250,13 +245,12 @@ def deduct_in_own_order(suit, interest="4644"):
 
 def check_adopted_repayment_travels(suit):
     form = deduct_in_own_order(suit)
-    known = prefilled_values(form) | {"beside_paper": "2"}
     check("the judge's form proposes the day of the adopted repayment",
-          known.get("deducted_until") == "2026-03-25" and "5,000.00" in str(form["paper_form"]),
-          form)
-    status, answer = suit.life.judge.send(f"{suit.case}/operative", known | {"deducted_until": ""})
+          form.offered.get("deducted_until") == "2026-03-25" and "5,000.00" in str(form.beside),
+          form.page)
+    status, answer = form.send({"deducted_until": ""})
     check("and does not go without it", status == 400 and "还款扣减截止日" in str(answer), answer)
-    suit.confirm(known)
+    form.submit(only_typed=True)
     suit.adopt()
     check("the repayment is deducted once", suit.owed() == (DEDUCTED_SUMS[0],) * 2, suit.debt())
     check("and the part needs no later type", suit.type_of_sent_part() == "guzheng/operative/v1")
@@ -271,8 +265,7 @@ def check_earlier_repayment_is_not_swallowed(suit):
     suit.find("decline", keys=[earlier["key"]], text="留待执行中扣除")
     suit.find("adopt", keys=[later["key"]])
     suit.hear()
-    known = prefilled_values(suit.seal_own_order("85000", "2026年2月28日", "4000"))
-    suit.confirm(known | {"deducted_until": "2026-03-25"})
+    suit.seal_own_order("85000", "2026年2月28日", "4000").submit({"deducted_until": "2026-03-25"})
     suit.adopt()
     check("a part that skips a repayment has a type of its own",
           suit.type_of_sent_part() == "guzheng/operative/v3")
@@ -290,11 +283,12 @@ def check_earlier_repayment_is_not_swallowed(suit):
 
 
 def leave_deduction_unstated(suit):
-    known = prefilled_values(deduct_in_own_order(suit, "4000"))
+    form = deduct_in_own_order(suit, "4000")
     check("no day is proposed if the repayment does not explain the whole cut",
-          not known.get("deducted_until"), known)
-    suit.confirm(known)
-    suit.adopt()
+          "deducted_until" not in form.offered and form.send()[0] == 400, form.page)
+    until(lambda: suit.offered("judgment"))
+    until(lambda: OfficerForm(suit.life.officer, suit.reference),
+          lambda opened: "paper" in opened.page).submit()
     check("without the judge's day, neither bank nor phone has a sum", suit.owed() == (None, None)
           and suit.debt()["stopped"]["cause"] == "deduction_unstated", suit.debt())
     check("and the officer has a task", "sum_stopped" in suit.life.tasks())
@@ -315,7 +309,7 @@ def check_officers_answer(suit):
 def judge_proved_repayment(suit):
     suit.find("save", issue="topic-5", result="partly", text=REASON, repayments=[OMITTED])
     suit.hear()
-    suit.confirm(prefilled_values(suit.seal_own_order("70000", "2026年2月28日", "4644")))
+    suit.seal_own_order("70000", "2026年2月28日", "4644").submit()
     suit.adopt()
 
 
@@ -338,12 +332,12 @@ def check_full_win(suit):
     suit.find("save", issue="topic-6", result="proved", text="已核对")
     suit.seal("已签章")
     officer = suit.life.officer
-    act = until(lambda: suit.offered("judgment"))[0]
-    until(lambda: officer.ask(f"{suit.judged}/reading", {"act": "judgment"}).get("paper"))
-    officer.ask(suit.judged, explain_answers(partial(officer.ask, f"{suit.judged}/reading"), {
-        "act": act["key"], "principal": "90000", "interest": "4644", "penalty": "0",
+    until(lambda: suit.offered("judgment"))
+    form = until(lambda: OfficerForm(officer, suit.reference), lambda one: "paper" in one.page)
+    form.submit({
+        "principal": "90000", "interest": "4644", "penalty": "0",
         "compound": "0", "costs": "0", "fee": "0", "counted_until": "2026-02-28", "days": "10",
-        "runs": "按合同罚息利率，不计复利", "liable.1": "还款"}))
+        "runs": "按合同罚息利率，不计复利", "liable.1": "还款"})
     has_all("no compound interest was claimed, so none is lost", str(officer.ask(suit.judged)),
             "全部支持", without=["部分支持", "'is_less': True"])
 

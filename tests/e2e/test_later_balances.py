@@ -15,8 +15,8 @@ from support.bank.reconciling_bank import (
     loan,
 )
 from support.consortium import Checks, Consortium
-from support.court.judgment_files import prefilled_values
 from support.evidence_client import Api
+from support.suits.operative_forms import OfficerForm
 from support.year.simulation import set_simulated_date
 
 check = Checks()
@@ -147,11 +147,8 @@ def check_small_payment(bank):
 
 def check_judged_principal(bank):
     bank.enter(STILL, "decided", NEXT_MONTH, days="10")
-    route = f"suits/{bank.suit(STILL)}/judged"
-    offer = next(act for stage in bank.officer.must_send(route)["stages"] for act in stage["acts"]
-                 if act["key"] == "judgment")
-    bank.officer.must_send(route, prefilled_values(offer) | {
-        "act": "judgment", "principal": "129012", "days": "10", "counted_until": OCTOBER,
+    OfficerForm(bank.officer, bank.suit(STILL)).submit({
+        "principal": "129012", "days": "10", "counted_until": OCTOBER,
         "runs": "不再计息", "day_base": "360",
         **dict.fromkeys(("interest", "penalty", "compound", "costs", "fee"), "0")})
     bank.go_to(date(2026, 12, 10))

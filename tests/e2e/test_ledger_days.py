@@ -3,15 +3,14 @@
 filing, and the time after its last sheet. All people are invented."""
 import re
 from datetime import date, timedelta
-from functools import partial
 
 from support.bank.ledger_bank import ENFORCED, PENDING, LedgerBank, case
 from support.bank.reminding_bank import RemindingBank
 from support.bank.sheet_import import SheetImport
 from support.bank.staff_forms import progress_entry
 from support.consortium import Checks, Consortium
-from support.court.judgment_files import explain_answers
 from support.loans.scripted_loan import SCAN
+from support.suits.operative_forms import OfficerForm
 from support.year.simulation import set_simulated_date
 
 from old_loans import NUMBERS, as_workbook
@@ -102,13 +101,10 @@ def check_judgment_of_staff(bank):
     for suit, offset in zip(suits, (-25, -200), strict=True):
         for party in ("bank", "石青禾"):
             bank.enter(suit, "decision_served", on=day(offset), party=party)
-        route = f"suits/{suit}/judged"
-        bank.officer.must_send(route, explain_answers(
-            partial(bank.officer.must_send, f"{route}/reading"), {
-                "act": "judgment", "principal": "5000.00", "interest": "0", "penalty": "0",
-                "compound": "0", "costs": "0", "fee": "0", "not_due": "0", "days": "10",
-                "counted_until": day(offset - 10), "day_base": "360", "runs": "不再计息",
-                "liable.1": "还款", "reason": "案卷"}))
+        OfficerForm(bank.officer, suit).submit({
+            "principal": "5000.00", "interest": "0", "penalty": "0", "compound": "0", "costs": "0",
+            "fee": "0", "not_due": "0", "days": "10", "counted_until": day(offset - 10),
+            "day_base": "360", "runs": "不再计息", "liable.1": "还款"})
     before = [(bank.listed(suit)["owed"], bank.deadlines(suit)) for suit in suits]
     bank.import_cases(case(11, UNPRICED, 判决日=day(-29)), case(12, UNPRICED, 判决日=day(-204)))
     after = [(bank.listed(suit)["owed"], bank.deadlines(suit)) for suit in suits]

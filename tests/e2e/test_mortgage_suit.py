@@ -5,8 +5,8 @@ import json
 from datetime import timedelta
 
 from support.consortium import Checks, Consortium
-from support.court.judgment_files import prefilled_values
 from support.suits.mortgage_suit import A_SERVED, FILED, FLAT, A, B, MortgageSuit
+from support.suits.operative_forms import OfficerForm
 from support.suits.settlements import pdf_text
 from support.waiting import until
 from support.year.simulation import set_simulated_date
@@ -99,13 +99,8 @@ def check_win(life, phones):
 
 
 def check_lower_award(life):
-    route = f"suits/{life.suit}/judged"
-    act = next(act for stage in life.officer.ask(route)["stages"] for act in stage.get("acts", [])
-               if act["key"] == "judgment")
-    values = prefilled_values(act)
-    lower = f"{float(values['interest']) - 2000:.2f}"
-    life.officer.ask(route, {**values, **act["with"], "act": "judgment", "interest": lower,
-                             "reason": "按文书", "reason.interest": "按文书"})
+    form = OfficerForm(life.officer, life.suit)
+    form.submit({"interest": f"{float(form.offered['interest']) - 2000:.2f}"})
     check("less than the contract's interest up to the service is a partial win",
           life.debt(life.suit)["is_less"])
 
@@ -121,7 +116,7 @@ def main():
         text = life.hear()
         check_last_service(life, phones)
         check_draft(life, text)
-        life.judge.ask(f"{life.case}/operative", prefilled_values(life.enter_judgment(text)))
+        life.enter_judgment(text).submit(only_typed=True)
         life.serve_judgment()
         life.adopt_at_bank()
         check_win(life, phones)

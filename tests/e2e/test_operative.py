@@ -12,9 +12,10 @@ from support.case_system_events import report_case_event
 from support.consortium import Checks, Consortium
 from support.court.court_services import file_and_accept_suits, filing_statuses
 from support.court.docket_form import enter_step
-from support.court.judgment_files import make_court_pdf, prefilled_values
+from support.court.judgment_files import make_court_pdf
 from support.defendant_portal import DefendantClient
 from support.loans.scripted_loan import CourtStaffClient
+from support.suits.operative_forms import JudgeForm, OfficerForm, adopt_court_part
 from support.suits.settlements import LoanToSettle, SettlementSetup
 from support.waiting import is_listening, until
 
@@ -69,9 +70,14 @@ class Suit:
         return until(lambda: self.w.officer.ask(f"suits/{self.loan.suit}/judged")["stages"],
                      lambda stages: stages and stages[-1]["state"] == state)[-1]
 
-    def accept(self, act, **typed):
-        self.w.officer.ask(f"suits/{self.loan.suit}/judged",
-                           {**prefilled_values(act), **act["with"], "act": act["key"], **typed})
+    def at_court(self):
+        return JudgeForm(self.judge, self.case)
+
+    def at_bank(self):
+        return OfficerForm(self.w.officer, self.loan.suit)
+
+    def accept(self):
+        adopt_court_part(self.w.officer, self.loan.suit)
 
     def sent_file(self):
         entry = [e for e in filing_statuses(self.w.desk)[self.loan.suit]["docket"]
@@ -87,42 +93,39 @@ def confirm_judgment(s):
     with suppress(ConnectionError):  # Courts makes the case system drop some of its answers.
         report_case_event(s.w.courts.case_port, s.number, "裁判", kind="民事判决书")
     until(s.is_listed)
-    form = s.judge.ask(s.form)
-    answers = {**prefilled_values(form),
-               **{f"liable.{place}": "不承担责任" for place in s.places[1:]}}
+    form = s.at_court()
+    answers = form.offered | {f"liable.{place}": "不承担责任" for place in s.places[1:]}
     check("the claim fills in the form, and no guarantor is preselected",
-          prefilled_values(form)[f"liable.{s.places[0]}"] == "还款" and len(s.places) == 2
-          and f"liable.{s.places[1]}" not in prefilled_values(form), form)
+          form.offered[f"liable.{s.places[0]}"] == "还款" and len(s.places) == 2
+          and f"liable.{s.places[1]}" not in form.offered, form.page)
     s.w.check_refused("a clerk confirms nothing", s.clerk.send(s.form, answers), 403, "")
-    s.w.check_refused("without a PDF the judge gives a reason", s.judge.send(s.form, answers), 400,
-                      "“未与文书核对一致的理由”未填写")
     s.enter("decision", result="judgment", pdf=make_court_pdf(["判决如下：", "照数还钱。"]))
-    seen = s.judge.ask(f"{s.form}/comparison", answers)
-    check("orders in the judge's own words need a reason", seen["needs_reason"], seen)
+    s.w.check_refused("orders in the judge's own words need an answer",
+                      s.at_court().send(answers, only_typed=True), 400, "未读出的第 1 句")
+    lines = wrap(s.at_court().printed_orders(answers), 40)
     s.strike("decision")
-    lines = wrap("".join(piece["data"] for piece in seen["differences"]), 40)
     s.enter("decision", result="judgment", pdf=make_court_pdf(
         ["本院认为，原告的请求成立。判决如下：", *lines[:2]], lines[2:]))
-    s.w.check_refused("an outdated version is refused",
-                      s.judge.send(s.form, {**answers, "version": form["version"]}), 409,
-                      "已有变更")
+    s.w.check_refused("an outdated version is refused", form.send(answers), 409, "已有变更")
+    form = s.at_court()
     check("the liability that the draft lacks is read from the paper",
-          prefilled_values(s.judge.ask(s.form))[f"liable.{s.places[1]}"] == "不承担责任")
-    wrong = s.judge.send(s.form, {**answers, "penalty": "x", "rate": "36%"})
+          form.offered[f"liable.{s.places[1]}"] == "不承担责任")
+    wrong = form.send(answers | {"penalty": "x", "periods": "本金 合同 合同 36%"})
     check("each wrong field is named", wrong[0] == 400 and "“罚息”" in wrong[1]["detail"]
-          and "“另定利率”" in wrong[1]["detail"], wrong)
+          and "“计息分段”" in wrong[1]["detail"], wrong)
     s.w.check_refused("a figure that the paper lacks is refused",
-                      s.judge.send(s.form, {**answers, "costs": "12.34"}), 400,
-                      "与文书不同")
-    s.w.check_refused("an empty day base has no default",
-                      s.judge.send(s.form, {**answers, "day_base": ""}), 400, "一年的计息天数")
-    done = s.judge.ask(s.form, answers)
+                      form.send(answers | {"costs": "12.34"}, only_typed=True), 400, "与文书不同")
+    for nothing in ("", None):
+        s.w.check_refused("an empty day base has no default",
+                          form.send(answers | {"day_base": nothing}, only_typed=True), 400,
+                          "一年的计息天数")
+    done = form.submit(answers, only_typed=True)
     check("the confirmed case leaves 待处理", done["is_compared"] and not s.is_listed(), done)
     return answers
 
 
 def check_bank(s, answers):
-    stage = s.offered("法院判项待采用")
+    s.offered("法院判项待采用")
     sent = s.sent_file()
     check("the file is as the filing API describes it", not faults_of(sent), faults_of(sent))
     debt = s.w.officer.ask(f"suits/{s.loan.suit}/judged")["debt"]
@@ -133,18 +136,19 @@ def check_bank(s, answers):
           "enter=judgment" in json.dumps(task)
           and s.w.officer.ask(f"{paper}?view=facts")["pages"] == 2
           and s.w.officer.ask(f"{paper}?view=page&page=2").startswith(b"\xff\xd8"), task)
-    s.accept(stage["acts"][0])
+    s.accept()
     debt = s.w.officer.ask(f"suits/{s.loan.suit}/judged")["debt"]
     check("one click enters it, without the fee that goes to the court",
           debt["given"]["principal"] == sent["principal"] and debt["given"]["fee"] == "0.00"
           and [one["part"] for one in debt["liable"]] == ["debtor", "none"], debt)
     until(lambda: "part_due" not in s.loan.officer_todos())
-    changed = {**answers, "costs": "12.34", "uncompared_reason": "见补正裁定"}
-    s.w.check_refused("a replacement needs a reason", s.judge.send(s.form, changed), 400,
-                      "更正理由")
-    s.judge.ask(s.form, {**changed, "reason": "补正裁定"})
+    changed = answers | {"costs": "12.34"}
+    s.w.check_refused("a replacement needs a reason", s.at_court().send(changed | {"reason": ""}),
+                      400, "更正理由")
+    s.at_court().submit(changed)
     until(lambda: "part_due" in s.loan.officer_todos())
-    s.accept(s.offered("法院判项有变更")["acts"][0], costs="0")
+    s.offered("法院判项有变更")
+    s.at_bank().submit({"costs": "0"})
     review = until(lambda: [d for d in s.w.reviewer.todo_items() if d["code"] == "part_review"])
     check("a replacement reopens the task, and a remaining difference goes to the reviewer",
           "法院为 12.34 元" in str(review) and s.sent_file()["compared"] is False, review)
@@ -158,8 +162,8 @@ def check_defendants(s):
     borrower, guarantor = (s.visitor(place) for place in s.places)
     check("nobody reads the sums before service", "judgment" not in borrower(), borrower())
     s.enter("decision_served", party=s.places[0])
-    check("data that the paper does not bear out give him no sums",
-          "operative" not in borrower()["judgment"] and borrower()["judgment"]["further_orders"])
+    check("he reads the data that the judge has explained, and that they were only checked",
+          borrower()["judgment"]["operative"]["check_label"] == "已人工核对", borrower())
     s.strike("operative")
     check("striking the replacement brings the first one back",
           s.page()["operative"]["confirmed"]["is_compared"], s.page()["operative"])
@@ -178,7 +182,7 @@ def check_defendants(s):
     s.enter("decision", result="judgment", pdf=make_court_pdf(["判决如下：驳回原告的诉讼请求。"]))
     check("a struck decision takes its operative part and services along", s.is_listed()
           and "judgment" not in borrower()
-          and not s.judge.ask(s.form)["is_replacing"], s.page()["docket"])
+          and not s.at_court().page["is_replacing"], s.page()["docket"])
 
 
 def check_periods(s):
@@ -187,29 +191,24 @@ def check_periods(s):
     with suppress(ConnectionError):
         report_case_event(s.w.courts.case_port, s.number, "裁判", kind="民事判决书")
     until(s.is_listed)
-    answers = prefilled_values(s.judge.ask(s.form)) | {
+    s.at_court().submit({
         "interest": "0", "penalty": "0", "compound": "0", "counted_until": "",
-        "periods": "本金 合同 合同 合同", f"liable.{s.places[1]}": "不承担责任",
-        "uncompared_reason": "文书尚未上传"}
-    s.judge.ask(s.form, answers)
-    stage = s.offered("法院判项待采用")
+        "periods": "本金 合同 合同 合同", f"liable.{s.places[1]}": "不承担责任"})
+    s.offered("法院判项待采用")
     sent = s.sent_file()
-    check("the file has the periods, under a type that a released bank refuses",
+    check("the file has the periods, under a type of their own",
           sent["type"] == "guzheng/operative/v2" and not faults_of(sent), sent)
     later = s.page()["operative"]["confirmed"]["later_interest"]
     check("the court's page words them",
           later["periods"] == ["自欠付之日起，以未还本金为基数，按合同约定的利率"], later)
-    s.accept(stage["acts"][0])
+    s.accept()
     debt = s.w.officer.ask(route)["debt"]
     check("the bank calculates the interest and does not call it awarded",
           debt["given"]["interest"] == "0.00" and Decimal(debt["owed"]["interest"])
           >= Decimal(debt["asked"]["interest"]) + Decimal(debt["asked"]["penalty"]) > 0
           and "与法院的判项不同" not in str(s.stage()), debt)
-    correction = next(act for act in s.stage()["acts"] if act["key"] == "judgment")
     s.w.check_refused("one base within the term of a loan in instalments has no contract rate",
-                      s.w.officer.send(route, {
-                          **prefilled_values(correction), **correction["with"], "act": "judgment",
-                          "periods": f"本金 合同 {sent['principal']} 合同", "reason": "按文书"}),
+                      s.at_bank().send({"periods": f"本金 合同 {sent['principal']} 合同"}),
                       400, "分期到期")
 
 
@@ -227,7 +226,8 @@ def check_settlement(s):
     s.enter("effective")
     check("without terms no page names a day to pay", "pay_by" not in borrower()["judgment"]
           and "pay_until" not in s.page()["decision"], s.page()["decision"])
-    planned = prefilled_values(s.offered("判项待登记")["acts"][0])
+    s.offered("判项待登记")
+    planned = s.at_bank().offered
     total = sum(Decimal(one["amount"]) for one in plan)
     check("of two payments on the offer's day, the one after it lowers the first instalment",
           (planned["instalments"], planned["counted_until"]) == (lines, w.date_in_days(0)),
@@ -236,19 +236,18 @@ def check_settlement(s):
           planned["runs"] == "不再计息"
           and sum(Decimal(planned[key]) for key in SUMS) == total
           and planned["liable.1"] == "还款" and "liable.2" not in planned, planned)
-    s.judge.ask(s.form, {
-        **prefilled_values(s.judge.ask(s.form)),
+    s.at_court().submit({
         **{key: planned[key] for key in (*SUMS, "counted_until")},
         "instalments": lines, "on_default": "其余各期一并到期", "delay": "照计",
-        "uncompared_reason": "扫描件，已人工核对",
         **{f"liable.{place}": "连带责任" for place in s.places}, f"liable.{s.places[0]}": "还款"})
-    s.accept(s.offered("法院判项待采用")["acts"][0])
+    s.accept()
     check("so is that of a 调解书", not faults_of(s.sent_file()), faults_of(s.sent_file()))
     [question] = [act for stage in w.officer.ask(f"suits/{s.loan.suit}/judged")["stages"]
                   for act in stage.get("acts", []) if act["key"] == "deducted"]
     check("sums that are counted through the settlement's day may have that day's payments",
           "100.00" in question["says"], question)
-    s.accept(question, on=w.date_in_days(0))
+    w.officer.ask(f"suits/{s.loan.suit}/judged",
+                  question["with"] | {"act": "deducted", "on": w.date_in_days(0)})
     judgment = borrower()["judgment"]
     due = judgment["operative"]["next"]
     phone = until(lambda: s.loan.phone.ask("home")["loans"][0],
@@ -260,37 +259,32 @@ def check_settlement(s):
 
 
 def store_old_part(s, *edit):
-    """The bank adopts a part that is marked as compared (old_part_hook.c), although the paper has
+    """The court sends a part that is marked as compared (old_part_hook.c), although the paper has
     this edit. Returns the judge's answers."""
     s.enter("decision", result="judgment", pdf=make_court_pdf([]))
-    answers = prefilled_values(s.judge.ask(s.form)) | {
+    answers = s.at_court().offered | {
         f"liable.{place}": "连带责任" for place in s.places[1:]}
     s.strike("decision")
     s.enter("decision", result="judgment", pdf=make_court_pdf(["判决如下：", "照数还钱。"]))
-    pieces = s.judge.ask(f"{s.form}/comparison", answers)["differences"]
-    orders = "".join(piece["data"] for piece in pieces)
+    orders = s.at_court().printed_orders(answers)
     assert edit[0] in orders, orders
     s.strike("decision")
     s.enter("decision", result="judgment",
             pdf=make_court_pdf(["判决如下：", *wrap(orders.replace(*edit), 40)]))
-    s.judge.ask(s.form, answers | {"uncompared_reason": "old release"})
+    s.at_court().submit(answers | {"other": "old release"})
     s.enter("decision_served", party=s.places[0])
     s.w.chain.wait_for_jobs()
-    s.accept(s.stage()["acts"][0])
     return answers
 
 
 def insist_on_old_part(s):
     """An older bank read no paper and so had a sum. Today that takes the officer's reason."""
     route = f"suits/{s.loan.suit}/judged"
-    page = s.w.officer.ask(route)
-    check("the bank itself stops the sum for days that the paper contradicts",
-          "owed" not in page["debt"] and "文书与登记的判项不符" in str(page), page)
-    correction = next(act for act in s.stage()["acts"] if act["key"] == "judgment")
-    s.accept(correction, days="10", reason="按法院的判项", beside_paper="1",
-             **{"reason.days": "以法院的数据为准"})
+    s.w.check_refused("the bank itself notices days that the paper contradicts",
+                      s.at_bank().send(only_typed=True), 400, "履行天数与文书不同")
+    s.at_bank().submit({"days": "10", "reason.days": "以法院的数据为准"})
     debt = s.w.officer.ask(route)["debt"]
-    check("the officer's reason ends that stop", "owed" in debt, debt)
+    check("with the officer's reason it has a sum", "owed" in debt, debt)
 
 
 def doubts_about(s, borrower):
@@ -315,10 +309,11 @@ def check_old_parts(s, paid, reworded):
     answers = store_old_part(s, "十日内", "六十日内")
     store_old_part(paid, "十日内", "三十日内")
     store_old_part(reworded, "偿还", "归还")
+    reworded.at_bank().submit()
     insist_on_old_part(s)
     insist_on_old_part(paid)
     paid.loan.pay(w.officer.ask(f"suits/{paid.loan.suit}/judged")["debt"]["owed"]["total"])
-    sent, outdated = s.sent_file(), s.stage()["acts"][0]
+    sent, outdated = s.sent_file(), s.at_bank()
     w.chain.stop("court")
     sql("ALTER TABLE held_back RENAME TO rechecked_part")
     w.courts.start("court")
@@ -339,11 +334,11 @@ def check_old_parts(s, paid, reworded):
     expect("a paid case raises no task", of_the_data | {"badge"}, paid)
     expect("another word reaches nobody", set(), reworded)
     check("the stored part is unchanged", s.sent_file() == sent and sent["compared"])
-    w.check_refused("a form from before the warning does not answer it", w.officer.send(
-        f"suits/{s.loan.suit}/judged", {**outdated["with"], "act": outdated["key"]}), 409, "有变更")
-    s.accept(s.stage()["acts"][0], days="60", reason="按文书")
+    w.check_refused("a form from before the warning does not answer it", outdated.send(), 409,
+                    "有变更")
+    s.at_bank().submit({"days": "60"})
     expect("the officer need not wait for the judge", of_the_data)
-    s.judge.ask(s.form, answers | {"days": "60", "reason": "按文书"})
+    s.at_court().submit(answers | {"days": "60"})
     expect("更正判项 clears the list, and its newer data stop the sum", {"phone"})
     s.strike("operative")
     expect("until it is struck", of_the_data)

@@ -9,11 +9,11 @@ from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.consortium import Checks, Consortium, free_ports, run
 from support.court.court_services import CourtServices, file_and_accept_suits
 from support.court.docket_form import enter_step
-from support.court.judgment_files import prefilled_values
 from support.court.judgment_pdfs import text_to_pdf
 from support.loans.scripted_loan import CourtStaffClient, StaffClient
 from support.recovery.backups import make_backup_key, restore, run_for_json
 from support.suits.motions import BankStaffClient
+from support.suits.operative_forms import OfficerForm
 from support.waiting import until
 from support.year.simulation import append_lines
 
@@ -162,11 +162,9 @@ def check_bank(config, port, suit):
         return Decimal(reviewer.must_send("reports?from=2027-01-01")["total"]["owed"])
 
     until(appeal_days, lambda days: days == ["2028-01-04"])
-    act = next(act for stage in judged()["stages"] for act in stage["acts"]
-               if act["key"] == "judgment")
-    officer.must_send(f"suits/{suit}/judged", {
-        **prefilled_values(act), "act": "judgment", "not_due": "0", "principal": "10000",
-        "counted_until": "2027-11-13", "runs": "按另定的年利率", "rate": "LPR", "days": "10"})
+    OfficerForm(officer, suit).submit({
+        "not_due": "0", "principal": "10000", "counted_until": "2027-11-13", "days": "10",
+        "runs": "按另定的年利率", "periods": "本金 合同 合同 LPR"})
     wait_for_alarms(config, "holidays", "lpr")
     before, listed = judged(), listed_debt()
     check("the page marks the estimate and the uncertain days",

@@ -6,6 +6,7 @@ from support.bank.staff_forms import progress_entry
 from support.consortium import Checks, Consortium
 from support.loans.scripted_loan import SCAN
 from support.suits import motions
+from support.suits.operative_forms import OfficerForm
 
 check = Checks()
 DUE = JUDGED | {"裁判日": "2026-08-03", "生效日": "2026-08-24", "履行期限届满日": "2026-09-03",
@@ -26,13 +27,10 @@ def enter_judgment(bank, suit):
     for event, day in ("decided", "2026-11-02"), ("effective", "2026-11-20"):
         bank.officer.must_send(f"suits/{suit}/days", progress_entry({
             "event": event, "on": day, "suit": suit, "reason": "法院电话告知"}))
-    stages = bank.officer.must_send(f"suits/{suit}/judged")["stages"]
-    action = next(act for stage in stages for act in stage["acts"] if act["key"] == "judgment")
-    bank.officer.must_send(f"suits/{suit}/judged", action.get("with", {}) | {
-        "act": "judgment", "principal": "100000", "interest": "3000", "penalty": "0",
+    OfficerForm(bank.officer, suit).submit({
+        "principal": "100000", "interest": "3000", "penalty": "0",
         "compound": "0", "costs": "0", "fee": "0", "counted_until": "2026-10-31", "days": "3",
-        "runs": "按合同罚息利率，不计复利", "liable.1": "还款", "damages": "0",
-        "runs_until": "实际清偿之日", "day_base": "360", "beside_paper": "2"})
+        "runs": "按合同罚息利率，不计复利", "liable.1": "还款", "day_base": "360"})
 
 
 def check_ledger_beside_orders(bank, suits, undecided):

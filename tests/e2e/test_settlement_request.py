@@ -21,6 +21,7 @@ from support.loans.guaranteed_loan import GUARANTOR, PART, push_guaranteed_loan
 from support.loans.scripted_loan import CourtStaffClient
 from support.robots.faulty_proxy import FaultyProxy
 from support.suits import motions
+from support.suits.operative_forms import JudgeForm, MediationForm, OfficerForm, adopt_court_part
 from support.suits.settlements import LoanToSettle, SettlementSetup, pdf_text
 from support.waiting import until
 from support.year.simulation import append_lines, set_simulated_date, simulated_unix_time
@@ -108,14 +109,14 @@ class Suit:
         return "settlement_declined" in self.loan.officer_todos()
 
     def form(self):
-        return self.judge.ask(f"{self.case}/mediation")
+        return MediationForm(self.judge, self.case).page
 
     def draft(self, answers):
-        return self.judge.ask(f"{self.case}/mediation/draft", answers)
+        return MediationForm(self.judge, self.case).draft(answers)
 
     def issue(self, answers, pdf=None):
-        paper = ("调解书.pdf", pdf or draft_to_pdf(self.draft(answers)))
-        return self.judge.send(f"{self.case}/mediation", answers, "paper/1", paper)
+        paper = pdf or draft_to_pdf(self.draft(answers))
+        return MediationForm(self.judge, self.case, paper).send(answers, only_typed=True)
 
     def codes(self):
         return [entry["code"] for entry in self.judge.ask(self.case)["docket"]]
@@ -124,11 +125,7 @@ class Suit:
         return self.officer.must_send(f"{self.path}/judged")
 
     def accept(self):
-        stages = until(lambda: self.at_bank()["stages"],
-                       lambda found: found and found[-1]["state"].startswith("法院判项"))
-        act = stages[-1]["acts"][0]
-        self.officer.must_send(f"{self.path}/judged",
-                               {**prefilled_values(act), **act["with"], "act": act["key"]})
+        adopt_court_part(self.officer, self.reference)
 
     def wait_for_bank(self):
         version = self.judge.ask(self.case)["version"]
@@ -297,7 +294,7 @@ def check_backing_out(s, motion, borrower):
         report_case_event(s.w.courts.case_port, s.judge.ask(s.case)["case_number"], "裁判",
                           kind="民事调解书")
     until(lambda: "decision" in s.codes())
-    known = prefilled_values(s.judge.ask(f"{s.case}/operative"))
+    known = JudgeForm(s.judge, s.case).offered
     check("a 调解书 that the case system reports gets the plan in 确认判项, and binds nobody yet",
           known["instalments"].startswith(f"{s.w.date_in_days(10)} 2300.00\n")
           and not [key for key in known if key.startswith("liable")], known)
@@ -309,11 +306,10 @@ def check_backing_out(s, motion, borrower):
     page = s.judge.ask(s.case)
     check("he backs out before the last signature, and the 调解书 does not take effect", code == 200
           and "反悔" in page["heading"] and not page["decision"]["can_confirm"], page["heading"])
-    s.judge.ask(f"{s.case}/operative", {
-        **known,
+    JudgeForm(s.judge, s.case).submit({
         "instalments": known["instalments"].replace(s.w.date_in_days(10), s.w.date_in_days(17)),
         f"liable.{s.borrower}": "还款", f"liable.{s.guarantor}": "连带责任", "delay": "照计",
-        "reason": "代班", "uncompared_reason": "扫描件"})
+        "reason": "代班"})
     held_back = borrower.get("suit")[1]["served"]["judgment"]
     reply(borrower, motion, True)
     check("its terms are shown only while nobody has backed out", not page["operative"]["is_due"]
@@ -342,8 +338,9 @@ def check_typed_terms(s):
     """The request has no plan, and the parties agree on other terms in court."""
     form = s.form()
     answers = {**prefilled_values(form), "principal": "80000", "interest": "1500.5", "penalty": "0",
-               "compound": "0", "costs": "0", "fee": "600", "fee_direct": "直接向原告支付",
-               "runs": "按另定的年利率", "rate": "LPR的1.5倍", "delay": "不计，另有违约责任",
+               "compound": "0", "costs": "0", "fee": "600", "fee_to_bank": "600",
+               "runs": "按另定的年利率", "periods": "本金 合同 合同 LPR的1.5倍",
+               "delay": "不计，另有违约责任",
                "late_sum": "3000", "late_rate": "日万分之五", "other": "原告<解除>保全{court}",
                **{f"liable.{place}": "还款" for place in s.numbers},
                "consent": "原告已当庭同意，记入笔录", "reason": "代班",
@@ -387,7 +384,8 @@ def check_all_sides(s, step, visitors):
 def check_issuing(s, motion, visitors):
     """Returns the answers of the form once both defendants have confirmed."""
     reply(visitors[0], motion, True)
-    form = s.form()
+    early = MediationForm(s.judge, s.case)
+    form = early.page
     check("the judge is warned of a silent guarantor, who is not preselected",
           "周建尚未同意" in str(form["warnings"])
           and f"liable.{s.guarantor}" not in prefilled_values(form)
@@ -400,8 +398,9 @@ def check_issuing(s, motion, visitors):
     ] == ["100000.00", "1156.26", "2026-01-11", "连带责任"], answers)
     before, freed = s.codes(), {**answers, f"liable.{s.guarantor}": "不承担责任"}
     s.w.check_refused("a clerk issues nothing", s.clerk.send(f"{s.case}/mediation"), 403, "")
+    early.paper = draft_to_pdf(s.draft(answers))
     s.w.check_refused("a reply that the judge has not seen stops him",
-                      s.issue({**answers, "version": form["version"]}), 409, "已有变更")
+                      early.send(answers, only_typed=True), 409, "已有变更")
     s.w.check_refused("other terms need the plaintiff's consent", s.issue(freed), 409,
                       "原告当庭同意")
     check("their draft says so", "尚未登记原告的同意" in str(docx_paragraphs(s.draft(freed))))
@@ -409,17 +408,19 @@ def check_issuing(s, motion, visitors):
     check("only the guarantor gets recourse", drafted.count("有权向借款人追偿") == 1, drafted)
     edited = text_to_pdf(remove_draft_marks(drafted).replace("1月20日", "1月21日"))
     s.w.check_refused("an edited day is noticed", s.issue(answers, edited), 400, "与文书不同")
-    seen = s.judge.ask(f"{s.case}/mediation/comparison", answers, "paper/1", ("调解书.pdf", edited))
-    check("and marked", [one["field"] for one in seen["paper_form"]["reasons"]] == ["instalments"]
-          and ["1月21日" in piece["paper"] for piece in seen["differences"]] == [True], seen)
+    seen = MediationForm(s.judge, s.case, edited).questions(answers)
+    check("and marked", [(one["field"], "1月21日" in one["says"]) for one in seen["reasons"]]
+          == [("instalments", True)], seen)
     s.w.check_refused("a day before the suit is refused",
                       s.issue({**answers, "on": s.w.date_in_days(-1)}), 400, "早于收件日期")
     check("a refusal enters nothing", s.codes() == before, s.codes())
+    second = MediationForm(s.judge, s.case, PDF)
     done = s.issue(answers)
     check("the unedited draft becomes the decision, the granted request and the terms",
           done == (200, {"is_compared": True}) and s.codes() == [*before, "decision", "operative"]
           and s.judge.ask(s.case)["requests"][0]["state"] == "accepted", (done, s.codes()))
-    s.w.check_refused("there is no second one", s.issue(answers, PDF), 409, "已有裁判")
+    s.w.check_refused("there is no second one", second.send(answers, only_typed=True), 409,
+                      "已有裁判")
     return answers
 
 
@@ -503,9 +504,8 @@ def check_split(s):
     s.enter("decision", text_to_pdf("调解"), result="mediation")
     s.enter("decision_served", party=1)
     s.wait_for_bank()
-    [act] = (act for stage in s.at_bank()["stages"] for act in stage["acts"]
-             if act["key"] == "settlement")
-    check("and so does the bank", split(act) == ["310.00", "360.00", "1.12"], split(act))
+    form = OfficerForm(s.officer, s.reference, "settlement").page
+    check("and so does the bank", split(form) == ["310.00", "360.00", "1.12"], split(form))
 
 
 def main():

@@ -16,6 +16,7 @@ from support.destruction import order
 from support.loans.scripted_loan import SCAN, CourtStaffClient, StaffClient
 from support.robots.faulty_proxy import FaultyProxy
 from support.suits import motions
+from support.suits.operative_forms import OfficerForm
 from support.suits.settlements import PARTY_PAGE, LoanToSettle, SettlementSetup, pdf_text
 from support.waiting import until
 
@@ -241,11 +242,10 @@ def check_mediation(w, loan, judge):
     until(lambda: "part_due" in loan.officer_todos())
     w.check_refused("an unserved decision stays closed", loan.phone.call("GET", f"{path}/decision"),
                     404, "文书")
-    form = next(act for stage in officer.must_send(f"{path}/judged")["stages"]
-                for act in stage["acts"] if act["key"] == "settlement")
-    known = {field["key"]: field["known"] for field in form["fields"] if "known" in field}
-    officer.must_send(f"{path}/judged", {
-        **known, **form.get("with", {}), "act": "settlement", "penalty": "0", "compound": "0",
+    form = OfficerForm(officer, loan.suit, "settlement")
+    known = form.filled()
+    form.submit({
+        "penalty": "0", "compound": "0",
         "runs": "不再计息", "delay": "照计", "on_default": "只能执行到期的各期",
         "interest": "1234.56", "liable.2": "连带责任",
         "instalments": f"{w.date_in_days(10)} 1234.56\n{w.date_in_days(90)} {known['principal']}"})

@@ -10,12 +10,12 @@ from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium
 from support.court.court_services import file_and_accept_suits
 from support.court.docket_form import enter_step
-from support.court.judgment_files import prefilled_values
 from support.court.judgment_pdfs import PAGE, text_to_pdf
 from support.defendant_portal import DefendantClient
 from support.documents.minimal_files import pdf
 from support.loans.scripted_loan import PASSWORD, CourtStaffClient
 from support.suits import defendant_phone_checks, motions
+from support.suits.operative_forms import JudgeForm
 from support.suits.settlements import LoanToSettle, SettlementSetup
 from support.waiting import until
 
@@ -48,7 +48,6 @@ class Suit:
         clerk.sign_in()
         self.judge.sign_in()
         self.case, self.judged = f"cases/ccb.sd/{self.loan.suit}", f"suits/{self.loan.suit}/judged"
-        self.form = f"{self.case}/operative"
         self.places = [party["place"] for party in self.judge.ask(self.case)["parties"]]
         for place in self.places[1:]:
             self.enter("served", party=place)
@@ -103,21 +102,22 @@ def decide(s):
     """Serves a judgment that prints the returned answers. A paper without orders elicits the
     draft's values, and one in the judge's own words their text."""
     s.enter("decision", "民事判决书", result="judgment")
-    answers = prefilled_values(s.judge.ask(s.form)) | {
+    answers = JudgeForm(s.judge, s.case).offered | {
         f"liable.{s.places[2]}": "连带责任", f"max.{s.places[2]}": "1000", "days": "60",
         "runs_until": "生效之日", "priority.1": "支持", "priority.2": "不予支持",
         "recourse": "先就借款人的担保物受偿", "other": HAND_OVER}
     s.strike_decision()
+    s.enter("decision", "判决如下：\n照数还钱。", result="judgment")
+    orders = JudgeForm(s.judge, s.case).printed_orders(answers)
+    s.strike_decision()
     s.enter("decision", rewritten_orders(s, answers["principal"]), result="judgment")
-    pieces = s.judge.ask(f"{s.form}/comparison", answers | {"beside_paper": "1"})["differences"]
     s.await_stage("判项待登记")
     s.browse("rewritten")
     s.strike_decision()
     s.enter("decision", "\n".join([
-        *(f"本院查明第{n}项事实。" for n in range(PAGE + 12)), "判决如下：",
-        "".join(one["data"] for one in pieces),
+        *(f"本院查明第{n}项事实。" for n in range(PAGE + 12)), "判决如下：", orders,
         "如不服本判决，可以上诉。", *(f"附表第{n}行" for n in range(40))]), result="judgment")
-    check("the paper agrees", s.judge.ask(s.form, answers)["is_compared"])
+    check("the paper agrees", JudgeForm(s.judge, s.case).submit(answers)["is_compared"])
     for place in s.places:
         s.enter("decision_served", party=place)
     return answers
@@ -131,7 +131,8 @@ def check_data(s):
 
 
 def check_further_orders(s, answers):
-    s.judge.ask(s.form, answers | {"other": "", "difference": "另有判项", "reason": "登记有误"})
+    JudgeForm(s.judge, s.case).submit(
+        answers | {"other": "", "sentence.1": "further", "reason": "登记有误"})
     s.await_stage("法院判项有变更")
     s.browse("further")
     check("/party gets no sums", "operative" not in s.party_page())

@@ -8,7 +8,6 @@ from types import SimpleNamespace
 from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium
 from support.court.docket_form import enter_step
-from support.court.judgment_files import prefilled_values
 from support.loans.scripted_loan import PASSWORD
 from support.suits import motions
 from support.suits.mortgage_suit import FILED, FLAT, A, B, MortgageSuit
@@ -29,16 +28,11 @@ def reword(draft):
 
 
 def check_form(life, form):
-    [field] = [one for one in form["fields"] if one["key"] == "priority.1"]
+    [field] = [one for one in form.fields if one["key"] == "priority.1"]
     check("the unread priority is empty and required",
           "known" not in field and not field["optional"], field)
-    answers = prefilled_values(form) | {one["key"]: "held"
-                                        for one in form["paper_form"]["sentences"]}
-    status, said = life.judge.send(f"{life.case}/operative/comparison",
-                                   answers | {"beside_paper": "2"})
-    check("so says the comparison",
-          status == 200 and said["paper_form"]["fields"]["priority.1"].get("is_needed"), said)
-    return answers
+    status, said = form.send()
+    check("the judge cannot leave the flat out", status == 400 and FLAT in str(said), said)
 
 
 def check_published_parties(life):
@@ -85,40 +79,18 @@ def check_application(life):
           f"优先受偿的担保物为{FLAT}" in text and FLAT not in notices and not questions(life), text)
 
 
-def check_released_request(life, answers):
-    route, judged = f"{life.case}/operative", f"suits/{life.suit}/judged"
-    answers |= {"reason": "更正", "priority.1": "", "runs_until": ""}
-    status, said = life.judge.send(route, answers | {"beside_paper": "2"})
-    check("a page cannot leave the flat out", status == 400 and FLAT in str(said), said)
-    life.judge.ask(route, answers | {"beside_paper": "1"})
-    act = until(lambda: [act for stage in life.officer.ask(judged)["stages"]
-                         for act in stage.get("acts", []) if act["name"] == "采用法院判项"])[0]
-    life.officer.ask(judged, {**prefilled_values(act), **act["with"], "act": act["key"]})
-    check("after a released request the bank knows that it does not know",
-          f"{FLAT}：未登记" in str(life.officer.ask(judged)["stages"]))
-    [question] = questions(life)
-    check("the officer is asked", not question["optional"] and "known" not in question, question)
-    for answer, is_claimed, warning in (("", False, "优先受偿权，申请书未列入"),
-                                        ("不予支持", False, "确认文书不予支持"),
-                                        ("支持", True, "申请书已列入")):
-        text, notices = apply(life, **{question["key"]: answer})
-        check(f"the application and its reviewer follow the answer “{answer}”",
-              (f"担保物为{FLAT}" in text) == is_claimed and warning in notices, (text, notices))
-
-
 def main():
     set_simulated_date(FILED - timedelta(1))
     with Consortium() as chain:
         life = MortgageSuit(chain)
         life.serve_complaint()
-        answers = check_form(life, life.enter_judgment(reword(life.hear())))
+        check_form(life, life.enter_judgment(reword(life.hear())))
         life.go_to(SERVED)
         check_published_parties(life)
         browse(life)
         life.adopt_at_bank()
         life.go_to(APPLIED)
         check_application(life)
-        check_released_request(life, answers)
     check.finish()
 
 

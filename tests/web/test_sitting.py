@@ -15,6 +15,7 @@ from support.court.docket_form import enter_step, send_step
 from support.court.judgment_pdfs import docx_paragraphs, text_to_pdf, unzip_drafts
 from support.court.undefended_cases import COURT, JUDGE, UndefendedCases
 from support.loans.scripted_loan import PASSWORD, CourtStaffClient
+from support.suits.operative_forms import JudgeForm
 from support.waiting import is_listening, until
 
 check = Checks()
@@ -249,7 +250,7 @@ def check_retrial(w):
           "未提出书面异议" in text and "予以采信" in text, text)
     other.ask("judgments/sealed", {"cases": [case]}, "paper/1", ("判决书.pdf", text_to_pdf(text)))
     check("and agrees with the new operative part",
-          other.ask(f"{path}/operative")["comparison"]["is_matching"])
+          JudgeForm(other, path).beside["state"] == "equal")
 
 
 def main():

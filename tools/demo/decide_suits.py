@@ -109,8 +109,9 @@ class Suit:
 
         self.wait_for_bank()
         if (act := wait_until(offer, "法院的判项")) is not True:
-            self.officer.ask(f"{self.path}/judged", **{**known_of(act), **act["with"]},
-                             act=act["key"])
+            route, shown = f"{self.path}/judged", {**act["with"], "act": act["key"]}
+            form = self.officer.ask(f"{route}/reading", **shown, opening="1")
+            self.officer.ask(route, **known_of(form), **shown)
 
 
 def file_suits(people: People, plan: Any) -> None:
@@ -149,7 +150,8 @@ def judge_in_default(suit: Suit) -> None:
         paper = issue(judge.download(f"{case}/judgment.docx"), COURT, suit.day)
         judge.upload(f"{case}/docket", "paper/1", paper, code="decision", result="judgment")
     if not suit.count("operative"):
-        judge.ask(f"{case}/operative", **known_of(judge.ask(f"{case}/operative")))
+        form = judge.ask(f"{case}/operative")
+        judge.ask(f"{case}/operative", **known_of(form), version=form["version"])
     suit.serve_decision()
 
 
@@ -185,9 +187,10 @@ def issue_mediation(suit: Suit) -> None:
             transcript(COURT, suit.number, borrower["name"], suit.day), act="settlement_reply",
             request=judge.ask(case)["requests"][0]["reference"], agrees=True, is_in_court=True,
             on=str(suit.day))
-        answers = known_of(judge.ask(f"{case}/mediation"))
+        form = judge.ask(f"{case}/mediation")
+        answers = known_of(form)
         paper = issue(judge.download(f"{case}/mediation/draft", **answers), COURT, suit.day)
-        judge.upload(f"{case}/mediation", "paper/1", paper, **answers)
+        judge.upload(f"{case}/mediation", "paper/1", paper, **answers, version=form["version"])
     suit.serve_decision()
 
 

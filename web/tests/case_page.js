@@ -72,9 +72,8 @@ const actionsIn = (json) => {
   const own = [json.act, json.write_off_act, json.receipt, json.acts].flat()
   return [...own.filter((one) => one?.name), ...Object.values(json).flatMap(actionsIn)]
 }
-/** Links only lead to another action of the page, and the form of 判项 has its own 全部支持. */
-const needsPlace = ({ key, to = '', is_past }) =>
-  !is_past && key !== 'in_full' && !/\?(motion=|view=course)/.test(to)
+/** Links only lead to another action of the page. */
+const needsPlace = ({ to = '', is_past }) => !is_past && !/\?(motion=|view=course)/.test(to)
 
 /** Every action that the routes of a case offer has a place on its page, which is open. */
 export const checkAllActionsPlaced = async (page, reference) => {

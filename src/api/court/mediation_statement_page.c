@@ -94,7 +94,7 @@ static enum gz_err post_compare_mediation_statement(void *ctx, struct page_call 
     TRY(load_mediation_page_context(s->court, db, call, &c));
     TRY(take_sealed_paper(&c, call, &pdf));
     TRY(decision_document_from_pdf(DECIDED_BY_SETTLEMENT, c.court_case.decoded.today, pdf, &paper));
-    return operative_part_compare(&c.court_case, &paper, call->body, answer, &call->why);
+    return operative_part_compare(&c.court_case, &paper, call->body, answer);
 }
 
 static enum gz_err post_issue_mediation_statement(void *ctx, struct page_call *call,
@@ -105,8 +105,7 @@ static enum gz_err post_issue_mediation_statement(void *ctx, struct page_call *c
     DEFER(mediation_page_context_fini) struct mediation_page_context c = {0};
     struct bytes                                                     pdf = {0};
     TRY(load_mediation_page_context(s->court, db, call, &c));
-    if (json_object_get(call->body, "version") != NULL &&
-        !filing_has_no_major_change_since(&c.court_case.suit,
+    if (!filing_has_no_major_change_since(&c.court_case.suit,
                                           (uint64_t)json_member_int(call->body, "version")))
         return refuse(&call->why, GZ_CONFLICT, MEDIATION_OUTDATED);
     TRY(take_sealed_paper(&c, call, &pdf));

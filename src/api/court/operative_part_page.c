@@ -35,7 +35,6 @@ static enum gz_err load_operative_part_page_context(const struct court *court, s
 {
     const enum decision_document_kind wanted =
         index_in_string_list(kind_codes, decision_kind == NULL ? "" : decision_kind);
-    const json_int_t seen = json_member_int(call->body, "version");
     out->desk = (struct court_staff_context){
         court, db, call->who, account_build_permission_request(&call->who, call->permit.act),
         .now = call->now};
@@ -46,9 +45,6 @@ static enum gz_err load_operative_part_page_context(const struct court *court, s
     if (out->suit.parent_filing_id != 0)
         return refuse(&call->why, GZ_CONFLICT, "该申请属于另一案件：请打开原案");
     TRY(case_with_defendants_load(&out->court_case, &out->desk, out->suit.id));
-    if (json_object_get(call->body, "version") != NULL &&
-        !filing_has_no_major_change_since(&out->court_case.suit, (uint64_t)seen))
-        return refuse(&call->why, GZ_CONFLICT, OPERATIVE_OUTDATED);
     if (decision_kind != NULL && strcmp(kind_codes[wanted], decision_kind) != 0)
         return refuse(&call->why, GZ_MALFORMED, "文书类型（kind）须为 judgment 或 settlement");
     return decision_document_load_from_case(&out->court_case.decoded, wanted, &out->decision,
@@ -77,8 +73,7 @@ static enum gz_err get_operative_part_form(void *ctx, struct page_call *call, js
             PUT_IF(orders.page > 0, "orders",
                    JSON_OBJECT_OF(PUT("page", orders.page), PUT("percent", orders.percent))),
             PUT("fields", json_incref(offer.fields)),
-            PUT("paper_form", json_incref(offer.paper_form)),
-            PUT("comparison", json_incref(offer.comparison))));
+            PUT("paper_form", json_incref(offer.paper_form))));
 }
 
 static enum gz_err post_compare_operative_part(void *ctx, struct page_call *call, json_t **answer)
@@ -88,7 +83,7 @@ static enum gz_err post_compare_operative_part(void *ctx, struct page_call *call
     DEFER(operative_part_page_context_fini) struct operative_part_page_context c = {0};
     TRY(load_operative_part_page_context(s->court, db, call, json_member_str(call->body, "kind"),
                                          &c));
-    return operative_part_compare(&c.court_case, &c.decision, call->body, answer, &call->why);
+    return operative_part_compare(&c.court_case, &c.decision, call->body, answer);
 }
 
 static enum gz_err post_confirm_operative_part(void *ctx, struct page_call *call, json_t **answer)
@@ -100,6 +95,9 @@ static enum gz_err post_confirm_operative_part(void *ctx, struct page_call *call
     DEFER(filing_row_fini) struct filing_row                                   changed = {0};
     TRY(load_operative_part_page_context(s->court, db, call, json_member_str(call->body, "kind"),
                                          &c));
+    const uint64_t seen = (uint64_t)json_member_int(call->body, "version");
+    if (!filing_has_no_major_change_since(&c.court_case.suit, seen))
+        return refuse(&call->why, GZ_CONFLICT, OPERATIVE_OUTDATED);
     TRY(operative_part_validate(&c.court_case, &c.decision, call->body, &prepared, &call->why));
     TURN_TAKE(s->action_lock);
     TRY(operative_part_store_and_commit(&c.desk, c.suit_name, &prepared, &changed, &call->why));

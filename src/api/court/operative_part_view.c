@@ -37,24 +37,21 @@ static json_t *period_sentences_json(const struct operative_part *p)
     return sentences;
 }
 
+/* Principal that was repaid during the suit may still bear interest, although nothing is awarded.
+ */
+static bool awards_later_interest(const struct operative_part *p)
+{
+    POOL_EACH(row, p->periods)
+        if (awarded_sums_total(p->sums) > 0 || p->counted_until == 0 || row->base > 0) return true;
+    return false;
+}
+
 static json_t *continuing_interest_json(const struct operative_part *p)
 {
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    struct undated_interest             undated;
-    const bool    is_undated = interest_period_words_are_undated(p, &pool, &undated);
-    const int32_t first = interest_periods_first_day(p->periods, p->counted_until);
-    json_t       *rates = json_array();
-    POOL_EACH(a, undated.rates)
-        json_array_append_new(rates,
-                              JSON_OBJECT_OF(PUT("on", accrual_base_labels[a->base_kind]),
-                                             PUT_FEN("base", interest_period_base(a, p->sums)),
-                                             PUT("rate", a->rate_text)));
     json_t *until = p->interest_end == UNTIL_NAMED_DAY
                         ? json_string(date_in_chinese(date_of_days(p->interest_until)).text)
                         : json_string(interest_end_labels[p->interest_end]);
-    return JSON_OBJECT_OF(PUT_IF(first != 0, "from", date_of_days(first)), PUT("until", until),
-                          PUT("rates", rates), PUT("bases", dated_amounts_encode(undated.bases)),
-                          PUT_IF(!is_undated, "periods", period_sentences_json(p)));
+    return JSON_OBJECT_OF(PUT("periods", period_sentences_json(p)), PUT("until", until));
 }
 
 static json_t *instalment_json(const struct operative_part *p, const struct dated_sum *instalment)
@@ -94,7 +91,7 @@ json_t *operative_part_view_json(const struct decoded_suit *c, const struct oper
         PUT_IF(p->counted_until != 0, "counted_until", date_of_days(p->counted_until)),
         PUT_IF(p->deducted_until > p->counted_until, "deducted_until",
                date_of_days(p->deducted_until)),
-        PUT_IF(p->periods.n > 0, "later_interest", continuing_interest_json(p)),
+        PUT_IF(awards_later_interest(p), "later_interest", continuing_interest_json(p)),
         PUT_IF(p->days_to_pay >= 0, "days", json_integer(p->days_to_pay)),
         PUT("fee",
             JSON_OBJECT_OF(PUT_FEN("total", p->fee_total), PUT_FEN("defendants", p->sums.fee),

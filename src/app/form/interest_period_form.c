@@ -2,7 +2,6 @@
 
 #include "app/form/operative_part_form.h"
 #include "app/operative_part_fields.h"
-#include "app/operative_part_json.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
@@ -154,103 +153,6 @@ static void check_rows(const struct reader *r)
                   "“计息分段”中分笔计息的几行不能使用两种期限或带上限的 LPR：请对照文书核对");
 }
 
-/* --- the fields of released requests ---------------------------------------------------------- */
-
-/* The form offers these fields blank beside rows that they cannot express. */
-static bool uses_undated_fields(const struct reader *r, struct interest_periods rows)
-{
-    struct undated_interest undated;
-    const bool              needs_rows =
-        rows.n > 0 && !interest_periods_to_undated(rows, r->part->sums, r->part->counted_until,
-                                                   r->pool, &undated);
-    for (const struct form_field *f = operative_part_undated_fields; f->key != NULL; f++) {
-        const json_t *sent = json_object_get(r->form->body, f->key);
-        const bool    is_blank = json_is_string(sent) && json_string_length(sent) == 0;
-        if (sent != NULL && !(is_blank && needs_rows)) return true;
-    }
-    return false;
-}
-
-static json_t *undated_answers(struct undated_interest undated)
-{
-    static const char *const keys[] = {"rate", "interest_rate"};
-    json_t                  *rates = json_array();
-    json_t *answers = JSON_OBJECT_OF(PUT("bases", dated_amounts_encode(undated.bases)));
-    POOL_EACH(row, undated.rates) {
-        if (row->source != RATE_IS_NAMED) continue;
-        if (row->base == INTEREST_BASE_UNPAID)
-            json_member_set(answers, keys[row->base_kind], bytes_str(row->rate_text));
-        else
-            json_array_append_new(rates,
-                                  JSON_OBJECT_OF(PUT("on", accrual_base_labels[row->base_kind]),
-                                                 PUT("amount", money_of_fen(row->base)),
-                                                 PUT("rate", row->rate_text)));
-    }
-    json_object_set_new(answers, "rates", rates);
-    return answers;
-}
-
-/* A released program may send back the proposed `periods`, which it does not know, and change
- * single fields of its own. */
-static void read_undated_fields(const struct reader *r, struct interest_periods proposed)
-{
-    struct undated_interest undated;
-    if (!interest_periods_to_undated(proposed, r->part->sums, r->part->counted_until, r->pool,
-                                     &undated))
-        undated = (struct undated_interest){0};
-    const json_t             *body = r->form->body;
-    DEFER(json_unref) json_t *merged = undated_answers(undated);
-    if (json_object_update(merged, (json_t *)(uintptr_t)body) != 0) r->form->failure = GZ_MEMORY;
-    r->form->body = merged;
-    for (const struct form_field *f = operative_part_undated_fields; f->key != NULL; f++)
-        form_read_field(r->form, f);
-    r->form->body = body;
-}
-
-static bool add_undated_rate(const struct reader *r, enum interest_base_kind base_kind,
-                             int64_t base, const char *rate, struct interest_periods *out)
-{
-    struct interest_period row = {base_kind, .base = base};
-    if (!interest_period_parse_rate(&row, rate, r->part->day_base, r->pool) ||
-        row.source != RATE_IS_NAMED)
-        return false;
-    if (base > 0 || base_kind == ACCRUES_ON_PRINCIPAL) POOL_APPEND(r->pool, *out, &row);
-    return true;
-}
-
-static struct interest_periods read_undated_rates(const struct reader *r)
-{
-    const struct awarded_sums sums = r->part->sums;
-    const char               *rate = json_member_str(r->form->values, "rate");
-    const char               *on_interest = json_member_str(r->form->values, "interest_rate");
-    const bool                has_other =
-        on_interest[0] != 0 || answer(r, "rates") != NULL || has_error(r, "rates");
-    struct interest_periods list = {0};
-    if ((rate[0] != 0 || !has_other) &&
-        !add_undated_rate(r, ACCRUES_ON_PRINCIPAL, sums.principal, rate, &list))
-        set_error(r, "rate", "“另定利率”" INTEREST_RATE_ADVICE);
-    JSON_EACH(row, answer(r, "rates"))
-        if (!add_undated_rate(
-                r, index_in_string_list(accrual_base_labels, json_member_str(row, "on")),
-                money_fen(json_member_money(row, "amount")), json_member_str(row, "rate"), &list))
-            set_error(r, "rates", "“分笔计息”的利率" INTEREST_RATE_ADVICE);
-    if (on_interest[0] != 0 &&
-        !add_undated_rate(r, ACCRUES_ON_INTEREST, sums.interest, on_interest, &list))
-        set_error(r, "interest_rate", "“欠息的利率”" INTEREST_RATE_ADVICE);
-    return list;
-}
-
-static void refuse_undated_rates(const struct reader *r)
-{
-    for (const struct form_field *f = operative_part_undated_fields; f->key != NULL; f++) {
-        DEFER(json_unref)
-        json_t *message =
-            json_sprintf("“%s”不适用：请删除，或将后续利息选为按另定的年利率", f->label);
-        if (strcmp(f->key, "bases") != 0 && answer(r, f->key) != NULL)
-            set_error(r, f->key, json_string_value(message));
-    }
-}
-
 static struct interest_periods periods_of_rule(enum continuing_interest_rate_kind rule,
                                                struct memory_pool                *pool)
 {
@@ -265,43 +167,6 @@ static struct interest_periods periods_of_rule(enum continuing_interest_rate_kin
     return list;
 }
 
-static void read_undated(const struct reader *r, enum continuing_interest_rate_kind rule)
-{
-    struct operative_part  *p = r->part;
-    struct undated_interest undated = {.rates = periods_of_rule(rule, r->pool)};
-    int32_t                 before = p->counted_until;
-    if (rule == CONTINUING_AT_NAMED_RATE) undated.rates = read_undated_rates(r);
-    else if (rule != CONTINUING_UNSTATED) refuse_undated_rates(r);
-    (void)dated_amounts_decode(answer(r, "bases"), r->pool, &undated.bases);
-    POOL_EACH(base, undated.bases) {
-        if (rule == CONTINUING_NONE) set_error(r, "bases", "“分段计息”不适用：不再计息的，请删除");
-        if (base->day <= before)
-            set_error(r, "bases", "“分段计息”的日期须晚于计息截止日，并按先后填写");
-        before = base->day;
-    }
-    p->periods = interest_periods_from_undated(undated, p->sums, r->pool);
-    if (has_excess_base(r))
-        set_error(r, "rates",
-                  "“分笔计息”的基数合计多于上述本金或利息：请核对；"
-                  "分笔填写的，请删除对应的另定利率或欠息的利率");
-    if (!has_average_rates(r))
-        set_error(r, "rates", "“分笔计息”不能同时使用一年期和五年期以上 LPR：请对照文书核对");
-}
-
-/* Rows at the contract's rates that differ only in their bases were `runs` with `bases`. */
-static enum continuing_interest_rate_kind undated_rule(const struct reader               *r,
-                                                       struct interest_periods            proposed,
-                                                       enum continuing_interest_rate_kind rule)
-{
-    struct undated_interest undated;
-    const bool              names_rate = answer(r, "rate") != NULL || answer(r, "rates") != NULL;
-    if (rule != CONTINUING_AT_NAMED_RATE || proposed.n == 0 || names_rate ||
-        !interest_periods_to_undated(proposed, r->part->sums, r->part->counted_until, r->pool,
-                                     &undated))
-        return rule;
-    return interest_periods_rule(undated.rates);
-}
-
 void interest_period_form_read(struct form *form, struct memory_pool *pool,
                                struct operative_part *p)
 {
@@ -309,10 +174,7 @@ void interest_period_form_read(struct form *form, struct memory_pool *pool,
     const enum continuing_interest_rate_kind rule =
         index_in_string_list(later_interest_labels, json_member_str(form->values, "runs"));
     const struct interest_periods rows = read_rows(&r);
-    if (uses_undated_fields(&r, rows)) {
-        read_undated_fields(&r, rows);
-        read_undated(&r, undated_rule(&r, rows, rule));
-    } else if (rule == CONTINUING_AT_NAMED_RATE) {
+    if (rule == CONTINUING_AT_NAMED_RATE) {
         p->periods = rows;
         check_rows(&r);
     } else {
@@ -336,8 +198,6 @@ void operative_part_form_prefill_interest(struct interest_periods list, json_t *
 {
     const enum continuing_interest_rate_kind rule = interest_periods_rule(list);
     json_t                                  *rows = json_array();
-    for (const struct form_field *f = operative_part_undated_fields; f->key != NULL; f++)
-        json_object_del(answers, f->key);
     json_member_set(answers, "runs", bytes_str(later_interest_labels[rule]));
     if (rule != CONTINUING_AT_NAMED_RATE) list.n = 0;
     POOL_EACH(row, list) {
@@ -348,12 +208,4 @@ void operative_part_form_prefill_interest(struct interest_periods list, json_t *
                                                    PUT("rate", row->rate_text)));
     }
     json_object_set_new(answers, "periods", rows);
-}
-
-void interest_period_form_prefill_undated(const struct operative_part *p, json_t *answers)
-{
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    struct undated_interest             undated;
-    if (interest_periods_to_undated(p->periods, p->sums, p->counted_until, &pool, &undated))
-        (void)json_object_update_new(answers, undated_answers(undated));
 }

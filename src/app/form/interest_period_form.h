@@ -1,5 +1,5 @@
-/* Reads the interest of the form for an operative part: the choice `runs` with the rows `periods`,
- * or the fields that released requests have in their place. */
+/* Reads the interest of the form for an operative part: the choice `runs` with the rows `periods`.
+ */
 #pragma once
 #include "app/form/input_form.h"
 #include "litigation/judged/operative_part.h"
@@ -8,8 +8,6 @@
  * form->errors. */
 void interest_period_form_read(struct form *form, struct memory_pool *pool,
                                struct operative_part *p);
-/* Adds to `answers` what the fields of released requests say about p->periods, if they can. */
-void interest_period_form_prefill_undated(const struct operative_part *p, json_t *answers);
 
 #define USUAL_RATE           "须为折合年利率不超过 24% 的利率，如 4.35%、月利率16.1‰、日万分之五、LPR的1.5倍"
 #define HIGHER_RATE          "文书确定的利率更高的，请写明年、月或日，如 年利率27%，最高 100%"

@@ -51,33 +51,14 @@ static void declare_choice_field(struct form *form, struct form_field field,
     declare_prefilled_field(form, &field, initial_values);
 }
 
-void operative_part_form_declare_superseded(struct form *form, const struct form_field *field,
-                                            const json_t *initial_values)
-{
-    declare_prefilled_field(form, field, initial_values);
-    json_t *described = json_array_get(form->fields, json_array_size(form->fields) - 1);
-    if (json_put(described, "is_superseded", json_true()) != GZ_OK) form->failure = GZ_MEMORY;
-}
-
-/* Released scripts and pages still find their fields of the rates before `periods`, and `bases`
- * before `day_base`. interest_period_form_read reads the answers. */
-static void describe_undated_fields_before(struct form *form, const char *next_key,
-                                           const json_t *initial_values)
-{
-    for (const struct form_field *f = operative_part_undated_fields; f->key != NULL; f++) {
-        if (strcmp(next_key, strcmp(f->key, "bases") == 0 ? "day_base" : "periods") != 0) continue;
-        operative_part_form_declare_superseded(form, f, initial_values);
-    }
-}
-
-/* Released programs know the first two choices, so the third follows them. */
+/* Without the complaint the contract's rates are unknown, but a ledger may state its penalty. */
 static void declare_interest_without_complaint(struct form *form, struct form_field field,
                                                const struct operative_part_form *f)
 {
     const bool        has_rate = f->ledger_rate_advice != NULL;
-    const char *const labels[] = {
-        later_interest_labels[CONTINUING_AT_NAMED_RATE], later_interest_labels[CONTINUING_NONE],
-        has_rate ? later_interest_labels[CONTINUING_AT_PENALTY_RATE] : NULL, NULL};
+    const char *const labels[] = {has_rate ? later_interest_labels[CONTINUING_AT_PENALTY_RATE] : "",
+                                  later_interest_labels[CONTINUING_AT_NAMED_RATE],
+                                  later_interest_labels[CONTINUING_NONE], NULL};
     field.hint = has_rate ? f->ledger_rate_advice : "继续计息的，请选“按另定的年利率”并写明利率。";
     declare_choice_field(form, field, labels, f->initial_values);
 }
@@ -89,7 +70,6 @@ static void declare_section(struct form *form, const struct operative_part_form 
         if (row->section != section) continue;
         struct form_field  field = row->form;
         const char *const *labels = row->labels;
-        if (form->body == NULL) describe_undated_fields_before(form, field.key, f->initial_values);
         /* The page requires a field only while it shows it; the reader checks that itself. */
         field.is_optional |= field.when != NULL && form->body != NULL;
         if (f->document_kind == DECIDED_BY_SETTLEMENT && strcmp(field.key, "counted_until") == 0) {
@@ -149,7 +129,6 @@ static void declare_defendant_fields(struct form                                
     declare_liability_limit_fields(form, d, initial_values);
 }
 
-/* The offered form requires each verdict, and a released request may lack it. */
 static void declare_collateral_fields(struct form *form, const struct operative_part_form *f)
 {
     const bool        is_agreed = f->document_kind == DECIDED_BY_SETTLEMENT;
@@ -161,35 +140,19 @@ static void declare_collateral_fields(struct form *form, const struct operative_
         const struct party_form_field_key field = operative_part_form_key("priority", (int)i + 1);
         if (label == NULL) form->failure = GZ_MEMORY;
         else
-            declare_choice_field(form,
-                                 (struct form_field){field.key, json_string_value(label),
-                                                     .is_optional = form->body != NULL,
-                                                     .hint = hint},
-                                 labels, f->initial_values);
+            declare_choice_field(
+                form, (struct form_field){field.key, json_string_value(label), .hint = hint},
+                labels, f->initial_values);
     }
     if (f->collateral.n > 0) declare_section(form, f, SECTION_COLLATERAL);
-}
-
-/* A request has either `fee_to_bank` or the released `fee_direct`. The offered form calls only the
- * released one required. */
-static void declare_fee_fields(struct form *form, const struct operative_part_form *f)
-{
-    const bool  names_payee = json_member_str(form->body, "fee_direct")[0] != 0;
-    const char *spare = form->body == NULL || names_payee ? "fee_to_bank" : "fee_direct";
-    for (const struct form_field *fee = f->fee_fields; fee->key != NULL; fee++) {
-        struct form_field field = *fee;
-        field.is_optional |= strcmp(field.key, spare) == 0;
-        if (strcmp(field.key, "fee_direct") == 0)
-            operative_part_form_declare_superseded(form, &field, f->initial_values);
-        else declare_prefilled_field(form, &field, f->initial_values);
-    }
 }
 
 void operative_part_form_declare_fields(struct form *form, const struct operative_part_form *f)
 {
     declare_section(form, f, SECTION_SUMS);
     if (f->document_kind == DECIDED_BY_JUDGMENT) declare_section(form, f, SECTION_JUDGMENT);
-    declare_fee_fields(form, f);
+    for (const struct form_field *fee = f->fee_fields; fee->key != NULL; fee++)
+        declare_prefilled_field(form, fee, f->initial_values);
     declare_section(form, f, SECTION_INTEREST);
     if (f->document_kind == DECIDED_BY_SETTLEMENT) declare_section(form, f, SECTION_SETTLEMENT);
     POOL_EACH(d, f->defendants) declare_defendant_fields(form, d, f->initial_values);
@@ -242,9 +205,7 @@ json_t *operative_part_form_answers(const struct operative_part *p)
 {
     json_t *answers =
         JSON_OBJECT_OF(PUT("fee_total", money_of_fen(p->fee_total)),
-                       PUT("fee_to_bank", money_of_fen(operative_part_fee_to_plaintiff(p))),
-                       PUT_IF(p->fee_part_to_plaintiff == 0, "fee_direct",
-                              p->is_fee_paid_to_plaintiff ? FEE_TO_PLAINTIFF : FEE_TO_COURT));
+                       PUT("fee_to_bank", money_of_fen(operative_part_fee_to_plaintiff(p))));
     answers = operative_part_fields_encode(p, OPERATIVE_AS_ANSWERS, answers);
     if (answers == NULL) return NULL;
     operative_part_form_prefill_interest(p->periods, answers);

@@ -9,9 +9,6 @@ enum {
     OPERATIVE_OTHER_MAX =
         2000 /* The most characters in the free text for a decision's other orders. */
 };
-/* The answers of `fee_direct`, which released requests have in place of `fee_to_bank`. */
-#define FEE_TO_COURT     "向法院交纳"
-#define FEE_TO_PLAINTIFF "直接向原告支付"
 /* The answers of `other_claims`. */
 #define REST_DISMISSED     "驳回"
 #define REST_NOT_DISMISSED "无"
@@ -37,8 +34,8 @@ struct operative_part_form {
      * sentence says so. NULL: there is no such rate. */
     const char                 *ledger_rate_advice;
     /* Extra form fields for the court fee, shown after the awarded sums. They must include the key
-     * `fee`, and may include `fee_total`, `fee_to_bank` and `fee_direct`. Without the last two,
-     * all of `fee` is paid to the plaintiff. */
+     * `fee`, and may include `fee_total` and `fee_to_bank`. Without the last, all of
+     * `fee` is paid to the plaintiff. */
     const struct form_field    *fee_fields;
     const struct form_field    *last_fields; /* may be NULL; the caller reads their answers */
     const char                 *other_hint;
@@ -53,9 +50,6 @@ struct operative_part_form {
 /* Adds the fields for a decision's operative part to the form (form_declare_and_read_field). The
  * caller may add more. */
 void operative_part_form_declare_fields(struct form *form, const struct operative_part_form *f);
-/* Adds a field that only released programs send, and that no page shows. */
-void operative_part_form_declare_superseded(struct form *form, const struct form_field *field,
-                                            const json_t *initial_values);
 /* Builds the judgment's orders from the form's values; call it after
  * operative_part_form_declare_fields. Contradictory fields are added to form->errors. The result is
  * valid only if form_finish_and_report_errors succeeds, and borrows from the form and the pool. */
@@ -70,7 +64,7 @@ json_t *operative_part_form_answers(const struct operative_part *p);
 void    operative_part_form_prefill_interest(struct interest_periods list, json_t *answers);
 void operative_part_form_prefill_party_liability(const struct liable_party *party, json_t *answers);
 void operative_part_form_prefill_priorities(struct collateral_priorities list, json_t *answers);
-/* Adds the answers of the fields that released programs may lack, unless `answers` has them. */
+/* Adds the answers about the orders beside the payment, unless `answers` has them. */
 enum gz_err operative_part_form_prefill_ancillary(const struct operative_part *p, json_t *answers);
 
 /* The key of a form field that concerns one party, such as "liable.2". */

@@ -45,8 +45,8 @@ static void read_court_fee(struct operative_part_form_reader *r)
     struct operative_part *p = &r->part;
     p->fee_total =
         form_field_text(r, "fee_total")[0] != 0 ? form_amount_in_fen(r, "fee_total") : p->sums.fee;
-    p->is_fee_paid_to_plaintiff = strcmp(form_field_text(r, "fee_direct"), FEE_TO_COURT) != 0;
-    if (form_field_text(r, "fee_direct")[0] == 0 && form_field_text(r, "fee_to_bank")[0] != 0)
+    p->is_fee_paid_to_plaintiff = true;
+    if (form_field_text(r, "fee_to_bank")[0] != 0)
         operative_part_set_fee_to_plaintiff(p, form_amount_in_fen(r, "fee_to_bank"));
     if (p->fee_part_to_plaintiff > p->sums.fee && !field_has_error(r, "fee"))
         set_form_field_error(r, "fee_to_bank",

@@ -2,7 +2,6 @@
 #include <stdio.h>
 
 #include "app/form/paper_form_fields.h"
-#include "app/operative_part_fields.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -16,66 +15,10 @@ const struct form_choice paper_form_sentence_answers[] = {
     {"另有判项", "further"},
     {0}};
 
-bool paper_form_request_is_released(const json_t *request)
-{
-    return paper_form_is_blank(json_object_get(request, "beside_paper"));
-}
-
 bool paper_form_is_stated(const struct paper_form *f, const json_t *request)
 {
     if (f->starts_unchecked && !paper_form_is_readable(f)) return true;
     return !paper_form_is_blank(json_object_get(request, "by_statement"));
-}
-
-json_t *paper_form_untouched_request(const json_t *fields, enum paper_request_age age)
-{
-    json_t *request = json_object();
-    JSON_EACH(field, fields)
-        if (age == REQUEST_IS_RELEASED || !json_member_bool(field, "is_superseded"))
-            json_object_set(request, json_member_str(field, "key"),
-                            json_object_get(field, "known"));
-    return request;
-}
-
-/* --- completing a released request ------------------------------------------------------------ */
-
-/* A sum of 0 is an answer, which the paper can contradict. */
-static bool is_supplied(const json_t *request, const struct paper_field *field)
-{
-    const json_t *sent = json_object_get(request, field->key);
-    const bool    is_empty = json_is_string(sent) && json_string_length(sent) == 0;
-    const bool    is_left_out = sent == NULL || json_is_null(sent) || is_empty;
-    return is_left_out && paper_form_request_is_released(request) &&
-           field->rule->supply != SUPPLY_NEVER && field->read.state == READING_STATED;
-}
-
-static enum gz_err supply_from_paper(const struct paper_form *f, const json_t *request, json_t *to)
-{
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    const struct paper_fields           fields = paper_form_fields(f, &pool);
-    const struct operative_part         read = paper_form_read_part(f, &pool);
-    DEFER(json_unref) json_t           *answers = paper_form_answers(f, &read);
-    if (answers == NULL) return GZ_MEMORY;
-    POOL_EACH(field, fields) {
-        json_t *answer = json_object_get(answers, field->key);
-        if (answer != NULL && is_supplied(request, field))
-            TRY(json_put(to, field->key, json_incref(answer)));
-    }
-    return pool_check_for_failed_allocation(&pool);
-}
-
-json_t *paper_form_complete_request(const struct paper_form *f, const json_t *request)
-{
-    DEFER(json_unref)
-    json_t *copy = json_is_object(request) ? json_deep_copy(request) : json_object();
-    if (paper_form_request_is_released(request)) {
-        if (paper_form_is_readable(f) && supply_from_paper(f, request, copy) != GZ_OK) return NULL;
-        return json_incref(copy);
-    }
-    (void)json_object_del(copy, "fee_direct");
-    for (const struct form_field *old = operative_part_undated_fields; old->key != NULL; old++)
-        (void)json_object_del(copy, old->key);
-    return json_incref(copy);
 }
 
 /* --- the remarks ------------------------------------------------------------------------------ */
@@ -95,14 +38,6 @@ static void conclusion_fini(struct conclusion *c)
     wiped_buf_fini(&c->further);
 }
 
-/* A released bank knows no remarks, so the court sends each cause of a stop as a further order. */
-static bool is_further_order(const struct paper_form *f, enum paper_remark_kind kind)
-{
-    const bool is_unchecked =
-        kind == REMARK_UNEXPLAINED || kind == REMARK_UNANSWERED || kind == REMARK_SUPPLIED;
-    return kind == REMARK_FURTHER || (f->is_at_court && is_unchecked);
-}
-
 static bool ends_sentence(struct bytes text)
 {
     const size_t       n = strlen("。");
@@ -118,14 +53,10 @@ static struct bytes sentence_around(const struct paper_form *f, struct reading_s
     return paper_form_quote(f, span);
 }
 
-/* `words` is NULL where the paper is silent. */
-static enum gz_err add_remark(struct conclusion *c, struct paper_remark remark,
-                              const struct reading_span *words)
+/* Two unread spans may lie in one sentence, which is quoted once. */
+static enum gz_err quote_further_order(struct conclusion *c, struct reading_span span)
 {
-    POOL_APPEND(c->pool, c->part->outcome.remarks, &remark);
-    if (!is_further_order(c->f, remark.kind)) return GZ_OK;
-    if (words == NULL) return buf_add_all(&c->further, "（文书没有判令“", remark.label, "”一项）");
-    const struct bytes sentence = sentence_around(c->f, *words);
+    const struct bytes sentence = sentence_around(c->f, span);
     const bool         is_quoted =
         c->further.n > 0 && memmem(c->further.p, c->further.n, sentence.p, sentence.n) != NULL;
     return is_quoted ? GZ_OK : buf_add(&c->further, sentence);
@@ -139,12 +70,7 @@ static const char *read_answer(struct conclusion *c, const struct form_field *fi
 
 static enum gz_err add_doubted_value(struct conclusion *c, const struct paper_doubt *doubt)
 {
-    struct paper_remark remark = doubt->remark;
-    if (paper_form_request_is_released(c->request)) {
-        if (doubt->is_estimate) return GZ_OK;
-        if (remark.kind == REMARK_CONTRADICTED) remark.kind = REMARK_UNEXPLAINED;
-        return add_remark(c, remark, doubt->field.read.words.all);
-    }
+    struct paper_remark       remark = doubt->remark;
     DEFER(json_unref) json_t *key = json_sprintf("reason.%s", doubt->field.key);
     DEFER(json_unref)
     json_t *label = json_sprintf("%s%s的理由", remark.label,
@@ -153,26 +79,13 @@ static enum gz_err add_doubted_value(struct conclusion *c, const struct paper_do
     remark.reason =
         read_answer(c, &(struct form_field){json_string_value(key), json_string_value(label),
                                             TYPED_TEXT, .max = PAPER_TEXT_MAX});
-    return add_remark(c, remark, NULL);
-}
-
-static enum gz_err add_supplied_values(struct conclusion *c)
-{
-    const struct paper_fields fields = paper_form_fields(c->f, c->pool);
-    DEFER(json_unref) json_t *answers = paper_form_answers(c->f, c->part);
-    POOL_EACH(field, fields) {
-        if (field->rule->supply != SUPPLY_AND_STOP || !is_supplied(c->request, field)) continue;
-        struct paper_remark remark = paper_form_remark(c->f, field, REMARK_SUPPLIED, c->pool);
-        remark.value = pool_copy_string(c->pool, json_member_bytes(answers, field->key));
-        TRY(add_remark(c, remark, field->read.words.all));
-    }
+    POOL_APPEND(c->pool, c->part->outcome.remarks, &remark);
     return GZ_OK;
 }
 
 static enum paper_remark_kind read_sentence_answer(struct conclusion *c, int number)
 {
     char label[64];
-    if (paper_form_request_is_released(c->request)) return REMARK_UNANSWERED;
     (void)snprintf(label, sizeof label, "未读出的第 %d 句", number);
     const struct party_form_field_key key = operative_part_form_key("sentence", number);
     const struct form_field           field = {key.key, label, TYPED_CHOICE,
@@ -183,14 +96,22 @@ static enum paper_remark_kind read_sentence_answer(struct conclusion *c, int num
     return REMARK_UNANSWERED;
 }
 
+static struct paper_remark remark_on_sentence(const struct paper_form *f, struct reading_span span,
+                                              enum paper_remark_kind kind, struct memory_pool *pool)
+{
+    const char *words = paper_form_shorten(paper_form_quote(f, span), PAPER_TEXT_MAX, pool);
+    return (struct paper_remark){kind, "", "", words, ""};
+}
+
 static enum gz_err add_sentences(struct conclusion *c)
 {
     const struct reading_spans sentences = paper_form_sentences(c->f, c->pool);
     POOL_EACH(span, sentences) {
-        const struct paper_remark remark = {
-            read_sentence_answer(c, (int)(span - sentences.all) + 1), "", "",
-            paper_form_shorten(paper_form_quote(c->f, *span), PAPER_TEXT_MAX, c->pool), ""};
-        TRY(add_remark(c, remark, span));
+        const enum paper_remark_kind kind =
+            read_sentence_answer(c, (int)(span - sentences.all) + 1);
+        const struct paper_remark remark = remark_on_sentence(c->f, *span, kind, c->pool);
+        POOL_APPEND(c->pool, c->part->outcome.remarks, &remark);
+        if (kind == REMARK_FURTHER) TRY(quote_further_order(c, *span));
     }
     return GZ_OK;
 }
@@ -231,10 +152,8 @@ static enum gz_err check_nothing_is_assumed(const struct paper_form *f, const js
     return GZ_OK;
 }
 
-/* Pages of earlier releases send `beside_paper` as 1, and did not ask for these fields. */
 static void require_needed_fields(struct conclusion *c)
 {
-    if (!json_member_is(c->request, "beside_paper", "2")) return;
     const struct paper_fields fields = paper_form_fields(c->f, c->pool);
     POOL_EACH(field, fields)
         if (paper_form_needs(c->f, field, c->part, c->request))
@@ -246,27 +165,44 @@ static void require_needed_fields(struct conclusion *c)
 static enum paper_mark mark_of(const struct paper_form *f, const json_t *request,
                                struct paper_outcome outcome)
 {
-    const bool is_statement = paper_form_is_stated(f, request);
     if (f->is_equal) return MARK_EQUAL;
     if (!f->has_paper && !paper_form_is_readable(f)) return MARK_UNCOMPARED;
-    if (!is_statement && !paper_form_request_is_released(request)) return MARK_CHECKED;
+    if (!paper_form_is_stated(f, request)) return MARK_CHECKED;
     if (!paper_form_is_readable(f) || paper_form_lacks_end(f)) return MARK_UNCOMPARED;
-    return is_statement && outcome.remarks.n > 0 ? MARK_UNCOMPARED : MARK_CHECKED;
+    return outcome.remarks.n > 0 ? MARK_UNCOMPARED : MARK_CHECKED;
 }
 
 enum gz_err paper_form_conclude(const struct paper_form *f, const json_t *request,
                                 struct memory_pool *pool, struct operative_part *p, struct buf *why)
 {
     DEFER(conclusion_fini) struct conclusion c = {f, request, pool, p, .answers.body = request};
-    if (!paper_form_request_is_released(request)) TRY(check_nothing_is_assumed(f, request, p, why));
+    TRY(check_nothing_is_assumed(f, request, p, why));
     require_needed_fields(&c);
     p->outcome = (struct paper_outcome){0};
     const struct paper_doubts doubts = paper_form_doubts(f, p, pool);
     POOL_EACH(doubt, doubts) TRY(add_doubted_value(&c, doubt));
-    TRY(add_supplied_values(&c));
     TRY(add_sentences(&c));
     TRY(form_finish_and_report_errors(&c.answers, why));
     p->outcome.mark = mark_of(f, request, p->outcome);
     p->further_orders = paper_form_shorten(buf_bytes(&c.further), FURTHER_ORDERS_MAX, pool);
     return pool_check_for_failed_allocation(pool);
+}
+
+struct paper_outcome paper_form_inspect(const struct paper_form *f, const struct operative_part *p,
+                                        struct memory_pool *pool)
+{
+    struct paper_outcome       found = {0};
+    const struct paper_doubts  doubts = paper_form_doubts(f, p, pool);
+    const struct reading_spans sentences = paper_form_sentences(f, pool);
+    POOL_EACH(doubt, doubts) {
+        struct paper_remark remark = doubt->remark;
+        if (remark.kind != REMARK_CONTRADICTED) continue;
+        remark.kind = REMARK_UNEXPLAINED;
+        POOL_APPEND(pool, found.remarks, &remark);
+    }
+    POOL_EACH(span, sentences) {
+        const struct paper_remark remark = remark_on_sentence(f, *span, REMARK_UNANSWERED, pool);
+        POOL_APPEND(pool, found.remarks, &remark);
+    }
+    return found;
 }

@@ -48,20 +48,15 @@ json_t *paper_form_propose(const struct paper_form *f);
 json_t *paper_form_json(const struct paper_form *f, const struct form *form,
                         const struct operative_part *typed);
 
-/* A released request lacks the member `beside_paper`. It has at most a general reason. */
-bool paper_form_request_is_released(const json_t *request);
 /* Whether the person has only taken over a statement's answers, now or in an earlier part. */
-bool paper_form_is_stated(const struct paper_form *f, const json_t *request);
-/* Returns the initial values of the declared `fields` as a new request. A released program sends
- * the superseded fields too. */
-enum paper_request_age { REQUEST_IS_CURRENT, REQUEST_IS_RELEASED };
-json_t     *paper_form_untouched_request(const json_t *fields, enum paper_request_age age);
-/* Returns a copy of the request, for the form to read. What a released request leaves out is
- * added from the paper. NULL: out of memory. */
-json_t     *paper_form_complete_request(const struct paper_form *f, const json_t *request);
-/* Sets p->outcome and p->further_orders, in the pool. `request` is the one that was sent, and *p
- * was read from its completed copy. GZ_MALFORMED: *why names each missing reason or answer, or the
- * missing days for payment. A released request is never refused. */
-enum gz_err paper_form_conclude(const struct paper_form *f, const json_t *request,
-                                struct memory_pool *pool, struct operative_part *p,
-                                struct buf *why);
+bool                 paper_form_is_stated(const struct paper_form *f, const json_t *request);
+/* Sets p->outcome and p->further_orders, in the pool. *p was read from `request`. GZ_MALFORMED:
+ * *why names each missing reason or answer, or the missing days for payment. */
+enum gz_err          paper_form_conclude(const struct paper_form *f, const json_t *request,
+                                         struct memory_pool *pool, struct operative_part *p,
+                                         struct buf *why);
+/* Holds a stored part against a paper when nobody can be asked. The result, in the pool, has a
+ * REMARK_UNEXPLAINED for each value that the paper contradicts or that the part lacks, and a
+ * REMARK_UNANSWERED for each unread sentence. */
+struct paper_outcome paper_form_inspect(const struct paper_form *f, const struct operative_part *p,
+                                        struct memory_pool *pool);

@@ -250,8 +250,7 @@ struct paper_doubts paper_form_doubts(const struct paper_form     *f,
             !exceeds && (is_contradicted(&c, field) || is_in_neither_paper(&c, field));
         if (!exceeds && !differs && !exceeds_claimed_rate(&c, field)) continue;
         const enum paper_remark_kind kind = differs ? REMARK_CONTRADICTED : REMARK_EXCEEDS;
-        struct paper_doubt           doubt = {*field, paper_form_remark(f, field, kind, pool),
-                                              !exceeds && !differs};
+        struct paper_doubt           doubt = {*field, paper_form_remark(f, field, kind, pool)};
         doubt.remark.value = typed_text(&c, field);
         POOL_APPEND(pool, list, &doubt);
     }

@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 
-#include "app/form/interest_period_form.h"
 #include "app/form/unstated_priority.h"
 #include "base/text.h"
 #include "host/json_object_builder.h"
@@ -16,26 +15,25 @@ static const struct paper_field_rule rules[] = {
     {"interest", READ_INTEREST, .fold = FOLD_IF_UNUSED},
     {"penalty", READ_PENALTY, .fold = FOLD_IF_UNUSED},
     {"compound", READ_COMPOUND, .fold = FOLD_IF_UNUSED},
-    {"damages", READ_DAMAGES, .fold = FOLD_IF_BLANK, SUPPLY_AND_STOP},
+    {"damages", READ_DAMAGES, .fold = FOLD_IF_BLANK},
     {"costs", READ_COSTS, .fold = FOLD_IF_UNUSED},
-    {"not_due", READ_NOT_DUE, .fold = FOLD_IF_BLANK, SUPPLY_AND_STOP, true},
-    {"fee_preservation", READ_PRESERVATION_FEE, .fold = FOLD_IF_BLANK, SUPPLY_FREELY},
-    {"fee_publication", READ_PUBLICATION_FEE, .fold = FOLD_IF_BLANK, SUPPLY_FREELY},
+    {"not_due", READ_NOT_DUE, .fold = FOLD_IF_BLANK, true},
+    {"fee_preservation", READ_PRESERVATION_FEE, .fold = FOLD_IF_BLANK},
+    {"fee_publication", READ_PUBLICATION_FEE, .fold = FOLD_IF_BLANK},
     {"fee_total", READ_FEE_TOTAL, .fold = FOLD_NEVER},
     {"fee", READ_FEE, .fold = FOLD_NEVER},
     {"fee_to_bank", READ_FEE_TO_BANK, .fold = FOLD_NEVER},
-    {"fee_direct", READ_FEE_TO_BANK, .fold = FOLD_NEVER},
     {"own_fee", READ_FEE, .fold = FOLD_IF_BLANK},
-    {"counted_until", READ_COUNTED_UNTIL, .fold = FOLD_IF_UNUSED, SUPPLY_AND_STOP, true},
-    {"deducted_until", READ_DEDUCTED_UNTIL, .fold = FOLD_IF_BLANK, SUPPLY_AND_STOP, true},
+    {"counted_until", READ_COUNTED_UNTIL, .fold = FOLD_IF_UNUSED, true},
+    {"deducted_until", READ_DEDUCTED_UNTIL, .fold = FOLD_IF_BLANK, true},
     {"runs", READ_PERIODS, .fold = FOLD_NEVER},
     {"periods", READ_PERIODS, .fold = FOLD_NEVER},
     {"runs_until", READ_INTEREST_END, .fold = FOLD_IF_UNUSED},
     {"runs_until_day", READ_INTEREST_END, .fold = FOLD_IF_BLANK},
-    {"day_base", READ_DAY_BASE, .fold = FOLD_IF_UNUSED, SUPPLY_NEVER, true},
-    {"days", READ_DAYS_TO_PAY, .fold = FOLD_NEVER, SUPPLY_AND_STOP, true},
+    {"day_base", READ_DAY_BASE, .fold = FOLD_IF_UNUSED, true},
+    {"days", READ_DAYS_TO_PAY, .fold = FOLD_NEVER, true},
     {"instalments", READ_INSTALMENTS, .fold = FOLD_IF_UNUSED},
-    {"on_default", READ_ON_DEFAULT, .fold = FOLD_NEVER, SUPPLY_NEVER, true},
+    {"on_default", READ_ON_DEFAULT, .fold = FOLD_NEVER, true},
     {"delay", READ_DELAY, .fold = FOLD_IF_UNUSED},
     {"late_sum", READ_LATE_SUM, .fold = FOLD_IF_BLANK},
     {"late_rate", READ_LATE_RATE, .fold = FOLD_IF_BLANK},
@@ -43,11 +41,11 @@ static const struct paper_field_rule rules[] = {
     {"liable", READ_LIABILITY, .fold = FOLD_NEVER},
     {"max", READ_LIABILITY, .fold = FOLD_IF_UNUSED},
     {"max_principal", READ_LIABILITY, .fold = FOLD_IF_BLANK},
-    {"priority", READ_PRIORITY, .fold = FOLD_NEVER, SUPPLY_FREELY},
-    {"recourse", READ_COLLATERAL_FIRST, .fold = FOLD_IF_BLANK, SUPPLY_FREELY},
-    {"termination", READ_TERMINATES, .fold = FOLD_IF_BLANK, SUPPLY_FREELY},
-    {"other_claims", READ_DISMISSES_REST, .fold = FOLD_IF_BLANK, SUPPLY_FREELY},
-    {"fee_bearers", READ_FEE, .fold = FOLD_IF_BLANK, SUPPLY_FREELY},
+    {"priority", READ_PRIORITY, .fold = FOLD_NEVER},
+    {"recourse", READ_COLLATERAL_FIRST, .fold = FOLD_IF_BLANK},
+    {"termination", READ_TERMINATES, .fold = FOLD_IF_BLANK},
+    {"other_claims", READ_DISMISSES_REST, .fold = FOLD_IF_BLANK},
+    {"fee_bearers", READ_FEE, .fold = FOLD_IF_BLANK},
     {"limit_use", NEVER_READ, .fold = FOLD_IF_BLANK},
     {"other", NEVER_READ, .fold = FOLD_IF_BLANK},
 };
@@ -90,7 +88,7 @@ struct paper_fields paper_form_fields(const struct paper_form *f, struct memory_
     JSON_EACH(declared, form.fields) {
         struct paper_field field =
             paper_form_field(f, pool_copy_string(pool, json_member_bytes(declared, "key")));
-        if (field.rule == NULL || json_member_bool(declared, "is_superseded")) continue;
+        if (field.rule == NULL) continue;
         field.label = pool_copy_string(pool, json_member_bytes(declared, "label"));
         POOL_APPEND(pool, list, &field);
     }
@@ -177,7 +175,6 @@ static json_t *propose_from_paper(const struct paper_form *f, struct memory_pool
         if (json_object_set(known, key, answer) != 0) return NULL;
     }
     propose_unstated_priorities(f, known);
-    if (is_known(f, READ_PERIODS)) interest_period_form_prefill_undated(&p, known);
     if (decision_reading_value(f->reading, READ_DAY_BASE, 0).state == READING_STATED)
         return json_incref(known);
     /* A paper that does not name the days of a year leaves them to the contract. */

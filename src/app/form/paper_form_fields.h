@@ -9,17 +9,11 @@ enum paper_fold {
     FOLD_IF_UNUSED, /* The field is folded once it is known to have no value. */
     FOLD_IF_BLANK,  /* Few papers need the field, so it is folded also while it is unknown. */
 };
-enum paper_supply {
-    SUPPLY_NEVER, /* Released requests always had the field, or it belongs to another. */
-    SUPPLY_FREELY,
-    SUPPLY_AND_STOP, /* It is a sum, a day or a liability. */
-};
 struct paper_field_rule {
-    const char       *name;   /* the key, without the number of a party or an item */
-    int               source; /* enum reading_field */
-    enum paper_fold   fold;
-    enum paper_supply supply;
-    bool              may_fill_silence; /* A value does not contradict a paper that has none. */
+    const char     *name;   /* the key, without the number of a party or an item */
+    int             source; /* enum reading_field */
+    enum paper_fold fold;
+    bool            may_fill_silence; /* A value does not contradict a paper that has none. */
 };
 struct paper_field {
     const char                    *key, *label;
@@ -36,7 +30,7 @@ bool paper_form_lacks_end(const struct paper_form *f);
 
 /* The result has no label, and borrows the key. */
 struct paper_field    paper_form_field(const struct paper_form *f, const char *key);
-/* Lists the fields that pages show and that have a rule. */
+/* Lists the fields that have a rule. */
 struct paper_fields   paper_form_fields(const struct paper_form *f, struct memory_pool *pool);
 /* Returns the part as it was read, with the form's party numbers. The paper must be readable. */
 struct operative_part paper_form_read_part(const struct paper_form *f, struct memory_pool *pool);
@@ -48,8 +42,8 @@ bool    paper_form_is_blank(const json_t *answer);
 /* Whether the field has the amended part's answer, because the later papers leave it alone. */
 bool paper_form_keeps(const struct paper_form *f, const struct paper_field *field);
 
-/* Whether the field needs an answer although released requests may lack it, because a blank would
- * decide something that nobody has read. `typed` was read from `request`; both may be NULL. */
+/* Whether an optional field needs an answer, because a blank would decide something that nobody
+ * has read. `typed` was read from `request`; both may be NULL. */
 bool paper_form_needs(const struct paper_form *f, const struct paper_field *field,
                       const struct operative_part *typed, const json_t *request);
 
@@ -62,8 +56,7 @@ struct bytes         paper_form_quote(const struct paper_form *f, struct reading
 /* A value that needs a reason. */
 struct paper_doubt {
     struct paper_field  field;
-    struct paper_remark remark;      /* REMARK_CONTRADICTED or REMARK_EXCEEDS, without a reason */
-    bool                is_estimate; /* The value exceeds only what the claim's rate would yield. */
+    struct paper_remark remark; /* REMARK_CONTRADICTED or REMARK_EXCEEDS, without a reason */
 };
 struct paper_doubts {
     struct paper_doubt *all;

@@ -80,7 +80,6 @@ static bool needs_day_base(const struct paper_form *f, const struct operative_pa
 bool paper_form_needs(const struct paper_form *f, const struct paper_field *field,
                       const struct operative_part *typed, const json_t *request)
 {
-    if (has_name(field, "priority") || has_name(field, "fee_to_bank")) return true;
     if (typed == NULL) return false;
     if (has_name(field, "day_base")) return needs_day_base(f, typed);
     return is_open(f, field, request) && would_decide(f, field, typed);

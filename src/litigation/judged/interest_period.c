@@ -144,7 +144,7 @@ bool interest_periods_to_stages(struct interest_periods list, enum interest_base
     return true;
 }
 
-/* --- the released members --------------------------------------------------------------------- */
+/* --- the undated members ---------------------------------------------------------------------- */
 
 /* Appends the rates as periods from this day. `principal` is the principal that bears interest, or
  * INTEREST_BASE_UNPAID. */

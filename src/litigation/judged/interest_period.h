@@ -76,8 +76,8 @@ bool interest_periods_to_stages(struct interest_periods list, enum interest_base
                                 struct awarded_sums sums, struct memory_pool *pool,
                                 struct interest_stages *out);
 
-/* Released files, records and requests have one set of rates from the day after the sums' day, and
- * apart from it the principal that bears interest up to each of some days. */
+/* Files of the type v1 and older records have one set of rates from the day after the sums' day,
+ * and apart from it the principal that bears interest up to each of some days. */
 struct undated_interest {
     struct interest_periods rates; /* without first days */
     struct dated_sums       bases;
@@ -85,7 +85,7 @@ struct undated_interest {
 struct interest_periods interest_periods_from_undated(struct undated_interest undated,
                                                       struct awarded_sums     sums,
                                                       struct memory_pool     *pool);
-/* Returns false if released members cannot express the list. */
+/* Returns false if these members cannot express the list. */
 bool interest_periods_to_undated(struct interest_periods list, struct awarded_sums sums,
                                  int32_t counted_until, struct memory_pool *pool,
                                  struct undated_interest *out);

@@ -16,7 +16,7 @@ enum paper_remark_kind {
     REMARK_HELD,         /* The form holds this unread sentence. */
     REMARK_HARMLESS,     /* It changes no sum, day, liable person or security. */
     REMARK_FURTHER,      /* It is 另有判项. */
-    /* Only released requests leave the remaining kinds. */
+    /* The remaining kinds come from paper_form_inspect, or from a part of an older release. */
     REMARK_UNEXPLAINED, /* The paper contradicts a value, which has no reason of its own. */
     REMARK_UNANSWERED,  /* Nobody was asked about this unread sentence. */
     REMARK_SUPPLIED,    /* A sum, day or liability was left out, and read from the paper. */

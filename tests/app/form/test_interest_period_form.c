@@ -145,9 +145,8 @@ static void every_pattern_gives_its_debt(void **state)
         {DAYS(5) SIMPLE, 32280000},
         {DAYS(15) ROWS(IN_TERM "合同"), 32232750},
         {DAYS(10) SIMPLE AT_DEADLINE, 31551750},
-        /* The same orders in the fields of released requests. */
-        {"'counted_until':'2025-11-20','runs':'按另定的年利率','rate':'月利率3‰'," DAYS(7),
-         31829250},
+        /* The same orders with a day for their sums. */
+        {"'counted_until':'2025-11-20'," DAYS(7) ROWS("本金 合同 合同 月利率3‰"), 31829250},
         {"'counted_until':'2025-11-20'" BY_CONTRACT, 32253750},
     };
     for (size_t i = 0; i < COUNT_OF(orders); i++) {
@@ -164,9 +163,8 @@ static void a_repayment_that_the_claim_counted_is_not_deducted_again(void **stat
         debt_of(REST ROWS("本金 2025-12-22 300000 5.4%\\n本金 2026-02-02 200000 5.4%"), true),
         21503500);
     assert_int_equal(debt_of(REST ROWS(OVERDUE "5.4%"), true), 21503500);
-    assert_int_equal(debt_of(REST
-                             ",'counted_until':'2025-12-21','runs':'按另定的年利率','rate':'5.4',"
-                             "'bases':'2026-02-01 300000'",
+    assert_int_equal(debt_of(REST ",'counted_until':'2025-12-21'" ROWS(
+                                 "本金 合同 300000 5.4\\n本金 2026-02-02 合同 5.4"),
                              true),
                      21503500);
     /* The paper can say otherwise, by a day or by sums from before the repayment. */
@@ -210,7 +208,7 @@ static void a_rate_has_a_surcharge_and_a_ceiling(void **state)
     }
 }
 
-static void only_what_released_members_cannot_say_has_the_new_type(void **state)
+static void only_what_the_first_type_cannot_say_has_the_second(void **state)
 {
     (void)state;
     static const char *const cases[][2] = {
@@ -273,7 +271,7 @@ static void the_penalty_rate_begins_when_the_principal_is_due(void **state)
         assert_int_equal(o.part.periods.all[1].from, declared.overdue_from);
         assert_int_equal(o.part.periods.all[1].rate.fixed_rate, declared.penalty_rate);
     }
-    /* A released request does not name the principal that is not yet due. */
+    /* The principal that is not yet due may be left blank. */
     for (const int64_t *rest = (const int64_t[]){22000000, -1, 0}; *rest != 0; rest++) {
         DEFER(typed_order_fini) struct typed_order due = {0};
         assert_true(type_order("'principal':'80000','counted_until':'2025-12-01'" SIMPLE, &due));
@@ -290,7 +288,7 @@ int main(void)
         cmocka_unit_test(every_pattern_gives_its_debt),
         cmocka_unit_test(a_repayment_that_the_claim_counted_is_not_deducted_again),
         cmocka_unit_test(a_rate_has_a_surcharge_and_a_ceiling),
-        cmocka_unit_test(only_what_released_members_cannot_say_has_the_new_type),
+        cmocka_unit_test(only_what_the_first_type_cannot_say_has_the_second),
         cmocka_unit_test(what_cannot_be_calculated_is_asked),
         cmocka_unit_test(the_penalty_rate_begins_when_the_principal_is_due),
     };

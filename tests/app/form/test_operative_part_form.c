@@ -34,10 +34,11 @@ static struct operative_part_form form_of(enum decision_document_kind paper, con
 {
     static struct operative_part_form_defendant defendants[] = {{2, "甲", "", LIABLE_UNNAMED},
                                                                 {3, "乙", "", LIABLE_UNNAMED}};
-    static const struct form_field fees[] = {{"fee_total", "诉讼费", .type = TYPED_MONEY},
-                                             {"fee", "被告负担", .type = TYPED_MONEY},
-                                             {"fee_direct", "方式", .type = TYPED_TEXT},
-                                             {0}};
+    static const struct form_field              fees[] = {
+                     {"fee_total", "诉讼费", .type = TYPED_MONEY},
+                     {"fee", "被告负担", .type = TYPED_MONEY},
+                     {"fee_to_bank", "付给原告", TYPED_MONEY, .may_be_zero = true},
+                     {0}};
     return (struct operative_part_form){paper,
                                         20804 /* 2026-12-17 */,
                                         360,
@@ -137,13 +138,13 @@ static void every_wrong_field_is_named_at_once(void **state)
     (void)state;
     assert_wrong_fields(FIRST_EXAMPLE,
                         "{'penalty':'-1','liable.3':'','fee':'3000','counted_until':'2026-12-18',"
-                        "'interest_rate':'27%'}",
-                        "penalty liable.3 fee counted_until interest_rate ");
-    assert_wrong_fields(FIRST_EXAMPLE, "{'rates':'本金 1 4%'}", "rates ");
-    assert_wrong_fields(FIRST_EXAMPLE, "{'rate':'','rates':'本金 1 LPR\\n本金 1 五年期LPR'}",
-                        "rates ");
+                        "'periods':'利息 合同 合同 27%'}",
+                        "penalty liable.3 fee counted_until periods ");
+    assert_wrong_fields(FIRST_EXAMPLE, "{'periods':'本金 合同 300000 6%\\n本金 合同 1 4%'}",
+                        "periods ");
+    assert_wrong_fields(FIRST_EXAMPLE, "{'periods':'本金 合同 1 LPR\\n本金 合同 1 五年期LPR'}",
+                        "periods ");
     assert_wrong_fields(FIRST_EXAMPLE, "{'runs':'不再计息'}", "periods ");
-    assert_wrong_fields(FIRST_EXAMPLE, "{'runs':'不再计息','bases':''}", "rate interest_rate ");
     assert_wrong_fields(SETTLEMENT, "{'on_default':'','costs':'1','delay':'照计'}",
                         "delay instalments on_default ");
     assert_wrong_fields(SETTLEMENT, "{'costs':'x'}", "costs ");

@@ -17,8 +17,6 @@
 #define GUARANTEE "二、被告周明远对上述债务承担连带清偿责任。"
 #define FEE       "案件受理费5862元，由被告林晓岚负担。"
 #define WHOLE     PAYS INTEREST LATER GUARANTEE FEE
-#define NEW       "'beside_paper':'1'"
-#define ASKED     "'beside_paper':'2'"
 
 static struct operative_part_form_defendant defendants[] = {{2, "林晓岚", "", LIABLE_UNNAMED},
                                                             {4, "周明远", "", LIABLE_UNNAMED}};
@@ -36,7 +34,6 @@ static const struct form_field court_fees[] = {
     {"fee_total", "诉讼费", TYPED_MONEY, .may_be_zero = true},
     {"fee", "被告负担", TYPED_MONEY, .may_be_zero = true},
     {"fee_to_bank", "付给原告", TYPED_MONEY, .may_be_zero = true},
-    {"fee_direct", "方式", TYPED_TEXT, .is_optional = true},
     {0}};
 static const struct form_field bank_fees[] = {{"fee", "付给本行", TYPED_MONEY, .may_be_zero = true},
                                               {0}};
@@ -102,7 +99,7 @@ static enum gz_err confirm(struct desk *d, const char *changes)
     json_decref(d->body);
     json_decref(d->page);
     d->why.n = 0;
-    d->form.body = d->body = paper_form_complete_request(&d->paper, request);
+    d->form.body = d->body = json_incref(request);
     operative_part_form_declare_fields(&d->form, &d->definition);
     d->part = operative_part_form_read(&d->form, &d->definition, &d->pool);
     d->page = paper_form_json(&d->paper, &d->form, &d->part);
@@ -150,25 +147,25 @@ static void a_wholly_read_paper_needs_one_confirmation(void **state)
     JSON_EACH(piece, json_object_get(d.page, "orders"))
         assert_ok(buf_add(&joined, json_member_bytes(piece, "text")));
     assert_true(bytes_eq(buf_bytes(&joined), BYTES_LIT(WHOLE)));
-    assert_confirmed(&d, "{" NEW "}", 0);
+    assert_confirmed(&d, "{}", 0);
     assert_string_equal(paper_outcome_label(&d.part), "已人工核对");
     assert_string_equal(d.part.further_orders, "");
-    assert_confirmed(&d, "{" NEW ",'liable.4':'还款','runs':'按合同约定','periods':''}", 0);
+    assert_confirmed(&d, "{'liable.4':'还款','runs':'按合同约定','periods':''}", 0);
 }
 
 static void each_contradicted_value_needs_its_own_reason(void **state)
 {
     static const char *const changes[][2] = {
-        {"{" NEW ",'days':'10','uncompared_reason':'已核对'}", "reason.days"},
-        {"{" NEW ",'days':''}", "reason.days"},
-        {"{" NEW ",'principal':'100000'}", "reason.principal"},
-        {"{" NEW ",'costs':'1'}", "reason.costs"},
-        {"{" NEW ",'liable.4':'一般保证'}", "reason.liable.4"},
-        {"{" NEW ",'max.4':'5'}", "reason.max.4"},
-        {"{" NEW ",'fee_to_bank':'5862'}", "reason.fee_to_bank"},
-        {"{" NEW ",'periods':'本金 合同 合同 5.5%'}", "reason.runs"},
-        {"{" NEW ",'periods':'本金 2026-03-09 合同 5.4%'}", "reason.runs"},
-        {"{" NEW ",'runs_until':'生效之日'}", "reason.runs_until"}};
+        {"{'days':'10'}", "reason.days"},
+        {"{'days':''}", "reason.days"},
+        {"{'principal':'100000'}", "reason.principal"},
+        {"{'costs':'1'}", "reason.costs"},
+        {"{'liable.4':'一般保证'}", "reason.liable.4"},
+        {"{'max.4':'5'}", "reason.max.4"},
+        {"{'fee_to_bank':'5862'}", "reason.fee_to_bank"},
+        {"{'periods':'本金 合同 合同 5.5%'}", "reason.runs"},
+        {"{'periods':'本金 2026-03-09 合同 5.4%'}", "reason.runs"},
+        {"{'runs_until':'生效之日'}", "reason.runs_until"}};
     DEFER(desk_fini) struct desk d = {0};
     (void)state;
     open_form(&d, WHOLE, court_fees);
@@ -178,7 +175,7 @@ static void each_contradicted_value_needs_its_own_reason(void **state)
         assert_int_equal(json_array_size(reasons), 1);
         assert_string_equal(json_member_str(json_array_get(reasons, 0), "key"), changes[i][1]);
     }
-    assert_confirmed(&d, "{" NEW ",'days':'10','reason.days':'文书笔误'}", 1);
+    assert_confirmed(&d, "{'days':'10','reason.days':'文书笔误'}", 1);
     assert_non_null(strstr(d.part.outcome.remarks.all->paper, "三十日"));
     assert_string_equal(d.part.outcome.remarks.all->reason, "文书笔误");
     assert_string_equal(d.part.further_orders, "");
@@ -192,18 +189,18 @@ static void both_sides_have_the_same_defaults(void **state)
     open_form(&bank, PAYS "及截至2026年3月2日的利息、罚息、复利共计4134.90元。" FEE, bank_fees);
     assert_has(bank.known, "{'fee':'0.00','interest':'930.00','penalty':'3195.00',"
                            "'compound':'9.90','liable.4':'不承担责任'}");
-    assert_confirmed(&bank, "{" NEW "}", 0);
-    assert_refused(&bank, "{" NEW ",'liable.4':'连带责任'}", "周明远与文书不同");
+    assert_confirmed(&bank, "{}", 0);
+    assert_refused(&bank, "{'liable.4':'连带责任'}", "周明远与文书不同");
 
     open_form(&court, WHOLE, court_fees);
-    assert_confirmed(&court, "{" NEW ",'fee_to_bank':'400','reason.fee_to_bank':'公告费'}", 1);
+    assert_confirmed(&court, "{'fee_to_bank':'400','reason.fee_to_bank':'公告费'}", 1);
     DEFER(json_unref) json_t *file = operative_part_to_json(&court.part);
     assert_string_equal(json_member_str(file, "type"), OPERATIVE_PERIODS_TYPE);
     assert_ok(operative_part_from_json(file, &court.pool, &sent));
     assert_int_equal(operative_part_debt_terms(&sent, 20804, &court.pool).awarded[OWED_COURT_FEE],
                      40000);
     assert_string_equal(sent.outcome.remarks.all->reason, "公告费");
-    assert_refused(&court, "{" NEW ",'fee_to_bank':'5863'}", "多于被告负担的诉讼费");
+    assert_refused(&court, "{'fee_to_bank':'5863'}", "多于被告负担的诉讼费");
 }
 
 static void an_unread_sentence_needs_one_of_three_answers(void **state)
@@ -213,37 +210,36 @@ static void an_unread_sentence_needs_one_of_three_answers(void **state)
     open_form(&d, PAYS INTEREST LATER GUARANTEE "三、原告注销抵押登记。" FEE, bank_fees);
     json_object_update_missing_new(d.known, read_quoted("{'costs':'0','compound':'0'}"));
     assert_int_equal(json_array_size(json_object_get(d.page, "sentences")), 1);
-    assert_refused(&d, "{" NEW "}", "未读出的第 1 句");
-    assert_refused(&d, "{" NEW ",'sentence.1':'已核对'}", "未读出的第 1 句");
-    assert_confirmed(&d, "{" NEW ",'sentence.1':'harmless'}", 1);
+    assert_refused(&d, "{}", "未读出的第 1 句");
+    assert_refused(&d, "{'sentence.1':'已核对'}", "未读出的第 1 句");
+    assert_confirmed(&d, "{'sentence.1':'harmless'}", 1);
     assert_true(paper_outcome_has(d.part.outcome, REMARK_HARMLESS));
     assert_string_equal(d.part.further_orders, "");
-    assert_confirmed(&d, "{" NEW ",'sentence.1':'further'}", 1);
+    assert_confirmed(&d, "{'sentence.1':'further'}", 1);
     assert_string_equal(d.part.further_orders, "三、原告注销抵押登记。");
-    assert_confirmed(&d, "{}", 1);
-    assert_string_equal(d.part.further_orders, "");
-    d.paper.is_at_court = true;
-    assert_confirmed(&d, "{'fee':'5862'}", 1);
-    assert_string_equal(d.part.further_orders, "三、原告注销抵押登记。");
+    const struct paper_outcome found = paper_form_inspect(&d.paper, &d.part, &d.pool);
+    assert_true(found.remarks.n == 1 && paper_outcome_has(found, REMARK_UNANSWERED));
 }
 
-static void a_released_request_is_accepted_and_stops_the_sum(void **state)
+/* Counts the remarks on a stored part with these changes. Nobody has given a reason for them. */
+static size_t count_unexplained(struct desk *d, const char *changes)
+{
+    (void)confirm(d, changes);
+    const struct paper_outcome found = paper_form_inspect(&d->paper, &d->part, &d->pool);
+    POOL_EACH(remark, found.remarks) assert_int_equal(remark->kind, REMARK_UNEXPLAINED);
+    return found.remarks.n;
+}
+
+static void an_inspection_finds_what_a_part_contradicts_or_lacks(void **state)
 {
     DEFER(desk_fini) struct desk court = {0}, bank = {0};
     (void)state;
     open_form(&court, WHOLE, court_fees);
-    assert_confirmed(&court, "{}", 0);
-    assert_confirmed(&court, "{'days':'10','liable.4':'不承担责任'}", 2);
-    assert_string_equal(court.part.further_orders, PAYS INTEREST LATER GUARANTEE);
-    assert_confirmed(&court, "{'days':null}", 1);
-    assert_int_equal(court.part.days_to_pay, 30);
-    assert_string_equal(court.part.further_orders, PAYS INTEREST LATER);
-
+    assert_int_equal(count_unexplained(&court, "{}"), 0);
+    assert_int_equal(count_unexplained(&court, "{'days':'10','liable.4':'不承担责任'}"), 2);
+    assert_int_equal(count_unexplained(&court, "{'days':null}"), 1);
     open_form(&bank, WHOLE, bank_fees);
-    assert_confirmed(&bank, "{'principal':'100000','days':''}", 2);
-    assert_true(paper_outcome_has(bank.part.outcome, REMARK_UNEXPLAINED));
-    assert_true(paper_outcome_has(bank.part.outcome, REMARK_SUPPLIED));
-    assert_string_equal(bank.part.further_orders, "");
+    assert_int_equal(count_unexplained(&bank, "{'principal':'100000','days':''}"), 2);
 }
 
 static void a_statement_fills_the_form_only_without_text(void **state)
@@ -262,17 +258,17 @@ static void a_statement_fills_the_form_only_without_text(void **state)
 
     open_form(&scan, "", bank_fees);
     assert_has(scan.page, "{'state':'unreadable','statement':'全部支持'}");
-    assert_refused(&scan, "{" NEW ",'by_statement':'1'}", "履行天数");
-    assert_confirmed(&scan, "{" NEW ",'by_statement':'1','days':'10'}", 0);
+    assert_refused(&scan, "{'by_statement':'1'}", "履行天数");
+    assert_confirmed(&scan, "{'by_statement':'1','days':'10'}", 0);
     assert_string_equal(paper_outcome_label(&scan.part), "未经比对");
-    assert_confirmed(&scan, "{" NEW ",'days':'10'}", 0);
+    assert_confirmed(&scan, "{'days':'10'}", 0);
     assert_string_equal(paper_outcome_label(&scan.part), "已人工核对");
-    assert_refused(&scan, "{" NEW ",'days':'10','principal':'109000'}", "本金多于诉讼请求");
-    assert_refused(&scan, "{" NEW ",'days':'10','penalty':'5000'}", "罚息多于诉讼请求");
+    assert_refused(&scan, "{'days':'10','principal':'109000'}", "本金多于诉讼请求");
+    assert_refused(&scan, "{'days':'10','penalty':'5000'}", "罚息多于诉讼请求");
 
     open_form(&again, WHOLE, bank_fees);
     assert_true(json_equal(again.known, all));
-    assert_refused(&again, "{" NEW ",'days':'30'}", "本金与文书不同");
+    assert_refused(&again, "{'days':'30'}", "本金与文书不同");
 }
 
 static void assert_label(struct desk *d, const char *changes, const char *label)
@@ -291,20 +287,18 @@ static void only_a_paper_that_bears_a_statement_out_makes_it_checked(void **stat
     (void)state;
     open_form(&whole, WHOLE, bank_fees);
     assert_label(&whole, "{'by_statement':'1'}", "已人工核对");
-    assert_label(&whole, "{'by_statement':'1','principal':'100000'}", "未经比对");
-    assert_label(&whole, "{'principal':'100000'}", "未经比对");
-    assert_label(&whole, "{'days':null}", "未经比对");
+    assert_label(&whole, "{'by_statement':'1','days':'10','reason.days':'笔误'}", "未经比对");
+    assert_refused(&whole, "{'principal':'100000'}", "本金与文书不同");
+    assert_refused(&whole, "{'days':null}", "履行天数与文书不同");
 
     open_form(&cut, PAYS "。", bank_fees);
     assert_has(cut.page,
                "{'says':'文书主文中未找到诉讼费一段，可能缺页：请对照文书补填空白的栏目'}");
-    assert_label(&cut, "{" REST "}", "未经比对");
-    assert_label(&cut, "{" NEW "," REST ",'by_statement':'1'}", "未经比对");
-    assert_label(&cut, "{" NEW "," REST "}", "已人工核对");
-    assert_refused(&cut, "{" NEW "," REST ",'by_statement':'1','days':'10'}", "履行天数与文书不同");
+    assert_label(&cut, "{" REST ",'by_statement':'1'}", "未经比对");
+    assert_label(&cut, "{" REST "}", "已人工核对");
+    assert_refused(&cut, "{" REST ",'by_statement':'1','days':'10'}", "履行天数与文书不同");
     cut.paper.is_at_court = true;
-    assert_label(&cut, "{" REST ",'principal':'100000'}", "未经比对");
-    assert_string_equal(cut.part.further_orders, PAYS "。");
+    assert_refused(&cut, "{" REST ",'principal':'100000'}", "本金与文书不同");
 }
 
 static void a_dismissal_of_the_rest_frees_an_unnamed_guarantor(void **state)
@@ -313,7 +307,7 @@ static void a_dismissal_of_the_rest_frees_an_unnamed_guarantor(void **state)
     (void)state;
     open_form(&d, PAYS "；二、驳回原告的其他诉讼请求。", bank_fees);
     assert_has(d.known, "{'liable.4':'不承担责任','interest':'0.00','fee':null}");
-    assert_refused(&d, "{" NEW "," REST "}", "周明远与文书不同");
+    assert_refused(&d, "{" REST "}", "周明远与文书不同");
 }
 
 static void days_that_wholly_read_orders_lack_are_asked_for(void **state)
@@ -321,8 +315,8 @@ static void days_that_wholly_read_orders_lack_are_asked_for(void **state)
     DEFER(desk_fini) struct desk d = {0};
     (void)state;
     open_form(&d, "被告林晓岚归还原告本金90000元。" FEE, bank_fees);
-    assert_refused(&d, "{" NEW "}", "履行天数");
-    assert_confirmed(&d, "{" NEW ",'days':'0'}", 0);
+    assert_refused(&d, "{}", "履行天数");
+    assert_confirmed(&d, "{'days':'0'}", 0);
 }
 
 static void interest_beyond_the_claim_needs_a_reason(void **state)
@@ -330,9 +324,9 @@ static void interest_beyond_the_claim_needs_a_reason(void **state)
     DEFER(desk_fini) struct desk d = {0};
     (void)state;
     open_form(&d, "", bank_fees);
-    json_object_update_new(d.known,
-                           read_quoted("{" NEW "," REST ",'principal':'100000','days':'10',"
-                                       "'liable.2':'还款','counted_until':'2026-04-01'}"));
+    json_object_update_new(d.known, read_quoted("{" REST ",'principal':'100000','days':'10',"
+                                                "'liable.2':'还款','counted_until':'2026-04-01',"
+                                                "'runs_until':'实际清偿之日'}"));
     assert_confirmed(&d, "{'penalty':'3645','compound':'14.09'}", 0);
     assert_refused(&d, "{'penalty':'36450'}", "罚息多于诉讼请求");
     assert_confirmed(&d, "{'runs':'按另定的年利率','periods':'本金 合同 合同 日万分之1.5'}", 0);
@@ -347,10 +341,9 @@ static void an_unread_limit_of_two_sureties_is_not_given_to_each_unasked(void **
     open_form(&d, "", bank_fees);
     json_object_update_new(d.known, read_quoted("{" REST ",'principal':'100000','days':'10',"
                                                 "'liable.2':'连带责任','max.2':'5','max.4':'5'}"));
-    assert_refused(&d, "{" NEW "}", "相同的最高额");
-    assert_confirmed(&d, "{" NEW ",'limit_use':'各自适用'}", 0);
-    assert_confirmed(&d, "{" NEW ",'max.2':'6'}", 0);
-    assert_confirmed(&d, "{}", 0);
+    assert_refused(&d, "{}", "相同的最高额");
+    assert_confirmed(&d, "{'limit_use':'各自适用'}", 0);
+    assert_confirmed(&d, "{'max.2':'6'}", 0);
 }
 
 static void a_liability_beyond_the_claim_needs_a_reason(void **state)
@@ -363,7 +356,7 @@ static void a_liability_beyond_the_claim_needs_a_reason(void **state)
     limited.liable = (struct liable_parties){sued, COUNT_OF(sued)};
     open_form(&d, "", bank_fees);
     d.paper.claim = &limited;
-    json_object_update_new(d.known, read_quoted("{" NEW "," REST ",'principal':'100000'}"));
+    json_object_update_new(d.known, read_quoted("{" REST ",'principal':'100000'}"));
     json_object_update_new(d.known, read_quoted("{'days':'10','liable.2':'还款',"
                                                 "'liable.4':'一般保证','max.4':'5'}"));
     assert_confirmed(&d, "{}", 0);
@@ -377,7 +370,7 @@ static void a_liability_beyond_the_claim_needs_a_reason(void **state)
 
     open_form(&read, WHOLE, bank_fees);
     read.paper.claim = &limited;
-    assert_confirmed(&read, "{" NEW "}", 0);
+    assert_confirmed(&read, "{}", 0);
 }
 
 static void the_bearers_of_no_fee_contradict_nothing(void **state)
@@ -387,7 +380,7 @@ static void the_bearers_of_no_fee_contradict_nothing(void **state)
     open_form(&bank, WHOLE, bank_fees);
     assert_confirmed(&bank, "{'fee_bearers':'各被告'}", 0);
     open_form(&court, WHOLE, court_fees);
-    assert_refused(&court, "{" NEW ",'fee_bearers':'各被告'}", "诉讼费的负担人与文书不同");
+    assert_refused(&court, "{'fee_bearers':'各被告'}", "诉讼费的负担人与文书不同");
 }
 
 static bool is_needed(const struct desk *d, const char *key)
@@ -402,19 +395,16 @@ static void an_unread_security_needs_an_answer(void **state)
     open_form(&d, PAYS "；二、原告对被告抵押的槐安路8号房产（权证第1号）享有优先受偿权。" FEE,
               bank_fees);
     json_object_set_new(d.known, "liable.4", json_string("不承担责任"));
-    assert_true(is_needed(&d, "priority.1"));
-    assert_refused(&d, "{" ASKED ",'sentence.1':'held'}", "房屋的优先受偿权”未填写");
+    assert_refused(&d, "{'sentence.1':'held'}", "房屋的优先受偿权”未填写");
     assert_confirmed(&d,
-                     "{" ASKED ",'sentence.1':'held',"
+                     "{'sentence.1':'held',"
                      "'priority.1':'支持'}",
                      1);
     assert_true(operative_part_grants_priority(&d.part, 1));
-    assert_confirmed(&d, "{" NEW ",'sentence.1':'held','priority.1':''}", 1);
-    assert_int_equal(d.part.priorities.n, 0);
 
     open_form(&silent, WHOLE, bank_fees);
     assert_has(silent.known, "{'priority.1':'不予支持'}");
-    assert_confirmed(&silent, "{" ASKED "}", 0);
+    assert_confirmed(&silent, "{}", 0);
 }
 
 static void a_silent_settlement_refuses_no_security(void **state)
@@ -423,23 +413,25 @@ static void a_silent_settlement_refuses_no_security(void **state)
     (void)state;
     open_form(&d, "被告林晓岚于2026年12月30日前归还原告本金240000元。" FEE, bank_fees);
     assert_has(d.known, "{'priority.1':'未写明'}");
-    assert_confirmed(&d, "{" ASKED ",'counted_until':'2026-03-02','on_default':'其余各期一并到期'}",
-                     0);
+    assert_confirmed(&d, "{'counted_until':'2026-03-02','on_default':'其余各期一并到期'}", 0);
     assert_int_equal(d.part.priorities.n, 0);
 }
 
 static void each_unread_field_whose_blank_would_decide_needs_an_answer(void **state)
 {
-    static const char *const answers[][2] = {
-        {"runs_until", "实际清偿之日"}, {"fee_bearers", "各被告"}, {"recourse", "不分先后"},
-        {"priority.1", "支持"},         {"damages", "0"},          {"max.4", "0"}};
+    static const char *const     answers[][2] = {{"runs_until", "实际清偿之日"},
+                                                 {"fee_bearers", "各被告"},
+                                                 {"recourse", "不分先后"},
+                                                 {"damages", "0"},
+                                                 {"max.4", "0"}};
     DEFER(desk_fini) struct desk d = {.has_house = true};
     (void)state;
     open_form(&d, PAYS "，息金另算，违约金酌付；二、周明远以五万为限担责。受理费酌定。", bank_fees);
-    json_object_update_new(d.known, read_quoted("{" ASKED "," REST ",'sentence.1':'held',"
+    json_object_update_new(d.known, read_quoted("{" REST ",'sentence.1':'held',"
                                                 "'sentence.2':'held','sentence.3':'held'}"));
     json_object_update_new(
-        d.known, read_quoted("{'runs':'按合同约定','counted_until':'2026-03-02','fee':'9'}"));
+        d.known, read_quoted("{'runs':'按合同约定','counted_until':'2026-03-02','fee':'9',"
+                             "'priority.1':'支持'}"));
     for (size_t i = 0; i < COUNT_OF(answers); i++)
         json_object_set_new(d.known, answers[i][0], json_string(answers[i][1]));
     assert_confirmed(&d, "{}", 3);
@@ -462,8 +454,11 @@ static void sums_without_a_figure_are_proposed_as_zero(void **state)
     open_form(&d, AS_BOOKED "。" FEE, bank_fees);
     assert_has(d.known, "{'penalty':'0.00','compound':'0.00','costs':'0.00','runs':null}");
     /* The paper does not say so, and contradicts no other sum. */
-    assert_confirmed(&d, "{'penalty':'3195','runs':'不再计息','liable.4':'不承担责任'}", 1);
-    assert_false(paper_outcome_has(d.part.outcome, REMARK_UNEXPLAINED));
+    assert_confirmed(&d,
+                     "{'penalty':'3195','runs':'不再计息','liable.4':'不承担责任',"
+                     "'sentence.1':'held'}",
+                     1);
+    assert_false(paper_outcome_has(d.part.outcome, REMARK_CONTRADICTED));
     open_form(&figure, AS_BOOKED "，另付1260元。" FEE, bank_fees);
     assert_has(figure.known, "{'penalty':null,'compound':null,'costs':null}");
     open_form(&costs, AS_BOOKED "，律师费凭票支付。" FEE, bank_fees);
@@ -509,8 +504,7 @@ static void a_changed_judgment_keeps_only_what_the_appeal_leaves_alone(void **st
                  "一、变更原判第一项为：林晓岚酌还示范银行八万元，酌付罚息一项计2000元；"
                  "二、维持原判第二项。");
     assert_has(lowered.known, "{'principal':null,'days':null,'liable.4':'连带责任'}");
-#define TYPED                                                                                      \
-    NEW "," ANSWERS ",'liable.2':'还款','principal':'80000','interest':'0','compound':'0',"
+#define TYPED ANSWERS ",'liable.2':'还款','principal':'80000','interest':'0','compound':'0',"
     assert_refused(&lowered, "{" TYPED "'costs':'0','penalty':'200'}", "罚息与文书不同");
     assert_confirmed(&lowered, "{" TYPED "'costs':'0','penalty':'2000'}", 2);
 }
@@ -522,7 +516,7 @@ int main(void)
         cmocka_unit_test(each_contradicted_value_needs_its_own_reason),
         cmocka_unit_test(both_sides_have_the_same_defaults),
         cmocka_unit_test(an_unread_sentence_needs_one_of_three_answers),
-        cmocka_unit_test(a_released_request_is_accepted_and_stops_the_sum),
+        cmocka_unit_test(an_inspection_finds_what_a_part_contradicts_or_lacks),
         cmocka_unit_test(a_changed_judgment_keeps_only_what_the_appeal_leaves_alone),
         cmocka_unit_test(a_statement_fills_the_form_only_without_text),
         cmocka_unit_test(only_a_paper_that_bears_a_statement_out_makes_it_checked),

@@ -5,7 +5,7 @@
 
 #include "app/litigation/judged/enter_judgment_details.h"
 #include "app/litigation/judged/judgment_debt_summary.h"
-#include "app/litigation/judged/officer_form.h"
+#include "app/litigation/officer_answers.h"
 #include "app/litigation/sued_fixture.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/loan_history.h"
@@ -87,16 +87,22 @@ static inline struct decided_suit_context suit_of(const struct judged_desk *d)
                                          day_of_text(d->today),  l.bank,     l.db};
 }
 
-/* As a page sends it: what stands in the form of a part, but for what is typed. In a first entry
- * without the court's data or a readable paper, the officer types the whole court fee. */
+/* Whether the officer enters a first part without the court's data or a readable paper. */
+static inline bool is_typed_from_scratch(const struct judgment_entry_request *x)
+{
+    DEFER(officer_form_fini) struct officer_form f = {0};
+    assert_ok(officer_form_open(&x->suit, DECIDED_BY_JUDGMENT, &f, x->why));
+    return !paper_form_is_readable(&f.beside.form) && x->suit.debt->suit->court_part == NULL &&
+           judgment_last_entered_operative_part(x->suit.history, x->suit.reference) == NULL;
+}
+
+/* Takes a step as its page does. In a part from scratch, the officer types the whole court fee. */
 static inline enum gz_err try_step(struct judged_desk *d, judged_step step, const char *typed)
 {
     DEFER(buf_fini) struct buf      why = {0};
     DEFER(json_unref) json_t       *said = json_of_quoted(typed);
     const struct permission_request permit =
         account_build_permission_request(&d->officer, ACT_SUIT_ENTER);
-    const json_t *field;
-    size_t        i;
     read_debt(d);
     struct judgment_entry_request x = {
         .by = {&d->sued.loan.b->f.bank, d->sued.loan.b->f.db, &d->officer, &permit, clock_now()},
@@ -105,17 +111,9 @@ static inline enum gz_err try_step(struct judged_desk *d, judged_step step, cons
         .loan_id = d->sued.suit.matter_id,
         .form = said,
         .why = &why};
-    bool is_readable = false;
-    DEFER(json_unref)
-    json_t *form = officer_form_fields(&x.suit, DECIDED_BY_JUDGMENT, &is_readable);
-    if (!is_readable && json_object_get(said, "fee") == NULL && d->debt.suit->court_part == NULL &&
-        judgment_last_entered_operative_part(d->history, x.suit.reference) == NULL)
+    if (step == enter_judgment && json_object_get(said, "fee") == NULL && is_typed_from_scratch(&x))
         json_object_set_new(said, "fee", json_of_money(money_of_fen(d->debt.claim.sums.fee)));
-    json_array_foreach(form, i, field)
-        if (json_object_get(said, json_member_str(field, "key")) == NULL)
-            if (json_object_get(field, "is_superseded") == NULL)
-                json_object_set(said, json_member_str(field, "key"),
-                                json_object_get(field, "known"));
+    answer_officer_form(&x, step, said);
     for (const char *const *m = (const char *[]){"replaces", "record", NULL}; *m != NULL; m++)
         if (json_is_true(json_object_get(said, *m)))
             json_object_set_new(said, *m, json_string(d->record));
@@ -129,6 +127,16 @@ static inline enum gz_err try_step(struct judged_desk *d, judged_step step, cons
 static inline void take_step(struct judged_desk *d, judged_step step, const char *typed)
 {
     if (try_step(d, step, typed) != GZ_OK) fail_msg("%s: %s", typed, d->why);
+}
+
+static inline bool offers_statement(struct judged_desk *d)
+{
+    DEFER(officer_form_fini) struct officer_form f = {0};
+    DEFER(buf_fini) struct buf                   why = {0};
+    read_debt(d);
+    const struct decided_suit_context s = suit_of(d);
+    assert_ok(officer_form_open(&s, DECIDED_BY_JUDGMENT, &f, &why));
+    return f.statement != NULL;
 }
 
 #define PLAN(lines)                                                                                \

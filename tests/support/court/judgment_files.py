@@ -40,18 +40,7 @@ def make_court_pdf(*pages):
 
 
 def prefilled_values(form):
-    return {field["key"]: field["known"] for field in form["fields"]
-            if "known" in field and not field.get("is_superseded")}
-
-
-def explain_answers(read, answers):
-    """Returns the answers of an officer who stands by what he typed beside the paper: he gives each
-    reason that the form asks for, and says that it holds each unread sentence. `read` posts
-    answers to the route that holds them against the paper."""
-    answers = answers | {"beside_paper": "1"}
-    asked = read(answers)["paper_form"]
-    return (answers | {one["key"]: "held" for one in asked["sentences"]}
-            | {one["key"]: "已核对原件" for one in asked["reasons"]})
+    return {field["key"]: field["known"] for field in form["fields"] if "known" in field}
 
 
 def docx_paragraphs(docx):

@@ -5,16 +5,15 @@ import urllib.request
 from collections.abc import Callable
 from datetime import datetime, timedelta, timezone
 from decimal import Decimal
-from functools import partial
 from typing import Any
 
 from support.bank.case_commands import run_with_stdin
 from support.case_system_events import report_case_event
-from support.court.judgment_files import explain_answers
 from support.court.registered_suit import date_in_days
 from support.evidence_client import Api
 from support.page_client import PageClient
 from support.suits import motions
+from support.suits.operative_forms import OfficerForm
 from support.waiting import until
 
 PASSWORD = "a defendant's long password"
@@ -160,9 +159,9 @@ def check_judgment_shown(chain: Any, staff: BankJsonClient, reference: str,
     asked = staff.ask(route)["debt"]["asked"]
     typed = {key: asked[key] for key in ("interest", "penalty", "compound", "costs", "fee",
                                          "counted_until", "day_base")}
-    answer = staff.ask(route, explain_answers(partial(staff.ask, f"{route}/reading"), typed | {
-        "act": "judgment", "principal": "5000.00", "not_due": "0", "days": "10",
-        "runs": "按合同约定", "liable.1": "还款", "liable.2": "不承担责任"}))
+    answer = OfficerForm(staff, reference).submit(typed | {
+        "principal": "5000.00", "not_due": "0", "days": "10", "runs": "按合同约定",
+        "liable.1": "还款", "liable.2": "不承担责任"})
     assert "record" in answer, answer
     given = staff.ask(route)["debt"]
     chain.wait_for_jobs()

@@ -5,10 +5,10 @@ from types import SimpleNamespace
 
 from support.consortium import ROOT, free_ports
 from support.court.docket_form import enter_step
-from support.court.judgment_files import prefilled_values
 from support.court.judgment_pdfs import docx_paragraphs, remove_draft_marks, text_to_pdf
 from support.loans.scripted_loan import CourtStaffClient, ScriptedLoan, StaffClient
 from support.suits.defendant_phone_checks import DefendantPhone
+from support.suits.operative_forms import JudgeForm, adopt_court_part
 from support.waiting import until
 from support.year.simulation import YearSimulation, append_lines
 
@@ -128,13 +128,10 @@ class Life:
             self.judge.ask(f"{case}/judgment.docx"))))
         enter_step(self.judge, case, {"code": "decision", "result": "judgment"},
                    ("判决书.pdf", text_to_pdf(text)))
-        self.judge.ask(f"{case}/operative", prefilled_values(self.judge.ask(f"{case}/operative")))
+        JudgeForm(self.judge, case).submit(only_typed=True)
         for place in self.places(suit):
             enter_step(self.clerk, case, {"code": "decision_served", "party": place})
-        act = until(lambda: [stage for stage in self.officer.ask(f"suits/{suit}/judged")["stages"]
-                             if stage["state"] == "法院判项待采用"])[0]["acts"][0]
-        self.officer.ask(f"suits/{suit}/judged",
-                         {**prefilled_values(act), **act["with"], "act": act["key"]})
+        adopt_court_part(self.officer, suit)
 
     def debt(self, suit):
         return self.officer.ask(f"suits/{suit}/judged")["debt"]

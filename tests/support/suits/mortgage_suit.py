@@ -5,10 +5,10 @@ from datetime import date, timedelta
 from types import SimpleNamespace
 
 from support.court.docket_form import enter_step
-from support.court.judgment_files import prefilled_values
 from support.court.judgment_pdfs import remove_draft_marks, text_to_pdf
 from support.suits.defendant_phone_checks import DefendantPhone
 from support.suits.imported_suits import ImportedSuits
+from support.suits.operative_forms import JudgeForm, adopt_court_part
 from support.waiting import until
 
 from documents import TEMPLATE_VERSION, TEMPLATES
@@ -101,7 +101,7 @@ class MortgageSuit(ImportedSuits):
         """Returns the judge's form beside the paper."""
         enter_step(self.judge, self.case, {"code": "decision", "result": "judgment"},
                    ("判决书.pdf", text_to_pdf(text)))
-        return self.judge.ask(f"{self.case}/operative")
+        return JudgeForm(self.judge, self.case)
 
     def serve_judgment(self):
         for place in self.places(self.suit):
@@ -109,7 +109,4 @@ class MortgageSuit(ImportedSuits):
                        {"code": "decision_served", "party": place, "way": "post"})
 
     def adopt_at_bank(self):
-        route = f"suits/{self.suit}/judged"
-        act = until(lambda: [stage for stage in self.officer.ask(route)["stages"]
-                             if stage["state"] == "法院判项待采用"])[0]["acts"][0]
-        self.officer.ask(route, {**prefilled_values(act), **act["with"], "act": act["key"]})
+        adopt_court_part(self.officer, self.suit)

@@ -38,7 +38,6 @@ const checkNote = computed(() => {
   }
   return notes[props.orders.check_label ?? ''] ?? ''
 })
-const BASES = { 本金: '本金', 利息: '欠的利息' }
 </script>
 
 <template>
@@ -69,21 +68,9 @@ const BASES = { 本金: '本金', 利息: '欠的利息' }
       >后来还的钱和别的变化，这里看不到。还过的不用再还。
     </p>
     <template v-if="orders.later_interest">
-      <template v-if="orders.later_interest.periods">
-        <p>还要加下面的利息，算到{{ orders.later_interest.until }}：</p>
-        <p v-for="(period, i) in orders.later_interest.periods" :key="i">{{ period }}算。</p>
-      </template>
-      <p v-else-if="orders.counted_until && orders.later_interest.from">
-        利息算到{{ longDate(orders.counted_until) }}。从{{
-          longDate(orders.later_interest.from)
-        }}到{{ orders.later_interest.until }}，还要加利息：
-      </p>
-      <p v-for="(one, i) in orders.later_interest.rates" :key="i">
-        {{ BASES[one.on] }} {{ formatYuan(one.base) }} 元，按{{ one.rate }}算。
-      </p>
-      <p v-for="base in orders.later_interest.bases" :key="base.on" class="small">
-        到{{ longDate(base.on) }}为止，按本金 {{ formatYuan(base.amount) }} 元算。
-      </p>
+      <p v-if="orders.counted_until">上面的利息算到{{ longDate(orders.counted_until) }}。</p>
+      <p>还要加下面的利息，算到{{ orders.later_interest.until }}：</p>
+      <p v-for="(period, i) in orders.later_interest.periods" :key="i">{{ period }}算。</p>
     </template>
     <p v-else>以后的利息不再加。</p>
     <p v-if="orders.days">{{ paper }}生效后 {{ orders.days }} 日内要还清。</p>

@@ -115,7 +115,7 @@ export const describePaymentMistake = (
  * reasons for a "no" that the defendant changed to "yes".
  */
 export const buildRepliesPayload = (questions: DefenceQuestion[], draft: FormDraft) => {
-  const replies: Record<string, Schemas['QuestionReply']> = {}
+  const replies: Record<string, Schemas['FilingApiQuestionReply']> = {}
   for (const question of questions) {
     const reply = readReplyFromDraft(question, draft)
     const { choice, claim, rows, text } = reply

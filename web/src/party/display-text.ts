@@ -27,7 +27,7 @@ export const evidenceSummary = (list: Schemas['Evidence'][]): string => {
 
 /** Principal that was repaid during the suit may still bear interest up to that day. */
 export const awardsNothing = (orders: Schemas['OperativeView']): boolean =>
-  !Number(orders.total) && !orders.later_interest?.bases.length && !orders.later_interest?.periods
+  !Number(orders.total) && !orders.later_interest
 export const ordersNoPayment = (orders: Schemas['OperativeView']): boolean =>
   orders.liable[0]?.part === 'none' || awardsNothing(orders)
 

@@ -117,7 +117,7 @@ test('a judgment waits for its operative part, which stands beside what was aske
   await enterEvent(yu, '已在窗口起诉', { 法院收件日: day(25), 证明材料: SCAN })
   await yu.getByText('已登记，期限').waitFor()
   assert.deepEqual((await judged()).stages, [])
-  assert.equal((await ask('yu', `suits/${loan.reference}/judged`, { act: 'in_full' })).http, 409)
+  assert.equal((await ask('yu', `suits/${loan.reference}/judged`, { act: 'judgment' })).http, 409)
 
   await enter('decided', 10, { days: '3' })
   await enter('decision_served', 9, { party: '本行', served_by: '邮寄' })

@@ -102,8 +102,8 @@ test('never says 「已人工核对」: of orders that were only stated', async 
 })
 
 test('never says 「没有要求还借款和利息」: when interest on repaid principal is due', async () => {
-  const bases = [{ on: '2026-04-01', amount: '100.00' }]
-  const later = { counted_until: '2026-03-01', later_interest: { from: '2026-03-02', bases } }
+  const periods = ['自2026年3月2日起至2026年4月1日止，以本金100.00元为基数，按年利率5.4%']
+  const later = { counted_until: '2026-03-01', later_interest: { periods, until: '实际清偿之日' } }
   assert.match(await showOrders({ total: '0.00' }), /没有要求还借款和利息/)
   assert.doesNotMatch(await showOrders({ total: '0.00', ...later }), /没有要求还/)
 })

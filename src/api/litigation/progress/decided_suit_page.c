@@ -119,7 +119,6 @@ static const struct decided_suit_action {
     const char *action_name, *success_message;
     enum gz_err (*run)(struct judgment_entry_request *x);
 } judged_acts[] = {
-    {"in_full", "已登记：全部支持。", enter_judgment_granting_full_claim},
     {"upheld", "已登记：维持原判。", enter_judgment_upheld_on_appeal},
     {"judgment", "判项已登记。", enter_judgment},
     {"settlement", "调解书已登记。", enter_court_settlement},
@@ -210,7 +209,7 @@ static enum gz_err run_decided_suit_action(void *ctx, struct page_call *call, js
         act++;
     if (act == judged_acts + COUNT_OF(judged_acts))
         return refuse(&call->why, GZ_MALFORMED,
-                      "请写明 act：in_full、upheld、judgment、settlement、paper、transfer、"
+                      "请写明 act：upheld、judgment、settlement、paper、transfer、"
                       "correction、agreement、same、apart、for_remainder、"
                       "lead、stop、no_change、balance、approve_balance、take_back、receipt、"
                       "deducted、correct_receipt、take_back_receipt");
@@ -243,7 +242,8 @@ static enum gz_err post_reading(void *ctx, struct page_call *call, json_t **answ
     TRY(begin_entry(&c, call, &x));
     TRY(judgment_request_open_form(&x, is_agreed ? DECIDED_BY_SETTLEMENT : DECIDED_BY_JUDGMENT,
                                    &f));
-    TRY(json_assign_or_fail_if_null(answer, officer_form_json(&f, call->body)));
+    const bool is_opening = json_member_is(call->body, "opening", "1");
+    TRY(json_assign_or_fail_if_null(answer, officer_form_json(&f, is_opening ? NULL : call->body)));
     json_object_set_new(*answer, "paper", post_judgment_paper_address(&x.suit, f.stored_paper));
     return GZ_OK;
 }

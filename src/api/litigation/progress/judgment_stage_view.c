@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "api/litigation/progress/post_judgment_stage_views.h"
+#include "app/interest_period_words.h"
 #include "app/litigation/judged/open_priorities.h"
 #include "app/litigation/judged/uncompared_award.h"
 #include "app/litigation/history/agreed_repayment_plan.h"
@@ -114,19 +115,14 @@ static void add_fee_row(const char *label, int64_t fee, const char *note,
         post_judgment_stage_add_labelled_row(stage, label, sentence_with_yuan_json("", fee, note));
 }
 
-static enum gz_err describe_continuing_interest(const struct operative_part *part,
-                                                struct interest_periods rates, struct buf *out)
+static enum gz_err describe_continuing_interest(const struct operative_part *part, struct buf *out)
 {
-    const enum continuing_interest_rate_kind kind = enforcement_requests_rate_kind(part);
-    const bool is_one_rate = kind == CONTINUING_AT_NAMED_RATE && rates.n == 1 &&
-                             rates.all->base_kind == ACCRUES_ON_PRINCIPAL &&
-                             rates.all->base == INTEREST_BASE_UNPAID;
-    if (part->counted_until != 0)
-        TRY(append_prefixed_date("计至", part->counted_until, "，此后", out));
-    if (is_one_rate) TRY(buf_add_all(out, "按", rates.all->rate_text));
-    else if (kind == CONTINUING_AT_NAMED_RATE || kind == CONTINUING_UNSTATED)
-        TRY(describe_awarded_rates(part, part->sums.interest, 0, out));
-    else TRY(buf_add_str(out, later_interest_labels[kind]));
+    const enum continuing_interest_rate_kind rule = interest_periods_rule(part->periods);
+    const int32_t first = part->counted_until == 0 ? 0 : part->counted_until + 1;
+    if (first != 0) TRY(append_prefixed_date("计至", part->counted_until, "，此后", out));
+    if (rule == CONTINUING_NONE || (first != 0 && rule != CONTINUING_AT_NAMED_RATE))
+        TRY(buf_add_str(out, later_interest_labels[rule]));
+    else TRY(interest_period_words_add_all(part, first, out));
     if (part->interest_end == UNTIL_PAID) return GZ_OK;
     TRY(buf_add_str(out, "，计至"));
     return describe_interest_end_date(part, out);
@@ -136,24 +132,12 @@ static void add_rows_for_awarded_interest(const struct filed_claim    *asked,
                                           const struct operative_part *part,
                                           struct post_judgment_stage  *stage)
 {
-    DEFER(buf_fini) struct buf          description = {0};
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    struct undated_interest             undated = {0};
-    if (enforcement_requests_rate_kind(part) != CONTINUING_UNSTATED)
-        (void)interest_periods_to_undated(part->periods, part->sums, part->counted_until, &pool,
-                                          &undated);
-    if (describe_continuing_interest(part, undated.rates, &description) == GZ_OK)
+    DEFER(buf_fini) struct buf description = {0};
+    if (describe_continuing_interest(part, &description) == GZ_OK)
         json_array_append_new(
             stage->facts, JSON_OBJECT_OF(PUT("name", "利息"), PUT("says", buf_bytes(&description)),
                                          PUT_IF(court_awarded_less_future_interest(asked, part),
                                                 "is_less", json_true())));
-    for (size_t i = 0; i < undated.bases.n; i++) {
-        const struct dated_sum base = undated.bases.all[i];
-        DEFER(json_unref) json_t *sum = sentence_with_yuan_json("，按本金 ", base.amount, "计息");
-        post_judgment_stage_add_labelled_row(
-            stage, "分段计息",
-            sentence_with_date_json("至", date_of_days(base.day), json_string_value(sum)));
-    }
 }
 
 /* Adds a line for each instalment that the judgment orders. A line also says whether the instalment
@@ -245,8 +229,8 @@ static void add_edit_history_of_operative_part(const struct post_judgment_contex
     json_object_set_new(stage->json, "story", story);
 }
 
-/* Returns whether the form was filled from a paper. */
-static bool add_button_to_enter_operative_part(const struct post_judgment_context *o,
+/* The button has no fields, because the page opens the form by a request of its own. */
+static void add_button_to_enter_operative_part(const struct post_judgment_context *o,
                                                enum decision_document_kind         document_kind,
                                                bool is_main, struct post_judgment_stage *stage)
 {
@@ -277,30 +261,18 @@ static bool add_button_to_enter_operative_part(const struct post_judgment_contex
                                            PUT("papers", buf_bytes(&papers)),
                                            PUT("operative", court_operative_part_digest(suit)),
                                            PUT_IF(rulings.n > 0, "rulings", buf_bytes(&rulings)));
-    bool is_readable = false;
-    if (account_role_allows(o->who, ACT_SUIT_ENTER))
-        act.fields_json = officer_form_fields(&o->suit, document_kind, &is_readable);
-    post_judgment_add_action_button(o, stage->actions, act, act.fields_json);
-    return is_readable;
+    post_judgment_add_action_button(o, stage->actions, act, NULL);
 }
 
 static void offer_judgment_entry_actions(const struct post_judgment_context *o,
                                          struct post_judgment_stage         *stage)
 {
-    static const struct ui_action_button in_full = {
-        .key = "in_full",
-        .name = "全部支持",
-        .says = "判决书主文与上述请求完全一致：包括各项金额、后续利息、各被告的责任。"
-                "诉讼费不计入欠款，履行天数须另行登记。"};
     static const struct ui_action_button upheld = {
         .key = "upheld", .name = "维持原判", .says = "二审未改判：按一审登记的判项计算。"};
     const struct suit_decision_summary j =
         suit_summarise_decision(o->suit.history, o->suit.reference);
     const bool is_agreed = j.document_kind == DECIDED_BY_SETTLEMENT;
-    const bool is_readable =
-        !is_agreed && add_button_to_enter_operative_part(o, DECIDED_BY_JUDGMENT, true, stage);
-    if (!is_readable && may_enter_judgment_granting_full_claim(&o->suit))
-        post_judgment_add_action_button(o, stage->actions, in_full, NULL);
+    if (!is_agreed) add_button_to_enter_operative_part(o, DECIDED_BY_JUDGMENT, true, stage);
     if (may_enter_judgment_upheld_on_appeal(&o->suit))
         post_judgment_add_action_button(o, stage->actions, upheld, NULL);
     if (is_agreed || j.document_kind == DECIDED_BY_UNKNOWN || j.appeal_result == RESULT_UNKNOWN ||

@@ -7,7 +7,6 @@
 static const struct form_choice verdicts[] = {{"支持", NULL}, {"不予支持", NULL}, {0}};
 static const struct form_choice dismissals[] = {
     {REST_DISMISSED, NULL}, {REST_NOT_DISMISSED, NULL}, {0}};
-static const struct form_choice payees[] = {{FEE_TO_COURT, NULL}, {FEE_TO_PLAINTIFF, NULL}, {0}};
 
 enum { FEE_PARTS = 2 };
 static const struct form_field fee_fields[] = {
@@ -18,8 +17,6 @@ static const struct form_field fee_fields[] = {
     {"fee", "被告负担的诉讼费", TYPED_MONEY, .may_be_zero = true},
     {"fee_to_bank", "其中直接付给原告", TYPED_MONEY, .may_be_zero = true,
      .hint = "文书未写明的填 0。其余部分向法院交纳，原告预交的该部分由法院退还。"},
-    {"fee_direct", "交纳方式", TYPED_CHOICE, .choices = payees,
-     .hint = "已由“其中直接付给原告”取代；同时填写的，以此项为准。"},
     {0}};
 
 /* A 调解书 prints everything beyond the halved 受理费 as one sum. */
@@ -65,9 +62,4 @@ void ancillary_form_read(struct form *form, struct operative_part *p)
     if (json_put(form->errors, "fee_total",
                  json_string("“诉讼费”少于保全费与公告费之和：请填写包含这两项的合计")) != GZ_OK)
         form->failure = GZ_MEMORY;
-}
-
-bool ancillary_form_is_answered(const json_t *answers)
-{
-    return json_object_get(answers, "other_claims") != NULL;
 }

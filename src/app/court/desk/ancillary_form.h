@@ -13,5 +13,3 @@ struct collateral_names  ancillary_form_collateral(const struct case_with_defend
 const struct form_field *ancillary_form_last_fields(enum decision_document_kind kind);
 /* Copies the answers into *p, which has the shared fields already. */
 void                     ancillary_form_read(struct form *form, struct operative_part *p);
-/* Returns false for the answers of a program that was written before these fields. */
-bool                     ancillary_form_is_answered(const json_t *answers);

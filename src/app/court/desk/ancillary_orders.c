@@ -216,21 +216,14 @@ static bool contains_text(struct bytes text, struct bytes part)
     return text.n > 0 && part.n > 0 && memmem(text.p, text.n, part.p, part.n) != NULL;
 }
 
-void ancillary_orders_follow_paper(struct bytes paper_orders, struct operative_part *p)
-{
-    p->dismisses_rest = contains_text(paper_orders, BYTES_LIT("其他诉讼请求"));
-    p->terminates_contract = contains_text(paper_orders, BYTES_LIT("解除原告与"));
-    if (contains_text(paper_orders, BYTES_LIT("优先受偿"))) return;
-    POOL_EACH(priority, p->priorities) priority->is_granted = false;
-}
-
 void ancillary_orders_recover(const struct case_with_defendants *c, struct bytes paper_orders,
                               struct memory_pool *pool, struct operative_part *p)
 {
     const struct filed_suit_defendant_view suit = case_data_for_defence_form(c, 0);
     struct granted_collateral              one;
     if (p->document_kind != DECIDED_BY_JUDGMENT) return;
-    ancillary_orders_follow_paper(paper_orders, p);
+    p->dismisses_rest = contains_text(paper_orders, BYTES_LIT("其他诉讼请求"));
+    p->terminates_contract = contains_text(paper_orders, BYTES_LIT("解除原告与"));
     p->priorities = (struct collateral_priorities){0};
     for (int item = 1; filed_suit_collateral_item_at(&suit, (size_t)item - 1, &one.filed); item++) {
         struct collateral_priority priority = {item, find_collateral(c, p, item, &one)};

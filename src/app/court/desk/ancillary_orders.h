@@ -56,8 +56,6 @@ void        ancillary_orders_finish(const struct case_with_defendants *c, struct
 /* Returns `other` without that summary. */
 const char *ancillary_orders_own_words(const struct case_with_defendants *c,
                                        const struct operative_part       *p);
-/* Overrules the proposed orders beside the payment where the paper's orders plainly differ. */
-void        ancillary_orders_follow_paper(struct bytes paper_orders, struct operative_part *p);
 /* Sets the members that an older release did not store, from the summary and the paper's orders. */
 void ancillary_orders_recover(const struct case_with_defendants *c, struct bytes paper_orders,
                               struct memory_pool *pool, struct operative_part *p);

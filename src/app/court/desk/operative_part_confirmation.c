@@ -12,7 +12,6 @@
 #include "app/court/filing/merge_later_filings.h"
 #include "app/court/court_chain_records.h"
 #include "app/decision_paper.h"
-#include "app/form/interest_period_form.h"
 #include "app/operative_part_json.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -153,7 +152,6 @@ static void add_judge_justification_fields(struct form *form, const struct decod
         (case_is_assigned_to_other_judge(c->desk, &c->status.progress.docket) &&
          !staff_court_is_appeal_court_for(c->desk, c->suit)))
         form_declare_and_read_field(form, &reason, NULL);
-    paper_check_declare_fields(form, decision->text.n == 0 && !decision->is_draft);
 }
 
 static void begin_check(const struct case_with_defendants *c,
@@ -172,34 +170,22 @@ void prefilled_operative_form_fini(struct prefilled_operative_part_form *o)
 {
     json_decref(o->fields);
     json_decref(o->paper_form);
-    json_decref(o->comparison);
 }
 
-/* Reads out->part from out->answers. Wrong fields are left in out->form. */
-static void read_answers(struct validated_operative_part *out)
+/* Reads out->part from what may be an incomplete form, and compares it. Wrong fields are left in
+ * out->form, which borrows `answers`. */
+static enum gz_err read_and_compare(const json_t *answers, struct validated_operative_part *out)
 {
     const struct case_with_defendants *c = out->check.court_case;
     struct operative_part             *p = &out->part;
     form_fini(&out->form);
-    out->form = (struct form){.body = out->answers, .today = c->decoded.today};
+    out->form = (struct form){.body = answers, .today = c->decoded.today};
     operative_part_form_declare_fields(&out->form, &out->check.definition);
     *p = operative_part_form_read(&out->form, &out->check.definition, &out->pool);
     ancillary_form_read(&out->form, p);
     ancillary_orders_finish(c, &out->pool, p);
-}
-
-/* Compares what may be an incomplete form. Takes ownership of `answers`. */
-static enum gz_err read_and_compare(json_t *answers, const json_t *request,
-                                    struct validated_operative_part *out)
-{
-    form_fini(&out->form);
-    json_decref(out->answers);
-    out->answers = answers;
-    if (answers == NULL) return GZ_MEMORY;
-    read_answers(out);
     TRY(out->form.failure);
-    if (json_object_size(out->form.errors) == 0)
-        return paper_check_compare(&out->check, &out->part, request);
+    if (json_object_size(out->form.errors) == 0) return paper_check_compare(&out->check, p);
     out->check.comparison = (struct orders_comparison){.verdict = ORDERS_NOT_FOUND};
     out->check.paper.is_equal = false;
     return paper_check_read(&out->check);
@@ -224,7 +210,6 @@ static enum gz_err propose_form_values(const struct case_with_defendants *c,
 static enum gz_err answers_of_part(const struct operative_part *p, json_t **out)
 {
     TRY(json_assign_or_fail_if_null(out, operative_part_form_answers(p)));
-    interest_period_form_prefill_undated(p, *out);
     if (p->day_base == 0) (void)json_object_del(*out, "day_base");
     return operative_part_form_prefill_ancillary(p, *out);
 }
@@ -257,7 +242,7 @@ static enum gz_err propose_day_of_deduction(const struct decision_document  *dec
     TRY(json_append(notes, json_of_bytes(buf_bytes(&note))));
     if (!paid.fit_shortfall) return GZ_OK;
     TRY(json_put(known, "deducted_until", json_of_date(date_of_days(paid.last_day))));
-    return read_and_compare(json_incref(known), NULL, form);
+    return read_and_compare(known, form);
 }
 
 /* The draft fills the form only if the paper has its text, or as the judge's own statement. A
@@ -268,7 +253,7 @@ static enum gz_err propose_beside_paper(const struct decision_document   *decisi
 {
     struct paper_form *paper = &form->check.paper;
     const bool         has_draft = json_object_size(draft) > 0;
-    TRY(has_draft ? paper_check_compare(&form->check, &proposed->part, NULL)
+    TRY(has_draft ? paper_check_compare(&form->check, &proposed->part)
                   : paper_check_read(&form->check));
     if (paper->is_equal) return json_assign_or_fail_if_null(out, json_incref(draft));
     const bool           is_readable = paper_form_is_readable(paper);
@@ -284,7 +269,7 @@ static enum gz_err propose_beside_paper(const struct decision_document   *decisi
     TRY(json_assign_or_fail_if_null(out, paper_form_propose(paper)));
     /* The judge may have changed only figures, so that the values read print the paper's text. */
     if (!is_readable || paper->earlier != NULL) return GZ_OK;
-    return read_and_compare(json_incref(*out), NULL, form);
+    return read_and_compare(*out, form);
 }
 
 enum gz_err prefilled_operative_form_build(const struct case_with_defendants    *c,
@@ -301,14 +286,13 @@ enum gz_err prefilled_operative_form_build(const struct case_with_defendants    
     if (decision->first.stored != NULL) TRY(answers_of_part(&decision->first.part, &first));
     check->paper.amended = first;
     if (!decision->is_draft) TRY(propose_beside_paper(decision, &proposed, draft, &offer, &known));
-    if (offer.answers != NULL) TRY(propose_day_of_deduction(decision, &offer, known, notes));
+    if (offer.form.body != NULL) TRY(propose_day_of_deduction(decision, &offer, known, notes));
     check->paper.notes = notes;
     check->definition.initial_values = decision->is_draft ? draft : known;
     operative_part_form_declare_fields(&form, &check->definition);
     add_judge_justification_fields(&form, &c->decoded, decision);
     TRY(form.failure);
     out->fields = json_incref(form.fields);
-    TRY(json_assign_or_fail_if_null(&out->comparison, paper_check_json(check)));
     TRY(json_assign_or_fail_if_null(&out->paper_form, paper_form_json(&check->paper, &form, NULL)));
     return pool_check_for_failed_allocation(&offer.pool);
 }
@@ -318,26 +302,7 @@ enum gz_err prefilled_operative_form_build(const struct case_with_defendants    
 void validated_operative_part_fini(struct validated_operative_part *p)
 {
     form_fini(&p->form);
-    json_decref(p->answers);
     pool_fini(&p->pool);
-}
-
-/* Answers the ancillary fields for a program that does not know them. The paper goes before the
- * proposal, unless its orders cannot be read or a later paper amends them. */
-static enum gz_err answer_ancillary_fields(const struct case_with_defendants *c,
-                                           const struct decision_document    *decision,
-                                           json_t                            *answers)
-{
-    DEFER(case_operative_part_fini) struct case_operative_part proposed = {0};
-    const enum gz_err e = propose_form_values(c, decision, &proposed);
-    if (e != GZ_MISSING) TRY(e);
-    const struct bytes orders =
-        paper_orders_find(buf_bytes(&decision->text), decision->kind, &proposed.pool);
-    TRY(pool_check_for_failed_allocation(&proposed.pool));
-    if (orders.n > 0 && !standing_papers_are_several(&decision->papers))
-        ancillary_orders_follow_paper(orders, &proposed.part);
-    else if (e == GZ_MISSING) return GZ_OK;
-    return operative_part_form_prefill_ancillary(&proposed.part, answers);
 }
 
 /* Beside a scan, the form starts with the newest stored part of its kind. */
@@ -353,54 +318,31 @@ static enum gz_err note_unchecked_start(const struct decoded_suit      *c,
     return GZ_OK;
 }
 
-/* What a released request leaves out comes from the draft only if the texts are then equal, or if
- * the paper cannot be read. */
-static enum gz_err read_request(const struct case_with_defendants *c,
-                                const struct decision_document *decision, const json_t *request,
-                                struct validated_operative_part *out)
-{
-    const struct paper_form *paper = &out->check.paper;
-    const bool               is_released = paper_form_request_is_released(request);
-    begin_check(c, decision, &out->pool, &out->check);
-    DEFER(json_unref) json_t *answers = paper_form_complete_request(paper, request);
-    if (is_released && decision->kind == DECIDED_BY_JUDGMENT &&
-        !ancillary_form_is_answered(request))
-        TRY(answer_ancillary_fields(c, decision, answers));
-    TRY(read_and_compare(json_incref(answers), request, out));
-    if (!is_released || paper->is_equal || !paper_form_is_readable(paper)) return GZ_OK;
-    return read_and_compare(paper_form_complete_request(paper, request), request, out);
-}
-
 enum gz_err operative_part_compare(const struct case_with_defendants *c,
                                    const struct decision_document *decision, const json_t *answers,
-                                   json_t **out, struct buf *why)
+                                   json_t **out)
 {
     DEFER(validated_operative_part_fini) struct validated_operative_part typed = {0};
-    TRY(read_request(c, decision, answers, &typed));
-    if (paper_form_request_is_released(answers))
-        TRY(form_finish_and_report_errors(&typed.form, why));
-    TRY(json_assign_or_fail_if_null(out, paper_check_json(&typed.check)));
-    return json_put(*out, "paper_form",
-                    paper_form_json(&typed.check.paper, &typed.form, &typed.part));
+    begin_check(c, decision, &typed.pool, &typed.check);
+    TRY(read_and_compare(answers, &typed));
+    json_t *paper_form = paper_form_json(&typed.check.paper, &typed.form, &typed.part);
+    return json_assign_or_fail_if_null(out, JSON_OBJECT_OF(PUT("paper_form", paper_form)));
 }
 
-/* The page sends an empty answer if the complaint gave no day base and the judge chose none. A
- * program that omits the field gets 360 days. */
-static enum gz_err check_day_base_is_chosen(const struct operative_part *p, const json_t *answers,
-                                            struct buf *why)
+/* A draft needs the days of a year too, although it is held against no paper. */
+static enum gz_err check_day_base_is_chosen(const struct validated_operative_part *p,
+                                            struct buf                            *why)
 {
-    const char *typed = json_string_value(json_object_get(answers, "day_base"));
-    if (typed == NULL || typed[0] != 0 || (p->periods.n == 0 && p->late_rate[0] == 0)) return GZ_OK;
+    const bool bears_interest = p->part.periods.n > 0 || p->part.late_rate[0] != 0;
+    if (!bears_interest || json_object_get(p->form.values, "day_base") != NULL) return GZ_OK;
     return refuse(why, GZ_MALFORMED, "“一年的计息天数”未选择：请照文书或合同选择");
 }
 
-/* A released request is not refused. The bank's officer is then asked instead. */
 static enum gz_err check_deduction_is_stated(const struct decision_document        *decision,
                                              const struct validated_operative_part *p,
-                                             const json_t *answers, struct buf *why)
+                                             struct buf                            *why)
 {
     struct adopted_repayments paid;
-    if (paper_form_request_is_released(answers)) return GZ_OK;
     TRY(adopted_repayments_find(&p->check.court_case->decoded, &p->part, decision->decided_on,
                                 &paid));
     if (paid.total == 0) return GZ_OK;
@@ -417,17 +359,17 @@ enum gz_err operative_part_validate(const struct case_with_defendants *court_cas
     const struct decoded_suit       *c = &court_case->decoded;
     if (!account_role_allows(&c->desk->user, ACT_DESK_RULE))
         return refuse(why, GZ_DENIED, "判项须由法官确认");
-    TRY(read_request(court_case, decision, answers, out));
+    begin_check(court_case, decision, &out->pool, &out->check);
+    TRY(read_and_compare(answers, out));
     if (!decision->is_draft) add_judge_justification_fields(&out->form, c, decision);
     TRY(form_finish_and_report_errors(&out->form, why));
     out->version = c->suit->version;
     out->part.case_number = pool_copy_string(&out->pool, bytes_str(c->status.case_number));
     out->part.pdf_hash = pool_copy_string(&out->pool, bytes_str(decision->sm3));
-    TRY(check_day_base_is_chosen(&out->part, answers, why));
-    TRY(check_deduction_is_stated(decision, out, answers, why));
+    TRY(check_day_base_is_chosen(out, why));
+    TRY(check_deduction_is_stated(decision, out, why));
     TRY(note_unchecked_start(c, decision, &out->check.paper));
-    if (!decision->is_draft)
-        TRY(paper_check_conclude(&out->check, answers, &out->form, &out->part, why));
+    if (!decision->is_draft) TRY(paper_check_conclude(&out->check, answers, &out->part, why));
     TRY(adopted_repayments_add_to_part(c, &out->pool, &out->part));
     /* The judge's reason is stored in the filing's status, which must not name anybody, so the
      * parties' names in it are masked. */

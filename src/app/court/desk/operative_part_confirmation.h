@@ -43,18 +43,16 @@ enum gz_err decision_document_from_pdf(enum decision_document_kind kind, struct 
 struct prefilled_operative_part_form {
     json_t *fields;     /* an array of ActField */
     json_t *paper_form; /* a PaperForm */
-    json_t *comparison; /* a PaperCheck of the values that stand in the form */
 };
 /* Frees its contents. Use with DEFER. */
 void        prefilled_operative_form_fini(struct prefilled_operative_part_form *o);
 enum gz_err prefilled_operative_form_build(const struct case_with_defendants    *c,
                                            const struct decision_document       *decision,
                                            struct prefilled_operative_part_form *out);
-/* Compares the form's present answers with the paper, and stores nothing. *out is a PaperCheck.
- * GZ_MALFORMED, only for a released request: *why names the invalid fields. */
+/* Compares the form's present answers with the paper, and stores nothing. *out is a PaperCheck. */
 enum gz_err operative_part_compare(const struct case_with_defendants *c,
                                    const struct decision_document *decision, const json_t *answers,
-                                   json_t **out, struct buf *why);
+                                   json_t **out);
 
 /* An operative part that has passed validation and is ready to be stored. */
 struct validated_operative_part {
@@ -64,7 +62,6 @@ struct validated_operative_part {
     const char           *remark;
     uint64_t              version; /* the suit's change counter when the form was validated */
     struct paper_check    check;
-    json_t               *answers;
     struct form           form;
     struct memory_pool    pool;
 };

@@ -16,25 +16,20 @@
 
 enum { RETRY_MS = 60 * 60 * 1000 };
 
-/* Judges the old part as a released request with its values would be judged. */
 static enum gz_err hold_against_text(const struct case_with_defendants *c,
                                      struct case_operative_part *old, struct bytes text,
                                      bool *differs)
 {
-    DEFER(buf_fini) struct buf why = {0};
-    struct operative_part     *p = &old->part;
-    struct paper_check         check;
+    struct operative_part *p = &old->part;
+    struct paper_check     check;
     paper_check_init(&check, c, (struct operative_part_form){.document_kind = p->document_kind},
                      text, &old->pool);
-    DEFER(json_unref) json_t *request = operative_part_form_answers(p);
-    if (request == NULL) return GZ_MEMORY;
-    TRY(paper_check_compare(&check, p, request));
+    TRY(paper_check_compare(&check, p));
     if (check.paper.is_equal) return GZ_OK;
     ancillary_orders_recover(c, paper_orders_find(text, p->document_kind, &old->pool), &old->pool,
                              p);
-    TRY(paper_form_conclude(&check.paper, request, &old->pool, p, &why));
-    *differs = p->further_orders[0] != 0;
-    return GZ_OK;
+    *differs = paper_form_inspect(&check.paper, p, &old->pool).remarks.n > 0;
+    return pool_check_for_failed_allocation(&old->pool);
 }
 
 /* Leaves *differs alone unless the entry's part is an old one that is marked as compared. */

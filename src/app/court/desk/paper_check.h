@@ -1,5 +1,5 @@
 /* The court's side of the form beside the paper (app/form/paper_form.h): the case's fields and
- * names, the comparison of the texts, and the members that released programs read and send. */
+ * names, and the comparison of the texts. */
 #pragma once
 #include "app/court/desk/decision_orders.h"
 #include "app/form/paper_form.h"
@@ -22,16 +22,9 @@ void        paper_check_init(struct paper_check *check, const struct case_with_d
 /* Reads the paper's orders, unless that was done before. */
 enum gz_err paper_check_read(struct paper_check *check);
 /* Compares the text that `p` prints. The paper is read too, unless equal text settles everything.
- * `request` may be NULL. */
-enum gz_err paper_check_compare(struct paper_check *check, const struct operative_part *p,
-                                const json_t *request);
-/* Returns a new PaperCheck (data/api/pages/court/operative.json), without `paper_form`. */
-json_t     *paper_check_json(const struct paper_check *check);
-
-/* Adds the fields in which a released request has its general reason. */
-void        paper_check_declare_fields(struct form *form, bool needs_reason);
-/* Writes the outcome into *p, which `form` has read from the request. GZ_MALFORMED: *why names the
- * reasons and answers that are missing. */
+ */
+enum gz_err paper_check_compare(struct paper_check *check, const struct operative_part *p);
+/* Writes the outcome into *p, which was read from the request. GZ_MALFORMED: *why names the reasons
+ * and answers that are missing. */
 enum gz_err paper_check_conclude(const struct paper_check *check, const json_t *request,
-                                 const struct form *form, struct operative_part *p,
-                                 struct buf *why);
+                                 struct operative_part *p, struct buf *why);

@@ -55,6 +55,7 @@ static bool decode_undated_rates(const json_t *stored, int day_base, struct memo
     return true;
 }
 
+/* Records of older releases have rates and `bases` in place of `periods`. */
 static bool decode_interest(const json_t *stored, struct memory_pool *pool,
                             struct operative_part *p)
 {
@@ -95,68 +96,6 @@ static void set_or_remove_json_text(json_t *stored, const char *name, const char
     json_member_set(stored, name, bytes_str(text));
 }
 
-static void store_annual_rate(struct interest_periods rates, struct awarded_sums sums,
-                              enum interest_base_kind base_kind, struct memory_pool *pool,
-                              json_t *stored)
-{
-    static const char *const fields[] = {"rate", "compound_rate"};
-    struct interest_stages   stages;
-    char                     text[RATE_TEXT_SIZE];
-    if (!interest_periods_to_stages(rates, base_kind, sums, pool, &stages) || stages.n == 0) return;
-    const struct judgment_rate rate = stages.all->rate;
-    if (rate.term == LPR_NONE && rate.fixed_rate > 0)
-        set_or_remove_json_text(stored, fields[base_kind],
-                                rate_format_as_percent(rate.fixed_rate, text));
-}
-
-/* Stores the released members. The averages of several rates are for releases without `accrues`.
- * Returns false if these members cannot express the periods. */
-static bool store_undated_interest(const struct operative_part *p, struct memory_pool *pool,
-                                   json_t *stored)
-{
-    struct undated_interest undated;
-    if (!interest_periods_to_undated(p->periods, p->sums, p->counted_until, pool, &undated))
-        return false;
-    const struct interest_periods            rates = undated.rates;
-    const enum continuing_interest_rate_kind rule = interest_periods_rule(rates);
-    POOL_EACH(row, rates)
-        if (rule == CONTINUING_AT_NAMED_RATE && row->source != RATE_IS_NAMED) return false;
-    set_or_remove_json_text(stored, "runs", later_interest_labels[rule]);
-    store_annual_rate(rates, p->sums, ACCRUES_ON_PRINCIPAL, pool, stored);
-    store_annual_rate(rates, p->sums, ACCRUES_ON_INTEREST, pool, stored);
-    if (undated.bases.n > 0)
-        json_object_set_new(stored, "bases", dated_amounts_encode(undated.bases));
-    if (rule != CONTINUING_AT_NAMED_RATE) return true;
-    const bool is_whole =
-        rates.all->base_kind == ACCRUES_ON_PRINCIPAL && rates.all->base == INTEREST_BASE_UNPAID;
-    if (is_whole) set_or_remove_json_text(stored, "rate_text", rates.all->rate_text);
-    if (rates.n > (size_t)is_whole)
-        json_object_set_new(stored, "accrues", undated_rates_encode(rates, p->sums));
-    return true;
-}
-
-/* The released members do not tell a base that the paper names from the unpaid principal. */
-static bool names_awarded_principal_as_only_base(const struct operative_part *p)
-{
-    const struct interest_period *first = p->periods.all;
-    return p->periods.n > 0 && first->base_kind == ACCRUES_ON_PRINCIPAL &&
-           first->base == p->sums.principal && interest_period_next_day(p->periods, first) == 0;
-}
-
-static enum gz_err store_interest(const struct operative_part *p, json_t *stored)
-{
-    static const char *const            members[] = {"rate",    "compound_rate", "rate_text",
-                                                     "accrues", "bases",         "periods"};
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    for (size_t i = 0; i < COUNT_OF(members); i++) json_object_del(stored, members[i]);
-    const bool is_released = store_undated_interest(p, &pool, stored);
-    /* An older release cannot read this rate, and so names no debt instead of a wrong one. */
-    if (!is_released) set_or_remove_json_text(stored, "rate_text", "见计息分段");
-    if (!is_released || names_awarded_principal_as_only_base(p))
-        TRY(json_put(stored, "periods", interest_periods_encode(p->periods)));
-    return pool_check_for_failed_allocation(&pool);
-}
-
 /* A record's field is short, and the sentences for people can be written again. */
 static enum gz_err store_outcome(struct paper_outcome outcome, json_t *stored)
 {
@@ -174,7 +113,7 @@ enum gz_err operative_part_record_encode(const struct operative_part *p, json_t 
         TRY(json_append(liable, liable_party_encode(one, json_pack("{s:s}", "key", one->key))));
     if (p->priorities.n > 0)
         TRY(json_put(answers, "priorities", collateral_priorities_encode(p->priorities)));
-    TRY(store_interest(p, answers));
+    TRY(json_put(answers, "periods", interest_periods_encode(p->periods)));
     TRY(store_outcome(p->outcome, answers));
     set_or_remove_json_text(answers, "paper", decided_by_labels[p->document_kind]);
     set_or_remove_json_text(answers, "runs_until",

@@ -136,7 +136,6 @@ static enum gz_err hold_paper_against_entry(struct paper_inspection     *x,
     DEFER(pool_fini) struct memory_pool        pool = {0};
     DEFER(suit_fini) struct suit               row = {0};
     DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, &row);
-    DEFER(wiped_buf_fini) struct buf           why = {0};
     struct filed_claim                         claim;
     struct claim_beside_paper                  beside;
     const enum gz_err e = suit_get(l->db, bytes_str(x->suit->reference), &row);
@@ -148,11 +147,10 @@ static enum gz_err hold_paper_against_entry(struct paper_inspection     *x,
     TRY(claim_beside_paper_read(&beside, paper));
     x->is_done = paper_form_is_readable(&beside.form);
     if (!x->is_done) return GZ_OK;
-    struct operative_part     typed = part_as_typed(x->entry->part, &beside);
-    DEFER(json_unref) json_t *request = operative_part_form_answers(&typed);
-    if (request == NULL) return GZ_MEMORY;
-    TRY(paper_form_conclude(&beside.form, request, &pool, &typed, &why));
-    return stop_for_remarks(x->history, x->suit, typed.outcome, stop);
+    const struct operative_part typed = part_as_typed(x->entry->part, &beside);
+    const struct paper_outcome  found = paper_form_inspect(&beside.form, &typed, &pool);
+    TRY(pool_check_for_failed_allocation(&pool));
+    return stop_for_remarks(x->history, x->suit, found, stop);
 }
 
 static void stop_for_busy_reader(const struct paper_inspection *x, struct debt_stop stop)

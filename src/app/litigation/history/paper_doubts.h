@@ -14,7 +14,7 @@ const char *paper_doubts_label(const struct decision_shelf *shelf,
  * unanswered. */
 bool paper_doubts_are_none(const struct decision_shelf *shelf, const struct judgment_entry *entry);
 
-/* Stops the sum for what a released request has left open, and for a paper that contradicts the
+/* Stops the sum for what an older release has left open, and for a paper that contradicts the
  * current entry and that its officer has not seen. That paper is read, so this may run Poppler and
  * OCR. It also checks unpaid entries of versions that read no paper, but does not recognise their
  * scans. It checks nothing after a correcting ruling, nor an entry that repeats data which the

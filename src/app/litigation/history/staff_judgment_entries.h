@@ -7,10 +7,8 @@
  * - liable: [{"key", "part", "max"?, "max_principal"?}], the liable parties.
  * - instalments: [{"on", "amount"}].
  * - deducted: [{"on", "amount"}], the payments after `day` that a part has deducted too.
- * - bases: [{"on", "amount"}], the principal that bears interest up to each day.
- * - rate_text: a named rate in the decision's words; older entries lack it. `rate` has it as a
- * yearly percentage, and is absent if the rate follows the loan prime rate (LPR).
- * - accrues: how interest accrues (app/operative_part_json.h), unless `rate` says everything.
+ * - periods: how interest accrues (app/operative_part_json.h). Parts of older releases have `rate`,
+ * `compound_rate`, `rate_text`, `accrues` and `bases` instead (operative_part_record.c).
  * - operative: the SM3 of the court's file that the officer saw (operative_part_from_court.h).
  * - stops: in a part, the correcting rulings that it was confirmed against (later_papers.h).
  * - check: the outcome of holding the part against its paper (app/paper_outcome_json.h).

@@ -106,9 +106,10 @@ static enum gz_err open_uploaded_decision(const struct judgment_entry_request *x
 enum gz_err judgment_request_open_form(const struct judgment_entry_request *x,
                                        enum decision_document_kind kind, struct officer_form *out)
 {
-    DEFER(decision_paper_fini) struct decision_paper upload = {0};
-    TRY(open_uploaded_decision(x, kind, &upload));
-    return officer_form_open(&x->suit, kind, x->scan.n == 0 ? NULL : &upload, out, x->why);
+    TRY(check_decision_has_day(x));
+    if (x->scan.n > 0)
+        return refuse(x->why, GZ_MALFORMED, "文书不能随判项一并提交：请先上传文书，再对照填写");
+    return officer_form_open(&x->suit, kind, out, x->why);
 }
 
 static void define_paper_form(struct form *form, const struct decided_suit_context *s)
@@ -163,63 +164,50 @@ static enum gz_err name_correcting_rulings(const struct judgment_entry_request *
                : refuse(x->why, GZ_CONFLICT, "补正裁定在页面打开后有变更：请刷新页面，重新核对");
 }
 
-/* A request may say under this key what its page has shown. */
-static bool is_outdated(const json_t *request, const char *key, struct bytes current)
-{
-    return json_object_get(request, key) != NULL &&
-           !bytes_eq(json_member_bytes(request, key), current);
-}
-
 /* Reasons, and answers for unread sentences, hold only for the paper that the page showed. */
 static enum gz_err check_papers_are_unchanged(const struct judgment_entry_request *x)
 {
     DEFER(buf_fini) struct buf names = {0};
     TRY(officer_form_add_paper_names(&x->suit, x->by.who->name, &names));
-    if (!is_outdated(x->form, "papers", buf_bytes(&names))) return GZ_OK;
+    if (bytes_eq(json_member_bytes(x->form, "papers"), buf_bytes(&names))) return GZ_OK;
     return refuse(x->why, GZ_CONFLICT, "本案的文书在页面打开后有变更：请刷新页面，重新核对");
 }
 
 static enum gz_err validate_and_store_operative_part(struct judgment_entry_request *x,
-                                                     enum decision_document_kind    document_kind,
-                                                     const json_t                  *form)
+                                                     enum decision_document_kind    document_kind)
 {
     DEFER(json_unref) json_t                    *entry = json_object();
     DEFER(officer_form_fini) struct officer_form f = {0};
     const struct judgment_entry *old = judgment_part_to_correct(x->suit.history, x->suit.reference);
-    if (!json_member_is(form, "replaces", old == NULL ? "" : old->record))
+    if (!judgment_request_names(x, "replaces", old == NULL ? "" : old->record))
         return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
-    if (is_outdated(form, "operative", bytes_str(court_operative_part_digest(x->suit.debt->suit))))
+    if (!judgment_request_names(x, "operative", court_operative_part_digest(x->suit.debt->suit)))
         return refuse(x->why, GZ_CONFLICT, "法院的判项在页面打开后有变更：请刷新页面，重新核对");
     TRY(judgment_request_open_form(x, document_kind, &f));
     TRY(check_papers_are_unchanged(x));
-    TRY(parse_operative_part_form(&f, form, entry, x->why));
+    TRY(parse_operative_part_form(&f, x->form, entry, x->why));
     TRY(name_correcting_rulings(x, entry));
     return store_operative_part_record(x, entry);
 }
 
 enum gz_err enter_judgment(struct judgment_entry_request *x)
 {
-    return validate_and_store_operative_part(x, DECIDED_BY_JUDGMENT, x->form);
+    return validate_and_store_operative_part(x, DECIDED_BY_JUDGMENT);
 }
 
 enum gz_err enter_court_settlement(struct judgment_entry_request *x)
 {
-    return validate_and_store_operative_part(x, DECIDED_BY_SETTLEMENT, x->form);
+    return validate_and_store_operative_part(x, DECIDED_BY_SETTLEMENT);
 }
 
 /* Returns whether a judgment's operative part is still to be entered and the court has sent none as
- * data. Only then may staff use the shortcuts "granted in full" and "upheld on appeal". */
-static bool may_use_judgment_entry_shortcuts(const struct decided_suit_context *s)
+ * data. */
+static bool is_judgment_left_to_staff(const struct decided_suit_context *s)
 {
     return (s->debt->operative_part == NULL ||
             suit_lacks_appeal_result(s->history, s->reference)) &&
            court_operative_part_to_prefill(s->debt->suit) == NULL &&
            suit_summarise_decision(s->history, s->reference).document_kind == DECIDED_BY_JUDGMENT;
-}
-
-bool may_enter_judgment_granting_full_claim(const struct decided_suit_context *s)
-{
-    return may_use_judgment_entry_shortcuts(s) && officer_form_may_state_in_full(s);
 }
 
 bool may_enter_judgment_upheld_on_appeal(const struct decided_suit_context *s)
@@ -228,24 +216,9 @@ bool may_enter_judgment_upheld_on_appeal(const struct decided_suit_context *s)
         judgment_last_entered_operative_part(s->history, s->reference);
     if (appeal_paper_contradicts(s->debt->suit->course.appeal_paper_says, RESULT_UPHELD))
         return false;
-    return may_use_judgment_entry_shortcuts(s) && last != NULL &&
+    return is_judgment_left_to_staff(s) && last != NULL &&
            !court_operative_part_has_unseen_warning(s->debt->suit, last) &&
            suit_lacks_appeal_result(s->history, s->reference);
-}
-
-enum gz_err enter_judgment_granting_full_claim(struct judgment_entry_request *x)
-{
-    static const char *const  typed[] = {"days", "fee", PAPER_REASON_KEY};
-    DEFER(json_unref) json_t *answers = officer_form_answers_in_full(&x->suit);
-    if (!may_enter_judgment_granting_full_claim(&x->suit))
-        return refuse(x->why, GZ_CONFLICT, "当前不能按全部支持登记：请刷新页面，对照文书逐项登记");
-    for (size_t i = 0; i < x->suit.debt->claim.collateral.n; i++)
-        json_member_set(answers, operative_part_form_key("priority", (int)i + 1).key,
-                        bytes_str(priority_labels[true]));
-    for (size_t i = 0; i < COUNT_OF(typed); i++)
-        json_member_set(answers, typed[i], json_member_bytes(x->form, typed[i]));
-    TRY(json_put(answers, "by_statement", json_string("1")));
-    return validate_and_store_operative_part(x, DECIDED_BY_JUDGMENT, answers);
 }
 
 enum gz_err enter_judgment_upheld_on_appeal(struct judgment_entry_request *x)

@@ -31,23 +31,19 @@ enum gz_err read_judgment_entry_form(const struct judgment_entry_request *x,
 enum gz_err store_judgment_record(struct judgment_entry_request *x, const json_t *entry,
                                   struct judgment_record_and_audit_labels labels);
 
-/* Checks the request's file, if it has one, and opens the form for the operative part. */
+/* Opens the form for the operative part. It refuses a file, which is uploaded by itself. */
 struct officer_form;
 enum gz_err judgment_request_open_form(const struct judgment_entry_request *x,
                                        enum decision_document_kind kind, struct officer_form *out);
 /* Checks and stores the decision's file, so that it can stand beside that form. */
 enum gz_err enter_decision_paper(struct judgment_entry_request *x);
 /* Records what a judgment orders. To correct an earlier entry, the form gives that entry's evidence
- * number in "replaces", and a "reason". The optional field "operative" is the digest of the court's
- * data that staff saw, used to detect newer data. */
+ * number in "replaces", and a "reason". "operative" and "papers" name the court's data and the
+ * papers that staff saw, so that newer ones are detected. */
 enum gz_err enter_judgment(struct judgment_entry_request *x);
 enum gz_err enter_court_settlement(struct judgment_entry_request *x);
-/* These two functions record a judgment without a form: one that grants the whole claim, and an
- * appeal decision that upholds the first judgment. The first is a released request with the claim's
- * values, and the request's own `days` and `fee`. */
-enum gz_err enter_judgment_granting_full_claim(struct judgment_entry_request *x);
+/* Records, without a form, an appeal decision that upholds the first judgment. */
 enum gz_err enter_judgment_upheld_on_appeal(struct judgment_entry_request *x);
-bool        may_enter_judgment_granting_full_claim(const struct decided_suit_context *s);
 bool        may_enter_judgment_upheld_on_appeal(const struct decided_suit_context *s);
 
 /* With a value of property, the optional field "measure" names the 以物抵债 that lacked it. */

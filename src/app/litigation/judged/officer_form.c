@@ -2,7 +2,6 @@
 
 #include <stdio.h>
 
-#include "app/form/interest_period_form.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/paper_doubts.h"
@@ -77,7 +76,7 @@ enum gz_err officer_form_add_paper_names(const struct decided_suit_context *s, c
     return pool_check_for_failed_allocation(&pool);
 }
 
-/* A released platform passes on any file. GZ_MALFORMED: the form's note says what is wrong. */
+/* An older platform passes on any file. GZ_MALFORMED: the form's note says what is wrong. */
 static enum gz_err check_court_pdf(struct officer_form *f, struct decision_paper *paper)
 {
     DEFER(wiped_buf_fini) struct buf why = {0}, note = {0};
@@ -111,7 +110,7 @@ static enum gz_err try_stored_paper(const struct received_decision *stored, stru
     return buf_add_all(&f->papers_seen, f->papers_seen.n == 0 ? "" : " ", stored->key);
 }
 
-static enum gz_err find_readable_paper(const struct decision_paper *upload, struct officer_form *f)
+static enum gz_err find_readable_paper(struct officer_form *f)
 {
     const struct decision_shelf     shelf = decided_suit_shelf(f->suit);
     const struct received_decisions papers =
@@ -119,10 +118,6 @@ static enum gz_err find_readable_paper(const struct decision_paper *upload, stru
     TRY(received_decision_gather(&shelf, SCANS_ARE_RECOGNISED, &f->pool, &f->beside.further));
     POOL_EACH(stored, papers)
         if (stored->filing_id != 0) TRY(try_stored_paper(stored, f));
-    if (upload != NULL && !paper_form_is_readable(&f->beside.form)) {
-        f->stored_paper = NULL;
-        TRY(claim_beside_paper_read(&f->beside, upload));
-    }
     POOL_EACH(stored, papers)
         if (stored->filing_id == 0) TRY(try_stored_paper(stored, f));
     return GZ_OK;
@@ -154,7 +149,6 @@ static json_t *answers_of_part(const struct decided_suit_context *s, const json_
 {
     json_t *answers = json_deep_copy(stored);
     operative_part_form_prefill_interest(part->periods, answers);
-    interest_period_form_prefill_undated(part, answers);
     operative_part_form_prefill_priorities(part->priorities, answers);
     add_liabilities(&s->debt->claim, part->liable, unnamed, answers);
     return answers;
@@ -165,27 +159,24 @@ static json_t *answers_of_plan(const struct decided_suit_context *s)
     struct operative_part planned = *s->debt->plan_terms;
     planned.liable.n = 0;
     json_t *answers = operative_part_form_answers(&planned);
-    interest_period_form_prefill_undated(&planned, answers);
     add_liabilities(&s->debt->claim, s->debt->plan_terms->liable, UNNAMED_LEFT_OPEN, answers);
     return answers;
 }
 
-json_t *officer_form_answers_in_full(const struct decided_suit_context *s)
+static json_t *answers_in_full(const struct decided_suit_context *s)
 {
     const struct filed_claim *asked = &s->debt->granted;
     json_t                   *answers = filed_claim_encode(asked);
-    json_object_del(answers, "rate");
     /* Unless the paper says that the defendants pay the fee to the bank, the court refunds it.
      * LAW 民诉解释#207 */
     json_member_set(answers, "fee", BYTES_LIT("0.00"));
-    if (asked->penalty_rate[0] != 0)
-        json_member_set(answers, "runs",
-                        bytes_str(later_interest_labels[CONTINUING_AT_CONTRACT_RATE]));
+    json_member_set(answers, "runs", bytes_str(later_interest_labels[CONTINUING_AT_CONTRACT_RATE]));
     add_liabilities(asked, (struct liable_parties){0}, UNNAMED_AS_SUED, answers);
     return answers;
 }
 
-bool officer_form_may_state_in_full(const struct decided_suit_context *s)
+/* Whether the claim is known well enough that a person can state that all of it was granted. */
+static bool may_state_in_full(const struct decided_suit_context *s)
 {
     const struct filed_claim *asked = &s->debt->granted;
     return suit_summarise_decision(s->history, s->reference).document_kind == DECIDED_BY_JUDGMENT &&
@@ -196,20 +187,24 @@ bool officer_form_may_state_in_full(const struct decided_suit_context *s)
            asked->interest_until.year != 0;
 }
 
-/* Released programs get a statement's values even where pages offer none, which has no label. */
-static void prepare_statement(struct officer_form *f)
+static void grant_priorities(const struct filed_claim *claim, json_t *answers)
+{
+    for (size_t i = 0; i < claim->collateral.n; i++)
+        json_member_set(answers, operative_part_form_key("priority", (int)i + 1).key,
+                        bytes_str(priority_labels[true]));
+}
+
+static void offer_statement(struct officer_form *f)
 {
     const struct decided_suit_context *s = f->suit;
+    const struct filed_claim          *claim = &s->debt->claim;
+    const struct operative_part       *plan = s->debt->plan_terms;
     const bool is_agreed = f->beside.definition.document_kind == DECIDED_BY_SETTLEMENT;
-    if (is_agreed && s->debt->plan_terms != NULL) {
-        f->statement = answers_of_plan(s);
-        f->beside.form.statement_label = "与和解方案相同";
-    } else {
-        f->statement = officer_form_answers_in_full(s);
-        if (is_agreed) json_object_del(f->statement, "days");
-        else if (officer_form_may_state_in_full(s)) f->beside.form.statement_label = "全部支持";
-    }
-    f->beside.form.statement = f->statement;
+    if (is_agreed ? plan == NULL : !may_state_in_full(s)) return;
+    f->beside.form.statement = f->statement = is_agreed ? answers_of_plan(s) : answers_in_full(s);
+    f->beside.form.statement_label = is_agreed ? "与和解方案相同" : "全部支持";
+    if (!is_agreed || strstr(plan->other, claim->collateral_claim) != NULL)
+        grant_priorities(claim, f->statement);
 }
 
 static const struct court_operative_part *waiting_court_part(const struct officer_form *f)
@@ -289,17 +284,6 @@ static void offer_ledger_rate(struct officer_form *f)
     f->beside.definition.ledger_rate_advice = pool_copy_string(&f->pool, bytes_str(text));
 }
 
-static void begin_form(const struct decided_suit_context *s, enum decision_document_kind kind,
-                       struct officer_form *f)
-{
-    f->suit = s;
-    claim_beside_paper_init(&f->beside, &s->debt->claim, kind, &f->pool);
-    f->beside.definition.decided_on =
-        days_since_1970_or_zero(suit_summarise_decision(s->history, s->reference).latest_on);
-    offer_ledger_rate(f);
-    prepare_statement(f);
-}
-
 /* Whether the earlier answers come from a statement of the judge or of an officer. */
 static bool are_earlier_answers_stated(const struct officer_form *f)
 {
@@ -312,21 +296,24 @@ static bool are_earlier_answers_stated(const struct officer_form *f)
 
 static enum gz_err propose_values(struct officer_form *f)
 {
-    json_decref(f->initial_values);
-    f->beside.definition.initial_values = f->initial_values = NULL; /* Proposing reads them. */
-    if (f->earlier == NULL) f->beside.form.earlier = f->earlier = earlier_answers(f);
+    f->beside.form.earlier = f->earlier = earlier_answers(f);
     f->beside.form.starts_unchecked = are_earlier_answers_stated(f);
-    if (f->amended == NULL) f->beside.form.amended = f->amended = amended_answers(f);
+    f->beside.form.amended = f->amended = amended_answers(f);
     f->beside.definition.initial_values = f->initial_values = paper_form_propose(&f->beside.form);
     return f->initial_values == NULL ? GZ_MEMORY : pool_check_for_failed_allocation(&f->pool);
 }
 
 enum gz_err officer_form_open(const struct decided_suit_context *s,
-                              enum decision_document_kind kind, const struct decision_paper *upload,
-                              struct officer_form *out, struct buf *why)
+                              enum decision_document_kind kind, struct officer_form *out,
+                              struct buf *why)
 {
-    begin_form(s, kind, out);
-    const enum gz_err e = find_readable_paper(upload, out);
+    out->suit = s;
+    claim_beside_paper_init(&out->beside, &s->debt->claim, kind, &out->pool);
+    out->beside.definition.decided_on =
+        days_since_1970_or_zero(suit_summarise_decision(s->history, s->reference).latest_on);
+    offer_ledger_rate(out);
+    offer_statement(out);
+    const enum gz_err e = find_readable_paper(out);
     if (e == GZ_BUSY) return refuse(why, GZ_BUSY, "暂时无法读取本案的文书：请稍后重试");
     TRY(e);
     return propose_values(out);
@@ -335,10 +322,7 @@ enum gz_err officer_form_open(const struct decided_suit_context *s,
 struct operative_part officer_form_read(struct officer_form *f, struct form *form)
 {
     static const struct form_field last[] = {
-        {"grounds", "裁判理由", TEXT, OPTIONAL, .hint = "与请求不一致的，请写明原因。"},
-        {"proof", "扫描件", TYPED_FILE, OPTIONAL},
-        RECEIVED_DECISION_REASON_FIELD,
-        {0}};
+        {"grounds", "裁判理由", TEXT, OPTIONAL, .hint = "与请求不一致的，请写明原因。"}, {0}};
     static const struct form_field     reason = {"reason", "理由", TEXT};
     const struct decided_suit_context *s = f->suit;
     f->beside.definition.last_fields = last;
@@ -357,21 +341,13 @@ static json_t *declared_fields(struct officer_form *f)
     return form.failure == GZ_OK ? json_incref(form.fields) : NULL;
 }
 
-json_t *officer_form_fields(const struct decided_suit_context *s, enum decision_document_kind kind,
-                            bool *is_readable)
-{
-    DEFER(officer_form_fini) struct officer_form f = {0};
-    begin_form(s, kind, &f);
-    const bool is_busy = begins_with_paper(&f) && find_readable_paper(NULL, &f) != GZ_OK;
-    if (is_busy) f.beside.form.statement = NULL;
-    if (is_readable != NULL) *is_readable = is_busy || paper_form_is_readable(&f.beside.form);
-    return propose_values(&f) == GZ_OK ? declared_fields(&f) : NULL;
-}
-
-static json_t *untouched_request(struct officer_form *f, enum paper_request_age age)
+static json_t *untouched_request(struct officer_form *f)
 {
     DEFER(json_unref) json_t *fields = declared_fields(f);
-    return paper_form_untouched_request(fields, age);
+    json_t                   *request = json_object();
+    JSON_EACH(field, fields)
+        json_object_set(request, json_member_str(field, "key"), json_object_get(field, "known"));
+    return request;
 }
 
 static json_t *normalised_answers(struct officer_form *f, const json_t *request)
@@ -386,38 +362,15 @@ bool officer_form_adopts_court_part(struct officer_form *f, const json_t *reques
     const struct court_operative_part *sent = waiting_court_part(f);
     if (sent == NULL || !paper_doubts_is_shown(&sent->part)) return false;
     DEFER(json_unref) json_t *typed = normalised_answers(f, request);
-    for (enum paper_request_age age = REQUEST_IS_CURRENT; age <= REQUEST_IS_RELEASED; age++) {
-        DEFER(json_unref) json_t *untouched = untouched_request(f, age);
-        DEFER(json_unref) json_t *offered = normalised_answers(f, untouched);
-        if (json_equal(offered, typed)) return true;
-    }
-    return false;
-}
-
-/* A statement grants the priority in the complaint's words. Only pages also get it for each item,
- * because a released program refuses it by changing these words. */
-static void add_stated_priorities(struct officer_form *f)
-{
-    const struct filed_claim    *claim = &f->suit->debt->claim;
-    const struct operative_part *plan = f->suit->debt->plan_terms;
-    const bool is_agreed = f->beside.definition.document_kind == DECIDED_BY_SETTLEMENT;
-    if (is_agreed && (plan == NULL || strstr(plan->other, claim->collateral_claim) == NULL)) return;
-    for (size_t i = 0; i < claim->collateral.n; i++)
-        json_member_set(f->statement, operative_part_form_key("priority", (int)i + 1).key,
-                        bytes_str(priority_labels[true]));
+    DEFER(json_unref) json_t *untouched = untouched_request(f);
+    DEFER(json_unref) json_t *offered = normalised_answers(f, untouched);
+    return json_equal(offered, typed);
 }
 
 json_t *officer_form_json(struct officer_form *f, const json_t *request)
 {
-    if (f->beside.form.statement_label == NULL) f->beside.form.statement = NULL;
-    add_stated_priorities(f);
-    if (propose_values(f) != GZ_OK) return NULL;
-    const bool is_opening = paper_form_request_is_released(request);
-
-    DEFER(json_unref)
-    json_t *answers = is_opening ? untouched_request(f, REQUEST_IS_CURRENT)
-                                 : paper_form_complete_request(&f->beside.form, request);
-
+    DEFER(json_unref) json_t    *untouched = request == NULL ? untouched_request(f) : NULL;
+    const json_t                *answers = request == NULL ? untouched : request;
     DEFER(form_fini) struct form form = {.body = answers, .today = f->suit->today};
     const struct operative_part  typed = officer_form_read(f, &form);
     json_t                      *beside = paper_form_json(&f->beside.form, &form, &typed);

@@ -26,27 +26,19 @@ struct expected_paper officer_form_expected_paper(const struct decided_suit_cont
 enum gz_err officer_form_add_paper_names(const struct decided_suit_context *s, const char *officer,
                                          struct buf *out);
 
-/* Opens the suit's form beside its first readable paper: the court's PDF, the checked upload
- * (which may be NULL), or a stored scan. `out` must be zeroed. GZ_BUSY, with *why: a paper cannot
- * be read now. */
+/* Opens the suit's form beside its first readable paper: the court's PDF, or a stored scan. `out`
+ * must be zeroed. GZ_BUSY, with *why: a paper cannot be read now. */
 enum gz_err officer_form_open(const struct decided_suit_context *s,
-                              enum decision_document_kind kind, const struct decision_paper *upload,
-                              struct officer_form *out, struct buf *why);
-/* Returns the fields for released programs, as a new array. The paper is read only if they begin
- * with its values. *is_readable is then true if its orders were found; it may be NULL. */
-json_t *officer_form_fields(const struct decided_suit_context *s, enum decision_document_kind kind,
-                            bool *is_readable);
+                              enum decision_document_kind kind, struct officer_form *out,
+                              struct buf *why);
 
 /* Declares the fields in `form` and reads its body. The result is in f->pool. */
 struct operative_part officer_form_read(struct officer_form *f, struct form *form);
 /* Whether the request has the court's own part, which the judge has held against the paper. */
 bool                  officer_form_adopts_court_part(struct officer_form *f, const json_t *request);
-/* Returns a new object with `fields` and `paper_form`, for what is typed in `request` so far. */
+/* Returns a new object with `fields` and `paper_form`, for what is typed in `request` so far. It
+ * is NULL when the form is opened. */
 json_t               *officer_form_json(struct officer_form *f, const json_t *request);
 
 /* Returns the yearly rate, in 10⁻¹², that the ledger of an imported case last stated; or 0. */
 int64_t officer_form_ledger_rate(const struct judgment_debt_summary *d);
-/* Whether the claim is known well enough that a person can state that all of it was granted. */
-bool    officer_form_may_state_in_full(const struct decided_suit_context *s);
-/* Returns the answers of a judgment that grants the claim, as a new object. Their fee is 0. */
-json_t *officer_form_answers_in_full(const struct decided_suit_context *s);

@@ -1,5 +1,5 @@
-/* A claimed security about which an operative part says nothing. Released requests and confirmed
- * balances leave such items. Their priority (优先受偿权) is unknown, and not refused.
+/* A claimed security about which an operative part says nothing. Older entries, settlements and
+ * confirmed balances leave such items. Their priority (优先受偿权) is unknown, and not refused.
  * LAW 民法典#410 */
 #pragma once
 #include "app/litigation/history/filed_claim.h"

@@ -5,7 +5,6 @@
 #include "app/litigation/history/suit_progress.h"
 #include "app/operative_part_fields.h"
 #include "base/refusal.h"
-#include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
 static bool calls_priority_unstated(const struct filed_claim *claim, const json_t *request)
@@ -32,25 +31,16 @@ static enum gz_err check_worded_priority(const struct filed_claim    *claim,
                : GZ_OK;
 }
 
-/* Refuses what only the loan and the suit show to be wrong. Pages ask for a reason of its own if
- * the principal exceeds the claim; a released request has only its grounds. */
+/* Refuses what only the loan and the suit show to be wrong. */
 static enum gz_err check_award_against_claim(const struct decided_suit_context *s,
                                              const struct operative_part *p, const json_t *request,
                                              struct buf *why)
 {
-    const struct court_operative_part *court_part = court_operative_part_to_prefill(s->debt->suit);
-    const bool                         matches_court_data =
-        court_part != NULL && court_part->part.sums.principal == p->sums.principal;
     const int32_t first =
         p->counted_until != 0 ? p->counted_until : interest_periods_first_day(p->periods, 0);
     bool is_lent = first == 0 || suit_last_event_of_kinds(s->history, "", ON(LENT)) == NULL;
     POOL_EACH(e, s->history->events)
         is_lent |= e->kind == EVENT_LENT && loan_event_days_since_1970(e) <= first;
-    if (p->sums.principal > s->debt->claim.sums.principal && !matches_court_data &&
-        !s->debt->claim.lacks_complaint && paper_form_request_is_released(request) &&
-        p->grounds[0] == 0)
-        return refuse(why, GZ_MALFORMED,
-                      "“本金”多于请求金额：请核对；文书确实如此的，请写明裁判理由");
     TRY(check_worded_priority(&s->debt->claim, p, request, why));
     if (is_lent) return GZ_OK;
     return refuse(why, GZ_MALFORMED,
@@ -126,33 +116,18 @@ static enum gz_err complete_from_claim(const struct judgment_debt_summary *d,
                : refuse(why, GZ_MALFORMED, "“计息分段”段数过多：请对照文书填写");
 }
 
-static enum gz_err hold_against_paper(struct officer_form *f, const json_t *request,
-                                      struct operative_part *p, struct buf *why)
-{
-    struct operative_part held = *p;
-    held.priorities = claim_beside_paper_priorities(&f->beside, p);
-    TRY(paper_form_conclude(&f->beside.form, request, &f->pool, &held, why));
-    p->outcome = held.outcome;
-    p->further_orders = held.further_orders;
-    return GZ_OK;
-}
-
 enum gz_err parse_operative_part_form(struct officer_form *f, const json_t *request, json_t *entry,
                                       struct buf *why)
 {
     const struct decided_suit_context *s = f->suit;
     const struct operative_part       *sent = court_operative_part_if_ready(s->debt->suit);
     const bool                         is_adopted = officer_form_adopts_court_part(f, request);
-    DEFER(json_unref)
-    json_t *completed = is_adopted ? json_deep_copy(request)
-                                   : paper_form_complete_request(&f->beside.form, request);
-    if (completed == NULL) return GZ_MEMORY;
-    DEFER(form_fini) struct form form = {.body = completed, .today = s->today};
-    struct operative_part        p = officer_form_read(f, &form);
+    DEFER(form_fini) struct form       form = {.body = request, .today = s->today};
+    struct operative_part              p = officer_form_read(f, &form);
     TRY(form_finish_and_report_errors(&form, why));
     TRY(check_award_against_claim(s, &p, request, why));
     if (is_adopted) p.outcome.mark = sent->is_compared ? MARK_EQUAL : MARK_CHECKED;
-    else TRY(hold_against_paper(f, request, &p, why));
+    else TRY(paper_form_conclude(&f->beside.form, request, &f->pool, &p, why));
     /* The form has no field for the judge's 另有判项, so that an officer cannot drop it. */
     if (sent != NULL && sent->further_orders[0] != 0) p.further_orders = sent->further_orders;
     TRY(complete_from_claim(s->debt, &f->pool, &p, why));

@@ -13,7 +13,7 @@
 #include "app/litigation/filing/debt_shown_to_defendant.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/judged/enter_judgment_details.h"
-#include "app/litigation/judged/officer_form.h"
+#include "app/litigation/officer_answers.h"
 #include "app/litigation/judged/judgment_debt_summary.h"
 #include "app/litigation/judged/print_recovered_payments.h"
 #include "app/litigation/motion/cosigned_suit.h"
@@ -396,8 +396,6 @@ static void enter_step(struct life *l, enum gz_err (*step)(struct judgment_entry
     DEFER(json_unref) json_t                                      *said = json_of_quoted(typed);
     DEFER(judgment_debt_summary_fini) struct judgment_debt_summary debt = {0};
     DEFER(buf_fini) struct buf                                     why = {0};
-    const json_t                                                  *field;
-    size_t                                                         i;
     read_loan_page(l);
     DEFER(loaded_suit_fini)
     struct loaded_suit loaded = loaded_suit_init(x->l.bank, x->l.db, &x->suit);
@@ -413,12 +411,7 @@ static void enter_step(struct life *l, enum gz_err (*step)(struct judgment_entry
         .loan_id = x->suit.matter_id,
         .form = said,
         .why = &why};
-    const enum decision_document_kind kind =
-        step == enter_court_settlement ? DECIDED_BY_SETTLEMENT : DECIDED_BY_JUDGMENT;
-    DEFER(json_unref) json_t *form = officer_form_fields(&entering.suit, kind, NULL);
-    json_array_foreach(form, i, field)
-        if (json_object_get(said, json_member_str(field, "key")) == NULL)
-            json_object_set(said, json_member_str(field, "key"), json_object_get(field, "known"));
+    answer_officer_form(&entering, step, said);
     if (step(&entering) != GZ_OK) fail_msg("%s: %.*s", typed, (int)why.n, (const char *)why.p);
 }
 

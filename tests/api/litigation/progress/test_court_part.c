@@ -176,8 +176,8 @@ static void unpaid_interest_bears_its_own_named_rate(void **state)
                         "此后以未还本金为基数，按年利率24%，并以欠付的期内利息为基数，"
                         "按年利率24%计算至实际清偿之日。");
     take_step(&d, enter_judgment,
-              "{'replaces':true,'reason':'看错','interest_rate':'','rate':'',"
-              "'rates':'本金 100000 24%\\n本金 200000 6%'}");
+              "{'replaces':true,'reason':'看错',"
+              "'periods':'本金 合同 100000 24%\\n本金 合同 200000 6%'}");
     read_debt(&d);
     assert_int_equal(d.debt.owed.interest, 1530000 + 1840000 + 121898 + 3020000 / 2);
 }
@@ -185,13 +185,14 @@ static void unpaid_interest_bears_its_own_named_rate(void **state)
 static void a_difference_that_remains_goes_to_the_reviewer(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
-    take_step(&d, enter_judgment, "{'fee':'0'}");
+    take_step(&d, enter_judgment, "{'fee':'0','days':'10'}");
     confirm(&d, 10, "{}");
     assert_false(is_due(&d));
     confirm(&d, 11, "{'compound':'0.00','liable':[{'party':2,'part':'joint'}]}");
     assert_true(is_due(&d));
     assert_int_equal(d.history->checks.n, 0);
-    take_step(&d, enter_judgment, "{'replaces':true,'compound':'78.04','interest_rate':''}");
+    take_step(&d, enter_judgment,
+              "{'replaces':true,'compound':'78.04','periods':'本金 合同 合同 6.525%'}");
     assert_false(is_due(&d));
     const struct discrepancy_to_verify *check =
         discrepancy_find_in_history(d.history, CHECK_OPERATIVE_PART, d.record);
@@ -216,7 +217,7 @@ static void a_struck_settlement_gives_no_terms_to_a_later_judgment(void **state)
     add_to_docket(&d, json_of_quoted(JUDGMENT_STEP));
     assert_true(is_due(&d));
     assert_int_equal(d.debt.calculated.basis, DEBT_UNKNOWN);
-    assert_stage_has(&d, "\"name\":\"全部支持\"");
+    assert_true(offers_statement(&d));
     confirm(&d, 10, "{}");
     take_step(&d, enter_judgment, "{}");
     assert_false(is_due(&d));
@@ -259,6 +260,15 @@ static struct judged_desk open_secured(void **state)
                         "{'subject':['JJ-1']," BOTH "}");
 }
 
+/* The form asks about each security on which the court's data are silent. Older releases did not.
+ */
+static void adopt_without_priorities(struct judged_desk *d)
+{
+    assert_int_equal(try_step(d, enter_judgment, "{'replaces':true}"), GZ_MALFORMED);
+    take_step(d, enter_judgment, "{'replaces':true,'priority.1':'支持','priority.2':'支持'}");
+    take_step(d, enter_as_older_release, "{'priorities':null,'check':{'mark':'equal'}}");
+}
+
 static void what_the_court_refuses_is_not_green_and_not_enforced(void **state)
 {
     static const struct {
@@ -295,7 +305,8 @@ static void what_the_court_refuses_is_not_green_and_not_enforced(void **state)
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         confirm(&d, 8 + (int)i, rows[i].part);
         assert_true(is_due(&d));
-        take_step(&d, enter_judgment, i == 0 ? "{}" : "{'replaces':true}");
+        if (strstr(rows[i].part, "priorities") == NULL) adopt_without_priorities(&d);
+        else take_step(&d, enter_judgment, i == 0 ? "{}" : "{'replaces':true}");
         DEFER(json_unref) json_t *stage = judgment_stage(&d);
         char                     *requests = json_dumps(d.debt.orders, 0);
         if (!json_member_is(stage, "state", rows[i].state) ||
@@ -363,7 +374,7 @@ static void a_correction_puts_the_waived_appeal_in_doubt(void **state)
 static void the_officer_enters_a_refused_priority_by_hand(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_secured(state);
-    take_step(&d, enter_judgment, "{'fee':'0'}");
+    take_step(&d, enter_judgment, "{'fee':'0','days':'10'}");
     assert_stage_has(&d, "\"state\":\"全部支持\"");
     assert_int_equal(
         try_step(&d, enter_judgment, "{'replaces':true,'reason':'看错','priority.2':'不予支持'}"),
@@ -381,7 +392,8 @@ static void the_officer_enters_a_refused_priority_by_hand(void **state)
 static void a_security_without_an_answer_is_shown_as_unknown(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_secured(state);
-    take_step(&d, enter_judgment, "{'fee':'0','other':'','priority.1':'支持'}");
+    take_step(&d, enter_judgment, "{'fee':'0','days':'10','other':''}");
+    take_step(&d, enter_as_older_release, "{'priorities':[{'item':1,'granted':true}]}");
     assert_stage_has(&d, "货车：未登记");
     assert_stage_has(&d, "\"state\":\"判项已登记\"");
     assert_false(d.debt.is_less_than_claimed);
@@ -419,7 +431,8 @@ static void a_late_penalty_is_no_full_win_while_the_service_is_unknown(void **st
 static void words_on_one_of_two_securities_do_not_answer_for_the_other(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_secured(state);
-    take_step(&d, enter_judgment, "{'fee':'0','other':'原告对房屋优先受偿'}");
+    take_step(&d, enter_judgment, "{'fee':'0','days':'10','other':'原告对房屋优先受偿'}");
+    take_step(&d, enter_as_older_release, "{'priorities':null}");
     assert_stage_has(&d, "货车：未登记");
     assert_true(filed_claim_loses_priority(&d.debt.claim, d.debt.operative_part));
 }
@@ -436,7 +449,7 @@ static void a_settlement_has_an_answer_for_each_security(void **state)
 static void further_orders_stay_with_the_entry_and_nothing_is_green(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
-    take_step(&d, enter_judgment, "{'fee':'0'}");
+    take_step(&d, enter_judgment, "{'fee':'0','days':'10'}");
     confirm(&d, 10,
             "{'compared':false,'text_compared':true,'further_orders':'四、支付评估费600元。'}");
     assert_true(is_due(&d));
@@ -678,7 +691,7 @@ static void a_struck_judgment_without_a_pdf_leaves_no_sum(void **state)
     DEFER(judged_desk_fini)
     struct judged_desk d =
         open_desk(state, "2025-07-01", DOCKET(JUDGED "," DECISION("judgment", "")));
-    take_step(&d, enter_judgment, "{}");
+    take_step(&d, enter_judgment, "{'days':'10'}");
     add_to_docket(&d, json_of_quoted(STRIKE)); /* That entry only repeated the first. */
     assert_false(is_due(&d));
     replace_decision(&d, DECISION("judgment", ""));

@@ -26,7 +26,7 @@ static struct judged_desk open_enforced(void **state)
 {
     struct judged_desk d =
         open_desk(state, "2025-07-11", DOCKET(IN_FORCE "," ENTRY("enforcement", "06-16", "")));
-    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    take_step(&d, enter_judgment, "{" AS_STATED "}");
     return d;
 }
 

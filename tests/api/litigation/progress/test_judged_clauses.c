@@ -42,6 +42,7 @@ static void store_entry(struct judged_desk *d, const char *kind, const char *quo
 #define AGREED_2026                                                                                \
     DOCKET(ACCEPTED "," ENTRY_2026("decision", "03-16", ",'result':'mediation'") "," ENTRY_2026(   \
         "effective", "03-16", ""))
+#define FEWER(from) "本金 合同 60000 合同罚息利率\\n本金 " from " 合同 合同罚息利率"
 #define PART(more)                                                                                 \
     "{'interest':'310','penalty':'315','compound':'0.98','costs':'0','fee':'0',"                   \
     "'counted_until':'2026-01-11'" more "}"
@@ -70,9 +71,11 @@ static void interest_runs_on_the_principal_of_its_time(void **state)
     take_step(&d, enter_judgment,
               PART(SIMPLE ",'principal':'60000','deducted_until':'2026-03-02'"));
     assert_debt(&d, "owed/interest", "4006.98");
-    take_step(&d, enter_judgment, PART(AGAIN ",'bases':'2026-03-01 60000'"));
+    take_step(&d, enter_judgment,
+              PART(AGAIN ",'runs':'按另定的年利率','periods':'" FEWER("2026-03-02") "'"));
     assert_debt(&d, "owed/interest", "3712.98");
-    assert_refused(&d, enter_judgment, PART(AGAIN ",'bases':'2026-01-11 1'"), "“分段计息”");
+    assert_refused(&d, enter_judgment, PART(AGAIN ",'periods':'" FEWER("2026-01-11") "'"),
+                   "须晚于计息截止日");
 }
 
 /* Returns by how many fen a sweep of 0.18 on this day lowers the judged debt. */
@@ -88,7 +91,7 @@ static int64_t effect_of_sweep(struct judged_desk *d, const char *day)
 static void a_sweep_is_deducted_exactly_once(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-21", DOCKET(JUDGED));
-    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    take_step(&d, enter_judgment, "{" AS_STATED "}");
     assert_int_equal(effect_of_sweep(&d, "2025-03-21"), 18);
     assert_int_equal(effect_of_sweep(&d, "2025-03-01"), 18); /* between draft and filing */
     assert_int_equal(effect_of_sweep(&d, "2025-02-28"), 18); /* recorded after the draft */
@@ -240,7 +243,8 @@ static void a_rate_is_taken_as_the_paper_writes_it(void **state)
     char                                       typed[256];
     take_step(&d, enter_judgment, "{}");
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
-        (void)snprintf(typed, sizeof typed, "{'runs':'按另定的年利率','rate':'%s'" AGAIN "}",
+        (void)snprintf(typed, sizeof typed,
+                       "{'runs':'按另定的年利率','periods':'本金 合同 合同 %s'" AGAIN "}",
                        cases[i][0]);
         take_step(&d, enter_judgment, typed);
         assert_debt(&d, "owed/daily", cases[i][2]);
@@ -250,10 +254,13 @@ static void a_rate_is_taken_as_the_paper_writes_it(void **state)
     assert_debt(&d, "is_estimate", "");
     d.today = "2080-01-01";
     assert_debt(&d, "is_estimate", "true");
-    assert_refused(&d, enter_judgment, "{'rate':'万分之七'" AGAIN "}", "不超过 24");
-    assert_refused(&d, enter_judgment, "{'rate':'LPR的若干倍'" AGAIN "}", "“另定利率”");
-    assert_refused(&d, enter_judgment, "{'rate':'月利率15%'" AGAIN "}", "“另定利率”");
-    take_step(&d, enter_judgment, "{'rate':'年利率27%'" AGAIN "}");
+    assert_refused(&d, enter_judgment, "{'periods':'本金 合同 合同 万分之七'" AGAIN "}",
+                   "不超过 24");
+    assert_refused(&d, enter_judgment, "{'periods':'本金 合同 合同 LPR的若干倍'" AGAIN "}",
+                   "“计息分段”的利率");
+    assert_refused(&d, enter_judgment, "{'periods':'本金 合同 合同 月利率15%'" AGAIN "}",
+                   "“计息分段”的利率");
+    take_step(&d, enter_judgment, "{'periods':'本金 合同 合同 年利率27%'" AGAIN "}");
     assert_debt(&d, "owed/daily", "75.00");
 }
 
@@ -261,7 +268,7 @@ static void a_rate_is_taken_as_the_paper_writes_it(void **state)
 static void the_settings_extend_the_table_of_the_lpr(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2080-03-20", DOCKET(JUDGED));
-    take_step(&d, enter_judgment, "{'runs':'按另定的年利率','rate':'LPR'}");
+    take_step(&d, enter_judgment, "{'runs':'按另定的年利率','periods':'本金 合同 合同 LPR'}");
     assert_debt(&d, "is_estimate", "true");
     assert_letter_says(&d, "元（估算，以人民法院核定为准）。");
     static const struct prime_rate_announcement quotes[] = {{{2025, 1, 20}, 90000, 90000},
@@ -380,12 +387,12 @@ static void a_late_settlement_is_not_paid_off(void **state)
               LATE(AGAIN ",'late_rate':'12%','late_from':'2025-12-23'"));
     assert_debt(&d, "due", "7326.67");
     assert_debt(&d, "orders/0", "林晓岚支付调解书约定的逾期违约金（含逾期利息）7,326.67元。");
-    take_step(&d, enter_court_settlement, LATE(AGAIN ",'late_rate':'12%','late_sum':'1000'"));
+    take_step(&d, enter_court_settlement, LATE(AGAIN ",'late_from':'','late_sum':'1000'"));
     assert_debt(&d, "due", "2840.00"); /* 92 days on 60,000 */
     d.today = "2026-06-30";
     assert_debt(&d, "owed/total", "60000.00");
     d.today = "2026-12-21";
-    take_step(&d, enter_court_settlement, LATE(AGAIN ",'late_sum':'0'"));
+    take_step(&d, enter_court_settlement, LATE(AGAIN ",'late_rate':'','late_sum':'0'"));
     assert_debt(&d, "is_paid", "true");
 }
 

@@ -20,13 +20,13 @@ static void no_sum_is_judged_before_somebody_enters_it(void **state)
     assert_debt(&d, "asked/total", "107980.00");
     assert_debt(&d, "owed/total", "");
     assert_string_equal(suit_fact(&d, "part_due_on"), "2025-05-06");
-    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    take_step(&d, enter_judgment, "{" AS_STATED "}");
     assert_string_equal(suit_fact(&d, "part_due_on"), "");
     assert_debt(&d, "is_less", "false");
     assert_debt(&d, "liable/1/part", "joint");
     assert_debt(&d, "pay_by", "");
     assert_debt(&d, "owed/total", "111499.87"); /* with the fee, and 70 days */
-    assert_refused(&d, enter_judgment_granting_full_claim, "{}", "请刷新页面");
+    assert_refused(&d, enter_judgment, "{}", "请刷新页面");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(IN_FORCE));
     d.today = "2025-06-23";
     assert_debt(&d, "pay_by", "2025-06-13");
@@ -64,7 +64,7 @@ static void what_was_asked_is_what_the_court_last_had(void **state)
     assert_debt(&d, "asked/counted_until", "2025-03-31");
     add_filing(&d.sued, "A4", "{}", STATUS("received", "04-03", ""));
     assert_debt(&d, "asked/is_unsure", "true");
-    assert_refused(&d, enter_judgment_granting_full_claim, "{}", "逐项登记");
+    assert_false(offers_statement(&d));
 }
 
 static void a_wrong_part_is_refused_and_an_entered_one_corrected(void **state)
@@ -73,15 +73,15 @@ static void a_wrong_part_is_refused_and_an_entered_one_corrected(void **state)
         {"{'principal':''}", "“本金”未填写"},
         {"{'costs':'1,2'}", "“律师费等费用”金额格式有误"},
         {"{'costs':0}", "须为文本"},
-        {"{'principal':'1000000'}", "多于请求金额"},
+        {"{'principal':'1000000','reason.principal':''}", "本金多于诉讼请求"},
         {"{'counted_until':'2025-05-07'}", "晚于判决日"},
         {"{'counted_until':'2024-02-28'}", "早于放款日"},
         {"{'deducted_until':'2025-02-01'}", "“还款扣减截止日”"},
         {"{'days':'-1'}", "0 至 1200"},
         {"{'runs':'按另定的年利率'}", "“计息分段”未填写"},
-        {"{'runs':'按另定的年利率','rate':''}", "“另定利率”须为"},
-        {"{'runs':'按另定的年利率','rate':'43.5'}", "不超过 24"},
-        {"{'rate':'4.35'}", "不适用"},
+        {"{'runs':'按另定的年利率','periods':''}", "“计息分段”未填写"},
+        {"{'runs':'按另定的年利率','periods':'本金 合同 合同 43.5'}", "不超过 24"},
+        {"{'periods':'本金 合同 合同 4.35'}", "不适用"},
         {"{'liable.2':'也许'}", "“周建”不是有效选项"},
         {"{'liable.1':'不承担责任','liable.2':'不承担责任'}", "无任何被告"}};
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
@@ -93,9 +93,9 @@ static void a_wrong_part_is_refused_and_an_entered_one_corrected(void **state)
     assert_debt(&d, "orders/3", "第一行；第二行。");
     assert_refused(&d, enter_judgment, "{'reason':'错了'}", "请刷新页面");
     assert_refused(&d, enter_judgment, "{'replaces':true,'reason':'　'}", "“理由”未填写");
-    take_step(
-        &d, enter_judgment,
-        "{'replaces':true,'reason':'错了','costs':' １,０００ ','runs':'按另定的年利率','rate':'3.6%'}");
+    take_step(&d, enter_judgment,
+              "{'replaces':true,'reason':'错了','costs':' １,０００ ','runs':'按另定的年利率',"
+              "'periods':'本金 合同 合同 3.6%'}");
     assert_debt(&d, "given/total", "105980.00");
     assert_debt(&d, "owed/daily", "10.00");
     assert_debt(&d, "liable/1/part", "none");
@@ -122,7 +122,7 @@ static void a_second_instance_takes_the_place_of_the_first(void **state)
                DOCKET(JUDGED "," ENTRY("appeal_decision", "09-01", "") "," ENTRY("decision",
                                                                                  "09-09", "")));
     assert_debt(&d, "given/total", ""); /* it was remanded */
-    take_step(&d, enter_judgment, "{'costs':'1000'}");
+    take_step(&d, enter_judgment, "{'costs':'1000','days':'10'}");
     assert_debt(&d, "given/total", "105980.00");
 }
 
@@ -134,7 +134,7 @@ static void a_settlement_falls_due_by_instalments(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-07-10", DOCKET(AGREED));
     assert_debt(&d, "paper", "民事调解书");
-    assert_refused(&d, enter_judgment_granting_full_claim, "{}", "逐项登记");
+    assert_false(offers_statement(&d));
     assert_refused(&d, enter_court_settlement, PLAN("2025-06-30 50000"), "合计50,000.00元");
     assert_refused(&d, enter_court_settlement, PLAN("2025-06-30 1\\n下月 2"),
                    "“分期”第 2 行的“日期”日期格式有误");
@@ -181,7 +181,7 @@ static void instalments_count_where_a_settlement_fixes_the_interest_ahead(void *
 static void the_borrowers_bankruptcy_stops_all_interest(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(IN_FORCE));
-    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    take_step(&d, enter_judgment, "{" AS_STATED "}");
     record_on(d.sued.loan, "2025-06-20", "loan.status", "'status':'破产受理','party.name':'周建'");
     assert_debt(&d, "liable/1/bankrupt_on", "2025-06-20");
     assert_debt(&d, "owed/daily", "33.17");
@@ -260,7 +260,7 @@ static void money_counts_once_and_ends_the_debt(void **state)
 static void a_loan_that_the_books_have_settled_is_not_pressed_for_the_fee(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(IN_FORCE));
-    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    take_step(&d, enter_judgment, "{" AS_STATED "}");
     record_repayment(d.sued.loan, "2025-08-01", "100000.00", "7400.00", ",'balance':'0.00'");
     assert_debt(&d, "is_paid", "false");
     assert_string_equal(suit_fact(&d, "enforce_from"), "");

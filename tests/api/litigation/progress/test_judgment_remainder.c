@@ -274,7 +274,9 @@ static void the_second_complaint_does_not_date_the_judgment_by_its_effect(void *
 {
     DESK("2025-07-11", NULL);
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(ACCEPTED "," ENTRY("effective", "06-03", "")));
-    take_step(&d, enter_judgment, PARTIAL);
+    take_step(&d, enter_judgment,
+              "{'principal':'20000','interest':'2760','penalty':'0','compound':'0','costs':'0',"
+              "'fee':'0','runs':'不再计息','not_due':'80000','days':'10'}");
     assert_second_complaint_dates_judgment(&d, "");
     enter_step(&d, "{'event':'decision_served','on':'2025-05-12','party':'bank'}");
     assert_second_complaint_dates_judgment(&d, "");

@@ -32,8 +32,7 @@
 #define FEE   "案件受理费2460元，由被告林晓岚负担。"
 #define SMALL JUDGMENT(PAYS("20000") FEE)
 #define FULL  JUDGMENT(PAYS("100000") FEE)
-#define RUNS  ",'runs':'按合同约定'"
-#define NEW   "'beside_paper':'1'"
+#define RUNS  ",'runs':'按合同约定','runs_until':'实际清偿之日'"
 
 /* The court names no days for payment. The judgment takes effect on 3 June. */
 static void set_docket(const struct judged_desk *d, const char *files)
@@ -108,20 +107,21 @@ static bool stage_shows(struct judged_desk *d, const char *words)
     return shows(stage, words);
 }
 
+/* `typed` is NULL when the form is opened. */
 static json_t *page_form(struct judged_desk *d, const char *typed)
 {
     DEFER(officer_form_fini) struct officer_form f = {0};
     DEFER(buf_fini) struct buf                   why = {0};
-    DEFER(json_unref) json_t                    *request = json_of_quoted(typed);
+    DEFER(json_unref) json_t *request = typed == NULL ? NULL : json_of_quoted(typed);
     read_debt(d);
     const struct decided_suit_context s = suit_of(d);
-    assert_ok(officer_form_open(&s, DECIDED_BY_JUDGMENT, NULL, &f, &why));
+    assert_ok(officer_form_open(&s, DECIDED_BY_JUDGMENT, &f, &why));
     return officer_form_json(&f, request);
 }
 
 static void assert_proposed(struct judged_desk *d, const char *key, const char *expected)
 {
-    DEFER(json_unref) json_t *form = page_form(d, "{}");
+    DEFER(json_unref) json_t *form = page_form(d, NULL);
     const char               *known = "no such field";
     JSON_EACH(field, json_object_get(form, "fields"))
         if (json_member_is(field, "key", key)) known = json_member_str(field, "known");
@@ -146,11 +146,12 @@ static void a_wholly_read_paper_needs_one_confirmation(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
     court_sends(&d, FULL);
-    assert_false(stage_shows(&d, "in_full"));
+    DEFER(json_unref) json_t *form = page_form(&d, NULL);
+    assert_null(json_path_get(form, "paper_form/statement"));
     assert_stage(&d, "paper", "/api/filings/papers/S/1");
     assert_proposed(&d, "days", "10");
     assert_proposed(&d, "fee", "0.00");
-    take_step(&d, enter_judgment, "{" NEW "}");
+    take_step(&d, enter_judgment, "{" ONLY_TYPED "}");
     assert_stage(&d, "state", "全部支持");
     assert_stage(&d, "tone", "ok");
     assert_stage(&d, "check_label", "已人工核对");
@@ -163,13 +164,15 @@ static void a_contradicted_value_and_an_unread_sentence_reach_the_reviewer(void 
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
     court_sends(&d, JUDGMENT(PAYS("100000") "四、双方此后互不打扰。\n" FEE));
-    assert_int_equal(try_step(&d, enter_judgment, "{" NEW RUNS ",'days':'15'}"), GZ_MALFORMED);
+    assert_int_equal(try_step(&d, enter_judgment, "{" ONLY_TYPED RUNS ",'days':'15'}"),
+                     GZ_MALFORMED);
     if (strstr(d.why, "履行天数与文书不同的理由") == NULL) fail_msg("%s", d.why);
     assert_non_null(strstr(d.why, "未读出的第 1 句"));
-    DEFER(json_unref) json_t *checked = page_form(&d, "{" NEW RUNS ",'days':'15'}");
+    DEFER(json_unref) json_t *checked = page_form(&d, "{'principal':'100000'" RUNS ",'days':'15'}");
     assert_true(shows(json_path_get(checked, "paper_form/reasons"), "reason.days"));
     take_step(&d, enter_judgment,
-              "{" NEW RUNS ",'days':'15','reason.days':'原件为十五日','sentence.1':'harmless',"
+              "{" ONLY_TYPED RUNS
+              ",'days':'15','reason.days':'原件为十五日','sentence.1':'harmless',"
               "'sentence.2':'harmless'}");
     assert_int_equal(stop_of(&d), STOP_NONE);
     assert_non_null(strstr(reviewer_reads(&d), "原件为十五日"));
@@ -177,34 +180,36 @@ static void a_contradicted_value_and_an_unread_sentence_reach_the_reviewer(void 
     assert_true(stage_shows(&d, "原件为十五日"));
     assert_stage(&d, "tone", "warn");
     take_step(&d, enter_judgment,
-              "{" NEW ",'replaces':true,'reason':'看错','days':'10','sentence.1':'further',"
+              "{" ONLY_TYPED ",'replaces':true,'reason':'看错','days':'10','sentence.1':'further',"
               "'sentence.2':'further'}");
     assert_int_equal(stop_of(&d), STOP_FURTHER_ORDERS);
 }
 
-static void a_released_statement_that_the_paper_contradicts_stops_the_sum(void **state)
+static void a_statement_that_the_paper_contradicts_stops_the_sum(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    take_step(&d, enter_judgment, "{" AS_STATED ",'days':'10'}");
     court_sends(&d, SMALL);
-    assert_proposed(&d, "principal", "20000.00");
-    take_step(&d, enter_judgment_granting_full_claim, "{}");
     assert_int_equal(stop_of(&d), STOP_PAPER_CONTRADICTS);
     assert_non_null(strstr(d.debt.calculated.stop->detail, "20000"));
     assert_stage(&d, "state", "与文书不符");
     assert_proposed(&d, "principal", "20000.00");
-    take_step(&d, enter_judgment, "{" NEW ",'replaces':true,'reason':'按文书'}");
+    take_step(&d, enter_judgment, "{" ONLY_TYPED ",'replaces':true,'reason':'按文书'}");
     assert_int_equal(stop_of(&d), STOP_NONE);
     assert_int_equal(d.debt.owed.principal, 2000000);
 }
 
-static void days_that_a_released_statement_lacks_are_read_and_must_be_seen(void **state)
+static void days_that_an_older_release_has_supplied_must_be_seen(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
     court_sends(&d, FULL);
-    take_step(&d, enter_judgment_granting_full_claim, "{'days':''}");
+    assert_int_equal(try_step(&d, enter_judgment, "{" ONLY_TYPED ",'days':''}"), GZ_MALFORMED);
+    take_step(&d, enter_judgment, "{" ONLY_TYPED "}");
+    take_step(&d, enter_as_older_release,
+              "{'check':{'mark':'checked','remarks':[{'kind':'supplied','label':'履行天数'}]}}");
     assert_int_equal(stop_of(&d), STOP_SUPPLIED_VALUE);
     assert_string_equal(iso_date_text_of(d.debt.calculated.pay_by).text, "2025-06-13");
-    take_step(&d, enter_judgment, "{" NEW ",'replaces':true,'reason':'已核对'}");
+    take_step(&d, enter_judgment, "{" ONLY_TYPED ",'replaces':true,'reason':'已核对'}");
     assert_int_equal(stop_of(&d), STOP_NONE);
 }
 
@@ -223,8 +228,9 @@ static void unknown_days_are_asked_for_and_are_not_zero(void **state)
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
     d.today = "2025-06-03";
     assert_false(has_deadline(&d, LAST_DAY_PERFORM));
-    assert_int_equal(try_step(&d, enter_judgment, "{" NEW ",'by_statement':'1'}"), GZ_MALFORMED);
-    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    assert_int_equal(try_step(&d, enter_judgment, "{" ONLY_TYPED "," AS_STATED "}"), GZ_MALFORMED);
+    take_step(&d, enter_judgment, "{" AS_STATED ",'days':'10'}");
+    take_step(&d, enter_as_older_release, "{'days':null}");
     d.today = "2025-06-23";
     assert_int_equal(stop_of(&d), STOP_PAY_BY_UNKNOWN);
     assert_true(debt_stop_needs_fact(d.debt.calculated.stop));
@@ -241,9 +247,9 @@ static void unknown_days_are_asked_for_and_are_not_zero(void **state)
 static void a_statement_is_not_green_and_a_later_paper_is_held_against_it(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
-    DEFER(json_unref) json_t                  *form = page_form(&d, "{}");
+    DEFER(json_unref) json_t                  *form = page_form(&d, NULL);
     assert_true(json_member_is(json_object_get(form, "paper_form"), "statement", "全部支持"));
-    take_step(&d, enter_judgment, "{" NEW ",'by_statement':'1','days':'10','fee':'0'}");
+    take_step(&d, enter_judgment, "{" ONLY_TYPED "," AS_STATED ",'days':'10','fee':'0'}");
     assert_stage(&d, "check_label", "未经比对");
     NEVER_SAYS("全部支持", assert_stage(&d, "tone", "warn"));
     assert_non_null(strstr(reviewer_reads(&d), "未经比对"));
@@ -254,22 +260,21 @@ static void a_statement_is_not_green_and_a_later_paper_is_held_against_it(void *
     assert_int_equal(stop_of(&d), STOP_NONE);
 }
 
-static enum gz_err enter_as_released(struct judgment_entry_request *x)
+static void a_later_paper_stops_a_part_that_lacks_its_days(void **state)
 {
-    DEFER(json_unref)
-    json_t *entry = json_deep_copy(judgment_current_operative_part(x->suit.history, "S")->stored);
-    json_object_del(entry, "check");
-    json_object_del(entry, "statement");
-    return store_judgment_record(
-        x, entry,
-        (struct judgment_record_and_audit_labels){"part", "登记判项", "judgment_entered", x});
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    take_step(&d, enter_judgment, "{" AS_STATED ",'days':'10','fee':'0'}");
+    take_step(&d, enter_as_older_release, "{'days':null}");
+    court_sends(&d, FULL);
+    read_debt(&d);
+    assert_true(debt_stop_has_cause(d.debt.suit, STOP_PAPER_CONTRADICTS));
 }
 
 static void an_old_entry_that_its_paper_contradicts_is_listed_unless_it_is_paid(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
-    take_step(&d, enter_judgment_granting_full_claim, "{'days':'10','fee':'0'}");
-    take_step(&d, enter_as_released, "{}");
+    take_step(&d, enter_judgment, "{" AS_STATED ",'days':'10','fee':'0'}");
+    take_step(&d, enter_as_older_release, "{'check':null,'statement':null}");
     court_sends(&d, FULL);
     assert_int_equal(stop_of(&d), STOP_NONE);
     court_sends(&d, SMALL);
@@ -305,7 +310,7 @@ static json_t *enter_first_judgment(struct judged_desk *d)
 {
     json_t *first = store_paper(d, FULL);
     set_docket(d, json_string_value(first));
-    take_step(d, enter_judgment, "{" NEW "}");
+    take_step(d, enter_judgment, "{" ONLY_TYPED "}");
     return first;
 }
 
@@ -597,14 +602,12 @@ static void every_way_in_checks_the_heading(void **state)
         {PAPER("民事裁定书", NUMBER, FEE), "不是"},
         {PAPER("传票", NUMBER, FEE), "不是"},
         {PAPER("民事判决书（草稿）", NUMBER, FEE), "草稿"}};
-    static const judged_step steps[] = {enter_judgment, enter_judgment_granting_full_claim,
-                                        enter_decision_paper};
     static const char served[] = "{'event':'decision_served','on':'2025-05-07','party':'bank'}";
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
     for (size_t i = 0; i < COUNT_OF(wrong); i++) {
         assert_int_equal(try_event(&d, served, wrong[i][0]), GZ_MALFORMED);
         assert_non_null(strstr(d.why, wrong[i][1]));
-        assert_int_equal(try_with_paper(&d, steps[i % COUNT_OF(steps)], wrong[i][0]), GZ_MALFORMED);
+        assert_int_equal(try_with_paper(&d, enter_decision_paper, wrong[i][0]), GZ_MALFORMED);
         assert_non_null(strstr(d.why, wrong[i][1]));
     }
     assert_ok(try_event(&d, served, "示范县人民法院\n送达回证"));
@@ -612,19 +615,18 @@ static void every_way_in_checks_the_heading(void **state)
     assert_proposed(&d, "principal", "20000.00");
 }
 
-static void a_file_sent_with_a_released_request_is_read(void **state)
+static void a_paper_is_uploaded_before_the_form_and_not_with_it(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
-    assert_ok(try_with_paper(&d, enter_judgment, SMALL));
-    assert_int_equal(stop_of(&d), STOP_PAPER_CONTRADICTS);
-    assert_proposed(&d, "principal", "20000.00");
+    assert_int_equal(try_with_paper(&d, enter_judgment, SMALL), GZ_MALFORMED);
+    assert_non_null(strstr(d.why, "请先上传文书"));
 }
 
 static void orders_that_break_off_still_contradict_a_statement(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    take_step(&d, enter_judgment, "{" AS_STATED ",'days':'10'}");
     court_sends(&d, JUDGMENT(PAYS("20000")));
-    take_step(&d, enter_judgment_granting_full_claim, "{'days':'10'}");
     assert_stage(&d, "check_label", "未经比对");
     assert_int_equal(stop_of(&d), STOP_PAPER_CONTRADICTS);
 }
@@ -634,7 +636,7 @@ static json_t *confirmation(struct judged_desk *d)
 {
     DEFER(json_unref) json_t *stage = judgment_stage(d);
     const json_t *with = json_object_get(json_array_get(json_object_get(stage, "acts"), 0), "with");
-    return json_sprintf("{" NEW ",'papers':'%s'}", json_member_str(with, "papers"));
+    return json_sprintf("{" ONLY_TYPED ",'papers':'%s'}", json_member_str(with, "papers"));
 }
 
 static void a_confirmation_is_outdated_by_another_persons_paper(void **state)
@@ -660,11 +662,11 @@ static void a_wrong_paper_from_the_court_proposes_nothing(void **state)
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
     for (size_t i = 0; i < COUNT_OF(wrong); i++) {
         court_sends(&d, wrong[i][0]);
-        DEFER(json_unref) json_t *form = page_form(&d, "{}");
+        DEFER(json_unref) json_t *form = page_form(&d, NULL);
         assert_false(shows(form, "20000"));
         assert_true(shows(json_path_get(form, "paper_form/notes"), wrong[i][1]));
     }
-    take_step(&d, enter_judgment, "{" NEW ",'days':'10','fee':'0'}");
+    take_step(&d, enter_judgment, "{" ONLY_TYPED RUNS ",'days':'10','fee':'0'}");
     assert_stage(&d, "check_label", "未经比对");
     assert_int_equal(stop_of(&d), STOP_NONE);
 }
@@ -688,16 +690,17 @@ static void the_form_joins_the_first_judgment_and_its_appeal(void **state)
     DEFER(judged_desk_fini) struct judged_desk   d = open_judged(state);
     DEFER(json_unref) json_t                    *first = store_paper(&d, FULL);
     set_docket(&d, json_string_value(first));
-    take_step(&d, enter_judgment, "{" NEW "}");
+    take_step(&d, enter_judgment, "{" ONLY_TYPED "}");
     court_amends(&d, first, "{'code':'appeal_decision','result':'changed','at':" AT("06-03"),
                  PAPER("民事判决书", "（2025）鲁99民终3号", APPEAL_ORDERS));
     read_debt(&d);
     assert_int_equal(d.debt.calculated.pay_by.year, 0);
-    DEFER(json_unref) json_t *form = page_form(&d, "{}");
+    DEFER(json_unref) json_t *form = page_form(&d, NULL);
     assert_true(shows(form, "第 1 项变更，第 2 项维持，第 3 项撤销"));
     assert_proposed(&d, "liable.2", "不承担责任");
-    assert_int_equal(try_step(&d, enter_judgment, "{" NEW ",'penalty':'40000'}"), GZ_MALFORMED);
-    take_step(&d, enter_judgment, "{" NEW "}");
+    assert_int_equal(try_step(&d, enter_judgment, "{" ONLY_TYPED ",'penalty':'40000'}"),
+                     GZ_MALFORMED);
+    take_step(&d, enter_judgment, "{" ONLY_TYPED "}");
     assert_int_equal(stop_of(&d), STOP_NONE);
     assert_int_equal(d.debt.owed.principal, 9000000);
     assert_int_equal(d.debt.owed.costs, 300000);
@@ -710,13 +713,13 @@ static void the_form_applies_a_correcting_ruling(void **state)
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
     DEFER(json_unref) json_t                  *first = store_paper(&d, FULL);
     set_docket(&d, json_string_value(first));
-    take_step(&d, enter_judgment, "{" NEW "}");
+    take_step(&d, enter_judgment, "{" ONLY_TYPED "}");
     court_amends(&d, first, "{'code':'correcting_ruling','at':" AT("05-12"),
                  "民事裁定书\n裁定如下：\n“罚息4000元”补正为“罚息3000元”。");
     assert_proposed(&d, "penalty", "3000.00");
-    assert_int_equal(
-        try_step(&d, enter_judgment, "{" NEW ",'replaces':true,'reason':'未变','penalty':'4000'}"),
-        GZ_MALFORMED);
+    assert_int_equal(try_step(&d, enter_judgment,
+                              "{" ONLY_TYPED ",'replaces':true,'reason':'未变','penalty':'4000'}"),
+                     GZ_MALFORMED);
     NEVER_SAYS("已人工核对", assert_stage(&d, "check_label", "未经比对"));
 }
 
@@ -737,13 +740,14 @@ static void a_statement_is_not_checked_by_confirming_it_again_beside_a_scan(void
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
     court_sends(&d, "示范县人民法院");
-    take_step(&d, enter_judgment, "{" NEW ",'by_statement':'1','days':'10','fee':'0'}");
+    take_step(&d, enter_judgment, "{" ONLY_TYPED "," AS_STATED ",'days':'10','fee':'0'}");
     for (int i = 0; i < 2; i++) {
-        take_step(&d, enter_judgment, "{" NEW ",'replaces':true,'reason':'更正','days':'15'}");
+        take_step(&d, enter_judgment,
+                  "{" ONLY_TYPED ",'replaces':true,'reason':'更正','days':'15'}");
         assert_stage(&d, "check_label", "未经比对");
     }
     court_sends(&d, FULL);
-    take_step(&d, enter_judgment, "{" NEW ",'replaces':true,'reason':'按文书'}");
+    take_step(&d, enter_judgment, "{" ONLY_TYPED ",'replaces':true,'reason':'按文书'}");
     assert_stage(&d, "check_label", "已人工核对");
 }
 
@@ -766,8 +770,9 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_decision_that_follows_a_reported_withdrawal_stops_the_sum),
         INSTALLED_TEST(a_decision_is_no_withdrawal_of_the_appeal),
         INSTALLED_TEST(a_contradicted_value_and_an_unread_sentence_reach_the_reviewer),
-        INSTALLED_TEST(a_released_statement_that_the_paper_contradicts_stops_the_sum),
-        INSTALLED_TEST(days_that_a_released_statement_lacks_are_read_and_must_be_seen),
+        INSTALLED_TEST(a_statement_that_the_paper_contradicts_stops_the_sum),
+        INSTALLED_TEST(days_that_an_older_release_has_supplied_must_be_seen),
+        INSTALLED_TEST(a_later_paper_stops_a_part_that_lacks_its_days),
         INSTALLED_TEST(unknown_days_are_asked_for_and_are_not_zero),
         INSTALLED_TEST(a_statement_is_not_green_and_a_later_paper_is_held_against_it),
         INSTALLED_TEST(an_old_entry_that_its_paper_contradicts_is_listed_unless_it_is_paid),
@@ -779,7 +784,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_check_holds_only_for_the_paper_that_was_seen),
         INSTALLED_TEST(a_statement_is_not_checked_by_confirming_it_again_beside_a_scan),
         INSTALLED_TEST(every_way_in_checks_the_heading),
-        INSTALLED_TEST(a_file_sent_with_a_released_request_is_read)};
+        INSTALLED_TEST(a_paper_is_uploaded_before_the_form_and_not_with_it)};
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);
     RUN_TESTS(tests);

@@ -114,7 +114,8 @@ static void a_mediation_replaces_the_plan_although_another_note_is_overdue(void 
     DEFER(judged_desk_fini)
     struct judged_desk d = open_desk(state, "2025-06-10", DOCKET(MEDIATED("04-10")));
     store_plan(&d, SETTLEMENT_AGREED, 9000000);
-    take_step(&d, enter_court_settlement, PLAN("2025-06-30 50000\\n2025-12-31 57980"));
+    take_step(&d, enter_court_settlement,
+              "{'delay':'照计','liable.2':'连带责任','on_default':'只能执行到期的各期'}");
     record_drawdown(d.sued.loan, "2024-03-01", "JJ-2", "2025-06-03");
     read_debt(&d);
     assert_true(d.history->plan.is_mediated);

@@ -54,10 +54,9 @@ static void a_judgment_goes_through_an_appeal_to_its_enforcement(void **state)
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(SERVED));
     assert_stages(&d, ROLE_OFFICER,
                   "上诉 待本行决定 waive appeal;"
-                  "判决 判项待登记 judgment in_full correction;");
-    assert_stages(&d, ROLE_REVIEWER,
-                  "上诉 待本行决定;判决 判项待登记 judgment in_full correction;");
-    take_step(&d, enter_judgment_granting_full_claim, "{}");
+                  "判决 判项待登记 judgment correction;");
+    assert_stages(&d, ROLE_REVIEWER, "上诉 待本行决定;判决 判项待登记 judgment correction;");
+    take_step(&d, enter_judgment, "{" AS_STATED "}");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(FOUGHT));
     d.today = "2025-06-10";
     assert_stages(&d, ROLE_OFFICER,
@@ -135,7 +134,7 @@ static void an_early_effect_is_in_doubt_with_and_without_a_part(void **state)
     assert_effect_is_in_doubt(&d);
     assert_null(d.debt.calculated.stop);
     assert_false(says(&d, "余额核定"));
-    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    take_step(&d, enter_judgment, "{" AS_STATED "}");
     assert_effect_is_in_doubt(&d);
     assert_true(says(&d, "余额核定 待核定"));
 }
@@ -182,7 +181,9 @@ static void a_later_cutoff_must_bring_its_interest(void **state)
 static void interest_on_a_smaller_base_is_less(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(SERVED));
-    take_step(&d, enter_judgment, "{'bases':'2025-05-01 10000'}");
+    take_step(&d, enter_judgment,
+              "{'runs':'按另定的年利率','periods':'本金 合同 10000 合同\\n"
+              "本金 2025-05-02 合同 合同\\n利息 合同 合同 合同'}");
     NEVER_SAYS("全部支持", assert_true(says(&d, "部分支持")));
 }
 
@@ -231,7 +232,7 @@ static void a_claim_in_the_officers_words_is_not_granted_by_equal_sums(void **st
 static void time_alone_ends_no_stage(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-09-10", DOCKET(SERVED));
-    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    take_step(&d, enter_judgment, "{" AS_STATED "}");
     NEVER_SAYS("无人上诉", assert_false(says(&d, "无人上诉")));
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(FOUGHT));
     NEVER_SAYS("上诉已终结", assert_false(says(&d, "上诉已终结")));

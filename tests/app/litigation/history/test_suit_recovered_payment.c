@@ -100,7 +100,7 @@ static void seized_money_is_applied_first_and_dated_when_it_arrives(void **state
 static void entered_money_stays_when_the_judgment_is_gone(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(JUDGED));
-    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    take_step(&d, enter_judgment, "{" AS_STATED "}");
     take_step(&d, enter_received_enforcement_money,
               "{'on':'2025-07-31','amount':'800','voucher_no':'T1','way':'法院执行款'}");
     record_repayment(d.sued.loan, "2025-08-04", "500.00", "0.00", ",'transaction_no':'T1'");
@@ -122,7 +122,7 @@ static void a_repayment_counts_for_one_of_two_suits(void **state)
 static void cash_before_the_suit_and_after_a_write_off_is_told_apart(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(JUDGED));
-    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    take_step(&d, enter_judgment, "{" AS_STATED "}");
     record_repayment(d.sued.loan, "2024-06-03", "0.00", "40.00", "");
     record_repayment(d.sued.loan, "2025-01-06", "0.00", "900.00", "");
     record_repayment(d.sued.loan, "2025-01-07", "50.00", "0.00", ",'channel':'减免'");

@@ -30,7 +30,7 @@ static void a_won_suit_is_not_settled_until_it_is_paid(void **state)
     assert_stage(&d, DOCKET(JUDGED "," ENTRY("appeal", "05-09", ",'party':2")), "二审中");
     d.today = "2025-06-13";
     assert_stage(&d, DOCKET(IN_FORCE), "结果待登记");
-    take_step(&d, enter_judgment_granting_full_claim, "{}");
+    take_step(&d, enter_judgment, "{" AS_STATED "}");
     assert_stage(&d, DOCKET(IN_FORCE), "履行期内");
     d.today = "2025-06-14";
     assert_stage(&d, DOCKET(IN_FORCE), "待申请执行");

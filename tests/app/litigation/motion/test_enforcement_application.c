@@ -1,5 +1,6 @@
 /* What an application for enforcement asks, says and brings, in the prescribed words. */
 #include "app/litigation/motion/motion_kinds_fixture.h"
+#include "app/litigation/officer_answers.h"
 #include "app/litigation/settings/electronic_service.h"
 
 static void enter_judged(struct sued *x, enum gz_err (*step)(struct judgment_entry_request *),
@@ -27,7 +28,8 @@ static void enter_judged(struct sued *x, enum gz_err (*step)(struct judgment_ent
         .loan_id = x->suit.matter_id,
         .form = said,
         .why = &why};
-    assert_ok(step(&entering));
+    answer_officer_form(&entering, step, said);
+    if (step(&entering) != GZ_OK) fail_msg("%s: %.*s", answers, (int)why.n, (const char *)why.p);
 }
 
 static int64_t fen_of_cell(const char *cell)
@@ -87,7 +89,7 @@ static void enforcement_asks_for_what_was_judged_less_what_was_paid(void **state
     assert_refused(x, MOTION_ENFORCEMENT, "2025年4月30日起可以申请执行");
     x->today = "2025-04-30";
     assert_refused(x, MOTION_ENFORCEMENT, "判项尚未登记");
-    enter_judged(x, enter_judgment_granting_full_claim, "{}");
+    enter_judged(x, enter_judgment, "{" AS_STATED "}");
     compose_motion(x, MOTION_ENFORCEMENT, "{}");
     assert_says(text_at(x, LETTER), "\n1. 林晓岚偿还借款本金100,000.00元；\n");
     assert_says(text_at(x, LETTER), "被申请人林晓岚、周建没有履行。\n依照");
@@ -161,7 +163,8 @@ static void nothing_is_enforced_while_the_days_to_pay_are_unknown(void **state)
     court_enters(x, "decision", "2025-04-01", ",'result':'judgment'");
     court_enters(x, "effective", "2025-04-21", "");
     x->today = "2025-06-03";
-    enter_judged(x, enter_judgment_granting_full_claim, "{}");
+    enter_judged(x, enter_judgment, "{" AS_STATED ",'days':'10'}");
+    enter_judged(x, enter_as_older_release, "{'days':null}");
     assert_refused(x, MOTION_ENFORCEMENT, "履行期限不详");
 }
 
@@ -170,7 +173,7 @@ static void enforcement_is_provisional_while_a_correcting_ruling_is_open(void **
     struct sued *x = sued_open(state);
     judge_case(x);
     x->today = "2025-05-06";
-    enter_judged(x, enter_judgment_granting_full_claim, "{}");
+    enter_judged(x, enter_judgment, "{" AS_STATED "}");
     compose_motion(x, MOTION_ENFORCEMENT, "{}");
     assert_null(strstr(shown_at(x->text, "notices"), "暂计金额"));
     court_enters(x, "correcting_ruling", "2025-04-15", "");
@@ -188,7 +191,7 @@ static void nothing_is_enforced_against_the_dead_or_for_a_sold_claim(void **stat
     struct sued *x = sued_open(state);
     judge_case(x);
     x->today = "2025-05-06";
-    enter_judged(x, enter_judgment_granting_full_claim, "{}");
+    enter_judged(x, enter_judgment, "{" AS_STATED "}");
     compose_motion(x, MOTION_ENFORCEMENT, "{}");
     record_on(x->loan, "2025-05-01", "loan.status", "'status':'死亡'");
     publish_all(x);
@@ -213,11 +216,10 @@ static void enforcement_names_each_rate_and_keeps_to_a_limit(void **state)
     struct sued *x = sued_open(state);
     judge_case(x);
     x->today = "2025-06-06";
-    enter_judged(
-        x, enter_judgment,
-        "{" SUMS
-        "'runs':'按另定的年利率','rates':'本金 60000 LPR的1.5倍\\n本金 40000 6.525%\\n利息 940 5.4%',"
-        "'days':'10','liable.1':'还款','liable.2':'连带责任','max.2':'50000'}");
+    enter_judged(x, enter_judgment,
+                 "{" SUMS "'runs':'按另定的年利率','periods':'本金 合同 60000 LPR的1.5倍\\n"
+                 "本金 合同 40000 6.525%\\n利息 合同 940 5.4%',"
+                 "'days':'10','liable.1':'还款','liable.2':'连带责任','max.2':'50000'}");
     enter_judged(x, enter_received_enforcement_money,
                  "{'on':'2025-05-10','amount':'20000','way':'法院执行款','party':'周建'}");
     compose_motion(x, MOTION_ENFORCEMENT, "{}");
@@ -255,7 +257,7 @@ static void enforcement_asks_once_for_a_shared_limit(void **state)
                  "{'principal':'100000','interest':'0','penalty':'0','compound':'0','costs':'0',"
                  "'fee':'1200','runs':'按合同约定','days':'10','liable.1':'还款',"
                  "'liable.2':'连带责任','max.2':'50000','liable.3':'连带责任','max.3':'50000',"
-                 "'limit_use':'合计适用','fee_bearers':'仅借款人'}");
+                 "'limit_use':'合计适用','fee_bearers':'仅借款人','counted_until':''}");
     compose_motion(x, MOTION_ENFORCEMENT, "{}");
     assert_says(text_at(x, LETTER),
                 "周建对上述债务（诉讼费除外）在与沈思近共用的最高额50,000.00元内");
@@ -277,7 +279,7 @@ static void enforcement_says_when_seized_money_arrived_and_interest_stopped(void
     struct sued *x = sued_open(state);
     judge_case(x);
     x->today = "2025-06-06";
-    enter_judged(x, enter_judgment_granting_full_claim, "{}");
+    enter_judged(x, enter_judgment, "{" AS_STATED "}");
     enter_judged(x, enter_received_enforcement_money,
                  "{'on':'2025-05-20','seized_on':'2025-05-08','amount':'900','way':'法院执行款'}");
     record_on(x->loan, "2025-06-01", "loan.status", "'status':'破产受理'");
@@ -345,7 +347,7 @@ static void a_new_paper_has_todays_head_agents_and_address(void **state)
     judge_case(x);
     court_enters(x, "effective", "2025-04-19", "");
     x->today = "2025-05-06";
-    enter_judged(x, enter_judgment_granting_full_claim, "{}");
+    enter_judged(x, enter_judgment, "{" AS_STATED "}");
     compose_motion(x, MOTION_ENFORCEMENT, "{}");
     assert_says(text_at(x, LETTER), "3. 负责人身份证明书\n4. 授权委托书\n5. 送达地址确认书\n");
     assert_says(text_at(x, "papers/3/rows/0/1"), "梁振宇，男");
@@ -380,7 +382,7 @@ static void enforcement_brings_the_licence_from_the_settings(void **state)
     DEFER(buf_fini) struct buf pdf = {0}, why = {0};
     judge_case(x);
     x->today = "2025-05-06";
-    enter_judged(x, enter_judgment_granting_full_claim, "{}");
+    enter_judged(x, enter_judgment, "{" AS_STATED "}");
     compose_motion(x, MOTION_ENFORCEMENT, "{}");
     assert_ok(motion_document_to_pdf(x->l.fonts, json_path_get(x->text, "papers/1"), &pdf));
     assert_ok(settings_shelf_open(x->l.bank, x->l.db, x->settings, &shelf));

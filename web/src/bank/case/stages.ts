@@ -7,14 +7,14 @@ export const routed = (route: CaseAction['route'], acts: PageAction[] = []): Cas
 /** An action without texts and fields runs at once, and this one then opens its larger form. */
 const asJudgedAction = (action: PageAction): CaseAction =>
   action.key === 'judgment' || action.key === 'settlement'
-    ? { ...action, route: 'judged', fields: undefined, says: undefined, besidePaper: action }
+    ? { ...action, route: 'judged', says: undefined, besidePaper: action }
     : { ...action, route: action.key === 'waive' ? 'days' : 'judged' }
 
-/** All stages of the case. `in_full` is only for released programs: the form has its button. */
+/** All stages of the case. */
 export const listStages = ({ course = [], judged = [] }: Timeline): CaseStage[] => [
   ...judged.map((stage) => ({
     ...stage,
-    acts: stage.acts.filter(({ key }) => key !== 'in_full').map(asJudgedAction),
+    acts: stage.acts.map(asJudgedAction),
     items: stage.items.map((item) => ({ ...item, acts: item.acts.map(asJudgedAction) })),
   })),
   ...course.map((stage) => ({

@@ -7,6 +7,7 @@ import { formatYuan } from '../../common/format'
 import { bank } from '../api-client'
 import PageHeader from '../ui/PageHeader.vue'
 import { sendAction } from '../ui/send-action'
+import type { Field } from '../ui/types'
 
 /**
  * Accepts together the judgments that grant the whole claim and agree with their paper. It sends the
@@ -68,10 +69,12 @@ const isOpen = ({ offer }: Row) => !!offer?.accept || (waives.value && !!offer?.
 const chosen = computed(() => rows.filter((row) => row.isTicked && isOpen(row)))
 const sendRow = async ({ suit, offer, done }: Row) => {
   if (offer?.accept) {
-    const known = (offer.accept.fields ?? [])
-      .filter((field) => !field.is_superseded)
-      .map(({ key, known }) => [key, known ?? ''] as const)
-    await sendAction(`/api/suits/${suit}/judged`, offer.accept, Object.fromEntries(known))
+    const url = `/api/suits/${suit}/judged`
+    const form = await sendAction<{ fields: Field[] }>(`${url}/reading`, offer.accept, {
+      opening: '1',
+    })
+    const offered = form.fields.map(({ key, known }) => [key, known ?? ''] as const)
+    await sendAction(url, offer.accept, Object.fromEntries(offered))
     done.push('判项已采用')
   }
   if (!waives.value || !offer?.waive) return

@@ -21,15 +21,12 @@ const url = `/api/suits/${props.reference}/judged`
 const form = shallowRef<Reading>()
 const error = ref('')
 
-const readPaper = (answers?: Values) => sendAction<Reading>(`${url}/reading`, props.action, answers)
-/** The paper is uploaded by itself, so that the form can show it. */
-const isAboutUpload = ({ key }: Field) => key === 'proof' || key === 'paper_reason'
+const readPaper = (answers: Values) => sendAction<Reading>(`${url}/reading`, props.action, answers)
 const openForm = async () => {
   form.value = undefined
   error.value = ''
   try {
-    const reading = await readPaper()
-    form.value = { ...reading, fields: reading.fields.filter((field) => !isAboutUpload(field)) }
+    form.value = await readPaper({ opening: '1' })
   } catch (refused) {
     error.value = (refused as Error).message
   }

@@ -46,8 +46,7 @@ const mayBeShared = ({ kind, key }: Field) =>
 const columnsOf = (rows: ServedRow[]): Field[] => {
   const byKey = new Map<string, Field>()
   for (const field of rows.flatMap((row) => row.act?.fields ?? []))
-    if (!byKey.has(field.key) && !field.is_superseded && !isQuestion(field))
-      byKey.set(field.key, field)
+    if (!byKey.has(field.key) && !isQuestion(field)) byKey.set(field.key, field)
   return [...byKey.values()]
 }
 

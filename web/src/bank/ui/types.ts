@@ -11,13 +11,11 @@ const isNeededNow = ({ needed_without: other }: Field, values: Values) => !!othe
 /**
  * Returns the form fields to show. A field with a `when` condition is shown only if another field
  * (`when.key`) has one of the values in `when.is`, or any non-blank value if that list is empty.
- * A superseded field is only for released scripts.
  */
 export const askedFields = (fields: Field[], values: Values): Field[] =>
   fields
     .map((field) => (isNeededNow(field, values) ? { ...field, optional: false } : field))
-    .filter(({ when, is_superseded: isSuperseded }) => {
-      if (isSuperseded) return false
+    .filter(({ when }) => {
       const answer = (when && values[when.key]) ?? ''
       return !when || (when.is.length ? when.is.includes(answer) : !!answer.trim())
     })

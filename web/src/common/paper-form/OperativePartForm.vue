@@ -50,7 +50,6 @@ const fillByStatement = (isOn: boolean) => {
 const fields = computed(() => askedFields(props.form.fields, values))
 const answersTo = (keys: { key: string }[]): Values => ({
   ...Object.fromEntries(keys.map(({ key }) => [key, values[key] ?? ''])),
-  beside_paper: '2',
   ...(isByStatement.value && { by_statement: '1' }),
 })
 const isEdited = computed(() =>

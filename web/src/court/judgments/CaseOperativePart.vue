@@ -73,12 +73,8 @@ const facts = computed(() => {
   if (next) rows.unshift(['下一期', `${longDate(next.on)}前支付 ${formatYuan(next.amount)} 元`])
   if (!later) rows.push(['后续利息', '不再计息'])
   else {
-    for (const { on, base, rate } of later.rates)
-      rows.push(['后续利息', `以${on} ${formatYuan(base)} 元为基数，按${rate}计至${later.until}`])
-    for (const period of later.periods ?? []) rows.push(['计息分段', period])
-    if (later.periods) rows.push(['利息计至', later.until])
-    for (const { on, amount } of later.bases)
-      rows.push(['分段计息', `至${longDate(on)}，按本金 ${formatYuan(amount)} 元计息`])
+    for (const period of later.periods) rows.push(['后续利息', period])
+    rows.push(['利息计至', later.until])
   }
   if (part.value.days !== undefined) rows.push(['履行期限', `生效后 ${part.value.days} 日内`])
   for (const { number, on, named_on, amount } of part.value.instalments) {
