@@ -107,6 +107,8 @@ def check_review(desk, check, contract, reference):
           and suit["note"] == "请补充送达回执", suit)
     status, said = desk.ask("feng", "approve", reference, "--confirm")
     check("and is then not approved", status == 1 and "状态" in said, said)
+    said = [desk.ask("xue", "draft", contract, *reply) for reply in ((), ("--reply", "见证据三"))]
+    check("nor drafted again without an answer", [status for status, _ in said] == [1, 0], said)
 
 
 def ask_database(chain, sql):

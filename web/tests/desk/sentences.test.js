@@ -430,7 +430,7 @@ test('a court’s request is answered item by item, and the court has the answer
   await press(panel, '逐项答复')
   await title(yu, '法院要求补正 10 项')
   await now(yu).getByText('法院意见：被告电话打不通').waitFor()
-  assert.equal((await ask('yu', `suits/${loan.id}/draft`, { act: 'draft' })).http, 409)
+  assert.match((await ask('yu', `suits/${loan.id}/draft`, { act: 'draft' })).why, /10 项未答复/)
 
   await act(demand(yu, '被告身份或住址不明确'), '的送达地址', {
     送达地址: '青棠区新民路66号',
