@@ -84,7 +84,6 @@ bool route_is(const struct route *route, const char *name)
 bool route_admits(const struct route *route, enum role role)
 {
     if (route->asks == ASKS_NOTHING) return true;
-    if (route->asks == ASKS_NAME && role_is_one_of_five_legacy_roles(role)) return true;
     return permission_names(route->act, role);
 }
 

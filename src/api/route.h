@@ -25,8 +25,7 @@ enum route_listener {
     AT_TICKET_API = 1 << 11,
 };
 
-/* The access check that the router applies to a route's callers. For compatibility, a released
- * command still admits everybody whom it admitted at its release. */
+/* The access check that the router applies to a route's callers. */
 enum route_access_rule {
     /* The caller's role must have the route's permission. Other callers get the error code `role`
      * and a generic message. */
@@ -34,9 +33,6 @@ enum route_access_rule {
     /* The caller's role must have the route's permission. Other callers get GZ_DENIED with an error
      * message specific to the action. */
     ASKS_ROLE_WORDS,
-    /* Admits roles that have the route's permission and, for backward compatibility, all roles that
-     * existed in the product's first release. */
-    ASKS_NAME,
     ASKS_NOTHING /* No role is checked: anybody who can open the local socket is admitted. */
 };
 

@@ -58,11 +58,6 @@ bool role_is_branch_wide(enum role r)
            r == ROLE_SECURITY || r == ROLE_AUDITOR;
 }
 
-bool role_is_one_of_five_legacy_roles(enum role r)
-{
-    return r >= ROLE_OFFICER && r <= ROLE_BORROWER;
-}
-
 enum gz_err role_parse_account_role(const char *name, enum role *out)
 {
     for (enum role r = ROLE_OFFICER; r < ROLES; r++) {

@@ -51,8 +51,5 @@ bool        role_is_customer_or_party(enum role r);
 /* True for the roles that belong to a whole bank branch or court platform, never to one sub-branch
  * or court. */
 bool        role_is_branch_wide(enum role r);
-/* Returns true for the five roles of the first release: officer, reviewer, clerk, judge and
- * borrower. Some API routes admit all five, for backward compatibility. */
-bool        role_is_one_of_five_legacy_roles(enum role r);
 /* Parses the name of an account's role. Returns GZ_MALFORMED if no account can have such a role. */
 enum gz_err role_parse_account_role(const char *name, enum role *out);

@@ -34,7 +34,6 @@ static void print_route(const struct route *route)
                                         "court socket", "robot socket", "party",  "tickets"};
     static const char *const asks[] = {[ASKS_ROLE] = "role",
                                        [ASKS_ROLE_WORDS] = "role, words",
-                                       [ASKS_NAME] = "name",
                                        [ASKS_NOTHING] = "nothing"};
     assert(route->doors >> COUNT_OF(doors) == 0);
     for (size_t i = 0; i < COUNT_OF(doors); i++)

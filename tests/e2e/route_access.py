@@ -297,8 +297,6 @@ def is_admitted(route: Route, who: Person) -> bool:
         return who.role != "nobody"
     if route.name.startswith("GET") and route.path.endswith("/session"):
         return who.role != "nobody"
-    if route.asks == "name" and route.door != "robot socket" and who.role != "operator":
-        return who.role != "nobody"
     return who.role in route.act.roles or (route.asks == "nothing" and who.role != "robot")
 
 
