@@ -204,15 +204,12 @@ def bank_beside_its_node(root):
                "--url", "http://127.0.0.1:65531")
     check("init-bank: a port without five more after it is refused", high.returncode != 0 and
           "--url" in high.stderr and not (root / "high").exists(), high)
-    bare = init_bank("ccb.sd", "bare")
-    check("init-bank with its released flags leaves keys and settings to the operator's script",
-          bare.returncode == 0 and not (root / "bare/master.key").exists(), bare)
-    with open(root / "bare/config.yaml", "a", encoding="utf-8") as settings:
-        settings.write("inbox: in\ninbox_done: done\nsuits: suits.json\nclock_check: peers\n")
-    steps = [run("make-master", "--config", root / "bare/config.yaml"),
-             run("keygen", "--suite", "gm", "--purpose", "http", "--name", "ccb.sd",
-                 "--out", root / "bare/http.pem")]
-    check("and that script goes on", all(step.returncode == 0 for step in steps), steps)
+    plain = init_bank("ccb.sd", "plain")
+    check("init-bank: --node alone makes the keys and the gateway too", plain.returncode == 0 and
+          all((root / "plain" / name).exists() for name in ("master.key", "http.pem", "nginx.conf")),
+          plain)
+    check("and its example mappings are inactive", not any((root / "plain/mappings").iterdir())
+          and any((root / "plain/example-mappings").iterdir()))
     made = run("init-bank", "--node", os.path.relpath(root / "ccb.sd"), "--folder", root / "desk",
                "--pages", "https://suits.example", "--platform", "https://filing.example")
     config = root / "desk/config.yaml"

@@ -16,6 +16,7 @@ def set_up(check, bank):
     made = run("init-bank", "--node", bank.member.folder, "--port", free_ports(1), "--clock-check",
                "peers", "--folder", bank.folder)
     check("init-bank --node writes all that a start needs", made.returncode == 0, made)
+    shutil.copytree(bank.folder / "example-mappings", bank.folder / "mappings", dirs_exist_ok=True)
 
 
 def check_published(check, bank, part, when):

@@ -1,4 +1,5 @@
 """The bank's process beside its member of the chain: takes what is to be recorded."""
+import shutil
 import subprocess
 from pathlib import Path
 
@@ -26,6 +27,8 @@ class Bank:
             return
         call(PROGRAM, "init-bank", "--node", self.member.folder, "--port", self.port, "--api-port",
              self.port + 1, "--clock-check", "peers", "--folder", self.folder)
+        shutil.copytree(self.folder / "example-mappings", self.folder / "mappings",
+                        dirs_exist_ok=True)
 
     def start(self, logs: Path) -> None:
         self.prepare()

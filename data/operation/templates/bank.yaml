@@ -16,10 +16,7 @@ submission_key: submission.pem
 receipt_key: receipt.pem
 submitted: submitted
 @end
-@if bare
-@else
 clock_check: @clock-check@
-@end
 
 # ==== 保存 ====
 folder: .
@@ -27,15 +24,10 @@ database: bank.sqlite
 vault_folder: vault
 identity_database: identity.sqlite
 identity_folder: identity
-@if bare
-master_key: master.key
-identity_master_key: identity-master.key
-@else
 master_key: @master_key@
 identity_master_key: @identity_master_key@
 @if master_device
 master_device: @master_device@
-@end
 @end
 @if packaged
 socket: /run/guzheng/bank.sock
@@ -62,11 +54,8 @@ signature_roots: roots
 inbox: /srv/guzheng/in
 inbox_done: /srv/guzheng/done
 @else
-@if bare
-@else
 inbox: in
 inbox_done: done
-@end
 @end
 @if push
 api_port: @push_local@
@@ -83,10 +72,7 @@ calls_gateway_header: ""
 daily_report: true
 
 # ==== 诉讼 ====
-@if bare
-@else
 suits: suits.json
-@end
 @if pages
 pages_port: @pages_local@
 pages_url: @pages@

@@ -111,8 +111,7 @@ static enum gz_err encode_settings_with_bank_name(const struct init_options *o, 
 }
 
 /* Writes the bank's editable definitions of record types, and example field mappings for imported
- * files. The examples are inactive, so that no real file is recorded as demo data. With --node they
- * are active, for backward compatibility. */
+ * files. The examples are inactive, so that no real file is recorded as demo data. */
 static enum gz_err write_record_kinds_and_field_mappings(struct init_transaction   *r,
                                                          const struct init_options *o)
 {
@@ -126,8 +125,7 @@ static enum gz_err write_record_kinds_and_field_mappings(struct init_transaction
     for (size_t i = 0; i < built_in_n; i++) {
         const char *name = built_in[i].name;
         const bool  is_mapping = bytes_starts(bytes_str(name), BYTES_LIT("mappings/"));
-        (void)snprintf(path, sizeof path, "%s%s",
-                       is_mapping && !is_option_given(o, "node") ? "example-" : "", name);
+        (void)snprintf(path, sizeof path, "%s%s", is_mapping ? "example-" : "", name);
         TRY(init_write_file(r, o->folder, path, built_in[i].content));
     }
     if (is_option_given(o, "bank")) TRY(encode_settings_with_bank_name(o, &suits));
@@ -256,41 +254,11 @@ static enum gz_err add_urls_for_consortium_bank(struct init_transaction   *r,
     return init_add_url_template_values(values, "platform", CHAIN_COURT_PORT);
 }
 
-/* Returns true if only the options of older releases are given. init-bank then creates no keys or
- * settings, because existing scripts create those themselves and would fail if they already
- * existed. */
-static bool has_only_legacy_options(const struct init_options *o)
-{
-    static const char *const newer[] = {"pages",       "calls", "push",          "platform",
-                                        "clock-check", "keys",  "identity-keys", "device"};
-    for (size_t i = 0; i < COUNT_OF(newer); i++)
-        if (is_option_given(o, newer[i])) return false;
-    return true;
-}
-
-static enum gz_err write_minimal_bank_config(struct init_transaction   *r,
-                                             const struct init_options *o, json_t *values,
-                                             struct buf *output)
-{
-    DEFER(buf_fini) struct buf config = {0};
-    (void)json_object_del(values, "packaged");
-    TRY(json_put(values, "bare", json_true()));
-    TRY(render_config_template("bank.yaml", values, bank_config, bank_config_n, &config));
-    TRY(init_write_file(r, o->folder, "config.yaml", buf_bytes(&config)));
-    return buf_addf(output,
-                    "银行进程的目录已建立：%s\n"
-                    "  一、主密钥  guzheng make-master --config %s/config.yaml\n"
-                    "  二、启动    guzheng bank --config %s/config.yaml\n"
-                    "  此目录只用于存证。建立时加 --pages，可一并生成网页、诉讼和网关的配置\n",
-                    o->folder, o->folder, o->folder);
-}
-
 static enum gz_err set_up_bank_beside_chain_node(struct init_transaction   *r,
                                                  const struct init_options *o, struct buf *output)
 {
     json_t     *values = o->values;
     const char *node = json_member_str(values, "node");
-    const bool  is_bare = has_only_legacy_options(o);
     TRY(init_add_template_values_from_node(r, values));
     if (!init_path_exists(node, "receipt.pem"))
         return init_print_error(r, "%s 不是银行的节点：其中没有回执密钥 receipt.pem", node);
@@ -298,7 +266,6 @@ static enum gz_err set_up_bank_beside_chain_node(struct init_transaction   *r,
     DEFER(json_unref) json_t *described = init_describe_own_organisation_as_json(o, "bank");
     TRY(init_lock_empty_folder(r, o->folder, INIT_PRIVATE));
     TRY(write_record_kinds_and_field_mappings(r, o));
-    if (is_bare) return write_minimal_bank_config(r, o, values, output);
     TRY(init_create_signing_key_file(r, o->folder, KEY_HTTP, described));
     TRY(init_write_file(r, o->folder, "http.vkey", json_member_bytes(described, "http")));
     TRY(write_bank_keys_and_config(r, o, values));

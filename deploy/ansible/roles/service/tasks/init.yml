@@ -45,7 +45,7 @@
   when: guzheng_case_system is defined
   diff: false
 
-# The command copies the case system's key, and adds the demonstration's mappings.
+# The command copies the case system's key.
 - name: Generate the keys and the configuration
   ansible.builtin.shell:
     cmd: >-
@@ -53,5 +53,5 @@
       --pages {{ guzheng_pages | quote }} --platform {{ guzheng_platform | quote }}
       --keys {{ guzheng_master_keys }} --identity-keys {{ guzheng_identity_keys }} {{ guzheng_device_option }}
       {{ (service_init_options[guzheng_role] + guzheng_init_options) | map('quote') | join(' ') }} &&
-      rm -f {{ guzheng_own_keys }}/case-system.key {{ guzheng_folder }}/mappings/demo-*.yaml
+      rm -f {{ guzheng_own_keys }}/case-system.key
     creates: "{{ guzheng_config }}"
