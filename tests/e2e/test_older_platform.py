@@ -15,13 +15,6 @@ check = Checks()
 WARNING = "版本较旧"
 
 
-def oldest_of(rules):
-    """The rules as a platform that cannot read day fields serves them."""
-    later = ("capabilities", "party_page", "seal_key", "verify_page", "member_names")
-    return {**{name: value for name, value in rules.items() if name not in later},
-            "kinds": [kind for kind in rules["kinds"] if kind["kind"] != "settlement"]}
-
-
 def main():
     with Consortium() as chain, RulesGateway(chain.base_port + 5) as gateway:
         courts, desk = CourtServices(chain, 0), CaseCommands(chain)
@@ -35,7 +28,8 @@ def main():
             rules = json.load(answer)
         check("the platform announces its capabilities",
               "day_fields" in rules.get("capabilities", []))
-        gateway.rules = oldest = oldest_of(rules)
+        oldest = {name: value for name, value in rules.items() if name != "capabilities"}
+        gateway.rules = oldest
         desk.set_up()
         desk.ask("yu", "draft", "--all")
         reviewer = PageClient(courts.pages_port)
@@ -58,15 +52,13 @@ def main():
 
         for what, newer in (
                 ("an upgrade", rules),
-                ("names of a later version", {**oldest, "capabilities": ["x", 1, "day_fields"]}),
-                ("the last release without the list", {**oldest, "kinds": rules["kinds"]}),
-                ("the same with closed kinds", {**oldest, "party_page": "https://court.example"})):
+                ("names of a later version", {**oldest, "capabilities": ["x", 1, "day_fields"]})):
             gateway.rules = newer
             chain.has_no_alarm("court_outdated")
             check(f"no warning after {what}, without a restart",
                   until(lambda: warnings() is None))
             chain.stop("bank")
-            gateway.rules = {**rules, "capabilities": []}  # a list counts more than any sign
+            gateway.rules = {**rules, "capabilities": []}
             chain.start("bank")
             chain.wait_ready()
             chain.has_alarm("court_outdated")

@@ -7,26 +7,12 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-/* Detects the one release of the court's server that supports date-only fields without announcing
- * it. The release is recognised by other features that it added to the filing rules. A court can
- * switch each of them off, so any one suffices. */
-static bool court_rules_suggest_date_only_support(const json_t *rules)
-{
-    static const char *const members[] = {"party_page", "verify_page", "member_names"};
-    for (size_t i = 0; i < COUNT_OF(members); i++)
-        if (json_object_get(rules, members[i]) != NULL) return true;
-    return court_accepts_filing_kind(rules, "settlement");
-}
-
 struct court_capabilities court_api_capabilities_decode(const json_t *rules)
 {
     struct court_capabilities set = {0};
-    const json_t             *names = json_object_get(rules, "capabilities");
-    JSON_EACH(name, names)
+    JSON_EACH(name, json_object_get(rules, "capabilities"))
         if (json_is_string(name))
             court_capabilities_add_named(&set, bytes_str(json_string_value(name)));
-    if (names == NULL && court_rules_suggest_date_only_support(rules))
-        court_capabilities_add(&set, COURT_CAN_READ_DAY_FIELDS);
     return set;
 }
 
