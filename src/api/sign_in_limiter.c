@@ -81,11 +81,10 @@ struct rate_limited_sign_in sign_in_limiter_classify_attempt(enum route_listener
 
 /* --- error replies to refused sign-in attempts ------------------------------------------------ */
 
-static enum gz_err refuse_sign_in(struct http_reply *reply, int status, int64_t wait_s,
+static enum gz_err refuse_sign_in(struct http_reply *reply, int64_t wait_s,
                                   const struct buf *why)
 {
-    const char *code = status == 429 ? "limit" : err_name(GZ_BUSY);
-    TRY(page_write_problem(reply, status, code, buf_bytes(why), NULL));
+    TRY(page_write_problem(reply, 429, "limit", buf_bytes(why), NULL));
     reply->retry_after_s = (unsigned)wait_s;
     return GZ_BUSY;
 }
@@ -96,11 +95,10 @@ static enum gz_err refuse_queue_full(const struct rate_limited_sign_in *attempt,
     DEFER(buf_fini) struct buf why = {0};
     TRY(buf_add_all(&why, "正在登录的人较多，请过几秒再试。",
                     method_limits[attempt->method].alternative_advice));
-    return refuse_sign_in(reply, 429, CROWDED_RETRY_S, &why);
+    return refuse_sign_in(reply, CROWDED_RETRY_S, &why);
 }
 
-/* Refuses an IP network with too many failed sign-ins. Staff with real-name accounts get HTTP 503
- * instead of 429, for compatibility with the released API. */
+/* Refuses an IP network with too many failed sign-ins. */
 static enum gz_err refuse_if_network_blocked(const struct rate_limited_sign_in *attempt,
                                              struct http_reply                 *reply)
 {
@@ -111,7 +109,7 @@ static enum gz_err refuse_if_network_blocked(const struct rate_limited_sign_in *
     TRY(buf_addf(&why, "当前网络登录失败次数过多，请 %d 分钟后再试。%s",
                  (int)((wait_s + MINUTE_S - 1) / MINUTE_S),
                  method_limits[attempt->method].alternative_advice));
-    return refuse_sign_in(reply, attempt->method == SIGN_IN_NAMED_STAFF ? 503 : 429, wait_s, &why);
+    return refuse_sign_in(reply, wait_s, &why);
 }
 
 /* --- the queue of sign-in attempts ------------------------------------------------------------ */

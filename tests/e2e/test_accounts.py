@@ -180,7 +180,7 @@ def check_guessing(house, li):
     assert house.sec.change_account("ops", "unlock")[0] == 200
     for _ in range(20):
         assert attempt(li.port, "192.0.2.7", user="li", invitation="GUESS")[0] == 403
-    expect("after 20 failures an address waits", attempt_as(li, address="10.0.0.1, 192.0.2.7"), 503)
+    expect("after 20 failures an address waits", attempt_as(li, address="10.0.0.1, 192.0.2.7"), 429)
     expect("another address does not", attempt_as(li, address="192.0.2.8"), 200)
 
 

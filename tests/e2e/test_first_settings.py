@@ -51,7 +51,7 @@ class NewBank(CaseCommands):
 
     def form(self, title, key):
         page = self.settings()
-        return next(form for place in [page["bank"], *page["places"]] if place["title"] == title
+        return next(form for place in page["places"] if place["title"] == title
                     for form in place["forms"] if form["key"] == key)
 
     def save(self, act, typed, user="feng"):

@@ -210,7 +210,8 @@ def check_report(bank, import_loans, suits):
         return {row["suit"]["contract_no"] for row in rows}
 
     def say(since):
-        form = next(one for one in bank.reviewer.must_send("settings")["bank"]["forms"]
+        form = next(one for place in bank.reviewer.must_send("settings")["places"]
+                    if place["list"] == "bank" for one in place["forms"]
                     if one["key"] == "payments")
         status = bank.reviewer.send("settings", form["act"]["with"] | {
             "act": "payments", "payments_since": since, "reason": "停用台账"})[0]

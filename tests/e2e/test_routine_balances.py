@@ -154,7 +154,8 @@ def check_transfers_and_report(bank, undecided):
     stopped = ["stopped" in bank.listed(suit)["owed"] for suit in suits]
     check("a transfer explains one fall of its size, also in a neighbouring month",
           stopped == [False, False, False, True, True], stopped)
-    form = next(one for one in bank.reviewer.must_send("settings")["bank"]["forms"]
+    form = next(one for place in bank.reviewer.must_send("settings")["places"]
+                if place["list"] == "bank" for one in place["forms"]
                 if one["key"] == "payments")
     bank.reviewer.must_send("settings", form["act"]["with"] | {
         "act": "payments", "payments_since": "2026-11-01", "reason": "停用台账"})

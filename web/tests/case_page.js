@@ -73,7 +73,7 @@ const actionsIn = (json) => {
   return [...own.filter((one) => one?.name), ...Object.values(json).flatMap(actionsIn)]
 }
 /** Links only lead to another action of the page. */
-const needsPlace = ({ to = '', is_past }) => !is_past && !/\?(motion=|view=course)/.test(to)
+const needsPlace = ({ to = '' }) => !/\?(motion=|view=course)/.test(to)
 
 /** Every action that the routes of a case offer has a place on its page, which is open. */
 export const checkAllActionsPlaced = async (page, reference) => {

@@ -152,7 +152,6 @@ static json_t *entered_judgment_json(const struct decoded_suit *c,
     return JSON_OBJECT_OF(
         PUT_IF(f->stage >= FINALITY_COMPUTED, "force_on", f->effective_on),
         PUT("is_effect_provisional", f->is_provisional),
-        PUT("is_effect_due", (bool)(hearing_stage_of_case(c) == HEARING_STAGE_EFFECT_DUE)),
         PUT("is_effect_confirmed", (bool)(f->stage == FINALITY_CONFIRMED)),
         PUT("on", docket_entry_event_date(judgment)),
         PUT("has_paper",
@@ -167,8 +166,7 @@ enum gz_err joint_hearing_remaining_work_json(const struct case_dispute *c, json
     DEFER(json_unref) json_t  *page = NULL;
     const struct decoded_suit *open = &c->court_case.decoded;
     const struct docket       *docket = &open->status.progress.docket;
-    enum hearing_stage         stage = hearing_stage_of_case(open);
-    if (stage == HEARING_STAGE_EFFECT_DUE) stage = HEARING_STAGE_DONE; /* as it was released */
+    const enum hearing_stage   stage = hearing_stage_of_case(open);
     TRY(decoded_suit_summary_json(open, &page));
     json_t *members = JSON_OBJECT_OF(
         PUT("plaintiffs", filing_content_party_names(&open->filing, CASE_PLAINTIFF)),
@@ -176,7 +174,7 @@ enum gz_err joint_hearing_remaining_work_json(const struct case_dispute *c, json
         PUT("is_colleagues", case_is_assigned_to_other_judge(open->desk, docket)),
         PUT("obstacles", json_array()), PUT("liabilities", json_array()),
         PUT("topics", json_array()),
-        PUT_IF(stage == HEARING_STAGE_JUDGED || stage == HEARING_STAGE_DONE, "judgment",
+        PUT_IF(stage >= HEARING_STAGE_JUDGED && stage <= HEARING_STAGE_DONE, "judgment",
                entered_judgment_json(open, docket_find_current_judgment(docket))));
     if (json_object_update_new(page, members) != 0) return GZ_MEMORY;
     if (stage <= HEARING_STAGE_HEARD) TRY(add_attendance_and_findings(c, page));

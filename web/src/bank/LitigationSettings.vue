@@ -57,12 +57,10 @@ const settingsToWorklistItem = (
     place: settings,
   }
 }
-const givenValues = ({ values, more_values }: SettingsForm) =>
-  [...values, ...more_values].filter(({ text }) => text)
-const allSettings = computed(() => {
-  const { bank, places = [] } = data.value ?? {}
-  return [...places, ...(bank ? [bank] : [])].sort((a, b) => a.list.localeCompare(b.list))
-})
+const givenValues = ({ values }: SettingsForm) => values.filter(({ text }) => text)
+const allSettings = computed(() =>
+  [...(data.value?.places ?? [])].sort((a, b) => a.list.localeCompare(b.list)),
+)
 const groups = computed(() => {
   const others = allSettings.value.filter((settings) => !needsCompletion(settings))
   return [

@@ -90,7 +90,7 @@ test('who goes is chosen, and is told when a court moves a hearing into his way'
   await hears(two, -50, '09:30', '第一法庭')
   await goTo(yu, '/hearings')
   const { steps } = await must('yu', 'today/steps')
-  const { duties: all } = await must('yu', 'today?duties=all&open=all&order=stake')
+  const { duties: all } = await must('yu', 'today?duties=all&open=all&order=kind')
   const first = all.flatMap((row) => row.loans ?? row).find(({ suit }) => suit === two.reference)
   assert.deepEqual([steps[two.reference].act, steps[two.reference].to], [first.act, first.to])
   assert.equal((await must('cao', 'today/steps')).steps[two.reference], undefined)

@@ -25,7 +25,7 @@ export const open = async (page, loan) => {
 /** Waits until 待办事项, the case's page and the list of cases agree on this next step. */
 export const hasNextStep = (reference, kind) =>
   until(async () => {
-    const { duties } = await must('yu', 'today?order=stake&duties=all&open=all')
+    const { duties } = await must('yu', 'today?order=kind&duties=all&open=all')
     const first = duties.flatMap((row) => row.loans ?? row).find((row) => row.suit === reference)
     const { next } = await must('yu', `suits/${reference}/days?next=todo`)
     const { steps } = await must('yu', 'today/steps')

@@ -48,9 +48,8 @@ static enum gz_err parse_limit_parameter(const struct http_request *r, const cha
 static enum gz_err parse_order_parameter(const char *text, enum todo_order *out, struct buf *why)
 {
     if (text == NULL) *out = TODOS_BY_DAY;
-    else if (strcmp(text, "stake") == 0) *out = TODOS_BY_STAKE;
     else if (strcmp(text, "kind") == 0) *out = TODOS_BY_KIND;
-    else return refuse(why, GZ_MALFORMED, "order 请写 stake 或 kind，或者不写");
+    else return refuse(why, GZ_MALFORMED, "order 请写 kind，或者不写");
     return GZ_OK;
 }
 
@@ -276,14 +275,12 @@ static const struct group_wording *group_of_todo(const struct todo_list         
 }
 
 /* Returns the row that begins with the item at `index`. */
-static struct todo_display_row row_of_group_at(const struct todo_list *l, enum todo_order order,
-                                               size_t index)
+static struct todo_display_row row_of_group_at(const struct todo_list *l, size_t index)
 {
     const struct todo_item *first = todo_list_at(l, index);
     size_t                  n = 1;
     if (first->joined_n != 0) return (struct todo_display_row){l, first, first->joined_n};
     while (index + n < todo_list_size(l) && todos_share_display_row(first, first + n)) n++;
-    if (order == TODOS_BY_STAKE && todo_kind_stays_apart(first, n, l->today)) n = 1;
     return (struct todo_display_row){l, first, n};
 }
 
@@ -297,7 +294,7 @@ static enum gz_err append_todo_group_and_rows(const struct todo_list            
     const struct group_wording *g = group_of_todo(l, v, begin);
     size_t                      rows = 0;
     while (*index < size && group_of_todo(l, v, *index) == g) {
-        const struct todo_display_row r = row_of_group_at(l, v->order, *index);
+        const struct todo_display_row r = row_of_group_at(l, *index);
         if (rows++ < v->max_rows) TRY(append_todo_row_with_loans(&r, v, rows_out));
         *index += r.n;
     }
@@ -362,8 +359,10 @@ enum gz_err dashboard_add_todos_to_json(struct todo_list *l, const struct todo_d
     todo_list_filter(l, is_todo_displayed, v);
     if (v->only_key != NULL)
         todo_list_filter(l, is_todo_of_row, &(struct wanted_row){l, v->only_key});
-    if (v->order != TODOS_BY_DAY) todo_stake_sort(l);
-    if (v->order == TODOS_BY_KIND) TRY(todo_kind_rows_join(l));
+    if (v->order == TODOS_BY_KIND) {
+        todo_stake_sort(l);
+        TRY(todo_kind_rows_join(l));
+    }
     for (size_t at = 0; at < todo_list_size(l);)
         TRY(append_todo_group_and_rows(l, v, &at, todo_rows, listed));
     return GZ_OK;

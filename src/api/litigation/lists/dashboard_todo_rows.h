@@ -15,7 +15,6 @@ enum {
 enum todo_owner_filter { SHOW_MINE, SHOW_ALL, SHOW_NONE };
 enum todo_order {
     TODOS_BY_DAY,
-    TODOS_BY_STAKE,
     TODOS_BY_KIND /* by stake, and with the rows of todo_kind_rows.h */
 };
 struct todo_display_options {

@@ -29,7 +29,8 @@ void todo_kind_key(const struct todo_list *l, const struct todo_item *d, char ou
 
 /* A few items about money get a row each, which says what happened in that case. Judgments stay
  * together, because their row leads to the page that enters them at once. */
-bool todo_kind_stays_apart(const struct todo_item *d, size_t n, struct date today)
+/* Returns whether n alike items, of which this is one, get a row each even on a single day. */
+static bool todo_kind_stays_apart(const struct todo_item *d, size_t n, struct date today)
 {
     return todo_stake_of(d, today) == STAKE_MONEY && n <= TODO_ITEMS_APART &&
            d->task != DAY_PART_DUE;

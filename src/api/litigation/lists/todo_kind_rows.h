@@ -13,8 +13,6 @@ enum {
 /* Writes the key of the item's kind. Items are of one kind if the same is at stake, and one row's
  * text is true of them all. Passed days are a kind of their own, so that they cannot hide today. */
 void todo_kind_key(const struct todo_list *l, const struct todo_item *d, char out[TODO_KEY_SIZE]);
-/* Returns whether n alike items, of which this is one, get a row each even on a single day. */
-bool todo_kind_stays_apart(const struct todo_item *d, size_t n, struct date today);
 /* Makes rows of a whole kind, or of a kind's single day. Moves each row's items to the place of its
  * weightiest, in the order of their days, and sets `joined_n` of the first. The list must be sorted
  * by stake. */

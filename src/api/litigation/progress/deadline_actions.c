@@ -436,10 +436,7 @@ json_t *actions_to_meet_or_extend_deadline(const struct deadline_action_context 
     if (remedies->is_party_bank) json_object_set_new(known, "party", json_string(EVENT_BANK));
     json_t *actions =
         buttons_to_enter_named_events_json(o, event_names_allowed_for_deadline(o, row), known);
-    /* If nothing remains to be served on the defendants, mark the button for recording service as
-     * obsolete. It is not removed, because existing API clients expect it. */
-    if (is_serving_defendants_no_longer_needed(o, row))
-        json_object_set_new(json_array_get(actions, 0), "is_past", json_true());
+    if (is_serving_defendants_no_longer_needed(o, row)) json_array_remove(actions, 0);
     /* Under a general (not joint) guarantee, the bank keeps its claim on the guarantor only by
      * suing the borrower in time. A letter to the guarantor is not enough, so none is offered. */
     const bool is_general =

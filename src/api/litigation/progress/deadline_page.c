@@ -64,7 +64,7 @@ static enum gz_err get_deadlines(void *ctx, struct page_call *call, json_t **ans
     if (next != NULL && strcmp(next, "todo") != 0)
         return refuse(&call->why, GZ_MALFORMED, "next 请写 todo，或者不写");
     if (c.suit.id == 0 || next == NULL) {
-        TRY(deadline_view_json(c.l, c.suit.id != 0 ? &c.loaded : NULL, &offer, NULL, answer));
+        TRY(deadline_view_json(c.l, NULL, &offer, NULL, answer));
         return loan_memo_mask_asset_names(&call->who, &c.loan.facts, answer);
     }
     const struct litigation_pages_context *p = ctx;

@@ -338,7 +338,7 @@ enum gz_err prompt_for_next_decision_on_suit_json(const struct next_decision_con
     const struct loan_deadlines *loan = x->action_context->loan;
     const struct suit           *suit = x->suit->row;
     struct case_status           status;
-    for (size_t i = 0; x->todos != NULL && i < todo_list_size(x->todos); i++) {
+    for (size_t i = 0; i < todo_list_size(x->todos); i++) {
         const struct todo_item *d = todo_list_at(x->todos, i);
         if (todo_stake_is_of_case(x->todos, d, suit->matter_id, suit->reference))
             return describe_next_todo(x, d, out);

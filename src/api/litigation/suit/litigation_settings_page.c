@@ -86,7 +86,7 @@ static const char *prefilled_setting_text(const struct settings_forms_builder   
                                           const struct settings_form_field_definition *f,
                                           const json_t                                *row)
 {
-    /* A released client sends these back unread, so only the first settings propose a value. */
+    /* Only the first settings propose a value, so that no later change stores one unnoticed. */
     if (f->proposed != NULL) return setting_value_as_text(f, row);
     const char *own = setting_value_or_default(f, row);
     if (own[0] != 0 || strcmp(f->path, SETTING_PLAINTIFF_NAME) != 0) return own;
@@ -130,18 +130,17 @@ static json_t *settings_form_json(const struct settings_forms_builder   *p,
     /* A bank whose sub-branches each have their own settings needs no general ones. */
     const bool    is_lacking =
         is_for_whole_bank(p) ? lacking_settings_include(p->settings, form) : is_incomplete;
-    /* Released clients know the length of `values`, so newer fields have a list of their own. */
-    json_t *values = json_array(), *more_values = json_array();
+    json_t *values = json_array();
     for (const struct settings_form_field_definition *f = setting_fields;
          f < setting_fields + setting_fields_n; f++)
         if (setting_form_has_field(form, f))
             json_array_append_new(
-                f->is_kept_if_omitted ? more_values : values,
+                values,
                 JSON_OBJECT_OF(PUT("path", f->path), PUT("label", f->label),
                                PUT("text", setting_masked_display_value(f, row))));
     return JSON_OBJECT_OF(
         PUT("key", form->key), PUT("name", form->name), PUT("is_lacking", is_lacking),
-        PUT("values", values), PUT("more_values", more_values),
+        PUT("values", values),
         PUT_IF(p->may_change, "act",
                settings_form_button_json(p, form, is_incomplete ? "补填" : "修改")));
 }
@@ -304,21 +303,16 @@ static enum gz_err get_suit_settings(void *ctx, struct page_call *call, json_t *
     if (loan != NULL) TRY(read_requested_loan(l, call, bytes_str(loan), &asked));
     TRY(loan_search_index_update_if_writable(l->bank, l->db, &is_behind));
     TRY(settings_list_branches_and_templates(l, loan == NULL ? NULL : &asked, &places));
-    /* Released clients take every item of `places` for a sub-branch or a contract text. */
-    DEFER(json_unref) json_t *listed = json_array();
-    json_t                   *bank = NULL;
     JSON_EACH(place, places) {
         const char                   *list = json_member_str(place, "list");
         struct settings_forms_builder p = {l->settings, json_object_get(place, "for"),
                                            .now = call->now};
         p.may_change = settings_user_may_change(&call->permit, places, p.names);
         TRY(json_put(place, "forms", forms_of_place_json(&p, list)));
-        if (strcmp(list, "bank") == 0) bank = place;
-        else TRY(json_append(listed, json_incref(place)));
     }
     TRY(lacking_settings_describe(l->settings, &lacking));
     *answer = JSON_OBJECT_OF(
-        PUT("places", json_incref(listed)), PUT_IF_ANY("bank", json_incref(bank)),
+        PUT("places", json_incref(places)),
         PUT("history", settings_history_json(l)), PUT("is_behind", is_behind),
         PUT_IF(lacking.n > 0, "lacking", buf_bytes(&lacking)),
         PUT("acts", page_buttons_json(l->settings, &call->permit, places, buf_bytes(&lacking))),

@@ -70,7 +70,7 @@ static void rights_come_before_money_and_money_before_reminders(void **state)
     const struct dated_sum plan[] = {{today - 30, 500}, {today - 3, 9315519}, {today + 40, 500}};
     struct dated_sum       paid[] = {{today - 30, 500}, {today - 1, 9315519}};
     struct operative_part  part = operative_part_make_empty(DECIDED_BY_SETTLEMENT);
-    w.order = TODOS_BY_STAKE;
+    w.order = TODOS_BY_KIND;
     give_loan(1, "2026-06-01", ",{'event':'filed','on':'2026-12-01','suit':'S1','parties':['B']}");
     give_loan(3, "2024-01-15", "");
     give_loan(4, ENDS_TODAY, "");
@@ -101,7 +101,7 @@ static void rights_come_before_money_and_money_before_reminders(void **state)
 static void the_title_counts_the_first_group_and_names_the_nearest_day(void **state)
 {
     (void)state;
-    w.order = TODOS_BY_STAKE;
+    w.order = TODOS_BY_KIND;
     give_loan(3, "2024-01-15", "");
     for (int n = 1; n <= 2; n++) {
         struct suit_todo_input *c = &give_suit(n, SUIT_APPROVED)->task_facts;

@@ -36,9 +36,6 @@ static void reminders_of_one_kind_are_one_row(void **state)
 {
     (void)state;
     for (int n = 3; n <= 42; n++) give_unanswered_case(n, 7 * n);
-    w.order = TODOS_BY_STAKE;
-    DEFER(json_unref) json_t *released = page_in_view(&w.yu, VIEW(SHOW_ALL));
-    assert_int_equal(json_array_size(json_object_get(released, "duties")), TODO_ROWS_LISTED);
     w.order = TODOS_BY_KIND;
     CHECK_PAGE(&w.yu, SHOW_ALL, "reminder accept 40 件 2026-03-10 2026-12-08 40000.00\n", "stake",
                "code", "who", "on", "last_on", "amount");

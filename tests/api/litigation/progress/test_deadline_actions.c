@@ -115,8 +115,7 @@ static void assert_acts(const struct desk *d, const struct account *who, const c
     const json_t              *act, *row = find_with(json_object_get(page, "rows"), "code", code);
     size_t                     i;
     json_array_foreach(json_object_get(row, "acts"), i, act)
-        assert_ok(buf_addf(&said, "%s%s ", json_member_str(act, "key"),
-                           json_object_get(act, "is_past") == NULL ? "" : ":past"));
+        assert_ok(buf_addf(&said, "%s ", json_member_str(act, "key")));
     assert_ok(buf_add_byte(&said, 0));
     assert_string_equal((const char *)said.p, keys);
 }
@@ -134,7 +133,7 @@ static void each_is_offered_what_he_may_do(void **state)
     desk_enter(&d, "served", "2026-01-19", ",'party':'周建'");
     assert_acts(&d, &d.officer, "limitation", "letter served ");
     desk_enter(&d, "served", "2026-01-19", ",'party':'林晓岚'");
-    assert_acts(&d, &d.officer, "limitation", "letter served:past ");
+    assert_acts(&d, &d.officer, "limitation", "letter ");
 }
 
 static bool is_asked(const struct desk *d, const char *words)

@@ -19,7 +19,7 @@ static json_t *page_of(struct judged_desk *d)
     DEFER(loaded_suit_fini)
     struct loaded_suit loaded = loaded_suit_init(l.bank, l.db, &d->sued.suit);
     json_t            *page;
-    assert_ok(deadline_view_json(&l, &loaded, &offer, NULL, &page));
+    assert_ok(deadline_view_json(&l, &loaded, &offer, &(struct todo_list){0}, &page));
     return page;
 }
 

@@ -28,7 +28,7 @@ const here = computed(() => `/suits/${theCase.page.reference}`)
 /** The to-do item's own link comes first, unless this page has the buttons that it leads to. */
 const offered = computed((): CaseAction[] => {
   const all = props.next.acts ?? row.value?.acts ?? ask.value?.acts
-  const own = routed('days', all).filter((action) => !action.is_past)
+  const own = routed('days', all)
   const { to = '', act: name = '' } = props.next.todo ?? {}
   const [path = '', query = ''] = to.split('?')
   const isCovered =

@@ -21,7 +21,6 @@ const props = defineProps<{
   isOpen?: boolean
 }>()
 
-const acts = computed(() => props.row.acts?.filter((action) => !action.is_past) ?? [])
 const about = computed(() => {
   const { note, party, thing, suit_name } = props.row
   return [party, thing, note && `借据 ${note}`].filter(Boolean).join('，') || suitLabel(suit_name)
@@ -78,8 +77,8 @@ const other = computed(() => {
       <LegalBasis :law="row.law" />
     </div>
     <ActionButtons
-      v-if="run && acts.length"
-      :acts="acts"
+      v-if="run && row.acts?.length"
+      :acts="row.acts"
       quiet
       :place="isOpen ? 'near' : 'folded'"
       :run="run"

@@ -22,11 +22,12 @@ const rows = computed(() =>
   }),
 )
 const chosen = computed(() => rows.value.filter((row) => row.isChosen))
-const describeEffect = (judgment: NonNullable<JointHearingCase['judgment']>) => {
-  if (!judgment.force_on) return '判决书尚未送达各方，或已有上诉'
+const describeEffect = (courtCase: JointHearingCase) => {
+  const { judgment } = courtCase
+  if (!judgment?.force_on) return '判决书尚未送达各方，或已有上诉'
   const day = monthDay(judgment.force_on)
   if (judgment.is_effect_confirmed) return `已确认${day}生效`
-  if (judgment.is_effect_due) return `${day}生效，待确认`
+  if (hasUnconfirmedEffect(courtCase)) return `${day}生效，待确认`
   return judgment.force_on > session.value!.today
     ? `无人上诉的，${day}生效`
     : '判项、当事人的住所或逾期的上诉待处理，请打开案件办理'
@@ -73,13 +74,13 @@ const confirmChosen = () =>
           <td>
             <label>
               <input
-                v-if="judgment.is_effect_due"
+                v-if="hasUnconfirmedEffect(courtCase)"
                 type="checkbox"
                 :checked="isChosen"
                 :disabled="isSending"
                 @change="ticks.set(key, !isChosen)"
               />
-              {{ describeEffect(judgment) }}
+              {{ describeEffect(courtCase) }}
             </label>
             <p v-if="judgment.is_effect_provisional" class="soft">
               该年度的放假安排尚未公布，日期可能顺延。

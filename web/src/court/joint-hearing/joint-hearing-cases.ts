@@ -30,7 +30,7 @@ export const hasUnconfirmedOperativePart = (courtCase: JointHearingCase): boolea
 export const hasUnservedJudgment = (courtCase: JointHearingCase): boolean =>
   !!courtCase.judgment?.parties.some((party) => !party.served_on)
 export const hasUnconfirmedEffect = (courtCase: JointHearingCase): boolean =>
-  !!courtCase.judgment?.is_effect_due
+  courtCase.stage === 'effect_due'
 
 /** The obstacles that a list shows. A caveat holds for most cases, and stands on the case's page. */
 export const listedObstacles = ({ obstacles }: JointHearingCase): JointHearingCase['obstacles'] =>
