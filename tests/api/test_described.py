@@ -15,6 +15,9 @@ DOCUMENTS = {"push": "openapi.json", "filing": "court.openapi.json",
              **{side.name: f"pages/{side.name}/*.json"
                 for side in (ROOT / "data/api/pages").iterdir()}}
 # These routes share the schema of their body with another, which takes the remaining acts.
+# Stored lines of the audit log still need the names of these routes.
+RETIRED_ROUTES = {"GET /api/suits/{id}/course", "POST /api/suits/{id}/file",
+                  "POST /api/filings/file"}
 SHARED_SCHEMAS = ("POST /api/accounts:", "POST /api/callers:",
                   "POST /api/accounts/{name}/events:import")
 
@@ -62,7 +65,7 @@ def check_audit_names(check):
     acts = {act for pattern in DOCUMENTS.values() for act in described_acts(pattern)}
     unnamed = {act for act in acts - plain if not act.startswith(SHARED_SCHEMAS)}
     check("and so has each act", len(acts) > 100 and not unnamed, (advice, unnamed))
-    paths = {re.split("[:(]", name)[0] for name in logged}
+    paths = {re.split("[:(]", name)[0] for name in logged} | RETIRED_ROUTES
     stale = {key for key in AUDIT_NAMES if "/" in key and re.split("[:(#]", key)[0] not in paths}
     check("each name has a route", not stale, stale)
 

@@ -205,7 +205,8 @@ class Reader:
         reported = lists.report.get(reference, {})
         pages = {"list": lists.suits.get(reference, {}), "report": reported,
                  "批量立案": lists.filings.get(reference, {}),
-                 "case": self.officer.ask(f"suits/{reference}/course")}
+                 "case": {"progress": self.officer.ask(f"suits/{reference}")["progress"],
+                          "stages": self.officer.ask(f"suits/{reference}/timeline")["course"]}}
         for page, row in pages.items():
             facts.add_row(page, row)
             if row:

@@ -45,7 +45,6 @@ SAID: dict[str, Any] = {
     "POST /api/notices/write": {"loans": ["$loan"], "kind": "demand"},
     "POST /api/notices/print": {"numbers": ["$letter"]},
     "POST /api/notices/{id}/events": {"act": "arrived", "on": "2020-01-01"},
-    "POST /api/filings/file": {"references": ["$suit"]},
     "POST /api/filings/site": {"references": ["$suit"]},
     "POST /api/hand-ins": {"references": ["$suit"]},
     "POST /api/progress-rows": {"references": ["$suit"], "step": "accepted"},

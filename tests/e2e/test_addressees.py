@@ -65,7 +65,7 @@ def check_suit(play, life):
     for page, answer in {"the clerk's forms": case["forms"], "the court's parties": case["parties"],
                          "the bank's forms": officer.ask(f"suits/{reference}/days")["acts"],
                          "the evidence": officer.ask(f"suits/{reference}")["suit"]["evidence"],
-                         "the case": officer.ask(f"suits/{reference}/course")}.items():
+                         "the case": officer.ask(f"suits/{reference}/timeline")}.items():
         text = json.dumps(answer, ensure_ascii=False)
         check(f"{page} tell them apart", all(label in text for label in labels), text[:600])
 

@@ -53,7 +53,7 @@ class Suit(ServedSuit):
 
         return {
             "court": case["progress"]["code"], "party": party["stage"], "phone": standing["stage"],
-            "bank": self.officer.ask(f"{self.route}/course")["progress"]["code"],
+            "bank": self.officer.ask(self.route)["progress"]["code"],
             "court_sum": dig(case, "operative", "confirmed", "total"),
             "party_sum": dig(party, "judgment", "operative", "total"),
             "bank_sum": dig(judged, "debt", "owed", "total") and next(
@@ -284,7 +284,7 @@ def check_results(s, sums):
         s.chain.wait_for_jobs()
         check("a judgment that was set aside takes no effect, and the bank cannot sue again",
               s.try_add_docket_entry(s.judge, "effective", on=s.today, text="已送达")[0] == 409
-              and "不能再起诉" in str(s.officer.ask(f"{s.route}/course"))
+              and "不能再起诉" in str(s.officer.ask(f"{s.route}/timeline"))
               and not s.bank_may_appeal())
     s.expect("once the results are taken back, the appeal is pending", **sums, bank="appeal",
              court="appeal")
@@ -317,7 +317,7 @@ def check_papers(s, sums):
           and "与文书不符" in str(s.above.ask("appeals")["open"]["rows"]))
     assert s.enter_above("upheld", result_reason="所撤销的只是诉讼费")[0] == 200
     s.expect("with a reason the result counts", **sums)
-    check("and the bank sees it", "只是诉讼费" in str(s.officer.ask(f"{s.route}/course")))
+    check("and the bank sees it", "只是诉讼费" in str(s.officer.ask(f"{s.route}/timeline")))
     assert [s.strike_above("appeal_decision") for _ in range(2)] == [200, 200]
 
     with s.by_form("changed"):

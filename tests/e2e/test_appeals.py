@@ -130,7 +130,7 @@ def check_timely(s):
           and codes(s).count("appeal") == 1)
     refuses("and a second appeal is refused",
             s.visitor.submit("appeal", relief="发回重审", text="不服"), 409, "已经提起")
-    course = until(lambda: s.officer.ask(f"suits/{s.reference}/course")["defendant_papers"],
+    course = until(lambda: s.officer.ask(f"suits/{s.reference}/timeline")["defendant_papers"],
                    lambda got: "改判我不承担保证责任" in str(got))
     check("the bank has the paper and a task", "party_paper" in s.officer_todo_codes()
           and course["papers"][0]["step"]["papers"][0]["href"], course)
@@ -224,7 +224,7 @@ def check_higher_court(s):
           == [shown, shown, hidden, hidden] and not s.pending_court_tasks(s.clerk)
           and judge.ask("appeals/find", {"q": "无此人"})["open"]["total"] == 0)
     check("the bank reads where it went",
-          until(lambda: ABOVE in str(s.officer.ask(f"suits/{s.reference}/course"))))
+          until(lambda: ABOVE in str(s.officer.ask(f"suits/{s.reference}/timeline"))))
     refuses("it is sent up once", s.try_add_docket_entry(s.clerk, "sent_up"), 409, "已报送")
     page, filing = judge.ask(s.case), s.case.replace("cases/", "filings/")
     check("the higher court is offered only its own steps",

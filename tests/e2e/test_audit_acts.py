@@ -154,7 +154,7 @@ def check_old_lines(chain, port, suit, check):
     chain.stop("bank")
     old = [{key: value for key, value in line.items() if key not in ("detail", "item", "suit")}
            for line in read_audit_entries(database)
-           if line.get("detail") or line.get("route") == "POST /api/filings/file"]
+           if line.get("detail") or line.get("route") == "POST /api/filings/site"]
     with open_sqlite(database) as db:
         n, previous, day = db.execute("SELECT max(id), hash, day FROM audit_line").fetchone()
         for line in old:
@@ -200,7 +200,7 @@ def main():
         desk.ask("yu", "draft", "--all")
         chain.wait_for_jobs()
         suits, returned = review(feng, bank, check)
-        assert not yu.must_send("filings/file", {"references": suits})["refused"]
+        assert not yu.must_send("filings/site", {"references": suits})["refused"]
         check("a batch filing names each suit", bank.objects(name="提交法院") == sorted(suits))
         told = until(lambda: filing_statuses(desk), lambda got: len(got) == len(suits))[suits[0]]
         assert courts.run_as_clerk(told["court"], "accept", suits[0])[0] == 0

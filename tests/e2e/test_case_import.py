@@ -300,13 +300,13 @@ def check_placeholders(life):
         case(314, **bare | {"法院": "澜屿县人民法院"}, 生效日="2019.8.8", 结案方式="调解",
              此后的加倍利息="不计"))
     for route in ("suits", "enforcement", "filings", "today?open=all", *(
-            f"suits/{dark}{part}" for part in ("", "/days", "/course", "/judged", "/motions"))):
+            f"suits/{dark}{part}" for part in ("", "/days", "/timeline", "/judged", "/motions"))):
         page = re.sub(OF_BALANCE, "", str(life.officer.ask(route)))
         shown = re.findall(".{60}(?:2019-09|2019年9月|day_unknown)", page)
         check(f"{route} shows no placeholder", not shown, shown)
     check("no page claims a day of payment, or that nobody was served",
           "核定时已无欠款" in str(life.officer.ask(f"suits/{paid}/judged"))
-          and "尚未送达" not in str(life.officer.ask(f"suits/{paid}/course")))
+          and "尚未送达" not in str(life.officer.ask(f"suits/{paid}/timeline")))
     period = "?from=2019-01-01&to=2019-12-31"
     total = life.reviewer.ask(f"reports/recoveries{period}")["total"]
     check("no report counts one", not total.get("filed") and not total.get("decided")

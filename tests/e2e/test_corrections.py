@@ -70,10 +70,8 @@ def check_overtaken_approval(desk, check, suit):
         status, said = desk.ask("yu", "file", suit.reference, *way)
         check(f"an approved one with the old name is not filed {way}",
               status == 1 and suit.borrower["name"] in said and "林晓岚" in said, said)
-    for route in ("filings/file", "filings/site"):
-        _, answer = desk.pages["yu"].ask("POST", route, {"references": [suit.reference]})
-        check(f"nor in a batch of {route}", not answer["filed"]
-              and "林晓岚" in answer["refused"][0]["why"], answer)
+    _, answer = desk.pages["yu"].ask("POST", "filings/site", {"references": [suit.reference]})
+    check("nor in a batch", not answer["filed"] and "林晓岚" in answer["refused"][0]["why"], answer)
     status, said = desk.ask("yu", "check", suit.reference)
     check("never says 「法院可以收件」: a name that was corrected since the draft",
           status == 1 and "林晓岚" in said and not desk.court.lines, said)

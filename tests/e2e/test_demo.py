@@ -222,7 +222,7 @@ def check_contested(check, folder, port):
     check("which does not make the books differ from the claim", balance["own"] == balance["ours"],
           balance)
     check_draft(check, judge, f"cases/ccb.sd/{suit}", contest)
-    until(lambda: officer.call("GET", f"suits/{suit}/course")[1].get("defendant_papers"),
+    until(lambda: officer.call("GET", f"suits/{suit}/timeline")[1].get("defendant_papers"),
           lambda arrived: arrived and len(arrived["papers"]) == 2)
     shown = phone.call("GET", f"suits/{suit}")[1]
     check("the guarantor can still answer at the court's page", shown["standing"]["may_answer"]

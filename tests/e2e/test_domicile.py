@@ -137,7 +137,7 @@ def check_answer_days(suit):
     usual, longer = last_day(suit.today, 15), last_day(suit.today, 30)
     suit.enter("served", party=suit.place, published_on=str(suit.today))
     check("the bank sees a running publication",
-          until(lambda: "公告中" in str(suit.officer.ask(f"suits/{suit.reference}/course"))))
+          until(lambda: "公告中" in str(suit.officer.ask(f"suits/{suit.reference}/timeline"))))
     for party in suit.at_court("/defendants")["parties"]:
         suit.enter("served", party=party["place"])
     assert until(lambda: suit.at_bank("answer") == [usual, usual]), suit.days()
@@ -165,7 +165,7 @@ def check_answer_days(suit):
 
 def check_late_answer(suit):
     def is_late():
-        papers = suit.officer.ask(f"suits/{suit.reference}/course").get("defendant_papers", {})
+        papers = suit.officer.ask(f"suits/{suit.reference}/timeline").get("defendant_papers", {})
         return [p["is_late"] for p in suit.defendant()["papers"] + papers.get("papers", [])]
     suit.enter_domicile("mainland")
     suit.wait(27)
@@ -239,7 +239,7 @@ def check_publication(suit):
           and suit.at_court()["decision"]["stage"] == "unserved" and not suit.at_bank("enforce"))
     check("a publication that ended too early is on the clerk's list",
           suit.clerk.call("GET", "cases")[1]["early_service"]["total"] == 1)
-    assert until(lambda: "刊登公告" in str(suit.officer.ask(f"suits/{suit.reference}/course"))
+    assert until(lambda: "刊登公告" in str(suit.officer.ask(f"suits/{suit.reference}/timeline"))
                  and not suit.at_bank("appeal"))
     suit.days({**by_hand, "on": str(decided), "served_by": "邮寄", "reason": "判决书落款日"})
     check("the court's publication overrules an earlier service by hand", until(

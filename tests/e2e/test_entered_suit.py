@@ -153,7 +153,7 @@ def check_page(w, case):
     page = w.yu.must_send(case.path)
     w.check("it has a page at once", page["state"] == "entered" and page["officer"]
             and len(page["suit"]["defendants"]) == 2, page)
-    for part in ("papers", "facts", "course", "motions"):
+    for part in ("papers", "facts", "timeline", "motions"):
         answer = w.yu.send(f"{case.path}/{part}")
         w.check(f"with its {part}", answer[0] == 200, answer)
     answer = w.yu.send(f"{case.path}/review", {"act": "drop", "version": 1, "reason": "不再起诉"})

@@ -58,11 +58,14 @@ class Portfolio(BankWithoutLoans):
                          {"act": "approve", "version": loan.version, "confirm": True})
 
     def file(self, loan):
+        """Returns the refusal, or "" if the suit is filed."""
         known = list(loan.records)
-        status, said = self.post("yu", f"suits/{loan.reference}/file", {"batch": ""})
-        if status < 300:
-            loan.filed_on = known
-        return status, said
+        status, said = self.post("yu", "filings/site", {"references": [loan.reference]})
+        assert status == 200, said
+        if said["refused"]:
+            return said["refused"][0]["why"]
+        loan.filed_on = known
+        return ""
 
     def draft(self, loans):
         decisions = dict.fromkeys(DECIDABLE, "已核对")
@@ -157,11 +160,10 @@ def hand_in(desk, loan, moment, pool):
     if moment == "approved":
         desk.repay(loan)
     coming = pool.submit(desk.repay, loan) if moment == "meanwhile" else None
-    if status < 300:
-        status, said = desk.file(loan)
+    refusal = desk.file(loan) if status < 300 else said["detail"]
     if coming:
         coming.result()
-    return said["detail"] if status >= 300 else ""
+    return refusal
 
 
 def settle(desk):
@@ -182,7 +184,7 @@ def check_arrivals(desk, check, by_moment):
     held = {reference for reference, f in settle(desk).items() if f["state"] == "held"}
     again = [x for x in refused if (refused[x] or x.reference in held)
              and x not in by_moment["today"]]
-    went = [desk.approve(loan)[0] < 300 and desk.file(loan)[0] < 300
+    went = [desk.approve(loan)[0] < 300 and not desk.file(loan)
             for loan, row in desk.draft(again) if row["outcome"] == "drafted"]
     check("drafted anew they go too", len(went) > len(again) // 2 and all(went), (again, went))
     early = [row["outcome"] for _, row in desk.draft(by_moment["today"])]
@@ -304,8 +306,9 @@ def draft_rated(desk, loan):
 
 def file_rated(desk, loan):
     """The penalty rate in the filing's elements, if its complaint prints it too."""
-    for status, said in (desk.approve(loan), desk.file(loan)):
-        assert status < 300, said
+    status, said = desk.approve(loan)
+    assert status < 300, said
+    assert not (refusal := desk.file(loan)), refusal
     desk.wait_for_filing_state(loan.reference, "filed")
     line = json.loads(desk.court.lines[loan.reference][0])
     text = "".join(filed_pdf_text(desk, documents_by_slot(line)["complaint"]).split())
@@ -349,7 +352,7 @@ def check_terms(desk, check, model):
         loan.version = 1
         assert desk.approve(loan)[0] < 300
     desk.court.faults = ["busy"] * 100
-    assert desk.file(loans[0])[0] < 300
+    assert not desk.file(loans[0])
     desk.wait_for_filing(loans[0].reference, lambda f: f["state"] == "ready" and f["sent_s"])
     desk.chain.stop("bank")
     path = Path(re.findall(r"(?m)^suits: *(.*)", desk.config.read_text("utf-8"))[0])

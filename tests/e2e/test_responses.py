@@ -61,7 +61,7 @@ class Suit:
         return self.judge.ask(f"{self.case}/defendants")["parties"][0]
 
     def papers(self):
-        course = self.officer.must_send(f"suits/{self.reference}/course")
+        course = self.officer.must_send(f"suits/{self.reference}/timeline")
         return course.get("defendant_papers", {}).get("papers", [])
 
     def responses(self):

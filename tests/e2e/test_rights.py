@@ -109,8 +109,8 @@ def check_filing(desk, check, loan):
     status, said = desk.file(loan)
     check("one that has ended since the approval stops the filing",
           status == 1 and "诉讼时效已于" in said and loan.reference not in desk.court.lines, said)
-    status, said = desk.pages["yu"].ask("POST", f"suits/{loan.reference}/file", {"batch": ""})
-    check("on the page too", status == 409 and "本案页面" in said["detail"], said)
+    _, said = desk.pages["yu"].ask("POST", "filings/site", {"references": [loan.reference]})
+    check("on the page too", not said["filed"] and "本案页面" in said["refused"][0]["why"], said)
     now = desk.now_of(loan)
     (demand,) = [d for d in now["demands"] if d["code"] == "limitation_over"]
     check("which offers a reason in the place of filing",

@@ -183,7 +183,7 @@ def check_attendance(s):
     check("a decided request reaches him and the bank, and nothing stands in the way",
           (decided["result"], decided["text"]) == ("refused", "无鉴定必要")
           and s.defendant_can_download(paper) and not obstacles() and until(
-              lambda: "申请鉴定：不准许" in str(s.officer.ask(f"suits/{s.reference}/course"))))
+              lambda: "申请鉴定：不准许" in str(s.officer.ask(f"suits/{s.reference}/timeline"))))
 
 
 def check_ends(s):

@@ -243,7 +243,7 @@ def check_replies(s, motion):
     until(s.is_refusal_told)
     check("a refusal releases nobody, and both the bank and the judge hear of it",
           s.panel()["parties"][1]["part"] == "joint" and "不同意调解方案" in s.tasks()
-          and until(lambda: "不愿再担保" in str(s.officer.must_send(f"{s.path}/course")))
+          and until(lambda: "不愿再担保" in str(s.officer.must_send(f"{s.path}/timeline")))
           and "不愿再担保" not in str(borrower.get("suit")) + str(borrower.get("others")))
     entered = {"act": "settlement_reply", "request": motion["reference"], "agrees": True,
                "is_in_court": True, "on": s.w.date_in_days(0)}

@@ -136,7 +136,7 @@ def check_discount(w, loan):
 def check_transit(w, loan):
     loan.act(w.officer, "propose", **loan.instalment_plan())
     loan.act(w.reviewer, "agree")
-    w.officer.call("POST", f"suits/{loan.suit}/file", {})
+    w.officer.call("POST", "filings/site", {"references": [loan.suit]})
     until(lambda: w.line.has_filing)
     status, refusal = loan.send(loan.phone, "agree")
     w.line.is_open.set()
@@ -176,7 +176,7 @@ def check_arrivals(w, loan, clerk):
     defendant = f"{case}/{clerk.ask(case)['parties'][0]['place']}"
 
     def newest():
-        papers = w.officer.ask(f"suits/{loan.suit}/course")["defendant_papers"]["papers"]
+        papers = w.officer.ask(f"suits/{loan.suit}/timeline")["defendant_papers"]["papers"]
         return next(paper for paper in papers if "补送存证证书" not in str(paper["step"]))
 
     def forward(**paper):

@@ -85,8 +85,8 @@ class Office:
         if borrower.clerk == "leaves it approved":
             return
         if status == 200:
-            status, _ = self.officer.send(f"suits/{reference}/file", {"act": "file"})
-        if status == 200:
+            status, answer = self.officer.send("filings/site", {"references": [reference]})
+        if status == 200 and answer["filed"]:
             self.filed.append(borrower)
         else:
             self.go_to_counter(borrower, self.today)

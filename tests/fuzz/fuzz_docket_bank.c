@@ -38,16 +38,12 @@ static void read_for_staff(const struct suit_as_filed *held, const struct docket
     require(deadline_rows_calculate(course, today, NULL, &rows) == GZ_OK);
 
     const struct loan_deadlines loan = {.today = today, .history = course};
-    DEFER(json_unref)
-    json_t *stages =
-        suit_progress_steps_json(&(struct suit_progress_inputs){.action_context = {.loan = &loan},
-                                                                .reference = "S",
-                                                                .court_record = held,
-                                                                .docket = *docket});
-    const char *stage;
-    json_t     *steps;
-    size_t      shown = 0;
-    json_object_foreach(stages, stage, steps) shown += json_array_size(steps);
+    const struct suit_progress_inputs in = {.action_context = {.loan = &loan}, .reference = "S", .court_record = held, .docket = *docket};
+    size_t shown = 0;
+    DOCKET_EACH(e, docket) {
+        DEFER(json_unref) json_t *step = suit_progress_step_json(&in, e);
+        shown += step != NULL && suit_progress_stage_of(&in, e) != NULL;
+    }
     require(shown == json_array_size(json_object_get(held->status.stored, "docket")));
 }
 

@@ -78,7 +78,7 @@ const needsPlace = ({ to = '' }) => !/\?(motion=|view=course)/.test(to)
 /** Every action that the routes of a case offer has a place on its page, which is open. */
 export const checkAllActionsPlaced = async (page, reference) => {
   const offered = []
-  for (const route of ['days', 'course', 'judged', 'memos', 'motions']) {
+  for (const route of ['days', 'timeline', 'judged', 'memos', 'motions']) {
     const ask = async (url) => (await fetch(url)).json()
     offered.push(...actionsIn(await page.evaluate(ask, `/api/suits/${reference}/${route}`)))
   }

@@ -15,7 +15,7 @@ from support.suits.served_suit import ServedSuit
 from support.waiting import until
 
 CONFIGS = {"bank": "bank/config.yaml", "court": "court-high/platform.yaml"}
-CASE_ROUTES = ["", "/papers", "/facts", "/days", "/course", "/motions", "/judged", "/timeline"]
+CASE_ROUTES = ["", "/papers", "/facts", "/days", "/motions", "/judged", "/timeline"]
 
 
 def connect_through(chain, name, host):

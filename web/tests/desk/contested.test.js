@@ -13,6 +13,7 @@ import { BANK, COURT, FOLDER, openPage, signIn, signInPhone } from '../world.js'
 import { callsOf } from './calls.js'
 import * as court from './contested_court.js'
 import { Loan, SCAN, approve, atStage, clerk as command, day, must, until } from './mending.js'
+import { fileSuit } from './mending.js'
 import { GUARANTEE, draftProved, feng, guaranteed, open, playRows, yu } from './rows.js'
 import { typedByUsers } from '../screen_text.js'
 
@@ -85,7 +86,7 @@ step('the bank sues borrower and guarantor, and is then killed', async () => {
   browser = yu.context().browser()
   await Promise.all([yu.close(), feng.close()])
   await approve(loan.reference)
-  await must('yu', `suits/${loan.reference}/file`, {})
+  await fileSuit(loan.reference)
   await atStage(loan.reference, 'review')
   command('accept', loan.reference)
   loan.number = await until(
@@ -383,7 +384,7 @@ step(
     await court.forwardAll(clerk, loan.reference)
     const officer = await callsOf('yu')
     await until(async () =>
-      JSON.stringify(await officer(`suits/${loan.reference}/course`)).includes('当事人提交证据'),
+      JSON.stringify(await officer(`suits/${loan.reference}/timeline`)).includes('当事人提交证据'),
     )
   },
 )

@@ -7,6 +7,7 @@ import { checkPage } from '../world.js'
 import { narrow } from './calls.js'
 import { playCourtSide } from './court_side.js'
 import { SCAN, act, approve, ask, at, atStage, clerk, day, fill } from './mending.js'
+import { fileSuit } from './mending.js'
 import { must, now, press, push, until } from './mending.js'
 import { goTo, playRows, yu } from './rows.js'
 
@@ -17,7 +18,7 @@ const loans = playRows([], ['one', 'two', 'three', 'four'], ({ one }) =>
 const register = async (loan) => {
   const { reference } = await must('yu', `suits/${loan.id}/draft`, {})
   await approve(reference)
-  await must('yu', `suits/${reference}/file`, {})
+  await fileSuit(reference)
   await atStage(reference, 'review')
   clerk('accept', reference)
   loan.reference = reference
@@ -58,7 +59,7 @@ test('the course comes first, with who was served and who was not', async () => 
   await checkPage(yu, 'course-folded')
   await showDetails(yu)
   assert.match(await stage('送达').innerText(), /林晓蓝\s+\S+未能送达/)
-  const { stages } = await must('yu', `suits/${two.reference}/course`)
+  const { course: stages } = await must('yu', `suits/${two.reference}/timeline`)
   assert.equal(stages.find(({ key }) => key === 'service').state, '已全部送达')
   assert.match(await stage('开庭').innerText(), /第三法庭[^]*09:00[^]*未指定出庭人员[^]*傅嘉懿/)
   await checkPage(yu, 'course')
@@ -152,7 +153,7 @@ soak('new evidence and a payment lead to the motions that tell the court', async
 soak('a case number that was entered by hand is shown and found', async () => {
   const { reference } = await must('yu', `suits/${loans.four.id}/draft`, {})
   await approve(reference)
-  await must('yu', `suits/${reference}/file`, {})
+  await fileSuit(reference)
   await atStage(reference, 'review')
   await goTo(yu, `/suits/${reference}`)
   await yu.getByText('法院审查中').waitFor()

@@ -7,6 +7,7 @@ import { test } from 'node:test'
 import { enterEvent, waitUnfolded } from '../case_page.js'
 import { BANK, FOLDER, checkPage, passwordOf } from '../world.js'
 import { SCAN, act, approve, ask, atStage, day, fill, must, now, press, until } from './mending.js'
+import { fileSuit, tryToFile } from './mending.js'
 import { GUARANTEE, feng, goTo, guaranteed, playRows, title, yu } from './rows.js'
 
 const loans = playRows([], ['waive', 'counter', 'again'], ({ waive, counter }) => {
@@ -134,7 +135,7 @@ test('a suit that was handed in at the counter is followed on paper', async () =
 
 test('a suit that came back is brought again, at the counter', async () => {
   const reference = await approved(loans.again)
-  await must('yu', `suits/${reference}/file`, {})
+  await fileSuit(reference)
   await atStage(reference, 'review')
   await goTo(feng, `/filings?case=${reference}`)
   await feng.getByRole('button', { name: '撤诉', exact: true }).click()
@@ -176,7 +177,7 @@ test('a suit that came back is brought again, at the counter', async () => {
   await waitUnfolded(row(yu, '诉讼时效'))
   await act(row(yu, '诉讼时效'), '已在窗口起诉', { 法院收件日: day(0), 证明材料: SCAN })
   await now(yu).waitFor({ state: 'detached' })
-  assert.match((await ask('yu', `suits/${second}/file`, {})).detail, /已在窗口提交法院/)
+  assert.match(await tryToFile(second), /已在窗口提交法院/)
   await yu.getByText('已提交法院', { exact: true }).waitFor()
   await until(async () => !(await isListed()), 'its leaving the suits to hand in')
 })

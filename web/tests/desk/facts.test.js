@@ -269,7 +269,7 @@ test('the court has all of it, also what is mended when it asks for a supplement
   }
   const handIn = async (suit) => {
     assert.equal((await approve(suit)).http, 200)
-    assert.equal((await yu(`suits/${reference}/file`, {})).http, 200)
+    assert.deepEqual((await yu('filings/site', { references: [reference] })).filed, [reference])
   }
   clerkOf(COUNTY, 'list')
   const clerk = await personAt(COURT, 'clerk-9922')

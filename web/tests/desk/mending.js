@@ -90,6 +90,10 @@ export const approve = async (reference) => {
   const { version } = await must('feng', `suits/${reference}`)
   await must('feng', `suits/${reference}/review`, { act: 'approve', version, confirm: true })
 }
+/** Files a suit as the page does. Returns the refusal, if there is one. */
+export const tryToFile = async (reference) =>
+  (await must('yu', 'filings/site', { references: [reference] })).refused[0]?.why
+export const fileSuit = async (reference) => assert.equal(await tryToFile(reference), undefined)
 export const atStage = (reference, stage) =>
   until(async () => (await ask('yu', `suits/${reference}`)).filed?.stage === stage, stage)
 

@@ -7,6 +7,7 @@ import { test } from 'node:test'
 import { bringIfAsked, keepDownload, leaseTask, stopUnsure } from '../robot.js'
 import { COURT, FOLDER, sendNow } from '../world.js'
 import { SCAN, act, approve, at, atStage, day, demand, fill } from './mending.js'
+import { fileSuit } from './mending.js'
 import { must, now, press, push, until } from './mending.js'
 import { GUARANTEE, KNOWN, callIn, collected, draft, draftButton, draftProved } from './rows.js'
 import { drafted, explain, feng, goTo, guaranteed, inCustomers, inLedger, mends } from './rows.js'
@@ -382,7 +383,7 @@ const handIn = async (loan) => {
 const filed = async (loan, stage = 'review') => {
   loan.reference = (await must('yu', `suits/${loan.id}/draft`, {})).reference
   await approve(loan.reference)
-  await must('yu', `suits/${loan.reference}/file`, {})
+  await fileSuit(loan.reference)
   await atStage(loan.reference, stage)
   return loan
 }

@@ -24,6 +24,7 @@ import {
   push,
   until,
 } from './mending.js'
+import { fileSuit, tryToFile } from './mending.js'
 import { GUARANTEE, KNOWN, attaches, callIn, draft, draftButton } from './rows.js'
 import { explain, feng, goTo, guaranteed, inCustomers, inLedger, mends } from './rows.js'
 import { mendsSettings, mendsThere, open, playRows, title, yu } from './rows.js'
@@ -31,7 +32,7 @@ import { mendsSettings, mendsThere, open, playRows, title, yu } from './rows.js'
 const file = async (loan) => {
   loan.reference = (await must('yu', `suits/${loan.id}/draft`, {})).reference
   await approve(loan.reference)
-  await must('yu', `suits/${loan.reference}/file`, {})
+  await fileSuit(loan.reference)
   await atStage(loan.reference, 'review')
 }
 
@@ -454,7 +455,7 @@ test('a court’s request is answered item by item, and the court has the answer
   await press(demand(yu, '没有签名或盖章'), '批准后盖章并重新提交')
   await draft(loan, '第 2 版待另一人复核')
   await approve(loan.reference)
-  const refusal = async () => (await ask('yu', `suits/${loan.reference}/file`, {})).detail
+  const refusal = () => tryToFile(loan.reference)
   assert.match(await refusal(), /尚未盖章/)
   assert.ok((await must('yu', `seals/${loan.reference}`)).is_required)
   for (const one of (await demandsOf(loan)).filter(({ answer }) => /^盖章/.test(answer?.did))) {

@@ -220,46 +220,7 @@ static enum gz_err get_withdrawal_motion_pdf(void *ctx, struct page_call *call, 
     return GZ_OK;
 }
 
-/* --- filing suits and closing their tasks ----------------------------------------------------- */
-
-/* Files one suit, and adds it to `filed` or `refused`. A refusal does not stop the other suits. */
-static enum gz_err file_one_suit(const struct suit_access_context *v, const struct page_call *call,
-                                 const char *reference, json_t *filed, json_t *refused)
-{
-    DEFER(buf_fini) struct buf why = {0};
-    enum gz_err                e = suit_check_access_by_reference(v, bytes_str(reference), &why);
-    if (e == GZ_OK)
-        e = suit_submit_to_court(v->l, v->who, bytes_str(reference),
-                                 command_request_string_field(call->body, "batch"), &why);
-    if (e == GZ_OK)
-        return json_array_append_new(filed, json_string(reference)) == 0 ? e : GZ_MEMORY;
-    audit_note_mark_last_object_refused(err_name(e));
-    if (why.n == 0) (void)buf_add_str(&why, error_text(e));
-    json_t *row = json_pack("{s:s, s:s%}", "reference", reference, "why", why.p, why.n);
-    return json_append(refused, row);
-}
-
-static enum gz_err post_file_suits_with_court(void *ctx, struct page_call *call, json_t **answer)
-{
-    struct litigation_pages_context *p = ctx;
-    const json_t                    *wanted = json_object_get(call->body, "references");
-    const size_t                     n = json_array_size(wanted);
-    DEFER(json_unref) json_t        *filed = json_array();
-    DEFER(json_unref) json_t        *refused = json_array();
-    DEFER(litigation_context_release) struct litigation_context *l = NULL;
-    TRY(require_court_filing_api_configured(p->site, &call->why));
-    TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
-    const struct suit_access_context v = {l, p->board, &call->who, &call->permit};
-    if (n == 0 || n > FILE_TOGETHER_MAX)
-        return refusef(&call->why, GZ_MALFORMED, "请选择 1 至 %d 件案件后提交", FILE_TOGETHER_MAX);
-    for (size_t i = 0; i < n; i++) {
-        const char *reference = json_string_value(json_array_get(wanted, i));
-        TRY(file_one_suit(&v, call, reference == NULL ? "" : reference, filed, refused));
-    }
-    if (json_array_size(filed) > 0) p->site->filed(p->site->ctx);
-    return json_assign_or_fail_if_null(answer,
-                                       json_pack("{s:O, s:O}", "filed", filed, "refused", refused));
-}
+/* --- closing a task of a filing --------------------------------------------------------------- */
 
 static enum gz_err post_mark_filing_task_done(void *ctx, struct page_call *call, json_t **answer)
 {
@@ -283,7 +244,6 @@ const struct page_route filing_batch_routes[] = {
     {"GET /api/filings/{reference}", get_filed_suit_detail},
     {"GET /api/filings/papers/{filing}/{number}", get_filing_document},
     {"GET /api/filings/{reference}/withdrawal", get_withdrawal_motion_pdf},
-    {"POST /api/filings/file", post_file_suits_with_court},
     {"POST /api/filings/done", post_mark_filing_task_done},
 };
 const size_t filing_batch_routes_n = COUNT_OF(filing_batch_routes);

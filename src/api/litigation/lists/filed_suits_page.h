@@ -1,11 +1,8 @@
-/* The API of the bank's page that files suits in batches and tracks them
+/* The API of the bank's page that tracks filed suits and their batches
  * (data/api/pages/bank/filings.json). */
 #pragma once
 #include "api/litigation/suit_list_page.h"
 #include "api/streamed_upload.h"
-
-/* The most suits filed in one request. */
-enum { FILE_TOGETHER_MAX = 1000 };
 
 /* A polling page sends the version tag (a hash, like an ETag) of the response that it shows, as the
  * query parameter `since`. page_request_is_polling_for_changes returns whether the request has such

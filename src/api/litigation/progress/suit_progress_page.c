@@ -85,8 +85,7 @@ static enum gz_err post_assign_hearing_attendee(void *ctx, struct page_call *cal
         TRY(buf_add_all(&message, "已指定", attendee.person,
                         other == NULL ? "出庭" : "出庭，但其"));
     if (other != NULL) TRY(hearing_describe_clash(&c.hearing, other, &message));
-    *answer =
-        json_pack("{s:s%+, s:b}", "says", message.p, message.n, "。", "has_clash", other != NULL);
+    *answer = json_pack("{s:s%+}", "says", message.p, message.n, "。");
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -209,21 +208,6 @@ static enum gz_err open_progress_view(const struct litigation_pages_context *p,
     return GZ_OK;
 }
 
-static enum gz_err get_suit_progress(void *ctx, struct page_call *call, json_t **answer)
-{
-    DEFER(progress_view_fini) struct progress_view v = {0};
-    struct suit_progress_request                  *c = &v.request;
-    struct case_status                             status;
-    json_t                                        *answered = NULL;
-    TRY(open_progress_view(ctx, call, http_query(call->request, "suit"), &v));
-    TRY(suit_stage_read(&c->loaded, c->reference, c->loan.history, c->loan.today, &status));
-    TRY(defendant_documents_json(c->l, &c->suit, &v.inputs, &answered));
-    *answer =
-        json_pack("{s:o, s:o, s:o*}", "stages", suit_progress_stages_json(&v.inputs), "progress",
-                  suit_stage_json(status.stage, status.detail), "defendant_papers", answered);
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
-}
-
 /* Adds what only a suit has: its stages, the defendants' papers and the events to expect. */
 static enum gz_err add_suit_to_timeline(struct progress_view *v, const struct page_call *call,
                                         json_t *page)
@@ -250,7 +234,6 @@ static enum gz_err get_timeline(void *ctx, struct page_call *call, json_t **answ
     TRY(loan_memos_read(c->l->bank, c->l->db, c->loan.facts.matter_id, &memos));
     if (loan_memos_are_masked_for(&call->who))
         TRY(loan_memos_mask(c->l->bank, c->l->db, c->loan.facts.matter_id, &memos));
-    v.inputs.is_for_timeline = true;
 
     const struct case_timeline_inputs in = {&v.inputs, &memos, c->l->db,
                                             suit_settings_payments_since(c->l->settings)};
@@ -270,7 +253,6 @@ static enum gz_err get_timeline(void *ctx, struct page_call *call, json_t **answ
 }
 
 const struct page_route progress_page_routes[] = {
-    {"GET /api/suits/{id}/course", get_suit_progress},
     {"GET /api/suits/{id}/timeline", get_timeline},
     {"GET /api/suits/{id}/hearing", get_hearing},
     {"POST /api/suits/{id}/hearing", post_assign_hearing_attendee},

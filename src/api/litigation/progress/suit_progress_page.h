@@ -1,8 +1,7 @@
 /* The API for a suit's progress at court (data/api/pages/bank/course.json). ID is a suit's
  * reference, or a loan's ID together with the parameter `suit`.
  *
- * GET suits/ID/course: the suit's stages, newest first
- * GET suits/ID/timeline: what the case's page shows of them, and of its money and memos
+ * GET suits/ID/timeline: the suit's stages and events, its money and its memos
  * GET suits/ID/hearing: the next hearing, with the action that assigns an attendee
  * POST suits/ID/hearing {"who"}: assigns the attendee
  * GET hearings: all upcoming hearings

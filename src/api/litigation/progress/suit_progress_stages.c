@@ -292,7 +292,7 @@ static void fill_preservation_stage(struct suit_stage_builder *g)
                                         is_over ? "bad" : NULL);
     }
     const bool have_all_lapsed = first == NULL && json_array_size(g->facts) > 0;
-    if (have_all_lapsed && g->source->is_for_timeline) set_stage_state(g, "bad", "保全已失效", "");
+    if (have_all_lapsed) set_stage_state(g, "bad", "保全已失效", "");
     if (first == NULL) return;
     if (needless_freezes_include(first)) return set_stage_state(g, "warn", "待申请解除保全", "");
     const bool is_near = first->level != DEADLINE_QUIET;
@@ -377,14 +377,11 @@ static void fill_suit_ended_stage(struct suit_stage_builder *g)
 }
 
 /* The stages of a suit, each with the function that sets its displayed status. Judgment, appeal and
- * enforcement have no function here, because the page of a decided suit computes their status. */
+ * enforcement are not here, because the page of a decided suit computes their status. */
 static const struct {
     const char *key, *name;
     void (*compose)(struct suit_stage_builder *g);
 } progress_stages[] = {
-    {"enforcement", "执行", NULL},
-    {"appeal", "上诉", NULL},
-    {"judgment", "裁判", NULL},
     {"ended", "撤诉、驳回", fill_suit_ended_stage},
     {"hearing", "开庭", fill_hearing_stage},
     {"preservation", "保全", fill_preservation_stage},
@@ -395,25 +392,18 @@ static const struct {
 
 json_t *suit_progress_stages_json(const struct suit_progress_inputs *s)
 {
-    DEFER(json_unref) json_t  *steps = s->is_for_timeline ? NULL : suit_progress_steps_json(s);
     const struct loan_history *history = s->action_context.loan->history;
     json_t                    *list = json_array();
     for (size_t i = 0; i < COUNT_OF(progress_stages); i++) {
-        json_t                   *own = json_object_get(steps, progress_stages[i].key);
         struct suit_stage_builder g = {s, history,
                                        loan_history_suit_by_reference(history, s->reference),
                                        .facts = json_array(), .actions = json_array()};
         DEFER(json_unref)
         json_t *shown = g.json =
             JSON_OBJECT_OF(PUT("key", progress_stages[i].key), PUT("name", progress_stages[i].name),
-                           PUT("facts", g.facts), PUT("acts", g.actions),
-                           PUT("steps", own == NULL ? json_array() : json_incref(own)));
+                           PUT("facts", g.facts), PUT("acts", g.actions));
         if (shown == NULL) continue;
-        if (progress_stages[i].compose != NULL) progress_stages[i].compose(&g);
-        const json_t *newest = json_array_get(own, 0);
-        if (!g.has_state && newest != NULL)
-            set_stage_state(&g, "wait", json_member_str(newest, "what"),
-                            json_member_str(newest, "on"));
+        progress_stages[i].compose(&g);
         if (g.has_state) json_array_append(list, shown);
     }
     return list;

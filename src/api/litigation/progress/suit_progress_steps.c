@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "api/litigation/progress/deadline_view.h"
 #include "app/docket_text.h"
 #include "app/litigation/filing/filing_encryption.h"
 #include "app/litigation/history/suit_judgment_state.h"
@@ -10,7 +9,6 @@
 #include "app/litigation/history/suit_progress.h"
 #include "app/operative_part_json.h"
 #include "base/beijing.h"
-#include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_type_conversions.h"
 #include "litigation/suit_field_schema.h"
@@ -44,19 +42,6 @@ const char *suit_progress_stage_of_code(const char *code)
         if (spaced_list_contains_word(bytes_str(staged_codes[i].codes), bytes_str(code)))
             return staged_codes[i].stage;
     return "filing";
-}
-
-/* Inserts a step into its stage's list, which is sorted newest first. Among steps of the same day,
- * the new one goes first. Takes ownership of `step`. */
-static void insert_step_by_date(json_t *stages, const char *stage, json_t *step)
-{
-    if (json_object_get(stages, stage) == NULL) json_object_set_new(stages, stage, json_array());
-    json_t *steps = json_object_get(stages, stage);
-    size_t  at = 0;
-    while (at < json_array_size(steps) && strcmp(json_member_str(json_array_get(steps, at), "on"),
-                                                 json_member_str(step, "on")) > 0)
-        at++;
-    json_array_insert_new(steps, at, step);
 }
 
 const char *docket_entry_party_key(const struct suit_progress_inputs *s,
@@ -162,41 +147,4 @@ json_t *suit_progress_step_json(const struct suit_progress_inputs *s,
 json_t *suit_progress_step_key_json(const struct docket_entry *entry)
 {
     return json_sprintf("docket-%zu", entry->index);
-}
-
-static void add_manual_event_to_suit_steps(const struct suit_progress_inputs *s,
-                                           const struct manual_entry *entry, json_t *stages)
-{
-    DEFER(wiped_buf_fini) struct buf description = {0};
-    const struct loan_deadlines     *loan = s->action_context.loan;
-    const bool                       is_waiver = entry->kind == EVENT_WAIVED;
-    if (strcmp(entry->suit, s->reference) != 0 || entry->state != ENTERED_IN_FORCE ||
-        entry->kind == EVENT_ASKED || entry->review == REVIEW_PREFERS_MANUAL_ENTRY ||
-        entry->review == REVIEW_VERIFIED)
-        return;
-    const char *code = is_waiver ? entry->code : entry->form->event;
-    json_t     *papers = json_array();
-    (void)(manual_entry_describe_fields(loan->history, entry, &description) == GZ_OK);
-    if (entry->scan_record[0] != 0)
-        json_array_append_new(papers,
-                              json_pack("{s:s, s:o}", "name", "证明材料", "href",
-                                        json_sprintf("/api/suits/%s/evidence/%s",
-                                                     loan->facts.matter, entry->scan_record)));
-    json_t *step =
-        json_pack("{s:s, s:o, s:s, s:o, s:b}", "on", iso_date_text_of(entry->on).text, "what",
-                  manual_entry_title_json(entry), "says", "", "papers", papers, "is_entered", 1);
-    json_member_set(step, "says", is_waiver ? bytes_str(entry->reason) : buf_bytes(&description));
-    insert_step_by_date(stages, suit_progress_stage_of_code(code), json_incref(step));
-    if (entry->on.year == 0) json_object_del(step, "on");
-    json_decref(step);
-}
-
-json_t *suit_progress_steps_json(const struct suit_progress_inputs *s)
-{
-    json_t *stages = json_object();
-    DOCKET_EACH(e, &s->docket)
-        insert_step_by_date(stages, suit_progress_stage_of(s, e), suit_progress_step_json(s, e));
-    POOL_EACH(entry, s->action_context.loan->manual_entries)
-        add_manual_event_to_suit_steps(s, entry, stages);
-    return stages;
 }

@@ -21,14 +21,10 @@ struct suit_progress_inputs {
     /* The loaded data of the suit's next hearing; NULL if there is none. */
     const struct suit_progress_request *next_hearing;
     const struct hearing_goer *attendee; /* The hearing's attendee, even if the hearing is past. */
-    bool is_for_timeline; /* The timeline has the steps, so the stages leave them out. */
 };
 
-/* Returns a new JSON object that maps each stage of the suit to its steps, newest first (schema
- * CourseStep in data/api/pages/bank/course.json). */
-json_t     *suit_progress_steps_json(const struct suit_progress_inputs *s);
-/* Encodes one docket entry as a step of the suit's progress (API schema CourseStep), as a new
- * reference. */
+/* Encodes one docket entry as a step of the suit's progress (CourseStep in
+ * data/api/pages/bank/course.json), as a new reference. */
 json_t     *suit_progress_step_json(const struct suit_progress_inputs *s,
                                     const struct docket_entry         *entry);
 /* Returns a new string that tells the entry from the suit's other steps. */

@@ -245,16 +245,6 @@ static enum gz_err precheck_suit_at_court(struct suit_page_request *c, json_t **
                                   &c->page->why);
 }
 
-static enum gz_err file_suit(struct suit_page_request *c, json_t **answer)
-{
-    (void)answer;
-    TRY(require_court_connection(c));
-    TRY(suit_submit_to_court(c->l, &c->page->who, bytes_str(c->view.row.reference),
-                             (struct bytes){0}, &c->page->why));
-    c->site->filed(c->site->ctx);
-    return GZ_OK;
-}
-
 static void suit_page_request_fini(struct suit_page_request *c)
 {
     suit_view_fini(&c->view);
@@ -347,11 +337,6 @@ static enum gz_err post_precheck_at_court(void *ctx, struct page_call *call, jso
     return load_suit_and_run_operation(ctx, call, precheck_suit_at_court, SUIT_IS_REQUIRED, answer);
 }
 
-static enum gz_err post_file_suit(void *ctx, struct page_call *call, json_t **answer)
-{
-    return load_suit_and_run_operation(ctx, call, file_suit, SUIT_IS_REQUIRED, answer);
-}
-
 const struct page_route suit_page_routes[] = {
     {"GET /api/suits/{id}", get_suit},
     {"GET /api/suits/{id}/papers", get_suit_documents},
@@ -366,6 +351,5 @@ const struct page_route suit_page_routes[] = {
     {"POST /api/suits/{id}/answers", post_response_to_problem_in_suit_draft},
     {"POST /api/suits/{id}/review", post_review_decision},
     {"POST /api/suits/{id}/check", post_precheck_at_court},
-    {"POST /api/suits/{id}/file", post_file_suit},
 };
 const size_t suit_page_routes_n = COUNT_OF(suit_page_routes);

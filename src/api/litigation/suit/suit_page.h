@@ -13,8 +13,7 @@
  * POST suits/ID/draft {"answers","decisions"}: drafts again, with the staff's answers
  * POST suits/ID/answers: responds to a problem that holds up the draft (now.json)
  * POST suits/ID/review {"act","version","confirm","reason"}
- * POST suits/ID/check: has the court validate the suit without filing it
- * POST suits/ID/file: files the suit */
+ * POST suits/ID/check: has the court validate the suit without filing it */
 #pragma once
 #include "api/litigation/suit_commands.h"
 #include "api/page_site.h"

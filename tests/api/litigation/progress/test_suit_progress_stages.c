@@ -9,7 +9,8 @@
 static const struct hearing_goer nobody;
 
 /* docket: its entries, or NULL. The plaintiff has the place 1, 林晓岚 2 and 周建 3. */
-static json_t *stages_of(const struct desk *d, const struct account *who, const char *docket)
+static json_t *view_of(const struct desk *d, const struct account *who, const char *docket,
+ json_t *(*view)(const struct suit_progress_inputs *))
 {
     char text[1024];
     (void)snprintf(text, sizeof text,
@@ -20,13 +21,30 @@ static json_t *stages_of(const struct desk *d, const struct account *who, const 
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
     DEFER(suit_as_filed_fini) struct suit_as_filed   court_has = {0};
     assert_ok(held_of_json(held, &court_has));
-    return suit_progress_stages_json(
+    return view(
         &(struct suit_progress_inputs){.action_context = {&days, who, NULL},
                                        .reference = d->suit,
                                        .court_record = docket == NULL ? NULL : &court_has,
                                        .docket = court_has.status.progress.docket,
                                        .document_numbers = papers,
                                        .attendee = &nobody});
+}
+
+static json_t *stages_of(const struct desk *d, const struct account *who, const char *docket)
+{
+    return view_of(d, who, docket, suit_progress_stages_json);
+}
+
+/* The docket's steps under the keys of their stages, the last entry first. */
+static json_t *steps_by_stage(const struct suit_progress_inputs *s)
+{
+    json_t *stages = json_object();
+    DOCKET_EACH(e, &s->docket) {
+        const char *key = suit_progress_stage_of(s, e);
+        if (json_object_get(stages, key) == NULL) json_object_set_new(stages, key, json_array());
+        json_array_insert_new(json_object_get(stages, key), 0, suit_progress_step_json(s, e));
+    }
+    return stages;
 }
 
 /* These members of each, a line for each. */
@@ -148,8 +166,9 @@ static void a_failed_service_leads_to_the_address_until_he_is_served(void **stat
     DEFER(json_unref) json_t *failed = stages_of(&d, &d.officer, FAILED("'party':3,"));
     assert_string_equal(lines_of(part_of_stage(failed, "service", "facts"), "name", "says", "tone"),
                         "林晓岚|3月9日送达，答辩期至3月24日|\n周建|3月8日未能送达|bad\n");
-    assert_string_equal(lines_of(part_of_stage(failed, "service", "steps"), "on", "what", ""),
-                        "2026-03-09|起诉状送达被告|\n2026-03-08|未能送达|\n");
+    DEFER(json_unref) json_t *steps = view_of(&d, &d.officer, FAILED("'party':3,"), steps_by_stage);
+    assert_string_equal(lines_of(json_object_get(steps, "service"), "on", "what", ""),
+                        "2026-03-08|未能送达|\n");
     const char *links = lines_of(part_of_stage(failed, "service", "acts"), "to", "", "");
     assert_true(strstr(links, "?view=parties") != NULL && strstr(links, "?motion=amendment"));
 
@@ -167,20 +186,20 @@ static void steps_have_their_own_day_and_the_court_s_papers(void **state)
 {
     struct desk d = registered_desk(state);
     DEFER(json_unref)
-    json_t *stages = stages_of(
+    json_t *stages = view_of(
         &d, &d.officer,
         "{'code':'hearing','at':'2026-03-05T10:00:00+08:00','when':'2026-03-10'},"
         "{'code':'hearing','at':'2026-03-11T10:00:00+08:00','when':'2026-03-25'},"
         "{'code':'hearing','at':'2026-03-15T10:00:00+08:00','when':'2026-04-01T01:30:00Z',"
         "'files':[{'name':'传票.pdf','sm3':'aa'},{'name':'须知.pdf','sm3':'bb'}]},"
-        "{'code':'new_code','at':'2026-03-16T10:00:00+08:00'},{}");
-    const json_t *steps = part_of_stage(stages, "hearing", "steps");
+        "{'code':'new_code','at':'2026-03-16T10:00:00+08:00'},{}", steps_by_stage);
+    const json_t *steps = json_object_get(stages, "hearing");
     const json_t *papers = json_object_get(json_array_get(steps, 0), "papers");
     assert_string_equal(
         lines_of(steps, "on", "hour", "what"),
         "2026-04-01|09:30|排定开庭\n2026-03-25||原定开庭（已改期）\n2026-03-10||排定开庭\n");
     assert_non_null(strstr(lines_of(papers, "href", "name", ""), "/2|传票.pdf|\n|须知.pdf|\n"));
-    assert_non_null(strstr(lines_of(part_of_stage(stages, "filing", "steps"), "on", "what", ""),
+    assert_non_null(strstr(lines_of(json_object_get(stages, "filing"), "on", "what", ""),
                            "2026-03-16|new_code|\n"));
 }
 
@@ -189,15 +208,15 @@ static void a_service_that_overtook_its_judgment_stands_under_the_judgment(void 
     struct desk d = registered_desk(state);
     desk_enter(&d, "decided", "2026-03-17", "");
     DEFER(json_unref)
-    json_t *stages = stages_of(
+    json_t *stages = view_of(
         &d, &d.officer,
         "{'code':'jurisdiction_decided','at':'2026-03-10T10:00:00+08:00','result':'rejected'},"
         "{'code':'jurisdiction_ruled','at':'2026-03-18T10:00:00+08:00','party':2},"
         "{'code':'decision','at':'2026-03-19T10:00:00+08:00','when':'2026-03-17',"
-        "'result':'judgment'}");
-    assert_non_null(strstr(lines_of(part_of_stage(stages, "judgment", "steps"), "on", "what", ""),
+        "'result':'judgment'}", steps_by_stage);
+    assert_non_null(strstr(lines_of(json_object_get(stages, "judgment"), "on", "what", ""),
                            "2026-03-18|"));
-    assert_null(strstr(lines_of(part_of_stage(stages, "service", "steps"), "on", "what", ""),
+    assert_null(strstr(lines_of(json_object_get(stages, "service"), "on", "what", ""),
                        "2026-03-18|"));
 }
 

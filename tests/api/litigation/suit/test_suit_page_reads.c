@@ -65,7 +65,6 @@ static void the_other_routes_read_it_once(void **state)
         const struct page_route *routes;
         void                    *ctx;
     } all[] = {
-        {"GET /api/suits/{id}/course", progress_page_routes, &page},
         {"GET /api/suits/{id}/timeline", progress_page_routes, &page},
         {"GET /api/suits/{id}/days", deadline_page_routes, &page},
         {"GET /api/suits/{id}/judged", decided_suit_page_routes, &page},
