@@ -207,7 +207,6 @@ static json_t *file_list_item_json(const struct case_dossier *c, const struct ca
     const struct case_file_item_row *r = &item->row;
     return JSON_OBJECT_OF(
         PUT("number", json_integer(r->number)), PUT("name", item->name), PUT("slot", r->slot),
-        PUT("slot_label", case_dossier_file_type_label(c, r->slot)),
         PUT("submitter", case_dossier_submitter_name(c, r->submitter_position)),
         PUT("size", r->file.size), PUT("sm3", r->file.sm3), PUT("is_restricted", r->is_restricted),
         PUT("is_struck", r->is_struck_out),

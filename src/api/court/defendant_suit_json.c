@@ -9,7 +9,6 @@
 #include "app/court/pleaded_facts.h"
 #include "app/court/filing_json_helpers.h"
 #include "app/court/party/party_litigation_agent.h"
-#include "app/court/party/defendant_document_draft.h"
 #include "app/court/party/defendant_document_files.h"
 #include "app/court/party/rulings_for_defendant.h"
 #include "app/court/party/documents_open_to_defendant.h"
@@ -358,14 +357,13 @@ static enum gz_err suit_details_for_served_defendant_json(const struct case_with
                                                           const struct case_defendant       *d,
                                                           const json_t *rules, json_t **out)
 {
-    DEFER(json_unref) json_t *draft = NULL, *defendants = json_array(), *agents = json_array();
+    DEFER(json_unref) json_t *defendants = json_array(), *agents = json_array();
     const struct filed_suit_defendant_view filed = case_data_for_defence_form(c, d->position);
     struct defendant_deadlines             days = {0};
     DEFER(served_decision_terms_fini) struct served_decision_terms orders = {0};
     DEFER(json_unref) json_t *records = NULL, *evidence = json_array();
     TRY(suit_repayment_review_json(&c->decoded, &records));
     TRY(list_plaintiff_evidence(c, d, evidence));
-    TRY(defendant_draft_read(c, d->position, &draft));
     TRY(read_served_decision_terms(c, d, &orders));
     TRY(compute_party_deadlines(c, d, &orders, &days));
     for (size_t i = 0; i < c->defendants_n; i++)
@@ -388,7 +386,7 @@ static enum gz_err suit_details_for_served_defendant_json(const struct case_with
         PUT_IF_ANY("challenge", party_jurisdiction_challenge_state(c, d)),
         PUT("documents", served_documents_json(c, d, json_object_get(rules, "labels"))),
         PUT("evidence", json_incref(evidence)), PUT("papers", d->papers_n),
-        PUT("has_draft", (bool)(json_object_size(draft) > 0)), PUT("agents", json_incref(agents)),
+        PUT("agents", json_incref(agents)),
         PUT("file_bytes", json_integer(PARTY_FILE_MAX)),
         PUT("contact", filed_suit_defendant_contact_json(&filed)),
         PUT("records", json_incref(records)));

@@ -160,9 +160,8 @@ static enum gz_err add_file_format_details(const struct mapping *m, const char *
     if (m == NULL) return GZ_OK;
     const char *text = m->charset == CHARSET_UTF8 ? "UTF-8" : "GB 18030";
     DEFER(json_unref)
-    json_t *facts = json_pack("{s:s%, s:s, s:b}", "source", m->source.p, m->source.n, "charset",
-                              is_xlsx_file_name(name) ? "Excel 工作簿" : text, "can_mend",
-                              m->format != ROWS_XML);
+    json_t *facts = json_pack("{s:s%, s:s}", "source", m->source.p, m->source.n, "charset",
+                              is_xlsx_file_name(name) ? "Excel 工作簿" : text);
     return facts != NULL && json_object_update(answer, facts) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

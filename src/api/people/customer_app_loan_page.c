@@ -134,12 +134,11 @@ static json_t *loan_contract_json(const struct customer_loan_with_suit *p)
 {
     const struct loan_facts     *f = &p->facts;
     const struct voucher_record *r = loan_first_contract(f);
-    return json_pack("{s:o, s:o, s:o, s:o, s:o}", "record",
+    return json_pack("{s:o, s:o, s:o, s:o}", "record",
                      json_of_bytes_or_null(loan_paper_of_contract(f)->id), "number",
                      json_of_bytes_or_null(loan_field_value(f, r, "contract_no")), "rate",
                      json_of_bytes_or_null(loan_field_value(f, r, "rate")), "branch",
-                     json_of_bytes_or_null(loan_field_value(f, r, "sub_branch")), "account_tail",
-                     json_of_bytes_or_null(repayment_account_last_digits(f, &p->customer)));
+                     json_of_bytes_or_null(loan_field_value(f, r, "sub_branch")));
 }
 
 enum gz_err customer_app_get_loan(void *site, struct page_call *call, json_t **answer)

@@ -70,9 +70,8 @@ struct robot_overview_totals {
      * loan. */
     int64_t               task_group_id;
     enum task_group_state group_state;
-    /* For the tasks finished today: their number, the minutes that a person would have needed, and
-     * the milliseconds that the robots took. */
-    int64_t               done_today, manual_minutes_saved, robot_ms;
+    /* For the tasks finished today: their number, and the minutes that a person would have needed. */
+    int64_t               done_today, manual_minutes_saved;
 };
 static void robot_overview_totals_fini(struct robot_overview_totals *x)
 {
@@ -168,7 +167,6 @@ static void count_task_ended_today(struct robot_overview_totals     *x,
     add_to_json_counter(robot, "minutes", minutes);
     x->done_today++;
     x->manual_minutes_saved += minutes;
-    x->robot_ms += h->ended_ms - h->begun_ms;
 }
 
 static void add_task_group_to_state_counts(struct robot_overview_totals *x)
@@ -313,8 +311,7 @@ enum gz_err robot_work_overview_json(struct robot_page_request *v, json_t **out)
         PUT("held", json_incref(held)), PUT("robots", robot_status_list_json(&x)),
         PUT("counts", task_group_counts_by_state_json(&x)),
         PUT("today",
-            JSON_OBJECT_OF(PUT("done", x.done_today), PUT("minutes", x.manual_minutes_saved),
-                           PUT("robot_ms", x.robot_ms))));
+            JSON_OBJECT_OF(PUT("done", x.done_today), PUT("minutes", x.manual_minutes_saved))));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 

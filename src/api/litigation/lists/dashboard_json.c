@@ -121,8 +121,7 @@ static bool is_approval_todo_other_than_draft_review(const struct todo_item *d)
            (d->is_for_whole_role || d->next_step == todo_next_step_by_id(NEXT_CONFIRM_WAIVER));
 }
 
-/* Returns the badge numbers of the navigation menu: how many cases await action on each page. The
- * field "is_hot" is true if a legal right or money is at stake. */
+/* Returns the badge numbers of the navigation menu: how many cases await action on each page. */
 static json_t *menu_counters_json(const struct dashboard_totals *today)
 {
     const struct daily_todo_list *l = &today->tasks;
@@ -138,7 +137,6 @@ static json_t *menu_counters_json(const struct dashboard_totals *today)
         settlements += d->group != TODOS_PROCEDURE;
     }
     json_int_t papers = 0, filings = 0, reviews = 0;
-    bool       is_hot = false;
     for (size_t i = 0; i < l->n; i++) {
         const struct daily_todo_group *t = &l->tasks[i];
         if (t->kind == DAY_APPROVE || t->kind == DAY_MOTION_REVIEW)
@@ -151,11 +149,10 @@ static json_t *menu_counters_json(const struct dashboard_totals *today)
             continue; /* These kinds of tasks have their own menu counter or page, so they are not
                          counted here. */
         *(is_suit_drafting_task(t->kind) ? &papers : &filings) += (json_int_t)t->tasks_n;
-        is_hot = is_hot || t->kind < DAY_APPROVE;
     }
-    return json_pack("{s:I, s:I, s:I, s:I, s:I, s:b, s:I, s:I}", "decisions", decisions,
+    return json_pack("{s:I, s:I, s:I, s:I, s:I, s:I, s:I}", "decisions", decisions,
                      "worklists", worklists, "suits", papers, "filings", filings, "reviews",
-                     reviews, "is_hot", is_hot, "settlements", settlements, "waiting_cases",
+                     reviews, "settlements", settlements, "waiting_cases",
                      (json_int_t)today->waiting_cases);
 }
 

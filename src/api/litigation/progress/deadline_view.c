@@ -40,9 +40,7 @@ static json_t *deadline_row_json(const struct loan_history *history, const struc
         PUT("provisional", row->is_provisional), PUT("kind", wording->label),
         PUT("todo", deadline_todo_text(history, row)), PUT("loss", wording->consequence),
         PUT("law", wording->legal_source), PUT_IF(has_party, "party_name", row->party_name),
-        PUT_IF(row->asset_name[0] != 0, "thing_name", row->asset_name),
         PUT("says", buf_bytes(&description)),
-        PUT_IF(row->asset_suit[0] != 0, "thing_suit", row->asset_suit),
         PUT_IF(row->rests_until.year != 0, "rests_until", row->rests_until),
         PUT_IF(row->waits_for_review, "waits_for_review", json_true()),
         PUT_IF(has_suit, "suit_name", suit_case_number_or_reference(history, row->suit)));
