@@ -81,8 +81,7 @@ struct rate_limited_sign_in sign_in_limiter_classify_attempt(enum route_listener
 
 /* --- error replies to refused sign-in attempts ------------------------------------------------ */
 
-static enum gz_err refuse_sign_in(struct http_reply *reply, int64_t wait_s,
-                                  const struct buf *why)
+static enum gz_err refuse_sign_in(struct http_reply *reply, int64_t wait_s, const struct buf *why)
 {
     TRY(page_write_problem(reply, 429, "limit", buf_bytes(why), NULL));
     reply->retry_after_s = (unsigned)wait_s;

@@ -137,18 +137,6 @@ enum gz_err sdf_key_decode(struct bytes text, const char *path, struct sdf_key *
     return read_device_rows(c, "password_file", out, why);
 }
 
-/* A row with its default is left out, because release 0.2.2568 refuses rows that it does not know.
- */
-static enum gz_err add_newer_rows(const struct sdf_key *k, struct buf *text)
-{
-    char timeout[32], tries[16];
-    (void)snprintf(timeout, sizeof timeout, "%lldms", (long long)k->timeout_ms);
-    (void)snprintf(tries, sizeof tries, "%u", k->login_tries);
-    if (strcmp(timeout, DEFAULT_TIMEOUT) != 0) TRY(buf_addf(text, "\ntimeout: %s", timeout));
-    if (strcmp(tries, DEFAULT_LOGIN_TRIES) != 0) TRY(buf_addf(text, "\nlogin_tries: %s", tries));
-    return GZ_OK;
-}
-
 enum gz_err sdf_key_write(const struct sdf_key *k, struct sdf_value value, const char *path)
 {
     DEFER(buf_fini) struct buf text = {0};
@@ -159,7 +147,8 @@ enum gz_err sdf_key_write(const struct sdf_key *k, struct sdf_value value, const
     TRY(json_add_string(bytes_str(k->library), &text));
     TRY(buf_add_str(&text, "\npassword_file: "));
     TRY(json_add_string(bytes_str(k->password_file), &text));
-    TRY(add_newer_rows(k, &text));
+    TRY(buf_addf(&text, "\ntimeout: %lldms\nlogin_tries: %u", (long long)k->timeout_ms,
+                 k->login_tries));
     TRY(buf_addf(&text, "\nsessions: %u\nlayout: %s\nindex: %u\n%s: \"%s\"\n", k->sessions,
                  k->is_compact ? "compact" : "standard", k->index, value.name, hex));
     return file_create(path, buf_bytes(&text), 0600);

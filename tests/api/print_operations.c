@@ -32,9 +32,8 @@ static void print_route(const struct route *route)
     static const char *const doors[] = {"bank",         "phone",        "court",  "open",
                                         "push",         "calls",        "filing", "bank socket",
                                         "court socket", "robot socket", "party",  "tickets"};
-    static const char *const asks[] = {[ASKS_ROLE] = "role",
-                                       [ASKS_ROLE_WORDS] = "role, words",
-                                       [ASKS_NOTHING] = "nothing"};
+    static const char *const asks[] = {
+        [ASKS_ROLE] = "role", [ASKS_ROLE_WORDS] = "role, words", [ASKS_NOTHING] = "nothing"};
     assert(route->doors >> COUNT_OF(doors) == 0);
     for (size_t i = 0; i < COUNT_OF(doors); i++)
         if ((route->doors >> i & 1U) != 0)

@@ -140,7 +140,8 @@ def check_running_bank(chain, device):
 def check_late_logins(chain, device):
     folder = chain.chain / "bank"
     for path in folder.glob("*master.key"):
-        path.write_text(path.read_text().replace("sessions: 8", "sessions: 1") + "timeout: 1s\n")
+        path.write_text(path.read_text().replace("sessions: 8", "sessions: 1")
+                        .replace("timeout: 5000ms", "timeout: 1s"))
     device.describe(timeout="1s", sessions=1)
     device.password_file.touch()
     with device.having("login_ms", 3000):

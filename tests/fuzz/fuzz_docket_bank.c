@@ -37,9 +37,12 @@ static void read_for_staff(const struct suit_as_filed *held, const struct docket
     require(course != NULL && docket_events_add_for_suit(held, VIEWPOINT_OF_BANK, course) == GZ_OK);
     require(deadline_rows_calculate(course, today, NULL, &rows) == GZ_OK);
 
-    const struct loan_deadlines loan = {.today = today, .history = course};
-    const struct suit_progress_inputs in = {.action_context = {.loan = &loan}, .reference = "S", .court_record = held, .docket = *docket};
-    size_t shown = 0;
+    const struct loan_deadlines       loan = {.today = today, .history = course};
+    const struct suit_progress_inputs in = {.action_context = {.loan = &loan},
+                                            .reference = "S",
+                                            .court_record = held,
+                                            .docket = *docket};
+    size_t                            shown = 0;
     DOCKET_EACH(e, docket) {
         DEFER(json_unref) json_t *step = suit_progress_step_json(&in, e);
         shown += step != NULL && suit_progress_stage_of(&in, e) != NULL;

@@ -357,7 +357,7 @@ static enum gz_err suit_details_for_served_defendant_json(const struct case_with
                                                           const struct case_defendant       *d,
                                                           const json_t *rules, json_t **out)
 {
-    DEFER(json_unref) json_t *defendants = json_array(), *agents = json_array();
+    DEFER(json_unref) json_t              *defendants = json_array(), *agents = json_array();
     const struct filed_suit_defendant_view filed = case_data_for_defence_form(c, d->position);
     struct defendant_deadlines             days = {0};
     DEFER(served_decision_terms_fini) struct served_decision_terms orders = {0};
@@ -386,8 +386,7 @@ static enum gz_err suit_details_for_served_defendant_json(const struct case_with
         PUT_IF_ANY("challenge", party_jurisdiction_challenge_state(c, d)),
         PUT("documents", served_documents_json(c, d, json_object_get(rules, "labels"))),
         PUT("evidence", json_incref(evidence)), PUT("papers", d->papers_n),
-        PUT("agents", json_incref(agents)),
-        PUT("file_bytes", json_integer(PARTY_FILE_MAX)),
+        PUT("agents", json_incref(agents)), PUT("file_bytes", json_integer(PARTY_FILE_MAX)),
         PUT("contact", filed_suit_defendant_contact_json(&filed)),
         PUT("records", json_incref(records)));
     return *out == NULL ? GZ_MEMORY : GZ_OK;

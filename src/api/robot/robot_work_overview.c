@@ -70,7 +70,8 @@ struct robot_overview_totals {
      * loan. */
     int64_t               task_group_id;
     enum task_group_state group_state;
-    /* For the tasks finished today: their number, and the minutes that a person would have needed. */
+    /* For the tasks finished today: their number, and the minutes that a person would have needed.
+     */
     int64_t               done_today, manual_minutes_saved;
 };
 static void robot_overview_totals_fini(struct robot_overview_totals *x)

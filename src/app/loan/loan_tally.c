@@ -222,12 +222,7 @@ enum gz_err loan_tally_record_due(const struct bank *bank, struct db *db,
     if (time_to_ms(now) < from_ms || intake_is_closed()) return GZ_OK;
     TRY(tally_plan_list_due(db, batch.today, time_to_ms(now), batch.plans, 1, &batch.n));
     if (batch.n == 0) return GZ_OK;
-    /* After an upgrade, wait until the next daily run before adding the first tally.
-     * Older releases cannot read it, so the delay gives the operator time to verify the upgrade
-     * or roll it back. */
-    int64_t start_ms;
-    TRY(tally_plan_get_start(db, &start_ms));
-    if (start_ms >= from_ms || publish_stop_why(bank, db) != NULL) return GZ_OK;
+    if (publish_stop_why(bank, db) != NULL) return GZ_OK;
     TRY(merge_next_loans_with_same_contract_no(bank, db, &out->has_more));
     if (out->has_more) return GZ_OK;
     out->has_more = true;

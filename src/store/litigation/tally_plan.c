@@ -45,19 +45,6 @@ enum gz_err tally_plan_list_due(struct db *db, int64_t day, int64_t now_ms, stru
     return GZ_OK;
 }
 
-enum gz_err tally_plan_set_start(struct db *db, int64_t now_ms)
-{
-    static const char sql[] = "INSERT INTO tally_start (id, at_ms) VALUES (1, ?) ON CONFLICT (id)"
-                              " DO UPDATE SET at_ms = excluded.at_ms"
-                              " WHERE excluded.at_ms < tally_start.at_ms";
-    return DB_RUN(db, sql, now_ms);
-}
-
-enum gz_err tally_plan_get_start(struct db *db, int64_t *at_ms)
-{
-    return DB_VALUE(at_ms, db, "SELECT at_ms FROM tally_start WHERE id = 1");
-}
-
 enum gz_err tally_plan_get_arrivals(struct db *db, int64_t matter_id,
                                     struct tally_plan_arrivals *out)
 {

@@ -22,11 +22,6 @@ enum gz_err tally_plan_count(struct db *db, int64_t loan_id, int64_t tally_day);
 enum gz_err tally_plan_list_due(struct db *db, int64_t day, int64_t now_ms, struct tally_plan *list,
                                 size_t max, size_t *n);
 
-/* Stores when the bank began to record tallies, unless an earlier time is stored. The getter
- * returns GZ_MISSING until then. */
-enum gz_err tally_plan_set_start(struct db *db, int64_t now_ms);
-enum gz_err tally_plan_get_start(struct db *db, int64_t *at_ms);
-
 /* When the first and the newest record of a loan's head matter were received. */
 struct tally_plan_arrivals {
     int64_t first_ms, newest_ms;

@@ -192,16 +192,16 @@ static void one_tally_catches_up_after_downtime(void **state)
     expect_tallies(x, "07-02#3 08-01#4 08-06#5 ");
 }
 
-static void an_upgrade_or_an_import_is_tallied_on_the_next_morning(void **state)
+static void an_upgrade_is_tallied_at_once_and_an_import_on_the_next_morning(void **state)
 {
     DEFER(desk_fini) struct desk d;
     open_desk(state, "2026-07-10", &d);
     const struct test_loan old = add_defaulted_loan(&d, "HT-1");
     assert_int_equal(run_job(&d), 0);
-    run_sql(&d, "DELETE FROM tally_plan; DELETE FROM tally_start;"
+    run_sql(&d, "DELETE FROM tally_plan;"
                 "UPDATE look_feed SET terms = terms - 1"); /* as the last release left it */
     set_time(&d, date_to_days(day_of_text("2026-10-01")), 15 * 60);
-    assert_int_equal(run_job(&d), 0);
+    assert_int_equal(run_job(&d), 1);
     live_through(&d, "2026-10-02");
     const struct test_loan imported = add_defaulted_loan(&d, "HT-2");
     assert_int_equal(run_job(&d), 0);
@@ -211,7 +211,7 @@ static void an_upgrade_or_an_import_is_tallied_on_the_next_morning(void **state)
     assert_int_equal(run_job(&d), 1);
     live_through(&d, "2026-10-04");
     expect_tallies(at_night, "10-04#3 ");
-    expect_tallies(old, "10-02#3 ");
+    expect_tallies(old, "10-01#3 ");
     expect_tallies(imported, "10-03#3 ");
 }
 
@@ -399,7 +399,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(tallies_begin_with_the_default_and_follow_five_quiet_days),
         INSTALLED_TEST(tallies_end_with_payment_sale_or_write_off_and_may_begin_again),
         INSTALLED_TEST(one_tally_catches_up_after_downtime),
-        INSTALLED_TEST(an_upgrade_or_an_import_is_tallied_on_the_next_morning),
+        INSTALLED_TEST(an_upgrade_is_tallied_at_once_and_an_import_on_the_next_morning),
         INSTALLED_TEST(a_destroyed_or_damaged_loan_does_not_block_the_others),
         INSTALLED_TEST(tallies_go_on_while_a_record_is_damaged),
         INSTALLED_TEST(a_tally_names_the_end_of_each_joined_matter),

@@ -150,10 +150,9 @@ static json_t *menu_counters_json(const struct dashboard_totals *today)
                          counted here. */
         *(is_suit_drafting_task(t->kind) ? &papers : &filings) += (json_int_t)t->tasks_n;
     }
-    return json_pack("{s:I, s:I, s:I, s:I, s:I, s:I, s:I}", "decisions", decisions,
-                     "worklists", worklists, "suits", papers, "filings", filings, "reviews",
-                     reviews, "settlements", settlements, "waiting_cases",
-                     (json_int_t)today->waiting_cases);
+    return json_pack("{s:I, s:I, s:I, s:I, s:I, s:I, s:I}", "decisions", decisions, "worklists",
+                     worklists, "suits", papers, "filings", filings, "reviews", reviews,
+                     "settlements", settlements, "waiting_cases", (json_int_t)today->waiting_cases);
 }
 
 /* --- showing running background jobs and recent events on the dashboard ----------------------- */

@@ -240,9 +240,9 @@ static enum gz_err append_todo_row_json(const struct todo_display_row *r, json_t
     json_t *row = JSON_OBJECT_OF(
         PUT("key", key), PUT("group", groups[d->group].name), PUT("code", d->code),
         PUT("on", json_of_date_or_null(d->due_on)), PUT_OR_NULL("level", levels[d->urgency]),
-        PUT("n", r->n),
-        PUT("is_court", (bool)(d->group == TODOS_COURT)), PUT("is_waiting", d->is_pending_task),
-        PUT("is_shared", d->is_for_whole_role), PUT("who", party_or_count_json(r, total.cases_n)),
+        PUT("n", r->n), PUT("is_court", (bool)(d->group == TODOS_COURT)),
+        PUT("is_waiting", d->is_pending_task), PUT("is_shared", d->is_for_whole_role),
+        PUT("who", party_or_count_json(r, total.cases_n)),
         PUT_IF(todo_row_may_have_expired(r), "is_doubtful", json_true()),
         PUT("stake", stakes[todo_stake_of(d, r->list->today)].name));
     TRY(json_append(rows, row));

@@ -136,11 +136,11 @@ static enum gz_err add_task_to_case_detail(void *ctx, const struct filing_todo *
     json_t *detail =
         t->detail.n == 0 ? NULL : json_loadb((const char *)t->detail.p, t->detail.n, 0, NULL);
     if (t->task == FILING_TASK_DEFECTS) add_validation_errors_to_detail(d, detail);
-    json_t *task = json_pack(
-        "{s:s, s:s, s:s, s:b}", "filing", d->filing, "task", filing_staff_task_name(t->task),
-        "words", filing_task_message_for_staff(d, t, detail), "can_finish",
-        !filing_staff_task_closes_automatically(t->task) ||
-            is_fee_task_of_suit_filed_on_website(d->l->db, t));
+    json_t *task = json_pack("{s:s, s:s, s:s, s:b}", "filing", d->filing, "task",
+                             filing_staff_task_name(t->task), "words",
+                             filing_task_message_for_staff(d, t, detail), "can_finish",
+                             !filing_staff_task_closes_automatically(t->task) ||
+                                 is_fee_task_of_suit_filed_on_website(d->l->db, t));
     TRY(json_append(d->tasks, task));
     if (t->task != FILING_TASK_CHANGED) return GZ_OK;
     const struct changed_loan_task change = changed_loan_task_decode(t);

@@ -12,7 +12,7 @@ struct next_decision_context {
     struct loaded_suit                     *suit;
     const struct deadline_action_context   *action_context;
     const struct unresolved_suit_questions *questions;
-    const struct todo_list *todos; /* sorted by stake */
+    const struct todo_list                 *todos; /* sorted by stake */
 };
 /* Builds the prompt that tells staff what to decide next about this suit, or what the suit is
  * waiting for. *out is left unchanged if the suit's stage has no prompt. Call this outside a

@@ -135,9 +135,8 @@ static json_t *settings_form_json(const struct settings_forms_builder   *p,
          f < setting_fields + setting_fields_n; f++)
         if (setting_form_has_field(form, f))
             json_array_append_new(
-                values,
-                JSON_OBJECT_OF(PUT("path", f->path), PUT("label", f->label),
-                               PUT("text", setting_masked_display_value(f, row))));
+                values, JSON_OBJECT_OF(PUT("path", f->path), PUT("label", f->label),
+                                       PUT("text", setting_masked_display_value(f, row))));
     return JSON_OBJECT_OF(
         PUT("key", form->key), PUT("name", form->name), PUT("is_lacking", is_lacking),
         PUT("values", values),
@@ -312,9 +311,8 @@ static enum gz_err get_suit_settings(void *ctx, struct page_call *call, json_t *
     }
     TRY(lacking_settings_describe(l->settings, &lacking));
     *answer = JSON_OBJECT_OF(
-        PUT("places", json_incref(places)),
-        PUT("history", settings_history_json(l)), PUT("is_behind", is_behind),
-        PUT_IF(lacking.n > 0, "lacking", buf_bytes(&lacking)),
+        PUT("places", json_incref(places)), PUT("history", settings_history_json(l)),
+        PUT("is_behind", is_behind), PUT_IF(lacking.n > 0, "lacking", buf_bytes(&lacking)),
         PUT("acts", page_buttons_json(l->settings, &call->permit, places, buf_bytes(&lacking))),
         PUT("needs_timestamps", page->needs_timestamps));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;

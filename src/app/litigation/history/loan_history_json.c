@@ -198,8 +198,6 @@ json_t *loan_event_encode(const struct loan_event *e)
     if (e->has_number)
         json_object_set_new(json, json_field_name_for_event_duration(e->kind),
                             json_integer(e->number));
-    /* Earlier releases need a day, and know an undated event only by its code. */
-    if (e->place.year != 0) json_object_set_new(json, "on", json_of_date(e->place));
     if (e->kind == EVENT_DEMAND) json_object_set_new(json, "sure", json_boolean(e->is_delivered));
     return encode_mapped_members_as_json(event_flags, e, json);
 }
@@ -327,7 +325,8 @@ static void decode_events(const json_t *list, struct loan_event_list *out)
 {
     JSON_EACH(item, list) {
         struct loan_event e = loan_event_decode(item, &out->pool);
-        if (e.place.year != 0 || bytes_equal_c_string(e.code, UNKNOWN_DAY_CODE))
+        /* An earlier release's cache has the place of an undated event as its day. */
+        if (e.on.year != 0 && (e.place.year != 0 || bytes_equal_c_string(e.code, UNKNOWN_DAY_CODE)))
             unknown_days_mark_event(&e);
         POOL_APPEND(&out->pool, *out, &e);
     }

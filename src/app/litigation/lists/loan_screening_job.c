@@ -110,7 +110,6 @@ static enum gz_err queue_changed_loans_for_screening(struct db                  
     open = db;
     TRY(find_changes_since_last_screening(db, hashes, &from, &to, out));
     TRY(screening_queue_enqueue_changed_loans(db, &from, &to));
-    TRY(tally_plan_set_start(db, time_to_ms(clock_now())));
     open = NULL;
     return db_commit(db);
 }

@@ -10,7 +10,7 @@ static const struct hearing_goer nobody;
 
 /* docket: its entries, or NULL. The plaintiff has the place 1, 林晓岚 2 and 周建 3. */
 static json_t *view_of(const struct desk *d, const struct account *who, const char *docket,
- json_t *(*view)(const struct suit_progress_inputs *))
+                       json_t *(*view)(const struct suit_progress_inputs *))
 {
     char text[1024];
     (void)snprintf(text, sizeof text,
@@ -21,13 +21,12 @@ static json_t *view_of(const struct desk *d, const struct account *who, const ch
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
     DEFER(suit_as_filed_fini) struct suit_as_filed   court_has = {0};
     assert_ok(held_of_json(held, &court_has));
-    return view(
-        &(struct suit_progress_inputs){.action_context = {&days, who, NULL},
-                                       .reference = d->suit,
-                                       .court_record = docket == NULL ? NULL : &court_has,
-                                       .docket = court_has.status.progress.docket,
-                                       .document_numbers = papers,
-                                       .attendee = &nobody});
+    return view(&(struct suit_progress_inputs){.action_context = {&days, who, NULL},
+                                               .reference = d->suit,
+                                               .court_record = docket == NULL ? NULL : &court_has,
+                                               .docket = court_has.status.progress.docket,
+                                               .document_numbers = papers,
+                                               .attendee = &nobody});
 }
 
 static json_t *stages_of(const struct desk *d, const struct account *who, const char *docket)
@@ -186,13 +185,14 @@ static void steps_have_their_own_day_and_the_court_s_papers(void **state)
 {
     struct desk d = registered_desk(state);
     DEFER(json_unref)
-    json_t *stages = view_of(
-        &d, &d.officer,
-        "{'code':'hearing','at':'2026-03-05T10:00:00+08:00','when':'2026-03-10'},"
-        "{'code':'hearing','at':'2026-03-11T10:00:00+08:00','when':'2026-03-25'},"
-        "{'code':'hearing','at':'2026-03-15T10:00:00+08:00','when':'2026-04-01T01:30:00Z',"
-        "'files':[{'name':'传票.pdf','sm3':'aa'},{'name':'须知.pdf','sm3':'bb'}]},"
-        "{'code':'new_code','at':'2026-03-16T10:00:00+08:00'},{}", steps_by_stage);
+    json_t *stages =
+        view_of(&d, &d.officer,
+                "{'code':'hearing','at':'2026-03-05T10:00:00+08:00','when':'2026-03-10'},"
+                "{'code':'hearing','at':'2026-03-11T10:00:00+08:00','when':'2026-03-25'},"
+                "{'code':'hearing','at':'2026-03-15T10:00:00+08:00','when':'2026-04-01T01:30:00Z',"
+                "'files':[{'name':'传票.pdf','sm3':'aa'},{'name':'须知.pdf','sm3':'bb'}]},"
+                "{'code':'new_code','at':'2026-03-16T10:00:00+08:00'},{}",
+                steps_by_stage);
     const json_t *steps = json_object_get(stages, "hearing");
     const json_t *papers = json_object_get(json_array_get(steps, 0), "papers");
     assert_string_equal(
@@ -213,11 +213,12 @@ static void a_service_that_overtook_its_judgment_stands_under_the_judgment(void 
         "{'code':'jurisdiction_decided','at':'2026-03-10T10:00:00+08:00','result':'rejected'},"
         "{'code':'jurisdiction_ruled','at':'2026-03-18T10:00:00+08:00','party':2},"
         "{'code':'decision','at':'2026-03-19T10:00:00+08:00','when':'2026-03-17',"
-        "'result':'judgment'}", steps_by_stage);
-    assert_non_null(strstr(lines_of(json_object_get(stages, "judgment"), "on", "what", ""),
-                           "2026-03-18|"));
-    assert_null(strstr(lines_of(json_object_get(stages, "service"), "on", "what", ""),
-                       "2026-03-18|"));
+        "'result':'judgment'}",
+        steps_by_stage);
+    assert_non_null(
+        strstr(lines_of(json_object_get(stages, "judgment"), "on", "what", ""), "2026-03-18|"));
+    assert_null(
+        strstr(lines_of(json_object_get(stages, "service"), "on", "what", ""), "2026-03-18|"));
 }
 
 static void a_hearing_is_not_green_because_its_day_has_passed(void **state)

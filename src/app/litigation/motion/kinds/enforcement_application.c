@@ -157,7 +157,11 @@ enum gz_err enforcement_application_read_debt(struct motion_builder *d)
     if (corrected_on.year != 0)
         motion_watch_fact_for_changes(d, "补正裁定", json_of_date(corrected_on));
     const struct loan_event *ended = motion_latest_suit_event(d, ON(ENFORCEMENT_ENDED));
-    motion_watch_fact_for_changes(d, "执行的进展", ended == NULL ? NULL : loan_event_encode(ended));
+    json_t                  *progress = ended == NULL ? NULL : loan_event_encode(ended);
+    /* Stored drafts watch an undated event by its place among the others. */
+    if (ended != NULL && ended->place.year != 0)
+        json_object_set_new(progress, "on", json_of_date(ended->place));
+    motion_watch_fact_for_changes(d, "执行的进展", progress);
     return GZ_OK;
 }
 
