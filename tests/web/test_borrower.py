@@ -176,7 +176,8 @@ def sue_in_october(s):
     check("staff pages and exports cope with a sealed record",
           all(status == 200 for status, _ in answers), answers)
     s.reviewer.ask(f"{s.suit}/review", {"act": "approve", "version": 1, "confirm": True})
-    assert s.officer.ask("filings/site", {"references": [s.officer.ask(s.suit)["reference"]]})["filed"]
+    reference = s.officer.ask(s.suit)["reference"]
+    assert s.officer.ask("filings/site", {"references": [reference]})["filed"]
     until(lambda: (s.officer.ask(s.suit).get("filed") or {}).get("stage") == "review")
     rules = json.loads((ROOT / "data/court/policy-1.json").read_bytes())
     name = s.officer.ask(s.suit)["suit"]["court"]
