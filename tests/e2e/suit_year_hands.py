@@ -63,6 +63,7 @@ class RouteHands:
             if status == 429 and said["code"] == "at_once":  # The pages repeat it too.
                 return False
             assert status < 300 or status == 503, (route, body, status, said)
+            assert not isinstance(said, dict) or not said.get("refused"), (route, body, said)
             assert not isinstance(said, dict) or said.get("waits") or said.get(
                 "outcome", "drafted") == "drafted", said
             return status < 300 and not (said or {}).get("waits")

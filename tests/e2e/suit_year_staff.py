@@ -80,7 +80,9 @@ class Office:
 
     def hand_in(self, loan):
         suit = loan.suit
-        self.press_now(suit.reference, "file", "file")
+        act = offered(self.officer.ask(f"suits/{suit.reference}")["now"], "file")
+        self.act("filings/site", act | {"with": {"references": [suit.reference]}},
+                 place=[f"/suits/{suit.reference}"])
         is_new, suit.state, suit.claim = not suit.state, "received", loan.claim_of(self.today)
         loan.tasks = set()
         if is_new:

@@ -364,8 +364,9 @@ static enum gz_err calculate_payment_due(const struct loan_as_seen_by_debtor *l,
 
 /* --- choosing the bank account that the debtor should pay into -------------------------------- */
 
-struct bytes repayment_account_last_digits(const struct loan_facts          *f,
-                                           const struct person_role_in_loan *person)
+/* The last digits of the recorded repayment account. Empty for anybody but the borrower. */
+static struct bytes repayment_account_last_digits(const struct loan_facts          *f,
+                                                  const struct person_role_in_loan *person)
 {
     const struct bytes account = loan_field_value(f, loan_first_contract(f), "repay.account");
     if (!represents_borrower(person) || account.n < ACCOUNT_TAIL ||

@@ -54,8 +54,5 @@ struct party_keys_of_person {
 
 /* Calculates what the person should pay on the loan, and into which account. *out must start as
  * {0}. The only error is GZ_MEMORY. */
-enum gz_err  payment_instructions_calculate(const struct loan_as_seen_by_debtor *loan,
-                                            struct payment_instructions         *out);
-/* The last digits of the recorded repayment account. Empty for anybody but the borrower. */
-struct bytes repayment_account_last_digits(const struct loan_facts          *f,
-                                           const struct person_role_in_loan *person);
+enum gz_err payment_instructions_calculate(const struct loan_as_seen_by_debtor *loan,
+                                           struct payment_instructions         *out);
