@@ -205,7 +205,7 @@ def bank_beside_its_node(root):
     check("init-bank: a port without five more after it is refused", high.returncode != 0 and
           "--url" in high.stderr and not (root / "high").exists(), high)
     plain = init_bank("ccb.sd", "plain")
-    check("init-bank: --node alone makes the keys and the gateway too", plain.returncode == 0 and all(
+    check("init-bank: --node alone makes keys and gateway too", plain.returncode == 0 and all(
         (root / "plain" / name).exists() for name in ("master.key", "http.pem", "nginx.conf")),
         plain)
     check("and its example mappings are inactive", not any((root / "plain/mappings").iterdir())

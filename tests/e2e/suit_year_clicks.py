@@ -98,7 +98,8 @@ class ClickHands:
 
     def act(self, person, route, act, values=None, place=None):
         page, *near = place
-        picture = "-".join(["bank", route.split("/")[2], act.get("event", ""), act["name"]])
+        part = route.split("/")[:3][-1]
+        picture = "-".join(["bank", part, act.get("event", ""), act["name"]])
         self.work(person, page, picture, moves_of(act, values or {}, "".join(near[-1:])))
 
     def approve(self, reviewer, reference):
