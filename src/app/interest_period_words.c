@@ -46,8 +46,7 @@ static enum gz_err add_period(const struct operative_part *p, const struct inter
                               int32_t day, struct buf *out)
 {
     char       rate[RATE_TEXT_SIZE];
-    const bool has_one_filled_rate = row->source != RATE_IS_NAMED && row->rate.fixed_rate > 0 &&
-                                     awarded_sums_total(p->calculated) == 0;
+    const bool has_one_filled_rate = row->source != RATE_IS_NAMED && row->rate.fixed_rate > 0;
     TRY(add_days(p, row, day, out));
     TRY(buf_add_str(out, "以"));
     TRY(add_base(row, out));

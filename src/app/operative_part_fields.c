@@ -38,8 +38,7 @@ static const struct operative_part_field fields[] = {
      FORM(SUMS, "principal", "本金", SUM)},
     {MEMBER(FEN, sums.interest), "interest", REQUIRED_IN_FILE,
      FORM(SUMS, "interest", "利息", SUM,
-          .hint = "文书将利息、罚息、复利合并列示的，请填入“罚息”，此处填 0；"
-                  "合计与请求相同的，按请求的构成计算复利。")},
+          .hint = "文书将利息、罚息、复利合并列示的，请填入“罚息”，此处填 0。")},
     {MEMBER(FEN, sums.penalty), "penalty", REQUIRED_IN_FILE, FORM(SUMS, "penalty", "罚息", SUM)},
     {MEMBER(FEN, sums.compound), "compound", REQUIRED_IN_FILE, FORM(SUMS, "compound", "复利", SUM)},
     {MEMBER(FEN, sums.damages), "damages", FORM(SUMS, "damages", "违约金", SUM, OPTIONAL)},
@@ -66,11 +65,8 @@ static const struct operative_part_field fields[] = {
                   "诉讼请求尚未计入的还款。")},
     {MEMBER(DATED_SUMS, repayments), "repayments"},
     {MEMBER(DAY, claim_counted_until), .form.key = "claim_counted_until"},
-    {MEMBER(FEN, calculated.interest), .form.key = "calculated_interest"},
-    {MEMBER(FEN, calculated.penalty), .form.key = "calculated_penalty"},
-    {MEMBER(FEN, calculated.compound), .form.key = "calculated_compound"},
     {FORM(INTEREST, "runs", "后续利息",
-          .hint = "文书未判复利的，请选“不含复利”，按罚息利率计算。"
+          .hint = "文书未判复利的，请选“不含复利”。"
                   "文书写明起算日、基数或利率的，请选“按另定的年利率”。"),
      later_interest_labels},
     {FORM(INTEREST, "periods", "计息分段", TYPED_ROWS, OPTIONAL, .when = &if_named,

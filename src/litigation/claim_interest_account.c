@@ -284,8 +284,9 @@ static enum gz_err allocate_account_arrays(struct claim_interest_account *a, siz
     const size_t rates = n->rate_steps_n + 3;
     const size_t amounts = n->schedule_n + payments_max + 2;
     a->periods = arena_array(arena, items, sizeof *a->periods);
-    a->period_payments =
-        arena_array(arena, items + payments_max + n->split_payments_n, sizeof *a->period_payments);
+    /* Each of a split payment's three rounds can end within a period. */
+    a->period_payments = arena_array(arena, items + payments_max + 2 * n->split_payments_n,
+                                     sizeof *a->period_payments);
     a->penalty_spans = arena_array(arena, payments_max + 1, sizeof *a->penalty_spans);
     const bool fits = value_timeline_init(&a->contract_over_time, rates, arena) &&
                       value_timeline_init(&a->penalty_over_time, rates, arena) &&

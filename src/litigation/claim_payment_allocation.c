@@ -122,10 +122,9 @@ static void pay_balances_in_order(struct payment_being_allocated         *p,
 
 /* --- allocating one payment across the loan notes --------------------------------------------- */
 
-/* Whether a payment goes to loan note `a` before `b`. LAW 民法典#560: the most burdensome debt
- * comes first, then the one due first. Ties keep the input order. */
-static bool has_repayment_priority_over(const struct claim_interest_account *a,
-                                        const struct claim_interest_account *b)
+/* LAW 民法典#560: the most burdensome debt comes first, then the one due first. */
+bool claim_account_is_paid_before(const struct claim_interest_account *a,
+                                  const struct claim_interest_account *b)
 {
     if (a->penalty_rate != b->penalty_rate) return a->penalty_rate > b->penalty_rate;
     return a->all_due_day < b->all_due_day;
@@ -141,7 +140,7 @@ static struct claim_interest_account *next_account_to_repay(
     for (size_t i = 0; i < b->accounts_n; i++) {
         struct claim_interest_account *a = &b->accounts[i];
         if (a->day > day || allocations[i].order != NULL) continue;
-        if (best == NULL || has_repayment_priority_over(a, best)) best = a;
+        if (best == NULL || claim_account_is_paid_before(a, best)) best = a;
     }
     return best;
 }
@@ -165,12 +164,12 @@ static enum gz_err record_payment_share_per_loan_note(
     return GZ_OK;
 }
 
-/* Allocates one payment to the account `target_account`, or across all notes if `target_account` is
- * NULL. */
-static enum gz_err allocate_one_payment(struct claim_loan_note_accounts *b,
-                                        const struct claim_payment *payment, int32_t day,
-                                        struct claim_interest_account *target_account)
+enum gz_err claim_loan_note_accounts_pay(struct claim_loan_note_accounts *b,
+                                         const struct claim_payment      *payment,
+                                         struct claim_interest_account   *target_account)
 {
+    const int32_t day = (int32_t)date_to_days(payment->date);
+
     struct payment_being_allocated p = {
         .accounts = b, .day = day, .unallocated = money_fen(payment->amount)};
     struct payment_allocation_to_loan_note  allocations[CLAIM_NOTES_MAX] = {0};
@@ -200,10 +199,12 @@ static enum gz_err allocate_one_payment(struct claim_loan_note_accounts *b,
 
 /* The books may know of interest that the claim lacks, so what is left of the stated interest is no
  * excess and pays no principal. What is left of the stated principal pays interest. */
-static enum gz_err apply_split_payment(struct claim_loan_note_accounts  *b,
-                                       const struct claim_split_payment *payment, int32_t day,
-                                       struct claim_interest_account *a)
+enum gz_err claim_loan_note_accounts_pay_split(struct claim_loan_note_accounts  *b,
+                                               const struct claim_split_payment *payment,
+                                               struct claim_interest_account    *a)
 {
+    const int32_t day = (int32_t)date_to_days(payment->date);
+
     struct payment_allocation_to_loan_note  allocations[CLAIM_NOTES_MAX] = {0};
     struct payment_allocation_to_loan_note *v = &allocations[a - b->accounts];
     struct claim_payment_split             *s = &v->split;
@@ -280,8 +281,8 @@ enum gz_err claim_loan_note_accounts_apply_payments(struct claim_loan_note_accou
                                    list, at);
     if (n > 1) qsort(list, n, sizeof *list, dated_payment_cmp);
     for (const struct dated_payment *p = list; p < list + n; p++)
-        TRY(p->split != NULL ? apply_split_payment(b, p->split, p->day, p->target_account)
-                             : allocate_one_payment(b, p->payment, p->day, p->target_account));
+        TRY(p->split != NULL ? claim_loan_note_accounts_pay_split(b, p->split, p->target_account)
+                             : claim_loan_note_accounts_pay(b, p->payment, p->target_account));
     return GZ_OK;
 }
 
@@ -301,7 +302,8 @@ static void add_recovery_costs_to_claim(struct claim_loan_note_accounts  *b,
 }
 
 enum gz_err claim_loan_note_accounts_open(struct claim_loan_note_accounts *b,
-                                          const struct claim_input *in, struct arena *arena)
+                                          const struct claim_input *in, size_t later_payments_n,
+                                          struct arena *arena)
 {
     size_t  costs_n = in->costs_n;
     int32_t first_due = INT32_MAX;
@@ -311,8 +313,8 @@ enum gz_err claim_loan_note_accounts_open(struct claim_loan_note_accounts *b,
     for (size_t i = 0; i < in->notes_n; i++) {
         const struct claim_loan_note  *n = &in->notes[i];
         struct claim_interest_account *a = &b->accounts[b->accounts_n++];
-        TRY(claim_account_open(a, in, n, in->payments_n + n->payments_n + n->split_payments_n,
-                               arena));
+        const size_t                   own_n = n->payments_n + n->split_payments_n;
+        TRY(claim_account_open(a, in, n, in->payments_n + own_n + later_payments_n, arena));
         if (a->all_due_day < first_due) first_due = a->all_due_day;
         costs_n += n->costs_n;
     }

@@ -23,8 +23,21 @@ struct claim_loan_note_accounts {
     struct payment_share_of_note  *paid_first, *paid_last;
 };
 
-/* Opens every note's account and collects the costs. GZ_MEMORY: the arena is full. */
+/* Opens every note's account and collects the costs. Each account has room for `later_payments_n`
+ * payments besides those of the input. GZ_MEMORY: the arena is full. */
 enum gz_err claim_loan_note_accounts_open(struct claim_loan_note_accounts *b,
-                                          const struct claim_input *in, struct arena *arena);
+                                          const struct claim_input *in, size_t later_payments_n,
+                                          struct arena *arena);
 /* Applies all payments in date order. GZ_MEMORY: the arena is full. */
 enum gz_err claim_loan_note_accounts_apply_payments(struct claim_loan_note_accounts *b);
+/* These apply one payment, which is not before the last one. Without an account, it goes to all
+ * notes. GZ_MEMORY: the arena is full. */
+enum gz_err claim_loan_note_accounts_pay(struct claim_loan_note_accounts *b,
+                                         const struct claim_payment      *payment,
+                                         struct claim_interest_account   *target_account);
+enum gz_err claim_loan_note_accounts_pay_split(struct claim_loan_note_accounts  *b,
+                                               const struct claim_split_payment *payment,
+                                               struct claim_interest_account    *a);
+/* Whether a payment for all notes goes to `a` before `b`. Ties keep the input order. */
+bool        claim_account_is_paid_before(const struct claim_interest_account *a,
+                                         const struct claim_interest_account *b);

@@ -144,7 +144,7 @@ enum gz_err unchecked_claim_calculate(const struct claim_input *in, struct arena
     struct claim_interest_totals    sums = {0};
     struct loan_note_outstanding   *notes = arena_array(arena, in->notes_n, sizeof *notes);
     if (notes == NULL) return GZ_MEMORY;
-    TRY(claim_loan_note_accounts_open(&b, in, arena));
+    TRY(claim_loan_note_accounts_open(&b, in, 0, arena));
     TRY(claim_loan_note_accounts_apply_payments(&b));
     for (size_t i = 0; i < in->notes_n; i++)
         add_note_to_claim_totals(&b.accounts[i], &r, &notes[i], &sums);

@@ -16,6 +16,13 @@ int claim_days_per_year(int day_base, bool by_months, int32_t period_days)
     return by_months && period_days >= 28 && period_days <= 31 ? 12 * period_days : day_base;
 }
 
+enum claim_payment_allocation_rule claim_allocation_of_words(struct bytes words)
+{
+    if (bytes_eq(words, BYTES_LIT("先本后息"))) return ALLOCATION_PRINCIPAL_FIRST;
+    return bytes_eq(words, BYTES_LIT("逾期90天后先本后息")) ? ALLOCATION_PRINCIPAL_FIRST_90
+                                                            : ALLOCATION_561;
+}
+
 struct date claim_cutoff_date(const struct claim_input *in, const struct claim_loan_note *note)
 {
     return note->cutoff.year != 0 ? note->cutoff : in->cutoff;

@@ -111,7 +111,9 @@ struct claim_input {
 /* Returns the days per year to use in the interest formula, normally `day_base` (360 or 365). If
  * interest is calculated by months, a period of 28 to 31 days must earn exactly a twelfth of a
  * year's interest, so the result is 12 × `period_days`. */
-int         claim_days_per_year(int day_base, bool by_months, int32_t period_days);
+int claim_days_per_year(int day_base, bool by_months, int32_t period_days);
+/* Reads a contract's 还款顺序. Any other text means the statutory order. */
+enum claim_payment_allocation_rule claim_allocation_of_words(struct bytes words);
 /* Each returns the loan note's own cutoff or bankruptcy date, or else the whole claim's. */
 struct date claim_cutoff_date(const struct claim_input *in, const struct claim_loan_note *note);
 struct date claim_bankruptcy_date(const struct claim_input *in, const struct claim_loan_note *note);

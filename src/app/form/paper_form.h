@@ -9,9 +9,11 @@ struct paper_claim {
     struct awarded_sums   sums;
     int32_t               until;    /* the day to which they run; 0: unknown */
     int                   day_base; /* the contract's; 0: unknown */
-    /* The contract's yearly rates in 10⁻¹²; -1: unknown. Without compound interest, that is 0. */
+    /* The contract's yearly rates in 10⁻¹²; -1: unknown, or the notes have several. Without
+     * compound interest, that is 0. */
     int64_t               penalty_rate, compound_rate;
-    struct liable_parties liable; /* numbered by the form's positions */
+    struct liable_parties liable;       /* numbered by the form's positions */
+    int64_t               highest_rate; /* of several penalty rates */
 };
 
 /* All pointers are borrowed, and all but `form` may be NULL. */

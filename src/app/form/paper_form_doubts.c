@@ -144,12 +144,12 @@ static int64_t sum_of(struct awarded_sums s, int source)
 static bool exceeds_claimed_rate(const struct comparison *c, const struct paper_field *field)
 {
     const struct paper_claim *claim = c->f->claim;
-    if (claim == NULL || claim->penalty_rate <= 0 || c->f->is_equal ||
-        field->read.state != READING_EMPTY)
-        return false;
+    if (claim == NULL || c->f->is_equal || field->read.state != READING_EMPTY) return false;
+    const int64_t highest = claim->penalty_rate < 0 ? claim->highest_rate : claim->penalty_rate;
+    if (highest <= 0) return false;
     if (strcmp(field->rule->name, "runs") == 0)
         POOL_EACH(row, c->typed->periods)
-            if (row->rate.fixed_rate > claim->penalty_rate) return true;
+            if (row->rate.fixed_rate > highest) return true;
     if (!is_kind_of_interest(field) || claim->until == 0 ||
         sum_of(c->typed->sums, field->rule->source) <= sum_of(claim->sums, field->rule->source))
         return false;
@@ -157,7 +157,7 @@ static bool exceeds_claimed_rate(const struct comparison *c, const struct paper_
     const int32_t days = c->typed->counted_until - claim->until;
     if (added <= 0 || days <= 0) return false;
     return (exact)added * 360 * RATE_WHOLE >
-           (exact)awarded_sums_total(claim->sums) * (exact)claim->penalty_rate * (exact)days;
+           (exact)awarded_sums_total(claim->sums) * (exact)highest * (exact)days;
 }
 
 static struct liable_party party_of_field(struct liable_parties     list,

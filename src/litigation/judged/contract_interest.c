@@ -1,15 +1,11 @@
 #include "litigation/judged/contract_interest.h"
 
-static int64_t all_interest(struct awarded_sums s)
-{
-    return s.interest + s.penalty + s.compound;
-}
-
 void contract_interest_split_lump(struct awarded_sums claimed, struct operative_part *p)
 {
     struct awarded_sums *s = &p->sums;
     const bool           is_lump = s->interest == 0 || s->penalty == 0;
-    const bool holds_compound = s->compound == 0 && all_interest(*s) == all_interest(claimed);
+    const bool           holds_compound =
+        s->compound == 0 && awarded_sums_interest(*s) == awarded_sums_interest(claimed);
     if (!is_lump) return;
     POOL_EACH(row, p->periods) /* The paper lets more than the claim's interest bear interest. */
         if (row->base_kind == ACCRUES_ON_INTEREST && row->base > claimed.interest) return;
@@ -24,65 +20,32 @@ void contract_interest_split_lump(struct awarded_sums claimed, struct operative_
 /* Sums above the claim's are from before a payment that the claim has counted. */
 static bool exceeds_claim(const struct contract_interest *c, const struct operative_part *p)
 {
-    return p->sums.principal > c->claimed.principal ||
-           all_interest(p->sums) > all_interest(c->claimed);
+    return p->sums.principal > c->claimed.newest.sums.principal ||
+           awarded_sums_interest(p->sums) > awarded_sums_interest(c->claimed.newest.sums);
 }
 
 static bool may_allow_for_later_repayment(const struct contract_interest *c,
                                           const struct operative_part    *p)
 {
-    return p->sums.principal < c->claimed.principal && c->repaid.n > 0 &&
-           c->repaid.all[c->repaid.n - 1].day > c->claimed_until;
+    return p->sums.principal < c->claimed.newest.sums.principal && c->repaid.n > 0 &&
+           c->repaid.all[c->repaid.n - 1].day > c->claimed.newest.day;
 }
 
 /* A payment that the claim has counted is not deducted again, unless the paper says so. */
 static const char *settle_deducted_payments(const struct contract_interest *c,
                                             struct operative_part          *p)
 {
-    const bool follows_claim = c->claimed_until != 0 && !exceeds_claim(c, p);
+    const bool follows_claim = c->claimed.newest.day != 0 && !exceeds_claim(c, p);
     if (p->deducted_until != 0) return NULL;
     if (p->counted_until == 0 && awarded_sums_total(p->sums) > 0 &&
         (!follows_claim || may_allow_for_later_repayment(c, p)))
         return "“还款扣减截止日”未填写：文书的金额与请求不同，请填写其已扣除到哪一天的还款";
-    if (follows_claim && c->claimed_until > p->counted_until)
-        p->claim_counted_until = c->claimed_until;
+    if (follows_claim && c->claimed.newest.day > p->counted_until)
+        p->claim_counted_until = c->claimed.newest.day;
     return NULL;
 }
 
 /* --- first days and rates --------------------------------------------------------------------- */
-
-static bool follows_contract_throughout(const struct contract_interest *c,
-                                        const struct interest_period   *row)
-{
-    return row->source == RATE_OF_CONTRACT && row->base == INTEREST_BASE_UNPAID &&
-           row->surcharge_ppm == 0 && (row->from == 0 || row->from == c->unpaid_from) &&
-           (row->rate.ceiling == 0 || row->rate.ceiling >= c->penalty_rate);
-}
-
-/* Then the claim has already calculated the interest, with every instalment and payment. */
-static bool leaves_all_interest_to_contract(const struct contract_interest *c,
-                                            const struct operative_part    *p)
-{
-    /* The complaint's service makes the loan due, so the rate changes after the claim's day. */
-    if (c->overdue_from > c->claimed_until + 1) return false;
-    POOL_EACH(row, p->periods)
-        if (!follows_contract_throughout(c, row)) return false;
-    return interest_periods_accrue_on(p->periods, ACCRUES_ON_PRINCIPAL) && p->counted_until == 0 &&
-           p->claim_counted_until != 0 && all_interest(p->sums) == 0 &&
-           p->sums.principal == c->claimed.principal &&
-           (p->interest_until == 0 || p->interest_until >= c->claimed_until);
-}
-
-static void take_interest_of_claim(const struct contract_interest *c, struct operative_part *p)
-{
-    p->calculated =
-        (struct awarded_sums){.interest = c->claimed.interest, .penalty = c->claimed.penalty};
-    POOL_EACH(row, p->periods) {
-        const bool is_compound = row->base_kind == ACCRUES_ON_INTEREST;
-        if (is_compound) p->calculated.compound = c->claimed.compound;
-        interest_period_apply_rate(row, is_compound ? c->compound_rate : c->penalty_rate);
-    }
-}
 
 static const char *fill_first_days(const struct contract_interest *c, struct operative_part *p)
 {
@@ -92,7 +55,7 @@ static const char *fill_first_days(const struct contract_interest *c, struct ope
             row->base_kind == ACCRUES_ON_INTEREST && row != p->periods.all;
         row->from = follows_principal                         ? p->periods.all->from
                     : row->source == RATE_OF_CONTRACT_PENALTY ? c->overdue_from
-                                                              : c->unpaid_from;
+                                                              : c->claimed.unpaid_from;
         const int32_t next =
             row + 1 < p->periods.all + p->periods.n && row[1].base_kind == row->base_kind
                 ? row[1].from
@@ -104,21 +67,21 @@ static const char *fill_first_days(const struct contract_interest *c, struct ope
     return NULL;
 }
 
-/* A judgment that leaves out the principal that is not yet due awards only overdue principal. A
- * released request may not name that rest. Less principal of a loan that fell due in instalments is
- * then taken to be the part that was due, and the history asks for the rest. */
+/* A judgment that leaves out the principal that is not yet due awards only overdue principal. If
+ * the part does not name that rest, less principal of a loan that fell due in instalments is
+ * taken to be the part that was due, and the history asks for the rest. */
 static bool awards_only_due_principal(const struct contract_interest *c,
                                       const struct operative_part    *p)
 {
     if (p->not_due >= 0) return p->not_due > 0;
-    return c->rate < 0 && p->sums.principal < c->claimed.principal;
+    return c->rate < 0 && p->sums.principal < c->claimed.newest.sums.principal;
 }
 
 static bool begins_within_term(const struct contract_interest *c, const struct operative_part *p,
                                const struct interest_period *row)
 {
-    return !awards_only_due_principal(c, p) &&
-           interest_period_first_day(row, p->counted_until) < c->overdue_from;
+    const int32_t first = interest_period_first_day(row, judged_sums_find(p, &c->claimed).day);
+    return !awards_only_due_principal(c, p) && first < c->overdue_from;
 }
 
 /* A period at the contract's rates that begins within the loan's term becomes two. */
@@ -171,11 +134,11 @@ static int64_t principal_on_day(const struct contract_interest *c, const struct 
                                 int32_t day)
 {
     const int32_t deducted = p->deducted_until != 0 ? p->deducted_until : p->claim_counted_until;
-    int64_t       principal = p->sums.principal, highest = c->claimed.principal;
+    int64_t       principal = p->sums.principal, highest = c->claimed.newest.sums.principal;
     POOL_EACH(paid, c->repaid) {
         if (paid->day <= day) continue;
         if (paid->day <= deducted) principal += paid->amount;
-        if (paid->day <= c->claimed_until) highest += paid->amount;
+        if (paid->day <= c->claimed.newest.day) highest += paid->amount;
     }
     if (highest < p->sums.principal) highest = p->sums.principal;
     return principal < highest ? principal : highest;
@@ -194,10 +157,11 @@ static void append_with_principal(struct interest_period row, int64_t principal,
 static void fill_bases(const struct contract_interest *c, struct memory_pool *pool,
                        struct operative_part *p)
 {
+    const int32_t           sums_day = judged_sums_find(p, &c->claimed).day;
     struct interest_periods filled = {0};
     POOL_EACH(stated, p->periods) {
         struct interest_period row = *stated;
-        const int32_t          first = interest_period_first_day(stated, p->counted_until);
+        const int32_t          first = interest_period_first_day(stated, sums_day);
         const int32_t          next = interest_period_next_day(p->periods, stated);
         const bool             is_on_principal = row.base_kind == ACCRUES_ON_PRINCIPAL;
         int64_t principal = is_on_principal ? principal_on_day(c, p, first) : p->sums.principal;
@@ -224,19 +188,18 @@ static bool needs_contract_rates(const struct operative_part *p)
 
 /* Interest that the periods calculate bears no compound interest. */
 static bool lacks_base_of_compound(const struct contract_interest *c,
-                                   const struct operative_part    *p)
+                                   const struct operative_part *p, struct awarded_sums sums)
 {
-    return p->counted_until == 0 && p->sums.interest == 0 && c->claimed.interest > 0 &&
+    return p->counted_until == 0 && sums.interest == 0 && c->claimed.newest.sums.interest > 0 &&
            interest_periods_accrue_on(p->periods, ACCRUES_ON_INTEREST);
 }
 
 /* A ceiling on both kinds of interest may be meant for their total, which no row can limit. */
-static bool may_exceed_joint_ceiling(const struct operative_part *p, int32_t day)
+static bool may_exceed_joint_ceiling(const struct operative_part *p, struct awarded_sums sums,
+                                     int32_t day)
 {
-    struct awarded_sums sums = p->sums;
-    exact               yearly = 0;
-    int64_t             ceilings[] = {0, 0};
-    sums.interest += p->calculated.interest;
+    exact   yearly = 0;
+    int64_t ceilings[] = {0, 0};
     POOL_EACH(row, p->periods) {
         if (interest_period_next_day(p->periods, row) != 0) continue;
         yearly += interest_period_base(row, sums) *
@@ -247,30 +210,31 @@ static bool may_exceed_joint_ceiling(const struct operative_part *p, int32_t day
            yearly > (exact)sums.principal * ceilings[ACCRUES_ON_PRINCIPAL];
 }
 
-static const char *fill_periods(const struct contract_interest *c, struct memory_pool *pool,
-                                struct operative_part *p)
+const char *contract_interest_fill_days(const struct contract_interest *c, struct operative_part *p)
 {
-    if (lacks_base_of_compound(c, p))
-        return "复利的基数无法确定：请将期内利息填入“利息”，“计息分段”自逾期之日起填写";
-    const char *missing = fill_first_days(c, p);
-    if (missing == NULL) missing = fill_rates(c, pool, p);
-    if (missing == NULL && leaves_bases_open(p)) fill_bases(c, pool, p);
-    return missing;
+    const char              *missing = settle_deducted_payments(c, p);
+    const struct judged_sums judged = judged_sums_find(p, &c->claimed);
+    const bool               has_day_of_claim =
+        judged.day == c->claimed.newest.day || judged.day == c->claimed.first.day;
+    const bool begins_after_claim =
+        judged.has_interest_of_claim || (has_day_of_claim && !judged.is_day_assumed);
+    return missing != NULL || begins_after_claim ? missing : fill_first_days(c, p);
 }
 
-const char *contract_interest_fill(const struct contract_interest *c, struct memory_pool *pool,
-                                   struct operative_part *p)
+const char *contract_interest_fill_rates(const struct contract_interest *c,
+                                         struct memory_pool *pool, struct operative_part *p)
 {
+    const struct judged_sums judged = judged_sums_find(p, &c->claimed);
     if (needs_contract_rates(p) && c->penalty_rate < 0)
-        return c->claimed_until == 0
+        return c->claimed.newest.day == 0
                    ? "本案没有起诉时的合同利率：请在“后续利息”中写明利率"
-                   : "“后续利息”无法按合同确定：请写明利率；以起诉状宣布提前到期的，"
-                     "也可先登记起诉状副本的送达日期";
-    const char *missing = settle_deducted_payments(c, p);
+                   : "“后续利息”无法按合同确定：各借据的利率不一，请在“计息分段”中写明各段的基数和利率";
+    if (lacks_base_of_compound(c, p, judged.sums))
+        return "复利的基数无法确定：请将期内利息填入“利息”，“计息分段”自逾期之日起填写";
+    const char *missing = fill_rates(c, pool, p);
     if (missing != NULL) return missing;
-    if (leaves_all_interest_to_contract(c, p)) take_interest_of_claim(c, p);
-    else missing = fill_periods(c, pool, p);
-    if (missing != NULL || !may_exceed_joint_ceiling(p, c->claimed_until)) return missing;
+    if (leaves_bases_open(p) && !judged.has_interest_of_claim) fill_bases(c, pool, p);
+    if (!may_exceed_joint_ceiling(p, judged.sums, c->claimed.newest.day)) return NULL;
     return "“计息分段”的罚息、复利合计超过上限：文书限制合计的，请只按上限利率填写本金一行；"
            "分别限制的，请写明各行的利率，不写上限";
 }

@@ -17,12 +17,20 @@ struct debt_interest_periods {
 
 enum debt_step_kind {
     DEBT_STEP_FIXED_LATE_PENALTY,
-    DEBT_STEP_ORDINARY_INTEREST,
+    DEBT_STEP_ORDINARY_INTEREST, /* by a part's own periods */
+    /* The next three are a note's interest under the contract, each rounded by itself. */
+    DEBT_STEP_NOTE_INTEREST,
+    DEBT_STEP_NOTE_PENALTY,
+    DEBT_STEP_NOTE_COMPOUND,
+    DEBT_STEP_ROUNDING, /* what the contract's own rounding differs by from those steps */
+    /* The sums count the running period by days, and the contract counts a whole one as a month. */
+    DEBT_STEP_WHOLE_MONTH,
     DEBT_STEP_DELAY_INTEREST,
     DEBT_STEP_ACCRUED_LATE_PENALTY,
     DEBT_STEP_PAYMENT,
-    DEBT_STEP_RESTART /* its amount and split are what a confirmed balance adds, or if negative,
-                         removes */
+    DEBT_STEP_FEE_CHANGE, /* if its amount is negative, it has a split like a payment */
+    DEBT_STEP_RESTART     /* its amount and split are what a confirmed balance adds, or if negative,
+                             removes */
 };
 struct debt_calculation_step {
     enum debt_step_kind          kind;
@@ -30,7 +38,10 @@ struct debt_calculation_step {
     int64_t                      amount;
     /* If this step adds interest, the periods that it covers. Their total is rounded only once. */
     struct debt_interest_periods interest_periods;
-    int32_t                      day; /* the date, if the step is a payment or restart */
+    const char                  *note;      /* the number of the note that bears the interest */
+    int                          year_days; /* in a note's formula */
+    int32_t                      day;       /* of a payment, a change of the fee or a restart */
+    const struct dated_sum      *payment;   /* the caller's */
     int64_t                      split[OWED_BALANCES]; /* what a payment takes off each balance */
     int64_t kept_delay_interest; /* what a restart leaves beside its own sums */
 };
@@ -41,19 +52,16 @@ struct debt_calculation_steps {
     size_t                        n;
     struct debt_interest_periods
                        pending_periods; /* the interest periods of the step being calculated */
+    size_t             open_from;       /* the first step that can take more of a note's periods */
     struct memory_pool pool;
 };
 void debt_steps_fini(struct debt_calculation_steps *s); /* Frees the steps. Use with DEFER. */
 
-/* Deducts a payment from the debt, and returns a step with what it took off each balance. */
-struct debt_calculation_step debt_step_deduct_payment(struct judgment_debt *debt,
-                                                      struct dated_sum      payment);
-/* Returns the debt on `day`, and appends the calculation's steps to `steps` unless that is NULL.
- * The caller must call pool_check_for_failed_allocation on steps->pool to detect a failed
- * allocation. */
-struct judgment_debt judgment_debt_with_calculation_steps(const struct judgment_debt_terms *t,
-                                                          struct dated_sums payments, int32_t day,
-                                                          struct debt_calculation_steps *steps);
+/* Deducts a payment without adding any interest, in the order for a part's own periods. Returns a
+ * step with what it took off each balance. */
+struct debt_calculation_step debt_step_deduct_payment(struct judgment_debt              *debt,
+                                                      enum claim_payment_allocation_rule allocation,
+                                                      const struct dated_sum            *payment);
 
 /* Adds the interest period `term` to the current calculation step, split wherever the floating rate
  * changes. Does nothing if s is NULL. */
@@ -63,3 +71,10 @@ void debt_steps_add_interest_periods(struct debt_calculation_steps *s,
 /* Appends a step, with the interest periods added since the previous step. Does nothing if s is
  * NULL, and leaves out a step whose amount is 0, except a restart. */
 void debt_steps_append(struct debt_calculation_steps *s, struct debt_calculation_step step);
+/* Adds a period to the step with the kind, note and year of `like`. It is a new one unless there is
+ * such a step from s->open_from on. */
+void debt_steps_add_interest_of_note(struct debt_calculation_steps *s,
+                                     struct debt_calculation_step   like,
+                                     struct debt_interest_period    period);
+/* Ends those steps, and makes them add up to the `accrued` interest. Does nothing if s is NULL. */
+void debt_steps_end_interest_of_notes(struct debt_calculation_steps *s, int64_t accrued);

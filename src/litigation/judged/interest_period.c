@@ -9,6 +9,12 @@ int64_t awarded_principal_or_interest(enum interest_base_kind base_kind, struct 
     return base_kind == ACCRUES_ON_PRINCIPAL ? sums.principal : sums.interest;
 }
 
+bool interest_period_says_contract(const struct interest_period *period)
+{
+    return (period->source == RATE_OF_CONTRACT || period->source == RATE_OF_CONTRACT_PENALTY) &&
+           period->surcharge_ppm == 0;
+}
+
 int32_t interest_period_first_day(const struct interest_period *period, int32_t counted_until)
 {
     return period->from != 0 || counted_until == 0 ? period->from : counted_until + 1;

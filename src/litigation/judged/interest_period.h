@@ -34,7 +34,7 @@ struct interest_period {
     /* interest_period_parse_rate derives these members from the text. */
     enum interest_rate_source source;
     int64_t                   surcharge_ppm; /* 上浮50% is 500000; `rate` includes it */
-    /* A rate of the contract is 0 until contract_interest_fill has supplied it. */
+    /* A rate of the contract is 0 unless contract_interest_fill has supplied it. */
     struct judgment_rate      rate;
 };
 struct interest_periods {
@@ -54,6 +54,8 @@ bool    interest_period_parse_rate(struct interest_period *period, const char *t
                                    struct memory_pool *pool);
 /* Sets the rate to an annual rate in 10⁻¹², with the period's surcharge and ceiling. */
 void    interest_period_apply_rate(struct interest_period *period, int64_t rate);
+/* Whether the rate is the one that the contract sets for each day, perhaps with a ceiling. */
+bool    interest_period_says_contract(const struct interest_period *period);
 /* Returns the first day, or 0 if it is the contract's. The sums run to `counted_until`; 0: none. */
 int32_t interest_period_first_day(const struct interest_period *period, int32_t counted_until);
 /* Returns the base, with the awarded sum for INTEREST_BASE_UNPAID. */

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "litigation/judged/contract_accounts.h"
 #include "litigation/judged/debt_calculation_steps.h"
 #include "litigation/judged/debt_restart.h"
 #include "litigation/statutory_rates.h"
@@ -19,6 +20,10 @@ struct debt_calculation_state {
     struct judgment_debt_terms restarted_terms;
     const struct debt_restart *restart;
     struct interest_stage      restarted_stages[2];
+    size_t                     fee_changes_done;
+    /* The accounts rest while a balance has its own rate or base. */
+    struct contract_accounts  *accounts;
+    bool                       follows_contract;
     struct debt_calculation_steps *steps; /* receives the calculation's steps; may be NULL */
 };
 
@@ -29,14 +34,26 @@ static int64_t sum_of_balances(const int64_t balances[OWED_BALANCES])
     return sum;
 }
 
-/* Applies an amount to the balances in order, and returns what is left of it.
- * LAW 民法典#561
- * LAW 法释〔2014〕8号#4 */
-static int64_t deduct_from_balances(int64_t balances[OWED_BALANCES], int64_t amount)
+/* A judged debt counts as more than 90 days overdue. LAW 民法典#561
+ * LAW 法释〔2014〕8号#4: delay interest is paid last. */
+static const enum judgment_debt_component payment_orders[][OWED_BALANCES] = {
+    [ALLOCATION_561] = {OWED_COURT_FEE, OWED_COSTS, OWED_INTEREST, OWED_PENALTY, OWED_DAMAGES,
+                        OWED_PRINCIPAL, OWED_LATE_PENALTY, OWED_DELAY_INTEREST},
+    [ALLOCATION_PRINCIPAL_FIRST] = {OWED_PRINCIPAL, OWED_COURT_FEE, OWED_COSTS, OWED_INTEREST,
+                                    OWED_PENALTY, OWED_DAMAGES, OWED_LATE_PENALTY,
+                                    OWED_DELAY_INTEREST},
+    [ALLOCATION_PRINCIPAL_FIRST_90] = {OWED_COURT_FEE, OWED_COSTS, OWED_PRINCIPAL, OWED_INTEREST,
+                                       OWED_PENALTY, OWED_DAMAGES, OWED_LATE_PENALTY,
+                                       OWED_DELAY_INTEREST}};
+
+/* Applies an amount to the balances in order, and returns what is left of it. */
+static int64_t deduct_from_balances(int64_t                            balances[OWED_BALANCES],
+                                    enum claim_payment_allocation_rule allocation, int64_t amount)
 {
     for (size_t i = 0; i < OWED_BALANCES; i++) {
-        const int64_t taken = amount < balances[i] ? amount : balances[i];
-        balances[i] -= taken;
+        int64_t      *balance = &balances[payment_orders[allocation][i]];
+        const int64_t taken = amount < *balance ? amount : *balance;
+        *balance -= taken;
         amount -= taken;
     }
     return amount;
@@ -94,7 +111,7 @@ static int64_t overdue_amount_of_component(const struct debt_calculation_state *
 {
     int64_t rest[OWED_BALANCES];
     memcpy(rest, w->debt.balances, sizeof rest);
-    (void)deduct_from_balances(rest, amount_overdue_on_day(w, day));
+    (void)deduct_from_balances(rest, w->terms->allocation, amount_overdue_on_day(w, day));
     return w->debt.balances[component] - rest[component];
 }
 
@@ -210,48 +227,146 @@ static int64_t record_debt_calculation_step(const struct debt_calculation_state 
     return amount;
 }
 
+static void accrue_by_contract(const struct debt_calculation_state *w, int32_t day,
+                               int64_t balances[OWED_BALANCES])
+{
+    const int64_t before = sum_of_balances(balances);
+    contract_accounts_accrue(w->accounts, day, w->steps);
+    contract_accounts_read(w->accounts, balances);
+    debt_steps_end_interest_of_notes(w->steps, sum_of_balances(balances) - before);
+}
+
+/* Each kind of interest is counted on the balances from before all of them. */
 static void accrue_interest_until_day(struct debt_calculation_state *w, int32_t day)
 {
+    int64_t after[OWED_BALANCES];
+    memcpy(after, w->debt.balances, sizeof after);
+    if (w->follows_contract) accrue_by_contract(w, day, after);
     if (w->terms->stopped_on != 0 && day > w->terms->stopped_on) day = w->terms->stopped_on;
-    const int64_t general = record_debt_calculation_step(w, DEBT_STEP_ORDINARY_INTEREST,
-                                                         ordinary_interest_accrued_until(w, day));
-    const int64_t delay = record_debt_calculation_step(w, DEBT_STEP_DELAY_INTEREST,
-                                                       statutory_delay_interest_until(w, day));
-    w->debt.balances[OWED_LATE_PENALTY] += record_debt_calculation_step(
-        w, DEBT_STEP_ACCRUED_LATE_PENALTY, late_payment_penalty_until(w, day));
-    w->debt.balances[OWED_PENALTY] += general;
-    w->debt.balances[OWED_DELAY_INTEREST] += delay;
+    if (!w->follows_contract)
+        after[OWED_PENALTY] += record_debt_calculation_step(
+            w, DEBT_STEP_ORDINARY_INTEREST, ordinary_interest_accrued_until(w, day));
+    after[OWED_DELAY_INTEREST] += record_debt_calculation_step(
+        w, DEBT_STEP_DELAY_INTEREST, statutory_delay_interest_until(w, day));
+    after[OWED_LATE_PENALTY] += record_debt_calculation_step(w, DEBT_STEP_ACCRUED_LATE_PENALTY,
+                                                             late_payment_penalty_until(w, day));
+    memcpy(w->debt.balances, after, sizeof after);
     if (day > w->interest_day) w->interest_day = day;
     if (day > w->penalty_day) w->penalty_day = day;
 }
 
 /* --- calculating the debt that remains after payments ----------------------------------------- */
 
-void judgment_debt_deduct_payment(struct judgment_debt *debt, struct dated_sum payment)
+static void deduct_money(struct judgment_debt *debt, enum claim_payment_allocation_rule allocation,
+                         struct dated_sum money)
 {
-    debt->overpaid += deduct_from_balances(debt->balances, payment.amount);
+    debt->overpaid += deduct_from_balances(debt->balances, allocation, money.amount);
     debt->total = sum_of_balances(debt->balances);
     if (debt->paid_on == OWED_NEVER && debt->total == 0 && !debt->lacks_late_penalty_figures)
-        debt->paid_on = payment.day;
+        debt->paid_on = money.day;
 }
 
-struct debt_calculation_step debt_step_deduct_payment(struct judgment_debt *debt,
-                                                      struct dated_sum      payment)
+static struct debt_calculation_step step_of_payment(const struct judgment_debt *before,
+                                                    const struct judgment_debt *after,
+                                                    const struct dated_sum     *payment)
 {
-    struct debt_calculation_step step = {DEBT_STEP_PAYMENT, .day = payment.day};
-    memcpy(step.split, debt->balances, sizeof step.split);
-    judgment_debt_deduct_payment(debt, payment);
-    for (size_t i = 0; i < OWED_BALANCES; i++) step.split[i] -= debt->balances[i];
+    struct debt_calculation_step step = {DEBT_STEP_PAYMENT, .day = payment->day,
+                                         .payment = payment};
+    for (size_t i = 0; i < OWED_BALANCES; i++)
+        step.split[i] = before->balances[i] - after->balances[i];
     step.amount = sum_of_balances(step.split);
     return step;
 }
 
-static void accrue_and_deduct_payment(struct debt_calculation_state *w, struct dated_sum payment)
+struct debt_calculation_step debt_step_deduct_payment(struct judgment_debt              *debt,
+                                                      enum claim_payment_allocation_rule allocation,
+                                                      const struct dated_sum            *payment)
 {
-    if (payment.amount == 0) return; /* It must not round the interest. */
-    accrue_interest_until_day(w, payment.day);
-    debt_steps_append(w->steps, debt_step_deduct_payment(&w->debt, payment));
-    w->paid += payment.amount;
+    const struct judgment_debt before = *debt;
+    deduct_money(debt, allocation, *payment);
+    return step_of_payment(&before, debt, payment);
+}
+
+static void divide_money(struct debt_calculation_state *w, struct dated_sum money,
+                         const struct payment_target *target)
+{
+    if (w->follows_contract)
+        money.amount = contract_accounts_pay(w->accounts, money.amount, target, w->debt.balances);
+    deduct_money(&w->debt, w->terms->allocation, money);
+}
+
+static void accrue_and_deduct_payment(struct debt_calculation_state *w,
+                                      const struct dated_sum        *payment,
+                                      const struct payment_target   *target)
+{
+    if (payment->amount == 0) return; /* It must not round the interest. */
+    accrue_interest_until_day(w, payment->day);
+    const struct judgment_debt before = w->debt;
+    divide_money(w, *payment, target);
+    debt_steps_append(w->steps, step_of_payment(&before, &w->debt, payment));
+    w->paid += payment->amount;
+}
+
+/* Money that the debtors have paid in excess covers a fee that joins their debt later. */
+static void raise_fee(struct debt_calculation_state *w, struct dated_sum change)
+{
+    const int64_t covered = change.amount < w->debt.overpaid ? change.amount : w->debt.overpaid;
+    w->debt.overpaid -= covered;
+    w->debt.balances[OWED_COURT_FEE] += change.amount - covered;
+    if (covered < change.amount) w->debt.paid_on = OWED_NEVER;
+    debt_steps_append(w->steps,
+                      (struct debt_calculation_step){DEBT_STEP_FEE_CHANGE, change.amount - covered,
+                                                     .day = change.day});
+}
+
+static void lower_fee(struct debt_calculation_state *w, struct dated_sum refund)
+{
+    accrue_interest_until_day(w, refund.day);
+    const struct judgment_debt before = w->debt;
+    int64_t                   *fee = &w->debt.balances[OWED_COURT_FEE];
+    const int64_t              off_fee = refund.amount < *fee ? refund.amount : *fee;
+    *fee -= off_fee;
+    divide_money(w, (struct dated_sum){refund.day, refund.amount - off_fee}, NULL);
+    struct debt_calculation_step step = step_of_payment(&before, &w->debt, &refund);
+    step.kind = DEBT_STEP_FEE_CHANGE;
+    step.amount = -step.amount;
+    step.payment = NULL;
+    debt_steps_append(w->steps, step);
+    w->paid += refund.amount;
+}
+
+static void change_fee_until_day(struct debt_calculation_state *w, int32_t day)
+{
+    const struct dated_sums changes = w->terms->fee_changes;
+    while (w->fee_changes_done < changes.n && changes.all[w->fee_changes_done].day <= day) {
+        const struct dated_sum change = changes.all[w->fee_changes_done++];
+        if (change.amount >= 0) raise_fee(w, change);
+        else lower_fee(w, (struct dated_sum){change.day, -change.amount});
+    }
+}
+
+/* --- confirmed balances ----------------------------------------------------------------------- */
+
+/* A balance that names only its base keeps the contract's rate. Staff must name a rate if the notes
+ * have several, so the lowest serves only while the sum is stopped. */
+static void restart_contract(struct debt_calculation_state *w, const struct debt_restart *r)
+{
+    const struct continued_claim *claim = w->accounts->claim;
+    w->follows_contract = r->interest == RESTART_AS_JUDGED && r->base == 0;
+    if (r->interest != RESTART_AS_JUDGED) return;
+    if (w->follows_contract) {
+        contract_accounts_accrue(w->accounts, r->day, NULL);
+        contract_accounts_rebook(w->accounts, w->debt.balances);
+        contract_accounts_read(w->accounts, w->debt.balances);
+        return;
+    }
+    const struct interest_stage stage = {.rate.fixed_rate =
+                                             continued_claim_penalty_rates(claim, r->day).lowest};
+    const bool                  compounds = claim->has_compound && claim->ceiling == 0 &&
+                           claim->notes.all->terms.compound_mode != COMPOUND_NONE;
+    w->restarted_stages[0] = stage;
+    w->restarted_terms.on_principal = (struct interest_stages){w->restarted_stages, 1};
+    w->restarted_terms.on_interest = (struct interest_stages){w->restarted_stages, compounds};
 }
 
 static void restart_terms(struct debt_calculation_state    *w,
@@ -288,6 +403,7 @@ static void restart_until_day(struct debt_calculation_state *w, const struct jud
     while (w->restarts_done < t->restarts.n && t->restarts.all[w->restarts_done].day <= day) {
         const struct debt_restart   *r = &t->restarts.all[w->restarts_done++];
         struct debt_calculation_step step = {DEBT_STEP_RESTART, .day = r->day};
+        change_fee_until_day(w, r->day);
         accrue_interest_until_day(w, r->day);
         if (r->delay_sum == RESTART_DELAY_AS_COUNTED)
             step.kept_delay_interest = w->debt.balances[OWED_DELAY_INTEREST];
@@ -303,8 +419,11 @@ static void restart_until_day(struct debt_calculation_state *w, const struct jud
         if (sum_of_balances(w->debt.balances) > 0) w->debt.paid_on = OWED_NEVER;
         else if (w->debt.paid_on == OWED_NEVER) w->debt.paid_on = r->day;
         restart_terms(w, t, r);
+        if (t->contract != NULL) restart_contract(w, r);
     }
 }
+
+/* --- the whole calculation -------------------------------------------------------------------- */
 
 static int32_t first_deadline_not_met(const struct judgment_debt_terms *t,
                                       const struct dated_sum *payments, size_t n)
@@ -313,84 +432,134 @@ static int32_t first_deadline_not_met(const struct judgment_debt_terms *t,
                                 : t->pay_by;
 }
 
-/* Applies the payments in order and returns the judgment debt on `day`, including any agreed
- * penalty for late payment. Do not pass payments that the judgment has already deducted. */
-static struct judgment_debt debt_after_payments(const struct judgment_debt_terms *t,
-                                                const struct dated_sum *payments, size_t n,
-                                                int32_t day, struct debt_calculation_steps *steps)
+/* Returns the first day without ordinary interest, or 0 if it runs on. */
+static int32_t end_of_ordinary_interest(const struct judgment_debt_terms *t)
 {
+    const int32_t ends[] = {t->bankrupt_on, t->stopped_on,
+                            t->interest_until == 0 ? 0 : t->interest_until + 1};
+    int32_t       first = 0;
+    for (size_t i = 0; i < COUNT_OF(ends); i++)
+        if (ends[i] != 0 && (first == 0 || ends[i] < first)) first = ends[i];
+    return first;
+}
+
+static enum gz_err open_contract(struct debt_calculation_state *w, size_t payments_n, int32_t day)
+{
+    const struct judgment_debt_terms *t = w->terms;
+    const int64_t                     awarded = sum_of_balances(w->debt.balances);
+    TRY(contract_accounts_open(
+        w->accounts, t->contract,
+        (struct contract_horizon){day, end_of_ordinary_interest(t),
+                                  payments_n + t->restarts.n + t->fee_changes.n}));
+    w->follows_contract = true;
+    contract_accounts_read(w->accounts, w->debt.balances);
+    (void)record_debt_calculation_step(w, DEBT_STEP_WHOLE_MONTH,
+                                       sum_of_balances(w->debt.balances) - awarded);
+    return GZ_OK;
+}
+
+static void set_days_of_instalments(struct debt_calculation_state *w, struct dated_sums paid)
+{
+    const struct judgment_debt_terms *t = w->terms;
+    if (t->instalments_n > 0) {
+        w->debt.pay_by = first_unpaid_instalment_day(
+            t, paid.all, paid.n, t->is_accelerated ? PAID_BY_DUE_DAY : PAID_AT_ANY_TIME);
+        w->all_due_on =
+            t->is_accelerated ? w->debt.pay_by : t->instalments[t->instalments_n - 1].day;
+    }
+    if (t->restarts.n > 0) w->first_missed_day = first_deadline_not_met(t, paid.all, paid.n);
+}
+
+static void sum_up_debt(struct debt_calculation_state *w, const struct judgment_debt_terms *t,
+                        int32_t day)
+{
+    struct judgment_debt *debt = &w->debt;
+    debt->total = sum_of_balances(debt->balances);
+    debt->overdue = amount_overdue_on_day(w, day);
+    if (day <= w->all_due_on)
+        debt->overdue += debt->balances[OWED_LATE_PENALTY] + debt->balances[OWED_DELAY_INTEREST];
+    if (debt->overdue > debt->total) debt->overdue = debt->total;
+    debt->lacks_late_penalty_figures =
+        t->late.lacks_figures &&
+        (w->restarts_done == 0 || t->restarts.all[w->restarts_done - 1].day <= w->first_missed_day);
+    if (t->stopped_on != 0) return;
+    w->steps = NULL;
+    debt->daily_increase =
+        statutory_delay_interest_until(w, day + 1) + late_payment_penalty_until(w, day + 1);
+    if (!w->follows_contract) debt->daily_increase += ordinary_interest_accrued_until(w, day + 1);
+    else if (day > t->counted_until)
+        debt->daily_increase += contract_accounts_daily_interest(w->accounts);
+}
+
+/* Applies the payments in order and gives the judgment debt on `day`, including any agreed penalty
+ * for late payment. Do not pass payments that the judgment has already deducted. */
+static enum gz_err count_debt_after_payments(const struct judgment_debt_terms *t,
+                                             struct targeted_payments payments, int32_t day,
+                                             struct debt_calculation_steps *steps,
+                                             struct judgment_debt          *out)
+{
+    DEFER(contract_accounts_fini) struct contract_accounts accounts = {0};
+    struct dated_sums                                      paid = payments.sums;
+
     struct debt_calculation_state w = {.terms = t,
                                        .steps = steps,
+                                       .accounts = &accounts,
                                        .debt = {.pay_by = t->pay_by, .paid_on = OWED_NEVER},
                                        .all_due_on = t->pay_by,
                                        .interest_day = t->counted_until,
                                        .penalty_day = t->late.from};
     if (t->deducted_until < w.interest_day) w.interest_day = t->deducted_until;
+    while (paid.n > 0 && paid.all[paid.n - 1].day > day) paid.n--;
     memcpy(w.debt.balances, t->awarded, sizeof w.debt.balances);
+    if (t->contract != NULL) TRY(open_contract(&w, paid.n, day));
     w.debt.balances[OWED_LATE_PENALTY] +=
         record_debt_calculation_step(&w, DEBT_STEP_FIXED_LATE_PENALTY, t->late.fixed_amount);
-    while (n > 0 && payments[n - 1].day > day) n--;
-    if (t->instalments_n > 0) {
-        w.debt.pay_by = first_unpaid_instalment_day(
-            t, payments, n, t->is_accelerated ? PAID_BY_DUE_DAY : PAID_AT_ANY_TIME);
-        w.all_due_on = t->is_accelerated ? w.debt.pay_by : t->instalments[t->instalments_n - 1].day;
-    }
-    if (t->restarts.n > 0) w.first_missed_day = first_deadline_not_met(t, payments, n);
-    for (size_t i = 0; i < n; i++) {
-        restart_until_day(&w, t, payments[i].day - 1);
-        accrue_and_deduct_payment(&w, payments[i]);
+    set_days_of_instalments(&w, paid);
+    for (size_t i = 0; i < paid.n; i++) {
+        restart_until_day(&w, t, paid.all[i].day - 1);
+        change_fee_until_day(&w, paid.all[i].day);
+        accrue_and_deduct_payment(&w, &paid.all[i],
+                                  payments.targets == NULL ? NULL : &payments.targets[i]);
     }
     restart_until_day(&w, t, day);
+    change_fee_until_day(&w, day);
     accrue_interest_until_day(&w, day);
-    w.debt.total = sum_of_balances(w.debt.balances);
-    w.debt.overdue = amount_overdue_on_day(&w, day);
-    if (day <= w.all_due_on)
-        w.debt.overdue += w.debt.balances[OWED_LATE_PENALTY] + w.debt.balances[OWED_DELAY_INTEREST];
-    if (w.debt.overdue > w.debt.total) w.debt.overdue = w.debt.total;
-    w.debt.lacks_late_penalty_figures =
-        t->late.lacks_figures &&
-        (w.restarts_done == 0 || t->restarts.all[w.restarts_done - 1].day <= w.first_missed_day);
-    if (t->stopped_on != 0) return w.debt;
-    w.steps = NULL;
-    w.debt.daily_increase = ordinary_interest_accrued_until(&w, day + 1) +
-                            statutory_delay_interest_until(&w, day + 1) +
-                            late_payment_penalty_until(&w, day + 1);
-    return w.debt;
+    sum_up_debt(&w, t, day);
+    *out = w.debt;
+    return GZ_OK;
 }
 
-/* Whether a payment deadline before `day` passed without the amount due being paid. */
-static bool missed_any_payment_deadline(const struct judgment_debt_terms *t,
-                                        const struct dated_sum *payments, size_t n, int32_t day)
+static bool has_late_penalty(const struct late_payment_penalty *late)
 {
-    const int32_t first = first_deadline_not_met(t, payments, n);
-    return first < day && debt_after_payments(t, payments, n, first, NULL).total > 0;
+    return late->fixed_amount != 0 || late->rate.fixed_rate != 0 || late->rate.term != LPR_NONE ||
+           late->lacks_figures;
 }
 
-static struct judgment_debt calculate_debt_under_judgment(const struct judgment_debt_terms *terms,
-                                                          const struct dated_sum *payments,
-                                                          size_t n, int32_t day,
-                                                          struct debt_calculation_steps *steps)
+static struct targeted_payments payments_after(struct targeted_payments payments, int32_t day)
+{
+    for (; payments.sums.n > 0 && payments.sums.all->day <= day; payments.sums.n--) {
+        payments.sums.all++;
+        if (payments.targets != NULL) payments.targets++;
+    }
+    return payments;
+}
+
+enum gz_err judgment_debt_calculate(const struct judgment_debt_terms *terms,
+                                    struct targeted_payments payments, int32_t day,
+                                    struct debt_calculation_steps *steps, struct judgment_debt *out)
 {
     struct judgment_debt_terms t = *terms;
-    for (; n > 0 && payments->day <= t.deducted_until; n--) payments++;
+    struct judgment_debt       on_deadline = {0};
+    payments = payments_after(payments, t.deducted_until);
     while (t.restarts.n > 0 && t.restarts.all[t.restarts.n - 1].day > day) t.restarts.n--;
     if (t.pay_by == OWED_NEVER) t.instalments_n = 0;
+    /* A settlement's penalty is owed once a deadline has passed without the amount due. */
+    const int32_t deadline = first_deadline_not_met(&t, payments.sums.all, payments.sums.n);
     t.late = (struct late_payment_penalty){0};
-    if (missed_any_payment_deadline(&t, payments, n, day)) t.late = terms->late;
-    struct judgment_debt debt = debt_after_payments(&t, payments, n, day, steps);
-    if (debt.lacks_late_penalty_figures) debt.paid_on = OWED_NEVER;
-    return debt;
-}
-
-struct judgment_debt judgment_debt_on_day(const struct judgment_debt_terms *t,
-                                          const struct dated_sum *payments, size_t n, int32_t day)
-{
-    return calculate_debt_under_judgment(t, payments, n, day, NULL);
-}
-
-struct judgment_debt judgment_debt_with_calculation_steps(const struct judgment_debt_terms *t,
-                                                          struct dated_sums payments, int32_t day,
-                                                          struct debt_calculation_steps *steps)
-{
-    return calculate_debt_under_judgment(t, payments.all, payments.n, day, steps);
+    if (has_late_penalty(&terms->late) && deadline < day)
+        TRY(count_debt_after_payments(&t, payments, deadline, NULL, &on_deadline));
+    if (on_deadline.total > 0) t.late = terms->late;
+    TRY(count_debt_after_payments(&t, payments, day, steps, out));
+    if (out->lacks_late_penalty_figures) out->paid_on = OWED_NEVER;
+    return GZ_OK;
 }

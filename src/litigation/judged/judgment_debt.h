@@ -2,22 +2,26 @@
  * Amounts are fen, and days are counted since 1970. Pure.
  *
  * - Ordinary interest runs from the day after counted_until to the day before the query day or a
- *   payment, as in a claim. It accrues only on the principal and on OWED_INTEREST.
+ *   payment. The claim's calculator counts it if the part follows the contract (continued_claim.h).
+ *   A part's own periods bear it only on the principal and on OWED_INTEREST.
  * - Statutory delay interest (加倍部分债务利息) runs from the day after the payment deadline
  *   through the query day. It accrues on overdue principal and costs, never on interest or the
  *   court fee.
  * - A settlement's own penalty is owed once a payment deadline has been missed.
  * - No interest runs from the day on which the debtor's bankruptcy is accepted.
- * - A payment is applied to the balances in the order of enum judgment_debt_component.
- * - Each kind of interest is rounded half up at each payment and on the query day. */
+ * - A payment follows the contract's order, and pays a late penalty and delay interest last.
+ * - The interest that this module counts is rounded half up at each payment and on the query day.
+ */
 #pragma once
 #include "litigation/judged/judgment_interest_rate.h"
 #include "litigation/judged/instalment_plan_status.h"
+#include "litigation/judged/payment_target.h"
+#include "litigation/loan_claim_calculation_input.h"
 
 enum { OWED_BASES_MAX = 60 };
 
-/* The balances of a debt, in the order in which payments reduce them. OWED_PENALTY holds all
- * interest on which no compound interest accrues. */
+/* The balances of a debt, in the statutory order of payment. OWED_PENALTY holds all interest but
+ * that within the term. */
 enum judgment_debt_component {
     OWED_COURT_FEE,
     OWED_COSTS,
@@ -60,14 +64,16 @@ struct interest_stages {
 struct judgment_rate interest_stages_rate_on(struct interest_stages stages, int32_t day);
 
 struct judgment_debt_terms {
-    int64_t                awarded[OWED_BALANCES];
-    int32_t                counted_until;
+    int64_t                            awarded[OWED_BALANCES];
+    int32_t                            counted_until;
     /* Payments up to this day are already deducted from the awarded sums. */
-    int32_t                deducted_until;
+    int32_t                            deducted_until;
     /* The day the debtor's bankruptcy was accepted; 0: none */
-    int32_t                bankrupt_on;
+    int32_t                            bankrupt_on;
+    const struct continued_claim      *contract; /* NULL: the stages below apply */
+    enum claim_payment_allocation_rule allocation;
     /* The annual rates are at most 200%. The base of on_interest is always OWED_INTEREST. */
-    struct interest_stages on_principal, on_interest;
+    struct interest_stages             on_principal, on_interest;
     int32_t interest_until; /* the last day of ordinary interest; 0: it runs until payment */
     struct late_payment_penalty late;
     int                         day_base;
@@ -81,6 +87,9 @@ struct judgment_debt_terms {
     size_t                      instalments_n;
     const struct dated_sum     *instalments;
     struct debt_restarts        restarts;
+    /* Sorted by day. A positive sum joins the court fee. A negative one lowers the debt, the fee
+     * first. Each acts before its day's payments. */
+    struct dated_sums           fee_changes;
     /* Interest is counted as if this were the query day, but later payments count. 0: none. */
     int32_t                     stopped_on;
 };
@@ -95,8 +104,10 @@ struct judgment_debt {
     /* A late penalty is owed but its figures were not entered, so the debt cannot count as paid. */
     bool    lacks_late_penalty_figures;
 };
-/* Deducts a payment from the debt without adding any interest. */
-void judgment_debt_deduct_payment(struct judgment_debt *debt, struct dated_sum payment);
-/* Returns the debt on this day. `payments` must be sorted by day, and later ones are ignored. */
-struct judgment_debt judgment_debt_on_day(const struct judgment_debt_terms *t,
-                                          const struct dated_sum *payments, size_t n, int32_t day);
+/* Calculates the debt on `day`. The payments are sorted by day, and later ones are ignored. `steps`
+ * may be NULL; if not, check its pool afterwards. GZ_MEMORY: *out is unchanged. */
+struct debt_calculation_steps;
+enum gz_err judgment_debt_calculate(const struct judgment_debt_terms *t,
+                                    struct targeted_payments payments, int32_t day,
+                                    struct debt_calculation_steps *steps,
+                                    struct judgment_debt          *out);

@@ -117,11 +117,9 @@ const struct dated_sum *operative_part_next_instalment(const struct operative_pa
 
 /* --- deriving the terms of the debt ----------------------------------------------------------- */
 
-static bool derive_rates(const struct operative_part *p, struct memory_pool *pool,
-                         struct judgment_debt_terms *t)
+static bool derive_rates(const struct operative_part *p, struct awarded_sums sums,
+                         struct memory_pool *pool, struct judgment_debt_terms *t)
 {
-    struct awarded_sums sums = p->sums;
-    sums.interest += p->calculated.interest;
     return interest_periods_to_stages(p->periods, ACCRUES_ON_PRINCIPAL, sums, pool,
                                       &t->on_principal) &&
            interest_periods_to_stages(p->periods, ACCRUES_ON_INTEREST, sums, pool,
@@ -133,21 +131,12 @@ static bool derive_rates(const struct operative_part *p, struct memory_pool *poo
 bool operative_part_has_usable_rates(const struct operative_part *p)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
-    return derive_rates(p, &pool, &(struct judgment_debt_terms){0});
+    return derive_rates(p, p->sums, &pool, &(struct judgment_debt_terms){0});
 }
 
 int32_t operative_part_day_of_sums(const struct operative_part *p)
 {
     return p->claim_counted_until != 0 ? p->claim_counted_until : p->counted_until;
-}
-
-/* Returns the day after which the calculation adds ordinary interest. */
-static int32_t eve_of_interest(const struct operative_part *p, int32_t decided_on)
-{
-    const int32_t first = interest_periods_first_day(p->periods, p->counted_until);
-    if (p->counted_until != 0) return p->counted_until;
-    if (first != 0 && awarded_sums_total(p->calculated) == 0) return first - 1;
-    return p->claim_counted_until != 0 ? p->claim_counted_until : decided_on - 1;
 }
 
 /* The sums cannot reflect payments after the decision's date, even if a settlement counts interest
@@ -164,10 +153,11 @@ static int32_t last_day_in_sums(const struct operative_part *p, int32_t day_of_s
 }
 
 struct judgment_debt_terms operative_part_debt_terms(const struct operative_part *p,
-                                                     int32_t decided_on, struct memory_pool *pool)
+                                                     struct judged_sums judged, int32_t decided_on,
+                                                     struct memory_pool *pool)
 {
     const bool        has_own_penalty = p->delay == DELAY_INTEREST_REPLACED;
-    const int32_t     counted = eve_of_interest(p, decided_on);
+    const int32_t     counted = judged.day != 0 ? judged.day : decided_on - 1;
     const int32_t     day_of_sums = p->claim_counted_until != 0 ? p->claim_counted_until : counted;
     const int32_t     deducted = last_day_in_sums(p, day_of_sums, decided_on);
     struct dated_sums plan = {0};
@@ -178,9 +168,8 @@ struct judgment_debt_terms operative_part_debt_terms(const struct operative_part
     struct judgment_debt_terms terms = {
         .awarded = {[OWED_COURT_FEE] = operative_part_fee_to_plaintiff(p),
                     [OWED_COSTS] = p->sums.costs,
-                    [OWED_INTEREST] = p->sums.interest + p->calculated.interest,
-                    [OWED_PENALTY] = p->sums.penalty + p->sums.compound + p->calculated.penalty +
-                                     p->calculated.compound,
+                    [OWED_INTEREST] = judged.sums.interest,
+                    [OWED_PENALTY] = judged.sums.penalty + judged.sums.compound,
                     [OWED_DAMAGES] = p->sums.damages,
                     [OWED_PRINCIPAL] = p->sums.principal},
         .counted_until = counted,
@@ -195,6 +184,6 @@ struct judgment_debt_terms operative_part_debt_terms(const struct operative_part
         .is_accelerated = p->on_default == DEFAULT_ALL_DUE,
         .instalments_n = plan.n,
         .instalments = plan.all};
-    (void)derive_rates(p, pool, &terms);
+    (void)derive_rates(p, judged.sums, pool, &terms);
     return terms;
 }

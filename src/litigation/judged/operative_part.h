@@ -5,6 +5,7 @@
 #include "litigation/judged/awarded_sums.h"
 #include "litigation/judged/defendant_liability.h"
 #include "litigation/judged/interest_period.h"
+#include "litigation/judged/judged_sums.h"
 #include "litigation/judged/judgment_debt.h"
 #include "litigation/judged/operative_part_choices.h"
 #include "litigation/judged/orders_differences.h"
@@ -69,10 +70,8 @@ struct operative_part {
 
     /* Only the bank's entries use the remaining members. */
     /* The sums allow for the payments that the claim has counted up to this later day. */
-    int32_t             claim_counted_until;
-    /* The claim's interest up to that day, if the decision leaves it all to the contract. */
-    struct awarded_sums calculated;
-    int64_t             own_fee;  /* the bank's share of the court fee; -1: not entered */
+    int32_t     claim_counted_until;
+    int64_t     own_fee;          /* the bank's share of the court fee; -1: not entered */
     bool        has_damages;      /* The officer entered liquidated damages, even if they are 0. */
     bool        is_not_due_asked; /* The form had the field `not_due`, which older ones lacked. */
     /* No orders are entered. The debt begins with a confirmed balance, the sums are 0, and the
@@ -90,10 +89,11 @@ void    operative_part_set_fee_to_plaintiff(struct operative_part *p, int64_t am
 bool    operative_part_has_usable_rates(const struct operative_part *p);
 /* Returns the last day whose payments the sums allow for, unless deducted_until names another. */
 int32_t operative_part_day_of_sums(const struct operative_part *p);
-/* Derives the terms of the debt, without the payment deadline and the day of bankruptcy, which
- * depend on later events. They borrow from `p` and the pool. */
+/* Derives the terms of the debt, without the contract, the payment deadline and the day of
+ * bankruptcy. They borrow from `p` and the pool. */
 struct judgment_debt_terms operative_part_debt_terms(const struct operative_part *p,
-                                                     int32_t decided_on, struct memory_pool *pool);
+                                                     struct judged_sums judged, int32_t decided_on,
+                                                     struct memory_pool *pool);
 
 /* Returns the liable party with the number `party_number`, or NULL if the orders do not name one.
  */

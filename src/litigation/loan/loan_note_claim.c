@@ -37,10 +37,7 @@ static void set_claim_contract_terms(const struct loan_calculation *c, struct lo
         q->compound_mode = COMPOUND_NONE;
     if (loan_entry_text_is(contract, LOAN_COMPOUND_RULE, "按罚息利率计收"))
         q->compound_mode = COMPOUND_PENALTY_ALWAYS;
-    if (loan_entry_text_is(contract, LOAN_ALLOCATION, "先本后息"))
-        q->allocation = ALLOCATION_PRINCIPAL_FIRST;
-    if (loan_entry_text_is(contract, LOAN_ALLOCATION, "逾期90天后先本后息"))
-        q->allocation = ALLOCATION_PRINCIPAL_FIRST_90;
+    q->allocation = claim_allocation_of_words(loan_entry_text(contract, LOAN_ALLOCATION));
 }
 
 /* --- listing the rate changes, instalments and payments for a claim's input ------------------- */

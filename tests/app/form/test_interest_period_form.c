@@ -13,6 +13,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/judged/contract_interest.h"
+#include "litigation/judged/owed_on_day.h"
 
 #define ROWS(lines)  ",'runs':'按另定的年利率','periods':'" lines "'"
 #define DATED        "'counted_until':'2026-03-02'"
@@ -32,19 +33,20 @@ static int32_t day(int year, int month, int day_of_month)
 static struct contract_interest contract(bool is_partly_repaid)
 {
     static struct dated_sum  repaid;
-    struct contract_interest c = {{30000000, 93000, 319500, .compound = 990},
-                                  day(2026, 3, 2),
-                                  day(2025, 11, 21),
-                                  day(2025, 12, 22),
-                                  36000000000,
-                                  54000000000,
-                                  54000000000,
-                                  .has_paid_interest = false};
+    struct contract_interest c = {
+        {.newest = {{30000000, 93000, 319500, .compound = 990}, day(2026, 3, 2)},
+         .unpaid_from = day(2025, 11, 21),
+         .highest_rate = 54000000000},
+        day(2025, 12, 22),
+        36000000000,
+        54000000000,
+        54000000000,
+        .has_paid_interest = false};
     if (!is_partly_repaid) return c;
     repaid = (struct dated_sum){day(2026, 2, 2), 10000000};
     c.repaid = (struct dated_sums){&repaid, 1};
-    c.claimed.principal = 20000000;
-    c.claimed.penalty = 276000;
+    c.claimed.newest.sums.principal = 20000000;
+    c.claimed.newest.sums.penalty = 276000;
     return c;
 }
 
@@ -85,6 +87,13 @@ static bool type_order(const char *fields, struct typed_order *o)
 }
 
 /* Takes the part through the court's file, the claim and the bank's record to its debt. */
+static const char *fill(const struct contract_interest *c, struct memory_pool *pool,
+                        struct operative_part *p)
+{
+    const char *missing = contract_interest_fill_days(c, p);
+    return missing != NULL ? missing : contract_interest_fill_rates(c, pool, p);
+}
+
 static int64_t debt_of(const char *fields, bool is_partly_repaid)
 {
     DEFER(typed_order_fini) struct typed_order o = {0};
@@ -93,22 +102,23 @@ static int64_t debt_of(const char *fields, bool is_partly_repaid)
     if (!type_order(fields, &o)) fail_msg("%s: %s", fields, (const char *)o.why.p);
     DEFER(json_unref) json_t *file = operative_part_to_json(&o.part);
     assert_ok(operative_part_from_json(file, &o.pool, &p));
-    contract_interest_split_lump(c.claimed, &p);
-    const char *missing = contract_interest_fill(&c, &o.pool, &p);
+    contract_interest_split_lump(c.claimed.newest.sums, &p);
+    const char *missing = fill(&c, &o.pool, &p);
     if (missing != NULL) fail_msg("%s: %s", fields, missing);
     DEFER(json_unref) json_t *record = operative_part_form_answers(&p);
     assert_ok(operative_part_record_encode(&p, record));
     assert_true(operative_part_record_decode(record, &o.pool, &p));
 
-    struct judgment_debt_terms t = operative_part_debt_terms(&p, day(2026, 4, 14), &o.pool);
-    const int32_t              effect = day(2026, 4, 30);
-    const struct dated_sum     paid[] = {{day(2025, 11, 21), 93000}, {day(2026, 2, 2), 10000000}};
+    struct judgment_debt_terms t =
+        operative_part_debt_terms(&p, judged_sums_find(&p, &c.claimed), day(2026, 4, 14), &o.pool);
+    const int32_t          effect = day(2026, 4, 30);
+    const struct dated_sum paid[] = {{day(2025, 11, 21), 93000}, {day(2026, 2, 2), 10000000}};
     t.pay_by = p.days_to_pay == 0
                    ? effect
                    : instalment_due_day((struct dated_sum){.day = effect + p.days_to_pay});
     if (p.interest_end == UNTIL_PAYMENT_DEADLINE) t.interest_until = t.pay_by;
     if (p.interest_end == UNTIL_JUDGMENT_IN_FORCE) t.interest_until = effect;
-    return judgment_debt_on_day(&t, paid, 1 + is_partly_repaid, day(2026, 10, 15)).total;
+    return owed_on_day(&t, paid, 1 + is_partly_repaid, day(2026, 10, 15)).total;
 }
 
 static void every_pattern_gives_its_debt(void **state)
@@ -249,8 +259,7 @@ static void what_cannot_be_calculated_is_asked(void **state)
         DEFER(typed_order_fini) struct typed_order o = {0};
         const bool                                 is_valid = type_order(cases[i][0], &o);
 
-        const char *why =
-            is_valid ? contract_interest_fill(&mixed, &o.pool, &o.part) : (const char *)o.why.p;
+        const char *why = is_valid ? fill(&mixed, &o.pool, &o.part) : (const char *)o.why.p;
         if (why == NULL || strstr(why, cases[i][1]) == NULL) fail_msg("%s: %s", cases[i][0], why);
     }
 }
@@ -265,7 +274,7 @@ static void the_penalty_rate_begins_when_the_principal_is_due(void **state)
     for (size_t i = 0; i < COUNT_OF(until_service); i++) {
         DEFER(typed_order_fini) struct typed_order o = {0};
         assert_true(type_order(until_service[i], &o));
-        assert_null(contract_interest_fill(&declared, &o.pool, &o.part));
+        assert_null(fill(&declared, &o.pool, &o.part));
         assert_int_equal(o.part.periods.n, 2);
         assert_int_equal(o.part.periods.all[0].rate.fixed_rate, declared.rate);
         assert_int_equal(o.part.periods.all[1].from, declared.overdue_from);
@@ -276,7 +285,7 @@ static void the_penalty_rate_begins_when_the_principal_is_due(void **state)
         DEFER(typed_order_fini) struct typed_order due = {0};
         assert_true(type_order("'principal':'80000','counted_until':'2025-12-01'" SIMPLE, &due));
         due.part.not_due = *rest;
-        assert_null(contract_interest_fill(&instalments, &due.pool, &due.part));
+        assert_null(fill(&instalments, &due.pool, &due.part));
         assert_int_equal(due.part.periods.n, 1);
         assert_int_equal(due.part.periods.all->rate.fixed_rate, instalments.penalty_rate);
     }

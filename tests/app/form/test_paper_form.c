@@ -197,7 +197,8 @@ static void both_sides_have_the_same_defaults(void **state)
     DEFER(json_unref) json_t *file = operative_part_to_json(&court.part);
     assert_string_equal(json_member_str(file, "type"), OPERATIVE_PERIODS_TYPE);
     assert_ok(operative_part_from_json(file, &court.pool, &sent));
-    assert_int_equal(operative_part_debt_terms(&sent, 20804, &court.pool).awarded[OWED_COURT_FEE],
+    assert_int_equal(operative_part_debt_terms(&sent, (struct judged_sums){0}, 20804, &court.pool)
+                         .awarded[OWED_COURT_FEE],
                      40000);
     assert_string_equal(sent.outcome.remarks.all->reason, "公告费");
     assert_refused(&court, "{'fee_to_bank':'5863'}", "多于被告负担的诉讼费");

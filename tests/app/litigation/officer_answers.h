@@ -23,7 +23,7 @@ static inline void offer_answer(json_t *answers, const char *key, const char *te
 static inline json_t *answers_as_claimed(const struct filed_claim *claim)
 {
     json_t *answers = filed_claim_encode(claim);
-    if (claim->penalty_rate[0] != 0) offer_answer(answers, "runs", "按合同约定");
+    if (claim->has_rates) offer_answer(answers, "runs", "按合同约定");
     POOL_EACH(sued, claim->liable) {
         const int number = (int)(sued - claim->liable.all) + 1;
         offer_answer(answers, operative_part_form_key("liable", number).key,
@@ -48,7 +48,7 @@ static inline bool is_field_shown(const json_t *field, const json_t *answers)
 static inline void add_offered_values(struct officer_form *f, json_t *answers)
 {
     DEFER(json_unref) json_t *opened = officer_form_json(f, NULL);
-    DEFER(json_unref) json_t *claimed = answers_as_claimed(&f->suit->debt->granted);
+    DEFER(json_unref) json_t *claimed = answers_as_claimed(&f->suit->debt->claim);
     const bool is_by_hand = f->earlier == NULL && !paper_form_is_readable(&f->beside.form);
     JSON_EACH(field, json_object_get(opened, "fields")) {
         const char *key = json_member_str(field, "key"), *known = json_member_str(field, "known");

@@ -5,6 +5,7 @@
 
 #include "base/date.h"
 #include "check.h"
+#include "litigation/judged/owed_on_day.h"
 
 #define YUAN(n) ((int64_t)(n)*100)
 
@@ -37,8 +38,7 @@ static void the_doubled_interest_is_on_principal_and_costs(void **state)
         t.awarded[OWED_COSTS] = YUAN(cases[i].costs);
         t.awarded[OWED_INTEREST] = YUAN(cases[i].interest);
         t.awarded[OWED_COURT_FEE] = YUAN(cases[i].fee);
-        const struct judgment_debt d =
-            judgment_debt_on_day(&t, NULL, 0, t.pay_by + (int32_t)cases[i].days);
+        const struct judgment_debt d = owed_on_day(&t, NULL, 0, t.pay_by + (int32_t)cases[i].days);
         assert_int_equal(d.balances[OWED_DELAY_INTEREST], cases[i].delay);
         assert_int_equal(d.overdue, cases[i].days == 0 ? 0 : d.total);
     }
@@ -61,14 +61,14 @@ static void general_interest_runs_to_the_eve(void **state)
 {
     struct judgment_debt_terms t = running_terms();
     (void)state;
-    assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 940).total, YUAN(101700));
-    assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 951).total, YUAN(101700));
-    assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 961).total, YUAN(101801));
-    assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 961).daily_increase, 1010);
-    assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 1000).daily_increase, 1010 + 1750);
+    assert_int_equal(owed_on_day(&t, NULL, 0, 940).total, YUAN(101700));
+    assert_int_equal(owed_on_day(&t, NULL, 0, 951).total, YUAN(101700));
+    assert_int_equal(owed_on_day(&t, NULL, 0, 961).total, YUAN(101801));
+    assert_int_equal(owed_on_day(&t, NULL, 0, 961).daily_increase, 1010);
+    assert_int_equal(owed_on_day(&t, NULL, 0, 1000).daily_increase, 1010 + 1750);
     t.pay_by = OWED_NEVER;
-    assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 2000).balances[OWED_DELAY_INTEREST], 0);
-    assert_int_equal(judgment_debt_on_day(&t, NULL, 0, 2000).overdue, 0);
+    assert_int_equal(owed_on_day(&t, NULL, 0, 2000).balances[OWED_DELAY_INTEREST], 0);
+    assert_int_equal(owed_on_day(&t, NULL, 0, 2000).overdue, 0);
 }
 
 static void money_takes_the_doubled_interest_last(void **state)
@@ -81,15 +81,15 @@ static void money_takes_the_doubled_interest_last(void **state)
                                                {1030, YUAN(300)},
                                                {1031, YUAN(5)}};
     (void)state;
-    struct judgment_debt d = judgment_debt_on_day(&t, paid, COUNT_OF(paid), 1011);
+    struct judgment_debt d = owed_on_day(&t, paid, COUNT_OF(paid), 1011);
     assert_int_equal(d.balances[OWED_PRINCIPAL], YUAN(50000));
     assert_int_equal(d.total, YUAN(50000) + 19250);
-    d = judgment_debt_on_day(&t, paid, COUNT_OF(paid), 1029);
+    d = owed_on_day(&t, paid, COUNT_OF(paid), 1029);
     assert_int_equal(d.total, 19250 + 8750);
     assert_int_equal(d.balances[OWED_DELAY_INTEREST], d.total);
     assert_int_equal(d.daily_increase, 0);
     assert_int_equal(d.paid_on, OWED_NEVER);
-    d = judgment_debt_on_day(&t, paid, COUNT_OF(paid), 3000);
+    d = owed_on_day(&t, paid, COUNT_OF(paid), 3000);
     assert_int_equal(d.total, 0);
     assert_int_equal(d.paid_on, 1030);
     assert_int_equal(d.overpaid, YUAN(25));
@@ -104,18 +104,17 @@ static void instalments_fall_due_one_by_one_or_all_at_once(void **state)
     t.awarded[OWED_PRINCIPAL] = YUAN(100000);
     t.instalments = plan;
     t.instalments_n = COUNT_OF(plan);
-    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1020).overdue, 0);
-    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1020).pay_by, 1020);
-    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1024).overdue, YUAN(10000) + 700);
-    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1030).balances[OWED_DELAY_INTEREST],
-                     5 * 175);
-    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1030).pay_by, 1030);
+    assert_int_equal(owed_on_day(&t, paid, 2, 1020).overdue, 0);
+    assert_int_equal(owed_on_day(&t, paid, 2, 1020).pay_by, 1020);
+    assert_int_equal(owed_on_day(&t, paid, 2, 1024).overdue, YUAN(10000) + 700);
+    assert_int_equal(owed_on_day(&t, paid, 2, 1030).balances[OWED_DELAY_INTEREST], 5 * 175);
+    assert_int_equal(owed_on_day(&t, paid, 2, 1030).pay_by, 1030);
     t.is_accelerated = true;
-    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1020).overdue, 0);
-    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1021).overdue, YUAN(90000) + 1575);
-    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1030).pay_by, 1020);
+    assert_int_equal(owed_on_day(&t, paid, 2, 1020).overdue, 0);
+    assert_int_equal(owed_on_day(&t, paid, 2, 1021).overdue, YUAN(90000) + 1575);
+    assert_int_equal(owed_on_day(&t, paid, 2, 1030).pay_by, 1020);
     t.has_delay = false;
-    assert_int_equal(judgment_debt_on_day(&t, paid, 2, 1030).total, YUAN(80000));
+    assert_int_equal(owed_on_day(&t, paid, 2, 1030).total, YUAN(80000));
 }
 
 /* --- properties ------------------------------------------------------------------------------- */
@@ -179,7 +178,7 @@ static void a_count_day_by_day_agrees_but_for_rounding(void **state)
     (void)state;
     for (unsigned seed = 1; seed <= SEEDS; seed++) {
         const struct random_debt r = draw_debt(seed);
-        const int64_t            total = judgment_debt_on_day(&r.terms, r.paid, r.n, r.day).total;
+        const int64_t            total = owed_on_day(&r.terms, r.paid, r.n, r.day).total;
         const int64_t            other = (int64_t)(total_day_by_day(&r) / PPM);
         if (llabs(total - other) > (int64_t)r.n + 2)
             fail_msg("seed %u: %lld, not %lld", seed, (long long)total, (long long)other);
@@ -191,17 +190,15 @@ static void who_pays_what_he_is_told_owes_nothing_and_a_fen_less_does_not_do(voi
     (void)state;
     for (unsigned seed = 1; seed <= SEEDS; seed++) {
         struct random_debt         r = draw_debt(seed);
-        const struct judgment_debt d = judgment_debt_on_day(&r.terms, r.paid, r.n, r.day);
-        const int64_t next = judgment_debt_on_day(&r.terms, r.paid, r.n, r.day + 1).total;
+        const struct judgment_debt d = owed_on_day(&r.terms, r.paid, r.n, r.day);
+        const int64_t              next = owed_on_day(&r.terms, r.paid, r.n, r.day + 1).total;
         if (llabs(next - d.total - d.daily_increase) > 2) fail_msg("seed %u: the next day", seed);
         if (d.total == 0) continue;
         r.paid[r.n] = (struct dated_sum){r.day, d.total};
-        const struct judgment_debt all =
-            judgment_debt_on_day(&r.terms, r.paid, r.n + 1, r.day + 999);
+        const struct judgment_debt all = owed_on_day(&r.terms, r.paid, r.n + 1, r.day + 999);
         if (all.total != 0 || all.overpaid != 0 || all.paid_on != r.day) fail_msg("seed %u", seed);
         r.paid[r.n].amount--;
-        if (judgment_debt_on_day(&r.terms, r.paid, r.n + 1, r.day).total != 1)
-            fail_msg("seed %u", seed);
+        if (owed_on_day(&r.terms, r.paid, r.n + 1, r.day).total != 1) fail_msg("seed %u", seed);
     }
 }
 

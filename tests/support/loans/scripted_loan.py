@@ -28,6 +28,7 @@ class ScriptedLoan:
     the guarantee's `mode` and `months`."""
 
     lender = LENDER
+    undrawn_fen = 0
 
     def __init__(self, number, signed_on, months, guarantee=None, seed=0):
         self.rng = rng = random.Random(f"played/{seed}/{number}")
@@ -44,7 +45,8 @@ class ScriptedLoan:
             **self.choose_amount_and_method(rng))
         self.diary, self.written = Diary(PART, number, self.loan.number, datetime.max), 0
         sign(rng, self.loan, self.diary)
-        self.note_number, self.note = draw(rng, self.loan, self.diary, 1, self.loan.amount_fen,
+        self.note_number, self.note = draw(rng, self.loan, self.diary, 1,
+                                           self.loan.amount_fen - self.undrawn_fen,
                                            signed + timedelta(minutes=3))
         for event in self.diary.events:
             if event.values.get("role") == "保证人":

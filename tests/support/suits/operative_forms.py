@@ -95,7 +95,7 @@ class OfficerForm(OperativeForm):
         for number, one in enumerate(asked["liable"], 1):
             values[f"liable.{number}"] = LIABILITIES[one["part"]]
             values[f"max.{number}"] = one.get("max", "")
-        return values | {"fee": "0"} | ({"runs": "按合同约定"} if "rate" in asked else {})
+        return values | {"fee": "0"} | ({"runs": "按合同约定"} if "counted_until" in asked else {})
 
     def questions(self, values):
         return self.ask(f"{self.route}/reading", values | self.seen)["paper_form"]

@@ -175,7 +175,9 @@ static void add_rows_for_operative_part(const struct decided_suit_context *s,
                                     {"另有判项", part->further_orders},
                                     {"裁判理由", part->grounds}};
     add_rows_for_awarded_interest(&s->debt->claim, part, stage);
-    add_fee_row("按合同计算的利息", awarded_sums_total(part->calculated),
+    const struct judged_sums judged = filed_claim_judged_sums(&s->debt->claim, part);
+    add_fee_row("按合同计算的利息",
+                judged.has_interest_of_claim ? awarded_sums_interest(judged.sums) : 0,
                 "，为本行起诉时所算，文书未确定金额", stage);
     if (part->deducted_until == 0 && part->claim_counted_until != 0)
         post_judgment_stage_add_labelled_row(

@@ -4,6 +4,7 @@
 #include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/history/loan_debt.h"
 #include "base/wiped_buf.h"
+#include "litigation/judged/continued_claim.h"
 #include "litigation/loan_claim_calculation.h"
 
 enum gz_err remainder_suit_narrow_facts(const struct litigation_context *l,
@@ -87,8 +88,12 @@ static enum gz_err list_refused_interest(const struct loan_note       *n,
     const int32_t              day = t->counted_until;
     const struct judgment_rate on_principal = interest_stages_rate_on(t->on_principal, OWED_NEVER),
                                on_interest = interest_stages_rate_on(t->on_interest, OWED_NEVER);
-    const exact penalty = judgment_rate_sum_of_daily_values(&on_principal, day, day + 1);
-    const exact compound = judgment_rate_sum_of_daily_values(&on_interest, day, day + 1);
+    exact penalty = judgment_rate_sum_of_daily_values(&on_principal, day, day + 1);
+    exact compound = judgment_rate_sum_of_daily_values(&on_interest, day, day + 1);
+    if (t->contract != NULL) {
+        penalty = continued_claim_penalty_rates(t->contract, day).highest;
+        compound = t->contract->has_compound ? penalty : 0;
+    }
     if (penalty < claim_penalty_rate(&n->claim_input, rate) ||
         suit->part->interest_end != UNTIL_PAID)
         TRY(add_refusal(list, "", "未按合同支持罚息"));

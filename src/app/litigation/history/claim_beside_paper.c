@@ -2,12 +2,6 @@
 
 #include "litigation/json_value_parsers.h"
 
-static int64_t rate_or(const char *percent, int64_t otherwise)
-{
-    (void)rate_parse_percent(bytes_str(percent), &otherwise);
-    return otherwise;
-}
-
 void claim_beside_paper_init(struct claim_beside_paper *c, const struct filed_claim *asked,
                              enum decision_document_kind kind, struct memory_pool *pool)
 {
@@ -22,7 +16,7 @@ void claim_beside_paper_init(struct claim_beside_paper *c, const struct filed_cl
     c->definition =
         (struct operative_part_form){kind,
                                      .day_base = asked->days_per_year,
-                                     .has_contract_rates = asked->penalty_rate[0] != 0,
+                                     .has_contract_rates = asked->has_rates,
                                      .fee_fields = fees,
                                      .other_hint = "将原文写入执行申请书，不参与欠款的计算。",
                                      .collateral = asked->collateral};
@@ -31,9 +25,10 @@ void claim_beside_paper_init(struct claim_beside_paper *c, const struct filed_cl
                                                         sued->name, sued->key, sued->liability};
         POOL_APPEND(pool, c->definition.defendants, &d);
     }
-    c->claim = (struct paper_claim){asked->sums, days_since_1970_or_zero(asked->interest_until),
-                                    asked->days_per_year, rate_or(asked->penalty_rate, -1),
-                                    .compound_rate = rate_or(asked->compound_rate, 0)};
+    c->claim =
+        (struct paper_claim){asked->sums,          days_since_1970_or_zero(asked->interest_until),
+                             asked->days_per_year, asked->has_rates ? asked->penalty_rate : -1,
+                             asked->compound_rate, .highest_rate = asked->penalty_rates.highest};
     POOL_EACH(sued, asked->liable) {
         struct money max = {0};
         if (sued->max_liability != NULL)

@@ -22,6 +22,7 @@ const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
     [STOP_REMAINDER_UNCLEAR] = {"remainder_unclear", "判决未处理的部分须人工核算"},
     [STOP_DEDUCTION_UNSTATED] = {"deduction_unstated", "判决是否已扣除还款不明"},
     [STOP_UNCLAIMED_MONEY] = {"unclaimed_money", "较早的还款与判项不符"},
+    [STOP_RATE_UNSTATED] = {"rate_unstated", "后续利息的利率未写明"},
     [STOP_SAME_MONEY] = {"same_money", "两笔回款可能是同一笔"},
     [STOP_WAIVER] = {"waiver", "减免尚未计入欠款"},
     [STOP_WAIVER_CHANGED] = {"waiver_changed", "已扣除的减免又经更正或冲正"},
@@ -95,8 +96,8 @@ bool debt_stop_all_spare_paid_debt(const struct suit_in_history *suit)
 bool debt_stop_needs_fact(const struct debt_stop *stop)
 {
     if (stop->cause == STOP_PAY_BY_UNKNOWN) return strcmp(stop->source, STOP_SOURCE_DAYS) == 0;
-    return stop->cause == STOP_EFFECT_UNKNOWN || stop->cause == STOP_OTHER_BORROWER ||
-           stop->cause == STOP_SERVICE_ENDED;
+    return stop->cause == STOP_RATE_UNSTATED || stop->cause == STOP_EFFECT_UNKNOWN ||
+           stop->cause == STOP_OTHER_BORROWER || stop->cause == STOP_SERVICE_ENDED;
 }
 
 static bool names_stop(const struct judgment_entry *e, const struct debt_stop *stop)

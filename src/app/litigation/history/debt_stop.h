@@ -42,6 +42,7 @@ enum debt_stop_cause {
     STOP_DEDUCTION_UNSTATED =
         30,                    /* the sums may allow for a later repayment (deducted_payments.h) */
     STOP_UNCLAIMED_MONEY = 31, /* the claim's repayments have changed (unclaimed_payments.h) */
+    STOP_RATE_UNSTATED = 32,   /* own periods leave several rates to the contract */
     STOP_CAUSES
 };
 struct debt_stop {

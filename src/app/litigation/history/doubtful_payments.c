@@ -82,7 +82,10 @@ static struct doubtful_days find_doubtful_days(const struct loan_history    *h,
     const int32_t         stated = silent.deducted_until, decided = day_of_orders(h, suit, entry);
     const bool            is_settlement = silent.document_kind == DECIDED_BY_SETTLEMENT;
     silent.deducted_until = 0;
-    const int32_t of_sums = operative_part_debt_terms(&silent, decided, pool).deducted_until;
+    const int32_t of_sums =
+        operative_part_debt_terms(&silent, judged_sums_find(&silent, &(struct pleaded_sums){0}),
+                                  decided, pool)
+            .deducted_until;
     const int32_t claimed =
         filed_claim_is_known(claim) ? days_since_1970_or_zero(claim->interest_until) : 0;
     /* A mere first day of interest says nothing that could be compared with the claim. */

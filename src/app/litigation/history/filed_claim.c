@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "app/litigation/history/due_by_complaint.h"
-#include "app/litigation/history/judgment_remainder.h"
+#include "app/litigation/history/sued_notes_json.h"
+#include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
-#include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/loan_obligations.h"
 #include "app/litigation/suit/filing_encryption.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
@@ -28,24 +28,27 @@ static json_t *parse_decrypted_json(const struct buf *text)
 
 /* --- reading the amounts and collateral claimed in the complaint ------------------------------ */
 
-/* Writes the weighted average of the loan notes' interest rates to `out`. `rate_field` names each
- * note's JSON field with the rate, and `weight_field` the field with the weight. Leaves `out`
- * unchanged if a note lacks the rate. */
-static void format_weighted_average_rate(const json_t *notes, const char *weight_field,
-                                         const char *rate_field, char out[RATE_TEXT_SIZE])
+static int64_t rate_of_member(const json_t *note, const char *name)
 {
-    exact   weighted = 0, whole = 0;
-    int64_t rate = 0;
-    char    text[RATE_TEXT_SIZE];
+    int64_t rate = -1;
+    (void)rate_parse_percent(json_member_bytes(note, name), &rate);
+    return rate;
+}
+
+/* A note whose interest compounds at all does so at the penalty rate once it is wholly due. */
+static void read_rates_of_notes(const json_t *notes, struct filed_claim *out)
+{
+    struct rate_range all = {INT64_MAX, 0};
     JSON_EACH(note, notes) {
-        const int64_t weight = money_fen(json_member_money(note, weight_field));
-        if (rate_parse_percent(json_member_bytes(note, rate_field), &rate) != GZ_OK) return;
-        weighted += (exact)weight * rate;
-        whole += weight;
+        const int64_t rate = rate_of_member(note, "penalty_rate");
+        if (rate < all.lowest) all.lowest = rate;
+        if (rate > all.highest) all.highest = rate;
+        if (rate_of_member(note, "compound_rate") > 0)
+            out->compound_rate = out->compound_rate == 0 || out->compound_rate == rate ? rate : -1;
     }
-    if (whole > 0) rate = (int64_t)divide_round_half_up(weighted, whole);
-    if (json_array_size(notes) > 0)
-        (void)snprintf(out, RATE_TEXT_SIZE, "%s", rate_format_as_percent(rate, text));
+    out->has_rates = json_array_size(notes) > 0 && all.lowest >= 0;
+    out->penalty_rate = all.lowest == all.highest ? all.lowest : -1;
+    if (out->has_rates) out->penalty_rates = all;
 }
 
 static int32_t day_of_member(const json_t *object, const char *name)
@@ -79,8 +82,7 @@ static void read_claimed_sums(const json_t *suit, struct filed_claim *current_cl
     current_claim->total = current_claim->original_total =
         money_fen(json_member_money(result, "total"));
     if (cutoff != 0) current_claim->interest_until = date_of_days(cutoff - 1);
-    format_weighted_average_rate(notes, "principal", "penalty_rate", current_claim->penalty_rate);
-    format_weighted_average_rate(notes, "interest", "compound_rate", current_claim->compound_rate);
+    read_rates_of_notes(notes, current_claim);
     current_claim->days_per_year =
         json_integer_value(json_path_get(suit, "claim/notes/0/day_base")) == 365 ? 365 : 360;
 }
@@ -118,6 +120,29 @@ static void read_declaration(const struct loan_history *history, const char *ref
         lower_to_rate_of(note, &out->lowest_rate);
         JSON_EACH(step, json_path_get(note, "rate_steps"))
             lower_to_rate_of(step, &out->lowest_rate);
+    }
+}
+
+/* Lets the notes fall due that the complaint has left running. */
+static void read_due_day(const struct loan_history *history, const char *reference,
+                         struct filed_claim *out)
+{
+    const struct suit_decision_summary j = suit_summarise_decision(history, reference);
+    const int32_t                      decided =
+        days_since_1970_or_zero(j.first_on.year != 0 ? j.first_on : j.latest_on);
+    const bool is_served = out->penalty_from != 0 && out->penalty_from != LOAN_NEVER;
+    bool       is_running = false;
+    out->due_on = is_served ? out->penalty_from : decided != 0 ? decided : LOAN_NEVER;
+    POOL_EACH(note, out->notes) is_running |= sued_note_due_day(note) > out->notes.cutoff;
+    if (!is_running) return;
+    sued_notes_fall_due(out->notes, out->due_on);
+    out->overdue_from = 0;
+    POOL_EACH(note, out->notes) {
+        const struct claim_loan_note *q = &note->terms;
+        const int32_t                 due = sued_note_due_day(note);
+        const bool has_instalment = q->schedule_n > 0 && date_to_days(q->schedule->due) < due;
+        if (has_instalment || due != sued_note_due_day(out->notes.all)) out->loan_rate = -1;
+        if (due > out->overdue_from) out->overdue_from = due;
     }
 }
 
@@ -344,6 +369,8 @@ enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_s
     read_claimed_sums(complaint, out);
     read_term_of_claim(complaint, out);
     read_declaration(history, s->row->reference, complaint, out);
+    out->notes = sued_notes_decode(complaint, pool);
+    read_due_day(history, s->row->reference, out);
     out->is_on_books = books_claim_all_due_day(complaint) != 0;
     read_payments_of_claim(complaint, pool, out);
     TRY(read_claimed_collateral(suit, pool, out));
@@ -354,53 +381,31 @@ enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_s
     return pool_check_for_failed_allocation(pool);
 }
 
-/* Sets the sums and rates to those of the suit's notes, with interest up to the day before
- * `cutoff`. Leaves the claim as it is if the loan cannot be calculated. */
-static enum gz_err recalculate_claim(const struct litigation_context *l, struct loaded_suit *s,
-                                     const struct loan_history *history, struct date cutoff,
-                                     struct filed_claim *claim)
+/* --- comparing a part with the claim ---------------------------------------------------------- */
+
+struct pleaded_sums filed_claim_sums(const struct filed_claim *claim)
 {
-    DEFER(loan_facts_fini) struct loan_facts f = {0};
-    DEFER(loan_claim_fini) struct loan_claim c = {0};
-    DEFER(buf_fini) struct buf               why = {0};
-    DEFER(json_unref) json_t                *numbers = json_array();
-    json_t                                  *suit;
-    TRY(loaded_suit_get_json(s, &suit));
-    TRY(loan_history_read_records(l, s->row->matter_id, &f));
-    TRY(loan_facts_set_remainder(&f, judgment_remainder_terms(history)));
-    TRY(due_by_complaint_apply(history, &f));
-    TRY(books_claim_keep_basis(suit, &f));
-    enum gz_err e =
-        loan_claim_calculate(&f, suit_settings_interest_rules(l->settings, &f), cutoff, &c);
-    for (size_t i = 0; i < c.calculation.notes_n; i++)
-        if (suit_claims_loan_note(suit, c.calculation.notes[i].no))
-            TRY(json_append(numbers, json_of_bytes(c.calculation.notes[i].no)));
-    if (e == GZ_OK) e = loan_claim_restrict_to_notes(&c, numbers, NULL, &why);
-    if (e == GZ_MEMORY) return e;
-    if (e != GZ_OK || c.notes_n == 0) return GZ_OK;
-    DEFER(json_unref)
-    json_t *counted = json_pack("{s:O, s:O}", "claim", c.input_json, "result", c.result_json);
-    const struct filed_claim filed = *claim;
-    read_claimed_sums(counted, claim);
-    read_term_of_claim(counted, claim);
-    claim->sums.costs = filed.sums.costs;
-    claim->total += filed.sums.costs;
-    claim->original_total = filed.original_total;
-    return counted == NULL ? GZ_MEMORY : GZ_OK;
+    if (!filed_claim_is_known(claim)) return (struct pleaded_sums){0};
+    return (struct pleaded_sums){
+        {claim->sums, .day = days_since_1970_or_zero(claim->interest_until)},
+        {claim->unamended.sums, .day = days_since_1970_or_zero(claim->unamended.interest_until)},
+        claim->unpaid_from,
+        claim->penalty_rates.highest};
 }
 
-enum gz_err filed_claim_count_through_service(const struct litigation_context *l,
-                                              struct loaded_suit              *s,
-                                              const struct loan_history       *history,
-                                              struct filed_claim              *claim)
+struct judged_sums filed_claim_judged_sums(const struct filed_claim    *claim,
+                                           const struct operative_part *p)
 {
-    const int32_t served = claim->penalty_from;
-    if (served == 0) return GZ_OK;
-    const int32_t claimed = days_since_1970_or_zero(claim->interest_until);
-    claim->penalty_rate[0] = claim->compound_rate[0] = 0;
-    if (served == LOAN_NEVER || claim->lacks_complaint) return GZ_OK;
-    return recalculate_claim(l, s, history, date_of_days((served > claimed ? served : claimed) + 1),
-                             claim);
+    const struct pleaded_sums claimed = filed_claim_sums(claim);
+    return judged_sums_find(p, &claimed);
+}
+
+const struct continued_claim *filed_claim_continue(const struct filed_claim    *claim,
+                                                   const struct operative_part *p,
+                                                   struct memory_pool          *pool)
+{
+    const struct continuation c = {p, filed_claim_judged_sums(claim, p), .complaint = claim->notes};
+    return continued_claim_make(&c, pool);
 }
 
 /* An entry that states no priorities can grant them only in the words of its other orders. */
@@ -467,8 +472,8 @@ int64_t filed_claim_shortfall(const struct filed_claim *claim, const struct oper
     if (!filed_claim_is_known(claim)) return INT64_MAX;
     struct dated_claim asked = {claim->sums,
                                 .until = days_since_1970_or_zero(claim->interest_until)};
-    (void)rate_parse_percent(bytes_str(claim->penalty_rate), &asked.highest_rate);
-    asked.lowest_rate = claim->penalty_from == 0 ? asked.highest_rate : claim->lowest_rate;
+    asked.highest_rate = claim->penalty_rates.highest;
+    asked.lowest_rate = claim->penalty_from == 0 ? claim->penalty_rates.lowest : claim->lowest_rate;
     return award_shortfall(p, asked);
 }
 
@@ -497,8 +502,6 @@ json_t *filed_claim_encode(const struct filed_claim *a)
         PUT("compound", money_of_fen(a->sums.compound)), PUT("costs", money_of_fen(a->sums.costs)),
         PUT("total", money_of_fen(a->total)), PUT("first_total", money_of_fen(a->original_total)),
         PUT_IF_ANY("counted_until", json_of_date_unless_unset(a->interest_until)),
-        PUT_IF(a->penalty_rate[0] != 0, "rate", a->penalty_rate),
-        PUT_IF(a->compound_rate[0] != 0, "compound_rate", a->compound_rate),
         PUT("day_base", json_sprintf("%d", a->days_per_year)),
         PUT("fee", money_of_fen(a->sums.fee)),
         PUT_IF(a->days_to_pay >= 0, "days", json_sprintf("%d", a->days_to_pay)),

@@ -2,6 +2,7 @@
  * each amendment that the court has received and not refused. Amounts are in fen. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
+#include "litigation/judged/continued_claim.h"
 #include "litigation/judged/contract_interest.h"
 #include "litigation/daily_penalty_interest.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
@@ -22,15 +23,21 @@ struct filed_claim {
     /* The total claimed now, and the total before any amendment. */
     int64_t             total, original_total;
     struct date         interest_until;
-    /* The contract's annual rates of penalty interest and compound interest, in percent; "" if
-     * unknown. Each is an average over the loan notes, weighted by the amounts owed. */
-    char                penalty_rate[RATE_TEXT_SIZE], compound_rate[RATE_TEXT_SIZE];
+    /* The complaint's calculation. A note that is still running falls due on `due_on`, which is the
+     * day of the complaint's service or else of the decision. */
+    struct sued_notes   notes;
+    int32_t             due_on;
+    /* The yearly rates in 10⁻¹² once all is due. The single ones are -1 if the notes' rates differ,
+     * and compound_rate is 0 if no compound interest is claimed. */
+    bool                has_rates;
+    struct rate_range   penalty_rates;
+    int64_t             penalty_rate, compound_rate;
     /* If the complaint declares the loan due, it claims the penalty rate only from this day of its
      * service, and at least `lowest_rate` before. LOAN_NEVER: the day is unknown; 0: from the
      * start. */
     int32_t             penalty_from;
     int64_t             lowest_rate;
-    /* These five members are as in struct contract_interest. */
+    /* These five members are those of struct contract_interest. */
     int32_t             unpaid_from, overdue_from;
     int64_t             loan_rate;
     struct dated_sums   repaid;
@@ -59,21 +66,22 @@ struct filed_claim {
 };
 /* Reads the bank's current claim in a suit. Call this outside a transaction. The strings and lists
  * in *out point into `history` and `pool`. */
-enum gz_err        filed_claim_read(const struct litigation_context *l, struct loaded_suit *s,
-                                    const struct loan_history *history, struct memory_pool *pool,
-                                    struct filed_claim *out);
-/* Turns the claim into what a judgment that grants it orders. If the complaint declares the loan
- * due, the rate changes on the day of its service, so the sums are counted through that day. While
- * that day is unknown, the rates become unknown. Call this outside a transaction. */
-enum gz_err        filed_claim_count_through_service(const struct litigation_context *l,
-                                                     struct loaded_suit              *s,
-                                                     const struct loan_history       *history,
-                                                     struct filed_claim              *claim);
+enum gz_err         filed_claim_read(const struct litigation_context *l, struct loaded_suit *s,
+                                     const struct loan_history *history, struct memory_pool *pool,
+                                     struct filed_claim *out);
+struct pleaded_sums filed_claim_sums(const struct filed_claim *claim);
+struct judged_sums  filed_claim_judged_sums(const struct filed_claim    *claim,
+                                            const struct operative_part *p);
+/* Returns how a part would continue the complaint, without the loan's later terms and payments. It
+ * is NULL if the part has its own periods. */
+const struct continued_claim *filed_claim_continue(const struct filed_claim    *claim,
+                                                   const struct operative_part *p,
+                                                   struct memory_pool          *pool);
 /* Returns the claim from which the part's sums start. A court can pass over an amendment without
  * refusing it, and the sums then lack the payments that only the amendment has counted. */
-struct filed_claim filed_claim_behind_sums(const struct filed_claim    *claim,
-                                           const struct operative_part *p);
-bool               filed_claim_is_known(const struct filed_claim *claim);
+struct filed_claim            filed_claim_behind_sums(const struct filed_claim    *claim,
+                                                      const struct operative_part *p);
+bool                          filed_claim_is_known(const struct filed_claim *claim);
 /* Returns the fen that the part's sums lack of the claim (award_shortfall.h). Beside an unknown
  * claim they may lack any amount, so that is INT64_MAX. */
 int64_t filed_claim_shortfall(const struct filed_claim *claim, const struct operative_part *p);

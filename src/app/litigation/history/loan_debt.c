@@ -129,21 +129,29 @@ static bool is_spared_court_fee(const struct operative_part *part, const char *p
     return part->is_fee_on_debtors_only && liable != NULL && liable->liability != LIABLE_DEBTOR;
 }
 
-/* Payments cover the court fee first. For a surety who does not bear it, the fee counts only as far
- * as those who bear it have paid it, so that his own payments go wholly to what he owes. */
-static int64_t court_fee_paid_by_bearers(const struct suit_in_history *suit, struct date day)
+static struct targeted_payments recoveries_of(const struct suit_in_history *suit)
 {
-    int64_t open = suit->judged.terms.awarded[OWED_COURT_FEE], by_bearers = 0;
-    for (size_t i = 0; i < suit->judged.recoveries.n; i++) {
-        const struct dated_sum paid = suit->judged.recoveries.all[i];
-        if (!loan_debt_is_reduced_by_payment(&suit->judged, paid, day)) continue;
-        const int64_t covered = lesser_of(open, paid.amount);
-        open -= covered;
-        if (!is_spared_court_fee(suit->part,
-                                 loan_event_text_as_c_string(suit->judged.payers.all[i])))
-            by_bearers += covered;
+    return (struct targeted_payments){suit->judged.recoveries, suit->judged.targets.all};
+}
+
+/* For a surety who does not bear the court fee, it counts only as far as those who bear it have
+ * paid it, so that his own payments go wholly to what he owes. */
+static enum gz_err keep_fee_paid_by_bearers(const struct suit_in_history *suit, int32_t day,
+                                            struct judgment_debt_terms *terms)
+{
+    DEFER(debt_steps_fini) struct debt_calculation_steps steps = {0};
+    struct judgment_debt                                 whole;
+    TRY(judgment_debt_calculate(terms, recoveries_of(suit), day, &steps, &whole));
+    terms->awarded[OWED_COURT_FEE] = 0;
+    terms->fee_changes.n = 0;
+    POOL_EACH(step, steps) {
+        if (step->kind != DEBT_STEP_PAYMENT) continue;
+        const struct bytes payer =
+            suit->judged.payers.all[step->payment - suit->judged.recoveries.all];
+        if (!is_spared_court_fee(suit->part, loan_event_text_as_c_string(payer)))
+            terms->awarded[OWED_COURT_FEE] += step->split[OWED_COURT_FEE];
     }
-    return by_bearers;
+    return pool_check_for_failed_allocation(&steps.pool);
 }
 
 /* Returns a debt without sums that has the decision's days. What burdens the debtor runs from the
@@ -222,15 +230,14 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
     d->awaits_nightly_files = d->is_in_force &&
                               days_since_1970_or_zero(day) == days_since_1970_or_zero(h->day) &&
                               defer_due_date_until_payments_reported(h, suit, &terms, room);
-    if (is_spared_court_fee(part, scope.party))
-        terms.awarded[OWED_COURT_FEE] = court_fee_paid_by_bearers(suit, day);
     terms.stopped_on = at.stopped_on;
     terms.bankrupt_on = all == 0 || (own != 0 && own < all) ? own : all;
     terms.pay_by = day_before_delay(suit, d, effective_dates);
     terms.interest_until = d->interest_until = last_day_of_interest(suit, effective_dates);
     d->basis = basis_of_orders(h, suit);
-    d->sums = judgment_debt_with_calculation_steps(&terms, suit->judged.recoveries,
-                                                   days_since_1970_or_zero(day), steps);
+    const int32_t asked = days_since_1970_or_zero(day);
+    if (is_spared_court_fee(part, scope.party)) TRY(keep_fee_paid_by_bearers(suit, asked, &terms));
+    TRY(judgment_debt_calculate(&terms, recoveries_of(suit), asked, steps, &d->sums));
     if (d->awaits_nightly_files) d->sums.pay_by = h->open_day;
     const struct debt_restart *restart = restart_in_force(suit, day);
     struct interest_stage      restarted[2] = {0};
@@ -243,8 +250,7 @@ static enum gz_err calculate_judgment_debt(const struct loan_history        *h,
         d->interest_until = 0;
     }
     d->is_delay_deferred = d->sums.total > 0 && unknown_days_defer_delay_interest(h, suit);
-    d->is_estimate =
-        d->is_delay_deferred || is_debt_estimated(&terms, &d->sums, days_since_1970_or_zero(day));
+    d->is_estimate = d->is_delay_deferred || is_debt_estimated(&terms, &d->sums, asked);
     if (d->is_in_force && !unknown_days_lack_pay_by(h, scope.suit))
         d->pay_by = date_of_days(d->sums.pay_by);
     return GZ_OK;
@@ -357,7 +363,8 @@ static enum gz_err calculate_debt_after_enforcement(const struct loan_history   
     if (part != NULL) {
         POOL_EACH(paid, suit->judged.recoveries)
             if (paid->day > last && loan_debt_is_reduced_by_payment(&suit->judged, *paid, day))
-                debt_steps_append(steps, debt_step_deduct_payment(&d->sums, *paid));
+                debt_steps_append(
+                    steps, debt_step_deduct_payment(&d->sums, suit->judged.terms.allocation, paid));
         if (d->sums.total == 0 && !d->sums.lacks_late_penalty_figures) return GZ_OK;
     }
     d->is_enforced_with_shortfall = true;

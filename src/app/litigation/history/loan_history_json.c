@@ -34,6 +34,8 @@ struct json_field_to_member_mapping {
 #define EVENT(name, type, field) {name, AS_##type, offsetof(struct loan_event, field)}
 #define OWN(of, field, type) {#field, AS_##type, offsetof(struct of, field)}
 #define PROGRESS(field, type) {#field, AS_##type, offsetof(struct suit_in_history, course.field)}
+#define JUDGED(field, type) \
+    {"contract." #field, AS_##type, offsetof(struct suit_in_history, judged.contract.field)}
 #define OVERDUE(field) {#field, AS_NUMBER, offsetof(struct loan_note_in_history, overdue.field)}
 #define PART(field) {#field, AS_NUMBER, offsetof(struct suit_recovered_payment, parts.field)}
 static const struct json_field_to_member_mapping event_members[] = {
@@ -96,6 +98,10 @@ static const struct json_field_to_member_mapping suit_members[] = {
     OWN(suit_in_history, totals.has_unknown_cash, FLAG),
     OWN(suit_in_history, totals.ledger.unknown_until, DATE),
     OWN(suit_in_history, judged.is_upholding_contradicted, FLAG),
+    JUDGED(allocation, SMALL), JUDGED(judged.day, SMALL),
+    JUDGED(judged.sums.principal, NUMBER), JUDGED(judged.sums.interest, NUMBER),
+    JUDGED(judged.sums.penalty, NUMBER), JUDGED(judged.sums.compound, NUMBER),
+    JUDGED(judged.sums.damages, NUMBER), JUDGED(judged.has_interest_of_claim, FLAG),
     OWN(suit_in_history, costs, NUMBER), OWN(suit_in_history, payment_code, TEXT),
     OWN(suit_in_history, fee_sent.covered, NUMBER), OWN(suit_in_history, fee_sent.on, DATE),
     OWN(suit_in_history, fee_sent.voucher, TEXT), OWN(suit_in_history, fee_sent.amount, NUMBER),

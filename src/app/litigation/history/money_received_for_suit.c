@@ -8,6 +8,7 @@
 #include "host/json_ref.h"
 #include "litigation/judged/duplicate_payment.h"
 #include "litigation/lenient_text_compare.h"
+#include "litigation/loan/note_books.h"
 
 int32_t received_payment_booked_day(const struct received_payment *m)
 {
@@ -85,6 +86,16 @@ static bool stands_for_record(const struct suit_repayment_filter *scope,
     return false;
 }
 
+static struct payment_target target_of_repayment(const struct loan_entry *e,
+                                                 struct memory_pool      *pool)
+{
+    const struct claim_split_payment stated = note_books_stated_split(e);
+    if (e->note == NULL) return (struct payment_target){0};
+    return (struct payment_target){pool_copy_string(pool, e->note->no), money_fen(stated.principal),
+                                   money_fen(stated.interest), money_fen(stated.penalty),
+                                   money_fen(stated.compound)};
+}
+
 struct received_payment received_payment_from_repayment(const struct suit_repayment_filter *scope,
                                                         const struct loan_entry            *e,
                                                         const struct suit_in_history       *suit,
@@ -101,6 +112,7 @@ struct received_payment received_payment_from_repayment(const struct suit_repaym
         .transaction_no = pool_copy_string(pool, loan_entry_text(e, LOAN_TRANSACTION_NO)),
         .record = pool_copy_string(pool, r->id),
         .principal = loan_entry_numeric_value(e, LOAN_PRINCIPAL),
+        .target = target_of_repayment(e, pool),
         .recorded_at = {.s = r->received_ms / 1000},
         .not_duplicate_record = ""};
     POOL_EACH(entry, suit->entries)
@@ -253,4 +265,33 @@ json_t *received_payment_list_encode(struct received_payment_list list)
         if (json_array_append_new(rows, row) != 0) return NULL;
     }
     return json_incref(rows);
+}
+
+json_t *received_payment_list_cache(struct received_payment_list list)
+{
+    DEFER(json_unref) json_t *rows = received_payment_list_encode(list);
+    for (size_t i = 0; i < list.n; i++) {
+        const struct payment_target *t = &list.all[i].target;
+        if (t->note != NULL && json_put(json_array_get(rows, i), "target",
+                                        json_pack("[sIIII]", t->note, (json_int_t)t->principal,
+                                                  (json_int_t)t->interest, (json_int_t)t->penalty,
+                                                  (json_int_t)t->compound)) != GZ_OK)
+            return NULL;
+    }
+    return json_incref(rows);
+}
+
+struct received_payment received_payment_restore(const json_t *row)
+{
+    const json_t *t = json_object_get(row, "target");
+    return (struct received_payment){json_member_date(row, "on"),
+                                     money_fen(json_member_money(row, "amount")),
+                                     .payer = json_member_str(row, "by"),
+                                     .seized_on = json_member_date(row, "seized_on"),
+                                     .booked_on = json_member_date(row, "booked_on"),
+                                     .target = {json_string_value(json_array_get(t, 0)),
+                                                json_integer_value(json_array_get(t, 1)),
+                                                json_integer_value(json_array_get(t, 2)),
+                                                json_integer_value(json_array_get(t, 3)),
+                                                json_integer_value(json_array_get(t, 4))}};
 }

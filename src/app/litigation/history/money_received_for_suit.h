@@ -29,12 +29,13 @@ struct received_payment {
     struct date booked_on; /* a matching repayment's earlier day; see also overlooked_payments.h */
     bool        is_in_kind;
     const char *measure_record; /* the 以物抵债 for which this value was entered */
-    /* The two fields below are set only for a repayment from the bank's books. */
+    /* The three fields below are set only for a repayment from the bank's books. */
     /* The fen of the repayment that the bank's books applied to principal. */
     int64_t     principal;
+    struct payment_target target;
     /* The evidence number of the record in which staff declared that this repayment is not the same
      * money as any transfer; "" if there is no such record. */
-    const char *not_duplicate_record;
+    const char           *not_duplicate_record;
 
     bool is_booked_elsewhere; /* The books gave this share to another loan of the case. */
 
@@ -63,8 +64,11 @@ void received_payment_list_merge(struct suit_in_history      *suit,
                                  struct received_payment_list transfers,
                                  struct received_payment_list repayments, struct memory_pool *pool);
 
-/* Returns the list as a new JSON array, for the web UI and the cache. */
-json_t *received_payment_list_encode(struct received_payment_list list);
+/* These return the list as a new JSON array, for the web UI and for the cache. */
+json_t                 *received_payment_list_encode(struct received_payment_list list);
+json_t                 *received_payment_list_cache(struct received_payment_list list);
+/* Reads one row of the cache, and borrows its texts. */
+struct received_payment received_payment_restore(const json_t *row);
 
 struct suit_repayment_filter {
     const struct loan_facts       *facts;

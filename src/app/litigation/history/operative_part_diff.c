@@ -3,6 +3,7 @@
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/operative_part_fields.h"
 #include "base/chinese_date.h"
+#include "litigation/judged/continued_claim.h"
 #include "litigation/judged/contract_interest.h"
 
 static enum gz_err describe_sum_difference(const char *label, int64_t court_fen,
@@ -145,13 +146,27 @@ bool operative_part_follows_periods(struct interest_periods court, struct intere
     return true;
 }
 
+/* The court may give in figures what an officer has left to the contract. */
+static bool repeats_entered_contract(const struct suit_in_history *suit)
+{
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct judged_contract       *entered = &suit->judged.contract;
+    if (entered->claim == NULL) return false;
+    const struct continuation     c = {&suit->court_part->part, entered->judged,
+                                       .complaint = entered->claim->notes};
+    const struct continued_claim *court = continued_claim_make(&c, &pool);
+    return court != NULL && court->ceiling == entered->claim->ceiling &&
+           (court->has_compound == entered->claim->has_compound ||
+            entered->judged.sums.interest == 0);
+}
+
 static bool awards_same_interest(const struct suit_in_history *suit)
 {
     const struct operative_part      *court = &suit->court_part->part, *entered = suit->part;
     const struct judgment_debt_terms *a = &suit->court_part->terms, *b = &suit->judged.terms;
     return (leaves_values_to_contract(court)
                 ? operative_part_follows_periods(court->periods, entered->periods)
-                : has_same_stages(a, b)) &&
+                : has_same_stages(a, b) || repeats_entered_contract(suit)) &&
            (court->periods.n == 0 || a->day_base == b->day_base) &&
            court->interest_end == entered->interest_end && a->interest_until == b->interest_until;
 }

@@ -87,8 +87,9 @@ static enum gz_err convert_court_orders_to_staff_entry_format(
                  json_of_money(money_of_fen(p->sums.fee - court_part->fee_payable_to_court))));
     TRY(json_put(stored, "own_fee", json_of_money(money_of_fen(p->fee_total - p->sums.fee))));
     (void)operative_part_record_decode(stored, pool, &court_part->part);
-    court_part->terms =
-        operative_part_debt_terms(&court_part->part, days_since_1970_or_zero(decided_on), pool);
+    court_part->terms = operative_part_debt_terms(
+        &court_part->part, judged_sums_find(&court_part->part, &(struct pleaded_sums){0}),
+        days_since_1970_or_zero(decided_on), pool);
     copy_unrecorded_members(p, pool, &court_part->part);
     court_part->state = COURT_PART_READY;
     return GZ_OK;

@@ -8,6 +8,7 @@
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/unknown_days.h"
+#include "litigation/judged/continued_claim.h"
 #include "litigation/judged/debt_restart.h"
 #include "litigation/judged/payment_division.h"
 #include "litigation/statutory_rates.h"
@@ -88,6 +89,7 @@ static void reset_worksheet(struct loan_in_division *one)
     suit->judged.stops = (struct debt_stops){0};
     suit->judged.recoveries = (struct dated_sums){0};
     suit->judged.payers = (struct identifier_list){0};
+    suit->judged.targets = (struct payment_targets){0};
     suit->difference.is_known = false;
 }
 
@@ -170,6 +172,9 @@ static int64_t yearly_rate_on(const struct judgment_debt_terms *t, int32_t day)
 {
     const struct debt_restart *r = t->restarts.n == 0 ? NULL : &t->restarts.all[t->restarts.n - 1];
     struct judgment_rate       rate = interest_stages_rate_on(t->on_principal, day);
+    if (t->contract != NULL)
+        rate = (struct judgment_rate){.fixed_rate =
+                                          continued_claim_penalty_rates(t->contract, day).highest};
     if (r != NULL && r->interest != RESTART_AS_JUDGED)
         rate = r->interest == RESTART_AT_NAMED_RATE ? r->rate : (struct judgment_rate){0};
     const bool has_delay = r != NULL ? r->has_delay : t->has_delay;
@@ -292,6 +297,7 @@ static struct received_payment share_of_loan(const struct case_division   *x,
     m.other_contract = x->all[p->source].loan->contract_no;
     m.has_scan = false;
     m.principal = 0;
+    m.target = (struct payment_target){0};
     m.not_duplicate_record = "";
     m.payer = one->payer == NULL
                   ? ""

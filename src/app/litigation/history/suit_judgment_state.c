@@ -11,6 +11,7 @@
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/case_balances.h"
 #include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/judged_contract.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/history/unclaimed_payments.h"
 #include "app/litigation/history/unknown_days.h"
@@ -209,14 +210,17 @@ void judgment_add_recovery(struct loan_history *history, const struct received_p
     const struct dated_sum paid = {judgment_day_of_recovery(m, judged), m->amount};
     POOL_APPEND(&history->pool, judged->recoveries, &paid);
     POOL_APPEND(&history->pool, judged->payers, &payer);
+    POOL_APPEND(&history->pool, judged->targets, &m->target);
     if (history->pool.has_failed) return;
     size_t at = judged->recoveries.n - 1;
     for (; at > 0 && judged->recoveries.all[at - 1].day > paid.day; at--) {
         judged->recoveries.all[at] = judged->recoveries.all[at - 1];
         judged->payers.all[at] = judged->payers.all[at - 1];
+        judged->targets.all[at] = judged->targets.all[at - 1];
     }
     judged->recoveries.all[at] = paid;
     judged->payers.all[at] = payer;
+    judged->targets.all[at] = m->target;
 }
 
 /* Sets suit->part to the judgment's current operative part, and suit->judged to its terms and
@@ -229,13 +233,32 @@ static void set_current_operative_part(struct loan_history *history, struct suit
     if (suit->part == NULL) return;
     const int32_t day =
         entry != NULL ? days_since_1970_or_zero(entry->on) : suit->part->deducted_until;
+    if (entry == NULL)
+        judged->contract.judged = judged_sums_find(suit->part, &(struct pleaded_sums){0});
     *judged = (struct judged_debt_inputs){
-        operative_part_debt_terms(suit->part, day, &history->pool),
-        .is_unreadable = entry != NULL && entry->is_unreadable, .stops = judged->stops,
-        .ledger = judged->ledger, .is_upholding_contradicted = judged->is_upholding_contradicted};
+        operative_part_debt_terms(suit->part, judged->contract.judged, day, &history->pool),
+        .contract = judged->contract,
+        .is_unreadable = entry != NULL && entry->is_unreadable,
+        .stops = judged->stops,
+        .ledger = judged->ledger,
+        .is_upholding_contradicted = judged->is_upholding_contradicted};
+    judged_contract_apply(&judged->contract, suit->part, &judged->terms);
     deducted_payments_apply_answer(suit, entry);
     confirmed_balance_apply_all(history, suit);
     POOL_EACH(m, suit->received_payments) judgment_add_recovery(history, m, judged);
+}
+
+/* Which payments the sums allow for depends on their day, and the contract's input on the payments.
+ */
+static enum gz_err derive_current_operative_part(struct contract_sources sources,
+                                                 struct loan_history    *history,
+                                                 struct suit_in_history *suit)
+{
+    const struct judgment_entry *entry = judgment_current_operative_part(history, suit->reference);
+    TRY(judged_contract_begin(&sources, history, suit, entry == NULL ? NULL : entry->part));
+    set_current_operative_part(history, suit);
+    TRY(loan_history_check_out_of_memory(history));
+    return judged_contract_continue(&sources, history, suit);
 }
 
 static void decode_judgment_entries(struct suit_in_history *suit, struct memory_pool *pool)
@@ -250,12 +273,10 @@ void restore_judgment_details_from_json(struct loan_history *history, struct sui
 {
     decode_judgment_entries(suit, &history->pool);
     JSON_EACH(row, json_object_get(suit->judgment_json, "came_in")) {
-        const struct received_payment m = {
-            json_member_date(row, "on"), money_fen(json_member_money(row, "amount")),
-            .payer = json_member_str(row, "by"), .seized_on = json_member_date(row, "seized_on"),
-            .booked_on = json_member_date(row, "booked_on")};
+        const struct received_payment m = received_payment_restore(row);
         POOL_APPEND(&history->pool, suit->received_payments, &m);
     }
+    judged_contract_restore(history, suit);
     set_current_operative_part(history, suit);
 }
 
@@ -440,8 +461,8 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
         mark_dead_or_deregistered_parties(f, calculation, history);
         case_balances_note_facts(calculation, history, suit);
         note_in_history_add_transfers(history, suit);
-        set_current_operative_part(history, suit);
-        TRY(loan_history_check_out_of_memory(history));
+        TRY(derive_current_operative_part(
+            (struct contract_sources){l, f, .calculation = calculation}, history, suit));
         if (suit->part != NULL && !suit->part->is_stand_in) {
             TRY(date_conflicts_resolve_days_to_pay(
                 history, suit, judgment_current_operative_part(history, reference)));
@@ -464,7 +485,7 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
             TRY(set_judgment_payment_dates(history, suit));
         }
         TRY(json_put(suit->judgment_json, "came_in",
-                     received_payment_list_encode(suit->received_payments)));
+                     received_payment_list_cache(suit->received_payments)));
         court_operative_part_heed_warning(history, suit);
         if (can_do_without_operative_part(history, suit)) suit->part_due_on = (struct date){0};
         TRY(flag_settlement_lacking_effective_date(history, suit));

@@ -110,24 +110,20 @@ static void note_write_off_of_suit(const struct recovered_payments_builder *x,
 
 /* --- splitting payments under the judgment or under the contract ------------------------------ */
 
-/* Finds the next payment in the steps of a debt calculation, and returns its split into principal,
- * interest and costs. Advances *step_index past that step. A payment made when nothing was owed has
- * no step, and counts entirely as excess. */
-static struct payment_breakdown read_breakdown_of_next_payment_step(
-    const struct debt_calculation_steps *steps, size_t *step_index, struct dated_sum paid)
+/* A payment made when nothing was owed has no step, and counts entirely as excess. */
+static struct payment_breakdown read_breakdown_of_payment(
+    const struct debt_calculation_steps *steps, const struct dated_sum *paid)
 {
-    const int64_t amount = paid.amount;
-    while (*step_index < steps->n && steps->all[*step_index].kind != DEBT_STEP_PAYMENT)
-        ++*step_index;
-    if (*step_index == steps->n || steps->all[*step_index].day != paid.day)
-        return (struct payment_breakdown){.excess = amount};
-    const struct debt_calculation_step *step = &steps->all[(*step_index)++];
-    const int64_t                       principal = step->split[OWED_PRINCIPAL];
-    const int64_t costs = step->split[OWED_COURT_FEE] + step->split[OWED_COSTS];
-    return (struct payment_breakdown){.principal = principal,
-                                      .interest = step->amount - principal - costs,
-                                      .costs = costs,
-                                      .excess = amount - step->amount};
+    POOL_EACH(step, *steps) {
+        if (step->payment != paid) continue;
+        const int64_t principal = step->split[OWED_PRINCIPAL];
+        const int64_t costs = step->split[OWED_COURT_FEE] + step->split[OWED_COSTS];
+        return (struct payment_breakdown){.principal = principal,
+                                          .interest = step->amount - principal - costs,
+                                          .costs = costs,
+                                          .excess = paid->amount - step->amount};
+    }
+    return (struct payment_breakdown){.excess = paid->amount};
 }
 
 static enum gz_err split_payments_into_judgment_debt_parts(
@@ -137,21 +133,18 @@ static enum gz_err split_payments_into_judgment_debt_parts(
     DEFER(debt_steps_fini) struct debt_calculation_steps steps = {0};
     const size_t                                         n = money->payments.n;
     if (n == 0) return GZ_OK;
-    struct payment_breakdown *applied = pool_alloc(&x->scratch, n * sizeof *applied);
     money->breakdowns = pool_alloc(&x->scratch, n * sizeof *money->breakdowns);
-    if (applied == NULL || money->breakdowns == NULL) return GZ_MEMORY;
+    if (money->breakdowns == NULL) return GZ_MEMORY;
     if (suit->part == NULL) return GZ_OK;
     const enum gz_err e =
         loan_debt_list_calculation_steps(x->history, suit->reference, x->history->day, &steps);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
-    for (size_t i = 0, at = 0; i < n; i++) {
-        const struct dated_sum paid = suit->judged.recoveries.all[i];
-        if (paid.amount > 0 &&
-            loan_debt_is_reduced_by_payment(&suit->judged, paid, x->history->day))
-            applied[i] = read_breakdown_of_next_payment_step(&steps, &at, paid);
+    for (size_t i = 0; i < n; i++) {
+        const struct dated_sum *paid =
+            &suit->judged.recoveries.all[index_of_payment_in_recoveries_list(suit, i)];
+        if (loan_debt_is_reduced_by_payment(&suit->judged, *paid, x->history->day))
+            money->breakdowns[i] = read_breakdown_of_payment(&steps, paid);
     }
-    for (size_t i = 0; i < n; i++)
-        money->breakdowns[i] = applied[index_of_payment_in_recoveries_list(suit, i)];
     return GZ_OK;
 }
 

@@ -1,5 +1,6 @@
 #include "app/litigation/judged/balance_entry.h"
 
+#include "app/litigation/history/judged_contract.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/deducted_payments.h"
 #include "app/operative_part_json.h"
@@ -248,6 +249,10 @@ static enum gz_err check_balance(const struct judgment_entry_request *x,
     if (r->base > (r->interest == RESTART_WITHOUT_INTEREST ? 0 : r->balances[OWED_PRINCIPAL]))
         return refuse(x->why, GZ_MALFORMED,
                       "“计息本金”大于本金，或已选择不再计息：请修改或清空该项");
+    if (r->base > 0 && r->interest == RESTART_AS_JUDGED &&
+        judged_contract_lacks_one_rate(&x->suit.debt->suit->judged.contract, r->day))
+        return refuse(x->why, GZ_MALFORMED,
+                      "各借据的利率不一：填写“计息本金”的，请选择“按另定的利率”并写明利率");
     if (r->credited > 0 && r->credited > unmet_instalments(&x->suit.debt->suit->judged, r->day))
         return refuse(x->why, GZ_MALFORMED, "“抵作分期款的金额”大于未付的各期合计：请修改");
     return x->scan.n > 0 ? GZ_OK : refuse(x->why, GZ_MALFORMED, "请上传“依据的文书”");

@@ -54,6 +54,17 @@ enum gz_err describe_awarded_rates(const struct operative_part *part, int64_t un
     return pool_check_for_failed_allocation(&pool);
 }
 
+enum gz_err describe_interest_of_contract(const struct continued_claim *claim, struct buf *out)
+{
+    char ceiling[RATE_TEXT_SIZE];
+    TRY(buf_add_str(out,
+                    claim->has_compound ? "按合同约定（含罚息、复利" : "按合同约定（不计复利"));
+    if (claim->ceiling != 0)
+        TRY(buf_add_all(out, "，以年利率", rate_format_as_percent(claim->ceiling, ceiling),
+                        "%为限"));
+    return buf_add_str(out, "）");
+}
+
 enum gz_err describe_interest_end_date(const struct operative_part *part, struct buf *out)
 {
     if (part->interest_end == UNTIL_NAMED_DAY)
@@ -139,7 +150,10 @@ static enum gz_err write_interest_request(const struct judgment_debt_summary *d,
         return confirmed_balance_describe_interest(d->suit->judged.balance, out);
     const enum continuing_interest_rate_kind kind =
         enforcement_requests_rate_kind(d->operative_part);
-    if (kind == CONTINUING_AT_NAMED_RATE || kind == CONTINUING_UNSTATED)
+    const struct continued_claim *contract = d->suit->judged.terms.contract;
+    if (contract != NULL && !contract->is_rate_fixed)
+        TRY(describe_interest_of_contract(contract, out));
+    else if (kind == CONTINUING_AT_NAMED_RATE || kind == CONTINUING_UNSTATED)
         TRY(describe_awarded_rates(d->operative_part, d->calculated.sums.balances[OWED_INTEREST],
                                    until + 1, out));
     else if (kind == CONTINUING_AT_PENALTY_RATE)

@@ -21,6 +21,8 @@ struct labelled_awarded_sums {
 /* Returns the kind of the part's rates. CONTINUING_UNSTATED: only its periods can describe them. */
 enum continuing_interest_rate_kind enforcement_requests_rate_kind(
     const struct operative_part *part);
+/* Appends what a part orders that leaves the later interest to the contract. */
+enum gz_err describe_interest_of_contract(const struct continued_claim *claim, struct buf *out);
 /* Appends each rate of the operative part with the amount to which it applies. An example is
  * "以未还本金为基数，按年利率4.35%" (4.35% a year on the unpaid principal). A rate on unpaid
  * interest may be omitted if `unpaid_interest` is 0, and a period that has ended before `day` is.

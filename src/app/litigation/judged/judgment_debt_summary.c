@@ -98,11 +98,10 @@ static bool is_awarded_rate_below_claimed(const struct filed_claim    *claim,
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
     struct interest_stages              stages;
-    int64_t                             claimed = 0;
-    bool is_all_by_contract = interest_periods_accrue_on(p->periods, base_kind);
-    (void)rate_parse_percent(
-        bytes_str(base_kind == ACCRUES_ON_PRINCIPAL ? claim->penalty_rate : claim->compound_rate),
-        &claimed);
+    const int64_t claimed = base_kind == ACCRUES_ON_INTEREST && claim->compound_rate >= 0
+                                ? claim->compound_rate
+                                : claim->penalty_rates.highest;
+    bool          is_all_by_contract = interest_periods_accrue_on(p->periods, base_kind);
     POOL_EACH(row, p->periods)
         if (row->base_kind == base_kind)
             is_all_by_contract &=
@@ -137,9 +136,14 @@ static int64_t total_to_compare(const struct filed_claim *claim, const struct op
     const int32_t                       day = days_since_1970_or_zero(claim->interest_until) + 1;
     if (p->counted_until != 0 || claim->interest_until.year == 0)
         return awarded_sums_total(p->sums);
-    struct judgment_debt_terms terms = operative_part_debt_terms(p, day, &pool);
+    const struct judged_sums   judged = filed_claim_judged_sums(claim, p);
+    struct judgment_debt_terms terms = operative_part_debt_terms(p, judged, day, &pool);
+    struct judgment_debt       debt;
+    terms.contract = filed_claim_continue(claim, p, &pool);
     terms.pay_by = OWED_NEVER;
-    return judgment_debt_on_day(&terms, NULL, 0, day).total - terms.awarded[OWED_COURT_FEE];
+    if (judgment_debt_calculate(&terms, (struct targeted_payments){0}, day, NULL, &debt) != GZ_OK)
+        return awarded_sums_total(judged.sums);
+    return debt.total - terms.awarded[OWED_COURT_FEE];
 }
 
 int64_t claimed_minus_awarded_fen(const struct judgment_debt_summary *d)
@@ -154,10 +158,8 @@ static bool lacks_interest_up_to_cutoff(const struct filed_claim    *claim,
                                         const struct operative_part *p)
 {
     const int64_t days = p->counted_until - days_since_1970_or_zero(claim->interest_until);
-    int64_t       rate = 0;
-    if (claim->interest_until.year == 0 || days <= 0 ||
-        rate_parse_percent(bytes_str(claim->penalty_rate), &rate) != GZ_OK)
-        return false;
+    const int64_t rate = claim->penalty_rates.lowest;
+    if (claim->interest_until.year == 0 || days <= 0 || !claim->has_rates) return false;
     int64_t penalty_days = (int64_t)p->counted_until + 1 - claim->penalty_from;
     if (penalty_days > days) penalty_days = days;
     if (penalty_days < 0) penalty_days = 0;
@@ -181,9 +183,17 @@ static bool lacks_a_defendant(const struct filed_claim *claim, const struct oper
  * of it until the service. */
 static bool claims_later_compound_interest(const struct filed_claim *claim)
 {
-    int64_t rate = 0;
-    (void)rate_parse_percent(bytes_str(claim->compound_rate), &rate);
-    return rate > 0 && (claim->sums.interest > 0 || claim->penalty_from != 0);
+    return claim->compound_rate != 0 && (claim->sums.interest > 0 || claim->penalty_from != 0);
+}
+
+static bool limits_contract(const struct filed_claim *claim, const struct continued_claim *judged)
+{
+    const int64_t highest = claim->penalty_rates.highest;
+    const bool    is_base_cut = judged->compounding_max >= 0 &&
+                             judged->compounding_max + LOAN_LITTLE_FEN < claim->sums.interest;
+    if (judged->ceiling != 0 && judged->ceiling < highest) return true;
+    return claims_later_compound_interest(claim) &&
+           (!judged->has_compound || is_base_cut || judged->ceiling == highest);
 }
 
 /* Returns whether the court awarded less future interest than the bank claimed. Rates are compared
@@ -191,7 +201,10 @@ static bool claims_later_compound_interest(const struct filed_claim *claim)
 bool court_awarded_less_future_interest(const struct filed_claim    *claim,
                                         const struct operative_part *p)
 {
+    DEFER(pool_fini) struct memory_pool pool = {0};
     if (p->interest_end != UNTIL_PAID || p->day_base > claim->days_per_year) return true;
+    const struct continued_claim *continued = filed_claim_continue(claim, p, &pool);
+    if (continued != NULL) return limits_contract(claim, continued);
     POOL_EACH(row, p->periods) {
         const int64_t principal =
             row->balance != 0 ? row->balance : interest_period_base(row, p->sums);
@@ -201,11 +214,10 @@ bool court_awarded_less_future_interest(const struct filed_claim    *claim,
     }
     if (p->periods.n == 0) return true;
     if (interest_periods_rule(p->periods) == CONTINUING_AT_PENALTY_RATE)
-        return claim->penalty_rate[0] == 0 || claims_later_compound_interest(claim);
+        return !claim->has_rates || claims_later_compound_interest(claim);
     if (interest_periods_rule(p->periods) == CONTINUING_AT_CONTRACT_RATE) return false;
-    return claim->penalty_rate[0] == 0 ||
-           is_awarded_rate_below_claimed(claim, p, ACCRUES_ON_PRINCIPAL) ||
-           (claim->sums.interest > 0 && claim->compound_rate[0] != 0 &&
+    return !claim->has_rates || is_awarded_rate_below_claimed(claim, p, ACCRUES_ON_PRINCIPAL) ||
+           (claim->sums.interest > 0 && claim->compound_rate != 0 &&
             is_awarded_rate_below_claimed(claim, p, ACCRUES_ON_INTEREST));
 }
 
@@ -312,8 +324,6 @@ enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struc
             j.document_kind == DECIDED_BY_UNKNOWN ? DECIDED_BY_JUDGMENT : j.document_kind,
         .is_decided_on_appeal = j.is_decided_on_appeal};
     TRY(filed_claim_read(l, s, history, &out->pool, &out->claim));
-    out->granted = out->claim;
-    TRY(filed_claim_count_through_service(l, s, history, &out->granted));
     TRY(stopped_debt_provisional(history,
                                  (struct debt_suit_and_party_filter){.suit = s->row->reference},
                                  day, &out->calculated));

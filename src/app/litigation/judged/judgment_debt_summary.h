@@ -39,8 +39,6 @@ struct judgment_debt_summary {
     bool                          is_decided_on_appeal;
     bool                          lacks_decision; /* The suit has only a confirmed balance. */
     struct filed_claim            claim;
-    /* What a judgment that grants the claim orders. It prefills the form for the orders. */
-    struct filed_claim            granted;
     /* If calculated.stop is set, this and `owed` are provisional (stopped_debt.h). */
     struct loan_debt              calculated;
     /* The first day on which the decision can be enforced, assuming that nobody appeals. */

@@ -165,7 +165,7 @@ static json_t *answers_of_plan(const struct decided_suit_context *s)
 
 static json_t *answers_in_full(const struct decided_suit_context *s)
 {
-    const struct filed_claim *asked = &s->debt->granted;
+    const struct filed_claim *asked = &s->debt->claim;
     json_t                   *answers = filed_claim_encode(asked);
     /* Unless the paper says that the defendants pay the fee to the bank, the court refunds it.
      * LAW 民诉解释#207 */
@@ -178,13 +178,12 @@ static json_t *answers_in_full(const struct decided_suit_context *s)
 /* Whether the claim is known well enough that a person can state that all of it was granted. */
 static bool may_state_in_full(const struct decided_suit_context *s)
 {
-    const struct filed_claim *asked = &s->debt->granted;
+    const struct filed_claim *asked = &s->debt->claim;
     return suit_summarise_decision(s->history, s->reference).document_kind == DECIDED_BY_JUDGMENT &&
            court_operative_part_to_prefill(s->debt->suit) == NULL &&
            s->debt->suit->course.corrections.n == 0 &&
            judgment_last_entered_operative_part(s->history, s->reference) == NULL &&
-           asked->penalty_rate[0] != 0 && !asked->has_unread_amendment &&
-           asked->interest_until.year != 0;
+           asked->has_rates && !asked->has_unread_amendment && asked->interest_until.year != 0;
 }
 
 static void grant_priorities(const struct filed_claim *claim, json_t *answers)

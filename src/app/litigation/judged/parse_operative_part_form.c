@@ -48,46 +48,24 @@ static enum gz_err check_award_against_claim(const struct decided_suit_context *
                                         : "“计息分段”的起算日早于放款日：请对照文书核对日期");
 }
 
-static int64_t rate_or(const char *percent, int64_t otherwise)
-{
-    (void)rate_parse_percent(bytes_str(percent), &otherwise);
-    return otherwise;
-}
-
-/* If the complaint declares the loan due, interest that accrues until its service bears compound
- * interest too, and no period can say so. */
-static bool lacks_compound_until_service(const struct judgment_debt_summary *d,
-                                         const struct operative_part        *p)
-{
-    const int32_t counted =
-        p->counted_until != 0 ? p->counted_until : days_since_1970_or_zero(d->claim.interest_until);
-    return d->suit->declaration.notes.n > 0 && counted + 1 < d->granted.overdue_from &&
-           rate_or(d->granted.compound_rate, 0) > 0;
-}
-
-/* Only a known complaint has a calculation by the contract. Its term and rates can depend on its
- * service, so they are those of the granted claim. The bases in a court's file with a day for its
- * sums are those of the paper, so no repayment raises them. */
+/* Only a known complaint has a calculation by the contract. The bases in a court's file with a day
+ * for its sums are those of the paper, so no repayment raises them. */
 static struct contract_interest contract_of_claim(const struct judgment_debt_summary *d,
                                                   const struct operative_part        *p,
                                                   struct memory_pool                 *pool)
 {
-    const struct filed_claim *asked = &d->claim, *granted = &d->granted;
-    struct contract_interest  c = {asked->sums, .rate = -1, .penalty_rate = -1};
-    if (!asked->lacks_complaint)
-        c = (struct contract_interest){asked->sums,
-                                       days_since_1970_or_zero(asked->interest_until),
-                                       asked->unpaid_from,
-                                       granted->overdue_from,
-                                       granted->loan_rate,
-                                       rate_or(granted->penalty_rate, -1),
-                                       rate_or(granted->compound_rate, 0),
-                                       .has_paid_interest = asked->has_paid_interest};
+    const struct filed_claim *asked = &d->claim;
+    struct contract_interest  c = {
+         .claimed.newest.sums = asked->sums, .rate = -1, .penalty_rate = -1};
+    if (filed_claim_is_known(asked))
+        c = (struct contract_interest){
+            filed_claim_sums(asked), asked->overdue_from,
+            asked->loan_rate,        asked->has_rates ? asked->penalty_rate : -1,
+            asked->compound_rate,    .has_paid_interest = asked->has_paid_interest};
     /* The form names the ledger's rate beside this one choice, so no other takes it. */
     if (interest_periods_rule(p->periods) == CONTINUING_AT_PENALTY_RATE &&
         officer_form_ledger_rate(d) > 0)
         c.penalty_rate = officer_form_ledger_rate(d);
-    if (lacks_compound_until_service(d, p)) c.compound_rate = -1;
     if (court_operative_part_if_ready(d->suit) != NULL && p->counted_until != 0) return c;
     int32_t last = 0;
     POOL_EACH(paid, asked->repaid) {
@@ -107,8 +85,10 @@ static enum gz_err complete_from_claim(const struct judgment_debt_summary *d,
 {
     const struct contract_interest contract = contract_of_claim(d, p, pool);
     const struct operative_part   *sent = court_operative_part_if_ready(d->suit);
-    if (sent == NULL || sent->sums.interest == 0) contract_interest_split_lump(contract.claimed, p);
-    const char *missing = contract_interest_fill(&contract, pool, p);
+    if (sent == NULL || sent->sums.interest == 0) contract_interest_split_lump(d->claim.sums, p);
+    const char *missing = contract_interest_fill_days(&contract, p);
+    if (missing == NULL && filed_claim_continue(&d->claim, p, pool) == NULL)
+        missing = contract_interest_fill_rates(&contract, pool, p);
     TRY(pool_check_for_failed_allocation(pool));
     if (missing != NULL) return refuse(why, GZ_MALFORMED, missing);
     return p->periods.n <= INTEREST_PERIODS_MAX

@@ -219,7 +219,7 @@ static const char *find_fact_changed_since_draft(const struct motion_builder *d,
 /* Returns the label shown to users for a fact whose change has made a draft motion outdated. */
 static const char *display_label_of_changed_fact(const char *key)
 {
-    if (strcmp(key, "判项或者收回的钱") == 0) return "判项或回款";
+    if (strcmp(key, "判项或者收回的钱") == 0) return "判项、回款或欠款数额";
     return strcmp(key, "法院还没有的证据") == 0 ? "尚未提交法院的证据" : key;
 }
 

@@ -518,7 +518,7 @@ static void compound_interest_is_lost_only_if_it_was_claimed(void **state)
     claim.sums.interest = 0;
     assert_false(court_awarded_less_future_interest(&claim, d.debt.operative_part));
     claim = d.debt.claim;
-    strcpy(claim.compound_rate, "0");
+    claim.compound_rate = 0;
     assert_false(court_awarded_less_future_interest(&claim, d.debt.operative_part));
 }
 

@@ -12,6 +12,7 @@
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/motion/kinds/enforcement_attachments.h"
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
+#include "app/litigation/motion/kinds/enforcement_rates.h"
 #include "app/litigation/motion/kinds/enforcement_securities.h"
 #include "app/litigation/history/unknown_cash.h"
 #include "app/litigation/history/unknown_days.h"
@@ -418,7 +419,7 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
     /* A later paper may have changed what the decision fixes, so the text does not state that. */
     const bool states_award = !part->is_stand_in && !later_papers_are_open(debt->suit);
     if (states_award) TRY(describe_awarded_sums(part->sums, &awarded));
-    TRY(enforcement_describe_interest_rates(d, &rates));
+    TRY(enforcement_rates_describe(&d->debt, &rates));
     json_t *grounds = JSON_OBJECT_OF(
         PUT("decision", decided_by_labels[debt->decision_kind]),
         PUT("decided_on", debt->decided_on),

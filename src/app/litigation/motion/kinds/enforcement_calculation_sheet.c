@@ -3,89 +3,11 @@
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/later_papers.h"
 #include "app/litigation/judged/enforcement_requests.h"
+#include "app/litigation/motion/kinds/enforcement_rates.h"
 #include "base/wiped_buf.h"
-#include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/judged/debt_calculation_steps.h"
-
-/* --- describing interest rates ---------------------------------------------------------------- */
-
-static enum gz_err format_annual_rate(const char *prefix, int64_t rate, struct buf *out)
-{
-    char text[RATE_TEXT_SIZE];
-    return buf_add_all(out, prefix, "年利率", rate_format_as_percent(rate, text), "%");
-}
-
-/* Appends each loan note's penalty rate if the notes' rates differ. The judgment debt then bears
- * the weighted average of these rates. */
-static enum gz_err describe_loan_note_penalty_rates(const struct motion_builder *d, struct buf *out)
-{
-    const json_t *notes = json_path_get(d->file.sent, "result/notes");
-    const char   *first = json_member_str(json_array_get(notes, 0), "penalty_rate");
-    bool          do_differ = false;
-    JSON_EACH(note, notes) do_differ |= !json_member_is(note, "penalty_rate", first);
-    if (!do_differ) return GZ_OK;
-    TRY(buf_add_str(out, "（按起诉时的欠款加权平均，罚息年利率分别为"));
-    JSON_EACH(note, notes)
-        TRY(buf_add_all(out, note == json_array_get(notes, 0) ? "借据" : "、借据",
-                        json_member_str(note, "no"), " ", json_member_str(note, "penalty_rate"),
-                        "%"));
-    return buf_add_str(out, "）");
-}
-
-static enum gz_err describe_ordinary_interest(const struct motion_builder *d, struct buf *out)
-{
-    const struct operative_part             *part = d->debt.operative_part;
-    const struct judgment_debt_terms        *t = &d->debt.suit->judged.terms;
-    const enum continuing_interest_rate_kind kind = enforcement_requests_rate_kind(part);
-    const int64_t rate = interest_stages_rate_on(t->on_principal, OWED_NEVER).fixed_rate;
-    const int64_t compound_rate = interest_stages_rate_on(t->on_interest, OWED_NEVER).fixed_rate;
-    const bool    is_by_contract =
-        kind == CONTINUING_AT_CONTRACT_RATE || kind == CONTINUING_AT_PENALTY_RATE;
-    if (kind == CONTINUING_NONE || (is_by_contract && rate == 0)) return GZ_OK;
-    TRY(buf_add_str(out, "一般债务利息"));
-    if (is_by_contract) {
-        TRY(format_annual_rate("以未还本金为基数，按", rate, out));
-        if (compound_rate > 0 && t->awarded[OWED_INTEREST] > 0)
-            TRY(format_annual_rate("，并以欠付的期内利息为基数，按", compound_rate, out));
-        TRY(describe_loan_note_penalty_rates(d, out));
-    } else {
-        TRY(describe_awarded_rates(part, part->sums.interest, 0, out));
-    }
-    if (kind == CONTINUING_UNSTATED) TRY(buf_add_str(out, "计算至"));
-    else TRY(append_prefixed_date("，自", t->counted_until + 1, "起计算至", out));
-    TRY(describe_interest_end_date(part, out));
-    return buf_addf(out, "，一年按%d日计", t->day_base);
-}
-
-/* Describes the ordinary interest, any late interest, and the statutory interest for delay.
- * LAW 法释〔2014〕8号#1 */
-enum gz_err enforcement_describe_interest_rates(const struct motion_builder *d, struct buf *out)
-{
-    const struct operative_part *part = d->debt.operative_part;
-    const size_t                 start = out->n;
-    TRY(describe_ordinary_interest(d, out));
-    if (part->late_rate[0] != 0)
-        TRY(buf_add_all(out, out->n == start ? "" : "；", "逾期利息按", part->late_rate, "计算"));
-    if (part->is_stand_in ? d->debt.suit->judged.balance->restart.has_delay
-                          : d->debt.suit->judged.terms.has_delay)
-        TRY(buf_add_all(out, out->n == start ? "" : "；",
-                        "加倍部分债务利息以逾期未付的本金和实现债权的费用为基数，"
-                        "自履行期限届满的次日起按日万分之一点七五计算"));
-    const struct confirmed_balance *b = d->debt.suit->judged.balance;
-    if (b != NULL) {
-        TRY(append_prefixed_date(out->n == start ? "" : "；", b->restart.day, "的余额经申请人核定",
-                                 out));
-        TRY(append_prefixed_yuan("为", b->total, out));
-        TRY(buf_add_str(out, "，此后从该余额起算，一般债务利息"));
-        TRY(confirmed_balance_describe_interest(b, out));
-        TRY(buf_add_all(out, "，加倍部分", confirmed_balance_delay_label(b)));
-    }
-    return out->n == start || d->debt.interest_stopped_on.year == 0
-               ? GZ_OK
-               : describe_bankruptcy_interest_stop(&d->debt, out);
-}
 
 /* --- rows of the calculation sheet ------------------------------------------------------------ */
 
@@ -93,6 +15,7 @@ struct calculation_sheet {
     json_t *rows;
     size_t  numbered_rows_n;
     int     days_per_year;
+    int64_t rounding; /* the fen that the rows so far lack */
 };
 struct calculation_sheet_row {
     const char  *item;
@@ -145,10 +68,14 @@ static enum gz_err add_rows_for_awarded_sums(struct calculation_sheet           
 static enum gz_err add_rows_for_calculated_sums(struct calculation_sheet           *s,
                                                 const struct judgment_debt_summary *debt)
 {
-    const struct operative_part       *part = debt->operative_part;
-    const struct labelled_awarded_sums items = label_awarded_sums(part->calculated);
-    DEFER(buf_fini) struct buf         source = {0};
-    TRY(append_prefixed_date("申请人按合同计算至", part->claim_counted_until,
+    const struct judged_sums           judged = debt->suit->judged.contract.judged;
+    const struct labelled_awarded_sums items =
+        label_awarded_sums((struct awarded_sums){.interest = judged.sums.interest,
+                                                 .penalty = judged.sums.penalty,
+                                                 .compound = judged.sums.compound});
+    DEFER(buf_fini) struct buf source = {0};
+    if (!judged.has_interest_of_claim) return GZ_OK;
+    TRY(append_prefixed_date("申请人按合同计算至", judged.day,
                              debt->claim.is_on_books ? "，见起诉时的《欠款明细》"
                                                      : "，算式见起诉时的《利息计算表》",
                              &source));
@@ -186,7 +113,10 @@ static enum gz_err add_interest_row(struct calculation_sheet           *s,
         if (row.first_day == 0 || term->first < row.first_day) row.first_day = term->first;
         if (term->last > row.last_day) row.last_day = term->last;
     }
-    if (is_yearly) TRY(buf_addf(&formula, "%s÷%d", has_brackets ? "）" : "", s->days_per_year));
+    const int year = step->note != NULL ? step->year_days : s->days_per_year;
+    if (is_yearly) TRY(buf_addf(&formula, "%s÷%d", has_brackets ? "）" : "", year));
+    if (year != s->days_per_year && step->kind == DEBT_STEP_NOTE_INTEREST && year % 12 == 0)
+        TRY(buf_addf(&formula, "（按月计息，该期%d天）", year / 12));
     row.formula = buf_bytes(&formula);
     return add_sheet_row(s, row);
 }
@@ -203,19 +133,59 @@ static enum gz_err describe_balances(const char *prefix, const int64_t balances[
     return GZ_OK;
 }
 
+static enum gz_err add_row_of_note(struct calculation_sheet           *s,
+                                   const struct debt_calculation_step *step, const char *interest)
+{
+    DEFER(buf_fini) struct buf item = {0};
+    TRY(buf_add_all(&item, "借据", step->note, interest));
+    TRY(buf_add_byte(&item, 0));
+    return add_interest_row(s, step, (const char *)item.p);
+}
+
+static enum gz_err add_row_with_split(struct calculation_sheet           *s,
+                                      const struct debt_calculation_step *step, const char *item,
+                                      int64_t amount)
+{
+    DEFER(wiped_buf_fini) struct buf split = {0};
+    TRY(describe_balances("抵", step->split, &split));
+    return add_sheet_row(
+        s, (struct calculation_sheet_row){item, step->day, .formula = buf_bytes(&split), amount});
+}
+
 static enum gz_err add_calculation_step_row(struct calculation_sheet           *s,
                                             const struct debt_calculation_step *step)
 {
-    static const char *const         items[] = {[DEBT_STEP_FIXED_LATE_PENALTY] = "逾期违约金",
-                                                [DEBT_STEP_ORDINARY_INTEREST] = "一般债务利息",
-                                                [DEBT_STEP_DELAY_INTEREST] = "加倍部分利息",
-                                                [DEBT_STEP_ACCRUED_LATE_PENALTY] = "逾期利息"};
-    DEFER(wiped_buf_fini) struct buf split = {0};
-    if (step->kind != DEBT_STEP_PAYMENT) return add_interest_row(s, step, items[step->kind]);
-    TRY(describe_balances("抵", step->split, &split));
-    return add_sheet_row(s, (struct calculation_sheet_row){"已付款", step->day,
-                                                           .formula = buf_bytes(&split),
-                                                           .amount = -step->amount});
+    switch (step->kind) {
+    case DEBT_STEP_FIXED_LATE_PENALTY: return add_interest_row(s, step, "逾期违约金");
+    case DEBT_STEP_ORDINARY_INTEREST: return add_interest_row(s, step, "一般债务利息");
+    case DEBT_STEP_NOTE_INTEREST: return add_row_of_note(s, step, "利息");
+    case DEBT_STEP_NOTE_PENALTY: return add_row_of_note(s, step, "罚息");
+    case DEBT_STEP_NOTE_COMPOUND: return add_row_of_note(s, step, "复利");
+    case DEBT_STEP_DELAY_INTEREST: return add_interest_row(s, step, "加倍部分利息");
+    case DEBT_STEP_ACCRUED_LATE_PENALTY: return add_interest_row(s, step, "逾期利息");
+    case DEBT_STEP_PAYMENT: return add_row_with_split(s, step, "已付款", -step->amount);
+    case DEBT_STEP_FEE_CHANGE:
+        return add_row_with_split(
+            s, step, step->amount < 0 ? "法院已退的诉讼费" : "法院未退的诉讼费", step->amount);
+    case DEBT_STEP_WHOLE_MONTH:
+        return add_sheet_row(
+            s, (struct calculation_sheet_row){
+                   "按月计息的差额",
+                   .formula = BYTES_LIT("上列利息的最后一期按日计算，该期届满后按月计算"),
+                   step->amount});
+    case DEBT_STEP_ROUNDING: s->rounding += step->amount; break;
+    case DEBT_STEP_RESTART: break; /* add_balance_rows */
+    }
+    return GZ_OK;
+}
+
+/* Each row is rounded by itself, so that it can be recalculated. The contract rounds otherwise. */
+static enum gz_err add_rounding_row(struct calculation_sheet *s)
+{
+    const int64_t amount = s->rounding;
+    s->rounding = 0;
+    return add_sheet_row(s, (struct calculation_sheet_row){
+                                "尾差", .formula = BYTES_LIT("各行分别四舍五入所致"), amount});
 }
 
 static enum gz_err add_balance_rows(struct calculation_sheet *s, const struct motion_builder *d,
@@ -228,6 +198,7 @@ static enum gz_err add_balance_rows(struct calculation_sheet *s, const struct mo
         const struct confirmed_balance one = confirmed_balance_of_entry(d->debt.suit, e);
         if (one.approval != NULL && one.restart.day == step->day) b = one;
     }
+    TRY(add_rounding_row(s));
     if (json_array_size(s->rows) > 0)
         TRY(add_sheet_row(
             s, (struct calculation_sheet_row){"核定调整", step->day,
@@ -248,6 +219,7 @@ static enum gz_err add_total_rows(struct calculation_sheet           *s,
 {
     DEFER(wiped_buf_fini) struct buf parts = {0};
     const struct judgment_debt      *sums = &debt->calculated.sums;
+    TRY(add_rounding_row(s));
     TRY(describe_balances("其中", sums->balances, &parts));
     TRY(add_sheet_row(s, (struct calculation_sheet_row){
                              requested_fen == sums->total ? "申请执行的合计" : "尚欠合计",
@@ -279,9 +251,11 @@ static bool uses_weighted_average_rate(const struct operative_part *part)
 
 static enum gz_err write_sheet_footer(const struct motion_builder *d, struct buf *out)
 {
-    TRY(enforcement_describe_interest_rates(d, out));
-    if (out->n > 0) TRY(buf_add_str(out, "。\n"));
-    if (uses_weighted_average_rate(d->debt.operative_part))
+    TRY(enforcement_rates_describe(&d->debt, out));
+    TRY(buf_add_str(out, "。\n"));
+    TRY(enforcement_rates_list_notes(&d->debt, out));
+    if (d->debt.suit->judged.terms.contract == NULL &&
+        uses_weighted_average_rate(d->debt.operative_part))
         TRY(buf_add_str(out, "算式中的利率是各笔利率按其基数的加权平均。\n"));
     if (d->debt.calculated.stop != NULL)
         TRY(buf_add_str(out, "本表为暂计，暂计日以后的利息未计入，回款已扣除，以法院核定为准。\n"));

@@ -3,6 +3,7 @@
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/shared_case.h"
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
+#include "app/litigation/motion/kinds/enforcement_rates.h"
 #include "app/litigation/motion/kinds/enforcement_securities.h"
 #include "app/litigation/motion/kinds/routine_balances.h"
 #include "app/litigation/motion/motion_state_transition.h"
@@ -212,7 +213,7 @@ static enum gz_err add_requests_of_loan(struct joined_claims *x, const struct mo
                      format_yuan_for_display(money_of_fen(own->amount)).text,
                      own->amount < d->debt.owed.overdue ? "（以被申请人的责任限额为限）" : "",
                      json_string_value(sentences))));
-    TRY(enforcement_describe_interest_rates(d, &rates));
+    TRY(enforcement_rates_describe(&d->debt, &rates));
     if (rates.n == 0) return GZ_OK;
     TRY(buf_add_all(&x->rates, x->rates.n > 0 ? "。" : "", "合同", contract, "项下，"));
     return buf_add(&x->rates, buf_bytes(&rates));

@@ -8,6 +8,7 @@ app_sources += files(
   'enforcement_securities.c',
   'enforcement_attachments.c',
   'enforcement_calculation_sheet.c',
+  'enforcement_rates.c',
   'further_evidence_motion.c',
   'motion_document_json.c',
   'motion_applicant.c',

@@ -1,0 +1,121 @@
+#include "app/litigation/motion/kinds/enforcement_rates.h"
+
+#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/judged/enforcement_requests.h"
+
+static enum gz_err add_annual_rate(const char *prefix, int64_t rate, struct buf *out)
+{
+    char text[RATE_TEXT_SIZE];
+    return buf_add_all(out, prefix, "年利率", rate_format_as_percent(rate, text), "%");
+}
+
+/* --- ordinary interest ------------------------------------------------------------------------ */
+
+static enum gz_err describe_filled_rates(const struct judgment_debt_terms *t, struct buf *out)
+{
+    const int64_t rate = interest_stages_rate_on(t->on_principal, OWED_NEVER).fixed_rate;
+    const int64_t compound_rate = interest_stages_rate_on(t->on_interest, OWED_NEVER).fixed_rate;
+    TRY(add_annual_rate("以未还本金为基数，按", rate, out));
+    if (compound_rate == 0 || t->awarded[OWED_INTEREST] == 0) return GZ_OK;
+    return add_annual_rate("，并以欠付的期内利息为基数，按", compound_rate, out);
+}
+
+static enum gz_err describe_ordinary_interest(const struct judgment_debt_summary *d,
+                                              struct buf                         *out)
+{
+    const struct operative_part             *part = d->operative_part;
+    const struct judgment_debt_terms        *t = &d->suit->judged.terms;
+    const enum continuing_interest_rate_kind kind = enforcement_requests_rate_kind(part);
+    const bool is_left_to_contract = t->contract != NULL && !t->contract->is_rate_fixed;
+    const bool is_filled = !is_left_to_contract && (kind == CONTINUING_AT_CONTRACT_RATE ||
+                                                    kind == CONTINUING_AT_PENALTY_RATE);
+    const bool has_own_days = !is_left_to_contract && kind == CONTINUING_UNSTATED;
+    if (kind == CONTINUING_NONE ||
+        (is_filled && interest_stages_rate_on(t->on_principal, OWED_NEVER).fixed_rate == 0))
+        return GZ_OK;
+    TRY(buf_add_str(out, "一般债务利息"));
+    if (is_left_to_contract) TRY(describe_interest_of_contract(t->contract, out));
+    else if (is_filled) TRY(describe_filled_rates(t, out));
+    else TRY(describe_awarded_rates(part, part->sums.interest, 0, out));
+    if (has_own_days) TRY(buf_add_str(out, "计算至"));
+    else TRY(append_prefixed_date("，自", t->counted_until + 1, "起计算至", out));
+    TRY(describe_interest_end_date(part, out));
+    return buf_addf(out, "，一年按%d日计", t->day_base);
+}
+
+/* --- the whole sentence ----------------------------------------------------------------------- */
+
+static enum gz_err describe_balance(const struct confirmed_balance *b, const char *join,
+                                    struct buf *out)
+{
+    TRY(append_prefixed_date(join, b->restart.day, "的余额经申请人核定", out));
+    TRY(append_prefixed_yuan("为", b->total, out));
+    TRY(buf_add_str(out, "，此后从该余额起算，一般债务利息"));
+    TRY(confirmed_balance_describe_interest(b, out));
+    return buf_add_all(out, "，加倍部分", confirmed_balance_delay_label(b));
+}
+
+/* LAW 民法典#561
+ * LAW 法释〔2014〕8号#4 */
+static const char *const orders_of_payment[] = {
+    [ALLOCATION_561] = "付款依次抵充费用、利息、本金，最后抵充加倍部分",
+    [ALLOCATION_PRINCIPAL_FIRST] = "付款按合同约定依次抵充本金、费用、利息，最后抵充加倍部分",
+    [ALLOCATION_PRINCIPAL_FIRST_90] =
+        "付款按合同约定，逾期超过90天的依次抵充费用、本金、利息，最后抵充加倍部分"};
+
+/* LAW 法释〔2014〕8号#1 */
+enum gz_err enforcement_rates_describe(const struct judgment_debt_summary *d, struct buf *out)
+{
+    const struct operative_part     *part = d->operative_part;
+    const struct judged_debt_inputs *judged = &d->suit->judged;
+    const size_t                     start = out->n;
+    TRY(describe_ordinary_interest(d, out));
+    if (part->late_rate[0] != 0)
+        TRY(buf_add_all(out, out->n == start ? "" : "；", "逾期利息按", part->late_rate, "计算"));
+    if (part->is_stand_in ? judged->balance->restart.has_delay : judged->terms.has_delay)
+        TRY(buf_add_all(out, out->n == start ? "" : "；",
+                        "加倍部分债务利息以逾期未付的本金和实现债权的费用为基数，"
+                        "自履行期限届满的次日起按日万分之一点七五计算"));
+    if (judged->balance != NULL)
+        TRY(describe_balance(judged->balance, out->n == start ? "" : "；", out));
+    if (out->n > start && d->interest_stopped_on.year != 0)
+        TRY(describe_bankruptcy_interest_stop(d, out));
+    return buf_add_all(out, out->n == start ? "" : "；",
+                       orders_of_payment[judged->terms.allocation]);
+}
+
+/* --- the notes -------------------------------------------------------------------------------- */
+
+static enum gz_err describe_note(const struct sued_note *note, const struct note_opening *a,
+                                 struct buf *out)
+{
+    if (a->principal == 0 && a->compounding == 0) return GZ_OK;
+    TRY(buf_add_all(out, "借据", note->number));
+    TRY(append_prefixed_yuan("：本金", a->principal, out));
+    if (a->not_due > 0) {
+        TRY(append_prefixed_yuan("，其中", a->not_due, out));
+        TRY(add_annual_rate("尚未到期，借款", a->contract_rate, out));
+        TRY(append_prefixed_date("，至", sued_note_due_day(note), "全部到期", out));
+    }
+    TRY(add_annual_rate(a->not_due > 0 ? "；罚息" : "，罚息", a->penalty_rate, out));
+    if (a->compound_rate > 0 && a->compounding > 0)
+        TRY(append_prefixed_yuan("；计收复利的期内利息", a->compounding, out));
+    return buf_add_str(out, "。\n");
+}
+
+enum gz_err enforcement_rates_list_notes(const struct judgment_debt_summary *d, struct buf *out)
+{
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct continued_claim       *claim = d->suit->judged.terms.contract;
+    if (claim == NULL) return GZ_OK;
+    const struct note_opening *openings = continued_claim_list_openings(claim, &pool);
+    if (openings == NULL) return GZ_MEMORY;
+    TRY(append_prefixed_date("各借据在", claim->sums_day + 1, "的计息基数和利率：\n", out));
+    for (size_t i = 0; i < claim->notes.n; i++)
+        TRY(describe_note(&claim->notes.all[i], &openings[i], out));
+    POOL_EACH(still, claim->still_bearing) {
+        TRY(append_prefixed_yuan("判项已扣除的本金", still->amount, out));
+        TRY(append_prefixed_date("于", still->day, "归还，此前仍计利息。\n", out));
+    }
+    return GZ_OK;
+}
