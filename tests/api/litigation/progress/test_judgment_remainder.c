@@ -165,20 +165,10 @@ static void an_unexplained_gap_stops_the_sum_until_it_is_answered(void **state)
     assert_int_equal(owed(&d, NULL), 2276000);
 }
 
-static enum gz_err enter_as_released(struct judgment_entry_request *x)
-{
-    DEFER(json_unref)
-    json_t *entry = json_deep_copy(judgment_current_operative_part(x->suit.history, "S")->stored);
-    json_object_del(entry, "not_due_asked");
-    return store_judgment_record(
-        x, entry,
-        (struct judgment_record_and_audit_labels){"part", "登记判项", "judgment_entered", x});
-}
-
 static void an_old_judgment_is_listed_and_stays_paid(void **state)
 {
     DESK("2025-06-20", AWARD("2760", ""));
-    take_step(&d, enter_as_released, "{}");
+    take_step(&d, enter_as_older_release, "{'not_due_asked':null}");
     upgrade_from_release_without_stops(&d, NULL);
     assert_int_equal(owed(&d, "S"), -1);
     assert_non_null(discrepancy_find_in_history(d.history, CHECK_UPGRADE_STOP, ""));
