@@ -507,23 +507,17 @@ class Life(SuedLoan):
         """Whether the bank counts the debt by a decision."""
         return self.is_decided and self.parts.entered is not None
 
-    def has_further_orders(self, part):
-        """A miscounted part differs from its paper. The case system's paper cannot be compared."""
-        return part == MISCOUNTED and "by the case system" not in self.disorders
-
     @property
     def has_remark(self):
-        """A slip has the officer's reason, or exceeds the claim without a paper that stops it."""
-        entered = self.parts.entered
-        return (self.parts.seen == self.parts.at_court and entered in (MISCOUNTED, MISTYPED)
-                and not self.has_further_orders(entered))
+        """A slip has the reason of the judge or of the officer, which the reviewer reads."""
+        parts = self.parts
+        return parts.seen == parts.at_court and parts.entered in (MISCOUNTED, MISTYPED)
 
     @property
     def needs_answer(self):
         """The sum is stopped for more than the court's newer data, which have their own task."""
         parts = self.parts
-        return self.is_counted and (self.has_further_orders(parts.entered) or parts.is_outdated
-                                    or parts.has_own_ruling)
+        return self.is_counted and (parts.is_outdated or parts.has_own_ruling)
 
     @property
     def is_stopped(self):

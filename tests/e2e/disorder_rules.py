@@ -50,8 +50,7 @@ def same_debt(life, facts):
 def same_orders(life, facts):
     """The court states what the judge has confirmed, whatever the officer has entered."""
     for page, fen in facts.ordered_sums.items():
-        is_withheld = page.startswith("/party") and (
-            life.has_further_orders(life.parts.at_court) or life.parts.is_outdated)
+        is_withheld = page.startswith("/party") and life.parts.is_outdated
         right = None if is_withheld else life.ordered_sum
         if fen != right:
             yield page, "the sum of the operative part", fen, right
