@@ -45,7 +45,6 @@ struct settings_form_field_definition {
     enum setting_first_question at_first;
     const char                 *choices; /* the values to choose from, separated by 、 */
     const char                 *hint, *proposed;
-    bool                        is_kept_if_omitted;
 };
 extern const struct settings_form_field_definition setting_fields[];
 extern const size_t                                setting_fields_n;
