@@ -239,12 +239,14 @@ def amend_and_decide(life, online, twin):
           life.debt(online.suit))
 
 
-def grant_at_counter(counter, through_service):
+def grant_at_counter(counter):
+    by_contract = counter.owed()["total"]
     counter.enter("decided", HEARD, days="10")
     OfficerForm(counter.life.officer, counter.suit).submit(is_stated=True)
-    given = counter.ask(f"suits/{counter.suit}/judged")["debt"]["given"]
-    check("a claim granted in full bears the penalty rate only from its service",
-          (given["counted_until"], given["total"]) == (str(SERVED), through_service), given)
+    debt = counter.ask(f"suits/{counter.suit}/judged")["debt"]
+    check("a claim granted in full has the complaint's sums, and its calculation runs on",
+          debt["given"]["total"] == debt["asked"]["total"] and debt["owed"]["total"] == by_contract,
+          (by_contract, debt))
     dated = f"本金 合同 合同 4.35%\n本金 {SERVED} 合同 6.525%"
     totals = [grant_as_filed(counter, periods) for periods in ("本金 合同 合同 合同", dated)]
     check("the contract's rate lasts until service, also after sums that end before it",
@@ -286,7 +288,7 @@ def main():
 
         accelerate(twin.loan, SERVED)
         life.go_to(SERVED + timedelta(1))
-        unserved, through_service = online.owed()["total"], twin.owed()["total"]
+        unserved = online.owed()["total"]
         withdrawn.enter("withdrawn", SERVED - timedelta(1))
         withdrawn.enter("served", SERVED, party=withdrawn.loan.loan.party.name)
         check("a suit that ends before service has made nothing due",
@@ -303,7 +305,7 @@ def main():
         life.go_to(HEARD)
         compare_after_repayment(life, online, twin)
         amend_and_decide(life, online, twin)
-        grant_at_counter(counter, through_service)
+        grant_at_counter(counter)
     check.finish()
 
 

@@ -11,6 +11,7 @@ from decimal import Decimal
 from itertools import product
 from types import SimpleNamespace
 
+from support.bank.staff_forms import progress_entry
 from support.consortium import Checks, Consortium
 from support.evidence_client import Api
 from support.loans.scripted_loan import ScriptedLoan
@@ -94,9 +95,8 @@ class Case:
         self.enter("accepted", FILED, case_no=f"（2026）鲁9902民初{self.suit[-3:]}号")
 
     def enter(self, event, on, **more):
-        self.ask(f"suits/{self.suit}/days", {"act": "enter", "event": event, "on": str(on),
-                                             "suit": self.suit, "reason": "法院告知", **more},
-                 "proof/1")
+        values = {"event": event, "on": str(on), "suit": self.suit, "reason": "法院告知", **more}
+        self.ask(f"suits/{self.suit}/days", progress_entry(values), "proof/1")
 
     def push(self, kind, number, **fields):
         status, _, answer = Api(self.life.chain).post({

@@ -116,7 +116,7 @@ static void enforcement_asks_for_what_was_judged_less_what_was_paid(void **state
         "请求事项：请求强制执行下列款项，暂计至2025年5月6日合计76,117.50元"
         "（大写：人民币柒万陆仟壹佰壹拾柒元伍角整）：\n1. 林晓岚偿还借款本金75,995.00元；\n");
     assert_says(text_at(x, LETTER),
-                "\n计息标准：一般债务利息以未还本金为基数，按年利率5.4%，自2025年3月3日起");
+                "\n计息标准：一般债务利息按合同约定（含罚息、复利），自2025年3月3日起");
     assert_says(
         text_at(x, LETTER),
         "确定应付本金100,000.00元、利息940.00元、罚息4,095.00元，共计105,035.00元（利息计至2025年3月2日）。"
@@ -130,7 +130,7 @@ static void enforcement_asks_for_what_was_judged_less_what_was_paid(void **state
     assert_sheet_adds_up(x);
     assert_string_equal(
         shown_at(x->text, "papers/1/rows/4"),
-        "['4','一般债务利息','2025年3月3日至2025年5月5日','64','100,000.00×5.4%×64÷360','960.00元']");
+        "['4','借据JJ-1罚息','2025年3月3日至2025年5月5日','64','100,000.00×5.4%×64÷360','960.00元']");
     assert_null(strstr(shown_at(x->text, "notices"), "申请执行时效"));
     x->today = "2027-04-20";
     compose_motion(x, MOTION_ENFORCEMENT, "{}");
@@ -287,7 +287,8 @@ static void enforcement_says_when_seized_money_arrived_and_interest_stopped(void
     compose_motion(x, MOTION_ENFORCEMENT, "{}");
     assert_says(text_at(x, LETTER), "申请人已收到20,900.00元：2025年5月12日收到20,000.00元；"
                                     "2025年5月20日收到900.00元（按2025年5月8日抵充）。");
-    assert_says(text_at(x, LETTER), "计算（借款人破产，自2025年6月1日起停止计算）。\n事实与理由");
+    assert_says(text_at(x, LETTER),
+                "计算（借款人破产，自2025年6月1日起停止计算）；付款依次抵充费用、利息、本金");
     assert_says(text_at(x, "papers/1/foot"), "自2025年6月1日起停止计算");
     assert_sheet_adds_up(x);
 }
