@@ -368,7 +368,7 @@ def check_late_results(s, sums):
                  court_due=True)
     s.strike_docket_entry("appeal_decision")
     with s.by_hand("changed"):
-        OfficerForm(s.officer, s.reference).submit({"penalty": "3"})
+        OfficerForm(s.officer, s.reference).submit({"penalty": "3", "days": "10"})
         with s.by_form("upheld"):
             s.expect("the court's 维持原判 voids the officer's changed sums", **sums)
             s.add_docket_entry("correcting_ruling", make_court_pdf(["应予补正。"]))

@@ -351,7 +351,7 @@ def check_typed_terms(s):
     s.w.check_refused("without a plan the judge says how the plaintiff has consented",
                       s.issue({**answers, "consent": ""}, PDF), 400, "原告的意见")
     text = "".join(docx_paragraphs(s.draft(answers)))
-    done, page = s.issue(answers), s.judge.ask(s.case)
+    done, page = s.issue(answers | {"sentence.1": "harmless"}), s.judge.ask(s.case)
     check("typed terms pass the comparison, and take effect at once if the parties agree so",
           done == (200, {"is_compared": True}) and page["decision"]["stage"] == "confirmed"
           and page["decision"]["pay_until"] == s.w.date_in_days(30) and "经本院主持调解" in text

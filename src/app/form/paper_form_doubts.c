@@ -51,12 +51,16 @@ static struct interest_periods effective_periods(const struct comparison *c,
     return out;
 }
 
+static bool is_same_rate(struct judgment_rate a, struct judgment_rate b)
+{
+    return a.fixed_rate == b.fixed_rate && a.term == b.term &&
+           a.lpr_multiple_ppm == b.lpr_multiple_ppm && a.ceiling == b.ceiling;
+}
+
 static bool has_rate_of(const struct interest_period *typed, const struct interest_period *read)
 {
     const struct judgment_rate a = typed->rate, b = read->rate;
-    if (read->source == RATE_IS_NAMED)
-        return typed->source == RATE_IS_NAMED && a.fixed_rate == b.fixed_rate && a.term == b.term &&
-               a.lpr_multiple_ppm == b.lpr_multiple_ppm && a.ceiling == b.ceiling;
+    if (read->source == RATE_IS_NAMED) return typed->source == RATE_IS_NAMED && is_same_rate(a, b);
     /* A person must name the contract's rate if the program does not know it. */
     if (typed->source == RATE_IS_NAMED) return true;
     return (typed->source == RATE_OF_CONTRACT_LOAN) == (read->source == RATE_OF_CONTRACT_LOAN) &&
@@ -115,6 +119,15 @@ static bool owes_whole_debt(const json_t *answer)
     return json_is_string(answer) && liability_of_label(json_string_value(answer)) >= LIABLE_JOINT;
 }
 
+/* The reader words a rate in its own way, such as 日利率万分之五 for 日万分之五. */
+static bool has_same_late_rate(const struct comparison *c)
+{
+    struct judgment_rate typed, read;
+    return judgment_rate_decode(bytes_str(c->typed->late_rate), c->typed->day_base, &typed) &&
+           judgment_rate_decode(bytes_str(c->read.late_rate), c->typed->day_base, &read) &&
+           is_same_rate(typed, read);
+}
+
 static bool is_contradicted(const struct comparison *c, const struct paper_field *field)
 {
     const char   *name = field->rule->name;
@@ -123,6 +136,7 @@ static bool is_contradicted(const struct comparison *c, const struct paper_field
     if (field->read.state == READING_EMPTY || strcmp(name, "periods") == 0) return false;
     if (field->read.state == READING_SILENT && field->rule->may_fill_silence) return false;
     if (strcmp(name, "runs") == 0) return !has_same_periods(c);
+    if (strcmp(name, "late_rate") == 0 && has_same_late_rate(c)) return false;
     if (strcmp(name, "own_fee") == 0 && typed == NULL) return false;
     if (strcmp(name, "fee_bearers") == 0 && c->typed->sums.fee == 0) return false;
     if (strcmp(name, "liable") == 0 && owes_whole_debt(read)) return !owes_whole_debt(typed);
