@@ -272,8 +272,8 @@ def platform_beside_its_node(root, suite):
 
     def init_court(node):
         return run("init-court", "--node", root / node, "--filer", filer, "--court",
-                   "鲁9902=云汀市青棠区人民法院", "--platform", "https://filing.example", "--folder",
-                   root / "platform", "--identity-keys", root / "court-identity")
+                   "鲁9902=云汀市青棠区人民法院", "--platform", "https://filing.example",
+                   "--folder", root / "platform", "--identity-keys", root / "court-identity")
     (root / "court-identity").mkdir()
     for node, words in ("ccb.sd", "银行的节点"), ("court.jn", "--join"):
         refused = init_court(node)

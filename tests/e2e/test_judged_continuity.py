@@ -141,8 +141,8 @@ def sue_drawn_loans(life, pushed):
               for n, (name, kind) in enumerate(zip(NUMBERS, kinds, strict=False))]
     ImportedSuits.import_sheets(life, {"不良清单": [row for rows in sheets for row in rows]})
     return cases + [Case(life, rows[0]["协议号"], rows[0]["用信主体"],
-                         [row["借据号"] for row in rows], f"books, {notes_n} notes, due by {due_by}")
-                    for rows, (due_by, notes_n) in zip(sheets, kinds, strict=True)]
+                         [row["借据号"] for row in rows], f"books, {n} notes, due by {due_by}")
+                    for rows, (due_by, n) in zip(sheets, kinds, strict=True)]
 
 
 def grant_all(life, cases):

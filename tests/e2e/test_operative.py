@@ -207,9 +207,8 @@ def check_periods(s):
           debt["given"]["interest"] == "0.00" and Decimal(debt["owed"]["interest"])
           >= Decimal(debt["asked"]["interest"]) + Decimal(debt["asked"]["penalty"]) > 0
           and "与法院的判项不同" not in str(s.stage()), debt)
-    s.w.check_refused("one base within the term of a loan in instalments has no contract rate",
-                      s.at_bank().send({"periods": f"本金 合同 {sent['principal']} 合同"}),
-                      400, "分期到期")
+    s.w.check_refused("a part of the principal within the term of instalments has no contract rate",
+                      s.at_bank().send({"periods": "本金 合同 1000 合同"}), 400, "分期到期")
 
 
 def check_settlement(s):

@@ -50,5 +50,6 @@ const char schema_news_mark[] =
     " SELECT j.matter_id FROM joined_matter j WHERE j.loan_id = k.loan_id));"
 
 const char schema_histories_before_70[] =
+    "-- outdates tally_start\n"
     "-- outdates upgrade_mark\n"
     "-- outdates news_mark\n" KEEP_HISTORIES("history_before_70");
