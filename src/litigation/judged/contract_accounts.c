@@ -66,8 +66,7 @@ struct contract_position contract_accounts_position_of_note(const struct claim_i
 struct contract_position contract_accounts_position(const struct contract_accounts *c)
 {
     struct contract_position sum = {.interest = -c->damages};
-    EACH_ACCOUNT(a, c)
-    {
+    EACH_ACCOUNT(a, c) {
         const struct contract_position own = contract_accounts_position_of_note(a);
         sum.principal += own.principal;
         sum.interest += own.interest;
@@ -82,7 +81,7 @@ void contract_accounts_read(const struct contract_accounts *c, int64_t balances[
     const struct contract_position all = contract_accounts_position(c);
     balances[OWED_INTEREST] = 0;
     EACH_ACCOUNT(a, c)
-    if (!has_lump_of_books(a)) balances[OWED_INTEREST] += interest_within_term(a);
+        if (!has_lump_of_books(a)) balances[OWED_INTEREST] += interest_within_term(a);
     balances[OWED_PENALTY] = all.interest - balances[OWED_INTEREST];
     balances[OWED_DAMAGES] = c->damages;
     balances[OWED_PRINCIPAL] = all.principal;
@@ -92,11 +91,11 @@ int64_t contract_accounts_daily_interest(const struct contract_accounts *c)
 {
     exact sum = 0;
     EACH_ACCOUNT(a, c)
-    if (!a->is_bankrupt)
-        sum += (exact)a->not_due * a->contract_rate / a->period_year_days +
-               ((exact)a->overdue * a->penalty_rate +
-                (exact)a->compounding_interest * a->compound_rate) /
-                   a->note->day_base;
+        if (!a->is_bankrupt)
+            sum += (exact)a->not_due * a->contract_rate / a->period_year_days +
+                   ((exact)a->overdue * a->penalty_rate +
+                    (exact)a->compounding_interest * a->compound_rate) /
+                       a->note->day_base;
     return (int64_t)divide_round_half_up(sum, RATE_WHOLE);
 }
 
@@ -110,8 +109,7 @@ struct payment_order {
 static void sort_as_for_payment(const struct contract_accounts *c, struct payment_order *order)
 {
     order->n = 0;
-    EACH_ACCOUNT(a, c)
-    {
+    EACH_ACCOUNT(a, c) {
         size_t at = order->n++;
         for (; at > 0 && claim_account_is_paid_before(a, order->all[at - 1]); at--)
             order->all[at] = order->all[at - 1];
@@ -300,8 +298,7 @@ static enum gz_err count_to_opening_day(struct contract_accounts *c,
         TRY(pool_check_for_failed_allocation(&c->pool));
         e = count_in_arena(c, later_n);
     }
-    EACH_ACCOUNT(a, c)
-    {
+    EACH_ACCOUNT(a, c) {
         claim_account_accrue_until(a, opening);
         if (claim->is_overdue_only) keep_only_overdue_sums(a);
     }
@@ -389,7 +386,7 @@ void contract_accounts_accrue(struct contract_accounts *c, int32_t day,
                               struct debt_calculation_steps *steps)
 {
     EACH_ACCOUNT(a, c)
-    while (a->day < day) accrue_one_span(c, a, day, steps);
+        while (a->day < day) accrue_one_span(c, a, day, steps);
 }
 
 /* --- payments --------------------------------------------------------------------------------- */

@@ -281,6 +281,49 @@ static void principal_that_is_not_yet_due_is_left_out(void **state)
     assert_owed(owed(&j, JUNE), 10331916, 3023459 + 552542, 75940);
 }
 
+/* Loan A and a second note of 100,000 at 6 %, of which 20,000 is overdue. */
+static struct judged_notes two_running_notes(void)
+{
+    static struct claim_instalment overdue;
+    struct judged_notes            j = loan_a();
+    struct claim_loan_note        *q =
+        add_note(&j, "A2", PER_MILLE(60), (struct awarded_sums){.principal = 10000000});
+    overdue = (struct claim_instalment){q->interest_from, money_of_fen(2000000)};
+    q->schedule = &overdue;
+    q->schedule_n = 1;
+    q->maturity = (struct date){2029, 6, 30};
+    sued_notes_fall_due(j.c.complaint, on(2027, 2, 10));
+    return j;
+}
+
+static void assert_opening_principal(struct judged_notes *j, int64_t first, int64_t second)
+{
+    assert_true(judge(j, PAY_BY));
+    const struct note_opening *notes = continued_claim_list_openings(j->terms.contract, &j->pool);
+    assert_int_equal(notes[0].principal, first);
+    assert_int_equal(notes[1].principal, second);
+}
+
+static void a_cut_takes_all_overdue_principal_first_and_more_goes_to_the_last_note(void **state)
+{
+    (void)state;
+    JUDGED(j, two_running_notes);
+    j.part.sums.principal = 53015380 - 10331916 - 500000;
+    assert_opening_principal(&j, 43015380 - 10331916, 9500000);
+    j.part.sums.principal = 53015380 + 500000;
+    assert_opening_principal(&j, 43015380, 10500000);
+}
+
+static void an_award_of_overdue_principal_ignores_the_acceleration(void **state)
+{
+    (void)state;
+    JUDGED(j, two_running_notes);
+    j.part.counted_until = on(2027, 3, 31);
+    j.part.sums.principal = 10331916 + 2000000;
+    j.part.not_due = 53015380 - j.part.sums.principal;
+    assert_opening_principal(&j, 10331916, 2000000);
+}
+
 static void damages_bear_nothing_and_are_paid_after_the_penalty(void **state)
 {
     (void)state;
@@ -356,6 +399,8 @@ int main(void)
         cmocka_unit_test(figures_follow_the_contract_only_if_they_repeat_due_notes),
         cmocka_unit_test(other_words_are_own_periods),
         cmocka_unit_test(principal_that_is_not_yet_due_is_left_out),
+        cmocka_unit_test(a_cut_takes_all_overdue_principal_first_and_more_goes_to_the_last_note),
+        cmocka_unit_test(an_award_of_overdue_principal_ignores_the_acceleration),
         cmocka_unit_test(damages_bear_nothing_and_are_paid_after_the_penalty),
         cmocka_unit_test(bankruptcy_a_stop_and_the_judged_end_all_end_the_interest),
         cmocka_unit_test(a_confirmed_balance_is_booked_like_an_award),
