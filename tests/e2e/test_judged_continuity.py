@@ -106,7 +106,7 @@ class Case:
 
     def live_until_judgment(self):
         self.enter("served", some_day(FILED + timedelta(5), date(2026, 5, 25)), party=self.borrower)
-        if rng.random() < 0.5:
+        if rng.random() < 0.5 or len(self.notes) > 1:
             day = str(some_day(FILED + timedelta(1), DECIDED))
             self.push("loan.rate", "rate", note_no=rng.choice(self.notes), occurred_on=day,
                       rate="3.85", **{"from": day})
@@ -128,9 +128,8 @@ class Case:
 
     def sheet(self):
         officer = SimpleNamespace(must_send=self.life.officer.ask)
-        motion = motions.draft(officer, self.suit, "enforcement")
-        return "".join(pdf_text(self.ask(f"{motions.motion_api_path(motion)}/papers/{n}"))
-                       for n in (1, 2))
+        self.application = motions.motion_api_path(motions.draft(officer, self.suit, "enforcement"))
+        return "".join(pdf_text(self.ask(f"{self.application}/papers/{n}")) for n in (1, 2))
 
 
 def sue_drawn_loans(life, pushed):
@@ -190,7 +189,18 @@ def read_application(case):
     rates = set(re.findall(r"×([\d.]+)%×", text))
     check(f"{case.about}: the application names its notes, its order of payment and the debt",
           f"{owed:,}" in text and "依次抵充" in text and f"借据{case.notes[-1]}" in text, text)
+    check("its foot has each rate of its rows", all(f"年利率{rate}%" in text for rate in rates
+                                                   if rate != "0.0175"), (rates, text))
     return rates
+
+
+def change_sum_under_draft(case):
+    """Neither the orders nor the payments change."""
+    check("the application is up to date", not case.ask(case.application).get("outdated"))
+    case.push("loan.rate", "late", note_no=case.notes[-1], occurred_on="2026-08-01", rate="3.0",
+              **{"from": "2026-08-01"})
+    check("and outdated once the debt of its day is another",
+          "欠款数额" in until(lambda: case.ask(case.application).get("outdated")))
 
 
 def main():
@@ -212,6 +222,7 @@ def main():
             rates = read_application(case)
         check("the sheet has only the contract's rates", rates == {"11.6925", "9.015", "0.0175"},
               rates)
+        change_sum_under_draft(firm)
     check.finish()
 
 

@@ -130,7 +130,8 @@ static void enforcement_asks_for_what_was_judged_less_what_was_paid(void **state
     assert_sheet_adds_up(x);
     assert_string_equal(
         shown_at(x->text, "papers/1/rows/4"),
-        "['4','借据JJ-1罚息','2025年3月3日至2025年5月5日','64','100,000.00×5.4%×64÷360','960.00元']");
+        "['4','罚息','2025年3月3日至2025年5月5日','64','借据JJ-1：100,000.00×5.4%×64÷360','960.00元']");
+    assert_says(text_at(x, "papers/1/foot"), "还款先抵还款记录所载的借据。");
     assert_null(strstr(shown_at(x->text, "notices"), "申请执行时效"));
     x->today = "2027-04-20";
     compose_motion(x, MOTION_ENFORCEMENT, "{}");

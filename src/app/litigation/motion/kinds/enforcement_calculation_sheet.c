@@ -104,6 +104,7 @@ static enum gz_err add_interest_row(struct calculation_sheet           *s,
     struct calculation_sheet_row     row = {item, .amount = step->amount};
     const bool is_yearly = step->kind != DEBT_STEP_DELAY_INTEREST && step->interest_periods.n > 0;
     const bool has_brackets = is_yearly && step->interest_periods.n > 1;
+    if (step->note != NULL) TRY(buf_add_all(&formula, "借据", step->note, "："));
     TRY(buf_add_str(&formula, step->interest_periods.n == 0 ? "调解书约定"
                               : has_brackets                ? "（"
                                                             : ""));
@@ -133,15 +134,6 @@ static enum gz_err describe_balances(const char *prefix, const int64_t balances[
     return GZ_OK;
 }
 
-static enum gz_err add_row_of_note(struct calculation_sheet           *s,
-                                   const struct debt_calculation_step *step, const char *interest)
-{
-    DEFER(buf_fini) struct buf item = {0};
-    TRY(buf_add_all(&item, "借据", step->note, interest));
-    TRY(buf_add_byte(&item, 0));
-    return add_interest_row(s, step, (const char *)item.p);
-}
-
 static enum gz_err add_row_with_split(struct calculation_sheet           *s,
                                       const struct debt_calculation_step *step, const char *item,
                                       int64_t amount)
@@ -158,9 +150,9 @@ static enum gz_err add_calculation_step_row(struct calculation_sheet           *
     switch (step->kind) {
     case DEBT_STEP_FIXED_LATE_PENALTY: return add_interest_row(s, step, "逾期违约金");
     case DEBT_STEP_ORDINARY_INTEREST: return add_interest_row(s, step, "一般债务利息");
-    case DEBT_STEP_NOTE_INTEREST: return add_row_of_note(s, step, "利息");
-    case DEBT_STEP_NOTE_PENALTY: return add_row_of_note(s, step, "罚息");
-    case DEBT_STEP_NOTE_COMPOUND: return add_row_of_note(s, step, "复利");
+    case DEBT_STEP_NOTE_INTEREST: return add_interest_row(s, step, "利息");
+    case DEBT_STEP_NOTE_PENALTY: return add_interest_row(s, step, "罚息");
+    case DEBT_STEP_NOTE_COMPOUND: return add_interest_row(s, step, "复利");
     case DEBT_STEP_DELAY_INTEREST: return add_interest_row(s, step, "加倍部分利息");
     case DEBT_STEP_ACCRUED_LATE_PENALTY: return add_interest_row(s, step, "逾期利息");
     case DEBT_STEP_PAYMENT: return add_row_with_split(s, step, "已付款", -step->amount);

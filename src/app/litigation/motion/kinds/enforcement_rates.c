@@ -2,6 +2,7 @@
 
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/judged/enforcement_requests.h"
+#include "litigation/loan_claim_calculation.h"
 
 static enum gz_err add_annual_rate(const char *prefix, int64_t rate, struct buf *out)
 {
@@ -86,10 +87,9 @@ enum gz_err enforcement_rates_describe(const struct judgment_debt_summary *d, st
 
 /* --- the notes -------------------------------------------------------------------------------- */
 
-static enum gz_err describe_note(const struct sued_note *note, const struct note_opening *a,
-                                 struct buf *out)
+static enum gz_err describe_opening(const struct sued_note *note, const struct note_opening *a,
+                                    struct buf *out)
 {
-    if (a->principal == 0 && a->compounding == 0) return GZ_OK;
     TRY(buf_add_all(out, "借据", note->number));
     TRY(append_prefixed_yuan("：本金", a->principal, out));
     if (a->not_due > 0) {
@@ -98,9 +98,29 @@ static enum gz_err describe_note(const struct sued_note *note, const struct note
         TRY(append_prefixed_date("，至", sued_note_due_day(note), "全部到期", out));
     }
     TRY(add_annual_rate(a->not_due > 0 ? "；罚息" : "，罚息", a->penalty_rate, out));
-    if (a->compound_rate > 0 && a->compounding > 0)
-        TRY(append_prefixed_yuan("；计收复利的期内利息", a->compounding, out));
-    return buf_add_str(out, "。\n");
+    if (a->compound_rate == 0 || a->compounding == 0) return GZ_OK;
+    return append_prefixed_yuan("；计收复利的期内利息", a->compounding, out);
+}
+
+static enum gz_err describe_rate_changes(const struct claim_loan_note *q, int32_t after,
+                                         int32_t before, struct buf *out)
+{
+    for (size_t i = 0; i < q->rate_steps_n; i++) {
+        const int32_t day = date_to_days(q->rate_steps[i].from);
+        if (day <= after || day >= before) continue;
+        TRY(append_prefixed_date("；自", day, "起", out));
+        TRY(add_annual_rate("调整为借款", q->rate_steps[i].annual_rate, out));
+        TRY(add_annual_rate("、罚息", claim_penalty_rate(q, q->rate_steps[i].annual_rate), out));
+    }
+    return GZ_OK;
+}
+
+/* Such a payment may pass over the order of payment that the application names. */
+static bool has_payment_on_one_note(const struct judged_debt_inputs *judged)
+{
+    POOL_EACH(target, judged->targets)
+        if (target->note != NULL && target->note[0] != 0) return true;
+    return false;
 }
 
 enum gz_err enforcement_rates_list_notes(const struct judgment_debt_summary *d, struct buf *out)
@@ -111,11 +131,21 @@ enum gz_err enforcement_rates_list_notes(const struct judgment_debt_summary *d, 
     const struct note_opening *openings = continued_claim_list_openings(claim, &pool);
     if (openings == NULL) return GZ_MEMORY;
     TRY(append_prefixed_date("各借据在", claim->sums_day + 1, "的计息基数和利率：\n", out));
-    for (size_t i = 0; i < claim->notes.n; i++)
-        TRY(describe_note(&claim->notes.all[i], &openings[i], out));
+    for (size_t i = 0; i < claim->notes.n; i++) {
+        const struct sued_note *note = &claim->notes.all[i];
+        if (openings[i].principal == 0 && openings[i].compounding == 0) continue;
+        TRY(describe_opening(note, &openings[i], out));
+        if (!claim->is_rate_fixed)
+            TRY(describe_rate_changes(&note->terms, claim->sums_day + 1, date_to_days(d->day),
+                                      out));
+        TRY(buf_add_str(out, "。\n"));
+    }
     POOL_EACH(still, claim->still_bearing) {
         TRY(append_prefixed_yuan("判项已扣除的本金", still->amount, out));
         TRY(append_prefixed_date("于", still->day, "归还，此前仍计利息。\n", out));
     }
-    return GZ_OK;
+    if (!has_payment_on_one_note(&d->suit->judged)) return GZ_OK;
+    return buf_add_str(out, claim->notes.all->terms.from_books
+                                ? "还款先抵还款记录所载的借据；记录已区分本息的，按记录抵充。\n"
+                                : "还款先抵还款记录所载的借据。\n");
 }
