@@ -175,6 +175,7 @@ const struct route     route_table[] = {
     {BANK, "GET /api/suits/{id}/judged", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "POST /api/suits/{id}/judged", ACT_SUIT_ENTER, ASKS_ROLE},
     {BANK, "POST /api/suits/{id}/judged/reading", ACT_SUIT_ENTER, ASKS_ROLE},
+    {BANK, "POST /api/suits/{id}/judged/date", ACT_SUIT_ENTER, ASKS_ROLE},
     {BANK, "GET /api/waivers", ACT_SUIT_LIST, ASKS_ROLE},
     {BANK, "GET /api/motions", ACT_SUIT_LIST, ASKS_ROLE},
     {BANK, "GET /api/suits/{id}/motions", ACT_SUIT_READ, ASKS_ROLE},

@@ -92,8 +92,8 @@ static const struct operative_part_field fields[] = {
           .lines_max = OWED_INSTALMENTS_MAX,
           .hint =
               "每期一行，先填日期，再填金额：2027-03-31 50000。限某日前一次付清的，只填一行。")},
-    {MEMBER(CHOICE, on_default), FORM(SETTLEMENT, "on_default", "任一期未付", .when = &if_plan),
-     on_default_labels},
+    {MEMBER(CHOICE, on_default),
+     FORM(SETTLEMENT, "on_default", "任一期未付", OPTIONAL, .when = &if_plan), on_default_labels},
     {MEMBER(CHOICE, delay), FORM(SETTLEMENT, "delay", .label = "迟延履行加倍利息"), delay_labels},
     {MEMBER(FEN, late_sum), "late_sum",
      FORM(SETTLEMENT, "late_sum", "逾期违约金", SUM, OPTIONAL,

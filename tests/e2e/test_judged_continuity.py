@@ -16,22 +16,20 @@ from support.consortium import Checks, Consortium
 from support.evidence_client import Api
 from support.loans.scripted_loan import ScriptedLoan
 from support.suits import motions
-from support.suits.imported_suits import ImportedSuits
+from support.suits.imported_suits import ImportedSuits, book_row
 from support.suits.lived_suit import Life, accelerate
 from support.suits.operative_forms import OfficerForm
 from support.suits.settlements import pdf_text
 from support.waiting import until
 from support.year.simulation import set_simulated_date
 
-from documents import TEMPLATE_VERSION, TEMPLATES
 from interest import BULLET, EQUAL_INSTALMENT, EQUAL_PRINCIPAL
 from loan_life import draw
-from old_loans import NUMBERS, address
-from parties import OWNER
+from old_loans import NUMBERS
 
 check = Checks()
 SEED = int(sys.argv[1]) if len(sys.argv) > 1 else 1
-BOOKS, FILED, DECIDED = date(2026, 2, 28), date(2026, 3, 19), date(2026, 7, 6)
+FILED, DECIDED = date(2026, 3, 19), date(2026, 7, 6)
 ENTERED, ENFORCED = date(2026, 7, 9), date(2026, 9, 1)
 ORDERS = ("费用利息本金", "先本后息", "逾期90天后先本后息")
 rng = random.Random(SEED)
@@ -56,18 +54,6 @@ class PushedLoan(ScriptedLoan):
     def choose_amount_and_method(self, own):
         return {"amount_fen": own.randint(5, 60) * 1_000_000,
                 "method": own.choice([BULLET, EQUAL_INSTALMENT, EQUAL_PRINCIPAL])}
-
-
-def book_row(contract, borrower, note, rate, principal, interest, penalty, **cells):
-    return {"协议号": contract, "借据号": f"{contract}-{note}", "用信主体": borrower,
-            "证件号": NUMBERS[borrower], "联系地址": address(borrower), "网点": "青棠支行",
-            "签约日": "2024-09-10", "投放（万元）": "60", "授信额度": "1800000",
-            "额度起始日": "2024-09-10", "额度到期日": "2029-09-10", "起息日": "2024-09-10",
-            "止息日": "2025-09-10", "执行利率": f"{rate}%", "逾期加收比例": "50%",
-            "偿还方式": "等额本息", "主担保方式": "信用", "数据日期": str(BOOKS),
-            "结欠本金": principal, "表内外挂账": interest, "欠罚息": penalty, "逾期本金": "",
-            "还款顺序": ORDERS[0], "合同模板": TEMPLATES[OWNER][0],
-            "合同版本": TEMPLATE_VERSION} | cells
 
 
 def draw_book_rows(contract, borrower, due_by, notes_n, order):

@@ -101,7 +101,7 @@ def check_judgment_of_staff(bank):
     for suit, offset in zip(suits, (-25, -200), strict=True):
         for party in ("bank", "石青禾"):
             bank.enter(suit, "decision_served", on=day(offset), party=party)
-        OfficerForm(bank.officer, suit).submit({
+        OfficerForm(bank.officer, suit, stays_undated=True).submit({
             "principal": "5000.00", "interest": "0", "penalty": "0", "compound": "0", "costs": "0",
             "fee": "0", "not_due": "0", "days": "10", "counted_until": day(offset - 10),
             "day_base": "360", "runs": "不再计息", "liable.1": "还款"})

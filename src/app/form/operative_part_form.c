@@ -72,10 +72,6 @@ static void declare_section(struct form *form, const struct operative_part_form 
         const char *const *labels = row->labels;
         /* The page requires a field only while it shows it; the reader checks that itself. */
         field.is_optional |= field.when != NULL && form->body != NULL;
-        if (f->document_kind == DECIDED_BY_SETTLEMENT && strcmp(field.key, "counted_until") == 0) {
-            field.is_optional = false;
-            field.hint = "上述利息算到哪一天。";
-        }
         if (labels == later_interest_labels && !f->has_contract_rates)
             declare_interest_without_complaint(form, field, f);
         else if (labels == NULL) declare_prefilled_field(form, &field, f->initial_values);

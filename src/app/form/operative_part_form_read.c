@@ -178,7 +178,7 @@ static void read_instalment_plan(struct operative_part_form_reader *r)
         r->form->failure = GZ_MEMORY;
     if (wrong.n > 0)
         set_form_field_error(r, "instalments", pool_copy_string(r->pool, buf_bytes(&wrong)));
-    if (p->on_default == DEFAULT_UNSTATED)
+    if (p->instalments.n > 1 && p->on_default == DEFAULT_UNSTATED)
         set_form_field_error(r, "on_default", "“任一期未付”未选择：分期履行的，请对照调解书选择");
 }
 

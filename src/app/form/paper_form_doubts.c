@@ -218,6 +218,47 @@ static bool exceeds_claim(const struct comparison *c, const struct paper_field *
     return !is_counted_further && all_interest(c->typed->sums) > all_interest(claim->sums);
 }
 
+static bool has_claimed_rates(const struct comparison *c)
+{
+    POOL_EACH(row, c->typed->periods) {
+        const bool is_agreed =
+            interest_period_says_contract(row) || row->rate.fixed_rate == contract_rate(c, row);
+        if (!is_agreed || row->rate.ceiling != 0) return false;
+    }
+    return c->typed->periods.n > 0;
+}
+
+static bool has_claimed_liability(const struct comparison *c, const struct paper_field *field)
+{
+    const struct liable_party typed = party_of_field(c->typed->liable, field);
+    const struct liable_party claimed = party_of_field(c->f->claim->liable, field);
+    if (claimed.liability == LIABLE_UNNAMED) return true;
+    if (strcmp(field->rule->name, "liable") == 0) return typed.liability == claimed.liability;
+    const char *limit = typed.is_principal_limit ? "max_principal" : "max";
+    return typed.limit == claimed.limit || strcmp(field->rule->name, limit) != 0;
+}
+
+bool paper_form_differs_from_claim(const struct paper_form *f, const struct paper_field *field,
+                                   const struct operative_part *part)
+{
+    const struct comparison c = {f, .typed = part};
+    const int               source = field->rule->source;
+    if (f->claim == NULL) return false;
+    if (is_kind_of_interest(field) && all_interest(part->sums) == all_interest(f->claim->sums))
+        return false;
+    if (source <= READ_COSTS) return sum_of(part->sums, source) != sum_of(f->claim->sums, source);
+    if (source == READ_COUNTED_UNTIL)
+        return part->counted_until != 0 && part->counted_until != f->claim->until;
+    if (source == READ_PERIODS) return !has_claimed_rates(&c);
+    if (source == READ_INTEREST_END) return part->interest_end != UNTIL_PAID;
+    if (source == READ_LIABILITY) return !has_claimed_liability(&c, field);
+    POOL_EACH(one, part->priorities)
+        if (strcmp(operative_part_form_key("priority", one->item).key, field->key) == 0)
+            return !one->is_granted;
+    return (source == READ_NOT_DUE && part->not_due > 0) ||
+           (source == READ_COLLATERAL_FIRST && part->is_collateral_first);
+}
+
 /* An unread sum of a changed judgment must stand in one of the two papers. */
 static bool is_in_neither_paper(const struct comparison *c, const struct paper_field *field)
 {

@@ -5,8 +5,8 @@
 enum { PAPER_SENTENCES_MAX = 20, PAPER_TEXT_MAX = 200 /* characters of a quotation or reason */ };
 
 enum paper_fold {
-    FOLD_NEVER,
-    FOLD_IF_UNUSED, /* The field is folded once it is known to have no value. */
+    FOLD_NEVER,     /* A blank field is open, since nearly all papers have this order. */
+    FOLD_IF_UNUSED, /* A blank field is folded once it is known to have no value. */
     FOLD_IF_BLANK,  /* Few papers need the field, so it is folded also while it is unknown. */
 };
 struct paper_field_rule {
@@ -72,3 +72,11 @@ const char         *paper_form_shorten(struct bytes text, int max, struct memory
 
 /* The answers for an unread sentence, in the order of REMARK_HELD and the next two kinds. */
 extern const struct form_choice paper_form_sentence_answers[];
+
+/* Returns the `summary` of a `PaperForm` as a new array. `part` was read from `form`. A field with
+ * an error is in no line. */
+json_t *paper_form_summary(const struct paper_form *f, const struct form *form,
+                           const struct operative_part *part);
+/* Whether the part's value of this field is not the claimed one. False without a known claim. */
+bool    paper_form_differs_from_claim(const struct paper_form *f, const struct paper_field *field,
+                                      const struct operative_part *part);

@@ -36,41 +36,59 @@ static const char *state_code(const struct paper_form *f, const struct paper_fie
     return f->earlier != NULL || paper_form_keeps(f, field) ? "earlier" : codes[field->read.state];
 }
 
-static bool is_folded(const struct paper_form *f, const struct paper_field *field,
-                      const json_t *value)
+/* The form with the values that it proposes, or that its statement fills in. */
+struct proposal {
+    json_t               *request;
+    struct form           form;
+    struct operative_part part;
+};
+
+static void proposal_fini(struct proposal *p)
 {
-    const bool is_known = f->is_equal || f->earlier != NULL || field->read.state != READING_EMPTY;
-    if (field->rule->fold == FOLD_NEVER) return false;
-    /* The days of a year and the delay interest are needed, so the person must see them blank. */
-    if (field->rule->source == READ_DAY_BASE || field->rule->source == READ_DELAY)
-        return !paper_form_is_blank(value) && field->read.state == READING_SILENT;
-    if (paper_form_is_blank(value)) return is_known || field->rule->fold == FOLD_IF_BLANK;
-    /* Silence gives a choice its default. It gives a sum only as the share of a lump. */
-    return f->earlier == NULL && field->read.state == READING_SILENT &&
-           field->rule->source > READ_COSTS;
+    form_fini(&p->form);
+    json_decref(p->request);
 }
 
-static const json_t *initial_value(const struct form *form, const char *key)
+static void read_proposal(const struct paper_form *f, const struct form *declared,
+                          struct memory_pool *pool, struct proposal *out)
 {
-    JSON_EACH(declared, form->fields)
-        if (json_member_is(declared, "key", key)) return json_object_get(declared, "known");
-    return NULL;
+    out->form = (struct form){.body = out->request = json_object(), .today = declared->today};
+    JSON_EACH(field, declared->fields)
+        json_object_set(out->request, json_member_str(field, "key"),
+                        json_object_get(field, "known"));
+    operative_part_form_declare_fields(&out->form, f->form);
+    out->part = operative_part_form_read(&out->form, f->form, pool);
+}
+
+/* A field opens if it was not read, or if its value is not the claimed one. */
+static bool is_folded(const struct paper_form *f, const struct paper_field *field,
+                      const struct proposal *proposed)
+{
+    const bool is_known =
+        f->earlier != NULL || paper_form_keeps(f, field) || field->read.state != READING_EMPTY;
+    const bool is_blank = json_object_get(proposed->request, field->key) == NULL;
+    if (f->is_equal) return true;
+    if (!is_known) return is_blank && field->rule->fold == FOLD_IF_BLANK;
+    if (paper_form_differs_from_claim(f, field, &proposed->part)) return false;
+    /* Instalments take the place of the days to pay. */
+    if (field->rule->source == READ_DAYS_TO_PAY && proposed->part.instalments.n > 0) return true;
+    return !is_blank || field->rule->fold != FOLD_NEVER;
 }
 
 static json_t *fields_json(const struct paper_form *f, const struct form *form,
-                           const struct operative_part *typed, struct paper_fields fields,
+                           const struct operative_part *typed, const struct proposal *proposed,
                            struct memory_pool *pool)
 {
-    json_t *by_key = json_object();
+    const struct paper_fields fields = paper_form_fields(f, pool);
+    json_t                   *by_key = json_object();
     POOL_EACH(field, fields) {
-        const json_t              *value = initial_value(form, field->key);
         const struct reading_spans spans = paper_form_words(field, pool);
         json_t                    *words = json_array();
         POOL_EACH(span, spans)
             json_array_append_new(words, json_of_bytes(paper_form_quote(f, *span)));
         json_object_set_new(by_key, field->key,
                             JSON_OBJECT_OF(PUT("state", state_code(f, field)), PUT("words", words),
-                                           PUT("is_folded", is_folded(f, field, value)),
+                                           PUT("is_folded", is_folded(f, field, proposed)),
                                            PUT_IF(paper_form_needs(f, field, typed, form->body),
                                                   "is_needed", json_true())));
     }
@@ -172,14 +190,18 @@ json_t *paper_form_json(const struct paper_form *f, const struct form *form,
     const bool is_readable = paper_form_is_readable(f);
     const bool is_stated =
         !f->is_equal && !is_readable && f->earlier == NULL && f->statement != NULL;
-    const char *state = is_readable ? "read" : "unreadable";
+    const char                          *state = is_readable ? "read" : "unreadable";
+    DEFER(proposal_fini) struct proposal proposed = {0};
+    read_proposal(f, form, &pool, &proposed);
     DEFER(json_unref)
     json_t *json = JSON_OBJECT_OF(
         PUT("state", f->is_equal ? "equal" : state), PUT("says", describe_paper(f)),
         PUT_IF(f->is_recognised, "is_recognised", json_true()),
         PUT_IF(is_stated, "statement", f->statement_label), PUT_IF_ANY("notes", notes_json(f)),
         PUT("orders", orders_json(f, fields, sentences)),
-        PUT("fields", fields_json(f, form, typed, fields, &pool)),
+        PUT("fields", fields_json(f, form, typed, &proposed, &pool)),
+        PUT("summary", typed == NULL ? paper_form_summary(f, &proposed.form, &proposed.part)
+                                     : paper_form_summary(f, form, typed)),
         PUT("reasons", reasons_json(form, doubts)), PUT("sentences", sentences_json(f, sentences)),
         PUT("choices", choices_json()));
     return pool_check_for_failed_allocation(&pool) == GZ_OK ? json_incref(json) : NULL;

@@ -81,6 +81,10 @@ bool paper_form_needs(const struct paper_form *f, const struct paper_field *fiel
                       const struct operative_part *typed, const json_t *request)
 {
     if (typed == NULL) return false;
+    if (has_name(field, "on_default")) return typed->instalments.n > 1;
+    /* A court's file for a settlement must have this day, although a paper need not. */
+    if (has_name(field, "counted_until"))
+        return f->is_at_court && typed->document_kind == DECIDED_BY_SETTLEMENT;
     if (has_name(field, "day_base")) return needs_day_base(f, typed);
     return is_open(f, field, request) && would_decide(f, field, typed);
 }

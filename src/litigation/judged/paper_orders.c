@@ -1,14 +1,16 @@
 #include "litigation/judged/paper_orders.h"
 
 #include "base/text.h"
+#include "litigation/judged/orders_symbols.h"
 
 #define PHRASES(...) ((const char *const[]){__VA_ARGS__, NULL})
 #define NOT_FOUND    SIZE_MAX
 enum {
-    MARGIN_LINES = 3,  /* Heads and page numbers stand within so many lines of a page's edge. */
-    TITLE_LINES = 5,   /* A head can repeat one of the first lines, such as the case number. */
-    NEARBY_PAGES = 2,  /* Left and right pages can have different heads. */
-    LEAD_IN_REST = 60, /* The most bytes between a 调解书's lead-in and its colon. */
+    MARGIN_LINES = 3,     /* Heads and page numbers stand within so many lines of a page's edge. */
+    TITLE_LINES = 5,      /* A head can repeat one of the first lines, such as the case number. */
+    NEARBY_PAGES = 2,     /* Left and right pages can have different heads. */
+    LEAD_IN_REST = 60,    /* The most bytes between a 调解书's lead-in and its colon. */
+    SIGNATURE_LINES = 10, /* Assessors and a page break may stand between judge and date. */
 };
 enum page_edge { PAGE_TOP, PAGE_BOTTOM };
 
@@ -268,4 +270,32 @@ struct bytes paper_orders_find(struct bytes pages, enum decision_document_kind k
 struct bytes paper_orders_of_ruling(struct bytes pages, struct memory_pool *pool)
 {
     return find_orders(pages, PHRASES("裁定如下"), 0, pool);
+}
+
+/* --- the paper's own date --------------------------------------------------------------------- */
+
+/* Returns 0 unless the line is only a date, perhaps with a note such as （院印）. */
+static int32_t day_of_line(struct bytes line, struct memory_pool *pool)
+{
+    const struct orders_symbols symbols =
+        orders_symbols_make(line, &(struct reading_case){0}, pool);
+    const bool is_date = symbols.n > 0 && orders_symbols_match(symbols, U"t[(*)|]") == symbols.n;
+    return is_date ? (int32_t)symbols.all->value : 0;
+}
+
+int32_t paper_orders_signed_on(struct bytes pages, struct memory_pool *pool)
+{
+    pages.n = text_utf8_front(pages);
+    const struct paper_pages all = split_into_lines(pages, pool);
+    size_t                   lines_left = 0;
+    POOL_EACH(page, all)
+        POOL_EACH(line, *page) {
+            if (phrase_at(*line, 0, PHRASES("审判长", "审判员", "代理审判员")) > 0)
+                lines_left = SIGNATURE_LINES;
+            if (lines_left == 0) continue;
+            lines_left--;
+            const int32_t day = day_of_line(*line, pool);
+            if (day != 0) return day;
+        }
+    return 0;
 }

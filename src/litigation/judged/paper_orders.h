@@ -10,3 +10,5 @@ struct bytes paper_orders_find(struct bytes pages, enum decision_document_kind k
                                struct memory_pool *pool);
 /* Does the same for a ruling, from 裁定如下. */
 struct bytes paper_orders_of_ruling(struct bytes pages, struct memory_pool *pool);
+/* Returns the day that stands below the judges' names, counted from 1970, or 0 if there is none. */
+int32_t      paper_orders_signed_on(struct bytes pages, struct memory_pool *pool);

@@ -30,14 +30,22 @@ static int64_t payers_in_sentence(const struct orders_reader *r, const struct or
     return payers;
 }
 
+/* A settlement may state the debt in one sentence, and its day in the next. */
+static bool acknowledges_debt(const struct orders_reader *r, const struct orders_phrase *phrase)
+{
+    const struct orders_phrase *next = orders_reader_neighbour(r, phrase, 1);
+    return r->out->part.document_kind == DECIDED_BY_SETTLEMENT && next != NULL &&
+           next->meaning == PHRASE_TO_PLAINTIFF && orders_phrase_has(next, U"欠");
+}
+
 static void read_payers(struct orders_reader *r, struct orders_phrase *phrase)
 {
     const int64_t named = orders_phrase_value(phrase, SYMBOL_DEFENDANTS);
     const bool    names_sum = sentence_has(r, phrase, 1, PHRASE_SUM_NAME);
     const bool    pays =
         sentence_has(r, phrase, 1, PHRASE_PAYS) || sentence_has(r, phrase, 1, PHRASE_INSTALMENT);
-    if (!pays || sentence_has(r, phrase, -1, PHRASE_PAYS)) return;
-    const int64_t payers = payers_in_sentence(r, phrase);
+    if (!(pays || acknowledges_debt(r, phrase)) || sentence_has(r, phrase, -1, PHRASE_PAYS)) return;
+    const int64_t payers = pays ? payers_in_sentence(r, phrase) : named;
     if (named == 0) {
         phrase->is_placed = r->debtors != 0;
         return;
@@ -177,6 +185,14 @@ static bool suggests_schedule(const struct orders_reader *r, const struct orders
     return orders_phrase_has(phrase, phrase->meaning == PHRASE_LINK ? U"分期" : U"t|每|月|年");
 }
 
+/* In 于某日前付清本金, the day is not that of the other sums. */
+static bool pays_only_part(const struct orders_reader *r, const struct orders_phrase *phrase)
+{
+    const struct orders_phrase *before = orders_reader_neighbour(r, phrase, -1);
+    return phrase->meaning == PHRASE_SUM_NAME && !phrase->is_placed && before != NULL &&
+           before->meaning == PHRASE_PAYS && sentence_has(r, phrase, -1, PHRASE_DUE_DAY);
+}
+
 /* The words on the day give the instalment, and the sums its amount. A sum in a later sentence, or
  * after words such as 如 or 逾期, may be owed only after a default. */
 static void cite_single_instalment(struct orders_reader *r, const struct orders_phrase *last)
@@ -186,6 +202,7 @@ static void cite_single_instalment(struct orders_reader *r, const struct orders_
     POOL_EACH(phrase, r->phrases) {
         const bool is_sum = phrase->meaning == PHRASE_AMOUNT && phrase->topic == TOPIC_PAYMENT;
         follows_condition |= !phrase->is_placed && orders_phrase_has(phrase, U"如|若|逾|未|否");
+        is_sound &= !pays_only_part(r, phrase);
         if (is_sum)
             is_sound &=
                 phrase->is_placed && phrase->sentence <= last->sentence && !follows_condition;

@@ -150,7 +150,7 @@ static void every_wrong_field_is_named_at_once(void **state)
     assert_wrong_fields(SETTLEMENT, "{'costs':'x'}", "costs ");
 }
 
-static void the_consequence_of_a_default_is_required_where_it_is_shown(void **state)
+static void the_consequence_of_a_default_is_required_only_of_several_instalments(void **state)
 {
     (void)state;
     DEFER(form_fini) struct form     form = {0};
@@ -160,10 +160,10 @@ static void the_consequence_of_a_default_is_required_where_it_is_shown(void **st
     operative_part_form_declare_fields(&form, &f);
     JSON_EACH(field, form.fields)
         found += json_member_is(field, "key", "on_default") &&
-                 !json_member_bool(field, "optional") &&
                  json_equal(json_object_get(field, "when"), when);
     assert_int_equal(found, 1);
     assert_wrong_fields(SETTLEMENT, "{'instalments':'','on_default':''}", "");
+    assert_wrong_fields(SETTLEMENT, "{'on_default':''}", "on_default ");
 }
 
 int main(void)
@@ -172,7 +172,7 @@ int main(void)
         cmocka_unit_test(a_part_comes_back_from_its_file_and_its_form),
         cmocka_unit_test(a_file_that_cannot_be_read_whole_is_refused),
         cmocka_unit_test(every_wrong_field_is_named_at_once),
-        cmocka_unit_test(the_consequence_of_a_default_is_required_where_it_is_shown),
+        cmocka_unit_test(the_consequence_of_a_default_is_required_only_of_several_instalments),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -142,7 +142,8 @@ static void a_wholly_read_paper_needs_one_confirmation(void **state)
     open_form(&d, WHOLE, court_fees);
     assert_has(d.known, "{'principal':'90000.00','days':'30','compound':'0.00','fee':'5862.00',"
                         "'fee_to_bank':'0.00','liable.4':'连带责任','day_base':'365'}");
-    assert_has(json_path_get(d.page, "fields/days"), "{'state':'read','is_folded':false}");
+    assert_has(json_path_get(d.page, "fields/days"), "{'state':'read','is_folded':true}");
+    assert_has(json_path_get(d.page, "fields/principal"), "{'state':'read','is_folded':false}");
     assert_has(json_path_get(d.page, "fields/costs"), "{'state':'silent','is_folded':true}");
     JSON_EACH(piece, json_object_get(d.page, "orders"))
         assert_ok(buf_add(&joined, json_member_bytes(piece, "text")));
@@ -510,6 +511,36 @@ static void a_changed_judgment_keeps_only_what_the_appeal_leaves_alone(void **st
     assert_confirmed(&lowered, "{" TYPED "'costs':'0','penalty':'2000'}", 2);
 }
 
+static bool is_in_summary(const struct desk *d, const char *key, const char *words)
+{
+    JSON_EACH(line, json_object_get(d->page, "summary"))
+        JSON_EACH(shown, json_object_get(line, "keys"))
+            if (strcmp(json_string_value(shown), key) == 0)
+                return strstr(json_member_str(line, "says"), words) != NULL;
+    return false;
+}
+
+static void the_summary_has_each_valid_value_as_it_is_stored(void **state)
+{
+    DEFER(desk_fini) struct desk d = {0};
+    const char                  *key;
+    json_t                      *value;
+    (void)state;
+    open_form(&d, WHOLE, court_fees);
+    assert_true(is_in_summary(&d, "principal", "本金 90,000.00 元"));
+    assert_true(is_in_summary(&d, "liable.4", "周明远承担连带责任"));
+    assert_true(is_in_summary(&d, "periods", "年利率5.4%"));
+    assert_true(is_in_summary(&d, "fee_total", "5,862.00 元"));
+    (void)confirm(&d, "{'not_due':'1,000','max.4':'50000','other':'交还证书','days':'0'}");
+    json_object_foreach(d.form.values, key, value)
+        if (!is_in_summary(&d, key, "")) fail_msg("%s is in no line", key);
+    assert_true(is_in_summary(&d, "not_due", "未到期本金 1,000.00 元"));
+    assert_true(is_in_summary(&d, "max.4", "最高额 50,000.00 元"));
+    assert_true(is_in_summary(&d, "days", "立即"));
+    (void)confirm(&d, "{'principal':'九万多','counted_until':'2027-03-02'}");
+    assert_false(is_in_summary(&d, "principal", "") || is_in_summary(&d, "counted_until", ""));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -530,6 +561,7 @@ int main(void)
         cmocka_unit_test(a_silent_settlement_refuses_no_security),
         cmocka_unit_test(each_unread_field_whose_blank_would_decide_needs_an_answer),
         cmocka_unit_test(sums_without_a_figure_are_proposed_as_zero),
+        cmocka_unit_test(the_summary_has_each_valid_value_as_it_is_stored),
         cmocka_unit_test(the_bearers_of_no_fee_contradict_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;

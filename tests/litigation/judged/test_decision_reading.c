@@ -4,6 +4,7 @@
 
 #include "check.h"
 #include "litigation/judged/decision_reading.h"
+#include "litigation/judged/paper_orders.h"
 
 #define PAYS            "被告林晓岚于本判决生效后十日内归还原告示范银行"
 #define PRINCIPAL       PAYS "本金300000元"
@@ -441,7 +442,21 @@ static void interest_after_another_day_has_no_certain_first_day(void **state)
 static void a_settlement_with_one_day_is_read_and_a_schedule_is_not(void **state)
 {
 #define BY_DAY "被告林晓岚于2026年5月30日前归还原告本金240000元"
+#define OWES   "被告林晓岚尚欠原告示范银行借款本金80000元、利息4000元"
+#define OWED   "principal=80000 interest=4000 instalments=2026-11-16:84000 unread=0"
     static const char *const terms[][2] = {
+        {OWES "，于2026年11月16日前一次性付清。" FEE, OWED " liable=debtor,none,none"},
+        {OWES "，被告林晓岚同意于2026年11月16日前一次性支付给原告；原告自愿放弃其他诉讼请求。",
+         OWED},
+        {"一、截至2026年10月1日，" OWES "；二、被告林晓岚于2026年11月16日前付清上述款项。",
+         OWED " until=2026-10-01"},
+        {"双方确认被告林晓岚欠原告借款本金80000元及利息4000元，合计84000元，"
+         "被告林晓岚定于2026年11月16日前一次性还清；双方无其他争议。",
+         OWED},
+        {OWES "，于2026年11月16日前归还本金。", "instalments=? unread=1"},
+        {OWES "，于2026年11月16日前付清本金，利息免除。", "instalments=? unread=1"},
+        {OWES "；被告周明于2026年11月16日前付清。", "instalments=?"},
+        {"被告林晓岚不欠原告借款本金80000元。", "principal=?"},
         {BY_DAY "及利息3300元。" FEE, "principal=240000 interest=3300 liable=debtor,none,none "
                                       "instalments=2026-05-30:243300 unread=0"},
         {BY_DAY "；被告林晓岚如未按期付清，原告可就余款申请执行。" FEE,
@@ -463,6 +478,26 @@ static void a_settlement_with_one_day_is_read_and_a_schedule_is_not(void **state
         expect_in("民事调解书\n（2026）鲁9902民初1号\n原告：示范银行。\n协议如下：\n", terms[i][0],
                   terms[i][1], false);
     expect(BY_DAY "。" FEE, "days=? unread=1", false);
+}
+
+static void a_paper_is_dated_only_below_its_judges(void **state)
+{
+    static const char *const endings[][2] = {
+        {"审　判　员　钟衡\n二〇二六年十月十五日\n书记员　林溪\n", "2026-10-15"},
+        {"审判长 钟衡\n人民陪审员 林溪\n— 3 —\f人民陪审员 周青\n二○二六年十二月一日（院印）\n",
+         "2026-12-01"},
+        {"代理审判员 钟衡\n2026年1月5日\n", "2026-01-05"},
+        {"审判员钟衡适用简易程序于\n2026年9月1日公开开庭审理。\n", "0"},
+        {"二〇二六年十月十五日\n", "0"},
+        {"审判员 钟衡\n二〇二六年九月三十一日\n", "0"}};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(endings); i++) {
+        DEFER(pool_fini) struct memory_pool pool = {0};
+        struct text                         paper = {""}, day = {""};
+        add(&paper, HEADING SUMS "。\n%s\f", endings[i][0]);
+        add_day(&day, paper_orders_signed_on(bytes_str(paper.all), &pool));
+        assert_string_equal(day.all, endings[i][1]);
+    }
 }
 
 static void assert_span(const struct decision_reading *r, struct reading_span span,
@@ -620,6 +655,7 @@ int main(void)
         cmocka_unit_test(interest_after_the_day_that_follows_the_sums_has_no_gap),
         cmocka_unit_test(interest_after_another_day_has_no_certain_first_day),
         cmocka_unit_test(a_settlement_with_one_day_is_read_and_a_schedule_is_not),
+        cmocka_unit_test(a_paper_is_dated_only_below_its_judges),
         cmocka_unit_test(values_and_unread_sentences_have_their_words),
         cmocka_unit_test(other_papers_give_no_sums),
         cmocka_unit_test(drawn_values_are_right_or_empty_also_after_an_edit),

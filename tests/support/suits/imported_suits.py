@@ -1,4 +1,5 @@
 """A bank that imports its loans from a workbook, and a court that has joined it."""
+from datetime import date
 from types import SimpleNamespace
 
 from support.bank.sheet_import import SheetImport
@@ -10,7 +11,23 @@ from support.suits.lived_suit import JUDGE, Life
 from support.waiting import until
 from support.year.simulation import YearSimulation, append_lines
 
-from old_loans import UNKNOWN_HEADINGS, as_workbook, as_zip, scans
+from documents import TEMPLATE_VERSION, TEMPLATES
+from old_loans import NUMBERS, UNKNOWN_HEADINGS, address, as_workbook, as_zip, scans
+from parties import OWNER
+
+BOOKS = date(2026, 2, 28)
+
+
+def book_row(contract, borrower, note, rate, principal, interest, penalty, **cells):
+    return {"协议号": contract, "借据号": f"{contract}-{note}", "用信主体": borrower,
+            "证件号": NUMBERS[borrower], "联系地址": address(borrower), "网点": "青棠支行",
+            "签约日": "2024-09-10", "投放（万元）": "60", "授信额度": "1800000",
+            "额度起始日": "2024-09-10", "额度到期日": "2029-09-10", "起息日": "2024-09-10",
+            "止息日": "2025-09-10", "执行利率": f"{rate}%", "逾期加收比例": "50%",
+            "偿还方式": "等额本息", "主担保方式": "信用", "数据日期": str(BOOKS),
+            "结欠本金": principal, "表内外挂账": interest, "欠罚息": penalty, "逾期本金": "",
+            "还款顺序": "费用利息本金", "合同模板": TEMPLATES[OWNER][0],
+            "合同版本": TEMPLATE_VERSION} | cells
 
 
 class ImportedSuits(Life):

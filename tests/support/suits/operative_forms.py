@@ -1,5 +1,7 @@
 """Answers the forms for an operative part as their page does (OperativePartForm.vue). No other
 script knows the shape of their requests."""
+import re
+
 from support.court.judgment_files import prefilled_values
 from support.waiting import until
 
@@ -74,15 +76,32 @@ class OperativeForm:
 
 class OfficerForm(OperativeForm):
     """登记判项, 登记调解书, 采用法院判项 or 更正登记. Without `kind` it is the first of them that
-    the suit's page offers."""
+    the suit's page offers. With `stays_undated` it skips the date, as older pages did."""
 
-    def __init__(self, officer, suit, kind=None):
+    def __init__(self, officer, suit, kind=None, *, stays_undated=False):
         super().__init__(officer, f"suits/{suit}/judged")
         self.judged = self.ask(self.route)
+        if not stays_undated:
+            self.supply_date()
         self.act = next(act for stage in self.judged["stages"] for act in stage["acts"]
                         if act["key"] in ((kind,) if kind else ("judgment", "settlement")))
         self.seen = self.act["with"] | {"act": self.act["key"]}
         self.show(self.ask(f"{self.route}/reading", self.seen | {"opening": "1"}))
+
+    def supply_date(self):
+        """The page first asks for a missing date. A paper without one is dated as late as the
+        entered days allow."""
+        acts = [act for stage in self.judged["stages"] for act in stage["acts"]
+                if act["key"] == "dates" and act.get("main")]
+        if not acts:
+            return
+        days = acts[0]["with"] | {"act": "dates", "decided_on": self.ask("session")["today"]}
+        days |= self.ask(f"{self.route}/date", days)
+        while (said := self.call(self.route, days))[0] != 200:
+            later_step = re.search(r"晚于已登记的\S+ ([\d-]+)", str(said))
+            assert later_step, said
+            days["decided_on"] = later_step[1]
+        self.judged = self.ask(self.route)
 
     def unread_values(self):
         """Where the form starts empty, the paper grants the claim unless the test types more."""

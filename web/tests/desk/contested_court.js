@@ -235,7 +235,6 @@ export const giveJudgment = async (judge, reference, total) => {
   await part.getByText('判项与文书主文一致').waitFor()
   await checkPage(judge, 'court-findings')
   await press(part, '修改判项')
-  await press(part, /^显示其余/)
   await part.getByLabel(/^违约金/).waitFor()
   await press(part, '确认判项')
   await part.getByText(`${total} 元（计至`).waitFor()

@@ -248,15 +248,14 @@ part('weeks later, a judgment in other words leads to the enforcement applicatio
     证明材料: paper('通知.pdf'),
   })
   await enter('收到判决书', {
-    收到日: day(20),
-    受送达人: '本行',
-    送达方式: '邮寄',
-    证明材料: paper('判决书.pdf'),
+    上传文书: paper('判决书.pdf'),
+    判决日: day(18),
+    本行收到日: day(20),
+    本行的送达方式: '邮寄',
   })
   const judgment = region(officer, '判决')
-  await tap(judgment, '登记判项')
   assert.equal(await judgment.getByLabel('本金', { exact: true }).inputValue(), '200,000.00')
-  assert.equal(await judgment.getByLabel('履行天数', { exact: true }).inputValue(), '3')
+  await sees(judgment, '生效后 3 日内付清')
   await checkStep(officer, 'judgment')
   await judgment.locator('button[type=submit]').click()
   await sees(judgment, '部分支持')

@@ -29,7 +29,8 @@ const openStage = async () => {
 /** The paper gives thirty days and two rates, and has one sentence that cannot be read. */
 const checkReadValues = async (within) => {
   const days = within.getByLabel('履行天数', { exact: true })
-  assert.equal(await days.inputValue(), '30')
+  await sees(within, '生效后 30 日内付清')
+  assert.ok(await days.isHidden())
   assert.equal(await within.getByLabel('第 2 段的利率').inputValue(), '月利率4.5‰')
   assert.ok(await within.getByLabel(/^违约金/).isHidden())
   assert.equal(await within.getByRole('button', { name: /与草稿相同|全部支持/ }).count(), 0)
@@ -38,6 +39,7 @@ const checkReadValues = async (within) => {
     0,
     'never says 「文书主文已全部读出」: one sentence is unread',
   )
+  await tap(within, '修改判项')
   await days.fill('10')
   await within.locator('mark.active', { hasText: '三十日' }).waitFor()
   await sees(within.locator('[data-key="reason.days"]'), /文书写的是.*三十日/)

@@ -93,6 +93,7 @@ const enterBesideScan = async (form) => {
   await submit({})
   await form.locator('[data-key=principal] input:focus').waitFor()
   await press(form, '全部支持')
+  await press(form, '修改判项')
   assert.equal(await form.getByLabel('本金', { exact: true }).inputValue(), '100,000.00')
   await submit({ 本金: '90,000', 冯远山: '一般保证', 履行天数: '3' })
   await form.getByRole('alert').getByText('晚于判决日').waitFor()

@@ -22,6 +22,7 @@ test('an unread priority is counted, and the form leads to it', async () => {
   const judge = await openCase('judge')
   const part = judge.getByRole('region', { name: '判项', exact: true })
   await tap(part, '确认判项')
+  await tap(part, '修改判项')
   for (const name of ['按合同约定，含复利', '按合同约定，不含复利'])
     await part.getByRole('radio', { name }).waitFor()
   await part.getByRole('radio', { name: '已填入表中' }).check()

@@ -96,7 +96,7 @@ test('登记进展 begins with what is due, then the likeliest, and keeps every 
   const stages = listStages({
     judged: [stage('judgment', { tone: 'warn', acts: [act('agreement', { main: true })] })],
   })
-  const { now, others } = progressMenu(days, stages, ['d', 'c'])
+  const { now, others } = progressMenu(days, stages, { likely: ['d', 'c'] })
   expect([keys(now), keys(others)]).toEqual([
     ['agreement', 'c', 'a'],
     ['b', 'd'],
@@ -111,7 +111,7 @@ test('the question about deducted repayments is answered beside the debt', () =>
 test('an entry that is only possible does not come before the likeliest event', () => {
   const days = { acts: [act('preserved')], possible: ['preserved'] }
   const judged = [stage('judgment', { acts: [act('judgment', { main: true })] })]
-  expect(keys(progressMenu(days, listStages({ judged }), ['preserved']).now)).toEqual([
+  expect(keys(progressMenu(days, listStages({ judged }), { likely: ['preserved'] }).now)).toEqual([
     'preserved',
     'judgment',
   ])

@@ -143,7 +143,7 @@ const moves = {
     fillField(openForm(page), label, value.content ? paperOf(value) : value),
   unfold: async (page) => {
     await openForm(page).waitFor()
-    const button = openForm(page).getByRole('button', { name: '显示其余' })
+    const button = openForm(page).getByRole('button', { name: /^(显示其余|修改判项)/ })
     if (await button.count()) await button.click()
   },
   typeBesidePaper: (page, key, value) => fillField(placeOf(page, key), '', value),

@@ -74,6 +74,9 @@ static json_t *list_doubts(const struct loan_history *h, const struct suit_in_hi
     add_doubts_about_books(h, suit, doubts);
     if (suit->declaration.awaits_service && !suit_has_known_decision(h, suit->reference))
         add_field(doubts, "提前到期", "送达日未登记");
+    const struct suit_decision_summary j = suit_summarise_decision(h, suit->reference);
+    if (suit->declaration.awaits_service && j.is_decided && !date_is_known(j.first_on))
+        add_field(doubts, "提前到期", "起诉状送达日和裁判日均未登记");
     if (balance != NULL && omitted_delay_lacks_rate(suit))
         add_field(doubts, balance->lacks_rate ? "后续利息" : "后续复利", "利率不详");
     if (omitted_delay_is_statutory(suit, d))

@@ -13,6 +13,7 @@
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/history/unknown_days.h"
+#include "app/litigation/judged/decision_dates.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "base/words.h"
@@ -279,14 +280,18 @@ static void add_row_for_untold_decision(struct timeline *t)
         if (row->part == PART_JUDGMENT && row->is_milestone) return;
         if (row->place < place) place = row->place;
     }
-    const struct date         on = unknown_days_decision_date(t->history, reference);
-    const bool                is_agreed = unknown_days_hide_settlement(t->history, reference);
+    const struct date on = unknown_days_decision_date(t->history, reference);
+    const bool        is_agreed =
+        suit_summarise_decision(t->history, reference).document_kind == DECIDED_BY_SETTLEMENT;
+    /* The decision's stage has a form of its own, unless the suit was imported without the day. */
+    const bool is_asked_here =
+        on.year == 0 && decision_dates_open_kind(t->history, reference) == DECIDED_BY_UNKNOWN;
     DEFER(json_unref) json_t *known = JSON_OBJECT_OF(PUT("suit", reference));
     add_row(t, (struct timeline_row){
                    PART_JUDGMENT, on, place - 1, .is_milestone = true,
                    .shown = JSON_OBJECT_OF(
                        PUT("key", "decision"), PUT("what", is_agreed ? "调解" : "裁判"),
-                       PUT_IF(on.year == 0, "acts",
+                       PUT_IF(is_asked_here, "acts",
                               buttons_to_enter_named_events_json(
                                   t->offer, is_agreed ? "settlement_served" : "decided", known)))});
 }

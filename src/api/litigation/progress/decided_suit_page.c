@@ -2,6 +2,7 @@
 
 #include "api/litigation/progress/case_loans_view.h"
 #include "api/litigation/case_prefetch.h"
+#include "api/litigation/suit/decision_dates_action.h"
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "api/litigation/progress/judgment_debt_view.h"
 #include "api/litigation/progress/receipt_correction.h"
@@ -103,6 +104,9 @@ enum gz_err decided_suit_page_add_stages(struct litigation_context *l, const str
     const char                                                    *reference = suit->row->reference;
     json_t                                                        *stages = json_array();
     TRY(json_put(page, "judged", stages));
+    if (account_role_allows(&call->who, ACT_SUIT_ENTER))
+        TRY(json_put(page, "decision_acts",
+                     decision_dates_receipt_actions(loan->history, reference)));
     TRY(case_loans_view_append(l, &call->permit, loan->history, reference, stages));
     const enum gz_err e = judgment_debt_summary_read(l, suit, loan->history, loan->today, &debt);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
@@ -170,7 +174,7 @@ static enum gz_err begin_entry(const struct decided_suit_request *c, struct page
         .why = &call->why};
     if (asks_for_act(call, "receipt")) return GZ_OK;
     if (!c->is_judged && !(c->debt.lacks_decision && asks_for_act_on_balance(call)) &&
-        !asks_to_change_receipt(call))
+        !asks_to_change_receipt(call) && !asks_for_act(call, "dates"))
         return refuse(&call->why, GZ_CONFLICT,
                       "本案尚无判决或调解书：已收到的，请先在“登记进展”中登记");
     return read_form_field_upload(call, "proof", &out->scan);
@@ -198,6 +202,17 @@ static enum gz_err post_receipt(struct decided_suit_request *c, struct page_call
         JSON_OBJECT_OF(PUT("says", buf_bytes(&says)), PUT("record", json_string(x.record))));
 }
 
+static enum gz_err post_dates(struct decided_suit_request *c, struct page_call *call,
+                              json_t **answer)
+{
+    struct judgment_entry_request x;
+    TRY(begin_entry(c, call, &x));
+    TRY(decision_dates_enter(&x, &c->loan));
+    c->l->on_new_records(c->l->ctx);
+    return json_assign_or_fail_if_null(
+        answer, JSON_OBJECT_OF(PUT("says", "日期已登记。"), PUT("record", json_string(x.record))));
+}
+
 static enum gz_err run_decided_suit_action(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(decided_suit_request_fini) struct decided_suit_request c = {0};
@@ -205,12 +220,13 @@ static enum gz_err run_decided_suit_action(void *ctx, struct page_call *call, js
     TRY(load_decided_suit(ctx, call, &c));
     if (asks_for_act(call, "receipt") || asks_to_change_receipt(call))
         return post_receipt(&c, call, answer);
+    if (asks_for_act(call, "dates")) return post_dates(&c, call, answer);
     while (act < judged_acts + COUNT_OF(judged_acts) && !asks_for_act(call, act->action_name))
         act++;
     if (act == judged_acts + COUNT_OF(judged_acts))
         return refuse(&call->why, GZ_MALFORMED,
                       "请写明 act：upheld、judgment、settlement、paper、transfer、"
-                      "correction、agreement、same、apart、for_remainder、"
+                      "dates、correction、agreement、same、apart、for_remainder、"
                       "lead、stop、no_change、balance、approve_balance、take_back、receipt、"
                       "deducted、correct_receipt、take_back_receipt");
     struct judgment_entry_request x;
@@ -248,9 +264,22 @@ static enum gz_err post_reading(void *ctx, struct page_call *call, json_t **answ
     return GZ_OK;
 }
 
+static enum gz_err post_paper_date(void *ctx, struct page_call *call, json_t **answer)
+{
+    DEFER(decided_suit_request_fini) struct decided_suit_request c = {0};
+    struct judgment_entry_request                                x;
+    struct date                                                  on;
+    TRY(load_decided_suit(ctx, call, &c));
+    TRY(begin_entry(&c, call, &x));
+    TRY(decision_dates_propose(&x, &on));
+    return json_assign_or_fail_if_null(answer,
+                                       JSON_OBJECT_OF(PUT_IF(date_is_known(on), "decided_on", on)));
+}
+
 const struct page_route decided_suit_page_routes[] = {
     {"GET /api/suits/{id}/judged", get_decided_suit},
     {"POST /api/suits/{id}/judged", post_decided_suit_action},
     {"POST /api/suits/{id}/judged/reading", post_reading},
+    {"POST /api/suits/{id}/judged/date", post_paper_date},
 };
 const size_t decided_suit_page_routes_n = COUNT_OF(decided_suit_page_routes);

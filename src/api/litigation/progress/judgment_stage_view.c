@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "api/litigation/progress/post_judgment_stage_views.h"
+#include "api/litigation/suit/decision_dates_action.h"
 #include "app/interest_period_words.h"
 #include "app/litigation/judged/open_priorities.h"
 #include "app/litigation/judged/uncompared_award.h"
@@ -528,6 +529,16 @@ static void add_correcting_rulings(const struct post_judgment_context *o,
     post_judgment_add_action_button(o, stage->actions, enter, form);
 }
 
+static void offer_dates(const struct post_judgment_context *o, struct post_judgment_stage *stage)
+{
+    if (decision_dates_open_kind(o->suit.history, o->suit.reference) != DECIDED_BY_UNKNOWN)
+        post_judgment_stage_add_labelled_row(
+            stage, "落款日", sentence_with_date_json("", o->suit.debt->decided_on, ""));
+    if (!account_role_allows(o->who, ACT_SUIT_ENTER)) return;
+    const struct ui_action_button act = decision_dates_action(o->suit.history, o->suit.reference);
+    if (act.key != NULL) json_array_append_new(stage->actions, ui_action_button_json(&act));
+}
+
 void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
                                        struct post_judgment_stage         *stage)
 {
@@ -580,4 +591,5 @@ void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
         offer_judgment_entry_actions(o, stage);
     }
     add_correcting_rulings(o, stage);
+    offer_dates(o, stage);
 }

@@ -371,7 +371,7 @@ enum gz_err append_possible_event_names(const struct deadline_action_context *o,
         if (j.appeal_result == RESULT_UNKNOWN) TRY(buf_add_str(names, " appeal_decided"));
         if (j.is_decided_on_appeal && stage == STAGE_JUDGED)
             TRY(buf_add_str(names, " final_served"));
-        if (suit->course.appeal_result == RESULT_REMANDED && j.on.year == 0)
+        if (suit->course.appeal_result == RESULT_REMANDED && !j.is_decided)
             TRY(buf_add_str(names, " accepted"));
         is_sued |=
             facts.milestones.is_received && stage != STAGE_WITHDRAWN && stage != STAGE_REJECTED;

@@ -256,7 +256,7 @@ static void add_excess_to_stage(const struct post_judgment_context *o, bool omit
                 ? "，可能正是这部分利息：请先核定含这部分利息的余额。"
                 : "，可能正是这部分加倍利息：请先核定含加倍利息的余额。");
     else if (shared_case_of_suit(o->suit.history, o->suit.reference) == NULL)
-        add_sentence_with_amount_to_stage(stage, "回款超出判决金额 ", overpaid,
+        add_sentence_with_amount_to_stage(stage, "回款超出应付金额 ", overpaid,
                                           "：请核对，多收部分应予退还。");
     else
         add_sentence_with_amount_to_stage(stage, "回款超出付款人在本案各笔贷款中应负的金额 ",

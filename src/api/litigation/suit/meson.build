@@ -2,6 +2,7 @@ api_sources += files(
   'suit_correction_buttons.c',
   'suit_facts_correction_page.c',
   'buttons_to_fix_suit_draft.c',
+  'decision_dates_action.c',
   'missing_day_action.c',
   'motion_json.c',
   'motion_page.c',

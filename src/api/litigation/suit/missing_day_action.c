@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "api/ui_action_button.h"
+#include "api/litigation/suit/decision_dates_action.h"
 #include "app/litigation/history/manual_loan_events.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/history/unknown_days.h"
@@ -59,12 +59,30 @@ static void keep_values_of_entry(const struct loan_history *h, const struct manu
     json_member_set(request, "replaces", bytes_str(entry->record));
 }
 
+/* Offers the decision's own form, if only its date keeps the application from being drafted. */
+static enum gz_err offer_decision_date(const struct motion_suit_context *suit, json_t **out)
+{
+    const struct loan_history    *h = suit->history;
+    const char                   *reference = suit->suit->reference;
+    const struct suit_in_history *own = loan_history_suit_by_reference(h, reference);
+    if (date_is_known(suit_summarise_decision(h, reference).on) ||
+        !date_is_known(own->enforce_from) ||
+        date_to_days(own->enforce_from) > date_to_days(suit->today) ||
+        suit_last_event_of_kinds(h, reference, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED)) != NULL)
+        return GZ_OK;
+    struct ui_action_button act = decision_dates_action(h, reference);
+    if (act.key == NULL) return GZ_OK;
+    act.key = "missing_day";
+    act.name = "补填日期，申请执行";
+    return json_assign_or_fail_if_null(out, ui_action_button_json(&act));
+}
+
 enum gz_err missing_day_action_json(const struct motion_suit_context *suit, json_t **out)
 {
     DEFER(manual_entries_fini) struct manual_entries entries = {0};
     const char                                      *reference = suit->suit->reference;
     const struct missing_day *missing = find_missing_day(suit->history, reference);
-    if (missing == NULL) return GZ_OK;
+    if (missing == NULL) return offer_decision_date(suit, out);
     TRY(manual_entries_read(suit->l->db, suit->facts, &entries));
     const struct manual_entry *entry = find_entry_to_complete(&entries, reference, missing);
     json_t *request = JSON_OBJECT_OF(PUT("event", missing->event), PUT("reason", "补填日期"));

@@ -367,6 +367,8 @@ enum gz_err operative_part_validate(const struct case_with_defendants *court_cas
     out->part.case_number = pool_copy_string(&out->pool, bytes_str(c->status.case_number));
     out->part.pdf_hash = pool_copy_string(&out->pool, bytes_str(decision->sm3));
     TRY(check_day_base_is_chosen(out, why));
+    if (out->part.document_kind == DECIDED_BY_SETTLEMENT && out->part.counted_until == 0)
+        return refuse(why, GZ_MALFORMED, "“计息截止日”未填写：请填写上述利息算到哪一天");
     TRY(check_deduction_is_stated(decision, out, why));
     TRY(note_unchecked_start(c, decision, &out->check.paper));
     if (!decision->is_draft) TRY(paper_check_conclude(&out->check, answers, &out->part, why));

@@ -7,6 +7,7 @@
 #include "app/litigation/deadline/entered_appeal_paper.h"
 #include "app/litigation/deadline/entered_case_number.h"
 #include "app/litigation/deadline/entered_fee.h"
+#include "app/litigation/deadline/entered_filing.h"
 #include "app/litigation/deadline/repeated_fee.h"
 #include "app/litigation/deadline/validate_manual_event.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
@@ -107,16 +108,17 @@ static const char *reason_of_entry(const struct deadline_action_request *x)
     return json_member_str(x->entry, "reason");
 }
 
-static enum gz_err record_staff_action_on_deadline(struct deadline_action_request *x,
-                                                   struct deadline_action_to_store action_to_record)
+/* *out_fields is a new reference, which *out borrows. */
+static enum gz_err make_record_of_action(const struct deadline_action_request *x,
+                                         struct deadline_action_to_store      *action,
+                                         json_t **out_fields, struct manual_loan_record *out)
 {
     const char *reason = reason_of_entry(x), *party = json_member_str(x->entry, "party");
-    action_to_record.event = json_member_str(x->entry, "event");
-    action_to_record.about = json_member_str(x->entry, "about");
-    DEFER(json_unref)
-    json_t *fields =
-        JSON_OBJECT_OF(PUT("event", action_to_record.event), PUT("title", action_to_record.title),
-                       PUT_IF(action_to_record.about[0] != 0, "about", action_to_record.about),
+    action->event = json_member_str(x->entry, "event");
+    action->about = json_member_str(x->entry, "about");
+    json_t *fields = *out_fields =
+        JSON_OBJECT_OF(PUT("event", action->event), PUT("title", action->title),
+                       PUT_IF(action->about[0] != 0, "about", action->about),
                        PUT_IF(reason[0] != 0, "reason", reason));
     if (fields == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < entered_members_n; i++)
@@ -126,21 +128,29 @@ static enum gz_err record_staff_action_on_deadline(struct deadline_action_reques
         json_object_set_new(fields, "party.name",
                             manual_entry_party_label(x->deadlines->history, party));
     json_object_set(fields, "fee_asked", json_object_get(x->entry, "fee_asked"));
-    if (action_to_record.overruled_court_dates != NULL)
-        json_object_set_new(fields, "court_days",
-                            json_string(action_to_record.overruled_court_dates));
+    if (action->overruled_court_dates != NULL)
+        json_object_set_new(fields, "court_days", json_string(action->overruled_court_dates));
     /* Set the field "proof" to 有 (yes) if a scan is attached, because readers of the record load
      * only its fields, not its files. */
     if (x->scan.n > 0) json_object_set_new(fields, "proof", json_string("有"));
-    action_to_record.request = x;
-    const struct manual_loan_record a = {.loan_id = x->deadlines->facts.matter_id,
-                                         .kind = ENTERED_KIND,
-                                         .fields = fields,
-                                         .files = {x->scan},
-                                         .on_record = store_waiver_state_and_audit,
-                                         .ctx = &action_to_record,
-                                         .next = action_to_record.extra_record};
-    return enter_loan_record_by_hand(&x->context, &a, x->record, x->why);
+    action->request = x;
+    *out = (struct manual_loan_record){.loan_id = x->deadlines->facts.matter_id,
+                                       .kind = ENTERED_KIND,
+                                       .fields = fields,
+                                       .files = {x->scan},
+                                       .on_record = store_waiver_state_and_audit,
+                                       .ctx = action,
+                                       .next = action->extra_record};
+    return GZ_OK;
+}
+
+static enum gz_err record_staff_action_on_deadline(struct deadline_action_request *x,
+                                                   struct deadline_action_to_store action)
+{
+    DEFER(json_unref) json_t *fields = NULL;
+    struct manual_loan_record record;
+    TRY(make_record_of_action(x, &action, &fields, &record));
+    return enter_loan_record_by_hand(&x->context, &record, x->record, x->why);
 }
 
 static enum gz_err require_reason_in_entry(const struct deadline_action_request *x)
@@ -161,16 +171,6 @@ json_t *unfiled_draft_suit_reference(struct db *db, const struct loan_deadlines 
                : NULL;
 }
 
-/* Makes a reference for a suit that was filed outside this program, numbered by how many such
- * filings staff have entered for the loan. Revoked entries count too, so that a new suit never
- * reuses a reference and inherits the old suit's entries. */
-static json_t *new_reference_for_externally_filed_suit(const struct loan_deadlines *loan)
-{
-    size_t n = 1;
-    POOL_EACH(e, loan->manual_entries) n += e->kind == EVENT_FILED;
-    return json_sprintf(ENTERED_SUIT_FRONT "%.6s-%zu", loan->facts.matter, n);
-}
-
 /* The web UI identifies a suit by its case number. Replaces that number with the suit's
  * reference. */
 static void replace_case_number_with_suit_reference(const struct loan_history *history,
@@ -180,24 +180,6 @@ static void replace_case_number_with_suit_reference(const struct loan_history *h
     POOL_EACH(suit, history->suits)
         if (suit->case_number[0] != 0 && json_member_is(typed, "suit", suit->case_number))
             json_object_set_new(typed, "suit", json_string(suit->reference));
-}
-
-static enum gz_err fill_filing_event_defaults(const struct deadline_action_request *x,
-                                              const struct manual_entry *old, json_t *typed)
-{
-    const char               *suit_name = json_member_str(typed, "suit");
-    DEFER(json_unref) json_t *unfiled = unfiled_draft_suit_reference(x->context.db, x->deadlines);
-    if (json_object_get(typed, "parties") == NULL)
-        json_object_set_new(typed, "parties",
-                            join_party_note_or_asset_names(x->deadlines->history, ENTERED_PARTY));
-    if (old != NULL) json_member_set(typed, "suit", bytes_str(old->suit));
-    else if (suit_name[0] == 0 && unfiled != NULL) json_object_set(typed, "suit", unfiled);
-    else if (suit_name[0] == 0 || strcmp(suit_name, ENTERED_OTHER_SUIT) == 0)
-        json_object_set_new(typed, "suit", new_reference_for_externally_filed_suit(x->deadlines));
-    else if (!json_equal(unfiled, json_object_get(typed, "suit")) &&
-             suit_last_event_of_kinds(x->deadlines->history, suit_name, ON(FILED)) == NULL)
-        return refuse(x->why, GZ_MALFORMED, "“所属案件”不属于该笔贷款：请从列表中选择");
-    return GZ_OK;
 }
 
 /* Copies the events of the loan's history, except the one that the manual entry `entry` (may be
@@ -313,23 +295,6 @@ static void add_fee_asked_by_court_to_payment(const struct loan_history *history
                             json_of_money(is_kept ? old->court_fee_charged.sum : asked));
 }
 
-static struct entered_suit suit_begun_by_event(const struct deadline_action_request *x,
-                                               const struct loan_event              *event)
-{
-    const struct loan_history *h = x->deadlines->history;
-    const char                *reference = loan_event_text_as_c_string(event->suit);
-    if (event->kind != EVENT_FILED || !suit_reference_is_entered(reference) ||
-        suit_was_filed_at_counter(h, reference))
-        return (struct entered_suit){0};
-    return (struct entered_suit){x->deadlines->facts.matter_id,
-                                 x->context.who->id,
-                                 time_to_ms(x->context.now),
-                                 reference,
-                                 h->contract_no,
-                                 h->borrower,
-                                 json_member_str(x->entry, "court")};
-}
-
 /* A correction of an entry leaves the version that was handed in as it is. */
 static struct hand_in hand_in_told_by_event(const struct deadline_action_request *x,
                                             const struct manual_entry            *old,
@@ -370,8 +335,9 @@ static enum gz_err check_attached_decision(const struct deadline_action_request 
         json_sprintf("%s%s" PAPER_REASON_LABEL "：%s", own, own[0] == 0 ? "" : "；", reason));
 }
 
-static enum gz_err check_and_record_event(struct deadline_action_request *x,
-                                          enum loan_event_kind            kind)
+/* Sets x->entry and *out. The event's texts are in `others`, which must be empty. */
+static enum gz_err check_event(struct deadline_action_request *x, enum loan_event_kind kind,
+                               struct loan_event_list *others, struct deadline_action_to_store *out)
 {
     DEFER(json_unref) json_t  *typed = json_deep_copy(x->input);
     const struct manual_entry *old = NULL;
@@ -380,18 +346,17 @@ static enum gz_err check_and_record_event(struct deadline_action_request *x,
         TRY(find_active_manual_entry(x, "replaces", &old));
     if (old != NULL && !json_member_is(typed, "event", old->form->event))
         return refuse(x->why, GZ_MALFORMED, "更正不能改变事项类型：请撤销该条后另行登记");
-    DEFER(loan_event_list_fini) struct loan_event_list others = {0};
-    TRY(copy_events_except_entry(x->deadlines->history, old, &others));
+    TRY(copy_events_except_entry(x->deadlines->history, old, others));
     /* The checks use a shallow copy of the history, without the event that is being corrected. */
     struct loan_history without_old = *x->deadlines->history;
-    without_old.events = others;
+    without_old.events = *others;
     const struct loan_history *history = &without_old;
     replace_case_number_with_suit_reference(history, typed);
-    if (kind == EVENT_FILED) TRY(fill_filing_event_defaults(x, old, typed));
+    if (kind == EVENT_FILED) TRY(entered_filing_fill_defaults(x, old, typed));
     TRY(manual_entry_parse(history, typed, &x->entry, x->why));
     const struct manual_entry_form *form = manual_entry_form_of_event(event_shapes[kind].name);
-    struct loan_event               event = manual_entry_to_event(x->entry, &others.pool);
-    TRY(pool_check_for_failed_allocation(&others.pool));
+    struct loan_event               event = manual_entry_to_event(x->entry, &others->pool);
+    TRY(pool_check_for_failed_allocation(&others->pool));
     TRY(entered_event_validate(history, &event, x->deadlines->today, x->why));
     TRY(entered_service_check(history, x->entry, &event, x->why));
     event = entered_service_add_period(history, x->entry, event);
@@ -407,25 +372,80 @@ static enum gz_err check_and_record_event(struct deadline_action_request *x,
     if (kind == EVENT_FEE_PAID)
         add_fee_asked_by_court_to_payment(history, old, loan_event_text_as_c_string(event.suit),
                                           x->entry);
-    return record_staff_action_on_deadline(
-        x, (struct deadline_action_to_store){.audit_action = old == NULL ? "suit_event_entered"
+    *out = (struct deadline_action_to_store){.audit_action = old == NULL ? "suit_event_entered"
                                                                          : "suit_event_corrected",
                                              .title = form->title,
-                                             .new_suit = suit_begun_by_event(x, &event),
+                                             .new_suit = entered_filing_new_suit(x, &event),
                                              .hand_in = hand_in_told_by_event(x, old, &event),
-                                             .number = number});
+                                             .number = number};
+    return GZ_OK;
+}
+
+static enum gz_err check_and_record_event(struct deadline_action_request *x,
+                                          enum loan_event_kind            kind)
+{
+    DEFER(loan_event_list_fini) struct loan_event_list others = {0};
+    struct deadline_action_to_store                    action;
+    TRY(check_event(x, kind, &others, &action));
+    return record_staff_action_on_deadline(x, action);
+}
+
+static enum loan_event_kind kind_of_input(const json_t *input)
+{
+    return loan_event_kind_from_name(json_member_bytes(input, "event"));
 }
 
 enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
 {
     /* A colleague may enter the same fee at this moment, and one must see the other's. */
     static pthread_mutex_t     entering_fee = PTHREAD_MUTEX_INITIALIZER;
-    const enum loan_event_kind kind =
-        loan_event_kind_from_name(json_member_bytes(x->input, "event"));
+    const enum loan_event_kind kind = kind_of_input(x->input);
     if (!repeated_fee_concerns(kind)) return check_and_record_event(x, kind);
     TURN_TAKE(entering_fee);
     TRY(repeated_fee_check_loan_is_current(x));
     return check_and_record_event(x, kind);
+}
+
+struct checked_events {
+    struct checked_event {
+        struct deadline_action_request  request;
+        struct loan_event_list          others;
+        struct deadline_action_to_store action;
+        json_t                         *fields;
+        struct manual_loan_record       record;
+    } * all;
+    size_t             n;
+    struct memory_pool pool;
+};
+
+static void checked_events_fini(struct checked_events *list)
+{
+    POOL_EACH(one, *list) {
+        deadline_action_request_fini(&one->request);
+        loan_event_list_fini(&one->others);
+        json_decref(one->fields);
+    }
+    pool_fini(&list->pool);
+}
+
+enum gz_err enter_manual_loan_events(struct deadline_action_request  *x,
+                                     const struct manual_loan_record *last)
+{
+    DEFER(checked_events_fini) struct checked_events list = {0};
+    const size_t                                     n = json_array_size(x->input);
+    assert(n > 0 && x->entry == NULL);
+    list.all = pool_alloc(&list.pool, n * sizeof *list.all);
+    if (list.all == NULL) return GZ_MEMORY;
+    JSON_EACH(input, x->input) {
+        struct checked_event *one = &list.all[list.n++];
+        *one = (struct checked_event){.request = *x};
+        one->request.input = input;
+        if (list.n > 1) one->request.scan = (struct bytes){0};
+        TRY(check_event(&one->request, kind_of_input(input), &one->others, &one->action));
+        one->action.extra_record = list.n == n ? last : &one[1].record;
+        TRY(make_record_of_action(&one->request, &one->action, &one->fields, &one->record));
+    }
+    return enter_loan_record_by_hand(&x->context, &list.all->record, x->record, x->why);
 }
 
 /* --- revoking and reviewing the events that staff have entered -------------------------------- */

@@ -35,6 +35,10 @@ void deadline_action_request_fini(struct deadline_action_request *x);
  * `replaces` names the record that it corrects. The entry needs a scan as proof, or a `reason` that
  * states the source. */
 enum gz_err enter_manual_loan_event(struct deadline_action_request *x);
+/* Records several new events, and then `last` unless it is NULL, in one transaction. x->input is an
+ * array of inputs that are checked one by one; none is about a fee. The first gets the scan. */
+enum gz_err enter_manual_loan_events(struct deadline_action_request  *x,
+                                     const struct manual_loan_record *last);
 /* Revokes an entry. Fields: `record` (the entry's evidence number) and `reason`. */
 enum gz_err revoke_manual_loan_event(struct deadline_action_request *x);
 /* Records that staff have asked the court about a deadline that the court has to meet. The input

@@ -10,6 +10,7 @@ app_sources += files(
   'entered_appeal_paper.c',
   'entered_case_number.c',
   'entered_fee.c',
+  'entered_filing.c',
   'loan_deadlines.c',
   'needless_freezes.c',
   'fee_refund_deadlines.c',

@@ -9,15 +9,6 @@
 #include "host/json_type_conversions.h"
 #include "litigation/earlier_suit_on_loan.h"
 
-/* The day is absent if only its service or effect is dated. The draft then asks for it. */
-static struct date day_of_judgment(const struct loan_history *history, const char *suit)
-{
-    const struct suit_decision_summary j = suit_summarise_decision(history, suit);
-    const bool                         is_dated = j.document_kind == DECIDED_BY_SETTLEMENT ||
-                          suit_last_event_of_kinds(history, suit, ON(DECIDED)) != NULL;
-    return is_dated ? j.on : (struct date){0};
-}
-
 /* LAW 民诉解释#212, 民诉解释#214
  * A plaintiff may sue again after a suit has ended without a judgment, or for what a judgment has
  * left open. Lists such earlier suits for the new complaint. */
@@ -29,7 +20,8 @@ enum gz_err earlier_suits_add_to_complaint(const struct loan_history *history,
         const char              *reference = earlier->reference;
         const struct loan_event *filed = suit_last_event_of_kinds(history, reference, ON(FILED));
         const struct loan_event *end = suit_event_ending_without_judgment(history, reference);
-        const struct loan_event judged = {EVENT_DECIDED, .on = day_of_judgment(history, reference)};
+        const struct loan_event  judged = {EVENT_DECIDED,
+                                           .on = suit_summarise_decision(history, reference).on};
         if (judgment_remainder_exists(earlier)) end = &judged;
         if (filed == NULL || end == NULL || strcmp(reference, current_reference) == 0) continue;
         if (json_array_size(named) == SUIT_EARLIER_MAX) json_array_remove(named, 0);

@@ -43,6 +43,7 @@ static bool is_step_visible_to_defendant(const struct inputs_for_updates_shown_t
                                          const struct docket_entry                          *e)
 {
     if (e->is_interlocutory) return false;
+    if (e->code == DOCKET_DECISION && e->is_from_bank && e->occurs_on.year == 0) return false;
     if (e->code == DOCKET_HEARING) return !is_hearing_rescheduled(f->docket, e);
     if (docket_entry_has_code(e, DOCKET_BIT(DECISION_SERVED) | DOCKET_BIT(FINAL_SERVED) |
                                      DOCKET_BIT(DEFENCE)))

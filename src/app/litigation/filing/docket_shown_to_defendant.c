@@ -3,6 +3,8 @@
 #include <string.h>
 
 #include "app/litigation/history/suit_judgment_state.h"
+#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/unknown_days.h"
 #include "base/beijing.h"
 #include "litigation/case/service.h"
 #include "litigation/remand_for_retrial.h"
@@ -119,16 +121,22 @@ static bool court_contradicts_service(const struct docket       *court_docket,
 }
 
 /* Adds the court's decision to the docket if it is missing. Staff may have entered that the
- * decision was served or took effect, without entering the decision itself. */
+ * decision was served or took effect, without entering the decision itself. Such a step then gives
+ * the entry its place, and only `occurs_on` is its own date. */
 static void add_missing_decision_to_docket(struct docket *d, const struct loan_history *h,
                                            const char *suit)
 {
     const struct suit_decision_summary j = suit_summarise_decision(h, suit);
-    struct docket_entry                e = new_staff_docket_entry(DOCKET_DECISION, j.first_on, h);
+    const struct loan_event *served = suit_last_event_of_kinds(h, suit, ON(DECISION_SERVED));
+    const struct date        later = served != NULL ? served->on : j.orders_on;
+    struct docket_entry      e =
+        new_staff_docket_entry(DOCKET_DECISION, j.first_on.year != 0 ? j.first_on : later, h);
+    e.occurs_on = j.first_on;
     e.result = j.document_kind == DECIDED_BY_SETTLEMENT && !j.is_decided_on_appeal
                    ? RESULT_MEDIATION
                    : RESULT_JUDGMENT;
-    if (j.on.year != 0 && case_decisions_read(d).first.newest_entry == NULL)
+    if (j.is_decided && !unknown_days_hide_decision(h, suit) &&
+        case_decisions_read(d).first.newest_entry == NULL)
         docket_insert_entry(d, &e);
 }
 

@@ -172,7 +172,7 @@ static enum gz_err gather_facts_for_payment_due(const struct loan_as_seen_by_deb
                                 ? at->may_see_decision
                                 : did_staff_record_service_of_decision(l, suit);
     c->is_appealed = suit_appeal_is_pending(h, suit) && !c->debt.is_in_force;
-    c->decided_on = suit_summarise_decision(h, suit).on;
+    c->decided_on = suit_summarise_decision(h, suit).latest_on;
     c->plan = repayment_plan_status_after_judgment(&h->plan, held, c);
     if (!c->is_decision_served || held->part == NULL || held->part->is_stand_in ||
         suit_judgment_is_in_doubt(held))

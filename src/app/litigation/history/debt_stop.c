@@ -193,7 +193,7 @@ static enum gz_err add_stops_of_entries(struct loan_history *h, struct suit_in_h
     if (part != NULL && suit_lacks_appeal_result(h, suit->reference))
         debt_stop_add(h, suit,
                       (struct debt_stop){STOP_APPEAL_UNSTATED,
-                                         suit_summarise_decision(h, suit->reference).on,
+                                         suit_summarise_decision(h, suit->reference).latest_on,
                                          .source = part->record});
     if (part != NULL && part->part->further_orders[0] != 0)
         debt_stop_add(h, suit,

@@ -127,9 +127,8 @@ static void read_declaration(const struct loan_history *history, const char *ref
 static void read_due_day(const struct loan_history *history, const char *reference,
                          struct filed_claim *out)
 {
-    const struct suit_decision_summary j = suit_summarise_decision(history, reference);
-    const int32_t                      decided =
-        days_since_1970_or_zero(j.first_on.year != 0 ? j.first_on : j.latest_on);
+    const int32_t decided =
+        days_since_1970_or_zero(suit_summarise_decision(history, reference).first_on);
     const bool is_served = out->penalty_from != 0 && out->penalty_from != LOAN_NEVER;
     bool       is_running = false;
     out->due_on = is_served ? out->penalty_from : decided != 0 ? decided : LOAN_NEVER;

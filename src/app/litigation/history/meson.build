@@ -10,6 +10,7 @@ app_sources += files(
   'noticed_fees.c',
   'debt_json.c',
   'debt_stop.c',
+  'decision_date.c',
   'deducted_payments.c',
   'doubtful_payments.c',
   'due_by_complaint.c',

@@ -231,8 +231,8 @@ static enum gz_err inspect_upholding_paper(const struct paper_inspection  *x,
     struct debt_stop_key source;
     (void)snprintf(source.text, sizeof source.text, SOURCE_APPEAL "%s", stored->key);
     struct debt_stop stop = {STOP_PAPER_CONTRADICTS,
-                             suit_summarise_decision(x->history, shelf->suit).on, source.text,
-                             "二审文书不是维持原判。请对照文书核对二审结果。"};
+                             suit_summarise_decision(x->history, shelf->suit).latest_on,
+                             source.text, "二审文书不是维持原判。请对照文书核对二审结果。"};
     if (e == GZ_BUSY) {
         stop_for_busy_reader(x, stop);
         x->suit->judged.is_upholding_contradicted |= !debt_stop_is_harmless(x->suit, &stop);

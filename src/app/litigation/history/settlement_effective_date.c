@@ -33,13 +33,7 @@ void settlement_derive_effective_dates(struct loan_history *h)
 {
     POOL_EACH(suit, h->suits) {
         const char *reference = suit->reference;
-        struct date first = {0};
         if (suit->settlement_signature_record == NULL) continue;
-        POOL_EACH(e, h->events)
-            if (e->kind == EVENT_SETTLEMENT_SERVED && bytes_equal_c_string(e->suit, reference) &&
-                (first.year == 0 || loan_event_days_since_1970(e) < days_since_1970_or_zero(first)))
-                first = e->on;
-        if (suit->course.mediated_on.year == 0) suit->course.mediated_on = first;
         const int32_t last = day_all_signed_settlement(h, reference);
         if (last == 0 || suit_last_event_of_kinds(h, reference, ON(EFFECTIVE)) != NULL) continue;
         loan_event_list_add(&h->events,

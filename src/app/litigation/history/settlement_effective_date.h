@@ -3,7 +3,6 @@
 #pragma once
 #include "app/litigation/history/loan_history.h"
 
-/* Derives a court settlement's dates from the parties' signatures that staff have entered. The
- * first signature gives the day of mediation, and the last party's signature the effective date.
- * Dates that are already known are kept. Call this after date_conflicts_resolve. */
+/* Derives a court settlement's effective date from the last of the signatures that staff have
+ * entered. A date that is already known is kept. Call this after date_conflicts_resolve. */
 void settlement_derive_effective_dates(struct loan_history *h);

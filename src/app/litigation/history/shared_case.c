@@ -80,12 +80,18 @@ bool shared_case_has_common_party(const struct case_loan *a, const struct case_l
     return false;
 }
 
+/* Two loans of one case also share the day on which its decision was received. */
+static struct date day_that_names_decision(const struct case_loan *loan)
+{
+    const struct suit_decision_summary j = suit_summarise_decision(loan->alone, loan->reference);
+    return suit_reference_is_imported(loan->reference) ? j.on : j.latest_on;
+}
+
 bool shared_case_has_same_decision(const struct case_loan *a, const struct case_loan *b)
 {
     if (a->identity.has_trial_number && b->identity.has_trial_number)
         return bytes_eq(BYTES_OF(a->identity.number.b), BYTES_OF(b->identity.number.b));
-    const struct date one = suit_summarise_decision(a->alone, a->reference).on,
-                      other = suit_summarise_decision(b->alone, b->reference).on;
+    const struct date one = day_that_names_decision(a), other = day_that_names_decision(b);
     return one.year != 0 && date_to_days(one) == days_since_1970_or_zero(other);
 }
 
@@ -324,7 +330,7 @@ static void stop_for_repeated_cost(const struct shared_case *c, struct case_loan
                                     " 的相同。全案只有一笔的，请核定余额，从本笔中除去。") != GZ_OK;
     const struct debt_stop stop = {
         STOP_CASE_SHARE,
-        b != NULL ? b->entry->on : suit_summarise_decision(loan->alone, loan->reference).on,
+        b != NULL ? b->entry->on : suit_summarise_decision(loan->alone, loan->reference).latest_on,
         confirmed_balance_components[component].key,
         .detail = pool_copy_string(pool, buf_bytes(&detail))};
     POOL_APPEND(pool, loan->stops, &stop);

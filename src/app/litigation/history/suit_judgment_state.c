@@ -1,6 +1,7 @@
 #include "app/litigation/history/suit_judgment_state.h"
 
 #include "app/litigation/history/shared_case.h"
+#include "app/litigation/history/decision_date.h"
 #include "app/litigation/history/deducted_payments.h"
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/judgment_remainder.h"
@@ -29,12 +30,27 @@ static void add_decision(struct docket *d, enum docket_entry_code code,
     d->n++;
 }
 
+/* Returns the day that the court has reported, or else that of the first signature. */
+static struct date day_of_mediation(const struct loan_history    *h,
+                                    const struct suit_in_history *suit)
+{
+    struct date first = suit->course.mediated_on;
+    if (first.year != 0) return first;
+    POOL_EACH(e, h->events)
+        if (e->kind == EVENT_SETTLEMENT_SERVED && bytes_equal_c_string(e->suit, suit->reference) &&
+            (first.year == 0 || loan_event_days_since_1970(e) < date_to_days(first)))
+            first = e->on;
+    return first;
+}
+
 /* Lists the decisions of the current trial, as the court and the bank's staff together know them. A
  * service shows that a decision exists. */
 static void list_known_decisions(const struct loan_history *h, const char *suit, struct docket *d)
 {
-    const struct docket_summary *course = &loan_history_suit_by_reference(h, suit)->course;
-    const bool                   has_result =
+    const struct suit_in_history *own = loan_history_suit_by_reference(h, suit);
+    const struct docket_summary  *course = &own->course;
+    const struct date             mediated_on = day_of_mediation(h, own);
+    const bool                    has_result =
         course->appeal_result != RESULT_ABSENT && course->appeal_result != RESULT_REMANDED;
     struct date first = loan_event_date(suit_last_event_of_kinds(h, suit, ON(DECIDED)));
     if (first.year == 0)
@@ -50,11 +66,11 @@ static void list_known_decisions(const struct loan_history *h, const char *suit,
             add_decision(d, DOCKET_APPEAL_DECISION,
                          has_result ? course->appeal_result : RESULT_ABSENT, second);
     }
-    if (course->mediated_on.year == 0 ||
-        days_since_1970_or_zero(course->mediated_on) < days_since_1970_or_zero(first))
+    if (mediated_on.year == 0 ||
+        days_since_1970_or_zero(mediated_on) < days_since_1970_or_zero(first))
         return;
-    if (d->n == 0) add_decision(d, DOCKET_DECISION, RESULT_MEDIATION, course->mediated_on);
-    else add_decision(d, DOCKET_APPEAL_DECISION, RESULT_SETTLED, course->mediated_on);
+    if (d->n == 0) add_decision(d, DOCKET_DECISION, RESULT_MEDIATION, mediated_on);
+    else add_decision(d, DOCKET_APPEAL_DECISION, RESULT_SETTLED, mediated_on);
 }
 
 static struct suit_decision_summary summarise_dated_steps(const struct loan_history *history,
@@ -89,6 +105,8 @@ struct suit_decision_summary suit_summarise_decision(const struct loan_history *
     struct suit_decision_summary j = summarise_dated_steps(history, suit);
     j.latest_on = j.on;
     j.is_decided = j.on.year != 0;
+    if (j.is_decided)
+        decision_date_keep_own(history, loan_history_suit_by_reference(history, suit), &j);
     if (!unknown_days_hide_decision(history, suit)) return j;
     j.is_decided = true;
     j.first_on = (struct date){0};
@@ -132,7 +150,7 @@ static bool belongs_to_replaced_decision(const struct judgment_entry *entry,
         entry->instance == DECIDED_IN_SECOND_INSTANCE ||
         (decision.is_decided_on_appeal && decision.document_kind != DECIDED_BY_JUDGMENT))
         return false;
-    return days_since_1970_or_zero(entry->on) < days_since_1970_or_zero(decision.on) ||
+    return days_since_1970_or_zero(entry->on) < days_since_1970_or_zero(decision.latest_on) ||
            entry->court_file_digest[0] != 0;
 }
 
@@ -148,7 +166,11 @@ const struct judgment_entry *judgment_last_entered_operative_part(
             (j.is_decided_on_appeal || entry->instance != DECIDED_IN_SECOND_INSTANCE))
             last = entry;
     if (last == NULL || belongs_to_replaced_decision(last, j)) return NULL;
-    return belongs_to_earlier_trial(history, own, last, j.first_on) ? NULL : last;
+    const bool is_first_undated =
+        j.first_on.year == 0 && !unknown_days_hide_decision(history, suit);
+    const struct date first_on =
+        is_first_undated ? summarise_dated_steps(history, suit).first_on : j.first_on;
+    return belongs_to_earlier_trial(history, own, last, first_on) ? NULL : last;
 }
 
 const struct judgment_entry *judgment_current_operative_part(const struct loan_history *history,

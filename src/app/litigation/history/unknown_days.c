@@ -242,7 +242,8 @@ unsigned unknown_days_of(const struct loan_history *h, const char *suit)
     if (lacks_day_of_effect(h, suit)) days |= UNKNOWN_EFFECT;
     const bool is_decided = (days & UNKNOWN_EFFECT) || LAST(ON(EFFECTIVE)) != NULL ||
                             unknown_days_hide_decision(h, suit);
-    if (is_decided && LAST(ON_DECISION) == NULL) days |= UNKNOWN_DECISION;
+    if (is_decided && LAST(ON_DECISION) == NULL && suit_summarise_decision(h, suit).on.year == 0)
+        days |= UNKNOWN_DECISION;
     if (lacks_day_of_appeal_decision(h, suit)) days |= UNKNOWN_DECISION;
     if (lacks_period_without_orders(h, suit)) days |= UNKNOWN_PAY_BY;
     if (is_undated(LAST(ON(ENFORCEMENT)))) days |= UNKNOWN_APPLICATION;

@@ -24,16 +24,16 @@ enum gz_err court_settlement_terms_from_agreed_plan(const struct litigation_cont
     DEFER(repayment_settlement_fini) struct repayment_settlement s = {0};
     struct settlement_instalment                                 room[OWED_INSTALMENTS_MAX];
     struct dated_sum                                             days[OWED_INSTALMENTS_MAX];
+    const int32_t                                                latest =
+        days_since_1970_or_zero(suit_summarise_decision(history, d->suit->reference).latest_on);
     /* Do not prefill the court settlement (调解书) from a repayment plan that was breached earlier,
      * because the settlement then has different terms. */
     if (history->plan.offer_number == 0 || history->plan.paper_record.n > 0 ||
         (history->plan.standing.state == INSTALMENT_PLAN_BREACHED &&
-         history->plan.standing.since <= days_since_1970_or_zero(d->decided_on)))
+         history->plan.standing.since <= latest))
         return GZ_OK;
     TRY(repayment_settlement_read(l->bank, l->db, loan_id, &s));
-    if (s.agreed.number == 0 ||
-        days_since_1970_or_zero(s.agreed_on) > days_since_1970_or_zero(d->decided_on))
-        return GZ_OK;
+    if (s.agreed.number == 0 || days_since_1970_or_zero(s.agreed_on) > latest) return GZ_OK;
     const struct settlement_offer due = add_reversed_payments_to_agreed_plan(&s, room);
     const struct settlement_offer plan =
         settlement_offer_deduct_paid(&due, history->plan.paid_before_cut_off, room);
@@ -45,8 +45,7 @@ enum gz_err court_settlement_terms_from_agreed_plan(const struct litigation_cont
     p->counted_until = history->plan.cut_off_day;
     claimed.principal = history->plan.overdue_principal;
     claimed.fee = 0;
-    if (d->decided_on.year != 0)
-        TRY(count_interest_to_cutoff(l, loan_id, &history->plan, &claimed));
+    if (latest != 0) TRY(count_interest_to_cutoff(l, loan_id, &history->plan, &claimed));
     p->sums = split_total_into_awarded_sums(money_fen(plan.sum), claimed);
     const struct dated_sums dues = settlement_offer_instalments(&plan, days);
     POOL_EACH(one, dues) POOL_APPEND(&d->pool, p->instalments, one);

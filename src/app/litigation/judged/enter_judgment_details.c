@@ -85,8 +85,9 @@ static void name_decision(const struct decided_suit_context *s, json_t *entry)
     const struct suit_decision_summary j = suit_summarise_decision(s->history, s->reference);
     const enum deciding_court_instance instance = received_decision_instance(&shelf);
     json_object_set_new(entry, "instance", json_string(court_instance_labels[instance]));
-    json_object_set_new(entry, "day",
-                        json_of_date(instance == DECIDED_IN_SECOND_INSTANCE ? j.on : j.orders_on));
+    json_object_set_new(
+        entry, "day",
+        json_of_date(instance == DECIDED_IN_SECOND_INSTANCE ? j.latest_on : j.orders_on));
 }
 
 /* Reads and checks the request's file, if it has one. */

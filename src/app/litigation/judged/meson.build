@@ -2,6 +2,7 @@ app_sources += files(
   'agreement_entry.c',
   'balance_entry.c',
   'correction_entry.c',
+  'decision_dates.c',
   'enter_judgment_details.c',
   'judgment_debt_summary.c',
   'judgment_forms.c',

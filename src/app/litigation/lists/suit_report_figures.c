@@ -46,7 +46,11 @@ static void add_decision_figures(const struct loan_history *h, const struct suit
     const struct loan_event *first = suit_last_event_of_kinds(h, suit->reference, ON(DECIDED));
     const struct date        decided_on =
         first != NULL ? first->on : unknown_days_decision_date(h, suit->reference);
-    out->decided_on = decided_on;
+    /* A suit whose date is still to be entered counts in the period in which the bank had it. */
+    const bool is_only_served =
+        decided_on.year == 0 && !(unknown_days_of(h, suit->reference) & UNKNOWN_DECISION);
+    out->decided_on =
+        is_only_served ? suit_summarise_decision(h, suit->reference).latest_on : decided_on;
     values[SUIT_FIGURE_DECIDED] = 1;
     values[SUIT_FIGURE_TRIAL_DAYS] = stage_duration_days(accepted_on, decided_on);
     if (debt == NULL) return;

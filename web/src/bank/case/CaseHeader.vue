@@ -67,7 +67,7 @@ const OTHER_EVENTS: MenuAction = {
 }
 const showsAllEvents = ref(false)
 const events = computed(() => {
-  const { now, others } = progressMenu(theCase.days, theCase.stages, theCase.timeline?.likely)
+  const { now, others } = progressMenu(theCase.days, theCase.stages, theCase.timeline)
   return [...now, ...(showsAllEvents.value || !others.length ? others : [OTHER_EVENTS])]
 })
 const chooseEvent = (action: MenuAction) =>
@@ -102,7 +102,10 @@ const offers = computed(() =>
   (theCase.motions?.offers ?? []).map((offer) => {
     const action: CaseAction | undefined = offer.act
       ? { ...offer.act, route: 'motions' }
-      : offer.missing_day && { ...offer.missing_day, route: 'days' }
+      : offer.missing_day && {
+          ...offer.missing_day,
+          route: offer.missing_day.event === 'dates' ? 'judged' : 'days',
+        }
     return { ...offer, name: offer.act?.name ?? offer.title, action }
   }),
 )

@@ -10,9 +10,11 @@ const asGroup = (acts: CaseAction[]): MenuAction[] =>
 export const progressMenu = (
   days: LoanDays | undefined,
   stages: CaseStage[],
-  likely: string[] = [],
+  { likely = [], decision_acts: decisions }: Partial<Timeline> = {},
 ): { now: MenuAction[]; others: MenuAction[] } => {
-  const events = routed('days', days?.acts)
+  const events = routed('days', days?.acts).map(
+    (event) => routed('judged', decisions).find(({ key }) => key === event.key) ?? event,
+  )
   const possible = events.filter(({ key }) => days!.possible?.includes(key))
   const entries = actionsAt('progress', stages)
   const urging = stages.filter(({ tone }) => tone === 'warn')

@@ -46,6 +46,7 @@ const PLACES: Record<string, Place> = {
 /** Says where a stage's action stands. One that nobody has thought of gets a place too. */
 export const placeOf = (stage: CaseStage, action: CaseAction): Place => {
   if (stage.key === 'loans') return 'loans'
+  if (action.key === 'dates' && action.main) return 'progress'
   const isCorrection = !!action.with?.replaces
   return (!isCorrection && PLACES[action.key]) || (isBesideTimeline(stage) ? 'more' : 'row')
 }

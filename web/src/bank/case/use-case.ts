@@ -124,8 +124,16 @@ const createCase = (suit: LoadedSuit) => {
     const says = await post(action, values, files)
     await reload()
     message.value = action.done ?? says ?? ''
+    // The orders are the next thing to enter.
+    if (action.event === 'dates' && action.key !== 'missing_day')
+      entering.value ??= stages.value
+        .flatMap(({ acts }) => acts)
+        .find(({ besidePaper, main }) => besidePaper && main)?.besidePaper
     return ''
   }
+  /** The date below a decision's paper. Other forms get no proposal. */
+  const proposeDate = async (action: PageAction, files: FilesByField): Promise<Values> =>
+    action.event === 'dates' ? sendAction<Values>(`${here}/judged/date`, action, {}, files) : {}
   /** Follows an action that is a link or has a place of its own. Returns whether it was one. */
   const follow = (action: CaseAction): boolean => {
     message.value = ''
@@ -155,6 +163,7 @@ const createCase = (suit: LoadedSuit) => {
     reload,
     reloadTimeline: timeline.reload,
     send,
+    proposeDate,
     follow,
     open,
   })

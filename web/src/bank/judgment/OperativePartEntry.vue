@@ -1,8 +1,10 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef, useId } from 'vue'
+import { computed, onMounted, ref, shallowRef, useId, watch } from 'vue'
 import EmptyState from '../../common/EmptyState.vue'
 import OperativePartForm from '../../common/paper-form/OperativePartForm.vue'
 import type { PaperForm } from '../../common/paper-form/paper-check'
+import ActionForm from '../case/ActionForm.vue'
+import { useCase } from '../case/use-case'
 import { judgmentSeries as series } from './next-judgment'
 import FormField from '../ui/FormField.vue'
 import { sendAction } from '../ui/send-action'
@@ -33,6 +35,13 @@ const openForm = async () => {
 }
 onMounted(openForm)
 
+/** The form is held against the decision's date, so a missing one is asked for first. */
+const theCase = useCase()
+const dates = computed(() =>
+  theCase.stages.flatMap(({ acts }) => acts).find(({ key, main }) => key === 'dates' && main),
+)
+watch(dates, (now, before) => before && !now && void openForm())
+
 const PAPER_REASON = { key: 'paper_reason', label: '采用该文书的理由' }
 const uploadField = computed<Field>(() => ({
   key: 'proof',
@@ -60,7 +69,13 @@ const uploadPaper = async (chosen: File[]) => {
 
 <template>
   <div>
-    <EmptyState v-if="error" kind="error" title="表单加载失败" :says="error">
+    <ActionForm
+      v-if="dates"
+      :action="{ ...dates, name: '保存日期，核对判项' }"
+      :run="theCase.send"
+      @close="dates && emit('close')"
+    />
+    <EmptyState v-else-if="error" kind="error" title="表单加载失败" :says="error">
       <el-button size="small" @click="openForm">重试</el-button>
       <el-button size="small" text @click="emit('close')">取消</el-button>
     </EmptyState>

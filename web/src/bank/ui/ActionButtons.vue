@@ -26,6 +26,8 @@ const props = defineProps<{
    * For an action with `has_preview`: describes what would be saved, or throws the reason why not.
    */
   preview?: (action: PageAction, values: Values) => Promise<string>
+  /** Reads values from a paper, when the form opens and when a file is chosen. */
+  propose?: (action: PageAction, files: FilesByField) => Promise<Values>
 }>()
 const emit = defineEmits<{ done: [act: PageAction, values: Values]; close: [] }>()
 
@@ -136,13 +138,29 @@ const submitAction = async (action: PageAction) => {
   }
   isBusy.value = false
 }
+let proposed: Values = {}
+/** A proposal replaces an earlier one, but nothing that was typed. Without one, the person types. */
+const proposeValues = async () => {
+  const [action, sent] = [open.value, files]
+  const read = (await (action && props.propose?.(action, sent))?.catch((): Values => ({}))) ?? {}
+  if (sent !== files) return
+  for (const key of Object.keys({ ...proposed, ...read }))
+    if (!values[key] || values[key] === proposed[key]) values[key] = read[key] ?? ''
+  proposed = read
+}
+const chooseFiles = (key: string, list: File[]) => {
+  files = { ...files, [key]: list }
+  void proposeValues()
+}
 const toggleFormOrRunAction = async (action: PageAction) => {
   statusMessage.value = refusal.value = ''
   for (const key of Object.keys(values)) delete values[key]
   files = {}
+  proposed = {}
   if (!action.fields && !action.says) return submitAction(action)
   openActionKey.value = openActionKey.value === action.key ? '' : action.key
   for (const field of open.value?.fields ?? []) values[field.key] = field.known ?? ''
+  void proposeValues()
   await nextTick()
   form.value?.querySelector<HTMLElement>('input, textarea, button')?.focus()
 }
@@ -166,7 +184,7 @@ defineExpose({ toggleFormOrRunAction, ensureActionFormOpen })
           v-model="values[field.key]!"
           :field="field"
           :is-refused="refusal.includes(`“${field.label}”`)"
-          @files="(list) => (files[field.key] = list)"
+          @files="(list) => chooseFiles(field.key, list)"
         />
       </template>
       <p

@@ -40,12 +40,18 @@ const knownValue = ({ kind, known = '' }: Field) =>
 const initial = Object.fromEntries(
   props.form.fields.map((field) => [field.key, isStated(field) ? '' : knownValue(field)]),
 )
+const proposed = Object.fromEntries(
+  props.form.fields.map((field) => [field.key, knownValue(field)]),
+)
 const values = reactive<Values>({ ...initial })
 const isByStatement = ref(false)
+/** A field that the user has once needed stays in sight, also when he empties it. */
+const unfolded = new Set<string>()
 const fillByStatement = (isOn: boolean) => {
   isByStatement.value = isOn
   for (const field of props.form.fields.filter(isStated))
     values[field.key] = isOn ? knownValue(field) : ''
+  unfolded.clear()
 }
 const fields = computed(() => askedFields(props.form.fields, values))
 const answersTo = (keys: { key: string }[]): Values => ({
@@ -58,18 +64,21 @@ const isEdited = computed(() =>
 
 /* --- what must be answered -------------------------------------------------------------------- */
 
-const { result, isStale, failure, checkNow } = usePaperCheck(props, () => answersTo(fields.value))
+const { result, checked, isStale, failure, checkNow } = usePaperCheck(props, () =>
+  answersTo(fields.value),
+)
 const sentences = computed(() => result.value?.sentences ?? [])
 const doubts = computed(() => result.value?.reasons ?? [])
 const doubtOf = ({ key }: Field) => doubts.value.find((doubt) => doubt.field === key)
 const isBlank = ({ key }: { key: string }) => !values[key]?.trim()
+const awaitsCheckOfStatement = computed(() => isByStatement.value && !checked.value?.by_statement)
 /** An optional field is required where its blank would decide what nobody has read. */
-const isRequired = ({ key, optional }: Field) => !optional || !!result.value?.fields[key]?.is_needed
+const isRequired = ({ key, optional }: Field) =>
+  !optional || (!awaitsCheckOfStatement.value && !!result.value?.fields[key]?.is_needed)
 const missing = computed(() => fields.value.filter((field) => isRequired(field) && isBlank(field)))
 const unanswered = computed(() =>
   [...sentences.value, ...missing.value, ...doubts.value].filter(isBlank),
 )
-const isSummary = ref(offered?.state === 'equal' && !unanswered.value.length)
 
 /** A blank sum is unknown. One click says that the paper awards none of these.
  * It is not about the principal, nor about a limit, for which 0 means none at all. */
@@ -81,6 +90,17 @@ const lastBlankSum = computed(() =>
 )
 const stateNoSums = () => blankSums.value.forEach(({ key }) => (values[key] = '0'))
 
+/* --- what is shown ---------------------------------------------------------------------------- */
+
+/** A form that is typed by hand has no lines, since its values stand in open fields. */
+const hasSummary = computed(() => isByStatement.value || !!initial.principal)
+const isDescribed = (key: string) => values[key] === (checked.value ?? proposed)[key]
+/** A line about other values is dropped, unless a check is about to replace it. */
+const lines = computed(() =>
+  (hasSummary.value ? (result.value?.summary ?? []) : []).filter(
+    ({ keys }) => isStale.value || keys.every(isDescribed),
+  ),
+)
 const showsAll = ref(false)
 const refusal = ref('')
 const isRefused = ({ label }: Field) => refusal.value.includes(`“${label}”`)
@@ -90,14 +110,22 @@ const mayBeLimit = ({ key }: Field) => {
   const isSecuring = !['', '还款', '不承担责任'].includes(values[`liable.${place}`] ?? '')
   return isSecuring && offered?.state === 'unreadable'
 }
-/** A field that the user has once needed stays in sight, also when he empties it. */
-const unfolded = new Set<string>()
+/** Nobody confirms a value that he cannot see. */
+const isUnseen = (field: Field) =>
+  !isBlank(field) && !lines.value.some(({ keys }) => keys.includes(field.key))
+/** A statement says all but the time to pay, which no claim has. */
+const isOfferedOpen = ({ key }: Field) =>
+  isByStatement.value
+    ? key === 'days' && !proposed.days && !proposed.instalments
+    : !(offered?.fields[key]?.is_folded ?? hasSummary.value)
 const folded = computed(() =>
   fields.value.filter((field) => {
     const { key } = field
     const isNeeded = missing.value.includes(field) || doubtOf(field) || isRefused(field)
-    if (isNeeded || values[key] !== initial[key] || mayBeLimit(field)) unfolded.add(key)
-    return !showsAll.value && offered?.fields[key]?.is_folded && !unfolded.has(key)
+    const isChanged = values[key] !== (isByStatement.value ? proposed : initial)[key]
+    const isLimit = mayBeLimit(field) && !isByStatement.value
+    if (isNeeded || isChanged || isLimit || isUnseen(field)) unfolded.add(key)
+    return !showsAll.value && !isOfferedOpen(field) && !unfolded.has(key)
   }),
 )
 
@@ -136,7 +164,6 @@ const attempt = async (call: (answers: Values) => Promise<unknown>) => {
   } catch (refused) {
     refusal.value = (refused as Error).message
     const field = fields.value.find(isRefused)
-    isSummary.value &&= !field
     if (field) void focusOn(field.key)
   }
   isBusy.value = false
@@ -184,6 +211,7 @@ defineExpose({ isEdited })
             : '看过文书、确属此情形的，点击即可填入；判项将标为“未经比对”。'
         }}</span>
       </p>
+      <ValueSummary v-if="lines.length" :lines="lines" :is-stale="isStale" />
       <div
         v-for="{ key, text } in sentences"
         :key="key"
@@ -203,43 +231,41 @@ defineExpose({ isEdited })
         >
         <p v-if="values[key] === 'further'">银行的欠款将暂停计算，标为“待核定”。</p>
       </div>
-      <ValueSummary v-if="isSummary" :fields="fields" :values="values" />
-      <template v-else>
-        <template v-for="field in fields" :key="field.key">
-          <PaperFormField
-            v-show="!folded.includes(field)"
-            :id="id + field.key"
-            v-model="values[field.key]!"
-            v-model:reason="values[`reason.${field.key}`]"
-            :data-key="field.key"
-            :field="{ ...field, optional: !isRequired(field) }"
-            :reading="result?.state === 'read' ? result.fields[field.key] : undefined"
-            :doubt="doubtOf(field)"
-            :is-refused="isRefused(field)"
-            :ledger-rate="offered?.ledger_rate"
-            @focusin="active = field.key"
-          />
-          <p v-if="field === lastBlankSum" class="zeros">
-            <el-button size="small" @click="stateNoSums">以上空白金额均填 0</el-button>
-            <span class="note"
-              >文书没有{{ blankSums.map(({ label }) => label).join('、') }}的，请点击。</span
-            >
-          </p>
-        </template>
-        <p v-if="folded.length">
-          <el-button link type="primary" @click="showsAll = true"
-            >显示其余 {{ folded.length }} 个栏目</el-button
+      <template v-for="field in fields" :key="field.key">
+        <PaperFormField
+          v-show="!folded.includes(field)"
+          :id="id + field.key"
+          v-model="values[field.key]!"
+          v-model:reason="values[`reason.${field.key}`]"
+          :data-key="field.key"
+          :field="{ ...field, optional: !isRequired(field) }"
+          :reading="result?.state === 'read' ? result.fields[field.key] : undefined"
+          :doubt="doubtOf(field)"
+          :is-refused="isRefused(field)"
+          :ledger-rate="offered?.ledger_rate"
+          @focusin="active = field.key"
+        />
+        <p v-if="field === lastBlankSum" class="zeros">
+          <el-button size="small" @click="stateNoSums">以上空白金额均填 0</el-button>
+          <span class="note"
+            >文书没有{{ blankSums.map(({ label }) => label).join('、') }}的，请点击。</span
           >
-          <span class="note">{{ folded.map(({ label }) => label).join('、') }}</span>
         </p>
       </template>
+      <p v-if="folded.length">
+        <el-button link type="primary" @click="showsAll = true">{{
+          hasSummary ? '修改判项' : `显示其余 ${folded.length} 个栏目`
+        }}</el-button>
+        <span v-if="!hasSummary" class="note">{{
+          folded.map(({ label }) => label).join('、')
+        }}</span>
+      </p>
       <slot name="end" :attempt="attempt" />
       <div class="foot">
         <p v-if="refusal" class="refusal" role="alert">{{ refusal }}</p>
         <el-button native-type="submit" type="primary" :disabled="!isPaperShown" :loading="isBusy"
           >{{ name }}<kbd v-if="isInSeries">Y</kbd></el-button
         >
-        <el-button v-if="isSummary" @click="isSummary = false">修改判项</el-button>
         <el-button v-if="!isInSeries || isEdited" text @click="emit('close')">{{
           isInSeries ? '放弃修改' : '取消'
         }}</el-button>

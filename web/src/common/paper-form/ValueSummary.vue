@@ -1,37 +1,32 @@
 <script setup lang="ts">
-import { choiceLabel } from '../../bank/ui/choice-labels'
-import type { Field, Values } from '../../bank/ui/types'
-import { longDate } from '../format'
-import { describeInterestPeriod, parseInterestPeriods } from './interest-periods'
+import type { PaperForm } from './paper-check'
 
-/** The filled fields of a form as a short list, for a paper that has exactly their text. */
-const props = defineProps<{ fields: Field[]; values: Values }>()
-const describe = ({ key, kind }: Field) => {
-  const text = props.values[key] ?? ''
-  if (key === 'periods') return parseInterestPeriods(text).map(describeInterestPeriod).join('\n')
-  if (kind === 'choice') return choiceLabel(text)
-  return kind === 'money' ? `${text} 元` : kind === 'date' ? longDate(text) : text
-}
+/** What the form will enter, in the server's words. `isStale`: newer lines are on their way. */
+defineProps<{ lines: PaperForm['summary']; isStale: boolean }>()
 </script>
 
 <template>
-  <dl class="pairs">
-    <template v-for="field in fields.filter(({ key }) => values[key])" :key="field.key">
-      <dt>{{ field.label }}</dt>
-      <dd>{{ describe(field) }}</dd>
-    </template>
-  </dl>
+  <section class="summary" aria-label="将登记的判项" :aria-busy="isStale">
+    <dl class="pairs">
+      <template v-for="{ name, says } in lines" :key="name">
+        <dt>{{ name }}</dt>
+        <dd>{{ says }}</dd>
+      </template>
+    </dl>
+  </section>
 </template>
 
 <style scoped>
-.pairs {
-  grid-template-columns: fit-content(45%) minmax(0, 1fr);
-  gap: 2px 16px;
+.summary {
+  padding: 10px 12px;
+  background: var(--sunk);
 }
-.pairs dt {
-  white-space: normal;
+.pairs {
+  grid-template-columns: auto minmax(0, 1fr);
+  gap: 6px 16px;
 }
 .pairs dd {
   white-space: pre-line;
+  overflow-wrap: anywhere;
 }
 </style>

@@ -24,6 +24,3 @@ export const formatInterestPeriods = (rows: InterestPeriod[]): string =>
       [on, from, base, rate].map((cell) => cell.replace(/\s/g, '') || AS_CONTRACT).join(' '),
     )
     .join('\n')
-
-export const describeInterestPeriod = ({ on, from, base, rate }: InterestPeriod): string =>
-  `${on}${base && ` ${base} 元`}，${from && `自 ${from} 起`}按${rate || '合同利率'}计息`

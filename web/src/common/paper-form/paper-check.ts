@@ -10,6 +10,8 @@ const TYPING_PAUSE_MS = 300
 interface PaperCheck {
   /** The last result. It describes other values while `isStale` is true or `failure` has a text. */
   result: Ref<PaperForm | undefined>
+  /** The values of that result, unless it is the one with which the form was opened. */
+  checked: Ref<Values | undefined>
   isStale: Ref<boolean>
   failure: Ref<string>
   checkNow: () => Promise<void>
@@ -21,6 +23,7 @@ export const usePaperCheck = (
   answers: () => Values,
 ): PaperCheck => {
   const result = shallowRef(props.form.paper_form)
+  const checked = shallowRef<Values>()
   const isStale = ref(false)
   const failure = ref('')
   let newest = 0
@@ -28,10 +31,14 @@ export const usePaperCheck = (
   const checkNow = async () => {
     clearTimeout(timer)
     const own = ++newest
-    const answer = await props.check?.(answers()).catch((refused: Error) => refused)
+    const sent = answers()
+    const answer = await props.check?.(sent).catch((refused: Error) => refused)
     if (own !== newest) return
     failure.value = answer instanceof Error ? answer.message : ''
-    if (!(answer instanceof Error)) result.value = answer?.paper_form ?? props.form.paper_form
+    if (!(answer instanceof Error)) {
+      result.value = answer?.paper_form ?? props.form.paper_form
+      checked.value = answer?.paper_form && sent
+    }
     isStale.value = false
   }
   watch(
@@ -45,5 +52,5 @@ export const usePaperCheck = (
     // The paper may already contradict the values of an earlier entry.
     { immediate: result.value?.state === 'read' },
   )
-  return { result, isStale, failure, checkNow }
+  return { result, checked, isStale, failure, checkNow }
 }

@@ -73,6 +73,8 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
                           format_date_for_display(debt->enforce_from).text, "起可以申请执行");
     if (debt->operative_part == NULL)
         return refuse(d->why, GZ_CONFLICT, "判项尚未登记：请先对照裁判文书登记，或核定余额");
+    if (debt->decided_on.year == 0)
+        return refuse(d->why, GZ_CONFLICT, "裁判日不详，而申请书须写明：请对照文书“补填裁判日”");
     /* Unlike other stops, this one needs only the officer's own answer, so it delays no right. */
     if (debt_stop_has_cause(debt->suit, STOP_DEDUCTION_UNSTATED))
         return refuse(d->why, GZ_CONFLICT, "判决是否已扣除还款不明：请先“确认还款是否已扣除”");
@@ -113,6 +115,15 @@ static enum gz_err check_some_respondent_still_exists(struct motion_builder *d)
         "被执行人已死亡或注销：须以其遗产管理人、继承人或权利义务承受人为被申请人，请由律师起草");
 }
 
+/* A draft that names the day with which the orders were entered is outdated by another date. */
+static void watch_date_of_decision(struct motion_builder *d)
+{
+    const struct judgment_entry *entry =
+        judgment_current_operative_part(d->context->history, d->context->suit->reference);
+    if (entry != NULL && date_to_days(d->debt.decided_on) < days_since_1970_or_zero(entry->on))
+        motion_watch_fact_for_changes(d, "裁判日", json_of_date(d->debt.decided_on));
+}
+
 /* Warns if the deadline for applying is near, past or doubtful. A late application is not
  * blocked, because a court accepts it unless the debtor objects (民诉解释481). */
 static enum gz_err warn_of_enforcement_deadline(struct motion_builder *d)
@@ -147,6 +158,7 @@ enum gz_err enforcement_application_read_debt(struct motion_builder *d)
     TRY(e);
     TRY(check_enforceable(d, &d->debt));
     TRY(check_some_respondent_still_exists(d));
+    watch_date_of_decision(d);
     TRY(motion_watch_repayments_for_changes(d));
     motion_watch_fact_for_changes(d, "判项或者收回的钱", json_incref(d->debt.orders));
     if (d->debt.operative_part->further_orders[0] != 0)
