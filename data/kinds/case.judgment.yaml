@@ -55,6 +55,10 @@ fields:
   - {name: seized_on, label: 划拨或成交裁定日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
   - {name: accrues, label: 各笔继续计息的基数和利率, type: text, max: 6000, class: C2, mask: hidden, store: business, required: false}
   - {name: own_fee, label: 本行负担的诉讼费, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: fee_outlays, label: 被告付的公告费、鉴定费等, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: fee_acceptance, label: 文书所列的受理费, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: fee_freeze, label: 文书所列的保全费, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: fee_appeal, label: 文书所列的本行上诉费, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: operative, label: 法院判项数据的哈希值, type: text, max: 64, class: C1, mask: none, required: false}
   - {name: priorities, label: 各担保物的优先受偿权, type: text, max: 6000, class: C1, mask: none, required: false}
   - {name: recourse, label: 实现担保的顺序, type: text, max: 32, class: C1, mask: none, required: false}

@@ -167,6 +167,7 @@ const struct route     route_table[] = {
     {BANK, "GET /api/reports/recoveries/events", ACT_REPORT_READ, ASKS_ROLE},
     {BANK, "GET /api/reports/suits", ACT_REPORT_READ, ASKS_ROLE},
     {BANK, "GET /api/fees", ACT_FEE_READ, ASKS_ROLE},
+    {BANK, "GET /api/fees/accounts", ACT_FEE_READ, ASKS_ROLE},
     {BANK, "POST /api/fees/payments", ACT_FEE_PAY, ASKS_ROLE},
     {BANK, "POST /api/fees/refunds", ACT_FEE_PAY, ASKS_ROLE},
     {BANK, "GET /api/enforcement", ACT_SUIT_LIST, ASKS_ROLE},

@@ -54,7 +54,11 @@ static const struct operative_part_field fields[] = {
     {MEMBER(FEN, fee_part_to_plaintiff), "fee/to_plaintiff"},
     {MEMBER(FEN, preservation_fee), "fee/preservation"},
     {MEMBER(FEN, publication_fee), "fee/publication"},
+    {MEMBER(FEN, outlays_to_plaintiff), "fee/outlays", .form.key = "fee_outlays"},
     {MEMBER(FEN, own_fee), .form.key = "own_fee"},
+    {MEMBER(FEN, named_fees.acceptance), .form.key = "fee_acceptance"},
+    {MEMBER(FEN, named_fees.preservation), .form.key = "fee_freeze"},
+    {MEMBER(FEN, named_fees.appeal), .form.key = "fee_appeal"},
 
     {MEMBER(DAY, counted_until), "counted_until",
      FORM(INTEREST, "counted_until", "计息截止日", TYPED_ANY_DAY, OPTIONAL,

@@ -14,6 +14,8 @@ struct court_fee {
  * are rounded half up. LAW 诉讼费用交纳办法#13 */
 struct court_fee court_fee_for_claim_amount(fen amount);
 
+enum { COURT_FEE_PRESERVATION_MAX_FEN = 500000 }; /* LAW 诉讼费用交纳办法#14 */
+
 /* The legal source of the court fee schedule, and the date from which the schedule applies. */
 extern const char *const court_fee_source, *const court_fee_in_force_from;
 

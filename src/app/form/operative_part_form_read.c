@@ -1,6 +1,7 @@
 /* Converts the judge's or officer's form input to an operative part, and
  * checks that the fields agree with each other. */
 #include "app/form/interest_period_form.h"
+#include "app/form/fee_fields.h"
 #include "app/form/operative_part_form.h"
 #include "app/form/unstated_priority.h"
 #include "app/operative_part_fields.h"
@@ -39,21 +40,6 @@ static bool field_has_error(const struct operative_part_form_reader *r, const ch
 }
 
 /* --- reading the awarded sums and payment periods --------------------------------------------- */
-
-static void read_court_fee(struct operative_part_form_reader *r)
-{
-    struct operative_part *p = &r->part;
-    p->fee_total =
-        form_field_text(r, "fee_total")[0] != 0 ? form_amount_in_fen(r, "fee_total") : p->sums.fee;
-    p->is_fee_paid_to_plaintiff = true;
-    if (form_field_text(r, "fee_to_bank")[0] != 0)
-        operative_part_set_fee_to_plaintiff(p, form_amount_in_fen(r, "fee_to_bank"));
-    if (p->fee_part_to_plaintiff > p->sums.fee && !field_has_error(r, "fee"))
-        set_form_field_error(r, "fee_to_bank",
-                             "“其中直接付给原告”多于被告负担的诉讼费：请对照文书核对");
-    if (p->sums.fee > p->fee_total)
-        set_form_field_error(r, "fee", "“被告负担的诉讼费”多于诉讼费总额：请对照文书核对");
-}
 
 /* Checks the cutoff dates for interest and repayments.
  * Only a settlement may count interest beyond its own date, since it may fix the interest up to its
@@ -243,7 +229,7 @@ struct operative_part operative_part_form_read(struct form                      
                                            operative_part_make_empty(f->document_kind)};
     r.part.day_base = f->day_base;
     (void)operative_part_fields_decode(form->values, OPERATIVE_AS_ANSWERS, pool, &r.part);
-    read_court_fee(&r);
+    fee_fields_read(form, &r.part);
     check_cutoff_dates(&r);
     read_interest(&r);
     if (f->document_kind == DECIDED_BY_SETTLEMENT) {

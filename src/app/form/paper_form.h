@@ -1,6 +1,7 @@
 /* The form for an operative part, beside its paper. Judge and officer both use it: it proposes
  * values from the paper alone, and asks about each contradicted value and each unread sentence. */
 #pragma once
+#include "app/form/fee_fields.h"
 #include "app/form/operative_part_form.h"
 #include "litigation/judged/standing_orders.h"
 
@@ -28,6 +29,7 @@ struct paper_form {
     bool                              is_equal;
     /* The bank's field `fee` is only the part that is paid to the bank. */
     bool                              is_at_court;
+    struct advanced_fees              advanced; /* only at the bank */
     /* The answers of an earlier operative part, with which the form starts instead. */
     const json_t                     *earlier;
     /* The answers for 与草稿相同 or 全部支持. They count only where no orders can be read. */

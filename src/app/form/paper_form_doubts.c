@@ -137,7 +137,7 @@ static bool is_contradicted(const struct comparison *c, const struct paper_field
     if (field->read.state == READING_SILENT && field->rule->may_fill_silence) return false;
     if (strcmp(name, "runs") == 0) return !has_same_periods(c);
     if (strcmp(name, "late_rate") == 0 && has_same_late_rate(c)) return false;
-    if (strcmp(name, "own_fee") == 0 && typed == NULL) return false;
+    if (fee_fields_may_differ(c->f->reading, name, field->read, c->typed, &c->read)) return false;
     if (strcmp(name, "fee_bearers") == 0 && c->typed->sums.fee == 0) return false;
     if (strcmp(name, "liable") == 0 && owes_whole_debt(read)) return !owes_whole_debt(typed);
     if (strcmp(name, "priority") == 0)

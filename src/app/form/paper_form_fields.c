@@ -23,7 +23,11 @@ static const struct paper_field_rule rules[] = {
     {"fee_total", READ_FEE_TOTAL, .fold = FOLD_NEVER},
     {"fee", READ_FEE, .fold = FOLD_NEVER},
     {"fee_to_bank", READ_FEE_TO_BANK, .fold = FOLD_NEVER},
+    {"fee_outlays", READ_FEE_TO_BANK, .fold = FOLD_IF_BLANK},
     {"own_fee", READ_FEE, .fold = FOLD_IF_BLANK},
+    {"fee_acceptance", READ_FEE_TOTAL, .fold = FOLD_IF_BLANK},
+    {"fee_freeze", READ_PRESERVATION_FEE, .fold = FOLD_IF_BLANK},
+    {"fee_appeal", NEVER_READ, .fold = FOLD_IF_BLANK},
     {"counted_until", READ_COUNTED_UNTIL, .fold = FOLD_IF_UNUSED, true},
     {"deducted_until", READ_DEDUCTED_UNTIL, .fold = FOLD_IF_BLANK, true},
     {"runs", READ_PERIODS, .fold = FOLD_NEVER},
@@ -122,7 +126,7 @@ struct operative_part paper_form_read_part(const struct paper_form *f, struct me
     if (f->claim != NULL && is_known(f, READ_INTEREST) && is_known(f, READ_PENALTY) &&
         is_known(f, READ_COMPOUND))
         contract_interest_split_lump(f->claim->sums, &p);
-    p.own_fee = p.fee_total - p.sums.fee;
+    fee_fields_propose(f->reading, f->is_at_court ? NULL : &f->advanced, &p);
     /* A penalty for late payment excludes the statutory delay interest. LAW 调解规定#15 */
     if (p.document_kind == DECIDED_BY_SETTLEMENT && p.delay == DELAY_INTEREST_UNSTATED)
         p.delay = p.late_sum > 0 || p.late_rate[0] != 0 ? DELAY_INTEREST_REPLACED

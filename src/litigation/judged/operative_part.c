@@ -64,6 +64,7 @@ struct operative_part operative_part_make_empty(enum decision_document_kind docu
                                    .reason = "",
                                    .further_orders = "",
                                    .own_fee = -1,
+                                   .named_fees = NO_NAMED_FEES,
                                    .grounds = ""};
 }
 

@@ -7,6 +7,7 @@
 #include "litigation/judged/interest_period.h"
 #include "litigation/judged/judged_sums.h"
 #include "litigation/judged/judgment_debt.h"
+#include "litigation/judged/named_fees.h"
 #include "litigation/judged/operative_part_choices.h"
 #include "litigation/judged/orders_differences.h"
 #include "litigation/judged/paper_outcome.h"
@@ -26,9 +27,10 @@ struct operative_part {
     bool    is_fee_paid_to_plaintiff; /* the defendants pay their share of the court fee to the
                                          plaintiff */
     int64_t fee_part_to_plaintiff; /* what they pay to the plaintiff if the court gets the rest */
-    int32_t counted_until;         /* the day up to which the sums run; 0: the paper names none */
-    int32_t deducted_until; /* repayments up to this day are already deducted from the sums */
-    int     day_base;       /* the days in a year for interest: 360 or 365 */
+    int64_t outlays_to_plaintiff; /* 公告费 and the like, of all that they pay to the plaintiff */
+    int32_t counted_until;        /* the day up to which the sums run; 0: the paper names none */
+    int32_t deducted_until;       /* repayments up to this day are already deducted from the sums */
+    int     day_base;             /* the days in a year for interest: 360 or 365 */
     int     days_to_pay; /* days allowed for payment once the decision is final; -1: not stated */
 
     /* The adopted repayments that the claim lacks and the sums cover, as totals by day. Only the
@@ -70,10 +72,11 @@ struct operative_part {
 
     /* Only the bank's entries use the remaining members. */
     /* The sums allow for the payments that the claim has counted up to this later day. */
-    int32_t     claim_counted_until;
-    int64_t     own_fee;          /* the bank's share of the court fee; -1: not entered */
-    bool        has_damages;      /* The officer entered liquidated damages, even if they are 0. */
-    bool        is_not_due_asked; /* The form had the field `not_due`, which older ones lacked. */
+    int32_t           claim_counted_until;
+    int64_t           own_fee; /* the bank's share of the court fee; -1: not entered */
+    struct named_fees named_fees;
+    bool              has_damages; /* The officer entered liquidated damages, even if they are 0. */
+    bool        is_not_due_asked;  /* The form had the field `not_due`, which older ones lacked. */
     /* No orders are entered. The debt begins with a confirmed balance, the sums are 0, and the
      * defendants are taken to be liable as they were sued. */
     bool        is_stand_in;

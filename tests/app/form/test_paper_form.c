@@ -83,7 +83,7 @@ static void open_form(struct desk *d, const char *orders, const struct form_fiel
     d->paper.reading = &d->reading;
     d->paper.claim = &claim;
     d->paper.has_paper = true;
-    d->paper.is_at_court = fees == court_fees;
+    d->paper.is_at_court = fees != bank_fees;
     d->definition.initial_values = d->known = paper_form_propose(&d->paper);
     operative_part_form_declare_fields(&form, &d->definition);
     d->page = paper_form_json(&d->paper, &form, NULL);
@@ -541,6 +541,23 @@ static void the_summary_has_each_valid_value_as_it_is_stored(void **state)
     assert_false(is_in_summary(&d, "principal", "") || is_in_summary(&d, "counted_until", ""));
 }
 
+static void without_a_payee_the_defendants_owe_the_plaintiff_its_outlays(void **state)
+{
+    DEFER(desk_fini) struct desk d = {0};
+    struct operative_part        sent;
+    (void)state;
+    open_form(&d, PAYS INTEREST LATER GUARANTEE "案件受理费5862元、公告费260元，由被告林晓岚负担。",
+              fee_fields_of_court(DECIDED_BY_JUDGMENT));
+    assert_has(d.known, "{'fee':'6122.00','fee_to_bank':'260.00','fee_outlays':'260.00'}");
+    assert_confirmed(&d, "{}", 0);
+    DEFER(json_unref) json_t *file = operative_part_to_json(&d.part);
+    assert_ok(operative_part_from_json(file, &d.pool, &sent));
+    assert_true(sent.fee_part_to_plaintiff == 26000 && sent.outlays_to_plaintiff == 26000);
+    assert_confirmed(&d, "{'fee_to_bank':'0','fee_outlays':''}", 0); /* as stored parts have it */
+    assert_refused(&d, "{'fee_to_bank':'6122'}", "与文书不同");
+    assert_refused(&d, "{'fee_to_bank':'0'}", "多于上一项");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -563,6 +580,7 @@ int main(void)
         cmocka_unit_test(sums_without_a_figure_are_proposed_as_zero),
         cmocka_unit_test(the_summary_has_each_valid_value_as_it_is_stored),
         cmocka_unit_test(the_bearers_of_no_fee_contradict_nothing),
+        cmocka_unit_test(without_a_payee_the_defendants_owe_the_plaintiff_its_outlays),
     };
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
 }

@@ -10,6 +10,7 @@ import { daysLeftText, formatYuan } from '../common/format'
 import { useLoad } from '../common/use-load'
 import { hasPermission, session } from '../common/session'
 import { bank } from './api-client'
+import FeeAccounts from './reports/FeeAccounts.vue'
 import ActionButtons from './ui/ActionButtons.vue'
 import PageHeader from './ui/PageHeader.vue'
 import ViewTabs from './ui/ViewTabs.vue'
@@ -23,6 +24,7 @@ import {
   feeExportColumns,
   feeKey,
   feeSumFields,
+  moveFeeAction,
   statedFeeSum,
   totalFeeAmount,
   type CourtFee,
@@ -37,6 +39,7 @@ const { data, error, reload, startPolling } = useLoad(
 )
 const today = computed(() => session.value?.today ?? '')
 const list = ref<FeeListKind>(useRoute().query.list === 'refunds' ? 'refunds' : 'due')
+const showsAccounts = ref(false)
 const captions = computed(() => FEE_LISTS[list.value])
 
 /** Returns a fee's selection key. It includes the amount, so that a changed fee is deselected. */
@@ -59,9 +62,14 @@ const feesInList = (feeList: FeeListKind) =>
     (fee) => !justRecordedKeys.has(feeSelectionKey(fee, feeList)),
   )
 
-const views = computed(() =>
-  LISTS.map((key) => ({ key, name: FEE_LISTS[key].name, n: feesInList(key).length })),
-)
+const views = computed(() => [
+  ...LISTS.map((key) => ({ key, name: FEE_LISTS[key].name, n: feesInList(key).length })),
+  { key: 'accounts', name: '费用去向' },
+])
+const chooseView = (key: string) => {
+  showsAccounts.value = key === 'accounts'
+  if (!showsAccounts.value) list.value = key as FeeListKind
+}
 const fees = computed(() =>
   feesInList(list.value).sort(
     (a, b) => a.on.localeCompare(b.on) || a.suit.court.localeCompare(b.suit.court),
@@ -111,12 +119,25 @@ const acts = computed<PageAction[]>(() => [
       ...chosen.value.flatMap(feeSumFields),
     ],
   },
+  ...(list.value === 'refunds' && hasPermission('suit.waive') ? [moveFeeAction(chosen.value)] : []),
 ])
+const askToMoveFee = async (values: Values) => {
+  const { reference } = chosen.value[0]!.suit
+  await getDataOrThrow(
+    bank.POST('/api/suits/{id}/days', {
+      params: { path: { id: reference } },
+      body: { ...values, act: 'waive', code: 'refund', suit: reference },
+    }),
+  )
+  selectedKeys.clear()
+  await reload()
+  return '已提交复核'
+}
 /**
  * Records the selected fees as paid or refunded. Fees that the server refuses stay selected, and
  * the form stays open and shows the reasons.
  */
-const recordPaymentsOrRefunds = async (_: PageAction, { on, voucher, ...values }: Values) => {
+const recordPaymentsOrRefunds = async ({ on, voucher, ...values }: Values) => {
   const [feeList, all] = [list.value, chosen.value]
   const path = feeList === 'due' ? '/api/fees/payments' : '/api/fees/refunds'
   const refusals: string[] = []
@@ -148,10 +169,15 @@ const recordPaymentsOrRefunds = async (_: PageAction, { on, voucher, ...values }
   if (refusals.length) throw new Error(`${done}，${refusals.length} 笔未登记。${refusals.join('')}`)
   return done
 }
+const run = (act: PageAction, values: Values) =>
+  act.key === 'move' ? askToMoveFee(values) : recordPaymentsOrRefunds(values)
 </script>
 
 <template>
-  <PageHeader :title="title">
+  <PageHeader v-if="showsAccounts" title="费用去向">
+    已缴金额等于其余四项之和。尚未裁判的，暂列入本行负担。
+  </PageHeader>
+  <PageHeader v-else :title="title">
     {{ captions.says }}
     <b v-if="unconfirmed && list !== 'sent'" class="urgent"
       >{{ unconfirmed }} 笔付款已超过两天，法院尚未确认到账。</b
@@ -170,16 +196,17 @@ const recordPaymentsOrRefunds = async (_: PageAction, { on, voucher, ...values }
             : describeFeeCountAndTotal(fees)
         "
       />
-      <ActionButtons v-if="canEnter" :key="list" :acts="acts" :run="recordPaymentsOrRefunds" />
+      <ActionButtons v-if="canEnter" :key="list" :acts="acts" :run="run" />
     </template>
   </PageHeader>
   <ViewTabs
-    :model-value="list"
+    :model-value="showsAccounts ? 'accounts' : list"
     :views="views"
     label="诉讼费用"
-    @update:model-value="(key) => (list = key as FeeListKind)"
+    @update:model-value="chooseView"
   />
-  <section class="panel wide" tabindex="0" :aria-label="captions.name">
+  <FeeAccounts v-if="showsAccounts" />
+  <section v-else class="panel wide" tabindex="0" :aria-label="captions.name">
     <EmptyState v-if="error" kind="error" title="诉讼费用加载失败" :says="error">
       <el-button size="small" @click="reload">重试</el-button>
     </EmptyState>

@@ -135,6 +135,16 @@ try {
   await press(treasurer, '待退费')
   await heading(treasurer, '逾期未退 1 笔')
   await enterAll(treasurer, '登记退费到账', 1)
+  await press(treasurer, '费用去向')
+  await treasurer.getByRole('row', { name: /合计/ }).waitFor()
+  await checkWidths(treasurer, 'fee-accounts')
+  const fees = (await savedRows(treasurer)).at(-1)
+  const parts = ['本行负担', '被告应付', '已退', '法院应退'].map((name) => fees[`${name}（元）`])
+  assert.ok(fees['已缴（元）'] > 0)
+  assert.equal(
+    parts.reduce((sum, part) => sum + part),
+    fees['已缴（元）'],
+  )
 } finally {
   await browser.close()
 }

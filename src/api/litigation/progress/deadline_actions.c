@@ -449,6 +449,8 @@ json_t *actions_to_meet_or_extend_deadline(const struct deadline_action_context 
     if (row->who == DEADLINE_OF_COURT && row->state != DEADLINE_RUNNING &&
         row->rests_until.year == 0 && account_role_allows(o->who, ACT_SUIT_ENTER))
         add_button_to_record_inquiry_to_court(o, row, actions);
+    if (account_role_allows(o->who, ACT_SUIT_WAIVE))
+        json_array_append_new(actions, fee_form_move_action(o->loan->history, row));
     json_array_append_new(actions, deadline_waiver_action(o, row));
     return actions;
 }
@@ -480,6 +482,8 @@ json_t *actions_on_manually_entered_event_json(const struct deadline_action_cont
         strcmp(entry->entered_by, o->who->name) != 0) {
         struct ui_action_button consent = confirm;
         if (is_status) consent.says = "同意后即登记并存证，不可删除。";
+        DEFER(json_unref) json_t *advice = fee_form_advice_on_move(o->loan->history, entry->suit);
+        if (manual_entry_moves_fee(entry)) consent.says = json_string_value(advice);
         add_button_for_manually_entered_event(consent, entry, actions);
         add_button_for_manually_entered_event(back, entry, actions);
         return actions;

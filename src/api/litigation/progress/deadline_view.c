@@ -135,6 +135,7 @@ json_t *manual_entry_title_json(const struct manual_entry *entry)
 {
     const char        *title = entry->form->title;
     enum deadline_code code;
+    if (manual_entry_moves_fee(entry)) return json_string(FEE_MOVE_TITLE);
     return deadline_code_find(bytes_str(entry->code), &code)
                ? json_sprintf("%s：%s", title, deadline_wording(code)->label)
                : json_string(title);

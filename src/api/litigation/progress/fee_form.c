@@ -2,8 +2,9 @@
 
 #include <string.h>
 
-#include "app/litigation/deadline/entered_fee.h"
+#include "api/ui_action_button.h"
 #include "app/litigation/history/case_identity.h"
+#include "app/litigation/history/manual_loan_events.h"
 #include "app/litigation/history/suit_progress.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -41,12 +42,16 @@ static json_t *offer_json(const char *name, fen amount)
  * LAW 诉讼费用交纳办法#16 */
 static void offer_fees_for_claim(const struct suit_in_history *suit, json_t *fields)
 {
-    const int64_t claimed = entered_fee_claim_of_suit(suit);
-    if (claimed <= 0 || noticed_fees_of_first_instance(&suit->fee_noticed) > 0) return;
+    const int64_t claimed = noticed_fees_claim_of_suit(suit);
+    if (claimed <= 0 || money_fen(suit->fee.sum) > 0 ||
+        noticed_fees_of_first_instance(&suit->fee_noticed) > 0)
+        return;
     const struct court_fee fee = court_fee_for_claim_amount(claimed);
-    json_object_set_new(
-        find_form_field(fields, "sum"), "offers",
-        json_pack("[o, o]", offer_json("全额", fee.full_fee), offer_json("减半", fee.halved_fee)));
+    json_object_update_new(find_form_field(fields, "sum"),
+                           json_pack("{s:[o, o], s:{s:s, s:[s]}}", "offers",
+                                     offer_json("全额", fee.full_fee),
+                                     offer_json("减半", fee.halved_fee), "offers_when", "key",
+                                     "fee_kind", "is", noticed_fee_label(FEE_KIND_FIRST_INSTANCE)));
 }
 
 static void prefill_payment(const struct noticed_fees *fees, json_t *fields)
@@ -71,4 +76,34 @@ void fee_form_propose_values(const struct loan_history *h, const struct manual_e
     if (kind == EVENT_FEE_PAID) prefill_payment(&suit->fee_noticed, fields);
     /* The fee of a case with several loans does not follow from one loan's claim. */
     else if (!case_identity_is_shared(suit)) offer_fees_for_claim(suit, fields);
+}
+
+/* --- claiming from the defendants what the court does not refund ------------------------------ */
+
+json_t *fee_form_move_action(const struct loan_history *h, const struct deadline *row)
+{
+    char          sum[MONEY_TEXT_SIZE];
+    const int64_t movable = loan_history_suit_by_reference(h, row->suit)->fees.account.movable;
+    if (row->code != LAST_DAY_REFUND || row->is_early_refund || row->waits_for_review ||
+        movable == 0)
+        return NULL;
+    return ui_action_button_json(&(struct ui_action_button){
+        .key = "move_fee",
+        .event = "waive",
+        .extra_body_fields = deadline_identifying_fields_json(row),
+        .name = FEE_MOVE_TITLE,
+        .says = "法院不退的，经另一人复核同意后，该款自今日起计入欠款。",
+        .fields = FORM_FIELDS({"sum", "金额（元）", TYPED_MONEY,
+                               .initial_value = money_encode(money_of_fen(movable), sum)},
+                              {"reason", "理由", .type = TYPED_LONG})});
+}
+
+json_t *fee_form_advice_on_move(const struct loan_history *h, const char *suit)
+{
+    DEFER(buf_fini) struct buf share = {0};
+    const int64_t movable = loan_history_suit_by_reference(h, suit)->fees.account.movable;
+    if (money_add_grouped(money_of_fen(movable), &share) != GZ_OK) return NULL;
+    return json_sprintf("按已登记的判项，被告负担而法院未退的诉讼费至多 %.*s 元。"
+                        "请对照文书核对被告负担的金额；同意后，所申请的金额计入欠款。",
+                        (int)share.n, (const char *)share.p);
 }

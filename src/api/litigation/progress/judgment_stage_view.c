@@ -309,21 +309,6 @@ static const char *judgment_outcome_label(const struct judgment_debt_summary *de
     return is_granted_in_full(debt) ? "全部支持" : "判项已登记";
 }
 
-/* Returns whether the court refunded its fee after a judgment that charges this fee to the
- * defendants. Staff must then deduct the fee by hand, because refunds are recorded without an
- * amount. A refund of an overpayment concerns other money and does not count. */
-static bool is_refunded_fee_charged_to_defendants(const struct post_judgment_context *o)
-{
-    const struct loan_history *h = o->suit.history;
-    const int64_t              given = o->suit.debt->operative_part->sums.fee;
-    const struct loan_event *refund = suit_last_event_of_kinds(h, o->suit.reference, ON(REFUNDED));
-    return given > 0 && given >= o->suit.debt->claim.sums.fee && refund != NULL &&
-           loan_event_days_since_1970(refund) >=
-               days_since_1970_or_zero(o->suit.debt->decided_on) &&
-           paid_court_fee_of_suit(h, loan_history_suit_by_reference(h, o->suit.reference))
-                   .overpaid == 0;
-}
-
 /* --- the judgment's terms as sent by the court ------------------------------------------------ */
 
 struct find_document_by_hash_state {
@@ -453,7 +438,7 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
     const struct judgment_debt_summary *debt = o->suit.debt;
     const struct court_operative_part  *court_terms = debt->suit->court_part;
     const bool is_less = debt->decision_kind != DECIDED_BY_SETTLEMENT && debt->is_less_than_claimed;
-    const bool is_twice = is_refunded_fee_charged_to_defendants(o);
+    const bool is_twice = debt->suit->fees.account.has_doubtful_refund;
     const bool is_due = debt->suit->part_due_on.year != 0;
     const bool is_unchecked = court_operative_part_has_unseen_warning(debt->suit, entry) ||
                               debt_stop_has_cause(debt->suit, STOP_CORRECTION);
@@ -476,8 +461,8 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
     if (differs) post_judgment_stage_add_text(stage, json_string(court_terms->differences));
     if (is_twice)
         post_judgment_stage_add_text(
-            stage, json_string("法院已退还诉讼费，但判项仍登记为全部由被告向本行支付。"
-                               "已退还部分不能再向被告主张：请更正判项中的诉讼费。"));
+            stage, json_string("判项登记为诉讼费由被告向本行支付，但法院另有退费，金额未登记。"
+                               "已退还的不能再向被告主张：请更正“收到退费”，填写金额。"));
     if (is_uncompared_judgment(debt) &&
         uncompared_award_lacks_service(&debt->claim, debt->operative_part))
         post_judgment_stage_add_text(

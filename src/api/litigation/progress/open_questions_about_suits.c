@@ -190,8 +190,12 @@ static void add_question_on_lifting_freezes(struct suit_question_builder *x, boo
     const char *says = has_ended ? "诉讼已结束，" LIFT_FREEZE : "债务已清偿，" LIFT_FREEZE;
     if (!is_needless)
         says = "诉讼已结束，" LIFT_FREEZE "上诉、执行或同案其他贷款仍需保全的，请照常续行。";
-    const struct unresolved_suit_question q = {reference, "请申请解除保全", says, "released",
-                                               .is_about_lifting = true};
+    DEFER(buf_fini) struct buf text = {0};
+    x->pool->has_failed |= buf_add_str(&text, says) != GZ_OK ||
+                           suit_fees_describe_open_refund(x->suit, &text) != GZ_OK;
+    const struct unresolved_suit_question q = {reference, "请申请解除保全",
+                                               pool_copy_string(x->pool, buf_bytes(&text)),
+                                               "released", .is_about_lifting = true};
     POOL_APPEND(x->pool, x->list, &q);
     *is_frozen = false;
 }

@@ -17,7 +17,8 @@ enum { PARTS = 5, REASON_MAX = 100, VERSION_SIZE = 96 };
 static const char *const part_fields[PARTS] = {"principal", "interest", "penalty", "compound",
                                                "unsplit"};
 
-/* A payment as staff have entered it. It has either a transfer or a repayment. */
+/* A payment as staff have entered it. It has a transfer or a repayment, or else it repays the
+ * fees of a suit without a decision. */
 struct entered_payment {
     const char                  *record;
     const struct judgment_entry *transfer;
@@ -68,6 +69,12 @@ static enum gz_err list_entered_payments(const struct loan_deadlines *loan, cons
             POOL_APPEND(&out->pool, *out, &p);
     }
     if (account_role_allows(who, ACT_SUIT_AMEND)) {
+        POOL_EACH(m, suit->receipts) {
+            const struct entered_payment p = {m->record, .on = m->on,
+                                              .fen = payment_breakdown_total(m->parts)};
+            if (suit->entries.n == 0 && strcmp(m->way, COSTS_FROM_PAYER) == 0)
+                POOL_APPEND(&out->pool, *out, &p);
+        }
         POOL_EACH(m, suit->receipts) add_repayment_if_typed(&loan->facts, m->record, m->on, out);
         POOL_EACH(m, suit->received_payments)
             add_repayment_if_typed(&loan->facts, m->record, m->on, out);
@@ -145,6 +152,7 @@ static json_t *actions_on_payment_json(const struct entered_payment *p)
     define_correction(&correction, p);
     if (p->transfer != NULL) return json_pack("[o]", action_json(p, &correction, correct));
     ask_for_reason(&reason);
+    if (p->repayment == NULL) return json_pack("[o]", action_json(p, &reason, take_back));
     return json_pack("[o, o]", action_json(p, &correction, correct),
                      action_json(p, &reason, take_back));
 }
@@ -257,6 +265,8 @@ enum gz_err receipt_correction_correct(const struct receipt_entry_context *c,
     struct correction            typed = {0};
     DEFER(form_fini) struct form form = {.body = x->form, .today = c->loan->today, .ctx = &typed};
     TRY(find_named_payment(c, x, &old));
+    if (old.transfer == NULL && old.repayment == NULL)
+        return refuse(x->why, GZ_CONFLICT, "该笔费用不能更正：请撤销后重新登记");
     define_correction(&form, &old);
     TRY(form_finish_and_report_errors(&form, x->why));
     if (typed.now.amount == old.fen && date_to_days(typed.now.on) == date_to_days(old.on) &&
@@ -279,9 +289,10 @@ enum gz_err receipt_correction_take_back(const struct receipt_entry_context *c,
     struct correction                typed = {0};
     DEFER(form_fini) struct form     form = {.body = x->form, .ctx = &typed};
     TRY(find_named_payment(c, x, &old));
-    if (old.repayment == NULL) return refuse(x->why, GZ_MALFORMED, "执行款请用 take_back 撤销");
+    if (old.transfer != NULL) return refuse(x->why, GZ_MALFORMED, "执行款请用 take_back 撤销");
     ask_for_reason(&form);
     TRY(form_finish_and_report_errors(&form, x->why));
+    if (old.repayment == NULL) return revoke_repaid_fee(x, old.record, typed.reason);
     TRY(buf_add_all(&reason, "撤销登记：", typed.reason));
     TRY(buf_add_byte(&reason, 0));
     return store_changed_fields(x, &old, &(struct entered_payment){.on = old.on},

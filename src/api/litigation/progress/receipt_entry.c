@@ -9,6 +9,7 @@
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/party_named_in_record.h"
@@ -53,9 +54,18 @@ static json_t *list_sued_notes(const struct receipt_entry_context *c)
     return numbers;
 }
 
+/* Under a decision, every payment goes to the fees that it awards. */
+static bool takes_repaid_fee(const struct receipt_entry_context *c)
+{
+    const struct loan_history *h = c->loan->history;
+    const struct fee_account *fees = &loan_history_suit_by_reference(h, c->reference)->fees.account;
+    return !suit_has_known_decision(h, c->reference) && (fees->borne > 0 || fees->is_due_unknown);
+}
+
 static void define_form(struct form *form, const struct receipt_entry_context *c)
 {
     static const struct form_field_display_condition by_court = {"payer", {RECEIPT_BY_COURT}};
+    static const struct form_choice ways[] = {{"还款", NULL}, {COSTS_FROM_PAYER, NULL}, {0}};
     static const struct form_choice sameness[] = {{"同一笔", NULL}, {OTHER_MONEY, NULL}, {0}};
     DEFER(json_unref) json_t       *defendants = list_defendants(c), *notes = list_sued_notes(c);
     DEFER(json_unref) json_t       *payers = json_copy(defendants);
@@ -63,9 +73,13 @@ static void define_form(struct form *form, const struct receipt_entry_context *c
     ASK(form, "on", "到账日", .type = TYPED_DAY);
     ASK(form, "amount", "金额", .type = TYPED_MONEY);
     ASK(form, "payer", "付款方", TYPED_CHOICE, .options = payers);
+    if (takes_repaid_fee(c))
+        ASK(form, "way", "款项类型", TYPED_CHOICE, .is_optional = true, .choices = ways,
+            .hint = "未选择时视为还款。被告补偿本行诉讼费用的，不减少欠款。");
     if (json_array_size(notes) > 1)
-        ASK(form, "note_no", "借据编号", TYPED_CHOICE, .is_optional = c->takes_transfers,
-            .options = notes, .hint = c->takes_transfers ? "法院划转的不必选择。" : NULL);
+        ASK(form, "note_no", "借据编号", TYPED_CHOICE,
+            .is_optional = c->takes_transfers || takes_repaid_fee(c), .options = notes,
+            .hint = c->takes_transfers ? "法院划转的不必选择。" : NULL);
     if (c->takes_transfers && json_array_size(defendants) > 1)
         ASK(form, "party", "被执行人", TYPED_CHOICE, .is_optional = true, .options = defendants,
             .when = &by_court);
@@ -268,6 +282,15 @@ static enum gz_err enter_repayment(const struct receipt_entry_context *c, struct
     return c->takes_transfers ? equal_repayment_set_apart(*x, x->record) : GZ_OK;
 }
 
+static enum gz_err enter_money_for_fees(const struct receipt_entry_context *c,
+                                        const struct receipt *r, struct judgment_entry_request *x)
+{
+    if (bytes_equal_c_string(r->payer, RECEIPT_BY_COURT))
+        return refuse(x->why, GZ_MALFORMED, "“付款方”须为被告：法院退还的，请登记“收到退费”");
+    TRY(receipt_entry_check_repayment(c, r, x->why));
+    return enter_repaid_fee(x, r->paid.day, r->paid.amount_fen, r->payer, r->voucher_no);
+}
+
 /* Returns the first balance that counts and is of that day or a later one, or NULL. */
 static const struct judged_balance *find_balance_since(const struct suit_in_history *suit,
                                                        struct date                   day)
@@ -306,11 +329,13 @@ enum gz_err receipt_entry_enter(const struct receipt_entry_context *c,
     TRY(form_finish_and_report_errors(&form, x->why));
     TRY(decode_receipt(&form, &r));
     TRY(receipt_entry_check_number(c, &r, x->why));
-    TRY(bytes_equal_c_string(r.payer, RECEIPT_BY_COURT) ? enter_transfer(c, &form, &r, x)
-                                                        : enter_repayment(c, r, x));
+    const bool is_for_fees = bytes_equal_c_string(answer_to(&form, "way"), COSTS_FROM_PAYER);
+    TRY(is_for_fees                                       ? enter_money_for_fees(c, &r, x)
+        : bytes_equal_c_string(r.payer, RECEIPT_BY_COURT) ? enter_transfer(c, &form, &r, x)
+                                                          : enter_repayment(c, r, x));
     TRY(buf_add_str(says, "已登记回款 "));
     TRY(money_add_grouped(money_of_fen(r.paid.amount_fen), says));
     TRY(buf_add_str(says, " 元。"));
-    TRY(receipt_entry_add_warning(c, &r, says));
+    if (!is_for_fees) TRY(receipt_entry_add_warning(c, &r, says));
     return buf_add(says, buf_bytes(x->why));
 }

@@ -147,7 +147,7 @@ static void fill_court_fee_stage(struct suit_stage_builder *g)
                     iso_date_text_of(row != NULL ? row->last : loan_event_date(paid)).text);
     if (is_unconfirmed)
         set_stage_message(g, "案件已结束，法院未确认收到该款：请向法院核实，并申请退费。");
-    else if (fee.unrefunded_overpayment > 0 && has_refund)
+    else if (fee.account.due_early > 0 && !fee.account.is_appeal_fee_latest && has_refund)
         set_stage_message(g, "本行多缴了诉讼费：请向法院申请退费。");
     if (row == NULL) return;
     json_object_set_new(g->json, "is_last_day", json_true());

@@ -2,6 +2,7 @@
 
 #include "api/litigation/report/suit_report_json.h"
 #include "api/litigation/suit_list_page.h"
+#include "api/table_export.h"
 #include "app/audit_note.h"
 #include "app/form/input_form.h"
 #include "app/litigation/report/enter_court_fee_payment.h"
@@ -12,7 +13,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-enum { FEE_BATCH_MAX = 50, FEE_CREDIT_DAYS = 2 };
+enum { FEE_BATCH_MAX = 50, FEE_CREDIT_DAYS = 2, FEE_ACCOUNTS_MAX = 200 };
 
 static bool has_fee_payment_or_refund_due(const void *ctx, const struct suit_figures *f)
 {
@@ -31,6 +32,7 @@ struct court_fee_row {
     struct date   pay_by;
     /* Set for a notice that staff have entered with its sum. */
     enum fee_kind kind;
+    int64_t       movable; /* what of a refund the bank may claim from the defendants instead */
 };
 /* The three lists on the page of court fees. Each buffer holds a JSON array's elements as text,
  * without the brackets. */
@@ -57,6 +59,8 @@ static enum gz_err add_fee_row(const struct suit_report_entry *s, struct court_f
     TRY(json_add_string(bytes_str(row.extra_field_value), list));
     if (row.kind != FEE_KIND_UNSTATED)
         TRY(buf_add_all(list, ",\"fee_kind\":\"", noticed_fee_label(row.kind), "\""));
+    if (row.movable > 0)
+        TRY(buf_add_all(list, ",\"movable\":\"", format_fen_as_yuan(row.movable).text, "\""));
     if (row.voucher_number != NULL) {
         TRY(buf_add_all(list, ",\"pay_by\":\"", iso_date_text_of(row.pay_by).text,
                         "\",\"voucher\":"));
@@ -117,12 +121,14 @@ static enum gz_err add_refund_row(const struct suit_report_entry *s, struct date
                                   struct court_fee_lists *sheet)
 {
     const struct court_fee_status *fee = &s->figures.fee;
-    const int64_t                  amount =
-        suit_figures_expected_refund(&s->figures, s->figures.values[SUIT_FIGURE_CLAIMED]);
-    if (amount == 0) return GZ_OK;
+    if (fee->refund == 0) return GZ_OK;
     const bool is_late = days_since_1970_or_zero(today) > days_since_1970_or_zero(fee->refund_by);
-    const struct court_fee_row row = {fee->refund_by, is_late, amount, "cause",
-                                      .extra_field_value = refund_wording[fee->cause].api_name};
+    const struct court_fee_row row = {fee->refund_by,
+                                      is_late,
+                                      fee->refund,
+                                      "cause",
+                                      .extra_field_value = refund_wording[fee->cause].api_name,
+                                      .movable = fee->may_be_moved ? fee->account.movable : 0};
     return add_fee_row(s, row, &sheet->refund_rows);
 }
 
@@ -140,6 +146,74 @@ static enum gz_err reply_with_court_fee_lists(const struct court_fee_lists *shee
     reply->status = 200;
     return GZ_OK;
 }
+
+/* --- where each case's fees have gone --------------------------------------------------------- */
+
+static bool has_paid_fees(const void *ctx, const struct suit_figures *f)
+{
+    (void)ctx;
+    return f->fee.account.paid > 0;
+}
+
+static enum gz_err add_parts(const struct fee_account *a, struct buf *out)
+{
+    const struct {
+        const char *name;
+        int64_t     fen;
+    } parts[] = {{"paid", a->paid},
+                 {"borne", a->borne},
+                 {"owed", a->owed},
+                 {"refunded", a->refunded},
+                 {"due", a->due}};
+    for (size_t i = 0; i < COUNT_OF(parts); i++)
+        TRY(buf_add_all(out, i == 0 ? "\"" : ",\"", parts[i].name, "\":\"",
+                        format_fen_as_yuan(parts[i].fen).text, "\""));
+    return GZ_OK;
+}
+
+static enum gz_err add_account_row(const struct suit_report_entry *s, struct buf *out)
+{
+    const struct fee_account *a = &s->figures.fee.account;
+    TRY(buf_add_str(out, "{\"suit\":"));
+    TRY(suit_report_append_row_json(s, out));
+    TRY(buf_add_all(out, ",\"is_due_unknown\":", a->is_due_unknown ? "true," : "false,"));
+    TRY(add_parts(a, out));
+    return buf_add_byte(out, '}');
+}
+
+static enum gz_err get_fee_accounts(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct litigation_pages_context                       *p = ctx;
+    DEFER(suit_report_snapshot_fini) struct suit_report_snapshot suits = {0};
+    struct buf                                                  *out = &call->reply->body;
+    struct fee_account                                           total = {0};
+    (void)answer;
+    TRY(litigation_pages_require_feature_available(p, call));
+    TRY(suit_report_snapshot_read(&(struct suit_report_query){p->board, p->days, &call->permit,
+                                                              date_in_beijing(call->now),
+                                                              has_paid_fees, .ctx = NULL},
+                                  &suits));
+    const size_t rows_max = list_row_limit(call, FEE_ACCOUNTS_MAX);
+    TRY(buf_add_str(out, "{\"accounts\":["));
+    for (size_t i = 0; i < suits.n; i++) {
+        const struct suit_report_entry *s = suits.all[suits.n - 1 - i];
+        total.paid += s->figures.fee.account.paid;
+        total.borne += s->figures.fee.account.borne;
+        total.owed += s->figures.fee.account.owed;
+        total.refunded += s->figures.fee.account.refunded;
+        total.due += s->figures.fee.account.due;
+        if (i >= rows_max) continue;
+        TRY(buf_add_str(out, i == 0 ? "" : ","));
+        TRY(add_account_row(s, out));
+    }
+    TRY(buf_add_all(out, "],\"has_more\":", suits.n > rows_max ? "true" : "false", ",\"total\":{"));
+    TRY(add_parts(&total, out));
+    call->reply->content_type = "application/json";
+    call->reply->status = 200;
+    return buf_add_str(out, "}}");
+}
+
+/* --- the lists of what is open, and their entries --------------------------------------------- */
 
 static enum gz_err get_court_fee_lists(void *ctx, struct page_call *call, json_t **answer)
 {
@@ -225,6 +299,7 @@ static enum gz_err post_fee_refunds(void *ctx, struct page_call *call, json_t **
 
 const struct page_route fees_page_routes[] = {
     {"GET /api/fees", get_court_fee_lists},
+    {"GET /api/fees/accounts", get_fee_accounts},
     {"POST /api/fees/payments", post_fee_payments},
     {"POST /api/fees/refunds", post_fee_refunds},
 };

@@ -8,6 +8,7 @@
 #include "api/ui_action_button.h"
 #include "app/litigation/filing/court_filing_rules.h"
 #include "app/litigation/filing/hand_in_form.h"
+#include "app/litigation/history/loan_history.h"
 #include "app/litigation/motion/motion_workflow_actions.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -339,6 +340,21 @@ static json_t *panel_head_json(const struct next_steps_panel_state *n)
                      "acts", acts);
 }
 
+/* Once the suit is withdrawn, the defendants have no reason left to pay its fees. */
+static enum gz_err name_fees_of_withdrawal(const struct next_steps_panel_state *n, json_t *now)
+{
+    DEFER(loan_history_free) struct loan_history *h = NULL;
+    DEFER(buf_fini) struct buf                    says = {0};
+    struct suit_view                             *v = n->view;
+    if (!n->is_at_court || (v->task.change_reason_bits & CHANGE_SETTLED) == 0) return GZ_OK;
+    TRY(loan_history_build_for_suit(n->l, &v->loaded, NULL, v->today, &h));
+    TRY(buf_add_all(&says, json_member_str(now, "says"), "。"));
+    const size_t before = says.n;
+    TRY(suit_fees_describe_withdrawal(h, loan_history_suit_by_reference(h, v->row.reference),
+                                      &says));
+    return says.n == before ? GZ_OK : json_put(now, "says", json_of_bytes(buf_bytes(&says)));
+}
+
 enum gz_err next_steps_panel_add_to_page(const struct litigation_context *l,
                                          const struct page_call *call, struct suit_view *v,
                                          json_t *page)
@@ -368,5 +384,6 @@ enum gz_err next_steps_panel_add_to_page(const struct litigation_context *l,
         json_object_set_new(now, "may_seal", json_true());
     if (n.screening_today.facts.rows.unpublished > 0)
         json_object_set_new(now, "is_unsigned", json_true());
-    return json_put(page, "now", now);
+    TRY(json_put(page, "now", now));
+    return name_fees_of_withdrawal(&n, now);
 }

@@ -5,6 +5,7 @@
 #include "app/court/desk/decision_draft_docx.h"
 #include "app/court/desk/defendant_liability.h"
 #include "app/court/desk/proposed_operative_part.h"
+#include "app/form/fee_fields.h"
 #include "app/paper_outcome_json.h"
 #include "base/wiped_buf.h"
 
@@ -14,7 +15,7 @@ void paper_check_init(struct paper_check *check, const struct case_with_defendan
 {
     definition.day_base = 360;
     definition.has_contract_rates = true;
-    definition.fee_fields = ancillary_form_fee_fields(definition.document_kind);
+    definition.fee_fields = fee_fields_of_court(definition.document_kind);
     definition.last_fields = ancillary_form_last_fields(definition.document_kind);
     definition.other_hint = "其他栏目没有的判项，请照文书填写，每项一行。";
     /* A court's 调解书 prints a priority only in the words of its other orders. */

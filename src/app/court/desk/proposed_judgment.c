@@ -289,9 +289,9 @@ static void decide_further_fees(struct proposed_judgment               *j,
     if (!j->has_operative_part) return;
     p->sums.fee =
         (int64_t)divide_round_half_up((fen)p->fee_total * p->sums.fee, j->award.award.fee);
-    const int64_t publication_share = (int64_t)divide_round_half_up(
-        (fen)p->publication_fee * j->defendants_court_fee, j->award.award.fee);
-    if (!p->is_fee_paid_to_plaintiff) operative_part_set_fee_to_plaintiff(p, publication_share);
+    if (!p->is_fee_paid_to_plaintiff)
+        operative_part_set_fee_to_plaintiff(
+            p, named_fees_share_of_outlays(p->publication_fee, p->sums.fee));
 }
 
 /* --- deriving the judgment's operative part from the award ------------------------------------ */

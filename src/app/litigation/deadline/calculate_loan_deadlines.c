@@ -373,7 +373,7 @@ enum gz_err deadline_rows_calculate(const struct loan_history *history, struct d
             rows[all.n++] = rows[i];
     earliest_deadlines_revise_rows(history, day, &all);
     needless_freezes_revise_rows(history, day, &all);
-    TRY(fee_refund_deadlines_add(history, day, &all));
+    fee_refund_deadlines_add(history, day, &all);
     TRY(enforcement_deadlines_add(history, day, pool, &all));
     POOL_EACH(row, all) silence_if_already_applied(history, row);
     POOL_EACH(row, all) mark_pending_waiver_or_court_inquiry(history, day, row);

@@ -28,7 +28,7 @@ struct deadline {
     bool        is_earliest; /* `last` is only the earliest possible day (earliest_deadlines.h) */
     /* The bank has sent the whole court fee, but the court has not confirmed it. */
     bool        is_paid;
-    bool        is_overpaid;      /* the refund covers only an overpayment by the bank */
+    bool        is_early_refund;  /* the refund is only of an overpayment or an appeal's fee */
     bool        waits_for_review; /* a request to waive this right awaits review */
 };
 extern const struct deadline deadline_blank;

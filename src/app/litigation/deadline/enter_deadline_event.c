@@ -363,6 +363,7 @@ static enum gz_err check_event(struct deadline_action_request *x, enum loan_even
     TRY(entered_appeal_paper_check(x, old, &event));
     TRY(check_event_is_not_duplicate(x, history, old, &event));
     TRY(repeated_fee_ask(x, old, &event));
+    TRY(entered_fee_ask_about_sum(x, old, &event));
     TRY(require_scan_or_reason(x, form, old));
     TRY(check_attached_decision(x, &event));
     TRY(check_deadlines_calculable(x, history, &event));
@@ -745,11 +746,14 @@ enum gz_err request_waiver_of_right(struct deadline_action_request *x)
     const char *obstacle =
         why_right_cannot_be_waived(x->deadlines->history, row, x->deadlines->today);
     if (obstacle != NULL) return refuse(x->why, GZ_CONFLICT, obstacle);
+    const bool is_move = manual_entry_fee_sum(x->entry).fen > 0;
+    if (is_move) TRY(entered_fee_check_move(x, row));
     TRY(require_reason_in_entry(x));
     return record_staff_action_on_deadline(
-        x, (struct deadline_action_to_store){.audit_action = "suit_waiver_asked",
-                                             .title = manual_entry_form_of_event("waived")->title,
-                                             .next_waiver_state = WAIVER_PENDING});
+        x, (struct deadline_action_to_store){
+               .audit_action = "suit_waiver_asked",
+               .title = is_move ? FEE_MOVE_TITLE : manual_entry_form_of_event("waived")->title,
+               .next_waiver_state = WAIVER_PENDING});
 }
 
 /* --- correcting which party a record concerns ------------------------------------------------- */

@@ -3,9 +3,11 @@
 #include <string.h>
 
 #include "app/litigation/deadline/entered_case_number.h"
+#include "app/litigation/history/case_identity.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/refusal.h"
 #include "litigation/court_fee.h"
+#include "litigation/judged/delivered_paper.h"
 
 static enum gz_err check_fee_overpayment_entry(const struct deadline_action_request *x,
                                                const struct manual_entry            *old,
@@ -145,15 +147,10 @@ static enum gz_err check_notice_is_new(const struct new_notice *n)
     return entered_case_number_visit_joined(x, n->suit, check_other_loan_lacks_notice, n);
 }
 
-int64_t entered_fee_claim_of_suit(const struct suit_in_history *suit)
-{
-    return suit->is_entered ? money_fen(suit->totals.claimed.sum) : suit->fee_noticed.claimed;
-}
-
 /* A court's list has the claim beside the fee, and the wrong column is soon taken. */
 static bool is_claim_in_place_of_fee(const struct new_notice *n)
 {
-    const int64_t claimed = entered_fee_claim_of_suit(n->suit);
+    const int64_t claimed = noticed_fees_claim_of_suit(n->suit);
     return n->sum.fen == claimed && claimed > 0 &&
            claimed > (int64_t)court_fee_for_claim_amount(claimed).full_fee;
 }
@@ -251,4 +248,44 @@ enum gz_err entered_fee_check(const struct deadline_action_request *x,
     if (sum.kind == FEE_KIND_FIRST_INSTANCE && money_fen(suit->fee.sum) > 0)
         return refuse(x->why, GZ_CONFLICT, "一审受理费以法院通知的金额为准：请将种类和金额留空");
     return event->kind == EVENT_FEE_DUE ? GZ_OK : check_money_is_new(x, old, event, sum);
+}
+
+/* --- sums that need a second look ------------------------------------------------------------- */
+
+/* One loan's claim says nothing of the fee for a case with several. */
+enum gz_err entered_fee_ask_about_sum(const struct deadline_action_request *x,
+                                      const struct manual_entry            *old,
+                                      const struct loan_event              *event)
+{
+    const struct entered_fee_sum  sum = manual_entry_fee_sum(x->entry);
+    const struct suit_in_history *suit = loan_history_suit_by_reference(
+        x->deadlines->history, loan_event_text_as_c_string(event->suit));
+    const int64_t claimed = case_identity_is_shared(suit) ? 0 : noticed_fees_claim_of_suit(suit);
+    const int64_t maximum = fee_account_lawful_maximum(sum.kind, claimed);
+    const bool    was_asked =
+        (old != NULL && old->sum.kind == sum.kind && old->sum.fen == sum.fen) ||
+        (event->kind == EVENT_FEE_PAID && noticed_fees_have_open(&suit->fee_noticed, sum.kind));
+    if (maximum == 0 || sum.fen <= maximum + FEE_ROUNDING_FEN || was_asked ||
+        json_object_get(x->entry, FEE_REASON_KEY) != NULL)
+        return GZ_OK;
+    TRY(buf_add_all(x->why, "“金额（元）”超过", noticed_fee_label(sum.kind), "的法定上限 "));
+    TRY(money_add_grouped(money_of_fen(maximum), x->why));
+    return refuse(x->why, GZ_CONFLICT,
+                  " 元：请核对种类和金额；确属无误的，请经办人在本案登记，并填写“" FEE_REASON_LABEL
+                  "”");
+}
+
+enum gz_err entered_fee_check_move(const struct deadline_action_request *x,
+                                   const struct deadline                *row)
+{
+    const int64_t movable =
+        loan_history_suit_by_reference(x->deadlines->history, row->suit)->fees.account.movable;
+    if (row->code != LAST_DAY_REFUND || row->is_early_refund || movable == 0)
+        return refuse(x->why, GZ_CONFLICT,
+                      "本案没有可以" FEE_MOVE_TITLE "的诉讼费：须为生效文书判令被告负担、"
+                      "法院尚未退还的，请核对判项");
+    if (manual_entry_fee_sum(x->entry).fen <= movable) return GZ_OK;
+    TRY(buf_add_str(x->why, "“金额（元）”多于被告负担而法院未退的 "));
+    TRY(money_add_grouped(money_of_fen(movable), x->why));
+    return refuse(x->why, GZ_MALFORMED, " 元：请对照文书核对");
 }

@@ -2,8 +2,6 @@
 #pragma once
 #include "app/litigation/deadline/enter_deadline_event.h"
 
-/* The fen for which the suit was filed, or 0 if they are unknown. */
-int64_t     entered_fee_claim_of_suit(const struct suit_in_history *suit);
 /* Checks any notice, with or without a sum. Its arguments are those of entered_fee_check. */
 enum gz_err entered_fee_check_notice(const struct deadline_action_request *x,
                                      const struct manual_entry            *old,
@@ -14,3 +12,10 @@ bool        entered_fee_has_sum(const json_t *entry, enum loan_event_kind kind);
 /* Checks such an entry. `old` is the entry that it corrects, or NULL. A refusal has x->why. */
 enum gz_err entered_fee_check(const struct deadline_action_request *x,
                               const struct manual_entry *old, const struct loan_event *event);
+/* Refuses a fee above its lawful maximum, unless the entry gives a reason. */
+enum gz_err entered_fee_ask_about_sum(const struct deadline_action_request *x,
+                                      const struct manual_entry            *old,
+                                      const struct loan_event              *event);
+/* Checks a request to claim x->entry's sum from the defendants, in place of the refund `row`. */
+enum gz_err entered_fee_check_move(const struct deadline_action_request *x,
+                                   const struct deadline                *row);

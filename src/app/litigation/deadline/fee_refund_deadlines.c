@@ -3,35 +3,10 @@
 #include <string.h>
 
 #include "app/litigation/history/suit_progress.h"
-#include "base/wiped_buf.h"
 
 static const struct deadline_wording overpaid_wording = {
     "refund", "多缴诉讼费的退费期限", .required_action = "申请退还多缴的诉讼费，提交收款账户",
     .consequence = "催促法院退费", .legal_source = "交纳办法16, 21, 53（参照）"};
-
-static struct date later_date(struct date a, struct date b)
-{
-    return days_since_1970_or_zero(a) > days_since_1970_or_zero(b) ? a : b;
-}
-
-/* Finds the day on which the suit ended or its judgment became final. *out has the year 0 while the
- * suit is pending. */
-static enum gz_err find_suit_end_date(const struct loan_history *h, const char *suit,
-                                      struct date day, struct date *out)
-{
-    DEFER(wiped_buf_fini) struct buf memory = {0};
-    struct judgment_effective_dates  force;
-    *out = loan_event_date(suit_event_ending_without_judgment(h, suit));
-    if (out->year != 0 ||
-        suit_last_event_of_kinds(h, suit, ON(DECISION_SERVED) | ON(FINAL_SERVED) | ON(EFFECTIVE)) ==
-            NULL)
-        return GZ_OK;
-    TRY(judgment_effective_dates_of(&(struct deadline_query){day, &h->events, NULL, suit}, &memory,
-                                    &force));
-    if (days_since_1970_or_zero(force.effective_on) <= days_since_1970_or_zero(day))
-        *out = force.effective_on;
-    return GZ_OK;
-}
 
 static struct deadline make_refund_deadline(const char *suit, struct date from, struct date day)
 {
@@ -62,49 +37,43 @@ static bool add_pending_refund_deadline(const struct loan_history *h, struct dea
     return deadline_rows_insert(h, row, rows);
 }
 
-/* Adds the deadline for refunding an overpaid court fee. The court does not report when the
- * overpayment arose, so the period counts from the payment, or else from the suit's acceptance. */
-static void add_overpayment_refund_deadline(const struct loan_history    *h,
-                                            const struct suit_in_history *suit, struct date paid_on,
-                                            struct date day, struct deadline_rows *rows)
+/* An overpayment or an appeal's fee is due whether or not the suit has ended. */
+static void add_early_refund_deadline(const struct loan_history    *h,
+                                      const struct suit_in_history *suit, struct date day,
+                                      struct deadline_rows *rows)
 {
-    const struct date accepted_on =
-        loan_event_date(suit_last_event_of_kinds(h, suit->reference, ON(FILED) | ON(ACCEPTED)));
-    const struct date from = later_date(paid_on, suit->fee_entered.extra_on);
-    if (from.year == 0 && accepted_on.year == 0) return;
+    const struct fee_account *account = &suit->fees.account;
+    if (account->due_early == 0 || account->due_early_since == 0) return;
     struct deadline row =
-        make_refund_deadline(suit->reference, from.year != 0 ? from : accepted_on, day);
-    row.wording = &overpaid_wording;
-    row.is_overpaid = true;
+        make_refund_deadline(suit->reference, date_of_days(account->due_early_since), day);
+    if (!account->is_appeal_fee_latest) row.wording = &overpaid_wording;
+    row.is_early_refund = true;
     (void)add_pending_refund_deadline(h, row, day, rows);
 }
 
-static enum gz_err update_suit_refund_deadline(const struct loan_history    *h,
-                                               const struct suit_in_history *suit, struct date day,
-                                               struct deadline_rows *rows)
+static void update_suit_refund_deadline(const struct loan_history    *h,
+                                        const struct suit_in_history *suit, struct date day,
+                                        struct deadline_rows *rows)
 {
-    const struct paid_court_fee paid = paid_court_fee_of_suit(h, suit);
-    struct date                 closed_on;
-    if (!paid.is_paid) return GZ_OK;
-    TRY(find_suit_end_date(h, suit->reference, day, &closed_on));
+    const struct suit_fees *fees = &suit->fees;
+    const bool              has_ended =
+        date_is_known(fees->ended_on) && date_to_days(fees->ended_on) <= date_to_days(day);
+    const bool may_be_due = fees->account.due > 0 || paid_court_fee_of_suit(h, suit).is_paid;
+    const bool is_awaited = has_ended && may_be_due && !fees->account.is_refund_done;
     const struct deadline *counted = deadline_rows_find(rows, LAST_DAY_REFUND, suit->reference);
-    if (counted != NULL && closed_on.year != 0) return GZ_OK;
+    if (counted != NULL && is_awaited) return;
     if (counted != NULL) {
         const size_t at = (size_t)(counted - rows->all);
         memmove(&rows->all[at], &rows->all[at + 1], (--rows->n - at) * sizeof *counted);
     }
-    const struct date from = later_date(closed_on, paid.first_paid_on);
-    if (closed_on.year != 0 &&
-        add_pending_refund_deadline(h, make_refund_deadline(suit->reference, from, day), day, rows))
-        return GZ_OK;
-    if (paid.unrefunded > 0)
-        add_overpayment_refund_deadline(h, suit, paid.first_paid_on, day, rows);
-    return GZ_OK;
+    if (!is_awaited ||
+        !add_pending_refund_deadline(h, make_refund_deadline(suit->reference, fees->ended_on, day),
+                                     day, rows))
+        add_early_refund_deadline(h, suit, day, rows);
 }
 
-enum gz_err fee_refund_deadlines_add(const struct loan_history *history, struct date day,
-                                     struct deadline_rows *rows)
+void fee_refund_deadlines_add(const struct loan_history *history, struct date day,
+                              struct deadline_rows *rows)
 {
-    POOL_EACH(suit, history->suits) TRY(update_suit_refund_deadline(history, suit, day, rows));
-    return GZ_OK;
+    POOL_EACH(suit, history->suits) update_suit_refund_deadline(history, suit, day, rows);
 }

@@ -5,19 +5,13 @@
 void claim_beside_paper_init(struct claim_beside_paper *c, const struct filed_claim *asked,
                              enum decision_document_kind kind, struct memory_pool *pool)
 {
-    static const struct form_field fees[] = {
-        {"fee", "被告向本行支付的诉讼费", TYPED_MONEY, .may_be_zero = true,
-         .hint = "文书未写明向本行支付的，请填 0，本行预交的部分由法院退还。"},
-        {"own_fee", "本行负担的诉讼费", TYPED_MONEY, .may_be_zero = true, .is_optional = true,
-         .hint = "用于估算法院应退还的金额。"},
-        {0}};
     const bool is_known = !asked->lacks_complaint && !asked->has_unread_amendment;
     *c = (struct claim_beside_paper){.asked = asked, .pool = pool};
     c->definition =
         (struct operative_part_form){kind,
                                      .day_base = asked->days_per_year,
                                      .has_contract_rates = asked->has_rates,
-                                     .fee_fields = fees,
+                                     .fee_fields = fee_fields_of_bank,
                                      .other_hint = "将原文写入执行申请书，不参与欠款的计算。",
                                      .collateral = asked->collateral};
     POOL_EACH(sued, asked->liable) {

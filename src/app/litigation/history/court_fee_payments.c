@@ -80,29 +80,24 @@ static bool was_summoned_since_payment(const struct loan_history *h, const char 
            summoned > loan_event_days_since_1970(notice);
 }
 
-static void apply_fee_overpayment(const struct loan_history              *h,
-                                  const struct entered_court_fee_payment *p,
-                                  struct suit_in_history                 *suit)
+static void add_overpayment(struct loan_history *h, struct suit_in_history *suit, struct date on,
+                            int64_t amount)
 {
-    suit->fee_entered.extra += money_fen(p->overpayment);
-    suit->fee_entered.extra_on = p->on;
-    if (days_since_1970_or_zero(p->on) >
-        loan_event_days_since_1970(suit_last_event_of_kinds(h, suit->reference, ON(REFUNDED))))
-        suit->fee_entered.extra_open += money_fen(p->overpayment);
+    const struct dated_sum overpaid = {days_since_1970_or_zero(on), amount};
+    POOL_APPEND(&h->pool, suit->fee_entered.overpayments, &overpaid);
 }
 
 /* The court's API confirms only the fee for the first instance. Other fees, such as for an appeal,
  * are demanded on paper, and count as confirmed once an officer enters the court's receipt. */
-bool fee_payment_apply_to_suit(const struct loan_history              *h,
-                               const struct entered_court_fee_payment *p,
-                               struct suit_in_history                 *suit)
+bool fee_payment_apply_to_suit(struct loan_history *h, const struct entered_court_fee_payment *p,
+                               struct suit_in_history *suit)
 {
     const struct court_fee_notice notice = find_fee_notice(h, suit->reference, p->on);
     const int64_t asked = money_fen(suit->fee.sum), credited = money_fen(suit->fee_credited.sum);
     const int64_t then = p->fee_charged.is_known ? money_fen(p->fee_charged.sum) : asked;
     struct unconfirmed_fee_payment *sent = &suit->fee_sent;
     if (money_fen(p->overpayment) != 0) {
-        apply_fee_overpayment(h, p, suit);
+        add_overpayment(h, suit, p->on, money_fen(p->overpayment));
         return false;
     }
     if (then > suit->fee_entered.amount) suit->fee_entered.amount = then;
@@ -140,15 +135,14 @@ bool fee_payment_apply_to_notices(struct loan_history *h, struct entered_fee_sum
     const struct dated_sum payment = {days_since_1970_or_zero(on), paid.fen};
     const int64_t          excess = noticed_fees_pay(noticed, paid.kind, paid.fen);
     if (paid.kind != FEE_KIND_FIRST_INSTANCE) {
-        POOL_APPEND(&h->pool, suit->fee_entered.other_fees, &payment);
+        const struct fee_payment other = {paid.kind, payment.day, paid.fen};
+        POOL_APPEND(&h->pool, suit->fee_entered.other_fees, &other);
         return false;
     }
     POOL_APPEND(&h->pool, suit->fee_entered.payments, &payment);
     suit->fee_entered.amount += paid.fen - excess;
     if (noticed->first_paid_on.year == 0) noticed->first_paid_on = on;
-    if (excess > 0)
-        apply_fee_overpayment(
-            h, &(struct entered_court_fee_payment){on, .overpayment = money_of_fen(excess)}, suit);
+    if (excess > 0) add_overpayment(h, suit, on, excess);
     /* The event would end the deadline of any other notice too. */
     return !noticed_fees_have_open(noticed, paid.kind) &&
            !noticed_fees_have_other_open(h, suit->reference);
@@ -170,7 +164,13 @@ void fee_notice_apply_to_suit(struct suit_in_history *suit)
     suit->fee_sent.is_whole = false;
 }
 
-/* A complete refund counts as returning every overpayment made up to its date. */
+int64_t fee_payment_sum_entered(const struct staff_entered_fee_payments *entered)
+{
+    int64_t sum = entered->amount;
+    POOL_EACH(one, entered->overpayments) sum += one->amount;
+    return sum;
+}
+
 struct paid_court_fee paid_court_fee_of_suit(const struct loan_history    *h,
                                              const struct suit_in_history *suit)
 {
@@ -183,18 +183,17 @@ struct paid_court_fee paid_court_fee_of_suit(const struct loan_history    *h,
     const int64_t asked = money_fen(suit->fee.sum), credited = money_fen(suit->fee_credited.sum);
     const int64_t confirmed = first != NULL || credited > asked ? asked : credited;
     const int64_t once = entered->amount > confirmed ? entered->amount : confirmed;
-    const int64_t total = credited > once + entered->extra ? credited : once + entered->extra;
+    const int64_t sent = once + fee_payment_sum_entered(entered) - entered->amount;
+    const int64_t total = credited > sent ? credited : sent;
     const int64_t due = suit->fee.is_known && once > asked ? asked : once;
     const struct date noticed = suit->fee_noticed.first_paid_on;
     const struct date on = first != NULL       ? first->on
                            : noticed.year != 0 ? noticed
                                                : suit->fee_sent.on;
-    const bool has_refund = suit_last_event_of_kinds(h, suit->reference, ON(REFUNDED)) != NULL;
     return (struct paid_court_fee){.is_paid = on.year != 0 || total > 0,
                                    .first_paid_on = on,
                                    .toward_fee = due,
-                                   .overpaid = total - due,
-                                   .unrefunded = has_refund ? entered->extra_open : total - due};
+                                   .overpaid = total - due};
 }
 
 struct unconfirmed_fee_description unconfirmed_fee_describe(

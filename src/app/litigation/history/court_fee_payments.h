@@ -24,16 +24,13 @@ struct unconfirmed_fee_payment {
 struct staff_entered_fee_payments {
     /* The court fee that the bank has paid, in fen. If the court changed the fee, this is the
      * highest fee paid. */
-    int64_t           amount;
-    /* The amount overpaid by mistake: in total (`extra`), and since the last refund
-     * (`extra_open`). */
-    int64_t           extra, extra_open;
-    struct date       extra_on; /* the day of the last overpayment */
+    int64_t             amount;
+    struct dated_sums   overpayments; /* what was paid by mistake */
     /* For each entered payment, its day and the amount by which it raised the total paid. */
-    struct dated_sums payments;
-    struct dated_sums other_fees;    /* paid for an appeal, a freeze and the like */
-    struct dated_sums refunds;       /* an amount of 0 is unknown */
-    int64_t           refunded_part; /* what has arrived of the refund that is still open */
+    struct dated_sums   payments;
+    struct fee_payments other_fees; /* paid for an appeal, a freeze and the like */
+    struct dated_sums   refunds;    /* an amount of 0 is unknown */
+    struct dated_sums   moves;      /* 改向被告追索, once a reviewer has agreed */
 };
 
 #define FEE_REFUND_IN_PART "尚有余款待退"
@@ -61,9 +58,8 @@ struct entered_court_fee_payment {
  * satisfies the fee's deadline; the caller must then add it as an event. Otherwise it may be stored
  * in suit->fee_sent as unconfirmed. Call this in date order, when the history lacks only the later
  * fee notices and payments that staff have entered. */
-bool fee_payment_apply_to_suit(const struct loan_history              *h,
-                               const struct entered_court_fee_payment *p,
-                               struct suit_in_history                 *suit);
+bool fee_payment_apply_to_suit(struct loan_history *h, const struct entered_court_fee_payment *p,
+                               struct suit_in_history *suit);
 /* Applies a payment to the open notices of its kind in suit->fee_noticed. Returns true if the
  * first instance has its whole fee now; the caller must then add the payment as an event. */
 bool fee_payment_apply_to_notices(struct loan_history *h, struct entered_fee_sum paid,
@@ -81,8 +77,9 @@ struct paid_court_fee {
     bool        is_paid;       /* something was paid, though the day and amount may be unknown */
     struct date first_paid_on; /* the day of the first payment; absent if unknown */
     int64_t     toward_fee, overpaid; /* the fen paid towards the fee, and the fen paid beyond it */
-    int64_t     unrefunded;           /* the part of the overpayment that is not refunded yet */
 };
+/* Returns the fen that staff have entered for the first instance, with their overpayments. */
+int64_t               fee_payment_sum_entered(const struct staff_entered_fee_payments *entered);
 struct paid_court_fee paid_court_fee_of_suit(const struct loan_history    *h,
                                              const struct suit_in_history *suit);
 

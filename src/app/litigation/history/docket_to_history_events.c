@@ -155,6 +155,7 @@ enum gz_err docket_events_add_for_suit(const struct suit_as_filed               
     suit->fee_credited = c.fee_paid;
     suit->payment_code = pool_copy_string(&history->pool, bytes_str(status->fee.payment_code));
     suit->costs = money_fen(on_file->costs);
+    suit->fee_noticed.claimed = money_fen(on_file->claimed);
     POOL_EACH(asset, suit->course.frozen_assets)
         POOL_APPEND(&history->pool, history->things, asset);
     return loan_history_check_out_of_memory(history);

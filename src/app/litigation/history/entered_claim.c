@@ -63,16 +63,20 @@ static bool is_paid_since_import(const struct loan_history *h, const struct suit
     return false;
 }
 
-static void add_check_of_payoff(struct loan_history *h, const struct suit_in_history *suit)
+static enum gz_err add_check_of_payoff(struct loan_history *h, const struct suit_in_history *suit)
 {
-    struct date since = suit->judged.balance->entry->on;
+    DEFER(buf_fini) struct buf says = {0};
+    struct date                since = suit->judged.balance->entry->on;
     POOL_EACH(paid, suit->received_payments) since = date_later(since, paid->on);
-    const char *says = shared_case_of_suit(h, suit->reference) == NULL
-                           ? "欠款已还清，请撤回起诉。"
-                           : "该笔贷款已还清：本案各笔均已还清的，请撤回起诉；否则请告知法院。";
+    const char *advice = shared_case_of_suit(h, suit->reference) == NULL
+                             ? "欠款已还清，请撤回起诉。"
+                             : "该笔贷款已还清：本案各笔均已还清的，请撤回起诉；否则请告知法院。";
+    TRY(buf_add_str(&says, advice));
+    TRY(suit_fees_describe_withdrawal(h, suit, &says));
     discrepancy_add_to_history(
         h, (struct discrepancy_to_verify){CHECK_CLAIM_PAID, suit->reference, "", .since = since},
-        bytes_str(says));
+        buf_bytes(&says));
+    return GZ_OK;
 }
 
 static enum gz_err append_balance(const struct judged_balance *b, struct buf *out)
@@ -108,8 +112,7 @@ enum gz_err entered_claim_check_all(struct loan_history *h)
 {
     POOL_EACH(suit, h->suits) {
         if (!is_pending_on_balances(h, suit)) continue;
-        if (is_paid_since_import(h, suit)) add_check_of_payoff(h, suit);
-        else TRY(check_for_fall(h, suit));
+        TRY(is_paid_since_import(h, suit) ? add_check_of_payoff(h, suit) : check_for_fall(h, suit));
     }
     return GZ_OK;
 }

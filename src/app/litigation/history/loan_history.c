@@ -418,6 +418,7 @@ static enum gz_err run_history_pass(const struct history_sources  *s,
     loan_history_mark_demands_not_proved_served(h);
     TRY(void_entries_load_judgments(f, &appeals, h));
     TRY(other_borrower_add_to_history(f, h));
+    suit_totals_add_claims(f, h);
     TRY(judgments_add_to_history(l, f, a, h));
     TRY(recalculate_remainder(f, *q, h));
     TRY(agreed_plan_add_to_history(l, f, a, h));
@@ -425,6 +426,7 @@ static enum gz_err run_history_pass(const struct history_sources  *s,
     TRY(add_recovered_payments_to_history(f, q, a, h));
     POOL_EACH(suit, h->suits) upgrade_mark_keep_splits(suit);
     suit_totals_add_to_history(f, h);
+    suit_fees_settle_undecided(h);
     unknown_cash_add_to_history(f, a, suit_settings_payments_since(l->settings), h);
     TRY(enforcement_agreement_follow(h));
     TRY(enforcement_measure_expect_money(h));

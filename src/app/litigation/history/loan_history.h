@@ -2,14 +2,13 @@
  * are calculated from it. Unknown texts are "", never NULL. A date in the year 0 is absent. */
 #pragma once
 #include "app/litigation/history/agreed_repayment_plan.h"
-#include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/docket_date_conflicts.h"
 #include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/history/history_item_keys.h"
 #include "app/litigation/history/loan_party_lookup.h"
 #include "app/litigation/history/note_in_history.h"
 #include "app/litigation/history/discrepancies_to_verify.h"
-#include "app/litigation/history/suit_recovered_payment.h"
+#include "app/litigation/history/suit_fees.h"
 #include "app/litigation/history/suit_totals.h"
 #include "app/litigation/history/upgrade_mark.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
@@ -23,6 +22,7 @@ struct suit_in_history {
     struct unconfirmed_fee_payment    fee_sent;
     struct staff_entered_fee_payments fee_entered;
     struct noticed_fees               fee_noticed;
+    struct suit_fees                  fees; /* settled again whenever a cached history is read */
     struct suit_recovered_payments    receipts;
     struct suit_totals                totals;
     int64_t costs; /* costs claimed in the complaint (实现债权的费用), in fen */

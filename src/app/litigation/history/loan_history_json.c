@@ -106,17 +106,15 @@ static const struct json_field_to_member_mapping suit_members[] = {
     OWN(suit_in_history, fee_sent.covered, NUMBER), OWN(suit_in_history, fee_sent.on, DATE),
     OWN(suit_in_history, fee_sent.voucher, TEXT), OWN(suit_in_history, fee_sent.amount, NUMBER),
     OWN(suit_in_history, fee_sent.is_whole, FLAG), OWN(suit_in_history, fee_entered.amount, NUMBER),
-    OWN(suit_in_history, fee_entered.extra, NUMBER),
     OWN(suit_in_history, remainder.principal, NUMBER),
     OWN(suit_in_history, remainder.next_amount, NUMBER),
     OWN(suit_in_history, remainder.next_due, DATE),
     OWN(suit_in_history, remainder.overdue_since, DATE),
-    OWN(suit_in_history, fee_entered.extra_open, NUMBER),
+    OWN(suit_in_history, fee_noticed.claimed, NUMBER),
     OWN(suit_in_history, fee_noticed.other, SMALL),
     OWN(suit_in_history, fee_noticed.other_code, TEXT),
     OWN(suit_in_history, fee_noticed.first_paid_on, DATE),
-    OWN(suit_in_history, fee_entered.refunded_part, NUMBER),
-    OWN(suit_in_history, fee_entered.extra_on, DATE), OWN(suit_in_history, fee_credited, SUM), {0}};
+    OWN(suit_in_history, fee_credited, SUM), {0}};
 static const struct json_field_to_member_mapping receipt_members[] = {
     OWN(suit_recovered_payment, on, DATE), PART(principal), PART(interest), PART(costs),
     PART(excess), PART(unsplit), OWN(suit_recovered_payment, is_judged, FLAG),
@@ -126,6 +124,9 @@ static const struct json_field_to_member_mapping receipt_members[] = {
     OWN(suit_recovered_payment, is_before_import, FLAG), {0}};
 static const struct json_field_to_member_mapping payment_members[] = {
     OWN(dated_sum, day, SMALL), OWN(dated_sum, amount, NUMBER), {0}};
+static const struct json_field_to_member_mapping fee_members[] = {
+    OWN(fee_payment, kind, SMALL), OWN(fee_payment, day, SMALL), OWN(fee_payment, amount, NUMBER),
+    {0}};
 static const struct json_field_to_member_mapping notice_members[] = {
     OWN(noticed_fee, kind, SMALL), OWN(noticed_fee, on, DATE), OWN(noticed_fee, until, DATE),
     OWN(noticed_fee, asked, NUMBER), OWN(noticed_fee, rest, NUMBER),
@@ -224,7 +225,9 @@ static json_t *encode_suit(const struct suit_in_history *s)
     int                       failed = 0;
     ENCODE_LIST(s, receipts, receipt_members, json, failed);
     ENCODE_LIST(&s->fee_entered, payments, payment_members, json, failed);
-    ENCODE_LIST(&s->fee_entered, other_fees, payment_members, json, failed);
+    ENCODE_LIST(&s->fee_entered, overpayments, payment_members, json, failed);
+    ENCODE_LIST(&s->fee_entered, other_fees, fee_members, json, failed);
+    ENCODE_LIST(&s->fee_entered, moves, payment_members, json, failed);
     ENCODE_LIST(&s->fee_entered, refunds, payment_members, json, failed);
     ENCODE_LIST(&s->fee_noticed, notices, notice_members, json, failed);
     ENCODE_LIST(&s->judged.ledger, bookings_out, payment_members, json, failed);
@@ -358,7 +361,9 @@ static void decode_cached_suit(const json_t *cached, struct loan_history *h,
         suit->course.appeal_result = RESULT_DATA;
     DECODE_LIST(h, suit, receipts, receipt_members, cached);
     DECODE_LIST(h, &suit->fee_entered, payments, payment_members, cached);
-    DECODE_LIST(h, &suit->fee_entered, other_fees, payment_members, cached);
+    DECODE_LIST(h, &suit->fee_entered, overpayments, payment_members, cached);
+    DECODE_LIST(h, &suit->fee_entered, other_fees, fee_members, cached);
+    DECODE_LIST(h, &suit->fee_entered, moves, payment_members, cached);
     DECODE_LIST(h, &suit->fee_entered, refunds, payment_members, cached);
     DECODE_LIST(h, &suit->fee_noticed, notices, notice_members, cached);
     DECODE_LIST(h, &suit->judged.ledger, bookings_out, payment_members, cached);
@@ -395,6 +400,7 @@ enum gz_err loan_history_decode(const json_t *json, struct loan_history **out)
         if (suit == NULL) return GZ_MEMORY;
         decode_cached_suit(cached, h, suit);
     }
+    suit_fees_settle_undecided(h);
     TRY(loan_history_check_out_of_memory(h));
     *out = h;
     h = NULL;

@@ -42,7 +42,7 @@ const struct manual_entry_form entered_forms[] = {
     {"refused", "裁定不予受理", "on=收到裁定日 suit", NULL, false},
     {"fee_due", "收到缴费通知",
      "on=收到日 suit until?=缴费期限 fee_kind? sum? payment_code? fee_reason?", NULL, false},
-    {"fee_paid", "已缴纳诉讼费", "on=缴费日 suit extra? fee_kind? sum?", NULL, false},
+    {"fee_paid", "已缴纳诉讼费", "on=缴费日 suit extra? fee_kind? sum? fee_reason?", NULL, false},
     {"served", "起诉状送达被告", "on=送达日 suit party served_by",
      "选公告的，系统加上 30 日（在内地没有住所的 60 日），期满才算送达。", false},
     {"abroad", "被告在内地没有住所", "on=得知日 suit party",
@@ -86,7 +86,7 @@ const struct manual_entry_form entered_forms[] = {
     {"enforcement_ended", "执行结束", "on=结束日 suit how", NULL, true},
 };
 static const struct manual_entry_form row_forms[] = {
-    {"waived", "放弃办理", "on code note? party?* suit? thing?", NULL, false},
+    {"waived", "放弃办理", "on code note? party?* suit? thing? sum?", NULL, false},
     {"asked", "已询问法院", "on code suit? until=下次询问日", NULL, false},
 };
 /* The forms for selling or writing off a loan. Each form's title is also the `status` of the

@@ -238,10 +238,15 @@ static bool apply_refund_entry(const struct manual_entry *e, struct loan_history
     const struct dated_sum  refund = {days_since_1970_or_zero(e->on), e->sum.fen};
     if (suit == NULL) return false;
     POOL_APPEND(&history->pool, suit->fee_entered.refunds, &refund);
-    if (e->sum.is_part && refund.day > loan_event_days_since_1970(suit_last_event_of_kinds(
-                                           history, e->suit, ON(REFUNDED))))
-        suit->fee_entered.refunded_part += refund.amount;
     return !e->sum.is_part;
+}
+
+/* A move leaves the rest of the refund due, so it ends no deadline. */
+static void apply_fee_move(const struct manual_entry *e, struct loan_history *history)
+{
+    struct suit_in_history *suit = loan_history_get_or_add_suit(history, e->suit);
+    const struct dated_sum  move = {days_since_1970_or_zero(e->on), e->sum.fen};
+    if (suit != NULL) POOL_APPEND(&history->pool, suit->fee_entered.moves, &move);
 }
 
 static bool is_notice_with_sum(const struct manual_entry *e)
@@ -281,12 +286,12 @@ static bool apply_fee_entry(const struct manual_entry *e, const struct loan_even
         insert_event_if_any(&history->events, noticed_fees_release(history, suit));
     const char *voucher = pool_copy_string(&history->pool, bytes_str(e->voucher));
     struct staff_entered_fee_payments *fee = &suit->fee_entered;
-    const int64_t                      before = fee->amount + fee->extra;
+    const int64_t                      before = fee_payment_sum_entered(fee);
     struct optional_amount             charged = e->court_fee_charged;
     if (e->sum.kind == FEE_KIND_FIRST_INSTANCE)
         charged = (struct optional_amount){true, money_of_fen(fee->amount + e->sum.fen)};
     if (e->sum.kind > FEE_KIND_FIRST_INSTANCE) {
-        const struct dated_sum other = {days_since_1970_or_zero(e->on), e->sum.fen};
+        const struct fee_payment other = {e->sum.kind, days_since_1970_or_zero(e->on), e->sum.fen};
         POOL_APPEND(&history->pool, fee->other_fees, &other);
         /* Accounting enters a voucher for the very notice that its sheet lists. */
         const bool is_from_sheet = voucher[0] != 0 && !e->court_fee_charged.is_known;
@@ -299,7 +304,7 @@ static bool apply_fee_entry(const struct manual_entry *e, const struct loan_even
         &(struct entered_court_fee_payment){e->on, voucher, charged, money_of_fen(e->sum.overpaid)},
         suit);
     const struct dated_sum paid = {days_since_1970_or_zero(e->on),
-                                   fee->amount + fee->extra - before};
+                                   fee_payment_sum_entered(fee) - before};
     if (paid.amount > 0) POOL_APPEND(&history->pool, fee->payments, &paid);
     return is_event;
 }
@@ -458,6 +463,7 @@ enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts
         if ((!waits && e->state != ENTERED_IN_FORCE) || is_court_fee_entry(e)) continue;
         if (entered_service_is_publication(e->kind, e->field_values)) continue;
         if (e->review != REVIEW_NONE) add_reviewer_answer_to_history(e, history);
+        else if (manual_entry_moves_fee(e) && !waits) apply_fee_move(e, history);
         else if (e->requested_record == NULL) TRY(add_manual_entry_to_history(e, history));
         else if (waits) history->unreviewed_on = e->on;
     }

@@ -52,6 +52,12 @@ struct manual_entries {
     json_t *json_owner; /* Owns the JSON objects and strings to which the entries point. */
     struct memory_pool pool;
 };
+/* A waiver of a refund that states a sum claims that sum from the defendants instead. */
+#define FEE_MOVE_TITLE "改向被告追索"
+static inline bool manual_entry_moves_fee(const struct manual_entry *e)
+{
+    return e->kind == EVENT_WAIVED && e->sum.fen > 0;
+}
 /* Decodes the amount of a fee or refund from the fields of its entry. */
 struct entered_fee_sum manual_entry_fee_sum(const json_t *fields);
 /* Frees the list. Use with DEFER. */

@@ -30,6 +30,7 @@ app_sources += files(
   'manual_loan_events.c',
   'manual_event_forms.c',
   'court_fee_payments.c',
+  'suit_fees.c',
   'docket_date_conflicts.c',
   'loan_history_json.c',
   'loan_party_lookup.c',

@@ -43,6 +43,11 @@ bool noticed_fee_lapses_by(const struct loan_history *h, const char *suit,
     return false;
 }
 
+int64_t noticed_fees_claim_of_suit(const struct suit_in_history *suit)
+{
+    return suit->is_entered ? money_fen(suit->totals.claimed.sum) : suit->fee_noticed.claimed;
+}
+
 const struct noticed_fee *noticed_fees_most_urgent(const struct noticed_fees *fees)
 {
     const struct noticed_fee *first = NULL;

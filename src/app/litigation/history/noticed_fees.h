@@ -1,21 +1,11 @@
 /* The fee notices that staff have entered with a kind and a sum. No court reports the receipt of
  * these fees, so the bank's own payments settle them. This module does no I/O. */
 #pragma once
+#include "litigation/judged/fee_account.h"
 #include "litigation/loan_event.h"
 
 struct loan_history;
 struct suit_in_history;
-
-/* In the order of FEE_KIND_LABELS. The cached histories hold these numbers. */
-enum fee_kind {
-    FEE_KIND_UNSTATED,
-    FEE_KIND_FIRST_INSTANCE,
-    FEE_KIND_APPEAL,
-    FEE_KIND_PRESERVATION,
-    FEE_KIND_ANNOUNCEMENT,
-    FEE_KIND_OTHER
-};
-#define FEE_KIND_LABELS "一审受理费", "上诉费", "保全费", "公告费", "其他费用"
 
 struct noticed_fee {
     enum fee_kind kind;
@@ -36,7 +26,7 @@ struct noticed_fees {
     enum other_fee_notice other;         /* set only while a listed notice is open */
     const char           *other_code;    /* the code on the newest notice without a sum, or NULL */
     struct date           first_paid_on; /* of a listed fee for the first instance */
-    int64_t               claimed; /* the complaint's total in fen, or 0 if unknown; not cached */
+    int64_t               claimed;       /* the claim's total in fen, or 0 if unknown */
 };
 
 const char        *noticed_fee_label(enum fee_kind kind);
@@ -50,6 +40,8 @@ struct date noticed_fee_last_day(const struct noticed_fee *fee);
 bool        noticed_fee_lapses_by(const struct loan_history *h, const char *suit,
                                   const struct noticed_fee *fee, struct date day);
 
+/* The fen for which the suit was filed, as last amended, or 0 if they are unknown. */
+int64_t                   noticed_fees_claim_of_suit(const struct suit_in_history *suit);
 /* The open notice with the earliest last day, or NULL. */
 const struct noticed_fee *noticed_fees_most_urgent(const struct noticed_fees *fees);
 /* The fen that are still to pay, and those that the first instance has asked for. */

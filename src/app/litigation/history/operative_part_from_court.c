@@ -1,5 +1,6 @@
 #include "app/litigation/history/operative_part_from_court.h"
 
+#include "app/form/fee_fields.h"
 #include "app/form/operative_part_form.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/operative_part_diff.h"
@@ -79,13 +80,14 @@ static enum gz_err convert_court_orders_to_staff_entry_format(
     const struct operative_part *p, struct date decided_on, struct memory_pool *pool,
     struct court_operative_part *court_part)
 {
-    json_t *stored = court_part->entry_json = operative_part_form_answers(p);
+    struct operative_part adopted = *p;
+    fee_fields_adopt(&adopted);
+    json_t *stored = court_part->entry_json = operative_part_form_answers(&adopted);
     if (stored == NULL) return GZ_MEMORY;
     court_part->fee_payable_to_court = p->sums.fee - operative_part_fee_to_plaintiff(p);
     TRY(operative_part_record_encode(p, stored));
     TRY(json_put(stored, "fee",
                  json_of_money(money_of_fen(p->sums.fee - court_part->fee_payable_to_court))));
-    TRY(json_put(stored, "own_fee", json_of_money(money_of_fen(p->fee_total - p->sums.fee))));
     (void)operative_part_record_decode(stored, pool, &court_part->part);
     court_part->terms = operative_part_debt_terms(
         &court_part->part, judged_sums_find(&court_part->part, &(struct pleaded_sums){0}),

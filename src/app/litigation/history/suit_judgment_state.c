@@ -266,6 +266,7 @@ static void set_current_operative_part(struct loan_history *history, struct suit
         .is_upholding_contradicted = judged->is_upholding_contradicted};
     judged_contract_apply(&judged->contract, suit->part, &judged->terms);
     deducted_payments_apply_answer(suit, entry);
+    suit_fees_settle(history, suit);
     confirmed_balance_apply_all(history, suit);
     POOL_EACH(m, suit->received_payments) judgment_add_recovery(history, m, judged);
 }

@@ -17,7 +17,6 @@ static struct optional_amount read_amount_field(const struct loan_facts     *f,
 static void read_totals_record(const struct loan_facts *f, const struct voucher_record *r,
                                struct suit_totals *out)
 {
-    out->claimed = read_amount_field(f, r, "claimed");
     const struct optional_amount before = out->recovered;
     out->recovered = read_amount_field(f, r, "recovered");
     /* A sheet that only repeats the sum does not include the receipts since its first day. */
@@ -78,6 +77,18 @@ static void read_totals_of_suit(const struct loan_facts *f, struct loan_history 
     add_cash(h->unsued_receipts, &in.payments, &h->pool);
     POOL_EACH(any, h->suits) add_cash(any->receipts, &in.payments, &h->pool);
     suit->totals.ledger = ledger_cash_calculate(&in, &h->pool);
+}
+
+void suit_totals_add_claims(const struct loan_facts *f, struct loan_history *h)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (!record_is_current_and_of_kind(f, r, TOTALS_KIND)) continue;
+        POOL_EACH(suit, h->suits)
+            if (suit->is_entered &&
+                bytes_equal_c_string(loan_field_value(f, r, "suit"), suit->reference))
+                suit->totals.claimed = read_amount_field(f, r, "claimed");
+    }
 }
 
 void suit_totals_add_to_history(const struct loan_facts *f, struct loan_history *h)

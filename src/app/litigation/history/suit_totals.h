@@ -28,6 +28,8 @@ struct place_in_case {
 
 struct loan_history;
 struct suit_in_history;
+/* The debts need the claims, for their fees. The other totals need the receipts. */
+void suit_totals_add_claims(const struct loan_facts *f, struct loan_history *h);
 void suit_totals_add_to_history(const struct loan_facts *f, struct loan_history *h);
 
 /* The cash that a suit has recovered besides its own receipts. */

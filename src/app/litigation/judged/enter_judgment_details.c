@@ -9,6 +9,7 @@
 #include "app/litigation/judged/officer_form.h"
 #include "app/litigation/judged/parse_operative_part_form.h"
 #include "base/refusal.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/judged/appeal_paper.h"
@@ -325,8 +326,28 @@ enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x)
         (struct judgment_record_and_audit_labels){"transfer", "登记执行款", "transfer_entered", x});
 }
 
+enum gz_err enter_repaid_fee(struct judgment_entry_request *x, struct date on, int64_t amount_fen,
+                             struct bytes payer, struct bytes voucher_no)
+{
+    DEFER(json_unref)
+    json_t *entry = JSON_OBJECT_OF(PUT("day", on), PUT("amount", money_of_fen(amount_fen)),
+                                   PUT("way", COSTS_FROM_PAYER), PUT("party.name", payer),
+                                   PUT("voucher_no", voucher_no), PUT("effect_asked", "有"));
+    if (entry == NULL) return GZ_MEMORY;
+    return store_judgment_record(
+        x, entry,
+        (struct judgment_record_and_audit_labels){"transfer", "登记回款", "transfer_entered", x});
+}
+
 static const struct judgment_record_and_audit_labels taking_back = {
     "taken_back", "撤销登记", .audit_action = "judged_entry_taken_back"};
+
+enum gz_err revoke_repaid_fee(struct judgment_entry_request *x, const char *record,
+                              const char *reason)
+{
+    DEFER(json_unref) json_t *entry = JSON_OBJECT_OF(PUT("about", record), PUT("reason", reason));
+    return entry == NULL ? GZ_MEMORY : store_judgment_record(x, entry, taking_back);
+}
 
 enum gz_err correct_received_enforcement_money(struct judgment_entry_request *x,
                                                const struct judgment_entry   *old,

@@ -48,6 +48,11 @@ bool        may_enter_judgment_upheld_on_appeal(const struct decided_suit_contex
 
 /* With a value of property, the optional field "measure" names the 以物抵债 that lacked it. */
 enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x);
+/* What a defendant pays of the fees of a suit without a decision is stored as a transfer too. */
+enum gz_err enter_repaid_fee(struct judgment_entry_request *x, struct date on, int64_t amount_fen,
+                             struct bytes payer, struct bytes voucher_no);
+enum gz_err revoke_repaid_fee(struct judgment_entry_request *x, const char *record,
+                              const char *reason);
 /* Revokes the transfer `old` and stores it anew with this day, sum and day of seizure, in one
  * transaction. Only those members of `now` are read. */
 enum gz_err correct_received_enforcement_money(struct judgment_entry_request *x,

@@ -6,6 +6,7 @@ app_sources += files(
   'enter_judgment_details.c',
   'judgment_debt_summary.c',
   'judgment_forms.c',
+  'officer_fees.c',
   'officer_form.c',
   'open_priorities.c',
   'enforcement_requests.c',

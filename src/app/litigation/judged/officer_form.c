@@ -5,6 +5,7 @@
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/paper_doubts.h"
+#include "app/litigation/judged/officer_fees.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -163,13 +164,11 @@ static json_t *answers_of_plan(const struct decided_suit_context *s)
     return answers;
 }
 
-static json_t *answers_in_full(const struct decided_suit_context *s)
+static json_t *answers_in_full(const struct decided_suit_context *s, struct advanced_fees fees)
 {
     const struct filed_claim *asked = &s->debt->claim;
     json_t                   *answers = filed_claim_encode(asked);
-    /* Unless the paper says that the defendants pay the fee to the bank, the court refunds it.
-     * LAW 民诉解释#207 */
-    json_member_set(answers, "fee", BYTES_LIT("0.00"));
+    fee_fields_propose_in_full(fees, answers);
     json_member_set(answers, "runs", bytes_str(later_interest_labels[CONTINUING_AT_CONTRACT_RATE]));
     add_liabilities(asked, (struct liable_parties){0}, UNNAMED_AS_SUED, answers);
     return answers;
@@ -200,7 +199,8 @@ static void offer_statement(struct officer_form *f)
     const struct operative_part       *plan = s->debt->plan_terms;
     const bool is_agreed = f->beside.definition.document_kind == DECIDED_BY_SETTLEMENT;
     if (is_agreed ? plan == NULL : !may_state_in_full(s)) return;
-    f->beside.form.statement = f->statement = is_agreed ? answers_of_plan(s) : answers_in_full(s);
+    f->beside.form.statement = f->statement =
+        is_agreed ? answers_of_plan(s) : answers_in_full(s, f->beside.form.advanced);
     f->beside.form.statement_label = is_agreed ? "与和解方案相同" : "全部支持";
     if (!is_agreed || strstr(plan->other, claim->collateral_claim) != NULL)
         grant_priorities(claim, f->statement);
@@ -310,11 +310,13 @@ enum gz_err officer_form_open(const struct decided_suit_context *s,
     claim_beside_paper_init(&out->beside, &s->debt->claim, kind, &out->pool);
     out->beside.definition.decided_on =
         days_since_1970_or_zero(suit_summarise_decision(s->history, s->reference).latest_on);
+    out->beside.form.advanced = officer_fees_advanced(s, out->beside.definition.decided_on);
     offer_ledger_rate(out);
     offer_statement(out);
     const enum gz_err e = find_readable_paper(out);
     if (e == GZ_BUSY) return refuse(why, GZ_BUSY, "暂时无法读取本案的文书：请稍后重试");
     TRY(e);
+    TRY(officer_fees_note_omitted(out));
     return propose_values(out);
 }
 

@@ -124,11 +124,7 @@ static const struct todo_next_step *next_step_for_court_fee(struct deadline_todo
 
 int64_t todo_set_fee_refund_amount(struct deadline_todo_context *r)
 {
-    const int64_t claimed = r->has_suit_page && !suit_reference_is_entered(r->row->suit)
-                                ? money_fen(r->suit_state->task_facts.total)
-                                : -1;
-    const int64_t refund =
-        suit_figures_expected_refund(find_suit_figures_in_loan(r->loan, r->row->suit), claimed);
+    const int64_t refund = find_suit_figures_in_loan(r->loan, r->row->suit)->fee.refund;
     todo_set_amount(&r->todo, money_of_fen(refund > 0 ? refund : 0), "预计退费");
     return refund;
 }

@@ -7,6 +7,14 @@
 #include "app/litigation/history/presumed_effect.h"
 #include "app/litigation/lists/choose_todo_next_step.h"
 
+static enum gz_err name_open_refund(struct todo_list *l, struct deadline_todo_context *r)
+{
+    DEFER(buf_fini) struct buf says = {0};
+    TRY(suit_fees_describe_open_refund(
+        loan_history_suit_by_reference(r->loan->history, r->row->suit), &says));
+    return says.n == 0 ? GZ_OK : todo_list_store_bytes(l, buf_bytes(&says), &r->todo.text.details);
+}
+
 static enum gz_err add_task(struct todo_list *l, const struct loan_deadlines_view *loan,
                             const char *suit, enum todo_next_step_id step, struct date since)
 {
@@ -24,6 +32,7 @@ static enum gz_err add_task(struct todo_list *l, const struct loan_deadlines_vie
                                 .since = since};
     (void)snprintf(r.todo.code, sizeof r.todo.code, "%s", next->key);
     todo_set_debt(&r.todo, loan->owed);
+    if (step == NEXT_LIFT_FREEZE) TRY(name_open_refund(l, &r));
     return todo_list_add_of_row(l, &r);
 }
 

@@ -117,9 +117,8 @@ enum gz_err suit_figures_calculate(const struct loan_history *h, const struct su
         values[SUIT_FIGURE_SUPPLEMENTED] = 1;
     values[SUIT_FIGURE_RECOVERED] = figure_or_absent_if_not_positive(suit_recovered_fen(suit));
     if (may_have_cash_beside_receipts(h, suit)) values[SUIT_FIGURE_UNKNOWN_CASH] = 1;
-    values[SUIT_FIGURE_FEES] = figure_or_absent_if_not_positive(out->fee.paid);
-    values[SUIT_FIGURE_REFUNDS] =
-        figure_or_absent_if_not_positive(suit_figures_expected_refund(out, -1));
+    values[SUIT_FIGURE_FEES] = figure_or_absent_if_not_positive(out->fee.account.paid);
+    values[SUIT_FIGURE_REFUNDS] = figure_or_absent_if_not_positive(out->fee.refund);
     values[SUIT_FIGURE_COSTS] = figure_or_absent_if_not_positive(suit->costs);
     values[SUIT_FIGURE_ACCEPT_DAYS] = stage_duration_days(loan_event_date(filed), accepted_on);
     out->fee_paid_on = suit->fee_entered.payments.n == 0
@@ -258,8 +257,6 @@ void suit_figures_set_claimed_amount(struct suit_figures *f, struct money claime
 {
     f->values[SUIT_FIGURE_UNPRICED] = FIGURE_ABSENT;
     f->values[SUIT_FIGURE_CLAIMED] = money_fen(claimed);
-    f->values[SUIT_FIGURE_REFUNDS] =
-        figure_or_absent_if_not_positive(suit_figures_expected_refund(f, money_fen(claimed)));
     f->values[SUIT_FIGURE_PRICED_RECOVERED] =
         figure_or_absent_if_not_positive(f->recovered_for_rate);
     /* If this suit failed and the bank sued again, the later suit claims the unpaid rest. To count
@@ -271,11 +268,4 @@ void suit_figures_set_claimed_amount(struct suit_figures *f, struct money claime
     if (f->is_covered_by_earlier_suit) f->values[SUIT_FIGURE_RATE_BASE] = FIGURE_ABSENT;
     if (f->values[SUIT_FIGURE_AWARDED] != FIGURE_ABSENT)
         f->values[SUIT_FIGURE_TRIED] = money_fen(claimed);
-}
-
-int64_t suit_figures_expected_refund(const struct suit_figures *f, int64_t claimed)
-{
-    if (f->fee.refund_by.year == 0) return 0;
-    return f->stage == STAGE_LOST ? court_fee_refund_for_lost_suit(&f->fee, claimed)
-                                  : court_fee_expected_refund(&f->fee, claimed);
 }

@@ -93,6 +93,3 @@ void        mark_suits_about_same_debt(const struct loan_history *h, struct suit
 void        suit_figures_set_claimed_amount(struct suit_figures *f, struct money claimed);
 /* Whether the suit's cash counts in the recovery rate. Call this after the claim is filled in. */
 bool        suit_figures_count_in_rate(const struct suit_figures *f);
-/* Returns the outstanding fee refund in fen: 0 if there is none, and -1 if its amount is unknown.
- * Pass a negative `claimed` if the sum claimed is unknown. */
-int64_t     suit_figures_expected_refund(const struct suit_figures *f, int64_t claimed);

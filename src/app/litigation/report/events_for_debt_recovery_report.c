@@ -215,6 +215,10 @@ static enum gz_err visit_court_fee_events(const struct recovery_event_visit_cont
     TRY(visit_sums(x, RECOVERY_OF_FEE, x->suit->fee_payments));
     TRY(visit_sums(x, RECOVERY_OF_OTHER_FEE, x->suit->other_fees));
     TRY(visit_sums(x, RECOVERY_OF_REFUND, x->suit->refunds));
+    /* Nobody knows when a fee was paid that only a decision or a refund shows. */
+    const struct debt_recovery_event shown = {RECOVERY_OF_FEE,
+                                              .amount = x->suit->figures.fee.account.unentered};
+    if (shown.amount > 0) TRY(visit_recovery_event(x, shown));
     if (rest <= 0) return GZ_OK;
     return visit_recovery_event(x, (struct debt_recovery_event){RECOVERY_OF_FEE,
                                                                 .on = x->suit->figures.fee_paid_on,

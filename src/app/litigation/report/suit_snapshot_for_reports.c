@@ -86,7 +86,10 @@ static void copy_receipts_and_fee_payments(const struct suit_report_figures_with
             *texts[i] = copy_text_into_report_pool(to, *texts[i]);
     }
     POOL_EACH(paid, from->fee_entered.payments) POOL_APPEND(&to->pool, s->fee_payments, paid);
-    POOL_EACH(one, from->fee_entered.other_fees) POOL_APPEND(&to->pool, s->other_fees, one);
+    POOL_EACH(one, from->fee_entered.other_fees) {
+        const struct dated_sum paid = {one->day, one->amount};
+        POOL_APPEND(&to->pool, s->other_fees, &paid);
+    }
     POOL_EACH(one, from->fee_entered.refunds) POOL_APPEND(&to->pool, s->refunds, one);
     POOL_EACH(one, from->judged.adjustments) POOL_APPEND(&to->pool, s->adjustments, one);
     take_ledger_cash_out_of_falls(from->totals.ledger.rises, s->adjustments);

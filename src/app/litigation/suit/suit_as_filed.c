@@ -181,6 +181,12 @@ static void load_claimed_costs(struct suit_as_filed *as_filed, const json_t *sum
     if (money_decode(costs, &as_filed->costs) != GZ_OK) as_filed->costs = money_of_fen(0);
 }
 
+static void load_claimed_total(struct suit_as_filed *as_filed, const json_t *from, const char *key)
+{
+    const struct money total = json_member_money(from, key);
+    if (money_fen(total) > 0) as_filed->claimed = total;
+}
+
 /* Reads the claimed loan notes and collateral from the bank's own copy of the filed suit, because
  * the form on a court's website has neither. */
 static enum gz_err load_notes_and_collateral_from_bank_copy(const struct suit_as_filed_reader *h)
@@ -200,6 +206,7 @@ static enum gz_err load_notes_and_collateral_from_bank_copy(const struct suit_as
                                     json_object_get(asset, "object"));
     held->declared_notes = pleaded_declaration_list_notes(suit, &held->pool);
     load_claimed_costs(held, json_object_get(suit, "result"));
+    load_claimed_total(held, json_object_get(suit, "result"), "total");
     return GZ_OK;
 }
 
@@ -221,8 +228,8 @@ static void load_collateral_names_from_filing(struct suit_as_filed *as_filed, js
 static enum gz_err copy_parties_and_claims_from_filing(const struct suit_as_filed_reader *h,
                                                        const struct filing *f, const json_t *status)
 {
-    static const char *const         members[] = {"application",  "subject", "elements",
-                                                  "participants", "court",   NULL};
+    static const char *const members[] = {"application", "subject", "elements", "participants",
+                                          "court",       "amount",  NULL};
     DEFER(wiped_buf_fini) struct buf text = {0};
     TRY(filing_decrypt_data(h->suit->bank, h->suit->db, f, &text));
     DEFER(json_unref) json_t *line = json_parse_members(buf_bytes(&text), members);
@@ -243,6 +250,7 @@ static enum gz_err copy_parties_and_claims_from_filing(const struct suit_as_file
                                        now.n > 0 ? now : bytes_str(json_member_str(line, "court")));
     }
     load_claimed_costs(held, elements);
+    load_claimed_total(held, line, "amount");
     if (subject != NULL) held->loan_note_numbers = empty_name_list(&held->pool);
     JSON_EACH(number, subject)
         append_json_string_to_names(&held->pool, &held->loan_note_numbers, number);
@@ -271,6 +279,7 @@ static enum gz_err apply_granted_amendment(const struct suit_as_filed_reader *h,
     DEFER(json_unref) json_t *line = parse_json_buffer(&text);
     const json_t             *amended = json_object_get(line, "participants");
     load_claimed_costs(h->as_filed, json_object_get(line, "elements"));
+    load_claimed_total(h->as_filed, line, "amount");
     if (amended == NULL) return GZ_OK;
     return suit_as_filed_add_participants(
         h->as_filed, at,

@@ -43,6 +43,7 @@ struct suit_as_filed {
         collateral;                        /* the loan note numbers and the collateral claimed */
     struct identifier_list declared_notes; /* the notes that the complaint declares due */
     struct money           costs;          /* the costs claimed */
+    struct money           claimed;        /* the total, as last amended; 0: unknown */
     int64_t            filing_id; /* the ID of the filing that the court's documents belong to */
     /* The file with what the judgment orders; empty until suit_as_filed_read_operative_part is
      * called. */

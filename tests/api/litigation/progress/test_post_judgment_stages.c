@@ -160,10 +160,14 @@ static void a_refunded_fee_is_not_also_asked_of_the_defendants_unremarked(void *
     take_step(&d, enter_judgment, "{}");
     read_debt(&d);
     assert_int_equal(count_remarks(&d), 0);
-    loan_event_list_add(&d.history->events,
-                        (struct loan_event){EVENT_REFUNDED, {2025, 6, 20}, .suit = BYTES_LIT("S")});
+    struct suit_in_history *suit = d.history->suits.all;
+    const struct dated_sum  unpriced = {date_to_days((struct date){2025, 6, 20}), 0};
+    suit->fee_credited = suit->fee;
+    POOL_APPEND(&d.history->pool, suit->fee_entered.refunds, &unpriced);
+    suit_fees_settle(d.history, suit);
     assert_int_equal(count_remarks(&d), 1);
-    d.debt.suit->part->sums.fee = 123000;
+    suit->part->sums.fee = 123000;
+    suit_fees_settle(d.history, suit);
     assert_int_equal(count_remarks(&d), 0);
 }
 

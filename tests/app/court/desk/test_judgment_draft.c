@@ -289,7 +289,8 @@ static void the_answers_fill_the_operative_part(void **state)
     assert_true(operative_part_find_liable_party(p, 4)->is_principal_limit);
     assert_true(p->day_base == 365 && p->terminates_contract && p->priorities.all->is_granted);
     assert_true(p->preservation_fee == 200000 && p->publication_fee == 26000);
-    assert_int_equal(operative_part_fee_to_plaintiff(p), 13000); /* their half of 公告费 */
+    assert_int_equal(operative_part_fee_to_plaintiff(p),
+                     26000); /* Their share covers the 公告费. */
     assert_true(p->fee_total == 819167 && p->sums.fee == 409584 && p->is_collateral_first);
     assert_non_null(strstr(p->other, "被告李芳交还证书；注销登记"));
     assert_ok(answer_questions("'recourse':'不分先后'", &d.judgment));

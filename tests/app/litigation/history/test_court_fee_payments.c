@@ -89,8 +89,7 @@ static void a_fee_on_paper_waits_for_the_courts_receipt(void **state)
 #define REFUNDED(on)          STEP("refunded", on, "")
 #define FEE(asked, credited)  "'fee':'" asked "','fee_credited':'" credited "'"
 #define VOUCHER               ",'fee_entered.amount':230000"
-#define TWICE(open)                                                                                \
-    ",'fee_entered.extra':230000,'fee_entered.extra_on':'2026-04-01','fee_entered.extra_open':" open
+#define TWICE                 ",'overpayments':[{'day':20544,'amount':230000}]" /* on 1 April */
 
 /* The claim is 100,000.00, whose whole fee is 2,300.00. It was to be paid by 11 March. */
 static void every_refundable_fee_has_its_cause_day_and_sum(void **state)
@@ -126,18 +125,19 @@ static void every_refundable_fee_has_its_cause_day_and_sum(void **state)
          "withdrawal 03-20 345000"},
         {FEE("2300.00", "4600.00"), PAID("03-05") REFUNDED("03-10") STEP("withdrawn", "03-20", ""),
          "withdrawal 03-20 115000"},
-        {FEE("2300.00", "2300.00") TWICE("230000"), PAID("03-05") DEEMED REFUNDED("03-25"),
+        {FEE("2300.00", "2300.00") TWICE, PAID("03-05") DEEMED REFUNDED("03-25"),
          "overpayment 04-01 230000"},
-        {FEE("2300.00", "2300.00") TWICE("0"), PAID("03-05") REFUNDED("04-02"), ""},
+        {FEE("2300.00", "2300.00") TWICE, PAID("03-05") REFUNDED("04-02"), ""},
         {"", PAID("03-05") DEEMED, "deemed_withdrawal 03-20 -1"}};
     (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         char text[1024], said[64] = "";
         (void)snprintf(
             text, sizeof text,
-            "{'suits':{'S':{%s}},'events':[{'event':'filed','on':'2026-03-02',"
+            "{'suits':{'S':{%s%s'fee_noticed.claimed':10000000}},"
+            "'events':[{'event':'filed','on':'2026-03-02',"
             "'suit':'S','parties':['B']}" STEP("fee_due", "03-04", ",'until':'2026-03-11'") "%s]}",
-            cases[i][0], cases[i][1]);
+            cases[i][0], cases[i][0][0] == 0 ? "" : ",", cases[i][1]);
         DEFER(loan_history_free) struct loan_history  *h = history_of_quoted(text);
         DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
         assert_ok(deadline_rows_calculate(h, (struct date){2026, 4, 3}, NULL, &rows));
@@ -145,22 +145,9 @@ static void every_refundable_fee_has_its_cause_day_and_sum(void **state)
         if (fee.refund_by.year != 0)
             (void)snprintf(said, sizeof said, "%s %02d-%02d %lld",
                            refund_wording[fee.cause].api_name, fee.refund_from.month,
-                           fee.refund_from.day,
-                           (long long)court_fee_expected_refund(&fee, 10000000));
+                           fee.refund_from.day, (long long)fee.refund);
         if (strcmp(said, cases[i][2]) != 0) fail_msg("case %zu: %s", i, said);
     }
-}
-
-static void a_judgment_refunds_what_the_defendants_do_not_pay_to_the_bank(void **state)
-{
-    struct court_fee_status fee = {.cause = REFUND_JUDGMENT, .paid_toward_fee = 230000};
-    (void)state;
-    assert_int_equal(court_fee_expected_refund(&fee, 10000000), 230000);
-    assert_int_equal(court_fee_refund_for_lost_suit(&fee, 10000000), -1);
-    fee.is_simplified_procedure = true;
-    assert_int_equal(court_fee_refund_for_lost_suit(&fee, 10000000), 115000);
-    fee.unrefunded = 230000;
-    assert_int_equal(court_fee_expected_refund(&fee, 10000000), 0);
 }
 
 static int64_t open_surplus(const struct desk *d)
@@ -168,7 +155,7 @@ static int64_t open_surplus(const struct desk *d)
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(d);
     const struct court_fee_status                    fee =
         court_fee_status_of_suit(days.history, days.history->suits.all, &days.rows);
-    return fee.refund_by.year == 0 ? 0 : court_fee_expected_refund(&fee, -1);
+    return fee.refund;
 }
 
 static void a_second_payment_is_entered_with_its_sum(void **state)
@@ -208,13 +195,12 @@ static void assert_fees(const struct desk *d, const char *expected)
         const struct deadline        *row = deadline_rows_find(&rows, LAST_DAY_FEE, NULL);
         const struct court_fee_status fee =
             court_fee_status_of_suit(histories[i], histories[i]->suits.all, &rows);
-        (void)snprintf(
-            said, sizeof said, "%s %d %lld; %lld %lld",
-            row == NULL    ? "done"
-            : row->is_paid ? "waits"
-                           : "pay",
-            fee.pay_by.day, (long long)fee.to_pay, (long long)fee.paid,
-            (long long)(fee.refund_by.year == 0 ? 0 : court_fee_expected_refund(&fee, 10000000)));
+        (void)snprintf(said, sizeof said, "%s %d %lld; %lld %lld",
+                       row == NULL    ? "done"
+                       : row->is_paid ? "waits"
+                                      : "pay",
+                       fee.pay_by.day, (long long)fee.to_pay, (long long)fee.paid,
+                       (long long)fee.refund);
         assert_string_equal(said, expected);
     }
 }
@@ -366,7 +352,6 @@ int main(int argc, char **argv)
         cmocka_unit_test(a_suit_that_is_taken_up_again_asks_for_no_second_payment),
         INSTALLED_TEST(a_fee_on_paper_waits_for_the_courts_receipt),
         cmocka_unit_test(every_refundable_fee_has_its_cause_day_and_sum),
-        cmocka_unit_test(a_judgment_refunds_what_the_defendants_do_not_pay_to_the_bank),
         INSTALLED_TEST(a_second_payment_is_entered_with_its_sum),
         INSTALLED_TEST(only_the_whole_sum_ends_the_task),
         INSTALLED_TEST(each_kind_has_its_own_last_day),

@@ -130,7 +130,7 @@ export const createProgressTable = (
 
   /** Each row has its own offers, such as the full and the halved fee for its claim. */
   const offersOf = (row: ProgressRow, { key }: Field) =>
-    row.act?.fields?.find((field) => field.key === key)?.offers ?? []
+    fieldsOf(row).find((field) => field.key === key)?.offers ?? []
   const offerNames = (column: Field) =>
     new Set(rows.flatMap((row) => offersOf(row, column).map(({ name }) => name)))
   const takeOffer = (column: Field, name: string) => {

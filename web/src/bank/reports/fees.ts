@@ -2,7 +2,7 @@ import type { components } from '../../api/bank'
 import { formatYuan } from '../../common/format'
 import type { ExportColumn } from '../../common/list-export'
 import { sumAmounts } from '../suits/rows'
-import type { Field, Values } from '../ui/types'
+import type { Field, PageAction, Values } from '../ui/types'
 
 export type CourtFee = components['schemas']['FeeRow']
 export type FeeListKind = keyof components['schemas']['FeeSheet']
@@ -15,6 +15,7 @@ const CAUSES = {
   deemed_withdrawal: '按撤诉处理',
   refusal: '不予受理或退回',
   overpayment: '多缴',
+  appeal: '发回重审或撤回上诉',
 }
 export const FEE_LISTS = {
   due: {
@@ -42,7 +43,7 @@ export const FEE_LISTS = {
     detail: '退费原因',
     state: '等待法院退费',
     late: '逾期未退',
-    says: '金额为估算，以法院文书为准。逾期未退的，请经办人催促法院。',
+    says: '金额为估算，以法院文书为准。逾期未退的，请经办人催促法院；法院不退的，可以改向被告追索。',
   },
 }
 
@@ -79,6 +80,22 @@ export const statedFeeSum = (fee: CourtFee, values: Values) => {
   const [sum, kind, rest] = ['sum', 'kind', 'rest'].map((key) => values[`${key}:${feeKey(fee)}`])
   return { sum, fee_kind: fee.fee_kind ?? kind, rest: rest || undefined }
 }
+
+const whyFeesCannotMove = ([fee, ...more]: CourtFee[]) => {
+  if (!fee || more.length) return '请勾选一件'
+  return fee.movable ? undefined : '该案没有被告负担而法院未退的诉讼费，或已提交复核'
+}
+/** Asks a reviewer to let the bank claim from the defendants what the court does not refund. */
+export const moveFeeAction = (chosen: CourtFee[]): PageAction => ({
+  key: 'move',
+  name: '改向被告追索',
+  not: whyFeesCannotMove(chosen),
+  says: '法院不退的，经另一人复核同意后，该款自今日起计入欠款。',
+  fields: [
+    { key: 'sum', label: '金额（元）', kind: 'money', known: chosen[0]?.movable },
+    { key: 'reason', label: '理由', kind: 'long' },
+  ],
+})
 
 export const refundCauseOrPaymentReference = (fee: Partial<CourtFee>) =>
   fee.cause ? CAUSES[fee.cause] : (fee.voucher ?? fee.payment_code)

@@ -8,6 +8,10 @@ export type Field = components['schemas']['ActField']
 export type Values = Record<string, string>
 export type FilesByField = Record<string, File[]>
 const isNeededNow = ({ needed_without: other }: Field, values: Values) => !!other && !values[other]
+const withFittingOffers = (field: Field, values: Values): Field => {
+  const when = field.offers_when
+  return !when || when.is.includes(values[when.key] ?? '') ? field : { ...field, offers: [] }
+}
 /**
  * Returns the form fields to show. A field with a `when` condition is shown only if another field
  * (`when.key`) has one of the values in `when.is`, or any non-blank value if that list is empty.
@@ -15,6 +19,7 @@ const isNeededNow = ({ needed_without: other }: Field, values: Values) => !!othe
 export const askedFields = (fields: Field[], values: Values): Field[] =>
   fields
     .map((field) => (isNeededNow(field, values) ? { ...field, optional: false } : field))
+    .map((field) => withFittingOffers(field, values))
     .filter(({ when }) => {
       const answer = (when && values[when.key]) ?? ''
       return !when || (when.is.length ? when.is.includes(answer) : !!answer.trim())

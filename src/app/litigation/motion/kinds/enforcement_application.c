@@ -476,6 +476,23 @@ static enum gz_err reserve_omitted_delay(struct motion_builder *d, json_t *reque
     return json_append(requests, json_of_bytes(buf_bytes(&request)));
 }
 
+/* Many courts do not refund. The defendants pay their share to the bank only if it agrees.
+ * LAW 最高人民法院关于适用民事诉讼法的解释#207 */
+static enum gz_err add_requests_on_fees(const struct motion_builder *d, json_t *requests)
+{
+    const struct fee_account *fees = &d->debt.suit->fees.account;
+    if (fees->moved > 0)
+        TRY(json_append(requests,
+                        json_sprintf("申请人预交而法院未退还的诉讼费%s已计入欠款，"
+                                     "申请人同意由被申请人直接向其支付",
+                                     format_yuan_for_display(money_of_fen(fees->moved)).text)));
+    if (fees->movable == 0) return GZ_OK;
+    return json_append(requests,
+                       json_sprintf("申请人预交、应由被申请人负担的诉讼费%s未计入申请金额；"
+                                    "法院未予退还的，申请人保留向被申请人主张的权利",
+                                    format_yuan_for_display(money_of_fen(fees->movable)).text));
+}
+
 /* Adds the application for enforcement, its debt calculation and the attached copies to the motion.
  * The calculation is filed under the court's document category "other" to hide it from defendants,
  * who may open documents of the category "interest_table". */
@@ -578,6 +595,7 @@ enum gz_err enforcement_application_make_claim(struct motion_builder    *d,
     TRY(write_requests(d, &requests));
     out->requests = strip_final_punctuation(requests);
     TRY(reserve_omitted_delay(d, out->requests));
+    TRY(add_requests_on_fees(d, out->requests));
     TRY(enforcement_sheet_make(d, out->amount, &sheet));
     out->sheet_titles = json_pack("[s]", ENFORCEMENT_SHEET_TITLE);
     return json_assign_or_fail_if_null(&out->sheets, json_pack("[O]", sheet));

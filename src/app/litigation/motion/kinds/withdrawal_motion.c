@@ -5,7 +5,6 @@
 #include "base/refusal.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
-#include "litigation/court_fee.h"
 #include "litigation/suit_field_schema.h"
 
 static const struct form_choice reasons[] = {
@@ -29,34 +28,36 @@ static bool are_defaulted_notes_settled(const struct loan_history *history)
     return json_object_size(open) == 0;
 }
 
-/* Returns what the bank has paid of the court's fee, less an overpayment that has come back. */
+static const struct suit_in_history *suit_of_motion(const struct motion_builder *d)
+{
+    return loan_history_suit_by_reference(d->context->history, d->context->suit->reference);
+}
+
+/* Returns what the bank has paid of the 受理费, less an overpayment that has come back. */
 static struct money net_court_fee_paid(const struct motion_builder *d)
 {
-    const struct loan_history  *h = d->context->history;
-    const struct paid_court_fee fee =
-        paid_court_fee_of_suit(h, loan_history_suit_by_reference(h, d->context->suit->reference));
-    return money_of_fen(fee.toward_fee + fee.unrefunded);
+    const struct suit_in_history *suit = suit_of_motion(d);
+    return money_of_fen(paid_court_fee_of_suit(d->context->history, suit).toward_fee +
+                        suit->fees.account.due_early);
 }
 
 /* Returns a sentence on what a withdrawal means for the court fee, which is then halved.
  * LAW 诉讼费用交纳办法#15 */
-static json_t *describe_fee_refund(const struct motion_builder *d)
+static json_t *describe_fee_refund(const struct motion_builder *d, const struct fee_account *after)
 {
-    const struct suit_in_history *suit =
-        loan_history_suit_by_reference(d->context->history, d->context->suit->reference);
-    const int64_t paid = money_fen(net_court_fee_paid(d));
-    const int64_t claimed = money_fen(json_member_money(d->file.claim, "amount"));
+    const struct suit_in_history *suit = suit_of_motion(d);
+    const struct money            paid = net_court_fee_paid(d);
     if (motion_latest_suit_event(d, ON(ACCEPTED)) == NULL)
         return json_string("尚未立案，无需交纳诉讼费。");
     if (motion_latest_suit_event(d, ON(FEE_PAID)) == NULL && !suit->fee_sent.is_whole &&
         suit->fee_noticed.first_paid_on.year == 0)
         return json_string("诉讼费尚未交纳：撤诉的减半交纳，以法院裁定为准。");
-    if (paid == 0 || claimed == 0) return json_string("撤诉的诉讼费减半交纳，多交的可以申请退回。");
-    const int64_t back = paid - (int64_t)court_fee_for_claim_amount(claimed).halved_fee;
-    if (back <= 0) return json_string("诉讼费已减半交纳，撤诉不再减半，无可退费用。");
+    if (money_fen(paid) == 0 || after->is_due_unknown)
+        return json_string("撤诉的诉讼费减半交纳，多交的可以申请退回。");
+    if (after->due == 0) return json_string("诉讼费已减半交纳，撤诉不再减半，无可退费用。");
     return json_sprintf("撤诉的诉讼费减半：已交%s，可以申请退回%s。",
-                        format_yuan_for_display(money_of_fen(paid)).text,
-                        format_yuan_for_display(money_of_fen(back)).text);
+                        format_yuan_for_display(paid).text,
+                        format_yuan_for_display(money_of_fen(after->due)).text);
 }
 
 /* Describes the deadlines and the fee as they would be after a withdrawal today, as a new array of
@@ -78,7 +79,9 @@ static enum gz_err describe_withdrawal_consequences(const struct motion_builder 
             *out,
             json_string("撤诉后须及时申请解除保全"
                         "（《最高人民法院关于人民法院办理财产保全案件若干问题的规定》第23条）。"));
-    return json_append(*out, describe_fee_refund(d));
+    struct fee_account fees;
+    TRY(suit_fees_if_withdrawn(d->context->history, suit_of_motion(d), &fees));
+    return json_append(*out, describe_fee_refund(d, &fees));
 }
 
 /* Returns the parties on whom the complaint was served. Service decides which rights against

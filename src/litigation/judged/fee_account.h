@@ -1,0 +1,99 @@
+/* The account of a case's fees (docs/dev/judged-debt.md). Each fen that the bank has paid is borne
+ * by it, owed by the defendants, refunded, or due from the court. Sums are fen. Days count from
+ * 1970, and 0 is none. Pure. */
+#pragma once
+#include <stdbool.h>
+
+#include "litigation/dated_sum.h"
+#include "litigation/judged/named_fees.h"
+#include "litigation/memory_pool.h"
+
+/* In the order of FEE_KIND_LABELS. The cached histories hold these numbers. */
+enum fee_kind {
+    FEE_KIND_UNSTATED,
+    FEE_KIND_FIRST_INSTANCE,
+    FEE_KIND_APPEAL,
+    FEE_KIND_PRESERVATION,
+    FEE_KIND_ANNOUNCEMENT,
+    FEE_KIND_OTHER
+};
+#define FEE_KIND_LABELS "一审受理费", "上诉费", "保全费", "公告费", "其他费用"
+
+enum { FEE_ROUNDING_FEN = 100 }; /* Courts round their fees to the yuan. */
+
+struct fee_payments {
+    struct fee_payment {
+        enum fee_kind kind;
+        int32_t       day;
+        int64_t       amount;
+    } * all;
+    size_t n;
+};
+
+/* What an operative part says of the fees. */
+struct fee_decision {
+    int32_t           day;
+    struct named_fees named;
+    int64_t           to_bank, outlays_to_bank; /* The first includes the second. */
+    int64_t           banks_share;              /* -1: not stated */
+    bool              is_settlement, is_lost, is_summary_procedure;
+};
+enum fee_stage {
+    FEES_PENDING,
+    FEES_ESTIMATED, /* The suit has ended, or was mediated, without an operative part. */
+    FEES_UNREAD,    /* Nobody has entered the judgment's operative part. */
+    FEES_DECIDED,
+};
+
+/* The lists may be in any order. */
+struct fee_facts {
+    int64_t claimed;    /* 0: unknown */
+    int64_t acceptance; /* what was paid of the 受理费, up to what the court asked for */
+    bool    is_acceptance_unpriced;   /* It was paid, but nobody has entered its sum. */
+    struct dated_sums   overpayments; /* of the 受理费 */
+    struct fee_payments others;
+
+    enum fee_stage      stage;
+    /* For FEES_ESTIMATED: the court keeps half of the claim's 受理费, and at least that sum. */
+    bool                is_halved;
+    int64_t             kept_at_least;
+    struct fee_decision decision; /* for FEES_DECIDED */
+    int32_t             ended_on; /* The court must refund from this day, which may be ahead. */
+    int32_t             remanded_on, appeal_withdrawn_on; /* The second is of the bank's appeal. */
+
+    struct dated_sums refunds;  /* An amount of 0 is unknown. */
+    struct dated_sums closings; /* the days on which the bank has ceased to expect more */
+    struct dated_sums moves;    /* what the bank claims from the defendants in place of the court */
+    struct dated_sums repaid;   /* what the defendants have paid of the fees without a decision */
+};
+
+struct fee_account {
+    int64_t paid, borne, owed, refunded, due; /* The first is the sum of the others. */
+    int64_t unentered;                        /* of `paid`: only a decision or refund shows it */
+    int64_t moved;                            /* of `owed` */
+    int64_t movable; /* of `due`: the most that can be the defendants' share */
+    /* Of `due`: what does not wait for the end of the suit, and the day of its latest cause. */
+    int64_t due_early;
+    int32_t due_early_since;
+    bool    is_appeal_fee_latest;
+    bool    is_due_unknown; /* More may be due. Meanwhile `borne` includes it. */
+    bool    is_refund_done; /* Something was due, and nothing is left to wait for. */
+    /* A refund without a sum came when nothing was due, so it may have lowered the debt. */
+    bool    has_doubtful_refund;
+};
+
+/* Appends to *debt_changes, by day, what joins the debt's fee after the decision, and with a
+ * negative amount what refunds take off the debt. */
+struct fee_account fee_account_settle(const struct fee_facts *f, struct memory_pool *pool,
+                                      struct dated_sums *debt_changes);
+
+/* A court neither holds nor refunds an outlay. LAW 诉讼费用交纳办法#12 */
+static inline bool fee_account_is_outlay(enum fee_kind kind)
+{
+    return kind >= FEE_KIND_ANNOUNCEMENT;
+}
+/* Returns what was paid of these kinds up to that day. */
+int64_t fee_account_paid_by(struct fee_payments list, enum fee_kind kind, int32_t day);
+int64_t fee_account_outlays_by(struct fee_payments list, int32_t day);
+/* Returns the most that a court may charge, or 0 if the law or an unknown claim sets no limit. */
+int64_t fee_account_lawful_maximum(enum fee_kind kind, int64_t claimed);
