@@ -85,4 +85,5 @@ fields:
   - {name: paper_reason, label: 采用该文书的理由, type: text, max: 500, class: C2, mask: hidden, required: false}
   - {name: beside_orders, label: 台账余额仅供与判项核对, type: enum, choices: [是], class: C1, mask: none, required: false}
   - {name: deducted, label: 判项另已扣除的还款, type: text, max: 6000, class: C2, mask: hidden, store: business, required: false}
+  - {name: placements, label: 各笔还款是否已扣除, type: text, max: 24000, class: C2, mask: hidden, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

@@ -68,7 +68,6 @@ static const struct operative_part_field fields[] = {
           .hint = "该日之后的还款，从上述金额中扣除。不填的，只扣除计息截止日之后、"
                   "诉讼请求尚未计入的还款。")},
     {MEMBER(DATED_SUMS, repayments), "repayments"},
-    {MEMBER(DAY, claim_counted_until), .form.key = "claim_counted_until"},
     {FORM(INTEREST, "runs", "后续利息",
           .hint = "文书未判复利的，请选“不含复利”。"
                   "文书写明起算日、基数或利率的，请选“按另定的年利率”。"),

@@ -27,13 +27,13 @@ struct motion_template_values {
     struct money             amount, total, paid;
     struct suit_struct_array requests, reasons, things, renewed,
         changed; /* lists of the items that the motion prints */
-    struct suit_struct_array instalments, payments,
+    struct suit_struct_array instalments, payments, deducted, unplaced,
         /* The names of the documents attached to the motion. */
         attachments;
     /* The parties that the motion adds, drops or is directed against, as arrays of suit_party. */
     struct suit_struct_array joined, dropped, respondents;
 };
-enum { MOTION_FACTS_N = 41 };
+enum { MOTION_FACTS_N = 43 };
 extern const struct suit_field_schema motion_fact_list[MOTION_FACTS_N];
 
 /* Builds the motion's document in the arena from a template such as "forms/motion-appeal". Only the

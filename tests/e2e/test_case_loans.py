@@ -12,7 +12,7 @@ from support.court.judgment_files import prefilled_values
 from support.loans.scripted_loan import ScriptedLoan, StaffClient
 from support.suits.lived_suit import InstalmentLoan, Life
 from support.suits.motions import motion_api_path
-from support.suits.operative_forms import OfficerForm
+from support.suits.operative_forms import OfficerForm, answer_deduction
 from support.suits.settlements import pdf_text
 from support.waiting import is_listening, until
 from support.year.simulation import set_simulated_date
@@ -266,17 +266,13 @@ def check_deducted_payment(life):
     """The judged 10,000.00 of one loan allow for the later of two earlier payments."""
     judged, other = import_rows(life, row("L-1", 95, "", **RECENT | NO_BALANCE),
                                 row("L-2", 95, "10000", **RECENT))
-    route = f"suits/{judged}/judged"
     OfficerForm(life.officer, judged).submit({
         "principal": "10000", "counted_until": "2025-05-01", "runs": "不再计息", "days": "10",
         "day_base": "360", **dict.fromkeys(("interest", "penalty", "compound", "costs", "fee"), "0")
     })
     for on, amount in (("2025-05-10", "1000"), ("2025-05-20", "3000")):
         transfer(life, judged, amount, on=on, reason="先抵充本笔贷款")
-    question = next(act for act in stage(life, judged, "balance")["acts"]
-                    if act["key"] == "deducted")
-    life.officer.ask(route, {"act": "deducted", "on": "逐笔确认", "payment.1": "未扣除",
-                             "payment.2": "已扣除", **question["with"]})
+    answer_deduction(life.officer, judged, "未扣除", "已扣除")
     debts = [life.debt(suit)["owed"] for suit in (judged, other)]
     check("each payment is deducted once",
           [one["principal"] for one in debts] == ["9000.00", "10000.00"], debts)

@@ -9,7 +9,7 @@ from support.bank.sheet_import import SheetImport
 from support.bank.staff_forms import progress_entry, repayment
 from support.consortium import ROOT, Checks, Consortium
 from support.evidence_client import Api
-from support.suits.operative_forms import OfficerForm
+from support.suits.operative_forms import OfficerForm, answer_deduction
 from support.year.simulation import set_simulated_date
 
 from documents import TEMPLATE_VERSION, TEMPLATES
@@ -54,7 +54,8 @@ def check_receipts(bank):
     stages = bank.officer.must_send(f"suits/{enforced}/judged")["stages"]
     items = next(stage["items"] for stage in stages if stage["key"] == "money")
     check("a court's money and a guarantor's are told apart", owed(bank, enforced) == "97300.00"
-          and [one["says"] for one in items] == ["闻竹君，还款", "法院执行款"], items)
+          and [one["says"] for one in items]
+          == ["闻竹君，还款（从余额中扣除）", "法院执行款（从余额中扣除）"], items)
     for payer, amount, on in (("路人", "1", "2026-12-10"), ("石青禾", "0", "2026-12-10"),
                               ("石青禾", "1", "2026-12-31"), ("石青禾", "1", "2023-12-31")):
         check(f"{amount} from {payer} on {on} is refused",
@@ -184,10 +185,7 @@ def check_judgments(bank):
     receive(bank, repaid, "石青禾", "10000", on="2026-10-15")
     check("once that payment is entered, no claim shows whether the judgment has deducted it",
           owed(bank, repaid) == "deduction_unstated", owed(bank, repaid))
-    stages = bank.officer.must_send(f"suits/{repaid}/judged")["stages"]
-    [ask] = [act for stage in stages for act in stage["acts"] if act["key"] == "deducted"]
-    bank.officer.must_send(f"suits/{repaid}/judged",
-                           {"act": "deducted", "on": "未扣除", **ask["with"]})
+    answer_deduction(bank.officer, repaid, "未扣除")
     check("so the officer says it", owed(bank, repaid) == "95000.00", owed(bank, repaid))
     bank.import_cases(case(11, PENDING, 余额基准日="2026-12-28", 利息="3500"))
     check("next month's ledger does not displace the judgment", owed(bank, later) == "105000.00",
@@ -243,11 +241,12 @@ def check_late_repayments(bank):
     check("an imported repayment that is pushed after the judgment stops nothing",
           owed(bank, full) == page["total"], (page["total"], owed(bank, full)))
     push_principal(bank, "HT-2", "HX22", "2026-11-10", "800.00")
-    check("one that the claim lacks stops the judged sum", owed(bank, full) == "unclaimed_money",
+    check("one that the claim lacks stops the judged sum", owed(bank, full) == "deduction_unstated",
           owed(bank, full))
 
     push_principal(bank, "HT-3", "HX31", "2026-11-10", "800.00")
     award(bank, cut, 800)
+    answer_deduction(bank.reviewer, cut, "已扣除")
     check("unless the judgment has deducted it",
           owed(bank, cut) == str(Decimal(page["total"]) - 800), owed(bank, cut))
     bank.restart_on(date(2026, 12, 31))
@@ -259,7 +258,7 @@ def check_late_repayments(bank):
     assert status < 300, answer
     bank.chain.wait_for_jobs()
     check("which is not deducted again if the books move it to a later day",
-          owed(bank, cut) == "unclaimed_money", owed(bank, cut))
+          owed(bank, cut) == "deduction_unstated", owed(bank, cut))
 
 
 def enforcement_offer(bank, suit):

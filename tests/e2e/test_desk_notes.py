@@ -304,7 +304,7 @@ def check_confirmed_balance(bank):
         change(bank, suit, paid, amount="500")
         debt = bank.officer.must_send(f"suits/{suit}")["owed"]
         check(f"a balance that allowed for {payer}'s wrong sum needs its reviewer again",
-              before == "98000.00" and debt["stopped"]["cause"] == "earlier_money", debt)
+              before == "98000.00" and debt["stopped"]["cause"] == "deduction_unstated", debt)
 
 
 def check_repayments_under_contract(bank, loan, name):

@@ -22,7 +22,8 @@ from support.loans.scripted_loan import PASSWORD
 from support.suits import motions
 from support.suits.defendant_phone_checks import DefendantPhone
 from support.suits.imported_suits import ImportedSuits
-from support.suits.operative_forms import JudgeForm, OfficerForm, adopt_court_part
+from support.suits.operative_forms import (JudgeForm, OfficerForm, adopt_court_part,
+                                           answer_deduction)
 from support.suits.settlements import pdf_text
 from support.waiting import until
 from support.year.simulation import set_simulated_date, simulated_unix_time
@@ -46,8 +47,9 @@ OWN_ORDER = ("一、被告{name}于本判决生效之日起十日内向原告偿
 # days from 05-12 to 06-01.
 # 130,000 bears 39.00 a day: 29 days from 03-16 to 04-13, and 77 to 05-31.
 DISPUTED_SUMS = (138037 + 29 * 39, 138037 + 77 * 39 + Decimal("22.75") * 21)
-# 85,000 bears 25.50 a day: 44 days from 03-01 to 04-13, and 92 to 05-31.
-DEDUCTED_SUMS = (90766, 89644 + 92 * Decimal("25.50") + Decimal("312.38"))
+# 85,000 bears 25.50 a day: 44 days from 03-01 to 04-13, and 92 to 05-31. The deducted 5,000 have
+# borne 1.50 a day for the 24 days before their payment.
+DEDUCTED_SUMS = (90766 + 36, 89644 + 36 + 92 * Decimal("25.50") + Decimal("312.38"))
 
 
 def row(contract, borrower, day, principal, interest):
@@ -124,8 +126,14 @@ class Suit:
         return [act for stage in self.life.officer.ask(self.judged).get("stages", [])
                 for act in stage["acts"] if act["key"] == key]
 
-    def adopt(self):
-        adopt_court_part(self.life.officer, self.reference)
+    def form_with_paper(self):
+        """A form during whose opening the paper arrives is out of date."""
+        open_form = partial(OfficerForm, self.life.officer, self.reference)
+        until(open_form, lambda form: "paper" in form.page)
+        return open_form()
+
+    def adopt(self, typed=None):
+        adopt_court_part(self.life.officer, self.reference, typed)
 
     def debt(self):
         return self.life.debt(self.reference)
@@ -251,7 +259,7 @@ def check_adopted_repayment_travels(suit):
     status, answer = form.send({"deducted_until": ""})
     check("and does not go without it", status == 400 and "还款扣减截止日" in str(answer), answer)
     form.submit(only_typed=True)
-    suit.adopt()
+    suit.adopt({"deduction": "只扣除了上列还款"})
     check("the repayment is deducted once", suit.owed() == (DEDUCTED_SUMS[0],) * 2, suit.debt())
     check("and the part needs no later type", suit.type_of_sent_part() == "guzheng/operative/v1")
     check("the defendant reads that it is", suit.on_party_page()["deducted_until"] == "2026-03-25")
@@ -269,17 +277,11 @@ def check_earlier_repayment_is_not_swallowed(suit):
     suit.adopt()
     check("a part that skips a repayment has a type of its own",
           suit.type_of_sent_part() == "guzheng/operative/v3")
-    check("neither bank nor phone guesses", suit.owed() == (None, None), suit.debt())
-    [act] = suit.offered("deducted")
-    has_all("the officer reads what the court has said", act["says"], "5,644.00",
-            "法院采纳的还款为2026年3月25日 5,000.00 元；")
-    suit.life.officer.ask(suit.judged, {"act": "deducted", "on": "逐笔确认", "payment.1": "未扣除",
-                                        "payment.2": "已扣除", **act["with"]})
     check("each repayment is deducted once", suit.owed() == (DEDUCTED_SUMS[0] - 2 * 644,) * 2,
           suit.debt())
     page = str(suit.life.officer.ask(suit.judged))
-    check("and only one is marked as the judgment's", page.count("（文书已扣除）") == 1
-          and "判项已扣除：2026年3月25日 5,000.00 元" in page, page)
+    check("and only one is marked as the judgment's", page.count("（判项已扣除）") == 1
+          and page.count("从判项金额中扣除") == 1, page)
 
 
 def leave_deduction_unstated(suit):
@@ -287,23 +289,11 @@ def leave_deduction_unstated(suit):
     check("no day is proposed if the repayment does not explain the whole cut",
           "deducted_until" not in form.offered and form.send()[0] == 400, form.page)
     until(lambda: suit.offered("judgment"))
-    until(lambda: OfficerForm(suit.life.officer, suit.reference),
-          lambda opened: "paper" in opened.page).submit()
-    check("without the judge's day, neither bank nor phone has a sum", suit.owed() == (None, None)
-          and suit.debt()["stopped"]["cause"] == "deduction_unstated", suit.debt())
-    check("and the officer has a task", "sum_stopped" in suit.life.tasks())
-
-
-def check_officers_answer(suit):
-    [offer] = [one for one in suit.life.officer.ask(f"suits/{suit.reference}/motions")["offers"]
-               if one["kind"] == "enforcement"]
-    check("no application is drafted before he answers",
-          "act" not in offer and "是否已扣除" in str(offer), offer)
-    [act] = suit.offered("deducted")
-    choices = act["fields"][0]["choices"]
-    check("he chooses from the payments",
-          choices == ["未扣除", "已扣除截至2026年3月25日的还款 5,000.00 元"], act)
-    suit.life.officer.ask(suit.judged, {"act": "deducted", "on": choices[1], **act["with"]})
+    own = suit.form_with_paper()
+    status, answer = own.send({"deduction": ""})
+    check("without the judge's day, the officer must answer",
+          status == 400 and "已扣除的还款" in str(answer), answer)
+    own.submit({"deduction": "只扣除了上列还款"})
 
 
 def judge_proved_repayment(suit):
@@ -316,12 +306,15 @@ def judge_proved_repayment(suit):
 def check_proved_repayment_booked_later(suit):
     suit.repay("2025-06-10", "28000.00")  # The claim's balance allows for it.
     suit.repay("2026-05-19", "300.00")
-    check("another repayment leaves the sum running", all(suit.owed()), suit.debt())
+    answer_deduction(suit.life.officer, suit.reference, "未扣除")
+    before = suit.owed()
+    check("another repayment leaves the sum running", all(before), suit.debt())
     for part in ("15000.00", "5000.00"):
         suit.repay("2026-05-20", part)
     check("a proved repayment that is booked under a later day is not deducted again",
-          suit.owed() == (None, None) and suit.debt()["stopped"]["cause"] == "unclaimed_money",
-          suit.debt())
+          suit.owed() == (None, None), suit.debt())
+    answer_deduction(suit.life.officer, suit.reference, "即", "即")
+    check("also after the officer has linked it", suit.owed() == before, suit.debt())
 
 
 def check_full_win(suit):
@@ -333,8 +326,7 @@ def check_full_win(suit):
     suit.seal("已签章")
     officer = suit.life.officer
     until(lambda: suit.offered("judgment"))
-    form = until(lambda: OfficerForm(officer, suit.reference), lambda one: "paper" in one.page)
-    form.submit({
+    suit.form_with_paper().submit({
         "principal": "90000", "interest": "4644", "penalty": "0",
         "compound": "0", "costs": "0", "fee": "0", "counted_until": "2026-02-28", "days": "10",
         "runs": "按合同罚息利率，不计复利", "liable.1": "还款"})
@@ -377,7 +369,6 @@ def main():
         for suit in (disputed, adopted, unstated):
             suit.take_effect()
         check_application(disputed, "130,000.00", DISPUTED_SUMS[1])
-        check_officers_answer(unstated)
         check_application(unstated, "85,000.00", DEDUCTED_SUMS[1] - 644)
         check_application(adopted, "85,000.00", DEDUCTED_SUMS[1])
         check_proved_repayment_booked_later(proved)

@@ -239,14 +239,12 @@ def check_settlement(s):
         **{key: planned[key] for key in (*SUMS, "counted_until")},
         "instalments": lines, "on_default": "其余各期一并到期", "delay": "照计",
         **{f"liable.{place}": "连带责任" for place in s.places}, f"liable.{s.places[0]}": "还款"})
-    s.accept()
-    check("so is that of a 调解书", not faults_of(s.sent_file()), faults_of(s.sent_file()))
-    [question] = [act for stage in w.officer.ask(f"suits/{s.loan.suit}/judged")["stages"]
-                  for act in stage.get("acts", []) if act["key"] == "deducted"]
+    s.offered("法院判项待采用")
+    question = s.at_bank().deduction(s.at_bank().filled())
     check("sums that are counted through the settlement's day may have that day's payments",
-          "100.00" in question["says"], question)
-    w.officer.ask(f"suits/{s.loan.suit}/judged",
-                  question["with"] | {"act": "deducted", "on": w.date_in_days(0)})
+          "70.00" in question["says"] and "30.00" in question["says"], question)
+    adopt_court_part(w.officer, s.loan.suit, {"deduction": "只扣除了上列还款"})
+    check("the file of a 调解书 is valid too", not faults_of(s.sent_file()), faults_of(s.sent_file()))
     judgment = borrower()["judgment"]
     due = judgment["operative"]["next"]
     phone = until(lambda: s.loan.phone.ask("home")["loans"][0],

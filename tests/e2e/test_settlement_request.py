@@ -21,7 +21,8 @@ from support.loans.guaranteed_loan import GUARANTOR, PART, push_guaranteed_loan
 from support.loans.scripted_loan import CourtStaffClient
 from support.robots.faulty_proxy import FaultyProxy
 from support.suits import motions
-from support.suits.operative_forms import JudgeForm, MediationForm, OfficerForm, adopt_court_part
+from support.suits.operative_forms import (JudgeForm, MediationForm, OfficerForm, adopt_court_part,
+                                           answer_deduction)
 from support.suits.settlements import LoanToSettle, SettlementSetup, pdf_text
 from support.waiting import until
 from support.year.simulation import append_lines, set_simulated_date, simulated_unix_time
@@ -320,13 +321,14 @@ def check_backing_out(s, motion, borrower):
           and "settlement" not in borrower.get("suit")[1])
     until(lambda: s.loan.phone.ask("home")["loans"][0]["pay"], lambda pay: pay["kind"] == "unknown")
     s.accept()
+    act = answer_deduction(s.reviewer, s.loan.suit, "已扣除")
+    check("a reviewer answers for a late payment of the claim's last day", "45.67" in act["says"])
     pay = s.loan.phone.ask("home")["loans"][0]["pay"]
     check("the phone names a deferred instalment only once the officer has accepted it",
           (pay["by"], pay["amount"]) == (s.w.date_in_days(17), "2300.00"), pay)
     s.loan.pay("100.00")
-    [question] = until(lambda: [act for stage in s.at_bank()["stages"]
-                                for act in stage["acts"] if act["key"] == "deducted"])
-    s.officer.must_send(f"{s.path}/judged", {"act": "deducted", "on": "未扣除", **question["with"]})
+    until(lambda: "stopped" in s.at_bank()["debt"])
+    answer_deduction(s.officer, s.loan.suit, "未扣除")
     pay = until(lambda: s.loan.phone.ask("home")["loans"][0]["pay"],
                 lambda later: later["amount"] not in (None, pay["amount"]))
     check("a payment later on the offer's day counts once towards the first instalment",

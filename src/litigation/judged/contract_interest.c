@@ -15,36 +15,6 @@ void contract_interest_split_lump(struct awarded_sums claimed, struct operative_
     s->penalty = claimed.penalty;
 }
 
-/* --- the payments that the sums allow for ----------------------------------------------------- */
-
-/* Sums above the claim's are from before a payment that the claim has counted. */
-static bool exceeds_claim(const struct contract_interest *c, const struct operative_part *p)
-{
-    return p->sums.principal > c->claimed.newest.sums.principal ||
-           awarded_sums_interest(p->sums) > awarded_sums_interest(c->claimed.newest.sums);
-}
-
-static bool may_allow_for_later_repayment(const struct contract_interest *c,
-                                          const struct operative_part    *p)
-{
-    return p->sums.principal < c->claimed.newest.sums.principal && c->repaid.n > 0 &&
-           c->repaid.all[c->repaid.n - 1].day > c->claimed.newest.day;
-}
-
-/* A payment that the claim has counted is not deducted again, unless the paper says so. */
-static const char *settle_deducted_payments(const struct contract_interest *c,
-                                            struct operative_part          *p)
-{
-    const bool follows_claim = c->claimed.newest.day != 0 && !exceeds_claim(c, p);
-    if (p->deducted_until != 0) return NULL;
-    if (p->counted_until == 0 && awarded_sums_total(p->sums) > 0 &&
-        (!follows_claim || may_allow_for_later_repayment(c, p)))
-        return "“还款扣减截止日”未填写：文书的金额与请求不同，请填写其已扣除到哪一天的还款";
-    if (follows_claim && c->claimed.newest.day > p->counted_until)
-        p->claim_counted_until = c->claimed.newest.day;
-    return NULL;
-}
-
 /* --- first days and rates --------------------------------------------------------------------- */
 
 static const char *fill_first_days(const struct contract_interest *c, struct operative_part *p)
@@ -133,11 +103,10 @@ static bool leaves_bases_open(const struct operative_part *p)
 static int64_t principal_on_day(const struct contract_interest *c, const struct operative_part *p,
                                 int32_t day)
 {
-    const int32_t deducted = p->deducted_until != 0 ? p->deducted_until : p->claim_counted_until;
-    int64_t       principal = p->sums.principal, highest = c->claimed.newest.sums.principal;
+    int64_t principal = p->sums.principal, highest = c->claimed.newest.sums.principal;
     POOL_EACH(paid, c->repaid) {
         if (paid->day <= day) continue;
-        if (paid->day <= deducted) principal += paid->amount;
+        principal += paid->amount;
         if (paid->day <= c->claimed.newest.day) highest += paid->amount;
     }
     if (highest < p->sums.principal) highest = p->sums.principal;
@@ -212,13 +181,12 @@ static bool may_exceed_joint_ceiling(const struct operative_part *p, struct awar
 
 const char *contract_interest_fill_days(const struct contract_interest *c, struct operative_part *p)
 {
-    const char              *missing = settle_deducted_payments(c, p);
     const struct judged_sums judged = judged_sums_find(p, &c->claimed);
     const bool               has_day_of_claim =
         judged.day == c->claimed.newest.day || judged.day == c->claimed.first.day;
     const bool begins_after_claim =
         judged.has_interest_of_claim || (has_day_of_claim && !judged.is_day_assumed);
-    return missing != NULL || begins_after_claim ? missing : fill_first_days(c, p);
+    return begins_after_claim ? NULL : fill_first_days(c, p);
 }
 
 const char *contract_interest_fill_rates(const struct contract_interest *c,

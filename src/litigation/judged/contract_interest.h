@@ -10,15 +10,14 @@ struct contract_interest {
     /* The loan's rate, if it applied to all principal until overdue_from. */
     int64_t             rate;
     int64_t             penalty_rate, compound_rate; /* each only if all notes have the same */
-    struct dated_sums   repaid;            /* the repayments of principal, sorted by day */
+    struct dated_sums   repaid;            /* the deducted repayments of principal, sorted by day */
     bool                has_paid_interest; /* the claim counts a payment of interest */
 };
 
 /* Gives a lump of interest the claim's split if it equals the claim's parts. */
 void        contract_interest_split_lump(struct awarded_sums claimed, struct operative_part *p);
 /* These return NULL, or a Chinese sentence that says what a person must type instead. The first
- * sets the first day if only the contract gives one, and the payments that the claim has counted.
- * The second sets the bases and rates. */
+ * sets the first day if only the contract gives one. The second sets the bases and rates. */
 const char *contract_interest_fill_days(const struct contract_interest *c,
                                         struct operative_part          *p);
 const char *contract_interest_fill_rates(const struct contract_interest *c,

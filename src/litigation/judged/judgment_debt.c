@@ -535,22 +535,12 @@ static bool has_late_penalty(const struct late_payment_penalty *late)
            late->lacks_figures;
 }
 
-static struct targeted_payments payments_after(struct targeted_payments payments, int32_t day)
-{
-    for (; payments.sums.n > 0 && payments.sums.all->day <= day; payments.sums.n--) {
-        payments.sums.all++;
-        if (payments.targets != NULL) payments.targets++;
-    }
-    return payments;
-}
-
 enum gz_err judgment_debt_calculate(const struct judgment_debt_terms *terms,
                                     struct targeted_payments payments, int32_t day,
                                     struct debt_calculation_steps *steps, struct judgment_debt *out)
 {
     struct judgment_debt_terms t = *terms;
     struct judgment_debt       on_deadline = {0};
-    payments = payments_after(payments, t.deducted_until);
     while (t.restarts.n > 0 && t.restarts.all[t.restarts.n - 1].day > day) t.restarts.n--;
     if (t.pay_by == OWED_NEVER) t.instalments_n = 0;
     /* A settlement's penalty is owed once a deadline has passed without the amount due. */

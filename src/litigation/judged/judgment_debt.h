@@ -66,7 +66,9 @@ struct judgment_rate interest_stages_rate_on(struct interest_stages stages, int3
 struct judgment_debt_terms {
     int64_t                            awarded[OWED_BALANCES];
     int32_t                            counted_until;
-    /* Payments up to this day are already deducted from the awarded sums. */
+    /* Payments reduce the debt from the next day on. It is counted_until, unless a settlement
+     * counts interest beyond its own day or an instalment. The caller leaves out what the sums
+     * have. */
     int32_t                            deducted_until;
     /* The day the debtor's bankruptcy was accepted; 0: none */
     int32_t                            bankrupt_on;

@@ -135,11 +135,6 @@ bool operative_part_has_usable_rates(const struct operative_part *p)
     return derive_rates(p, p->sums, &pool, &(struct judgment_debt_terms){0});
 }
 
-int32_t operative_part_day_of_sums(const struct operative_part *p)
-{
-    return p->claim_counted_until != 0 ? p->claim_counted_until : p->counted_until;
-}
-
 /* The sums cannot reflect payments after the decision's date, even if a settlement counts interest
  * up to a future instalment. Money of a settlement's own day performs it, and each instalment is
  * part of its sums. */
@@ -159,8 +154,6 @@ struct judgment_debt_terms operative_part_debt_terms(const struct operative_part
 {
     const bool        has_own_penalty = p->delay == DELAY_INTEREST_REPLACED;
     const int32_t     counted = judged.day != 0 ? judged.day : decided_on - 1;
-    const int32_t     day_of_sums = p->claim_counted_until != 0 ? p->claim_counted_until : counted;
-    const int32_t     deducted = last_day_in_sums(p, day_of_sums, decided_on);
     struct dated_sums plan = {0};
     POOL_EACH(named, p->instalments) {
         const struct dated_sum due = {instalment_due_day(*named), named->amount};
@@ -174,7 +167,8 @@ struct judgment_debt_terms operative_part_debt_terms(const struct operative_part
                     [OWED_DAMAGES] = p->sums.damages,
                     [OWED_PRINCIPAL] = p->sums.principal},
         .counted_until = counted,
-        .deducted_until = p->deducted_until != 0 ? p->deducted_until : deducted,
+        .deducted_until =
+            p->is_stand_in ? p->deducted_until : last_day_in_sums(p, counted, decided_on),
         .interest_until = p->interest_until,
         /* A late penalty of 0 counts as entered: it means that the bank claims none. */
         .late = {.fixed_amount = p->late_sum < 0 ? 0 : p->late_sum,

@@ -29,13 +29,15 @@ struct operative_part {
     int64_t fee_part_to_plaintiff; /* what they pay to the plaintiff if the court gets the rest */
     int64_t outlays_to_plaintiff; /* 公告费 and the like, of all that they pay to the plaintiff */
     int32_t counted_until;        /* the day up to which the sums run; 0: the paper names none */
-    int32_t deducted_until;       /* repayments up to this day are already deducted from the sums */
+    int32_t deducted_until;       /* the day up to which a paper says it has deducted repayments */
     int     day_base;             /* the days in a year for interest: 360 or 365 */
     int     days_to_pay; /* days allowed for payment once the decision is final; -1: not stated */
 
     /* The adopted repayments that the claim lacks and the sums cover, as totals by day. Only the
      * court's file has them. Empty: there are none, or the file does not say. */
     struct dated_sums repayments;
+    struct dated_sums declined; /* the recorded repayments that the judge has not deducted */
+    bool              has_all_repayments; /* The sums have deducted no others. */
     bool              skips_repayment; /* one up to deducted_until is recorded, but not adopted */
 
     struct interest_periods periods; /* empty if the decision awards no interest beyond its sums */
@@ -71,8 +73,6 @@ struct operative_part {
     const char               *further_orders;
 
     /* Only the bank's entries use the remaining members. */
-    /* The sums allow for the payments that the claim has counted up to this later day. */
-    int32_t           claim_counted_until;
     int64_t           own_fee; /* the bank's share of the court fee; -1: not entered */
     struct named_fees named_fees;
     bool              has_damages; /* The officer entered liquidated damages, even if they are 0. */
@@ -90,8 +90,6 @@ int64_t operative_part_fee_to_plaintiff(const struct operative_part *p);
 void    operative_part_set_fee_to_plaintiff(struct operative_part *p, int64_t amount);
 /* Returns whether a debt can be calculated with the part's rates. */
 bool    operative_part_has_usable_rates(const struct operative_part *p);
-/* Returns the last day whose payments the sums allow for, unless deducted_until names another. */
-int32_t operative_part_day_of_sums(const struct operative_part *p);
 /* Derives the terms of the debt, without the contract, the payment deadline and the day of
  * bankruptcy. They borrow from `p` and the pool. */
 struct judgment_debt_terms operative_part_debt_terms(const struct operative_part *p,

@@ -111,14 +111,13 @@ static int64_t debt_of(const char *fields, bool is_partly_repaid)
 
     struct judgment_debt_terms t =
         operative_part_debt_terms(&p, judged_sums_find(&p, &c.claimed), day(2026, 4, 14), &o.pool);
-    const int32_t          effect = day(2026, 4, 30);
-    const struct dated_sum paid[] = {{day(2025, 11, 21), 93000}, {day(2026, 2, 2), 10000000}};
+    const int32_t effect = day(2026, 4, 30);
     t.pay_by = p.days_to_pay == 0
                    ? effect
                    : instalment_due_day((struct dated_sum){.day = effect + p.days_to_pay});
     if (p.interest_end == UNTIL_PAYMENT_DEADLINE) t.interest_until = t.pay_by;
     if (p.interest_end == UNTIL_JUDGMENT_IN_FORCE) t.interest_until = effect;
-    return owed_on_day(&t, paid, 1 + is_partly_repaid, day(2026, 10, 15)).total;
+    return owed_on_day(&t, NULL, 0, day(2026, 10, 15)).total;
 }
 
 static void every_pattern_gives_its_debt(void **state)
@@ -165,7 +164,7 @@ static void every_pattern_gives_its_debt(void **state)
     }
 }
 
-static void a_repayment_that_the_claim_counted_is_not_deducted_again(void **state)
+static void principal_that_the_claim_counted_as_repaid_bears_interest_until_then(void **state)
 {
     (void)state;
 #define REST "'principal':'200000'"
@@ -177,13 +176,6 @@ static void a_repayment_that_the_claim_counted_is_not_deducted_again(void **stat
                                  "本金 合同 300000 5.4\\n本金 2026-02-02 合同 5.4"),
                              true),
                      21503500);
-    /* The paper can say otherwise, by a day or by sums from before the repayment. */
-    assert_int_equal(debt_of(REST ",'deducted_until':'2025-12-21'" ROWS(
-                                 "本金 2025-12-22 300000 5.4%\\n本金 2026-02-02 200000 5.4%"),
-                             true),
-                     10858672);
-    assert_in_range(debt_of("'counted_until':'2025-12-21'" ROWS("本金 合同 合同 5.4%"), true),
-                    21500000, 21550000);
 }
 
 static void a_rate_has_a_surcharge_and_a_ceiling(void **state)
@@ -250,7 +242,6 @@ static void what_cannot_be_calculated_is_asked(void **state)
         {PARTS ROWS("本金 合同 合同 合同，以5.4%为限\\n利息 合同 合同 合同，以5.4%为限"),
          "合计超过上限"},
         {"'interest':'930'" BY_CONTRACT, "“计息截止日”未填写"},
-        {"'principal':'300001'" BY_CONTRACT, "“还款扣减截止日”未填写"},
         {DAYS(10) ROWS(OVERDUE "5.4%\\n利息 合同 合同 合同"), "复利的基数"},
         {DAYS(10) ROWS("本金 2025-12-01 合同 合同"), "分期到期或利率不一"}};
     struct contract_interest mixed = contract(false);
@@ -295,7 +286,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_pattern_gives_its_debt),
-        cmocka_unit_test(a_repayment_that_the_claim_counted_is_not_deducted_again),
+        cmocka_unit_test(principal_that_the_claim_counted_as_repaid_bears_interest_until_then),
         cmocka_unit_test(a_rate_has_a_surcharge_and_a_ceiling),
         cmocka_unit_test(only_what_the_first_type_cannot_say_has_the_second),
         cmocka_unit_test(what_cannot_be_calculated_is_asked),

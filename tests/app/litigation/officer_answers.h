@@ -84,6 +84,16 @@ static inline void answer_questions(struct officer_form *f, json_t *answers)
         offer_answer(answers, json_member_str(one, "key"), "已核对原件");
 }
 
+/* The paper has deducted no payment that the claim lacks, unless the test says so. */
+static inline void answer_deduction(struct officer_form *f, json_t *answers)
+{
+    DEFER(json_unref) json_t *shown = officer_form_json(f, answers);
+    json_t                   *with = json_path_get(shown, "deduction/with");
+    if (with == NULL) return;
+    offer_answer(answers, "deduction", "not_deducted");
+    assert_int_equal(json_object_update_missing(answers, with), 0);
+}
+
 /* Adds to the typed `answers`, which are x->form, all else that the page would send for this step.
  * It leaves the answers of other forms alone. */
 static inline void answer_officer_form(const struct judgment_entry_request *x,
@@ -99,6 +109,7 @@ static inline void answer_officer_form(const struct judgment_entry_request *x,
     if (json_object_get(answers, "by_statement") != NULL) assert_non_null(f.statement);
     add_offered_values(&f, answers);
     if (json_object_del(answers, "only_typed") != 0) answer_questions(&f, answers);
+    answer_deduction(&f, answers);
     assert_ok(officer_form_add_paper_names(&x->suit, x->by.who->name, &papers));
     assert_ok(buf_add_byte(&papers, 0));
     offer_answer(answers, "papers", (const char *)papers.p);

@@ -97,10 +97,10 @@ static inline struct payment_story story_draw_case(uint64_t seed)
 /* What the court has taken off the claim for payments. */
 static inline int64_t story_deducted_by_court(const struct payment_story *s)
 {
-    int64_t fen = 0;
+    int64_t sum = 0;
     for (const struct true_payment *p = s->payments; p < s->payments + s->payments_n; p++)
-        if (p->is_deducted && !p->is_counted) fen += p->fen;
-    return fen;
+        if (p->is_deducted && !p->is_counted) sum += p->fen;
+    return sum;
 }
 
 static inline bool story_booking_reduces_debt(const struct payment_story *s,

@@ -75,11 +75,8 @@ static void money_takes_the_doubled_interest_last(void **state)
 {
     const struct judgment_debt_terms t = running_terms();
     /* On day 1011: 606.00 of general interest, 192.50 of doubled. */
-    const struct dated_sum           paid[] = {{950, YUAN(9999)},
-                                               {1011, YUAN(52306)},
-                                               {1021, YUAN(50050)},
-                                               {1030, YUAN(300)},
-                                               {1031, YUAN(5)}};
+    const struct dated_sum           paid[] = {
+                  {1011, YUAN(52306)}, {1021, YUAN(50050)}, {1030, YUAN(300)}, {1031, YUAN(5)}};
     (void)state;
     struct judgment_debt d = owed_on_day(&t, paid, COUNT_OF(paid), 1011);
     assert_int_equal(d.balances[OWED_PRINCIPAL], YUAN(50000));
@@ -129,7 +126,7 @@ struct random_debt {
 
 static struct random_debt draw_debt(unsigned seed)
 {
-    struct random_debt r = {.terms = terms_due_on(1000), .day = 945};
+    struct random_debt r = {.terms = terms_due_on(1000), .day = 951};
     for (size_t i = 0; i < OWED_DELAY_INTEREST; i++)
         r.terms.awarded[i] = rand_r(&seed) % (i == OWED_PRINCIPAL ? 90000000 : 900000);
     static struct interest_stage stage = {.base = -1};

@@ -120,7 +120,14 @@ class OfficerForm(OperativeForm):
         return self.ask(f"{self.route}/reading", values | self.seen)["paper_form"]
 
     def send(self, typed=None, **how):
-        return self.call(self.route, self.answers(typed, **how) | self.seen)
+        values = self.answers(typed, **how) | self.seen
+        if question := self.deduction(values):
+            values = {"deduction": question["fields"][0]["choices"][0]} | question["with"] | values
+        return self.call(self.route, values)
+
+    def deduction(self, values):
+        """Returns the question about deducted payments. Its usual answer is that there are none."""
+        return self.ask(f"{self.route}/reading", values | self.seen).get("deduction")
 
 
 class JudgeForm(OperativeForm):
@@ -168,9 +175,23 @@ class MediationForm(OperativeForm):
         return self.call(self.route, answers, self.files())
 
 
-def adopt_court_part(officer, suit):
+def answer_deduction(person, suit, *answers):
+    """Answers 确认还款是否已扣除 with the beginning of a choice for each payment, or one for all."""
+    route = f"suits/{suit}/judged"
+    stages = until(lambda: person.call("GET", route), lambda said: said[0] == 200)[1]["stages"]
+    [act] = [act for stage in stages for act in stage["acts"] if act["key"] == "deducted"]
+    fields = act["fields"]
+    if len(answers) > 1:
+        answers = ("逐笔", *answers)
+    values = {field["key"]: next(one for one in field["choices"] if one.startswith(answer))
+              for field, answer in zip(fields, answers)}
+    OperativeForm(person, route).ask(route, values | act["with"] | {"act": "deducted"})
+    return act
+
+
+def adopt_court_part(officer, suit, typed=None):
     """Waits for the court's data, and adopts them with one click."""
     until(lambda: officer.call("GET", f"suits/{suit}/judged")[1].get("stages", []),
           lambda stages: any(act["name"] == "采用法院判项"
                              for stage in stages for act in stage["acts"]))
-    return OfficerForm(officer, suit).submit(only_typed=True)
+    return OfficerForm(officer, suit).submit(typed, only_typed=True)

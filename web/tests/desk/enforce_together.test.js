@@ -159,10 +159,11 @@ const enterPlainJudgment = async (borrower, chooseInterest) => {
   await chooseInterest()
   await fillField(form, '履行天数', '10')
   await fillField(form, borrower, '还款')
+  await fillField(form, '已扣除的还款', '没有')
   await checkPage(officer, `together-judgment-${inputs}`)
   await form.locator('button[type=submit]').click()
   console.log(`a plain judgment: ${inputs} inputs`)
-  assert.ok(inputs <= 11, `${inputs} inputs`)
+  assert.ok(inputs <= 12, `${inputs} inputs`)
 }
 
 part('a plain judgment is short, and the next one opens', async () => {

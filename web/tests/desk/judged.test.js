@@ -99,7 +99,7 @@ const enterBesideScan = async (form) => {
   await form.getByRole('alert').getByText('晚于判决日').waitFor()
   yu.said.length = 0
   await checkPage(yu, 'judged-form')
-  await submit({ 计息截止日: day(20), 后续利息: '不再计息' })
+  await submit({ 计息截止日: day(20), 后续利息: '不再计息', 已扣除的还款: '没有' })
 }
 
 test('a judgment waits for its operative part, which stands beside what was asked', async () => {

@@ -1,10 +1,10 @@
 /* Builds the stage 余额核定: what stops the sum, and the answers and balances that staff have
  * given. */
 #include "api/litigation/progress/post_judgment_stage_views.h"
+#include "api/litigation/progress/deduction_view.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/judged/balance_entry.h"
-#include "base/chinese_date.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -36,6 +36,8 @@ static void add_stop_item(const struct post_judgment_context *o, const struct de
                                       .name = "确认不影响欠款",
                                       .says = "已核实该事项不改变金额，欠款按现有登记继续计算。"},
             judgment_form_fields_json(define_reason_only_form, &o->suit));
+    if (stop->cause == STOP_DEDUCTION_UNSTATED)
+        deduction_view_offer_closing(o, stop->source, actions);
     if (stop->cause == STOP_MARKED)
         post_judgment_add_button_to_revoke_entry(o, actions, "撤销", stop->source);
     json_t *says =
@@ -85,22 +87,6 @@ static enum gz_err describe_balance(const struct post_judgment_context *o,
                        b->entry->entered.reason);
 }
 
-static enum gz_err describe_answer(const struct judgment_entry *e, const char *name,
-                                   struct buf *out)
-{
-    if (e->kind == ENTRY_IS_NO_CHANGE)
-        return buf_add_all(out, name, "确认不影响欠款：", e->entered.reason);
-    TRY(buf_add_all(out, name, "确认判项未扣除", date_in_chinese(e->on).text,
-                    "之后的还款，该日及此前的不再扣除"));
-    POOL_EACH(paid, e->deducted) {
-        TRY(buf_add_all(out, paid == e->deducted.all ? "。下列还款除外，判项已扣除：" : "、",
-                        date_in_chinese(date_of_days(paid->day)).text, " "));
-        TRY(money_add_grouped(money_of_fen(paid->amount), out));
-        TRY(buf_add_str(out, " 元"));
-    }
-    return GZ_OK;
-}
-
 static void add_answer_item(const struct post_judgment_context *o, const struct judgment_entry *e,
                             json_t *items)
 {
@@ -109,7 +95,9 @@ static void add_answer_item(const struct post_judgment_context *o, const struct 
     const bool                       is_balance = e->kind == ENTRY_IS_BALANCE;
     const struct confirmed_balance   b = confirmed_balance_of_entry(o->suit.debt->suit, e);
     if (name == NULL || (is_balance ? describe_balance(o, &b, &says)
-                                    : describe_answer(e, json_string_value(name), &says)) != GZ_OK)
+                                    : buf_add_all(&says, json_string_value(name), e->entered.title,
+                                                  e->entered.reason[0] == 0 ? "" : "：",
+                                                  e->entered.reason)) != GZ_OK)
         return;
     json_t *actions = json_array();
     post_judgment_add_button_to_revoke_entry(o, actions, "撤销", e->record);
@@ -160,18 +148,6 @@ static void offer_balance_form(const struct post_judgment_context *o, json_t *ac
         judgment_form_fields_json(balance_entry_define_form, &o->suit));
 }
 
-static void offer_deduction_form(const struct post_judgment_context *o,
-                                 const struct debt_stop *stop, json_t *actions)
-{
-    const struct debt_stop_key key = debt_stop_key_of(stop);
-    post_judgment_add_action_button(
-        o, actions,
-        (struct ui_action_button){
-            "deducted", .extra_body_fields = json_pack("{s:s}", "stop", key.text),
-            .name = "确认还款是否已扣除", .says = stop->detail, .is_primary = true},
-        judgment_form_fields_json(balance_entry_define_deduction_form, &o->suit));
-}
-
 void post_judgment_offer_stop(const struct post_judgment_context *o, json_t *actions)
 {
     static const struct ui_action_button stop = {
@@ -190,10 +166,9 @@ void post_judgment_fill_balance_stage(const struct post_judgment_context *o,
 {
     const struct suit_in_history *suit = o->suit.debt->suit;
     const struct judgment_entry  *pending = confirmed_balance_pending(suit);
-    POOL_EACH(stop, suit->judged.stops) {
-        add_stop_item(o, stop, stage->items);
-        if (stop->cause == STOP_DEDUCTION_UNSTATED) offer_deduction_form(o, stop, stage->actions);
-    }
+    POOL_EACH(stop, suit->judged.stops) add_stop_item(o, stop, stage->items);
+    if (debt_stop_has_cause(suit, STOP_DEDUCTION_UNSTATED))
+        deduction_view_offer_question(o, stage->actions);
     for (size_t i = suit->entries.n; i-- > 0;) {
         const struct judgment_entry *e = &suit->entries.all[i];
         if (e->is_in_force && (e->kind == ENTRY_IS_BALANCE || e->kind == ENTRY_IS_NO_CHANGE ||

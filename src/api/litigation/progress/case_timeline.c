@@ -9,7 +9,7 @@
 #include "app/litigation/history/enforcement_agreement.h"
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/hearing_order.h"
-#include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/history/payment_places.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/history/unknown_days.h"
@@ -330,21 +330,25 @@ static json_t *links_to_repayment(const struct timeline *t, const char *record)
 
 static void add_receipt_row(struct timeline *t, const struct suit_recovered_payment *m)
 {
-    DEFER(buf_fini) struct buf says = {0};
-    t->pool.has_failed |= describe_split(m->parts, &says) != GZ_OK;
+    DEFER(buf_fini) struct buf     says = {0};
+    const struct received_payment *placed = booked_payments_find(t->suit, m->record);
+    /* The contract's split of such a payment might contradict the paper. */
+    if (placed == NULL || (placed->place != PAYMENT_IN_PAPER && placed->place != PAYMENT_ASKED))
+        t->pool.has_failed |= describe_split(m->parts, &says) != GZ_OK;
     const bool  is_for_fees = strcmp(m->way, COSTS_FROM_PAYER) == 0;
     const char *what = m->is_in_kind                           ? "以物抵债"
                        : strcmp(m->way, MONEY_FROM_COURT) == 0 ? "收到执行款"
                        : is_for_fees                           ? "收到费用"
                                                                : "收到还款";
-    add_row(t,
-            (struct timeline_row){
-                PART_MONEY, m->on,
-                .shown = JSON_OBJECT_OF(
-                    PUT("key", m->record), PUT("what", what), PUT("says", buf_bytes(&says)),
-                    PUT("amount", money_of_fen(payment_breakdown_total(m->parts))),
-                    PUT_IF(m->is_in_kind, "uncounted", "不计入现金收回"),
-                    PUT("acts", is_for_fees ? json_array() : links_to_repayment(t, m->record)))});
+    add_row(
+        t, (struct timeline_row){
+               PART_MONEY, m->on,
+               .shown = JSON_OBJECT_OF(
+                   PUT("key", m->record), PUT("what", what), PUT("says", buf_bytes(&says)),
+                   PUT("amount", money_of_fen(payment_breakdown_total(m->parts))),
+                   PUT_IF_ANY("place", placed == NULL ? "" : payment_places_label(t->suit, placed)),
+                   PUT_IF(m->is_in_kind, "uncounted", "不计入现金收回"),
+                   PUT("acts", is_for_fees ? json_array() : links_to_repayment(t, m->record)))});
 }
 
 static void add_stated_cash_row(struct timeline *t, struct date on, const char *what,

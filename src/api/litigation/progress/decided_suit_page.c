@@ -10,6 +10,7 @@
 #include "api/litigation/suit_list_page.h"
 #include "app/litigation/judged/balance_entry.h"
 #include "app/litigation/judged/correction_entry.h"
+#include "app/litigation/judged/deduction_question.h"
 #include "app/litigation/judged/agreement_entry.h"
 #include "app/litigation/judged/officer_form.h"
 #include "base/beijing.h"
@@ -137,7 +138,8 @@ static const struct decided_suit_action {
     {"lead", "已记录，将写入执行申请书。", enter_tip_on_debtor_assets},
     {"stop", "已登记，欠款待核定。", balance_entry_mark_stop},
     {"no_change", "已确认该事项不影响欠款。", balance_entry_agree_no_change},
-    {"deducted", "已记录，欠款据此计算。", balance_entry_state_deduction},
+    {"deducted", "已记录，欠款据此计算。", deduction_question_answer},
+    {"close_line", "已记录，此后的回款不再与该笔核对。", deduction_question_close_line},
     {"balance", "已提交，复核人批准后生效。", balance_entry_enter},
     {"approve_balance", "已批准，欠款从该余额起算。", balance_entry_approve},
     {"take_back", "已撤销，原记录保留。", revoke_judgment_entry},
@@ -151,8 +153,9 @@ static bool asks_for_act(const struct page_call *call, const char *name)
 /* A suit that has a balance but no decision takes only the acts about its money. */
 static bool asks_for_act_on_balance(const struct page_call *call)
 {
-    static const char *const acts[] = {"transfer",  "same",    "apart",           "stop",
-                                       "no_change", "balance", "approve_balance", "take_back"};
+    static const char *const acts[] = {"transfer",  "same",      "apart",           "stop",
+                                       "no_change", "balance",   "approve_balance", "take_back",
+                                       "deducted",  "close_line"};
     for (size_t i = 0; i < COUNT_OF(acts); i++)
         if (asks_for_act(call, acts[i])) return true;
     return false;
@@ -228,7 +231,7 @@ static enum gz_err run_decided_suit_action(void *ctx, struct page_call *call, js
                       "请写明 act：upheld、judgment、settlement、paper、transfer、"
                       "dates、correction、agreement、same、apart、for_remainder、"
                       "lead、stop、no_change、balance、approve_balance、take_back、receipt、"
-                      "deducted、correct_receipt、take_back_receipt");
+                      "deducted、close_line、correct_receipt、take_back_receipt");
     struct judgment_entry_request x;
     TRY(begin_entry(&c, call, &x));
     TRY(act->run(&x));

@@ -2,6 +2,7 @@
  * that enter the judgment's operative part. */
 #include <string.h>
 
+#include "api/litigation/progress/deduction_view.h"
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "api/litigation/suit/decision_dates_action.h"
 #include "app/interest_period_words.h"
@@ -180,11 +181,6 @@ static void add_rows_for_operative_part(const struct decided_suit_context *s,
     add_fee_row("按合同计算的利息",
                 judged.has_interest_of_claim ? awarded_sums_interest(judged.sums) : 0,
                 "，为本行起诉时所算，文书未确定金额", stage);
-    if (part->deducted_until == 0 && part->claim_counted_until != 0)
-        post_judgment_stage_add_labelled_row(
-            stage, "还款",
-            sentence_with_date_json("截至", date_of_days(part->claim_counted_until),
-                                    "的还款已计入诉讼请求，不再扣除"));
     add_rows_for_liable_parties(s, part, stage);
     add_rows_for_collateral(&s->debt->claim, part, stage);
     add_fee_row("保全费", part->preservation_fee, "，已计入诉讼费", stage);
@@ -474,6 +470,7 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
                                 unknown_days_pay_by_advice(o->suit.history, o->suit.reference)));
     add_outcome(&o->suit, entry, stage);
     add_rows_for_operative_part(&o->suit, debt->operative_part, stage);
+    deduction_view_add_lines(o, stage);
     if (entry->has_scan) json_object_set_new(stage->json, "scan", json_string(entry->record));
     add_button_to_enter_operative_part(o, debt->decision_kind, is_due || is_unchecked, stage);
     post_judgment_add_button_to_revoke_entry(o, stage->actions, "撤销登记", entry->record);

@@ -20,6 +20,7 @@ api_sources += files(
   'recovered_money_stage_view.c',
   'appeal_and_enforcement_views.c',
   'decided_suit_page.c',
+  'deduction_view.c',
   'equal_repayment.c',
   'fee_form.c',
   'later_debt_route.c',

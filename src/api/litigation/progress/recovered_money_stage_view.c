@@ -1,7 +1,9 @@
 /* Builds the stage 收回的钱 (money recovered): the payments received and the amount still owed. */
 #include "app/litigation/history/shared_case.h"
 #include "api/litigation/progress/post_judgment_stage_views.h"
+#include "api/litigation/progress/deduction_view.h"
 #include "app/litigation/history/omitted_delay.h"
+#include "app/litigation/history/payment_places.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/money_received_for_suit.h"
@@ -137,28 +139,21 @@ static void add_received_payment_items(const struct post_judgment_context *o, js
     POOL_EACH(m, debt->received) has_transfer |= m->is_staff_entered_transfer;
     for (size_t i = debt->received.n; i-- > 0;) {
         const struct received_payment *m = &debt->received.all[i];
-        const bool                     is_overlooked =
-            days_since_1970_or_zero(m->booked_on) > days_since_1970_or_zero(m->on);
-        const bool is_deducted =
-            debt->operative_part != NULL && !is_overlooked && m->deduction != DEDUCTION_NOT_MADE &&
-            (m->deduction == DEDUCTION_MADE ||
-             days_since_1970_or_zero(m->on) <= debt->suit->judged.terms.deducted_until);
+        const char                    *place = payment_places_label(debt->suit, m);
         DEFER(json_unref) json_t *seized = sentence_with_date_json("，利息计至", m->seized_on, "");
         DEFER(json_unref) json_t *share = describe_share(m);
         json_t                   *actions = json_array();
-        json_t                   *description =
-            json_sprintf("%s%s%s%s%s%s", m->payer, m->payer[0] == 0 ? "" : "，", m->channel,
-                         seized == NULL ? "" : json_string_value(seized),
-                         !is_deducted                        ? ""
-                         : debt->operative_part->is_stand_in ? "（不再从余额中扣除）"
-                                                             : "（文书已扣除）",
-                         share == NULL ? "" : json_string_value(share));
+        json_t                   *description = json_sprintf(
+                              "%s%s%s%s%s%s%s%s", m->payer, m->payer[0] == 0 ? "" : "，", m->channel,
+            seized == NULL ? "" : json_string_value(seized), place[0] == 0 ? "" : "（", place,
+            place[0] == 0 ? "" : "）", share == NULL ? "" : json_string_value(share));
         if (m->is_staff_entered_transfer && m->other_contract == NULL)
             post_judgment_add_button_to_revoke_entry(o, actions, "撤销", m->record);
         if (m->not_duplicate_record[0] != 0 && has_transfer)
             post_judgment_add_button_to_revoke_entry(o, actions, "标记为同一笔执行款",
                                                      m->not_duplicate_record);
         add_button_for_remainder(o, m, actions);
+        deduction_view_offer_correction(o, m, actions);
         json_array_append_new(items, payment_item_json(m, description, actions));
         list_repayments_duplicating_court_payout(o, m, items);
         list_questions_and_answers(o, m, items);
@@ -324,6 +319,7 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
         add_sentence_with_amount_to_stage(stage, "累计收回含未逐笔列出的 ",
                                           recovered - debt->recovered, "。");
     add_sentence_with_amount_to_stage(stage, "另有以物抵债 ", debt->in_kind, "，不计入现金收回。");
+    deduction_view_add_declined(o, stage);
     add_received_payment_items(o, stage->items);
     add_remainder_to_stage(o, stage);
     post_judgment_add_action_button(

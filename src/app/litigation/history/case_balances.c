@@ -60,11 +60,10 @@ static struct judged_balance read_balance(const struct suit_in_history   *suit,
 static void list_known_money(struct loan_history *h, const struct suit_in_history *suit,
                              struct balance_series *s)
 {
-    const struct judged_debt_inputs since_first = {.terms.deducted_until = s->all->day};
     if (h->is_apart_from_case) return;
     POOL_EACH(waiver, suit->judged.ledger.waivers) POOL_APPEND(&h->pool, s->money, waiver);
     POOL_EACH(m, suit->received_payments) {
-        const struct dated_sum paid = {judgment_day_of_recovery(m, &since_first), m->amount};
+        const struct dated_sum paid = {received_payment_day_after(m, s->all->day), m->amount};
         if (!m->is_booked_elsewhere) POOL_APPEND(&h->pool, s->money, &paid);
     }
 }

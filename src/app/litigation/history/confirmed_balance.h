@@ -13,8 +13,8 @@ extern const char *const confirmed_balance_interest_labels[],
     *const               confirmed_balance_delay_labels[];
 
 struct confirmed_balance {
-    /* The entry's `amount` is the money up to its day that was known when it was made, and its
-     * related record is the operative part of that time. `approval` is NULL until it is given. */
+    /* The entry's related record is the operative part of its time. `approval` is NULL until it is
+     * given. */
     const struct judgment_entry *entry, *approval;
     struct debt_restart          restart;
     const char                  *rate_text, *compound_text;

@@ -8,7 +8,6 @@
 #include "app/record/intake_closed.h"
 #include "base/beijing.h"
 #include "litigation/suit_field_schema.h"
-#include "base/wiped_buf.h"
 #include "litigation/judged/debt_calculation_steps.h"
 
 const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
@@ -20,8 +19,7 @@ const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
     [STOP_PAPER_DIFFERS] = {"paper_differs", "判项数据与文书不一致"},
     [STOP_REMAINDER_UNSTATED] = {"remainder_unstated", "判决的本金少于未还本金"},
     [STOP_REMAINDER_UNCLEAR] = {"remainder_unclear", "判决未处理的部分须人工核算"},
-    [STOP_DEDUCTION_UNSTATED] = {"deduction_unstated", "判决是否已扣除还款不明"},
-    [STOP_UNCLAIMED_MONEY] = {"unclaimed_money", "较早的还款与判项不符"},
+    [STOP_DEDUCTION_UNSTATED] = {"deduction_unstated", "还款是否已扣除不明"},
     [STOP_RATE_UNSTATED] = {"rate_unstated", "后续利息的利率未写明"},
     [STOP_SAME_MONEY] = {"same_money", "两笔回款可能是同一笔"},
     [STOP_WAIVER] = {"waiver", "减免尚未计入欠款"},
@@ -43,7 +41,6 @@ const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
     [STOP_CASE_SHARE] = {"case_share", "涉及同案其他贷款的事项待核对"},
     [STOP_SERVICE_ENDED] = {"service_ended", SERVICE_ENDED "，不再接收还款数据"},
     [STOP_MARKED] = {"marked", "有影响欠款的事项"},
-    [STOP_EARLIER_MONEY] = {"earlier_money", "核定基准日及此前的回款有变化"},
     [STOP_NEWER_PART] = {"newer_part", "核定余额后判项有变更"}};
 
 void debt_stop_add(struct loan_history *h, struct suit_in_history *suit, struct debt_stop stop)
@@ -123,34 +120,6 @@ bool debt_stop_is_answered(const struct suit_in_history *suit, const struct debt
     return debt_stop_is_harmless(suit, stop);
 }
 
-/* Only a person can tell whether a balance allows for money that was reported or reversed after it
- * was entered. A sheet's balance has its verdict instead. */
-static enum gz_err stop_for_earlier_money(struct loan_history *h, struct suit_in_history *suit)
-{
-    DEFER(wiped_buf_fini) struct buf detail = {0};
-    const struct judgment_entry     *entry = suit->judged.balance->entry;
-    if (confirmed_balance_is_from_sheet(entry)) return GZ_OK;
-    int64_t more =
-        confirmed_balance_money_until(suit, suit->judged.balance->restart.day) - entry->amount;
-    struct debt_stop_key source;
-    /* An import states no amount. It allows for what was recorded before it, and evidence numbers
-     * ascend with time. */
-    POOL_EACH(m, suit->received_payments)
-        if (entry->amount == 0 && suit_reference_is_imported(suit->reference) &&
-            date_to_days(m->on) <= date_to_days(entry->on) && strcmp(m->record, entry->record) < 0)
-            more -= m->amount;
-    if (more == 0) return GZ_OK;
-    (void)snprintf(source.text, sizeof source.text, "%s/%lld", entry->record, (long long)more);
-    TRY(buf_add_str(&detail, more > 0 ? "比核定时多 " : "比核定时少 "));
-    TRY(money_add_grouped(money_of_fen(more > 0 ? more : -more), &detail));
-    TRY(buf_add_str(&detail, " 元，暂计金额未作增减"));
-    TRY(buf_add_byte(&detail, 0));
-    debt_stop_add(h, suit,
-                  (struct debt_stop){STOP_EARLIER_MONEY, entry->on, source.text,
-                                     .detail = (const char *)detail.p});
-    return GZ_OK;
-}
-
 /* The orders have replaced this balance. Principal that it shows as repaid after their sums must
  * not be claimed again. */
 static void stop_if_balance_had_less_principal(struct loan_history *h, struct suit_in_history *suit,
@@ -158,8 +127,7 @@ static void stop_if_balance_had_less_principal(struct loan_history *h, struct su
 {
     const struct judgment_debt_terms *terms = &suit->judged.terms;
     const struct debt_restart         then = confirmed_balance_of_entry(suit, balance).restart;
-    const int64_t                     paid = confirmed_balance_money_until(suit, then.day) -
-                         confirmed_balance_money_until(suit, terms->deducted_until);
+    const int64_t                     paid = confirmed_balance_money_until(suit, then.day);
     if (then.day <= terms->deducted_until) return;
     if (then.balances[OWED_PRINCIPAL] + paid + LOAN_LITTLE_FEN >= terms->awarded[OWED_PRINCIPAL])
         return;
@@ -181,7 +149,7 @@ static const struct judgment_entry *find_newest_balance(struct loan_history     
     return NULL;
 }
 
-static enum gz_err add_stops_of_entries(struct loan_history *h, struct suit_in_history *suit)
+static void add_stops_of_entries(struct loan_history *h, struct suit_in_history *suit)
 {
     const struct judgment_entry *part = judgment_current_operative_part(h, suit->reference);
     const struct judgment_entry *balance = find_newest_balance(h, suit);
@@ -205,7 +173,6 @@ static enum gz_err add_stops_of_entries(struct loan_history *h, struct suit_in_h
     else if (part != NULL && balance != NULL && strcmp(balance->related_record, part->record) != 0)
         debt_stop_add(h, suit,
                       (struct debt_stop){STOP_NEWER_PART, balance->on, .source = part->record});
-    return suit->judged.balance == NULL ? GZ_OK : stop_for_earlier_money(h, suit);
 }
 
 /* Whether a decision is in force does not depend on its orders, so that doubt needs no part. */
@@ -243,7 +210,7 @@ static enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_
 
 enum gz_err debt_stop_resolve_all(struct loan_history *h, struct suit_in_history *suit)
 {
-    TRY(add_stops_of_entries(h, suit));
+    add_stops_of_entries(h, suit);
     return keep_open_stops(h, suit);
 }
 

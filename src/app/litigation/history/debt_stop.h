@@ -7,13 +7,12 @@
 struct loan_history;
 struct suit_in_history;
 
-/* Caches store these numbers. */
+/* Caches store these numbers. Older ones have 4 and 31 for STOP_DEDUCTION_UNSTATED. */
 enum debt_stop_cause {
     STOP_NONE = 0,
     STOP_FURTHER_ORDERS = 1, /* the paper has orders that the data cannot hold (另有判项) */
     STOP_PAPER_DIFFERS = 2,  /* a stored operative part was found to differ from its paper */
     STOP_MARKED = 3,         /* staff have marked an event as changing the debt */
-    STOP_EARLIER_MONEY = 4,  /* the money up to a confirmed balance's day has changed since */
     STOP_NEWER_PART = 5,     /* the operative part was entered again after a confirmed balance */
     STOP_REMAINDER_UNSTATED = 6, /* less principal is awarded than is open, and no reason given */
     STOP_REMAINDER_UNCLEAR = 7,  /* what a judgment has left open cannot be calculated */
@@ -39,10 +38,8 @@ enum debt_stop_cause {
     STOP_CASE_SHARE = 27,     /* the loan's share of its case's money is in doubt (shared_case.h) */
     STOP_BOOKS = 28,          /* a newer balance shows money that no record explains */
     STOP_SERVICE_ENDED = 29,  /* no source system reports repayments any more */
-    STOP_DEDUCTION_UNSTATED =
-        30,                    /* the sums may allow for a later repayment (deducted_payments.h) */
-    STOP_UNCLAIMED_MONEY = 31, /* the claim's repayments have changed (unclaimed_payments.h) */
-    STOP_RATE_UNSTATED = 32,   /* own periods leave several rates to the contract */
+    STOP_DEDUCTION_UNSTATED = 30, /* a payment has no place (payment_places.h) */
+    STOP_RATE_UNSTATED = 32,      /* own periods leave several rates to the contract */
     STOP_CAUSES
 };
 struct debt_stop {

@@ -18,7 +18,6 @@
 #include "host/json_object_builder.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
-#include "litigation/judged/award_shortfall.h"
 #include "store/litigation/motion_row.h"
 
 static json_t *parse_decrypted_json(const struct buf *text)
@@ -371,6 +370,7 @@ enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_s
     out->notes = sued_notes_decode(complaint, pool);
     read_due_day(history, s->row->reference, out);
     out->is_on_books = books_claim_all_due_day(complaint) != 0;
+    TRY(loaded_suit_get_last_record_seq(filed.suit, &out->drafted_seq));
     read_payments_of_claim(complaint, pool, out);
     TRY(read_claimed_collateral(suit, pool, out));
     struct filed_claim_reader x = {l, s->row, out};
@@ -424,56 +424,6 @@ static bool words_name_only_some(struct collateral_names claimed, const char *ot
 bool filed_claim_is_known(const struct filed_claim *claim)
 {
     return !claim->lacks_complaint && claim->interest_until.year != 0;
-}
-
-static int64_t interest_of(struct awarded_sums s)
-{
-    return s.interest + s.penalty + s.compound;
-}
-
-/* The interest of another day says nothing, because it has grown or shrunk with the days. */
-static bool has_interest_of_amendment(const struct filed_claim    *claim,
-                                      const struct operative_part *p)
-{
-    const int64_t interest = interest_of(p->sums);
-    if (interest > interest_of(claim->sums)) return false;
-    return p->counted_until == 0 ? interest != interest_of(claim->unamended.sums)
-                                 : p->counted_until == date_to_days(claim->interest_until);
-}
-
-static bool follows_amendment(const struct filed_claim *claim, const struct operative_part *p)
-{
-    const int32_t first_day = days_since_1970_or_zero(claim->unamended.interest_until);
-    const int64_t first_principal = claim->unamended.sums.principal;
-    const bool    has_first_day =
-        p->counted_until == first_day && first_day != date_to_days(claim->interest_until);
-    if (has_first_day || p->sums.principal > claim->sums.principal) return false;
-    const bool has_changed_principal =
-        claim->sums.principal < first_principal || p->sums.principal > first_principal;
-    return has_changed_principal || has_interest_of_amendment(claim, p);
-}
-
-struct filed_claim filed_claim_behind_sums(const struct filed_claim    *claim,
-                                           const struct operative_part *p)
-{
-    struct filed_claim out = *claim;
-    if (claim->unamended.interest_until.year == 0 || follows_amendment(claim, p)) return out;
-    out.sums = claim->unamended.sums;
-    out.total = claim->unamended.total;
-    out.interest_until = claim->unamended.interest_until;
-    out.amended_seq = 0;
-    out.unamended = (struct unamended_claim){0};
-    return out;
-}
-
-int64_t filed_claim_shortfall(const struct filed_claim *claim, const struct operative_part *p)
-{
-    if (!filed_claim_is_known(claim)) return INT64_MAX;
-    struct dated_claim asked = {claim->sums,
-                                .until = days_since_1970_or_zero(claim->interest_until)};
-    asked.highest_rate = claim->penalty_rates.highest;
-    asked.lowest_rate = claim->penalty_from == 0 ? claim->penalty_rates.lowest : claim->lowest_rate;
-    return award_shortfall(p, asked);
 }
 
 bool filed_claim_loses_priority(const struct filed_claim *claim, const struct operative_part *p)

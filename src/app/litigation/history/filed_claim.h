@@ -52,8 +52,9 @@ struct filed_claim {
     bool                    lacks_complaint;
     /* An amendment was filed as a PDF only, so its amounts are unknown. */
     bool                    has_unread_amendment;
-    /* The loan's newest record when the last amendment was drafted; 0: there is none. */
-    uint64_t                amended_seq;
+    /* The loan's newest record when the complaint was drafted, and when the last amendment was. The
+     * latter is 0 if there is none. */
+    uint64_t                drafted_seq, amended_seq;
     struct unamended_claim  unamended;
     /* Staff added a claim in their own words, which no operative part can be compared with. */
     bool                    has_own_claims;
@@ -77,14 +78,13 @@ struct judged_sums  filed_claim_judged_sums(const struct filed_claim    *claim,
 const struct continued_claim *filed_claim_continue(const struct filed_claim    *claim,
                                                    const struct operative_part *p,
                                                    struct memory_pool          *pool);
-/* Returns the claim from which the part's sums start. A court can pass over an amendment without
- * refusing it, and the sums then lack the payments that only the amendment has counted. */
-struct filed_claim            filed_claim_behind_sums(const struct filed_claim    *claim,
-                                                      const struct operative_part *p);
 bool                          filed_claim_is_known(const struct filed_claim *claim);
-/* Returns the fen that the part's sums lack of the claim (award_shortfall.h). Beside an unknown
- * claim they may lack any amount, so that is INT64_MAX. */
-int64_t filed_claim_shortfall(const struct filed_claim *claim, const struct operative_part *p);
+/* Returns the day up to which the complaint, without any amendment, counts interest. */
+static inline struct date     filed_claim_day_of_complaint(const struct filed_claim *claim)
+{
+    return claim->unamended.interest_until.year != 0 ? claim->unamended.interest_until
+                                                     : claim->interest_until;
+}
 bool    filed_claim_loses_priority(const struct filed_claim *claim, const struct operative_part *p);
 /* Returns the claim as a new JSON object, in the format of a judgment that grants the claim in
  * full. The parties' identifiers are left out, because they contain identity numbers. */

@@ -4,6 +4,7 @@
 
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/history/payment_places.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/sued_notes_json.h"
 #include "app/litigation/settings/suit_settings.h"
@@ -33,7 +34,7 @@ enum gz_err judged_contract_begin(struct contract_sources *s, struct loan_histor
     DEFER(loaded_suit_fini)
     struct loaded_suit loaded = loaded_suit_init(s->l->bank, s->l->db, &row);
     s->claim = (struct filed_claim){.lacks_complaint = true};
-    if (part != NULL && !suit->is_entered) {
+    if (!suit->is_entered) {
         TRY(suit_get(s->l->db, bytes_str(suit->reference), &row));
         TRY(filed_claim_read(s->l, &loaded, h, &h->pool, &s->claim));
     }
@@ -65,19 +66,16 @@ static struct sued_notes with_later_terms(const struct contract_sources *s, stru
 }
 
 /* Lists the payments that the part's sums allow for, and that the complaint lacks. */
-static struct targeted_payments list_deducted_payments(const struct contract_sources *s,
-                                                       const struct suit_in_history  *suit,
-                                                       struct memory_pool            *pool)
+static struct targeted_payments list_deducted_payments(const struct suit_in_history *suit,
+                                                       struct memory_pool           *pool)
 {
     struct dated_sums      sums = {0};
     struct payment_targets targets = {0};
-    POOL_EACH(m, suit->received_payments) {
-        const struct dated_sum paid = {received_payment_booked_day(m), m->amount};
-        if (paid.day < s->claim.notes.cutoff ||
-            judgment_day_of_recovery(m, &suit->judged) > suit->judged.terms.deducted_until)
-            continue;
+    POOL_EACH(line, suit->places->beyond_complaint) {
+        const struct dated_sum         paid = {line->day, line->fen};
+        const struct received_payment *m = payment_places_booking_of_line(suit, line);
         POOL_APPEND(pool, sums, &paid);
-        POOL_APPEND(pool, targets, &m->target);
+        POOL_APPEND(pool, targets, m != NULL ? &m->target : &(struct payment_target){0});
     }
     return (struct targeted_payments){sums, targets.all};
 }
@@ -254,7 +252,7 @@ enum gz_err judged_contract_continue(const struct contract_sources *s, struct lo
     if (s->claim.notes.n > 0) {
         struct continuation c = {suit->part, contract->judged,
                                  with_later_terms(s, s->claim.notes, &h->pool),
-                                 list_deducted_payments(s, suit, &h->pool)};
+                                 list_deducted_payments(suit, &h->pool)};
         TRY(start_from_awarded_books(s, h, &c));
         contract->claim = continued_claim_make(&c, &h->pool);
         judged_contract_apply(contract, suit->part, &suit->judged.terms);

@@ -11,10 +11,6 @@ struct received_payment_list {
     struct received_payment *all; /* sorted by the day of receipt */
     size_t                   n;
 };
-struct reversed_payment_list {
-    struct reversed_payment *all;
-    size_t                   n;
-};
 /* What confirmed balances have added to the calculated debt, in fen; negative if they lowered it.
  */
 struct debt_adjustments {
@@ -41,7 +37,7 @@ struct judged_debt_inputs {
     /* The appeal's paper contradicts 维持原判, and no reviewer has found it harmless. A balance
      * ends the stop, but does not bring back the first judgment's days. */
     bool is_upholding_contradicted;
-    /* The payments received, sorted by the day from which each reduces the debt. */
+    /* The payments that reduce the debt, sorted by the day from which each does. */
     struct dated_sums       recoveries;
     /* For each of the recoveries, the payer's party identifier; empty if the payer is unknown. */
     struct identifier_list  payers;

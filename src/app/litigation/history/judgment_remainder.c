@@ -4,7 +4,7 @@
 
 #include "app/litigation/history/debt_stop.h"
 #include "app/litigation/history/enforcement_agreement.h"
-#include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/history/payment_places.h"
 #include "app/litigation/history/stopped_debt.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/loan/customer_loan_summary.h"
@@ -106,8 +106,7 @@ void judgment_remainder_exclude_payments(struct loan_history *h, struct suit_in_
             if (judgment_remainder_exists(earlier))
                 m->amount -= share_of_repayment(earlier, m->record);
         if (part == NULL) continue;
-        may_count_twice |= m->amount < whole &&
-                           (day <= operative_part_day_of_sums(part) || day <= part->deducted_until);
+        may_count_twice |= m->amount < whole && day <= days_since_1970_or_zero(entry->on);
         if (part->not_due > 0) m->amount -= amount_meant_for_remainder(h, suit, m);
         if (!m->is_staff_entered_transfer && repaid_on.year == 0) repaid_on = m->on;
     }
@@ -213,7 +212,7 @@ static const char *derive_terms(const struct loan_history *h, const struct suit_
     memcpy(r->note, n->no.p, n->no.n);
     r->principal = suit->part->not_due;
     r->awarded += suit->part->sums.principal;
-    r->deducted_until = suit->judged.terms.deducted_until;
+    r->deducted_until = payment_places_last_day(suit);
     r->decided_on = days_since_1970_or_zero(
         first != NULL ? first->on : suit_summarise_decision(h, suit->reference).latest_on);
     if (!loan_remainder_fit_to_plan(r, n, suit->judged.terms.counted_until,
@@ -297,8 +296,7 @@ enum gz_err judgment_remainder_split(const struct loan_calc_result *a, struct lo
         if (filed->notes.n > 0 && !identifier_list_contains(filed->notes, key)) continue;
         n = &a->notes[i];
         if (part->not_due > 0) POOL_APPEND(&h->pool, suit->remainder.notes, &key);
-        open +=
-            n->drawn - value_timeline_value_on_day(&n->repaid, suit->judged.terms.deducted_until);
+        open += n->drawn - value_timeline_value_on_day(&n->repaid, payment_places_last_day(suit));
         unpaid += n->drawn - value_timeline_value_on_day(&n->repaid, LOAN_NEVER);
         planned += loan_remainder_planned_after(n, suit->judged.terms.counted_until + 1);
     }

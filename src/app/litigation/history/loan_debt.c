@@ -19,12 +19,6 @@ static int64_t lesser_of(int64_t a, int64_t b)
 
 /* --- calculating the debt under a court's decision -------------------------------------------- */
 
-bool loan_debt_is_reduced_by_payment(const struct judged_debt_inputs *judged, struct dated_sum paid,
-                                     struct date day)
-{
-    return paid.day > judged->terms.deducted_until && paid.day <= days_since_1970_or_zero(day);
-}
-
 /* Returns the first day on which a court accepted the party's bankruptcy, or 0. A NULL party means
  * the borrower. */
 static int32_t find_bankruptcy_day(const struct loan_history *h, const char *party)
@@ -293,7 +287,7 @@ static int64_t paid_under_limit(const struct suit_in_history *suit,
         const struct liable_party *payer =
             find_liable_party(suit->part, loan_event_text_as_c_string(suit->judged.payers.all[i]));
         if (payer != NULL && operative_part_shares_limit(suit->part, party, payer) &&
-            loan_debt_is_reduced_by_payment(&suit->judged, paid, day))
+            paid.day <= date_to_days(day))
             sum += paid.amount;
     }
     return sum;
@@ -362,7 +356,7 @@ static enum gz_err calculate_debt_after_enforcement(const struct loan_history   
     d->is_estimate = then.is_estimate;
     if (part != NULL) {
         POOL_EACH(paid, suit->judged.recoveries)
-            if (paid->day > last && loan_debt_is_reduced_by_payment(&suit->judged, *paid, day))
+            if (paid->day > last && paid->day <= date_to_days(day))
                 debt_steps_append(
                     steps, debt_step_deduct_payment(&d->sums, suit->judged.terms.allocation, paid));
         if (d->sums.total == 0 && !d->sums.lacks_late_penalty_figures) return GZ_OK;

@@ -100,9 +100,6 @@ bool        loan_debt_suits_share_note(const struct loan_history *h, const char 
  * Returns NULL if there is neither. */
 const char *loan_newest_suit_reference(const struct loan_history *h);
 
-/* Whether `paid` reduces a judgment's debt as of `day`: one that it has deducted does not. */
-bool loan_debt_is_reduced_by_payment(const struct judged_debt_inputs *judged, struct dated_sum paid,
-                                     struct date day);
 /* Fills *out with the calculation steps (debt_calculation_steps.h) that lead from what the court
  * ordered to the suit's debt on `day`. The steps ignore stops and a fulfilled plan. GZ_CORRUPT: the
  * operative part or the suit's events cannot be evaluated. */

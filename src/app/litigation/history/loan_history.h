@@ -41,9 +41,8 @@ struct suit_in_history {
         size_t                 n;
     } entries;
     struct received_payment_list received_payments;
-    struct reversed_payment_list reversed_payments; /* not cached */
+    struct payment_places       *places; /* payment_places.h; not cached */
     int64_t                      waived_fen;
-    uint64_t drafted_seq; /* its draft's newest record, or 0 if that was not read; not cached */
     struct operative_part       *part;   /* the current operative part, its stand-in, or NULL */
     struct judged_debt_inputs    judged; /* set together with `part` */
     struct remainder_state       remainder;

@@ -374,8 +374,10 @@ static void decode_cached_suit(const json_t *cached, struct loan_history *h,
     DECODE_LIST(h, &suit->totals.ledger, rises, payment_members, cached);
     DECODE_LIST(h, &suit->totals.ledger, year_rests, payment_members, cached);
     DECODE_LIST(h, &suit->judged, adjustments, adjustment_members, cached);
-    POOL_EACH(stop, suit->judged.stops)
+    POOL_EACH(stop, suit->judged.stops) {
+        if (stop->cause == 4 || stop->cause == 31) stop->cause = STOP_DEDUCTION_UNSTATED;
         if (stop->cause >= STOP_CAUSES) stop->cause = STOP_MARKED; /* from a newer release */
+    }
 }
 
 enum gz_err loan_history_decode(const json_t *json, struct loan_history **out)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/history/payment_places.h"
 #include "app/litigation/history/case_balances.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/stopped_debt.h"
@@ -41,7 +42,7 @@ static bool is_before_start_of_debt(const struct doubt_search *x, int32_t day)
 {
     const struct judged_debt_inputs *judged = &x->suit->judged;
     const int32_t                    counted =
-        judged->balance != NULL ? judged->balance->restart.day : judged->terms.deducted_until;
+        judged->balance != NULL ? judged->balance->restart.day : payment_places_last_day(x->suit);
     return day <= counted || day < x->scope->since_day;
 }
 
@@ -194,7 +195,7 @@ static bool is_in_starting_figures(const struct doubt_search *x, int32_t day,
     const struct judged_debt_inputs *judged = &x->suit->judged;
     if (judged->balance != NULL && day <= judged->balance->restart.day)
         return was_recorded_before(r, judged->balance->entry) || was_judged_with(x, day);
-    if (day > judged->terms.deducted_until && day >= x->scope->since_day) return false;
+    if (day > payment_places_last_day(x->suit) && day >= x->scope->since_day) return false;
     const struct date decided_on =
         suit_summarise_decision(x->history, x->suit->reference).latest_on;
     const struct date recorded_on = date_in_beijing((struct time){.s = r->received_ms / 1000});
@@ -205,7 +206,7 @@ static bool is_in_starting_figures(const struct doubt_search *x, int32_t day,
 static bool is_taken_by_remainder(const struct doubt_search *x, const struct loan_entry *e)
 {
     const struct suit_in_history *suit = x->suit;
-    return judgment_remainder_exists(suit) && e->day > suit->judged.terms.deducted_until &&
+    return judgment_remainder_exists(suit) && e->day > payment_places_last_day(suit) &&
            suit->waived_fen <= suit->part->not_due;
 }
 
@@ -333,10 +334,9 @@ static bool has_cleared_books(struct booked_balance booked)
 static int64_t repaid_in_ledger(const struct doubt_search *x, const struct balance_series *ledger,
                                 const struct judged_balance *b)
 {
-    const struct judged_debt_inputs since_first = {.terms.deducted_until = ledger->all->day};
-    int64_t                         sum = b->known_money;
+    int64_t sum = b->known_money;
     POOL_EACH(m, x->suit->received_payments) {
-        const int32_t day = judgment_day_of_recovery(m, &since_first);
+        const int32_t day = received_payment_day_after(m, ledger->all->day);
         if (b->last->day < day && day <= b->day && !m->is_booked_elsewhere)
             sum -= m->amount - fen_of_payment_in_bank_books(m);
     }

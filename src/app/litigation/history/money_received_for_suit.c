@@ -10,9 +10,15 @@
 #include "litigation/lenient_text_compare.h"
 #include "litigation/loan/note_books.h"
 
-int32_t received_payment_booked_day(const struct received_payment *m)
+/* LAW 法释〔2014〕8号#3
+ * Money normally counts from its arrival. Money from a seizure or an auction counts from the
+ * court's ruling instead, but not before the day after the sums. */
+int32_t received_payment_day_after(const struct received_payment *m, int32_t sums_day)
 {
-    return days_since_1970_or_zero(m->booked_on.year != 0 ? m->booked_on : m->on);
+    const int32_t seized = days_since_1970_or_zero(m->seized_on);
+    const int32_t arrived = days_since_1970_or_zero(m->booked_on.year != 0 ? m->booked_on : m->on);
+    if (seized == 0 || seized > arrived || arrived <= sums_day) return arrived;
+    return seized > sums_day ? seized : sums_day + 1;
 }
 
 void received_payment_list_insert(struct received_payment_list *list, struct received_payment m,
@@ -113,7 +119,6 @@ struct received_payment received_payment_from_repayment(const struct suit_repaym
         .record = pool_copy_string(pool, r->id),
         .principal = loan_entry_numeric_value(e, LOAN_PRINCIPAL),
         .target = target_of_repayment(e, pool),
-        .recorded_at = {.s = r->received_ms / 1000},
         .not_duplicate_record = ""};
     POOL_EACH(entry, suit->entries)
         if (judgment_entry_is_in_force(entry, ENTRY_IS_NOT_DUPLICATE) &&
@@ -133,7 +138,6 @@ static struct received_payment received_payment_from_transfer(const struct judgm
                                      .is_staff_entered_transfer = true,
                                      .has_scan = e->has_scan,
                                      .seized_on = e->seized_on,
-                                     .recorded_at = e->entered.at,
                                      .is_in_kind = strcmp(e->payment_channel, PAID_IN_KIND) == 0,
                                      .measure_record = e->related_record,
                                      .not_duplicate_record = ""};
@@ -211,10 +215,6 @@ void suit_collect_received_money(const struct suit_repayment_filter *scope,
     const struct loan_calc_result *a = scope->calculation;
     struct received_payment_list   transfers = {0}, repayments = {0};
     for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
-        if (e->reversed_on != 0 && is_entry_for_claimed_loan_note(scope, e)) {
-            const struct reversed_payment gone = {{e->day, repayment_total_fen(e)}, e->reversed_on};
-            POOL_APPEND(pool, suit->reversed_payments, &gone);
-        }
         if (!repayment_matches_suit_filter(scope, e)) continue;
         if (loan_entry_text_is(e, LOAN_CHANNEL, "减免")) suit->waived_fen += repayment_total_fen(e);
         else
@@ -272,6 +272,8 @@ json_t *received_payment_list_cache(struct received_payment_list list)
     DEFER(json_unref) json_t *rows = received_payment_list_encode(list);
     for (size_t i = 0; i < list.n; i++) {
         const struct payment_target *t = &list.all[i].target;
+        if (json_put(json_array_get(rows, i), "place", json_integer(list.all[i].place)) != GZ_OK)
+            return NULL;
         if (t->note != NULL && json_put(json_array_get(rows, i), "target",
                                         json_pack("[sIIII]", t->note, (json_int_t)t->principal,
                                                   (json_int_t)t->interest, (json_int_t)t->penalty,
@@ -289,6 +291,7 @@ struct received_payment received_payment_restore(const json_t *row)
                                      .payer = json_member_str(row, "by"),
                                      .seized_on = json_member_date(row, "seized_on"),
                                      .booked_on = json_member_date(row, "booked_on"),
+                                     .place = (enum payment_place)json_member_int(row, "place"),
                                      .target = {json_string_value(json_array_get(t, 0)),
                                                 json_integer_value(json_array_get(t, 1)),
                                                 json_integer_value(json_array_get(t, 2)),

@@ -10,6 +10,17 @@
 
 #define SAME_MONEY_ADVICE "请对照凭证，在该笔回款下选择是否为同一笔"
 
+/* Whether the debt's sums allow for a payment (payment_places.h). Caches store these numbers. */
+enum payment_place {
+    PAYMENT_UNPLACED = 0, /* No list applies, so its day tells. */
+    PAYMENT_IN_CLAIM = 1,
+    PAYMENT_IN_PAPER = 2,
+    PAYMENT_IN_BALANCE = 3,
+    PAYMENT_AFTER_SUMS = 4,
+    PAYMENT_DECLINED = 5, /* after the sums, although the judge found it no payment of this debt */
+    PAYMENT_ASKED = 6
+};
+
 /* One sum that the bank has received: a repayment from its books, or a transfer that staff have
  * entered by hand. Amounts are in fen, and an absent text is "". */
 struct received_payment {
@@ -26,12 +37,12 @@ struct received_payment {
     struct received_payment_list matching_repayments;
     /* Those about which the officer is asked, with their whole amounts (duplicate_payment.h). */
     struct received_payment_list doubtful_repayments;
-    struct date booked_on; /* a matching repayment's earlier day; see also overlooked_payments.h */
-    bool        is_in_kind;
-    const char *measure_record; /* the 以物抵债 for which this value was entered */
+    struct date                  booked_on; /* a matching repayment's earlier day */
+    bool                         is_in_kind;
+    const char           *measure_record; /* the 以物抵债 for which this value was entered */
     /* The three fields below are set only for a repayment from the bank's books. */
     /* The fen of the repayment that the bank's books applied to principal. */
-    int64_t     principal;
+    int64_t               principal;
     struct payment_target target;
     /* The evidence number of the record in which staff declared that this repayment is not the same
      * money as any transfer; "" if there is no such record. */
@@ -39,22 +50,15 @@ struct received_payment {
 
     bool is_booked_elsewhere; /* The books gave this share to another loan of the case. */
 
-    struct time recorded_at;
-
-    /* Whether the judged sums allow for it. Unless an officer has said so, its day tells. */
-    enum { DEDUCTION_BY_DAY, DEDUCTION_MADE, DEDUCTION_NOT_MADE } deduction;
+    enum payment_place place;
 
     /* In a case with several loans, `amount` is this loan's share of divided_amount. The contract
      * is NULL unless the money was recorded on another loan (shared_case_money.h). */
     int64_t     divided_amount;
     const char *other_contract;
 };
-struct reversed_payment {
-    struct dated_sum paid;
-    int32_t          reversed_on;
-};
-/* Returns booked_on if it is set, or else the payment's own day. */
-int32_t received_payment_booked_day(const struct received_payment *m);
+/* Returns the day from which the payment would reduce a debt whose sums run to `sums_day`. */
+int32_t received_payment_day_after(const struct received_payment *m, int32_t sums_day);
 /* Inserts the payment in date order, after all other payments of the same day. */
 void    received_payment_list_insert(struct received_payment_list *list, struct received_payment m,
                                      struct memory_pool *pool);
@@ -78,7 +82,7 @@ struct suit_repayment_filter {
     /* Repayments count for the suit from this day on, in days since 1970. */
     int32_t                        since_day;
 };
-/* Sets a decided suit's received_payments, reversed_payments and waived_fen. The suit must already
+/* Sets a decided suit's received_payments and waived_fen. The suit must already
  * have the entries that staff made about its judgment. */
 void suit_collect_received_money(const struct suit_repayment_filter *scope,
                                  struct suit_in_history *suit, struct memory_pool *pool);

@@ -52,13 +52,7 @@ static enum gz_err describe_awarded_sum_differences(const struct suit_in_history
                                 entered->own_fee < 0 ? 0 : entered->own_fee, out));
     TRY(describe_sum_difference("逾期违约金", suit->court_part->terms.late.fixed_amount,
                                 suit->judged.terms.late.fixed_amount, out));
-    TRY(describe_day_difference("计息截止日", court->counted_until, entered->counted_until, out));
-    /* Where the court names neither day, the officer may have to supply this one. */
-    if ((court->deducted_until == 0 && court->counted_until == 0) ||
-        suit->court_part->terms.deducted_until == suit->judged.terms.deducted_until)
-        return GZ_OK;
-    return describe_day_difference("还款扣减截止日", court->deducted_until, entered->deducted_until,
-                                   out);
+    return describe_day_difference("计息截止日", court->counted_until, entered->counted_until, out);
 }
 
 static bool is_same_rate(struct judgment_rate a, struct judgment_rate b)

@@ -66,6 +66,8 @@ static void copy_unrecorded_members(const struct operative_part *p, struct memor
     out->is_text_compared = p->is_text_compared;
     out->reason = pool_copy_string(pool, bytes_str(p->reason));
     POOL_EACH(paid, p->repayments) POOL_APPEND(pool, out->repayments, paid);
+    POOL_EACH(paid, p->declined) POOL_APPEND(pool, out->declined, paid);
+    out->has_all_repayments = p->has_all_repayments;
     POOL_EACH(piece, p->differences) {
         const struct orders_piece copy = {piece->kind, piece->sentence,
                                           pool_copy_string(pool, bytes_str(piece->data)),
@@ -209,15 +211,14 @@ void court_operative_part_heed_warning(struct loan_history *h, struct suit_in_hi
     discrepancy_add_to_history(h, doubt, BYTES_LIT(PART_DIFFERS_WORDS));
 }
 
-struct dated_sums court_operative_part_repayments(const struct suit_in_history *suit)
+const struct operative_part *court_operative_part_with_sums_of(const struct suit_in_history *suit,
+                                                               const struct operative_part  *own)
 {
-    const struct operative_part *court = court_operative_part_if_ready(suit), *own = suit->part;
-    if (court == NULL || court->counted_until != own->counted_until ||
-        court->deducted_until != own->deducted_until ||
-        court->sums.principal != own->sums.principal ||
-        awarded_sums_total(court->sums) != awarded_sums_total(own->sums))
-        return (struct dated_sums){0};
-    return court->repayments;
+    const struct operative_part *court = court_operative_part_if_ready(suit);
+    const bool is_same = court != NULL && court->counted_until == own->counted_until &&
+                         court->sums.principal == own->sums.principal &&
+                         awarded_sums_total(court->sums) == awarded_sums_total(own->sums);
+    return is_same ? court : NULL;
 }
 
 const struct court_operative_part *court_operative_part_to_prefill(

@@ -64,9 +64,9 @@ void        court_operative_part_heed_warning(struct loan_history *h, struct sui
 const char                  *court_operative_part_digest(const struct suit_in_history *suit);
 /* Returns the court's part for the standing decision, or NULL if there is no usable one. */
 const struct operative_part *court_operative_part_if_ready(const struct suit_in_history *suit);
-/* Returns the repayments that the judge has adopted, in the order of their days. They explain only
- * his own sums, so the list is empty if the entered ones differ. The suit must have a part. */
-struct dated_sums            court_operative_part_repayments(const struct suit_in_history *suit);
+/* Returns that part only if it has the sums of `own`, since its repayments explain no others. */
+const struct operative_part *court_operative_part_with_sums_of(const struct suit_in_history *suit,
+                                                               const struct operative_part  *own);
 /* Returns the court's operative part that should prefill the officer's form now, or NULL if there
  * is none or the officer has dealt with it. */
 const struct court_operative_part *court_operative_part_to_prefill(

@@ -82,8 +82,7 @@ static void reset_worksheet(struct loan_in_division *one)
     struct suit_in_history *suit = one->loan->suit;
     one->stopped_from = OWED_NEVER;
     POOL_EACH(stop, suit->judged.stops)
-        if (stop->cause != STOP_EARLIER_MONEY && stop->cause != STOP_SAME_MONEY &&
-            !debt_stop_is_answered(suit, stop) &&
+        if (stop->cause != STOP_SAME_MONEY && !debt_stop_is_answered(suit, stop) &&
             days_since_1970_or_zero(stop->since) < one->stopped_from)
             one->stopped_from = days_since_1970_or_zero(stop->since);
     suit->judged.stops = (struct debt_stops){0};
@@ -193,7 +192,7 @@ static enum gz_err measure_debt(struct loan_in_division *one, const struct recei
     struct loan_debt            debt = {0};
     one->is_unknown = true;
     one->may_be_due = false;
-    if (suit->part == NULL || day <= terms->deducted_until) return GZ_OK;
+    if (suit->part == NULL || day == 0) return GZ_OK;
     while (terms->restarts.n > 0 && terms->restarts.all[terms->restarts.n - 1].day >= day)
         terms->restarts.n--;
     const struct debt_suit_and_party_filter scope = {suit->reference,
@@ -282,6 +281,13 @@ static const char *doubt_about_share(const struct case_division *x, const struct
     return NULL;
 }
 
+/* That one loan's sums have not deducted the payment says nothing about another's. */
+static enum payment_place place_on_other_loan(const struct received_payment *m)
+{
+    return m->place == PAYMENT_IN_CLAIM || m->place == PAYMENT_IN_PAPER ? m->place
+                                                                        : PAYMENT_UNPLACED;
+}
+
 static struct received_payment share_of_loan(const struct case_division   *x,
                                              const struct divided_payment *p, size_t own)
 {
@@ -295,6 +301,7 @@ static struct received_payment share_of_loan(const struct case_division   *x,
             POOL_APPEND(x->pool, m.matching_repayments, part);
     if (own == p->source) return m;
     m.other_contract = x->all[p->source].loan->contract_no;
+    m.place = place_on_other_loan(&m);
     m.has_scan = false;
     m.principal = 0;
     m.target = (struct payment_target){0};
@@ -319,9 +326,8 @@ static enum gz_err divide_payment(struct case_division *x, const struct received
 {
     struct divided_payment p = {m, .left = m->amount};
     while (!identifier_list_contains(x->all[p.source].records, bytes_str(m->record))) p.source++;
-    /* That one loan's sums have not deducted the payment says nothing about another's. */
     struct received_payment elsewhere = *m;
-    if (m->deduction == DEDUCTION_NOT_MADE) elsewhere.deduction = DEDUCTION_BY_DAY;
+    elsewhere.place = place_on_other_loan(m);
     for (size_t i = 0; i < x->n; i++) {
         x->debts[i] =
             (struct competing_debt){.tie = tie_to_loan(&x->all[i], x->all[p.source].loan, m)};
@@ -411,7 +417,7 @@ struct balance_pair {
 static bool is_between_balances(const struct case_loan *loan, const struct received_payment *m,
                                 struct balance_pair pair)
 {
-    const int32_t day = judgment_day_of_recovery(m, &loan->suit->judged);
+    const int32_t day = received_payment_day_after(m, loan->suit->judged.terms.deducted_until);
     return pair.from->day < day && day <= pair.to->day;
 }
 
@@ -455,12 +461,11 @@ static void mark_shares_booked_on(const struct case_division *x, const struct ca
 /* Seized money counts from the court's ruling, so it may overtake money that arrived before it. */
 static void sort_by_day_of_recovery(struct received_payment_list list)
 {
-    const struct judged_debt_inputs any = {0};
     for (size_t i = 1; i < list.n; i++) {
         const struct received_payment m = list.all[i];
         size_t                        at = i;
-        for (; at > 0 && judgment_day_of_recovery(&list.all[at - 1], &any) >
-                             judgment_day_of_recovery(&m, &any);
+        for (; at > 0 &&
+               received_payment_day_after(&list.all[at - 1], 0) > received_payment_day_after(&m, 0);
              at--)
             list.all[at] = list.all[at - 1];
         list.all[at] = m;

@@ -18,8 +18,8 @@ static const char *const entry_texts[] = {
     "amount", "way", "voucher_no", "party.name", "lead", "about", "reason", "seized_on",
     "operative", "credited", "runs", "papers_seen", "statement", "paper_reason"};
 // clang-format on
-static const char *const entry_lists[] = {"liable",     "accrues", "bases",   "periods",
-                                          "priorities", "check",   "deducted"};
+static const char *const entry_lists[] = {"liable",     "accrues", "bases",    "periods",
+                                          "priorities", "check",   "deducted", "placements"};
 
 struct entry_field {
     const char *key;
@@ -62,11 +62,16 @@ static json_t *record_to_judgment_entry_json(const struct voucher_record *r)
 
 static struct judgment_entry_authorship decode_entry_author(const json_t *stored)
 {
-    struct judgment_entry_authorship s = {json_member_str(stored, "title"),
-                                          json_member_str(stored, "by"),
-                                          .reason = json_member_str(stored, "reason")};
+    struct judgment_entry_authorship s = {
+        json_member_str(stored, "title"), json_member_str(stored, "by"),
+        json_member_str(stored, "record"), .reason = json_member_str(stored, "reason")};
     (void)(time_decode(json_member_bytes(stored, "at"), &s.at) == GZ_OK);
     return s;
+}
+
+static bool is_in_force(const json_t *stored)
+{
+    return json_member_is(stored, "state", "counts");
 }
 
 struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_pool *pool)
@@ -78,7 +83,7 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
                                          "paper",     "deducted",      "lead"};
     const json_t            *answer = json_object_get(stored, "answer");
     struct judgment_entry    e = {.kind = ENTRY_IS_ASSET_LEAD,
-                                  .is_in_force = json_member_is(stored, "state", "counts"),
+                                  .is_in_force = is_in_force(stored),
                                   .has_scan = json_object_get(stored, "scan") != NULL,
                                   .is_revoked = answer != NULL,
                                   .entered = decode_entry_author(stored),
@@ -86,6 +91,7 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
                                   .on = json_member_date(stored, "day"),
                                   .seized_on = json_member_date(stored, "seized_on"),
                                   .amount = money_fen(json_member_money(stored, "amount")),
+                                  .placements = json_object_get(stored, "placements"),
                                   .stored = stored};
     const struct {
         const char *key, **text;
@@ -108,9 +114,6 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
     if (e.kind == ENTRY_IS_AGREEMENT &&
         !dated_amounts_decode(json_object_get(stored, "instalments"), pool, &e.instalments))
         e.kind = ENTRY_IS_OTHER;
-    if (e.kind == ENTRY_IS_DEDUCTION &&
-        !dated_amounts_decode(json_object_get(stored, "deducted"), pool, &e.deducted))
-        e.kind = ENTRY_IS_OTHER;
     POOL_EACH(one, e.instalments) one->day = instalment_due_day(*one);
     e.instance = index_in_string_list(court_instance_labels, json_member_str(stored, "instance"));
     e.paper_kind = index_in_string_list(decided_by_labels, json_member_str(stored, "paper"));
@@ -123,7 +126,7 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
 
 static bool is_current_operative_part(const json_t *stored)
 {
-    return json_member_is(stored, "event", "part") && json_member_is(stored, "state", "counts");
+    return json_member_is(stored, "event", "part") && is_in_force(stored);
 }
 
 /* Applies the staff entry `later` to the earlier entries about the same judgment, which it may

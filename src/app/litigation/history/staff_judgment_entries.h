@@ -2,11 +2,12 @@
  * entry is stored as a JSON object with the record's fields as texts, and these fields: *
  * - event: "part" (the operative part), "transfer" (money received), "lead", "agreement", "same" or
  * "apart" (whether the repayment `about` is the same money as `transfer`, or without that field, as
- * any transfer). For "stop", "no_change", "balance", "balance_approved" and "deducted", see
- * balance_entry.h. A "paper" only stores the decision's file.
+ * any transfer). For "stop", "no_change", "balance" and "balance_approved", see balance_entry.h,
+ * and for "deducted", deduction_question.h. A "paper" only stores the decision's file.
  * - liable: [{"key", "part", "max"?, "max_principal"?}], the liable parties.
  * - instalments: [{"on", "amount"}].
- * - deducted: [{"on", "amount"}], the payments after `day` that a part has deducted too.
+ * - placements: what staff have said about deducted payments (placements_json.h). Older answers
+ * have `day` and `deducted` instead.
  * - periods: how interest accrues (app/operative_part_json.h). Parts of older releases have `rate`,
  * `compound_rate`, `rate_text`, `accrues` and `bases` instead (operative_part_record.c).
  * - operative: the SM3 of the court's file that the officer saw (operative_part_from_court.h).
@@ -41,12 +42,12 @@ enum judgment_entry_kind {
     ENTRY_IS_AGREEMENT,
     ENTRY_IS_CORRECTION, /* a correcting ruling of the day `on`, with its scan */
     ENTRY_IS_PAPER,
-    ENTRY_IS_DEDUCTION, /* the part `about` has deducted the payments up to the day `on` */
+    ENTRY_IS_DEDUCTION, /* which payments the part or balance `about` has deducted */
     ENTRY_IS_ASSET_LEAD
 };
 /* Who made or revoked a staff entry about a judgment, when and why. */
 struct judgment_entry_authorship {
-    const char *title, *account, *reason;
+    const char *title, *account, *record, *reason;
     struct time at;
 };
 /* One decoded entry that staff have made about a decided suit. An absent text is "". */
@@ -63,13 +64,13 @@ struct judgment_entry {
     /* The terms of an 执行和解. The days are moved off rest days. */
     struct dated_sums                instalments;
     const char                      *after_instalments;
-    struct dated_sums                deducted; /* further payments of an ENTRY_IS_DEDUCTION */
-    enum deciding_court_instance     instance;
-    enum decision_document_kind      paper_kind;
+    const json_t *placements; /* of a part or an ENTRY_IS_DEDUCTION; NULL in older ones */
+    enum deciding_court_instance instance;
+    enum decision_document_kind  paper_kind;
     /* The next members are set for ENTRY_IS_OPERATIVE_PART only. */
-    struct operative_part           *part;
-    const char   *papers_seen;   /* keys (received_decision.h), separated by spaces */
-    const char   *paper_reason;  /* why a doubted paper is the right one */
+    struct operative_part       *part;
+    const char                  *papers_seen;  /* keys (received_decision.h), separated by spaces */
+    const char                  *paper_reason; /* why a doubted paper is the right one */
     const char   *statement;     /* Set if the officer has only taken over the claim or the plan. */
     bool          is_unreadable; /* one of the part's rates cannot be parsed */
     const json_t *stored;        /* the entry's JSON, to prefill the form for a correction */

@@ -2,11 +2,10 @@
 
 #include "app/litigation/history/shared_case.h"
 #include "app/litigation/history/decision_date.h"
-#include "app/litigation/history/deducted_payments.h"
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/operative_part_from_court.h"
-#include "app/litigation/history/overlooked_payments.h"
+#include "app/litigation/history/payment_places.h"
 #include "app/litigation/history/paper_doubts.h"
 #include "app/litigation/history/money_doubts.h"
 #include "app/litigation/history/money_received_for_suit.h"
@@ -14,7 +13,6 @@
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/judged_contract.h"
 #include "app/litigation/history/suit_progress.h"
-#include "app/litigation/history/unclaimed_payments.h"
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "host/json_type_conversions.h"
@@ -192,36 +190,41 @@ bool suit_lacks_appeal_result(const struct loan_history *history, const char *su
            suit_summarise_decision(history, suit).appeal_result == RESULT_UNKNOWN;
 }
 
+int32_t judgment_day_of_orders(const struct loan_history *history, const char *suit,
+                               const struct judgment_entry *entry)
+{
+    const struct date first_on = suit_summarise_decision(history, suit).first_on;
+    const bool        is_upheld = strcmp(entry->entered.reason, JUDGMENT_UPHELD_REASON) == 0;
+    return days_since_1970_or_zero(is_upheld && first_on.year != 0 ? first_on : entry->on);
+}
+
 /* --- applying the money received to the operative part ---------------------------------------- */
 
-/* LAW 法释〔2014〕8号#3
- * Returns the day from which recovered money reduces the debt, normally the day of arrival. Money
- * from a seizure or an auction counts from the court's ruling instead, but not before the day after
- * the judgment's cutoff date for payments. An officer's answer about a deduction puts the money on
- * its side of that date. */
+/* Money in a balance has reduced the debt before that balance replaced it. */
 int32_t judgment_day_of_recovery(const struct received_payment   *m,
                                  const struct judged_debt_inputs *judged)
 {
-    const int32_t seized = days_since_1970_or_zero(m->seized_on),
-                  open = judged->terms.deducted_until + 1;
-    const int32_t arrived = received_payment_booked_day(m);
-    if (m->deduction == DEDUCTION_MADE && arrived >= open) return open - 1;
-    if (m->deduction == DEDUCTION_NOT_MADE && arrived < open) return open;
-    if (seized == 0 || seized > arrived || arrived < open) return arrived;
-    return seized > open ? seized : open;
+    const int32_t of_sums = judged->terms.deducted_until;
+    const int32_t newest = judged->balance != NULL ? judged->balance->restart.day : of_sums;
+    int32_t       day = received_payment_day_after(m, of_sums);
+    if (m->place == PAYMENT_AFTER_SUMS || m->place == PAYMENT_DECLINED)
+        return day > newest ? day : newest + 1;
+    if (m->place != PAYMENT_IN_BALANCE && m->place != PAYMENT_UNPLACED) return 0;
+    if (m->place == PAYMENT_IN_BALANCE && day > newest) day = newest;
+    return day > of_sums ? day : 0;
 }
 
-size_t index_of_payment_in_recoveries_list(const struct suit_in_history *suit, size_t payment_index)
+const struct dated_sum *judgment_recovery_of_payment(const struct suit_in_history  *suit,
+                                                     const struct received_payment *m)
 {
-    const int32_t own =
-        judgment_day_of_recovery(&suit->received_payments.all[payment_index], &suit->judged);
-    size_t place = 0;
-    for (size_t i = 0; i < suit->received_payments.n; i++) {
-        const int32_t day =
-            judgment_day_of_recovery(&suit->received_payments.all[i], &suit->judged);
-        place += day < own || (day == own && i < payment_index);
+    const int32_t own = judgment_day_of_recovery(m, &suit->judged);
+    size_t        before = 0;
+    POOL_EACH(other, suit->received_payments) {
+        const int32_t day = judgment_day_of_recovery(other, &suit->judged);
+        before += day != 0 && (day < own || (day == own && other < m));
     }
-    return place;
+    return own != 0 && before < suit->judged.recoveries.n ? &suit->judged.recoveries.all[before]
+                                                          : NULL;
 }
 
 void judgment_add_recovery(struct loan_history *history, const struct received_payment *m,
@@ -230,6 +233,7 @@ void judgment_add_recovery(struct loan_history *history, const struct received_p
     const char            *key = loan_history_find_party_key(history, bytes_str(m->payer));
     const struct bytes     payer = bytes_str(key == NULL ? "" : key);
     const struct dated_sum paid = {judgment_day_of_recovery(m, judged), m->amount};
+    if (paid.day == 0) return;
     POOL_APPEND(&history->pool, judged->recoveries, &paid);
     POOL_APPEND(&history->pool, judged->payers, &payer);
     POOL_APPEND(&history->pool, judged->targets, &m->target);
@@ -246,7 +250,7 @@ void judgment_add_recovery(struct loan_history *history, const struct received_p
 }
 
 /* Sets suit->part to the judgment's current operative part, and suit->judged to its terms and
- * the money received. */
+ * balances. */
 static void set_current_operative_part(struct loan_history *history, struct suit_in_history *suit)
 {
     const struct judgment_entry *entry = judgment_current_operative_part(history, suit->reference);
@@ -265,10 +269,14 @@ static void set_current_operative_part(struct loan_history *history, struct suit
         .ledger = judged->ledger,
         .is_upholding_contradicted = judged->is_upholding_contradicted};
     judged_contract_apply(&judged->contract, suit->part, &judged->terms);
-    deducted_payments_apply_answer(suit, entry);
     suit_fees_settle(history, suit);
     confirmed_balance_apply_all(history, suit);
-    POOL_EACH(m, suit->received_payments) judgment_add_recovery(history, m, judged);
+}
+
+static void add_recoveries(struct loan_history *history, struct suit_in_history *suit)
+{
+    if (suit->part == NULL) return;
+    POOL_EACH(m, suit->received_payments) judgment_add_recovery(history, m, &suit->judged);
 }
 
 /* Which payments the sums allow for depends on their day, and the contract's input on the payments.
@@ -280,6 +288,8 @@ static enum gz_err derive_current_operative_part(struct contract_sources sources
     const struct judgment_entry *entry = judgment_current_operative_part(history, suit->reference);
     TRY(judged_contract_begin(&sources, history, suit, entry == NULL ? NULL : entry->part));
     set_current_operative_part(history, suit);
+    TRY(payment_places_derive(&sources, history, suit));
+    add_recoveries(history, suit);
     TRY(loan_history_check_out_of_memory(history));
     return judged_contract_continue(&sources, history, suit);
 }
@@ -301,6 +311,7 @@ void restore_judgment_details_from_json(struct loan_history *history, struct sui
     }
     judged_contract_restore(history, suit);
     set_current_operative_part(history, suit);
+    add_recoveries(history, suit);
 }
 
 /* --- adding each judgment's payment state to the loan's history ------------------------------- */
@@ -400,7 +411,7 @@ static enum gz_err flag_settlement_lacking_effective_date(const struct loan_hist
 }
 
 /* Returns the first day whose payments count for the suit: the filing date or, if earlier, the day
- * after the date as of which the judgment states the amounts. */
+ * after the date of the judgment's amounts and after the payments that its claim has counted. */
 static int32_t first_day_payments_count_for_suit(const struct loan_history *history,
                                                  const char                *suit)
 {
@@ -408,10 +419,9 @@ static int32_t first_day_payments_count_for_suit(const struct loan_history *hist
         loan_event_days_since_1970(suit_last_event_of_kinds(history, suit, ON(FILED)));
     const struct judgment_entry *last = judgment_last_entered_operative_part(history, suit);
     if (last == NULL) return filed;
-    const struct operative_part *p = last->part;
-    const bool    has_only_deduction_day = p->counted_until == 0 && p->deducted_until != 0;
-    const int32_t counted =
-        has_only_deduction_day ? p->deducted_until : operative_part_day_of_sums(p);
+    const struct payment_places *places = loan_history_suit_by_reference(history, suit)->places;
+    int32_t                      counted = last->part->counted_until;
+    if (places != NULL && places->last_before_suit > counted) counted = places->last_before_suit;
     return counted != 0 && counted < filed ? counted + 1 : filed;
 }
 
@@ -470,7 +480,6 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
         const struct suit_repayment_filter loan =
             suit_repayment_filter_build(f, calculation, history, reference);
         suit_collect_received_money(&loan, suit, &history->pool);
-        TRY(overlooked_payments_add(l, &loan, history, suit));
         shared_case_set_payments(history, suit);
     }
     /* One suit's payments depend on the transfers of later suits, so those are collected first. */
@@ -490,9 +499,11 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
             TRY(date_conflicts_resolve_days_to_pay(
                 history, suit, judgment_current_operative_part(history, reference)));
             TRY(judgment_remainder_split(calculation, history, suit));
-            if (judgment_remainder_exists(suit)) set_current_operative_part(history, suit);
+            if (judgment_remainder_exists(suit)) {
+                set_current_operative_part(history, suit);
+                add_recoveries(history, suit);
+            }
             TRY(paper_doubts_stop_sum(l, history, suit));
-            TRY(deducted_payments_stop_sum(l, history, suit));
         }
         TRY(compare_staff_and_court_operative_parts(history, suit));
         if (suit->part != NULL) {
@@ -502,7 +513,6 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
             const struct suit_repayment_filter loan =
                 suit_repayment_filter_build(f, calculation, history, reference);
             TRY(money_doubts_stop_sum(&loan, history, suit));
-            TRY(unclaimed_payments_stop_sum(l, &loan, history, suit));
             TRY(debt_stop_resolve_all(history, suit));
             TRY(money_doubts_spare_ended_debt(history, suit));
             TRY(set_judgment_payment_dates(history, suit));

@@ -58,6 +58,11 @@ const struct judgment_entry *judgment_last_entered_operative_part(
 const struct judgment_entry *judgment_current_operative_part(const struct loan_history *history,
                                                              const char                *suit);
 
+/* Returns the day of the paper whose sums the entry has. 维持原判 has those of the first judgment.
+ */
+int32_t judgment_day_of_orders(const struct loan_history *history, const char *suit,
+                               const struct judgment_entry *entry);
+
 /* Returns the entry that a new one would correct, or NULL. */
 static inline const struct judgment_entry *judgment_part_to_correct(
     const struct loan_history *history, const char *suit)
@@ -79,14 +84,13 @@ struct suit_repayment_filter suit_repayment_filter_build(const struct loan_facts
                                                          const struct loan_history     *history,
                                                          const char                    *suit);
 
-/* Returns the day from which the payment reduces the debt. */
+/* Returns the day from which the payment reduces the debt, or 0 if its place is not after the
+ * sums. */
 int32_t judgment_day_of_recovery(const struct received_payment   *m,
                                  const struct judged_debt_inputs *judged);
-/* Inserts the payment and its payer into the recoveries. */
+/* Inserts the payment and its payer into the recoveries, if it reduces the debt. */
 void    judgment_add_recovery(struct loan_history *history, const struct received_payment *m,
                               struct judged_debt_inputs *judged);
-/* Returns the index that a received payment has in suit->judged.recoveries, which is
- * sorted by the day from which each payment reduces the debt. `payment_index` is the payment's
- * index in suit->received_payments. */
-size_t  index_of_payment_in_recoveries_list(const struct suit_in_history *suit,
-                                            size_t                        payment_index);
+/* Returns the item of suit->judged.recoveries for one of suit->received_payments, or NULL. */
+const struct dated_sum *judgment_recovery_of_payment(const struct suit_in_history  *suit,
+                                                     const struct received_payment *m);

@@ -141,8 +141,8 @@ static enum gz_err split_payments_into_judgment_debt_parts(
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
     for (size_t i = 0; i < n; i++) {
         const struct dated_sum *paid =
-            &suit->judged.recoveries.all[index_of_payment_in_recoveries_list(suit, i)];
-        if (loan_debt_is_reduced_by_payment(&suit->judged, *paid, x->history->day))
+            judgment_recovery_of_payment(suit, &suit->received_payments.all[i]);
+        if (paid != NULL && paid->day <= date_to_days(x->history->day))
             money->breakdowns[i] = read_breakdown_of_payment(&steps, paid);
     }
     return GZ_OK;

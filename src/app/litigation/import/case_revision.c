@@ -1,5 +1,6 @@
 #include "app/litigation/import/case_revision.h"
 
+#include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/import/case_list_revision.h"
 #include "app/litigation/import/case_rules.h"
 #include "app/litigation/import/import_sheet.h"
@@ -257,7 +258,9 @@ static const char *why_balance_needs_staff(const struct value_comparison *x)
         return "该日的余额已由本行人员撤销，不再导入：请在该案页面核定余额";
     const struct suit_in_history *suit =
         loan_history_suit_by_reference(s->history, s->row.reference);
-    if (!is_later_balance(x) && debt_stop_has_cause(suit, STOP_EARLIER_MONEY))
+    if (!is_later_balance(x) && debt_stop_has_cause(suit, STOP_DEDUCTION_UNSTATED) &&
+        suit->judged.balance != NULL &&
+        !confirmed_balance_is_from_sheet(suit->judged.balance->entry))
         return "系统中补登过该基准日之前的回款：请在该案页面重新核定余额";
     return NULL;
 }

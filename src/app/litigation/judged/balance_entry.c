@@ -2,17 +2,12 @@
 
 #include "app/litigation/history/judged_contract.h"
 #include "app/litigation/history/confirmed_balance.h"
-#include "app/litigation/history/deducted_payments.h"
-#include "app/operative_part_json.h"
 #include "base/chinese_date.h"
 #include "base/refusal.h"
-#include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
-#define NO_PART  "本案尚无欠款金额：请先登记判项，或核定余额"
-#define SINGLY   "逐笔确认"
-#define DEDUCTED "已扣除"
+#define NO_PART "本案尚无欠款金额：请先登记判项，或核定余额"
 #define ASK(form, known, ...)                                                                      \
     form_declare_and_read_field(form, &(struct form_field){__VA_ARGS__}, known)
 
@@ -65,72 +60,6 @@ void balance_entry_define_form(struct form *form, const struct decided_suit_cont
     ASK(form, NULL, "proof", "依据的文书", .type = TYPED_FILE);
 }
 
-static struct form_choice choice_of_deduction(struct dated_sum total, struct memory_pool *pool)
-{
-    DEFER(wiped_buf_fini) struct buf word = {0};
-    const struct date                day = date_of_days(total.day);
-    char                             code[DATE_TEXT_SIZE];
-    pool->has_failed |=
-        buf_add_all(&word, "已扣除截至", date_in_chinese(day).text, "的还款 ") != GZ_OK ||
-        money_add_grouped(money_of_fen(total.amount), &word) != GZ_OK ||
-        buf_add_str(&word, " 元") != GZ_OK;
-    return (struct form_choice){total.amount == 0 ? "未扣除"
-                                                  : pool_copy_string(pool, buf_bytes(&word)),
-                                pool_copy_string(pool, bytes_str(date_encode(day, code)))};
-}
-
-struct payment_key {
-    char text[32];
-};
-static struct payment_key key_of_payment(size_t index)
-{
-    struct payment_key key;
-    (void)snprintf(key.text, sizeof key.text, "payment.%zu", index + 1);
-    return key;
-}
-
-static enum gz_err ask_about_each_payment(struct form *form, struct dated_sums payments)
-{
-    static const struct form_field_display_condition if_singly = {"on", {SINGLY}};
-    if (form->body != NULL && !json_member_is(form->values, "on", SINGLY)) return GZ_OK;
-    for (size_t i = 0; i < payments.n; i++) {
-        DEFER(wiped_buf_fini) struct buf hint = {0};
-        const struct payment_key         key = key_of_payment(i);
-        char                             label[48];
-        (void)snprintf(label, sizeof label, "第 %zu 笔", i + 1);
-        TRY(buf_add_all(&hint, date_in_chinese(date_of_days(payments.all[i].day)).text, "还款 "));
-        TRY(money_add_grouped(money_of_fen(payments.all[i].amount), &hint));
-        TRY(buf_add_str(&hint, " 元"));
-        TRY(buf_add_byte(&hint, 0));
-        ASK(form, NULL, key.text, label, TYPED_CHOICE, .when = &if_singly,
-            .hint = (const char *)hint.p,
-            .choices = FORM_CHOICES({.word = DEDUCTED}, {.word = "未扣除"}));
-    }
-    return GZ_OK;
-}
-
-void balance_entry_define_deduction_form(struct form *form, const struct decided_suit_context *s)
-{
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    const struct doubtful_payments      paid =
-        deducted_payments_in_doubt(s->history, s->debt->suit, &s->debt->claim, &pool);
-    const bool          is_singly = paid.each.n > 1 && paid.each.n <= OWED_INSTALMENTS_MAX;
-    struct form_choice *choices = pool_alloc(&pool, (paid.totals.n + 3) * sizeof *choices);
-    if (choices == NULL) {
-        form->failure = GZ_MEMORY;
-        return;
-    }
-    choices[0] = choice_of_deduction((struct dated_sum){.day = paid.undisputed_until}, &pool);
-    for (size_t i = 0; i < paid.totals.n; i++)
-        choices[i + 1] = choice_of_deduction(paid.totals.all[i], &pool);
-    choices[paid.totals.n + 1] = (struct form_choice){.word = is_singly ? SINGLY : NULL};
-    choices[paid.totals.n + 2] = (struct form_choice){0};
-    ASK(form, NULL, "on", "判项的金额", TYPED_CHOICE, .choices = choices,
-        .hint = "未扣除的还款，系统从判项的金额中扣除。一笔还款只扣除了一部分的，请核定余额。");
-    if (pool.has_failed || (is_singly && ask_about_each_payment(form, paid.each) != GZ_OK))
-        form->failure = GZ_MEMORY;
-}
-
 /* --- stopping the sum, and ending a stop without a balance ------------------------------------ */
 
 static enum gz_err store_balance_act(struct judgment_entry_request *x, const json_t *entry,
@@ -170,43 +99,6 @@ enum gz_err balance_entry_agree_no_change(struct judgment_entry_request *x)
     return refuse(x->why, GZ_CONFLICT, "该事项已处理或已有变化：请刷新页面");
 }
 
-/* Turns the form's answers into the entry's day and its further payments. */
-static enum gz_err name_deducted_payments(const struct decided_suit_context *s, json_t *entry)
-{
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    const struct doubtful_payments      asked =
-        deducted_payments_in_doubt(s->history, s->debt->suit, &s->debt->claim, &pool);
-    const int32_t     last = days_since_1970_or_zero(judgment_entry_decode(entry, NULL).on);
-    struct dated_sums chosen = {0};
-    for (size_t i = 0; i < asked.each.n; i++)
-        if (asked.each.all[i].day <= last ||
-            json_member_is(entry, key_of_payment(i).text, DEDUCTED))
-            POOL_APPEND(&pool, chosen, &asked.each.all[i]);
-    const struct deducted_payments said =
-        deducted_payments_summarise(s->debt->suit, asked, chosen, &pool);
-    TRY(pool_check_for_failed_allocation(&pool));
-    if (said.further.n > 0) TRY(json_put(entry, "deducted", dated_amounts_encode(said.further)));
-    return json_put(entry, "day", json_of_date(date_of_days(said.until)));
-}
-
-enum gz_err balance_entry_state_deduction(struct judgment_entry_request *x)
-{
-    DEFER(json_unref) json_t *entry = NULL;
-    POOL_EACH(stop, x->suit.debt->suit->judged.stops) {
-        const struct debt_stop_key key = debt_stop_key_of(stop);
-        if (stop->cause != STOP_DEDUCTION_UNSTATED || !judgment_request_names(x, "stop", key.text))
-            continue;
-        const struct judgment_entry *part =
-            judgment_current_operative_part(x->suit.history, x->suit.reference);
-        TRY(read_judgment_entry_form(x, balance_entry_define_deduction_form, &entry));
-        TRY(name_deducted_payments(&x->suit, entry));
-        TRY(json_put(entry, "about", json_string(part->record)));
-        TRY(json_put(entry, "stops", json_string(key.text)));
-        return store_balance_act(x, entry, "deducted", "确认还款是否已扣除", "deduction_stated");
-    }
-    return refuse(x->why, GZ_CONFLICT, "该事项已处理或已有变化：请刷新页面");
-}
-
 /* --- entering and approving a balance --------------------------------------------------------- */
 
 /* Returns what a balance of this day can still credit. It replaces another of the same day. */
@@ -216,7 +108,7 @@ static int64_t unmet_instalments(const struct judged_debt_inputs *judged, int32_
     for (size_t i = 0; i < judged->terms.instalments_n; i++)
         left += judged->terms.instalments[i].amount;
     POOL_EACH(paid, judged->recoveries)
-        if (paid->day > judged->terms.deducted_until && paid->day <= day) left -= paid->amount;
+        if (paid->day <= day) left -= paid->amount;
     POOL_EACH(r, judged->terms.restarts)
         if (r->day < day) left -= r->credited;
     return left;
@@ -275,12 +167,11 @@ enum gz_err balance_entry_enter(struct judgment_entry_request *x)
     POOL_EACH(stop, suit->judged.stops)
         if (suit->part != NULL && days_since_1970_or_zero(stop->since) <= b.restart.day)
             TRY(buf_add_all(&stops, stops.n == 0 ? "" : " ", debt_stop_key_of(stop).text));
-    json_t *known = JSON_OBJECT_OF(
-        PUT_IF(stops.n > 0, "stops", buf_bytes(&stops)),
-        PUT_IF(part != NULL, "about", part->record),
-        PUT("amount", money_of_fen(confirmed_balance_money_until(suit, b.restart.day))),
-        PUT_IF(b.rate_text[0] != 0, "rate_text",
-               json_sprintf("%s%s", b.restart.rate.assumed_period, b.rate_text)));
+    json_t *known =
+        JSON_OBJECT_OF(PUT_IF(stops.n > 0, "stops", buf_bytes(&stops)),
+                       PUT_IF(part != NULL, "about", part->record),
+                       PUT_IF(b.rate_text[0] != 0, "rate_text",
+                              json_sprintf("%s%s", b.restart.rate.assumed_period, b.rate_text)));
     if (json_object_update_new(entry, known) != 0) return GZ_MEMORY;
     return store_balance_act(x, entry, "balance", "余额核定", "balance_entered");
 }

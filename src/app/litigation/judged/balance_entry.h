@@ -5,14 +5,11 @@
 
 void balance_entry_define_stop_form(struct form *form, const struct decided_suit_context *s);
 void balance_entry_define_form(struct form *form, const struct decided_suit_context *s);
-void balance_entry_define_deduction_form(struct form *form, const struct decided_suit_context *s);
 
 /* Marks an event as changing the debt. */
 enum gz_err balance_entry_mark_stop(struct judgment_entry_request *x);
 /* Records a reviewer's agreement that the cause whose key is in "stop" changes no sum. */
 enum gz_err balance_entry_agree_no_change(struct judgment_entry_request *x);
-/* Records up to which day the judgment has deducted the payments that "stop" asks about. */
-enum gz_err balance_entry_state_deduction(struct judgment_entry_request *x);
 /* Enters a balance, with its paper. Once approved, it answers the stops that are open now. */
 enum gz_err balance_entry_enter(struct judgment_entry_request *x);
 /* Approves the balance whose evidence number is in "record". */

@@ -83,12 +83,9 @@ static enum gz_err check_decision_has_day(const struct judgment_entry_request *x
 static void name_decision(const struct decided_suit_context *s, json_t *entry)
 {
     const struct decision_shelf        shelf = decided_suit_shelf(s);
-    const struct suit_decision_summary j = suit_summarise_decision(s->history, s->reference);
     const enum deciding_court_instance instance = received_decision_instance(&shelf);
     json_object_set_new(entry, "instance", json_string(court_instance_labels[instance]));
-    json_object_set_new(
-        entry, "day",
-        json_of_date(instance == DECIDED_IN_SECOND_INSTANCE ? j.latest_on : j.orders_on));
+    json_object_set_new(entry, "day", json_of_date(decided_suit_day_of_entry(s)));
 }
 
 /* Reads and checks the request's file, if it has one. */
@@ -411,7 +408,7 @@ bool may_enter_repayment_for_remainder(const struct suit_in_history  *suit,
                                        const struct received_payment *m)
 {
     return judgment_remainder_exists(suit) && !m->is_staff_entered_transfer &&
-           days_since_1970_or_zero(m->on) > suit->judged.terms.deducted_until;
+           judgment_day_of_recovery(m, &suit->judged) != 0;
 }
 
 enum gz_err enter_repayment_for_remainder(struct judgment_entry_request *x)

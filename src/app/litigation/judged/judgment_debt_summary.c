@@ -4,6 +4,7 @@
 
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/unknown_days.h"
+#include "app/litigation/history/payment_places.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/judged/court_settlement_from_plan.h"
 #include "app/litigation/judged/open_priorities.h"
@@ -307,6 +308,13 @@ static enum gz_err set_debt_from_operative_part(const struct loan_history    *hi
     return enforcement_requests_write_sentences(d);
 }
 
+static bool is_recovered_by_suit(const struct suit_in_history  *suit,
+                                 const struct received_payment *m)
+{
+    return m->place != PAYMENT_IN_CLAIM || suit->places == NULL ||
+           days_since_1970_or_zero(m->on) > suit->places->last_before_suit;
+}
+
 enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struct loaded_suit *s,
                                        const struct loan_history *history, struct date day,
                                        struct judgment_debt_summary *out)
@@ -333,7 +341,8 @@ enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struc
     out->received.all = out->suit->received_payments.all;
     POOL_EACH(m, out->suit->received_payments) {
         if (days_since_1970_or_zero(m->on) > days_since_1970_or_zero(day)) break;
-        *(m->is_in_kind ? &out->in_kind : &out->recovered) += m->amount;
+        if (is_recovered_by_suit(out->suit, m))
+            *(m->is_in_kind ? &out->in_kind : &out->recovered) += m->amount;
         out->received.n++;
     }
     if (out->suit->part != NULL) return set_debt_from_operative_part(history, out->suit->part, out);

@@ -11,6 +11,14 @@
 
 static const struct form_field proof_field = {"proof", "扫描件", TYPED_FILE, OPTIONAL};
 
+struct date decided_suit_day_of_entry(const struct decided_suit_context *s)
+{
+    const struct decision_shelf        shelf = decided_suit_shelf(s);
+    const struct suit_decision_summary j = suit_summarise_decision(s->history, s->reference);
+    return received_decision_instance(&shelf) == DECIDED_IN_SECOND_INSTANCE ? j.latest_on
+                                                                            : j.orders_on;
+}
+
 static void add_prefilled_field(struct form *form, struct form_field f, const char *prefill)
 {
     form_declare_and_read_field(form, &f, prefill[0] == 0 ? NULL : prefill);

@@ -23,6 +23,9 @@ static inline struct decision_shelf decided_suit_shelf(const struct decided_suit
     return (struct decision_shelf){s->bank, s->db, s->history, s->reference};
 }
 
+/* Returns the day of the decision whose orders staff would now enter. */
+struct date decided_suit_day_of_entry(const struct decided_suit_context *s);
+
 /* Each function below defines the fields of one input form. */
 void define_money_received_form(struct form *form, const struct decided_suit_context *s);
 void define_value_in_kind_form(struct form *form, const struct decided_suit_context *s);

@@ -3,6 +3,7 @@ app_sources += files(
   'balance_entry.c',
   'correction_entry.c',
   'decision_dates.c',
+  'deduction_question.c',
   'enter_judgment_details.c',
   'judgment_debt_summary.c',
   'judgment_forms.c',

@@ -6,6 +6,7 @@
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/paper_doubts.h"
 #include "app/litigation/judged/officer_fees.h"
+#include "app/litigation/judged/parse_operative_part_form.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -381,5 +382,6 @@ json_t *officer_form_json(struct officer_form *f, const json_t *request)
                                    PUT("reasons", json_array()), PUT("sentences", json_array())));
     if (f->ledger_rate != NULL)
         json_object_set_new(beside, "ledger_rate", json_string(f->ledger_rate));
-    return JSON_OBJECT_OF(PUT("fields", declared_fields(f)), PUT("paper_form", beside));
+    return JSON_OBJECT_OF(PUT("fields", declared_fields(f)), PUT("paper_form", beside),
+                          PUT_IF_ANY("deduction", parse_operative_part_question(f, answers)));
 }

@@ -36,8 +36,8 @@ enum gz_err officer_form_open(const struct decided_suit_context *s,
 struct operative_part officer_form_read(struct officer_form *f, struct form *form);
 /* Whether the request has the court's own part, which the judge has held against the paper. */
 bool                  officer_form_adopts_court_part(struct officer_form *f, const json_t *request);
-/* Returns a new object with `fields` and `paper_form`, for what is typed in `request` so far. It
- * is NULL when the form is opened. */
+/* Returns a new object with `fields`, `paper_form` and perhaps `deduction`, for what is typed in
+ * `request` so far. It is NULL when the form is opened. */
 json_t               *officer_form_json(struct officer_form *f, const json_t *request);
 
 /* Returns the yearly rate, in 10⁻¹², that the ledger of an imported case last stated; or 0. */

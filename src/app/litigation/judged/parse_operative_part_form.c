@@ -3,8 +3,11 @@
 #include "app/form/unstated_priority.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/judged/deduction_question.h"
 #include "app/operative_part_fields.h"
+#include "app/placements_json.h"
 #include "base/refusal.h"
+#include "host/json_object_builder.h"
 #include "host/json_type_conversions.h"
 
 static bool calls_priority_unstated(const struct filed_claim *claim, const json_t *request)
@@ -48,11 +51,9 @@ static enum gz_err check_award_against_claim(const struct decided_suit_context *
                                         : "“计息分段”的起算日早于放款日：请对照文书核对日期");
 }
 
-/* Only a known complaint has a calculation by the contract. The bases in a court's file with a day
- * for its sums are those of the paper, so no repayment raises them. */
+/* Only a known complaint has a calculation by the contract. */
 static struct contract_interest contract_of_claim(const struct judgment_debt_summary *d,
-                                                  const struct operative_part        *p,
-                                                  struct memory_pool                 *pool)
+                                                  const struct operative_part        *p)
 {
     const struct filed_claim *asked = &d->claim;
     struct contract_interest  c = {
@@ -66,34 +67,63 @@ static struct contract_interest contract_of_claim(const struct judgment_debt_sum
     if (interest_periods_rule(p->periods) == CONTINUING_AT_PENALTY_RATE &&
         officer_form_ledger_rate(d) > 0)
         c.penalty_rate = officer_form_ledger_rate(d);
-    if (court_operative_part_if_ready(d->suit) != NULL && p->counted_until != 0) return c;
-    int32_t last = 0;
-    POOL_EACH(paid, asked->repaid) {
-        POOL_APPEND(pool, c.repaid, paid);
-        last = paid->day;
-    }
-    POOL_EACH(m, d->received) {
-        const struct dated_sum paid = {days_since_1970_or_zero(m->on), m->principal};
-        if (paid.amount > 0 && paid.day > last) POOL_APPEND(pool, c.repaid, &paid);
-    }
     return c;
 }
 
-static enum gz_err complete_from_claim(const struct judgment_debt_summary *d,
-                                       struct memory_pool *pool, struct operative_part *p,
-                                       struct buf *why)
+/* Gives the part the sums and their day that it has once stored. Returns what is missing, or NULL.
+ */
+static const char *complete_sums(const struct judgment_debt_summary *d, struct operative_part *p)
 {
-    const struct contract_interest contract = contract_of_claim(d, p, pool);
+    const struct contract_interest contract = contract_of_claim(d, p);
     const struct operative_part   *sent = court_operative_part_if_ready(d->suit);
     if (sent == NULL || sent->sums.interest == 0) contract_interest_split_lump(d->claim.sums, p);
-    const char *missing = contract_interest_fill_days(&contract, p);
-    if (missing == NULL && filed_claim_continue(&d->claim, p, pool) == NULL)
+    return contract_interest_fill_days(&contract, p);
+}
+
+/* The bases in a court's file with a day for its sums are those of the paper, so no repayment
+ * raises them. */
+static enum gz_err complete_periods(const struct decided_suit_context *s,
+                                    const struct debt_start *said, struct memory_pool *pool,
+                                    struct operative_part *p, struct buf *why)
+{
+    struct contract_interest contract = contract_of_claim(s->debt, p);
+    const char              *missing = NULL;
+    if (court_operative_part_if_ready(s->debt->suit) == NULL || p->counted_until == 0)
+        contract.repaid = deduction_question_repaid_principal(s, p, said, pool);
+    if (filed_claim_continue(&s->debt->claim, p, pool) == NULL)
         missing = contract_interest_fill_rates(&contract, pool, p);
     TRY(pool_check_for_failed_allocation(pool));
     if (missing != NULL) return refuse(why, GZ_MALFORMED, missing);
     return p->periods.n <= INTEREST_PERIODS_MAX
                ? GZ_OK
                : refuse(why, GZ_MALFORMED, "“计息分段”段数过多：请对照文书填写");
+}
+
+static enum gz_err complete_from_claim(struct officer_form *f, const json_t *request,
+                                       struct operative_part *p, json_t *entry, struct buf *why)
+{
+    struct debt_start said = {0};
+    const char       *missing = complete_sums(f->suit->debt, p);
+    if (missing != NULL) return refuse(why, GZ_MALFORMED, missing);
+    const struct deduction_question q = deduction_question_of_part(f->suit, p, &f->pool);
+    TRY(deduction_question_read(&q, request, f->suit->today, &f->pool, &said, why));
+    TRY(complete_periods(f->suit, &said, &f->pool, p, why));
+    return json_put(entry, "placements", placements_encode(&said));
+}
+
+json_t *parse_operative_part_question(struct officer_form *f, const json_t *request)
+{
+    static const char *const     sums[] = {"principal", "interest", "penalty", "compound", "costs"};
+    DEFER(form_fini) struct form form = {.body = request, .today = f->suit->today};
+    struct operative_part        p = officer_form_read(f, &form);
+    for (size_t i = 0; i < COUNT_OF(sums); i++)
+        if (json_object_get(form.values, sums[i]) == NULL) return NULL;
+    (void)complete_sums(f->suit->debt, &p);
+    const struct deduction_question q = deduction_question_of_part(f->suit, &p, &f->pool);
+    if (deduction_question_is_empty(&q)) return NULL;
+    return JSON_OBJECT_OF(PUT("says", deduction_question_says(&q)),
+                          PUT("fields", deduction_question_fields(&q)),
+                          PUT("with", deduction_question_with(&q)));
 }
 
 enum gz_err parse_operative_part_form(struct officer_form *f, const json_t *request, json_t *entry,
@@ -110,7 +140,7 @@ enum gz_err parse_operative_part_form(struct officer_form *f, const json_t *requ
     else TRY(paper_form_conclude(&f->beside.form, request, &f->pool, &p, why));
     /* The form has no field for the judge's 另有判项, so that an officer cannot drop it. */
     if (sent != NULL && sent->further_orders[0] != 0) p.further_orders = sent->further_orders;
-    TRY(complete_from_claim(s->debt, &f->pool, &p, why));
+    TRY(complete_from_claim(f, request, &p, entry, why));
     if (json_object_update(entry, form.values) != 0 ||
         operative_part_fields_encode(&p, OPERATIVE_AS_ANSWERS, json_incref(entry)) == NULL)
         return GZ_MEMORY;

@@ -322,7 +322,7 @@ static struct money amount_paid_under_judgment(const struct loan_history *h)
         &loan_history_suit_by_reference(h, reference_of_newest_suit_if_decided(h))->judged;
     int64_t paid = 0;
     POOL_EACH(one, judged->recoveries)
-        if (loan_debt_is_reduced_by_payment(judged, *one, h->day)) paid += one->amount;
+        if (one->day <= date_to_days(h->day)) paid += one->amount;
     return money_of_fen(paid);
 }
 

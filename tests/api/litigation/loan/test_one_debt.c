@@ -453,13 +453,12 @@ static void decide_suit(struct life *l, enum outcome outcome)
     if (outcome == SETTLED)
         enter_step(l, enter_court_settlement,
                    "{" LESS ",'fee':'0','runs':'不再计息','delay':'照计',"
-                   "'on_default':'只能执行到期的各期','deducted_until':'2025-03-02',"
+                   "'on_default':'只能执行到期的各期',"
                    "'instalments':'2025-04-30 30000\\n2025-05-30 50000'}");
     else
         enter_step(l, enter_judgment,
-                   outcome == JUDGED_IN_PART
-                       ? "{" LESS ",'fee':'0','runs':'不再计息','deducted_until':'2025-03-02'}"
-                       : "{'fee':'0'}");
+                   outcome == JUDGED_IN_PART ? "{" LESS ",'fee':'0','runs':'不再计息'}"
+                                             : "{'fee':'0'}");
     /* The judgment in full is for the claim's sums, which do not allow for later payments. */
     l->given = outcome == JUDGED_IN_FULL ? 10503500 + l->costs : 8000000;
     l->paid_since = l->paid;

@@ -2,6 +2,7 @@
  * suit claims 308,778.04 through 30 September 2026. */
 #include "app/litigation/history/operative_part_from_court.h"
 
+#include "api/litigation/progress/deduction_fixture.h"
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
 #include "app/litigation/judged/balance_entry.h"
@@ -540,124 +541,29 @@ static void a_struck_settlement_leaves_no_terms_and_no_days(void **state)
     assert_non_null(discrepancy_find_in_history(d.history, CHECK_DATE_CONFLICT, d.record));
 }
 
-static void a_day_that_the_court_did_not_name_is_not_shown_as_the_courts(void **state)
-{
-    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
-    confirm(&d, 10, "{}");
-    take_step(&d, enter_judgment, "{'deducted_until':'2026-11-16'}");
-    assert_stage_has(&d, "还款扣减截止日：法院为未写明，本行登记为2026年11月16日");
-}
-
 #define ADOPTED(day, amount) "{'on':'2026-" day "','amount':'" amount "'}"
 #define ADOPTED_BOTH                                                                               \
     "'repayments':[" ADOPTED("10-20", "3000.00") "," ADOPTED("11-16", "5000.00") "],'accrues':[]"
-
-static bool is_asked_about_deduction(struct judged_desk *d)
-{
-    read_debt(d);
-    return debt_stop_has_cause(d->debt.suit, STOP_DEDUCTION_UNSTATED);
-}
 
 static void the_judges_repayments_answer_for_the_officer(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
     record_repayment(d.sued.loan, "2026-10-20", "3000.00", "0.00", "");
+    record_repayment(d.sued.loan, "2026-11-02", "60.00", "0.00", "");
     record_repayment(d.sued.loan, "2026-11-16", "4000.00", "0.00", "");
     record_repayment(d.sued.loan, "2026-11-16", "1000.00", "0.00", "");
-    record_repayment(d.sued.loan, "2026-12-01", "100.00", "0.00", "");
+    record_repayment(d.sued.loan, "2026-12-01", "40.00", "0.00", "");
     confirm(&d, 10, "{'principal':'290000.00','deducted_until':'2026-11-16'," ADOPTED_BOTH "}");
-    take_step(&d, enter_judgment, "{}");
-    assert_false(is_asked_about_deduction(&d));
+    take_step(&d, enter_judgment, "{'deduction':''}");
     d.today = "2026-12-30";
-    read_debt(&d);
+    assert_asked(&d, "");
     assert_int_equal(d.debt.owed.total, 29877804 - 10000);
-    take_step(&d, enter_judgment, "{'replaces':true,'reason':'更正','principal':'289000'}");
-    assert_true(is_asked_about_deduction(&d));
-}
+    assert_stage_has(&d, "2026年10月20日 3,000.00 元、2026年11月16日 5,000.00 元");
 
-static void the_judges_repayments_must_fit_into_the_cut(void **state)
-{
-    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
-    record_repayment(d.sued.loan, "2026-10-20", "3000.00", "0.00", "");
-    record_repayment(d.sued.loan, "2026-11-16", "5000.00", "0.00", "");
-    confirm(&d, 10, "{'principal':'295000.00','deducted_until':'2026-11-16'," ADOPTED_BOTH "}");
-    take_step(&d, enter_judgment, "{}");
-    assert_true(is_asked_about_deduction(&d));
-}
-
-static bool is_asked_about_earlier_money(struct judged_desk *d)
-{
-    read_debt(d);
-    return debt_stop_has_cause(d->debt.suit, STOP_UNCLAIMED_MONEY);
-}
-
-#define PROVED_EARLIER ADOPTED("08-10", "3000.00") "," ADOPTED("09-10", "2000.00")
-
-static struct judged_desk open_with_proved_repayments(void **state)
-{
-    struct judged_desk d = open_judged(state);
-    confirm(&d, 10,
-            "{'principal':'291000.00','deducted_until':'2026-10-20','accrues':[],"
-            "'repayments':[" PROVED_EARLIER "," ADOPTED("10-20", "4000.00") "]}");
-    take_step(&d, enter_judgment, "{}");
-    return d;
-}
-
-static void proved_repayments_are_booked_one_by_one(void **state)
-{
-    DEFER(judged_desk_fini) struct judged_desk d = open_with_proved_repayments(state);
-    record_repayment(d.sued.loan, "2026-08-12", "2500.00", "0.00", "");
-    record_repayment(d.sued.loan, "2026-08-12", "0.00", "500.00", "");
-    assert_false(is_asked_about_earlier_money(&d));
-
-    /* This one is too early to be the other that the borrower has proved. */
-    record_repayment(d.sued.loan, "2026-07-01", "2000.00", "0.00", "");
-    assert_true(is_asked_about_earlier_money(&d));
-}
-
-static void one_later_booking_may_hold_all_proved_repayments(void **state)
-{
-    DEFER(judged_desk_fini) struct judged_desk d = open_with_proved_repayments(state);
-
-    /* doubtful_payments.h looks after the repayment that followed the claim's day. */
-    record_repayment(d.sued.loan, "2026-12-18", "4000.00", "0.00", "");
-    assert_false(is_asked_about_earlier_money(&d));
-    record_repayment(d.sued.loan, "2026-12-21", "9000.00", "0.00", "");
-    assert_true(is_asked_about_earlier_money(&d));
-}
-
-static void a_proved_repayment_must_show_in_the_cut(void **state)
-{
-    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
-    confirm(&d, 10,
-            "{'interest':'0.00','penalty':'0.00','accrues':[],'repayments':[" PROVED_EARLIER "]}");
-    take_step(&d, enter_judgment, "{}");
-    assert_false(is_asked_about_earlier_money(&d));
-    record_repayment(d.sued.loan, "2026-08-10", "3000.00", "0.00", "");
-    assert_true(is_asked_about_earlier_money(&d));
-}
-
-/* The court's draft counts its sums up to the last adopted repayment. */
-static void sums_of_a_later_day_do_not_swallow_an_unadopted_repayment(void **state)
-{
-    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
-    char                                       typed[512];
-    record_repayment(d.sued.loan, "2026-10-20", "3000.00", "0.00", "");
-    record_repayment(d.sued.loan, "2026-11-16", "5000.00", "0.00", "");
-    confirm(&d, 10, "{'principal':'292000.00','counted_until':'2026-11-16'," ADOPTED_BOTH "}");
-    take_step(&d, enter_judgment, "{}");
-    assert_false(is_asked_about_deduction(&d));
-    record_repayment(d.sued.loan, "2026-11-02", "700.00", "0.00", "");
-    assert_true(is_asked_about_deduction(&d));
-    (void)snprintf(typed, sizeof typed,
-                   "{'on':'逐笔确认','payment.1':'已扣除','payment.2':'未扣除',"
-                   "'payment.3':'已扣除','stop':'%s'}",
-                   debt_stop_key_of(d.debt.calculated.stop).text);
-    take_step(&d, balance_entry_state_deduction, typed);
-    assert_false(is_asked_about_deduction(&d));
-    d.today = "2026-12-30";
-    read_debt(&d);
-    assert_int_equal(d.debt.owed.total, 30077804 - 70000);
+    /* They explain only his own sums. */
+    assert_refused(&d, enter_judgment,
+                   "{'replaces':true,'reason':'更正','principal':'289000','deduction':''}",
+                   "“已扣除的还款”未填写");
 }
 
 static void an_adopted_repayment_of_another_day_is_asked_about(void **state)
@@ -665,10 +571,47 @@ static void an_adopted_repayment_of_another_day_is_asked_about(void **state)
     DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
     record_repayment(d.sued.loan, "2026-10-20", "3000.00", "0.00", "");
     confirm(&d, 10, "{'principal':'292000.00','deducted_until':'2026-11-16'," ADOPTED_BOTH "}");
-    take_step(&d, enter_judgment, "{}");
-    assert_false(is_asked_about_deduction(&d)); /* The books only lack one. */
+    take_step(&d, enter_judgment, "{'deduction':''}");
+    assert_asked(&d, ""); /* The books only lack one. */
     record_repayment(d.sued.loan, "2026-11-18", "5000.00", "0.00", "");
-    assert_true(is_asked_about_deduction(&d));
+    assert_asked(&d, "11-18");
+    answer(&d, "1");
+    assert_int_equal(question_for(&d, "").open.n, 0);
+}
+
+#define PROVED_EARLIER ADOPTED("08-10", "3000.00") "," ADOPTED("09-10", "2000.00")
+
+static void proved_repayments_are_booked_one_by_one_or_all_at_once(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    confirm(&d, 10,
+            "{'principal':'291000.00','deducted_until':'2026-10-20','accrues':[],"
+            "'repayments':[" PROVED_EARLIER "," ADOPTED("10-20", "4000.00") "]}");
+    take_step(&d, enter_judgment, "{}");
+    record_repayment(d.sued.loan, "2026-08-10", "2500.00", "0.00", "");
+    record_repayment(d.sued.loan, "2026-08-10", "0.00", "500.00", "");
+    assert_asked(&d, "");
+    record_repayment(d.sued.loan, "2026-12-21", "6000.00", "0.00", "");
+    d.today = "2026-12-30";
+    answer(&d, "a");
+    read_debt(&d);
+    assert_int_equal(d.debt.owed.total, 29977804);
+}
+
+/* The court's draft counts its sums up to the last adopted repayment. */
+static void sums_of_a_later_day_do_not_swallow_an_unadopted_repayment(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    record_repayment(d.sued.loan, "2026-10-20", "3000.00", "0.00", "");
+    record_repayment(d.sued.loan, "2026-11-16", "5000.00", "0.00", "");
+    confirm(&d, 10, "{'principal':'292000.00','counted_until':'2026-11-16'," ADOPTED_BOTH "}");
+    take_step(&d, enter_judgment, "{}");
+    assert_asked(&d, "");
+    record_repayment(d.sued.loan, "2026-11-02", "700.00", "0.00", "");
+    answer(&d, "n");
+    d.today = "2026-12-30";
+    assert_asked(&d, "");
+    assert_int_equal(d.debt.owed.total, 30077804 - 70000);
 }
 
 /* The court's file names its bases, so a deducted repayment of principal does not raise them. */
@@ -679,7 +622,7 @@ static void the_judges_day_deducts_a_repayment_once(void **state)
     confirm(&d, 10,
             "{'principal':'200000.00','deducted_until':'2026-11-16',"
             "'accrues':[{'on':'principal','base':'200000.00','rate':'3.6'}]}");
-    take_step(&d, enter_judgment, "{}");
+    take_step(&d, enter_judgment, "{'deduction':'deducted'}");
     d.today = "2026-12-30";
     read_debt(&d);
     assert_null(d.debt.calculated.stop);
@@ -847,13 +790,9 @@ int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(a_struck_settlement_leaves_no_terms_and_no_days),
-        INSTALLED_TEST(a_day_that_the_court_did_not_name_is_not_shown_as_the_courts),
         INSTALLED_TEST(the_judges_day_deducts_a_repayment_once),
         INSTALLED_TEST(the_judges_repayments_answer_for_the_officer),
-        INSTALLED_TEST(the_judges_repayments_must_fit_into_the_cut),
-        INSTALLED_TEST(proved_repayments_are_booked_one_by_one),
-        INSTALLED_TEST(one_later_booking_may_hold_all_proved_repayments),
-        INSTALLED_TEST(a_proved_repayment_must_show_in_the_cut),
+        INSTALLED_TEST(proved_repayments_are_booked_one_by_one_or_all_at_once),
         INSTALLED_TEST(sums_of_a_later_day_do_not_swallow_an_unadopted_repayment),
         INSTALLED_TEST(an_adopted_repayment_of_another_day_is_asked_about),
         INSTALLED_TEST(a_struck_judgment_without_a_pdf_leaves_no_sum),

@@ -68,11 +68,11 @@ static void interest_runs_on_the_principal_of_its_time(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2026-12-21", JUDGED_2026);
     record_repayment(d.sued.loan, "2026-03-02", "40000.00", "0.00", "");
-    take_step(&d, enter_judgment,
-              PART(SIMPLE ",'principal':'60000','deducted_until':'2026-03-02'"));
+    take_step(&d, enter_judgment, PART(SIMPLE ",'principal':'60000','deduction':'deducted'"));
     assert_debt(&d, "owed/interest", "4006.98");
     take_step(&d, enter_judgment,
-              PART(AGAIN ",'runs':'按另定的年利率','periods':'" FEWER("2026-03-02") "'"));
+              PART(AGAIN ",'deduction':'deducted','runs':'按另定的年利率','periods':'" FEWER(
+                  "2026-03-02") "'"));
     assert_debt(&d, "owed/interest", "3712.98");
     assert_refused(&d, enter_judgment, PART(AGAIN ",'periods':'" FEWER("2026-01-11") "'"),
                    "须晚于计息截止日");
@@ -95,26 +95,10 @@ static void a_sweep_is_deducted_exactly_once(void **state)
     assert_int_equal(effect_of_sweep(&d, "2025-03-21"), 18);
     assert_int_equal(effect_of_sweep(&d, "2025-03-01"), 18); /* between draft and filing */
     assert_int_equal(effect_of_sweep(&d, "2025-02-28"), 18); /* recorded after the draft */
-    const int64_t total = d.debt.calculated.sums.total;
-    take_step(&d, enter_judgment, "{'interest':'939.82'" AGAIN "}");
-    read_debt(&d);
-    assert_int_equal(d.debt.calculated.sums.total, total); /* The court has deducted that one. */
     take_step(&d, enter_judgment, "{'penalty':'3000'" AGAIN "}");
     assert_int_equal(effect_of_sweep(&d, "2025-02-27"), 18);
     take_step(&d, enter_judgment, "{'counted_until':'2025-03-21'" AGAIN "}");
     assert_int_equal(effect_of_sweep(&d, "2025-03-20"), 18);
-}
-
-/* The records of these tests arrive today, which is before this decision. */
-static void a_sweep_that_the_platform_knew_is_in_its_figures(void **state)
-{
-    DEFER(judged_desk_fini)
-    struct judged_desk d =
-        open_desk(state, "2090-05-21",
-                  DOCKET(ACCEPTED ",{'code':'decision','at':'2090-05-08T10:00:00+08:00',"
-                                  "'result':'judgment'}"));
-    take_step(&d, enter_judgment, "{'penalty':'3000','days':'10'}");
-    assert_int_equal(effect_of_sweep(&d, "2025-02-28"), 0);
 }
 
 static void a_guarantor_owes_no_fee_that_the_borrower_alone_bears(void **state)
@@ -147,28 +131,6 @@ static void a_payment_that_the_claim_did_not_count_is_deducted(void **state)
     record_repayment(d.sued.loan, "2025-02-26", "0.00", "500.00", "");
     read_debt(&d);
     assert_int_equal(d.debt.recovered - before, 50000);
-}
-
-/* The amendment counts the payment of 1 April. That of 5 April is recorded after it was drafted. */
-static void a_payment_that_the_amendment_did_not_count_is_deducted(void **state)
-{
-    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-21", DOCKET(JUDGED));
-    DEFER(loan_facts_fini) struct loan_facts   f = {0};
-    const struct litigation_context            l = litigation_of(&d);
-    record_repayment(d.sued.loan, "2025-04-01", "10000.00", "0.00", "");
-    assert_ok(loan_history_read_records(&l, d.sued.suit.matter_id, &f));
-    DEFER(json_unref)
-    json_t *motion = json_sprintf("{'seen_seq':%d,'text':{'line':{'elements':{"
-                                  "'principal':'90000.00','interest_until':'2025-04-10'}}}}",
-                                  (int)loan_facts_newest_record_seq(&f));
-    add_amendment(&d, "A1", MOTION_COUNTER, json_string_value(motion));
-    record_repayment(d.sued.loan, "2025-04-05", "5000.00", "0.00", "");
-    take_step(&d, enter_judgment, "{'fee':'0','runs':'不再计息'}");
-    assert_debt(&d, "owed/total", "85000.00");
-    take_step(&d, enter_judgment, "{'counted_until':'2025-02-28'" AGAIN "}");
-    assert_debt(&d, "owed/total", "85000.00");
-    take_step(&d, enter_judgment, "{'principal':'85000'" AGAIN "}");
-    assert_debt(&d, "owed/total", "85000.00");
 }
 
 /* The fixture's claim has 4,980.00 of interest, which a judgment without sums leaves to the bank.
@@ -440,9 +402,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(money_from_an_auction_counts_from_the_ruling),
         INSTALLED_TEST(two_payments_of_one_amount_are_two),
         INSTALLED_TEST(a_sweep_is_deducted_exactly_once),
-        INSTALLED_TEST(a_sweep_that_the_platform_knew_is_in_its_figures),
         INSTALLED_TEST(a_guarantor_owes_no_fee_that_the_borrower_alone_bears),
-        INSTALLED_TEST(a_payment_that_the_amendment_did_not_count_is_deducted),
         INSTALLED_TEST(a_payment_that_the_claim_did_not_count_is_deducted),
     };
     assert(argc > 1);

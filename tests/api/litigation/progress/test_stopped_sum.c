@@ -4,6 +4,7 @@
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history_fixture.h"
+#include "app/litigation/judged/deduction_question.h"
 #include "app/litigation/judged_fixture.h"
 #include "app/litigation/notice/compose_debtor_letter.h"
 #include "app/litigation/upgrade_fixture.h"
@@ -187,9 +188,15 @@ static void what_a_balance_did_not_know_stops_the_sum_again(void **state)
     assert_int_equal(owed_today(&d), 5008750);
     PAY(&d, "06-30", "7000");
     assert_true(owed_today(&d) == STOPPED && has_task(&d, CHECK_SUM_STOPPED));
-    agree_no_change(&d);
+    assert_int_equal(try_as(&d, &reviewer, balance_entry_agree_no_change, STOP), GZ_CONFLICT);
+    const struct placed_start *placed = &d.debt.suit->places->newest;
+    DEFER(json_unref)
+    json_t *answer =
+        json_sprintf("{'payment.1':'deducted','asked':'%s'}",
+                     payment_places_digest(placed, d.debt.suit->places->entry->record).text);
+    assert_ok(try_as(&d, &reviewer, deduction_question_answer, json_string_value(answer)));
     assert_int_equal(owed_today(&d), 5008750);
-    PAY(&d, "07-01", "1");
+    PAY(&d, "07-01", "2");
     assert_int_equal(owed_today(&d), STOPPED);
     take_step(&d, revoke_judgment_entry, TAKE_BACK);
     take_step(&d, enter_judgment, json_string_value(correction));

@@ -122,6 +122,7 @@ const label = computed(() => {
             <span v-else class="note">{{ name }}（尚未从法院取回）</span>
           </template>
           <span v-if="row.by" class="note">{{ row.by }}</span>
+          <span v-if="row.place" class="note">{{ row.place }}</span>
           <span v-if="row.uncounted" class="note">{{ row.uncounted }}</span>
           <span v-if="row.amount" class="num" :class="{ recovered: isRecovered }">{{
             formatYuan(row.amount)

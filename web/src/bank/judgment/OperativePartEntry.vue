@@ -1,10 +1,12 @@
 <script setup lang="ts">
 import { computed, onMounted, ref, shallowRef, useId, watch } from 'vue'
+import type { components } from '../../api/bank'
 import EmptyState from '../../common/EmptyState.vue'
 import OperativePartForm from '../../common/paper-form/OperativePartForm.vue'
 import type { PaperForm } from '../../common/paper-form/paper-check'
 import ActionForm from '../case/ActionForm.vue'
 import { useCase } from '../case/use-case'
+import DeductedPayments from './DeductedPayments.vue'
 import { judgmentSeries as series } from './next-judgment'
 import FormField from '../ui/FormField.vue'
 import { sendAction } from '../ui/send-action'
@@ -17,13 +19,23 @@ const props = defineProps<{
   send: (action: PageAction, values: Values) => Promise<unknown>
 }>()
 const emit = defineEmits<{ close: [] }>()
-type Reading = { fields: Field[]; paper_form: PaperForm; paper?: string }
+type Question = components['schemas']['DeductionQuestion']
+type Reading = { fields: Field[]; paper_form: PaperForm; paper?: string; deduction?: Question }
 const id = useId()
 const url = `/api/suits/${props.reference}/judged`
 const form = shallowRef<Reading>()
 const error = ref('')
 
-const readPaper = (answers: Values) => sendAction<Reading>(`${url}/reading`, props.action, answers)
+/** The typed sums decide whether the officer is asked about payments. */
+const question = shallowRef<Question>()
+const deduction = ref<InstanceType<typeof DeductedPayments>>()
+let newestReading = 0
+const readPaper = async (answers: Values) => {
+  const own = ++newestReading
+  const reading = await sendAction<Reading>(`${url}/reading`, props.action, answers)
+  if (own === newestReading) question.value = reading.deduction
+  return reading
+}
 const openForm = async () => {
   form.value = undefined
   error.value = ''
@@ -85,7 +97,7 @@ const uploadPaper = async (chosen: File[]) => {
       :form="form"
       :name="action.name"
       :paper-url="form.paper"
-      :send="(answers) => send(action, answers)"
+      :send="(answers) => send(action, { ...answers, ...deduction?.answers() })"
       :check="readPaper"
       @done="emit('close')"
       @close="emit('close')"
@@ -111,6 +123,9 @@ const uploadPaper = async (chosen: File[]) => {
             >采用该文书</el-button
           >
         </p>
+      </template>
+      <template #end>
+        <DeductedPayments v-if="question" ref="deduction" :question="question" />
       </template>
     </OperativePartForm>
   </div>

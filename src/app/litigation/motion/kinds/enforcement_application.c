@@ -14,6 +14,7 @@
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
 #include "app/litigation/motion/kinds/enforcement_rates.h"
 #include "app/litigation/motion/kinds/enforcement_securities.h"
+#include "app/litigation/history/payment_places.h"
 #include "app/litigation/history/unknown_cash.h"
 #include "app/litigation/history/unknown_days.h"
 #include "base/refusal.h"
@@ -33,6 +34,24 @@ static const struct loan_event *find_enforcement_ended_for_lack_of_assets(
     const struct loan_event *last =
         motion_latest_suit_event(d, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
     return loan_event_has_choice_value(last, ENFORCEMENT_END_NO_ASSETS) ? last : NULL;
+}
+
+/* Unlike other stops, this one needs only staff's own answer. But it must not cost the right. */
+static enum gz_err check_payments_have_places(const struct motion_builder *d)
+{
+    enum { URGENT_DAYS = 30 };
+    DEFER(pool_fini) struct memory_pool            pool = {0};
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    if (!debt_stop_has_cause(d->debt.suit, STOP_DEDUCTION_UNSTATED) ||
+        payment_places_asked(&d->debt.suit->places->newest, &pool).n == 0)
+        return GZ_OK;
+    TRY(deadline_rows_calculate(d->context->history, d->context->today, NULL, &rows));
+    POOL_EACH(row, rows)
+        if (row->code == LAST_DAY_ENFORCE && strcmp(row->suit, d->context->suit->reference) == 0 &&
+            row->last.year != 0 &&
+            date_to_days(row->last) <= date_to_days(d->context->today) + URGENT_DAYS)
+            return GZ_OK;
+    return refuse(d->why, GZ_CONFLICT, "还款是否已扣除不明：请先“确认还款是否已扣除”");
 }
 
 static enum gz_err check_enforceable(struct motion_builder              *d,
@@ -75,9 +94,7 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
         return refuse(d->why, GZ_CONFLICT, "判项尚未登记：请先对照裁判文书登记，或核定余额");
     if (debt->decided_on.year == 0)
         return refuse(d->why, GZ_CONFLICT, "裁判日不详，而申请书须写明：请对照文书“补填裁判日”");
-    /* Unlike other stops, this one needs only the officer's own answer, so it delays no right. */
-    if (debt_stop_has_cause(debt->suit, STOP_DEDUCTION_UNSTATED))
-        return refuse(d->why, GZ_CONFLICT, "判决是否已扣除还款不明：请先“确认还款是否已扣除”");
+    TRY(check_payments_have_places(d));
     if (judgment_debt_summary_awaits_pay_by(debt))
         return refuse_all(d->why, GZ_CONFLICT, "履行期限不详：",
                           unknown_days_pay_by_advice(d->context->history, debt->suit->reference));
@@ -400,16 +417,32 @@ static void add_payments_to_claim(const struct motion_builder *d, struct enforce
     const struct judged_debt_inputs *judged = &d->debt.suit->judged;
     claim->payments = json_array();
     POOL_EACH(m, d->debt.suit->received_payments) {
-        const size_t i = index_of_payment_in_recoveries_list(
-            d->debt.suit, (size_t)(m - d->debt.suit->received_payments.all));
-        const struct dated_sum one = judged->recoveries.all[i];
-        const char            *key = loan_event_text_as_c_string(judged->payers.all[i]);
-        const char            *payer =
+        const struct dated_sum *one = judgment_recovery_of_payment(d->debt.suit, m);
+        if (one == NULL || one->amount == 0 || one->day > date_to_days(d->day)) continue;
+        const char *key =
+            loan_event_text_as_c_string(judged->payers.all[one - judged->recoveries.all]);
+        const char *payer =
             key[0] == 0 ? "" : loan_history_party_by_key(d->context->history, key)->label;
-        if (one.amount == 0 || !loan_debt_is_reduced_by_payment(judged, one, d->day)) continue;
-        claim->paid += one.amount;
-        json_array_append_new(claim->payments, describe_payment(m, payer, one));
+        claim->paid += one->amount;
+        json_array_append_new(claim->payments, describe_payment(m, payer, *one));
     }
+}
+
+/* Names the payments that the decision has deducted, and those of which that is still unknown. */
+static enum gz_err add_deductions_to_claim(const struct motion_builder *d,
+                                           struct enforcement_claim    *claim)
+{
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    DEFER(wiped_buf_fini) struct buf    deducted = {0}, asked = {0};
+    const struct suit_in_history       *suit = d->debt.suit;
+    TRY(payment_places_name_deducted(suit, &deducted));
+    if (debt_stop_has_cause(suit, STOP_DEDUCTION_UNSTATED))
+        TRY(payment_places_name_bookings(payment_places_asked(&suit->places->newest, &pool),
+                                         SIZE_MAX, &asked));
+    claim->deducted = json_array();
+    claim->unplaced = json_array();
+    if (deducted.n > 0) TRY(json_append(claim->deducted, json_of_bytes(buf_bytes(&deducted))));
+    return asked.n == 0 ? GZ_OK : json_append(claim->unplaced, json_of_bytes(buf_bytes(&asked)));
 }
 
 /* Whether the paper leaves interest from before its own sums' day, or all interest, to be
@@ -510,6 +543,8 @@ static enum gz_err add_enforcement_documents(struct motion_builder          *d,
         PUT_IF(claim->amount < d->debt.owed.overdue, "reason", "limited"),
         PUT("requests", json_incref(claim->requests)),
         PUT("payments", json_incref(claim->payments)), PUT("paid", money_of_fen(claim->paid)),
+        PUT("deducted", json_incref(claim->deducted)),
+        PUT("unplaced", json_incref(claim->unplaced)),
         PUT("things", strip_final_punctuation(json_object_get(d->values, "property"))),
         PUT("attachments", list_attachment_titles(claim->sheet_titles, &copies)),
         PUT_IF(end != NULL, "ended_on", end->on));
@@ -592,6 +627,7 @@ enum gz_err enforcement_application_make_claim(struct motion_builder    *d,
     out->numbers = list_respondent_numbers(d);
     show_debt_figures_to_reviewer(d, out->amount);
     add_payments_to_claim(d, out);
+    TRY(add_deductions_to_claim(d, out));
     TRY(write_requests(d, &requests));
     out->requests = strip_final_punctuation(requests);
     TRY(reserve_omitted_delay(d, out->requests));

@@ -16,8 +16,8 @@
 
 void enforcement_claim_fini(struct enforcement_claim *c)
 {
-    json_t *owned[] = {c->respondents, c->names,  c->numbers,      c->requests,
-                       c->payments,    c->sheets, c->sheet_titles, c->case_facts};
+    json_t *owned[] = {c->respondents, c->names,        c->numbers,    c->requests, c->payments,
+                       c->sheets,      c->sheet_titles, c->case_facts, c->deducted, c->unplaced};
     for (size_t i = 0; i < COUNT_OF(owned); i++) json_decref(owned[i]);
 }
 
@@ -241,6 +241,13 @@ static enum gz_err add_respondent(struct enforcement_claim       *whole,
     return json_append(whole->respondents, json_incref(respondent));
 }
 
+static enum gz_err add_lines_of_contract(const char *contract, const json_t *lines, json_t *to)
+{
+    JSON_EACH(line, lines)
+        TRY(json_append(to, json_sprintf("合同%s项下%s", contract, json_string_value(line))));
+    return GZ_OK;
+}
+
 static enum gz_err add_claim_of_loan(struct joined_claims *x, struct motion_builder *d)
 {
     DEFER(enforcement_claim_fini) struct enforcement_claim own = {0};
@@ -258,9 +265,9 @@ static enum gz_err add_claim_of_loan(struct joined_claims *x, struct motion_buil
     TRY(add_requests_of_loan(x, d, &own));
     for (size_t i = 0; i < json_array_size(own.respondents); i++)
         TRY(add_respondent(whole, &own, i));
-    JSON_EACH(line, own.payments)
-        TRY(json_append(whole->payments,
-                        json_sprintf("合同%s项下%s", contract, json_string_value(line))));
+    TRY(add_lines_of_contract(contract, own.payments, whole->payments));
+    TRY(add_lines_of_contract(contract, own.deducted, whole->deducted));
+    TRY(add_lines_of_contract(contract, own.unplaced, whole->unplaced));
     JSON_EACH(title, own.sheet_titles)
         TRY(json_append(whole->sheet_titles,
                         json_sprintf("%s（合同%s）", json_string_value(title), contract)));
@@ -293,6 +300,8 @@ enum gz_err enforcement_claim_make(struct motion_builder *d, struct enforcement_
                                       .numbers = json_array(),
                                       .requests = json_array(),
                                       .payments = json_array(),
+                                      .deducted = json_array(),
+                                      .unplaced = json_array(),
                                       .sheets = json_array(),
                                       .sheet_titles = json_array()};
     DEFER(joined_claims_fini)

@@ -8,7 +8,8 @@ struct enforcement_claim {
     /* Owned arrays. A respondent has one name and one identity number, which is "" if unknown. A
      * sheet is a calculation of the debt, and has one title. */
     json_t *respondents, *names, *numbers, *requests, *payments, *sheets, *sheet_titles;
-    json_t *case_facts; /* template fields that replace those of one loan, or NULL */
+    json_t *deducted, *unplaced; /* owned arrays with at most one list of payments for each loan */
+    json_t *case_facts;          /* template fields that replace those of one loan, or NULL */
 };
 void enforcement_claim_fini(struct enforcement_claim *c);
 
