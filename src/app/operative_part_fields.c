@@ -63,11 +63,11 @@ static const struct operative_part_field fields[] = {
     {MEMBER(DAY, counted_until), "counted_until",
      FORM(INTEREST, "counted_until", "计息截止日", TYPED_ANY_DAY, OPTIONAL,
           .hint = "上述利息算到哪一天。文书未写明的，请留空。")},
-    {MEMBER(DAY, deducted_until), "deducted_until",
-     FORM(INTEREST, "deducted_until", "还款扣减截止日", TYPED_ANY_DAY, OPTIONAL,
-          .hint = "该日之后的还款，从上述金额中扣除。不填的，只扣除计息截止日之后、"
-                  "诉讼请求尚未计入的还款。")},
+    /* Only stored files and records have this day. */
+    {MEMBER(DAY, deducted_until), "deducted_until", .form.key = "deducted_until"},
     {MEMBER(DATED_SUMS, repayments), "repayments"},
+    {MEMBER(DATED_SUMS, declined), "declined"},
+    {MEMBER(FLAG, has_all_repayments), "all_repayments"},
     {FORM(INTEREST, "runs", "后续利息",
           .hint = "文书未判复利的，请选“不含复利”。"
                   "文书写明起算日、基数或利率的，请选“按另定的年利率”。"),

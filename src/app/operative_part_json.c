@@ -97,22 +97,34 @@ json_t *orders_differences_encode(struct orders_differences list)
     return rows;
 }
 
-/* This type has the members of OPERATIVE_PERIODS_TYPE. A bank that knows only deducted_until would
- * take the skipped repayment as deducted, so it must refuse the part. */
+/* These types have the members of OPERATIVE_PERIODS_TYPE. Only stored files have the first. */
 #define OPERATIVE_SKIPPING_TYPE "guzheng/operative/v3"
+#define OPERATIVE_LISTING_TYPE  "guzheng/operative/v4"
+
+/* A bank that knows only the earlier types deducts every repayment after the sums' day, whatever
+ * the lists say. So it must refuse such a part. */
+static bool lists_later_repayment(const struct operative_part *p)
+{
+    const int32_t day = judged_sums_find(p, &(struct pleaded_sums){0}).day;
+    bool          is_later = false;
+    POOL_EACH(paid, p->repayments) is_later |= paid->day > day;
+    POOL_EACH(paid, p->declined) is_later |= paid->day > day;
+    return is_later;
+}
 
 json_t *operative_part_to_json(const struct operative_part *p)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
     struct undated_interest             undated;
+    const bool                          is_listing = lists_later_repayment(p);
     const bool fits_v1 = interest_period_words_are_undated(p, &pool, &undated) &&
-                         p->fee_part_to_plaintiff == 0 && !p->skips_repayment;
+                         p->fee_part_to_plaintiff == 0 && !is_listing;
     const bool is_agreed = p->document_kind == DECIDED_BY_SETTLEMENT;
     if (pool_check_for_failed_allocation(&pool) != GZ_OK) return NULL;
     json_t *json = JSON_OBJECT_OF(
-        PUT("type", fits_v1              ? OPERATIVE_TYPE
-                    : p->skips_repayment ? OPERATIVE_SKIPPING_TYPE
-                                         : OPERATIVE_PERIODS_TYPE),
+        PUT("type", fits_v1      ? OPERATIVE_TYPE
+                    : is_listing ? OPERATIVE_LISTING_TYPE
+                                 : OPERATIVE_PERIODS_TYPE),
         PUT_IF(is_agreed, "kind", kind_codes[p->document_kind]),
         PUT_IF(fits_v1, "accrues", undated_rates_encode(undated.rates, p->sums)),
         PUT_IF(fits_v1 && undated.bases.n > 0, "bases", dated_amounts_encode(undated.bases)),
@@ -306,14 +318,14 @@ enum gz_err operative_part_from_json(const json_t *json, struct memory_pool *poo
 {
     bool fits = true;
     if (!json_is_object(json)) return GZ_MALFORMED;
-    const bool skips_repayment = json_member_is(json, "type", OPERATIVE_SKIPPING_TYPE);
-    if (!skips_repayment && !json_member_is(json, "type", OPERATIVE_TYPE) &&
-        !json_member_is(json, "type", OPERATIVE_PERIODS_TYPE))
+    if (!json_member_is(json, "type", OPERATIVE_TYPE) &&
+        !json_member_is(json, "type", OPERATIVE_PERIODS_TYPE) &&
+        !json_member_is(json, "type", OPERATIVE_SKIPPING_TYPE) &&
+        !json_member_is(json, "type", OPERATIVE_LISTING_TYPE))
         return GZ_MISMATCH;
     const bool is_agreed = read_enum_code(json, "kind", kind_codes, &fits) == DECIDED_BY_SETTLEMENT;
     struct operative_part p =
         operative_part_make_empty(is_agreed ? DECIDED_BY_SETTLEMENT : DECIDED_BY_JUDGMENT);
-    p.skips_repayment = skips_repayment;
     fits = fits && operative_part_fields_decode(json, OPERATIVE_AS_FILE, pool, &p) &&
            p.sums.fee <= p.fee_total && p.preservation_fee + p.publication_fee <= p.fee_total &&
            p.fee_part_to_plaintiff <= p.sums.fee && decode_interest(json, pool, &p) &&

@@ -1,9 +1,9 @@
 #!/usr/bin/python3
-"""Six loans are sued on their books, from filing to the enforcement application. The judge finds
-another balance for one, deducts repayments in his own words for three, grants one in full, and
-writes the last one's sums by hand. with_released_side.py runs this with an earlier release on one
-side. All people are invented."""
+"""Loans are sued on their books, from filing to the enforcement application. The judge finds
+another balance, deducts repayments in his own words or in the draft, or grants the claim.
+with_released_side.py runs this with an earlier release on one side. All people are invented."""
 import json
+import os
 import re
 from datetime import date
 from decimal import Decimal
@@ -11,6 +11,7 @@ from functools import partial
 from time import time as unix_time
 from types import SimpleNamespace
 
+from support import schemas
 from support.bank.case_commands import CaseCommands
 from support.bank.staff_forms import repayment
 from support.consortium import Checks, Consortium
@@ -33,8 +34,10 @@ from old_loans import NUMBERS, address
 from parties import OWNER
 
 check = Checks()
+IS_OLD_BANK, IS_OLD_COURT = (os.environ.get("RELEASED_SIDE") == one for one in ("bank", "court"))
 FILED, HEARD, ENFORCED = date(2026, 3, 19), date(2026, 4, 14), date(2026, 6, 1)
 OMITTED = {"on": "2026-01-12", "amount": "20000.00"}
+PAID, OTHER = {"on": "2026-03-25", "amount": "5000.00"}, {"on": "2026-03-20", "amount": "644.00"}
 REASON = "被告提交的转账凭证足以证明该笔还款，原告的账面漏记"
 FOUND = {"result": "partly", "text": REASON, "balance_on": "2026-03-15", "principal": "130000",
          "interest": "8037"}
@@ -47,8 +50,8 @@ OWN_ORDER = ("一、被告{name}于本判决生效之日起十日内向原告偿
 # days from 05-12 to 06-01.
 # 130,000 bears 39.00 a day: 29 days from 03-16 to 04-13, and 77 to 05-31.
 DISPUTED_SUMS = (138037 + 29 * 39, 138037 + 77 * 39 + Decimal("22.75") * 21)
-# 85,000 bears 25.50 a day: 44 days from 03-01 to 04-13, and 92 to 05-31. The deducted 5,000 have
-# borne 1.50 a day for the 24 days before their payment.
+# 85,000 bears 25.50 a day: 44 days from 03-01 to 04-13, and 92 to 05-31.
+# The deducted 5,000 bears 1.50 a day until it is paid: 24 days from 03-01 to 03-24.
 DEDUCTED_SUMS = (90766 + 36, 89644 + 36 + 92 * Decimal("25.50") + Decimal("312.38"))
 
 
@@ -65,7 +68,8 @@ def row(contract, borrower, day, principal, interest):
 ROWS = [row("XD-911", "邵听澜", "2026-03-15", "150000.00", "8415.00"),
         *(row(contract, name, "2026-02-28", "90000.00", "4644.00")
           for contract, name in (("XD-912", "岑望舒"), ("XD-913", "闻竹君"), ("XD-914", "晏清和"),
-                                 ("XD-915", "阮青川"), ("XD-916", "蔺远山"), ("XD-917", "祝南枝")))]
+                                 ("XD-915", "阮青川"), ("XD-916", "蔺远山"), ("XD-917", "祝南枝"),
+                                 ("XD-918", "佟见微")))]
 
 
 def has_all(what, text, *words, without=()):
@@ -114,13 +118,16 @@ class Suit:
                                             interest=interest)
                          + "如不服本判决，可以在判决书送达之日起十五日内提起上诉。")
 
-    def type_of_sent_part(self):
+    def operative_entries(self):
         _, status = CaseCommands(self.life.chain).ask("officer", "status", password=PASSWORD)
-        [entry] = [one for suit in status["suits"] for filing in suit["filings"]
-                   if filing["reference"] == self.reference
-                   for one in filing["status"]["docket"] if one["code"] == "operative"]
+        return [one for suit in status["suits"] for filing in suit["filings"]
+                if filing["reference"] == self.reference
+                for one in filing["status"]["docket"] if one["code"] == "operative"]
+
+    def sent_part(self):
+        [entry] = until(self.operative_entries)
         path = f"filings/ccb.sd/{self.reference}/files/{entry['files'][0]['sm3']}"
-        return json.loads(self.life.judge.ask(path))["type"]
+        return json.loads(self.life.judge.ask(path))
 
     def offered(self, key):
         return [act for stage in self.life.officer.ask(self.judged).get("stages", [])
@@ -134,6 +141,11 @@ class Suit:
 
     def adopt(self, typed=None):
         adopt_court_part(self.life.officer, self.reference, typed)
+
+    def recorded(self, count=1):
+        rows = until(lambda: self.life.contest(self.reference)["recorded_repayments"],
+                     lambda rows: len(rows) == count)
+        return sorted(rows, key=lambda one: one["on"])
 
     def debt(self):
         return self.life.debt(self.reference)
@@ -228,6 +240,8 @@ def try_disputed_suit(suit):
           == suit.life.clerk.ask(suit.case)["operative"]["confirmed"]["total"] == "138037.00")
     check("bank and phone add the interest since", suit.owed() == (DISPUTED_SUMS[0],) * 2,
           suit.owed())
+    check("the part says that no principal is left open",
+          IS_OLD_COURT or suit.sent_part()["not_due"] == "0.00")
     check("and the cut is no full win", suit.debt()["is_less"])
 
 
@@ -244,56 +258,112 @@ def check_scan_of_draft_with_gaps(suit):
           "statement" not in form.beside and "principal" not in form.offered, form.page)
 
 
-def deduct_in_own_order(suit, interest="4644"):
-    [paid] = until(lambda: suit.life.contest(suit.reference)["recorded_repayments"])
-    suit.find("adopt", keys=[paid["key"]])
-    suit.hear()
-    return suit.seal_own_order("85000", "2026年2月28日", interest)
+def check_lists(suit, total, deducted, declined=None):
+    """The earlier platform shows no lists."""
+    views = suit.life.judge.ask(suit.case)["operative"]["confirmed"], suit.on_party_page()
+    check(f"judge and defendant see {total}", all(one["total"] == total for one in views), views)
+    check("with the same repayments as the bank, and no cut-off day", IS_OLD_COURT or all(
+        (one.get("repayments"), one.get("declined")) == (deducted, declined)
+        and "deducted_until" not in one for one in (*views, suit.sent_part())), views)
+
+
+def check_later_repayment_at_bank(suit, total, typed=None):
+    """The part lists a repayment after the sums' day, which the earlier bank would deduct again."""
+    sent = suit.sent_part()
+    check("the part has a type of its own, and is complete",
+          IS_OLD_COURT or (sent["type"], sent["all_repayments"]) == ("guzheng/operative/v4", True))
+    if IS_OLD_BANK:
+        until(lambda: str(suit.life.officer.ask(suit.judged)), lambda page: "格式版本" in page)
+        check("the earlier bank refuses it, and shows no sum",
+              "owed" not in suit.debt() and not suit.phone.suit_status()["owed"], suit.debt())
+        return
+    suit.adopt(typed)
+    check(f"bank and phone show {total} without a question",
+          suit.owed() == (total,) * 2 and not suit.offered("deducted"), suit.debt())
 
 
 def check_adopted_repayment_travels(suit):
-    form = deduct_in_own_order(suit)
-    check("the judge's form proposes the day of the adopted repayment",
-          form.offered.get("deducted_until") == "2026-03-25" and "5,000.00" in str(form.beside),
-          form.page)
-    status, answer = form.send({"deducted_until": ""})
-    check("and does not go without it", status == 400 and "还款扣减截止日" in str(answer), answer)
-    form.submit(only_typed=True)
-    suit.adopt({"deduction": "只扣除了上列还款"})
-    check("the repayment is deducted once", suit.owed() == (DEDUCTED_SUMS[0],) * 2, suit.debt())
-    check("and the part needs no later type", suit.type_of_sent_part() == "guzheng/operative/v1")
-    check("the defendant reads that it is", suit.on_party_page()["deducted_until"] == "2026-03-25")
+    suit.find("adopt", keys=[suit.recorded()[0]["key"]])
+    suit.hear()
+    form = suit.seal_own_order("85000", "2026年2月28日", "4644")
+    if not IS_OLD_COURT:
+        check("the judge's finding answers for him, and no field names a day",
+              form.page["deduction"]["fields"][0]["known"] == "与认定相同"
+              and "还款扣减截止日" not in str(form.fields), form.page)
+    form.submit({"deduction": ""}, only_typed=True)
+    check_lists(suit, "89644.00", [PAID])
+    check_later_repayment_at_bank(suit, DEDUCTED_SUMS[0])
 
 
-def check_earlier_repayment_is_not_swallowed(suit):
+def check_declined_repayment_is_not_swallowed(suit):
     """The judge cuts the interest by just as much as the repayment that he declines."""
-    listed = until(lambda: suit.life.contest(suit.reference)["recorded_repayments"],
-                   lambda rows: len(rows) == 2)
-    earlier, later = sorted(listed, key=lambda one: one["on"])
-    suit.find("decline", keys=[earlier["key"]], text="留待执行中扣除")
+    earlier, later = suit.recorded(2)
+    suit.find("decline", keys=[earlier["key"]], text="系归还另一笔借款")
     suit.find("adopt", keys=[later["key"]])
     suit.hear()
-    suit.seal_own_order("85000", "2026年2月28日", "4000").submit({"deducted_until": "2026-03-25"})
-    suit.adopt()
-    check("a part that skips a repayment has a type of its own",
-          suit.type_of_sent_part() == "guzheng/operative/v3")
-    check("each repayment is deducted once", suit.owed() == (DEDUCTED_SUMS[0] - 2 * 644,) * 2,
-          suit.debt())
+    suit.seal_own_order("85000", "2026年2月28日", "4000").submit(
+        {"deducted_until": PAID["on"]} if IS_OLD_COURT else {})
+    check_lists(suit, "89000.00", [PAID], [OTHER])
+    check_later_repayment_at_bank(suit, DEDUCTED_SUMS[0] - 2 * 644)
     page = str(suit.life.officer.ask(suit.judged))
-    check("and only one is marked as the judgment's", page.count("（判项已扣除）") == 1
-          and page.count("从判项金额中扣除") == 1, page)
+    check("only one is marked as the judgment's",
+          IS_OLD_BANK or page.count("（判项已扣除）") == page.count("从判项金额中扣除") == 1, page)
+    check("the bank says that it demands less than the judgment",
+          IS_OLD_BANK or IS_OLD_COURT or "少于判决" in page)
 
 
-def leave_deduction_unstated(suit):
-    form = deduct_in_own_order(suit, "4000")
-    check("no day is proposed if the repayment does not explain the whole cut",
-          "deducted_until" not in form.offered and form.send()[0] == 400, form.page)
-    until(lambda: suit.offered("judgment"))
-    own = suit.form_with_paper()
-    status, answer = own.send({"deduction": ""})
-    check("without the judge's day, the officer must answer",
-          status == 400 and "已扣除的还款" in str(answer), answer)
-    own.submit({"deduction": "只扣除了上列还款"})
+def check_question(form):
+    question = form.page["deduction"]
+    check("the judge is asked about a repayment without a ruling, and nothing is preselected",
+          "2026年3月25日 5,000.00 元" in question["says"] and not question["fields"][0].get("known"),
+          question)
+    singly = {"deduction": "其他情形，逐笔填写", "payment.1": "已扣除"}
+    for typed, status, words in (({"deduction": ""}, 400, "已扣除的还款"),
+                                 (singly | {"payment.1": ""}, 400, "5,000.00"),
+                                 (singly | {"unlisted": "2026-03-25 5000"}, 400, "已经列出"),
+                                 ({"asked": "0"}, 409, "有变化")):
+        answer = form.send(typed)
+        check(f"it is refused: {words}", answer[0] == status and words in str(answer), answer)
+    check("sums that repeat the claim raise no question",
+          not form.deduction(form.filled({"principal": "90000", "interest": "4644"})))
+
+
+def answer_for_unruled_repayment(suit):
+    """The earlier platform does not ask the judge, so the officer answers."""
+    suit.recorded()
+    suit.hear()
+    form = suit.seal_own_order("85000", "2026年2月28日", "4000")
+    answer = {"deduction": "只扣除了上列还款"}
+    if not IS_OLD_COURT:
+        check_question(form)
+    form.submit(answer)
+    check_lists(suit, "89000.00", [PAID])
+    check_later_repayment_at_bank(suit, DEDUCTED_SUMS[0] - 644, answer if IS_OLD_COURT else None)
+
+
+def check_one_payment_under_two_days(suit):
+    proved, keys = PAID | {"on": "2026-03-24"}, [suit.recorded()[0]["key"]]
+    suit.find("adopt", keys=keys)
+    suit.hear()
+    suit.find("save", issue="topic-5", result="partly", text=REASON, repayments=[proved])
+    [booked] = suit.find("adopt", keys=keys)["recorded_repayments"]
+    check("the judge is asked whether two near payments are one, and gets no draft until then",
+          (booked["ruling"], booked["may_be"]) == ("open", proved)
+          and not suit.life.judge.ask(f"{suit.case}/judgment")["is_ready"], booked)
+    both = suit.find("adopt", keys=keys, is_separate=True)["award"]["result"]["parts"]["total"]
+    one = suit.find("decline", keys=keys, text="同一笔")["award"]["result"]["parts"]["total"]
+    check("only two payments are deducted twice", 4900 < Decimal(one) - Decimal(both) <= 5000,
+          (one, both))
+    form = suit.seal(remove_draft_marks(suit.draft()))
+    check("the draft's sums raise no question", "deduction" not in form.page, form.page)
+    form.submit(only_typed=True)
+    check_lists(suit, one, [proved])
+    suit.adopt()
+    check("the bank does not deduct its booking again", suit.owed() == (None, None), suit.debt())
+    if not IS_OLD_BANK:
+        answer_deduction(suit.life.officer, suit.reference, "即2026年3月24日")
+        check("but links it to the court's line",
+              Decimal(one) < suit.owed()[0] < Decimal(one) + 21 * 27, suit.debt())
 
 
 def judge_proved_repayment(suit):
@@ -306,15 +376,17 @@ def judge_proved_repayment(suit):
 def check_proved_repayment_booked_later(suit):
     suit.repay("2025-06-10", "28000.00")  # The claim's balance allows for it.
     suit.repay("2026-05-19", "300.00")
-    answer_deduction(suit.life.officer, suit.reference, "未扣除")
+    if not IS_OLD_BANK:
+        answer_deduction(suit.life.officer, suit.reference, "未扣除")
     before = suit.owed()
     check("another repayment leaves the sum running", all(before), suit.debt())
     for part in ("15000.00", "5000.00"):
         suit.repay("2026-05-20", part)
     check("a proved repayment that is booked under a later day is not deducted again",
           suit.owed() == (None, None), suit.debt())
-    answer_deduction(suit.life.officer, suit.reference, "即", "即")
-    check("also after the officer has linked it", suit.owed() == before, suit.debt())
+    if not IS_OLD_BANK:
+        answer_deduction(suit.life.officer, suit.reference, "即", "即")
+        check("also after the officer has linked it", suit.owed() == before, suit.debt())
 
 
 def check_full_win(suit):
@@ -342,35 +414,40 @@ def check_application(suit, principal, total):
 
 
 def main():
+    # Today's schemas do not describe an earlier release's pages.
+    for side in ("bank", "phone") if IS_OLD_BANK else ("court", "party") if IS_OLD_COURT else ():
+        schemas.api(side).is_checking = False
     set_simulated_date(FILED)
     with Consortium() as chain:
         portal = DefendantPortal(chain)
         life = ImportedSuits(chain, FILED)
         life.import_sheets({"不良清单": ROWS})
-        disputed, adopted, unstated, won, scanned, skipping, proved = [Suit(life, portal, loan)
-                                                                       for loan in ROWS]
+        disputed, adopted, unruled, won, scanned, declined, proved, redated = [
+            Suit(life, portal, loan) for loan in ROWS]
         contest_balance(disputed)
 
         life.go_to(HEARD)
-        skipping.repay("2026-03-20", "644.00")
-        for suit in (adopted, unstated, skipping):
-            suit.repay("2026-03-25", "5000.00")
+        declined.repay(OTHER["on"], OTHER["amount"])
+        for suit in (adopted, unruled, declined, redated):
+            suit.repay(PAID["on"], PAID["amount"])
         try_disputed_suit(disputed)
-        check_earlier_repayment_is_not_swallowed(skipping)
+        check_declined_repayment_is_not_swallowed(declined)
         check_adopted_repayment_travels(adopted)
         check_scan_of_draft_with_gaps(scanned)
-        leave_deduction_unstated(unstated)
+        answer_for_unruled_repayment(unruled)
+        if not IS_OLD_COURT:
+            check_one_payment_under_two_days(redated)
         check_full_win(won)
         judge_proved_repayment(proved)
 
         life.go_to(ENFORCED)
         corrected = row("XD-911", "邵听澜", "2026-05-31", "130000.00", "11040.00")
         life.import_sheets({"不良清单": [corrected]}, with_scans=False)
-        for suit in (disputed, adopted, unstated):
-            suit.take_effect()
+        disputed.take_effect()
         check_application(disputed, "130,000.00", DISPUTED_SUMS[1])
-        check_application(unstated, "85,000.00", DEDUCTED_SUMS[1] - 644)
-        check_application(adopted, "85,000.00", DEDUCTED_SUMS[1])
+        for suit, cut in () if IS_OLD_BANK else ((unruled, 644), (adopted, 0)):
+            suit.take_effect()
+            check_application(suit, "85,000.00", DEDUCTED_SUMS[1] - cut)
         check_proved_repayment_booked_later(proved)
     check.finish()
 

@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """Runs a script with the bank or the courts' platform of the oldest supported release:
 `with_released_side.py bank|court SCRIPT`. The release's guzheng_for_tests is built once from the
-clone's history, unless GUZHENG_RELEASED names it. That program also makes the configuration."""
+clone's history, unless GUZHENG_RELEASED names it. That program also makes the configuration.
+The script finds the side in RELEASED_SIDE."""
 import fcntl
 import os
 import shlex
@@ -57,7 +58,8 @@ def main():
                            f'exec {shlex.quote(released)} "$@";; esac\n'
                            f'exec {shlex.quote(PROGRAM)} "$@"\n')
         program.chmod(0o755)
-        environment = {"GUZHENG_FONTS": str(fonts), **os.environ, "GUZHENG": str(program)}
+        environment = {"GUZHENG_FONTS": str(fonts), **os.environ, "GUZHENG": str(program),
+                       "RELEASED_SIDE": side}
         sys.exit(subprocess.run([sys.executable, script], env=environment, check=False).returncode)
 
 

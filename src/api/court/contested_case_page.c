@@ -3,6 +3,7 @@
 #include "api/court/defendant_liability_json.h"
 #include "api/court/recalculated_claim_json.h"
 #include "app/court/comparison/uncounted_repayments.h"
+#include "app/court/desk/near_repayments.h"
 #include "app/court/desk/complaint_service.h"
 #include "app/court/desk/defendant_liability.h"
 #include "app/court/receive_plaintiff_responses.h"
@@ -107,17 +108,22 @@ static json_t *recorded_repayments_json(const struct case_award_calculation *a)
         if (r->relation == REPAYMENT_IN_COMPLAINT && !r->is_entered_by_judge &&
             !r->is_admitted_late)
             continue;
-        json_t *row = recorded_repayment_json(r);
+        const struct claim_payment *near = near_repayments_find_typed(&a->claim.facts, r);
+        json_t                     *row = recorded_repayment_json(r);
         (void)json_object_update_new(
-            row, JSON_OBJECT_OF(
-                     PUT("ruling", repayment_ruling_name(r->ruling)),
-                     PUT_IF(r->is_adopted_unasked, "is_adopted_unasked", json_true()),
-                     PUT_IF(r->is_admitted_late, "is_admitted_late", json_true()),
-                     PUT_IF(r->payer.n > 0, "payer", r->payer),
-                     PUT_IF(uncounted_repayments_count_twins(&a->compared.repayment_review, r) > 0,
-                            "has_twin", json_true()),
-                     PUT_IF(r->ruling == REPAYMENT_DECLINED, "text", r->reason),
-                     PUT_IF(r->is_entered_by_judge, "remark", "与认定中填写的还款相同，只计一次")));
+            row,
+            JSON_OBJECT_OF(
+                PUT("ruling", repayment_ruling_name(r->ruling)),
+                PUT_IF(r->is_adopted_unasked, "is_adopted_unasked", json_true()),
+                PUT_IF(r->is_admitted_late, "is_admitted_late", json_true()),
+                PUT_IF(r->payer.n > 0, "payer", r->payer),
+                PUT_IF(uncounted_repayments_count_twins(&a->compared.repayment_review, r) > 0,
+                       "has_twin", json_true()),
+                PUT_IF_ANY("may_be", near == NULL ? NULL
+                                                  : JSON_OBJECT_OF(PUT("on", near->date),
+                                                                   PUT("amount", near->amount))),
+                PUT_IF(r->ruling == REPAYMENT_DECLINED, "text", r->reason),
+                PUT_IF(r->is_entered_by_judge, "remark", "与认定中填写的还款相同，只计一次")));
         (void)json_array_append_new(list, row);
     }
     return list;

@@ -73,7 +73,8 @@ static enum gz_err get_operative_part_form(void *ctx, struct page_call *call, js
             PUT_IF(orders.page > 0, "orders",
                    JSON_OBJECT_OF(PUT("page", orders.page), PUT("percent", orders.percent))),
             PUT("fields", json_incref(offer.fields)),
-            PUT("paper_form", json_incref(offer.paper_form))));
+            PUT("paper_form", json_incref(offer.paper_form)),
+            PUT_IF_ANY("deduction", json_incref(offer.deduction))));
 }
 
 static enum gz_err post_compare_operative_part(void *ctx, struct page_call *call, json_t **answer)

@@ -68,7 +68,6 @@ static void declare_section(struct form *form, const struct operative_part_form 
 {
     POOL_EACH(row, operative_part_fields) {
         if (row->section != section) continue;
-        if (f->lists_payments && strcmp(row->form.key, "deducted_until") == 0) continue;
         struct form_field  field = row->form;
         const char *const *labels = row->labels;
         /* The page requires a field only while it shows it; the reader checks that itself. */

@@ -41,22 +41,16 @@ static bool field_has_error(const struct operative_part_form_reader *r, const ch
 
 /* --- reading the awarded sums and payment periods --------------------------------------------- */
 
-/* Checks the cutoff dates for interest and repayments.
- * Only a settlement may count interest beyond its own date, since it may fix the interest up to its
+/* Only a settlement may count interest beyond its own date, since it may fix the interest up to its
  * last instalment. */
-static void check_cutoff_dates(const struct operative_part_form_reader *r)
+static void check_day_of_sums(const struct operative_part_form_reader *r)
 {
     const int32_t counted = r->part.counted_until;
-    const int32_t deducted = r->part.deducted_until;
     const int32_t decided = r->definition->decided_on;
     if (counted > decided && r->definition->document_kind == DECIDED_BY_JUDGMENT)
         set_form_field_error(r, "counted_until",
                              "“计息截止日”晚于判决日：请对照文书核对日期；"
                              "利息计至此后某日的，请在“后续利息计至”中选择");
-    if (deducted != 0 && ((deducted < counted && counted <= decided) || deducted > decided))
-        set_form_field_error(
-            r, "deducted_until",
-            "“还款扣减截止日”须在计息截止日与文书作出日之间：不属于此情形的，请留空");
 }
 
 /* --- reading the interest that continues to accrue -------------------------------------------- */
@@ -230,7 +224,7 @@ struct operative_part operative_part_form_read(struct form                      
     r.part.day_base = f->day_base;
     (void)operative_part_fields_decode(form->values, OPERATIVE_AS_ANSWERS, pool, &r.part);
     fee_fields_read(form, &r.part);
-    check_cutoff_dates(&r);
+    check_day_of_sums(&r);
     read_interest(&r);
     if (f->document_kind == DECIDED_BY_SETTLEMENT) {
         read_late_penalty(&r);

@@ -29,7 +29,6 @@ static const struct paper_field_rule rules[] = {
     {"fee_freeze", READ_PRESERVATION_FEE, .fold = FOLD_IF_BLANK},
     {"fee_appeal", NEVER_READ, .fold = FOLD_IF_BLANK},
     {"counted_until", READ_COUNTED_UNTIL, .fold = FOLD_IF_UNUSED, true},
-    {"deducted_until", READ_DEDUCTED_UNTIL, .fold = FOLD_IF_BLANK, true},
     {"runs", READ_PERIODS, .fold = FOLD_NEVER},
     {"periods", READ_PERIODS, .fold = FOLD_NEVER},
     {"runs_until", READ_INTEREST_END, .fold = FOLD_IF_UNUSED},

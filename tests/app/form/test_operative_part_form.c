@@ -17,7 +17,7 @@
     "{'party':3,'part':'none'}],'accrues':[{'on':'principal','base':'300000.00','rate':'6.525'},"  \
     "{'on':'interest','base':'3697.50','rate':'6.525'}]}"
 #define SEVERAL_RATES                                                                              \
-    "{" SUMS "'damages':'100.00','day_base':365,'deducted_until':'2026-11-16',"                    \
+    "{" SUMS "'damages':'100.00','day_base':365,"                                                  \
     "'accrues_until':'2027-06-30','bases':[{'on':'2026-11-15','amount':'320000.00'}],"             \
     "'liable':[{'party':2,'part':'debtor'},{'party':3,'part':'general','max_principal':'9.00'}],"  \
     "'accrues':[{'on':'principal','base':'100000.00','rate':'5.28525'},"                           \
@@ -101,7 +101,7 @@ static void a_file_that_cannot_be_read_whole_is_refused(void **state)
         "{'liable':[{'party':2,'part':'heir'}]}",
         "{'liable':[{'party':2,'part':'joint','max':'much'}]}",
         "{'liable':[{'party':2,'part':'joint'},{'party':2,'part':'none'}]}",
-        "{'type':'guzheng/operative/v4'}"};
+        "{'type':'guzheng/operative/v5'}"};
     for (size_t i = 0; i < COUNT_OF(changes); i++) {
         DEFER(pool_fini) struct memory_pool pool = {0};
         DEFER(json_unref) json_t           *file = read_quoted(FIRST_EXAMPLE);

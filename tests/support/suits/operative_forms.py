@@ -144,7 +144,15 @@ class JudgeForm(OperativeForm):
 
     def send(self, typed=None, **how):
         seen = {"kind": self.page["kind"], "version": self.page["version"]}
-        return self.call(self.route, self.answers(typed, **how) | seen)
+        values = self.answers(typed, **how) | seen
+        if question := self.deduction(values):
+            values = {"deduction": question["fields"][0]["choices"][0]} | question["with"] | values
+        return self.call(self.route, values)
+
+    def deduction(self, values):
+        """Returns the question about deducted payments, whose first answer is the usual one."""
+        return self.call(f"{self.route}/comparison",
+                         values | {"kind": self.page["kind"]})[1].get("deduction")
 
     def printed_orders(self, typed):
         """Confirms the values beside a paper in other words, and returns their own text."""

@@ -60,8 +60,11 @@ const checkNote = computed(() => {
         <span>合计</span><b class="num">{{ formatYuan(orders.total) }} 元</b>
       </li>
     </ul>
-    <p v-if="orders.deducted_until">
-      到{{ longDate(orders.deducted_until) }}为止还的钱，上面已经扣掉了。
+    <p v-for="{ on, amount } in orders.repayments" :key="on">
+      {{ longDate(on) }}还的 {{ formatYuan(amount) }} 元，上面已经扣掉了。
+    </p>
+    <p v-for="{ on, amount } in orders.declined" :key="on">
+      {{ longDate(on) }}还的 {{ formatYuan(amount) }} 元，上面没有扣。
     </p>
     <p class="limits">
       <b>这是{{ paper }}写的金额，不是今天还欠的。</b

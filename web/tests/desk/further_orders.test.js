@@ -69,6 +69,9 @@ testIn(
       await part.locator(`[data-key="priority.${item}"]`).getByLabel('不予支持').check()
     await part.getByLabel('履行天数的理由').fill('以补正裁定为准')
     await tap(part, '确认判项')
+    await sees(part.getByRole('alert'), /已扣除的还款/)
+    await part.getByRole('radio', { name: '没有', exact: true }).check()
+    await tap(part, '确认判项')
     const isMarked = async (within) => {
       for (const words of [/^已人工核对$/, '理由：以补正裁定为准', /交还营业执照.*不影响金额/])
         await sees(within, words)

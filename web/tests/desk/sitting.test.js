@@ -210,6 +210,7 @@ testIn('hearing', 'obstacles, wrong files and a changed figure are named', async
   await form.locator('[data-key="reason.principal"] input:focus').waitFor()
   await press(form, '放弃修改')
   await sees(form, '12,345.00 元')
+  await form.getByRole('radio', { name: '没有', exact: true }).check()
   await press(form, /^确认判项/)
   await sees(judge, '暂无待确认的判项')
 })

@@ -1,6 +1,7 @@
 #include "app/court/desk/judicial_findings.h"
 
 #include "app/court/comparison/suit_evidence_comparison.h"
+#include "app/court/desk/near_repayments.h"
 #include "app/court/desk/staff_filing_actions.h"
 #include "app/court/docket_duplicate_detection.h"
 #include "app/court/filing/merge_later_filings.h"
@@ -299,6 +300,26 @@ static void apply_repayment_rulings(const struct findings *f, struct recorded_re
     }
 }
 
+/* An adopted record that may be a typed repayment waits until the judge says that they are two.
+ * An older ruling lacks that answer, and stands. */
+static void reopen_near_repayments(const struct findings *f, struct recorded_repayments *recorded,
+                                   struct judge_findings_of_fact *facts)
+{
+    facts->repayments_n -= facts->adopted_n;
+    facts->adopted_n = 0;
+    POOL_EACH(r, *recorded) {
+        if (r->ruling != REPAYMENT_ADOPTED) continue;
+        if (near_repayments_find_typed(facts, r) != NULL &&
+            json_is_false(
+                json_object_get(json_object_get(f->by_repayment, r->key), "is_separate"))) {
+            r->ruling = REPAYMENT_UNDECIDED;
+            continue;
+        }
+        facts->repayments[facts->repayments_n++] = r->paid;
+        facts->adopted_n++;
+    }
+}
+
 /* If the judge rejects the claim for costs without naming a figure, no costs are awarded. If he
  * rejects the claim about the loan's term without naming a date, the loan is not accelerated. */
 struct judge_findings_of_fact findings_to_calculation_inputs(const struct case_dispute  *c,
@@ -320,19 +341,8 @@ struct judge_findings_of_fact findings_to_calculation_inputs(const struct case_d
     recorded_repayments_mark_small(recorded, decision != NULL ? decision->on : (struct date){0});
     recorded_repayments_adopt_small(recorded);
     repayments_merge_into_judge_findings(recorded, &facts);
+    reopen_near_repayments(f, recorded, &facts);
     return facts;
-}
-
-enum gz_err findings_read_facts_of_judgment(const struct case_dispute     *c,
-                                            struct judge_findings_of_fact *out)
-{
-    DEFER(suit_comparison_fini) struct suit_evidence_comparison_result compared = {0};
-    DEFER(findings_fini) struct findings                               f = {0};
-    TRY(findings_read_docketed_or_own_draft(c, &f));
-    if (json_object_size(f.by_repayment) > 0)
-        TRY(suit_comparison_compute(&c->court_case.decoded, &compared));
-    *out = findings_to_calculation_inputs(c, &f, &compared.outcome.repayment_review.repayments);
-    return GZ_OK;
 }
 
 /* --- validating the form for a finding -------------------------------------------------------- */
@@ -456,6 +466,7 @@ static enum gz_err rule_on_repayments(const struct recorded_repayments *recorded
     const json_t                *keys = json_object_get(request, "keys");
     const char                  *act = json_member_str(request, "act");
     const bool                   reopens = strcmp(act, "reopen") == 0;
+    const bool                   is_separate = json_member_bool(request, "is_separate");
     size_t                       texts = 0;
     JSON_EACH(key, keys) texts += json_is_string(key);
     if (texts == 0 || texts != json_array_size(keys) || texts > RECORDS_LISTED_MAX)
@@ -471,7 +482,7 @@ static enum gz_err rule_on_repayments(const struct recorded_repayments *recorded
         TRY(check_repayment_undecided(recorded, key, why));
         TRY(json_put(
             f->by_repayment, key,
-            JSON_OBJECT_OF(PUT("ruling", act),
+            JSON_OBJECT_OF(PUT("ruling", act), PUT("is_separate", is_separate),
                            PUT_IF_ANY("text", json_member_as_const(form.values, "text")))));
     }
     return GZ_OK;

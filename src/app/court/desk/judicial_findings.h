@@ -49,9 +49,6 @@ enum findings_stage findings_current_stage(const struct case_dispute *c, const s
 struct judge_findings_of_fact findings_to_calculation_inputs(const struct case_dispute  *c,
                                                              const struct findings      *f,
                                                              struct recorded_repayments *recorded);
-/* Reads the same from the findings that belong to the judgment, without calculating an award. */
-enum gz_err                   findings_read_facts_of_judgment(const struct case_dispute     *c,
-                                                              struct judge_findings_of_fact *out);
 
 /* Carries out a judge's request in its own transaction: saves or clears a finding, enters the
  * findings in the docket, or rules on repayments. Every refusal comes with a message in *why. */

@@ -1,5 +1,4 @@
 app_sources += files(
-  'adopted_repayments.c',
   'ancillary_form.c',
   'ancillary_orders.c',
   'appeal_docket_entry.c',
@@ -15,7 +14,9 @@ app_sources += files(
   'judgment_obstacles.c',
   'judgment_questions.c',
   'judgment_signing.c',
+  'deducted_repayments.c',
   'defendant_liability.c',
+  'near_repayments.c',
   'operative_part_confirmation.c',
   'case_disputed_issues.c',
   'dispute_evidence.c',

@@ -1,9 +1,9 @@
 #include "app/court/desk/operative_part_confirmation.h"
 
 #include "app/court/filing_file_storage.h"
-#include "app/court/desk/adopted_repayments.h"
 #include "app/court/desk/ancillary_form.h"
 #include "app/court/desk/ancillary_orders.h"
+#include "app/court/desk/deducted_repayments.h"
 #include "app/court/desk/staff_filing_actions.h"
 #include "app/court/desk/judicial_findings.h"
 #include "app/court/desk/proposed_operative_part.h"
@@ -170,11 +170,12 @@ void prefilled_operative_form_fini(struct prefilled_operative_part_form *o)
 {
     json_decref(o->fields);
     json_decref(o->paper_form);
+    json_decref(o->deduction);
 }
 
-/* Reads out->part from what may be an incomplete form, and compares it. Wrong fields are left in
- * out->form, which borrows `answers`. */
-static enum gz_err read_and_compare(const json_t *answers, struct validated_operative_part *out)
+/* Reads out->part from what may be an incomplete form. Wrong fields are left in out->form, which
+ * borrows `answers`. */
+static enum gz_err read_answers(const json_t *answers, struct validated_operative_part *out)
 {
     const struct case_with_defendants *c = out->check.court_case;
     struct operative_part             *p = &out->part;
@@ -184,8 +185,14 @@ static enum gz_err read_and_compare(const json_t *answers, struct validated_oper
     *p = operative_part_form_read(&out->form, &out->check.definition, &out->pool);
     ancillary_form_read(&out->form, p);
     ancillary_orders_finish(c, &out->pool, p);
-    TRY(out->form.failure);
-    if (json_object_size(out->form.errors) == 0) return paper_check_compare(&out->check, p);
+    return out->form.failure;
+}
+
+static enum gz_err read_and_compare(const json_t *answers, struct validated_operative_part *out)
+{
+    TRY(read_answers(answers, out));
+    if (json_object_size(out->form.errors) == 0)
+        return paper_check_compare(&out->check, &out->part);
     out->check.comparison = (struct orders_comparison){.verdict = ORDERS_NOT_FOUND};
     out->check.paper.is_equal = false;
     return paper_check_read(&out->check);
@@ -204,6 +211,7 @@ static enum gz_err propose_form_values(const struct case_with_defendants *c,
             &out->pool, p);
     p->other = ancillary_orders_own_words(c, p);
     p->is_compared = false;
+    p->deducted_until = 0;
     return pool_check_for_failed_allocation(&out->pool);
 }
 
@@ -225,24 +233,15 @@ static enum gz_err answers_before_reading(const struct case_with_defendants *c,
     return answers_of_part(&proposed->part, out);
 }
 
-/* Proposes the day of the last adopted repayment if they explain the whole cut in the sums that
- * were read. A greater cut may have other causes, so the note above the form then only asks. */
-static enum gz_err propose_day_of_deduction(const struct decision_document  *decision,
-                                            struct validated_operative_part *form, json_t *known,
-                                            json_t *notes)
+/* The sums decide what is asked, so the question waits for the principal. */
+static enum gz_err ask_about_repayments(const struct decision_document  *decision,
+                                        struct validated_operative_part *form, json_t **out)
 {
-    DEFER(wiped_buf_fini) struct buf note = {0};
-    struct adopted_repayments        paid;
-    if (json_object_size(form->form.errors) > 0) return GZ_OK;
-    TRY(adopted_repayments_find(&form->check.court_case->decoded, &form->part, decision->decided_on,
-                                &paid));
-    if (paid.total == 0) return GZ_OK;
-    TRY(adopted_repayments_add_question(paid, &note));
-    TRY(buf_add_str(&note, "。"));
-    TRY(json_append(notes, json_of_bytes(buf_bytes(&note))));
-    if (!paid.fit_shortfall) return GZ_OK;
-    TRY(json_put(known, "deducted_until", json_of_date(date_of_days(paid.last_day))));
-    return read_and_compare(known, form);
+    struct deducted_repayments list;
+    if (json_object_get(form->form.values, "principal") == NULL) return GZ_OK;
+    TRY(deducted_repayments_find(&form->check.court_case->decoded, &form->part,
+                                 decision->decided_on, &form->pool, &list));
+    return deducted_repayments_ask(&list, out);
 }
 
 /* The draft fills the form only if the paper has its text, or as the judge's own statement. A
@@ -279,15 +278,15 @@ enum gz_err prefilled_operative_form_build(const struct case_with_defendants    
     DEFER(case_operative_part_fini) struct case_operative_part           proposed = {0};
     DEFER(validated_operative_part_fini) struct validated_operative_part offer = {0};
     DEFER(form_fini) struct form                                         form = {0};
-    DEFER(json_unref) json_t *draft = NULL, *first = NULL, *known = NULL, *notes = json_array();
+    DEFER(json_unref) json_t *draft = NULL, *first = NULL, *known = NULL;
     struct paper_check       *check = &offer.check;
     begin_check(c, decision, &offer.pool, check);
     TRY(answers_before_reading(c, decision, &proposed, &draft));
     if (decision->first.stored != NULL) TRY(answers_of_part(&decision->first.part, &first));
     check->paper.amended = first;
     if (!decision->is_draft) TRY(propose_beside_paper(decision, &proposed, draft, &offer, &known));
-    if (offer.form.body != NULL) TRY(propose_day_of_deduction(decision, &offer, known, notes));
-    check->paper.notes = notes;
+    if (known != NULL && offer.form.body == NULL) TRY(read_answers(known, &offer));
+    TRY(ask_about_repayments(decision, &offer, &out->deduction));
     check->definition.initial_values = decision->is_draft ? draft : known;
     operative_part_form_declare_fields(&form, &check->definition);
     add_judge_justification_fields(&form, &c->decoded, decision);
@@ -325,8 +324,11 @@ enum gz_err operative_part_compare(const struct case_with_defendants *c,
     DEFER(validated_operative_part_fini) struct validated_operative_part typed = {0};
     begin_check(c, decision, &typed.pool, &typed.check);
     TRY(read_and_compare(answers, &typed));
+    json_t *deduction = NULL;
+    TRY(ask_about_repayments(decision, &typed, &deduction));
     json_t *paper_form = paper_form_json(&typed.check.paper, &typed.form, &typed.part);
-    return json_assign_or_fail_if_null(out, JSON_OBJECT_OF(PUT("paper_form", paper_form)));
+    return json_assign_or_fail_if_null(
+        out, JSON_OBJECT_OF(PUT("paper_form", paper_form), PUT_IF_ANY("deduction", deduction)));
 }
 
 /* A draft needs the days of a year too, although it is held against no paper. */
@@ -338,17 +340,15 @@ static enum gz_err check_day_base_is_chosen(const struct validated_operative_par
     return refuse(why, GZ_MALFORMED, "“一年的计息天数”未选择：请照文书或合同选择");
 }
 
-static enum gz_err check_deduction_is_stated(const struct decision_document        *decision,
-                                             const struct validated_operative_part *p,
-                                             struct buf                            *why)
+/* Adds what the orders do not print, but the bank needs for its debt. */
+static enum gz_err add_findings(const struct decision_document *decision, const json_t *answers,
+                                struct validated_operative_part *p, struct buf *why)
 {
-    struct adopted_repayments paid;
-    TRY(adopted_repayments_find(&p->check.court_case->decoded, &p->part, decision->decided_on,
-                                &paid));
-    if (paid.total == 0) return GZ_OK;
-    TRY(buf_add_str(why, "“还款扣减截止日”未填写："));
-    TRY(adopted_repayments_add_question(paid, why));
-    return GZ_MALFORMED;
+    struct deducted_repayments list;
+    TRY(deducted_repayments_find(&p->check.court_case->decoded, &p->part, decision->decided_on,
+                                 &p->pool, &list));
+    if (p->part.not_due < 0 && list.leaves_no_principal_open) p->part.not_due = 0;
+    return deducted_repayments_add_to_part(list, answers, &p->pool, &p->part, why);
 }
 
 enum gz_err operative_part_validate(const struct case_with_defendants *court_case,
@@ -369,10 +369,9 @@ enum gz_err operative_part_validate(const struct case_with_defendants *court_cas
     TRY(check_day_base_is_chosen(out, why));
     if (out->part.document_kind == DECIDED_BY_SETTLEMENT && out->part.counted_until == 0)
         return refuse(why, GZ_MALFORMED, "“计息截止日”未填写：请填写上述利息算到哪一天");
-    TRY(check_deduction_is_stated(decision, out, why));
     TRY(note_unchecked_start(c, decision, &out->check.paper));
     if (!decision->is_draft) TRY(paper_check_conclude(&out->check, answers, &out->part, why));
-    TRY(adopted_repayments_add_to_part(c, &out->pool, &out->part));
+    TRY(add_findings(decision, answers, out, why));
     /* The judge's reason is stored in the filing's status, which must not name anybody, so the
      * parties' names in it are masked. */
     TRY(buf_add(&remark, json_member_bytes(out->form.values, "reason")));

@@ -43,6 +43,7 @@ enum gz_err decision_document_from_pdf(enum decision_document_kind kind, struct 
 struct prefilled_operative_part_form {
     json_t *fields;     /* an array of ActField */
     json_t *paper_form; /* a PaperForm */
+    json_t *deduction;  /* a DeductionQuestion; NULL if nothing is asked */
 };
 /* Frees its contents. Use with DEFER. */
 void        prefilled_operative_form_fini(struct prefilled_operative_part_form *o);

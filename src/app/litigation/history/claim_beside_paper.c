@@ -11,7 +11,6 @@ void claim_beside_paper_init(struct claim_beside_paper *c, const struct filed_cl
         (struct operative_part_form){kind,
                                      .day_base = asked->days_per_year,
                                      .has_contract_rates = asked->has_rates,
-                                     .lists_payments = true,
                                      .fee_fields = fee_fields_of_bank,
                                      .other_hint = "将原文写入执行申请书，不参与欠款的计算。",
                                      .collateral = asked->collateral};

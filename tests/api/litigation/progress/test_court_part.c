@@ -228,7 +228,7 @@ static void a_struck_settlement_gives_no_terms_to_a_later_judgment(void **state)
 static void foreign_data_fill_in_no_form(void **state)
 {
     static const char *const cases[][2] = {
-        {"{'type':'guzheng/operative/v4'}", "格式版本无法识别"},
+        {"{'type':'guzheng/operative/v5'}", "格式版本无法识别"},
         {"{'principal':'很多'}", "内容无法读取"},
         {"{'case_number':'（2026）鲁9902民初1235号'}", "案号与本案不符"},
         {"{'judgment':'cd'}", "不是本案现有的裁判文书"},

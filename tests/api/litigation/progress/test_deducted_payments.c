@@ -2,7 +2,6 @@
  * February, and the paper is of 6 May. */
 #include "api/litigation/progress/deduction_fixture.h"
 #include "app/litigation/upgrade_fixture.h"
-#include "litigation/judged/award_shortfall.h"
 
 #define LESS           ",'principal':'95000'"
 #define NUMBERED(no)   ",'transaction_no':'" no "'"
@@ -385,32 +384,6 @@ static void an_old_entry_joins_the_list_while_it_is_open(void **state)
 
 /* --- other comparisons with the claim --------------------------------------------------------- */
 
-/* The claim's 90,000.00 bear 27.00 a day by 360 days, and 26.63 by 365. */
-static void interest_is_compared_on_the_day_of_the_judged_sums(void **state)
-{
-    enum { DAY = 20000 };
-    const struct dated_claim claim = {
-        {9000000, 464400, .costs = 1000}, DAY, 108000000000, 108000000000};
-    const struct {
-        struct awarded_sums sums;
-        int32_t             until;
-        int64_t             lack;
-    } cases[] = {{{9000000, 0, 464400, .costs = 1000}, DAY, 0},
-                 {{8500000, 464400, .costs = 1000}, DAY, 500000},
-                 {{9000000, 464300, .costs = 1000}, DAY, 0},
-                 {{9000000, 464400, .costs = 0}, DAY, 1000},
-                 {{9000000, 491400, .costs = 1000}, DAY + 10, 0},
-                 {{9000000, 464400, .costs = 1000}, DAY + 10, 26630},
-                 {{9000000, 437400, .costs = 1000}, DAY - 10, 0},
-                 {{9000000, 0, .costs = 1000}, 0, 0},
-                 {{9000000, 400000, .costs = 1000}, 0, 64400}};
-    (void)state;
-    for (size_t i = 0; i < COUNT_OF(cases); i++) {
-        const struct operative_part p = {.sums = cases[i].sums, .counted_until = cases[i].until};
-        assert_int_equal(award_shortfall(&p, claim), cases[i].lack);
-    }
-}
-
 static void compound_interest_is_lost_only_if_it_was_claimed(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
@@ -450,7 +423,6 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_stored_day_without_a_booking_is_asked_about_once),
         INSTALLED_TEST(a_stored_answer_names_a_day_and_further_payments),
         INSTALLED_TEST(an_old_entry_joins_the_list_while_it_is_open),
-        cmocka_unit_test(interest_is_compared_on_the_day_of_the_judged_sums),
         INSTALLED_TEST(compound_interest_is_lost_only_if_it_was_claimed),
     };
     assert(argc > 1);

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
+import { formatYuan, longDate } from '../../common/format'
 import { describeRecordedRepayment } from '../../common/recorded-repayments'
 import StatusBadge from '../../common/StatusBadge.vue'
 import type { JudicialFindingRequest, RepaymentWithRuling } from './disputed-issues'
@@ -22,7 +23,7 @@ const RULINGS = {
 const REPAYMENTS_PER_REQUEST_MAX = 400
 const openKeys = computed(() =>
   props.repayments
-    .flatMap((r) => (r.ruling === 'open' ? [r.key] : []))
+    .flatMap((r) => (r.ruling === 'open' && !r.may_be ? [r.key] : []))
     .slice(0, REPAYMENTS_PER_REQUEST_MAX),
 )
 /**
@@ -51,6 +52,14 @@ const sendRepaymentRuling = (request: JudicialFindingRequest) =>
     await props.send(request)
     if (request.keys?.includes(decliningKey.value)) decliningKey.value = ''
   })
+const nameTypedRepayment = ({ may_be: typed }: RepaymentWithRuling) =>
+  `${longDate(typed!.on)}的还款 ${formatYuan(typed!.amount)} 元`
+const declineAsSame = (repayment: RepaymentWithRuling) =>
+  sendRepaymentRuling({
+    act: 'decline',
+    keys: [repayment.key],
+    text: `该笔与已认定的${nameTypedRepayment(repayment)}为同一笔，不重复扣减`,
+  })
 </script>
 
 <template>
@@ -61,7 +70,17 @@ const sendRepaymentRuling = (request: JudicialFindingRequest) =>
           <span class="what">{{ describeRecordedRepayment(r) }}</span>
           <template v-if="canFind && r.ruling === 'open'">
             <StatusBadge tone="warn" plain>待认定</StatusBadge>
-            <el-button type="primary" @click="sendRepaymentRuling({ act: 'adopt', keys: [r.key] })"
+            <template v-if="r.may_be">
+              <el-button @click="declineAsSame(r)">是同一笔，只计一次</el-button>
+              <el-button
+                @click="sendRepaymentRuling({ act: 'adopt', keys: [r.key], is_separate: true })"
+                >是两笔，均予采纳</el-button
+              >
+            </template>
+            <el-button
+              v-else
+              type="primary"
+              @click="sendRepaymentRuling({ act: 'adopt', keys: [r.key] })"
               >采纳</el-button
             >
             <el-button :aria-expanded="decliningKey === r.key" @click="askReasonForDeclining(r.key)"
@@ -92,6 +111,12 @@ const sendRepaymentRuling = (request: JudicialFindingRequest) =>
             >重新认定</el-button
           >
         </div>
+        <p v-if="r.may_be && r.ruling === 'open'" class="note">
+          认定中另填有{{ nameTypedRepayment(r) }}，是否为同一笔？
+        </p>
+        <p v-else-if="r.may_be && r.ruling === 'counted'" class="note">
+          认定中另填有{{ nameTypedRepayment(r) }}。是同一笔的，请从认定中删除，避免重复扣减。
+        </p>
         <p v-if="r.has_twin" class="note">
           原告另记有一笔还款，可能是同一笔款项：请核对，避免重复扣减。
         </p>

@@ -5,9 +5,11 @@ import type { Values } from '../../bank/ui/types'
 import EmptyState from '../../common/EmptyState.vue'
 import { ApiError, getDataOrThrow } from '../../common/client'
 import { useKeyboardShortcuts } from '../../common/keyboard'
+import DeductedPayments from '../../common/paper-form/DeductedPayments.vue'
 import OperativePartForm from '../../common/paper-form/OperativePartForm.vue'
 import { casePagePath, caseDocumentUrl } from '../cases/case-actions'
 import { court } from '../client'
+import { useDeductionQuestion } from '../judgments/deduction-question'
 import {
   caseKeyString,
   caseNumberOrReference,
@@ -27,6 +29,8 @@ const requestedIndex = ref(0)
 const caseIndex = computed(() => Math.min(requestedIndex.value, waiting.value.length - 1))
 const courtCase = computed(() => waiting.value[caseIndex.value])
 const form = shallowRef<components['schemas']['OperativeForm']>()
+const { question, follow } = useDeductionQuestion(form)
+const deduction = ref<InstanceType<typeof DeductedPayments>>()
 const error = ref('')
 const confirmed = ref('')
 const replaced = ref('')
@@ -64,7 +68,7 @@ watch(
 const submitOperativePart = async (answers: Values) => {
   const [sent, seen] = [courtCase.value!, form.value!]
   const params = { path: pickCaseKeyFields(sent) }
-  const body = { ...answers, kind: seen.kind, version: seen.version }
+  const body = { ...answers, ...deduction.value?.answers(), kind: seen.kind, version: seen.version }
   try {
     await getDataOrThrow(court.POST(URL, { params, body }))
     confirmed.value = caseNumberOrReference(sent)
@@ -84,7 +88,7 @@ const submitOperativePart = async (answers: Values) => {
 const compareWithPaper = (answers: Values) => {
   const params = { path: pickCaseKeyFields(courtCase.value!) }
   const body = { ...answers, kind: form.value!.kind }
-  return getDataOrThrow(court.POST(`${URL}/comparison`, { params, body }))
+  return follow(getDataOrThrow(court.POST(`${URL}/comparison`, { params, body })))
 }
 const showAdjacentCase = (offset: number) => {
   if (!editor.value?.isEdited) requestedIndex.value = Math.max(0, caseIndex.value + offset)
@@ -144,6 +148,9 @@ useKeyboardShortcuts({ j: () => showAdjacentCase(1), k: () => showAdjacentCase(-
       <p>
         原告 {{ courtCase.plaintiffs.join('、') }}<br />被告 {{ courtCase.defendants.join('、') }}
       </p>
+      <template #end>
+        <DeductedPayments v-if="question" ref="deduction" :question="question" />
+      </template>
     </OperativePartForm>
   </div>
 </template>

@@ -5,10 +5,12 @@ import type { Values } from '../../bank/ui/types'
 import { sendAttemptCount } from '../../common/pending-actions'
 import { getDataOrThrow } from '../../common/client'
 import { longDate, formatYuan } from '../../common/format'
+import DeductedPayments from '../../common/paper-form/DeductedPayments.vue'
 import OperativePartForm from '../../common/paper-form/OperativePartForm.vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { caseDocumentUrl, type CourtCase } from '../cases/case-actions'
 import { court } from '../client'
+import { useDeductionQuestion } from './deduction-question'
 
 /** Shows a decision's operative part (判项), with the judge's form to confirm or correct it. */
 type ApiSchemas = components['schemas']
@@ -24,6 +26,8 @@ const path = computed(() => ({
 const part = computed(() => props.operative.confirmed)
 const name = computed(() => (part.value ? '更正判项' : '确认判项'))
 const form = ref<ApiSchemas['OperativeForm']>()
+const { question, follow } = useDeductionQuestion(form)
+const deduction = ref<InstanceType<typeof DeductedPayments>>()
 const error = ref('')
 const emit = defineEmits<{ editing: [isOpen: boolean] }>()
 watch(form, (now) => emit('editing', !!now))
@@ -45,14 +49,21 @@ const openOperativePartForm = async (kind?: ApiSchemas['OperativeKind']) => {
  */
 const submitOperativePart = (answers: Values) => {
   const { kind, version } = form.value!
-  const body = { ...answers, kind, version: Math.max(version, props.courtCase.version) }
+  const body = {
+    ...answers,
+    ...deduction.value?.answers(),
+    kind,
+    version: Math.max(version, props.courtCase.version),
+  }
   return getDataOrThrow(court.POST(URL, { params: { path: path.value }, body })).finally(
     () => sendAttemptCount.value++,
   )
 }
 const compareWithPaper = (answers: Values) => {
   const body = { ...answers, kind: form.value!.kind }
-  return getDataOrThrow(court.POST(`${URL}/comparison`, { params: { path: path.value }, body }))
+  return follow(
+    getDataOrThrow(court.POST(`${URL}/comparison`, { params: { path: path.value }, body })),
+  )
 }
 /** Closes the form and scrolls to the top of the page, where the case's next step is shown. */
 const closeFormAndScrollToTop = () => {
@@ -68,8 +79,10 @@ const facts = computed(() => {
     ...part.value.sums.map((sum): [string, string] => [sum.what, `${formatYuan(sum.amount)} 元`]),
     ['合计', `${formatYuan(part.value.total)} 元${asOf}`],
   ]
-  if (part.value.deducted_until)
-    rows.push(['还款', `已扣除至${longDate(part.value.deducted_until)}`])
+  for (const { on, amount } of part.value.repayments ?? [])
+    rows.push(['判项已扣除', `${longDate(on)}还款 ${formatYuan(amount)} 元`])
+  for (const { on, amount } of part.value.declined ?? [])
+    rows.push(['判项未扣除', `${longDate(on)}还款 ${formatYuan(amount)} 元`])
   if (next) rows.unshift(['下一期', `${longDate(next.on)}前支付 ${formatYuan(next.amount)} 元`])
   if (!later) rows.push(['后续利息', '不再计息'])
   else {
@@ -161,6 +174,9 @@ const facts = computed(() => {
           改按二审{{ form.kind === 'judgment' ? '调解书' : '判决' }}填写
         </button>
       </p>
+      <template #end>
+        <DeductedPayments v-if="question" ref="deduction" :question="question" />
+      </template>
     </OperativePartForm>
     <template v-else-if="part">
       <dl>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, reactive, useId, watch } from 'vue'
 import type { components } from '../../api/bank'
-import FormField from '../ui/FormField.vue'
-import { askedFields, type Values } from '../ui/types'
+import FormField from '../../bank/ui/FormField.vue'
+import { askedFields, type Values } from '../../bank/ui/types'
 
-/** Asks which payments a paper has deducted. Nothing is preselected. */
+/** Asks which payments a paper has deducted. Only a judge's own findings are preselected. */
 const props = defineProps<{ question: components['schemas']['DeductionQuestion'] }>()
 const id = useId()
 const values = reactive<Values>({})
@@ -13,7 +13,7 @@ const fields = computed(() => askedFields(props.question.fields, values))
 // An answer holds only for the payments that were shown.
 watch(
   () => props.question.says,
-  () => props.question.fields.forEach(({ key }) => (values[key] = '')),
+  () => props.question.fields.forEach(({ key, known = '' }) => (values[key] = known)),
   { immediate: true },
 )
 const answers = (): Values => ({
