@@ -315,8 +315,8 @@ def check_declined_repayment_is_not_swallowed(suit):
 def check_question(form):
     question = form.page["deduction"]
     check("the judge is asked about a repayment without a ruling, and nothing is preselected",
-          "2026年3月25日 5,000.00 元" in question["says"] and not question["fields"][0].get("known"),
-          question)
+          "2026年3月25日 5,000.00 元" in question["says"]
+          and not question["fields"][0].get("known"), question)
     singly = {"deduction": "其他情形，逐笔填写", "payment.1": "已扣除"}
     for typed, status, words in (({"deduction": ""}, 400, "已扣除的还款"),
                                  (singly | {"payment.1": ""}, 400, "5,000.00"),
