@@ -112,11 +112,7 @@ enum gz_err decided_suit_page_add_stages(struct litigation_context *l, const str
     const enum gz_err e = judgment_debt_summary_read(l, suit, loan->history, loan->today, &debt);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     const struct post_judgment_context o = {
-        {reference, loan->history, &debt, loan->today, l->bank, l->db},
-        loan,
-        &call->who,
-        l->db,
-        .is_for_timeline = true};
+        {reference, loan->history, &debt, loan->today, l->bank, l->db}, loan, &call->who, l->db};
     return post_judgment_append_stages(&o, stages);
 }
 

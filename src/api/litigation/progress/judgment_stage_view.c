@@ -563,8 +563,7 @@ void post_judgment_fill_judgment_stage(const struct post_judgment_context *o,
             json_string(
                 "欠款按核定的余额计算。文书约定分期履行，或免除、限制了被告责任的，请登记判项。"));
         offer_judgment_entry_actions(o, stage);
-        if (o->is_for_timeline && debt->is_paid)
-            json_object_set_new(stage->json, "is_moot", json_true());
+        if (debt->is_paid) json_object_set_new(stage->json, "is_moot", json_true());
     } else {
         post_judgment_stage_set_status(
             stage, "warn", "判项待登记",

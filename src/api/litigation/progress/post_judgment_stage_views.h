@@ -12,7 +12,6 @@ struct post_judgment_context {
     const struct loan_deadlines *loan;
     const struct account        *who;
     struct db                   *db;
-    bool is_for_timeline; /* Sentences that the case's page has elsewhere are left out. */
 };
 /* Appends the stages that follow a suit's judgment to `stages`, latest first. */
 enum gz_err post_judgment_append_stages(const struct post_judgment_context *o, json_t *stages);

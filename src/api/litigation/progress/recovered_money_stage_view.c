@@ -227,24 +227,18 @@ static void add_warnings_on_uncertain_debt_amount(const struct judgment_debt_sum
     }
 }
 
-/* Returns whether the debt leaves out any delay interest. */
-static bool add_note_on_omitted_delay(const struct post_judgment_context *o,
-                                      struct post_judgment_stage         *stage)
+static bool omits_some_interest(const struct judgment_debt_summary *debt)
 {
-    DEFER(buf_fini) struct buf          note = {0};
-    const struct judgment_debt_summary *debt = o->suit.debt;
-    if (omitted_delay_describe(debt->suit, &debt->calculated, &note) != GZ_OK || note.n == 0)
-        return false;
-    if (!o->is_for_timeline) post_judgment_stage_add_text(stage, json_of_bytes(buf_bytes(&note)));
-    return true;
+    DEFER(buf_fini) struct buf note = {0};
+    return omitted_delay_describe(debt->suit, &debt->calculated, &note) == GZ_OK && note.n > 0;
 }
 
 /* In a case with several loans, money is left only after all that its payer answers for. */
-static void add_excess_to_stage(const struct post_judgment_context *o, bool omits_delay,
-                                struct post_judgment_stage *stage)
+static void add_excess_to_stage(const struct post_judgment_context *o,
+                                struct post_judgment_stage         *stage)
 {
     const int64_t overpaid = o->suit.debt->owed.overpaid;
-    if (omits_delay)
+    if (omits_some_interest(o->suit.debt))
         add_sentence_with_amount_to_stage(
             stage, "回款超出已计入的欠款 ", overpaid,
             omitted_delay_lacks_rate(o->suit.debt->suit)
@@ -287,9 +281,6 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
         post_judgment_stage_set_status(stage, "info", "核定时已无欠款", NULL);
     } else if (debt->is_paid) {
         set_paid_status(debt, stage);
-        if (!o->is_for_timeline)
-            post_judgment_stage_add_text(
-                stage, sentence_with_yuan_json("起诉后累计收回 ", recovered, "。"));
     } else if (debt->calculated.is_enforced_with_shortfall) {
         post_judgment_stage_set_status(stage, "warn", DETAIL_AWAITING_MONEY_WORDS, NULL);
         add_outstanding_amount_rows(&debt->owed, stage);
@@ -297,10 +288,6 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
     } else {
         post_judgment_stage_set_status(stage, recovered > 0 ? "info" : "wait",
                                        recovered > 0 ? json_string_value(sum) : "暂无回款", NULL);
-        if (!o->is_for_timeline)
-            post_judgment_stage_add_text(
-                stage,
-                json_string("还款自动取自存证记录，依次抵充费用、利息、本金，最后抵充加倍利息。"));
         add_outstanding_amount_rows(&debt->owed, stage);
         add_notes_on_bankrupt_or_defunct_debtors(debt, stage);
         add_warnings_on_uncertain_debt_amount(debt, stage);
@@ -308,16 +295,12 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
     if (debt->calculated.stop != NULL)
         json_object_set_new(stage->json, "provisional_on",
                             json_of_date(debt->calculated.stop->since));
-    const bool omits_delay = add_note_on_omitted_delay(o, stage);
-    add_excess_to_stage(o, omits_delay, stage);
+    add_excess_to_stage(o, stage);
     add_sentence_with_amount_to_stage(
         stage, "已执行完毕，按判项计算仍有 ", debt->calculated.shortfall,
         debt->is_paid ? "未到账，已经复核确认。此后到账的，仍请登记。"
                       : "未到账：到账后请登记；确实不会到账的，由复核人确认差额。");
     add_sentence_with_amount_to_stage(stage, "另有减免 ", debt->suit->waived_fen, "，不属于回款。");
-    if (!o->is_for_timeline)
-        add_sentence_with_amount_to_stage(stage, "累计收回含未逐笔列出的 ",
-                                          recovered - debt->recovered, "。");
     add_sentence_with_amount_to_stage(stage, "另有以物抵债 ", debt->in_kind, "，不计入现金收回。");
     deduction_view_add_declined(o, stage);
     add_received_payment_items(o, stage->items);
