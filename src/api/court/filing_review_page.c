@@ -133,11 +133,12 @@ static json_t *reasons_to_request_supplement_json(const struct filing_review_con
 static json_t *courts_to_transfer_to_json(const struct filing_review_context *l)
 {
     json_t *list = json_array();
-    JSON_EACH(court, json_object_get(l->filing_rules, "courts"))
-        if (strcmp(json_member_str(court, "code"), l->filing.court) != 0)
-            (void)json_array_append_new(list, json_pack("{s:s, s:s}", "code",
-                                                        json_member_str(court, "code"), "name",
+    JSON_EACH(court, json_object_get(l->filing_rules, "courts")) {
+        const char *code = json_member_str(court, "code");
+        if (strcmp(code, l->filing.court) != 0)
+            (void)json_array_append_new(list, json_pack("{s:s, s:s}", "code", code, "name",
                                                         json_member_str(court, "name")));
+    }
     return list;
 }
 

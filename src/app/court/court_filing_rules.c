@@ -116,8 +116,9 @@ static enum gz_err add_missing_filing_kinds_to_rules(struct buf *rules_json)
     json_t                   *rows = json_object_get(court_rules, "kinds");
     const size_t              n = json_array_size(rows);
     if (n == 0) return GZ_OK;
-    const bool has_new_labels = add_missing_docket_labels_to_rules(
-        json_object_get(court_rules, "labels"), json_object_get(default_rules, "labels"));
+    json_t    *labels = json_object_get(court_rules, "labels");
+    json_t    *default_labels = json_object_get(default_rules, "labels");
+    const bool has_new_labels = add_missing_docket_labels_to_rules(labels, default_labels);
     for (size_t i = 0; i < COUNT_OF(kinds) && !json_member_bool(court_rules, "kinds_closed"); i++) {
         const json_t *row =
             find_json_row_by_field(json_object_get(default_rules, "kinds"), "kind", kinds[i]);
@@ -125,9 +126,7 @@ static enum gz_err add_missing_filing_kinds_to_rules(struct buf *rules_json)
         TRY(json_append(rows, json_deep_copy(row)));
     }
     if (json_array_size(rows) == n && !has_new_labels) return GZ_OK;
-    if (json_array_size(rows) > n)
-        (void)json_object_update_missing(json_object_get(court_rules, "labels"),
-                                         json_object_get(default_rules, "labels"));
+    if (json_array_size(rows) > n) (void)json_object_update_missing(labels, default_labels);
     rules_json->n = 0;
     return json_add_text(court_rules, rules_json);
 }

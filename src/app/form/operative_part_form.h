@@ -30,8 +30,6 @@ struct operative_part_form {
     int                         day_base;
     /* True if the form may offer further interest at the loan contract's rates. */
     bool                        has_contract_rates;
-    /* The caller asks about each deducted payment, so the form names no last day for them. */
-    bool                        lists_payments;
     /* Without those, the rate of an imported case's ledger can stand for the penalty rate. This
      * sentence says so. NULL: there is no such rate. */
     const char                 *ledger_rate_advice;

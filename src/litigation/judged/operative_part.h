@@ -38,7 +38,6 @@ struct operative_part {
     struct dated_sums repayments;
     struct dated_sums declined; /* the recorded repayments that the judge has not deducted */
     bool              has_all_repayments; /* The sums have deducted no others. */
-    bool              skips_repayment; /* one up to deducted_until is recorded, but not adopted */
 
     struct interest_periods periods; /* empty if the decision awards no interest beyond its sums */
     enum interest_end_rule  interest_end;

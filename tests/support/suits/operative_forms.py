@@ -184,7 +184,7 @@ class MediationForm(OperativeForm):
 
 
 def answer_deduction(person, suit, *answers):
-    """Answers 确认还款是否已扣除 with the beginning of a choice for each payment, or one for all."""
+    """Answers 确认还款是否已扣除 with the start of a choice for each payment, or one for all."""
     route = f"suits/{suit}/judged"
     stages = until(lambda: person.call("GET", route), lambda said: said[0] == 200)[1]["stages"]
     [act] = [act for stage in stages for act in stage["acts"] if act["key"] == "deducted"]
@@ -192,7 +192,7 @@ def answer_deduction(person, suit, *answers):
     if len(answers) > 1:
         answers = ("逐笔", *answers)
     values = {field["key"]: next(one for one in field["choices"] if one.startswith(answer))
-              for field, answer in zip(fields, answers)}
+              for field, answer in zip(fields, answers, strict=False)}
     OperativeForm(person, route).ask(route, values | act["with"] | {"act": "deducted"})
     return act
 

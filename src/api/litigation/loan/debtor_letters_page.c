@@ -18,9 +18,9 @@
 static enum gz_err read_letter_event_date(struct page_call *call, const char *label,
                                           struct date *out)
 {
-    if (json_member_bytes(call->body, "on").n == 0)
-        return refuse_all(&call->why, GZ_MALFORMED, "请按回执填写“", label, "”");
-    if (date_decode(json_member_bytes(call->body, "on"), out) == GZ_OK) return GZ_OK;
+    const struct bytes on = json_member_bytes(call->body, "on");
+    if (on.n == 0) return refuse_all(&call->why, GZ_MALFORMED, "请按回执填写“", label, "”");
+    if (date_decode(on, out) == GZ_OK) return GZ_OK;
     return refuse(&call->why, GZ_MALFORMED, "日期格式应为 2026-01-05");
 }
 

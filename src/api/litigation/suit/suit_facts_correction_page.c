@@ -364,9 +364,8 @@ static bool is_same_evidence_item(const struct fact_correction_page_state *p, co
                                   const json_t *evidence_ref)
 {
     DEFER(cited_records_fini) struct cited_records cited = {0};
-    const struct voucher_record                   *r =
-        loan_record_by_evidence_number(&p->draft.facts, json_member_bytes(item, "id"));
-    struct bytes id = json_member_bytes(item, "id");
+    struct bytes                                   id = json_member_bytes(item, "id");
+    const struct voucher_record *r = loan_record_by_evidence_number(&p->draft.facts, id);
     if (r == NULL || cited_records_find(&p->draft.facts, r, &cited) != GZ_OK) return false;
     if (cited.n > 0 && !loan_paper_is_binding(r))
         id = json_member_bool(item, "is_copy") ? cited.rows[0]->id : (struct bytes){0};

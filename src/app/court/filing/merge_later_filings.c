@@ -250,10 +250,11 @@ static enum gz_err record_file_receipt_times(json_t *received_at_by_hash, const 
     int                      failed = 0;
     (void)time_encode((struct time){received_ms / 1000, 0}, BEIJING_MINUTES, at);
     for (size_t i = 0; i < COUNT_OF(lists); i++)
-        JSON_EACH(file, json_object_get(filing_json, lists[i]))
-            if (json_object_get(received_at_by_hash, json_member_str(file, "sm3")) == NULL)
-                failed |= json_object_set_new(received_at_by_hash, json_member_str(file, "sm3"),
-                                              json_string(at));
+        JSON_EACH(file, json_object_get(filing_json, lists[i])) {
+            const char *sm3 = json_member_str(file, "sm3");
+            if (json_object_get(received_at_by_hash, sm3) == NULL)
+                failed |= json_object_set_new(received_at_by_hash, sm3, json_string(at));
+        }
     return failed != 0 ? GZ_MEMORY : GZ_OK;
 }
 

@@ -223,10 +223,12 @@ static enum gz_err add_services(const struct dates_form *f, const json_t *values
 /* The first event is the bank's receipt, which has the paper or says why there is none. */
 static void give_source_to_receipt(const json_t *values, json_t *events)
 {
-    json_t *receipt = json_array_get(events, 0);
-    (void)json_object_del(receipt, "reason");
-    (void)json_object_set(receipt, "reason", json_object_get(values, "reason"));
-    (void)json_object_set(receipt, PAPER_REASON_KEY, json_object_get(values, PAPER_REASON_KEY));
+    static const char *const keys[] = {"reason", PAPER_REASON_KEY};
+    json_t                  *receipt = json_array_get(events, 0);
+    for (size_t i = 0; i < COUNT_OF(keys); i++) {
+        (void)json_object_del(receipt, keys[i]);
+        (void)json_object_set(receipt, keys[i], json_object_get(values, keys[i]));
+    }
 }
 
 static enum gz_err store_events(struct judgment_entry_request *x, const struct loan_deadlines *loan,

@@ -205,8 +205,9 @@ static enum gz_err load_notes_and_collateral_from_bank_copy(const struct suit_as
         append_json_string_to_names(&held->pool, &held->collateral,
                                     json_object_get(asset, "object"));
     held->declared_notes = pleaded_declaration_list_notes(suit, &held->pool);
-    load_claimed_costs(held, json_object_get(suit, "result"));
-    load_claimed_total(held, json_object_get(suit, "result"), "total");
+    const json_t *result = json_object_get(suit, "result");
+    load_claimed_costs(held, result);
+    load_claimed_total(held, result, "total");
     return GZ_OK;
 }
 

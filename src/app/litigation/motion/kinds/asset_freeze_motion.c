@@ -345,10 +345,10 @@ static enum gz_err write_asset_freeze_motion(struct motion_builder *d)
     struct assets_to_freeze               t = {json_array(), json_array(), json_array(),
                                                court_case_file_next_item_number(d->file.assets)};
     json_t                               *amount = json_object_get(d->values, "amount");
-    const struct formatted_amount_or_date yuan =
-        format_yuan_for_display(json_member_money(d->values, "amount"));
+    const struct money                    sum = json_member_money(d->values, "amount");
+    const struct formatted_amount_or_date yuan = format_yuan_for_display(sum);
     motion_show_figure_to_reviewer(d, "保全金额", NULL, json_string(yuan.text));
-    TRY(check_amount_to_freeze(d, json_member_money(d->values, "amount")));
+    TRY(check_amount_to_freeze(d, sum));
     TRY(add_freeze_renewals(d, &t));
     for (size_t i = 0; i < COUNT_OF(asset_fields); i++)
         TRY(add_new_assets_to_freeze(d, &asset_fields[i], &t));
