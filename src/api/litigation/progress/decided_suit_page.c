@@ -86,7 +86,7 @@ static enum gz_err get_decided_suit(void *ctx, struct page_call *call, json_t **
     if (c.is_judged || c.debt.lacks_decision)
         TRY(post_judgment_append_stages(&(struct post_judgment_context){decided_suit_context_of(&c),
                                                                         &c.loan, &call->who,
-                                                                        c.l->db, false},
+                                                                        c.l->db},
                                         stages));
     const struct receipt_entry_context receipt = receipt_context_of(&c);
     *answer = JSON_OBJECT_OF(PUT("is_judged", c.is_judged),

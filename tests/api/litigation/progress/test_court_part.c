@@ -105,7 +105,7 @@ static json_t *judgment_stage(struct judged_desk *d)
     read_debt(d);
     assert_ok(loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, today, &loan));
     assert_ok(post_judgment_append_stages(
-        &(struct post_judgment_context){suit_of(d), &loan, &d->officer, l.db, false}, stages));
+        &(struct post_judgment_context){suit_of(d), &loan, &d->officer, l.db}, stages));
     return json_incref(json_array_get(stages, json_array_size(stages) - 1));
 }
 
@@ -365,7 +365,7 @@ static void a_correction_puts_the_waived_appeal_in_doubt(void **state)
         assert_ok(post_judgment_append_stages(
             &(struct post_judgment_context){suit_of(&d),
                                             &(struct loan_deadlines){.history = d.history},
-                                            &d.officer, litigation_of(&d).db, false},
+                                            &d.officer, litigation_of(&d).db},
             stages));
         const json_t *appeal = json_array_get(stages, json_array_size(stages) - 2);
         assert_string_equal(json_member_str(appeal, "tone"), day == 23 ? "warn" : "ok");
@@ -408,7 +408,7 @@ static const char *tone_if_service_is_unknown(struct judged_desk *d)
     d->debt.claim.lowest_rate = 43500 * (int64_t)PPM;
     assert_ok(post_judgment_append_stages(
         &(struct post_judgment_context){suit_of(d), &(struct loan_deadlines){.history = d->history},
-                                        &d->officer, litigation_of(d).db, false},
+                                        &d->officer, litigation_of(d).db},
         stages));
     const json_t *stage = json_array_get(stages, json_array_size(stages) - 1);
     const bool    is_full = json_member_is(stage, "state", "全部支持");

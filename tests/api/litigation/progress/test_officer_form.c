@@ -90,7 +90,7 @@ static json_t *judgment_stage(struct judged_desk *d)
     read_debt(d);
     assert_ok(post_judgment_append_stages(
         &(struct post_judgment_context){suit_of(d), &(struct loan_deadlines){.history = d->history},
-                                        &d->officer, litigation_of(d).db, false},
+                                        &d->officer, litigation_of(d).db},
         stages));
     return json_incref(json_array_get(stages, json_array_size(stages) - 1));
 }
@@ -384,7 +384,7 @@ static bool page_shows(struct judged_desk *d, const char *words)
     read_debt(d);
     assert_ok(post_judgment_append_stages(
         &(struct post_judgment_context){suit_of(d), &(struct loan_deadlines){.history = d->history},
-                                        &d->officer, litigation_of(d).db, false},
+                                        &d->officer, litigation_of(d).db},
         stages));
     return shows(stages, words);
 }

@@ -27,7 +27,7 @@ static const char *stages_for(struct judged_desk *d, enum role role)
     read_debt(d);
     assert_ok(loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, today, &loan));
     assert_ok(post_judgment_append_stages(
-        &(struct post_judgment_context){suit_of(d), &loan, &who, l.db, false}, stages));
+        &(struct post_judgment_context){suit_of(d), &loan, &who, l.db}, stages));
     json_array_foreach(stages, i, stage) {
         assert_ok(buf_add_all(&said, json_member_str(stage, "name"), " ",
                               json_member_str(stage, "state")));
@@ -149,7 +149,7 @@ static size_t count_remarks(struct judged_desk *d)
     const struct date today = day_of_text(d->today);
     assert_ok(loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, today, &loan));
     assert_ok(post_judgment_append_stages(
-        &(struct post_judgment_context){suit_of(d), &loan, &d->officer, l.db, false}, stages));
+        &(struct post_judgment_context){suit_of(d), &loan, &d->officer, l.db}, stages));
     const json_t *judgment = json_array_get(stages, json_array_size(stages) - 1);
     return json_array_size(json_object_get(judgment, "says"));
 }
