@@ -16,7 +16,7 @@ static const struct form_field paper_fields[] = {
 static const struct form_field reason_fields[] = {{"reason", "理由", .type = TYPED_LONG}, {0}};
 static const struct form_field remark_fields[] = {{"reason", "说明", .is_optional = true}, {0}};
 
-#define STOP_ADVICE "请处理该事项或核定余额；不影响欠款的，由复核人确认。"
+#define STOP_ADVICE "请处理该事项，或核定余额。"
 #define VERIFY_ACT                                                                                 \
     {                                                                                              \
         "verify", .name = "确认登记无误", .says = "已对照凭证或文书核实。",                        \
