@@ -114,7 +114,8 @@ def book_deducted_payment_anew(case, number):
     case.pay("2026-12-05")
     act = answer_deduction(case.life.officer, case.suit, "未扣除", "未扣除", "即2026年9月25日")
     check("a reversal opens the question for all three later bookings",
-          all(f"2026年{day}日 3,000.00 元" in act["says"] for day in ("11月1", "12月1", "12月5")), act)
+          all(f"2026年{day}日 3,000.00 元" in act["says"] for day in ("11月1", "12月1", "12月5")),
+          act)
     check("and the payment counts once", case.owed() == "121000.00", case.debt())
     case.life.submit()
     listed = {row["reference"]: row["owed"].get("total") for row in case.ask("suits")["suits"]}
@@ -132,7 +133,8 @@ def overlook_payment(case):
           and not any(field.get("known") for field in question["fields"]), question)
     form.submit(typed | {"deduction": "没有扣除还款"})
     check("one click keeps the payment", case.owed() == "124000.00", case.debt())
-    check("and its row says so", case.places()["2026-09-25"][0] == "从判项金额中扣除", case.places())
+    check("and its row says so", case.places()["2026-09-25"][0] == "从判项金额中扣除",
+          case.places())
 
 
 def check_interest_and_application(case):

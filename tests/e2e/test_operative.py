@@ -244,7 +244,8 @@ def check_settlement(s):
     check("sums that are counted through the settlement's day may have that day's payments",
           "70.00" in question["says"] and "30.00" in question["says"], question)
     adopt_court_part(w.officer, s.loan.suit, {"deduction": "只扣除了上列还款"})
-    check("the file of a 调解书 is valid too", not faults_of(s.sent_file()), faults_of(s.sent_file()))
+    check("the file of a 调解书 is valid too", not faults_of(s.sent_file()),
+          faults_of(s.sent_file()))
     judgment = borrower()["judgment"]
     due = judgment["operative"]["next"]
     phone = until(lambda: s.loan.phone.ask("home")["loans"][0],

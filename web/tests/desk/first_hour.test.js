@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { after, test } from 'node:test'
 import { enterEvent, eventRow } from '../case_page.js'
-import { fill } from '../forms.js'
+import { fill, fillField } from '../forms.js'
 import { sees, tap } from '../party.js'
 import { reloadUntil, until } from '../wait.js'
 import { BANK, FOLDER, checkPage, closeBrowser, openBrowser } from '../world.js'
@@ -256,6 +256,7 @@ part('weeks later, a judgment in other words leads to the enforcement applicatio
   const judgment = region(officer, '判决')
   assert.equal(await judgment.getByLabel('本金', { exact: true }).inputValue(), '200,000.00')
   await sees(judgment, '生效后 3 日内付清')
+  await fillField(judgment, '已扣除的还款', '没有')
   await checkStep(officer, 'judgment')
   await judgment.locator('button[type=submit]').click()
   await sees(judgment, '部分支持')
