@@ -110,8 +110,10 @@ class Suit:
         self.wait_for_bank()
         if (act := wait_until(offer, "法院的判项")) is not True:
             route, shown = f"{self.path}/judged", {**act["with"], "act": act["key"]}
-            form = self.officer.ask(f"{route}/reading", **shown, opening="1")
-            self.officer.ask(route, **known_of(form), **shown)
+            values = known_of(self.officer.ask(f"{route}/reading", **shown, opening="1")) | shown
+            if asked := self.officer.ask(f"{route}/reading", **values).get("deduction"):
+                values |= asked["with"] | {"deduction": asked["fields"][0]["choices"][0]}
+            self.officer.ask(route, **values)
 
 
 def file_suits(people: People, plan: Any) -> None:

@@ -32,11 +32,12 @@ enum gz_err judged_contract_begin(struct contract_sources *s, struct loan_histor
 {
     DEFER(suit_fini) struct suit row = {0};
     DEFER(loaded_suit_fini)
-    struct loaded_suit loaded = loaded_suit_init(s->l->bank, s->l->db, &row);
+    struct loaded_suit other = loaded_suit_init(s->l->bank, s->l->db, &row);
     s->claim = (struct filed_claim){.lacks_complaint = true};
     if (!suit->is_entered) {
         TRY(suit_get(s->l->db, bytes_str(suit->reference), &row));
-        TRY(filed_claim_read(s->l, &loaded, h, &h->pool, &s->claim));
+        const bool is_loaded = loaded_suit_is_same_version(s->already_loaded, &row);
+        TRY(filed_claim_read(s->l, is_loaded ? s->already_loaded : &other, h, &h->pool, &s->claim));
     }
     suit->judged.contract = (struct judged_contract){.allocation = find_allocation(s)};
     if (part != NULL) suit->judged.contract.judged = filed_claim_judged_sums(&s->claim, part);

@@ -7,7 +7,8 @@ struct contract_sources {
     const struct litigation_context *l;
     const struct loan_facts         *facts;
     const struct loan_calc_result   *calculation;
-    struct filed_claim               claim; /* judged_contract_begin reads it */
+    struct loaded_suit              *already_loaded; /* may be NULL, or another suit */
+    struct filed_claim               claim;          /* judged_contract_begin reads it */
 };
 /* Sets suit->judged.contract, apart from its `claim`. `part` is the entered one, or NULL. */
 enum gz_err judged_contract_begin(struct contract_sources *s, struct loan_history *h,

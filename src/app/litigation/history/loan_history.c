@@ -419,7 +419,7 @@ static enum gz_err run_history_pass(const struct history_sources  *s,
     TRY(void_entries_load_judgments(f, &appeals, h));
     TRY(other_borrower_add_to_history(f, h));
     suit_totals_add_claims(f, h);
-    TRY(judgments_add_to_history(l, f, a, h));
+    TRY(judgments_add_to_history(l, f, s->already_loaded, a, h));
     TRY(recalculate_remainder(f, *q, h));
     TRY(agreed_plan_add_to_history(l, f, a, h));
     if (judgment_remainder_release_after_plan(h)) TRY(recalculate_remainder(f, *q, h));

@@ -468,6 +468,7 @@ static bool can_do_without_operative_part(struct loan_history          *h,
 }
 
 enum gz_err judgments_add_to_history(const struct litigation_context *l, const struct loan_facts *f,
+                                     struct loaded_suit            *already_loaded,
                                      const struct loan_calc_result *calculation,
                                      struct loan_history           *history)
 {
@@ -494,7 +495,8 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
         case_balances_note_facts(calculation, history, suit);
         note_in_history_add_transfers(history, suit);
         TRY(derive_current_operative_part(
-            (struct contract_sources){l, f, .calculation = calculation}, history, suit));
+            (struct contract_sources){l, f, calculation, .already_loaded = already_loaded}, history,
+            suit));
         if (suit->part != NULL && !suit->part->is_stand_in) {
             TRY(date_conflicts_resolve_days_to_pay(
                 history, suit, judgment_current_operative_part(history, reference)));

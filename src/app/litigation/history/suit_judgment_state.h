@@ -75,6 +75,7 @@ static inline const struct judgment_entry *judgment_part_to_correct(
  * history must already have all other events. Once a final judgment is paid, EVENT_SETTLED is added
  * for its loan notes, even if the bank's books still show a balance. */
 enum gz_err judgments_add_to_history(const struct litigation_context *l, const struct loan_facts *f,
+                                     struct loaded_suit            *already_loaded,
                                      const struct loan_calc_result *calculation,
                                      struct loan_history           *history);
 /* Returns the filter that selects the repayments that count for this suit: those on the suit's loan

@@ -453,7 +453,9 @@ static void money_beyond_a_balance_may_be_the_delay_interest_that_it_left_blank(
     DEFER(json_unref) json_t                  *first = enter_first_judgment(&d);
     confirm_balance(&d, BLANK_DELAY);
     record_repayment(d.sued.loan, "2025-06-21", "50000.00", "70.00", "");
-    assert_true(page_shows(&d, "2025年6月20日及此前的加倍利息未填写"));
+    assert_true(page_shows(&d, "可能正是这部分加倍利息"));
+    DEFER(json_unref) json_t *card = debt_full_json(d.history, NULL, day_of_text(d.today));
+    assert_true(shows(card, "2025年6月20日及此前的加倍利息未填写"));
     assert_true(d.debt.owed.overpaid > 0);
     assert_false(page_shows(&d, "应予退还"));
     confirm_balance(&d, ZERO_DELAY);
