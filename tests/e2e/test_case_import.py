@@ -499,8 +499,11 @@ def check_twin(life, lived, twin, row):
                for entry in party["entries"] if entry["label"] in ("姓名", "保证合同")}
     check("imported parties name the ledger as their source", sources == {"台账导入"}, sources)
     papers = application(life, lived), application(life, twin)
+    reserving, reserved_n = re.subn(r"5\.申请人预交.*?；6\.", "5.", papers[0])
+    check("only the lived case knows of a fee that the court has yet to refund", reserved_n == 1)
     one, other = (re.split(r"([\d,]+\.\d\d)元(?:（大写.*?）)?",
-                           re.search("执行依据.*计息标准", paper)[0]) for paper in papers)
+                           re.search("执行依据.*计息标准", paper)[0])
+                  for paper in (reserving, papers[1]))
     check("the applications have the same title and requests", one[::2] == other[::2]
           and max(map(fen_between, one[1::2], other[1::2])) <= bounds["total"], (one, other))
     check("neither reserves delay interest", "保留请求" not in "".join(papers))

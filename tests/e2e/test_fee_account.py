@@ -191,9 +191,12 @@ def check_withdrawal(bank):
     [undo] = timeline["payment_acts"][record]
     bank.officer.must_send(route, undo["with"] | {"act": undo["key"], "reason": "登记有误"})
     check("unless that is taken back", parts(bank, WITHDRAWN) == (2475, 0, 0, 1180))
+    enter(bank, WITHDRAWN, "refunded", LATER, sum="1000", rest="")
+    check("the rest of a short refund stays due", parts(bank, WITHDRAWN) == (2475, 0, 1000, 180),
+          parts(bank, WITHDRAWN))
     [row] = refunds(bank, WITHDRAWN)
     bank.officer.must_send("fees/refunds", {"on": str(LATER), "voucher": "记-9",
-                                            "items": [fee_item(row, sum="1179.50")]})
+                                            "items": [fee_item(row, sum="179.50")]})
     check("nobody chases a rest of under one yuan",
           (parts(bank, WITHDRAWN), refunds(bank, WITHDRAWN)) == ((2475.5, 0, 1179.5, 0), []))
 

@@ -133,7 +133,8 @@ static const char *form_field_hint(const char *event, const struct manual_form_f
         return "法院在线通知的受理费，无需填写种类和金额。";
     if (strcmp(field->definition->key, RESULT_REASON_KEY) == 0)
         return "通常留空。系统提示与文书不符时再填写。";
-    if (strcmp(field->definition->key, "rest") == 0) return "未选择时视为已退清。";
+    if (strcmp(field->definition->key, "rest") == 0)
+        return "未选择时，少于预计金额的继续列入待退费。";
     if (field->definition->type == ENTERED_MONEY)
         return "仅在多付时填写，列入待退费。正常缴费请留空。";
     if (field->definition->type == ENTERED_HOUR) return "如 09:00。";

@@ -250,6 +250,21 @@ enum gz_err entered_fee_check(const struct deadline_action_request *x,
     return event->kind == EVENT_FEE_DUE ? GZ_OK : check_money_is_new(x, old, event, sum);
 }
 
+enum gz_err entered_fee_keep_rest_due(const struct deadline_action_request *x,
+                                      const struct manual_entry            *old,
+                                      const struct loan_event              *event)
+{
+    if (event->kind != EVENT_REFUNDED || json_object_get(x->entry, "rest") != NULL) return GZ_OK;
+    const char               *suit = loan_event_text_as_c_string(event->suit);
+    const struct deadline    *row = deadline_rows_find(&x->deadlines->rows, LAST_DAY_REFUND, suit);
+    const struct fee_account *a =
+        &loan_history_suit_by_reference(x->deadlines->history, suit)->fees.account;
+    const int64_t due = row != NULL && row->is_early_refund ? a->due_early : a->due;
+    const int64_t refunded = manual_entry_fee_sum(x->entry).fen;
+    if (refunded == 0 || refunded >= due + (old == NULL ? 0 : old->sum.fen)) return GZ_OK;
+    return json_put(x->entry, "rest", json_string(FEE_REFUND_IN_PART));
+}
+
 /* --- sums that need a second look ------------------------------------------------------------- */
 
 /* One loan's claim says nothing of the fee for a case with several. */

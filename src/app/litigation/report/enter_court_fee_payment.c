@@ -57,16 +57,6 @@ static enum gz_err validate_court_fee_payment_or_refund(
     return GZ_CONFLICT;
 }
 
-/* The rest of a refund that is smaller than expected stays due, unless the user says otherwise. */
-static bool is_short_refund(const struct court_fee_payment_or_refund *entry)
-{
-    static const struct form_field sum = {"sum", "金额（元）", .type = TYPED_MONEY};
-    DEFER(form_fini) struct form   form = {.body = entry->stated};
-    form_read_field(&form, &sum);
-    const int64_t refunded = money_fen(json_member_money(form.values, sum.key));
-    return entry->is_refund && refunded > 0 && refunded < entry->displayed_due_fen;
-}
-
 enum gz_err record_court_fee_payment_or_refund(const struct litigation_context          *l,
                                                const struct manual_record_context       *by,
                                                const struct court_fee_payment_or_refund *entry,
@@ -89,7 +79,6 @@ enum gz_err record_court_fee_payment_or_refund(const struct litigation_context  
                               FEE_VOUCHER_FRONT, entry->voucher_no);
     if (event == NULL) return GZ_MEMORY;
     static const char *const stated[] = {"fee_kind", "sum", "rest"};
-    if (is_short_refund(entry)) TRY(json_put(event, "rest", json_string(FEE_REFUND_IN_PART)));
     for (size_t i = 0; i < COUNT_OF(stated); i++) {
         json_t *value = json_object_get(entry->stated, stated[i]);
         if (!json_is_string(value) || json_string_length(value) > 0)
