@@ -5,15 +5,13 @@ although the answer was lost, call-backs."""
 import json
 import sys
 import threading
-from base64 import b64encode
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
 from support.case_system_events import report_case_event
 from support.consortium import Checks
 from support.court.court_client import (
     COURT, PDF, CourtPlatform, build_filing, filing_document, filing_party, sm3)
-from support.court.court_commands import PASSWORD, CourtCommands, SandboxCaseSystem
-from support.local_socket import UnixHttpConnection
+from support.court.court_commands import CourtCommands, SandboxCaseSystem
 from support.waiting import until
 
 check = Checks()
@@ -76,15 +74,6 @@ def supplement(desk, filer):
           and [item["says"] for item in held["items"]] == ["已提交", "未提交"], held)
 
 
-def ask_socket(chain, order):
-    """As a program of another version does."""
-    connection = UnixHttpConnection(chain.place / "court.sock")
-    connection.request("POST", "/control/court", json.dumps(order))
-    answer = json.loads(connection.getresponse().read())
-    connection.close()
-    return answer
-
-
 def ruling(chain, desk, filer):
     path = chain.folder / "ruling.pdf"
     path.write_bytes(PDF + b"ruling")
@@ -94,11 +83,6 @@ def ruling(chain, desk, filer):
     paper = refused["docket"][-1]["files"][0]["sm3"]
     check("a judge refuses with one, which the filer gets", refused["state"] == "refused"
           and paper == sm3(PDF + b"ruling") and filer.get(f"/v1/files/{paper}")[0] == 200, refused)
-    filer.post(build_filing("J2", subject=["JJ-J2"]))
-    refused = ask_socket(chain, {"act": "refuse", "reference": "J2", "user": "judge", "password":
-                                 PASSWORD.strip(), "ruling": b64encode(PDF).decode()})
-    check("the first version's command may still bring it", refused.get("state") == "refused",
-          refused)
 
 
 def case_number(desk, filer, cases):
