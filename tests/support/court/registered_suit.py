@@ -63,6 +63,9 @@ class RegisteredSuit:
             self.staff[user] = CourtPageClient(self.desk_port, user)
         if path == "docket":
             return send_step(self.staff[user], "cases/ccb.sd/S", body, scan)
+        if path == "mediation":
+            form = self.staff[user].call("GET", "cases/ccb.sd/S/mediation")[1]
+            body = {"version": form["version"], **body}
         return self.staff[user].call("POST", f"cases/ccb.sd/S/{path}", body,
                                      scan and {"paper/1": ("scan.pdf", scan)})
 
