@@ -258,10 +258,11 @@ def check_ledger_of_judged_cases(bank):
     check("a later balance keeps the delay interest that was counted",
           [(first[no]["debt_today"], items[no]["debt_today"]) for no in ("AJ-21", "AJ-23")]
           == [("101050.00",) * 2, ("101550.00",) * 2], items)
-    pages = [str(bank.officer.must_send(f"suits/{suits[no]}/judged")) for no in ("AJ-21", "AJ-23")]
+    notes = [bank.officer.must_send(f"suits/{suits[no]}")["owed"]["says"]
+             for no in ("AJ-21", "AJ-23")]
     check("and only what precedes the first one is left out",
-          "2026年10月31日及此前的加倍利息" in pages[0]
-          and "及此前的加倍利息" not in pages[1], pages)
+          "2026年10月31日及此前的加倍利息" in notes[0]
+          and "及此前的加倍利息" not in notes[1], notes)
     check("a mere balance is routine, unless its principal rises",
           [no for no, item in items.items() if item.get("is_routine")] == ["AJ-21", "AJ-23"], items)
     year = report("2026-01-01", "2026-12-30")
