@@ -5,10 +5,10 @@ from typing import Any, NamedTuple
 
 from support.year.borrower import BORROWER, GUARANTOR
 
-from disorder_lives import MATURITY, NAMESAKE
+from disorder_lives import MATURITY, NAMESAKE, PAY_BY, SERVED
 from disorder_pages import ABSENT
 from loans import add_months
-from suit_year_loan import yuan
+from suit_year_loan import DELAY_PER_MILLION, half_fee, yuan
 
 NOTHING_TO_ASK = {"running", "kept", "awaiting", "paid"}
 # No number or equal amount matches any of these with another.
@@ -323,12 +323,22 @@ def bound_to_no_route(facts):
             "the task to tell the court": any(code == "changed" for _, code, _ in facts.tasks)}
 
 
+def saved_by_stated_split(life):
+    """A claim on the books keeps a repayment's split. On the records the judged fee is paid first,
+    so that much more principal bears interest."""
+    if not life.is_counted:
+        return 0
+    fee, late_days = half_fee(life.suit.claim.total), max(0, (life.today - PAY_BY).days)
+    delay = fee * DELAY_PER_MILLION * late_days // 1_000_000 if life.news("effective") else 0
+    return life.note.round(fee * life.note.penalty_rate * (life.today - SERVED).days) + delay
+
+
 def same_on_every_route(life, facts, twin_facts):
     own, right = bound_to_no_route(facts), bound_to_no_route(twin_facts)
 
     def is_same(what):
         if life.is_on_books and what.startswith("the debt") and what in own.keys() & right.keys():
-            return abs(own[what] - right[what]) <= ROUNDING_FEN
+            return abs(own[what] + saved_by_stated_split(life) - right[what]) <= ROUNDING_FEN
         return own.get(what) == right.get(what)
 
     return [Fault(12, what, "differs from its ordinary twin", own.get(what), right.get(what))

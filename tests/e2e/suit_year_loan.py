@@ -1,6 +1,7 @@
 """A loan of test_suit_year.py, and the script's own account of it: its events in the words of
 `guzheng calc deadlines`, what waits for staff, and every sum. Nothing in it is read from the bank
 but references and numbers."""
+import copy
 import re
 from collections import Counter, deque
 from dataclasses import dataclass, field
@@ -11,7 +12,7 @@ from support.consortium import ROOT
 from support.loans.scripted_loan import ScriptedLoan
 from support.year.borrower import BORROWER, GUARANTOR, days
 
-from interest import round_half_up
+from interest import Note, round_half_up
 from loans import add_months
 from oldsystems.courts import BANDS
 
@@ -65,6 +66,7 @@ class Claim:
     penalty: int
     compound: int
     principal: int
+    books: Note | None = field(default=None, compare=False)  # the account on that day
 
     @property
     def total(self):
@@ -95,24 +97,23 @@ class Suit:
 
 
 class JudgedDebt:
-    """What a judgment in full leaves owed, counted day by day. Money goes to the court's fee first,
-    and to the doubled interest last (法释〔2014〕8号 article 4)."""
+    """What a judgment in full leaves owed: the account runs on. Money goes to the court's fee
+    first, and to the doubled interest last (法释〔2014〕8号 article 4)."""
 
     def __init__(self, note, suit):
         self.note, self.suit, claim = note, suit, suit.claim
-        self.day = claim.day
+        self.day, self.books = claim.day, copy.deepcopy(claim.books)
         self.pots = {"fee": suit.halved_fee, "interest": claim.interest,
                      "penalty": claim.penalty + claim.compound, "principal": claim.principal,
                      "delay": 0}
 
     def pots_on(self, day):
-        pots, general, delay = self.pots, 0, 0
-        for n in range((day - self.day).days):
-            general += (pots["principal"] + pots["interest"]) * self.note.penalty_rate
-            if self.suit.pay_by and self.day + days(n) >= self.suit.pay_by:
-                delay += pots["principal"] * DELAY_PER_MILLION
-        return {**pots, "penalty": pots["penalty"] + self.note.round(general),
-                "delay": pots["delay"] + round_half_up(delay, 1_000_000)}
+        interest, penalty, compound, _ = copy.deepcopy(self.books).due(day)
+        late_days = sum(self.day + days(n) >= (self.suit.pay_by or date.max)
+                        for n in range((day - self.day).days))
+        delay = round_half_up(self.pots["principal"] * DELAY_PER_MILLION * late_days, 1_000_000)
+        return {**self.pots, "interest": interest, "penalty": penalty + compound,
+                "delay": self.pots["delay"] + delay}
 
     def total(self, day):
         return sum(self.pots_on(day).values())
@@ -120,6 +121,8 @@ class JudgedDebt:
     def pay(self, day, fen):
         """Returns the parts of the payment, by the report's names."""
         self.pots, self.day, parts = self.pots_on(day), day, Counter()
+        if self.books:
+            self.books.pay(day, max(0, fen - self.pots["fee"]))
         for pot, owed in self.pots.items():
             parts[{"fee": "costs", "principal": pot}.get(pot, "interest")] += min(owed, fen)
             self.pots[pot] -= min(owed, fen)
@@ -139,9 +142,11 @@ class SettledDebt(JudgedDebt):
     in equal instalments, each moved off rest days. Overdue principal bears the doubled interest, or
     the settlement's own penalty in its place."""
 
+    books = None
+
     def __init__(self, note, suit, detours):
         super().__init__(note, suit)
-        self.has_penalty = "late instalment" in detours
+        self.books, self.has_penalty = None, "late instalment" in detours
         self.pots["penalty"], self.paid, self.all_due_after = 0, 0, date.max
         share, rest = divmod(sum(self.pots.values()), len(suit.agreed_days))
         self.amounts = [share + rest, *[share] * (len(suit.agreed_days) - 1)]
@@ -256,7 +261,7 @@ class SuedLoan(ScriptedLoan):
         return self.account + missed * (self.note.maturity < today)
 
     def claim_of(self, day):
-        return Claim(day, *self.note.due(day))
+        return Claim(day, *self.note.due(day), copy.deepcopy(self.note))
 
     def simulate_until(self, today):
         while self.dues and self.dues[0] < today:

@@ -187,7 +187,7 @@ class Office:
         if key in ("judgment", "settlement"):
             form = OfficerForm(self.officer, reference, key)
             act = form.act | {"fields": form.fields}
-            values = {name: value for name, value in form.answers(values).items()
+            values = {name: value for name, value in form.body(values).items()
                       if name in values or value != form.offered.get(name, "")}
         self.act(f"suits/{reference}/judged", act, values, [f"/suits/{reference}?view=course"])
 

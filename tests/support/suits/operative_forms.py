@@ -119,11 +119,14 @@ class OfficerForm(OperativeForm):
     def questions(self, values):
         return self.ask(f"{self.route}/reading", values | self.seen)["paper_form"]
 
-    def send(self, typed=None, **how):
+    def body(self, typed=None, **how):
         values = self.answers(typed, **how) | self.seen
         if question := self.deduction(values):
             values = {"deduction": question["fields"][0]["choices"][0]} | question["with"] | values
-        return self.call(self.route, values)
+        return values
+
+    def send(self, typed=None, **how):
+        return self.call(self.route, self.body(typed, **how))
 
     def deduction(self, values):
         """Returns the question about deducted payments. Its usual answer is that there are none."""
