@@ -90,10 +90,11 @@ def check_cases(desk):
     for contract, words in notices.items():
         check(f"the preview says {words}", words in str(items[contract]["notices"])
               and words not in str(items["WHOLE"]["notices"]), items[contract])
+    card = desk.officer.must_send(f"suits/{desk.suit('RATE')['reference']}")["owed"]
     check("the list and the case say that the balance stands still",
           desk.suit("RATE")["owed"].get("lacks_rate")
           and "lacks_rate" not in desk.suit("WHOLE")["owed"]
-          and "利率不详" in str(desk.page("RATE", "judged")), desk.suit("RATE"))
+          and "利率不详" in card["says"], (desk.suit("RATE"), card))
     text = desk.application("RATE")
     check("the application reserves the interest, and invents no kind of guarantee",
           "起的利息尚未核算" in text and "连知远对上述债务承担文书确定的责任" in text, text)
