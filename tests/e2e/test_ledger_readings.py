@@ -129,7 +129,8 @@ def check_agreement(bank):
     page = read(bank, QUIET, 贷款余额="96000.00", 逾期日期="2026-03-10")
     check("a higher principal and an earlier default are reminders", conflicts(page).keys()
           == {"conflict_balance", "conflict_default_day"} and not stops(bank.findings(QUIET)), page)
-    add_record(bank, QUIET, "loan.repayment", occurred_at=str(PAID_ON), principal="3000.00")
+    add_record(bank, QUIET, "loan.repayment", occurred_at=str(PAID_ON), total="3000.00",
+               split="按账面", principal="3000.00")
     bank.chain.wait_for_jobs()
     check("a known payment explains a higher one", not conflicts(read(bank, QUIET)))
     page = read(bank, QUIET, [repayment(PAID_ON, "3000.00")], 贷款余额="92000.00")
