@@ -61,7 +61,7 @@ export const approvedSuit = () => {
 /** Its papers are made anew and approved, so that there is something to give the court. */
 export const approveAnew = (reference) => {
   const { contract_no } = bankCase('yu', 'show', reference)
-  bankCase('yu', 'draft', contract_no)
+  bankCase('yu', 'draft', contract_no, '--reply', '已核对，无须修改')
   bankCase('feng', 'approve', reference, '--confirm')
 }
 
