@@ -5,7 +5,7 @@ import re
 from urllib.parse import quote
 
 PARTS = {"本金": "principal", "利息": "interest"}  # by the first two characters of their captions
-PERIOD = re.compile(r"以(?:本金|利息)([\d,.]+)元为基数，按(.+)")
+PERIOD = re.compile(r"以\D*?(本金|利息)(?:([\d,.]+)元)?为基数，按(.+)")
 
 
 def sign_in(session, user, password, code):
@@ -86,14 +86,20 @@ def of_bank(bank):
                           "claimed", "awarded", "all_cash", "fees", "other_fees", "net_fees")
 
 
+def rates_after_sums(orders):
+    """A period without a figure bears interest on the awarded sum."""
+    awarded = {row["what"]: row["amount"] for row in orders["sums"]}
+    for sentence in orders.get("later_interest", {}).get("periods", []):
+        kind, base, rate = PERIOD.search(sentence).groups()
+        yield f"base {base.replace(',', '') if base else awarded[kind]}, rate {rate}"
+
+
 def of_case(court, organisation, reference):
     """A case as its court reads it, with the judge's own sums."""
     route = f"/api/cases/{organisation}/{quote(reference)}"
     orders = court.ask(route).get("operative", {}).get("confirmed")
     if orders:
-        periods = map(PERIOD.search, orders.get("later_interest", {}).get("periods", []))
-        rates = "; ".join(f"base {one[1].replace(',', '')}, rate {one[2]}"
-                          for one in periods if one)
+        rates = "; ".join(rates_after_sums(orders)) if "counted_until" in orders else ""
         yield "orders", f"{named(orders, 'total', 'counted_until', 'days')}; {rates}"
     award = court.ask(f"{route}/contest").get("award", {}).get("result", {})
     yield "award", named(award.get("parts", {}), "principal", "interest", "penalty", "compound",
