@@ -34,7 +34,7 @@ static struct contract_interest contract(bool is_partly_repaid)
 {
     static struct dated_sum  repaid;
     struct contract_interest c = {
-        {.newest = {{30000000, 93000, 319500, .compound = 990}, day(2026, 3, 2)},
+        {.newest = {{30000000, 93000, 319500, .compound = 990}, .day = day(2026, 3, 2)},
          .unpaid_from = day(2025, 11, 21),
          .highest_rate = 54000000000},
         day(2025, 12, 22),

@@ -79,7 +79,7 @@ static struct judged_notes loan_c(void)
     return j;
 }
 
-#define assert_owed(debt, principal, interest, delay)                                              \
+#define ASSERT_OWED(debt, principal, interest, delay)                                              \
     do {                                                                                           \
         const struct judgment_debt found = debt;                                                   \
         assert_int_equal(found.balances[OWED_PRINCIPAL], principal);                               \
@@ -92,7 +92,7 @@ static void a_loan_that_the_complaint_declared_due_runs_on(void **state)
     (void)state;
     JUDGED(j, loan_a);
     assert_true(judge(&j, PAY_BY));
-    assert_owed(owed(&j, JUNE), 43015380, 5265978, 316163);
+    ASSERT_OWED(owed(&j, JUNE), 43015380, 5265978, 316163);
     assert_int_equal(owed(&j, JUNE).daily_increase, 16103 + 7528);
 }
 
@@ -104,7 +104,7 @@ static void refused_compound_interest_does_not_accrue(void **state)
     j.part.periods.n = 0;
     add_period(&j, ACCRUES_ON_PRINCIPAL, "合同罚息利率");
     assert_true(judge(&j, PAY_BY));
-    assert_owed(owed(&j, JUNE), 43015380, 5054822, 316163);
+    ASSERT_OWED(owed(&j, JUNE), 43015380, 5054822, 316163);
 }
 
 static void a_cut_comes_off_overdue_principal_and_the_interest_that_compounds(void **state)
@@ -113,8 +113,8 @@ static void a_cut_comes_off_overdue_principal_and_the_interest_that_compounds(vo
     JUDGED(j, loan_a);
     j.part.sums = (struct awarded_sums){40000000, .penalty = 2500000};
     assert_true(judge(&j, PAY_BY));
-    assert_owed(owed(&j, on(2027, 1, 1)), 40000000, 2500000, 0);
-    assert_owed(owed(&j, JUNE), 40000000, 4560681, 294000);
+    ASSERT_OWED(owed(&j, on(2027, 1, 1)), 40000000, 2500000, 0);
+    ASSERT_OWED(owed(&j, JUNE), 40000000, 4560681, 294000);
 }
 
 static void a_ceiling_caps_the_rates_and_their_total(void **state)
@@ -125,10 +125,10 @@ static void a_ceiling_caps_the_rates_and_their_total(void **state)
     add_period(&j, ACCRUES_ON_PRINCIPAL, "合同，以年利率12%为限");
     add_period(&j, ACCRUES_ON_INTEREST, "合同，以年利率12%为限");
     assert_true(judge(&j, PAY_BY));
-    assert_owed(owed(&j, JUNE), 43015380, 5061464, 316163);
+    ASSERT_OWED(owed(&j, JUNE), 43015380, 5061464, 316163);
     POOL_EACH(row, j.part.periods) row->rate.ceiling = PER_MILLE(240);
     assert_true(judge(&j, PAY_BY));
-    assert_owed(owed(&j, JUNE), 43015380, 5265978, 316163);
+    ASSERT_OWED(owed(&j, JUNE), 43015380, 5265978, 316163);
 }
 
 static void a_paper_without_a_day_has_the_sums_of_its_claim(void **state)
@@ -137,14 +137,14 @@ static void a_paper_without_a_day_has_the_sums_of_its_claim(void **state)
     JUDGED(j, loan_a);
     j.part.counted_until = 0;
     assert_true(judge(&j, PAY_BY));
-    assert_owed(owed(&j, JUNE), 43015380, 5265978, 316163);
+    ASSERT_OWED(owed(&j, JUNE), 43015380, 5265978, 316163);
     j.part.sums = (struct awarded_sums){.principal = 43015380};
     assert_true(judge(&j, PAY_BY));
     assert_true(j.c.judged.has_interest_of_claim);
-    assert_owed(owed(&j, JUNE), 43015380, 5265978, 316163);
+    ASSERT_OWED(owed(&j, JUNE), 43015380, 5265978, 316163);
     j.part.periods.n = 1;
     assert_true(judge(&j, PAY_BY));
-    assert_owed(owed(&j, JUNE), 43015380, 5054822, 316163);
+    ASSERT_OWED(owed(&j, JUNE), 43015380, 5054822, 316163);
 }
 
 static void each_note_keeps_its_rate_and_a_transfer_pays_the_dearest(void **state)
@@ -153,7 +153,7 @@ static void each_note_keeps_its_rate_and_a_transfer_pays_the_dearest(void **stat
     JUDGED(j, loan_b);
     assert_true(judge(&j, PAY_BY));
     pay(&j, on(2027, 5, 10), 10000000, ALL_NOTES);
-    assert_owed(owed(&j, JUNE), 64776452, 3514002, 503131);
+    ASSERT_OWED(owed(&j, JUNE), 64776452, 3514002, 503131);
 }
 
 static void what_a_note_or_a_split_cannot_take_goes_to_the_rest(void **state)
@@ -183,7 +183,7 @@ static void the_contracts_order_holds_after_the_judgment(void **state)
         add_period(&j, ACCRUES_ON_PRINCIPAL, rates[i]);
         assert_int_equal(judge(&j, on(2026, 11, 9)), i < 2);
         pay(&j, on(2026, 11, 9), 4000000, ALL_NOTES);
-        assert_owed(owed(&j, on(2027, 1, 5)), 6000000, 3258000 + (i == 2 ? 3 : 0), 59850);
+        ASSERT_OWED(owed(&j, on(2027, 1, 5)), 6000000, 3258000 + (i == 2 ? 3 : 0), 59850);
     }
 }
 
@@ -194,7 +194,7 @@ static void principal_first_pays_the_fee_before_the_interest(void **state)
     operative_part_set_fee_to_plaintiff(&j.part, 339500);
     assert_true(judge(&j, on(2026, 11, 9)));
     pay(&j, on(2026, 12, 9), 10200000, ALL_NOTES);
-    assert_owed(owed(&j, on(2027, 1, 5)), 0, 3247500, 52500);
+    ASSERT_OWED(owed(&j, on(2027, 1, 5)), 0, 3247500, 52500);
     assert_int_equal(owed(&j, on(2027, 1, 5)).balances[OWED_COURT_FEE], 139500);
 }
 
@@ -207,13 +207,13 @@ static void deducted_principal_bears_interest_until_its_day(void **state)
     j.c.deducted.sums = (struct dated_sums){&deducted, 1};
     assert_true(judge(&j, on(2026, 11, 9)));
     pay(&j, on(2026, 9, 20), 300000, ALL_NOTES);
-    assert_owed(owed(&j, on(2027, 1, 5)), 8700000, 3282225, 86783);
+    ASSERT_OWED(owed(&j, on(2027, 1, 5)), 8700000, 3282225, 86783);
     /* The paper's own bases say the same. */
     j.c.deducted.sums.n = j.part.periods.n = 0;
     add_period(&j, ACCRUES_ON_PRINCIPAL, "合同")->base = 10000000;
     add_period(&j, ACCRUES_ON_PRINCIPAL, "合同")->from = on(2026, 9, 28);
     assert_true(judge(&j, on(2026, 11, 9)));
-    assert_owed(owed(&j, on(2027, 1, 5)), 8700000, 3282225, 86783);
+    ASSERT_OWED(owed(&j, on(2027, 1, 5)), 8700000, 3282225, 86783);
 }
 
 static void figures_follow_the_contract_only_if_they_repeat_due_notes(void **state)
@@ -278,7 +278,7 @@ static void principal_that_is_not_yet_due_is_left_out(void **state)
     j.part.periods.n = 1;
     assert_true(judge(&j, PAY_BY));
     /* 103,319.16 at 12.75 % for 151 days */
-    assert_owed(owed(&j, JUNE), 10331916, 3023459 + 552542, 75940);
+    ASSERT_OWED(owed(&j, JUNE), 10331916, 3023459 + 552542, 75940);
 }
 
 /* Loan A and a second note of 100,000 at 6 %, of which 20,000 is overdue. */
@@ -333,7 +333,7 @@ static void damages_bear_nothing_and_are_paid_after_the_penalty(void **state)
     assert_true(judge(&j, PAY_BY));
     pay(&j, on(2026, 9, 11), 3025000 + 200000, ALL_NOTES);
     const struct judgment_debt debt = owed(&j, on(2026, 9, 21));
-    assert_owed(debt, 10000000, 25000, 0);
+    ASSERT_OWED(debt, 10000000, 25000, 0);
     assert_int_equal(debt.balances[OWED_DAMAGES], 300000);
 }
 
@@ -380,7 +380,7 @@ static void a_change_of_the_fee_acts_on_its_day(void **state)
     assert_int_equal(owed(&j, on(2026, 9, 10)).balances[OWED_COURT_FEE], 0);
     assert_int_equal(owed(&j, on(2026, 9, 11)).balances[OWED_COURT_FEE], 100000);
     assert_int_equal(owed(&j, on(2026, 9, 21)).balances[OWED_COURT_FEE], 0);
-    assert_owed(owed(&j, on(2026, 9, 21)), 9800000, 3050000, 0);
+    ASSERT_OWED(owed(&j, on(2026, 9, 21)), 9800000, 3050000, 0);
 }
 
 int main(void)

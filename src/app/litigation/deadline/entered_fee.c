@@ -6,6 +6,7 @@
 #include "app/litigation/history/case_identity.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/refusal.h"
+#include "host/json_type_conversions.h"
 #include "litigation/court_fee.h"
 #include "litigation/judged/delivered_paper.h"
 

@@ -468,6 +468,7 @@ enum gz_err payment_places_derive(const struct contract_sources *s, struct loan_
     POOL_EACH(b, out->newest.places)
         if (b->booking.reversed_on == 0) set_place(s, h, suit, b);
     out->last_before_suit = find_last_day_before_suit(h, suit);
+    if (out->entry == NULL) return GZ_OK;
     POOL_EACH(line, out->newest.places.lines)
         if (bookings_have_left_line(line)) TRY(stop_for_lost_booking(h, suit, line));
     return stop_for_question(h, suit);

@@ -41,7 +41,7 @@ static void add_overpayments(struct fee_search *s)
         reported -= one->amount;
     }
     const int32_t day = date_is_known(s->paid.first_paid_on)
-                            ? date_to_days(s->paid.first_paid_on)
+                            ? days_since_1970_or_zero(s->paid.first_paid_on)
                             : loan_event_days_since_1970(last_event(s, ON(FILED) | ON(ACCEPTED)));
     if (reported > 0) add_sum(s, &s->facts.overpayments, day, reported);
 }

@@ -247,7 +247,7 @@ void upgrade_mark_keep_paid(const struct suit_in_history *suit, struct date day,
     if (days_since_1970_or_zero(day) < date_to_days(mark->paid_on)) return;
     if (mark->is_paid_by_plan && debt->sums.paid_on == OWED_NEVER) return;
     debt->sums = (struct judgment_debt){.pay_by = debt->sums.pay_by,
-                                        .paid_on = date_to_days(mark->paid_on),
+                                        .paid_on = days_since_1970_or_zero(mark->paid_on),
                                         .overpaid = mark->overpaid};
     debt->is_estimate = debt->is_delay_deferred = false;
     debt->is_enforced_with_shortfall &= suit->difference.is_known;

@@ -294,7 +294,7 @@ static enum gz_err check_room_of_lines(const struct deduction_question *q,
         POOL_APPEND(pool, open.lines, &rest);
     }
     const struct booking_places places = bookings_place(&open, q->asked, pool);
-    for (size_t i = 0; i < places.n; i++)
+    for (size_t i = 0; i < places.n && i < said->placements.n; i++)
         if (said->placements.all[i].answer == ANSWER_IS_LINE &&
             places.all[i].place != BOOKING_IN_SUMS)
             return refuse(why, GZ_MALFORMED, "所选各笔的合计多于该笔已扣除的还款：请核对");

@@ -21,7 +21,7 @@ struct played_case {
 
 static int32_t day_of_story(int32_t day)
 {
-    return date_to_days(day_of_text("2025-02-28")) + day;
+    return days_since_1970_or_zero(day_of_text("2025-02-28")) + day;
 }
 #define DAY(n)    iso_date_text_of(date_of_days(day_of_story(n))).text
 #define YUAN(fen) money_encode(money_of_fen(fen), (char[MONEY_TEXT_SIZE]){0})

@@ -106,7 +106,7 @@ static enum gz_err describe_rate_changes(const struct claim_loan_note *q, int32_
                                          int32_t before, struct buf *out)
 {
     for (size_t i = 0; i < q->rate_steps_n; i++) {
-        const int32_t day = date_to_days(q->rate_steps[i].from);
+        const int32_t day = days_since_1970_or_zero(q->rate_steps[i].from);
         if (day <= after || day >= before) continue;
         TRY(append_prefixed_date("；自", day, "起", out));
         TRY(add_annual_rate("调整为借款", q->rate_steps[i].annual_rate, out));
@@ -136,8 +136,8 @@ enum gz_err enforcement_rates_list_notes(const struct judgment_debt_summary *d, 
         if (openings[i].principal == 0 && openings[i].compounding == 0) continue;
         TRY(describe_opening(note, &openings[i], out));
         if (!claim->is_rate_fixed)
-            TRY(describe_rate_changes(&note->terms, claim->sums_day + 1, date_to_days(d->day),
-                                      out));
+            TRY(describe_rate_changes(&note->terms, claim->sums_day + 1,
+                                      days_since_1970_or_zero(d->day), out));
         TRY(buf_add_str(out, "。\n"));
     }
     POOL_EACH(still, claim->still_bearing) {
