@@ -68,7 +68,7 @@ def draw_book_rows(contract, borrower, due_by, notes_n, order):
 
 
 class Case:
-    def __init__(self, life, contract, borrower, notes, about):
+    def __init__(self, life, contract, borrower, notes, about, filed=FILED):
         self.life, self.ask, self.contract = life, life.officer.ask, contract
         self.borrower, self.notes, self.about = borrower, notes, f"seed {SEED}: {about}"
         self.id = until(lambda: self.ask("loans/find", {"text": contract})["loans"])[0]["id"]
@@ -77,8 +77,8 @@ class Case:
         self.suit = said["reference"]
         life.reviewer.ask(f"suits/{self.suit}/review",
                           {"act": "approve", "version": 1, "confirm": True})
-        self.enter("filed", FILED)
-        self.enter("accepted", FILED, case_no=f"（2026）鲁9902民初{self.suit[-3:]}号")
+        self.enter("filed", filed)
+        self.enter("accepted", filed, case_no=f"（{filed.year}）鲁9902民初{self.suit[-3:]}号")
 
     def enter(self, event, on, **more):
         values = {"event": event, "on": str(on), "suit": self.suit, "reason": "法院告知", **more}
