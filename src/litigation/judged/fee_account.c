@@ -4,20 +4,20 @@
 
 #define EVER INT32_MAX
 
-static int64_t lesser(int64_t a, int64_t b)
+static int64_t lesser_of(int64_t a, int64_t b)
 {
     return a < b ? a : b;
 }
 
-static int64_t greater(int64_t a, int64_t b)
+static int64_t greater_of(int64_t a, int64_t b)
 {
     return a > b ? a : b;
 }
 
 /* Takes as much of *wanted as *stock has off both, and returns that. */
-static int64_t take(int64_t *wanted, int64_t *stock)
+static int64_t take_from_stock(int64_t *wanted, int64_t *stock)
 {
-    const int64_t taken = lesser(*wanted, *stock);
+    const int64_t taken = lesser_of(*wanted, *stock);
     *wanted -= taken;
     *stock -= taken;
     return taken;
@@ -118,25 +118,25 @@ static bool has_ended_by(const struct fee_facts *f, int32_t day)
 static int64_t open_by(const struct ledger *l, int32_t day)
 {
     const int64_t at_end = has_ended_by(l->facts, day) ? l->due_at_end : 0;
-    return greater(0, due_early_by(l->facts, day) + at_end - l->settled);
+    return greater_of(0, due_early_by(l->facts, day) + at_end - l->settled);
 }
 
 static void estimate_refund(struct ledger *l)
 {
     const struct fee_facts *f = l->facts;
     const bool              lacks_claim = f->is_halved && f->claimed <= 0 && f->acceptance > 0;
-    const int64_t kept = greater(f->is_halved ? half_of_acceptance(f) : 0, f->kept_at_least);
+    const int64_t kept = greater_of(f->is_halved ? half_of_acceptance(f) : 0, f->kept_at_least);
     l->account.is_due_unknown = f->is_acceptance_unpriced || lacks_claim;
-    if (!l->account.is_due_unknown) l->due_at_end = greater(0, f->acceptance - kept);
+    if (!l->account.is_due_unknown) l->due_at_end = greater_of(0, f->acceptance - kept);
 }
 
 /* Returns what the decision covers of one kind, of which `entered` is paid and `in_time` was paid
  * by its day. A fee that it omits is the bank's. LAW 诉讼费用交纳办法#38 */
-static int64_t cover(struct ledger *l, int64_t named, int64_t entered, int64_t in_time)
+static int64_t cover_court_fee(struct ledger *l, int64_t named, int64_t entered, int64_t in_time)
 {
     if (named == 0) return 0;
-    l->account.unentered += greater(0, named - entered);
-    return greater(named, in_time);
+    l->account.unentered += greater_of(0, named - entered);
+    return greater_of(named, in_time);
 }
 
 static int64_t cover_further_court_fees(struct ledger *l)
@@ -144,11 +144,12 @@ static int64_t cover_further_court_fees(struct ledger *l)
     const struct fee_facts    *f = l->facts;
     const struct fee_decision *d = &f->decision;
     const int64_t              apart = appeal_fee_before_remand(f) + withdrawn_appeal_fee(f);
-    return cover(l, d->named.preservation,
-                 fee_account_paid_by(f->others, FEE_KIND_PRESERVATION, EVER),
-                 fee_account_paid_by(f->others, FEE_KIND_PRESERVATION, d->day)) +
-           cover(l, d->named.appeal, fee_account_paid_by(f->others, FEE_KIND_APPEAL, EVER) - apart,
-                 greater(0, fee_account_paid_by(f->others, FEE_KIND_APPEAL, d->day) - apart));
+    return cover_court_fee(l, d->named.preservation,
+                           fee_account_paid_by(f->others, FEE_KIND_PRESERVATION, EVER),
+                           fee_account_paid_by(f->others, FEE_KIND_PRESERVATION, d->day)) +
+           cover_court_fee(
+               l, d->named.appeal, fee_account_paid_by(f->others, FEE_KIND_APPEAL, EVER) - apart,
+               greater_of(0, fee_account_paid_by(f->others, FEE_KIND_APPEAL, d->day) - apart));
 }
 
 /* A part that names no fees has one sum for the bank. That is an outlay if one of its size was
@@ -158,10 +159,10 @@ static int64_t find_outlays_to_bank(const struct fee_facts *f, int64_t covered)
     const struct fee_decision *d = &f->decision;
     const int64_t              outlays = fee_account_outlays_by(f->others, EVER);
     if (d->outlays_to_bank > 0 || d->named.acceptance != FEE_UNSTATED)
-        return lesser(d->outlays_to_bank, d->to_bank);
+        return lesser_of(d->outlays_to_bank, d->to_bank);
     if (d->to_bank <= outlays) return d->to_bank;
-    const int64_t defendants_share = greater(0, covered - greater(0, d->banks_share));
-    return lesser(outlays, greater(0, d->to_bank - defendants_share));
+    const int64_t defendants_share = greater_of(0, covered - greater_of(0, d->banks_share));
+    return lesser_of(outlays, greater_of(0, d->to_bank - defendants_share));
 }
 
 /* Returns the bank's share of the covered court fees. Where the part does not state it, the bank
@@ -180,7 +181,7 @@ static int64_t find_banks_share(struct ledger *l, int64_t covered)
     }
     if (!d->is_settlement) return 0;
     l->account.is_due_unknown |= half == 0 && f->acceptance > 0;
-    return greater(0, lesser(half, f->acceptance) - l->court_fee_owed);
+    return greater_of(0, lesser_of(half, f->acceptance) - l->court_fee_owed);
 }
 
 /* The court refunds the fees that the decision covers, unless the bank bears them or the defendants
@@ -191,25 +192,25 @@ static void follow_decision(struct ledger *l)
     const struct fee_decision *d = &f->decision;
     struct fee_account        *a = &l->account;
     const int64_t              further = cover_further_court_fees(l);
-    int64_t                    acceptance = greater(f->acceptance, d->named.acceptance);
+    int64_t                    acceptance = greater_of(f->acceptance, d->named.acceptance);
     const int64_t              outlays = find_outlays_to_bank(f, acceptance + further);
     a->owed = d->to_bank;
     l->court_fee_owed = d->to_bank - outlays;
-    acceptance = greater(acceptance, l->court_fee_owed - further);
-    a->unentered +=
-        acceptance - f->acceptance + greater(0, outlays - fee_account_outlays_by(f->others, EVER));
+    acceptance = greater_of(acceptance, l->court_fee_owed - further);
+    a->unentered += acceptance - f->acceptance +
+                    greater_of(0, outlays - fee_account_outlays_by(f->others, EVER));
     a->is_due_unknown = f->is_acceptance_unpriced && d->named.acceptance == FEE_UNSTATED;
     if (f->acceptance == 0)
-        l->maybe_paid = greater(0, fee_account_lawful_maximum(FEE_KIND_FIRST_INSTANCE, f->claimed) -
-                                       acceptance);
+        l->maybe_paid = greater_of(
+            0, fee_account_lawful_maximum(FEE_KIND_FIRST_INSTANCE, f->claimed) - acceptance);
 
     const int64_t not_owed = acceptance + further - l->court_fee_owed;
     const int64_t banks_share = find_banks_share(l, acceptance + further);
     if (a->is_due_unknown) l->unclaimed = not_owed;
-    else l->due_at_end = greater(0, not_owed - banks_share);
+    else l->due_at_end = greater_of(0, not_owed - banks_share);
     const int64_t spare =
         d->named.acceptance == FEE_UNSTATED ? 0 : acceptance - d->named.acceptance;
-    l->share_to_court = d->is_lost ? 0 : greater(0, l->due_at_end - spare);
+    l->share_to_court = d->is_lost ? 0 : greater_of(0, l->due_at_end - spare);
 }
 
 /* --- refunds, and the bank's own acts --------------------------------------------------------- */
@@ -224,10 +225,10 @@ static int32_t next_day_of_act(const struct fee_facts *f, int32_t after)
     return next;
 }
 
-static void settle(struct ledger *l, int32_t day, int64_t amount)
+static void settle_due_refund(struct ledger *l, int32_t day, int64_t amount)
 {
     l->settled += amount;
-    l->settled_early = lesser(l->settled_early + amount, due_early_by(l->facts, day));
+    l->settled_early = lesser_of(l->settled_early + amount, due_early_by(l->facts, day));
 }
 
 /* Returns what the refund takes off the debt. */
@@ -235,12 +236,12 @@ static int64_t book_refund(struct ledger *l, int32_t day, int64_t amount)
 {
     int64_t open = open_by(l, EVER);
     l->account.refunded += amount;
-    settle(l, day, take(&amount, &open));
-    (void)take(&amount, &l->unclaimed);
-    l->account.unentered += take(&amount, &l->maybe_paid);
-    const int64_t lowered = take(&amount, &l->court_fee_owed);
+    settle_due_refund(l, day, take_from_stock(&amount, &open));
+    (void)take_from_stock(&amount, &l->unclaimed);
+    l->account.unentered += take_from_stock(&amount, &l->maybe_paid);
+    const int64_t lowered = take_from_stock(&amount, &l->court_fee_owed);
     l->account.owed -= lowered;
-    l->account.moved = lesser(l->account.moved, l->court_fee_owed);
+    l->account.moved = lesser_of(l->account.moved, l->court_fee_owed);
     return lowered;
 }
 
@@ -251,15 +252,15 @@ static void book_unpriced_refund(struct ledger *l, int32_t day)
     l->account.has_doubtful_refund |= open_by(l, EVER) == 0 && l->maybe_paid <= FEE_ROUNDING_FEN &&
                                       l->court_fee_owed > 0 && day >= l->facts->decision.day;
     l->account.refunded += open;
-    settle(l, day, open);
+    settle_due_refund(l, day, open);
 }
 
 /* Returns what joins the debt. A move rests on the decision that was in force on its day. */
 static int64_t book_move(struct ledger *l, int32_t day)
 {
     if (l->facts->stage != FEES_DECIDED || day < l->facts->decision.day) return 0;
-    int64_t       asked = lesser(sum_on(l->facts->moves, day), open_by(l, EVER));
-    const int64_t moved = take(&asked, &l->share_to_court);
+    int64_t       asked = lesser_of(sum_on(l->facts->moves, day), open_by(l, EVER));
+    const int64_t moved = take_from_stock(&asked, &l->share_to_court);
     l->settled += moved;
     l->court_fee_owed += moved;
     l->account.owed += moved;
@@ -271,7 +272,7 @@ static int64_t book_move(struct ledger *l, int32_t day)
 static void book_closing(struct ledger *l, int32_t day)
 {
     const int64_t open = open_by(l, day);
-    settle(l, day, open);
+    settle_due_refund(l, day, open);
     l->unclaimed += open;
     if (has_ended_by(l->facts, day)) l->account.is_due_unknown = false;
 }
@@ -289,7 +290,7 @@ static void book_acts(struct ledger *l, struct memory_pool *pool, struct dated_s
     for (int32_t day = next_day_of_act(f, 0); day != EVER; day = next_day_of_act(f, day)) {
         const int64_t refunded = sum_on(f->refunds, day);
         const bool    is_closed = has_no_amount_on(f->closings, day);
-        add_change(pool, changes, (int32_t)greater(day, f->decision.day),
+        add_change(pool, changes, (int32_t)greater_of(day, f->decision.day),
                    -book_refund(l, day, refunded));
         if (has_no_amount_on(f->refunds, day)) book_unpriced_refund(l, day);
         add_change(pool, changes, day, book_move(l, day));
@@ -305,7 +306,7 @@ static void book_repaid_fees(struct ledger *l, struct memory_pool *pool, struct 
     for (int32_t day = next_day_of_act(&repayments, 0); day != EVER;
          day = next_day_of_act(&repayments, day)) {
         int64_t       amount = sum_on(l->facts->repaid, day);
-        const int64_t repaid = take(&amount, &l->account.borne);
+        const int64_t repaid = take_from_stock(&amount, &l->account.borne);
         l->account.owed += repaid;
         add_change(pool, changes, day, repaid);
     }
@@ -320,11 +321,11 @@ static void set_early_due(struct ledger *l)
     const int32_t           appeal_day = withdrawn_appeal_fee(f) > 0       ? f->appeal_withdrawn_on
                                          : appeal_fee_before_remand(f) > 0 ? f->remanded_on
                                                                            : 0;
-    a->due_early = lesser(a->due, due_early_by(f, EVER) - l->settled_early);
+    a->due_early = lesser_of(a->due, due_early_by(f, EVER) - l->settled_early);
     POOL_EACH(one, f->overpayments)
-        a->due_early_since = (int32_t)greater(a->due_early_since, one->day);
+        a->due_early_since = (int32_t)greater_of(a->due_early_since, one->day);
     a->is_appeal_fee_latest = appeal_day > a->due_early_since;
-    a->due_early_since = (int32_t)greater(a->due_early_since, appeal_day);
+    a->due_early_since = (int32_t)greater_of(a->due_early_since, appeal_day);
 }
 
 static void set_due(struct ledger *l)
@@ -334,7 +335,7 @@ static void set_due(struct ledger *l)
     /* Staff expect more although the estimate has arrived. */
     a->is_due_unknown |= l->awaits_rest && open == 0;
     a->due = open > FEE_ROUNDING_FEN ? open : 0;
-    a->movable = lesser(a->due, l->share_to_court);
+    a->movable = lesser_of(a->due, l->share_to_court);
     a->is_refund_done = a->due == 0 && !a->is_due_unknown && l->settled + open > 0;
     set_early_due(l);
 }
@@ -359,8 +360,8 @@ struct fee_account fee_account_settle(const struct fee_facts *f, struct memory_p
     set_due(&l);
     /* No court has refunded an outlay, so a refund beyond the court fees shows a further one. */
     const int64_t outlays_borne =
-        greater(0, fee_account_outlays_by(f->others, EVER) - (a->owed - l.court_fee_owed));
-    a->paid = greater(entered + a->unentered, a->owed + a->refunded + a->due + outlays_borne);
+        greater_of(0, fee_account_outlays_by(f->others, EVER) - (a->owed - l.court_fee_owed));
+    a->paid = greater_of(entered + a->unentered, a->owed + a->refunded + a->due + outlays_borne);
     a->unentered = a->paid - entered;
     a->borne = a->paid - a->owed - a->refunded - a->due;
     if (f->stage != FEES_DECIDED) book_repaid_fees(&l, pool, debt_changes);
