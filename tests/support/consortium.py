@@ -91,15 +91,21 @@ def remove(folder):
 
 
 class Consortium:
-    postgres, databases = None, {}
+    postgres, databases, kept = None, {}, None
 
-    def __init__(self, suite="gm", simulator=None):
-        """With the simulator's library, each member has its keys in one of `devices`."""
-        self.folder = Path(tempfile.mkdtemp(prefix="guzheng-e2e-"))
+    def __init__(self, suite="gm", simulator=None, kept=None):
+        """With the simulator's library, each member has its keys in one of `devices`. The folder
+        `kept` stays at the end. Members that it already holds go on, with their former ports."""
+        self.kept = kept
+        self.folder = kept or Path(tempfile.mkdtemp(prefix="guzheng-e2e-"))
+        self.folder.mkdir(exist_ok=True)
         self.chain = self.folder / "demo"
         self.socket = self.chain / "bank/bank.sock"
         self.policy = self.chain / "policy"
         self.children = {}
+        if self.chain.exists():
+            self.postgres, self.databases = open_databases(self.chain)
+            return
         self.base_port = free_ports(7)
         self.api_port = self.base_port + 4
         self.devices = make_devices(simulator, self.folder / "devices") if simulator else {}
@@ -122,6 +128,8 @@ class Consortium:
             check_engine(self)
         if self.postgres:
             self.postgres.stop()
+        if self.kept:
+            return
         if kind is None and not os.environ.get("KEEP"):
             remove(self.folder)
         else:

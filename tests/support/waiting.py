@@ -16,12 +16,13 @@ class WaitTimeoutError(AssertionError):
     pass
 
 
-def until(look, is_so=bool, *, seconds=PATIENCE_S):
+def until(look, is_so=bool, *, seconds=None):
     """Calls look() until is_so accepts its result, and returns that result.
 
     The pause between two calls grows, so a short wait ends promptly and a long one leaves the
     processor to the program under test.
     """
+    seconds = PATIENCE_S if seconds is None else seconds
     end, pause = time.monotonic() + seconds, FIRST_PAUSE_S
     while not is_so(seen := look()):
         if time.monotonic() > end:
