@@ -24,7 +24,7 @@ enum {
     ASK_TIMEOUT_MS = 2000,
     PATIENCE_DEFAULT_S = 10 * 60,
     PATIENCE_MAX_S = 24 * 3600,
-    ANSWER_MAX = 256 * 1024 * 1024,
+    ANSWER_MAX = 512 * 1024 * 1024, /* The largest is the preview of a whole bank's import. */
     URL_SIZE = 1024,
     SOCKET_PATH_MAX = sizeof((struct sockaddr_un *)0)->sun_path - 1,
 };

@@ -493,12 +493,12 @@ static enum gz_err convert_best_sheet_to_csv(struct workbook_reader *w, struct b
     return GZ_MALFORMED;
 }
 
-static enum gz_err open_reader(struct bytes content, size_t elements_max,
+static enum gz_err open_reader(struct bytes content, size_t size_max, size_t elements_max,
                                struct workbook_reader **out)
 {
     struct workbook_reader *w = *out = calloc(1, sizeof *w);
     if (w == NULL) return GZ_MEMORY;
-    w->size_budget = WORKBOOK_UNPACKED_MAX;
+    w->size_budget = size_max;
     w->rows_max = SIZE_MAX;
     w->elements_left = elements_max;
     TRY(open_workbook(w, content));
@@ -511,7 +511,7 @@ enum gz_err workbook_read(struct bytes content, const struct workbook_read_optio
 {
     DEFER(workbook_sheets_close) struct workbook_reader *w = NULL;
     *defect = CELL_WORKBOOK;
-    enum gz_err e = open_reader(content, SIZE_MAX, &w);
+    enum gz_err e = open_reader(content, WORKBOOK_UNPACKED_MAX, SIZE_MAX, &w);
     if (e == GZ_OK) {
         w->rows.options = *options;
         e = convert_best_sheet_to_csv(w, csv, defect);
@@ -524,7 +524,7 @@ enum gz_err workbook_read(struct bytes content, const struct workbook_read_optio
 
 enum gz_err workbook_sheets_open(struct bytes content, struct workbook_reader **out)
 {
-    return open_reader(content, WORKBOOK_ELEMENTS_MAX, out);
+    return open_reader(content, WORKBOOK_SHEETS_UNPACKED_MAX, WORKBOOK_ELEMENTS_MAX, out);
 }
 
 size_t workbook_sheets_count(const struct workbook_reader *w)

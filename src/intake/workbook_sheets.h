@@ -3,8 +3,8 @@
 #include "intake/sheet_number_formatting.h"
 #include "intake/workbook.h"
 
-/* The rows and cells that are unpacked from one workbook, empty ones included. */
-enum { WORKBOOK_ELEMENTS_MAX = 6000000 };
+/* What is unpacked from one workbook: its rows and cells, empty ones included, and its bytes. */
+enum { WORKBOOK_ELEMENTS_MAX = 8000000, WORKBOOK_SHEETS_UNPACKED_MAX = 512 * 1024 * 1024 };
 
 struct workbook_reader;
 /* Borrows `content`. Returns GZ_MALFORMED or GZ_LIMIT. Call workbook_sheets_close even then. */

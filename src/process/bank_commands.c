@@ -11,7 +11,7 @@ enum {
     CONTROL_BODY_MAX = 64 * 1024,
     /* A command may carry a motion to withdraw a suit, as a file in Base64. */
     CASES_BODY_MAX = 16 * 1024 * 1024,
-    IMPORT_BODY_MAX = 32 * 1024 * 1024, /* a sheet in Base64 */
+    IMPORT_BODY_MAX = 96 * 1024 * 1024, /* a sheet in Base64 */
 };
 
 static struct bank_commands *cast_to_bank_commands(void *ctx)

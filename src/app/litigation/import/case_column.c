@@ -156,7 +156,7 @@ static const struct sheet_column columns[CASE_COLUMNS] = {
 /* clang-format on */
 
 const struct sheet_kind case_sheet_kind = {
-    "cases", "案件台账", columns, CASE_COLUMNS, .rows_max = 20000,
+    "cases", "案件台账", columns, CASE_COLUMNS, .rows_max = 100000,
     .amount_groups = "欠款 欠 结欠 尚欠 拖欠 未还 未收回 余额 欠款余额 贷款余额 债权 债权余额 "
                      "本息 本息余额 欠款本息 费用 垫付费用",
     /* web/src/bank/suits/views.ts and memos.ts define these columns. */

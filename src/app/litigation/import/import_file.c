@@ -80,9 +80,9 @@ static enum gz_err refuse_workbook(enum gz_err e, struct buf *why)
     if (e == GZ_MALFORMED)
         return refuse_all(why, e, "表格无法读取。", cell_defect_hint(CELL_WORKBOOK));
     if (e != GZ_LIMIT) return e;
-    return refuse(
-        why, e,
-        "工作簿过大，常见原因是大量空白行列设有格式：请将数据复制到新的工作簿，或拆分后导入");
+    return refuse(why, e,
+                  "工作簿展开后过大，常见原因是大量空白行列设有格式："
+                  "请将数据复制到新的工作簿，另存为 CSV，或拆分后导入");
 }
 
 static enum gz_err open_worksheet(struct import_file *f, struct workbook_reader *workbook,

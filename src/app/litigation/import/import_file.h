@@ -6,13 +6,13 @@
 #include "base/time.h"
 
 enum {
-    IMPORT_FILE_MAX = 20 * 1024 * 1024, /* of all files of an upload */
+    IMPORT_FILE_MAX = 64 * 1024 * 1024, /* of all files of an upload */
     IMPORT_SHEETS_MAX = 64,
     IMPORT_COLUMNS_MAX = CATALOG_COLUMNS_MAX,
     IMPORT_ROWS_MAX = 200000,   /* of all sheets that are read */
-    IMPORT_CELLS_MAX = 4000000, /* their rows times their columns */
+    IMPORT_CELLS_MAX = 7000000, /* their rows times their columns */
 };
-#define IMPORT_FILE_TOO_LARGE "文件超过 20 MB：请拆分后分别导入"
+#define IMPORT_FILE_TOO_LARGE "表格超过 64 MB：请拆分后分别导入"
 
 struct import_upload {
     struct bytes name, content; /* the name may be empty */

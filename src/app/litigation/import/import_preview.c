@@ -8,6 +8,7 @@
 #include "app/litigation/import/sheet_survey.h"
 #include "app/loan/paper_name.h"
 #include "base/wiped_buf.h"
+#include "host/host.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
@@ -291,6 +292,7 @@ enum gz_err import_preview_make(struct import_reading *r, struct import_progress
         TRY(import_reading_check(r, progress->done, IMPORT_TO_PREVIEW, &c));
         TRY(buf_add(&out->fingerprints, BYTES_OF(c.fingerprint)));
         TRY(add_item(&w, &c.item));
+        progress_note();
     }
     return encode_preview(&w);
 }

@@ -311,8 +311,12 @@ enum gz_err sheet_rows_refuse_too_many(const struct import_sheet *s, struct buf 
     if (s->kind->rows_max > 0 && sheet_rows_left(s) == rows_left_of_kind(s))
         return refusef(why, GZ_LIMIT, "%s超过 %zu,%03zu 行：请拆分后分别导入", s->kind->label,
                        s->kind->rows_max / 1000, s->kind->rows_max % 1000);
-    return refusef(why, GZ_LIMIT, "各表合计超过 %d 万行或 %d 万个单元格：请拆分后分别导入",
-                   IMPORT_ROWS_MAX / 10000, IMPORT_CELLS_MAX / 10000);
+    if (sheet_rows_left(s) == IMPORT_ROWS_MAX - s->file->reading->rows)
+        return refusef(why, GZ_LIMIT, "各表合计超过 %d 万行：请拆分后分别导入",
+                       IMPORT_ROWS_MAX / 10000);
+    return refusef(why, GZ_LIMIT,
+                   "各表合计超过 %d 万个单元格（行数乘以列数）：请删去不需要的列，或拆分后分别导入",
+                   IMPORT_CELLS_MAX / 10000);
 }
 
 static enum gz_err open_rows(struct import_sheet *s, struct row_reader **out, struct buf *why)

@@ -7,7 +7,7 @@
 #include "host/json_type_conversions.h"
 #include "litigation/loan_event.h"
 
-enum { ROWS_MAX = 20000, CONTRACT_NO_BYTES_MAX = 256 };
+enum { ROWS_MAX = 100000, CONTRACT_NO_BYTES_MAX = 256 };
 #define UNREADABLE "余额为零的原因无法读取：请刷新页面后重新选择"
 
 static const char *const meaning_names[ZERO_MEANINGS] = {"", "repaid", "written_off", "sold"};
