@@ -15,17 +15,28 @@ enum gz_err cached_history_put(struct db *db, const struct cached_loan_history *
                   BLOB(history->encrypted_history));
 }
 
+#define SELECT_HISTORIES "SELECT loan_id, place, has_failed, sealed FROM kept_life"
+
+static enum gz_err visit_history_row(struct statement *q, cached_history_visitor visit, void *ctx)
+{
+    return visit(ctx, &(struct cached_loan_history){column_i64(q, 0), column_i64(q, 1),
+                                                    column_i64(q, 2) != 0, column_bytes(q, 3)});
+}
+
 enum gz_err cached_history_list_changed(struct db *db, int64_t after_change_number, size_t max,
                                         cached_history_visitor visit, void *ctx)
 {
-    static const char sql[] = "SELECT loan_id, place, has_failed, sealed FROM kept_life"
-                              " WHERE place > ? ORDER BY place LIMIT ?";
-    enum gz_err       e;
-    DB_QUERY(q, db, sql, after_change_number, max);
-    while ((e = statement_row(&q)) == GZ_OK)
-        TRY(visit(ctx, &(struct cached_loan_history){column_i64(&q, 0), column_i64(&q, 1),
-                                                     column_i64(&q, 2) != 0, column_bytes(&q, 3)}));
-    return e == GZ_MISSING ? GZ_OK : e;
+    DB_QUERY(q, db, SELECT_HISTORIES " WHERE place > ? ORDER BY place LIMIT ?", after_change_number,
+             max);
+    DB_EACH_ROW(q) TRY(visit_history_row(&q, visit, ctx));
+    return GZ_OK;
+}
+
+enum gz_err cached_history_visit(struct db *db, int64_t loan_id, cached_history_visitor visit,
+                                 void *ctx)
+{
+    DB_FIRST_ROW(q, db, SELECT_HISTORIES " WHERE loan_id = ?", loan_id);
+    return visit_history_row(&q, visit, ctx);
 }
 
 enum gz_err cached_history_any_refresh_failed(struct db *db, bool *out)

@@ -24,6 +24,9 @@ enum gz_err cached_history_put(struct db *db, const struct cached_loan_history *
 typedef enum gz_err (*cached_history_visitor)(void *ctx, const struct cached_loan_history *life);
 enum gz_err cached_history_list_changed(struct db *db, int64_t after_change_number, size_t max,
                                         cached_history_visitor visit, void *ctx);
+/* Visits one loan's history. GZ_MISSING: it has no row. */
+enum gz_err cached_history_visit(struct db *db, int64_t loan_id, cached_history_visitor visit,
+                                 void *ctx);
 /* Reports whether the last attempt to refresh any loan's history failed. It scans the whole
  * table. */
 enum gz_err cached_history_any_refresh_failed(struct db *db, bool *out);

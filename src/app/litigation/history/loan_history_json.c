@@ -1,9 +1,12 @@
 #include "app/litigation/history/loan_history_json.h"
 
+#include <string.h>
+
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/unknown_days.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/judged/debt_restart.h"
 
 /* The C type of a struct member that is cached as JSON:
  * - AS_TEXT: const char *; AS_NAME: struct bytes; AS_NAMES: struct identifier_list.
@@ -403,6 +406,120 @@ enum gz_err loan_history_decode(const json_t *json, struct loan_history **out)
         decode_cached_suit(cached, h, suit);
     }
     suit_fees_settle_undecided(h);
+    TRY(loan_history_check_out_of_memory(h));
+    *out = h;
+    h = NULL;
+    return GZ_OK;
+}
+
+/* --- copying the outline of a history --------------------------------------------------------- */
+
+static struct bytes copy_name(struct bytes name, struct memory_pool *pool)
+{
+    return name.n == 0 ? (struct bytes){0} : bytes_str(pool_copy_string(pool, name));
+}
+
+static struct identifier_list copy_names(struct identifier_list names, struct memory_pool *pool)
+{
+    struct identifier_list copy = {0};
+    POOL_EACH(name, names) POOL_APPEND(pool, copy, (struct bytes[]){copy_name(*name, pool)});
+    return copy;
+}
+
+static const char *copy_text(const char *text, struct memory_pool *pool)
+{
+    return text == NULL ? "" : pool_copy_string(pool, bytes_str(text));
+}
+
+static void copy_mapped_members(const struct json_field_to_member_mapping *table, const void *from,
+                                struct memory_pool *pool, void *to)
+{
+    for (const struct json_field_to_member_mapping *m = table; m->name != NULL; m++) {
+        const void *old = (const char *)from + m->offset;
+        void       *at = (char *)to + m->offset;
+        switch (m->type) {
+        case AS_TEXT: *(const char **)at = copy_text(*(const char *const *)old, pool); break;
+        case AS_NAME: *(struct bytes *)at = copy_name(*(const struct bytes *)old, pool); break;
+        case AS_NAMES:
+            *(struct identifier_list *)at = copy_names(*(const struct identifier_list *)old, pool);
+            break;
+        case AS_DATE: memcpy(at, old, sizeof(struct date)); break;
+        case AS_FLAG: memcpy(at, old, sizeof(bool)); break;
+        case AS_NUMBER: memcpy(at, old, sizeof(int64_t)); break;
+        case AS_SMALL: memcpy(at, old, sizeof(int32_t)); break;
+        case AS_SUM: memcpy(at, old, sizeof(struct optional_amount)); break;
+        case AS_CHOICE: memcpy(at, old, sizeof(enum loan_event_multiple_choice_value)); break;
+        }
+    }
+}
+
+/* The copy has no room to spare, so nothing may be appended to it. */
+#define COPY_LIST(from, to, list, table, pool)                                                     \
+    if ((from)->list.n > 0)                                                                        \
+        (to)->list.all = pool_alloc(pool, (from)->list.n * sizeof *(to)->list.all);                \
+    for (; (to)->list.all != NULL && (to)->list.n < (from)->list.n; (to)->list.n++)                \
+    copy_mapped_members(table, &(from)->list.all[(to)->list.n], pool, &(to)->list.all[(to)->list.n])
+
+/* Copies what enforcement_agreement_of and judgment_instalment_status read. */
+static void copy_instalments(const struct suit_in_history *from, struct memory_pool *pool,
+                             struct suit_in_history *to)
+{
+    const struct judgment_debt_terms *terms = &from->judged.terms;
+    struct dated_sums                 instalments = {0};
+    if (from->part == NULL) return;
+    POOL_EACH(entry, from->entries) {
+        if (!judgment_entry_is_in_force(entry, ENTRY_IS_AGREEMENT)) continue;
+        struct judgment_entry agreement = {ENTRY_IS_AGREEMENT, .is_in_force = true,
+                                           .record = copy_text(entry->record, pool),
+                                           .on = entry->on};
+        COPY_LIST(entry, &agreement, instalments, payment_members, pool);
+        POOL_APPEND(pool, to->entries, &agreement);
+    }
+    if (to->entries.n + terms->instalments_n == 0) return;
+    to->part = pool_alloc(pool, sizeof *to->part);
+    for (size_t i = 0; i < terms->instalments_n; i++)
+        POOL_APPEND(pool, instalments, &terms->instalments[i]);
+    to->judged.terms = (struct judgment_debt_terms){.deducted_until = terms->deducted_until,
+                                                    .is_accelerated = terms->is_accelerated,
+                                                    .instalments_n = instalments.n,
+                                                    .instalments = instalments.all};
+    POOL_EACH(r, terms->restarts)
+        if (r->credited != 0)
+            POOL_APPEND(pool, to->judged.terms.restarts,
+                        (&(struct debt_restart){r->day, .credited = r->credited}));
+    COPY_LIST(from, to, judged.recoveries, payment_members, pool);
+}
+
+static void copy_outline_of_suit(const struct suit_in_history *from, struct memory_pool *pool,
+                                 struct suit_in_history *to)
+{
+    to->reference = copy_text(from->reference, pool);
+    to->fees = from->fees;
+    COPY_LIST(from, to, receipts, receipt_members, pool);
+    COPY_LIST(from, to, fee_entered.payments, payment_members, pool);
+    COPY_LIST(from, to, fee_entered.other_fees, fee_members, pool);
+    COPY_LIST(from, to, fee_entered.refunds, payment_members, pool);
+    COPY_LIST(from, to, fee_noticed.notices, notice_members, pool);
+    COPY_LIST(from, to, totals.ledger.rises, payment_members, pool);
+    COPY_LIST(from, to, totals.ledger.year_rests, payment_members, pool);
+    COPY_LIST(from, to, judged.adjustments, adjustment_members, pool);
+    copy_instalments(from, pool, to);
+}
+
+enum gz_err loan_history_outline(const struct loan_history *whole, struct loan_history **out)
+{
+    DEFER(loan_history_free) struct loan_history *h = loan_history_new();
+    if (h == NULL) return GZ_MEMORY;
+    copy_mapped_members(loan_members, whole, &h->pool, h);
+    COPY_LIST(whole, h, suits, suit_members, &h->pool);
+    for (size_t i = 0; i < h->suits.n; i++)
+        copy_outline_of_suit(&whole->suits.all[i], &h->pool, &h->suits.all[i]);
+    COPY_LIST(whole, h, parties, party_members, &h->pool);
+    loan_history_label_parties(h);
+    COPY_LIST(whole, h, checks, check_members, &h->pool);
+    COPY_LIST(whole, h, unsued_receipts, receipt_members, &h->pool);
+    POOL_EACH(e, whole->remarks) loan_event_list_add(&h->remarks, *e);
+    POOL_EACH(e, whole->enforcement_steps) loan_event_list_add(&h->enforcement_steps, *e);
     TRY(loan_history_check_out_of_memory(h));
     *out = h;
     h = NULL;

@@ -14,3 +14,9 @@ json_t *loan_event_encode(const struct loan_event *e);
 enum gz_err       loan_history_decode(const json_t *json, struct loan_history **out);
 /* Decodes one event of a loan's history from JSON. The event's strings are copied into the pool. */
 struct loan_event loan_event_decode(const json_t *json, struct memory_pool *pool);
+
+/* Copies the outline of a decoded history, which is all that the lists keep in memory. It has the
+ * cached members of the loan, its parties and its suits; their money, fees and instalments; and the
+ * checks, remarks and enforcement steps. It lacks the events, notes, assets, operative parts,
+ * balances and stops, so neither a debt nor a deadline can be calculated from it. */
+enum gz_err loan_history_outline(const struct loan_history *whole, struct loan_history **out);

@@ -6,14 +6,15 @@
 
 #include "app/litigation/deadline/earliest_deadlines.h"
 #include "app/litigation/deadline/needless_freezes.h"
+#include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/history/presumed_effect.h"
 #include "app/litigation/history/unknown_cash.h"
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/lists/enforcement_list_row.h"
 #include "app/litigation/lists/last_progress.h"
-#include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -35,8 +36,7 @@ void cached_loan_free(struct cached_loan **loan)
     struct cached_loan *h = *loan;
     if (h == NULL) return;
     for (size_t i = 0; i < DAYS_HELD; i++) cached_day_fini(&h->days[i]);
-    loan_history_free(&h->history);
-    wiped_buf_fini(&h->history_json);
+    loan_history_free(&h->outline);
     free(h);
     *loan = NULL;
 }
@@ -113,14 +113,6 @@ static enum gz_err calculate_todo_and_calendar_deadlines(const struct cached_loa
     TRY(pool_check_for_failed_allocation(&pool));
     TRY(deadline_rows_copy(listed.all, listed.n, &to->todo_rows));
     return deadline_rows_copy(ahead.all, ahead.n, &to->calendar_rows);
-}
-
-enum gz_err cached_loan_decode_history(const struct cached_loan *h, struct loan_history **out)
-{
-    DEFER(json_unref)
-    json_t           *json = json_parse(buf_bytes(&h->history_json));
-    const enum gz_err e = loan_history_decode(json, out);
-    return e == GZ_CORRUPT ? GZ_OK : e;
 }
 
 bool cached_loan_has_day(const struct cached_loan *h, int64_t day)
@@ -215,6 +207,18 @@ static enum gz_err cache_loan_and_suit_debts(const struct loan_history       *hi
     return cache_debt_as_json(history, NULL, to);
 }
 
+static bool has_estimated_rate(const struct judged_debt_inputs *judged, int32_t day)
+{
+    const struct judgment_debt_terms *t = &judged->terms;
+    const struct judgment_rate        on_principal = interest_stages_rate_on(t->on_principal, day),
+                               on_interest = interest_stages_rate_on(t->on_interest, day);
+    if (judgment_rate_is_estimate(&t->late.rate, day)) return true;
+    if (judged->balance != NULL && judged->balance->restart.interest != RESTART_AS_JUDGED)
+        return judgment_rate_is_estimate(&judged->balance->restart.rate, day);
+    return judgment_rate_is_estimate(&on_principal, day) ||
+           judgment_rate_is_estimate(&on_interest, day);
+}
+
 static enum gz_err cache_suit_stages_and_report_figures(int64_t                          loan_id,
                                                         const struct loan_history       *history,
                                                         const struct deadline_rows      *deadlines,
@@ -228,6 +232,7 @@ static enum gz_err cache_suit_stages_and_report_figures(int64_t                 
         TRY(buf_add(&to->stage_inputs, (struct bytes){(const uint8_t *)&one, sizeof one}));
         struct suit_figures figures = {.fee = court_fee_status_of_suit(history, suit, deadlines)};
         TRY(suit_figures_calculate(history, suit, &one.facts, date_of_days(to->day), &figures));
+        figures.lacks_lpr = has_estimated_rate(&suit->judged, (int32_t)to->day - 1);
         TRY(buf_add(&to->figures, (struct bytes){(const uint8_t *)&figures, sizeof figures}));
         if (is_enforcement_stage(figures.stage))
             TRY(enforcement_row_add_to_json(history, suit, deadlines, date_of_days(to->day),
@@ -253,13 +258,29 @@ enum gz_err cached_loan_calculate_day(struct cached_loan *h, const struct loan_h
     return GZ_OK;
 }
 
-enum gz_err cached_loan_calculate_days(struct cached_loan *h, int64_t first_day, int day_count)
+static bool loan_has_todo_without_deadline(const struct loan_history *history)
 {
+    POOL_EACH(suit, history->suits)
+        if (suit->is_end_unknown || suit->part_due_on.year != 0 || suit->enforce_from.year != 0 ||
+            suit->effect_due_on.year != 0 || suit->remainder.overdue_since.year != 0 ||
+            suit->course.unserved_on.year != 0 ||
+            unknown_days_needed(history, suit->reference) != 0 ||
+            presumed_effect_is_awaited(history, suit->reference))
+            return true;
+    return history->checks.n > 0 || history->unclear_on.year != 0 ||
+           history->unreviewed_on.year != 0;
+}
+
+enum gz_err cached_loan_calculate(struct cached_loan *h, struct bytes history_json,
+                                  int64_t first_day, int day_count)
+{
+    DEFER(json_unref) json_t                     *json = json_parse(history_json);
     DEFER(loan_history_free) struct loan_history *history = NULL;
-    for (int64_t day = first_day; day < first_day + day_count; day++) {
-        if (cached_loan_has_day(h, day)) continue;
-        if (history == NULL) TRY(cached_loan_decode_history(h, &history));
-        TRY(cached_loan_calculate_day(h, history, day));
-    }
-    return GZ_OK;
+    const enum gz_err                             e = loan_history_decode(json, &history);
+    if (e != GZ_CORRUPT) TRY(e);
+    for (int64_t day = first_day; day < first_day + day_count; day++)
+        if (!cached_loan_has_day(h, day)) TRY(cached_loan_calculate_day(h, history, day));
+    if (history == NULL || h->outline != NULL) return GZ_OK;
+    h->has_undated_task = loan_has_todo_without_deadline(history);
+    return loan_history_outline(history, &h->outline);
 }

@@ -1,5 +1,6 @@
-/* One loan of the deadline cache: its history, and the deadlines, debts and figures that follow
- * from it on each held day. Nothing here reads the database. */
+/* One loan of the deadline cache: the outline of its history, and the deadlines, debts and figures
+ * of each held day. The whole history grows with every monthly file, so it stays in the database
+ * and is read again for a new day. Nothing here reads the database. */
 #pragma once
 #include "app/litigation/lists/deadline_cache.h"
 
@@ -25,24 +26,21 @@ struct cached_deadlines_for_day {
     json_t                *enforcements;
 };
 struct cached_loan {
-    int64_t                         id;
-    /* The loan's history as JSON, which takes less memory than the decoded events. */
-    struct buf                      history_json;
-    /* The loan's history, parsed from `history_json`, without its list of events. */
-    struct loan_history            *history;
-    bool                            has_failed, has_undated_task;
+    int64_t              id, change_number; /* of its stored history */
+    struct loan_history *outline;           /* see loan_history_outline; NULL if it is unreadable */
+    bool                 has_failed, has_undated_task;
     /* The loan may have been destroyed or moved to another branch. */
-    bool                            is_stale;
-    struct loan_branch              lent_by;
+    bool                 is_stale;
+    struct loan_branch   lent_by;
     struct cached_deadlines_for_day days[DAYS_HELD]; /* indexed by day number modulo DAYS_HELD */
 };
 void cached_loan_free(struct cached_loan **loan); /* Use with DEFER. */
 
-/* Decodes the history from its JSON text. *out stays NULL if the text is damaged. */
-enum gz_err cached_loan_decode_history(const struct cached_loan *h, struct loan_history **out);
 bool        cached_loan_has_day(const struct cached_loan *h, int64_t day);
 /* A history of NULL gives the placeholder for deadlines that cannot be calculated. */
 enum gz_err cached_loan_calculate_day(struct cached_loan *h, const struct loan_history *history,
                                       int64_t day);
-/* Calculates those of `day_count` days from `first_day` that the loan does not have yet. */
-enum gz_err cached_loan_calculate_days(struct cached_loan *h, int64_t first_day, int day_count);
+/* Calculates from the loan's stored history what the loan lacks: its outline, and any of
+ * `day_count` days from `first_day`. Several threads may each calculate another loan. */
+enum gz_err cached_loan_calculate(struct cached_loan *h, struct bytes history_json,
+                                  int64_t first_day, int day_count);

@@ -7,15 +7,15 @@
 
 #include "app/litigation/lists/cached_loan.h"
 #include "app/litigation/lists/settlement_cache.h"
-#include "app/litigation/history/presumed_effect.h"
-#include "app/litigation/history/unknown_days.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/record/loan_text_encryption.h"
 #include "base/beijing.h"
+#include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "host/parallel_work.h"
 #include "store/db/db_bulk.h"
 #include "store/evidence/identity.h"
 #include "store/evidence/matter.h"
@@ -38,6 +38,9 @@ struct deadline_cache {
     /* The last positions read in the database's three change logs: for loan histories, for loans,
      * and for records that may change a loan's branch. */
     int64_t history_log_position, loan_change_position, branch_record_position;
+
+    /* Staff wait for the first complete refresh, so that one leaves tomorrow to the next. */
+    bool has_served;
 
     uint64_t changes; /* counts changes to the cached loans */
     /* The state after the last complete refresh: the cache's change counter at that time, and the
@@ -104,6 +107,12 @@ static size_t index_of_loan(const struct deadline_cache *b, int64_t id)
     return at;
 }
 
+static struct cached_loan *find_cached_loan(const struct deadline_cache *b, int64_t id)
+{
+    const size_t at = index_of_loan(b, id);
+    return at < b->n && b->loans[at]->id == id ? b->loans[at] : NULL;
+}
+
 static void remove_cached_loan(struct deadline_cache *b, int64_t id)
 {
     const size_t at = index_of_loan(b, id);
@@ -134,23 +143,27 @@ static enum gz_err put_loan_in_cache(struct deadline_cache *b, struct cached_loa
 
 /* --- loading changes from the database -------------------------------------------------------- */
 
-struct changed_history_loader {
+/* The stored histories of up to BATCH_HISTORIES loans, which are calculated on all cores. */
+struct history_batch {
     struct deadline_cache *b;
     int64_t                today;
+    int                    days;
     size_t                 n;
+    struct loaded_history {
+        int64_t             loan_id, change_number;
+        struct buf          json;
+        /* The cached loan if it is of this very history, or else `made`. NULL: the loan is gone. */
+        struct cached_loan *loan, *made;
+        enum gz_err         outcome;
+    } all[BATCH_HISTORIES];
 };
 
-static bool loan_has_todo_without_deadline(const struct loan_history *history)
+static void history_batch_fini(struct history_batch *x)
 {
-    POOL_EACH(suit, history->suits)
-        if (suit->is_end_unknown || suit->part_due_on.year != 0 || suit->enforce_from.year != 0 ||
-            suit->effect_due_on.year != 0 || suit->remainder.overdue_since.year != 0 ||
-            suit->course.unserved_on.year != 0 ||
-            unknown_days_needed(history, suit->reference) != 0 ||
-            presumed_effect_is_awaited(history, suit->reference))
-            return true;
-    return history->checks.n > 0 || history->unclear_on.year != 0 ||
-           history->unreviewed_on.year != 0;
+    for (size_t i = 0; i < x->n; i++) {
+        wiped_buf_fini(&x->all[i].json);
+        cached_loan_free(&x->all[i].made);
+    }
 }
 
 /* Reads a loan's database row. A damaged row leaves *m empty instead of failing, so that one loan
@@ -162,48 +175,58 @@ static enum gz_err read_loan_row_or_empty_if_corrupt(struct db *db, int64_t id, 
     return e == GZ_CORRUPT ? GZ_OK : e;
 }
 
-/* Gives a loan whose history is unreadable an empty history, which holds only the loan's random
+/* Gives a loan whose history is unreadable an empty outline, which holds only the loan's random
  * identifier. */
-static enum gz_err replace_unreadable_history_with_empty(struct db *db, struct cached_loan *h)
+static enum gz_err give_empty_outline(struct db *db, struct cached_loan *h)
 {
     struct matter m;
     TRY(read_loan_row_or_empty_if_corrupt(db, h->id, &m));
-    h->history = loan_history_new();
-    if (h->history == NULL) return GZ_MEMORY;
-    h->history->id = pool_copy_string(&h->history->pool, bytes_str(m.handle));
-    return loan_history_check_out_of_memory(h->history);
+    h->outline = loan_history_new();
+    if (h->outline == NULL) return GZ_MEMORY;
+    h->outline->id = pool_copy_string(&h->outline->pool, bytes_str(m.handle));
+    return loan_history_check_out_of_memory(h->outline);
 }
 
-static enum gz_err decrypt_history(const struct changed_history_loader *x,
-                                   const struct cached_loan_history    *kept)
+static enum gz_err add_history_to_batch(void *batch, const struct cached_loan_history *stored)
 {
-    DEFER(cached_loan_free) struct cached_loan *h = calloc(1, sizeof *h);
-    if (h == NULL) return GZ_MEMORY;
-    *h = (struct cached_loan){
-        .id = kept->loan_id, .has_failed = kept->has_refresh_failed, .is_stale = true};
-    const enum gz_err e = kept->encrypted_history.n == 0
-                              ? GZ_OK
-                              : loan_text_decrypt(x->b->bank, x->b->db, h->id, CACHED_HISTORY_ABOUT,
-                                                  kept->encrypted_history, &h->history_json);
-    if (e != GZ_OK && e != GZ_CORRUPT) return e;
-    if (e == GZ_OK) TRY(cached_loan_decode_history(h, &h->history));
-    for (int i = 0; i < DAYS_HELD; i++) TRY(cached_loan_calculate_day(h, h->history, x->today + i));
-    if (h->history == NULL) TRY(replace_unreadable_history_with_empty(x->b->db, h));
-    h->has_undated_task = loan_has_todo_without_deadline(h->history);
-    loan_event_list_fini(&h->history->events);
-    return put_loan_in_cache(x->b, &h);
+    struct history_batch  *x = batch;
+    struct loaded_history *one = &x->all[x->n++];
+    *one = (struct loaded_history){stored->loan_id, .change_number = stored->change_number};
+    enum gz_err e = stored->has_refresh_failed ? GZ_CORRUPT : GZ_ERASED;
+    if (stored->encrypted_history.n > 0)
+        e = loan_text_decrypt(x->b->bank, x->b->db, stored->loan_id, CACHED_HISTORY_ABOUT,
+                              stored->encrypted_history, &one->json);
+    if (e == GZ_CORRUPT) wiped_buf_fini(&one->json);
+    else if (e != GZ_OK) return e == GZ_ERASED ? GZ_OK : e;
+    one->loan = find_cached_loan(x->b, stored->loan_id);
+    if (one->loan != NULL && one->loan->change_number == stored->change_number) return GZ_OK;
+    one->loan = one->made = malloc(sizeof *one->made);
+    if (one->made == NULL) return GZ_MEMORY;
+    *one->made = (struct cached_loan){stored->loan_id, stored->change_number,
+                                      .has_failed = stored->has_refresh_failed, .is_stale = true};
+    return GZ_OK;
 }
 
-static enum gz_err load_changed_loan_history(void *ctx, const struct cached_loan_history *stored)
+static void calculate_loan_of_batch(void *batch, size_t thread_index, size_t i)
 {
-    struct changed_history_loader *x = ctx;
-    const enum gz_err e = stored->encrypted_history.n == 0 && !stored->has_refresh_failed
-                              ? GZ_ERASED
-                              : decrypt_history(x, stored);
-    if (e == GZ_ERASED) remove_cached_loan(x->b, stored->loan_id);
-    else TRY(e);
-    x->b->history_log_position = stored->change_number;
-    x->n++;
+    struct history_batch  *x = batch;
+    struct loaded_history *one = &x->all[i];
+    (void)thread_index;
+    if (one->loan != NULL)
+        one->outcome = cached_loan_calculate(one->loan, buf_bytes(&one->json), x->today, x->days);
+}
+
+static enum gz_err calculate_and_cache_batch(struct history_batch *x)
+{
+    const struct parallel_work work = {x->n, x, .parallel_step = calculate_loan_of_batch};
+    parallel_work_run(&work, x->n < BATCH_HISTORIES ? 1 : parallel_work_choose_thread_count(x->n));
+    for (struct loaded_history *one = x->all; one < x->all + x->n; one++) {
+        TRY(one->outcome);
+        if (one->loan == NULL) remove_cached_loan(x->b, one->loan_id);
+        if (one->made == NULL) continue;
+        if (one->made->outline == NULL) TRY(give_empty_outline(x->b->db, one->made));
+        TRY(put_loan_in_cache(x->b, &one->made));
+    }
     return GZ_OK;
 }
 
@@ -217,7 +240,7 @@ static enum gz_err foresee_history_keys(void *db, const struct cached_loan_histo
 static enum gz_err foresee_next_histories(void *ctx, size_t step)
 {
     (void)step;
-    const struct deadline_cache *b = ((struct changed_history_loader *)ctx)->b;
+    const struct deadline_cache *b = ((struct history_batch *)ctx)->b;
     return cached_history_list_changed(b->db, b->history_log_position, BATCH_HISTORIES,
                                        foresee_history_keys, b->db);
 }
@@ -225,9 +248,9 @@ static enum gz_err foresee_next_histories(void *ctx, size_t step)
 static enum gz_err load_next_histories(void *ctx, size_t step)
 {
     (void)step;
-    const struct deadline_cache *b = ((struct changed_history_loader *)ctx)->b;
+    const struct deadline_cache *b = ((struct history_batch *)ctx)->b;
     return cached_history_list_changed(b->db, b->history_log_position, BATCH_HISTORIES,
-                                       load_changed_loan_history, ctx);
+                                       add_history_to_batch, ctx);
 }
 
 /* Loads new and changed loan histories in batches. *has_more is set if until_ms passed before all
@@ -237,8 +260,11 @@ static enum gz_err load_changed_loan_histories(struct deadline_cache *b, int64_t
 {
     do {
         DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(b->bank->gate);
-        struct changed_history_loader          x = {b, today, 0};
+        DEFER(history_batch_fini)
+        struct history_batch x = {b, today, .days = b->has_served ? DAYS_HELD : 1};
         TRY(db_read_many(b->db, 1, foresee_next_histories, load_next_histories, &x));
+        TRY(calculate_and_cache_batch(&x));
+        if (x.n > 0) b->history_log_position = x.all[x.n - 1].change_number;
         *has_more = x.n == BATCH_HISTORIES;
     } while (*has_more && clock_monotonic_ms() < until_ms);
     return GZ_OK;
@@ -247,9 +273,9 @@ static enum gz_err load_changed_loan_histories(struct deadline_cache *b, int64_t
 static enum gz_err mark_cached_loan_stale(void *ctx, int64_t id)
 {
     struct deadline_cache *b = ctx;
-    const size_t           at = index_of_loan(b, id);
-    if (at == b->n || b->loans[at]->id != id) return GZ_OK;
-    b->loans[at]->is_stale = true;
+    struct cached_loan    *h = find_cached_loan(b, id);
+    if (h == NULL) return GZ_OK;
+    h->is_stale = true;
     b->changes++;
     return GZ_OK;
 }
@@ -297,7 +323,7 @@ static enum gz_err foresee_feeds(void *ctx, size_t step)
     (void)step;
     struct deadline_cache *b = ((struct feed_reading *)ctx)->b;
     struct branch_record   records[LOAN_BRANCH_BATCH];
-    (void)!foresee_next_histories(&(struct changed_history_loader){.b = b}, 0);
+    (void)!foresee_next_histories(&(struct history_batch){.b = b}, 0);
     (void)!mark_changed_loans_stale(b);
     (void)!list_contracts_and_corrections_after_id(b->db, b->branch_record_position, records,
                                                    &(size_t){0});
@@ -326,29 +352,62 @@ static enum gz_err load_changes_unless_shared(struct feed_reading *r, uint64_t a
 }
 
 struct outdated_loans {
-    struct deadline_cache *b;
-    int64_t                today;
-    int                    days;
-    size_t                 n;
-    struct cached_loan    *all[BATCH_HISTORIES];
+    struct history_batch histories;
+    size_t               n;
+    struct cached_loan  *all[BATCH_HISTORIES];
 };
+
+static void outdated_loans_fini(struct outdated_loans *x)
+{
+    history_batch_fini(&x->histories);
+}
+
+static bool lacks_days(const struct cached_loan *h, const struct history_batch *x)
+{
+    return !cached_loan_has_day(h, x->today) || !cached_loan_has_day(h, x->today + x->days - 1);
+}
 
 static enum gz_err foresee_outdated_loan(void *ctx, size_t i)
 {
     const struct outdated_loans *x = ctx;
-    if (!x->all[i]->is_stale) return GZ_OK;
-    loan_branch_foresee(x->b->db, x->all[i]->id);
-    return matter_get_id(x->b->db, x->all[i]->id, &(struct matter){0});
+    const struct cached_loan    *h = x->all[i];
+    struct db                   *db = x->histories.b->db;
+    if (lacks_days(h, &x->histories))
+        (void)!cached_history_visit(db, h->id, foresee_history_keys, db);
+    if (!h->is_stale) return GZ_OK;
+    loan_branch_foresee(db, h->id);
+    return matter_get_id(db, h->id, &(struct matter){0});
 }
 
-static enum gz_err refresh_outdated_loan(void *ctx, size_t i)
+static enum gz_err read_outdated_loan(void *ctx, size_t i)
 {
-    const struct outdated_loans *x = ctx;
-    struct cached_loan          *h = x->all[i];
-    const enum gz_err            e = h->is_stale ? refresh_loan_branch(x->b, h) : GZ_OK;
-    if (e == GZ_OK) return cached_loan_calculate_days(h, x->today, x->days);
-    if (e != GZ_ERASED) return e;
-    remove_cached_loan(x->b, h->id);
+    struct outdated_loans *x = ctx;
+    struct deadline_cache *b = x->histories.b;
+    struct cached_loan    *h = x->all[i];
+    enum gz_err            e = h->is_stale ? refresh_loan_branch(b, h) : GZ_OK;
+    if (e == GZ_OK && lacks_days(h, &x->histories))
+        e = cached_history_visit(b->db, h->id, add_history_to_batch, &x->histories);
+    if (e != GZ_ERASED && e != GZ_MISSING) return e;
+    remove_cached_loan(b, h->id);
+    return GZ_OK;
+}
+
+/* Refreshes the next outdated loans before the index *end, and moves that index back. A loan whose
+ * history has changed meanwhile is replaced, and then still lacks its branch. */
+static enum gz_err refresh_next_outdated_loans(struct deadline_cache *b, int64_t today, int days,
+                                               size_t *end)
+{
+    DEFER(outdated_loans_fini) struct outdated_loans x = {.histories = {b, today, .days = days}};
+    while (*end > 0 && x.n < COUNT_OF(x.all)) {
+        struct cached_loan *h = b->loans[--*end];
+        if (h->is_stale || lacks_days(h, &x.histories)) x.all[x.n++] = h;
+    }
+    if (x.n == 0) return GZ_OK;
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(b->bank->gate);
+    TRY(db_read_many(b->db, x.n, foresee_outdated_loan, read_outdated_loan, &x));
+    const uint64_t changes = b->changes;
+    TRY(calculate_and_cache_batch(&x.histories));
+    if (b->changes != changes) *end = b->n;
     return GZ_OK;
 }
 
@@ -364,26 +423,19 @@ static enum gz_err lock_and_refresh(struct deadline_cache *b, int64_t today, int
     struct feed_reading reading = {b, today, until_ms, false};
     TRY(load_changes_unless_shared(&reading, arrival));
     *has_more = reading.has_more;
+    if (!b->has_served) days = 1;
     if (b->last_refresh.changes == b->changes && b->last_refresh.first_day == today &&
         b->last_refresh.days >= days)
         return GZ_OK;
     b->last_refresh.days = 0;
-    for (size_t i = b->n; i > 0;) {
-        struct outdated_loans x = {b, today, .days = days};
-        while (i > 0 && x.n < COUNT_OF(x.all)) {
-            struct cached_loan *h = b->loans[--i];
-            if (h->is_stale || !cached_loan_has_day(h, today) ||
-                !cached_loan_has_day(h, today + days - 1))
-                x.all[x.n++] = h;
-        }
-        if (x.n == 0) break;
-        DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(b->bank->gate);
-        TRY(db_read_many(b->db, x.n, foresee_outdated_loan, refresh_outdated_loan, &x));
-        if (clock_monotonic_ms() < until_ms) continue;
+    for (size_t end = b->n; end > 0;) {
+        TRY(refresh_next_outdated_loans(b, today, days, &end));
+        if (end == 0 || clock_monotonic_ms() < until_ms) continue;
         *has_more = true;
         return GZ_OK;
     }
     b->last_refresh = (struct last_full_deadline_cache_refresh){b->changes, today, days};
+    b->has_served |= !*has_more;
     return GZ_OK;
 }
 
@@ -436,7 +488,7 @@ enum gz_err deadline_cache_each_loan(struct deadline_cache *b, const struct perm
         if (d->todo_rows.n + d->calendar_rows.n == 0 && !h->has_undated_task && !d->has_refund)
             continue;
         if (who == NULL || loan_branch_is_in_user_scope(who, &h->lent_by))
-            TRY(visit_cached_day(h, h->history, day, visit, ctx));
+            TRY(visit_cached_day(h, h->outline, day, visit, ctx));
     }
     return GZ_OK;
 }
@@ -456,10 +508,9 @@ enum gz_err deadline_cache_visit_loan(struct deadline_cache *b, struct date toda
     DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
     const int64_t                                 day = date_to_days(today);
     pthread_mutex_lock(held);
-    const size_t at = index_of_loan(b, loan_id);
-    if (at == b->n || b->loans[at]->id != loan_id || !cached_loan_has_day(b->loans[at], day))
-        return GZ_MISSING;
-    return visit_cached_day(b->loans[at], b->loans[at]->history, day, visit, ctx);
+    const struct cached_loan *h = find_cached_loan(b, loan_id);
+    if (h == NULL || !cached_loan_has_day(h, day)) return GZ_MISSING;
+    return visit_cached_day(h, h->outline, day, visit, ctx);
 }
 
 static enum gz_err copy_debt(void *debt, const struct loan_deadlines_view *loan)
@@ -490,7 +541,7 @@ enum gz_err deadline_cache_each_suit(struct deadline_cache *b, const struct perm
         if (kept->n == 0 || (who != NULL && !loan_branch_is_in_user_scope(who, &h->lent_by)))
             continue;
         for (size_t k = 0; k < kept->n / sizeof *all; k++) {
-            struct suit_report_figures_with_history m = {h->history, &h->history->suits.all[k],
+            struct suit_report_figures_with_history m = {h->outline, &h->outline->suits.all[k],
                                                          &h->lent_by, .figures = &all[k]};
             m.enforcement_row_json = json_string_value(
                 json_object_get(h->days[day % DAYS_HELD].enforcements, m.suit->reference));
@@ -510,12 +561,12 @@ enum gz_err deadline_cache_each_unsued(struct deadline_cache           *b,
     TRY(lock_and_refresh(b, date_to_days(today), 1, UNTIL_DONE_MS, &has_more));
     for (size_t i = 0; i < b->n; i++) {
         const struct cached_loan *h = b->loans[i];
-        bool                      has_cash = h->history->unsued_receipts.n > 0;
-        POOL_EACH(remark, h->history->remarks)
+        bool                      has_cash = h->outline->unsued_receipts.n > 0;
+        POOL_EACH(remark, h->outline->remarks)
             has_cash |= remark->kind == EVENT_PAID && remark->suit.n == 0;
         if (!has_cash || (who != NULL && !loan_branch_is_in_user_scope(who, &h->lent_by))) continue;
-        const struct suit_in_history *empty = loan_history_suit_by_reference(h->history, "");
-        TRY(visit(ctx, &(struct suit_report_figures_with_history){h->history, empty, &h->lent_by,
+        const struct suit_in_history *empty = loan_history_suit_by_reference(h->outline, "");
+        TRY(visit(ctx, &(struct suit_report_figures_with_history){h->outline, empty, &h->lent_by,
                                                                   .figures = &none}));
     }
     return GZ_OK;
@@ -526,10 +577,9 @@ enum gz_err deadline_cache_each_unsued(struct deadline_cache           *b,
 static enum gz_err find_loan_branch(const struct deadline_cache *b, int64_t id,
                                     struct loan_branch *out)
 {
-    const size_t at = index_of_loan(b, id);
-    if (at == b->n || b->loans[at]->id != id || b->loans[at]->is_stale)
-        return loan_branch_of(b->bank, b->db, id, out);
-    *out = b->loans[at]->lent_by;
+    const struct cached_loan *h = find_cached_loan(b, id);
+    if (h == NULL || h->is_stale) return loan_branch_of(b->bank, b->db, id, out);
+    *out = h->lent_by;
     return GZ_OK;
 }
 

@@ -34,7 +34,7 @@ enum gz_err deadline_cache_version(struct deadline_cache *b, struct date today, 
 /* One loan's deadlines, as passed to a visitor. The pointers are valid only during the callback. */
 struct loan_deadlines_view {
     int64_t                    loan_id;
-    const struct loan_history *history; /* The loan's history, whose list of events may be empty. */
+    const struct loan_history *history; /* only its outline (loan_history_outline) */
     /* For the to-do list: the urgent deadlines, and the court's own that no longer run. */
     struct deadline_rows       todo_rows;
     const struct loan_branch  *lent_by;
@@ -62,7 +62,7 @@ enum gz_err deadline_cache_visit_history(int64_t loan_id, const struct loan_hist
 
 /* One suit's figures for reports. The pointers are valid only during a visitor's callback. */
 struct suit_report_figures_with_history {
-    const struct loan_history    *history; /* The loan's history, without its events. */
+    const struct loan_history    *history; /* only its outline (loan_history_outline) */
     const struct suit_in_history *suit;
     const struct loan_branch     *lent_by;
     const struct suit_figures    *figures;

@@ -1,6 +1,5 @@
 #include "app/litigation/lists/deadline_metrics.h"
 
-#include "app/litigation/history/confirmed_balance.h"
 #include "base/beijing.h"
 #include "host/alarm.h"
 #include "host/metric_registry.h"
@@ -33,27 +32,10 @@ static enum gz_err update_nearest_deadlines_from_loan(void                      
     return GZ_OK;
 }
 
-struct missing_lpr_search {
-    int32_t yesterday;
-    bool    is_found;
-};
-
-static enum gz_err find_suit_that_lacks_lpr(void                                          *ctx,
+static enum gz_err find_suit_that_lacks_lpr(void                                          *is_found,
                                             const struct suit_report_figures_with_history *s)
 {
-    struct missing_lpr_search        *search = ctx;
-    const struct judgment_debt_terms *t = &s->suit->judged.terms;
-    const struct confirmed_balance   *balance = s->suit->judged.balance;
-    const int32_t                     day = search->yesterday;
-    const struct judgment_rate        on_principal = interest_stages_rate_on(t->on_principal, day),
-                               on_interest = interest_stages_rate_on(t->on_interest, day);
-    if (!s->figures->is_open) return GZ_OK;
-    search->is_found |= judgment_rate_is_estimate(&t->late.rate, day);
-    if (balance != NULL && balance->restart.interest != RESTART_AS_JUDGED)
-        search->is_found |= judgment_rate_is_estimate(&balance->restart.rate, day);
-    else
-        search->is_found |= judgment_rate_is_estimate(&on_principal, day) ||
-                            judgment_rate_is_estimate(&on_interest, day);
+    *(bool *)is_found |= s->figures->is_open && s->figures->lacks_lpr;
     return GZ_OK;
 }
 
@@ -68,9 +50,9 @@ enum gz_err deadline_metrics_update(struct deadline_cache *b, struct time now,
     const uint64_t before = *reported_codes;
     struct nearest_deadlines_by_kind n = {0};
     TRY(deadline_cache_each_loan(b, NULL, today, update_nearest_deadlines_from_loan, &n));
-    struct missing_lpr_search lpr = {.yesterday = (int32_t)date_to_days(today) - 1};
-    TRY(deadline_cache_each_suit(b, NULL, today, find_suit_that_lacks_lpr, &lpr));
-    alarm_set_if(ALARM_REFERENCE_DATA, "lpr", lpr.is_found);
+    bool lacks_lpr = false;
+    TRY(deadline_cache_each_suit(b, NULL, today, find_suit_that_lacks_lpr, &lacks_lpr));
+    alarm_set_if(ALARM_REFERENCE_DATA, "lpr", lacks_lpr);
     metric_set(METRIC_FILINGS_UNANSWERED, "", n.unanswered);
     *reported_codes = 0;
     for (enum deadline_code code = 0; code <= LAST_DAY_CODES; code++) {

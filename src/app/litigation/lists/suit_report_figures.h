@@ -72,6 +72,7 @@ struct suit_figures {
     int64_t                 cash_when_rated;
     bool                    is_unrated; /* it has a claim, but lacks another sum of the rate */
     bool                    is_stopped; /* the sum is stopped, so the debt counts as unknown */
+    bool                    lacks_lpr;  /* yesterday's interest ran at an estimated LPR */
     bool                    is_open;    /* the bank still pursues the suit or its debt */
     /* The outstanding debt and principal, in fen, while the bank pursues the suit; FIGURE_ABSENT if
      * unknown. If two open suits claim the same debt, only the one with the larger amount reports

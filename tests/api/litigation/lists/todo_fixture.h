@@ -131,8 +131,10 @@ static inline void visit_loans(listed_deadlines_visitor visit, void *ctx)
         struct deadline_rows   rows = rows_of_loan(n, is_listed), ahead = rows_of_loan(n, is_ahead);
         struct optional_amount owed = {0};
         if (n != w.stopped_loan) owed = (struct optional_amount){true, money_of_fen(100000)};
-        assert_ok(visit(ctx, &(struct loan_deadlines_view){n, w.lives[n], rows, &lent_by, ahead,
-                                                           .owed = owed}));
+        DEFER(loan_history_free) struct loan_history *outline = NULL;
+        assert_ok(loan_history_outline(w.lives[n], &outline));
+        assert_ok(visit(
+            ctx, &(struct loan_deadlines_view){n, outline, rows, &lent_by, ahead, .owed = owed}));
     }
 }
 
