@@ -26,7 +26,7 @@ from support import schemas, waiting
 from support.bank.audit_log import add_staff_account
 from support.bank.bank_pages import PASSWORD, BankPageClient
 from support.bank.case_commands import PASSWORDS
-from support.bank.sheet_import import SheetImport
+from support.bank.sheet_import import SheetImport, ask
 from support.consortium import Consortium, free_ports
 from support.loans.claim_examples import suit_facts
 
@@ -185,8 +185,14 @@ def page_openers(bank: AgedBank, suit: str, pool: ThreadPoolExecutor) -> dict[st
         browsers = {path: Browser(bank, user) for step in steps for path in step}
         return lambda: [list(pool.map(lambda path: browsers[path].get(path), step))
                         for step in steps]
-    case = f"suits/{quote(suit)}"
-    return {"the to-do page": opener(["today"]),
+    case, open_todos = f"suits/{quote(suit)}", opener(["today"])
+
+    def change_and_open_todos() -> None:
+        """Without a change, the bank would send the page that it has built before."""
+        memo = {"act": "add", "text": "电话催收", "due_on": str(date.today() + timedelta(300))}
+        ask(bank.pages["yu"], f"suits/{suit}/memos", memo)
+        open_todos()
+    return {"the to-do page after a change": change_and_open_todos,
             "the list": opener(["suits", "today/steps", "hearings", "settlements"]),
             "its search": opener(["memos"]),
             "a case": opener([case], [f"{case}/timeline", f"{case}/days?next=todo",
@@ -242,7 +248,7 @@ def measure_pages(bank: AgedBank, suit: str, pages: int) -> None:
         with staff_polling(bank, pages):
             for name, open_page in openers.items():
                 waits = waits_ms(open_page)
-                row(f"{name}, {pages} polling, ms: median, worst",
+                row(f"{name}, {pages} polling: median, worst",
                     f"{statistics.median(waits):.0f}, {max(waits):.0f}", 0, PAGE_BAR)
 
 
