@@ -64,6 +64,7 @@ extern const char schema_customer_phone[], schema_kept_files[], schema_ledger_cu
 /* The bank's migration step for letters to debtors (schema_debtor_letters.c). */
 extern const char schema_notice_letters[];
 extern const char schema_procedures[], schema_loan_memos[], schema_memo_reminders[];
+extern const char schema_branches_of_cases[];
 extern const char schema_suit_handovers[];
 /* The bank's migration step for to-do items (schema_todo_assignments.c). */
 extern const char schema_todo_assignments[];

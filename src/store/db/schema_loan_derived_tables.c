@@ -20,6 +20,20 @@ const char schema_loan_branches[] = "CREATE TABLE loan_branch ("
                                     "CREATE INDEX record_branch_matter ON record (matter_id, id)"
                                     " WHERE kind IN ('loan.contract', 'evidence.correction');";
 
+/* An imported case has a ledger record in place of a contract. The new position starts at 0, so
+ * that the cases of an existing database get their rows in loan_branch too. The last index lets the
+ * lists find deleted memos. */
+const char schema_branches_of_cases[] =
+    "-- outdates record_branch\n"
+    "-- outdates record_branch_matter\n"
+    "-- outdates branch_feed.after_record\n"
+    "ALTER TABLE branch_feed ADD COLUMN after_owner INTEGER NOT NULL DEFAULT 0;"
+    "CREATE INDEX record_owner ON record (id, matter_id)"
+    " WHERE kind IN ('loan.contract', 'case.ledger', 'evidence.correction');"
+    "CREATE INDEX record_owner_matter ON record (matter_id, id)"
+    " WHERE kind IN ('loan.contract', 'case.ledger', 'evidence.correction');"
+    "CREATE INDEX loan_memo_deleted ON loan_memo (matter_id) WHERE sealed IS NULL;";
+
 /* Builds a trigger that marks a loan as changed (loan_change_feed.h), so that the staff's lists get
  * refreshed. Values in the triggers' conditions:
  * - suit state 5: the suit's first draft is in progress;

@@ -6,7 +6,7 @@
 
 /* Selects the records that can determine a loan's branch. The text must match the condition of the
  * partial indexes on `record` exactly, or SQLite will not use them. */
-#define OF_BRANCH "kind IN ('loan.contract', 'evidence.correction')"
+#define OF_BRANCH "kind IN ('loan.contract', 'case.ledger', 'evidence.correction')"
 
 /* A correction of a party or a repayment cannot move a loan. One of a correction may. */
 #define CORRECTS_OTHER_KIND                                                                        \
@@ -29,7 +29,7 @@ enum gz_err loan_branch_get(struct db *db, int64_t matter_id, struct loan_branch
 {
     static const char sql[] =
         "SELECT lender, sub_branch, record_id, row_sum FROM loan_branch b WHERE matter_id = ?1"
-        " AND NOT EXISTS (SELECT 1 FROM record r INDEXED BY record_branch_matter WHERE " OF_BRANCH
+        " AND NOT EXISTS (SELECT 1 FROM record r INDEXED BY record_owner_matter WHERE " OF_BRANCH
         " AND matter_id IN " MATTERS_OF("?1") " AND id > b.record_id"
                                               " AND NOT " CORRECTS_OTHER_KIND ")";
     struct loan_branch b;
@@ -74,7 +74,7 @@ enum gz_err list_contracts_and_corrections_after_id(struct db *db, int64_t after
                                                     size_t              *n)
 {
     static const char sql[] =
-        "SELECT id, " LOAN_OF("r.matter_id") " FROM record r INDEXED BY record_branch"
+        "SELECT id, " LOAN_OF("r.matter_id") " FROM record r INDEXED BY record_owner"
                                              " WHERE " OF_BRANCH " AND id > ? ORDER BY id LIMIT ?";
     enum gz_err e;
     DB_QUERY(q, db, sql, after_record_id, LOAN_BRANCH_BATCH);
@@ -85,15 +85,15 @@ enum gz_err list_contracts_and_corrections_after_id(struct db *db, int64_t after
 
 enum gz_err newest_contract_or_correction_id(struct db *db, int64_t *id)
 {
-    return DB_VALUE(id, db, "SELECT max(id) FROM record INDEXED BY record_branch WHERE " OF_BRANCH);
+    return DB_VALUE(id, db, "SELECT max(id) FROM record INDEXED BY record_owner WHERE " OF_BRANCH);
 }
 
 enum gz_err loan_branch_cache_get_last_record_id(struct db *db, int64_t *last_record_id)
 {
-    return DB_VALUE(last_record_id, db, "SELECT after_record FROM branch_feed");
+    return DB_VALUE(last_record_id, db, "SELECT after_owner FROM branch_feed");
 }
 
 enum gz_err loan_branch_cache_set_last_record_id(struct db *db, int64_t last_record_id)
 {
-    return DB_RUN(db, "UPDATE branch_feed SET after_record = ?", last_record_id);
+    return DB_RUN(db, "UPDATE branch_feed SET after_owner = ?", last_record_id);
 }

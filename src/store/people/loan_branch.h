@@ -1,6 +1,6 @@
-/* Caches each loan's lender and sub-branch, as stated in its contract and any corrections, so that
- * access checks need not decrypt anything. A background job fills the table. A row is deleted when
- * the loan's keys are destroyed. */
+/* Caches each loan's lender and sub-branch, as stated in its contract or ledger and any
+ * corrections, so that access checks need not decrypt anything. A background job fills the table. A
+ * row is deleted when the loan's keys are destroyed. */
 #pragma once
 #include "store/db/db.h"
 
@@ -10,7 +10,8 @@ enum { LOAN_BRANCH_MAX = 96, LOAN_BRANCH_BATCH = 16 };
 struct loan_branch {
     char lender[LOAN_BRANCH_MAX + 1], sub_branch[LOAN_BRANCH_MAX + 1];
 };
-/* A record that can determine a loan's branch: a contract or a correction. */
+/* A record that can determine a loan's branch: a contract, an imported case's ledger record
+ * (which counts as its contract here), or a correction. */
 struct branch_record {
     int64_t id, matter_id; /* The record's ID and its loan's ID. */
 };

@@ -6,7 +6,6 @@
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
-#include "store/people/loan_branch.h"
 
 static const struct form_choice borrower_choices[] = {
     {"是本案的借款人（台账的名称或号码有误）", "own"}, {"是另一笔贷款的借款人", "other"}, {0}};
@@ -56,14 +55,6 @@ static enum gz_err encode_answers(const struct loan_history *h, const struct for
     return GZ_OK;
 }
 
-/* The sub-branch follows the contract that counts, and only a new contract would renew it. */
-static enum gz_err forget_branch(void *request, const char *id)
-{
-    const struct deadline_action_request *x = request;
-    (void)id;
-    return loan_branch_remove(x->context.db, x->deadlines->facts.matter_id);
-}
-
 static json_t *copy_of_ledger(const struct loan_facts *f)
 {
     static const char *const     copied[] = {"borrower.name", "lender", "sub_branch", "parties"};
@@ -91,7 +82,6 @@ enum gz_err ledger_assignment_record(struct deadline_action_request *x)
     free(text);
     TRY(e);
     TRY(json_put(fields, "reason", json_incref(json_object_get(form.values, "reason"))));
-    const struct manual_loan_record record = {f->matter_id, LEDGER_KIND, fields,
-                                              .on_record = forget_branch, .ctx = x};
+    const struct manual_loan_record record = {f->matter_id, LEDGER_KIND, .fields = fields};
     return enter_loan_record_by_hand(&x->context, &record, x->record, x->why);
 }
