@@ -132,7 +132,7 @@ class AgedBank:
             for at in range(0, len(rows), ROWS_OF_FILE):
                 lines = [list(rows[0]), *(list(one.values()) for one in rows[at:at + ROWS_OF_FILE])]
                 self.sign_in()
-                upload = SheetImport(self.pages["yu"], {name: as_csv(lines)})
+                upload = SheetImport(self.pages["yu"], {name: as_csv(lines)}, unfolds=False)
                 preview = upload.preview()
                 assert not preview["reading"]["faults"], preview["reading"]["faults"][:3]
                 assert month == 1 or not preview["counts"]["new"], preview["counts"]

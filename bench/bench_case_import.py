@@ -162,9 +162,9 @@ def measure_second_file(desk: Any, balances: list[dict[str, str]]) -> None:
              for n, one in enumerate(balances)]
     workbook = as_workbook({"贷款": later})
     begin = time.monotonic()
-    items = SheetImport(desk.pages["yu"], {"贷款.xlsx": workbook}).preview()["items"]
+    items = SheetImport(desk.pages["yu"], {"贷款.xlsx": workbook}, unfolds=False).preview()["items"]
     row("a second file previewed, ms", (time.monotonic() - begin) * 1000, 0, "at most 30000")
-    assert sum(not item.get("is_routine") for item in items) == len(later[::10])
+    assert len(items) == len(later[::10])
 
 
 def import_loans(sheets: Sheets) -> tuple[float, float]:

@@ -12,10 +12,13 @@ static int64_t run_next_import(struct job *job)
     DEFER(buf_fini) struct buf                                   why = {0};
     const struct case_import_job_options                        *o = job->options;
     int64_t                                                      id;
+    routine_shelf_drop_old(import_desk_shelf(o->desk));
     if (case_import_row_find_running(job->db, &id) != GZ_OK)
         return import_storage_drop_old_rest(job->db, clock_now()) == GZ_OK ? POLL_MS : AGAIN_MS;
     if (litigation_context_acquire(o->pool, &l, &why) != GZ_OK) return AGAIN_MS;
-    return import_writer_run(l, id, &job->is_ending) == GZ_OK ? 0 : AGAIN_MS;
+    return import_writer_run(l, import_desk_shelf(o->desk), id, &job->is_ending) == GZ_OK
+               ? 0
+               : AGAIN_MS;
 }
 
 const struct background_job_definition case_import_job = {

@@ -6,6 +6,7 @@
 
 struct case_import_job_options {
     struct litigation_pool *pool;
+    struct import_desk     *desk;
 };
 struct import_draft_job_options {
     struct litigation_pool *pool;

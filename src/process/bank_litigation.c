@@ -88,8 +88,8 @@ static enum gz_err start_litigation_jobs(const struct config             *config
     with_pool.pool = x->site.pool;
     TRY(JOB_OPEN(screening_job, l->bank, &x->job, .litigation = with_pool,
                  .suit_list = x->page.board, .days = x->page.days));
-    TRY(JOB_OPEN(case_import_job, l->bank, &x->case_imports, .pool = x->site.pool));
     TRY(import_desk_new(&x->imports.desk));
+    TRY(JOB_OPEN(case_import_job, l->bank, &x->case_imports, x->site.pool, x->imports.desk));
     if (!has_pages) return GZ_OK;
     TRY(JOB_OPEN(import_draft_job, l->bank, &x->import_drafts, x->site.pool, x->imports.desk));
     TRY(job_open(&loan_index_job, l->bank, NULL, &x->index));
@@ -186,8 +186,8 @@ struct bytes bank_litigation_house(void *l, struct bytes unit)
 void bank_litigation_close(struct bank_litigation *l)
 {
     job_close(&l->import_drafts);
-    import_desk_free(&l->imports.desk);
     job_close(&l->case_imports);
+    import_desk_free(&l->imports.desk);
     job_close(&l->reminders);
     reminder_channels_fini(&l->channels);
     job_close(&l->index);

@@ -216,10 +216,15 @@ def import_cases(life, *rows):
     return suits
 
 
+def undated(staff):
+    """Returns the days that the list of suits says are lacking, by suit."""
+    return {quote(one["reference"]): one["lacks"] for one in staff.ask("suits")["suits"]
+            if "lacks" in one}
+
+
 def lacking(life, suit):
     life.chain.wait_for_jobs()
-    return next((one["lacks"] for one in life.officer.ask(ROUTE)["undated"]
-                 if quote(one["reference"]) == suit), [])
+    return undated(life.officer).get(suit, [])
 
 
 def supply(life, suit, event, **days):
@@ -259,7 +264,7 @@ def check_unknown_days(life, far):
         case(302, 查封到期日="2028.1.1；无", **NO_FILING, 裁判日=""),
         case(198, 履行期限届满日="", 生效日="2024.5.28", 结案方式="调解", 此后的加倍利息="照计"))
     lacks = [lacking(life, suit) for suit in suits]
-    check("unknown days form one list", not far.ask(ROUTE)["undated"] and lacks == [
+    check("unknown days form one list", not undated(far) and lacks == [
         ["生效日"], ["生效日"], ["裁判日", "生效日"], ["裁判日", "查封到期日"],
         ["履行期限届满日"]], lacks)
     rows = [task for task in life.officer.todo_items() if task["code"] == "lacks_days"]

@@ -1,13 +1,13 @@
 #!/usr/bin/python3
-"""A second month's file has a row of each verdict, and is reconciled in a browser. All people are
-invented."""
+"""A second month's file has a row of each verdict, and is reconciled in a browser. A long ledger
+shows its progress, and its routine rows on demand. All people are invented."""
 import tempfile
 from datetime import date, timedelta
 from pathlib import Path
 from types import SimpleNamespace
 
 from support.bank.case_commands import PASSWORDS
-from support.bank.monthly_bank import LOANS, MonthlyBank, loan_row
+from support.bank.monthly_bank import CASES, LOANS, MonthlyBank, case_row, loan_row
 from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium
 
@@ -39,13 +39,20 @@ def second_file():
             loan("CURED", LATER, "140000", "0", 逾期天数="0", **RUNNING)]
 
 
+def long_ledger(day, interest):
+    return [case_row(n, 余额基准日=str(day), 本金="100000", 利息=interest) for n in range(1, 1001)]
+
+
 def main():
     with tempfile.TemporaryDirectory() as folder, Consortium() as chain:
         bank = MonthlyBank(chain)
+        bank.upload(CASES, long_ledger(FIRST, "3000")[:1]).preview()  # confirms its columns
         bank.carry_out(LOANS, first_file())
         for name, total in (("LAGS", "10000"), ("SMALL", "500")):
             bank.repay(name, f"JJ-{name}", LATER.replace(day=10), total)
         (Path(folder) / "月报.xlsx").write_bytes(as_workbook({LOANS: second_file()}))
+        for name, day, interest in ("台账.xlsx", FIRST, "3000"), ("下月台账.xlsx", LATER, "3300"):
+            (Path(folder) / name).write_bytes(as_workbook({CASES: long_ledger(day, interest)}))
         world = SimpleNamespace(environment={
             "BANK": f"http://127.0.0.1:{bank.port}", "FOLDER": folder,
             "OFFICER_PASSWORD": PASSWORDS["yu"], "REVIEWER_PASSWORD": PASSWORDS["feng"]})

@@ -6,12 +6,10 @@
 #include "api/file_preview_and_download.h"
 #include "api/page_form_upload.h"
 #include "api/socket_command_helpers.h"
-#include "app/litigation/history/unknown_days.h"
 #include "app/litigation/import/case_import.h"
 #include "app/litigation/import/import_bundle.h"
-#include "app/litigation/import/import_kind.h"
+#include "app/litigation/import/routine_list.h"
 #include "app/litigation/import/sheet_export.h"
-#include "base/beijing.h"
 #include "base/content_type.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -28,15 +26,12 @@ struct import_act {
     enum gz_err (*run)(const struct case_import_request *r, json_t **answer);
     bool changes_draft;
 };
-static const struct import_act page_acts[] = {{"upload", case_import_upload, true},
-                                              {"choose", case_import_choose, true},
-                                              {"try", case_import_try, true},
-                                              {"review", case_import_review, true},
-                                              {"discard", case_import_discard, true},
-                                              {"submit", case_import_submit, false},
-                                              {"approve", case_import_approve, false},
-                                              {"return", case_import_return, false},
-                                              {0}};
+static const struct import_act page_acts[] = {
+    {"upload", case_import_upload, true},   {"choose", case_import_choose, true},
+    {"try", case_import_try, true},         {"review", case_import_review, true},
+    {"discard", case_import_discard, true}, {"routine", case_import_show_routine, false},
+    {"submit", case_import_submit, false},  {"approve", case_import_approve, false},
+    {"return", case_import_return, false},  {0}};
 static const struct import_act command_acts[] = {{"preview", .run = case_import_preview_file},
                                                  {"submit", .run = case_import_submit_file},
                                                  {"show", .run = case_import_show_waiting},
@@ -58,9 +53,19 @@ static int64_t number_or_zero(struct bytes text)
     return text_to_u64(text, INT64_MAX, &number) == GZ_OK ? (int64_t)number : 0;
 }
 
+static const char *text_or_empty(const json_t *body, const char *name)
+{
+    const struct bytes text = command_request_string_field(body, name);
+    return text.n == 0 ? "" : (const char *)text.p;
+}
+
 static enum gz_err run_import_act(const struct import_act *act, struct case_import_request r,
                                   const json_t *body, json_t **answer)
 {
+    const struct routine_query query = {
+        text_or_empty(body, "text"), text_or_empty(body, "remark"),
+        (size_t)number_or_zero(command_request_string_field(body, "skip"))};
+    r.query = &query;
     r.id = number_or_zero(command_request_string_field(body, "id"));
     r.draft = number_or_zero(command_request_string_field(body, "draft"));
     r.reason = command_request_string_field(body, "reason");
@@ -89,8 +94,7 @@ static enum gz_err bundle_uploaded_files(struct page_call *call, struct import_b
         for (size_t n = 1; page_call_get_uploaded_file(call, fields[role], n, &file.content); n++) {
             char part[MULTIPART_NAME_MAX + 1];
             (void)snprintf(part, sizeof part, "%s/%zu", fields[role], n);
-            const struct bytes name = command_request_string_field(names, part);
-            file.name = name.n == 0 ? "" : (const char *)name.p;
+            file.name = text_or_empty(names, part);
             TRY(import_bundle_add(out, file, &call->why));
         }
     }
@@ -121,31 +125,12 @@ static enum gz_err get_draft(void *ctx, struct page_call *call, json_t **answer)
     return case_import_show_draft(&r, answer);
 }
 
-static enum gz_err add_undated_suit(void *list, const struct suit_report_figures_with_history *s)
-{
-    unsigned days = s->figures->needed_days;
-    if (days == 0) return GZ_OK;
-    json_t *lacks = json_array();
-    for (; days != 0; days &= days - 1)
-        json_array_append_new(lacks, json_string(unknown_days_label(days)));
-    return json_append(list, JSON_OBJECT_OF(PUT("reference", s->suit->reference),
-                                            PUT("borrower", s->history->borrower),
-                                            PUT("case_number", s->suit->case_number),
-                                            PUT("sub_branch", s->lent_by->sub_branch),
-                                            PUT("lacks", lacks)));
-}
-
 static enum gz_err get_imports(void *ctx, struct page_call *call, json_t **answer)
 {
-    const struct import_site                                    *site = ctx;
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
-    DEFER(json_unref) json_t                                    *undated = json_array();
     struct case_import_request                                   r;
-    TRY(begin_page_request(site, call, &l, &r));
-    TRY(deadline_cache_each_suit(site->pages->days, &call->permit, date_in_beijing(call->now),
-                                 add_undated_suit, undated));
-    TRY(case_import_list(&r, answer));
-    return json_put(*answer, "undated", json_incref(undated));
+    TRY(begin_page_request(ctx, call, &l, &r));
+    return case_import_list(&r, answer);
 }
 
 static struct bytes query_or_empty(const struct page_call *call, const char *name)

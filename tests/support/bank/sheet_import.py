@@ -11,14 +11,26 @@ def ask(staff, path, body=None, files=None):
     return answer
 
 
-def finished_draft(staff):
-    return until(lambda: ask(staff, f"{ROUTE}/draft"), lambda draft: draft["state"] != "working")
+def routine_rows(staff, draft, **query):
+    return ask(staff, ROUTE, {"act": "routine", "id": str(draft.get("reviewed", "")),
+                              "draft": draft["draft"], **query})
 
 
-def review(reviewer, number):
+def finished_draft(staff, *, unfolds=True):
+    """Fetches a preview's routine items too, and puts them in their places among the others."""
+    draft = until(lambda: ask(staff, f"{ROUTE}/draft"), lambda draft: draft["state"] != "working")
+    fetched = 0
+    while unfolds and "preview" in draft and fetched < draft["preview"]["routine"]["n"]:
+        for row in routine_rows(staff, draft, skip=str(fetched))["rows"]:
+            draft["preview"]["items"].insert(row["index"], row["item"])
+            fetched += 1
+    return draft
+
+
+def review(reviewer, number, *, unfolds=True):
     """Returns the reviewer's draft of a waiting import."""
     ask(reviewer, ROUTE, {"act": "review", "id": str(number)})
-    draft = finished_draft(reviewer)
+    draft = finished_draft(reviewer, unfolds=unfolds)
     assert draft["state"] == "ready", draft
     return draft
 
@@ -34,10 +46,11 @@ def finished_import(staff, number):
 
 class SheetImport:
     """`staff` is a signed-in PageClient. `sheets` and `scans` map file names to contents.
-    It answers as the page does. Set `zeros` for another meaning of a zero than "repaid"."""
+    It answers as the page does. Set `zeros` for another meaning of a zero than "repaid".
+    Without `unfolds`, a preview's items lack the routine ones."""
 
-    def __init__(self, staff, sheets, scans=None):
-        self.staff, self.scan_choices, self.zeros = staff, [], None
+    def __init__(self, staff, sheets, scans=None, *, unfolds=True):
+        self.staff, self.scan_choices, self.zeros, self.unfolds = staff, [], None, unfolds
         files = {f"{field}/{n}": file for field, some in (("sheet", sheets), ("scan", scans or {}))
                  for n, file in enumerate(some.items(), 1)}
         ask(staff, ROUTE, {"act": "upload", "names": {part: files[part][0] for part in files}},
@@ -85,7 +98,7 @@ class SheetImport:
                                 "choices": {"sheets": sheets, "words": words,
                                             "scans": self.scan_choices}
                                 | ({"zeros": self.zeros} if self.zeros else {})})
-        self.draft = finished_draft(self.staff)
+        self.draft = finished_draft(self.staff, unfolds=self.unfolds)
 
     def set_kind(self, name, kind):
         next(one for one in self.survey["sheets"] if one["name"] == name).update(kind=kind,
@@ -154,7 +167,7 @@ class SheetImport:
     def carry_out(self, reviewer):
         """Returns the import's row in the list, once it has ended."""
         number = self.submit()
-        approve(reviewer, review(reviewer, number))
+        approve(reviewer, review(reviewer, number, unfolds=False))
         return finished_import(self.staff, number)
 
 

@@ -10,6 +10,7 @@ import ImportHistory from './case-import/ImportHistory.vue'
 import ImportPreview from './case-import/ImportPreview.vue'
 import SheetColumns from './case-import/SheetColumns.vue'
 import UnknownWords from './case-import/UnknownWords.vue'
+import WorkProgress from './case-import/WorkProgress.vue'
 import { isDebtPart } from './case-import/debt-parts'
 import './case-import/import.css'
 import { IMPORTS, type Import, type Sheet, type Survey } from './case-import/types'
@@ -127,7 +128,7 @@ const submitOrDecide = async (action: PageAction, values: Values) => {
       :preview="draft.preview"
       :name="isFixed ? `第 ${draft.reviewed} 批` : '预览'"
       :draft="draft.draft ?? ''"
-      :is-fixed="isFixed"
+      :reviewed="draft.reviewed"
       @assign="work.assignScans"
       @explain="work.explainZeros"
     >
@@ -169,8 +170,11 @@ const submitOrDecide = async (action: PageAction, values: Values) => {
       <p v-else-if="draft.state === 'working'">
         {{ draft.says }}
         <template v-if="draft.total">
-          <progress :value="draft.done" :max="draft.total" aria-label="预览进度" />
-          {{ draft.done }} / {{ draft.total }}，可以离开本页
+          <WorkProgress
+            :done="draft.done ?? 0"
+            :total="draft.total"
+            label="预览进度"
+          />，可以离开本页
         </template>
       </p>
       <p v-else :class="{ soon: lacking }">{{ lacking || '预览不保存任何记录。' }}</p>
@@ -233,9 +237,5 @@ const submitOrDecide = async (action: PageAction, values: Values) => {
 }
 .next p {
   flex: 1 1 200px;
-}
-progress {
-  margin: 0 8px;
-  accent-color: var(--brand);
 }
 </style>

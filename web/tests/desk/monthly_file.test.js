@@ -15,8 +15,17 @@ const openImport = async (user, password) => {
   return page
 }
 const officer = await openImport('yu', process.env.OFFICER_PASSWORD)
+const reviewer = await openImport('feng', process.env.REVIEWER_PASSWORD)
 const preview = officer.getByRole('region', { name: '导入预览' })
 const submit = officer.getByRole('button', { name: '提交复核' })
+const openNewest = async () => {
+  await reviewer.reload()
+  await tap(reviewer.getByRole('region', { name: '导入记录' }).getByRole('row').nth(1), '查看')
+}
+const approve = async () => {
+  await tap(reviewer, '批准导入')
+  await reviewer.locator('main button[type=submit]').click()
+}
 
 test('the rows that need a look come first, and the others are one line', async () => {
   await officer.locator('input[type=file]').setInputFiles(`${FOLDER}/月报.xlsx`)
@@ -51,10 +60,79 @@ test('the zeros need one answer, and a row can differ', async () => {
 })
 
 test('the reviewer sees the answers', async () => {
-  const reviewer = await openImport('feng', process.env.REVIEWER_PASSWORD)
-  await tap(reviewer.getByRole('region', { name: '导入记录' }).getByRole('row').nth(1), '查看')
+  await openNewest()
   assert.equal(await reviewer.getByLabel('GONE 余额为零的原因').inputValue(), 'written_off')
-  await tap(reviewer, '批准导入')
-  await reviewer.locator('main button[type=submit]').click()
+  await approve()
   await sees(reviewer, '已导入 11 项（其中变更 10 项）')
+})
+
+/** Asks the server until its work is under way, and gives the page that answer until the release,
+ * so that the test can look at a moment that would soon pass. */
+const holdMidway = async (page, url, hasBegun) => {
+  let held
+  await page.route(url, async (route) => {
+    if (route.request().method() !== 'GET') return route.fallback()
+    while (!held) {
+      const response = await route.fetch()
+      const json = await response.json()
+      if (response.ok() && hasBegun(json)) held = json
+    }
+    return route.fulfill({ json: held })
+  })
+  return () => page.unrouteAll({ behavior: 'wait' })
+}
+const checkProgress = async (page, label) => {
+  const bar = page.getByRole('progressbar', { name: label })
+  const done = Number(await bar.evaluate((one) => one.value))
+  assert.ok(done > 0 && done < 1000, `${done} rows are done`)
+  await sees(page, `已处理 ${done} / 1,000 项`)
+}
+const chooseFile = async (name) => {
+  await officer.reload()
+  await officer.locator('input[type=file]').setInputFiles(`${FOLDER}/${name}`)
+  await sees(officer, '预览不保存任何记录')
+}
+
+test('a long preview and its approval show how far they have come', async () => {
+  await chooseFile('台账.xlsx')
+  let release = await holdMidway(
+    officer,
+    '**/api/case-imports/draft',
+    ({ state, done }) => state !== 'working' || done > 0,
+  )
+  await tap(officer, '预览导入结果')
+  await checkProgress(officer, '预览进度')
+  await checkPage(officer, 'preview-progress')
+  await release()
+  await submit.click()
+  await sees(officer, '第 3 批已提交')
+
+  await openNewest()
+  await sees(reviewer, '可导入案件 1000 件')
+  release = await holdMidway(reviewer, '**/api/case-imports', ({ imports }) => imports[0].imported)
+  await approve()
+  await checkProgress(reviewer, '导入进度')
+  await release()
+  await sees(reviewer, '已导入 1000 项')
+})
+
+test('routine rows come when a person unfolds them, turns a page or looks for one', async () => {
+  const rows = preview.locator('tbody tr')
+  await chooseFile('下月台账.xlsx')
+  await tap(officer, '预览导入结果')
+  await sees(preview, '1000 件的新余额未见异常')
+  assert.equal(await rows.count(), 0)
+  await tap(preview, '展开')
+  await sees(preview, '1000 件，第 1 / 20 页')
+  await tap(preview, '下一页')
+  await rows.first().getByText('AJ-51').waitFor()
+  assert.equal(await rows.count(), 50)
+  await preview.getByLabel('查找').fill('AJ-777')
+  await sees(preview, '1 件，第 1 / 1 页')
+  assert.match(await rows.innerText(), /AJ-777.*103,000\.00.*103,300\.00/s)
+  await checkPage(officer, 'routine-search')
+  await preview.getByLabel('查找').fill('')
+  await tap(preview, '收起')
+  await tap(preview, '查看这 1000 件')
+  await rows.nth(49).waitFor()
 })

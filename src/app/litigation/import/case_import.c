@@ -195,6 +195,13 @@ enum gz_err case_import_discard(const struct case_import_request *r, json_t **an
     return case_import_show_draft(r, answer);
 }
 
+enum gz_err case_import_show_routine(const struct case_import_request *r, json_t **answer)
+{
+    DEFER(import_desk_release) struct import_draft *d = NULL;
+    TRY(hold_seen_preview(r, &d));
+    return routine_list_search(d->preview.routine, *r->query, answer);
+}
+
 enum gz_err case_import_add_rest(const struct case_import_request *r, struct buf *xlsx)
 {
     DEFER(import_desk_release) struct import_draft *d = NULL;
@@ -338,6 +345,7 @@ static enum gz_err preview_file(const struct case_import_request *r, struct impo
     if (import_bundle_count(r->bundle, BUNDLED_SHEET) == 0)
         return refuse(r->why, GZ_MALFORMED, "台账未上传或为空：请重新选择文件");
     TRY(make_own_draft(r, &order, d));
+    TRY(import_preview_unfold(&(*d)->preview));
     const struct import_preview *p = &(*d)->preview;
     const bool                   asks_to_skip = p->can_go_ahead && is_file_refused(r, p);
     TRY(json_assign_or_fail_if_null(answer, encode_draft(*d)));
@@ -370,6 +378,7 @@ enum gz_err case_import_show_waiting(const struct case_import_request *r, json_t
     struct draft_order                              order;
     TRY(order_review(r, &order));
     TRY(make_own_draft(r, &order, &d));
+    TRY(import_preview_unfold(&d->preview));
     return json_assign_or_fail_if_null(answer, encode_draft(d));
 }
 

@@ -9,6 +9,7 @@
 
 struct import_bundle;
 struct import_desk;
+struct routine_query;
 struct case_import_request {
     const struct litigation_context *l;
     const struct account            *who;
@@ -20,6 +21,7 @@ struct case_import_request {
     int64_t                          draft;  /* the number of the draft that `who` has seen, or 0 */
     struct bytes                     reason; /* for returning it */
     bool                             skips_wrong_rows; /* in a command's file */
+    const struct routine_query      *query;
     struct buf                      *why;
 };
 
@@ -30,6 +32,8 @@ enum gz_err case_import_try(const struct case_import_request *r, json_t **answer
 enum gz_err case_import_review(const struct case_import_request *r, json_t **answer);
 enum gz_err case_import_discard(const struct case_import_request *r, json_t **answer);
 enum gz_err case_import_show_draft(const struct case_import_request *r, json_t **answer);
+/* Answers with the routine rows of the draft's preview that r->query asks for. */
+enum gz_err case_import_show_routine(const struct case_import_request *r, json_t **answer);
 
 /* A command has no draft on the desk, so these make one with the same checks, and wait for it. The
  * first two answer with it, with "is_refused", and with "asks": the questions that are open. The

@@ -45,6 +45,7 @@ struct checked_case {
     struct stored_case     stored;
     struct case_revision   revision;
     struct imported_memos  memos;
+    struct import_records  previewed;
     struct loan_branch     lent_by;
     const struct account  *officer;     /* the new one, or NULL */
     const char            *recorded_no; /* the contract number under which its records go */

@@ -30,6 +30,7 @@ static void close_cases(void *state)
 static void release_case(void *plan)
 {
     struct checked_case *c = plan;
+    import_records_fini(&c->previewed);
     stored_case_fini(&c->stored);
     pool_fini(&c->pool);
 }
@@ -59,9 +60,9 @@ static enum gz_err list_records(const struct import_item *item, const struct imp
     if (c->revision.stored != NULL)
         memcpy(out->reference, c->stored.row.reference, sizeof out->reference);
     out->list = (struct import_records){w->bank, w->now, c->recorded_no,
-                                        .author = w->author == NULL ? "" : w->author->name};
-    const struct imported_origin origin = {
-        out->reference, out->reason, w->reviewer == NULL ? "" : w->reviewer->name, &c->lent_by};
+                                        .author = w->author == NULL ? "" : w->author->name,
+                                        .reviewer = w->reviewer == NULL ? "" : w->reviewer->name};
+    const struct imported_origin origin = {out->reference, out->reason, &c->lent_by};
     TRY(imported_records_list(&c->revision, &origin, &out->list));
     return import_balances_add_records(item, &out->list);
 }
@@ -201,6 +202,17 @@ static bool has_wrong_row(const struct import_item *item)
     return false;
 }
 
+static void keep_previewed_records(struct checked_case *c, struct import_records *records,
+                                   struct import_item *item)
+{
+    if (c->officer != NULL) return; /* A hand-over is neither a record nor a memo. */
+    c->previewed = *records;
+    *records = (struct import_records){0};
+    item->version = c->stored.version;
+    item->records = &c->previewed;
+    item->memos = &c->memos;
+}
+
 static enum gz_err check_case(void *state, size_t index, enum import_purpose purpose,
                               struct import_item *item)
 {
@@ -239,6 +251,7 @@ static enum gz_err check_case(void *state, size_t index, enum import_purpose pur
     TRY(import_balances_add_records(item, &records.list));
     describe_case(item, same_number);
     TRY(import_outcome_calculate(source->l, &records.list, item));
+    keep_previewed_records(c, &records.list, item);
     return withhold_shared_debt(x, item);
 }
 

@@ -8,7 +8,7 @@
 #include "host/turn.h"
 
 enum {
-    DESK_BYTES_MAX = 400 * 1024 * 1024,
+    DESK_BYTES_MAX = 600 * 1024 * 1024,
     BYTES_PER_ITEM = 4096, /* of a preview, roughly */
     TURN_TAKERS_MAX = 4,   /* Each occupies one of the socket's threads. */
 };
@@ -22,11 +22,12 @@ struct draft_files {
     unsigned             holders;
 };
 struct import_desk {
-    pthread_mutex_t      lock, turn;
-    _Atomic unsigned     turn_takers;
-    _Atomic bool         is_closing;
-    struct import_draft *oldest;
-    int64_t              last_number;
+    pthread_mutex_t       lock, turn;
+    _Atomic unsigned      turn_takers;
+    _Atomic bool          is_closing;
+    struct import_draft  *oldest;
+    struct routine_shelf *shelf;
+    int64_t               last_number;
 };
 
 /* --- holding drafts: the functions up to import_desk_new require the lock --------------------- */
@@ -123,13 +124,19 @@ enum gz_err import_desk_new(struct import_desk **out)
     if (*out == NULL) return GZ_MEMORY;
     pthread_mutex_init(&(*out)->lock, NULL);
     pthread_mutex_init(&(*out)->turn, NULL);
-    return GZ_OK;
+    return routine_shelf_new(&(*out)->shelf);
+}
+
+struct routine_shelf *import_desk_shelf(struct import_desk *desk)
+{
+    return desk->shelf;
 }
 
 void import_desk_free(struct import_desk **desk)
 {
     if (*desk == NULL) return;
     while ((*desk)->oldest != NULL) unlink_draft(&(*desk)->oldest);
+    routine_shelf_free(&(*desk)->shelf);
     pthread_mutex_destroy(&(*desk)->lock);
     pthread_mutex_destroy(&(*desk)->turn);
     free(*desk);
@@ -242,7 +249,7 @@ static enum gz_err survey_and_preview(struct import_draft *d, struct import_read
     const bool has_nothing_to_choose = r->file.sheets.n == 0;
     if (!d->order.wants_preview && !has_nothing_to_choose) return GZ_OK;
     d->stage = DRAFT_CHECKING;
-    TRY(import_preview_make(r, &d->progress, &d->preview, &d->why));
+    TRY(import_preview_make(r, d->desk->shelf, &d->progress, &d->preview, &d->why));
     d->preview_bytes = d->preview.items_n * BYTES_PER_ITEM + d->preview.rest.n;
     return GZ_OK;
 }

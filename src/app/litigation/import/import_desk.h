@@ -44,7 +44,8 @@ struct import_draft {
 };
 
 enum gz_err import_desk_new(struct import_desk **out);
-void        import_desk_free(struct import_desk **desk); /* after its job has stopped */
+void        import_desk_free(struct import_desk **desk); /* after both jobs have stopped */
+struct routine_shelf *import_desk_shelf(struct import_desk *desk);
 
 /* Both replace the account's draft, and cancel the work on it. The first takes over *bundle, which
  * is empty for a review. The second keeps the files of `earlier`. GZ_BUSY comes with *why. */

@@ -7,11 +7,13 @@
 #include "app/litigation/litigation_context.h"
 #include "base/money.h"
 #include "litigation/memory_pool.h"
+#include "store/litigation/loan_version.h"
 #include "store/people/loan_branch.h"
 #include "store/people/user_account.h"
 
 struct import_row;
 struct import_sheet;
+struct imported_memos;
 struct sheet_kind;
 
 /* It outlives the kind's state. */
@@ -74,7 +76,10 @@ struct import_item {
     /* What would stop its sum or complaint, and what else a person should know. The preview counts
      * equal sentences and says them once, so leave a row's own figures out where you can. */
     struct import_sentences stops, notices;
-
+    /* For routine_row.h: the loan before it was read, and all that `write` would store. */
+    struct loan_version          version;
+    const struct import_records *records;
+    const struct imported_memos *memos;
     void *plan; /* the kind's own, for `write` */
 };
 /* clang-format on */

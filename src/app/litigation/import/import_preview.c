@@ -1,9 +1,11 @@
 #include "app/litigation/import/import_preview.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "app/litigation/import/import_comparison.h"
 #include "app/litigation/import/lacking_preview.h"
+#include "app/litigation/import/reading_digest.h"
 #include "app/litigation/import/sheet_export.h"
 #include "app/litigation/import/sheet_survey.h"
 #include "app/loan/paper_name.h"
@@ -18,6 +20,7 @@ static const char *const verdict_names[VERDICTS] = {"new", "equal", "changed", "
 void import_preview_fini(struct import_preview *p)
 {
     json_decref(p->answer);
+    routine_list_release(&p->routine);
     json_decref(p->choices);
     buf_fini(&p->fingerprints);
     buf_fini(&p->is_left_out);
@@ -25,6 +28,11 @@ void import_preview_fini(struct import_preview *p)
     *p = (struct import_preview){0};
 }
 
+/* One item's stop or notice. */
+struct remark {
+    const char *text;
+    bool        is_stop, is_routine;
+};
 struct preview_writer {
     struct import_reading *r;
     struct import_preview *out;
@@ -36,6 +44,10 @@ struct preview_writer {
         struct import_place *all;
         size_t               n;
     } companions; /* right rows of wrong items */
+    struct {
+        struct remark *all;
+        size_t         n;
+    } remarks;
 };
 
 static void preview_writer_fini(struct preview_writer *w)
@@ -122,11 +134,21 @@ static const char *key_of_row(const struct preview_writer *w, const struct impor
     return out;
 }
 
+static void note_remarks(struct preview_writer *w, struct import_sentences texts, struct remark as)
+{
+    POOL_EACH(text, texts) {
+        as.text = as.is_routine ? *text : pool_copy_string(&w->r->pool, bytes_str(*text));
+        POOL_APPEND(&w->r->pool, w->remarks, &as);
+    }
+}
+
 static enum gz_err add_item(struct preview_writer *w, const struct import_item *item)
 {
     DEFER(json_unref) json_t *faults = json_array();
     char                      key[ROW_KEY_SIZE];
     count_item(w, item);
+    note_remarks(w, item->stops, (struct remark){.is_stop = true});
+    note_remarks(w, item->notices, (struct remark){0});
     TRY(json_append(w->items, encode_item(item, faults)));
     w->latest_faults = faults;
     if (item->verdict != IMPORT_WRONG) return GZ_OK;
@@ -136,6 +158,57 @@ static enum gz_err add_item(struct preview_writer *w, const struct import_item *
                      json_incref(faults)));
     }
     return pool_check_for_failed_allocation(&w->r->pool);
+}
+
+static enum gz_err add_routine_row(struct preview_writer *w, struct routine_row *row)
+{
+    count_item(
+        w, &(struct import_item){.verdict = IMPORT_CHANGED, .lent_by = routine_row_branch(row)});
+    note_remarks(w, row->stops, (struct remark){.is_stop = true, .is_routine = true});
+    note_remarks(w, row->notices, (struct remark){.is_routine = true});
+    TRY(buf_add(&w->out->fingerprints, BYTES_OF(row->fingerprint)));
+    return routine_list_add(w->out->routine, row);
+}
+
+static enum gz_err check_and_add_item(struct preview_writer *w, size_t index)
+{
+    DEFER(checked_item_fini) struct checked_item   c = {0};
+    DEFER(routine_row_release) struct routine_row *row = NULL;
+    TRY(import_reading_check(w->r, index, IMPORT_TO_PREVIEW, &c));
+    if (!import_comparison_is_routine(&c.item) || c.item.balances.asks_zero) {
+        TRY(buf_add(&w->out->fingerprints, BYTES_OF(c.fingerprint)));
+        return add_item(w, &c.item);
+    }
+    DEFER(json_unref) json_t *no_faults = json_array(), *encoded = encode_item(&c.item, no_faults);
+    TRY(encoded == NULL ? GZ_MEMORY : routine_row_new(&c, index, encoded, &row));
+    return add_routine_row(w, row);
+}
+
+/* --- what the routine rows have in common ----------------------------------------------------- */
+
+static int compare_remarks(const void *a, const void *b)
+{
+    return strcmp(((const struct remark *)a)->text, ((const struct remark *)b)->text);
+}
+
+/* The page says a sentence once if so many items have it, routine ones or others. */
+enum { COMMON_FROM = 3 };
+
+static enum gz_err list_routine_remarks(struct preview_writer *w, json_t *out)
+{
+    struct remark *all = w->remarks.all;
+    TRY(pool_check_for_failed_allocation(&w->r->pool));
+    if (w->remarks.n > 0) qsort(all, w->remarks.n, sizeof *all, compare_remarks);
+    for (size_t first = 0, end = 0; first < w->remarks.n; first = end) {
+        size_t routine_n = 0;
+        while (end < w->remarks.n && compare_remarks(&all[first], &all[end]) == 0)
+            routine_n += all[end++].is_routine;
+        if (routine_n == 0 || end - first < COMMON_FROM) continue;
+        TRY(json_append(out,
+                        JSON_OBJECT_OF(PUT("text", all[first].text),
+                                       PUT("is_stop", all[first].is_stop), PUT("n", routine_n))));
+    }
+    return GZ_OK;
 }
 
 /* --- the faults ------------------------------------------------------------------------------- */
@@ -256,15 +329,19 @@ static enum gz_err encode_preview(struct preview_writer *w)
     DEFER(json_unref) json_t *reading = json_object();
     const bool                has_sheets = w->r->file.sheets.n > 0;
     if (has_sheets) TRY(sheet_survey_add_reading(&w->r->file, reading));
-    DEFER(json_unref) json_t *lacking = json_array();
+    DEFER(json_unref) json_t *lacking = json_array(), *remarks = json_array();
+    TRY(list_routine_remarks(w, remarks));
     TRY(lacking_preview_list(w->r, lacking));
     TRY(write_refused_rows(w));
     TRY(mark_unused_scans(w->r, &out->is_left_out));
+    out->items = w->items;
     return json_assign_or_fail_if_null(
         &out->answer,
         JSON_OBJECT_OF(PUT("kind", out->kind->name), PUT("label", out->kind->label),
                        PUT("can_go_ahead", out->can_go_ahead), PUT("counts", json_incref(counts)),
                        PUT("blocking", json_incref(blocking)), PUT("items", json_incref(w->items)),
+                       PUT("routine", JSON_OBJECT_OF(PUT("n", out->routine->rows.n),
+                                                     PUT("remarks", json_incref(remarks)))),
                        PUT("scans", import_bundle_count(w->r->bundle, BUNDLED_SCAN)),
                        PUT("unused_scans", json_incref(unused)),
                        PUT("doubtful_scans", list_doubtful_scans(&w->r->source)),
@@ -275,8 +352,27 @@ static enum gz_err encode_preview(struct preview_writer *w)
                        PUT_IF(has_sheets, "reading", json_incref(reading))));
 }
 
-enum gz_err import_preview_make(struct import_reading *r, struct import_progress *progress,
-                                struct import_preview *out, struct buf *why)
+static enum gz_err add_all_items(struct preview_writer *w, struct routine_shelf *shelf,
+                                 struct import_progress *progress)
+{
+    struct hash digest;
+    TRY(reading_digest_take(w->r, &digest));
+    TRY(routine_list_new(digest, &w->out->routine));
+    DEFER(routine_list_release) struct routine_list *earlier = routine_shelf_hold(shelf, digest);
+    progress->done = 0;
+    for (progress->total = w->r->items_n; progress->done < w->r->items_n; progress->done++) {
+        struct routine_row *row;
+        if (progress->is_cancelled) return GZ_BUSY;
+        TRY(routine_list_find_current(earlier, w->r, progress->done, &row));
+        TRY(row != NULL ? add_routine_row(w, row) : check_and_add_item(w, progress->done));
+        progress_note();
+    }
+    return routine_shelf_put(shelf, w->out->routine);
+}
+
+enum gz_err import_preview_make(struct import_reading *r, struct routine_shelf *shelf,
+                                struct import_progress *progress, struct import_preview *out,
+                                struct buf *why)
 {
     DEFER(preview_writer_fini)
     struct preview_writer w = {r, out, .items = json_array(), .faults_by_row = json_object()};
@@ -285,14 +381,13 @@ enum gz_err import_preview_make(struct import_reading *r, struct import_progress
         TRY(json_put(out->choices, "scans", scan_choice_encode_all(r->source.scan_choices)));
     TRY(json_put(out->choices, "zeros", zero_choice_encode_all(&r->source.zero_choices)));
     TRY(import_reading_open_items(r, why));
-    progress->total = r->items_n;
-    for (progress->done = 0; progress->done < r->items_n; progress->done++) {
-        DEFER(checked_item_fini) struct checked_item c = {0};
-        if (progress->is_cancelled) return GZ_BUSY;
-        TRY(import_reading_check(r, progress->done, IMPORT_TO_PREVIEW, &c));
-        TRY(buf_add(&out->fingerprints, BYTES_OF(c.fingerprint)));
-        TRY(add_item(&w, &c.item));
-        progress_note();
-    }
+    TRY(add_all_items(&w, shelf, progress));
     return encode_preview(&w);
+}
+
+enum gz_err import_preview_unfold(struct import_preview *p)
+{
+    p->items = routine_list_unfold(p->routine, p->items);
+    (void)json_object_del(p->answer, "routine");
+    return json_put(p->answer, "items", p->items);
 }

@@ -2,12 +2,14 @@
 
 #include "app/litigation/import/sheet_survey.h"
 #include "app/litigation/lists/reassign_suits.h"
+#include "app/loan/opened_rows.h"
 #include "app/people/known_branches.h"
 #include "app/record/intake_closed.h"
 #include "base/refusal.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "store/db/db_bulk.h"
 
 void import_reading_fini(struct import_reading *r)
 {
@@ -176,6 +178,8 @@ static void take_fingerprint(struct checked_item *c)
 enum gz_err import_reading_check(struct import_reading *r, size_t index,
                                  enum import_purpose purpose, struct checked_item *out)
 {
+    KEEP_OPENED_ROWS;
+    DEFER(db_forget_reads) struct db *keeps_reads = db_keep_reads(r->l->db);
     out->kind = r->kind;
     TRY(r->kind->check(r->state, index, purpose, &out->item));
     POOL_EACH(place, out->item.rows)

@@ -14,6 +14,7 @@
 #include "base/beijing.h"
 #include "base/heap_cleanup.h"
 #include "base/wiped_buf.h"
+#include "document/imported_record.h"
 #include "document/voucher_rows.h"
 #include "host/host.h"
 #include "intake/item_builder.h"
@@ -22,7 +23,7 @@
 #include "litigation/import_source.h"
 #include "store/evidence/joined_matter.h"
 
-const char import_previous_record[] = "(previous)";
+const char import_previous_record[] = "(previous)", import_reviewer[] = "(reviewer)";
 
 /* What item_builder.h asks for beside twice a text's length. */
 enum { MEMORY_A_FIELD = 1024 };
@@ -118,6 +119,13 @@ static bool happens_with_import(const struct planned_record *p)
            (day == NULL || day[0] == 0);
 }
 
+static const char *resolve_text(const struct import_records *list, const char *text,
+                                const char *previous)
+{
+    if (text == import_reviewer) return list->reviewer == NULL ? "" : list->reviewer;
+    return text == import_previous_record ? previous : text;
+}
+
 static enum gz_err make_item(const struct import_records *list, const struct planned_record *p,
                              const char *previous, struct time now, struct item_room *room)
 {
@@ -134,8 +142,7 @@ static enum gz_err make_item(const struct import_records *list, const struct pla
     item_builder_start(&room->builder, 0, now, &room->arena);
     room->builder.kind = p->kind;
     POOL_EACH(field, p->given)
-        TRY(give_text(&room->builder, field->name,
-                      field->text == import_previous_record ? previous : field->text));
+        TRY(give_text(&room->builder, field->name, resolve_text(list, field->text, previous)));
     if (given_text(p, "collected_by") == NULL)
         TRY(give_text(&room->builder, "collected_by", list->author));
     if (happens_with_import(p))
@@ -153,16 +160,19 @@ static struct bytes keep_text(struct import_records *list, struct bytes text)
     return bytes_str(pool_copy_string(&list->pool, text));
 }
 
+static struct given_field copy_field(struct memory_pool *pool, const char *name, const char *text)
+{
+    const bool is_placeholder = text == import_previous_record || text == import_reviewer;
+    return (struct given_field){pool_copy_string(pool, bytes_str(name)),
+                                is_placeholder ? text : pool_copy_string(pool, bytes_str(text))};
+}
+
 static void take_fields(struct import_records *list, const char *const *fields,
                         struct planned_record *p)
 {
     for (; fields != NULL && fields[0] != NULL; fields += 2) {
         if (given_text(p, fields[0]) != NULL) continue;
-        const struct given_field field = {
-            pool_copy_string(&list->pool, bytes_str(fields[0])),
-            fields[1] == import_previous_record
-                ? fields[1]
-                : pool_copy_string(&list->pool, bytes_str(fields[1]))};
+        const struct given_field field = copy_field(&list->pool, fields[0], fields[1]);
         POOL_APPEND(&list->pool, p->given, &field);
     }
 }
@@ -279,6 +289,32 @@ enum gz_err import_records_correct(struct import_records *list, const struct imp
                        pool_copy_string(&list->pool, buf_bytes(&value)), "reason", c->reason),
          .place = c->place};
     return plan_record(list, &correction, p);
+}
+
+/* --- keeping a copy for the writing ----------------------------------------------------------- */
+
+static bool can_be_copied(const struct planned_record *p)
+{
+    POOL_EACH(field, p->given)
+        if (strstr(field->text, IMPORT_REASON_FRONT) != NULL) return false;
+    return p->as_read.planned_files == 0 && p->corrected_event.n == 0;
+}
+
+bool import_records_copy(const struct import_records *list, struct memory_pool *pool,
+                         struct import_records *out)
+{
+    POOL_EACH(p, *list)
+        if (!can_be_copied(p)) return false;
+    *out = (struct import_records){.bank = list->bank};
+    POOL_EACH(p, *list) {
+        struct planned_record copy = {p->kind, .as_read.source = BYTES_LIT(ENTERED_SOURCE)};
+        copy.given.all = pool_alloc(pool, p->given.n * sizeof *copy.given.all);
+        if (copy.given.all == NULL) return false;
+        POOL_EACH(field, p->given)
+            copy.given.all[copy.given.n++] = copy_field(pool, field->name, field->text);
+        POOL_APPEND(pool, *out, &copy);
+    }
+    return true;
 }
 
 /* --- writing and reading ---------------------------------------------------------------------- */

@@ -15,6 +15,8 @@
 #define IMPORT_FIELDS(...) ((const char *const[]){__VA_ARGS__, NULL})
 /* As a value, it stands for the evidence number of the record that was added just before. */
 extern const char import_previous_record[];
+/* As a value, it stands for the list's reviewer. */
+extern const char import_reviewer[];
 
 enum { IMPORT_FILES_MAX = 2 };
 struct import_record {
@@ -32,12 +34,12 @@ struct import_record_fault {
     const char *field, *label, *hint; /* "rate", "年利率", and cause and remedy in Chinese */
 };
 
-/* Set the first four members, whose texts must outlive the list. `author` may be "" until writing.
- */
+/* Set the first four members, whose texts must outlive the list. Until the writing, `author` may be
+ * "" and `reviewer` NULL. */
 struct import_records {
     const struct bank *bank;
     struct time        now;
-    const char        *contract_no, *author; /* a login name */
+    const char        *contract_no, *author, *reviewer; /* the last two are login names */
 
     struct planned_record *all;
     size_t                 n;
@@ -60,6 +62,11 @@ struct import_correction {
 /* Adds an ordinary correction of one field. It can also supply a field that the record lacks. Not
  * for case.event or case.judgment, which a new entry with `about` replaces. */
 enum gz_err import_records_correct(struct import_records *list, const struct import_correction *c);
+
+/* Copies into `pool` what import_records_write needs. Returns false if a record has a file, is a
+ * correction, or names its import, whose number a preview does not know. */
+bool import_records_copy(const struct import_records *list, struct memory_pool *pool,
+                         struct import_records *out);
 
 /* Requires a transaction and the key gate. *loan_id is 0 if the list is empty. GZ_CONFLICT: a
  * record was refused; roll back. */

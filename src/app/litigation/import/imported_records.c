@@ -207,7 +207,7 @@ static enum gz_err add_balance(const struct case_writer *w)
     return add_record(w, JUDGMENT_KIND,
                       IMPORT_FIELDS("event", "balance_approved", "title", "批准余额核定", "suit",
                                     reference, "about", import_previous_record, "collected_by",
-                                    w->origin->reviewer),
+                                    import_reviewer),
                       NULL);
 }
 

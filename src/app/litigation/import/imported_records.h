@@ -7,7 +7,6 @@
 struct imported_origin {
     const char               *reference; /* the suit's */
     const char               *reason;    /* names the import and the line */
-    const char               *reviewer;  /* a login name */
     const struct loan_branch *lent_by;   /* for a new case */
 };
 enum gz_err imported_records_list(const struct case_revision   *r,

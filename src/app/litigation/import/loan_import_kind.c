@@ -85,6 +85,7 @@ static enum gz_err read_stored_loan(const struct loan_import *x, struct loan_pla
     int64_t                          loan_id;
     enum gz_err                      e =
         import_records_find_loan(l->bank, l->db, &item->pool, &p->records.contract_no, &loan_id);
+    if (e == GZ_OK) e = loan_version_get(l->db, loan_id, &item->version);
     if (e == GZ_OK || e == GZ_MISSING)
         e = import_records_read_facts(&p->records, l->db, &p->stored, &why);
     const struct voucher_record *contract = e == GZ_OK ? loan_contract_or_ledger(&p->stored) : NULL;
@@ -223,6 +224,9 @@ static enum gz_err check_loan(void *state, size_t index, enum import_purpose pur
     }
     TRY(import_balances_explain_zeros(x->source, &p->stored, &p->records, item));
     TRY(import_balances_add_records(item, &p->records));
+    /* Only the check finds out which scans are used. */
+    if (group->scans.n == 0) item->records = &p->records;
+    item->memos = &p->loan.memos;
     return purpose == IMPORT_TO_PREVIEW ? import_outcome_calculate(l, &p->records, item) : GZ_OK;
 }
 

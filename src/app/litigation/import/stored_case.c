@@ -32,6 +32,7 @@ enum gz_err stored_case_read_loan(struct stored_case *s, const struct litigation
 {
     s->loan_id = loan_id;
     s->in_force = imported_case_empty(&s->pool, today);
+    TRY(loan_version_get(l->db, loan_id, &s->version));
     TRY(loan_history_read_records(l, loan_id, &s->facts));
     return loan_history_build_from_records(l, &s->facts, today, &s->history);
 }

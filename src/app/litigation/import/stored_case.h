@@ -25,6 +25,7 @@ struct stored_freeze {
 struct stored_case {
     struct memory_pool    pool;
     int64_t               loan_id;
+    struct loan_version   version;
     struct loan_facts     facts;
     struct loan_history  *history;
     struct manual_entries entries;

@@ -3,6 +3,7 @@ import { longDateTime } from '../../common/format'
 import { hasPermission } from '../../common/session'
 import ActionButtons from '../ui/ActionButtons.vue'
 import type { PageAction, Values } from '../ui/types'
+import WorkProgress from './WorkProgress.vue'
 import { IMPORTS, type Import } from './types'
 
 /** The submitted imports, newest first. */
@@ -57,13 +58,13 @@ const resultOf = ({ imported, changed = 0, existing, refused }: Import) =>
           </template>
           <template v-else-if="one.state === 'returned'">{{ one.reason }}</template>
           <template v-else>
-            <progress
+            <WorkProgress
               v-if="one.state === 'running'"
-              aria-label="导入进度"
-              :value="one.imported + one.existing + one.refused"
-              :max="one.rows"
+              label="导入进度"
+              :done="one.imported + one.existing + one.refused"
+              :total="one.rows"
             />
-            {{ resultOf(one) }}
+            <template v-else>{{ resultOf(one) }}</template>
             <p v-if="one.overtaken" class="urgent">
               {{ one.overtaken }} 项在复核后又被修改，没有导入：请重新上传原文件。
             </p>

@@ -8,9 +8,10 @@ import PreviewRow from './PreviewRow.vue'
 import { countsOfMonth, isLaterFile, lookOf, rankOfLook, ZERO_MEANINGS } from './month'
 import { commonRemarks, VERDICTS } from './remarks'
 import type { Item, Preview, ScanChoice, ZeroChoices, ZeroMeaning } from './types'
+import { useRoutine } from './use-routine'
 
 /** What an import would do, item by item, with the problems first. */
-const props = defineProps<{ preview: Preview; name: string; draft: string; isFixed: boolean }>()
+const props = defineProps<{ preview: Preview; name: string; draft: string; reviewed?: number }>()
 const emit = defineEmits<{ assign: [choices: ScanChoice[]]; explain: [choices: ZeroChoices] }>()
 const PAGE_ROWS = 50
 const ORDER = Object.keys(VERDICTS) as Item['verdict'][]
@@ -24,6 +25,9 @@ const hasNewChoices = ref(false)
 const refusedScans = computed(() => props.preview.unused_scans.filter((scan) => !scan.is_doubtful))
 watch([tab, search, remark, showsRoutine], () => (page.value = 0))
 
+const isFixed = computed(() => !!props.reviewed)
+const routineN = computed(() => props.preview.routine?.n ?? 0)
+const itemsN = computed(() => props.preview.items.length + routineN.value)
 const isLoan = computed(() => props.preview.kind !== 'cases')
 const unit = computed(() => (isLoan.value ? '笔' : '件'))
 const heading = computed(() => {
@@ -34,12 +38,12 @@ const heading = computed(() => {
   return `可导入${label} ${counts.new + counts.changed} ${unit.value}${wrong}`
 })
 const tabs = computed(() => [
-  { key: 'all', name: '全部', n: props.preview.items.length },
+  { key: 'all', name: '全部', n: itemsN.value },
   ...ORDER.map((key) => ({ key, name: VERDICTS[key].name, n: props.preview.counts[key] })).filter(
     ({ n }) => n > 0,
   ),
 ])
-const common = computed(() => commonRemarks(props.preview.items))
+const common = computed(() => commonRemarks(props.preview))
 const commonTexts = computed(() => common.value.map(({ text }) => text))
 const isLater = computed(() => isLaterFile(props.preview))
 const monthCounts = computed(() =>
@@ -67,20 +71,27 @@ const matching = computed(() =>
       `${item.contract_no} ${item.borrower}`.includes(search.value.trim()),
   ),
 )
+const tabHasRoutine = computed(() => !!routineN.value && ['all', 'changed'].includes(tab.value))
 /** Rows whose balances need no look are one line, unless a person looks for some. */
-const routineN = computed(() =>
-  search.value.trim() || remark.value >= 0
-    ? 0
-    : matching.value.filter((item) => item.is_routine).length,
+const isLooking = computed(() => !!search.value.trim() || remark.value >= 0)
+const routine = useRoutine(() =>
+  tabHasRoutine.value && (isLooking.value || showsRoutine.value)
+    ? {
+        draft: props.draft,
+        id: `${props.reviewed ?? ''}`,
+        text: search.value.trim(),
+        remark: common.value[remark.value]?.text ?? '',
+        skip: `${Math.max(0, page.value * PAGE_ROWS - matching.value.length)}`,
+      }
+    : undefined,
 )
-const found = computed(() =>
-  showsRoutine.value || !routineN.value
-    ? matching.value
-    : matching.value.filter((item) => !item.is_routine),
-)
-const pages = computed(() => Math.ceil(found.value.length / PAGE_ROWS))
+const foundN = computed(() => matching.value.length + routine.total.value)
+const pages = computed(() => Math.ceil(foundN.value / PAGE_ROWS))
 const listed = computed(() =>
-  found.value.slice(page.value * PAGE_ROWS, (page.value + 1) * PAGE_ROWS),
+  [
+    ...matching.value.slice(page.value * PAGE_ROWS, (page.value + 1) * PAGE_ROWS),
+    ...routine.items.value,
+  ].slice(0, PAGE_ROWS),
 )
 const sums = computed(() =>
   (props.preview.reading?.read_as?.sums ?? [])
@@ -109,7 +120,7 @@ const awaitsZeros = computed(() =>
 )
 const zerosPrompt = computed(() => {
   if (!awaitsZeros.value) return '原因：'
-  return props.isFixed ? '提交人未选择原因，请退回：' : '请选择原因，然后提交：'
+  return isFixed.value ? '提交人未选择原因，请退回：' : '请选择原因，然后提交：'
 })
 const explainRow = ({ contract_no: number }: Item, event: Event) => {
   const means = (event.target as HTMLSelectElement).value as ZeroMeaning
@@ -171,7 +182,7 @@ const toggleRemark = (index: number) => {
       <li v-for="(one, i) in common" :key="i">
         <span :class="one.look">{{ one.text }}</span>
         <button type="button" class="link only" @click="toggleRemark(i)">
-          {{ remark === i ? '查看全部' : `查看这 ${one.items.size} ${unit}` }}
+          {{ remark === i ? '查看全部' : `查看这 ${one.n} ${unit}` }}
         </button>
       </li>
     </ul>
@@ -193,17 +204,17 @@ const toggleRemark = (index: number) => {
         <button type="button" class="link" @click="scansShown += 200">显示更多</button>
       </p>
     </div>
-    <template v-if="preview.items.length">
+    <template v-if="itemsN">
       <ViewTabs v-model="tab" :views="tabs" label="预览结果分类" />
-      <div v-if="preview.items.length > PAGE_ROWS" class="bar">
+      <div v-if="itemsN > PAGE_ROWS" class="bar">
         <input v-model="search" type="search" aria-label="查找" placeholder="合同编号或借款人" />
         <span class="note push"
-          >{{ found.length }} {{ unit }}，第 {{ pages && page + 1 }} / {{ pages }} 页</span
+          >{{ foundN }} {{ unit }}，第 {{ pages && page + 1 }} / {{ pages }} 页</span
         >
         <el-button size="small" :disabled="page === 0" @click="page--">上一页</el-button>
         <el-button size="small" :disabled="page + 1 >= pages" @click="page++">下一页</el-button>
       </div>
-      <p v-if="routineN" class="remarks">
+      <p v-if="tabHasRoutine && !isLooking" class="remarks">
         <span
           >{{ routineN }} {{ unit }}的新余额未见异常，照常导入。<button
             type="button"
@@ -258,6 +269,10 @@ const toggleRemark = (index: number) => {
           <LackingLoans :loans="lacking" />
         </tbody>
       </table>
+      <p v-if="routine.error.value" class="remarks urgent" role="alert">
+        {{ routine.error.value }}
+      </p>
+      <p v-else-if="routine.isLoading.value" class="remarks soft" role="status">正在加载</p>
     </template>
   </section>
 </template>

@@ -44,15 +44,21 @@ export const repeatsBalance = (item: Item, change: Item['changes'][number]): boo
   !change.before && !!item.balances?.some(({ now }) => change.label.endsWith(`${now.on} 的余额`))
 
 /** A later file is one that has a balance to compare, or lacks a loan. */
-export const isLaterFile = ({ items, lacking }: Preview): boolean =>
-  !!lacking?.length || items.some((item) => item.asks_zero || item.balances?.some((b) => b.last))
+export const isLaterFile = ({ items, lacking, routine }: Preview): boolean =>
+  !!lacking?.length ||
+  !!routine?.n ||
+  items.some((item) => item.asks_zero || item.balances?.some((b) => b.last))
 
-export const countsOfMonth = ({ items, lacking }: Preview): { name: string; n: number }[] => {
+export const countsOfMonth = ({
+  items,
+  lacking,
+  routine,
+}: Preview): { name: string; n: number }[] => {
   const looks = items.map(lookOf)
   const count = (look: Look) =>
     look === 'lacking' ? (lacking?.length ?? 0) : looks.filter((one) => one === look).length
   return [
     ...ORDER.map((look) => ({ name: LOOKS[look].name, n: count(look) })),
-    { name: '照常', n: items.filter((item) => item.is_routine).length },
+    { name: '照常', n: routine?.n ?? 0 },
   ].filter(({ n }) => n > 0)
 }

@@ -1,5 +1,5 @@
 import type { Tone } from '../../common/StatusBadge.vue'
-import type { Item } from './types'
+import type { Item, Preview } from './types'
 
 /** In the order in which the preview lists them. */
 export const VERDICTS: Record<Item['verdict'], { name: string; tone: Tone }> = {
@@ -33,16 +33,28 @@ export const remarksOf = (item: Item): Remark[] => [
 const COMMON_FROM = 3
 const COMMON_MAX = 20
 const LOOKS = ['urgent', 'soon', 'soft']
+/** `n` also counts the routine items, which are not among `items`. */
+type CommonRemark = Remark & { items: Set<Item>; n: number }
 /** The sentences that many items share, the gravest first. The preview says each of them once. */
-export const commonRemarks = (items: Item[]): (Remark & { items: Set<Item> })[] => {
-  const byText = new Map<string, Remark & { items: Set<Item> }>()
+export const commonRemarks = ({ items, routine }: Preview): CommonRemark[] => {
+  const byText = new Map<string, CommonRemark>()
+  for (const { text, is_stop: isStop, n } of routine?.remarks ?? [])
+    byText.set(text, {
+      text,
+      name: nameOf(text),
+      look: isStop ? 'soon' : 'soft',
+      items: new Set(),
+      n,
+    })
   for (const item of items)
     for (const { text, name, look } of remarksOf(item)) {
-      if (!byText.has(text)) byText.set(text, { text, name, look, items: new Set() })
-      byText.get(text)!.items.add(item)
+      if (!byText.has(text)) byText.set(text, { text, name, look, items: new Set(), n: 0 })
+      const common = byText.get(text)!
+      if (!common.items.has(item)) common.n++
+      common.items.add(item)
     }
   return [...byText.values()]
-    .filter((one) => one.items.size >= COMMON_FROM)
-    .sort((a, b) => LOOKS.indexOf(a.look) - LOOKS.indexOf(b.look) || b.items.size - a.items.size)
+    .filter(({ n }) => n >= COMMON_FROM)
+    .sort((a, b) => LOOKS.indexOf(a.look) - LOOKS.indexOf(b.look) || b.n - a.n)
     .slice(0, COMMON_MAX)
 }
