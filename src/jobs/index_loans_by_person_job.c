@@ -1,7 +1,7 @@
+#include "app/litigation/suit/person_index.h"
 #include "jobs/customer_service_jobs.h"
 
 #include "app/loan/join_matters.h"
-#include "app/loan/loan_party_roles.h"
 #include "app/loan/loan_access_scope.h"
 #include "host/host.h"
 
@@ -13,8 +13,7 @@ static int64_t index_loans_by_person_and_bank_branch(struct job *job)
 {
     bool        did_work = false, did_branches = false;
     enum gz_err e = merge_next_loans_with_same_contract_no(job->bank, job->db, &did_work);
-    if (e == GZ_OK && !did_work)
-        e = loan_reindex_parties_of_next_changed_loan(job->bank, job->db, &did_work);
+    if (e == GZ_OK && !did_work) e = person_index_update_next_loan(job->bank, job->db, &did_work);
     if (e == GZ_OK) e = loan_branch_cache_update(job->bank, job->db, &did_branches);
     if (e == GZ_OK) return did_work || did_branches ? PAUSE_MS : POLL_MS;
     if (e != GZ_BUSY) log_line(LOG_ERROR, "people", "index of loans waits: %s", err_name(e));

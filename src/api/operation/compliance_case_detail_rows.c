@@ -1,6 +1,6 @@
 #include "api/operation/compliance_procedure_view.h"
 #include "app/litigation/lists/deadline_cache.h"
-#include "app/loan/loan_party_roles.h"
+#include "app/litigation/suit/loan_parties.h"
 #include "app/procedure/compliance_case_text.h"
 #include "base/beijing.h"
 #include "base/text.h"
@@ -203,16 +203,18 @@ static enum gz_err add_customer_name_row(const struct case_detail_rows_builder *
 {
     DEFER(loan_facts_fini) struct loan_facts facts = {0};
     const struct compliance_user_context    *u = &s->view->user;
-    const bool                 is_clear = procedure_may_read_case_texts(s->view, s->procedure_case);
-    uint8_t                    hash[PERSON_HASH_SIZE];
-    struct person_role_in_loan person;
+    const bool is_clear = procedure_may_read_case_texts(s->view, s->procedure_case);
+    uint8_t    hash[PERSON_HASH_SIZE];
+    DEFER(loan_customers_fini) struct loan_customers customers = {0};
     if (!is_clear && !account_role_allows(u->account, ACT_COMPENSATION_PAY)) return GZ_OK;
     TRY(text_from_hex(bytes_str(s->procedure_case->row.person), hash, sizeof hash));
     TRY(loan_facts_read_party_records(
         u->bank, u->db, json_member_bytes(json_array_get(s->procedure_case->events, 0), "loan"),
         &facts));
-    if (!loan_find_person_by_id_hash(u->bank, &facts, hash, &person)) return GZ_OK;
-    TRY(mask_add(is_clear ? MASK_NONE : MASK_NAME, person.own_name, s->text));
+    TRY(loan_customers_read(u->bank, u->db, &facts, &customers));
+    const struct person_role_in_loan *person = loan_customers_find(u->bank, &customers, hash);
+    if (person == NULL) return GZ_OK;
+    TRY(mask_add(is_clear ? MASK_NONE : MASK_NAME, person->own_name, s->text));
     return append_detail_row(s, "客户", "");
 }
 

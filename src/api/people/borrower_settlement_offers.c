@@ -15,7 +15,7 @@ bool customer_may_negotiate_settlement(const struct loan_facts          *f,
                                        const struct person_role_in_loan *customer)
 {
     return (customer->role == PERSON_BORROWER || customer->role == PERSON_OWNER) &&
-           customer->id_number.n > 0 && !customer->is_only_in_ledger &&
+           customer->id_number.n > 0 && !customer->has_no_record &&
            !loan_has_conflicting_borrowers(f);
 }
 
@@ -49,7 +49,6 @@ static enum gz_err read_borrower_loan(const struct page_call             *call,
     const struct customer_app_request        view = {o->litigation->bank, o->litigation->db,
                                                      o->litigation->settings};
     DEFER(loan_facts_fini) struct loan_facts facts = {0};
-    struct person_role_in_loan               me;
     uint8_t                                  person[PERSON_HASH_SIZE];
     int64_t                                  loan_id;
     const char                              *why;
@@ -58,10 +57,9 @@ static enum gz_err read_borrower_loan(const struct page_call             *call,
     TRY(person_loan_check(o->litigation->db, person, loan_id));
     TRY(loan_facts_read(o->litigation->bank, o->litigation->db, false, call->path_values[0], &facts,
                         &why));
-    if (!loan_find_person_by_id_hash(o->litigation->bank, &facts, person, &me) ||
-        !customer_may_negotiate_settlement(&facts, &me))
-        return GZ_MISSING;
-    return customer_loan_with_suit_load(&view, call->now, &facts, &me, &o->loan);
+    TRY(customer_loan_with_suit_load(&view, call->now, &facts, person, &o->loan));
+    return customer_may_negotiate_settlement(&o->loan.facts, &o->loan.customer) ? GZ_OK
+                                                                                : GZ_MISSING;
 }
 
 /* Opens the borrower's loan. Another person's loan gets the same response as one that does not

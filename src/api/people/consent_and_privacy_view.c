@@ -1,5 +1,6 @@
 #include "api/people/consent_and_privacy_view.h"
 
+#include "app/litigation/suit/loan_parties.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/party_visible_records.h"
 #include "app/record/intake_closed.h"
@@ -35,14 +36,16 @@ enum gz_err data_subject_loans_json(const struct privacy_request_context *x,
     TRY(person_list_loan_roles(x->db, person, collect_loan_id_of_person, &loans));
     *out = json_pack("{s[]}", "loans");
     for (size_t i = 0; i < loans.n; i++) {
-        DEFER(loan_facts_fini) struct loan_facts f = {0};
-        struct person_role_in_loan               me;
-        struct matter                            m;
+        DEFER(loan_facts_fini) struct loan_facts         f = {0};
+        DEFER(loan_customers_fini) struct loan_customers customers = {0};
+        struct matter                                    m;
         TRY(matter_get_id(x->db, loans.ids[i], &m));
         TRY(loan_facts_read_party_records(x->bank, x->db, bytes_str(m.handle), &f));
-        if (!loan_find_person_by_id_hash(x->bank, &f, person, &me)) continue;
+        TRY(loan_customers_read(x->bank, x->db, &f, &customers));
+        const struct person_role_in_loan *me = loan_customers_find(x->bank, &customers, person);
+        if (me == NULL) continue;
         json_t *one = json_pack("{ss}", "id", m.handle);
-        json_member_set(one, "contract_no", loan_field_value(&f, me.party, "contract_no"));
+        json_member_set(one, "contract_no", loan_field_value(&f, me->party, "contract_no"));
         TRY(json_append(json_object_get(*out, "loans"), one));
     }
     return GZ_OK;
@@ -134,7 +137,7 @@ enum gz_err data_subject_consents_json(const struct privacy_request_context *x,
         json_t *one = agreement_consents_json(s, &texts, a, date_in_beijing(x->now));
         TRY(json_append(json_object_get(*out, "authorisations"), one));
     }
-    if (contract != NULL && !s->has_ambiguous_borrower && !s->party.is_only_in_ledger)
+    if (contract != NULL && !s->has_ambiguous_borrower && !s->party.has_no_record)
         json_object_set_new(*out, "contract",
                             add_agreement_version_and_text_to_json(s, &texts, AGREEMENT_CONTRACT,
                                                                    contract, json_object()));

@@ -20,7 +20,8 @@ struct customer_loan_with_suit {
      * exist. */
     bool                            is_status_unreadable;
     struct loan_facts               facts;
-    struct person_role_in_loan      customer;
+    struct loan_customers           customers;
+    struct person_role_in_loan      customer; /* one of them */
     struct loan_history        *history; /* The loan's history; NULL if it cannot be calculated. */
     struct payment_instructions payment_due;
     /* How current the data from the court are. Set only if a suit was served. */
@@ -31,12 +32,13 @@ struct customer_loan_with_suit {
 };
 void customer_loan_with_suit_fini(struct customer_loan_with_suit *s);
 
-/* Loads a customer's loan history, the suit served on the customer (if any) and the amount owed.
- * Takes ownership of *facts. *out must start as {0}. */
+/* Finds the person's role in the loan, and loads its history, the suit served on him (if any) and
+ * the amount owed. Takes ownership of *facts. *out must start as {0}. GZ_MISSING: he is no party.
+ */
 enum gz_err customer_loan_with_suit_load(const struct customer_app_request *s, struct time now,
-                                         struct loan_facts                *facts,
-                                         const struct person_role_in_loan *customer,
-                                         struct customer_loan_with_suit   *out);
+                                         struct loan_facts              *facts,
+                                         const uint8_t                   person[PERSON_HASH_SIZE],
+                                         struct customer_loan_with_suit *out);
 /* Adds to a response the amount that the customer should pay now (`pay`), its ground
  * (`pay_ground`), and any `instalments` under a mediation statement (调解书). */
 enum gz_err customer_app_add_amount_due(const struct customer_loan_with_suit *p, json_t *answer);

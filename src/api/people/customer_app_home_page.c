@@ -31,21 +31,20 @@ struct customer_home_page_builder {
 };
 
 /* Returns the borrower's name, for a customer such as a guarantor who is not the borrower. */
-static struct bytes borrower_name_of(const struct loan_facts *f)
+static struct bytes borrower_name_of(const struct customer_loan_with_suit *loan)
 {
-    DEFER(loan_customers_fini) struct loan_customers customers = {0};
-    if (loan_customers_read(f, &customers) != GZ_OK) return (struct bytes){0};
-    POOL_EACH(p, customers)
+    POOL_EACH(p, loan->customers)
         if ((p->role == PERSON_BORROWER || p->role == PERSON_OWNER) &&
-            !record_names_conflicting_borrower(f, p->party))
+            !record_names_conflicting_borrower(&loan->facts, p->party))
             return p->name;
     return (struct bytes){0};
 }
 
-static json_t *debtor_details_json(const struct loan_facts *f, const struct person_role_in_loan *me)
+static json_t *debtor_details_json(const struct customer_loan_with_suit *p)
 {
+    const struct person_role_in_loan *me = &p->customer;
     if (me->role == PERSON_BORROWER) return json_null();
-    return json_of_bytes_or_null(me->role == PERSON_OWNER ? me->name : borrower_name_of(f));
+    return json_of_bytes_or_null(me->role == PERSON_OWNER ? me->name : borrower_name_of(p));
 }
 
 static json_t *home_suit_row_json(const struct customer_loan_with_suit *p)
@@ -53,7 +52,7 @@ static json_t *home_suit_row_json(const struct customer_loan_with_suit *p)
     const struct suit_served_on_defendant *s = &p->served;
     const json_t *plaintiff = json_object_get(json_object_get(s->suit, "plaintiff"), "name");
     const json_t *total = json_object_get(s->case_updates, "total");
-    json_t       *debtor = debtor_details_json(&p->facts, &p->customer);
+    json_t       *debtor = debtor_details_json(p);
     return JSON_OBJECT_OF(PUT("reference", s->reference), PUT("plaintiff", plaintiff),
                           PUT("role", customer_loan_role_name(p->customer.role)),
                           PUT("debtor", debtor), PUT("total", total),
@@ -105,7 +104,7 @@ static enum gz_err add_loan_row_to_home(struct customer_home_page_builder    *h,
     struct customer_loan_summary loan;
     TRY(customer_loan_summary_calculate(&ask, &loan));
     json_t *row = home_loan_row_json(h, &loan, customer_loan_role_name(p->customer.role),
-                                     debtor_details_json(f, &p->customer));
+                                     debtor_details_json(p));
     TRY(json_append(h->loans, row));
     TRY(json_put(row, "id", json_string(f->matter)));
     TRY(customer_app_add_amount_due(p, row));
@@ -121,7 +120,7 @@ static enum gz_err add_loan_row_to_home(struct customer_home_page_builder    *h,
     return json_put(row, "judged", judged);
 }
 
-/* Names the loan and whom to ask, from the ledger alone. */
+/* Names the loan and whom to ask, for a customer who has no record in it. */
 static enum gz_err add_ledger_loan_to_home(struct customer_home_page_builder    *h,
                                            const struct customer_loan_with_suit *p)
 {
@@ -154,20 +153,17 @@ static enum gz_err load_and_add_loan_to_home(struct customer_home_page_builder *
 {
     DEFER(loan_facts_fini) struct loan_facts                           f = {0};
     DEFER(customer_loan_with_suit_fini) struct customer_loan_with_suit p = {0};
-    struct person_role_in_loan                                         me;
     struct matter                                                      m;
     const char                                                        *why;
     TRY(matter_get_id(h->context->db, matter_id, &m));
     TRY(loan_facts_read(h->context->bank, h->context->db, false, bytes_str(m.handle), &f, &why));
-    const enum gz_err e =
-        customer_find_role_in_loan(h->context->bank, h->context->db, &f, person, &me);
-    /* GZ_MISSING: a correction has since removed the customer from the loan. */
-    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    const enum gz_err e = customer_loan_with_suit_load(h->context, h->now, &f, person, &p);
+    /* A correction may have removed the customer from the loan since it was indexed. */
+    if (e != GZ_OK) return e == GZ_MISSING && p.customer.party == NULL ? GZ_OK : e;
     TRY(mark_court_data_stale_if_updates_missing(h->context->db, matter_id, &h->freshness));
-    TRY(customer_loan_with_suit_load(h->context, h->now, &f, &me, &p));
     TRY(add_served_suit_to_home(h, &p));
     TRY(add_imported_case_to_home(h, &p));
-    if (me.is_only_in_ledger) return add_ledger_loan_to_home(h, &p);
+    if (p.customer.has_no_record) return add_ledger_loan_to_home(h, &p);
     /* Hide the loan if an unrelated borrower's records carry the same contract number, because the
      * amounts could then be that other person's. */
     const bool has_stranger = loan_has_conflicting_borrowers(&p.facts);
@@ -199,11 +195,12 @@ static enum gz_err check_if_customer_loan_index_lags(struct db *db, struct time 
                                                      bool *is_behind)
 {
     DEFER(record_fini) struct record r = {0};
-    int64_t                          record_id, matter_id;
-    const enum gz_err e = person_index_next_unindexed_record(db, &record_id, &matter_id);
+    struct party_change              change;
+    const enum gz_err                e = person_index_next_change(db, &change);
     *is_behind = false;
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    TRY(record_get_head(db, record_id, &r));
+    if (change.record_id == 0) return GZ_OK;
+    TRY(record_get_head(db, change.record_id, &r));
     *is_behind = now.s - r.received_ms / 1000 > INDEX_LATE_S;
     return GZ_OK;
 }

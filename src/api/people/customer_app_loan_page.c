@@ -4,6 +4,7 @@
 
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/settings/suit_settings.h"
+#include "app/litigation/suit/loan_parties.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/conflicting_borrowers.h"
 #include "app/loan/customer_loan_summary.h"
@@ -16,6 +17,7 @@
 
 void customer_app_loan_fini(struct customer_app_loan *l)
 {
+    loan_customers_fini(&l->customers);
     loan_facts_fini(&l->facts);
     db_close(&l->request.db);
 }
@@ -25,17 +27,17 @@ static enum gz_err read_loan_of_signed_in_customer(const struct page_call   *cal
                                                    struct customer_app_loan *l)
 {
     const struct customer_app_request *v = &l->request;
-    uint8_t                            person[PERSON_HASH_SIZE];
     int64_t                            loan_id;
     const char                        *why;
-    TRY(customer_identity_hash_of_account(&call->who, person));
+    TRY(customer_identity_hash_of_account(&call->who, l->person));
     TRY(search_matter(v->db, call->path_values[0], &loan_id));
-    TRY(customer_check_loan_access(v->db, person, loan_id));
+    TRY(customer_check_loan_access(v->db, l->person, loan_id));
     TRY((filter == RECORDS_ALL ? loan_facts_read_with_unpublished_records : loan_facts_read)(
         v->bank, v->db, false, call->path_values[0], &l->facts, &why));
-    TRY(customer_find_role_in_loan(v->bank, v->db, &l->facts, person, &l->customer));
+    TRY(loan_customers_read(v->bank, v->db, &l->facts, &l->customers));
+    TRY(customer_find_role_in_loan(v->bank, v->db, &l->customers, l->person, &l->customer));
     const bool may_be_anothers =
-        l->customer.is_only_in_ledger || loan_has_conflicting_borrowers(&l->facts);
+        l->customer.has_no_record || loan_has_conflicting_borrowers(&l->facts);
     return may_be_anothers ? GZ_MISSING : GZ_OK;
 }
 
@@ -149,7 +151,7 @@ enum gz_err customer_app_get_loan(void *site, struct page_call *call, json_t **a
     const struct date            today = date_in_beijing(call->now);
     struct customer_loan_summary brief;
     TRY(customer_app_loan_open(site, call, RECORDS_PUBLISHED, &l));
-    TRY(customer_loan_with_suit_load(&l.request, call->now, &l.facts, &l.customer, &p));
+    TRY(customer_loan_with_suit_load(&l.request, call->now, &l.facts, l.person, &p));
     const struct customer_loan_query ask = {
         &p.facts, suit_settings_interest_rules(l.request.suit_settings, &p.facts), today,
         p.payment_due.settled_notes};

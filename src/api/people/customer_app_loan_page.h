@@ -7,7 +7,9 @@
 struct customer_app_loan {
     struct customer_app_request request;
     struct loan_facts           facts;
-    struct person_role_in_loan  customer;
+    struct loan_customers       customers;
+    uint8_t                     person[PERSON_HASH_SIZE];
+    struct person_role_in_loan  customer; /* his role among them */
 };
 void customer_app_loan_fini(struct customer_app_loan *l);
 

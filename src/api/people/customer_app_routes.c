@@ -97,14 +97,12 @@ static enum gz_err load_served_suit(const struct customer_app_request *s,
                                     struct time now, struct customer_loan_with_suit *out)
 {
     DEFER(loan_facts_fini) struct loan_facts facts = {0};
-    struct person_role_in_loan               me;
     struct matter                            m;
     const char                              *why;
     TRY(customer_check_loan_access(s->db, person, matter_id));
     TRY(matter_get_id(s->db, matter_id, &m));
     TRY(loan_facts_read(s->bank, s->db, false, bytes_str(m.handle), &facts, &why));
-    TRY(customer_find_role_in_loan(s->bank, s->db, &facts, person, &me));
-    TRY(customer_loan_with_suit_load(s, now, &facts, &me, out));
+    TRY(customer_loan_with_suit_load(s, now, &facts, person, out));
     if (out->is_status_unreadable) return GZ_CORRUPT;
     return out->served.suit == NULL ? GZ_MISSING : GZ_OK;
 }

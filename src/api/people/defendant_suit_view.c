@@ -9,9 +9,11 @@
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/loan_obligations.h"
+#include "app/litigation/suit/loan_parties.h"
 #include "app/litigation/suit/suit_evidence_list.h"
 #include "app/loan/books_claim.h"
 #include "app/loan/loan_claim_calculation.h"
+#include "app/people/customer_loans.h"
 #include "base/beijing.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -21,6 +23,7 @@
 void customer_loan_with_suit_fini(struct customer_loan_with_suit *s)
 {
     suit_served_on_defendant_fini(&s->served);
+    loan_customers_fini(&s->customers);
     loan_facts_fini(&s->facts);
     loan_history_free(&s->history);
     payment_instructions_fini(&s->payment_due);
@@ -42,15 +45,17 @@ static bool are_nonempty_and_equal(struct bytes a, struct bytes b)
 /* Loads what the phone shows of a customer's loan and suit. If the loan's history cannot be
  * calculated, the suit and its deadlines are still loaded. */
 enum gz_err customer_loan_with_suit_load(const struct customer_app_request *s, struct time now,
-                                         struct loan_facts                *facts,
-                                         const struct person_role_in_loan *customer,
-                                         struct customer_loan_with_suit   *out)
+                                         struct loan_facts              *facts,
+                                         const uint8_t                   person[PERSON_HASH_SIZE],
+                                         struct customer_loan_with_suit *out)
 {
     const struct litigation_context l = {
         .bank = s->bank, .db = s->db, .settings = s->suit_settings};
-    struct person_viewing_suit who = suit_viewer_from_loan_party(facts, customer);
-    *out = (struct customer_loan_with_suit){.facts = *facts, .customer = *customer};
+    *out = (struct customer_loan_with_suit){.facts = *facts};
     *facts = (struct loan_facts){0};
+    TRY(loan_customers_read(s->bank, s->db, &out->facts, &out->customers));
+    TRY(customer_find_role_in_loan(s->bank, s->db, &out->customers, person, &out->customer));
+    struct person_viewing_suit who = suit_viewer_from_loan_party(&out->facts, &out->customer);
     who.today = date_in_beijing(now);
     enum gz_err e = loan_history_build_from_records(&l, &out->facts, who.today, &out->history);
     if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;

@@ -60,7 +60,7 @@ static bool record_concerns_person(const struct loan_facts *f, const struct pers
     if (IS_AMONG(r->kind, "consent.grant consent.withdrawal identity.check image.recognition "
                           "credit.personal_inquiry credit.enterprise_inquiry"))
         return is_person_data_subject_of_record(f, me, r);
-    if (me->is_only_in_ledger) return false;
+    if (me->has_no_record) return false;
     if (IS_AMONG(r->kind, LOAN_PAPER_KIND)) return paper_concerns_person(f, me, r);
     if (IS_AMONG(r->kind, "loan.notice")) return is_notice_addressed_to_person(f, me, r);
     if (IS_AMONG(r->kind, "loan.settlement")) return is_borrower(me);

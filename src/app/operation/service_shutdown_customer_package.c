@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "app/litigation/suit/loan_parties.h"
 #include "app/loan/conflicting_borrowers.h"
 #include "app/loan/party_visible_records.h"
 #include "app/loan/verify_evidence.h"
@@ -94,21 +95,22 @@ static bool can_phone_open_loan(const struct shutdown_package_inputs *p, const c
 
 static enum gz_err add_loan_to_package(struct customer_evidence_package *c, size_t index)
 {
-    DEFER(loan_facts_fini) struct loan_facts f = {0};
-    const struct shutdown_package_inputs    *p = c->inputs;
-    struct person_role_in_loan               me;
-    struct matter                            m;
-    char                                     group[32];
-    size_t                                   packed = 0;
+    DEFER(loan_facts_fini) struct loan_facts         f = {0};
+    const struct shutdown_package_inputs            *p = c->inputs;
+    DEFER(loan_customers_fini) struct loan_customers customers = {0};
+    struct matter                                    m;
+    char                                             group[32];
+    size_t                                           packed = 0;
     (void)snprintf(group, sizeof group, "贷款%zu", index + 1);
     TRY(matter_get_id(p->db, c->loans[index], &m));
     c->page.is_public_download = p->is_for_phone && can_phone_open_loan(p, m.handle);
     TRY(loan_facts_read_without_size_limit(p->bank, p->db, bytes_str(m.handle), &f));
-    /* A later correction has removed the person from this loan. */
-    if (!loan_find_person_by_id_hash(p->bank, &f, c->person, &me)) return GZ_OK;
-    TRY(add_loan_retention_note(c, group, &f, &me));
-    if (me.is_only_in_ledger) {
-        const struct bytes branch = loan_field_value(&f, me.party, "sub_branch");
+    TRY(loan_customers_read(p->bank, p->db, &f, &customers));
+    const struct person_role_in_loan *me = loan_customers_find(p->bank, &customers, c->person);
+    if (me == NULL) return GZ_OK; /* A later correction has removed him from this loan. */
+    TRY(add_loan_retention_note(c, group, &f, me));
+    if (me->has_no_record) {
+        const struct bytes branch = loan_field_value(&f, me->party, "sub_branch");
         TRY(buf_add_all(&c->omitted_text, group, "：合同和还款记录，请问"));
         TRY(buf_add(&c->omitted_text, branch.n > 0 ? branch : BYTES_LIT("贷款的支行")));
         return buf_add_str(&c->omitted_text, "。\n");
@@ -116,7 +118,7 @@ static enum gz_err add_loan_to_package(struct customer_evidence_package *c, size
     if (loan_has_conflicting_borrowers(&f))
         return buf_addf(&c->omitted_text, "%s：记录需要银行先核对。\n", group);
     for (size_t i = 0; i < f.rows.records_n; i++)
-        if (party_may_see_record(&f, &me, &f.rows.records[i]))
+        if (party_may_see_record(&f, me, &f.rows.records[i]))
             TRY(add_record_to_package(c, group, ++packed, &f.rows.records[i]));
     return GZ_OK;
 }

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "app/loan/loan_party_roles.h"
+#include "app/litigation/suit/loan_parties.h"
 #include "app/loan/verify_evidence.h"
 #include "app/operation/record_operations_report.h"
 #include "app/record/intake_closed.h"
@@ -215,9 +215,8 @@ static enum gz_err add_cells(struct buf *list, const struct bytes *cells, size_t
 static enum gz_err list_as_unreached(struct shutdown_export_state *x, const struct loan_facts *f,
                                      const struct person_role_in_loan *p, const char *state)
 {
-    const struct voucher_record *loan =
-        p->is_only_in_ledger ? p->party : loan_contract_or_ledger(f);
-    const struct bytes cells[] = {p->id_number.n > 0 ? p->own_name : p->name,
+    const struct voucher_record *loan = p->has_no_record ? p->party : loan_contract_or_ledger(f);
+    const struct bytes           cells[] = {p->id_number.n > 0 ? p->own_name : p->name,
                                   p->id_number.n > 0 ? p->id_number : p->firm_code,
                                   p->role_label,
                                   loan_field_value(f, p->party, "contract_no"),
@@ -254,7 +253,7 @@ static enum gz_err export_customers_of_loan(struct shutdown_export_state *x,
 {
     DEFER(loan_customers_fini) struct loan_customers customers = {0};
     const struct bytes number = loan_field_value(f, loan_contract_or_ledger(f), "contract_no");
-    TRY(loan_customers_read(f, &customers));
+    TRY(loan_customers_read(x->inputs->bank, x->inputs->db, f, &customers));
     if (number.n > 0)
         TRY(buf_addf(&x->retained_list, "  合同编号 %.*s\n", (int)number.n, number.p));
     POOL_EACH(customer, customers) TRY(export_customer_and_add_to_list(x, f, customer));
@@ -385,8 +384,8 @@ enum gz_err service_shutdown_write_export(const struct shutdown_package_inputs *
     struct shutdown_export_state x = {p, folder,
                                       .totals = {.at = clock_now(), .is_final = intake_is_closed()},
                                       .remarks = json_object(), .fd = -1};
-    int64_t                      record_id, matter_id, last_id;
-    const enum gz_err waiting = person_index_next_unindexed_record(p->db, &record_id, &matter_id);
+    int64_t                      last_id;
+    const enum gz_err waiting = person_index_next_change(p->db, &(struct party_change){0});
     if (waiting != GZ_MISSING) return waiting == GZ_OK ? GZ_BUSY : waiting;
     TRY(record_last_id(p->db, &last_id));
     TRY(write_encrypted_export(&x, encryption, last_id));

@@ -64,18 +64,20 @@ static bool acts_for_party(const struct bank *bank, const struct customer_sign_i
 }
 
 enum gz_err customer_find_role_in_loan(const struct bank *bank, struct db *db,
-                                       const struct loan_facts    *f,
-                                       const uint8_t               person[PERSON_HASH_SIZE],
-                                       struct person_role_in_loan *out)
+                                       const struct loan_customers *customers,
+                                       const uint8_t                person[PERSON_HASH_SIZE],
+                                       struct person_role_in_loan  *out)
 {
-    DEFER(loan_customers_fini) struct loan_customers customers = {0};
-    struct customer_sign_in_data                     visit;
-    if (loan_find_person_by_id_hash(bank, f, person, out)) return GZ_OK;
+    const struct person_role_in_loan *own = loan_customers_find(bank, customers, person);
+    struct customer_sign_in_data      visit;
+    if (own != NULL) {
+        *out = *own;
+        return GZ_OK;
+    }
     TRY(customer_last_sign_in_get(db, person, &visit));
-    TRY(loan_customers_read(f, &customers));
-    POOL_EACH(party, customers)
+    POOL_EACH(party, *customers)
         if (acts_for_party(bank, &visit, party, out)) return GZ_OK;
-    POOL_EACH(party, customers.unnumbered)
+    POOL_EACH(party, customers->unnumbered)
         if (acts_for_party(bank, &visit, party, out)) return GZ_OK;
     return GZ_MISSING;
 }

@@ -8,7 +8,7 @@ struct customer_loans {
     int64_t ids[PERSON_LOANS_MAX];
 };
 /* Lists the customer's loans. Like customer_check_loan_access, it trusts a database index;
- * customer_find_role_in_loan confirms from the loan's records that the customer is a party. */
+ * customer_find_role_in_loan confirms from the loan's parties that the customer is a party. */
 enum gz_err customer_loans_list(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
                                 struct customer_loans *out);
 enum gz_err customer_check_loan_access(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
@@ -16,6 +16,6 @@ enum gz_err customer_check_loan_access(struct db *db, const uint8_t person[PERSO
 /* Finds the customer's role in the loan. GZ_MISSING: neither the customer nor one of the customer's
  * firms is a party. */
 enum gz_err customer_find_role_in_loan(const struct bank *bank, struct db *db,
-                                       const struct loan_facts    *f,
-                                       const uint8_t               person[PERSON_HASH_SIZE],
-                                       struct person_role_in_loan *out);
+                                       const struct loan_customers *customers,
+                                       const uint8_t                person[PERSON_HASH_SIZE],
+                                       struct person_role_in_loan  *out);

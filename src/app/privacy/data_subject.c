@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "app/litigation/suit/loan_parties.h"
 #include "app/loan/conflicting_borrowers.h"
 #include "app/record/lookup_hash.h"
 #include "base/text.h"
@@ -12,6 +13,7 @@ enum { KEY_MARK_BYTES = 2 };
 
 void data_subject_fini(struct data_subject *s)
 {
+    loan_customers_fini(&s->customers);
     pool_fini(&s->pool);
 }
 
@@ -61,29 +63,29 @@ static enum gz_err add_consent_if_given_by_subject(const struct privacy_request_
 
 /* Finds the firm that the person represents. All of the loan's records about the person are
  * searched, because the person may appear both as a guarantor and as the firm's representative. */
-static enum gz_err find_company_of_data_subject(struct data_subject *s)
+static void find_company_of_data_subject(struct data_subject *s)
 {
-    DEFER(loan_customers_fini) struct loan_customers customers = {0};
-    TRY(loan_customers_read(s->loan, &customers));
-    POOL_EACH(p, customers) {
+    POOL_EACH(p, s->customers) {
         if (s->credit_code.n > 0 || !bytes_eq(p->id_number, s->party.id_number)) continue;
         s->credit_code = loan_field_value(s->loan, p->party, "credit_code");
         s->firm = loan_field_value(s->loan, p->party, "enterprise.name");
         if (s->firm.n == 0) s->firm = p->name;
     }
-    return GZ_OK;
 }
 
 enum gz_err data_subject_read(const struct privacy_request_context *x,
                               const struct loan_facts *loan, const uint8_t person[PERSON_HASH_SIZE],
                               struct data_subject *out)
 {
-    if (!loan_find_person_by_id_hash(x->bank, loan, person, &out->party)) return GZ_MISSING;
+    TRY(loan_customers_read(x->bank, x->db, loan, &out->customers));
+    const struct person_role_in_loan *party = loan_customers_find(x->bank, &out->customers, person);
+    if (party == NULL) return GZ_MISSING;
+    out->party = *party;
     out->loan = loan;
     out->has_ambiguous_borrower = loan_has_conflicting_borrowers(loan);
     memcpy(out->person_hash, person, PERSON_HASH_SIZE);
     out->name = out->party.own_name;
-    TRY(find_company_of_data_subject(out));
+    find_company_of_data_subject(out);
     for (size_t i = 0; i < loan->rows.records_n; i++)
         if (bytes_eq(loan->rows.records[i].kind, BYTES_LIT("consent.grant")))
             TRY(add_consent_if_given_by_subject(x, out, &loan->rows.records[i]));
@@ -95,13 +97,11 @@ enum gz_err data_subject_read_nth_person_of_loan(const struct privacy_request_co
                                                  struct data_subject *out)
 {
     DEFER(loan_customers_fini) struct loan_customers customers = {0};
-    TRY(loan_customers_read(loan, &customers));
+    TRY(loan_customers_read(x->bank, x->db, loan, &customers));
     POOL_EACH(p, customers) {
-        struct person_role_in_loan first;
-        uint8_t                    person[PERSON_HASH_SIZE];
+        uint8_t person[PERSON_HASH_SIZE];
         lookup_hash_person(x->bank, p->id_number, person);
-        if (!loan_find_person_by_id_hash(x->bank, loan, person, &first) || first.party != p->party)
-            continue;
+        if (loan_customers_find(x->bank, &customers, person) != p) continue;
         if (number-- == 1) return data_subject_read(x, loan, person, out);
     }
     return GZ_MISSING;
@@ -130,7 +130,7 @@ struct data_subject_key data_subject_key_of(const struct data_subject *s)
     struct data_subject_key key;
     const struct bytes      id = s->party.party->id;
     char                    mark[2 * KEY_MARK_BYTES + 1] = "";
-    if (s->party.is_only_in_ledger)
+    if (s->party.has_no_record)
         text_to_hex(
             (struct bytes){s->person_hash + PERSON_HASH_SIZE - KEY_MARK_BYTES, KEY_MARK_BYTES},
             mark);

@@ -14,7 +14,8 @@ struct granted_consent {
 };
 struct data_subject {
     const struct loan_facts   *loan; /* The person's loan. This struct does not own it. */
-    struct person_role_in_loan party;
+    struct loan_customers      customers;
+    struct person_role_in_loan party; /* one of them */
     uint8_t                    person_hash[PERSON_HASH_SIZE];
     struct bytes               name, firm, credit_code; /* firm and credit_code may be empty. */
     bool               has_ambiguous_borrower; /* The loan's records name more than one borrower. */

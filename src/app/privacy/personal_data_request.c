@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "app/evidence/enter_record_by_hand.h"
+#include "app/litigation/suit/loan_parties.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/privacy/personal_data_report.h"
 #include "app/record/loan_text_encryption.h"
@@ -232,25 +233,28 @@ static enum gz_err store_request_answer(void *answer_context, const char *record
 static enum gz_err grant_data_correction_request(struct data_request_answer_context *a,
                                                  const json_t                       *values)
 {
-    const struct privacy_request_context    *x = a->x;
-    const struct personal_data_request      *r = &a->request;
-    DEFER(loan_facts_fini) struct loan_facts loan = {0};
-    struct person_role_in_loan               me = {0};
-    char                                     id[ENTRY_ID_SIZE + 1];
+    const struct privacy_request_context            *x = a->x;
+    const struct personal_data_request              *r = &a->request;
+    DEFER(loan_facts_fini) struct loan_facts         loan = {0};
+    DEFER(loan_customers_fini) struct loan_customers customers = {0};
+    char                                             id[ENTRY_ID_SIZE + 1];
     const char *field = json_member_str(values, "field"), *value = json_member_str(values, "value");
     const bool  is_note = strcmp(field, "note") == 0;
     if (field[0] == 0 || value[0] == 0)
         return refuse(x->why, GZ_MALFORMED, "同意更正的，须填写“更正项目”和“更正为”");
     TRY(loan_facts_read_without_size_limit(x->bank, x->db, bytes_str(r->loan), &loan));
-    /* The requester cannot be found if their identity number was corrected after the request. If
-     * only an explanatory note is to be added, attach it to the loan contract's record instead. */
-    if (!loan_find_person_by_id_hash(x->bank, &loan, r->row.person_hash, &me))
-        me.party = is_note ? loan_first_contract(&loan) : NULL;
-    if (me.party == NULL)
-        return refuse(x->why, GZ_CONFLICT, "当事人的证件号码已变更：“更正项目”请选择其他");
-    if (me.is_only_in_ledger && !is_note)
+    TRY(loan_customers_read(x->bank, x->db, &loan, &customers));
+    const struct person_role_in_loan *me =
+        loan_customers_find(x->bank, &customers, r->row.person_hash);
+    /* The requester may have been corrected away since. A note then goes to the contract. */
+    const struct voucher_record *about = me != NULL ? me->party : loan_contract_or_ledger(&loan);
+    if (about == NULL || (me == NULL && !is_note))
         return refuse(x->why, GZ_CONFLICT,
-                      "该客户的信息来自案件台账：请重新导入台账更正，“更正项目”请选择其他");
+                      "该客户的证件号码已变更，或已不是当事人：“更正项目”请选择其他");
+    if (me != NULL && me->has_no_record && !is_note)
+        return refuse(x->why, GZ_CONFLICT,
+                      "该客户的信息来自案件台账或手工添加：请在案件的“当事人和担保”中更正，"
+                      "“更正项目”请选择其他");
     DEFER(json_unref)
     json_t *fields = is_note ? json_pack("{ss ss+++}", "reason", "补充说明", "note", "依客户请求 ",
                                          r->number, "：", value)
@@ -258,7 +262,7 @@ static enum gz_err grant_data_correction_request(struct data_request_answer_cont
                                          "依客户请求 ", r->number);
     const struct manual_loan_record addition = {.kind = is_note ? "evidence.note"
                                                                 : "evidence.correction",
-                                                .about = me.party->id,
+                                                .about = about->id,
                                                 .fields = fields,
                                                 .on_record = store_request_answer,
                                                 .ctx = a};

@@ -760,13 +760,13 @@ static const char *const bank_steps[] = {
     schema_exports,
     schema_privacy,
     schema_stand_in_counts,
-    schema_spending,
-    schema_tally_plans,
+    schema_spending, schema_tally_plans,
     schema_record_deliveries,
     schema_suit_handovers, schema_journal_position, schema_upgrade_mark, schema_case_imports,
     schema_suit_versions, schema_news_mark, schema_case_numbers, schema_loan_memos,
     schema_import_parts, schema_sheet_presences, schema_ledger_customers,
     schema_memo_reminders, schema_histories_before_70, schema_branches_of_cases,
+    schema_edited_customers,
 };
 
 /* The migration steps of the courts' database: a bank's record tables, plus those for filings. */

@@ -61,6 +61,7 @@ extern const char schema_exports[], schema_case_numbers[];
 extern const char schema_waivers[], schema_case_imports[], schema_suit_versions[];
 extern const char schema_import_parts[], schema_sheet_presences[], schema_histories_before_70[];
 extern const char schema_customer_phone[], schema_kept_files[], schema_ledger_customers[];
+extern const char schema_edited_customers[];
 /* The bank's migration step for letters to debtors (schema_debtor_letters.c). */
 extern const char schema_notice_letters[];
 extern const char schema_procedures[], schema_loan_memos[], schema_memo_reminders[];

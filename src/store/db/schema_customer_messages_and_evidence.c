@@ -45,3 +45,7 @@ const char schema_kept_files[] =
 const char schema_ledger_customers[] =
     "ALTER TABLE person_feed ADD COLUMN after_ledger INTEGER NOT NULL DEFAULT 0;"
     "CREATE INDEX record_ledger ON record (id) WHERE kind = 'case.ledger';";
+
+/* Staff's edits change a loan's customers too. Those stored earlier are indexed from the start. */
+const char schema_edited_customers[] =
+    "ALTER TABLE person_feed ADD COLUMN after_edit INTEGER NOT NULL DEFAULT 0;";

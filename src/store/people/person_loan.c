@@ -50,8 +50,7 @@ enum gz_err person_loan_check(struct db *db, const uint8_t person[PERSON_HASH_SI
     return statement_row(&q);
 }
 
-enum gz_err person_index_next_unindexed_record(struct db *db, int64_t *record_id,
-                                               int64_t *matter_id)
+static enum gz_err find_next_record(struct db *db, struct party_change *out)
 {
     // clang-format off
     static const char sql[] =
@@ -63,16 +62,30 @@ enum gz_err person_index_next_unindexed_record(struct db *db, int64_t *record_id
         " ORDER BY r.id LIMIT 1";
     // clang-format on
     DB_FIRST_ROW(q, db, sql);
-    *record_id = column_i64(&q, 0);
-    *matter_id = column_i64(&q, 1);
+    *out = (struct party_change){.record_id = column_i64(&q, 0), .matter_id = column_i64(&q, 1)};
     return GZ_OK;
 }
 
-enum gz_err person_index_set_last_indexed_record_id(struct db *db, int64_t record_id)
+enum gz_err person_index_next_change(struct db *db, struct party_change *out)
+{
+    // clang-format off
+    static const char sql[] =
+        "SELECT e.id, " LOAN_OF("e.matter_id") " FROM loan_mending e"
+        " WHERE e.id > (SELECT after_edit FROM person_feed) ORDER BY e.id LIMIT 1";
+    // clang-format on
+    const enum gz_err e = find_next_record(db, out);
+    if (e != GZ_MISSING) return e;
+    DB_FIRST_ROW(q, db, sql);
+    *out = (struct party_change){.edit_id = column_i64(&q, 0), .matter_id = column_i64(&q, 1)};
+    return GZ_OK;
+}
+
+enum gz_err person_index_note_change(struct db *db, struct party_change change)
 {
     static const char sql[] =
         "UPDATE person_feed SET"
         " after_record = CASE WHEN after_record < ?1 THEN ?1 ELSE after_record END,"
-        " after_ledger = CASE WHEN after_ledger < ?1 THEN ?1 ELSE after_ledger END";
-    return DB_RUN(db, sql, record_id);
+        " after_ledger = CASE WHEN after_ledger < ?1 THEN ?1 ELSE after_ledger END,"
+        " after_edit = CASE WHEN after_edit < ?2 THEN ?2 ELSE after_edit END";
+    return DB_RUN(db, sql, change.record_id, change.edit_id);
 }

@@ -1,6 +1,6 @@
 /* Maps each person to the loans in which they have a role, so that customers can find their own
  * loans. A person is stored only as a keyed hash of the identity number. A background job fills the
- * table from the records, in order. A loan's rows are deleted when its keys are destroyed. */
+ * table from records and edits. A loan's rows are deleted when its keys are destroyed. */
 #pragma once
 #include "store/db/db.h"
 
@@ -36,10 +36,12 @@ enum gz_err person_list_loan_roles(struct db *db, const uint8_t person[PERSON_HA
 enum gz_err person_loan_check(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
                               int64_t matter_id);
 
-/* Returns the next record that may name a loan's borrower or guarantor and is not yet in the index
- * of persons' loans. GZ_MISSING: none is left. */
-enum gz_err person_index_next_unindexed_record(struct db *db, int64_t *record_id,
-                                               int64_t *matter_id);
-/* Records that the index of persons' loans includes all records up to record_id. Requires a
+/* A record or an edit by staff that may have changed a loan's parties. One of the two IDs is 0. */
+struct party_change {
+    int64_t matter_id, record_id, edit_id;
+};
+/* Returns the next change that is not yet in the index, records first. GZ_MISSING: none is left. */
+enum gz_err person_index_next_change(struct db *db, struct party_change *out);
+/* Notes that the index includes this change, and the earlier ones of its kind. Requires a
  * transaction. */
-enum gz_err person_index_set_last_indexed_record_id(struct db *db, int64_t record_id);
+enum gz_err person_index_note_change(struct db *db, struct party_change change);

@@ -63,7 +63,7 @@ static void records_of_parties_come_in_their_order(void **state)
 {
     static const char *const kinds[] = {"loan.party", "loan.contract", "evidence.correction"};
     struct matter            m;
-    int64_t                  ids[COUNT_OF(kinds)], id, matter_id;
+    int64_t                  ids[COUNT_OF(kinds)];
     (void)state;
     assert_ok(db_begin(db));
     add_matter(1, &m);
@@ -74,13 +74,14 @@ static void records_of_parties_come_in_their_order(void **state)
         assert_ok(record_add(db, &r, &e));
         ids[i] = r.id;
     }
-    assert_ok(person_index_next_unindexed_record(db, &id, &matter_id));
-    assert_true(id == ids[0] && matter_id == m.id);
-    assert_ok(person_index_set_last_indexed_record_id(db, id));
-    assert_ok(person_index_next_unindexed_record(db, &id, &matter_id));
-    assert_int_equal(id, ids[2]);
-    assert_ok(person_index_set_last_indexed_record_id(db, id));
-    assert_err(person_index_next_unindexed_record(db, &id, &matter_id), GZ_MISSING);
+    struct party_change next;
+    assert_ok(person_index_next_change(db, &next));
+    assert_true(next.record_id == ids[0] && next.matter_id == m.id);
+    assert_ok(person_index_note_change(db, next));
+    assert_ok(person_index_next_change(db, &next));
+    assert_int_equal(next.record_id, ids[2]);
+    assert_ok(person_index_note_change(db, next));
+    assert_err(person_index_next_change(db, &next), GZ_MISSING);
     assert_ok(db_commit(db));
 }
 

@@ -6,9 +6,9 @@
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/draft/evidence_cosigning_dates.h"
 #include "app/litigation/history/debt_json.h"
-#include "app/litigation/history/liable_parties_and_collateral.h"
 #include "app/litigation/history/manual_loan_events.h"
 #include "app/litigation/settings/suit_settings.h"
+#include "app/litigation/suit/loan_parties.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/conflicting_borrowers.h"
 #include "app/loan/customer_loan_summary.h"
@@ -258,44 +258,45 @@ static json_t *total_repaid_json(const struct loan_facts *f)
                      "interest", json_of_money(money_of_fen(loan_sums_total(all) - all.principal)));
 }
 
-static bool has_party_record(const struct loan_facts *f, const struct loan_person *p)
+static void add_parties_without_record(const struct loan_facts *f, const struct loan_obligations *o,
+                                       json_t *list)
 {
-    for (size_t i = 0; i < f->rows.records_n; i++)
-        if (loan_obligations_is_record_of(f, &f->rows.records[i], p)) return true;
-    return false;
-}
-
-static void add_parties_known_from_ledger(const struct litigation_context *l,
-                                          const struct loan_facts *f, json_t *list)
-{
-    static const char *const roles[GROUNDS + 1] = {"借款人", "保证人", "抵押人或出质人", "当事人"};
-    DEFER(loan_obligations_fini) struct loan_obligations o = {0};
     const struct voucher_record *ledger = loan_newest_record_of_kind(f, LEDGER_KIND, 0);
-    if (ledger == NULL || liable_parties_read(l, f, NULL, &o) != GZ_OK) return;
-    POOL_EACH(p, o.persons) {
-        if (p->ledger_key[0] == 0 || p->is_mistaken || has_party_record(f, p)) continue;
+    POOL_EACH(p, o->persons) {
+        const struct voucher_record *r =
+            p->ledger_key[0] != 0 ? ledger : loan_contract_or_ledger(f);
+        const enum obligation_ground ground = loan_obligations_main_ground(o, p);
+        if (r == NULL || p->is_only_in_contract || p->is_mistaken ||
+            loan_obligations_has_record(f, p))
+            continue;
+        const bool has_signed =
+            ground != GROUNDS && !loan_obligations_find(o, p, ground)->is_inherited;
         json_array_append_new(
-            list, JSON_OBJECT_OF(PUT("record", ledger->id),
-                                 PUT("role", roles[loan_obligations_main_ground(&o, p)]),
-                                 PUT("name", p->name), PUT("phone", "")));
+            list,
+            JSON_OBJECT_OF(PUT("record", r->id),
+                           PUT("role", has_signed ? loan_obligations_labels[ground] : "当事人"),
+                           PUT("name", p->name), PUT("phone", "")));
     }
 }
 
 static json_t *loan_parties_json(const struct litigation_context *l, const struct loan_facts *f)
 {
+    DEFER(loan_obligations_fini) struct loan_obligations o = {0};
     const struct bytes own = loan_field_value(f, loan_first_contract(f), "borrower.kind");
-    json_t            *list = json_array();
-    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
-         r++) {
-        const struct bytes role = loan_field_value(f, r, "role");
+    if (loan_parties_read(l->bank, l->db, f, &o) != GZ_OK) return NULL;
+    json_t *list = json_array();
+    LOAN_RECORD_EACH(r, f) {
         if (!record_is_current_and_of_kind(f, r, "loan.party")) continue;
+        const struct loan_person *p = loan_obligations_person_of_record(&o, f, r);
+        const struct bytes        role = loan_field_value(f, r, "role");
+        if (p != NULL && p->is_mistaken) continue;
         json_array_append_new(
             list, json_pack("{s:o, s:o, s:o, s:o}", "record", json_of_bytes(r->id), "role",
                             json_of_bytes(bytes_eq(role, own) ? BYTES_LIT("借款人") : role), "name",
                             json_of_bytes(loan_field_value(f, r, "name")), "phone",
                             json_of_bytes(loan_field_value(f, r, "phone"))));
     }
-    add_parties_known_from_ledger(l, f, list);
+    add_parties_without_record(f, &o, list);
     return list;
 }
 

@@ -108,6 +108,7 @@ static json_t *list_parties(const struct loan_history *h, const struct suit_in_h
     json_t    *parties = json_array();
     const bool is_filed = suit_last_event_of_kinds(h, suit->reference, ON(FILED)) != NULL;
     POOL_EACH(party, h->parties) {
+        if (party_is_struck_out(h, party)) continue;
         const bool is_left_out =
             is_filed && !suit_has_current_defendant(h, suit->reference, party->key);
         json_array_append_new(parties, JSON_OBJECT_OF(PUT("name", role_of_party(party)),

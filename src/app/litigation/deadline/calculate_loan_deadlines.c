@@ -369,7 +369,8 @@ enum gz_err deadline_rows_calculate(const struct loan_history *history, struct d
     struct deadline_rows all = {.all = rows};
     for (size_t i = 0; i < list.n; i++)
         if (!is_trial_deadline_of_remanded_case(history, &rows[i]) &&
-            !is_overtaken_by_judgment(history, &rows[i]))
+            !is_overtaken_by_judgment(history, &rows[i]) &&
+            !party_is_struck_out(history, loan_history_party_by_key(history, rows[i].party)))
             rows[all.n++] = rows[i];
     earliest_deadlines_revise_rows(history, day, &all);
     needless_freezes_revise_rows(history, day, &all);

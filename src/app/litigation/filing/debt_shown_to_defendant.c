@@ -59,7 +59,7 @@ static enum gz_err add_contract_debt_to_json(const struct litigation_context    
     struct customer_loan_summary loan;
     struct loan_debt             now, next;
     struct date                  cutoff;
-    if (view->person->is_only_in_ledger || loan_has_conflicting_borrowers(f)) return GZ_OK;
+    if (view->person->has_no_record || loan_has_conflicting_borrowers(f)) return GZ_OK;
     TRY(date_decode(json_member_bytes(json_object_get(s->suit, "claim"), "cutoff"), &cutoff));
     TRY(loan_claim_calculate(f, terms, next_calendar_day(today), &records));
     add_repayments_to_json(&records.calculation, s->suit, cutoff,

@@ -1,9 +1,9 @@
 #include "app/litigation/filing/known_case.h"
 
 #include "app/litigation/filing/suit_served_on_defendant.h"
-#include "app/litigation/history/liable_parties_and_collateral.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/suit/loan_parties.h"
 #include "base/words.h"
 
 static bool was_served_on(const struct loan_history *h, const char *suit, const char *party)
@@ -63,7 +63,7 @@ enum gz_err known_case_find(const struct litigation_context *l, const struct loa
     *out = NULL;
     POOL_EACH(suit, h->suits) {
         if (!suit_reference_is_imported(suit->reference)) continue;
-        if (o.merged == NULL) TRY(liable_parties_read(l, f, NULL, &o));
+        if (o.merged == NULL) TRY(loan_parties_read(l->bank, l->db, f, &o));
         POOL_EACH(p, o.persons)
             if (suit_viewer_is_defendant(&who, p->details) &&
                 is_known_to(h, suit->reference, loan_history_find_party_key(h, bytes_str(p->key))))

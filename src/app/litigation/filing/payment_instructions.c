@@ -413,7 +413,7 @@ enum gz_err payment_instructions_calculate(const struct loan_as_seen_by_debtor *
                                            struct payment_instructions         *out)
 {
     const bool may_be_anothers =
-        loan->person->is_only_in_ledger || loan_has_conflicting_borrowers(loan->facts);
+        loan->person->has_no_record || loan_has_conflicting_borrowers(loan->facts);
     const bool        is_blind = loan->history == NULL || may_be_anothers;
     const enum gz_err e = is_blind ? GZ_MISSING : calculate_payment_due(loan, out);
     if (e == GZ_MEMORY) return e;

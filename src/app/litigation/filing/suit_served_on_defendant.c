@@ -37,10 +37,11 @@ struct person_viewing_suit suit_viewer_from_loan_party(const struct loan_facts  
                                                        const struct person_role_in_loan *person)
 {
     static const char *const roles[] = {"", "borrower", "borrower", "guarantor", "owner"};
-    return (struct person_viewing_suit){.id_number = person->id_number,
-                                        .defendant_role = roles[person->role],
-                                        .credit_code =
-                                            loan_field_value(f, person->party, "credit_code")};
+    const struct bytes       code = person->firm_code.n > 0
+                                        ? person->firm_code
+                                        : loan_field_value(f, person->party, "credit_code");
+    return (struct person_viewing_suit){
+        .id_number = person->id_number, .defendant_role = roles[person->role], .credit_code = code};
 }
 
 bool suit_viewer_is_defendant(const struct person_viewing_suit *who, const json_t *defendant)

@@ -177,7 +177,7 @@ struct operative_part *confirmed_balance_stand_in(struct loan_history          *
                                    .limit = party->max_guarantee_fen};
         if (party->is_guarantor)
             one.liability = party->mode == GUARANTEE_MODE_JOINT ? LIABLE_JOINT : LIABLE_GENERAL;
-        if (suit_has_current_defendant(h, suit->reference, party->key))
+        if (!party->is_mistaken && suit_has_current_defendant(h, suit->reference, party->key))
             POOL_APPEND(&h->pool, p->liable, &one);
     }
     return p;

@@ -51,7 +51,8 @@ static void set_defendant_key(struct loan_history                    *history,
         if (own.text[0] == 0) return;
         key = pool_copy_string(&history->pool, bytes_str(own.text));
         const struct party_in_history party = {.key = key,
-                                               .name = pool_copy_string(&history->pool, name)};
+                                               .name = pool_copy_string(&history->pool, name),
+                                               .number = number.n > 0 ? key : NULL};
         POOL_APPEND(&history->pool, history->parties, &party);
     }
     defendant->key = key;

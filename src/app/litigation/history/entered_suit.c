@@ -13,6 +13,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "litigation/judged/operative_part.h"
 #include "store/people/user_account.h"
 
 enum gz_err entered_suit_add(const struct bank *bank, struct db *db, const struct entered_suit *e)
@@ -81,6 +82,39 @@ enum gz_err entered_suit_add_missing(const struct litigation_context *l, int64_t
     return GZ_OK;
 }
 
+/* A ledger lists a loan's parties, and its import presumes that all were sued. Once its suit has
+ * ended without a judgment, an omission concerns the next one. */
+static bool is_wrongly_listed(const struct loan_history *h, const char *suit, struct bytes key)
+{
+    const struct party_in_history *p =
+        loan_history_party_by_key(h, loan_event_text_as_c_string(key));
+    return p->is_mistaken || (p->is_omitted && suit_reference_is_imported(suit) &&
+                              suit_event_ending_without_judgment(h, suit) == NULL);
+}
+
+void entered_suit_correct_defendants(struct loan_history *h)
+{
+    POOL_EACH(e, h->events) {
+        const char *suit = loan_event_text_as_c_string(e->suit);
+        size_t      kept = 0;
+        if (e->kind != EVENT_FILED || !suit_reference_is_entered(suit)) continue;
+        POOL_EACH(key, e->parties)
+            if (!is_wrongly_listed(h, suit, *key)) e->parties.all[kept++] = *key;
+        e->parties.n = kept;
+    }
+}
+
+/* The decision outweighs an omission. */
+static bool is_party_to_suit(const struct loan_history *h, const char *reference, const char *key)
+{
+    const struct operative_part   *part = loan_history_suit_by_reference(h, reference)->part;
+    const struct party_in_history *party = loan_history_party_by_key(h, key);
+    if (part != NULL && party->is_omitted && !party->is_mistaken)
+        POOL_EACH(one, part->liable)
+            if (one->liability != LIABLE_NONE && strcmp(one->key, key) == 0) return true;
+    return suit_has_current_defendant(h, reference, key);
+}
+
 /* Sets *out to a new suit with the entered defendants and the loan's collateral. */
 static enum gz_err compose_parties_of_suit(const struct litigation_context *l,
                                            const struct loan_facts *f, const struct loan_history *h,
@@ -91,7 +125,7 @@ static enum gz_err compose_parties_of_suit(const struct litigation_context *l,
     TRY(liable_parties_read(l, f, NULL, &o));
     POOL_EACH(p, o.persons) {
         const char *key = loan_history_find_party_key(h, bytes_str(p->key));
-        if (!p->is_only_in_contract && key != NULL && suit_has_current_defendant(h, reference, key))
+        if (!p->is_only_in_contract && key != NULL && is_party_to_suit(h, reference, key))
             TRY(json_append(defendants, suit_selection_defendant(&o, p)));
     }
     POOL_EACH(s, o.securities)

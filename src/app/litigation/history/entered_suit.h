@@ -17,6 +17,10 @@ enum gz_err entered_suit_drop(struct db *db, const char *reference);
 enum gz_err entered_suit_add_missing(const struct litigation_context *l, int64_t loan_id,
                                      const struct loan_history *h);
 
+/* Takes those persons out of the entered suits who, as staff have said since, were not sued. Call
+ * this once the history has staff's entries. */
+void entered_suit_correct_defendants(struct loan_history *h);
+
 /* Puts today's court, plaintiff, defendants and collateral into the JSON of `s`, unless it was
  * drafted here. `h` may be NULL. Call this without the key lock. */
 enum gz_err entered_suit_complete(const struct litigation_context *l, struct loaded_suit *s,

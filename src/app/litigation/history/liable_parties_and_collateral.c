@@ -95,11 +95,21 @@ static struct party_in_history party_of_person(const struct party_and_collateral
     struct party_in_history party =
         new_party(pool, bytes_str(is_imported ? p->ledger_key : p->key), bytes_str(p->name));
     if (is_imported) add_party_alias(pool, &party, bytes_str(p->key));
+    JSON_EACH(key, p->former_keys) add_party_alias(pool, &party, json_string_bytes(key));
+    party.is_omitted = p->is_omitted;
+    party.is_mistaken = p->is_mistaken;
     party.is_guarantor = loan_obligations_main_ground(x->obligations, p) == GROUND_GUARANTOR;
     party.is_owner = loan_obligations_main_ground(x->obligations, p) == GROUND_PROVIDER;
-    const json_t *proprietor = json_object_get(p->details, "operator");
-    add_party_alias(pool, &party, json_member_bytes(proprietor, "name"));
-    add_party_alias(pool, &party, json_member_bytes(proprietor, "id_number"));
+    const json_t      *proprietor = json_object_get(p->details, "operator");
+    const struct bytes owner = json_member_bytes(proprietor, "name"),
+                       owners_number = json_member_bytes(proprietor, "id_number");
+    add_party_alias(pool, &party, owner);
+    add_party_alias(pool, &party, owners_number);
+    /* A shop without a trade name is sued in its owner's name. */
+    const struct bytes number =
+        bytes_equal_c_string(owner, p->name) ? owners_number : bytes_str(p->key);
+    if (number.n > 0 && !bytes_equal_c_string(number, p->name))
+        party.number = pool_copy_string(pool, number);
     for (size_t i = 0; i < x->facts->rows.records_n; i++) {
         const struct voucher_record *r = &x->facts->rows.records[i];
         if (!loan_obligations_is_record_of(x->facts, r, p)) continue;

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/litigation/history/entered_suit.h"
 #include "app/litigation/history/shared_case.h"
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/due_by_complaint.h"
@@ -405,6 +406,7 @@ static enum gz_err run_history_pass(const struct history_sources  *s,
     TRY(docket_events_add_to_history(l, f->matter_id, s->already_loaded, h, &appeals));
     loan_history_label_parties(h);
     TRY(manual_entries_add_to_history(l->db, f, h));
+    entered_suit_correct_defendants(h);
     TRY(upgrade_mark_add_to_history(l, f, a, h));
     shared_case_add_to_history(s->cases, h);
     void_entries_spare_marked_suits(&appeals, h);

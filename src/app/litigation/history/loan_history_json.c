@@ -65,7 +65,8 @@ static const struct json_field_to_member_mapping party_members[] = {
     OWN(party_in_history, key, TEXT), OWN(party_in_history, name, TEXT),
     OWN(party_in_history, is_guarantor, FLAG), OWN(party_in_history, mode, CHOICE),
     OWN(party_in_history, unproved_on, DATE), OWN(party_in_history, known_as, NAMES),
-    OWN(party_in_history, gone_on, DATE), OWN(party_in_history, is_owner, FLAG), {0}};
+    OWN(party_in_history, gone_on, DATE), OWN(party_in_history, is_owner, FLAG),
+    OWN(party_in_history, is_omitted, FLAG), OWN(party_in_history, is_mistaken, FLAG), {0}};
 static const struct json_field_to_member_mapping asset_members[] = {
     OWN(frozen_asset_label, key, TEXT), OWN(frozen_asset_label, name, TEXT), {0}};
 static const struct json_field_to_member_mapping note_members[] = {

@@ -10,7 +10,12 @@ struct party_in_history {
     const char                           *label; /* the display name, which tells namesakes apart */
     bool                                  is_guarantor;
     bool                                  is_owner; /* He has only provided collateral. */
-    enum loan_event_multiple_choice_value mode;     /* joint or general guarantee */
+    /* Staff have marked him 不列为被告, and perhaps as entered by mistake. He then is no party, and
+     * stays in the list only because stored entries name him. */
+    bool                                  is_omitted, is_mistaken;
+    /* His identity number or credit code today, as a court lists him, or NULL. It is not cached. */
+    const char                           *number;
+    enum loan_event_multiple_choice_value mode; /* joint or general guarantee */
     /* The guarantee's maximum amount in fen, or 0 if it has none. The field is not stored in the
      * history's cache. */
     int64_t                               max_guarantee_fen;

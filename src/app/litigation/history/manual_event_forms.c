@@ -9,6 +9,7 @@
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/form/input_form.h"
 #include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/history/suit_progress.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -282,7 +283,8 @@ static json_t *list_party_note_or_asset_keys(const struct loan_history   *histor
 {
     json_t *keys = json_array();
     if (type == ENTERED_PARTY) {
-        POOL_EACH(party, history->parties) append_if_absent(keys, party->key);
+        POOL_EACH(party, history->parties)
+            if (!party_is_struck_out(history, party)) append_if_absent(keys, party->key);
     } else if (type == ENTERED_LOAN_NOTE) {
         POOL_EACH(e, history->events)
             if (e->note.n > 0) append_if_absent(keys, loan_event_text_as_c_string(e->note));
@@ -316,7 +318,8 @@ static json_t *find_party_note_or_asset_key_by_name(const struct loan_history   
         if (json_equal(json_array_get(keys, i), name) || json_equal(json_array_get(names, i), name))
             return json_incref(json_array_get(keys, i));
     const struct bytes text = bytes_str(json_string_value(name));
-    return type == ENTERED_PARTY ? json_string(loan_history_find_party_key(history, text)) : NULL;
+    return type == ENTERED_PARTY ? json_string(party_key_by_number_or_name(history, text, text))
+                                 : NULL;
 }
 
 static json_t *split_name_list(const char *text)

@@ -249,12 +249,22 @@ void judgment_add_recovery(struct loan_history *history, const struct received_p
     judged->targets.all[at] = m->target;
 }
 
+/* A stored operative part names each party by the number that he had when it was entered. */
+static void follow_corrected_keys(const struct loan_history *history, struct operative_part *part)
+{
+    POOL_EACH(one, part->liable) {
+        const char *key = party_key_by_number_or_name(history, bytes_str(one->key), BYTES_LIT(""));
+        if (key != NULL) one->key = key;
+    }
+}
+
 /* Sets suit->part to the judgment's current operative part, and suit->judged to its terms and
  * balances. */
 static void set_current_operative_part(struct loan_history *history, struct suit_in_history *suit)
 {
     const struct judgment_entry *entry = judgment_current_operative_part(history, suit->reference);
     struct judged_debt_inputs   *judged = &suit->judged;
+    if (entry != NULL) follow_corrected_keys(history, entry->part);
     suit->part = entry != NULL ? entry->part : confirmed_balance_stand_in(history, suit);
     if (suit->part == NULL) return;
     const int32_t day =

@@ -94,6 +94,14 @@ bool suit_has_current_defendant(const struct loan_history *history, const char *
     return is_sued;
 }
 
+bool party_is_struck_out(const struct loan_history *history, const struct party_in_history *party)
+{
+    if (!party->is_mistaken) return false;
+    POOL_EACH(suit, history->suits)
+        if (suit_has_current_defendant(history, suit->reference, party->key)) return false;
+    return true;
+}
+
 bool suit_was_filed_at_counter(const struct loan_history *history, const char *suit)
 {
     return loan_history_suit_by_reference(history, suit)->is_at_counter;

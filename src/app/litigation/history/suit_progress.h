@@ -48,3 +48,5 @@ enum gz_err suit_check_withdrawal_allowed(const struct litigation_context *l, co
 /* The event that says whether this party of the suit has a domicile in the mainland, or NULL. */
 const struct loan_event *suit_party_domicile_event(const struct loan_history *history,
                                                    struct bytes suit, struct bytes party);
+/* Whether the party was entered by mistake, and no court has him as a defendant either. */
+bool party_is_struck_out(const struct loan_history *history, const struct party_in_history *party);

@@ -105,7 +105,9 @@ enum gz_err ledger_parties_read(struct stored_case *s, const struct litigation_c
                                  .ledger_key =
                                      pool_copy_string(&s->pool, bytes_str(person->ledger_key))};
         p.party.key = key != NULL ? key : pool_copy_string(&s->pool, bytes_str(person->key));
-        p.is_sued = suit_has_current_defendant(h, s->row.reference, p.party.key);
+        /* The next sheet still lists whom staff have taken out, and must not add him again. */
+        p.is_sued =
+            person->is_omitted || suit_has_current_defendant(h, s->row.reference, p.party.key);
         for (size_t i = 0; i < PARTY_FIELDS; i++)
             p.setters[i] = setter_of_person(&s->facts, person);
         if (p.ledger_key[0] != 0) compare_with_ledger(s, &p);

@@ -5,6 +5,7 @@
 #include "app/litigation/filing/court_api_capabilities.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/debt_json.h"
+#include "app/litigation/motion/kinds/corrected_defendants.h"
 #include "app/litigation/motion/kinds/motion_document_json.h"
 #include "app/litigation/motion/kinds/motion_applicant.h"
 #include "app/litigation/motion/kinds/copy_attachment_as_pdf.h"
@@ -98,6 +99,13 @@ static const char *obstacle_of_entered_suit(const struct motion_suit_context *m)
                : NULL;
 }
 
+/* An amendment is left out, because it is how the court learns of a correction. */
+static bool names_other_side(enum motion_kind kind)
+{
+    return kind == MOTION_PRESERVATION || kind == MOTION_APPEAL || kind == MOTION_ENFORCEMENT ||
+           kind == MOTION_SETTLEMENT;
+}
+
 /* Checks that the suit allows this kind of motion, and builds its form. The caller sets d->context,
  * d->day, d->answers and d->why. */
 static enum gz_err build_form_for_motion_kind(struct motion_builder *d, enum motion_kind kind)
@@ -121,6 +129,8 @@ static enum gz_err build_form_for_motion_kind(struct motion_builder *d, enum mot
     for (size_t i = 0; i < COUNT_OF(watched); i++)
         motion_watch_fact_for_changes(d, watched[i][0],
                                       json_incref(json_object_get(d->file.parties, watched[i][1])));
+    if (names_other_side(kind))
+        motion_watch_fact_for_changes(d, "被告的更正", corrected_defendants_describe(d));
     if (motion_states_judged_debt(kind)) watch_stops_and_balances(d);
     TRY(kinds[kind]->build_form(d));
     return d->has_invalid_answers ? GZ_MALFORMED : GZ_OK;
@@ -165,6 +175,9 @@ enum gz_err motion_compose(const struct motion_suit_context *m, enum motion_kind
                        d.dependencies, "figures", "notices", "papers", "line");
     if (d.text == NULL) return GZ_MEMORY;
     if (motion_states_judged_debt(kind)) TRY(warn_of_stopped_sum(&d));
+    DEFER(json_unref)
+    json_t *corrections = names_other_side(kind) ? corrected_defendants_describe(&d) : NULL;
+    JSON_EACH(warning, corrections) motion_add_reviewer_warning(&d, json_incref(warning));
     TRY(kinds[kind]->write_text(&d));
     /* An application for enforcement has the letters among its listed attachments. */
     DEFER(json_unref) json_t *letters = json_array();

@@ -8,6 +8,7 @@
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/settlement/settlement_repayment_plan.h"
+#include "app/litigation/suit/loan_parties.h"
 #include "app/loan/conflicting_borrowers.h"
 #include "app/loan/customer_loan_summary.h"
 #include "app/loan/party_classification.h"
@@ -229,8 +230,7 @@ static enum gz_err queue_reminders_for_person(const struct person_to_remind *p)
         find_suit_served_on_defendant(p->l->bank, p->l->db, p->facts->matter_id, &who, &suit);
     if (e != GZ_MISSING) TRY(e == GZ_OK ? remind_customer_of_suit(p, &suit) : e);
     const bool is_borrower = p->person.role == PERSON_BORROWER || p->person.role == PERSON_OWNER;
-    const bool may_see_sums =
-        !p->person.is_only_in_ledger && !loan_has_conflicting_borrowers(p->facts);
+    const bool may_see_sums = !p->person.has_no_record && !loan_has_conflicting_borrowers(p->facts);
     if (!is_borrower || !may_see_sums || intake_is_closed()) return GZ_OK;
     return remind_customer_of_payment(p, &suit);
 }
@@ -255,7 +255,7 @@ static enum gz_err queue_reminders_for_loan(const struct litigation_context *l, 
     TRY(loan_facts_set_remainder(&f, judgment_remainder_terms(history)));
     TRY(due_by_complaint_apply(history, &f));
     DEFER(loan_customers_fini) struct loan_customers customers = {0};
-    TRY(loan_customers_read(&f, &customers));
+    TRY(loan_customers_read(l->bank, l->db, &f, &customers));
     POOL_EACH(customer, customers) {
         p.person = *customer;
         const enum gz_err e = queue_reminders_for_person(&p);

@@ -26,21 +26,6 @@
 
 /* --- merging the data that staff have entered ------------------------------------------------- */
 
-static bool have_same_id_number(const json_t *a, const json_t *b, const char *id_field)
-{
-    const char *x = json_string_value(json_object_get(a, id_field));
-    const char *y = json_string_value(json_object_get(b, id_field));
-    return x != NULL && y != NULL && id_numbers_match(bytes_str(x), bytes_str(y));
-}
-
-static bool is_entered_id_number_outdated(const struct loan_facts *f, const json_t *defendant,
-                                          const json_t *input, const char *id_field)
-{
-    const char *number = json_string_value(json_object_get(input, id_field));
-    return number != NULL &&
-           defendant_had_id_before_correction(f, defendant, id_field, bytes_str(number));
-}
-
 /* Merges the data that staff have entered into a defendant. The identity number or credit code in
  * the field `id_field` keeps its recorded spelling. */
 static enum gz_err merge_input_into_defendant(json_t *defendant, const json_t *input,
@@ -58,14 +43,18 @@ static enum gz_err merge_or_add_entered_defendant(const struct loan_facts *f, js
                                                   json_t *answer)
 {
     static const char *const numbers[] = {"credit_code", "id_number"};
+    struct bytes             entered[COUNT_OF(numbers)];
+    for (size_t k = 0; k < COUNT_OF(numbers); k++)
+        entered[k] = json_member_bytes(answer, numbers[k]);
     JSON_EACH(d, defendants) {
         for (size_t k = 0; k < COUNT_OF(numbers); k++)
-            if (have_same_id_number(d, answer, numbers[k]))
+            if (entered[k].n > 0 && id_numbers_match(json_member_bytes(d, numbers[k]), entered[k]))
                 return merge_input_into_defendant(d, answer, numbers[k]);
     }
     JSON_EACH(d, defendants) {
         for (size_t k = 0; k < COUNT_OF(numbers); k++)
-            if (is_entered_id_number_outdated(f, d, answer, numbers[k]))
+            if (entered[k].n > 0 &&
+                defendant_had_id_before_correction(f, d, numbers[k], entered[k]))
                 return merge_input_into_defendant(d, answer, numbers[k]);
     }
     return json_array_append(defendants, answer) == 0 ? GZ_OK : GZ_MEMORY;
@@ -112,13 +101,16 @@ static enum gz_err merge_staff_input_into_suit(const struct loan_facts *f, json_
 
 /* --- what only an earlier draft knows --------------------------------------------------------- */
 
-/* A name identifies a person whose number staff have edited since the draft. */
+/* The person's number may have changed since the draft. His name is the last resort. */
 static json_t *find_drafted_person(const struct loan_facts *f, const json_t *everybody,
                                    const json_t *all_drafted, const json_t *drafted)
 {
     const char *key = defendant_id_number_or_name(drafted);
     json_t     *known = json_array_get(everybody, defendant_find_index(f, everybody, key));
     if (known != NULL) return known;
+    JSON_EACH(person, everybody)
+        JSON_EACH(former, defendant_former_keys(person))
+            if (bytes_equal_c_string(json_string_bytes(former), key)) return person;
     known = json_array_get(everybody, defendant_find_index(f, everybody, defendant_name(drafted)));
     const size_t own = defendant_find_index(f, all_drafted, defendant_id_number_or_name(known));
     return own < json_array_size(all_drafted) ? NULL : known;

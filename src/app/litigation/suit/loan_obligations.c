@@ -8,13 +8,16 @@
 #include "app/loan/conflicting_borrowers.h"
 #include "app/loan/party_classification.h"
 #include "base/text.h"
+#include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
+#include "host/json_type_conversions.h"
 #include "litigation/json_value_parsers.h"
 #include "litigation/lenient_text_compare.h"
 #include "litigation/person_identity.h"
 
 const char *const loan_obligations_roles[GROUNDS] = {"borrower", "guarantor", "owner"};
+const char *const loan_obligations_labels[GROUNDS] = {"借款人", "保证人", "抵押人或出质人"};
 
 void loan_obligations_fini(struct loan_obligations *o)
 {
@@ -54,9 +57,28 @@ bool loan_obligations_is_record_of(const struct loan_facts *f, const struct vouc
                                    const struct loan_person *p)
 {
     if (!record_is_current_and_of_kind(f, r, "loan.party")) return false;
-    return person_identity_compare(
-               person_identity_of(loan_field_value(f, r, "name"), party_id_or_credit_code(f, r)),
-               person_identity_of(bytes_str(p->name), bytes_str(p->key))) == PERSONS_SAME;
+    const struct bytes number = party_id_or_credit_code(f, r);
+    JSON_EACH(key, p->former_keys)
+        if (id_numbers_match(json_string_bytes(key), number)) return true;
+    return person_identity_compare(person_identity_of(loan_field_value(f, r, "name"), number),
+                                   person_identity_of(bytes_str(p->name), bytes_str(p->key))) ==
+           PERSONS_SAME;
+}
+
+bool loan_obligations_has_record(const struct loan_facts *f, const struct loan_person *p)
+{
+    LOAN_RECORD_EACH(r, f)
+        if (loan_obligations_is_record_of(f, r, p)) return true;
+    return false;
+}
+
+const struct loan_person *loan_obligations_person_of_record(const struct loan_obligations *o,
+                                                            const struct loan_facts       *f,
+                                                            const struct voucher_record   *r)
+{
+    POOL_EACH(p, o->persons)
+        if (loan_obligations_is_record_of(f, r, p)) return p;
+    return NULL;
 }
 
 /* --- persons ---------------------------------------------------------------------------------- */
@@ -83,6 +105,7 @@ static void add_person(const json_t *everybody, json_t *details, struct loan_obl
     const struct loan_person  p = {.details = details,
                                    .key = defendant_id_number_or_name(details),
                                    .ledger_key = json_member_str(details, LEDGER_PARTY_KEY),
+                                   .former_keys = defendant_former_keys(details),
                                    .name = defendant_name(details),
                                    .label = pool_copy_string(&o->pool, json_string_bytes(label)),
                                    .omitted_because = json_member_str(details, "why"),
@@ -319,10 +342,30 @@ struct loan_security loan_obligations_decode_collateral(json_t *item)
     return s;
 }
 
+static bool is_label_of_mistaken(const struct loan_obligations *o, struct bytes label)
+{
+    POOL_EACH(p, o->persons)
+        if (p->is_mistaken && bytes_equal_c_string(label, p->label)) return true;
+    return false;
+}
+
+static const char *owners_without_mistaken(struct loan_obligations *o, struct bytes owners)
+{
+    DEFER(wiped_buf_fini) struct buf kept = {0};
+    for (struct bytes one; security_wording_take_owner(&owners, &one);) {
+        if (is_label_of_mistaken(o, one)) continue;
+        o->pool.has_failed |=
+            buf_add_str(&kept, kept.n == 0 ? "" : SECURITY_OWNERS_SEPARATOR) != GZ_OK ||
+            buf_add(&kept, one) != GZ_OK;
+    }
+    return pool_copy_string(&o->pool, buf_bytes(&kept));
+}
+
 /* What staff have left out and then entered again is described by the later entry. */
 static void add_collateral(json_t *item, struct loan_obligations *o)
 {
-    const struct loan_security s = loan_obligations_decode_collateral(item);
+    struct loan_security s = loan_obligations_decode_collateral(item);
+    if (s.state == SECURITY_LEFT_OUT) s.owners = owners_without_mistaken(o, bytes_str(s.owners));
     POOL_EACH(earlier, o->securities)
         if (earlier->state == SECURITY_LEFT_OUT && earlier->kind == s.kind &&
             strcmp(earlier->object, s.object) == 0)

@@ -14,6 +14,7 @@ struct loan_person {
     json_t     *details;      /* identity and addresses, as a suit's defendant has them; borrowed */
     const char *key;          /* the credit code or identity number, or else the name */
     const char *ledger_key;   /* how an imported ledger named him, whatever staff corrected later */
+    json_t     *former_keys;  /* the keys that edits have replaced; borrowed, or NULL */
     const char *name, *label; /* the label tells namesakes apart */
     const char *omitted_because;
     bool        is_omitted;  /* staff have chosen not to sue him */
@@ -25,6 +26,7 @@ struct loan_person {
 /* In the order of how much they ask of a person. */
 enum obligation_ground { GROUND_BORROWER, GROUND_GUARANTOR, GROUND_PROVIDER, GROUNDS };
 extern const char *const loan_obligations_roles[GROUNDS]; /* as a suit's JSON names the grounds */
+extern const char *const loan_obligations_labels[GROUNDS];
 
 struct guarantee_terms {
     json_t                               *json; /* borrowed; NULL: nothing is known */
@@ -102,3 +104,8 @@ bool loan_obligations_is_succeeded(const struct loan_obligations *o, const struc
 /* Whether the record is a current loan.party record of the person. */
 bool loan_obligations_is_record_of(const struct loan_facts *f, const struct voucher_record *r,
                                    const struct loan_person *p);
+bool loan_obligations_has_record(const struct loan_facts *f, const struct loan_person *p);
+/* Returns the person whose current loan.party record this is, or NULL. */
+const struct loan_person *loan_obligations_person_of_record(const struct loan_obligations *o,
+                                                            const struct loan_facts       *f,
+                                                            const struct voucher_record   *r);

@@ -17,6 +17,8 @@ app_sources += files(
   'suit_to_record_field_map.c',
   'suit_parties_from_records.c',
   'loan_obligations.c',
+  'loan_parties.c',
+  'person_index.c',
   'mentioned_securities.c',
   'suit_selection.c',
   'suit_content_encryption.c',

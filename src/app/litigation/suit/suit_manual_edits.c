@@ -113,6 +113,11 @@ const char *defendant_id_number_or_name(const json_t *defendant)
     return defendant_name(defendant);
 }
 
+json_t *defendant_former_keys(const json_t *defendant)
+{
+    return json_object_get(defendant, FORMER_KEYS);
+}
+
 struct party_namesake_suffix defendant_disambiguating_suffix(const json_t *defendants,
                                                              const json_t *defendant)
 {
@@ -286,10 +291,10 @@ static void rename_party_in_list(json_t *suit, const char *list, const char *old
     }
 }
 
-static enum gz_err apply_set_field_step(json_t *suit, json_t *party, const struct edit_step *step)
+static enum gz_err apply_set_field_step(json_t *owner, const struct edit_step *step)
 {
     const char *member = step->member;
-    json_t     *value = step->value, *owner = party != NULL ? party : suit;
+    json_t     *value = step->value;
     if (value == NULL) (void)json_object_del(owner, member);
     /* Setting the field fails if its path leads through a value that is not a JSON object. That
      * error is ignored, because the suit's validation reports it. */
@@ -337,10 +342,21 @@ static enum gz_err apply_list_step(const struct loan_facts *f, const struct edit
     return apply_add_or_drop_edit_to_list(list, step, labels);
 }
 
-static enum gz_err apply_manual_edit_step(const struct loan_facts *f, const struct edit_step *step,
-                                          json_t *suit, json_t *edit_seqs)
+/* His records, and the entries about him, still have the key from before the edit. */
+static enum gz_err apply_step_to_party(json_t *party, const struct edit_step *step)
 {
-    json_t      *defendants = json_object_get(suit, "defendants");
+    DEFER(json_unref) json_t *before = json_string(defendant_id_number_or_name(party));
+    json_t                   *former = defendant_former_keys(party);
+    TRY(apply_set_field_step(party, step));
+    if (bytes_equal_c_string(json_string_bytes(before), defendant_id_number_or_name(party)))
+        return GZ_OK;
+    if (!json_is_array(former)) TRY(json_put(party, FORMER_KEYS, former = json_array()));
+    return json_append(former, json_incref(before));
+}
+
+static enum gz_err apply_manual_edit_step(const struct loan_facts *f, const struct edit_step *step,
+                                          json_t *defendants, json_t *suit, json_t *edit_seqs)
+{
     const size_t at =
         step->party[0] == 0 ? SIZE_MAX : defendant_find_index(f, defendants, step->party);
     json_t *party = json_array_get(defendants, at);
@@ -358,7 +374,7 @@ static enum gz_err apply_manual_edit_step(const struct loan_facts *f, const stru
         if (step->is_mistaken) (void)json_object_set(party, "is_mistaken", json_true());
         else (void)json_object_del(party, "is_mistaken");
     }
-    return apply_set_field_step(suit, party, step);
+    return party == NULL ? apply_set_field_step(suit, step) : apply_step_to_party(party, step);
 }
 
 /* Applies one step of a manual edit. If that changes a defendant's display name, the collateral and
@@ -368,9 +384,9 @@ static enum gz_err apply_edit_step_and_update_party_names(const struct loan_fact
                                                           json_t *suit, json_t *edit_seqs)
 {
     DEFER(json_unref) json_t *before = json_array();
-    const json_t             *defendants = json_object_get(suit, "defendants");
+    json_t                   *defendants = json_object_get(suit, "defendants");
     JSON_EACH(d, defendants) TRY(json_append(before, defendant_unique_display_name(defendants, d)));
-    TRY(apply_manual_edit_step(f, step, suit, edit_seqs));
+    TRY(apply_manual_edit_step(f, step, defendants, suit, edit_seqs));
     for (size_t i = 0; i < json_array_size(before); i++) {
         const json_t *old = json_array_get(before, i);
         DEFER(json_unref)

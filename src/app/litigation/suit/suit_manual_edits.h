@@ -25,6 +25,9 @@
 #define DROPPED_REPLACED "replaced"
 #define DROPPED_MISTAKEN "mistaken"
 
+/* The member of a person's details that lists the keys which edits have replaced. */
+#define FORMER_KEYS "former_keys"
+
 /* suit_manual_edits_read returns a new array of staff's edits to the loan's suit, oldest first, and
  * suit_manual_edits_add stores one. Callers must not be in a transaction or hold the lock against
  * encryption key changes (key_gate.h). */
@@ -54,6 +57,8 @@ enum gz_err defendant_merge(json_t *defendant, const json_t *more);
 /* Returns the text that identifies a defendant: the credit code or identity number, else the
  * name. */
 const char *defendant_id_number_or_name(const json_t *defendant);
+/* Returns the array of such texts that edits have replaced, or NULL. */
+json_t     *defendant_former_keys(const json_t *defendant);
 /* Returns the defendant's name. For a sole trader without a trade name, it is the owner's. */
 const char *defendant_name(const json_t *defendant);
 /* Returns the index of the defendant who has this identity number, credit code or name, or had it

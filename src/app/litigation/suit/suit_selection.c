@@ -1,5 +1,6 @@
 #include "app/litigation/suit/suit_selection.h"
 
+#include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/suit_parties_from_records.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -29,7 +30,8 @@ static enum gz_err state_both_grounds(const struct loan_obligations *o,
 
 json_t *suit_selection_defendant(const struct loan_obligations *o, const struct loan_person *p)
 {
-    static const char *const  of_the_loan[] = {"sued", "why", "is_mistaken", LEDGER_PARTY_KEY};
+    static const char *const  of_the_loan[] = {"sued", "why", "is_mistaken", LEDGER_PARTY_KEY,
+                                               FORMER_KEYS};
     DEFER(json_unref) json_t *defendant = json_deep_copy(p->details);
     bool                      has_signed = false;
     for (size_t i = 0; i < COUNT_OF(of_the_loan); i++) json_object_del(defendant, of_the_loan[i]);

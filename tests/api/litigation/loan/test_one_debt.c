@@ -19,6 +19,7 @@
 #include "app/litigation/motion/cosigned_suit.h"
 #include "app/litigation/notice/debtor_letter_delivery_state.h"
 #include "app/litigation/notice/compose_debtor_letter.h"
+#include "app/litigation/suit/person_index.h"
 #include "app/record/loan_text_encryption.h"
 #include "app/record/lookup_hash.h"
 #include "base/beijing.h"
@@ -286,8 +287,7 @@ static void check_phone_home(struct life *l)
     DEFER(json_unref) json_t        *home = NULL;
     struct page_call                 call = {.now = beijing_midnight(l->day)};
     uint8_t                          person[PERSON_HASH_SIZE];
-    for (bool did = true; did;)
-        assert_ok(loan_reindex_parties_of_next_changed_loan(in->bank, in->db, &did));
+    for (bool did = true; did;) assert_ok(person_index_update_next_loan(in->bank, in->db, &did));
     lookup_hash_person(in->bank, BYTES_LIT(LIN), person);
     text_to_hex((struct bytes){person, sizeof person}, call.who.name);
     assert_ok(customer_app_get_home_page(

@@ -5,6 +5,7 @@
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/filing/court_filing_json.h"
+#include "app/litigation/motion/kinds/corrected_defendants.h"
 #include "app/litigation/motion/kinds/defendant_contact_changes.h"
 #include "app/litigation/motion/kinds/motion_document_json.h"
 #include "app/litigation/motion/kinds/unsubmitted_evidence.h"
@@ -311,9 +312,7 @@ static void add_amendment_figures_for_review(struct motion_builder *d, const jso
 static bool does_deadline_concern_party(const struct motion_builder *d, const json_t *party,
                                         const struct deadline *deadline)
 {
-    const char *key =
-        party_key_by_number_or_name(d->context->history, json_member_bytes(party, "id_number"),
-                                    json_member_bytes(party, "name"));
+    const char *key = corrected_defendants_key(d, party);
     return key != NULL && strcmp(key, deadline->party) == 0;
 }
 

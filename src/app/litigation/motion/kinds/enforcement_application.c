@@ -13,6 +13,7 @@
 #include "app/litigation/motion/kinds/enforcement_attachments.h"
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
 #include "app/litigation/motion/kinds/enforcement_rates.h"
+#include "app/litigation/motion/kinds/enforcement_respondents.h"
 #include "app/litigation/motion/kinds/enforcement_securities.h"
 #include "app/litigation/history/payment_places.h"
 #include "app/litigation/history/unknown_cash.h"
@@ -106,32 +107,6 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
     return GZ_OK;
 }
 
-static bool is_enforcement_respondent(const struct judgment_debtor *party)
-{
-    return party->judged.liability != LIABLE_NONE && !party_has_paid_liability_cap(party);
-}
-
-/* Refuses the application if every respondent has died or been deregistered, because nothing is
- * enforced against such a party. A draft becomes outdated when another respondent dies or is
- * deregistered. LAW 变更追加规定#10 */
-static enum gz_err check_some_respondent_still_exists(struct motion_builder *d)
-{
-    DEFER(json_unref) json_t *gone = json_array();
-    bool                      has_living = false;
-    POOL_EACH(one, d->debt.liable) {
-        if (!is_enforcement_respondent(one)) continue;
-        if (one->ceased_on.year == 0) has_living = true;
-        else json_array_append_new(gone, json_string(one->name));
-    }
-    const bool has_gone = json_array_size(gone) > 0;
-    motion_watch_fact_for_changes(d, "被申请人",
-                                  has_gone ? motion_join_texts(gone, NULL, "、") : NULL);
-    if (has_living || !has_gone) return GZ_OK;
-    return refuse(
-        d->why, GZ_CONFLICT,
-        "被执行人已死亡或注销：须以其遗产管理人、继承人或权利义务承受人为被申请人，请由律师起草");
-}
-
 /* A draft that names the day with which the orders were entered is outdated by another date. */
 static void watch_date_of_decision(struct motion_builder *d)
 {
@@ -174,7 +149,7 @@ enum gz_err enforcement_application_read_debt(struct motion_builder *d)
         return refuse(d->why, GZ_CONFLICT, "尚无判决书或调解书：文书作出并生效后，方可申请执行");
     TRY(e);
     TRY(check_enforceable(d, &d->debt));
-    TRY(check_some_respondent_still_exists(d));
+    TRY(enforcement_respondents_check(d));
     watch_date_of_decision(d);
     TRY(motion_watch_repayments_for_changes(d));
     motion_watch_fact_for_changes(d, "判项或者收回的钱", json_incref(d->debt.orders));
@@ -224,35 +199,6 @@ static enum gz_err build_enforcement_form(struct motion_builder *d)
     return motion_add_form_field(d, &field, json_string_value(leads));
 }
 
-/* Returns a new array of the respondents' names, and adds warnings about special cases. */
-static json_t *list_respondent_names(struct motion_builder *d)
-{
-    json_t *debtors = json_array();
-    POOL_EACH(one, d->debt.liable) {
-        if (!is_enforcement_respondent(one)) continue;
-        if (one->ceased_on.year != 0) {
-            motion_add_reviewer_warning(
-                d, json_sprintf("%s已死亡或注销，未列为被申请人："
-                                "请另行申请变更、追加其遗产管理人、继承人或权利义务承受人。",
-                                one->name));
-            continue;
-        }
-        json_array_append_new(debtors, json_string(one->name));
-        if (one->bankrupt_on.year != 0)
-            motion_add_reviewer_warning(
-                d, json_sprintf("%s已进入破产程序：对其的执行应当中止，请向管理人申报债权。",
-                                one->name));
-        if (one->is_mode_unknown)
-            motion_add_reviewer_warning(
-                d, json_sprintf("%s的保证方式不详：请对照文书核对。", one->name));
-        else if (one->judged.liability == LIABLE_GENERAL)
-            motion_add_reviewer_warning(
-                d, json_sprintf("%s为一般保证人：先执行借款人的财产，不能清偿的部分方由其承担。",
-                                one->name));
-    }
-    return debtors;
-}
-
 static void show_amount_to_reviewer(struct motion_builder *d, const char *name, int64_t amount_fen)
 {
     motion_show_figure_to_reviewer(
@@ -291,16 +237,12 @@ static void show_debt_figures_to_reviewer(struct motion_builder *d, int64_t requ
         motion_add_reviewer_warning(d, json_string(AGREEMENT_LATE_ADVICE));
 }
 
-static bool is_living_respondent(const struct judgment_debtor *party)
-{
-    return is_enforcement_respondent(party) && party->ceased_on.year == 0;
-}
-
 static bool shares_limit_with_earlier_respondent(const struct judgment_debt_summary *debt,
                                                  const struct judgment_debtor       *party)
 {
     for (const struct judgment_debtor *other = debt->liable.all; other < party; other++)
-        if (is_living_respondent(other) && judgment_debt_summary_shares_limit(debt, party, other))
+        if (enforcement_respondents_include(other) &&
+            judgment_debt_summary_shares_limit(debt, party, other))
             return true;
     return false;
 }
@@ -314,7 +256,8 @@ static enum gz_err calculate_requested_sum(const struct motion_builder *d, int64
     *out = 0;
     POOL_EACH(one, d->debt.liable) {
         struct loan_debt own;
-        if (!is_living_respondent(one) || shares_limit_with_earlier_respondent(&d->debt, one))
+        if (!enforcement_respondents_include(one) ||
+            shares_limit_with_earlier_respondent(&d->debt, one))
             continue;
         asks_for_fee |= one->judged.liability == LIABLE_DEBTOR;
         TRY(stopped_debt_provisional(
@@ -330,42 +273,6 @@ static enum gz_err calculate_requested_sum(const struct motion_builder *d, int64
 }
 
 /* --- writing the text of the application for enforcement -------------------------------------- */
-
-/* Returns a new array of the respondents with their details. A respondent who is missing from the
- * court's data, such as a defendant who was added on paper, has only a name. */
-static json_t *respondents_json(const struct motion_builder *d)
-{
-    DEFER(json_unref) json_t *defendants = motion_defendants_for_template(d);
-    json_t                   *list = json_array();
-    POOL_EACH(one, d->debt.liable) {
-        json_t *found = NULL;
-        if (!is_living_respondent(one)) continue;
-        JSON_EACH(p, defendants) {
-            const char *key =
-                party_key_by_number_or_name(d->context->history, json_member_bytes(p, "id_number"),
-                                            json_member_bytes(p, "name"));
-            if (found == NULL && key != NULL && strcmp(key, one->judged.key) == 0) found = p;
-        }
-        json_array_append_new(
-            list, found != NULL ? json_incref(found)
-                                : json_pack("{s:s, s:s}", "type", "person", "name", one->name));
-    }
-    return list;
-}
-
-/* A party's key is his identity number, if the bank knows it. */
-static json_t *list_respondent_numbers(const struct motion_builder *d)
-{
-    json_t *numbers = json_array();
-    POOL_EACH(one, d->debt.liable) {
-        const char *key = one->judged.key;
-        const bool  is_name =
-            strcmp(key, loan_history_party_by_key(d->context->history, key)->name) == 0;
-        if (is_living_respondent(one))
-            json_array_append_new(numbers, json_string(is_name ? "" : key));
-    }
-    return numbers;
-}
 
 static enum gz_err describe_awarded_sums(struct awarded_sums sums, struct buf *out)
 {
@@ -622,9 +529,7 @@ enum gz_err enforcement_application_make_claim(struct motion_builder    *d,
     warn_about_title(d);
     TRY(warn_of_unentered_payments(d));
     TRY(warn_of_enforcement_deadline(d));
-    out->names = list_respondent_names(d);
-    out->respondents = respondents_json(d);
-    out->numbers = list_respondent_numbers(d);
+    enforcement_respondents_list(d, out);
     show_debt_figures_to_reviewer(d, out->amount);
     add_payments_to_claim(d, out);
     TRY(add_deductions_to_claim(d, out));

@@ -6,6 +6,7 @@
 #include "app/litigation/filing/document_seal_status.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/motion/kinds/corrected_defendants.h"
 #include "app/litigation/motion/kinds/motion_document_json.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/loan_claim_calculation.h"
@@ -212,6 +213,7 @@ json_t *motion_defendants_for_template(const struct motion_builder *d)
                                json_member_str(shop_operator, "name")))
                 json_object_set(p, "operator", shop_operator);
         }
+    corrected_defendants_apply(d, list);
     return list;
 }
 

@@ -1,5 +1,5 @@
 /* Who has a part in a loan: by what its records say after their corrections. */
-#include "app/loan/loan_party_roles.h"
+#include "app/litigation/suit/loan_parties.h"
 
 #include "app/bank_fixture.h"
 #include "app/record/lookup_hash.h"
@@ -33,11 +33,13 @@ static struct bank_fixture f;
 
 static bool find_loans(const char *number, enum loan_participant_role *role)
 {
-    uint8_t                    hash[PERSON_HASH_SIZE];
-    struct person_role_in_loan p;
+    uint8_t                                          hash[PERSON_HASH_SIZE];
+    DEFER(loan_customers_fini) struct loan_customers customers = {0};
     lookup_hash_person(&f.bank, bytes_str(number), hash);
-    if (!loan_find_person_by_id_hash(&f.bank, &facts, hash, &p)) return false;
-    *role = p.role;
+    assert_ok(loan_customers_read(&f.bank, f.db, &facts, &customers));
+    const struct person_role_in_loan *p = loan_customers_find(&f.bank, &customers, hash);
+    if (p == NULL) return false;
+    *role = p->role;
     return true;
 }
 
