@@ -36,9 +36,11 @@ import type { PageAction, Values } from './ui/types'
 const today = computed(() => session.value!.today)
 const { filter, change } = useUrlSyncedFilter()
 const view = computed(() => views.viewOfFilter(filter.value))
+const chosen = shallowRef(new Set<string>())
 const { answers, rows, error, isLoaded, reload } = useCaseSources(
   computed(() => view.value.key),
   filter,
+  chosen,
 )
 
 const branches = computed(() => [...new Set(rows.value.map((row) => row.branch))].filter(Boolean))
@@ -89,7 +91,6 @@ const listed = computed(() => {
 })
 
 const robots = useRobotCollection()
-const chosen = shallowRef(new Set<string>())
 const chosenRows = computed(() => rows.value.filter((row) => chosen.value.has(row.key)))
 const chosenListed = computed(() => listed.value.filter((row) => chosen.value.has(row.key)))
 /** Loans and suits have different bulk actions, so only one of the two is chosen at a time. */

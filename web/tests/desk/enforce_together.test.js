@@ -99,9 +99,7 @@ part('no application with an unconfirmed warning is approved', async () => {
 })
 
 part('one archive and one receipt serve all that were downloaded', async () => {
-  await officer.reload()
-  await sees(officer, '共 34 件')
-  await officer.getByLabel('全选当前列出的案件').check()
+  // The cases were ticked before their approval, and the page is not loaded again.
   const saved = officer.waitForEvent('download', MANY)
   await button(bar, '下载执行材料').click()
   await (await saved).saveAs(`${FOLDER}/执行材料.zip`)

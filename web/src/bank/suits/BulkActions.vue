@@ -20,7 +20,9 @@ import {
   SUE_ON_BOOKS,
   awaitsEnforcement,
   describeAmountTotal,
-  isWonButUnpaid,
+  isAtCourt,
+  mayDownloadPackage,
+  mayHandIn,
   type ListedLoan,
   type SuitListRow,
 } from './rows'
@@ -58,16 +60,17 @@ const stopped = computed(
   () => loans.value.length - draftable.value.length - notDue.value.length - onBooks.value.length,
 )
 const sum = computed(() => describeAmountTotal(props.chosen.map((row) => row.total)))
-const hasApproved = computed(() =>
-  props.chosen.some((row) => row.suit?.state === 'approved' && !isWonButUnpaid(row)),
+/** If some row allows the step, the unfiled ones take part too, so that each says what it lacks. */
+const keysFor = (allows: (row: SuitListRow) => boolean) =>
+  props.chosen.some(allows)
+    ? props.chosen.filter((row) => allows(row) || !isAtCourt(row)).map((row) => row.key)
+    : []
+const toDownload = computed(() => keysFor(mayDownloadPackage))
+const toHandIn = computed(() => keysFor(mayHandIn))
+const hasMainStep = computed(() =>
+  props.chosen.some((row) => mayHandIn(row) || awaitsEnforcement(row) || row.suit?.is_changed),
 )
-const hasMainStep = computed(
-  () =>
-    hasApproved.value || props.chosen.some((row) => awaitsEnforcement(row) || row.suit?.is_changed),
-)
-const hasFiled = computed(() =>
-  props.chosen.some(({ suit }) => suit?.filed || suit?.is_at_counter || suit?.last_progress),
-)
+const hasFiled = computed(() => props.chosen.some(isAtCourt))
 const leadsToFiling = computed(
   () =>
     !props.isInFilingTab &&
@@ -200,10 +203,10 @@ const clearDraftingResults = () => (drafting.results = [])
     <BulkRedraft :chosen="chosen" @changed="emit('changed')" />
     <BulkApplications :chosen="chosen" @changed="emit('changed')" />
     <CaseRunStatus :selection="keys.join()" />
-    <DownloadPackages v-if="hasApproved" :references="keys" />
+    <DownloadPackages v-if="toDownload.length" :references="toDownload" />
     <BulkHandIn
-      v-if="hasApproved && hasPermission('suit.enter')"
-      :references="keys"
+      v-if="toHandIn.length && hasPermission('suit.enter')"
+      :references="toHandIn"
       @changed="emit('changed')"
       @done="showOutcome"
     />

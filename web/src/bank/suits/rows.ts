@@ -160,6 +160,16 @@ const tabForSuit = ({ state, progress, owed, filed }: ListedSuit): SuitListRow['
 }
 export const awaitsEnforcement = ({ suit }: SuitListRow): boolean =>
   suit?.progress?.code === 'enforceable'
+/** The suit was sent or handed in. */
+export const isAtCourt = ({ suit }: SuitListRow): boolean =>
+  !!(suit?.filed || suit?.is_at_counter || suit?.last_progress)
+/** Until the court gives a number, it may ask for the papers again. */
+export const mayDownloadPackage = ({ suit, number, view }: SuitListRow): boolean =>
+  suit?.state === 'approved' && view === 'filing' && !number && hasNoCaseNumberYet(suit.progress)
+/** Papers also go to the counter if their sending has failed, or if that counter wants more. */
+export const mayHandIn = (row: SuitListRow): boolean =>
+  mayDownloadPackage(row) &&
+  (!isAtCourt(row) || row.stage === (row.suit?.is_at_counter ? 'supplement' : 'unsent'))
 export const isWonButUnpaid = ({ view }: SuitListRow): boolean =>
   view === 'judged' || view === 'enforcing'
 

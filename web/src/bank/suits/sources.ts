@@ -1,21 +1,46 @@
 import { computed, watch, watchEffect, type Ref } from 'vue'
 import { getDataOrThrow } from '../../common/client'
 import { sendAttemptCount } from '../../common/pending-actions'
-import { useLoad } from '../../common/use-load'
+import { useLoad, type LoadingState } from '../../common/use-load'
 import { bank } from '../api-client'
 import { useMenuCounts } from '../menu-counts'
 import { usePolledData } from '../polling'
 import { fetchSingleTodos } from '../todos/single-todos'
-import { joinRows } from './rows'
+import { joinRows, type ListAnswers } from './rows'
 import type { SuitListFilter } from './url-filter'
 
+/**
+ * The list is too long to poll, but the next steps are polled. A case whose step has changed, as by a
+ * colleague's approval, allows other actions. So the list is read again once such a case is ticked.
+ */
+const reloadWhenChosenMove = (
+  list: LoadingState<unknown>,
+  steps: LoadingState<{ steps?: ListAnswers['steps'] }>,
+  chosen: Ref<Set<string>>,
+) => {
+  let stepsOfList: ListAnswers['steps']
+  watch([steps.data, chosen], ([answer, keys]) => {
+    const [before, now] = [(stepsOfList ??= answer?.steps), answer?.steps]
+    const hasMoved = (key: string) =>
+      before?.[key]?.kind !== now?.[key]?.kind || before?.[key]?.act !== now?.[key]?.act
+    if (![...keys].some(hasMoved)) return
+    stepsOfList = now
+    void list.reload()
+  })
+}
+
 /** Loads the list of cases. The two long lists of details wait until their view is opened. */
-export const useCaseSources = (view: Ref<string>, filter: Ref<SuitListFilter>) => {
+export const useCaseSources = (
+  view: Ref<string>,
+  filter: Ref<SuitListFilter>,
+  chosen: Ref<Set<string>>,
+) => {
   const [filingOpened, enforcementOpened] = [['filing'], ['enforcement', 'enforcing']].map(
     (keys) => new Promise((opened) => watchEffect(() => keys.includes(view.value) && opened(keys))),
   )
   const list = useLoad(() => getDataOrThrow(bank.GET('/api/suits')), 300)
   const steps = usePolledData('/api/today/steps', () => bank.GET('/api/today/steps'))
+  reloadWhenChosenMove(list, steps, chosen)
   const details = {
     hearing: useLoad(() => getDataOrThrow(bank.GET('/api/hearings')), 60),
     settlement: useLoad(() => getDataOrThrow(bank.GET('/api/settlements')), 300),
