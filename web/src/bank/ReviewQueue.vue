@@ -258,13 +258,14 @@ const imports = useLoad(() => getDataOrThrow(bank.GET('/api/case-imports')))
 const hasWaitingImport = computed(() =>
   imports.data.value?.imports.some(({ state, is_own }) => state === 'waiting' && !is_own),
 )
+const tasksOfKind = (kind: string) =>
+  menuCounts.data.value?.groups.flatMap((group) => group.tasks).filter((t) => t.kind === kind)
 /**
  * The to-do tasks that ask the reviewer to confirm that a suit continues although its records have
  * changed. They are shown as links, because each is decided on its case's own page.
  */
-const confirmationTasks = computed(() =>
-  menuCounts.data.value?.groups.flatMap((group) => group.tasks).filter((t) => t.kind === 'confirm'),
-)
+const confirmationTasks = computed(() => tasksOfKind('confirm'))
+const judgmentTask = computed(() => tasksOfKind('part_review')?.[0])
 </script>
 
 <template>
@@ -281,7 +282,9 @@ const confirmationTasks = computed(() =>
     <template v-for="task in confirmationTasks" :key="task.link"
       >另有 <RouterLink :to="task.link">{{ task.title }}</RouterLink>。</template
     >
+    <template v-if="judgmentTask">另有 {{ judgmentTask.title }}。</template>
     <template #do>
+      <RouterLink v-if="judgmentTask" to="/review/judgments">复核判项</RouterLink>
       <RouterLink v-if="hasApplications" to="/review/applications">批量批准执行申请</RouterLink>
       <ActionButtons v-if="fullWins.length > 1" :acts="[fullWinsAction]" :run="approveFullWins" />
     </template>
@@ -383,7 +386,7 @@ const confirmationTasks = computed(() =>
       <RouterLink to="/suits/import">查看导入记录</RouterLink>
     </EmptyState>
     <EmptyState
-      v-else-if="decisionsElsewhere"
+      v-else-if="decisionsElsewhere || judgmentTask"
       kind="partial"
       title="另有事项待办理"
       says="还款方案等事项不在本页办理，已列入“待办事项”。"

@@ -46,6 +46,7 @@ export const routes: RouteRecordRaw[] = [
     path: '/review/applications',
     component: () => import('./review/BulkApplicationReview.vue'),
   },
+  { path: '/review/judgments', component: () => import('./review/JudgmentReview.vue') },
   { path: '/suits', component: () => import('./Suits.vue') },
   { path: '/suits/import', component: () => import('./CaseImport.vue') },
   { path: '/suits/:reference', component: () => import('./Suit.vue') },

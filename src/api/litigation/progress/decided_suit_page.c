@@ -1,6 +1,9 @@
 #include "api/litigation/progress/decided_suit_page.h"
 
+#include <string.h>
+
 #include "api/litigation/progress/case_loans_view.h"
+#include "api/litigation/progress/discrepancy_question_to_staff.h"
 #include "api/litigation/case_prefetch.h"
 #include "api/litigation/suit/decision_dates_action.h"
 #include "api/litigation/progress/post_judgment_stage_views.h"
@@ -77,6 +80,17 @@ static json_t *full_win_json(const struct judgment_debt_summary *debt)
                           PUT("other", p->other));
 }
 
+/* Returns the question about the entered judgment, or NULL if it awaits no reviewer. */
+static json_t *review_json(const struct decided_suit_request *c, const struct account *who)
+{
+    const struct deadline_action_context offer = {&c->loan, who, NULL};
+    POOL_EACH(check, c->loan.history->checks)
+        if (check->kind == CHECK_OPERATIVE_PART && strcmp(check->suit, c->suit.reference) == 0)
+            return JSON_OBJECT_OF(PUT("says", check->says),
+                                  PUT("acts", actions_to_resolve_discrepancy_json(&offer, check)));
+    return NULL;
+}
+
 static enum gz_err get_decided_suit(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(decided_suit_request_fini) struct decided_suit_request c = {0};
@@ -93,6 +107,7 @@ static enum gz_err get_decided_suit(void *ctx, struct page_call *call, json_t **
                              PUT_IF_ANY("receipt", receipt_entry_action_json(&receipt, &call->who)),
                              PUT_IF(c.is_judged, "debt", judgment_debt_view_json(&c.debt)),
                              PUT_IF_ANY("full_win", full_win_json(&c.debt)),
+                             PUT_IF_ANY("review", review_json(&c, &call->who)),
                              PUT("stages", json_incref(stages)));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }

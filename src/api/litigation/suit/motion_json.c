@@ -8,6 +8,7 @@
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/motion/kinds/court_case_file.h"
 #include "app/litigation/motion/kinds/enforcement_claim.h"
+#include "app/litigation/motion/motion_warnings.h"
 #include "base/beijing.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -299,9 +300,10 @@ enum gz_err motion_json(const struct motion_action_context *w,
     DEFER(motion_view_fini)
     struct motion_view v = {
         .action_context = w, .motion = m, .loan_snapshot = loan_snapshot, .actions = json_array()};
-    DEFER(json_unref) json_t *papers = json_array(), *of_seals = json_array();
+    DEFER(json_unref) json_t *papers = json_array(), *of_seals = json_array(), *warnings = NULL;
     struct account            drafter;
     TRY(load_motion_view(&v));
+    TRY(motion_warnings_list(m, loan_snapshot, &warnings));
     TRY(account_get_by_id(w->l->db, m->row.drafted_by, &drafter));
     TRY(motion_add_seal_status_to_json(
         &(struct stamping_status_request_context){.l = w->l, .who = w->by}, &v.seals, m->state,
@@ -318,8 +320,8 @@ enum gz_err motion_json(const struct motion_action_context *w,
         PUT_IF_ANY("amount", json_member_as_const(m->text, "amount")),
         PUT_IF_ANY("asset_leads", json_member_as_const(m->text, "asset_leads")),
         PUT("figures", json_member_as_const(m->text, "figures")),
-        PUT("notices", json_member_as_const(m->text, "notices")),
-        PUT("papers", json_incref(papers)), PUT("unsealed", json_integer((int)v.seals.unsealed_n)),
+        PUT("notices", json_incref(warnings)), PUT("papers", json_incref(papers)),
+        PUT("unsealed", json_integer((int)v.seals.unsealed_n)),
         PUT("acts", json_incref(v.actions)));
     if (shown == NULL) return GZ_MEMORY;
     json_member_set(shown, "outdated", buf_bytes(&v.outdated_reason));

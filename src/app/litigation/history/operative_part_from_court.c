@@ -229,6 +229,22 @@ const struct court_operative_part *court_operative_part_to_prefill(
                : NULL;
 }
 
+/* A reviewer's word covers only the entry that he saw, so whatever takes its place returns to him.
+ * The court's own values need no reviewer. */
+static bool replaces_confirmed_part(const struct loan_history    *h,
+                                    const struct suit_in_history *suit,
+                                    const struct judgment_entry  *entry)
+{
+    if (court_operative_part_if_ready(suit) != NULL && suit->court_part->differences[0] == 0)
+        return false;
+    POOL_EACH(e, suit->entries)
+        if (e->kind == ENTRY_IS_OPERATIVE_PART && !e->is_in_force &&
+            e->instance == entry->instance &&
+            identifier_list_contains(h->checks.verified_records, bytes_str(e->record)))
+            return true;
+    return false;
+}
+
 /* If staff typed in a judgment's operative part before the court's version arrived, they need not
  * look at it again if the two agree. */
 enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
@@ -260,6 +276,8 @@ enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
     if (!is_seen && (entry->court_file_digest[0] != 0 || differences.n > 0))
         suit->part_due_on = since;
     if (is_seen) TRY(paper_doubts_describe_for_reviewer(suit, entry, &differences));
+    if (is_seen && replaces_confirmed_part(h, suit, entry))
+        TRY(buf_add_str(&differences, "判项在复核确认之后有更正。"));
     if (is_seen && differences.n > 0)
         discrepancy_add_to_history(h,
                                    (struct discrepancy_to_verify){CHECK_OPERATIVE_PART,

@@ -1,4 +1,5 @@
 app_sources += files(
+  'motion_warnings.c',
   'stored_motion.c',
   'motion_filed_in_person.c',
   'motion_draft.c',

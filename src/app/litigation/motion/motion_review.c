@@ -1,7 +1,9 @@
 #include "app/form/input_form.h"
 #include "app/litigation/motion/motion_state_transition.h"
+#include "app/litigation/motion/motion_warnings.h"
 #include "base/refusal.h"
 #include "host/error_text.h"
+#include "host/json_ref.h"
 
 bool motion_is_drafted_by(const struct motion *m, const struct account *who)
 {
@@ -79,7 +81,9 @@ enum gz_err motion_approve(struct motion_action_context *w, enum motion_warnings
     TRY(check_user_may_review_motion(w));
     TRY(motion_check_state_allows_action(w, MOTION_ACTION_APPROVE));
     TRY(motion_read_loan_and_check_up_to_date(w, &basis));
-    const size_t warnings_n = json_array_size(json_object_get(w->motion.text, "notices"));
+    DEFER(json_unref) json_t *open = NULL;
+    TRY(motion_warnings_list(&w->motion, &basis, &open));
+    const size_t warnings_n = json_array_size(open);
     if (warnings_n > 0 && warnings != MOTION_WARNINGS_CONFIRMED)
         return refusef(w->why, GZ_CONFLICT, "本申请有 %zu 项提醒：请查看并确认后再批准",
                        warnings_n);

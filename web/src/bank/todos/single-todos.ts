@@ -21,5 +21,8 @@ export const casesAddress = (row: TodoItem, duties: AssigneeFilter): string =>
   `/suits?${new URLSearchParams({ todo: row.key, duties })}`
 
 /** Where the row's button leads. The row's own cases replace any other view of the list of cases. */
-export const actionAddress = (row: TodoItem, duties: AssigneeFilter): string =>
-  !row.to || (row.n > 1 && /^\/suits(\?|$)/.test(row.to)) ? casesAddress(row, duties) : row.to
+export const actionAddress = (row: TodoItem, duties: AssigneeFilter): string => {
+  if (row.code === 'part_review') return '/review/judgments'
+  const opensList = !row.to || (row.n > 1 && /^\/suits(\?|$)/.test(row.to))
+  return opensList ? casesAddress(row, duties) : row.to!
+}
