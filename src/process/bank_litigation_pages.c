@@ -46,7 +46,7 @@ void bank_litigation_add_pages(struct bank_litigation *l, struct pages *pages)
     pages_add(pages, &l->page, handover_routes, handover_routes_n);
     pages_add(pages, &l->page, filing_batch_routes, filing_batch_routes_n);
     pages_add(pages, &l->page, deadline_page_routes, deadline_page_routes_n);
-    pages_add(pages, &l->site, bulk_progress_routes, bulk_progress_routes_n);
+    pages_add(pages, &l->page, bulk_progress_routes, bulk_progress_routes_n);
     pages_add(pages, &l->page, progress_page_routes, progress_page_routes_n);
     pages_add(pages, &l->page, &later_debt_route, 1);
     pages_add(pages, &l->page, memo_page_routes, memo_page_routes_n);

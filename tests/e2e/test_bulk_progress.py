@@ -1,14 +1,16 @@
 #!/usr/bin/python3
 """The rows of 登记进展 for many suits, and their entries: for two hundred imported cases, and for
-suits that were filed online. All people are invented."""
+suits that were filed online. Also the reviewer's word on a judgment. All people are invented."""
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date
 
 from support.bank.case_commands import PASSWORDS
 from support.bank.filing_bank import FilingBank
-from support.bank.ledger_bank import ENFORCED, PENDING, LedgerBank, case
+from support.bank.ledger_bank import ENFORCED, JUDGED, PENDING, LedgerBank, case
 from support.consortium import Checks, Consortium, free_ports
 from support.court.judgment_files import make_court_pdf
+from support.suits import motions
+from support.suits.doubted_judgments import correct_judgment, enter_doubted_judgment
 from support.suits.motions import BankStaffClient
 from support.waiting import is_listening, until
 
@@ -51,11 +53,17 @@ def check_forms(bank, suit):
     steps = bank.officer.must_send("progress-steps")["steps"]
     singles = {act["key"]: act for act in bank.officer.must_send(f"suits/{suit}/days")["acts"]}
     for step in steps:
+        if step["key"] in ("attend", "renewed", "released"):
+            check(f"{step['name']} says what the suit lacks",
+                  "not" in bank.rows(step["key"], suit)[0])
+            continue
         asked = [field["key"] for field in singles[step["event"]]["fields"]]
         act = bank.rows(step["key"], suit)[0]["act"]
+        given = ("suit", "how") if step["key"] == "suspended" else ("suit",)
+        given += () if step.get("is_repeatable") else ("party",)
         check(f"{step['name']} has the fields of the single form",
               [field["key"] for field in act["fields"]]
-              == [key for key in asked if key not in ("suit", "party")], act)
+              == [key for key in asked if key not in given], act)
     sources = {key: next(one for one in singles[key]["fields"] if one["key"] == "reason")
                for key in ("accepted", "hearing")}
     check("a form says that it needs a proof or a source, and a summons needs neither",
@@ -74,7 +82,7 @@ def check_limit(bank, suits):
     check("two hundred rows come in their order", [row["reference"] for row in rows] == suits)
     answers = [bank.save(row, on="2026-12-10", until="2027-02-03", time="9:00") for row in rows]
     check("and all are saved", {status for status, _ in answers} == {200}, answers[:3])
-    remarks = {row.get("remark") for row in bank.rows("hearing", suits[0], suits[-1])}
+    remarks = {row.get("remark") for row in bank.rows("hearing", suits[0], suits[-2])}
     check("after which the table knows them", remarks == {"已登记：2027-02-03 开庭"}, remarks)
 
 
@@ -136,6 +144,71 @@ def check_early_steps(bank, pending, enforced):
     check("an enforcement's number is stored once", answers[1].get("is_repeated"), answers)
 
 
+def check_freezes(bank, suit):
+    files = {"proof": make_court_pdf(["民事裁定书"])}
+    row, = bank.rows("preserved", suit)
+    for thing, kind in ("账户", "存款"), ("房屋", "不动产或其他"):
+        assert bank.save(row, files=files, on="2024-01-20", thing=thing, kind=kind,
+                         until="2027-01-19" if kind == "存款" else "2027-06-19")[0] == 200
+    rows = {row["thing"]: row for row in bank.rows("renewed", suit)}
+    check("each standing freeze has a row, and only one that ends soon is proposed",
+          {thing: (row["note"], row.get("remark")) for thing, row in rows.items()}
+          == {"账户": ("保全至 2027-01-19", None), "房屋": ("保全至 2027-06-19", "尚未临近到期")},
+          rows)
+    check("a renewal needs its paper", bank.save(rows["房屋"], on="2026-12-28")[0] == 400)
+    bank.save(rows["房屋"], files=files, on="2026-12-28")
+    ends = {row["thing"]: row["note"] for row in bank.rows("released", suit)}
+    check("an imported case's renewal has no end that nobody has stated",
+          ends == {"账户": "保全至 2027-01-19", "房屋": "到期日不详"}, ends)
+    latest = {row["latest"] for row in bank.officer.must_send(f"suits/{suit}/days")["rows"]
+              if row["code"] == "renew"}
+    check("it keeps the thing's kind, and so its longest term",
+          latest == {"2027-01-19", "2029-12-28"}, latest)
+
+
+def check_resumption(bank, suit):
+    def remarks():
+        return [bank.rows(step, suit)[0].get("remark")
+                for step in ("suspended", "resumed", "enforcement_numbered")]
+
+    def enter(step, on):
+        files = {"proof": make_court_pdf(["执行裁定书"])}
+        assert bank.save(bank.rows(step, suit)[0], files=files, on=on)[0] == 200
+        return remarks()
+
+    seen = [remarks(), enter("suspended", "2025-06-02"), enter("resumed", "2026-03-02")]
+    check("a resumed enforcement may get a new number, and end again", seen == [
+        [None, "正在执行", "已登记：2025-01-06"],
+        ["已登记：2025-06-02", None, "已登记：2025-01-06"], [None, "正在执行", None]], seen)
+
+
+def check_confirmed_judgment(bank, suit, row):
+    def review(who=bank.reviewer):
+        return who.must_send(f"suits/{suit}/judged").get("review")
+
+    def confirm(question):
+        return bank.reviewer.send(f"suits/{suit}/days",
+                                  question["acts"][0]["with"] | {"act": "verify"})[0]
+
+    def is_asked():
+        return "判项尚未复核" in str(bank.reviewer.must_send(path)["notices"])
+
+    enter_doubted_judgment(bank.officer, suit, row)
+    motion = motions.draft(bank.officer, suit, "enforcement")
+    path = motions.motion_api_path(motions.act(bank.officer, motion, "submit"))
+    first = review()
+    check("an application asks about an unconfirmed judgment", is_asked())
+    check("an officer cannot confirm it",
+          "verify" not in [act["key"] for act in review(bank.officer)["acts"]])
+    check("and no longer once it is confirmed, without a new draft",
+          confirm(first) == 200 and not review() and not is_asked())
+    correct_judgment(bank.officer, suit)
+    check("a correction is unconfirmed again, and the old page cannot confirm it",
+          "复核确认之后有更正" in review()["says"] and is_asked() and confirm(first) == 409)
+    correct_judgment(bank.reviewer, suit)
+    check("nobody confirms his own entry", confirm(review()) == 403 and is_asked())
+
+
 def check_online(bank):
     reported, silent, unfiled = bank.draft_and_approve_all()[:3]
     for suit in reported, silent:
@@ -162,15 +235,19 @@ def main():
     with Consortium() as chain:
         bank = Bank(chain)
         check_online(bank)
+        judged = case(LIMIT, JUDGED, 履行期限届满日="2025-01-02")
         suits = bank.import_cases(
             case(1, PENDING, 保证人="何芳文", 保证方式="连带"), case(2, ENFORCED),
-            *(case(n, PENDING) for n in range(3, LIMIT + 1)))
+            *(case(n, PENDING) for n in range(3, LIMIT)), judged)
         check_forms(bank, suits[0])
         check_repeats(bank, suits[2])
         check_copies_at_once(bank, suits[3])
         check_service(bank, suits[0])
         check_early_steps(bank, suits[0], suits[1])
+        check_resumption(bank, suits[1])
+        check_freezes(bank, suits[4])
         check_limit(bank, suits)
+        check_confirmed_judgment(bank, suits[-1], judged)
     check.finish()
 
 

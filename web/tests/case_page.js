@@ -104,11 +104,9 @@ export const countInputs = async (page, job) => {
     window.inputs = new Set()
     if (isListening) return
     addEventListener('pointerdown', (event) => window.inputs.add(event), true)
-    addEventListener(
-      'input',
-      ({ target }) => target.type === 'radio' || window.inputs.add(target),
-      true,
-    )
+    const countField = ({ target }) =>
+      /radio|checkbox/.test(target.type) || window.inputs.add(target)
+    addEventListener('input', countField, true)
   })
   await job()
   return page.evaluate(() => window.inputs.size)

@@ -7,6 +7,8 @@
 enum { TITLE_WORDS_MAX = 6, TITLE_LINE_SIZE = 36 };
 
 #define OF_ACCEPTANCE "受理案件通知", "受理通知", "立案通知", "受理执行案件通知"
+#define OF_FREEZE     "裁定书", "保全", "查封", "冻结", "协助执行"
+#define OF_MEASURE    "裁定书", "决定书", "限制消费", "拍卖", "查询", "和解"
 static const struct proving_title {
     enum loan_event_kind event;
     const char          *words[TITLE_WORDS_MAX]; /* The title holds one of these. */
@@ -19,8 +21,13 @@ static const struct proving_title {
     {EVENT_DECIDED, {"判决书"}},
     {EVENT_DECISION_SERVED, {"判决书", "送达", "公告"}},
     {EVENT_EFFECTIVE, {"生效"}},
-    {EVENT_ENFORCEMENT, {"收件", "收据", "回执", "凭证"}},
-    {EVENT_ENFORCEMENT_NUMBERED, {OF_ACCEPTANCE}}};
+    {EVENT_ENFORCEMENT, {"收件", "收据", "回执", "凭证", "恢复执行"}},
+    {EVENT_ENFORCEMENT_NUMBERED, {OF_ACCEPTANCE, "恢复执行"}},
+    {EVENT_PRESERVED, {OF_FREEZE}},
+    {EVENT_RELEASED, {OF_FREEZE}},
+    {EVENT_MEASURE, {OF_MEASURE}},
+    {EVENT_MEASURE_LIFTED, {OF_MEASURE}},
+    {EVENT_ENFORCEMENT_ENDED, {"裁定书", "结案", "终本", "终结"}}};
 
 /* A long box of contacts hides the title from the heading's reader. The title then stands directly
  * before the number. */
@@ -39,14 +46,18 @@ static bool holds_word(struct bytes text, const char *word)
     return text.n > 0 && memmem(text.p, text.n, word, strlen(word)) != NULL;
 }
 
+static bool is_number_of_freeze(struct bytes number)
+{
+    return holds_word(number, "执保") || holds_word(number, "财保");
+}
+
 /* Notices of acceptance share their title, and only the number tells the procedure. 执保 numbers a
  * freeze, 民终 an appeal. */
 static bool has_number_of_procedure(const struct judgment_heading *head, enum loan_event_kind event)
 {
     const struct bytes number = bytes_str(head->case_number);
     if (number.n == 0 || !delivered_paper_brings_number(event)) return true;
-    if (holds_word(number, "执保") || holds_word(number, "财保") || holds_word(number, "民终"))
-        return false;
+    if (is_number_of_freeze(number) || holds_word(number, "民终")) return false;
     return holds_word(number, "执") == (event == EVENT_ENFORCEMENT_NUMBERED);
 }
 
@@ -167,9 +178,14 @@ enum gz_err delivered_paper_match(const struct judgment_heading *head, enum loan
     /* Several loans may be one case, and then share the paper. */
     for (size_t i = 0; i < n; i++) {
         TRY(delivered_paper_has_number(head, cases[i].case_number, &out->fits[i]));
+        if (!out->fits[i] && cases[i].enforcement_number != NULL)
+            TRY(delivered_paper_has_number(head, cases[i].enforcement_number, &out->fits[i]));
         if (out->fits[i]) out->outcome = DELIVERY_MATCHED;
     }
-    if (out->outcome == DELIVERY_MATCHED || !delivered_paper_brings_number(event)) return GZ_OK;
-    match_by_names(head, event, cases, n, out);
+    /* The bank keeps no number of a freeze, so only the names tell its case. */
+    const bool is_number_unknown =
+        delivered_paper_brings_number(event) || is_number_of_freeze(bytes_str(head->case_number));
+    if (out->outcome != DELIVERY_MATCHED && is_number_unknown)
+        match_by_names(head, event, cases, n, out);
     return GZ_OK;
 }

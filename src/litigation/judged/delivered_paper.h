@@ -20,6 +20,7 @@ struct delivery_case {
         const char **all;
         size_t       n;
     } defendants;
+    const char *enforcement_number; /* NULL or "" if it has none */
 };
 enum delivery_outcome {
     DELIVERY_UNUSED,    /* a leaflet, or the paper for another event */

@@ -18,17 +18,18 @@ static void assert_match(enum loan_event_kind event, const char *text, const cha
     static const char *tang[] = {"唐雨"}, *shao[] = {"邵峰", "云汀商贸（集团）有限公司"},
                       *li[] = {"李娜"}, *wu[] = {"吴桐"}, *he[] = {"何川", "青棠担保公司"},
                       *zhou[] = {"周岚", "青棠担保公司"};
-    static const struct delivery_case cases[] = {{"", {tang, 1}},
-                                                 {"", {shao, 2}},
-                                                 {"", {li, 1}},
-                                                 {"", {li, 1}},
-                                                 {"(2026) 鲁9902民初第0810号", {wu, 1}},
-                                                 {"（2026）鲁9902民初811号", {wu, 1}},
-                                                 {"（2026）鲁9902民初811号", {wu, 1}},
-                                                 {"", {he, 2}},
-                                                 {"", {zhou, 2}}};
-    const struct judgment_heading     head = judgment_heading_read(bytes_str(text));
-    struct delivery_match             match;
+    static const struct delivery_case cases[] = {
+        {"", {tang, 1}},
+        {"", {shao, 2}},
+        {"", {li, 1}},
+        {"", {li, 1}},
+        {"(2026) 鲁9902民初第0810号", {wu, 1}, "（2027）鲁9902执77号"},
+        {"（2026）鲁9902民初811号", {wu, 1}},
+        {"（2026）鲁9902民初811号", {wu, 1}},
+        {"", {he, 2}},
+        {"", {zhou, 2}}};
+    const struct judgment_heading head = judgment_heading_read(bytes_str(text));
+    struct delivery_match         match;
     assert_ok(delivered_paper_match(&head, event, cases, COUNT_OF(cases), &match));
     char said[16] = {"-m?"[match.outcome]};
     for (size_t i = 0; i < COUNT_OF(cases); i++)
@@ -85,6 +86,18 @@ static void other_events_need_the_number(void **state)
     assert_match(EVENT_DECISION_SERVED, COURT "民事判决书\n（2026）鲁9902民初810号", "m4");
 }
 
+static void a_ruling_has_the_number_of_the_trial_the_enforcement_or_the_freeze(void **state)
+{
+    (void)state;
+    assert_match(EVENT_PRESERVED, COURT "民事裁定书\n（2026）鲁9902民初810号之一", "m4");
+    assert_match(EVENT_PRESERVED, COURT "民事裁定书\n（2027）鲁9902执保3号" ABOUT("唐雨"), "m0");
+    assert_match(EVENT_PRESERVED, COURT "民事裁定书\n（2027）鲁9902执保3号" ABOUT("李娜"), "?23");
+    assert_match(EVENT_PRESERVED, COURT "民事裁定书\n" NEW ABOUT("唐雨"), "?");
+    assert_match(EVENT_ENFORCEMENT_ENDED, COURT "执行裁定书\n（2027）鲁9902执77号之二", "m4");
+    assert_match(EVENT_ENFORCEMENT_ENDED, COURT "执行裁定书\n（2027）鲁9902执78号" ABOUT("唐雨"),
+                 "?");
+}
+
 static void other_titles_are_unused(void **state)
 {
     (void)state;
@@ -97,10 +110,12 @@ static void other_titles_are_unused(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(a_new_number_goes_to_the_only_named_case),
-                                       cmocka_unit_test(a_guarantor_does_not_decide),
-                                       cmocka_unit_test(an_enforcement_is_told_by_its_number),
-                                       cmocka_unit_test(other_events_need_the_number),
-                                       cmocka_unit_test(other_titles_are_unused)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_new_number_goes_to_the_only_named_case),
+        cmocka_unit_test(a_guarantor_does_not_decide),
+        cmocka_unit_test(an_enforcement_is_told_by_its_number),
+        cmocka_unit_test(other_events_need_the_number),
+        cmocka_unit_test(a_ruling_has_the_number_of_the_trial_the_enforcement_or_the_freeze),
+        cmocka_unit_test(other_titles_are_unused)};
     RUN_TESTS(tests);
 }

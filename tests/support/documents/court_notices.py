@@ -41,6 +41,11 @@ def enforcement_notice(number, defendants, trial_number=""):
                   "你单位申请执行，本院决定立案执行。")
 
 
+def freeze_ruling(number, defendants):
+    """`number` is the suit's, the enforcement's, or the freeze's own (执保)."""
+    return notice("民事裁定书", number, f"{cause(defendants)}，裁定查封、冻结被申请人的财产。")
+
+
 def certificate_of_effect(number):
     return notice("法律文书生效证明", number, "本院作出的民事判决已经发生法律效力。")
 

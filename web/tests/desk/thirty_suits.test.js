@@ -1,10 +1,11 @@
 // What thirty suits cost after their filing. tests/web/test_thirty_suits.py runs this. Each step
 // begins afresh at the menu, as it would on another day. Signing in is not counted.
 import assert from 'node:assert/strict'
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { after, test } from 'node:test'
-import { fill, fillField } from '../forms.js'
+import { fill } from '../forms.js'
 import { sees, tap } from '../party.js'
+import * as hand from '../progress_table.js'
 import { reloadUntil, until } from '../wait.js'
 import { BANK, FOLDER, checkPage, closeBrowser, openBrowser, openPage, signIn } from '../world.js'
 
@@ -56,7 +57,6 @@ const step = (name, run) =>
 const openDesk = async (user) => {
   const page = await openPage(browser, BANK)
   await page.setViewportSize({ width: 1366, height: 768 })
-  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await signIn(page, user, process.env.PASSWORD)
   await page.getByRole('navigation', { name: '主菜单' }).getByText('诉讼案件').waitFor()
   await page.exposeFunction('countInputs', addInputs)
@@ -83,37 +83,16 @@ const tickAll = async () => {
   await sees(officer, `共 ${ALL} 件`)
   await officer.getByLabel('全选当前列出的案件').check()
 }
-const table = () => region('登记进展')
+const table = () => hand.progressTable(officer)
 const openTable = async (name, shared) => {
   await tickAll()
-  await tap(region('批量移交'), '登记进展')
-  await officer.getByRole('menuitem', { name, exact: true }).click()
-  const fields = table().getByRole('group', { name: '共同内容' })
-  await fields.waitFor()
-  for (const [label, value] of Object.entries(shared)) await fillField(fields, label, value)
+  await hand.openProgressTable(officer, name, shared)
 }
-const paste = async (into, lines) => {
-  const text = lines.map((cells) => `${[cells].flat().join('\t')}\r\n`).join('')
-  await officer.evaluate((copied) => navigator.clipboard.writeText(copied), text)
-  await into.click()
-  await officer.keyboard.press('Control+V')
-}
-const pasteList = (lines) => paste(table().getByLabel('粘贴清单'), lines)
-const dropDelivery = async (folder, outcome) => {
-  const files = readdirSync(`${FOLDER}/${folder}`).map((name) => `${FOLDER}/${folder}/${name}`)
-  await region('法院文书').locator('input[type=file]').setInputFiles(files)
-  await region('法院文书').getByText(outcome).waitFor(MANY)
-}
+const dropDelivery = (folder, outcome) => hand.dropPapers(officer, `${FOLDER}/${folder}`, outcome)
 const rowOf = (suit) => table().locator('tbody', { hasText: suit.contract })
 const cell = (suit, label) => rowOf(suit).getByLabel(new RegExp(` ${label}$`))
-const save = (count) =>
-  table()
-    .getByRole('button', { name: `登记 ${count}` })
-    .click()
-const saveAndLeave = async (count) => {
-  await save(count)
-  await region('诉讼案件').getByText(`已登记 ${count}`).waitFor(MANY)
-}
+const save = (count) => hand.saveProgress(officer, count)
+const saveAndLeave = (count) => hand.saveProgressAndLeave(officer, count)
 const chooseSuit = async (select, suit) => {
   const option = select.locator('option', {
     hasText: new RegExp(`${suit.contract}|${suit.number}`),
@@ -145,6 +124,8 @@ step('法院立案', async () => {
 })
 
 step('收到缴费通知', async () => {
+  for (const name of ['下载立案材料', '登记已提交'])
+    await region('批量移交').getByRole('button', { name }).waitFor({ state: 'detached' })
   await openTable('收到缴费通知', { 收到日: day(8), 费用种类: '一审受理费' })
   await dropDelivery('受理', `已对应 ${ALL} 份`)
   await tap(table(), '填入减半')
@@ -177,7 +158,7 @@ step('起诉状送达被告', async () => {
 step('收到开庭传票', async () => {
   await openTable('收到开庭传票', { 收到日: day(9), 开庭日: day(30) })
   const hours = SUITS.map((_, n) => `${9 + (n % 3)}:${n % 2 ? '30' : '00'}`)
-  await paste(
+  await hand.pasteCells(
     table()
       .getByLabel(/ 时间$/)
       .first(),
@@ -282,7 +263,10 @@ step('执行立案', async () => {
     suit.defendants.join('、'),
     day(70).replaceAll('-', '/'),
   ]
-  await pasteList([['案号', '被执行人', '立案日期'], ...SUITS.toReversed().map(line)])
+  await hand.pasteProgressList(officer, [
+    ['案号', '被执行人', '立案日期'],
+    ...SUITS.toReversed().map(line),
+  ])
   await sees(table(), `已对应 ${ALL - 2} 行`)
   await checkPage(officer, 'thirty-list')
   await officer.setViewportSize({ width: 390, height: 844 })

@@ -49,7 +49,7 @@ const open = (event, { otherNames, remarks = [] } = {}) => {
     if (event !== 'served') return row
     return defendants.map((name, k) => ({ ...row, party: `${name}${k}`, party_name: name }))
   })
-  return createProgressTable({ key: event, event }, rows, TODAY, otherNames)
+  return createProgressTable({ key: event, event, route: 'days' }, rows, TODAY, otherNames)
 }
 const paste = (event, lines, options) => {
   const table = open(event, options)
@@ -284,5 +284,78 @@ describe('the table', () => {
     sendAction.mockRejectedValueOnce({ code: 'offline', message: '无法连接服务器' })
     await table.save()
     expect([sendAction.mock.calls.length, shown(table).length]).toEqual([1, 5])
+  })
+})
+
+describe('freezes and measures', () => {
+  const KINDS = ['存款', '动产', '不动产或其他']
+  const rowOf = (i, fields, own) => ({
+    reference: `S${i}`,
+    case_no: number(i),
+    enforcement_no: number(50 + i, '执'),
+    defendants: DEFENDANTS[i],
+    act: { key: 'preserved', with: {}, fields: [...fields, ...SOURCE] },
+    ...own,
+  })
+  const step = { key: 'preserved', event: 'preserved', route: 'days' }
+  const write = (table, ...lines) => {
+    table.pasted.text = lines.map((line) => line.join('\t')).join('\n')
+    return table
+  }
+  const openFreezes = () => {
+    const fields = [
+      { key: 'thing', label: '财产' },
+      { key: 'kind', label: '种类', kind: 'choice', choices: KINDS },
+    ]
+    const rows = [0, 1].map((i) => rowOf(i, fields))
+    return createProgressTable({ ...step, is_repeatable: true }, rows, TODAY)
+  }
+  const HEAD = ['案号', '财产', '种类']
+  const [ACCOUNT, CAR] = [
+    [number(0), '账户', '银行存款'],
+    [number(50, '执'), '轿车', '车辆'],
+  ]
+
+  test('each different line of a case gets a row, which leaves with its line', () => {
+    const table = write(openFreezes(), HEAD, ACCOUNT, CAR, CAR)
+    expect(shown(table, 'thing', 'kind')).toEqual(['S0 账户 存款', 'S0 轿车 动产'])
+    expect(write(table, HEAD, CAR).rows).toHaveLength(2)
+  })
+  test('a saved line is not sent again, and a later line is not lost in its row', async () => {
+    const table = write(openFreezes(), HEAD, ACCOUNT, CAR)
+    sendAction.mockResolvedValueOnce({}).mockRejectedValueOnce(new Error('日期有误'))
+    await table.save()
+    expect(shown(table, 'thing')).toEqual(['S0 轿车'])
+    await table.save()
+    write(table, HEAD, [number(0), '房屋', '房产'])
+    expect(shown(table, 'thing', 'kind')).toEqual(['S0 房屋 不动产或其他'])
+    expect(sendAction.mock.calls.map(([, , { thing }]) => thing)).toEqual(['账户', '轿车', '轿车'])
+  })
+  test("a freeze's own number does not hide its case, and another enforcement's does", () => {
+    const lines = ['执保', '执'].map((kind, i) => [number(9, kind), DEFENDANTS[i][0], '账户'])
+    const table = write(openFreezes(), ['案号', '被申请人', '财产'], ...lines)
+    expect([shown(table, 'thing'), doubts(table)]).toEqual([['S0 账户'], ['所选案件中没有该案']])
+  })
+  test('a renewal goes to the thing that its line names, and is never guessed', () => {
+    const rows = [
+      [0, '账户'],
+      [0, '房屋'],
+      [1, '轿车'],
+    ].map(([i, thing]) => rowOf(i, [day('on', '查封冻结日')], { thing }))
+    const table = createProgressTable(step, rows, TODAY)
+    const things = () => table.ticked.value.map(({ thing }) => thing)
+    write(table, [number(0), TODAY], [number(1), TODAY])
+    expect([things(), doubts(table)]).toEqual([['轿车'], ['未写明是哪项财产']])
+    write(
+      table,
+      ['案号', '财产', '续行日期'],
+      [number(0), '房屋', TODAY],
+      [number(1), '账户', TODAY],
+    )
+    expect([things(), doubts(table)]).toEqual([['房屋'], ['财产与已登记的不符']])
+  })
+  test('a cell with two names is not cut to the first', () => {
+    const party = { key: 'party', kind: 'choice', choices: ['唐雨', '邵峰'] }
+    expect(readValue(party, '唐雨、邵峰', TODAY)).toBe('唐雨、邵峰')
   })
 })

@@ -262,7 +262,7 @@ static json_t *button_to_enter_event_json(const struct deadline_action_context *
         .says = old == NULL ? form->help_text : "原记录不变，另行登记一条；期限按新记录计算。",
         .fields_json = json_incref(fields),
         .fields = proof});
-    if (old == NULL && strcmp(form->event, "hearing") != 0)
+    if (old == NULL && !form->needs_scan && strcmp(form->event, "hearing") != 0)
         json_object_set_new(json_array_get(fields, source_index), "needed_without",
                             json_string("proof"));
     return button;

@@ -38,7 +38,8 @@ static enum gz_err decode_delivery(const json_t *body, struct delivery *out, str
     if (json_array_size(cases) == 0 || json_array_size(cases) > DELIVERY_CASES_MAX)
         return refusef(why, GZ_MALFORMED, "每次请选择 1 至 %d 件案件", DELIVERY_CASES_MAX);
     JSON_EACH(one, cases) {
-        struct delivery_case c = {.case_number = json_member_str(one, "case_no")};
+        struct delivery_case c = {.case_number = json_member_str(one, "case_no"),
+                                  .enforcement_number = json_member_str(one, "enforcement_no")};
         JSON_EACH(name, json_object_get(one, "defendants")) {
             const char *text = json_string_value(name);
             if (text == NULL || c.defendants.n == DELIVERY_DEFENDANTS_MAX)

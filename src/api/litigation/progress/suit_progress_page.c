@@ -85,7 +85,8 @@ static enum gz_err post_assign_hearing_attendee(void *ctx, struct page_call *cal
         TRY(buf_add_all(&message, "已指定", attendee.person,
                         other == NULL ? "出庭" : "出庭，但其"));
     if (other != NULL) TRY(hearing_describe_clash(&c.hearing, other, &message));
-    *answer = json_pack("{s:s%+}", "says", message.p, message.n, "。");
+    *answer =
+        json_pack("{s:s%+, s:b}", "says", message.p, message.n, "。", "has_clash", other != NULL);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 

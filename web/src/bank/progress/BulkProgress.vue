@@ -32,7 +32,7 @@ scrollTo(0, 0)
 
 <template>
   <PageHeader :title="`登记进展：${step.name}`">
-    {{ suits.length }} 件案件。{{ data?.find((row) => row.act)?.act?.says }}
+    {{ suits.length }} 件案件。{{ step.says ?? data?.find((row) => row.act)?.act?.says }}
   </PageHeader>
   <ProgressForm
     v-if="data"

@@ -101,7 +101,7 @@ const onDrop = async ({ dataTransfer }: DragEvent) => {
           >
             <option value="">不使用</option>
             <option v-for="row in choicesOf(paper)" :key="row.key" :value="row.key">
-              {{ describeRow(row) }}
+              {{ describeRow(row) }} {{ table.describeEntry(row) }}
             </option>
           </select>
         </template>

@@ -15,9 +15,11 @@ import { createProgressTable, isOpen, type ProgressStep, type ServedRow } from '
 const props = defineProps<{ step: ProgressStep; rows: ServedRow[]; otherNames: string[] }>()
 const emit = defineEmits<{ close: [says: string] }>()
 const table = createProgressTable(props.step, props.rows, session.value!.today, props.otherNames)
-const { sharedFields, ticked, hasAllTicked, sending } = table
+const { sharedFields, shownColumns, ticked, hasAllTicked, sending } = table
 const id = useId()
-const unit = props.rows.some((row) => row.party) ? '人' : '件'
+const hasItems = props.step.is_repeatable || props.rows.some((row) => row.thing)
+const unit = props.rows.some((row) => row.party) ? '人' : hasItems ? '项' : '件'
+const takesPapers = table.columns.some(({ kind }) => kind === 'file')
 
 const counted = (rows: unknown[], before: string, after = '') =>
   rows.length ? `${before}${rows.length} ${unit}${after}。` : ''
@@ -25,7 +27,12 @@ const saved = computed(() => table.rows.filter((row) => row.saved))
 const refused = computed(() => ticked.value.filter((row) => row.refusal))
 const outcome = computed(() => {
   const repeated = saved.value.filter((row) => row.isRepeated)
-  return counted(saved.value, '已登记 ') + counted(repeated, '其中 ', '此前已登记，未重复记录')
+  const warned = saved.value.filter((row) => row.warning)
+  return [
+    counted(saved.value, '已登记 '),
+    counted(repeated, '其中 ', '此前已登记，未重复记录'),
+    counted(warned, '其中 ', '开庭时间冲突'),
+  ].join('')
 })
 const unticked = computed(() => table.rows.filter((row) => isOpen(row) && !table.isTicked(row)))
 const close = () => emit('close', outcome.value && `${props.step.name}：${outcome.value}`)
@@ -33,7 +40,7 @@ const save = async () => {
   await table.save()
   if (table.isFinished()) return close()
   await nextTick()
-  document.querySelector('[data-refused]')?.scrollIntoView({ block: 'center' })
+  document.querySelector('[data-remarked]')?.scrollIntoView({ block: 'center' })
 }
 
 const isSending = () => !!sending.value
@@ -58,7 +65,7 @@ onBeforeRouteLeave(() => !isSending())
           />
         </div>
         <div class="stack">
-          <DroppedPapers :table="table" />
+          <DroppedPapers v-if="takesPapers" :table="table" />
           <PastedList :table="table" />
         </div>
       </div>
@@ -75,7 +82,7 @@ onBeforeRouteLeave(() => !isSending())
                 />
               </th>
               <th scope="col">{{ unit === '人' ? '被告' : '案件' }}</th>
-              <th v-for="column in table.columns" :key="column.key" scope="col">
+              <th v-for="column in shownColumns" :key="column.key" scope="col">
                 {{ column.label.replace(/（[^元]*）$/, '') }}
                 <p class="offers">
                   <button

@@ -10,17 +10,15 @@ import type { ProgressStep } from './table'
 const props = defineProps<{ count: number }>()
 const emit = defineEmits<{ choose: [step: ProgressStep] }>()
 const { data, error, reload } = useLoad(() => getDataOrThrow(bank.GET('/api/progress-steps')))
+const steps = computed(() =>
+  (data.value?.steps ?? []).map((step) => ({ ...step, beginsGroup: step.begins_group })),
+)
 const isOverLimit = computed(() => !!data.value && props.count > data.value.suits_max)
 </script>
 
 <template>
   <span v-if="isOverLimit" class="note">登记进展每次最多 {{ data!.suits_max }} 件，请分批勾选</span>
-  <MenuButton
-    v-else-if="data"
-    name="登记进展"
-    :items="data.steps"
-    @choose="emit('choose', $event)"
-  />
+  <MenuButton v-else-if="data" name="登记进展" :items="steps" @choose="emit('choose', $event)" />
   <button v-else-if="error" type="button" class="link" @click="reload">
     登记进展加载失败，重试
   </button>

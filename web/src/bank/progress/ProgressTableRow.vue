@@ -1,23 +1,27 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, useId } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { saveFile } from '../../common/client'
 import { choiceLabel } from '../ui/choice-labels'
 import type { Field } from '../ui/types'
 import { describeRow, isOpen, type ProgressRow, type ProgressTable } from './table'
 
-/** One suit or defendant. The cells are plain controls, since a table can have a thousand. */
+/** One suit, defendant or entry. The cells are plain controls, since a table can have a thousand. */
 const props = defineProps<{ table: ProgressTable; row: ProgressRow }>()
 const isTicked = computed(() => props.table.isTicked(props.row))
 /** For each column the row's own field, if it has one. */
 const cells = computed(() => {
   const fields = props.table.fieldsOf(props.row)
-  return props.table.columns.map(({ key }) => fields.find((field) => field.key === key))
+  return props.table.shownColumns.value.map(({ key }) => fields.find((field) => field.key === key))
 })
 const valueOf = (field: Field) => props.table.valueOf(props.row, field)
 /** A pasted text that is no choice is shown too, so that the refusal can be understood. */
 const choicesOf = (field: Field) => new Set(['', ...(field.choices ?? []), valueOf(field)])
-const labelOf = (field: Field) => `${describeRow(props.row)} ${field.label}`
+const name = computed(() =>
+  [describeRow(props.row), props.table.describeEntry(props.row)].filter(Boolean).join(' '),
+)
+const labelOf = (field: Field) => `${name.value} ${field.label}`
+const thingsId = useId()
 const control = (event: Event) => event.target as HTMLInputElement
 const type = (field: Field, event: Event) =>
   props.table.type(props.row, field.key, control(event).value)
@@ -43,7 +47,7 @@ const refusal = computed(() => (isTicked.value && props.row.refusal) || '')
           v-if="isOpen(row)"
           type="checkbox"
           :checked="isTicked"
-          :aria-label="`登记${describeRow(row)}`"
+          :aria-label="`登记${name}`"
           @change="tick"
         />
       </td>
@@ -54,12 +58,27 @@ const refusal = computed(() => (isTicked.value && props.row.refusal) || '')
         <StatusBadge v-if="row.saved" tone="ok">{{
           row.isRepeated ? '此前已登记' : '已登记'
         }}</StatusBadge>
-        <p class="note">
+        <button
+          v-if="table.step.is_repeatable && row.act && !row.addedBy"
+          type="button"
+          class="link more"
+          :aria-label="`${describeRow(row)} 添加一项`"
+          @click="table.addRow(row)"
+        >
+          添加一项
+        </button>
+        <p v-if="!row.addedBy" class="note">
           {{ row.case_no }} <span class="contract">{{ row.contract_no }}</span>
         </p>
+        <p v-if="row.thing || row.note" class="subject">
+          <span translate="no">{{ row.thing }}</span> <span class="note">{{ row.note }}</span>
+        </p>
+        <datalist v-if="row.things" :id="thingsId">
+          <option v-for="thing in new Set(row.things)" :key="thing" :value="thing" />
+        </datalist>
         <p v-if="row.remark && !row.saved" class="note soon">{{ row.remark }}</p>
       </th>
-      <td v-if="!row.act" :colspan="table.columns.length || 1" class="soft">{{ row.not }}</td>
+      <td v-if="!row.act" :colspan="cells.length || 1" class="soft">{{ row.not }}</td>
       <td v-for="(field, i) in row.act && cells" :key="i" :class="[field?.kind, field?.key]">
         <template v-if="!field || row.saved">{{ field && choiceLabel(valueOf(field)) }}</template>
         <template v-else-if="field.kind === 'file' && row.paper">
@@ -97,6 +116,7 @@ const refusal = computed(() => (isTicked.value && props.row.refusal) || '')
           type="text"
           :value="valueOf(field)"
           :aria-label="labelOf(field)"
+          :list="field.key === 'thing' ? thingsId : undefined"
           :aria-invalid="refusal.includes(field.label)"
           @input="type(field, $event)"
           @change="table.tidy(row, field)"
@@ -104,9 +124,13 @@ const refusal = computed(() => (isTicked.value && props.row.refusal) || '')
         />
       </td>
     </tr>
-    <tr v-if="refusal || pasteRefusal" class="refused" data-refused>
+    <tr v-if="row.warning" class="refused" data-remarked>
       <td />
-      <td :colspan="table.columns.length + 1">
+      <td :colspan="cells.length + 1" class="soon">{{ row.warning }}</td>
+    </tr>
+    <tr v-else-if="refusal || pasteRefusal" class="refused" data-remarked>
+      <td />
+      <td :colspan="cells.length + 1">
         <p class="urgent" role="alert">{{ pasteRefusal || `未登记：${refusal}` }}</p>
         <label v-for="field in row.questions" :key="field.key" class="question"
           >{{ field.label }}
@@ -129,6 +153,16 @@ th {
 }
 th .note {
   font-weight: 400;
+}
+.more,
+.subject {
+  font-weight: 400;
+}
+.more {
+  margin-left: var(--s2);
+}
+.thing input[type='text'] {
+  min-width: 170px;
 }
 .contract {
   display: inline-block;

@@ -93,7 +93,11 @@ export const createDelivery = (table: ProgressTable) => {
 
   const read = async (batch: DeliveredFile[]): Promise<DeliveredPaper[]> => {
     const form = new FormData()
-    const cases = suits.map(({ case_no, defendants }) => ({ case_no, defendants }))
+    const cases = suits.map(({ case_no, enforcement_no, defendants }) => ({
+      case_no,
+      enforcement_no,
+      defendants,
+    }))
     form.append('event', JSON.stringify({ event: table.step.event, cases }))
     for (const [i, { file }] of batch.entries()) form.append(`paper/${i + 1}`, file!, 'paper')
     const answer = await postForm('/api/with-files/delivered-papers', form)
@@ -106,13 +110,14 @@ export const createDelivery = (table: ProgressTable) => {
     }))
   }
 
-  /** A case's number does not tell which of its defendants was served, nor which paper counts. */
+  /** A case's number does not tell which defendant or freeze is meant, nor which paper counts. */
   const doubtAbout = (paper: DeliveredPaper, arrived: DeliveredPaper[]): string | undefined => {
     const { candidates } = paper
     if (paper.outcome !== 'matched')
       return paper.why ?? (candidates.length ? '请核对所属案件' : '未找到对应的案件')
-    if (new Set(candidates.map((row) => row.reference)).size < candidates.length)
-      return '该案有多名被告'
+    const hasSeveralRows = new Set(candidates.map((row) => row.reference)).size < candidates.length
+    if (hasSeveralRows && !table.step.is_repeatable)
+      return candidates.some((row) => row.thing) ? '该案有多项财产' : '该案有多名被告'
     const rivals = arrived.filter((other) => other !== paper && other.outcome === 'matched')
     const isTaken = (row: ProgressRow) =>
       row.paper || rivals.some((other) => other.candidates.includes(row))
@@ -162,7 +167,12 @@ export const createDelivery = (table: ProgressTable) => {
   const choose = (paper: DeliveredPaper, chosen?: ProgressRow) => {
     for (const row of rowsWith(paper).filter(isOpen)) table.detach(row)
     const isSameCase = (row: ProgressRow) =>
-      !row.party && !!row.case_no && row.case_no === chosen?.case_no && row.court === chosen.court
+      !row.party &&
+      !!row.case_no &&
+      row.case_no === chosen?.case_no &&
+      row.court === chosen.court &&
+      row.thing === chosen.thing &&
+      !(table.step.is_repeatable && row.paper)
     for (const row of table.rows.filter(isOpen))
       if (row === chosen || isSameCase(row)) attach(paper, row)
   }

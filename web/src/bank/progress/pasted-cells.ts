@@ -75,8 +75,20 @@ export const readDay = (text: string, today: string): ReadDay | undefined => {
   return { day, time: /^0?0:00$/.test(time ?? '') ? undefined : time, isYearAssumed: !year }
 }
 
+/** What courts write in their lists for some choices. */
+const OTHER_WORDS: Record<string, RegExp> = {
+  存款: /^银行(存款|账户)$|^账户$/,
+  动产: /^(车辆|机动车|机器设备)$/,
+  不动产或其他: /^(房产|房屋|土地|土地使用权|股权)$/,
+  限制消费: /^(限高|限消|限制高消费)$/,
+  列入失信名单: /^(纳入)?失信(名单|被执行人名单)?$/,
+  没有财产而终结: /^(终本|终结本次执行(程序)?|因无财产终结)$/,
+}
 const readChoice = (choices: string[], text: string) => {
-  const fitting = choices.filter((choice) => choice.startsWith(text) || text.startsWith(choice))
+  const fitting = choices.filter(
+    (choice) =>
+      choice.startsWith(text) || text.startsWith(choice) || OTHER_WORDS[choice]?.test(text),
+  )
   return fitting.length === 1 ? fitting[0] : undefined
 }
 
@@ -85,6 +97,8 @@ export const readValue = (field: Field, cell: string, today: string): string => 
   const text = cell.trim()
   if (!text) return ''
   if (field.kind === 'date') return readDay(text, today)?.day ?? text
+  // One name may begin another, and a cell may name two people.
+  if (field.key === 'party') return text
   if (field.kind === 'choice') return readChoice(field.choices ?? [], text) ?? text
   if (field.kind === 'money') return narrow(text).replace(/^¥|元$/g, '')
   if (field.key === 'time') return readTime(text) ?? text

@@ -10,6 +10,8 @@ export const LIST_LINES_MAX = 1000
 export interface ListQuestion {
   text: string
   event: string
+  /** Several lines may concern one suit. */
+  isRepeatable?: boolean
   today: string
   rows: Row[]
   fields: Field[]
@@ -22,7 +24,7 @@ export interface ListQuestion {
 export interface ListColumn {
   title: string
   /** What the column tells about a line's case. */
-  finds?: 'contract' | 'number' | 'name' | 'party'
+  finds?: 'contract' | 'number' | 'name' | 'party' | 'thing'
   /** The key of the field that it fills, or ''. */
   field: string
 }
@@ -46,9 +48,10 @@ export interface PastedList {
 
 const FINDING_HEADINGS = [
   ['contract', /^(借款|贷款)?(合同|协议)(编号|号)$/],
-  ['number', /^(原|一审|诉讼|审判|执行依据)(案号|文号)$|^案号$/],
+  ['number', /^(原|一审|诉讼|审判|执行依据|执行)(案号|文号)$|^案号$/],
   ['party', /^受送达人/],
-  ['name', /^(被告人?|被执行人|借款人|当事人|客户)(姓名|名称)?$|^姓名$/],
+  ['thing', /^(保全|查封|冻结)?财产(名称)?$|^标的物$/],
+  ['name', /^(被告人?|被执行人|被申请人|借款人|当事人|客户)(姓名|名称)?$|^姓名$/],
 ] as const
 /** Further headings of a field, by its key or by event and key. 日期 and 时间 are left off. */
 const HEADINGS: Record<string, string[]> = {
@@ -58,6 +61,14 @@ const HEADINGS: Record<string, string[]> = {
   'decision_served.on': ['送达', '签收'],
   'served.on': ['签收'],
   'fee_due.until': ['缴费截止', '交费期限'],
+  'preserved.on': ['查封', '冻结', '保全', '续行', '续封', '续冻'],
+  'preserved.until': ['届满', '期限届满', '截止', '保全到期', '查封到期', '冻结到期'],
+  'measure.until': ['届满', '到期', '拍卖'],
+  'enforcement_ended.on': ['终本', '结案', '裁定'],
+  how: ['结案方式'],
+  thing: ['财产名称', '保全财产', '查封财产', '冻结财产', '标的物'],
+  kind: ['财产种类', '财产类型'],
+  measure: ['执行措施'],
   payment_code: ['缴费码', '交款码', '缴款识别码'],
   way: ['适用程序', '程序'],
   sum: ['受理费', '案件受理费', '诉讼费', '应缴金额', '应交金额', '保全费', '公告费', '上诉费'],
@@ -103,6 +114,9 @@ const guessField = (q: ListQuestion, heading: string, cells: string[]): string =
   return days.length && dayFields.length === 1 ? dayFields[0]!.key : ''
 }
 
+/** The person whom a measure concerns also helps to find its case. */
+const onlyFills = (field: string) => !!field && field !== 'party'
+
 const readColumns = (
   q: ListQuestion,
   headings: string[],
@@ -110,10 +124,12 @@ const readColumns = (
   names: Set<string>,
 ) => {
   const contracts = new Set(q.rows.map((row) => normalise(row.contract_no ?? '')))
+  const things = new Set(q.rows.flatMap((row) => (row.thing ? normalise(row.thing) : [])))
   const hasNameHeading = headings.some((cell) => /name|party/.test(findsByHeading(cell) ?? ''))
   const findsByContent = (cells: string[]) => {
     if (cells.some((cell) => contractsIn(cell).some((one) => contracts.has(one)))) return 'contract'
     if (cells.some(readCaseNumber)) return 'number'
+    if (cells.some((cell) => things.has(normalise(cell)))) return 'thing'
     const hasNames = cells.some((cell) => namesIn(cell, names).some((name) => names.has(name)))
     return hasNames && !hasNameHeading ? 'name' : undefined
   }
@@ -122,14 +138,14 @@ const readColumns = (
     const cells = lines.flatMap((line) => line[i] || [])
     const heading = headings[i] ?? ''
     const field = guessField(q, heading, cells)
-    const finds = field ? undefined : (findsByHeading(heading) ?? findsByContent(cells))
+    const finds = onlyFills(field) ? undefined : (findsByHeading(heading) ?? findsByContent(cells))
     return { title: heading || `第 ${i + 1} 列`, field, finds }
   })
   const isContested = (key: string) => guessed.filter(({ field }) => field === key).length > 1
   const isTaken = (key: string) => Object.values(q.chosenFields).includes(key)
   return guessed.map(({ field, finds, title }, i): ListColumn => {
     const own = q.chosenFields[i] ?? (isContested(field) || isTaken(field) ? '' : field)
-    return { title, field: own, finds: own ? undefined : finds }
+    return { title, field: own, finds: onlyFills(own) ? undefined : finds }
   })
 }
 
@@ -140,6 +156,7 @@ interface Sought {
   row: Row
   contract: string
   number: string
+  enforcement: string
   names: string[]
 }
 type Found = Pick<ListLine, 'rows' | 'why' | 'candidates'>
@@ -156,6 +173,16 @@ interface Clues {
   names: string[]
   /** The names of those who were served. */
   parties: string[]
+  thing?: string
+}
+/** A line concerns the freeze that it names, or without a name its suit's only one. */
+const findFreezes = (fitting: Sought[], { thing }: Clues): Found => {
+  const named = fitting.filter(({ row }) => thing && normalise(row.thing ?? '') === thing)
+  if (named.length) return { rows: named.map(({ row }) => row) }
+  if (thing) return ask('财产与已登记的不符', fitting)
+  return countSuits(fitting) < fitting.length
+    ? ask('未写明是哪项财产', fitting)
+    : { rows: fitting.map(({ row }) => row) }
 }
 /** Of a service's rows, a line concerns those of the defendants that it names. */
 const findDefendants = (fitting: Sought[], { parties }: Clues): Found => {
@@ -168,25 +195,34 @@ const findDefendants = (fitting: Sought[], { parties }: Clues): Found => {
   return named.some(hasNamesake) ? ask('有同名被告', named) : { rows: named.map(({ row }) => row) }
 }
 
+const findWithinSuits = (fitting: Sought[], clues: Clues): Found =>
+  (fitting.some(({ row }) => row.thing) ? findFreezes : findDefendants)(fitting, clues)
+
+/** A freeze and a resumed enforcement have numbers that the bank may not know. */
+const hasOwnNumberFor = (one: Sought, number: string) =>
+  !/执保|财保|执恢/.test(number) && !!(number.includes('执') ? one.enforcement : one.number)
+
 /** Numbers decide. Names alone find a suit only if it has them all, and no other suit may be meant. */
 const findRows = (all: Sought[], clues: Clues, otherNames: Set<string>): Found => {
   const { contracts, numbers, names } = clues
   const ofContract = all.filter((one) => !contracts.length || contracts.includes(one.contract))
-  const ofNumber = ofContract.filter((one) => numbers.includes(one.number))
+  const ofNumber = ofContract.filter((one) =>
+    [one.number, one.enforcement].some((own) => numbers.includes(own)),
+  )
   const fitting = ofNumber.length
     ? ofNumber
-    : ofContract.filter((one) => !numbers.length || !one.number)
+    : ofContract.filter((one) => !numbers.some((number) => hasOwnNumberFor(one, number)))
   const named = fitting.filter((one) => names.some((name) => one.names.includes(name)))
   if (fitting.length && (contracts.length || ofNumber.length))
     return names.length && !named.length
       ? ask('被告与该案不符', fitting)
-      : findDefendants(fitting, clues)
+      : findWithinSuits(fitting, clues)
   if (!named.length) return ask('所选案件中没有该案')
   const whole = named.filter((one) => names.every((name) => one.names.includes(name)))
   if (!whole.length) return ask('被告与该案不完全相符', named)
   if (countSuits(whole) > 1) return ask('有同名被告', whole)
   if (names.every((name) => otherNames.has(name))) return ask('未勾选的案件中有同名被告', whole)
-  return findDefendants(whole, clues)
+  return findWithinSuits(whole, clues)
 }
 
 const readValues = (q: ListQuestion, columns: ListColumn[], cells: string[]): Values => {
@@ -238,6 +274,7 @@ export const readList = (q: ListQuestion): PastedList => {
     row,
     contract: normalise(row.contract_no ?? ''),
     number: numberIn(row.case_no),
+    enforcement: numberIn(row.enforcement_no),
     names: row.defendants.map(normalise),
   }))
   const known = new Set(sought.flatMap(({ names }) => names))
@@ -258,6 +295,7 @@ export const readList = (q: ListQuestion): PastedList => {
       numbers: under('number').flatMap((cell) => numberIn(cell) || []),
       names: [...namesUnder('name'), ...namesUnder('party')],
       parties: namesUnder(namesServed),
+      thing: under('thing').map(normalise).find(Boolean),
     }
     const values = readValues(q, columns, cells)
     const line = { number, text: cells.filter(Boolean).join(' '), values }
@@ -273,12 +311,10 @@ export const readList = (q: ListQuestion): PastedList => {
   }
   const lacksYear = (cell: string, i: number) =>
     !!columns[i]!.field && !!readDay(cell, q.today)?.isYearAssumed
+  const lines = body.map(([i, cells]) => readLine(i + 1, cells))
   return {
     columns,
-    lines: questionRivals(
-      q,
-      body.map(([i, cells]) => readLine(i + 1, cells)),
-    ),
+    lines: q.isRepeatable ? lines : questionRivals(q, lines),
     isYearAssumed: body.some(([, cells]) => cells.some(lacksYear)),
   }
 }

@@ -6,7 +6,7 @@ import { formatYuan } from '../../common/format'
 import { sendAction } from '../ui/send-action'
 import { askedFields, type Field, type Values } from '../ui/types'
 import { readValue, splitCells } from './pasted-cells'
-import { isHeading, readList } from './pasted-list'
+import { isHeading, readList, type ListLine } from './pasted-list'
 
 export type ProgressStep = components['schemas']['ProgressStep']
 /** `claim` is the sum in the complaint. It comes from the list, and helps to tell namesakes apart. */
@@ -25,6 +25,12 @@ export interface ProgressRow extends ServedRow {
   /** What was sent, once the server has it. */
   saved?: Values
   isRepeated?: boolean
+  /** What the server has to say about a saved row. */
+  warning?: string
+  /** Set in a suit's further rows: who has asked for the row. */
+  addedBy?: 'officer' | 'list'
+  /** The text of the pasted line from which the row was saved. */
+  savedLine?: string
 }
 
 export const isOpen = (row: ProgressRow): boolean => !!row.act && !row.saved
@@ -32,21 +38,28 @@ export const describeRow = (row: ServedRow): string =>
   [
     row.party ?? row.defendants.join('、'),
     row.case_no ?? row.contract_no ?? row.reference,
+    row.thing,
     !row.case_no && row.claim && `标的额 ${formatYuan(row.claim)}`,
   ]
     .filter(Boolean)
     .join(' ')
 
 /** Such a field answers a doubt of the server's, so it is asked only after a refusal. */
-const isQuestion = ({ key }: Field) => key.endsWith('_reason')
-/** Numbers and sums differ in every suit. A shared file would name other customers in a loan. */
+const isQuestion = ({ key, kind }: Field) => key.endsWith('_reason') && kind !== 'choice'
+/** Numbers, sums and people differ in every suit. A shared file would name other customers in a loan. */
 const mayBeShared = ({ kind, key }: Field) =>
-  kind === 'date' || kind === 'choice' || ['time', 'days', 'reason'].includes(key)
+  kind === 'date' ||
+  (kind === 'choice' && key !== 'party') ||
+  ['time', 'days', 'reason'].includes(key)
 
 const columnsOf = (rows: ServedRow[]): Field[] => {
   const byKey = new Map<string, Field>()
-  for (const field of rows.flatMap((row) => row.act?.fields ?? []))
-    if (!byKey.has(field.key) && !isQuestion(field)) byKey.set(field.key, field)
+  const forms = rows.map((row) => row.act?.fields ?? []).sort((a, b) => b.length - a.length)
+  for (const field of forms.flat().filter((one) => !isQuestion(one))) {
+    const first = byKey.get(field.key) ?? field
+    const choices = first.choices && [...new Set([...first.choices, ...(field.choices ?? [])])]
+    byKey.set(field.key, { ...first, choices })
+  }
   return [...byKey.values()]
 }
 
@@ -56,9 +69,26 @@ export const createProgressTable = (
   today: string,
   otherNames: string[] = [],
 ) => {
-  const rows = served.map((row, i) =>
-    shallowReactive<ProgressRow>({ ...row, key: String(i), typed: {}, questions: [] }),
-  )
+  let rowsMade = 0
+  const makeRow = (row: ServedRow, own?: Partial<ProgressRow>) =>
+    shallowReactive<ProgressRow>({
+      ...row,
+      key: String(rowsMade++),
+      typed: {},
+      questions: [],
+      ...own,
+    })
+  const firstRows = served.map((row) => makeRow(row))
+  const rows = shallowReactive([...firstRows])
+  const rowsOfSuit = ({ reference }: ServedRow) => rows.filter((row) => row.reference === reference)
+  /** A further row of a suit takes over the paper that was delivered for the suit. */
+  const addRow = (row: ServedRow, addedBy: ProgressRow['addedBy'] = 'officer') => {
+    const last = rowsOfSuit(row).at(-1)!
+    const { paper, proposed } = last.proposed && !last.saved ? last : ({} as ProgressRow)
+    const first = served.find(({ reference }) => reference === row.reference)!
+    const tick = addedBy === 'officer' || undefined
+    rows.splice(rows.indexOf(last) + 1, 0, makeRow(first, { addedBy, paper, proposed, tick }))
+  }
   const columns = columnsOf(served)
   const textColumns = columns.filter(({ kind }) => kind !== 'file')
   const shared = reactive<Values>(Object.fromEntries(columns.map(({ key }) => [key, ''])))
@@ -75,11 +105,43 @@ export const createProgressTable = (
     () => Object.assign(pasted, { chosenFields: {}, chosenRows: {} }),
     { flush: 'sync' },
   )
-  const known = { event: step.event, today, rows, fields: textColumns, otherNames }
+  const known = {
+    event: step.event,
+    isRepeatable: step.is_repeatable,
+    today,
+    rows: firstRows,
+    fields: textColumns,
+    otherNames,
+  }
   const list = computed(() => readList({ ...known, ...pasted }))
-  const lineByRow = computed(
-    () => new Map(list.value.lines.flatMap((line) => line.rows.map(({ key }) => [key, line]))),
-  )
+
+  /** A suit's different lines that are not saved yet. Each needs an open row of its own. */
+  const waitingLinesOf = (first: ProgressRow) => {
+    const seen = new Set(rowsOfSuit(first).map((row) => row.savedLine))
+    const own = list.value.lines.filter((line) => line.rows.includes(first))
+    return own.filter(({ text }) => !seen.has(text) && seen.add(text))
+  }
+  const fitRowsToList = () => {
+    for (const first of firstRows.filter((row) => row.act)) {
+      const needed = waitingLinesOf(first).length
+      const open = rowsOfSuit(first).filter(isOpen)
+      for (let n = open.length; n < needed; n++) addRow(first, 'list')
+      for (const spare of open.slice(needed))
+        if (spare.addedBy === 'list') rows.splice(rows.indexOf(spare), 1)
+    }
+  }
+  if (step.is_repeatable) watch(list, fitRowsToList, { flush: 'sync' })
+  const pairLinesWithRows = (): [string, ListLine | undefined][] =>
+    step.is_repeatable
+      ? firstRows.flatMap((first) => {
+          const lines = waitingLinesOf(first)
+          const open = rowsOfSuit(first).filter(isOpen)
+          return open.map(({ key }, i): [string, ListLine | undefined] => [key, lines[i]])
+        })
+      : list.value.lines.flatMap((line) =>
+          line.rows.map(({ key }): [string, ListLine] => [key, line]),
+        )
+  const lineByRow = computed(() => new Map(pairLinesWithRows()))
   const lineOf = (row: ProgressRow) => lineByRow.value.get(row.key)
 
   /* --- the ticks ------------------------------------------------------------------------------ */
@@ -94,7 +156,7 @@ export const createProgressTable = (
   const hasAllTicked = computed(() => !!ticked.value.length && rows.filter(isMeant).every(isTicked))
   /** A list may have news for a step that is known already, such as a hearing's new day. */
   const isFinished = () =>
-    rows.every((row) => row.saved || (row.remark && !row.tick && !hasInput(row)))
+    rows.every((row) => (row.saved ? !row.warning : row.remark && !row.tick && !hasInput(row)))
   const toggleAll = () => {
     const tick = !hasAllTicked.value
     for (const row of rows)
@@ -125,6 +187,12 @@ export const createProgressTable = (
     const all = row.act?.fields ?? []
     return askedFields(all, valuesOf(row, all))
   }
+  /** A column that depends on another one's value is drawn only while some row needs it. */
+  const shownColumns = computed(() =>
+    columns.filter(
+      ({ key, when }) => !when || rows.some((row) => fieldsOf(row).some((one) => one.key === key)),
+    ),
+  )
   const type = (row: ProgressRow, key: string, text: string) =>
     (row.typed = { ...row.typed, [key]: text })
 
@@ -157,7 +225,8 @@ export const createProgressTable = (
     const lines = splitCells(text)
     if (isHeading([field], step.event, lines[0]?.[0] ?? '')) lines.shift()
     const below = rows.slice(rows.indexOf(row))
-    const beside = textColumns.slice(textColumns.findIndex(({ key }) => key === field.key))
+    const shown = shownColumns.value.filter(({ kind }) => kind !== 'file')
+    const beside = shown.slice(shown.findIndex(({ key }) => key === field.key))
     if (lines.length > below.length)
       return `未粘贴：内容有 ${lines.length} 行，而自该格起只有 ${below.length} 行。`
     if (lines.some((cells) => cells.slice(beside.length).some(Boolean)))
@@ -180,13 +249,18 @@ export const createProgressTable = (
     if (row.refusal) return true
     const action = { ...row.act!, with: { ...row.act!.with, if_new: true } }
     try {
-      const answer = await sendAction<{ is_repeated?: boolean }>(
-        `/api/suits/${encodeURIComponent(row.reference)}/days`,
+      const answer = await sendAction<{ says: string; is_repeated?: boolean; has_clash?: boolean }>(
+        `/api/suits/${encodeURIComponent(row.reference)}/${step.route}`,
         action,
         values,
         { proof: row.paper ? [row.paper] : [] },
       )
-      Object.assign(row, { saved: values, isRepeated: answer.is_repeated })
+      Object.assign(row, {
+        savedLine: lineOf(row)?.text,
+        saved: values,
+        isRepeated: answer.is_repeated,
+        warning: answer.has_clash ? answer.says : undefined,
+      })
     } catch (error) {
       const { message, code } = error as ApiError
       row.refusal = message
@@ -214,6 +288,8 @@ export const createProgressTable = (
     step,
     rows,
     columns,
+    shownColumns,
+    addRow,
     shared,
     sharedFields,
     pasted,
@@ -231,6 +307,11 @@ export const createProgressTable = (
     takeOffer,
     pasteAt,
     save,
+    /** Tells a suit's rows apart, if it has several for the same step. */
+    describeEntry: (row: ProgressRow) => {
+      const own = step.is_repeatable ? rowsOfSuit(row) : []
+      return own.length > 1 ? `第 ${own.indexOf(row) + 1} 项` : ''
+    },
     /** Tidies a typed cell, so that the officer sees how it was understood. */
     tidy: (row: ProgressRow, field: Field) =>
       type(row, field.key, readValue(field, valueOf(row, field), today)),
