@@ -6,30 +6,21 @@ must be the same to the fen before and after the judgment is entered. The people
 import random
 import re
 import sys
-from datetime import date, datetime, time, timedelta
+from datetime import date, timedelta
 from decimal import Decimal
 from itertools import product
-from types import SimpleNamespace
 
-from support.bank.staff_forms import progress_entry
 from support.consortium import Checks, Consortium
-from support.evidence_client import Api
-from support.loans.scripted_loan import ScriptedLoan
-from support.suits import motions
+from support.suits.drafted_case import DECIDED, FILED, Case, PushedLoan
 from support.suits.imported_suits import ImportedSuits, book_row
-from support.suits.lived_suit import Life, accelerate
-from support.suits.operative_forms import OfficerForm
-from support.suits.settlements import pdf_text
+from support.suits.lived_suit import Life
 from support.waiting import until
 from support.year.simulation import set_simulated_date
 
-from interest import BULLET, EQUAL_INSTALMENT, EQUAL_PRINCIPAL
-from loan_life import draw
 from old_loans import NUMBERS
 
 check = Checks()
 SEED = int(sys.argv[1]) if len(sys.argv) > 1 else 1
-FILED, DECIDED = date(2026, 3, 19), date(2026, 7, 6)
 ENTERED, ENFORCED = date(2026, 7, 9), date(2026, 9, 1)
 ORDERS = ("费用利息本金", "先本后息", "逾期90天后先本后息")
 rng = random.Random(SEED)
@@ -37,23 +28,6 @@ rng = random.Random(SEED)
 
 def some_day(first, last):
     return first + timedelta(rng.randint(0, (last - first).days))
-
-
-class PushedLoan(ScriptedLoan):
-    lacks_facts, undrawn_fen = False, 3_000_000
-
-    def __init__(self, number, due_by, notes_n):
-        super().__init__(number, date(2025, 1, 6), 12 if due_by == "maturity" else 30, seed=SEED)
-        self.due_by, self.notes = due_by, [self.note_number]
-        for n in range(2, notes_n + 1):
-            self.notes.append(draw(self.rng, self.loan, self.diary, n, 600_000 * n,
-                                   datetime.combine(date(2025, 1, 6 + n), time(10)))[0])
-        if due_by == "notice":
-            accelerate(self, date(2026, 3, 2))
-
-    def choose_amount_and_method(self, own):
-        return {"amount_fen": own.randint(5, 60) * 1_000_000,
-                "method": own.choice([BULLET, EQUAL_INSTALMENT, EQUAL_PRINCIPAL])}
 
 
 def draw_book_rows(contract, borrower, due_by, notes_n, order):
@@ -67,55 +41,17 @@ def draw_book_rows(contract, borrower, due_by, notes_n, order):
     return rows
 
 
-class Case:
-    def __init__(self, life, contract, borrower, notes, about, filed=FILED):
-        self.life, self.ask, self.contract = life, life.officer.ask, contract
-        self.borrower, self.notes, self.about = borrower, notes, f"seed {SEED}: {about}"
-        self.id = until(lambda: self.ask("loans/find", {"text": contract})["loans"])[0]["id"]
-        said = self.ask(f"suits/{self.id}/draft", {"decisions": {"not_due": "通知无法送达"}})
-        assert said["outcome"] == "drafted", (about, said)
-        self.suit = said["reference"]
-        life.reviewer.ask(f"suits/{self.suit}/review",
-                          {"act": "approve", "version": 1, "confirm": True})
-        self.enter("filed", filed)
-        self.enter("accepted", filed, case_no=f"（{filed.year}）鲁9902民初{self.suit[-3:]}号")
-
-    def enter(self, event, on, **more):
-        values = {"event": event, "on": str(on), "suit": self.suit, "reason": "法院告知", **more}
-        self.ask(f"suits/{self.suit}/days", progress_entry(values), "proof/1")
-
-    def push(self, kind, number, **fields):
-        status, _, answer = Api(self.life.chain).post({
-            "event_number": f"{self.contract}-{number}", "source": "demo", "kind": kind,
-            "matter": self.contract, "fields": {"contract_no": self.contract, **fields}})
-        assert status < 300, answer
-
-    def live_until_judgment(self):
-        self.enter("served", some_day(FILED + timedelta(5), date(2026, 5, 25)), party=self.borrower)
-        if rng.random() < 0.5 or len(self.notes) > 1:
-            day = str(some_day(FILED + timedelta(1), DECIDED))
-            self.push("loan.rate", "rate", note_no=rng.choice(self.notes), occurred_on=day,
-                      rate="3.85", **{"from": day})
-        for number in range(2):
-            self.push("loan.repayment", number, note_no=rng.choice(self.notes),
-                      occurred_on=str(some_day(FILED + timedelta(1), DECIDED - timedelta(1))),
-                      principal="0.00", interest=f"{rng.randint(200, 600)}.{number}0",
-                      penalty="0.00")
-
-    def owed(self):
-        return self.ask(f"loans/{self.id}/records")["loan"]["owed"].get("total")
-
-    def debt(self):
-        return self.ask(f"suits/{self.suit}/judged")["debt"]
-
-    def decide(self, typed=None):
-        self.enter("decided", DECIDED, days="10")
-        OfficerForm(self.life.officer, self.suit).submit(typed, is_stated=typed is None)
-
-    def sheet(self):
-        officer = SimpleNamespace(must_send=self.life.officer.ask)
-        self.application = motions.motion_api_path(motions.draft(officer, self.suit, "enforcement"))
-        return "".join(pdf_text(self.ask(f"{self.application}/papers/{n}")) for n in (1, 2))
+def live_until_judgment(case):
+    case.enter("served", some_day(FILED + timedelta(5), date(2026, 5, 25)), party=case.borrower)
+    if rng.random() < 0.5 or len(case.notes) > 1:
+        day = str(some_day(FILED + timedelta(1), DECIDED))
+        case.push("loan.rate", "rate", note_no=rng.choice(case.notes), occurred_on=day,
+                  rate="3.85", **{"from": day})
+    for number in range(2):
+        case.push("loan.repayment", number, note_no=rng.choice(case.notes),
+                  occurred_on=str(some_day(FILED + timedelta(1), DECIDED - timedelta(1))),
+                  principal="0.00", interest=f"{rng.randint(200, 600)}.{number}0",
+                  penalty="0.00")
 
 
 def sue_drawn_loans(life, pushed):
@@ -132,13 +68,13 @@ def sue_drawn_loans(life, pushed):
 
 def grant_all(life, cases):
     for case in cases:
-        case.live_until_judgment()
+        live_until_judgment(case)
     life.submit()
     for case in cases:
         by_contract = case.owed()
         case.decide()
         debt = case.debt()
-        check(f"{case.about}: a granted claim runs on",
+        check(f"seed {SEED}, {case.about}: a granted claim runs on",
               by_contract and debt.get("owed", {}).get("total") == by_contract
               and not debt["is_less"], (by_contract, debt))
     life.submit()
@@ -194,7 +130,7 @@ def main():
     with Consortium() as chain:
         kinds = [("maturity", 1), ("maturity", 3), ("notice", 1), ("complaint", 1),
                  ("complaint", 3)]
-        pushed = [PushedLoan(number, *kind) for number, kind in enumerate(kinds, 1)]
+        pushed = [PushedLoan(number, *kind, SEED) for number, kind in enumerate(kinds, 1)]
         life = Life(chain, pushed[0], others=pushed[1:], notified_on=None, today=FILED)
         cases = sue_drawn_loans(life, pushed)
         ImportedSuits.import_sheets(life, {"不良清单": THREE_NOTES})

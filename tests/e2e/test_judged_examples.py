@@ -5,12 +5,11 @@ from datetime import date, timedelta
 
 from support.bank.staff_forms import repayment
 from support.consortium import Checks, Consortium
-from support.suits.imported_suits import ImportedSuits
+from support.suits.drafted_case import Case, PushedLoan
+from support.suits.imported_suits import ImportedSuits, book_row
 from support.suits.lived_suit import Life
 from support.suits.operative_forms import OfficerForm, answer_deduction
 from support.year.simulation import set_simulated_date
-
-from test_judged_continuity import Case, PushedLoan, book_row
 
 check = Checks()
 AUTUMN, NEW_YEAR, JUNE = date(2026, 9, 1), date(2027, 1, 5), date(2027, 6, 1)

@@ -20,9 +20,12 @@ READS = r"""find | vouchers | certificates.* | backup/check | log:(find|check) |
 WITHOUT_PAGE = r"""reconcile | export | drills | destroy | permit:(hold\.(add|end)|loan\.order)
     | robots:(account|permission|lease|beat|paper|save|file\(task\)|ask|answer|end)"""
 WITHOUT_INPUT = "session/end"
-# Where acts are stored. A refusal is audited, and background jobs write elsewhere.
+# Jobs record these at any time, as when a poll brings the court's receipt.
+WRITTEN_BY_JOBS = ("audit.head", "court.receipt", "court.decision", "loan.tally",
+                   "reconciliation.report")
+# Where acts are stored. A refusal is audited elsewhere.
 STORED = {
-    "bank": ["record WHERE kind <> 'audit.head'", "suit", "suit_hand_in", "sealed_part",
+    "bank": [f"record WHERE kind NOT IN {WRITTEN_BY_JOBS}", "suit", "suit_hand_in", "sealed_part",
              "filing_file", "filing_task", "site_filing", "demand_answer", "robot_task",
              "procedure_step", "case_import", "account", "staff_event"],
     "court": ["filed", "filed_correction", "filed_transfer", "skipped_event"]}
