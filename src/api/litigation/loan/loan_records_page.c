@@ -10,6 +10,7 @@
 #include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/judged/print_recovered_payments.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
+#include "app/litigation/loan_turn.h"
 #include "app/loan/find_loans.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/loan/loan_memo_masking.h"
@@ -128,16 +129,18 @@ static enum gz_err get_loan_search_results(void *ctx, struct page_call *call, js
 
 struct loan_page_request_context {
     struct litigation_context *l;
+    struct loan_turn           turn;
     struct loan_facts          facts;
 };
 
 static void loan_request_context_fini(struct loan_page_request_context *c)
 {
     loan_facts_fini(&c->facts);
+    loan_turn_end(&c->turn);
     litigation_context_release(&c->l);
 }
 
-enum loan_records_to_load { ALL_RECORDS, COSIGNED_RECORDS };
+enum loan_records_to_load { ALL_RECORDS, ALL_RECORDS_FOR_ENTRY, COSIGNED_RECORDS };
 
 static enum gz_err open_loan_request_context(const struct litigation_pages_context *p,
                                              struct page_call                      *call,
@@ -150,9 +153,12 @@ static enum gz_err open_loan_request_context(const struct litigation_pages_conte
     const struct litigation_context *l = out->l;
     enum gz_err                      e = search_matter(l->db, call->path_values[0], &id);
     if (e == GZ_OK) e = loan_check_user_access_and_audit(l->bank, l->db, &call->permit, id);
+    if (e == GZ_OK && wanted == ALL_RECORDS_FOR_ENTRY)
+        e = loan_turn_take(l->db, call->path_values[0], &out->turn);
     if (e == GZ_OK)
-        e = (wanted == ALL_RECORDS ? loan_facts_read_with_unpublished_records : loan_facts_read)(
-            l->bank, l->db, false, call->path_values[0], &out->facts, &why);
+        e = (wanted != COSIGNED_RECORDS
+                 ? loan_facts_read_with_unpublished_records
+                 : loan_facts_read)(l->bank, l->db, false, call->path_values[0], &out->facts, &why);
     if (e != GZ_OK) (void)buf_add_str(&call->why, why);
     return e;
 }
@@ -189,7 +195,7 @@ static enum gz_err post_add_or_correct_loan_record(void *ctx, struct page_call *
                                                    json_t **answer)
 {
     DEFER(loan_request_context_fini) struct loan_page_request_context c = {0};
-    TRY(open_loan_request_context(ctx, call, ALL_RECORDS, &c));
+    TRY(open_loan_request_context(ctx, call, ALL_RECORDS_FOR_ENTRY, &c));
     TRY(prepare_splitting_of_repayments(&c, call));
     TRY(record_edit_handle_request(c.l, &c.facts, call, answer));
     c.l->on_new_records(c.l->ctx);

@@ -15,6 +15,7 @@
 #include "app/litigation/judged/judgment_debt_summary.h"
 #include "app/litigation/lists/todo_stake.h"
 #include "app/loan/loan_memo_masking.h"
+#include "app/litigation/loan_turn.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_type_conversions.h"
@@ -26,6 +27,7 @@
 
 struct deadline_request {
     struct litigation_context *l;
+    struct loan_turn           turn;
     struct suit                suit; /* Its id is 0 if the URL names a loan instead of a suit. */
     struct loaded_suit         loaded;
     struct loan_deadlines      loan;
@@ -36,6 +38,7 @@ static void deadline_request_fini(struct deadline_request *c)
     loan_deadlines_fini(&c->loan);
     loaded_suit_fini(&c->loaded);
     suit_fini(&c->suit);
+    loan_turn_end(&c->turn);
     litigation_context_release(&c->l);
 }
 
@@ -43,6 +46,7 @@ static enum gz_err load_requested_deadlines(const struct litigation_pages_contex
                                             struct page_call *call, struct deadline_request *out)
 {
     TRY(case_prefetch_acquire(p->site->pool, call, &out->l));
+    if (call->body != NULL) TRY(loan_turn_take(out->l->db, call->path_values[0], &out->turn));
     out->loaded = loaded_suit_init(out->l->bank, out->l->db, &out->suit);
     enum gz_err e = suit_get(out->l->db, call->path_values[0], &out->suit);
     int64_t     matter_id = out->suit.matter_id;
@@ -154,8 +158,7 @@ static enum gz_err run_deadline_action(void *ctx, struct page_call *call, bool o
 
 static enum gz_err post_deadline_action(void *ctx, struct page_call *call, json_t **answer)
 {
-    /* A copy may arrive while the first request is still running, and must see its entry. Taking
-     * turns also keeps the tables of all officers together to one core. */
+    /* The tables of all officers together get one core. */
     static pthread_mutex_t entering = PTHREAD_MUTEX_INITIALIZER;
     if (!json_member_bool(call->body, "if_new"))
         return run_deadline_action(ctx, call, false, answer);

@@ -16,14 +16,15 @@
 #include "app/litigation/judged/deduction_question.h"
 #include "app/litigation/judged/agreement_entry.h"
 #include "app/litigation/judged/officer_form.h"
+#include "app/litigation/loan_turn.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
-#include "host/turn.h"
 
 struct decided_suit_request {
     struct litigation_context   *l;
+    struct loan_turn             turn;
     struct suit                  suit;
     struct loaded_suit           loaded;
     struct loan_deadlines        loan;
@@ -37,14 +38,13 @@ static void decided_suit_request_fini(struct decided_suit_request *c)
     loan_deadlines_fini(&c->loan);
     loaded_suit_fini(&c->loaded);
     suit_fini(&c->suit);
+    loan_turn_end(&c->turn);
     litigation_context_release(&c->l);
 }
 
-static enum gz_err load_decided_suit(const struct litigation_pages_context *p,
-                                     struct page_call *call, struct decided_suit_request *out)
+static enum gz_err read_decided_suit(struct page_call *call, struct decided_suit_request *out)
 {
     const struct date today = date_in_beijing(call->now);
-    TRY(case_prefetch_acquire(p->site->pool, call, &out->l));
     out->loaded = loaded_suit_init(out->l->bank, out->l->db, &out->suit);
     enum gz_err e = suit_get(out->l->db, call->path_values[0], &out->suit);
     if (e == GZ_OK)
@@ -55,6 +55,13 @@ static enum gz_err load_decided_suit(const struct litigation_pages_context *p,
     e = judgment_debt_summary_read(out->l, &out->loaded, out->loan.history, today, &out->debt);
     out->is_judged = e == GZ_OK && !out->debt.lacks_decision;
     return e == GZ_MISSING ? GZ_OK : e;
+}
+
+static enum gz_err load_decided_suit(const struct litigation_pages_context *p,
+                                     struct page_call *call, struct decided_suit_request *out)
+{
+    TRY(case_prefetch_acquire(p->site->pool, call, &out->l));
+    return read_decided_suit(call, out);
 }
 
 static struct decided_suit_context decided_suit_context_of(const struct decided_suit_request *c)
@@ -227,11 +234,14 @@ static enum gz_err post_dates(struct decided_suit_request *c, struct page_call *
         answer, JSON_OBJECT_OF(PUT("says", "日期已登记。"), PUT("record", json_string(x.record))));
 }
 
-static enum gz_err run_decided_suit_action(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_decided_suit_action(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(decided_suit_request_fini) struct decided_suit_request c = {0};
     const struct decided_suit_action                            *act = judged_acts;
-    TRY(load_decided_suit(ctx, call, &c));
+    const struct litigation_pages_context                       *p = ctx;
+    TRY(litigation_context_acquire(p->site->pool, &c.l, &call->why));
+    TRY(loan_turn_take(c.l->db, call->path_values[0], &c.turn));
+    TRY(read_decided_suit(call, &c));
     if (asks_for_act(call, "receipt") || asks_to_change_receipt(call))
         return post_receipt(&c, call, answer);
     if (asks_for_act(call, "dates")) return post_dates(&c, call, answer);
@@ -249,15 +259,6 @@ static enum gz_err run_decided_suit_action(void *ctx, struct page_call *call, js
     c.l->on_new_records(c.l->ctx);
     return json_assign_or_fail_if_null(
         answer, json_pack("{s:s, s:s}", "says", act->success_message, "record", x.record));
-}
-
-static enum gz_err post_decided_suit_action(void *ctx, struct page_call *call, json_t **answer)
-{
-    /* Two corrections of one transfer at once would each enter it anew. */
-    static pthread_mutex_t correcting = PTHREAD_MUTEX_INITIALIZER;
-    if (!asks_to_change_receipt(call)) return run_decided_suit_action(ctx, call, answer);
-    TURN_TAKE(correcting);
-    return run_decided_suit_action(ctx, call, answer);
 }
 
 static enum gz_err post_reading(void *ctx, struct page_call *call, json_t **answer)

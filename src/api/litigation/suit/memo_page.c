@@ -8,6 +8,7 @@
 #include "app/form/input_form.h"
 #include "app/litigation/import/case_export.h"
 #include "app/litigation/litigation_context_pool.h"
+#include "app/litigation/loan_turn.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/loan/loan_memo_masking.h"
 #include "base/beijing.h"
@@ -26,6 +27,7 @@ enum { EXPORTED_CASES_MAX = 50, LABEL_MAX = 30 };
 
 struct memo_request {
     struct litigation_context *l;
+    struct loan_turn           turn;
     struct page_call          *call;
     struct suit                suit; /* Its id is 0 if the path names a loan. */
     int64_t                    loan_id;
@@ -40,6 +42,7 @@ static void memo_request_fini(struct memo_request *r)
     loan_facts_fini(&r->facts);
     loan_memos_fini(&r->memos);
     suit_fini(&r->suit);
+    loan_turn_end(&r->turn);
     litigation_context_release(&r->l);
 }
 
@@ -48,6 +51,7 @@ static enum gz_err open_memo_request(const struct litigation_pages_context *p,
 {
     r->call = call;
     TRY(litigation_context_acquire(p->site->pool, &r->l, &call->why));
+    if (call->body != NULL) TRY(loan_turn_take(r->l->db, call->path_values[0], &r->turn));
     enum gz_err e = suit_get(r->l->db, call->path_values[0], &r->suit);
     r->loan_id = r->suit.matter_id;
     if (e == GZ_OK) audit_note_set_suit_for_next_loan(bytes_str(r->suit.reference));

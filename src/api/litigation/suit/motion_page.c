@@ -11,6 +11,7 @@
 #include "app/audit_note.h"
 #include "app/litigation/filing/court_api_capabilities.h"
 #include "app/loan/loan_access_scope.h"
+#include "app/litigation/loan_turn.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/json_ref.h"
@@ -311,13 +312,17 @@ static enum gz_err post_new_motion(void *ctx, struct page_call *call, json_t **a
 static enum gz_err post_motion_action(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(motion_request_fini) struct motion_request c = {0};
-    const json_int_t                    version = json_member_int(call->body, "version");
-    const struct motion_action_handler *step = motion_steps, *end = step + COUNT_OF(motion_steps);
+    const json_int_t                      version = json_member_int(call->body, "version");
+    const struct motion_action_handler   *step = motion_steps, *end = step + COUNT_OF(motion_steps);
+    DEFER(loan_turn_end) struct loan_turn turn = {0};
     TRY(begin_request_and_load_suit(ctx, call, &c));
-    TRY(load_motion_by_reference(&c, call->path_values[1]));
     while (step < end &&
            !bytes_eq(json_member_bytes(call->body, "act"), bytes_str(step->action_name)))
         step++;
+    /* The receipt is recorded before the motion's state changes. */
+    if (step < end && step->run == mark_motion_as_filed_in_person)
+        TRY(loan_turn_take(c.l->db, call->path_values[0], &turn));
+    TRY(load_motion_by_reference(&c, call->path_values[1]));
     if (step == end || version <= 0)
         return refuse(c.action_context.why, GZ_MALFORMED,
                       "请写明看过的版本 version 和 act：draft、submit、approve、return、"

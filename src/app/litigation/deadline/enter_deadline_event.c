@@ -399,12 +399,11 @@ static enum loan_event_kind kind_of_input(const json_t *input)
 
 enum gz_err enter_manual_loan_event(struct deadline_action_request *x)
 {
-    /* A colleague may enter the same fee at this moment, and one must see the other's. */
+    /* A colleague may enter the same fee at this moment on another loan of the case. */
     static pthread_mutex_t     entering_fee = PTHREAD_MUTEX_INITIALIZER;
     const enum loan_event_kind kind = kind_of_input(x->input);
     if (!repeated_fee_concerns(kind)) return check_and_record_event(x, kind);
     TURN_TAKE(entering_fee);
-    TRY(repeated_fee_check_loan_is_current(x));
     return check_and_record_event(x, kind);
 }
 

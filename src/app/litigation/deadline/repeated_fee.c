@@ -83,24 +83,3 @@ enum gz_err repeated_fee_ask(const struct deadline_action_request *x,
     TRY(ask_about_notices(&q, suit, &x->deadlines->manual_entries));
     return entered_case_number_visit_joined(x, suit, ask_about_notices, &q);
 }
-
-/* --- an entry that a colleague makes at the same time ----------------------------------------- */
-
-static size_t count_fee_entries(const struct manual_entries *entries)
-{
-    size_t n = 0;
-    POOL_EACH(e, *entries) n += repeated_fee_concerns(e->kind);
-    return n;
-}
-
-enum gz_err repeated_fee_check_loan_is_current(const struct deadline_action_request *x)
-{
-    DEFER(loan_facts_fini) struct loan_facts         facts = {0};
-    DEFER(manual_entries_fini) struct manual_entries entries = {0};
-    TRY(loan_facts_read_without_size_limit(x->context.bank, x->context.db,
-                                           bytes_str(x->deadlines->facts.matter), &facts));
-    TRY(manual_entries_read(x->context.db, &facts, &entries));
-    if (count_fee_entries(&entries) == count_fee_entries(&x->deadlines->manual_entries))
-        return GZ_OK;
-    return refuse(x->why, GZ_CONFLICT, "本案刚刚登记了一笔费用：请刷新页面，核对后再登记");
-}

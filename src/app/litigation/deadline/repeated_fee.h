@@ -11,5 +11,3 @@ static inline bool repeated_fee_concerns(enum loan_event_kind kind)
  * question. */
 enum gz_err repeated_fee_ask(const struct deadline_action_request *x,
                              const struct manual_entry *old, const struct loan_event *event);
-/* GZ_CONFLICT, with x->why: a colleague has entered a fee since x->deadlines was read. */
-enum gz_err repeated_fee_check_loan_is_current(const struct deadline_action_request *x);

@@ -4,6 +4,7 @@
 #include "app/litigation/lists/court_fee_status.h"
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/loan_turn.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
@@ -64,6 +65,8 @@ enum gz_err record_court_fee_payment_or_refund(const struct litigation_context  
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     int64_t                                          loan_id = 0;
+    DEFER(loan_turn_end) struct loan_turn            turn = {0};
+    TRY(loan_turn_take(l->db, entry->loan, &turn));
     enum gz_err e = entry->loan.n == 0 ? GZ_MISSING : search_matter(l->db, entry->loan, &loan_id);
     if (e == GZ_OK)
         e = loan_deadlines_read(l, by->permit, loan_id, date_in_beijing(by->now), &loan);
