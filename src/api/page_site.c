@@ -21,6 +21,7 @@
 #include "app/people/staff_account_reminders.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
+#include "host/disk_room.h"
 #include "host/error_text.h"
 #include "host/host.h"
 #include "host/http_public.h"
@@ -85,6 +86,8 @@ enum gz_err page_write_error(struct http_reply *reply, enum gz_err e, struct byt
             BYTES_LIT("数据库在办理过程中断开。恢复后请先确认是否已办理成功，未成功的请重新办理。"),
             NULL);
     }
+    if (disk_is_full_and_explains(e))
+        return page_write_problem(reply, 503, err_name(GZ_BUSY), BYTES_LIT(DISK_IS_FULL), NULL);
     DEFER(buf_fini) struct buf detail = {0};
     const char                *trouble = e == GZ_BUSY && why.n == 0 ? outage_sentence() : NULL;
     if (trouble != NULL) why = bytes_str(trouble);

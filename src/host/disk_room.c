@@ -101,6 +101,13 @@ void disk_space_measure_all(void)
     pthread_mutex_unlock(&disks.lock);
 }
 
+bool disk_is_full_and_explains(enum gz_err e)
+{
+    if (e != GZ_IO) return false;
+    disk_space_measure_all();
+    return disks.is_full;
+}
+
 bool disk_has_room(void)
 {
     if (disks.is_full) disk_space_measure_all();

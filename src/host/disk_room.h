@@ -4,6 +4,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/err.h"
+
 enum { DISK_PLACES_MAX = 8 };
 
 /* Adds a data folder or file to the paths whose free disk space is monitored. `name` is the setting
@@ -17,6 +19,9 @@ void disk_space_measure_all(void);
  * level. In that state every call measures again, so the intake of records resumes as soon as space
  * is freed. Otherwise a call costs one atomic read. */
 bool disk_has_room(void);
+/* Measures anew, and returns whether a full disk is the cause of the error `e`. */
+bool disk_is_full_and_explains(enum gz_err e);
+#define DISK_IS_FULL "磁盘空间不足，暂无法登记：请运维人员释放空间后重试"
 /* Returns whether writing `bytes` more would leave the disk of `path` so full that its alarm
  * reaches the most severe (red) level. */
 bool disk_would_be_full(const char *path, uint64_t bytes);

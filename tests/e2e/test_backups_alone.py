@@ -121,6 +121,20 @@ def check_full_data_disk(bank):
     (bank.folder / "filler").unlink()
 
 
+def check_entries_on_full_disk(bank, disk):
+    officer = bank.sign_in(OFFICER)
+    [contracts] = bank.folder.with_name("batch-1").glob("contract_*")
+    number = contracts.read_text("gb18030").splitlines()[1].split("|")[1]
+    [loan] = officer.call("POST", "loans/find", {"text": number})[1]["loans"]
+    disk.fill()
+    status, said = until(lambda: officer.call("POST", f"suits/{loan['id']}/memos",
+                                              {"act": "add", "text": "已约谈" * 300}),
+                         lambda answer: answer[0] != 200)
+    check("an entry on a full disk names that cause",
+          status == 503 and "磁盘空间不足" in said["detail"], (status, said))
+    disk.free()
+
+
 def check_full_disk(bank, officer):
     folder = bank.folder / "backups"
     assert back_up(bank).returncode == back_up(bank, "check").returncode == 0
@@ -189,10 +203,11 @@ def main():
         assert back_up(bank, "--to", bank.folder / "backups").returncode == 0
         check_weekly_copy(bank, bank.sign_in(OFFICER))
         bank.stop()
-        with Disk(bank.folder, "150m"):
+        with Disk(bank.folder, "150m") as disk:
             bank.start()
             check_full_data_disk(bank)
             check_lost_folder(bank)
+            check_entries_on_full_disk(bank, disk)
             bank.stop()
     check.finish()
 

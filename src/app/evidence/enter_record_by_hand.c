@@ -338,8 +338,7 @@ static enum gz_err store_manual_records(const struct manual_record_context *x,
     struct intake_answer answer, other;
     if (!witness_clock_is_trusted(x->bank->clock))
         return refuse(why, GZ_BUSY, "本机时钟尚未核对，暂无法登记：请稍后重试");
-    if (!disk_has_room())
-        return refuse(why, GZ_BUSY, "磁盘空间不足，暂无法登记：请运维人员释放空间后重试");
+    if (!disk_has_room()) return refuse(why, GZ_BUSY, DISK_IS_FULL);
     for (size_t i = 0; i < n; i++) TRY(parse_and_validate_manual_record(x, &entry[i], why));
     DEFER(key_gate_leave) struct key_gate       *gate = key_gate_enter(x->bank->gate);
     DEFER(staged_files_fini) struct staged_files staged = {0};
