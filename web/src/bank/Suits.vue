@@ -199,7 +199,7 @@ const unscreened = computed(() =>
       <ListExportButtons
         v-if="found.length"
         :name="name"
-        :rows="() => memos.prepareExport(found)"
+        :rows="(showProgress) => memos.prepareExport(found, showProgress)"
         :columns="memos.addColumns(views.exportedColumns(view))"
         :printed-columns="views.printedColumns(view)"
         :filter="

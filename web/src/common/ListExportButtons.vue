@@ -7,6 +7,7 @@ import {
   buildExportTable,
   type ExportColumn,
   type ExportTable,
+  type ShowProgress,
 } from './list-export'
 
 /** The buttons that save a list for Excel and print it, with all rows that pass its filter. */
@@ -15,8 +16,11 @@ const props = defineProps<{
    * The list's name. It goes into the file name and the audit log, so it must not name a customer.
    */
   name: string
-  /** The rows, or a function that fetches them all if the page holds only part of the list. */
-  rows: Row[] | (() => Promise<Row[]>)
+  /**
+   * The rows, or a function that fetches them all if the page holds only part of the list. It may
+   * tell how far it is.
+   */
+  rows: Row[] | ((showProgress: ShowProgress) => Promise<Row[]>)
   columns: ExportColumn<Row>[]
   /** Replaces `columns` in a printout, if they are too many for a page. */
   printedColumns?: ExportColumn<Row>[]
@@ -32,13 +36,18 @@ const PRINTED_ROWS_MAX = 20_000
 
 const running = shallowRef<unknown>()
 const refusal = ref('')
+const progress = ref('')
+const showProgress: ShowProgress = (done, all) => {
+  progress.value = `正在读取：${done.toLocaleString('en')} / ${all.toLocaleString('en')} 件`
+}
 const runExport = async (output: (table: ExportTable) => Promise<void>) => {
   if (running.value) return
   running.value = output
   refusal.value = ''
   try {
     const { name, filter, rows, total } = props
-    const all = Array.isArray(rows) ? rows : await rows()
+    const all = Array.isArray(rows) ? rows : await rows(showProgress)
+    progress.value &&= '正在生成文件…'
     // Fetching the rows may have added columns.
     const columns = (output === printTable && props.printedColumns) || props.columns
     await output(buildExportTable(name, filter, columns, all, total))
@@ -46,6 +55,7 @@ const runExport = async (output: (table: ExportTable) => Promise<void>) => {
     refusal.value = (refused as Error).message
   }
   running.value = undefined
+  progress.value = ''
 }
 
 const printed = shallowRef<ExportTable & { stamp: string }>()
@@ -81,6 +91,7 @@ const formatCell = (type: string, text = '') =>
       @click="runExport(printTable)"
       >打印清单</el-button
     >
+    <span v-if="progress" class="note" role="status">{{ progress }}</span>
     <span v-if="refusal" class="urgent" role="alert">{{ refusal }}</span>
     <Teleport v-if="printed" to="body">
       <table class="printed-list">

@@ -56,6 +56,8 @@ export const fetchAllPages = async <Row>(after: (last?: Row) => Promise<Row[]>):
   return rows
 }
 
+export type ShowProgress = (done: number, all: number) => void
+
 export const downloadTableAsExcel = ({ rows, total, ...head }: ExportTable): Promise<void> => {
   const first = { ...head, count: rows.length, has_total: !!total }
   const lines = [first, ...rows, ...(total ? [total] : [])].map(

@@ -1,7 +1,7 @@
 import { computed, nextTick, shallowRef, watch } from 'vue'
 import type { components } from '../../api/bank'
 import { getDataOrThrow } from '../../common/client'
-import type { ExportColumn } from '../../common/list-export'
+import type { ExportColumn, ShowProgress } from '../../common/list-export'
 import { useLoad } from '../../common/use-load'
 import { bank } from '../api-client'
 import type { SuitListRow as Row } from './rows'
@@ -14,17 +14,17 @@ type Sum = 'claimed' | 'recovered_before' | 'recovered_in_all'
 
 /** A cell of Excel holds 32,767 characters. */
 const CELL_MAX = 32_000
-const exportedText = (memos: Memo[]) => {
-  const text = memos
-    .map(
-      ({ on, by, text, due_on: due, is_done: isDone }) =>
-        `${on} ${by}：${text}${due && !isDone ? `（${due} 提醒）` : ''}`,
-    )
-    .join('\n')
-  return text.length > CELL_MAX
-    ? `${[...text].slice(0, CELL_MAX / 2).join('')}…（其余见案件页面）`
-    : text
-}
+const cutToCell = (text: string) =>
+  text.length > CELL_MAX ? `${[...text].slice(0, CELL_MAX / 2).join('')}…（其余见案件页面）` : text
+const exportedText = (memos: Memo[]) =>
+  cutToCell(
+    memos
+      .map(
+        ({ on, by, text, due_on: due, is_done: isDone }) =>
+          `${on} ${by}：${text}${due && !isDone ? `（${due} 提醒）` : ''}`,
+      )
+      .join('\n'),
+  )
 
 /** The template's columns, with which an imported case can be edited and imported again. */
 const CASE_HEADINGS = {
@@ -33,14 +33,25 @@ const CASE_HEADINGS = {
   money: '本金 利息 罚息复利 加倍利息 诉讼费 其他费用',
 }
 const CASES_PER_REQUEST = 50
-const readCases = async (rows: Row[]) => {
+const readCases = async (rows: Row[], showProgress: ShowProgress) => {
   const references = rows.map(({ key }) => key).filter((key) => key.startsWith('台账'))
   const all: Cases = {}
-  while (references.length) {
-    const query = { cases: references.splice(0, CASES_PER_REQUEST).join(',') }
+  for (let done = 0; done < references.length; done += CASES_PER_REQUEST) {
+    showProgress(done, references.length)
+    const query = { cases: references.slice(done, done + CASES_PER_REQUEST).join(',') }
     Object.assign(all, (await getDataOrThrow(bank.GET('/api/memos', { params: { query } }))).cases)
   }
   return all
+}
+
+/** A sheet has 256 columns, so the rarest of the bank's own headings share one. */
+const OWN_COLUMNS_MAX = 150
+const splitLabels = (all: string[]) => {
+  const counts = new Map<string, number>()
+  for (const label of all) counts.set(label, (counts.get(label) ?? 0) + 1)
+  const byUse = [...counts.keys()].sort((a, b) => counts.get(b)! - counts.get(a)!)
+  const rare = new Set(byUse.slice(OWN_COLUMNS_MAX))
+  return { labels: [...counts.keys()].filter((label) => !rare.has(label)), rare }
 }
 
 const filedSum = ({ suit }: Row) => (suit?.filed || suit?.is_at_counter ? suit.total : undefined)
@@ -76,7 +87,14 @@ export const useListedMemos = (isSearching: () => boolean) => {
   const memosOf = (row: Row) => maskedMemos.value.get(row.key) ?? []
   const labelled = (label: string) => (row: Row) =>
     memosOf(row).find((memo) => memo.label === label)?.text
-  const exported = shallowRef({ labels: [] as string[], cases: {} as Cases })
+  const exported = shallowRef({ ...splitLabels([]), cases: {} as Cases })
+  const rareValues = (row: Row) =>
+    cutToCell(
+      memosOf(row)
+        .filter(({ label }) => exported.value.rare.has(label ?? ''))
+        .map(({ label, text }) => `${label}：${text}`)
+        .join('\n'),
+    )
   const caseColumns = (['date', 'money', 'text'] as const).flatMap((type) =>
     CASE_HEADINGS[type]
       .split(' ')
@@ -107,18 +125,22 @@ export const useListedMemos = (isSearching: () => boolean) => {
         `导入的${label}`,
         labelled(label),
       ]),
+      ...(exported.value.rare.size ? [['其余导入项', rareValues] as ExportColumn<Row>] : []),
     ],
     error,
     isLoading,
     load,
     searchTextOf: (row: Row) => searchTexts.value.get(row.key) ?? '',
     /** Returns the rows once the columns have fresh values for them. */
-    prepareExport: async (rows: Row[]) => {
+    prepareExport: async (rows: Row[], showProgress: ShowProgress) => {
+      showProgress(0, rows.length)
       const query = { masked: 'true' } as const
       masked.value = await getDataOrThrow(bank.GET('/api/memos', { params: { query } }))
-      const labels = new Set(rows.flatMap(memosOf).flatMap(({ label }) => label ?? []))
-      labels.delete('备注')
-      exported.value = { labels: [...labels], cases: await readCases(rows) }
+      const labels = rows.flatMap(memosOf).flatMap(({ label }) => label ?? [])
+      exported.value = {
+        ...splitLabels(labels.filter((label) => label !== '备注')),
+        cases: await readCases(rows, showProgress),
+      }
       await nextTick()
       return rows
     },
