@@ -65,7 +65,7 @@ struct debtor_letter_values {
     struct date  stopped_on;    /* the day of the total, if that is provisional */
     struct date  omitted_until; /* the last day of the delay interest that is left out, if known */
     bool         omits_delay;   /* the total leaves out delay interest, which the bank reserves */
-    bool         lacks_rate;    /* the same for interest whose rate is unknown */
+    bool         lacks_rate;    /* the same for interest whose sum or rate is unknown */
     bool         is_confirmed;  /* the total is calculated from a confirmed balance */
     bool         is_estimate;   /* the total is an estimate */
     bool         has_undecided; /* the total includes loan notes that the judgment does not cover */

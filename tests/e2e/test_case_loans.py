@@ -298,8 +298,8 @@ def check_unknown_time_to_pay(life):
     recent = {"裁判日": "2025.6.1", "生效日": "2025.6.20"}
     rows = (row("Q-1", 40, "1000", 履行期限届满日="2025.6.30", 利息="0", **recent),
             row("Q-2", 40, "1000", 履行期限届满日="", **recent))
-    gaps = [bool(said) for said in notices(life, rows, "按 0 计算")]
-    check("the preview says that empty interest counts as none", gaps == [False, True], gaps)
+    gaps = [bool(said) for said in notices(life, rows, "基准日之前的利息")]
+    check("the preview says that empty interest is reserved", gaps == [False, True], gaps)
     due, undated = import_rows(life, *rows)
     marks = ["台账未填利息" in str(life.officer.ask(f"suits/{one}/judged"))
              for one in (due, undated)]

@@ -88,8 +88,7 @@ json_t *judgment_debt_view_json(const struct judgment_debt_summary *d)
     const struct loan_debt *c = &d->calculated;
 
     json_t *debt = JSON_OBJECT_OF(
-        PUT("paper", decided_by_labels[d->decision_kind]),
-        PUT_IF(d->decided_on.year != 0, "decided_on", d->decided_on),
+        PUT("paper", d->paper_name), PUT_IF(d->decided_on.year != 0, "decided_on", d->decided_on),
         PUT("is_second", d->is_decided_on_appeal),
         PUT("is_entered", (bool)(d->operative_part != NULL && !d->operative_part->is_stand_in)),
         PUT("asked", filed_claim_encode(&d->claim)), PUT_FEN_IF_ANY("unaccounted", c->shortfall),

@@ -241,7 +241,7 @@ static void add_excess_to_stage(const struct post_judgment_context *o,
     if (omits_some_interest(o->suit.debt))
         add_sentence_with_amount_to_stage(
             stage, "回款超出已计入的欠款 ", overpaid,
-            omitted_delay_lacks_rate(o->suit.debt->suit)
+            omitted_delay_is_ordinary(o->suit.debt->suit)
                 ? "，可能正是这部分利息：请先核定含这部分利息的余额。"
                 : "，可能正是这部分加倍利息：请先核定含加倍利息的余额。");
     else if (shared_case_of_suit(o->suit.history, o->suit.reference) == NULL)

@@ -224,17 +224,10 @@ enum gz_err confirmed_balance_note_undecided(const struct loan_facts *f,
     return GZ_OK;
 }
 
-static bool is_noted_as(const char *list, const struct suit_in_history *suit,
-                        const struct judgment_entry *balance)
-{
-    return spaced_list_contains_word(json_member_bytes(suit->judgment_json, list),
-                                     bytes_str(balance->record));
-}
-
 bool confirmed_balance_is_beside_orders(const struct suit_in_history *suit,
                                         const struct judgment_entry  *balance)
 {
-    return is_noted_as(BESIDE_ORDERS, suit, balance);
+    return suit_judgment_notes(suit, BESIDE_ORDERS, balance->record);
 }
 
 static bool has_balance_of_staff(const struct loan_history *h, const struct suit_in_history *suit)
@@ -258,7 +251,8 @@ static bool gives_way_to_orders(const struct loan_history *h, const struct suit_
     if (suit->part->is_stand_in) return false;
     const struct debt_stop asked = {
         STOP_NEWER_PART, .source = judgment_current_operative_part(h, suit->reference)->record};
-    return is_noted_as(BEFORE_DECISION, suit, balance) && !debt_stop_is_harmless(suit, &asked);
+    return suit_judgment_notes(suit, BEFORE_DECISION, balance->record) &&
+           !debt_stop_is_harmless(suit, &asked);
 }
 
 static struct date day_since_which_interest_stands(const struct judged_balance *b)

@@ -1,3 +1,4 @@
+#include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/omitted_delay.h"
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/history/debt_json.h"
@@ -185,8 +186,14 @@ json_t *debt_brief_json(const struct loan_history *h, const char *suit, struct d
     json_t                *owed = debt_summary_json(h, &d, day);
     if (suit != NULL && omitted_delay_is_statutory(loan_history_suit_by_reference(h, suit), &d))
         json_object_set_new(owed, "omits_delay", json_true());
-    if (suit != NULL && omitted_delay_lacks_rate(loan_history_suit_by_reference(h, suit)))
-        json_object_set_new(owed, "lacks_rate", json_true());
+    const struct suit_in_history *own =
+        suit == NULL ? NULL : loan_history_suit_by_reference(h, suit);
+    if (own != NULL && omitted_delay_lacks_rate(own))
+        json_object_set_new(owed,
+                            own->judged.balance->lacks_rate ? "lacks_rate" : "lacks_compound_rate",
+                            json_true());
+    if (own != NULL && omitted_delay_lacks_interest(own))
+        json_object_set_new(owed, "lacks_interest", json_true());
     json_object_set_new(owed, "remainder", debt_remainder_json(find_open_remainder(h, suit)));
     return owed;
 }

@@ -52,20 +52,34 @@ bool omitted_delay_has_stopped_interest(const struct suit_in_history *suit)
     return suit->judged.balance != NULL && date_is_known(suit->judged.balance->interest_stopped_on);
 }
 
-static bool omits_ordinary_interest(const struct suit_in_history *suit)
+bool omitted_delay_lacks_interest(const struct suit_in_history *suit)
 {
-    return omitted_delay_lacks_rate(suit) || omitted_delay_has_stopped_interest(suit);
+    const struct confirmed_balance *b = suit->judged.balance;
+    return b != NULL && b->total > 0 && confirmed_balance_lacks_interest(b);
+}
+
+bool omitted_delay_is_ordinary(const struct suit_in_history *suit)
+{
+    return omitted_delay_lacks_interest(suit) || omitted_delay_lacks_rate(suit) ||
+           omitted_delay_has_stopped_interest(suit);
 }
 
 bool omitted_delay_exists(const struct suit_in_history *suit, const struct loan_debt *d)
 {
-    return omitted_delay_is_statutory(suit, d) || omits_ordinary_interest(suit);
+    return omitted_delay_is_statutory(suit, d) || omitted_delay_is_ordinary(suit);
 }
 
 const char *omitted_delay_name(const struct suit_in_history *suit, const struct loan_debt *d)
 {
-    if (!omits_ordinary_interest(suit)) return "加倍利息";
+    if (!omitted_delay_is_ordinary(suit)) return "加倍利息";
+    if (omitted_delay_lacks_interest(suit))
+        return omitted_delay_is_statutory(suit, d) ? "利息和加倍利息" : "利息";
     return omitted_delay_is_statutory(suit, d) ? "后续利息和加倍利息" : "后续利息";
+}
+
+static enum gz_err name_blank_interest(const struct confirmed_balance *b, struct buf *out)
+{
+    return buf_add_all(out, date_in_chinese(date_of_days(b->restart.day)).text, "之前的利息");
 }
 
 static enum gz_err name_interest_without_rate(const struct confirmed_balance *b, struct buf *out)
@@ -84,6 +98,10 @@ enum gz_err omitted_delay_describe(const struct suit_in_history *suit, const str
                                    struct buf *out)
 {
     const struct date last = omitted_delay_last_day(suit, d);
+    if (omitted_delay_lacks_interest(suit)) {
+        TRY(name_blank_interest(suit->judged.balance, out));
+        TRY(buf_add_str(out, "未填写，未计入欠款。"));
+    }
     if (omitted_delay_has_stopped_interest(suit)) {
         TRY(buf_add_str(out, "台账未计"));
         TRY(name_stopped_interest(suit->judged.balance, out));
@@ -107,15 +125,21 @@ enum gz_err omitted_delay_reserve(const struct suit_in_history *suit, const stru
 {
     const struct date last = omitted_delay_last_day(suit, d);
     const bool        has_delay = last.year != 0 || lacks_rule_of_delay(suit);
-    if (!has_delay && !omits_ordinary_interest(suit)) return GZ_OK;
-    if (omitted_delay_has_stopped_interest(suit)) {
-        TRY(name_stopped_interest(suit->judged.balance, out));
-        TRY(buf_add_str(out, has_delay || omitted_delay_lacks_rate(suit) ? "，以及" : ""));
+    const struct {
+        bool is_omitted;
+        enum gz_err (*name)(const struct confirmed_balance *b, struct buf *out);
+    } parts[] = {{omitted_delay_lacks_interest(suit), name_blank_interest},
+                 {omitted_delay_has_stopped_interest(suit), name_stopped_interest},
+                 {omitted_delay_lacks_rate(suit), name_interest_without_rate}};
+    const char *joint = "";
+    if (!has_delay && !omitted_delay_is_ordinary(suit)) return GZ_OK;
+    for (size_t i = 0; i < COUNT_OF(parts); i++) {
+        if (!parts[i].is_omitted) continue;
+        TRY(buf_add_str(out, joint));
+        TRY(parts[i].name(suit->judged.balance, out));
+        joint = "，以及";
     }
-    if (omitted_delay_lacks_rate(suit)) {
-        TRY(name_interest_without_rate(suit->judged.balance, out));
-        TRY(buf_add_str(out, has_delay ? "，以及" : ""));
-    }
+    if (has_delay) TRY(buf_add_str(out, joint));
     if (last.year != 0 && !lacks_rule_of_delay(suit))
         TRY(buf_add_all(out, date_in_chinese(last).text, "及此前的"));
     return buf_add_all(out, has_delay ? "加倍部分债务利息" : "",

@@ -1,16 +1,18 @@
 /* The delay interest (加倍利息) that a debt leaves out, because nobody has given it with the
  * balance, or because nobody knows when it began. It is unknown and not zero, so the bank reserves
- * it. So it does the interest after a ledger's balance that has no rate, and what a ledger has
- * stopped adding. */
+ * it. So it does the interest that a ledger leaves blank, that after a balance without a rate, and
+ * what a ledger has stopped adding. */
 #pragma once
 #include "app/litigation/history/loan_debt.h"
 
 /* Whether the debt leaves out interest of either sort. */
 bool omitted_delay_exists(const struct suit_in_history *suit, const struct loan_debt *d);
 bool omitted_delay_is_statutory(const struct suit_in_history *suit, const struct loan_debt *d);
+bool omitted_delay_is_ordinary(const struct suit_in_history *suit);
+bool omitted_delay_lacks_interest(const struct suit_in_history *suit);
 bool omitted_delay_lacks_rate(const struct suit_in_history *suit);
 bool omitted_delay_has_stopped_interest(const struct suit_in_history *suit);
-/* Returns what to call the interest that is left out: 加倍利息, 后续利息 or both. */
+/* Returns what to call the interest that is left out: 加倍利息, 利息, 后续利息 or two. */
 const char *omitted_delay_name(const struct suit_in_history *suit, const struct loan_debt *d);
 /* Returns the last day whose delay interest is left out. It is absent if there is no such day, or
  * if none of that interest is counted yet. */

@@ -2,6 +2,7 @@
 
 #include "app/litigation/history/shared_case.h"
 #include "app/litigation/history/decision_date.h"
+#include "app/litigation/history/decision_paper_name.h"
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/history/operative_part_from_court.h"
@@ -13,6 +14,7 @@
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/judged_contract.h"
 #include "app/litigation/history/suit_progress.h"
+#include "litigation/suit_field_schema.h"
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "host/json_type_conversions.h"
@@ -111,6 +113,11 @@ struct suit_decision_summary suit_summarise_decision(const struct loan_history *
     if (!j.is_decided_on_appeal) j.on = (struct date){0};
     if (unknown_days_hide_settlement(history, suit)) j.document_kind = DECIDED_BY_SETTLEMENT;
     return j;
+}
+
+bool suit_judgment_notes(const struct suit_in_history *suit, const char *list, const char *word)
+{
+    return spaced_list_contains_word(json_member_bytes(suit->judgment_json, list), bytes_str(word));
 }
 
 bool suit_appeal_is_pending(const struct loan_history *history, const char *suit)
@@ -487,6 +494,7 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
         if (suit->judgment_json == NULL) continue;
         decode_judgment_entries(suit, &history->pool);
         TRY(confirmed_balance_note_undecided(f, suit));
+        decision_paper_name_note_unstated(f, suit);
         later_papers_add_entered(history, suit);
         const struct suit_repayment_filter loan =
             suit_repayment_filter_build(f, calculation, history, reference);

@@ -45,6 +45,10 @@ static inline bool suit_judgment_is_in_doubt(const struct suit_in_history *suit)
  * events and parties. */
 void restore_judgment_details_from_json(struct loan_history *history, struct suit_in_history *suit);
 
+/* Whether this list of suit->judgment_json, where the history notes what it caches, has the word.
+ */
+bool suit_judgment_notes(const struct suit_in_history *suit, const char *list, const char *word);
+
 /* Records store this reason when an officer enters that the judgment was upheld. */
 #define JUDGMENT_UPHELD_REASON "驳回上诉，维持原判"
 /* Whether the first judgment's entered part counts only because the appeal's result is unknown. */

@@ -92,7 +92,8 @@ static json_t *describe_gaps(const struct imported_case *c)
          "复利年利率不详：不续计复利，执行申请书将声明保留。不计复利的请填 0。"},
         {owes && imported_case_lacks_rule_of_delay(c),
          "调解书是否计加倍利息不详：暂不计算，执行申请书将声明保留。"},
-        {has_balance && LACKS(COL_INTEREST), "利息未填：基准日之前的利息按 0 计算。"},
+        {has_balance && LACKS(COL_INTEREST),
+         "利息未填：基准日之前的利息不计入欠款，执行申请书将声明保留。没有的请填 0。"},
         {is_decided && LACKS(COL_PAY_BY),
          "履行期限届满日不详：请补填，否则申请执行时效和加倍利息可能不准。"},
         {is_decided && has_balance && LACKS(COL_DELAY_INTEREST) &&

@@ -392,12 +392,26 @@ static const char *find_hour(struct memory_pool *pool, const char *text)
     return "";
 }
 
-/* A ledger keeps the day of a hearing that a decision has made needless. */
-static void decode_hearing(struct imported_case *c, const struct import_row *row)
+/* Whether only the columns of enforcement, which may be a freeze's, suggest a decision. */
+static bool is_decision_presumed(const struct imported_case *c)
 {
+    struct imported_case rest = *c;
+    rest.values[COL_APPLIED] = rest.values[COL_ENFORCED] = rest.values[COL_END] = "";
+    return imported_case_is_decided(c) && !imported_case_is_decided(&rest);
+}
+
+/* A ledger keeps the day of a hearing that a decision has made needless. */
+static void decode_hearing(struct imported_case *c, const struct import_row *row,
+                           const struct imported_case *in_force)
+{
+    char        today[DATE_TEXT_SIZE];
     const bool  is_on_appeal = HAS(CASE_APPEAL_NUMBER) && !HAS(COL_APPEAL_RESULT);
     const bool  is_tried = imported_case_is_dropped(c) || imported_case_is_decided(c);
     const char *hour = find_hour(c->pool, c->values[COL_HEARING_HOUR]);
+    if (is_decision_presumed(c) && (in_force == NULL || !imported_case_is_decided(in_force)) &&
+        strcmp(c->values[COL_HEARING], date_encode(c->today, today)) >= 0)
+        FAULT(COL_HEARING,
+              "尚未开庭，却填有执行的内容：属于保全的，请填写保全案号；已裁判的，请填写裁判日");
     if (is_tried && !is_on_appeal) c->values[COL_HEARING] = "";
     if (HAS(COL_HEARING) && hour[0] == 0)
         hour = find_hour(c->pool, row->cells[COL_HEARING].written);
@@ -411,23 +425,33 @@ static bool precedes_decision(const char *day, const struct imported_case *c)
     return c != NULL && strcmp(day, c->values[HAS(COL_DECIDED) ? COL_DECIDED : COL_EFFECTIVE]) < 0;
 }
 
-/* Ledgers put the days of a freeze into the columns of enforcement. In a row with a freeze's
- * number, a day is the freeze's if the decision is later, or if nothing else tells of one. */
-static void decode_days_of_freeze(struct imported_case *c, const struct imported_case *in_force)
+static void set_aside_for_freeze(struct imported_case *c, size_t column)
 {
-    static const size_t  days[] = {COL_APPLIED, COL_ENFORCED};
+    c->values[column] = "";
+    c->unused |= CASE_VALUE(column);
+}
+
+/* Ledgers put a freeze into the columns of enforcement. In a row with a freeze's number, a day is
+ * the freeze's if the decision is later, or if nothing else tells of one. So is the result, unless
+ * a number or a day of its own shows an enforcement. */
+static void decode_columns_of_freeze(struct imported_case *c, const struct imported_case *in_force)
+{
+    static const size_t  days[] = {COL_APPLIED, COL_ENFORCED, COL_ENDED};
     struct imported_case rest = *c;
-    bool                 has_freeze_number = false;
+    bool                 has_freeze_number = false, is_enforced = HAS(COL_ENFORCEMENT_NUMBERS);
     POOL_EACH(number, c->numbers) has_freeze_number |= freeze_days_has_number(*number);
-    rest.values[COL_APPLIED] = rest.values[COL_ENFORCED] = "";
+    if (!has_freeze_number) return;
+    rest.values[COL_APPLIED] = rest.values[COL_ENFORCED] = rest.values[COL_END] = "";
     const bool is_decided =
         imported_case_is_decided(&rest) || (in_force != NULL && imported_case_is_decided(in_force));
-    for (size_t i = 0; has_freeze_number && i < COUNT_OF(days); i++) {
+    for (size_t i = 0; i < COUNT_OF(days); i++) {
         const char *day = c->values[days[i]];
-        if (is_decided && !precedes_decision(day, c) && !precedes_decision(day, in_force)) continue;
-        c->values[days[i]] = "";
-        c->unused |= CASE_VALUE(days[i]);
+        if (is_decided && !precedes_decision(day, c) && !precedes_decision(day, in_force))
+            is_enforced |= day[0] != 0;
+        else set_aside_for_freeze(c, days[i]);
     }
+    if (!is_enforced && (in_force == NULL || !imported_case_is_enforced(in_force)))
+        set_aside_for_freeze(c, COL_END);
 }
 
 void imported_case_decode(struct imported_case *c, const struct import_row *row,
@@ -445,9 +469,9 @@ void imported_case_decode(struct imported_case *c, const struct import_row *row,
     c->has_party_rows |= !HAS(COL_BORROWERS) && !HAS(COL_NUMBERS);
     decode_numbers(c, row, in_force);
     decode_arbitration(c);
-    decode_days_of_freeze(c, in_force);
+    decode_columns_of_freeze(c, in_force);
     decode_ruling(c);
-    decode_hearing(c, row);
+    decode_hearing(c, row, in_force);
     decode_freezes(c, row);
 }
 

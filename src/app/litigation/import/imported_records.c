@@ -5,6 +5,7 @@
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/decision_paper_name.h"
 #include "app/litigation/history/unknown_days.h"
 #include "base/wiped_buf.h"
 
@@ -110,6 +111,8 @@ static enum gz_err add_step(struct case_writer *w, enum imported_step step,
     if (strcmp(e.event, SETTLEMENT_EVENT) == 0 &&
         (replaced == NULL || replaced->kind != EVENT_SETTLEMENT_SERVED))
         add_field(&e.fields, "party", "bank");
+    if (step == IMPORTED_DECISION && !HAS(COL_PAPER) && !HAS(CASE_APPEAL_NUMBER))
+        TRY(buf_add_str(&e.details, PAPER_UNSTATED_REASON));
     if (step == IMPORTED_APPEAL) {
         e.day = pool_copy_string(
             w->c->pool, bytes_str(replaced == NULL ? "" : iso_date_text_of(replaced->on).text));

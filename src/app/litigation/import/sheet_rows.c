@@ -214,6 +214,13 @@ static bool is_beside_table(const struct import_sheet *s, const struct row *row)
     return what == CELL_TOTAL || what == CELL_HEADER_AGAIN || is_example(s, first);
 }
 
+/* Kept as text, the total would stand beside a debt that has moved on. */
+static bool is_checked_total(const struct import_sheet *s, const struct file_column *c)
+{
+    const struct sheet_debt *debt = s->layout->debt;
+    return debt != NULL && debt->total != NULL && debt->total->column == c;
+}
+
 static enum gz_err read_cells(struct row_reading *r, const struct row *row)
 {
     struct import_sheet  *s = r->sheet;
@@ -225,6 +232,7 @@ static enum gz_err read_cells(struct row_reading *r, const struct row *row)
         POOL_EACH(answer, s->layout->answers)
             if (answer->column == c) TRY(sheet_cells_read(r, i, answer->field, text));
         if (c->use.field != KEPT_AS_TEXT || field_is_blank_text(text)) continue;
+        if (is_checked_total(s, c)) continue;
         const struct import_text kept = {c->label, sheet_layout_copy_text(s->pool, text)};
         if (kept.text[0] != 0) POOL_APPEND(s->pool, r->row.texts, &kept);
     }

@@ -4,6 +4,7 @@
 
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/deadline/enforcement_progress.h"
+#include "app/litigation/history/decision_paper_name.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/enforcement_agreement.h"
@@ -66,7 +67,8 @@ const char *stored_case_entry_field(const struct stored_case *s, const struct ma
                                     const char *field)
 {
     if (field == day_field) return copy_day(s, e->on);
-    if (field == paper_field && e->kind == EVENT_DECIDED) return "judgment";
+    if (field == paper_field && e->kind == EVENT_DECIDED)
+        return bytes_ends(bytes_str(e->reason), BYTES_LIT(PAPER_UNSTATED_REASON)) ? "" : "judgment";
     if (field == paper_field)
         return e->kind == EVENT_SETTLEMENT_SERVED ? "settlement" : e->form->event;
     return recorded_text(s, record_of(s, e->record), field);

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/history/decision_paper_name.h"
 #include "app/litigation/history/operative_part_from_court.h"
 #include "app/litigation/history/unknown_days.h"
 #include "app/litigation/history/payment_places.h"
@@ -330,6 +331,7 @@ enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struc
         .unknown_days = unknown_days_of(history, s->row->reference),
         .decision_kind =
             j.document_kind == DECIDED_BY_UNKNOWN ? DECIDED_BY_JUDGMENT : j.document_kind,
+        .paper_name = decision_paper_name(history, suit->reference),
         .is_decided_on_appeal = j.is_decided_on_appeal};
     TRY(filed_claim_read(l, s, history, &out->pool, &out->claim));
     TRY(stopped_debt_provisional(history,

@@ -36,6 +36,7 @@ struct judgment_debt_summary {
     unsigned                      unknown_days; /* not to be shown (unknown_days.h) */
     /* The kind of decision: a judgment, unless it is known to be a court settlement. */
     enum decision_document_kind   decision_kind;
+    const char                   *paper_name; /* decision_paper_name.h */
     bool                          is_decided_on_appeal;
     bool                          lacks_decision; /* The suit has only a confirmed balance. */
     struct filed_claim            claim;

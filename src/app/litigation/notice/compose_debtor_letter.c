@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/collected/load_robot_and_scan_data.h"
+#include "app/litigation/history/decision_paper_name.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/history/judgment_remainder.h"
@@ -242,6 +243,8 @@ static const char *ask_for_justification(const struct loan_data_for_letters *loa
 static const char *why_paid_judgment_needs_no_letter(const struct loan_history *h, const char *suit,
                                                      const struct loan_debt *d)
 {
+    if (omitted_delay_lacks_interest(loan_history_suit_by_reference(h, suit)))
+        return "已计入的欠款已付清，利息未核算：如需催收，请先核定含利息的余额";
     if (omitted_delay_lacks_rate(loan_history_suit_by_reference(h, suit)))
         return "已计入的欠款已付清，后续利息未核算：如需催收，请先核定含后续利息的余额";
     return omitted_delay_exists(loan_history_suit_by_reference(h, suit), d)
@@ -305,10 +308,8 @@ static void set_court_case_details_in_letter(const struct loan_history   *h,
     out->court = bytes_str(loan_history_suit_by_reference(h, suit)->court);
     out->case_no = bytes_str(loan_history_suit_by_reference(h, suit)->case_number);
     if (reference_of_newest_suit_if_decided(h) == NULL) return;
-    const enum decision_document_kind paper = d->basis == DEBT_SETTLEMENT
-                                                  ? DECIDED_BY_SETTLEMENT
-                                                  : suit_summarise_decision(h, suit).document_kind;
-    out->paper = bytes_str(paper != DECIDED_BY_UNKNOWN ? decided_by_labels[paper] : "裁判文书");
+    out->paper = bytes_str(d->basis == DEBT_SETTLEMENT ? decided_by_labels[DECIDED_BY_SETTLEMENT]
+                                                       : decision_paper_name(h, suit));
     out->is_in_force = d->is_in_force;
     out->is_enforcing = loan_event_kind_is_in(
         suit_last_event_of_kinds(h, suit, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED)),
@@ -349,7 +350,7 @@ static void reserve_omitted_delay(const struct loan_history *h, struct debtor_le
         if (stopped_debt_ignoring_stops(h, suit->reference, h->day, &d) != GZ_OK) continue;
         const struct date last = omitted_delay_last_day(suit, &d);
         out->omits_delay |= omitted_delay_is_statutory(suit, &d);
-        out->lacks_rate |= omitted_delay_lacks_rate(suit);
+        out->lacks_rate |= omitted_delay_lacks_rate(suit) || omitted_delay_lacks_interest(suit);
         if (days_since_1970_or_zero(last) > days_since_1970_or_zero(out->omitted_until))
             out->omitted_until = last;
     }

@@ -208,6 +208,8 @@ export const suitToListRow = (suit: ListedSuit): SuitListRow => {
       recordsChangedNote(suit) ??
       (suit.owed?.stopped && describeStoppedSum(suit.owed)) ??
       (suit.owed?.lacks_rate ? RATE_UNKNOWN : undefined) ??
+      (suit.owed?.lacks_interest ? '此前利息未填' : undefined) ??
+      (suit.owed?.lacks_compound_rate ? '复利未核算' : undefined) ??
       (suit.owed?.omits_delay ? '加倍利息未核算' : undefined) ??
       origin ??
       (number ? '' : suit.reference),

@@ -116,9 +116,10 @@ export const describeRecovered = (rows: Row[]): string => {
 export const describeCaveats = (rows: Row[]): string[] => {
   const caveats: [number, string][] = [
     [
-      rows.filter((row) => owedOf(row)?.lacks_rate).length,
+      rows.filter((row) => owedOf(row)?.lacks_rate || owedOf(row)?.lacks_compound_rate).length,
       '的年利率或复利利率不详，相应利息未计入',
     ],
+    [rows.filter((row) => owedOf(row)?.lacks_interest).length, '的台账未填此前的利息'],
     [rows.filter((row) => row.suit?.owed?.omits_delay).length, '的加倍利息未核算'],
   ]
   return caveats.flatMap(([n, words]) => (n ? `${n} 件${words}` : []))

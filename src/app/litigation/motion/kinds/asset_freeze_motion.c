@@ -6,6 +6,7 @@
 #include "app/litigation/deadline/earliest_deadlines.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/deadline/needless_freezes.h"
+#include "app/litigation/history/decision_paper_name.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/motion/kinds/motion_builder.h"
 #include "base/refusal.h"
@@ -311,7 +312,8 @@ static json_t *debt_figures_for_motion_template(const struct motion_builder *d,
     if (owed.is_known && (part != NULL || d->file.lacks_complaint))
         return JSON_OBJECT_OF(
             PUT("amount", freeze_amount),
-            PUT_IF(part != NULL, "decision", decided_by_labels[part->document_kind]),
+            PUT_IF(part != NULL, "decision",
+                   decision_paper_name(d->context->history, d->context->suit->reference)),
             PUT("total", owed.sum), PUT_IF(stop == NULL, "counted_until", d->day),
             PUT_IF(stop != NULL, "stopped_on", stop->since));
     return JSON_OBJECT_OF(

@@ -191,7 +191,7 @@ static enum gz_err build_enforcement_form(struct motion_builder *d)
     const bool has_account = motion_watch_bank_account_for_changes(d);
     json_object_set_new(d->form, "says",
                         json_sprintf("按%s申请执行，扣除已收回的款项后，%s%s。%s",
-                                     decided_by_labels[d->debt.decision_kind],
+                                     d->debt.paper_name,
                                      is_provisional ? "欠款待核定，暂计" : "到期未付",
                                      format_yuan_for_display(money_of_fen(overdue)).text,
                                      has_account ? "" : ACCOUNT_ADVICE));
@@ -373,8 +373,7 @@ static enum gz_err set_judgment_template_fields(const struct motion_builder *d, 
     if (states_award) TRY(describe_awarded_sums(part->sums, &awarded));
     TRY(enforcement_rates_describe(&d->debt, &rates));
     json_t *grounds = JSON_OBJECT_OF(
-        PUT("decision", decided_by_labels[debt->decision_kind]),
-        PUT("decided_on", debt->decided_on),
+        PUT("decision", debt->paper_name), PUT("decided_on", debt->decided_on),
         PUT_IF(debt->calculated.stop != NULL, "stopped_on", debt->calculated.stop->since),
         PUT_IF(debt->is_decided_on_appeal, "instance",
                course->appeal_result == RESULT_UPHELD ? "upheld" : "second"),

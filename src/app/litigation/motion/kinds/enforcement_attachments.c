@@ -197,7 +197,7 @@ static enum gz_err attach_proof_of_effect(struct enforcement_attachment_search *
 static enum gz_err attach_court_documents(struct enforcement_attachment_search *x, bool is_resumed)
 {
     const struct judgment_debt_summary *debt = &x->d->debt;
-    const char                         *paper = decided_by_labels[debt->decision_kind];
+    const char                         *paper = debt->paper_name;
     DEFER(json_unref) json_t           *second = json_sprintf("二审%s", paper);
     if (second == NULL) return GZ_MEMORY;
     TRY(attach_decision(x, debt->is_decided_on_appeal ? "一审民事判决书" : paper,

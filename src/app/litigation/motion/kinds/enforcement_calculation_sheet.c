@@ -53,9 +53,8 @@ static enum gz_err add_rows_for_awarded_sums(struct calculation_sheet           
 {
     const struct labelled_awarded_sums items = label_awarded_sums(debt->operative_part->sums);
     DEFER(buf_fini) struct buf         source = {0};
-    TRY(later_papers_are_open(debt->suit)
-            ? buf_add_str(&source, "暂按补正或变更前的判项列示")
-            : buf_add_all(&source, decided_by_labels[debt->decision_kind], "确定"));
+    TRY(later_papers_are_open(debt->suit) ? buf_add_str(&source, "暂按补正或变更前的判项列示")
+                                          : buf_add_all(&source, debt->paper_name, "确定"));
     for (size_t i = 0; i < COUNT_OF(items.all); i++)
         TRY(add_sheet_row(s, (struct calculation_sheet_row){items.all[i].name,
                                                             .formula = buf_bytes(&source),
