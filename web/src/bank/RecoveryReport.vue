@@ -75,15 +75,29 @@ const period = computed(
 const title = computed(() => {
   const total = report.value?.total
   if (!total) return '清收报表'
-  if (total.unknown_cash && !total.all_cash) return '期间收回不详'
-  return `期间收回${total.unknown_cash ? '至少' : ''} ${formatRecoveryFigure(total, 'all_cash')} 元`
+  const cash =
+    total.unknown_cash && !total.all_cash
+      ? '期间收回不详'
+      : `期间收回${total.unknown_cash ? '至少' : ''} ${formatRecoveryFigure(total, 'all_cash')} 元`
+  return total.unknown_cash && Number(total.book_fall) > 0
+    ? `${cash}，账面本金减少 ${formatRecoveryFigure(total, 'book_fall')} 元`
+    : cash
 })
 const columnHeadersFor = (figures: RecoveryFigureKey[]) =>
   figures.map((figure) => ({ name: FIGURE_LABELS[figure] }))
 
 const soFarColumns = computed(() =>
   withoutUnusedColumns(
-    ['all_cash', 'unknown_cash', 'all_principal', 'filed', 'decided', 'awarded', 'net_fees'],
+    [
+      'all_cash',
+      'book_fall',
+      'unknown_cash',
+      'all_principal',
+      'filed',
+      'decided',
+      'awarded',
+      'net_fees',
+    ],
     { ...report.value!.month_so_far, ...report.value!.year_so_far },
   ),
 )
@@ -123,8 +137,8 @@ const tables = computed((): { name: string; says: string; figures: RecoveryFigur
   return [
     {
       name: '现金收回',
-      says: '全部逾期贷款，按到账当日的状态分列',
-      figures: [...CASH, ...withoutUnusedColumns(LEDGER, seen.value)],
+      says: `全部逾期贷款，按到账当日的状态分列${seen.value.book_fall ? '；账面本金减少按余额的日期统计，不含核销和转让，不与现金相加' : ''}`,
+      figures: [...CASH, ...withoutUnusedColumns(['book_fall', ...LEDGER], seen.value)],
     },
     {
       name: '诉讼案件回款',

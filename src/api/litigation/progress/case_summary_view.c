@@ -2,6 +2,7 @@
 
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "api/litigation/suit/memo_page.h"
+#include "app/litigation/history/book_falls.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/omitted_delay.h"
@@ -69,8 +70,7 @@ static json_t *list_doubts(const struct loan_history *h, const struct suit_in_hi
 {
     const struct confirmed_balance *balance = suit->judged.balance;
     json_t                         *doubts = json_array();
-    if (balance != NULL && balance->total > 0 && confirmed_balance_lacks_interest(balance))
-        add_field(doubts, "此前利息", "台账未填");
+    if (omitted_delay_lacks_interest(suit)) add_field(doubts, "此前利息", "台账未填");
     add_doubts_about_books(h, suit, doubts);
     if (suit->declaration.awaits_service && !suit_has_known_decision(h, suit->reference))
         add_field(doubts, "提前到期", "送达日未登记");
@@ -142,6 +142,13 @@ static json_t *list_loan_fields(const struct case_timeline_inputs *in, const str
     return fields;
 }
 
+static json_t *unentered_fall_json(struct unentered_fall fall)
+{
+    if (fall.fen == 0) return NULL;
+    return JSON_OBJECT_OF(PUT("after", fall.after), PUT("until", fall.until),
+                          PUT("amount", money_of_fen(fall.fen)));
+}
+
 json_t *case_summary_view_json(const struct case_timeline_inputs *in)
 {
     const struct loan_deadlines            *loan = in->progress->action_context.loan;
@@ -163,8 +170,9 @@ json_t *case_summary_view_json(const struct case_timeline_inputs *in)
     if (unentered.n > 0)
         json_array_append_new(
             doubts, JSON_OBJECT_OF(PUT("name", buf_bytes(&unentered)), PUT("says", "待核对")));
-    return JSON_OBJECT_OF(PUT("basis", describe_basis(suit, &debt, loan->today)),
-                          PUT("doubts", doubts), PUT("parties", list_parties(h, suit)),
-                          PUT("loan", list_loan_fields(in, &loan->facts)),
-                          PUT("has_settlement", (bool)(settlement != SETTLEMENT_NONE)));
+    return JSON_OBJECT_OF(
+        PUT("basis", describe_basis(suit, &debt, loan->today)), PUT("doubts", doubts),
+        PUT("parties", list_parties(h, suit)), PUT("loan", list_loan_fields(in, &loan->facts)),
+        PUT_IF_ANY("unentered_fall", unentered_fall_json(book_falls_find_unentered(h, reference))),
+        PUT("has_settlement", (bool)(settlement != SETTLEMENT_NONE)));
 }

@@ -70,7 +70,8 @@ static json_t *recovery_figures_json(const struct debt_recovery_report_figures *
 {
     DEFER(json_unref) json_t *all = json_object();
     for (size_t i = 0; i < RECOVERY_FIGURES_N; i++) {
-        if (f->values[i] == 0 || (f->values[i] < 0 && i != RECOVERY_NET_FEES)) continue;
+        const bool is_net = i == RECOVERY_NET_FEES || i == RECOVERY_BOOK_FALL;
+        if (f->values[i] == 0 || (f->values[i] < 0 && !is_net)) continue;
         json_t *value = recovery_figure_definitions[i].unit == FIGURE_IN_FEN
                             ? json_string(format_fen_as_yuan(f->values[i]).text)
                             : json_integer(f->values[i]);

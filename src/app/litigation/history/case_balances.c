@@ -99,6 +99,12 @@ static bool is_of_staff(const struct loan_history *h, const struct suit_in_histo
     return !confirmed_balance_is_from_sheet(balance);
 }
 
+struct balance_series case_balances_of_sheets(struct loan_history          *h,
+                                              const struct suit_in_history *suit)
+{
+    return case_balances_judge(h, suit, 0, is_of_staff);
+}
+
 static bool is_ledger_only_compared(const struct suit_in_history *suit)
 {
     const struct judgment_entry *newest = NULL;
@@ -113,8 +119,7 @@ struct balance_series case_balances_of_ledger(struct loan_history          *h,
                                               const struct suit_in_history *suit)
 {
     if (suit->judged.balance == NULL) return case_balances_judge(h, suit, 0, NULL);
-    return is_ledger_only_compared(suit) ? case_balances_judge(h, suit, 0, is_of_staff)
-                                         : suit->judged.balances;
+    return is_ledger_only_compared(suit) ? case_balances_of_sheets(h, suit) : suit->judged.balances;
 }
 
 bool case_balances_continues_ledger(const struct suit_in_history *suit,

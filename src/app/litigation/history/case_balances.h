@@ -15,6 +15,8 @@ typedef bool (*case_balance_test)(const struct loan_history *h, const struct sui
 struct balance_series case_balances_judge(struct loan_history          *h,
                                           const struct suit_in_history *suit, int32_t first_day,
                                           case_balance_test is_void);
+struct balance_series case_balances_of_sheets(struct loan_history          *h,
+                                              const struct suit_in_history *suit);
 /* Returns the balances from which the debt runs. If the ledger's are booked out, or stand beside
  * the orders or a balance of staff's, it returns those. */
 struct balance_series case_balances_of_ledger(struct loan_history          *h,

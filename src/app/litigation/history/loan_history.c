@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "app/litigation/history/entered_suit.h"
+#include "app/litigation/history/book_falls.h"
 #include "app/litigation/history/shared_case.h"
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/due_by_complaint.h"
@@ -428,6 +429,7 @@ static enum gz_err run_history_pass(const struct history_sources  *s,
     TRY(add_recovered_payments_to_history(f, q, a, h));
     POOL_EACH(suit, h->suits) upgrade_mark_keep_splits(suit);
     suit_totals_add_to_history(f, h);
+    book_falls_add_to_history(h);
     suit_fees_settle_undecided(h);
     unknown_cash_add_to_history(f, a, suit_settings_payments_since(l->settings), h);
     TRY(enforcement_agreement_follow(h));

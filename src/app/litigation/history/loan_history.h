@@ -71,6 +71,7 @@ struct loan_history {
     bool is_apart_from_case; /* it is built only to divide its case's money; not cached */
     struct frozen_asset_label_list things;
     struct suit_recovered_payments unsued_receipts; /* paid in default, and outside every suit */
+    struct dated_sums              unsued_falls;    /* book_falls.h */
     struct {
         struct party_in_history *all;
         size_t                   n;

@@ -237,6 +237,7 @@ static json_t *encode_suit(const struct suit_in_history *s)
     ENCODE_LIST(&s->judged.ledger, bookings_out, payment_members, json, failed);
     ENCODE_LIST(&s->judged.ledger, waivers, payment_members, json, failed);
     ENCODE_LIST(&s->judged, stops, stop_members, json, failed);
+    ENCODE_LIST(&s->totals, book_falls, payment_members, json, failed);
     ENCODE_LIST(&s->totals.ledger, rises, payment_members, json, failed);
     ENCODE_LIST(&s->totals.ledger, year_rests, payment_members, json, failed);
     ENCODE_LIST(&s->judged, adjustments, adjustment_members, json, failed);
@@ -264,6 +265,7 @@ json_t *loan_history_encode(const struct loan_history *h)
     POOL_EACH(c, h->checks)
         APPEND("checks", encode_mapped_members_as_json(check_members, c, json_object()));
 #undef APPEND
+    ENCODE_LIST(h, unsued_falls, payment_members, json, failed);
     ENCODE_LIST(h, unsued_receipts, receipt_members, json, failed);
     POOL_EACH(s, h->suits)
         failed |= json_object_set_new(json_object_get(json, "suits"), s->reference, encode_suit(s));
@@ -375,6 +377,7 @@ static void decode_cached_suit(const json_t *cached, struct loan_history *h,
     suit->judgment_json = json_incref(json_object_get(cached, "judged"));
     restore_judgment_details_from_json(h, suit);
     DECODE_LIST(h, &suit->judged, stops, stop_members, cached);
+    DECODE_LIST(h, &suit->totals, book_falls, payment_members, cached);
     DECODE_LIST(h, &suit->totals.ledger, rises, payment_members, cached);
     DECODE_LIST(h, &suit->totals.ledger, year_rests, payment_members, cached);
     DECODE_LIST(h, &suit->judged, adjustments, adjustment_members, cached);
@@ -400,6 +403,7 @@ enum gz_err loan_history_decode(const json_t *json, struct loan_history **out)
     DECODE_LIST(h, h, things, asset_members, json);
     DECODE_LIST(h, h, checks, check_members, json);
     DECODE_LIST(h, h, notes, note_members, json);
+    DECODE_LIST(h, h, unsued_falls, payment_members, json);
     DECODE_LIST(h, h, unsued_receipts, receipt_members, json);
     json_object_foreach(json_object_get(json, "suits"), reference, cached) {
         struct suit_in_history *suit = loan_history_get_or_add_suit(h, reference);
@@ -501,6 +505,7 @@ static void copy_outline_of_suit(const struct suit_in_history *from, struct memo
     COPY_LIST(from, to, fee_entered.other_fees, fee_members, pool);
     COPY_LIST(from, to, fee_entered.refunds, payment_members, pool);
     COPY_LIST(from, to, fee_noticed.notices, notice_members, pool);
+    COPY_LIST(from, to, totals.book_falls, payment_members, pool);
     COPY_LIST(from, to, totals.ledger.rises, payment_members, pool);
     COPY_LIST(from, to, totals.ledger.year_rests, payment_members, pool);
     COPY_LIST(from, to, judged.adjustments, adjustment_members, pool);
@@ -518,6 +523,7 @@ enum gz_err loan_history_outline(const struct loan_history *whole, struct loan_h
     COPY_LIST(whole, h, parties, party_members, &h->pool);
     loan_history_label_parties(h);
     COPY_LIST(whole, h, checks, check_members, &h->pool);
+    COPY_LIST(whole, h, unsued_falls, payment_members, &h->pool);
     COPY_LIST(whole, h, unsued_receipts, receipt_members, &h->pool);
     POOL_EACH(e, whole->remarks) loan_event_list_add(&h->remarks, *e);
     POOL_EACH(e, whole->enforcement_steps) loan_event_list_add(&h->enforcement_steps, *e);

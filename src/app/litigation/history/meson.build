@@ -11,6 +11,8 @@ app_sources += files(
   'debt_json.c',
   'debt_stop.c',
   'decision_date.c',
+  'decision_paper_name.c',
+  'book_falls.c',
   'booked_payments.c',
   'deduction_answers.c',
   'due_by_complaint.c',

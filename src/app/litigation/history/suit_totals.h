@@ -12,6 +12,7 @@ struct suit_totals {
     struct optional_amount recovered; /* from the filing up to and including `recovered_until` */
     struct date            recovered_until;
     struct ledger_cash     ledger;
+    struct dated_sums      book_falls; /* book_falls.h */
     bool        has_unknown_cash; /* Any suit's notes have fallen by more than the known money. */
     /* Any suit's write-off (核销), from its loan's status. add_recovered_payments_to_history sets
      * both. The day is absent if none is recorded, and the evidence number is not cached. */

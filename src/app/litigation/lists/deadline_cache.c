@@ -561,7 +561,7 @@ enum gz_err deadline_cache_each_unsued(struct deadline_cache           *b,
     TRY(lock_and_refresh(b, date_to_days(today), 1, UNTIL_DONE_MS, &has_more));
     for (size_t i = 0; i < b->n; i++) {
         const struct cached_loan *h = b->loans[i];
-        bool                      has_cash = h->outline->unsued_receipts.n > 0;
+        bool has_cash = h->outline->unsued_receipts.n + h->outline->unsued_falls.n > 0;
         POOL_EACH(remark, h->outline->remarks)
             has_cash |= remark->kind == EVENT_PAID && remark->suit.n == 0;
         if (!has_cash || (who != NULL && !loan_branch_is_in_user_scope(who, &h->lent_by))) continue;

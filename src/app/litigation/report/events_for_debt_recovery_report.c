@@ -31,6 +31,20 @@ static struct debt_recovery_report_figures report_figures_of_recovered_payment(
          [RECOVERY_RATE_CASH] = is_in_rate ? payment_breakdown_total(p) : 0}};
 }
 
+static struct debt_recovery_report_figures report_figures_of_receipt(
+    const struct debt_recovery_event *e)
+{
+    const bool                          is_sued = e->suit->reference[0] != 0;
+    struct debt_recovery_report_figures f = {0};
+    if (is_sued) f = report_figures_of_recovered_payment(e->receipt, &e->suit->figures);
+    f.values[RECOVERY_ALL_CASH] = payment_breakdown_total(e->receipt->parts);
+    f.values[RECOVERY_ALL_PRINCIPAL] = e->receipt->parts.principal;
+    f.values[e->receipt->is_written_off ? RECOVERY_WRITTEN_OFF_CASH
+             : is_sued                  ? RECOVERY_SUED_CASH
+                                        : RECOVERY_UNSUED_CASH] = f.values[RECOVERY_ALL_CASH];
+    return f;
+}
+
 static int64_t claim_in_base_of_rate(const struct suit_figures *suit)
 {
     if (suit->is_covered_by_earlier_suit || !suit_figures_count_in_rate(suit)) return 0;
@@ -113,21 +127,14 @@ struct debt_recovery_report_figures report_figures_of_recovery_event(
     const int64_t                       claimed = zero_if_absent(suit->values[SUIT_FIGURE_CLAIMED]);
     const int64_t                       base = claim_in_base_of_rate(suit);
     struct debt_recovery_report_figures f = {0};
-    const bool                          is_sued = e->suit->reference[0] != 0;
     /* A case with several loans is filed and decided once. */
     const bool is_counted = suit->values[SUIT_FIGURE_SUITS] != FIGURE_ABSENT;
     switch (e->kind) {
-    case RECOVERY_OF_RECEIPT:
-        if (is_sued) f = report_figures_of_recovered_payment(e->receipt, suit);
-        f.values[RECOVERY_ALL_CASH] = payment_breakdown_total(e->receipt->parts);
-        f.values[RECOVERY_ALL_PRINCIPAL] = e->receipt->parts.principal;
-        f.values[e->receipt->is_written_off ? RECOVERY_WRITTEN_OFF_CASH
-                 : is_sued                  ? RECOVERY_SUED_CASH
-                                            : RECOVERY_UNSUED_CASH] = f.values[RECOVERY_ALL_CASH];
-        break;
+    case RECOVERY_OF_RECEIPT: f = report_figures_of_receipt(e); break;
     case RECOVERY_OF_LEDGER_RISE:
     case RECOVERY_OF_YEAR_REST: count_ledger_cash(e, &f); break;
     case RECOVERY_OF_UNKNOWN_CASH: f.values[RECOVERY_UNKNOWN_CASH] = 1; break;
+    case RECOVERY_OF_BOOK_FALL: f.values[RECOVERY_BOOK_FALL] = e->amount; break;
     case RECOVERY_OF_PROPERTY:
         f.values[RECOVERY_IN_KIND] = payment_breakdown_total(e->receipt->parts);
         f.values[RECOVERY_IN_KIND_PRINCIPAL] = e->receipt->parts.principal;
@@ -256,6 +263,7 @@ static enum gz_err visit_suit_recovery_events(const struct recovery_event_visit_
                                                                  .adjustment = a->amount}));
     TRY(visit_sums(x, RECOVERY_OF_LEDGER_RISE, x->suit->ledger.rises));
     TRY(visit_sums(x, RECOVERY_OF_YEAR_REST, x->suit->ledger.year_rests));
+    TRY(visit_sums(x, RECOVERY_OF_BOOK_FALL, x->suit->book_falls));
     if (f->is_open)
         TRY(visit_recovery_event(x, (struct debt_recovery_event){.kind = RECOVERY_OF_OPEN_SUIT}));
     return visit_court_fee_events(x);

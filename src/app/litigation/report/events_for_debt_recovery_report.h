@@ -26,6 +26,7 @@
     X(LEDGER_CASH, "ledger_cash", FEN, PERIOD)                                                     \
     X(YEAR_CASH, "year_cash", FEN, PERIOD)                                                         \
     X(UNKNOWN_CASH, "unknown_cash", SUITS, PERIOD)                                                 \
+    X(BOOK_FALL, "book_fall", FEN, PERIOD)                                                         \
     X(IN_KIND, "in_kind", FEN, PERIOD)                                                             \
     X(IN_KIND_PRINCIPAL, "in_kind_principal", FEN, PERIOD)                                         \
     X(FILED, "filed", SUITS, PERIOD)                                                               \
@@ -71,6 +72,7 @@ enum debt_recovery_event_kind {
     RECOVERY_OF_LEDGER_RISE, /* This and the next two come from ledger_cash.h. */
     RECOVERY_OF_YEAR_REST,
     RECOVERY_OF_UNKNOWN_CASH,
+    RECOVERY_OF_BOOK_FALL,
     RECOVERY_OF_PROPERTY,
     RECOVERY_OF_FILING,
     RECOVERY_OF_NEW_SUIT, /* the bank sued again for the unpaid rest of the debt */
@@ -90,7 +92,7 @@ struct debt_recovery_event {
     struct report_group_key_and_name officer; /* the suit's officer on the day of the event */
     const struct suit_recovered_payment
            *receipt;    /* only for RECOVERY_OF_RECEIPT and RECOVERY_OF_PROPERTY */
-    int64_t amount;     /* a fee, a refund or a ledger's cash, in fen; 0 if unknown */
+    int64_t amount;     /* a fee, a refund, a ledger's cash or a fall, in fen; 0 if unknown */
     int64_t adjustment; /* in fen, with its sign; only for RECOVERY_OF_ADJUSTMENT */
 };
 struct debt_recovery_report_figures report_figures_of_recovery_event(

@@ -97,6 +97,9 @@ static void copy_receipts_and_fee_payments(const struct suit_report_figures_with
         if (one->amount > 0) POOL_APPEND(&to->pool, s->ledger.rises, one);
     POOL_EACH(one, from->totals.ledger.year_rests)
         POOL_APPEND(&to->pool, s->ledger.year_rests, one);
+    const struct dated_sums falls =
+        s->reference[0] == 0 ? m->history->unsued_falls : from->totals.book_falls;
+    POOL_EACH(one, falls) POOL_APPEND(&to->pool, s->book_falls, one);
     s->ledger.unknown_until = from->totals.ledger.unknown_until;
     copy_spans_of_unknown_cash(m->history, &to->pool, s);
     s->written_off_on = from->totals.written_off_on;

@@ -48,6 +48,7 @@ struct suit_report_entry {
     struct dated_sums       other_fees, refunds;
     struct debt_adjustments adjustments; /* copied with the payments */
     struct ledger_cash      ledger;      /* likewise */
+    struct dated_sums       book_falls;  /* likewise */
     struct {
         struct report_period *all; /* `to` is absent if it has no end */
         size_t                n;

@@ -3,9 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { suitStateBadge } from '../../common/case-states'
-import { getDataOrThrow } from '../../common/client'
 import { hasPermission } from '../../common/session'
-import { bank } from '../api-client'
 import ReassignCases from '../officers/ReassignCases.vue'
 import ScanUploadProgress from '../seals/ScanUploadProgress.vue'
 import { STATES, suitOrigin } from '../suit/types'
@@ -17,6 +15,7 @@ import ActionForm from './ActionForm.vue'
 import { furtherActions, progressMenu, type MenuAction } from './menus'
 import { actionsAt } from './stages'
 import type { CaseAction } from './types'
+import { openReceiptForm } from './receipt'
 import { useCase } from './use-case'
 
 /**
@@ -82,18 +81,10 @@ const transfer = computed(() =>
     .at(0),
 )
 const takesReceipts = computed(() => theCase.isFiled && hasPermission('suit.mend'))
-/** The short form is fetched only now, so that it costs the page nothing. */
 const openReceipt = async () => {
   if (!takesReceipts.value) return open(transfer.value!)
   clear()
-  try {
-    const params = { path: { id: page.value.reference } }
-    const { receipt } = await getDataOrThrow(bank.GET('/api/suits/{id}/judged', { params }))
-    if (receipt) open({ ...receipt, route: 'judged' })
-    else theCase.refusal = '本案尚未起诉：请在贷款页面补录还款。'
-  } catch (error) {
-    theCase.refusal = (error as Error).message
-  }
+  await openReceiptForm(theCase)
 }
 
 /* --- 向法院申请 ------------------------------------------------------------------------------- */

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { formatYuan, longDate } from '../../common/format'
-import { session } from '../../common/session'
+import { hasPermission, session } from '../../common/session'
 import { formatAmountOwed, type AmountOwed } from '../loan/amount-owed'
 import { suitOrigin } from '../suit/types'
 import LaterDebt from './LaterDebt.vue'
 import StageItems from './StageItems.vue'
+import { openReceiptForm } from './receipt'
 import { actionsAt } from './stages'
 import { useCase } from './use-case'
 
@@ -92,6 +93,25 @@ const acts = computed(() => [
         <dd :class="moneyState.tone === 'ok' ? 'good' : 'soon'">{{ moneyState.state }}</dd>
       </div>
     </dl>
+    <p v-if="summary?.unentered_fall" class="stops">
+      {{ longDate(summary.unentered_fall.after) }}之后至{{
+        longDate(summary.unentered_fall.until)
+      }}，账面减少 {{ formatYuan(summary.unentered_fall.amount) }} 元，回款未登记。
+      <button
+        v-if="theCase.isFiled && hasPermission('suit.mend')"
+        type="button"
+        class="link no-print"
+        @click="openReceiptForm(theCase)"
+      >
+        登记这笔回款
+      </button>
+      <RouterLink
+        v-else-if="hasPermission('suit.mend')"
+        :to="`/loans/${theCase.page.loan}`"
+        class="no-print"
+        >补录这笔还款</RouterLink
+      >
+    </p>
     <p v-for="words in money?.says" :key="words" class="soft">{{ words }}</p>
     <StageItems :items="money?.items ?? []" is-narrow />
     <section v-if="balance?.tone === 'warn'" class="stops" aria-label="余额核定">

@@ -71,6 +71,13 @@ const LISTS: EventListLayout[] = [
     sumColumns: ['all_cash'],
   },
   {
+    name: '账面本金减少明细',
+    countUnit: '笔',
+    dateHeader: '余额日期',
+    openedByFigures: ['book_fall'],
+    sumColumns: ['book_fall'],
+  },
+  {
     name: '起诉明细',
     countUnit: '件',
     dateHeader: '收件日',

@@ -29,6 +29,7 @@ export const FIGURE_LABELS: Record<RecoveryFigureKey, string> = {
   ledger_cash: '其中台账收回（元）',
   year_cash: '其中月份不详（元）',
   unknown_cash: '收回不详（件）',
+  book_fall: '账面本金减少（元）',
   cash: '收回（元）',
   principal: '本金（元）',
   interest: '利息（元）',
@@ -135,6 +136,8 @@ export const recoveryFigureValue = (
   // A filed suit lacks a claimed amount only if it was drafted outside this system. The amount is
   // then unknown, not zero.
   if (figure === 'claimed' && figures.filed) return figures.claimed
+  // A month without a file has no such figure.
+  if (figure === 'book_fall') return figures.book_fall
   if (mayLackCash(figures, figure)) return figures[figure] ?? UNKNOWN
   return figures[figure] ?? (COUNTS.includes(figure) ? 0 : '0.00')
 }
@@ -154,17 +157,22 @@ export const figureToExportColumn = (
   (row) => recoveryFigureValue(row.figures, figure),
   COUNTS.includes(figure) ? 'number' : 'money',
 ]
-/** Drops the columns for unusual cases, such as overpayments, if the report has no such case. */
+const UNUSUAL: RecoveryFigureKey[] = [
+  'excess',
+  'unsplit',
+  'unentered',
+  'uncounted',
+  'unpriced_refunds',
+  'book_fall',
+  ...LEDGER,
+]
+/** Drops a column without any figure if it is for unusual cases, or would only say 不详. */
 export const withoutUnusedColumns = (
   figures: RecoveryFigureKey[],
   total: RecoveryFigures,
 ): RecoveryFigureKey[] =>
   figures.filter(
-    (figure) =>
-      figure in total ||
-      !['excess', 'unsplit', 'unentered', 'uncounted', 'unpriced_refunds', ...LEDGER].includes(
-        figure,
-      ),
+    (figure) => figure in total || !(UNUSUAL.includes(figure) || mayLackCash(total, figure)),
   )
 
 /**
