@@ -1,6 +1,9 @@
 #include "compliance/procedure.h"
 
-enum { CLAIMERS = ROLES_OF_STAFF | STEP_BIT(ROLE_BORROWER) };
+enum {
+    CLAIMERS = ROLES_OF_STAFF | STEP_BIT(ROLE_BORROWER),
+    UNDECIDED = STEP_BIT(COMPENSATION_CLAIMED) | STEP_BIT(COMPENSATION_FOUND),
+};
 static const struct state_machine_event_rule compensation_rows[] = {
     [COMPENSATION_CLAIM] = {"claim", STEP_BIT(PROCEDURE_NEW), CLAIMERS},
     [COMPENSATION_FIND] = {"find", STEP_BIT(COMPENSATION_CLAIMED), STEP_BIT(ROLE_PROTECTION)},
@@ -8,9 +11,9 @@ static const struct state_machine_event_rule compensation_rows[] = {
     [COMPENSATION_RETURN] = {"return", STEP_BIT(COMPENSATION_FOUND), STEP_BIT(ROLE_CHIEF)},
     [COMPENSATION_PAY] = {"pay", STEP_BIT(COMPENSATION_APPROVED), STEP_BIT(ROLE_TREASURER)},
     [COMPENSATION_BOUNCE] = {"bounce", STEP_BIT(COMPENSATION_PAID), STEP_BIT(ROLE_TREASURER)},
-    [COMPENSATION_WITHDRAW] = {"withdraw",
-                               STEP_BIT(COMPENSATION_CLAIMED) | STEP_BIT(COMPENSATION_FOUND),
-                               CLAIMERS},
+    [COMPENSATION_ASK_WITHDRAWAL] = {"ask_withdrawal", UNDECIDED,
+                                     STEP_BIT(ROLE_PROTECTION) | STEP_BIT(ROLE_CHIEF)},
+    [COMPENSATION_WITHDRAW] = {"withdraw", UNDECIDED, CLAIMERS},
     [FUND_FILL] = {"fill", STEP_BIT(PROCEDURE_NEW), STEP_BIT(ROLE_TREASURER)},
     [FUND_RELEASE] = {"release", STEP_BIT(PROCEDURE_NEW), STEP_BIT(ROLE_CHIEF)},
     {0}};
@@ -38,7 +41,8 @@ static void apply_compensation_event(struct procedure *p, const struct procedure
 {
     struct compensation_claim *c = &p->compensation;
     const int64_t              today = event_beijing_day_number(&e->by);
-    c->due_on = day_number_after_working_days(today, COMPENSATION_STEP_WORKING_DAYS);
+    if (e->kind != COMPENSATION_ASK_WITHDRAWAL)
+        c->due_on = day_number_after_working_days(today, COMPENSATION_STEP_WORKING_DAYS);
     switch (e->kind) {
     case COMPENSATION_CLAIM:
         p->state = COMPENSATION_CLAIMED;
@@ -73,6 +77,9 @@ static void apply_compensation_event(struct procedure *p, const struct procedure
         p->state = COMPENSATION_APPROVED;
         c->fund_fen += c->amount_fen;
         procedure_add_side_effect(effects, THEN_TELL_CUSTOMER, "bounced");
+        break;
+    case COMPENSATION_ASK_WITHDRAWAL:
+        procedure_add_side_effect(effects, THEN_TELL_CUSTOMER, "withdrawal_asked");
         break;
     case COMPENSATION_WITHDRAW:
         p->state = COMPENSATION_WITHDRAWN;

@@ -186,7 +186,6 @@ static void apply_incident_event(struct procedure *p, const struct procedure_eve
         update_incident_facts_and_severity(x, e, x->discovered_s, effects);
         break;
     case INCIDENT_UPDATE: update_incident_facts_and_severity(x, e, e->by.at.s, effects); break;
-    case INCIDENT_WARN: x->has_warned = true; break;
     case INCIDENT_STOP_NEW:
         x->suspended_by = e->by.account;
         procedure_add_side_effect(effects, THEN_STOP, NULL);

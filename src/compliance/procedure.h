@@ -37,7 +37,6 @@ struct compensation_claim {
 struct incident_facts_and_reports {
     int64_t      facts[INCIDENT_FACTS], discovered_s, recovered_on;
     struct bytes suspended_by, recovered_by;
-    bool         has_warned;
     struct {
         int64_t from_s; /* When this report's time limit began; 0 if no report is required. */
         bool    is_sent, is_urgent;

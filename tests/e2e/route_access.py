@@ -441,6 +441,7 @@ def check_customer_steps(doors: RouteClients, people: dict[str, list[Person]], n
              and who.role not in ("nobody", "clerk")]
     staff += [doors.staff("bank", role, "house", "云汀分行")
               for role in ("treasurer", "protection")]
+    asker = doors.staff("bank", "protection", "second", "云汀分行")
 
     def on_phone(method: str, path: str, body: Any = None) -> Any:
         status, text, _ = send(doors.at, "phone", method, f"/phone/api/{path}",
@@ -459,25 +460,30 @@ def check_customer_steps(doors: RouteClients, people: dict[str, list[Person]], n
             f"{key}={value}" for key, value in step.items() if key != "act"),
             "--user", who.said["user"], "--socket", doors.chain.socket).returncode == 0
 
-    def begin(name: str) -> str:
+    def begin(name: str, act: str = "") -> str:
         first = {"act": "receive", "channel": "letter"} if name == "grievances" else {
             "act": "claim", "loss": "10"}
-        return name + "/" + doors.page(staff[0], name, first | {
+        path = name + "/" + doors.page(staff[0], name, first | {
             "reason": "半夜催收", "loan": contract, "person": number})["number"]
+        if act == "withdraw":
+            doors.page(asker, f"{path}/events", {"act": "ask_withdrawal", "reason": "已和解"})
+        return path
 
     handlers = {"protection", "chief"}
     for name, step, roles in (
             ("grievances", {"act": "add", "whose": "staff"}, {who.role for who in staff}),
             ("grievances", {"act": "add", "whose": "customer"}, handlers),
             ("grievances", {"act": "add", "whose": "authority"}, handlers),
+            ("grievances", {"act": "ask_withdrawal"}, handlers),
+            ("compensations", {"act": "ask_withdrawal"}, handlers),
             ("grievances", {"act": "withdraw"}, handlers),
             ("compensations", {"act": "withdraw"}, handlers)):
         for door in ("bank", "bank socket"):
-            path, taken = begin(name), set()
+            path, taken = begin(name, step["act"]), set()
             for who in staff:
                 if is_taken(door, who, path, step | {"reason": "已和解"}):
                     taken.add(who.role)
-                    last, path = path, begin(name) if step["act"] == "withdraw" else path
+                    last, path = path, path if step["act"] == "add" else begin(name, step["act"])
             check(f"{door}: {step} of {name} is taken by {sorted(roles)}", taken == roles, taken)
         newest = on_phone("GET", last)["story"][0]
         check("and the phone says that the bank entered it",

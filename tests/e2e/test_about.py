@@ -102,7 +102,7 @@ def enter_cases(chain, config, port):
         claim = begin("compensations", act="claim", loss="10", person=person)
         post(handler, claim, act="find", loss="10", own="20")
         post(chief, claim, act="approve")
-        post(treasurer, claim, act="pay", voucher=f"FK-{i}")
+        post(treasurer, claim, act="pay", account="4556", voucher=f"FK-{i}")
     begin("incidents", act="open")
     post(chief, begin("incidents", act="open", minutes_down="30"), act="stop_new")
     return paths
@@ -114,9 +114,9 @@ def post(who, path, **members):
 
 
 def check_answers(port, complaints, check):
-    handler = BankPageClient(port, "protection")
+    handler, chief = (BankPageClient(port, role) for role in ("protection", "chief"))
     for path in complaints:
-        post(handler, path, act="assign", to="protection")
+        post(chief, path, act="assign", to="protection", against="无")
         post(handler, path, act="answer", outcome="rejected", way="phone", loss="否")
     said = about(port, lambda figures: figures["months"][0].get("answered"))
     running, past = said["figures"]["months"]

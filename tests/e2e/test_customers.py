@@ -200,7 +200,8 @@ def check_warnings(chief, operator, phones):
     for rule, kind in (("nfra", "brief"), ("nfra", "full"), ("leak", "brief"), ("nfra", "after"),
                        ("pbc", "after")):
         chief.ask(f"incidents/{number}/events", {"act": "report", "rule": rule, "kind": kind})
-    chief.ask(f"incidents/{number}/events", {"act": "close", "cause": "地址有误"})
+    chief.ask(f"incidents/{number}/events",
+              {"act": "close", "cause": "地址有误", "untold_reason": "三名客户均已逐一告知"})
 
 
 def check_destruction(life, office):
@@ -276,6 +277,11 @@ def check_end(life, suit, suits, phones):
         check(f"{name} reads that the service has ended, and no sum",
               phone.ask("home").get("has_service_ended") and not any(sums_on(phone))
               and phone.ask(f"loans/{loan}/consents").get("has_service_ended"), phone.ask("home"))
+        path = f"loans/{loan}/consents"
+        refusals = [phone.ask(path, {"act": act, "agreement": "personal_credit"})
+                    for act in ("show", "give")]
+        check("and can give no authorisation",
+              all("不再接受新的授权" in one["detail"] for one in refusals), refusals)
     for one in (suit, suits[ENFORCED["合同编号"]]):
         page = life.officer.ask(f"suits/{one}/judged")
         stop = page["debt"].get("stopped", {})

@@ -60,6 +60,10 @@ class Bank:
     def act(self, role, path, act):
         self[role].ask(f"{path}/events", {"act": act, "reason": "已核实"})
 
+    def withdraw(self, path):
+        self.act("chief", path, "ask_withdrawal")
+        self.act("protection", path, "withdraw")
+
     def promise(self, key):
         return next(row for row in self["officer"].ask("compliance")["promises"]
                     if row["key"] == key)
@@ -83,10 +87,10 @@ def check_missing_roles(bank):
 
 
 def check_late_complaint(bank, complaint):
-    bank.act("protection", complaint, "withdraw")
+    bank.withdraw(complaint)
     row = bank.promise("grievances")
     check("a complaint that ended late and unanswered takes the green mark away",
-          row["state"] == "broken" and "1 件投诉未按期答复" in row["result"], row)
+          row["state"] == "broken" and "1 件投诉未按期办理" in row["result"], row)
 
 
 def check_accused(bank):
@@ -100,8 +104,9 @@ def check_accused(bank):
           answer[0] == 403 and "'against'" not in str(bank["officer"].ask(other)["acts"]), answer)
     bank["officer"].ask(f"{other}/events", note)
     bank["protection"].ask(f"{other}/events", note | {"against": "officer"})
-    bank.act("protection", other, "withdraw")
-    bank["protection"].ask(f"{complaint}/events", {"act": "assign", "to": "protection"})
+    bank.withdraw(other)
+    bank["protection"].ask(f"{complaint}/events",
+                           {"act": "assign", "to": "protection", "against": "officer"})
     bank["protection"].ask(f"{complaint}/events", {
         "act": "answer", "outcome": "not_taken", "way": "unreachable", "reason": "已核实",
         "loss": "否"})
@@ -113,16 +118,16 @@ def check_overdue_work(bank, answered):
     check("a claim within its days leaves the mark",
           bank.promise("compensation")["state"] != "broken")
     bank.restart_on(date(2026, 11, 2))
-    for key in ("incidents", "compensation"):
+    for key, item in (("incidents", "事件"), ("compensation", "补偿")):
         row = bank.promise(key)
         check(f"overdue work takes the mark from {key}",
-              (row["state"], row["result"]) == ("broken", "1 件未办结的事项超过了期限"), row)
-    bank.act("protection", claim, "withdraw")
-    check("until it is done", bank.promise("compensation")["state"] != "broken")
+              (row["state"], row["result"]) == ("broken", f"1 件未办结的{item}超过了期限"), row)
+    bank.withdraw(claim)
+    check("also once it is done", bank.promise("compensation")["state"] == "broken")
     until(lambda: bank["chief"].ask(answered)["state"] == "已办结")
     row = bank.promise("grievances")
     check("a late answer still counts when the complaint is closed",
-          "2 件投诉未按期答复" in row["result"], row)
+          "2 件投诉未按期办理" in row["result"], row)
 
 
 def check_drills(bank):
@@ -270,7 +275,7 @@ def check_later_days(bank, held):
           bank.promise("grievances")["state"] == "broken")
     check("the stop still holds the suit back",
           bank["officer"].send(f"suits/{held}/package", {"file_mb": 20})[0] == 503)
-    until(lambda: bank.promise("compensation")["state"] == "broken")
+    until(lambda: "alarm" in bank.promise("compensation"))
     bank["treasurer"].ask("compensations/fund/events",
                           {"act": "fill", "amount": "1", "source": "bank", "voucher": "FK-2"})
     rows = bank["officer"].ask(f"suits/{held}/days")["rows"]

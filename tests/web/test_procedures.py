@@ -45,6 +45,7 @@ class ProcedureSetup:
         self.staff = {role: StaffClient(self.port, self.desk.config, role, role, person=person)
                       for role, person in INVENTED_STAFF.items()}
         self.staff["far"] = StaffClient(self.port, self.desk.config, "far", "officer", "别处支行")
+        self.staff["second"] = StaffClient(self.port, self.desk.config, "second", "protection")
         first, *_, last = parties(chain.folder / "overdue")
         self.sued, self.unsued = first["合同编号"], last["合同编号"]
         self.customer, self.other = (defendant_phone_checks.DefendantPhone(
@@ -168,8 +169,8 @@ def check_letter(w):
     check("the handler gets the letter, and the person complained of does not",
           (handler.ask(f"{path}/files/1"), w["chief"].send(f"{path}/files/1")[0]) == (SCAN, 404))
     says("nor may that person act",
-         w.command("chief", "grievance", "assign", number, "to=protection"), "回避")
-    handler.ask(f"{path}/events", {"act": "assign", "to": "protection"})
+         w.command("chief", "grievance", "assign", number, "to=protection", "against=无"), "回避")
+    handler.ask(f"{path}/events", {"act": "assign", "to": "protection", "against": "chief"})
     says("the history has the handler by name", handler.ask(path)["story"], "处理人：白若兰。")
     check_to_do(w, number)
     handler.ask(f"{path}/events", {"act": "pause", "why": "appraisal"})
@@ -183,7 +184,8 @@ def check_letter(w):
     handler.ask(f"{path}/events", answer | {"amount": "50"})
     claim = items(handler, "compensations")[0]
     says("the answer opens a claim", claim["facts"], number)
-    handler.ask(f"compensations/{claim['key']}/events", {"act": "withdraw", "reason": "已另行退款"})
+    for name, act in (("protection", "ask_withdrawal"), ("second", "withdraw")):
+        w[name].ask(f"compensations/{claim['key']}/events", {"act": act, "reason": "已另行退款"})
     says("the reply to the authority is drafted", handler.ask(path), "人民银行：")
     late = w.command("protection", "grievance", "list", "--late")
     check("only this complaint was late", number in late and "-001" not in late, late)
@@ -254,6 +256,8 @@ def check_timer(w):
     ] == [["您的电话号码可能泄露"], []])
     check("the other's first screen points to no warning", "has_warning" not in w.other.ask("home"))
     w.browse("warned")
+    says("the others are still to be told", w["operator"].ask(path), "尚未告知其他客户")
+    w["operator"].ask(f"{path}/events", {"act": "warn", "reason": "请留意陌生来电"})
     check("until that is done", "尚未告知" not in str(w["operator"].ask(path)))
 
 

@@ -461,7 +461,8 @@ const takeProcedures = async () => {
   const handler = await openDesk(BANK, 'ruolan')
   const complaint = { act: 'receive', channel: 'phone', reason: '还款被重复扣了一次', person }
   const { number } = await call(handler, 'grievances', complaint)
-  await call(handler, `grievances/${number}/events`, { act: 'assign', to: 'ruolan' })
+  const assignment = { act: 'assign', to: 'ruolan', against: '无' }
+  await call(await openDesk(BANK, 'liang'), `grievances/${number}/events`, assignment)
   await handler.goto('/grievances')
   await take('grievances', handler, [number])
   const answer = { outcome: 'rejected', way: 'message', loss: 'false', reason: '两笔扣款分属两期' }

@@ -1,9 +1,10 @@
 #include "api/operation/compliance_procedure_view.h"
 #include "app/litigation/lists/deadline_cache.h"
-#include "app/litigation/suit/loan_parties.h"
+#include "app/procedure/case_recusal.h"
+#include "app/procedure/claim_payment.h"
 #include "app/procedure/compliance_case_text.h"
+#include "app/procedure/incident_warnings.h"
 #include "base/beijing.h"
-#include "base/text.h"
 #include "base/wiped_buf.h"
 #include "compliance/masking.h"
 #include "host/json_type_conversions.h"
@@ -59,6 +60,11 @@ static enum gz_err add_grievance_detail_rows(const struct case_detail_rows_build
         TRY(append_detail_row(s, "其他途径",
                               "可申请调解、仲裁，提起诉讼，或向人民银行、金融监管局反映"));
     if (s->is_for_customer) return append_detail_row(s, "请注意", "如有诉讼，法院的期限照常计算");
+    if (p->state < GRIEVANCE_ANSWERED && p->grievance.handler.n == 0)
+        TRY(append_detail_row(s, "未分配",
+                              s->procedure_case->has_lost_handler
+                                  ? "原处理人已离职、调岗或须回避，请重新指定处理人"
+                                  : "请指定处理人"));
     if (grievance_is_late(p, procedure_day_of(s->view->now.s)))
         TRY(append_detail_row(s, "办理时效", "已超过承诺的答复期限"));
     if (p->state == GRIEVANCE_CLOSED)
@@ -70,6 +76,39 @@ static enum gz_err add_grievance_detail_rows(const struct case_detail_rows_build
     return add_due_regulator_report_row(s, authorities[p->grievance.channel], "办理情况报告");
 }
 
+/* Tells finance, and the customer, where an approved sum is to go. */
+static enum gz_err add_payee_rows(const struct case_detail_rows_builder *s)
+{
+    DEFER(claim_payee_fini) struct claim_payee payee = {0};
+    const struct compliance_user_context      *u = &s->view->user;
+    const struct compliance_case              *f = s->procedure_case;
+    const bool pays = account_role_allows(u->account, ACT_COMPENSATION_PAY) &&
+                      !case_recusal_is_accused(f, u->account);
+    if (f->state_machine.state != COMPENSATION_APPROVED || !(pays || s->is_for_customer))
+        return GZ_OK;
+    TRY(claim_payment_read_payee(u->bank, u->db, &f->row, &payee));
+    TRY(buf_add(s->text, buf_bytes(&payee.name)));
+    TRY(append_detail_row(s, "收款人", ""));
+    if (pays)
+        TRY(append_detail_row(s, "姓名和电话",
+                              json_member_str(json_array_get(f->events, 0), "contact")));
+    if (payee.account[0] == 0)
+        return append_detail_row(s, "收款账号",
+                                 pays ? "未记录其还款账号，请向客户核实本人的账号"
+                                      : "银行会向您核实，不会问您的密码");
+    TRY(buf_add_str(s->text, "该笔贷款的还款账号，尾号 "));
+    return append_detail_row(s, "收款账号", payee.account);
+}
+
+static enum gz_err add_linked_complaint(void *rows, const struct compliance_case *complaint)
+{
+    const struct case_detail_rows_builder *s = rows;
+    JSON_EACH(event, complaint->events)
+        if (json_member_is(event, "claim", s->procedure_case->row.number))
+            return append_detail_row(s, "关联投诉", complaint->row.number);
+    return GZ_OK;
+}
+
 static enum gz_err add_compensation_detail_rows(const struct case_detail_rows_builder *s)
 {
     const struct compensation_claim *c = &s->procedure_case->state_machine.compensation;
@@ -79,13 +118,29 @@ static enum gz_err add_compensation_detail_rows(const struct case_detail_rows_bu
     }
     TRY(append_detail_row(
         s, "来自投诉", json_member_str(json_array_get(s->procedure_case->events, 0), "grievance")));
+    struct case_detail_rows_builder rows = *s;
+    TRY(compliance_cases_visit(
+        &(struct compliance_case_search){s->view->user.bank, s->view->user.db, PROCEDURE_GRIEVANCE,
+                                         &s->procedure_case->row, add_linked_complaint, &rows}));
     TRY(append_yuan_amount(c->claimed_fen, s->text));
     TRY(append_detail_row(s, "申请金额", ""));
     if (c->approver.n == 0 &&
         (s->is_for_customer || s->procedure_case->state_machine.state != COMPENSATION_FOUND))
         return GZ_OK;
     TRY(append_yuan_amount(c->amount_fen, s->text));
-    return append_detail_row(s, "补偿金额", s->is_for_customer ? "。如不同意，可以投诉" : "");
+    TRY(append_detail_row(s, "补偿金额", s->is_for_customer ? "。如不同意，可以投诉" : ""));
+    return add_payee_rows(s);
+}
+
+static enum gz_err add_warning_rows(const struct case_detail_rows_builder *s)
+{
+    const struct incident_warnings w = incident_warnings_of(s->procedure_case);
+    const bool is_closed = s->procedure_case->state_machine.state == INCIDENT_CLOSED;
+    if (!w.leaves_customers_untold) return GZ_OK;
+    if (w.persons_told == 0) TRY(buf_add_str(s->text, "事件涉及数据，尚未告知受影响的客户"));
+    else TRY(buf_addf(s->text, "已逐一告知 %zu 人，尚未告知其他客户", w.persons_told));
+    TRY(append_detail_row(s, is_closed ? "关闭时" : "须告知", ""));
+    return append_detail_row(s, "未告知理由", w.untold_reason);
 }
 
 static enum gz_err add_incident_detail_rows(const struct case_detail_rows_builder *s)
@@ -99,14 +154,13 @@ static enum gz_err add_incident_detail_rows(const struct case_detail_rows_builde
     TRY(append_detail_row(s, "事件级别", incident_grade_label(&p->incident)));
     TRY(incident_append_impact_text(p->incident.facts, s->text));
     TRY(append_detail_row(s, "影响", ""));
-    if (p->state == INCIDENT_CLOSED) return GZ_OK;
+    if (p->state == INCIDENT_CLOSED) return add_warning_rows(s);
     for (size_t i = grade - 1; i < COUNT_OF(calls); i++) TRY(buf_add_str(s->text, calls[i]));
     TRY(append_detail_row(s, "须联络",
                           grade == INCIDENT_LOWEST_GRADE - 1 ? "；负责人（1 小时内）" : ""));
     TRY(buf_add(s->text, s->view->incident_call_list));
     TRY(append_detail_row(s, "联络名单", ""));
-    if (incident_affects_data(&p->incident) && !p->incident.has_warned)
-        TRY(append_detail_row(s, "须告知", "事件涉及数据，尚未告知受影响的客户"));
+    TRY(add_warning_rows(s));
     for (size_t i = 0, n = incident_list_due_reports(p, due); i < n; i++) {
         TRY(append_beijing_date_time(due[i].due_s, s->text));
         TRY(buf_add_str(s->text, " 前"));
@@ -201,21 +255,42 @@ static enum gz_err add_contract_number_to_case_details(const struct case_detail_
  * name to reply or to pay. */
 static enum gz_err add_customer_name_row(const struct case_detail_rows_builder *s)
 {
-    DEFER(loan_facts_fini) struct loan_facts facts = {0};
-    const struct compliance_user_context    *u = &s->view->user;
-    const bool is_clear = procedure_may_read_case_texts(s->view, s->procedure_case);
-    uint8_t    hash[PERSON_HASH_SIZE];
-    DEFER(loan_customers_fini) struct loan_customers customers = {0};
-    if (!is_clear && !account_role_allows(u->account, ACT_COMPENSATION_PAY)) return GZ_OK;
-    TRY(text_from_hex(bytes_str(s->procedure_case->row.person), hash, sizeof hash));
-    TRY(loan_facts_read_party_records(
-        u->bank, u->db, json_member_bytes(json_array_get(s->procedure_case->events, 0), "loan"),
-        &facts));
-    TRY(loan_customers_read(u->bank, u->db, &facts, &customers));
-    const struct person_role_in_loan *person = loan_customers_find(u->bank, &customers, hash);
-    if (person == NULL) return GZ_OK;
-    TRY(mask_add(is_clear ? MASK_NONE : MASK_NAME, person->own_name, s->text));
+    DEFER(claim_payee_fini) struct claim_payee known = {0};
+    const struct compliance_user_context      *u = &s->view->user;
+    const bool              is_clear = procedure_may_read_case_texts(s->view, s->procedure_case);
+    const struct procedure *p = &s->procedure_case->state_machine;
+    const bool              has_payee_row =
+        p->kind == PROCEDURE_COMPENSATION && p->state == COMPENSATION_APPROVED;
+    if (!is_clear && (has_payee_row || !account_role_allows(u->account, ACT_COMPENSATION_PAY)))
+        return GZ_OK;
+    TRY(claim_payment_read_payee(u->bank, u->db, &s->procedure_case->row, &known));
+    if (known.customer.n == 0) return GZ_OK;
+    TRY(mask_add(is_clear ? MASK_NONE : MASK_NAME, buf_bytes(&known.customer), s->text));
     return append_detail_row(s, "客户", "");
+}
+
+static enum gz_err add_withdrawal_row(const struct case_detail_rows_builder *s)
+{
+    const struct procedure *p = &s->procedure_case->state_machine;
+    const struct bytes      login = case_recusal_withdrawal_asker(s->procedure_case);
+    const unsigned          decided =
+        p->kind == PROCEDURE_GRIEVANCE ? GRIEVANCE_ANSWERED : COMPENSATION_APPROVED;
+    struct account asker;
+    if (login.n == 0 || p->state >= decided) return GZ_OK;
+    TRY(account_get(s->view->user.db, login, &asker));
+    TRY(buf_add_str(s->text, asker.person));
+    return append_detail_row(s, "待确认",
+                             "登记了客户撤回，须由另一名消保岗或负责人向客户核实后撤回");
+}
+
+static enum gz_err add_other_claims_row(const struct case_detail_rows_builder *s)
+{
+    DEFER(customer_claims_fini) struct customer_claims claims = {0};
+    const struct procedure_row                        *row = &s->procedure_case->row;
+    if (row->kind > PROCEDURE_COMPENSATION) return GZ_OK;
+    TRY(claim_payment_read_others(s->view->user.bank, s->view->user.db, row, &claims));
+    TRY(buf_add(s->text, buf_bytes(&claims.description)));
+    return append_detail_row(s, row->kind == PROCEDURE_GRIEVANCE ? "该客户的补偿" : "其他补偿", "");
 }
 
 static enum gz_err add_case_details_shown_only_to_staff(const struct case_detail_rows_builder *s)
@@ -227,6 +302,8 @@ static enum gz_err add_case_details_shown_only_to_staff(const struct case_detail
         TRY(buf_add_all(s->text, i > 0 ? "、" : "", a.person));
     }
     TRY(append_detail_row(s, "须回避", ""));
+    TRY(add_withdrawal_row(s));
+    TRY(add_other_claims_row(s));
     if (f->row.kind <= PROCEDURE_COMPENSATION && !compliance_case_is_compensation_fund(&f->row) &&
         f->row.person[0] == 0)
         TRY(append_detail_row(s, "告知方式", "未关联手机银行，每步进展须另行告知客户"));
@@ -245,16 +322,17 @@ static enum gz_err add_case_details_shown_only_to_staff(const struct case_detail
 }
 
 struct responsible_staff_search {
-    const struct procedure *procedure;
-    enum act                permission;
-    bool                    is_found;
+    const struct compliance_case *procedure_case;
+    enum act                      permission;
+    bool                          is_found;
 };
 
 static enum gz_err note_if_account_may_act(void *ctx, const struct account *a)
 {
     struct responsible_staff_search *x = ctx;
     x->is_found |= !a->is_disabled && account_role_allows(a, x->permission) &&
-                   !account_names_contain(&x->procedure->accused_accounts, bytes_str(a->name));
+                   !case_recusal_is_accused(x->procedure_case, a) &&
+                   !case_recusal_bars_decision(x->procedure_case, a);
     return GZ_OK;
 }
 
@@ -262,7 +340,7 @@ static enum gz_err note_if_account_may_act(void *ctx, const struct account *a)
 static enum gz_err add_missing_role_row(const struct case_detail_rows_builder *s, const char *step,
                                         enum act permission)
 {
-    struct responsible_staff_search x = {&s->procedure_case->state_machine, permission, false};
+    struct responsible_staff_search x = {s->procedure_case, permission, false};
     const char                     *separator = "";
     if (permission == ACT_NONE) return GZ_OK;
     TRY(account_list_staff(s->view->user.db, note_if_account_may_act, &x));
@@ -300,7 +378,7 @@ enum gz_err procedure_add_case_detail_rows(const struct compliance_page_context 
                                                compliance_user_is_customer(&v->user)};
     const int64_t                         due = procedure_next_deadline_day(&f->state_machine);
     if (f->row.matter_id != 0) TRY(add_contract_number_to_case_details(&s));
-    if (f->row.matter_id != 0 && f->row.person[0] != 0) TRY(add_customer_name_row(&s));
+    TRY(add_customer_name_row(&s));
     if (!s.is_for_customer) TRY(add_missing_role_rows(&s));
     TRY(of_kind[f->row.kind](&s));
     if (due != 0 && f->row.kind != PROCEDURE_EXIT &&

@@ -1,6 +1,7 @@
 #include "api/operation/compliance_procedure_view.h"
 
 #include "api/ui_action_button.h"
+#include "app/procedure/case_recusal.h"
 #include "app/procedure/complaint_channels.h"
 #include "app/procedure/compliance_case_action.h"
 #include "app/procedure/compliance_case_text.h"
@@ -20,9 +21,7 @@ bool procedure_may_read_case_texts(const struct compliance_page_context *v,
                                    const struct compliance_case         *f)
 {
     const struct account *who = v->user.account;
-    if (is_customer_view(v) ||
-        account_names_contain(&f->state_machine.accused_accounts, bytes_str(who->name)))
-        return false;
+    if (is_customer_view(v) || case_recusal_is_accused(f, who)) return false;
     if (f->row.kind == PROCEDURE_GRIEVANCE)
         return account_role_allows(who, ACT_GRIEVANCE_HANDLE) ||
                account_role_allows(who, ACT_GRIEVANCE_DECIDE);
@@ -32,15 +31,25 @@ bool procedure_may_read_case_texts(const struct compliance_page_context *v,
            account_role_allows(who, ACT_COMPENSATION_APPROVE);
 }
 
+/* Whether the step is one that the customer can take on the phone. */
+static bool is_step_of_customer(const struct compliance_event_form *form)
+{
+    return form->permission == ACT_GRIEVANCE_ENTER || form->permission == ACT_COMPENSATION_ENTER;
+}
+
 static struct compliance_event_display_options case_event_visibility_for_user(
     const struct compliance_page_context *v, const struct compliance_case *f,
     const struct procedure_event *e)
 {
     const bool is_all = procedure_may_read_case_texts(v, f) ||
                         bytes_eq(e->by.account, bytes_str(v->user.account->name));
+    const struct compliance_event_form *form = &procedure_tables[f->row.kind].forms[e->kind];
+    const bool is_from_others = f->row.kind == PROCEDURE_GRIEVANCE && e->kind == GRIEVANCE_ADD &&
+                                e->choice != ADDED_BY_CUSTOMER;
+    /* The customer reads what staff have written in his name. */
     const bool is_reason_shown =
         is_customer_view(v) &&
-        procedure_tables[f->row.kind].forms[e->kind].shows_reason_to_customer;
+        (form->shows_reason_to_customer || (is_step_of_customer(form) && !is_from_others));
     return (struct compliance_event_display_options){is_all || is_reason_shown, is_all};
 }
 
@@ -63,9 +72,7 @@ static json_t *name_of_event_author_json(const struct compliance_page_context *v
 /* Whether staff entered a step that the customer could have taken on the phone. */
 static bool is_entered_for_customer(const struct compliance_event_form *form, const json_t *event)
 {
-    const bool is_step_of_customer =
-        form->permission == ACT_GRIEVANCE_ENTER || form->permission == ACT_COMPENSATION_ENTER;
-    return is_step_of_customer && !json_member_is(event, "role", "customer");
+    return is_step_of_customer(form) && !json_member_is(event, "role", "customer");
 }
 
 static json_t *step_label_json(const struct compliance_page_context *v,
@@ -74,6 +81,15 @@ static json_t *step_label_json(const struct compliance_page_context *v,
     if (!is_customer_view(v)) return json_string(form->label);
     return json_sprintf("%s%s", form->phone_label,
                         is_entered_for_customer(form, event) ? "（由银行登记）" : "");
+}
+
+static const char *advice_on_withdrawal(const json_t *event)
+{
+    if (json_member_is(event, "event", "ask_withdrawal"))
+        return "\n如果您没有要求撤回，请通过本页的其他渠道告诉银行。";
+    if (json_member_is(event, "event", "withdraw"))
+        return "\n如果您没有要求撤回，可以重新提交，或通过本页的其他渠道投诉。";
+    return "";
 }
 
 static enum gz_err add_case_history(const struct compliance_page_context *v,
@@ -90,9 +106,8 @@ static enum gz_err add_case_history(const struct compliance_page_context *v,
         TRY(buf_reserve(&text, 1));
         TRY(compliance_case_append_event_as_text(v->user.db, f, i,
                                                  case_event_visibility_for_user(v, f, &e), &text));
-        if (is_customer_view(v) && json_member_is(event, "event", "withdraw") &&
-            is_entered_for_customer(form, event))
-            TRY(buf_add_str(&text, "如果您没有要求撤回，可以重新提交，或通过本页的其他渠道投诉。"));
+        if (is_customer_view(v) && is_entered_for_customer(form, event))
+            TRY(buf_add_str(&text, advice_on_withdrawal(event)));
         json_array_append_new(
             history, json_pack("{ss% so so ss%}", "at", json_member_str(event, "at"),
                                strlen("2026-03-05T09:30"), "what", step_label_json(v, form, event),
@@ -142,9 +157,10 @@ static void remove_barred_accused_field(const struct compliance_page_context *v,
 }
 
 static enum gz_err add_compliance_case_button(const struct compliance_page_context *v,
-                                              const struct procedure *p, unsigned event_kind,
+                                              const struct compliance_case *c, unsigned event_kind,
                                               json_t *actions)
 {
+    const struct procedure             *p = &c->state_machine;
     DEFER(form_fini) struct form        form = {0};
     const struct compliance_event_form *f = &procedure_tables[p->kind].forms[event_kind];
     const struct procedure_event        e = dummy_event_to_test_if_action_allowed(v, p, event_kind);
@@ -159,7 +175,12 @@ static enum gz_err add_compliance_case_button(const struct compliance_page_conte
         permission_check(&permit, NULL) != VERDICT_ALLOWED)
         return GZ_OK;
     if (compliance_event_is_barred(&v->user, p->kind, &e)) return GZ_OK;
-    TRY(compliance_form_add_fields(&v->user, f, &form));
+    const enum case_recusal recusal = case_recusal_check(&v->user, c, &e);
+    const char             *obstacle = is_explained ? compliance_refusal_message(refusal) : NULL;
+    if (recusal == RECUSAL_OWN_ENTRY || recusal == RECUSAL_OWN_WITHDRAWAL)
+        obstacle = case_recusal_message(recusal);
+    else if (recusal != RECUSAL_NONE) return GZ_OK;
+    TRY(compliance_form_add_fields(&v->user, c, f, &form));
     remove_barred_accused_field(v, p->kind, e, form.fields);
     JSON_EACH(field, form.fields) {
         const json_t *choices = json_object_get(field, "choices");
@@ -169,26 +190,27 @@ static enum gz_err add_compliance_case_button(const struct compliance_page_conte
             json_object_set(field, "known", json_array_get(choices, e.method));
         if (json_member_is(field, "key", "whose")) limit_sources_of_new_facts(v, field);
     }
-    json_t *act = ui_action_button_json(&(struct ui_action_button){
-        .key = procedure_machines[p->kind]->event_rules[event_kind].name,
-        .name = is_customer_view(v) ? f->phone_label : f->label,
-        .says = f->consequences,
-        .disabled_reason = is_explained ? compliance_refusal_message(refusal) : NULL,
-        .fields_json = json_incref(form.fields)});
+    json_t *act = ui_action_button_json(
+        &(struct ui_action_button){.key = procedure_machines[p->kind]->event_rules[event_kind].name,
+                                   .name = is_customer_view(v) ? f->phone_label : f->label,
+                                   .says = f->consequences,
+                                   .disabled_reason = obstacle,
+                                   .fields_json = json_incref(form.fields)});
     return json_append(actions, act);
 }
 
 static enum gz_err add_compliance_case_buttons(const struct compliance_page_context *v,
-                                               struct procedure *p, json_t *actions)
+                                               struct compliance_case *c, json_t *actions)
 {
-    uint8_t person[PERSON_HASH_SIZE];
+    struct procedure *p = &c->state_machine;
+    uint8_t           person[PERSON_HASH_SIZE];
     if (p->kind == PROCEDURE_EXIT && is_customer_view(v)) {
         TRY(text_from_hex(bytes_str(v->user.account->name), person, sizeof person));
         TRY(count_customers_by_shutdown_notice_state(v->user.db, person, &p->exit.customers));
     }
     p->exit.customer_notice_sent_on = p->exit.customers.first_sent_on;
     for (unsigned kind = 1; procedure_machines[p->kind]->event_rules[kind].name != NULL; kind++)
-        TRY(add_compliance_case_button(v, p, kind, actions));
+        TRY(add_compliance_case_button(v, c, kind, actions));
     return GZ_OK;
 }
 
@@ -206,6 +228,15 @@ static json_t *case_title_json(const struct compliance_page_context *v,
     return json_sprintf("%.*s%s", (int)n, reason, reason[n] != 0 ? "…" : "");
 }
 
+/* A review is not the handler's work, and whoever has left handles nothing. */
+static json_t *handler_name_json(const struct compliance_page_context *v, const struct procedure *p)
+{
+    struct account a;
+    if (p->grievance.handler.n == 0 || p->state == GRIEVANCE_REVIEW) return NULL;
+    if (account_get(v->user.db, p->grievance.handler, &a) != GZ_OK || a.is_disabled) return NULL;
+    return json_string(a.person);
+}
+
 static enum gz_err procedure_case_item_json(const struct compliance_page_context *v,
                                             struct compliance_case *f, json_t **out)
 {
@@ -213,12 +244,12 @@ static enum gz_err procedure_case_item_json(const struct compliance_page_context
     const int64_t                       due = procedure_next_deadline_day(&f->state_machine);
     struct due_incident_report          reports[INCIDENT_REPORTS];
     char                                at[TIME_TEXT_SIZE];
-    *out = json_pack(
-        "{ss ss so ss ss ss so* so* s[] s[] s[]}", "key", f->row.number, "number", f->row.number,
-        "title", case_title_json(v, f), "state", state->label, "tone", state->display_style, "next",
-        state->next_task_label != NULL ? state->next_task_label : "无", "due",
-        due == 0 ? NULL : json_of_date_or_null(date_of_days(due)), "who",
-        staff_name_json(v, f->state_machine.grievance.handler), "facts", "acts", "story");
+    *out = json_pack("{ss ss so ss ss ss so* so* s[] s[] s[]}", "key", f->row.number, "number",
+                     f->row.number, "title", case_title_json(v, f), "state", state->label, "tone",
+                     state->display_style, "next",
+                     state->next_task_label != NULL ? state->next_task_label : "无", "due",
+                     due == 0 ? NULL : json_of_date_or_null(date_of_days(due)), "who",
+                     handler_name_json(v, &f->state_machine), "facts", "acts", "story");
     if (*out == NULL) return GZ_MEMORY;
     /* Prefix the next step with "by the bank", so that a customer does not mistake the bank's
      * deadline for their own. */
@@ -229,7 +260,7 @@ static enum gz_err procedure_case_item_json(const struct compliance_page_context
         json_object_set_new(
             *out, "hour",
             json_sprintf("%.5s", format_beijing_rfc3339(reports[0].due_s, at) + DATE_TEXT_SIZE));
-    TRY(add_compliance_case_buttons(v, &f->state_machine, json_object_get(*out, "acts")));
+    TRY(add_compliance_case_buttons(v, f, json_object_get(*out, "acts")));
     TRY(procedure_add_case_detail_rows(v, f, json_object_get(*out, "facts")));
     return add_case_history(v, f, json_object_get(*out, "story"));
 }
@@ -306,7 +337,8 @@ enum gz_err procedure_list_json(const struct compliance_page_context *v, enum pr
                                 json_t **out)
 {
     static const char *const contexts[] = {
-        "7 个工作日内答复。投诉不影响法院的期限。", "认定、审批、支付由三人分别办理。",
+        "7 个工作日内答复。投诉不影响法院的期限。",
+        "认定、审批、支付由三人分别办理。代客户登记申请的人不能审批。",
         "先联络，再报告。每一步均存证。", "提前 60 日制定计划，提前 30 日通知客户。"};
     DEFER(json_unref)
     json_t *open = json_array(), *waiting = json_array(), *fund = json_array(),
@@ -322,7 +354,8 @@ enum gz_err procedure_list_json(const struct compliance_page_context *v, enum pr
         TRY(add_compliance_case_to_list_by_status(&g, &row));
     }
     if (kind != PROCEDURE_EXIT || procedure_row_of_exit(v->user.db, &row) == GZ_MISSING)
-        TRY(add_compliance_case_button(v, &(struct procedure){.kind = kind}, 0, begin));
+        TRY(add_compliance_case_button(
+            v, &(struct compliance_case){.row.kind = kind, .state_machine.kind = kind}, 0, begin));
     const size_t n = json_array_size(open);
     *out = json_pack(
         "{so ss sO s[{ss sO} {ss sO} {ss sO} {ss sO}] so*}", "title",

@@ -141,12 +141,11 @@ static enum gz_err post_consent_action(void *ctx, struct page_call *call, json_t
 {
     PRIVACY_CALL(x);
     DEFER(loan_and_data_subject_fini) struct loan_and_data_subject o = {0};
-    struct consent_event_side_effects                              effects = {0};
     TRY(open_data_subject(&x, call, &o));
     if (json_member_is(x.body, "act", "ask")) return personal_data_request_submit(&x, &o.subject);
-    TRY(consent_run_requested_action(&x, &o.subject, &effects));
+    TRY(consent_run_requested_action(&x, &o.subject));
     if (json_member_is(x.body, "act", "foresee"))
-        return consent_withdrawal_effects_json(&x, &effects, answer);
+        return consent_withdrawal_effects_json(&x, answer);
     return signal_privacy_records_ready_for_chain(ctx);
 }
 

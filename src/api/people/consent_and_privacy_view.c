@@ -106,8 +106,9 @@ static json_t *agreement_consents_json(const struct data_subject             *s,
                                        struct all_consent_agreement_versions *texts,
                                        enum agreement a, struct date today)
 {
+    /* Without a current text, no page offers the authorisation. */
     const struct agreement_version *current =
-        agreement_version_in_force(texts->published, a, today);
+        intake_is_closed() ? NULL : agreement_version_in_force(texts->published, a, today);
     const struct granted_consent *first = data_subject_latest_consent(s, a);
     json_t                       *grants = json_array();
     POOL_EACH(g, s->grants)
@@ -118,6 +119,22 @@ static json_t *agreement_consents_json(const struct data_subject             *s,
                      "state", grant_state_keys[first == NULL ? GRANT_NONE : first->state], "grants",
                      grants, "current",
                      current == NULL ? NULL : agreement_text_json(texts, a, current->version));
+}
+
+/* Says what an authorisation governs here: the kinds of record that intake refuses without it. The
+ * sentence comes from the catalog that intake uses, so it promises nothing that is not enforced. */
+static enum gz_err describe_governed_records(const struct catalog *catalog, enum agreement a,
+                                             const char *opening, struct buf *out)
+{
+    for (size_t i = 0; i < catalog_count_kinds(catalog); i++) {
+        const struct kind *k = catalog_kind_at(catalog, i);
+        if (k->consent.agreement != a) continue;
+        TRY(buf_add_str(out, out->n == 0 ? opening : "、"));
+        TRY(buf_add(out, k->label));
+        if (k->consent.contract_carries) TRY(buf_add_str(out, "（合同履行期间的除外）"));
+    }
+    return buf_add_str(out,
+                       out->n > 0 ? "。" : "本服务只保存这项授权的记录，没有哪项功能取决于它。");
 }
 
 enum gz_err data_subject_consents_json(const struct privacy_request_context *x,
@@ -133,8 +150,12 @@ enum gz_err data_subject_consents_json(const struct privacy_request_context *x,
     json_member_set(*out, "role", s->party.role_label);
     if (intake_is_closed()) TRY(json_put(*out, "has_service_ended", json_true()));
     for (enum agreement a = AGREEMENT_BUSINESS; a < AGREEMENTS; a++) {
+        DEFER(buf_fini) struct buf governs = {0};
         if (!data_subject_may_consent_to(s, a)) continue;
+        TRY(describe_governed_records(x->bank->catalog, a, "有这项授权，本服务才接收这些记录：",
+                                      &governs));
         json_t *one = agreement_consents_json(s, &texts, a, date_in_beijing(x->now));
+        json_member_set(one, "governs", buf_bytes(&governs));
         TRY(json_append(json_object_get(*out, "authorisations"), one));
     }
     if (contract != NULL && !s->has_ambiguous_borrower && !s->party.has_no_record)
@@ -145,30 +166,26 @@ enum gz_err data_subject_consents_json(const struct privacy_request_context *x,
     return data_subject_add_privacy_requests(x, s, *out);
 }
 
-enum gz_err consent_withdrawal_effects_json(const struct privacy_request_context    *x,
-                                            const struct consent_event_side_effects *effects,
-                                            json_t                                 **out)
+enum gz_err consent_withdrawal_effects_json(const struct privacy_request_context *x, json_t **out)
 {
-    static const char *const stops[] = {
-        [DO_STOP_ENTERPRISE_INQUIRY] = "银行不能再为这笔贷款查询企业的征信。",
-        [DO_STOP_PERSONAL_INQUIRY] = "银行不能再为这笔贷款查询您的个人征信。",
-        [DO_STOP_RECOGNITION] = "银行不能再识别您的证件照片。",
-        [DO_STOP_IDENTITY_CHECK] = "银行不能再用人脸等方式核验您的身份。"};
+    static const char *const continuing[AGREEMENTS] = {
+        [AGREEMENT_ENTERPRISE_CREDIT] = "还款情况仍然依法报送征信。",
+        [AGREEMENT_PERSONAL_CREDIT] = "还款情况仍然依法报送征信。",
+        [AGREEMENT_SENSITIVE_INFO] = "为了诉讼，银行仍会识别和使用它已经保存的证件照片。",
+        [AGREEMENT_ENTITY_INFO] = "为了诉讼，银行仍会查询和使用经营和登记信息。"};
     DEFER(buf_fini) struct buf stopped = {0};
     enum agreement             a;
-    const char                *also = "";
     TRY(agreement_type_from_request(x, &a));
-    for (size_t i = 0; i < effects->n; i++) TRY(buf_add_str(&stopped, stops[effects->of[i]]));
-    if (effects->n == 0) TRY(buf_add_str(&stopped, "银行不能再凭这份授权收集新的信息。"));
-    if (a == AGREEMENT_PERSONAL_CREDIT || a == AGREEMENT_ENTERPRISE_CREDIT)
-        also = "还款情况仍然依法报送征信。";
-    if (a == AGREEMENT_SENSITIVE_INFO && effects->n == 1)
-        also = "合同履行期间，办业务仍然要核验身份。";
-    *out = json_pack("{s[{ss ss%} {ss ss+} {ss ss} {ss ss}]}", "effects", "name", "会停止的",
-                     "says", stopped.p, stopped.n, "name", "不会变的", "says",
-                     "合同照常履行。还款、催收和诉讼依据的是合同和法律，不需要授权。", also, "name",
-                     "以前的记录", "says", "已经存证的记录继续保存，不会删除。", "name", "其他贷款",
-                     "says", "其他贷款的授权需要分别撤回。以后再借款，可能要重新同意。");
+    TRY(describe_governed_records(x->bank->catalog, a, "本服务不再接收撤回以后的这些记录：",
+                                  &stopped));
+    *out =
+        json_pack("{s[{ss ss%} {ss ss+} {ss ss} {ss ss} {ss ss}]}", "effects", "name", "会停止的",
+                  "says", stopped.p, stopped.n, "name", "不会变的", "says",
+                  "合同照常履行。还款、催收和诉讼依据的是合同和法律，不需要授权。",
+                  continuing[a] == NULL ? "" : continuing[a], "name", "银行的其他系统", "says",
+                  "本服务会记下您的撤回，但不能让银行的其他系统停下。请同时告诉贷款的支行。",
+                  "name", "以前的记录", "says", "已经存证的记录继续保存，不会删除。", "name",
+                  "其他贷款", "says", "其他贷款的授权需要分别撤回。以后再借款，可能要重新同意。");
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 

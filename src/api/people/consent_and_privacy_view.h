@@ -11,9 +11,7 @@ enum gz_err data_subject_consents_json(const struct privacy_request_context *x,
 /* Adds the person's requests about personal data to `answer`, as `requests`. */
 enum gz_err data_subject_add_privacy_requests(const struct privacy_request_context *x,
                                               const struct data_subject *s, json_t *answer);
-enum gz_err consent_withdrawal_effects_json(const struct privacy_request_context    *x,
-                                            const struct consent_event_side_effects *effects,
-                                            json_t                                 **out);
+enum gz_err consent_withdrawal_effects_json(const struct privacy_request_context *x, json_t **out);
 /* Returns the text as a new JSON string. It is masked unless the user is the customer or a member
  * of staff who answers personal data requests. */
 json_t     *privacy_masked_text_json(const struct privacy_request_context *x, enum mask mask,

@@ -5,13 +5,12 @@
 #include "app/operation/declaration_to_regulator.h"
 #include "app/operation/emergency_drills.h"
 #include "app/operation/record_operations_report.h"
-#include "app/procedure/complaint_and_incident_statistics.h"
+#include "app/operation/work_timeliness.h"
 #include "base/beijing.h"
 #include "core/self_signed.h"
 #include "host/alarm.h"
 #include "host/json_type_conversions.h"
 #include "store/operation/public_statistics.h"
-#include "store/operation/work_item_deadline.h"
 #include "store/people/audit_line.h"
 #include "witness/log_cosigning_time.h"
 
@@ -37,8 +36,8 @@ struct regulatory_commitment {
     const char                       *note;
     /* In place of `text` for a bank alone, which can keep the commitment but has no chain */
     const char                       *text_alone;
-    /* The work list whose overdue items break the commitment */
-    const char                       *work_list;
+    /* The work list whose work proves the commitment, and whose late items break it */
+    enum work_list                    work_list;
 };
 
 static enum gz_err find_last_court_cosignature_time(const struct commitment_check_context  *s,
@@ -137,17 +136,12 @@ static enum gz_err find_last_audited_action_time(const struct commitment_check_c
     return audit_lines_find(s->db, &query, find_time_of_successful_audit_line, &out->at);
 }
 
-/* Finds when a customer's consent was last recorded, either by staff (from the audit log) or by one
- * of the bank's systems. */
 static enum gz_err find_last_consent_time(const struct commitment_check_context  *s,
-                                          const char                             *action,
+                                          const char                             *subject,
                                           struct evidence_that_commitment_is_met *out)
 {
-    struct time received;
-    TRY(find_last_audited_action_time(s, action, out));
-    TRY(stats_last_consent_time(s->db, &received));
-    if (received.s > out->at.s) out->at = received;
-    return GZ_OK;
+    (void)subject;
+    return stats_last_consent_time(s->db, &out->at);
 }
 
 /* Checks the bank's commitment to keep every record stored and encrypted. The commitment counts as
@@ -164,30 +158,14 @@ static enum gz_err find_evidence_of_encryption_at_rest(const struct commitment_c
     return stats_last_record_received_time(s->db, &out->at);
 }
 
-static enum gz_err check_complaints_answered_in_time(const struct commitment_check_context *s,
-                                                     const char *audit_action,
-                                                     struct evidence_that_commitment_is_met *out)
-{
-    struct overdue_complaints late;
-    TRY(count_overdue_complaints(s->bank, s->db, s->now, &late));
-    if (late.open + late.ended == 0) return find_last_audited_action_time(s, audit_action, out);
-    out->is_broken = true;
-    if (late.open > 0)
-        (void)snprintf(out->outcome_text, sizeof out->outcome_text,
-                       "%zu 件未办结的投诉超过了承诺的期限", late.open);
-    else
-        (void)snprintf(out->outcome_text, sizeof out->outcome_text,
-                       "近 12 个月有 %zu 件投诉未按期答复", late.ended);
-    return GZ_OK;
-}
-
 /* Without a floor, any balance would count as a sufficient fund. */
 static enum gz_err check_compensation_fund(const struct commitment_check_context  *s,
-                                           const char                             *audit_action,
+                                           const char                             *subject,
                                            struct evidence_that_commitment_is_met *out)
 {
+    (void)subject;
     out->lacks_standard = config_integer(s->config, "fund_least") == 0;
-    if (!out->lacks_standard) return find_last_audited_action_time(s, audit_action, out);
+    if (!out->lacks_standard) return GZ_OK;
     (void)snprintf(out->outcome_text, sizeof out->outcome_text, "未设置准备金下限");
     return GZ_OK;
 }
@@ -218,8 +196,8 @@ static const struct regulatory_commitment promises[] = {
      find_last_court_cosignature_time, .label = "指纹写入账本",
      .note = "由账本格式保证；起诉材料另行提交法院", .text_alone = "写入账本的只有数字指纹"},
     {"consent", "授权同意、最小必要、脱敏展示（JR/T 0171）", "guzheng history --contract N",
-     find_last_consent_time, "consent.enter", "登记客户授权或请求",
-     .note = "缺少所需授权的数据不予接收", .work_list = "consents"},
+     find_last_consent_time, .label = "登记客户授权或答复请求",
+     .note = "缺少所需授权的数据不予接收", .work_list = WORK_DATA_REQUESTS},
     {"encrypted", "数据加密，身份与业务数据分库保存", "guzheng fsck --config F",
      find_evidence_of_encryption_at_rest, "reconcile-", "加密保存记录",
      .alarms = {"store_damaged", "master_key_wrong"},
@@ -233,13 +211,13 @@ static const struct regulatory_commitment promises[] = {
     {"watched", "7×24 小时风险监控（JR/T 0200）", "guzheng alarm list",
      find_last_expiry_alarm_check_time, .label = "检查告警", .alarms = {"message_fails"},
      .note = "值班人员由本行安排"},
-    {"incidents", "事件分级处置，可单独暂停新业务", "guzheng incident list",
-     find_last_audited_action_time, "incident.lead", .label = "处置事件", .work_list = "incidents"},
+    {"incidents", "事件分级处置，可单独暂停新业务", "guzheng incident list", .label = "关闭事件",
+     .work_list = WORK_INCIDENTS},
     {"grievances", "投诉在 7 个工作日内答复，公示两种渠道", "guzheng grievance list --late",
-     check_complaints_answered_in_time, "grievance.handle", .label = "办理投诉"},
+     .label = "答复投诉", .work_list = WORK_COMPLAINTS},
     {"compensation", "风险补偿与风险准备金", "guzheng compensation fund", check_compensation_fund,
-     "compensation.pay", "补足准备金或支付", .alarms = {"fund_low"},
-     .note = "资金和保单在产品范围外", .work_list = "compensations"},
+     .label = "补足准备金或支付", .alarms = {"fund_low"}, .note = "资金和保单在产品范围外",
+     .work_list = WORK_CLAIMS},
     {"exit", "有序退出", "guzheng exit --rehearse", find_latest_drill_outcome, "exit",
      .label = "退出演练"},
     {"channels", "传输加密（JR/T 0185）", "guzheng chain status URL", .keeper = KEPT_BY_OPERATOR,
@@ -268,35 +246,29 @@ static const struct alarm_row *find_alarm_contradicting_commitment(
     return NULL;
 }
 
-struct overdue_item_count {
-    const char *work_list;
-    struct time now;
-    size_t      n;
-};
-
-static bool is_overdue(const struct work_item_deadline *due, struct time now)
-{
-    if (due->has_time_of_day) return due->due_at.s < now.s;
-    return date_is_before(date_in_beijing(due->due_at), date_in_beijing(now));
-}
-
-static enum gz_err count_item_if_overdue(void *ctx, const struct work_item_deadline *due)
-{
-    struct overdue_item_count *count = ctx;
-    count->n +=
-        is_overdue(due, count->now) && bytes_eq(due->list_name, bytes_str(count->work_list));
-    return GZ_OK;
-}
-
-static enum gz_err check_work_list(const struct commitment_check_context *s, const char *work_list,
+static enum gz_err check_work_list(const struct commitment_check_context *s, enum work_list list,
                                    struct evidence_that_commitment_is_met *out)
 {
-    struct overdue_item_count overdue = {work_list, .now = s->now};
-    TRY(work_item_deadlines_visit_all(s->db, count_item_if_overdue, &overdue));
-    if (overdue.n == 0) return GZ_OK;
+    static const char *const items[] = {[WORK_COMPLAINTS] = "投诉",
+                                        [WORK_CLAIMS] = "补偿",
+                                        [WORK_INCIDENTS] = "事件",
+                                        [WORK_DATA_REQUESTS] = "个人信息请求"};
+    struct work_timeliness   work;
+    TRY(work_timeliness_read(s->bank, s->db, list, s->now, &work));
+    if (work.late_open + work.late_ended + work.closed_untold == 0) {
+        if (!out->lacks_standard && work.last_done_at.s > out->at.s) out->at = work.last_done_at;
+        return GZ_OK;
+    }
     *out = (struct evidence_that_commitment_is_met){.is_broken = true};
-    (void)snprintf(out->outcome_text, sizeof out->outcome_text, "%zu 件未办结的事项超过了期限",
-                   overdue.n);
+    if (work.late_open > 0)
+        (void)snprintf(out->outcome_text, sizeof out->outcome_text, "%zu 件未办结的%s超过了期限",
+                       work.late_open, items[list]);
+    else if (work.late_ended > 0)
+        (void)snprintf(out->outcome_text, sizeof out->outcome_text,
+                       "近 12 个月有 %zu 件%s未按期办理", work.late_ended, items[list]);
+    else
+        (void)snprintf(out->outcome_text, sizeof out->outcome_text,
+                       "近 12 个月有 %zu 件涉及数据的事件未告知客户即关闭", work.closed_untold);
     return GZ_OK;
 }
 
@@ -324,7 +296,7 @@ enum gz_err regulatory_commitments_to_json(const struct commitment_check_context
         struct evidence_that_commitment_is_met proof = {0};
         char                                   at[TIME_TEXT_SIZE];
         if (p->find_evidence != NULL) TRY(p->find_evidence(sources, p->subject, &proof));
-        if (p->work_list != NULL) TRY(check_work_list(sources, p->work_list, &proof));
+        if (p->work_list != WORK_NONE) TRY(check_work_list(sources, p->work_list, &proof));
         proof.is_broken |= alarm != NULL;
         json_t *row = json_pack(
             "{ss ss ss ss* ss* so ss* ss*}", "key", p->key, "promise",

@@ -21,6 +21,7 @@ app_sources += files(
   'file_backed_json.c',
   'pair_report.c',
   'commitments_to_regulator.c',
+  'work_timeliness.c',
   'public_statistics.c',
   'daily_operations_report.c',
   'record_operations_report.c',

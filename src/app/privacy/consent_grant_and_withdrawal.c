@@ -5,6 +5,7 @@
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/privacy/consent_agreement_versions.h"
 #include "app/privacy/consent_and_personal_data_pdf.h"
+#include "app/record/intake_closed.h"
 #include "app/record/running_contract.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
@@ -283,21 +284,20 @@ static bool is_unchanged_consent_renewal(const struct consent_action_state *w)
 }
 
 enum gz_err consent_run_requested_action(const struct privacy_request_context *x,
-                                         const struct data_subject            *s,
-                                         struct consent_event_side_effects    *withdrawal_effects)
+                                         const struct data_subject            *s)
 {
     DEFER(consent_action_state_fini) struct consent_action_state w = {x, s, .form.body = x->body};
     struct customer_consents                                     machine = {0};
     struct consent_event_side_effects                            effects = {0};
     TRY(parse_consent_request_body(&w));
+    if (intake_is_closed() && w.event.kind < CONSENT_PREVIEW_WITHDRAWAL)
+        return refuse(x->why, GZ_CONFLICT, SERVICE_ENDED "，不再接受新的授权。请联系贷款的支行。");
     TRY(load_consent_state(&w, &machine));
     const enum event_refusal refusal = consent_handle_event(&machine, &w.event, &effects);
     if (refusal != STEP_ACCEPTED) return explain_consent_refusal(&w, refusal);
     if (is_unchanged_consent_renewal(&w)) return GZ_OK;
     if (effects.n > 0) return store_consent_change_as_evidence(&w, &effects);
-    if (w.showing.shows_withdrawal_effects)
-        consent_list_effects_of_withdrawal(&machine, w.event.agreement, withdrawal_effects);
-    else
+    if (!w.showing.shows_withdrawal_effects)
         (void)snprintf(w.showing.version, sizeof w.showing.version, "%s",
                        json_member_str(x->body, "version"));
     w.showing.at_s = x->now.s;

@@ -3,8 +3,7 @@
 #include "app/privacy/data_subject.h"
 
 /* Performs the consent action named in the request's field "act": show, give, withdraw, or foresee
- * (list what a withdrawal would stop, in *withdrawal_effects). The caller then triggers submitting
+ * (note that the effects of a withdrawal were shown). The caller then triggers submitting
  * any new evidence records to the chain. */
 enum gz_err consent_run_requested_action(const struct privacy_request_context *x,
-                                         const struct data_subject            *s,
-                                         struct consent_event_side_effects    *withdrawal_effects);
+                                         const struct data_subject            *s);

@@ -117,34 +117,3 @@ enum gz_err compliance_statistics_compute(const struct bank *bank, struct db *db
     out->business_stopped_s = sum_business_suspension_seconds(&c);
     return GZ_OK;
 }
-
-enum { YEAR_S = 366 * 24 * 3600 };
-
-struct overdue_complaint_count {
-    const struct bank         *bank;
-    struct db                 *db;
-    int64_t                    today;
-    struct overdue_complaints *out;
-};
-
-static enum gz_err count_complaint_if_overdue(void *ctx, const struct procedure_row *row)
-{
-    struct overdue_complaint_count                    *c = ctx;
-    DEFER(compliance_case_fini) struct compliance_case f = {.row = *row};
-    TRY(compliance_case_load(c->bank, c->db, &f));
-    const struct procedure *p = &f.state_machine;
-    const bool              is_review_overdue =
-        p->state == GRIEVANCE_REVIEW && procedure_next_deadline_day(p) < c->today;
-    if (p->state == GRIEVANCE_CLOSED) c->out->ended += p->grievance.is_late;
-    else c->out->open += grievance_is_late(p, c->today) || is_review_overdue;
-    return GZ_OK;
-}
-
-enum gz_err count_overdue_complaints(const struct bank *bank, struct db *db, struct time now,
-                                     struct overdue_complaints *out)
-{
-    struct overdue_complaint_count c = {bank, db, procedure_day_of(now.s), out};
-    *out = (struct overdue_complaints){0};
-    return compliance_case_rows_visit(db, PROCEDURE_GRIEVANCE, now.s - YEAR_S,
-                                      count_complaint_if_overdue, &c);
-}

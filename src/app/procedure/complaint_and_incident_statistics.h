@@ -16,14 +16,3 @@ struct complaint_and_incident_totals {
 enum gz_err compliance_statistics_compute(const struct bank *bank, struct db *db, struct time from,
                                           struct time                           to,
                                           struct complaint_and_incident_totals *out);
-
-struct overdue_complaints {
-    /* Open complaints that missed their first promised answer date, even if they were extended or
-     * answered since, or whose review is overdue. */
-    size_t open;
-    /* Late complaints that ended in the last twelve months, with an answer or without. */
-    size_t ended;
-};
-/* The caller must not hold the lock that blocks key rotation (the key gate). */
-enum gz_err count_overdue_complaints(const struct bank *bank, struct db *db, struct time now,
-                                     struct overdue_complaints *out);

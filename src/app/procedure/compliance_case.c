@@ -12,11 +12,13 @@
 #include "intake/masked_text.h"
 #include "store/operation/work_item_deadline.h"
 #include "store/people/exit_customer.h"
+#include "store/people/user_account.h"
 
 void compliance_case_fini(struct compliance_case *f)
 {
     json_decref(f->events);
-    f->events = NULL;
+    json_decref(f->inherited_accused);
+    f->events = f->inherited_accused = NULL;
 }
 
 const char *format_beijing_rfc3339(int64_t unix_s, char out[TIME_TEXT_SIZE])
@@ -59,17 +61,79 @@ static enum gz_err replay_recorded_compliance_event(const struct bank *bank, str
     return GZ_OK;
 }
 
-enum gz_err compliance_case_replay_events(const struct bank *bank, struct db *db,
-                                          struct compliance_case *f)
+static enum gz_err replay_own_events(const struct bank *bank, struct db *db,
+                                     struct compliance_case *f)
 {
-    struct compliance_case_totals totals;
-    int64_t                       record_id = 0;
-    enum gz_err                   e;
+    int64_t     record_id = 0;
+    enum gz_err e;
     f->state_machine = (struct procedure){.kind = f->row.kind};
     f->events = json_array();
     while ((e = compliance_case_next_evidence_record_id(db, f->row.number, &record_id)) == GZ_OK)
         TRY(replay_recorded_compliance_event(bank, db, record_id, f));
-    if (e != GZ_MISSING) return e;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* Where a case names no person, its loan stands for the customer. */
+static bool have_same_customer(const struct procedure_row *a, const struct procedure_row *b)
+{
+    if (a->person[0] != 0 && b->person[0] != 0) return strcmp(a->person, b->person) == 0;
+    return a->matter_id != 0 && a->matter_id == b->matter_id;
+}
+
+static enum gz_err visit_case_if_sought(void *search, const struct procedure_row *row)
+{
+    const struct compliance_case_search               *s = search;
+    const struct procedure_row                        *own = s->same_customer_as;
+    DEFER(compliance_case_fini) struct compliance_case f = {.row = *row};
+    if (own != NULL && (!have_same_customer(own, row) || strcmp(own->number, row->number) == 0))
+        return GZ_OK;
+    TRY(replay_own_events(s->bank, s->db, &f));
+    return s->visit(s->ctx, &f);
+}
+
+enum gz_err compliance_cases_visit(const struct compliance_case_search *s)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(s->bank->gate);
+    struct compliance_case_search          search = *s;
+    return compliance_case_rows_visit(s->db, s->kind, 0, visit_case_if_sought, &search);
+}
+
+/* A customer may claim before or after he complains, and need not connect the two. Whoever he has
+ * complained of therefore stays out of all his claims. */
+static enum gz_err inherit_accused(void *claim, const struct compliance_case *complaint)
+{
+    struct compliance_case     *f = claim;
+    struct account_names       *own = &f->state_machine.accused_accounts;
+    const struct account_names *names = &complaint->state_machine.accused_accounts;
+    for (size_t i = 0; i < names->n && own->n < PROCEDURE_AGAINST_MAX; i++) {
+        if (account_names_contain(own, names->of[i])) continue;
+        json_t *name = json_of_bytes(names->of[i]);
+        TRY(json_append(f->inherited_accused, name));
+        own->of[own->n++] = json_string_bytes(name);
+    }
+    return GZ_OK;
+}
+
+/* An unanswered complaint is unassigned again when its handler can no longer answer it. */
+static enum gz_err drop_unfit_handler(struct db *db, struct compliance_case *f)
+{
+    struct procedure *p = &f->state_machine;
+    struct account    handler;
+    if (p->grievance.handler.n == 0 || p->state >= GRIEVANCE_ANSWERED) return GZ_OK;
+    TRY(account_get(db, p->grievance.handler, &handler));
+    f->has_lost_handler = handler.is_disabled ||
+                          !account_role_allows(&handler, ACT_GRIEVANCE_HANDLE) ||
+                          account_names_contain(&p->accused_accounts, p->grievance.handler);
+    if (f->has_lost_handler) p->grievance.handler = (struct bytes){0};
+    return GZ_OK;
+}
+
+enum gz_err compliance_case_replay_events(const struct bank *bank, struct db *db,
+                                          struct compliance_case *f)
+{
+    struct compliance_case_totals totals;
+    TRY(replay_own_events(bank, db, f));
+    if (f->row.kind == PROCEDURE_GRIEVANCE) return drop_unfit_handler(db, f);
     if (f->row.kind == PROCEDURE_EXIT)
         return count_customers_by_shutdown_notice_state(db, NULL, &f->state_machine.exit.customers);
     if (f->row.kind != PROCEDURE_COMPENSATION) return GZ_OK;
@@ -77,7 +141,10 @@ enum gz_err compliance_case_replay_events(const struct bank *bank, struct db *db
     f->row.fund_fen = f->state_machine.compensation.fund_fen;
     f->state_machine.compensation.fund_fen = totals.compensation_fund_fen;
     f->state_machine.compensation.open_cases = totals.open_count;
-    return GZ_OK;
+    if (f->state_machine.state == PROCEDURE_NEW) return GZ_OK;
+    f->inherited_accused = json_array();
+    return compliance_cases_visit(&(struct compliance_case_search){bank, db, PROCEDURE_GRIEVANCE,
+                                                                   &f->row, inherit_accused, f});
 }
 
 enum gz_err compliance_case_load(const struct bank *bank, struct db *db, struct compliance_case *f)

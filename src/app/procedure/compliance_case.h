@@ -16,6 +16,10 @@ struct compliance_case {
     /* The case's events as a JSON array, oldest first. Each event has the ID of its evidence record
      * under the key "record". */
     json_t              *events;
+    /* Owns the logins that a claim inherits as accused from its customer's complaints. */
+    json_t              *inherited_accused;
+    /* The complaint had a handler who has since left, changed his role or been accused. */
+    bool                 has_lost_handler;
 };
 void compliance_case_fini(struct compliance_case *f);
 
@@ -26,6 +30,18 @@ enum gz_err compliance_case_load(const struct bank *bank, struct db *db, struct 
 enum gz_err compliance_case_replay_events(const struct bank *bank, struct db *db,
                                           struct compliance_case *f);
 struct procedure_event compliance_case_event_at(const struct compliance_case *f, size_t i);
+
+struct compliance_case_search {
+    const struct bank          *bank;
+    struct db                  *db;
+    enum procedure_kind         kind;
+    /* If not NULL, only the other cases of this case's customer are visited. */
+    const struct procedure_row *same_customer_as;
+    enum gz_err (*visit)(void *ctx, const struct compliance_case *f);
+    void *ctx;
+};
+/* Visits the cases of a kind, open or ended, as their own events leave them. */
+enum gz_err compliance_cases_visit(const struct compliance_case_search *s);
 
 /* Encrypts and stores the file attached to a compliance case's next event, before that event's
  * transaction. The caller must hold the lock that blocks key rotation, and must fill all of

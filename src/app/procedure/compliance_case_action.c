@@ -4,6 +4,9 @@
 
 #include "app/audit_note.h"
 #include "app/check_upload_can_be_opened.h"
+#include "app/procedure/case_questions.h"
+#include "app/procedure/case_recusal.h"
+#include "app/procedure/claim_payment.h"
 #include "app/record/intake_closed.h"
 #include "app/record/read_record_field.h"
 #include "app/record/seal_originals.h"
@@ -26,7 +29,7 @@ const char *compliance_refusal_message(enum event_refusal refusal)
     case STEP_TIME: return "本机时间早于上一步的时间：请校准时钟";
     case STEP_STATE: return "当前状态不能办理此操作：请刷新后查看";
     case STEP_ROLE: return PERMISSION_REFUSAL;
-    case STEP_INTERESTED: return "被投诉的员工须回避：请由他人办理";
+    case STEP_INTERESTED: return case_recusal_message(RECUSAL_ACCUSED);
     case STEP_SAME_PERSON: return "不能由前一环节的经办人办理：请由另一人操作";
     case STEP_HANDLER: return "只有处理人可以答复：请先指定处理人";
     case STEP_CHIEF: return "延长至 60 日须由负责人办理";
@@ -121,6 +124,11 @@ static enum gz_err open_new_case(struct compliance_case_change *t, struct date t
     (void)snprintf(row->person, sizeof row->person, "%s", json_member_str(t->event_json, "person"));
     if (json_object_get(t->event_json, "loan") != NULL)
         TRY(search_matter(db, json_member_bytes(t->event_json, "loan"), &row->matter_id));
+    const enum gz_err is_party = compliance_case_check_party(db, row);
+    if (is_party == GZ_MISSING && json_object_get(t->event_json, "grievance") == NULL)
+        return refuse(t->why, GZ_MALFORMED,
+                      "“客户证件号码”不属于该笔贷款的借款人或担保人：请核对证件号码和“合同编号”");
+    if (is_party != GZ_MISSING) TRY(is_party);
     if (!compliance_user_is_customer(t->user)) return GZ_OK;
     return compliance_case_rows_visit(db, row->kind, PROCEDURE_NOT_ENDED,
                                       refuse_duplicate_case_from_customer, t);
@@ -164,6 +172,16 @@ static enum gz_err store_date_of_service_shutdown_notice(struct compliance_case_
                                 t->decoded_event.by.at);
 }
 
+static enum gz_err check_safeguards(struct compliance_case_change *t)
+{
+    const struct compliance_user_context *u = t->user;
+    const char                           *voucher = json_member_str(t->event_json, "voucher");
+    const enum case_recusal recusal = case_recusal_check(u, &t->loaded_case, &t->decoded_event);
+    if (recusal != RECUSAL_NONE) return refuse(t->why, GZ_CONFLICT, case_recusal_message(recusal));
+    TRY(case_questions_check(u, &t->loaded_case, &t->decoded_event, t->event_json, t->why));
+    return voucher[0] == 0 ? GZ_OK : claim_payment_check_voucher(u->bank, u->db, voucher, t->why);
+}
+
 static enum gz_err check_case_event_allowed(struct compliance_case_change *t)
 {
     const bool is_grievance = t->loaded_case.row.kind == PROCEDURE_GRIEVANCE;
@@ -180,6 +198,7 @@ static enum gz_err check_case_event_allowed(struct compliance_case_change *t)
     if (compliance_event_is_barred(t->user, t->loaded_case.row.kind, &t->decoded_event))
         return refuse(t->why, GZ_DENIED,
                       "撤回、追加被投诉员工和登记客户或转办单位的新情况，须由消保岗或负责人办理");
+    TRY(check_safeguards(t));
     if (json_member_is(t->event_json, "why", "mediation") && t->attachment == NULL)
         return refuse(t->why, GZ_MALFORMED, "调解须在“附件”中上传客户的同意书");
     if (is_grievance && t->decoded_event.kind == GRIEVANCE_ADD &&
@@ -220,7 +239,9 @@ static enum gz_err apply_case_event_effect(struct compliance_case_change *t,
         if (person_hash_from_hex(t->loaded_case.row.person, person) == NULL) break;
         return notify_customers_of_case_event(t, person, page);
     case THEN_TELL_CUSTOMERS: return notify_customers_of_case_event(t, NULL, page);
-    case THEN_OPEN_COMPENSATION: t->opens_compensation = true; break;
+    case THEN_OPEN_COMPENSATION:
+        t->opens_compensation = !case_questions_link_claim(t->event_json);
+        break;
     case THEN_CLOSE_INTAKE: t->closes_intake = true; break;
     /* Staff get no separate message, because the case already appears on their to-do list. A
      * shortfall in the compensation fund is reported by an alarm (compliance_update_alarms). */

@@ -12,11 +12,20 @@
             OPTIONAL, .hint = (says)}, ""}
 #define AGAINST \
     {SLOT_AGAINST, .field = {"against", "被投诉员工", \
-            OPTIONAL, .hint = "登录名或姓名，用空格分隔"}, ""}
+            OPTIONAL, .hint = "登录名或姓名，用顿号或空格分隔"}, ""}
+#define QUESTION(name, slot, key, ...) \
+    {slot, .field = {key, __VA_ARGS__, OPTIONAL}, .question = QUESTION_##name}
+#define ASK_WITHDRAWAL(act) {"登记客户撤回", .permission = (act), \
+    "另一名消保岗或负责人向客户核实后，方可撤回。此前期限照常计算。客户将看到撤回原因。", \
+    {REASON("撤回原因")}, "要求撤回，待核实", .is_safeguard = true}
 #define LOSS \
     {SLOT_LOSS, .field = {"loss", "客户有损失", .type = TYPED_CHOICE, .choices = yes_no_choices}}, \
+    QUESTION(CLAIM, SLOT_CLAIM, "claim", "对应的补偿申请", .when = &if_loss, \
+             .hint = "客户已有补偿申请的必填。属同一损失的选其编号，否则选“另行登记”"), \
     {SLOT_MONEY, .field = {"amount", "损失金额", .type = TYPED_MONEY, OPTIONAL, \
-                  .hint = "投诉成立且有损失的必填，系统据此登记补偿申请"}}
+                  .hint = "投诉成立且有损失的，系统据此登记补偿申请"}}
+
+static const struct form_field_display_condition if_loss = {"loss", {"是"}};
 
 /* Each form field's choices are listed in the order of their constants in
  * compliance/complaint_and_incident_enums.h. */
@@ -45,11 +54,15 @@ static const struct compliance_event_form grievance_forms[] = {
             ONE_OF({"网点", "branch"}, {"电话", "phone"},
             {"手机银行", "app"}, {"信函", "letter"}, {"人民银行转办", "pbc"},
             {"金融监管局转办", "nfra"}, {"支付清算协会转办", "pcac"})}, "app"},
-         REASON("投诉内容"), LOAN, CONTACT, PERSON("person", "填写后，客户可在手机上查看进展"),
+         REASON("投诉内容"), LOAN, CONTACT,
+         PERSON("person", "填写后，客户可在手机上查看投诉内容和进展"),
          {SLOT_DAY, .field = {"received_on", "收到日期", .type = TYPED_DAY, OPTIONAL}, ""},
          AGAINST, ATTACHMENT}, "提交投诉"},
-    [GRIEVANCE_ASSIGN] = {"指定处理人", .permission = ACT_GRIEVANCE_HANDLE, "只有处理人可以答复。",
-        {{SLOT_ASSIGNEE, .field = {"to", "处理人", .hint = "消保岗或负责人的登录名或姓名"}}}},
+    [GRIEVANCE_ASSIGN] = {"指定处理人", .permission = ACT_GRIEVANCE_HANDLE,
+        "只有处理人可以答复。被投诉的员工不能查看和办理本投诉及该客户的补偿申请。",
+        {QUESTION(ACCUSED, SLOT_AGAINST, "against", "被投诉员工",
+            .hint = "登录名或姓名，用顿号或空格分隔。不涉及员工的填“无”"),
+         {SLOT_ASSIGNEE, .field = {"to", "处理人", .hint = "消保岗或负责人的登录名或姓名"}}}},
     [GRIEVANCE_ANSWER] = {"答复投诉", .permission = ACT_GRIEVANCE_HANDLE,
         "请写明核实的情况、依据和处理措施。",
         {{SLOT_CHOICE, .field = {"outcome", "处理结论",
@@ -72,6 +85,7 @@ static const struct compliance_event_form grievance_forms[] = {
         {{SLOT_CHOICE, .field = {"whose", "情况来源", ONE_OF({"客户", "customer"},
             {"转办单位", "authority"}, {"内部备注", "staff"})}, "customer"},
          REASON("补充内容"), AGAINST, ATTACHMENT}, "补充情况"},
+    [GRIEVANCE_ASK_WITHDRAWAL] = ASK_WITHDRAWAL(ACT_GRIEVANCE_ENTER),
     [GRIEVANCE_WITHDRAW] = {"撤回投诉", .permission = ACT_GRIEVANCE_ENTER,
         "撤回后，银行不再答复这件投诉。",
         {REASON("撤回原因")}, "撤回投诉"},
@@ -98,22 +112,32 @@ static const struct compliance_event_form compensation_forms[] = {
     [COMPENSATION_CLAIM] = {"登记补偿申请", .permission = ACT_COMPENSATION_ENTER,
         "不是客户自己造成的损失，由银行补偿。银行在 7 个工作日内认定。",
         {{SLOT_MONEY, .field = {"loss", "损失金额", .type = TYPED_MONEY}}, REASON("损失经过"), LOAN,
-         CONTACT, PERSON("person", "填写后，客户可在手机上查看进展"),
+         CONTACT, PERSON("person", "填写后，客户可在手机上查看损失经过和进展"),
          {SLOT_TEXT, .field = {"grievance", OPTIONAL}}, AGAINST, ATTACHMENT}, "申请补偿"},
     [COMPENSATION_FIND] = {"认定损失", .permission = ACT_COMPENSATION_FIND,
         "补偿金额为损失减去客户自担的部分。",
         {{SLOT_MONEY, .field = {"loss", "查实的损失", .type = TYPED_MONEY, .may_be_zero = true}},
          {SLOT_INTEGER, .field = {"own", "客户责任（%）", .type = TYPED_WHOLE, .max = 100}},
-         REASON("认定依据"), ATTACHMENT}},
+         REASON("认定依据"),
+         QUESTION(EXCESS_REASON, SLOT_TEXT, "excess_reason", "超出理由",
+            .hint = "查实的损失高于申请金额的必填"),
+         QUESTION(REPEAT_REASON, SLOT_TEXT, "repeat_reason", "再补理由",
+            .hint = "该客户另有已认定的补偿，再次补偿的必填"), ATTACHMENT}},
     [COMPENSATION_APPROVE] = {"批准认定", .permission = ACT_COMPENSATION_APPROVE,
         "金额为零的，即为不予补偿。",
         {REASON("审批意见")}, "银行的决定", true},
     [COMPENSATION_RETURN] = {"退回", .permission = ACT_COMPENSATION_APPROVE, NULL, {REASON("退回原因")}},
     [COMPENSATION_PAY] = {"登记支付", .permission = ACT_COMPENSATION_PAY,
-        "请先在财务系统付款。准备金不足的，由本行垫付。", {VOUCHER}, "银行已付款"},
+        "请先在财务系统付款。准备金不足的，由本行垫付。",
+        {QUESTION(PAYEE, SLOT_TEXT, "payee", "收款人", .hint = "申请未关联客户的必填"),
+         QUESTION(ACCOUNT, SLOT_ACCOUNT, "account", "收款账号尾号", .type = TYPED_NUMBER,
+            .hint = "账号的后 4 位，客户将看到"),
+         QUESTION(ACCOUNT_REASON, SLOT_TEXT, "account_reason", "另付理由",
+            .hint = "未付入还款账号的必填"), VOUCHER}, "银行已付款"},
     [COMPENSATION_BOUNCE] = {"登记退汇", .permission = ACT_COMPENSATION_PAY,
         "款项退回准备金，须重新支付。",
         {REASON("退汇原因")}, "付款被退回", true},
+    [COMPENSATION_ASK_WITHDRAWAL] = ASK_WITHDRAWAL(ACT_COMPENSATION_ENTER),
     [COMPENSATION_WITHDRAW] = {"撤回申请", .permission = ACT_COMPENSATION_ENTER,
         NULL, {REASON("撤回原因")},
         "撤回申请"},
@@ -155,7 +179,10 @@ static const struct compliance_event_form incident_forms[] = {
     [INCIDENT_RECOVER] = {"登记故障排除", .permission = ACT_INCIDENT_MEND, NULL, {REASON("处置措施")}},
     [INCIDENT_RELAPSE] = {"登记复发", .permission = ACT_INCIDENT_MEND, NULL, {REASON("复发情况")}},
     [INCIDENT_CLOSE] = {"关闭事件", .permission = ACT_INCIDENT_END, NULL,
-        {{SLOT_TEXT, .field = {"cause", "事件原因", .type = TYPED_LONG, .max = 500}}}},
+        {{SLOT_TEXT, .field = {"cause", "事件原因", .type = TYPED_LONG, .max = 500}},
+         QUESTION(UNTOLD_REASON, SLOT_TEXT, "untold_reason", "未告知理由",
+            .type = TYPED_LONG, .max = 500,
+            .hint = "涉及数据而未告知全部客户的必填，如已逐一或另行告知受影响的客户")}},
 };
 
 static const struct compliance_state_info exit_states[] = {

@@ -12,8 +12,10 @@
  * only stored. The other types are also inputs to the case's state machine. */
 enum compliance_event_field_type {
     SLOT_TEXT,
-    SLOT_LOAN,   /* A loan. The user types its contract number, and its internal ID is stored. */
-    SLOT_PERSON, /* A person. The user types the identity number, and its keyed hash is stored. */
+    SLOT_CLAIM,   /* The number of a claim. */
+    SLOT_ACCOUNT, /* The last digits of a bank account. */
+    SLOT_LOAN,    /* A loan. The user types its contract number, and its internal ID is stored. */
+    SLOT_PERSON,  /* A person. The user types the identity number, and its keyed hash is stored. */
     SLOT_FILE,
     /* The reason for the event. If a form has no such field, an optional remark is added. */
     SLOT_REASON,
@@ -28,6 +30,18 @@ enum compliance_event_field_type {
     SLOT_AGAINST,
     SLOT_INCIDENT_FACTS,
 };
+/* What a safeguard asks on top of the state machine (case_questions.h). */
+enum case_question {
+    QUESTION_NONE,
+    QUESTION_ACCUSED,
+    QUESTION_CLAIM,
+    QUESTION_EXCESS_REASON,
+    QUESTION_REPEAT_REASON,
+    QUESTION_PAYEE,
+    QUESTION_ACCOUNT,
+    QUESTION_ACCOUNT_REASON,
+    QUESTION_UNTOLD_REASON,
+};
 struct compliance_event_field {
     enum compliance_event_field_type slot;
     /* The definition of the form field. A field without a label is not entered by the user but
@@ -35,6 +49,8 @@ struct compliance_event_field {
     struct form_field                field;
     /* If not NULL, the form for customers omits this field and uses this value as their answer. */
     const char                      *customer_default;
+    /* If set, the case decides whether the field is asked and required. */
+    enum case_question               question;
 };
 enum { PROCEDURE_MEMBERS_MAX = 9 };
 struct compliance_event_form {
@@ -46,6 +62,7 @@ struct compliance_event_form {
     const char
         *phone_label; /* The label in the phone UI. Customers see only events that have one. */
     bool shows_reason_to_customer; /* The customer can read the reason that staff wrote. */
+    bool is_safeguard; /* The step serves a safeguard, and `calc operation` does not know it. */
 };
 struct compliance_state_info {
     const char *code, *label, *display_style;

@@ -131,6 +131,14 @@ static json_t *case_effects_to_json(const struct procedure_side_effects *effects
     return list;
 }
 
+static bool belongs_to_safeguard(const struct compliance_event_form *form, const json_t *event)
+{
+    for (const struct compliance_event_field *m = form->fields; m->field.key != NULL; m++)
+        if (m->question != QUESTION_NONE && json_object_get(event, m->field.key) != NULL)
+            return true;
+    return form->is_safeguard;
+}
+
 /* Applies one event and returns its result, or NULL if memory runs out. */
 static json_t *simulate_case_event(struct compliance_simulation *l, const json_t *event)
 {
@@ -144,7 +152,8 @@ static json_t *simulate_case_event(struct compliance_simulation *l, const json_t
         (void)event_field_take_text(&r, "case");
     if (l->kind == PROCEDURE_EXIT && e.kind == EXIT_PLAN)
         read_customers_affected_by_shutdown(&r, planned);
-    if (!event_fields_all_valid(&r) || (is_notice && customer[0] == 0))
+    if (!event_fields_all_valid(&r) || (is_notice && customer[0] == 0) ||
+        belongs_to_safeguard(&procedure_tables[l->kind].forms[e.kind], event))
         return event_refusal_to_json(STEP_FORM);
     if (find_or_create_simulated_case(l, json_member_str(event, "case"), &p) != GZ_OK) return NULL;
     p->last_event_at = l->last_event_at;

@@ -56,6 +56,11 @@ static enum gz_err append_event_field_value(struct db *db, const struct complian
     case SLOT_MONEY: return append_yuan_amount(e->fen, out);
     case SLOT_INTEGER: return buf_addf(out, "%lld", (long long)e->whole_number);
     case SLOT_INCIDENT_FACTS: return incident_append_impact_text(e->facts, out);
+    case SLOT_AGAINST:
+        return buf_add_str(out,
+                           m->question != QUESTION_NONE && e->accused_accounts.n == 0 ? "无" : "");
+    case SLOT_CLAIM:
+    case SLOT_ACCOUNT:
     case SLOT_DAY: return buf_add_str(out, text);
     case SLOT_ASSIGNEE: return append_case_handler_name(db, e->assignee, out);
     case SLOT_TEXT: return buf_add_str(out, has_texts ? text : "");

@@ -4,12 +4,26 @@
 
 #include "app/loan/loan_facts_from_records.h"
 #include "app/loan/loan_access_scope.h"
+#include "app/procedure/case_questions.h"
+#include "app/procedure/case_recusal.h"
+#include "app/procedure/claim_payment.h"
 #include "app/record/loan_number.h"
 #include "app/record/lookup_hash.h"
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "store/evidence/joined_matter.h"
 #include "store/people/exit_customer.h"
+
+enum gz_err compliance_case_check_party(struct db *db, const struct procedure_row *row)
+{
+    uint8_t person[PERSON_HASH_SIZE];
+    int64_t loan_id;
+    if (row->matter_id == 0 || row->person[0] == 0) return GZ_OK;
+    TRY(text_from_hex(bytes_str(row->person), person, sizeof person));
+    TRY(joined_matter_loan(db, row->matter_id, &loan_id));
+    return person_loan_check(db, person, loan_id);
+}
 
 enum gz_err compliance_case_check_access(const struct compliance_user_context *u,
                                          const struct procedure_row           *row)
@@ -26,7 +40,8 @@ enum gz_err compliance_case_check_access(const struct compliance_user_context *u
                    : GZ_MISSING;
     }
     if (row->kind != PROCEDURE_EXIT)
-        return strcmp(row->person, u->account->name) == 0 ? GZ_OK : GZ_MISSING;
+        return strcmp(row->person, u->account->name) == 0 ? compliance_case_check_party(u->db, row)
+                                                          : GZ_MISSING;
     TRY(text_from_hex(bytes_str(u->account->name), person, sizeof person));
     TRY(count_customers_by_shutdown_notice_state(u->db, person, &customer_counts));
     return customer_counts.unsent < customer_counts.customers_n ? GZ_OK : GZ_MISSING;
@@ -138,17 +153,39 @@ static enum gz_err read_case_handler_name(struct form_value *v)
     return form_set_value(v, json_string(s.found.name));
 }
 
+/* Returns the text from *at up to the next separator of names, and moves *at past it. */
+static struct bytes take_name(struct bytes text, size_t *at)
+{
+    static const uint32_t separators[] = {' ', ',', ';', U'、', U'，', U'；', 0x3000};
+    const size_t          from = *at;
+    while (*at < text.n) {
+        const size_t   end = *at;
+        const uint32_t rune = text_next_rune(text, at);
+        for (size_t i = 0; i < COUNT_OF(separators); i++)
+            if (rune == separators[i]) return bytes_slice(text, from, end);
+    }
+    return bytes_slice(text, from, text.n);
+}
+
 static enum gz_err read_accused_staff_names(struct form_value *v)
 {
     DEFER(json_unref) json_t *names = json_array();
-    for (size_t at = 0, end = 0; at < v->text.n; at = end + 1) {
-        end = at + bytes_find(bytes_slice(v->text, at, v->text.n), ' ');
-        struct staff_name_search s = {.name = bytes_slice(v->text, at, end)};
+    const bool                is_nobody = bytes_eq(v->text, BYTES_LIT("无"));
+    for (size_t at = 0; !is_nobody && at < v->text.n;) {
+        struct staff_name_search s = {.name = take_name(v->text, &at)};
         if (s.name.n == 0) continue;
         TRY(find_staff_by_name(v, &s));
         json_array_append_new(names, json_string(s.found.name));
     }
     return form_set_value(v, json_incref(names));
+}
+
+static enum gz_err check_account_digits(struct form_value *v)
+{
+    const char *digits = json_string_value(v->json);
+    if (strlen(digits) == CLAIM_ACCOUNT_DIGITS && strspn(digits, "0123456789") == strlen(digits))
+        return GZ_OK;
+    return form_reject_value(v, "应为账号的后 4 位数字");
 }
 
 static enum gz_err parse_time_form_value(struct form_value *v)
@@ -194,21 +231,36 @@ static void add_incident_fact_fields(struct form *form)
     json_object_set_new(form->values, "facts", facts);
 }
 
+static enum gz_err offer_question(const struct compliance_user_context *u,
+                                  const struct compliance_case         *c,
+                                  const struct compliance_event_field *m, struct form *form)
+{
+    DEFER(case_question_offer_fini) struct case_question_offer o = {0};
+    struct form_field                                          f = m->field;
+    TRY(case_questions_offer(u, c, m->question, &o));
+    if (!o.is_asked) return GZ_OK;
+    f.is_optional = !o.is_required;
+    f.options = o.options;
+    if (o.options != NULL) f.type = TYPED_CHOICE;
+    TRY(buf_add_byte(&o.initial, 0));
+    form_declare_and_read_field(form, &f, o.initial.n > 1 ? (const char *)o.initial.p : NULL);
+    return GZ_OK;
+}
+
 static enum gz_err add_event_field_to_form(const struct compliance_user_context *u,
+                                           const struct compliance_case         *c,
                                            const struct compliance_event_field  *m,
                                            struct form                          *form)
 {
     static enum gz_err (*const readers[])(struct form_value *) = {
-        [SLOT_LOAN] = parse_contract_number_form_value,
-        [SLOT_PERSON] = parse_person_id_form_value,
-        [SLOT_LOSS] = parse_boolean_form_value,
-        [SLOT_INTEGER] = parse_integer_form_value,
-        [SLOT_TIME] = parse_time_form_value,
-        [SLOT_ASSIGNEE] = read_case_handler_name,
-        [SLOT_AGAINST] = read_accused_staff_names};
+        [SLOT_ACCOUNT] = check_account_digits,      [SLOT_LOAN] = parse_contract_number_form_value,
+        [SLOT_PERSON] = parse_person_id_form_value, [SLOT_LOSS] = parse_boolean_form_value,
+        [SLOT_INTEGER] = parse_integer_form_value,  [SLOT_TIME] = parse_time_form_value,
+        [SLOT_ASSIGNEE] = read_case_handler_name,   [SLOT_AGAINST] = read_accused_staff_names};
     DEFER(json_unref) json_t *contracts = json_array();
     struct form_field         f = m->field;
     f.check = readers[m->slot];
+    if (c != NULL && m->question != QUESTION_NONE) return offer_question(u, c, m, form);
     if (compliance_user_is_customer(u) && m->customer_default != NULL) {
         const char *answer = m->slot == SLOT_PERSON ? u->account->name : m->customer_default;
         if (answer[0] != 0) json_object_set_new(form->values, f.key, json_string(answer));
@@ -220,14 +272,18 @@ static enum gz_err add_event_field_to_form(const struct compliance_user_context 
         f.type = TYPED_CHOICE;
         f.options = contracts;
     }
+    const bool proposes_user =
+        m->slot == SLOT_ASSIGNEE && c != NULL && !case_recusal_entered_case(c, u->account);
     form_declare_and_read_field(form, &f,
-                                m->slot == SLOT_ASSIGNEE
-                                    ? u->account->name
-                                    : json_string_value(json_array_get(contracts, 0)));
+                                proposes_user ? u->account->name
+                                              : json_string_value(json_array_get(contracts, 0)));
     return GZ_OK;
 }
 
+/* Answers are read without a case. The step then checks them against the case in its transaction.
+ */
 enum gz_err compliance_form_add_fields(const struct compliance_user_context *u,
+                                       const struct compliance_case         *c,
                                        const struct compliance_event_form *f, struct form *form)
 {
     static const struct form_field remark = {"reason", "备注", .is_optional = true, .max = 500};
@@ -236,7 +292,7 @@ enum gz_err compliance_form_add_fields(const struct compliance_user_context *u,
     for (const struct compliance_event_field *m = f->fields; m->field.key != NULL; m++) {
         has_reason |= m->slot == SLOT_REASON;
         if (m->slot == SLOT_INCIDENT_FACTS) add_incident_fact_fields(form);
-        else if (m->field.label != NULL) TRY(add_event_field_to_form(u, m, form));
+        else if (m->field.label != NULL) TRY(add_event_field_to_form(u, c, m, form));
     }
     if (!has_reason && !compliance_user_is_customer(u))
         form_declare_and_read_field(form, &remark, NULL);
@@ -250,7 +306,7 @@ enum gz_err compliance_form_read_answers(const struct compliance_user_context *u
     struct compliance_user_context reader = *u;
     DEFER(form_fini)
     struct form form = {.body = body, .today = date_in_beijing(clock_now()), .ctx = &reader};
-    TRY(compliance_form_add_fields(u, f, &form));
+    TRY(compliance_form_add_fields(u, NULL, f, &form));
     TRY(form_finish_and_report_errors(&form, why));
     return json_object_update(event, form.values) == 0 ? GZ_OK : GZ_MEMORY;
 }

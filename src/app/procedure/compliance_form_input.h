@@ -30,12 +30,14 @@ static inline const char *compliance_user_role_name(const struct compliance_user
  * sub-branch. */
 enum gz_err compliance_case_check_access(const struct compliance_user_context *u,
                                          const struct procedure_row           *row);
+/* GZ_MISSING: the case names a person and a loan, and that person is no party to the loan. */
+enum gz_err compliance_case_check_party(struct db *db, const struct procedure_row *row);
 enum gz_err append_contract_number_of_loan(const struct compliance_user_context *u,
                                            int64_t matter_id, struct buf *out);
 
-/* Adds to `form` the input fields that this user must fill in. If the form was submitted, also
- * reads their values. */
+/* Adds to `form` the input fields that this user must fill in for a step of the case `c`. */
 enum gz_err compliance_form_add_fields(const struct compliance_user_context *u,
+                                       const struct compliance_case         *c,
                                        const struct compliance_event_form *f, struct form *form);
 /* Validates the form's answers in the request `body` and adds them to the case's `event`. */
 enum gz_err compliance_form_read_answers(const struct compliance_user_context *u,

@@ -1,5 +1,9 @@
 app_sources += files(
   'compliance_case_test_vector.c',
+  'case_questions.c',
+  'case_recusal.c',
+  'claim_payment.c',
+  'incident_warnings.c',
   'complaint_channels.c',
   'compliance_case_action.c',
   'compliance_form_input.c',

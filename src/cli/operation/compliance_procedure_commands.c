@@ -25,7 +25,9 @@ static void print_form_field_usage(FILE *out, const struct compliance_event_fiel
     fprintf(out, "      %s=", f->key);
     for (const struct form_choice *c = f->choices; c != NULL && c->word != NULL; c++)
         fprintf(out, "%s%s", c == f->choices ? "" : "|", c->code);
-    fprintf(out, "  %s%s\n", f->label, f->is_optional ? "（选填）" : "");
+    if (m->question == QUESTION_NONE)
+        fprintf(out, "  %s%s\n", f->label, f->is_optional ? "（选填）" : "");
+    else fprintf(out, "  %s：%s\n", f->label, f->hint);
 }
 
 static int print_compliance_command_usage(enum procedure_kind kind, FILE *out, int status)

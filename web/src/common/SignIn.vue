@@ -117,7 +117,9 @@ const submitSignInForm = async () => {
       <p v-else-if="signInRequirements.code === 'replaced'" class="soft">
         本账号已在其他设备登录。如非本人操作，请立即联系安全管理员。
       </p>
-      <p v-else-if="session" class="soft">长时间未操作，登录已过期。本页已填写的内容仍保留。</p>
+      <p v-else-if="session" class="soft">
+        登录已失效：长时间未操作，或账号已停用、注销。本页已填写的内容仍保留。
+      </p>
       <label v-if="!isSecondStep"
         >登录名<input v-model="user" name="user" autocomplete="username" required autofocus
       /></label>

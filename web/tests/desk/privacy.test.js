@@ -58,7 +58,7 @@ test('the borrower reads the agreed version, withdraws it and agrees to the new 
   await phone.getByText('报送不良信息的').waitFor()
   await checkPage(phone, 'phone-consent')
   await press(phone, '我要撤回')
-  await phone.getByText('不能再为这笔贷款查询您的个人征信').waitFor()
+  await phone.getByText('不再接收撤回以后的这些记录：个人征信查询').waitFor()
   await checkPage(phone, 'phone-withdraw')
   await press(phone, '确认撤回')
   await heading(phone, '已撤回')

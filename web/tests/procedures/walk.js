@@ -47,6 +47,11 @@ const act = async (page, name, values) => {
   await page.getByRole('button', { name, exact: true }).click()
   await submit(page, name, values)
 }
+const lookAndAct = async (page, name, picture, values) => {
+  await page.getByRole('button', { name, exact: true }).click()
+  await checkPage(page, picture)
+  await submit(page, name, values)
+}
 const sign = async (name, proof) => act(await as(name, '/exit'), '签署', { 依据编号: proof })
 
 const DAYS = {
@@ -95,13 +100,17 @@ const DAYS = {
     await see(chief, '向人民银行报送总结报告')
     await checkPage(chief, 'today-work')
     await chief.getByRole('link', { name: '答复投诉' }).click()
-    await act(chief, '指定处理人', { 处理人: 'protection' })
+    await lookAndAct(chief, '指定处理人', 'assign', { 被投诉员工: '无', 处理人: 'protection' })
     const handler = await as('protection', '/')
     await handler.getByRole('link', { name: '待办事项' }).click()
     await handler.getByRole('link', { name: '答复投诉' }).click()
     await see(handler, '10月13日')
     await checkPage(handler, 'grievances')
-    await act(handler, '答复投诉', {
+    await handler.getByRole('button', { name: '答复投诉', exact: true }).click()
+    await handler.getByRole('radiogroup', { name: '客户有损失' }).getByText('是').click()
+    await see(handler, '对应的补偿申请')
+    await checkPage(handler, 'answer-with-claim')
+    await submit(handler, '答复投诉', {
       处理结论: ['不成立'],
       答复方式: ['消息'],
       答复内容: '两笔扣款分属两期',
@@ -120,16 +129,21 @@ const DAYS = {
     await see(chief, '2029-10-12')
 
     await as('protection', '/compensations')
-    await act(handler, '认定损失', { 查实的损失: '1200', 客户责任: '25', 认定依据: '已核对流水' })
+    await lookAndAct(handler, '认定损失', 'find', {
+      查实的损失: '1200',
+      客户责任: '25',
+      认定依据: '已核对流水',
+    })
     await act(await as('chief', '/compensations'), '批准认定', { 审批意见: '同意补偿' })
     const treasurer = await as('treasurer', '/')
     await treasurer.getByRole('link', { name: '待办事项' }).click()
     await see(treasurer, '工单期限')
     await checkPage(treasurer, 'today-treasurer')
     await treasurer.getByRole('region', { name: '工单期限' }).getByRole('link').click()
-    await act(treasurer, '登记支付', { 凭证号: 'FK-1' })
+    await lookAndAct(treasurer, '登记支付', 'pay', { 收款账号尾号: '4556', 凭证号: 'FK-1' })
     await see(await as('customer', '/phone/compensations'), '补偿金额：900.00 元')
     await see(phone, '已支付')
+    await see(phone, '收款账号尾号：4556')
     await checkPage(phone, 'phone-compensation')
 
     await act(await as('chief', '/incidents'), '恢复新业务', { 恢复依据: '运行已稳定' })
@@ -141,6 +155,16 @@ const DAYS = {
 
   async shut() {
     await sign('operator', '终止公告')
+    const phone = await as('customer', '/phone/consents')
+    await phone.getByRole('link', { name: /查我的个人征信.*已终止/ }).click()
+    await see(phone, '不再接受新的授权')
+    assert.equal(await phone.getByRole('button', { name: /授权/ }).count(), 0)
+    await checkPage(phone, 'phone-consent-ended')
+    await phone.getByRole('button', { name: '我要撤回' }).click()
+    await see(phone, '银行的其他系统')
+    await checkPage(phone, 'phone-withdraw-ended')
+    await phone.getByRole('button', { name: '确认撤回' }).click()
+    await see(phone, '查我的个人征信：已撤回')
   },
 
   async warned() {

@@ -94,7 +94,7 @@ static json_t *failed_pre_suit_check_message(const json_t                  *suit
     return name[0] == 0 ? json_string(reason) : json_sprintf("%s（%s）", reason, name);
 }
 
-/* Lists a party's conflicting addresses in full. The failed check's own message masks them, but
+/* Lists a party's conflicting addresses in full. The failed check's own message omits them, but
  * staff must read both to choose one. */
 static json_t *conflicting_addresses(const struct screening_result *finding)
 {

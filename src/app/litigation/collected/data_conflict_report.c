@@ -18,18 +18,19 @@ enum gz_err data_conflict_add_source_value(struct data_conflict *c, struct bytes
                                            json_t *source)
 {
     DEFER(buf_fini) struct buf masked = {0};
+    const bool                 is_address = c->mask == MASK_ADDRESS;
     if (c->values == NULL) c->values = json_array();
-    TRY(mask_add(c->mask, value, &masked));
+    TRY(mask_add(is_address ? MASK_NONE : c->mask, value, &masked));
     if (value.n == 0) TRY(buf_add_str(&masked, "空"));
+    json_t *row = json_pack("{s:s%, s:o}", "value", masked.p, masked.n, "source", source);
+    TRY(json_append(c->values, row));
+    if (is_address) return GZ_OK;
     if (c->first_masked.n == 0) TRY(buf_add(&c->first_masked, buf_bytes(&masked)));
     c->differs_after_masking |= !bytes_eq(buf_bytes(&c->first_masked), buf_bytes(&masked));
     const char *system = json_string_value(json_object_get(source, "system"));
-    TRY(buf_add_all(&c->message, json_array_size(c->values) == 0 ? "：" : "，",
+    TRY(buf_add_all(&c->message, json_array_size(c->values) == 1 ? "：" : "，",
                     system == NULL ? "" : system, "为"));
-    TRY(buf_add(&c->message, buf_bytes(&masked)));
-    const struct bytes shown = c->mask == MASK_ADDRESS && value.n > 0 ? value : buf_bytes(&masked);
-    json_t            *row = json_pack("{s:s%, s:o}", "value", shown.p, shown.n, "source", source);
-    return json_append(c->values, row);
+    return buf_add(&c->message, buf_bytes(&masked));
 }
 
 enum gz_err data_conflict_add_amount(struct data_conflict *c, int64_t fen, json_t *source)
@@ -43,7 +44,7 @@ enum gz_err data_conflict_add_amount(struct data_conflict *c, int64_t fen, json_
 enum gz_err data_conflict_add_to_screening(struct screening_results *out, struct data_conflict *c,
                                            const char *remedy)
 {
-    if (json_array_size(c->values) > 1 && !c->differs_after_masking)
+    if (json_array_size(c->values) > 1 && c->mask != MASK_ADDRESS && !c->differs_after_masking)
         TRY(buf_add_str(&c->message, "（差异在脱敏部分）"));
     TRY(screening_results_add_with_reason(out, c->id, buf_bytes(&c->message), remedy));
     struct screening_result *finding = screening_results_last_added(out);

@@ -22,8 +22,8 @@ struct data_conflict {
 void data_conflict_fini(struct data_conflict *c); /* Frees the conflict. Use with DEFER. */
 
 /* Adds one source's value to the conflict; an empty value means that the source has none. Takes
- * ownership of `source`. The value is masked, except that the web UI gets addresses in full,
- * because staff must choose the right one. */
+ * ownership of `source`. The value is masked. An address stays out of the message, and the web UI
+ * gets it in full, because staff must choose the right one. */
 enum gz_err data_conflict_add_source_value(struct data_conflict *c, struct bytes value,
                                            json_t *source);
 enum gz_err data_conflict_add_amount(struct data_conflict *c, int64_t fen, json_t *source);

@@ -17,7 +17,7 @@ export const alarmLoadError = ref('')
 let latest = 0
 
 const describeAlarmLoadFailure = async (response?: Response): Promise<string> => {
-  if (response?.status === 401) return '登录已过期，请刷新页面重新登录'
+  if (response?.status === 401) return '登录已失效，请刷新页面重新登录'
   const refusal: unknown = await response?.json().catch(() => undefined)
   return isDatabaseOutageError(refusal) ? '无法连接数据库，银行进程正在自动重连' : '银行进程无响应'
 }

@@ -8,7 +8,7 @@ import { longDate } from '../../common/format'
 import { session } from '../../common/session'
 import LoadingOrError from '../LoadingOrError.vue'
 import AgreedText from './AgreedText.vue'
-import { MEANINGS, STATES, useLoanConsents, useScreenSwitcher } from './consents-and-screens'
+import { MEANINGS, stateWord, useLoanConsents, useScreenSwitcher } from './consents-and-screens'
 
 /**
  * This page lets the customer give or withdraw one consent. The server accepts a consent only after
@@ -21,6 +21,7 @@ const { screen, why, isBusy, go } = useScreenSwitcher<'give' | 'withdraw'>()
 const one = computed(() => data.value?.authorisations.find(({ key }) => key === agreement))
 const grant = computed(() => one.value?.grants[0])
 const text = computed(() => one.value?.current)
+const hasEnded = computed(() => data.value?.has_service_ended)
 const items = ref<string[]>([])
 const until = ref('')
 const effects = ref<ConsentActionResult['effects']>()
@@ -90,7 +91,8 @@ const withdrawConsent = () => postConsentAction('withdraw').then(reload)
 
   <template v-else>
     <section class="card privacy">
-      <h2 tabindex="-1">{{ MEANINGS[one.key] }}：{{ STATES[one.state] }}</h2>
+      <h2 tabindex="-1">{{ MEANINGS[one.key] }}：{{ stateWord(one.state, hasEnded) }}</h2>
+      <p>{{ hasEnded ? '本服务已终止，不再使用这项授权，也不再接受新的授权。' : one.governs }}</p>
       <p v-if="grant?.withdrawn_on">{{ longDate(grant.withdrawn_on) }}撤回，当时就生效了。</p>
       <template v-else-if="grant">
         <p>用途：{{ grant.purposes }}。</p>
@@ -122,7 +124,7 @@ const withdrawConsent = () => postConsentAction('withdraw').then(reload)
       >
         {{ grant ? '重新授权' : '阅读并授权' }}
       </button>
-      <p v-else-if="one.state !== 'live'">如果要授权，请联系贷款的支行。</p>
+      <p v-else-if="one.state !== 'live' && !hasEnded">如果要授权，请联系贷款的支行。</p>
     </section>
     <section v-if="grant" class="card privacy">
       <h2>您当时同意的《{{ one.name }}》</h2>

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { useRoute } from 'vue-router'
 import LoadingOrError from '../LoadingOrError.vue'
 import AgreedText from './AgreedText.vue'
-import { MEANINGS, STATES, useLoanConsents } from './consents-and-screens'
+import { MEANINGS, stateWord, useLoanConsents } from './consents-and-screens'
 
 const loan = String(useRoute().params.loan)
 const { data, error, reload } = useLoanConsents(loan)
@@ -33,7 +33,9 @@ const live = computed(
       >
         <span
           ><b>{{ MEANINGS[one.key] }}</b
-          ><i class="small below">{{ one.name }}：{{ STATES[one.state] }}</i></span
+          ><i class="small below"
+            >{{ one.name }}：{{ stateWord(one.state, data.has_service_ended) }}</i
+          ></span
         >
       </RouterLink>
     </section>

@@ -4,7 +4,10 @@ import { useLoad } from '../../common/use-load'
 import { phone } from '../client'
 import './privacy.css'
 
-export const STATES = { none: '没有同意', live: '已同意', withdrawn: '已撤回', over: '已到期' }
+const STATES = { none: '没有同意', live: '已同意', withdrawn: '已撤回', over: '已到期' }
+/** The end of the service ends every authorisation that the customer has not withdrawn. */
+export const stateWord = (state: keyof typeof STATES, hasServiceEnded?: boolean) =>
+  hasServiceEnded && state !== 'withdrawn' ? '已终止' : STATES[state]
 export const MEANINGS = {
   business: '用我的资料办贷款',
   enterprise_credit: '查企业的征信',
