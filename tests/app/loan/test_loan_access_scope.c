@@ -57,6 +57,12 @@ static int set_up(void **state)
     write_joined(f, "kinds/loan.party.yaml", "kind: loan.party", strchr(fixture_kind, '\n'));
     write_joined(f, "mappings/party.yaml", "kind: loan.party\nfile: party",
                  strstr(fixture_mapping, "\nsource"));
+    char ledger[2048];
+    (void)snprintf(ledger, sizeof ledger, "kind: case.ledger%s", strchr(fixture_kind, '\n'));
+    write_joined(f, "kinds/case.ledger.yaml", ledger, FIELD("sub_branch"));
+    (void)snprintf(ledger, sizeof ledger, "kind: case.ledger\nfile: ledger%s",
+                   strstr(fixture_mapping, "\nsource"));
+    write_joined(f, "mappings/ledger.yaml", ledger, "  branch: sub_branch\n");
     fixture_open(f);
     record_contracts(f, "E1|L1|甲|1.00||" LENDER "|青棠支行\nE2|L2|乙|2.00||" LENDER "|\n"
                         "E3|L3|丙|3.00|||青棠支行\n");
@@ -132,6 +138,19 @@ static void a_correction_of_a_party_keeps_the_row(void **state)
     assert_true(unit_reaches(f, "白鹭支行", 1));
 }
 
+static void an_imported_case_gets_its_row_and_a_later_ledger_counts_at_once(void **state)
+{
+    static const char    header[] = "event|contract|name|amount|file|branch\n";
+    struct bank_fixture *f = *state;
+    submit_rows(f, "ledger", header, "T1|L4|丁|4.00||青棠支行\n");
+    catch_up(f);
+    assert_row(f, 4, "青棠支行");
+    submit_rows(f, "ledger", header, "T2|L4|丁|4.00||澜屿支行\n");
+    assert_true(unit_reaches(f, "澜屿支行", 4) && !unit_reaches(f, "青棠支行", 4));
+    catch_up(f);
+    assert_row(f, 4, "澜屿支行");
+}
+
 static void a_damaged_row_admits_nobody_else(void **state)
 {
     struct bank_fixture *f = *state;
@@ -166,10 +185,12 @@ static void loans_of_an_earlier_version_get_their_rows(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {REACH_TEST(each_reaches_his_own),
-                                       REACH_TEST(a_correction_counts_at_once),
-                                       REACH_TEST(a_correction_of_a_party_keeps_the_row),
-                                       REACH_TEST(a_damaged_row_admits_nobody_else),
-                                       REACH_TEST(loans_of_an_earlier_version_get_their_rows)};
+    const struct CMUnitTest tests[] = {
+        REACH_TEST(each_reaches_his_own),
+        REACH_TEST(a_correction_counts_at_once),
+        REACH_TEST(a_correction_of_a_party_keeps_the_row),
+        REACH_TEST(an_imported_case_gets_its_row_and_a_later_ledger_counts_at_once),
+        REACH_TEST(a_damaged_row_admits_nobody_else),
+        REACH_TEST(loans_of_an_earlier_version_get_their_rows)};
     RUN_TESTS(tests);
 }

@@ -2,9 +2,11 @@
  * leaves it, and that nobody vanishes from it. */
 #include "app/litigation/lists/deadline_cache.h"
 
+#include <malloc.h>
 #include <pthread.h>
 #include <sqlite3.h>
 
+#include "app/litigation/lists/cached_loan.h"
 #include "app/litigation/lists/deadline_metrics.h"
 #include "app/litigation/lists/loan_screening_job.h"
 #include "app/litigation/plan_fixture.h"
@@ -250,6 +252,46 @@ static void the_debt_of_a_second_suit_on_one_note_is_marked_as_repeated(void **s
     assert_non_null(strstr(json_member_str(debts, "A"), "\"is_separate\":false"));
 }
 
+/* Returns the bytes that the cache holds for an imported case with so many monthly balances. */
+static int64_t bytes_held_after_months(int months)
+{
+    enum { LOANS = 50 }; /* so many that the blocks which malloc keeps at hand do not count */
+    DEFER(buf_fini) struct buf history = {0};
+    struct cached_loan        *loans[LOANS];
+    const int64_t              today = date_to_days(day_of_text("2024-11-02"));
+    assert_ok(buf_add_str(&history,
+                          "{'day':'2024-11-02','is_counted':true,'events':[{'event':'filed',"
+                          "'on':'2018-01-08','suit':'台账1-0002','parties':['B']}],"
+                          "'suits':{'台账1-0002':{'is_entered':true,'judged':{'entries':[{}"));
+    for (int m = 1; m <= months; m++)
+        assert_ok(buf_addf(&history,
+                           ",{'state':'counts','event':'balance','record':'B%d','day':'%s',"
+                           "'principal':'1000.00','interest':'%d.00','runs':'不再计息',"
+                           "'delay':'不计','delay_interest':'0.00'},"
+                           "{'state':'counts','event':'balance_approved','about':'B%d'}",
+                           m, iso_date_text_of(date_of_days(today - 30L * (months - m) - 1)).text,
+                           m, m));
+    assert_ok(buf_add_str(&history, "]}}}}"));
+    for (size_t i = 0; i < history.n; i++)
+        if (history.p[i] == '\'') history.p[i] = '"';
+    const size_t before = mallinfo2().uordblks;
+    for (size_t i = 0; i < LOANS; i++) {
+        loans[i] = calloc(1, sizeof *loans[i]);
+        assert_ok(cached_loan_calculate(loans[i], buf_bytes(&history), today, DAYS_HELD));
+    }
+    const int64_t held = (int64_t)mallinfo2().uordblks - (int64_t)before;
+    assert_int_equal(money_fen(loans[0]->days[today % DAYS_HELD].owed.sum), 100000 + 100 * months);
+    for (size_t i = 0; i < LOANS; i++) cached_loan_free(&loans[i]);
+    return held / LOANS;
+}
+
+static void a_cached_case_does_not_grow_with_its_monthly_balances(void **state)
+{
+    (void)state;
+    const int64_t young = bytes_held_after_months(1);
+    assert_true(bytes_held_after_months(60) <= young + young / 5);
+}
+
 static void a_suit_s_days_are_kept_before_they_are_listed(void **state)
 {
     static const char history[] =
@@ -401,6 +443,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_loan_that_cannot_be_read_stays_and_says_so),
         INSTALLED_TEST(an_alarm_follows_the_nearest_day_of_its_kind),
         INSTALLED_TEST(the_debt_of_a_second_suit_on_one_note_is_marked_as_repeated),
+        cmocka_unit_test(a_cached_case_does_not_grow_with_its_monthly_balances),
         INSTALLED_TEST(a_suit_s_days_are_kept_before_they_are_listed),
         INSTALLED_TEST(one_screening_lists_a_suit_and_its_deadlines_however_many_loans_wait),
         INSTALLED_TEST(a_loan_that_was_repaid_late_keeps_its_cash_and_has_no_deadline),
