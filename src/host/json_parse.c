@@ -71,12 +71,20 @@ static enum gz_err read_json_elements(struct json *j, json_t *array)
     }
 }
 
-/* Returns NULL for malformed text, for a number other than an integer from 0 to JSON_INTEGER_MAX,
+static json_t *read_json_integer(struct json *j)
+{
+    const bool is_negative = j->end - j->at > 1 && j->at[0] == '-' && j->at[1] > '0';
+    uint64_t   number;
+    j->at += is_negative;
+    if (json_uint(j, &number) != GZ_OK) return NULL;
+    return json_integer(is_negative ? -(json_int_t)number : (json_int_t)number);
+}
+
+/* Returns NULL for malformed text, for a number other than an integer within JSON_INTEGER_MAX of 0,
  * and for nesting beyond JSON_DEPTH_MAX, which also bounds the recursion. */
 static json_t *read_json_value(struct json *j)
 {
     const uint8_t first = json_peek(j);
-    uint64_t      number;
     bool          flag;
     if (first == '"') return read_json_string(j);
     if (first == '{' || first == '[') {
@@ -87,7 +95,7 @@ static json_t *read_json_value(struct json *j)
     }
     if (json_take_null(j)) return json_null();
     if (json_take_bool(j, &flag)) return json_boolean(flag);
-    return json_uint(j, &number) == GZ_OK ? json_integer((json_int_t)number) : NULL;
+    return read_json_integer(j);
 }
 
 json_t *json_parse(struct bytes text)

@@ -14,6 +14,7 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/parallel_work.h"
 #include "jobs/case_import_job.h"
 #include "process/process_config.h"
 #include "process/reminder_ways.h"
@@ -55,15 +56,23 @@ void bank_seal_service_close(struct official_seal_config *s)
     wiped_buf_fini(&s->token);
 }
 
-/* Warms the caches of the deadline list and the suit list, within a time limit. Errors are ignored
- * so that the server still starts; a background job finishes the work and reports errors. */
-static void fill_deadline_and_suit_list_caches(const struct litigation_pages_context *page)
+static void fill_one_list_cache(void *ctx, size_t thread_index, size_t which)
 {
     enum { COUNT_MS = 5000 };
-    bool has_more;
-    if (page->board == NULL) return;
-    (void)!deadline_cache_refresh(page->days, date_in_beijing(clock_now()), COUNT_MS, &has_more);
-    (void)!suit_list_cache_refresh(page->board);
+    const struct litigation_pages_context *page = ctx;
+    const struct date                      today = date_in_beijing(clock_now());
+    (void)thread_index;
+    if (which == 0) (void)!deadline_cache_refresh(page->days, today, COUNT_MS, &(bool){false});
+    else (void)!suit_list_cache_refresh(page->board);
+}
+
+/* Warms the caches of the deadline list and the suit list side by side, within a time limit. Errors
+ * are ignored so that the server still starts; a background job finishes the work and reports
+ * errors. */
+static void fill_deadline_and_suit_list_caches(struct litigation_pages_context *page)
+{
+    const struct parallel_work work = {2, page, .parallel_step = fill_one_list_cache};
+    if (page->board != NULL) parallel_work_run(&work, work.piece_count);
 }
 
 static void wake_import_draft_job(void *ctx)
