@@ -194,7 +194,7 @@ def page_openers(bank: AgedBank, suit: str, pool: ThreadPoolExecutor) -> dict[st
         open_todos()
     return {"the to-do page after a change": change_and_open_todos,
             "the list": opener(["suits", "today/steps", "hearings", "settlements"]),
-            "its search": opener(["memos"]),
+            "its search": opener(["memos/texts"]),
             "a case": opener([case], [f"{case}/timeline", f"{case}/days?next=todo",
                                       f"{case}/motions"]),
             "the report": opener(["reports?from=2000-01-01"], user="feng")}

@@ -162,6 +162,8 @@ const struct route     route_table[] = {
     {BANK, "GET /api/suits/{id}/memos", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "POST /api/suits/{id}/memos", ACT_SUIT_ENTER, ASKS_ROLE},
     {BANK, "GET /api/memos", ACT_SUIT_LIST, ASKS_ROLE},
+    {BANK, "GET /api/memos/texts", ACT_SUIT_LIST, ASKS_ROLE},
+    {BANK, "GET /api/memos/labels", ACT_SUIT_LIST, ASKS_ROLE},
     {BANK, "GET /api/reports", ACT_REPORT_READ, ASKS_ROLE},
     {BANK, "GET /api/reports/recoveries", ACT_REPORT_READ, ASKS_ROLE},
     {BANK, "GET /api/reports/recoveries/events", ACT_REPORT_READ, ASKS_ROLE},

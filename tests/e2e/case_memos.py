@@ -128,6 +128,11 @@ def check_write_off(check, life, imported, bare):
           and life.officer.ask(f"suits/{bare}")["owed"].get("is_written_off"))
 
 
+def searched_text(life, suit):
+    return next(one["text"] for one in life.officer.ask("memos/texts")["loans"]
+                if unquote(suit) in one["keys"])
+
+
 def check_memos(check, life, suit, far):
     route = f"suits/{suit}/memos"
     life.reviewer.ask(route, {"act": "add", "text": "周五再打电话"})
@@ -141,10 +146,14 @@ def check_memos(check, life, suit, far):
     listed = life.officer.ask("memos")
     check("the list has memos and totals", listed["totals"][unquote(suit)]["claimed"] == "200000.00"
           and [len(one["memos"]) for one in listed["loans"] if unquote(suit) in one["keys"]] == [2])
+    check("the search has the memos, and 添加一项 their headings",
+          searched_text(life, suit) == f"周五再打电话，{LONG}"
+          and "备注" in life.officer.ask("memos/labels")["labels"])
     delete = {"act": "delete", "memo": str(typed["id"])}
     elsewhere = far.ask("memos")
     check("another sub-branch reaches none",
           not elsewhere["loans"] and unquote(suit) not in elsewhere["totals"]
+          and not far.ask("memos/texts")["loans"] and not far.ask("memos/labels")["labels"]
           and far.send(route)[0] == far.send(route, delete)[0] == 404)
     check("nor does another case",
           life.reviewer.send(f"suits/{life.handle}/memos", delete)[0] == 409)
@@ -152,4 +161,4 @@ def check_memos(check, life, suit, far):
           and life.officer.send(route, delete)[0] == 403)
     life.reviewer.ask(route, delete)
     check("its author can, once", life.reviewer.send(route, delete)[0] == 409
-          and len(life.officer.ask(route)["memos"]) == 1)
+          and len(life.officer.ask(route)["memos"]) == 1 and searched_text(life, suit) == LONG)

@@ -101,7 +101,8 @@ WITHOUT_THING = {"GET /api/cases", "GET /api/judgments", "GET /api/forwards", "G
                  "GET /api/officers", "POST /api/handovers/form", "POST /api/handovers",
                  "GET /api/today/steps",  # desk/course.test.js checks whose suits it shows.
                  "GET /api/enforcement",  # web/test_reports.py checks whose suits it shows.
-                 "GET /api/memos",  # test_case_import.py checks whose memos it shows.
+                 # test_case_import.py checks whose memos these show.
+                 "GET /api/memos", "GET /api/memos/texts", "GET /api/memos/labels",
                  "GET /api/callers", "POST /api/callers", "POST /api/callers/{name}/events",
                  "GET /api/hearings", "GET /api/hearings/calendar", "GET /api/settlements",
                  "GET /api/agreements", "GET /api/consents", "POST /api/consents/{number}/events",

@@ -236,16 +236,21 @@ def check_masking(bank):
     def listed(role, query=""):
         return cells_of(bank[role].ask(f"memos{query}")["loans"][0]["memos"])
 
+    def searches(role, cells):
+        text = bank[role].ask("memos/texts")["loans"][0]["text"]
+        return all(cell in text for cell in cells.values())
+
     suit = import_case(WHOLE | FREEZE)
     officer.ask(f"suits/{suit}/memos", {"act": "add", "text": "改打 15410000009"})
     check("an officer reads and searches the numbers",
-          listed("officer") == WHOLE
+          searches("officer", WHOLE)
           and WHOLE["配偶身份证号"] in str(officer.ask(f"suits/{suit}/timeline")))
     exported = listed("officer", "?masked=true")
     check("an export masks them, but not the loan's own", exported == MASKED, exported)
     for role in ("protection", "chief"):
         pages = str([bank[role].ask(f"suits/{suit}/{page}") for page in ("memos", "timeline")])
         check(f"{role} gets them masked on every page", listed(role) == MASKED
+              and searches(role, MASKED) and not searches(role, WHOLE)
               and pages.count("154****0009") == 2 and WHOLE["配偶身份证号"] not in pages
               and "15410000" not in pages, pages)
     freeze = check_masked_asset(bank, suit)

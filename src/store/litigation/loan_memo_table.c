@@ -48,16 +48,42 @@ enum gz_err loan_memo_row_list(struct db *db, int64_t loan_id, loan_memo_row_vis
     return GZ_OK;
 }
 
-enum gz_err loan_memo_row_list_loans(struct db *db, struct buf *ids)
+#define LOANS_OF_MEMOS "SELECT DISTINCT " LOAN_OF("m.matter_id") " FROM loan_memo m WHERE "
+
+static enum gz_err append_loan_ids(struct db *db, const char *sql, int64_t after, struct buf *ids)
 {
-    static const char sql[] = "SELECT DISTINCT " LOAN_OF(
-        "m.matter_id") " FROM loan_memo m WHERE m.matter_id > ? AND m.sealed IS NOT NULL";
-    DB_QUERY(q, db, sql, 0);
+    DB_QUERY(q, db, sql, after);
     DB_EACH_ROW(q) {
         const int64_t id = column_i64(&q, 0);
         TRY(buf_add(ids, (struct bytes){(const uint8_t *)&id, sizeof id}));
     }
     return GZ_OK;
+}
+
+enum gz_err loan_memo_row_list_loans(struct db *db, struct buf *ids)
+{
+    return append_loan_ids(db, LOANS_OF_MEMOS "m.matter_id > ? AND m.sealed IS NOT NULL", 0, ids);
+}
+
+static enum gz_err count_memo_changes(struct db *db, struct memo_changes *out)
+{
+    DB_FIRST_ROW(q, db,
+                 "SELECT (SELECT coalesce(max(id), 0) FROM loan_memo),"
+                 " (SELECT count(*) FROM loan_memo WHERE sealed IS NULL)");
+    *out = (struct memo_changes){column_i64(&q, 0), column_i64(&q, 1)};
+    return GZ_OK;
+}
+
+/* The counts are read first, so that a concurrent change is listed twice rather than missed. */
+enum gz_err loan_memo_row_list_changed_loans(struct db *db, struct memo_changes *seen,
+                                             struct buf *ids)
+{
+    const struct memo_changes before = *seen;
+    TRY(count_memo_changes(db, seen));
+    if (seen->newest_id != before.newest_id)
+        TRY(append_loan_ids(db, LOANS_OF_MEMOS "m.id > ?", before.newest_id, ids));
+    if (seen->deleted_n == before.deleted_n) return GZ_OK;
+    return append_loan_ids(db, LOANS_OF_MEMOS "m.matter_id > ? AND m.sealed IS NULL", 0, ids);
 }
 
 enum gz_err loan_memo_row_list_due(struct db *db, int64_t day, struct buf *out)

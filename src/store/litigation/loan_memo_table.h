@@ -24,6 +24,13 @@ enum gz_err loan_memo_row_list(struct db *db, int64_t loan_id, loan_memo_row_vis
                                void *ctx);
 /* Appends the ID of each loan that has a memo, as an int64_t. */
 enum gz_err loan_memo_row_list_loans(struct db *db, struct buf *ids);
+struct memo_changes {
+    int64_t newest_id, deleted_n;
+};
+/* Likewise appends at least the loans that have gained or lost a memo since *seen, which starts as
+ * zero, and advances *seen. */
+enum gz_err loan_memo_row_list_changed_loans(struct db *db, struct memo_changes *seen,
+                                             struct buf *ids);
 
 struct due_memo {
     int64_t loan_id, author_id, due_day;

@@ -7,6 +7,7 @@
 #include "app/audit_note.h"
 #include "app/form/input_form.h"
 #include "app/litigation/import/case_export.h"
+#include "app/litigation/lists/memo_cache.h"
 #include "app/litigation/litigation_context_pool.h"
 #include "app/litigation/loan_turn.h"
 #include "app/loan/loan_access_scope.h"
@@ -317,7 +318,55 @@ static enum gz_err post_memo_action(void *ctx, struct page_call *call, json_t **
                   "请写明 act：add、delete、totals、add_column、edit、done");
 }
 
-/* --- all cases, for the list's search and export ---------------------------------------------- */
+/* --- all cases, for the list's search and for the headings that 添加一项 offers ----------------
+ */
+
+struct searched_memos {
+    json_t *loans;
+    bool    is_masked;
+};
+
+static enum gz_err add_searched_memos(void *ctx, const struct cached_memos *memos)
+{
+    const struct searched_memos *x = ctx;
+    DEFER(json_unref) json_t    *keys = json_array();
+    POOL_EACH(key, memos->keys) TRY(json_append(keys, json_string(*key)));
+    return json_append(
+        x->loans, JSON_OBJECT_OF(PUT("keys", json_incref(keys)),
+                                 PUT("text", x->is_masked ? memos->masked_text : memos->text)));
+}
+
+static enum gz_err get_memo_texts(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct litigation_pages_context *p = ctx;
+    DEFER(json_unref) json_t              *loans = json_array();
+    TRY(litigation_pages_require_feature_available(p, call));
+    TRY(deadline_cache_each_memos(
+        p->days, &call->permit, add_searched_memos,
+        &(struct searched_memos){loans, loan_memos_are_masked_for(&call->who)}));
+    audit_note_set_number_of_items_listed(json_array_size(loans));
+    return json_assign_or_fail_if_null(answer, JSON_OBJECT_OF(PUT("loans", json_incref(loans))));
+}
+
+static enum gz_err note_memo_labels(void *known, const struct cached_memos *memos)
+{
+    POOL_EACH(label, memos->labels) TRY(json_put(known, *label, json_true()));
+    return GZ_OK;
+}
+
+static enum gz_err get_memo_labels(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct litigation_pages_context *p = ctx;
+    DEFER(json_unref) json_t              *known = json_object(), *labels = json_array();
+    const char                            *label;
+    json_t                                *value;
+    TRY(litigation_pages_require_feature_available(p, call));
+    TRY(deadline_cache_each_memos(p->days, &call->permit, note_memo_labels, known));
+    json_object_foreach(known, label, value) TRY(json_append(labels, json_string(label)));
+    return json_assign_or_fail_if_null(answer, JSON_OBJECT_OF(PUT("labels", json_incref(labels))));
+}
+
+/* --- all cases, for the export ---------------------------------------------------------------- */
 
 static enum gz_err add_listed_totals(void *totals, const struct suit_report_figures_with_history *s)
 {
@@ -411,8 +460,8 @@ static enum gz_err get_all_memos(void *ctx, struct page_call *call, json_t **ans
 }
 
 const struct page_route memo_page_routes[] = {
-    {"GET /api/suits/{id}/memos", get_memos},
-    {"POST /api/suits/{id}/memos", post_memo_action},
-    {"GET /api/memos", get_all_memos},
+    {"GET /api/suits/{id}/memos", get_memos},   {"POST /api/suits/{id}/memos", post_memo_action},
+    {"GET /api/memos", get_all_memos},          {"GET /api/memos/texts", get_memo_texts},
+    {"GET /api/memos/labels", get_memo_labels},
 };
 const size_t memo_page_routes_n = COUNT_OF(memo_page_routes);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "app/litigation/lists/cached_loan.h"
+#include "app/litigation/lists/memo_cache.h"
 #include "app/litigation/lists/settlement_cache.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/loan_access_scope.h"
@@ -54,6 +55,8 @@ struct deadline_cache {
     size_t               n, cap;
     struct cached_loan **loans; /* sorted by id */
 
+    struct memo_cache memos;
+
     /* Visitors hold only the read lock, because they take long. A refresh holds both locks. */
     pthread_rwlock_t        settlements_lock;
     struct settlement_cache settlements;
@@ -79,6 +82,7 @@ void deadline_cache_free(struct deadline_cache **cache)
     struct deadline_cache *b = *cache;
     if (b == NULL) return;
     for (size_t i = 0; i < b->n; i++) cached_loan_free(&b->loans[i]);
+    memo_cache_fini(&b->memos);
     settlement_cache_fini(&b->settlements);
     (void)pthread_mutex_destroy(&b->lock);
     (void)pthread_rwlock_destroy(&b->settlements_lock);
@@ -274,6 +278,7 @@ static enum gz_err mark_cached_loan_stale(void *ctx, int64_t id)
 {
     struct deadline_cache *b = ctx;
     struct cached_loan    *h = find_cached_loan(b, id);
+    memo_cache_forget(&b->memos, id);
     if (h == NULL) return GZ_OK;
     h->is_stale = true;
     b->changes++;
@@ -443,7 +448,9 @@ enum gz_err deadline_cache_refresh(struct deadline_cache *b, struct date today, 
                                    bool *has_more)
 {
     DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
-    return lock_and_refresh(b, date_to_days(today), DAYS_HELD, ms, has_more);
+    TRY(lock_and_refresh(b, date_to_days(today), DAYS_HELD, ms, has_more));
+    if (*has_more || b->last_refresh.days < DAYS_HELD) return GZ_OK;
+    return memo_cache_refresh(&b->memos, b->bank, b->db, clock_monotonic_ms() + ms, has_more);
 }
 
 enum gz_err deadline_cache_version(struct deadline_cache *b, struct date today, uint64_t *out)
@@ -580,6 +587,26 @@ static enum gz_err find_loan_branch(const struct deadline_cache *b, int64_t id,
     const struct cached_loan *h = find_cached_loan(b, id);
     if (h == NULL || h->is_stale) return loan_branch_of(b->bank, b->db, id, out);
     *out = h->lent_by;
+    return GZ_OK;
+}
+
+enum gz_err deadline_cache_each_memos(struct deadline_cache           *b,
+                                      const struct permission_request *who,
+                                      cached_memos_visitor visit, void *ctx)
+{
+    DEFER(unlock_deadline_cache) pthread_mutex_t *held = &b->lock;
+    bool                                          has_more;
+    pthread_mutex_lock(held);
+    TRY(mark_changed_loans_stale(b));
+    TRY(memo_cache_refresh(&b->memos, b->bank, b->db, INT64_MAX, &has_more));
+    POOL_EACH(memos, b->memos) {
+        struct loan_branch lent_by;
+        if (memos->text == NULL) continue;
+        const enum gz_err e = find_loan_branch(b, memos->loan_id, &lent_by);
+        if (e == GZ_MISSING || e == GZ_ERASED || e == GZ_CORRUPT) continue;
+        TRY(e);
+        if (loan_branch_is_in_user_scope(who, &lent_by)) TRY(visit(ctx, memos));
+    }
     return GZ_OK;
 }
 

@@ -1,6 +1,7 @@
 app_sources += files(
   'unix_time_to_date.c',
   'memo_todos.c',
+  'memo_cache.c',
   'officer_caseload.c',
   'open_case.c',
   'filed_case_list_row.c',

@@ -19,10 +19,9 @@ const seen = ref<number>()
 /** The other cases' headings are offered, so that the export has one column for each. */
 const knownLabels = ref<string[]>([])
 const loadKnownLabels = async () => {
-  const listed = await getDataOrThrow(bank.GET('/api/memos')).catch(() => undefined)
-  const all = listed?.loans.flatMap(({ memos }) => memos.flatMap((memo) => memo.label ?? []))
+  const listed = await getDataOrThrow(bank.GET('/api/memos/labels')).catch(() => undefined)
   const own = theCase.timeline?.summary.loan.map(({ name }) => name)
-  knownLabels.value = [...new Set(all)].filter((name) => !own?.includes(name))
+  knownLabels.value = listed?.labels.filter((name) => !own?.includes(name)) ?? []
 }
 
 const toggle = async () => {

@@ -56,11 +56,14 @@ const splitLabels = (all: string[]) => {
 
 const filedSum = ({ suit }: Row) => (suit?.filed || suit?.is_at_counter ? suit.total : undefined)
 
-const byListKey = <T>(listed: Listed | undefined, valueOf: (memos: Memo[]) => T) =>
+const byListKey = <Loan extends { keys: string[] }, T>(
+  listed: { loans: Loan[] } | undefined,
+  valueOf: (loan: Loan) => T,
+) =>
   new Map(
-    listed?.loans.flatMap(({ keys, memos }) => {
-      const value = valueOf(memos)
-      return keys.map((key) => [key, value] as const)
+    listed?.loans.flatMap((loan) => {
+      const value = valueOf(loan)
+      return loan.keys.map((key) => [key, value] as const)
     }),
   )
 
@@ -68,19 +71,17 @@ const byListKey = <T>(listed: Listed | undefined, valueOf: (memos: Memo[]) => T)
 export const useListedMemos = (isSearching: () => boolean) => {
   let isWanted = isSearching()
   const { data, error, isLoading, reload } = useLoad(async () =>
-    isWanted ? getDataOrThrow(bank.GET('/api/memos')) : undefined,
+    isWanted ? getDataOrThrow(bank.GET('/api/memos/texts')) : undefined,
   )
   const load = () => {
     isWanted = true
     return reload()
   }
   watch(isSearching, (now) => now && !isWanted && load())
-  const searchTexts = computed(() =>
-    byListKey(data.value, (memos) => normalise(memos.map(({ text }) => text).join('，'))),
-  )
+  const searchTexts = computed(() => byListKey(data.value, ({ text }) => normalise(text)))
   /** An export loads the memos for itself, with personal numbers masked. */
   const masked = shallowRef<Listed>()
-  const maskedMemos = computed(() => byListKey(masked.value, (memos) => memos))
+  const maskedMemos = computed(() => byListKey(masked.value, ({ memos }) => memos))
   const totalsOf = (row: Row) => masked.value?.totals[row.key]
   const statedSum = (row: Row, sum: Sum) =>
     totalsOf(row)?.is_entered ? (totalsOf(row)?.[sum] ?? '不详') : undefined
