@@ -38,7 +38,7 @@ def check_template(bank):
     template = bank.officer.must_send("case-imports/template?kind=loans")
     one = SheetImport(bank.officer, {"模板.xlsx": template})
     check("the template's sheets and columns are all recognised",
-          [sheet["kind"] for sheet in one.survey["sheets"]] == list(KINDS.values())
+          [sheet["kind"] for sheet in one.survey["sheets"]] == [*KINDS.values(), "balances"]
           and not [c for c in one.columns() if c["use"] in ("text", "none")], one.draft)
 
 

@@ -1,7 +1,8 @@
 #!/usr/bin/python3
-"""A model bank (model_bank_books.py) exports its loans and cases each month. Its books are late and
-count interest in four ways. Staff enter some of the payments, and draft and hand in suits. Four
-rules must hold in every month. All people are invented."""
+"""A model bank (model_bank_books.py) exports its loans and cases each month, and every second month
+only as one short sheet (model_bank_exports.py). Its books are late and count interest in four ways.
+Staff enter some of the payments, and draft and hand in suits. Four rules must hold in every month.
+All people are invented."""
 import argparse
 import random
 import re
@@ -12,6 +13,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from model_bank_books import LATE_DAYS_MAX, LITTLE, POSTS_INTEREST, Debt, Loan
+from model_bank_exports import EXPORTS
 from support.bank.monthly_bank import CASES, LOANS, MonthlyBank, case_row, loan_row, scans_of
 from support.bank.staff_forms import repayment
 from support.consortium import Checks, Consortium
@@ -70,6 +72,14 @@ class Account:
         return case_row(int(loan.number[3:]), **cells, 本金=principal, 利息=interest,
                         年利率=f"{float(loan.rate * 100):g}%",
                         **JUDGMENT | {"加倍利息": "0"} if self.role == "judged_case" else {})
+
+    def short_row(self, day):
+        """A case's ledger has its note's number for the contract's."""
+        row = self.row(day)
+        return {"contract": row["合同编号"], "note": row.get("借据编号", row["合同编号"]),
+                "borrower": row["借款人"], "day": str(day),
+                "principal": row["本金" if self.is_case else "本金余额"],
+                "interest": row["利息" if self.is_case else "欠息"]}
 
 
 def make_account(n, months, rng):
@@ -150,8 +160,37 @@ class Bank(MonthlyBank):
             self.enter_repayment(account, payment)
         payment.is_known = True
 
+    def preview_short_file(self, export, rows, day):
+        """Such a sheet marks no write-off, so the officer says which zeros are."""
+        one = export.upload(self.officer, rows, day)
+        one.zeros = {"means": "repaid", "rows": [
+            {"contract_no": account.loan.number, "means": "written_off"}
+            for account in self.accounts if account.loan.written_off_on <= day]}
+        preview = one.preview()
+        items = {item["contract_no"]: item for item in preview["items"]}
+        return one, items, {loan["contract_no"] for loan in preview["lacking"]}
+
+    def import_short_file(self, day):
+        """Each layout must give the same preview. They take turns at being imported."""
+        rows = [one.short_row(day) for one in self.accounts if not one.loan.has_left_the_file]
+        suits, outcomes = self.suits(), []
+        turn = day.month // 2
+        for export in EXPORTS[turn:] + EXPORTS[:turn]:
+            one, items, lacking = self.preview_short_file(export, rows, day)
+            outcomes.append((lacking, {number: (item["verdict"], item.get("balances"))
+                                       for number, item in items.items()}))
+            check(f"{day}: {export.name} with {export.headings} gives each loan its balance",
+                  outcomes[-1] == outcomes[0] and set(items) == {row["contract"] for row in rows}
+                  and {item["verdict"] for item in items.values()} == {"changed"}, one.draft)
+        assert one.carry_out(self.reviewer)["imported"] == len(rows)
+        self.chain.wait_for_jobs()
+        check(f"{day}: the short sheet makes no suit", self.suits() == suits)
+        return items, lacking
+
     def import_files(self, day):
         """Returns the previews' items by contract, and the contracts that they call lacking."""
+        if day != FIRST_FILE and day.month % 2 == 0:
+            return self.import_short_file(day)
         items, lacking = {}, set()
         for sheet in (LOANS, CASES):
             own = [one for one in self.accounts if one.is_case == (sheet == CASES)]
@@ -163,9 +202,12 @@ class Bank(MonthlyBank):
             lacking |= {one["contract_no"] for one in preview.get("lacking", [])}
         return items, lacking
 
+    def suits(self):
+        return {one["contract_no"]: one["reference"]
+                for one in self.officer.must_send("suits")["suits"]}
+
     def find_accounts(self):
-        suits = {one["contract_no"]: one["reference"]
-                 for one in self.officer.must_send("suits")["suits"]}
+        suits = self.suits()
         for one in self.accounts:
             one.id, one.suit = self.loan_id(one.loan.number), suits.get(one.loan.number, "")
             one.is_pending = one.role == "pending_case"

@@ -430,3 +430,20 @@ enum gz_err loans_find(const struct loan_search *s, struct bytes text, bool *has
     *has_more = c.n == CANDIDATES_MAX;
     return GZ_OK;
 }
+
+enum gz_err loans_find_by_whole_number(const struct loan_search *s, struct bytes number)
+{
+    DEFER(wiped_buf_fini) struct buf key = {0};
+    struct candidate_loans           c;
+    c.n = c.read_n = 0; /* Its arrays are large, and an import searches for each of its rows. */
+    TRY(normalise_for_index(number, &key));
+    TRY(loan_index_find(s->db, lookup_hash_sought(s->bank, buf_bytes(&key)), c.ids,
+                        s->loans_max + 1, &c.n));
+    for (size_t i = 0; i < c.n && c.n <= s->loans_max; i++) {
+        DEFER(loan_facts_fini) struct loan_facts f = {0};
+        const enum gz_err                        e = read_candidate_loan(s, c.ids[i], &c, &f);
+        if (e == GZ_OK) TRY(s->found(s->ctx, &f, NULL));
+        else if (e != GZ_MISSING) return e;
+    }
+    return GZ_OK;
+}

@@ -40,6 +40,10 @@ struct loan_search {
 enum gz_err loans_find(const struct loan_search *s, struct bytes text, bool *has_more,
                        struct buf *why);
 
+/* Calls s->found, without a match, for each loan whose index entry has this whole number. It calls
+ * it for none if more than s->loans_max have it. */
+enum gz_err loans_find_by_whole_number(const struct loan_search *s, struct bytes number);
+
 /* A loan stays under the number that was first recorded. If a correction has given a loan this
  * contract number, this appends the first one. It checks nobody's access. */
 enum gz_err loan_search_undo_correction(const struct bank *bank, struct db *db,

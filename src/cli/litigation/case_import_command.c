@@ -24,6 +24,7 @@ static const char usage[] =
     "usage: guzheng case-import template > FILE.xlsx\n"
     "       guzheng case-import preview|submit FILE --user NAME [--mapping YAML] [--confirm]\n"
     "                           [--total HEADING] [--zero [CONTRACT=]MEANING]... [--skip-wrong]\n"
+    "                           [--new loans|cases]\n"
     "       guzheng case-import show|approve NUMBER --user NAME\n"
     "       guzheng case-import return NUMBER --user NAME --reason TEXT\n"
     "       guzheng case-import list --user NAME\n"
@@ -36,12 +37,13 @@ static const char usage[] =
     "  --total       表中欠款合计的列名；没有一列是全部欠款的，写 --total ''\n"
     "  --zero        余额为零而没有对应回款的原因：repaid 已还清，written_off 已核销，\n"
     "                sold 已转让；个别合同不同的，另写 --zero 合同编号=原因\n"
+    "  --new         表中只有余额的，系统中没有的合同导入为：loans 未起诉的贷款，cases 案件\n"
     "  --skip-wrong  有误的行不导入，其余照常提交\n"
     "  --json        按 JSON 输出；--socket PATH 为银行进程的套接字，默认 $GUZHENG_SOCKET\n"
     "退出码：0 完成，1 台账有误或被拒绝，2 参数错误，4 银行进程无响应\n";
 
 struct import_options {
-    const char *act, *socket, *user, *sheet, *mapping, *id, *reason, *total;
+    const char *act, *socket, *user, *sheet, *mapping, *id, *reason, *total, *kind;
     json_t     *zeros; /* ZeroChoices */
     bool        confirms, skips_wrong, json, help;
 };
@@ -83,8 +85,9 @@ static enum gz_err ask_bank(const struct import_options *o, json_t **answer)
         PUT("act", o->act), PUT_IF_ANY("user", o->user), PUT("password", buf_bytes(&password)),
         PUT_IF_ANY("id", o->id), PUT_IF_ANY("reason", o->reason),
         PUT("skips_wrong_rows", o->skips_wrong),
-        PUT("choices", JSON_OBJECT_OF(PUT("confirmed", o->confirms), PUT_IF_ANY("total", o->total),
-                                      PUT("zeros", json_incref(o->zeros)))));
+        PUT("choices",
+            JSON_OBJECT_OF(PUT("confirmed", o->confirms), PUT_IF_ANY("total", o->total),
+                           PUT_IF_ANY("kind", o->kind), PUT("zeros", json_incref(o->zeros)))));
     TRY(attach_file(request, "sheet", o->sheet));
     TRY(attach_file(request, "mapping", o->mapping));
     TRY(bank_client_open(o->socket, &bank));
@@ -252,12 +255,15 @@ int command_case_import(int argc, char **argv)
         {"confirm", .flag = &o.confirms},
         {"total", .text = &o.total},
         {"zero", .parse_value = parse_zero, .parse_target = zeros},
+        {"new", .text = &o.kind},
         {"skip-wrong", .flag = &o.skips_wrong},
         {"json", .flag = &o.json},
         {"help", .flag = &o.help},
         {0}};
     if (!options_parse(argc, argv, options)) return print_usage_and_fail(usage);
     if (o.help) return fputs(usage, stdout) < 0;
+    if (o.kind != NULL && strcmp(o.kind, "loans") != 0 && strcmp(o.kind, "cases") != 0)
+        return print_usage_and_fail(usage);
     o.act = argv[optind];
 #define IS(name, arguments) (argc == optind + 1 + (arguments) && strcmp(o.act, name) == 0)
     if (IS("template", 0)) return print_template();

@@ -1,5 +1,10 @@
 #include "app/litigation/import/case_grouping.h"
 
+#include "app/litigation/import/balance_column.h"
+#include "app/litigation/import/balance_row.h"
+#include "app/litigation/import/contract_search.h"
+#include "app/litigation/import/row_view.h"
+#include "app/litigation/import/sheet_assignment.h"
 #include "base/folded_number.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -92,6 +97,43 @@ static enum gz_err find_exported_reference(struct db *db, struct case_row *row)
     return GZ_OK;
 }
 
+/* A ledger without contract numbers names its cases by their notes, and a note may be a stored
+ * loan's. Its number then stays among the row's texts. */
+static enum gz_err find_contracts_of_notes(const struct import_source *source,
+                                           struct import_sheet        *s)
+{
+    const struct file_column *column = s->kind == NULL ? NULL : s->layout->of_field[COL_CONTRACT];
+    if (column == NULL ||
+        sheet_assignment_field_of(&balances_sheet_kind, column->name) != COLUMN_NOTE)
+        return GZ_OK;
+    POOL_EACH(row, s->rows) {
+        const struct import_text note = {column->name, import_row_text(row, COL_CONTRACT)};
+        bool                     is_found = false;
+        if (row->cells[COL_CONTRACT].n == 1)
+            TRY(contract_search_by_note(source, (struct import_place){s, row}, note.text,
+                                        &is_found));
+        if (is_found && strcmp(note.text, import_row_text(row, COL_CONTRACT)) != 0)
+            POOL_APPEND(s->pool, row->texts, &note);
+    }
+    return GZ_OK;
+}
+
+/* `seen` has the keys of the contracts, and now also that of this note. */
+static enum gz_err find_whether_other_note(const char *contract_key, json_t *seen,
+                                           struct case_row *row)
+{
+    DEFER(buf_fini) struct buf key = {0};
+    const char                *note = row_view_text(row->place, COLUMN_NOTE);
+    if (note[0] == 0) return GZ_OK;
+    TRY(buf_add_all(&key, contract_key, "\n"));
+    TRY(folded_number_add(bytes_str(note), &key));
+    TRY(buf_add_byte(&key, 0));
+    const size_t known_n = json_object_size(seen);
+    TRY(json_put(seen, (const char *)key.p, json_null()));
+    row->is_other_note = json_object_size(seen) > known_n;
+    return GZ_OK;
+}
+
 /* An export has a row for each of a loan's suits. */
 static enum gz_err add_row(struct case_import_check *x, struct import_place place,
                            json_t *first_by_contract, struct grouped_rows *rows)
@@ -108,6 +150,9 @@ static enum gz_err add_row(struct case_import_check *x, struct import_place plac
         added.first = (size_t)first;
         if (displaces(place, rows->all[*own].row.place)) *own = rows->n;
     } else TRY(json_put(first_by_contract, name, json_integer((json_int_t)rows->n)));
+    if (balance_row_is_bare(place))
+        TRY(find_whether_other_note(name, first_by_contract, &added.row));
+    x->has_row_with_suit |= balance_row_shows_suit(place);
     POOL_APPEND(&x->pool, *rows, &added);
     return pool_check_for_failed_allocation(&x->pool);
 }
@@ -127,9 +172,12 @@ enum gz_err case_grouping_list_rows(struct case_import_check *x)
     DEFER(json_unref) json_t   *first_by_contract = json_object();
     const struct import_source *source = x->source;
     struct grouped_rows         rows = {0};
-    for (struct import_sheet *s = source->sheets; s < source->sheets + source->sheets_n; s++)
+    TRY(contract_search_prepare(source));
+    for (struct import_sheet *s = source->sheets; s < source->sheets + source->sheets_n; s++) {
+        TRY(find_contracts_of_notes(source, s));
         POOL_EACH(row, s->rows)
             TRY(add_row(x, (struct import_place){s, row}, first_by_contract, &rows));
+    }
     POOL_EACH(one, rows) {
         struct grouped_row *own = &rows.all[rows.all[one->first].own];
         if (one != own) join_own_row(x, one, &own->row);

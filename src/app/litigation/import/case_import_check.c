@@ -1,12 +1,14 @@
 #include "app/litigation/import/case_import_check.h"
 
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/import/balance_row.h"
 #include "app/litigation/import/case_export.h"
 #include "app/litigation/import/case_gap.h"
 #include "app/litigation/import/case_grouping.h"
 #include "app/litigation/import/case_list_revision.h"
 #include "app/litigation/import/case_number_check.h"
 #include "app/litigation/import/case_rules.h"
+#include "app/litigation/import/contract_search.h"
 #include "app/litigation/import/imported_entry.h"
 #include "app/loan/loan_access_scope.h"
 #include "base/beijing.h"
@@ -128,15 +130,15 @@ static enum gz_err note_named_suit(void *ctx, const struct suit *s)
     return GZ_OK;
 }
 
-/* Only a suit that has ended without a judgment, under another number, leaves room for a new one.
- * Sets *out to the reference of the row's suit, or NULL. */
+/* Only a suit that has ended without a judgment, under another number, leaves room for a new one,
+ * and only for a row that shows a suit. Sets *out to the reference of the row's suit, or NULL. */
 static enum gz_err find_existing_suit(struct db *db, struct checked_case *c, const char *number,
                                       const char **out)
 {
     DEFER(suit_fini) struct suit newest = {0};
     const struct loan_history   *h = c->stored.history;
     struct suit_search           search = {.named = c->row->reference};
-    const char                  *open = NULL, *same = NULL;
+    const char                  *open = NULL, *same = NULL, *imported = NULL;
     if (search.named[0] != 0) {
         TRY(suit_list_of_loan(db, c->stored.loan_id, note_named_suit, &search));
         *out = search.found;
@@ -150,8 +152,10 @@ static enum gz_err find_existing_suit(struct db *db, struct checked_case *c, con
         if (suit_last_event_of_kinds(h, suit->reference, ON(FILED)) == NULL) continue;
         if (suit_event_ending_without_judgment(h, suit->reference) == NULL) open = suit->reference;
         if (imported_case_has_same_number(suit->case_number, number)) same = suit->reference;
+        if (suit_reference_is_imported(suit->reference)) imported = suit->reference;
     }
     *out = same != NULL && (open == NULL || number[0] != 0) ? same : open;
+    if (*out == NULL && !balance_row_shows_suit(c->row->place)) *out = imported;
     return GZ_OK;
 }
 
@@ -206,20 +210,45 @@ static void compare_with_records(const struct loan_history *h, struct checked_ca
         FAULT(COL_FILED, "早于系统中的放款日：请核对日期和合同编号");
 }
 
-/* A sheet of defendants may repeat the case number, but only a ledger shows that there is a suit.
- */
-static bool has_only_party_rows(const struct checked_case *c)
+/* A sheet of defendants or freezes may repeat the case number, but only a ledger shows that there
+ * is a suit. */
+static bool only_adds_to_case(const struct checked_case *c)
 {
-    const struct import_cell *cells = c->row->place.row->cells;
-    return cells[COL_PARTY].n > 0 && cells[COL_BORROWERS].n == 0 && !HAS(COL_COURT) &&
-           !HAS(COL_PRINCIPAL) && imported_case_first_day(&c->given)[0] == 0;
+    const struct import_place at = c->row->place;
+    const struct import_cell *cells = at.row->cells;
+    if (!import_sheet_has_column(at.sheet, COL_BORROWERS) && cells[COL_PARTY].n == 0) return true;
+    if (HAS(COL_COURT) || HAS(COL_PRINCIPAL) || imported_case_first_day(&c->given)[0] != 0)
+        return false;
+    if (cells[COL_ASSETS].n > 0 && !import_sheet_has_column(at.sheet, COL_PRINCIPAL)) return true;
+    return cells[COL_PARTY].n > 0 && cells[COL_BORROWERS].n == 0;
+}
+
+/* A bank's export may give its sued loans a case number, and leave that of the others blank. */
+static bool may_be_unsued(const struct case_import_check *x, const struct checked_case *c)
+{
+    return x->has_row_with_suit && balance_row_is_bare(c->row->place) && !HAS(COL_COURT) &&
+           !HAS(COL_PAPER) && !HAS(COL_END) && !HAS(COL_CLAIMED) && c->given.freezes.n == 0;
+}
+
+static enum gz_err check_unknown_contract(const struct case_import_check *x, struct checked_case *c)
+{
+    if (!(c->given.wrong & CASE_VALUE(COL_CONTRACT)))
+        TRY(contract_search_question(x->source, c->row->place));
+    if (may_be_unsued(x, c))
+        FAULT(COL_CONTRACT,
+              "系统中没有该合同，该行也没有法院、案号或诉讼日期：已起诉的请补填其中一项，"
+              "尚未起诉的请另作“贷款”导入");
+    return GZ_OK;
 }
 
 static enum gz_err check_new_case(const struct case_import_check *x, struct checked_case *c,
                                   struct import_item *item)
 {
-    if (has_only_party_rows(c))
+    if (c->stored.history == NULL) TRY(check_unknown_contract(x, c));
+    if (only_adds_to_case(c)) {
         FAULT(COL_CONTRACT, "本文件和系统中都没有该合同的案件：请核对合同编号，或先导入该案");
+        c->given.wrong |= CASE_VALUE(COL_BORROWERS);
+    }
     case_rules_check_new(&c->given);
     find_branch(x, c);
     item->verdict = IMPORT_NEW;
@@ -400,6 +429,10 @@ enum gz_err case_import_check_row(struct case_import_check *x, struct checked_ca
         add_notice(item, "该行没有经办人、案号和诉讼日期，按尚未起诉处理，不导入。");
         return GZ_OK;
     }
+    if (!is_compared && c->stored.history != NULL && !balance_row_shows_suit(c->row->place))
+        FAULT(COL_CONTRACT,
+              "该贷款没有案件，该行也没有法院、案号或诉讼日期：已起诉的请补填其中一项");
+    if (is_compared) balance_row_complete_case(&c->given, &c->stored, item);
     case_gap_set_aside(&c->given, is_compared ? &c->stored : NULL, c->row->place.row);
     add_further_rows(c, is_compared ? &c->stored : NULL, item);
     TRY(is_compared ? compare_case(x, c, item) : check_new_case(x, c, item));

@@ -14,7 +14,8 @@ struct case_row {
     const char         *reference;    /* of the stored suit that the row names, or "" */
     unsigned            duplicate_of; /* the line of its contract's own row, or 0 */
     size_t
-        differing_column; /* in which it differs from that row; COL_CONTRACT if it adds nothing */
+         differing_column; /* in which it differs from that row; COL_CONTRACT if it adds nothing */
+    bool is_other_note;    /* It names a note that no earlier row of its contract names. */
     /* The totals, and the court, that another row with one of its case numbers states too. */
     case_value_set repeated;
     /* The rows of its contract that only add freezes or parties. They are part of its item. */
@@ -25,6 +26,7 @@ struct case_row {
 };
 struct case_import_check {
     const struct import_source   *source;
+    bool                          has_row_with_suit; /* balance_row.h */
     struct new_officer_candidates officers;
     struct known_branches         branches;
     struct {

@@ -3,6 +3,7 @@
 
 #include "app/litigation/history/case_identity.h"
 #include "app/litigation/history/entered_suit.h"
+#include "app/litigation/import/balance_row.h"
 #include "app/litigation/import/case_number_check.h"
 #include "app/litigation/import/import_outcome.h"
 #include "app/litigation/import/imported_records.h"
@@ -214,16 +215,15 @@ static void keep_previewed_records(struct checked_case *c, struct import_records
     item->memos = &c->memos;
 }
 
-static enum gz_err check_case(void *state, size_t index, enum import_purpose purpose,
-                              struct import_item *item)
+static enum gz_err check_row(struct case_import_check *x, const struct case_row *row,
+                             enum import_purpose purpose, struct import_item *item)
 {
     DEFER(case_records_fini) struct case_records records = {0};
     DEFER(json_unref) json_t                    *same_number = NULL;
-    struct case_import_check                    *x = state;
     const struct import_source                  *source = x->source;
     struct checked_case *c = item->plan = pool_alloc(&item->pool, sizeof *c);
     if (c == NULL) return GZ_MEMORY;
-    c->row = &x->rows.all[index];
+    c->row = row;
     const struct import_place place = c->row->place;
     POOL_APPEND(&item->pool, item->rows, &place);
     POOL_EACH(further, c->row->further) POOL_APPEND(&item->pool, item->rows, further);
@@ -254,6 +254,34 @@ static enum gz_err check_case(void *state, size_t index, enum import_purpose pur
     TRY(import_outcome_calculate(source->l, &records.list, item));
     keep_previewed_records(c, &records.list, item);
     return withhold_shared_debt(x, item);
+}
+
+enum gz_err case_import_kind_check_view(const struct import_source *source,
+                                        struct import_place view, enum import_purpose purpose,
+                                        struct import_item *item)
+{
+    struct case_row *row = pool_alloc(&item->pool, sizeof *row);
+    if (row == NULL) return GZ_MEMORY;
+    *row = (struct case_row){view, .reference = ""};
+    item->handed_to = &case_import_kind;
+    return check_row(&(struct case_import_check){.source = source}, row, purpose, item);
+}
+
+/* A row of the list's export names its suit, and further rows add what only a case has. */
+static enum gz_err check_case(void *state, size_t index, enum import_purpose purpose,
+                              struct import_item *item)
+{
+    struct case_import_check *x = state;
+    const struct case_row    *row = &x->rows.all[index];
+    enum balance_owner        owner = OWNER_UNKNOWN;
+    if (balance_row_is_bare(row->place) && row->reference[0] == 0 && row->further.n == 0 &&
+        (row->duplicate_of == 0 || row->is_other_note) &&
+        row->place.row->cells[COL_CONTRACT].n == 1)
+        TRY(balance_row_find_owner(x->source, import_row_text(row->place.row, COL_CONTRACT),
+                                   &owner));
+    if (owner == OWNER_LOAN)
+        return loan_import_kind_check_row(x->source, row->place, purpose, item);
+    return check_row(x, row, purpose, item);
 }
 
 /* --- writing ---------------------------------------------------------------------------------- */
@@ -287,13 +315,11 @@ static enum gz_err hand_suit_over(const struct checked_case *c, const struct imp
     return e == GZ_CONFLICT ? GZ_OK : e;
 }
 
-static enum gz_err write_case(void *state, const struct import_item *item,
-                              const struct import_writing *w)
+static enum gz_err write_case(const struct import_item *item, const struct import_writing *w)
 {
     DEFER(case_records_fini) struct case_records records = {0};
     const struct checked_case                   *c = item->plan;
     int64_t                                      loan_id;
-    (void)state;
     TRY(list_records(item, w, &records));
     if (records.list.faults.n > 0) return GZ_CONFLICT;
     TRY(import_records_write(&records.list, w->db, w->now, &loan_id));

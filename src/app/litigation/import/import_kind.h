@@ -11,6 +11,7 @@
 #include "store/people/loan_branch.h"
 #include "store/people/user_account.h"
 
+struct import_kind;
 struct import_row;
 struct import_sheet;
 struct imported_memos;
@@ -81,6 +82,8 @@ struct import_item {
     const struct import_records *records;
     const struct imported_memos *memos;
     void *plan; /* the kind's own, for `write` */
+    /* The kind that made the plan, if the import's kind handed the rows over (balance_row.h). */
+    const struct import_kind *handed_to;
 };
 /* clang-format on */
 enum import_purpose {
@@ -112,8 +115,7 @@ struct import_kind {
                          struct import_item *out);
     /* Only for a new or changed item. All items of one commit are checked before the first is
      * written. It must send nothing to a customer or a court. */
-    enum gz_err (*write)(void *state, const struct import_item *item,
-                         const struct import_writing *w);
+    enum gz_err (*write)(const struct import_item *item, const struct import_writing *w);
     void (*release_plan)(void *plan); /* of every checked item that has one; may be NULL */
 };
 extern const struct import_kind        case_import_kind, loan_import_kind;

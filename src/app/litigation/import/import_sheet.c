@@ -30,6 +30,11 @@ void import_sheet_fault_in(struct import_sheet *s, struct import_row *row, size_
         fault.heading = is_first ? import_sheet_heading(s, field) : own->heading;
     } else if (own != NULL) fault.heading = own->heading;
     if (own != NULL) sheet_layout_letters(own->cell, fault.letters);
+    if (row->origin != NULL) {
+        fault.sheet = s->origin;
+        row = row->origin;
+        row->is_wrong = true;
+    }
     POOL_APPEND(s->pool, row->faults, &fault);
     POOL_APPEND(s->pool, s->file->faults, &fault);
 }

@@ -38,6 +38,7 @@ struct import_row {
         struct import_fault *all;
         size_t               n;
     } faults;
+    struct import_row *origin; /* of a view (row_view.h), or NULL */
 };
 struct import_rows {
     struct import_row *all;
@@ -56,6 +57,7 @@ struct import_sheet {
         size_t    n;
     } passed_lines;              /* totals, signatures, repeated headings and the example */
     struct sheet_layout *layout; /* the reader's own */
+    struct import_sheet *origin; /* of a view (row_view.h), or NULL */
 };
 
 /* In place of a column, for a fault of the whole row. */

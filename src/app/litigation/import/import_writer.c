@@ -90,8 +90,7 @@ static enum gz_err write_next_items(struct import_reading *r, struct approval ap
     DB_BEGIN(writing.db);
     writing.now = clock_now();
     for (const struct checked_item *c = batch.items; c < batch.items + batch.n; c++)
-        if (import_verdict_writes(c->item.verdict))
-            TRY(r->kind->write(r->state, &c->item, &writing));
+        if (import_verdict_writes(c->item.verdict)) TRY(c->kind->write(&c->item, &writing));
     for (size_t i = 0; i < batch.routine_n; i++)
         TRY(routine_row_write(batch.routine_rows[i], &writing));
     const bool is_done = count_finished_items(row) == row->total;

@@ -534,12 +534,21 @@ static void read_row_of_loans(struct imported_loan *loan, struct import_place at
     keep_cells_of_loan(loan, at);
 }
 
+/* A view (row_view.h) says nothing of the contract and its parties. */
+static void read_view(struct imported_loan *loan, struct import_place at)
+{
+    (void)decode_note_row(loan, at);
+    read_note(loan, at);
+    keep_cells_of_loan(loan, at);
+}
+
 enum gz_err imported_loan_read(struct imported_loan *loan)
 {
     struct note_rows rows = {0};
     bool             has_wrong_row = false;
     POOL_EACH(at, loan->item->rows) {
-        if (at->sheet->kind == &loans_sheet_kind) read_row_of_loans(loan, *at, &rows);
+        if (at->row->origin != NULL) read_view(loan, *at);
+        else if (at->sheet->kind == &loans_sheet_kind) read_row_of_loans(loan, *at, &rows);
         else if (at->sheet->kind == &plans_sheet_kind) read_instalment(loan, *at);
         else read_repayment(loan, *at);
         has_wrong_row |= at->row->is_wrong;

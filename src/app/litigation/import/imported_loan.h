@@ -9,7 +9,7 @@
 struct imported_loan {
     struct import_item     *item;
     struct date             today;
-    struct imported_entry  *contract; /* NULL: it has only plans, repayments or scans */
+    struct imported_entry  *contract; /* NULL: it has only balances, plans, repayments or scans */
     /* The main borrower is the first party. A provider has an entry for each thing. Each
      * note has its balance at the same index. */
     struct imported_entries parties, notes, balances, write_offs, instalments, repayments;

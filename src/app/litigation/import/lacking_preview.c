@@ -5,10 +5,11 @@
 #include "app/litigation/filing/lacking_loan.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/shared_case.h"
-#include "app/litigation/import/case_column.h"
+#include "app/litigation/import/balance_column.h"
+#include "app/litigation/import/balance_row.h"
 #include "app/litigation/import/import_records.h"
 #include "app/litigation/import/import_sheet.h"
-#include "app/litigation/import/loan_column.h"
+#include "app/litigation/import/row_view.h"
 #include "app/litigation/lists/sheet_days.h"
 #include "app/loan/loan_access_scope.h"
 #include "base/beijing.h"
@@ -22,8 +23,9 @@
 
 struct uploaded_loan {
     int64_t     loan_id;
-    int32_t     day;  /* of its balance; 0 if its row has none */
-    const char *note; /* "" if its row names none */
+    int32_t     day;     /* of its balance; 0 if its row has none */
+    const char *note;    /* "" if its row names none */
+    bool        is_bare; /* Its balance is a loan's or a case's, whichever is stored. */
 };
 struct uploaded_loans {
     struct uploaded_loan *all;
@@ -37,13 +39,13 @@ static int compare_uploaded(const void *a, const void *b)
 }
 
 /* A wrong row counts too, since the bank's books still have its loan. */
-static enum gz_err add_uploaded_loan(struct import_reading *r, const struct import_row *row,
+static enum gz_err add_uploaded_loan(struct import_reading *r, struct import_place at,
                                      struct uploaded_loans *out)
 {
-    const bool           is_case = r->kind == &case_import_kind;
-    const char          *number = import_row_text(row, is_case ? COL_CONTRACT : COLUMN_CONTRACT);
-    const char          *day = import_row_text(row, is_case ? COL_BALANCE_DAY : LOANS_BALANCE_DAY);
-    struct uploaded_loan loan = {.note = is_case ? "" : import_row_text(row, COLUMN_NOTE)};
+    const char          *number = row_view_text(at, COLUMN_CONTRACT);
+    const char          *day = row_view_text(at, BALANCES_DAY);
+    struct uploaded_loan loan = {.note = row_view_text(at, COLUMN_NOTE),
+                                 .is_bare = balance_row_is_bare(at)};
     struct date          on;
     if (number[0] == 0) return GZ_OK;
     const enum gz_err e =
@@ -57,8 +59,9 @@ static enum gz_err add_uploaded_loan(struct import_reading *r, const struct impo
 static enum gz_err find_uploaded_loans(struct import_reading *r, struct uploaded_loans *out)
 {
     POOL_EACH(sheet, r->file.sheets) {
-        if (sheet->kind != &case_sheet_kind && sheet->kind != &loans_sheet_kind) continue;
-        POOL_EACH(row, sheet->rows) TRY(add_uploaded_loan(r, row, out));
+        if (sheet->kind == &plans_sheet_kind || sheet->kind == &repayments_sheet_kind) continue;
+        POOL_EACH(row, sheet->rows)
+            TRY(add_uploaded_loan(r, (struct import_place){sheet, row}, out));
     }
     TRY(pool_check_for_failed_allocation(&r->pool));
     if (out->n > 0) qsort(out->all, out->n, sizeof *out->all, compare_uploaded);
@@ -186,34 +189,41 @@ static enum gz_err append_if_lacking(const struct litigation_context *l,
 
 /* --- the list --------------------------------------------------------------------------------- */
 
-/* Keeps the rows of the upload's kind that the viewer may see. */
+/* Keeps the rows that the viewer may see. */
 static struct sheet_presences select_rows(const struct import_reading *r,
                                           struct sheet_presences       all)
 {
     struct sheet_presences kept = {all.all, 0};
     POOL_EACH(p, all)
-        if (p->is_case == (r->kind == &case_import_kind) &&
-            loan_branch_is_in_user_scope(&r->source.permit, &p->lent_by))
-            kept.all[kept.n++] = *p;
+        if (loan_branch_is_in_user_scope(&r->source.permit, &p->lent_by)) kept.all[kept.n++] = *p;
     return kept;
 }
 
-static void apply_upload(struct uploaded_loans upload, struct sheet_presences rows)
+/* Loans and cases are counted apart. */
+static bool counts_for(const struct import_reading *r, const struct uploaded_loan *row,
+                       const struct sheet_presence *p)
+{
+    return row->is_bare || p->is_case == (r->kind == &case_import_kind);
+}
+
+static void apply_upload(const struct import_reading *r, struct uploaded_loans upload,
+                         struct sheet_presences rows)
 {
     POOL_EACH(p, rows) {
         const struct uploaded_loans own = rows_of_loan(upload, p->loan_id);
         POOL_EACH(row, own)
-            if (row->day > p->last_day) p->last_day = row->day;
+            if (counts_for(r, row, p) && row->day > p->last_day) p->last_day = row->day;
     }
 }
 
 /* A supplement of another day is no part of the full file, and does not lack what that lacks. */
-static bool is_part_of_full_file(struct uploaded_loans upload, struct sheet_presences peers)
+static bool is_part_of_full_file(const struct import_reading *r, struct uploaded_loans upload,
+                                 struct sheet_presences peers)
 {
     POOL_EACH(p, peers) {
         const struct uploaded_loans own = rows_of_loan(upload, p->loan_id);
         POOL_EACH(row, own)
-            if (row->day == p->file_day) return true;
+            if (counts_for(r, row, p) && row->day == p->file_day) return true;
     }
     return false;
 }
@@ -226,10 +236,10 @@ enum gz_err lacking_preview_list(struct import_reading *r, json_t *out)
     struct sheet_presences rest = select_rows(r, sheet_presences_in(&table)), peers;
     if (rest.n == 0) return GZ_OK;
     TRY(find_uploaded_loans(r, &upload));
-    apply_upload(upload, rest);
+    apply_upload(r, upload, rest);
     lacking_loan_find_files(rest);
     while (lacking_loan_take_peers(&rest, &peers)) {
-        if (!is_part_of_full_file(upload, peers)) continue;
+        if (!is_part_of_full_file(r, upload, peers)) continue;
         POOL_EACH(p, peers) {
             /* A loan that was just destroyed, or cannot be read, must not end the preview. */
             const enum gz_err e = append_if_lacking(r->l, p, rows_of_loan(upload, p->loan_id), out);

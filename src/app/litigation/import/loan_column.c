@@ -10,6 +10,7 @@
 #define COMMON    COLUMN_COMMON_TERM
 #define GRANTED   COLUMN_GRANTED
 #define STAND_IN  COLUMN_STAND_IN
+#define TELLS     COLUMN_TELLS_KIND
 #define YES_OR_NO .words = SHEET_WORDS({"是", "是"}, {"否", "否"})
 
 enum { INSTALMENT_ROWS_MAX = 200000 };
@@ -18,14 +19,8 @@ enum { INSTALMENT_ROWS_MAX = 200000 };
 #pragma GCC diagnostic ignored "-Wmissing-field-initializers"
 
 /* clang-format off */
-#define CONTRACT_COLUMN(traits) [COLUMN_CONTRACT] = {"contract_no", "合同编号", FIELD_TEXT, traits, \
-    SHEET_EXAMPLE "HT-2025-001", \
-    "合同号 借款合同号 借款合同编号 贷款合同号 贷款合同编号 协议编号 协议号", .max = 40}
-#define NOTE_COLUMN [COLUMN_NOTE] = {"note_no", "借据编号", FIELD_TEXT, 0, "JJ-2025-001", \
-    "借据号 借据号码 贷款账号 贷款账户", .max = 40}
-
 static const struct sheet_column loans[LOANS_COLUMNS] = {
-    CONTRACT_COLUMN(REQUIRED),
+    CONTRACT_COLUMN(REQUIRED | COLUMN_OR_NEXT),
     NOTE_COLUMN,
     [LOANS_BORROWER] = {"borrower", "借款人", FIELD_TEXT, REQUIRED, "张三",
         "借款人名称 借款人姓名 客户 客户名称 客户姓名 户名 债务人", LIST, .max = 96},
@@ -42,14 +37,14 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         .names = NAMES_SUB_BRANCHES},
     [LOANS_OFFICER] = {"officer", "经办人", FIELD_TEXT, COMMON, NULL,
         "经办人员 客户经理 管户经理 管户人 责任人 清收责任人", .names = NAMES_OFFICERS},
-    [LOANS_SIGNED] = {"signed_on", "合同签订日", FIELD_DATE, STAND_IN, "2025-03-03",
+    [LOANS_SIGNED] = {"signed_on", "合同签订日", FIELD_DATE, STAND_IN | TELLS, "2025-03-03",
         "签订日期 签订日 签约日 签约日期 签署日期 合同签订日期 合同日期"},
-    [LOANS_AMOUNT] = {"lent", "放款金额", FIELD_MONEY, ASKED | GRANTED, "100000.00",
+    [LOANS_AMOUNT] = {"lent", "放款金额", FIELD_MONEY, ASKED | GRANTED | TELLS, "100000.00",
         "借据金额 贷款金额 借款金额 发放金额 放款额 出账金额"},
-    [LOANS_LENT] = {"lent_on", "放款日", FIELD_DATE, ASKED, "2025-03-05",
+    [LOANS_LENT] = {"lent_on", "放款日", FIELD_DATE, ASKED | TELLS, "2025-03-05",
         "放款日期 放款时间 发放日 发放日期 起息日 起息日期 借款日期 出账日期 借据起始日 "
         "借据生效日期 生效日期"},
-    [LOANS_DUE] = {"due_on", "到期日", FIELD_DATE, ASKED, "2026-03-05",
+    [LOANS_DUE] = {"due_on", "到期日", FIELD_DATE, ASKED | TELLS, "2026-03-05",
         "借据到期日 借据到期日期 到期日期 贷款到期日 止息日 止期 展期到期日 展期后到期日"},
     [LOANS_RATE] = {"rate", "年利率", FIELD_RATE, ASKED | COMMON, "6%",
         "借据利率 利率 执行利率 执行年利率 贷款利率 月利率 执行月利率"},
@@ -105,11 +100,11 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
             {"抵押", "抵押 抵押担保 抵押贷款 房产抵押"},
             {"最高额保证", "最高额保证"}, {"最高额抵押", "最高额抵押"}, {"最高额质押", "最高额质押"},
             {"质押", "质押 质押担保 质押贷款 存单质押"}, {"其他担保", "其他担保 组合担保"})},
-    [LOANS_LIMIT] = {"contract_amount", "合同金额", FIELD_MONEY, GRANTED | STAND_IN, "100000.00",
-        "授信额度 授信金额 合同额度 协议金额 贷款金额 借款金额"},
-    [LOANS_TERM_START] = {"contract_from", "合同起始日", FIELD_DATE, STAND_IN, "2025-03-05",
+    [LOANS_LIMIT] = {"contract_amount", "合同金额", FIELD_MONEY, GRANTED | STAND_IN | TELLS,
+        "100000.00", "授信额度 授信金额 合同额度 协议金额 贷款金额 借款金额"},
+    [LOANS_TERM_START] = {"contract_from", "合同起始日", FIELD_DATE, STAND_IN | TELLS, "2025-03-05",
         "合同起始日期 合同生效日 合同生效日期 额度起始日"},
-    [LOANS_TERM_END] = {"contract_to", "合同到期日", FIELD_DATE, STAND_IN, "2026-03-05",
+    [LOANS_TERM_END] = {"contract_to", "合同到期日", FIELD_DATE, STAND_IN | TELLS, "2026-03-05",
         "合同到期日期 合同终止日 额度到期日"},
     [LOANS_TEMPLATE] = {"template_id", "合同文本编号", FIELD_TEXT, COMMON, NULL,
         "文本模板编号 合同模板 合同名称 借款合同名称"},
@@ -201,7 +196,7 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         "债权确定日"},
     [LOANS_BALANCE_SCOPE] = {"balance_scope", "余额口径", FIELD_TEXT, COMMON, NULL,
         .words = SHEET_WORDS({"借据", "每笔借据各自的余额 借据 按借据"})},
-    [LOANS_FIRST_DUE] = {"first_due_on", "原到期日", FIELD_DATE, 0, NULL,
+    [LOANS_FIRST_DUE] = {"first_due_on", "原到期日", FIELD_DATE, TELLS, NULL,
         "原到期日期 原借据到期日 原合同到期日 原定到期日 原始到期日 展期前到期日 首次到期日"},
     [LOANS_EXTENDED] = {"extended", "是否展期", FIELD_TEXT, 0, NULL, "展期标志 展期标识",
         .words = SHEET_WORDS({"是", "是 展期 已展期 Y"}, {"否", "否 未展期 非展期 N"})},
@@ -221,7 +216,7 @@ static const struct sheet_column plans[PLANS_COLUMNS] = {
     CONTRACT_COLUMN(0),
     NOTE_COLUMN,
     [PLANS_INSTALMENT] = {"instalment", "期次", FIELD_TEXT, 0, "1", "期数 期号 还款期数 还款期次"},
-    [PLANS_DUE] = {"due_date", "应还日期", FIELD_DATE, REQUIRED, "2025-04-05",
+    [PLANS_DUE] = {"due_date", "应还日期", FIELD_DATE, REQUIRED | TELLS, "2025-04-05",
         "应还日 应还款日 计划还款日 计划还款日期 约定还款日"},
     [PLANS_PRINCIPAL] = {"principal", "应还本金", FIELD_MONEY, REQUIRED | COLUMN_NONE_IS_ZERO,
         "8333.33", "计划本金 本期本金 本期应还本金 本金"},
@@ -233,7 +228,7 @@ static const struct sheet_column plans[PLANS_COLUMNS] = {
 static const struct sheet_column repayments[REPAID_COLUMNS] = {
     CONTRACT_COLUMN(0),
     NOTE_COLUMN,
-    [REPAID_DAY] = {"paid_on", "还款日期", FIELD_DATE, REQUIRED, "2025-04-21",
+    [REPAID_DAY] = {"paid_on", "还款日期", FIELD_DATE, REQUIRED | TELLS, "2025-04-21",
         "还款日 还款时间 实还日期 实际还款日 交易日期 入账日期 记账日期 收回日期 归还日期"},
     [REPAID_TOTAL] = {"total", "还款金额", FIELD_MONEY, COLUMN_SIGNED, "516.67",
         "实还金额 还款总额 还款合计 实还合计 收回合计 收回金额 交易金额 发生额 金额"},

@@ -4,9 +4,14 @@
 
 /* Every sheet begins with these two. */
 enum { COLUMN_CONTRACT, COLUMN_NOTE, COLUMN_OWN };
+/* clang-format off */
+#define CONTRACT_COLUMN(traits) [COLUMN_CONTRACT] = {"contract_no", "合同编号", FIELD_TEXT, traits, \
+    SHEET_EXAMPLE "HT-2025-001", \
+    "合同号 借款合同号 借款合同编号 贷款合同号 贷款合同编号 协议编号 协议号", .max = 40}
+#define NOTE_COLUMN [COLUMN_NOTE] = {"note_no", "借据编号", FIELD_TEXT, 0, "JJ-2025-001", \
+    "借据号 借据号码 贷款账号 贷款账户", .max = 40}
 
 /* The identity numbers and the addresses of a list of persons follow their names. */
-/* clang-format off */
 enum loans_column {
     LOANS_BORROWER = COLUMN_OWN, LOANS_BORROWER_ID, LOANS_BORROWER_HOME, LOANS_BORROWER_PHONE,
     LOANS_SUB_BRANCH, LOANS_OFFICER, LOANS_SIGNED,

@@ -2,9 +2,10 @@
 
 #include <stdlib.h>
 
+#include "app/litigation/import/balance_column.h"
+#include "app/litigation/import/contract_search.h"
 #include "app/litigation/import/import_records.h"
 #include "app/litigation/import/import_sheet.h"
-#include "app/litigation/import/loan_column.h"
 #include "app/loan/find_loans.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/loan/paper_name.h"
@@ -15,7 +16,6 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
-#include "litigation/loan/loan_record_fields.h"
 
 enum { LOANS_OF_A_NOTE_MAX = 4 };
 
@@ -79,66 +79,35 @@ static enum gz_err find_or_add_loan(struct loan_grouping *g, struct bytes contra
 
 /* --- stored loans ----------------------------------------------------------------------------- */
 
-struct stored_search {
-    const char *const       *fields;
-    struct bytes             number;
-    json_t                  *contracts;
-    const struct import_row *twin_of; /* If it is set, only a loan with this row's drawdown fits. */
+struct person_search {
+    struct bytes number;
+    json_t      *contracts;
 };
-
-static bool is_lent_on_day_of_row(const struct loan_facts *f, const struct voucher_record *r,
-                                  const struct import_row *row)
-{
-    struct date day;
-    char        text[DATE_TEXT_SIZE];
-    return loan_parse_beijing_date(loan_field_value(f, r, "occurred_on"), &day) == GZ_OK &&
-           strcmp(date_encode(day, text), import_row_text(row, LOANS_LENT)) == 0;
-}
-
-/* A renewal may repeat its predecessor's note number and amount, but not its day. */
-static bool has_drawdown_of_row(const struct loan_facts *f, const struct voucher_record *r,
-                                const struct import_row *row)
-{
-    const struct voucher_record *contract = loan_contract_or_ledger(f);
-    const struct bytes           borrower = bytes_str(import_row_text(row, LOANS_BORROWER_ID));
-    return record_is_current_and_of_kind(f, r, "loan.drawdown") &&
-           is_lent_on_day_of_row(f, r, row) &&
-           bytes_eq(loan_field_value(f, r, "amount"),
-                    bytes_str(import_row_text(row, LOANS_AMOUNT))) &&
-           (id_numbers_match(loan_field_value(f, contract, "borrower.id_number"), borrower) ||
-            id_numbers_match(loan_field_value(f, contract, "borrower.credit_code"), borrower));
-}
 
 /* The search also finds numbers that merely end so. */
 static enum gz_err note_found_loan(void *ctx, const struct loan_facts *f,
                                    const struct loan_search_match *match)
 {
-    const struct stored_search *s = ctx;
+    const struct person_search *s = ctx;
     const struct bytes contract_no = loan_field_value(f, loan_contract_or_ledger(f), "contract_no");
     (void)match;
     for (size_t i = 0; i < f->rows.records_n && contract_no.n > 0; i++)
-        for (const char *const *field = s->fields; *field != NULL; field++)
-            if (id_numbers_match(loan_field_value(f, &f->rows.records[i], *field), s->number) &&
-                (s->twin_of == NULL || has_drawdown_of_row(f, &f->rows.records[i], s->twin_of)))
+        for (const char *const *field = WORDS("id_number", "credit_code"); *field != NULL; field++)
+            if (id_numbers_match(loan_field_value(f, &f->rows.records[i], *field), s->number))
                 return json_append(s->contracts, json_of_bytes(contract_no));
     return GZ_OK;
 }
 
-/* Returns a new array of the contract numbers of the loans within reach that have this number. */
-static enum gz_err search_stored_loans(struct loan_grouping *g, struct stored_search s,
-                                       json_t **out)
+/* Returns a new array of the contract numbers of the person's loans that are within reach. */
+static enum gz_err search_stored_loans(struct loan_grouping *g, struct bytes person, json_t **out)
 {
-    enum { INDEX_ROUNDS_MAX = 20 };
     const struct litigation_context *l = g->source->l;
     DEFER(buf_fini) struct buf       why = {0};
-    bool                             has_more = !g->is_search_prepared;
-    s.contracts = *out = json_array();
-    for (size_t i = 0; has_more && i < INDEX_ROUNDS_MAX; i++)
-        TRY(loan_search_index_update_if_writable(l->bank, l->db, &has_more));
-    g->is_search_prepared = true;
-    const struct loan_search search = {l->bank, l->db,           &g->source->permit,
-                                       &s,      note_found_loan, FIND_LOANS_MAX};
-    const enum gz_err        e = loans_find(&search, s.number, &has_more, &why);
+    struct person_search             s = {person, *out = json_array()};
+    bool                             has_more;
+    const struct loan_search         search = {l->bank, l->db,           &g->source->permit,
+                                               &s,      note_found_loan, FIND_LOANS_MAX};
+    const enum gz_err                e = loans_find(&search, person, &has_more, &why);
     return e == GZ_MALFORMED ? GZ_OK : e;
 }
 
@@ -151,7 +120,7 @@ static enum gz_err group_row_of_loans(struct loan_grouping *g, struct import_pla
                                      LOANS_MORTGAGOR_IDS,   LOANS_PLEDGOR_IDS};
     const char         *contract_no = import_row_text(at.row, COLUMN_CONTRACT);
     size_t              loan;
-    if (contract_no[0] == 0) return GZ_OK; /* the reader has refused the row */
+    if (contract_no[0] == 0) return GZ_OK;
     TRY(find_or_add_loan(g, bytes_str(contract_no), &loan));
     POOL_APPEND(&g->pool, g->all[loan].rows, &at);
     for (size_t i = 0; i < COUNT_OF(numbers); i++)
@@ -169,35 +138,52 @@ static enum gz_err group_row_by_contract(struct loan_grouping *g, struct import_
     return GZ_OK;
 }
 
-/* A search that found no single loan leaves two null entries, so that it is not repeated. */
-static enum gz_err find_stored_note(struct loan_grouping *g, struct bytes note, json_t *loans)
+/* Gives a row without a contract number that of its note's loan, in the upload or else stored. */
+static enum gz_err find_contract_of_note(struct loan_grouping *g, struct import_place at)
 {
-    DEFER(json_unref) json_t *contracts = NULL;
-    size_t                    loan;
-    TRY(search_stored_loans(g, (struct stored_search){WORDS("note_no"), .number = note},
-                            &contracts));
-    if (json_array_size(contracts) != 1) {
-        TRY(json_append(loans, json_null()));
-        return json_append(loans, json_null());
+    struct import_cell *contract = &at.row->cells[COLUMN_CONTRACT];
+    const char         *note = import_row_text(at.row, COLUMN_NOTE);
+    json_t             *loans;
+    bool                is_found = false;
+    if (contract->n > 0) return GZ_OK;
+    if (note[0] == 0) {
+        import_sheet_fault(at.sheet, at.row, COLUMN_CONTRACT, "未填写：请填写合同编号或借据编号");
+        return GZ_OK;
     }
-    TRY(find_or_add_loan(g, json_string_bytes(json_array_get(contracts, 0)), &loan));
-    return add_once(loans, loan);
+    TRY(look_up(g->by_note, bytes_str(note), &loans));
+    if (json_array_size(loans) == 1) {
+        const char *number =
+            pool_copy_string(g->source->pool, bytes_str(g->all[loan_at(loans, 0)].contract_no));
+        POOL_APPEND(g->source->pool, *contract, &number);
+        return GZ_OK;
+    }
+    if (json_array_size(loans) == 0) TRY(contract_search_by_note(g->source, at, note, &is_found));
+    return is_found ? GZ_OK : contract_search_refuse_note(g->source, at);
 }
 
+static enum gz_err group_row_of_loans_by_note(struct loan_grouping *g, struct import_place at)
+{
+    if (at.row->cells[COLUMN_CONTRACT].n > 0) return GZ_OK;
+    TRY(find_contract_of_note(g, at));
+    return group_row_of_loans(g, at);
+}
+
+static enum gz_err group_row_of_balances(struct loan_grouping *g, struct import_place at)
+{
+    TRY(find_contract_of_note(g, at));
+    return group_row_by_contract(g, at);
+}
+
+/* A plan or a list of repayments has many rows of one note, which is sought only once. */
 static enum gz_err group_row_by_note(struct loan_grouping *g, struct import_place at)
 {
-    const struct bytes note = bytes_str(import_row_text(at.row, COLUMN_NOTE));
-    json_t            *loans = NULL;
-    if (import_row_text(at.row, COLUMN_CONTRACT)[0] != 0) return GZ_OK;
-    if (note.n > 0) TRY(look_up(g->by_note, note, &loans));
-    if (note.n > 0 && json_array_size(loans) == 0) TRY(find_stored_note(g, note, loans));
-    if (json_array_size(loans) == 1) POOL_APPEND(&g->pool, g->all[loan_at(loans, 0)].rows, &at);
-    else if (note.n == 0)
-        import_sheet_fault(at.sheet, at.row, COLUMN_CONTRACT, "未填写：请填写合同编号或借据编号");
-    else
-        import_sheet_fault(at.sheet, at.row, COLUMN_NOTE,
-                           "没有该借据，或多笔贷款都有该编号：请核对，或一并填写合同编号");
-    return GZ_OK;
+    size_t loan;
+    if (at.row->cells[COLUMN_CONTRACT].n > 0) return GZ_OK;
+    TRY(find_contract_of_note(g, at));
+    if (at.row->cells[COLUMN_CONTRACT].n == 0) return GZ_OK;
+    TRY(find_or_add_loan(g, bytes_str(import_row_text(at.row, COLUMN_CONTRACT)), &loan));
+    POOL_APPEND(&g->pool, g->all[loan].rows, &at);
+    return index_cell(g->by_note, &at.row->cells[COLUMN_NOTE], loan);
 }
 
 typedef enum gz_err (*row_grouper)(struct loan_grouping *g, struct import_place at);
@@ -228,40 +214,30 @@ static bool has_row_of_same_drawdown(const struct loan_group *other, const struc
     return false;
 }
 
-/* Sets *out to the contract number of another loan with the row's drawdown, or to NULL. */
-static enum gz_err find_twin(struct loan_grouping *g, const struct loan_group *own,
-                             const struct import_row *row, const char **out)
+static enum gz_err refuse_twin_in_upload(struct loan_grouping *g, const struct loan_group *own,
+                                         struct import_place at)
 {
-    DEFER(json_unref) json_t *stored = NULL;
-    const struct bytes        note = bytes_str(import_row_text(row, COLUMN_NOTE));
-    json_t                   *loans;
-    *out = NULL;
-    TRY(look_up(g->by_note, note, &loans));
+    json_t *loans;
+    TRY(look_up(g->by_note, bytes_str(import_row_text(at.row, COLUMN_NOTE)), &loans));
     /* A number that many loans have, such as 1, only counts the notes within a contract. */
     if (json_array_size(loans) > LOANS_OF_A_NOTE_MAX) return GZ_OK;
     for (size_t i = 0; i < json_array_size(loans); i++) {
         const struct loan_group *other = &g->all[loan_at(loans, i)];
-        if (other != own && has_row_of_same_drawdown(other, row)) *out = other->contract_no;
+        if (other != own && has_row_of_same_drawdown(other, at.row))
+            import_sheet_fault(
+                at.sheet, at.row, COLUMN_NOTE,
+                "合同%s下也有该借据，借款人、金额和放款日均相同：请核对合同编号和借据编号",
+                other->contract_no);
     }
-    if (*out != NULL) return GZ_OK;
-    TRY(search_stored_loans(g, (struct stored_search){WORDS("note_no"), note, .twin_of = row},
-                            &stored));
-    if (json_array_size(stored) > 0)
-        *out = pool_copy_string(&g->pool, json_string_bytes(json_array_get(stored, 0)));
-    return pool_check_for_failed_allocation(&g->pool);
+    return GZ_OK;
 }
 
 enum gz_err loan_grouping_refuse_twins(struct loan_grouping *g, const struct loan_group *own)
 {
     POOL_EACH(at, own->rows) {
-        const char *twin;
-        if (at->sheet->kind != &loans_sheet_kind || import_row_text(at->row, COLUMN_NOTE)[0] == 0)
-            continue;
-        TRY(find_twin(g, own, at->row, &twin));
-        if (twin != NULL)
-            import_sheet_fault(
-                at->sheet, at->row, COLUMN_NOTE,
-                "合同%s下也有该借据，借款人、金额和放款日均相同：请核对合同编号和借据编号", twin);
+        if (at->sheet->kind == &loans_sheet_kind) TRY(refuse_twin_in_upload(g, own, *at));
+        else if (at->sheet->kind != &balances_sheet_kind) break;
+        if (!at->row->cells[COLUMN_NOTE].is_wrong) TRY(contract_search_question(g->source, *at));
     }
     return GZ_OK;
 }
@@ -289,9 +265,7 @@ static enum gz_err find_loans_of_person(struct loan_grouping *g, struct bytes nu
 {
     json_t *loans;
     TRY(look_up(g->by_person, number, &loans));
-    if (json_array_size(loans) == 0)
-        return search_stored_loans(
-            g, (struct stored_search){WORDS("id_number", "credit_code"), .number = number}, out);
+    if (json_array_size(loans) == 0) return search_stored_loans(g, number, out);
     *out = json_array();
     for (size_t i = 0; i < json_array_size(loans); i++)
         TRY(json_append(*out, json_string(g->all[loan_at(loans, i)].contract_no)));
@@ -354,7 +328,10 @@ enum gz_err loan_grouping_init(struct loan_grouping *g, struct import_source *so
 {
     *g = (struct loan_grouping){source, .by_contract = json_object(), .by_note = json_object(),
                                 .by_person = json_object()};
+    TRY(contract_search_prepare(source));
     TRY(group_rows(g, &loans_sheet_kind, group_row_of_loans));
+    TRY(group_rows(g, &loans_sheet_kind, group_row_of_loans_by_note));
+    TRY(group_rows(g, &balances_sheet_kind, group_row_of_balances));
     TRY(group_rows(g, &plans_sheet_kind, group_row_by_contract));
     TRY(group_rows(g, &repayments_sheet_kind, group_row_by_contract));
     TRY(group_rows(g, &plans_sheet_kind, group_row_by_note));

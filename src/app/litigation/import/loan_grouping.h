@@ -13,7 +13,7 @@ struct loan_scan {
 struct loan_group {
     const char *contract_no;
     struct {
-        struct import_place *all; /* its rows of loans come first */
+        struct import_place *all; /* its rows of loans come first, and then those of balances */
         size_t               n;
     } rows;
     struct {
@@ -29,13 +29,12 @@ struct loan_grouping {
     size_t                n;
     /* Each maps a folded number to an array of indexes. */
     json_t               *by_contract, *by_note, *by_person;
-    bool                  is_search_prepared;
     struct memory_pool    pool;
 };
 /* A row that belongs to no loan gets a fault, and such a scan its `unused_because`. Call
  * loan_grouping_fini after an error too. */
 enum gz_err loan_grouping_init(struct loan_grouping *g, struct import_source *source);
 void        loan_grouping_fini(struct loan_grouping *g);
-/* Refuses each row of a new loan whose note, borrower and amount another loan has too, in the
- * upload or among the stored loans. A mistyped contract number would otherwise double the debt. */
+/* Refuses each row of a new loan whose drawdown another loan has too, in the upload or among the
+ * stored loans. A mistyped contract number would otherwise double the debt. */
 enum gz_err loan_grouping_refuse_twins(struct loan_grouping *g, const struct loan_group *own);

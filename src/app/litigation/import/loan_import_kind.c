@@ -1,13 +1,15 @@
-/* The import of loans that are not yet sued, with their plans, repayments and scans. An item is one
- * contract. docs/dev/loan-import.md describes the steps. */
+/* The import of loans that are not yet sued, with their plans, repayments and scans, and of sheets
+ * of balances. An item is one contract. docs/dev/loan-import.md describes the steps. */
 #include <stdio.h>
 #include <string.h>
 
+#include "app/litigation/import/balance_column.h"
+#include "app/litigation/import/balance_row.h"
 #include "app/litigation/import/import_comparison.h"
 #include "app/litigation/import/import_outcome.h"
 #include "app/litigation/import/import_sheet.h"
-#include "app/litigation/import/loan_column.h"
 #include "app/litigation/import/loan_revision.h"
+#include "app/litigation/import/row_view.h"
 #include "app/litigation/lists/reassign_suits.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/loan/loan_access_scope.h"
@@ -18,7 +20,7 @@
 enum { LOAN_ROWS_MAX = 5000, LOANS_PER_COMMIT = 5 };
 
 struct loan_import {
-    struct import_source         *source;
+    const struct import_source   *source;
     struct loan_grouping          grouping;
     struct known_branches         branches;
     struct new_officer_candidates officers;
@@ -97,8 +99,6 @@ static enum gz_err read_stored_loan(const struct loan_import *x, struct loan_pla
         refuse_loan(item, "该贷款属于其他支行、已销毁或无法读取：请核对编号，或删去该行");
         return GZ_OK;
     }
-    if (contract == NULL && p->loan.item->borrower == NULL)
-        refuse_loan(item, "没有该合同：请核对编号，或与“贷款”表一并导入");
     if (contract == NULL) return GZ_OK;
     p->records.contract_no =
         pool_copy_string(&item->pool, voucher_recorded(contract, BYTES_LIT("contract_no")));
@@ -179,14 +179,43 @@ static void count_rows(const struct imported_loan *loan)
     }
 }
 
-static enum gz_err read_loan(const struct loan_import *x, const struct loan_group *group,
+static bool begins_with_view(const struct import_item *item)
+{
+    return item->rows.n > 0 && item->rows.all->row->origin != NULL;
+}
+
+/* Only a row of loans brings a new contract. A balance alone does not tell whether it is sued. */
+static enum gz_err check_unknown_contract(struct loan_import *x, const struct loan_group *group,
+                                          struct import_item *item)
+{
+    if (x->grouping.source != NULL) TRY(loan_grouping_refuse_twins(&x->grouping, group));
+    if (item->borrower != NULL) return GZ_OK;
+    if (!begins_with_view(item)) refuse_loan(item, "没有该合同：请核对编号，或与“贷款”表一并导入");
+    else if (!is_refused(item))
+        refuse_loan(item,
+                    "系统中没有该合同：请核对编号；首次导入的，请把“本表内容”改为“贷款”"
+                    "（尚未起诉）或“案件台账”（已起诉），用命令的加 --new loans 或 --new cases");
+    item->verdict = IMPORT_WRONG;
+    if (begins_with_view(item))
+        item->borrower = row_view_text(item->rows.all[0], BALANCES_BORROWER);
+    return GZ_OK;
+}
+
+static enum gz_err read_loan(struct loan_import *x, const struct loan_group *group,
                              struct loan_plan *p, struct import_item *item)
 {
     item->contract_no = group->contract_no;
-    POOL_EACH(at, group->rows) POOL_APPEND(&item->pool, item->rows, at);
+    POOL_EACH(at, group->rows) {
+        const bool is_own = at->sheet->kind == &loans_sheet_kind || !balance_row_is_bare(*at);
+        const struct import_place row = is_own ? *at : row_view_make(item, *at, &loans_sheet_kind);
+        if (row.row == NULL) return GZ_MEMORY;
+        POOL_APPEND(&item->pool, item->rows, &row);
+    }
     if (group->rows.n > 0 && group->rows.all->sheet->kind == &loans_sheet_kind)
         item->borrower = import_row_text(group->rows.all->row, LOANS_BORROWER);
     TRY(read_stored_loan(x, p, item));
+    if (item->verdict != IMPORT_WRONG && loan_contract_or_ledger(&p->stored) == NULL)
+        TRY(check_unknown_contract(x, group, item));
     if (group->rows.n > LOAN_ROWS_MAX) refuse_loan(item, "同一合同超过 5,000 行：请核对合同编号");
     if (item->verdict == IMPORT_WRONG) return GZ_OK;
     TRY(imported_loan_read(&p->loan));
@@ -197,19 +226,15 @@ static enum gz_err read_loan(const struct loan_import *x, const struct loan_grou
     return GZ_OK;
 }
 
-static enum gz_err check_loan(void *state, size_t index, enum import_purpose purpose,
-                              struct import_item *item)
+static enum gz_err check_group(struct loan_import *x, const struct loan_group *group,
+                               enum import_purpose purpose, struct import_item *item)
 {
-    struct loan_import              *x = state;
     const struct litigation_context *l = x->source->l;
-    const struct loan_group         *group = &x->grouping.all[index];
     struct loan_plan                *p = item->plan = pool_alloc(&item->pool, sizeof *p);
     if (p == NULL) return GZ_MEMORY;
     p->loan = (struct imported_loan){item, .today = date_in_beijing(x->source->now)};
     p->records = (struct import_records){l->bank, x->source->now, group->contract_no, .author = ""};
     TRY(read_loan(x, group, p, item));
-    if (!is_refused(item) && loan_contract_or_ledger(&p->stored) == NULL)
-        TRY(loan_grouping_refuse_twins(&x->grouping, group));
     if (is_refused(item)) return pool_check_for_failed_allocation(&item->pool);
     DEFER(json_unref) json_t *edits = NULL;
     if (p->stored.rows.records_n > 0)
@@ -230,12 +255,45 @@ static enum gz_err check_loan(void *state, size_t index, enum import_purpose pur
     return purpose == IMPORT_TO_PREVIEW ? import_outcome_calculate(l, &p->records, item) : GZ_OK;
 }
 
-static enum gz_err write_loan(void *state, const struct import_item *item,
-                              const struct import_writing *w)
+enum gz_err loan_import_kind_check_row(const struct import_source *source, struct import_place at,
+                                       enum import_purpose purpose, struct import_item *item)
+{
+    const struct loan_group group = {import_row_text(at.row, COLUMN_CONTRACT), .rows = {&at, 1}};
+    item->handed_to = &loan_import_kind;
+    TRY(check_group(&(struct loan_import){.source = source}, &group, purpose, item));
+    row_view_restore_rows(item);
+    return GZ_OK;
+}
+
+/* Plans, repayments and scans are a loan's, and so is a row of loans that comes with them. */
+static enum gz_err check_loan(void *state, size_t index, enum import_purpose purpose,
+                              struct import_item *item)
+{
+    struct loan_import      *x = state;
+    const struct loan_group *group = &x->grouping.all[index];
+    enum balance_owner       owner = OWNER_UNKNOWN;
+    size_t                   bare_n = 0;
+    POOL_EACH(at, group->rows) bare_n += balance_row_is_bare(*at);
+    if (bare_n > 0) TRY(balance_row_find_owner(x->source, group->contract_no, &owner));
+    if (owner == OWNER_CASE && bare_n == group->rows.n && group->scans.n == 0 &&
+        bare_n <= LOAN_ROWS_MAX) {
+        POOL_EACH(at, group->rows) POOL_APPEND(&item->pool, item->rows, at);
+        TRY(pool_check_for_failed_allocation(&item->pool));
+        return balance_row_check_for_case(x->source, purpose, item);
+    }
+    POOL_EACH(at, group->rows)
+        if (owner == OWNER_CASE && at->sheet->kind == &balances_sheet_kind)
+            import_sheet_fault(at->sheet, at->row, COLUMN_CONTRACT,
+                               "该合同是导入的案件：其余额请与其他表和扫描件分开上传");
+    TRY(check_group(x, group, purpose, item));
+    row_view_restore_rows(item);
+    return GZ_OK;
+}
+
+static enum gz_err write_loan(const struct import_item *item, const struct import_writing *w)
 {
     struct loan_plan *p = item->plan;
     int64_t           loan_id;
-    (void)state;
     p->records.author = w->author->name;
     TRY(import_records_write(&p->records, w->db, w->now, &loan_id));
     return imported_memos_write(&p->loan.memos, w, loan_id != 0 ? loan_id : p->stored.matter_id);
@@ -244,8 +302,9 @@ static enum gz_err write_loan(void *state, const struct import_item *item,
 const struct import_kind loan_import_kind = {
     .name = "loans",
     .label = "贷款",
-    .sheet_kinds = (const struct sheet_kind *const[]){&loans_sheet_kind, &plans_sheet_kind,
-                                                      &repayments_sheet_kind, NULL},
+    .sheet_kinds =
+        (const struct sheet_kind *const[]){&loans_sheet_kind, &plans_sheet_kind,
+                                           &repayments_sheet_kind, &balances_sheet_kind, NULL},
     .takes_scans = true,
     .state_size = sizeof(struct loan_import),
     .items_per_commit = LOANS_PER_COMMIT,

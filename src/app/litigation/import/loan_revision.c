@@ -232,8 +232,9 @@ static const struct voucher_record *find_unnumbered_drawdown(const struct loan_r
         n += may_be_it;
     }
     if (n == 0) return NULL;
-    if (n == 1 &&
-        (!has_number || loan_revision_has_or_had(r, only, "occurred_on", TEXT(e, "occurred_on"))))
+    const bool is_only_row = r->loan->notes.n == 1 && e->place.row->origin != NULL;
+    if (n == 1 && (!has_number || is_only_row ||
+                   loan_revision_has_or_had(r, only, "occurred_on", TEXT(e, "occurred_on"))))
         return only;
     FAULT(e, COLUMN_NOTE, "无法确定是已有的哪笔借据：请把各笔借据都列入本表，并填写借据编号");
     return NULL;
@@ -285,6 +286,34 @@ const struct revised_note *loan_revision_find_note(struct loan_revision  *r,
     else if (given.n == 0) FAULT(e, COLUMN_NOTE, "未填写：该合同有多笔借据，请写明是哪一笔");
     else FAULT(e, COLUMN_NOTE, "该合同没有这笔借据：请核对，或与“贷款”表一并导入");
     return NULL;
+}
+
+/* Whether the row names no borrower, or the contract's, or one of its parties. */
+static bool fits_stored_borrower(const struct loan_revision *r, const struct import_row *row)
+{
+    const struct voucher_record *contract = loan_contract_or_ledger(r->stored);
+    const char                  *number = import_row_text(row, LOANS_BORROWER_ID);
+    if (contract == NULL || row->cells[LOANS_BORROWER].n == 0) return true;
+    POOL_EACH(name, row->cells[LOANS_BORROWER]) {
+        if (loan_revision_has_or_had(r, contract, "borrower.name", *name)) return true;
+        UNMATCHED_EACH(s, r, "loan.party")
+            if (loan_revision_has_or_had(r, s, "name", *name)) return true;
+    }
+    return loan_revision_has_or_had(r, contract, "borrower.id_number", number) ||
+           loan_revision_has_or_had(r, contract, "borrower.credit_code", number);
+}
+
+/* A balance alone brings no note, since a mistyped number would double the debt. */
+static void check_views(const struct loan_revision *r)
+{
+    POOL_EACH(note, r->notes) {
+        const struct imported_entry *e = note->entry;
+        if (e == NULL || e->place.row->origin == NULL) continue;
+        if (!fits_stored_borrower(r, e->place.row))
+            FAULT(e, LOANS_BORROWER, "不是系统中该合同的借款人：请核对编号和姓名");
+        if (note->stored == NULL)
+            FAULT(e, COLUMN_NOTE, "该合同没有这笔借据：请核对编号；新的借据请用“贷款”表导入");
+    }
 }
 
 static enum gz_err revise_notes(struct loan_revision *r)
@@ -489,6 +518,7 @@ enum gz_err loan_revision_make(struct loan_revision *r, const struct loan_group 
     if (r->is_matched == NULL) return GZ_MEMORY;
     r->unnumbered = FORMAT("（%s项下）", r->records->contract_no);
     list_notes(r);
+    check_views(r);
     r->is_outdated = has_later_balance(r);
     if (r->is_outdated)
         imported_entry_notice(

@@ -250,7 +250,7 @@ enum gz_err loan_revision_of_terms(struct loan_revision *r)
 {
     for (size_t i = 0; i < r->loan->notes.n; i++) {
         struct revised_note *note = &r->notes.all[i];
-        revise_maturity(r, note);
+        if (note->entry->place.row->origin == NULL) revise_maturity(r, note);
         if (note->stored != NULL)
             TRY(revise_rate(r, note, TEXT(r->loan->balances.all[i], "occurred_on")));
     }

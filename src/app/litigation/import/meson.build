@@ -1,4 +1,6 @@
 app_sources += files(
+  'balance_column.c',
+  'balance_row.c',
   'case_column.c',
   'case_export.c',
   'case_gap.c',
@@ -10,6 +12,7 @@ app_sources += files(
   'case_number_check.c',
   'case_revision.c',
   'case_rules.c',
+  'contract_search.c',
   'equal_balances.c',
   'import_balances.c',
   'import_bundle.c',
@@ -48,6 +51,7 @@ app_sources += files(
   'routine_list.c',
   'routine_row.c',
   'routine_shelf.c',
+  'row_view.c',
   'scan_choice.c',
   'scan_name.c',
   'sheet_answer.c',

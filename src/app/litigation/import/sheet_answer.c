@@ -82,6 +82,13 @@ static const struct question {
     {"cases", "yearly_rate", "余额不续计利息", .with = "principal"},
     {"cases", "compound_rate", "不续计复利", .with = "interest"},
     {"cases", "delay", "判决的案件继续计算，调解的案件暂不计算", .with = "principal"},
+    {"balances", "contract_no", "按借据编号查找贷款", .with = "note_no"},
+    {"balances", BALANCE_DAY, .if_unknown = "余额只存为备注"},
+    {"balances", "interest_complete",
+     "起诉状将声明保留其余利息。欠息已含表外欠息和罚息、算到基准日的，请选“是”",
+     .with = "interest"},
+    {"balances", "balance_scope", "多笔借据余额相同的合同不导入", .applies = equal_balances_exist},
+    {"loans", "contract_no", "按借据编号查找贷款，新的贷款不导入", .with = "note_no"},
     {"loans", "sub_branch", .if_unknown = "归上传人所在的支行或分行"},
     {"loans", "signed_on", .if_unknown = "补齐后才能起草"},
     {"loans", "contract_amount", .if_unknown = "补齐后才能起草"},
@@ -143,7 +150,8 @@ const char *sheet_answer_question(const struct import_sheet *s, size_t field)
     if (s->layout->of_field[field] != NULL) return NULL;
     const bool has_answer = sheet_answer_find(s, field) != NULL;
     for (const struct question *q = questions; q < questions + COUNT_OF(questions); q++)
-        if (strcmp(q->kind, s->kind->name) == 0 && strcmp(q->field, column->key) == 0)
+        if (strcmp(q->kind, s->kind->name) == 0 && strcmp(q->field, column->key) == 0 &&
+            !sheet_assignment_lacks(s, field))
             return has_answer || is_worth_asking(s, q) ? q->if_unknown : NULL;
     if ((column->traits & COLUMN_REQUIRED) != 0) return "本表不能导入";
     return has_answer || sheet_assignment_expects(column) ? "" : NULL;

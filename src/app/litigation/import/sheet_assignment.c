@@ -1,5 +1,7 @@
 #include "app/litigation/import/sheet_assignment.h"
 
+#include "app/litigation/import/balance_column.h"
+#include "app/litigation/import/case_column.h"
 #include "app/litigation/import/sheet_debt.h"
 #include "app/litigation/import/sheet_export.h"
 #include "base/words.h"
@@ -40,6 +42,11 @@ static size_t find_usual_heading(const struct sheet_kind *k, struct bytes headin
     for (size_t i = 0; own == UNDECIDED && i < k->columns_n; i++)
         if (is_listed(k->columns[i].headings, name)) return i;
     return own;
+}
+
+size_t sheet_assignment_field_of(const struct sheet_kind *k, const char *heading)
+{
+    return find_usual_heading(k, bytes_str(heading));
 }
 
 bool sheet_assignment_knows(const void *kinds, struct bytes heading)
@@ -178,6 +185,28 @@ static bool is_plain_heading_of_party(const struct attempt *t, size_t column, si
                      header_text_read(t->probes[column]).name);
 }
 
+/* 借据号 stands for the contract's number only in a sheet that lacks that. */
+static bool displaces_contract(const struct attempt *t, size_t column, size_t field)
+{
+    if (field != COLUMN_CONTRACT ||
+        find_usual_heading(&balances_sheet_kind, t->probes[column]) != COLUMN_NOTE)
+        return false;
+    for (size_t i = 0; i < t->sheet->layout->columns.n; i++)
+        if (find_usual_heading(t->kind, t->probes[i]) == COLUMN_CONTRACT) return true;
+    return false;
+}
+
+/* A sheet of balances reads what another kind had to keep as text, or took for the contract. */
+static bool is_made_for_other_kind(const struct attempt *t, const struct sheet_choice *earlier,
+                                   size_t column, size_t field)
+{
+    if (strcmp(earlier->kind, t->kind->name) == 0) return false;
+    const size_t usual = find_usual_heading(t->kind, t->probes[column]);
+    if (usual == COLUMN_NOTE) return field != LEFT_OUT;
+    return field == KEPT_AS_TEXT && usual != UNDECIDED &&
+           (t->kind->columns[usual].traits & COLUMN_DEBT_PART) == 0;
+}
+
 /* A person may choose one field twice: amounts are added, and of others he is told. What is
  * remembered gives way to an earlier choice. A memo of other headings may be a part of a sum
  * here. */
@@ -197,6 +226,8 @@ static void apply_choices(struct attempt *t, const struct sheet_choice *sheet, b
                 continue;
             if (field == UNDECIDED || (field == KEPT_AS_TEXT && !is_for_such_sheet)) continue;
             if (!is_for_such_sheet && is_plain_heading_of_party(t, i, field)) continue;
+            if (!is_for_such_sheet && displaces_contract(t, i, field)) continue;
+            if (is_remembered && is_made_for_other_kind(t, sheet, i, field)) continue;
             take_field(t, use, field);
             use->origin = is_remembered ? BY_MEMORY : BY_CHOICE;
             use->choice = choice;
@@ -217,13 +248,21 @@ const struct sheet_choice *sheet_assignment_chosen(const struct import_sheet *s)
     return find_sheet_choice(s->file->reading->source.choices, s->name);
 }
 
+/* The parts of a debt have the same keys in a sheet of balances as in one of loans or of cases. */
+static bool is_remembered_for(const struct sheet_choice *earlier, const struct sheet_kind *k,
+                              const struct sheet_layout *l)
+{
+    const bool has_debts = is_listed("loans cases", bytes_str(earlier->kind));
+    return (strcmp(earlier->kind, k->name) == 0 || (k == &balances_sheet_kind && has_debts)) &&
+           has_same_headings(earlier, l);
+}
+
 const struct sheet_choice *sheet_assignment_remembered(const struct import_sheet *s)
 {
     const struct sheet_choices *all = s->file->reading->source.remembered;
     if (all == NULL) return NULL;
     POOL_EACH(sheet, all->sheets)
-        if (strcmp(sheet->kind, s->kind->name) == 0 && has_same_headings(sheet, s->layout))
-            return sheet;
+        if (is_remembered_for(sheet, s->kind, s->layout)) return sheet;
     return NULL;
 }
 
@@ -337,8 +376,7 @@ static void apply_chosen_and_remembered(struct attempt *t)
             t->uses[i].field = LEFT_OUT;
     if (source->remembered == NULL) return;
     POOL_EACH(sheet, source->remembered->sheets)
-        if (strcmp(sheet->kind, t->kind->name) == 0 && has_same_headings(sheet, t->sheet->layout))
-            apply_choices(t, sheet, true);
+        if (is_remembered_for(sheet, t->kind, t->sheet->layout)) apply_choices(t, sheet, true);
     propose_party_columns(t);
     POOL_EACH(sheet, source->remembered->sheets)
         if (strcmp(sheet->kind, t->kind->name) == 0) apply_choices(t, sheet, true);
@@ -392,6 +430,8 @@ static const struct {
     "表内欠息 表外欠息 表内利息 表外利息 表内欠息余额 表外欠息余额 表内应收利息 表外应收利息"
     {"loans", "interest", ON_AND_OFF_BOOKS},
     {"cases", "interest", ON_AND_OFF_BOOKS},
+    {"balances", "interest", ON_AND_OFF_BOOKS},
+    {"balances", "costs", "律师费 保全费 公告费 评估费"},
     {"cases", "penalty", "罚息 复利 复息 欠罚息 欠复利 尚欠罚息 尚欠复利"},
     {"cases", "costs", "律师费 保全费 公告费 评估费"}};
 
@@ -487,15 +527,22 @@ static bool is_offered_kind(const struct sheet_source *source, const char *name)
     return false;
 }
 
-/* Returns the name of the kind that a person has given the sheet, now or earlier, or NULL. Leaving
- * a sheet out is never remembered for another name: last year's and this year's look alike. */
+/* Returns the name of the kind that a person has given this sheet, or NULL. */
+static const char *find_chosen_kind(const struct import_sheet *s)
+{
+    const struct sheet_choice *chosen = sheet_assignment_chosen(s);
+    if (chosen == NULL) return NULL;
+    const bool is_known = strcmp(chosen->kind, USE_NONE) == 0 ||
+                          is_offered_kind(&s->file->reading->source, chosen->kind);
+    return is_known ? chosen->kind : NULL;
+}
+
+/* The same for now or earlier. Leaving a sheet out is never remembered for another name: last
+ * year's and this year's look alike. */
 static const char *find_decided_kind(const struct import_sheet *s)
 {
     const struct sheet_source *source = &s->file->reading->source;
-    const struct sheet_choice *chosen = sheet_assignment_chosen(s);
-    if (chosen != NULL &&
-        (strcmp(chosen->kind, USE_NONE) == 0 || is_offered_kind(source, chosen->kind)))
-        return chosen->kind;
+    if (find_chosen_kind(s) != NULL) return find_chosen_kind(s);
     if (source->remembered == NULL) return NULL;
     const struct sheet_choice *named = find_sheet_choice(source->remembered, s->name);
     if (named != NULL && has_same_headings(named, s->layout) &&
@@ -527,20 +574,89 @@ static void adopt_attempt(const struct attempt *t)
     }
 }
 
-static enum gz_err assign_sheet(struct import_sheet *s)
+/* Nearly every export has 贷款 in its name, so only the template's own name counts for loans. */
+static bool is_named_after_kind(const struct attempt *t)
 {
-    const char    *decided = find_decided_kind(s);
+    const char *name = t->sheet->name, *found = strstr(name, t->kind->label);
+    if (t->kind != &loans_sheet_kind) return found != NULL;
+    return found == name && strcspn(name, ".") == strlen(t->kind->label);
+}
+
+/* A heading that only resembles a suit's day must not make a ledger. Nor must 生效日期, which is
+ * also a drawdown's. */
+static bool is_telling_column(const struct attempt *t, size_t i)
+{
+    const struct column_use *use = &t->uses[i];
+    const struct bytes       heading = t->probes[i];
+    if (use->field >= KEPT_AS_TEXT ||
+        (t->kind->columns[use->field].traits & COLUMN_TELLS_KIND) == 0)
+        return false;
+    if (t->kind == &case_sheet_kind && find_usual_heading(&loans_sheet_kind, heading) != UNDECIDED)
+        return false;
+    return use->origin != BY_GUESS || find_usual_heading(t->kind, heading) != UNDECIDED ||
+           words_any_in(heading, WORDS("法院", "案号"));
+}
+
+/* `principal` is the heading that a sheet of balances would take for that. 应还本金 only resembles
+ * its own. */
+static bool is_told_from_balances(const struct attempt *t, struct bytes principal)
+{
+    for (size_t i = 0; i < t->sheet->layout->columns.n; i++)
+        if (is_telling_column(t, i)) return true;
+    return is_named_after_kind(t) ||
+           (find_usual_heading(&balances_sheet_kind, principal) == UNDECIDED &&
+            find_usual_heading(t->kind, principal) != UNDECIDED);
+}
+
+/* Sets *out to the heading of the principal, if the sheet could be one of balances. */
+static enum gz_err find_heading_of_principal(struct import_sheet *s, struct attempt *t,
+                                             struct bytes *out)
+{
+    if (!is_offered_kind(&s->file->reading->source, balances_sheet_kind.name)) return GZ_OK;
+    TRY(try_kind(s, &balances_sheet_kind, t));
+    if (!t->is_taken[COLUMN_CONTRACT] && !t->is_taken[COLUMN_NOTE]) return GZ_OK;
+    for (size_t i = 0; i < s->layout->columns.n; i++)
+        if (t->uses[i].field == BALANCES_PRINCIPAL) *out = t->probes[i];
+    return GZ_OK;
+}
+
+/* `decided` may be NULL. With a `principal`, only a kind that the sheet tells is taken. */
+static enum gz_err adopt_best_kind(struct import_sheet *s, const char *decided,
+                                   struct bytes principal)
+{
     struct attempt t;
     long           most = 0, weight;
     for (const struct sheet_kind *const *k = s->file->reading->source.kinds; *k != NULL; k++) {
-        if (decided != NULL && strcmp(decided, (*k)->name) != 0) continue;
+        if (decided != NULL ? strcmp(decided, (*k)->name) != 0 : *k == &balances_sheet_kind)
+            continue;
         TRY(try_kind(s, *k, &t));
         const bool fits = weigh_attempt(&t, &weight) || decided != NULL;
-        if (!fits || (s->kind != NULL && weight <= most)) continue;
+        if (principal.n > 0 ? !is_told_from_balances(&t, principal) : !fits) continue;
+        if (s->kind != NULL && weight <= most) continue;
         most = weight;
         adopt_attempt(&t);
     }
     return pool_check_for_failed_allocation(s->pool);
+}
+
+/* That an earlier sheet with these headings brought new loans or cases says nothing about this
+ * one's unknown contracts. So such a kind is remembered only for a sheet that tells it. */
+static enum gz_err assign_sheet(struct import_sheet *s)
+{
+    const char *decided = find_decided_kind(s), *of_file = s->file->reading->source.choices->kind;
+    struct attempt t;
+    struct bytes   principal = {0};
+    if (decided == NULL ||
+        (find_chosen_kind(s) == NULL && is_listed("loans cases balances", bytes_str(decided))))
+        TRY(find_heading_of_principal(s, &t, &principal));
+    if (principal.n == 0) return adopt_best_kind(s, decided, principal);
+    if (decided == NULL || strcmp(decided, balances_sheet_kind.name) != 0) {
+        TRY(adopt_best_kind(s, decided, principal));
+        if (s->kind == NULL && decided != NULL) TRY(adopt_best_kind(s, NULL, principal));
+    }
+    if (s->kind != NULL) return GZ_OK;
+    const bool is_answered = of_file != NULL && of_file[0] != 0;
+    return adopt_best_kind(s, is_answered ? of_file : balances_sheet_kind.name, (struct bytes){0});
 }
 
 /* Whether the sheet has a contract's freezes or parties, and no debt. */
@@ -568,6 +684,18 @@ static enum gz_err join_kind_of_other_sheet(struct import_sheet *s)
     return pool_check_for_failed_allocation(s->pool);
 }
 
+/* Loans and cases are imported apart, and the rows of a ledger find their owners just as well. */
+static enum gz_err join_balances_to_ledger(struct import_sheet *s)
+{
+    struct attempt t;
+    POOL_EACH(other, s->file->sheets) {
+        if (s->kind != &balances_sheet_kind || other->kind != &case_sheet_kind) continue;
+        TRY(try_kind(s, other->kind, &t));
+        adopt_attempt(&t);
+    }
+    return GZ_OK;
+}
+
 enum gz_err sheet_assignment_make_all(struct import_file *f)
 {
     POOL_EACH(s, f->sheets)
@@ -575,13 +703,16 @@ enum gz_err sheet_assignment_make_all(struct import_file *f)
     POOL_EACH(s, f->sheets)
         if (s->layout->columns.n > 0 && find_decided_kind(s) == NULL)
             TRY(join_kind_of_other_sheet(s));
+    POOL_EACH(s, f->sheets)
+        if (find_chosen_kind(s) == NULL) TRY(join_balances_to_ledger(s));
     return GZ_OK;
 }
 
 bool sheet_assignment_lacks(const struct import_sheet *s, size_t field)
 {
-    return (s->kind->columns[field].traits & COLUMN_REQUIRED) != 0 &&
-           !import_sheet_has_column(s, field);
+    const unsigned traits = s->kind->columns[field].traits;
+    if ((traits & COLUMN_OR_NEXT) != 0 && import_sheet_has_column(s, field + 1)) return false;
+    return (traits & COLUMN_REQUIRED) != 0 && !import_sheet_has_column(s, field);
 }
 
 enum gz_err sheet_assignment_list_missing(const struct import_sheet *s, struct buf *out)

@@ -1,10 +1,13 @@
 /* Decides a sheet's kind and the use of each column: as chosen, as remembered, by the template's
- * heading, or as guessed, in that order. */
+ * heading, or as guessed, in that order. A sheet with balances is of another kind only if it has
+ * one of that kind's telling columns, or its name. */
 #pragma once
 #include "app/litigation/import/sheet_layout.h"
 
 /* Whether any of the kinds, a list that ends with NULL, knows the heading. */
 bool        sheet_assignment_knows(const void *kinds, struct bytes heading);
+/* Returns the kind's column of which this is the template's or a usual heading, or UNDECIDED. */
+size_t      sheet_assignment_field_of(const struct sheet_kind *k, const char *heading);
 /* Whether amounts below this merged heading mean what their own headings say. */
 bool        sheet_assignment_is_plain_group(const struct sheet_kind *k, const char *group);
 /* Sets each sheet's kind, which stays NULL if it is left out, and its columns' uses. A sheet that

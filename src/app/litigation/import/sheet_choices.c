@@ -108,6 +108,7 @@ enum gz_err sheet_choices_decode(const json_t *json, struct sheet_choices *out, 
     const json_t   *words = take_list(&d, json, "words", WORDS_MAX);
     out->is_all_confirmed = json_is_true(take_member(&d, json, "confirmed"));
     out->total = take_total(&d, json);
+    out->kind = json == NULL ? "" : take_text(&d, json, "kind");
     JSON_EACH(one, sheets) {
         const struct sheet_choice sheet = take_sheet(&d, one);
         POOL_APPEND(d.pool, out->sheets, &sheet);

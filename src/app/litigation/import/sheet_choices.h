@@ -70,9 +70,10 @@ struct sheet_choices {
         struct word_choice *all;
         size_t              n;
     } words;
-    /* These two answer for every sheet, since a command names no single sheet or column. */
+    /* These answer for every sheet, since a command names no single sheet or column. */
     bool        is_all_confirmed;
     const char *total;
+    const char *kind; /* of what would be a sheet of balances; "" or NULL if unsaid */
 };
 void sheet_choices_fini(struct sheet_choices *c);
 

@@ -33,6 +33,9 @@ enum sheet_column_trait {
     COLUMN_STAND_IN = 1 << 15, /* another column that is remembered for it only fills a gap */
     /* It belongs to a party or a freeze, which a further row of the same contract may add. */
     COLUMN_FURTHER = 1 << 16,
+    /* A sheet of balances has no such column, so it shows that a sheet is of this kind. */
+    COLUMN_TELLS_KIND = 1 << 17,
+    COLUMN_OR_NEXT = 1 << 18, /* of a required column: the next one will do in its place */
 };
 /* The bank's own names. The reader only replaces them as a person chose; the kind checks them. */
 enum sheet_names { NAMES_NONE, NAMES_OFFICERS, NAMES_SUB_BRANCHES, NAMES_COURTS, NAMES_KINDS };
@@ -62,7 +65,7 @@ struct sheet_column {
 };
 
 struct sheet_kind {
-    const char                *name;  /* cases, loans, plans, repayments */
+    const char                *name;  /* cases, loans, plans, repayments, balances */
     const char                *label; /* also the name of the template's sheet */
     /* At most CATALOG_FIELDS_MAX. The first one that a sheet has says whose row it is. */
     const struct sheet_column *columns;

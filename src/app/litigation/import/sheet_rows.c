@@ -240,9 +240,12 @@ static enum gz_err read_cells(struct row_reading *r, const struct row *row)
         TRY(sheet_cells_read_constant(r, m->constants[i].field, m->constants[i].text));
     POOL_EACH(answer, s->layout->answers)
         if (answer->column == NULL) r->row.cells[answer->field] = answer->value;
-    for (size_t i = 0; i < s->kind->columns_n; i++)
-        if ((s->kind->columns[i].traits & COLUMN_REQUIRED) != 0 && r->row.cells[i].n == 0)
+    for (size_t i = 0; i < s->kind->columns_n; i++) {
+        const unsigned traits = s->kind->columns[i].traits;
+        if ((traits & COLUMN_OR_NEXT) != 0 && r->row.cells[i + 1].n > 0) continue;
+        if ((traits & COLUMN_REQUIRED) != 0 && r->row.cells[i].n == 0)
             import_sheet_fault(s, &r->row, i, "未填写：请补填");
+    }
     return GZ_OK;
 }
 

@@ -1,0 +1,17 @@
+/* The columns of a sheet of balances, whose rows are those of stored loans and cases. */
+#pragma once
+#include "app/litigation/import/loan_column.h"
+
+/* clang-format off */
+enum balances_column {
+    BALANCES_BORROWER = COLUMN_OWN, BALANCES_BORROWER_ID,
+    BALANCES_DAY, BALANCES_PRINCIPAL, BALANCES_INTEREST, BALANCES_PENALTY, BALANCES_COMPOUND,
+    BALANCES_DELAY_INTEREST, BALANCES_FEE, BALANCES_COSTS,
+    BALANCES_OVERDUE, BALANCES_OVERDUE_SINCE, BALANCES_OVERDUE_DAYS, BALANCES_INTEREST_OVERDUE_DAYS,
+    BALANCES_INTEREST_COMPLETE, BALANCES_RATE, BALANCES_WRITTEN_OFF, BALANCES_WRITE_OFF_MARK,
+    BALANCES_RECOVERED, BALANCES_RECOVERED_IN_YEAR, BALANCES_SCOPE,
+    BALANCES_COLUMNS
+};
+/* clang-format on */
+
+extern const struct sheet_kind balances_sheet_kind;
