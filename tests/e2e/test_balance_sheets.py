@@ -151,6 +151,13 @@ def check_parts_of_a_case(bank):
     one.answer("欠息是否完整", "是")
     check("unless a person says that the interest includes it",
           one.preview()["items"][0]["debt_today"] == "155000.00", one.draft)
+    whole = [loan_row("HT-3", 余额基准日=day, 本金余额="150000", 欠息="6000")]
+    _, items = bank.send(whole)
+    check("a whole row of loans says that it leaves a case's balance alone",
+          "不更新案件的余额" in str(items["HT-3"]["notices"])
+          and items["HT-3"]["debt_today"] == "155000.00", items)
+    bank.write(whole, "balances")
+    check("as a sheet of balances, it is the case's", bank.owed("HT-3")["total"] == "156000.00")
 
 
 def check_notes(bank):

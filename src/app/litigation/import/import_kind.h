@@ -11,7 +11,6 @@
 #include "store/people/loan_branch.h"
 #include "store/people/user_account.h"
 
-struct import_kind;
 struct import_row;
 struct import_sheet;
 struct imported_memos;
@@ -82,8 +81,7 @@ struct import_item {
     const struct import_records *records;
     const struct imported_memos *memos;
     void *plan; /* the kind's own, for `write` */
-    /* The kind that made the plan, if the import's kind handed the rows over (balance_row.h). */
-    const struct import_kind *handed_to;
+    const struct import_kind *handed_to; /* the plan's kind, if it is another (balance_row.h) */
 };
 /* clang-format on */
 enum import_purpose {

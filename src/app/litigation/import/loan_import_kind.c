@@ -273,8 +273,12 @@ static enum gz_err check_loan(void *state, size_t index, enum import_purpose pur
     const struct loan_group *group = &x->grouping.all[index];
     enum balance_owner       owner = OWNER_UNKNOWN;
     size_t                   bare_n = 0;
+    const bool               has_balance = group->rows.n > 0 &&
+                             group->rows.all->sheet->kind == &loans_sheet_kind &&
+                             group->rows.all->row->cells[LOANS_PRINCIPAL].n > 0;
     POOL_EACH(at, group->rows) bare_n += balance_row_is_bare(*at);
-    if (bare_n > 0) TRY(balance_row_find_owner(x->source, group->contract_no, &owner));
+    if (bare_n > 0 || has_balance)
+        TRY(balance_row_find_owner(x->source, group->contract_no, &owner));
     if (owner == OWNER_CASE && bare_n == group->rows.n && group->scans.n == 0 &&
         bare_n <= LOAN_ROWS_MAX) {
         POOL_EACH(at, group->rows) POOL_APPEND(&item->pool, item->rows, at);
@@ -286,6 +290,10 @@ static enum gz_err check_loan(void *state, size_t index, enum import_purpose pur
             import_sheet_fault(at->sheet, at->row, COLUMN_CONTRACT,
                                "该合同是导入的案件：其余额请与其他表和扫描件分开上传");
     TRY(check_group(x, group, purpose, item));
+    if (owner == OWNER_CASE && has_balance)
+        imported_entry_notice(
+            item,
+            "该合同是导入的案件，本行不更新案件的余额：需要更新的，请把“本表内容”改为“余额表”");
     row_view_restore_rows(item);
     return GZ_OK;
 }
