@@ -434,6 +434,13 @@ def check_masked(doors: RouteClients, staff: list[Person], borrower: str, check:
           and contract in chief and borrower in chief, (operator, chief))
 
 
+def prepare_step(doors: RouteClients, asker: Person, path: str, act: str) -> str:
+    """Staff withdraw only what a second person has entered. Returns the case's path."""
+    if act == "withdraw":
+        doors.page(asker, f"{path}/events", {"act": "ask_withdrawal", "reason": "已和解"})
+    return path
+
+
 def check_customer_steps(doors: RouteClients, people: dict[str, list[Person]], number: str,
                          check: Any) -> None:
     """Withdrawing and restarting share their routes with steps that all staff may enter."""
@@ -466,9 +473,7 @@ def check_customer_steps(doors: RouteClients, people: dict[str, list[Person]], n
             "act": "claim", "loss": "10"}
         path = name + "/" + doors.page(staff[0], name, first | {
             "reason": "半夜催收", "loan": contract, "person": number})["number"]
-        if act == "withdraw":
-            doors.page(asker, f"{path}/events", {"act": "ask_withdrawal", "reason": "已和解"})
-        return path
+        return prepare_step(doors, asker, path, act)
 
     handlers = {"protection", "chief"}
     for name, step, roles in (

@@ -172,7 +172,8 @@ def check_unnamed_accused(bank, phone):
           facts(bank["chief"], complaint)["须回避"] == "于雅静、莫慧敏、任建军")
     bank.take("protection", complaint, "answer")
     bank.take("reviewer", complaint, "appeal")
-    bank.refuses("who enters an appeal does not decide it", "代客户", "reviewer", complaint, "decide")
+    bank.refuses("who enters an appeal does not decide it", "代客户", "reviewer", complaint,
+                 "decide")
     bank.take("chief", complaint, "decide")
 
 
@@ -223,7 +224,8 @@ def check_paid_once(bank, phone):
     number = claim.split("/")[1]
     bank.take("chief", complaint, "assign")
     check("the answer offers the customer's claim",
-          field(bank["protection"], complaint, "answer", "claim")["choices"] == [number, "另行登记"])
+          field(bank["protection"], complaint, "answer", "claim")["choices"]
+          == [number, "另行登记"])
     for answers in ({"amount": "300"}, {"claim": "B20261012-001"}):
         bank.refuses(f"and is refused with {answers}", number, "protection", complaint, "answer",
                      **UPHELD, **answers)
@@ -290,7 +292,8 @@ def check_authorisations(phone):
     path = f"loans/{phone.loan['id']}/consents"
     governs = {one["key"]: one["governs"] for one in phone.ask(path)["authorisations"]}
     check("each authorisation says what it governs here",
-          governs["personal_credit"].endswith("：个人征信查询。") and "没有哪项功能" in governs["business"]
+          governs["personal_credit"].endswith("：个人征信查询。")
+          and "没有哪项功能" in governs["business"]
           and "身份核验（合同履行期间的除外）" in governs["sensitive_info"], governs)
     effects = str(phone.ask(path, {"act": "foresee", "agreement": "sensitive_info"}))
     check("a withdrawal says that a suit still reads the card",
@@ -302,11 +305,13 @@ def check_late_work(bank, phone):
     until(lambda: bank.promise("compensation")[0] == "held")
     check("work that was done in time is green",
           all(bank.promise(key)[0] == "held" for key in rows), [bank.promise(key) for key in rows])
-    complaint, claim = begin(phone, "grievances", "迟迟不答"), begin(phone, "compensations", "迟迟不赔")
+    complaint = begin(phone, "grievances", "迟迟不答")
+    claim = begin(phone, "compensations", "迟迟不赔")
     bank.take("chief", complaint, "assign")
     bank.take("protection", complaint, "answer")
     phone.ask(f"{complaint}/events", {"act": "appeal", "reason": "不服"})
-    phone.ask(f"loans/{phone.loan['id']}/consents", {"act": "ask", "what": "explain", "text": "用途"})
+    phone.ask(f"loans/{phone.loan['id']}/consents",
+              {"act": "ask", "what": "explain", "text": "用途"})
     leak = begin(bank["operator"], "incidents", leaked="1")
     bank.restart_on(date(2026, 11, 27))
     for key in rows:

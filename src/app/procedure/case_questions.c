@@ -1,7 +1,6 @@
 #include "app/procedure/case_questions.h"
 
 #include "app/procedure/case_recusal.h"
-#include "app/procedure/claim_payment.h"
 #include "app/procedure/incident_warnings.h"
 #include "base/refusal.h"
 #include "host/json_type_conversions.h"
@@ -11,6 +10,7 @@
 struct question_context {
     const struct compliance_user_context *user;
     const struct compliance_case         *f;
+    const struct claim_payee             *payee;
     /* The step and its answers. Both are NULL while the form is only shown. */
     const struct procedure_event         *e;
     const json_t                         *answers;
@@ -75,17 +75,16 @@ static enum gz_err ask_repeat_reason(struct question_context *q)
 
 static enum gz_err ask_about_payee(struct question_context *q, enum case_question question)
 {
-    DEFER(claim_payee_fini) struct claim_payee payee = {0};
-    struct case_question_offer                *o = q->out;
-    TRY(claim_payment_read_payee(q->user->bank, q->user->db, &q->f->row, &payee));
+    const struct claim_payee   *payee = q->payee;
+    struct case_question_offer *o = q->out;
     if (question == QUESTION_ACCOUNT_REASON) {
-        o->is_asked = payee.account[0] != 0;
+        o->is_asked = payee->account[0] != 0;
         o->is_required =
-            o->is_asked && q->e != NULL && !json_member_is(q->answers, "account", payee.account);
+            o->is_asked && q->e != NULL && !json_member_is(q->answers, "account", payee->account);
         return GZ_OK;
     }
-    o->is_asked = o->is_required = question == QUESTION_ACCOUNT || payee.name.n == 0;
-    return question == QUESTION_ACCOUNT ? buf_add_str(&o->initial, payee.account) : GZ_OK;
+    o->is_asked = o->is_required = question == QUESTION_ACCOUNT || payee->name.n == 0;
+    return question == QUESTION_ACCOUNT ? buf_add_str(&o->initial, payee->account) : GZ_OK;
 }
 
 static enum gz_err ask_question(struct question_context *q, enum case_question question)
@@ -110,7 +109,10 @@ enum gz_err case_questions_offer(const struct compliance_user_context *u,
                                  const struct compliance_case *f, enum case_question question,
                                  struct case_question_offer *out)
 {
-    return ask_question(&(struct question_context){u, f, .out = out}, question);
+    DEFER(claim_payee_fini) struct claim_payee payee = {0};
+    if (f->row.kind == PROCEDURE_COMPENSATION && f->state_machine.state == COMPENSATION_APPROVED)
+        TRY(claim_payment_read_payee(u->bank, u->db, &f->row, &payee));
+    return ask_question(&(struct question_context){u, f, &payee, .out = out}, question);
 }
 
 static const char *const causes_of_questions[] = {
@@ -146,16 +148,18 @@ static enum gz_err refuse_answer(const struct compliance_event_field *m,
 }
 
 enum gz_err case_questions_check(const struct compliance_user_context *u,
-                                 const struct compliance_case *f, const struct procedure_event *e,
-                                 json_t *answers, struct buf *why)
+                                 const struct compliance_case *f, struct case_step step,
+                                 struct buf *why)
 {
-    const struct compliance_event_form *form = &procedure_tables[f->row.kind].forms[e->kind];
+    const struct compliance_event_form *form =
+        &procedure_tables[f->row.kind].forms[step.event->kind];
     for (const struct compliance_event_field *m = form->fields; m->field.key != NULL; m++) {
         DEFER(case_question_offer_fini) struct case_question_offer o = {0};
-        const json_t *answer = json_object_get(answers, m->field.key);
+        const json_t *answer = json_object_get(step.answers, m->field.key);
         if (m->question == QUESTION_NONE) continue;
-        TRY(ask_question(&(struct question_context){u, f, e, answers, &o}, m->question));
-        if (!o.is_asked) json_object_del(answers, m->field.key);
+        TRY(ask_question(&(struct question_context){u, f, step.payee, step.event, step.answers, &o},
+                         m->question));
+        if (!o.is_asked) json_object_del(step.answers, m->field.key);
         else if (answer == NULL ? o.is_required : !is_offered_answer(&o, answer))
             return refuse_answer(m, &o, why);
     }

@@ -26,5 +26,6 @@ struct claim_payee {
     char       account[CLAIM_ACCOUNT_DIGITS + 1]; /* The end of his repayment account. */
 };
 void        claim_payee_fini(struct claim_payee *p);
+/* Call it outside a transaction, and without the lock that blocks key rotation. */
 enum gz_err claim_payment_read_payee(const struct bank *bank, struct db *db,
                                      const struct procedure_row *row, struct claim_payee *out);

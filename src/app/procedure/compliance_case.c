@@ -120,8 +120,9 @@ static enum gz_err drop_unfit_handler(struct db *db, struct compliance_case *f)
     struct procedure *p = &f->state_machine;
     struct account    handler;
     if (p->grievance.handler.n == 0 || p->state >= GRIEVANCE_ANSWERED) return GZ_OK;
-    TRY(account_get(db, p->grievance.handler, &handler));
-    f->has_lost_handler = handler.is_disabled ||
+    const enum gz_err e = account_get(db, p->grievance.handler, &handler);
+    if (e != GZ_MISSING) TRY(e);
+    f->has_lost_handler = e == GZ_MISSING || handler.is_disabled ||
                           !account_role_allows(&handler, ACT_GRIEVANCE_HANDLE) ||
                           account_names_contain(&p->accused_accounts, p->grievance.handler);
     if (f->has_lost_handler) p->grievance.handler = (struct bytes){0};

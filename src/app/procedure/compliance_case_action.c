@@ -6,7 +6,6 @@
 #include "app/check_upload_can_be_opened.h"
 #include "app/procedure/case_questions.h"
 #include "app/procedure/case_recusal.h"
-#include "app/procedure/claim_payment.h"
 #include "app/record/intake_closed.h"
 #include "app/record/read_record_field.h"
 #include "app/record/seal_originals.h"
@@ -79,6 +78,8 @@ struct compliance_case_change {
     json_t                               *event_json;
     /* The event's attached file, or NULL if there is none. */
     struct intake_value                  *attachment;
+    /* Read before the transaction, and only for a payment. */
+    const struct claim_payee             *payee;
     struct compliance_case                loaded_case;
     struct procedure_event                decoded_event;
     /* Follow-up work for after the event is stored: whether to open a compensation case, and
@@ -178,7 +179,9 @@ static enum gz_err check_safeguards(struct compliance_case_change *t)
     const char                           *voucher = json_member_str(t->event_json, "voucher");
     const enum case_recusal recusal = case_recusal_check(u, &t->loaded_case, &t->decoded_event);
     if (recusal != RECUSAL_NONE) return refuse(t->why, GZ_CONFLICT, case_recusal_message(recusal));
-    TRY(case_questions_check(u, &t->loaded_case, &t->decoded_event, t->event_json, t->why));
+    TRY(case_questions_check(u, &t->loaded_case,
+                             (struct case_step){&t->decoded_event, t->event_json, t->payee},
+                             t->why));
     return voucher[0] == 0 ? GZ_OK : claim_payment_check_voucher(u->bank, u->db, voucher, t->why);
 }
 
@@ -398,8 +401,10 @@ enum gz_err compliance_case_run_action(const struct compliance_user_context *u,
                                        struct compliance_action_request *r, struct buf *why)
 {
     const struct compliance_event_form *form = &procedure_tables[r->row.kind].forms[r->event];
+    DEFER(claim_payee_fini) struct claim_payee payee = {0};
     DEFER(compliance_case_change_fini)
-    struct compliance_case_change t = {.user = u, .why = why, .loaded_case.row = r->row};
+    struct compliance_case_change t = {
+        .user = u, .why = why, .payee = &payee, .loaded_case.row = r->row};
     DEFER(staged_files_fini) struct staged_files staged = {0};
     struct intake_value                          attachment;
     t.event_json =
@@ -409,6 +414,8 @@ enum gz_err compliance_case_run_action(const struct compliance_user_context *u,
     if (r->attachment.n > 0) TRY(attach_file_to_case_event(&t, form, r->attachment, &attachment));
     if (form->permission == ACT_EXIT_SIGN)
         json_object_set_new(t.event_json, "undone", json_integer(r->exit_blocker_count));
+    if (r->row.kind == PROCEDURE_COMPENSATION && r->event == COMPENSATION_PAY)
+        TRY(claim_payment_read_payee(u->bank, u->db, &r->row, &payee));
     if (!witness_clock_is_trusted(u->bank->clock))
         return refuse(t.why, GZ_BUSY, "暂时无法与法院核对时钟：请稍后重试");
 
