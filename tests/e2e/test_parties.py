@@ -169,6 +169,10 @@ class Loan:
         officer = self.bank.officer
         people = officer.must_send(f"loans/{self.id}/records")["people"]
         self.check_names("the loan's page", str(people), self.names(SUED, UNSUED))
+        for person in self.guarantors:
+            found = officer.must_send("loans/find", {"text": person.number})["loans"]
+            self.check("a search says who is struck out", all(
+                ("录入有误" in row["found_in"]) == (person.state == STRUCK) for row in found), found)
         if self.has_complaint_at_court:
             return
         rows = officer.must_send(f"suits/{self.id}/days")["rows"]
@@ -183,6 +187,14 @@ class Loan:
         self.check("letters go to the guarantors who are left",
                    {one.name for one in self.people[1:] if one.name in text}
                    == self.names(SUED, UNSUED) - {NAME}, text)
+        letter = said["letters"][0]
+        person = next(one for one in self.people if one.name == letter["to"])
+        before = person.state
+        self.set_state(person, STRUCK)
+        page = officer.must_send(f"notices/{letter['number']}")
+        self.check("an unsent letter is outdated once its addressee is struck out",
+                   page.get("outdated"), page)
+        self.set_state(person, before)
 
     def current_defendants(self):
         """A ledger only presumes who was sued, so staff's word outweighs it."""

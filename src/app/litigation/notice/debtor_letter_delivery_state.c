@@ -86,6 +86,12 @@ struct letter_delivery letter_delivery_of(const struct loan_facts *f, const json
     return c;
 }
 
+const char *letter_addressee_key(const struct loan_history *history, const json_t *letter)
+{
+    return party_key_by_number_or_name(history, json_member_bytes(letter, "party"),
+                                       json_member_bytes(letter, "to"));
+}
+
 bool letter_is_outdated(const struct loan_facts *f, const struct loan_history *history,
                         const json_t *letter)
 {
@@ -95,6 +101,9 @@ bool letter_is_outdated(const struct loan_facts *f, const struct loan_history *h
     for (size_t i = then; i < f->rows.records_n; i++)
         for (size_t k = 0; k < COUNT_OF(kinds); k++)
             if (bytes_eq(f->rows.records[i].kind, bytes_str(kinds[k]))) return true;
+    const char *addressee = letter_addressee_key(history, letter);
+    if (addressee != NULL && loan_history_party_by_key(history, addressee)->is_mistaken)
+        return true;
     return json_member_int(letter, "suit") != letter_fingerprint_of_suit_status(history) ||
            repayment_plan_changed_since_letter(letter, history);
 }

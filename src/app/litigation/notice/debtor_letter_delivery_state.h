@@ -25,8 +25,11 @@ struct letter_delivery letter_delivery_of(const struct loan_facts *f, const json
 /* Returns the day on which a notice was delivered or refused, or else the record's own date. */
 struct date            notice_delivery_or_record_date(const struct loan_facts     *f,
                                                       const struct voucher_record *r);
+/* Returns the key of the party to whom the letter goes, or NULL. */
+const char *letter_addressee_key(const struct loan_history *history, const json_t *letter);
 /* Whether the letter's amounts or warning are outdated by a later event. Such events are a
  * repayment, a correction, a loan status such as paid off, a settlement, a judgment's orders, the
- * filing, end or decision of a suit, and a change in a repayment plan's state. */
-bool letter_is_outdated(const struct loan_facts *f, const struct loan_history *history,
-                        const json_t *letter);
+ * filing, end or decision of a suit, and a change in a repayment plan's state. So is a letter to
+ * somebody who has been struck out. */
+bool        letter_is_outdated(const struct loan_facts *f, const struct loan_history *history,
+                               const json_t *letter);

@@ -1,6 +1,7 @@
 #include "app/litigation/notice/letter_effect_on_deadlines.h"
 
 #include "app/litigation/notice/compose_debtor_letter.h"
+#include "app/litigation/notice/debtor_letter_delivery_state.h"
 #include "base/chinese_date.h"
 #include "host/json_type_conversions.h"
 #include "litigation/reference_data.h"
@@ -147,8 +148,8 @@ enum gz_err describe_effect_if_letter_delivered(const struct loan_history *histo
                                                 struct date *due, struct buf *out)
 {
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0}, later = {0};
-    const char *key = party_key_by_number_or_name(history, json_member_bytes(letter, "party"),
-                                                  json_member_bytes(letter, "to"));
+
+    const char             *key = letter_addressee_key(history, letter);
     const struct loan_event demand = {
         EVENT_DEMAND, today, .party = bytes_str(key == NULL ? "" : key), .is_delivered = true};
     enum debtor_letter_kind kind;
