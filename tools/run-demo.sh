@@ -659,6 +659,7 @@ make_accounts() {
     add_account zhengping auditor 严正平 云汀分行 "${bank[@]}"
     [ -f "${court[-1]}" ] || return 0
     add_account court-supervisor supervisor 顾维钊 鲁 "${court[@]}"
+    add_account clerk-high clerk 立案窗口 鲁 "${court[@]}"
     add_account supervisor-99 supervisor 韩明远 鲁99 "${court[@]}"
     add_account clerk-99 clerk 立案窗口 鲁99 "${court[@]}"
     add_account judge-99 judge 陆清和 鲁99 "${court[@]}"
@@ -850,6 +851,8 @@ show_pages() {
             "    Court: court-judge, court-operator, court-security, court-auditor"
         localized "    二审（中级法院）：clerk-99、judge-99" \
             "    Appeals (intermediate court): clerk-99, judge-99"
+        localized "    立案：clerk-high（高级）、clerk-99（中级）；在案件页更正“受诉法院”即可向其起诉" \
+            "    Filing: clerk-high, clerk-99; to sue there, correct 受诉法院 on the case page"
         localized "    审判管理：court-supervisor（高级）、supervisor-99（中级）、supervisor-9922（基层）" \
             "    Supervision: court-supervisor (high court), supervisor-99, supervisor-9922"
     }

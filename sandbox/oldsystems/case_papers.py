@@ -3,7 +3,7 @@ import re
 from decimal import Decimal
 from typing import Any
 
-from .courts import COURTS, court_fee
+from .courts import ALL_COURTS, court_fee
 
 Record = dict[str, Any]
 DECISIONS = {"裁判": "民事判决书", "二审裁判": "民事判决书", "按撤诉处理": "民事裁定书"}
@@ -12,7 +12,7 @@ INTEREST = ("期内利息", "罚息（违约金）", "复利")
 
 def notice_lines(case: Record) -> list[str]:
     return ["受理案件通知书", case["number"], f"你方起诉的{case['cause']}一案，本院已立案受理。",
-            COURTS[case["court"]]]
+            ALL_COURTS[case["court"]]]
 
 
 def order_lines(case: Record, elements: dict[str, str], days: object) -> list[str]:
@@ -43,4 +43,4 @@ def decision_lines(case: Record, elements: dict[str, str], what: str, says: Reco
     else:
         orders = [f"{says.get('result', '本案按撤诉处理')}。"]
     return [kind, case["numbers"][-1], f"{names}{case['cause']}一案，本院已审理终结。", lead, *orders,
-            COURTS[case["court"]], "（模拟文书，没有法律效力）"]
+            ALL_COURTS[case["court"]], "（模拟文书，没有法律效力）"]

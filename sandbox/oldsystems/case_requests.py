@@ -4,7 +4,7 @@ from collections import Counter
 from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
-from .courts import HIGHER
+from .courts import APPELLATE
 from .web import Refused
 
 if TYPE_CHECKING:
@@ -126,7 +126,7 @@ class CaseRequests:
                     for number, kind in things]
         if request["kind"] == "enforcement":
             return [("执行立案", 0, {"sort": "执"}), ("执行结案", 90, {"result": "执行完毕"})]
-        return [("二审立案", 0, {"sort": "民终", "court": HIGHER}),
+        return [("二审立案", 0, {"sort": "民终", "court": APPELLATE[case["court"]]}),
                 ("二审裁判", 30, {"kind": "民事判决书", "result": "驳回上诉，维持原判"}),
                 *(("二审送达", 40, {"who": name, "result": "已签收"})
                   for name in named(case, "plaintiff") + names),

@@ -91,7 +91,7 @@ static const struct {
 
 static uint64_t todo_kinds_from_filing_staff_tasks(filing_task_set filing_task_mask)
 {
-    uint64_t found = 0;
+    uint64_t found = (filing_task_mask & FILING_TASKS_OF_HOLDS) != 0 ? DAY_BIT(DAY_HELD) : 0;
     for (size_t i = 0; i < COUNT_OF(filing_task_map); i++)
         if ((filing_task_mask & FILING_TASK_BIT_OF(filing_task_map[i].filing_task)) != 0)
             found |= DAY_BIT(filing_task_map[i].kind);

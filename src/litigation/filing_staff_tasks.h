@@ -44,7 +44,14 @@
       "被告不同意调解方案：请重新协商后再次申请，或继续诉讼")                                      \
     X(28, ABSENT, "absent", STAYS, "法院登记本行未到庭，可能按撤诉处理：请立即书面说明理由")       \
     X(29, TRANSFER, "transfer", STAYS,                                                             \
-      "法院裁定移送管辖，原定开庭不再进行：请在“案件动态”中查阅裁定，并核对上诉期")
+      "法院裁定移送管辖，原定开庭不再进行：请在“案件动态”中查阅裁定，并核对上诉期")                \
+    X(30, HELD_EXPIRED, "held_expired", PASSES,                                                    \
+      "诉讼时效或保证期间已届满，暂缓提交：请重新起草，或请复核人准许提交")                        \
+    X(31, HELD_CONFLICT, "held_conflict", PASSES,                                                  \
+      "各系统数据不一致，暂缓提交：请在案件页核对，一致后自动提交")                                \
+    X(32, HELD_LACKING, "held_lacking", PASSES,                                                    \
+      "贷款没有新的余额，暂缓提交：请核实是否已结清，确认仍有欠款后自动提交")                      \
+    X(33, HELD_STOPPED, "held_stopped", PASSES, "新业务已暂停，暂缓提交：恢复后自动提交")
 enum filing_staff_task {
     FILING_TASK_NONE,
 #define FILING_TASK_ENUM(number, constant, name, life, sentence) FILING_TASK_##constant = number,
@@ -60,3 +67,7 @@ typedef uint64_t filing_task_set;
 static_assert(FILING_TASK_LAST < 8 * sizeof(filing_task_set), "a set has a bit for each task");
 #define FILING_TASK_BIT_OF(task)  ((filing_task_set)1 << (task))
 #define FILING_TASK_BIT(constant) FILING_TASK_BIT_OF(FILING_TASK_##constant)
+/* A queued filing that may not leave the bank yet has one of these tasks. */
+#define FILING_TASKS_OF_HOLDS                                                                      \
+    (FILING_TASK_BIT(HELD_EXPIRED) | FILING_TASK_BIT(HELD_CONFLICT) |                              \
+     FILING_TASK_BIT(HELD_LACKING) | FILING_TASK_BIT(HELD_STOPPED))

@@ -13,4 +13,7 @@
     X(REVISE, "revise", DAY_OFFICER, "件起诉材料被退回修改", "修改并复核通过后方可提交。", "修改", \
       "复核人已退回起诉材料。", "修改", PLACE_SUIT, NULL, "复核退回")                              \
     X(COMPLETE, "complete", DAY_OFFICER, "件起诉材料缺少内容", "补齐前不能复核。", "补齐",         \
-      "起诉材料内容不全。", "补填", PLACE_SUIT, NULL, "内容不全")
+      "起诉材料内容不全。", "补填", PLACE_SUIT, NULL, "内容不全")                                  \
+    X(HELD, "held", DAY_OFFICER | DAY_REVIEWER, "件起诉材料暂缓提交",                              \
+      "法院收件前，诉讼时效不中断。", "查看原因", "起诉材料尚未发出，原因消除后自动提交。",        \
+      "查看原因", PLACE_SUIT, NULL, "暂缓提交")

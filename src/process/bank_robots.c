@@ -2,7 +2,9 @@
 
 #include "api/robot/motion_filing_robot_task.h"
 #include "app/litigation/deadline/loan_work_during_business_suspension.h"
+#include "app/litigation/filing/waiting_filing.h"
 #include "host/host.h"
+#include "store/litigation/website_filing.h"
 
 enum { ROBOT_THREADS = 4 };
 
@@ -57,6 +59,21 @@ static enum gz_err check_robot_task_allowed_for_loan(const struct robot_task_con
     return GZ_OK;
 }
 
+static enum gz_err check_robot_may_file(const struct robot_task_context *o, int64_t task_id,
+                                        int64_t *again_ms, struct buf *why)
+{
+    const struct bank_robots                                    *r = o->ctx;
+    DEFER(litigation_context_release) struct litigation_context *l = NULL;
+    struct website_filing_row                                    filing;
+    struct filing_clearance                                      clearance;
+    const enum gz_err e = website_filing_of_robot_task(o->db, task_id, &filing);
+    if (e != GZ_OK || r->litigations == NULL) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(litigation_context_acquire(r->litigations, &l, why));
+    TRY(waiting_filing_clear(l, filing.filing_id, SUIT_WAY_ROBOT, &clearance, why));
+    *again_ms = clearance.again_s * 1000;
+    return GZ_OK;
+}
+
 enum gz_err bank_robots_open(const struct config *config, const struct bank *bank, void *ctx,
                              void (*recorded)(void *ctx), struct bank_robots *out, struct buf *why)
 {
@@ -69,6 +86,7 @@ enum gz_err bank_robots_open(const struct config *config, const struct bank *ban
                  .poll_interval_ms = config_integer(config, "site_read_every")));
     out->site.office.ctx = out;
     out->site.office.check_may_collect = check_robot_task_allowed_for_loan;
+    out->site.office.check_may_file = check_robot_may_file;
     TRY(start_robot_data_collection_job(config, out, why));
     out->site.office.on_task_ended = wake_jobs_that_use_robot_results;
     out->page.task_context = out->site.office;

@@ -152,22 +152,11 @@ def check_queued_filing(bank):
     bank.go_to(date(2027, 1, 8))
     bank.carry_out(LOANS, loans("2027-01-07", STAYING[:2]))
     bank.courts.start("court")
-    found = until(filing, lambda one: one["state"] in ("held", "filed"))
-    check("a queued filing is held when a file lacks its loan",
-          found["state"] == "held" and DRAFTED in bank.asked(), found)
-    if found["state"] != "held":
-        return
+    found = until(filing, lambda one: one["tasks"] or one["state"] == "filed")
+    check("a queued filing waits when a file lacks its loan",
+          [one["task"] for one in found["tasks"]] == ["held_lacking"] and DRAFTED in bank.asked(),
+          found)
     assert bank.answer(DRAFTED) == 200
-    demands = bank.officer.must_send(f"suits/{suit}")["now"]["demands"]
-    [act] = [act for one in demands if "未发出" in str(one)
-             for act in one["acts"] if act["key"] == "explain"]
-    bank.officer.must_send(f"suits/{suit}/answers",
-                           act["with"] | {"act": "explain", "why": "已核实仍有欠款"})
-    bank.officer.must_send(f"suits/{suit}/draft", {"act": "draft", "decisions": {}})
-    bank.approve(suit)
-    check("after the answer and a review its page offers the filing again",
-          "file" in bank.acts(DRAFTED), bank.acts(DRAFTED))
-    assert bank.ask("yu", "file", suit)[0] == 0
     until(filing, lambda one: one["state"] == "filed")
 
 

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "api/ui_action_button.h"
+#include "app/litigation/filing/suit_gate.h"
 #include "app/litigation/lists/suit_court_status.h"
 #include "app/litigation/filing/stamped_page_scans.h"
 #include "app/litigation/suit/suit_versions.h"
@@ -274,7 +275,7 @@ struct documents_to_seal_selection parse_documents_to_seal(const json_t *body)
 }
 
 enum gz_err suit_add_document_pdfs_to_json(const struct litigation_context *l, const struct suit *s,
-                                           json_t *to)
+                                           json_t *to, struct buf *why)
 {
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
     const json_t *papers = json_object_get(to, "papers");
@@ -289,7 +290,7 @@ enum gz_err suit_add_document_pdfs_to_json(const struct litigation_context *l, c
         json_t *encoded = json_stringn((const char *)text.p, text.n);
         TRY(json_put(json_array_get(papers, i), "pdf", encoded));
     }
-    return suit_versions_note_download(l->db, s, clock_now());
+    return suit_gate_pass_download(l, s, why);
 }
 
 enum gz_err suit_check_sealing_allowed(const struct litigation_context *l, const struct suit *s,

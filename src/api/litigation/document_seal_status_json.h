@@ -42,7 +42,7 @@ struct documents_to_seal_selection parse_documents_to_seal(const json_t *body);
 /* Adds the member "pdf" (Base64) to each document in `to`: the sealed file if there is one, or else
  * the file to print for stamping. */
 enum gz_err suit_add_document_pdfs_to_json(const struct litigation_context *l, const struct suit *s,
-                                           json_t *to);
+                                           json_t *to, struct buf *why);
 /* Checks that the suit's documents may still get the bank's seal. Call this before sealing, or a
  * seal could appear on documents that the court holds unsealed. GZ_CONFLICT, with *why: they are
  * already filed, and the court has not asked for new ones. */

@@ -63,23 +63,16 @@ static enum gz_err add_loan_changes_since_draft_to_json(const struct suit_change
     return suit_changes_add_to_json(c, to);
 }
 
-void suit_problems_fini(struct suit_problems *c)
-{
-    screening_results_fini(&c->findings);
-    suit_changes_fini(&c->changes);
-}
-
 enum gz_err suit_problems_read(const struct litigation_context *l, struct loaded_suit *s,
-                               struct suit_problems *out)
+                               struct suit_gate *out)
 {
     if (suit_reference_is_entered(s->row->reference)) return entered_suit_complete(l, s, NULL);
-    TRY(rescreen_draft_for_expired_rights(l, s, date_in_beijing(clock_now()), &out->findings));
-    TRY(stored_suit_validate_documents(s, &out->findings));
-    return find_changes_since_draft(l, s, &out->changes);
+    TRY(suit_gate_read(l, s, SUIT_WAY_FILING, out));
+    return stored_suit_validate_documents(s, &out->findings);
 }
 
 enum gz_err suit_with_problems_json(const struct litigation_context *l, struct loaded_suit *s,
-                                    const struct suit_problems *problems, json_t **out)
+                                    const struct suit_gate *problems, json_t **out)
 {
     DEFER(json_unref) json_t *answer = suit_approval_status_json(l, s->row, &problems->findings);
     json_t                   *suit;
@@ -133,18 +126,18 @@ static enum gz_err add_what_approval_confirms(const struct litigation_context *l
 enum gz_err suit_show_command_json(const struct litigation_context *l, struct bytes reference,
                                    bool with_documents, json_t **out, struct buf *why)
 {
-    DEFER(suit_fini) struct suit                   s = {0};
-    DEFER(loaded_suit_fini) struct loaded_suit     loaded = loaded_suit_init(l->bank, l->db, &s);
-    DEFER(suit_problems_fini) struct suit_problems check = {0};
-    DEFER(json_unref) json_t                      *answer = NULL;
-    const enum gz_err                              e = suit_get(l->db, reference, &s);
+    DEFER(suit_fini) struct suit               s = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, &s);
+    DEFER(suit_gate_fini) struct suit_gate     check = {0};
+    DEFER(json_unref) json_t                  *answer = NULL;
+    const enum gz_err                          e = suit_get(l->db, reference, &s);
     if (e == GZ_MISSING) (void)buf_add_str(why, "该编号的案件不存在");
     TRY(e);
     TRY(suit_problems_read(l, &loaded, &check));
     TRY(suit_with_problems_json(l, &loaded, &check, &answer));
     TRY(add_what_approval_confirms(l, &loaded, answer));
     if (with_documents) TRY(add_suit_pdfs_to_json(l, &loaded, answer));
-    if (with_documents) TRY(suit_versions_note_download(l->db, &s, clock_now()));
+    if (with_documents) TRY(suit_gate_pass_download(l, &s, why));
     *out = json_incref(answer);
     return GZ_OK;
 }
@@ -226,10 +219,10 @@ static enum gz_err add_suit_list_row(void *ctx, const struct suit *s)
 {
     struct suit_list_builder                  *x = ctx;
     DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(x->l->bank, x->l->db, s);
-    DEFER(suit_problems_fini) struct suit_problems problems = {0};
-    json_t                                        *suit;
-    enum gz_err                                    e = loaded_suit_get_json(&loaded, &suit);
-    const bool                                     is_readable = e == GZ_OK;
+    DEFER(suit_gate_fini) struct suit_gate     problems = {0};
+    json_t                                    *suit;
+    enum gz_err                                e = loaded_suit_get_json(&loaded, &suit);
+    const bool                                 is_readable = e == GZ_OK;
     if (is_readable)
         e = s->state == SUIT_DRAFTED ? suit_problems_read(x->l, &loaded, &problems)
                                      : find_changes_since_draft(x->l, &loaded, &problems.changes);

@@ -1,24 +1,18 @@
 /* Builds the JSON responses of the commands that list, show and draft suits, as new references. */
 #pragma once
 #include "app/litigation/correction/suit_changes_since_draft.h"
+#include "app/litigation/filing/suit_gate.h"
 #include "app/litigation/litigation_context.h"
 #include "store/people/user_account.h"
 
-/* The problems that currently hold up a drafted suit: failed pre-suit checks, and changes to its
- * loan since drafting. */
-struct suit_problems {
-    struct screening_results findings;
-    struct suit_changes      changes; /* The loan's changes since drafting. */
-};
-void        suit_problems_fini(struct suit_problems *c);
 /* Finds the current problems of a stored suit, such as changes to the loan since drafting.
  * GZ_ERASED: the loan's data were destroyed. */
 enum gz_err suit_problems_read(const struct litigation_context *l, struct loaded_suit *s,
-                               struct suit_problems *out);
+                               struct suit_gate *out);
 /* Encodes an already loaded suit as JSON, without its documents. `problems` must come from
  * suit_problems_read. */
 enum gz_err suit_with_problems_json(const struct litigation_context *l, struct loaded_suit *s,
-                                    const struct suit_problems *problems, json_t **out);
+                                    const struct suit_gate *problems, json_t **out);
 
 enum gz_err suit_list_command_json(const struct litigation_context *l, json_t **out);
 enum gz_err suit_show_command_json(const struct litigation_context *l, struct bytes reference,

@@ -168,7 +168,7 @@ static enum gz_err run_command_to_stamp_suit_documents(const struct suit_command
     TRY(suit_seal_summary_build(&v, &s, &sealed));
     *answer = sealed.suit_json;
     const bool wants_papers = json_member_bool(request, "papers");
-    return wants_papers ? suit_add_document_pdfs_to_json(c->l, &s, *answer) : GZ_OK;
+    return wants_papers ? suit_add_document_pdfs_to_json(c->l, &s, *answer, why) : GZ_OK;
 }
 
 static enum gz_err run_withdraw_or_amend_command(const struct suit_command_context *c,

@@ -3,7 +3,7 @@
 #include "api/socket_command_helpers.h"
 #include "app/error_advice_texts.h"
 #include "app/audit_note.h"
-#include "app/litigation/filing/loan_changes_after_filing.h"
+#include "app/litigation/filing/waiting_filing.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/litigation/motion/motion_workflow_actions.h"
 #include "app/loan/loan_access_scope.h"
@@ -109,17 +109,19 @@ enum gz_err website_filing_run_command(const struct website_filing_context *d,
         answer, json_pack("{s:s}", "way", has_interface ? "interface" : "site"));
 }
 
-enum gz_err website_filing_refuse_outdated_documents(const struct website_filing_context *d,
-                                                     struct db *db, int64_t task_id, json_t *answer)
+enum gz_err website_filing_refuse_if_held(const struct website_filing_context *d, struct db *db,
+                                          int64_t task_id, json_t *answer)
 {
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     DEFER(buf_fini) struct buf                                   why = {0};
     struct website_filing_row                                    s;
+    struct filing_clearance                                      clearance;
     enum gz_err e = website_filing_of_robot_task(db, task_id, &s);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(litigation_context_acquire(d->suits, &l, &why));
-    e = filing_check_not_outdated_before_send(l, s.filing_id, &why);
-    if (e == GZ_OK) e = motion_check_before_sending(l, s.filing_id, &why);
+    TRY(waiting_filing_clear(l, s.filing_id, SUIT_WAY_ROBOT, &clearance, &why));
+    e = clearance.hold == SUIT_HOLD_NONE ? motion_check_before_sending(l, s.filing_id, &why)
+                                         : GZ_CONFLICT;
     if (e != GZ_CONFLICT) return e;
     return json_put(answer, "refusal", json_stringn((const char *)why.p, why.n));
 }

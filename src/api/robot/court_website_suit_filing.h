@@ -27,11 +27,10 @@ enum gz_err website_filing_run_command(const struct website_filing_context *d,
                                        const struct route *route, const json_t *request,
                                        json_t **answer, struct buf *why);
 
-/* Call this just before a robot submits this task's filing. If the documents are out of date, it
+/* Call this just before a robot submits this task's filing. If it may not leave the bank, this
  * sets "refusal" in `answer` to the reason. */
-enum gz_err website_filing_refuse_outdated_documents(const struct website_filing_context *d,
-                                                     struct db *db, int64_t task_id,
-                                                     json_t *answer);
+enum gz_err website_filing_refuse_if_held(const struct website_filing_context *d, struct db *db,
+                                          int64_t task_id, json_t *answer);
 
 /* The route POST filings/site, which files several suits on courts' websites. It takes
  * {"references","batch"} and returns {"filed":[…],"refused":[{"reference","why"}]}. Its ctx is a

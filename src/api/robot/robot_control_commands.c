@@ -275,8 +275,8 @@ static enum gz_err run_robot_action(struct robot_route_context *site, const stru
                                 : acts[i].staff(&office, &who, r, answer, why));
         const bool submits =
             acts[i].own == handle_robot_heartbeat && json_member_bool(r, "submits");
-        return submits ? website_filing_refuse_outdated_documents(
-                             &site->door, db, json_member_int(r, "task"), *answer)
+        return submits ? website_filing_refuse_if_held(&site->door, db, json_member_int(r, "task"),
+                                                       *answer)
                        : GZ_OK;
     }
     return GZ_MISSING;

@@ -32,6 +32,11 @@ struct similar_suit_search {
     struct buf                      *why;
 };
 
+bool robot_task_may_have_submitted(const json_t *task_json)
+{
+    return json_object_size(json_object_get(json_object_get(task_json, "saved"), "begun")) > 0;
+}
+
 /* Checks one other filing task that has no receipt number from the court yet. If its suit looks
  * like the one to be filed now, writes a message that the new task must wait. */
 static enum gz_err detect_similar_pending_suit(void *ctx, int64_t task)
@@ -42,8 +47,7 @@ static enum gz_err detect_similar_pending_suit(void *ctx, int64_t task)
     TRY(robot_task_get(x->o->db, task, &t));
     const enum gz_err e = robot_task_decrypt(x->o, &t, &text);
     if (e != GZ_OK) return e == GZ_ERASED ? GZ_OK : e;
-    const json_t *begun = json_object_get(json_object_get(text, "saved"), "begun");
-    if (x->why->n > 0 || json_object_size(begun) == 0 ||
+    if (x->why->n > 0 || !robot_task_may_have_submitted(text) ||
         !are_suits_alike(x->application, filing_parameters_of_task(text)))
         return GZ_OK;
     return buf_addf(x->why,

@@ -11,3 +11,5 @@ enum gz_err add_other_suits_receipt_numbers_to_task(const struct robot_task_cont
                                                     const struct flow               *f,
                                                     const struct robot_task *t, json_t *task_json,
                                                     struct buf *why);
+/* Whether a robot has begun the step that submits, and has not learnt its outcome. */
+bool        robot_task_may_have_submitted(const json_t *task_json);

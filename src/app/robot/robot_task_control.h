@@ -24,6 +24,10 @@ struct robot_task_context {
      * data now. */
     enum gz_err (*check_may_collect)(const struct robot_task_context *o, int64_t matter_id,
                                      const char **refused);
+    /* An optional callback, called outside a transaction before a filing task starts. If the filing
+     * may not leave the bank yet, it sets *again_ms to the time of the next try, and fills *why. */
+    enum gz_err (*check_may_file)(const struct robot_task_context *o, int64_t task_id,
+                                  int64_t *again_ms, struct buf *why);
 };
 
 enum { ROBOT_LEASE_MS = 90 * 1000, ROBOT_TRIES_MAX = 6 };

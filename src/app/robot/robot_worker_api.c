@@ -10,7 +10,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
-enum { AGAIN_MS = 30 * 1000, MINUTE_MS = 60 * 1000 };
+enum { AGAIN_MS = 30 * 1000, MINUTE_MS = 60 * 1000, HELD_TASKS_AT_ONCE = 50 };
 
 /* --- assigning (leasing) waiting tasks to robots ---------------------------------------------- */
 
@@ -49,11 +49,11 @@ static enum gz_err cancel_task_of_destroyed_loan(const struct robot_task_context
 }
 
 static enum gz_err postpone_robot_task(const struct robot_task_context *o, struct robot_task *t,
-                                       json_t *task_json, const struct buf *why, int64_t now_ms)
+                                       json_t *task_json, const struct buf *why, int64_t until_ms)
 {
     json_object_set_new(task_json, "why", json_stringn((const char *)why->p, why->n));
     TRY(robot_task_encrypt(o, task_json, t));
-    t->not_before_ms = now_ms + AGAIN_MS;
+    t->not_before_ms = until_ms;
     return robot_task_update(o->db, t);
 }
 
@@ -83,7 +83,7 @@ static enum gz_err lease_robot_task_for_script(const struct robot_task_context *
     if (e != GZ_OK) return e == GZ_ERASED ? cancel_task_of_destroyed_loan(o, &t, now_ms) : e;
     e = add_other_suits_receipt_numbers_to_task(o, f, &t, text, &why);
     if (e != GZ_OK) return e == GZ_BUSY ? GZ_OK : e;
-    if (why.n > 0) return postpone_robot_task(o, &t, text, &why, now_ms);
+    if (why.n > 0) return postpone_robot_task(o, &t, text, &why, now_ms + AGAIN_MS);
     if (takes_any) t.external_login[0] = 0;
     e = robot_account_reserve(o, f->system, browser, now, t.external_login, &account);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
@@ -181,11 +181,58 @@ static enum gz_err lease_next_task(
     return lease_most_urgent_task(o, &elsewhere, robot, browser_account->browser, now, answer);
 }
 
+/* Puts off the script's next task if its filing is held. GZ_MISSING: no such task is next. A task
+ * that may have submitted already must run, because only a robot can look at the website. */
+static enum gz_err postpone_next_task_if_held(const struct robot_task_context          *o,
+                                              const struct startable_robot_task_filter *wish,
+                                              int64_t                                   now_ms)
+{
+    DEFER(robot_task_fini) struct robot_task t = {0}, same = {0};
+    DEFER(json_unref) json_t                *text = NULL;
+    DEFER(buf_fini) struct buf               why = {0};
+    int64_t                                  again_ms = 0;
+    TRY(robot_task_next_startable(o->db, wish, now_ms, &t));
+    TRY(robot_task_decrypt(o, &t, &text));
+    if (robot_task_may_have_submitted(text)) return GZ_MISSING;
+    TRY(o->check_may_file(o, t.id, &again_ms, &why));
+    DB_BEGIN(o->db);
+    TRY(robot_task_get(o->db, t.id, &same));
+    if (same.state != ROBOT_WAITING) return GZ_OK;
+    if (again_ms == 0) return GZ_MISSING;
+    TRY(postpone_robot_task(o, &same, text, &why, again_ms));
+    return db_commit(o->db);
+}
+
+/* A robot uploads the papers long before its last click, so a held filing must not start. GZ_BUSY:
+ * more tasks may be held than one call looks at. */
+static enum gz_err postpone_held_filings(const struct robot_task_context *o, struct bytes browser,
+                                         struct time now)
+{
+    for (size_t i = 0; o->check_may_file != NULL && i < flow_library_count(o->scripts); i++) {
+        DEFER(buf_fini) struct buf why = {0};
+        const char                *id;
+        const struct flow         *f = flow_library_at(o->scripts, i, &id);
+        bool                       may_start = false;
+        if (f->purpose == FLOW_FILE) TRY(robot_may_start_script(o, f, now, &may_start, &why));
+        if (!may_start) continue;
+        const struct startable_robot_task_filter wish = {bytes_str(id), f->system, browser, false};
+        enum gz_err                              e = GZ_OK;
+        for (size_t k = 0; e == GZ_OK && k < HELD_TASKS_AT_ONCE; k++)
+            e = postpone_next_task_if_held(o, &wish, time_to_ms(now));
+        /* A task whose loan cannot be read blocks no other. Its last click is checked again. */
+        if (e == GZ_OK || e == GZ_BUSY) return GZ_BUSY;
+        if (e == GZ_MEMORY || e == GZ_IO) return e;
+    }
+    return GZ_OK;
+}
+
 enum gz_err robot_worker_lease_task(const struct robot_task_context *o, struct bytes robot,
                                     struct bytes browser, struct time now, json_t **answer)
 {
     struct search_for_login_reserved_by_browser own = {.browser = browser};
     *answer = NULL;
+    const enum gz_err cleared = postpone_held_filings(o, browser, now);
+    if (cleared != GZ_BUSY) TRY(cleared);
     DB_BEGIN(o->db);
     TRY(robot_account_list(o->db, copy_login_if_reserved_by_browser, &own));
     /* A browser that asks for work is idle. If it still holds a task, the browser must have been
@@ -197,7 +244,7 @@ enum gz_err robot_worker_lease_task(const struct robot_task_context *o, struct b
             TRY(robot_task_expire_leases(o->db, bytes_str(id), robot, bytes_str(own.name)));
     }
     TRY(reclaim_expired_tasks(o, time_to_ms(now)));
-    TRY(lease_next_task(o, &own, robot, now, answer));
+    if (cleared == GZ_OK) TRY(lease_next_task(o, &own, robot, now, answer));
     TRY(db_commit(o->db));
     if (*answer == NULL) *answer = json_object();
     return GZ_OK;

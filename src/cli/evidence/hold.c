@@ -267,6 +267,8 @@ static const char *action_text(struct bytes action)
                  {"suit_change_reasoned", "说明按原内容继续的理由"},
                  {"suit_change_confirmed", "确认按原内容继续"},
                  {"suit_still_owed", "核实表中没有的贷款仍有欠款"},
+                 {"suit_released", "期限将满，准许提交"},
+                 {"suit_untaken", "法院未收件"},
                  {"suit_taken_over", "由法院清单接管诉讼"},
                  {"found_filing_assigned", "指明法院所收诉讼的贷款"},
                  {"found_filing_noted", "核实法院所收的申请"},

@@ -38,6 +38,26 @@ enum gz_err filing_todo_remove_auto_closing_tasks(struct db *db, int64_t filing_
     return GZ_OK;
 }
 
+static enum gz_err keep_hold(void *out, const struct filing_todo *t)
+{
+    if ((FILING_TASK_BIT_OF(t->task) & FILING_TASKS_OF_HOLDS) != 0)
+        *(struct filing_todo *)out = (struct filing_todo){t->filing_id, t->task, t->raised_ms, {0}};
+    return GZ_OK;
+}
+
+enum gz_err filing_todo_get_hold(struct db *db, int64_t filing_id, struct filing_todo *out)
+{
+    *out = (struct filing_todo){0};
+    return filing_todo_list(db, filing_id, keep_hold, out);
+}
+
+enum gz_err filing_todo_remove_hold(struct db *db, int64_t filing_id)
+{
+    struct filing_todo hold;
+    TRY(filing_todo_get_hold(db, filing_id, &hold));
+    return hold.task == FILING_TASK_NONE ? GZ_OK : filing_todo_mark_done(db, filing_id, hold.task);
+}
+
 enum gz_err filing_todo_list(struct db *db, int64_t filing_id, filing_todo_visitor visit, void *ctx)
 {
     static const char sql[] =

@@ -19,6 +19,11 @@ enum gz_err filing_todo_mark_done(struct db *db, int64_t filing_id, enum filing_
 /* Removes those of a filing's to-do tasks that become obsolete when the filing's state advances. */
 enum gz_err filing_todo_remove_auto_closing_tasks(struct db *db, int64_t filing_id);
 
+/* Reads the task that says why a queued filing waits, without its detail. out->task is
+ * FILING_TASK_NONE if there is none. */
+enum gz_err filing_todo_get_hold(struct db *db, int64_t filing_id, struct filing_todo *out);
+enum gz_err filing_todo_remove_hold(struct db *db, int64_t filing_id);
+
 /* Reports whether any filing has this task. */
 enum gz_err any_filing_has_todo_task(struct db *db, enum filing_staff_task task, bool *out);
 typedef enum gz_err (*filing_todo_visitor)(void *ctx, const struct filing_todo *t);

@@ -18,7 +18,10 @@ class FilingBank(CaseCommands):
 
     def __init__(self, chain, courts=COURTS):
         super().__init__(chain)
-        self.court = MockCourt(PROGRAM, chain.folder, "ccb.sd", courts)
+        self.connect_court(courts)
+
+    def connect_court(self, courts=COURTS):
+        self.court = MockCourt(PROGRAM, self.chain.folder, "ccb.sd", courts)
         self.call_port = free_ports(1)
         self.calls = f"http://127.0.0.1:{self.call_port}"
         with open(self.config, "a", encoding="utf-8") as config:

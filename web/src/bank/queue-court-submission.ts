@@ -1,3 +1,4 @@
+import { describeRefusals } from '../common/refusals'
 import { queueAction, hasPendingAction, type UndoableRequest } from '../common/pending-actions'
 import type { ApiSchemas } from './menu-counts'
 
@@ -15,6 +16,6 @@ export const queueCourtSubmission = (
     url: '/api/filings/site',
     body,
     refusalsIn: (answer: { refused: { reference: string; why: string }[] }) =>
-      answer.refused.map((one) => `${one.reference} 未提交：${one.why}`),
+      describeRefusals(answer.refused, '未提交'),
   })
 }

@@ -243,7 +243,7 @@ static json_t *allowed_actions_on_filed_suit_json(const json_t                  
     json_t                   *acts = json_array();
     const bool                has_corrected_documents =
         suit_needs_corrected_documents(s) && suit_has_requested_corrections(c->suit, s);
-    const bool can_file = c->changes.rows == NULL &&
+    const bool can_file = suit_gate_hold(&c->gate, SUIT_WAY_FILING) == SUIT_HOLD_NONE &&
                           (s->is_filed ? has_corrected_documents : c->suit->state == SUIT_APPROVED);
     const bool is_lost = (s->open_tasks & FILING_TASK_BIT(VANISHED)) != 0;
     const bool may_file = account_role_allows(who, ACT_SUIT_FILE);
@@ -271,6 +271,7 @@ static bool may_enter_withdrawal_by_hand(const struct suit_status *s, const stru
  * as a stuck submission, takes precedence. */
 static const char *advice_for_current_suit_stage(const struct suit_status *s)
 {
+    if ((s->open_tasks & FILING_TASKS_OF_HOLDS) != 0) return "已暂缓提交，原因消除后自动提交。";
     static const enum filing_staff_task tasks[] = {FILING_TASK_ROBOT, FILING_TASK_GATEWAY,
                                                    FILING_TASK_STUCK, FILING_TASK_UNKNOWN_STATE};
     for (size_t i = 0; i < COUNT_OF(tasks); i++)
@@ -301,9 +302,12 @@ static const char *next_step_advice(const struct suit_with_status *c, const stru
     if ((s->open_tasks & FILING_TASK_BIT(VANISHED)) != 0)
         return "法院丢失了本案或其部分流程记录。请先凭回执联系法院，再按原内容提交："
                "收件日期不变。";
-    if (c->changes.rows != NULL)
-        return c->changes.is_settled ? "已无逾期未还款项：请放弃起诉；法院已收件的，请撤诉。"
-                                     : "请打开案件重新起草，经另一人复核后再提交法院。";
+    if (c->gate.changes.rows != NULL)
+        return c->gate.changes.is_settled ? "已无逾期未还款项：请放弃起诉；法院已收件的，请撤诉。"
+                                          : "请打开案件重新起草，经另一人复核后再提交法院。";
+    const enum suit_hold hold = suit_gate_hold(&c->gate, SUIT_WAY_FILING);
+    if (hold == SUIT_HOLD_STOPPED) return "新业务已暂停，恢复后方可提交。";
+    if (hold != SUIT_HOLD_NONE) return "本案暂不能提交：请打开案件查看原因。";
     if (!s->is_filed) return may_file ? "复核已通过，可以提交。" : "复核已通过，待经办人提交。";
     if (suit_needs_corrected_documents(s)) {
         if (suit_has_requested_corrections(c->suit, s))
@@ -342,8 +346,9 @@ static enum gz_err build_filed_suit_detail_json(const struct litigation_context 
     add_validation_errors_to_detail(&d, status->supplement.reasons);
     TRY(loaded_suit_get_filings_of_kinds(&c->loaded, 0, &filings));
     POOL_EACH(f, *filings) TRY(add_filing_tasks_and_documents(&d, &f->row));
-    const struct inputs_for_filed_case_list_row row = {
-        c->suit->reference, &c->status, c->summary, c->amount_in_dispute, c->changes.rows != NULL};
+    const struct inputs_for_filed_case_list_row row = {c->suit->reference, &c->status, c->summary,
+                                                       c->amount_in_dispute,
+                                                       c->gate.changes.rows != NULL};
     DEFER(json_unref)
     json_t *detail = JSON_OBJECT_OF(
         PUT("case", case_row_json(rules, &row)), PUT("defects", json_incref(defects)),

@@ -12,7 +12,7 @@ void suit_with_status_fini(struct suit_with_status *c)
 {
     loaded_suit_fini(&c->loaded);
     json_decref(c->summary);
-    suit_changes_fini(&c->changes);
+    suit_gate_fini(&c->gate);
 }
 
 static enum gz_err add_message_if_suit_not_found(enum gz_err e, struct buf *why)
@@ -55,7 +55,7 @@ enum gz_err suit_with_status_load(const struct suit_access_context *v, struct su
     TRY(set_suit_summary_total_to_amended_claim(&c->loaded, c->summary));
     (void)(money_decode(json_member_bytes(c->summary, "total"), &c->amount_in_dispute) == GZ_OK);
     if (suit_has_unsent_documents(c->suit, &c->status))
-        TRY(suit_changes_find_since_draft(v->l, &c->loaded, &c->changes));
+        TRY(suit_gate_read(v->l, &c->loaded, SUIT_WAY_FILING, &c->gate));
     copy_staff_entered_outcome_from_cache(v->suit_cache, c->suit->id, c->summary);
     override_suit_status_with_staff_entries(&c->status, c->summary);
     return GZ_OK;
@@ -67,7 +67,7 @@ static enum gz_err add_loan_changes_to_json(const struct litigation_context *l,
                                             struct suit_with_status *c, json_t *to)
 {
     DEFER(suit_changes_fini) struct suit_changes changes = {0};
-    if (c->changes.rows != NULL) return suit_changes_add_to_json(&c->changes, to);
+    if (c->gate.changes.rows != NULL) return suit_changes_add_to_json(&c->gate.changes, to);
     TRY(suit_list_loan_changes_since_filing(l, &c->loaded, &changes));
     return suit_changes_add_to_json(&changes, to);
 }
@@ -103,7 +103,7 @@ static enum gz_err add_supplement_request_to_json(const struct litigation_contex
     if (remark[0] != 0) json_object_set_new(to, "clerk_says", json_string(remark));
     TRY(add_supplement_replies_to_json(l, &c->loaded, to));
     if ((hash_eq(c->suit->content_hash, s->submitted_version_hash) && !s->has_new_seal) ||
-        c->changes.rows != NULL)
+        c->gate.changes.rows != NULL)
         return GZ_OK;
     TRY(suit_preview_reply_to_supplement_request(l, bytes_str(c->suit->reference), &answers));
     return answers == NULL || json_object_set_new(to, "answers", answers) == 0 ? GZ_OK : GZ_MEMORY;

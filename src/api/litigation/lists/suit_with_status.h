@@ -3,7 +3,7 @@
 #include "app/litigation/lists/suit_list_cache.h"
 #include "app/litigation/lists/suit_court_status.h"
 #include "app/litigation/litigation_context.h"
-#include "app/litigation/correction/suit_changes_since_draft.h"
+#include "app/litigation/filing/suit_gate.h"
 
 /* The user who wants to read suits, with the database and caches needed for that. Only suits in the
  * user's access scope are visible. */
@@ -21,14 +21,13 @@ enum gz_err suit_check_access_by_filing(const struct suit_access_context *v, str
                                         struct buf *why);
 
 struct suit_with_status {
-    const struct suit  *suit;
-    struct loaded_suit  loaded;
-    struct suit_status  status;
-    json_t             *summary; /* The suit's summary for lists, from suit_copy_summary_fields. */
-    struct money        amount_in_dispute;
-    /* The loan's changes since the suit was drafted. They are loaded only while the suit's
-     * documents can still be approved or filed. */
-    struct suit_changes changes;
+    const struct suit *suit;
+    struct loaded_suit loaded;
+    struct suit_status status;
+    json_t            *summary; /* The suit's summary for lists, from suit_copy_summary_fields. */
+    struct money       amount_in_dispute;
+    /* It is read only while the suit's documents can still be approved or filed. */
+    struct suit_gate   gate;
 };
 void        suit_with_status_fini(struct suit_with_status *c);
 /* Loads the status and summary of c->suit, which the caller sets. GZ_ERASED: the loan's data were

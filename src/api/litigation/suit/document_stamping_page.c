@@ -6,6 +6,7 @@
 #include "api/socket_command_helpers.h"
 #include "app/audit_note.h"
 #include "app/litigation/filing/electronic_seal_client.h"
+#include "app/litigation/filing/suit_gate.h"
 #include "app/litigation/suit/suit_versions.h"
 #include "app/loan/loan_access_scope.h"
 #include "base/refusal.h"
@@ -194,12 +195,13 @@ static enum gz_err get_stamped_document(void *ctx, struct page_call *call, json_
                             (whole.state == SEAL_NONE || http_query(call->request, "scan") != NULL);
     TRY(wants_scan ? document_scan_to_pdf(c.l, &s, p->text_hash, &call->reply->body)
                    : stamped_pages_decrypt(c.l, &s, &whole, &call->reply->body));
-    TRY(suit_versions_note_download(c.l->db, &s, call->now));
+    TRY(suit_gate_pass_download(c.l, &s, &call->why));
     return mark_reply_as_pdf(call->reply);
 }
 
 /* Adds an approved suit's unstamped documents to the print job. If only one suit is printed and it
- * is fully stamped, its documents are printed anyway, for restamping. */
+ * is fully stamped, its documents are printed anyway, for restamping. A held suit is left out, and
+ * leaves its reason in the call. */
 static enum gz_err add_suit_documents_to_print_job(const struct stamping_page_request *c,
                                                    int64_t suit_id, struct pdf_join_list *print_job)
 {
@@ -207,6 +209,9 @@ static enum gz_err add_suit_documents_to_print_job(const struct stamping_page_re
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
     TRY(suit_get_by_id(c->l->db, suit_id, &s));
     if (s.state != SUIT_APPROVED) return GZ_OK;
+    c->call->why.n = 0;
+    const enum gz_err e = suit_gate_pass_download(c->l, &s, &c->call->why);
+    if (e != GZ_OK) return e == GZ_CONFLICT || e == GZ_BUSY ? GZ_OK : e;
     TRY(suit_seal_checklist_read(c->l, &s, &seals));
     for (const struct document_seal_status *p = seals.documents; p < seals.documents + seals.n;
          p++) {
@@ -217,7 +222,7 @@ static enum gz_err add_suit_documents_to_print_job(const struct stamping_page_re
         TRY(pdf_join_list_add_empty_buffer(print_job, &pdf));
         TRY(court_document_render_pdf(c->l->fonts, &p->unrendered_document, pdf));
     }
-    return suit_versions_note_download(c->l->db, &s, c->call->now);
+    return GZ_OK;
 }
 
 static enum gz_err get_documents_to_print(void *ctx, struct page_call *call, json_t **answer)
@@ -234,6 +239,8 @@ static enum gz_err get_documents_to_print(void *ctx, struct page_call *call, jso
     }
     for (size_t i = 0; i < c.suit_count; i++)
         TRY(add_suit_documents_to_print_job(&c, c.suits[i], &stack));
+    if (stack.n == 0 && call->why.n > 0) return GZ_CONFLICT;
+    call->why.n = 0;
     if (stack.n == 0) return refuse(&c.call->why, GZ_CONFLICT, "暂无待盖章的文书：请刷新页面");
     TRY(pdf_join_list_merge(&stack, &call->reply->body));
     return mark_reply_as_pdf(call->reply);

@@ -31,7 +31,7 @@ json_t *lacking_question_panel(const struct account *who, const struct suit_view
 {
     DEFER(json_unref) json_t *answers = list_answers(who, v), *others = acts;
     if (json_array_extend(answers, others) != 0) return NULL;
-    const bool is_at_court = v->status.is_filed || v->row.state == SUIT_ENTERED;
+    const bool is_at_court = v->problems.reasons[SUIT_HOLD_LACKING].n == 0;
     json_t    *says =
         json_sprintf("本支行%s的表已导入，该笔贷款或其中的借据没有新的余额，欠款照常计算。%s%s",
                      date_in_chinese(v->lacking_since).text,

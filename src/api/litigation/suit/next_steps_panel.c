@@ -69,6 +69,9 @@ static json_t *suit_panel_title(const struct next_steps_panel_state *n)
     if (s->state == SUIT_RETURNED || (s->state == SUIT_APPROVED && n->court_awaits_corrections))
         return panel_title_for_requested_changes(n);
     if (n->is_outdated) return json_sprintf("第 %llu 版起草后记录有变更，须重新起草", version);
+    if (n->hold != SUIT_HOLD_NONE && (s->state == SUIT_APPROVED || n->hold == SUIT_HOLD_CONFLICT))
+        return json_sprintf("%s，%s", suit_hold_title(n->hold),
+                            n->is_waiting ? "已暂缓提交" : "暂不能提交法院");
     if (stops > 0) return json_sprintf("第 %llu 版有 %zu 处待处理", version, stops);
     if (n->needs_new_draft)
         return json_sprintf("第 %llu 版起草后答复有变更，须重新提交复核", version);
@@ -100,6 +103,8 @@ static const char *suit_panel_message(const struct next_steps_panel_state *n)
     if (n->is_settled)
         return n->view->status.is_filed ? "不能继续起诉：请复核人撤诉。"
                                         : "不能继续起诉：请放弃起诉。";
+    if (n->view->may.release.is_granted) return "期限将满，来不及处理的，可以准许提交。";
+    if (n->is_waiting) return "起诉材料尚未发出，原因消除后自动提交。";
     if (n->needs_new_draft && !n->view->may.draft.is_granted) return "由经办人处理后重新提交复核。";
     if (s->state == SUIT_RETURNED) return "请逐项修改或说明理由，再提交复核。";
     if (n->needs_new_draft && n->court_awaits_corrections)
@@ -152,6 +157,19 @@ static void add_buttons_to_review_or_return_draft(const struct next_steps_panel_
     const struct ui_action_button back = {.key = "return", .name = "退回起草人", .fields = lines};
     if (!n->needs_new_draft) json_array_append_new(actions, ui_action_button_json(&review));
     json_array_append_new(actions, ui_action_button_json(&back));
+}
+
+static void add_button_to_release(const struct next_steps_panel_state *n, json_t *actions)
+{
+    static const struct form_field reason[] = {
+        {"reason", "理由", TYPED_TEXT, .hint = "记入操作记录，请勿填写姓名和号码。"}, {0}};
+    const struct ui_action_button release = {
+        .key = "release",
+        .name = "准许提交",
+        .says = "本版本将按原内容提交，所列问题仍须核实。",
+        .extra_body_fields = json_pack("{s:I}", "version", (json_int_t)n->view->row.version),
+        .fields = reason};
+    json_array_append_new(actions, ui_action_button_json(&release));
 }
 
 static void add_buttons_to_file_with_court(const struct next_steps_panel_state *n, json_t *actions)
@@ -246,6 +264,7 @@ static json_t *suit_panel_actions_json(const struct next_steps_panel_state *n)
     json_t            *actions = json_array();
     if (s->state == SUIT_DRAFTED && n->view->may.approve.is_granted)
         add_buttons_to_review_or_return_draft(n, actions);
+    if (n->view->may.release.is_granted) add_button_to_release(n, actions);
     const bool is_ready =
         next_steps_panel_has_work_left(n) && !n->needs_new_draft && n->view->may.file.is_granted;
     if (n->is_by_hand) add_buttons_to_hand_in(n, is_ready, actions);
@@ -379,7 +398,8 @@ enum gz_err next_steps_panel_add_to_page(const struct litigation_context *l,
                                                 json_of_date_unless_unset(due), "demands",
                                                 n.problems_json, "changes", n.loan_changes, "fixed",
                                                 auto_corrected_problems_json(&n)));
-    if (v->row.state == SUIT_APPROVED && next_steps_panel_has_work_left(&n) && !n.is_outdated &&
+    if (v->row.state == SUIT_APPROVED && next_steps_panel_has_work_left(&n) &&
+        suit_gate_hold(&v->problems, SUIT_WAY_SEAL) == SUIT_HOLD_NONE &&
         (!n.needs_new_draft || court_status_asks_only_for_missing_seal(v->status.status)))
         json_object_set_new(now, "may_seal", json_true());
     if (n.screening_today.facts.rows.unpublished > 0)

@@ -100,13 +100,30 @@ static void mark_court_stamp_request_as_fulfilled(struct next_steps_panel_state 
             (struct change_request_answer){.is_given = true, .action = "已盖章。"};
 }
 
+static bool is_queued(const struct suit_view *v)
+{
+    return filed_suit_is_being_sent(v->status.progress) &&
+           hash_eq(v->row.content_hash, v->status.submitted_version_hash);
+}
+
+/* The sender takes such a filing out of the queue at its next look. */
+static bool is_held_filing_redrafted(const struct suit_view *v)
+{
+    return (v->status.open_tasks & FILING_TASKS_OF_HOLDS) != 0 && !is_queued(v);
+}
+
 enum gz_err next_steps_panel_load(struct next_steps_panel_state *n)
 {
     const struct suit *s = &n->view->row;
     TRY(change_requests_read_with_answers(n->l, n->view->facts.matter_id, &n->view->loaded,
                                           &n->open_items));
     const bool wants_papers = suit_needs_corrected_documents(&n->view->status);
-    n->is_at_court = n->view->status.is_filed && !wants_papers && s->state != SUIT_DROPPED;
+    const bool is_sent = n->view->status.is_filed && !wants_papers && s->state != SUIT_DROPPED;
+    n->hold = suit_gate_hold(&n->view->problems, SUIT_WAY_FILING);
+    if (n->hold == SUIT_HOLD_OUTDATED || n->view->problems.is_version_at_court)
+        n->hold = SUIT_HOLD_NONE;
+    n->is_waiting = is_sent && is_queued(n->view) && n->hold != SUIT_HOLD_NONE;
+    n->is_at_court = is_sent && !n->is_waiting && !is_held_filing_redrafted(n->view);
     n->court_awaits_corrections =
         wants_papers && !suit_has_requested_corrections(s, &n->view->status);
     n->is_outdated =

@@ -21,6 +21,10 @@ struct next_steps_panel_state {
     json_t                          *loan_changes;
     /* True if the court has the suit and expects nothing from the bank. */
     bool                             is_at_court;
+    /* Why the suit may not leave the bank, unless a new draft is needed for changed records. */
+    enum suit_hold                   hold;
+    /* True if the suit is queued, and waits at the bank for that hold to end. */
+    bool                             is_waiting;
     /* True if neither the platform nor a robot takes the suit, so that staff hand it in. */
     bool                             is_by_hand;
     /* The fields of 登记已提交, or NULL if no version can be named. */

@@ -308,14 +308,26 @@ static json_t *assets_section_json(const struct fact_correction_page_state *p)
     return sheet.json;
 }
 
+static void add_fact_of_suit(const struct fact_correction_page_state *p, const char *suit_field,
+                             struct suit_facts_section sheet)
+{
+    const struct correctable_party_or_suit_field *fact =
+        party_fact_find_by_suit_field("", suit_field);
+    DEFER(json_unref) json_t                *pointer = json_sprintf("/%s", suit_field);
+    const struct fact_row_on_correction_page entry = add_row_to_facts_section(
+        p, sheet, fact->label,
+        json_of_bytes(json_string_bytes(json_path_get(p->draft.suit, suit_field))));
+    set_source_of_displayed_fact(entry, find_latest_correction_of_field(p, NULL, suit_field),
+                                 json_object_get(p->fact_sources, json_string_value(pointer)));
+    correction_add_button_for_suit_fact(&p->draft, NULL, fact, entry.actions);
+}
+
 static json_t *asset_freeze_section_json(const struct fact_correction_page_state *p)
 {
     static const struct {
         const char *member, *label, *form, *undoing;
     } groups[] = {{"preserved", "诉前保全", "preserved", "no_preserved"},
                   {"preserve", "财产保全申请", "property", "no_property"}};
-    const struct correctable_party_or_suit_field *place =
-        party_fact_find_by_suit_field("", "contract/place");
     const struct suit_facts_section sheet = suit_facts_section_new(p, "保全及其他");
     for (size_t i = 0; i < COUNT_OF(groups); i++) {
         const json_t *known = json_object_get(p->draft.suit, groups[i].member);
@@ -334,12 +346,8 @@ static json_t *asset_freeze_section_json(const struct fact_correction_page_state
                 &p->draft, (struct correction_form_button){.form_name = groups[i].undoing},
                 entry.actions);
     }
-    const struct fact_row_on_correction_page entry = add_row_to_facts_section(
-        p, sheet, place->label,
-        json_string(json_member_str(json_object_get(p->draft.suit, "contract"), "place")));
-    set_source_of_displayed_fact(entry, find_latest_correction_of_field(p, NULL, place->suit_field),
-                                 json_object_get(p->fact_sources, "/contract/place"));
-    correction_add_button_for_suit_fact(&p->draft, NULL, place, entry.actions);
+    add_fact_of_suit(p, "court", sheet);
+    add_fact_of_suit(p, "contract/place", sheet);
     return sheet.json;
 }
 

@@ -12,8 +12,6 @@
 #include "api/litigation/suit/suit_view.h"
 #include "api/socket_command_helpers.h"
 #include "app/error_advice_texts.h"
-#include "app/litigation/deadline/loan_work_during_business_suspension.h"
-#include "app/litigation/deadline/screen_suit_for_expired_rights.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/litigation/filing/lacking_loan.h"
@@ -69,7 +67,7 @@ static enum gz_err send_suit_document_file(struct suit_page_request *c, json_t *
     (void)answer;
     if (e == GZ_MISSING) (void)buf_add_str(&c->page->why, "本案无此文书");
     TRY(e);
-    TRY(suit_versions_note_download(c->l->db, &c->view.row, c->page->now));
+    TRY(suit_gate_pass_download(c->l, &c->view.row, &c->page->why));
     reply->content_type = bytes_eq(c->page->path_values[1], BYTES_LIT(COMPLAINT_DOCX))
                               ? DOCX_MEDIA_TYPE
                               : "application/pdf";
@@ -77,11 +75,25 @@ static enum gz_err send_suit_document_file(struct suit_page_request *c, json_t *
     return GZ_OK;
 }
 
+/* Packing takes long, so a hold that the page's data already show is told first. */
+static enum gz_err refuse_held_download(struct suit_page_request *c)
+{
+    DEFER(suit_fini) struct suit version = {0};
+    DEFER(buf_fini) struct buf   unknown = {0};
+    const struct suit           *s = &c->view.row;
+    if (s->state != SUIT_APPROVED ||
+        suit_versions_choose_download(c->l->db, s, &version, &unknown) != GZ_OK ||
+        version.version != s->version)
+        return GZ_OK;
+    return suit_gate_refuse(&c->view.problems, SUIT_WAY_DOWNLOAD, &c->page->why);
+}
+
 static enum gz_err send_suit_zip(struct suit_page_request *c, json_t **answer)
 {
     struct http_reply         *reply = c->page->reply;
     DEFER(buf_fini) struct buf stamp = {0};
     (void)answer;
+    TRY(refuse_held_download(c));
     TRY(export_append_attribution_text(c->page, &stamp));
     const enum gz_err e =
         suit_archive_write(c->l, c->site->court, &c->view, buf_bytes(&stamp), &reply->body);
@@ -92,7 +104,6 @@ static enum gz_err send_suit_zip(struct suit_page_request *c, json_t **answer)
     return GZ_OK;
 }
 
-/* What no court has yet must be fit to file today. What a court has is given as it was. */
 static enum gz_err choose_version_to_pack(struct suit_page_request *c, struct suit *out)
 {
     struct buf *why = &c->page->why;
@@ -100,15 +111,7 @@ static enum gz_err choose_version_to_pack(struct suit_page_request *c, struct su
         return refuse(why, GZ_CONFLICT, "本案不是在本系统起草的，无立案材料");
     TRY(suit_versions_choose_download(c->l->db, &c->view.row, out, why));
     if (out->state != SUIT_APPROVED) return refuse(why, GZ_CONFLICT, "复核通过后方可下载立案材料");
-    const bool is_unsent_supplement = suit_needs_corrected_documents(&c->view.status) &&
-                                      out->version == c->view.row.version &&
-                                      suit_has_requested_corrections(out, &c->view.status);
-    if (c->view.status.is_filed && !is_unsent_supplement) return GZ_OK;
-    TRY(new_business_check_first_filing(c->l, &c->view.loaded, c->page->now, why));
-    if (c->view.problems.changes.rows != NULL)
-        return refuse(why, GZ_CONFLICT, "起草后记录有变更：请重新起草，复核通过后再下载");
-    if (!c->view.status.is_filed) TRY(lacking_loan_refuse_filing(c->l->db, &c->view.row, why));
-    return refuse_if_rights_expired(&c->view.problems.findings, why);
+    return refuse_held_download(c);
 }
 
 static enum gz_err send_upload_package(struct suit_page_request *c, json_t **answer)
@@ -125,7 +128,7 @@ static enum gz_err send_upload_package(struct suit_page_request *c, json_t **ans
     const struct upload_package_request r = {&version, &c->view.facts, (uint64_t)file_mb,
                                              c->page->now};
     TRY(upload_package_write(c->l, &r, &reply->body, &c->page->why));
-    TRY(suit_versions_note_download(c->l->db, &version, c->page->now));
+    TRY(suit_gate_pass_download(c->l, &version, &c->page->why));
     reply->content_type = "application/zip";
     reply->status = 200;
     return GZ_OK;
@@ -211,7 +214,10 @@ static enum gz_err review_suit(struct suit_page_request *c, json_t **answer)
     static const struct {
         const char            *name;
         enum suit_draft_action act;
-    } acts[] = {{"approve", SUIT_APPROVE}, {"return", SUIT_RETURN}, {"drop", SUIT_DROP}};
+    } acts[] = {{"approve", SUIT_APPROVE},
+                {"return", SUIT_RETURN},
+                {"drop", SUIT_DROP},
+                {"release", SUIT_APPROVE}};
     const json_t *body = c->page->body;
     const char   *act = json_string_value(json_object_get(body, "act"));
     (void)answer;
@@ -225,11 +231,13 @@ static enum gz_err review_suit(struct suit_page_request *c, json_t **answer)
         if (strcmp(act, acts[i].name) != 0) continue;
         /* The request must name the draft's version, so that a reviewer decides only on the draft
          * that was shown. */
-        if (r.version != 0)
-            return suit_apply_review(c->l, &c->page->who, &r, c->page->now, &c->page->why);
+        if (r.version == 0) break;
+        if (strcmp(act, "release") == 0)
+            return suit_apply_release(c->l, &c->page->who, &r, &c->page->why);
+        return suit_apply_review(c->l, &c->page->who, &r, c->page->now, &c->page->why);
     }
     return refuse(&c->page->why, GZ_MALFORMED,
-                  "请写明 act（approve、return、drop）和看过的版本 version");
+                  "请写明 act（approve、return、drop、release）和看过的版本 version");
 }
 
 static enum gz_err require_court_connection(struct suit_page_request *c)

@@ -5,6 +5,7 @@
 #include "app/audit_note.h"
 #include "app/docket_decoding.h"
 #include "app/docket_text.h"
+#include "app/litigation/deadline/loan_work_during_business_suspension.h"
 #include "app/litigation/history/unknown_cash.h"
 #include "app/litigation/draft/remainder_suit.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
@@ -48,7 +49,7 @@ void suit_view_fini(struct suit_view *v)
     suit_fini(&v->row);
     loan_facts_fini(&v->facts);
     json_decref(v->suit);
-    suit_problems_fini(&v->problems);
+    suit_gate_fini(&v->problems);
     *v = (struct suit_view){0};
 }
 
@@ -173,6 +174,7 @@ static const char *suit_history_event_label(struct bytes action)
         {"suit_dropped", "放弃起诉"},
         {"suit_filed", "提交法院"},
         {HAND_IN_AUDIT_ACTION, "登记已提交"},
+        {SUIT_RELEASED_ACTION, "期限将满，准许提交"},
         {"suit_filed_again", "按原内容再次提交法院"},
         {"suit_taken_over", "依法院清单接管"},
         {LACKING_LOAN_ANSWERED, "核实表中没有的贷款仍有欠款"},
@@ -272,8 +274,6 @@ static enum gz_err add_history_to_page(const struct litigation_context *l,
     return add_court_docket_to_suit_history(l->db, v->status.status, list);
 }
 
-static const char outdated[] = "起草后记录有变更：重新起草前，不能复核或提交。";
-
 static bool needs_corrected_documents(const struct suit_view *v)
 {
     return suit_needs_corrected_documents(&v->status) &&
@@ -289,13 +289,26 @@ static struct suit_permission refused_permission(struct bytes reason)
     return p;
 }
 
+/* The page lists the details of a hold elsewhere. */
+static struct suit_permission gate_permission_of(const struct suit_view *v, enum suit_way way)
+{
+    const enum suit_hold   hold = suit_gate_hold(&v->problems, way);
+    struct suit_permission p = {0};
+    if (hold == SUIT_HOLD_NONE) return granted;
+    (void)snprintf(p.refusal, sizeof p.refusal, "%s：%s", suit_hold_title(hold),
+                   hold == SUIT_HOLD_OUTDATED  ? "重新起草前，不能复核或提交。"
+                   : hold == SUIT_HOLD_STOPPED ? BUSINESS_STOP_ADVICE "。"
+                   : hold == SUIT_HOLD_LACKING ? "请先在案件页核实是否已结清。"
+                                               : "处理前，不能复核或提交。");
+    return p;
+}
+
 static struct suit_permission filing_permission_of(const struct account   *who,
                                                    const struct suit_view *v)
 {
     if (v->row.state != SUIT_APPROVED) return refused_permission(BYTES_LIT("复核通过后方可提交"));
-    if (v->problems.changes.rows != NULL) return refused_permission(bytes_str(outdated));
-    if (date_is_known(v->lacking_since) && !v->status.is_filed)
-        return refused_permission(BYTES_LIT(LACKING_LOAN_REFUSAL));
+    const struct suit_permission by_gate = gate_permission_of(v, SUIT_WAY_FILING);
+    if (!by_gate.is_granted) return by_gate;
     if (needs_corrected_documents(v))
         return refused_permission(
             BYTES_LIT("请先按法院所列事项修改并重新起草，经另一人复核后再提交补正。"));
@@ -313,15 +326,15 @@ static struct suit_permission review_permission_of(const struct account   *who,
     if (suit_check_review_allowed(v->loaded.db, who, act, &v->row, &why) != GZ_OK)
         return refused_permission(why.n > 0 ? buf_bytes(&why)
                                             : BYTES_LIT("无法核对操作权限：请刷新页面"));
-    const bool is_outdated = act == SUIT_APPROVE && v->problems.changes.rows != NULL;
-    return is_outdated ? refused_permission(bytes_str(outdated)) : granted;
+    return act == SUIT_APPROVE ? gate_permission_of(v, SUIT_WAY_APPROVAL) : granted;
 }
 
 static json_t *refusal_reasons_json(const struct suit_view *v)
 {
     return JSON_OBJECT_OF(PUT("approve", v->may.approve.refusal),
                           PUT("return", v->may.give_back.refusal), PUT("drop", v->may.drop.refusal),
-                          PUT("draft", v->may.draft.refusal), PUT("file", v->may.file.refusal));
+                          PUT("draft", v->may.draft.refusal), PUT("file", v->may.file.refusal),
+                          PUT("download", v->may.download.refusal));
 }
 
 /* If the loan has changed since drafting, loads or creates the staff's task to inform the court.
@@ -412,8 +425,9 @@ static enum gz_err load_lacking_file(struct db *db, struct suit_view *v)
     struct sheet_presence p;
     if (v->row.id == 0 || v->row.state == SUIT_DROPPED) return GZ_OK;
     TRY(lacking_loan_of_suit(db, &v->row, &p));
+    const bool is_held = v->problems.reasons[SUIT_HOLD_LACKING].n > 0;
     const bool is_draft = !v->status.is_filed && v->row.state != SUIT_ENTERED;
-    if (p.loan_id != 0 && (is_draft || p.undecided_suit_id == v->row.id))
+    if (p.loan_id != 0 && (is_held || (!is_draft && p.undecided_suit_id == v->row.id)))
         v->lacking_since = date_of_days(p.file_day);
     return GZ_OK;
 }
@@ -430,6 +444,9 @@ enum gz_err suit_view_prepare_page(const struct litigation_context *l, const str
                        ? granted
                        : refused_permission(BYTES_LIT("由经办人起草。"));
     v->may.file = filing_permission_of(who, v);
+    v->may.download =
+        v->row.state == SUIT_APPROVED ? gate_permission_of(v, SUIT_WAY_DOWNLOAD) : granted;
+    v->may.release.is_granted = suit_user_may_release(l, who, &v->row, &v->problems);
     return GZ_OK;
 }
 

@@ -25,7 +25,7 @@ struct suit_view {
     /* The suit's content as JSON. For a loan without a suit, a preview of the suit that could be
      * drafted today, or JSON null if drafting is impossible. */
     json_t                              *suit;
-    struct suit_problems                 problems;
+    struct suit_gate                     problems;
     /* The caller sets this for the panel of next steps. NULL: the bank has no robots. */
     const struct motion_robot_callbacks *robots;
 
@@ -35,7 +35,7 @@ struct suit_view {
     struct changed_loan_task task;
     struct date lacking_since; /* the day of a file that lacks the loan, until that is checked */
     struct {
-        struct suit_permission approve, give_back, drop, draft, file;
+        struct suit_permission approve, give_back, drop, draft, file, download, release;
     } may;
 };
 void suit_view_fini(struct suit_view *v); /* Wipes and frees the view. Use with DEFER. */

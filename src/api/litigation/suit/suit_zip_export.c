@@ -5,6 +5,7 @@
 #include "app/evidence/export_loan_records.h"
 #include "app/litigation/filing/filing_encryption.h"
 #include "app/litigation/filing/document_seal_status.h"
+#include "app/litigation/filing/suit_gate.h"
 #include "app/litigation/motion/motion_workflow_actions.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_versions.h"
@@ -171,7 +172,7 @@ static enum gz_err add_complaint_to_archive(struct suit_archive *a)
     const struct bytes cells[] = {{0}, BYTES_LIT("起诉文书"), buf_bytes(&why), {0}, {0}};
     if (e != GZ_OK) return e == GZ_CONFLICT ? spreadsheet_add_row(a->index, cells) : e;
     TRY(add_draft_to_archive(a, &version));
-    return suit_versions_note_download(a->l->db, &version, clock_now());
+    return suit_gate_pass_download(a->l, &version, &why);
 }
 
 static enum gz_err add_motion_to_archive(void *ctx, const struct motion *m)

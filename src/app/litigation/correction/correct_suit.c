@@ -5,6 +5,7 @@
 #include "app/litigation/correction/collateral_form.h"
 #include "app/litigation/correction/suit_correction_builder.h"
 #include "app/litigation/draft/shrink_oversized_evidence_file.h"
+#include "app/litigation/history/suit_at_court.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/loan/loan_paper.h"
@@ -118,6 +119,7 @@ static enum gz_err store_corrected_party_or_suit_field(struct suit_correction_bu
     const char                                   *kind = json_member_str(x->party, "kind");
     json_t                                       *value = json_object_get(x->values, "value");
     char                                          proof[ENTRY_ID_SIZE + 1];
+    const char *suit_row = strcmp(f->suit_field, "court") == 0 ? "" : "D1";
     if (x->request->files_n > 0)
         TRY(correction_record_uploaded_file(x, "other", "", x->request->files[0], proof));
     if (is_invalid_number_confirmed) TRY(correction_add_step_setting_field(x, "as_printed", value));
@@ -127,7 +129,8 @@ static enum gz_err store_corrected_party_or_suit_field(struct suit_correction_bu
     TRY(correction_set_summary(
         x,
         (struct correction_summary){
-            f->history_category, x->party == NULL ? "D1" : complaint_form_row_for_party_kind(kind),
+            f->history_category,
+            x->party == NULL ? suit_row : complaint_form_row_for_party_kind(kind),
             x->party == NULL ? json_string(f->label)
                              : json_sprintf("被告%s%s的%s", defendant_name(x->party),
                                             name_suffix_to_distinguish_defendant(x).text, f->label),
@@ -143,6 +146,23 @@ static enum gz_err store_corrected_party_or_suit_field(struct suit_correction_bu
                                                f->suit_field);
 }
 
+/* Supplements and motions must go to the court that has the suit. */
+static enum gz_err check_corrected_court(const struct suit_correction_builder *x)
+{
+    const struct litigation_context           *l = x->litigation;
+    DEFER(suit_fini) struct suit               s = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, &s);
+    struct suit_at_court                       at_court;
+    if (!bytes_ends(bytes_str(correction_form_value(x, "value")), BYTES_LIT("法院")))
+        return refuse(x->why, GZ_MALFORMED, "请填写法院全称，例如“云汀市青棠区人民法院”");
+    const enum gz_err e = suit_get_newest_of_loan(l->db, x->next_draft.facts.matter_id, &s);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(suit_at_court_read(l, &loaded, &at_court));
+    if (!at_court.has_arrived || suit_at_court_is_over(&at_court)) return GZ_OK;
+    return refuse(x->why, GZ_CONFLICT,
+                  "法院已收到本案，不能更正受诉法院：请申请移送，或撤诉后重新起诉");
+}
+
 static enum gz_err correct_party_or_suit_field(struct suit_correction_builder *x)
 {
     const json_t *before =
@@ -151,6 +171,7 @@ static enum gz_err correct_party_or_suit_field(struct suit_correction_builder *x
     bool          is_as_printed = false;
     if (x->request->files_n > 1)
         return refuse(x->why, GZ_MALFORMED, "证明材料只能上传一个文件：其余请在“证据”中补充");
+    if (strcmp(x->fact->suit_field, "court") == 0) TRY(check_corrected_court(x));
     if (x->fact->type == TYPED_NUMBER) TRY(check_corrected_id_number(x, &is_as_printed));
     if (json_equal(is_as_printed ? json_object_get(x->party, "as_printed") : before, value))
         return correction_refuse_as_unchanged(x);

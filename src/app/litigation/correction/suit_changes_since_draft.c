@@ -736,15 +736,6 @@ enum gz_err suit_changes_describe(const struct suit_changes *c, struct buf *out)
     return loan_diff_describe_rows(c->rows, out);
 }
 
-enum gz_err suit_changes_refuse_if_any(const struct suit_changes *c, struct buf *why)
-{
-    if (c->rows == NULL) return GZ_OK;
-    TRY(suit_changes_describe(c, why));
-    return refuse(why, GZ_CONFLICT,
-                  c->is_settled ? "。已无逾期未还款项：请放弃起诉；法院已收件的，请撤诉"
-                                : "。请重新起草，再由另一人复核");
-}
-
 enum gz_err suit_check_no_new_records(struct db *db, const struct suit *s, uint64_t seq,
                                       struct buf *why)
 {

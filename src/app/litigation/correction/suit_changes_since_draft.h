@@ -42,8 +42,6 @@ json_t     *suit_change_reason_names(unsigned reasons);
 
 /* Appends the changes as one sentence, without the closing 。. */
 enum gz_err suit_changes_describe(const struct suit_changes *c, struct buf *out);
-/* Returns GZ_CONFLICT if there are changes; *why then lists them and says what to do. */
-enum gz_err suit_changes_refuse_if_any(const struct suit_changes *c, struct buf *why);
 /* Returns GZ_BUSY if the loan has a record newer than the sequence number `seq`. Call it in the
  * transaction that approves or files the suit. */
 enum gz_err suit_check_no_new_records(struct db *db, const struct suit *s, uint64_t seq,

@@ -72,6 +72,7 @@ const struct correctable_party_or_suit_field party_facts[] = {
     {"operator/id_number", "经营者证件号码", "trader", "id_number", "identity", TYPED_NUMBER, NULL},
     {"operator/people", "经营者民族", "trader", "people", "identity", TYPED_TEXT, NULL},
     {"operator/address", "经营者住址", "trader", NULL, "address", TYPED_TEXT, NULL},
+    {"court", "受诉法院", "", NULL, "record", TYPED_TEXT, NULL},
     {"contract/place", "合同签订地点", "", NULL, "record", TYPED_TEXT, NULL},
 };
 const size_t party_facts_n = COUNT_OF(party_facts);

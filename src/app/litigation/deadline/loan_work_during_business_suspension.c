@@ -2,7 +2,6 @@
 
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "base/beijing.h"
-#include "base/refusal.h"
 #include "store/litigation/suit_table.h"
 
 /* A freeze before the suit is lifted unless the bank sues within 30 days, so it is always near. */
@@ -18,8 +17,8 @@ static bool is_right_at_stake(const struct deadline *row)
     }
 }
 
-static bool may_lose_right_by_waiting(const struct litigation_context *l, int64_t loan_id,
-                                      struct time now)
+bool loan_may_lose_right_by_waiting(const struct litigation_context *l, int64_t loan_id,
+                                    struct time now)
 {
     DEFER(loan_history_free) struct loan_history  *history = NULL;
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
@@ -43,7 +42,7 @@ enum gz_err new_business_suspension_blocks_loan(const struct litigation_context 
     if (since_s == 0) return GZ_OK;
     const enum gz_err e = suit_get_newest_of_loan(l->db, loan_id, &suit);
     if (e != GZ_MISSING) return e;
-    *is_blocked = !may_lose_right_by_waiting(l, loan_id, now);
+    *is_blocked = !loan_may_lose_right_by_waiting(l, loan_id, now);
     return GZ_OK;
 }
 
@@ -53,16 +52,9 @@ static enum gz_err note_stop_of_incident(void *is_stopped, const struct procedur
     return GZ_OK;
 }
 
-enum gz_err new_business_check_first_filing(const struct litigation_context *l,
-                                            struct loaded_suit *s, struct time now, struct buf *why)
+enum gz_err new_business_is_stopped_by_incident(struct db *db, bool *out)
 {
-    const struct suit_filings *filings;
-    bool                       is_stopped = false;
-    TRY(compliance_case_rows_visit(l->db, PROCEDURE_INCIDENT, PROCEDURE_NOT_ENDED,
-                                   note_stop_of_incident, &is_stopped));
-    if (!is_stopped) return GZ_OK;
-    TRY(loaded_suit_get_filings(s, &filings));
-    const bool was_filed = filings->first_instance->row.id != 0;
-    if (was_filed || may_lose_right_by_waiting(l, s->row->matter_id, now)) return GZ_OK;
-    return refuse(why, GZ_BUSY, BUSINESS_STOP_REFUSAL);
+    *out = false;
+    return compliance_case_rows_visit(db, PROCEDURE_INCIDENT, PROCEDURE_NOT_ENDED,
+                                      note_stop_of_incident, out);
 }

@@ -2,14 +2,12 @@
 
 #include <string.h>
 
-#include "app/error_advice_texts.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/suit/loan_obligations.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/rebuild_suit_from_filing.h"
 #include "base/chinese_date.h"
-#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -171,7 +169,7 @@ enum gz_err screen_expired_rights(const struct loan_history *history, const json
 
 /* --- rechecking a stored draft ---------------------------------------------------------------- */
 
-static bool is_expired_right_screening_code(enum screening_finding_code id)
+bool screening_code_is_of_time_limit(enum screening_finding_code id)
 {
     for (size_t i = 0; i < COUNT_OF(rules); i++)
         if (rules[i].result_code == id) return true;
@@ -220,7 +218,7 @@ enum gz_err rescreen_draft_for_expired_rights(const struct litigation_context *l
     TRY(loaded_suit_read_pre_filing_checks(s, &kept));
     TRY(load_suit_json_if_unsent(s, &suit));
     POOL_EACH(one, kept)
-        if (suit == NULL || !is_expired_right_screening_code(one->id))
+        if (suit == NULL || !screening_code_is_of_time_limit(one->id))
             TRY(screening_results_add_stored(out, one->stored_json));
     if (suit == NULL) return GZ_OK;
     const size_t first = out->n;
@@ -229,16 +227,4 @@ enum gz_err rescreen_draft_for_expired_rights(const struct litigation_context *l
     for (size_t i = first; i < out->n; i++)
         keep_override_if_finding_unchanged(&kept, &out->all[i], out);
     return pool_check_for_failed_allocation(&out->pool);
-}
-
-enum gz_err refuse_if_rights_expired(const struct screening_results *f, struct buf *why)
-{
-    bool is_stopped = false;
-    POOL_EACH(one, *f) {
-        if (!is_expired_right_screening_code(one->id) || one->level != SCREENING_STOP) continue;
-        TRY(buf_add_all(why, one->reason, "。"));
-        is_stopped = true;
-    }
-    if (!is_stopped) return GZ_OK;
-    return refuse(why, GZ_CONFLICT, advice_text_for_web(ADVICE_RIGHT_OVER));
 }

@@ -23,6 +23,5 @@ enum gz_err screen_expired_rights(const struct loan_history *history, const json
 enum gz_err rescreen_draft_for_expired_rights(const struct litigation_context *l,
                                               struct loaded_suit *s, struct date today,
                                               struct screening_results *out);
-/* Returns GZ_CONFLICT if a right has expired and nobody has overridden that result. *why then names
- * the right and the remedy. */
-enum gz_err refuse_if_rights_expired(const struct screening_results *f, struct buf *why);
+/* Whether screen_expired_rights gives results with this code. */
+bool        screening_code_is_of_time_limit(enum screening_finding_code id);

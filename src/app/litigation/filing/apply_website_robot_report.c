@@ -265,12 +265,24 @@ static enum gz_err apply_website_receipt(struct db                              
     return flag_possible_duplicate_filing(db, update, f, once);
 }
 
+/* The gate has refused the robot's last click. The task waits again as one that no robot has begun,
+ * so that staff can still change or drop the filing. */
+static enum gz_err requeue_held_task(struct db *db, struct website_filing_row *s)
+{
+    DEFER(robot_task_fini) struct robot_task t = {0};
+    TRY(robot_task_get(db, s->task_id, &t));
+    s->task_state = t.state = ROBOT_WAITING;
+    t.tries = 0;
+    t.begun_ms = t.ended_ms = 0;
+    return robot_task_update(db, &t);
+}
+
 /* Handles a robot's task that stopped before the court's website showed a receipt. If the robot had
  * pressed "submit" and not checked the result, the filing's outcome is unknown; otherwise the
  * filing counts as rejected. */
 static enum gz_err update_filing_after_robot_stopped(struct db                              *db,
                                                      const struct website_robot_task_report *update,
-                                                     struct filing                          *f)
+                                                     struct filing *f, struct website_filing_row *s)
 {
     const json_t *begun = json_object_get(json_object_get(update->report, "saved"), "begun");
     const bool    may_be_there = json_object_size(begun) > 0;
@@ -280,6 +292,11 @@ static enum gz_err update_filing_after_robot_stopped(struct db                  
     const struct filing_event_data p = {.detail = detail};
     enum filing_action_kind        act;
     const struct filing_event      e = {.kind = may_be_there ? FILING_LOST : FILING_DEFECTS};
+    struct filing_todo             hold;
+    TRY(filing_todo_get_hold(db, f->id, &hold));
+    if (hold.task != FILING_TASK_NONE && !may_be_there && s->task_state == ROBOT_STOPPED)
+        return requeue_held_task(db, s);
+    TRY(filing_todo_remove_hold(db, f->id));
     if (!may_be_there) f->context.in_flight_until_s = 0;
     TRY(filing_apply_event(db, f, e, &p, &act, NULL));
     /* Schedule no status query, because this filing was not made through the API. A robot checks
@@ -357,7 +374,7 @@ enum gz_err website_robot_report_apply(struct db                              *d
     if (s->receipt_number[0] != 0) {
         if (is_over) TRY(apply_website_poll_result(db, update, &f, s));
     } else if (state == ROBOT_DONE) TRY(apply_website_receipt(db, update, &f, s));
-    else if (is_over) TRY(update_filing_after_robot_stopped(db, update, &f));
+    else if (is_over) TRY(update_filing_after_robot_stopped(db, update, &f, s));
     else if (state != ROBOT_VOID) TRY(mark_filing_in_transit_on_robot_resume(db, &f));
     return website_filing_put(db, s);
 }

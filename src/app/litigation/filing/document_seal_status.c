@@ -221,9 +221,11 @@ enum gz_err suit_check_documents_may_be_sealed(const struct litigation_context *
                                                const struct account *by, const struct suit *s,
                                                struct buf *why)
 {
-    uint64_t seq;
-    if (s->state == SUIT_APPROVED) return suit_check_draft_up_to_date(l, by, s, &seq, why);
-    return refuse(why, GZ_CONFLICT, "批准后方可盖章：请先由另一人复核");
+    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, s);
+    DEFER(suit_gate_fini) struct suit_gate     gate = {0};
+    if (s->state != SUIT_APPROVED)
+        return refuse(why, GZ_CONFLICT, "批准后方可盖章：请先由另一人复核");
+    return suit_pass_gate_or_drop(l, by, &loaded, SUIT_WAY_SEAL, &gate, why);
 }
 
 /* --- producing the PDF files that are sent to the court --------------------------------------- */

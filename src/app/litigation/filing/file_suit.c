@@ -4,8 +4,6 @@
 #include <string.h>
 
 #include "app/error_advice_texts.h"
-#include "app/litigation/deadline/loan_work_during_business_suspension.h"
-#include "app/litigation/deadline/screen_suit_for_expired_rights.h"
 #include "app/litigation/filing/court_requested_supplement.h"
 #include "app/litigation/filing/loan_changes_after_filing.h"
 #include "app/litigation/filing/court_filing_rules.h"
@@ -17,7 +15,6 @@
 #include "app/litigation/filing/electronic_seal_client.h"
 #include "app/litigation/filing/apply_website_robot_report.h"
 #include "app/litigation/filing/hand_in_repair.h"
-#include "app/litigation/filing/lacking_loan.h"
 #include "app/litigation/filing/requested_changes_to_draft.h"
 #include "app/litigation/filing/upload_filing_files.h"
 #include "app/litigation/history/hand_in.h"
@@ -25,7 +22,6 @@
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/litigation/suit/suit_content_encryption.h"
 #include "app/loan/verify_evidence.h"
-#include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
@@ -501,17 +497,6 @@ static enum gz_err choose_new_or_existing_filing(const struct existing_filings *
     return set_filing_kind_and_reference(f, s, "supplement", "B", existing->n);
 }
 
-/* Refuses to file the suit if one of the bank's rights, such as a claim under a limitation period,
- * has expired since the approval. A right that has only become doubtful does not block the suit,
- * since filing is then urgent. */
-static enum gz_err check_rights_not_expired(const struct litigation_context *l,
-                                            struct loaded_suit *s, struct buf *why)
-{
-    DEFER(screening_results_fini) struct screening_results f = {0};
-    TRY(rescreen_draft_for_expired_rights(l, s, date_in_beijing(clock_now()), &f));
-    return refuse_if_rights_expired(&f, why);
-}
-
 static enum gz_err file_suit(const struct litigation_context *l, const struct account *by,
                              struct bytes reference, struct bytes batch,
                              struct website_filing_in_preparation *site, struct buf *why)
@@ -520,6 +505,7 @@ static enum gz_err file_suit(const struct litigation_context *l, const struct ac
     DEFER(existing_filings_fini) struct existing_filings existing = {0};
     DEFER(filing_fini) struct filing                     f = {0};
     DEFER(filing_package_fini) struct filing_package     p = {0};
+    DEFER(suit_gate_fini) struct suit_gate               gate = {0};
     TRY(find_suit(l, reference, &s, why));
     TRY(wait_for_court_filing_list_sync(l, why));
     TRY(hand_in_repair_unread_loan(l, s.matter_id));
@@ -530,13 +516,10 @@ static enum gz_err file_suit(const struct litigation_context *l, const struct ac
     TRY(load_existing_filings(l, &s, &existing));
     TRY(check_same_filing_channel(l, &existing, site, why));
     if (is_suit_version_in_transit(&existing, &s)) return GZ_OK;
-    TRY(new_business_check_first_filing(l, &existing.suit, clock_now(), why));
     TRY(choose_new_or_existing_filing(&existing, &s, &f, why));
-    struct filing_preconditions approved = {.suit = &s,
-                                            .main_filing_id = existing.main_filing->row.id};
-    TRY(suit_check_draft_up_to_date(l, by, &s, &approved.newest_record_seq, why));
-    TRY(check_rights_not_expired(l, &existing.suit, why));
-    if (filing_kind_of(&f) != FILING_OF_SUPPLEMENT) TRY(lacking_loan_refuse_filing(l->db, &s, why));
+    TRY(suit_pass_gate_or_drop(l, by, &existing.suit, SUIT_WAY_FILING, &gate, why));
+    const struct filing_preconditions approved = {&s, gate.changes.seq,
+                                                  existing.main_filing->row.id};
     TRY(suit_add_missing_seals_for_filing(l, by, &s, why));
     f.approved = s.content_hash;
     TRY(site == NULL ? build_suit_filing_package(l, &s, &p, why)
@@ -776,11 +759,8 @@ enum gz_err suit_precheck_at_court(const struct litigation_context *l, const str
     DEFER(filing_package_fini) struct filing_package p = {0};
     DEFER(court_client_close) struct court_client    c = {0};
     DEFER(json_unref) json_t                        *found = NULL;
-    DEFER(suit_changes_fini) struct suit_changes     changes = {0};
-    DEFER(loaded_suit_fini) struct loaded_suit       loaded = loaded_suit_init(l->bank, l->db, &s);
     TRY(find_suit(l, reference, &s, why));
-    TRY(suit_changes_find_since_draft(l, &loaded, &changes));
-    TRY(suit_changes_refuse_if_any(&changes, why));
+    TRY(suit_gate_check(l, &s, SUIT_WAY_DRY_RUN, why));
     TRY(build_suit_filing_package(l, &s, &p, why));
     TRY(court_client_open(court, &c));
     TRY(request_court_precheck(&c, &p, &found, why));

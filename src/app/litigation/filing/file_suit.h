@@ -23,8 +23,8 @@ struct robot_order_to_file_on_website {
  * name under which the clerks review many suits together. The documents first get the bank's seal,
  * which can fail too. *why says what to do about an error:
  * - GZ_MISSING: there is no such suit, or its court accepts no online filings.
- * - GZ_CONFLICT: the suit is not approved or sealed, its loan's records have changed, a right
- *   has expired (screen_suit_for_expired_rights.h), or the court already has the suit.
+ * - GZ_CONFLICT: the suit is not approved or sealed, it is held (suit_gate.h), or the court already
+ *   has it.
  * - GZ_BUSY: an earlier attempt may still take effect, the court's rules are not known yet, or an
  *   incident has suspended new business. */
 enum gz_err suit_submit_to_court(const struct litigation_context *l, const struct account *by,

@@ -7,8 +7,8 @@
 #include "app/litigation/draft/render_suit_documents.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/litigation/filing/hand_in_repair.h"
-#include "app/litigation/filing/lacking_loan.h"
 #include "app/litigation/filing/loan_changes_after_filing.h"
+#include "app/litigation/filing/suit_gate.h"
 #include "app/litigation/history/hand_in.h"
 #include "app/litigation/history/suit_at_court.h"
 #include "app/litigation/history/suit_progress.h"
@@ -329,7 +329,7 @@ enum gz_err hand_in_form_submit(const struct litigation_context *l, const struct
     TRY(e == GZ_MISSING ? refuse(why, e, "该编号的案件不存在") : e);
     TRY(hand_in_repair_unread_loan(l, s.matter_id));
     TRY(read_answers(&f, r, why));
-    if (f.purpose == HAND_IN_COMPLAINT) TRY(lacking_loan_refuse_filing(l->db, &s, why));
+    if (f.purpose == HAND_IN_COMPLAINT) TRY(suit_gate_check(l, &s, SUIT_WAY_HAND_IN, why));
     TRY(f.purpose == HAND_IN_VERSION_ALONE ? store_version_alone(&f, r->context.who, why)
                                            : store_entry(&f, r, why));
     TRY(suit_get(l->db, r->reference, &s));

@@ -105,13 +105,6 @@ enum gz_err lacking_loan_of_suit(struct db *db, const struct suit *s, struct she
     return GZ_OK;
 }
 
-enum gz_err lacking_loan_refuse_filing(struct db *db, const struct suit *s, struct buf *why)
-{
-    struct sheet_presence lacking;
-    TRY(lacking_loan_of_suit(db, s, &lacking));
-    return lacking.loan_id == 0 ? GZ_OK : refuse(why, GZ_CONFLICT, LACKING_LOAN_REFUSAL);
-}
-
 enum gz_err lacking_loan_confirm_owed(struct db *db, const struct account *by, const struct suit *s,
                                       struct buf *why)
 {

@@ -13,7 +13,6 @@
 #include "store/people/user_account.h"
 
 #define LACKING_LOAN_ANSWERED "suit_still_owed" /* the action in the audit log */
-#define LACKING_LOAN_REFUSAL  "贷款或其中的借据没有新的余额：请先在案件页核实是否已结清"
 
 /* Splits off the first rows that are of one sub-branch and kind of sheet. False: none is left. */
 bool lacking_loan_take_peers(struct sheet_presences *rest, struct sheet_presences *peers);
@@ -27,8 +26,6 @@ bool lacking_loan_needs_check(const struct sheet_presence *p);
 
 /* Reads the row of a suit's loan if the loan needs that check, and else gives {0}. */
 enum gz_err lacking_loan_of_suit(struct db *db, const struct suit *s, struct sheet_presence *out);
-/* GZ_CONFLICT, with *why, if the suit's loan needs the check. */
-enum gz_err lacking_loan_refuse_filing(struct db *db, const struct suit *s, struct buf *why);
 /* Stores that the loan is still owed. That holds until it gets another balance. Call it outside a
  * transaction. GZ_CONFLICT, with *why: nothing is asked. */
 enum gz_err lacking_loan_confirm_owed(struct db *db, const struct account *by, const struct suit *s,

@@ -3,7 +3,6 @@
 #include <stdio.h>
 
 #include "app/form/input_form.h"
-#include "app/litigation/filing/lacking_loan.h"
 #include "app/litigation/filing/update_filing_state.h"
 #include "app/litigation/filing/apply_website_robot_report.h"
 #include "app/litigation/history/hand_in.h"
@@ -16,15 +15,11 @@
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/record.h"
+#include "store/litigation/filing_todo.h"
 #include "store/litigation/hand_in_table.h"
 #include "store/litigation/newest_loan_record.h"
 
 #define REPORTED_ACTION "suit_change_told"
-/* The message for a filing that was held back because its loan's records changed. It contains no
- * loan data, because it is stored in an unencrypted task. */
-#define NOT_SENT "起草后记录有变更，未发出：请重新起草，复核后再提交"
-#define NOT_SENT_LACKING                                                                           \
-    "贷款没有新的余额，未发出：请核实是否已结清；仍有欠款的，说明后重新提交复核"
 
 struct filing_with_loan_change_task {
     /* The filing that opened the suit; its id is 0 if the suit was never submitted. */
@@ -86,6 +81,7 @@ static enum gz_err stop_filing_from_being_sent(struct db *db, int64_t filing_id,
     if (!filing_is_unsent(&f)) return GZ_OK;
     TRY(website_robot_task_cancel_if_waiting(db, &f, clock_now()));
     if (f.context.state != FILING_READY) return GZ_OK;
+    TRY(filing_todo_remove_hold(db, f.id));
     const int64_t sent_s = f.context.sent_s;
     TRY(filing_apply_event(db, &f, (struct filing_event){.kind = FILING_WAIT_OVER}, NULL, &act,
                            NULL));
@@ -101,62 +97,14 @@ static enum gz_err hold_back_unsent_filing(struct db *db, int64_t suit_id)
     TRY(suit_filings_load_without_statuses(db, suit_id, &filings));
     POOL_EACH(f, filings)
         if (filing_is_suit_or_supplement(&f->row)) newest = f->row.id;
-    return stop_filing_from_being_sent(db, newest, NOT_SENT);
+    return stop_filing_from_being_sent(db, newest, FILING_NOT_SENT);
 }
 
-static enum gz_err block_sending(struct db *db, int64_t filing_id, const char *why)
+enum gz_err filing_send_back_unsent(struct db *db, int64_t filing_id, const char *reason)
 {
     DB_BEGIN(db);
-    TRY(stop_filing_from_being_sent(db, filing_id, why));
-    TRY(db_commit(db));
-    return GZ_BUSY;
-}
-
-enum gz_err block_sending_of_outdated_filing(struct db *db, int64_t filing_id)
-{
-    return block_sending(db, filing_id, NOT_SENT);
-}
-
-/* A file that lacks the loan adds no record to it, and may come while the suit is queued. A
- * supplement goes all the same, since the court has set its day. */
-static enum gz_err check_loan_not_lacking(struct db *db, const struct filing *f,
-                                          const struct suit *s, struct buf *why)
-{
-    return filing_kind_of(f) == FILING_OF_SUIT ? lacking_loan_refuse_filing(db, s, why) : GZ_OK;
-}
-
-enum gz_err filing_hold_back_if_outdated(const struct litigation_context *l, const struct filing *f,
-                                         uint64_t *seq)
-{
-    DEFER(suit_fini) struct suit                 s = {0};
-    DEFER(loaded_suit_fini) struct loaded_suit   loaded = loaded_suit_init(l->bank, l->db, &s);
-    DEFER(suit_changes_fini) struct suit_changes c = {0};
-    DEFER(buf_fini) struct buf                   why = {0};
-    *seq = 0;
-    if (!filing_is_suit_or_supplement(f) || !filing_is_unsent(f)) return GZ_OK;
-    TRY(suit_get_by_id(l->db, f->suit_id, &s));
-    TRY(suit_changes_find_since_draft(l, &loaded, &c));
-    *seq = c.seq;
-    if (c.rows != NULL) return block_sending_of_outdated_filing(l->db, f->id);
-    const enum gz_err e = check_loan_not_lacking(l->db, f, &s, &why);
-    return e == GZ_CONFLICT ? block_sending(l->db, f->id, NOT_SENT_LACKING) : e;
-}
-
-enum gz_err filing_check_not_outdated_before_send(const struct litigation_context *l,
-                                                  int64_t filing_id, struct buf *why)
-{
-    DEFER(filing_fini) struct filing             f = {0};
-    DEFER(suit_fini) struct suit                 s = {0};
-    DEFER(loaded_suit_fini) struct loaded_suit   loaded = loaded_suit_init(l->bank, l->db, &s);
-    DEFER(suit_changes_fini) struct suit_changes c = {0};
-    TRY(filing_get_by_id(l->db, filing_id, &f));
-    if (!filing_is_suit_or_supplement(&f)) return GZ_OK;
-    TRY(suit_get_by_id(l->db, f.suit_id, &s));
-    const bool is_redrafted = !hash_eq(f.approved, s.content_hash);
-    if (!is_redrafted) TRY(suit_changes_find_since_draft(l, &loaded, &c));
-    if (!is_redrafted && c.rows == NULL) return check_loan_not_lacking(l->db, &f, &s, why);
-    return refuse(why, GZ_CONFLICT,
-                  is_redrafted ? "本案已重新起草，原材料未提交：请复核后再提交" : NOT_SENT);
+    TRY(stop_filing_from_being_sent(db, filing_id, reason));
+    return db_commit(db);
 }
 
 /* --- raising and ending the staff task about changed records ---------------------------------- */

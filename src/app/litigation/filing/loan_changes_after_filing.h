@@ -52,16 +52,7 @@ enum gz_err suit_proceed_despite_loan_changes(struct db *db, const struct accoun
                                               struct bytes reference, struct bytes reason,
                                               struct buf *why);
 
-/* Checks that a filing's documents are still current, right before a robot submits them on a
- * court's website. GZ_CONFLICT, explained in *why: the documents are outdated. */
-enum gz_err filing_check_not_outdated_before_send(const struct litigation_context *l,
-                                                  int64_t filing_id, struct buf *why);
-/* Stops an outdated, unsent filing from being sent. On success it returns GZ_BUSY instead of
- * GZ_OK. */
-enum gz_err block_sending_of_outdated_filing(struct db *db, int64_t filing_id);
-/* Call this before sending a filing through the API. If its documents are outdated, the filing is
- * held back and the result is GZ_BUSY. Otherwise *seq receives the sequence number of the loan's
- * newest record (0 if not checked), so that the caller can detect records that arrive before
- * sending. */
-enum gz_err filing_hold_back_if_outdated(const struct litigation_context *l, const struct filing *f,
-                                         uint64_t *seq);
+#define FILING_NOT_SENT "起草后记录有变更，未发出：请重新起草，复核后再提交"
+/* Takes an outdated filing out of the queue, unless a court may have it. `reason` is stored in an
+ * unencrypted task, so it has no loan data. Call this outside a transaction. */
+enum gz_err filing_send_back_unsent(struct db *db, int64_t filing_id, const char *reason);

@@ -7,12 +7,10 @@
 #include "app/litigation/deadline/screen_suit_for_expired_rights.h"
 #include "app/litigation/draft/render_suit_documents.h"
 #include "app/litigation/filing/file_suit.h"
-#include "app/litigation/filing/requested_changes_to_draft.h"
 #include "app/litigation/history/suit_at_court.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/suit_content_encryption.h"
 #include "app/loan/join_matters.h"
-#include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/host.h"
@@ -56,14 +54,12 @@ enum gz_err suit_check_review_allowed(struct db *db, const struct account *by,
 
 /* The data about a suit and its loan that is read before the transaction that approves the suit. */
 struct suit_approval_snapshot {
-    /* The sequence number of the loan's newest record when the draft was checked for changes. */
-    uint64_t                 newest_record_seq;
-    struct hash              content_hash;
-    struct screening_results screening; /* the screening results, with the deadlines as of today */
+    struct hash      content_hash;
+    struct suit_gate gate;
 };
 static void suit_approval_snapshot_fini(struct suit_approval_snapshot *b)
 {
-    screening_results_fini(&b->screening);
+    suit_gate_fini(&b->gate);
 }
 
 /* Validates the documents of the version to be approved once more. Errors block the approval, and
@@ -77,10 +73,9 @@ static enum gz_err validate_documents_for_approval(const struct litigation_conte
     DEFER(buf_fini) struct buf                  text = {0};
     DEFER(parsed_suit_free) struct parsed_suit *suit = NULL;
     const struct suit_document_problems        *defects;
-    size_t                                      unconfirmed_n = snapshot->screening.warnings_n;
+    size_t                                      unconfirmed_n = snapshot->gate.findings.warnings_n;
     if (!hash_eq(snapshot->content_hash, s->content_hash))
         return refuse(why, GZ_CONFLICT, redrafted_message);
-    TRY(refuse_if_rights_expired(&snapshot->screening, why));
     TRY(suit_content_decrypt_suit_json(l->bank, l->db, s, &text));
     TRY(suit_parse(buf_bytes(&text), &suit));
     TRY(suit_validation_errors(suit, &defects));
@@ -90,11 +85,17 @@ static enum gz_err validate_documents_for_approval(const struct litigation_conte
             return refuse(why, GZ_CONFLICT, advice_text_for_web(ADVICE_CHECKS_FAILED));
         unconfirmed_n += d->rule != SCREENING_PAPER_DECLARES_DUE || !r->is_declaration_confirmed;
     }
-    POOL_EACH(one, snapshot->screening)
+    POOL_EACH(one, snapshot->gate.findings)
         if (r->is_declaration_confirmed && screening_result_is_declaration(one)) unconfirmed_n--;
     if (unconfirmed_n > 0 && !r->are_warnings_confirmed)
         return refuse(why, GZ_CONFLICT, advice_text_for_web(ADVICE_WARNINGS_UNCONFIRMED));
     return GZ_OK;
+}
+
+static enum gz_err check_reason(struct bytes reason, struct buf *why)
+{
+    if (text_says_something(reason) && reason.n <= SUIT_NOTE_MAX) return GZ_OK;
+    return refuse(why, GZ_MALFORMED, "请说明理由，最多166个汉字");
 }
 
 static enum gz_err check_review_request(struct db *db, const struct account *by,
@@ -104,10 +105,7 @@ static enum gz_err check_review_request(struct db *db, const struct account *by,
     TRY(check_user_may_review(db, by, r->action, s, why));
     if (r->version != 0 && r->version != s->version)
         return refuse(why, GZ_CONFLICT, redrafted_message);
-    if (r->action != SUIT_APPROVE &&
-        (!text_says_something(r->reason) || r->reason.n > SUIT_NOTE_MAX))
-        return refuse(why, GZ_MALFORMED, "请说明理由，最多166个汉字");
-    return GZ_OK;
+    return r->action == SUIT_APPROVE ? GZ_OK : check_reason(r->reason, why);
 }
 
 static enum gz_err store_review(const struct litigation_context *l, const struct account *by,
@@ -161,50 +159,53 @@ static enum gz_err drop_suit_of_repaid_loan(const struct litigation_context *l,
     return db_commit(l->db);
 }
 
-static enum gz_err check_court_replies_unchanged(const struct litigation_context *l,
-                                                 struct loaded_suit *s, struct buf *why)
+enum gz_err suit_pass_gate_or_drop(const struct litigation_context *l, const struct account *by,
+                                   struct loaded_suit *s, enum suit_way way, struct suit_gate *out,
+                                   struct buf *why)
 {
-    DEFER(change_requests_fini) struct draft_change_requests d = {0};
-    TRY(change_requests_read_with_answers(l, s->row->matter_id, s, &d));
-    if (!d.replies_differ_from_draft) return GZ_OK;
-    return refuse(why, GZ_CONFLICT,
-                  "起草后对法院的答复有变更，补正说明仍为原内容：请重新起草，再由另一人复核");
+    const struct suit_changes *c = &out->changes;
+    TRY(join_matters_all(l->bank, l->db));
+    TRY(suit_gate_read(l, s, way, out));
+    if (!c->is_settled || drop_suit_of_repaid_loan(l, by, s->row, c->seq) != GZ_OK)
+        return suit_gate_refuse(out, way, why);
+    TRY(suit_changes_describe(c, why));
+    return refuse(why, GZ_CONFLICT, "。已无逾期未还款项，本案已放弃起诉");
 }
 
-enum gz_err suit_check_draft_up_to_date(const struct litigation_context *l,
-                                        const struct account *by, const struct suit *s,
-                                        uint64_t *newest_record_seq, struct buf *why)
+bool suit_user_may_release(const struct litigation_context *l, const struct account *by,
+                           const struct suit *s, const struct suit_gate *gate)
 {
-    DEFER(suit_changes_fini) struct suit_changes c = {0};
-    DEFER(loaded_suit_fini) struct loaded_suit   loaded = loaded_suit_init(l->bank, l->db, s);
-    TRY(join_matters_all(l->bank, l->db));
-    TRY(suit_changes_find_since_draft(l, &loaded, &c));
-    *newest_record_seq = c.seq;
-    if (c.rows == NULL) return check_court_replies_unchanged(l, &loaded, why);
-    if (!c.is_settled || drop_suit_of_repaid_loan(l, by, s, c.seq) != GZ_OK)
-        return suit_changes_refuse_if_any(&c, why);
-    TRY(suit_changes_describe(&c, why));
-    return refuse(why, GZ_CONFLICT, "。已无逾期未还款项，本案已放弃起诉");
+    DEFER(buf_fini) struct buf why = {0};
+    return suit_gate_may_release(l, s, gate) &&
+           check_user_may_review(l->db, by, SUIT_APPROVE, s, &why) == GZ_OK;
+}
+
+enum gz_err suit_apply_release(const struct litigation_context *l, const struct account *by,
+                               const struct suit_review_request *r, struct buf *why)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    TRY(suit_get(l->db, r->reference, &s));
+    TRY(check_review_request(l->db, by, r, &s, why));
+    TRY(check_reason(r->reason, why));
+    return suit_gate_release(l, by, &s, r->reason, why);
 }
 
 /* Runs the approval checks that may read the whole loan, and so must run before the approval's
  * transaction. A missing suit is not reported here, but in the transaction. */
 static enum gz_err check_loan_before_approval(const struct litigation_context  *l,
                                               const struct account             *by,
-                                              const struct suit_review_request *r, struct time now,
-                                              struct suit_approval_snapshot *snapshot,
-                                              struct buf                    *why)
+                                              const struct suit_review_request *r,
+                                              struct suit_approval_snapshot    *snapshot,
+                                              struct buf                       *why)
 {
     DEFER(suit_fini) struct suit s = {0};
     const enum gz_err            e = suit_get(l->db, r->reference, &s);
     if (e == GZ_MISSING) return GZ_OK;
     TRY(e);
     TRY(check_user_may_review(l->db, by, r->action, &s, why));
-    TRY(suit_check_draft_up_to_date(l, by, &s, &snapshot->newest_record_seq, why));
     snapshot->content_hash = s.content_hash;
     DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, &s);
-    return rescreen_draft_for_expired_rights(l, &loaded, date_in_beijing(now),
-                                             &snapshot->screening);
+    return suit_pass_gate_or_drop(l, by, &loaded, SUIT_WAY_APPROVAL, &snapshot->gate, why);
 }
 
 /* A suit that is fixed at court cannot be drafted again, so its drafter could not answer. */
@@ -232,7 +233,7 @@ enum gz_err suit_apply_review(const struct litigation_context *l, const struct a
     DEFER(suit_fini) struct suit                                     s = {0};
     DEFER(suit_approval_snapshot_fini) struct suit_approval_snapshot basis = {0};
     assert(r->action != SUIT_DRAFT);
-    if (r->action == SUIT_APPROVE) TRY(check_loan_before_approval(l, by, r, now, &basis, why));
+    if (r->action == SUIT_APPROVE) TRY(check_loan_before_approval(l, by, r, &basis, why));
     if (r->action == SUIT_RETURN) TRY(check_suit_may_be_returned(l, r->reference, why));
     const bool may_be_pending =
         r->action == SUIT_DROP && !suit_has_ended_without_judgment(l, r->reference);
@@ -243,7 +244,7 @@ enum gz_err suit_apply_review(const struct litigation_context *l, const struct a
     TRY(check_review_request(l->db, by, r, &s, why));
     if (r->action == SUIT_APPROVE) {
         TRY(validate_documents_for_approval(l, r, &s, &basis, why));
-        TRY(suit_check_no_new_records(l->db, &s, basis.newest_record_seq, why));
+        TRY(suit_check_no_new_records(l->db, &s, basis.gate.changes.seq, why));
     }
     if (may_be_pending) TRY(refuse_drop_if_told_by_staff(l->db, &s, why));
     bool is_free = true;

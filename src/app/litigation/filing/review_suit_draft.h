@@ -1,6 +1,7 @@
 /* The review of a suit by someone other than its drafter: approving it, returning it with a reason,
  * or dropping it. */
 #pragma once
+#include "app/litigation/filing/suit_gate.h"
 #include "app/litigation/litigation_context.h"
 #include "base/time.h"
 #include "store/litigation/suit_table.h"
@@ -29,13 +30,18 @@ enum gz_err suit_check_review_allowed(struct db *db, const struct account *by,
 enum gz_err suit_apply_review(const struct litigation_context *l, const struct account *by,
                               const struct suit_review_request *r, struct time now,
                               struct buf *why);
-/* Checks that the loan's records have not changed since the suit was drafted; otherwise returns
- * GZ_CONFLICT with advice in *why. If the loan is no longer overdue, the suit is also dropped,
- * unless a court may have it. *newest_record_seq receives the number of the loan's newest record.
- * Call this outside a transaction, before approving or filing. */
-enum gz_err suit_check_draft_up_to_date(const struct litigation_context *l,
-                                        const struct account *by, const struct suit *s,
-                                        uint64_t *newest_record_seq, struct buf *why);
+/* Asks the gate about a step that a person takes, and refuses as suit_gate_refuse does. If the loan
+ * is no longer overdue, the suit is also dropped, unless a court may have it. The caller zeroes and
+ * frees *out. Call this outside a transaction. */
+enum gz_err suit_pass_gate_or_drop(const struct litigation_context *l, const struct account *by,
+                                   struct loaded_suit *s, enum suit_way way, struct suit_gate *out,
+                                   struct buf *why);
+/* Whether the user may release the suit from its holds. He must be one who could approve it. */
+bool        suit_user_may_release(const struct litigation_context *l, const struct account *by,
+                                  const struct suit *s, const struct suit_gate *gate);
+/* Releases the version that `r` names (suit_gate_release), for its reason. */
+enum gz_err suit_apply_release(const struct litigation_context *l, const struct account *by,
+                               const struct suit_review_request *r, struct buf *why);
 /* Drops a suit in the name of the user `by`, inside the caller's transaction. GZ_CONFLICT: a court
  * has the suit or may still get it, and the caller must roll back. */
 enum gz_err suit_drop_if_not_at_court(const struct litigation_context *l, const struct account *by,

@@ -4,11 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/filing/loan_changes_after_filing.h"
+#include "app/litigation/deadline/loan_work_during_business_suspension.h"
 #include "app/litigation/filing/update_filing_state.h"
 #include "app/litigation/filing/filing_encryption.h"
 #include "app/litigation/filing/resubmit_filings_lost_by_court.h"
 #include "app/litigation/filing/upload_filing_files.h"
+#include "app/litigation/filing/waiting_filing.h"
 #include "base/wiped_buf.h"
 #include "host/alarm.h"
 #include "host/host.h"
@@ -114,6 +115,7 @@ struct outgoing_filing_batch {
         uint64_t    checked_record_seq;
     } filings[SEND_TOGETHER_MAX];
     struct buf json_lines, body;
+    bool was_stopped; /* an incident had stopped new business before the filings were cleared */
 };
 
 static void outgoing_filing_batch_free(struct outgoing_filing_batch **b)
@@ -125,18 +127,19 @@ static void outgoing_filing_batch_free(struct outgoing_filing_batch **b)
     *b = NULL;
 }
 
-/* Holds the filing back if new records of its loan have made its documents outdated. A periodic job
- * makes the same check, but may lag behind the records by minutes. */
-static enum gz_err hold_back_filing_if_outdated(const struct filing_sender *s,
-                                                const struct filing        *f,
-                                                uint64_t                   *checked_record_seq)
+/* GZ_BUSY: the filing may not leave the bank now. */
+static enum gz_err clear_filing(const struct filing_sender *s, const struct filing *f,
+                                uint64_t *checked_record_seq)
 {
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     DEFER(buf_fini) struct buf                                   why = {0};
+    struct filing_clearance                                      clearance;
     if (s->litigation_pool == NULL) return GZ_OK;
     TRY(litigation_context_acquire(s->litigation_pool, &l, &why));
-    return filing_is_suit_or_supplement(f) ? filing_hold_back_if_outdated(l, f, checked_record_seq)
-                                           : s->hold_motion_if_outdated(l, f);
+    if (!filing_is_suit_or_supplement(f)) return s->hold_motion_if_outdated(l, f);
+    TRY(waiting_filing_clear(l, f->id, SUIT_WAY_SENDER, &clearance, &why));
+    *checked_record_seq = clearance.seq;
+    return clearance.hold == SUIT_HOLD_NONE ? GZ_OK : GZ_BUSY;
 }
 
 /* Postpones a filing after a gateway refused its request as too large. The documents are not at
@@ -159,7 +162,7 @@ static enum gz_err postpone_filing_too_large_for_gateway(struct db *db, int64_t 
 }
 
 /* Uploads a filing's files and appends its JSON to the batch. GZ_BUSY: the court cannot take the
- * files now and the filing stays queued, or the filing is outdated and was held back. */
+ * files now and the filing stays queued, or the filing is held. */
 static enum gz_err upload_files_and_add_to_batch(struct filing_sender *s, const struct filing *f,
                                                  struct outgoing_filing_batch *b)
 {
@@ -167,7 +170,7 @@ static enum gz_err upload_files_and_add_to_batch(struct filing_sender *s, const 
     struct batched_filing        line = {f->id, f->line, b->json_lines.n, 0, false, 0};
     const struct filing_uploader uploader = {s->bank, s->db, &s->client, s->limits,
                                              &s->upload_pacer};
-    TRY(hold_back_filing_if_outdated(s, f, &line.checked_record_seq));
+    TRY(clear_filing(s, f, &line.checked_record_seq));
     TRY(upload_filing_files(&uploader, f, &answer, &line.are_files_uploaded));
     if (line.are_files_uploaded)
         TRY(reupload_saved_status_of_lost_filing(&s->client, s->bank, s->db, f, s->limits.piece,
@@ -195,7 +198,11 @@ static enum gz_err mark_batch_sent_and_build_body(struct filing_sender         *
                                                   struct outgoing_filing_batch *b)
 {
     size_t n = 0;
+    bool   is_stopped;
     DB_BEGIN(s->db);
+    /* Uploads take long. If a stop has begun meanwhile, the next round asks the gate again. */
+    TRY(new_business_is_stopped_by_incident(s->db, &is_stopped));
+    if (is_stopped && !b->was_stopped) b->n = 0;
     for (size_t i = 0; i < b->n; i++) {
         DEFER(filing_fini) struct filing f = {0};
         const struct batched_filing      line = b->filings[i];
@@ -259,6 +266,7 @@ static enum gz_err apply_court_result_to_filing(struct filing_sender *s, int64_t
         TRY(mark_files_not_uploaded(s->db, id));
         e.kind = FILING_REFUSED;
     }
+    if (e.kind == FILING_DEFECTS) TRY(suit_gate_note_untaken(s->db, id));
     return filing_apply_event_and_commit(s->db, id, e, errors);
 }
 
@@ -374,6 +382,7 @@ enum gz_err filings_send(struct filing_sender *s)
     s->may_have_lost_responses = false;
     const int64_t begun_ms = clock_monotonic_ms();
     TRY(filing_list_due_ids(s->db, clock_now().s, ids, s->limits.lines, &n));
+    if (n > 0) TRY(new_business_is_stopped_by_incident(s->db, &b->was_stopped));
     for (size_t i = 0; e == GZ_OK && i < n && !filing_sender_is_paused(s); i++) {
         DEFER(filing_fini) struct filing f = {0};
         TRY(filing_get_by_id(s->db, ids[i], &f));

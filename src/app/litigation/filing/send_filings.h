@@ -15,8 +15,7 @@ enum { SEND_TOGETHER_MAX = 1000 };
 struct filing_sender {
     const struct bank      *bank;
     struct db              *db;
-    /* Used before sending, to check that the loan has no new records that make a filing's documents
-     * outdated. If NULL, that check is skipped. */
+    /* Used to ask the gate before sending (waiting_filing.h). If NULL, that is skipped. */
     struct litigation_pool *litigation_pool;
     struct court_client     client;
     struct court_limits     limits;

@@ -55,6 +55,8 @@ static const struct todo_next_step *next_step_for_deadline_to_sue(struct todo_li
     const struct todo_next_step *step = merge_filing_tasks_into_deadline_todo(r);
     const size_t                 n = l->unsued_loans.n / sizeof(struct unsued_loan);
     if (step != NULL) return step;
+    if (r->has_suit_page && (r->suit_state->tasks & DAY_BIT(DAY_HELD)) != 0)
+        return todo_next_step_for_task_kind(DAY_HELD);
     if (r->has_suit_page && r->suit_state->task_facts.is_filed &&
         filed_suit_is_being_sent(r->suit_state->progress))
         return todo_next_step_by_id(NEXT_SENDING);

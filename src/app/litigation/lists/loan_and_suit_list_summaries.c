@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/filing/suit_gate.h"
 #include "app/litigation/lists/staff_entered_suit_outcome.h"
 #include "app/litigation/lists/defaulted_borrower_name.h"
 #include "app/litigation/lists/draft_review_queue.h"
@@ -307,7 +308,7 @@ static enum gz_err rescreen_draft_awaiting_approval(const struct litigation_cont
     DEFER(screening_results_fini) struct screening_results f = {0};
     unsigned                                               marks = 0;
     if (s->row->state != SUIT_DRAFTED) return GZ_OK;
-    TRY(rescreen_draft_for_expired_rights(l, s, date_in_beijing(clock_now()), &f));
+    TRY(suit_gate_rescreen(l, s, &f));
     TRY(stored_suit_validate_documents(s, &f));
     if (f.blocking_n > 0) json_object_set_new(row, "lacks_facts", json_true());
     TRY(find_reasons_to_review_draft_closely(s, &f, &marks));

@@ -94,6 +94,7 @@ static enum gz_err add_suit_task_todo(struct todo_list *l, const struct cached_s
     if (kind == DAY_MOTION_REVIEW && !d.is_mine)
         d.next_step = todo_next_step_by_id(NEXT_MOTION_IN_REVIEW);
     if (kind == DAY_CHANGED) d.next_step = next_step_for_suit_whose_loan_changed(w);
+    if (kind == DAY_HELD) TRY(todo_row_name_hold(l, w->task_facts.told, &d));
     TRY(todo_list_store_text(l, json_string_value(s->borrower), &d.text.party));
     TRY(todo_list_store_text(l, s->reference, &d.text.suit));
     return todo_list_add(l, &d);

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "app/litigation/filing/suit_gate.h"
+
 static const char *todo_row_text_at(const struct todo_display_row *r, size_t offset)
 {
     return todo_list_text_at(r->list, offset);
@@ -28,6 +30,15 @@ enum gz_err todo_row_name_missed(struct todo_list *l, struct instalment_plan_sta
         TRY(buf_add_str(&l->texts, "到期的一期曾逾期"));
     }
     return buf_add_byte(&l->texts, 0);
+}
+
+enum gz_err todo_row_name_hold(struct todo_list *l, filing_task_set tasks, struct todo_item *d)
+{
+    enum suit_hold hold = SUIT_HOLD_OUTDATED;
+    while (hold < SUIT_HOLD_NONE && (tasks & FILING_TASK_BIT_OF(suit_hold_task(hold))) == 0) hold++;
+    d->due_on = l->today;
+    d->urgency = TODO_RED;
+    return todo_list_store_text(l, suit_hold_title(hold), &d->text.details);
 }
 
 static enum gz_err describe_consequence(const struct todo_display_row *r, struct buf *out)
@@ -94,7 +105,7 @@ enum gz_err todo_row_describe(const struct todo_display_row *r, struct buf *out)
     const struct todo_item *d = r->first_item;
     const char             *where = r->n == 1 ? todo_row_text_at(r, d->text.details) : "";
     if (d->is_pending_task && d->task < DAY_TASK_KINDS)
-        return buf_add_all(out, where, d->next_step->status_text,
+        return buf_add_all(out, d->task == DAY_HELD ? "" : where, d->next_step->status_text,
                            daily_todo_consequence_text(d->task));
     if (d->group == TODOS_COURT) return describe_court_delay(r, where, out);
     if (where[0] != 0) TRY(buf_add_all(out, where, "。"));

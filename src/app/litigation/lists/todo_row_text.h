@@ -30,4 +30,6 @@ enum gz_err todo_row_append_action_url(const struct todo_display_row *r, struct 
 bool todo_row_may_have_expired(const struct todo_display_row *r);
 
 /* A row that joins a kind may hold several days, of which its first item has the earliest. */
-bool todo_row_has_one_day(const struct todo_display_row *r);
+bool        todo_row_has_one_day(const struct todo_display_row *r);
+/* Makes the task of a held filing due today, and names the cause that its `tasks` have. */
+enum gz_err todo_row_name_hold(struct todo_list *l, filing_task_set tasks, struct todo_item *d);

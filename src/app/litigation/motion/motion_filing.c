@@ -197,7 +197,9 @@ enum gz_err motion_hold_filing_if_outdated(const struct litigation_context *l,
         kind == MOTION_REPLY)
         return GZ_OK;
     const enum gz_err e = motion_check_before_sending(l, f->id, &why);
-    return e == GZ_CONFLICT ? block_sending_of_outdated_filing(l->db, f->id) : e;
+    if (e != GZ_CONFLICT) return e;
+    TRY(filing_send_back_unsent(l->db, f->id, FILING_NOT_SENT));
+    return GZ_BUSY;
 }
 
 /* --- queuing a motion's filing for sending ---------------------------------------------------- */

@@ -1,6 +1,7 @@
 import { computed, watch, type ComputedRef } from 'vue'
 import { sendAttemptCount } from '../../common/pending-actions'
 import { getDataOrThrow } from '../../common/client'
+import { stripErrorCode } from '../../common/format'
 import { useLoad, type LoadingState } from '../../common/use-load'
 import { bank } from '../api-client'
 import { sendAction } from '../ui/send-action'
@@ -56,7 +57,7 @@ export const sendSealingAction = async (
   files: FilesByField = {},
 ): Promise<void> => {
   const { refused } = await sendAction<SealingRefusals>('/api/seals', action, values, files)
-  if (refused[0]) throw new Error(refused[0].why)
+  if (refused[0]) throw new Error(stripErrorCode(refused[0].why))
 }
 
 /**

@@ -130,6 +130,7 @@ const dispatchSuitAction = async (
     if (event === 'draft') reference = await draftSuit(action)
     else if (event === 'check') await runCourtDryRun()
     else if (event === 'hand-in') await enterHandIn(action, values, files)
+    else if (event === 'release') await sendAction(`/api${here.value}/review`, action, values)
     else if (ANSWERS.includes(event)) await postAnswerToIssue(action, values)
     else await saveSuitEdit(action, values, files, issue)
   } finally {

@@ -71,7 +71,8 @@ const evidenceNameByNumber = (number: number) =>
       </p>
     </nav>
     <div class="shown">
-      <div class="tools no-print">
+      <p v-if="page.refused.download" class="tools no-print note">暂不能下载，原因见页面上方。</p>
+      <div v-else class="tools no-print">
         <span v-if="seal?.how" class="sealed note"
           ><a :href="sealedDocumentUrl(page.reference!, seal)" target="_blank" rel="noopener"
             >查看盖章件<span class="sr">（新窗口）</span></a

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { describeRefusals } from '../../common/refusals'
 import { FILING_PACKAGE, downloadPackages, packaging, type PackageKind } from './packages'
 
 /** The button 下载立案材料, or that of another kind, with its progress and refusals. */
@@ -21,6 +22,14 @@ const done = computed(() => packaging.packed + packaging.refused.length)
 const isOwn = computed(
   () =>
     packaging.name === props.kind.name && packaging.references.join() === props.references.join(),
+)
+const refusals = computed(() =>
+  total.value > 1
+    ? describeRefusals(
+        packaging.refused.map(({ reference, why }) => ({ reference: props.nameOf(reference), why })),
+        '未下载',
+      )
+    : packaging.refused.map(({ why }) => why),
 )
 const download = async () => {
   await downloadPackages([...props.references], props.kind)
@@ -58,9 +67,7 @@ const download = async () => {
       ></span
     >
     <div v-if="isOwn && packaging.refused.length" role="alert" tabindex="0" class="refused urgent">
-      <p v-for="{ reference, why } in packaging.refused" :key="reference">
-        {{ total > 1 ? `${nameOf(reference)}：${why}` : why }}
-      </p>
+      <p v-for="line in refusals" :key="line">{{ line }}</p>
     </div>
   </div>
 </template>
