@@ -160,7 +160,8 @@ class SealService:
                 raise Drop
             if do == "error":
                 return as_json({"message": "系统繁忙"}, 500)
-            time.sleep(fault.get("seconds", 0) if fault else 0)
+            if fault:
+                time.sleep(fault.get("seconds", 0))
             return Response(self.seal(base64.b64decode(asked["pdf"]), asked["seal"], asked["keyword"], do),
                             "application/pdf")
         except (ValueError, LookupError, AttributeError, subprocess.CalledProcessError):

@@ -153,7 +153,7 @@ def check_pages(bank, cause, suits):
           cause.words in page["refused"]["file"] and not page["now"].get("may_seal")
           and not {"file", "check", "package"} & {act["key"] for act in page["now"]["acts"]}
           and "new_business_stopped" not in str(page), page["now"])
-    shown = bank.reviewer.must_send(f"reviews/{suits.drafted}")["page"]["refused"]["approve"]
+    shown = bank.page(suits.drafted, bank.reviewer)["refused"]["approve"]
     check(f"{cause.name}: the reviewer's page agrees with the approval",
           shown == "" if "APPROVAL" in cause.open_ways else cause.words in shown, shown)
 
@@ -165,7 +165,7 @@ def check_waiting(bank, cause, suits):
     until(lambda: bank.robot.call("list", user="yu", password=PASSWORDS["yu"])["tasks"],
           lambda tasks: any(one["id"] == suits.task["id"] and one["state"] == "waiting"
                             for one in tasks))
-    check(f"{cause.name}: no robot starts the filing again", not bank.lease())
+    check(f"{cause.name}: no robot starts the filing again", not (task := bank.lease()), task)
     tasks = held()
     check(f"{cause.name}: each waiting filing is a red task with its cause",
           tasks.keys() == {suits.queued, suits.typed}

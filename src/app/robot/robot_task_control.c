@@ -116,10 +116,18 @@ enum gz_err robot_find_loan_by_contract_no(const struct robot_task_context *o,
     return loan_number_search(o->bank, o->db, (struct bytes){0}, contract_no, matter_id);
 }
 
-static enum gz_err set_flag_if_task_unfinished(void *ctx, const struct robot_task *t)
+struct open_collection_search {
+    const struct flow_library *scripts;
+    bool                       is_found;
+};
+
+/* A waiting filing does not count, because only a new collection may end its hold. */
+static enum gz_err find_open_collection(void *ctx, const struct robot_task *t)
 {
-    bool *is_open = ctx;
-    if (t->state == ROBOT_WAITING || t->state == ROBOT_RUNNING) *is_open = true;
+    struct open_collection_search *x = ctx;
+    const struct flow             *f = flow_library_find(x->scripts, t->script_name);
+    if (f != NULL && f->purpose == FLOW_FILE) return GZ_OK;
+    x->is_found |= t->state == ROBOT_WAITING || t->state == ROBOT_RUNNING;
     return GZ_OK;
 }
 
@@ -180,8 +188,8 @@ static enum gz_err queue_data_collection_for_loan(const struct robot_task_contex
     order.contract_no = contract_no;
     order.flows = flows;
     order.parameters = parameters;
-    bool    is_open = false;
-    int64_t round;
+    struct open_collection_search open = {o->scripts, false};
+    int64_t                       round;
     for (size_t i = 0; i < flow_library_count(o->scripts); i++)
         if (flow_library_at(o->scripts, i, &id)->purpose == FLOW_COLLECT)
             flows[order.flows_n++] = id;
@@ -191,8 +199,8 @@ static enum gz_err queue_data_collection_for_loan(const struct robot_task_contex
     audit_note_loan(order.matter_id);
     if (o->check_may_collect != NULL) TRY(o->check_may_collect(o, order.matter_id, refusal_reason));
     if (*refusal_reason != NULL) return GZ_OK;
-    TRY(robot_task_list_of_loan(o->db, order.matter_id, set_flag_if_task_unfinished, &is_open));
-    if (is_open)
+    TRY(robot_task_list_of_loan(o->db, order.matter_id, find_open_collection, &open));
+    if (open.is_found)
         return start_loan_tasks_earlier(o, order.matter_id,
                                         order.earliest_start_ms == 0 ? time_to_ms(now)
                                                                      : order.earliest_start_ms,

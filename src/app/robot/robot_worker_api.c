@@ -226,24 +226,34 @@ static enum gz_err postpone_held_filings(const struct robot_task_context *o, str
     return GZ_OK;
 }
 
+/* Takes back the tasks that their robots have lost, and finds the browser's account. */
+static enum gz_err take_back_lost_tasks(const struct robot_task_context *o, struct bytes robot,
+                                        struct time                                  now,
+                                        struct search_for_login_reserved_by_browser *own)
+{
+    DB_BEGIN(o->db);
+    TRY(robot_account_list(o->db, copy_login_if_reserved_by_browser, own));
+    /* A browser that asks for work is idle. If it still holds a task, the browser must have been
+     * killed during that task. */
+    for (size_t i = 0; own->name[0] != 0 && i < flow_library_count(o->scripts); i++) {
+        const char        *id;
+        const struct flow *f = flow_library_at(o->scripts, i, &id);
+        if (bytes_eq(f->system, bytes_str(own->system)))
+            TRY(robot_task_expire_leases(o->db, bytes_str(id), robot, bytes_str(own->name)));
+    }
+    TRY(reclaim_expired_tasks(o, time_to_ms(now)));
+    return db_commit(o->db);
+}
+
 enum gz_err robot_worker_lease_task(const struct robot_task_context *o, struct bytes robot,
                                     struct bytes browser, struct time now, json_t **answer)
 {
     struct search_for_login_reserved_by_browser own = {.browser = browser};
     *answer = NULL;
+    TRY(take_back_lost_tasks(o, robot, now, &own));
     const enum gz_err cleared = postpone_held_filings(o, browser, now);
     if (cleared != GZ_BUSY) TRY(cleared);
     DB_BEGIN(o->db);
-    TRY(robot_account_list(o->db, copy_login_if_reserved_by_browser, &own));
-    /* A browser that asks for work is idle. If it still holds a task, the browser must have been
-     * killed during that task. */
-    for (size_t i = 0; own.name[0] != 0 && i < flow_library_count(o->scripts); i++) {
-        const char        *id;
-        const struct flow *f = flow_library_at(o->scripts, i, &id);
-        if (bytes_eq(f->system, bytes_str(own.system)))
-            TRY(robot_task_expire_leases(o->db, bytes_str(id), robot, bytes_str(own.name)));
-    }
-    TRY(reclaim_expired_tasks(o, time_to_ms(now)));
     if (cleared == GZ_OK) TRY(lease_next_task(o, &own, robot, now, answer));
     TRY(db_commit(o->db));
     if (*answer == NULL) *answer = json_object();

@@ -17,6 +17,7 @@ from support.year.simulation import append_lines
 from oldsystems.seal import TOKEN
 
 WEBSITE, WEBSITE_COURT = "法院立案网站", "云汀市望海区人民法院"
+SYSTEMS = ("信贷台账", "客户系统", "影像平台")
 PRINCIPAL = "150000.00"
 
 
@@ -52,7 +53,7 @@ class GatedBank(FilingBank, MonthlyBank):
                                      for role in ("chief", "operator"))
         self.sign_in()
         self.robot = FakeRobot(chain.socket, None, None, None)
-        for system in ("信贷台账", "客户系统", "影像平台", WEBSITE):
+        for system in (*SYSTEMS, WEBSITE):
             self.robot.call("account", system=system, name="lian", by="test", values={
                 "地址": "http://127.0.0.1:1/", "用户": "lian", "密码": "Lian@2026"})
         permitted = run("robot", "permission", WEBSITE, "--by", "test", "--document", "1号",
@@ -134,7 +135,8 @@ class GatedBank(FilingBank, MonthlyBank):
         before = [self.officer.must_send(path)["record"] for path in paths]
         asked = self.robot.call("collect", user="yu", password=PASSWORDS["yu"], contracts=contracts)
         assert asked["asked"] == len(contracts), asked
-        while task := self.lease("reader"):
+        for _ in range(len(SYSTEMS) * len(contracts)):
+            task = until(lambda: self.lease("reader"))
             loan = {"合同编号": task["parameters"]["合同编号"], "借款人": BORROWER,
                     "贷款余额": principal}
             reading = {"title": "贷款详情", "at": int(time.time() * 1000), "picture": 0,

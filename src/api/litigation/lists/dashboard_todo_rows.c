@@ -216,7 +216,7 @@ static enum gz_err set_todo_row_texts(const struct todo_display_row *r, json_t *
     if (r->n > 1 && r->n <= TODO_ITEMS_APART)
         copy_todo_text_to_json_field(row, "first_party", r->list, d->text.party);
     if (r->n > 1) return GZ_OK;
-    if (strcmp(d->code, "hearing") == 0)
+    if (strcmp(d->code, "hearing") == 0 || (d->is_pending_task && d->task == DAY_HELD))
         copy_todo_text_to_json_field(row, "place", r->list, d->text.details);
     copy_todo_text_to_json_field(row, "missed", r->list, d->text.missed);
     copy_todo_text_to_json_field(row, "hour", r->list, d->text.time_of_day);

@@ -36,6 +36,7 @@ enum gz_err todo_row_name_hold(struct todo_list *l, filing_task_set tasks, struc
 {
     enum suit_hold hold = SUIT_HOLD_OUTDATED;
     while (hold < SUIT_HOLD_NONE && (tasks & FILING_TASK_BIT_OF(suit_hold_task(hold))) == 0) hold++;
+    d->group = TODOS_DUE;
     d->due_on = l->today;
     d->urgency = TODO_RED;
     return todo_list_store_text(l, suit_hold_title(hold), &d->text.details);

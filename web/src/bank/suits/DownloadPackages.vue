@@ -26,7 +26,10 @@ const isOwn = computed(
 const refusals = computed(() =>
   total.value > 1
     ? describeRefusals(
-        packaging.refused.map(({ reference, why }) => ({ reference: props.nameOf(reference), why })),
+        packaging.refused.map(({ reference, why }) => ({
+          reference: props.nameOf(reference),
+          why,
+        })),
         '未下载',
       )
     : packaging.refused.map(({ why }) => why),
