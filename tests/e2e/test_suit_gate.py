@@ -2,7 +2,6 @@
 """Tries every cause of a hold against every way by which a suit leaves the bank. A cause or way
 that suit_gate.h lists and the tables below lack fails the test. All people are invented."""
 import re
-import sys
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -260,22 +259,24 @@ def check_release(bank):
     check("another reading is another hold", "90000.00" in str(bank.file(suit)))
 
 
-def main():
-    """The arguments may name the causes to try."""
-    check_tables()
+def try_causes(causes, *more_checks):
     set_simulated_date(TODAY)
-    causes = [one for one in CAUSES if one.name in sys.argv or len(sys.argv) == 1]
     with Consortium() as chain:
         bank = GatedBank(chain)
         try:
+            for further in more_checks:
+                further(bank)
             for cause in causes:
-                if cause.name == "EXPIRED":  # The days never come back, so these go first.
-                    check_what_court_has_seen(bank)
-                    check_reason_for_conflict(bank)
-                    check_release(bank)
                 try_cause(bank, cause, Suits(bank, cause))
         finally:
             bank.close()
+
+
+def main():
+    check_tables()
+    *of_today, expired = CAUSES
+    try_causes(of_today, check_what_court_has_seen, check_reason_for_conflict)
+    try_causes([expired], check_release)  # Years pass, so these have a bank of their own.
     check.finish()
 
 
