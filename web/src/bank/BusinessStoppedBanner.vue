@@ -21,7 +21,7 @@ onUnmounted(() => clearInterval(timer))
   <p v-else-if="businessStatus?.since" class="stopped" role="status">
     <b>新业务已暂停</b>（自
     {{ businessStatus.since.slice(0, 16).replace('T', ' ') }}
-    起）。已提交法院的案件和期限将满的贷款照常办理。
+    起）。法院已收件的案件和期限将满的贷款照常办理。
   </p>
 </template>
 

@@ -305,7 +305,7 @@ static json_t *prompt_for_todo_json(const struct next_decision_context *x,
 /* Whether the panel about the complaint (next_steps_panel.h) already offers this step. */
 static bool is_step_about_complaint(const struct todo_item *d)
 {
-    for (enum daily_todo_kind k = DAY_APPROVE; k <= DAY_COMPLETE; k++)
+    for (enum daily_todo_kind k = DAY_APPROVE; k <= DAY_HELD; k++)
         if (d->next_step == todo_next_step_for_task_kind(k)) return true;
     if (d->next_step == todo_next_step_for_task_kind(DAY_LACKING)) return true;
     return d->task == DAY_CHANGED || d->task == DAY_UNTAKEN || strcmp(d->code, "supplement") == 0 ||

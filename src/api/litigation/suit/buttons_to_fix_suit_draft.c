@@ -424,7 +424,7 @@ static const struct {
     {"own:remarks", {"管辖", "说明"}},
     {"settings:agents", {"代理人", "委托"}},
     {"settings:lender", {"原告", "负责人"}},
-    {"settings:court", {"受诉法院"}},
+    {"view:parties settings:court", {"受诉法院"}},
     {"record", {"金额", "利息", "本金", "还款", "利率"}},
     {"reseal", {"盖章", "签章"}},
 };
