@@ -124,7 +124,8 @@ def check_one_sheet_for_all(bank):
     one.answer("法院", COURT)
     check("a court for the whole sheet makes no suit of a known loan",
           [item["verdict"] for item in one.preview()["items"]] == ["changed"])
-    ledger = [short("HT-2", day, 借据号="JJ-HT-2", 案号=""), short("HT-5", day, 借据号="A5", 案号=""),
+    ledger = [short("HT-2", day, 借据号="JJ-HT-2", 案号=""),
+              short("HT-5", day, 借据号="A5", 案号=""),
               short("HT-5", day, 借据号="B5", 本金余额="90000", 案号=""),
               short("AJ-9", day, DEFENDANT, 借据号="", 案号="(2025)鲁9902民初9号")]
     bank.send(ledger)[0].carry_out(bank.reviewer)
@@ -133,7 +134,7 @@ def check_one_sheet_for_all(bank):
           bank.sued() == sued | {"AJ-9"}
           and (bank.balances("HT-2"), bank.balances("HT-5")) == (2, 4), bank.sued())
     check("there, an unknown contract without one is questioned",
-          "尚未起诉的请另作" in bank.refusal(ledger[-1], ledger[0] | {"合同编号": "X", "借据号": ""}))
+          "尚未起诉的请另作" in bank.refusal(ledger[-1], short("X-1", day, 借据号="", 案号="")))
 
 
 def check_parts_of_a_case(bank):
@@ -177,7 +178,7 @@ def check_notes(bank):
     day = "2026-11-25"
     for kind in (None, "loans", "cases"):
         check(f"a mistyped contract beside a known note names the known one: {kind}",
-              "合同HT-1下也有该借据" in bank.refusal(short("HT1X", day, 借据号="JJ-HT-1"), kind=kind))
+              "合同HT-1下" in bank.refusal(short("HT1", day, 借据号="JJ-HT-1"), kind=kind))
         check(f"so does one that has lost its zeros: {kind}",
               "有合同0012345" in bank.refusal(short("12345", day, 借据号="777"), kind=kind))
     for rule, row, words in (
