@@ -83,11 +83,13 @@ static enum gz_err count_if_it_fits(void *ctx, const struct loan_facts *f,
 static enum gz_err count_loans(struct number_search *s, const char *number)
 {
     const struct litigation_context *l = s->source->l;
-    s->number = bytes_str(number);
     if (number[0] == 0) return GZ_OK;
     const struct loan_search search = {l->bank,          l->db,         &s->source->permit, s,
                                        count_if_it_fits, CANDIDATES_MAX};
-    return loans_find_by_whole_number(&search, s->number);
+    s->number = bytes_str(number);
+    const enum gz_err e = loans_find_by_whole_number(&search, s->number);
+    s->number = (struct bytes){0};
+    return e;
 }
 
 /* Returns false if a spreadsheet cannot have made the number by dropping so many zeros. */
