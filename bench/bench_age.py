@@ -1,8 +1,8 @@
 #!/usr/bin/python3
-"""Whether a bank grows heavy with age. Half of its loans are in suit, and each month brings the
-balances of all of them, of which one in twenty has fallen. The bank is restarted and measured after
-the first file and after the last. A page is all requests that the browser makes for it. Each is
-timed at the idle bank, and then while staff poll as in bench_pages.py.
+"""Whether a bank grows heavy with age. Half of its loans are in suit, and each month one sheet
+brings the balances of all of them, of which one in twenty has fallen. The bank is restarted and
+measured after the first month and after the last. A page is all requests that the browser makes for
+it. Each is timed at the idle bank, and then while staff poll as in bench_pages.py.
 
     GUZHENG=build/guzheng bench/bench_age.py [LOANS] [--months N] [--pages N] [--keep FOLDER]
 
@@ -39,7 +39,7 @@ from old_loans import yuan
 from table import head, row
 
 LOANS, MONTHS, PAGES = 5000, 12, 400
-ROWS_OF_FILE, CASES_OF_REQUEST, CALLS = 20_000, 50, 5
+CASES_OF_REQUEST, CALLS = 50, 5
 MONTH_DAYS, FALLS_EVERY, FALL_FEN = 30, 20, 200_000
 BRANCH, PAGE_BAR = "云汀分行", "at most 300"
 Opener = Callable[[], Any]
@@ -58,11 +58,11 @@ def balance_row(n: int, contract: str, month: int, first_day: date) -> Row:
 
 
 def case_row(n: int, month: int, first_day: date) -> Row:
-    """Only the first month's sheet has more than the balance."""
+    """Only the first month's sheets have more than the balance."""
     balance = balance_row(n, f"TZ-{n + 1:06}", month, first_day)
-    balance["本金"], balance["利息"] = balance.pop("本金余额"), balance.pop("欠息")
     if month > 1:
         return balance
+    balance["本金"], balance["利息"] = balance.pop("本金余额"), balance.pop("欠息")
     whole = old_case(n, first_day + timedelta(MONTH_DAYS * (MONTHS - 1)))
     del whole["罚息复利"], whole["复利年利率"]
     return whole | balance | {"执行法官": f"法官{n % 30}", "备注": f"第{n + 1}户已上门催收"}
@@ -125,19 +125,25 @@ class AgedBank:
         return sum(one.stat().st_size for one in self.config.parent.rglob("*")
                    if one.is_file()) / 2**20
 
+    def import_sheet(self, name: str, rows: list[Row]) -> None:
+        self.sign_in()
+        lines = [list(rows[0]), *(list(one.values()) for one in rows)]
+        upload = SheetImport(self.pages["yu"], {name: as_csv(lines)}, unfolds=False)
+        preview = upload.preview()
+        assert not preview["reading"]["faults"], preview["reading"]["faults"][:3]
+        assert preview["counts"]["changed" if self.age["month"] else "new"] == len(rows)
+        outcome = upload.carry_out(self.pages["feng"])
+        assert outcome["state"] == "done", outcome
+
     def import_month(self) -> None:
         month, first_day = self.age["month"] + 1, date.fromisoformat(self.age["first_day"])
-        for name, make_row in ("案件台账.csv", case_row), ("贷款.csv", loan_row):
-            rows = [make_row(n, month, first_day) for n in range(self.loans // 2)]
-            for at in range(0, len(rows), ROWS_OF_FILE):
-                lines = [list(rows[0]), *(list(one.values()) for one in rows[at:at + ROWS_OF_FILE])]
-                self.sign_in()
-                upload = SheetImport(self.pages["yu"], {name: as_csv(lines)}, unfolds=False)
-                preview = upload.preview()
-                assert not preview["reading"]["faults"], preview["reading"]["faults"][:3]
-                assert month == 1 or not preview["counts"]["new"], preview["counts"]
-                outcome = upload.carry_out(self.pages["feng"])
-                assert outcome["state"] == "done", outcome
+        cases = [case_row(n, month, first_day) for n in range(self.loans // 2)]
+        loans = [loan_row(n, month, first_day) for n in range(self.loans // 2)]
+        if month == 1:
+            self.import_sheet("案件台账.csv", cases)
+            self.import_sheet("贷款.csv", loans)
+        else:
+            self.import_sheet("余额表.csv", cases + loans)
         self.note(month=month)
 
     def wait_for_lists(self) -> list[str]:
