@@ -209,6 +209,17 @@ def check_confirmed_judgment(bank, suit, row):
     check("nobody confirms his own entry", confirm(review()) == 403 and is_asked())
 
 
+def check_judgment_of_other_loan(bank):
+    rows = [case(301, JUDGED, 合同编号=contract, 履行期限届满日="2025-01-02")
+            for contract in ("AJ-301", "AJ-301B")]
+    own, other = bank.import_cases(*rows)
+    enter_doubted_judgment(bank.officer, other, rows[1])
+    warnings = motions.draft(bank.officer, own, "enforcement")["notices"]
+    check("an application also asks about the judgment of its case's other loan",
+          [one.split("：")[0] for one in warnings if "判项尚未复核" in one] == ["合同 AJ-301B"],
+          warnings)
+
+
 def check_online(bank):
     reported, silent, unfiled = bank.draft_and_approve_all()[:3]
     for suit in reported, silent:
@@ -248,6 +259,7 @@ def main():
         check_freezes(bank, suits[4])
         check_limit(bank, suits)
         check_confirmed_judgment(bank, suits[-1], judged)
+        check_judgment_of_other_loan(bank)
     check.finish()
 
 

@@ -258,14 +258,19 @@ const imports = useLoad(() => getDataOrThrow(bank.GET('/api/case-imports')))
 const hasWaitingImport = computed(() =>
   imports.data.value?.imports.some(({ state, is_own }) => state === 'waiting' && !is_own),
 )
-const tasksOfKind = (kind: string) =>
-  menuCounts.data.value?.groups.flatMap((group) => group.tasks).filter((t) => t.kind === kind)
 /**
  * The to-do tasks that ask the reviewer to confirm that a suit continues although its records have
  * changed. They are shown as links, because each is decided on its case's own page.
  */
-const confirmationTasks = computed(() => tasksOfKind('confirm'))
-const judgmentTask = computed(() => tasksOfKind('part_review')?.[0])
+const confirmationTasks = computed(() =>
+  menuCounts.data.value?.groups.flatMap((group) => group.tasks).filter((t) => t.kind === 'confirm'),
+)
+/** The number of entered judgments that await a reviewer. Only the to-do list knows them. */
+const { data: judgments } = useLoad(async () => {
+  const query = { order: 'kind', duties: 'mine' } as const
+  const { duties = [] } = await getDataOrThrow(bank.GET('/api/today', { params: { query } }))
+  return duties.reduce((sum, { code, n }) => (code === 'part_review' ? sum + n : sum), 0)
+}, 60)
 </script>
 
 <template>
@@ -282,9 +287,9 @@ const judgmentTask = computed(() => tasksOfKind('part_review')?.[0])
     <template v-for="task in confirmationTasks" :key="task.link"
       >另有 <RouterLink :to="task.link">{{ task.title }}</RouterLink>。</template
     >
-    <template v-if="judgmentTask">另有 {{ judgmentTask.title }}。</template>
+    <template v-if="judgments">另有 {{ judgments }} 件判项待复核。</template>
     <template #do>
-      <RouterLink v-if="judgmentTask" to="/review/judgments">复核判项</RouterLink>
+      <RouterLink v-if="judgments" to="/review/judgments">复核判项</RouterLink>
       <RouterLink v-if="hasApplications" to="/review/applications">批量批准执行申请</RouterLink>
       <ActionButtons v-if="fullWins.length > 1" :acts="[fullWinsAction]" :run="approveFullWins" />
     </template>
@@ -377,6 +382,9 @@ const judgmentTask = computed(() => tasksOfKind('part_review')?.[0])
       title="当前列表已处理完毕"
       says="操作发出后，将继续列出后续案件。"
     />
+    <EmptyState v-else-if="judgments" kind="partial" title="另有判项待复核">
+      <RouterLink to="/review/judgments">对照文书确认</RouterLink>
+    </EmptyState>
     <EmptyState
       v-else-if="hasWaitingImport"
       kind="partial"
@@ -386,7 +394,7 @@ const judgmentTask = computed(() => tasksOfKind('part_review')?.[0])
       <RouterLink to="/suits/import">查看导入记录</RouterLink>
     </EmptyState>
     <EmptyState
-      v-else-if="decisionsElsewhere || judgmentTask"
+      v-else-if="decisionsElsewhere"
       kind="partial"
       title="另有事项待办理"
       says="还款方案等事项不在本页办理，已列入“待办事项”。"

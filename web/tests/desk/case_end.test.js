@@ -146,6 +146,8 @@ part('each judgment is confirmed beside its paper with one input, but not his ow
     const paper = shown.getByRole('img', { name: /^裁判文书/ })
     await until(() => paper.evaluate((image) => image.naturalWidth), 'the paper')
     assert.ok((await paper.boundingBox()).width >= 600)
+    assert.equal(await paper.evaluate((image) => image.parentElement.scrollTop), 0)
+    await sees(shown, '生效后 10 日内')
     if (name === '邵文海') {
       await sees(shown, '本人登记的内容须由另一人复核')
       assert.ok(await confirm.isDisabled())

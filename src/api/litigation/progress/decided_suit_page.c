@@ -91,10 +91,13 @@ static json_t *full_win_json(const struct judgment_debt_summary *debt)
 static json_t *review_json(const struct decided_suit_request *c, const struct account *who)
 {
     const struct deadline_action_context offer = {&c->loan, who, NULL};
+    const struct operative_part         *p = c->debt.operative_part;
     POOL_EACH(check, c->loan.history->checks)
         if (check->kind == CHECK_OPERATIVE_PART && strcmp(check->suit, c->suit.reference) == 0)
-            return JSON_OBJECT_OF(PUT("says", check->says),
-                                  PUT("acts", actions_to_resolve_discrepancy_json(&offer, check)));
+            return JSON_OBJECT_OF(
+                PUT("says", check->says),
+                PUT_IF(p != NULL && p->days_to_pay >= 0, "days", json_integer(p->days_to_pay)),
+                PUT("acts", actions_to_resolve_discrepancy_json(&offer, check)));
     return NULL;
 }
 

@@ -25,7 +25,9 @@ const rulings = computed(() => judgment.value?.items ?? [])
 const stage = computed(() => {
   const own = judgment.value
   const says = own?.says.filter((words) => !review.value?.says.includes(words)) ?? []
-  return own && { ...own, says, items: [], acts: [] }
+  const days = review.value?.days
+  const term = days === undefined ? [] : [{ name: '履行期限', says: `生效后 ${days} 日内` }]
+  return own && { ...own, says, facts: [...term, ...own.facts], items: [], acts: [] }
 })
 const verify = computed(() => review.value?.acts.find(({ key }) => key === 'verify'))
 const obstacle = computed(() => {
@@ -84,6 +86,7 @@ useKeyboardShortcuts({ a: () => void confirm(), j: () => emit('skip') })
       v-if="stage?.paper"
       :key="stage.paper"
       :url="stage.paper"
+      shows-single-page-from-top
       @shown="isPaperShown = true"
     />
     <EmptyState
@@ -139,7 +142,7 @@ h2 .note {
 @media (min-width: 1001px) {
   .judgment {
     grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
-    grid-template-rows: max(420px, calc(100vh - 160px));
+    grid-template-rows: max(420px, calc(100vh - 196px));
   }
   .entered {
     border-right: 1px solid var(--line);

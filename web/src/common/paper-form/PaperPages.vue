@@ -7,7 +7,12 @@ import { pageImageUrl } from '../file-view-urls'
  * at its last page, where they usually are. `shown` is emitted even if nothing can be drawn.
  */
 export type OrdersPosition = { page?: number; percent?: number }
-const props = defineProps<{ url: string; position?: OrdersPosition }>()
+const props = defineProps<{
+  url: string
+  position?: OrdersPosition
+  /** A single page may be nearly empty, so that scrolling would pass its orders. */
+  showsSinglePageFromTop?: boolean
+}>()
 const emit = defineEmits<{ shown: [] }>()
 const pane = ref<HTMLElement>()
 const isKnown = ref(false)
@@ -27,7 +32,7 @@ onMounted(async () => {
   pages.value = (await fetchView('facts')).pages
   const orders = props.position ?? (pages.value ? await fetchView('orders') : {})
   page.value = orders.page || (pages.value ?? 1)
-  percent = orders.percent ?? 0
+  percent = props.showsSinglePageFromTop && pages.value === 1 ? 0 : (orders.percent ?? 0)
   isKnown.value = true
 })
 
