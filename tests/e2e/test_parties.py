@@ -171,8 +171,8 @@ class Loan:
         self.check_names("the loan's page", str(people), self.names(SUED, UNSUED))
         for person in self.guarantors:
             found = officer.must_send("loans/find", {"text": person.number})["loans"]
-            self.check("a search says who is struck out", all(
-                ("录入有误" in row["found_in"]) == (person.state == STRUCK) for row in found), found)
+            marks = {"录入有误" in row["found_in"] for row in found}
+            self.check("a search says who is struck out", marks <= {person.state == STRUCK}, found)
         if self.has_complaint_at_court:
             return
         rows = officer.must_send(f"suits/{self.id}/days")["rows"]
