@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """How long a report takes for a person who sees all suits. The suits are copies (copy_suits.c) in
-every stage, filed over three years, and each has three repayments. The server keeps no answer, so
-each call computes it anew.
+every stage, filed over three years, and each has three repayments and two frozen things. The
+server keeps no answer, so each call computes it anew. The list of property is to meet its target
+with 50,000 suits too.
 
     GUZHENG=build/guzheng bench/bench_reports.py [SUITS]
 """
@@ -21,12 +22,16 @@ from table import head, row
 
 REPORT = "reports?from=2000-01-01"
 RECOVERIES = "reports/recoveries?from=2000-01-01"
+PROPERTY = "property"
 REPAYMENTS, PUSHED_AT_ONCE = 3, 2000
 DRAWDOWN = {"amount": "100000.00", "rate": "3.60", "term.end": "2026-01-05",
             "payee.account": "6200000000000000001", "occurred_at": "2025-01-05T10:00:00+08:00"}
 PAGES = {"the report": REPORT, "the suits behind its total": "reports/suits?from=2000-01-01",
          "the sheet of fees": "fees", "the recovery report": RECOVERIES,
-         "the receipts behind its total": "reports/recoveries/events?from=2000-01-01"}
+         "the receipts behind its total": "reports/recoveries/events?from=2000-01-01",
+         "the list of property": PROPERTY, "its hundredth page": f"{PROPERTY}?page=100"}
+FREEZES = [{"code": "preserved", "thing": "1", "result": "deposit"},
+           {"code": "preserved", "thing": "2", "result": "other"}]
 
 
 def file_originals(desk: BankWithWebUi) -> None:
@@ -35,6 +40,10 @@ def file_originals(desk: BankWithWebUi) -> None:
         desk.ask("yu", "file", draft["reference"])
         desk.wait_for_filing_state(draft["reference"], "filed")
     advance_suits(desk)
+    for reference, old in sorted(desk.court.statuses.items()):
+        frozen = [{"at": old["docket"][-1]["at"], "by": "clerk", **freeze} for freeze in FREEZES]
+        desk.court.set_filing_state(reference, old["state"], docket=old["docket"] + frozen)
+        desk.wait_for_filing(reference, lambda f, v=old["version"]: f["status"]["version"] > v)
 
 
 def note_numbers(desk: BankWithWebUi) -> dict[str, str]:
@@ -79,6 +88,7 @@ def main() -> None:
         desk.sign_in_staff()
         wait_until(lambda: desk.get_page(RECOVERIES,
                                          "feng")["total"].get("receipts", 0) >= receipts, 2)
+        wait_until(lambda: desk.get_page(PROPERTY, "feng")["counts"]["all"] >= suits, 2)
         for name, path in PAGES.items():
             browser, before_ms = Browser(desk, "feng"), processor_ms(chain)
             for _ in range(CALLS):

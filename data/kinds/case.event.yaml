@@ -60,4 +60,7 @@ fields:
   - {name: payment_code, label: 缴款码, type: text, max: 64, class: C2, mask: last6, store: business, required: false}
   - {name: number_reason, label: 案号无误的理由, type: text, max: 64, class: C2, mask: hidden, required: false}
   - {name: fee_reason, label: 另行缴费的理由, type: text, max: 64, class: C2, mask: hidden, required: false}
+  - {name: thing_value, label: 财产价值, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: auction_outcome, label: 拍卖结果, type: text, max: 16, class: C2, mask: none, store: business, required: false}
+  - {name: same_thing, label: 同一财产, type: text, max: 64, class: C2, mask: hidden, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

@@ -173,6 +173,7 @@ const struct route     route_table[] = {
     {BANK, "POST /api/fees/payments", ACT_FEE_PAY, ASKS_ROLE},
     {BANK, "POST /api/fees/refunds", ACT_FEE_PAY, ASKS_ROLE},
     {BANK, "GET /api/enforcement", ACT_SUIT_LIST, ASKS_ROLE},
+    {BANK, "GET /api/property", ACT_SUIT_LIST, ASKS_ROLE},
     {BANK, "GET /api/hearings", ACT_SUIT_LIST, ASKS_ROLE},
     {BANK, "GET /api/hearings/calendar", ACT_SUIT_LIST, ASKS_ROLE},
     {BANK, "GET /api/suits/{id}/judged", ACT_SUIT_READ, ASKS_ROLE},

@@ -17,6 +17,7 @@
 #include "api/litigation/progress/decided_suit_page.h"
 #include "api/litigation/progress/later_debt_route.h"
 #include "api/litigation/report/enforcement_cases_page.h"
+#include "api/litigation/report/property_page.h"
 #include "api/litigation/report/court_fees_page.h"
 #include "api/litigation/report/recoveries_page.h"
 #include "api/litigation/report/suit_statistics_page.h"
@@ -54,6 +55,7 @@ void bank_litigation_add_pages(struct bank_litigation *l, struct pages *pages)
     pages_add(pages, &l->page, decided_suit_page_routes, decided_suit_page_routes_n);
     pages_add(pages, &l->page, fees_page_routes, fees_page_routes_n);
     pages_add(pages, &l->page, &enforcement_page_route, 1);
+    pages_add(pages, &l->page, &property_page_route, 1);
     pages_add(pages, &l->page, recoveries_page_routes, recoveries_page_routes_n);
     pages_add(pages, &l->page, reports_page_routes, reports_page_routes_n);
     pages_add(pages, &l->page, review_routes, review_routes_n);

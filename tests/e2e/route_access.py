@@ -103,6 +103,7 @@ WITHOUT_THING = {"GET /api/cases", "GET /api/judgments", "GET /api/forwards", "G
                  "GET /api/enforcement",  # web/test_reports.py checks whose suits it shows.
                  # test_case_import.py checks whose memos these show.
                  "GET /api/memos", "GET /api/memos/texts", "GET /api/memos/labels",
+                 "GET /api/property",  # test_case_property.py checks whose things it shows.
                  "GET /api/callers", "POST /api/callers", "POST /api/callers/{name}/events",
                  "GET /api/hearings", "GET /api/hearings/calendar", "GET /api/settlements",
                  "GET /api/agreements", "GET /api/consents", "POST /api/consents/{number}/events",

@@ -78,6 +78,25 @@ def check_freezes_of_ended_cases(bank):
     check("the release ends the task", tasks(bank, paid) == [[]])
 
 
+def check_case_with_two_loans(bank):
+    frozen, other, withdrawn, _ = bank.import_cases(
+        case(81, ENFORCED | ENDING | ZERO), case(81, ENFORCED, 合同编号="AJ-81B"),
+        case(82, PENDING | ENDING | WITHDRAWN), case(82, PENDING | WITHDRAWN, 合同编号="AJ-82B"))
+    found = tasks(bank, frozen, withdrawn)
+    check("a freeze is to be lifted once the case is withdrawn for all its loans",
+          found == [["renew"], ["lift_freeze"]], found)
+    payment = pay(bank, other, "103000")
+    check("the other loan's payment keeps the renewal until it is reviewed",
+          tasks(bank, frozen) == [["renew"]])
+    review(bank, other)
+    check("and then the freeze is to be lifted", tasks(bank, frozen) == [["lift_freeze"]])
+    [row] = bank.officer.must_send(f"suits/{frozen}/timeline")["property"]
+    check("as its row says", row["thing"]["freeze"]["state"] == "needless", row)
+    bank.officer.must_send(f"suits/{other}/judged",
+                           {"act": "take_back", "record": payment, "reason": "款项被退回"})
+    check("its reversal brings the renewal back", tasks(bank, frozen) == [["renew"]])
+
+
 def check_freezes_still_needed(bank):
     cases = {
         "a blank for the interest": case(61, ENFORCED | ENDING, 本金="0", 利息=""),
@@ -126,6 +145,7 @@ def main():
     with Consortium() as chain:
         bank = LedgerBank(chain)
         check_freezes_of_ended_cases(bank)
+        check_case_with_two_loans(bank)
         check_freezes_still_needed(bank)
         check_kinds_of_freezes(bank)
     check.finish()

@@ -88,6 +88,14 @@ export const checkAllActionsPlaced = async (page, reference) => {
   if (await routine.count()) await routine.click()
   const shown = await page.locator('main :is(button, a):visible').allInnerTexts()
   await searchMenus(page, async (items) => void shown.push(...(await items.allInnerTexts())))
+  const property = page.getByRole('tab', { name: /^财产/ })
+  if (await property.count()) {
+    await property.click()
+    await page.getByRole('tabpanel', { name: /^财产/ }).waitFor()
+    await searchMenus(page, async (items) => void shown.push(...(await items.allInnerTexts())))
+    await page.getByRole('tab', { name: '案件动态' }).click()
+    await showDetails(page)
+  }
   const names = new Set(shown.map((text) => text.trim().split('\n')[0]))
   const wanted = offered.filter(needsPlace).map(({ name }) => name)
   assert.ok(wanted.length > 10)

@@ -12,6 +12,7 @@ const MANUALS = {
   due: '宣布提前到期',
   filing: '窗口或在线立案',
   judgments: '判决和回款',
+  property: '财产和拍卖',
   'case-import': '导入贷款和案件',
   'loan-import': '贷款表和扫描件',
   books: '按账面余额起诉',

@@ -73,13 +73,13 @@ enum gz_err screening_queue_enqueue_changed_loans(struct db                     
         " (SELECT c.matter_id AS id FROM loan_change c WHERE c.place > ?1 AND c.place <= ?2 UNION"
         "  SELECT " LOAN_OF("c.matter_id") " FROM loan_change c"
         "  WHERE c.place > ?1 AND c.place <= ?2) n WHERE true" OR_AGAIN;
-    /* The loans of one case share its money and its steps (case_number_index.h). */
+    /* The loans of one case share its money, its steps and its freezes (case_number_index.h). */
     static const char same_case[] =
         "INSERT INTO loan_look (loan_id, due_ms, turn) SELECT id, -" WATCHED ", 1 FROM"
         " (SELECT DISTINCT b.loan_id AS id FROM case_number a"
         "  JOIN case_number b ON b.number = a.number AND b.loan_id <> a.loan_id"
-        "  WHERE a.is_entered = 1 AND b.is_entered = 1 AND (SELECT count(*) FROM case_number s"
-        "   WHERE s.number = a.number AND s.is_entered = 1) <= ?5 AND a.loan_id IN"
+        "  WHERE NOT EXISTS (SELECT 1 FROM case_number s WHERE s.number = a.number"
+        "   AND s.is_entered = a.is_entered LIMIT 1 OFFSET ?5) AND a.loan_id IN"
         "  (SELECT c.matter_id FROM loan_change c WHERE c.place > ?1 AND c.place <= ?2 UNION"
         "   SELECT " LOAN_OF("r.matter_id") " FROM record r WHERE r.id > ?3 AND r.id <= ?4)) n"
         " WHERE true" OR_AGAIN;

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
+import { useRouter } from 'vue-router'
 import EmptyState from '../common/EmptyState.vue'
 import ListExportButtons from '../common/ListExportButtons.vue'
 import { joinFilterLabels } from '../common/list-export'
@@ -59,6 +60,11 @@ const tabs = computed(() =>
     n: answers.value.list && filtered.value.filter((row) => views.isInView(row, tab)).length,
   })),
 )
+const router = useRouter()
+const openTab = (key: string) =>
+  key === views.PROPERTY_TAB.key
+    ? router.push(views.PROPERTY_TAB.path)
+    : change({ ...WHOLE_TAB, view: key })
 const inView = computed(() =>
   views.rowsOfView(filtered.value, view.value, filter.value, today.value),
 )
@@ -211,9 +217,9 @@ const unscreened = computed(() =>
   <section v-if="!progress" class="panel" aria-label="诉讼案件">
     <ViewTabs
       :model-value="view.isFilter ? 'all' : view.key"
-      :views="tabs"
+      :views="[...tabs, views.PROPERTY_TAB]"
       label="贷款和案件分类"
-      @update:model-value="(key) => change({ ...WHOLE_TAB, view: key })"
+      @update:model-value="openTab"
     />
     <SuitListFilters
       :filter="filter"

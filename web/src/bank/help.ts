@@ -12,6 +12,7 @@ const CHAPTERS: [RegExp, string][] = [
   [/^\/fees/, 'reports.html#缴纳诉讼费'],
   [/^\/review/, 'reviewer.html#复核起诉材料'],
   [/^\/suits\/import$/, 'case-import.html#导入的步骤'],
+  [/^\/suits\/property$/, 'property.html#全部案件的财产'],
   [/^\/suits\/./, 'officer.html#核对和修改案件'],
   [/^\/seals/, 'officer.html#盖章'],
   [/^\/exports/, 'personal-data.html#批量导出'],
@@ -47,6 +48,7 @@ export const helpChapterForRoute = ({ path, query }: Route): string => {
   if (path.startsWith('/settings') && hasPermission('suit.review'))
     return 'reviewer.html#修改诉讼设置'
   if (path.startsWith('/suits/') && query.view === 'parties') return 'securities.html'
+  if (path.startsWith('/suits/') && query.view === 'property') return 'property.html'
   if (path === '/suits' && query.todo) return 'lists.html'
   if (path === '/suits' && query.stage === 'ready') return 'filing.html#下载立案材料'
   if (path === '/suits') return CHAPTERS_OF_LIST[String(query.view)] ?? 'officer.html#案件列表'

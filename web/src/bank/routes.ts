@@ -49,6 +49,7 @@ export const routes: RouteRecordRaw[] = [
   { path: '/review/judgments', component: () => import('./review/JudgmentReview.vue') },
   { path: '/suits', component: () => import('./Suits.vue') },
   { path: '/suits/import', component: () => import('./CaseImport.vue') },
+  { path: '/suits/property', component: () => import('./property/PropertyList.vue') },
   { path: '/suits/:reference', component: () => import('./Suit.vue') },
   { path: '/loans', component: () => import('./LoanSearch.vue') },
   { path: '/exports', component: () => import('./ExportRequests.vue') },

@@ -149,7 +149,7 @@ test('the tabs are stages, and released addresses still open', async () => {
   const tabs = page.getByRole('group', { name: '贷款和案件分类' }).getByRole('button')
   assert.equal(
     (await tabs.allInnerTexts()).join(),
-    '全部 8,待起诉 0,批量立案 0,审理中 2,已裁判 2,执行中 3,已结束 1',
+    '全部 8,待起诉 0,批量立案 0,审理中 2,已裁判 2,执行中 3,已结束 1,财产',
   )
   await page.goto(`${BANK}/suits?view=unpaid`)
   await sees(page, '共 5 件')

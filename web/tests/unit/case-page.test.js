@@ -140,10 +140,9 @@ test('a warning that no link answers is read without opening its row', () => {
 })
 
 test('a lapsed freeze is marked although another one holds', () => {
-  const facts = [{ name: '账户', says: '已失效', tone: 'bad' }]
   const { rows } = build({
     rows: [row('查封', '2026-01-05', { stage: 'preservation' })],
-    course: [stage('preservation', { tone: 'ok', says: '', facts })],
+    course: [stage('preservation', { tone: 'bad', state: '部分保全已失效', says: '' })],
   })
   expect(rows[0].marks).toEqual([{ word: '部分保全已失效', tone: 'bad' }])
 })

@@ -10,6 +10,7 @@
 #include "app/litigation/deadline/earliest_deadlines.h"
 #include "app/litigation/deadline/enforcement_progress.h"
 #include "app/litigation/deadline/needless_freezes.h"
+#include "app/litigation/history/case_property.h"
 #include "app/litigation/history/enforcement_measure.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/beijing.h"
@@ -270,11 +271,15 @@ static json_t *members_of_event_row(const struct suit_at_step *x, const char *pa
 static enum gz_err add_row_for_entries(const struct suit_at_step *x, json_t *rows)
 {
     DEFER(json_unref) json_t *row = members_of_event_row(x, "");
-    json_t *things = list_party_note_or_asset_names(x->loan->history, ENTERED_ASSET);
+    const struct properties   known = case_property_rows(x->loan->history);
+    json_t                   *things = json_array();
     TRY(json_put(row, "things", things));
-    POOL_EACH(freeze, x->loan->rows)
-        if (freeze_deadline_concerns_suit(freeze, x->reference))
-            TRY(json_append(things, json_string(freeze->asset_name)));
+    POOL_EACH(thing, known) {
+        const char *key = thing->freeze.end == FREEZE_ABSENT ? thing->key : thing->freeze.key;
+        const char *name = loan_history_asset_name(x->loan->history, key);
+        if (!property_is_gone(thing))
+            TRY(json_append(things, json_string(name[0] != 0 ? name : key)));
+    }
     return add_row(x, json_incref(row), rows);
 }
 

@@ -115,10 +115,6 @@ static json_t *list_parties(const struct loan_history *h, const struct suit_in_h
                                                       PUT("says", party->label),
                                                       PUT_IF(is_left_out, "mark", "未起诉")));
     }
-    POOL_EACH(e, h->events)
-        if (e->kind == EVENT_MORTGAGE)
-            add_field(parties, "担保物",
-                      loan_history_asset_name(h, loan_event_text_as_c_string(e->asset)));
     return parties;
 }
 

@@ -16,7 +16,6 @@
 #include "app/litigation/judged/decision_dates.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
-#include "base/words.h"
 #include "host/json_type_conversions.h"
 #include "document/imported_record.h"
 #include "host/json_object_builder.h"
@@ -161,7 +160,8 @@ static enum gz_err summarise_entry(const struct loan_history *h, const struct ma
         DEFER(json_unref)
         json_t *value = manual_entry_value_text(h, entry->field_values, at.definition);
         if (value == NULL) continue;
-        const bool is_plain = is_listed("case_no party thing measure how result way fee_kind", key);
+        const bool is_plain =
+            is_listed("case_no party thing measure how result way fee_kind outcome", key);
         TRY(buf_add_all(out, out->n == 0 ? "" : "，", is_plain ? "" : at.label, is_plain ? "" : " ",
                         json_string_value(value)));
     }
@@ -223,9 +223,7 @@ static const char *name_freeze(const struct loan_history *h, const struct manual
 {
     DEFER(pool_fini) struct memory_pool texts = {0};
     const struct loan_event             freeze = manual_entry_to_event(entry->field_values, &texts);
-    const char *asset = loan_history_asset_name(h, loan_event_text_as_c_string(freeze.asset));
-    const bool is_right = words_any_in(bytes_str(asset), WORDS("冻结", "股", "债权", "账户"));
-    return is_right ? "冻结" : enforcement_measure_name_freeze(&freeze);
+    return enforcement_measure_name_freeze_of_asset(h, &freeze);
 }
 
 static void add_entry_row(struct timeline *t, const struct manual_entry *entry)

@@ -9,6 +9,7 @@
 #include "api/litigation/suit_list_page.h"
 #include "app/audit_note.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
+#include "app/litigation/deadline/property_entry.h"
 #include "app/litigation/deadline/repeated_entry.h"
 #include "app/litigation/history/manual_event_forms.h"
 #include "app/litigation/import/ledger_assignment.h"
@@ -100,6 +101,7 @@ static const struct deadline_action_handler {
 } days_steps[] = {
     {"enter", "已登记，期限已重新计算。", NULL, enter_manual_loan_event},
     {"take_back", "已撤销，期限已重新计算。", "已撤销。", revoke_manual_loan_event},
+    {"property", "已登记。", NULL, property_entry_enter},
     {"asked", "已记录。", NULL, record_deadline_inquiry_to_court},
     {"name_party", "已指明当事人，期限已重新计算。", NULL, assign_party_to_ambiguous_record},
     {"waive", "已提交复核。同意前本项照常提醒。", NULL, request_waiver_of_right},
@@ -125,7 +127,7 @@ static enum gz_err run_deadline_action(void *ctx, struct page_call *call, bool o
     if (step == days_steps + COUNT_OF(days_steps))
         return refuse(&call->why, GZ_MALFORMED,
                       "请写明 act：enter、take_back、asked、waive、confirm、send_back、"
-                      "name_party、prefer、verify、difference、assign");
+                      "name_party、prefer、verify、difference、assign、property");
     DEFER(deadline_action_request_fini)
     struct deadline_action_request x = {
         .context = {c.l->bank, c.l->db, &call->who, &call->permit, call->now},

@@ -35,16 +35,6 @@ static json_t *liable_parties_json(const struct judgment_debt_summary *d)
     return list;
 }
 
-static json_t *asset_leads_json(const struct suit_in_history *suit)
-{
-    json_t *list = json_array();
-    POOL_EACH(e, suit->entries)
-        if (judgment_entry_is_in_force(e, ENTRY_IS_ASSET_LEAD))
-            json_array_append_new(list, json_pack("{s:s, s:s, s:s}", "party", e->party_name, "says",
-                                                  e->asset_lead, "record", e->record));
-    return list;
-}
-
 static json_t *adjustments_json(const struct suit_in_history *suit)
 {
     json_t *list = json_array();
@@ -96,7 +86,6 @@ json_t *judgment_debt_view_json(const struct judgment_debt_summary *d)
         PUT_FEN("recovered", d->recovered), PUT_FEN_IF_ANY("in_kind", d->in_kind),
         PUT_FEN_IF_ANY("remitted", d->suit->waived_fen),
         PUT_IF_ANY("remainder", debt_remainder_json(&d->suit->remainder)),
-        PUT("leads", asset_leads_json(d->suit)),
         PUT_IF(c->is_in_force && c->effective_on.year != 0, "effective_on", c->effective_on),
         PUT_IF(c->is_in_force && c->pay_by.year != 0, "pay_by", c->pay_by),
         PUT_IF(d->enforce_from.year != 0, "enforce_from", d->enforce_from),

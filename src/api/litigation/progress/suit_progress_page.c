@@ -4,6 +4,7 @@
 
 #include "api/litigation/progress/suit_progress_request_context.h"
 #include "api/litigation/progress/suit_progress_stages.h"
+#include "api/litigation/progress/case_property_view.h"
 #include "api/litigation/progress/case_summary_view.h"
 #include "api/litigation/progress/case_timeline.h"
 #include "api/litigation/progress/decided_suit_page.h"
@@ -244,8 +245,9 @@ static enum gz_err get_timeline(void *ctx, struct page_call *call, json_t **answ
             c->loan.history,
             loan_history_suit_by_reference(c->loan.history, c->reference)};
     DEFER(json_unref)
-    json_t *page = JSON_OBJECT_OF(PUT("rows", case_timeline_json(&in)),
-                                  PUT("summary", case_summary_view_json(&in)));
+    json_t *page = JSON_OBJECT_OF(
+        PUT("rows", case_timeline_json(&in)), PUT("summary", case_summary_view_json(&in)),
+        PUT("property", case_property_view_json(&v.inputs.action_context, c->reference)));
     if (page == NULL) return GZ_MEMORY;
     TRY(suit_totals_view_add_to_page(&totals, page));
     if (c->suit.id != 0) TRY(add_suit_to_timeline(&v, call, page));

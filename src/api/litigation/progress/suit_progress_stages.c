@@ -266,19 +266,11 @@ static void fill_service_stage(struct suit_stage_builder *g)
 
 /* --- the stages from asset preservation to the end of the suit -------------------------------- */
 
-static json_t *describe_end_of_freeze(struct suit_stage_builder *g, const struct deadline *row)
-{
-    if (needless_freezes_include(row)) return json_string("待解除");
-    if (row->is_earliest) return json_string("到期日不详，可能已失效");
-    return format_day_phrase(g,
-                             earliest_deadlines_is_end_assumed(row) ? "到期日不详，最长至" : "至",
-                             row->latest, row->state == DEADLINE_EXPIRED ? "，已失效" : "");
-}
-
+/* The list of property has each freeze. The stage says only what is to be done. */
 static void fill_preservation_stage(struct suit_stage_builder *g)
 {
     const struct deadline *first = NULL;
-    size_t                 frozen = 0;
+    size_t                 frozen = 0, lapsed = 0;
     bool                   lacks_end = false;
     POOL_EACH(row, g->source->action_context.loan->rows) {
         if (row->code != LAST_DAY_RENEW ||
@@ -288,23 +280,27 @@ static void fill_preservation_stage(struct suit_stage_builder *g)
         frozen += !is_over;
         lacks_end |= !is_over && earliest_deadlines_is_end_assumed(row);
         if (first == NULL && !is_over) first = row;
-        add_labelled_text_to_suit_stage(g, row->asset_name, describe_end_of_freeze(g, row),
-                                        is_over ? "bad" : NULL);
+        lapsed += is_over;
     }
-    const bool have_all_lapsed = first == NULL && json_array_size(g->facts) > 0;
-    if (have_all_lapsed) set_stage_state(g, "bad", "保全已失效", "");
+    if (first == NULL && lapsed > 0) set_stage_state(g, "bad", "保全已失效", "");
     if (first == NULL) return;
     if (needless_freezes_include(first)) return set_stage_state(g, "warn", "待申请解除保全", "");
     const bool is_near = first->level != DEADLINE_QUIET;
     DEFER(json_unref)
-    json_t *state = is_near ? json_string("待申请续行保全") : json_sprintf("%zu 项保全中", frozen);
-    char ending[192];
+    json_t *state = lapsed > 0 ? json_string("部分保全已失效")
+                    : is_near  ? json_string("待申请续行保全")
+                               : json_sprintf("%zu 项保全中", frozen);
+    char    ending[192];
     (void)snprintf(ending, sizeof ending, "申请%s%s。%s", first->is_earliest ? "（最早可能）" : "",
                    reference_data_holiday_note(first->last),
                    lacks_end ? "到期日不详的，请对照裁定补齐。" : "");
     DEFER(json_unref)
     json_t *text = format_day_phrase(g, "需续行的，最迟于", first->last, ending);
-    set_stage_state(g, is_near || lacks_end ? "warn" : "ok", json_string_value(state), "");
+    set_stage_state(g,
+                    lapsed > 0             ? "bad"
+                    : is_near || lacks_end ? "warn"
+                                           : "ok",
+                    json_string_value(state), "");
     set_stage_message(g, json_string_value(text));
     json_array_append_new(g->actions,
                           link_to_motion_for_deadline_json(&g->source->action_context, first));

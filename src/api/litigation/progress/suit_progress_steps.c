@@ -19,7 +19,7 @@ static const struct {
     const char *stage, *codes;
 } staged_codes[] = {
     {"enforcement", "enforcement enforcement_numbered measure measure_lifted enforcement_ended "
-                    "enforce difference"},
+                    "enforce difference auction_ended"},
     {"appeal",
      "appeal appealed appeal_served appeal_accepted appeal_decision final_served "
      "appeal_decided retrial_asked retrial appeal_answer appeal_answered appeal_withdrawn sent_up"},

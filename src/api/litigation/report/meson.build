@@ -1,5 +1,6 @@
 api_sources += files(
   'enforcement_cases_page.c',
+  'property_page.c',
   'court_fees_page.c',
   'recoveries_page.c',
   'suit_report_json.c',

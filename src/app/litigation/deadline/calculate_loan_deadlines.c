@@ -321,6 +321,17 @@ static bool is_overtaken_by_judgment(const struct loan_history *h, const struct 
     return e != NULL && loan_event_days_since_1970(e) >= days_since_1970_or_zero(row->from);
 }
 
+/* The bank is to withdraw a repaid suit, and has no reason to press the court in it. */
+static void silence_if_repaid(const struct loan_history *h, struct deadline *row)
+{
+    POOL_EACH(check, h->checks)
+        if (check->kind == CHECK_CLAIM_PAID && strcmp(check->suit, row->suit) == 0 &&
+            row->who == DEADLINE_OF_COURT && row->code != LAST_DAY_REFUND) {
+            row->state = DEADLINE_RUNNING;
+            row->level = DEADLINE_QUIET;
+        }
+}
+
 /* While an enforcement runs, the bank has nothing to apply for. */
 static void silence_if_already_applied(const struct loan_history *h, struct deadline *row)
 {
@@ -377,6 +388,7 @@ enum gz_err deadline_rows_calculate(const struct loan_history *history, struct d
     fee_refund_deadlines_add(history, day, &all);
     TRY(enforcement_deadlines_add(history, day, pool, &all));
     POOL_EACH(row, all) silence_if_already_applied(history, row);
+    POOL_EACH(row, all) silence_if_repaid(history, row);
     POOL_EACH(row, all) mark_pending_waiver_or_court_inquiry(history, day, row);
     return deadline_rows_copy(all.all, all.n, out);
 }

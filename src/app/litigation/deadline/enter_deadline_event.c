@@ -153,6 +153,12 @@ static enum gz_err record_staff_action_on_deadline(struct deadline_action_reques
     return enter_loan_record_by_hand(&x->context, &record, x->record, x->why);
 }
 
+enum gz_err record_checked_manual_entry(struct deadline_action_request *x, const char *title)
+{
+    return record_staff_action_on_deadline(
+        x, (struct deadline_action_to_store){.audit_action = "suit_event_entered", .title = title});
+}
+
 static enum gz_err require_reason_in_entry(const struct deadline_action_request *x)
 {
     return reason_of_entry(x)[0] != 0 ? GZ_OK

@@ -39,6 +39,8 @@ enum gz_err enter_manual_loan_event(struct deadline_action_request *x);
  * array of inputs that are checked one by one; none is about a fee. The first gets the scan. */
 enum gz_err enter_manual_loan_events(struct deadline_action_request  *x,
                                      const struct manual_loan_record *last);
+/* Records x->entry, which the caller has parsed and checked, and which is no event. */
+enum gz_err record_checked_manual_entry(struct deadline_action_request *x, const char *title);
 /* Revokes an entry. Fields: `record` (the entry's evidence number) and `reason`. */
 enum gz_err revoke_manual_loan_event(struct deadline_action_request *x);
 /* Records that staff have asked the court about a deadline that the court has to meet. The input

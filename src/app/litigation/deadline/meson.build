@@ -13,6 +13,7 @@ app_sources += files(
   'entered_filing.c',
   'loan_deadlines.c',
   'needless_freezes.c',
+  'property_entry.c',
   'fee_refund_deadlines.c',
   'screen_suit_for_expired_rights.c',
 )

@@ -1,9 +1,8 @@
 #include "app/litigation/deadline/needless_freezes.h"
 
-#include "app/litigation/history/case_identity.h"
-#include "app/litigation/history/confirmed_balance.h"
-#include "app/litigation/history/omitted_delay.h"
-#include "app/litigation/history/suit_progress.h"
+#include <string.h>
+
+#include "app/litigation/history/finished_suits.h"
 
 static const struct deadline_wording lifting = {
     "renew", "保全", .required_action = "申请解除查封、冻结",
@@ -14,55 +13,11 @@ bool needless_freezes_include(const struct deadline *row)
     return row->wording == &lifting;
 }
 
-/* The freeze also secures what an appeal may add, and interest that is reserved or unknown. */
-static bool is_wholly_paid(const struct loan_history *h, const struct suit_in_history *suit,
-                           struct date day)
+bool needless_freezes_include_asset(const struct deadline_rows *rows, const char *key)
 {
-    const struct debt_suit_and_party_filter scope = {.suit = suit->reference};
-    const struct confirmed_balance         *balance = suit->judged.balance;
-    struct loan_debt                        debt;
-    if (!date_is_known(suit->paid_on)) return false;
-    if (suit_enforcement_completed_event(h, suit->reference) != NULL) return true;
-    if (balance != NULL && confirmed_balance_lacks_interest(balance)) return false;
-    return loan_debt_on_day(h, scope, day, &debt) == GZ_OK && debt.is_in_force &&
-           !omitted_delay_exists(suit, &debt);
-}
-
-/* After a decision, what was withdrawn may well be an appeal or an application for enforcement. */
-static bool is_claim_withdrawn(const struct loan_history *h, const char *suit,
-                               const struct loan_event *end)
-{
-    const loan_event_set decision =
-        ON(DECIDED) | ON(DECISION_SERVED) | ON(SETTLEMENT_SERVED) | ON(EFFECTIVE) | ON(ENFORCEMENT);
-    return loan_event_kind_is_in(end, ON(WITHDRAWN) | ON(DEEMED_WITHDRAWN)) &&
-           (end->choice == APPEAL_SUIT_WITHDRAWN ||
-            suit_last_event_of_kinds(h, suit, decision) == NULL);
-}
-
-/* A lapsed freeze cannot be had back, so a typed payment counts only after its review. */
-static bool awaits_review_of_payment(const struct loan_history *h)
-{
-    POOL_EACH(check, h->checks)
-        if (check->kind == CHECK_SETTLED || check->kind == CHECK_ENFORCEMENT_ENDED) return true;
+    POOL_EACH(row, *rows)
+        if (needless_freezes_include(row) && strcmp(row->asset, key) == 0) return true;
     return false;
-}
-
-/* A refusal or dismissal may yet be reversed on appeal, unless a later suit has taken its place.
- * The other loans of a case may still need its freeze. *withdrawn_on is set if the last suit is
- * withdrawn. LAW 保全规定#23 */
-static bool are_all_suits_over(const struct loan_history *h, struct date day,
-                               struct date *withdrawn_on)
-{
-    bool is_over = false;
-    POOL_EACH(suit, h->suits) {
-        if (suit_last_event_of_kinds(h, suit->reference, ON(FILED)) == NULL) continue;
-        const struct loan_event *end = suit_event_ending_without_judgment(h, suit->reference);
-        if (case_identity_is_shared(suit)) return false;
-        if (end == NULL && !is_wholly_paid(h, suit, day)) return false;
-        is_over = end == NULL || is_claim_withdrawn(h, suit->reference, end);
-        *withdrawn_on = loan_event_date(end);
-    }
-    return is_over && !awaits_review_of_payment(h);
 }
 
 /* Such a freeze may be meant for the next suit. */
@@ -79,7 +34,7 @@ void needless_freezes_revise_rows(const struct loan_history *h, struct date day,
     size_t      kept_n = 0;
     struct date withdrawn_on = {0};
     if (deadline_rows_find(rows, LAST_DAY_RENEW, NULL) == NULL || prepares_suit ||
-        !are_all_suits_over(h, day, &withdrawn_on))
+        !finished_suits_are_all(h, day, &withdrawn_on))
         return;
     POOL_EACH(row, *rows) {
         if (row->code == LAST_DAY_RENEW && !follows_withdrawal(row, withdrawn_on)) {

@@ -7,3 +7,4 @@
 void needless_freezes_revise_rows(const struct loan_history *h, struct date day,
                                   struct deadline_rows *rows);
 bool needless_freezes_include(const struct deadline *row);
+bool needless_freezes_include_asset(const struct deadline_rows *rows, const char *key);

@@ -8,6 +8,7 @@
 #include "app/litigation/suit/court_name.h"
 #include "app/litigation/suit/suit_content_encryption.h"
 #include "app/litigation/suit/suit_versions.h"
+#include "app/litigation/history/requested_assets.h"
 #include "app/pleaded_declaration.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -203,7 +204,7 @@ struct filed_suit_collector {
     struct memory_pool               pool;
     struct suit_as_filed *all; /* the loan's suits that a court has received, newest first */
     size_t                n;
-    struct memory_pool   *history_pool;
+    struct loan_history  *history;
     struct {
         struct void_papers *all; /* one for each suit */
         size_t              n;
@@ -228,7 +229,7 @@ static enum gz_err collect_void_papers(struct filed_suit_collector *g, struct lo
         TRY(loaded_suit_get_filings_of_kinds(loaded, 1u << FILING_OF_SUIT, &filings));
         docket = &filings->first_instance->status.progress.docket;
     }
-    const struct void_papers papers = void_entries_read_docket(docket, g->history_pool);
+    const struct void_papers papers = void_entries_read_docket(docket, &g->history->pool);
     POOL_APPEND(&g->pool, g->void_papers, &papers);
     return pool_check_for_failed_allocation(&g->pool);
 }
@@ -242,6 +243,7 @@ static enum gz_err collect_filed_suit(void *ctx, const struct suit *s)
     TRY(pool_check_for_failed_allocation(&g->pool));
     struct loaded_suit *loaded =
         loaded_suit_is_same_version(g->already_loaded, s) ? g->already_loaded : &other;
+    TRY(requested_assets_add(loaded, g->history));
     const enum gz_err e = suit_as_filed_read(loaded, &g->all[g->n - 1]);
     if (e == GZ_OK) TRY(collect_void_papers(g, loaded));
     if (e == GZ_OK) return suit_as_filed_read_operative_part(loaded, &g->all[g->n - 1]);
@@ -257,7 +259,7 @@ enum gz_err docket_events_add_to_history(const struct litigation_context *l, int
     DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
     DEFER(filed_suit_collector_fini)
     struct filed_suit_collector g = {
-        .litigation = l, .already_loaded = already_loaded, .history_pool = &history->pool};
+        .litigation = l, .already_loaded = already_loaded, .history = history};
     TRY(suit_list_of_loan(l->db, matter_id, collect_filed_suit, &g));
     if (g.n > 0) TRY(court_sync_state_get(l->db, &feed));
     for (size_t i = g.n; i-- > 0;) {

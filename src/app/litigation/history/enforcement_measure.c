@@ -4,6 +4,7 @@
 #include "app/litigation/history/money_received_for_suit.h"
 #include "app/litigation/history/suit_progress.h"
 #include "base/chinese_date.h"
+#include "base/words.h"
 #include "litigation/judged/duplicate_payment.h"
 
 const char *enforcement_measure_party(const struct loan_history *h, const struct loan_event *e)
@@ -83,8 +84,7 @@ static bool is_measure_of(const struct suit_in_history *suit, const struct loan_
 static bool should_bring_money(const struct loan_history *h, const struct loan_event *e)
 {
     if (enforcement_measure_lifting(h, e) != NULL) return false;
-    if (e->choice != MEASURE_AUCTION && e->choice != MEASURE_SALE)
-        return e->choice == MEASURE_TRANSFER;
+    if (!enforcement_measure_is_listing(e)) return e->choice == MEASURE_TRANSFER;
     POOL_EACH(next, h->enforcement_steps)
         if (next->kind == EVENT_MEASURE && next->choice >= MEASURE_AUCTION &&
             next->choice <= MEASURE_IN_KIND && e->asset.n > 0 && bytes_eq(next->asset, e->asset) &&
@@ -93,15 +93,16 @@ static bool should_bring_money(const struct loan_history *h, const struct loan_e
     return true;
 }
 
-static struct date first_day_of_proceeds(const struct loan_event *e)
+struct date enforcement_measure_first_day_of_proceeds(const struct loan_event *e)
 {
     return e->choice == MEASURE_AUCTION && e->until.year != 0 ? e->until : e->on;
 }
 
-static bool may_come_from(const struct loan_history *h, const struct received_payment *m,
-                          const struct loan_event *e)
+bool enforcement_measure_may_bring(const struct loan_history *h, const struct loan_event *e,
+                                   const struct received_payment *m)
 {
-    const int64_t later = date_to_days(m->on) - date_to_days(first_day_of_proceeds(e));
+    const int64_t later =
+        date_to_days(m->on) - date_to_days(enforcement_measure_first_day_of_proceeds(e));
     if (m->is_in_kind)
         return e->choice == MEASURE_IN_KIND && later >= -SAME_DAYS_BEFORE &&
                later <= SAME_DAYS_AFTER;
@@ -129,7 +130,8 @@ static const bool *find_fruitful_measures(struct loan_history          *h,
     POOL_EACH(m, suit->received_payments) {
         const struct loan_event *last = NULL;
         POOL_EACH(e, h->enforcement_steps)
-            if (is_measure_of(suit, e) && !has_brought[e - steps] && may_come_from(h, m, e) &&
+            if (is_measure_of(suit, e) && !has_brought[e - steps] &&
+                enforcement_measure_may_bring(h, e, m) &&
                 (last == NULL || date_to_days(e->on) > date_to_days(last->on)))
                 last = e;
         if (last != NULL && measure_named_by(h, m) == NULL) has_brought[last - steps] = true;
@@ -195,7 +197,7 @@ static enum gz_err expect_money(struct loan_history *h, const struct suit_in_his
                                 const struct loan_event *e)
 {
     DEFER(buf_fini) struct buf text = {0};
-    const struct date          from = first_day_of_proceeds(e);
+    const struct date          from = enforcement_measure_first_day_of_proceeds(e);
     if (date_to_days(from) > date_to_days(h->day)) {
         if (h->look_again.year == 0 || date_to_days(from) < date_to_days(h->look_again))
             h->look_again = from;
@@ -229,4 +231,12 @@ const char *enforcement_measure_name_freeze(const struct loan_event *freeze)
 {
     if (bytes_equal_c_string(freeze->code, UNKNOWN_KIND_CODE)) return "查封、冻结";
     return freeze->choice == FROZEN_DEPOSIT ? "冻结" : "查封";
+}
+
+const char *enforcement_measure_name_freeze_of_asset(const struct loan_history *h,
+                                                     const struct loan_event   *freeze)
+{
+    const char *asset = loan_history_asset_name(h, loan_event_text_as_c_string(freeze->asset));
+    const bool is_right = words_any_in(bytes_str(asset), WORDS("冻结", "股", "债权", "账户"));
+    return is_right ? "冻结" : enforcement_measure_name_freeze(freeze);
 }

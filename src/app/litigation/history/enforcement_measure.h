@@ -20,6 +20,16 @@ const struct loan_event *enforcement_measure_lifting(const struct loan_history *
 /* Returns NULL for a kind of measure that a newer release has stored. */
 const char              *enforcement_measure_label(const struct loan_event *measure);
 
+/* Whether the measure offers a thing at an auction, or for a private sale. */
+static inline bool enforcement_measure_is_listing(const struct loan_event *measure)
+{
+    return measure->choice == MEASURE_AUCTION || measure->choice == MEASURE_SALE;
+}
+struct date enforcement_measure_first_day_of_proceeds(const struct loan_event *measure);
+/* Whether the payment's kind and day allow that it has come from the measure. */
+bool enforcement_measure_may_bring(const struct loan_history *h, const struct loan_event *measure,
+                                   const struct received_payment *m);
+
 /* Stops the sum for stays, property without a value, and an agreement with a guarantor alone. The
  * suit must have its payments. */
 void        enforcement_measure_add_stops(const struct loan_facts *f, struct loan_history *h,
@@ -31,3 +41,6 @@ enum gz_err enforcement_measure_expect_money(struct loan_history *h);
 #define UNKNOWN_KIND_CODE "kind_unknown"
 /* Returns 冻结 or 查封, or both if the freeze's kind is unknown. */
 const char *enforcement_measure_name_freeze(const struct loan_event *freeze);
+/* Likewise, but 冻结 for a security that its name shows to be a right, such as shares. */
+const char *enforcement_measure_name_freeze_of_asset(const struct loan_history *h,
+                                                     const struct loan_event   *freeze);

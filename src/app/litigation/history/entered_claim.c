@@ -9,9 +9,9 @@
 #include "base/chinese_date.h"
 #include "base/wiped_buf.h"
 
-static bool is_pending_on_balances(const struct loan_history *h, const struct suit_in_history *suit)
+static bool is_entered_and_pending(const struct loan_history *h, const struct suit_in_history *suit)
 {
-    return suit->is_entered && suit->judged.balance != NULL && !suit->is_end_unknown &&
+    return suit->is_entered && !suit->is_end_unknown &&
            suit_event_ending_without_judgment(h, suit->reference) == NULL &&
            !suit_has_known_decision(h, suit->reference);
 }
@@ -54,23 +54,54 @@ static const struct judged_balance *find_fall(const struct judged_balance *known
     return NULL;
 }
 
-static bool is_paid_since_import(const struct loan_history *h, const struct suit_in_history *suit)
+static bool owes_nothing(const struct loan_history *h, const struct suit_in_history *suit)
 {
     const struct optional_amount debt = debt_total_owed_on_day(h, suit->reference, h->day);
-    if (!debt.is_known || money_fen(debt.sum) != 0) return false;
-    POOL_EACH(b, suit->judged.balances)
-        if (balance_verdict_total(b) > 0) return true;
-    return false;
+    return debt.is_known && money_fen(debt.sum) == 0;
 }
 
-static enum gz_err add_check_of_payoff(struct loan_history *h, const struct suit_in_history *suit)
+/* Returns no day unless an imported debt has been paid since. */
+static struct date day_of_paid_balance(const struct loan_history    *h,
+                                       const struct suit_in_history *suit)
+{
+    struct date since = {0};
+    POOL_EACH(b, suit->judged.balances)
+        if (balance_verdict_total(b) > 0) since = suit->judged.balance->entry->on;
+    if (!date_is_known(since) || !owes_nothing(h, suit)) return (struct date){0};
+    POOL_EACH(paid, suit->received_payments) since = date_later(since, paid->on);
+    return since;
+}
+
+static struct date day_of_settlement(const struct loan_history *h, const char *note)
+{
+    POOL_EACH(e, h->events)
+        if (e->kind == EVENT_SETTLED && bytes_equal_c_string(e->note, note)) return e->on;
+    return (struct date){0};
+}
+
+/* Returns no day unless the books have settled every sued note. Paid arrears are not enough, since
+ * the complaint may have declared the rest due. */
+static struct date day_of_settled_notes(const struct loan_history    *h,
+                                        const struct suit_in_history *suit)
+{
+    struct date since = {0};
+    if (suit_last_event_of_kinds(h, suit->reference, ON(FILED)) == NULL) return since;
+    POOL_EACH(note, h->notes) {
+        if (!note_in_history_is_claimed(h, suit->reference, note->key)) continue;
+        const struct date on = day_of_settlement(h, note->key);
+        if (!date_is_known(on) || note->is_sold || note->is_written_off) return (struct date){0};
+        since = date_is_known(since) ? date_later(since, on) : on;
+    }
+    return date_is_known(since) && owes_nothing(h, suit) ? since : (struct date){0};
+}
+
+static enum gz_err add_check_of_payoff(struct loan_history *h, const struct suit_in_history *suit,
+                                       struct date since)
 {
     DEFER(buf_fini) struct buf says = {0};
-    struct date                since = suit->judged.balance->entry->on;
-    POOL_EACH(paid, suit->received_payments) since = date_later(since, paid->on);
-    const char *advice = shared_case_of_suit(h, suit->reference) == NULL
-                             ? "欠款已还清，请撤回起诉。"
-                             : "该笔贷款已还清：本案各笔均已还清的，请撤回起诉；否则请告知法院。";
+    const char                *advice = shared_case_of_suit(h, suit->reference) == NULL
+                                            ? "欠款已还清，请撤回起诉。"
+                                            : "该笔贷款已还清：本案各笔均已还清的，请撤回起诉；否则请告知法院。";
     TRY(buf_add_str(&says, advice));
     TRY(suit_fees_describe_withdrawal(h, suit, &says));
     discrepancy_add_to_history(
@@ -111,8 +142,12 @@ static enum gz_err check_for_fall(struct loan_history *h, const struct suit_in_h
 enum gz_err entered_claim_check_all(struct loan_history *h)
 {
     POOL_EACH(suit, h->suits) {
-        if (!is_pending_on_balances(h, suit)) continue;
-        TRY(is_paid_since_import(h, suit) ? add_check_of_payoff(h, suit) : check_for_fall(h, suit));
+        if (!is_entered_and_pending(h, suit)) continue;
+        const bool        has_balance = suit->judged.balance != NULL;
+        const struct date paid_on =
+            has_balance ? day_of_paid_balance(h, suit) : day_of_settled_notes(h, suit);
+        if (date_is_known(paid_on)) TRY(add_check_of_payoff(h, suit, paid_on));
+        else if (has_balance) TRY(check_for_fall(h, suit));
     }
     return GZ_OK;
 }

@@ -1,5 +1,6 @@
-/* An imported case that is still pending has no complaint here to compare with. Its first balance
- * stands for the claim, until a reviewer confirms that the court knows of a later one. */
+/* An imported or entered suit that is still pending has no complaint here to compare with. An
+ * imported case's first balance stands for the claim, until a reviewer confirms that the court
+ * knows of a later one. Of a suit without balances, only the payoff is noticed. */
 #pragma once
 #include "app/litigation/history/loan_history.h"
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/collected/load_robot_and_scan_data.h"
+#include "app/litigation/history/case_property.h"
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
@@ -257,17 +258,11 @@ static bool can_expire(const struct loan_security *s)
     return s->kind == SECURED_BY_MORTGAGE || s->may_be_registered;
 }
 
-/* A security of unstated kind may be a guarantee, which ends first, unless somebody has only
- * provided collateral. */
-static bool may_be_guarantee(const struct loan_security *s)
-{
-    return s->kind == SECURED_BY_GUARANTEE || (s->kind == SECURED_OTHERWISE && s->owners[0] == 0);
-}
-
 static enum gz_err add_security(const struct party_and_collateral_collector *x,
                                 const struct loan_security                  *s)
 {
-    if (may_be_guarantee(s)) add_undescribed_guarantee(x, bytes_str(s->owners));
+    case_property_add_security(x->history, s);
+    if (loan_security_may_be_guarantee(s)) add_undescribed_guarantee(x, bytes_str(s->owners));
     if (s->state == SECURITY_MISTAKEN || !can_expire(s)) return GZ_OK;
     if (s->details == NULL) return add_undescribed_mortgage(x, bytes_str(s->owners));
     add_mortgaged_asset(x, bytes_str(s->object));

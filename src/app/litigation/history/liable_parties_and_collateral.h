@@ -8,6 +8,13 @@
 #define UNKNOWN_GUARANTOR "待查明的保证人"
 #define UNKNOWN_MORTGAGE  "待查明的抵押物"
 
+/* A security of unstated kind may be a guarantee, which ends first, unless somebody has only
+ * provided collateral. */
+static inline bool loan_security_may_be_guarantee(const struct loan_security *s)
+{
+    return s->kind == SECURED_BY_GUARANTEE || (s->kind == SECURED_OTHERWISE && s->owners[0] == 0);
+}
+
 /* Reads the loan's obligations from all stored sources, including its newest draft. */
 enum gz_err liable_parties_read(const struct litigation_context *l, const struct loan_facts *f,
                                 struct loaded_suit *already_loaded, struct loan_obligations *out);

@@ -7,6 +7,8 @@
 #include "app/litigation/history/book_falls.h"
 #include "app/litigation/history/shared_case.h"
 #include "app/evidence/enter_record_by_hand.h"
+#include "app/litigation/history/case_property.h"
+#include "app/litigation/history/finished_suits.h"
 #include "app/litigation/history/due_by_complaint.h"
 #include "app/litigation/history/enforcement_agreement.h"
 #include "app/litigation/history/enforcement_measure.h"
@@ -382,6 +384,7 @@ struct history_sources {
     struct loaded_suit              *already_loaded;
     struct shared_cases             *cases;
     bool                             is_alone; /* the loan's cases are not looked for */
+    bool is_asked; /* by another loan of its case (finished_suits.h), so it asks none itself */
 };
 
 /* Builds the loan's history from its records and from `a`, the result of calculating its debt. That
@@ -433,6 +436,7 @@ static enum gz_err run_history_pass(const struct history_sources  *s,
     suit_fees_settle_undecided(h);
     unknown_cash_add_to_history(f, a, suit_settings_payments_since(l->settings), h);
     TRY(enforcement_agreement_follow(h));
+    case_property_finish(h);
     TRY(enforcement_measure_expect_money(h));
     TRY(debt_stop_finish_history(h));
     TRY(flag_payments_for_verification(f, q, a, h));
@@ -466,8 +470,10 @@ static enum gz_err build_with_served_complaints(const struct history_sources  *s
 }
 
 /* Likewise, only the history shows that a suit's case has other loans. */
-static enum gz_err build_loan_history(struct history_sources s, const struct loan_calc_input *q,
-                                      const struct loan_calc_result *a, struct loan_history **out)
+static enum gz_err build_with_shared_cases(struct history_sources         s,
+                                           const struct loan_calc_input  *q,
+                                           const struct loan_calc_result *a,
+                                           struct loan_history          **out)
 {
     DEFER(loan_history_free) struct loan_history   *alone = NULL;
     DEFER(shared_case_release) struct shared_cases *cases = NULL;
@@ -479,6 +485,15 @@ static enum gz_err build_loan_history(struct history_sources s, const struct loa
     *out = alone;
     alone = NULL;
     return GZ_OK;
+}
+
+static enum gz_err build_loan_history(struct history_sources s, const struct loan_calc_input *q,
+                                      const struct loan_calc_result *a, struct loan_history **out)
+{
+    TRY(build_with_shared_cases(s, q, a, out));
+    if (s.is_alone || s.is_asked) return GZ_OK;
+    TRY(case_identity_mark_shared(s.l, s.f->matter_id, *out));
+    return finished_suits_ask_other_loans(s.l, s.f->matter_id, *out);
 }
 
 static enum gz_err calculate_debt_and_build_history(struct history_sources s, struct date today,
@@ -494,8 +509,17 @@ static enum gz_err calculate_debt_and_build_history(struct history_sources s, st
     q.remainder = NULL;
     q.served_complaints = (struct served_complaints){0};
     if (loan_calculate_claim(&q, &memory, &claim, &why) == GZ_MEMORY) return GZ_MEMORY;
-    TRY(build_loan_history(s, &q, &claim, out));
-    return s.is_alone ? GZ_OK : case_identity_mark_shared(s.l, s.f->matter_id, *out);
+    return build_loan_history(s, &q, &claim, out);
+}
+
+enum gz_err loan_history_build_unasked(const struct litigation_context *l, int64_t loan_id,
+                                       struct shared_cases *cases, struct date today,
+                                       struct loan_history **out)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    TRY(loan_history_read_records(l, loan_id, &f));
+    return calculate_debt_and_build_history(
+        (struct history_sources){l, &f, .cases = cases, .is_asked = true}, today, out);
 }
 
 enum gz_err loan_history_build_alone(const struct litigation_context *l, const struct loan_facts *f,

@@ -63,13 +63,13 @@ struct loan_history {
     int32_t     open_day;      /* the earliest due day (days since 1970) that is not yet overdue */
     struct agreed_repayment_plan plan;
     struct date            unclear_on; /* the day of the earliest record with an ambiguous party */
-    struct loan_event_list events, enforcement_steps;
-    struct loan_event_list remarks; /* inquiries to a court, and waivers that await review */
+    struct loan_event_list events, enforcement_steps, remarks /* inquiries, unreviewed waivers */;
     struct discrepancies_to_verify checks;
     struct ledger_questions        ledger_questions; /* not cached */
     struct shared_cases           *shared_cases;     /* shared_case.h; NULL if none; not cached */
     bool is_apart_from_case; /* it is built only to divide its case's money; not cached */
     struct frozen_asset_label_list things;
+    struct case_property          *property;        /* case_property.h; NULL if there is none */
     struct suit_recovered_payments unsued_receipts; /* paid in default, and outside every suit */
     struct dated_sums              unsued_falls;    /* book_falls.h */
     struct {

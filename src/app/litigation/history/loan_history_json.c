@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/history/case_property.h"
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/unknown_days.h"
 #include "host/json_ref.h"
@@ -69,6 +70,15 @@ static const struct json_field_to_member_mapping party_members[] = {
     OWN(party_in_history, is_omitted, FLAG), OWN(party_in_history, is_mistaken, FLAG), {0}};
 static const struct json_field_to_member_mapping asset_members[] = {
     OWN(frozen_asset_label, key, TEXT), OWN(frozen_asset_label, name, TEXT), {0}};
+static const struct json_field_to_member_mapping property_members[] = {
+    OWN(property, key, TEXT), OWN(property, name, TEXT), OWN(property, owners, TEXT),
+    OWN(property, security, SMALL), OWN(property, is_undescribed, FLAG),
+    OWN(property, is_lead, FLAG), OWN(property, freeze.end, SMALL),
+    OWN(property, freeze.until, DATE), OWN(property, freeze.key, TEXT),
+    OWN(property, freeze.suit, TEXT), OWN(property, freeze.word, TEXT),
+    OWN(property, auction, SMALL), OWN(property, auction_on, DATE),
+    OWN(property, value_fen, NUMBER), OWN(property, cash_fen, NUMBER),
+    OWN(property, in_kind_fen, NUMBER), {0}};
 static const struct json_field_to_member_mapping note_members[] = {
     OWN(loan_note_in_history, key, TEXT), OVERDUE(principal), OVERDUE(interest), OVERDUE(penalty),
     OVERDUE(compound), OWN(loan_note_in_history, is_sold, FLAG),
@@ -94,6 +104,7 @@ static const struct json_field_to_member_mapping suit_members[] = {
     OWN(suit_in_history, declaration.awaits_service, FLAG),
     OWN(suit_in_history, in_case.first, TEXT), OWN(suit_in_history, in_case.is_further, FLAG),
     OWN(suit_in_history, in_case.lacks_totals, FLAG),
+    OWN(suit_in_history, in_case.are_others_over, FLAG),
     OWN(suit_in_history, upgrade.paid_on, DATE), OWN(suit_in_history, upgrade.overpaid, NUMBER),
     OWN(suit_in_history, upgrade.is_paid_by_plan, FLAG),
     OWN(suit_in_history, totals.claimed, SUM), OWN(suit_in_history, totals.recovered, SUM),
@@ -267,6 +278,7 @@ json_t *loan_history_encode(const struct loan_history *h)
 #undef APPEND
     ENCODE_LIST(h, unsued_falls, payment_members, json, failed);
     ENCODE_LIST(h, unsued_receipts, receipt_members, json, failed);
+    if (h->property != NULL) ENCODE_LIST(h->property, rows, property_members, json, failed);
     POOL_EACH(s, h->suits)
         failed |= json_object_set_new(json_object_get(json, "suits"), s->reference, encode_suit(s));
     return failed == 0 ? json_incref(json) : NULL;
@@ -350,10 +362,9 @@ static void decode_events(const json_t *list, struct loan_event_list *out)
 /* Decodes the JSON array with the name `list` into the struct member of the same name, of->list.
  * The items are allocated in the memory pool of the history `h`. */
 #define DECODE_LIST(h, of, list, table, json)                                                      \
-    for (size_t i = 0; i < json_array_size(json_object_get(json, #list)); i++) {                   \
+    JSON_EACH(encoded, json_object_get(json, #list)) {                                             \
         __typeof__(*(of)->list.all) item = {0};                                                    \
-        decode_json_into_mapped_members(table, json_array_get(json_object_get(json, #list), i),    \
-                                        &(h)->pool, &item);                                        \
+        decode_json_into_mapped_members(table, encoded, &(h)->pool, &item);                        \
         POOL_APPEND(&(h)->pool, (of)->list, &item);                                                \
     }
 
@@ -401,6 +412,9 @@ enum gz_err loan_history_decode(const json_t *json, struct loan_history **out)
     DECODE_LIST(h, h, parties, party_members, json);
     loan_history_label_parties(h);
     DECODE_LIST(h, h, things, asset_members, json);
+    struct case_property property = {0};
+    DECODE_LIST(h, &property, rows, property_members, json);
+    if (property.rows.n > 0 && case_property_open(h) != NULL) *h->property = property;
     DECODE_LIST(h, h, checks, check_members, json);
     DECODE_LIST(h, h, notes, note_members, json);
     DECODE_LIST(h, h, unsued_falls, payment_members, json);
@@ -522,6 +536,9 @@ enum gz_err loan_history_outline(const struct loan_history *whole, struct loan_h
         copy_outline_of_suit(&whole->suits.all[i], &h->pool, &h->suits.all[i]);
     COPY_LIST(whole, h, parties, party_members, &h->pool);
     loan_history_label_parties(h);
+    if (whole->property != NULL && case_property_open(h) != NULL) {
+        COPY_LIST(whole->property, h->property, rows, property_members, &h->pool);
+    }
     COPY_LIST(whole, h, checks, check_members, &h->pool);
     COPY_LIST(whole, h, unsued_falls, payment_members, &h->pool);
     COPY_LIST(whole, h, unsued_receipts, receipt_members, &h->pool);

@@ -17,6 +17,6 @@ struct loan_event loan_event_decode(const json_t *json, struct memory_pool *pool
 
 /* Copies the outline of a decoded history, which is all that the lists keep in memory. It has the
  * cached members of the loan, its parties and its suits; their money, fees and instalments; and the
- * checks, remarks and enforcement steps. It lacks the events, notes, assets, operative parts,
- * balances and stops, so neither a debt nor a deadline can be calculated from it. */
+ * property, checks, remarks and enforcement steps. It lacks the events, notes, assets, operative
+ * parts, balances and stops, so neither a debt nor a deadline can be calculated from it. */
 enum gz_err loan_history_outline(const struct loan_history *whole, struct loan_history **out);

@@ -10,6 +10,7 @@
 #include "app/form/input_form.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/property_forms.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -83,7 +84,7 @@ const struct manual_entry_form entered_forms[] = {
      "查封、冻结请登记“查封、冻结或者续行”，以便提醒续行。"
      "到账的款项、和解条款和抵债金额，请随后另行登记。", false},
     {"measure_lifted", "解除执行措施", "on=解除日 suit measure party?=被执行人 thing?",
-     "流拍、撤回拍卖、和解不再履行、中止后恢复执行的，也在此登记。", false},
+     "撤回拍卖、和解不再履行、中止后恢复执行的，也在此登记。", false},
     {"enforcement_ended", "执行结束", "on=结束日 suit how", NULL, true},
 };
 static const struct manual_entry_form row_forms[] = {
@@ -100,6 +101,11 @@ static const struct manual_entry_form status_forms[] = {
 const struct manual_entry_form typed_balance_form = {
     "book_balance", "账面余额", "on=余额日 note_no balance balance.interest balance.penalty?"
     " balance.compound? balance.overdue? overdue_since? interest_complete", NULL, false};
+const struct manual_entry_form property_forms[PROPERTY_FORMS] = {
+    [PROPERTY_FORM_VALUE] = {"thing_valued", "财产价值", "on thing value", NULL, false},
+    [PROPERTY_FORM_OUTCOME] = {"auction_ended", "拍卖结果", "on=结束日 thing outcome", NULL, false},
+    [PROPERTY_FORM_SAME] = {"things_joined", "合并财产", "on thing same_as", NULL, false},
+};
 static const struct manual_entry_form review_forms[] = {
     [REVIEW_PREFERS_MANUAL_ENTRY] = {"preferred", "以本行登记为准", "on suit?", NULL, true},
     [REVIEW_VERIFIED] = {"verified", "复核确认手工登记", "on suit?", NULL, false},
@@ -172,6 +178,10 @@ const struct manual_entry_field entered_members[] = {
      .is_informational = true},
     {"interest_complete", "books.complete", "欠息是否完整", .type = ENTERED_TEXT,
      .is_informational = true},
+    {"value", "thing_value", "价值（元）", .type = ENTERED_MONEY, .is_informational = true},
+    {"outcome", "auction_outcome", "结果", .type = ENTERED_CHOICE, .is_informational = true,
+     .choice_labels = {AUCTION_SOLD_WORD, "流拍"}, .choice_codes = {"sold", "unsold"}},
+    {"same_as", "same_thing", "同一财产", .type = ENTERED_ASSET, .is_informational = true},
     /* No form has this one. The program reads it from the proof. */
     {PAPER_SAYS_KEY, PAPER_SAYS_KEY, "文书所载的二审结果", .type = ENTERED_TEXT,
      .is_informational = true},
@@ -190,7 +200,16 @@ const struct manual_entry_form *manual_entry_form_of_event(const char *event)
         if (strcmp(status_forms[i].event, event) == 0) return &status_forms[i];
     for (size_t i = REVIEW_PREFERS_MANUAL_ENTRY; i < COUNT_OF(review_forms); i++)
         if (strcmp(review_forms[i].event, event) == 0) return &review_forms[i];
+    for (size_t i = 0; i < PROPERTY_FORMS; i++)
+        if (strcmp(property_forms[i].event, event) == 0) return &property_forms[i];
     return strcmp(typed_balance_form.event, event) == 0 ? &typed_balance_form : NULL;
+}
+
+bool manual_entry_form_is_about_property(const struct manual_entry_form *form)
+{
+    for (size_t i = 0; i < PROPERTY_FORMS; i++)
+        if (form == &property_forms[i]) return true;
+    return false;
 }
 
 const struct manual_entry_form *manual_entry_form_to_resolve_discrepancy(

@@ -3,12 +3,14 @@
 #include <string.h>
 
 #include "app/evidence/enter_record_by_hand.h"
+#include "app/litigation/history/case_property.h"
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/court_reported_appeal.h"
 #include "app/litigation/history/freeze_days.h"
 #include "app/litigation/history/hearing_order.h"
 #include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history/presumed_effect.h"
+#include "app/litigation/history/property_forms.h"
 #include "app/litigation/history/received_decision.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/history/unknown_days.h"
@@ -463,6 +465,7 @@ enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts
         if ((!waits && e->state != ENTERED_IN_FORCE) || is_court_fee_entry(e)) continue;
         if (entered_service_is_publication(e->kind, e->field_values)) continue;
         if (e->review != REVIEW_NONE) add_reviewer_answer_to_history(e, history);
+        else if (manual_entry_form_is_about_property(e->form)) case_property_add_entry(history, e);
         else if (manual_entry_moves_fee(e) && !waits) apply_fee_move(e, history);
         else if (e->requested_record == NULL) TRY(add_manual_entry_to_history(e, history));
         else if (waits) history->unreviewed_on = e->on;

@@ -1,6 +1,11 @@
 app_sources += files(
   'agreed_repayment_plan.c',
   'case_identity.c',
+  'case_property.c',
+  'finished_suits.c',
+  'property_auction.c',
+  'property_proceeds.c',
+  'requested_assets.c',
   'shared_case.c',
   'shared_case_money.c',
   'operative_part_from_court.c',

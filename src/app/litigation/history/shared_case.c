@@ -444,7 +444,7 @@ void shared_case_add_to_history(struct shared_cases *cases, struct loan_history 
         const struct case_loan *loan = shared_case_find_loan(c, suit->reference);
         suit->in_case =
             (struct place_in_case){pool_copy_string(&h->pool, bytes_str(c->loans.all[0].reference)),
-                                   loan != c->loans.all, lacks_totals_of_a_loan(c)};
+                                   loan != c->loans.all, .lacks_totals = lacks_totals_of_a_loan(c)};
         if (loan->has_lost_mark) suit->upgrade = (struct upgrade_mark){0};
         add_steps(c, loan, suit, h);
     }

@@ -24,7 +24,8 @@ struct suit_totals {
 struct place_in_case {
     const char *first;      /* the reference of the case's first loan; NULL or "" if it is alone */
     bool        is_further; /* Reports count the case with its first loan. */
-    bool        lacks_totals; /* Some loan of the case lacks one of the two sums. */
+    bool        lacks_totals;    /* Some loan of the case lacks one of the two sums. */
+    bool        are_others_over; /* finished_suits.h */
 };
 
 struct loan_history;

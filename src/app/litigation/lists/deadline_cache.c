@@ -552,6 +552,7 @@ enum gz_err deadline_cache_each_suit(struct deadline_cache *b, const struct perm
                                                          &h->lent_by, .figures = &all[k]};
             m.enforcement_row_json = json_string_value(
                 json_object_get(h->days[day % DAYS_HELD].enforcements, m.suit->reference));
+            m.calendar_rows = &h->days[day % DAYS_HELD].calendar_rows;
             if (all[k].filed_day != 0) TRY(visit(ctx, &m));
         }
     }

@@ -66,8 +66,8 @@ struct suit_report_figures_with_history {
     const struct suit_in_history *suit;
     const struct loan_branch     *lent_by;
     const struct suit_figures    *figures;
-    /* The suit's row in the list of cases in enforcement, as JSON text; NULL at other stages. */
-    const char                   *enforcement_row_json;
+    const char *enforcement_row_json;          /* as text; NULL unless the suit is in enforcement */
+    const struct deadline_rows *calendar_rows; /* the loan's */
 };
 typedef enum gz_err (*suit_report_item_visitor)(void                                          *ctx,
                                                 const struct suit_report_figures_with_history *s);

@@ -6,6 +6,7 @@
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/motion/kinds/corrected_defendants.h"
+#include "app/litigation/motion/kinds/enforcement_property.h"
 #include "app/litigation/motion/kinds/motion_document_json.h"
 #include "app/litigation/motion/kinds/motion_applicant.h"
 #include "app/litigation/motion/kinds/copy_attachment_as_pdf.h"
@@ -218,6 +219,8 @@ static const char *find_fact_changed_since_draft(const struct motion_builder *d,
         const json_t *then = json_object_get(basis, key);
         /* A draft of an older release states the suit's particulars without noting them. */
         if (then == NULL && strcmp(key, APPLICANT_FACT) == 0 && !d->applicant.is_changed) continue;
+        /* Nor does it note the property, so it holds only while there is none to name. */
+        if (then == NULL && strcmp(key, PROPERTY_FACT) == 0 && json_array_size(now) == 0) continue;
         if (!json_equal(now, then)) return key;
     }
     if (is_item_number_taken_by_other_motion(json_path_get(motion_json, "line/evidence"),

@@ -12,6 +12,7 @@
 #include "host/json_type_conversions.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
+#include "store/litigation/loan_change_feed.h"
 
 void motion_action_context_fini(struct motion_action_context *w)
 {
@@ -130,6 +131,8 @@ enum gz_err motion_transition_store(struct motion_action_context   *w,
     const enum gz_err e = motion_row_put(w->l->db, &w->motion.row);
     if (e == GZ_CONFLICT) return refuse(w->why, e, "本申请刚由他人办理：请刷新页面后查看");
     TRY(e);
+    /* The loan's property includes the things that such a motion names. */
+    if (w->motion.kind == MOTION_PRESERVATION) TRY(loan_mark_changed(w->l->db, w->suit->matter_id));
     return audit_motion_transition(w, t);
 }
 

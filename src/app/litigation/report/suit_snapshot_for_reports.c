@@ -135,7 +135,10 @@ static enum gz_err copy_suit_into_report(void                                   
     struct suit_report_snapshot                 *to = x->to;
     struct suit_figures                          figures = *m->figures;
     if ((figures.unknown_days & UNKNOWN_FILING) && figures.filed_on.year == 0) to->undated_n++;
-    if (!x->from->is_wanted(x->from->ctx, &figures)) return GZ_OK;
+    const bool is_wanted = x->from->is_named != NULL
+                               ? x->from->is_named(x->from->ctx, m->suit->reference)
+                               : x->from->is_wanted(x->from->ctx, &figures);
+    if (!is_wanted) return GZ_OK;
     struct suit_report_entry *s = pool_alloc(&to->pool, sizeof *s);
     if (s == NULL) return GZ_MEMORY;
     struct iso_date_text month = iso_date_text_of(figures.filed_on);
@@ -210,14 +213,21 @@ static enum gz_err count_each_open_case_once(struct suit_report_snapshot *snapsh
     return GZ_OK;
 }
 
+struct suit_report_entry *suit_report_snapshot_find(const struct suit_report_snapshot *s,
+                                                    const char                        *reference)
+{
+    if (s->n == 0) return NULL;
+    struct suit_report_entry **found =
+        bsearch(reference, (void *)s->all, s->n, sizeof(void *), compare_reference_with_suit);
+    return found == NULL ? NULL : *found;
+}
+
 static enum gz_err fill_report_entry_from_cached_suit(void *ctx, const struct cached_suit *cached)
 {
     struct suit_report_snapshot *to = ctx;
-    struct suit_report_entry   **found = bsearch(cached->reference, (void *)to->all, to->n,
-                                                 sizeof(void *), compare_reference_with_suit);
-    if (found == NULL) return GZ_OK;
-    struct suit_report_entry *s = *found;
-    char                      account[24];
+    struct suit_report_entry    *s = suit_report_snapshot_find(to, cached->reference);
+    if (s == NULL) return GZ_OK;
+    char account[24];
     (void)snprintf(account, sizeof account, "%lld", (long long)cached->metadata.officer_id);
     s->id = cached->metadata.id;
     s->officer_id = cached->metadata.officer_id;

@@ -78,6 +78,11 @@ struct suit_report_query {
     bool (*is_wanted)(const void *ctx, const struct suit_figures *f);
     const void *ctx;
     bool        with_payments;
+    /* If set, this chooses the suits in place of is_wanted. */
+    bool (*is_named)(const void *ctx, const char *reference);
 };
-enum gz_err suit_report_snapshot_read(const struct suit_report_query *from,
-                                      struct suit_report_snapshot    *out);
+enum gz_err               suit_report_snapshot_read(const struct suit_report_query *from,
+                                                    struct suit_report_snapshot    *out);
+/* Returns the suit with this reference, or NULL. */
+struct suit_report_entry *suit_report_snapshot_find(const struct suit_report_snapshot *s,
+                                                    const char                        *reference);

@@ -1,5 +1,6 @@
 /* From a docket, what staff enter and the loan's repayments to what is owed under a judgment. */
 #include "api/litigation/progress/deduction_fixture.h"
+#include "app/litigation/history/case_property.h"
 
 static const char *suit_fact(struct judged_desk *d, const char *member)
 {
@@ -266,6 +267,15 @@ static void a_loan_that_the_books_have_settled_is_not_pressed_for_the_fee(void *
     assert_string_equal(suit_fact(&d, "enforce_from"), "");
 }
 
+static const char *first_lead(struct judged_desk *d)
+{
+    read_debt(d);
+    const struct properties rows = case_property_rows(d->history);
+    POOL_EACH(row, rows)
+        if (row->is_lead) return row->name;
+    return "";
+}
+
 static void leads_are_added_and_struck(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(IN_FORCE));
@@ -275,12 +285,12 @@ static void leads_are_added_and_struck(void **state)
     take_step(&d, enter_tip_on_debtor_assets, "{'party':'林晓岚','lead':'一辆车'}");
     assert_refused(&d, enter_tip_on_debtor_assets, "{'party':'林晓岚','lead':'一辆车 '}",
                    "该线索已登记");
-    assert_debt(&d, "leads/0/says", "一辆车");
+    assert_string_equal(first_lead(&d), "一辆车");
     take_step(&d, revoke_judgment_entry, "{'record':true,'reason':'卖了'}");
     assert_refused(&d, revoke_judgment_entry, "{'record':true,'reason':'卖了'}", "请刷新页面");
     record_on(d.sued.loan, "2025-08-01", JUDGMENT_KIND,
               "'event':'lead','title':'线索','suit':'S','lead':'别的系统送来的'");
-    assert_debt(&d, "leads/0/says", "");
+    assert_string_equal(first_lead(&d), "");
 }
 
 static void no_system_sends_in_the_name_of_the_pages(void **state)
@@ -296,7 +306,7 @@ static void no_system_sends_in_the_name_of_the_pages(void **state)
     assert_ok(db_begin(b->f.db));
     assert_ok(record_make(&b->f.bank, b->f.db, &item, 0, clock_now(), &b->answer));
     assert_ok(db_commit(b->f.db));
-    assert_debt(&d, "leads/0/says", "");
+    assert_string_equal(first_lead(&d), "");
     assert_string_equal(b->answer.code, "source");
 }
 

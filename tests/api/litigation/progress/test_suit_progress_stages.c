@@ -134,7 +134,6 @@ static json_t *texts_about_freeze(const char *suit, const char *more)
         PUT("name", row->wording->label), PUT("todo", row->wording->required_action),
         PUT("is_quiet", json_boolean(row->level == DEADLINE_QUIET)),
         PUT("sentence", buf_bytes(&sentence)),
-        PUT("asset", lines_of(part_of_stage(stages, "preservation", "facts"), "says", "", "")),
         PUT("stage", json_string_value(part_of_stage(stages, "preservation", "says"))));
 }
 
@@ -145,7 +144,7 @@ static void the_reminder_of_an_imported_freeze_without_an_end_says_so(void **sta
     assert_non_null(strstr(json_member_str(open, "name"), "到期日待补"));
     assert_non_null(strstr(json_member_str(open, "todo"), "对照裁定"));
     assert_non_null(strstr(json_member_str(open, "sentence"), "最长至2027年3月2日"));
-    assert_non_null(strstr(json_member_str(open, "asset"), "到期日不详"));
+    assert_non_null(strstr(json_member_str(open, "stage"), "到期日不详"));
     assert_non_null(strstr(json_member_str(open, "stage"), "最早可能"));
     assert_non_null(strstr(json_member_str(open, "sentence"), "按2026年3月2日办理"));
     DEFER(json_unref) json_t *dated = texts_about_freeze("台账1-0004", ",'until':'2026-09-01'");

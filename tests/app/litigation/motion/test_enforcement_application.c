@@ -148,14 +148,28 @@ static void enforcement_asks_for_what_was_judged_less_what_was_paid(void **state
 
     court_enters(x, "enforcement_ended", "2025-10-09", ",'result':'none'");
     x->today = "2028-03-01";
-    assert_misanswered(x, MOTION_ENFORCEMENT, "{'property':''}", "“财产线索”未填写");
     compose_motion(x, MOTION_ENFORCEMENT, "{'property':'林晓岚新购房屋一套\\n周建的工资'}");
     assert_string_equal(text_at(x, "papers/0/name"), "01_恢复执行申请书.pdf");
     assert_says(text_at(x, LETTER), "贵院于2025年10月9日终结本次执行程序。");
-    assert_says(text_at(x, LETTER), "财产线索：1. 林晓岚新购房屋一套；2. 周建的工资\n");
+    assert_says(text_at(x, LETTER),
+                "财产线索：1. 周建：有一辆货车；2. 林晓岚新购房屋一套；3. 周建的工资\n");
     json_decref(batch_upload_submit(x, MOTION_ENFORCEMENT, ""));
     repay_note(x, "2026-01-05", "200000.00", "0.00");
     assert_says(why_stale(x, MOTION_ENFORCEMENT), "已全部履行");
+}
+
+static void a_resumption_needs_property_that_was_found_since(void **state)
+{
+    struct sued *x = sued_open(state);
+    judge_case(x);
+    enter_judged(x, enter_judgment, "{" AS_STATED "}");
+    court_enters(x, "enforcement", "2025-05-06", "");
+    court_enters(x, "enforcement_ended", "2025-10-09", ",'result':'none'");
+    x->today = "2028-03-01";
+    assert_misanswered(x, MOTION_ENFORCEMENT, "{'property':''}", "“财产线索”未填写");
+    enter_judged(x, enter_tip_on_debtor_assets, "{'party':'周建','lead':'有一辆货车'}");
+    compose_motion(x, MOTION_ENFORCEMENT, "{}");
+    assert_says(text_at(x, LETTER), "财产线索：周建：有一辆货车\n");
 }
 
 static void nothing_is_enforced_while_the_days_to_pay_are_unknown(void **state)
@@ -435,6 +449,7 @@ static void a_shop_and_a_firm_are_named_as_in_the_complaint(void **state)
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
+        SUED_TEST(a_resumption_needs_property_that_was_found_since),
         SUED_TEST(nothing_is_enforced_while_the_days_to_pay_are_unknown),
         SUED_TEST(enforcement_is_provisional_while_a_correcting_ruling_is_open),
         SUED_TEST(nothing_is_enforced_against_the_dead_or_for_a_sold_claim),

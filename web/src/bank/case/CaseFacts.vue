@@ -6,7 +6,7 @@ import { suitOrigin } from '../suit/types'
 import OwnColumn from './OwnColumn.vue'
 import { useCase } from './use-case'
 
-/** The parties and securities, the loan with the bank's own columns, and the case's other loans. */
+/** The parties, the loan with the bank's own columns, and the case's other loans. */
 const theCase = useCase()
 const summary = computed(() => theCase.timeline?.summary)
 const loans = computed(() => theCase.beside.find(({ key }) => key === 'loans'))

@@ -14,6 +14,7 @@ import ViewTabs from '../ui/ViewTabs.vue'
 import { provideSoleActions } from '../ui/sole-actions'
 import CaseFacts from './CaseFacts.vue'
 import CaseHeader from './CaseHeader.vue'
+import CaseProperty from './CaseProperty.vue'
 import CaseTimeline from './CaseTimeline.vue'
 import DebtCard from './DebtCard.vue'
 import NextStep from './NextStep.vue'
@@ -53,12 +54,15 @@ const views = computed(() => {
   const optional = (key: string, name: string, applies?: boolean) =>
     applies || requestedTab.value === key ? [{ key, name }] : []
   const settlement = optional('settlement', '和解', theCase.timeline?.summary.has_settlement)
-  if (suitOrigin(reference)) return [course, parties, ...settlement]
+  const things = theCase.timeline?.property.length
+  const property = optional('property', `财产 ${things || ''}`, !!things)
+  if (suitOrigin(reference)) return [course, parties, ...property, ...settlement]
   const isAtCourt = isAtCounter || (filed && !/^(unsent|supplement)$/.test(filed.stage))
   return [
     ...(isAtCourt
       ? [course, claim, papers, proof, parties]
       : [papers, claim, proof, parties, course]),
+    ...property,
     ...settlement,
     ...optional('collected', '机器人采集', hasRobot.value),
   ]
@@ -71,7 +75,7 @@ const view = computed({
   },
 })
 /** The other tabs consist of panels of their own. */
-const isOnePanel = computed(() => view.value === 'course' || view.value === 'papers')
+const isOnePanel = computed(() => ['course', 'papers', 'property'].includes(view.value))
 /** A draft's calculation begins with the same total as the debt. */
 const showsDebt = computed(
   () => view.value !== 'claim' || props.page.total !== props.page.owed?.total || theCase.isFiled,
@@ -125,6 +129,7 @@ watch(
         />
         <div id="view" role="tabpanel" :aria-label="views.find(({ key }) => key === view)!.name">
           <CaseTimeline v-if="view === 'course'" />
+          <CaseProperty v-else-if="view === 'property'" />
           <RobotCollectedData
             v-else-if="view === 'collected'"
             :id="page.reference || page.id"

@@ -115,7 +115,6 @@ const handOutItems = (stage: CaseStage, rows: CaseRow[], loan: string): CaseStag
 }
 
 const needsAttention = ({ tone }: CaseStage) => tone === 'warn' || tone === 'bad'
-const isLapsed = ({ tone }: CaseStage['facts'][number]) => tone === 'bad'
 /** The next step or a deadline offers these. */
 const meetsDeadline = ({ key, to }: CaseAction) => key === 'waive' || !!to?.includes('?motion=')
 
@@ -137,8 +136,6 @@ const markStage = (row: CaseRow, stage: CaseStage) => {
   const isExplained = ['judgment', 'appeal', 'enforcement', 'fee'].includes(stage.key)
   if (isExplained && needsAttention(stage) && !remedy && !isDeadline)
     row.warnings.push(...stage.says)
-  if (stage.key === 'preservation' && stage.tone !== 'bad' && stage.facts.some(isLapsed))
-    row.marks.push({ word: '部分保全已失效', tone: 'bad' })
   row.isOpen ||= stage.key === 'hearing' && stage.tone === 'bad'
 }
 

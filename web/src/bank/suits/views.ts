@@ -149,6 +149,9 @@ export const VIEWS: ListView[] = [
   },
 ]
 
+/** The last tab lists things and not cases, so it is a page of its own. */
+export const PROPERTY_TAB = { key: 'property', name: '财产', path: '/suits/property' }
+
 /** Two of the filter's stages select cases that lack something, and the rows then say what. */
 const LINES_OF_STAGE: Record<string, ListView['lines']> = {
   stopped: usualLines,

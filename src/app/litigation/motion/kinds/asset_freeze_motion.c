@@ -64,54 +64,77 @@ static json_int_t asset_number_of_key(const struct motion_builder *d, const char
     return number > 0 && number <= 9999 ? number : 0;
 }
 
-static json_t *frozen_asset_json(const struct motion_builder *d, const struct deadline *deadline,
-                                 const struct loan_event *freeze)
+struct frozen_asset {
+    json_int_t  number; /* the court's, or 0 if staff have entered the freeze */
+    const char *name, *kind;
+    bool        is_end_assumed;
+    struct date ask_by, until;
+};
+struct frozen_assets {
+    struct frozen_asset *all;
+    size_t               n;
+    struct memory_pool   pool;
+};
+static void frozen_assets_fini(struct frozen_assets *list)
 {
-    const json_int_t number = asset_number_of_key(d, deadline->asset);
-    char             key[24];
-    (void)snprintf(key, sizeof key, "%lld", (long long)number);
-    json_t *name = json_object_get(json_object_get(d->file.assets, key), "name");
-    return JSON_OBJECT_OF(
-        PUT("number", number), PUT("has_ended", motion_is_date_before_today(d, deadline->latest)),
-        PUT("name", name != NULL ? json_incref(name) : json_string(deadline->asset_name)),
-        PUT("kind", event_choices[freeze->choice].json_value),
-        PUT_IF(earliest_deadlines_is_end_assumed(deadline), "is_end_assumed", json_true()),
-        PUT("ask_by", json_of_date_or_null(deadline->last)),
-        PUT("until", json_of_date_or_null(deadline->latest)));
+    pool_fini(&list->pool);
 }
 
-/* Sets *out to a new JSON array of the suit's frozen assets, each with its number, name, kind, and
- * the deadline for renewing its freeze. */
-static enum gz_err list_frozen_assets(const struct motion_builder *d, json_t **out)
+static const char *name_of_frozen_asset(const struct motion_builder *d, const struct deadline *row)
+{
+    char key[24];
+    (void)snprintf(key, sizeof key, "%lld", (long long)asset_number_of_key(d, row->asset));
+    const char *filed = json_member_str(json_object_get(d->file.assets, key), "name");
+    return filed[0] != 0 ? filed : row->asset_name;
+}
+
+/* Lists the suit's frozen assets, each with the deadline for renewing its freeze. */
+static enum gz_err list_frozen_assets(const struct motion_builder *d, struct frozen_assets *out)
 {
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
     TRY(deadline_rows_calculate(d->context->history, d->context->today, NULL, &rows));
-    *out = json_array();
     POOL_EACH(row, rows) {
-        const struct loan_event *measure =
+        const struct loan_event *freeze =
             row->code == LAST_DAY_RENEW ? latest_freeze_of_asset(d, row->asset) : NULL;
-        if (measure != NULL && !needless_freezes_include(row))
-            json_array_append_new(*out, frozen_asset_json(d, row, measure));
+        if (freeze == NULL || needless_freezes_include(row)) continue;
+        const struct frozen_asset asset = {
+            asset_number_of_key(d, row->asset),
+            pool_copy_string(&out->pool, bytes_str(name_of_frozen_asset(d, row))),
+            event_choices[freeze->choice].json_value,
+            earliest_deadlines_is_end_assumed(row),
+            row->last,
+            row->latest};
+        POOL_APPEND(&out->pool, *out, &asset);
     }
-    return GZ_OK;
+    return pool_check_for_failed_allocation(&out->pool);
+}
+
+/* Stored drafts watch this shape. */
+static json_t *frozen_assets_json(const struct motion_builder *d, const struct frozen_assets *list)
+{
+    json_t *watched = json_array();
+    POOL_EACH(asset, *list)
+        json_array_append_new(
+            watched, JSON_OBJECT_OF(PUT("number", asset->number),
+                                    PUT("has_ended", motion_is_date_before_today(d, asset->until)),
+                                    PUT("name", asset->name), PUT("kind", asset->kind),
+                                    PUT_IF(asset->is_end_assumed, "is_end_assumed", json_true()),
+                                    PUT("ask_by", json_of_date_or_null(asset->ask_by)),
+                                    PUT("until", json_of_date_or_null(asset->until))));
+    return watched;
 }
 
 /* --- building the motion's form --------------------------------------------------------------- */
 
-static bool is_end_assumed(const json_t *asset)
+static json_t *describe_renewal_deadline(const struct motion_builder *d,
+                                         const struct frozen_asset   *asset)
 {
-    return json_member_bool(asset, "is_end_assumed");
-}
-
-static json_t *describe_renewal_deadline(const struct motion_builder *d, const json_t *asset)
-{
-    const struct date                     until = json_member_date(asset, "until");
-    const struct date                     ask_by = json_member_date(asset, "ask_by");
+    const struct date                     until = asset->until, ask_by = asset->ask_by;
     const struct formatted_amount_or_date end = format_date_for_display(until),
                                           last = format_date_for_display(ask_by);
     if (motion_is_date_before_today(d, until))
         return json_sprintf("已于%s到期，不能续行：请作为新的财产另行申请。", end.text);
-    if (is_end_assumed(asset))
+    if (asset->is_end_assumed)
         return json_sprintf("到期日不详，最迟%s到期，可能更早：请对照裁定补齐。", end.text);
     if (motion_is_date_before_today(d, ask_by))
         return json_sprintf(
@@ -122,51 +145,50 @@ static json_t *describe_renewal_deadline(const struct motion_builder *d, const j
 
 /* Returns the form key for renewing this asset's freeze. An asset without a number is identified by
  * its position. */
-static json_t *freeze_renewal_field_name(const json_t *asset, size_t asset_index)
+static json_t *freeze_renewal_field_name(const struct frozen_asset *asset, size_t asset_index)
 {
-    const json_int_t number = json_member_int(asset, "number");
+    const json_int_t number = asset->number;
     return number > 0 ? json_sprintf("renew_%lld", (long long)number)
                       : json_sprintf("renew_entered_%zu", asset_index + 1);
 }
 
-static enum gz_err add_freeze_renewal_form_field(struct motion_builder *d, const json_t *asset,
-                                                 size_t asset_index)
+static enum gz_err add_freeze_renewal_form_field(struct motion_builder     *d,
+                                                 const struct frozen_asset *asset,
+                                                 size_t                     asset_index)
 {
     DEFER(json_unref)
     json_t *key = freeze_renewal_field_name(asset, asset_index),
            *hint = describe_renewal_deadline(d, asset);
-    const struct date       until = json_member_date(asset, "until");
+    const struct date       until = asset->until;
     const int64_t           left = until.year == 0 ? 0
                                                    : days_since_1970_or_zero(until) -
                                                days_since_1970_or_zero(d->context->today);
-    const struct form_field field = {json_string_value(key), json_member_str(asset, "name"),
+    const struct form_field field = {json_string_value(key), asset->name,
                                      TYPED_CHOICE,           .is_optional = true,
                                      .choices = renewals,    .hint = json_string_value(hint)};
-    const bool may_end_soon = left >= 0 && (left <= RENEWAL_OFFER_DAYS || is_end_assumed(asset));
+    const bool may_end_soon = left >= 0 && (left <= RENEWAL_OFFER_DAYS || asset->is_end_assumed);
     return motion_add_form_field(d, &field, renewals[!may_end_soon].word);
 }
 
 static enum gz_err build_asset_freeze_form(struct motion_builder *d)
 {
-    const json_t *asset;
-    size_t        i;
+    DEFER(frozen_assets_fini) struct frozen_assets frozen = {0};
     TRY(motion_check_suit_not_ended(d));
     if (loan_event_has_choice_value(motion_latest_suit_event(d, ON(ENFORCEMENT_ENDED)),
                                     ENFORCEMENT_END_PAID))
         return refuse(d->why, GZ_CONFLICT, "本案已执行完毕，无需保全");
     TRY(motion_watch_repayments_for_changes(d));
-    TRY(list_frozen_assets(d, &d->kind_data));
+    TRY(list_frozen_assets(d, &frozen));
     motion_watch_fact_for_changes(d, "法院现有的请求",
                                   json_incref(json_object_get(d->file.claim, "amount")));
-    motion_watch_fact_for_changes(d, "法院保全的财产", json_incref(d->kind_data));
+    motion_watch_fact_for_changes(d, "法院保全的财产", frozen_assets_json(d, &frozen));
     json_object_set_new(
         d->form, "says",
-        json_string(json_array_size(d->kind_data) > 0
-                        ? "可以申请续行保全，也可以申请保全其他财产。"
-                        : "申请法院查封、扣押、冻结被告的财产。银行可以请求不提供担保。"));
+        json_string(frozen.n > 0 ? "可以申请续行保全，也可以申请保全其他财产。"
+                                 : "申请法院查封、扣押、冻结被告的财产。银行可以请求不提供担保。"));
     TRY(motion_add_form_field(d, &amount_field, json_member_str(d->file.claim, "amount")));
-    json_array_foreach(d->kind_data, i, asset) TRY(add_freeze_renewal_form_field(d, asset, i));
-    for (i = 0; i < COUNT_OF(asset_fields); i++)
+    for (size_t i = 0; i < frozen.n; i++) TRY(add_freeze_renewal_form_field(d, &frozen.all[i], i));
+    for (size_t i = 0; i < COUNT_OF(asset_fields); i++)
         TRY(motion_add_form_field(d, &asset_fields[i], NULL));
     return GZ_OK;
 }
@@ -202,26 +224,23 @@ static json_t *add_asset_to_freeze(struct assets_to_freeze *assets, json_int_t n
 
 static enum gz_err add_freeze_renewals(struct motion_builder *d, struct assets_to_freeze *assets)
 {
-    const json_t *asset;
-    size_t        i;
-    json_array_foreach(d->kind_data, i, asset) {
-        const json_int_t number = json_member_int(asset, "number");
-        if (number >= assets->next_number) assets->next_number = number + 1;
-    }
-    json_array_foreach(d->kind_data, i, asset) {
+    DEFER(frozen_assets_fini) struct frozen_assets frozen = {0};
+    TRY(list_frozen_assets(d, &frozen));
+    POOL_EACH(asset, frozen)
+        if (asset->number >= assets->next_number) assets->next_number = asset->number + 1;
+    POOL_EACH(asset, frozen) {
         DEFER(json_unref)
-        json_t *key = freeze_renewal_field_name(asset, i),
+        json_t *key = freeze_renewal_field_name(asset, (size_t)(asset - frozen.all)),
                *time = describe_renewal_deadline(d, asset);
-        const char *name = json_member_str(asset, "name");
+        const char *name = asset->name;
         if (json_object_get(d->values, json_string_value(key)) == NULL) continue;
-        const struct date until = json_member_date(asset, "until");
+        const struct date until = asset->until;
         if (motion_is_date_before_today(d, until))
             return refuse_all(d->why, GZ_MALFORMED, name, json_string_value(time));
-        json_t *text = add_asset_to_freeze(assets, json_member_int(asset, "number"), name,
-                                           json_member_str(asset, "kind"));
+        json_t *text = add_asset_to_freeze(assets, asset->number, name, asset->kind);
         json_array_append_new(
             assets->renewal_lines,
-            JSON_OBJECT_OF(PUT("text", text), PUT_IF(!is_end_assumed(asset), "until", until)));
+            JSON_OBJECT_OF(PUT("text", text), PUT_IF(!asset->is_end_assumed, "until", until)));
         motion_show_figure_to_reviewer(d, "续行", NULL, json_incref(text));
         motion_add_reviewer_warning(d, json_sprintf("%s：%s", name, json_string_value(time)));
     }

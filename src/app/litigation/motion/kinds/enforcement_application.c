@@ -12,6 +12,7 @@
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/motion/kinds/enforcement_attachments.h"
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
+#include "app/litigation/motion/kinds/enforcement_property.h"
 #include "app/litigation/motion/kinds/enforcement_rates.h"
 #include "app/litigation/motion/kinds/enforcement_respondents.h"
 #include "app/litigation/motion/kinds/enforcement_securities.h"
@@ -130,17 +131,6 @@ static enum gz_err warn_of_enforcement_deadline(struct motion_builder *d)
     return GZ_OK;
 }
 
-/* Returns the information on debtors' assets that staff have entered, as a new JSON string with one
- * lead per line. */
-static json_t *format_asset_leads(const struct judgment_debt_summary *debt)
-{
-    DEFER(json_unref) json_t *lines = json_array();
-    POOL_EACH(e, debt->suit->entries)
-        if (judgment_entry_is_in_force(e, ENTRY_IS_ASSET_LEAD))
-            json_array_append_new(lines, json_sprintf("%s：%s", e->party_name, e->asset_lead));
-    return motion_join_texts(lines, NULL, "\n");
-}
-
 enum gz_err enforcement_application_read_debt(struct motion_builder *d)
 {
     const enum gz_err e = judgment_debt_summary_read(d->context->l, d->context->loaded,
@@ -172,22 +162,16 @@ enum gz_err enforcement_application_read_debt(struct motion_builder *d)
 
 static enum gz_err build_enforcement_form(struct motion_builder *d)
 {
-    const bool              is_resumed = find_enforcement_ended_for_lack_of_assets(d) != NULL;
-    const struct form_field field = {"property",
-                                     "财产线索",
-                                     TYPED_LINES,
-                                     .is_optional = !is_resumed,
-                                     MOTION_PAGES,
-                                     .hint = is_resumed ? "每行一项。恢复执行须有新发现的财产。"
-                                                        : "每行一项。不掌握的可不填，由法院查询。"};
+    const struct loan_event *end = find_enforcement_ended_for_lack_of_assets(d);
     TRY(enforcement_application_read_debt(d));
     int64_t overdue = d->debt.owed.overdue;
     bool    is_provisional = d->debt.calculated.stop != NULL;
     TRY(enforcement_securities_ask(d, d));
+    TRY(enforcement_property_add_loan(d, d));
     TRY(enforcement_claim_check_other_loans(d, &overdue, &is_provisional));
     const json_int_t licence = enforcement_attachments_licence(d);
     if (licence > 0) motion_watch_fact_for_changes(d, "营业执照", json_integer(licence));
-    if (is_resumed) json_object_set_new(d->form, "name", json_string("申请恢复执行"));
+    if (end != NULL) json_object_set_new(d->form, "name", json_string("申请恢复执行"));
     const bool has_account = motion_watch_bank_account_for_changes(d);
     json_object_set_new(d->form, "says",
                         json_sprintf("按%s申请执行，扣除已收回的款项后，%s%s。%s",
@@ -195,8 +179,7 @@ static enum gz_err build_enforcement_form(struct motion_builder *d)
                                      is_provisional ? "欠款待核定，暂计" : "到期未付",
                                      format_yuan_for_display(money_of_fen(overdue)).text,
                                      has_account ? "" : ACCOUNT_ADVICE));
-    DEFER(json_unref) json_t *leads = format_asset_leads(&d->debt);
-    return motion_add_form_field(d, &field, json_string_value(leads));
+    return enforcement_property_ask(d, end);
 }
 
 static void show_amount_to_reviewer(struct motion_builder *d, const char *name, int64_t amount_fen)
@@ -450,8 +433,7 @@ static enum gz_err add_enforcement_documents(struct motion_builder          *d,
         PUT("requests", json_incref(claim->requests)),
         PUT("payments", json_incref(claim->payments)), PUT("paid", money_of_fen(claim->paid)),
         PUT("deducted", json_incref(claim->deducted)),
-        PUT("unplaced", json_incref(claim->unplaced)),
-        PUT("things", strip_final_punctuation(json_object_get(d->values, "property"))),
+        PUT("unplaced", json_incref(claim->unplaced)), PUT("things", enforcement_property_lines(d)),
         PUT("attachments", list_attachment_titles(claim->sheet_titles, &copies)),
         PUT_IF(end != NULL, "ended_on", end->on));
     TRY(set_judgment_template_fields(d, facts));
@@ -526,6 +508,7 @@ enum gz_err enforcement_application_make_claim(struct motion_builder    *d,
             d, json_sprintf("文书另有判项，未写入申请书，请核对金额和被申请人：%s",
                             d->debt.operative_part->further_orders));
     warn_about_title(d);
+    enforcement_property_warn(d);
     TRY(warn_of_unentered_payments(d));
     TRY(warn_of_enforcement_deadline(d));
     enforcement_respondents_list(d, out);
@@ -554,12 +537,12 @@ static enum gz_err write_enforcement_application(struct motion_builder *d)
     json_object_set_new(d->text, "amount", json_of_money(amount));
     motion_set_filing_field(d, "amount", json_of_money(amount));
     motion_show_figure_to_reviewer(d, "被申请人", NULL, motion_join_texts(claim.names, NULL, "、"));
-    const json_t *leads = json_object_get(d->values, "property");
+    DEFER(json_unref) json_t *leads = enforcement_property_lines(d);
     if (json_array_size(leads) > 0)
         TRY(json_put(d->text, "asset_leads", motion_join_texts(leads, NULL, "；")));
     else
         motion_add_reviewer_warning(
-            d, json_string("未填写财产线索：法院未查到财产的，将终结本次执行程序。"));
+            d, json_string("没有财产线索：法院未查到财产的，将终结本次执行程序。"));
     return add_enforcement_documents(d, &claim);
 }
 

@@ -3,6 +3,7 @@
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/shared_case.h"
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
+#include "app/litigation/motion/kinds/enforcement_property.h"
 #include "app/litigation/motion/kinds/enforcement_rates.h"
 #include "app/litigation/motion/kinds/enforcement_securities.h"
 #include "app/litigation/motion/kinds/routine_balances.h"
@@ -143,6 +144,7 @@ enum gz_err enforcement_claim_check_other_loans(struct motion_builder *d, int64_
         TRY(json_append(watched, watched_facts_of(&o)));
         if (o.why.n > 0) continue;
         TRY(enforcement_securities_ask(d, &o.builder));
+        TRY(enforcement_property_add_loan(d, &o.builder));
         *overdue += o.builder.debt.owed.overdue;
         *is_provisional |= o.builder.debt.calculated.stop != NULL;
     }

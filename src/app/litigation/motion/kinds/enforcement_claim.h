@@ -19,9 +19,9 @@ enum gz_err enforcement_application_read_debt(struct motion_builder *d);
 enum gz_err enforcement_application_make_claim(struct motion_builder    *d,
                                                struct enforcement_claim *out);
 
-/* Watches the debts of the case's other loans, asks about their securities, and adds what is
- * overdue on them to *overdue. GZ_CONFLICT: one of them lacks something that staff must first
- * supply. */
+/* Watches the debts of the case's other loans, asks about their securities, adds their property,
+ * and adds what is overdue on them to *overdue. GZ_CONFLICT: one of them lacks something that staff
+ * must first supply. */
 enum gz_err enforcement_claim_check_other_loans(struct motion_builder *d, int64_t *overdue,
                                                 bool *is_provisional);
 /* Finds another loan of the case whose unfiled application is also for this one, or else NULL. */

@@ -1,0 +1,163 @@
+#include "app/litigation/motion/kinds/enforcement_property.h"
+
+#include <string.h>
+
+#include "app/litigation/history/case_property.h"
+#include "base/wiped_buf.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "litigation/security_wording.h"
+
+/* A court may have released a thing because it is exempt or another's, so that alone is no lead. */
+static bool is_worth_naming(const struct property *p, struct date day)
+{
+    if (property_is_gone(p)) return false;
+    return property_freeze_state(p, day) != FREEZE_RELEASED || p->security != PROPERTY_UNSECURED ||
+           date_is_known(p->lead_on);
+}
+
+static bool is_liable(const struct motion_builder *loan, struct bytes name)
+{
+    const char *key = loan_history_find_party_key(loan->context->history, name);
+    POOL_EACH(one, loan->debt.liable)
+        if (one->judged.liability != LIABLE_NONE &&
+            (bytes_equal_c_string(name, one->name) ||
+             (key != NULL && strcmp(one->judged.key, key) == 0)))
+            return true;
+    return false;
+}
+
+/* Whoever the decision does not hold liable stands nowhere in the application. */
+static enum gz_err name_liable_owners(const struct motion_builder *loan, const struct property *p,
+                                      struct buf *out)
+{
+    struct bytes rest = bytes_str(p->owners), owner;
+    bool         has_others = false;
+    if (is_liable(loan, rest)) return buf_add(out, rest);
+    while (security_wording_take_owner(&rest, &owner)) {
+        has_others |= !is_liable(loan, owner);
+        if (!is_liable(loan, owner)) continue;
+        TRY(buf_add_str(out, out->n > 0 ? SECURITY_OWNERS_SEPARATOR : ""));
+        TRY(buf_add(out, owner));
+    }
+    return buf_add_str(out, has_others && out->n > 0 ? "与他人共有" : "");
+}
+
+/* A freeze is named whoever owns the thing, since the court has made it. */
+static bool belongs_to_stranger(const struct motion_builder *loan, const struct property *p)
+{
+    DEFER(wiped_buf_fini) struct buf owners = {0};
+    return p->owners[0] != 0 && property_freeze_state(p, loan->day) != FREEZE_STANDS &&
+           name_liable_owners(loan, p, &owners) == GZ_OK && owners.n == 0;
+}
+
+static enum gz_err describe_freeze(const struct motion_builder *loan, const struct property *p,
+                                   struct buf *out)
+{
+    const struct property_freeze         *f = &p->freeze;
+    const struct formatted_amount_or_date until = date_is_known(f->until)
+                                                      ? format_date_for_display(f->until)
+                                                      : (struct formatted_amount_or_date){""};
+    const bool                            is_of_other_suit =
+        f->suit[0] != 0 && strcmp(f->suit, loan->context->suit->reference) != 0;
+    if (property_freeze_state(p, loan->day) == FREEZE_LAPSED)
+        return buf_add_all(out, "原", f->word, "期限已届满");
+    TRY(buf_add_all(out, is_of_other_suit ? "另案已" : "已", f->word));
+    if (f->end == FREEZE_END_UNKNOWN) return buf_add_str(out, "，到期日不详");
+    return buf_add_all(out, f->end == FREEZE_END_STATED ? "，期限至" : "，期限最长至", until.text);
+}
+
+static enum gz_err describe_rights(const struct motion_builder *loan, const struct property *p,
+                                   struct buf *out)
+{
+    const enum freeze_state state = property_freeze_state(p, loan->day);
+    if (p->security != PROPERTY_UNSECURED && !p->is_undescribed)
+        TRY(buf_add_all(out, "合同约定的", property_security_label(p)));
+    if (state != FREEZE_STANDS && state != FREEZE_LAPSED) return GZ_OK;
+    TRY(buf_add_str(out, out->n > 0 ? "，" : ""));
+    return describe_freeze(loan, p, out);
+}
+
+static enum gz_err describe_thing(const struct motion_builder *loan, const struct property *p,
+                                  struct buf *out)
+{
+    DEFER(wiped_buf_fini) struct buf rights = {0};
+    DEFER(json_unref) json_t        *names = json_pack("[s]", p->name);
+    DEFER(json_unref) json_t        *bare = strip_final_punctuation(names);
+    TRY(name_liable_owners(loan, p, out));
+    TRY(buf_add_str(out, out->n > 0 ? "：" : ""));
+    TRY(p->is_undescribed
+            ? buf_add_all(out, "合同约定的", property_security_label(p), "，具体情况待查明")
+            : buf_add(out, json_string_bytes(json_array_get(bare, 0))));
+    TRY(describe_rights(loan, p, &rights));
+    return rights.n == 0 ? GZ_OK : buf_addf(out, "（%.*s）", (int)rights.n, (const char *)rights.p);
+}
+
+/* Two loans of a case often have the same thing. */
+static enum gz_err add_line_once(json_t *lines, struct bytes line)
+{
+    JSON_EACH(known, lines)
+        if (bytes_eq(json_string_bytes(known), line)) return GZ_OK;
+    return json_append(lines, json_of_bytes(line));
+}
+
+enum gz_err enforcement_property_add_loan(struct motion_builder       *d,
+                                          const struct motion_builder *loan)
+{
+    const struct properties rows = case_property_rows(loan->context->history);
+    if (d->kind_data == NULL) d->kind_data = json_array();
+    POOL_EACH(p, rows) {
+        DEFER(wiped_buf_fini) struct buf line = {0};
+        if (!is_worth_naming(p, loan->day) || belongs_to_stranger(loan, p)) continue;
+        TRY(describe_thing(loan, p, &line));
+        TRY(add_line_once(d->kind_data, buf_bytes(&line)));
+    }
+    return GZ_OK;
+}
+
+/* What was known when the enforcement ended is no reason to resume it. LAW 民诉解释#517 */
+static bool has_lead_since(const struct loan_history *h, const struct loan_event *end)
+{
+    const struct properties rows = case_property_rows(h);
+    POOL_EACH(p, rows)
+        if (date_is_known(p->lead_on) && !property_is_gone(p) &&
+            date_to_days(p->lead_on) >= loan_event_days_since_1970(end))
+            return true;
+    return false;
+}
+
+enum gz_err enforcement_property_ask(struct motion_builder *d, const struct loan_event *end)
+{
+    const size_t n = json_array_size(d->kind_data);
+    const bool   needs_news = end != NULL && !has_lead_since(d->context->history, end);
+    DEFER(json_unref)
+    json_t *hint =
+        json_sprintf("%s每行一项。%s", n > 0 ? "本案“财产”中的各项已列入，无须重填。" : "",
+                     needs_news ? "恢复执行须有新发现的财产。"
+                     : n == 0   ? "不掌握的可不填，由法院查询。"
+                                : "");
+    const struct form_field field = {"property",   "财产线索",
+                                     TYPED_LINES,  .is_optional = !needs_news,
+                                     MOTION_PAGES, .hint = json_string_value(hint)};
+    motion_watch_fact_for_changes(d, PROPERTY_FACT, json_incref(d->kind_data));
+    return motion_add_form_field(d, &field, NULL);
+}
+
+void enforcement_property_warn(struct motion_builder *d)
+{
+    const struct properties rows = case_property_rows(d->context->history);
+    POOL_EACH(p, rows)
+        if (is_worth_naming(p, d->day) && belongs_to_stranger(d, p))
+            motion_add_reviewer_warning(
+                d, json_sprintf("财产线索未列入“%s”：其所有人不是被申请人。", p->name));
+}
+
+json_t *enforcement_property_lines(const struct motion_builder *d)
+{
+    DEFER(json_unref) json_t *lines = json_copy(d->kind_data);
+    DEFER(json_unref)
+    json_t *typed = strip_final_punctuation(json_object_get(d->values, "property"));
+    JSON_EACH(line, typed)
+        if (add_line_once(lines, json_string_bytes(line)) != GZ_OK) return NULL;
+    return json_incref(lines);
+}
