@@ -121,7 +121,8 @@ def check_old_cases(bank):
              查封日="2026-03-02", 查封到期日="2029-03-01")])
     texts = [named_property(bank.application(bank.suit(f"AJ-{n}"))[1]) for n in range(1, 5)]
     check("an old case says 暂无 only without property, and names that of all its loans", texts == [
-        "暂无，请贵院依法查询", "一批货（已查封、冻结，到期日不详）", "工资账户（原冻结期限已届满）",
+        "暂无，请贵院依法查询", "一批货（已查封、冻结，到期日不详）",
+        "工资账户（原冻结期限已届满）",
         "1.工资账户（已冻结，期限至2027年3月1日）；2.厂房（已查封，期限至2029年3月1日）"], texts)
 
 
@@ -149,7 +150,8 @@ def check_tab(bank):
 
 def check_pages(bank):
     bank.carry_out(CASES, [
-        case(n, OCTOBER, 查封财产="；".join(f"车位{n}-{k}" for k in range(10))) for n in range(11, 21)])
+        case(n, OCTOBER, 查封财产="；".join(f"车位{n}-{k}" for k in range(10)))
+        for n in range(11, 21)])
     pages = [listed(bank, f"page={n}")["rows"] for n in (1, 2, 3)]
     paged, whole = ([row for row in rows if "账户" not in row["thing"]["name"]]
                     for rows in (pages[0] + pages[1], listed(bank, "rows=all")["rows"]))

@@ -29,7 +29,8 @@ AFTER_AUCTIONS = date(2027, 3, 10)
 def write_papers(folder):
     (folder / "保全").mkdir()
     for n, one in enumerate(CASES):
-        (folder / f"保全/保全{n + 1}.pdf").write_bytes(notices.freeze_ruling(one["number"], [BORROWER]))
+        ruling = notices.freeze_ruling(one["number"], [BORROWER])
+        (folder / f"保全/保全{n + 1}.pdf").write_bytes(ruling)
     (folder / "收件凭证.pdf").write_bytes(make_court_pdf(["收件凭证"]))
 
 
@@ -45,8 +46,8 @@ def check_applications(path):
     with zipfile.ZipFile(path) as archive:
         texts = ["".join(pdf_text(archive.read(name)).split())
                  for name in archive.namelist() if name.endswith("01_强制执行申请书.pdf")]
-    lines = [f"财产线索：{BORROWER}：{one['flat']}（合同约定的抵押物，已查封，期限至2029年11月3日）收款账户"
-             for one in CASES]
+    rights = "（合同约定的抵押物，已查封，期限至2029年11月3日）"
+    lines = [f"财产线索：{BORROWER}：{one['flat']}{rights}收款账户" for one in CASES]
     check("each application names its own flat once, as mortgaged and sealed",
           [sum(line in text for text in texts) for line in lines] == [1] * len(CASES), texts)
 

@@ -82,7 +82,8 @@ const apply = async () => {
     await bar.getByText('已提交复核 10 件').waitFor(MANY)
   })
   const reviewer = await enter('/review/applications', 'feng', process.env.REVIEWER)
-  await reviewer.getByRole('row', { name: CASES[9].flat }).waitFor(MANY)
+  await region(reviewer, '复核决定').waitFor(MANY)
+  await sees(reviewer, '合同约定的抵押物，已查封')
   const approve = async () => {
     const warnings = region(reviewer, '待确认的提醒').locator('label')
     for (const label of await warnings.all()) await label.click()
@@ -113,15 +114,15 @@ const enterSale = async ({ flat, proceeds }) => {
   await submit(desk(officer), { 到账日: '2027-03-05', 金额: proceeds, 付款方: '法院划转' })
   await sees(things, `${proceeds.slice(0, 2)},000.00`)
   if (flat === CASES[0].flat) await checkPage(officer, 'property-case')
-  await officer.getByRole('link', { name: /返回/ }).click()
+  await officer.getByRole('link', { name: '返回列表' }).click()
 }
 
 const sell = async () => {
   await takesAtMost(10, 'listing ten flats', async () => {
     await tickAll()
-    await hand.openProgressTable(officer, '执行措施', { 采取日: '2027-01-11', 说明: '拍卖公告' })
+    await hand.openProgressTable(officer, '执行措施', { 采取日: '2027-01-11' })
     await hand.pasteProgressList(officer, [
-      ['案号', '措施', '财产', '届满日或拍卖日'],
+      ['案号', '措施', '财产', '拍卖日'],
       ...CASES.map(({ number, flat }) => [number, '拍卖', flat, '2027/2/20']),
     ])
     await hand.saveProgressAndLeave(officer, '10 项')

@@ -74,4 +74,7 @@ const has = (...keys: (keyof Property)[]) =>
   min-width: 10em;
   overflow-wrap: anywhere;
 }
+.sheet td.end {
+  vertical-align: top;
+}
 </style>
