@@ -49,7 +49,9 @@ bool judgment_rate_is_estimate(const struct judgment_rate *r, int32_t day)
 static bool consume_any_prefix(struct bytes *rest, const char *const *prefixes)
 {
     while (rest->n > 0 && rest->p[0] == ' ') *rest = bytes_slice(*rest, 1, rest->n);
-    for (; *prefixes != NULL; prefixes++) {
+    for (; *prefixes != NULL && rest->n > 0; prefixes++) {
+        /* Each monthly balance has its rates decoded, and most prefixes fail at the first byte. */
+        if ((uint8_t)(*prefixes)[0] != rest->p[0]) continue;
         if (!bytes_starts(*rest, bytes_str(*prefixes))) continue;
         *rest = bytes_slice(*rest, strlen(*prefixes), rest->n);
         return true;

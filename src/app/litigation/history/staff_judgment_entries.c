@@ -135,11 +135,12 @@ static bool is_current_operative_part(const json_t *stored)
 static void apply_judgment_entry_to_earlier_entries(json_t *entries, json_t *later)
 {
     const bool is_undoing = json_member_is(later, "event", "taken_back");
+    const bool is_part = is_current_operative_part(later);
     JSON_EACH(entry, entries) {
         if (is_undoing && json_member_is(entry, "record", json_member_str(later, "about"))) {
             json_object_set_new(entry, "state", json_string("taken_back"));
             json_object_set(entry, "answer", later);
-        } else if (is_current_operative_part(later) && is_current_operative_part(entry) &&
+        } else if (is_part && is_current_operative_part(entry) &&
                    json_member_is(entry, "instance", json_member_str(later, "instance"))) {
             json_object_set_new(entry, "state", json_string("replaced"));
         }
