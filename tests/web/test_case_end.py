@@ -1,6 +1,7 @@
 #!/usr/bin/python3
-"""Ten imported cases go through 登记进展 from their freezes to a resumed enforcement, and a reviewer
-confirms judgments in one sitting, in a browser that counts the inputs. All people are invented."""
+"""Ten imported cases go through 登记进展 from their freezes to a resumed enforcement, and a
+reviewer confirms judgments in one sitting, in a browser that counts the inputs. All people are
+invented."""
 import json
 import tempfile
 from collections import Counter

@@ -19,15 +19,15 @@ static void assert_match(enum loan_event_kind event, const char *text, const cha
                       *li[] = {"李娜"}, *wu[] = {"吴桐"}, *he[] = {"何川", "青棠担保公司"},
                       *zhou[] = {"周岚", "青棠担保公司"};
     static const struct delivery_case cases[] = {
-        {"", {tang, 1}},
-        {"", {shao, 2}},
-        {"", {li, 1}},
-        {"", {li, 1}},
+        {"", {tang, 1}, ""},
+        {"", {shao, 2}, ""},
+        {"", {li, 1}, ""},
+        {"", {li, 1}, ""},
         {"(2026) 鲁9902民初第0810号", {wu, 1}, "（2027）鲁9902执77号"},
-        {"（2026）鲁9902民初811号", {wu, 1}},
-        {"（2026）鲁9902民初811号", {wu, 1}},
-        {"", {he, 2}},
-        {"", {zhou, 2}}};
+        {"（2026）鲁9902民初811号", {wu, 1}, ""},
+        {"（2026）鲁9902民初811号", {wu, 1}, ""},
+        {"", {he, 2}, ""},
+        {"", {zhou, 2}, ""}};
     const struct judgment_heading head = judgment_heading_read(bytes_str(text));
     struct delivery_match         match;
     assert_ok(delivered_paper_match(&head, event, cases, COUNT_OF(cases), &match));
