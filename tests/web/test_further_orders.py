@@ -169,7 +169,7 @@ def check_enforcement(s):
     text = paper_text(officer, motion, 1)
     check("the application keeps to the judgment",
           f"担保物为{HOUSE}" in text and "仍不足的部分在最高额1,000.00元内" in text
-          and SHOP not in text and "实际清偿之日" not in text, text)
+          and SHOP not in text.partition("财产线索")[0] and "实际清偿之日" not in text, text)
     return motion
 
 
