@@ -252,23 +252,20 @@ static bool is_pending_at_court(const struct suit_filings *filings, const json_t
 }
 
 static enum gz_err set_limitation_expiry_in_suit_row(const struct litigation_context *l,
-                                                     struct loaded_suit *s, enum suit_route route,
-                                                     json_t *row)
+                                                     struct last_loaded_suit         *s,
+                                                     enum suit_route route, json_t *row)
 {
-    DEFER(loan_facts_fini) struct loan_facts      f = {0};
-    DEFER(loan_history_free) struct loan_history *history = NULL;
-    const struct date                             today = date_in_beijing(clock_now());
-    enum gz_err e = loan_history_read_records(l, s->row->matter_id, &f);
-    if (e == GZ_OK) e = loan_history_build_for_suit(l, s, &f, today, &history);
+    const enum gz_err e = last_loaded_suit_build_history(l, s);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
-    const struct suit_in_history *suit = loan_history_suit_by_reference(history, s->row->reference);
+    const struct loan_history    *history = s->history;
+    const struct suit_in_history *suit = loan_history_suit_by_reference(history, s->row.reference);
     if (suit_route_is_told_by_staff(route)) {
         json_object_set_new(row, "is_at_counter", json_true());
         json_member_set(row, "case_number", bytes_str(suit->case_number));
         json_member_set(row, "court", bytes_str(suit->court));
     }
     if (suit->is_entered) json_member_set(row, "borrower", bytes_str(history->borrower));
-    return set_first_limitation_or_guarantee_expiry(row, history, today);
+    return set_first_limitation_or_guarantee_expiry(row, history, date_in_beijing(clock_now()));
 }
 
 /* Sets the list row's field "sub_branch" to the name of the loan's sub-branch. The name comes from
@@ -325,8 +322,9 @@ static enum gz_err decrypt_suit_json(struct loaded_suit *s, json_t **out)
 }
 
 static enum gz_err encrypt_suit_overview(const struct litigation_context *l, const struct matter *m,
-                                         struct loaded_suit *s, struct cached_list_entry *o)
+                                         struct last_loaded_suit *last, struct cached_list_entry *o)
 {
+    struct loaded_suit        *s = &last->loaded;
     DEFER(json_unref) json_t  *row = json_object();
     const struct suit_filings *filings;
     struct suit_status         at;
@@ -339,7 +337,7 @@ static enum gz_err encrypt_suit_overview(const struct litigation_context *l, con
     TRY(rescreen_draft_awaiting_approval(l, s, suit, row));
     if (!suit_reference_is_entered(s->row->reference))
         TRY(flag_suit_if_loan_changed_since_draft(l, s, row));
-    TRY(copy_staff_entered_suit_outcome(l, s->row, m, row));
+    TRY(copy_staff_entered_suit_outcome(l, last, row));
     /* Read the suit's filings again, because they may have changed while the loan's records were
      * being read. */
     loaded_suit_clear_cached_filings(s);
@@ -351,15 +349,8 @@ static enum gz_err encrypt_suit_overview(const struct litigation_context *l, con
         json_object_set_new(row, "filed", suit_filing_status_json(filings, &at)) != 0)
         return GZ_MEMORY;
     if (!is_pending_at_court(filings, row))
-        TRY(set_limitation_expiry_in_suit_row(l, s, at.route, row));
+        TRY(set_limitation_expiry_in_suit_row(l, last, at.route, row));
     return list_summary_encrypt(l->bank, l->db, row, NULL, o);
-}
-
-void last_loaded_suit_fini(struct last_loaded_suit *s)
-{
-    loaded_suit_fini(&s->loaded);
-    suit_fini(&s->row);
-    s->row.id = 0;
 }
 
 static enum gz_err make_suit_overview(const struct litigation_context *l,
@@ -370,7 +361,7 @@ static enum gz_err make_suit_overview(const struct litigation_context *l,
     TRY(matter_get_id(l->db, o->matter_id, &m));
     TRY(suit_get_by_id(l->db, o->suit_id, &last->row));
     last->loaded = loaded_suit_init(l->bank, l->db, &last->row);
-    const enum gz_err e = encrypt_suit_overview(l, &m, &last->loaded, o);
+    const enum gz_err e = encrypt_suit_overview(l, &m, last, o);
     if (e != GZ_OK) last_loaded_suit_fini(last);
     return e == GZ_ERASED || e == GZ_CORRUPT || e == GZ_MISSING ? GZ_OK : e;
 }

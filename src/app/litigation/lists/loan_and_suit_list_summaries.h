@@ -1,6 +1,7 @@
 /* Builds, encrypts and decrypts the summaries of loans and suits that list pages show. The code
  * also calls such a summary an overview. */
 #pragma once
+#include "app/litigation/lists/last_loaded_suit.h"
 #include "app/litigation/lists/suit_court_status.h"
 #include "app/litigation/draft/screen_loan_for_suit.h"
 #include "app/litigation/history/loan_history.h"
@@ -28,14 +29,6 @@ enum gz_err list_summaries_rebuild_for_stale_suits(const struct litigation_conte
                                                    struct list_summary_rebuild_result *out);
 /* Rebuilds the outdated list summaries of one loan's suits. */
 enum gz_err list_summaries_rebuild_for_loan(const struct litigation_context *l, int64_t loan_id);
-
-/* The last suit whose summary was built, still decrypted, so that the loan's history can be built
- * without loading it again. {0} holds no suit. */
-struct last_loaded_suit {
-    struct suit        row;
-    struct loaded_suit loaded; /* refers to `row` */
-};
-void last_loaded_suit_fini(struct last_loaded_suit *s); /* Use with DEFER. */
 
 /* Suit summaries that are built but not stored yet. {0} is an empty list. */
 struct unstored_list_summaries {

@@ -315,18 +315,27 @@ static bool has_arrears(const struct loan_history *history)
     return false;
 }
 
-static enum gz_err read_loan_history(const struct litigation_context *l, struct loaded_suit *suit,
-                                     struct date today, struct loan_screening_outcome *x)
+static enum gz_err read_loan_history(const struct litigation_context *l,
+                                     struct last_loaded_suit *suit, struct date today,
+                                     struct loan_screening_outcome *x)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
-    TRY(loan_history_read_records(l, x->overview.matter_id, &f));
-    sheet_days_read(&f, &x->presence);
-    return loan_history_build_for_suit(l, suit, &f, today, &x->history);
+    if (suit->row.id == 0) {
+        TRY(loan_history_read_records(l, x->overview.matter_id, &f));
+        sheet_days_read(&f, &x->presence);
+        return loan_history_build_from_records(l, &f, today, &x->history);
+    }
+    TRY(last_loaded_suit_read_records(l, suit));
+    sheet_days_read(&suit->facts, &x->presence);
+    TRY(last_loaded_suit_build_history(l, suit));
+    x->history = suit->history;
+    suit->history = NULL;
+    return GZ_OK;
 }
 
 static enum gz_err encrypt_loan_history_for_cache(
     const struct litigation_context *l, const struct loan_facts_for_pre_suit_screening *flags,
-    struct loaded_suit *suit, struct loan_screening_outcome *x)
+    struct last_loaded_suit *suit, struct loan_screening_outcome *x)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     const struct date                today = date_in_beijing(clock_now());
@@ -337,7 +346,7 @@ static enum gz_err encrypt_loan_history_for_cache(
     if (x->next_screening_ms == SCREENING_GONE || next_ms < x->next_screening_ms)
         x->next_screening_ms = next_ms;
     if (!flags->has_suits && !flags->has_manual_events && !may_have_deadlines(x->history) &&
-        x->history->unsued_receipts.n == 0)
+        x->history->unsued_receipts.n + x->history->unsued_falls.n == 0)
         return GZ_OK;
     DEFER(json_unref) json_t *json = loan_history_encode(x->history);
     TRY(json == NULL ? GZ_MEMORY : json_add_text(json, &text));
@@ -347,10 +356,10 @@ static enum gz_err encrypt_loan_history_for_cache(
 }
 
 /* Prepares the loan's history for the deadline cache. If that fails, it raises an alarm and marks
- * the loan as failed, so that staff are warned. `suit` is one of the loan's suits, or NULL. */
+ * the loan as failed, so that staff are warned. `suit` may hold one of the loan's suits. */
 static enum gz_err prepare_history_for_deadline_cache(
     const struct litigation_context *l, const struct loan_facts_for_pre_suit_screening *flags,
-    struct loaded_suit *suit, struct loan_screening_outcome *x)
+    struct last_loaded_suit *suit, struct loan_screening_outcome *x)
 {
     const enum gz_err e = flags->is_not_destroyed_or_merged && x->needs_history
                               ? encrypt_loan_history_for_cache(l, flags, suit, x)
@@ -439,7 +448,7 @@ static enum gz_err screen_due_loan(const struct litigation_context *l, int64_t l
                          (flags.has_debtor_notice && !flags.has_drawdown)};
     if (flags.has_suits) TRY(list_summaries_build_for_loan(l, loan_id, &suit, &x->suit_overviews));
     if (flags.has_drawdown && !flags.is_sued) TRY(screen_loan_or_retry_tomorrow(l, &flags, x));
-    TRY(prepare_history_for_deadline_cache(l, &flags, suit.row.id == 0 ? NULL : &suit.loaded, x));
+    TRY(prepare_history_for_deadline_cache(l, &flags, &suit, x));
     if (x->history != NULL) schedule_screening_at_next_instalment(l, x);
     if (x->history != NULL) TRY(entered_suit_add_missing(l, loan_id, x->history));
     if (x->history != NULL && flags.has_suits) {

@@ -7,6 +7,7 @@ app_sources += files(
   'filed_case_list_row.c',
   'cached_loan.c',
   'lacking_cache.c',
+  'last_loaded_suit.c',
   'last_progress.c',
   'missing_day_todos.c',
   'choose_hearing_attendee.c',

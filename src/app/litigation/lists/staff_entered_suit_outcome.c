@@ -5,8 +5,6 @@
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/history/suit_progress.h"
-#include "base/beijing.h"
-#include "host/host.h"
 #include "host/json_type_conversions.h"
 #include "store/litigation/newest_loan_record.h"
 
@@ -19,16 +17,14 @@ static void add_fee_payment_to_json(const struct unconfirmed_fee_payment *paymen
 }
 
 static enum gz_err add_staff_entered_outcome_to_json(const struct litigation_context *l,
-                                                     const struct suit *s, const struct matter *m,
-                                                     json_t *to)
+                                                     struct last_loaded_suit *last, json_t *to)
 {
-    DEFER(loan_facts_fini) struct loan_facts         f = {0};
+    const struct suit                               *s = &last->row;
     DEFER(manual_entries_fini) struct manual_entries entries = {0};
-    DEFER(loan_history_free) struct loan_history    *history = NULL;
     const loan_event_set                             judged = ON(DECIDED) | ON(EFFECTIVE);
     const loan_event_set outcomes = judged | ON_SUIT_ENDS | ON(APPEAL_DECIDED);
-    TRY(loan_facts_read_without_size_limit(l->bank, l->db, bytes_str(m->handle), &f));
-    TRY(manual_entries_read(l->db, &f, &entries));
+    TRY(last_loaded_suit_read_records(l, last));
+    TRY(manual_entries_read(l->db, &last->facts, &entries));
     loan_event_set entered = 0;
     POOL_EACH(e, entries) {
         if (e->state != ENTERED_IN_FORCE || strcmp(e->suit, s->reference) != 0) continue;
@@ -37,7 +33,8 @@ static enum gz_err add_staff_entered_outcome_to_json(const struct litigation_con
             json_member_set(to, "entered_case_number", bytes_str(e->case_no));
     }
     if ((entered & (outcomes | ON(FEE_PAID))) == 0) return GZ_OK;
-    TRY(loan_history_build_from_records(l, &f, date_in_beijing(clock_now()), &history));
+    TRY(last_loaded_suit_build_history(l, last));
+    const struct loan_history *history = last->history;
     add_fee_payment_to_json(&loan_history_suit_by_reference(history, s->reference)->fee_sent, to);
     if ((entered & outcomes) == 0) return GZ_OK;
     const struct loan_event *end = suit_event_ending_without_judgment(history, s->reference);
@@ -50,12 +47,10 @@ static enum gz_err add_staff_entered_outcome_to_json(const struct litigation_con
 /* This runs after every update from a court, so it first checks cheaply whether staff have entered
  * anything. A damaged loan is ignored here, because the to-do page reports it. */
 enum gz_err copy_staff_entered_suit_outcome(const struct litigation_context *l,
-                                            const struct suit *s, const struct matter *m,
-                                            json_t *row_json)
+                                            struct last_loaded_suit *s, json_t *row_json)
 {
     bool has_entries;
-    TRY(loan_has_record_of_kind(l->db, s->matter_id, BYTES_LIT(ENTERED_KIND), &has_entries));
-    const enum gz_err e =
-        has_entries ? add_staff_entered_outcome_to_json(l, s, m, row_json) : GZ_OK;
+    TRY(loan_has_record_of_kind(l->db, s->row.matter_id, BYTES_LIT(ENTERED_KIND), &has_entries));
+    const enum gz_err e = has_entries ? add_staff_entered_outcome_to_json(l, s, row_json) : GZ_OK;
     return e == GZ_CORRUPT ? GZ_OK : e;
 }
