@@ -475,7 +475,7 @@ def import_twin(life, lived):
            "查封到期日": "2027.3.31", "余额基准日": str(TODAY), "年利率": "6.525",
            "本金": owed["principal"], "利息": debt["given"]["interest"], "诉讼费": owed["costs"],
            "罚息复利": Decimal(owed["interest"]) - Decimal(debt["given"]["interest"]),
-           "复利年利率": "6.525",
+           "复利年利率": "6.525", "结案方式": "判决",
            "加倍利息": owed["delay"]}
     _, twin = approve(life, plain(row, row | {"合同编号": "TWIN-1"}))
     check("the case that is here is left alone", finish(life) == ("done", 1, 1)

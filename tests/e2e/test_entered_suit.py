@@ -141,6 +141,7 @@ class ImportedCase(OldCase):
                "保证人": "石望川", "保证方式": "连带", "经办人": "yu", "法院": "示范县人民法院",
                "经办支行": w.lender.get("sub_branch", "青棠支行"), "案号": self.number,
                "起诉日": today(-400), "裁判日": today(-300), "生效日": today(-280),
+               "结案方式": "判决",
                "履行期限届满日": today(-270), "余额基准日": today(-100), "本金": "100000",
                "利息": "5000", "年利率": "3.6", "复利年利率": "0"}
         [self.suit] = import_sheet(w.yu, w.feng, as_csv([list(row), list(row.values())]))
