@@ -107,7 +107,7 @@ const acts = computed(() => [
       </button>
       <RouterLink
         v-else-if="hasPermission('suit.mend')"
-        :to="`/loans/${theCase.page.loan}`"
+        :to="`/loans/${theCase.page.id}`"
         class="no-print"
         >补录这笔还款</RouterLink
       >
