@@ -10,7 +10,8 @@ from support.court.court_services import file_and_accept_suits
 from support.year.simulation import set_simulated_date
 
 check = Checks()
-COURTS = {"鲁9902": "云汀市青棠区人民法院", "鲁99": "云汀市中级人民法院", "鲁": "演示省高级人民法院"}
+COURTS = {"鲁9902": "云汀市青棠区人民法院", "鲁99": "云汀市中级人民法院",
+          "鲁": "演示省高级人民法院"}
 
 
 def main():
@@ -22,8 +23,9 @@ def main():
         suits = [bank.draft(one)["reference"] for one in contracts]
         for suit in suits:
             bank.approve(suit)
-        check("a court needs its full name", correct_court(bank.officer, suits[1], "中院")[0] == 400)
-        for suit, court in list(zip(suits, COURTS.values()))[1:]:
+        check("a court needs its full name",
+              correct_court(bank.officer, suits[1], "中院")[0] == 400)
+        for suit, court in list(zip(suits, COURTS.values(), strict=True))[1:]:
             assert (said := correct_court(bank.officer, suit, court))[0] == 200, said
         refusals = [bank.download(suit) for suit in suits]
         check("only the corrected suits need a new draft",
@@ -33,7 +35,8 @@ def main():
         statuses = file_and_accept_suits(bank, bank.courts, suits)
         numbers = [statuses[suit]["case_number"] for suit in suits]
         check("each tier gives its number",
-              all(f"）{code}民初" in number for code, number in zip(COURTS, numbers)), numbers)
+              all(f"）{code}民初" in number
+                  for code, number in zip(COURTS, numbers, strict=True)), numbers)
         said = correct_court(bank.officer, suits[0], COURTS["鲁99"])
         check("a suit that a court has stays there", said[0] == 409, said)
     check.finish()

@@ -145,7 +145,7 @@ class GatedBank(FilingBank, MonthlyBank):
             self.report(task, "end", outcome="done", result={
                 "values": {}, "readings": [], "unknown": []} | (
                     found if task["flow"] == "loan-ledger" else {}))
-        for path, record in zip(paths, before):
+        for path, record in zip(paths, before, strict=True):
             until(lambda path=path: self.officer.must_send(path)["record"],
                   lambda now, record=record: now != record)
         self.chain.wait_for_jobs()

@@ -176,7 +176,7 @@ bool suit_user_may_release(const struct litigation_context *l, const struct acco
                            const struct suit *s, const struct suit_gate *gate)
 {
     DEFER(buf_fini) struct buf why = {0};
-    return suit_gate_may_release(l, s, gate) &&
+    return account_role_allows(by, ACT_SUIT_REVIEW) && suit_gate_may_release(l, s, gate) &&
            check_user_may_review(l->db, by, SUIT_APPROVE, s, &why) == GZ_OK;
 }
 
