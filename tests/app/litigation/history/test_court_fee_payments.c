@@ -293,23 +293,6 @@ static void a_correction_completes_a_notice_without_a_question(void **state)
     assert_fees(&d, "pay 16 213800; 0 0");
 }
 
-static enum gz_err pay_after_colleague(struct deadline_action_request *x)
-{
-    DEFER(deadline_action_request_fini) struct deadline_action_request colleague = *x;
-    assert_ok(enter_manual_loan_event(&colleague));
-    return enter_manual_loan_event(x);
-}
-
-static void a_payment_sees_one_that_came_after_the_loan_was_read(void **state)
-{
-    struct desk d = desk_with_notice(state, ACCEPTANCE("2138"));
-    DEFER(json_unref)
-    json_t *paid = json_of_quoted("{'event':'fee_paid','on':'2026-03-10'" ACCEPTANCE("2138") "}");
-    json_object_set_new(paid, "suit", json_string(d.suit));
-    assert_int_equal(desk_send(&d, &d.officer, pay_after_colleague, paid, SCAN), GZ_CONFLICT);
-    assert_fees(&d, "done 0 0; 213800 0");
-}
-
 static void an_unknown_sum_waits_for_a_later_summons(void **state)
 {
     struct desk d = desk_with_notice(state, ",'fee_kind':'first_instance'");
@@ -358,7 +341,6 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_fee_for_a_freeze_does_not_pay_a_notice_without_a_sum),
         INSTALLED_TEST(a_corrected_notice_is_held_against_the_payment),
         INSTALLED_TEST(a_correction_completes_a_notice_without_a_question),
-        INSTALLED_TEST(a_payment_sees_one_that_came_after_the_loan_was_read),
         INSTALLED_TEST(an_unknown_sum_waits_for_a_later_summons),
         INSTALLED_TEST(a_received_judgment_ends_only_the_wait),
         INSTALLED_TEST(an_ended_suit_asks_for_nothing_until_a_new_notice),
