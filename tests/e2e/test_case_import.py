@@ -390,7 +390,7 @@ def check_ranges(life):
           life.debt(late)["owed"]["delay"] == "175.00" and life.debt(late)["is_estimate"])
     text = application(life, late)
     check("the application reserves the rest, and names no unknown day",
-          "2026年5月22日及此前的加倍部分债务利息尚未核算" in text and "民事判决书已生效" in text
+          "2026年5月22日及此前的加倍部分债务利息尚未核算" in text and "裁判文书已生效" in text
           and "履行期限已届满" in text, text)
     pay(life, undecided, "1000")
     life.chain.wait_for_jobs()

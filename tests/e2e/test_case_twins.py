@@ -137,7 +137,8 @@ def check_rows_of_freezes(officer, reviewer):
               (listed[suit], listed[plain]))
     labels = [memo.get("label") for memo in ask(officer, f"suits/{suits[0]}/memos")["memos"]]
     check("its result is a memo, and the checked total is none", labels == ["执行结果"], labels)
-    [item] = preview_sheet(officer, sheet_of([numbered(310, heard | {"执行结果": "执行中"})]))["items"]
+    enforced = numbered(310, heard | {"执行结果": "执行中"})
+    [item] = preview_sheet(officer, sheet_of([enforced]))["items"]
     check("a presumed judgment beside a coming hearing is refused",
           "尚未开庭" in str(item["faults"]), item)
 
