@@ -70,6 +70,8 @@ def check_promises(chain, config, port, check):
           ["unproven", "unproven", "broken", "outside", "operator"], first)
     check("stored records show the encryption, and none of them is a consent",
           [first["encrypted"], first["consent"]] == ["held", "unproven"], first)
+    run("reconcile", "--sample", "--record", "--socket", chain.socket)
+    check("a sample is no comparison", states()["compared"] != "held")
     until(lambda: run("reconcile", "--record", "--socket", chain.socket)
           and states()["compared"] == "held")
     with open_sqlite(config.with_name("bank.sqlite")) as db:

@@ -102,8 +102,11 @@ def check_unearned_marks(bank):
     bank.take("protection", complaint, "assign")
     incident = begin(bank["officer"], "incidents")
     bank.take("chief", incident, "update")
+    unreached = begin(bank["officer"], "grievances")
+    bank.take("protection", unreached, "assign")
+    bank.take("protection", unreached, "answer", way="unreachable")
     states = [bank.promise(key)[0] for key in ("grievances", "incidents")]
-    check("neither a handler nor an update earns a green mark", states == ["unproven"] * 2, states)
+    check("no handler, update or unreached customer earns a green mark", states == ["unproven"] * 2, states)
     bank.take("protection", complaint, "answer")
     bank.take("operator", incident, "recover")
     bank.take("chief", incident, "close", cause="交换机故障")
@@ -338,6 +341,29 @@ def check_late_work(bank, phone):
                   == (("broken", True) if is_counted else ("held", False)), (state, result))
 
 
+def check_restarted_waits(bank, phone):
+    """The day is Tuesday, 30 November 2027, and all four rows are green."""
+    complaint = begin(phone, "grievances", "又不答复")
+    claim = begin(phone, "compensations", "又不赔付")
+    bank.take("chief", complaint, "assign")
+    bank.take("protection", claim, "find", repeat_reason="另一笔损失")
+    bank.take("chief", claim, "approve")
+    for day in 3, 8:
+        bank.restart_on(date(2027, 12, day))
+        bank.take("protection", complaint, "add")
+        bank.take("treasurer", claim, "pay", voucher=f"TK-{day}")
+        bank.take("treasurer", claim, "bounce")
+    bank.restart_on(date(2027, 12, 10))
+    for key in "grievances", "compensation":
+        check(f"a restarted period hides no wait: {key}", bank.promise(key)[0] == "broken",
+              bank.promise(key))
+    leak = begin(bank["operator"], "incidents", leaked="600")
+    finish_reports(bank, leak)
+    bank.take("chief", leak, "close", cause="误发", untold_reason="无")
+    check("a reason for telling nobody earns no green mark",
+          bank.promise("incidents")[0] == "operator", bank.promise("incidents"))
+
+
 def main():
     set_simulated_date(TODAY)
     with Consortium() as chain:
@@ -353,6 +379,7 @@ def main():
         check_leak(bank, first)
         check_authorisations(first)
         check_late_work(bank, second)
+        check_restarted_waits(bank, second)
     check.finish()
 
 

@@ -14,12 +14,12 @@
 #include "store/people/audit_line.h"
 #include "witness/log_cosigning_time.h"
 
-enum { PROOF_TEXT_SIZE = 256, RECENT_AUDIT_LINES = 200 };
+enum { PROOF_TEXT_SIZE = 256, RECENT_AUDIT_LINES = 200, DRILL_HOLDS_S = 366 * 24 * 3600 };
 
 struct evidence_that_commitment_is_met {
     struct time at; /* When the bank last demonstrably met the commitment; 0 if never. */
     bool        is_broken;
-    bool        lacks_standard; /* The bank has not set the figure to measure it against. */
+    bool        lacks_standard; /* Only the bank can judge it, as if it has set no figure. */
     char        outcome_text[PROOF_TEXT_SIZE];
 };
 enum commitment_responsible_party { KEPT_BY_PRODUCT, KEPT_BY_OPERATOR, KEPT_OUTSIDE };
@@ -95,8 +95,12 @@ static enum gz_err find_latest_report_outcome(const struct commitment_check_cont
     struct report_time_and_verdict report;
     TRY(operation_report_read_newest(s->bank, s->db, report_number_prefix, &report));
     if (report.verdict[0] == 0) return GZ_OK;
-    out->at = report.at;
     out->is_broken = strcmp(report.verdict, "一致") != 0 && strcmp(report.verdict, "通过") != 0;
+    if (report.is_of_sample && !out->is_broken) {
+        (void)snprintf(out->outcome_text, sizeof out->outcome_text, "最近一次只作了抽样比对");
+        return GZ_OK;
+    }
+    out->at = report.at;
     (void)snprintf(out->outcome_text, sizeof out->outcome_text, "：%s", report.verdict);
     return GZ_OK;
 }
@@ -115,6 +119,17 @@ static enum gz_err find_latest_drill_outcome(const struct commitment_check_conte
     (void)snprintf(out->outcome_text, sizeof out->outcome_text, "%s%s：%s",
                    drill_name == NULL ? " " : "", drill_name == NULL ? drill.name : "",
                    drill.has_failed ? "未通过" : "通过");
+    return GZ_OK;
+}
+
+static enum gz_err find_yearly_drill_outcome(const struct commitment_check_context  *s,
+                                             const char                             *drill_name,
+                                             struct evidence_that_commitment_is_met *out)
+{
+    TRY(find_latest_drill_outcome(s, drill_name, out));
+    if (out->at.s == 0 || out->is_broken || out->at.s >= s->now.s - DRILL_HOLDS_S) return GZ_OK;
+    out->is_broken = true;
+    (void)snprintf(out->outcome_text, sizeof out->outcome_text, "：已超过一年");
     return GZ_OK;
 }
 
@@ -150,9 +165,9 @@ static enum gz_err find_evidence_of_encryption_at_rest(const struct commitment_c
                                                        const char *report_number_prefix,
                                                        struct evidence_that_commitment_is_met *out)
 {
-    struct evidence_that_commitment_is_met compared = {0};
-    TRY(find_latest_report_outcome(s, report_number_prefix, &compared));
-    out->is_broken = compared.is_broken;
+    struct report_time_and_verdict compared;
+    TRY(operation_report_read_newest(s->bank, s->db, report_number_prefix, &compared));
+    out->is_broken = strcmp(compared.verdict, "不一致") == 0;
     if (out->is_broken)
         (void)snprintf(out->outcome_text, sizeof out->outcome_text, "，但最近一次比对不一致");
     return stats_last_record_received_time(s->db, &out->at);
@@ -218,7 +233,7 @@ static const struct regulatory_commitment promises[] = {
     {"compensation", "风险补偿与风险准备金", "guzheng compensation fund", check_compensation_fund,
      .label = "补足准备金或支付", .alarms = {"fund_low"}, .note = "资金和保单在产品范围外",
      .work_list = WORK_CLAIMS},
-    {"exit", "有序退出", "guzheng exit --rehearse", find_latest_drill_outcome, "exit",
+    {"exit", "有序退出", "guzheng exit --rehearse", find_yearly_drill_outcome, "exit",
      .label = "退出演练"},
     {"channels", "传输加密（JR/T 0185）", "guzheng chain status URL", .keeper = KEPT_BY_OPERATOR,
      .note = "须部署网关或国密隧道（TLCP）"},
@@ -256,6 +271,12 @@ static enum gz_err check_work_list(const struct commitment_check_context *s, enu
     struct work_timeliness   work;
     TRY(work_timeliness_read(s->bank, s->db, list, s->now, &work));
     if (work.late_open + work.late_ended + work.closed_untold == 0) {
+        if (work.untold_with_reason > 0) {
+            out->lacks_standard = true;
+            (void)snprintf(out->outcome_text, sizeof out->outcome_text,
+                           "近 12 个月有 %zu 件涉及数据的事件未告知客户，理由见该事件",
+                           work.untold_with_reason);
+        }
         if (!out->lacks_standard && work.last_done_at.s > out->at.s) out->at = work.last_done_at;
         return GZ_OK;
     }

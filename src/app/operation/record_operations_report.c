@@ -68,13 +68,15 @@ enum gz_err operation_report_read_newest(const struct bank *bank, struct db *db,
                                          struct report_time_and_verdict *out)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
-    DEFER(buf_fini) struct buf             at = {0}, verdict = {0};
+    DEFER(buf_fini) struct buf             at = {0}, verdict = {0}, extent = {0};
     int64_t                                id = 0;
     const enum gz_err e = stats_find_newest_report_by_id_prefix(db, report_number_prefix, &id);
     *out = (struct report_time_and_verdict){0};
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(record_read_field_value(bank, db, id, "occurred_at", &at));
     TRY(record_read_field_value(bank, db, id, "verdict", &verdict));
+    TRY(record_read_field_value(bank, db, id, "extent", &extent));
+    out->is_of_sample = bytes_eq(buf_bytes(&extent), BYTES_LIT("抽样"));
     if (verdict.n > 0 && verdict.n < sizeof out->verdict)
         memcpy(out->verdict, verdict.p, verdict.n);
     return time_decode(buf_bytes(&at), &out->at);

@@ -21,6 +21,7 @@ enum gz_err operation_report_record_on_chain(const struct bank *bank, struct db 
 struct report_time_and_verdict {
     struct time at; /* The report's time. 0: no report was found. */
     char        verdict[32];
+    bool        is_of_sample; /* A comparison has covered only some records. */
 };
 /* Reads the time and verdict of the newest operations report whose number starts with this prefix,
  * such as "drill:". */

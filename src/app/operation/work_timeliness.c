@@ -47,37 +47,54 @@ static bool is_overdue(const struct procedure *p, int64_t at_s)
     return due != 0 && due < day;
 }
 
+/* A customer who could not be reached has had no answer. */
 static int64_t when_done(const struct procedure *p, const struct procedure_event *e, int64_t before)
 {
-    if (p->kind == PROCEDURE_GRIEVANCE) return e->kind == GRIEVANCE_ANSWER ? e->by.at.s : before;
+    if (p->kind == PROCEDURE_GRIEVANCE)
+        return e->kind == GRIEVANCE_ANSWER && e->method != REPLIED_IN_VAIN ? e->by.at.s : before;
     if (p->kind == PROCEDURE_INCIDENT) return e->kind == INCIDENT_CLOSE ? e->by.at.s : before;
     if (e->kind == COMPENSATION_BOUNCE) return 0;
     return e->kind == COMPENSATION_PAY || e->kind == FUND_FILL ? e->by.at.s : before;
 }
 
-static bool was_closed_untold(const struct compliance_case *f)
+static void count_untold_customers(const struct compliance_case *f, struct work_timeliness *out)
 {
-    if (f->row.kind != PROCEDURE_INCIDENT || f->state_machine.state != INCIDENT_CLOSED)
-        return false;
+    if (f->row.kind != PROCEDURE_INCIDENT || f->state_machine.state != INCIDENT_CLOSED) return;
     const struct incident_warnings w = incident_warnings_of(f);
-    return w.leaves_customers_untold && w.persons_told == 0 && w.untold_reason[0] == 0;
+    if (!w.leaves_customers_untold || w.persons_told > 0) return;
+    if (w.untold_reason[0] == 0) out->closed_untold++;
+    else out->untold_with_reason++;
+}
+
+/* New material restarts a complaint's legal period, and a bounce that of a payment. The customer
+ * has waited all the same, so he is also held against the state in which he began to wait. */
+static bool customer_waits(const struct procedure *p)
+{
+    if (p->kind == PROCEDURE_GRIEVANCE) return p->state < GRIEVANCE_ANSWERED;
+    return p->kind == PROCEDURE_COMPENSATION && p->state == COMPENSATION_APPROVED;
+}
+
+static bool is_late_at(const struct procedure *p, const struct procedure *first_wait, int64_t at_s)
+{
+    return is_overdue(p, at_s) || (customer_waits(p) && is_overdue(first_wait, at_s));
 }
 
 /* A step replaces the deadline that it meets or misses, so each is judged before it is applied. */
 static enum gz_err count_case(void *tally, const struct compliance_case *f)
 {
     const struct work_tally *t = tally;
-    struct procedure         p = {.kind = f->row.kind};
+    struct procedure         p = {.kind = f->row.kind}, first_wait = p;
     struct work_item item = {f->row.ended_s == PROCEDURE_NOT_ENDED, .ended_s = f->row.ended_s};
     for (size_t i = 0; i < json_array_size(f->events); i++) {
         const struct procedure_event e = compliance_case_event_at(f, i);
-        item.is_late |= is_overdue(&p, e.by.at.s);
+        item.is_late |= is_late_at(&p, &first_wait, e.by.at.s);
         item.done_s = when_done(&p, &e, item.done_s);
         (void)procedure_apply_event(&p, &e);
+        if (first_wait.state == PROCEDURE_NEW && customer_waits(&p)) first_wait = p;
     }
-    item.is_late |= is_overdue(&p, t->now.s);
+    item.is_late |= is_late_at(&p, &first_wait, t->now.s);
     count_item(t, item);
-    t->out->closed_untold += was_closed_untold(f) && still_counts(t, item);
+    if (still_counts(t, item)) count_untold_customers(f, t->out);
     return GZ_OK;
 }
 

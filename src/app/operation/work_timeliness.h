@@ -8,8 +8,8 @@ enum work_list { WORK_NONE, WORK_COMPLAINTS, WORK_CLAIMS, WORK_INCIDENTS, WORK_D
 struct work_timeliness {
     size_t      late_open, late_ended;
     /* Incidents of those twelve months that touched data, and were closed without a warning to any
-     * customer and without a reason. */
-    size_t      closed_untold;
+     * customer: without a reason, and with one. */
+    size_t      closed_untold, untold_with_reason;
     /* When the list's work was last done: an answer, money paid into or out of the fund, or a
      * closed incident. 0 if never. */
     struct time last_done_at;

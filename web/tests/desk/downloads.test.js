@@ -217,7 +217,10 @@ saved = zipfile.ZipFile(sys.argv[1])
 print(sum(saved.read(f)[:4] == b"%PDF" for f in saved.infolist() if "01_起诉状" in f.filename))`
   assert.equal(+execFileSync('/usr/bin/python3', ['-c', read, await saved.path()]), 3)
   await yu.getByText('已下载 3 件，1 件未下载').waitFor()
-  await yu.getByRole('alert').getByText(/^S0 未下载：/).waitFor()
+  await yu
+    .getByRole('alert')
+    .getByText(/^S0 未下载：/)
+    .waitFor()
   await checkPage(yu, 'suits-packages')
   await yu.unroute('**/api/suits')
 })
