@@ -47,6 +47,7 @@ PARTS = ("罚息复利", "诉讼费", "其他费用")
 FACT = re.compile(r"\d{4}年\d+月\d+日|民事(?:判决|调解)书|[\d.]+%|连带|一般保证|没有履行|暂无")
 # What a twin may gain, and why.
 GAINS = {"利息": ("2026年4月30日", "the reservation names the balance's day"),
+         "查封到期日": ("2028年7月10日", "it is called the longest that the law allows"),
          "查封财产": ("暂无", "it has no property")}
 
 
@@ -107,6 +108,7 @@ def check_twins(officer, suits):
         check(f"without {lacks or 'nothing'}, it states nothing new",
               not gains and is_reserved and asked <= whole_sum, (gains, asked, text))
     check("blank interest is reserved", "2026年4月30日之前的利息尚未核算" in papers["利息"][0])
+    check("an unknown end of a freeze is only bounded", "最长至2028" in papers["查封到期日"][0])
     check("an unknown paper is a 裁判文书", "裁判文书已" in papers["结案方式"][0])
     listed = list_suits(officer, *suits.values())
     marks = {lacks: [key for key in listed[suits[lacks]]["owed"] if key.startswith("lacks")]

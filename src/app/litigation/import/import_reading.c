@@ -180,7 +180,7 @@ enum gz_err import_reading_check(struct import_reading *r, size_t index,
 {
     KEEP_OPENED_ROWS;
     DEFER(db_forget_reads) struct db *keeps_reads = db_keep_reads(r->l->db);
-    const enum gz_err e = r->kind->check(r->state, index, purpose, &out->item);
+    const enum gz_err                 e = r->kind->check(r->state, index, purpose, &out->item);
     out->kind = out->item.handed_to != NULL ? out->item.handed_to : r->kind;
     TRY(e);
     POOL_EACH(place, out->item.rows)
