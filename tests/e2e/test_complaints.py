@@ -49,8 +49,10 @@ class Bank:
         return self.staff[name]
 
     def next_customer(self):
-        row = next(self.borrowers)
-        phone = DefendantPhone(self.desk, self.port, row["证件号码"])
+        return self.open_phone(next(self.borrowers)["证件号码"])
+
+    def open_phone(self, number):
+        phone = DefendantPhone(self.desk, self.port, number)
         phone.loan = until(lambda: phone.ask("consents")["loans"])[0]
         return phone
 
@@ -379,7 +381,7 @@ def main():
         check_leak(bank, first)
         check_authorisations(first)
         check_late_work(bank, second)
-        check_restarted_waits(bank, second)
+        check_restarted_waits(bank, bank.open_phone(first.number))
     check.finish()
 
 
