@@ -68,6 +68,7 @@ def check_promises(chain, config, port, check):
     check("never says 「已落实」: of what has not happened, has expired or lies outside",
           [first[key] for key in ("compared", "exit", "assessments", "level", "channels")] ==
           ["unproven", "unproven", "broken", "outside", "operator"], first)
+    check("alarms that reach nobody are the bank's matter", first["watched"] == "operator", first)
     check("stored records show the encryption, and none of them is a consent",
           [first["encrypted"], first["consent"]] == ["held", "unproven"], first)
     run("reconcile", "--sample", "--record", "--socket", chain.socket)

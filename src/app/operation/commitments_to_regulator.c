@@ -71,8 +71,13 @@ static enum gz_err find_last_expiry_alarm_check_time(const struct commitment_che
                                                      const char                            *subject,
                                                      struct evidence_that_commitment_is_met *out)
 {
-    (void)s, (void)subject;
+    (void)subject;
     out->at = alarm_time_of_last_expiry_check();
+    /* The bank may read the alarms with its own monitoring, which this program cannot see. */
+    out->lacks_standard = config_text(s->config, "mail_url")[0] == 0 &&
+                          config_text(s->config, "chat_url_file")[0] == 0;
+    if (out->lacks_standard)
+        (void)snprintf(out->outcome_text, sizeof out->outcome_text, "，未设置邮件或群消息提醒");
     return GZ_OK;
 }
 
@@ -211,8 +216,8 @@ static const struct regulatory_commitment promises[] = {
      find_last_court_cosignature_time, .label = "指纹写入账本",
      .note = "由账本格式保证；起诉材料另行提交法院", .text_alone = "写入账本的只有数字指纹"},
     {"consent", "授权同意、最小必要、脱敏展示（JR/T 0171）", "guzheng history --contract N",
-     find_last_consent_time, .label = "登记客户授权或答复请求",
-     .note = "缺少所需授权的数据不予接收", .work_list = WORK_DATA_REQUESTS},
+     find_last_consent_time, .label = "登记客户授权", .note = "缺少所需授权的数据不予接收",
+     .work_list = WORK_DATA_REQUESTS},
     {"encrypted", "数据加密，身份与业务数据分库保存", "guzheng fsck --config F",
      find_evidence_of_encryption_at_rest, "reconcile-", "加密保存记录",
      .alarms = {"store_damaged", "master_key_wrong"},

@@ -109,8 +109,8 @@ static enum gz_err count_data_requests(struct db *db, const struct work_tally *t
             .asked_on = date_in_beijing((struct time){.s = r->requested_s})};
         const bool is_late = date_to_days(personal_data_request_deadline(&asked)) <
                              procedure_day_of(is_open ? t->now.s : r->answered_s);
-        count_item(
-            t, (struct work_item){is_open, is_late, r->answered_s, is_open ? 0 : r->answered_s});
+        /* An answer shows nothing about consents, so it proves nothing here. */
+        count_item(t, (struct work_item){is_open, is_late, .ended_s = r->answered_s});
     }
     return GZ_OK;
 }
