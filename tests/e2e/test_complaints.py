@@ -108,7 +108,8 @@ def check_unearned_marks(bank):
     bank.take("protection", unreached, "assign")
     bank.take("protection", unreached, "answer", way="unreachable")
     states = [bank.promise(key)[0] for key in ("grievances", "incidents")]
-    check("no handler, update or unreached customer earns a green mark", states == ["unproven"] * 2, states)
+    check("no handler, update or unreached customer earns a green mark",
+          states == ["unproven"] * 2, states)
     bank.take("protection", complaint, "answer")
     bank.take("operator", incident, "recover")
     bank.take("chief", incident, "close", cause="交换机故障")
