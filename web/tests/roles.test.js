@@ -28,6 +28,8 @@ after(() => browser.close())
 const at = async (address, name) => {
   const page = await openPage(browser, address)
   await signIn(page, name)
+  // A reload before the answer would lose the session.
+  await page.locator('dialog[open] input[name=password]').waitFor({ state: 'detached' })
   return page
 }
 const press = (page, name) => page.getByRole('button', { name }).click()
