@@ -3,8 +3,7 @@
 # or else one from PyPI in web/.node, which `node.sh install` puts there. Status 1: there is none.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-is_new() { "$1" -e 'const [a, b] = process.versions.node.split(".").map(Number)
-    process.exit(a > 20 || (a === 20 && b >= 19) ? 0 : 1)' 2>/dev/null; }
+is_new() { printf 'v20.19\n%s\n' "$("$1" --version)" | sort --check=quiet --version-sort; }
 
 own=$(command -v node) || own=
 if [ -n "$own" ] && command -v npm >/dev/null && is_new "$own"; then
