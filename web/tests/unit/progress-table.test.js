@@ -104,6 +104,16 @@ describe('cells', () => {
 })
 
 describe('a pasted list', () => {
+  test('a number of another type, or a range, fills no row', () => {
+    const table = paste('enforcement_numbered', [
+      ['执行案号', '被执行人'],
+      [number(12, '执保'), '唐雨'],
+      [number('13-15', '执'), '纪南星'],
+      ['2027鲁9902执恢7号', '唐雨晴'],
+    ])
+    expect(shown(table, 'case_no')).toEqual([`S1 ${number(7, '执恢')}`])
+    expect(doubts(table)).toEqual(['“执保”案号不适用于该事项', '含多个案号'])
+  })
   test("the court's list finds its rows in any order, and is its own source", () => {
     const table = paste('accepted', [
       '立案清单',

@@ -1,4 +1,5 @@
 /** Reads pasted text into cells, and a cell into the value that the server's forms take. */
+import { closeUpCaseNumbers, readCaseNumber } from '../../common/case-number'
 import { daysBetween } from '../../common/format'
 import type { Field } from '../ui/types'
 
@@ -18,24 +19,16 @@ const splitAtTabs = (text: string): string[][] => {
 /** Splits what Excel has copied. An empty line stays, because it keeps a column in step. */
 export const splitCells = (text: string): string[][] => splitAtTabs(text.replace(/\r\n?/g, '\n'))
 
-const CASE_NUMBER = /[(（[【〔]\s*\d{4}\s*[)）\]】〕][^号\n\t]{2,30}号/g
 /** Also takes a list from a message or a PDF, whose cells are parted by blanks or Chinese commas. */
 export const splitList = (text: string): string[][] => {
   if (text.includes('\t')) return splitCells(text)
-  const compact = text.replace(CASE_NUMBER, (number) => number.replace(/\s/g, ''))
+  const compact = closeUpCaseNumbers(text)
   return splitCells(
     compact.replace(/[^\S\r\n]*，[^\S\r\n]*|[^\S\r\n]+/g, '\t').replace(/^\t/gm, ''),
   )
 }
 
 const narrow = (text: string) => text.normalize('NFKC').replace(/\s/g, '')
-
-/** Returns the number as courts print it, or undefined if the text is no case number. */
-export const readCaseNumber = (text: string): string | undefined => {
-  const [, year, rest] =
-    /^[([【〔](\d{4})[)\]】〕]([^号]+号(?:之.{1,2})?)$/.exec(narrow(text)) ?? []
-  return year && `（${year}）${rest}`
-}
 
 const twoDigits = (n: string | number) => String(n).padStart(2, '0')
 const dayOf = (year: string | number, month: string, day: string) => {
@@ -102,5 +95,5 @@ export const readValue = (field: Field, cell: string, today: string): string => 
   if (field.kind === 'choice') return readChoice(field.choices ?? [], text) ?? text
   if (field.kind === 'money') return narrow(text).replace(/^¥|元$/g, '')
   if (field.key === 'time') return readTime(text) ?? text
-  return (field.key === 'case_no' && readCaseNumber(text)) || text
+  return (field.key === 'case_no' && readCaseNumber(text)?.printed) || text
 }

@@ -1,8 +1,9 @@
 /** Finds what each column of a pasted list means, and which rows each of its lines concerns. */
 import type { components } from '../../api/bank'
+import { caseNumberKey, readCaseNumber, stepAllowsNumber } from '../../common/case-number'
 import { normalise } from '../suits/views'
 import type { Field, Values } from '../ui/types'
-import { readCaseNumber, readDay, readTime, readValue, splitList } from './pasted-cells'
+import { readDay, readTime, readValue, splitList } from './pasted-cells'
 
 type Row = components['schemas']['ProgressRow'] & { key: string }
 export const LIST_LINES_MAX = 1000
@@ -93,16 +94,17 @@ const namesIn = (cell: string, known: Set<string>) =>
     .flatMap((name) => normalise(name) || [])
 const contractsIn = (cell: string) =>
   [cell, ...cell.split(SEPARATORS)].flatMap((one) => normalise(one) || [])
-const numberIn = (cell = '') => normalise(readCaseNumber(cell) ?? '')
 
 /** A column without a heading fills a field only if nothing else can be meant. A sum never does. */
 const guessField = (q: ListQuestion, heading: string, cells: string[]): string => {
   const has = (key: string) => q.fields.some((field) => field.key === key)
   const numbers = cells.flatMap((cell) => readCaseNumber(cell) ?? [])
   if (numbers.length && has('case_no')) {
-    const isOfEnforcement = numbers.some((number) => number.includes('执'))
-    if (isOfEnforcement !== (q.event === 'enforcement_numbered')) return ''
-    if (isOfEnforcement || !heading) return 'case_no'
+    const isOfStep = numbers.some((number) => stepAllowsNumber(q.event, number))
+    // The number of another step only finds the case.
+    if (!isOfStep && numbers.some(({ type }) => type === 'trial' || type === 'enforcement'))
+      return ''
+    if (isOfStep && (q.event === 'enforcement_numbered' || !heading)) return 'case_no'
   }
   if (cells.length && cells.every(readTime) && /^(开庭)?$/.test(stem(heading)))
     return has('time') ? 'time' : ''
@@ -199,8 +201,19 @@ const findWithinSuits = (fitting: Sought[], clues: Clues): Found =>
   (fitting.some(({ row }) => row.thing) ? findFreezes : findDefendants)(fitting, clues)
 
 /** A freeze and a resumed enforcement have numbers that the bank may not know. */
-const hasOwnNumberFor = (one: Sought, number: string) =>
-  !/执保|财保|执恢/.test(number) && !!(number.includes('执') ? one.enforcement : one.number)
+const hasOwnNumberFor = (one: Sought, number: string) => {
+  const type = readCaseNumber(number)?.type
+  if (type === 'freeze' || type === 'resumption') return false
+  return !!(type === 'enforcement' ? one.enforcement : one.number)
+}
+
+/** A line gives no row a doubtful number. The officer may still type it, and say why it is right. */
+const doubtAboutNumber = (event: string, text = '') => {
+  const number = readCaseNumber(text)
+  if (!number) return '没有可识别的案号'
+  if (number.isSeveral) return '含多个案号'
+  return stepAllowsNumber(event, number) ? undefined : `“${number.code}”案号不适用于该事项`
+}
 
 /** Numbers decide. Names alone find a suit only if it has them all, and no other suit may be meant. */
 const findRows = (all: Sought[], clues: Clues, otherNames: Set<string>): Found => {
@@ -273,8 +286,8 @@ export const readList = (q: ListQuestion): PastedList => {
   const sought = q.rows.map((row) => ({
     row,
     contract: normalise(row.contract_no ?? ''),
-    number: numberIn(row.case_no),
-    enforcement: numberIn(row.enforcement_no),
+    number: caseNumberKey(row.case_no),
+    enforcement: caseNumberKey(row.enforcement_no),
     names: row.defendants.map(normalise),
   }))
   const known = new Set(sought.flatMap(({ names }) => names))
@@ -292,7 +305,7 @@ export const readList = (q: ListQuestion): PastedList => {
     const namesServed = under('name').length === 1 && !under('party').length ? 'name' : 'party'
     const clues = {
       contracts: under('contract').flatMap(contractsIn),
-      numbers: under('number').flatMap((cell) => numberIn(cell) || []),
+      numbers: under('number').flatMap((cell) => caseNumberKey(cell) || []),
       names: [...namesUnder('name'), ...namesUnder('party')],
       parties: namesUnder(namesServed),
       thing: under('thing').map(normalise).find(Boolean),
@@ -300,9 +313,9 @@ export const readList = (q: ListQuestion): PastedList => {
     const values = readValues(q, columns, cells)
     const line = { number, text: cells.filter(Boolean).join(' '), values }
     const found = findRows(sought, clues, otherNames)
-    const lacksNumber =
-      columns.some(({ field }) => field === 'case_no') && !numberIn(values.case_no)
-    if (lacksNumber) return { ...line, ...ask('没有可识别的案号') }
+    const numberDoubt =
+      columns.some(({ field }) => field === 'case_no') && doubtAboutNumber(q.event, values.case_no)
+    if (numberDoubt) return { ...line, ...ask(numberDoubt) }
     if (columns.some(({ field }) => field) && !Object.keys(values).length)
       return { ...line, ...ask('没有可填入的内容') }
     const among = found.candidates ?? found.rows
