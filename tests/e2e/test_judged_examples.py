@@ -1,10 +1,11 @@
 #!/usr/bin/python3
 """Worked examples of a judged debt, from the sheet to the sum on the case's page. Loan A runs until
-the complaint is served, B has three due notes, and C is paid 先本后息. The people are invented."""
+the complaint is served, B has three due notes, and C is paid 先本后息. D is the manual's example.
+The people are invented."""
 from datetime import date, timedelta
 
 from support.bank.staff_forms import repayment
-from support.consortium import Checks, Consortium
+from support.consortium import ROOT, Checks, Consortium
 from support.suits.drafted_case import Case, PushedLoan
 from support.suits.imported_suits import ImportedSuits, book_row
 from support.suits.lived_suit import Life
@@ -19,9 +20,11 @@ B = [("8.5", "25610.40", "181.41", "1488.94"), ("7.795", "188917.80", "1227.18",
 LATER_B = [("8.5", "0", "0", "0"), ("7.795", "181574.35", "0", "648.71"),
            ("6.01", "510447.90", "2556.49", "19783.59")]
 C = [("6", "100000.00", "0", "30000.00")]
+D = [("6", "100000.00", "0", "3000.00")]
 OF_B = {"数据日期": "2026-12-31", "欠复利": "0"}
 OF_A = OF_B | {"止息日": "2029-09-10", "逾期本金": "103319.16", "欠复利": "1147.25"}
-OF_C = {"数据日期": "2026-08-31", "还款顺序": "先本后息"}
+OF_D = {"数据日期": "2026-08-31"}
+OF_C = OF_D | {"还款顺序": "先本后息"}
 CAPPED = "合同 合同 合同，以年利率12%为限"
 
 
@@ -53,8 +56,14 @@ def check_owed(what, case, *right):
           owed or case.debt().get("stopped"))
 
 
-def judge_loan_c(life):
-    paid, with_fee, cut = sue(life, AUTUMN, [(f"XD-97{n}", C, OF_C) for n in range(3)])
+def last_row_of_manual():
+    manual = (ROOT / "docs/user/judgments.md").read_text("utf-8")
+    return manual.split("| 2027 年 1 月 5 日 | ")[1].replace(",", "").split(" | ")[:3]
+
+
+def judge_loans_c_and_d(life):
+    paid, with_fee, cut, ordinary = sue(life, AUTUMN, [
+        *((f"XD-97{n}", C, OF_C) for n in range(3)), ("XD-960", D, OF_D)])
     life.go_to(NEW_YEAR)
     days = date(2026, 10, 12), date(2026, 10, 30)
     decide(paid, *days)
@@ -69,6 +78,9 @@ def judge_loan_c(life):
         cut.ask(f"loans/{cut.id}/events", repayment(cut.notes[0], on, amount), "proof/1")
     answer_deduction(life.officer, cut.suit, "未扣除", "已扣除")
     check_owed("C, with one payment deducted and one not", cut, "87000.00", "32822.25", "867.83")
+    decide(ordinary, *days)
+    transfer(ordinary, "2026-12-09", "40000")
+    check_owed("D, as the manual calculates it", ordinary, *last_row_of_manual())
 
 
 def judge_loans_a_and_b(life):
@@ -103,7 +115,7 @@ def main():
     set_simulated_date(AUTUMN - timedelta(1))
     with Consortium() as chain:
         life = Life(chain, PushedLoan(1, "maturity", 1), notified_on=None, today=AUTUMN)
-        judge_loan_c(life)
+        judge_loans_c_and_d(life)
         judge_loans_a_and_b(life)
     check.finish()
 

@@ -16,19 +16,19 @@ const CHAPTERS: [RegExp, string][] = [
   [/^\/suits\/./, 'officer.html#核对和修改案件'],
   [/^\/seals/, 'officer.html#盖章'],
   [/^\/exports/, 'personal-data.html#批量导出'],
-  [/^\/loans/, 'officer.html#查询贷款和证据'],
+  [/^\/loans/, 'loans.html#查询贷款和证据'],
   [/^\/consents\//, 'privacy.html#在柜面办理'],
   [/^\/consents/, 'privacy.html#答复个人信息请求'],
   [/^\/agreements/, 'privacy.html#发布协议文本'],
   [/^\/log/, 'auditor.html#查询操作日志'],
   [/^\/compliance/, 'auditor.html#查看合规对照'],
-  [/^\/notices/, 'officer.html#发送通知'],
+  [/^\/notices/, 'notices.html'],
   [/^\/grievances/, 'procedures.html#办理投诉'],
   [/^\/compensations/, 'procedures.html#办理补偿'],
   [/^\/incidents/, 'procedures.html#处置应急事件'],
   [/^\/exit/, 'procedures.html#业务退出'],
   [/^\/callers/, 'callers.html'],
-  [/^\/intake/, 'officer.html#导入批量文件'],
+  [/^\/intake/, 'loans.html#导入批量文件'],
   [/^\/settings/, 'officer.html#查看诉讼设置'],
   [/^\/(alarms|restored)/, 'officer.html#处理告警'],
   [/^\/robots\/recognitions/, 'robots.html#确认扫描件'],
@@ -37,8 +37,8 @@ const CHAPTERS: [RegExp, string][] = [
 ]
 const CHAPTERS_OF_LIST: Record<string, string> = {
   filing: 'officer.html#跟踪立案和缴费',
-  hearing: 'officer.html#安排出庭',
-  settlement: 'officer.html#与借款人和解',
+  hearing: 'trial.html#安排出庭',
+  settlement: 'settlement.html',
   enforcement: 'judgments.html#跟踪执行案件',
   loans: 'officer.html#起诉逾期贷款',
 }
@@ -51,12 +51,13 @@ export const helpChapterForRoute = ({ path, query }: Route): string => {
   if (path.startsWith('/suits/') && query.view === 'property') return 'property.html'
   if (path === '/suits' && query.todo) return 'lists.html'
   if (path === '/suits' && query.stage === 'ready') return 'filing.html#下载立案材料'
+  if (path === '/suits' && query.stage === 'stopped') return 'judgment-exceptions.html#核定余额'
   if (path === '/suits') return CHAPTERS_OF_LIST[String(query.view)] ?? 'officer.html#案件列表'
   if (path.startsWith('/suits/')) {
     if (query.enter === 'judgment') return 'judgments.html#登记判项'
     if (query.motion) return 'officer.html#向法院提出申请'
     if (query.view === 'course') return 'officer.html#跟踪案件进展'
-    if (query.view === 'settlement') return 'officer.html#与借款人和解'
+    if (query.view === 'settlement') return 'settlement.html'
     if (query.view === 'collected') return 'robots.html#采集立案信息'
     if (query.view === 'memos') return 'memos.html'
   }
