@@ -1,7 +1,7 @@
 # The scripts that run in the pages that a robot opens, in the order of their needs.
 scripts = []
 foreach name : ['traditional', 'text', 'place', 'rows', 'failure', 'stale', 'click', 'hint', 'typed', 'form', 'lists',
-                'draft', 'sign_in', 'unit', 'read', 'column', 'table', 'pager', 'whole',
+                'draft', 'sign_in', 'unit', 'read', 'column', 'heading', 'table', 'pager', 'whole',
                 'likely', 'survey', 'cover', 'frames', 'stalled', 'carry', 'run']
   scripts += files('../../web/robot/' + name + '.js')
 endforeach

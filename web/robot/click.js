@@ -203,6 +203,7 @@
     const [root] = robot.roots()
     if (root === document.documentElement || root.querySelector('input, select, textarea, th'))
       return null
+    if (robot.listsIn(root).heads.size) return null
     const buttons = [...root.querySelectorAll(ACTS)].filter(robot.isShown)
     return buttons.length === 1 && !harms(root.textContent) ? robot.pointOf(buttons[0]) : null
   }

@@ -23,31 +23,23 @@
     const text = controls.length ? contentOf(el, controls) : el.innerText
     return (text ?? '').replace(/\u00a0/g, ' ').trim()
   }
-  const isHead = (row) => row.cells.length > 1 && [...row.cells].every((c) => c.tagName === 'TH')
 
-  /** Tables of records. Their heads may stand in a table of their own, before that of the rows. */
-  const listsAmong = (tables) => {
-    const hasOnlyHeads = (table) =>
-      table?.rows.length > 0 && !table.querySelector('td') && table.querySelector('thead')
-    const isBody = (table, at) => hasOnlyHeads(tables[at - 1]) && !table.querySelector('th')
-    return new Set(tables.filter((table, at) => [...table.rows].some(isHead) || isBody(table, at)))
-  }
   /** Everything that looks like a label with its value. */
   const pairs = (root) => {
     const found = []
     const add = (label, value) => {
       if (value && robot.isShown(label)) found.push({ label: textOf(label), value })
     }
-    const lists = listsAmong([...root.querySelectorAll('table')])
+    const { heads, cells: listed } = robot.listsIn(root)
     for (const row of root.querySelectorAll('tr')) {
-      if (lists.has(row.closest('table'))) continue
+      if (listed.has(row.cells[0])) continue
       for (let i = 0; i + 1 < row.cells.length; i += 2) add(row.cells[i], row.cells[i + 1])
     }
     for (const term of root.querySelectorAll('dt')) add(term, term.nextElementSibling)
     for (const el of root.querySelectorAll('div, li, p, section')) {
       const [label, value, more] = el.children
-      if (value && !more && !label.children.length && label.textContent.length < 24)
-        add(label, value)
+      const isPair = value && !more && !label.children.length && label.textContent.length < 24
+      if (isPair && !heads.has(el.closest('td, th'))) add(label, value)
     }
     for (const el of root.querySelectorAll('span, p, div, td, li')) {
       const said =

@@ -57,10 +57,10 @@
   }
   /** By its label, and by what it says itself while it is empty. */
   const boxWords = () => boxes().flatMap((box) => box.own.map((word) => ({ ...box, word })))
-  const tables = () =>
+  const tables = (names = []) =>
     robot
       .roots()
-      .flatMap(robot.grids)
+      .flatMap(robot.gridsFor(names))
       .filter(({ el, rows }) => el.tagName === 'TABLE' || rows.length > 0)
   const columnsIn = ({ heads, above, rows }) =>
     heads.map((head, at) => {
@@ -68,7 +68,7 @@
       return {
         word: ((isTwice && above?.[at].at(-1)?.textContent) || '') + robot.valueIn(head),
         values: rows.slice(0, SAMPLES).map((cells) => robot.textIn(cells[at])),
-        isLabel: head.tagName === 'TH',
+        isLabel: head.matches('th, td'),
       }
     })
   const cardOf = ({ value }) => value.closest('table, dl') ?? value.parentElement.parentElement
@@ -133,7 +133,7 @@
       return unread(names, found, offers)
     },
     栏目: ({ names }) => {
-      const [best, ...others] = tables()
+      const [best, ...others] = tables(names)
         .map((grid) => ({ grid, found: robot.columnsOf(names, grid) }))
         .sort((a, b) => b.found.size - a.found.size)
       if (!best) return { lacking: names, offers: [] }
@@ -162,6 +162,7 @@
     if (strange.some(isName)) return true
     return strange.length === 1 && !isLabel
   }
+  robot.isPrivate = isPrivate
   /** The title, without those of its parts that may name somebody or have a number. */
   robot.pageName = () =>
     document.title

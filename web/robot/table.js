@@ -1,48 +1,47 @@
 // Tables as a person sees them: heads, and the rows under them.
 ;((robot) => {
-  /** Cells by row and column: a merged one stands at each place that it covers. */
-  const spread = (rows) => {
-    const full = rows.map(() => [])
-    for (const [y, { cells }] of rows.entries()) {
-      let x = 0
-      for (const cell of cells) {
-        while (full[y][x]) x++
-        for (const line of full.slice(y, cell.rowSpan ? y + cell.rowSpan : undefined))
-          for (let more = 0; more < cell.colSpan; more++) line[x + more] = cell
-      }
-    }
-    return full
-  }
-  const isHead = (cells) => new Set(cells).size > 1 && cells.every((cell) => cell.tagName === 'TH')
   const isSum = ([first]) =>
     /^(本页|当页)?(合计|总计|小计|累计)/.test(robot.plain(first.textContent))
   /** A row of one cell is a remark, such as that there is nothing. */
-  const isRow = (cells) =>
-    new Set(cells).size > 1 && !cells.includes(undefined) && !isHead(cells) && !isSum(cells)
+  const isRow = (cells) => new Set(cells).size > 1 && !cells.includes(undefined) && !isSum(cells)
   /** A foot has fewer cells than there are heads: 共 30 条 in one, the buttons in another. */
   const isRecord = (cells, heads) =>
     cells.length === heads.length && new Set(cells).size >= new Set(heads).size
   const said = (cells) => cells.map((cell) => cell.textContent.trim()).join('|')
 
+  /** The tables of rows.js, each with `heads`: the set of its lines that are heads. */
+  const sheetsIn = (root, names) => {
+    const sheets = robot.sheetsIn(root)
+    for (let at = sheets.length - 1; at >= 0; at--) {
+      const [sheet, next] = sheets.slice(at, at + 2)
+      const further = () => (next && isRowsUnder(sheet, next) ? next.lines : [])
+      sheet.heads = robot.headsAmong(sheet.lines, further, names)
+    }
+    return sheets
+  }
+  const isRowsUnder = (sheet, other) =>
+    other.lines.length > 0 && !other.heads.size && robot.isUnder(sheet.el, other.el)
+
   /** Heads may stand in a table of their own, and have a place more, for the bar that scrolls. */
   const bodyOf = (heads, next) => {
-    const all = next && robot.isShown(next) ? spread([...next.rows]) : []
+    const all = next?.lines ?? []
+    const isHead = (cells) => next.heads.has(cells)
     let at = all.findIndex(isHead)
-    while (at >= 0 && all[at + 1] && isHead(all[at + 1])) at++
+    while (at >= 0 && isHead(all[at + 1])) at++
     const rows = all.slice(at + 1)
     const width = rows[0]?.length
     const isOwn = at < 0 || said(all[at]) === said(heads)
     const fit = isOwn && rows.every((cells) => cells.length === width)
     const isBar = heads.slice(width).every((head) => !head.textContent.trim())
-    return fit && width <= heads.length && isBar ? rows : null
+    return fit && width <= heads.length && isBar ? rows.filter((cells) => !isHead(cells)) : null
   }
   /** The parts of a table, each under its own rows of heads: {heads, above, rows}. above: for each
    * column the heads over its own. */
-  const partsOf = (all) => {
+  const partsOf = ({ lines: all, heads: headLines }) => {
     const parts = []
     for (const [y, cells] of all.entries()) {
-      if (!isHead(cells)) parts.at(-1)?.rows.push(cells)
-      else if (y > 0 && isHead(all[y - 1])) parts.at(-1).lines.push(cells)
+      if (!headLines.has(cells)) parts.at(-1)?.rows.push(cells)
+      else if (headLines.has(all[y - 1])) parts.at(-1).lines.push(cells)
       else parts.push({ lines: [cells], rows: [] })
     }
     return parts.map(({ lines, rows }) => {
@@ -78,11 +77,21 @@
     }
     return odd
   }
-  const gridsOf = (table, next) => {
-    const parts = partsOf(spread([...table.rows]))
-    if (!parts.length || !robot.isShown(table)) return []
-    const body = parts[0].rows.length ? null : bodyOf(parts[0].heads, next)
-    const el = body ? next : table
+  const isPlain = ({ el }, heads) => heads.every((th) => th.tagName === 'TH' && el.contains(th))
+  const hasFigures = (cells) =>
+    isRow(cells) && (DAY_OR_SUM.test(said(cells)) || /\d{5}/.test(said(cells)))
+  /** Whether records stand directly under heads that were found by their words or joined from pieces. If
+   * they do not fit, the table is not understood, and must not pass for an empty one. */
+  const hidesRows = (sheet, heads, behind) =>
+    !isPlain(sheet, heads) &&
+    behind.some((other) => other.lines.some(hasFigures) && isRowsUnder(sheet, other))
+  const gridsOf = (sheet, at, sheets) => {
+    const parts = partsOf(sheet)
+    if (!parts.length) return []
+    const [next, isApart] = [sheets[at + 1], !parts[0].rows.length]
+    const body = isApart ? bodyOf(parts[0].heads, next) : null
+    if (isApart && !body && hidesRows(sheet, parts[0].heads, sheets.slice(at + 1))) return []
+    const { el } = body ? next : sheet
     const all = body
       ? [{ ...parts[0], heads: parts[0].heads.slice(0, body[0]?.length), rows: body }]
       : joinParts(parts)
@@ -105,14 +114,23 @@
     )
     return { el: head.parentElement, from: head, heads, rows: rows.map((row) => [...row.children]) }
   }
-  /** {heads, rows of cells, el}; from: what stands beside it may turn its pages. */
-  const grids = (root) => {
-    const tables = [...root.querySelectorAll('table')]
-    const boxes = [...root.querySelectorAll('div, ul')]
-    return [...tables.flatMap((el, i) => gridsOf(el, tables[i + 1])), ...boxes.map(boxGrid)].filter(
-      Boolean,
-    )
+  /** {heads, rows of cells, el}; from: what stands beside it may turn its pages. A row that says the
+   * names is one of heads, whatever it looks like. */
+  const gridsFor = (names) => (root) => {
+    const boxes = [...root.querySelectorAll('div, ul')].map(boxGrid).filter(Boolean)
+    return [...sheetsIn(root, names).flatMap(gridsOf), ...boxes]
+  }
+  /** {heads, cells}: the sets of all heads of tables, and of these with all that stands under them. */
+  const listsIn = (root) => {
+    const sheets = sheetsIn(root, [])
+    const heads = sheets.flatMap((sheet) => [...sheet.heads].flat())
+    const under = sheets.flatMap((sheet, at) => {
+      const parts = partsOf(sheet)
+      const body = parts[0]?.rows.length === 0 && bodyOf(parts[0].heads, sheets[at + 1])
+      return body || parts.flatMap(({ rows }) => rows)
+    })
+    return { heads: new Set(heads), cells: new Set([...heads, ...under.flat()]) }
   }
 
-  Object.assign(robot, { grids, said })
+  Object.assign(robot, { grids: gridsFor([]), gridsFor, listsIn, said })
 })((window.__robot ??= {}))

@@ -33,19 +33,16 @@
   }
   const hasControl = (el) => el?.matches('input, select') || el?.querySelector('input, select')
   /** The head of one column and the label of one value say nothing of the others. */
-  const isOfOne = ({ el, text }, before, next) => {
-    if (STATES.test(text)) return el.matches('th') && ONLY_LABEL.test(text) && isHeadRow(el)
+  const isOfOne = ({ el, text }, before, next, heads) => {
+    const isHead = heads.has(el.closest('td, th'))
+    if (STATES.test(text)) return ONLY_LABEL.test(text) && isHead
     const row = [...(el.closest('td, th')?.parentElement.cells ?? [])]
     const others = row.filter((cell) => !cell.contains(el))
-    if (others.some((cell) => FIGURE.test(cell.innerText.trim())) || isHeadRow(el)) return true
+    if (others.some((cell) => FIGURE.test(cell.innerText.trim())) || isHead) return true
     if (/[单單]\s*位\s*[:：为]/.test(text) && !/[)）][:：]?$/.test(text)) return false
     if (LONE_UNIT.test(text) && (FIGURE.test(before?.text ?? '') || hasControl(el))) return true
     const isLabel = el.matches('label, dt') || hasControl(el) || hasControl(el.nextElementSibling)
     return !el.matches(TITLES) && (isLabel || FIGURE.test(next?.text ?? ''))
-  }
-  const isHeadRow = (el) => {
-    const cells = [...(el.closest('th')?.parentElement.cells ?? [])]
-    return cells.length > 1 && cells.every((cell) => cell.tagName === 'TH')
   }
   /** Of a title its brackets alone, 还款明细（万元）; of a bare label its value too. */
   const statementOf = ({ el, text }, next) => {
@@ -85,8 +82,9 @@
     if (!MAY_STATE.test(root.innerText)) return { statements: [] }
     const lines = linesOf(root)
     const isHead = ({ el }) => heads.some((head) => head.contains(el))
+    const all = robot.listsIn(root).heads
     const statements = lines.flatMap((line, i) =>
-      mayState(line.text) && !isHead(line) && !isOfOne(line, lines[i - 1], lines[i + 1])
+      mayState(line.text) && !isHead(line) && !isOfOne(line, lines[i - 1], lines[i + 1], all)
         ? [{ ...line, text: statementOf(line, lines[i + 1]) }]
         : [],
     )

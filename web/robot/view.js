@@ -47,6 +47,25 @@
     return tries.map((names) => names.sort(order))
   }
 
+  const isKnown = (label) => robot.entriesFor(label).length > 0 || robot.isLabel(label)
+  const LIKE_A_NAME = /^\p{Script=Han}{2,4}$/u
+  /** A flow is kept and passed on, and is of no use if it names what one loan says. isAmongLabels: a word
+   * that may be a rare name stands where labels are. */
+  const mayBeWritten = (label, isAmongLabels) => {
+    if (robot.isFigure(label)) return false
+    if (isKnown(label)) return true
+    const word = bare(label)
+    const isRare = LIKE_A_NAME.test(word) && !isAmongLabels
+    return !isRare && !robot.isPrivate({ word, isLabel: true }, [])
+  }
+  const boxOf = ({ value }) => value.closest('table') ?? value.parentElement?.parentElement
+  const isWritable = (pair, all) => {
+    const isInColumn = (other) =>
+      boxOf(other) === boxOf(pair) && other.value.cellIndex === pair.value.cellIndex
+    const isSure = ({ label }) => isKnown(label) || /[:：]$/.test(label)
+    return mayBeWritten(pair.label, all.filter(isInColumn).some(isSure))
+  }
+
   /** [[name, at which label]]: names that together lead to all of these labels. One that would take
    * another's place gives way to the next; a label without any is left out. assign: names → at which
    * label each would arrive. */
@@ -67,7 +86,6 @@
   }
 
   const ownFields = (shown) => {
-    const boxOf = ({ value }) => value.closest('table') ?? value.parentElement?.parentElement
     const every = shown.filter(({ value }) => !isActive(value))
     const all = every.filter(
       (one) => every.filter((other) => boxOf(other) === boxOf(one)).length > 1,
@@ -86,7 +104,8 @@
     return { names, must: robot.mustAmong(filled), same: robot.givenAmong(read) }
   }
   const fieldsOf = (root) => {
-    const shown = robot.pairs(root).filter(({ value }) => !isTyped(value))
+    const pairs = robot.pairs(root).filter(({ value }) => !isTyped(value))
+    const shown = pairs.filter((pair) => isKnown(pair.label) || isWritable(pair, pairs))
     const offers = shown.map((pair) => ({
       word: bare(pair.label),
       values: [robot.valueOf(pair)],
@@ -100,7 +119,7 @@
   }
 
   const ownColumns = (grid) => {
-    const labels = grid.heads.map((el) => el.textContent)
+    const labels = grid.heads.map(({ textContent: word }) => (mayBeWritten(word, true) ? word : ''))
     const assign = (names) => {
       const found = robot.columnsOf(names, grid)
       return names.map((name) => found.get(name))

@@ -1,6 +1,6 @@
 // The step that reads a table: its rows by the words of their columns, and whether they are all.
 ;((robot) => {
-  const { textIn, lacking, matchColumns, grids, said, pagerOf } = robot
+  const { textIn, lacking, matchColumns, gridsFor, said, pagerOf } = robot
 
   const EMPTY =
     /暂无|查无|没有.{0,8}(数据|记录|结果|信息)|无(符合|匹配|相关|任何)?.{0,4}(数据|记录)|未(查询?|检索|搜索?|找)到|共\s*0\s*[条笔项页]/
@@ -113,7 +113,7 @@
    * sought: stale.js; isTrusting: failed requests do not count. `refused` says that one has spoilt the
    * table. */
   robot.table = ({ names, least, next, seen, page = 1, before = 0, sought, isTrusting }) => {
-    const all = robot.roots().flatMap(grids)
+    const all = robot.roots().flatMap(gridsFor(names))
     const best = bestOf(all, names)
     const lack = lacking(names, best?.found ?? new Map(), least, best?.unfit ?? [])
     if (lack) return lack
