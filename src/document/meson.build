@@ -12,7 +12,8 @@ document_deps = [
   dependency('libqpdf'),
   dependency('libqrencode'),
   dependency('libzip'),
-  dependency('xlsxwriter'),
+  # Not by pkg-config, which on Debian 13 puts MiniZip's zip.h before that of libzip.
+  cc.find_library('xlsxwriter'),
   dependency('zlib'),
 ]
 document_lib = static_library('document',

@@ -13,6 +13,11 @@ enum {
     RING_POINTS_MIN = 24,
 };
 
+/* The bounding box of a red area. Leptonica keeps the members of its own BOX private. */
+struct patch {
+    l_int32 x, y, w, h;
+};
+
 static int red_channel_of(uint32_t pixel)
 {
     return (int)(pixel >> 24);
@@ -39,7 +44,7 @@ static PIX *make_bitmap_of_red_areas(const struct picture *p, int cell)
 
 /* Returns true if `b` has the size of one seal, two touching seals or a one-line stamp. A form
  * printed in red is larger. */
-static bool has_seal_size(const BOX *b, int page_side)
+static bool has_seal_size(const struct patch *b, int page_side)
 {
     const int shorter = L_MIN(b->w, b->h), longer = L_MAX(b->w, b->h);
     return 32 * shorter >= page_side && 4 * longer <= (8 * shorter < page_side ? 3 : 2) * page_side;
@@ -47,7 +52,7 @@ static bool has_seal_size(const BOX *b, int page_side)
 
 /* Returns true if the red area is a ring, which touches the sides of its box but not the
  * corners. */
-static bool is_seal_ring(PIX *map, const BOX *b)
+static bool is_seal_ring(PIX *map, const struct patch *b)
 {
     int on_ring = 0, in_corners = 0;
     for (int i = 0; i < RING_POINTS; i++) {
@@ -69,7 +74,7 @@ static bool is_seal_ring(PIX *map, const BOX *b)
 
 /* Returns the median red value in `b` of the seal's ink or, if `is_ink` is false, of the
  * background. */
-static int median_red_in_box(const struct picture *p, const BOX *b, bool is_ink)
+static int median_red_in_box(const struct picture *p, const struct patch *b, bool is_ink)
 {
     size_t counts[256] = {0}, n = 0;
     for (int y = b->y; y < b->y + b->h; y++) {
@@ -84,7 +89,7 @@ static int median_red_in_box(const struct picture *p, const BOX *b, bool is_ink)
     return red;
 }
 
-static bool seal_covers_printed_text(const struct picture *p, const BOX *b)
+static bool seal_covers_printed_text(const struct picture *p, const struct patch *b)
 {
     enum { PRINT_PER_MILLE = 2 };
     const int paper = median_red_in_box(p, b, false);
@@ -100,7 +105,7 @@ static bool seal_covers_printed_text(const struct picture *p, const BOX *b)
 
 /* Replaces each pixel in `b` with its red channel as grey. Inked pixels are brightened, because ink
  * also darkens that channel slightly. */
-static void fade_seal(struct picture *p, const BOX *b)
+static void fade_seal(struct picture *p, const struct patch *b)
 {
     const float paper = (float)median_red_in_box(p, b, false);
     const float ink = fminf((float)median_red_in_box(p, b, true), paper);
@@ -122,7 +127,7 @@ enum gz_err red_seals_fade(struct picture *p, struct picture *unfaded)
     BOXA     *patches = map == NULL ? NULL : pixConnCompBB(map, 8);
     const int n = patches == NULL ? -1 : boxaGetCount(patches);
     for (int i = 0, seen = 0; i < n && seen < SEALS_MAX; i++) {
-        BOX b = {0};
+        struct patch b = {0};
         (void)boxaGetBoxGeometry(patches, i, &b.x, &b.y, &b.w, &b.h);
         if (!has_seal_size(&b, L_MAX(p->width, p->height) / cell)) continue;
         const bool is_ring = is_seal_ring(map, &b);
