@@ -8,7 +8,7 @@ except that every header must compile alone.
 GUZHENG_SOAK=1: the analyzer follows the paths of each function as far as it does by default.
 C files that passed before and have not changed are not analysed again (lint_cache.py).
 SINCE=COMMIT: only the files that differ from this commit are checked.
-`lint.py ROOT BUILD --install` only installs ruff and mypy.
+`lint.py ROOT BUILD --install` only installs ruff, mypy and clang-format, into BUILD/lint/bin.
 """
 import fcntl
 import json
@@ -27,7 +27,8 @@ from tidy import tracked
 
 SUFFIXES = (".c", ".h", ".py", ".sh", ".java", ".yml")
 EXEMPT = "tools/lint-exempt.txt"
-PYTHON_TOOLS = ["ruff==0.17.8", "mypy==2.5.0"]
+# Each version of clang-format lays code out differently, and Debian 13 lacks this one.
+PYTHON_TOOLS = ["ruff==0.17.8", "mypy==2.5.0", "clang-format==14.0.6"]
 # These are parts of the file that includes them, and use its definitions.
 FRAGMENTS = {Path("src/core/crypto/sm2_field_x86.h"), Path("src/core/crypto/sm3_lanes.h")}
 LIBRARY_FOLDER = re.compile(r" -(?:I|isystem)(/\S+)")
@@ -46,7 +47,7 @@ def program(name: str) -> str:
 
 
 def python_tools(build: Path) -> Path:
-    """The folder of ruff and mypy, in an environment of their own."""
+    """The folder of the pinned tools, in an environment of their own."""
     folder = build / "lint"
     mark = folder / "-".join(["ready", *PYTHON_TOOLS])
     with open(build / "lint.lock", "wb") as lock:  # CI lints beside the test of this script
@@ -57,7 +58,7 @@ def python_tools(build: Path) -> Path:
                                            [folder / "bin/pip", "install", "-q", *PYTHON_TOOLS]]
         for command in install:
             if not passes(folder.parent, command):
-                raise MissingToolError(f"no {' and '.join(PYTHON_TOOLS)} (see above): they need "
+                raise MissingToolError(f"no {', '.join(PYTHON_TOOLS)} (see above): they need "
                                        "python3-venv (`make deps-test`) and PyPI")
         mark.touch()
     return folder / "bin"
@@ -101,8 +102,9 @@ def is_checked_with_source(header: Path) -> bool:
 def check_c(root: Path, build: Path, files: list[Path]) -> bool:
     if not files:
         return True
-    is_formatted = passes(root, [program("clang-format-14"), "--dry-run", "--Werror", *files])
-    tidy = [program("clang-tidy-14"), "--quiet"]
+    formatter = python_tools(build) / "clang-format"
+    is_formatted = passes(root, [formatter, "--dry-run", "--Werror", *files])
+    tidy = [program("clang-tidy"), "--quiet"]
     is_soak, passed = bool(os.environ.get("GUZHENG_SOAK")), PassedFiles(root, build)
     if not is_soak:
         bound = ["-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={ANALYZER_STEPS}"]
@@ -172,6 +174,10 @@ def check_web(root: Path) -> bool:
     if not (web / "package.json").exists():
         print("lint: web/ has no package.json yet, so nothing is checked there")
         return True
+    # Debian has no npm beside its Node, so `make deps` may have brought both.
+    node = subprocess.run([root / "tools/node.sh"], capture_output=True, text=True, check=False)
+    if node.returncode == 0:
+        os.environ["PATH"] = f"{node.stdout.strip()}:{os.environ['PATH']}"
     npm = program("npm")
     if not (web / "node_modules").exists() and not passes(web, [npm, "ci"]):
         raise MissingToolError("`npm ci` failed in web/ (see above): it needs package-lock.json "
