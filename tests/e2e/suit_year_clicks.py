@@ -6,6 +6,7 @@ import os
 import re
 import subprocess
 
+from support.browser import node_for_browser
 from support.clock import SCRIPT_CLOCK
 from support.consortium import ROOT
 from support.loans.scripted_loan import PASSWORD, SCAN
@@ -63,9 +64,8 @@ class ClickHands:
 
     def __init__(self):
         own = {**os.environ, **SCRIPT_CLOCK}
-        node = subprocess.run([ROOT / "tools/node.sh"], capture_output=True, text=True, check=True,
-                              env=own).stdout.strip()
-        self.node = subprocess.Popen([f"{node}/node", ROOT / "web/tests/year/hands.js"], env=own,
+        node = node_for_browser(own)
+        self.node = subprocess.Popen([node, ROOT / "web/tests/year/hands.js"], env=own,
                                      stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         self.acts = 0
 

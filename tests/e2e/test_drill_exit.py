@@ -14,6 +14,7 @@ from pathlib import Path
 
 import yaml
 
+from support.browser import node_for_browser
 from support.consortium import PROGRAM, ROOT, Checks, run
 from support.documents.self_checking_html import alter_originals, embedded_archive_base64
 from support.named_accounts import NamedAccounts
@@ -33,8 +34,8 @@ def check_offline(check, stage, pages):
     check("the rehearsal's stranger refuses an altered and a damaged package",
           [rehearsal.verify_package(stage, page) for page in (altered, cut)] == [None, None])
     verdicts = {str(altered): "^无效", str(cut): "已损坏"} | {str(page): "^有效" for page in pages}
-    node = subprocess.check_output([ROOT / "tools/node.sh"], text=True).strip()
-    done = subprocess.run([f"{node}/node", ROOT / "web/tests/procedures/packages.js"], check=False,
+    node = node_for_browser()
+    done = subprocess.run([node, ROOT / "web/tests/procedures/packages.js"], check=False,
                           env=os.environ | {"PACKAGES": json.dumps(verdicts), "SAVED": "saved.zip"})
     if check("a browser without a network gives the same verdicts", done.returncode == 0):
         with zipfile.ZipFile("saved.zip") as saved:

@@ -3,13 +3,12 @@
 `make soak` tries both layouts, each kind, one that the site does not take, a site that takes one
 twice, and the flow that reads what became of them."""
 import os
-import shutil
-import sys
 import tempfile
 from pathlib import Path
 
+from support.browser import need_browser
 from support.case_system_events import decide_motion
-from support.consortium import SKIPPED, Checks, free_ports, remove
+from support.consortium import Checks, free_ports, remove
 from support.robots.legacy_systems import LegacySystems, write_sandbox_loans
 from support.waiting import until
 
@@ -94,9 +93,7 @@ def try_layout(data, layout):
 
 
 def main():
-    if not shutil.which("chromedriver"):
-        print("no chromedriver: skipped")
-        sys.exit(SKIPPED)
+    need_browser()
     with tempfile.TemporaryDirectory() as folder:
         data = write_sandbox_loans(Path(folder) / "data", 2)
         for layout in (2, 1) if SOAK else (2,):

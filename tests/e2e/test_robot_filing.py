@@ -13,7 +13,8 @@ import time
 from datetime import date
 
 from support.bank.case_commands import OVERDUE, CaseCommands
-from support.consortium import ROOT, SKIPPED, Checks, Consortium, count
+from support.browser import need_browser
+from support.consortium import ROOT, Checks, Consortium, count
 from support.robots.filing_site import (
     DAYS, LOANS_A_SUIT, SEED, SUITS, CourtFilingSite, RobotProcesses, answer_captchas,
     draft_and_approve_suits, filings_by_reference, list_robot_tasks, register_site_accounts,
@@ -178,9 +179,7 @@ def file_with_robots(desk, check, site, references):
 
 
 def main():
-    if not shutil.which("chromedriver"):
-        print("no chromedriver: skipped")
-        sys.exit(SKIPPED)
+    need_browser()
     check = Checks()
     print(f"     GUZHENG_SEED={SEED}", flush=True)
     with Consortium() as chain:

@@ -4,14 +4,13 @@ word: a withdrawal whose answer is lost, one that is refused, an appeal that end
 brings it back when it is refused. LAYOUT=2 is a site that takes no appeal."""
 import json
 import os
-import shutil
-import sys
 import threading
 
 from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.bank.staff_forms import progress_entry
+from support.browser import need_browser
 from support.case_system_events import decide_motion
-from support.consortium import SKIPPED, Checks, Consortium, free_ports
+from support.consortium import Checks, Consortium, free_ports
 from support.court.judgment_files import make_court_pdf
 from support.robots import filing_site
 from support.robots.filing_site import (
@@ -118,9 +117,7 @@ def check_appeal(w, suit):
 
 
 def main():
-    if not shutil.which("chromedriver"):
-        print("no chromedriver: skipped")
-        sys.exit(SKIPPED)
+    need_browser()
     with Consortium() as chain:
         w, over = RobotMotionSetup(chain), threading.Event()
         robots = RobotProcesses(chain.folder, chain.socket)

@@ -8,10 +8,10 @@ import os
 import subprocess
 import sys
 
+from support.browser import need_browser
 from support.consortium import Checks, Consortium, count, free_ports
 from support.robots.bank_with_robots import (
-    SYSTEMS, BankWithRobots, check_planted_conflicts, conflict_severity, skip_unless_file_exists,
-    skip_without_ocr_engine)
+    SYSTEMS, BankWithRobots, check_planted_conflicts, conflict_severity, skip_without_ocr_engine)
 from support.robots.legacy_systems import LegacySystems, write_sandbox_loans
 from support.waiting import until
 
@@ -93,7 +93,7 @@ def try_layout(check, layout):
 
 
 def main():
-    skip_unless_file_exists("/usr/bin/chromedriver", "ChromeDriver")
+    need_browser()
     skip_without_ocr_engine()
     check = Checks()
     both = ["1", "2"] if os.environ.get("GUZHENG_SOAK") else ["2"]

@@ -12,6 +12,7 @@ from datetime import date, datetime, time
 from PIL import Image
 from support.bank.case_commands import run_with_stdin
 from support.bank.mock_app_server import AppMessageHandler, start_mock_app_server
+from support.browser import node_for_browser
 from support.case_system_events import report_case_event
 from support.consortium import ROOT, Checks, Consortium, free_ports
 from support.court.docket_form import enter_step
@@ -76,10 +77,10 @@ class Story:
         return phone
 
     def play(self, scene, **facts):
-        node = subprocess.check_output([ROOT / "tools/node.sh"], text=True, env=OWN_CLOCK).strip()
+        node = node_for_browser(OWN_CLOCK)
         facts |= {"scene": scene, "number": self.numbers[SHOP], "password": PASSWORD}
         done = subprocess.run(
-            [f"{node}/node", ROOT / "web/tests/year/borrower.js"], check=False,
+            [node, ROOT / "web/tests/year/borrower.js"], check=False,
             env={**OWN_CLOCK, "BANK": f"http://127.0.0.1:{self.world.port}",
                  "FOLDER": str(self.folder), "STORY": json.dumps(facts)})
         assert done.returncode == 0, self.chain.log("bank")

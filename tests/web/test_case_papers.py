@@ -13,6 +13,7 @@ from PIL import Image, ImageChops, ImageFilter
 
 from support import verapdf
 from support.bank.case_commands import PASSWORDS, CaseCommands, run_with_stdin
+from support.browser import node_for_browser
 from support.consortium import ROOT, Checks, free_ports, run
 from support.court.court_client import PDF, CourtPlatform, evidence_item, filing_document
 from support.court.court_commands import (
@@ -221,12 +222,12 @@ def check_in_browser(suit, certificate, said):
                                     suit.keep("page.pgm", drawn)])
     check("the QR code is the address of the court's page", read.decode().strip() == address, read)
     suit.keep("altered.html", alter_originals(suit.visitor.get("suit/case.html")[1], "借款合同"))
-    node = subprocess.check_output([ROOT / "tools/node.sh"], text=True).strip()
+    node = node_for_browser()
     given = {"FOLDER": str(suit.folder), "ADDRESS": address,
              "COURT": f"http://127.0.0.1:{suit.clerk.port}", "SUIT": suit.name,
              "PASSWORD": PASSWORD.strip(), "INDEX": str(said["position"]["index"]),
              "ENTRY": f"{suit.page.url}#t={suit.page.get_sign_in_ticket(*suit.identity())}"}
-    done = subprocess.run([f"{node}/node", ROOT / "web/tests/case_papers.js"], check=False,
+    done = subprocess.run([node, ROOT / "web/tests/case_papers.js"], check=False,
                           env=os.environ | given)
     check("the browser's part", done.returncode == 0)
 

@@ -5,6 +5,7 @@ import os
 import subprocess
 from urllib.parse import quote
 
+from support.browser import node_for_browser
 from support.consortium import ROOT, Checks
 from support.court import registered_suit
 from support.court.court_client import CourtPlatform, filing_party
@@ -62,10 +63,10 @@ def main():
         clerk = CourtPageClient(case.desk_port, "clerk")
         check_search(clerk)
         check_questions(case, clerk)
-        node = subprocess.check_output([ROOT / "tools/node.sh"], text=True).strip()
+        node = node_for_browser()
         given = {"FOLDER": str(chain.folder), "COURT": f"http://127.0.0.1:{case.desk_port}",
                  "PASSWORD": PASSWORD.strip()}
-        done = subprocess.run([f"{node}/node", ROOT / "web/tests/foreign_parties.js"], check=False,
+        done = subprocess.run([node, ROOT / "web/tests/foreign_parties.js"], check=False,
                               env=os.environ | given)
         check("the browser's part", done.returncode == 0)
     check.finish()

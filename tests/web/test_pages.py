@@ -15,6 +15,7 @@ import sys
 import tempfile
 from pathlib import Path
 
+from support.browser import need_browser, node_for_browser
 from support.clock import MACHINE_CLOCK
 from support.consortium import PROGRAM, Checks, free_ports
 from support.waiting import until
@@ -71,14 +72,13 @@ def run_scripts(check, demo, names):
     world = {**os.environ, "FOLDER": str(demo), "BANK": f"http://127.0.0.1:{port + 7}",
              "COURT": f"http://127.0.0.1:{port + 8}", "CUSTOMERS": f"http://127.0.0.1:{port + 29}",
              "GUZHENG": PROGRAM}
-    node = subprocess.run([ROOT / "tools/node.sh"], capture_output=True, text=True, check=True)
     for name in names:
         script = ROOT / f"web/tests/{name}.test.js"
         if name == "engines":
             world["OLD_BROWSERS"] = str(Path(PROGRAM).parent / "old-browsers")
             subprocess.run([ROOT / "tools/install-old-browsers.sh", world["OLD_BROWSERS"]],
                            check=True, env=os.environ | MACHINE_CLOCK)
-        done = subprocess.run([node.stdout.strip() + "/node", "--test", "--test-reporter=spec",
+        done = subprocess.run([node_for_browser(), "--test", "--test-reporter=spec",
                                script], env=world, text=True, capture_output=True, check=False,
                               timeout=SCRIPT_S)
         skipped = not re.search(r"skipped 0$", done.stdout, re.M)
@@ -101,6 +101,7 @@ def run_over_demo(check, names):
 
 
 def main():
+    need_browser()
     check, names = Checks(), choose_scripts(sys.argv[1:])
     if "PAGES_FOLDER" in os.environ:
         run_scripts(check, Path(os.environ["PAGES_FOLDER"]), names)

@@ -9,6 +9,7 @@ from datetime import datetime
 from pathlib import Path
 
 from support.bank.case_commands import CaseCommands, run_with_stdin
+from support.browser import node_for_browser
 from support.consortium import COURTS, Checks, Consortium, count, free_ports, run
 from support.destruction import Office, order, said
 from support.evidence_client import Api
@@ -66,8 +67,8 @@ class ProcedureSetup:
         self.signed_in.clear()
 
     def browse(self, part, **told):
-        node = subprocess.check_output([ROOT / "tools/node.sh"], text=True, env=OWN_CLOCK).strip()
-        subprocess.run([f"{node}/node", ROOT / "web/tests/procedures/walk.js", part], check=True,
+        node = node_for_browser(OWN_CLOCK)
+        subprocess.run([node, ROOT / "web/tests/procedures/walk.js", part], check=True,
                        env={**OWN_CLOCK, **told, "BANK": f"http://127.0.0.1:{self.port}",
                             "PASSWORD": scripted_loan.PASSWORD, "CUSTOMER": self.customer.number,
                             "CUSTOMER_PASSWORD": defendant_phone_checks.PASSWORD})

@@ -8,6 +8,7 @@ from decimal import Decimal
 
 from support.bank.staff_forms import fee_item, progress_entry
 from support.bank.suit_corrections import BankWithWebUi, DraftedSuit
+from support.browser import node_for_browser
 from support.consortium import ROOT, Checks, Consortium
 from support.court.mock_court import CHINA
 from support.loans.scripted_loan import PASSWORD, StaffClient
@@ -340,9 +341,9 @@ def main():
                      check_fee_sums, check_unsued_cash):
             step(office)
         if not os.environ.get("API_ONLY"):
-            node = subprocess.check_output([ROOT / "tools/node.sh"], text=True).strip()
+            node = node_for_browser()
             claimed = Decimal(office.chief.ask("reports")["total"]["claimed"])
-            subprocess.run([f"{node}/node", ROOT / "web/tests/reports/walk.js"], check=True, env={
+            subprocess.run([node, ROOT / "web/tests/reports/walk.js"], check=True, env={
                 **os.environ, "BANK": f"http://127.0.0.1:{office.desk.port}", "PASSWORD": PASSWORD,
                 "RATE": f"{100 * 20000 / claimed:.2f}"})
             office.sheet(due=0, sent=3, refunds=0)

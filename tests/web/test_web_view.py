@@ -12,6 +12,7 @@ from urllib.parse import quote, unquote
 from PIL import Image
 from support.bank.audit_log import read_audit_entries
 from support.bank.case_commands import CaseCommands
+from support.browser import node_for_browser
 from support.clock import WITH_FAKETIME
 from support.consortium import ROOT, Checks, Consortium, free_ports
 from support.court.court_client import COURT, PDF, CourtPlatform, evidence_item, filing_document
@@ -205,8 +206,8 @@ def check_expiry(case, ledger):
 
 
 def play(scene, **given):
-    node = subprocess.check_output([ROOT / "tools/node.sh"], text=True).strip()
-    done = subprocess.run([f"{node}/node", ROOT / "web/tests/web_view.js"], check=False,
+    node = node_for_browser()
+    done = subprocess.run([node, ROOT / "web/tests/web_view.js"], check=False,
                           env=os.environ | {"SCENE": scene, **given})
     check(f"the {scene}'s pages in a web view", done.returncode == 0)
 

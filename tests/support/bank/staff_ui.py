@@ -5,6 +5,7 @@ import subprocess
 from pathlib import Path
 
 from support.bank.case_commands import run_with_stdin
+from support.browser import node_for_browser
 from support.consortium import PROGRAM, count, free_ports
 from support.loans.generated_loans import write_overdue_loans
 
@@ -60,8 +61,7 @@ class StaffUiSetup:
 
 
 def run_browser_test(setup, name, options):
-    node = subprocess.run([ROOT / "tools/node.sh"], capture_output=True, text=True, check=True)
-    done = subprocess.run([node.stdout.strip() + "/node", "--test", "--test-reporter=spec",
+    done = subprocess.run([node_for_browser(), "--test", "--test-reporter=spec",
                            *options, ROOT / f"web/tests/desk/{name}.test.js"],
                           env={**os.environ, **setup.environment}, text=True, capture_output=True,
                           check=False, timeout=SCRIPT_S)
