@@ -56,7 +56,8 @@ bootstrap:
 postgresql:
   listen: "@ADDRESS@:5432"
   connect_address: "@ADDRESS@:5432"
-  bin_dir: /usr/lib/postgresql/15/bin
+  # The version is filled in on the host, and stays that of its data when Debian is upgraded.
+  bin_dir: /usr/lib/postgresql/@VERSION@/bin
   data_dir: /var/lib/postgresql/guzheng
   pgpass: /var/lib/postgresql/guzheng.pgpass
   use_unix_socket: true

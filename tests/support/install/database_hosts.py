@@ -14,6 +14,8 @@ from support.consortium import ROOT, remove
 from support.hosts import call
 from support.waiting import until
 
+from postgres import program
+
 SETTLE_S = 240
 # Does the work of Debian's two systemd units. Killing this shell kills all of the host's processes.
 BOOT = """set -e
@@ -88,6 +90,8 @@ class PatroniCluster(PatroniClient):
             shutil.copy(f"/etc/{name}", root / "etc")
         (root / "etc/nsswitch.conf").write_text("hosts: files\n")
         call("tar", "-xf", self.made / f"db{host_index + 1}.tar", "-C", root)
+        config = root / "etc/patroni/config.yml"
+        config.write_text(config.read_text().replace("@VERSION@", program("psql").parts[-3]))
 
     def __enter__(self):
         for host_index in range(3):
@@ -129,5 +133,5 @@ class PatroniCluster(PatroniClient):
             input=text, text=True, timeout=SETTLE_S).strip()
 
     def sql(self, host_index, text, database="postgres"):
-        return self.run(host_index, "/usr/lib/postgresql/15/bin/psql", "-XqAt",
+        return self.run(host_index, program("psql"), "-XqAt",
                         "--set=ON_ERROR_STOP=1", database, text=text)

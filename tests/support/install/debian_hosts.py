@@ -1,5 +1,6 @@
-"""Empty Debian 12 hosts on one network, all on this machine. Each has its own disk (an overlay over
-one debootstrapped image), its own namespaces, and systemd as its first process.
+"""Empty Debian hosts on one network, all on this machine. Each has its own disk (an overlay over
+one debootstrapped image), its own namespaces, and systemd as its first process. They have this
+machine's release, because the package is built for that one.
 
 The image holds Debian's minimal system, systemd, nginx, curl and the package's dependencies,
 because the hosts cannot reach a mirror. The image does not contain the product."""
@@ -8,6 +9,7 @@ import ctypes
 import hashlib
 import itertools
 import os
+import platform
 import shutil
 import subprocess
 import tempfile
@@ -18,6 +20,7 @@ from support.hosts import call
 from support.waiting import until
 
 TOOLS = ["debootstrap", "ip", "nsenter", "setpriv", "unshare"]
+RELEASE = platform.freedesktop_os_release().get("VERSION_CODENAME")
 CLONE_NEWNET = 0x40000000
 BOOT_S = 300
 COMMAND_S = 900
@@ -70,22 +73,27 @@ def why_hosts_cannot_run():
 def find_debian_mirror():
     """Returns the Debian mirror that this machine's apt uses."""
     return subprocess.check_output(["apt-get", "indextargets", "--format", "$(REPO_URI)",
-                                    "Codename: bookworm", "Identifier: Packages"],
+                                    f"Codename: {RELEASE}", "Identifier: Packages"],
                                    text=True).split()[0]
+
+
+def bootstrap_debian(release, folder, *packages):
+    """Installs Debian's minimal system and these packages. Its mounts stay in a namespace."""
+    call("unshare", "--mount", "--pid", "--fork", "debootstrap", "--variant=minbase",
+         f"--include={','.join(['apt', *packages])}", release, folder, find_debian_mirror())
 
 
 def build_debian_image(folder, depends):
     """Builds the image from the Debian mirror, unless it exists with the same dependencies."""
-    wanted = f"systemd, nginx, curl, {depends}"
+    wanted = f"systemd, nginx, curl, gpgv, {depends}"
     image, digest = folder / "debian-image", hashlib.sha256(wanted.encode()).hexdigest()
     filled = folder / "debian-image.filled"
     if not (image / "etc/debian_version").exists() or (image / "debootstrap").exists():
         shutil.rmtree(image, ignore_errors=True)
         filled.unlink(missing_ok=True)
-        call("unshare", "--mount", "--pid", "--fork", "debootstrap", "--variant=minbase",
-             "bookworm", image, find_debian_mirror())
+        bootstrap_debian(RELEASE, image)
     if not filled.exists() or filled.read_text() != digest:
-        (image / "etc/apt/sources.list").write_text(f"deb {find_debian_mirror()} bookworm main\n")
+        (image / "etc/apt/sources.list").write_text(f"deb {find_debian_mirror()} {RELEASE} main\n")
         shutil.copy("/etc/resolv.conf", image / "etc")
         call("unshare", "--mount", "--pid", "--fork", "sh", "-c", FILL, "-", image, wanted)
         filled.write_text(digest)

@@ -25,7 +25,7 @@ from sdf_device import Device
 
 NET, PLAYBOOKS = "10.1.0", "/usr/share/guzheng/ansible"
 OUTSIDE, STORE_PORT, CASES_PORT, LOG_PORT = f"{NET}.254", 9000, 8800, 5514
-MANAGED = "openssh-server, python3-apt, postgresql-15"
+MANAGED = "openssh-server, python3-apt, postgresql"
 SERVER_PACKAGES = f"{MANAGED}, python3-etcd, patroni, etcd-server, haproxy"
 PROGRAM_PACKAGES = f"{MANAGED}, ansible-core, rsyslog"
 ROLES = ["bank", "court"]

@@ -7,7 +7,7 @@
 
 - name: Refuse an empty database in place of a lost one
   ansible.builtin.assert:
-    that: database_survivors or database_is_restored or database_journal.rc == 1
+    that: database_survivors | length > 0 or database_is_restored or database_journal.rc == 1
     fail_msg: 三台数据库主机都没有数据，而备份流水已在使用：请执行 restore.yml 恢复
     quiet: true
 

@@ -41,6 +41,7 @@
     cmd: |
       set -eo pipefail
       base64 -d | tar -xf - -C /
+      sed -i "s/@VERSION@/$(ls /usr/lib/postgresql)/" /etc/patroni/config.yml
       {% if database_survivors %}
       sed -i /^ETCD_INITIAL_CLUSTER_STATE=/d /etc/default/etcd
       echo ETCD_INITIAL_CLUSTER_STATE=existing >>/etc/default/etcd

@@ -9,6 +9,6 @@
     mode: "0644"
 
 - name: Install PostgreSQL
-  ansible.builtin.apt: {name: postgresql-15, install_recommends: false, cache_valid_time: 86400}
+  ansible.builtin.apt: {name: postgresql, install_recommends: false, cache_valid_time: 86400}
   register: database_packages
   changed_when: database_packages.stdout is defined

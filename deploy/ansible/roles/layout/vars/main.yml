@@ -34,8 +34,8 @@ guzheng_is_pair: "{{ guzheng_apps | length == 2 }}"
 guzheng_both_answer: "{{ guzheng_apps | intersect(groups.reached) | length == 2 }}"
 guzheng_databases: "{{ groups.databases | default([]) }}"
 guzheng_addresses: >-
-  {% set found = {} %}{% for host in groups.all %}{{ found.update({host:
-  hostvars[host].guzheng_address | default(hostvars[host].ansible_host) | default(host)}) or '' }}{%
+  {% set found = {} %}{% for host in groups.all %}{% set _ = found.update({host:
+  hostvars[host].guzheng_address | default(hostvars[host].ansible_host) | default(host)}) %}{%
   endfor %}{{ found }}
 guzheng_database_addresses: "{{ guzheng_databases | map('extract', guzheng_addresses) | list }}"
 

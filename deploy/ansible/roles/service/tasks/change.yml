@@ -21,10 +21,10 @@
     - name: Try the database and the object store
       ansible.builtin.command: "{{ guzheng_run }} check-config --json {{ guzheng_config }}"
       register: service_tried
-      when: guzheng_databases or guzheng_object_store is defined
+      when: guzheng_databases | length > 0 or guzheng_object_store is defined
       changed_when: false
       failed_when: >-
-        (report.defects + report.unreachable) | selectattr('row', 'match', 'database_|object_store_') | list
+        (report.defects + report.unreachable) | selectattr('row', 'match', 'database_|object_store_') | list | length > 0
       vars:
         report: "{{ service_tried.stdout | from_json }}"
 

@@ -12,7 +12,7 @@
 # The check of a backup starts a temporary PostgreSQL server on the application machine.
 - name: Install the server programs of PostgreSQL
   ansible.builtin.import_role: {name: database, tasks_from: programs}
-  when: guzheng_databases and 'apps' in group_names
+  when: guzheng_databases | length > 0 and 'apps' in group_names
 
 - name: Install the packages
   ansible.builtin.apt:

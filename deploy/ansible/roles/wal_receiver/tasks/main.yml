@@ -1,5 +1,5 @@
 - name: Install the client programs of PostgreSQL
-  ansible.builtin.apt: {name: postgresql-client-15, install_recommends: false, cache_valid_time: 86400}
+  ansible.builtin.apt: {name: postgresql-client, install_recommends: false, cache_valid_time: 86400}
   register: wal_receiver_packages
   changed_when: wal_receiver_packages.stdout is defined
 
