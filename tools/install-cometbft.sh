@@ -8,20 +8,25 @@
 # `install-cometbft.sh --test-clock FOLDER` makes FOLDER/cometbft-test-clock, for tests alone: the
 # same version with its clock GUZHENG_TEST_CLOCK_OFFSET_S seconds off: what it writes into votes and
 # blocks, and what it compares the time of others' blocks with.
+#
+# `install-cometbft.sh --previous FOLDER` makes FOLDER/cometbft-previous, also for tests: the
+# version before this one, from which a chain is upgraded.
 set -euo pipefail
-version=v0.38.26
+version=v0.38.27
+previous=v0.38.26
 module=github.com/cometbft/cometbft
-# The Go that is fetched where the installed one is too old, as Debian 12's is.
+# The Go that is fetched where the installed one is too old, as those of Debian 12 and 13 are.
+least_go=25
 toolchain=golang.org/toolchain@v0.0.1-go1.26.8
 declare -A toolchain_sums=([amd64]=h1:ZOmGe1OnfREDMIdb1Qi4G9JSuDPBLGExZMQ4nis1RXM=
     [arm64]=h1:sYL/O6MqS68ML0kjsQ36WoYIpJqkw60TxizWUYUKQMc=)
-name=cometbft
-if [ "${1:-}" = --test-clock ]; then
-    name=cometbft-test-clock
-    shift
-fi
+name=cometbft make=with_licences
+case "${1:-}" in
+    --test-clock) name=cometbft-test-clock make=with_test_clock && shift ;;
+    --previous) name=cometbft-previous make=unmodified version=$previous && shift ;;
+esac
 tools=$(cd "$(dirname "$0")" && pwd)
-folder=${1:?usage: $0 [--test-clock] FOLDER}
+folder=${1:?usage: $0 [--test-clock|--previous] FOLDER}
 folder=$(mkdir -p "$folder" && cd "$folder" && pwd)
 export GOTOOLCHAIN=local GOFLAGS=-trimpath CGO_ENABLED=0 GOBIN=
 case "${PROCESSOR:=$(uname -m)}" in
@@ -55,7 +60,7 @@ export GOMODCACHE
 use_recent_go() {
     local minor host wanted
     minor=$(go env GOVERSION | sed -n 's/^go1\.\([0-9]*\).*/\1/p')
-    [ "${minor:-0}" -lt 23 ] || return 0
+    [ "${minor:-0}" -lt "$least_go" ] || return 0
     host=$(go env GOHOSTARCH)
     wanted=$toolchain.linux-$host
     go mod download -json "$wanted" | grep -F "\"${toolchain_sums[$host]}\"" ||
@@ -79,10 +84,15 @@ print_licences() {
 }
 
 # Go refuses GOBIN for another processor, and installs into a subfolder of GOPATH/bin.
+# v0.38.27 calls itself 0.38.26, so `cometbft version` also gets the tag that was built.
 unmodified() {
-    GOPATH=$scratch go install -ldflags='-s -w' "$module/cmd/cometbft@$version" &&
-        mv "$(find "$scratch/bin" -type f)" "$folder/$name" &&
-        print_licences | gzip -9n >"$folder/cometbft-licences.gz"
+    GOPATH=$scratch go install -ldflags="-s -w -X $module/version.TMGitCommitHash=$version" \
+        "$module/cmd/cometbft@$version" &&
+        mv "$(find "$scratch/bin" -type f)" "$folder/$name"
+}
+
+with_licences() {
+    unmodified && print_licences | gzip -9n >"$folder/cometbft-licences.gz"
 }
 
 # In a copy: Go lets nobody overlay a file of its module cache.
@@ -100,8 +110,6 @@ with_test_clock() {
         cd "$copy" && go build -o "$folder/$name" ./cmd/cometbft
 }
 
-make=unmodified
-[ "$name" = cometbft ] || make=with_test_clock
 echo "installing CometBFT $version as $name (some minutes of compiling)" >&2
 if ! (use_recent_go && $make) >"$scratch/log" 2>&1 </dev/null; then
     tail -5 "$scratch/log" >&2

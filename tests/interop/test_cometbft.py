@@ -11,7 +11,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 OUT = Path(os.environ.get("COMETBFT_OUT", ROOT / "build/bin"))
-VERSION = "0.38.26"
+VERSION = "0.38.27"
 SKIPPED = 77
 
 
@@ -27,7 +27,7 @@ if first.returncode == SKIPPED:
     sys.exit(SKIPPED)
 assert first.returncode == 0, first.stderr
 says = subprocess.run([OUT / "cometbft", "version"], capture_output=True, text=True, timeout=60)
-assert says.stdout.strip() == VERSION, says.stdout
+assert says.stdout.strip().endswith(f"+v{VERSION}"), says.stdout
 assert b"INTERP" not in subprocess.check_output(["readelf", "-l", OUT / "cometbft"]), "not static"
 licences = gzip.decompress((OUT / "cometbft-licences.gz").read_bytes()).decode()
 for words in (f"cometbft@v{VERSION}", "goleveldb@", "Apache License", "Mozilla Public License"):
