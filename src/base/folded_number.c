@@ -69,18 +69,3 @@ bool loan_number_is_normalised(struct bytes number)
     }
     return !was_mark;
 }
-
-enum gz_err append_normalised_case_number(struct bytes typed, struct buf *out)
-{
-    DEFER(buf_fini) struct buf narrow = {0};
-    TRY(folded_number_add(typed, &narrow));
-    const struct bytes text = buf_bytes(&narrow);
-    for (size_t at = 0, from = 0; at < text.n; from = at) {
-        const uint32_t r = text_next_rune(text, &at);
-        const bool is_word = r >= U'一' && r <= U'龥' && r != U'号' && r != U'第' && r != U'字' &&
-                             r != U'年' && r != U'案';
-        if (r == '0' && (out->n == 0 || !is_digit_at(buf_bytes(out), out->n - 1))) continue;
-        if (is_word || (r <= 'Z' && r != '-')) TRY(buf_add(out, bytes_slice(text, from, at)));
-    }
-    return GZ_OK;
-}

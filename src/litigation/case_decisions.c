@@ -277,15 +277,6 @@ enum docket_entry_outcome case_decisions_result_of_text(const char *text)
     return (found | SETS_ASIDE) == (REMANDS | SETS_ASIDE) ? RESULT_REMANDED : RESULT_ABSENT;
 }
 
-struct bytes case_decisions_number_in(const char *text)
-{
-    const char  *wide = strstr(text, "（2"), *narrow = strstr(text, "(2");
-    const char  *start = wide == NULL || (narrow != NULL && narrow < wide) ? narrow : wide;
-    const char  *end = start == NULL ? NULL : strstr(start, "号");
-    const size_t n = end == NULL ? 0 : (size_t)(end - start) + strlen("号");
-    return n == 0 || n >= CASE_NUMBER_SIZE ? BYTES_LIT("") : bytes_slice(bytes_str(start), 0, n);
-}
-
 /* Older dockets have the court only in 报送二审, and the number only in the text of 二审立案. */
 struct appeal_citation case_decisions_cite_appeal(const struct docket       *d,
                                                   const struct docket_entry *decision)
@@ -296,8 +287,8 @@ struct appeal_citation case_decisions_cite_appeal(const struct docket       *d,
     DOCKET_EACH(e, d) {
         if (!docket_entry_has_code(e, steps) || e->is_interlocutory || e->trial != decision->trial)
             continue;
-        const struct bytes number =
-            case_decisions_number_in(e->code == DOCKET_APPEAL_ACCEPTED ? e->text : e->case_number);
+        const struct bytes number = case_number_find(
+            bytes_str(e->code == DOCKET_APPEAL_ACCEPTED ? e->text : e->case_number));
         if (e->court[0] != 0) cited.court = e->court;
         if (number.n > 0)
             (void)snprintf(cited.number, sizeof cited.number, "%.*s", (int)number.n,

@@ -1,9 +1,10 @@
 /* A case's decisions, and the state that follows from them. Court and bank both read it here.
  * Results point into the docket. LAW 民事诉讼法#177 #179. Pure. */
 #pragma once
+#include "base/case_number.h"
 #include "litigation/case_docket.h"
 
-enum { CASE_DECISIONS_MAX = 12, CASE_NUMBER_SIZE = 128 };
+enum { CASE_DECISIONS_MAX = 12 };
 
 /* A judgment, 调解书, dismissal or refusal, or an appeal court's decision on one. It has several
  * docket entries if both staff and the case system reported it. */
@@ -65,8 +66,6 @@ struct appeal_citation {
 };
 struct appeal_citation case_decisions_cite_appeal(const struct docket       *d,
                                                   const struct docket_entry *decision);
-/* Returns the first case number in `text`, from its opening bracket to 号, or nothing. */
-struct bytes           case_decisions_number_in(const char *text);
 
 /* Returns the payment deadline from the docket entry that declares a decision final. The date is
  * unset (year 0) if the entry has none, or if instalments or a later payment period replace it. */

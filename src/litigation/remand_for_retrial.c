@@ -1,6 +1,5 @@
 #include "litigation/remand_for_retrial.h"
 
-#include "litigation/lenient_text_compare.h"
 #include "litigation/loan_event.h"
 
 #define DECISION_STEPS                                                                             \
@@ -61,9 +60,8 @@ struct remand_case_numbers remand_case_numbers(const struct docket *d, const cha
 bool remand_is_former_number(const struct docket *d, const char *number)
 {
     for (size_t i = 0; i < d->stored_entries_n; i++) {
-        const struct bytes former = bytes_str(d->stored_entries[i].former_number);
-        if (former.n > 0 && texts_compare_leniently(former, bytes_str(number)) == TEXTS_SAME)
-            return true;
+        const char *former = d->stored_entries[i].former_number;
+        if (former[0] != 0 && case_number_is_same(former, number)) return true;
     }
     return false;
 }

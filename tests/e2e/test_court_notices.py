@@ -221,8 +221,11 @@ def check_numbers(bank, tang, again, shao, wu, far, enforced):
     check("and kept", "法院合并审理" in str(bank.officer.must_send(f"suits/{shao}/timeline")))
     check("a request without the reason's member is asked too",
           "案号无误的理由" in refusal(bank, wu, "accepted", case_no=number(810)))
-    said = [ask(wu, number(14, "执")), ask(enforced[0], number(14), event="enforcement_numbered")]
-    check("a number of the other procedure is questioned",
+    said = [*(ask(wu, typed) for typed in (number(14, "执"), number(14, "财保"), number("101-105"),
+                                           "（2062）鲁9902民初17号")),
+            *(ask(enforced[0], number(14, kind), event="enforcement_numbered")
+              for kind in ("民初", "民终", "执保"))]
+    check("another procedure's number, a range and a year to come are questioned",
           all("案号无误的理由" in one for one in said), said)
     said = [ask(suit, number(15, "执"), event="enforcement_numbered") for suit in enforced[:2]]
     check("an enforcement's number is checked too", not said[0] and "石青禾" in said[1], said)

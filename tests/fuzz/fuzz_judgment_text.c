@@ -9,8 +9,8 @@
 static void check_heading(struct bytes pages)
 {
     const struct judgment_heading head = judgment_heading_read(pages);
-    require(text_is_utf8(bytes_str(head.case_number)));
-    require(head.case_number[0] == 0 || judgment_heading_has_case_number(&head, head.case_number));
+    require(text_is_utf8(bytes_str(head.number.printed)));
+    require(case_number_read(bytes_str(head.number.printed)).year == head.number.year);
 }
 
 static void check_first_order_position(struct bytes pages)

@@ -5,7 +5,7 @@
 #include "app/loan/loan_facts_from_records.h"
 #include "app/record/loan_number.h"
 #include "base/beijing.h"
-#include "base/folded_number.h"
+#include "base/case_number.h"
 #include "compliance/masking.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -44,16 +44,14 @@ static enum gz_err add_loan_to_search(struct audit_log_case_number_lookup *o, in
 }
 
 struct case_number_search {
-    struct bytes wanted; /* The case number sought, normalised for comparison. */
+    const char  *wanted;
     struct buf  *subjects;
 };
 
 static enum gz_err add_loan_if_case_number_matches(const struct case_number_search *x,
                                                    const char *loan_id, const char *case_number)
 {
-    DEFER(buf_fini) struct buf own = {0};
-    TRY(append_normalised_case_number(bytes_str(case_number), &own));
-    return bytes_eq(buf_bytes(&own), x->wanted)
+    return case_number_is_same(case_number, x->wanted)
                ? audit_search_add_name_to_match(x->subjects, loan_id)
                : GZ_OK;
 }
@@ -73,13 +71,12 @@ static enum gz_err add_loan_if_suit_has_searched_case_number(
 static enum gz_err find_loans_by_searched_case_number(struct audit_log_case_number_lookup *o,
                                                       struct audit_search                 *search)
 {
-    DEFER(buf_fini) struct buf wanted = {0};
-    TRY(append_normalised_case_number(bytes_str(search->object), &wanted));
-    if (o->deadlines == NULL || wanted.n == 0) return GZ_OK;
+    if (o->deadlines == NULL || case_number_key(bytes_str(search->object)).text[0] == 0)
+        return GZ_OK;
     return deadline_cache_each_suit(
         o->deadlines, &all_loans, date_in_beijing(clock_now()),
         add_loan_if_suit_has_searched_case_number,
-        &(struct case_number_search){buf_bytes(&wanted), &search->subjects});
+        &(struct case_number_search){search->object, &search->subjects});
 }
 
 static enum gz_err find_loan_by_contract_number(struct audit_log_case_number_lookup *o,

@@ -1,5 +1,6 @@
 #include "app/court/cases_lost_in_restore.h"
 
+#include "base/case_number.h"
 #include "base/date.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
@@ -10,29 +11,17 @@ enum { NAMED_MAX = 3 };
 
 /* --- storing events of unknown filings -------------------------------------------------------- */
 
-/* Returns the court code in a case number: one character and its digits after the year, such as
- * 鲁9902 in （2026）鲁9902民初348号. Empty if the number has another form. */
-static struct bytes court_code_of_case_number(struct bytes number)
-{
-    const struct bytes end = BYTES_LIT("）");
-    size_t             at = 0, n = 0;
-    while (at < number.n && !bytes_starts(bytes_slice(number, at, number.n), end)) at++;
-    const struct bytes rest = bytes_slice(number, at < number.n ? at + end.n : at, number.n);
-    while (n < rest.n && (n == 0 || (rest.p[n] & 0xc0) == 0x80)) n++;
-    while (n < rest.n && rest.p[n] >= '0' && rest.p[n] <= '9') n++;
-    return bytes_slice(rest, 0, n <= FILING_COURT_MAX ? n : 0);
-}
-
-enum gz_err lost_cases_queue_event_of_unknown_filing(struct db *db, struct new_case_system_event *e,
+enum gz_err lost_cases_queue_event_of_unknown_filing(struct db *db, struct new_case_system_event e,
                                                      const char *event_time)
 {
     struct date  day;
     struct bytes text = event_time == NULL ? (struct bytes){NULL, 0} : bytes_str(event_time);
-    if (e->case_number.n > CASE_NUMBER_MAX) e->case_number.n = 0;
+    if (e.case_number.n > CASE_NUMBER_MAX) e.case_number.n = 0;
     if (text.n > DAY_TEXT_MAX) text.n = DAY_TEXT_MAX;
-    e->court = court_code_of_case_number(e->case_number);
-    e->registration_day = date_decode(text, &day) == GZ_OK ? text : (struct bytes){NULL, 0};
-    return case_event_enqueue(db, e);
+    const struct case_number number = case_number_read(case_number_find(e.case_number));
+    e.court = bytes_str(strlen(number.court) <= FILING_COURT_MAX ? number.court : "");
+    e.registration_day = date_decode(text, &day) == GZ_OK ? text : (struct bytes){NULL, 0};
+    return case_event_enqueue(db, &e);
 }
 
 /* --- listing the lost cases ------------------------------------------------------------------- */

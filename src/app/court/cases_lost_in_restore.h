@@ -10,9 +10,9 @@
 #include "store/court/filing_row.h"
 
 /* Stores an event that the court's case management system reports for a filing unknown to this
- * platform. Fills in e->court and e->registration_day, the latter from `event_time` ("YYYY-MM-DD …"
- * or NULL). Call inside a transaction. */
-enum gz_err lost_cases_queue_event_of_unknown_filing(struct db *db, struct new_case_system_event *e,
+ * platform. Its court comes from its case number, and its day from `event_time` ("YYYY-MM-DD …" or
+ * NULL). Call inside a transaction. */
+enum gz_err lost_cases_queue_event_of_unknown_filing(struct db *db, struct new_case_system_event e,
                                                      const char *event_time);
 /* Lists the cases that a court's case system has and this platform has lost in a restore, as
  * [{"number", "day"}]. */

@@ -21,7 +21,7 @@ static enum docket_entry_outcome result_of_reading(const struct decision_reading
     const enum paper_title title = r->heading.title;
     if (title == TITLE_MEDIATION) return RESULT_SETTLED;
     if (title == TITLE_JUDGMENT && r->orders.n > 0 && !r->is_of_appeal &&
-        strstr(r->heading.case_number, "初") != NULL)
+        r->heading.number.type == CASE_TYPE_TRIAL)
         return RESULT_ORDINARY;
     switch (r->appeal_result) {
     case READ_CHANGED: return RESULT_CHANGED;

@@ -106,7 +106,7 @@ enum gz_err decision_reading_make(struct bytes pages, const struct reading_case 
     *out = (struct decision_reading){judgment_heading_read(pages),
                                      .part = operative_part_make_empty(DECIDED_BY_UNKNOWN)};
     out->orders = find_orders(pages, pool, out);
-    out->is_of_appeal = strstr(out->heading.case_number, "终") != NULL;
+    out->is_of_appeal = out->heading.number.type == CASE_TYPE_APPEAL;
     const struct reading_span all = {0, out->orders.n};
     if (out->orders.n > READING_ORDERS_MAX) POOL_APPEND(pool, out->unread, &all);
     if (out->orders.n == 0 || out->orders.n > READING_ORDERS_MAX)

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "base/folded_number.h"
+#include "litigation/step_number.h"
 
 enum { TITLE_WORDS_MAX = 6, TITLE_LINE_SIZE = 36 };
 
@@ -34,11 +34,10 @@ static const struct proving_title {
 static struct bytes title_of_paper(const struct judgment_heading *head)
 {
     if (head->title != TITLE_OTHER) return bytes_str(judgment_heading_title_label(head->title));
-    const char *number = strstr(head->opening, head->case_number);
-    if (head->other_title[0] != 0 || number == NULL) return bytes_str(head->other_title);
-    const size_t end = (size_t)(number - head->opening);
-    return bytes_slice(bytes_str(head->opening), end > TITLE_LINE_SIZE ? end - TITLE_LINE_SIZE : 0,
-                       end);
+    if (head->other_title[0] != 0 || !head->number.is_known) return bytes_str(head->other_title);
+    const struct bytes opening = bytes_str(head->opening);
+    const size_t       end = (size_t)(case_number_find(opening).p - opening.p);
+    return bytes_slice(opening, end > TITLE_LINE_SIZE ? end - TITLE_LINE_SIZE : 0, end);
 }
 
 static bool holds_word(struct bytes text, const char *word)
@@ -46,19 +45,12 @@ static bool holds_word(struct bytes text, const char *word)
     return text.n > 0 && memmem(text.p, text.n, word, strlen(word)) != NULL;
 }
 
-static bool is_number_of_freeze(struct bytes number)
-{
-    return holds_word(number, "执保") || holds_word(number, "财保");
-}
-
-/* Notices of acceptance share their title, and only the number tells the procedure. 执保 numbers a
- * freeze, 民终 an appeal. */
+/* Notices of acceptance share their title, and only the number tells the procedure. A number of
+ * another type, such as 民特, tells nothing. */
 static bool has_number_of_procedure(const struct judgment_heading *head, enum loan_event_kind event)
 {
-    const struct bytes number = bytes_str(head->case_number);
-    if (number.n == 0 || !delivered_paper_brings_number(event)) return true;
-    if (is_number_of_freeze(number) || holds_word(number, "民终")) return false;
-    return holds_word(number, "执") == (event == EVENT_ENFORCEMENT_NUMBERED);
+    return head->number.type == CASE_TYPE_OTHER || !delivered_paper_brings_number(event) ||
+           step_number_has_type(event, head->number.type);
 }
 
 bool delivered_paper_is_for(const struct judgment_heading *head, enum loan_event_kind event)
@@ -77,35 +69,6 @@ bool delivered_paper_is_for(const struct judgment_heading *head, enum loan_event
 bool delivered_paper_brings_number(enum loan_event_kind event)
 {
     return event == EVENT_ACCEPTED || event == EVENT_ENFORCEMENT_NUMBERED;
-}
-
-static struct bytes number_without_suffix(const struct judgment_heading *head)
-{
-    const struct bytes number = bytes_str(head->case_number);
-    const char        *end = strstr(head->case_number, "号");
-    return end == NULL ? number
-                       : bytes_slice(number, 0, (size_t)(end - head->case_number) + strlen("号"));
-}
-
-enum gz_err delivered_paper_has_number(const struct judgment_heading *head, const char *typed,
-                                       bool *out)
-{
-    DEFER(buf_fini) struct buf printed = {0}, said = {0};
-    TRY(append_normalised_case_number(number_without_suffix(head), &printed));
-    TRY(append_normalised_case_number(bytes_str(typed), &said));
-    *out = printed.n > 0 && bytes_eq(buf_bytes(&printed), buf_bytes(&said));
-    return GZ_OK;
-}
-
-enum gz_err delivered_paper_add_number(const struct judgment_heading *head, struct buf *out)
-{
-    const struct bytes number = number_without_suffix(head);
-    const size_t       year_end = strlen("(2026");
-    if (number.n == 0) return GZ_OK;
-    TRY(buf_add_str(out, "（"));
-    TRY(buf_add(out, bytes_slice(number, 1, year_end)));
-    TRY(buf_add_str(out, "）"));
-    return buf_add(out, bytes_slice(number, year_end + 1, number.n));
 }
 
 static bool has_defendant(const struct delivery_case *c, const char *name)
@@ -128,7 +91,8 @@ static bool names_defendant_beyond(const struct judgment_heading *head,
 
 static bool is_same_case(const struct delivery_case *a, const struct delivery_case *b)
 {
-    return a == b || (a->case_number[0] != 0 && strcmp(a->case_number, b->case_number) == 0);
+    return a == b ||
+           (a->case_number[0] != 0 && case_number_is_same(a->case_number, b->case_number));
 }
 
 /* The defendant may have another suit. A case that has its number already is not the one that the
@@ -138,8 +102,8 @@ static bool may_get_new_number(const struct judgment_heading *head, enum loan_ev
 {
     if (c->case_number[0] == 0) return true;
     if (event == EVENT_ACCEPTED) return false;
-    return !judgment_heading_text_has_number(head->opening, "初") ||
-           judgment_heading_mentions(head, c->case_number);
+    return !case_number_type_is_cited(CASE_TYPE_TRIAL, head->opening) ||
+           case_number_is_cited(c->case_number, head->opening);
 }
 
 /* One guarantor may be a defendant in every case of a batch, and in cases outside it. So a case
@@ -164,28 +128,34 @@ static void match_by_names(const struct judgment_heading *head, enum loan_event_
             out->fits[i] = false;
         else is_one_case = false;
     }
-    if (is_one_case && names_first && head->case_number[0] != 0) out->outcome = DELIVERY_MATCHED;
+    if (is_one_case && names_first && head->number.type != CASE_TYPE_OTHER)
+        out->outcome = DELIVERY_MATCHED;
 }
 
-enum gz_err delivered_paper_match(const struct judgment_heading *head, enum loan_event_kind event,
-                                  const struct delivery_case *cases, size_t n,
-                                  struct delivery_match *out)
+static bool has_number(const struct judgment_heading *head, const char *number)
+{
+    return head->number.is_known && number != NULL &&
+           case_number_is_same(head->number.printed, number);
+}
+
+struct delivery_match delivered_paper_match(const struct judgment_heading *head,
+                                            enum loan_event_kind           event,
+                                            const struct delivery_case *cases, size_t n)
 {
     assert(n <= DELIVERY_CASES_MAX);
-    *out = (struct delivery_match){DELIVERY_UNUSED, .fits = {false}};
-    if (!delivered_paper_is_for(head, event)) return GZ_OK;
-    out->outcome = DELIVERY_UNDECIDED;
+    struct delivery_match match = {DELIVERY_UNUSED, .fits = {false}};
+    if (!delivered_paper_is_for(head, event)) return match;
+    match.outcome = DELIVERY_UNDECIDED;
     /* Several loans may be one case, and then share the paper. */
     for (size_t i = 0; i < n; i++) {
-        TRY(delivered_paper_has_number(head, cases[i].case_number, &out->fits[i]));
-        if (!out->fits[i] && cases[i].enforcement_number != NULL)
-            TRY(delivered_paper_has_number(head, cases[i].enforcement_number, &out->fits[i]));
-        if (out->fits[i]) out->outcome = DELIVERY_MATCHED;
+        match.fits[i] =
+            has_number(head, cases[i].case_number) || has_number(head, cases[i].enforcement_number);
+        if (match.fits[i]) match.outcome = DELIVERY_MATCHED;
     }
     /* The bank keeps no number of a freeze, so only the names tell its case. */
     const bool is_number_unknown =
-        delivered_paper_brings_number(event) || is_number_of_freeze(bytes_str(head->case_number));
-    if (out->outcome != DELIVERY_MATCHED && is_number_unknown)
-        match_by_names(head, event, cases, n, out);
-    return GZ_OK;
+        delivered_paper_brings_number(event) || head->number.type == CASE_TYPE_FREEZE;
+    if (match.outcome != DELIVERY_MATCHED && is_number_unknown)
+        match_by_names(head, event, cases, n, &match);
+    return match;
 }

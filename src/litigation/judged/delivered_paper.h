@@ -2,13 +2,9 @@
  * which of their cases. It reads no sums, days or rooms, because notices state them in too many
  * ways. Pure. */
 #pragma once
-#include "base/buf.h"
 #include "litigation/judged/judgment_heading.h"
 #include "litigation/loan_event_kinds.h"
 
-/* The field in which a person says why a doubted case number is right. */
-#define NUMBER_REASON_KEY   "number_reason"
-#define NUMBER_REASON_LABEL "案号无误的理由"
 /* The field in which staff say why a fee notice repeats no earlier one. */
 #define FEE_REASON_KEY   "fee_reason"
 #define FEE_REASON_LABEL "另行缴费的理由"
@@ -37,11 +33,6 @@ bool        delivered_paper_is_for(const struct judgment_heading *head, enum loa
 /* Whether the event gives a case a number that the bank does not know yet. */
 bool        delivered_paper_brings_number(enum loan_event_kind event);
 /* Finds the paper's cases among n <= DELIVERY_CASES_MAX. */
-enum gz_err delivered_paper_match(const struct judgment_heading *head, enum loan_event_kind event,
-                                  const struct delivery_case *cases, size_t n,
-                                  struct delivery_match *out);
-/* Compares the paper's number with one that a person has typed in any spelling. */
-enum gz_err delivered_paper_has_number(const struct judgment_heading *head, const char *typed,
-                                       bool *out);
-/* Appends the paper's number with full-width brackets, and without a suffix such as 之一. */
-enum gz_err delivered_paper_add_number(const struct judgment_heading *head, struct buf *out);
+struct delivery_match delivered_paper_match(const struct judgment_heading *head,
+                                            enum loan_event_kind           event,
+                                            const struct delivery_case *cases, size_t n);

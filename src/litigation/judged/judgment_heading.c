@@ -39,29 +39,9 @@ static void copy_normalised_text(struct bytes text, char *out, size_t size)
     out[n] = 0;
 }
 
-/* Returns the length of the case number at the start of `text`, or 0 if there is none. The length
- * includes a suffix such as 之一 (no. 1), with which a court numbers its rulings within a case. */
-static size_t case_number_length(const char *text)
+static struct case_number read_first_number(const char *text)
 {
-    static const char digits[] = "0123456789";
-    const size_t      year = strlen("(2026)"), rune = strlen("号");
-    if (strspn(text + 1, digits) != 4 || text[year - 1] != ')') return 0;
-    const char *end = strstr(text + year, "号");
-    if (end == NULL || strchr(digits, end[-1]) == NULL) return 0;
-    size_t n = (size_t)(end - text) + rune;
-    if (memchr(text + 1, '(', n - 1) != NULL) return 0;
-    if (strncmp(text + n, "之", rune) == 0 && (text[n + rune] & 0xf0) == 0xe0) n += 2 * rune;
-    return n < PAPER_NUMBER_SIZE ? n : 0;
-}
-
-static bool copy_first_case_number(const char *text, char out[PAPER_NUMBER_SIZE])
-{
-    for (const char *at = strchr(text, '('); at != NULL; at = strchr(at + 1, '(')) {
-        const size_t n = case_number_length(at);
-        memcpy(out, at, n);
-        if (n > 0) return true;
-    }
-    return false;
+    return case_number_read(case_number_find(bytes_str(text)));
 }
 
 /* A stamp above the title, such as 送达被告, does not end the heading. Returns the offset of a
@@ -71,7 +51,8 @@ static size_t find_numbered_title(const char *text)
 {
     const char *end = strstr(text, "书(");
     if (end == NULL || end - text > TITLE_OFFSET_MAX) return 0;
-    return case_number_length(end + strlen("书")) > 0 ? (size_t)(end - text) : 0;
+    const struct bytes rest = bytes_str(end + strlen("书"));
+    return case_number_find(rest).p == rest.p ? (size_t)(end - text) : 0;
 }
 
 const char *judgment_heading_title_label(enum paper_title title)
@@ -141,26 +122,9 @@ struct judgment_heading judgment_heading_read(struct bytes pages)
     if (head.other_title[0] != 0) head.title = TITLE_OTHER;
     head.is_draft = words_any_in(bytes_str(text), WORDS("草稿", "送审稿", "征求意见稿")) ||
                     (pages.n > 0 && memmem(pages.p, pages.n, GAP_MARK, strlen(GAP_MARK)) != NULL);
-    if (title == NULL || !copy_first_case_number(title, head.case_number))
-        (void)copy_first_case_number(text, head.case_number);
+    if (title != NULL) head.number = read_first_number(title);
+    if (!head.number.is_known) head.number = read_first_number(text);
     return head;
-}
-
-bool judgment_heading_has_case_number(const struct judgment_heading *head, const char *case_number)
-{
-    char folded[2 * PAPER_NUMBER_SIZE];
-    copy_normalised_text(bytes_str(case_number), folded, sizeof folded);
-    return folded[0] != 0 && strcmp(folded, head->case_number) == 0;
-}
-
-bool judgment_heading_is_numbered_in(const struct judgment_heading *head, const char *text)
-{
-    char        folded[HEAD_SIZE];
-    const char *end = strstr(head->case_number, "号");
-    if (end == NULL) return false;
-    copy_normalised_text(bytes_str(text), folded, sizeof folded);
-    const size_t n = (size_t)(end - head->case_number) + strlen("号");
-    return memmem(folded, strlen(folded), head->case_number, n) != NULL;
 }
 
 bool judgment_heading_mentions(const struct judgment_heading *head, const char *words)
@@ -214,15 +178,6 @@ bool judgment_heading_names_defendant(const struct judgment_heading *head, const
         if (is_start_of_defendant(bytes_slice(text, 0, (size_t)(at - head->opening))) &&
             is_end_of_defendant(bytes_str(at + strlen(folded))))
             return true;
-    return false;
-}
-
-bool judgment_heading_text_has_number(const char *text, const char *kind)
-{
-    char folded[PAPER_OPENING_SIZE];
-    copy_normalised_text(bytes_str(text), folded, sizeof folded);
-    for (const char *at = strchr(folded, '('); at != NULL; at = strchr(at + 1, '('))
-        if (memmem(at, case_number_length(at), kind, strlen(kind)) != NULL) return true;
     return false;
 }
 

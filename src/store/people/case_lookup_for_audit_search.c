@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "base/folded_number.h"
+#include "base/case_number.h"
 #include "store/db/schema.h"
 #include "store/db/sql_query_helpers.h"
 
@@ -18,35 +18,20 @@ static enum gz_err append_ids_from_rows(struct statement *q, struct buf *ids)
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* Reports whether a filing's status JSON contains the normalised case_number. To save work, only
- * strings that contain last_digits are normalised and compared. Case numbers need no escapes in
- * JSON. */
-static enum gz_err filing_status_mentions_case_number(struct bytes status_json,
-                                                      struct bytes last_digits,
-                                                      struct bytes case_number, bool *out)
+/* Whether a filing's status JSON has a string with this key. To save work, only strings that
+ * contain `serial` are read. Case numbers need no escapes in JSON. */
+static bool status_has_case_number(struct bytes status_json, struct bytes serial,
+                                   const struct case_number_key *key)
 {
-    *out = false;
-    for (size_t n = 0; status_json.n > 0 && !*out;
+    for (size_t n = 0; status_json.n > 0;
          status_json = bytes_slice(status_json, n, status_json.n)) {
-        DEFER(buf_fini) struct buf own = {0};
-        const struct bytes         text = bytes_slice(status_json, 0, bytes_find(status_json, '"'));
+        const struct bytes text = bytes_slice(status_json, 0, bytes_find(status_json, '"'));
         n = text.n + (text.n < status_json.n);
-        if (memmem(text.p, text.n, last_digits.p, last_digits.n) == NULL) continue;
-        TRY(append_normalised_case_number(text, &own));
-        *out = bytes_eq(buf_bytes(&own), case_number);
+        if (memmem(text.p, text.n, serial.p, serial.n) != NULL &&
+            strcmp(case_number_key(text).text, key->text) == 0)
+            return true;
     }
-    return GZ_OK;
-}
-
-/* Appends the serial number at the end of a case number, followed by 号 ("No."), such as "5137号".
- * It appends nothing unless a Chinese character precedes those digits. */
-static enum gz_err append_serial_part_of_case_number(struct bytes case_number, struct buf *out)
-{
-    size_t from = case_number.n;
-    while (from > 0 && case_number.p[from - 1] >= '0' && case_number.p[from - 1] <= '9') from--;
-    if (from == 0 || from == case_number.n || case_number.p[from - 1] < 0x80) return GZ_OK;
-    TRY(buf_add(out, bytes_slice(case_number, from, case_number.n)));
-    return buf_add_str(out, "号");
+    return false;
 }
 
 enum gz_err audit_find_filings_or_loans_by_case_no(struct db *db, struct bytes case_number,
@@ -54,18 +39,17 @@ enum gz_err audit_find_filings_or_loans_by_case_no(struct db *db, struct bytes c
 {
     static const char of_bank[] = "SELECT matter_id, status FROM filing WHERE instr(status, ?) > 0";
     static const char of_court[] = "SELECT id, status FROM filed WHERE instr(status, ?) > 0";
-    DEFER(buf_fini) struct buf            folded = {0}, serial = {0};
+    DEFER(buf_fini) struct buf            serial = {0};
     DEFER(statement_end) struct statement q = {0};
-    TRY(append_normalised_case_number(case_number, &folded));
-    TRY(append_serial_part_of_case_number(buf_bytes(&folded), &serial));
-    if (serial.n == 0) return GZ_OK;
+    const struct case_number_key          key = case_number_key(case_number);
+    const struct case_number              number = case_number_read(bytes_str(key.text));
+    if (!number.is_known) return GZ_OK;
+    TRY(buf_add_all(&serial, number.serial, "号"));
     TRY(statement_read_long(db, db->schema == &schema_bank ? of_bank : of_court, &q));
     bind_text(&q, buf_bytes(&serial));
     DB_EACH_ROW(q) {
-        bool is_it;
-        TRY(filing_status_mentions_case_number(column_bytes(&q, 1), buf_bytes(&serial),
-                                               buf_bytes(&folded), &is_it));
-        if (is_it) TRY(append_id_to_list(ids, column_i64(&q, 0)));
+        if (status_has_case_number(column_bytes(&q, 1), buf_bytes(&serial), &key))
+            TRY(append_id_to_list(ids, column_i64(&q, 0)));
     }
     return GZ_OK;
 }

@@ -29,8 +29,7 @@ static void assert_match(enum loan_event_kind event, const char *text, const cha
         {"", {he, 2}, ""},
         {"", {zhou, 2}, ""}};
     const struct judgment_heading head = judgment_heading_read(bytes_str(text));
-    struct delivery_match         match;
-    assert_ok(delivered_paper_match(&head, event, cases, COUNT_OF(cases), &match));
+    const struct delivery_match match = delivered_paper_match(&head, event, cases, COUNT_OF(cases));
     char said[16] = {"-m?"[match.outcome]};
     for (size_t i = 0; i < COUNT_OF(cases); i++)
         if (match.fits[i]) said[strlen(said)] = (char)('0' + i);

@@ -8,7 +8,7 @@
 static bool is_named(const char *text, const char *number)
 {
     const struct judgment_heading head = judgment_heading_read(bytes_str(text));
-    return judgment_heading_has_case_number(&head, number);
+    return head.number.is_known && case_number_is_same(head.number.printed, number);
 }
 
 static void the_number_is_found_in_any_spelling(void **state)
@@ -32,9 +32,9 @@ static void the_number_is_found_in_any_spelling(void **state)
 static void other_papers_are_told_apart(void **state)
 {
     (void)state;
-    assert_string_equal(judgment_heading_read(BYTES_LIT(TITLE BODY)).case_number, "");
+    assert_string_equal(judgment_heading_read(BYTES_LIT(TITLE BODY)).number.printed, "");
     assert_false(is_named(TITLE BODY, ""));
-    assert_false(is_named(TITLE NUMBER "之一" BODY, NUMBER));
+    assert_true(is_named(TITLE NUMBER "之一" BODY, NUMBER));
     assert_false(is_named(TITLE "(2026", NUMBER));
     assert_false(is_named("", NUMBER));
     assert_false(judgment_heading_read(BYTES_LIT("民事裁定书" NUMBER BODY)).title ==

@@ -18,7 +18,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/judged/appeal_paper.h"
-#include "litigation/judged/delivered_paper.h"
+#include "litigation/step_number.h"
 #include "litigation/suit_field_schema.h"
 
 /* The ways to deal with each kind of deadline:

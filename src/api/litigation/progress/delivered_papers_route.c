@@ -60,14 +60,13 @@ static json_t *unread_paper_json(const char *outcome, struct bytes why)
 static enum gz_err append_match(const struct delivery *d, const struct decision_paper *paper,
                                 json_t *list)
 {
-    static const char *const   outcomes[] = {[DELIVERY_UNUSED] = "unused",
-                                             [DELIVERY_MATCHED] = "matched",
-                                             [DELIVERY_UNDECIDED] = "undecided"};
-    DEFER(buf_fini) struct buf number = {0};
+    static const char *const    outcomes[] = {[DELIVERY_UNUSED] = "unused",
+                                              [DELIVERY_MATCHED] = "matched",
+                                              [DELIVERY_UNDECIDED] = "undecided"};
     DEFER(json_unref) json_t  *fitting = json_array();
-    struct delivery_match      match;
-    TRY(delivered_paper_match(&paper->heading, d->event, d->cases.all, d->cases.n, &match));
-    TRY(delivered_paper_add_number(&paper->heading, &number));
+    const struct case_number   *number = &paper->heading.number;
+    const struct delivery_match match =
+        delivered_paper_match(&paper->heading, d->event, d->cases.all, d->cases.n);
     for (size_t i = 0; i < d->cases.n; i++)
         if (match.fits[i]) TRY(json_append(fitting, json_integer((json_int_t)i)));
     const bool is_proposed =
@@ -75,7 +74,7 @@ static enum gz_err append_match(const struct delivery *d, const struct decision_
     return json_append(list,
                        JSON_OBJECT_OF(PUT("outcome", outcomes[match.outcome]),
                                       PUT("cases", json_incref(fitting)), PUT("sm3", paper->sm3),
-                                      PUT_IF(number.n > 0, "case_no", buf_bytes(&number)),
+                                      PUT_IF(number->is_known, "case_no", number->printed),
                                       PUT("is_number_proposed", json_boolean(is_proposed))));
 }
 

@@ -387,7 +387,7 @@ static enum gz_err queue_event_until_suit_ready(const struct incoming_case_event
                                           .receipt_id = bytes_str(receipt_id),
                                           .event = buf_bytes(&sealed),
                                           .case_number = bytes_str(number != NULL ? number : "")};
-    return lost_cases_queue_event_of_unknown_filing(n->db, &early, json_string_value(at));
+    return lost_cases_queue_event_of_unknown_filing(n->db, early, json_string_value(at));
 }
 
 static enum gz_err add_event_to_docket_or_queue_it(const struct incoming_case_event *n,

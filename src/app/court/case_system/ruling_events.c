@@ -7,8 +7,8 @@
 #include "litigation/reported_service.h"
 #include "litigation/remand_for_retrial.h"
 #include "litigation/appeal_withdrawal.h"
-#include "litigation/lenient_text_compare.h"
 #include "app/court/desk/service_entry.h"
+#include "litigation/step_number.h"
 
 static const char *event_result_in_platform_terms(const struct case_system_config *s,
                                                   const json_t                    *event)
@@ -48,15 +48,15 @@ static enum docket_entry_outcome kind_of_paper(const struct case_system_config *
 static void set_appeal_result(const struct case_system_config *s, const json_t *event,
                               const struct decoded_suit *c, json_t *fields)
 {
-    const char               *number = event_detail_text(s, event, "number");
+    const struct bytes number = case_number_find(bytes_str(event_detail_text(s, event, "number")));
     enum docket_entry_outcome result =
         docket_outcome_from_name(event_result_in_platform_terms(s, event));
     if (kind_of_paper(s, event) == RESULT_MEDIATION) result = RESULT_SETTLED;
     (void)json_object_del(fields, "party");
     if (case_decisions_is_appeal_result(result))
         json_member_set(fields, "result", bytes_str(docket_outcome_name(result)));
-    if (strstr(number, "终") != NULL)
-        json_member_set(fields, "case_number", case_decisions_number_in(number));
+    if (step_number_fits(EVENT_APPEAL_DECIDED, number))
+        json_member_set(fields, "case_number", number);
     if (c->status.progress.decision != NULL)
         json_member_set(fields, "court", decoded_suit_appeal_court_name(c));
 }
@@ -68,12 +68,12 @@ static void set_retrial_number(const char *number, const struct court_status *st
     const struct docket  *d = &status->progress.docket;
     const docket_code_set steps = DOCKET_BIT(APPEAL) | DOCKET_BIT(SENT_UP) |
                                   DOCKET_BIT(APPEAL_ACCEPTED) | DOCKET_BIT(APPEAL_DECISION);
+    const struct bytes found = case_number_find(bytes_str(number));
     if (docket_find_last_entry(d, steps, 0) == NULL || case_decisions_read(d).n == 0 ||
-        case_decisions_number_in(number).n == 0 || strstr(number, "终") != NULL ||
-        remand_is_former_number(d, number) ||
-        texts_compare_leniently(bytes_str(number), bytes_str(status->case_number)) == TEXTS_SAME)
+        !step_number_fits(EVENT_ACCEPTED, found) || remand_is_former_number(d, number) ||
+        case_number_is_same(number, status->case_number))
         return;
-    json_member_set(fields, "case_number", case_decisions_number_in(number));
+    json_member_set(fields, "case_number", found);
     json_member_set(fields, "former_number", bytes_str(status->case_number));
 }
 

@@ -6,8 +6,8 @@
 #include "litigation/remand_for_retrial.h"
 #include "base/refusal.h"
 #include "app/docket_decoding.h"
-#include "litigation/lenient_text_compare.h"
 #include "litigation/loan_event.h"
+#include "litigation/step_number.h"
 
 const char *appeal_docket_entry_blocking_reason(enum docket_entry_code            code,
                                                 const struct court_case_progress *c)
@@ -68,9 +68,9 @@ static enum gz_err add_retrial_number(const struct decoded_suit *c, const struct
                       "“案号”仅在发回重审之后填写：请核对日期，或先登记二审裁判");
     if (e->result != RESULT_ORDINARY)
         return refuse(why, GZ_MALFORMED, "发回重审的案件须适用普通程序：请更正“结果”");
-    if (texts_compare_leniently(bytes_str(e->case_number), bytes_str(c->status.case_number)) ==
-            TEXTS_SAME ||
-        remand_is_former_number(d, e->case_number) || strstr(e->case_number, "终") != NULL)
+    if (case_number_is_same(e->case_number, c->status.case_number) ||
+        remand_is_former_number(d, e->case_number) ||
+        !step_number_fits(EVENT_ACCEPTED, bytes_str(e->case_number)))
         return refuse(why, GZ_MALFORMED, "“案号”请填写本院为重审新编的案号");
     return json_put(fields, "former_number", json_string(c->status.case_number));
 }
@@ -100,6 +100,9 @@ enum gz_err appeal_docket_entry_add_details(const struct decoded_suit *c,
     const struct court_case_progress *progress = &c->status.progress;
     if (e.code == DOCKET_ACCEPTED && e.case_number[0] != 0)
         return add_retrial_number(c, &e, fields, why);
+    if (e.code == DOCKET_APPEAL_DECISION && e.case_number[0] != 0 &&
+        !step_number_fits(EVENT_APPEAL_DECIDED, bytes_str(e.case_number)))
+        return refuse(why, GZ_MALFORMED, "“案号”请填写一个二审案号，如（2027）鲁99民终1号");
     if (e.code == DOCKET_CORRECTING_RULING) return check_correction(progress, &e, why);
     if (e.code != DOCKET_SENT_UP && e.code != DOCKET_APPEAL_DECISION) return GZ_OK;
     const struct bytes above = decoded_suit_appeal_court_name(c);

@@ -268,8 +268,7 @@ static enum gz_err parse_list_of_disputed_rows_or_exhibits(struct form_value *v)
 static enum gz_err check_case_number(struct form_value *v)
 {
     TRY(check_plain_text(v));
-    return refuse_field_unless_valid(v, case_decisions_number_in(json_string_value(v->json)).n ==
-                                            v->text.n);
+    return refuse_field_unless_valid(v, case_number_find(v->text).n == v->text.n);
 }
 
 static enum gz_err refuse_unexpected_field(struct form_value *v)

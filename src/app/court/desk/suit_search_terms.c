@@ -1,6 +1,7 @@
 #include "app/court/desk/suit_search_terms.h"
 
 #include "app/court/filing_json_helpers.h"
+#include "base/case_number.h"
 #include "base/folded_number.h"
 #include "base/name_character_variants.h"
 #include "base/wiped_buf.h"
@@ -68,7 +69,7 @@ static enum gz_err add_other_case_numbers(const struct filing_row *f, const json
         TRY(add_search_term(SEARCH_NAME, e->former_number, out));
         TRY(add_search_term(SEARCH_NAME, e->case_number, out));
         if (e->code != DOCKET_APPEAL_ACCEPTED) continue;
-        const struct bytes number = case_decisions_number_in(e->text);
+        const struct bytes number = case_number_find(bytes_str(e->text));
         char               text[CASE_NUMBER_SIZE] = "";
         memcpy(text, number.p, number.n);
         TRY(add_search_term(SEARCH_NAME, text, out));

@@ -16,16 +16,16 @@ static enum gz_err find_case_by_number(const struct cases_heard_together *s,
 {
     if (paper->text.n == 0)
         return refuse_all(why, GZ_MALFORMED, "扫描件无法识别案号：请上传带文字的 PDF，", other_way);
-    if (paper->heading.case_number[0] == 0)
+    if (!paper->heading.number.is_known)
         return refuse_all(why, GZ_MALFORMED, "文首未找到案号：请核对文件，", other_way);
     for (size_t i = 0; i < s->n; i++) {
         DEFER(court_status_fini) struct court_status status = {0};
         TRY(court_status_parse(buf_bytes(&s->suits[i].status), NULL, &status));
-        if (!judgment_heading_has_case_number(&paper->heading, status.case_number)) continue;
+        if (!case_number_is_same(paper->heading.number.printed, status.case_number)) continue;
         *out = (struct matched_case){.suit = &s->suits[i], .organisation = s->organisations[i]};
         return GZ_OK;
     }
-    return refuse_all(why, GZ_MALFORMED, "案号", paper->heading.case_number,
+    return refuse_all(why, GZ_MALFORMED, "案号", paper->heading.number.printed,
                       "不在本批案件中：请核对案号，或选择该案后上传");
 }
 
@@ -80,7 +80,7 @@ static enum gz_err check_no_other_case(const struct cases_heard_together *s,
         DEFER(court_status_fini) struct court_status status = {0};
         if (&s->suits[i] == own) continue;
         TRY(court_status_parse(buf_bytes(&s->suits[i].status), NULL, &status));
-        if (judgment_heading_mentions(head, status.case_number))
+        if (case_number_is_cited(status.case_number, head->opening))
             return refuse_all(why, GZ_MALFORMED, "文件中还有", status.case_number,
                               "：请每案一个文件，" SEND_NOTICE_ALONE);
     }

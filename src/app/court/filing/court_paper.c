@@ -50,13 +50,6 @@ struct expected_paper court_paper_step_of_form(const json_t               *field
     return step;
 }
 
-/* Returns the heading's number with the full-width brackets that courts print. */
-static json_t *printed_number(const struct judgment_heading *head)
-{
-    const char *number = head->case_number;
-    return json_sprintf("（%.4s）%s", number + 1, number + strlen("(2026)"));
-}
-
 bool court_paper_is_correction(const struct judgment_heading *head)
 {
     return head->title == TITLE_RULING && (judgment_heading_mentions(head, "应予补正") ||
@@ -68,11 +61,10 @@ enum gz_err court_paper_describe_appeal(const struct decision_paper *paper, json
 {
     enum docket_entry_outcome says;
     TRY(decision_paper_appeal_result(paper, &says));
-    const bool has_number =
-        strstr(paper->heading.case_number, "终") != NULL && !paper->is_recognised;
-    json_t *read =
+    const bool has_number = paper->heading.number.type == CASE_TYPE_APPEAL && !paper->is_recognised;
+    json_t    *read =
         JSON_OBJECT_OF(PUT_IF(says != RESULT_ABSENT, PAPER_SAYS_KEY, docket_outcome_name(says)),
-                       PUT_IF(has_number, "case_number", printed_number(&paper->heading)));
+                       PUT_IF(has_number, "case_number", paper->heading.number.printed));
     return json_object_update_missing_new(members, read) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

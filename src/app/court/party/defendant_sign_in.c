@@ -8,7 +8,7 @@
 #include "app/court/court_chain_records.h"
 #include "app/court/party/party_litigation_agent.h"
 #include "app/court/party/defendant_document_files.h"
-#include "base/folded_number.h"
+#include "base/case_number.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -39,7 +39,7 @@ struct hash party_id_number_hash(const struct court *c, struct bytes id_number)
 
 struct sign_in_case_search {
     struct db   *db;
-    struct bytes case_number;
+    struct case_number_key wanted;
     int64_t      found_suit_id;
 };
 
@@ -47,17 +47,15 @@ static enum gz_err select_suit_if_case_number_matches(void *ctx, int64_t suit_id
 {
     struct sign_in_case_search              *s = ctx;
     DEFER(filing_row_fini) struct filing_row suit = {0};
-    DEFER(buf_fini) struct buf               number = {0};
     TRY(filing_row_get_by_id(s->db, suit_id, &suit));
     DEFER(court_status_fini) struct court_status status = {0};
     TRY(court_status_parse(buf_bytes(&suit.status), NULL, &status));
     /* His papers may still bear the number from before a remand. */
     const struct docket *d = &status.progress.docket;
-    for (size_t i = 0; i <= d->n; i++, number.n = 0) {
-        TRY(append_normalised_case_number(
-            bytes_str(i < d->n ? d->entries[i].former_number : status.case_number), &number));
-        if (number.n > 0 && bytes_eq(buf_bytes(&number), s->case_number))
-            s->found_suit_id = suit_id;
+    for (size_t i = 0; i <= d->n; i++) {
+        const struct case_number_key own =
+            case_number_key(bytes_str(i < d->n ? d->entries[i].former_number : status.case_number));
+        if (own.text[0] != 0 && strcmp(own.text, s->wanted.text) == 0) s->found_suit_id = suit_id;
     }
     return GZ_OK;
 }
@@ -69,9 +67,7 @@ static enum gz_err find_case_of_ticket_holder(const struct court_staff_context  
                                               struct bytes                       case_number,
                                               struct case_id_and_person_hash    *out)
 {
-    DEFER(buf_fini) struct buf wanted = {0};
-    TRY(append_normalised_case_number(case_number, &wanted));
-    struct sign_in_case_search s = {d->db, buf_bytes(&wanted), 0};
+    struct sign_in_case_search s = {d->db, case_number_key(case_number), 0};
     for (size_t i = 0; i <= t->firm_codes_n; i++) {
         const struct hash person =
             party_id_number_hash(d->court, i == 0 ? t->id_number : t->firm_codes[i - 1]);

@@ -8,7 +8,7 @@
 #include "app/loan/loan_access_scope.h"
 #include "base/refusal.h"
 #include "host/json_type_conversions.h"
-#include "litigation/judged/delivered_paper.h"
+#include "litigation/step_number.h"
 
 struct number_check {
     const struct deadline_action_request *request;
@@ -33,12 +33,9 @@ static enum gz_err compare_with_proof(struct number_check *c)
     if (e == GZ_MALFORMED) return GZ_OK;
     if (e == GZ_BUSY) TRY(buf_add(c->request->why, buf_bytes(&why)));
     TRY(e);
-    bool is_same;
-    TRY(delivered_paper_has_number(&paper.heading, c->typed, &is_same));
-    if (is_same || paper.heading.case_number[0] == 0) return GZ_OK;
-    TRY(buf_add_str(&c->doubts, "所传文书的案号是"));
-    TRY(delivered_paper_add_number(&paper.heading, &c->doubts));
-    return buf_add_str(&c->doubts, "，与所填的不同；");
+    const struct case_number *number = &paper.heading.number;
+    if (!number->is_known || case_number_is_same(number->printed, c->typed)) return GZ_OK;
+    return buf_add_all(&c->doubts, "所传文书的案号是", number->printed, "，与所填的不同；");
 }
 
 /* A court may join several loans of one debtor or guarantor in a case. */
@@ -127,23 +124,12 @@ static enum gz_err compare_with_other_suits(struct number_check *c, struct enter
     return GZ_OK;
 }
 
-static enum gz_err check_shape_of_number(struct number_check *c, enum loan_event_kind event)
-{
-    if (!c->identity.has_trial_number)
-        return buf_add_str(&c->doubts, "所填案号不完整，应有年份、法院代字、案件类型和序号；");
-    if (event == EVENT_ACCEPTED && strstr(c->typed, "执") != NULL)
-        return buf_add_str(&c->doubts, "所填的是执行案号；");
-    if (event == EVENT_ENFORCEMENT_NUMBERED && strstr(c->typed, "民初") != NULL)
-        return buf_add_str(&c->doubts, "所填的是一审案号；");
-    return GZ_OK;
-}
-
 enum gz_err entered_case_number_check(const struct deadline_action_request *x,
                                       const struct loan_event              *event,
                                       struct entered_case_number           *out)
 {
-    if (!loan_event_kind_is_in(event, ON(ACCEPTED) | ON(ENFORCEMENT_NUMBERED))) return GZ_OK;
-    assert(x->litigation != NULL);
+    if (!loan_event_kind_is_in(event, ON(ACCEPTED) | ON(APPEAL_DECIDED) | ON(ENFORCEMENT_NUMBERED)))
+        return GZ_OK;
     DEFER(number_check_fini)
     struct number_check c = {x,
                              loan_history_suit_by_reference(
@@ -151,10 +137,14 @@ enum gz_err entered_case_number_check(const struct deadline_action_request *x,
                              .typed = json_member_str(x->entry, "case_no")};
     if (c.typed[0] == 0) return GZ_OK;
     out->is_answered = json_object_get(x->entry, NUMBER_REASON_KEY) != NULL;
-    TRY(case_identity_of_texts(x->context.bank, c.suit->court, c.typed, "", &c.identity));
-    TRY(check_shape_of_number(&c, event->kind));
-    TRY(compare_with_other_suits(&c, out));
-    if (!out->is_answered) TRY(compare_with_proof(&c));
+    TRY(step_number_add_doubt(event->kind, bytes_str(c.typed), x->deadlines->today, &c.doubts));
+    /* An appeal's number is not indexed, and entered_appeal_paper.h compares it with its proof. */
+    if (event->kind != EVENT_APPEAL_DECIDED) {
+        assert(x->litigation != NULL);
+        TRY(case_identity_of_texts(x->context.bank, c.suit->court, c.typed, "", &c.identity));
+        TRY(compare_with_other_suits(&c, out));
+        if (!out->is_answered) TRY(compare_with_proof(&c));
+    }
     if (c.doubts.n == 0 || out->is_answered) return GZ_OK;
     TRY(buf_add(x->why, buf_bytes(&c.doubts)));
     return refuse(x->why, GZ_CONFLICT, "请核对案号，确实无误的，请填写“" NUMBER_REASON_LABEL "”");

@@ -1,6 +1,5 @@
-/* Asks about an entered case number that is incomplete, that another debtor's suit has at that
- * court, or that differs from the number on its proof. Staff answer in the field NUMBER_REASON_KEY.
- */
+/* Asks about an entered case number that does not fit its step, that another debtor's suit has at
+ * that court, or that differs from the number on its proof. Staff answer in NUMBER_REASON_KEY. */
 #pragma once
 #include "app/litigation/deadline/enter_deadline_event.h"
 #include "store/litigation/case_number_index.h"

@@ -6,6 +6,7 @@
 
 #include "app/litigation/filing/update_filing_state.h"
 #include "app/litigation/filing/website_motion_status.h"
+#include "base/case_number.h"
 #include "base/date.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -111,18 +112,6 @@ static enum gz_err copy_court_fee_to_status(json_t *status, const json_t *progre
     return GZ_OK;
 }
 
-/* Extracts a case number such as （2026）鲁9921民初348号 from the text on the court's website.
- * Returns a new reference, or NULL if there is none. */
-static json_t *extract_case_number(const json_t *progress)
-{
-    const char *text = json_member_str(progress, "案号");
-    const char *from = strstr(text, "（");
-    if (from == NULL) from = strchr(text, '(');
-    const char *end = from == NULL ? NULL : strstr(from, "号");
-    if (end == NULL) return NULL;
-    return json_stringn(from, (size_t)(end - from) + strlen("号"));
-}
-
 /* Returns the court clerk's newest remark on a filing, which the court's website lists first. */
 static const char *newest_clerk_remark(const json_t *result)
 {
@@ -159,8 +148,8 @@ static enum gz_err update_status_from_website(json_t *status, const json_t *resu
     json_object_del(status, "supplement");
     if (strcmp(review_states[i].state, "supplement_due") == 0)
         TRY(set_supplement_request_in_status(status, remark));
-    json_t *number = extract_case_number(progress);
-    if (number != NULL) json_object_set_new(status, "case_number", number);
+    const struct bytes number = case_number_find(json_member_bytes(progress, "案号"));
+    if (number.n > 0) json_member_set(status, "case_number", number);
     TRY(copy_court_fee_to_status(status, progress));
     const json_t *last = last_docket_entry_about_suit(status);
     const bool    is_in_docket = review_states[i].code == NULL ||

@@ -4,7 +4,7 @@
 #include "app/litigation/history/suit_judgment_state.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/suit/loan_parties.h"
-#include "base/words.h"
+#include "base/case_number.h"
 
 static bool was_served_on(const struct loan_history *h, const char *suit, const char *party)
 {
@@ -41,7 +41,7 @@ static bool has_enforcement_number(const struct loan_history *h, const char *sui
 {
     POOL_EACH(e, h->enforcement_steps)
         if (e->kind == EVENT_ENFORCEMENT_NUMBERED && bytes_equal_c_string(e->suit, suit) &&
-            !words_any_in(e->code, WORDS("执保", "财保")))
+            case_number_type(loan_event_text_as_c_string(e->code)) != CASE_TYPE_FREEZE)
             return true;
     return false;
 }

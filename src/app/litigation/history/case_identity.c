@@ -5,20 +5,10 @@
 #include "app/litigation/history/shared_case.h"
 #include "app/litigation/history/suit_progress.h"
 #include "app/record/lookup_hash.h"
+#include "base/case_number.h"
 #include "base/folded_number.h"
 #include "host/host.h"
 #include "store/db/db_bulk.h"
-
-enum { YEAR_DIGITS = 4 };
-
-/* A year, a court's code with the kind of procedure, and a serial number. */
-static bool is_valid_case_number(struct bytes normalised)
-{
-    const char  *text = (const char *)normalised.p;
-    const size_t n = normalised.n - 1; /* It ends in a NUL. */
-    return strspn(text, "0123456789") == YEAR_DIGITS && n > YEAR_DIGITS &&
-           (uint8_t)text[YEAR_DIGITS] >= 0x80 && text[n - 1] >= '0' && text[n - 1] <= '9';
-}
 
 /* 山东省云汀市青棠区人民法院 and 青棠区法院 are one court, since their numbers are equal too. */
 static struct bytes short_name_of_court(const char *name)
@@ -42,24 +32,23 @@ bool case_identity_has_number(const struct case_identity *id, struct hash number
     return false;
 }
 
-static enum gz_err add_number(const struct bank *bank, struct bytes text, struct case_identity *id)
+static void add_number(const struct bank *bank, struct bytes text, struct case_identity *id)
 {
-    DEFER(buf_fini) struct buf normalised = {0};
-    struct hash                number;
-    TRY(append_normalised_case_number(text, &normalised));
-    TRY(buf_add_byte(&normalised, 0));
-    if (!is_valid_case_number(buf_bytes(&normalised))) return GZ_OK;
-    lookup_hash_loan(bank, buf_bytes(&normalised), number.b);
-    if (id->numbers.n == CASE_NUMBERS_MAX || case_identity_has_number(id, number)) return GZ_OK;
+    const struct case_number_key key = case_number_key(text);
+    struct hash                  number;
+    if (!case_number_read(bytes_str(key.text)).is_known) return;
+    /* The stored hashes cover the NUL. */
+    lookup_hash_loan(bank, (struct bytes){(const uint8_t *)key.text, strlen(key.text) + 1},
+                     number.b);
+    if (id->numbers.n == CASE_NUMBERS_MAX || case_identity_has_number(id, number)) return;
     id->numbers.all[id->numbers.n++] = number;
     id->number = id->numbers.all[0];
-    return GZ_OK;
 }
 
 static enum gz_err add_court(const struct bank *bank, const char *court, struct case_identity *id)
 {
     DEFER(buf_fini) struct buf name = {0};
-    TRY(append_normalised_case_number(short_name_of_court(court), &name));
+    TRY(folded_number_add(short_name_of_court(court), &name));
     if (name.n == 0) id->numbers.n = 0;
     id->is_known = id->numbers.n > 0;
     if (id->is_known) lookup_hash_loan(bank, buf_bytes(&name), id->court.b);
@@ -70,9 +59,9 @@ enum gz_err case_identity_of_texts(const struct bank *bank, const char *court, c
                                    const char *enforcement, struct case_identity *out)
 {
     *out = (struct case_identity){0};
-    TRY(add_number(bank, bytes_str(trial), out));
+    add_number(bank, bytes_str(trial), out);
     out->has_trial_number = out->numbers.n > 0;
-    TRY(add_number(bank, bytes_str(enforcement), out));
+    add_number(bank, bytes_str(enforcement), out);
     return add_court(bank, court, out);
 }
 
@@ -81,11 +70,11 @@ enum gz_err case_identity_of_suit(const struct bank *bank, const struct loan_his
 {
     *out = (struct case_identity){0};
     if (suit_last_event_of_kinds(h, suit->reference, ON(FILED)) == NULL) return GZ_OK;
-    TRY(add_number(bank, bytes_str(suit->case_number), out));
+    add_number(bank, bytes_str(suit->case_number), out);
     out->has_trial_number = out->numbers.n > 0;
     POOL_EACH(e, h->enforcement_steps)
         if (e->kind == EVENT_ENFORCEMENT_NUMBERED && bytes_equal_c_string(e->suit, suit->reference))
-            TRY(add_number(bank, e->code, out));
+            add_number(bank, e->code, out);
     return add_court(bank, suit->court, out);
 }
 

@@ -3,18 +3,13 @@
 #include <string.h>
 
 #include "app/evidence/enter_record_by_hand.h"
-#include "base/words.h"
+#include "base/case_number.h"
 #include "document/imported_record.h"
 #include "host/json_type_conversions.h"
 
 #define ON_DECISIONS                                                                               \
     (ON(DECIDED) | ON(DECISION_SERVED) | ON(SETTLEMENT_SERVED) | ON(APPEAL_DECIDED) |              \
      ON(FINAL_SERVED) | ON(EFFECTIVE))
-
-bool freeze_days_has_number(const char *text)
-{
-    return words_any_in(bytes_str(text), WORDS("执保", "财保"));
-}
 
 /* An imported entry's reason begins with its batch and its row, in brackets. */
 static bool is_of_same_row(const struct manual_entry *a, const struct manual_entry *b)
@@ -60,7 +55,7 @@ static bool is_day_of_freeze(const struct loan_facts *f, const struct manual_ent
     POOL_EACH(e, *entries) {
         const loan_event_set kind = ON_KIND(e->kind);
         has_number |= e->kind == EVENT_FILED && is_of_same_row(application, e) &&
-                      freeze_days_has_number(e->reason);
+                      case_number_type_is_cited(CASE_TYPE_FREEZE, e->reason);
         if (e->state != ENTERED_IN_FORCE || strcmp(e->suit, application->suit) != 0) continue;
         is_enforced |= (kind & (ON_ENFORCEMENT_STEPS | ON(ENFORCEMENT_ENDED))) != 0;
         if ((kind & ON_DECISIONS) == 0 || is_presumed_from(e, application)) continue;

@@ -3,7 +3,5 @@
 #pragma once
 #include "app/litigation/history/manual_loan_events.h"
 
-/* Whether the text has the case number of a freeze. */
-bool freeze_days_has_number(const char *text);
 /* Removes each such application and its presumption, so that they give no state and no period. */
 void freeze_days_drop_entries(const struct loan_facts *f, struct manual_entries *entries);

@@ -17,6 +17,7 @@
 #include "litigation/judged/appeal_paper.h"
 #include "litigation/judged/delivered_paper.h"
 #include "litigation/judged/expected_paper.h"
+#include "litigation/step_number.h"
 #include "litigation/terminated_enforcement.h"
 
 #define BETWEEN "、"
@@ -70,7 +71,8 @@ const struct manual_entry_form entered_forms[] = {
     {"appeal_withdrawn", "撤回上诉", "on=收到裁定日 suit party*=上诉人",
      "上诉均已撤回且各方上诉期届满的，一审判决生效。", false},
     {"appeal_decided", "二审裁判结果",
-     "on=裁判日 suit result court?=二审法院 case_no?=二审案号 result_reason? paper_reason?",
+     "on=裁判日 suit result court?=二审法院 case_no?=二审案号 number_reason? result_reason? "
+     "paper_reason?",
      "送达请另行登记“收到二审判决书”。发回重审后的新案号，请登记“法院立案”。", false},
     {"final_served", "收到二审判决书", "on=收到日 suit party*=受送达人 served_by", NULL, false},
     {"effective", "判决或调解书生效", "on=生效日 suit until?=付款期限",

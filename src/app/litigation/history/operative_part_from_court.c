@@ -6,11 +6,11 @@
 #include "app/litigation/history/operative_part_diff.h"
 #include "app/litigation/history/paper_doubts.h"
 #include "app/operative_part_json.h"
+#include "base/case_number.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
-#include "litigation/lenient_text_compare.h"
 #include "litigation/remand_for_retrial.h"
 
 /* --- parsing the operative part that the court has sent --------------------------------------- */
@@ -41,8 +41,7 @@ static const char *find_operative_part_mismatch(const struct suit_as_filed      
     /* Older platforms tie an upheld judgment's part to the appeal court's paper. */
     const char          *newest =
         docket_entry_file_hash(docket_find_entry_with_decision_pdf(on_file->status.stored, docket));
-    if (texts_compare_leniently(bytes_str(p->case_number),
-                                bytes_str(on_file->status.case_number)) != TEXTS_SAME &&
+    if (!case_number_is_same(p->case_number, on_file->status.case_number) &&
         !remand_is_former_number(docket, p->case_number))
         return "法院判项数据的案号与本案不符";
     if (p->pdf_hash[0] != 0 && strcmp(p->pdf_hash, court_part->decision_digest) != 0 &&

@@ -12,6 +12,7 @@
 #include "app/litigation/import/imported_entry.h"
 #include "app/loan/loan_access_scope.h"
 #include "base/beijing.h"
+#include "base/case_number.h"
 
 #define FAULT(...)  imported_case_fault(&c->given, __VA_ARGS__)
 #define TEXT(value) c->given.values[value]
@@ -151,7 +152,7 @@ static enum gz_err find_existing_suit(struct db *db, struct checked_case *c, con
     POOL_EACH(suit, h->suits) {
         if (suit_last_event_of_kinds(h, suit->reference, ON(FILED)) == NULL) continue;
         if (suit_event_ending_without_judgment(h, suit->reference) == NULL) open = suit->reference;
-        if (imported_case_has_same_number(suit->case_number, number)) same = suit->reference;
+        if (case_number_is_same(suit->case_number, number)) same = suit->reference;
         if (suit_reference_is_imported(suit->reference)) imported = suit->reference;
     }
     *out = same != NULL && (open == NULL || number[0] != 0) ? same : open;

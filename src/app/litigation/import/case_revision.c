@@ -5,6 +5,7 @@
 #include "app/litigation/import/case_rules.h"
 #include "app/litigation/import/import_sheet.h"
 #include "app/litigation/import/sheet_answer.h"
+#include "base/case_number.h"
 
 #define GIVEN(value)    x->given->values[value]
 #define IN_FORCE(value) x->stored->in_force.values[value]
@@ -86,12 +87,15 @@ static bool is_row_outdated(const struct value_comparison *x)
 static bool is_number_of_resumption(const struct value_comparison *x, const char *number)
 {
     const char *old = IN_FORCE(COL_ENFORCEMENT_NUMBERS), *ended_on = IN_FORCE(COL_ENDED);
-    const int   after_end = ended_on[0] == 0 ? 0 : strncmp(number + strlen("（"), ended_on, 4);
-    if (after_end != 0) return after_end > 0;
-    if (strstr(number, "恢") != NULL && strstr(old, "恢") == NULL) return true;
+    const struct case_number read = case_number_read(bytes_str(number));
+    struct date              end;
+    if (date_decode(bytes_str(ended_on), &end) == GZ_OK && read.year != end.year)
+        return read.year > end.year;
+    if (read.type == CASE_TYPE_RESUMPTION && case_number_type(old) != CASE_TYPE_RESUMPTION)
+        return true;
     if (old[0] == 0) return false;
     POOL_EACH(listed, x->given->numbers)
-        if (imported_case_has_same_number(*listed, old)) return true;
+        if (case_number_is_same(*listed, old)) return true;
     return GIVEN(COL_END)[0] != 0 && !imported_case_has_ended_enforcement(x->given);
 }
 
@@ -104,7 +108,7 @@ static bool is_resumed_enforcement(const struct value_comparison *x)
     if (x->stored->steps[IMPORTED_ENFORCEMENT_END] == NULL || x->is_row_outdated) return false;
     if (number[0] != 0 && strcmp(number, old) == 0) return false;
     POOL_EACH(earlier, x->stored->earlier)
-        if (imported_case_has_same_number(*earlier, number)) return false;
+        if (case_number_is_same(*earlier, number)) return false;
     if (ended_on[0] != 0 &&
         (strcmp(GIVEN(COL_APPLIED), ended_on) > 0 || strcmp(GIVEN(COL_ENFORCED), ended_on) > 0))
         return true;
@@ -133,7 +137,7 @@ static void forget_earlier_enforcements(struct value_comparison *x)
         if (GIVEN(value)[0] == 0 || strcmp(GIVEN(value), IN_FORCE(value)) == 0) continue;
         bool is_earlier =
             value != COL_ENFORCEMENT_NUMBERS && strcmp(GIVEN(value), s->earlier.ended_on) < 0;
-        POOL_EACH(old, s->earlier) is_earlier |= imported_case_has_same_number(*old, GIVEN(value));
+        POOL_EACH(old, s->earlier) is_earlier |= case_number_is_same(*old, GIVEN(value));
         if (!is_earlier) continue;
         earlier |= CASE_VALUE(value);
         GIVEN(value) = "";

@@ -5,11 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/history/freeze_days.h"
 #include "app/form/court_hour.h"
 #include "base/ascii.h"
+#include "base/case_number.h"
 #include "base/check_digit.h"
-#include "base/folded_number.h"
 #include "base/wiped_buf.h"
 #include "base/words.h"
 #include "litigation/suit_field_schema.h"
@@ -97,15 +96,6 @@ bool imported_case_is_firm(const struct imported_party *p, struct date today)
     const char *number = p->of[PARTY_NUMBER];
     return number[0] != 0 ? !check_digit_passes(id_number_check(bytes_str(number), today))
                           : CONTAINS(p->of[PARTY_NAME], "公司", "合作社", "合伙");
-}
-
-bool imported_case_has_same_number(const char *a, const char *b)
-{
-    DEFER(buf_fini) struct buf one = {0}, other = {0};
-    if (append_normalised_case_number(bytes_str(a), &one) != GZ_OK ||
-        append_normalised_case_number(bytes_str(b), &other) != GZ_OK)
-        return strcmp(a, b) == 0;
-    return bytes_eq(buf_bytes(&one), buf_bytes(&other));
 }
 
 const char *imported_case_first_day(const struct imported_case *c)
@@ -256,63 +246,25 @@ static void decode_freezes(struct imported_case *c, const struct import_row *row
     }
 }
 
-/* Returns the size of a Chinese bracket at the start of the text, as in 【2023】, or 0. */
-static size_t size_of_bracket(const char *text)
-{
-    for (const char *const *mark = WORDS("【", "】", "〔", "〕", "〖", "〗", "﹝", "﹞");
-         *mark != NULL; mark++)
-        if (bytes_starts(bytes_str(text), bytes_str(*mark))) return strlen(*mark);
-    return 0;
-}
-
-/* Returns the number as courts print it, or NULL. `typed` is in half width. */
-static const char *standard_number(struct memory_pool *pool, const char *typed)
-{
-    char   bare[256] = "", year[5], rest[200], whole[256];
-    size_t n = 0;
-    for (; *typed != 0 && n + 1 < sizeof bare; typed++) {
-        /* 101/102 and 101-103 are several numbers. */
-        if (n > 0 && ascii_is_digit((uint8_t)*typed) && ascii_is_digit((uint8_t)bare[n - 1]) &&
-            typed[-1] != bare[n - 1])
-            return NULL;
-        if (size_of_bracket(typed) > 0) typed += size_of_bracket(typed) - 1;
-        else if (strchr(" /()[]-~.+", *typed) == NULL) bare[n++] = *typed;
-    }
-    if (sscanf(bare, "%4[0-9]%199s", year, rest) != 2 || strlen(year) != 4 ||
-        (uint8_t)rest[0] < 0x80)
-        return NULL;
-    n = strlen(rest) - (bytes_ends(bytes_str(rest), BYTES_LIT("号")) ? strlen("号") : 0);
-    if (n == 0 || rest[n - 1] < '0' || rest[n - 1] > '9' ||
-        CONTAINS(rest, "初") + CONTAINS(rest, "终") + CONTAINS(rest, "执", "财保") != 1 ||
-        CONTAINS(rest, "执异", "执复", "刑", "至", "及", "—"))
-        return NULL;
-    (void)snprintf(whole, sizeof whole, "（%s）%.*s号", year, (int)n, rest);
-    return pool_copy_string(pool, bytes_str(whole));
-}
-
-static long year_of_number(const char *number)
-{
-    return number[0] == 0 ? 0 : strtol(number + strlen("（"), NULL, 10);
-}
-
 /* Of several enforcement numbers the newest counts. A freeze's own number is only noted. */
 static void decode_number(struct imported_case *c, size_t column, const char *typed)
 {
-    const char *number = standard_number(c->pool, typed);
-    if (number == NULL && CONTAINS(typed, "仲")) c->arbitration = typed;
-    else if (number == NULL)
-        FAULT(column, "不是一审、二审、执行或保全案号：请逐个写全，如（2023）鲁9902民初101号");
-    if (number == NULL) return;
+    const struct case_number read = case_number_read(bytes_str(typed));
+    if (read.type == CASE_TYPE_OTHER || read.is_several) {
+        if (CONTAINS(typed, "仲")) c->arbitration = typed;
+        else FAULT(column, "不是一审、二审、执行或保全案号：请逐个写全，如（2023）鲁9902民初101号");
+        return;
+    }
+    const char *number = pool_copy_string(c->pool, bytes_str(read.printed));
     POOL_APPEND(c->pool, c->numbers, &number);
-    const bool   is_enforcement = CONTAINS(number, "执");
-    const size_t value = is_enforcement           ? COL_ENFORCEMENT_NUMBERS
-                         : CONTAINS(number, "终") ? CASE_APPEAL_NUMBER
-                                                  : COL_NUMBERS;
-    const char  *kept = c->values[value];
-    if (freeze_days_has_number(number) || strcmp(kept, number) == 0) return;
-    const long later = 2 * (year_of_number(number) - year_of_number(kept)) +
-                       CONTAINS(number, "恢") - CONTAINS(kept, "恢");
-    if (kept[0] != 0 && (!is_enforcement || later == 0))
+    const size_t value = read.type == CASE_TYPE_TRIAL    ? COL_NUMBERS
+                         : read.type == CASE_TYPE_APPEAL ? CASE_APPEAL_NUMBER
+                                                         : COL_ENFORCEMENT_NUMBERS;
+    if (read.type == CASE_TYPE_FREEZE || case_number_is_same(c->values[value], number)) return;
+    const struct case_number kept = case_number_read(bytes_str(c->values[value]));
+    const int later = 2 * (read.year - kept.year) + (read.type == CASE_TYPE_RESUMPTION) -
+                      (kept.type == CASE_TYPE_RESUMPTION);
+    if (kept.is_known && (value != COL_ENFORCEMENT_NUMBERS || later == 0))
         FAULT(column, "同一程序有两个案号：请只保留现行的一个");
     if (later > 0) c->values[value] = number;
 }
@@ -326,14 +278,14 @@ static void decode_numbers(struct imported_case *c, const struct import_row *row
     for (size_t column = COL_NUMBERS; column <= COL_ENFORCEMENT_NUMBERS; column++) {
         const struct import_cell *cell = &row->cells[column];
         if (in_force != NULL && cell->written != NULL &&
-            imported_case_has_same_number(cell->written, in_force->values[column]))
+            case_number_is_same(cell->written, in_force->values[column]))
             repeated |= CASE_VALUE(column);
         else
             POOL_EACH(typed, *cell) decode_number(c, column, *typed);
     }
     for (size_t i = 0; in_force != NULL && i < COUNT_OF(numbers); i++) {
         const char **own = &c->values[numbers[i]], *stored = in_force->values[numbers[i]];
-        if (HAS(numbers[i]) ? imported_case_has_same_number(*own, stored)
+        if (HAS(numbers[i]) ? case_number_is_same(*own, stored)
                             : (repeated & CASE_VALUE(numbers[i])) != 0)
             *own = stored;
     }
@@ -439,7 +391,8 @@ static void decode_columns_of_freeze(struct imported_case *c, const struct impor
     static const size_t  days[] = {COL_APPLIED, COL_ENFORCED, COL_ENDED};
     struct imported_case rest = *c;
     bool                 has_freeze_number = false, is_enforced = HAS(COL_ENFORCEMENT_NUMBERS);
-    POOL_EACH(number, c->numbers) has_freeze_number |= freeze_days_has_number(*number);
+    POOL_EACH(number, c->numbers)
+        has_freeze_number |= case_number_type(*number) == CASE_TYPE_FREEZE;
     if (!has_freeze_number) return;
     rest.values[COL_APPLIED] = rest.values[COL_ENFORCED] = rest.values[COL_END] = "";
     const bool is_decided =

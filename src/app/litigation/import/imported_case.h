@@ -98,8 +98,6 @@ bool        imported_case_has_ended_enforcement(const struct imported_case *c);
 bool        imported_case_is_final(const struct imported_case *c);
 bool        imported_case_is_decided(const struct imported_case *c);
 bool        imported_case_is_firm(const struct imported_party *p, struct date today);
-/* Whether two case numbers differ only in brackets, spaces and the width of characters. */
-bool        imported_case_has_same_number(const char *a, const char *b);
 /* The day of the earliest dated step, or else the balance's. */
 const char *imported_case_first_day(const struct imported_case *c);
 /* These return the column of the party's role, and the one in which his row has the field. */

@@ -11,6 +11,7 @@
 #include "app/litigation/history/suit_progress.h"
 #include "app/litigation/import/ledger_parties.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
+#include "base/case_number.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "store/litigation/suit_handover.h"
@@ -183,7 +184,7 @@ static void read_values_from_reasons(struct stored_case *s)
             const char *number = pool_copy_string(
                 &s->pool,
                 bytes_slice(bytes_str(at), 0, next == NULL ? strlen(at) : (size_t)(next - at)));
-            if (strstr(number, "终") != NULL && strstr(number, "执") == NULL) appeal.text = number;
+            if (case_number_type(number) == CASE_TYPE_APPEAL) appeal.text = number;
         }
     }
     if (s->setters[CASE_APPEAL_NUMBER] == SET_BY_NOBODY)
