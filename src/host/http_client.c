@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/url_text.h"
 #include "host/http_client_stream.h"
 
 enum { CONNECT_TIMEOUT_MS = 5000, RETRY_AFTER_MAX_S = 24 * 3600, REFUSAL_MAX = 64 * 1024 };
@@ -192,7 +193,8 @@ enum gz_err http_exchange_end(struct http_exchange *x, CURLcode code, struct htt
         http_answer_fini(&x->answer);
         if (x->error != GZ_OK) return x->error;
         curl_easy_getinfo(x->curl, CURLINFO_EFFECTIVE_URL, &url);
-        log_line(LOG_DEBUG, "http", "no answer url=%s why=%s", url, curl_easy_strerror(code));
+        log_line(LOG_DEBUG, "http", "no answer url=%s why=%s", url_text(url, (char[256]){0}, 256),
+                 curl_easy_strerror(code));
         return code == CURLE_ABORTED_BY_CALLBACK ? GZ_BUSY : GZ_IO;
     }
     curl_easy_getinfo(x->curl, CURLINFO_RESPONSE_CODE, &status);

@@ -10,7 +10,7 @@
 #include "base/wiped_buf.h"
 #include "host/file.h"
 #include "host/host.h"
-#include "host/sdf_login_count.h"
+#include "host/login_count.h"
 #include "host/turn.h"
 
 enum {
@@ -113,7 +113,6 @@ void sdf_session_close(struct sdf_session *s)
 
 /* --- the password ----------------------------------------------------------------------------- */
 
-/* *version is made of the file's inode and time of writing, so it tells nothing of the password. */
 static enum gz_err read_password(const char *path, struct buf *out, uint64_t *version,
                                  struct buf *why)
 {
@@ -123,7 +122,7 @@ static enum gz_err read_password(const char *path, struct buf *out, uint64_t *ve
         return refusef(why, GZ_DENIED,
                        "密码设备的口令文件 %s 不可用：请确认其存在、属于本用户且权限为 0600\n",
                        path);
-    *version = (uint64_t)st.st_mtim.tv_sec * 1000000000 + (uint64_t)st.st_mtim.tv_nsec + st.st_ino;
+    *version = login_count_version_of(&st);
     TRY(buf_reserve(out, PASSWORD_MAX + 1));
     const ssize_t n = read(fd, out->p, PASSWORD_MAX);
     out->n = n > 0 && n < PASSWORD_MAX ? (size_t)n : 0;
@@ -145,27 +144,31 @@ static enum gz_err check_session(struct sdf_session *s, const struct sdf_key *k,
     return explain_code(RANDOM, code, k, why);
 }
 
-static enum sdf_login_outcome outcome_of_login(int code)
+static enum login_outcome outcome_of_login(int code)
 {
-    if (code == 0) return SDF_LOGIN_SUCCEEDED;
-    return code == SDR_KEYNOTEXIST ? SDF_LOGIN_HAD_NO_KEY : SDF_LOGIN_FAILED;
+    if (code == 0) return LOGIN_SUCCEEDED;
+    return code == SDR_KEYNOTEXIST ? LOGIN_NOT_JUDGED : LOGIN_FAILED;
 }
 
 enum gz_err sdf_session_log_in(struct sdf_session *s, const struct sdf_key *k, struct buf *why)
 {
     DEFER(wiped_buf_fini) struct buf password = {0};
-    struct sdf_login                 login = {.key = k};
+    struct device_login              login = {.password_file = k->password_file,
+                                              .beside = k->file,
+                                              .index = k->index,
+                                              .tries = k->login_tries,
+                                              .timeout_ms = k->timeout_ms};
     if (!s->is_open) TRY(open_session(s, k, why));
     if (k->password_file[0] == 0) return GZ_OK;
     TRY(read_password(k->password_file, &password, &login.password_version, why));
     TRY(check_session(s, k, why));
-    allow_ms(s, (SDF_LOGINS_AHEAD_MAX + 1) * k->timeout_ms);
-    TRY(sdf_login_count_begin(&login, why));
+    allow_ms(s, (LOGINS_AHEAD_MAX + 1) * k->timeout_ms);
+    TRY(login_count_begin(&login, why));
     const int code = CALL(s, k, GET_RIGHT, s->handle, k->index, password.p, (unsigned)password.n);
     allow_ms(s, k->timeout_ms);
-    const enum sdf_login_outcome outcome = outcome_of_login(code);
-    const enum gz_err            e = sdf_login_count_end(&login, outcome, (uint32_t)code, why);
-    if (outcome != SDF_LOGIN_FAILED) return e == GZ_OK ? explain_code(GET_RIGHT, code, k, why) : e;
+    const enum login_outcome outcome = outcome_of_login(code);
+    const enum gz_err        e = login_count_end(&login, outcome, (uint32_t)code, why);
+    if (outcome != LOGIN_FAILED) return e == GZ_OK ? explain_code(GET_RIGHT, code, k, why) : e;
     log_line(LOG_WARNING, "device", "login failed key=%u code=0x%08x", k->index, (unsigned)code);
     sdf_session_close(s);
     return e;

@@ -7,11 +7,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "core/crypto/hash.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/login_count.h"
 
 #define ALTERED "it does not unwrap the master key: the file is altered"
-enum { SLOTS_MAX = 64, LABEL_SIZE = 32, KEY_BYTES = 32 };
+enum { SLOTS_MAX = 64, LABEL_SIZE = 32, KEY_BYTES = 32, LOGIN_TIMEOUT_MS = 5000 };
 
 /* A session with the token, logged in. */
 struct session {
@@ -87,8 +89,16 @@ static enum gz_err find_slot(const struct token *t, const struct session *s, CK_
     return say(why, GZ_MISSING, t->label, "there is no token of this label: is it plugged in?");
 }
 
+/* Two tokens may share a PIN file, and each counts its own failures. */
+static uint64_t pin_version(const struct token *t, const struct stat *file)
+{
+    uint64_t of_label;
+    memcpy(&of_label, hash_of(SUITE_GM, bytes_str(t->label)).b, sizeof of_label);
+    return login_count_version_of(file) + of_label;
+}
+
 static enum gz_err read_pin(const struct token *t, char pin[TOKEN_PIN_MAX + 2], size_t *n,
-                            struct buf *why)
+                            uint64_t *version, struct buf *why)
 {
     DEFER(file_close) int fd = -1;
     struct stat           st;
@@ -100,6 +110,7 @@ static enum gz_err read_pin(const struct token *t, char pin[TOKEN_PIN_MAX + 2], 
     if (!S_ISREG(st.st_mode) || st.st_size < 1 || st.st_size > TOKEN_PIN_MAX + 2)
         return say(why, GZ_MALFORMED, t->pin_path, "holds no PIN: 1 to 64 characters, LF");
     *n = (size_t)st.st_size;
+    *version = pin_version(t, &st);
     if (file_read_all(fd, pin, *n, 0) != GZ_OK) return say(why, GZ_IO, t->pin_path, "unreadable");
     /* An editor's marks would be part of the PIN, and a wrong one may lock the token. */
     if (*n > 2 && memcmp(pin, "\xef\xbb\xbf", 3) == 0)
@@ -112,23 +123,36 @@ static enum gz_err read_pin(const struct token *t, char pin[TOKEN_PIN_MAX + 2], 
     return GZ_OK;
 }
 
-/* Tried once: a token locks itself after a few wrong ones. */
+static enum login_outcome outcome_of_login(CK_RV code)
+{
+    if (code == CKR_OK || code == CKR_USER_ALREADY_LOGGED_IN) return LOGIN_SUCCEEDED;
+    const bool is_wrong =
+        code == CKR_PIN_INCORRECT || code == CKR_PIN_LEN_RANGE || code == CKR_PIN_INVALID;
+    return is_wrong ? LOGIN_FAILED : LOGIN_NOT_JUDGED;
+}
+
+/* A token locks itself after a few wrong PINs, and the service manager restarts a failed process
+ * every second. So each version of the PIN file gets one try on this machine. */
 static enum gz_err log_in(const struct token *t, const struct session *s, struct buf *why)
 {
-    char   pin[TOKEN_PIN_MAX + 2];
-    size_t n = 0;
-    TRY(read_pin(t, pin, &n, why));
-    const CK_RV code = s->p11->C_Login(s->handle, CKU_USER, (CK_UTF8CHAR *)pin, n);
+    struct device_login login = {.password_file = t->pin_path,
+                                 .beside = t->pin_path,
+                                 .tries = 1,
+                                 .timeout_ms = LOGIN_TIMEOUT_MS};
+    char                pin[TOKEN_PIN_MAX + 2];
+    size_t              n = 0;
+    CK_RV               code = CKR_OK;
+    enum gz_err         e = read_pin(t, pin, &n, &login.password_version, why);
+    if (e == GZ_OK) e = login_count_begin(&login, why);
+    if (e == GZ_OK) code = s->p11->C_Login(s->handle, CKU_USER, (CK_UTF8CHAR *)pin, n);
     explicit_bzero(pin, sizeof pin);
-    switch (code) {
-    case CKR_OK:
-    case CKR_USER_ALREADY_LOGGED_IN: return GZ_OK;
-    case CKR_PIN_LOCKED: return say(why, GZ_DENIED, t->label, "the token's PIN is locked");
-    case CKR_PIN_INCORRECT:
-    case CKR_PIN_LEN_RANGE:
-    case CKR_PIN_INVALID: return say(why, GZ_DENIED, t->pin_path, "the token refuses this PIN");
-    default: return say_code(why, t->label, "the token refuses the login", code);
-    }
+    TRY(e);
+    const enum login_outcome outcome = outcome_of_login(code);
+    if (outcome == LOGIN_FAILED) TRY(say(why, GZ_OK, t->pin_path, "the token refuses this PIN"));
+    TRY(login_count_end(&login, outcome, (uint32_t)code, why));
+    if (outcome == LOGIN_SUCCEEDED) return GZ_OK;
+    if (code == CKR_PIN_LOCKED) return say(why, GZ_DENIED, t->label, "the token's PIN is locked");
+    return say_code(why, t->label, "the token refuses the login", code);
 }
 
 static enum gz_err open_session(const struct token *t, struct session *s, struct buf *why)

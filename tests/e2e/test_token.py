@@ -4,6 +4,7 @@ master key lies in a file, and a wrong PIN or a missing token is refused with a 
 without SoftHSM."""
 import shutil
 import sys
+from pathlib import Path
 
 from support.consortium import SKIPPED, Checks, Consortium, count, rows, run
 from support.hsm_token import MODULE, make_token, use_token
@@ -16,6 +17,7 @@ def refused(chain, check, what, reason):
     said = answer.stdout + answer.stderr
     check(f"{what}: the bank does not start, and says why", answer.returncode == 1
           and reason in said and "12345678" not in said, said)
+    return said
 
 
 def main():
@@ -47,6 +49,16 @@ def main():
         check("the file holds what is wrapped", kept.startswith("guzheng/token-master/v1 "), kept)
         (bank / "pin").write_text("00000000\n")
         refused(chain, check, "a wrong PIN", "refuses this PIN")
+        said = refused(chain, check, "the same PIN after a restart", "不再重试")
+        check("the token is not asked again", "refuses this PIN" not in said, said)
+        said = run("check-config", "--offline", bank / "config.yaml").stdout
+        check("the second token has a try of its own", said.count("refuses this PIN") == 1, said)
+        for count_copy in bank.glob(".login-failures-*"):
+            Path(f"/dev/shm/guzheng-{count_copy.name[1:]}").unlink()
+        said = refused(chain, check, "the same PIN after a reboot", "不再重试")
+        check("nor after a reboot", "refuses this PIN" not in said, said)
+        (bank / "pin").write_text("11111111\n")
+        refused(chain, check, "another wrong PIN has its one try", "refuses this PIN")
         (bank / "pin").write_bytes(b"\xef\xbb\xbf12345678\r\n")
         refused(chain, check, "an editor's mark is never tried", "byte order mark")
         (bank / "pin").write_bytes(b"12345678\r\n")

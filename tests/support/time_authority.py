@@ -1,4 +1,5 @@
 """A time-stamping authority (RFC 3161) made with openssl, also as an HTTP server."""
+import base64
 import subprocess
 import tempfile
 import threading
@@ -26,6 +27,7 @@ class TimeAuthority:
                  purpose="critical,timeStamping"):
         self.root = Authority(folder, kind, name + "根证书")
         self.folder, self.kind, self.answered = Path(folder), kind, 0
+        self.account, self.refusal = None, None  # "USER:PASSWORD"; the DER of every answer.
         self.key, self.certificate = self.folder / "tsa.key", self.folder / "tsa.crt"
         request, extension = self.folder / "tsa.csr", self.folder / "extension"
         extension.write_text(f"extendedKeyUsage={purpose}\n")
@@ -61,7 +63,11 @@ class TimeAuthority:
         class Handler(BaseHTTPRequestHandler):
             def do_POST(self):  # pylint: disable=invalid-name
                 query = self.rfile.read(int(self.headers["Content-Length"]))
-                body = authority.answer(query)
+                basic = base64.b64encode((authority.account or "").encode()).decode()
+                if basic and self.headers["Authorization"] != f"Basic {basic}":
+                    self.send_error(401)
+                    return
+                body = authority.refusal or authority.answer(query)
                 authority.answered += 1
                 self.send_response(200)
                 self.send_header("Content-Type", "application/timestamp-reply")

@@ -52,7 +52,7 @@ class Device:
             self.put(name, before)
 
     def forget_shared_count(self) -> None:
-        """Deletes what a reboot would: this password's count in /dev/shm (sdf_login_count.h)."""
+        """Deletes what a reboot would: this password's count in /dev/shm (login_count.h)."""
         file = self.password_file.stat()
         Path(f"/dev/shm/guzheng-login-failures-{file.st_mtime_ns + file.st_ino:x}").unlink()
 

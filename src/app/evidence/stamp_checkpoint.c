@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/refusal.h"
 #include "document/signature/timestamp_token.h"
 #include "host/host.h"
 #include "store/evidence/timestamp.h"
@@ -30,17 +31,21 @@ static enum gz_err digest_of(const struct bank *bank, struct bytes note, struct 
 }
 
 static enum gz_err ask(const struct stamping *s, struct bytes request, struct http_answer *answer,
-                       struct bytes *token)
+                       struct bytes *token, struct buf *why)
 {
     TRY(http_post(s->http, s->url, "application/timestamp-query", request, TIMEOUT_MS, ANSWER_MAX,
                   answer));
-    if (answer->status != 200) return GZ_IO;
+    if (answer->status >= 502 && answer->status <= 504) return GZ_IO; /* says our own gateway */
+    if (answer->status != 200) return refusef(why, GZ_DENIED, "HTTP %d", answer->status);
     const enum gz_err e = timestamp_response(buf_bytes(&answer->body), token);
-    return e == GZ_MALFORMED ? GZ_MISMATCH : e == GZ_MISSING ? GZ_IO : e;
+    if (e == GZ_MALFORMED) return refuse(why, GZ_MISMATCH, "its answer is no time stamp");
+    if (e != GZ_MISSING) return e;
+    TRY(timestamp_refusal_describe(buf_bytes(&answer->body), why));
+    return GZ_DENIED;
 }
 
 static enum gz_err judge(enum suite suite, const struct stamping *s, struct bytes token,
-                         const struct hash *digest, uint64_t nonce, const char **why)
+                         const struct hash *digest, uint64_t nonce, struct buf *why)
 {
     static const char *const words[] = {[TIMESTAMP_VALID] = "it answers another request",
                                         [TIMESTAMP_OF_ANOTHER] = "it is of something else",
@@ -50,12 +55,11 @@ static enum gz_err judge(enum suite suite, const struct stamping *s, struct byte
     struct timestamp         t;
     TRY(timestamp_check(token, suite, digest, s->roots, clock_now(), &t));
     if (t.state == TIMESTAMP_VALID && t.nonce == nonce) return GZ_OK;
-    *why = words[t.state];
-    return GZ_MISMATCH;
+    return refuse(why, GZ_MISMATCH, words[t.state]);
 }
 
 enum gz_err stamp_digest(enum suite suite, const struct stamping *s, const struct hash *digest,
-                         struct buf *token, const char **why)
+                         struct buf *token, struct buf *why)
 {
     DEFER(buf_fini) struct buf                 request = {0};
     DEFER(http_answer_fini) struct http_answer answer = {0};
@@ -64,7 +68,7 @@ enum gz_err stamp_digest(enum suite suite, const struct stamping *s, const struc
     random_nonce((uint8_t *)&nonce, sizeof nonce);
     nonce |= 1; /* 0 is none */
     TRY(timestamp_request(suite, digest, nonce, &request));
-    TRY(ask(s, buf_bytes(&request), &answer, &given));
+    TRY(ask(s, buf_bytes(&request), &answer, &given, why));
     TRY(judge(suite, s, given, digest, nonce, why));
     return buf_add(token, given);
 }
@@ -78,7 +82,7 @@ static enum gz_err keep(struct db *db, uint64_t size, struct bytes token)
 }
 
 enum gz_err stamp_checkpoint(const struct bank *bank, struct db *db, const struct stamping *s,
-                             const char **why)
+                             struct buf *why)
 {
     DEFER(buf_fini) struct buf note = {0}, token = {0};
     struct kept_checkpoint     kept;

@@ -230,10 +230,9 @@ static void warn_of_clock_problems(struct printed_warnings *a, const json_t *sta
 static void warn_of_timestamp_problems(struct printed_warnings *a, const json_t *status)
 {
     if (json_field_equals(status, "timestamps", "refused"))
-        print_status_warning(
-            a, ALARM_TIMESTAMP_MISSING,
-            "时间戳机构的时间戳未被采用，新证书暂无时间戳：请核对其根证书 (tsa_roots)，原因见"
-            "日志");
+        print_status_warning(a, ALARM_TIMESTAMP_MISSING,
+                             "时间戳机构拒绝请求，或其时间戳未被采用，新证书暂无时间戳："
+                             "请运行 guzheng check-config 查看原因");
     if (json_field_equals(status, "timestamps", "unanswered"))
         print_status_warning(a, ALARM_TIMESTAMP_MISSING,
                              "时间戳机构无响应，新证书暂无时间戳：请核对其地址 (tsa_url) 与网络");

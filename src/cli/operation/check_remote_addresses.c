@@ -9,6 +9,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "host/url_text.h"
 #include "process/process.h"
 #include "process/process_config.h"
 
@@ -76,12 +77,13 @@ static bool status_means_unreachable(int status)
 static void report_peer_down(const struct config_check_context *c, const struct peer_to_probe *a,
                              int status)
 {
-    char topic[URL_SIZE];
+    char topic[URL_SIZE], url[URL_SIZE];
     (void)snprintf(topic, sizeof topic, "%s（无响应）", a->name);
     check_report_mark_as_skipped(c, topic);
     check_report_add_problemf(c, CHECK_UNREACHABLE, a->setting,
                               "%s %s %s：请检查其是否已启动，以及地址、网关和防火墙是否正确",
-                              a->name, a->url, status == 0 ? "无响应" : "的网关报告后端服务不可用");
+                              a->name, url_text(a->url, url, sizeof url),
+                              status == 0 ? "无响应" : "的网关报告后端服务不可用");
 }
 
 static void note_in_report_that_peer_responds(const struct config_check_context *c,
@@ -154,7 +156,9 @@ static void probe_peer(const struct config_check_context *c, const struct peer_t
                        const struct genesis *g)
 {
     DEFER(http_answer_fini) struct http_answer answer = {0};
+    char                                       url[URL_SIZE];
     if (!may_check_over_network(c)) return;
+    (void)url_text(a->url, url, sizeof url);
     fetch_probe_response(a->url, a->peer, &answer);
     if (status_means_unreachable(answer.status)) return report_peer_down(c, a, answer.status);
     const enum peer_match_result is = identify_peer_from_response(a->peer, &answer, g);
@@ -163,15 +167,15 @@ static void probe_peer(const struct config_check_context *c, const struct peer_t
     if (is == IS_OTHER_SERVICE)
         check_report_add_problemf(
             c, CHECK_ERROR, a->setting,
-            "%s 有响应 (%d)，但不是%s的：请核对地址和端口，以及网关是否转发 %s", a->url,
-            answer.status, a->name, peers[a->peer].path);
+            "%s 有响应 (%d)，但不是%s的：请核对地址和端口，以及网关是否转发 %s", url, answer.status,
+            a->name, peers[a->peer].path);
     else if (is == IS_OF_OTHER_CHAIN)
         check_report_add_problemf(c, CHECK_ERROR, a->setting,
                                   "%s %s 使用的是另一条链：请核对地址，并与对方核对创世文件的摘要",
-                                  a->name, a->url);
+                                  a->name, url);
     else if (apart_s > CHECK_CLOCK_APART_S)
         check_report_add_problemf(c, CHECK_WARNING, a->setting,
-                                  "%s %s 的时钟与本机相差 %lld 秒：请双方校准时钟", a->name, a->url,
+                                  "%s %s 的时钟与本机相差 %lld 秒：请双方校准时钟", a->name, url,
                                   apart_s);
 }
 
@@ -316,18 +320,23 @@ void check_timestamp_authority(const struct config_check_context *c, enum suite 
                                const struct signature_roots *roots)
 {
     DEFER(http_client_free) struct http_client *http = NULL;
-    DEFER(buf_fini) struct buf                  token = {0};
+    DEFER(buf_fini) struct buf                  token = {0}, why = {0};
     const struct peer_to_probe a = {"tsa_url", "时间戳机构", get_valid_setting_text(c, "tsa_url"),
                                     PEER_ANY};
     const struct hash          digest = hash_of(suite, BYTES_LIT("guzheng check-config"));
-    const char                *why = "its answer is no time stamp";
     if (!may_check_over_network(c)) return;
     enum gz_err e = http_client_new(&http);
     if (e == GZ_OK)
         e = stamp_digest(suite, &(struct stamping){a.url, roots, http}, &digest, &token, &why);
-    if (e != GZ_OK && e != GZ_MISMATCH) return report_peer_down(c, &a, 0);
+    if (e != GZ_OK && e != GZ_MISMATCH && e != GZ_DENIED) return report_peer_down(c, &a, 0);
     note_in_report_that_peer_responds(c, &a, "（已试加一个时间戳）");
+    if (e == GZ_DENIED)
+        check_report_add_problemf(c, CHECK_ERROR, "tsa_url",
+                                  "时间戳机构拒绝请求 (%.*s)：请核对地址中的账号和密码，"
+                                  "以及该账号的剩余次数和支持的算法",
+                                  (int)why.n, (const char *)why.p);
     if (e == GZ_MISMATCH)
         check_report_add_problemf(c, CHECK_ERROR, "tsa_url",
-                                  "其返回的时间戳不能采信 (%s)：请核对该地址和 tsa_roots", why);
+                                  "其返回的时间戳不能采信 (%.*s)：请核对该地址和 tsa_roots",
+                                  (int)why.n, (const char *)why.p);
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "base/text.h"
 #include "document/signature/der.h"
 
 /* --- asking ----------------------------------------------------------------------------------- */
@@ -79,6 +80,43 @@ enum gz_err timestamp_response(struct bytes answer, struct bytes *token)
     if (status.p[0] > 1) return GZ_MISSING;
     *token = inside;
     return inside.n > 0 && inside.n <= TIMESTAMP_TOKEN_MAX ? GZ_OK : GZ_MALFORMED;
+}
+
+static void free_status(TS_STATUS_INFO **s)
+{
+    TS_STATUS_INFO_free(*s);
+    ERR_clear_error();
+}
+
+static bool is_one_plain_line(struct bytes text)
+{
+    for (size_t i = 0; i < text.n; i++)
+        if (text.p[i] < ' ' || text.p[i] == 0x7f) return false;
+    return text_is_utf8(text);
+}
+
+/* The bits of PKIFailureInfo are those of RFC 3161, section 2.4.2. */
+enum gz_err timestamp_refusal_describe(struct bytes answer, struct buf *out)
+{
+    enum { WORDS_MAX = 200 };
+    static const struct {
+        int         bit;
+        const char *text;
+    } failures[] = {{0, "不支持该摘要算法"}, {2, "不允许该请求"},  {5, "请求格式有误"},
+                    {14, "时间源不可用"},    {15, "不支持该策略"}, {16, "不支持该扩展"},
+                    {17, "附加信息不可用"},  {25, "系统故障"}};
+    if (!der_take_universal(&answer, V_ASN1_SEQUENCE, &answer)) return GZ_MALFORMED;
+    DEFER(free_status) TS_STATUS_INFO *s = d2i_TS_STATUS_INFO(NULL, &answer.p, (long)answer.n);
+    if (s == NULL) return buf_add_str(out, "原因无法解读");
+    TRY(buf_addf(out, "状态 %ld", ASN1_INTEGER_get(TS_STATUS_INFO_get0_status(s))));
+    for (size_t i = 0; i < COUNT_OF(failures); i++)
+        if (ASN1_BIT_STRING_get_bit(TS_STATUS_INFO_get0_failure_info(s), failures[i].bit))
+            TRY(buf_add_all(out, "，", failures[i].text));
+    const ASN1_STRING *first = sk_ASN1_UTF8STRING_value(TS_STATUS_INFO_get0_text(s), 0);
+    if (first == NULL) return GZ_OK;
+    const struct bytes words = {ASN1_STRING_get0_data(first), (size_t)ASN1_STRING_length(first)};
+    if (words.n > WORDS_MAX || !is_one_plain_line(words)) return GZ_OK;
+    return buf_addf(out, "，“%.*s”", (int)words.n, (const char *)words.p);
 }
 
 /* --- the token -------------------------------------------------------------------------------- */

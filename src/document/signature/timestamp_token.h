@@ -12,6 +12,8 @@ enum gz_err timestamp_request(enum suite suite, const struct hash *digest, uint6
 /* The token in a TimeStampResp; lives with it. GZ_MALFORMED: it is none. GZ_MISSING: the authority
  * refuses. */
 enum gz_err timestamp_response(struct bytes answer, struct bytes *token);
+/* Appends, in Chinese, why the authority refuses in this TimeStampResp. */
+enum gz_err timestamp_refusal_describe(struct bytes answer, struct buf *out);
 
 struct timestamp {
     enum timestamp_state state;

@@ -1,8 +1,9 @@
-#include "host/sdf_login_count.h"
+#include "host/login_count.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/file.h>
@@ -44,7 +45,7 @@ struct shared_count {
 /* The count while its file is locked. */
 struct count {
     int                 fd;
-    char                copy_path[SDF_PATH_SIZE + 64]; /* "" if no copy is kept */
+    char                copy_path[PATH_MAX]; /* "" if no copy is kept */
     struct shared_count shared;
 };
 
@@ -110,9 +111,9 @@ static enum gz_err refuse_uncounted_login(struct buf *why)
                   "无法记录密码设备的登录次数，为免锁定暂不登录：请确认 /dev/shm 可以写入\n");
 }
 
-static enum gz_err open_count(const struct sdf_login *login, struct count *c, struct buf *why)
+static enum gz_err open_count(const struct device_login *login, struct count *c, struct buf *why)
 {
-    const char *file = login->key->file, *slash = strrchr(file, '/');
+    const char *file = login->beside, *slash = strrchr(file, '/');
     char        shared_path[64];
     (void)snprintf(shared_path, sizeof shared_path, "/dev/shm/guzheng-login-failures-%" PRIx64,
                    login->password_version);
@@ -167,7 +168,7 @@ static int64_t ms_left_after(const struct failure *f, int64_t span_ms)
     return since_ms < 0 || since_ms > span_ms ? 0 : span_ms - since_ms;
 }
 
-static bool is_login_under_way(const struct failures *f, const struct sdf_key *k)
+static bool is_login_under_way(const struct failures *f, const struct device_login *k)
 {
     if (f->n == 0) return false;
     const struct failure *last = &f->list[f->n - 1];
@@ -181,7 +182,7 @@ static int64_t pause_after_failures_ms(unsigned n)
 }
 
 /* Refuses a try that the failures which count against this key do not allow now. */
-static enum gz_err check_failures(const struct failures *all, const struct sdf_key *k,
+static enum gz_err check_failures(const struct failures *all, const struct device_login *k,
                                   struct buf *why)
 {
     const struct failure *last = NULL;
@@ -193,10 +194,11 @@ static enum gz_err check_failures(const struct failures *all, const struct sdf_k
     }
     if (last == NULL) return GZ_OK;
     const int64_t pause_ms = ms_left_after(last, pause_after_failures_ms(n));
-    if (n < k->login_tries && pause_ms == 0) return GZ_OK;
-    TRY(buf_addf(why, "密码设备登录失败 %u 次（%u 号密钥，", n, last->index));
+    if (n < k->tries && pause_ms == 0) return GZ_OK;
+    TRY(buf_addf(why, "密码设备登录失败 %u 次（", n));
+    if (last->index != 0) TRY(buf_addf(why, "%u 号密钥，", last->index));
     TRY(last->code == 0 ? buf_add_str(why, "未收到答复") : buf_addf(why, "0x%08x", last->code));
-    if (n < k->login_tries)
+    if (n < k->tries)
         return refusef(why, GZ_BUSY, "），%" PRId64 " 秒后可重试：口令有误的，请改正 %s\n",
                        (pause_ms + SECOND_MS - 1) / SECOND_MS, k->password_file);
     return refusef(why, GZ_DENIED, "），为免锁定不再重试：请检查设备和口令，再重新保存 %s\n",
@@ -205,12 +207,12 @@ static enum gz_err check_failures(const struct failures *all, const struct sdf_k
 
 /* A success keeps the failures of other keys for those keys. The same password may be wrong for
  * them, and would otherwise be tried without end. */
-static void note_outcome(struct shared_count *s, const struct sdf_login *login,
-                         enum sdf_login_outcome outcome, uint32_t code)
+static void note_outcome(struct shared_count *s, const struct device_login *login,
+                         enum login_outcome outcome, uint32_t code)
 {
     struct failures *f = &s->failures;
-    const uint32_t   index = login->key->index;
-    const bool       is_success = outcome == SDF_LOGIN_SUCCEEDED;
+    const uint32_t   index = login->index;
+    const bool       is_success = outcome == LOGIN_SUCCEEDED;
     size_t           kept_n = 0;
     for (size_t i = 0; i < f->n; i++) {
         struct failure one = f->list[i];
@@ -219,21 +221,21 @@ static void note_outcome(struct shared_count *s, const struct sdf_login *login,
         if (one.index != index || !(is_this_login || is_success)) f->list[kept_n++] = one;
     }
     f->n = kept_n;
-    if (outcome != SDF_LOGIN_FAILED && !is_cleared(s, index))
+    if (outcome != LOGIN_FAILED && !is_cleared(s, index))
         s->cleared[s->cleared_n++ % CLEARED_MAX] = index;
-    if (outcome == SDF_LOGIN_FAILED && f->n < FAILURES_MAX)
+    if (outcome == LOGIN_FAILED && f->n < FAILURES_MAX)
         insert_failure(f, f->n, (struct failure){time_to_ms(clock_now()), index, code, false});
 }
 
 /* --- a login ---------------------------------------------------------------------------------- */
 
-static enum gz_err await_other_logins(const struct sdf_login *login, struct count *c,
+static enum gz_err await_other_logins(const struct device_login *login, struct count *c,
                                       struct buf *why)
 {
-    const int64_t until_ms = clock_monotonic_ms() + SDF_LOGINS_AHEAD_MAX * login->key->timeout_ms;
+    const int64_t until_ms = clock_monotonic_ms() + LOGINS_AHEAD_MAX * login->timeout_ms;
     for (;;) {
         TRY(open_count(login, c, why));
-        if (!is_login_under_way(&c->shared.failures, login->key)) return GZ_OK;
+        if (!is_login_under_way(&c->shared.failures, login)) return GZ_OK;
         if (clock_monotonic_ms() >= until_ms)
             return refuse(why, GZ_BUSY, "其他进程正在登录密码设备：请稍后重试\n");
         close_count(c);
@@ -241,31 +243,31 @@ static enum gz_err await_other_logins(const struct sdf_login *login, struct coun
     }
 }
 
-enum gz_err sdf_login_count_begin(struct sdf_login *login, struct buf *why)
+enum gz_err login_count_begin(struct device_login *login, struct buf *why)
 {
     DEFER(close_count) struct count c = {.fd = -1};
     struct failures                *f = &c.shared.failures;
     TRY(await_other_logins(login, &c, why));
-    enum gz_err e = check_failures(f, login->key, why);
+    enum gz_err e = check_failures(f, login, why);
     if (e == GZ_OK && f->n == FAILURES_MAX) e = refuse_uncounted_login(why);
     login->began_ms = time_to_ms(clock_now());
     if (e == GZ_OK)
-        insert_failure(f, f->n, (struct failure){login->began_ms, login->key->index, 0, false});
+        insert_failure(f, f->n, (struct failure){login->began_ms, login->index, 0, false});
     const bool is_saved = save_count(&c);
     if (e == GZ_OK && !is_saved) return refuse_uncounted_login(why);
     close_and_copy_count(&c);
     return e;
 }
 
-enum gz_err sdf_login_count_end(const struct sdf_login *login, enum sdf_login_outcome outcome,
-                                uint32_t code, struct buf *why)
+enum gz_err login_count_end(const struct device_login *login, enum login_outcome outcome,
+                            uint32_t code, struct buf *why)
 {
     DEFER(close_count) struct count c = {.fd = -1};
     TRY(open_count(login, &c, why));
     note_outcome(&c.shared, login, outcome, code);
     (void)save_count(&c); /* If this fails, the login stays counted. */
     close_and_copy_count(&c);
-    if (outcome != SDF_LOGIN_FAILED) return GZ_OK;
-    TRY(check_failures(&c.shared.failures, login->key, why));
+    if (outcome != LOGIN_FAILED) return GZ_OK;
+    TRY(check_failures(&c.shared.failures, login, why));
     return refuse(why, GZ_BUSY, "密码设备登录失败：请重试\n"); /* The pause is over already. */
 }
