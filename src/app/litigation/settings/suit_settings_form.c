@@ -94,7 +94,7 @@ const struct settings_form_field_definition setting_fields[] = {
     FIELD("court", "form", "起诉状表格", FORM, .hint = "受诉法院采用的示范文本的发布年份。",
           .proposed = "2025-07"),
     FIELD("court", "mediation", "考虑先行调解", CHOICE, .choices = "是、否、暂不确定",
-          .proposed = "暂不确定"),
+          .hint = "法院网站只有同意和不同意两项，“暂不确定”在网站上填“不同意”。"),
     TERM("rest_days", "还款日遇节假日", "顺延、仅到期日顺延、不顺延", "未设置时：顺延。"),
     FIELD("terms", "terms/grace_days", "宽限期天数", DAYS, MAY_LACK, OFFERED),
     TERM("allocation", "还款顺序", "费用利息本金、先本后息、逾期90天后先本后息",
