@@ -52,6 +52,8 @@ static const struct command {
     {"sign-order", "经办人为销毁指令签名 (sign an order to destroy)", command_sign_order},
     {"destroy-matter", "依法销毁一笔贷款的密钥 (destroy a matter's keys)", command_destroy_matter},
     {"keepers", "主密钥的封存与取回 (the master keys and their keepers)", command_keepers},
+    {"recovery-key", "恢复密钥的领取、交回和更换 (hand over the recovery keys)",
+     command_recovery_key},
     {"journal", "另一台机器上的备份流水 (the journal on another machine)", command_journal},
     {"originals", "原件迁入、迁出对象存储 (originals and the object store)", command_originals},
     {"keygen", "生成签名密钥 (make a signing key)", command_keygen},

@@ -25,3 +25,10 @@ struct unmatched_records_job_options {
     int         files_in_minute;
     const char *done; /* The folder for the results of imported batch files; "" if there is none. */
 };
+
+/* The job that deletes, once a day, the watched folder's files that are old and stored. */
+extern const struct background_job_definition batch_cleanup_job;
+struct batch_cleanup_job_options {
+    const char *inbox, *done;
+    int64_t     keep_days;
+};

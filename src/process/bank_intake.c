@@ -23,6 +23,11 @@ enum gz_err bank_intake_open(const struct config *config, const struct bank *ban
     batch_upload_page_init(&out->page);
     out->strays =
         (struct unmatched_records_page_context){bank, out->strays.files_in_minute, ctx, recorded};
+    const struct batch_cleanup_job_options cleanup = {config_text(config, "inbox"),
+                                                      config_text(config, "inbox_done"),
+                                                      config_integer(config, "inbox_keep_days")};
+    if (cleanup.inbox[0] != 0 && cleanup.keep_days > 0)
+        TRY(job_open(&batch_cleanup_job, bank, &cleanup, &out->cleaning));
     return JOB_OPEN(unmatched_records_job, bank, &out->looking,
                     .files_in_minute = out->strays.files_in_minute,
                     .done = config_text(config, "inbox_done"));
@@ -37,6 +42,7 @@ void bank_intake_add_pages(struct bank_intake *i, struct pages *pages)
 
 void bank_intake_close(struct bank_intake *i)
 {
+    job_close(&i->cleaning);
     job_close(&i->looking);
     job_close(&i->settling);
     job_close(&i->job);

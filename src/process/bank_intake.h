@@ -12,7 +12,7 @@ struct bank_intake {
     char                                  folder[PROCESS_PATH_MAX + 16];
     struct job                           *job, *settling;
     struct batch_upload_page_context      page;
-    struct job                           *looking;
+    struct job                           *looking, *cleaning;
     /* The web page that lists records which match no loan. Set its member files_in_minute before
      * calling bank_intake_open. */
     struct unmatched_records_page_context strays;

@@ -131,8 +131,8 @@ enum gz_err process_backup_open(struct process_backup *p, enum backed_up_process
         .daily_minute = settings.start_minute_of_day};
     TRY(process_say(backed_up_process_type_name(role), "数据目录 (folder)",
                     backup_runner_open(&o, &p->desk), &why));
-    if (settings.decryption_public_keys.keys_n == 0) return GZ_OK;
-    TRY(JOB_OPEN(backup_job, bank, &p->job, p->desk));
+    if (o.source.readers.keys_n > 0) TRY(JOB_OPEN(backup_job, bank, &p->job, p->desk));
+    if (!backup_runner_is_watched(&o.source)) return GZ_OK;
     return JOB_OPEN(backup_probe_job, bank, &p->probe, p->desk);
 }
 

@@ -8,13 +8,13 @@ import tempfile
 import time
 from pathlib import Path
 
-from support.alone import BANK, OFFICER, PASSWORD, Alone, duties
+from support.alone import BANK, OFFICER, PASSWORD, Alone, days_later, duties
 from support.bank.audit_log import add_staff_account
 from support.consortium import Checks, run
 from support.disks import Disk
 from support.waiting import until
 
-RESERVE, DAY_S = 64 << 20, 24 * 3600
+RESERVE = 64 << 20
 CARRIES = "keeper_file_with_backups: true"
 check = Checks()
 
@@ -29,7 +29,7 @@ def back_up(bank, *arguments):
 
 def restart(bank, days=0):
     bank.stop()
-    bank.start(os.environ | {"GUZHENG_TEST_CLOCK_OFFSET_S": str(days * DAY_S)})
+    bank.start(days_later(days))
     return bank.sign_in(OFFICER)
 
 

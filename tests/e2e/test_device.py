@@ -66,7 +66,8 @@ def check_set_up():
         chain.create_keys_and_chain()
         chain.join()
         check("no signing key or master key is on the disk",
-              plain_keys(chain.chain) == ["seal.pem"], plain_keys(chain.chain))
+              plain_keys(chain.chain) == ["recovery-1.pem", "recovery-2.pem", "seal.pem"],
+              plain_keys(chain.chain))
         for path in config, chain.platform / "config.yaml":
             told = said(run("check-config", path))
             check("check-config tests the device", told.count("密码设备") == 1, told)

@@ -4,30 +4,15 @@ instants; each row is there once, each file is moved with its result, and the sa
 add nothing."""
 import os
 import random
-import shutil
 import sys
 import time
 
 from support.consortium import COURTS, Checks, Consortium, count, rows, run
-from support.inbox import configure, counts
-from support.waiting import until
+from support.inbox import configure, counts, drop, wait_empty
 
 KILLS = 60 if os.environ.get("GUZHENG_SOAK") else 6
 LOANS = 30
 YEAR_S = 366 * 24 * 3600
-
-
-def drop(folder, inbox):
-    """As a bank's system does: originals, then the file, then its mark."""
-    shutil.copytree(folder / "files", inbox / "files", dirs_exist_ok=True)
-    for path in sorted(folder.glob("*.txt")):
-        shutil.copy(path, inbox / path.name)
-    for path in sorted(folder.glob("*.txt")):
-        (inbox / f"{path.name}.ok").touch()
-
-
-def wait_empty(inbox):
-    return until(lambda: not any(p.is_file() for p in inbox.iterdir()))
 
 
 def check_results(check, what, done, folder):

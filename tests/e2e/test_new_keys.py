@@ -193,7 +193,7 @@ def times_of(policy, folder):
 
 def main():
     check = Checks()
-    with InstalledConsortium() as chain:
+    with InstalledConsortium(bank_options=["--backups", "none"]) as chain:
         chain.create_keys_and_chain()
         chain.join()
         name_backups(chain)

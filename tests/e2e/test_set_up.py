@@ -167,7 +167,7 @@ def main():
             check_refused(new, check, new.init_command(name), "已存在")
             check_refused(new, check, new.join_command(name), "已加入")
         secrets = [*new.chain.rglob("*.pem"), *new.chain.rglob("*.key")]
-        check("keys are their owner's alone", len(secrets) == 18
+        check("keys are their owner's alone", len(secrets) == 20
               and all(path.stat().st_mode & 0o077 == 0 for path in secrets), secrets)
         check_comments(check, "bank", new.bank / "config.yaml")
         check_comments(check, "court", new.platform / "config.yaml")

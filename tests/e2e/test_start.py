@@ -13,7 +13,8 @@ import tempfile
 import time
 from pathlib import Path
 
-from support.alone import BANK, OFFICER, PASSWORD, REVIEWER, Alone, duties, save_first_settings
+from support.alone import (BANK, OFFICER, PASSWORD, REVIEWER, Alone, duties, hand_over_keys,
+                           save_first_settings)
 from support.bank.audit_log import read_audit_entries
 from support.bank.case_commands import run_with_stdin
 from support.consortium import PROGRAM, Checks, run
@@ -151,8 +152,8 @@ def check_steps(check, bank, officer, place):
     check("page and status say that it lies on the data's disk", page["backup"]["is_on_data_disk"]
           and page["backup"]["folder"] == str((bank.folder / "backups").resolve())
           and "同一块磁盘" in run("status", "--socket", bank.socket).stdout, page)
-    (bank.folder / "recovery-keys").rename(place / "safe")
-    check("with the keys gone, no step is left", open_steps(officer) == [])
+    hand_over_keys(bank.config, place / "safe")
+    check("with the keys handed over, no step is left", open_steps(officer) == [])
     status = run("status", "--socket", bank.socket)
     check("a healthy bank alone has no alarm", status.returncode == 0
           and officer.call("GET", "alarms")[1]["title"] == "暂无告警", status)
@@ -216,7 +217,8 @@ def check_restore(check, bank, place):
           not bank.one_time and "恢复密钥" not in said, said)
     check("it has every record", records and list_records(bank) == records)
     officer = bank.sign_in(OFFICER)
-    until(lambda: not open_steps(officer))
+    # That backup predates the hand-over.
+    until(lambda: open_steps(officer) == ["recovery_keys"])
     proved = run("backup", "check", "--socket", bank.socket)
     check("it backs itself up again, and every original opens", proved.returncode == 0, proved)
     status = run("status", "--socket", bank.socket)

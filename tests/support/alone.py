@@ -1,5 +1,6 @@
 """A bank that `guzheng start` has started alone, with the sessions of its two first accounts."""
 import json
+import os
 import re
 import shutil
 import signal
@@ -26,6 +27,7 @@ FIRST_SETTINGS = {
     "代理人一电话": "15410000012", "代理人一身份证号": "379999199005120225",
     "代理人一职务": "客户经理", "代理人一权限": "特别授权",
     "还款日遇节假日": "顺延", "还款顺序": "费用利息本金", "复利": "计收", "计息年天数": "360",
+    "考虑先行调解": "是",
     "受诉法院": "云汀市青棠区人民法院", "合同名称": "借款合同", "合同签订地点": "云汀市青棠区",
     "是循环额度": "否", "利率条款": "第三条", "罚息条款": "第五条", "复利条款": "第五条",
     "提前到期条款": "第九条"}
@@ -38,6 +40,24 @@ def one_time_passwords(said):
 def duties(client):
     """The operator's duties on 待办事项, as {key: tone}."""
     return {one["key"]: one["tone"] for one in client.call("GET", "first-steps")[1]["duties"]}
+
+
+def days_later(days):
+    """The environment of a process whose clock is so many days ahead."""
+    return os.environ | {"GUZHENG_TEST_CLOCK_OFFSET_S": str(days * 24 * 3600)}
+
+
+def recovery_key(config, *arguments, days=0):
+    return subprocess.run([PROGRAM, "recovery-key", *arguments, "--config", config], text=True,
+                          capture_output=True, check=False, env=days_later(days))
+
+
+def hand_over_keys(config, safe):
+    """Both keys were taken yesterday, and are given back today."""
+    safe.mkdir()
+    done = [recovery_key(config, "take", safe, days=-1) for _ in range(2)]
+    done += [recovery_key(config, "return", key) for key in safe.iterdir()]
+    assert all(one.returncode == 0 for one in done), done
 
 
 class Alone:

@@ -1,4 +1,7 @@
 """The bank's watched folder and the result files that it writes."""
+import shutil
+
+from support.waiting import until
 
 
 def configure(chain):
@@ -9,6 +12,19 @@ def configure(chain):
     with open(chain.chain / "bank/config.yaml", "a", encoding="utf-8") as config:
         config.write(f"inbox: {inbox}\ninbox_done: {done}\n")
     return inbox, done
+
+
+def drop(folder, inbox):
+    """As a bank's system does: originals, then the file, then its mark."""
+    shutil.copytree(folder / "files", inbox / "files", dirs_exist_ok=True)
+    for path in sorted(folder.glob("*.txt")):
+        shutil.copy(path, inbox / path.name)
+    for path in sorted(folder.glob("*.txt")):
+        (inbox / f"{path.name}.ok").touch()
+
+
+def wait_empty(inbox):
+    return until(lambda: not any(p.is_file() for p in inbox.iterdir()))
 
 
 def counts(path):

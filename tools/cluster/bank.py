@@ -26,7 +26,7 @@ class Bank:
         if self.config.exists():
             return
         call(PROGRAM, "init-bank", "--node", self.member.folder, "--port", self.port, "--api-port",
-             self.port + 1, "--clock-check", "peers", "--folder", self.folder)
+             self.port + 1, "--clock-check", "peers", "--backups", "none", "--folder", self.folder)
         shutil.copytree(self.folder / "example-mappings", self.folder / "mappings",
                         dirs_exist_ok=True)
 

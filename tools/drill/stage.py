@@ -133,12 +133,13 @@ class Stage:
         organisations = {BANK_NODE: BANK_NAME} | {court: court for court in COURTS}
         create_nodes(self.must, Path(), "gm", organisations, self.chain_ports)
         self.must("init-bank", "--node", BANK_NODE, "--port", self.ports["bank"], "--push",
-                  self.url("push"), "--clock-check", "peers", "--folder", self.folders["bank"])
+                  self.url("push"), "--clock-check", "peers", "--backups", "none",
+                  "--folder", self.folders["bank"])
 
     def create_witnessed_log(self) -> None:
         bank = self.folders["bank"]
         self.must("init-bank", "--name", BANK_NAME, "--url", self.url("bank"), "--push",
-                  self.url("push"), "--clock-check", "peers", "--folder", bank)
+                  self.url("push"), "--clock-check", "peers", "--backups", "none", "--folder", bank)
         for court in COURTS:
             self.must("init-court", "--name", court, "--url", self.url(court), "--clock-check",
                       "peers", "--folder", court)

@@ -58,6 +58,7 @@ static const char *const names[][2] = {
     {"phone", "手机"},
     {"reading", "读取"},
     {"record", "存证记录"},
+    {"recovery_keys", "恢复密钥尚未交回核对"},
     {"reminders", "待办提醒"},
     {"sample", "抽样比对"},
     {"seal_roots", "印章根证书"},

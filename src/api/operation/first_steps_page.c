@@ -18,8 +18,8 @@ static const struct {
                            "经办人员上传本行现有的表格和扫描件，复核人员批准后导入。"},
     [FIRST_STEP_BACKUP] = {"backup", "完成首次备份", NULL},
     [FIRST_STEP_RECOVERY_KEYS] = {"recovery_keys", "保管恢复密钥",
-                                  "恢复备份需要恢复密钥，系统不另存副本。请运维人员把两个密钥文件"
-                                  "分别交给两人，与备份分开保管，再从服务器删除。它们现在位于"},
+                                  "没有恢复密钥，备份无法打开。请运维人员按《密钥管理》把两个密钥"
+                                  "分别交给两人，次日或以后交回核对。"},
 };
 
 static const char *backup_advice(const struct first_steps *s)
@@ -41,8 +41,6 @@ static bool is_shown(const struct first_steps *s, enum first_step step, enum ban
 
 static enum gz_err add_open_steps(const struct first_steps *s, enum bank_age age, json_t *list)
 {
-    char keys[BACKUP_PATH_SIZE];
-    (void)path_text(s->recovery_keys, keys, sizeof keys);
     for (enum first_step step = 0; step < FIRST_STEPS; step++) {
         DEFER(buf_fini) struct buf says = {0};
         if (!is_shown(s, step, age)) continue;
@@ -52,10 +50,9 @@ static enum gz_err add_open_steps(const struct first_steps *s, enum bank_age age
             TRY(buf_add(&says, buf_bytes(&s->lacking_settings)));
             TRY(buf_add_str(&says, "。"));
         }
-        TRY(json_append(
-            list, JSON_OBJECT_OF(PUT("key", wording[step].key), PUT("title", wording[step].title),
-                                 PUT("says", buf_bytes(&says)),
-                                 PUT_IF(step == FIRST_STEP_RECOVERY_KEYS, "folder", keys))));
+        TRY(json_append(list, JSON_OBJECT_OF(PUT("key", wording[step].key),
+                                             PUT("title", wording[step].title),
+                                             PUT("says", buf_bytes(&says)))));
     }
     return GZ_OK;
 }
@@ -75,7 +72,7 @@ static enum gz_err get_first_steps(void *ctx, struct page_call *call, json_t **a
     const struct first_steps_page             *p = ctx;
     DEFER(first_steps_fini) struct first_steps s = {0};
     DEFER(json_unref) json_t                  *steps = json_array(), *duties = json_array();
-    TRY(first_steps_read(p->bank, settings_shelf_now(p->settings), p->backup_folder, &s));
+    TRY(first_steps_read(p->backups, settings_shelf_now(p->settings), p->backup_folder, &s));
     const bool has_loans = s.first_loan_ms != 0, has_folder = s.backup_folder[0] != 0;
     const bool is_new_bank =
         p->has_stand_ins || !has_loans || first_steps_is_open(&s, FIRST_STEP_RECOVERY_KEYS);

@@ -9,6 +9,9 @@ struct duty {
 };
 
 static const struct duty failures[BACKUP_TROUBLES] = {
+    [BACKUP_TROUBLE_NOT_CONFIGURED] =
+        {"backup_failed", "bad", "尚未配置备份",
+         "磁盘损坏时，数据将全部丢失。请运维人员按《备份与恢复》配置。"},
     [BACKUP_TROUBLE_FOLDER_GONE] = {"backup_failed", "bad", "备份失败：找不到备份磁盘",
                                     "请运维人员重新挂载备份磁盘，备份随即自动继续。"},
     [BACKUP_TROUBLE_NOT_MADE] = {"backup_failed", "bad", "备份失败",
@@ -25,9 +28,17 @@ static const struct duty copy = {
     "备份与数据在同一块磁盘上，磁盘损坏时会一同丢失。请每周下载一份，存到别处。"};
 static const struct duty void_copy = {"copy", "warn", "请更换已下载的备份",
                                       "此前下载的备份中仍有已销毁的贷款。请重新下载，再删除旧的。"};
-static const struct duty recovery_keys = {
-    "recovery_keys", "warn", "恢复密钥还在服务器上",
-    "没有恢复密钥，备份无法打开。请运维人员按《单独启动一家银行》把两个密钥分别交给两人，再从服务器删除。"};
+static const struct duty recovery_keys[RECOVERY_STATES] = {
+    [RECOVERY_ON_SERVER] = {"recovery_keys", "warn", "恢复密钥还在服务器上",
+                            "没有恢复密钥，备份无法打开。请运维人员执行 guzheng recovery-key take，"
+                            "把两个密钥分别交给两人。"},
+    [RECOVERY_AWAITED] = {"recovery_keys", "warn", "恢复密钥待交回核对",
+                          "请保管人在领取的次日或以后出示密钥，"
+                          "由运维人员执行 guzheng recovery-key return。"},
+    [RECOVERY_UNPROVEN] = {"recovery_keys", "warn", "尚未确认有人保管恢复密钥",
+                           "请任一保管人出示密钥，由运维人员执行 guzheng recovery-key return。"
+                           "密钥都已遗失的，现有备份无法打开，请立即按《密钥管理》更换。"},
+};
 
 static enum gz_err add_duty(json_t *list, const struct duty *d)
 {
@@ -65,6 +76,6 @@ enum gz_err operator_duties_list(const struct page_call *call, struct db_pool *p
     if (may_back_up && first_steps_has_void_copy(s)) TRY(add_duty(list, &void_copy));
     else if (may_back_up && first_steps_needs_copy(s, call->now)) TRY(add_duty(list, &copy));
     if (is_told && first_steps_is_open(s, FIRST_STEP_RECOVERY_KEYS))
-        TRY(add_duty(list, &recovery_keys));
+        TRY(add_duty(list, &recovery_keys[s->recovery]));
     return GZ_OK;
 }

@@ -120,11 +120,12 @@ static enum gz_err find_moved(struct inbox_file *f, unsigned last, bool *was_mov
 {
     char marked[PATH_MAX], told[PATH_MAX];
     *was_moved = false;
-    if (last == 0) return GZ_OK;
-    TRY(nth_name(f, last));
     TRY(path_of(f->inbox, f->name, mark, marked));
-    TRY(path_of(f->done, f->target, result, told));
-    *was_moved = is_older(marked, told);
+    for (unsigned n = last; n > 0 && !*was_moved; n--) { /* it may have a deleted file's name */
+        TRY(nth_name(f, n));
+        TRY(path_of(f->done, f->target, result, told));
+        *was_moved = is_older(marked, told);
+    }
     return GZ_OK;
 }
 

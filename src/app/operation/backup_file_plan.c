@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "app/operation/backup_archive.h"
+#include "app/operation/recovery_keys.h"
 #include "host/file.h"
 #include "host/folder_list.h"
 #include "host/json_ref.h"
@@ -59,6 +60,7 @@ static const struct always_backed_up_file data_parts[] = {
     {OF_BANK | OF_COURT, "database-engine"},
     {OF_BANK | OF_COURT, REFERENCE_DATA_FILE},
     {OF_BANK, "handed-in"},
+    {OF_BANK, RECOVERY_KEYS_FILE},
     {OF_BANK, "log/checkpoints"},
     {OF_BANK, "log/chain/submissions"},
     {OF_BANK, "log/governance"},

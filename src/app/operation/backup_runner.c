@@ -17,7 +17,7 @@
 #include "log/comeback.h"
 #include "store/evidence/lag.h"
 
-enum { DAY_S = 24 * 3600 };
+enum { DAY_S = 24 * 3600, HAND_OVER_WITHIN_S = 7 * DAY_S };
 
 struct backup_runner {
     struct backup_runner_options options;
@@ -80,7 +80,7 @@ enum gz_err backup_runner_open(const struct backup_runner_options *o, struct bac
     backup_config_hash_compute(o->source.config, d->config_hash);
     backup_state_read(o->data_folder, &s);
     d->state = s;
-    if (s.first_start_s == 0 && o->source.readers.keys_n > 0) {
+    if (s.first_start_s == 0 && backup_runner_is_watched(&o->source)) {
         s.first_start_s = clock_now().s;
         TRY(backup_read_master_key_generation(o->source.bank, &s.generation));
         save_backup_state(d, &s);
@@ -93,6 +93,15 @@ enum gz_err backup_runner_open(const struct backup_runner_options *o, struct bac
 struct process_to_back_up backup_runner_get_backup_source(const struct backup_runner *d)
 {
     return d->options.source;
+}
+
+enum recovery_state backup_runner_recovery_state(const struct backup_runner *d)
+{
+    const struct process_to_back_up *s = &d->options.source;
+    struct recovery_keys             keys;
+    recovery_keys_read(config_text(s->config, "folder"), &s->readers,
+                       s->carries_master_keys ? s->bank->keepers : NULL, &keys);
+    return recovery_keys_state(&keys);
 }
 
 void backup_runner_stop(struct backup_runner *d)
@@ -474,6 +483,10 @@ void backup_runner_update_metrics(struct backup_runner *d)
     const struct backup_state s = d->state;
     pthread_mutex_unlock(&d->lock);
     metric_set(METRIC_BACKUP_AGE, "", seconds_since(s.made_s, s.first_start_s));
+    if (d->options.source.readers.keys_n == 0) return;
+    const bool lacks_holder = seconds_since(s.first_start_s, 0) > HAND_OVER_WITHIN_S &&
+                              backup_runner_recovery_state(d) != RECOVERY_KEPT;
+    alarm_set_level(ALARM_BACKUP_OLD, "recovery_keys", lacks_holder ? ALARM_YELLOW : ALARM_NONE);
     metric_set(METRIC_BACKUP_TESTED, "", seconds_since(s.tested_s, s.first_start_s));
     /* A backup dated in the future raises an alarm, because the backup age metric would stay at 0
      * until that date. */

@@ -3,6 +3,7 @@
 #pragma once
 #include "app/operation/backup_trial_restore.h"
 #include "app/operation/backup_status_file.h"
+#include "app/operation/recovery_keys.h"
 
 enum {
     BACKUP_CHECK_EVERY_S = 7 * 24 * 3600,
@@ -22,6 +23,11 @@ struct backup_runner_options {
     /* time of the daily backup, in minutes after midnight in Beijing */
     int                        daily_minute;
 };
+/* A bank's lack of backups is an alarm even if nobody has configured any. */
+static inline bool backup_runner_is_watched(const struct process_to_back_up *p)
+{
+    return p->label.role == BACKUP_BANK || p->readers.keys_n > 0;
+}
 struct backup_runner;
 enum gz_err backup_runner_open(const struct backup_runner_options *o, struct backup_runner **out);
 /* Makes a running backup or backup test end soon with GZ_BUSY. Later requests fail in the same
@@ -29,6 +35,7 @@ enum gz_err backup_runner_open(const struct backup_runner_options *o, struct bac
 void        backup_runner_stop(struct backup_runner *d);
 void        backup_runner_close(struct backup_runner **d); /* Use with DEFER. */
 
+enum recovery_state       backup_runner_recovery_state(const struct backup_runner *d);
 struct process_to_back_up backup_runner_get_backup_source(const struct backup_runner *d);
 
 /* Makes a backup in `folder` and records it in the runner's state. If `folder` is NULL, the

@@ -6,7 +6,7 @@
 
 /* When a process last made and tested a backup. Times in _s are Unix seconds; 0 means never. */
 struct backup_state {
-    int64_t  first_start_s; /* when the process first started with backup keys configured */
+    int64_t  first_start_s; /* when the process first watched the age of its backups */
     int64_t  made_s;        /* when the newest backup, in any folder, was made */
     /* The version of the master keys when the newest backup was made, or else when the process
      * first started. */

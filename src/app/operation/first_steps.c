@@ -7,7 +7,6 @@
 #include "compliance/metric_alarm_thresholds.h"
 #include "host/alarm.h"
 #include "host/file.h"
-#include "host/folder_list.h"
 #include "host/host.h"
 #include "store/operation/first_loan.h"
 
@@ -16,21 +15,6 @@ enum { COPY_EVERY_S = 7 * 24 * 3600 };
 void first_steps_fini(struct first_steps *s)
 {
     buf_fini(&s->lacking_settings);
-}
-
-static int is_private_key_file(const struct dirent *d)
-{
-    return bytes_ends(bytes_str(d->d_name), BYTES_LIT(".pem"));
-}
-
-static enum gz_err find_recovery_keys(const char *data_folder, char out[BACKUP_PATH_SIZE])
-{
-    DEFER(folder_list_fini) struct folder_list keys = {0};
-    TRY(path_join(data_folder, RECOVERY_KEYS_FOLDER, out, BACKUP_PATH_SIZE));
-    const enum gz_err e = folder_list_read(out, is_private_key_file, &keys);
-    if (e != GZ_MISSING) TRY(e);
-    if (keys.n <= 0) out[0] = 0;
-    return GZ_OK;
 }
 
 static bool has_backup_alarm(const struct alarm_list *list, const char *subject)
@@ -61,9 +45,10 @@ static enum gz_err find_backup_trouble(const struct backup_state *s, enum backup
     return GZ_OK;
 }
 
-enum gz_err first_steps_read(const struct bank *bank, const json_t *settings,
+enum gz_err first_steps_read(const struct backup_runner *runner, const json_t *settings,
                              const char *backup_folder, struct first_steps *out)
 {
+    const struct bank  *bank = backup_runner_get_backup_source(runner).bank;
     struct backup_state backups;
     backup_state_read(bank->folder, &backups);
     /* A backup that was made elsewhere is neither tested nor offered for download. */
@@ -73,9 +58,11 @@ enum gz_err first_steps_read(const struct bank *bank, const json_t *settings,
     out->backup_generation = backups.folder_backup_generation;
     out->copy = backup_copy_read(bank->folder);
     if (backup_folder[0] != 0) TRY(find_backup_trouble(&backups, &out->backup_trouble));
+    else if (backups.made_s == 0 && is_backup_overdue(&backups))
+        out->backup_trouble = BACKUP_TROUBLE_NOT_CONFIGURED;
     if (!backups.is_on_data_disk || realpath(backup_folder, out->backup_folder) == NULL)
         TRY(path_join("", backup_folder, out->backup_folder, sizeof out->backup_folder));
-    TRY(find_recovery_keys(bank->folder, out->recovery_keys));
+    out->recovery = backup_runner_recovery_state(runner);
     TRY(lacking_settings_describe(settings, &out->lacking_settings));
     out->has_hotline = settings_bank_hotline(settings).n > 0;
     DB_SESSION(db, bank->pool);
@@ -95,7 +82,7 @@ bool first_steps_is_open(const struct first_steps *s, enum first_step step)
     case FIRST_STEP_HOTLINE: return !s->has_hotline;
     case FIRST_STEP_IMPORT: return s->first_loan_ms == 0;
     case FIRST_STEP_BACKUP: return !has_backup_with_loans(s);
-    case FIRST_STEP_RECOVERY_KEYS: return s->recovery_keys[0] != 0;
+    case FIRST_STEP_RECOVERY_KEYS: return s->recovery != RECOVERY_KEPT;
     case FIRST_STEPS: break;
     }
     return false;

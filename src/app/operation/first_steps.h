@@ -3,11 +3,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "app/bank.h"
-#include "app/operation/backup_status_file.h"
-
-/* `guzheng start` leaves the recovery keys in this folder of the bank's data folder. */
-#define RECOVERY_KEYS_FOLDER "recovery-keys"
+#include "app/operation/backup_runner.h"
 
 enum first_step {
     FIRST_STEP_SETTINGS,
@@ -20,6 +16,7 @@ enum first_step {
 
 enum backup_trouble {
     BACKUP_TROUBLE_NONE,
+    BACKUP_TROUBLE_NOT_CONFIGURED,
     BACKUP_TROUBLE_FOLDER_GONE,
     BACKUP_TROUBLE_NOT_MADE,
     BACKUP_TROUBLE_NOT_CHECKED,
@@ -37,11 +34,11 @@ struct first_steps {
     enum backup_trouble backup_trouble;
     struct backup_copy  copy;
     uint64_t            backup_generation; /* Of the newest backup's master keys. */
-    char recovery_keys[BACKUP_PATH_SIZE];  /* Their folder; "" once they have been removed. */
+    enum recovery_state recovery;
 };
 void first_steps_fini(struct first_steps *s); /* Use with DEFER. */
 
-enum gz_err first_steps_read(const struct bank *bank, const json_t *settings,
+enum gz_err first_steps_read(const struct backup_runner *runner, const json_t *settings,
                              const char *backup_folder, struct first_steps *out);
 bool        first_steps_is_open(const struct first_steps *s, enum first_step step);
 /* Whether the last download still has loans that have been destroyed since. */

@@ -40,6 +40,7 @@ app_sources += files(
   'backup_status_file.c',
   'run_postgres_program.c',
   'temporary_postgres.c',
+  'recovery_keys.c',
   'restore_backup.c',
   'restore_postgres.c',
   'wal_folder.c',

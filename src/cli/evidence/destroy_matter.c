@@ -4,10 +4,12 @@
 #include <string.h>
 #include <stdlib.h>
 
+#include "app/evidence/batch_cleanup.h"
 #include "app/evidence/destroy_matter.h"
 #include "app/litigation/lists/open_case.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
+#include "cli/shown_text.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
@@ -85,14 +87,29 @@ static int status_of(enum gz_err e)
     return e == GZ_IO || e == GZ_CORRUPT || e == GZ_MEMORY ? STATUS_FAILED : STATUS_REFUSED;
 }
 
-static int status_done(enum gz_err e)
+static void print_plain_file(void *ctx, const char *path)
 {
-    if (e == GZ_OK) puts("已依法销毁。请立即重做备份，并销毁旧备份与旧主密钥的副本 (destroyed)");
-    return status_of(e);
+    size_t *printed_n = ctx;
+    if ((*printed_n)++ == 0) puts("销毁不及于以下明文文件，请删除其中含有该贷款的：");
+    fputs("  ", stdout);
+    print_terminal_safe_text(path);
+    putchar('\n');
+}
+
+static int status_done(const struct config *config, enum gz_err e)
+{
+    const char *inbox = config_text(config, "inbox"), *done = config_text(config, "inbox_done");
+    size_t      printed_n = 0;
+    if (e != GZ_OK) return status_of(e);
+    if (inbox[0] != 0 &&
+        batch_cleanup_list_remaining(inbox, done, print_plain_file, &printed_n) != GZ_OK)
+        printf("无法列出 %s 和 %s 中的明文文件，请自行检查\n", inbox, done);
+    puts("已依法销毁。请立即重做备份，并销毁旧备份与旧主密钥的副本 (destroyed)");
+    return STATUS_OK;
 }
 
 /* By the running bank, which alone may change what wraps its keys. */
-static int ask_bank(const char *socket, struct bytes order, const char *keys_to)
+static int ask_bank(const struct config *config, struct bytes order, const char *keys_to)
 {
     DEFER(bank_client_close) struct bank_client *bank = NULL;
     DEFER(json_unref) json_t                    *answer = NULL;
@@ -103,8 +120,8 @@ static int ask_bank(const char *socket, struct bytes order, const char *keys_to)
         fputs("guzheng destroy-matter: 指令文件不是 UTF-8 文本\n", stderr);
         return STATUS_REFUSED;
     }
-    if (bank_client_open(socket, &bank) != GZ_OK) return STATUS_FAILED;
-    return status_done(bank_client_call(bank, "/control/destroy", request, &answer));
+    if (bank_client_open(config_text(config, "socket"), &bank) != GZ_OK) return STATUS_FAILED;
+    return status_done(config, bank_client_call(bank, "/control/destroy", request, &answer));
 }
 
 static int run(const char *config, const char *order_path, const char *keys_to)
@@ -121,7 +138,7 @@ static int run(const char *config, const char *order_path, const char *keys_to)
     if (!asks_bank && (open_all(&o, keys_to) != GZ_OK ||
                        say(process_people_are_named(o.config, o.db, &asks_bank), &why) != GZ_OK))
         return STATUS_REFUSED;
-    if (asks_bank) return ask_bank(socket, buf_bytes(&order), keys_to);
+    if (asks_bank) return ask_bank(o.config, buf_bytes(&order), keys_to);
     const struct bank bank = {.organisation = bytes_str(config_text(o.config, "organisation")),
                               .catalog = o.catalog,
                               .vault = o.vaults[SIDE_BUSINESS],
@@ -129,7 +146,7 @@ static int run(const char *config, const char *order_path, const char *keys_to)
                               .keepers = &o.keepers};
     const enum gz_err e = destroy_matter(&bank, o.db, o.operators, o.operators_n, buf_bytes(&order),
                                          clock_now(), open_case_find_in_loan, &why);
-    return status_done(say(e, &why));
+    return status_done(o.config, say(e, &why));
 }
 
 int command_destroy_matter(int argc, char **argv)

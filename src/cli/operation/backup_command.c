@@ -23,7 +23,7 @@ static const char usage[] =
     "       guzheng backup check [FILE | FOLDER] [--socket PATH | --config F] [--json]\n"
     "       guzheng court backup …                       (the same, of the courts' platform)\n"
     "  备份为一个加密文件；进程照常运行，业务不受阻塞。主密钥不在其中，须另行保管；\n"
-    "  单独启动的银行除外，其备份带有封存的主密钥。\n"
+    "  使用恢复密钥的银行除外，其备份带有封存的主密钥。\n"
     "  check     把最新的备份（或 FILE）恢复到临时目录，逐条核查，再出具并核验 100 张证书\n"
     "  --to      写入的目录，须可由进程的用户写入；默认为配置的 backup_folder\n"
     "  --socket  进程的套接字，默认 $GUZHENG_SOCKET\n"

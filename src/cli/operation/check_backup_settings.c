@@ -49,6 +49,16 @@ static void check_backup_folder(const struct config_check_context *c)
             "目录不存在：首次使用的由进程建立，用过的则不再备份；请检查存放备份的磁盘是否已挂载");
 }
 
+static void warn_of_bank_without_backups(const struct config_check_context *c)
+{
+    if (config_count(c->config, "backup_keys") > 0 || config_is_refused(c->config, "backup_keys"))
+        return;
+    check_report_add_problemf(
+        c, CHECK_WARNING, "backup_folder",
+        "未配置备份，磁盘损坏时数据将全部丢失："
+        "请停止银行，执行 guzheng recovery-key renew，或按《备份与恢复》配置");
+}
+
 static void check_backup_time_setting(const struct config_check_context *c)
 {
     int minute = 0;
@@ -77,6 +87,7 @@ void check_backup_settings(const struct config_check_context *c)
                               &why, "请整行填入 keygen --purpose backup 的输出");
     if (config_count(c->config, "backup_keys") > 0) check_report_mark_as_checked(c, "备份公钥");
     if (check_encrypted_backup_folder(c, "backup_folder")) check_backup_folder(c);
+    else if (has_backup_setting(c, "keeper_file_with_backups")) warn_of_bank_without_backups(c);
     if (has_backup_setting(c, "backup_at")) check_backup_time_setting(c);
     if (check_encrypted_backup_folder(c, "journal_folder"))
         check_folder_exists(c, "journal_folder");

@@ -32,10 +32,12 @@ static const char usage[] =
     "usage: guzheng init-bank --name N --url U [--pages U [--customers U]] [--calls U] [--push U]\n"
     "                         [--origin O] [--suite gm|intl] [--clock-check kernel|peers]\n"
     "                         [--folder F] [--keys 目录] [--identity-keys 目录] [--device 文件]\n"
+    "                         [--backups 目录|none]\n"
     "       guzheng init-bank --join C [--folder F]\n"
     "       guzheng init-bank --node 节点目录 [--port P] [--platform U] [--pages U [--customers U]]\n"
     "                         [--calls U] [--push U | --api-port P] [--clock-check kernel|peers]\n"
     "                         [--folder F] [--keys 目录] [--identity-keys 目录] [--device 文件]\n"
+    "                         [--backups 目录|none]\n"
     "  新建自行保存账本、由法院共签的银行。第一步生成密钥，"
     "写出交给各方的 N.json（不含私钥）；\n"
     "  guzheng init-chain --witnessed 汇总生成共同目录 C 之后，"
@@ -57,6 +59,8 @@ static const char usage[] =
     "  --folder       默认 " INIT_STATE_FOLDER "/bank，主密钥在 " INIT_MASTER_FOLDER
     "，收件目录为 " INIT_DROP_FOLDER "；\n"
     "                 另行指定目录的，全部文件均在其中\n" INIT_MASTER_KEYS_USAGE
+    "  --backups      每日备份的目录，须已存在，宜在另一块磁盘上；默认在本机。\n"
+    "                 none 为不生成恢复密钥、不配置备份，由本行按《备份与恢复》自行配置\n"
     "  --device       设备文件：签名密钥取自 SDF 密码设备，主密钥也由其保护\n"
     "  --node         联盟链的成员：在本行节点旁一步完成，沿用节点的名称和密钥\n"
     "  --port         银行进程的端口，默认 18080；另用其后的五个端口\n"
@@ -68,7 +72,7 @@ static const char usage[] =
 static const char *const bank_options[] = {
     "name",        "url",   "pages",         "push",   "origin",   "suite",
     "clock-check", "calls", "node",          "port",   "api-port", "platform",
-    "customers",   "keys",  "identity-keys", "device", NULL};
+    "customers",   "keys",  "identity-keys", "device", "backups",  NULL};
 static const struct init_command_syntax bank_form = {"init-bank", usage, INIT_STATE_FOLDER "/bank",
                                                      bank_options};
 static const enum key_purpose bank_keys[] = {KEY_LOG, KEY_SUBMISSION, KEY_RECEIPT, KEY_HTTP};
@@ -133,6 +137,14 @@ static enum gz_err write_record_kinds_and_field_mappings(struct init_transaction
     return init_write_file(r, o->folder, "suits.json", buf_bytes(&suits));
 }
 
+/* The template values go into the options, which the first step saves for the second. */
+static enum gz_err set_up_backups(struct init_transaction *r, const struct init_options *o)
+{
+    if (json_member_is(o->values, "backups", INIT_NO_BACKUPS)) return GZ_OK;
+    TRY(init_recovery_keys_choose_backup_folder(r, o, o->values));
+    return init_recovery_keys_create(r, o->folder, "recovery", o->values);
+}
+
 static enum gz_err run_first_bank_setup_step(struct init_transaction   *r,
                                              const struct init_options *o, struct buf *output)
 {
@@ -148,6 +160,7 @@ static enum gz_err run_first_bank_setup_step(struct init_transaction   *r,
     for (size_t i = 0; i < COUNT_OF(bank_keys); i++)
         TRY(init_create_signing_key_file(r, o->folder, bank_keys[i], described));
     TRY(write_record_kinds_and_field_mappings(r, o));
+    TRY(set_up_backups(r, o));
     TRY(init_save_options_for_joining_chain(r, o, o->folder, described));
     return init_template_fill("bank-created.txt", values, output);
 }
@@ -217,16 +230,15 @@ enum gz_err init_bank_alone(struct init_transaction *r, const struct init_option
 {
     DEFER(init_members_fini) struct init_member_organisations members = {0};
     DEFER(buf_fini) struct buf                                next_steps = {0};
-    DEFER(json_unref) json_t                                 *values = json_copy(o->values);
     char description[INIT_PATH_SIZE], *files[] = {description};
     if (snprintf(description, sizeof description, "%s/%s.json", o->folder,
-                 json_member_str(values, "name")) >= (int)sizeof description)
+                 json_member_str(o->values, "name")) >= (int)sizeof description)
         return GZ_LIMIT;
     TRY(run_first_bank_setup_step(r, o, &next_steps));
+    DEFER(json_unref) json_t *values = json_copy(o->values);
     TRY(init_members_from_files(r, files, COUNT_OF(files), &members));
     TRY(init_write_members_policy_and_genesis(r, &members, o->folder));
     TRY(add_bank_template_values(r, o, values));
-    TRY(init_recovery_keys_create(r, o, values));
     TRY(json_put(values, "stand_ins", json_string(FIRST_OFFICER_LOGIN ", " FIRST_REVIEWER_LOGIN)));
     return write_bank_keys_and_config(r, o, values);
 }
@@ -268,6 +280,7 @@ static enum gz_err set_up_bank_beside_chain_node(struct init_transaction   *r,
     TRY(write_record_kinds_and_field_mappings(r, o));
     TRY(init_create_signing_key_file(r, o->folder, KEY_HTTP, described));
     TRY(init_write_file(r, o->folder, "http.vkey", json_member_bytes(described, "http")));
+    TRY(set_up_backups(r, o));
     TRY(write_bank_keys_and_config(r, o, values));
     return init_template_fill("bank-joined.txt", values, output);
 }

@@ -11,6 +11,7 @@
 
 #include "base/text.h"
 #include "cli/operation/init_member_organisations.h"
+#include "cli/operation/init_recovery_keys.h"
 #include "cli/shown_text.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -109,6 +110,11 @@ static bool is_absolute_path(const char *text)
     return text[0] == '/' && is_valid_path_option(text);
 }
 
+static bool is_valid_backups_option(const char *text)
+{
+    return is_absolute_path(text) || strcmp(text, INIT_NO_BACKUPS) == 0;
+}
+
 static bool is_name_of_bank_or_person(const char *text)
 {
     const size_t n = strlen(text);
@@ -132,7 +138,7 @@ static const struct init_option_rule {
     {"reviewer", is_name_of_bank_or_person, "须为姓名，" NAME_FORM, false},
     {"certificate", is_valid_path_option, "须为一个文件", false},
     {"certificate-key", is_valid_path_option, "须为一个文件", false},
-    {"backups", is_absolute_path, "须为目录的完整路径", false},
+    {"backups", is_valid_backups_option, "须为目录的完整路径", false},
     {"origin", init_is_valid_chain_name, "须为小写字母、数字、点、连字符和斜线，如 guzheng/yunting",
      false},
     {"suite", is_crypto_suite_name, "须为 gm 或 intl", false},

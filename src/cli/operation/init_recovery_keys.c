@@ -5,26 +5,26 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "app/operation/first_steps.h"
+#include "app/operation/recovery_keys.h"
+#include "base/beijing.h"
 #include "cli/init_template.h"
 #include "host/file.h"
+#include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "process/device_keys.h"
 #include "vault/keeper_file.h"
 
+/* The set-up's rollback must never remove a key that was there before. */
 static enum gz_err create_recovery_key(struct init_transaction *r, const char *folder,
-                                       const char *name, json_t *public_keys)
+                                       const char *name, struct key *out)
 {
-    DEFER(buf_fini) struct buf vkey = {0};
-    char                       path[INIT_PATH_SIZE];
-    struct key                 key;
+    char path[INIT_PATH_SIZE];
     if (snprintf(path, sizeof path, "%s/%s.pem", folder, name) >= (int)sizeof path) return GZ_LIMIT;
+    if (access(path, F_OK) == 0) return init_print_error(r, "%s 已存在：请先把它移到别处", path);
     TRY(init_track_path_for_rollback(r, path));
-    TRY(device_keys_create((struct wanted_key){NULL, SUITE_GM, KEY_BACKUP, bytes_str(name)}, path,
-                           &key));
-    TRY(key_encode(&key, &vkey));
-    return json_append(public_keys, json_of_bytes(buf_bytes(&vkey)));
+    return device_keys_create((struct wanted_key){NULL, SUITE_GM, KEY_BACKUP, bytes_str(name)},
+                              path, out);
 }
 
 /* The folder has room for one escrow file, so a second bank could never finish a backup there. */
@@ -38,8 +38,8 @@ static enum gz_err check_folder_is_no_other_banks(struct init_transaction *r, co
 }
 
 /* A missing folder is never created: if its disk is not mounted, backups would land on this one. */
-static enum gz_err choose_backup_folder(struct init_transaction *r, const struct init_options *o,
-                                        json_t *values)
+enum gz_err init_recovery_keys_choose_backup_folder(struct init_transaction   *r,
+                                                    const struct init_options *o, json_t *values)
 {
     const char *given = json_member_str(o->values, "backups");
     char        real[PATH_MAX];
@@ -56,15 +56,24 @@ static enum gz_err choose_backup_folder(struct init_transaction *r, const struct
     return json_put(values, "backup_folder", quote_value_for_yaml(json_string(real)));
 }
 
-enum gz_err init_recovery_keys_create(struct init_transaction *r, const struct init_options *o,
-                                      json_t *values)
+enum gz_err init_recovery_keys_create(struct init_transaction *r, const char *bank_folder,
+                                      const char *name, json_t *values)
 {
-    static const char *const  names[KEEPERS] = {"recovery-1", "recovery-2"};
     DEFER(json_unref) json_t *public_keys = json_array();
-    char                      folder[INIT_PATH_SIZE];
-    TRY(choose_backup_folder(r, o, values));
-    TRY(path_join(o->folder, RECOVERY_KEYS_FOLDER, folder, sizeof folder));
-    TRY(init_make_folder(r, folder, INIT_PRIVATE));
-    for (size_t i = 0; i < KEEPERS; i++) TRY(create_recovery_key(r, folder, names[i], public_keys));
+    struct recovery_keys      all = {.folder = bank_folder, .n = KEEPERS};
+    char                      path[INIT_PATH_SIZE], numbered[KEY_NAME_MAX + 1];
+    TRY(path_join(bank_folder, RECOVERY_KEYS_FOLDER, path, sizeof path));
+    TRY(init_make_folder(r, path, INIT_PRIVATE));
+    for (size_t i = 0; i < KEEPERS; i++) {
+        DEFER(buf_fini) struct buf vkey = {0};
+        (void)snprintf(numbered, sizeof numbered, "%s-%zu", name, i + 1);
+        TRY(create_recovery_key(r, path, numbered, &all.keys[i].public_key));
+        TRY(key_encode(&all.keys[i].public_key, &vkey));
+        TRY(json_append(public_keys, json_of_bytes(buf_bytes(&vkey))));
+        all.keys[i].made_on = date_in_beijing(clock_now());
+    }
+    TRY(path_join(bank_folder, RECOVERY_KEYS_FILE, path, sizeof path));
+    TRY(init_track_path_for_rollback(r, path));
+    TRY(recovery_keys_write(&all));
     return json_put(values, "recovery_keys", quote_value_for_yaml(json_incref(public_keys)));
 }

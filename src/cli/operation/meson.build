@@ -1,6 +1,7 @@
 cli_sources += files(
   'check_backup_settings.c',
   'key_escrow_and_backup_journal.c',
+  'config_edit.c',
   'database_move_command.c',
   'emergency_drill_command.c',
   'service_shutdown_commands.c',
@@ -24,6 +25,7 @@ cli_sources += files(
   'move_original_files_command.c',
   'pair_command.c',
   'compliance_procedure_commands.c',
+  'recovery_key_command.c',
   'reference_command.c',
   'gateway_certificate.c',
   'pages_gateway.c',

@@ -34,6 +34,14 @@ enum gz_err packaged_service_become_user(void)
     return GZ_DENIED;
 }
 
+enum gz_err packaged_service_become_owner(const struct stat *file)
+{
+    if (setgroups(0, NULL) == 0 && setgid(file->st_gid) == 0 && setuid(file->st_uid) == 0)
+        return GZ_OK;
+    perror("guzheng: 无法改用银行目录的属主");
+    return GZ_DENIED;
+}
+
 static int wait_for_exit_status(pid_t child)
 {
     int status = 0;

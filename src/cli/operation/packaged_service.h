@@ -2,6 +2,7 @@
  * explained on standard error. */
 #pragma once
 #include <stdbool.h>
+#include <sys/stat.h>
 
 #include "base/err.h"
 
@@ -9,6 +10,8 @@
 bool        packaged_service_has_manager(void);
 /* Gives up root for good, and continues as the services' user, in its home folder. */
 enum gz_err packaged_service_become_user(void);
+/* Gives up root for good, and continues as the owner of that file. */
+enum gz_err packaged_service_become_owner(const struct stat *file);
 /* Runs `work` in a child process, which may give up root. Returns its exit status. */
 int         packaged_service_fork(int (*work)(void *ctx), void *ctx);
 /* Runs a program, whose arguments end with NULL. Returns whether it has succeeded. */

@@ -19,6 +19,7 @@
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/invoking_user.h"
+#include "host/json_ref.h"
 #include "host/command_line_options.h"
 #include "log/comeback.h"
 #include "process/pair_config.h"
@@ -209,6 +210,13 @@ static int restore_and_confirm(void *ctx)
     return report_restore(e, &why);
 }
 
+/* A bank from init-bank has a gateway and perhaps a node of its own, which come first. */
+static bool is_restored_bank_from_start(void)
+{
+    DEFER(json_unref) json_t *setup = json_load_file(INIT_BANK_FOLDER "/setup.json", 0, NULL);
+    return json_object_get(setup, "bank") != NULL;
+}
+
 /* The new host has no gateway yet, so `start` is told the address again. */
 static int start_restored_bank(void)
 {
@@ -244,7 +252,10 @@ static int restore_packaged_bank(struct restore_command_options *o)
         return STATUS_REFUSED;
     }
     const int status = packaged_service_fork(restore_and_confirm, o);
-    return status == STATUS_OK ? start_restored_bank() : status;
+    if (status != STATUS_OK) return status;
+    if (is_restored_bank_from_start()) return start_restored_bank();
+    puts("请按《备份与恢复》中“恢复银行主机”的第 8 步起，启用网关并启动服务");
+    return STATUS_OK;
 }
 
 int command_restore(int argc, char **argv)

@@ -8,12 +8,13 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include "app/operation/first_steps.h"
+#include "app/operation/recovery_keys.h"
 #include "app/people/first_accounts.h"
 #include "base/text.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
 #include "cli/init_template.h"
+#include "cli/operation/config_edit.h"
 #include "cli/operation/init_bank_alone.h"
 #include "cli/operation/init_recovery_keys.h"
 #include "cli/operation/packaged_service.h"
@@ -30,7 +31,6 @@
 
 #define UNIT "guzheng-bank"
 
-enum { CONFIG_MODE = 0600 };
 enum { DEFAULT_PORT = 18401, LOWEST_PORT = 1025, HIGHEST_PORT = 65530 };
 enum { NAME_RANDOM_BYTES = 4, READY_POLL_MS = 50, NO_MORE_POLLS_MS = 24 * 3600 * 1000 };
 
@@ -277,21 +277,9 @@ static bool changes_pages_url(const struct start *s)
            strcmp(s->gateway.url, config_text(s->config, "pages_url")) != 0;
 }
 
-/* Replaces the one line, so that the operator's comments stay. */
 static enum gz_err save_pages_url(struct start *s)
 {
-    DEFER(buf_fini) struct buf text = {0};
-    const unsigned             wanted = config_line(s->config, "pages_url");
-    struct bytes               rest = config_source(s->config).text;
-    for (unsigned line = 1; rest.n > 0; line++) {
-        const size_t n = bytes_find(rest, '\n');
-        if (line == wanted) TRY(buf_add_all(&text, "pages_url: ", s->gateway.url));
-        else TRY(buf_add(&text, bytes_slice(rest, 0, n)));
-        TRY(buf_add_byte(&text, '\n'));
-        rest = bytes_slice(rest, n < rest.n ? n + 1 : n, rest.n);
-    }
-    if (wanted == 0) TRY(buf_add_all(&text, "pages_url: ", s->gateway.url, "\n"));
-    if (file_replace(s->config_path, buf_bytes(&text), CONFIG_MODE) != GZ_OK)
+    if (config_edit_save(s->config, &(struct config_edit){"pages_url", s->gateway.url}, 1) != GZ_OK)
         return init_print_error(&s->run, "无法写入 %s：请检查磁盘", s->config_path);
     return read_bank_config(s);
 }
@@ -319,7 +307,8 @@ static enum gz_err announce_bank(const struct start *s, bool is_service)
         PUT("folder", s->options.folder), PUT("port", config_integer(s->config, "pages_port")),
         PUT("backups", config_text(s->config, "backup_folder")),
         PUT_IF(s->is_new, "new", json_true()), PUT_IF(has_gateway, "gateway", url),
-        PUT_IF(is_service, "service", json_true()), PUT_IF(has_keys, "keys", RECOVERY_KEYS_FOLDER),
+        PUT_IF(is_service, "service", json_true()), PUT_IF(has_keys, "keys", json_true()),
+        PUT_IF(s->options.uses_package_folders, "packaged", json_true()),
         PUT_IF(s->gateway.thumbprint[0] != 0, "thumbprint", s->gateway.thumbprint),
         PUT_IF(s->gateway.url != NULL && s->gateway.own_folder != NULL, "gateway_file",
                PAGES_GATEWAY_FILE),
@@ -397,6 +386,8 @@ static int check_start_options(const struct start *s)
     const char *pages = given_option(s, "pages");
     const bool  has_chain = given_option(s, "certificate") != NULL;
     if (s->options.join_folder != NULL) return init_print_usage_error(&start_form, "没有 --join");
+    if (json_member_is(s->options.values, "backups", INIT_NO_BACKUPS))
+        return init_print_usage_error(&start_form, "--backups 须为目录的完整路径");
     if (chosen_port(s) < LOWEST_PORT || chosen_port(s) > HIGHEST_PORT)
         return init_print_usage_error(&start_form, "--port 须在 %d 至 %d 之间", LOWEST_PORT,
                                       HIGHEST_PORT);

@@ -28,7 +28,8 @@ class InstalledConsortium(Consortium):
     base_port: four for the bank, three for the high court, one for each other court and one for the
     case system. `addresses` may be changed before `create_keys_and_chain`."""
 
-    def __init__(self, suite="gm"):
+    def __init__(self, suite="gm", bank_options=()):
+        self.bank_options = bank_options
         self.folder = Path(tempfile.mkdtemp(prefix="guzheng-e2e-"))
         self.suite, self.chain, self.children = suite, self.folder / "machines", {}
         self.shared, self.bank = self.folder / "shared", self.chain / "bank"
@@ -48,7 +49,8 @@ class InstalledConsortium(Consortium):
         if member == "bank":
             return ["init-bank", "--name", BANK, "--pages", at["pages"], "--push", at["push"],
                     *(f"--{listener}={at[listener]}"
-                      for listener in ("calls", "customers") if listener in at), *common]
+                      for listener in ("calls", "customers") if listener in at),
+                    *self.bank_options, *common]
         if member == COURTS[0]:
             (self.folder / "case.key").write_text(CASE_KEY + "\n", encoding="ascii")
             common += ["--platform", at["platform"], "--pages", at["desk"],

@@ -1,7 +1,7 @@
 // The first hour of a bank alone, as docs/ops/start.md tells it. tests/web/test_first_hour.py runs
 // this. Each part continues where the one before has ended.
 import assert from 'node:assert/strict'
-import { readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { after, test } from 'node:test'
 import { enterEvent, eventRow } from '../case_page.js'
 import { fill, fillField } from '../forms.js'
@@ -155,13 +155,12 @@ part('the second person approves the import, and the loans are backed up', async
   await sees(officer, '导入的贷款还没有备份。恢复密钥还在服务器上。')
   await tap(officer, '查看办法')
   await checkStep(officer, 'duties')
-  renameSync(`${FOLDER}/bank/recovery-keys`, `${FOLDER}/safe`)
   const saved = officer.waitForEvent('download')
   await tap(officer, '下载备份')
   assert.match((await saved).suggestedFilename(), /\.gzbackup$/)
   assert.equal(await officer.getByText('请下载一份备份').count(), 0)
   assert.match(readFileSync(await (await saved).path(), 'latin1'), /^guzheng\/envelope\/v1 backup/)
-  await sees(officer, '最近备份')
+  await sees(officer, '恢复密钥还在服务器上')
   await checkStep(officer, 'steps-done')
 })
 

@@ -17,7 +17,8 @@ service_unpack: runuser -u guzheng -- sh -c 'umask 077 && base64 -d | tar -xzPpm
 
 service_init_options:
   bank: >-
-    {{ (['--calls', guzheng_calls] if guzheng_calls is defined else [])
+    {{ ['--backups', 'none']
+       + (['--calls', guzheng_calls] if guzheng_calls is defined else [])
        + (['--customers', guzheng_public] if guzheng_public is defined else []) }}
   court: >-
     {{ ['--filer'] | product(query('file', *guzheng_filers)) | flatten
