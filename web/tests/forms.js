@@ -16,15 +16,7 @@ export const fillField = async (form, label, value) => {
       .first()
       .click()
   }
-  const input = field.locator('input, textarea').first()
-  await input.fill(value)
-  if (await field.locator('.el-date-editor').count()) {
-    await input.dispatchEvent('change')
-    await field
-      .locator('label')
-      .first()
-      .evaluate(() => document.activeElement.blur())
-  }
+  await field.locator('input, textarea').first().fill(value)
 }
 
 /** Fills the form that is open there, and sends it. */

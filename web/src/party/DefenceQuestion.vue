@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { NoBreak } from '../common/NoBreak'
+import PhoneDayField from '../phone/PhoneDayField.vue'
 import ChoiceGroup from './ChoiceGroup.vue'
 import type { Schemas } from './client'
 import { draft, useDraftFields } from './form-draft'
@@ -77,9 +78,7 @@ const exhibits = computed(() =>
             role="group"
             :aria-label="`没有算上的第 ${i + 1} 笔`"
           >
-            <label class="field"
-              ><span>哪天还的？</span><input v-model="paid.on" type="date" :max="suit.today"
-            /></label>
+            <PhoneDayField v-model="paid.on" label="哪天还的？" :latest="suit.today" />
             <label class="field"
               ><span>多少元？</span><input v-model.trim="paid.amount" inputmode="decimal"
             /></label>

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { postJson } from '../common/client'
 import { longDate } from '../common/format'
+import { areDaysAccepted } from '../common/typed-day'
+import PhoneDayField from '../phone/PhoneDayField.vue'
 import ActionButton from './ActionButton.vue'
 import ChoiceGroup from './ChoiceGroup.vue'
 import type { Schemas } from './client'
@@ -29,6 +31,7 @@ const postAgentChange = async (body: object) => {
   loadedSuit.value = (await postJson(currentDefendantApiUrl('agents'), body)) as Schemas['Suit']
 }
 const appointAgent = async () => {
+  if (!areDaysAccepted()) return
   await postAgentChange({ act: 'appoint', ...typed.value })
   clear()
   scrollTo(0, 0)
@@ -73,9 +76,7 @@ const appointAgent = async () => {
         ><input v-model="typed.relation" placeholder="例如 律师、配偶"
       /></label>
       <UnprintableCharacterWarning :text="typed.relation" />
-      <label class="field"
-        ><span>委托到哪天</span><input v-model="typed.until" type="date" :min="suit.today"
-      /></label>
+      <PhoneDayField v-model="typed.until" label="委托到哪天" :earliest="suit.today" />
       <ChoiceGroup v-model="typed.powers" label="代理权限" :choices="POWERS" />
       <ActionButton :does="appointAgent">请法院审核</ActionButton>
       <p class="small">送出以后，可以在这一页下载填好的授权委托书。</p>

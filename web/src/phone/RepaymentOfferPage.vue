@@ -11,6 +11,7 @@ import MediationInstalments from './MediationInstalments.vue'
 import PaymentSummary from './PaymentSummary.vue'
 import RepaymentPlan from './RepaymentPlan.vue'
 import LoadingOrError from './LoadingOrError.vue'
+import PhoneDayField from './PhoneDayField.vue'
 
 /**
  * On this page a borrower answers the bank's repayment offer, proposes a plan, or views the agreed
@@ -80,7 +81,7 @@ const returnToOverview = () => Promise.all([showScreen(''), reload()])
     <p v-if="data.owed">算到今天，欠款是 {{ formatYuan(data.owed) }} 元。</p>
     <p v-if="data.claims" class="partial">{{ data.claims }}</p>
     <label>期数（分几个月还）<input v-model="typed.parts" inputmode="numeric" required /></label>
-    <label>首期还款日<input v-model="typed.from" type="date" :min="today" required /></label>
+    <PhoneDayField v-model="typed.from" label="首期还款日" :earliest="today" required />
     <label
       >首期还款额（元，不填就是每期一样多）<input v-model="typed.first" inputmode="decimal"
     /></label>

@@ -108,7 +108,6 @@ const fill = async (place, button, values) => {
       await field.first().locator('.el-select').click()
       await page.getByRole('option', { name: value, exact: true }).click()
     } else await input.fill(value)
-    if (await field.first().locator('.el-date-editor').count()) await input.press('Tab')
   }
   await form.getByRole('button', { name: button }).click()
   return form

@@ -61,7 +61,7 @@ form {
 .el-textarea {
   flex: 1 1 160px;
 }
-.day :deep(.el-date-editor) {
+.day {
   width: 150px;
 }
 p {

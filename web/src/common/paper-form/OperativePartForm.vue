@@ -4,6 +4,7 @@ import { askedFields, type Field, type Values } from '../../bank/ui/types'
 import { formatYuan } from '../format'
 import { useKeyboardShortcuts } from '../keyboard'
 import StatusBadge from '../StatusBadge.vue'
+import { areDaysAccepted } from '../typed-day'
 import MarkedOrders from './MarkedOrders.vue'
 import { usePaperCheck, type CheckValues, type PaperForm } from './paper-check'
 import PaperFormField from './PaperFormField.vue'
@@ -169,7 +170,7 @@ const attempt = async (call: (answers: Values) => Promise<unknown>) => {
   isBusy.value = false
 }
 const submit = () => {
-  if (!isPaperShown.value) return
+  if (!isPaperShown.value || !areDaysAccepted()) return
   void attempt(async (answers) => {
     if (unanswered.value[0]) return focusOn(unanswered.value[0].key)
     await props.send(answers)

@@ -7,6 +7,7 @@ import { postJson } from '../../common/client'
 import { longDate } from '../../common/format'
 import { session } from '../../common/session'
 import LoadingOrError from '../LoadingOrError.vue'
+import PhoneDayField from '../PhoneDayField.vue'
 import AgreedText from './AgreedText.vue'
 import { MEANINGS, stateWord, useLoanConsents, useScreenSwitcher } from './consents-and-screens'
 
@@ -65,9 +66,7 @@ const withdrawConsent = () => postConsentAction('withdraw').then(reload)
         }}）
       </label>
     </div>
-    <label
-      >授权到哪一天（可以不填）<input v-model="until" type="date" :min="session?.today"
-    /></label>
+    <PhoneDayField v-model="until" label="授权到哪一天（可以不填）" :earliest="session?.today" />
     <p v-if="one.state === 'live'">这次同意会取代原来的授权。</p>
     <p v-if="why" class="why" role="alert">{{ why }}</p>
     <button type="submit" class="button" :disabled="isBusy">同意这项授权</button>
