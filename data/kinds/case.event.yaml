@@ -63,4 +63,5 @@ fields:
   - {name: thing_value, label: 财产价值, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: auction_outcome, label: 拍卖结果, type: text, max: 16, class: C2, mask: none, store: business, required: false}
   - {name: same_thing, label: 同一财产, type: text, max: 64, class: C2, mask: hidden, required: false}
+  - {name: room, label: 法庭, type: text, max: 64, class: C1, mask: none, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

@@ -108,6 +108,23 @@ def check_repeats(bank, suit):
           said.get("record") and "is_repeated" not in said, said)
 
 
+def check_rooms(bank, suit):
+    [row] = bank.rows("hearing", suit)
+
+    def room_after(**values):
+        status, said = bank.save(row, **{"on": "2026-12-20", "until": "2027-03-03"} | values)
+        assert status == 200, said
+        bank.chain.wait_for_jobs()
+        return [one.get("room") for one in bank.officer.must_send("hearings")["hearings"]
+                if one["suit"] == suit]
+
+    rooms = [room_after(), room_after(room="第三法庭"), room_after(room="第五法庭"),
+             room_after(on="2026-12-10", until="2027-02-02", room="第一法庭"),
+             room_after(on="2026-12-25", until="2027-04-06")]
+    check("a hearing has the room of the newest summons, which may be added or changed",
+          rooms == [[None], ["第三法庭"], ["第五法庭"], ["第五法庭"], [None]], rooms)
+
+
 def check_copies_at_once(bank, suit):
     """Reading the paper takes so long that the copies overlap."""
     row, = bank.rows("decided", suit)
@@ -253,6 +270,7 @@ def main():
         check_forms(bank, suits[0])
         check_repeats(bank, suits[2])
         check_copies_at_once(bank, suits[3])
+        check_rooms(bank, suits[5])
         check_service(bank, suits[0])
         check_early_steps(bank, suits[0], suits[1])
         check_resumption(bank, suits[1])

@@ -68,6 +68,11 @@ def check_fees(bank, suit):
     offers = fields(bank, suit, "fee_due")["sum"].get("offers")
     check("the full and the halved fee are offered", offers == [
         {"name": "全额", "value": "2300.00"}, {"name": "减半", "value": "1150.00"}], offers)
+    needs = [fields(bank, suit, event)[key].get("needed_when") for event, key in (
+        ("fee_due", "fee_kind"), ("fee_due", "sum"), ("fee_paid", "sum"), ("refunded", "sum"))]
+    check("the forms say when they demand an optional field", needs == [
+        {"key": "sum", "is": []}, None, {"key": "fee_kind", "is": []},
+        {"key": "rest", "is": ["尚有余款待退"]}], needs)
     enter(bank, suit, "fee_due", fee_kind="一审受理费", sum="2,138", payment_code="37000001")
     enter(bank, suit, "fee_due", fee_kind="保全费", sum="520", until="2026-12-31")
     rows = fee_rows(bank, suit)

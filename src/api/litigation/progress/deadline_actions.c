@@ -252,6 +252,7 @@ static json_t *button_to_enter_event_json(const struct deadline_action_context *
             ? (struct form_field)RECEIVED_DECISION_REASON_FIELD
             : (struct form_field){0},
         {0}};
+    fee_form_mark_needed_fields(form, fields);
     if (corrected == NULL) fee_form_propose_values(o->loan->history, form, initial_values, fields);
     if (corrected != NULL) json_member_set(with, "replaces", bytes_str(corrected->record));
     json_t *button = ui_action_button_json(&(struct ui_action_button){

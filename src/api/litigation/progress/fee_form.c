@@ -65,6 +65,22 @@ static void prefill_payment(const struct noticed_fees *fees, json_t *fields)
                                           PUT("hint", "请按实付金额填写，不足的部分继续待缴。")));
 }
 
+/* Without a `value`, any value of the field `other` makes the field `key` needed. */
+static void need_field_with(json_t *fields, const char *key, const char *other, const char *value)
+{
+    json_object_set_new(find_form_field(fields, key), "needed_when",
+                        json_pack("{s:s, s:[s*]}", "key", other, "is", value));
+}
+
+void fee_form_mark_needed_fields(const struct manual_entry_form *form, json_t *fields)
+{
+    const enum loan_event_kind kind = loan_event_kind_from_name(bytes_str(form->event));
+    if (kind == EVENT_FEE_DUE || kind == EVENT_FEE_PAID)
+        need_field_with(fields, "fee_kind", "sum", NULL);
+    if (kind == EVENT_FEE_PAID) need_field_with(fields, "sum", "fee_kind", NULL);
+    if (kind == EVENT_REFUNDED) need_field_with(fields, "sum", "rest", FEE_REFUND_IN_PART);
+}
+
 void fee_form_propose_values(const struct loan_history *h, const struct manual_entry_form *form,
                              const json_t *initial_values, json_t *fields)
 {

@@ -3,6 +3,8 @@
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/manual_event_forms.h"
 
+/* Tells the page when entered_fee_check demands an optional field. Other forms stay as they are. */
+void    fee_form_mark_needed_fields(const struct manual_entry_form *form, json_t *fields);
 /* Adds the proposals to `fields`, the form's ActField objects. A notice is offered the full and
  * the halved fee for the claim, and a payment is prefilled from the most urgent open notice.
  * `initial_values` may name the suit, or be NULL. Other forms stay as they are. */

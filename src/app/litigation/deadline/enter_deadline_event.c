@@ -263,9 +263,12 @@ static enum gz_err check_event_is_not_duplicate(const struct deadline_action_req
     if (json_object_get(x->entry, "case_no") != NULL) return GZ_OK;
     if (event->kind == EVENT_FEE_DUE) TRY(entered_fee_check_notice(x, old, event));
     if (entered_fee_has_sum(x->entry, event->kind)) return entered_fee_check(x, old, event);
-    const char                           *suit = loan_event_text_as_c_string(event->suit);
-    const struct unconfirmed_fee_payment *sent =
-        &loan_history_suit_by_reference(history, suit)->fee_sent;
+    const char                   *suit = loan_event_text_as_c_string(event->suit);
+    const struct suit_in_history *known_suit = loan_history_suit_by_reference(history, suit);
+    const struct unconfirmed_fee_payment *sent = &known_suit->fee_sent;
+    /* The same hearing may be entered again in order to add or change its room. */
+    const char                           *room = json_member_str(x->entry, "room");
+    if (room[0] != 0 && strcmp(room, known_suit->course.room) != 0) return GZ_OK;
     if (event->kind == EVENT_FEE_PAID &&
         deadline_rows_find(&x->deadlines->rows, LAST_DAY_FEE, suit))
         return sent->is_whole && sent->amount > 0 && old == NULL

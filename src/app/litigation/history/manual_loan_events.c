@@ -455,6 +455,22 @@ static enum gz_err add_fee_entries_to_history(const struct manual_entries *entri
     return GZ_OK;
 }
 
+/* A suit has the room of its newest summons, in whichever order staff have entered them. */
+static void set_rooms_of_hearings(const struct manual_entries *entries,
+                                  struct loan_history         *history)
+{
+    POOL_EACH(e, *entries) {
+        if (e->kind != EVENT_HEARING) continue;
+        const struct loan_event *newest = suit_last_event_of_kinds(history, e->suit, ON(HEARING));
+        const struct bytes       room = json_member_bytes(e->field_values, "room");
+        if (room.n == 0 || newest == NULL || newest->record == NULL ||
+            strcmp(newest->record, e->record) != 0)
+            continue;
+        struct suit_in_history *suit = loan_history_get_or_add_suit(history, e->suit);
+        if (suit != NULL) suit->course.room = pool_copy_string(&history->pool, room);
+    }
+}
+
 enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts *f,
                                           struct loan_history *history)
 {
@@ -478,5 +494,6 @@ enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts
     unknown_days_place_events(history);
     TRY(presumed_effect_judge_all(f, &entries, history));
     hearing_order_place_undated(f, history);
+    set_rooms_of_hearings(&entries, history);
     return add_fee_entries_to_history(&entries, history);
 }

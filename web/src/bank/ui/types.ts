@@ -7,23 +7,19 @@ export type Field = components['schemas']['ActField']
 /** A form's input, keyed by field. */
 export type Values = Record<string, string>
 export type FilesByField = Record<string, File[]>
-const isNeededNow = ({ needed_without: other }: Field, values: Values) => !!other && !values[other]
-const withFittingOffers = (field: Field, values: Values): Field => {
-  const when = field.offers_when
-  return !when || when.is.includes(values[when.key] ?? '') ? field : { ...field, offers: [] }
-}
-/**
- * Returns the form fields to show. A field with a `when` condition is shown only if another field
- * (`when.key`) has one of the values in `when.is`, or any non-blank value if that list is empty.
- */
+/** The field `key` has one of the values in `is`, or any non-blank value if that list is empty. */
+const holds = ({ key, is }: NonNullable<Field['when']>, values: Values) =>
+  is.length ? is.includes(values[key] ?? '') : !!values[key]?.trim()
+const isNeededNow = ({ needed_when, needed_without }: Field, values: Values) =>
+  (!!needed_when && holds(needed_when, values)) || (!!needed_without && !values[needed_without])
+const withFittingOffers = (field: Field, values: Values): Field =>
+  !field.offers_when || holds(field.offers_when, values) ? field : { ...field, offers: [] }
+/** Returns the form fields to show, each as the other fields' values make it. */
 export const askedFields = (fields: Field[], values: Values): Field[] =>
   fields
     .map((field) => (isNeededNow(field, values) ? { ...field, optional: false } : field))
     .map((field) => withFittingOffers(field, values))
-    .filter(({ when }) => {
-      const answer = (when && values[when.key]) ?? ''
-      return !when || (when.is.length ? when.is.includes(answer) : !!answer.trim())
-    })
+    .filter(({ when }) => !when || holds(when, values))
 /** An entry in a history (EventHistory.vue). */
 export interface HistoryEvent {
   at: string
