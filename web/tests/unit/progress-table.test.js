@@ -1,6 +1,11 @@
 // The table of 登记进展, and what is pasted into it. All people are invented.
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import { readDay, readValue, splitCells } from '../../src/bank/progress/pasted-cells'
+import {
+  hasSeveralCells,
+  readDay,
+  readValue,
+  splitCells,
+} from '../../src/bank/progress/pasted-cells'
 import { createProgressTable } from '../../src/bank/progress/table'
 import { sendAction } from '../../src/bank/ui/send-action'
 
@@ -15,10 +20,20 @@ const SOURCE = [
   { key: 'paper_reason', label: '采用该文书的理由', optional: true },
 ]
 const WAYS = ['直接', '邮寄', '电子', '公告']
+const FEES = ['一审受理费', '上诉费', '保全费', '公告费', '其他费用']
+const PROCEDURES = ['普通程序', '简易程序', '小额诉讼']
 const FIELDS = {
   accepted: [day('on', '立案日'), { key: 'case_no', label: '案号', optional: true }],
   fee_due: [
     day('on', '收到日'),
+    {
+      key: 'fee_kind',
+      label: '费用种类',
+      kind: 'choice',
+      choices: FEES,
+      optional: true,
+      needed_when: { key: 'sum', is: [] },
+    },
     { key: 'sum', label: '金额（元）', kind: 'money', optional: true },
   ],
   served: [
@@ -97,9 +112,15 @@ describe('cells', () => {
     [{ key: 'case_no' }, '〔2027〕鲁9902民初7号', number(7)],
     [{ key: 'time' }, '下午2点半', '14:30'],
     [{ key: 'time' }, '9：00', '9:00'],
+    [{ kind: 'date' }, '2月29日', '2月29日'],
     [{ kind: 'money' }, '￥2,138.00元', '2,138.00'],
     [{ kind: 'choice', choices: WAYS }, '邮寄送达', '邮寄'],
     [{ kind: 'choice', choices: WAYS }, '留置', '留置'],
+    [{ kind: 'choice', choices: WAYS }, '邮寄退回，转公告', '邮寄退回，转公告'],
+    [{ kind: 'choice', choices: WAYS }, '电子送达失败', '电子送达失败'],
+    [{ kind: 'choice', choices: PROCEDURES }, '简易', '简易程序'],
+    [{ kind: 'choice', choices: PROCEDURES }, '简易程序转普通程序', '简易程序转普通程序'],
+    [{ kind: 'choice', choices: ['执行完毕', '撤回申请'] }, '执行', '执行'],
   ])('%o reads %s', (one, text, value) => expect(readValue(one, text, TODAY)).toBe(value))
 })
 
@@ -200,6 +221,52 @@ describe('a pasted list', () => {
     ]
     expect(shown(paste('fee_due', lines), 'sum')).toEqual(['S0 '])
   })
+  test.each([
+    ['案件受理费', '一审受理费'],
+    ['保全费（元）', '保全费'],
+  ])("the heading %s gives the fee's kind, and 通知日期 the day", (heading, kind) => {
+    const table = paste('fee_due', [
+      ['案号', heading, '通知日期'],
+      [number(0), '520', '2027/1/5'],
+    ])
+    expect(shown(table, 'on', 'fee_kind', 'sum')).toEqual([`S0 2027-01-05 ${kind} 520`])
+  })
+  test("a fee's kind is not marked as optional once a sum needs it", () => {
+    const table = open('fee_due')
+    const isOptional = () => table.sharedFields.value.find(({ key }) => key === 'fee_kind').optional
+    expect(isOptional()).toBe(true)
+    table.type(table.rows[1], 'sum', '520')
+    expect(isOptional()).toBe(false)
+  })
+  test('a line is no heading just because it has the word 保全费', () => {
+    const table = paste(
+      'fee_due',
+      [0, 1].map((i) => [number(i), '保全费']),
+    )
+    expect(shown(table)).toEqual(['S0', 'S1'])
+  })
+  test("nor beside a defendant's name", () =>
+    expect(shown(paste('fee_due', [[DEFENDANTS[0][0], '保全费']]))).toEqual(['S0']))
+  test('a way that is no choice refuses its row alone', async () => {
+    const table = paste('served', [
+      ['案号', '送达日期', '送达方式'],
+      [number(0), '2027-1-8', '电子送达失败'],
+      [number(2), '2027-1-8', '电子送达'],
+    ])
+    await table.save()
+    expect(sendAction.mock.calls.map(([, act]) => act.with.suit)).toEqual(['S2'])
+    expect(table.rows[0].refusal).toBe('“送达方式”没有“电子送达失败”这一选项：请选择')
+  })
+  test('two different hours of one line are refused', async () => {
+    const table = paste('hearing', [
+      ['案号', '开庭日期', '时间'],
+      [number(0), '2027/2/3 9:00', '14:30'],
+      [number(1), '2027/2/3 9:00', '09:00'],
+    ])
+    table.shared.on = TODAY
+    await table.save()
+    expect(sendAction.mock.calls.map(([, act]) => act.with.suit)).toEqual(['S1'])
+  })
   test("a known hearing's new day keeps the table open", async () => {
     const lines = DEFENDANTS.map((_, i) => [number(i), '2027-2-3 9:00'])
     for (const first of [0, 1]) {
@@ -250,6 +317,42 @@ describe('the table', () => {
     expect(table.pasteAt(table.rows[4], column, `${number(1)}\n${number(2)}`)).toContain(
       '只有 1 行',
     )
+  })
+  test('empty cells around a single value keep it in its row', () => {
+    const [table, text] = [open('accepted'), '\r\n\r\n2027/1/5\r\n\r\n']
+    expect([hasSeveralCells(text), hasSeveralCells('2027/1/5\r\n')]).toEqual([true, false])
+    table.pasteAt(table.rows[0], field(table, 'on'), text)
+    expect(shown(table, 'on')).toEqual(['S0 ', 'S1 ', 'S2 2027-01-05', 'S3 ', 'S4 '])
+  })
+  test('a first choice that could be a heading stays a value', () => {
+    const table = open('fee_due')
+    expect(table.pasteAt(table.rows[0], field(table, 'fee_kind'), '保全费\n公告费\n')).toBe('')
+    expect(shown(table, 'fee_kind').slice(0, 2)).toEqual(['S0 保全费', 'S1 公告费'])
+  })
+  test("a column under another field's heading is refused", () => {
+    const table = open('hearing')
+    const refusal = table.pasteAt(table.rows[0], field(table, 'on'), '开庭日期\n2027/2/3\n')
+    expect([refusal, shown(table, 'on')[0]]).toEqual([expect.stringContaining('不符'), 'S0 '])
+  })
+  test("an hour that is typed into the hearing's day moves to its own cell", () => {
+    const table = open('hearing')
+    table.type(table.rows[0], 'until', '2027/2/3 14:30')
+    table.tidy(table.rows[0], field(table, 'until'))
+    expect(shown(table, 'until', 'time')[0]).toBe('S0 2027-02-03 14:30')
+  })
+  test('a blank that may be merged is left empty only at the word of the officer', async () => {
+    const table = paste('hearing', [
+      ['案号', '开庭日期', '开庭时间'],
+      [number(0), '2027/2/3', '9:00'],
+      [number(1), '2027/2/4', ''],
+    ])
+    Object.assign(table.shared, { on: TODAY, time: '15:00' })
+    await table.save()
+    expect(table.rows[1].refusal).toContain('“同上”或“留空”')
+    table.takeOffer(field(table, 'time'), '留空')
+    expect(table.refusalOf(table.rows[1])).toBe('')
+    await table.save()
+    expect(sendAction.mock.calls.map(([, , { time }]) => time)).toEqual(['9:00', ''])
   })
   test('a list that is pasted into a cell still finds its own rows', () => {
     const table = open('accepted')

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, useId } from 'vue'
-import { describeRow, type ProgressTable } from './table'
+import { describeRow, nameOf, type ProgressTable } from './table'
 
 /** Takes a pasted list. It shows how each column was read, and each line that has found no row. */
 const props = defineProps<{ table: ProgressTable }>()
@@ -38,7 +38,7 @@ const chooseField = (column: number, key: string) => {
           <select :value="column.field" @change="chooseField(i, chosen($event))">
             <option value="">{{ column.finds ? '用于查找案件' : '不使用' }}</option>
             <option v-for="field in fields" :key="field.key" :value="field.key">
-              填入{{ field.label.replace(/（.*/, '') }}
+              填入{{ nameOf(field) }}
             </option>
           </select>
         </label>

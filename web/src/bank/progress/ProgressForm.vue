@@ -2,6 +2,7 @@
 import { computed, nextTick, onUnmounted, useId } from 'vue'
 import { onBeforeRouteLeave } from 'vue-router'
 import { session } from '../../common/session'
+import { areDaysAccepted } from '../../common/typed-day'
 import FormField from '../ui/FormField.vue'
 import DroppedPapers from './DroppedPapers.vue'
 import PastedList from './PastedList.vue'
@@ -24,7 +25,7 @@ const takesPapers = table.columns.some(({ kind }) => kind === 'file')
 const counted = (rows: unknown[], before: string, after = '') =>
   rows.length ? `${before}${rows.length} ${unit}${after}。` : ''
 const saved = computed(() => table.rows.filter((row) => row.saved))
-const refused = computed(() => ticked.value.filter((row) => row.refusal))
+const refused = computed(() => ticked.value.filter(table.refusalOf))
 const outcome = computed(() => {
   const repeated = saved.value.filter((row) => row.isRepeated)
   const warned = saved.value.filter((row) => row.warning)
@@ -37,6 +38,7 @@ const outcome = computed(() => {
 const unticked = computed(() => table.rows.filter((row) => isOpen(row) && !table.isTicked(row)))
 const close = () => emit('close', outcome.value && `${props.step.name}：${outcome.value}`)
 const save = async () => {
+  if (!areDaysAccepted()) return
   await table.save()
   if (table.isFinished()) return close()
   await nextTick()

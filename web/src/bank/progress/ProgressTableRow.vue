@@ -4,6 +4,7 @@ import StatusBadge from '../../common/StatusBadge.vue'
 import { saveFile } from '../../common/client'
 import { choiceLabel } from '../ui/choice-labels'
 import type { Field } from '../ui/types'
+import { hasSeveralCells } from './pasted-cells'
 import { describeRow, isOpen, type ProgressRow, type ProgressTable } from './table'
 
 /** One suit, defendant or entry. The cells are plain controls, since a table can have a thousand. */
@@ -32,11 +33,26 @@ const pasteRefusal = ref('')
 const paste = (field: Field, event: ClipboardEvent) => {
   const text = event.clipboardData?.getData('text/plain') ?? ''
   pasteRefusal.value = ''
-  if (!/[\t\n]/.test(text.trim())) return
+  if (!hasSeveralCells(text)) return
   event.preventDefault()
   pasteRefusal.value = props.table.pasteAt(props.row, field, text)
 }
-const refusal = computed(() => (isTicked.value && props.row.refusal) || '')
+/** A cell that is still being typed is not scolded. */
+const keyBeingTyped = ref('')
+const unread = computed(() => {
+  const all = isTicked.value ? props.table.unreadCellsOf(props.row) : new Map<string, string>()
+  all.delete(keyBeingTyped.value)
+  return all
+})
+const refusal = computed(
+  () =>
+    [...unread.value.values()].join('；') ||
+    (isTicked.value ? props.table.refusalOf(props.row) : ''),
+)
+const typeText = (field: Field, event: Event) => {
+  keyBeingTyped.value = field.key
+  type(field, event)
+}
 </script>
 
 <template>
@@ -105,6 +121,7 @@ const refusal = computed(() => (isTicked.value && props.row.refusal) || '')
           v-else-if="field.kind === 'choice'"
           :value="valueOf(field)"
           :aria-label="labelOf(field)"
+          :aria-invalid="unread.has(field.key)"
           @change="type(field, $event)"
         >
           <option v-for="choice in choicesOf(field)" :key="choice" :value="choice">
@@ -117,8 +134,9 @@ const refusal = computed(() => (isTicked.value && props.row.refusal) || '')
           :value="valueOf(field)"
           :aria-label="labelOf(field)"
           :list="field.key === 'thing' ? thingsId : undefined"
-          :aria-invalid="refusal.includes(field.label)"
-          @input="type(field, $event)"
+          :aria-invalid="unread.has(field.key) || refusal.includes(field.label)"
+          @input="typeText(field, $event)"
+          @blur="keyBeingTyped = ''"
           @change="table.tidy(row, field)"
           @paste="paste(field, $event)"
         />
@@ -188,7 +206,8 @@ select {
 select {
   width: auto;
 }
-input[aria-invalid='true'] {
+input[aria-invalid='true'],
+select[aria-invalid='true'] {
   border-color: var(--bad);
 }
 .date input[type='text'] {

@@ -1,7 +1,8 @@
 /** Reads pasted text into cells, and a cell into the value that the server's forms take. */
 import { closeUpCaseNumbers, readCaseNumber } from '../../common/case-number'
 import { daysBetween } from '../../common/format'
-import type { Field } from '../ui/types'
+import { describeUnreadDay, existingDay, splitDay } from '../../common/typed-day'
+import type { Field, Values } from '../ui/types'
 
 /** Excel quotes a cell that has a line break, and doubles the quotes inside it. */
 const CELL = /(?:"((?:[^"]|"")*)"|([^\t\n]*))(\t|\n|$)/y
@@ -19,6 +20,9 @@ const splitAtTabs = (text: string): string[][] => {
 /** Splits what Excel has copied. An empty line stays, because it keeps a column in step. */
 export const splitCells = (text: string): string[][] => splitAtTabs(text.replace(/\r\n?/g, '\n'))
 
+/** Excel ends even a single cell with a line break. */
+export const hasSeveralCells = (text: string): boolean => splitCells(text).flat().length > 1
+
 /** Also takes a list from a message or a PDF, whose cells are parted by blanks or Chinese commas. */
 export const splitList = (text: string): string[][] => {
   if (text.includes('\t')) return splitCells(text)
@@ -31,10 +35,6 @@ export const splitList = (text: string): string[][] => {
 const narrow = (text: string) => text.normalize('NFKC').replace(/\s/g, '')
 
 const twoDigits = (n: string | number) => String(n).padStart(2, '0')
-const dayOf = (year: string | number, month: string, day: string) => {
-  const iso = `${year}-${twoDigits(month)}-${twoDigits(day)}`
-  return new Date(`${iso}T12:00:00`).getDate() === Number(day) ? iso : undefined
-}
 
 /** An hour of one digit stays so, because the server knows that no court sits at 2:30 at night. */
 export const readTime = (text: string): string | undefined => {
@@ -51,18 +51,19 @@ export interface ReadDay {
   time?: string
   isYearAssumed?: boolean
 }
-const DAY =
-  /^(?:(\d{4}) ?[-/.年] ?(\d{1,2}) ?[-/.月] ?|(\d{1,2}) ?月 ?)(\d{1,2})(?: ?[日号]| |$)(.*)$/
-/** Excel shows a typed 1-5 as 1月5日, and copies it so. Such a day gets the nearest year. */
+const HALF_YEAR_DAYS = 183
+/**
+ * A day without a year gets the nearest one, and 2月29日 does not move on to a leap year. Excel
+ * writes 0:00 for a day without an hour.
+ */
 export const readDay = (text: string, today: string): ReadDay | undefined => {
-  const spaced = text.normalize('NFKC').trim().replace(/\s+/g, ' ')
-  const [, year, month, monthAlone, dayOfMonth, rest] =
-    DAY.exec(spaced.replace(/^(20\d\d)(\d\d)(\d\d)$/, '$1-$2-$3')) ?? []
-  if (!dayOfMonth) return undefined
-  const years = year ? [year] : [-1, 0, 1].map((by) => Number(today.slice(0, 4)) + by)
-  const [day] = years
-    .flatMap((one) => dayOf(one, (month ?? monthAlone)!, dayOfMonth) ?? [])
-    .sort((a, b) => Math.abs(daysBetween(today, a)) - Math.abs(daysBetween(today, b)))
+  const written = splitDay(text)
+  if (!written) return undefined
+  const { year, rest } = written
+  const years = year ? [year] : [-1, 0, 1].map((by) => String(Number(today.slice(0, 4)) + by))
+  const day = years
+    .flatMap((one) => existingDay({ ...written, year: one }) ?? [])
+    .find((one) => year || Math.abs(daysBetween(today, one)) <= HALF_YEAR_DAYS)
   const time = rest ? readTime(rest) : undefined
   if (!day || (rest && !time)) return undefined
   return { day, time: /^0?0:00$/.test(time ?? '') ? undefined : time, isYearAssumed: !year }
@@ -72,20 +73,29 @@ export const readDay = (text: string, today: string): ReadDay | undefined => {
 const OTHER_WORDS: Record<string, RegExp> = {
   存款: /^银行(存款|账户)$|^账户$/,
   动产: /^(车辆|机动车|机器设备)$/,
-  不动产或其他: /^(房产|房屋|土地|土地使用权|股权)$/,
+  不动产或其他: /^(不动产|其他|房产|房屋|土地|土地使用权|股权)$/,
   限制消费: /^(限高|限消|限制高消费)$/,
-  列入失信名单: /^(纳入)?失信(名单|被执行人名单)?$/,
+  列入失信名单: /^(纳入|列入)?失信(名单|被执行人名单)?$/,
+  拘留或罚款: /^((司法)?拘留|罚款)$/,
+  执行和解: /^和解$/,
+  中止执行: /^中止$/,
+  普通程序: /^普通$/,
+  简易程序: /^简易$/,
+  小额诉讼: /^小额(程序|诉讼程序)?$/,
+  一审受理费: /^(一审)?(案件)?受理费$/,
+  其他费用: /^其他$/,
   没有财产而终结: /^(终本|终结本次执行(程序)?|因无财产终结)$/,
 }
-const readChoice = (choices: string[], text: string) => {
+/** A choice matches whole, because further words may reverse it, as in 电子送达失败. */
+export const readChoice = (choices: string[], text: string): string | undefined => {
+  const spellings = (choice: string) => [`${choice}送达`, choice.replace(/（.*）$/, '')]
   const fitting = choices.filter(
-    (choice) =>
-      choice.startsWith(text) || text.startsWith(choice) || OTHER_WORDS[choice]?.test(text),
+    (choice) => spellings(choice).includes(text) || OTHER_WORDS[choice]?.test(text),
   )
-  return fitting.length === 1 ? fitting[0] : undefined
+  return choices.includes(text) ? text : fitting.length === 1 ? fitting[0] : undefined
 }
 
-/** A text that cannot be read stays as it is, so that the server's refusal can name it. */
+/** A text that cannot be read stays as it is, so that its refusal can show it. */
 export const readValue = (field: Field, cell: string, today: string): string => {
   const text = cell.trim()
   if (!text) return ''
@@ -96,4 +106,32 @@ export const readValue = (field: Field, cell: string, today: string): string => 
   if (field.kind === 'money') return narrow(text).replace(/^¥|元$/g, '')
   if (field.key === 'time') return readTime(text) ?? text
   return (field.key === 'case_no' && readCaseNumber(text)?.printed) || text
+}
+
+/** Says why a value cannot be sent, or returns ''. The server judges numbers, sums and people. */
+export const describeUnreadValue = (field: Field, value: string, today: string): string => {
+  if (!value || field.key === 'party') return ''
+  if (field.kind === 'date') return readDay(value, today) ? '' : describeUnreadDay(value)
+  if (field.key === 'time') return readTime(value) ? '' : '请只填开始的时间，如 09:30'
+  const isChoice = field.kind !== 'choice' || readChoice(field.choices ?? [], value)
+  return isChoice ? '' : `没有“${value}”这一选项：请选择`
+}
+
+/** Only a hearing's form has an hour. */
+const isDayWithHour = (field: Field, fields: Field[]): boolean =>
+  field.key === 'until' && fields.some(({ key }) => key === 'time')
+
+/**
+ * Reads one line's cells, each under its field. The hour in a hearing's day goes to its own field.
+ * If that has another hour, it shows both and is refused.
+ */
+export const readCells = (cells: [Field, string][], fields: Field[], today: string): Values => {
+  const values = Object.fromEntries(
+    cells.map(([field, cell]) => [field.key, readValue(field, cell, today)]),
+  )
+  const [, dayCell = ''] = cells.find(([field]) => isDayWithHour(field, fields)) ?? []
+  const hour = readDay(dayCell, today)?.time
+  if (hour && values.time?.padStart(5, '0') !== hour.padStart(5, '0'))
+    values.time = values.time ? `${hour}、${values.time}` : hour
+  return values
 }

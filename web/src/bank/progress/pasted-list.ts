@@ -1,9 +1,12 @@
-/** Finds what each column of a pasted list means, and which rows each of its lines concerns. */
+/**
+ * Reads whatever is pasted into the table, be it into the box for lists or into a cell. It finds what
+ * each column means, and which rows each line concerns.
+ */
 import type { components } from '../../api/bank'
 import { caseNumberKey, readCaseNumber, stepAllowsNumber } from '../../common/case-number'
 import { normalise } from '../suits/views'
 import type { Field, Values } from '../ui/types'
-import { readDay, readTime, readValue, splitList } from './pasted-cells'
+import { readCells, readChoice, readDay, readTime, splitCells, splitList } from './pasted-cells'
 
 type Row = components['schemas']['ProgressRow'] & { key: string }
 export const LIST_LINES_MAX = 1000
@@ -21,6 +24,8 @@ export interface ListQuestion {
   /** The officer's answers: a field's key or '' by a column's index, a row's key by a line's number. */
   chosenFields: Record<number, string>
   chosenRows: Record<number, string>
+  /** The rows below and the fields beside the cell that was pasted into, both beginning with it. */
+  at?: { rows: Row[]; fields: Field[] }
 }
 export interface ListColumn {
   title: string
@@ -32,7 +37,10 @@ export interface ListColumn {
 export interface ListLine {
   number: number
   text: string
+  /** Has every field that the list fills in some line, so that a blank is ''. */
   values: Values
+  /** The value above each blank. Excel copies a merged cell's value only into its first line. */
+  above: Values
   rows: Row[]
   /** Why the line has found no row by itself, and the rows among which the officer may choose. */
   why?: string
@@ -42,6 +50,8 @@ export interface PastedList {
   columns: ListColumn[]
   lines: ListLine[]
   isYearAssumed?: boolean
+  /** No column tells about the cases, so the lines have found their rows by position. */
+  isByPosition?: boolean
   refusal?: string
 }
 
@@ -61,11 +71,15 @@ const HEADINGS: Record<string, string[]> = {
   'decided.on': ['裁判'],
   'decision_served.on': ['送达', '签收'],
   'served.on': ['签收'],
+  'fee_due.on': ['通知'],
   'fee_due.until': ['缴费截止', '交费期限'],
   'preserved.on': ['查封', '冻结', '保全', '续行', '续封', '续冻'],
   'preserved.until': ['届满', '期限届满', '截止', '保全到期', '查封到期', '冻结到期'],
   'measure.until': ['届满', '到期', '拍卖'],
   'enforcement_ended.on': ['终本', '结案', '裁定'],
+  'hearing.on': ['通知'],
+  'proof_due.on': ['通知'],
+  room: ['开庭地点', '地点', '审判庭', '开庭法庭'],
   how: ['结案方式'],
   thing: ['财产名称', '保全财产', '查封财产', '冻结财产', '标的物'],
   kind: ['财产种类', '财产类型'],
@@ -81,8 +95,20 @@ const isHeadingOf = (field: Field, event: string, cell: string) =>
     .some((heading) => heading && stem(heading) && stem(heading) === stem(cell))
 const findsByHeading = (cell: string) =>
   FINDING_HEADINGS.find(([, pattern]) => pattern.test(normalise(cell)))?.[0]
-export const isHeading = (fields: Field[], event: string, cell: string): boolean =>
-  !!findsByHeading(cell) || fields.some((field) => isHeadingOf(field, event, cell))
+const isSurelyValue = (q: ListQuestion, cell: string) =>
+  readDay(cell, q.today) ||
+  readCaseNumber(cell) ||
+  /^[\d,.]+$/.test(cell) ||
+  q.rows.some((row) => row.defendants.includes(cell))
+/** 保全费 and 拍卖 are both headings and values, but no heading stands beside a value. */
+const isHeadingLine = (q: ListQuestion, cells: string[]): boolean =>
+  !cells.some((cell) => isSurelyValue(q, cell)) &&
+  cells.some(
+    (cell) =>
+      findsByHeading(cell) ||
+      /^(日期|时间)$/.test(cell) ||
+      q.fields.some((field) => isHeadingOf(field, q.event, cell)),
+  )
 
 const SEPARATORS = /[、,，;；\n]/
 const namesIn = (cell: string, known: Set<string>) =>
@@ -95,8 +121,23 @@ const namesIn = (cell: string, known: Set<string>) =>
 const contractsIn = (cell: string) =>
   [cell, ...cell.split(SEPARATORS)].flatMap((one) => normalise(one) || [])
 
+/** One odd cell must not decide what its column means. */
+const areMost = (cells: string[], fits: (cell: string) => unknown) =>
+  cells.length > 0 && 2 * cells.filter(fits).length >= cells.length
+/** 开庭时间 heads the hours beside a column 开庭日期, and often the days without one. */
+const isColumnOfHours = (heading: string, headings: string[], cells: string[]) =>
+  /^(开庭)?$/.test(stem(heading)) &&
+  (headings.some((other) => /^开庭日期?$/.test(normalise(other)))
+    ? normalise(heading).endsWith('时间')
+    : areMost(cells, readTime))
+
 /** A column without a heading fills a field only if nothing else can be meant. A sum never does. */
-const guessField = (q: ListQuestion, heading: string, cells: string[]): string => {
+const guessField = (
+  q: ListQuestion,
+  heading: string,
+  headings: string[],
+  cells: string[],
+): string => {
   const has = (key: string) => q.fields.some((field) => field.key === key)
   const numbers = cells.flatMap((cell) => readCaseNumber(cell) ?? [])
   if (numbers.length && has('case_no')) {
@@ -106,14 +147,13 @@ const guessField = (q: ListQuestion, heading: string, cells: string[]): string =
       return ''
     if (isOfStep && (q.event === 'enforcement_numbered' || !heading)) return 'case_no'
   }
-  if (cells.length && cells.every(readTime) && /^(开庭)?$/.test(stem(heading)))
-    return has('time') ? 'time' : ''
+  if (isColumnOfHours(heading, headings, cells)) return has('time') ? 'time' : ''
   const named = q.fields.find((field) => isHeadingOf(field, q.event, heading))
   if (named || stem(heading)) return named?.key ?? ''
-  const days = cells.flatMap((cell) => readDay(cell, q.today) ?? [])
-  if (has('time') && days.some(({ time }) => time)) return 'until'
+  if (!areMost(cells, (cell) => readDay(cell, q.today))) return ''
+  if (has('time') && cells.some((cell) => readDay(cell, q.today)?.time)) return 'until'
   const dayFields = q.fields.filter(({ kind }) => kind === 'date')
-  return days.length && dayFields.length === 1 ? dayFields[0]!.key : ''
+  return dayFields.length === 1 ? dayFields[0]!.key : ''
 }
 
 /** The person whom a measure concerns also helps to find its case. */
@@ -139,7 +179,7 @@ const readColumns = (
   const guessed = Array.from({ length: width }, (_, i): ListColumn => {
     const cells = lines.flatMap((line) => line[i] || [])
     const heading = headings[i] ?? ''
-    const field = guessField(q, heading, cells)
+    const field = guessField(q, heading, headings, cells)
     const finds = onlyFills(field) ? undefined : (findsByHeading(heading) ?? findsByContent(cells))
     return { title: heading || `第 ${i + 1} 列`, field, finds }
   })
@@ -239,15 +279,30 @@ const findRows = (all: Sought[], clues: Clues, otherNames: Set<string>): Found =
 }
 
 const readValues = (q: ListQuestion, columns: ListColumn[], cells: string[]): Values => {
-  const values: Values = {}
-  for (const [i, column] of columns.entries()) {
+  const filled = columns.flatMap((column, i): [Field, string][] => {
     const field = q.fields.find(({ key }) => key === column.field)
-    if (!field || !cells[i]) continue
-    values[field.key] = readValue(field, cells[i], q.today)
-    const time = field.key === 'until' && readDay(cells[i], q.today)?.time
-    if (time && q.event === 'hearing') values.time ??= time
-  }
-  return values
+    return field && cells[i] ? [[field, cells[i]]] : []
+  })
+  const values = readCells(filled, q.fields, q.today)
+  const kinds = q.fields.find(({ key }) => key === 'fee_kind')?.choices ?? []
+  const sums = columns.find(({ field }) => field === 'sum')
+  const kindInHeading = sums && values.sum && readChoice(kinds, stem(sums.title))
+  return kindInHeading ? { fee_kind: kindInHeading, ...values } : values
+}
+
+type ReadLine = Omit<ListLine, keyof Found> & { cells: string[] }
+/** `body` has each line's index in the pasted text, and its cells. */
+const readLines = (q: ListQuestion, columns: ListColumn[], body: [number, string[]][]) => {
+  const all = body.map(([, cells]) => readValues(q, columns, cells))
+  const blanks = Object.fromEntries(all.flatMap(Object.keys).map((key) => [key, '']))
+  const last: Values = {}
+  return body.map(([index, cells], i): ReadLine => {
+    const own = all[i]!
+    const above = Object.fromEntries(Object.entries(last).filter(([key]) => !own[key]))
+    Object.assign(last, own)
+    const text = cells.filter(Boolean).join(' ')
+    return { number: index + 1, text, cells, values: { ...blanks, ...own }, above }
+  })
 }
 
 /** Lines that give one row different values cancel each other, unless the officer has chosen one. */
@@ -272,13 +327,12 @@ const questionRivals = (q: ListQuestion, lines: ListLine[]): ListLine[] => {
 /** A heading may stand below a title. */
 const HEADING_WITHIN_LINES = 5
 
-export const readList = (q: ListQuestion): PastedList => {
+const refuse = (refusal: string): PastedList => ({ columns: [], lines: [], refusal })
+
+const readByClues = (q: ListQuestion): PastedList => {
   const all = splitList(q.text)
-  if (all.length > LIST_LINES_MAX)
-    return { columns: [], lines: [], refusal: `清单最多 ${LIST_LINES_MAX} 行：请分次粘贴。` }
-  const headingAt = all
-    .slice(0, HEADING_WITHIN_LINES)
-    .findIndex((cells) => cells.some((cell) => isHeading(q.fields, q.event, cell)))
+  if (all.length > LIST_LINES_MAX) return refuse(`清单最多 ${LIST_LINES_MAX} 行：请分次粘贴。`)
+  const headingAt = all.slice(0, HEADING_WITHIN_LINES).findIndex((cells) => isHeadingLine(q, cells))
   const headings = all[headingAt] ?? []
   const body = [...all.entries()].filter(
     ([i, cells]) => i > headingAt && cells.some(Boolean) && cells.join() !== headings.join(),
@@ -299,7 +353,8 @@ export const readList = (q: ListQuestion): PastedList => {
     known,
   )
 
-  const readLine = (number: number, cells: string[]): ListLine => {
+  const readLine = ({ cells, ...line }: ReadLine): ListLine => {
+    const { number, values, above } = line
     const under = (finds: string) => cells.filter((_, i) => columns[i]!.finds === finds)
     const namesUnder = (finds: string) => under(finds).flatMap((cell) => namesIn(cell, known))
     const namesServed = under('name').length === 1 && !under('party').length ? 'name' : 'party'
@@ -310,13 +365,12 @@ export const readList = (q: ListQuestion): PastedList => {
       parties: namesUnder(namesServed),
       thing: under('thing').map(normalise).find(Boolean),
     }
-    const values = readValues(q, columns, cells)
-    const line = { number, text: cells.filter(Boolean).join(' '), values }
     const found = findRows(sought, clues, otherNames)
     const numberDoubt =
       columns.some(({ field }) => field === 'case_no') && doubtAboutNumber(q.event, values.case_no)
     if (numberDoubt) return { ...line, ...ask(numberDoubt) }
-    if (columns.some(({ field }) => field) && !Object.keys(values).length)
+    const isEmpty = !Object.values({ ...values, ...above }).some(Boolean)
+    if (columns.some(({ field }) => field) && isEmpty)
       return { ...line, ...ask('没有可填入的内容') }
     const among = found.candidates ?? found.rows
     const chosen = among.find((row) => row.key === q.chosenRows[number])
@@ -324,10 +378,39 @@ export const readList = (q: ListQuestion): PastedList => {
   }
   const lacksYear = (cell: string, i: number) =>
     !!columns[i]!.field && !!readDay(cell, q.today)?.isYearAssumed
-  const lines = body.map(([i, cells]) => readLine(i + 1, cells))
+  const lines = readLines(q, columns, body).map(readLine)
   return {
     columns,
     lines: q.isRepeatable ? lines : questionRivals(q, lines),
     isYearAssumed: body.some(([, cells]) => cells.some(lacksYear)),
   }
+}
+
+/** An empty line stays, because it keeps the lines below it in step. */
+const readByPosition = (q: ListQuestion, at: NonNullable<ListQuestion['at']>): PastedList => {
+  const all = splitCells(q.text)
+  const [first = []] = all
+  const hasChoice = first.some((cell, i) => readChoice(at.fields[i]?.choices ?? [], cell))
+  const headings = !hasChoice && isHeadingLine(q, first) ? first : []
+  const body = [...all.entries()].slice(headings.length ? 1 : 0)
+  if (body.length > at.rows.length)
+    return refuse(`未粘贴：内容有 ${body.length} 行，而自该格起只有 ${at.rows.length} 行。`)
+  if (all.some((cells) => cells.slice(at.fields.length).some(Boolean)))
+    return refuse(`未粘贴：自该格起只有 ${at.fields.length} 列。`)
+  const columns = at.fields.map(({ key }, i) => ({ title: headings[i] ?? '', field: key }))
+  const misplaced = columns.find(({ title, field }, i) => {
+    const cells = body.flatMap(([, line]) => line[i] || [])
+    const meant = stem(title) && guessField(q, title, headings, cells)
+    return meant && meant !== field
+  })
+  if (misplaced) return refuse(`未粘贴：“${misplaced.title}”与表中该列不符。请粘贴到对应的列。`)
+  const lines = readLines(q, columns, body).map((line, i) => ({ ...line, rows: [at.rows[i]!] }))
+  return { columns, lines, isByPosition: true }
+}
+
+/** A list that names cases finds its own rows, wherever it is pasted. */
+export const readList = (q: ListQuestion): PastedList => {
+  const list = readByClues(q)
+  const namesCases = list.columns.length > 1 && list.columns.some(({ finds }) => finds)
+  return !q.at || namesCases || list.refusal ? list : readByPosition(q, q.at)
 }

@@ -5,8 +5,8 @@ import type { ApiError } from '../../common/client'
 import { formatYuan } from '../../common/format'
 import { sendAction } from '../ui/send-action'
 import { askedFields, type Field, type Values } from '../ui/types'
-import { readValue, splitCells } from './pasted-cells'
-import { isHeading, readList, type ListLine } from './pasted-list'
+import { describeUnreadValue, readCells, readValue } from './pasted-cells'
+import { readList, type ListLine } from './pasted-list'
 
 export type ProgressStep = components['schemas']['ProgressStep']
 /** `claim` is the sum in the complaint. It comes from the list, and helps to tell namesakes apart. */
@@ -14,12 +14,16 @@ export type ServedRow = components['schemas']['ProgressRow'] & { claim?: string 
 export interface ProgressRow extends ServedRow {
   key: string
   typed: Values
+  /** The value above each blank that was pasted into the row, until the officer has decided. */
+  above: Values
   paper?: File
   /** What was read from a delivered paper. A file that is chosen in the row has none. */
   proposed?: Values
   /** Set once the officer has changed the row's tick himself. */
   tick?: boolean
   refusal?: string
+  /** The refusal is the table's own, so it holds only until the cells are mended. */
+  isHeldBack?: boolean
   /** The fields that a refusal has asked for. */
   questions: Field[]
   /** What was sent, once the server has it. */
@@ -50,7 +54,9 @@ const isQuestion = ({ key, kind }: Field) => key.endsWith('_reason') && kind !==
 const mayBeShared = ({ kind, key }: Field) =>
   kind === 'date' ||
   (kind === 'choice' && key !== 'party') ||
-  ['time', 'days', 'reason'].includes(key)
+  ['time', 'room', 'days', 'reason'].includes(key)
+
+export const nameOf = ({ label }: Field): string => label.replace(/（.*/, '')
 
 const columnsOf = (rows: ServedRow[]): Field[] => {
   const byKey = new Map<string, Field>()
@@ -75,6 +81,7 @@ export const createProgressTable = (
       ...row,
       key: String(rowsMade++),
       typed: {},
+      above: {},
       questions: [],
       ...own,
     })
@@ -176,7 +183,8 @@ export const createProgressTable = (
     if (row.saved) return row.saved[key] ?? ''
     if (kind === 'file') return row.paper?.name ?? ''
     const listed = key === 'reason' ? sourceOf(row) : lineOf(row)?.values[key]
-    const own = row.typed[key] ?? listed ?? row.proposed?.[key]
+    // A blank in a pasted column is the row's own value too, which no shared one replaces.
+    const own = row.typed[key] ?? (listed || row.proposed?.[key] || listed)
     return own ?? (isTicked(row) ? shared[key] || known || '' : '')
   }
   const valuesOf = (row: ProgressRow, fields: Field[]): Values =>
@@ -193,12 +201,35 @@ export const createProgressTable = (
       ({ key, when }) => !when || rows.some((row) => fieldsOf(row).some((one) => one.key === key)),
     ),
   )
-  const type = (row: ProgressRow, key: string, text: string) =>
-    (row.typed = { ...row.typed, [key]: text })
+  const fill = (row: ProgressRow, values: Values, above: Values = {}) => {
+    const undecided = Object.entries(row.above).filter(([key]) => !(key in values))
+    row.typed = { ...row.typed, ...values }
+    row.above = { ...Object.fromEntries(undecided), ...above }
+  }
+  const type = (row: ProgressRow, key: string, text: string) => fill(row, { [key]: text })
+
+  /** A merged cell and an empty one are copied alike, so only the officer can tell which it was. */
+  const valueAboveBlank = (row: ProgressRow, field: Field) => {
+    if (field.key === 'reason' || valueOf(row, field)) return undefined
+    return (field.key in row.typed ? row : lineOf(row))?.above[field.key]
+  }
+  /** A sum that is merged over several rows is owed once, so it is never repeated. */
+  const blankOffersOf = (row: ProgressRow, field: Field) => {
+    const above = valueAboveBlank(row, field)
+    if (!above) return []
+    return [
+      ...(field.kind === 'money' ? [] : [{ name: '同上', value: above }]),
+      ...(field.optional ? [{ name: '留空', value: '' }] : []),
+    ]
+  }
 
   /** Each row has its own offers, such as the full and the halved fee for its claim. */
-  const offersOf = (row: ProgressRow, { key }: Field) =>
-    fieldsOf(row).find((field) => field.key === key)?.offers ?? []
+  const offersOf = (row: ProgressRow, { key }: Field) => {
+    const field = fieldsOf(row).find((one) => one.key === key)
+    return field
+      ? [...(field.offers ?? []), ...(isTicked(row) ? blankOffersOf(row, field) : [])]
+      : []
+  }
   const offerNames = (column: Field) =>
     new Set(rows.flatMap((row) => offersOf(row, column).map(({ name }) => name)))
   const takeOffer = (column: Field, name: string) => {
@@ -207,35 +238,60 @@ export const createProgressTable = (
         if (offer.name === name) type(row, column.key, offer.value)
   }
 
-  /** The source is needed only while some ticked row has none of its own. */
+  /** The source and a fee's kind are needed only while some ticked row lacks its own. */
   const sharedFields = computed(() => {
     const hasSource = (row: ProgressRow) => row.paper || row.typed.reason || sourceOf(row)
     const proof = ticked.value.every(hasSource) ? 'each row has one' : ''
-    return askedFields(columns.filter(mayBeShared), { ...shared, proof })
+    const takesShared = (row: ProgressRow, key: string) =>
+      (row.typed[key] ?? lineOf(row)?.values[key]) === undefined
+    const isDemanded = ({ key, needed_when }: Field) =>
+      !!needed_when &&
+      ticked.value.some(
+        (row) =>
+          takesShared(row, key) && fieldsOf(row).some((one) => one.key === key && !one.optional),
+      )
+    return askedFields(columns.filter(mayBeShared), { ...shared, proof }).map((field) =>
+      isDemanded(field) ? { ...field, optional: false } : field,
+    )
   })
 
-  /**
-   * Takes what is pasted into a cell. A list that names cases finds its own rows. Anything else fills
-   * the cells below and to the right. Returns a refusal, or ''.
-   */
+  /** Takes several cells that are pasted into one. Returns a refusal, or ''. */
   const pasteAt = (row: ProgressRow, field: Field, text: string): string => {
-    const probe = readList({ ...known, text, chosenFields: {}, chosenRows: {} })
-    if (probe.columns.length > 1 && probe.columns.some(({ finds }) => finds))
-      return ((pasted.text = text), '')
-    const lines = splitCells(text)
-    if (isHeading([field], step.event, lines[0]?.[0] ?? '')) lines.shift()
-    const below = rows.slice(rows.indexOf(row))
     const shown = shownColumns.value.filter(({ kind }) => kind !== 'file')
-    const beside = shown.slice(shown.findIndex(({ key }) => key === field.key))
-    if (lines.length > below.length)
-      return `未粘贴：内容有 ${lines.length} 行，而自该格起只有 ${below.length} 行。`
-    if (lines.some((cells) => cells.slice(beside.length).some(Boolean)))
-      return `未粘贴：自该格起只有 ${beside.length} 列。`
-    for (const [i, cells] of lines.entries())
-      for (const [k, cell] of cells.entries())
-        if (cell && isOpen(below[i]!))
-          type(below[i]!, beside[k]!.key, readValue(beside[k]!, cell, today))
+    const at = {
+      rows: rows.slice(rows.indexOf(row)),
+      fields: shown.slice(shown.findIndex(({ key }) => key === field.key)),
+    }
+    const read = readList({ ...known, text, chosenFields: {}, chosenRows: {}, at })
+    if (read.refusal) return read.refusal
+    if (!read.isByPosition) return ((pasted.text = text), '')
+    for (const [i, { values, above }] of read.lines.entries())
+      if (isOpen(at.rows[i]!)) fill(at.rows[i]!, values, above)
     return ''
+  }
+
+  /* --- what the table refuses by itself ------------------------------------------------------- */
+
+  /** Maps the key of each cell that cannot be read to the reason. */
+  const unreadCellsOf = (row: ProgressRow): Map<string, string> =>
+    new Map(
+      fieldsOf(row).flatMap((field): [string, string][] => {
+        const why = describeUnreadValue(field, valueOf(row, field).trim(), today)
+        return why ? [[field.key, `“${nameOf(field)}”${why}`]] : []
+      }),
+    )
+  const describeFault = (row: ProgressRow): string => {
+    const [unread] = unreadCellsOf(row).values()
+    if (unread) return unread
+    const empty = fieldsOf(row).filter((field) => !valueOf(row, field).trim())
+    const blank = empty.find((field) => valueAboveBlank(row, field))
+    if (blank) {
+      const offers = blankOffersOf(row, blank).map(({ name }) => `“${name}”`)
+      const advice = offers.length ? `，或点击表头的${offers.join('或')}` : ''
+      return `“${nameOf(blank)}”在粘贴的内容中为空，可能是合并单元格：请填写${advice}`
+    }
+    const lacking = empty.filter((field) => !field.optional)
+    return lacking.length ? `请填写${lacking.map(({ label }) => label).join('、')}` : ''
   }
 
   /* --- saving --------------------------------------------------------------------------------- */
@@ -244,9 +300,9 @@ export const createProgressTable = (
   const saveRow = async (row: ProgressRow): Promise<boolean> => {
     const fields = fieldsOf(row)
     const values = valuesOf(row, fields)
-    const lacking = fields.filter((field) => !field.optional && !values[field.key])
-    row.refusal = lacking.length ? `请填写${lacking.map(({ label }) => label).join('、')}` : ''
-    if (row.refusal) return true
+    row.refusal = describeFault(row)
+    row.isHeldBack = !!row.refusal
+    if (row.isHeldBack) return true
     const action = { ...row.act!, with: { ...row.act!.with, if_new: true } }
     try {
       const answer = await sendAction<{ says: string; is_repeated?: boolean; has_clash?: boolean }>(
@@ -306,6 +362,8 @@ export const createProgressTable = (
     offerNames,
     takeOffer,
     pasteAt,
+    unreadCellsOf,
+    refusalOf: (row: ProgressRow) => (row.isHeldBack ? describeFault(row) : (row.refusal ?? '')),
     save,
     /** Tells a suit's rows apart, if it has several for the same step. */
     describeEntry: (row: ProgressRow) => {
@@ -314,7 +372,7 @@ export const createProgressTable = (
     },
     /** Tidies a typed cell, so that the officer sees how it was understood. */
     tidy: (row: ProgressRow, field: Field) =>
-      type(row, field.key, readValue(field, valueOf(row, field), today)),
+      fill(row, readCells([[field, valueOf(row, field)]], textColumns, today)),
     tick: (row: ProgressRow, tick: boolean) => void Object.assign(row, { tick }),
     chooseFile: (row: ProgressRow, paper?: File) => void Object.assign(row, { paper }),
     /** Gives a row the delivered paper that has found it. */
