@@ -257,6 +257,14 @@ describe('a pasted list', () => {
     expect(sendAction.mock.calls.map(([, act]) => act.with.suit)).toEqual(['S2'])
     expect(table.rows[0].refusal).toBe('“送达方式”没有“电子送达失败”这一选项：请选择')
   })
+  test('without headings too, one odd hour leaves the other cells their meaning', () => {
+    const hours = ['9:00', '9:30-10:00', '14:30']
+    const table = paste(
+      'hearing',
+      hours.map((hour, i) => [number(i), hour]),
+    )
+    expect(shown(table, 'time')).toEqual(hours.map((hour, i) => `S${i} ${hour}`))
+  })
   test('two different hours of one line are refused', async () => {
     const table = paste('hearing', [
       ['案号', '开庭日期', '时间'],
