@@ -30,14 +30,14 @@ static const struct duty void_copy = {"copy", "warn", "请更换已下载的备�
                                       "此前下载的备份中仍有已销毁的贷款。请重新下载，再删除旧的。"};
 static const struct duty recovery_keys[RECOVERY_STATES] = {
     [RECOVERY_ON_SERVER] = {"recovery_keys", "warn", "恢复密钥还在服务器上",
-                            "没有恢复密钥，备份无法打开。请运维人员执行 guzheng recovery-key take，"
+                            "没有恢复密钥，备份无法打开。请运维人员按《密钥管理》"
                             "把两个密钥分别交给两人。"},
     [RECOVERY_AWAITED] = {"recovery_keys", "warn", "恢复密钥待交回核对",
                           "请保管人在领取的次日或以后出示密钥，"
-                          "由运维人员执行 guzheng recovery-key return。"},
+                          "由运维人员按《密钥管理》核对。"},
     [RECOVERY_UNPROVEN] = {"recovery_keys", "warn", "尚未确认有人保管恢复密钥",
-                           "请任一保管人出示密钥，由运维人员执行 guzheng recovery-key return。"
-                           "密钥都已遗失的，现有备份无法打开，请立即按《密钥管理》更换。"},
+                           "请任一保管人出示密钥，由运维人员按《密钥管理》核对。"
+                           "密钥都已遗失的，现有备份无法打开，请立即更换。"},
 };
 
 static enum gz_err add_duty(json_t *list, const struct duty *d)

@@ -164,7 +164,7 @@ static enum gz_err return_key(struct handover *h)
     if (recovery_keys_give_back(&h->keys, k, h->today, &why) != GZ_OK)
         return init_print_error(&h->run, "%.*s", (int)why.n, (const char *)why.p);
     printf("已核对：%s 可以恢复本行的备份。系统不再保存该密钥。\n", k->public_key.name);
-    if (is_uploaded) printf("请删除上传到服务器的 %s。\n", h->operand);
+    if (is_uploaded) printf("确认保管人另有一份后，请删除服务器上的 %s。\n", h->operand);
     print_what_remains(h);
     return GZ_OK;
 }
