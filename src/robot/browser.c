@@ -496,8 +496,6 @@ static void append_missing_elements_reason(const json_t *value, struct buf *why)
 {
     const json_t *missing = json_object_get(value, "missing");
     const char   *reason = json_string_value(json_object_get(value, "why"));
-    /* If the page gave no answer, a reason must still be reported, because a failure without a
-     * reason would be taken for the end of a paginated table. */
     if (!json_is_object(value)) reason = "网页正在跳转，无响应";
     if (reason != NULL) (void)buf_add_str(why, reason);
     if (reason != NULL || json_array_size(missing) == 0) return;

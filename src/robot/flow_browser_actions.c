@@ -323,50 +323,54 @@ static enum gz_err do_read_fields_step(struct flow_runner *p, const struct flow_
     return flow_extract_page_field_values(p, a, found, answer, why);
 }
 
-/* Fails as the site does, so that the run signs in again and reads the table from a fresh page. */
-static enum gz_err refuse_spoilt_table(struct flow_runner *p, const json_t *found, struct buf *why)
+/* Reads the rows that the table draws now. When the wait is over, the page script is asked once
+ * more, because only then can it tell a table that has ended from one that a request has spoilt. A
+ * spoilt table fails as the site does, so that the run signs in again and reads a fresh page. */
+static enum gz_err read_drawn_rows(struct flow_runner *p, const struct flow_action *a,
+                                   const json_t *options, json_t **found, struct buf *why)
 {
-    const char *reason = json_member_str(found, "refused");
-    if (*reason == 0) return GZ_OK;
-    p->is_table_spoilt = true;
-    return refusef(why, GZ_MALFORMED,
-                   "%s。请稍后重新开始；失败的请求与该表无关的，请在该步骤添加一行 不查请求: 是",
-                   reason);
+    const size_t why_length = why->n;
+    enum gz_err  e =
+        json_object_get(options, "seen") == NULL
+             ? read_page_retrying_last_click(p, "table", options, flow_action_timeout_ms(a), found,
+                                             why)
+             : flow_runner_run_page_action(p, "table", options, SAME_PAGE_MS, found, why);
+    if (e == GZ_MISSING) {
+        DEFER(json_unref) json_t *late = flow_runner_build_script_options(p, options);
+        json_object_set_new(late, "isLate", json_true());
+        why->n = why_length;
+        e = browser_run_page_action(p->execution->browser, "table", late, 0, found, why);
+    }
+    TRY(e);
+    const char *reason = json_member_str(*found, "refused");
+    p->is_table_spoilt = *reason != 0;
+    return p->is_table_spoilt ? refuse(why, GZ_MALFORMED, reason) : GZ_OK;
 }
 
-/* Reads a table page by page. Stops when there is no next page, or when the next page shows the
- * same rows and the site does not claim to have more. */
+/* Reads a table part by part, for as long as the page script says how it goes on. */
 static enum gz_err do_read_table_step(struct flow_runner *p, const struct flow_action *a,
                                       json_t **answer, struct buf *why)
 {
     static const struct bytes next = {(const uint8_t *)"下一页", sizeof "下一页" - 1};
     DEFER(json_unref) json_t *options = build_page_read_options(p, a);
     DEFER(json_unref) json_t *pages = json_array();
-    size_t                    rows = 0;
-    const size_t              why_length = why->n;
     json_object_set_new(options, "next",
                         label_dictionary_list_synonyms(p->execution->dictionary, next));
     json_object_set_new(options, "isTrusting",
                         json_boolean(json_object_get(a->options, "不查请求") != NULL));
-    for (int page = 0;; page++) {
+    json_object_set_new(options, "isOptional",
+                        json_boolean(json_object_get(a->options, "可没有") != NULL));
+    for (;;) {
         DEFER(json_unref) json_t *found = NULL;
-        enum gz_err               e = GZ_OK;
-        json_object_set_new(options, "page", json_integer(page + 1));
-        json_object_set_new(options, "before", json_integer((json_int_t)rows));
-        if (page == 0)
-            e = read_page_retrying_last_click(p, "table", options, flow_action_timeout_ms(a),
-                                              &found, why);
-        else e = flow_runner_run_page_action(p, "table", options, SAME_PAGE_MS, &found, why);
-        if (e == GZ_MISSING && page > 0 && why->n == why_length) break;
-        TRY(e);
-        TRY(refuse_spoilt_table(p, found, why));
-        if (page == PAGES_MAX)
+        TRY(read_drawn_rows(p, a, options, &found, why));
+        if (json_array_size(pages) == PAGES_MAX)
             return refusef(why, GZ_CONFLICT, "表格超过 %d 页，请先在系统中缩小查询范围", PAGES_MAX);
         json_array_append(pages, found);
-        rows += json_array_size(json_object_get(found, "rows"));
-        json_object_set(options, "seen", json_object_get(found, "sign"));
+        json_t *progress = json_object_get(found, "progress");
+        if (!json_is_object(progress)) break;
+        json_object_update(options, progress);
         json_t *point = json_object_get(found, "next");
-        if (!json_is_object(point)) break;
+        if (!json_is_object(point)) continue;
         DEFER(json_unref) json_t *there = json_pack("{s:O}", "point", point);
         TRY(flow_runner_run_page_action(p, "at", there, FLOW_WAIT_MS, NULL, why));
     }

@@ -31,6 +31,8 @@ struct flow {
     const struct yaml_node *login; /* The login steps; NULL if there is no login. */
     /* The texts by which a page shows that the login session has expired. */
     const struct yaml_node *session_expiry_texts;
+    /* The codes by which the system's answers say that there are no records, or NULL. */
+    const struct yaml_node *no_record_codes;
     const struct yaml_node *steps;
 };
 /* Parses and checks a flow. After GZ_MALFORMED, *why has a line "path:line: …" for each error. */

@@ -186,6 +186,8 @@ json_t *flow_runner_build_script_options(const struct flow_runner *p, const json
     json_t *all = options == NULL ? json_object() : json_copy((json_t *)(uintptr_t)options);
     json_object_set(all, "home", json_object_get(p->execution->account, "地址"));
     json_object_set_new(all, "others", website_origins_of_robot_account(p->execution->account));
+    json_object_set_new(all, "noneCodes",
+                        yaml_list_to_json_array(p->execution->flow->no_record_codes));
     if (p->search_term != NULL)
         json_object_set(all, p->is_starting_search ? "seeks" : "sought", p->search_term);
     return all;

@@ -233,7 +233,7 @@ bool page_action_continues_in_same_frame(const struct page_frames *f, const char
 {
     static const char *const following[] = {"at", "sent", NULL};
     return page_frames_count(f) > 0 &&
-           (is_action_in_list(action_name, following) || json_member_int(options, "page") > 1);
+           (is_action_in_list(action_name, following) || json_object_get(options, "seen") != NULL);
 }
 
 enum gz_err page_frames_run_action(struct page_frames *f, struct webdriver *w, const char *act,

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Robots on ledgers built from real front-end libraries: test_front_ends.py LIBRARY [short].
 A recording on one loan collects twelve without an edit, a failed request is never taken for a
-table, and a value whose two labels disagree is marked. `short` takes two loans and two faults."""
+table, and a value whose two labels disagree is marked. `short` only records, and collects two loans."""
 import sys
 import tempfile
 from pathlib import Path
@@ -9,43 +9,12 @@ from pathlib import Path
 from support.consortium import SKIPPED, Checks
 from support.robots.front_ends import libraries, robots
 from support.robots.front_ends.loans import LABELS, make_loans
+from support.robots.front_ends.robots import opening, reading, run_steps
 from support.robots.front_ends.server import DjangoLedger, Ledger
 
 LIBRARY, IS_SHORT = sys.argv[1], sys.argv[2:] == ["short"]
 LOANS, NUMBERS = make_loans()
 ERROR, CODED_ERROR = (500, {}), (200, {"code": 1, "msg": "数据库连接中断"})
-# Like flows/loan-ledger.yaml, this flow does not load the page anew between two loans.
-HEAD = """流程: 试验
-说明: 试验
-系统: 台账
-用途: 采集
-人工分钟: 1
-参数: []
-结果: [读到]
-登录:
-  - 打开: 首页
-  - 填写: {用户名: '${账号.用户}', 密码: '${账号.密码}'}
-  - 点击: 登录
-  - 等待: 签退
-步骤:
-  - 点击: 贷款台账查询
-"""
-TABLES = {"还款": "{点击: 还款明细}\n  - {读表: [还款日期, 还本], 存为: 读到",
-          "担保": "{点击: 担保信息}\n  - {读表: [担保人姓名, 证件号码], 存为: 读到"}
-
-
-def opening(number):
-    return (f"  - 填写: {{合同编号: {number}}}\n  - 点击: 查询\n"
-            f"  - {{点击: 查看, 在: {number}}}\n")
-
-
-def reading(number, table, option=""):
-    return opening(number) + f"  - {TABLES[table]}{option}}}\n  - 点击: 关闭\n"
-
-
-def run_steps(ledger, folder, steps):
-    (folder / "flow.yaml").write_text(HEAD + steps, "utf-8")
-    return robots.run(folder / "flow.yaml", ledger, {}, folder)
 
 
 def expected_values(number):
@@ -69,24 +38,18 @@ def check_recording(check, ledger, folder):
 
 
 def check_failed_requests(check, ledger, folder):
+    """test_spoilt_requests.py spoils every request once. Here one keeps failing."""
     first, long, empty = NUMBERS[:3]
-    cases = [  # what, steps, the request that fails, its answer
-        ("the first page", reading(long, "还款"), (long, "还款", 1), ERROR),
-        ("a guarantor after another loan's", reading(first, "担保") + reading(long, "担保"),
-         (long, "担保", 1), CODED_ERROR),
-        ("the second page", reading(long, "还款"), (long, "还款", 2), ERROR),
-        ("a guarantor", reading(long, "担保", ", 可没有: 是"), (long, "担保", 1), ERROR),
-        ("repayments after another loan's", reading(first, "还款") + reading(long, "还款"),
-         (long, "还款", 1), ERROR),
-        ("an error with status 200", reading(long, "还款"), (long, "还款", 1), CODED_ERROR)]
-    for what, steps, request, answer in cases[:2] if IS_SHORT else cases:
-        ledger.faults = {request: [answer] * 9}
-        run = run_steps(ledger, folder, steps)
-        check(f"{what}: a failed request is sent again, and then stops the run",
-              run.status == 1 and "数据请求失败" in run.told.splitlines()[-1]
-              and len(ledger.faults[request]) == 7, f"{run.values}\n{run.told}")
-    if IS_SHORT:
-        return
+    request = (long, "担保", 1)
+    ledger.faults = {request: [CODED_ERROR] * 9}
+    run = run_steps(ledger, folder, reading(first, "担保") + reading(long, "担保", ", 可没有: 是"))
+    check("a failed request is sent again, and then stops the run with the server's words",
+          run.status == 1 and "数据库连接中断" in run.told.splitlines()[-1]
+          and len(ledger.faults[request]) == 7, f"{run.values}\n{run.told}")
+    ledger.faults = {(empty, "担保", 1): [(200, {"code": 404, "success": False})] * 9}
+    run = run_steps(ledger, folder, reading(empty, "担保") + "无记录代码: [404]\n")
+    check("a flow can name the code for no records",
+          run.status == 0 and run.values == {"读到": []}, run.told)
     ledger.faults = {(long, "还款", 1): [ERROR]}
     run = run_steps(ledger, folder, reading(long, "还款"))
     check("a request that fails once loses no row", len(run.values.get("读到", [])) == 23, run.told)
@@ -140,9 +103,8 @@ def main():
         ledger = DjangoLedger(home, LOANS, folder) if is_django else Ledger(LIBRARY, home, LOANS)
         try:
             check_recording(check, ledger, folder)
-            if not is_django:  # its tables come with the page
+            if not is_django and not IS_SHORT:  # Django's tables come with the page
                 check_failed_requests(check, ledger, folder)
-            if not is_django and not IS_SHORT:
                 check_rival_labels(check, ledger, folder)
         finally:
             ledger.close()

@@ -1,60 +1,44 @@
-// Requests for data that have failed. A page then shows an empty table or keeps its old rows, and neither
-// may be taken for the loan's. A request counts from the moment that the flow turns to a loan or a
-// customer, because a dialog often asks for all its tables when it opens.
+// Requests for data that have failed or are still open. A page then shows an empty table or keeps its old
+// rows, and neither may be taken for the loan's. A request counts from the moment that the flow turns to a
+// loan or a customer, because a dialog often asks for all its tables when it opens.
 ;((robot) => {
   const NO_DATA =
     /\.(svg|png|gif|jpe?g|ico|woff2?|ttf|css|js|map)$|heart-?beat|keep-?alive|\/ping$/i
-  const GOOD_CODE = /^(0+|200|20000|ok|success|true)$/i
-  const GOOD_WORDS = /^(ok|success)|(?<![不未])成功|暂无|查无|无.{0,4}(数据|记录)|未(查询?|找)到/i
+  const QUOTE_MAX = 60
 
-  const parsed = (text) => {
-    try {
-      return JSON.parse(text)
-    } catch {
-      return null
-    }
-  }
-  const listsIn = (value) => {
-    if (Array.isArray(value)) return [value]
-    return value && typeof value === 'object' ? Object.values(value).flatMap(listsIn) : []
-  }
-  /** Many servers answer an error with HTTP 200 and a code. For some the code 1 is a success. */
-  const tellsError = (body) => {
-    if (!body || listsIn(body.data ?? body.rows).some((list) => list.length)) return false
-    const words = String(body.msg ?? body.message ?? body.errmsg ?? '')
-    const code = body.code ?? body.errcode ?? (Number.isInteger(body.status) ? body.status : 0)
-    if (GOOD_WORDS.test(words)) return false
-    if (typeof body.success === 'boolean') return !body.success
-    return !GOOD_CODE.test(code) && (String(code) !== '1' || words !== '')
-  }
   /** The same request again has another time stamp. */
   const keyOf = ({ address, sent }) => `${address} ${sent}`.replace(/\b1\d{12}\b|\b0\.\d{8,}/g, '')
 
   /** What the flow has turned to last, and how often it has turned and clicked. */
   let [subject, turns, clicks] = [null, 0, 0]
-  /** The click at which each request failed, by the request's key. */
-  const failed = new Map()
-  /** The last click that a server has answered with an empty list. */
-  let emptyAt = -1
+  /** The last answer to each request, by the request's key: {answer, click, wasCaused, isNew}. isNew: it
+   * came after rows were last read. */
+  const heard = new Map()
+  /** The requests that a click has brought about and that have not ended: {doc, id}. */
+  const open = new Set()
+  /** What the page has said in a pop-up since the turn. */
+  let notice = ''
+  const answers = () => [...heard.values()].map(({ answer }) => answer)
 
   const hear = (request, wasCaused) => {
     const isRoutine = request.timer === 'interval' || (request.timer === 'timeout' && !wasCaused)
     if (isRoutine || NO_DATA.test(request.address.split('?')[0])) return
-    const body = parsed(request.text)
-    if (request.status === 0 || request.status >= 400 || tellsError(body)) {
-      failed.set(keyOf(request), clicks)
-      return
-    }
-    failed.delete(keyOf(request))
-    const lists = listsIn(body)
-    if (wasCaused && lists.length && lists.every((list) => !list.length)) emptyAt = clicks
+    const answer = robot.answerOf(request)
+    heard.set(keyOf(request), { answer, click: clicks, wasCaused, isNew: true })
   }
   /** Also hears of the requests that ended before anybody watched this window. */
   robot.watchFailures = (win) => {
-    const caused = new Set()
-    win.addEventListener('pointerdown', () => clicks++, true)
-    robot.overhear(win, 'asking', (id) => void (win.__awaited.has(id) && caused.add(id)))
+    const caused = new Map()
+    const onPress = () => {
+      clicks++
+      robot.noteShown(answers())
+    }
+    win.addEventListener('pointerdown', onPress, true)
+    robot.overhear(win, 'asking', (id) => {
+      if (win.__awaited.has(id)) open.add(caused.set(id, { doc: win.document }).get(id))
+    })
     robot.overhear(win, 'ended', (request) => {
+      open.delete(caused.get(request.id))
       hear(request, caused.delete(request.id))
       return true
     })
@@ -65,19 +49,75 @@
     if (value === subject) return
     subject = value
     turns++
-    failed.clear()
+    heard.clear()
+    open.clear()
+    notice = ''
     robot.willOpen()
   }
 
   /** The rows that were read last under each row of heads, and at which turn. */
   const lastRead = new Map()
-  robot.noteRows = (heads, rows) => lastRead.set(heads, { turns, rows: JSON.stringify(rows) })
-  /** Whether these very rows were read before the flow turned to its present subject. */
+  robot.noteRows = (heads, rows) => {
+    if (lastRead.get(heads)?.turns !== turns) lastRead.set(heads, { turns, rows: new Set() })
+    for (const row of rows) lastRead.get(heads).rows.add(JSON.stringify(row))
+    for (const one of heard.values()) one.isNew = false
+  }
+  /** Whether all these rows were read before the flow turned to its present subject. */
   robot.wereReadBefore = (heads, rows) =>
-    lastRead.get(heads)?.turns < turns && lastRead.get(heads).rows === JSON.stringify(rows)
+    lastRead.get(heads)?.turns < turns &&
+    rows.every((row) => lastRead.get(heads).rows.has(JSON.stringify(row)))
 
-  robot.hasClickFailed = () => [...failed.values()].includes(clicks)
-  robot.hasRequestFailed = () => failed.size > 0
-  /** The last click has asked for a list of its own, and the server has said that it is empty. */
-  robot.isAnsweredEmpty = () => emptyAt === clicks && !robot.hasClickFailed()
+  /** The text of an alert, or of a small box without a table or a field that floats over the middle. */
+  const popUpOf = ({ ownerDocument: doc }) => {
+    const win = doc.defaultView
+    let box = doc.elementFromPoint(win.innerWidth / 2, win.innerHeight / 2)
+    while (box && win.getComputedStyle(box).position !== 'fixed') box = box.parentElement
+    return [...doc.querySelectorAll('[role=alert], [role=alertdialog]'), box]
+      .filter((el) => el && robot.isShown(el) && !el.querySelector('table, input, iframe'))
+      .map((el) => el.innerText.trim())
+      .find((text) => text && text.length <= QUOTE_MAX)
+  }
+  /** A reason is logged, so it has no long number. */
+  const brief = (text) =>
+    text
+      .replace(/\s+/g, ' ')
+      .replace(/\d{6,}/g, '…')
+      .slice(0, QUOTE_MAX)
+  const signOf = ({ status, code, isSignIn, other }) => {
+    if (isSignIn) return '被转到登录页'
+    if (status === 0) return '连接中断'
+    if (status >= 400) return `HTTP ${status}`
+    return other ? '应答不是数据' : code && `代码 ${code}`
+  }
+  const describe = (answer) => {
+    const { path, words } = answer
+    const said = notice ? `网页提示“${brief(notice)}”` : words && `系统应答“${brief(words)}”`
+    return [brief(path.split(';')[0]), signOf(answer), said].filter(Boolean).join('，')
+  }
+
+  /** What the requests say about a table: {failure, none, isOpen, isAnsweredEmpty}. failure and none
+   * describe the last answer with that verdict (answer.js). isFirst: the table's first rows are read; for
+   * further rows only newer answers count. isAnsweredEmpty: the last click has asked for a list of its
+   * own, and the server has said that it is empty. */
+  robot.requests = (isFirst, noneCodes) => {
+    robot.noteShown(answers())
+    const all = [...heard.values()]
+      .filter(({ isNew }) => isFirst || isNew)
+      .map((one) => ({ ...one, verdict: robot.verdictOn(one.answer, noneCodes) }))
+    const [failed, none] = ['failed', 'none'].map((wanted) =>
+      all.findLast(({ verdict }) => verdict === wanted),
+    )
+    if (failed) notice = robot.documents().map(popUpOf).find(Boolean) ?? notice
+    const ofClick = all.filter(({ click }) => click === clicks)
+    const isEmpty = ({ wasCaused, verdict, answer }) =>
+      wasCaused && (verdict === 'none' || (answer.lists.length > 0 && !answer.hasRows))
+    return {
+      failure: failed && describe(failed.answer),
+      none: none && describe(none.answer),
+      isOpen: [...open].some(({ doc }) => doc.defaultView),
+      isAnsweredEmpty:
+        ofClick.some(isEmpty) && !ofClick.some(({ verdict }) => verdict === 'failed'),
+    }
+  }
+  robot.answeredTotal = (rows) => robot.totalAmong(answers(), rows)
 })((window.__robot ??= {}))

@@ -6,12 +6,24 @@
     const pages = /(?:共|[/／])\s*(\d+)\s*页/.exec(text)
     return pages ? Number(at?.[1] ?? page) < Number(pages[1]) : undefined
   }
-  const ROWS = /(?<!(本页|当前?页|小计)\D{0,8})共\s*[有计]?\s*([\d,]+)\s*[条笔项]/g
+  const ROWS =
+    /(?<!(?:本页|当前?页|小计)\D{0,8})(?:共\s*[有计]?[:\s]*([\d,]+)\s*(条|记录|[笔项]\p{L}?)|总(?:记录|条|笔)数[:\s]*([\d,]+))/gu
+  /** The numbers of rows that the text states. isPlain: it does not name what it counts, as 共 3 笔借据
+   * does. */
+  const countsIn = (text) =>
+    [...text.matchAll(ROWS)].map(([, rows, unit, total]) => ({
+      rows: Number((rows ?? total).replace(/,/g, '')),
+      isPlain: !/[笔项]./.test(unit),
+    }))
   /** The same for rows. Fewer than were read are those of something else. */
-  const saysMoreRows = (text, count) => {
-    const all = [...text.matchAll(ROWS)].map(([, , rows]) => Number(rows.replace(/,/g, '')))
-    const most = Math.max(...all)
+  const saysMoreRows = (counts, count) => {
+    const most = Math.max(...counts.map(({ rows }) => rows))
     return most >= count ? most > count : undefined
+  }
+  const totalOf = (counts, count) => {
+    const all = counts.filter(({ isPlain }) => isPlain).map(({ rows }) => rows)
+    if (counts.some(({ rows }) => rows === count)) return count
+    return all.length ? Math.max(...all) : undefined
   }
 
   const isNext = (el, next) => {
@@ -63,21 +75,36 @@
   const PAGER = '[class*=pager], [class*=pagi], [id*=pager], [id*=pagi]'
   const hasPager = (nodes) =>
     nodes.some((node) => node.matches?.(PAGER) || node.querySelector?.(PAGER))
-  /** {more, button, isLast}: does the page say that the table goes on, and what turns to the next page;
-   * isLast: that can not be used any more. A number of rows is believed in the first words beside the
-   * table and where its pages are turned; elsewhere it may count anything. */
+  /** Some pagers have only the numbers of their pages. */
+  const numberIn = (nodes, page) => {
+    const all = nodes
+      .flatMap((node) => [...(node.querySelectorAll?.(TURNS) ?? [])])
+      .filter((el) => el.closest(PAGER) && robot.isShown(el))
+    const [own, next] = [page, page + 1].map((n) =>
+      all.find((el) => el.innerText.trim() === `${n}`),
+    )
+    return own && next && robot.actorOf(next) ? [next] : []
+  }
+  /** {more, total, button, isLast}: does the page say that the table goes on, how many rows does it
+   * state, and what turns to the next page; isLast: that can not be used any more. A number of rows is
+   * believed in the first words beside the table and where its pages are turned; elsewhere it may count
+   * anything. */
   const pagerOf = (grid, others, next, { page, count }) => {
-    let [more, isNear] = [undefined, true]
+    let [morePages, more, total, isNear] = [undefined, undefined, undefined, true]
     for (const [far, nodes] of around(grid, others).entries()) {
       const text = robot.simple(nodes.map((node) => node.innerText ?? node.data).join(' '))
-      const buttons = buttonsIn(nodes, next)
-      more ??= saysMorePages(text, page)
-      if (isNear || buttons.length || hasPager(nodes)) more ??= saysMoreRows(text, count)
+      const named = buttonsIn(nodes, next)
+      const buttons = named.length ? named : numberIn(nodes, page)
+      const counts = isNear || buttons.length || hasPager(nodes) ? countsIn(text) : []
+      morePages ??= saysMorePages(text, page)
+      more ??= morePages ?? saysMoreRows(counts, count)
+      total ??= totalOf(counts, count)
       const button = more === false ? undefined : buttons.find((el) => !isOff(el))
-      if (more === false || buttons.length) return { more, button, isLast: !button }
+      if (button) return { more, total, button }
+      if (more === false || buttons.length) return { more: morePages, total, isLast: true }
       isNear &&= far === 0 || !text.trim()
     }
-    return { more }
+    return { more, total }
   }
 
   Object.assign(robot, { pagerOf })

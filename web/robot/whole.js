@@ -59,8 +59,8 @@
       .filter(({ el }) => el.tagName === 'TABLE' && !best.el.contains(el))
       .filter(({ heads }) => said(heads) !== said(best.heads))
       .map(({ el }) => el)
-  /** The rows by their names, and a sign by which this page is known again. */
-  const readRows = ({ el, heads, rows, found, rivals, over, unfit, odd = [] }) => {
+  /** The rows by their names. */
+  const readRows = ({ heads, rows, found, rivals, over, unfit, odd = [] }) => {
     const textOf = (cells, at, type) => {
       const text = textIn(cells[at])
       return type === '金额' && /\p{Nd}$/u.test(text) ? text + robot.unitOfRow(heads, cells) : text
@@ -69,13 +69,6 @@
       Object.fromEntries([...found].map(([{ name, type }, at]) => [name, textOf(cells, at, type)]))
     const [, amount] = [...found].find(([{ type }]) => type === '金额') ?? []
     const around = rows[0]?.[amount] ? robot.unitsAround(heads)(rows[0][amount]) : []
-    const all = rows.map(texts)
-    const pager =
-      robot
-        .simple(el.parentElement.innerText)
-        .match(/第\s*\d+\s*.{0,6}页/g)
-        ?.join() ?? ''
-    const sign = JSON.stringify([pager, all[0], all.at(-1), all.length])
     const others = rivals.map(({ name, label, above, at }) => ({
       name: name.name,
       label,
@@ -83,60 +76,182 @@
       texts: rows.map((cells) => textOf(cells, at, name.type)),
     }))
     const remarks = { unfit: [...unfit, ...odd], rivals: others }
-    return { rows: all, heads: texts(heads), above: over, around, ...remarks, sign }
+    return { rows: rows.map(texts), heads: texts(heads), above: over, around, ...remarks }
   }
+
+  /** The grid with only these rows, which are among its own. */
+  const partOf = (grid, names, rows) => {
+    const from = rows.length ? grid.rows.indexOf(rows[0]) : Infinity
+    const odd = (grid.odd ?? [])
+      .filter(({ row }) => row > from)
+      .map((one) => ({ ...one, row: one.row - from }))
+    const part = { ...grid, rows, odd }
+    return rows.length ? { ...part, ...matchColumns(names, part) } : { ...part, unfit: [] }
+  }
+  /** By this a page is known again. In a box that scrolls, the number of drawn rows varies. */
+  const signOf = ({ el }, rows, view) => ({
+    pager: String(robot.simple(el.parentElement.innerText).match(/第\s*\d+\s*.{0,6}页/g)),
+    rows: JSON.stringify(
+      view?.isOpenBelow ? rows.slice(0, 3) : [rows[0], rows.at(-1), rows.length],
+    ),
+  })
+  /** A total may include rows that are no records: a sum, or a reversal across several columns. */
+  const sparesIn = ({ rows, odd = [] }) =>
+    odd.length +
+    [...(rows[0]?.[0].closest('tbody')?.rows ?? [])].filter((row) =>
+      /^(本页|当页)?[合总小累]计/.test(robot.plain(row.textContent)),
+    ).length
+
+  // --- whether the rows are all -----------------------------------------------------------------
 
   const FAILURE =
-    /^[^如若]{0,8}(请求|加载|查询|系统|服务器?|网络|接口)(异常|失败|错误|出错|超时|繁忙)/
-  /** The page says so in place of the rows. */
-  const showsFailure = ({ el }) =>
-    [el.tBodies?.[0], el.nextElementSibling].some(
-      (box) => box && robot.isShown(box) && FAILURE.test(box.innerText.trim()),
-    )
-  /** Whether a failed request may be the reason for what the table shows (failure.js). isShort: the
-   * page speaks of more rows, and does not lead to them. */
-  const isSpoilt = (grid, read, { page, isShort }) => {
-    const hasFailed = page === 1 ? robot.hasRequestFailed() : robot.hasClickFailed()
-    if (!grid.rows.length) return showsFailure(grid) || (hasFailed && !robot.isAnsweredEmpty())
-    const isOfOther = () =>
-      robot.isUnchanged(grid.rows.flat()) || robot.wereReadBefore(said(grid.heads), read.rows)
-    return hasFailed && (isShort || isOfOther())
+    /^[^如若]{0,8}(请求|加载|查询|系统|服务器?|网络|接口)(异常|失败|错误|出错|超时|繁忙|(正在)?维护)/
+  /** What the page says in place of the rows, if that is a failure. */
+  const shownFailure = ({ el }) =>
+    [el.tBodies?.[0], el.nextElementSibling]
+      .map((box) => box && robot.isShown(box) && FAILURE.exec(box.innerText.trim()))
+      .find(Boolean)?.[0]
+  const waitFor = (why) => ({ again: true, missing: [], why })
+  const spoiltBy = (cause) =>
+    `网页的数据请求失败（${cause}），表格为空、不全或仍是之前的内容。请稍后重新开始；` +
+    '系统以该代码表示没有记录的，请在流程中写明 无记录代码；' +
+    '失败的请求与该表无关的，请在该步骤添加一行 不查请求: 是'
+  const UNANSWERED = '一直没有应答'
+  /** The answer where a request casts doubt on rows that prove nothing by themselves, else null. The page
+   * may still send a failed request again. */
+  const distrust = (cause, { isOpen }) => {
+    if (cause && !robot.isAwaiting()) return { refused: spoiltBy(cause) }
+    return cause || isOpen ? waitFor(spoiltBy(cause || UNANSWERED)) : null
   }
-  /** The page may still send the request again by itself. */
-  const refusal = () => {
-    const why = '网页的数据请求失败，表格为空、不全或仍是之前的内容'
-    return robot.isAwaiting() ? { again: true, missing: [], why } : { refused: why }
+  /** An empty table counts only after a good answer, and so do rows that stood there before. */
+  const doubtOfRows = (grid, isAsBefore, requests) => {
+    const { failure, none, isAnsweredEmpty, isTrusted } = requests
+    if (isTrusted) return null
+    if (grid.rows.length) return isAsBefore ? distrust(failure ?? none, requests) : null
+    const shown = shownFailure(grid)
+    if (shown) return distrust(`网页提示“${shown}”`, requests)
+    return isAnsweredEmpty ? null : distrust(failure, requests)
+  }
+  /** The answer where a table ends before the rows that are stated, else null. */
+  const shortOf = ({ more, total, button, isLast }, { count, spares }, { next, requests }) => {
+    const isShort = total > count + (isLast ? spares : 0)
+    if (!more && !isShort && !button) return null
+    const numbers = isShort ? `共 ${total} 条，只读到 ${count} 条` : '还有未读到的页'
+    const why = `表格不全：${numbers}。请稍后重新开始；仍不全的，请人工办理`
+    if (requests.failure) return distrust(requests.failure, requests)
+    return isLast
+      ? { ...waitFor(why), short: why }
+      : { again: true, missing: next.slice(0, 1), short: why }
+  }
+  const UNDRAWN = '表格不全：滚动后没有显示其余的行。请稍后重新开始；仍不全的，请人工办理'
+
+  /** What follows the rows that were read: {next, progress}, as robot.table has them, or the answer that says
+   * why they are not all. at: how far the reading has come with these rows. */
+  const sequelOf = (grid, others, view, at, asked) => {
+    const pager = pagerOf(grid, others, asked.next, at)
+    const total = pager.total ?? at.total
+    if (view && (view.isOpenBelow || (!pager.button && total !== at.count)))
+      return { next: null, progress: { ...at, anchor: robot.scrollOn(view) } }
+    const next = pager.button && robot.pointOf(pager.button)
+    if (next) return { next, progress: { ...at, page: at.page + 1, anchor: null } }
+    return shortOf({ ...pager, total }, at, asked) ?? { next: null }
+  }
+  /** The page was turned, and the rows of the page before still stand there. That is the end only where
+   * nothing speaks of more, and only when the wait is over. */
+  const endAtOldRows = (grid, others, asked) => {
+    const { names, page, count, total, isLate } = asked
+    const pager = pagerOf(grid, others, asked.next, { page: page - 1, count })
+    const stated = { ...pager, total: pager.total ?? total, button: null }
+    const end = { ...readRows(partOf(grid, names, [])), next: null }
+    return shortOf(stated, asked, asked) ?? (isLate ? end : waitFor())
+  }
+  const take = (grid, others, view, asked) => {
+    const { seen, page, anchor, count, spares, total, requests } = asked
+    const read = readRows(grid)
+    const texts = grid.rows.map((cells) => cells.map(textIn))
+    const at = {
+      seen,
+      page,
+      count: count + read.rows.length,
+      spares: spares + sparesIn(grid),
+      total: (anchor || requests.isTrusted ? undefined : robot.answeredTotal(texts)) ?? total,
+    }
+    const sequel = sequelOf(grid, others, view, at, asked)
+    if (sequel.again || sequel.refused) return sequel
+    robot.noteRows(said(grid.heads), read.rows)
+    return { ...read, ...sequel, page: robot.pageName() }
   }
 
-  /** {names, least, next, seen, page, before}: the rows of this page and where the next one is. seen:
-   * the sign of the page before, which may still stand there; page: from 1; before: rows so far;
-   * sought: stale.js; isTrusting: failed requests do not count. `refused` says that one has spoilt the
-   * table. */
-  robot.table = ({ names, least, next, seen, page = 1, before = 0, sought, isTrusting }) => {
+  /** The first rows of a page. */
+  const readPage = (grid, others, asked) => {
+    const { names, seen, page, requests } = asked
+    const view = robot.viewOf(grid)
+    const drawn = view
+      ? partOf(
+          grid,
+          names,
+          view.places.map(({ cells }) => cells),
+        )
+      : grid
+    const { rows } = readRows(drawn)
+    const sign = signOf(grid, rows, view)
+    const isAsBefore =
+      page === 1
+        ? robot.isUnchanged(grid.rows.flat()) || robot.wereReadBefore(said(grid.heads), rows)
+        : sign.rows === seen.rows || view?.isOpenAbove
+    const doubt = doubtOfRows(grid, isAsBefore, requests)
+    if (doubt) return doubt
+    if (view && !robot.showsTop(view)) return { ...waitFor(UNDRAWN), short: UNDRAWN }
+    const isOld = sign.rows === seen?.rows && sign.pager === seen.pager
+    if (isOld) return endAtOldRows(grid, others, asked)
+    const isPart = view?.isOpenBelow || view?.places.some(({ cells }, y) => cells !== grid.rows[y])
+    return take(isPart ? drawn : grid, others, view, { ...asked, seen: sign })
+  }
+  /** The rows that scrolling has brought. At its end a box may load more, a moment later. */
+  const readFurther = (grid, others, asked) => {
+    const { names, anchor, requests, isLate } = asked
+    const doubt = distrust(requests.failure, requests)
+    if (doubt) return doubt
+    const view = robot.viewOf(grid)
+    const rows = view && robot.rowsBelow(view, anchor)
+    if (!rows) return { ...waitFor(UNDRAWN), short: UNDRAWN }
+    if (!rows.length && robot.isAwaiting() && !isLate) return waitFor()
+    return take(partOf(grid, names, rows), others, rows.length ? view : null, asked)
+  }
+  const look = (asked) => {
+    const { names, least, page, anchor, sought } = asked
     const all = robot.roots().flatMap(gridsFor(names))
     const best = bestOf(all, names)
     const lack = lacking(names, best?.found ?? new Map(), least, best?.unfit ?? [])
-    if (lack) return lack
-    const stale = page === 1 && staleOf(best, sought)
+    if (lack) return { ...lack, hasColumns: best?.found.size >= least }
+    const stale = page === 1 && !anchor && staleOf(best, sought)
     if (stale) return stale
     if (doubtOf(best)) return { stop: doubtOf(best) }
     const why = robot.unfinished(robot.windowOf(best.el), isBare(best))
-    if (why) return { again: true, missing: [], why }
-    if (!isFilled(best) || awaitsRows(best)) return { again: true, missing: [] }
-    const read = readRows(best)
-    const isOld = read.sign === seen
-    const so = isOld
-      ? { page: page - 1, count: before }
-      : { page, count: before + read.rows.length }
-    const { more, button, isLast } = pagerOf(best, othersThan(best, all), next, so)
-    const point = button ? robot.pointOf(button) : null
-    // Rows that the page speaks of and nobody has seen are missing.
-    const isCut = more && !isLast && (isOld || !point)
-    const isShort = isOld ? !isLast || more : more && !point
-    if (!isTrusting && isSpoilt(best, read, { page, isShort })) return refusal()
-    if (isCut) return { again: true, missing: next.slice(0, 1) }
-    if (isOld) return { again: true, missing: [] }
-    robot.noteRows(said(best.heads), read.rows)
-    return { ...read, next: point, page: robot.pageName() }
+    if (why) return waitFor(why)
+    if (!isFilled(best) || awaitsRows(best)) return waitFor('表格一直没有载入完')
+    return (anchor ? readFurther : readPage)(best, othersThan(best, all), asked)
+  }
+
+  /** {names, least, next, sought (stale.js), noneCodes (answer.js)} → the rows that are drawn now. If the
+   * table goes on, the program clicks on the point `next`, where there is one, and asks again with the
+   * members of `progress`: page, from 1; count and spares, the rows so far; total, as an answer states it;
+   * seen, the sign of the page; anchor (scroll.js).
+   * isTrusting: requests do not count. isLate: the wait is over. isOptional: the flow would go on without
+   * the table, which a part of it must not make it do. `refused` says why the table is spoilt. */
+  robot.table = (given) => {
+    const asked = { page: 1, count: 0, spares: 0, ...given }
+    const isFirst = asked.page === 1 && !asked.anchor
+    const requests = asked.isTrusting
+      ? { isTrusted: true }
+      : robot.requests(isFirst, asked.noneCodes)
+    const answer = look({ ...asked, requests })
+    if (!asked.isLate || !answer.again || (answer.hasColumns && isFirst)) return answer
+    const cause = requests.failure ?? (requests.isOpen && UNANSWERED)
+    if (cause) return { refused: spoiltBy(cause) }
+    const isPart = asked.isOptional && (answer.short || !isFirst)
+    return isPart
+      ? { refused: answer.short ?? '表格不全：其余的行没有显示。请稍后重新开始' }
+      : answer
   }
 })((window.__robot ??= {}))

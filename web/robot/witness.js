@@ -46,7 +46,7 @@
     clear(id)
   }
 
-  const [TEXT_MAX, UNHEARD_MAX] = [20000, 100]
+  const [TEXT_MAX, UNHEARD_MAX] = [2e6, 100]
   let requests = 0
   let answers = 0
   /** Requests that ended while nobody listened. */
@@ -56,10 +56,11 @@
     const sent = typeof body === 'string' ? body : ''
     return { id, address: `${address}`, sent, timer, isWanted: tell('asking', id) }
   }
-  /** The status is 0 if no answer came. A long answer is data, and its text is left out. */
-  const tellEnded = (request, status, text) => {
+  /** came: {status, type, from}. The status is 0 if no answer came, and `from` is the address after all
+   * redirections. An empty object stands for an answer that is very long or no text. */
+  const tellEnded = (request, came, text) => {
     if (request.isWanted && text) tell('answer', text)
-    const ended = { ...request, status, text: text.length < TEXT_MAX ? text : '' }
+    const ended = { ...request, ...came, text: text.length < TEXT_MAX ? text : '{}' }
     if (!tell('ended', ended) && unheard.length < UNHEARD_MAX) unheard[unheard.length] = ended
   }
   const tellAsked = ({ id }) => {
@@ -81,8 +82,11 @@
   xhr.send = function (body) {
     const request = begin(this.__address, body)
     const onEnd = () => {
-      const text = this.responseType === 'json' ? stringify(this.response) : this.response
-      tellEnded(request, this.status, typeof text === 'string' ? text : '')
+      const { status, response, responseURL: from } = this
+      const isJson = this.responseType === 'json'
+      const text = isJson && response !== null ? stringify(response) : (response ?? '')
+      const type = isJson ? 'json' : this.getResponseHeader('content-type')
+      tellEnded(request, { status, type, from }, typeof text === 'string' ? text : '{}')
       tellAsked(request)
     }
     this.addEventListener('loadend', onEnd, { once: true })
@@ -91,18 +95,20 @@
   window.fetch = function (address, options) {
     const request = begin(address?.url ?? address, options?.body)
     const passOn = (answer) => {
-      const end = (text) => tellEnded(request, answer.type === 'opaque' ? 200 : answer.status, text)
-      if (/json|plain/.test(answer.headers.get('content-type')))
+      const status = answer.type === 'opaque' ? 200 : answer.status
+      const type = answer.headers.get('content-type')
+      const end = (text) => tellEnded(request, { status, type, from: answer.url }, text)
+      if (/json|plain|html/.test(type))
         answer
           .clone()
           .text()
-          .then(end, () => tellEnded(request, 0, ''))
+          .then(end, () => tellEnded(request, { status: 0 }, ''))
       else end('')
       tellAsked(request)
       return answer
     }
     return apply(fetch, window, arguments).then(passOn, (error) => {
-      tellEnded(request, 0, '')
+      tellEnded(request, { status: 0 }, '')
       tellAsked(request)
       throw error
     })

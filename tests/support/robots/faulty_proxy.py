@@ -12,11 +12,12 @@ LENGTH = "content-length"
 class FaultyProxy:
     """An HTTP proxy that injects faults. `breaks` maps a part of a URL path to the fault for the
     next matching response: "half" closes the connection midway, "stall" hangs midway, "silent"
-    sends nothing, and a bytes value is appended to the body."""
+    sends nothing, a bytes value is appended to the body, and (status, headers, body) replaces the
+    response. `asked` lists the paths of all requests."""
 
     def __init__(self, from_port, to_port):
-        self.port, self.breaks, self.is_over = from_port, {}, threading.Event()
-        self.struck = []
+        self.breaks, self.is_over = {}, threading.Event()
+        self.asked, self.struck = [], []
         proxy = self
 
         class Handler(BaseHTTPRequestHandler):
@@ -31,7 +32,7 @@ class FaultyProxy:
                 return
 
         self.server = ThreadingHTTPServer(("127.0.0.1", from_port), Handler)
-        self.server.daemon_threads = True
+        self.port, self.server.daemon_threads = self.server.server_port, True
         self.server.handle_error = lambda *_: None  # ignores browsers that disconnect
         threading.Thread(target=self.server.serve_forever, daemon=True).start()
 
@@ -48,8 +49,9 @@ class FaultyProxy:
         upstream = http.client.HTTPConnection("127.0.0.1", port, timeout=60)
         upstream.request(request.command, request.path, body, dict(request.headers))
         answer = upstream.getresponse()
-        content = answer.read()
+        status, headers, content = answer.status, answer.getheaders(), answer.read()
         upstream.close()
+        self.asked.append(request.path)
         part = next((part for part in self.breaks if part in request.path), None)
         fault = self.breaks.pop(part, None)
         if fault:
@@ -58,8 +60,10 @@ class FaultyProxy:
             self.is_over.wait()
         if isinstance(fault, bytes):
             content += fault
-        request.send_response(answer.status)
-        for name, value in answer.getheaders():
+        if isinstance(fault, tuple):
+            status, headers, content = fault[0], fault[1].items(), fault[2]
+        request.send_response(status)
+        for name, value in headers:
             if name.lower() not in (LENGTH, "connection"):
                 request.send_header(name, value)
         request.send_header("Content-Length", str(len(content)))

@@ -344,39 +344,9 @@ test('the next page is found by a sign or an icon; where it must be there, it is
     assert.equal(await turns(`第 1/3 页 ${button}`), true, button)
   for (const said of ['第 1/3 页', '第1页，共3页', '共 3 页', '共 30 条'])
     assert.equal(await turns(said), '下一页', said)
-  for (const said of [
-    '第 3/3 页 <a href="#">&gt;</a>',
-    '共 1 条',
-    '共 30 条 <button disabled>下一页</button>',
-    '',
-  ])
+  for (const said of ['第 3/3 页 <a href="#">&gt;</a>', '共 1 条', ''])
     assert.equal(await turns(said), false, said)
-  assert.equal(await turns('共 3 页', { page: 3, before: 2 }), false)
-})
-
-test('a next page whose request has failed is refused, and not taken for the last', async () => {
-  const names = columns('日期', '金额')
-  const table = '<table><tr><th>日期</th><th>金额</th></tr><tr><td>3月</td><td>1</td></tr></table>'
-  const byFetch = "fetch('/rows')"
-  const byRequest = "{ const r = new XMLHttpRequest(); r.open('GET', '/rows'); r.send() }"
-  for (const asks of [byFetch, byRequest]) {
-    const { page, ask } = await openRobot(
-      browser,
-      `<div>${table}</div><button onclick="${asks}">下一页</button>`,
-    )
-    for (const [answer, isRefused] of [
-      [(route) => route.fulfill({ status: 500 }), true],
-      [(route) => route.abort(), true],
-      [(route) => route.fulfill({ status: 200 }), false],
-    ]) {
-      await page.route('**/rows', answer)
-      const { next, sign } = await ask(...read(names))
-      await page.mouse.click(next.x, next.y)
-      await page.waitForFunction(() => !window.__robot.isAwaiting())
-      const again = await ask(...read(names, { seen: sign, page: 2, before: 1 }))
-      assert.equal('refused' in again, isRefused, asks)
-    }
-  }
+  assert.equal(await turns('共 3 页', { page: 3, count: 2, seen: {} }), false)
 })
 
 const TABLE = (rows = '') => `<table><tr><th>日期</th><th>金额</th><th>摘要</th></tr>

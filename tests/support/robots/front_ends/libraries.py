@@ -13,6 +13,7 @@ PACKAGES = {
     "element": ["element-ui@2.15.14", "vue@2.7.16"],
     "layui": ["layui@2.13.6"],
     "antd": ["antd@5.27.4", "react@18.3.1", "react-dom@18.3.1", "dayjs@1.11.13"],
+    "vxe": ["vxe-table@4.21.3", "vxe-pc-ui@4.17.14", "xe-utils@4.0.13", "vue@3.5.49"],
     "django": ["django==5.2.20", "django-simpleui==2026.1.13"],
 }
 

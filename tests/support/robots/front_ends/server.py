@@ -74,7 +74,8 @@ class Ledger:
             rows = [{"name": name} for name in self.loans[number][table]]
         else:
             rows = self.loans[number][table]
-        return 200, {"code": 0, "count": len(rows), "data": rows[10 * page - 10:10 * page]}
+        size = int(query.get("size", 10))
+        return 200, {"code": 0, "count": len(rows), "data": rows[size * (page - 1):size * page]}
 
     def close(self):
         self.server.shutdown()
