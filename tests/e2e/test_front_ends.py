@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Robots on ledgers built from real front-end libraries: test_front_ends.py LIBRARY [short].
 A recording on one loan collects twelve without an edit, a failed request is never taken for a
-table, and a value whose two labels disagree is marked. `short` only records, and collects two loans."""
+table, and a value whose two labels disagree is marked. `short` only collects two loans."""
 import sys
 import tempfile
 from pathlib import Path

@@ -184,15 +184,10 @@
 
   /** The first rows of a page. */
   const readPage = (grid, others, asked) => {
-    const { names, seen, page, requests } = asked
+    const { names, seen, page, requests, isLate } = asked
     const view = robot.viewOf(grid)
-    const drawn = view
-      ? partOf(
-          grid,
-          names,
-          view.places.map(({ cells }) => cells),
-        )
-      : grid
+    const sorted = view?.places.map(({ cells }) => cells)
+    const drawn = view ? partOf(grid, names, sorted) : grid
     const { rows } = readRows(drawn)
     const sign = signOf(grid, rows, view)
     const isAsBefore =
@@ -202,9 +197,11 @@
     const doubt = doubtOfRows(grid, isAsBefore, requests)
     if (doubt) return doubt
     if (view && !robot.showsTop(view)) return { ...waitFor(UNDRAWN), short: UNDRAWN }
+    // A pager may move on before its page has even asked for the rows.
+    if (sign.rows === seen?.rows && robot.isAwaiting() && !isLate) return waitFor()
     const isOld = sign.rows === seen?.rows && sign.pager === seen.pager
     if (isOld) return endAtOldRows(grid, others, asked)
-    const isPart = view?.isOpenBelow || view?.places.some(({ cells }, y) => cells !== grid.rows[y])
+    const isPart = view?.isOpenBelow || sorted?.some((cells, y) => cells !== grid.rows[y])
     return take(isPart ? drawn : grid, others, view, { ...asked, seen: sign })
   }
   /** The rows that scrolling has brought. At its end a box may load more, a moment later. */
@@ -216,7 +213,10 @@
     const rows = view && robot.rowsBelow(view, anchor)
     if (!rows) return { ...waitFor(UNDRAWN), short: UNDRAWN }
     if (!rows.length && robot.isAwaiting() && !isLate) return waitFor()
-    return take(partOf(grid, names, rows), others, rows.length ? view : null, asked)
+    const taken = take(partOf(grid, names, rows), others, rows.length ? view : null, asked)
+    // A later step may look for one of the first rows.
+    if (taken.rows && !taken.progress) view.box.scrollTo({ top: 0, behavior: 'instant' })
+    return taken
   }
   const look = (asked) => {
     const { names, least, page, anchor, sought } = asked

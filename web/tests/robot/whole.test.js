@@ -174,13 +174,15 @@ test('the rows are as many as the page or the answer states', async () => {
     assert.deepEqual(await readWith(pager, more), sumsOf(3), pager)
 })
 
-test('a pager may have only numbers, or a button that never goes off', async () => {
+test('a pager may have only numbers, run ahead of its rows, or have a button that never goes off', async () => {
   const numbers = `<span class=pager><b><span>1</span></b> <a href=# onclick="load()">2</a></span>`
-  for (const pager of [numbers, '<a href=# onclick="load()">下一页</a>']) {
+  const late = `第 <i id=at>1</i>/2 页
+    <a href=# onclick="at.innerText = 2; setTimeout(load, 500)">下一页</a>`
+  for (const pager of [numbers, late, '<a href=# onclick="load()">下一页</a>']) {
     const pages = [0, 2, 2].map((from) => good(records(2, from)))
     await show(ledger(pager), { '/api/rows': pages })
     await open()
-    assert.deepEqual(await read(), sumsOf(4))
+    assert.deepEqual(await read({}, 1500), sumsOf(4))
   }
 })
 
