@@ -11,13 +11,15 @@ from support.robots.collecting_bank import HAS_ENGINE, CollectingBank, sheet_row
 from support.waiting import until
 
 import cards
-from old_loans import NUMBERS, scans
+from old_loans import NUMBERS, address, scan, scans
 
 check = Checks()
 TODAY = date.today()
 BOOKS_DAY, PAID_ON = TODAY - timedelta(5), TODAY - timedelta(2)
 PAID, QUIET, ZERO, SOLD, TWO_NOTES = "XD-1", "XD-2", "XD-3", "XD-4", "XD-5"
-BORROWERS = {PAID: "岑望舒", QUIET: "晏清和", ZERO: "阮青川", SOLD: "蔺远山", TWO_NOTES: "闻竹君"}
+GUARANTEED, GUARANTOR = "XD-6", "佟见微"
+BORROWERS = {PAID: "岑望舒", QUIET: "晏清和", ZERO: "阮青川", SOLD: "蔺远山", TWO_NOTES: "闻竹君",
+             GUARANTEED: "祝南枝"}
 FLOWS = {"信贷台账": (ROOT / "flows/loan-ledger.yaml").read_text("utf-8"),
          "客户系统": (ROOT / "flows/customer.yaml").read_text("utf-8").replace("合同编号", "借款人")
          .replace("参数: [借款人]", "参数: [借款人, 证件号码]")}
@@ -27,7 +29,8 @@ def repayment(day, principal):
     return {"还款日期": str(day), "交易类型": "还款", "还本": principal, "还息": "0.00"}
 
 
-def read(bank, contract, repayments=(), doubts=(), customers=(), download=None, **values):
+def read(bank, contract, repayments=(), doubts=(), customers=(), download=None, guarantors=(),
+         **values):
     """Returns the page of what was collected. bank.parameters gets those of each system's task.
     The search by name downloads the file at the path `download`."""
     loan = {"合同编号": contract, "借款人": BORROWERS[contract], "贷款余额": "95000.00",
@@ -40,7 +43,8 @@ def read(bank, contract, repayments=(), doubts=(), customers=(), download=None, 
         notes.append(notes[0] | {"借据编号": "JJ78"})
     unknown = [{"name": name, "label": "余额", "text": loan[name],
                 "rival": {"label": "本金余额", "text": "95,000.00"}} for name in doubts]
-    results = {"own-0": {"values": {"合同": loan, "借据": notes, "还款": list(repayments)},
+    results = {"own-0": {"values": {"合同": loan, "借据": notes, "还款": list(repayments),
+                                    "担保": list(guarantors)},
                          "readings": [reading], "unknown": unknown},
                "own-1": {"values": {"客户": [{"档案": one, "地址": []} for one in customers]}}}
 
@@ -155,6 +159,37 @@ def check_two_notes(bank):
     check("the other's does", not stops(bank.findings(TWO_NOTES)), bank.drafted)
 
 
+def check_complaint(bank):
+    """The sheet has neither telephone numbers nor the day of default."""
+    def complaint():
+        assert not stops(bank.findings(GUARANTEED)), bank.drafted
+        return str(bank.officer.must_send(f"suits/{bank.drafted['reference']}/papers"))
+
+    def read_with(phone, number, **values):
+        return read(bank, GUARANTEED, 证件号码=NUMBERS[BORROWERS[GUARANTEED]], 电话=phone,
+                    guarantors=[{"担保人姓名": GUARANTOR, "电话": "15406020012"} | number], **values)
+
+    page = read_with("154****0011", {})
+    check("a masked number, or one on a card without an identity number, is not used",
+          "154****0011" not in (text := complaint()) and "15406020012" not in text
+          and not conflicts(page), page)
+    page = read_with("15406020011", {"证件号码": NUMBERS[GUARANTOR]}, 逾期日期="2026-03-10")
+    text = complaint()
+    check("the ledger's numbers reach the complaint",
+          all(f"联系电话：1540602001{n}" in text for n in (1, 2)), text)
+    check("the day of default is only offered", conflicts(page) == {"conflict_default_day": "notice"}
+          and "2026-03-10" in page["conflicts"][0]["reason"] and "2026年3月10日" not in text, page)
+    check("by a button on the suit's page", "add=loan.balance" in str(bank.officer.must_send(
+        f"suits/{bank.loan_id(GUARANTEED)}")["now"]))
+    offered = {key: field["known"] for key, field in balance_form(bank, GUARANTEED).items()
+               if key in ("occurred_at", "balance", "overdue_since")}
+    add_reviewed_record(bank, GUARANTEED, "loan.balance", interest_complete="是", **offered,
+                        **{"balance.interest": "1800.00"})
+    check("once taken, it is in the complaint, and the reminder ends",
+          "2026年3月10日" in complaint() and "conflict_default_day" not in str(bank.drafted),
+          bank.drafted)
+
+
 def check_zero(bank):
     for contract in (ZERO, SOLD):
         page = read(bank, contract, 贷款余额="0.00")
@@ -202,7 +237,13 @@ def main():
                                     授信额度="200000", 结欠本金=principal, 表内外挂账=interest)
                           for note, principal, interest in (("JJ77", "95000.00", "1779.27"),
                                                             ("JJ78", "90000.00", "1700.00"))]
-        bank.approve(bank.upload(sheets, scans(sheets))[0])
+        sheets[LOANS].append(sheet_row(
+            GUARANTEED, BORROWERS[GUARANTEED], BOOKS_DAY, 主担保方式="保证", 担保人=GUARANTOR,
+            担保人证件号=NUMBERS[GUARANTOR], 担保人住址=address(GUARANTOR), 保证类型="连带",
+            保证期限="3年", 保证合同签订日="2025-08-10"))
+        card = {f"{NUMBERS[GUARANTOR]}.pdf": scan("居民身份证", GUARANTOR)}
+        bank.approve(bank.upload(sheets, scans(sheets) | card)[0])
+        check_complaint(bank)
         check_lower_principal(bank)
         check_agreement(bank)
         check_two_notes(bank)

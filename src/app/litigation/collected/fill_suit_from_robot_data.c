@@ -7,9 +7,13 @@
 #include "app/record/robot_collected_data.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
+#include "litigation/lenient_text_compare.h"
 
 enum { POINTER_MAX = 128, FROM_MAX = 3 };
 #define SECURITIES "/collateral"
+// clang-format off
+#define ANY_PHONE {{CARD_CUSTOMER, "电话"}, {CARD_GUARANTOR, "电话"}, {CARD_LOAN, "电话"}}
+// clang-format on
 
 /* For each field of a defendant, the collected values that can fill it, the best source first. */
 static const struct defendant_field_fill_rule {
@@ -42,7 +46,7 @@ static const struct defendant_field_fill_rule {
      "id_number",
      {{CARD_IDENTITY, "地址"}, {CARD_CUSTOMER, "户籍所在地"}},
      false},
-    {"person", "phone", "联系电话", "id_number", {{CARD_CUSTOMER, "电话"}}, false},
+    {"person", "phone", "联系电话", "id_number", ANY_PHONE, false},
     {"firm",
      "registered",
      "注册地",
@@ -58,7 +62,10 @@ static const struct defendant_field_fill_rule {
      {{CARD_LICENCE, "法定代表人"}, {CARD_CUSTOMER, "法定代表人"}},
      false},
     {"firm", "head/post", "法定代表人职务", "credit_code", {{CARD_CUSTOMER, "担任职务"}}, false},
-    {"firm", "head/phone", "法定代表人电话", "credit_code", {{CARD_CUSTOMER, "电话"}}, false},
+    {"firm", "head/phone", "法定代表人电话", "credit_code", ANY_PHONE, false},
+    {"firm", "phone", "联系电话", "credit_code", ANY_PHONE, false},
+    {"trader", "phone", "联系电话", "credit_code", ANY_PHONE, false},
+    {"trader", "phone", "联系电话", "operator/id_number", ANY_PHONE, false},
     {"trader",
      "registered",
      "注册地",
@@ -107,18 +114,31 @@ static const char *json_text_at_nested_path(const json_t *object, const char *pa
     return text == NULL ? "" : text;
 }
 
+/* A ledger's page names its borrower or guarantor among its values. That of a firm may also show
+ * the identity number of the firm's head, but the page is not about him. */
+static struct bytes number_of_subject(const json_t *card)
+{
+    const char *const numbers[] = {json_member_str(card, "of"),
+                                   collected_item_get_value(card, "信用代码"),
+                                   collected_item_get_value(card, "证件号码")};
+    for (size_t i = 0; i < COUNT_OF(numbers); i++)
+        if (numbers[i][0] != 0) return bytes_str(numbers[i]);
+    return (struct bytes){0};
+}
+
 /* Returns the newest values about one party that were collected from a source of this type and
- * include `value_name`. `party_number` is his identity number or credit code. */
+ * show `value_name` unmasked. `party_number` is his identity number or credit code. */
 static const json_t *find_newest_values_of_party(const json_t            *collected,
                                                  enum collected_item_type source_type,
                                                  const char *party_number, const char *value_name)
 {
-    const json_t *cards = json_object_get(collected, "cards"), *found = NULL;
-    for (size_t i = 0; party_number[0] != 0 && i < json_array_size(cards); i++) {
-        const json_t *card = json_array_get(cards, i);
-        const char   *of = json_string_value(json_object_get(card, "of"));
-        if (collected_item_has_type(card, source_type) && of != NULL &&
-            strcmp(of, party_number) == 0 && collected_item_get_value(card, value_name)[0] != 0)
+    const json_t *found = NULL;
+    if (party_number[0] == 0) return NULL;
+    JSON_EACH(card, json_object_get(collected, "cards")) {
+        const char *value = collected_item_get_value(card, value_name);
+        if (collected_item_has_type(card, source_type) && value[0] != 0 &&
+            strchr(value, '*') == NULL &&
+            id_numbers_match(number_of_subject(card), bytes_str(party_number)))
             found = card;
     }
     return found;
@@ -182,6 +202,8 @@ static enum gz_err fill_defendant_field(const struct suit_fill_context *x, size_
     json_t *owner = json_parent_object_of_path(d, r->member, true, &last);
     if (owner == NULL) return GZ_MEMORY;
     if (json_text_at_nested_path(owner, last)[0] != 0 && !r->overrides_existing) return GZ_OK;
+    /* The complaint must not put this number down to the contract's clause on service. */
+    if (strcmp(r->member, "phone") == 0) TRY(json_put(d, "is_contact_corrected", json_true()));
     return json_put(owner, last, json_string(value));
 }
 

@@ -53,31 +53,24 @@ static enum ledger_verdict verdict_of(const struct ledger_balance *b)
     return excess <= b->recent_payments + LOAN_LITTLE_FEN ? LEDGER_NOT_COMPARED : LEDGER_IS_HIGHER;
 }
 
-/* Returns the earliest day of default that the complaint states for a note on the books, or
- * LOAN_NEVER. Repayment records prove their own day. */
-static int32_t default_day_on_books(const struct loan_calc_result *claim)
-{
-    int32_t first = LOAN_NEVER;
-    for (const struct loan_note *n = claim->notes; n < claim->notes + claim->notes_n; n++) {
-        if (!n->is_sued) continue;
-        if (n->books == NULL || !n->books->is_default_day_known) return LOAN_NEVER;
-        if (n->overdue_since < first) first = n->overdue_since;
-    }
-    return first;
-}
-
-/* Some ledgers name the missed due day, and others the day after it. */
+/* Repayment records prove their own day of default, so only notes on the books are compared. Some
+ * ledgers name the missed due day, and others the day after it. */
 static void compare_default_days(const struct loan_calc_result *claim, const json_t *ledger_loan,
                                  struct ledger_balance *b)
 {
-    const int32_t own = default_day_on_books(claim);
-    struct date   read;
-    if (own == LOAN_NEVER ||
-        date_decode(collected_value_by_name(ledger_loan, "逾期日期"), &read) != GZ_OK ||
-        llabs(date_to_days(read) - own) <= 1)
-        return;
+    int32_t     stated = LOAN_NEVER; /* the earliest day that the complaint gives */
+    bool        lacks_day = false;
+    struct date read;
+    for (const struct loan_note *n = claim->notes; n < claim->notes + claim->notes_n; n++) {
+        if (!n->is_sued) continue;
+        if (n->books == NULL) return;
+        if (!n->books->is_default_day_known) lacks_day = true;
+        else if (n->overdue_since < stated) stated = n->overdue_since;
+    }
+    if (date_decode(collected_value_by_name(ledger_loan, "逾期日期"), &read) != GZ_OK) return;
+    if (stated == LOAN_NEVER ? !lacks_day : llabs(date_to_days(read) - stated) <= 1) return;
     b->default_on = read;
-    b->own_default_on = date_of_days(own);
+    if (!lacks_day) b->own_default_on = date_of_days(stated);
 }
 
 struct ledger_balance ledger_balance_compare(const struct loan_calc_result *claim,
@@ -143,9 +136,10 @@ static enum gz_err report_default_day(const struct loan_facts *f, const struct l
     DEFER(data_conflict_fini)
     struct data_conflict c = {.id = SCREENING_CONFLICT_DEFAULT_DAY, .mask = MASK_NONE};
     char                 day[DATE_TEXT_SIZE];
-    TRY(buf_add_str(&c.message, "首次逾期日不一致"));
-    TRY(data_conflict_add_source_value(&c, bytes_str(date_encode(b->own_default_on, day)),
-                                       source_of_claim(f)));
+    const bool           is_stated = date_is_known(b->own_default_on);
+    TRY(buf_add_str(&c.message, is_stated ? "首次逾期日不一致" : "起诉状未写首次逾期日"));
+    TRY(data_conflict_add_source_value(
+        &c, bytes_str(is_stated ? date_encode(b->own_default_on, day) : ""), source_of_claim(f)));
     TRY(data_conflict_add_source_value(&c, bytes_str(date_encode(b->default_on, day)),
                                        origin_of_robot_or_scan_values_json(ledger_loan)));
     return data_conflict_add_to_screening(out, &c, NULL);

@@ -18,8 +18,8 @@ struct ledger_balance {
     int64_t             principal, own_principal;
     int64_t             recent_payments; /* the known ones that the ledger may not have booked */
     struct bytes        interest;        /* 欠息 as it was read, in yuan; or empty */
-    /* The first day of default by the ledger and by the complaint. Both are unknown unless the
-     * complaint's is inferred from the books and differs. */
+    /* The first day of default by the ledger, if a complaint on the books gives another or none;
+     * and the complaint's, if it gives one. */
     struct date         default_on, own_default_on;
 };
 /* `collected` may be NULL, and must outlive the result. */
