@@ -1,5 +1,6 @@
 #include "litigation/court_document_generator.h"
 
+#include "litigation/joint_exhibit.h"
 #include "litigation/security_wording.h"
 #include "litigation/template_value_source_tracking.h"
 #include "litigation/template_render.h"
@@ -158,7 +159,9 @@ static enum gz_err find_evidence_numbers_for_row(struct document_build_state *bu
                                                               BYTES_LIT("guarantee"))))
             continue;
         const struct bytes whose = e[i].party != NULL ? e[i].party->name : e[i].about;
-        if (about.n > 0 && whose.n > 0 && !security_wording_has_owner(about, whose)) continue;
+        if (about.n > 0 && whose.n > 0 && !security_wording_has_owner(about, whose) &&
+            !joint_exhibit_has_signer(&e[i], about))
+            continue;
         const bool is_first = build->evidence_text.n == 0;
         TRY(buf_addf(&build->renderer.out, "%s%llu", is_first ? "" : ",",
                      (unsigned long long)e[i].number));

@@ -1,4 +1,5 @@
 /* Checks a suit's evidence before filing, for example for missing exhibits. */
+#include "litigation/joint_exhibit.h"
 #include "litigation/namesake_party_labels.h"
 #include "litigation/security_wording.h"
 #include "litigation/suit_check_rules.h"
@@ -11,6 +12,7 @@
 static bool exhibit_is_about_party(const struct suit_exhibit *e, struct bytes party_label)
 {
     return security_wording_has_owner(party_label, e->about) ||
+           joint_exhibit_has_signer(e, party_label) ||
            bytes_eq(e->about, party_label_strip_namesake_suffix(party_label)) ||
            (e->party != NULL && suit_party_has_name_or_label(e->party, party_label));
 }

@@ -1,4 +1,5 @@
 /* Sorts and numbers a suit's evidence for the evidence list. */
+#include "litigation/joint_exhibit.h"
 #include "litigation/suit_derived_values.h"
 
 /* Returns a key that sorts kinds of evidence in the order of the list SUIT_EXHIBIT_KINDS. The key
@@ -17,6 +18,16 @@ static const struct suit_party *find_defendant_by_name(const struct suit_facts *
     const struct suit_party *p = s->defendants.first;
     for (size_t i = 0; i < s->defendants.n; i++)
         if (suit_party_has_name_or_label(&p[i], name)) return &p[i];
+    return NULL;
+}
+
+/* The signers of a joint guarantee have the same terms, so the first stands for all. */
+static const struct suit_party *find_first_signer(const struct suit_facts   *s,
+                                                  const struct suit_exhibit *e)
+{
+    const struct suit_party *p = s->defendants.first;
+    for (size_t i = 0; i < s->defendants.n; i++)
+        if (joint_exhibit_has_signer(e, p[i].label)) return &p[i];
     return NULL;
 }
 
@@ -127,6 +138,7 @@ enum gz_err suit_sort_and_number_exhibits(struct arena *arena, struct suit_facts
         e->party = bytes_eq(e->annex, BYTES_LIT("operator"))
                        ? find_business_by_proprietor_name(s, e->about)
                        : find_defendant_by_name(s, e->about);
+        if (e->party == NULL) e->party = find_first_signer(s, e);
         TRY(link_exhibit_to_joint_collateral(arena, s, e));
         e->has_guarantee = exhibit_has_guarantee_clause(e, d);
         e->number = i + 1;

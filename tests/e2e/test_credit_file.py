@@ -322,6 +322,48 @@ def check_assigned_again(bank):
           "登记证明" not in str(ask(bank.officer, f"suits/{reference}/papers")))
 
 
+def check_joint_guarantee(bank):
+    """Two guarantors have signed one contract of two pages, and nobody has scanned the note."""
+    def guarantees():
+        papers = ask(bank.officer, f"suits/{bank.draft('XD-108')}/papers")["papers"]
+        rows = [row["cells"] for paper in papers if "evidence" in paper["name"]
+                for row in paper["paper"]["rows"]]
+        return [(cells[1], cells[3], cells[4]) for cells in rows if "保证合同" in cells[1]], papers
+
+    signers = f"{GUARANTOR}、佟见微"
+    row = LOAN | {"协议号": "XD-108", "借据号": "JJ7108", "担保人": signers,
+                  "担保人证件号": f"{NUMBERS[GUARANTOR]}；{NUMBERS['佟见微']}",
+                  "担保人住址": "云汀市青棠区望江路1号；云汀市青棠区望江路2号"}
+    names = ("借款合同", "保证合同第1页", "保证合同第2页", "岑望舒身份证", f"{GUARANTOR}身份证",
+             "佟见微身份证")
+    one = bank.upload([row], {f"XD-108{name}.jpg": photograph(n) for n, name in enumerate(names)})
+    one.scan_choices = [{"name": f"XD-108{name}.jpg", "paper": "保证合同", "party": "保证人"}
+                        for name in names[1:3]]
+    one.preview()
+    bank.carry_out(one)
+    listed, papers = guarantees()
+    check("a joint guarantee is one exhibit",
+          listed == [("《保证合同》", f"{signers}承担连带责任保证", "2")], listed)
+    cited = [row["evidence"] for paper in papers for row in paper["paper"]["rows"]
+             if "elements" in paper["name"] and "保证期间" in str(row["cells"])]
+    check("which proves the guarantee of each", len(cited) == 2 and cited[0] == cited[1] != [],
+          cited)
+    reference = bank.draft("XD-108")
+    assert bank.approve(reference)[0] == 200
+    check("the checklist asks for the proof of the payout",
+          "借据原件或放款凭证" in texts_of(bank.package(reference)[CHECKLIST])[0])
+    kinds = [item["kind"] for item in ask(bank.officer, f"suits/{reference}")["evidence"]]
+    facts = ask(bank.officer, f"suits/{reference}/facts")
+    act = facts["items"][kinds.index("guarantee")]["acts"][0]
+    status, answer = bank.officer.call("POST", f"suits/{reference}/events", act["with"] | {
+        "act": act["event"], "on": row["保证合同签订日"], "why": "不清楚"},
+        {"file/1": ("保证合同.pdf", scan("保证合同"))})
+    assert status == 200, answer
+    listed, _ = guarantees()
+    check("and one file replaces it for both",
+          listed == [("《保证合同》", f"{signers}承担连带责任保证", "1")], listed)
+
+
 def check_firm(bank):
     loan = ask(bank.officer, "loans/find", {"text": "XD-102"})["loans"][0]["id"]
     said = ask(bank.officer, f"suits/{loan}/draft", {"decisions": {}})
@@ -358,6 +400,9 @@ def main():
                   if "evidence" in paper["name"] for row in paper["paper"]["rows"]]
         check_certificates(files, check_pages(files, listed), place)
         check_signature(files, guarantee, place)
+        check("a scan of the note proves the payout",
+              "借据原件" not in texts_of(files[CHECKLIST])[0])
+        check_joint_guarantee(bank)
         check_firm(bank)
         check_other_extension(bank)
         check_assigned_again(bank)

@@ -9,6 +9,7 @@ app_sources += files(
   'evidence_list_json.c',
   'generated_exhibit.c',
   'identity_paper.c',
+  'joint_guarantee.c',
   'security_exhibit.c',
   'security_questions.c',
   'select_suit_evidence.c',

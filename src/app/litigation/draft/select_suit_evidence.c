@@ -8,6 +8,7 @@
 #include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/draft/customer_consents_pdf.h"
 #include "app/litigation/draft/identity_paper.h"
+#include "app/litigation/draft/joint_guarantee.h"
 #include "app/litigation/draft/record_printout.h"
 #include "app/litigation/draft/render_suit_documents.h"
 #include "app/litigation/draft/scan_binding.h"
@@ -29,6 +30,7 @@
 #include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
 #include "litigation/loan/loan_remainder.h"
+#include "litigation/security_wording.h"
 #include "litigation/suit_derived_values.h"
 #include "litigation/suit_field_schema.h"
 #include "store/evidence/record.h"
@@ -69,9 +71,12 @@ static bool is_evidence_excluded_by_staff(const struct evidence_selection_contex
     /* An earlier release gave a contract's further scans another subject. */
     const bool is_contract_file = strcmp(item->kind, "contract") == 0 && item->id.n > 0;
     JSON_EACH(mark, json_object_get(x->suit, "evidence")) {
-        const struct bytes id = json_member_bytes(mark, "id");
-        if (json_member_bool(mark, "is_unused") && json_member_is(mark, "kind", item->kind) &&
-            (is_contract_file || bytes_eq(json_member_bytes(mark, "about"), item->subject)) &&
+        const struct bytes id = json_member_bytes(mark, "id"),
+                           about = json_member_bytes(mark, "about");
+        if (!json_member_bool(mark, "is_unused") || !json_member_is(mark, "kind", item->kind))
+            continue;
+        if (joint_guarantee_includes(x->f, id, about, item)) return true;
+        if ((is_contract_file || bytes_eq(about, item->subject)) &&
             (bytes_eq(id, item->id) || scan_binding_contains(x->f, id, item->id)))
             return true;
     }
@@ -378,6 +383,7 @@ static enum gz_err add_papers_of_defendants_to_evidence(struct evidence_selectio
                 : add_identity_paper(x, like, IMAGE_OF_FIRM, json_member_bytes(d, "credit_code")));
         TRY(add_imported_papers_of_securities(x, defendant, like.subject));
     }
+    TRY(joint_guarantee_merge(x->f, defendants, x->out));
     return pool_check_for_failed_allocation(&x->out->labels);
 }
 
@@ -623,9 +629,13 @@ static bool is_about_unsued_party(const struct evidence_selection_context *x, co
                                   const json_t *item)
 {
     const json_t *defendants = json_object_get(x->suit, "defendants");
+    const char   *about = json_member_str(item, "about");
+    JSON_EACH(d, defendants) {
+        DEFER(json_unref) json_t *label = defendant_unique_display_name(defendants, d);
+        if (security_wording_has_owner(bytes_str(about), json_string_bytes(label))) return false;
+    }
     return spaced_list_contains_word(BYTES_LIT("identity guarantee succession"), bytes_str(kind)) &&
-           defendant_find_index(x->f, defendants, json_member_str(item, "about")) ==
-               json_array_size(defendants);
+           defendant_find_index(x->f, defendants, about) == json_array_size(defendants);
 }
 
 /* Drafting replaces the suit's `evidence` while the list is still in use, so items own their texts.

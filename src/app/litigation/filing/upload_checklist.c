@@ -1,8 +1,10 @@
 #include "app/litigation/filing/upload_checklist.h"
 
+#include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/settings/electronic_service.h"
 #include "base/wiped_buf.h"
 #include "document/court_document_pdf.h"
+#include "litigation/import_source.h"
 #include "litigation/suit_claim_amounts.h"
 
 #define TEXT(b) (int)(b).n, (const char *)(b).p
@@ -14,13 +16,34 @@ void upload_checklist_fini(struct upload_checklist *c)
     buf_fini(&c->signed_files);
 }
 
+/* Whether the exhibit was printed from the records for this suit. A smaller copy of a scan is not.
+ */
+static bool is_printout(const struct suit_exhibit *e)
+{
+    return e->is_made && !e->is_copy;
+}
+
 /* A claim on the books has no history of its own that shows how the balance came about. */
 static bool lacks_statement_of_core_system(const struct suit_facts *f)
 {
     const struct suit_exhibit *e = f->evidence.first;
     for (size_t i = 0; i < f->evidence.n; i++)
-        if (bytes_eq(e[i].kind, BYTES_LIT("repayment")) && !e[i].is_made) return false;
+        if (bytes_eq(e[i].kind, BYTES_LIT("repayment")) && !is_printout(&e[i])) return false;
     return f->derived->on_books != NULL;
+}
+
+/* The lender must prove the payout, and a printout of what staff have imported or typed is only his
+ * own word. LAW 民诉解释#91 */
+static bool lacks_proof_of_payout(const struct suit_facts *f)
+{
+    const struct suit_exhibit *e = f->evidence.first;
+    for (size_t i = 0; i < f->evidence.n; i++) {
+        const bool is_from_staff = bytes_eq(e[i].source, BYTES_LIT(IMPORT_SOURCE_SYSTEM)) ||
+                                   bytes_eq(e[i].source, BYTES_LIT(ENTERED_SYSTEM));
+        if (bytes_eq(e[i].kind, BYTES_LIT("drawdown")) && !(is_printout(&e[i]) && is_from_staff))
+            return false;
+    }
+    return true;
 }
 
 /* LAW 最高人民法院关于人民法院登记立案若干问题的规定#6
@@ -41,6 +64,9 @@ static enum gz_err list_papers_to_add(const struct upload_checklist *c, const st
     for (size_t i = 0; i < plaintiff->agents.n; i++)
         TRY(buf_addf(out, "□ 代理人%.*s的身份证复印件和劳动关系证明；律师为执业证和所函\n",
                      TEXT(agents[i].name)));
+    if (lacks_proof_of_payout(f))
+        TRY(buf_add_str(out,
+                        "□ 借据原件或放款凭证（导入名为“合同编号 借据”的扫描件后自动附入）\n"));
     if (lacks_statement_of_core_system(f))
         TRY(buf_add_str(
             out,

@@ -1,0 +1,79 @@
+#include "app/litigation/draft/joint_guarantee.h"
+
+#include "app/litigation/draft/scan_binding.h"
+#include "app/litigation/suit/records_cited_by_exhibit.h"
+#include "app/litigation/suit/suit_manual_edits.h"
+#include "base/wiped_buf.h"
+#include "host/json_path.h"
+#include "host/json_type_conversions.h"
+#include "litigation/security_wording.h"
+
+/* Returns the hash of the item's file, or nothing unless it is an imported guarantee. */
+static struct bytes hash_of_guarantee(const struct loan_facts         *f,
+                                      const struct suit_evidence_item *item)
+{
+    if (strcmp(item->kind, "guarantee") != 0) return (struct bytes){0};
+    return voucher_recorded(loan_record_by_evidence_number(f, item->id), BYTES_LIT("file_sm3"));
+}
+
+static const json_t *find_signer(const struct loan_facts *f, const json_t *defendants,
+                                 const struct suit_evidence_item *item, struct memory_pool *pool)
+{
+    const char *label = pool_copy_string(pool, item->subject);
+    return json_array_get(defendants, defendant_find_index(f, defendants, label));
+}
+
+/* The list of evidence gives an exhibit one title and one kind of liability. */
+static bool have_same_terms(const json_t *a, const json_t *b)
+{
+    static const char *const terms[] = {"guarantee/title", "guarantee/mode"};
+    for (size_t i = 0; i < COUNT_OF(terms); i++)
+        if (!bytes_eq(json_string_bytes(json_path_get(a, terms[i])),
+                      json_string_bytes(json_path_get(b, terms[i]))))
+            return false;
+    return true;
+}
+
+/* Removes the later copies of the item `first`, and names their signers in it. */
+static enum gz_err absorb_copies(const struct loan_facts *f, const json_t *defendants,
+                                 struct suit_evidence_list *l, size_t first)
+{
+    DEFER(wiped_buf_fini) struct buf signers = {0};
+    struct suit_evidence_item       *joint = &l->list[first];
+    const struct bytes               hash = hash_of_guarantee(f, joint);
+    if (hash.n == 0) return GZ_OK;
+    const json_t *signer = find_signer(f, defendants, joint, &l->labels);
+    size_t        kept = first + 1;
+    TRY(buf_add(&signers, joint->subject));
+    for (const struct suit_evidence_item *other = joint + 1; other < l->list + l->n; other++) {
+        if (!bytes_eq(hash_of_guarantee(f, other), hash) ||
+            !have_same_terms(signer, find_signer(f, defendants, other, &l->labels))) {
+            l->list[kept++] = *other;
+        } else if (!security_wording_has_owner(buf_bytes(&signers), other->subject)) {
+            TRY(buf_add_str(&signers, SECURITY_OWNERS_SEPARATOR));
+            TRY(buf_add(&signers, other->subject));
+        }
+    }
+    l->n = kept;
+    joint->subject = bytes_str(pool_copy_string(&l->labels, buf_bytes(&signers)));
+    return pool_check_for_failed_allocation(&l->labels);
+}
+
+enum gz_err joint_guarantee_merge(const struct loan_facts *f, const json_t *defendants,
+                                  struct suit_evidence_list *list)
+{
+    for (size_t i = 0; i < list->n; i++) TRY(absorb_copies(f, defendants, list, i));
+    return GZ_OK;
+}
+
+bool joint_guarantee_includes(const struct loan_facts *f, struct bytes id, struct bytes signers,
+                              const struct suit_evidence_item *item)
+{
+    const struct bytes hash = hash_of_guarantee(f, item);
+    if (hash.n == 0 || !security_wording_has_owner(signers, item->subject)) return false;
+    LOAN_RECORD_EACH(copy, f)
+        if (bytes_eq(voucher_recorded(copy, BYTES_LIT("file_sm3")), hash) &&
+            (bytes_eq(copy->id, id) || scan_binding_contains(f, id, copy->id)))
+            return true;
+    return false;
+}
