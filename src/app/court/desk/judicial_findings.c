@@ -1,6 +1,7 @@
 #include "app/court/desk/judicial_findings.h"
 
 #include "app/court/comparison/suit_evidence_comparison.h"
+#include "app/court/desk/judgment_award_calculation.h"
 #include "app/court/desk/near_repayments.h"
 #include "app/court/desk/staff_filing_actions.h"
 #include "app/court/docket_duplicate_detection.h"
@@ -403,6 +404,26 @@ static enum gz_err check_found_balance(const struct case_dispute *c, struct open
                : refuse(why, GZ_MALFORMED, "“余额日”未填写：请填写原告账面余额的日期");
 }
 
+/* A judgment cannot award more than was claimed. LAW 民事诉讼法#13
+ * This verifies the case's evidence, so call it before the transaction. */
+static enum gz_err check_balance_within_books(const struct court_staff_context *d, int64_t suit_id,
+                                              struct opening_balance found, struct buf *why)
+{
+    DEFER(dispute_fini) struct case_dispute              c = {0};
+    DEFER(case_award_fini) struct case_award_calculation award = {0};
+    if (found.on.year == 0) return GZ_OK;
+    TRY(dispute_load(&c, d, suit_id));
+    TRY(case_award_calculate(&c, &award));
+    const struct opening_balance books = award.claim.books;
+    for (size_t i = 0; i < BALANCE_PARTS && books.on.year != 0; i++) {
+        if (found.parts[i] <= books.parts[i]) continue;
+        TRY(buf_add_all(why, "认定的“", balance_fields[i].label, "”多于账面的 "));
+        TRY(money_add_grouped(money_of_fen(books.parts[i]), why));
+        return refuse(why, GZ_MALFORMED, " 元：判决不得超出诉讼请求，请核对金额");
+    }
+    return GZ_OK;
+}
+
 static enum gz_err check_figures_agree_with_judges_finding(struct finding_form_input finding,
                                                            struct buf               *why)
 {
@@ -728,6 +749,7 @@ enum gz_err findings_handle_judges_request(const struct court_staff_context *d, 
         return store_judges_rulings_on_repayments(d, suit_id, request, why);
     if (!spaced_list_contains_word(BYTES_LIT("enter save clear"), act))
         return refuse(why, GZ_MALFORMED, "不支持该操作");
+    TRY(check_balance_within_books(d, suit_id, decode_found_balance(request), why));
     DB_BEGIN(d->db);
     TRY(dispute_load(&c, d, suit_id));
     TRY(read_editable_findings(&c, &f, why));
