@@ -111,6 +111,9 @@ test('valid, incomplete and changed, and nothing leaves the browser', async () =
     const answer = await drop(page, [certificate, changed])
     assert.match(answer.word, /^无效 该文件与存证时的文件不符$/)
     assert.ok(!answer.text.includes('合同金额'), 'values that are not proved are not shown')
+    // The certificate stays for the right original, and the wrong one goes.
+    assert.match((await drop(page, [changed])).word, /^无效/)
+    assert.match((await drop(page, [original])).word, /^有效/)
     assert.deepEqual(asked, [])
   }
 })

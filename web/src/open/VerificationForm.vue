@@ -65,6 +65,15 @@ const missingFileKind = (outcome?: VerificationOrProblem): '' | 'certificate' | 
   return !outcome.mayHaveAlteredOriginal && outcome.certificates.some(isWanting) ? 'original' : ''
 }
 
+/** A wrong file leaves its certificates waiting for the right one. */
+const certificatesWithWrongOriginal = (outcome?: VerificationSummary): DroppedFile[] => {
+  const ORIGINAL_CHECK = 3
+  const hasWrongFile =
+    outcome?.mayHaveAlteredOriginal ||
+    outcome?.certificates.some(({ failedCheck }) => failedCheck === ORIGINAL_CHECK)
+  return hasWrongFile ? outcome!.certificates : []
+}
+
 const one = computed(() => {
   const all = judgement.value
   if (!all) return undefined
@@ -136,6 +145,7 @@ const classifyVerificationError = (e: Error): VerificationOrProblem => {
 const verifyAndShowResult = async (files: DroppedFile[]) => {
   const runNumber = ++runs
   const before = { files: last, lacks: missingFileKind(problem.value ?? judgement.value) }
+  const unanswered = certificatesWithWrongOriginal(judgement.value)
   last = files
   judgement.value = problem.value = chosen.value = undefined
   progress.value = [1, files.length]
@@ -145,8 +155,10 @@ const verifyAndShowResult = async (files: DroppedFile[]) => {
   // Discard this result if a newer verification has started meanwhile.
   if (runNumber !== runs) return
   // A certificate and an original that are given one after the other are verified together.
-  if (before.lacks && missingFileKind(answer) && before.lacks !== missingFileKind(answer)) {
-    last = [...before.files, ...files]
+  const lacks = missingFileKind(answer)
+  const completes = before.lacks && lacks && before.lacks !== lacks
+  if (completes || (lacks === 'certificate' && unanswered.length > 0)) {
+    last = [...(completes ? before.files : unanswered), ...files]
     answer = await ask(last)
     if (runNumber !== runs) return
   }
