@@ -228,6 +228,12 @@ void correction_add_new_evidence_button(const struct next_draft_preview *m,
                                         json_t *actions)
 {
     if (evidence_kind[0] == 0) add_button_for_blank_correction_form(m, "evidence", actions);
+    else if (evidence_kind_is_of_party(evidence_kind) && about[0] == 0)
+        correction_add_form_button(m,
+                                   (struct correction_form_button){
+                                       .form_name = "party_slot",
+                                       .fixed_fields = json_pack("{s:s}", "kind", evidence_kind)},
+                                   actions);
     else if (strcmp(evidence_kind, "calculation") != 0)
         correction_add_form_button(
             m,

@@ -239,6 +239,17 @@ static void check_claims_changed(const struct supplement_comparison_input *in,
     check_supplied_documents(in, "calculation", f);
 }
 
+/* Only an agreed court has a field of its own. Any other ground is stated among the remarks, which
+ * also change for other reasons. */
+static void check_remarks_on_jurisdiction(const struct supplement_comparison_input *in,
+                                          struct defect_fix_check_result           *f)
+{
+    if (has_field_changed(in->suit_before->elements, in->supplement->elements, "other_facts"))
+        improve_defect_check_result(
+            f, SUPPLEMENT_UNCHECKED,
+            "起诉状“其他需要说明的内容”已修改，是否写明管辖依据，需人工审查");
+}
+
 /* --- checking each defect that the court named ------------------------------------------------ */
 
 /* Checks whether the supplement fixes the defect with this reason code. A court may define new
@@ -262,6 +273,7 @@ static void check_supplement_fixes_defect(const struct supplement_comparison_inp
     else
         improve_defect_check_result(f, SUPPLEMENT_UNCHECKED,
                                     "系统无法判断该项应提交的内容，需人工审查");
+    if (strcmp(code, "jurisdiction_unclear") == 0) check_remarks_on_jurisdiction(in, f);
     if (strcmp(code, "claims_unclear") == 0) check_claims_changed(in, f);
     if (strcmp(code, "defendant_unclear") == 0) check_service_address_change(in, f);
     if (is_for_verifying) check_evidence_now_verifies(in, f);

@@ -481,13 +481,13 @@ static json_t *name_of_evidence(const json_t *item)
  * removed separately. */
 static enum gz_err add_evidence_by_hand(struct suit_correction_builder *x)
 {
-    static const char *const  of_a_party[] = {"identity", "guarantee", "security", "succession"};
     DEFER(json_unref) json_t *item = TYPED_MEMBERS(x, "kind", "about", "called", "proves");
     const char               *kind = correction_form_value(x, "kind"),
                *proves = correction_form_value(x, "proves");
-    for (size_t i = 0; i < COUNT_OF(of_a_party); i++)
-        if (strcmp(kind, of_a_party[i]) == 0)
-            TRY(collateral_form_check_owner(x, bytes_str(correction_form_value(x, "about"))));
+    const struct bytes about = bytes_str(correction_form_value(x, "about"));
+    if (evidence_kind_is_of_party(kind) && about.n == 0)
+        return refuse(x->why, GZ_MALFORMED, "该类证据须写明属于哪位被告：请选择“所涉当事人”");
+    if (evidence_kind_is_of_party(kind)) TRY(collateral_form_check_owner(x, about));
     /* If the user said what the evidence proves but gave no title, use the name of its kind as the
      * title. The form "slot" does not ask what an item proves, and the evidence list generates the
      * title of such an item. */
@@ -706,6 +706,7 @@ static const struct correction_form_handler {
     {"no_property", correct_asset_freeze_request, CORRECTS_SUIT},
     {"evidence", add_evidence_by_hand, CORRECTS_SUIT},
     {"slot", add_evidence_by_hand, CORRECTS_SUIT},
+    {"party_slot", add_evidence_by_hand, CORRECTS_SUIT},
     {"exchange", replace_evidence_in_suit, CORRECTS_SUIT},
     {"unused", exclude_evidence_from_suit, CORRECTS_SUIT},
     {"used", restore_excluded_evidence, CORRECTS_SUIT},

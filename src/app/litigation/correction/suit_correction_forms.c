@@ -166,6 +166,9 @@ static const struct correction_form forms[] = {
     {"slot", "attach", "补充证据", "先存证，再列入下一版本的证据清单。", {
         FILES, FIELD("kind", "证据种类", CHOICE, .choices = evidence_kinds),
         FIELD("about", "所涉当事人", TEXT, OPTIONAL), DATED}},
+    {"party_slot", "attach", "补充证据", "先存证，再列入下一版本的证据清单。", {
+        FILES, FIELD("kind", "证据种类", CHOICE, .choices = evidence_kinds),
+        FIELD("about", "所涉当事人", PARTY), DATED}},
     {"exchange", "attach", "替换文件", "原文件的存证仍予保留，下一版本不再采用。", {
         FILES, DATED, REASON}},
     {"unused", "waive", "不予采用", "该文件的存证仍予保留，下一版本不再列入。", {REASON}},
@@ -298,4 +301,10 @@ json_t *evidence_display_name(const char *kind, const char *about)
     const struct form_choice *c = evidence_kinds;
     while (c[1].word != NULL && strcmp(c->code, kind) != 0) c++;
     return about[0] == 0 ? json_string(c->word) : json_sprintf("%s（%s）", c->word, about);
+}
+
+bool evidence_kind_is_of_party(const char *kind)
+{
+    return spaced_list_contains_word(BYTES_LIT("identity guarantee security succession"),
+                                     bytes_str(kind));
 }

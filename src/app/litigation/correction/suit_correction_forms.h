@@ -64,3 +64,5 @@ json_t *correction_form_display_text(const char *key, const json_t *object);
 /* Returns the name of a kind of evidence, such as "催收记录", followed in brackets by the party
  * that it concerns. A new reference. */
 json_t *evidence_display_name(const char *kind, const char *about);
+/* Whether evidence of this kind must name the defendant whom it is about. */
+bool    evidence_kind_is_of_party(const char *kind);
