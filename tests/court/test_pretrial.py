@@ -20,7 +20,7 @@ from support.waiting import until
 
 check = Checks()
 STEPS = ["notice", "served", "assigned", "fee_paid", "hearing"]
-SUITS = ("PLAIN", "ABROAD", "CHALLENGED", "WITHDRAWN", "HEARD", "DECIDED")
+SUITS = ("PLAIN", "ABROAD", "CHALLENGED", "WITHDRAWN", "HEARD", "DECIDED", "BOOKED")
 PARTICIPANTS = [filing_party("plaintiff", "91379999MA00000016", name="示例银行"),
                 filing_party("defendant", "379999198501010012", name="宋海", type="person"),
                 filing_party("defendant", "E12345678", name="罗春燕", type="person")]
@@ -79,6 +79,16 @@ class Court:
         last = self.case(name).get("answer_by")
         assert last == self.clerk.call("GET", f"cases/ccb.sd/{name}")[1].get("answer_by"), name
         return last and (date.fromisoformat(last) - self.today).days
+
+    def unserved(self, name):
+        count = self.case(name)["unserved"]
+        assert count == self.clerk.call("GET", f"cases/ccb.sd/{name}")[1]["unserved"], name
+        return count
+
+    def to_serve(self, name):
+        """Returns the places of the defendants under 待送达被告."""
+        rows = self.clerk.call("GET", "forwards")[1]["services"]["rows"]
+        return [row["place"] for row in rows if row["reference"] == name]
 
     def notice(self, name, defendant="宋海"):
         return (f"受理案件通知书\n{self.case(name)['case_number']}\n示例银行：\n"
@@ -160,6 +170,41 @@ def check_plain_case(court):
     check("a struck payment is due again", court.due("PLAIN") == ["fee_paid"])
 
 
+def check_hearing_before_service(court):
+    def is_warned():
+        heading = court.clerk.call("GET", "cases/ccb.sd/BOOKED")[1]["heading"]
+        assert ("请改期" in str(heading)) == ("hearing" in court.due("BOOKED")), heading
+        return "请改期" in str(heading)
+
+    check("both defendants' periods are unknown", court.unserved("BOOKED") == 2)
+    court.book("BOOKED", 4)
+    assert not is_warned()
+    entry = len(court.enter("BOOKED", "served", party=2, way="post")["docket"])
+    check("a later service warns of the booked hearing",
+          is_warned() and court.unserved("BOOKED") == 1)
+    court.enter("BOOKED", "struck", entry=entry, text="误登")
+    check("unless it is struck", not is_warned())
+    court.enter("BOOKED", "served", party=2, way="post")
+    court.book("BOOKED", 5)
+    check("whoever books after the service has been asked already", not is_warned())
+    court.book("BOOKED", 40)
+    court.enter("BOOKED", "defence", party=3)
+    check("a defendant who has answered holds nothing back", court.unserved("BOOKED") == 0)
+    court.enter("BOOKED", "served", party=3, way="post", text="被告罗春燕签收，被告一宋海在场")
+    check("nor does a period that ends before the hearing", not is_warned())
+    remark = court.clerk.call("GET", "cases/ccb.sd/BOOKED")[1]["docket"][-1]["text"]
+    check("a masked name says its role once", remark.endswith("；被告二签收，被告一在场"), remark)
+
+
+def check_choices(court):
+    own, other = (user.call("GET", "pretrial/choices")[1] for user in (court.clerk, court.other))
+    judge, clerk = (user.call("GET", "session")[1]["person"] for user in (court.judge, court.clerk))
+    check("a court chooses among its own judges",
+          judge in own["judges"] and clerk not in own["judges"] and judge not in other["judges"],
+          (own["judges"], other["judges"]))
+    check("most weekends of the next two years are rest days", 200 < len(own["rest_days"]) < 260)
+
+
 def check_charged_fee(court):
     check("a charged fee is due", "fee_paid" in court.due("CHARGED")
           and "fee" in court.case("CHARGED") and "fee" not in court.case("PLAIN"))
@@ -173,6 +218,8 @@ def check_publication_abroad(court):
         return ["domicile_question" in party for party in court.case("ABROAD")["parties"]]
     check("a passport raises the question of domicile", questions() == [False, True])
     court.enter("ABROAD", "served", party=3, way="publication", published_on=str(court.today))
+    check("a published defendant no longer waits for service",
+          court.to_serve("ABROAD") == [2] and court.unserved("ABROAD") == 1)
     court.enter("ABROAD", "served", party=2, way="direct")
     check("a publication needs no further entry, and its period to answer follows it",
           "served" not in court.due("ABROAD") and 45 <= court.days_to_answer("ABROAD") < 60)
@@ -192,7 +239,8 @@ def main():
     with CourtPlatform() as chain:
         court = Court(chain)
         for run in (check_ended_cases, check_notices, check_plain_case, check_charged_fee,
-                    check_publication_abroad, check_challenge):
+                    check_publication_abroad, check_challenge, check_hearing_before_service,
+                    check_choices):
             run(court)
     check.finish()
 

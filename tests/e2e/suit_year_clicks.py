@@ -135,7 +135,9 @@ class ClickHands:
     def enter(self, person, name, entry, has_paper=False):
         case = person.ask(f"cases/{name}")
         [form] = [f for f in case["forms"] if f["code"] == entry["code"]]
-        is_early = entry["code"] == "hearing" and str(entry["on"]) <= case.get("answer_by", "")
+        is_doubted = entry["code"] == "hearing" and (
+            case["unserved"] > 0 or str(entry["on"]) <= case.get("answer_by", "")
+            or str(entry["on"]) in person.ask("pretrial/choices")["rest_days"])
         is_service = entry["code"] != "heard" and any(f["name"] == "way" for f in form["fields"])
         day = "开庭日期" if entry["code"] == "hearing" else "送达日期" if is_service else "发生日期"
         labels = {"code": "流程节点", "on": day, **{f["name"]: f["label"] for f in form["fields"]}}
@@ -144,5 +146,5 @@ class ClickHands:
         self.work(person, f"/cases/{name}", f"court-enter-{entry['code']}",
                   [["press", "补录流程节点"],
                    *(["put", re.escape(labels[key]), str(value)] for key, value in entry.items()),
-                   *[["choose", "仍按该日排期"]] * is_early,
+                   *[["choose", "仍按该日排期"]] * is_doubted,
                    *[["attach", RULING]] * has_paper, ["press", "登记(并发出文书)?$"]])

@@ -224,7 +224,8 @@ static enum gz_err build_case_page_json(const struct decoded_suit *c, json_t **o
                                                         c->filing.participants_json, c->today};
     const unsigned                           barred =
         account_role_allows(&c->desk->user, ACT_DESK_RULE) ? 0 : FORM_JUDGE_ONLY;
-    struct pretrial_steps pretrial;
+    const struct answer_periods periods = pretrial_answer_periods(c);
+    struct pretrial_steps       pretrial;
     TRY(pretrial_steps_find(c, &pretrial));
     TRY(decoded_suit_summary_json(c, &page));
     TRY(case_next_steps_list(c, &next));
@@ -246,8 +247,8 @@ static enum gz_err build_case_page_json(const struct decoded_suit *c, json_t **o
         PUT("forms",
             docket_available_forms_json(&entered, barred, docket_entry_types_staff_may_add(c))),
         PUT_IF_ANY("pretrial", pretrial_steps_json(&pretrial)),
-        PUT_IF_ANY("answer_by",
-                   json_of_date_unless_unset(pretrial_last_day_to_answer(&c->status.progress))),
+        PUT_IF_ANY("answer_by", json_of_date_unless_unset(periods.last_day)),
+        PUT("unserved", periods.unserved_n),
         PUT("progress", suit_stage_json(c->case_status.stage, DETAIL_NONE)));
     if (json_object_update_new(page, members) != 0) return GZ_MEMORY;
     *out = json_incref(page);

@@ -124,16 +124,19 @@ static json_t *booked_hearing_json(const struct docket_entry *e)
 
 enum gz_err joint_hearing_pretrial_json(const struct decoded_suit *c, json_t **out)
 {
-    DEFER(json_unref) json_t *page = NULL;
-    struct pretrial_steps     steps;
+    DEFER(json_unref) json_t   *page = NULL;
+    const struct answer_periods periods = pretrial_answer_periods(c);
+    const struct docket_entry  *assigned =
+        docket_find_last_entry(&c->status.progress.docket, DOCKET_BIT(ASSIGNED), 0);
+    struct pretrial_steps steps;
     TRY(pretrial_steps_find(c, &steps));
     TRY(decoded_suit_summary_json(c, &page));
     json_t *members = JSON_OBJECT_OF(
         PUT("version", c->suit->version), PUT("is_open", steps.is_open),
         PUT_IF_ANY("pretrial", pretrial_steps_json(&steps)),
         PUT("parties", services_json(c, DOCKET_SERVED)),
-        PUT_IF_ANY("answer_by",
-                   json_of_date_unless_unset(pretrial_last_day_to_answer(&c->status.progress))),
+        PUT_IF_ANY("answer_by", json_of_date_unless_unset(periods.last_day)),
+        PUT("unserved", periods.unserved_n), PUT("panel", assigned == NULL ? "" : assigned->panel),
         PUT_IF(c->status.fee.is_charged, "fee", c->status.fee.amount),
         PUT_IF_ANY("hearing", booked_hearing_json(
                                   docket_find_last_dated_hearing(&c->status.progress.docket))));

@@ -13,6 +13,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/turn.h"
+#include "litigation/working_day_calendar.h"
 #include "store/db/db_kept_reads.h"
 
 static struct court_staff_context staff_context_for_request(const struct court_staff_api_context *s,
@@ -146,6 +147,38 @@ static enum gz_err get_cases_before_hearing(void *ctx, struct page_call *call, j
     return case_list_before_hearing(&d, answer);
 }
 
+struct judge_list {
+    const char *court;
+    json_t     *names;
+};
+
+static enum gz_err add_judge_of_court(void *ctx, const struct account *a)
+{
+    const struct judge_list *list = ctx;
+    if (a->is_disabled || strcmp(a->branch, list->court) != 0 ||
+        !account_role_allows(a, ACT_DESK_RULE))
+        return GZ_OK;
+    DEFER(json_unref) json_t *name = json_string(a->person);
+    return json_array_contains(list->names, name) ? GZ_OK
+                                                  : json_append(list->names, json_incref(name));
+}
+
+static enum gz_err get_judges_and_rest_days(void *ctx, struct page_call *call, json_t **answer)
+{
+    enum { DAYS_AHEAD = 731 };
+    const struct court_staff_api_context *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    DEFER(json_unref) json_t *judges = json_array(), *rest_days = json_array();
+    const int64_t             today = date_to_days(date_in_beijing(call->now));
+    TRY(account_list_staff(db, add_judge_of_court, &(struct judge_list){call->who.branch, judges}));
+    for (int64_t day = today; day < today + DAYS_AHEAD; day++)
+        if (!date_is_working_day(date_of_days(day)))
+            TRY(json_append(rest_days, json_of_date(date_of_days(day))));
+    return json_assign_or_fail_if_null(answer,
+                                       JSON_OBJECT_OF(PUT("judges", json_incref(judges)),
+                                                      PUT("rest_days", json_incref(rest_days))));
+}
+
 static enum gz_err get_pretrial_case(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct court_staff_api_context *s = ctx;
@@ -195,6 +228,7 @@ static enum gz_err post_upload_notice(void *ctx, struct page_call *call, json_t 
 const struct page_route sitting_page_routes[] = {
     {"GET /api/pretrial", get_cases_before_hearing},
     {"GET /api/cases/{organisation}/{reference}/pretrial", get_pretrial_case},
+    {"GET /api/pretrial/choices", get_judges_and_rest_days},
     {"POST /api/pretrial/notices", post_upload_notice},
     {"GET /api/judgments", get_cases_by_hearing_stage},
     {"GET /api/cases/{organisation}/{reference}/sitting", get_joint_hearing_case},

@@ -9,7 +9,7 @@ import { COURT, FOLDER, checkPage, closeBrowser, openBrowser, openPage, signIn }
 import { heading, press, until } from './calls.js'
 
 const { PASSWORD, JUDGE, OVERCLAIMED, TODAY, HEARD } = process.env
-const [SUITS, DEFENDANTS, SAMPLE, INPUTS_MAX] = [30, 38, 4, 80]
+const [SUITS, DEFENDANTS, SAMPLE, INPUTS_MAX] = [30, 38, 4, 90]
 /** The browser's own dialogue: a click, Ctrl+A and Enter choose the PDFs. */
 const OPEN_DIALOGUE = 3
 typedByUsers('clerk', 'judge')
@@ -134,6 +134,27 @@ step("a case's main button is its next step", async () => {
   await own.close()
 })
 
+const showStep = (name) =>
+  page.getByRole('navigation', { name: '步骤' }).getByText(name).first().click()
+/** The server takes the next entry, but its answer does not arrive. */
+const loseNextAnswer = () =>
+  page.route('**/docket', (route) => route.fetch().then(() => route.abort()), { times: 1 })
+
+step('no hearing is booked unasked before the service, on a rest day or at night', async () => {
+  const sunday = (await ask('pretrial/choices')).rest_days.find((day) => day > HEARD)
+  await showStep('排期开庭')
+  await page.getByLabel('开庭日期').fill(sunday)
+  await page.getByLabel('时间').fill('02:30')
+  await page.getByLabel('法庭').fill('第一法庭')
+  await sees(page, /是休息日；02:30 不在通常的开庭时间内/)
+  await sees(page, /名被告尚未送达/)
+  await page.getByRole('button', { name: '排期开庭（0 件）' }).waitFor()
+  await page.getByLabel(`${SUITS} 件尚未送达`).check()
+  assert.ok(await page.getByRole('button', { name: `排期开庭（${SUITS} 件）` }).isDisabled())
+  await checkPage(page, 'pretrial-unserved')
+  await showStep('登记起诉状送达')
+})
+
 step('each defendant is served with his own day and way', async () => {
   const rows = page.getByRole('table', { name: '起诉状送达' }).locator('tbody tr')
   await page.getByRole('radio', { name: '邮寄' }).check()
@@ -161,6 +182,7 @@ step('each defendant is served with his own day and way', async () => {
   assert.equal(await day.inputValue(), '2020-01-06')
   await checkPage(page, 'pretrial-service')
   await day.fill(TODAY)
+  await loseNextAnswer()
   await press(page, '登记送达（1 人）')
   await sees(page, `已登记 ${DEFENDANTS - 1} 人。2 人公告期未满`)
   await next()
@@ -168,8 +190,17 @@ step('each defendant is served with his own day and way', async () => {
 
 step("a colleague's assignment is not replaced unasked", async () => {
   const [{ reference, case_number }] = (await ask('pretrial')).rows
-  await page.getByLabel('承办法官').fill(JUDGE)
-  await enterAsColleague(reference, { code: 'assigned', judge: JUDGE })
+  await page.getByLabel('承办法官').selectOption({ label: '其他（尚无账号）' })
+  await page.getByLabel('法官姓名').fill('方正铭')
+  await sees(page, '本院没有姓名为“方正铭”的法官账号')
+  assert.ok(await page.getByRole('button', { name: /^登记分案（/ }).isDisabled())
+  page.said = []
+  await checkPage(page, 'pretrial-judge')
+  await page.getByLabel('仍按该姓名分案').check()
+  assert.ok(await page.getByRole('button', { name: /^登记分案（/ }).isEnabled())
+  await page.getByLabel('承办法官').selectOption(JUDGE)
+  const panel = `审判长${JUDGE}、审判员周正、人民陪审员郑直`
+  await enterAsColleague(reference, { code: 'assigned', judge: JUDGE, panel })
   await press(page, `登记分案（${SUITS} 件）`)
   await sees(page, `已登记 ${SUITS - 1} 件。1 件登记失败`)
   await sees(page.getByRole('row', { name: case_number }), '已有变更')
@@ -188,16 +219,21 @@ step('fees and the hearing are entered for the ticked cases', async () => {
   await page.getByLabel('开庭日期').fill('2020-01-06')
   await page.getByLabel('时间').fill('09:00')
   await page.getByLabel('法庭').fill('第一法庭')
-  await page.getByLabel(`${SUITS} 件届时答辩期未满`).check()
+  await page.getByLabel(`${SUITS} 件尚未送达或届时答辩期未满`).check()
   await press(page, `排期开庭（${SUITS} 件）`)
   await sees(page, new RegExp(`^${SUITS} 件登记失败`))
   await page.getByLabel('开庭日期').fill(HEARD)
+  if ((await ask('pretrial/choices')).rest_days.includes(HEARD))
+    await page.getByLabel('仍按该日排期').check()
   // The two published complaints can still be answered on that day.
   await press(page, `排期开庭（${SUITS - 2} 件）`)
   await heading(page, `批量办理 ${SUITS} 件，已办完 ${SUITS - 2} 件`)
   await checkPage(page, 'pretrial-early')
-  await page.getByLabel('2 件届时答辩期未满').check()
+  await page.getByLabel('2 件尚未送达或届时答辩期未满').check()
+  await loseNextAnswer()
   await press(page, '排期开庭（2 件）')
+  await sees(page, /^已登记 2 件。$/)
+  page.said = []
   await heading(page, `批量办理 ${SUITS} 件，已办完 ${SUITS} 件`)
   await checkPage(page, 'pretrial-hearing')
 

@@ -6,6 +6,7 @@
 #include "app/court/desk/appeal_next_steps.h"
 #include "app/court/desk/mainland_domicile_check.h"
 #include "app/court/desk/jurisdiction_challenge_tasks.h"
+#include "app/court/desk/pretrial_steps.h"
 #include "app/court/filing/confirmed_operative_part.h"
 #include "app/court/filing/missing_case_documents.h"
 #include "app/court/filing/clerk_case_corrections.h"
@@ -214,6 +215,11 @@ static bool add_hearing_to_next_steps(const struct next_steps_builder *r)
                              .on = date_in_beijing(hearing->occurs_at)};
     memcpy(step.at, time_encode(hearing->occurs_at, BEIJING_MINUTES, text) + DATE_TEXT_SIZE,
            sizeof step.at - 1);
+    const struct answer_periods periods = pretrial_answer_periods(r->suit);
+    if (periods.overtakes_hearing)
+        next_steps_add(r->steps, NEXT_CLERK, NO_DAY,
+                       "答辩期至%d月%d日，%d月%d日开庭不能缺席判决，请改期", periods.last_day.month,
+                       periods.last_day.day, step.on.month, step.on.day);
     if (has_deadline_passed(r->suit, step.on) ||
         is_attendance_entered(&r->suit->status.progress, step.on))
         next_steps_add(r->steps, NEXT_JUDGE, NO_DAY, "已开庭，待裁判");

@@ -8,18 +8,57 @@
 #include "litigation/loan_event.h"
 #include "store/court/pending_acceptance_notices.h"
 
-/* A running publication needs no further entry, but one whose day is in doubt does. */
+/* A running publication needs no further entry, but one whose day is in doubt does. Returns the
+ * service or the publication, or NULL. */
+static const struct docket_entry *find_service(const struct docket *d, int party)
+{
+    const struct docket_entry *served = docket_find_last_entry(d, DOCKET_BIT(SERVED), party);
+    const struct docket_entry *published = service_find_publication(d, DOCKET_SERVED, party);
+    if (served != NULL) return served;
+    return published != NULL && published->published_on.year != 0 ? published : NULL;
+}
+
+bool pretrial_awaits_service(const struct docket *d, int party)
+{
+    return find_service(d, party) == NULL;
+}
+
 static bool has_party_to_serve(const struct court_case_progress *c)
 {
-    for (int party = 1; party <= c->participants_n; party++) {
-        if (!court_case_has_party(c, party) || c->roles[party - 1] == CASE_PLAINTIFF) continue;
-        const struct docket_entry *published =
-            service_find_publication(&c->docket, DOCKET_SERVED, party);
-        if (docket_find_last_entry(&c->docket, DOCKET_BIT(SERVED), party) == NULL &&
-            (published == NULL || published->published_on.year == 0))
+    for (int party = 1; party <= c->participants_n; party++)
+        if (court_case_has_party(c, party) && c->roles[party - 1] != CASE_PLAINTIFF &&
+            pretrial_awaits_service(&c->docket, party))
             return true;
-    }
     return false;
+}
+
+/* Nobody can be judged by default after a hearing within his time to answer, and that time begins
+ * only with his service. LAW 民事诉讼法#128 */
+struct answer_periods pretrial_answer_periods(const struct decoded_suit *c)
+{
+    const struct court_case_progress *progress = &c->status.progress;
+    const struct docket              *d = &progress->docket;
+    const struct docket_entry        *hearing = docket_find_last_dated_hearing(d);
+    const int64_t         heard_on = hearing == NULL ? 0 : date_to_days(hearing->occurs_on);
+    struct answer_periods all = {0};
+    for (int party = 1; party <= progress->participants_n; party++) {
+        if (!court_case_has_party(progress, party) ||
+            progress->roles[party - 1] != CASE_DEFENDANT ||
+            docket_find_last_entry(d, DOCKET_BIT(DEFENCE), party) != NULL)
+            continue;
+        const struct docket_entry *service = find_service(d, party);
+        all.unserved_n += service == NULL;
+        if (service == NULL) continue;
+        const struct date served_on = service->code == DOCKET_SERVED
+                                          ? docket_entry_event_date(service)
+                                          : service_end_of_publication(d, service);
+        if (served_on.year == 0) continue;
+        const struct date own = defence_deadline_of_party(d, party, served_on).date;
+        if (date_to_days(own) > days_since_1970_or_zero(all.last_day)) all.last_day = own;
+        all.overtakes_hearing |= heard_on > date_to_days(c->today) &&
+                                 heard_on <= date_to_days(own) && service->index > hearing->index;
+    }
+    return all;
 }
 
 /* A fee whose amount the case system has not reported is open until somebody enters its payment. */
@@ -45,37 +84,13 @@ enum gz_err pretrial_steps_find(const struct decoded_suit *c, struct pretrial_st
         s.is_due[PRETRIAL_ASSIGNMENT] =
             docket_find_last_entry(&progress->docket, DOCKET_BIT(ASSIGNED), 0) == NULL;
         s.is_due[PRETRIAL_FEE] = is_fee_open(&c->status);
-        s.is_due[PRETRIAL_HEARING] = docket_find_last_dated_hearing(&progress->docket) == NULL &&
-                                     !jurisdiction_challenge_is_pending(progress) &&
+        const bool lacks_day = docket_find_last_dated_hearing(&progress->docket) == NULL ||
+                               pretrial_answer_periods(c).overtakes_hearing;
+        s.is_due[PRETRIAL_HEARING] = lacks_day && !jurisdiction_challenge_is_pending(progress) &&
                                      !jurisdiction_dispute_suspends_trial(&jurisdiction);
     }
     *out = s;
     return GZ_OK;
-}
-
-/* Returns the day on which the complaint was served, or on which its publication will end. */
-static struct date day_of_service(const struct docket *d, int party)
-{
-    const struct docket_entry *served = docket_find_last_entry(d, DOCKET_BIT(SERVED), party);
-    const struct docket_entry *published = service_find_publication(d, DOCKET_SERVED, party);
-    if (served != NULL) return docket_entry_event_date(served);
-    return published == NULL ? (struct date){0} : service_end_of_publication(d, published);
-}
-
-/* Nobody can be judged by default after a hearing within this period. LAW 民事诉讼法#128 */
-struct date pretrial_last_day_to_answer(const struct court_case_progress *c)
-{
-    struct date last = {0};
-    for (int party = 1; party <= c->participants_n; party++) {
-        const struct date served_on = day_of_service(&c->docket, party);
-        if (!court_case_has_party(c, party) || c->roles[party - 1] != CASE_DEFENDANT ||
-            served_on.year == 0 ||
-            docket_find_last_entry(&c->docket, DOCKET_BIT(DEFENCE), party) != NULL)
-            continue;
-        const struct date own = defence_deadline_of_party(&c->docket, party, served_on).date;
-        if (days_since_1970_or_zero(own) > days_since_1970_or_zero(last)) last = own;
-    }
-    return last;
 }
 
 json_t *pretrial_steps_json(const struct pretrial_steps *s)

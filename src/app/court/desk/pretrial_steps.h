@@ -18,8 +18,17 @@ struct pretrial_steps {
     bool is_due[PRETRIAL_STEPS];
 };
 enum gz_err pretrial_steps_find(const struct decoded_suit *c, struct pretrial_steps *out);
-/* Returns the latest deadline of the defendants who have yet to answer, including those whose
- * complaint is being published. The year is 0 if none of them has a deadline yet. */
-struct date pretrial_last_day_to_answer(const struct court_case_progress *c);
 /* Returns a new array of the due steps' names, or NULL if none is due. */
 json_t     *pretrial_steps_json(const struct pretrial_steps *s);
+
+/* Whether the complaint has been neither served on the party nor published. */
+bool pretrial_awaits_service(const struct docket *d, int party);
+
+/* The time to answer of the defendants who have not answered yet. */
+struct answer_periods {
+    struct date last_day; /* of those who are served or published; year 0 if there are none */
+    size_t unserved_n;    /* Their time has not begun, so no day of hearing is known to be safe. */
+    /* A service that was entered after the booking lets a period run into the coming hearing. */
+    bool   overtakes_hearing;
+};
+struct answer_periods pretrial_answer_periods(const struct decoded_suit *c);

@@ -317,12 +317,25 @@ static size_t match_personal_data_at_start(const json_t *parties, struct bytes t
     return longest;
 }
 
+/* People write a role before a name, as in 被告张三 or 被告一张三. The label says it again, so this
+ * takes it off the end of `text`. */
+static void drop_role_before_label(struct bytes label, struct buf *text)
+{
+    enum { ROLE_SIZE_MIN = sizeof "被告" - 1 };
+    for (size_t n = label.n < text->n ? label.n : text->n; n >= ROLE_SIZE_MIN; n--) {
+        if (memcmp(text->p + text->n - n, label.p, n) != 0) continue;
+        text->n -= n;
+        return;
+    }
+}
+
 enum gz_err mask_party_personal_data(const json_t *filing_json, struct buf *text)
 {
     DEFER(buf_fini) struct buf masked = {0}, word = {0};
     for (struct bytes rest = buf_bytes(text); rest.n > 0;) {
         const size_t n =
             match_personal_data_at_start(json_object_get(filing_json, "participants"), rest, &word);
+        if (n > 0) drop_role_before_label(buf_bytes(&word), &masked);
         TRY(n > 0 ? buf_add(&masked, buf_bytes(&word)) : buf_add_byte(&masked, rest.p[0]));
         rest = bytes_slice(rest, n > 0 ? n : 1, rest.n);
     }

@@ -1,13 +1,12 @@
 <script setup lang="ts">
 import { computed, nextTick, reactive, ref } from 'vue'
 import type { components } from '../../api/court'
-import { postJson } from '../../common/client'
 import DayField from '../../common/DayField.vue'
 import { monthDay } from '../../common/format'
 import { session } from '../../common/session'
 import CaseNumberAndDefendants from '../cases/CaseNumberAndDefendants.vue'
-import { casePagePath } from '../cases/case-actions'
 import { caseKeyString, type ListedCase, type ReloadCasesCallback } from './chosen-cases'
+import { enterDocketStep } from './docket-entry'
 import PartyDomicileQuestion from '../cases/PartyDomicileQuestion.vue'
 import { ROLES } from '../cases/case-queries'
 import {
@@ -96,20 +95,22 @@ const entered = ref(0)
  * that the table shows, or the one that the entry before it made.
  */
 const recordServiceOnParty = async (seen: ListedCase & { version?: number }, row: ServiceRow) => {
-  if (!row.method) return void refusals.set(row.key, '请选择送达方式')
-  const enter = async (step: object) => {
-    const body = { party: row.party, version: seen.version, ...step }
-    const status = await postJson(`/api${casePagePath(seen)}/docket`, body)
-    seen.version &&= (status as { version: number }).version
+  if (!row.method) return '本次未登记：请选择送达方式'
+  const steps = [
+    ...(row.domicile_question && row.domicile ? [{ code: 'domicile', result: row.domicile }] : []),
+    { code: props.code, paper: row.paper, ...serviceMembers(row.on!, row.method) },
+  ]
+  for (const step of steps) {
+    const { version, failure } = await enterDocketStep(seen, { party: row.party, ...step })
+    if (failure) return failure
+    seen.version &&= version
   }
-  try {
-    if (row.domicile_question && row.domicile)
-      await enter({ code: 'domicile', result: row.domicile })
-    await enter({ code: props.code, paper: row.paper, ...serviceMembers(row.on!, row.method) })
-    entered.value++
-  } catch (refused) {
-    refusals.set(row.key, (refused as Error).message)
-  }
+  return undefined
+}
+/** The case decides, because the answer to this or an earlier request may have been lost. */
+const isEnteredAsTyped = ({ key, on, method }: ServiceRow) => {
+  const now = groups.value.flatMap(({ rows }) => rows).find((row) => row.key === key)
+  return on === (method === 'publication' ? now?.publication?.published_on : now?.served_on)
 }
 const recordServiceForFilledRows = async () => {
   if (left.value) return
@@ -118,8 +119,12 @@ const recordServiceForFilledRows = async () => {
   for (const { courtCase, rows } of groups.value) {
     const filledRows = rows.filter((row) => row.on && !row.isEntered)
     const seen = { ...courtCase }
-    for (const row of filledRows) await recordServiceOnParty(seen, row)
+    const failures = new Map<ServiceRow, string | undefined>()
+    for (const row of filledRows) failures.set(row, await recordServiceOnParty(seen, row))
     if (filledRows.length) await props.refresh([courtCase])
+    for (const [row, failure] of failures)
+      if (failure && !isEnteredAsTyped(row)) refusals.set(row.key, failure)
+      else entered.value++
     left.value -= filledRows.length
   }
   await nextTick()
@@ -177,7 +182,7 @@ const selectedOptionValue = (event: Event) => (event.target as HTMLSelectElement
               @update:model-value="editServiceRow(row.key, { domicile: $event })"
             />
             <p v-if="refusals.has(row.key)" class="refusal" role="alert" data-refused>
-              未登记：{{ refusals.get(row.key) }}
+              {{ refusals.get(row.key) }}
             </p>
           </td>
           <td v-if="row.served_on" colspan="2">{{ monthDay(row.served_on) }}已送达</td>

@@ -8,6 +8,9 @@ import { useDocketPaper } from './docket-paper'
 import PartyDomicileQuestion from './PartyDomicileQuestion.vue'
 import { PUBLICATION_RULE } from './service'
 import { describeAnswerPeriod, isHearingEarly } from '../pretrial/early-hearing'
+import JudgeField from '../pretrial/JudgeField.vue'
+import { useStepDoubts } from '../pretrial/step-doubts'
+import StepConsent from '../pretrial/StepConsent.vue'
 import PdfFilePicker from '../ui/PdfFilePicker.vue'
 import ActionFormPanel from '../ui/ActionFormPanel.vue'
 
@@ -56,8 +59,14 @@ watch(code, () => {
 })
 const day = computed(() => `${input.on ?? ''}`)
 const isTooEarly = computed(() => isHearing.value && isHearingEarly(day.value, props.courtCase))
-const allowsEarly = ref(false)
-watch(day, () => (allowsEarly.value = false))
+const answerPeriod = computed(() =>
+  isHearing.value ? describeAnswerPeriod(day.value, props.courtCase) : '',
+)
+const { judges, doubts, isAccepted, isSettled } = useStepDoubts(
+  () => code.value,
+  input,
+  () => (isTooEarly.value ? [answerPeriod.value] : []),
+)
 const servedParty = computed(() =>
   isService.value ? props.parties.find((p) => `${p.place}` === `${input.party}`) : undefined,
 )
@@ -133,7 +142,7 @@ const isComplete = computed(
     !!form.value &&
     (!!input.on || !hasOwnDay.value) &&
     !lacksReason.value &&
-    (!isTooEarly.value || allowsEarly.value) &&
+    isSettled.value &&
     !(isOfAppeal.value && isReading.value) &&
     (!!paper.value || !form.value.needs_paper) &&
     fields.value.every((f) => !isNeeded(f) || `${input[f.name] ?? ''}`.trim()),
@@ -173,15 +182,23 @@ useKeyboardShortcuts({ Escape: () => emit('close') })
           >{{ isHearing || code === 'heard' ? '开庭日期' : isService ? '送达日期' : '发生日期'
           }}<DayField v-model="input.on" :latest="isHearing ? undefined : today"
         /></label>
-        <label v-for="f in fields" :key="f.name" :class="{ wide: f.name === 'text' }"
-          >{{ f.label }}{{ isNeeded(f) ? '' : '（选填）' }}
-          <select v-if="f.choices" v-model="input[f.name]">
-            <option v-if="!isNeeded(f) && f.choices.every((c) => c.value)" value="">不选</option>
-            <option v-for="c in f.choices" :key="c.value" :value="c.value">{{ c.label }}</option>
-          </select>
-          <DayField v-else-if="f.kind === 'date'" v-model="input[f.name]" />
-          <input v-else v-model="input[f.name]" :type="f.kind" maxlength="500" />
-        </label>
+        <template v-for="f in fields" :key="`${code}/${f.name}`">
+          <JudgeField
+            v-if="f.name === 'judge'"
+            v-model="input.judge"
+            :label="f.label + (isNeeded(f) ? '' : '（选填）')"
+            :judges="judges"
+          />
+          <label v-else :class="{ wide: f.name === 'text' }"
+            >{{ f.label }}{{ isNeeded(f) ? '' : '（选填）' }}
+            <select v-if="f.choices" v-model="input[f.name]">
+              <option v-if="!isNeeded(f) && f.choices.every((c) => c.value)" value="">不选</option>
+              <option v-for="c in f.choices" :key="c.value" :value="c.value">{{ c.label }}</option>
+            </select>
+            <DayField v-else-if="f.kind === 'date'" v-model="input[f.name]" />
+            <input v-else v-model="input[f.name]" :type="f.kind" maxlength="500" />
+          </label>
+        </template>
         <PartyDomicileQuestion
           v-if="partyWithUnknownDomicile"
           v-model="domicile"
@@ -190,14 +207,8 @@ useKeyboardShortcuts({ Escape: () => emit('close') })
         />
       </template>
     </div>
-    <p
-      v-if="isHearing && courtCase.answer_by"
-      :class="isTooEarly ? 'objection' : 'soft'"
-      role="status"
-    >
-      {{ describeAnswerPeriod(day, courtCase) }}。
-      <label v-if="isTooEarly"><input v-model="allowsEarly" type="checkbox" /> 仍按该日排期</label>
-    </p>
+    <p v-if="answerPeriod && !isTooEarly" class="soft" role="status">{{ answerPeriod }}。</p>
+    <StepConsent v-model="isAccepted" :code="code" :doubts="doubts" />
     <p v-if="isPublication" class="soft">{{ PUBLICATION_RULE }}送达日期由系统计算。</p>
     <p v-if="code === 'assigned'" class="soft">
       合议庭按署名顺序填写，如“审判长张三、审判员李四、人民陪审员王五”。独任审理的不填。

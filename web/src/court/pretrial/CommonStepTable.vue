@@ -1,18 +1,20 @@
 <script setup lang="ts">
 import { computed, nextTick, reactive, ref, watch } from 'vue'
-import { postJson } from '../../common/client'
 import DayField from '../../common/DayField.vue'
 import { formatYuan, longDate } from '../../common/format'
 import { session } from '../../common/session'
+import { enterDocketStep } from '../bulk/docket-entry'
 import {
   caseKeyString,
   caseNumberOrReference,
   type ReloadCasesCallback,
 } from '../bulk/chosen-cases'
-import { casePagePath } from '../cases/case-actions'
 import CaseNumberAndDefendants from '../cases/CaseNumberAndDefendants.vue'
 import { describeAnswerPeriod, isHearingEarly } from './early-hearing'
+import JudgeField from './JudgeField.vue'
 import { PRETRIAL_STEPS, isStepDue, type PretrialCase } from './pretrial-cases'
+import { useStepDoubts } from './step-doubts'
+import StepConsent from './StepConsent.vue'
 
 /**
  * Enters one docket step with the same values in each ticked case. Each case is its own request, so
@@ -29,6 +31,8 @@ interface StepForm {
   column: string
   hint: string
   describe: (courtCase: PretrialCase) => string
+  /** Whether the case has the step with these values. */
+  holds: (courtCase: PretrialCase, step: Record<string, string>) => boolean
 }
 const FORMS: Record<typeof props.code, StepForm> = {
   assigned: {
@@ -38,8 +42,9 @@ const FORMS: Record<typeof props.code, StepForm> = {
       { name: 'panel', label: '合议庭（选填）', isOptional: true },
     ],
     column: '承办法官',
-    hint: '法官姓名须与其账号一致。勾选已分案的案件，即改分。',
+    hint: '勾选已分案的案件，即改分。',
     describe: ({ judge }) => judge ?? '未分案',
+    holds: (one, { judge, panel = '' }) => one.judge === judge && one.panel === panel,
   },
   fee_paid: {
     dayLabel: '缴费日期',
@@ -49,6 +54,7 @@ const FORMS: Record<typeof props.code, StepForm> = {
     describe: (one) =>
       `${one.fee ? `${formatYuan(one.fee)} 元` : '办案系统未提供金额'}，` +
       (isStepDue(one, 'fee_paid') ? '未登记缴费' : '已缴清'),
+    holds: (one) => one.is_open && !isStepDue(one, 'fee_paid'),
   },
   hearing: {
     dayLabel: '开庭日期',
@@ -61,16 +67,22 @@ const FORMS: Record<typeof props.code, StepForm> = {
     describe: (one) => {
       if (!one.hearing) return isStepDue(one, 'hearing') ? '未排期' : '管辖未定，暂不排期'
       const { on, at = '', room } = one.hearing
-      return `${longDate(on)} ${at.slice(11, 16)} ${room}`
+      return `${longDate(on)} ${at.slice(11, 16)} ${room}${isStepDue(one, 'hearing') ? '，届时答辩期未满，请改期' : ''}`
     },
+    holds: ({ hearing }, { on, time, room }) =>
+      !!hearing?.at?.startsWith(`${on}T${time}`) && hearing.room === room,
   },
 }
 const form = FORMS[props.code]
 const [isFee, isHearing] = [props.code === 'fee_paid', props.code === 'hearing']
 const today = session.value?.today ?? ''
 const input = reactive<Record<string, string>>({ on: isHearing ? '' : today })
+const { judges, doubts, isAccepted, isSettled } = useStepDoubts(() => props.code, input)
 const isComplete = computed(
-  () => !!input.on && form.fields.every((f) => f.isOptional || input[f.name]?.trim()),
+  () =>
+    !!input.on &&
+    isSettled.value &&
+    form.fields.every((f) => f.isOptional || input[f.name]?.trim()),
 )
 
 /** A judge and a hearing can be replaced. */
@@ -109,19 +121,20 @@ const areAllTicked = computed({
 const refusals = reactive(new Map<string, string>())
 const entered = ref(0)
 const left = ref(0)
-const enterInCase = async (one: PretrialCase, step: object) => {
-  try {
-    await postJson(`/api${casePagePath(one)}/docket`, { ...step, version: one.version })
-    entered.value++
-    untick([caseKeyString(one)])
-  } catch (refused) {
-    refusals.set(caseKeyString(one), (refused as Error).message)
-  }
+const enterInCase = async (one: PretrialCase, step: Record<string, string>) => {
+  const key = caseKeyString(one)
+  const { failure } = await enterDocketStep(one, { ...step, code: props.code })
   await props.refresh([one])
+  // The case decides, because the answer to this or an earlier request may have been lost.
+  const now = props.cases.find((other) => caseKeyString(other) === key) ?? one
+  if (failure && !(now.version !== one.version && form.holds(now, step)))
+    return void refusals.set(key, failure)
+  entered.value++
+  untick([key])
 }
 const enterInChosenCases = async () => {
   if (left.value || !isComplete.value) return
-  const step = { ...input, code: props.code }
+  const step = Object.fromEntries(Object.entries(input).map(([name, v]) => [name, v?.trim()]))
   refusals.clear()
   entered.value = 0
   left.value = chosen.value.length
@@ -148,10 +161,19 @@ const progress = computed(() =>
     <div class="bar">
       <label :for="`${code}-on`">{{ form.dayLabel }}</label>
       <DayField :id="`${code}-on`" v-model="input.on" :latest="isHearing ? undefined : today" />
-      <label v-for="f in form.fields" :key="f.name"
-        >{{ f.label }}<input v-model="input[f.name]" :type="f.type ?? 'text'" maxlength="200"
-      /></label>
+      <template v-for="f in form.fields" :key="f.name">
+        <JudgeField
+          v-if="f.name === 'judge'"
+          v-model="input.judge"
+          :label="f.label"
+          :judges="judges"
+        />
+        <label v-else
+          >{{ f.label }}<input v-model="input[f.name]" :type="f.type ?? 'text'" maxlength="200"
+        /></label>
+      </template>
     </div>
+    <StepConsent v-model="isAccepted" :code="code" :doubts="doubts" class="consent" />
     <table class="grid" :aria-label="PRETRIAL_STEPS[code].name">
       <thead>
         <tr>
@@ -182,11 +204,14 @@ const progress = computed(() =>
           <td><CaseNumberAndDefendants :court-case="one" /></td>
           <td>
             {{ form.describe(one) }}
-            <p v-if="isHearing && one.answer_by" :class="isTooEarly(one) ? 'refusal' : 'soft'">
+            <p
+              v-if="isHearing && (one.answer_by || one.unserved)"
+              :class="isTooEarly(one) ? 'refusal' : 'soft'"
+            >
               {{ describeAnswerPeriod(input.on, one) }}
             </p>
             <p v-if="refusals.has(caseKeyString(one))" class="refusal" role="alert" data-refused>
-              本次未登记：{{ refusals.get(caseKeyString(one)) }}
+              {{ refusals.get(caseKeyString(one)) }}
             </p>
           </td>
         </tr>
@@ -202,7 +227,7 @@ const progress = computed(() =>
       >
       <label v-if="earlyCount" class="refusal"
         ><input v-model="allowsEarly" type="checkbox" :disabled="left > 0" />
-        {{ earlyCount }} 件届时答辩期未满，仍一并排期</label
+        {{ earlyCount }} 件尚未送达或届时答辩期未满，仍一并排期</label
       >
       <span class="soft">{{ form.hint }}</span>
       <span role="status" :class="{ refusal: refusals.size }">{{ progress }}</span>
@@ -213,3 +238,8 @@ const progress = computed(() =>
 <style scoped src="../cases/case-tables.css"></style>
 <style scoped src="../ui/form-fields.css"></style>
 <style scoped src="../bulk/bulk.css"></style>
+<style scoped>
+.consent {
+  padding: 10px 18px 0;
+}
+</style>

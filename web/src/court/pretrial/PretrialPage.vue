@@ -45,6 +45,9 @@ const { loaded, refresh } = loader
 const all = computed(() => paths.flatMap((path) => loaded.get(caseKeyString(path)) ?? []))
 const cases = computed(() => all.value.filter((courtCase) => courtCase.is_open))
 const apart = computed(() => all.value.filter((courtCase) => !courtCase.is_open))
+/** A hearing is due again if a later service lets the time to answer run into it. */
+const isOvertaken = (one: PretrialCase) => !!one.hearing && isStepDue(one, 'hearing')
+const overtaken = computed(() => cases.value.filter(isOvertaken))
 </script>
 
 <template>
@@ -53,10 +56,16 @@ const apart = computed(() => all.value.filter((courtCase) => !courtCase.is_open)
     :cases-max="PRETRIAL_CASES_MAX"
     :loader="loader"
     :steps="STEPS"
-    :is-done="(courtCase) => courtCase.is_open && !!courtCase.hearing"
+    :is-done="(courtCase) => courtCase.is_open && !!courtCase.hearing && !isOvertaken(courtCase)"
     :list="PRETRIAL_LIST"
   >
     <template #notes>
+      <EmptyState
+        v-if="overtaken.length"
+        kind="partial"
+        :title="`${overtaken.length} 件的答辩期在已定的开庭日未满，不能缺席判决，请改期`"
+        :says="overtaken.map(caseNumberOrReference).join('、')"
+      />
       <EmptyState
         v-if="apart.length"
         kind="partial"

@@ -1,0 +1,31 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+
+/** Offers the court's judges, because a judge finds his cases by the name in his account. */
+defineProps<{ label: string; judges: string[] }>()
+const name = defineModel<string | number>()
+const OTHER = '*'
+const isOther = ref(false)
+const choice = computed({
+  get: () => (isOther.value ? OTHER : (name.value ?? '')),
+  set: (value) => {
+    isOther.value = value === OTHER
+    name.value = isOther.value ? '' : value
+  },
+})
+</script>
+
+<template>
+  <label
+    >{{ label
+    }}<select v-model="choice">
+      <option value="">请选择</option>
+      <option v-for="judge in judges" :key="judge">{{ judge }}</option>
+      <option :value="OTHER">其他（尚无账号）</option>
+    </select></label
+  >
+  <label v-if="isOther">法官姓名<input v-model="name" type="text" maxlength="30" /></label>
+</template>
+
+<style scoped src="../ui/form-fields.css"></style>
+<style scoped src="../bulk/bulk.css"></style>
