@@ -177,7 +177,8 @@ def check_complaint(bank):
     text = complaint()
     check("the ledger's numbers reach the complaint",
           all(f"联系电话：1540602001{n}" in text for n in (1, 2)), text)
-    check("the day of default is only offered", conflicts(page) == {"conflict_default_day": "notice"}
+    check("the day of default is only offered",
+          conflicts(page) == {"conflict_default_day": "notice"}
           and "2026-03-10" in page["conflicts"][0]["reason"] and "2026年3月10日" not in text, page)
     check("by a button on the suit's page", "add=loan.balance" in str(bank.officer.must_send(
         f"suits/{bank.loan_id(GUARANTEED)}")["now"]))

@@ -148,14 +148,15 @@ static enum gz_err get_cases_before_hearing(void *ctx, struct page_call *call, j
 }
 
 struct judge_list {
-    const char *court;
-    json_t     *names;
+    struct bytes court;
+    json_t      *names;
 };
 
 static enum gz_err add_judge_of_court(void *ctx, const struct account *a)
 {
-    const struct judge_list *list = ctx;
-    if (a->is_disabled || strcmp(a->branch, list->court) != 0 ||
+    const struct judge_list        *list = ctx;
+    const struct permission_request to_rule = account_build_permission_request(a, ACT_DESK_RULE);
+    if (a->is_disabled || !bytes_eq(permission_requester_unit(&to_rule), list->court) ||
         !account_role_allows(a, ACT_DESK_RULE))
         return GZ_OK;
     DEFER(json_unref) json_t *name = json_string(a->person);
@@ -168,9 +169,11 @@ static enum gz_err get_judges_and_rest_days(void *ctx, struct page_call *call, j
     enum { DAYS_AHEAD = 731 };
     const struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    DEFER(json_unref) json_t *judges = json_array(), *rest_days = json_array();
-    const int64_t             today = date_to_days(date_in_beijing(call->now));
-    TRY(account_list_staff(db, add_judge_of_court, &(struct judge_list){call->who.branch, judges}));
+    DEFER(json_unref) json_t        *judges = json_array(), *rest_days = json_array();
+    const int64_t                    today = date_to_days(date_in_beijing(call->now));
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
+    TRY(account_list_staff(db, add_judge_of_court,
+                           &(struct judge_list){permission_requester_unit(&d.permit), judges}));
     for (int64_t day = today; day < today + DAYS_AHEAD; day++)
         if (!date_is_working_day(date_of_days(day)))
             TRY(json_append(rest_days, json_of_date(date_of_days(day))));

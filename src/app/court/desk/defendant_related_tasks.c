@@ -3,6 +3,7 @@
 #include <endian.h>
 
 #include "app/court/desk/mainland_domicile_check.h"
+#include "app/court/desk/pretrial_steps.h"
 #include "app/court/desk/top_n_rows.h"
 #include "app/court/filing_text_cache.h"
 #include "app/court/party/staff_tasks_for_defendants.h"
@@ -106,13 +107,18 @@ static enum gz_err make_defendant_task_row(const struct party_staff_task *w, jso
 }
 
 /* Writes the list row for one task. A challenge to jurisdiction that was already forwarded is
- * skipped: it is then in the docket, and case_next_steps_list lists it. */
+ * skipped: it is then in the docket, and case_next_steps_list lists it. So is a running
+ * publication. */
 static enum gz_err write_defendant_task_row(void *out, const struct party_staff_task *w)
 {
     DEFER(json_unref) json_t        *row = NULL;
     DEFER(wiped_buf_fini) struct buf text = {0};
     struct date                      due;
     if (w->kind == WORK_CHALLENGE && w->paper->machine_state.is_sent) return GZ_OK;
+    if (w->kind == WORK_SERVE &&
+        !pretrial_awaits_service(&w->party_case->decoded.status.progress.docket,
+                                 w->defendant->position))
+        return GZ_OK;
     TRY(make_defendant_task_row(w, &row));
     TRY(json_add_text(row, &text));
     const bool has_day = date_decode(bytes_str(json_member_str(row, "on")), &due) == GZ_OK;

@@ -1,6 +1,5 @@
 #include "app/court/party/staff_tasks_for_defendants.h"
 
-#include "app/court/desk/pretrial_steps.h"
 #include "app/court/party/rulings_for_defendant.h"
 
 struct staff_task_callback {
@@ -56,10 +55,9 @@ static enum gz_err emit_tasks_for_defendant(const struct staff_task_callback  *s
                 s, (struct party_staff_task){.party_case = c, .defendant = d, .agent = a},
                 WORK_ALLOW_AGENT));
     if (d->machine.state == DEFENDANT_CLOSED) return GZ_OK;
-    if (!d->is_served && pretrial_awaits_service(&c->decoded.status.progress.docket, d->position))
-        TRY(emit_staff_task(s, (struct party_staff_task){.party_case = c, .defendant = d},
-                            WORK_SERVE));
-    if (!d->is_served) return GZ_OK;
+    if (!d->is_served)
+        return emit_staff_task(s, (struct party_staff_task){.party_case = c, .defendant = d},
+                               WORK_SERVE);
     for (size_t i = 0; i < d->papers_n; i++)
         TRY(emit_tasks_for_document(
             s, (struct party_staff_task){.party_case = c, .defendant = d, .paper = &d->papers[i]}));

@@ -240,6 +240,6 @@ const progress = computed(() =>
 <style scoped src="../bulk/bulk.css"></style>
 <style scoped>
 .consent {
-  padding: 10px 18px 0;
+  padding: 0 12px;
 }
 </style>

@@ -24,7 +24,7 @@ export const listStepDoubts = (code: string, input: StepInput, choices: Choices)
     judge &&
       !choices.judges.includes(judge) &&
       `本院没有姓名为“${judge}”的法官账号${isHearing ? '' : '，案件不会列入任何法官的在办案件'}`,
-  ].filter((doubt) => typeof doubt === 'string' && doubt !== '') as string[]
+  ].filter((doubt): doubt is string => !!doubt)
 }
 
 export interface StepDoubts {
