@@ -1,10 +1,10 @@
 #include "app/litigation/draft/joint_guarantee.h"
 
 #include "app/litigation/draft/scan_binding.h"
+#include "app/litigation/suit/loan_obligations.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "base/wiped_buf.h"
-#include "host/json_path.h"
 #include "host/json_type_conversions.h"
 #include "litigation/security_wording.h"
 
@@ -16,22 +16,20 @@ static struct bytes hash_of_guarantee(const struct loan_facts         *f,
     return voucher_recorded(loan_record_by_evidence_number(f, item->id), BYTES_LIT("file_sm3"));
 }
 
-static const json_t *find_signer(const struct loan_facts *f, const json_t *defendants,
-                                 const struct suit_evidence_item *item, struct memory_pool *pool)
+static struct guarantee_terms find_terms(const struct loan_facts *f, const json_t *defendants,
+                                         const struct suit_evidence_item *item,
+                                         struct memory_pool              *pool)
 {
-    const char *label = pool_copy_string(pool, item->subject);
-    return json_array_get(defendants, defendant_find_index(f, defendants, label));
+    const size_t signer =
+        defendant_find_index(f, defendants, pool_copy_string(pool, item->subject));
+    return loan_obligations_decode_terms(
+        json_object_get(json_array_get(defendants, signer), "guarantee"));
 }
 
 /* The list of evidence gives an exhibit one title and one kind of liability. */
-static bool have_same_terms(const json_t *a, const json_t *b)
+static bool read_alike(struct guarantee_terms a, struct guarantee_terms b)
 {
-    static const char *const terms[] = {"guarantee/title", "guarantee/mode"};
-    for (size_t i = 0; i < COUNT_OF(terms); i++)
-        if (!bytes_eq(json_string_bytes(json_path_get(a, terms[i])),
-                      json_string_bytes(json_path_get(b, terms[i]))))
-            return false;
-    return true;
+    return a.mode == b.mode && bytes_eq(json_string_bytes(a.title), json_string_bytes(b.title));
 }
 
 /* Removes the later copies of the item `first`, and names their signers in it. */
@@ -42,12 +40,12 @@ static enum gz_err absorb_copies(const struct loan_facts *f, const json_t *defen
     struct suit_evidence_item       *joint = &l->list[first];
     const struct bytes               hash = hash_of_guarantee(f, joint);
     if (hash.n == 0) return GZ_OK;
-    const json_t *signer = find_signer(f, defendants, joint, &l->labels);
-    size_t        kept = first + 1;
+    const struct guarantee_terms terms = find_terms(f, defendants, joint, &l->labels);
+    size_t                       kept = first + 1;
     TRY(buf_add(&signers, joint->subject));
     for (const struct suit_evidence_item *other = joint + 1; other < l->list + l->n; other++) {
         if (!bytes_eq(hash_of_guarantee(f, other), hash) ||
-            !have_same_terms(signer, find_signer(f, defendants, other, &l->labels))) {
+            !read_alike(terms, find_terms(f, defendants, other, &l->labels))) {
             l->list[kept++] = *other;
         } else if (!security_wording_has_owner(buf_bytes(&signers), other->subject)) {
             TRY(buf_add_str(&signers, SECURITY_OWNERS_SEPARATOR));
