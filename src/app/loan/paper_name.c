@@ -499,13 +499,15 @@ static size_t read_page_number(struct bytes text, unsigned long long *out)
 }
 
 /* Only words and numbers count, so that 合同（第3页） stands between 合同2 and 合同-4. A contract
- * of security comes before the proof of its registration. */
+ * of security comes before the proof of its registration. A folder's end ranks lowest, so that
+ * the pages of 合同/ stay together, before those of 合同(2)/. */
 static void write_order_key(struct bytes name, char out[ORDER_KEY_SIZE])
 {
     static const char *const ranks[][2] = {
-        {"正", "1"},        {"人像", "1"},      {"反", "2"},      {"背", "2"},   {"国徽", "2"},
-        {"抵押合同", "!"},  {"质押合同", "!!"}, {"封面", "#"},    {"首页", "$"}, {"签字页", "\xfe"},
-        {"签章页", "\xfe"}, {"盖章页", "\xfe"}, {"尾页", "\xff"}, {"第", ""},    {"页", ""}};
+        {"正", "1"},      {"人像", "1"},      {"反", "2"},        {"背", "2"},
+        {"国徽", "2"},    {"抵押合同", "!"},  {"质押合同", "!!"}, {"封面", "#"},
+        {"首页", "$"},    {"签字页", "\xfe"}, {"签章页", "\xfe"}, {"盖章页", "\xfe"},
+        {"尾页", "\xff"}, {"第", ""},         {"页", ""},         {"/", "\x01"}};
     size_t n = 0;
     for (name = without_extension(name); name.n > 0 && n + TEXT_U64_SIZE < ORDER_KEY_SIZE;) {
         unsigned long long number;

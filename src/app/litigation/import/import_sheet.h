@@ -29,7 +29,8 @@ struct import_row {
     unsigned            line;
     unsigned            serial; /* unique in the file; in the first sheet that is read, the line */
     bool                is_wrong;
-    struct import_cell *cells; /* by the index of the kind's column */
+    bool                shares_amounts; /* They are merged with the row above, and count there. */
+    struct import_cell *cells;          /* by the index of the kind's column */
     struct {
         struct import_text *all;
         size_t              n;

@@ -287,11 +287,21 @@ static void read_write_off(struct imported_loan *loan, struct import_place at)
         e, (struct imported_value){"status", "核销", at, LOANS_WRITTEN_OFF, VALUE_STATED});
 }
 
+/* Such a row only adds a party. One with an amount of its own may be another note. */
+static bool continues_note(struct import_place at)
+{
+    if (!at.row->shares_amounts) return false;
+    for (size_t column = LOANS_PRINCIPAL; column <= LOANS_OVERDUE; column++)
+        if (fen_in(at, column) > 0) return false;
+    return !HAS(LOANS_AMOUNT);
+}
+
 static void read_note(struct imported_loan *loan, struct import_place at)
 {
     struct import_item *item = loan->item;
     const char         *title = imported_entry_format(item, "借据%s", TEXT(COLUMN_NOTE));
-    if (loan->notes.n > 0 &&
+    const bool          is_continued = continues_note(at);
+    if (loan->notes.n > 0 && !is_continued &&
         (!HAS(COLUMN_NOTE) || imported_entry_find(loan->notes.all[0], "note_no") == NULL)) {
         FAULT(COLUMN_NOTE, "同一合同有多行：请每行都填写借据编号");
         return;
@@ -306,7 +316,7 @@ static void read_note(struct imported_loan *loan, struct import_place at)
     check_overdue_days(at);
     set_aside_contradicted_overdue_day(at);
     imported_entry_copy_cells(balance, at, balance_columns, 0);
-    set_aside_incomplete_balance(at);
+    if (!is_continued) set_aside_incomplete_balance(at);
     read_interest_day(note, at);
     read_overdue_days(balance, at);
     read_write_off(loan, at);

@@ -207,8 +207,8 @@ static void set_first_value(struct imported_entry *e, struct import_place at, si
     imported_entry_set(e, (struct imported_value){field, text, at, column, VALUE_AT_FIRST});
 }
 
-/* An answer for the whole sheet is not meant for a shop if it describes companies, nor for a
- * security whose maximum is in the row. */
+/* An answer for the whole sheet applies only to those for whom it was asked. A shop is no company,
+ * and a row's maximum decides whether it is asked for having one, or for its day. */
 static bool is_answer_for_others(struct import_place at, size_t column, const struct row_person *p)
 {
     if (sheet_answer_find(at.sheet, column) == NULL) return false;
@@ -218,6 +218,7 @@ static bool is_answer_for_others(struct import_place at, size_t column, const st
     case LOANS_OWNERSHIP: return is_code_of_shop(p->number);
     case LOANS_GUARANTEE_IS_MAX: return CELL(LOANS_GUARANTEE_MAX).n > 0;
     case LOANS_SECURITY_IS_MAX: return CELL(LOANS_SECURITY_MAX).n > 0;
+    case LOANS_SECURITY_FIXED: return CELL(LOANS_SECURITY_MAX).n == 0;
     default: return false;
     }
 }
@@ -361,8 +362,6 @@ void imported_loan_read_parties(struct imported_loan *loan, struct import_place 
 {
     if (CELL(LOANS_BORROWER).n > 1)
         FAULT(LOANS_BORROWER, "填有多人：请只写主借款人，其余写在“共同借款人”列");
-    if ((TEXT(LOANS_SECURITY_MAX)[0] == 0) != (TEXT(LOANS_SECURITY_FIXED)[0] == 0))
-        FAULT(LOANS_SECURITY_FIXED, "最高额担保须有最高债权额和债权确定日：请同时填写，或均不填写");
     if (CELL(LOANS_TEMPLATE).n == 0 && imported_loan_is_of_company(at.row))
         set_value(loan->contract, at, LOANS_FIRM_TEMPLATE, "template_id",
                   TEXT(LOANS_FIRM_TEMPLATE));

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/import/import_comparison.h"
+#include "app/litigation/import/sheet_cells.h"
 #include "app/loan/loan_memo.h"
 #include "base/wiped_buf.h"
 #include "compliance/personal_numbers.h"
@@ -69,8 +70,7 @@ static bool is_value_before_edit(const struct loan_memos *stored, const struct l
         const bool is_restored =
             personal_numbers_restore(bytes_str(given), bytes_str(old->text), &text) == GZ_OK &&
             buf_add_byte(&text, 0) == GZ_OK;
-        if (import_comparison_of(is_restored ? (const char *)text.p : given,
-                                 (struct import_value){old->text, SET_BY_IMPORT}) == VALUE_EQUAL)
+        if (sheet_cells_are_alike(is_restored ? (const char *)text.p : given, old->text))
             return true;
     }
     return false;
@@ -115,13 +115,16 @@ enum gz_err imported_memos_compare(struct imported_memos *memos, struct import_i
         TRY(restored);
         if (old != NULL && old->is_edit && !memos->is_from_export)
             in_force.text = mark_as_typed(old->text, &item->pool);
-        if (import_comparison_note(item, memo->label, memo->text, in_force) != VALUE_EQUAL)
-            memos->all[kept_n++] = *memo;
+        if (import_comparison_note(item, memo->label, memo->text, in_force) == VALUE_EQUAL)
+            continue;
+        const bool undoes_edit =
+            old != NULL && old->is_edit && !sheet_cells_are_alike(memo->text, old->text);
+        item->routine_changes_n += !undoes_edit;
+        memos->all[kept_n++] = *memo;
     }
     /* These come last, because callers pair the kept memos with the first changes. */
     POOL_EACH(conflict, conflicts) POOL_APPEND(&item->pool, item->changes, conflict);
     memos->n = kept_n;
-    item->routine_changes_n += kept_n;
     return pool_check_for_failed_allocation(&item->pool);
 }
 

@@ -192,7 +192,7 @@ static const struct sheet_column loans[LOANS_COLUMNS] = {
         .words = SHEET_WORDS({"正式", "正式登记 正式 已登记 已办理 是"}, {"预告", "预告登记 预告"},
                              {"未登记", "未登记 未办理 否"})},
     [LOANS_SECURITY_MAX] = {"security_max", "抵质押最高债权额", FIELD_MONEY, GRANTED, NULL, "最高抵押额"},
-    [LOANS_SECURITY_FIXED] = {"security_fixed_on", "抵质押债权确定日", FIELD_DATE, 0, NULL,
+    [LOANS_SECURITY_FIXED] = {"security_fixed_on", "抵质押债权确定日", FIELD_DATE, STAND_IN, NULL,
         "债权确定日"},
     [LOANS_BALANCE_SCOPE] = {"balance_scope", "余额口径", FIELD_TEXT, COMMON, NULL,
         .words = SHEET_WORDS({"借据", "每笔借据各自的余额 借据 按借据"})},

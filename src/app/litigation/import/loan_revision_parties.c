@@ -226,6 +226,21 @@ static enum gz_err hold_back_what_staff_edited(struct loan_revision             
 
 /* --- all parties ------------------------------------------------------------------------------ */
 
+/* A maximum secures the debts that arise up to a day, so a complaint states both. Either may be
+ * stored already; `s` is NULL for a new party. LAW 民法典#420 */
+static void refuse_incomplete_maximum(const struct loan_revision *r, const struct imported_entry *e,
+                                      const struct voucher_record *s)
+{
+    const struct imported_value *max = imported_entry_find(e, "security.max"),
+                                *day = imported_entry_find(e, "security.fixed_on");
+    if ((max == NULL) == (day == NULL)) return;
+    const char *lacking = max == NULL ? "security.max" : "security.fixed_on";
+    if (s != NULL && loan_field_value(r->stored, s, lacking).n > 0) return;
+    const struct import_place at = (max == NULL ? day : max)->place;
+    import_sheet_fault(at.sheet, at.row, max == NULL ? LOANS_SECURITY_MAX : LOANS_SECURITY_FIXED,
+                       "未填写：最高额担保须有最高债权额和债权确定日，请补填");
+}
+
 enum gz_err loan_revision_of_parties(struct loan_revision *r)
 {
     const struct imported_entries parties = r->loan->parties;
@@ -240,6 +255,7 @@ enum gz_err loan_revision_of_parties(struct loan_revision *r)
     for (size_t i = 0; i < parties.n; i++) {
         const struct imported_entry *e = parties.all[i];
         const char                  *thing = TEXT(e, "security.object");
+        refuse_incomplete_maximum(r, e, found[i]);
         TRY(found[i] != NULL ? loan_revision_compare(r, e, found[i])
                              : loan_revision_add(r, e, thing[0] != 0 ? thing : TEXT(e, "name")));
     }

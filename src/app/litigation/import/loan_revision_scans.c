@@ -109,13 +109,23 @@ static bool is_in_path(struct paper_holders all, const struct paper_holder *h,
     return strstr(text, h->name) != NULL;
 }
 
+/* The borrower may also have given a security, and is then listed twice. */
+static bool is_borrower(struct paper_holders all, const struct paper_holder *h)
+{
+    POOL_EACH(other, all)
+        if (imported_loan_is_main_role(bytes_str(other->role)) &&
+            strcmp(other->number, h->number) == 0)
+            return true;
+    return false;
+}
+
 /* The borrower's name may only label the loan, except in the name of an identity document. */
 static bool path_names_holder(struct paper_holders all, const struct scanned_paper *scan)
 {
     const char *own = (const char *)paper_name_without_folders(bytes_str(scan->file->name)).p;
     POOL_EACH(h, all) {
         if (!is_in_path(all, h, scan)) continue;
-        if (!imported_loan_is_main_role(bytes_str(h->role))) return true;
+        if (!is_borrower(all, h)) return true;
         if (scan->paper == LOAN_PAPER_IDENTITY && strstr(own, h->name) != NULL) return true;
     }
     return scan->person.n > 0 && scan->paper == LOAN_PAPER_IDENTITY;
@@ -149,7 +159,7 @@ static struct paper_holders find_holders(struct loan_revision *r, struct paper_h
     bool                 must_be_named = scan->person.n > 0, is_one_thing = true;
     must_be_named |= scan->is_chosen && (scan->paper == LOAN_PAPER_IDENTITY || scan->party[0] != 0);
     POOL_EACH(h, all) {
-        must_be_named |= is_named(all, h, scan) && !imported_loan_is_main_role(bytes_str(h->role));
+        must_be_named |= is_named(all, h, scan) && !is_borrower(all, h);
         if (!can_hold(h, scan)) continue;
         if (is_named(all, h, scan)) add_once(r, &named, h);
         add_once(r, &possible, h);

@@ -22,7 +22,7 @@ static void add_number(struct hasher *h, uint64_t number)
 static void add_row(struct hasher *h, const struct import_row *row, size_t columns_n)
 {
     add_number(h, row->line);
-    add_number(h, row->is_wrong);
+    add_number(h, row->is_wrong + 2U * row->shares_amounts);
     for (size_t i = 0; i < columns_n; i++) {
         const struct import_cell *cell = &row->cells[i];
         if (cell->n == 0 && cell->written == NULL) continue;

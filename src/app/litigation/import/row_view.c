@@ -144,7 +144,8 @@ struct import_place row_view_make(struct import_item *item, struct import_place 
         return (struct import_place){0};
     *view.sheet = (struct import_sheet){at.sheet->file, at.sheet->pool,   at.sheet->name,
                                         kind,           .layout = layout, .origin = at.sheet};
-    *view.row = (struct import_row){at.row->line, at.row->serial, .cells = cells, .origin = at.row};
+    *view.row = (struct import_row){at.row->line, at.row->serial, .cells = cells, .origin = at.row,
+                                    .shares_amounts = at.row->shares_amounts};
     move_columns_and_answers(pool, view.sheet);
     row_view_add(item, view, at);
     return view;

@@ -49,6 +49,11 @@ static bool has_unlimited_collateral(const struct import_sheet *s)
            has_row_without(s, LOANS_PLEDGED, LOANS_SECURITY_MAX);
 }
 
+static bool has_limited_collateral(const struct import_sheet *s)
+{
+    return has_row_without(s, LOANS_SECURITY_MAX, LOANS_COLUMNS);
+}
+
 static size_t count_companies(const struct import_sheet *s)
 {
     size_t n = 0;
@@ -118,6 +123,8 @@ static const struct question {
     {"loans", "security_signed_on", "另有抵押或质押合同的不能起草", .applies = has_collateral},
     {"loans", "security_registered", "起诉状写明登记情况不详", .applies = has_collateral},
     {"loans", "security_is_max", "起诉状写明不详", .applies = has_unlimited_collateral},
+    {"loans", "security_fixed_on", "有最高债权额的贷款不导入，系统中已有该日的除外",
+     .with = "security_max", .applies = has_limited_collateral},
     {"loans", "head_post", "单位的贷款不能起草", .applies = has_company},
     {"loans", "firm_type", "单位的贷款不能起草", .applies = has_company},
     {"loans", "ownership", "单位的贷款不能起草", .applies = has_company},

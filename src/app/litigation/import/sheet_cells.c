@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "app/form/input_form.h"
+#include "app/litigation/import/import_comparison.h"
 #include "base/ascii.h"
 #include "base/text.h"
 #include "intake/cell_sign.h"
@@ -413,7 +414,9 @@ enum gz_err sheet_cells_read_answer(struct row_reading *r, size_t field, struct 
     return read_field(r, field, NULL, typed, text);
 }
 
-/* --- amounts that no field takes -------------------------------------------------------------- */
+/* --- values that no field takes --------------------------------------------------------------- */
+
+enum { VALUE_SIZE_MAX = 256, VALUE_MEMORY = 4 * VALUE_SIZE_MAX + CONVERSION_ROOM };
 
 /* A trillion yuan. A row of smaller amounts can be added without overflow. */
 #define AMOUNT_FEN_MAX INT64_C(100000000000000)
@@ -431,17 +434,43 @@ static struct bytes cut_fractions_of_fen(struct bytes text, int power)
 
 enum gz_err sheet_cells_read_amount(struct bytes text, int power, int64_t *fen)
 {
-    enum { AMOUNT_SIZE_MAX = 256 };
-    uint8_t           memory[4 * AMOUNT_SIZE_MAX + CONVERSION_ROOM];
+    uint8_t           memory[VALUE_MEMORY];
     struct arena      arena = {.p = memory, .cap = sizeof memory};
     struct conversion to = {0};
     enum cell_defect  defect = CELL_NONE;
     struct money      amount;
-    if (field_is_blank_text(text) || text.n > AMOUNT_SIZE_MAX) return GZ_OK;
+    if (field_is_blank_text(text) || text.n > VALUE_SIZE_MAX) return GZ_OK;
     typed_cell_enable_lenient_parsing(&(struct kind_field){.type = FIELD_MONEY}, &to);
     to.power = cut_wan(&text) ? WAN_POWER : power;
     TRY(conversion_apply(&to, cut_fractions_of_fen(text, to.power), &arena, &text, &defect));
     if (defect != CELL_NONE || money_decode(text, &amount) != GZ_OK) return GZ_OK;
     if (money_fen(amount) < AMOUNT_FEN_MAX) *fen = money_fen(amount);
     return GZ_OK;
+}
+
+/* Returns the text as a field of the type would store it, or else unchanged. */
+static const char *rewrite_as(enum field_type type, const char *text, char out[VALUE_SIZE_MAX])
+{
+    uint8_t           memory[VALUE_MEMORY];
+    struct arena      arena = {.p = memory, .cap = sizeof memory};
+    struct conversion to = {0};
+    enum cell_defect  defect = CELL_NONE;
+    struct bytes      value = bytes_str(text);
+    typed_cell_enable_lenient_parsing(&(struct kind_field){.type = type}, &to);
+    if (value.n >= VALUE_SIZE_MAX ||
+        conversion_apply(&to, value, &arena, &value, &defect) != GZ_OK || value.n == 0)
+        return text;
+    (void)snprintf(out, VALUE_SIZE_MAX, "%.*s", (int)value.n, (const char *)value.p);
+    return out;
+}
+
+bool sheet_cells_are_alike(const char *a, const char *b)
+{
+    static const enum field_type types[] = {FIELD_DATE, FIELD_MONEY};
+    for (size_t i = 0; i < COUNT_OF(types); i++) {
+        char                      x[VALUE_SIZE_MAX], y[VALUE_SIZE_MAX];
+        const struct import_value other = {rewrite_as(types[i], b, y), SET_BY_IMPORT};
+        if (import_comparison_of(rewrite_as(types[i], a, x), other) == VALUE_EQUAL) return true;
+    }
+    return false;
 }

@@ -15,3 +15,5 @@ enum gz_err sheet_cells_read_constant(struct row_reading *r, size_t field, struc
 enum gz_err sheet_cells_read_answer(struct row_reading *r, size_t field, struct bytes text);
 /* Reads an amount in 10^power yuan for no field. *fen stays as it is if the text is none. */
 enum gz_err sheet_cells_read_amount(struct bytes text, int power, int64_t *fen);
+/* Whether two texts are one day or number, saved in two ways, as 5000 and 5,000.00 are. */
+bool        sheet_cells_are_alike(const char *a, const char *b);

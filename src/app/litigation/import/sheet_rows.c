@@ -188,7 +188,10 @@ static void spread_merged_cells(struct sheet_reading *t, struct row_reading *r, 
         else if (!is_range_of_one_debt(t, t->merged[i].range))
             import_sheet_fault_in(s, &r->row, c->use.field, c,
                                   "金额跨行合并：请取消合并，逐行填写");
-        else if (t->merged[i].range->first_line < row->line) row->cells[i].text.n = 0;
+        else if (t->merged[i].range->first_line < row->line) {
+            row->cells[i].text.n = 0;
+            r->row.shares_amounts = true;
+        }
     }
 }
 

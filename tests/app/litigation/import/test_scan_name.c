@@ -197,6 +197,10 @@ static void pages_are_ordered_by_their_names(void **state)
                                            {"合同第2页.jpg", "合同盖章页.jpg"},
                                            {"合同第2页.jpg", "合同第03页.jpg"},
                                            {"HT-1_9.jpg", "HT-1_10.jpg"},
+                                           {"HT-7借款合同/5.pdf", "HT-7借款合同(2)/1.pdf"},
+                                           {"HT-7借款合同/5.pdf", "HT-7借款合同 (1)/1.pdf"},
+                                           {"合同（2）/9.pdf", "合同（10）/1.pdf"},
+                                           {"HT-7/合同/3.jpg", "HT-7(2)/合同/1.jpg"},
                                            {"合同1-9.jpg", "合同2-1.jpg"},
                                            {"HT-1/抵押合同/2.jpg", "HT-1/他项权证/1.jpg"}};
     (void)state;
