@@ -63,9 +63,9 @@ def check_total(c):
     c.check_refusal("a row that exceeds its own total is refused", [case(1, DOUBLED)], [], *figures)
     c.check_refusal("a sum waits for its confirmation", [case(1, RIGHT)], [], "--confirm",
                     "本金 150000.00 + 利息 3600.00 + 罚息复利 11980.00 = 165580.00 元")
-    c.check_refusal("which lets no wrong total pass", [case(1, DOUBLED)], ["--confirm"], *figures)
-    c.check_refusal("nor does a mistyped heading", [case(1, DOUBLED)], ["--total", "本息和计"],
-                    "“本息和计”列")
+    c.check_refusal("a mistyped heading lets no wrong total pass", [case(1, DOUBLED)],
+                    ["--total", "本息和计"], "“本息和计”列")
+    c.check_refusal("nor does a confirmation", [case(1, DOUBLED)], ["--confirm"], *figures)
     done, shown = c.carry_out([case(1, RIGHT)])
     c.check("the same headings need no second confirmation, and give the books' figure",
             c.debt(done) == "165580.00" and "= 165580.00 元" in shown, shown)
@@ -73,7 +73,7 @@ def check_total(c):
     c.check_refusal("one wrong row holds back the others", rows, [], "--skip-wrong")
     done, _ = c.carry_out(rows, "--skip-wrong")
     c.check("unless it is skipped", (done["imported"], done["refused"]) == (1, 1), done)
-    done, _ = c.carry_out([case(2, DOUBLED)], "--total", "")
+    done, _ = c.carry_out([case(2, DOUBLED)], "--total", "", "--debt", "ML-2=177560")
     c.check("a column that is not the whole debt stops nothing", c.debt(done) == "177560.00")
     c.check_refusal("a total of another name is compared once it is named",
                     [case(4, {"本金": "150000", "应收总数": "165580"})],
@@ -89,6 +89,17 @@ def check_mapping(c):
     c.check("and needs no confirmation", c.debt(done) == "165580.00", done)
     done, _ = c.carry_out([case(6, DOUBLED)], "--mapping", mapping, "--total", "")
     c.check("the answer about its total reaches the reviewer", c.debt(done) == "177560.00", done)
+
+
+def check_typed_debt(c):
+    rows = [case(9, {"本金": "64000", "利息": "7410", "罚息复利": "5315"})]
+    c.check_refusal("without a total, a tick confirms no second column of interest", rows,
+                    ["--confirm"], "--debt", "欠款待填写：ML-9 石青禾")
+    c.check("and the sum is not shown before", "76725" not in c.submit(rows, "--confirm").stdout)
+    c.check_refusal("a typed debt that differs is refused", rows, ["--debt", "ML-9=71410"],
+                    "= 76725.00 元", "71410.00 元；与之相符的是 本金 + 利息\n", "--reason")
+    _, shown = c.carry_out(rows, "--debt", "ML-9=71410", "--reason", "系统未计罚息")
+    c.check("unless it has a reason, which the reviewer sees", "理由：系统未计罚息" in shown, shown)
 
 
 def check_zeros(c):
@@ -107,4 +118,5 @@ def check_command(check, bank, officer):
     commands = Commands(check, bank, officer)
     check_total(commands)
     check_mapping(commands)
+    check_typed_debt(commands)
     check_zeros(commands)

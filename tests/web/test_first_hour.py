@@ -140,7 +140,9 @@ def main():
             world = SimpleNamespace(environment={
                 "BANK": f"http://127.0.0.1:{bank.port}", "FOLDER": name, "BORROWER": BORROWER,
                 "ONE_TIME": json.dumps(bank.one_time), "PASSWORD": PASSWORD,
-                "SETTINGS": json.dumps(SETTINGS), "LOANS": str(len(LOANS))})
+                "SETTINGS": json.dumps(SETTINGS), "LOANS": str(len(LOANS)),
+                "DEBTS": json.dumps({loan.row["协议号"]: yuan(loan.principal + loan.interest)
+                                     for loan in LOANS})})
             if check("the hour is played to its end", run_browser_test(world, "first_hour", []),
                      bank.log.read_text()[-3000:]):
                 officer = BankStaffClient(bank.port, OFFICER, PASSWORD)

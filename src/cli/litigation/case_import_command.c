@@ -24,7 +24,7 @@ static const char usage[] =
     "usage: guzheng case-import template > FILE.xlsx\n"
     "       guzheng case-import preview|submit FILE --user NAME [--mapping YAML] [--confirm]\n"
     "                           [--total HEADING] [--zero [CONTRACT=]MEANING]... [--skip-wrong]\n"
-    "                           [--new loans|cases]\n"
+    "                           [--new loans|cases] [--debt LOAN=YUAN]... [--reason TEXT]\n"
     "       guzheng case-import show|approve NUMBER --user NAME\n"
     "       guzheng case-import return NUMBER --user NAME --reason TEXT\n"
     "       guzheng case-import list --user NAME\n"
@@ -34,6 +34,8 @@ static const char usage[] =
     "  list          各批次的状态和导入进度\n"
     "  --mapping     指定各列的映射\n"
     "  --confirm     已核对预览中的欠款构成，以及金额和利率的单位；列名相同的台账此后沿用\n"
+    "  --debt        表中没有合计而有几列可能是利息的，按本行系统填写预览所指贷款的欠款；\n"
+    "                与表中各项之和不符而仍要导入的，加 --reason 写明理由\n"
     "  --total       表中欠款合计的列名；没有一列是全部欠款的，写 --total ''\n"
     "  --zero        余额为零而没有对应回款的原因：repaid 已还清，written_off 已核销，\n"
     "                sold 已转让；个别合同不同的，另写 --zero 合同编号=原因\n"
@@ -44,7 +46,7 @@ static const char usage[] =
 
 struct import_options {
     const char *act, *socket, *user, *sheet, *mapping, *id, *reason, *total, *kind;
-    json_t     *zeros; /* ZeroChoices */
+    json_t     *zeros, *debts; /* as in SheetChoices */
     bool        confirms, skips_wrong, json, help;
 };
 
@@ -57,6 +59,15 @@ static bool parse_zero(const struct command_option *option, const char *value)
     return json_append(json_object_get(zeros, "rows"),
                        json_pack("{s:s%, s:s}", "contract_no", value, (size_t)(sign - value),
                                  "means", means)) == GZ_OK;
+}
+
+static bool parse_debt(const struct command_option *option, const char *value)
+{
+    const char *sign = strrchr(value, '=');
+    return sign != NULL &&
+           json_append(option->parse_target,
+                       json_pack("{s:s%, s:s}", "loan", value, (size_t)(sign - value), "amount",
+                                 sign + 1)) == GZ_OK;
 }
 
 static enum gz_err attach_file(json_t *request, const char *name, const char *path)
@@ -80,6 +91,8 @@ static enum gz_err ask_bank(const struct import_options *o, json_t **answer)
     const enum gz_err e = o->user == NULL ? GZ_OK : password_input_read(&password, &why);
     if (e != GZ_OK) fprintf(stderr, "guzheng case-import: %.*s", (int)why.n, (const char *)why.p);
     TRY(e);
+    for (size_t i = 0; o->reason != NULL && i < json_array_size(o->debts); i++)
+        TRY(json_put(json_array_get(o->debts, i), "reason", json_string(o->reason)));
     DEFER(json_unref)
     json_t *request = JSON_OBJECT_OF(
         PUT("act", o->act), PUT_IF_ANY("user", o->user), PUT("password", buf_bytes(&password)),
@@ -87,7 +100,8 @@ static enum gz_err ask_bank(const struct import_options *o, json_t **answer)
         PUT("skips_wrong_rows", o->skips_wrong),
         PUT("choices",
             JSON_OBJECT_OF(PUT("confirmed", o->confirms), PUT_IF_ANY("total", o->total),
-                           PUT_IF_ANY("kind", o->kind), PUT("zeros", json_incref(o->zeros)))));
+                           PUT_IF_ANY("kind", o->kind), PUT("zeros", json_incref(o->zeros)),
+                           PUT("debts", json_incref(o->debts)))));
     TRY(attach_file(request, "sheet", o->sheet));
     TRY(attach_file(request, "mapping", o->mapping));
     TRY(bank_client_open(o->socket, &bank));
@@ -145,9 +159,29 @@ static void print_column(const json_t *kind, const json_t *column)
            member_text(unit, "label"));
 }
 
+static void print_typed_difference(const json_t *difference)
+{
+    const char *sign = "；与之相符的是 ";
+    printf("按本行系统填写的欠款为 %s 元", member_text(difference, "total"));
+    JSON_EACH(column, json_object_get(difference, "proposal")) {
+        printf("%s%s", sign, member_text(column, "heading"));
+        sign = " + ";
+    }
+    putchar('\n');
+}
+
+/* A sum that a person must type is not shown to him before. */
 static void print_debt(const json_t *debt)
 {
-    const char *sign = "";
+    const json_t *question = json_object_get(debt, "question"),
+                 *difference = json_object_get(debt, "difference");
+    const char *sign = "", *reason = member_text(debt, "reason"),
+               *fault = member_text(question, "fault");
+    if (question != NULL && (member_text(question, "amount")[0] == 0 || fault[0] != 0)) {
+        printf("欠款待填写：%s %s，基准日 %s。%s\n", member_text(question, "loan"),
+               member_text(question, "borrower"), member_text(question, "balance_on"), fault);
+        return;
+    }
     printf("欠款构成（第 %lld 行）：", member_number(debt, "line"));
     JSON_EACH(part, json_object_get(debt, "parts")) {
         printf("%s%s %s", sign, member_text(part, "heading"), member_text(part, "amount"));
@@ -157,6 +191,8 @@ static void print_debt(const json_t *debt)
     JSON_EACH(unused, json_object_get(debt, "unused"))
         printf("未计入欠款：%s %s 元\n", member_text(unused, "heading"),
                member_text(unused, "amount"));
+    if (question != NULL && difference != NULL) print_typed_difference(difference);
+    if (reason[0] != 0) printf("欠款与本行系统不符，仍按这几列导入的理由：%s\n", reason);
 }
 
 static void print_sheet(const json_t *kinds, const json_t *sheet)
@@ -215,6 +251,8 @@ static void print_open_questions(const json_t *asks)
     static const char *const remedies[][2] = {
         {"confirmation", "金额待确认：请核对预览中的欠款构成和单位，无误的加 --confirm；"
                          "有误的，请修改列名，或用 --mapping 指定各列"},
+        {"debt", "欠款待确认：请按本行系统查出预览所指贷款的欠款，加 --debt 编号=金额；"
+                 "不符的，请修改列名，或用 --mapping 指定各列；仍要导入的，加 --reason 理由"},
         {"total", "欠款与表中的合计不符：请核对金额和各列；合计是另一列的，用 --total 列名 指定；"
                   "没有一列是全部欠款的，加 --total ''"},
         {"zero", "余额为零的原因未选择：请加 --zero repaid（已还清）、written_off（已核销）"
@@ -246,7 +284,8 @@ static int print_template(void)
 int command_case_import(int argc, char **argv)
 {
     DEFER(json_unref) json_t   *answer = NULL, *zeros = json_pack("{s:[]}", "rows");
-    struct import_options       o = {.zeros = zeros};
+    DEFER(json_unref) json_t   *debts = json_array();
+    struct import_options       o = {.zeros = zeros, .debts = debts};
     const struct command_option options[] = {
         {"socket", .text = &o.socket},
         {"user", .text = &o.user},
@@ -255,6 +294,7 @@ int command_case_import(int argc, char **argv)
         {"confirm", .flag = &o.confirms},
         {"total", .text = &o.total},
         {"zero", .parse_value = parse_zero, .parse_target = zeros},
+        {"debt", .parse_value = parse_debt, .parse_target = debts},
         {"new", .text = &o.kind},
         {"skip-wrong", .flag = &o.skips_wrong},
         {"json", .flag = &o.json},

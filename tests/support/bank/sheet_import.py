@@ -51,6 +51,7 @@ class SheetImport:
 
     def __init__(self, staff, sheets, scans=None, *, unfolds=True):
         self.staff, self.scan_choices, self.zeros, self.unfolds = staff, [], None, unfolds
+        self.typed_debts = {}
         files = {f"{field}/{n}": file for field, some in (("sheet", sheets), ("scan", scans or {}))
                  for n, file in enumerate(some.items(), 1)}
         ask(staff, ROUTE, {"act": "upload", "names": {part: files[part][0] for part in files}},
@@ -82,6 +83,13 @@ class SheetImport:
         total = {key: value for key, value in sheet.get("debt", {}).items() if key == "total"}
         return {"debt": total}
 
+    def choice_of_debts(self, *, confirms):
+        """Unless the test has typed a debt that is asked for, a confirmation types the sum."""
+        debts = [sheet["debt"] for sheet in self.survey["sheets"] if "debt" in sheet]
+        sums = {debt["question"]["loan"]: {"amount": debt["sum"]}
+                for debt in debts if confirms and "question" in debt}
+        return [{"loan": loan, **typed} for loan, typed in (sums | self.typed_debts).items()]
+
     def send(self, act, *, confirms=False):
         sheets = [{"name": sheet["name"], "kind": sheet["kind"], "columns": [
             {**{key: column[key] for key in ("heading", "use", "unit") if key in column},
@@ -96,7 +104,8 @@ class SheetImport:
                  for field in self.survey["words"] for one in field["words"] if "means" in one]
         ask(self.staff, ROUTE, {"act": act, "draft": self.draft["draft"],
                                 "choices": {"sheets": sheets, "words": words,
-                                            "scans": self.scan_choices}
+                                            "scans": self.scan_choices,
+                                            "debts": self.choice_of_debts(confirms=confirms)}
                                 | ({"zeros": self.zeros} if self.zeros else {})})
         self.draft = finished_draft(self.staff, unfolds=self.unfolds)
 
@@ -116,6 +125,10 @@ class SheetImport:
     def choose_total(self, heading):
         """An empty heading says that no column is the whole debt."""
         self.debt()["total"] = heading
+        self.send("choose")
+
+    def type_debt(self, amount, reason=""):
+        self.typed_debts[self.debt()["question"]["loan"]] = {"amount": amount, "reason": reason}
         self.send("choose")
 
     def adopt_proposal(self):

@@ -11,7 +11,7 @@ import ImportPreview from './case-import/ImportPreview.vue'
 import SheetColumns from './case-import/SheetColumns.vue'
 import UnknownWords from './case-import/UnknownWords.vue'
 import WorkProgress from './case-import/WorkProgress.vue'
-import { isDebtPart } from './case-import/debt-parts'
+import { isDebtPart, REASON_LEAD } from './case-import/debt-parts'
 import './case-import/import.css'
 import { IMPORTS, type Import, type Sheet, type Survey } from './case-import/types'
 import { useDraft } from './case-import/use-draft'
@@ -60,9 +60,16 @@ const lacking = computed(() => {
   if (missing.length) return `请指定哪一列是：${missing.join('、')}。`
   if (wrong) return `${wrong.label}：${wrong.fault}`
   if (unconfirmed) return `还有 ${unconfirmed} 列待核对：请核对单位，勾选“已核对”。`
-  const isSumOpen = sheets.some(({ debt }) => debt?.needs_confirmation)
-  return isSumOpen ? '欠款的各列待核对：请核对“欠款构成”中的算式，勾选“已核对”。' : ''
+  const debt = sheets.find((s) => s.debt?.needs_confirmation)?.debt
+  if (!debt) return ''
+  if (!debt.question) return '欠款的各列待核对：请核对“欠款构成”中的算式，勾选“已核对”。'
+  return debt.difference
+    ? '欠款待核对：所填的欠款与表中各项之和不符，请改选各列，或写明理由。'
+    : '欠款待核对：请在“欠款构成”中填写本行系统中的欠款。'
 })
+const debtReasons = computed(
+  () => new Set(survey.value?.sheets.flatMap((s) => s.debt?.reason ?? [])),
+)
 
 const nextActs = computed((): PageAction[] => {
   if (!draft.value.preview?.can_go_ahead) return []
@@ -143,9 +150,18 @@ const submitOrDecide = async (action: PageAction, values: Values) => {
       <p v-if="draft.preview.has_rest && draft.preview.can_go_ahead" class="soft">
         有误的行不导入，其余照常。请下载有误的行，改正后再次上传。
       </p>
+      <p v-for="reason in debtReasons" :key="reason" class="soon">
+        {{ REASON_LEAD }}<span translate="no">{{ reason }}</span>
+      </p>
       <ActionButtons :acts="nextActs" :run="submitOrDecide" />
     </ImportPreview>
     <template v-if="survey && step === 'columns'">
+      <UnknownWords
+        v-if="survey.words.length"
+        :words="survey.words"
+        :is-fixed="isFixed"
+        @change="changeWords"
+      />
       <SheetColumns
         v-for="(sheet, i) in survey.sheets"
         :key="sheet.name"
@@ -153,12 +169,6 @@ const submitOrDecide = async (action: PageAction, values: Values) => {
         :kinds="survey.kinds"
         :is-fixed="isFixed"
         @change="(changed) => changeSheet(i, changed)"
-      />
-      <UnknownWords
-        v-if="survey.words.length"
-        :words="survey.words"
-        :is-fixed="isFixed"
-        @change="changeWords"
       />
     </template>
     <div

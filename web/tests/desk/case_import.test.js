@@ -60,7 +60,7 @@ test('a ledger with its own words is assigned, previewed, approved and imported'
   await tap(page, '查看')
   await sees(page, '可导入案件')
   await tap(page, '对应各列')
-  await page.getByRole('row', { name: /归属.*经办支行/ }).waitFor()
+  await sees(page, '归属（经办支行）')
   await page.getByRole('row', { name: /全额担保.*处.*连带/ }).waitFor()
   await checkPage(page, 'import-review')
   await tap(page, '预览结果')

@@ -44,6 +44,7 @@ test('the first upload is imported whole', async () => {
   await sees(officer, '取自表格标题')
   assert.equal(await officer.getByLabel('填写余额基准日').inputValue(), FIRST)
   await sees(officer, '与“表外欠息”相加')
+  await tap(officer, '展开已识别的')
   assert.equal((await chosenIn('“内部意见（不导入）”导入为')).trim(), '不导入')
   await choose('“判了”导入为', '裁判日')
   await choose('“贷款余额”的单位', '元')
@@ -57,6 +58,8 @@ test('the first upload is imported whole', async () => {
   await isRead()
   for (const field of ['年利率', '保证方式']) assert.equal(await chosenIn(`选择${field}`), '不详')
   for (const box of await officer.getByRole('checkbox').all()) await box.check()
+  await officer.getByLabel('本行系统中的欠款').fill('101310.50') // without the fee
+  await tap(officer, '核对欠款')
   await sees(officer, '预览不保存任何记录')
   await checkPage(officer, 'ledger-columns')
   await tap(officer, '预览导入结果')

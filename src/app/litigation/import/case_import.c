@@ -352,8 +352,8 @@ static enum gz_err preview_file(const struct case_import_request *r, struct impo
     TRY(json_put(*answer, "is_refused", json_boolean(is_file_refused(r, p))));
     return json_put(*answer, "asks",
                     JSON_OBJECT_OF(PUT("confirmation", p->asks.confirmation),
-                                   PUT("total", p->asks.total), PUT("zero", p->asks.zero),
-                                   PUT("wrong_rows", asks_to_skip)));
+                                   PUT("debt", p->asks.debt), PUT("total", p->asks.total),
+                                   PUT("zero", p->asks.zero), PUT("wrong_rows", asks_to_skip)));
 }
 
 enum gz_err case_import_preview_file(const struct case_import_request *r, json_t **answer)

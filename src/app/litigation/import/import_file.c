@@ -4,7 +4,7 @@
 
 #include "app/litigation/import/sheet_answer.h"
 #include "app/litigation/import/sheet_assignment.h"
-#include "app/litigation/import/sheet_debt.h"
+#include "app/litigation/import/sheet_debt_question.h"
 #include "app/litigation/import/sheet_rows.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
@@ -205,6 +205,22 @@ static enum gz_err check_units_of_whole_sheet(struct import_sheet *s, bool is_us
     return sheet_layout_check_units(s);
 }
 
+static void block_by_unconfirmed_debt(struct import_sheet *s)
+{
+    const struct debt_question *q = s->layout->debt->question;
+    if (q == NULL) {
+        s->file->awaits_confirmation = true;
+        import_sheet_block(s, NULL, "待确认：请核对欠款由哪几列相加，以及它们的单位");
+        return;
+    }
+    s->file->awaits_typed_debt = true;
+    import_sheet_block(s, NULL,
+                       s->layout->debt->differing.n > 0
+                           ? "待确认：所填的 %s 的欠款与表中各项之和不符，请改选各列，或写明理由"
+                           : "待确认：请按本行系统填写 %s 在余额基准日的欠款合计",
+                       q->loan);
+}
+
 static enum gz_err read_chosen_sheet(struct import_sheet *s, struct buf *why)
 {
     bool is_usable;
@@ -221,9 +237,8 @@ static enum gz_err read_chosen_sheet(struct import_sheet *s, struct buf *why)
     if (!is_usable) return GZ_OK;
     TRY(sheet_debt_begin(s));
     TRY(sheet_rows_read(s, why));
-    if (!sheet_debt_needs_confirmation(s->layout->debt)) return GZ_OK;
-    s->file->awaits_confirmation = true;
-    import_sheet_block(s, NULL, "待确认：请核对欠款由哪几列相加，以及它们的单位");
+    TRY(sheet_debt_question_settle(s));
+    if (sheet_debt_needs_confirmation(s->layout->debt)) block_by_unconfirmed_debt(s);
     return GZ_OK;
 }
 
@@ -235,7 +250,12 @@ static void record_sheet_choices(const struct import_sheet *s, struct sheet_choi
                                              c->stated, !c->needs_confirmation};
         POOL_APPEND(&out->pool, sheet.columns, &column);
     }
+    const struct sheet_debt *debt = s->layout->debt;
     sheet.total = sheet_debt_decided_total(s);
+    sheet.is_untested = debt == NULL || debt->is_untested;
+    if (debt != NULL) sheet.reason = debt->reason;
+    if (debt != NULL && debt->question != NULL && debt->question->typed.amount != NULL)
+        POOL_APPEND(&out->pool, out->debts, &debt->question->typed);
     POOL_EACH(answer, s->layout->answers) POOL_APPEND(&out->pool, sheet.fields, &answer->choice);
     POOL_APPEND(&out->pool, out->sheets, &sheet);
 }

@@ -43,6 +43,7 @@ struct import_file {
      * amount is not confirmed, or a total differs. */
     bool is_blocked;
     bool awaits_confirmation; /* of an amount, a rate or a debt's sum */
+    bool awaits_typed_debt;   /* sheet_debt_question.h */
     bool differs_from_total;  /* a row does not add up to its total, or that is not found */
     /* All that was chosen, remembered or guessed. Store these with the
      * file, so that it reads the same again, and remember them for the next. */

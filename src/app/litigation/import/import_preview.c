@@ -76,6 +76,7 @@ static void decide_whether_it_goes_ahead(const struct preview_writer *w)
     out->items_n = r->items_n;
     out->wrong_n = w->counts[IMPORT_WRONG];
     out->asks.confirmation = r->file.awaits_confirmation;
+    out->asks.debt = r->file.awaits_typed_debt;
     out->asks.total = r->file.differs_from_total;
     out->is_held_back = r->file.is_blocked || out->asks.zero;
     out->can_go_ahead = !out->is_held_back && w->counts[IMPORT_NEW] + w->counts[IMPORT_CHANGED] > 0;

@@ -11,7 +11,7 @@ struct import_preview {
     bool                      can_go_ahead; /* something would be written, and nothing forbids it */
     bool                      is_held_back; /* by a fault of the whole file, or an open question */
     struct {
-        bool confirmation, total, zero;
+        bool confirmation, debt, total, zero;
     } asks;                          /* what a person could still answer */
     struct loan_branch scope;        /* its sub-branch is empty if it needs wide access */
     struct buf         fingerprints; /* of the items in turn */

@@ -60,6 +60,7 @@ app_sources += files(
   'sheet_choices.c',
   'sheet_debt.c',
   'sheet_debt_proposal.c',
+  'sheet_debt_question.c',
   'sheet_debt_survey.c',
   'sheet_export.c',
   'sheet_layout.c',

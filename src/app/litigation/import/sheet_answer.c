@@ -131,17 +131,10 @@ static const struct question {
     {"loans", "firm_template", "视为与个人使用同一合同文本；该文本是个人合同的，单位的贷款不能起草",
      .unless = "template_id", .applies = has_companies_and_persons}};
 
-static size_t find_field(const struct sheet_kind *k, const char *key)
-{
-    for (size_t i = 0; i < k->columns_n; i++)
-        if (strcmp(k->columns[i].key, key) == 0) return i;
-    return UNDECIDED;
-}
-
 static bool has_field(const struct import_sheet *s, const char *key)
 {
-    const size_t field = find_field(s->kind, key);
-    return field != UNDECIDED && import_sheet_has_column(s, field);
+    const size_t field = sheet_assignment_find_field(s->kind, key);
+    return field < KEPT_AS_TEXT && import_sheet_has_column(s, field);
 }
 
 static bool is_worth_asking(const struct import_sheet *s, const struct question *q)
@@ -234,8 +227,8 @@ bool sheet_answer_only_fills_gap(const struct import_sheet *s, size_t field)
 static enum gz_err add_answer(struct import_sheet *s, struct field_choice choice,
                               enum use_origin origin)
 {
-    const size_t field = find_field(s->kind, choice.field);
-    if (field == UNDECIDED || s->layout->of_field[field] != NULL) return GZ_OK;
+    const size_t field = sheet_assignment_find_field(s->kind, choice.field);
+    if (field >= KEPT_AS_TEXT || s->layout->of_field[field] != NULL) return GZ_OK;
     if (sheet_answer_find(s, field) != NULL) return GZ_OK;
     struct field_answer a = {field, origin,
                              .choice = {s->kind->columns[field].key,
@@ -252,9 +245,9 @@ static enum gz_err add_answer(struct import_sheet *s, struct field_choice choice
 
 static bool holds_for_next_file(const struct import_sheet *s, const struct field_choice *choice)
 {
-    const size_t field = find_field(s->kind, choice->field);
+    const size_t field = sheet_assignment_find_field(s->kind, choice->field);
     const bool   is_common =
-        field != UNDECIDED && (s->kind->columns[field].traits & COLUMN_COMMON_TERM) != 0;
+        field < KEPT_AS_TEXT && (s->kind->columns[field].traits & COLUMN_COMMON_TERM) != 0;
     return choice->column[0] != 0 || (choice->value[0] != 0 && is_common);
 }
 

@@ -135,7 +135,7 @@ static void compare_heading(struct attempt *t, size_t i)
     *own = UNDECIDED;
 }
 
-static size_t find_field_of_use(const struct sheet_kind *k, const char *use)
+size_t sheet_assignment_find_field(const struct sheet_kind *k, const char *use)
 {
     if (strcmp(use, USE_AS_TEXT) == 0) return KEPT_AS_TEXT;
     if (strcmp(use, USE_NONE) == 0) return LEFT_OUT;
@@ -155,8 +155,8 @@ static bool is_heading_of_causes(const char *heading)
     return strcmp(heading, SHEET_CAUSES_HEADING) == 0;
 }
 
-/* Whether an earlier choice was made for such a sheet. Its name says little: most are Sheet1. */
-static bool has_same_headings(const struct sheet_choice *earlier, const struct sheet_layout *l)
+bool sheet_assignment_has_same_headings(const struct sheet_choice *earlier,
+                                        const struct sheet_layout *l)
 {
     size_t then = earlier->columns.n, now = l->columns.n;
     then -= then > 0 && is_heading_of_causes(earlier->columns.all[then - 1].heading);
@@ -212,15 +212,16 @@ static bool is_made_for_other_kind(const struct attempt *t, const struct sheet_c
  * here. */
 static void apply_choices(struct attempt *t, const struct sheet_choice *sheet, bool is_remembered)
 {
-    const bool is_for_such_sheet = !is_remembered || has_same_headings(sheet, t->sheet->layout);
-    bool       was_taken[CATALOG_FIELDS_MAX];
+    const bool is_for_such_sheet =
+        !is_remembered || sheet_assignment_has_same_headings(sheet, t->sheet->layout);
+    bool was_taken[CATALOG_FIELDS_MAX];
     memcpy(was_taken, t->is_taken, sizeof was_taken);
     for (size_t i = 0; i < t->sheet->layout->columns.n; i++)
         POOL_EACH(choice, sheet->columns) {
             struct column_use *use = &t->uses[i];
             if (use->field != UNDECIDED) break;
             if (strcmp(choice->heading, t->sheet->layout->columns.all[i].heading) != 0) continue;
-            const size_t field = find_field_of_use(t->kind, choice->use);
+            const size_t field = sheet_assignment_find_field(t->kind, choice->use);
             if (is_remembered && field < KEPT_AS_TEXT &&
                 (t->kind->columns[field].type == FIELD_MONEY ? was_taken : t->is_taken)[field])
                 continue;
@@ -254,7 +255,7 @@ static bool is_remembered_for(const struct sheet_choice *earlier, const struct s
 {
     const bool has_debts = is_listed("loans cases", bytes_str(earlier->kind));
     return (strcmp(earlier->kind, k->name) == 0 || (k == &balances_sheet_kind && has_debts)) &&
-           has_same_headings(earlier, l);
+           sheet_assignment_has_same_headings(earlier, l);
 }
 
 const struct sheet_choice *sheet_assignment_remembered(const struct import_sheet *s)
@@ -271,7 +272,7 @@ const struct sheet_choice *sheet_assignment_remembered(const struct import_sheet
 /* Gives the field, unless it has a column, the first open one with such a heading from `first`. */
 static void propose_column(struct attempt *t, size_t first, const char *key, const char *headings)
 {
-    const size_t field = find_field_of_use(t->kind, key);
+    const size_t field = sheet_assignment_find_field(t->kind, key);
     for (size_t i = first; field != UNDECIDED && i < t->sheet->layout->columns.n; i++) {
         const struct bytes name = header_text_read(t->probes[i]).name;
         const bool         is_open = t->uses[i].field == UNDECIDED ||
@@ -285,7 +286,7 @@ static void propose_column(struct attempt *t, size_t first, const char *key, con
 /* Returns the first column that has the field or resembles it, or UNDECIDED. */
 static size_t find_column_for(const struct attempt *t, const char *key)
 {
-    const size_t field = find_field_of_use(t->kind, key);
+    const size_t field = sheet_assignment_find_field(t->kind, key);
     for (size_t i = 0; field != UNDECIDED && i < t->sheet->layout->columns.n; i++)
         if (t->uses[i].field == field ||
             find_resembled_field(t, t->probes[i], NAME_PARTIAL) == field)
@@ -320,7 +321,7 @@ static bool holds_roles(const struct attempt *t, size_t column, size_t role_fiel
 /* 身份证号 is the borrower's in a ledger, but not in a sheet of defendants or of guarantors. */
 static void propose_party_columns(struct attempt *t)
 {
-    const size_t role = find_field_of_use(t->kind, "party_role");
+    const size_t role = sheet_assignment_find_field(t->kind, "party_role");
     if (role == UNDECIDED) return;
     for (size_t i = 0; !t->is_taken[role] && i < t->sheet->layout->columns.n; i++) {
         if (t->uses[i].field != UNDECIDED || !holds_roles(t, i, role)) continue;
@@ -446,7 +447,7 @@ static void propose_sums(struct attempt *t)
     const size_t n = t->sheet->layout->columns.n;
     for (size_t k = 0; k < COUNT_OF(usual_addends); k++) {
         if (strcmp(usual_addends[k].kind, t->kind->name) != 0) continue;
-        const size_t field = find_field_of_use(t->kind, usual_addends[k].field);
+        const size_t field = sheet_assignment_find_field(t->kind, usual_addends[k].field);
         size_t       found = 0;
         for (size_t i = 0; i < n; i++) found += is_addend(t, i, usual_addends[k].headings);
         if (found < 2 || t->is_taken[field]) continue;
@@ -545,11 +546,12 @@ static const char *find_decided_kind(const struct import_sheet *s)
     if (find_chosen_kind(s) != NULL) return find_chosen_kind(s);
     if (source->remembered == NULL) return NULL;
     const struct sheet_choice *named = find_sheet_choice(source->remembered, s->name);
-    if (named != NULL && has_same_headings(named, s->layout) &&
+    if (named != NULL && sheet_assignment_has_same_headings(named, s->layout) &&
         (strcmp(named->kind, USE_NONE) == 0 || is_offered_kind(source, named->kind)))
         return named->kind;
     POOL_EACH(earlier, source->remembered->sheets)
-        if (is_offered_kind(source, earlier->kind) && has_same_headings(earlier, s->layout))
+        if (is_offered_kind(source, earlier->kind) &&
+            sheet_assignment_has_same_headings(earlier, s->layout))
             return earlier->kind;
     return NULL;
 }

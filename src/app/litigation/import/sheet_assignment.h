@@ -8,6 +8,12 @@
 bool        sheet_assignment_knows(const void *kinds, struct bytes heading);
 /* Returns the kind's column of which this is the template's or a usual heading, or UNDECIDED. */
 size_t      sheet_assignment_field_of(const struct sheet_kind *k, const char *heading);
+/* Returns the kind's column with this key, KEPT_AS_TEXT or LEFT_OUT for their names, or UNDECIDED.
+ */
+size_t      sheet_assignment_find_field(const struct sheet_kind *k, const char *use);
+/* Whether an earlier choice was made for such a sheet. Its name says little: most are Sheet1. */
+bool        sheet_assignment_has_same_headings(const struct sheet_choice *earlier,
+                                               const struct sheet_layout *l);
 /* Whether amounts below this merged heading mean what their own headings say. */
 bool        sheet_assignment_is_plain_group(const struct sheet_kind *k, const char *group);
 /* Sets each sheet's kind, which stays NULL if it is left out, and its columns' uses. A sheet that

@@ -98,6 +98,8 @@ static struct sheet_choice take_sheet(struct decoding *d, const json_t *json)
         POOL_APPEND(d->pool, sheet.fields, &field);
     }
     sheet.total = take_total(d, take_member(d, json, "debt"));
+    sheet.reason = take_text(d, json, "reason");
+    sheet.is_untested = json_is_true(take_member(d, json, "untested"));
     return sheet;
 }
 
@@ -106,6 +108,7 @@ enum gz_err sheet_choices_decode(const json_t *json, struct sheet_choices *out, 
     struct decoding d = {.pool = &out->pool};
     const json_t   *sheets = take_list(&d, json, "sheets", SHEETS_MAX);
     const json_t   *words = take_list(&d, json, "words", WORDS_MAX);
+    const json_t   *debts = take_list(&d, json, "debts", SHEETS_MAX);
     out->is_all_confirmed = json_is_true(take_member(&d, json, "confirmed"));
     out->total = take_total(&d, json);
     out->kind = json == NULL ? "" : take_text(&d, json, "kind");
@@ -120,6 +123,12 @@ enum gz_err sheet_choices_decode(const json_t *json, struct sheet_choices *out, 
         word.word = take_text(&d, one, "word");
         word.means = take_text(&d, one, "means");
         POOL_APPEND(d.pool, out->words, &word);
+    }
+    JSON_EACH(one, debts) {
+        struct typed_debt debt = {.loan = take_text(&d, one, "loan")};
+        debt.amount = take_text(&d, one, "amount");
+        debt.reason = take_text(&d, one, "reason");
+        POOL_APPEND(d.pool, out->debts, &debt);
     }
     if (d.is_wrong) return refuse(why, GZ_MALFORMED, "各列的指定无法读取：请刷新页面后重新指定");
     return pool_check_for_failed_allocation(d.pool);
@@ -145,16 +154,21 @@ static enum gz_err encode_sheet(const struct sheet_choice *sheet, json_t *sheets
         sheets,
         JSON_OBJECT_OF(PUT("name", sheet->name), PUT("kind", sheet->kind),
                        PUT("columns", json_incref(columns)), PUT("fields", json_incref(fields)),
+                       PUT_IF_ANY("reason", sheet->reason), PUT("untested", sheet->is_untested),
                        PUT("debt", JSON_OBJECT_OF(PUT_IF_ANY("total", sheet->total)))));
 }
 
 enum gz_err sheet_choices_encode(const struct sheet_choices *c, json_t **out)
 {
-    DEFER(json_unref) json_t *sheets = json_array(), *words = json_array();
+    DEFER(json_unref) json_t *sheets = json_array(), *words = json_array(), *debts = json_array();
     POOL_EACH(sheet, c->sheets) TRY(encode_sheet(sheet, sheets));
     POOL_EACH(w, c->words)
         TRY(json_append(words, JSON_OBJECT_OF(PUT("field", w->field), PUT("word", w->word),
                                               PUT("means", w->means))));
-    return json_assign_or_fail_if_null(
-        out, JSON_OBJECT_OF(PUT("sheets", json_incref(sheets)), PUT("words", json_incref(words))));
+    POOL_EACH(debt, c->debts)
+        TRY(json_append(debts, JSON_OBJECT_OF(PUT("loan", debt->loan), PUT("amount", debt->amount),
+                                              PUT("reason", debt->reason))));
+    return json_assign_or_fail_if_null(out, JSON_OBJECT_OF(PUT("sheets", json_incref(sheets)),
+                                                           PUT("words", json_incref(words)),
+                                                           PUT("debts", json_incref(debts))));
 }

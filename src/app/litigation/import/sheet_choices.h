@@ -54,6 +54,15 @@ struct sheet_choice {
     } fields;
     /* The heading of the debt's total (sheet_debt.h); "" if no column is that; NULL if unsaid. */
     const char *total;
+    const char
+        *reason; /* why its debt was confirmed against the bank's own figure; or NULL, or "" */
+    /* No row has had two amounts that could be interest yet, so an overlap could not show. */
+    bool is_untested;
+};
+/* A loan's debt in yuan, as a person has read it in the bank's own system (sheet_debt_question.h).
+ */
+struct typed_debt {
+    const char *loan, *amount, *reason;
 };
 /* `means` is "" if the cell is to count as empty. The word is then kept as labelled text. */
 struct word_choice {
@@ -70,6 +79,10 @@ struct sheet_choices {
         struct word_choice *all;
         size_t              n;
     } words;
+    struct {
+        struct typed_debt *all;
+        size_t             n;
+    } debts;
     /* These answer for every sheet, since a command names no single sheet or column. */
     bool        is_all_confirmed;
     const char *total;

@@ -4,6 +4,7 @@
 
 #include "app/litigation/import/sheet_assignment.h"
 #include "app/litigation/import/sheet_cells.h"
+#include "app/litigation/import/sheet_debt_question.h"
 #include "base/words.h"
 #include "intake/cell_sign.h"
 #include "intake/field_value.h"
@@ -122,14 +123,21 @@ static int power_of_unused(const struct sheet_debt *d, const struct file_column 
     return units[first->cell].says == UNIT_UNSAID ? first->power : l->table_power;
 }
 
+/* The heading of an unused amount rules nothing out, unless it names a total. */
+static bool may_be_interest(const struct import_sheet *s, const struct file_column *c)
+{
+    if (c->use.field >= KEPT_AS_TEXT) return !sheet_debt_names_total(s->kind, c);
+    return c->use.field != find_principal_field(s->kind) && !has_trait(s, c, COLUMN_LEGAL_COST);
+}
+
 /* The mapping has the assigned columns first. Only a mapping file has absent or left-out ones. */
 static enum gz_err list_columns(struct import_sheet *s, struct sheet_debt *d)
 {
     const struct sheet_layout *l = s->layout;
     for (size_t i = 0; i < l->text.mapping.columns_n; i++) {
         const struct file_column *c = l->of_mapping[i];
-        struct debt_column        one = {c, i, c->power, sheet_debt_is_part(s, c)};
-        bool                      is_listed = one.is_part;
+        struct debt_column one = {c, i, c->power, sheet_debt_is_part(s, c), may_be_interest(s, c)};
+        bool               is_listed = one.is_part;
         if (c->cell == BATCH_NO_CELL) continue;
         if (c->use.field >= KEPT_AS_TEXT && d->columns.n > 0 && !names_other_number(c)) {
             one.power = power_of_unused(d, c);
@@ -204,29 +212,35 @@ int64_t sheet_debt_sum(const struct sheet_debt *d, const struct debt_row *row, c
 
 bool sheet_debt_adds_up(const struct sheet_debt *d, const struct debt_row *row, const bool *is_part)
 {
-    const int64_t total = row->amounts[d->total - d->columns.all];
-    if (llabs(sheet_debt_sum(d, row, is_part) - total) <= TOLERANCE_FEN) return true;
+    if (llabs(sheet_debt_sum(d, row, is_part) - row->total) <= TOLERANCE_FEN) return true;
     return d->may_omit_costs &&
-           llabs(sum_without(d, row, is_part, COLUMN_LEGAL_COST) - total) <= TOLERANCE_FEN;
+           llabs(sum_without(d, row, is_part, COLUMN_LEGAL_COST) - row->total) <= TOLERANCE_FEN;
 }
 
-/* Returns 0 for a row without any part. A part above zero outweighs all else that a row has. */
-static size_t weigh_row(const struct sheet_debt *d, const struct debt_row *row)
+/* Parts of interest outweigh unused amounts, and those outweigh the other parts. A row whose debt a
+ * person has typed stays the one that is shown, whichever columns he chooses afterwards. */
+static void show_if_fullest(struct sheet_debt *d, const struct debt_row *amounts,
+                            const struct import_row *row)
 {
-    size_t parts = 0, unused = 0;
-    bool   has_part = false;
-    for (size_t i = 0; i < d->columns.n; i++) {
-        has_part |= d->columns.all[i].is_part && row->amounts[i] != DEBT_NO_AMOUNT;
-        if (row->amounts[i] > 0) ++*(d->columns.all[i].is_part ? &parts : &unused);
+    const size_t n = d->columns.n;
+    size_t       weight = 1, interests = 0;
+    bool         has_part = false;
+    for (size_t i = 0; i < n; i++) {
+        const struct debt_column *c = &d->columns.all[i];
+        if (amounts->amounts[i] == DEBT_NO_AMOUNT) continue;
+        has_part |= c->is_part;
+        if (amounts->amounts[i] == 0) continue;
+        interests += c->may_be_interest;
+        weight += !c->may_be_interest ? 1 : c->is_part ? n * n : n;
     }
-    return has_part ? 1 + parts * d->columns.n + unused : 0;
-}
-
-static void show_if_fullest(struct sheet_debt *d, const struct debt_row *row)
-{
-    if (weigh_row(d, row) <= (d->shown.line == 0 ? 0 : weigh_row(d, &d->shown))) return;
-    d->shown.line = row->line;
-    memcpy(d->shown.amounts, row->amounts, d->columns.n * sizeof *row->amounts);
+    if (!has_part) return;
+    d->has_several_interests |= interests > 1;
+    if (sheet_debt_question_find_typed(d->sheet, row) != NULL) weight += n * n * n;
+    if (weight <= d->shown_weight) return;
+    d->shown.line = amounts->line;
+    d->shown_index = d->sheet->rows.n;
+    d->shown_weight = weight;
+    memcpy(d->shown.amounts, amounts->amounts, n * sizeof *amounts->amounts);
 }
 
 static enum gz_err count_row(const struct sheet_debt *d, const struct debt_row *row,
@@ -235,11 +249,16 @@ static enum gz_err count_row(const struct sheet_debt *d, const struct debt_row *
     struct memory_pool *pool = d->sheet->pool;
     const size_t        size = d->columns.n * sizeof *row->amounts;
     if (rows->count++ >= KEPT_ROWS) return GZ_OK;
-    const struct debt_row kept = {row->line, pool_alloc(pool, size)};
+    const struct debt_row kept = {row->line, pool_alloc(pool, size), row->total};
     if (kept.amounts == NULL) return GZ_MEMORY;
     memcpy(kept.amounts, row->amounts, size);
     POOL_APPEND(pool, *rows, &kept);
     return pool_check_for_failed_allocation(pool);
+}
+
+enum gz_err sheet_debt_compare(struct sheet_debt *d, const struct debt_row *row)
+{
+    return count_row(d, row, sheet_debt_adds_up(d, row, NULL) ? &d->fitting : &d->differing);
 }
 
 static enum gz_err stop_row(struct import_sheet *s, const struct debt_row *amounts,
@@ -250,7 +269,7 @@ static enum gz_err stop_row(struct import_sheet *s, const struct debt_row *amoun
     TRY(buf_add_str(&cause, "该行各项之和为 "));
     TRY(money_add_grouped(money_of_fen(sheet_debt_sum(d, amounts, NULL)), &cause));
     TRY(buf_add_str(&cause, " 元，本列为 "));
-    TRY(money_add_grouped(money_of_fen(amounts->amounts[d->total - d->columns.all]), &cause));
+    TRY(money_add_grouped(money_of_fen(amounts->total), &cause));
     TRY(buf_add_str(&cause, " 元：请核对金额，或在“对应各列”中改选"));
     import_sheet_fault_in(s, row, IMPORT_WHOLE_ROW, d->total->column,
                           pool_copy_string(s->pool, buf_bytes(&cause)));
@@ -269,9 +288,9 @@ static bool can_be_checked(const struct sheet_debt *d, const struct debt_row *am
 enum gz_err sheet_debt_check_row(struct import_sheet *s, const struct row *cells,
                                  struct import_row *row)
 {
-    struct sheet_debt    *d = s->layout->debt;
-    int64_t               fen[IMPORT_COLUMNS_MAX] = {0};
-    const struct debt_row amounts = {row->line, fen};
+    struct sheet_debt *d = s->layout->debt;
+    int64_t            fen[IMPORT_COLUMNS_MAX] = {0};
+    struct debt_row    amounts = {row->line, fen, DEBT_NO_AMOUNT};
     if (d == NULL) return GZ_OK;
     for (size_t i = 0; i < d->columns.n; i++) {
         const struct debt_column *c = &d->columns.all[i];
@@ -279,10 +298,12 @@ enum gz_err sheet_debt_check_row(struct import_sheet *s, const struct row *cells
         fen[i] = DEBT_NO_AMOUNT;
         TRY(sheet_cells_read_amount(cells->cells[c->index].text, c->power, &fen[i]));
     }
-    show_if_fullest(d, &amounts);
+    show_if_fullest(d, &amounts, row);
     if (!can_be_checked(d, &amounts, row)) return GZ_OK;
-    if (sheet_debt_adds_up(d, &amounts, NULL)) return count_row(d, &amounts, &d->fitting);
-    TRY(count_row(d, &amounts, &d->differing));
+    const size_t differing_n = d->differing.count;
+    amounts.total = fen[d->total - d->columns.all];
+    TRY(sheet_debt_compare(d, &amounts));
+    if (d->differing.count == differing_n) return GZ_OK;
     s->file->differs_from_total = true;
     return stop_row(s, &amounts, row);
 }

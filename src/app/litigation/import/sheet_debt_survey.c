@@ -2,6 +2,7 @@
 
 #include "app/litigation/import/sheet_assignment.h"
 #include "app/litigation/import/sheet_debt_proposal.h"
+#include "app/litigation/import/sheet_debt_question.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
@@ -59,8 +60,15 @@ static enum gz_err encode_difference(const struct sheet_debt *d, json_t **out)
     return json_assign_or_fail_if_null(
         out, JSON_OBJECT_OF(PUT("rows", d->differing.count), PUT("line", first->line),
                             PUT("sum", encode_yuan(sheet_debt_sum(d, first, NULL))),
-                            PUT("total", encode_yuan(first->amounts[d->total - d->columns.all])),
+                            PUT("total", encode_yuan(first->total)),
                             PUT("proposal", json_incref(proposal))));
+}
+
+static json_t *encode_question(const struct debt_question *q)
+{
+    return JSON_OBJECT_OF(PUT("loan", q->loan), PUT("borrower", q->borrower),
+                          PUT("balance_on", q->balance_on), PUT_IF_ANY("amount", q->typed.amount),
+                          PUT_IF_ANY("fault", q->fault));
 }
 
 enum gz_err sheet_debt_survey_encode(const struct import_sheet *s, json_t **out)
@@ -76,6 +84,7 @@ enum gz_err sheet_debt_survey_encode(const struct import_sheet *s, json_t **out)
                             PUT("unused", json_incref(unused)),
                             PUT("needs_confirmation", sheet_debt_needs_confirmation(d)),
                             PUT_IF_ANY("total", sheet_debt_decided_total(s)),
-                            PUT("fitting_rows", d->fitting.count),
+                            PUT_IF(d->question != NULL, "question", encode_question(d->question)),
+                            PUT_IF_ANY("reason", d->reason), PUT("fitting_rows", d->fitting.count),
                             PUT_IF(difference != NULL, "difference", json_incref(difference))));
 }

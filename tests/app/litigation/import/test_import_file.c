@@ -380,8 +380,9 @@ static void an_amount_is_the_sum_of_its_columns(void **state)
               "'use':'interest','unit':'wan','origin':'guessed','needs_confirmation':true");
     read_text(&r, csv,
               "{'sheets':[{'name':'','kind':'cases','columns':["
-              "{'heading':'表内欠息','use':'interest','confirmed':true},"
-              "{'heading':'表外欠息（万元）','use':'interest','confirmed':true}]}]}");
+              "{'heading':'表内欠息','use':'interest'},"
+              "{'heading':'表外欠息（万元）','use':'interest'}]}],"
+              "'debts':[{'loan':'HT-1','amount':'2100.50'}]}");
     read_remembering(&next, bytes_str(csv), "{}", &r.file.choices);
     expect_no_fault(&next);
     assert_string_equal(value_at(&next, 0, COL_INTEREST), "2100.50");
@@ -390,7 +391,8 @@ static void an_amount_is_the_sum_of_its_columns(void **state)
     expect_in(next.preview, "'sums':[{'column':'利息','sum':'12107.50','unit':null}]");
     read_text(&r, HEAD ",表内欠息,表外欠息\n" ROW ",1,约2\n", "{}");
     expect_in(r.preview, "'cell':'H2','column':'表外欠息'");
-    read_text(&r, HEAD ",表内欠息,表外欠息\n" ROW ",1,2\n", CONFIRMED);
+    read_text(&r, HEAD ",表内欠息,表外欠息\n" ROW ",1,2\n",
+              "{'debts':[{'loan':'HT-1','amount':'3'}]}");
     expect_no_fault(&r);
 }
 

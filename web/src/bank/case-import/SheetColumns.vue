@@ -1,11 +1,11 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref, watch } from 'vue'
 import SheetDebt from './SheetDebt.vue'
 import SheetQuestions from './SheetQuestions.vue'
 import { isDebtPart, withoutOutdatedSum } from './debt-parts'
 import type { Column, Sheet, Survey } from './types'
 
-/** One sheet of the upload: what it holds, and what each of its columns means. */
+/** One sheet of the upload: its questions, its debt, and what each of its columns means. */
 const props = defineProps<{ sheet: Sheet; kinds: Survey['kinds']; isFixed: boolean }>()
 const emit = defineEmits<{ change: [sheet: Sheet] }>()
 const OTHER_USES = [
@@ -57,6 +57,31 @@ const chooseUse = (column: Column, use: string) =>
   changeColumn(column, { use, unit: undefined, needs_confirmation: true })
 const chooseUnit = (column: Column, unit: string) =>
   changeColumn(column, { unit, needs_confirmation: false })
+
+/** Recognised columns are folded, apart from amounts. One that has been shown stays in its place. */
+const isUnfolded = ref(false)
+const shown = ref(new Set<string>())
+const isOpen = (column: Column) =>
+  column.use === 'text'
+    ? column.origin !== 'remembered' || !!column.resembles
+    : isAmount(column.use) || column.needs_confirmation
+watch(
+  () => props.sheet.columns,
+  (columns, before) => {
+    const wasMemo = ({ heading }: Column) =>
+      before?.some((c) => c.heading === heading && c.use === 'text')
+    for (const column of columns.filter(isOpen))
+      if (column.use !== 'text' || !wasMemo(column)) shown.value.add(column.heading)
+  },
+  { immediate: true },
+)
+const folded = computed(() => props.sheet.columns.filter((c) => !shown.value.has(c.heading)))
+const listed = computed(() => {
+  const open = props.sheet.columns.filter((c) => shown.value.has(c.heading))
+  return isUnfolded.value ? props.sheet.columns : open
+})
+const describe = ({ heading, use }: Column) =>
+  heading === labelOf(use) ? heading : `${heading}（${labelOf(use)}）`
 </script>
 
 <template>
@@ -81,9 +106,17 @@ const chooseUnit = (column: Column, unit: string) =>
     </div>
     <template v-else>
       <SheetQuestions :sheet="sheet" :fields="fields" :is-fixed="isFixed" @change="changeSheet" />
+      <SheetDebt
+        v-if="sheet.debt"
+        :sheet="sheet"
+        :debt="sheet.debt"
+        :fields="fields"
+        :is-fixed="isFixed"
+        @change="changeSheet"
+      />
       <p v-if="sheet.unit_doubt" class="remarks soon">{{ sheet.unit_doubt }}</p>
     </template>
-    <table v-if="kind" class="sheet rows">
+    <table v-if="kind && listed.length" class="sheet rows">
       <thead>
         <tr>
           <th class="heading">表中的列</th>
@@ -94,7 +127,7 @@ const chooseUnit = (column: Column, unit: string) =>
       </thead>
       <tbody>
         <tr
-          v-for="column in sheet.columns"
+          v-for="column in listed"
           :key="column.letters"
           :class="{ open: hasOwnTick(column) && column.needs_confirmation }"
         >
@@ -156,14 +189,17 @@ const chooseUnit = (column: Column, unit: string) =>
         </tr>
       </tbody>
     </table>
-    <SheetDebt
-      v-if="kind && sheet.debt"
-      :sheet="sheet"
-      :debt="sheet.debt"
-      :fields="fields"
-      :is-fixed="isFixed"
-      @change="changeSheet"
-    />
+    <div v-if="kind && folded.length" class="remarks folded">
+      <button
+        type="button"
+        class="link"
+        :aria-expanded="isUnfolded"
+        @click="isUnfolded = !isUnfolded"
+      >
+        {{ isUnfolded ? '收起' : '展开' }}已识别的 {{ folded.length }} 列
+      </button>
+      <p v-if="!isUnfolded" class="note" translate="no">{{ folded.map(describe).join('、') }}</p>
+    </div>
   </section>
 </template>
 
@@ -186,6 +222,13 @@ thead .unit {
 .origin,
 .confirm {
   margin-left: 8px;
+}
+.origin {
+  display: inline-block;
+}
+.folded {
+  justify-items: start;
+  border-top: 1px solid var(--line);
 }
 .letters {
   display: inline-block;

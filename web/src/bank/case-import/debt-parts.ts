@@ -1,5 +1,7 @@
 import type { Column, Sheet, Survey } from './types'
 
+export const REASON_LEAD = '核对时欠款与本行系统不符，仍按现有各列导入。理由：'
+
 /** The parts of a debt are confirmed together, as one sum. */
 export const isDebtPart = (kinds: Survey['kinds'], sheet: Sheet, column: Column): boolean =>
   kinds.some(
@@ -21,5 +23,8 @@ export const withoutOutdatedSum = (kinds: Survey['kinds'], before: Sheet, after:
         .map(({ heading, use, unit }) => [heading, use, unit]),
     )
   if (!after.debt || partsOf(before) === partsOf(after)) return after
-  return { ...after, debt: { ...after.debt, parts: [], needs_confirmation: true } }
+  return {
+    ...after,
+    debt: { ...after.debt, parts: [], needs_confirmation: true, reason: undefined },
+  }
 }

@@ -1,7 +1,7 @@
 import { onUnmounted, ref, shallowRef, type Ref, type ShallowRef } from 'vue'
 import { getJson, postForm, postJson } from '../../common/client'
 import { filePath, normalisedFileName } from '../intake/file-selection'
-import { needsConfirmation } from './debt-parts'
+import { carriedChoices, choicesOf } from './choices'
 import {
   IMPORTS,
   type Choices,
@@ -18,31 +18,6 @@ const FILES_MAX = 250
 
 /** An old workbook counts as a sheet too, so that the server can say how to convert it. */
 const isSheetFile = (file: File) => /\.(xls[xmb]?|et|ods|csv|tsv|txt)$/i.test(file.name)
-
-const choicesOf = (survey: Survey): Choices => ({
-  sheets: survey.sheets.map((sheet) => ({
-    name: sheet.name,
-    kind: sheet.kind,
-    debt: { total: sheet.debt?.total },
-    fields: sheet.questions
-      .filter(({ origin }) => origin)
-      .map(({ field, value, column, origin }) => ({
-        field,
-        value,
-        column,
-        ...(origin === 'remembered' && { remembered: true }),
-      })),
-    columns: sheet.columns.map((column) => ({
-      heading: column.heading,
-      use: column.use,
-      unit: column.unit,
-      confirmed: !needsConfirmation(survey.kinds, sheet, column),
-    })),
-  })),
-  words: survey.words.flatMap(({ field, words }) =>
-    words.flatMap(({ word, means }) => (means === undefined ? [] : [{ field, word, means }])),
-  ),
-})
 
 const formOf = (files: File[], choices?: Choices) => {
   const form = new FormData()
@@ -84,17 +59,22 @@ export const useDraft = (mayImport: boolean): DraftControls => {
   let version: string | undefined
   let scans: ScanChoice[] = []
   let zeros: ZeroChoices = {}
+  /** The survey of files that have been taken away, until their successors have its choices. */
+  let replaced: Survey | undefined
   let latest = 0
   let sending: Promise<unknown> = Promise.resolve()
   onUnmounted(() => latest++)
 
-  const follow = async (first: Draft, isCurrent: () => boolean) => {
+  const follow = async (first: Draft, isCurrent: () => boolean): Promise<void> => {
     let answer = first
     for (let wait = FIRST_POLL_MS; isCurrent(); wait = Math.min(2 * wait, POLL_MS)) {
       draft.value = answer
       version = answer.draft
       scans = answer.preview?.scan_choices ?? scans
       zeros = answer.preview?.zeros ?? zeros
+      const choices = replaced && answer.survey && carriedChoices(replaced, answer.survey)
+      if (answer.survey) replaced = undefined
+      if (choices) return sendChoices('choose', choices)
       if (answer.state !== 'working') {
         if (answer.survey || answer.state !== 'failed') survey.value = answer.survey
         return
@@ -123,8 +103,12 @@ export const useDraft = (mayImport: boolean): DraftControls => {
         error.value = refused.message
       })
   }
+  const sendChoices = (act: 'choose' | 'try', chosen?: Choices): void => {
+    const choices = { ...chosen, scans, zeros }
+    send(() => postJson(IMPORTS, { act, draft: version, choices }), '正在读取表格')
+  }
   const forget = () => {
-    survey.value = undefined
+    survey.value = replaced = undefined
     files.value = []
     scans = []
     zeros = {}
@@ -134,7 +118,12 @@ export const useDraft = (mayImport: boolean): DraftControls => {
     send(() => postJson(IMPORTS, { act: 'discard' }))
   }
   const upload = (chosen: File[]) => {
-    if (!chosen.length) return discard()
+    const last = survey.value ?? replaced
+    if (!chosen.length) {
+      discard()
+      replaced = last
+      return
+    }
     if (chosen.length > FILES_MAX) {
       error.value = `一次至多选择 ${FILES_MAX} 个文件：请把扫描件压缩为 ZIP 文件后上传。`
       return
@@ -147,15 +136,15 @@ export const useDraft = (mayImport: boolean): DraftControls => {
     const hasSameSheets = before.length === after.length && after.every((f) => before.includes(f))
     const kept = hasSameSheets && after.length ? survey.value : undefined
     if (!kept) zeros = {}
+    replaced = kept ? undefined : last
     const form = formOf(chosen, { ...(kept && choicesOf(kept)), scans })
     survey.value = undefined
     files.value = chosen
     send(() => postForm(IMPORTS.replace('/api/', '/api/with-files/'), form), '正在上传')
   }
   const choose = (act: 'choose' | 'try', edited = survey.value) => {
-    const choices = { ...(edited && choicesOf(edited)), scans, zeros }
     survey.value = edited
-    send(() => postJson(IMPORTS, { act, draft: version, choices }), '正在读取表格')
+    sendChoices(act, edited && choicesOf(edited))
   }
   const assignScans = (choices: ScanChoice[]) => {
     scans = choices
