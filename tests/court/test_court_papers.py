@@ -7,6 +7,7 @@ from support.court.court_client import COURT, PDF, CourtPlatform, filing_documen
 from support.court.court_commands import filing_status
 from support.court.judgment_pdfs import text_to_pdf
 from support.court.registered_suit import RegisteredSuit
+from support.documents.court_notices import merged
 
 check = Checks()
 STRANGER, APPEAL = "（2020）鲁9902民初77号", "（2020）鲁99民终5号"
@@ -42,6 +43,8 @@ def check_first_instance():
             ("a draft", "草稿", text_to_pdf(f"草稿\n民事判决书\n{case.number}")),
             ("one that cites this case", "民初77号",
              paper("判决书", STRANGER, f"被告：罗春燕。另见{case.number}")),
+            ("one with a stranger's behind it", "每案一个文件",
+             merged(paper("判决书", case.number), paper("判决书", STRANGER))),
             ("a longer number", "本案的案号", paper("调解书", case.number.replace("号", "0号"))),
             ("an appeal's number without an appeal", "民终5号", paper("判决书", APPEAL))]:
         for way in judgment, {"code": "dismissed"}, {"code": "notice"}, {"path": "mediation"}:

@@ -15,7 +15,7 @@ from support.court.court_restore import CourtPageClient
 from support.court.court_services import CourtServices
 from support.court.docket_form import send_step
 from support.court.judgment_pdfs import text_to_pdf
-from support.documents.court_notices import scan
+from support.documents.court_notices import merged, scan
 from support.waiting import until
 
 check = Checks()
@@ -137,6 +137,8 @@ def check_notices(court):
             ("two notices in one file", court.upload(text_to_pdf(
                 court.notice("ABROAD") + "略\n" * 30 + court.notice("PLAIN"))),
              400, "每案一个文件"),
+            ("also if the second case is not ticked", court.upload(merged(
+                text_to_pdf(court.notice("ABROAD")), own), ["ABROAD"]), 400, "每案一个文件"),
             ("a withdrawn case's", court.upload(text_to_pdf(court.notice("WITHDRAWN"))), 409,
              "已终结")):
         check(f"refused: {what}", answer[0] == status and words in answer[1], answer)

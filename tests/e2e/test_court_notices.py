@@ -240,10 +240,27 @@ def check_numbers(bank, tang, again, shao, wu, far, enforced):
     check("of two requests at one time, one is refused", said.count("") == 1, said)
 
 
+def check_merged_proofs(bank, suit):
+    """The suit's own paper comes first, so only the second one is wrong."""
+    own = bank.listed(suit)["case_number"]
+    for event, title, values in [("accepted", "受理案件通知书", {"number_reason": "法院告知"}),
+                                 ("hearing", "传票", {"until": "2027-02-01"}),
+                                 ("decided", "民事判决书", {})]:
+        papers = [notices.notice(title, one, notices.cause(["石青禾"]))
+                  for one in (own, number(811))]
+        if event == "accepted":
+            values["case_no"] = own
+        said = refusal(bank, suit, event, proof=notices.merged(*papers), **values)
+        check(f"a merged proof of {event} must be split", number(811) in said and "拆分" in said,
+              said)
+        said = refusal(bank, suit, event, proof=papers[0], **values)
+        check("its first paper alone is taken", not said, said)
+
+
 def check_delivery(bank):
     def match(event, cases, *papers):
         files = {f"paper/{n}": (None, paper) for n, paper in enumerate(papers, 1)}
-        body = {"event": event, "cases": cases}
+        body = {"event": event, "cases": cases, "other_borrowers": ["甘霖"]}
         return bank.officer.call("POST", "delivered-papers", body, files)
 
     def outcomes(*request):
@@ -259,6 +276,15 @@ def check_delivery(bank):
                      notices.scan(), b"%PDF-1.4 broken", b"text")
     check("a longer name, a scan and damaged files find no case",
           found == [("undecided",), ("undecided",), ("faulty",), ("faulty",)], found)
+    both = notices.merged(notices.acceptance_notice(number(810), ["吴桐"]),
+                          notices.acceptance_notice(number(812), ["唐雨"]))
+    found = match("accepted", [*cases, {"defendants": ["甘霖"]}], both,
+                  notices.acceptance_notice(number("810-812"), ["唐雨等"]),
+                  notices.acceptance_notice(number(813), ["甘霖"]))[1]["papers"]
+    check("a merged file finds no case, and a range and an unticked namesake are questioned",
+          [(one["outcome"], one["cases"], one["why"][:5]) for one in found]
+          == [("faulty", [], "文件中还有"), ("undecided", [1], "含多个案号"),
+              ("undecided", [2], "未勾选的案")] and not found[1]["is_number_proposed"], found)
     for event, paper in [("fee_due", notices.fee_notice(number(811), ["邵峰"])),
                          ("hearing", notices.summons(number(811))),
                          ("effective", notices.certificate_of_effect(number(811))),
@@ -284,7 +310,7 @@ def main():
             case(9, ENFORCED, 借款人="周岚"), case(10, ENFORCED, 借款人="何川"),
             *(case(n, PENDING, 起诉金额="100000") for n in (11, 12, 13)),
             case(14, PENDING, 案号="(2024)鲁9902民初13号", 起诉金额="50000"),
-            *(case(n, PENDING) for n in (15, 16, 17)))
+            *(case(n, PENDING) for n in (15, 16, 17, 18)))
         check_fees(bank, suits[0])
         check_unknown_sum(bank, suits[1])
         check_numbers(bank, *suits[2:7], suits[7:10])
@@ -293,6 +319,7 @@ def main():
         check_case_of_two_loans(bank, *suits[12:14])
         check_notice_without_kind(bank, *suits[14:16])
         check_payments_at_one_time(bank, suits[16])
+        check_merged_proofs(bank, suits[17])
         check_delivery(bank)
     check.finish()
 

@@ -28,6 +28,9 @@ def write_delivery(folder):
         (folder / f"文书{n}.zip").write_bytes(notices.gbk_zip(papers))
     (folder / "文书1副本.zip").write_bytes((folder / "文书1.zip").read_bytes())
     (folder / "损坏.zip").write_bytes((folder / "文书1.zip").read_bytes()[:900])
+    (folder / "合并.pdf").write_bytes(notices.merged(
+        notices.acceptance_notice(number(6), ["唐雨晴"]),
+        notices.acceptance_notice(number(7), ["吴桐"])))
     (folder / "扫描件.pdf").write_bytes(notices.scan())
 
 

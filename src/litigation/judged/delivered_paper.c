@@ -66,6 +66,13 @@ bool delivered_paper_is_for(const struct judgment_heading *head, enum loan_event
     return false;
 }
 
+bool delivered_paper_is_usual_for(enum loan_event_kind event)
+{
+    for (size_t i = 0; i < COUNT_OF(proving_titles); i++)
+        if (proving_titles[i].event == event) return true;
+    return false;
+}
+
 bool delivered_paper_brings_number(enum loan_event_kind event)
 {
     return event == EVENT_ACCEPTED || event == EVENT_ENFORCEMENT_NUMBERED;
@@ -106,21 +113,31 @@ static bool may_get_new_number(const struct judgment_heading *head, enum loan_ev
            case_number_is_cited(c->case_number, head->opening);
 }
 
+static const char *doubt_about_names(const struct judgment_heading *head, const struct delivery *d)
+{
+    if (head->number.is_several) return "含多个案号";
+    for (size_t i = 0; i < d->other_borrowers.n; i++)
+        if (judgment_heading_names_defendant(head, d->other_borrowers.all[i]))
+            return "未勾选的案件中有同名被告";
+    return NULL;
+}
+
 /* One guarantor may be a defendant in every case of a batch, and in cases outside it. So a case
  * yields to one of which the paper names more, and its first defendant must be among those named.
  */
-static void match_by_names(const struct judgment_heading *head, enum loan_event_kind event,
-                           const struct delivery_case *cases, size_t n, struct delivery_match *out)
+static void match_by_names(const struct judgment_heading *head, const struct delivery *d,
+                           struct delivery_match *out)
 {
     const struct delivery_case *best = NULL;
-    for (size_t i = 0; i < n; i++) {
-        const struct delivery_case *c = &cases[i];
-        out->fits[i] = names_defendant_beyond(head, c, NULL) && may_get_new_number(head, event, c);
+    for (size_t i = 0; i < d->cases.n; i++) {
+        const struct delivery_case *c = &d->cases.all[i];
+        out->fits[i] =
+            names_defendant_beyond(head, c, NULL) && may_get_new_number(head, d->event, c);
         if (out->fits[i] && names_defendant_beyond(head, c, best)) best = c;
     }
     bool is_one_case = true, names_first = false;
-    for (size_t i = 0; i < n; i++) {
-        const struct delivery_case *c = &cases[i];
+    for (size_t i = 0; i < d->cases.n; i++) {
+        const struct delivery_case *c = &d->cases.all[i];
         if (!out->fits[i]) continue;
         if (is_same_case(c, best))
             names_first |= judgment_heading_names_defendant(head, c->defendants.all[0]);
@@ -128,8 +145,9 @@ static void match_by_names(const struct judgment_heading *head, enum loan_event_
             out->fits[i] = false;
         else is_one_case = false;
     }
-    if (is_one_case && names_first && head->number.type != CASE_TYPE_OTHER)
-        out->outcome = DELIVERY_MATCHED;
+    if (!is_one_case || !names_first || head->number.type == CASE_TYPE_OTHER) return;
+    out->doubt = doubt_about_names(head, d);
+    if (out->doubt == NULL) out->outcome = DELIVERY_MATCHED;
 }
 
 static bool has_number(const struct judgment_heading *head, const char *number)
@@ -139,23 +157,22 @@ static bool has_number(const struct judgment_heading *head, const char *number)
 }
 
 struct delivery_match delivered_paper_match(const struct judgment_heading *head,
-                                            enum loan_event_kind           event,
-                                            const struct delivery_case *cases, size_t n)
+                                            const struct delivery         *d)
 {
-    assert(n <= DELIVERY_CASES_MAX);
-    struct delivery_match match = {DELIVERY_UNUSED, .fits = {false}};
-    if (!delivered_paper_is_for(head, event)) return match;
-    match.outcome = DELIVERY_UNDECIDED;
+    assert(d->cases.n <= DELIVERY_CASES_MAX);
+    if (head->further_number[0] != 0) return (struct delivery_match){.outcome = DELIVERY_BUNDLED};
+    if (!delivered_paper_is_for(head, d->event))
+        return (struct delivery_match){.outcome = DELIVERY_UNUSED};
+    struct delivery_match match = {.outcome = DELIVERY_UNDECIDED};
     /* Several loans may be one case, and then share the paper. */
-    for (size_t i = 0; i < n; i++) {
-        match.fits[i] =
-            has_number(head, cases[i].case_number) || has_number(head, cases[i].enforcement_number);
+    for (size_t i = 0; i < d->cases.n; i++) {
+        const struct delivery_case *c = &d->cases.all[i];
+        match.fits[i] = has_number(head, c->case_number) || has_number(head, c->enforcement_number);
         if (match.fits[i]) match.outcome = DELIVERY_MATCHED;
     }
     /* The bank keeps no number of a freeze, so only the names tell its case. */
     const bool is_number_unknown =
-        delivered_paper_brings_number(event) || head->number.type == CASE_TYPE_FREEZE;
-    if (match.outcome != DELIVERY_MATCHED && is_number_unknown)
-        match_by_names(head, event, cases, n, &match);
+        delivered_paper_brings_number(d->event) || head->number.type == CASE_TYPE_FREEZE;
+    if (match.outcome != DELIVERY_MATCHED && is_number_unknown) match_by_names(head, d, &match);
     return match;
 }

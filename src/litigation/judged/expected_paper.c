@@ -36,6 +36,8 @@ static bool has_expected_title(const struct expected_paper   *expected,
 static enum gz_err check_heading(const struct expected_paper   *expected,
                                  const struct judgment_heading *head, struct buf *why)
 {
+    const enum gz_err bundled = judgment_heading_check_one_case(head, why);
+    if (bundled != GZ_OK) return bundled == GZ_MALFORMED ? GZ_MISMATCH : bundled;
     if (head->title == TITLE_OTHER && !is_step_among(expected, DECISIONS)) return GZ_OK;
     if (head->is_draft)
         return refuse(why, GZ_MISMATCH,

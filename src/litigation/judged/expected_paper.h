@@ -23,9 +23,9 @@ struct expected_paper {
 };
 
 /* GZ_MALFORMED, with *why: the heading has another kind of paper, the mark of a draft, or another
- * case's number. A paper without a readable heading passes. If the heading came from OCR, or has a
- * number that the case cannot know yet, *needs_reason is set, and the paper passes with a reason.
- */
+ * case's number, or another case's paper follows. A paper without a readable heading passes. If the
+ * heading came from OCR, or has a number that the case cannot know yet, *needs_reason is set, and
+ * the paper passes with a reason. */
 enum gz_err expected_paper_check(const struct expected_paper   *expected,
                                  const struct judgment_heading *head, bool is_recognised,
                                  bool *needs_reason, struct buf *why);

@@ -2,11 +2,13 @@
 
 #include <string.h>
 
+#include "base/refusal.h"
 #include "base/text.h"
 #include "base/words.h"
 
 #define GAP_MARK "【请补充】"
 enum { HEAD_SIZE = 4096, TITLE_OFFSET_MAX = 300, TITLE_LINES_MAX = 8, ORDER_START_RUNES = 30 };
+enum { NUMBER_DISTANCE_MAX = 3 }; /* in lines, between a title and its number */
 
 static bool is_character_in_set(uint32_t rune, const char *characters)
 {
@@ -78,13 +80,20 @@ static const char *find_first_title(const char *text, enum paper_title *out)
     return first;
 }
 
-/* Copies the title of a paper that is no decision: a short line near the top, above any line that
- * names a decision. */
-static void copy_other_title(struct bytes pages, char out[OTHER_TITLE_SIZE])
+static bool ends_as_other_title(struct bytes line)
 {
     static const char *const endings[] = {
         "通知书", "告知书", "决定书", "申请书", "确认书", "协议书", "证明书", "证明", "起诉状",
         "上诉状", "答辩状", "传票",   "笔录",   "回证",   "公告",   "支付令", "合同", "函"};
+    for (size_t i = 0; i < COUNT_OF(endings); i++)
+        if (bytes_ends(line, bytes_str(endings[i]))) return true;
+    return false;
+}
+
+/* Copies the title of a paper that is no decision: a short line near the top, above any line that
+ * names a decision. */
+static void copy_other_title(struct bytes pages, char out[OTHER_TITLE_SIZE])
+{
     for (int lines = 0; pages.n > 0 && lines < TITLE_LINES_MAX;) {
         char             line[2 * OTHER_TITLE_SIZE];
         enum paper_title title;
@@ -93,14 +102,100 @@ static void copy_other_title(struct bytes pages, char out[OTHER_TITLE_SIZE])
         pages = bytes_slice(pages, end < pages.n ? end + 1 : end, pages.n);
         const size_t n = strlen(line);
         lines += n > 0;
-        for (size_t i = 0; i < COUNT_OF(endings) && n < OTHER_TITLE_SIZE; i++) {
-            if (!bytes_ends(bytes_str(line), bytes_str(endings[i]))) continue;
+        if (n < OTHER_TITLE_SIZE && ends_as_other_title(bytes_str(line))) {
             memcpy(out, line, n + 1);
             return;
         }
         if (find_first_title(line, &title) != NULL) return;
     }
 }
+
+/* --- further papers in the same file ---------------------------------------------------------- */
+
+/* A title may end in a remark such as (存根). A newspaper's page has the 公告 of many cases, and
+ * cannot be split. */
+static bool is_title_alone(struct bytes line)
+{
+    if (line.n >= OTHER_TITLE_SIZE || words_any_in(line, WORDS(",", "。", ":", ";", "号", "公告")))
+        return false;
+    if (bytes_ends(line, BYTES_LIT(")"))) line.n = bytes_find(line, '(');
+    for (enum paper_title t = TITLE_JUDGMENT; t <= TITLE_MEDIATION; t++)
+        if (bytes_ends(line, bytes_str(judgment_heading_title_label(t)))) return true;
+    return ends_as_other_title(line);
+}
+
+/* Unlike a cited number, a paper's own is labelled 案号, or has nothing but a title on its line. */
+static struct case_number own_number_in(struct bytes line)
+{
+    const struct bytes number = case_number_find(line);
+    const size_t       from = (size_t)(number.p - line.p);
+    const struct bytes before = bytes_slice(line, 0, from);
+    if (bytes_eq(before, BYTES_LIT("案号")) || bytes_eq(before, BYTES_LIT("案号:")))
+        return case_number_read(number);
+    return from == 0 || is_title_alone(before) ? case_number_read(bytes_slice(line, from, line.n))
+                                               : (struct case_number){0};
+}
+
+/* A court delivers a freeze's papers together with its case's. A form may list a decision of
+ * another procedure in its cells, but not at the top of a further page. */
+static bool is_of_another_case(const struct case_number *first, const struct case_number *later,
+                               bool begins_page)
+{
+    if (case_number_is_same(first->printed, later->printed)) return false;
+    if (strcmp(first->code, later->code) == 0) return true;
+    return begins_page && first->type != CASE_TYPE_FREEZE && later->type != CASE_TYPE_FREEZE &&
+           later->type != CASE_TYPE_OTHER;
+}
+
+/* Looks for a title with a number close below or above it. */
+static void find_further_paper(struct bytes page, bool is_first_page, struct case_number *first,
+                               char out[CASE_NUMBER_SIZE])
+{
+    struct case_number number = {0};
+    size_t             row = 0, title_row = 0, number_row = 0;
+    for (size_t end = 0; page.n > 0 && out[0] == 0;
+         page = bytes_slice(page, end + (end < page.n), page.n)) {
+        char text[OTHER_TITLE_SIZE + CASE_NUMBER_SIZE];
+        end = bytes_find(page, '\n');
+        copy_normalised_text(bytes_slice(page, 0, end), text, sizeof text);
+        if (text[0] == 0) continue;
+        row++;
+        const struct bytes       line = bytes_str(text);
+        const struct case_number own = own_number_in(line);
+        if (own.is_known) {
+            number = own;
+            number_row = row;
+        }
+        const size_t title_end =
+            own.is_known ? (size_t)(case_number_find(line).p - line.p) : line.n;
+        if (is_title_alone(bytes_slice(line, 0, title_end))) title_row = row;
+        const size_t upper = title_row < number_row ? title_row : number_row;
+        if (upper == 0 || row - upper > NUMBER_DISTANCE_MAX) continue;
+        if (!first->is_known) *first = number;
+        if (is_of_another_case(first, &number, !is_first_page && upper <= TITLE_LINES_MAX))
+            memcpy(out, number.printed, CASE_NUMBER_SIZE);
+    }
+}
+
+static void copy_further_number(struct bytes pages, struct judgment_heading *head)
+{
+    struct case_number first = head->number;
+    for (size_t from = 0; from < pages.n;) {
+        const struct bytes rest = bytes_slice(pages, from, pages.n);
+        const struct bytes page = bytes_slice(rest, 0, bytes_find(rest, '\f'));
+        find_further_paper(page, from == 0, &first, head->further_number);
+        from += page.n + 1;
+    }
+}
+
+enum gz_err judgment_heading_check_one_case(const struct judgment_heading *head, struct buf *why)
+{
+    if (head->further_number[0] == 0) return GZ_OK;
+    return refuse_all(why, GZ_MALFORMED, "文件中还有", head->further_number,
+                      "的文书：请拆分为每案一个文件后上传");
+}
+
+/* --- the heading ------------------------------------------------------------------------------ */
 
 /* Reads the title and case number of a court document. A case number below the title is preferred
  * to one above it. */
@@ -124,6 +219,7 @@ struct judgment_heading judgment_heading_read(struct bytes pages)
                     (pages.n > 0 && memmem(pages.p, pages.n, GAP_MARK, strlen(GAP_MARK)) != NULL);
     if (title != NULL) head.number = read_first_number(title);
     if (!head.number.is_known) head.number = read_first_number(text);
+    copy_further_number(pages, &head);
     return head;
 }
 

@@ -2,6 +2,7 @@
  * parties are named, so a case number cited in the body is never taken for the document's own.
  * Pure. */
 #pragma once
+#include "base/buf.h"
 #include "base/case_number.h"
 
 enum { OTHER_TITLE_SIZE = 96, PAPER_OPENING_SIZE = 16 * 1024 };
@@ -13,10 +14,14 @@ struct judgment_heading {
     /* The heading says 草稿 (draft), or the text has a gap marked 【请补充】 (please complete). */
     bool             is_draft;
     struct case_number number;
+    /* The number of another case whose paper follows in the same file, or "". */
+    char               further_number[CASE_NUMBER_SIZE];
     char opening[PAPER_OPENING_SIZE]; /* the first pages, in half width and without blanks */
 };
 /* Reads the heading from `pages`, the text of a PDF with a form feed after each page. */
 struct judgment_heading judgment_heading_read(struct bytes pages);
+/* GZ_MALFORMED, with *why: the file holds the papers of several cases. */
+enum gz_err judgment_heading_check_one_case(const struct judgment_heading *head, struct buf *why);
 /* Returns 判决书, 裁定书 or 调解书, or "" for TITLE_OTHER. */
 const char             *judgment_heading_title_label(enum paper_title title);
 /* Whether the document's first pages hold these words. False for "". */

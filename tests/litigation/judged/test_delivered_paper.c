@@ -18,7 +18,8 @@ static void assert_match(enum loan_event_kind event, const char *text, const cha
     static const char *tang[] = {"唐雨"}, *shao[] = {"邵峰", "云汀商贸（集团）有限公司"},
                       *li[] = {"李娜"}, *wu[] = {"吴桐"}, *he[] = {"何川", "青棠担保公司"},
                       *zhou[] = {"周岚", "青棠担保公司"};
-    static const struct delivery_case cases[] = {
+    static const char          *others[] = {"甘霖", "林岫"}, *gan[] = {"甘霖", "宋海"};
+    static struct delivery_case cases[] = {
         {"", {tang, 1}, ""},
         {"", {shao, 2}, ""},
         {"", {li, 1}, ""},
@@ -27,10 +28,12 @@ static void assert_match(enum loan_event_kind event, const char *text, const cha
         {"（2026）鲁9902民初811号", {wu, 1}, ""},
         {"（2026）鲁9902民初811号", {wu, 1}, ""},
         {"", {he, 2}, ""},
-        {"", {zhou, 2}, ""}};
+        {"", {zhou, 2}, ""},
+        {"", {gan, 2}, ""}};
     const struct judgment_heading head = judgment_heading_read(bytes_str(text));
-    const struct delivery_match match = delivered_paper_match(&head, event, cases, COUNT_OF(cases));
-    char said[16] = {"-m?"[match.outcome]};
+    const struct delivery delivery = {event, {cases, COUNT_OF(cases)}, {others, COUNT_OF(others)}};
+    const struct delivery_match match = delivered_paper_match(&head, &delivery);
+    char                        said[16] = {"-m?+"[match.outcome]};
     for (size_t i = 0; i < COUNT_OF(cases); i++)
         if (match.fits[i]) said[strlen(said)] = (char)('0' + i);
     if (strcmp(said, expected) != 0) fail_msg("%s, not %s: %s", said, expected, text);
@@ -107,6 +110,59 @@ static void other_titles_are_unused(void **state)
     assert_match(EVENT_ACCEPTED, "", "-");
 }
 
+static void a_case_that_is_not_ticked_may_be_meant(void **state)
+{
+    (void)state;
+    assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("甘霖"), "?9");
+    assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("甘霖、宋海"), "?9");
+    assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("林岫、唐雨"), "?0");
+    assert_match(EVENT_PRESERVED, COURT "民事裁定书\n（2027）鲁9902执保3号" ABOUT("甘霖"), "?9");
+    assert_match(EVENT_HEARING, COURT "传票\n（2026）鲁9902民初810号" ABOUT("甘霖"), "m4");
+}
+
+static void a_range_or_another_procedure_is_left_to_a_person(void **state)
+{
+    (void)state;
+    assert_match(EVENT_ACCEPTED, ACCEPTANCE "（2026）鲁9902民初900-902号" ABOUT("唐雨等"), "?0");
+    assert_match(EVENT_ACCEPTED, ACCEPTANCE "（2026）鲁9902民初900号、901号" ABOUT("唐雨"), "?0");
+    assert_match(EVENT_ACCEPTED, ACCEPTANCE "（2026）鲁9902诉前调9号" ABOUT("唐雨"), "?0");
+    assert_match(EVENT_HEARING, COURT "传票\n（2026）鲁9902民初8-10号", "?");
+}
+
+#define OWN      "（2026）鲁9902民初810号\n"
+#define JUDGMENT COURT "民 事 判 决 书\n" OWN "原告：示范银行。\n被告：吴桐。\n本院认为：\n"
+
+static void a_file_with_several_cases_finds_none(void **state)
+{
+    (void)state;
+    assert_match(EVENT_ACCEPTED, ACCEPTANCE OWN ABOUT("王五") "\f" ACCEPTANCE NEW ABOUT("唐雨"),
+                 "+");
+    assert_match(EVENT_DECIDED, JUDGMENT "\f" COURT "民事判决书\n" NEW, "+");
+    assert_match(EVENT_DECIDED, JUDGMENT COURT "民事判决书" NEW, "+");
+    assert_match(EVENT_DECIDED, JUDGMENT "\f" NEW COURT "民事裁定书\n", "+");
+    assert_match(EVENT_DECIDED, JUDGMENT "\f" ACCEPTANCE ENFORCED, "+");
+    assert_match(EVENT_DECIDED, JUDGMENT "\f传票（存根）\n案号：（2026）鲁9902民初9号 案由 借款",
+                 "+");
+    assert_match(EVENT_ACCEPTED, "诉讼须知\n原告应当交费。\f" ACCEPTANCE OWN "\f" ACCEPTANCE NEW,
+                 "+");
+}
+
+static void one_case_may_have_several_papers_and_cite_others(void **state)
+{
+    (void)state;
+    assert_match(EVENT_DECIDED, JUDGMENT "\f法律文书生效证明\n" OWN, "m4");
+    assert_match(EVENT_DECIDED, JUDGMENT "\f民事裁定书\n（2026）鲁9902民初810号之一\n", "m4");
+    assert_match(EVENT_DECIDED, JUDGMENT "\f执行裁定书\n（2026）鲁9902执保3号\n", "m4");
+    assert_match(EVENT_DECIDED,
+                 JUDGMENT "另案，本院已作出\f民事判决书\n（2026）鲁9902民初9号，已生效。", "m4");
+    assert_match(EVENT_DECIDED, JUDGMENT "经查，本院作出民事判决书\n" NEW "认定", "m4");
+    assert_match(EVENT_DECIDED, JUDGMENT "\f（2026）鲁9902民初9号民事判决书\n", "m4");
+    assert_match(EVENT_DECIDED, JUDGMENT "\f借款合同\n（2026）青棠支行12号\n", "m4");
+    assert_match(EVENT_ENFORCEMENT_NUMBERED,
+                 ACCEPTANCE ENFORCED ABOUT("唐雨") "\n执行依据\n民事判决书\n" NEW, "m0");
+    assert_match(EVENT_SERVED, "公告\n" OWN "吴桐：本院受理\n公告\n" NEW, "m4");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -115,6 +171,10 @@ int main(void)
         cmocka_unit_test(an_enforcement_is_told_by_its_number),
         cmocka_unit_test(other_events_need_the_number),
         cmocka_unit_test(a_ruling_has_the_number_of_the_trial_the_enforcement_or_the_freeze),
-        cmocka_unit_test(other_titles_are_unused)};
+        cmocka_unit_test(other_titles_are_unused),
+        cmocka_unit_test(a_case_that_is_not_ticked_may_be_meant),
+        cmocka_unit_test(a_range_or_another_procedure_is_left_to_a_person),
+        cmocka_unit_test(a_file_with_several_cases_finds_none),
+        cmocka_unit_test(one_case_may_have_several_papers_and_cite_others)};
     RUN_TESTS(tests);
 }

@@ -1,7 +1,10 @@
 """Invented papers of a court's delivery, as PDFs with a text layer. They follow published texts."""
 import io
+import subprocess
+import tempfile
 import textwrap
 import zipfile
+from pathlib import Path
 
 from PIL import Image
 
@@ -62,6 +65,15 @@ def scan():
     file = io.BytesIO()
     Image.new("L", (600, 850), 230).save(file, "PDF")
     return file.getvalue()
+
+
+def merged(*papers):
+    with tempfile.TemporaryDirectory() as folder:
+        paths = [Path(folder) / f"{n}.pdf" for n in range(len(papers) + 1)]
+        for path, paper in zip(paths, papers):
+            path.write_bytes(paper)
+        subprocess.run(["pdfunite", *paths], check=True)
+        return paths[-1].read_bytes()
 
 
 def first_delivery(number, defendants):

@@ -32,11 +32,12 @@ const number = (n) => `（2026）鲁9902民初${800 + n}号`
 const region = (name) => page.getByRole('region', { name, exact: true })
 const rowOf = (n) => region('登记进展').locator('tbody', { hasText: `AJ-${n}` })
 const cell = (n, label) => rowOf(n).getByLabel(new RegExp(` ${label}`))
-const openTable = async (name, shared) => {
+const openTable = async (name, shared, unticked) => {
   await page.goto(BANK)
   await tap(page.getByRole('navigation', { name: '主菜单' }), '诉讼案件')
   await sees(page, '共 5 件')
   await page.getByLabel('全选当前列出的案件').check()
+  if (unticked) await page.getByRole('row', { name: unticked }).getByRole('checkbox').uncheck()
   await tap(region('批量移交'), '登记进展')
   await page.getByRole('menuitem', { name, exact: true }).click()
   const fields = page.getByRole('group', { name: '共同内容' })
@@ -60,10 +61,19 @@ const choose = async (path, n) => {
   await select.selectOption(await option.getAttribute('value'))
 }
 
+step('a notice is questioned if its defendant also has a case that is not ticked', async () => {
+  await openTable('法院立案', {}, 'AJ-4')
+  await dropDelivery()
+  await sees(region('法院文书'), /民初804号\s*未勾选的案件中有同名被告/)
+  assert.equal(await cell(3, '案号').inputValue(), '')
+  await checkPage(page, 'delivery-namesake')
+})
+
 step('notices of acceptance find their defendants, and the officer places the rest', async () => {
   await openTable('法院立案', { 立案日: '2026-12-28' })
   await dropDelivery()
-  await sees(region('法院文书'), /已对应 2 份，待选择 4 份，未使用 37 份，无法打开 1 份/)
+  await sees(region('法院文书'), /已对应 2 份，待选择 4 份，未使用 37 份，无法使用 2 份/)
+  await sees(region('法院文书'), /合并\.pdf.*民初807号的文书：请拆分/s)
   const proposed = await Promise.all([1, 2, 3, 5].map((n) => cell(n, '案号').inputValue()))
   assert.deepEqual(proposed, [number(1), number(2), '', ''])
   const opened = page.waitForEvent('download')

@@ -171,8 +171,10 @@ describe('a pasted list', () => {
     expect([shown(table), doubts(table)]).toEqual([['S3'], ['被告与该案不完全相符']])
   })
   test('a namesake may also be in a suit that is not ticked', () => {
-    const table = paste('accepted', [['唐雨', number(1)]], { otherNames: ['唐雨'] })
-    expect([shown(table), doubts(table)]).toEqual([[], ['未勾选的案件中有同名被告']])
+    for (const names of ['唐雨', '唐雨晴、邵峰']) {
+      const table = paste('accepted', [[names, number(1)]], { otherNames: ['唐雨', '唐雨晴'] })
+      expect([shown(table), doubts(table)]).toEqual([[], ['未勾选的案件中有同名被告']])
+    }
   })
   test('two lines for one row cancel each other', () => {
     const table = paste('accepted', [

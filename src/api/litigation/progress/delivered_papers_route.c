@@ -15,21 +15,9 @@
 enum { DELIVERY_FILES_MAX = 20, DELIVERY_DEFENDANTS_MAX = 60 };
 enum { STAMP_TEXT_MAX = 60 }; /* the bytes of text that a scanner puts on a page */
 
-struct delivery {
-    enum loan_event_kind event;
-    struct {
-        struct delivery_case *all; /* Their texts belong to the request. */
-        size_t                n;
-    } cases;
-    struct memory_pool pool;
-};
-
-static void delivery_fini(struct delivery *d)
-{
-    pool_fini(&d->pool);
-}
-
-static enum gz_err decode_delivery(const json_t *body, struct delivery *out, struct buf *why)
+/* The texts of *out belong to `body`. */
+static enum gz_err decode_delivery(const json_t *body, struct memory_pool *pool,
+                                   struct delivery *out, struct buf *why)
 {
     const json_t *cases = json_object_get(body, "cases");
     out->event = loan_event_kind_from_name(json_member_bytes(body, "event"));
@@ -45,11 +33,16 @@ static enum gz_err decode_delivery(const json_t *body, struct delivery *out, str
             if (text == NULL || c.defendants.n == DELIVERY_DEFENDANTS_MAX)
                 return refusef(why, GZ_MALFORMED, "每案请列出被告的姓名，至多 %d 名",
                                DELIVERY_DEFENDANTS_MAX);
-            POOL_APPEND(&out->pool, c.defendants, &text);
+            POOL_APPEND(pool, c.defendants, &text);
         }
-        POOL_APPEND(&out->pool, out->cases, &c);
+        POOL_APPEND(pool, out->cases, &c);
     }
-    return pool_check_for_failed_allocation(&out->pool);
+    JSON_EACH(name, json_object_get(body, "other_borrowers")) {
+        const char *text = json_string_value(name);
+        if (text == NULL) return refuse(why, GZ_MALFORMED, "未勾选案件的借款人须为姓名");
+        POOL_APPEND(pool, out->other_borrowers, &text);
+    }
+    return pool_check_for_failed_allocation(pool);
 }
 
 static json_t *unread_paper_json(const char *outcome, struct bytes why)
@@ -62,19 +55,23 @@ static enum gz_err append_match(const struct delivery *d, const struct decision_
 {
     static const char *const    outcomes[] = {[DELIVERY_UNUSED] = "unused",
                                               [DELIVERY_MATCHED] = "matched",
-                                              [DELIVERY_UNDECIDED] = "undecided"};
-    DEFER(json_unref) json_t  *fitting = json_array();
+                                              [DELIVERY_UNDECIDED] = "undecided",
+                                              [DELIVERY_BUNDLED] = "faulty"};
+    DEFER(json_unref) json_t   *fitting = json_array();
+    DEFER(buf_fini) struct buf  why = {0};
     const struct case_number   *number = &paper->heading.number;
-    const struct delivery_match match =
-        delivered_paper_match(&paper->heading, d->event, d->cases.all, d->cases.n);
+    const struct delivery_match match = delivered_paper_match(&paper->heading, d);
+    if (judgment_heading_check_one_case(&paper->heading, &why) == GZ_MEMORY) return GZ_MEMORY;
+    if (match.doubt != NULL) TRY(buf_add_str(&why, match.doubt));
     for (size_t i = 0; i < d->cases.n; i++)
         if (match.fits[i]) TRY(json_append(fitting, json_integer((json_int_t)i)));
-    const bool is_proposed =
-        match.outcome != DELIVERY_UNUSED && delivered_paper_brings_number(d->event);
+    const bool is_proposed = match.outcome != DELIVERY_UNUSED && !number->is_several &&
+                             delivered_paper_brings_number(d->event);
     return json_append(list,
                        JSON_OBJECT_OF(PUT("outcome", outcomes[match.outcome]),
                                       PUT("cases", json_incref(fitting)), PUT("sm3", paper->sm3),
                                       PUT_IF(number->is_known, "case_no", number->printed),
+                                      PUT_IF(why.n > 0, "why", buf_bytes(&why)),
                                       PUT("is_number_proposed", json_boolean(is_proposed))));
 }
 
@@ -99,11 +96,12 @@ static enum gz_err append_paper(const struct delivery *d, struct bytes file, jso
 
 static enum gz_err post_delivered_papers(void *ctx, struct page_call *call, json_t **answer)
 {
-    DEFER(delivery_fini) struct delivery d = {0};
+    DEFER(pool_fini) struct memory_pool  pool = {0};
+    struct delivery                      d = {0};
     DEFER(json_unref) json_t            *papers = json_array();
     struct bytes                         file;
     (void)ctx;
-    TRY(decode_delivery(call->body, &d, &call->why));
+    TRY(decode_delivery(call->body, &pool, &d, &call->why));
     if (page_call_get_uploaded_file(call, "paper", DELIVERY_FILES_MAX + 1, &file))
         return refusef(&call->why, GZ_MALFORMED, "每次至多识别 %d 个文件", DELIVERY_FILES_MAX);
     for (size_t i = 1;

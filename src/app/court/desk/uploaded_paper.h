@@ -1,6 +1,6 @@
 /* Matches an uploaded judgment or notice to one of the chosen cases (cases_heard_together.h), by
- * the case number at the top of its PDF. Every refusal comes with a message in *why that says what
- * to do. GZ_MALFORMED: no case has the number, or no number was read. */
+ * the rules of delivered_paper.h. Every refusal comes with a message in *why that says what to do.
+ * GZ_MALFORMED: the paper has another title, no chosen case's number, or several cases' papers. */
 #pragma once
 #include "app/court/desk/cases_heard_together.h"
 #include "app/decision_paper.h"
@@ -20,8 +20,8 @@ enum gz_err uploaded_paper_match_judgment(const struct court_staff_context  *d,
                                           const struct cases_heard_together *s,
                                           const struct decision_paper       *judgment,
                                           struct matched_case *out, struct buf *why);
-/* Also refuses a paper that is no final notice of acceptance. GZ_CONFLICT: the case's notice is not
- * due. The caller holds the lock of staff actions until the notice is sent. */
+/* Also refuses a draft. GZ_CONFLICT: the case's notice is not due. The caller holds the lock of
+ * staff actions until the notice is sent. */
 enum gz_err uploaded_paper_match_notice(const struct court_staff_context  *d,
                                         const struct cases_heard_together *s,
                                         const struct decision_paper       *notice,

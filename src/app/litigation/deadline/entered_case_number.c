@@ -8,6 +8,7 @@
 #include "app/loan/loan_access_scope.h"
 #include "base/refusal.h"
 #include "host/json_type_conversions.h"
+#include "litigation/judged/delivered_paper.h"
 #include "litigation/step_number.h"
 
 struct number_check {
@@ -23,19 +24,19 @@ static void number_check_fini(struct number_check *c)
     buf_fini(&c->doubts);
 }
 
-/* A proof may be any file, so one that has no text or does not open raises no doubt. */
-static enum gz_err compare_with_proof(struct number_check *c)
+/* A proof may be any file, so one that has no text or does not open gives no number. */
+static enum gz_err read_number_of_proof(const struct deadline_action_request *x,
+                                        enum loan_event_kind event, struct case_number *out)
 {
     DEFER(decision_paper_fini) struct decision_paper paper = {0};
     DEFER(buf_fini) struct buf                       why = {0};
-    if (c->request->scan.n == 0) return GZ_OK;
-    const enum gz_err e = decision_paper_read_without_ocr(c->request->scan, &paper, &why);
+    if (x->scan.n == 0 || !delivered_paper_is_usual_for(event)) return GZ_OK;
+    const enum gz_err e = decision_paper_read_without_ocr(x->scan, &paper, &why);
     if (e == GZ_MALFORMED) return GZ_OK;
-    if (e == GZ_BUSY) TRY(buf_add(c->request->why, buf_bytes(&why)));
+    if (e == GZ_BUSY) TRY(buf_add(x->why, buf_bytes(&why)));
     TRY(e);
-    const struct case_number *number = &paper.heading.number;
-    if (!number->is_known || case_number_is_same(number->printed, c->typed)) return GZ_OK;
-    return buf_add_all(&c->doubts, "所传文书的案号是", number->printed, "，与所填的不同；");
+    *out = paper.heading.number;
+    return judgment_heading_check_one_case(&paper.heading, x->why);
 }
 
 /* A court may join several loans of one debtor or guarantor in a case. */
@@ -128,6 +129,8 @@ enum gz_err entered_case_number_check(const struct deadline_action_request *x,
                                       const struct loan_event              *event,
                                       struct entered_case_number           *out)
 {
+    struct case_number proved = {0};
+    TRY(read_number_of_proof(x, event->kind, &proved));
     if (!loan_event_kind_is_in(event, ON(ACCEPTED) | ON(APPEAL_DECIDED) | ON(ENFORCEMENT_NUMBERED)))
         return GZ_OK;
     DEFER(number_check_fini)
@@ -143,8 +146,9 @@ enum gz_err entered_case_number_check(const struct deadline_action_request *x,
         assert(x->litigation != NULL);
         TRY(case_identity_of_texts(x->context.bank, c.suit->court, c.typed, "", &c.identity));
         TRY(compare_with_other_suits(&c, out));
-        if (!out->is_answered) TRY(compare_with_proof(&c));
     }
+    if (proved.is_known && !case_number_is_same(proved.printed, c.typed))
+        TRY(buf_add_all(&c.doubts, "所传文书的案号是", proved.printed, "，与所填的不同；"));
     if (c.doubts.n == 0 || out->is_answered) return GZ_OK;
     TRY(buf_add(x->why, buf_bytes(&c.doubts)));
     return refuse(x->why, GZ_CONFLICT, "请核对案号，确实无误的，请填写“" NUMBER_REASON_LABEL "”");

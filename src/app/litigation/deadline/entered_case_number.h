@@ -10,6 +10,7 @@ struct entered_case_number {
     bool                   is_answered; /* staff have given a reason */
 };
 /* Call this outside a transaction, with *out zeroed. GZ_CONFLICT: x->why has the question.
+ * GZ_MALFORMED, with x->why: the proof holds several cases' papers, even if no number is entered.
  * GZ_BUSY, with x->why: the proof cannot be read now. */
 enum gz_err entered_case_number_check(const struct deadline_action_request *x,
                                       const struct loan_event              *event,

@@ -71,7 +71,7 @@ const onDrop = async ({ dataTransfer }: DragEvent) => {
     <p v-else-if="papers.length" role="status">
       已对应 {{ counts.placed }} 份，待选择 {{ counts.undecided }} 份，未使用
       {{ counts.unused }} 份<b v-if="counts.faulty" class="urgent"
-        >，无法打开 {{ counts.faulty }} 份</b
+        >，无法使用 {{ counts.faulty }} 份</b
       >。
       <button v-if="counts.unused" type="button" class="link" @click="showsUnused = !showsUnused">
         {{ showsUnused ? '收起' : '查看' }}未使用的文件

@@ -78,6 +78,7 @@ const batchesOf = (files: DeliveredFile[]): DeliveredFile[][] => {
 
 export const createDelivery = (table: ProgressTable) => {
   const suits = [...new Map(table.rows.map((row) => [row.reference, row])).values()]
+  const others = [...new Set(table.otherNames)]
   const papers = shallowReactive<DeliveredPaper[]>([])
   const reading = ref<{ done: number; of?: number }>()
   const refusal = ref('')
@@ -98,7 +99,10 @@ export const createDelivery = (table: ProgressTable) => {
       enforcement_no,
       defendants,
     }))
-    form.append('event', JSON.stringify({ event: table.step.event, cases }))
+    form.append(
+      'event',
+      JSON.stringify({ event: table.step.event, cases, other_borrowers: others }),
+    )
     for (const [i, { file }] of batch.entries()) form.append(`paper/${i + 1}`, file!, 'paper')
     const answer = await postForm('/api/with-files/delivered-papers', form)
     return (answer as components['schemas']['PaperMatches']).papers.map((match, i) => ({

@@ -274,7 +274,7 @@ const findRows = (all: Sought[], clues: Clues, otherNames: Set<string>): Found =
   const whole = named.filter((one) => names.every((name) => one.names.includes(name)))
   if (!whole.length) return ask('被告与该案不完全相符', named)
   if (countSuits(whole) > 1) return ask('有同名被告', whole)
-  if (names.every((name) => otherNames.has(name))) return ask('未勾选的案件中有同名被告', whole)
+  if (names.some((name) => otherNames.has(name))) return ask('未勾选的案件中有同名被告', whole)
   return findWithinSuits(whole, clues)
 }
 

@@ -342,6 +342,7 @@ export const createProgressTable = (
 
   return {
     step,
+    otherNames,
     rows,
     columns,
     shownColumns,
