@@ -44,8 +44,8 @@ static enum gz_err add_loan_to_search(struct audit_log_case_number_lookup *o, in
 }
 
 struct case_number_search {
-    const char  *wanted;
-    struct buf  *subjects;
+    const char *wanted;
+    struct buf *subjects;
 };
 
 static enum gz_err add_loan_if_case_number_matches(const struct case_number_search *x,

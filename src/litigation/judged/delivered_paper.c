@@ -53,7 +53,7 @@ static bool has_number_of_procedure(const struct judgment_heading *head, enum lo
            step_number_has_type(event, head->number.type);
 }
 
-bool delivered_paper_is_for(const struct judgment_heading *head, enum loan_event_kind event)
+static bool proves_event(const struct judgment_heading *head, enum loan_event_kind event)
 {
     const struct bytes title = title_of_paper(head);
     /* 不予受理通知书, 退费通知书 and 送达地址确认书 only resemble a wanted title. */
@@ -161,8 +161,7 @@ struct delivery_match delivered_paper_match(const struct judgment_heading *head,
 {
     assert(d->cases.n <= DELIVERY_CASES_MAX);
     if (head->further_number[0] != 0) return (struct delivery_match){.outcome = DELIVERY_BUNDLED};
-    if (!delivered_paper_is_for(head, d->event))
-        return (struct delivery_match){.outcome = DELIVERY_UNUSED};
+    if (!proves_event(head, d->event)) return (struct delivery_match){.outcome = DELIVERY_UNUSED};
     struct delivery_match match = {.outcome = DELIVERY_UNDECIDED};
     /* Several loans may be one case, and then share the paper. */
     for (size_t i = 0; i < d->cases.n; i++) {

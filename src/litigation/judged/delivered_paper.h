@@ -15,9 +15,9 @@ struct delivery_names {
     size_t       n;
 };
 struct delivery_case {
-    const char *case_number; /* the trial's; "" if it has none yet */
+    const char           *case_number; /* the trial's; "" if it has none yet */
     struct delivery_names defendants;
-    const char *enforcement_number; /* NULL or "" if it has none */
+    const char           *enforcement_number; /* NULL or "" if it has none */
 };
 struct delivery {
     enum loan_event_kind event;
@@ -39,11 +39,9 @@ struct delivery_match {
     const char           *doubt; /* why even a single candidate is undecided, or NULL */
 };
 
-/* Whether the paper has the title that usually proves this event. */
-bool        delivered_paper_is_for(const struct judgment_heading *head, enum loan_event_kind event);
 /* Whether the event is proved by a court's paper for a single case. */
-bool        delivered_paper_is_usual_for(enum loan_event_kind event);
+bool                  delivered_paper_is_usual_for(enum loan_event_kind event);
 /* Whether the event gives a case a number that the bank does not know yet. */
-bool        delivered_paper_brings_number(enum loan_event_kind event);
+bool                  delivered_paper_brings_number(enum loan_event_kind event);
 struct delivery_match delivered_paper_match(const struct judgment_heading *head,
                                             const struct delivery         *d);

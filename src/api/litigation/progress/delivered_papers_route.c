@@ -15,6 +15,16 @@
 enum { DELIVERY_FILES_MAX = 20, DELIVERY_DEFENDANTS_MAX = 60 };
 enum { STAMP_TEXT_MAX = 60 }; /* the bytes of text that a scanner puts on a page */
 
+static bool decode_names(const json_t *list, struct memory_pool *pool, struct delivery_names *out)
+{
+    JSON_EACH(name, list) {
+        const char *text = json_string_value(name);
+        if (text == NULL) return false;
+        POOL_APPEND(pool, *out, &text);
+    }
+    return true;
+}
+
 /* The texts of *out belong to `body`. */
 static enum gz_err decode_delivery(const json_t *body, struct memory_pool *pool,
                                    struct delivery *out, struct buf *why)
@@ -26,22 +36,17 @@ static enum gz_err decode_delivery(const json_t *body, struct memory_pool *pool,
     if (json_array_size(cases) == 0 || json_array_size(cases) > DELIVERY_CASES_MAX)
         return refusef(why, GZ_MALFORMED, "每次请选择 1 至 %d 件案件", DELIVERY_CASES_MAX);
     JSON_EACH(one, cases) {
-        struct delivery_case c = {.case_number = json_member_str(one, "case_no"),
-                                  .enforcement_number = json_member_str(one, "enforcement_no")};
-        JSON_EACH(name, json_object_get(one, "defendants")) {
-            const char *text = json_string_value(name);
-            if (text == NULL || c.defendants.n == DELIVERY_DEFENDANTS_MAX)
-                return refusef(why, GZ_MALFORMED, "每案请列出被告的姓名，至多 %d 名",
-                               DELIVERY_DEFENDANTS_MAX);
-            POOL_APPEND(pool, c.defendants, &text);
-        }
+        struct delivery_case c = {.case_number = ""};
+        json_t              *names = NULL;
+        if (json_unpack(one, "{s?s, s?s, s?o}", "case_no", &c.case_number, "enforcement_no",
+                        &c.enforcement_number, "defendants", &names) != 0 ||
+            !decode_names(names, pool, &c.defendants) || c.defendants.n > DELIVERY_DEFENDANTS_MAX)
+            return refusef(why, GZ_MALFORMED, "每案请列出案号和被告的姓名，被告至多 %d 名",
+                           DELIVERY_DEFENDANTS_MAX);
         POOL_APPEND(pool, out->cases, &c);
     }
-    JSON_EACH(name, json_object_get(body, "other_borrowers")) {
-        const char *text = json_string_value(name);
-        if (text == NULL) return refuse(why, GZ_MALFORMED, "未勾选案件的借款人须为姓名");
-        POOL_APPEND(pool, out->other_borrowers, &text);
-    }
+    if (!decode_names(json_object_get(body, "other_borrowers"), pool, &out->other_borrowers))
+        return refuse(why, GZ_MALFORMED, "未勾选案件的借款人须为姓名");
     return pool_check_for_failed_allocation(pool);
 }
 
@@ -96,10 +101,10 @@ static enum gz_err append_paper(const struct delivery *d, struct bytes file, jso
 
 static enum gz_err post_delivered_papers(void *ctx, struct page_call *call, json_t **answer)
 {
-    DEFER(pool_fini) struct memory_pool  pool = {0};
-    struct delivery                      d = {0};
-    DEFER(json_unref) json_t            *papers = json_array();
-    struct bytes                         file;
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct delivery                     d = {0};
+    DEFER(json_unref) json_t           *papers = json_array();
+    struct bytes                        file;
     (void)ctx;
     TRY(decode_delivery(call->body, &pool, &d, &call->why));
     if (page_call_get_uploaded_file(call, "paper", DELIVERY_FILES_MAX + 1, &file))

@@ -38,9 +38,9 @@ struct hash party_id_number_hash(const struct court *c, struct bytes id_number)
 /* --- finding the case to sign in to ----------------------------------------------------------- */
 
 struct sign_in_case_search {
-    struct db   *db;
+    struct db             *db;
     struct case_number_key wanted;
-    int64_t      found_suit_id;
+    int64_t                found_suit_id;
 };
 
 static enum gz_err select_suit_if_case_number_matches(void *ctx, int64_t suit_id)

@@ -106,9 +106,10 @@ static enum gz_err copy_court_fee_to_status(json_t *status, const json_t *progre
     if (json_member_str(progress, "案件受理费")[0] == 0) return GZ_OK;
     json_t *fee = json_object_get(status, "fee");
     if (fee == NULL) json_object_set_new(status, "fee", fee = json_object());
-    for (size_t i = 0; i < COUNT_OF(members); i++)
-        if (json_member_str(progress, members[i][1])[0] != 0)
-            json_object_set(fee, members[i][0], json_object_get(progress, members[i][1]));
+    for (size_t i = 0; i < COUNT_OF(members); i++) {
+        json_t *text = json_object_get(progress, members[i][1]);
+        if (json_string_length(text) > 0) json_object_set(fee, members[i][0], text);
+    }
     return GZ_OK;
 }
 
