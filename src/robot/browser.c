@@ -641,30 +641,35 @@ static enum gz_err wait_for_download(struct browser *b, unsigned wait_ms, struct
     return GZ_OK;
 }
 
-enum gz_err browser_download(struct browser *b, const json_t *options, unsigned wait_ms,
-                             struct buf *path, struct buf *name, struct buf *why)
+enum gz_err browser_click_for_download(struct browser *b, const json_t *options, unsigned wait_ms,
+                                       json_t **found, struct buf *why)
 {
-    DEFER(json_unref) json_t *answer = NULL;
-    const int64_t             until = clock_monotonic_ms() + wait_ms;
+    const int64_t until = clock_monotonic_ms() + wait_ms;
     TRY(browser_downloads_clear(b->downloads));
-    for (int errors = 0;;) { /* Find and click the element, without waiting for a new page. */
-        const enum gz_err e =
-            run_action_when_loaded(b, "click", options, ELEMENT_SEARCH_MS, &answer);
+    for (int errors = 0;; pause_ms(POLL_MS)) {
+        DEFER(json_unref) json_t *answer = NULL;
+        const enum gz_err         e =
+            run_action_when_loaded(b, "file", options, ELEMENT_SEARCH_MS, &answer);
         if (e == GZ_IO || (e == GZ_MALFORMED && ++errors > SCRIPT_ERRORS_MAX)) return e;
         if (e == GZ_OK) TRY(check_page_script_error(answer, why));
         if (e == GZ_OK) TRY(convert_point_to_window_coords(b, answer));
-        if (e == GZ_OK && json_is_object(json_object_get(answer, "point"))) {
-            const enum gz_err clicked = click_at_point(b, json_object_get(answer, "point"));
-            if (clicked == GZ_MALFORMED) append_driver_error_reason(b, why);
-            TRY(clicked);
-            if (!json_member_bool(answer, "again")) break;
+        const json_t     *point = e == GZ_OK ? json_object_get(answer, "point") : NULL;
+        const enum gz_err clicked = json_is_object(point) ? click_at_point(b, point) : GZ_OK;
+        if (clicked == GZ_MALFORMED) append_driver_error_reason(b, why);
+        TRY(clicked);
+        if (json_object_get(answer, "list") != NULL ||
+            (json_is_object(point) && !json_member_bool(answer, "again"))) {
+            *found = json_incref(answer);
+            return GZ_OK;
         }
         if (clock_monotonic_ms() >= until) return GZ_MISSING;
         if (!should_keep_waiting(b)) return GZ_BUSY;
-        json_decref(answer);
-        answer = NULL;
-        pause_ms(POLL_MS);
     }
+}
+
+enum gz_err browser_await_download(struct browser *b, unsigned wait_ms, struct buf *path,
+                                   struct buf *name, struct buf *why)
+{
     TRY(wait_for_download(b, wait_ms, path, name, why));
     DEFER(json_unref) json_t *none = json_array();
     DEFER(json_unref) json_t *nothing = NULL;

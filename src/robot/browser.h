@@ -59,11 +59,15 @@ enum gz_err   browser_run_page_action(struct browser *b, const char *action, con
 /* Returns {"title","address"} of the page that answered last, or NULL if none has. The address ends
  * with the path, since the query may name a person. Valid until the next request to the page. */
 const json_t *browser_page_title_and_url(const struct browser *b);
-/* Clicks to download a file. *path receives its local path, and *name the site's name for it.
+/* Runs the page action "file" and clicks where it says, without waiting for a new page. *found
+ * receives a new reference to its answer. If that has the member "list", nothing was clicked. */
+enum gz_err   browser_click_for_download(struct browser *b, const json_t *options, unsigned wait_ms,
+                                         json_t **found, struct buf *why);
+/* Waits for that click's file. *path receives its local path, and *name the site's name for it.
  * `wait_ms` is the longest time without progress, extended to some minutes while the server is
  * still generating the file. A full disk also gives GZ_IO. */
-enum gz_err   browser_download(struct browser *b, const json_t *options, unsigned wait_ms,
-                               struct buf *path, struct buf *name, struct buf *why);
+enum gz_err   browser_await_download(struct browser *b, unsigned wait_ms, struct buf *path,
+                                     struct buf *name, struct buf *why);
 /* Attaches files to an upload field. First select the field with the page action "slot". `paths` is
  * an array of strings. */
 enum gz_err   browser_attach_files(struct browser *b, const json_t *paths, struct buf *why);

@@ -145,8 +145,7 @@ static enum gz_err move_download(const char *path, const char *name, const char 
     return add_file_to_json_list(files, name, to, (uint64_t)s.st_size) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* Deletes the files after a failure, so that no personal data is left behind. */
-static void delete_downloaded_files(const json_t *files)
+void download_delete_files(const json_t *files)
 {
     JSON_EACH(file, files) (void)unlink(json_string_value(json_object_get(file, "路径")));
 }
@@ -170,7 +169,7 @@ enum gz_err download_move_or_unzip(const char *path, const char *name, const cha
         *files = json_incref(all);
         return GZ_OK;
     }
-    delete_downloaded_files(all);
+    download_delete_files(all);
     (void)buf_add_str(why, is_damaged ? "下载的文件已损坏，与它自带的校验和不符"
                            : e == GZ_MALFORMED ? "下载的压缩包无法打开"
                            : e == GZ_LIMIT     ? "下载的压缩包过大"

@@ -13,3 +13,5 @@ enum { DOWNLOAD_FILES_MAX = 2000 };
  * *why. */
 enum gz_err download_move_or_unzip(const char *path, const char *name, const char *folder,
                                    json_t **files, struct buf *why);
+/* Deletes such files after a failure, so that no personal data is left behind. */
+void        download_delete_files(const json_t *files);

@@ -7,7 +7,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
-#include "robot/download_unpacking.h"
+#include "robot/flow_download_step.h"
 #include "robot/flow_website_form_draft.h"
 #include "robot/flow_missing_label_report.h"
 #include "robot/flow_ask_about_unknown_labels.h"
@@ -347,33 +347,55 @@ static enum gz_err read_drawn_rows(struct flow_runner *p, const struct flow_acti
     return p->is_table_spoilt ? refuse(why, GZ_MALFORMED, reason) : GZ_OK;
 }
 
-/* Reads a table part by part, for as long as the page script says how it goes on. */
-static enum gz_err do_read_table_step(struct flow_runner *p, const struct flow_action *a,
-                                      json_t **answer, struct buf *why)
+/* Clicks on the pager's button, where the table has one. */
+static enum gz_err turn_page(struct flow_runner *p, const json_t *part, struct buf *why)
 {
-    static const struct bytes next = {(const uint8_t *)"下一页", sizeof "下一页" - 1};
-    DEFER(json_unref) json_t *options = build_page_read_options(p, a);
-    DEFER(json_unref) json_t *pages = json_array();
-    json_object_set_new(options, "next",
-                        label_dictionary_list_synonyms(p->execution->dictionary, next));
+    json_t *point = json_object_get(part, "next");
+    if (!json_is_object(point)) return GZ_OK;
+    DEFER(json_unref) json_t *there = json_pack("{s:O}", "point", point);
+    return flow_runner_run_page_action(p, "at", there, FLOW_WAIT_MS, NULL, why);
+}
+
+enum gz_err flow_runner_walk_table(struct flow_runner *p, const struct flow_action *a,
+                                   json_t *options, const struct flow_table_visitor *v,
+                                   struct buf *why)
+{
+    json_object_set_new(
+        options, "next",
+        label_dictionary_list_synonyms(p->execution->dictionary, BYTES_LIT("下一页")));
     json_object_set_new(options, "isTrusting",
                         json_boolean(json_object_get(a->options, "不查请求") != NULL));
     json_object_set_new(options, "isOptional",
                         json_boolean(json_object_get(a->options, "可没有") != NULL));
-    for (;;) {
-        DEFER(json_unref) json_t *found = NULL;
-        TRY(read_drawn_rows(p, a, options, &found, why));
-        if (json_array_size(pages) == PAGES_MAX)
-            return refusef(why, GZ_CONFLICT, "表格超过 %d 页，请先在系统中缩小查询范围", PAGES_MAX);
-        json_array_append(pages, found);
-        json_t *progress = json_object_get(found, "progress");
-        if (!json_is_object(progress)) break;
+    for (int parts = 0; parts < PAGES_MAX; parts++) {
+        DEFER(json_unref) json_t *part = NULL;
+        DEFER(json_unref) json_t *moved = NULL;
+        TRY(read_drawn_rows(p, a, options, &part, why));
+        TRY(v->visit(v->ctx, part, json_is_object(json_object_get(options, "anchor")), why));
+        json_t *progress = json_object_get(part, "progress");
+        if (!json_is_object(progress)) return GZ_OK;
+        /* The visitor's clicks may have scrolled the pager's button elsewhere. */
+        if (v->clicks && json_is_object(json_object_get(part, "next")))
+            TRY(read_drawn_rows(p, a, options, &moved, why));
         json_object_update(options, progress);
-        json_t *point = json_object_get(found, "next");
-        if (!json_is_object(point)) continue;
-        DEFER(json_unref) json_t *there = json_pack("{s:O}", "point", point);
-        TRY(flow_runner_run_page_action(p, "at", there, FLOW_WAIT_MS, NULL, why));
+        TRY(turn_page(p, moved == NULL ? part : moved, why));
     }
+    return refusef(why, GZ_CONFLICT, "表格超过 %d 页，请先在系统中缩小查询范围", PAGES_MAX);
+}
+
+static enum gz_err keep_rows(void *pages, const json_t *part, bool is_scrolled, struct buf *why)
+{
+    (void)is_scrolled, (void)why;
+    return json_append(pages, json_incref((json_t *)(uintptr_t)part));
+}
+
+static enum gz_err do_read_table_step(struct flow_runner *p, const struct flow_action *a,
+                                      json_t **answer, struct buf *why)
+{
+    DEFER(json_unref) json_t *options = build_page_read_options(p, a);
+    DEFER(json_unref) json_t *pages = json_array();
+    TRY(flow_runner_walk_table(
+        p, a, options, &(struct flow_table_visitor){.visit = keep_rows, .ctx = pages}, why));
     why->n = 0;
     const json_t *heads = json_object_get(json_array_get(pages, 0), "heads");
     if (json_object_size(heads) < json_array_size(a->argument))
@@ -384,20 +406,9 @@ static enum gz_err do_read_table_step(struct flow_runner *p, const struct flow_a
 static enum gz_err do_download_step(struct flow_runner *p, const struct flow_action *a,
                                     json_t **answer, struct buf *why)
 {
-    DEFER(json_unref) json_t  *wanted = build_click_options(p, a);
-    DEFER(json_unref) json_t  *options = flow_runner_build_script_options(p, wanted);
-    DEFER(buf_fini) struct buf path = {0}, name = {0};
-    json_object_set_new(options, "isFile", json_true());
+    DEFER(json_unref) json_t *options = build_click_options(p, a);
     TRY(hover_to_open_menus(p, a, why));
-    TRY(browser_download(p->execution->browser, options, flow_action_timeout_ms(a), &path, &name,
-                         why));
-    flow_runner_mark_login_successful(p);
-    const enum gz_err e =
-        download_move_or_unzip((const char *)path.p, (const char *)name.p,
-                               p->execution->callbacks->download_folder, answer, why);
-    /* A damaged download is reported as GZ_MISSING, which makes the robot retry, because the next
-     * download may be intact. */
-    return e == GZ_MALFORMED ? GZ_MISSING : e;
+    return flow_download_files(p, a, options, answer, why);
 }
 
 static enum gz_err do_ask_person_step(struct flow_runner *p, const struct flow_action *a,

@@ -41,9 +41,31 @@ static const json_t *likely_replacement_label(const json_t *missing_label)
     return is_usable ? first : NULL;
 }
 
+/* Returns true if the page shows the amount in parts, so that any synonym would give too little. */
+static bool is_shown_in_parts(const json_t *missing_label)
+{
+    return json_array_size(json_object_get(missing_label, "parts")) > 0;
+}
+
+static enum gz_err append_advice_about_parts(const json_t *missing_label, struct buf *out)
+{
+    const char *name = json_member_str(missing_label, "name");
+    TRY(buf_add_str(out, "。页面上的“"));
+    TRY(name_array_join(json_object_get(missing_label, "parts"), "”“", out));
+    return buf_addf(out,
+                    "”只是%s的一部分，不可作为别名：请改读有合计数的页面，"
+                    "或从该步骤删去%s后人工核对",
+                    name, name);
+}
+
 static json_t *describe_missing_label(const struct flow_runner *p, const struct flow_action *a,
                                       const char *page, const json_t *missing_label)
 {
+    if (is_shown_in_parts(missing_label))
+        return json_pack("{s:s, s:s, s:i, s:s, s:[], s:s, s:O}", "name",
+                         json_member_str(missing_label, "name"), "sort",
+                         json_member_str(missing_label, "sort"), "line", (int)a->line, "page", page,
+                         "words", "likely", "", "parts", json_object_get(missing_label, "parts"));
     const json_t *likely = likely_replacement_label(missing_label);
     const bool    is_of_form = json_object_get(missing_label, "name") == NULL;
     const char   *name = json_member_str(is_of_form ? likely : missing_label, "name");
@@ -145,6 +167,7 @@ enum gz_err flow_write_missing_label_advice(const json_t *missing_label, struct 
     TRY(buf_addf(out, "页面上没有%s“%s”", json_member_str(missing_label, "sort"),
                  json_member_str(missing_label, "name")));
     TRY(append_page_labels_to_message(missing_label, out));
+    if (is_shown_in_parts(missing_label)) return append_advice_about_parts(missing_label, out);
     if (likely[0] != 0) TRY(buf_addf(out, "。最接近的是“%s”", likely));
     if (change == NULL) return GZ_OK;
     return buf_addf(
@@ -171,6 +194,9 @@ static enum gz_err summarise_missing_labels(const json_t *missing_labels, size_t
         if (line_number_of_suggested_synonym_edit(one) > 0)
             TRY(buf_addf(why, "（词典第 %d 行）", line_number_of_suggested_synonym_edit(one)));
     }
+    for (size_t i = from; i < json_array_size(missing_labels); i++)
+        if (is_shown_in_parts(json_array_get(missing_labels, i)))
+            return append_advice_about_parts(json_array_get(missing_labels, i), why);
     if (shown_count > 0 || line_number_of_suggested_synonym_edit(first) == 0) return GZ_OK;
     return buf_addf(why, "。如有其他名称，请写入词典第 %d 行",
                     line_number_of_suggested_synonym_edit(first));

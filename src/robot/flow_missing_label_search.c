@@ -97,15 +97,15 @@ static json_t *build_label_search_options(const struct flow_runner *p, const str
      * suggest a submit button as the replacement for a missing "next page" button. */
     const bool may_not_submit = p->execution->flow->purpose != FLOW_COLLECT &&
                                 !p->has_begun_once_only_step && !p->is_signing_in;
-    json_t *options =
-        JSON_OBJECT_OF(PUT("sort", element_type_names[a->verb]),
-                       PUT("names", describe_labels_that_step_needs(p, a)),
-                       PUT("people", json_incref(p->texts_to_mask)),
-                       PUT_IF_ANY("codes", json_incref(json_is_array(codes) ? codes : NULL)),
-                       PUT_IF_ANY("home", json_member_as_const(p->execution->account, "地址")),
-                       PUT("isPatient", (bool)(when == LABEL_SEARCH_BEFORE_STEP)),
-                       PUT("hasFailed", (bool)(when == LABEL_SEARCH_AFTER_FAILURE)),
-                       PUT("mayNotSubmit", may_not_submit));
+    json_t *options = JSON_OBJECT_OF(
+        PUT("sort", element_type_names[a->verb]),
+        PUT("names", describe_labels_that_step_needs(p, a)),
+        PUT("people", json_incref(p->texts_to_mask)),
+        PUT_IF_ANY("codes", json_incref(json_is_array(codes) ? codes : NULL)),
+        PUT_IF_ANY("home", json_member_as_const(p->execution->account, "地址")),
+        PUT("isPatient", (bool)(when == LABEL_SEARCH_BEFORE_STEP)),
+        PUT("hasFailed", (bool)(when == LABEL_SEARCH_AFTER_FAILURE)),
+        PUT("isFile", (bool)(a->verb == VERB_DOWNLOAD)), PUT("mayNotSubmit", may_not_submit));
     if (near != NULL)
         json_object_set_new(options, "near",
                             json_is_array(near) ? json_incref(near) : json_pack("[O]", near));
@@ -127,7 +127,10 @@ enum gz_err flow_find_labels_missing_on_page(struct flow_runner *p, const struct
 {
     DEFER(buf_fini) struct buf none = {0};
     *found = NULL;
-    if (element_type_names[a->verb] == NULL) return GZ_OK;
+    /* A list without rows has no link, and rightly so. */
+    const bool may_be_empty =
+        json_object_get(a->options, "列表") != NULL && when != LABEL_SEARCH_AFTER_FAILURE;
+    if (element_type_names[a->verb] == NULL || may_be_empty) return GZ_OK;
     DEFER(json_unref) json_t *options = build_label_search_options(p, a, when);
     if (json_array_size(json_object_get(options, "names")) == 0) return GZ_OK;
     const unsigned    wait_ms = when == LABEL_SEARCH_BEFORE_STEP ? flow_action_timeout_ms(a) : 0;

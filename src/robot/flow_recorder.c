@@ -34,6 +34,7 @@ void flow_recorder_free(struct flow_recorder **r)
                             (*r)->visible_data,
                             (*r)->upload_files,
                             (*r)->dropped_actions,
+                            (*r)->dropped_click,
                             (*r)->per_session_steps,
                             (*r)->built_in_flows,
                             (*r)->sign_in_page_text,
@@ -262,9 +263,9 @@ static enum gz_err record_captcha_input(struct flow_recorder *r, const json_t *a
 
 static json_t *build_click_step(const json_t *action)
 {
-    static const char *const known[][2] = {{"page", "@page"},     {"kind", "@kind"},
-                                           {"beside", "@beside"}, {"known", "@known"},
-                                           {"heads", "@heads"},   {"list", "@list"}};
+    static const char *const known[][2] = {
+        {"page", "@page"},   {"kind", "@kind"}, {"beside", "@beside"}, {"known", "@known"},
+        {"heads", "@heads"}, {"list", "@list"}, {"files", "@files"}};
     const char *name = json_member_str(action, "name"), *near = json_member_str(action, "near");
     json_t     *over = json_object_get(action, "over");
     json_t     *step = json_member_bool(action, "agrees")
@@ -285,7 +286,8 @@ static json_t *build_click_step(const json_t *action)
 
 static enum gz_err record_click_action(struct flow_recorder *r, const json_t *act)
 {
-    r->is_last_action_dropped = false;
+    json_decref(r->dropped_click);
+    r->dropped_click = NULL;
     recorder_classify_session_timeout_messages(r, act);
     if (json_member_bool(act, "login")) {
         begin_login_attempt(r);
@@ -361,26 +363,9 @@ static enum gz_err record_unmasking_of_hidden_values(struct flow_recorder *r, co
 
 static enum gz_err record_dropped_action(struct flow_recorder *r, const json_t *act)
 {
-    r->is_last_action_dropped = true;
+    json_decref(r->dropped_click);
+    r->dropped_click = build_click_step(act);
     return json_append(r->dropped_actions, json_string(json_member_str(act, "why")));
-}
-
-static enum gz_err record_download_action(struct flow_recorder *r, const json_t *act)
-{
-    const json_t *click = last_recorded_step(r->steps);
-    json_t       *near = json_object_get(click, "在");
-    (void)act;
-    if (r->is_last_action_dropped || recorded_step_has_key(click, "下载")) return GZ_OK;
-    if (!recorded_step_has_key(click, "点击"))
-        return json_append(r->dropped_actions, json_string("下载文件"));
-    json_t *step = json_pack("{s:O}", "下载", json_object_get(click, "点击"));
-    if (near != NULL) json_object_set(step, "在", near);
-    json_object_set(step, "悬停", json_object_get(click, "悬停"));
-    json_object_set(step, "@page", json_object_get(click, "@page"));
-    json_object_set_new(step, "最多", json_string("60"));
-    truncate_recorded_steps(r->steps, json_array_size(r->steps) - 1);
-    json_object_set_new(step, "存为", recorder_unique_output_name(r, "文件"));
-    return add_step(r->steps, step);
 }
 
 /* Finds which parameter of the robot script supplied the uploaded `file`, and appends that
@@ -472,7 +457,7 @@ static const struct {
             {"view", record_visible_data},
             {"undone", drop_cancelled_or_rejected_click},
             {"reveal", record_unmasking_of_hidden_values},
-            {"download", record_download_action},
+            {"download", recorder_add_download},
             {"picked", drop_clicks_that_only_picked_a_value},
             {"dropped", record_dropped_action},
             {"fault", record_dropped_action},

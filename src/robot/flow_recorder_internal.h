@@ -31,7 +31,7 @@ struct flow_recorder {
     char             *unmask_reason; /* The reason given for revealing masked values, or NULL. */
     json_t           *upload_files;
     json_t *dropped_actions; /* What the person did and no step says, each as a short text. */
-    bool    is_last_action_dropped;
+    json_t *dropped_click;   /* The last action as a click step if it was dropped, else NULL. */
     json_t *sign_in_page_text,
         /* The login page's text, and the labels seen after a successful login. */
         *signed_in_labels;
@@ -89,6 +89,9 @@ void          recorder_extract_once_per_login_steps(struct flow_recorder *r);
  * product, or NULL. */
 const json_t *recorder_find_matching_built_in_step(const struct flow_recorder *r,
                                                    const json_t               *step);
+
+/* Turns the click that has brought a file into a download step (recorder_download_steps.c). */
+enum gz_err recorder_add_download(struct flow_recorder *r, const json_t *act);
 
 /* --- Recording the login and expired sessions (recorder_login_steps.c) ------------------------ */
 enum gz_err recorder_store_login_success_texts(struct flow_recorder *r, const json_t *act);

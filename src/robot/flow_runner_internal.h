@@ -52,6 +52,17 @@ enum gz_err flow_runner_do_action(struct flow_runner *p, const struct flow_actio
 enum gz_err flow_runner_run_page_action(struct flow_runner *p, const char *action_name,
                                         const json_t *options, unsigned wait_ms, json_t **answer,
                                         struct buf *why);
+struct flow_table_visitor {
+    /* Receives each answer of robot.table (web/robot/whole.js). is_scrolled: these rows go on with
+     * the same page. */
+    enum gz_err (*visit)(void *ctx, const json_t *part, bool is_scrolled, struct buf *why);
+    void *ctx;
+    bool  clicks; /* The visitor clicks on the page. */
+};
+/* Goes through a table part by part, until it is whole. `options` name its columns, and change. */
+enum gz_err flow_runner_walk_table(struct flow_runner *p, const struct flow_action *a,
+                                   json_t *options, const struct flow_table_visitor *v,
+                                   struct buf *why);
 /* Returns a copy of the page script's options with the website's own addresses added, so that the
  * script enters no data on another site. */
 json_t     *flow_runner_build_script_options(const struct flow_runner *p, const json_t *options);

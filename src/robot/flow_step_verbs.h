@@ -32,7 +32,8 @@ enum { FLOW_WAIT_S_MAX = 600, FLOW_LATER_MINUTES_MAX = 7 * 24 * 60 };
       "读取标签旁的值；必有 缺失即中止，可缺 缺失不报告，核对 为须相符的值")                       \
     X(VERB_TABLE, "读表", FLOW_LIST, "存为 必有 可缺 至少 单位 最多 可没有 标签 不查请求", "",     \
       "读取表格的全部分页")                                                                        \
-    X(VERB_DOWNLOAD, "下载", FLOW_TEXT, "存为 在 悬停 最多 可没有 不猜测", "", "点击并保存文件")   \
+    X(VERB_DOWNLOAD, "下载", FLOW_TEXT, "存为 在 列表 只取首行 悬停 最多 可没有 不猜测 不查请求",  \
+      "", "点击并保存文件；列表中每行都有的，逐行下载并自动翻页；列表 为该表的一个栏目")           \
     X(VERB_UPLOAD, "上传", FLOW_VALUE, "最多", "", "按材料名称上传文件")                           \
     X(VERB_NOTE_DRAFT, "记住草稿", FLOW_VALUE, "", "", "记录当前正在填写的草稿")                   \
     X(VERB_FIND_DRAFT, "找草稿", FLOW_TEXT, "存为", "",                                            \

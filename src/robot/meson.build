@@ -2,7 +2,8 @@
 scripts = []
 foreach name : ['traditional', 'text', 'place', 'rows', 'answer', 'failure', 'stale', 'click', 'hint',
                 'typed', 'form', 'lists', 'draft', 'sign_in', 'unit', 'read', 'column', 'heading', 'table',
-                'pager', 'scroll', 'whole', 'likely', 'survey', 'cover', 'frames', 'stalled', 'carry', 'run']
+                'pager', 'scroll', 'whole', 'files', 'likely', 'survey', 'cover', 'frames', 'stalled',
+                'carry', 'run']
   scripts += files('../../web/robot/' + name + '.js')
 endforeach
 page_scripts = custom_target('page_scripts', output: 'embedded_page_scripts.c', input: scripts,
@@ -42,6 +43,7 @@ robot_lib = static_library('robot',
     'download_unpacking.c',
     'chromedriver_process.c',
     'flow_definition.c',
+    'flow_download_step.c',
     'flow_browser_actions.c',
     'flow_lint.c',
     'flow_validation.c',
@@ -68,6 +70,7 @@ robot_lib = static_library('robot',
     'flow_recorder.c',
     'recorder_browser.c',
     'recorder_loop_over_customers.c',
+    'recorder_download_steps.c',
     'recorder_flow_generation.c',
     'recorder_form_steps.c',
     'recorder_read_steps.c',

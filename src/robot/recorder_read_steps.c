@@ -55,6 +55,23 @@ static const json_t *find_last_recorded_click(const struct flow_recorder *r)
 
 /* --- Matching the viewed data to a read step -------------------------------------------------- */
 
+/* Returns true if the person selected a row in this table during the recording. */
+static bool is_table_used_to_navigate(const struct flow_recorder *r, const json_t *viewed_data)
+{
+    JSON_EACH(step, r->steps)
+        if (json_equal(json_object_get(step, "@heads"), json_object_get(viewed_data, "heads")))
+            return true;
+    return false;
+}
+
+static bool has_required_names(const json_t *model, const json_t *seen)
+{
+    DEFER(json_unref)
+    json_t *lacking =
+        name_array_difference(json_object_get(model, "must"), json_object_get(seen, "found"));
+    return json_array_size(lacking) == 0;
+}
+
 /* Identifies the data that the person is viewing, and returns the step of a built-in robot script
  * that reads such data, or NULL. Tables can have the same columns (customers and guarantors, or
  * planned and actual repayments), so the tab that the person clicked is also checked. A repayment
@@ -73,6 +90,10 @@ static const json_t *match_built_in_read_step(const struct flow_recorder *r,
     if (*json_member_str(model, "result") == 0 && !json_member_bool(model, "isLogin")) return NULL;
     const bool is_behind_tab =
         name_array_contains(json_object_get(click, "@known"), json_member_str(model, "via"));
+    /* A list of loans resembles a list of notes, so it has to have the very columns. */
+    const bool is_search_list = is_table_used_to_navigate(r, viewed_data) ||
+                                (json_member_bool(viewed_data, "isUsed") && !is_behind_tab);
+    if (is_search_list && !has_required_names(model, seen)) return NULL;
     return json_member_bool(seen, "isSure") || is_behind_tab ? model : NULL;
 }
 
@@ -94,16 +115,6 @@ static json_t *find_recorded_read_step(const struct flow_recorder *r, const json
             return step;
     }
     return NULL;
-}
-
-/* Returns true if the person selected a row in this table during the recording. Such a table serves
- * only for navigation, so the generated flow never reads it. */
-static bool is_table_used_only_to_navigate(const struct flow_recorder *r, const json_t *viewed_data)
-{
-    JSON_EACH(step, r->steps)
-        if (json_equal(json_object_get(step, "@heads"), json_object_get(viewed_data, "heads")))
-            return true;
-    return false;
 }
 
 static void set_step_option_if_not_empty(json_t *step, const char *name, json_t *value)
@@ -160,8 +171,7 @@ static enum gz_err add_read_step_if_new(struct flow_recorder *r, const json_t *v
     if (model != NULL && find_step_by_output_name(r, json_member_str(model, "as")) != NULL)
         model = NULL;
     if (step == NULL && model == NULL &&
-        (!recorded_step_has_key(viewed_data, "names") ||
-         is_table_used_only_to_navigate(r, viewed_data)))
+        (!recorded_step_has_key(viewed_data, "names") || is_table_used_to_navigate(r, viewed_data)))
         return GZ_OK;
     if (step == NULL) {
         step = model == NULL

@@ -50,7 +50,9 @@ static enum gz_err write_read_step_summary(const struct flow_recorder *r, const 
     const json_t *step = find_recorded_step_by_output(r, as);
     const size_t  n = json_array_size(json_object_get(read_step, "names"));
     TRY(buf_addf(out, "  第 %d 行：", (int)json_member_int(read_step, "line")));
-    if (n == 0) return buf_addf(out, "下载文件，存为“%s”\n", as);
+    const bool is_each =
+        recorded_step_has_key(step, "@files") && !recorded_step_has_key(step, "只取首行");
+    if (n == 0) return buf_addf(out, "下载%s文件，存为“%s”\n", is_each ? "列表中每一行的" : "", as);
     TRY(buf_addf(out, "%s读取“%s”的 %zu 项", *json_member_str(read_step, "part") ? "对每一位" : "",
                  as, n));
     TRY(append_name_list_sentence("，必有 ", json_object_get(read_step, "must"), "", out));
@@ -88,6 +90,9 @@ static enum gz_err report_read_step_warnings(const struct flow_recorder *r, cons
     DEFER(json_unref) json_t *place = json_sprintf("  第 %d 行（%s）：", line, as);
     const char               *where = json_string_value(place);
     if (where == NULL) return GZ_MEMORY;
+    if (recorded_step_has_key(step, "只取首行"))
+        TRY(buf_addf(out, "%s录制时只下载了列表的第一行；须下载每一行的，请删去 只取首行\n",
+                     where));
     TRY(report_guessed_labels(seen, where, out));
     DEFER(json_unref)
     json_t *absent = name_array_difference(json_object_get(seen, "absent"),

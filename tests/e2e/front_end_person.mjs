@@ -24,14 +24,15 @@ const inDialog = async () => {
   await type(fields(page).first(), contract)
   await Promise.all([page.waitForResponse(/no=YT/), press(page, /^查\s?询$/)])
   await isHeard(page)
-  await press(page, '查看')
+  if (library === 'plain') await press(page, contract)
+  await press(page, library === 'plain' ? '贷款明细' : '查看')
   await seen(page, /^JJ/).waitFor()
   for (const tab of ['还款明细', '担保信息', '催收记录', '影像资料']) {
     await isHeard(page)
     await press(page, tab)
   }
   await isHeard(page)
-  await download(() => press(page, '下载'))
+  for (const link of await seen(page, '下载').all()) await download(() => link.click())
 }
 const inAdmin = async () => {
   await press(page, '贷款台账')

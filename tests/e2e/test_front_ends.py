@@ -8,12 +8,14 @@ from pathlib import Path
 
 from support.consortium import SKIPPED, Checks
 from support.robots.front_ends import libraries, robots
-from support.robots.front_ends.loans import LABELS, make_loans
+from support.robots.front_ends.loans import LABELS, make_loans, with_files
 from support.robots.front_ends.robots import opening, reading, run_steps
 from support.robots.front_ends.server import DjangoLedger, Ledger
 
 LIBRARY, IS_SHORT = sys.argv[1], sys.argv[2:] == ["short"]
 LOANS, NUMBERS = make_loans()
+# Django's ledger has one file for each loan, and only the plain one turns the pages of its files.
+LOANS = with_files(LOANS, {"django": [1], "plain": [3, 12, 0, 1, 2]}.get(LIBRARY, [3, 2, 0, 1]))
 ERROR, CODED_ERROR = (500, {}), (200, {"code": 1, "msg": "数据库连接中断"})
 
 
@@ -27,14 +29,15 @@ def check_recording(check, ledger, folder):
     text = flow.read_text("utf-8") if flow.exists() else ""
     check("the recording is whole", "无缺陷" in said and "未能录制" not in said, said + text)
     check("it names no loan, no customer and no selector",
-          not any(word in text for word in (NUMBERS[0], "王建国", "css=")), text)
+          not any(word in text for word in (NUMBERS[0], "王建国", "身份证.", "周晓梅", "css=")), text)
     for number in NUMBERS[1:3] if IS_SHORT else NUMBERS:
         run = robots.run(flow, ledger, {"合同编号": number}, folder)
-        files = run.values.pop("文件", None) and run.files
-        check(f"it collects {number} and its contract at the first attempt",
+        listed = [file["名称"] for file in run.values.pop("文件", [])]
+        check(f"it collects {number} and its files at the first attempt",
               run.status == 0 and run.values == expected_values(number) and run.unknown == []
-              and files == [*LOANS[number]["文件"].values()] and "×" not in run.told,
-              f"{run.values}\n{run.unknown}\n{text}{run.told}")
+              and listed == [*LOANS[number]["文件"]] and "×" not in run.told
+              and sorted(run.files) == sorted(LOANS[number]["文件"].values()),
+              f"{listed}\n{run.values}\n{run.unknown}\n{text}{run.told}")
 
 
 def check_failed_requests(check, ledger, folder):
@@ -92,6 +95,30 @@ def check_rival_labels(check, ledger, folder):
           and {row["还本"] for row in rows} == {"1000.00"}, f"{run.values}\n{run.told}")
 
 
+def check_files(check, ledger, folder):
+    first, long = NUMBERS[:2]
+    step = "  - 点击: 影像资料\n  - {下载: 下载, 存为: 读到}\n"
+    run = run_steps(ledger, folder, opening(long) + step)
+    check("a step that names no list takes every row's file",
+          sorted(run.files) == sorted(LOANS[long]["文件"].values()), run.told)
+    for page in (1, 2):
+        ledger.faults = {(long, "文件", page): [ERROR] * 9}
+        run = run_steps(ledger, folder, reading(first, "还款") + opening(long) + step)
+        check(f"if page {page} of the files fails, the run stops and keeps no file",
+              run.status == 1 and "数据请求失败" in run.told and not run.files, run.told)
+    ledger.faults = {}
+
+
+def check_advice(check, ledger, folder):
+    number = NUMBERS[0]
+    ledger.labels = LABELS | {"合同": LABELS["合同"] | {"欠息": "表内欠息", "表外": "表外欠息"}}
+    ledger.loans = {number: LOANS[number] | {"合同": LOANS[number]["合同"] | {"表外": "12.00"}}}
+    run = run_steps(ledger, folder, opening(number) + "  - {读取: [合同编号, 欠息], 存为: 读到}\n")
+    check("a part of an amount is not advised as its alias",
+          "“表内欠息”“表外欠息”只是欠息的一部分" in run.told and "请将" not in run.told, run.told)
+    ledger.labels, ledger.loans = LABELS, LOANS
+
+
 def main():
     home = libraries.install(LIBRARY)
     if home is None or not (libraries.ROOT / "web/node_modules/playwright-core").exists():
@@ -103,6 +130,9 @@ def main():
         ledger = DjangoLedger(home, LOANS, folder) if is_django else Ledger(LIBRARY, home, LOANS)
         try:
             check_recording(check, ledger, folder)
+            if LIBRARY == "plain":
+                check_files(check, ledger, folder)
+                check_advice(check, ledger, folder)
             if not is_django and not IS_SHORT:  # Django's tables come with the page
                 check_failed_requests(check, ledger, folder)
                 check_rival_labels(check, ledger, folder)

@@ -166,6 +166,43 @@ static void a_list_that_was_passed_is_not_read_on_the_way_back(void **state)
     assert_has(&r.text, "结果: [详情]\n");
 }
 
+#define LOANS(more)                                                                                \
+    VIEW("读表", "`heads`:`甲|乙`," more MODEL("借据", "true", "`发放日`,`借据余额`", ""))
+#define OPEN_LOAN "{`act`:`click`,`name`:`查看`,`near`:`${合同编号}`,`heads`:`甲|乙`},"
+
+static void a_list_of_loans_is_not_taken_for_their_notes(void **state)
+{
+    (void)state;
+    DEFER(recording_fini)
+    struct recording r = record_loan("[" SEARCH LOANS("`isUsed`:true,") OPEN_LOAN CLICK("借据信息")
+                                         LOANS("") CLICK("其他") OWN("甲") "{}]");
+    assert_lacks(&r.text, "存为: 借据");
+}
+
+#define FILES(nth)    "`files`:{`name`:`下载`,`list`:`文件名称`,`count`:3,`nth`:" #nth "}"
+#define ROW_LINK(nth) "{`act`:`click`,`name`:`下载`,`near`:`立冬" #nth ".jpg`," FILES(nth) "},"
+#define NAMELESS(nth) "{`act`:`dropped`,`why`:`点击`," FILES(nth) "},"
+#define FILE_COMES    "{`act`:`download`},"
+#define EVERY_ROW                                                                                  \
+    "步骤:\n  - 打开: 首页\n  - 下载: 下载\n    列表: 文件名称\n    最多: 60\n    存为: 文件\n"
+
+static void the_files_of_a_list_are_one_step(void **state)
+{
+    (void)state;
+    assert_flow(FLOW_COLLECT, "{}", "[" ROW_LINK(0) FILE_COMES ROW_LINK(1) FILE_COMES "{}]",
+                EVERY_ROW);
+    assert_flow(FLOW_COLLECT, "{}", "[" ROW_LINK(0) ROW_LINK(1) FILE_COMES FILE_COMES "{}]",
+                EVERY_ROW);
+    DEFER(recording_fini)
+    struct recording alike = record_loan("[" ROW_LINK(0) FILE_COMES NAMELESS(1) FILE_COMES "{}]");
+    assert_has(&alike.text, EVERY_ROW);
+    assert_lacks(&alike.text, "只取首行");
+    assert_lacks(&alike.report, "未能录制");
+    DEFER(recording_fini) struct recording first = record_loan("[" ROW_LINK(0) FILE_COMES "{}]");
+    assert_has(&first.text, "    只取首行: 是\n");
+    assert_has(&first.report, "只下载了列表的第一行");
+}
+
 #define PERSON(name)                                                                               \
     "{`act`:`click`,`name`:`" name "`,`heads`:`名`,`list`:{`as`:`名单`,`isOnName`:true}},"
 #define FILE_OF(more) VIEW("读取", MODEL("档案", "true", "`客户名称`,`证件号码`," more, ""))
@@ -277,6 +314,8 @@ int main(void)
         cmocka_unit_test(what_is_left_to_a_person_is_told_with_its_line),
         cmocka_unit_test(the_list_of_codes_is_read_once_for_a_session),
         cmocka_unit_test(a_list_that_was_passed_is_not_read_on_the_way_back),
+        cmocka_unit_test(a_list_of_loans_is_not_taken_for_their_notes),
+        cmocka_unit_test(the_files_of_a_list_are_one_step),
         cmocka_unit_test(one_customer_stands_for_each),
         cmocka_unit_test(a_menu_is_opened_by_the_pointer),
         cmocka_unit_test(errors_are_looked_for_where_a_good_form_gets_no_remark),

@@ -208,9 +208,11 @@
     return buttons.length === 1 && !harms(root.textContent) ? robot.pointOf(buttons[0]) : null
   }
 
+  /** [{el, score, isExact}] of all that could be clicked on now, the best first. */
+  robot.usable = (options) =>
+    candidates(options).filter(({ el }) => robot.isShown(el) && !isOff(el))
   /** The one that a click would be made on now; for who records what a person does. */
-  robot.wouldClick = (options) =>
-    candidates(options).find(({ el }) => robot.isShown(el) && !isOff(el))?.el
+  robot.wouldClick = (options) => robot.usable(options)[0]?.el
   robot.isThere = (options) => candidates(options).length > 0
   /** What acts when el is clicked: itself or what it lies in; null: only text. */
   robot.actorOf = (el) => el.closest(ACTS) ?? (looksActive(el) ? el : null)
@@ -253,14 +255,57 @@
   /** {point}: there, whatever it is. */
   robot.at = ({ point }) => ({ point })
 
+  const LOOKS_CHOSEN = /\b(selected|checked|current)\b/
+  const looksChosen = (row) => row.ariaSelected === 'true' || LOOKS_CHOSEN.test(row.className)
+  /** What a page changes to show that a row is chosen. */
+  robot.lookOfRow = (row) => row.cloneNode().outerHTML
+  const MARKS = 'input[type=radio], input[type=checkbox]'
+  const markIn = (cells) => cells.map((cell) => cell.querySelector(MARKS)).find(Boolean)
+  /** The rows of tables that say what is wanted: [{cells, row, grid}]. */
+  const rowsSaying = (near, isStrict) => {
+    const wanted = near.map(robot.plain)
+    const rows = robot
+      .roots()
+      .flatMap(robot.grids)
+      .flatMap((grid) => grid.rows.map((cells) => ({ cells, row: cells[0].parentElement, grid })))
+      .filter(({ row }) => robot.isShown(row))
+      .filter(({ row }) => wanted.every((want) => robot.plain(textOfBox(row)).includes(want)))
+    const exact = rows.filter(({ row }) => hasCells(row, wanted))
+    return exact.length || isStrict ? exact : rows
+  }
+  /** What chooses a row that shows no box to tick: the picture of a hidden one, else a plain cell. */
+  const chooserOf = ({ cells, grid }) => {
+    const mark = markIn(cells)
+    if (mark) return mark.labels[0] ?? mark.nextElementSibling
+    if (grid.rows.some(markIn)) return null
+    return cells.find((cell) => !cell.querySelector(`${ACTS}, input`) && robot.pointOf(cell))
+  }
+  let pressed = null
+  /** Clicks once, because a second click might undo the first. */
+  const chooseRow = (near, isStrict) => {
+    const [found] = rowsSaying(near, isStrict)
+    if (!found) return { again: true, missing: true }
+    const { row, cells } = found
+    const wasPressed = pressed?.row === row
+    const hasChanged = wasPressed && robot.lookOfRow(row) !== pressed.look
+    if (markIn(cells)?.checked ?? (hasChanged || looksChosen(row))) {
+      pressed = null
+      return {}
+    }
+    const chooser = !wasPressed && chooserOf(found)
+    const point = chooser && robot.pointOf(chooser)
+    if (point) pressed = { row, look: robot.lookOfRow(row) }
+    const why = '该行没有可用的选择框，单击也不能选中。该行有链接或按钮的，请改用 点击'
+    return point ? { point, again: true } : { again: true, missing: [], why }
+  }
+
   /** {near}: ticks the row that says it. */
   robot.tick = ({ near, isStrict }) => {
-    const marks = 'input[type=radio], input[type=checkbox]'
     const [wanted, read] = [near.map(robot.plain), reader()]
     const found = robot
       .roots()
       .flatMap((root) =>
-        [...root.querySelectorAll(marks)].map((el) => ({
+        [...root.querySelectorAll(MARKS)].map((el) => ({
           el,
           size: sizeAround(el, root, wanted, read),
           isExact: hasCells(el, wanted),
@@ -269,7 +314,7 @@
       .filter(({ el, size }) => size !== null && robot.isShown(el))
       .filter(({ isExact }) => isExact || !isStrict)
       .sort(byRow)
-    if (!found.length) return { again: true, missing: true }
+    if (!found.length) return chooseRow(near, isStrict)
     if (found[0].el.checked) return {}
     return { point: robot.pointOf(found[0].el) }
   }

@@ -46,7 +46,7 @@
       .filter(({ label, value }) => isAbout(label) && value.textContent.length < LONGEST)
       .map(({ value }) => value)
     const cells = robot
-      .grids(root)
+      .everyGrid(root)
       .flatMap(({ heads, rows }) =>
         heads.flatMap((head, at) => (isAbout(head.textContent) ? rows.map((row) => row[at]) : [])),
       )

@@ -82,10 +82,16 @@
     return sort && (sort === type ? 0.4 : -0.7)
   }
 
+  const PART = /表内|表外|本期|当期|往期|上期|非?应计/
+  /** Whether the word names only a part of the amount, as 表内欠息 does of 欠息. */
+  robot.isPartOf = (word, { words, type }) =>
+    type === '金额' && PART.test(word) && robot.same(word.replace(PART, ''), words) > 0
+
   robot.LIKELY = 45
   /** 0 to 100. name: {words, type, expected}, where expected are values that it is known to have;
    * values: what stands beside or below the word. */
   robot.likeness = (word, name, values = []) => {
+    if (robot.isPartOf(word, name)) return 0
     const [parts, letters] = [partsOf(word), new Set(bare(word))]
     const names = name.words.filter((one) => !one.startsWith('css='))
     const theirs = names.map(partsOf)

@@ -19,7 +19,9 @@
     return isAlike || labels.filter(isOwn).length >= LEAST_OWN || labels.some(saysTab)
   }
   /** name → the offer that is most like it, each offer once. */
-  const guess = (lacking, free) => {
+  const guess = (absent, free) => {
+    const isDivided = (name) => free.some(({ word }) => robot.isPartOf(word, name))
+    const lacking = absent.filter((name) => !isDivided(name))
     const names = lacking.map((name) => ({ ...name, expected: robot.givenAs(name.name) }))
     const ranked = names.length && free.length ? robot.likeliest(names, free) : []
     const all = ranked.flatMap((offers, at) => offers.map((offer) => [lacking[at], offer]))

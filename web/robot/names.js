@@ -129,6 +129,26 @@
     }
     return plain ? { name: plain } : null
   }
+  const DOWNLOADS = /下载|导出|保存|另存|获取|原件/
+  /** {name, near, list, nth, count}: how a flow says to download the file of each row, where el is the nth
+   * of such links; else undefined. The words of the link may be those of one loan's file. */
+  robot.nameFiles = (el) => {
+    const near = rowTexts(el.closest('tr') ?? el).given.slice(0, 1)
+    const column = robot.headingOver(el)
+    const isAction = !robot.saysFileName(el) && DOWNLOADS.test(wordsOf(el).join())
+    const isListed = column !== undefined || el.closest('li') !== null
+    const tries = isAction ? wordsOf(el) : [column, robot.saysFileName(el) && robot.FILE_NAME]
+    for (const word of tries.filter(Boolean).map(clean)) {
+      const [{ name = word, words = [word] } = {}] = isAction ? inDictionary([word]) : []
+      const asked = { words, near: near.map(({ value }) => value) }
+      const list = robot.listOf([[el]], { near: [] })
+      const files = robot.filesFor({ ...asked, list: list && [list] })
+      const nth = files.findIndex((copies) => copies.some((copy) => isSame(copy, el)))
+      if (nth < 0 || (files.length < 2 && !isListed)) continue
+      const place = asked.near.length ? { near: variable(near[0].name) } : { list }
+      return { name, ...place, nth, count: files.length }
+    }
+  }
   /** Which row it is in, for who ticks it. */
   robot.nameRow = (el) => {
     const row = rowTexts(el)

@@ -31,8 +31,8 @@
   }
 
   /** What the person did and no step can say. */
-  const tellDropped = (verb, words) =>
-    tell('dropped', { why: `${verb}“${(words ?? '').trim().slice(0, 30)}”` })
+  const tellDropped = (verb, words, more) =>
+    tell('dropped', { why: `${verb}“${(words ?? '').trim().slice(0, 30)}”`, ...more })
 
   const TYPED =
     /^(text|search|tel|email|url|number|password|textarea|date|month|time|datetime-local)$/
@@ -252,9 +252,23 @@
   let onText = null
   const signsOf = (reads) => reads.map(({ verb, heads }) => `${verb} ${heads}`)
   const tellTextClick = (reads) => {
-    if (!onText || signsOf(reads).every((sign) => onText.signs.includes(sign))) return
-    tellDropped('点击', onText.words)
-    onText = null
+    if (!onText) return
+    if (signsOf(reads).some((sign) => !onText.signs.includes(sign))) {
+      tellDropped('点击', onText.words)
+      onText = null
+    } else if (onText.chosen) {
+      tell('tick', onText.chosen)
+      onText.chosen = null
+    }
+  }
+  /** A list may have no boxes to tick, and mark the row that is clicked on. Only a row that a flow's value
+   * names counts: a person also clicks on rows to keep the place. */
+  const hearChoice = (el) => {
+    const [click, row] = [onText, el.closest('tr')]
+    const near = click && row && robot.nameRow(row)
+    if (!near?.startsWith('${')) return
+    const chosen = { near, isOnly: true, ...robot.rowAround(el) }
+    robot.setTimeout(() => robot.lookOfRow(row) !== click.look && (click.chosen = chosen))
   }
   const LEAVE_MS = 1000
   const onLeave = () =>
@@ -263,7 +277,9 @@
   const tellClick = (el) => {
     const actor = robot.actorOf(el)
     const words = robot.ownText(el)
-    onText = actor ? null : { words, signs: signsOf(robot.view()), at: performance.now() }
+    if (onText?.chosen) tellTextClick(robot.view())
+    const look = el.closest('tr') && robot.lookOfRow(el.closest('tr'))
+    onText = actor ? null : { words, look, signs: signsOf(robot.view()), at: performance.now() }
     if (!actor || actor.control || turnsPage(actor) || isUpload(actor)) return
     if (entered !== null) hearNothing()
     tellPicked()
@@ -281,7 +297,8 @@
       return
     }
     const how = robot.nameClick(actor)
-    if (!how) return tellDropped('点击', robot.wordsOf(actor))
+    const files = robot.nameFiles(actor) // in case that a file comes
+    if (!how) return tellDropped('点击', robot.wordsOf(actor), { files, ...robot.rowAround(actor) })
     hearFaults()
     isAnswer = true
     stood = robot.faults().faults
@@ -291,6 +308,7 @@
     if (folded?.contains(actor)) tell('undone')
     tell('click', {
       ...how,
+      files,
       ...robot.rowAround(actor),
       over: robot.headsBefore(actor),
       known: knownAs(robot.wordsOf(actor)),
@@ -318,10 +336,12 @@
     robot.forgetPointer()
   }
   const onOver = (event) => robot.movePointer(event.composedPath()[0])
-  /** By the keyboard: no mouse was pressed before. */
+  /** A click by the keyboard has no press of the mouse before it. */
   const onClick = (event) => {
     const [el] = event.composedPath()
-    if (event.isTrusted && event.detail === 0 && !el.closest?.(FIELDS)) tellClick(el)
+    if (!event.isTrusted || el.closest?.(FIELDS)) return
+    if (event.detail === 0) tellClick(el)
+    else hearChoice(el)
   }
 
   // --- Enter in place of a button ---------------------------------------------------------------

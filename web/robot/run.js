@@ -48,9 +48,9 @@
     location.protocol.startsWith('http') &&
     ![new URL(home).origin, ...others].includes(location.origin)
   /** Acts for which a person first puts away a notice that lies over the page. */
-  const BEHIND = ['click', 'hover', 'fill', 'fields', 'table']
+  const BEHIND = ['click', 'file', 'hover', 'fill', 'fields', 'table']
   /** Acts that may send what was typed. */
-  const SENDS = ['click', 'agree']
+  const SENDS = ['click', 'file', 'agree']
 
   const answerTo = (act, options) => {
     if (isAbroad(options))
@@ -79,7 +79,7 @@
       robot.watch()
       robot.turnTo(subject)
     }
-    if (options?.isFile && !options.isStrict) await standstill(options)
+    if (act === 'file' && !options.isStrict) await standstill(options)
     for (let still = STILL_MS; ; still = Math.min(still * 1.5, STILL_MS_MAX)) {
       robot.watch()
       if (!isAmongFrames && robot.hasForeignFrames()) return { again: true, hasFrames: true }

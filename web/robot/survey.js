@@ -96,12 +96,13 @@
     offers,
   })
   const LOOKS = {
-    按钮: ({ names, near, hasFailed, mayNotSubmit }) => {
+    按钮: ({ names, near, hasFailed, mayNotSubmit, isFile }) => {
       const all = buttons(near)
       const isThere = (name) =>
         isSelected(name) ||
         all.some(({ word, isShown }) => says(word, name) && (isShown || !hasFailed)) ||
-        says(robot.wouldClick({ words: name.words, near })?.textContent, name)
+        says(robot.wouldClick({ words: name.words, near })?.textContent, name) ||
+        (isFile && robot.filesFor({ words: name.words, near }).length > 0)
       const shunsSubmit = mayNotSubmit && !robot.submits(names[0].name)
       const isHarmless = ({ word }) => !robot.changes(word) && !(shunsSubmit && robot.submits(word))
       return { lacking: names.some(isThere) ? [] : names, offers: all.filter(isHarmless) }
@@ -207,7 +208,9 @@
     return robot.likeliest(lacking, lacking.length ? usable(offers, asked) : []).map((all, at) => {
       const { name, words } = lacking[at]
       const fresh = all.filter(({ said }) => !words.includes(said))
-      return { name, sort: asked.sort, choices: fresh.map((offer) => choiceOf(name, offer)) }
+      const parts = fresh.filter(({ word }) => robot.isPartOf(word, lacking[at]))
+      const choices = fresh.filter((o) => !parts.includes(o)).map((offer) => choiceOf(name, offer))
+      return { name, sort: asked.sort, choices, parts: parts.map(({ said }) => said) }
     })
   }
   /** A form asks for some of the names only, so that it is its boxes that lack a name. */
@@ -243,8 +246,8 @@
     return robot.standsFor('survey', text.join()) >= STILL_MS && !robot.isAwaiting()
   }
 
-  /** {sort, names: [{name, words, type, expected}], …} → {lacks: [{name, sort, choices}]}, the surest
-   * first; of sort 表单 {word} in place of {name}, and the names that are `sure`. isPatient: the page
+  /** {sort, names: [{name, words, type, expected}], …} → {lacks: [{name, sort, choices, parts}]}, the surest
+   * first; parts: labels of parts of an amount, which are no choice; of sort 表单 {word} in place of {name}, and the names that are `sure`. isPatient: the page
    * may still be building itself. known: words of the dictionary; people: names not to be told. */
   robot.survey = (asked) => {
     const found = asked.sort === '表单' ? namelessOf(asked) : { lacks: lacksOf(asked) }

@@ -116,9 +116,30 @@
   }
   /** {heads, rows of cells, el}; from: what stands beside it may turn its pages. A row that says the
    * names is one of heads, whatever it looks like. */
-  const gridsFor = (names) => (root) => {
+  const everyGrid = (root, names = []) => {
     const boxes = [...root.querySelectorAll('div, ul')].map(boxGrid).filter(Boolean)
     return [...sheetsIn(root, names).flatMap(gridsOf), ...boxes]
+  }
+  const isShade = (el) => {
+    const win = robot.windowOf(el)
+    const { position, opacity, backgroundColor } = win.getComputedStyle(el)
+    const covers = el.offsetWidth * el.offsetHeight > 0.7 * win.innerWidth * win.innerHeight
+    const isClear = opacity < 1 || /, 0\.\d+\)$/.test(backgroundColor)
+    return covers && isClear && /fixed|absolute/.test(position) && !el.children.length
+  }
+  /** A dialog with tables that stands in front of a shade, and not in it as those of robot.roots do. */
+  const dialogIn = (root) => {
+    const { innerWidth, innerHeight, document: doc } = robot.windowOf(root)
+    const [top, ...behind] = doc.elementsFromPoint(innerWidth / 2, innerHeight / 2)
+    const shade = behind.find(isShade)
+    let dialog = shade && top
+    while (dialog && !dialog.parentElement.contains(shade)) dialog = dialog.parentElement
+    return dialog?.querySelector('table, iframe') ? dialog : null
+  }
+  /** Without those behind a dialog: a list of borrowers has the columns of a list of guarantors. */
+  const gridsFor = (names) => (root) => {
+    const dialog = dialogIn(root)
+    return everyGrid(root.contains(dialog) ? dialog : root, names)
   }
   /** {heads, cells}: the sets of all heads of tables, and of these with all that stands under them. */
   const listsIn = (root) => {
@@ -132,5 +153,5 @@
     return { heads: new Set(heads), cells: new Set([...heads, ...under.flat()]) }
   }
 
-  Object.assign(robot, { grids: gridsFor([]), gridsFor, listsIn, said })
+  Object.assign(robot, { grids: gridsFor([]), gridsFor, everyGrid, listsIn, said })
 })((window.__robot ??= {}))

@@ -183,11 +183,12 @@
       verb: '读表',
       ...(grid === widest && !isUsed(grid) && ownColumns(grid)),
       heads: headsOf(grid),
+      isUsed: Boolean(isUsed(grid)),
       model: tableModel(grid),
     }))
   }
 
-  /** What can be read now: [{verb, names, must, same, isMasked, heads, model}]. names, must and same: for a
+  /** What can be read now: [{verb, names, must, same, isMasked, heads, isUsed, model}]. names, must and same: for a
    * step that reads all of it, which is not the table in which `used` was clicked; same: {name:
    * variable} where a value is one that the flow is given. model: as robot.modelOf has it. */
   robot.view = (used = null) =>

@@ -91,6 +91,11 @@ static void print_label_question(unsigned script_line, const json_t *question, s
     print_sanitised_page_text(
         json_member_str(question, json_key_of_asked_label_or_field(question)));
     fputs(is_of_name ? "”在本页面的名称是？\n" : "”应填写哪一项？\n", stderr);
+    JSON_EACH(part, json_object_get(question, "parts")) {
+        fputs("      “", stderr);
+        print_sanitised_page_text(json_string_value(part));
+        fputs("”只是该项的一部分，不可选\n", stderr);
+    }
     for (size_t i = 0; i < json_array_size(choices) && i < choices_max; i++) {
         const json_t *choice = json_array_get(choices, i);
         fprintf(stderr, "%4zu  ", i + 1);

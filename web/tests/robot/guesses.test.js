@@ -41,7 +41,7 @@ test("a file's link is clicked where it has come to rest", async () => {
   const { page, ask } = await openRobot(browser, body)
   await ask('see', { any: [] })
   await page.getByRole('button').click()
-  const { point } = await ask('click', { words: ['下载'], isFile: true }, 1000)
+  const { point } = await ask('file', { words: ['下载'] }, 1000)
   assert.ok(point.x > 500, point)
 })
 
@@ -55,4 +55,20 @@ test('a click that no step can make is told', async () => {
   await page.getByText('某一行').click()
   await page.waitForFunction(() => window.__robot.hasLooked())
   assert.equal((await last('dropped')).why, '点击“某一行”')
+})
+
+test('a row without a box to tick is chosen by one click, or the reason is told', async () => {
+  const list = (first, marks) => `<table><tr><th>选择<th>合同编号<tr><td>${first}<td>HT-1
+    <tr onclick="${marks}"><td><td>HT-2</table>`
+  const tick = async (body) => {
+    const { page, ask } = await openRobot(browser, body)
+    const { point } = await ask('tick', { near: ['HT-2'] })
+    if (point) await page.mouse.click(point.x, point.y)
+    const { again, why } = await ask('tick', { near: ['HT-2'] })
+    return again ? why : 'chosen'
+  }
+  const marks = "classList.toggle('on')"
+  assert.equal(await tick(list('', marks)), 'chosen')
+  assert.match(await tick(list('', '')), /没有可用的选择框/)
+  assert.match(await tick(list('<input type="radio">', marks)), /没有可用的选择框/)
 })

@@ -120,3 +120,11 @@ test('a dialog with such a table is not put away as a notice', async () => {
   await show(`<div style="position: fixed; inset: 0">${table(HEADS, ...ROWS)}<button>关闭</button>`)
   assert.equal((await ask('click', { words: ['导出'] })).point, undefined)
 })
+
+test('a list behind the shade of a dialog is not read for the list in the dialog', async () => {
+  const heads = ['姓名', '证件号码']
+  const body = `${table(heads, ['王建国', '370'])}
+    <div style="position: fixed; inset: 0; background: #0004"></div>
+    <div style="position: absolute; inset: 20%">${table(heads, ['李秀兰', '371'])}</div>`
+  assert.deepEqual(await read(body, heads), [['李秀兰', '371']])
+})

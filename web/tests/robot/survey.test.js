@@ -156,3 +156,13 @@ test('a cell or a row that is not understood is told with its row', async () => 
     ],
   )
 })
+
+test('a part of an amount is told, and is no choice', async () => {
+  const body = card(['表内欠息', '3.00'], ['表外欠息', '4.00'], ['资金投向', '周转'])
+  const [{ choices, parts }] = await survey(body, '标签', [named('欠息', '金额')])
+  assert.deepEqual(parts, ['表内欠息', '表外欠息'])
+  assert.deepEqual(
+    choices.map(({ word }) => word),
+    ['资金投向'],
+  )
+})

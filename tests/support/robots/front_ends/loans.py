@@ -70,3 +70,14 @@ def make_loans():
     numbers = [f"YT2025000{300 + at}" for at in range(12)]
     loans = {number: make_loan(at, number) for at, number in enumerate(numbers)}
     return {f"{numbers[1]}-1": make_loan(12, f"{numbers[1]}-1")} | loans, numbers
+
+
+def with_files(loans, counts):
+    """Gives the loans in turn so many files, most of which bear a person's name."""
+    def files_of(at, number):
+        names = ["借款合同.pdf", *(f"{NAMES[(at + n) % 12]}身份证.pdf" for n in range(12))]
+        return {name: f"%PDF-1.4\n% {number} {name}\n%%EOF\n".encode()
+                for name in names[:counts[at % len(counts)]]}
+
+    return {number: loan | {"文件": files_of(at, number)}
+            for at, (number, loan) in enumerate(loans.items(), -1)}

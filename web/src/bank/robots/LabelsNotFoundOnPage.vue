@@ -26,6 +26,9 @@ defineProps<{ lacking: ApiSchemas['LackingName'][] }>()
           >
         </p>
         <p v-if="one.words.length" class="soft">页面现有名称：{{ one.words.join('、') }}</p>
+        <p v-if="one.parts">
+          页面上的“{{ one.parts.join('”“') }}”只是{{ one.name }}的一部分，不可作为别名。请人工核对。
+        </p>
         <p v-if="one.change" class="change">
           {{ one.likely ? '对照截图确认无误后' : '如该项另有名称' }}，请将
           <span translate="no">{{ one.change.file }}</span> 第 {{ one.change.line }} 行{{
