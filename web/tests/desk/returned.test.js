@@ -33,7 +33,8 @@ const changeSettings = (button, values) => async (here, loan, words) => {
 /** Nothing is read here, so the printed pages do for their scan. */
 const uploadSealedPapers = async (reference) => {
   const seal = yu.getByRole('group', { name: '盖章' })
-  for (const { name, title } of (await must('yu', `seals/${reference}`)).suits[0].papers) {
+  const { papers } = (await must('yu', `seals/${reference}`)).suits[0]
+  for (const { name, title } of papers.filter(({ state }) => state === 'open')) {
     const printed = await yu.request.get(`${BANK}/api/suits/${reference}/papers/${name}`)
     const buffer = Buffer.concat([await printed.body(), Buffer.from('\n% sealed\n')])
     await act(seal, '上传盖章件', { 文书: title, 扫描件: { ...SCAN, buffer } })
