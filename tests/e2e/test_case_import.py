@@ -172,7 +172,7 @@ def check_faults(life):
     check("a debt, party or day under another header is named, and waits for a confirmation",
           re.findall("“(.*)”列存为备注，但可能是", said.stdout)
           == ["欠息", "担保人", "判决生效时间"]
-          and said.returncode == 1 and "--confirm" in said.stderr, said)
+          and said.returncode == 1 and "--debt" in said.stderr, said)
 
 
 def check_totals(life):
