@@ -49,7 +49,8 @@ def two_loans(folder):
         steps += robots.opening(number) + (
             f"  - {{读取: [合同编号, 欠息], 核对: {{合同编号: {number}}}, 存为: 合同{at}}}\n"
             f"  - 点击: 还款明细\n  - {{读表: [还款日期, 还息], 存为: 还款{at}}}\n"
-            f"  - 点击: 担保信息\n  - {{读表: [担保人姓名, 证件号码], 存为: 担保{at}, 可没有: 是}}\n"
+            f"  - 点击: 担保信息\n"
+            f"  - {{读表: [担保人姓名, 证件号码], 存为: 担保{at}, 可没有: 是}}\n"
             "  - 点击: 关闭\n")
         loan = LOANS[number]
         truth.append({name: loan["合同"][name] for name in ("合同编号", "欠息")})
@@ -104,8 +105,9 @@ def check_requests(check, ledger, folder, options):
                 continue
             proxy.breaks = {request: ways[way]}
             done, is_true = run()
-            check(f"{unquote(request)}: {way}: {'the truth' if is_true else 'a stop'}",
-                  not proxy.breaks and (is_true or (done.status == 1 and not done.values)),
+            has_stopped = done.status == 1 and not done.values
+            check(f"{unquote(request)}: {way}: {'a stop' if has_stopped else 'the truth'}",
+                  not proxy.breaks and (is_true or has_stopped),
                   f"seed {options.seed}\n{done.values}\n{done.told}")
 
 
