@@ -9,7 +9,7 @@ from pathlib import Path
 
 SEARCHED = "/opt/guzheng/lib"  # deploy/archive/meson.build
 SOURCES_HEAD = """\
-The libraries in lib/ are Debian 12's, unchanged, and can be exchanged. Each package's licence is in
+The libraries in lib/ are Debian's, unchanged, and can be exchanged. Each package's licence is in
 this folder; common/ has the texts that they refer to. The source of exactly these versions:
 `apt-get source SOURCE=VERSION`, or Debian's snapshot archive.
 
