@@ -26,11 +26,10 @@
 
   /** All that bears the words as well as the best does. A row that only resembles the one that is meant
    * may be of another loan, so one of those is enough. */
-  const buttonsFor = (asked, isInList) => {
-    const found = robot.usable(asked).filter(({ el, score }) => score >= SURE && isInList(el))
+  const buttonsAmong = (found, { near }) => {
     const [best] = found
     const isAlike = ({ el, isExact }) =>
-      signOf(el) === signOf(best.el) && (!asked.near?.length || isExact || el === best.el)
+      signOf(el) === signOf(best.el) && (!near?.length || isExact || el === best.el)
     return found.filter(isAlike).map(({ el }) => el)
   }
   /** The links under a heading that says the words, else those that are names of files. */
@@ -70,8 +69,9 @@
     const lists =
       asked.list && tablesFor(asked.list).filter((one) => columnOf(one, asked.list) >= 0)
     const isInList = (el) => !lists || lists.some((grid) => holds(grid, el))
-    const buttons = buttonsFor(asked, isInList)
-    const all = joinCopies(buttons.length ? buttons : namedLinks(asked, isInList))
+    const usable = robot.usable(asked).filter(({ el }) => isInList(el))
+    const named = usable[0]?.score >= SURE ? [] : namedLinks(asked, isInList)
+    const all = joinCopies(named.length ? named : buttonsAmong(usable, asked))
     if (lists || all.length < 2) return all
     const alike = all.filter((some) => some.some((el) => pathOf(el) === pathOf(all[0][0])))
     const rows = alike.map((some) => rowOf(some, alike))
@@ -112,14 +112,17 @@
   robot.file = (asked) => {
     const { list, nth = 0, near, next, isFirstOnly } = asked
     const files = filesFor(asked)
-    if (!list && !nth && !isFirstOnly) {
-      const heading = listOf(files, asked)
+    if (!list && !nth) {
+      // A button may have to be waited for, or unfolded.
+      const click =
+        (!files.length || files[0].includes(robot.wouldClick(asked))) && robot.click(asked)
+      if (click && (!click.point || click.again)) return click
+      const heading = !isFirstOnly && listOf(files, asked)
       if (heading) return { list: heading }
-      if (!near?.length && hasFurtherPage(files, next))
+      if (!isFirstOnly && !near?.length && hasFurtherPage(files, next))
         return { stop: '文件列表有多页且不是表格，机器人无法翻页：请改用批量下载，或人工下载' }
+      if (click && files.length < 2) return { ...click, count: 1 }
     }
-    const isButton = files.length === 0 || (files.length === 1 && robot.isThere(asked))
-    if (!list && !nth && isButton) return { ...robot.click(asked), count: 1 }
     for (const link of files[nth] ?? []) {
       const point = robot.pointOf(link)
       if (point) return { point, count: isFirstOnly ? 1 : files.length }

@@ -102,7 +102,7 @@
         isSelected(name) ||
         all.some(({ word, isShown }) => says(word, name) && (isShown || !hasFailed)) ||
         says(robot.wouldClick({ words: name.words, near })?.textContent, name) ||
-        (isFile && robot.filesFor({ words: name.words, near }).length > 0)
+        (isFile && robot.filesFor({ words: name.words, isStrict: true }).length > 0)
       const shunsSubmit = mayNotSubmit && !robot.submits(names[0].name)
       const isHarmless = ({ word }) => !robot.changes(word) && !(shunsSubmit && robot.submits(word))
       return { lacking: names.some(isThere) ? [] : names, offers: all.filter(isHarmless) }

@@ -29,11 +29,11 @@ const ITEMS = `<ul>${each((name) => `<li>${link(name, name)}`)}</ul>`
 const clicked = async (body, word, more) => {
   await page.setContent(body)
   const asked = { words: [word], near: [], next: ['下一页'], ...more }
-  const { list, stop } = await ask('file', asked)
+  const { list, stop } = await ask('file', asked, 20_000)
   if (stop) return stop
   const ids = []
   for (let [nth, count] = [0, 1]; nth < count; nth++) {
-    const found = await ask('file', { ...(list && { list: [list] }), ...asked, nth })
+    const found = await ask('file', { ...(list && { list: [list] }), ...asked, nth }, 20_000)
     const idAt = ({ x, y }) => document.elementFromPoint(x, y).closest('a').id
     ids.push(await page.evaluate(idAt, found.point))
     count = found.count
@@ -43,6 +43,7 @@ const clicked = async (body, word, more) => {
 
 test('every row gives its file, whatever the list is built of', async () => {
   assert.deepEqual(await clicked(BUTTONS, '下载'), NAMES)
+  assert.deepEqual(await clicked(BUTTONS.replaceAll('下载', '下载附件'), '下载'), NAMES)
   assert.deepEqual(await clicked(LINKS, '附件'), NAMES)
   assert.deepEqual(await clicked(CARDS, '下载'), NAMES)
   assert.deepEqual(await clicked(ITEMS, '文件名称'), NAMES)
