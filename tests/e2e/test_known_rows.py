@@ -21,7 +21,8 @@ MORTGAGE = {"抵押物": "望江路11号房产", "抵押人": "岑望舒"}
 def loan(contract, **cells):
     return {"合同编号": contract, "借款人": "岑望舒", "借款人证件号码": NUMBERS["岑望舒"],
             "放款金额": "90000", "放款日": "2025-04-15", "到期日": "2026-04-14", "年利率": "7.2%",
-            "还款方式": "利随本清", "余额基准日": FIRST, "本金余额": "64000", "欠息": "2150"} | cells
+            "还款方式": "利随本清", "余额基准日": FIRST, "本金余额": "64000",
+            "欠息": "2150"} | cells
 
 
 def guarantors(*names):
@@ -134,7 +135,8 @@ def check_joint_guarantees(desk):
                       scans={"影像.zip": as_zip(files)})
     doubtful = one.preview()["doubtful_scans"]
     check("a sole guarantor's contract needs no choice", len(doubtful) == 2, doubtful)
-    one.scan_choices = [{"name": doubtful[0]["common_name"], "paper": "保证合同", "party": "保证人"}]
+    one.scan_choices = [{"name": doubtful[0]["common_name"], "paper": "保证合同",
+                         "party": "保证人"}]
     items = items_of(one)
     check("a folder's borrower, who also gave the mortgage, does not overrule 全部保证人",
           all(f"{name}的保证合同" in str(items[no]["facts"])
@@ -159,12 +161,13 @@ def check_edited_columns(desk):
         changed, item = month(下次走访=day, 承诺还款=amount)
         check(f"{day} and {amount} are the old values, and undo no edit",
               not changed and item.get("is_routine"), item)
-    for cells in ({"下次走访": "2026/11/6"}, {"下次走访": "2026/11/5 9:30"}, {"承诺还款": "5,000.01"},
-                  {"承诺还款": "50,00"}, {"抵押率": "0.616"}):
+    for cells in ({"下次走访": "2026/11/6"}, {"下次走访": "2026/11/5 9:30"},
+                  {"承诺还款": "5,000.01"}, {"承诺还款": "50,00"}, {"抵押率": "0.616"}):
         changed, item = month(**cells)
         check(f"{cells} replaces an edit, in a row that is not routine",
               changed == list(cells) and not item.get("is_routine"), item)
-    check("a ledger that follows an edit is routine", month(承诺还款="8,000.00")[1].get("is_routine"))
+    check("a ledger that follows an edit is routine",
+          month(承诺还款="8,000.00")[1].get("is_routine"))
 
 
 def main():
