@@ -13,7 +13,8 @@ from support.consortium import Checks, run
 from support.install.new_consortium import InstalledConsortium
 from support.waiting import until
 
-ON_SERVER, AWAITED, UNPROVEN = "恢复密钥还在服务器上", "恢复密钥待交回核对", "尚未确认有人保管恢复密钥"
+ON_SERVER, AWAITED = "恢复密钥还在服务器上", "恢复密钥待交回核对"
+UNPROVEN = "尚未确认有人保管恢复密钥"
 check = Checks()
 
 
@@ -70,7 +71,7 @@ def check_missing_folder(bank, place):
 
 def check_hand_over(bank, officer, safe):
     config, first, second = bank.config, safe / "recovery-1.pem", safe / "recovery-2.pem"
-    check_refused("a key is not written into nowhere", recovery_key(config, "take", safe), "可写目录")
+    check_refused("a missing folder is refused", recovery_key(config, "take", safe), "可写目录")
     safe.mkdir()
     check("the key that nobody has comes first", recovery_key(config, "take", safe).returncode == 0
           and [*safe.iterdir()] == [second] and warning(officer) == AWAITED, warning(officer))
