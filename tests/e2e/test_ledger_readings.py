@@ -166,8 +166,9 @@ def check_complaint(bank):
         return str(bank.officer.must_send(f"suits/{bank.drafted['reference']}/papers"))
 
     def read_with(phone, number, **values):
+        guarantor = {"担保人姓名": GUARANTOR, "电话": "15406020012"} | number
         return read(bank, GUARANTEED, 证件号码=NUMBERS[BORROWERS[GUARANTEED]], 电话=phone,
-                    guarantors=[{"担保人姓名": GUARANTOR, "电话": "15406020012"} | number], **values)
+                    guarantors=[guarantor], **values)
 
     page = read_with("154****0011", {})
     check("a masked number, or one on a card without an identity number, is not used",
