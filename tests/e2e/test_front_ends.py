@@ -29,7 +29,8 @@ def check_recording(check, ledger, folder):
     text = flow.read_text("utf-8") if flow.exists() else ""
     check("the recording is whole", "无缺陷" in said and "未能录制" not in said, said + text)
     check("it names no loan, no customer and no selector",
-          not any(word in text for word in (NUMBERS[0], "王建国", "身份证.", "周晓梅", "css=")), text)
+          not any(word in text for word in (NUMBERS[0], "王建国", "身份证.", "周晓梅", "css=")),
+          text)
     for number in NUMBERS[1:3] if IS_SHORT else NUMBERS:
         run = robots.run(flow, ledger, {"合同编号": number}, folder)
         listed = [file["名称"] for file in run.values.pop("文件", [])]
