@@ -572,11 +572,12 @@ static enum gz_err end_body(void *ctx, const struct http_request *r, struct http
     return e == GZ_DENIED ? answer_refusal(&a->signature, reply) : e;
 }
 
+/* No target may end in "?", because newer libcurl drops an empty query. */
 static void a_request_arrives_as_it_was_signed(void **state)
 {
     static char                     base[] = "https://court.example";
     static const char *const        targets[] = {"/a/x?offset=0&size=7", "/a/../a/./b//c?d=../e",
-                                                 "/a/%e5%9B%ba+%2f?q=%20&&=", "/a/?"};
+                                                 "/a/%e5%9B%ba+%2f?q=%20&&=", "/a/?b"};
     static const struct http_route  route = {"PUT", "/", end_body, 0};
     static const struct http_upload upload = {"/", open_body, take_body, close_body, false};
     const struct http_options       o = {.address = "127.0.0.1",
