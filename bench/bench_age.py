@@ -262,7 +262,7 @@ def measure_export(bank: AgedBank, suits: list[str]) -> None:
     """bench_list_file.py times the last request, which makes the file."""
     browser = Browser(bank, "yu")
     with timed(bank, "the export's cells"):
-        browser.get("memos?masked=true")
+        browser.get("memos")
         for at in range(0, len(suits), CASES_OF_REQUEST):
             browser.get("memos?cases=" + quote(",".join(suits[at:at + CASES_OF_REQUEST])))
 

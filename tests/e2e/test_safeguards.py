@@ -233,8 +233,8 @@ def check_masking(bank):
     def cells_of(memos):
         return {memo["label"]: memo["text"] for memo in memos if memo.get("label") in WHOLE}
 
-    def listed(role, query=""):
-        return cells_of(bank[role].ask(f"memos{query}")["loans"][0]["memos"])
+    def listed(role):
+        return cells_of(bank[role].ask("memos")["loans"][0]["memos"])
 
     def searches(role, cells):
         text = bank[role].ask("memos/texts")["loans"][0]["text"]
@@ -245,7 +245,7 @@ def check_masking(bank):
     check("an officer reads and searches the numbers",
           searches("officer", WHOLE)
           and WHOLE["配偶身份证号"] in str(officer.ask(f"suits/{suit}/timeline")))
-    exported = listed("officer", "?masked=true")
+    exported = listed("officer")
     check("an export masks them, but not the loan's own", exported == MASKED, exported)
     for role in ("protection", "chief"):
         pages = str([bank[role].ask(f"suits/{suit}/{page}") for page in ("memos", "timeline")])
@@ -264,8 +264,9 @@ def check_masking(bank):
     import_case(again | {"导入的亲属": "母154****0031", "查封到期日": "2027-06-20"}
                 | {"备注": "其兄电话154****0008，已停机", "导入的配偶手机": "15410000001"})
     edited = WHOLE | {"备注": "其兄电话15410000008，已停机", "配偶手机": "15410000001"}
+    stored = cells_of(reversed(officer.ask(f"suits/{suit}/memos")["memos"]))
     check("an edited cell keeps its masked number, and a new number replaces the old",
-          listed("officer") == edited, listed("officer"))
+          stored == edited, stored)
     cells = officer.ask(f"memos?cases={suit}")["cases"][unquote(suit)]
     check("a masked asset is corrected, keeps its number and is not frozen twice",
           cells["查封到期日"] == "2027-06-20"

@@ -388,8 +388,7 @@ static enum gz_err add_listed_memos(const struct litigation_context *l,
     enum gz_err e = loan_check_user_access(l->bank, l->db, &call->permit, loan_id);
     if (e == GZ_OK) e = loan_memos_read(l->bank, l->db, loan_id, &memos);
     if (e != GZ_OK) return e == GZ_MISSING || e == GZ_ERASED ? GZ_OK : e;
-    if (http_query(call->request, "masked") != NULL || loan_memos_are_masked_for(&call->who))
-        TRY(loan_memos_mask(l->bank, l->db, loan_id, &memos));
+    TRY(loan_memos_mask(l->bank, l->db, loan_id, &memos));
     TRY(matter_get_id(l->db, loan_id, &loan));
     TRY(json_append(keys, json_string(loan.handle)));
     TRY(suit_list_of_loan(l->db, loan_id, add_list_key_of_suit, keys));

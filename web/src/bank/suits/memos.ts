@@ -135,8 +135,7 @@ export const useListedMemos = (isSearching: () => boolean) => {
     /** Returns the rows once the columns have fresh values for them. */
     prepareExport: async (rows: Row[], showProgress: ShowProgress) => {
       showProgress(0, rows.length)
-      const query = { masked: 'true' } as const
-      masked.value = await getDataOrThrow(bank.GET('/api/memos', { params: { query } }))
+      masked.value = await getDataOrThrow(bank.GET('/api/memos'))
       const labels = rows.flatMap(memosOf).flatMap(({ label }) => label ?? [])
       exported.value = {
         ...splitLabels(labels.filter((label) => label !== '备注')),
