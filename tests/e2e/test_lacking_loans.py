@@ -156,6 +156,8 @@ def check_queued_filing(bank):
     check("a queued filing waits when a file lacks its loan",
           [one["task"] for one in found["tasks"]] == ["held_lacking"] and DRAFTED in bank.asked(),
           found)
+    stage = bank.officer.must_send(f"suits/{suit}")["filed"]["stage"]
+    check("and its page does not say that it is being sent", stage == "on_hold", stage)
     assert bank.answer(DRAFTED) == 200
     until(filing, lambda one: one["state"] == "filed")
 

@@ -21,7 +21,7 @@ static enum suit_stage suit_stage_from_court_state(const struct filed_suit_stage
 
 struct filed_suit_progress filed_suit_progress_of(const struct filed_suit_stage_input *f)
 {
-    struct filed_suit_progress p = {f->filing, STAGE_READY};
+    struct filed_suit_progress p = {.filing_state = f->filing, .stage = STAGE_READY};
     if (f->filing == FILING_FILED) p.stage = suit_stage_from_court_state(f);
     if (f->filing == FILING_DROPPED)
         p.stage = f->is_supplement ? suit_stage_from_court_state(f) : STAGE_WITHDRAWN;
@@ -45,7 +45,7 @@ bool filed_suit_needs_documents(struct filed_suit_progress p)
 
 enum suit_stage_shown_in_api filed_suit_stage_as_shown_in_api(struct filed_suit_progress p)
 {
-    if (filed_suit_is_being_sent(p)) return CASE_SENDING;
+    if (filed_suit_is_being_sent(p)) return p.is_on_hold ? CASE_ON_HOLD : CASE_SENDING;
     if (p.filing_state == FILING_UNKNOWN) return CASE_UNKNOWN;
     switch (p.stage) {
     case STAGE_RECEIVED: return CASE_REVIEW;

@@ -20,6 +20,7 @@ struct filed_suit_stage_input {
 struct filed_suit_progress {
     enum filing_state filing_state; /* state of the latest filing; 0: the suit was never filed */
     enum suit_stage   stage;
+    bool              is_on_hold; /* the filing waits at the bank until a safeguard lets it go */
 };
 struct filed_suit_progress filed_suit_progress_of(const struct filed_suit_stage_input *f);
 /* Whether the suit was concluded, withdrawn or rejected. */
@@ -33,7 +34,8 @@ bool                       filed_suit_needs_documents(struct filed_suit_progress
 /* The values of the field `stage` in JSON responses. Only code that writes JSON uses them. They are
  * in display order: waiting for the bank, waiting for the court, and ended. */
 #define CASE_STAGES(X)                                                                             \
-    X(UNSENT, "unsent")         /* the court did not accept the filing, and staff must act */      \
+    X(UNSENT, "unsent") /* the court did not accept the filing, and staff must act */              \
+    X(ON_HOLD, "on_hold")                                                                          \
     X(SUPPLEMENT, "supplement") /* the court asks for more material */                             \
     X(FEE, "fee")               /* the case is registered, but its fee is not fully paid */        \
     X(STOPPED, "stopped")       /* the court returned the suit, or refused it by a ruling */       \

@@ -49,7 +49,7 @@ const reloadSuitData = async () => {
 const isUnsigned = computed(() => !!page.value?.now?.is_unsigned)
 const isDrafting = computed(() => !!page.value && isDraftAwaitingCosignatures(page.value.id))
 startPolling(1, () => isUnsigned.value, reloadSuitData)
-startPolling(2, () => page.value?.filed?.stage === 'sending')
+startPolling(2, () => /^(sending|on_hold)$/.test(page.value?.filed?.stage ?? ''))
 watch(isDrafting, (now) => now || reloadSuitData())
 watch(params, (now, before) => now.path.id !== before.path.id && reloadSuitData())
 watch(sendAttemptCount, reloadSuitData)

@@ -23,7 +23,7 @@ const viewOfList = (path: string, view: string): RouteRecordRaw => ({
     const isInView =
       !stage ||
       query.batch ||
-      /^(ready|unsent|unknown|sending|received|supplement|fee)$/.test(stage)
+      /^(ready|unsent|on_hold|unknown|sending|received|supplement|fee)$/.test(stage)
     return { path: '/suits', query: { view: isInView ? view : 'all', case: item, ...query, stage } }
   },
 })

@@ -7,6 +7,7 @@ import type { Tone } from './StatusBadge.vue'
 export const CASE_STATES: Record<string, { word: string; tone: Tone }> = {
   ready: { word: '待提交', tone: 'warn' },
   unsent: { word: '法院未收件', tone: 'bad' },
+  on_hold: { word: '暂缓提交', tone: 'bad' },
   supplement: { word: '待补正', tone: 'bad' },
   fee: { word: '待缴费', tone: 'warn' },
   stopped: { word: '退回或驳回', tone: 'bad' },

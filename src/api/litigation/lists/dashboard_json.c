@@ -39,7 +39,7 @@ static enum gz_err add_suit_to_dashboard_totals(void *ctx, const struct cached_s
     t->waiting_cases += c->waits_for_bank;
     if (!c->is_included_in_lists) return GZ_OK;
     if (c->route != SUIT_ROUTE_ONLINE) return GZ_OK;
-    t->filings_sending += filed_suit_is_being_sent(c->progress);
+    t->filings_sending += filed_suit_stage_as_shown_in_api(c->progress) == CASE_SENDING;
     t->filings_arrival_unknown += c->progress.filing_state == FILING_UNKNOWN;
     t->filed_suits_n += c->submitted_s >= t->since_s;
     for (size_t i = 0; i < CASE_NEWS_N; i++)

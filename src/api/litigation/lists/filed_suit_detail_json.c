@@ -271,7 +271,7 @@ static bool may_enter_withdrawal_by_hand(const struct suit_status *s, const stru
  * as a stuck submission, takes precedence. */
 static const char *advice_for_current_suit_stage(const struct suit_status *s)
 {
-    if ((s->open_tasks & FILING_TASKS_OF_HOLDS) != 0) return "已暂缓提交，原因消除后自动提交。";
+    if (s->progress.is_on_hold) return "已暂缓提交，原因消除后自动提交。";
     static const enum filing_staff_task tasks[] = {FILING_TASK_ROBOT, FILING_TASK_GATEWAY,
                                                    FILING_TASK_STUCK, FILING_TASK_UNKNOWN_STATE};
     for (size_t i = 0; i < COUNT_OF(tasks); i++)

@@ -109,7 +109,7 @@ static bool is_queued(const struct suit_view *v)
 /* The sender takes such a filing out of the queue at its next look. */
 static bool is_held_filing_redrafted(const struct suit_view *v)
 {
-    return (v->status.open_tasks & FILING_TASKS_OF_HOLDS) != 0 && !is_queued(v);
+    return v->status.progress.is_on_hold && !is_queued(v);
 }
 
 enum gz_err next_steps_panel_load(struct next_steps_panel_state *n)

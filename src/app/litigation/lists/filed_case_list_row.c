@@ -64,6 +64,7 @@ static json_t *case_status_text(const json_t *rules, const struct suit_status *s
     if (s->progress.filing_state == FILING_HELD) return json_string("法院未收件，点击查看原因");
     if (s->progress.filing_state == FILING_UNKNOWN)
         return json_string("正在向法院查询，不会重复提交");
+    if (s->progress.is_on_hold) return json_string("暂缓提交，点击查看原因");
     if (filed_suit_is_being_sent(s->progress)) return json_string("正在提交法院");
     switch (stage) {
     case STAGE_SUPPLEMENT:

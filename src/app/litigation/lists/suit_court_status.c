@@ -117,6 +117,7 @@ enum gz_err suit_status_of(struct db *db, enum suit_draft_state state,
     r.filed.is_fee_unpaid = money_fen(s.unpaid_fee) > 0;
     r.filed.is_dismissed = court_status_is_dismissed(s.status);
     s.progress = filed_suit_progress_of(&r.filed);
+    s.progress.is_on_hold = (s.open_tasks & FILING_TASKS_OF_HOLDS) != 0;
     if (suit_needs_corrected_documents(&s))
         TRY(suit_has_unfiled_stamped_documents(db, filings->suit_id, &s.has_new_seal));
     *out = s;
@@ -170,7 +171,8 @@ void override_suit_status_with_staff_entries(struct suit_status *s, const json_t
         return;
     s->entered_outcome = form->title;
     s->progress = (struct filed_suit_progress){
-        FILING_FILED, stage_after_ruling(loan_event_kind_from_name(bytes_str(event)))};
+        .filing_state = FILING_FILED,
+        .stage = stage_after_ruling(loan_event_kind_from_name(bytes_str(event)))};
     s->changes_deadline = (struct date){0};
     s->open_tasks &=
         ~(FILING_TASK_BIT(FEE) | FILING_TASK_BIT(SUPPLEMENT_DUE) | FILING_TASK_BIT(CHANGED) |

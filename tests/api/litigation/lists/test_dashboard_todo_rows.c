@@ -22,7 +22,7 @@ static void our_work_changes_the_act_and_never_the_row(void **state)
     CHECK_PAGE(&w.yu, SHOW_ALL, "due limitation 2026-12-22 提交 /filings?case=S2\n", ROW);
     struct cached_suit_state *c = give_suit(2, SUIT_APPROVED);
     c->task_facts.is_filed = true;
-    c->progress = (struct filed_suit_progress){FILING_SENT, STAGE_READY};
+    c->progress = (struct filed_suit_progress){.filing_state = FILING_SENT, .stage = STAGE_READY};
     CHECK_PAGE(&w.yu, SHOW_ALL, "due limitation 2026-12-22 查看进度 /filings?case=S2\n", ROW);
 }
 
@@ -146,7 +146,7 @@ static void a_suit_s_duties_say_what_hangs_on_it(void **state)
         "{'event':'fee_due','on':'2026-12-11','suit':'S1','until':'2026-12-30'},"
         "{'event':'hearing','on':'2026-12-12','suit':'S1','until':'2027-01-15','time':'09:00'}");
     struct cached_suit_state *c = give_suit(1, SUIT_APPROVED);
-    c->progress = (struct filed_suit_progress){FILING_FILED, STAGE_FEE};
+    c->progress = (struct filed_suit_progress){.filing_state = FILING_FILED, .stage = STAGE_FEE};
     c->task_facts.is_filed = true;
     c->task_facts.told = FILING_TASK_BIT(FEE);
     c->task_facts.fee = money_of_fen(2500);

@@ -208,7 +208,8 @@ static inline void give_case(int n, const char *court, const char *const *events
     (void)snprintf(suit, sizeof suit, "S%d", n);
     loan_history_get_or_add_suit(w.lives[n], suit)->court = court;
     struct cached_suit_state *c = give_suit(n, SUIT_APPROVED);
-    c->progress = (struct filed_suit_progress){FILING_FILED, STAGE_SERVICE};
+    c->progress =
+        (struct filed_suit_progress){.filing_state = FILING_FILED, .stage = STAGE_SERVICE};
     c->task_facts.is_filed = true;
 }
 

@@ -183,7 +183,7 @@ export const progressDayOf = ({ suit }: SuitListRow): string | undefined =>
 export const suitToListRow = (suit: ListedSuit): SuitListRow => {
   const { progress, filed } = suit
   // The suit's stage does not tell that papers are still on their way to the court.
-  const delivery = /^(unsent|unknown|sending)$/.exec(filed?.stage ?? '')?.[0] ?? ''
+  const delivery = /^(unsent|on_hold|unknown|sending)$/.exec(filed?.stage ?? '')?.[0] ?? ''
   const state = CASE_STATES[delivery] ??
     suitStateBadge(suit) ?? { word: suit.label, tone: TONES[suit.state] ?? 'wait' }
   const number = filed?.case_number ?? suit.case_number ?? suit.entered_case_number
