@@ -30,8 +30,8 @@ run="make:make gcc:gcc libc6-dev:stdio.h dpkg-dev meson:meson ninja-build:ninja 
      clang:clang lld:wasm-ld python3-venv:ensurepip.py libnss3-tools:certutil"
 browser="chromium:/usr/bin/chromium chromium-driver:/usr/bin/chromedriver
          chromium-headless-shell:/usr/bin/chromium-headless-shell"
-first="g++:g++ curl:curl qpdf:qpdf zbar-tools:zbarimg softhsm2:softhsm2-util gnupg:gpg nodejs:node
-       valgrind:valgrind nginx-light:nginx iproute2:ip time:/usr/bin/time
+first="g++:g++ curl:curl qpdf:qpdf zbar-tools:zbarimg softhsm2:softhsm2-util gnupg:gpg gpgv:gpgv
+       nodejs:node valgrind:valgrind nginx-light:nginx iproute2:ip time:/usr/bin/time
        python3-markdown-it:markdown_it.py python3-jsonschema:jsonschema.py"
 test="$first openssh-client nftables debootstrap vde-switch vde-wirefilter
       clang-tidy shellcheck ccache python3-aiosmtpd
