@@ -68,11 +68,13 @@ static enum gz_err listen_on(const struct http_options *o, struct sockaddr_stora
     return GZ_OK;
 }
 
-/* Does anybody answer at this local socket? */
-static bool is_answered(const struct sockaddr_un *name)
+bool http_socket_is_taken(const char *path)
 {
+    struct sockaddr_un name = {.sun_family = AF_UNIX};
+    if (strlen(path) >= sizeof name.sun_path) return false;
+    strcpy(name.sun_path, path);
     DEFER(file_close) int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    return fd >= 0 && connect(fd, (const struct sockaddr *)name, sizeof *name) == 0;
+    return fd >= 0 && connect(fd, (const struct sockaddr *)&name, sizeof name) == 0;
 }
 
 static enum gz_err listen_local(const struct http_options *o, struct sockaddr_storage *address,
@@ -86,7 +88,7 @@ static enum gz_err listen_local(const struct http_options *o, struct sockaddr_st
         return GZ_LIMIT;
     }
     strcpy(name.sun_path, path);
-    if (is_answered(&name)) return GZ_BUSY;
+    if (http_socket_is_taken(path)) return GZ_BUSY;
     (void)unlink(path);
     DEFER(file_close) int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
     /* Mode 0600 (0660) from the first moment. */

@@ -557,6 +557,7 @@ static enum gz_err read_filer_and_identity_service_keys(struct court_platform_pr
 static enum gz_err start_court_platform(struct court_platform_process *p)
 {
     DEFER(buf_fini) struct buf why = {0};
+    TRY(process_refuse_copy_beside_original("court", p->config));
     TRY(process_say("court", "主备部署", pair_check_config(p->config, &why), &why));
     TRY(process_read_genesis(config_text(p->config, "genesis"), &p->genesis));
     TRY(open_platform_private_keys(p));

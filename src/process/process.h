@@ -62,6 +62,9 @@ enum gz_err process_purpose_of(const char *word, enum key_purpose *out);
 /* Call it with the result of taking a process's lock. If that is GZ_BUSY, says that the process
  * already runs and returns GZ_BUSY; returns GZ_OK for any other result. */
 enum gz_err process_refuse_second(const char *command, const char *place, enum gz_err locked);
+/* Call it before anything is opened. A restored copy has its own folder and locks, but the
+ * original's socket, inbox and backups. GZ_BUSY, with a message: the socket is in use. */
+enum gz_err process_refuse_copy_beside_original(const char *command, const struct config *config);
 /* What could not be opened, why, and what to do; e. */
 enum gz_err process_say(const char *command, const char *what, enum gz_err e,
                         const struct buf *why);

@@ -3,12 +3,14 @@
 that backup is refused. It backs up by itself, also after a destruction; so do platform and witness.
 """
 import json
+import re
 import shutil
 from pathlib import Path
 
 from support.consortium import COURTS, Checks, Consortium, count, rows, run
 from support.destruction import LATER, Caller, Office, order, records_by_matter, said
 from support.evidence_client import Api, open_api, repayment
+from support.inbox import drop
 from support.recovery.backups import MASTERS, make_backup_key, restore, run_for_json
 from support.waiting import until
 
@@ -16,6 +18,10 @@ from support.waiting import until
 def configure(config, text):
     with open(config, "a", encoding="utf-8") as file:
         file.write(text)
+
+
+def share_socket(config, socket):
+    config.write_text(re.sub("(?m)^socket: .*", f"socket: {socket}", config.read_text()))
 
 
 def back_up_under_load(check, chain):
@@ -77,6 +83,24 @@ def refusals(check, chain, made):
              "无法写入")]:
         check(f"{what}: refused", done.returncode == 1 and words in said(done)
               and not target.exists(), said(done))
+
+
+def trial_beside_original(check, chain, made):
+    """In production, the socket and the inbox lie outside the folder, so a copy shares them."""
+    trial, inbox = chain.folder / "trial", chain.folder / "shared inbox"
+    restore(chain, made["file"], trial)
+    for name in MASTERS:
+        shutil.copy(chain.chain / "bank" / name, trial)
+    inbox.mkdir()
+    config = trial / "config.yaml"
+    share_socket(config, chain.socket)
+    configure(config, f"inbox: {inbox}\ninbox_done: done\n")
+    drop(chain.batch(part=5, loans=1)[0], inbox)
+    before = sorted([*trial.rglob("*"), *inbox.rglob("*")])
+    refused = run("bank", "--config", config, timeout=60)
+    check("a restored copy does not start beside the original, and touches nothing",
+          refused.returncode == 1 and "已有进程在运行" in said(refused)
+          and before == sorted([*trial.rglob("*"), *inbox.rglob("*")]), said(refused))
 
 
 def lose_and_restore(check, chain, made, records):
@@ -161,8 +185,12 @@ def courts(check, chain, keys):
     check("the platform's backup passes", checked.get("file") == made, checked)
     foreign = run("backup", "check", made, "--socket", chain.socket)
     check("and is not the bank's", foreign.returncode == 1 and "不是本机构" in said(foreign))
-    check("it ends in good order", chain.stop("court") == 0)
     done = restore(chain, made, new / "platform")
+    beside = shutil.copytree(new / "platform", new / "beside") / "platform.yaml"
+    share_socket(beside, high / "court.sock")
+    refused = run("court", "--config", beside, timeout=60)
+    check("its copy does not start beside it", "已有进程在运行" in said(refused), said(refused))
+    check("it ends in good order", chain.stop("court") == 0)
     for name in MASTERS:
         shutil.copy(high / f"platform-{name}", new / "platform")
     chain.start_program("court", "court", new / "platform/platform.yaml")
@@ -192,6 +220,7 @@ def main():
         open_api(chain)
         made, records = back_up_under_load(check, chain)
         refusals(check, chain, made)
+        trial_beside_original(check, chain, made)
         office.bank = lose_and_restore(check, chain, made, records)
         office.config = office.bank / "config.yaml"
         courts(check, chain, keys)
