@@ -361,8 +361,8 @@ start_all() {
     wait_for "银行就绪" "the bank" bank_is_ready
 }
 
-# How many the bank has, in a line.
-records() { "$program" status --socket "$socket" | grep -m1 '^记录'; }
+# How many the bank has, in a line. An alarm makes `status` fail, but leaves that line true.
+records() { grep -m1 '^记录' <<<"$("$program" status --socket "$socket")"; }
 
 all_is_cosigned() { records | grep -q '待共签 0，待入账 0'; }
 
@@ -422,6 +422,7 @@ play_back() {
         [ -d "$batches" ] || batches=$folder/decided/$day
         [ -f "$batches.taken" ] && continue
         set_clock "$day 10:00 +0800"
+        rm -f "$folder/bank/backup-state.json" # so that no backup is missed for the skipped days
         if step=$(grep -soP "(filed|decided)(?=\": \"$day)" "$folder/decided/plan.json"); then
             play_court_day "$day" "$step"
         else
@@ -435,7 +436,7 @@ play_back() {
     sed -i '/^files_in_by:/d' "$config"
     rm "$folder/past"
     rm -f "$folder/bank/compared.json" # the played days had no nights, and so no comparisons
-    rm -f "$folder/bank/drills.json"   # nor drills
+    rm -f "$folder"/bank/{drills,backup-state}.json # nor drills and backups
     clock=()
     end_step "$played 天" "$played days"
 }
