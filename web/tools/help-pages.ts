@@ -8,10 +8,15 @@ import type { Plugin } from 'vite'
 
 const MANUALS = {
   officer: '经办人员',
+  loans: '贷款记录',
+  notices: '催收和通知',
   securities: '当事人和担保',
   due: '宣布提前到期',
   filing: '窗口或在线立案',
+  trial: '审理和上诉',
+  settlement: '和解和调解',
   judgments: '判决和回款',
+  'judgment-exceptions': '判决后的特殊情形',
   property: '财产和拍卖',
   'case-import': '导入贷款和案件',
   'loan-import': '贷款表和扫描件',
