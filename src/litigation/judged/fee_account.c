@@ -1,5 +1,7 @@
 #include "litigation/judged/fee_account.h"
 
+#include <inttypes.h>
+
 #include "litigation/court_fee.h"
 
 #define EVER INT32_MAX
@@ -83,9 +85,14 @@ struct ledger {
     bool                    awaits_rest; /* The last refund was said to be only a part. */
 };
 
+/* A court that has rounded the fee to the yuan halves what it has charged. */
 static int64_t half_of_acceptance(const struct fee_facts *f)
 {
-    return f->claimed > 0 ? (int64_t)court_fee_for_claim_amount(f->claimed).halved_fee : 0;
+    if (f->claimed <= 0) return 0;
+    const struct court_fee fee = court_fee_for_claim_amount(f->claimed);
+    const bool             is_rounded = f->acceptance % FEE_ROUNDING_FEN == 0 &&
+                            imaxabs(f->acceptance - (int64_t)fee.full_fee) < FEE_ROUNDING_FEN;
+    return is_rounded ? f->acceptance / 2 : (int64_t)fee.halved_fee;
 }
 
 /* LAW 诉讼费用交纳办法#27 */

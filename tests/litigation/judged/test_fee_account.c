@@ -187,6 +187,17 @@ static void a_rest_of_one_yuan_is_borne(void **state)
     assert_int_equal(settle(&v.facts).account.due, 101);
 }
 
+/* The fee of 103,015.50 is 2,360.31. */
+static void a_rounded_fee_is_halved_as_it_was_charged(void **state)
+{
+    struct invented v;
+    (void)state;
+    open_case(&v, FEES_ESTIMATED);
+    v.facts.is_halved = true;
+    v.facts.claimed += 1550;
+    assert_parts(&v, 1180, 0, 0, 1180);
+}
+
 static void without_its_share_the_bank_bears_a_lost_suit_and_a_halved_settlement(void **state)
 {
     struct invented v;
@@ -357,6 +368,7 @@ int main(void)
         cmocka_unit_test(an_appeal_fee_returns_after_a_remand_and_half_after_a_withdrawal),
         cmocka_unit_test(a_closed_refund_stays_closed_but_a_later_one_opens),
         cmocka_unit_test(a_rest_of_one_yuan_is_borne),
+        cmocka_unit_test(a_rounded_fee_is_halved_as_it_was_charged),
         cmocka_unit_test(without_its_share_the_bank_bears_a_lost_suit_and_a_halved_settlement),
         cmocka_unit_test(the_parts_add_up_in_any_order_and_none_is_negative),
         cmocka_unit_test(the_account_agrees_with_the_courts_books),
