@@ -364,6 +364,13 @@ static void an_unread_sentence_after_the_fee_may_name_its_payee(void **state)
     expect(PRINCIPAL "；被告登报道歉。" FEE, "bank=0", false);
 }
 
+static void an_advanced_fee_may_be_paid_with_the_debt(void **state)
+{
+    (void)state;
+    expect(PRINCIPAL "。" FEE "（此款原告已预交，被告在履行上述义务时一并给付原告）。",
+           "fee=5862 bank=5862", false);
+}
+
 static void a_part_of_the_fee_needs_its_own_payee(void **state)
 {
 #define ADVANCED PRINCIPAL "。受理费2475元，公告费600元，由被告林晓岚负担，其中600元已由原告垫付"
@@ -649,6 +656,7 @@ int main(void)
         cmocka_unit_test(the_calculation_of_a_sum_is_no_further_interest),
         cmocka_unit_test(a_total_of_fees_is_not_added_to_its_parts),
         cmocka_unit_test(an_unread_sentence_after_the_fee_may_name_its_payee),
+        cmocka_unit_test(an_advanced_fee_may_be_paid_with_the_debt),
         cmocka_unit_test(a_part_of_the_fee_needs_its_own_payee),
         cmocka_unit_test(zero_is_not_proposed_for_a_sum_that_unread_words_may_award),
         cmocka_unit_test(a_security_for_the_fee_too_is_not_refused_by_silence),
