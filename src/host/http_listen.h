@@ -1,4 +1,4 @@
-/* Where a server listens: loopback alone, or a local socket of mode 0600. Used by http_server.c. */
+/* Where a server listens: loopback alone, or a local socket of mode 0600. */
 #pragma once
 #include <sys/socket.h>
 
@@ -6,3 +6,5 @@
 
 /* Errors of http_server_open; *fd does not block. */
 enum gz_err http_listen(const struct http_options *o, struct sockaddr_storage *bound, int *fd);
+/* Whether a process listens at this local socket. */
+bool        http_socket_is_taken(const char *path);

@@ -116,7 +116,5 @@ struct http_options {
 enum gz_err http_server_open(const struct http_options *o, struct http_server **out);
 /* What http_server_open would say of the address alone, before anything is made: GZ_DENIED. */
 enum gz_err http_check_address(const struct http_options *o);
-/* Whether a process listens at this local socket. */
-bool        http_socket_is_taken(const char *path);
 uint16_t    http_server_port(const struct http_server *s);
 void        http_server_close(struct http_server **s); /* waits for running handlers */
