@@ -79,7 +79,8 @@ static void define_form(struct form *form, const struct receipt_entry_context *c
     if (json_array_size(notes) > 1)
         ASK(form, "note_no", "借据编号", TYPED_CHOICE,
             .is_optional = c->takes_transfers || takes_repaid_fee(c), .options = notes,
-            .hint = c->takes_transfers ? "法院划转的不必选择。" : NULL);
+            .hint = c->takes_transfers ? "被告还款的，须按核心系统的入账选择。法院划转的不必选择。"
+                                       : NULL);
     if (c->takes_transfers && json_array_size(defendants) > 1)
         ASK(form, "party", "被执行人", TYPED_CHOICE, .is_optional = true, .options = defendants,
             .when = &by_court);
