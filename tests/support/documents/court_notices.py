@@ -70,7 +70,7 @@ def scan():
 def merged(*papers):
     with tempfile.TemporaryDirectory() as folder:
         paths = [Path(folder) / f"{n}.pdf" for n in range(len(papers) + 1)]
-        for path, paper in zip(paths, papers):
+        for path, paper in zip(paths[:-1], papers, strict=True):
             path.write_bytes(paper)
         subprocess.run(["pdfunite", *paths], check=True)
         return paths[-1].read_bytes()
