@@ -56,6 +56,21 @@ def check_owed(what, case, *right):
           owed or case.debt().get("stopped"))
 
 
+def application_and_sheet(case):
+    return "".join(case.sheet().split())
+
+
+def check_papers_of_a(granted, refused, cut):
+    text = application_and_sheet(granted)
+    check("the sheet says from when the books' interest compounds",
+          "24,529.35元，因可能含有当时尚未到期的利息，自2027年2月10日起计收" in text, text)
+    text = application_and_sheet(refused)
+    check("refused compound interest is not asked for", "含罚息、复利" not in text, text)
+    text = application_and_sheet(cut)
+    check("a lump is not quoted as penalty interest",
+          "确定应付本金400,000.00元、各项利息25,000.00元" in text, text)
+
+
 def last_row_of_manual():
     manual = (ROOT / "docs/user/judgments.md").read_text("utf-8")
     return manual.split("| 2027 年 1 月 5 日 | ")[1].replace(",", "").split(" | ")[:3]
@@ -101,6 +116,7 @@ def judge_loans_a_and_b(life):
         case.enter("served", date(2027, 2, 10), party=case.borrower)
         decide(case, *days, typed)
         check_owed(f"A, {what}", case, *right)
+    check_papers_of_a(*running[:3])
     decide(paid, *days)
     transfer(paid, "2027-05-10", "100000")
     check_owed("B, with a transfer", paid, "647764.52", "35140.02", "5031.31")

@@ -181,8 +181,14 @@ const struct note_opening *continued_claim_list_openings(const struct continued_
     for (size_t i = 0; i < claim->notes.n; i++) {
         const struct claim_interest_account *a = &accounts.notes.accounts[i];
         const struct contract_position       own = contract_accounts_position_of_note(a);
-        all[i] = (struct note_opening){own.principal,    a->not_due,      own.compounding,
-                                       a->contract_rate, a->penalty_rate, a->compound_rate};
+        const bool waits = a->note->from_books && own.compounding > 0 && !a->periods->is_due;
+        all[i] = (struct note_opening){own.principal,
+                                       a->not_due,
+                                       own.compounding,
+                                       a->contract_rate,
+                                       a->penalty_rate,
+                                       a->compound_rate,
+                                       .compounds_from = waits ? a->periods->due : 0};
     }
     return all;
 }

@@ -41,6 +41,7 @@ struct rate_range continued_claim_penalty_rates(const struct continued_claim *cl
 struct note_opening {
     int64_t principal, not_due, compounding; /* the last is the interest that can compound */
     int64_t contract_rate, penalty_rate, compound_rate;
+    int32_t compounds_from; /* 0, unless the books' interest is not yet known to be due */
 };
 /* Returns one for each note, in the pool; or NULL if the pool has failed. */
 const struct note_opening *continued_claim_list_openings(const struct continued_claim *claim,

@@ -124,6 +124,15 @@ static bool uses_loan_prime_rate(const struct operative_part *part)
     return false;
 }
 
+/* The application must not seem to ask for compound interest that the court has refused. */
+static const char *words_of_interest_request(const struct judgment_debt_summary *d)
+{
+    const struct continued_claim *contract = d->suit->judged.terms.contract;
+    const bool                    is_refused =
+        contract != NULL && !contract->has_compound && d->operative_part->sums.compound == 0;
+    return is_refused ? "支付利息（含罚息）" : "支付利息（含罚息、复利）";
+}
+
 static enum gz_err write_interest_request(const struct judgment_debt_summary *d, struct buf *out)
 {
     const int64_t sum = d->owed.interest;
@@ -137,7 +146,7 @@ static enum gz_err write_interest_request(const struct judgment_debt_summary *d,
     if (sum == 0 && (!runs || is_stopped || has_ended)) return GZ_OK;
     TRY(append_debtor_names(d, out));
     if (sum == 0) TRY(append_prefixed_date("支付自", until + 1, "起的利息，", out));
-    else TRY(append_prefixed_yuan("支付利息（含罚息、复利）", sum, out));
+    else TRY(append_prefixed_yuan(words_of_interest_request(d), sum, out));
     if (!runs) return GZ_OK;
     if (is_stopped) return describe_bankruptcy_interest_stop(d, out);
     if (has_ended)
@@ -424,12 +433,13 @@ enum gz_err enforcement_requests_for_overdue_instalments(const struct judgment_d
     return write_request_sentences(d, sentences, out);
 }
 
+/* A part does not say whether the paper splits the interest as it does, since it stores a lump as
+ * penalty or in the claim's parts. Only their sum is sure to be the paper's. */
 struct labelled_awarded_sums label_awarded_sums(struct awarded_sums s)
 {
+    const char *interest = s.penalty + s.compound == 0 ? "利息" : "各项利息";
     return (struct labelled_awarded_sums){{{"本金", s.principal},
-                                           {"利息", s.interest},
-                                           {"罚息", s.penalty},
-                                           {"复利", s.compound},
+                                           {interest, awarded_sums_interest(s)},
                                            {"违约金", s.damages},
                                            {"实现债权的费用", s.costs},
                                            {"诉讼费", s.fee}},

@@ -15,7 +15,7 @@ struct labelled_awarded_sums {
     struct {
         const char *name;
         int64_t     amount;
-    } all[7];
+    } all[5];
     int64_t total;
 } label_awarded_sums(struct awarded_sums sums);
 /* Returns the kind of the part's rates. CONTINUING_UNSTATED: only its periods can describe them. */

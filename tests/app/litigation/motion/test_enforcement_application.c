@@ -119,7 +119,7 @@ static void enforcement_asks_for_what_was_judged_less_what_was_paid(void **state
                 "\n计息标准：一般债务利息按合同约定（含罚息、复利），自2025年3月3日起");
     assert_says(
         text_at(x, LETTER),
-        "确定应付本金100,000.00元、利息940.00元、罚息4,095.00元，共计105,035.00元（利息计至2025年3月2日）。"
+        "确定应付本金100,000.00元、各项利息5,035.00元，共计105,035.00元（利息计至2025年3月2日）。"
         "履行期限已于2025年4月29日届满，被申请人林晓岚、周建未全部履行。"
         "申请人已收到30,000.00元：2025年5月6日收到30,000.00元。");
     assert_says(text_at(x, LETTER),
@@ -129,8 +129,8 @@ static void enforcement_asks_for_what_was_judged_less_what_was_paid(void **state
     assert_string_equal(text_at(x, "line/amount"), "76117.50");
     assert_sheet_adds_up(x);
     assert_string_equal(
-        shown_at(x->text, "papers/1/rows/4"),
-        "['4','罚息','2025年3月3日至2025年5月5日','64','借据JJ-1：100,000.00×5.4%×64÷360','960.00元']");
+        shown_at(x->text, "papers/1/rows/3"),
+        "['3','罚息','2025年3月3日至2025年5月5日','64','借据JJ-1：100,000.00×5.4%×64÷360','960.00元']");
     assert_says(text_at(x, "papers/1/foot"), "还款先抵还款记录所载的借据。");
     assert_null(strstr(shown_at(x->text, "notices"), "申请执行时效"));
     x->today = "2027-04-20";

@@ -99,7 +99,10 @@ static enum gz_err describe_opening(const struct sued_note *note, const struct n
     }
     TRY(add_annual_rate(a->not_due > 0 ? "；罚息" : "，罚息", a->penalty_rate, out));
     if (a->compound_rate == 0 || a->compounding == 0) return GZ_OK;
-    return append_prefixed_yuan("；计收复利的期内利息", a->compounding, out);
+    TRY(append_prefixed_yuan("；计收复利的期内利息", a->compounding, out));
+    if (a->compounds_from == 0) return GZ_OK;
+    return append_prefixed_date("，因可能含有当时尚未到期的利息，自", a->compounds_from, "起计收",
+                                out);
 }
 
 static enum gz_err describe_rate_changes(const struct claim_loan_note *q, int32_t after,
