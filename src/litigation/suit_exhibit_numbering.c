@@ -26,7 +26,7 @@ static const struct suit_party *find_first_signer(const struct suit_facts   *s,
                                                   const struct suit_exhibit *e)
 {
     const struct suit_party *p = s->defendants.first;
-    for (size_t i = 0; i < s->defendants.n; i++)
+    for (size_t i = 0; p != NULL && i < s->defendants.n; i++)
         if (joint_exhibit_has_signer(e, p[i].label)) return &p[i];
     return NULL;
 }

@@ -55,7 +55,7 @@ struct answer_periods pretrial_answer_periods(const struct decoded_suit *c)
         if (served_on.year == 0) continue;
         const struct date own = defence_deadline_of_party(d, party, served_on).date;
         if (date_to_days(own) > days_since_1970_or_zero(all.last_day)) all.last_day = own;
-        all.overtakes_hearing |= heard_on > date_to_days(c->today) &&
+        all.overtakes_hearing |= hearing != NULL && heard_on > date_to_days(c->today) &&
                                  heard_on <= date_to_days(own) && service->index > hearing->index;
     }
     return all;
