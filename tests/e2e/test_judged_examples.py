@@ -71,6 +71,17 @@ def check_papers_of_a(granted, refused, cut):
           "确定应付本金400,000.00元、各项利息25,000.00元" in text, text)
 
 
+def check_payment_on_wrong_note(life, case, days):
+    decide(case, *days)
+    case.ask(f"suits/{case.suit}/judged", {"act": "receipt", "on": "2027-05-10", "amount": "100000",
+                                           "payer": case.borrower, "note_no": case.notes[1]})
+    books = [*B[:2], ("6.01", "410447.90", *B[2][2:])]
+    later = rows("XD-992", books, OF_B | {"数据日期": "2027-05-31"})
+    ImportedSuits.import_sheets(life, {"不良清单": later}, with_scans=False)
+    stop = str(case.ask(f"suits/{case.suit}/judged"))
+    check("a fall on another note points to the entered payment", "记在不同借据" in stop, stop)
+
+
 def last_row_of_manual():
     manual = (ROOT / "docs/user/judgments.md").read_text("utf-8")
     return manual.split("| 2027 年 1 月 5 日 | ")[1].replace(",", "").split(" | ")[:3]
@@ -99,8 +110,8 @@ def judge_loans_c_and_d(life):
 
 
 def judge_loans_a_and_b(life):
-    *running, paid, on_books = sue(life, NEW_YEAR, [
-        *((f"XD-98{n}", A, OF_A) for n in range(4)), ("XD-990", B, OF_B), ("XD-991", B, OF_B)])
+    *running, paid, on_books, misplaced = sue(life, NEW_YEAR, [
+        *((f"XD-98{n}", A, OF_A) for n in range(4)), *((f"XD-99{n}", B, OF_B) for n in range(3))])
     life.go_to(JUNE)
     days = date(2027, 3, 22), date(2027, 4, 10)
     awards = [
@@ -120,6 +131,9 @@ def judge_loans_a_and_b(life):
     decide(paid, *days)
     transfer(paid, "2027-05-10", "100000")
     check_owed("B, with a transfer", paid, "647764.52", "35140.02", "5031.31")
+    check("the application says that it pays one note after the other",
+          "按罚息利率从高到低逐笔抵充" in application_and_sheet(paid))
+    check_payment_on_wrong_note(life, misplaced, days)
     later = rows("XD-991", LATER_B, OF_B | {"数据日期": "2027-02-28"})
     ImportedSuits.import_sheets(life, {"不良清单": later}, with_scans=False)
     decide(on_books, *days, {"principal": "692022.25", "interest": "0", "penalty": "22988.79",

@@ -293,6 +293,8 @@ static enum gz_err stop_for_balance(const struct doubt_search *x, struct booked_
         TRY(money_add_grouped(money_of_fen(unexplained), &detail));
         TRY(buf_add_str(&detail, " 元没有对应的回款。"));
     } else TRY(buf_add_str(&detail, "账面余额为零，但判项尚未付清。"));
+    if (x->history->notes.n > 1)
+        TRY(buf_add_str(&detail, "已登记的回款与账面记在不同借据的，请按账面更正该笔回款。"));
     TRY(buf_add_str(&detail, "请登记回款或核定余额；仅调整账面的，请复核人确认不影响欠款。"));
     TRY(buf_add_byte(&detail, 0));
     const struct debt_stop stop = {STOP_BOOKS, date_of_days(b.judged->day), b.record,

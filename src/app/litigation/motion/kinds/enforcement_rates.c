@@ -81,8 +81,10 @@ enum gz_err enforcement_rates_describe(const struct judgment_debt_summary *d, st
         TRY(describe_balance(judged->balance, out->n == start ? "" : "；", out));
     if (out->n > start && d->interest_stopped_on.year != 0)
         TRY(describe_bankruptcy_interest_stop(d, out));
-    return buf_add_all(out, out->n == start ? "" : "；",
-                       orders_of_payment[judged->terms.allocation]);
+    TRY(buf_add_all(out, out->n == start ? "" : "；", orders_of_payment[judged->terms.allocation]));
+    /* LAW 民法典#560 */
+    if (judged->terms.contract == NULL || judged->terms.contract->notes.n < 2) return GZ_OK;
+    return buf_add_str(out, "；未指定借据的，各借据的到期本息按罚息利率从高到低逐笔抵充");
 }
 
 /* --- the notes -------------------------------------------------------------------------------- */
