@@ -158,6 +158,20 @@ def check_judged_principal(bank):
     check("a further fall does", "账面余额减少" in str(bank.page(STILL)["owed"]), bank.page(STILL))
 
 
+def check_lump_of_interest(bank):
+    """Both contracts compound, and only the second sheet tells the kinds of interest apart."""
+    numbers = ["HT-31", "HT-32"]
+    rows = [loan(number, NOVEMBER, "150000", penalty, 欠息="9000", 是否计收复利="计收")
+            for number, penalty in zip(numbers, ("", "500"), strict=True)]
+    for row in rows:
+        bank.carry_out(LOANS, [{name: cell for name, cell in row.items() if cell}],
+                       scans_of([row["合同编号"]]))
+    doubts = [bank.officer.must_send(f"suits/{bank.draft(number)['reference']}/timeline")
+              ["summary"]["doubts"] for number in numbers]
+    check("the page says that one sum of interest bears no compound interest",
+          ["后续复利" in str(one) for one in doubts] == [True, False], doubts)
+
+
 def main():
     set_simulated_date(TODAY)
     with Consortium() as chain:
@@ -165,7 +179,7 @@ def main():
         sue(bank)
         bank.go_to(NEXT_MONTH)
         for step in (import_november, check_suits, check_cured_suit, check_cases,
-                     check_small_payment, check_judged_principal):
+                     check_small_payment, check_judged_principal, check_lump_of_interest):
             step(bank)
     check.finish()
 

@@ -112,6 +112,9 @@ int32_t          loan_note_all_due_day(const struct loan_note *n); /* by maturit
 int32_t          loan_note_first_maturity(const struct loan_note *n);
 /* Returns the principal of a note on the books that is not in default, and otherwise 0. */
 int64_t          loan_note_principal_not_due(const struct loan_note *n);
+/* Whether the contract compounds, but the books give the interest as one sum. Compound interest
+ * is owed only on interest within the term, so the sum bears none. */
+bool             loan_note_lacks_base_of_compounding(const struct loan_note *n);
 /* Whether a balance of the bank's that includes the newest repayment was compared with ours. */
 bool             loan_note_has_current_balance(const struct loan_note *n);
 /* Returns a repayment record's principal, interest, penalty interest and compound interest. */

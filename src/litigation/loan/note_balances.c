@@ -142,3 +142,9 @@ int64_t loan_note_principal_not_due(const struct loan_note *n)
     const int64_t left = n->drawn - value_timeline_value_on_day(&n->repaid, LOAN_NEVER);
     return left > LOAN_LITTLE_FEN ? left : 0;
 }
+
+bool loan_note_lacks_base_of_compounding(const struct loan_note *n)
+{
+    return n->is_sued && n->books != NULL && n->books->balance.is_lump &&
+           n->books->balance.interest > 0 && n->claim_input.compound_mode != COMPOUND_NONE;
+}

@@ -53,12 +53,17 @@ static void add_doubts_about_books(const struct loan_history *h, const struct su
     const struct date lagging =
         note_in_history_lagging_day(h, suit->reference[0] == 0 ? NULL : suit->reference);
     int64_t not_due = 0;
+    bool    lacks_compounding = false;
     if (date_is_known(lagging))
         add_field(doubts, LAGGING_BALANCE_WORDS, date_in_chinese(lagging).text);
     if (omitted_delay_has_stopped_interest(suit)) add_field(doubts, "台账利息", "已停计");
-    POOL_EACH(note, h->notes)
-        if (suit->part == NULL && note_in_history_is_claimed(h, suit->reference, note->key))
-            not_due += note->principal_not_due;
+    POOL_EACH(note, h->notes) {
+        if (suit->part != NULL || !note_in_history_is_claimed(h, suit->reference, note->key))
+            continue;
+        not_due += note->principal_not_due;
+        lacks_compounding |= note->lacks_base_of_compounding;
+    }
+    if (lacks_compounding) add_field(doubts, "后续复利", "台账未单列期内利息，未计入");
     if (not_due > 0)
         json_array_append_new(
             doubts, JSON_OBJECT_OF(PUT("name", "未到期本金"),

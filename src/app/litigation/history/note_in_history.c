@@ -31,6 +31,7 @@ void note_in_history_copy_balances(const struct loan_facts *f, const struct loan
         struct loan_note_in_history *note = &h->notes.all[i];
         note->number = pool_copy_string(&h->pool, n->no);
         note->principal_not_due = loan_note_principal_not_due(n);
+        note->lacks_base_of_compounding = loan_note_lacks_base_of_compounding(n);
         copy_balances(f, &n->balances, &note->balances, &h->pool);
     }
 }

@@ -11,6 +11,7 @@ struct loan_note_in_history {
     const char           *number;
     struct balance_series balances;
     int64_t               principal_not_due; /* of a note on the books that is not in default */
+    bool                  lacks_base_of_compounding;
 };
 
 struct loan_history;
