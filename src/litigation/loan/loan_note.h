@@ -2,6 +2,7 @@
  * 1970-01-01, money is in fen, and rates are in 10⁻¹². Pure. */
 #pragma once
 #include "litigation/loan/book_balance.h"
+#include "litigation/loan/loan_sums.h"
 #include "litigation/loan_claim_calculation_input.h"
 #include "litigation/value_timeline.h"
 #include "litigation/loan/parsed_loan_record.h"
@@ -12,9 +13,6 @@ enum {
     LOAN_LITTLE_FEN = 100,
 };
 
-struct loan_sums {
-    int64_t principal, interest, penalty, compound;
-};
 /* The amounts due on one day of a repayment plan. Interest falls due that day only if `interest` is
  * above zero. */
 struct loan_instalment {
@@ -103,21 +101,13 @@ struct loan_note {
     struct bank_balance_comparison bank_balances; /* on the books, only beside a history */
     struct note_books             *books;         /* NULL unless the claim starts from `balance` */
 };
-static inline int64_t loan_sums_total(struct loan_sums s)
-{
-    return s.principal + s.interest + s.penalty + s.compound;
-}
-int32_t          loan_note_all_due_day(const struct loan_note *n); /* by maturity or acceleration */
+int32_t loan_note_all_due_day(const struct loan_note *n); /* by maturity or acceleration */
 /* Returns the maturity before an extension that the drawdown states, or LOAN_NEVER. */
-int32_t          loan_note_first_maturity(const struct loan_note *n);
+int32_t loan_note_first_maturity(const struct loan_note *n);
 /* Returns the principal of a note on the books that is not in default, and otherwise 0. */
-int64_t          loan_note_principal_not_due(const struct loan_note *n);
+int64_t loan_note_principal_not_due(const struct loan_note *n);
 /* Whether the contract compounds, but the books give the interest as one sum. Compound interest
  * is owed only on interest within the term, so the sum bears none. */
-bool             loan_note_lacks_base_of_compounding(const struct loan_note *n);
+bool    loan_note_lacks_base_of_compounding(const struct loan_note *n);
 /* Whether a balance of the bank's that includes the newest repayment was compared with ours. */
-bool             loan_note_has_current_balance(const struct loan_note *n);
-/* Returns a repayment record's principal, interest, penalty interest and compound interest. */
-struct loan_sums loan_sums_of_repayment(const struct loan_entry *repayment);
-bool             loan_sums_overlap(struct loan_sums a, struct loan_sums b); /* in any one part */
-struct loan_sums loan_sums_add(struct loan_sums a, struct loan_sums b);
+bool    loan_note_has_current_balance(const struct loan_note *n);
