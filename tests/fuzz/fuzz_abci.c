@@ -48,5 +48,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         require(e != GZ_MISSING || wanted > rest.n);
         if (e == GZ_OK) sum += touch_request(r);
     }
+    (void)sum;
     return 0;
 }

@@ -52,7 +52,7 @@ static int token_tear_down(void **state)
     return folder_tear_down(state);
 }
 
-static const uint8_t secret[TOKEN_SECRET_SIZE] = "CANARY-of-master";
+static const uint8_t secret[TOKEN_SECRET_SIZE] = "CANARY-of-vault";
 
 static enum gz_err unwrap_code(const struct token *t, const struct token_wrapped *w)
 {
@@ -85,7 +85,7 @@ static void what_is_wrapped_is_unwrapped_by_this_token_alone(void **state)
     assert_err(unwrap_code(&t, &w), GZ_MISSING);
     assert_ok(token_destroy(&t, w.id, &why));
     char command[160];
-    (void)snprintf(command, sizeof command, "grep -rqaF CANARY-of-master %s", folder);
+    (void)snprintf(command, sizeof command, "grep -rqaF CANARY-of-vault %s", folder);
     assert_int_not_equal(system(command), 0);
 }
 
