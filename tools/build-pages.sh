@@ -24,7 +24,7 @@ if [ -f "$built" ] && [ "$state" = "$(cat "$built.d/state" 2>/dev/null)" ] &&
 fi
 
 if [ "$node" = none ] || [ ! -d web/node_modules ]; then
-    echo "No Node 20.19 or newer, or web/node_modules: the program is built without its pages." \
+    echo "No Node 26 or newer, or web/node_modules: the program is built without its pages." \
         "\`make deps\` installs both." >&2
     rm -rf "$work/dist" && mkdir -p "$work/dist"
 else

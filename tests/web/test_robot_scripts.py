@@ -14,7 +14,7 @@ def main() -> None:
     node = subprocess.run([ROOT / "tools/node.sh"], capture_output=True, text=True, check=False)
     if node.returncode != 0 or shutil.which("chromium-headless-shell") is None or not (
             ROOT / "web/node_modules/playwright-core").exists():
-        print("skipped: needs chromium, Node 20.19 and web/node_modules")
+        print("skipped: needs chromium, Node 26 and web/node_modules")
         sys.exit(SKIPPED)
     scripts = sorted((ROOT / "web/tests/robot").glob("*.test.js"))
     sys.exit(subprocess.run([node.stdout.strip() + "/node", "--test", *scripts],
