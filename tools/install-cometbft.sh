@@ -16,10 +16,10 @@ version=v0.38.27
 previous=v0.38.26
 module=github.com/cometbft/cometbft
 # The Go that is fetched where the installed one is too old, as those of Debian 12 and 13 are.
-least_go=25
-toolchain=golang.org/toolchain@v0.0.1-go1.26.8
-declare -A toolchain_sums=([amd64]=h1:ZOmGe1OnfREDMIdb1Qi4G9JSuDPBLGExZMQ4nis1RXM=
-    [arm64]=h1:sYL/O6MqS68ML0kjsQ36WoYIpJqkw60TxizWUYUKQMc=)
+least_go=27
+toolchain=golang.org/toolchain@v0.0.1-go1.27.5
+declare -A toolchain_sums=([amd64]=h1:sPYjVmg/vHAi/rEghTfQ5CSKqd8QbAv6L5gH4KGPkms=
+    [arm64]=h1:xqtd9UKflCdYzddKKf91/hK230lMTqlPHPimV/aLMlw=)
 name=cometbft make=with_licences
 case "${1:-}" in
     --test-clock) name=cometbft-test-clock make=with_test_clock && shift ;;

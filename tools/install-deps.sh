@@ -38,7 +38,7 @@ test="$first openssh-client nftables debootstrap vde-switch vde-wirefilter
       postgresql python3-psycopg2 maven default-jdk-headless
       fonts-arphic-ukai fonts-arphic-uming fonts-wqy-zenhei fonts-ocr-b
       python3-openpyxl prometheus rsyslog slapd zip ansible-lint"
-# Go, for the tests with software of others, is not here: Debian 12 has 1.19, they need 1.24. Where
+# Go, for the tests with software of others, is not here: Debian 12 has 1.19, they need 1.27. Where
 # a newer one is on the PATH they run, else they are counted as skipped.
 [ "${DATABASE:-}" != postgres ] || run="$run postgresql"
 postgres="pgbouncer"

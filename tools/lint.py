@@ -28,7 +28,7 @@ from tidy import tracked
 SUFFIXES = (".c", ".h", ".py", ".sh", ".java", ".yml")
 EXEMPT = "tools/lint-exempt.txt"
 # Each version of clang-format lays code out differently, and Debian 13 lacks this one.
-PYTHON_TOOLS = ["ruff==0.17.8", "mypy==2.5.0", "clang-format==14.0.6"]
+PYTHON_TOOLS = ["ruff==0.17.9", "mypy==2.5.0", "clang-format==14.0.6"]
 # These are parts of the file that includes them, and use its definitions.
 FRAGMENTS = {Path("src/core/crypto/sm2_field_x86.h"), Path("src/core/crypto/sm3_lanes.h")}
 LIBRARY_FOLDER = re.compile(r" -(?:I|isystem)(/\S+)")

@@ -12,7 +12,7 @@ from support.signed_pdf import Authority, packed_update, pdf_of, plain_pdf, stre
 HERE = Path(__file__).resolve().parent
 
 TOOL, OUT = sys.argv[1], Path(sys.argv[2])
-PACKAGE = "pyhanko==0.38.0"
+PACKAGE = "pyhanko==0.38.3"
 SKIPPED = 77
 
 

@@ -21,7 +21,7 @@ from urllib.parse import quote
 from support.clock import MACHINE_CLOCK, SCRIPT_CLOCK
 from support.consortium import ROOT, SKIPPED, free_ports
 
-MOTO = ["moto[s3]==5.2.7", "flask==3.1.3", "flask-cors==6.0.5"]
+MOTO = ["moto[s3]==5.2.7", "flask==3.1.3", "flask-cors==6.1.0"]
 SEAWEED = "seaweedfs=4.18"
 INSTALLED = Path(os.environ.get("OBJECT_STORES_OUT", ROOT / "build/object-stores"))
 BUCKET, KEY_ID, SECRET = "originals", "TESTKEY", "only/for+tests:0123456789"

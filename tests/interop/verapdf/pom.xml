@@ -7,7 +7,7 @@
     <dependency>
       <groupId>org.verapdf</groupId>
       <artifactId>validation-model</artifactId>
-      <version>1.26.1</version>
+      <version>1.30.2</version>
     </dependency>
   </dependencies>
 </project>
