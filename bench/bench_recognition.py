@@ -28,7 +28,7 @@ GUZHENG = Path(os.environ["GUZHENG"]).resolve()
 SETS = int(os.environ.get("PAGES", "1"))
 SEED = os.environ.get("SEED", "bench")
 VENV = GUZHENG.parent / "rapidocr-3.10"
-RAPIDOCR = ["rapidocr==3.10.1", "onnxruntime==1.32.0"]
+RAPIDOCR = ["rapidocr==3.10.1", "onnxruntime==1.26.0"]
 WRITTEN_OTHERWISE = {"出生日期", "成立日期", "交易日期"}  # 1968 年 10 月 12 日 is 1968-10-12
 
 sys.path.insert(0, str(ROOT / "tests/document/recognition"))
