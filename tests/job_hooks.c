@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "jobs/job.h"
+#include "store/litigation/pre_suit_screening_queue.h"
 
 /* One file cannot include the headers of both bank and court. */
 extern const struct background_job_definition screening_job, sandbox_job;
@@ -26,8 +27,10 @@ WRAPPED(worker_start_held);
 WRAPPED(worker_stop);
 WRAPPED(worker_wake);
 WRAPPED(job_is_due);
+WRAPPED(screening_queue_list_due);
 
 enum { WORKERS_MAX = 256, IDLE_MS = 500, SCREENING_IDLE_MS = 200, SANDBOX_IDLE_MS = 100 };
+enum { SCREENING_RETRY_MOST_MS = 30 * 1000 };
 
 struct watched_worker {
     struct worker *worker; /* NULL marks a free slot. */
@@ -179,4 +182,13 @@ void hooked_worker_wake(struct worker *worker)
 bool hooked_job_is_due(int64_t at_ms)
 {
     return is_requested_round || real_job_is_due(at_ms);
+}
+
+/* A loan that was screened before its records were cosigned waits for a timer in the database. */
+enum gz_err hooked_screening_queue_list_due(struct db *db, int64_t until_ms,
+                                            struct loan_due_for_screening *list, size_t max,
+                                            size_t *n)
+{
+    if (is_requested_round) until_ms += SCREENING_RETRY_MOST_MS;
+    return real_screening_queue_list_due(db, until_ms, list, max, n);
 }
