@@ -68,7 +68,9 @@ def without_pdf(w, who, name, reference):
 def received_suit(w):
     suit = w.spare.pop(0)["reference"]
     assert w.desk.ask("yu", "file", suit)[0] == 0
-    court = until(lambda: filing_statuses(w.desk).get(suit))["court"]
+    # The bank sends the loan's records some seconds after the suit, which changes the filing.
+    court = until(lambda: filing_statuses(w.desk).get(suit),
+                  lambda status: status and "records" in status)["court"]
     clerk, judge = (w.add_court_staff(role, court, role) for role in ("clerk", "judge"))
     w.chain.wait_for_jobs()
     yield act(w, clerk, "accept", suit, "an outdated version", {"version": 1}, ("--version", 1))
