@@ -853,7 +853,7 @@ show_pages() {
         localized "    二审（中级法院）：clerk-99、judge-99" \
             "    Appeals (intermediate court): clerk-99, judge-99"
         localized "    立案：clerk-high（高级）、clerk-99（中级）；在案件页更正“受诉法院”即可向其起诉" \
-            "    Filing: clerk-high, clerk-99; to sue there, correct 受诉法院 on the case page"
+            "    Filing: clerk-high, clerk-99; to sue there, correct the court on the case page"
         localized "    审判管理：court-supervisor（高级）、supervisor-99（中级）、supervisor-9922（基层）" \
             "    Supervision: court-supervisor (high court), supervisor-99, supervisor-9922"
     }

@@ -63,12 +63,17 @@ enum gz_err process_attach_journal(const struct config *c, const char *process_n
     return GZ_OK;
 }
 
+static bool is_escrow_with_backups(const struct config *c)
+{
+    static const char choice[] = "keeper_file_with_backups";
+    return config_row_named(c, choice) != NULL && process_is_set(c, choice);
+}
+
 enum gz_err process_read_keepers(const struct config *c, struct keepers *out, struct buf *why)
 {
     TRY(backup_read_public_keys(c, "keeper_keys", &out->readers, why));
-    static const char choice[] = "keeper_file_with_backups";
-    const bool is_with_backups = config_row_named(c, choice) != NULL && process_is_set(c, choice);
-    TRY(copy_path_setting(c, is_with_backups ? "backup_folder" : "journal_folder", out->folder));
+    TRY(copy_path_setting(c, is_escrow_with_backups(c) ? "backup_folder" : "journal_folder",
+                          out->folder));
     if (out->readers.keys_n == 0 || out->readers.keys_n == KEEPERS) return GZ_OK;
     return refuse(why, GZ_MALFORMED, "keeper_keys 须是两名保管人的两把公钥\n");
 }
@@ -103,6 +108,8 @@ static int64_t check_db_has_synchronous_standby(void *ctx)
 static enum gz_err write_master_key_escrow(const struct journal_watch *w, struct buf *why)
 {
     if (!keepers_are_named(&w->keepers)) return GZ_OK;
+    /* The first backup makes its folder and the file, and a lost folder has its own alarm. */
+    if (w->is_escrow_with_backups && access(w->keepers.folder, F_OK) != 0) return GZ_OK;
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(w->gate);
     DB_SESSION(db, w->pool);
     return keeper_file_seal(&w->keepers, w->vaults, db, why);
@@ -188,6 +195,7 @@ enum gz_err journal_watch_open(struct journal_watch *w, const char *process_name
     DEFER(buf_fini) struct buf why = {0};
     TRY(process_say(process_name, "主密钥保管人 (keeper_keys)",
                     process_read_keepers(c, &w->keepers, &why), &why));
+    w->is_escrow_with_backups = is_escrow_with_backups(c);
     w->pool = pool;
     TRY(db_session_open(pool, &w->db));
     if (!backup_journal_get_health(w->db).is_enabled) return GZ_OK;

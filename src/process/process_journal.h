@@ -28,6 +28,7 @@ enum gz_err process_read_keepers(const struct config *c, struct keepers *out, st
  * until it is opened. */
 struct journal_watch {
     struct keepers       keepers;
+    bool                 is_escrow_with_backups; /* and not in journal_folder */
     struct db_pool      *pool;
     /* A database session. Once the monitoring threads have started, only they use it. */
     struct db           *db;
