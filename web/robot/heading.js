@@ -40,10 +40,17 @@
     filled(cells).every((cell) => cell.closest('thead') || isBold(cell)) &&
     !filled(next).every(isBold)
 
+  /** A card's row without its values has only labels, as a line of heads has. */
+  const lacksValues = (cells) => {
+    const pairs = own(cells).length / 2
+    return every(0, cells).length === pairs && 2 * every(1, cells).length <= pairs
+  }
+
   /** names: those that a step looks for; isFirst: nothing but a title stands above. */
   const isHeading = (cells, below, names, isFirst) => {
     const isWanted = (cell) => names.some((name) => robot.names(textOf(cell), name) > 0)
     const words = filled(cells)
+    if (lacksValues(cells) && !every(1, cells).some(isWanted)) return false
     if (words.length > 2 && words.every((cell) => saysLabel(cell) || isWanted(cell))) return true
     if (!isFirst) return false
     if (words.filter(isWanted).length > 1 && every(1, cells).some(isWanted)) return true

@@ -50,6 +50,8 @@ test('a row that says the names is the heading, whatever its tag and its words',
     ['张三', '种地'],
   ]
   assert.deepEqual(await read(table(strange, words), strange), [words])
+  const ticked = [['序号', '', ...HEADS.slice(1)], ...ROWS.map(([, ...sums]) => [1, '', ...sums])]
+  assert.equal((await read(table(...ticked), HEADS.slice(1))).length, 2)
   const titled = table(HEADS, ROWS[0], HEADS, ROWS[1]).replace('<tr>', '<tr><td colspan=3>明细<tr>')
   assert.deepEqual(await read(titled, HEADS), ROWS)
   const twoLines = `<table><tr><td rowspan=2>还款日期<td colspan=2>归还</tr>${row(['本金', '利息'])}`
@@ -94,6 +96,11 @@ test('a card stays a card, and the heads of a list are no labels', async () => {
   const list = table(['借款人', '证件号码', '合同金额'], ['李秀兰', '370102197503010011', '1.00'])
   assert.deepEqual(await fields(list + table(...card), '借款人'), ['王建国'])
   assert.deepEqual(await fields(table(card[0]), '还款方式'), ['等额本金'])
+  for (const blank of [
+    ['联系电话', '', '联系地址', '', '合同金额', ''],
+    ['罚息利率', '', '还款方式', '等额本金'],
+  ])
+    assert.deepEqual(await fields(table(card[0], blank, card[1]), '起始日'), ['2024/04/06'])
   const titled = table(['<b>项目</b>', '<b>金额</b>'], ['本金', '1.00'], ['欠息', '2.00'])
   assert.deepEqual(await fields(titled, '欠息'), ['2.00'])
   assert.equal(await fields(list, '借款人'), undefined)
