@@ -64,7 +64,7 @@ class ClickHands:
 
     def __init__(self):
         own = {**os.environ, **SCRIPT_CLOCK}
-        node = node_for_browser(own)
+        node = node_for_browser()
         self.node = subprocess.Popen([node, ROOT / "web/tests/year/hands.js"], env=own,
                                      stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         self.acts = 0

@@ -77,7 +77,7 @@ class Story:
         return phone
 
     def play(self, scene, **facts):
-        node = node_for_browser(OWN_CLOCK)
+        node = node_for_browser()
         facts |= {"scene": scene, "number": self.numbers[SHOP], "password": PASSWORD}
         done = subprocess.run(
             [node, ROOT / "web/tests/year/borrower.js"], check=False,

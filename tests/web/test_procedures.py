@@ -67,7 +67,7 @@ class ProcedureSetup:
         self.signed_in.clear()
 
     def browse(self, part, **told):
-        node = node_for_browser(OWN_CLOCK)
+        node = node_for_browser()
         subprocess.run([node, ROOT / "web/tests/procedures/walk.js", part], check=True,
                        env={**OWN_CLOCK, **told, "BANK": f"http://127.0.0.1:{self.port}",
                             "PASSWORD": scripted_loan.PASSWORD, "CUSTOMER": self.customer.number,
