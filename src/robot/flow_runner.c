@@ -399,6 +399,27 @@ static enum gz_err stop_run_for_rejected_password(struct flow_runner *p, struct 
     return refuse(why, GZ_CONFLICT, "。为避免账号被锁定，不再重试：请核对后重新登记账号");
 }
 
+static void remember_lack(struct flow_runner *p, const struct buf *why)
+{
+    p->failed_line = p->out->line;
+    if (p->failed_line < p->furthest_line) return;
+    p->furthest_line = p->failed_line;
+    json_decref(p->furthest_lack);
+    p->furthest_lack = json_of_bytes(buf_bytes(why));
+}
+
+/* A restart can fail earlier, on the page that the failure has left, as behind an open dialog. */
+static enum gz_err put_furthest_lack_first(const struct flow_runner *p, struct buf *why)
+{
+    DEFER(buf_fini) struct buf both = {0};
+    if (p->out->line >= p->furthest_line || json_string_length(p->furthest_lack) == 0) return GZ_OK;
+    TRY(buf_addf(&both, "重试前，流程第 %u 行：%s。重试时，", p->furthest_line,
+                 json_string_value(p->furthest_lack)));
+    TRY(buf_add(&both, buf_bytes(why)));
+    why->n = 0;
+    return buf_add(why, buf_bytes(&both));
+}
+
 /* Decides what to do after a failed step. GZ_OK means that the run may restart from its last
  * checkpoint. The run gives up if an element or a table's rows are missing twice at the same step.
  */
@@ -415,6 +436,7 @@ static enum gz_err prepare_restart_or_give_up(struct flow_runner *p, enum gz_err
     if (is_password_rejected(p, e)) return stop_run_for_rejected_password(p, why);
     if (!may_help || is_again || p->is_site_closed || restarts >= RESTARTS_MAX) {
         if (e != GZ_BUSY && e != GZ_IO) (void)!flow_runner_take_screenshot(p, "中止时", &number);
+        if (is_lacking) TRY(put_furthest_lack_first(p, why));
         if (e == GZ_DENIED)
             TRY(buf_add_str(why,
                             "。该情况反复出现，该账号可能正被他人使用：请为机器人单独开设账号"));
@@ -422,7 +444,7 @@ static enum gz_err prepare_restart_or_give_up(struct flow_runner *p, enum gz_err
     }
     log_line(LOG_INFO, "robot", "again from the last safe point line=%u error=%s", p->out->line,
              err_name(e));
-    if (is_lacking) p->failed_line = p->out->line;
+    if (is_lacking) remember_lack(p, why);
     /* Recover from a failed page or a lost session by signing in again. */
     if (e != GZ_MISSING) p->execution->session->is_open = false;
     why->n = 0;
@@ -511,6 +533,7 @@ enum gz_err flow_execute(const struct flow_execution_inputs *execution, struct f
     }
     flow_runner_forget_last_click(&p);
     flow_runner_mark_login_successful(&p);
+    json_decref(p.furthest_lack);
     json_decref(p.search_term);
     json_decref(p.previous_dialog_text);
     json_decref(out->output_values);

@@ -15,6 +15,9 @@ struct flow_runner {
      * retried after that. */
     bool     has_begun_once_only_step;
     unsigned failed_line; /* The script line that last failed to find its page element. */
+    /* The furthest line of the script at which something was missing, and what it was. */
+    unsigned furthest_line;
+    json_t  *furthest_lack;
     /* True during the login steps, when a password field on the page does not mean that the session
      * has expired. */
     bool     is_signing_in;

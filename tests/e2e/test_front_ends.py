@@ -120,6 +120,14 @@ def check_advice(check, ledger, folder):
     ledger.labels, ledger.loans = LABELS, LOANS
 
 
+def check_first_cause(check, ledger, folder):
+    """The loan's dialog stays open, so the second attempt does not even find the menu."""
+    steps = opening(NUMBERS[0]) + "  - {读取: [授信额度], 必有: [授信额度], 存为: 读到}\n"
+    run = run_steps(ledger, folder, steps)
+    check("a run that stops tells what it first missed",
+          run.status != 0 and "授信额度" in run.told.partition("中止：")[2], run.told)
+
+
 def main():
     home = libraries.install(LIBRARY)
     if home is None or not (libraries.ROOT / "web/node_modules/playwright-core").exists():
@@ -134,6 +142,8 @@ def main():
             if LIBRARY == "plain":
                 check_files(check, ledger, folder)
                 check_advice(check, ledger, folder)
+            if LIBRARY == "element" and not IS_SHORT:
+                check_first_cause(check, ledger, folder)
             if not is_django and not IS_SHORT:  # Django's tables come with the page
                 check_failed_requests(check, ledger, folder)
                 check_rival_labels(check, ledger, folder)
