@@ -25,8 +25,8 @@ GOOD = {"src/base/good.c": "int one(void);\nint one(void)\n{\n    return 1;\n}\n
 CALLER = {"src/base/part.c": '#include "old.h"\nint part(int n);\nint part(int n)\n{\n'
                              "    return n / PARTS;\n}\n"}
 # The source compiles, because it includes first what its header lacks.
-LEANING = {"src/base/leaning.h": "#pragma once\nbool is_on(void);\n",
-           "src/base/leaning.c": '#include <stdbool.h>\n\n#include "leaning.h"\n'}
+LEANING = {"src/base/leaning.h": "#pragma once\nsize_t size(void);\n",
+           "src/base/leaning.c": '#include <stddef.h>\n\n#include "leaning.h"\n'}
 OLD = {name.format("old"): text for name, text in BAD.items()}
 LIST = "# Old\nsrc/base: old\ntools: old\ntests: old\n"
 CASES = [
