@@ -220,7 +220,7 @@ class Litewitness:
             "-key", self.fingerprint, "-listen", f"127.0.0.1:{self.port}"])
         until(self.is_listening)
         said = self.folder.said(self.name)
-        self.vkey = re.search(r"vkey=(\S+)", said).group(1).strip('"')
+        self.vkey = re.search(r"vkeys=(\S+)", said).group(1).strip('"')
 
     def is_listening(self):
         try:

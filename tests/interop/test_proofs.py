@@ -21,7 +21,7 @@ DIFFERENT = {
     "intl-090": "torchwood takes an index with a leading zero",
     "intl-091": "C2SP allows an extra line in a proof",
     "intl-093": "the consistency member is ours: no part of the C2SP proof",
-    "intl-159": "torchwood 0.9.0 asks for all logs that a policy names, not for one",
+    "intl-159": "torchwood asks for all logs that a policy names, not for one",
 }
 
 
