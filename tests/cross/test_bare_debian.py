@@ -98,8 +98,8 @@ def check_archive(system):
     subprocess.run([ROOT / "tools/archive-for.sh", os.uname().machine, BUILD, folder], check=True,
                    env=os.environ | {"GZIP_LEVEL": "1"})
     system.run(f"cd /tmp/{folder.name} && tar -xf *.tar.gz && guzheng-*/install.sh")
-    system.run(f"GUZHENG=/opt/guzheng/bin/guzheng ONCE=1 LOANS=1 BASE_PORT={free_ports(30)} "
-               f"FOLDER=/tmp/{folder.name}/demo tools/run-demo.sh")
+    # The archive has no demonstration, whose libfaketime needs the system's C library.
+    system.run("GUZHENG=/opt/guzheng/bin/guzheng PYTHONPATH=tests tests/e2e/test_start.py")
 
 
 def check_without_browser(system):
