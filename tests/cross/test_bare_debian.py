@@ -99,7 +99,7 @@ def check_archive(system):
                    env=os.environ | {"GZIP_LEVEL": "1"})
     system.run(f"cd /tmp/{folder.name} && tar -xf *.tar.gz && guzheng-*/install.sh")
     # The archive has no demonstration, whose libfaketime needs the system's C library.
-    system.run("GUZHENG=/opt/guzheng/bin/guzheng PYTHONPATH=tests tests/e2e/test_start.py")
+    system.run("GUZHENG=/opt/guzheng/bin/guzheng PYTHONPATH=tests tests/e2e/test_tamper.py")
 
 
 def check_without_browser(system):

@@ -207,10 +207,11 @@ def find_balance(suit):
     page = suit.life.contest(suit.reference)
     check("the finding on the sum offers the balance", page["topic-6"]["books"]
           == {"on": "2026-03-15", "principal": "150000.00", "interest": "8415.00"}, page["topic-6"])
+    above_books = () if IS_OLD_COURT else (({"principal": "150000.01"}, "多于账面的 150,000.00 元"),
+                                           ({"interest": "8415.01"}, "“利息”多于账面"))
     for wrong, words in (({"interest": ""}, "均须填写"), ({"balance_on": ""}, "余额日"),
                          ({"result": "proved"}, "不能同时调整"), ({"text": ""}, "理由"),
-                         ({"principal": "150000.01"}, "多于账面的 150,000.00 元"),
-                         ({"interest": "8415.01"}, "“利息”多于账面")):
+                         *above_books):
         status, answer = suit.life.judge.send(f"{suit.case}/findings",
                                               {"act": "save", "issue": "topic-6", **FOUND, **wrong})
         check(f"a finding is refused: {words}", status == 400 and words in str(answer), answer)

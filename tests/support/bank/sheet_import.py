@@ -19,8 +19,8 @@ def routine_rows(staff, draft, **query):
 def finished_draft(staff, *, unfolds=True):
     """Fetches a preview's routine items too, and puts them in their places among the others."""
     draft = until(lambda: ask(staff, f"{ROUTE}/draft"), lambda draft: draft["state"] != "working")
-    fetched = 0
-    while unfolds and "preview" in draft and fetched < draft["preview"]["routine"]["n"]:
+    fetched, routine = 0, draft.get("preview", {}).get("routine")  # A released bank folds none.
+    while unfolds and routine and fetched < routine["n"]:
         for row in routine_rows(staff, draft, skip=str(fetched))["rows"]:
             draft["preview"]["items"].insert(row["index"], row["item"])
             fetched += 1
