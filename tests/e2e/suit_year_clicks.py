@@ -34,6 +34,8 @@ def moves_beside_paper(act, values):
               for field in act["fields"] if field["key"] in values),
             *(["answerBesidePaper", key, value] for key, value in values.items()
               if key.startswith(("sentence.", "reason."))),
+            *(["field", "已扣除的还款", value] for key, value in values.items()
+              if key == "deduction"),
             ["submit"]]
 
 

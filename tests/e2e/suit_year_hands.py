@@ -30,6 +30,7 @@ def offered(answer, key, **members):
     acts = acts_in(answer)
     found = [act for act in acts if key in (act["key"], act.get("event"))
              and members.items() <= act.get("with", {}).items()]
+    found.sort(key=lambda act: act["key"] != key)  # 改向被告追索 is a waiver too.
     assert found and not found[0].get("not"), (key, members, found or [a["key"] for a in acts])
     return found[0]
 
