@@ -4,8 +4,11 @@ front-end library. The robot must give the whole truth or stop."""
 import argparse
 import json
 import random
+import re
 import sys
 import tempfile
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from types import SimpleNamespace
 from urllib.parse import unquote, urlsplit
@@ -20,6 +23,7 @@ LOANS, NUMBERS = make_loans()
 SHORT, LONG = NUMBERS[:2]
 JSON, HTML = {"Content-Type": "application/json"}, {"Content-Type": "text/html; charset=utf-8"}
 COLUMNS = {"还款": ["还款日期", "还息"], "担保": ["担保人姓名", "证件号码"]}
+CODE = re.compile(r"\.(js|css)(\?|$)")
 NO_DATA = ("/lib/", "/static/", "/icons/", "/favicon", "/api/unread")
 UNREAD = ("table=借据", "table=催收", "table=文件")
 
@@ -70,12 +74,17 @@ def one_loan(ledger, folder):
     return flow, {"合同编号": LONG}, (loan, [*LOANS[LONG]["文件"].values()])
 
 
-def choose_cases(requests, ways, options):
+def choose_cases(asked, ways, options):
+    """Returns ((path, n), way) for the nth request of that path."""
+    requests = sorted((path, n + 1) for path, times in Counter(asked).items() for n in range(times)
+                      if not path.startswith(NO_DATA))
     if not options.sample:
-        return [(request, way) for request in requests for way in ways]
+        # A script or a style sheet is useless in whichever way it fails.
+        return ([(request, way) for request in requests for way in ways]
+                + [((path, 1), "HTTP 502") for path in sorted(set(asked)) if CODE.search(path)])
     # A sample takes what a wrong table would come from, and no way or request twice if it can.
-    tables = [one for one in requests if "table=" in one]
-    requests = [one for one in tables or requests if not any(x in unquote(one) for x in UNREAD)]
+    tables = [one for one in requests if "table=" in one[0]]
+    requests = [one for one in tables or requests if not any(x in unquote(one[0]) for x in UNREAD)]
     ways = [way for way in ways if way != "no answer"]  # this takes minutes
     dice = random.Random(options.seed)
     dice.shuffle(requests)
@@ -87,28 +96,29 @@ def check_requests(check, ledger, folder, options):
     is_django = options.library == "django"
     flow, values, truth = one_loan(ledger, folder) if is_django else two_loans(folder)
     home = urlsplit(ledger.address)
-    with FaultyProxy(0, home.port) as proxy:
-        def run():
-            site = SimpleNamespace(address=f"http://127.0.0.1:{proxy.port}{home.path}")
-            done = robots.run(flow, site, values, folder)
-            done.values.pop("文件", None)
-            return done, done.status == 0 and (done.values, done.files) == truth
+    ways = ways_to_fail(home.path + "login/" * is_django)
 
-        done, is_true = run()
-        if not check("an undisturbed run gives the whole truth at the first attempt",
-                     is_true and "×" not in done.told, f"{done.values}\n{done.told}"):
-            return
-        requests = sorted({path for path in proxy.asked if not path.startswith(NO_DATA)})
-        ways = ways_to_fail(home.path + "login/" * is_django)
-        for request, way in choose_cases(requests, ways, options):
-            if options.only not in f"{unquote(request)}: {way}":
-                continue
-            proxy.breaks = {request: ways[way]}
-            done, is_true = run()
+    def run(breaks):
+        with FaultyProxy(0, home.port) as proxy, tempfile.TemporaryDirectory(dir=folder) as own:
+            proxy.breaks = breaks
+            site = SimpleNamespace(address=f"http://127.0.0.1:{proxy.port}{home.path}")
+            done = robots.run(flow, site, values, Path(own))
+        done.values.pop("文件", None)
+        return done, done.status == 0 and (done.values, done.files) == truth, proxy
+
+    done, is_true, proxy = run({})
+    if not check("an undisturbed run gives the whole truth at the first attempt",
+                 is_true and "×" not in done.told, f"{done.values}\n{done.told}"):
+        return
+    cases = {name: {(path, n): ways[way]}
+             for (path, n), way in choose_cases(proxy.asked, ways, options)
+             if options.only in (name := f"{unquote(path)} ({n}): {way}")}
+    with ThreadPoolExecutor(options.at_once) as pool:
+        for name, (done, is_true, proxy) in zip(cases, pool.map(run, cases.values()), strict=True):
             has_stopped = done.status == 1 and not done.values
-            check(f"{unquote(request)}: {way}: {'a stop' if has_stopped else 'the truth'}",
-                  not proxy.breaks and (is_true or has_stopped),
-                  f"seed {options.seed}\n{done.values}\n{done.told}")
+            check(f"{name}: {'the truth' if is_true else 'a stop' if has_stopped else 'neither'}",
+                  proxy.struck and (is_true or has_stopped),
+                  f"seed {options.seed}, struck {proxy.struck}\n{done.values}\n{done.told}")
 
 
 def check_scrolling(check, ledger, folder):
@@ -129,6 +139,8 @@ def main():
     parser.add_argument("--sample", type=int, help="the number of cases; without it, all")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--only", default="", help="a part of the cases' names")
+    parser.add_argument("--at-once", type=int, default=3,
+                        help="robots that run side by side, since a spoilt run mostly waits")
     options = parser.parse_args()
     home = libraries.install(options.library)
     if home is None or not (libraries.ROOT / "web/node_modules/playwright-core").exists():

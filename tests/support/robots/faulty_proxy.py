@@ -13,7 +13,8 @@ class FaultyProxy:
     """An HTTP proxy that injects faults. `breaks` maps a part of a URL path to the fault for the
     next matching response: "half" closes the connection midway, "stall" hangs midway, "silent"
     sends nothing, a bytes value is appended to the body, and (status, headers, body) replaces the
-    response. `asked` lists the paths of all requests."""
+    response. A key (path, n) means the nth request for exactly that path. `asked` lists the paths
+    of all requests."""
 
     def __init__(self, from_port, to_port):
         self.breaks, self.is_over = {}, threading.Event()
@@ -52,8 +53,9 @@ class FaultyProxy:
         status, headers, content = answer.status, answer.getheaders(), answer.read()
         upstream.close()
         self.asked.append(request.path)
-        part = next((part for part in self.breaks if part in request.path), None)
-        fault = self.breaks.pop(part, None)
+        parts = [part for part in self.breaks if isinstance(part, str) and part in request.path]
+        key = parts[0] if parts else (request.path, self.asked.count(request.path))
+        fault = self.breaks.pop(key, None)
         if fault:
             self.struck.append(request.path)
         if fault == "silent":
