@@ -14,7 +14,7 @@
 #include "host/file.h"
 #include "host/host.h"
 
-enum { START_MS_MAX = 30000, GREETING_MAX = 4096, NOT_FOUND = 127 };
+enum { START_MS_MAX = 30000, GREETING_MAX = 4096, NOT_FOUND = 127, STARTS_MAX = 10 };
 
 /* Appends chromedriver's environment variables, each NUL-terminated. TZ is Shanghai, so that web
  * pages calculate dates in Chinese time. If HOME is overridden, XAUTHORITY points to the real home
@@ -64,7 +64,8 @@ static void exec_chromedriver(const char *program, char *const *environment, int
     _exit(NOT_FOUND);
 }
 
-/* Reads the port from the driver's line "… started successfully on port 41299." */
+/* Reads the port from the driver's line "… started successfully on port 41299." Returns GZ_BUSY
+ * if the port that it has chosen for IPv6 is another program's for IPv4. */
 static enum gz_err read_driver_port(int output_fd, unsigned *port)
 {
     static const char port_prefix[] = "successfully on port ";
@@ -79,6 +80,7 @@ static enum gz_err read_driver_port(int output_fd, unsigned *port)
         if (got <= 0) return GZ_IO;
         n += (size_t)got;
         text[n] = 0;
+        if (strstr(text, "port not available") != NULL) return GZ_BUSY;
         const char *at = strstr(text, port_prefix);
         if (at == NULL || strchr(at, '\n') == NULL) continue;
         *port = (unsigned)strtoul(at + strlen(port_prefix), NULL, 10);
@@ -109,17 +111,14 @@ static enum gz_err explain_driver_failure(const char *program, int status, struc
                    program, WIFEXITED(status) ? "启动后立即退出" : "启动后未报告端口");
 }
 
-enum gz_err chromedriver_process_start(const char *program, const char *home,
-                                       struct chromedriver_process *out, struct buf *why)
+static enum gz_err start_driver_once(const char *program, char *const *environment,
+                                     struct chromedriver_process *out, struct buf *why)
 {
-    DEFER(buf_fini) struct buf own = {0}, environment = {0};
-    int                        ends[2];
-    const pid_t                parent = getpid();
-    TRY(add_driver_env_variables(home, &own));
-    TRY(make_driver_environment(buf_bytes(&own), &environment));
+    int         ends[2];
+    const pid_t parent = getpid();
     if (pipe2(ends, O_CLOEXEC) != 0) return GZ_IO;
     const pid_t pid = fork();
-    if (pid == 0) exec_chromedriver(program, (char *const *)environment.p, ends[1], parent);
+    if (pid == 0) exec_chromedriver(program, environment, ends[1], parent);
     (void)close(ends[1]);
     DEFER(file_close) int from = ends[0];
     if (pid < 0) return GZ_IO;
@@ -129,7 +128,21 @@ enum gz_err chromedriver_process_start(const char *program, const char *home,
         *out = p;
         return GZ_OK;
     }
-    return explain_driver_failure(program, kill_driver_and_browser(&p), why);
+    const int status = kill_driver_and_browser(&p);
+    return e == GZ_BUSY ? e : explain_driver_failure(program, status, why);
+}
+
+enum gz_err chromedriver_process_start(const char *program, const char *home,
+                                       struct chromedriver_process *out, struct buf *why)
+{
+    DEFER(buf_fini) struct buf own = {0}, environment = {0};
+    TRY(add_driver_env_variables(home, &own));
+    TRY(make_driver_environment(buf_bytes(&own), &environment));
+    for (int starts = 0; starts < STARTS_MAX; starts++) {
+        const enum gz_err e = start_driver_once(program, (char *const *)environment.p, out, why);
+        if (e != GZ_BUSY) return e;
+    }
+    return refuse(why, GZ_IO, "浏览器驱动找不到空闲的端口：请检查本机是否有程序占用了大量端口");
 }
 
 void chromedriver_process_stop(struct chromedriver_process *p)
