@@ -49,6 +49,7 @@ struct browser {
     struct chromedriver_process   driver;
     struct webdriver             *web;
     char                          downloads[BROWSER_PATH_MAX];
+    struct timespec               downloads_cleared_at;
     char                          main_window[HANDLE_SIZE], current_window[HANDLE_SIZE];
     /* The set of windows that already have the script that observes timers, requests and alerts. */
     json_t                       *observed_windows;
@@ -622,9 +623,11 @@ static enum gz_err wait_for_download(struct browser *b, unsigned wait_ms, struct
         const int64_t  now = clock_monotonic_ms();
         const uint64_t before = size;
         size = browser_download_size(b->downloads);
-        has_begun |= size > 0;
+        const bool was_missed =
+            !has_begun && browser_download_was_dropped(b->downloads, b->downloads_cleared_at);
+        has_begun |= size > 0 || was_missed;
         if (size > before) until = now + wait_ms;
-        if (size < before) until = now + BROKEN_MS;
+        if (size < before || was_missed) until = now + BROKEN_MS;
         if (now >= until && !has_begun && now < begun + EXPORT_MS_MAX &&
             is_download_still_expected(b))
             until = now + EXPORT_POLL_MS;
@@ -645,7 +648,7 @@ enum gz_err browser_click_for_download(struct browser *b, const json_t *options,
                                        json_t **found, struct buf *why)
 {
     const int64_t until = clock_monotonic_ms() + wait_ms;
-    TRY(browser_downloads_clear(b->downloads));
+    TRY(browser_downloads_clear(b->downloads, &b->downloads_cleared_at));
     for (int errors = 0;; pause_ms(POLL_MS)) {
         DEFER(json_unref) json_t *answer = NULL;
         const enum gz_err         e =

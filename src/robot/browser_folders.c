@@ -62,10 +62,14 @@ bool browser_has_disk_space(const char *folder, struct buf *why)
     return false;
 }
 
-enum gz_err browser_downloads_clear(const char *downloads)
+enum gz_err browser_downloads_clear(const char *downloads, struct timespec *cleared_at)
 {
+    struct stat s;
     TRY(folder_remove(downloads));
-    return folder_make(downloads, FOLDER_MODE);
+    TRY(folder_make(downloads, FOLDER_MODE));
+    if (stat(downloads, &s) != 0) return GZ_IO;
+    *cleared_at = s.st_mtim;
+    return GZ_OK;
 }
 
 /* Chromium downloads into a .crdownload file and renames it when it is complete. */
@@ -113,6 +117,16 @@ uint64_t browser_download_size(const char *downloads)
             stat(path, &s) == 0)
             size += (uint64_t)s.st_size;
     return size;
+}
+
+bool browser_download_was_dropped(const char *downloads, struct timespec cleared_at)
+{
+    DEFER(folder_list_fini) struct folder_list all = {0};
+    struct stat                                s;
+    if (stat(downloads, &s) != 0 ||
+        (s.st_mtim.tv_sec == cleared_at.tv_sec && s.st_mtim.tv_nsec == cleared_at.tv_nsec))
+        return false;
+    return folder_list_read(downloads, is_not_dot_entry, &all) == GZ_OK && all.n == 0;
 }
 
 bool browser_runs_as_root(void)

@@ -6,17 +6,20 @@
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 #include <zip.h>
 
+#include "base/refusal.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "host/path_text.h"
+#include "intake/original.h"
 
-enum { FILE_MODE = 0600, FOLDER_MODE = 0700, PART = 64 * 1024, ENDING_MAX = 8 };
+enum { FILE_MODE = 0600, FOLDER_MODE = 0700, PART = 64 * 1024, ENDING_MAX = 8, HEAD_SIZE = 1024 };
 
 static void close_zip(zip_t **z)
 {
@@ -126,12 +129,27 @@ static enum gz_err unpack_zip(zip_t *z, const char *folder, json_t *files)
     return GZ_OK;
 }
 
-static bool has_zip_signature(const char *path)
+static struct bytes read_file_head(const char *path, uint8_t out[HEAD_SIZE])
 {
-    uint8_t               head[4] = {0};
     DEFER(file_close) int fd = -1;
-    if (file_open(path, O_RDONLY, 0, &fd) != GZ_OK) return false;
-    return file_read_all(fd, head, sizeof head, 0) == GZ_OK && memcmp(head, "PK\3\4", 4) == 0;
+    const ssize_t n = file_open(path, O_RDONLY, 0, &fd) == GZ_OK ? read(fd, out, HEAD_SIZE) : 0;
+    return (struct bytes){out, n < 0 ? 0 : (size_t)n};
+}
+
+/* Old systems export a table as HTML under the name of a workbook, so that name promises nothing.
+ */
+static bool is_named_as_scan_or_archive(const char *name)
+{
+    return original_has_type(bytes_str(name)) || strcasecmp(safe_file_extension(name), ".zip") == 0;
+}
+
+/* A page's script saves whatever its server answers under the name of the file that it asked for.
+ * A picture with a wrong extension is no such message, because it has control characters. */
+static bool is_message_in_place_of_file(const char *name, struct bytes head)
+{
+    for (size_t i = 0; i < head.n; i++)
+        if (head.p[i] < ' ' && !isspace(head.p[i])) return false;
+    return is_named_as_scan_or_archive(name) && memmem(head.p, head.n, "%PDF-", 5) == NULL;
 }
 
 static enum gz_err move_download(const char *path, const char *name, const char *folder,
@@ -156,8 +174,12 @@ enum gz_err download_move_or_unzip(const char *path, const char *name, const cha
     DEFER(json_unref) json_t *all = json_array();
     DEFER(close_zip) zip_t   *z = NULL;
     enum gz_err               e = GZ_OK;
+    uint8_t                   begin[HEAD_SIZE];
+    const struct bytes        head = read_file_head(path, begin);
+    if (is_message_in_place_of_file(name, head))
+        return refuse(why, GZ_MALFORMED, "下载到的是系统的提示，不是文件：请在原系统中打开核实");
     TRY(folder_make(folder, FOLDER_MODE));
-    if (has_zip_signature(path)) {
+    if (bytes_starts(head, BYTES_LIT("PK\3\4"))) {
         z = zip_open(path, ZIP_RDONLY, NULL);
         if (z == NULL) e = GZ_MALFORMED;
     }

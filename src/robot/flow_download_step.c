@@ -12,18 +12,29 @@ struct download {
     json_t                   *files;
 };
 
-static enum gz_err keep_file(struct download *d, struct buf *why)
+static enum gz_err receive_files(const struct download *d, json_t **files, struct buf *why)
 {
     const struct flow_execution_inputs *run = d->runner->execution;
     DEFER(buf_fini) struct buf          path = {0}, name = {0};
-    DEFER(json_unref) json_t           *files = NULL;
     TRY(browser_await_download(run->browser, flow_action_timeout_ms(d->action), &path, &name, why));
     flow_runner_mark_login_successful(d->runner);
     const enum gz_err e = download_move_or_unzip((const char *)path.p, (const char *)name.p,
-                                                 run->callbacks->download_folder, &files, why);
+                                                 run->callbacks->download_folder, files, why);
     /* A damaged download is reported as GZ_MISSING, which makes the robot retry, because the next
      * download may be intact. */
-    TRY(e == GZ_MALFORMED ? GZ_MISSING : e);
+    return e == GZ_MALFORMED ? GZ_MISSING : e;
+}
+
+static enum gz_err keep_file(struct download *d, struct buf *why)
+{
+    DEFER(buf_fini) struct buf cause = {0};
+    DEFER(json_unref) json_t  *files = NULL;
+    const enum gz_err          e = receive_files(d, &files, &cause);
+    /* A file's name may be a person's, so the reason gives its place in the list instead. */
+    if (cause.n > 0 && json_array_size(d->files) > 0)
+        TRY(buf_addf(why, "第 %zu 个文件：", json_array_size(d->files) + 1));
+    TRY(buf_add(why, buf_bytes(&cause)));
+    TRY(e);
     if (json_array_extend(d->files, files) != 0) return GZ_MEMORY;
     if (json_array_size(d->files) <= DOWNLOAD_FILES_MAX) return GZ_OK;
     return refusef(why, GZ_CONFLICT, "文件超过 %d 个，请先在系统中缩小查询范围",

@@ -122,15 +122,29 @@ static json_t *build_label_search_options(const struct flow_runner *p, const str
     return options;
 }
 
+/* A step that downloads a table's files needs the table before any link in it. */
+static enum gz_err find_missing_heading(struct flow_runner *p, const struct flow_action *a,
+                                        json_t *heading, json_t **found)
+{
+    DEFER(json_unref) json_t *columns = json_pack("[O]", heading);
+    DEFER(json_unref) json_t *surveyed = NULL;
+    const struct flow_action  table = {.verb = VERB_TABLE, .line = a->line, .argument = columns};
+    TRY(flow_find_labels_missing_on_page(p, &table, LABEL_SEARCH_AFTER_FAILURE, &surveyed));
+    if (json_array_size(json_object_get(surveyed, "lacks")) > 0) *found = json_incref(surveyed);
+    return GZ_OK;
+}
+
 enum gz_err flow_find_labels_missing_on_page(struct flow_runner *p, const struct flow_action *a,
                                              enum label_search_timing when, json_t **found)
 {
     DEFER(buf_fini) struct buf none = {0};
     *found = NULL;
+    json_t    *heading = json_object_get(a->options, "列表");
     /* A list without rows has no link, and rightly so. */
-    const bool may_be_empty =
-        json_object_get(a->options, "列表") != NULL && when != LABEL_SEARCH_AFTER_FAILURE;
+    const bool may_be_empty = heading != NULL && when != LABEL_SEARCH_AFTER_FAILURE;
     if (element_type_names[a->verb] == NULL || may_be_empty) return GZ_OK;
+    if (heading != NULL) TRY(find_missing_heading(p, a, heading, found));
+    if (*found != NULL) return GZ_OK;
     DEFER(json_unref) json_t *options = build_label_search_options(p, a, when);
     if (json_array_size(json_object_get(options, "names")) == 0) return GZ_OK;
     const unsigned    wait_ms = when == LABEL_SEARCH_BEFORE_STEP ? flow_action_timeout_ms(a) : 0;

@@ -91,6 +91,30 @@ static void what_is_no_archive_stays_whole(void **state)
     assert_int_equal(json_array_size(sheets), 1);
 }
 
+static void a_message_is_no_scan(void **state)
+{
+    (void)state;
+    static const char refusal[] = "下载到的是系统的提示，不是文件：请在原系统中打开核实";
+    const struct {
+        const char  *name, *said;
+        struct bytes content;
+    } downloads[] = {
+        {"合同.PDF", refusal, BYTES_LIT("\r\n<html>影像不存在</html>")},
+        {"身份证.jpg", refusal, BYTES_LIT("\xd3\xb0\xcf\xf1")},
+        {"全部.zip", refusal, BYTES_LIT("{\"code\":500}")},
+        {"合同.pdf", "", BYTES_LIT("\r\n%PDF-1.7")},
+        {"身份证.jpg", "", BYTES_LIT("BM6\0\0\0")},
+        {"还款.xls", "", BYTES_LIT("<table></table>")},
+    };
+    for (size_t i = 0; i < COUNT_OF(downloads); i++) {
+        DEFER(json_unref) json_t *files = NULL;
+        (void)unlink(in_folder("a"));
+        assert_ok(file_create(in_folder("a"), downloads[i].content, 0600));
+        assert_int_equal(take(in_folder("a"), downloads[i].name, &files, downloads[i].said),
+                         *downloads[i].said == 0 ? GZ_OK : GZ_MALFORMED);
+    }
+}
+
 static void a_damaged_workbook_is_refused(void **state)
 {
     (void)state;
@@ -159,9 +183,13 @@ static void a_full_disk_is_said(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        FOLDER_TEST(all_members_come_with_their_names), FOLDER_TEST(what_is_no_archive_stays_whole),
-        FOLDER_TEST(a_damaged_workbook_is_refused),     FOLDER_TEST(a_bomb_leaves_nothing_behind),
-        FOLDER_TEST(a_damaged_archive_is_refused),      FOLDER_TEST(a_full_disk_is_said),
+        FOLDER_TEST(all_members_come_with_their_names),
+        FOLDER_TEST(what_is_no_archive_stays_whole),
+        FOLDER_TEST(a_message_is_no_scan),
+        FOLDER_TEST(a_damaged_workbook_is_refused),
+        FOLDER_TEST(a_bomb_leaves_nothing_behind),
+        FOLDER_TEST(a_damaged_archive_is_refused),
+        FOLDER_TEST(a_full_disk_is_said),
     };
     RUN_TESTS(tests);
 }

@@ -249,6 +249,10 @@
     const texts = robot.roots().map((root) => root.innerText)
     return robot.standsFor('page', texts.join())
   }
+  /** An error page has whatever words its makers chose. A small frame may be a mere banner. */
+  const isErrorPage = (win) =>
+    win.performance.getEntriesByType('navigation')[0]?.responseStatus >= 500 &&
+    (win === window || robot.isLargeFrame(win.frameElement))
   /** {lost, broken}: why something may not be there: nobody is signed in any more, or the site has
    * failed; in the whole window, or only in a part of it. */
   robot.trouble = ({ lost, broken }) => {
@@ -258,7 +262,9 @@
     return {
       calm: calmFor(),
       lost: asksPassword || robot.see({ any: [lost] }).seen >= 0,
-      broken: robot.see({ any: [broken] }).seen >= 0,
+      broken:
+        robot.see({ any: [broken] }).seen >= 0 ||
+        robot.documents().map(robot.windowOf).some(isErrorPage),
     }
   }
 })((window.__robot ??= {}))

@@ -178,18 +178,23 @@
   // --- clicks -----------------------------------------------------------------------------------
 
   const FIELDS = 'select, option, textarea, input:not([type=button], [type=submit], [type=image])'
+  /** What the last click may have unfolded, with what could be read before it: {entries, signs}. */
   let folded = null
   /** Since a masked value was to be shown: a dialog that is new may ask why. */
   let revealed = null
 
-  /** The hidden part of a menu that a click on its head unfolds: a robot does so by itself. */
+  /** The hidden entries of a menu that a click on its head unfolds: a robot does so by itself. */
   const foldedBelow = (head) => {
     for (let box = head, up = 0; box && up < 3; box = box.parentElement, up++) {
       const next = box.nextElementSibling
-      if (next && !next.matches('script, style') && !robot.isShown(next)) return next
+      if (next && !next.matches('script, style') && !robot.isShown(next))
+        return [next, ...next.querySelectorAll('*')]
     }
-    return null
+    return []
   }
+  /** A search also unfolds its result, but that has new rows or something to read. */
+  const hasOnlyUnfolded = (entry, reads) =>
+    folded?.entries.includes(entry) && signsOf(reads).every((sign) => folded.signs.includes(sign))
   /** Offered under a field in which one searches: what counts is what was chosen. */
   const searchedIn = (el) => {
     const { activeElement: field } = el.ownerDocument
@@ -303,9 +308,10 @@
     isAnswer = true
     stood = robot.faults().faults
     if (pressed) pressed.clicks++
-    tell('view', { reads: robot.view(actor) })
+    const reads = robot.view(actor)
+    tell('view', { reads })
     tellSigns()
-    if (folded?.contains(actor)) tell('undone')
+    if (hasOnlyUnfolded(actor, reads)) tell('undone')
     tell('click', {
       ...how,
       files,
@@ -324,7 +330,7 @@
     })
     promised = false
     revealed = null
-    folded = foldedBelow(actor)
+    folded = { entries: foldedBelow(actor), signs: signsOf(reads) }
   }
   /** Once where it is a double click. */
   const onDown = (event) => {
