@@ -81,6 +81,14 @@ def refunds(bank, contract):
             if row["suit"]["reference"] == suit]
 
 
+def is_refund_chased(bank, contract):
+    """Whether the case's deadlines or the to-do page tell staff to get a refund."""
+    suit = bank.suit(contract)
+    deadlines = bank.officer.must_send(f"suits/{suit}/days")["rows"]
+    return (any(row["code"] == "refund" for row in deadlines),
+            any(task["code"] == "refund" and task.get("suit") == suit for task in bank.tasks()))
+
+
 def fee_in_debt(bank, contract):
     return sum(float(part["amount"]) for part in bank.page(contract)["owed"]["parts"]
                if part["name"] == "诉讼费")
@@ -121,6 +129,7 @@ def check_silent_paper(bank):
           (parts(bank, SILENT), fee_in_debt(bank, SILENT)) == ((0, 260, 0, 3395), 260),
           parts(bank, SILENT))
     check("the refund is listed", [row["amount"] for row in refunds(bank, SILENT)] == ["3395.00"])
+    check("and chased", is_refund_chased(bank, SILENT) == (True, True))
     text = application(bank, SILENT)
     check("the application claims the one and reserves the other",
           "负担诉讼费260.00元" in text and "诉讼费3395.00元未计入申请金额" in text, text)
@@ -167,6 +176,7 @@ def check_refund_beyond_due(bank):
     check("what the defendant pays to the bank is not due",
           (parts(bank, DIRECT), refunds(bank, DIRECT)) == ((0, 3655, 0, 0), []),
           parts(bank, DIRECT))
+    check("so nobody chases the court", is_refund_chased(bank, DIRECT) == (False, False))
     enter(bank, DIRECT, "refunded", LATER, sum="2360")
     check("a refund all the same lowers the debt",
           (parts(bank, DIRECT), fee_in_debt(bank, DIRECT)) == ((0, 1295, 2360, 0), 1295),

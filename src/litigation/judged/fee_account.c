@@ -343,7 +343,6 @@ static void set_due(struct ledger *l)
     a->is_due_unknown |= l->awaits_rest && open == 0;
     a->due = open > FEE_ROUNDING_FEN ? open : 0;
     a->movable = lesser_of(a->due, l->share_to_court);
-    a->is_refund_done = a->due == 0 && !a->is_due_unknown && l->settled + open > 0;
     set_early_due(l);
 }
 

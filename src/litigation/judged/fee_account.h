@@ -77,7 +77,6 @@ struct fee_account {
     int32_t due_early_since;
     bool    is_appeal_fee_latest;
     bool    is_due_unknown; /* More may be due. Meanwhile `borne` includes it. */
-    bool    is_refund_done; /* Something was due, and nothing is left to wait for. */
     /* A refund without a sum came when nothing was due, so it may have lowered the debt. */
     bool    has_doubtful_refund;
 };
@@ -87,6 +86,11 @@ struct fee_account {
 struct fee_account fee_account_settle(const struct fee_facts *f, struct memory_pool *pool,
                                       struct dated_sums *debt_changes);
 
+/* Staff chase a court only for what it owes, or may owe. */
+static inline bool fee_account_awaits_refund(const struct fee_account *a)
+{
+    return a->due > 0 || a->is_due_unknown;
+}
 /* A court neither holds nor refunds an outlay. LAW 诉讼费用交纳办法#12 */
 static inline bool fee_account_is_outlay(enum fee_kind kind)
 {

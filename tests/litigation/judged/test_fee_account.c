@@ -182,7 +182,6 @@ static void a_rest_of_one_yuan_is_borne(void **state)
     v.facts.is_halved = true;
     v.facts.acceptance = YUAN(1181);
     assert_parts(&v, 1181, 0, 0, 0);
-    assert_true(settle(&v.facts).account.is_refund_done);
     v.facts.acceptance++;
     assert_int_equal(settle(&v.facts).account.due, 101);
 }

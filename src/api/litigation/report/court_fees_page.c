@@ -121,7 +121,7 @@ static enum gz_err add_refund_row(const struct suit_report_entry *s, struct date
                                   struct court_fee_lists *sheet)
 {
     const struct court_fee_status *fee = &s->figures.fee;
-    if (fee->refund == 0) return GZ_OK;
+    if (fee->refund_by.year == 0) return GZ_OK;
     const bool is_late = days_since_1970_or_zero(today) > days_since_1970_or_zero(fee->refund_by);
     const struct court_fee_row row = {fee->refund_by,
                                       is_late,

@@ -58,8 +58,7 @@ static void update_suit_refund_deadline(const struct loan_history    *h,
     const struct suit_fees *fees = &suit->fees;
     const bool              has_ended =
         date_is_known(fees->ended_on) && date_to_days(fees->ended_on) <= date_to_days(day);
-    const bool may_be_due = fees->account.due > 0 || paid_court_fee_of_suit(h, suit).is_paid;
-    const bool is_awaited = has_ended && may_be_due && !fees->account.is_refund_done;
+    const bool             is_awaited = has_ended && fee_account_awaits_refund(&fees->account);
     const struct deadline *counted = deadline_rows_find(rows, LAST_DAY_REFUND, suit->reference);
     if (counted != NULL && is_awaited) return;
     if (counted != NULL) {

@@ -514,8 +514,7 @@ static enum gz_err add_fee_refund_todo(struct todo_list *l, const struct loan_de
     r.todo.loan_id = loan->loan_id;
     find_suit_of_deadline(l, &r);
     const int64_t refund = todo_set_fee_refund_amount(&r);
-    if (refund == 0 || (refund < 0 && fee->cause == REFUND_JUDGMENT && fee->account.due_early == 0))
-        return GZ_OK;
+    if (refund < 0 && fee->cause == REFUND_JUDGMENT && fee->account.due_early == 0) return GZ_OK;
     TRY(todo_list_store_text(l, refund_wording[fee->cause].description, &r.todo.text.details));
     return assign_and_append_deadline_todo(l, &r);
 }
