@@ -22,6 +22,7 @@ PUSHED_BEFORE, PUSHED_LATER = "pushed before", "pushed later"
 BALANCE_ONLY, REPAYMENT_MISSING = "balance only", "repayment missing"
 INTAKES_COVERING = [{"guarantor", PUSHED_LATER, "payment imported", "reported late"},
                     {"guarantor", BALANCE_ONLY, "newer balance", "reported late"},
+                    {REPAYMENT_MISSING, PUSHED_LATER, "unsplit"},
                     {"unsplit"},
                     {"guarantor", PUSHED_BEFORE, "payment imported", "unnumbered"},
                     {PUSHED_LATER, "no note number", "unsplit", "unnumbered"},
@@ -68,7 +69,8 @@ class IntakeLife(RoutedLife):
 
     @property
     def is_on_books(self):
-        return self.lacks_history or "newer balance" in self.disorders
+        """Pushed records supply the history, and a newer balance comes only after the claim."""
+        return self.lacks_history and PUSHED_BEFORE not in self.disorders
 
     @property
     def books_after_payment(self):
@@ -85,7 +87,7 @@ class IntakeLife(RoutedLife):
         """The books at the end of the day. Only a loan without its history needs the parts."""
         *interest, principal = books.due(day + days(1))
         cells = {"余额基准日": day, "本金余额": yuan(principal), "欠息": yuan(sum(interest))}
-        if not self.is_on_books:
+        if not self.lacks_history and "newer balance" not in self.disorders:
             return cells
         return cells | dict(zip(("欠息", "欠罚息", "欠复利"), map(yuan, interest), strict=True)) | {
             "欠息是否完整": "是", "首次逾期日": self.note.maturity}

@@ -58,7 +58,7 @@ def main():
                                *range(IMPORTS_FROM, IMPORTS_FROM + imported),
                                *range(ROUTES_FROM, ROUTES_FROM + routed),
                                *range(BLANKS_FROM, BLANKS_FROM + blanked),
-                               *range(INTAKES_FROM, INTAKES_FROM + 2 + options.lives // 12)]
+                               *range(INTAKES_FROM, INTAKES_FROM + 3 + options.lives // 12)]
     lives = make_lives([n for n in numbers if n < MONEY_FROM], options.seed)
     lives += [make_money_life(n, options.seed) for n in numbers if MONEY_FROM <= n < APPEALS_FROM]
     lives += [make_appealed_life(n, options.seed) for n in numbers
@@ -72,7 +72,7 @@ def main():
     lives += make_intake_lives([n for n in numbers if n >= INTAKES_FROM], options.seed, lives)
     # The validator would take most of a long run's time, and the short run has the same routes.
     schemas.Api.is_checking = len(lives) <= len(COVERING + MONEY_COVERING + APPEALS_COVERING
-                                                + ROUTES_COVERING + BLANKS_COVERING) + 2
+                                                + ROUTES_COVERING + BLANKS_COVERING) + 3
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     set_simulated_date(START - days(1))
     with Consortium() as chain:

@@ -146,8 +146,9 @@ static enum gz_err list_repayments_after_record(const struct booking_reader *x, 
 struct counted_payments {
     enum line_source  source;
     int32_t           until;
-    uint64_t          seq;    /* of the loan's newest record that it knew */
-    const char       *record; /* of a balance, which also knew the transfers before this record */
+    uint64_t          seq;      /* of the loan's newest record that it knew */
+    const char       *record;   /* of a balance, which also knew the transfers before this record */
+    struct bookings   in_books; /* what a claim has counted by the day of its balance alone */
     struct placements placements;
 };
 
@@ -176,7 +177,15 @@ static bool was_counted(const struct booking_reader *x, const struct counted_pay
     return c->record != NULL && strcmp(m->record, c->record) < 0; /* They ascend with time. */
 }
 
-/* A repayment that the books have since changed is still a line, which has lost its booking. */
+static size_t count_alike(struct bookings list, struct booking like)
+{
+    size_t n = 0;
+    POOL_EACH(b, list) n += b->day == like.day && b->fen == like.fen;
+    return n;
+}
+
+/* A repayment that the books have since changed is still a line, which has lost its booking. It has
+ * none if a balance has the same money under a new record, as when an imported row is pushed. */
 static enum gz_err add_known_records(const struct booking_reader *x, struct counted_payments *c)
 {
     const struct bookings now =
@@ -187,7 +196,8 @@ static enum gz_err add_known_records(const struct booking_reader *x, struct coun
         bool stands = false;
         POOL_EACH(b, now) stands |= bookings_are_same(*b, *old);
         if (stands) POOL_APPEND(&x->history->pool, unchanged, old);
-        else if (old->day <= c->until) add_counted(x, *old, c);
+        else if (old->day <= c->until && count_alike(c->in_books, *old) < count_alike(then, *old))
+            add_counted(x, *old, c);
     }
     POOL_EACH(b, x->all)
         if (b->reversed_on == 0 && b->day <= c->until && was_counted(x, c, unchanged, b))
@@ -236,10 +246,11 @@ static enum gz_err read_claim(const struct booking_reader *x, uint64_t seq, stru
         const struct voucher_record *r = record_of(x, b->record);
         const struct placement       gone = {*b, .answer = ANSWER_NOT_DEDUCTED};
         if (is_in_books_of_day(b, is_known ? day_of_claimed_books(x, r) : c.until))
-            add_counted(x, *b, &c);
+            POOL_APPEND(&x->history->pool, c.in_books, b);
         else if (b->reversed_on != 0 && b->day <= c.until && (!is_known || r->seq <= c.seq))
             POOL_APPEND(&x->history->pool, c.placements, &gone);
     }
+    POOL_EACH(b, c.in_books) add_counted(x, *b, &c);
     if (is_known) TRY(add_known_records(x, &c));
     *out = c.placements;
     return GZ_OK;
