@@ -4,6 +4,7 @@ import StatusBadge from '../../common/StatusBadge.vue'
 import { longDate, monthDay, formatYuan } from '../../common/format'
 import { sumAmounts } from '../suits/rows'
 import { compareWithBookedPrincipal, lastInterestDay } from './balance-comparison'
+import { describePenaltyRate, labelNoteOfStep } from './claim-wording'
 import { formulaOfStep } from './figure-origin'
 import type { SuitPageData, ClaimCalculationStep } from './types'
 
@@ -30,7 +31,6 @@ const when = computed(() => (isFiled.value ? '起诉时' : isAmountOutdated.valu
 const parts = computed(() => {
   const r = result.value
   const note = props.page.suit?.notes?.[0]
-  const rate = r?.notes?.[0]?.penalty_rate
   if (!r) return []
   const one = props.page.suit?.notes?.length === 1
   const paid = note?.paid?.principal ?? '0.00'
@@ -52,11 +52,7 @@ const parts = computed(() => {
         ]
       : [
           { name: '期内利息', value: r.interest, says: '到期前未付清的利息' },
-          {
-            name: '罚息',
-            value: r.penalty,
-            says: rate ? `逾期后按年利率 ${rate}%` : '逾期后的利息',
-          },
+          { name: '罚息', value: r.penalty, says: describePenaltyRate(r.notes ?? []) },
           { name: '复利', value: r.compound, says: '对未按期支付的利息计收的利息' },
         ]),
     ...(r.costs === '0.00' ? [] : [{ name: '费用', value: r.costs, says: '有凭证的律师费等' }]),
@@ -96,11 +92,8 @@ const describeCostOrPaymentStep = (step: ClaimCalculationStep): string => {
   const paid = Object.entries(step.split ?? {}).filter(([, amount]) => amount !== '0.00')
   return '抵充' + paid.map(([name, amount]) => `${PAID[name]} ${formatYuan(amount)}`).join('、')
 }
-/** For a calculation step about principal, returns the label of its loan note, and otherwise ''. */
-const loanNoteLabel = (step: ClaimCalculationStep): string =>
-  step.kind === 'principal'
-    ? `借据 ${props.page.suit?.notes?.[(step.note ?? 1) - 1]?.no ?? step.note}`
-    : ''
+const noteOfStep = (step: ClaimCalculationStep): string =>
+  labelNoteOfStep(step, props.page.suit?.notes ?? [])
 /**
  * Returns a calculation step's interest periods, one for each table row. A step without periods
  * gets one empty entry, so that it still has a row.
@@ -169,12 +162,13 @@ const termsOfStep = (step: ClaimCalculationStep) =>
                   <td class="right num">{{ part.base ? formatYuan(part.base) : '' }}</td>
                   <td class="right num">{{ part.rate ? `${part.rate}%` : '' }}</td>
                   <td class="soft">
+                    <span v-if="!k && noteOfStep(step)" class="of-note">{{
+                      noteOfStep(step)
+                    }}</span>
                     <span v-if="part.base" class="num"
                       >{{ k ? '+ ' : '' }}{{ termsOfStep(step)[k] }}</span
                     >
-                    <template v-else>{{
-                      describeCostOrPaymentStep(step) || loanNoteLabel(step)
-                    }}</template>
+                    <template v-else>{{ describeCostOrPaymentStep(step) }}</template>
                   </td>
                   <td
                     v-if="!k"
@@ -194,7 +188,7 @@ const termsOfStep = (step: ClaimCalculationStep) =>
         </table>
       </div>
       <p class="foot note">
-        计息算头不算尾；多行合计的，求和后四舍五入到分。<template
+        计息算头不算尾；罚息在每次还款时四舍五入到分，标明“合计”的几行先求和。<template
           v-if="result.effective_rate && !page.suit?.basis"
           >全部息费折合年利率 {{ result.effective_rate }}%{{
             result.limit_24?.cut === '0.00' ? '，未超过 24%' : ''
@@ -309,6 +303,9 @@ thead th {
 }
 .more td {
   padding-top: 0;
+}
+.of-note {
+  margin-right: 8px;
 }
 .joined {
   border-left: 1px solid var(--line-strong);
