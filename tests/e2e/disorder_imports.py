@@ -12,7 +12,7 @@ from disorder_lives import (DAYS, DECIDED, EFFECTIVE, END, ENFORCED, PAY_BY, RIG
 from disorder_money import EnforcedLife, recovery_steps
 from old_cases import as_csv
 from suit_facts import COURTS
-from suit_year_loan import Claim, Suit, yuan
+from suit_year_loan import Claim, JudgedDebt, Suit, yuan
 
 IMPORTS_FROM = 3001  # the number of the first of these lives
 IMPORTS_COVERING = [{"reported late", "car", "stay"},
@@ -23,8 +23,16 @@ IN_LEDGER = {"fee_paid": step("fee_paid", START),
              "effective": step("effective", EFFECTIVE, until=PAY_BY)}
 
 
+class LedgerDebt(JudgedDebt):
+    """No contract's account runs on: the ledger's rate applies to its principal."""
+
+    def interest_on(self, day):
+        accrued = self.pots["principal"] * self.note.penalty_rate * (day - self.day).days
+        return {"penalty": self.pots["penalty"] + self.note.round(accrued)}
+
+
 class ImportedLife(EnforcedLife):
-    is_at_court = False
+    is_at_court, debt_kind = False, LedgerDebt
 
     def draw_story(self, rng):
         place = self.number - IMPORTS_FROM

@@ -41,6 +41,8 @@ def recovery_steps(disorders):
 
 
 class EnforcedLife(Life):
+    debt_kind = JudgedDebt
+
     def __init__(self, number, seed, *, is_twin=False):
         super().__init__(number, seed, is_twin=is_twin)
         if self.story == "agreement":
@@ -87,7 +89,7 @@ class EnforcedLife(Life):
     def judged_debt(self, day):
         if self.news("confirm_balance"):
             return self.fen("confirm_balance")
-        debt = JudgedDebt(self.note, replace(self.suit, pay_by=PAY_BY))
+        debt = self.debt_kind(self.note, replace(self.suit, pay_by=PAY_BY))
         car = [(ENFORCED, self.fen("value_car"))] * bool(self.news("value_car"))
         for on, fen in sorted(self.payments + car):
             debt.pay(on, fen)

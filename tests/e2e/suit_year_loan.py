@@ -107,13 +107,15 @@ class JudgedDebt:
                      "penalty": claim.penalty + claim.compound, "principal": claim.principal,
                      "delay": 0}
 
-    def pots_on(self, day):
+    def interest_on(self, day):
         interest, penalty, compound, _ = copy.deepcopy(self.books).due(day)
+        return {"interest": interest, "penalty": penalty + compound}
+
+    def pots_on(self, day):
         late_days = sum(self.day + days(n) >= (self.suit.pay_by or date.max)
                         for n in range((day - self.day).days))
         delay = round_half_up(self.pots["principal"] * DELAY_PER_MILLION * late_days, 1_000_000)
-        return {**self.pots, "interest": interest, "penalty": penalty + compound,
-                "delay": self.pots["delay"] + delay}
+        return {**self.pots, **self.interest_on(day), "delay": self.pots["delay"] + delay}
 
     def total(self, day):
         return sum(self.pots_on(day).values())

@@ -7,10 +7,10 @@ Lives of loans (disorder_lives.py) run through the HTTP interfaces of bank and c
 order. A failure prints its rule, its seed and the steps so far, and the run goes on.
 
 disorder_money.py adds further lives, which are numbered from 1001, and disorder_appeals.py those
-from 2001. Those of disorder_imports.py, from 3001, run only with more --lives than the default.
-Those of disorder_routes.py, from 4001, draw a route to court, and those of disorder_blanks.py, from
-5001, the days that their ledger lacks. Those of disorder_intakes.py, from 6001, import their loan,
-with or without its history.
+from 2001. Those of disorder_imports.py, from 3001, come from a ledger of judged suits. Those of
+disorder_routes.py, from 4001, draw a route to court, and those of disorder_blanks.py, from 5001,
+the days that their ledger lacks. Those of disorder_intakes.py, from 6001, import their loan, with
+or without its history.
 
 To add a kind of news, give it a step in a life, a method of Hands, and its effect on the account.
 """
@@ -50,7 +50,7 @@ def main():
     options = read_options()
     more = max(len(MONEY_COVERING), options.lives // 6)
     appealed = options.lives // 6 or len(APPEALS_COVERING)
-    imported = options.lives // 10 + 1 if options.lives > len(COVERING) else 0
+    imported = options.lives // 10 + 1
     routed = max(len(ROUTES_COVERING), options.lives // 10)
     blanked = max(len(BLANKS_COVERING), options.lives // 20)
     numbers = options.life or [*range(1, options.lives + 1), *range(MONEY_FROM, MONEY_FROM + more),
@@ -72,7 +72,7 @@ def main():
     lives += make_intake_lives([n for n in numbers if n >= INTAKES_FROM], options.seed, lives)
     # The validator would take most of a long run's time, and the short run has the same routes.
     schemas.Api.is_checking = len(lives) <= len(COVERING + MONEY_COVERING + APPEALS_COVERING
-                                                + ROUTES_COVERING + BLANKS_COVERING) + 3
+                                                + ROUTES_COVERING + BLANKS_COVERING) + imported + 3
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     set_simulated_date(START - days(1))
     with Consortium() as chain:
