@@ -51,8 +51,6 @@ struct browser {
     char                          downloads[BROWSER_PATH_MAX];
     struct timespec               downloads_cleared_at;
     char                          main_window[HANDLE_SIZE], current_window[HANDLE_SIZE];
-    /* The set of windows that already have the script that observes timers, requests and alerts. */
-    json_t                       *observed_windows;
     json_t                       *location;
     struct stalled_page_resources loading;
     struct page_frames            frames;
@@ -153,7 +151,6 @@ enum gz_err browser_open(const struct browser_options *o, struct browser **out, 
     if (b == NULL) return GZ_MEMORY;
     b->o = *o;
     TRY(browser_check_program(o, why));
-    b->observed_windows = json_object();
     TRY(browser_folders_make(o->folder, profile, b->downloads));
     if (!browser_has_disk_space(o->folder, why)) return GZ_IO;
     TRY(browser_launch_driver(o, profile, &b->driver, why));
@@ -168,6 +165,7 @@ enum gz_err browser_open(const struct browser_options *o, struct browser **out, 
      * texts. */
     webdriver_auto_accept_dialogs(b->web);
     if (o->never_resends) TRY(browser_disable_keep_alive(b->web, why));
+    TRY(page_script_install_activity_monitor(b->web, why));
     TRY(read_current_window_handle(b));
     memcpy(b->main_window, b->current_window, sizeof b->main_window);
     *out = b;
@@ -181,7 +179,6 @@ void browser_close(struct browser **b)
     webdriver_close(&(*b)->web);
     chromedriver_process_stop(&(*b)->driver);
     browser_folders_remove((*b)->o.folder);
-    json_decref((*b)->observed_windows);
     json_decref((*b)->location);
     page_loading_fini(&(*b)->loading);
     page_frames_fini(&(*b)->frames);
@@ -313,16 +310,12 @@ static enum gz_err wait_for_page_response(struct browser *b)
     return GZ_OK;
 }
 
-/* Waits for the current window's page, and blocks the resources that failed to load before. Also
- * installs the script that observes the page's timers, requests and alerts. Call this before each
- * request to the current window. */
+/* Waits for the current window's page, and blocks the resources that failed to load before. Call
+ * this before each request to the current window. */
 static enum gz_err prepare_page_for_scripts(struct browser *b)
 {
     TRY(wait_for_page_response(b));
-    TRY(page_loading_block_stalled_urls(&b->loading, b->web));
-    if (json_object_get(b->observed_windows, b->current_window) != NULL) return GZ_OK;
-    TRY(page_script_install_activity_monitor(b->web));
-    return json_put(b->observed_windows, b->current_window, json_true());
+    return page_loading_block_stalled_urls(&b->loading, b->web);
 }
 
 static bool did_page_time_out(const struct browser *b, enum gz_err e)

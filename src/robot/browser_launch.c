@@ -27,6 +27,8 @@ enum gz_err browser_launch_add_capabilities(json_t *capabilities)
     json_t *chromium = json_object_get(capabilities, "goog:chromeOptions");
     for (size_t i = 0; i < COUNT_OF(switches); i++)
         TRY(json_append(json_object_get(chromium, "args"), json_string(switches[i])));
+    /* Only WebDriver BiDi reaches a pop-up before its first request. */
+    TRY(json_put(capabilities, "webSocketUrl", json_true()));
     /* Allow downloads from plain HTTP pages, which would otherwise wait for a person to confirm
      * them. HTTPS pages keep their strict defaults. */
     const int failed = json_object_set_new(json_object_get(chromium, "prefs"),

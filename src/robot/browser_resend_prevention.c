@@ -13,8 +13,7 @@ enum gz_err browser_add_options_to_prevent_resends(json_t *capabilities)
     const bool failed = json_array_append_new(arguments, json_string("--disable-http2")) != 0 ||
                         json_array_append_new(arguments, json_string(no_spare)) != 0 ||
                         json_object_set_new(settings, "net.network_prediction_options",
-                                            json_integer(NEVER_PREDICT)) != 0 ||
-                        json_object_set_new(capabilities, "webSocketUrl", json_true()) != 0;
+                                            json_integer(NEVER_PREDICT)) != 0;
     return failed ? GZ_MEMORY : GZ_OK;
 }
 

@@ -9,22 +9,23 @@
 
 static const char world_name[] = "guzheng";
 
-static enum gz_err inject_script_into_every_page(struct webdriver *w, struct bytes script,
-                                                 const char *world)
+enum gz_err page_script_install_activity_monitor(struct webdriver *w, struct buf *why)
 {
-    json_t *params = json_pack("{s:s%, s:b, s:s*}", "source", (const char *)script.p, script.n,
-                               "runImmediately", 1, "worldName", world);
-    return webdriver_call_devtools(w, "Page.addScriptToEvaluateOnNewDocument", params, NULL);
-}
-
-enum gz_err page_script_install_activity_monitor(struct webdriver *w)
-{
-    return inject_script_into_every_page(w, witness_script[0].content, NULL);
+    const struct bytes script = witness_script[0].content;
+    DEFER(json_unref)
+    json_t *params =
+        json_pack("{s:s+%+}", "functionDeclaration", "() => {\n", script.p, script.n, "\n}");
+    const enum gz_err e = webdriver_send_bidi(w, "script.addPreloadScript", params);
+    if (e != GZ_MALFORMED) return e;
+    return refuse(why, GZ_MISSING,
+                  "该浏览器无法监测网页的请求。请同时更新：apt install chromium chromium-driver");
 }
 
 enum gz_err page_script_inject_on_every_load(struct webdriver *w, struct bytes script)
 {
-    return inject_script_into_every_page(w, script, world_name);
+    json_t *params = json_pack("{s:s%, s:b, s:s}", "source", (const char *)script.p, script.n,
+                               "runImmediately", 1, "worldName", world_name);
+    return webdriver_call_devtools(w, "Page.addScriptToEvaluateOnNewDocument", params, NULL);
 }
 
 /* Gets the ID of the isolated JavaScript context ("world") in which the robot's scripts run. The ID

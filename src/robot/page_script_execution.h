@@ -6,9 +6,9 @@
 #pragma once
 #include "robot/webdriver.h"
 
-/* Installs the script that monitors a page's timers, network requests and alerts. It runs in the
- * current page and all later pages of the browser's active window. */
-enum gz_err page_script_install_activity_monitor(struct webdriver *w);
+/* Installs the script that monitors a page's timers, network requests and alerts. Call this in a
+ * new session before its first page. The script then precedes each page's own, in every window. */
+enum gz_err page_script_install_activity_monitor(struct webdriver *w, struct buf *why);
 /* Runs the script in every current and future document of the browser's active window. */
 enum gz_err page_script_inject_on_every_load(struct webdriver *w, struct bytes script);
 /* Calls and awaits __robot.function(...arguments) in the page. The robot's scripts are first loaded

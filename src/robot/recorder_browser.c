@@ -98,6 +98,7 @@ enum gz_err recorder_browser_open(const struct recorder_browser_options *o,
     TRY(browser_add_options_to_prevent_resends(wanted));
     TRY(webdriver_open(b->driver.port, wanted, &b->web, why));
     TRY(browser_disable_keep_alive(b->web, why));
+    TRY(page_script_install_activity_monitor(b->web, why));
     TRY(get_window_handles(b, &handles));
     (void)snprintf(b->first_window, sizeof b->first_window, "%s",
                    json_string_value(json_array_get(handles, 0)));
@@ -169,7 +170,6 @@ static enum gz_err install_recorder_script_in_window(struct recorder_browser *b,
     DEFER(json_unref) json_t  *window = json_pack("{s:s}", "handle", window_handle);
     TRY(build_recording_script(b, strcmp(window_handle, b->first_window) == 0, &script));
     TRY(webdriver_send_command(b->web, "/window", window, NULL));
-    TRY(page_script_install_activity_monitor(b->web));
     TRY(page_script_inject_on_every_load(b->web, buf_bytes(&script)));
     return json_put(b->scripted_windows, window_handle, json_true());
 }

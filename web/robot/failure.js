@@ -5,6 +5,7 @@
   const NO_DATA =
     /\.(svg|png|gif|jpe?g|ico|woff2?|ttf|css|js|map)$|heart-?beat|keep-?alive|\/ping$/i
   const QUOTE_MAX = 60
+  const RENEWAL_MS = 1500
 
   /** The same request again has another time stamp. */
   const keyOf = ({ address, sent }) => `${address} ${sent}`.replace(/\b1\d{12}\b|\b0\.\d{8,}/g, '')
@@ -14,32 +15,50 @@
   /** The last answer to each request, by the request's key: {answer, click, wasCaused, isNew}. isNew: it
    * came after rows were last read. */
   const heard = new Map()
-  /** The requests that a click has brought about and that have not ended: {doc, id}. */
+  /** The requests that may have followed from a click and that have not ended:
+   * {doc, path, at, click, wasCaused}. wasCaused: it came at once. */
   const open = new Set()
   /** What the page has said in a pop-up since the turn. */
   let notice = ''
   const answers = () => [...heard.values()].map(({ answer }) => answer)
 
-  const hear = (request, wasCaused) => {
+  const pathOf = ({ address }) => address.split('?')[0]
+  const isForData = (request, wasCaused) => {
     const isRoutine = request.timer === 'interval' || (request.timer === 'timeout' && !wasCaused)
-    if (isRoutine || NO_DATA.test(request.address.split('?')[0])) return
+    return !isRoutine && !NO_DATA.test(pathOf(request))
+  }
+  const hear = (request, wasCaused) => {
+    if (!isForData(request, wasCaused)) return
     const answer = robot.answerOf(request)
     heard.set(keyOf(request), { answer, click: clicks, wasCaused, isNew: true })
   }
+  /** When a request last ended that had waited for news, by its path. The page renews it at once. */
+  const newsAt = new Map()
+  const isRenewal = ({ wasCaused, path, at }) =>
+    !wasCaused && Math.abs(at - newsAt.get(path)) < RENEWAL_MS
   /** Also hears of the requests that ended before anybody watched this window. */
   robot.watchFailures = (win) => {
-    const caused = new Map()
+    const begun = new Map()
+    let wasPressed = false
     const onPress = () => {
       clicks++
+      wasPressed = true
       robot.noteShown(answers())
     }
     win.addEventListener('pointerdown', onPress, true)
-    robot.overhear(win, 'asking', (id) => {
-      if (win.__awaited.has(id)) open.add(caused.set(id, { doc: win.document }).get(id))
+    // A page that is slow to draw asks for its rows long after the click.
+    robot.overhear(win, 'asking', (request) => {
+      const wasCaused = win.__awaited.has(request.id)
+      if (!wasCaused && !(wasPressed && isForData(request))) return
+      const place = { doc: win.document, path: pathOf(request), at: performance.now() }
+      open.add(begun.set(request.id, { ...place, click: clicks, wasCaused }).get(request.id))
     })
     robot.overhear(win, 'ended', (request) => {
-      open.delete(caused.get(request.id))
-      hear(request, caused.delete(request.id))
+      const one = begun.get(request.id)
+      const isOfClick = open.delete(one) && one.click === clicks && !isRenewal(one)
+      if (!isOfClick) newsAt.set(pathOf(request), performance.now())
+      begun.delete(request.id)
+      hear(request, Boolean(one?.wasCaused))
       return true
     })
     win.performance.dispatchEvent(new Event('guzheng:recall'))
@@ -114,7 +133,7 @@
     return {
       failure: failed && describe(failed.answer),
       none: none && describe(none.answer),
-      isOpen: [...open].some(({ doc }) => doc.defaultView),
+      isOpen: [...open].some((one) => one.doc.defaultView && !isRenewal(one)),
       isAnsweredEmpty:
         ofClick.some(isEmpty) && !ofClick.some(({ verdict }) => verdict === 'failed'),
     }

@@ -99,7 +99,7 @@
   /** Short answers of the server are kept while somebody listens (sign_in.js). */
   const watchRequests = (win) => {
     const open = new Set()
-    overhear(win, 'asking', (id) => {
+    overhear(win, 'asking', ({ id }) => {
       win.__asking = open.add(id).size
       if (isCaused()) win.__awaited.set(id, cause.deep)
       return Boolean(robot.answers)
@@ -110,6 +110,17 @@
       if (win.__awaited.delete(id) && cause.deep < TIMERS_DEEP) goOnWith(cause.deep + 1)
     })
     overhear(win, 'answer', (text) => text.length < ANSWER_MAX && robot.answers?.push(text))
+  }
+  /** The browser holds a new window back for witness.js only if that window has an opener. */
+  const keepOpener = ({ target }) => {
+    const el = target.closest?.('a[href], form')
+    const doc = el?.ownerDocument
+    const into = el?.getAttribute('target') ?? doc?.querySelector('base[target]')?.target
+    if (into !== '_blank') return
+    const address = el.getAttribute('href') ?? el.getAttribute('action') ?? ''
+    if (URL.parse(address, doc.baseURI)?.origin !== doc.location.origin) return
+    el.relList.remove('noopener', 'noreferrer')
+    el.relList.add('opener')
   }
   /** Ant Design opens and closes things when their animation ends, so those have to run. */
   const STILL = `* { animation-duration: 1ms !important; transition: none !important }
@@ -124,6 +135,7 @@
     watchTimers(win)
     watchRequests(win)
     robot.watchFailures(win)
+    win.addEventListener('pointerdown', keepOpener, true)
     // Nobody looks at what moves, and drawing it takes most of the processor's time.
     const still = win.document.createElement('style')
     still.textContent = STILL

@@ -52,9 +52,9 @@
   /** Requests that ended while nobody listened. */
   const unheard = []
   const begin = (address, body) => {
-    const id = `request ${++requests}`
     const sent = typeof body === 'string' ? body : ''
-    return { id, address: `${address}`, sent, timer, isWanted: tell('asking', id) }
+    const request = { id: `request ${++requests}`, address: `${address}`, sent, timer }
+    return { ...request, isWanted: tell('asking', request) }
   }
   /** came: {status, type, from}. The status is 0 if no answer came, and `from` is the address after all
    * redirections. An empty object stands for an answer that is very long or no text. */

@@ -1,0 +1,86 @@
+#!/usr/bin/python3
+"""A robot notices a request whenever a page sends it: long after the click, if the page is slow to
+draw, or in a new window before the robot has got there. A wait for news holds nothing up."""
+import tempfile
+import threading
+from concurrent.futures import ThreadPoolExecutor
+
+from support.consortium import Checks
+from support.robots.stub_site import StubSite, run_robot_flow
+
+PAGE = """<label>合同编号<input id=no></label><button onclick="search()">查询</button>
+<table><thead><tr><th>担保人姓名<th>证件号码<tbody id=rows></table><p id=shown></p><script>
+const load = async () => (rows.innerHTML = await (await fetch('/rows?' + no.value)).text())
+const search = () => {
+  shown.textContent = '已查询 ' + no.value
+  const { port1, port2 } = new MessageChannel()
+  port1.onmessage = () => {
+    for (const end = performance.now() + 300; performance.now() < end;);
+    load()
+  }
+  port2.postMessage('')
+}
+const listen = () => {
+  const request = Object.assign(new XMLHttpRequest(), { onload: listen })
+  request.open('GET', '/news?' + Math.random())
+  request.send()
+}
+if (location.search) listen()
+</script>"""
+POP_UP = """<table><thead><tr><th>担保人姓名<th>证件号码<tbody><tr><td colspan=2>暂无数据</table>
+<script>fetch('/rows')</script>"""
+ROW = {"担保人姓名": "吴桂芳", "证件号码": "370102197503021000"}
+STEPS = "".join(f"  - 填写: {{合同编号: {number}}}\n  - 点击: 查询\n"
+                "  - {读表: [担保人姓名, 证件号码], 存为: 详情}\n" for number in ("HT-1", "HT-2"))
+
+
+def read_two_loans(is_listening):
+    """With a listener for news, both loans have one guarantor. Without it, the second has another,
+    who is first asked for in vain."""
+    second_asked = threading.Event()
+
+    def send_rows(handler):
+        is_second, was_asked = handler.path.endswith("HT-2"), second_asked.is_set()
+        if is_second:
+            second_asked.set()
+        if is_second and not was_asked and not is_listening:
+            handler.server.is_over.wait()
+        name = "郑海峰" if is_second and not is_listening else ROW["担保人姓名"]
+        handler.answer(f"<tr><td>{name}<td>{ROW['证件号码']}".encode(), "text/html; charset=utf-8")
+
+    def send_news(handler):
+        (handler.server.is_over if second_asked.is_set() else second_asked).wait()
+        handler.answer(b'{"code": 0}', "application/json")
+
+    with (StubSite({"/": PAGE, "/rows": send_rows, "/news": send_news}) as site,
+          tempfile.TemporaryDirectory() as folder):
+        address = f"http://127.0.0.1:{site.port}/" + "?news" * is_listening
+        return run_robot_flow(folder, "步骤:\n  - 打开: 首页\n" + STEPS, {"地址": address})
+
+
+def read_pop_up(opener):
+    pages = {"/": opener, "/loan": POP_UP,
+             "/rows": lambda handler: handler.answer(b'{"code": 500}', "application/json")}
+    steps = "  - 打开: 首页\n  - 点击: 查看\n  - {读表: [担保人姓名, 证件号码], 存为: 详情}\n"
+    with StubSite(pages) as site, tempfile.TemporaryDirectory() as folder:
+        return run_robot_flow(folder, "步骤:\n" + steps, {"地址": f"http://127.0.0.1:{site.port}/"})
+
+
+def main():
+    check = Checks()
+    with ThreadPoolExecutor() as pool:
+        unanswered, listening = pool.map(read_two_loans, (False, True))
+    check("old rows do not pass for those that a late request has not brought",
+          unanswered.read == [ROW | {"担保人姓名": "郑海峰"}], unanswered.told)
+    check("equal rows count although the page waits for news",
+          listening.read == [ROW] and "×" not in listening.told, listening.told)
+    for opener in ("<a href=/loan target=_blank>查看</a>",
+                   "<button onclick=window.open('/loan')>查看</button>"):
+        run = read_pop_up(opener)
+        check(f"a new window's first request fails, and the run stops: {opener}",
+              run.status == 1 and "代码 500" in run.why, run.told)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
