@@ -115,7 +115,8 @@ def check_requests(check, ledger, folder, options):
              if options.only in (name := f"{unquote(path)} ({n}): {way}")}
     with ThreadPoolExecutor(options.at_once) as pool:
         for name, (done, is_true, proxy) in zip(cases, pool.map(run, cases.values()), strict=True):
-            has_stopped = done.status == 1 and not done.values
+            # A run that stops still shows the results that it had finished.
+            has_stopped = done.status == 1 and done.values.items() <= truth[0].items()
             check(f"{name}: {'the truth' if is_true else 'a stop' if has_stopped else 'neither'}",
                   proxy.struck and (is_true or has_stopped),
                   f"seed {options.seed}, struck {proxy.struck}\n{done.values}\n{done.told}")
