@@ -282,6 +282,7 @@ enum gz_err browser_reset(struct browser *b)
     static const char kept[] = "cookies,local_storage,indexeddb,cache_storage,service_workers";
     DEFER(json_unref) json_t *tab = json_pack("{s:s}", "type", "tab");
     DEFER(json_unref) json_t *opened = NULL;
+    TRY(webdriver_check_bidi(b->web));
     TRY(call_driver_accepting_dialogs(b, "/window/new", tab, &opened));
     const char *handle = json_string_value(json_object_get(opened, "handle"));
     if (handle == NULL || strlen(handle) >= HANDLE_SIZE) return GZ_IO;

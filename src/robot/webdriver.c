@@ -250,7 +250,8 @@ void webdriver_auto_accept_dialogs(struct webdriver *w)
     w->accepts_dialogs = true;
 }
 
-enum gz_err webdriver_send_bidi(struct webdriver *w, const char *method, const json_t *params)
+static enum gz_err send_bidi_within(struct webdriver *w, const char *method, const json_t *params,
+                                    int wait_ms)
 {
     DEFER(buf_fini) struct buf reply = {0};
     DEFER(json_unref) json_t  *answer = NULL;
@@ -260,12 +261,25 @@ enum gz_err webdriver_send_bidi(struct webdriver *w, const char *method, const j
     char   *text = command == NULL ? NULL : json_dumps(command, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
     (void)snprintf(path, sizeof path, "/session/%s", w->session);
-    const enum gz_err e = web_socket_request(w->port, path, bytes_str(text), CALL_MS_MAX, &reply);
+    const enum gz_err e = web_socket_request(w->port, path, bytes_str(text), wait_ms, &reply);
     free(text);
     TRY(e);
     answer = json_parse(buf_bytes(&reply));
     const char *type = json_string_value(json_object_get(answer, "type"));
     return type != NULL && strcmp(type, "success") == 0 ? GZ_OK : GZ_MALFORMED;
+}
+
+enum gz_err webdriver_send_bidi(struct webdriver *w, const char *method, const json_t *params)
+{
+    return send_bidi_within(w, method, params, CALL_MS_MAX);
+}
+
+enum gz_err webdriver_check_bidi(struct webdriver *w)
+{
+    DEFER(json_unref) json_t *none = json_object();
+    w->is_unresponsive = w->is_unresponsive ||
+                         send_bidi_within(w, "browser.getUserContexts", none, SIGN_MS_MAX) == GZ_IO;
+    return w->is_unresponsive ? GZ_IO : GZ_OK;
 }
 
 enum gz_err webdriver_fail_with_message(struct webdriver *w, const char *why)

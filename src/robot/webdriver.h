@@ -18,6 +18,9 @@ void        webdriver_auto_accept_dialogs(struct webdriver *w);
 /* Sends a WebDriver BiDi command. It applies to all windows, including later pop-ups before their
  * first request. The session needs "webSocketUrl". Returns GZ_IO or GZ_MALFORMED on failure. */
 enum gz_err webdriver_send_bidi(struct webdriver *w, const char *method, const json_t *params);
+/* BiDi runs in a hidden page, and no new window loads while that hangs. Returns GZ_IO if it does,
+ * and the browser then counts as unresponsive. */
+enum gz_err webdriver_check_bidi(struct webdriver *w);
 
 /* Sends one command: POST if there is a body, otherwise GET. `path` is relative to the session,
  * such as "/url". If `value` is not NULL, it receives a new reference. Errors:
