@@ -29,8 +29,8 @@
   /** A window that is not in front draws no frames. */
   const nextFrame = () =>
     Promise.race([new Promise((goOn) => requestAnimationFrame(() => setTimeout(goOn))), pause(50)])
-  /** A table that a tab has just shown may still be laid out. A click that misses its link would be
-   * noticed only when no file has come for a minute. */
+  /** A table that has just been shown may still be laid out. A click would then hit another row, or miss
+   * its link, which is noticed only when no file has come for a minute. */
   const standstill = async (options) => {
     const until = performance.now() + MOVING_MS_MAX
     const place = () => JSON.stringify(robot.wouldClick(options)?.getBoundingClientRect())
@@ -79,7 +79,8 @@
       robot.watch()
       robot.turnTo(subject)
     }
-    if (act === 'file' && !options.isStrict) await standstill(options)
+    const isInRow = act === 'file' || (act === 'click' && options.near?.length > 0)
+    if (isInRow && !options.isStrict) await standstill(options)
     for (let still = STILL_MS; ; still = Math.min(still * 1.5, STILL_MS_MAX)) {
       robot.watch()
       if (!isAmongFrames && robot.hasForeignFrames()) return { again: true, hasFrames: true }

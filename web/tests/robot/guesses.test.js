@@ -45,6 +45,17 @@ test("a file's link is clicked where it has come to rest", async () => {
   assert.ok(point.x > 500, point)
 })
 
+test('a click in a row waits until the table is laid out', async () => {
+  const grows = `setTimeout(() => (first.style.height = '300px'), 90)`
+  const body = `<button onclick="${grows}">查询</button><table><tr><th>合同编号<th>操作
+    <tr id="first"><td>HT-1<td><a href="#">查看</a><tr><td>HT-2<td><a href="#">查看</a></table>`
+  const { page, ask } = await openRobot(browser, body)
+  await ask('see', { any: [] })
+  await page.getByRole('button').click()
+  const { point } = await ask('click', { words: ['查看'], near: ['HT-2'] }, 1000)
+  assert.ok(point.y > 300, point)
+})
+
 test('a click that no step can make is told', async () => {
   const table = '<table><tr><th>日期<th>金额<th>摘要<tr><td>3月<td>1<td>还本</table>'
   const body = `<p><a href="#">详情</a> <a href="#">详情</a><p id="row">某一行</p><div id="more"></div>
