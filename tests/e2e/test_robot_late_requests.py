@@ -6,7 +6,7 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 
 from support.consortium import Checks
-from support.robots.stub_site import StubSite, run_robot_flow
+from support.robots.stub_site import StubSite, hang_until_shutdown, run_robot_flow
 
 PAGE = """<label>合同编号<input id=no></label><button onclick="search()">查询</button>
 <table><thead><tr><th>担保人姓名<th>证件号码<tbody id=rows></table><p id=shown></p><script>
@@ -29,9 +29,16 @@ if (location.search) listen()
 </script>"""
 POP_UP = """<table><thead><tr><th>担保人姓名<th>证件号码<tbody><tr><td colspan=2>暂无数据</table>
 <script>fetch('/rows')</script>"""
+LINK = "<a href=/loan>查看</a>"
+OPENERS = ("<a href=/loan target=_blank>查看</a>",
+           "<a href=//other.test:PORT/loan target=_blank rel=noreferrer>查看</a>",
+           "<button onclick=window.open('/loan')>查看</button>",
+           "<button onclick=window.open('/loan','_blank','noopener,noreferrer')>查看</button>")
 ROW = {"担保人姓名": "吴桂芳", "证件号码": "370102197503021000"}
-STEPS = "".join(f"  - 填写: {{合同编号: {number}}}\n  - 点击: 查询\n"
-                "  - {读表: [担保人姓名, 证件号码], 存为: 详情}\n" for number in ("HT-1", "HT-2"))
+READ = "  - {读表: [担保人姓名, 证件号码], 存为: 详情}\n"
+LINGER = "  - {等待: 系统公告, 最多: 25, 可没有: 是}\n"
+STEPS = "".join(f"  - 填写: {{合同编号: {number}}}\n  - 点击: 查询\n{READ}"
+                for number in ("HT-1", "HT-2"))
 
 
 def read_two_loans(is_listening):
@@ -58,12 +65,35 @@ def read_two_loans(is_listening):
         return run_robot_flow(folder, "步骤:\n  - 打开: 首页\n" + STEPS, {"地址": address})
 
 
-def read_pop_up(opener):
-    pages = {"/": opener, "/loan": POP_UP,
-             "/rows": lambda handler: handler.answer(b'{"code": 500}', "application/json")}
-    steps = "  - 打开: 首页\n  - 点击: 查看\n  - {读表: [担保人姓名, 证件号码], 存为: 详情}\n"
-    with StubSite(pages) as site, tempfile.TemporaryDirectory() as folder:
-        return run_robot_flow(folder, "步骤:\n" + steps, {"地址": f"http://127.0.0.1:{site.port}/"})
+def read_pop_up(opener, send_rows, last_steps=READ):
+    steps = "步骤:\n  - 打开: 首页\n  - 点击: 查看\n" + last_steps
+    with (StubSite({"/": opener, "/loan": POP_UP, "/rows": send_rows}) as site,
+          tempfile.TemporaryDirectory() as folder):
+        account = {"地址": f"http://127.0.0.1:{site.port}/",
+                   "其他地址": f"http://other.test:{site.port}"}
+        return run_robot_flow(folder, steps, account)
+
+
+def sending(body):
+    return lambda handler: handler.answer(body, "application/json")
+
+
+def check_first_requests(check):
+    with ThreadPoolExecutor() as pool:
+        in_window, in_place, trusted = pool.map(
+            read_pop_up, (OPENERS[0], LINK, LINK), [hang_until_shutdown] * 3,
+            (READ, LINGER + READ, READ.replace("}", ", 不查请求: 是}")))
+    for place, run in (("a new window", in_window), ("a window that has long been open", in_place)):
+        check(f"a page's first request is never answered in {place}, and the run stops",
+              run.status == 1 and "/rows，一直没有应答" in run.why, run.told)
+    check("the remedy that the stop names lets the empty table count", trusted.read == [],
+          trusted.told)
+    for opener in OPENERS:
+        run = read_pop_up(opener, sending(b'{"code": 500}'))
+        check(f"a new window's first request fails, and the run stops: {opener}",
+              run.status == 1 and "代码 500" in run.why, run.told)
+        run = read_pop_up(opener, sending(b'{"code": 0, "rows": []}'))
+        check("  after a good answer its empty table counts", run.read == [], run.told)
 
 
 def main():
@@ -74,11 +104,7 @@ def main():
           unanswered.read == [ROW | {"担保人姓名": "郑海峰"}], unanswered.told)
     check("equal rows count although the page waits for news",
           listening.read == [ROW] and "×" not in listening.told, listening.told)
-    for opener in ("<a href=/loan target=_blank>查看</a>",
-                   "<button onclick=window.open('/loan')>查看</button>"):
-        run = read_pop_up(opener)
-        check(f"a new window's first request fails, and the run stops: {opener}",
-              run.status == 1 and "代码 500" in run.why, run.told)
+    check_first_requests(check)
     check.finish()
 
 

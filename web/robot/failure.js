@@ -15,8 +15,8 @@
   /** The last answer to each request, by the request's key: {answer, click, wasCaused, isNew}. isNew: it
    * came after rows were last read. */
   const heard = new Map()
-  /** The requests that may have followed from a click and that have not ended:
-   * {doc, path, at, click, wasCaused}. wasCaused: it came at once. */
+  /** The requests for data that have not ended: {doc, path, at, click, wasCaused, isOfLoad}. wasCaused:
+   * it came at once after a click. isOfLoad: it came before the first click in its document. */
   const open = new Set()
   /** What the page has said in a pop-up since the turn. */
   let notice = ''
@@ -36,7 +36,7 @@
   const newsAt = new Map()
   const isRenewal = ({ wasCaused, path, at }) =>
     !wasCaused && Math.abs(at - newsAt.get(path)) < RENEWAL_MS
-  /** Also hears of the requests that ended before anybody watched this window. */
+  /** Also hears of the requests that began before anybody watched this window. */
   robot.watchFailures = (win) => {
     const begun = new Map()
     let wasPressed = false
@@ -47,15 +47,18 @@
     }
     win.addEventListener('pointerdown', onPress, true)
     // A page that is slow to draw asks for its rows long after the click.
-    robot.overhear(win, 'asking', (request) => {
+    const onAsking = (request) => {
       const wasCaused = win.__awaited.has(request.id)
-      if (!wasCaused && !(wasPressed && isForData(request))) return
+      if (!wasCaused && !isForData(request)) return
       const place = { doc: win.document, path: pathOf(request), at: performance.now() }
-      open.add(begun.set(request.id, { ...place, click: clicks, wasCaused }).get(request.id))
-    })
+      const one = { ...place, click: clicks, wasCaused, isOfLoad: !wasCaused && !wasPressed }
+      begun.set(request.id, one)
+      open.add(one)
+    }
+    for (const kind of ['asking', 'unanswered']) robot.overhear(win, kind, onAsking)
     robot.overhear(win, 'ended', (request) => {
       const one = begun.get(request.id)
-      const isOfClick = open.delete(one) && one.click === clicks && !isRenewal(one)
+      const isOfClick = open.delete(one) && !one.isOfLoad && one.click === clicks && !isRenewal(one)
       if (!isOfClick) newsAt.set(pathOf(request), performance.now())
       begun.delete(request.id)
       hear(request, Boolean(one?.wasCaused))
@@ -113,11 +116,17 @@
     const said = notice ? `网页提示“${brief(notice)}”` : words && `系统应答“${brief(words)}”`
     return [brief(path.split(';')[0]), signOf(answer), said].filter(Boolean).join('，')
   }
+  const describeOpen = (isOfLoad) => {
+    const isMeant = (one) => one.isOfLoad === isOfLoad && one.doc.defaultView && !isRenewal(one)
+    const one = [...open].find(isMeant)
+    return one && `${brief(one.path.split(';')[0])}，一直没有应答`
+  }
 
-  /** What the requests say about a table: {failure, none, isOpen, isAnsweredEmpty}. failure and none
-   * describe the last answer with that verdict (answer.js). isFirst: the table's first rows are read; for
-   * further rows only newer answers count. isAnsweredEmpty: the last click has asked for a list of its
-   * own, and the server has said that it is empty. */
+  /** What the requests say about a table: {failure, none, open, openSinceLoad, isAnsweredEmpty}. failure
+   * and none describe the last answer with that verdict (answer.js). open describes an unanswered request
+   * that followed a click, and openSinceLoad one that its page began with. isFirst: the table's first
+   * rows are read; for further rows only newer answers count. isAnsweredEmpty: the last click has asked
+   * for a list of its own, and the server has said that it is empty. */
   robot.requests = (isFirst, noneCodes) => {
     robot.noteShown(answers())
     const all = [...heard.values()]
@@ -133,7 +142,8 @@
     return {
       failure: failed && describe(failed.answer),
       none: none && describe(none.answer),
-      isOpen: [...open].some((one) => one.doc.defaultView && !isRenewal(one)),
+      open: describeOpen(false),
+      openSinceLoad: describeOpen(true),
       isAnsweredEmpty:
         ofClick.some(isEmpty) && !ofClick.some(({ verdict }) => verdict === 'failed'),
     }

@@ -111,14 +111,19 @@
     })
     overhear(win, 'answer', (text) => text.length < ANSWER_MAX && robot.answers?.push(text))
   }
-  /** The browser holds a new window back for witness.js only if that window has an opener. */
+  /** The browser holds a new window back for witness.js only if that window has an opener. Only the
+   * system's own pages get one, because a page can lead its opener elsewhere. */
+  const deservesOpener = (address, doc) =>
+    [doc.location.origin, ...(robot.origins ?? [])].includes(
+      URL.parse(address, doc.baseURI)?.origin,
+    )
   const keepOpener = ({ target }) => {
     const el = target.closest?.('a[href], form')
     const doc = el?.ownerDocument
     const into = el?.getAttribute('target') ?? doc?.querySelector('base[target]')?.target
     if (into !== '_blank') return
-    const address = el.getAttribute('href') ?? el.getAttribute('action') ?? ''
-    if (URL.parse(address, doc.baseURI)?.origin !== doc.location.origin) return
+    if (!deservesOpener(el.getAttribute('href') ?? el.getAttribute('action') ?? '', doc)) return
+    if (el.relList.contains('noreferrer')) el.referrerPolicy = 'no-referrer'
     el.relList.remove('noopener', 'noreferrer')
     el.relList.add('opener')
   }
@@ -136,6 +141,7 @@
     watchRequests(win)
     robot.watchFailures(win)
     win.addEventListener('pointerdown', keepOpener, true)
+    overhear(win, 'opening', (address) => deservesOpener(address, win.document))
     // Nobody looks at what moves, and drawing it takes most of the processor's time.
     const still = win.document.createElement('style')
     still.textContent = STILL

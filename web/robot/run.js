@@ -43,10 +43,8 @@
   }
 
   /** A link, a pop-up or a redirection may lead out of the system whose work this is. */
-  const isAbroad = ({ home, others = [] }) =>
-    home &&
-    location.protocol.startsWith('http') &&
-    ![new URL(home).origin, ...others].includes(location.origin)
+  const isAbroad = ({ home }) =>
+    home && location.protocol.startsWith('http') && !robot.origins.includes(location.origin)
   /** Acts for which a person first puts away a notice that lies over the page. */
   const BEHIND = ['click', 'file', 'hover', 'fill', 'fields', 'table']
   /** Acts that may send what was typed. */
@@ -72,6 +70,7 @@
    * frames of other addresses, it answers only who asks in those too (isAmongFrames). */
   robot.run = async (act, options, ms = 0, isAmongFrames = false) => {
     const until = performance.now() + ms
+    if (options?.home) robot.origins = [new URL(options.home).origin, ...(options.others ?? [])]
     if (act !== 'cover') robot.uncover()
     if (options?.seeks) robot.willSeek()
     const subject = options?.seeks?.value ?? (act === 'click' && options.near?.join())

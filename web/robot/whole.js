@@ -17,11 +17,15 @@
     robot.standsFor('rows', `${isBare(grid)}|${said(grid.heads)}`) >= EMPTY_MS || !isBare(grid)
   const FIRST_ANSWER_MS = 15000 // some pages always keep a request open, to be told news
   /** Many tables say 暂无数据 until the request is answered that their page began with, and are
-   * drawn a moment later. */
-  const awaitsRows = ({ el, rows }) => {
+   * drawn a moment later. Nothing tells that request from a wait for news, so only the flow can say that
+   * it does not count. */
+  const awaitsRows = ({ el, rows }, { requests, isLate }) => {
+    const { openSinceLoad, isAnsweredEmpty, isTrusted } = requests
+    if (isTrusted && isLate) return false
     const win = robot.windowOf(el)
     const age = win.performance.now()
-    if (age < FIRST_ANSWER_MS && robot.hasRequests()) win.__askingAt = age
+    const isAsking = openSinceLoad && !isAnsweredEmpty
+    if (isAsking || (age < FIRST_ANSWER_MS && robot.hasRequests())) win.__askingAt = age
     return !rows.length && age < win.__askingAt + EMPTY_MS
   }
 
@@ -116,12 +120,11 @@
     `网页的数据请求失败（${cause}），表格为空、不全或仍是之前的内容。请稍后重新开始；` +
     '系统以该代码表示没有记录的，请在流程中写明 无记录代码；' +
     '失败的请求与该表无关的，请在该步骤添加一行 不查请求: 是'
-  const UNANSWERED = '一直没有应答'
   /** The answer where a request casts doubt on rows that prove nothing by themselves, else null. The page
    * may still send a failed request again. */
-  const distrust = (cause, { isOpen }) => {
+  const distrust = (cause, { open }) => {
     if (cause && !robot.isAwaiting()) return { refused: spoiltBy(cause) }
-    return cause || isOpen ? waitFor(spoiltBy(cause || UNANSWERED)) : null
+    return cause || open ? waitFor(spoiltBy(cause || open)) : null
   }
   /** An empty table counts only after a good answer, and so do rows that stood there before. */
   const doubtOfRows = (grid, isAsBefore, requests) => {
@@ -219,7 +222,7 @@
     return taken
   }
   const look = (asked) => {
-    const { names, least, page, anchor, sought } = asked
+    const { names, least, page, anchor, sought, requests } = asked
     const all = robot.roots().flatMap(gridsFor(names))
     const best = bestOf(all, names)
     const lack = lacking(names, best?.found ?? new Map(), least, best?.unfit ?? [])
@@ -229,7 +232,8 @@
     if (doubtOf(best)) return { stop: doubtOf(best) }
     const why = robot.unfinished(robot.windowOf(best.el), isBare(best))
     if (why) return waitFor(why)
-    if (!isFilled(best) || awaitsRows(best)) return waitFor('表格一直没有载入完')
+    if (!isFilled(best) || awaitsRows(best, asked))
+      return { ...waitFor('表格一直没有载入完'), cause: requests.openSinceLoad }
     return (anchor ? readFurther : readPage)(best, othersThan(best, all), asked)
   }
 
@@ -247,7 +251,7 @@
       : robot.requests(isFirst, asked.noneCodes)
     const answer = look({ ...asked, requests })
     if (!asked.isLate || !answer.again || (answer.hasColumns && isFirst)) return answer
-    const cause = requests.failure ?? (requests.isOpen && UNANSWERED)
+    const cause = requests.failure ?? requests.open ?? answer.cause
     if (cause) return { refused: spoiltBy(cause) }
     const isPart = asked.isOptional && (answer.short || !isFirst)
     return isPart

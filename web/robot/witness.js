@@ -49,16 +49,19 @@
   const [TEXT_MAX, UNHEARD_MAX] = [2e6, 100]
   let requests = 0
   let answers = 0
+  const unanswered = { __proto__: null }
   /** Requests that ended while nobody listened. */
   const unheard = []
   const begin = (address, body) => {
     const sent = typeof body === 'string' ? body : ''
     const request = { id: `request ${++requests}`, address: `${address}`, sent, timer }
+    unanswered[request.id] = request
     return { ...request, isWanted: tell('asking', request) }
   }
   /** came: {status, type, from}. The status is 0 if no answer came, and `from` is the address after all
    * redirections. An empty object stands for an answer that is very long or no text. */
   const tellEnded = (request, came, text) => {
+    delete unanswered[request.id]
     if (request.isWanted && text) tell('answer', text)
     const ended = { ...request, ...came, text: text.length < TEXT_MAX ? text : '{}' }
     if (!tell('ended', ended) && unheard.length < UNHEARD_MAX) unheard[unheard.length] = ended
@@ -70,6 +73,7 @@
   line.addEventListener('guzheng:recall', () => {
     for (let i = 0; i < unheard.length; i++) tell('ended', unheard[i])
     unheard.length = 0
+    for (const id in unanswered) tell('unanswered', unanswered[id])
   })
   line.addEventListener('guzheng:idle', (event) => answers < requests && event.preventDefault())
   const { stringify } = window.JSON ?? {}
@@ -112,6 +116,16 @@
       tellAsked(request)
       throw error
     })
+  }
+
+  // A new window needs its opener (deservesOpener in place.js), but the page expects no window back.
+  const { open: openWindow } = window
+  window.open = function (address, name, features) {
+    if (!/noopener|noreferrer/i.test(features) || !tell('opening', `${address}`))
+      return apply(openWindow, window, arguments)
+    const others = `${features}`.replace(/(noopener|noreferrer)(\s*=\s*\w*)?[\s,]*/gi, '')
+    apply(openWindow, window, [address, name, others])
+    return null
   }
 
   const announce = (owner, name, kind) => {
