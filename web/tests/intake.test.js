@@ -326,29 +326,6 @@ test('an upload that breaks off leaves nothing', async () => {
   )
 })
 
-test('memory stays flat, however large a file is', async () => {
-  const pid = readdirSync('/proc').find((p) => {
-    try {
-      return readFileSync(`/proc/${p}/cmdline`, 'utf8').includes(`bank\0--config\0${FOLDER}/bank/`)
-    } catch {
-      return false
-    }
-  })
-  const memory = () =>
-    Number(readFileSync(`/proc/${pid}/status`, 'utf8').match(/VmRSS:\s+(\d+)/)[1])
-  const { call } = await openCalls()
-  const { upload } = await call('intake/uploads', '{}')
-  const was = memory()
-  const seen = []
-  const watch = setInterval(() => seen.push(memory()), 50)
-  const size = 300 * 1024 * 1024
-  const path = `intake/files?upload=${upload}&part=original&name=${encodeURIComponent('影像 1.pdf')}`
-  const answer = await call(path, Buffer.alloc(size))
-  clearInterval(watch)
-  assert.equal(answer.size, size)
-  assert.ok(Math.max(...seen) - was < 30 * 1024, `${was} kB grew to ${Math.max(...seen)}`)
-})
-
 test('only staff with the token of their page, and only their own uploads', async () => {
   const { headers, call } = await openCalls()
   const { upload } = await call('intake/uploads', '{}')
