@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """The bank's memory stays flat while staff upload a large original on the page of batch files. The
-bank has no other work, because the recognition of a single scan takes more memory than the limit."""
+bank has no other work, because the recognition of one scan takes more memory than the limit."""
 import http.client
 import json
 

@@ -8,4 +8,5 @@ from pathlib import Path
 @functools.cache
 def is_sanitized():
     program = Path(os.environ.get("GUZHENG", Path(__file__).parents[2] / "build/guzheng"))
-    return b"__asan_init" in program.read_bytes()
+    # Every build names __asan_init, because pdf_read.c refers to it weakly.
+    return b"__asan_report_load" in program.read_bytes()
