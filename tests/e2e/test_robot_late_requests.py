@@ -28,13 +28,14 @@ const listen = () => {
 if (location.search) listen()
 </script>"""
 POP_UP = """<table><thead><tr><th>担保人姓名<th>证件号码<tbody><tr><td colspan=2>暂无数据</table>
-<script>fetch('/rows')</script>"""
+<button onclick="fetch('/pledges')">担保信息</button><script>fetch('/rows')</script>"""
 LINK = "<a href=/loan>查看</a>"
 OPENERS = ("<a href=/loan target=_blank>查看</a>",
            "<a href=//other.test:PORT/loan target=_blank rel=noreferrer>查看</a>",
            "<button onclick=window.open('/loan')>查看</button>",
            "<button onclick=window.open('/loan','_blank','noopener,noreferrer')>查看</button>")
 ROW = {"担保人姓名": "吴桂芳", "证件号码": "370102197503021000"}
+NO_ROWS = b'{"code": 0, "rows": []}'
 READ = "  - {读表: [担保人姓名, 证件号码], 存为: 详情}\n"
 LINGER = "  - {等待: 系统公告, 最多: 25, 可没有: 是}\n"
 STEPS = "".join(f"  - 填写: {{合同编号: {number}}}\n  - 点击: 查询\n{READ}"
@@ -67,8 +68,8 @@ def read_two_loans(is_listening):
 
 def read_pop_up(opener, send_rows, last_steps=READ):
     steps = "步骤:\n  - 打开: 首页\n  - 点击: 查看\n" + last_steps
-    with (StubSite({"/": opener, "/loan": POP_UP, "/rows": send_rows}) as site,
-          tempfile.TemporaryDirectory() as folder):
+    pages = {"/": opener, "/loan": POP_UP, "/rows": send_rows, "/pledges": sending(NO_ROWS)}
+    with StubSite(pages) as site, tempfile.TemporaryDirectory() as folder:
         account = {"地址": f"http://127.0.0.1:{site.port}/",
                    "其他地址": f"http://other.test:{site.port}"}
         return run_robot_flow(folder, steps, account)
@@ -80,10 +81,12 @@ def sending(body):
 
 def check_first_requests(check):
     with ThreadPoolExecutor() as pool:
-        in_window, in_place, trusted = pool.map(
-            read_pop_up, (OPENERS[0], LINK, LINK), [hang_until_shutdown] * 3,
-            (READ, LINGER + READ, READ.replace("}", ", 不查请求: 是}")))
-    for place, run in (("a new window", in_window), ("a window that has long been open", in_place)):
+        in_window, in_place, in_tab, trusted = pool.map(
+            read_pop_up, (OPENERS[0], LINK, LINK, LINK), [hang_until_shutdown] * 4,
+            (READ, LINGER + READ, LINGER + "  - 点击: 担保信息\n" + READ,
+             READ.replace("}", ", 不查请求: 是}")))
+    for place, run in (("a new window", in_window), ("a window that has long been open", in_place),
+                       ("a tab that gets another empty list", in_tab)):
         check(f"a page's first request is never answered in {place}, and the run stops",
               run.status == 1 and "/rows，一直没有应答" in run.why, run.told)
     check("the remedy that the stop names lets the empty table count", trusted.read == [],
@@ -92,7 +95,7 @@ def check_first_requests(check):
         run = read_pop_up(opener, sending(b'{"code": 500}'))
         check(f"a new window's first request fails, and the run stops: {opener}",
               run.status == 1 and "代码 500" in run.why, run.told)
-        run = read_pop_up(opener, sending(b'{"code": 0, "rows": []}'))
+        run = read_pop_up(opener, sending(NO_ROWS))
         check("  after a good answer its empty table counts", run.read == [], run.told)
 
 

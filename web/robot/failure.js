@@ -1,25 +1,28 @@
 // Requests for data that have failed or are still open. A page then shows an empty table or keeps its old
-// rows, and neither may be taken for the loan's. A request counts from the moment that the flow turns to a
-// loan or a customer, because a dialog often asks for all its tables when it opens.
+// rows, and neither may be taken for the loan's. Nothing tells which request fills which table, so every
+// request counts since the page was loaded or the flow turned to a loan or a customer. An earlier one
+// counts too, unless the table is that loan's own (isOwnTable).
 ;((robot) => {
   const NO_DATA =
-    /\.(svg|png|gif|jpe?g|ico|woff2?|ttf|css|js|map)$|heart-?beat|keep-?alive|\/ping$/i
+    /\.(svg|png|gif|jpe?g|ico|woff2?|ttf|css|js|map)$|heart-?beat|keep-?alive|long-?poll|\/ping$/i
   const QUOTE_MAX = 60
-  const RENEWAL_MS = 1500
+  const [RENEWAL_MS, HELD_MS] = [1500, 10000]
 
   /** The same request again has another time stamp. */
   const keyOf = ({ address, sent }) => `${address} ${sent}`.replace(/\b1\d{12}\b|\b0\.\d{8,}/g, '')
 
   /** What the flow has turned to last, and how often it has turned and clicked. */
   let [subject, turns, clicks] = [null, 0, 0]
-  /** The last answer to each request, by the request's key: {answer, click, wasCaused, isNew}. isNew: it
-   * came after rows were last read. */
+  /** The last answer to each request, by the request's key: {answer, doc, turn, isNew}. isNew: it came
+   * after rows were last read. Of earlier turns only the failures are kept. */
   const heard = new Map()
-  /** The requests for data that have not ended: {doc, path, at, click, wasCaused, isOfLoad}. wasCaused:
-   * it came at once after a click. isOfLoad: it came before the first click in its document. */
+  /** The requests for data that have not ended: {doc, path, key, at, turn, click, wasCaused, isOfLoad}.
+   * wasCaused: it came at once after a click. isOfLoad: it came before the first click in its document. */
   const open = new Set()
   /** What the page has said in a pop-up since the turn. */
   let notice = ''
+  /** The elements that were in sight when the flow opened a row. */
+  let beside = new WeakSet()
   const answers = () => [...heard.values()].map(({ answer }) => answer)
 
   const pathOf = ({ address }) => address.split('?')[0]
@@ -27,15 +30,15 @@
     const isRoutine = request.timer === 'interval' || (request.timer === 'timeout' && !wasCaused)
     return !isRoutine && !NO_DATA.test(pathOf(request))
   }
-  const hear = (request, wasCaused) => {
-    if (!isForData(request, wasCaused)) return
-    const answer = robot.answerOf(request)
-    heard.set(keyOf(request), { answer, click: clicks, wasCaused, isNew: true })
+  /** The last request of each path that may have waited for news: {key, at, endedAt}. */
+  const news = new Map()
+  /** A page renews such a request at once. Some systems have one path for every transaction, so the
+   * request before must have been the same, or have been held back as a server does without news. */
+  const isRenewal = ({ wasCaused, path, key, at }) => {
+    const before = news.get(path)
+    if (wasCaused || !before || Math.abs(at - before.endedAt) >= RENEWAL_MS) return false
+    return before.key === key || before.endedAt - before.at >= HELD_MS
   }
-  /** When a request last ended that had waited for news, by its path. The page renews it at once. */
-  const newsAt = new Map()
-  const isRenewal = ({ wasCaused, path, at }) =>
-    !wasCaused && Math.abs(at - newsAt.get(path)) < RENEWAL_MS
   /** Also hears of the requests that began before anybody watched this window. */
   robot.watchFailures = (win) => {
     const begun = new Map()
@@ -50,29 +53,40 @@
     const onAsking = (request) => {
       const wasCaused = win.__awaited.has(request.id)
       if (!wasCaused && !isForData(request)) return
-      const place = { doc: win.document, path: pathOf(request), at: performance.now() }
-      const one = { ...place, click: clicks, wasCaused, isOfLoad: !wasCaused && !wasPressed }
+      const what = { doc: win.document, path: pathOf(request), key: keyOf(request) }
+      const when = { at: performance.now(), turn: turns, click: clicks }
+      const one = { ...what, ...when, wasCaused, isOfLoad: !wasCaused && !wasPressed }
       begun.set(request.id, one)
       open.add(one)
     }
     for (const kind of ['asking', 'unanswered']) robot.overhear(win, kind, onAsking)
     robot.overhear(win, 'ended', (request) => {
-      const one = begun.get(request.id)
+      const [one, key] = [begun.get(request.id), keyOf(request)]
       const isOfClick = open.delete(one) && !one.isOfLoad && one.click === clicks && !isRenewal(one)
-      if (!isOfClick) newsAt.set(pathOf(request), performance.now())
+      if (!isOfClick) news.set(pathOf(request), { key, at: one?.at, endedAt: performance.now() })
       begun.delete(request.id)
-      hear(request, Boolean(one?.wasCaused))
+      if (!isForData(request, one?.wasCaused)) return true
+      heard.set(key, {
+        answer: robot.answerOf(request),
+        doc: win.document,
+        turn: turns,
+        isNew: true,
+      })
       return true
     })
     win.performance.dispatchEvent(new Event('guzheng:recall'))
   }
+  const inSight = () =>
+    robot.documents().flatMap((root) => [...root.querySelectorAll('*')].filter(robot.isShown))
   /** The flow searches for this value, or opens its row. */
-  robot.turnTo = (value) => {
+  robot.turnTo = (value, isSearch) => {
     if (value === subject) return
     subject = value
     turns++
-    heard.clear()
-    open.clear()
+    for (const [key, { answer, doc }] of heard)
+      if (!doc.defaultView || robot.verdictOn(answer) !== 'failed') heard.delete(key)
+    for (const one of open) if (!one.doc.defaultView) open.delete(one)
+    beside = new WeakSet(!isSearch && heard.size + open.size > 0 ? inSight() : [])
     notice = ''
     robot.willOpen()
   }
@@ -116,36 +130,34 @@
     const said = notice ? `网页提示“${brief(notice)}”` : words && `系统应答“${brief(words)}”`
     return [brief(path.split(';')[0]), signOf(answer), said].filter(Boolean).join('，')
   }
-  const describeOpen = (isOfLoad) => {
-    const isMeant = (one) => one.isOfLoad === isOfLoad && one.doc.defaultView && !isRenewal(one)
-    const one = [...open].find(isMeant)
-    return one && `${brief(one.path.split(';')[0])}，一直没有应答`
-  }
+  const describeOpen = ({ path }) => `${brief(path.split(';')[0])}，一直没有应答`
+  const statesNoRows = ({ verdict, answer: { lists, other } }) =>
+    verdict === 'none' ||
+    (verdict === 'good' && (other?.isTable || lists.some(({ list }) => !list.length)))
+  /** A start page often has a request that always fails or waits for news, which must not stop a flow.
+   * But a table that stood beside the opened row, or for which the server has stated no empty list since,
+   * may have been filled by just that request. el is null for a table that is not there. */
+  const isOwnTable = (el, sinceTurn) => !beside.has(el) && sinceTurn.some(statesNoRows)
 
-  /** What the requests say about a table: {failure, none, open, openSinceLoad, isAnsweredEmpty}. failure
-   * and none describe the last answer with that verdict (answer.js). open describes an unanswered request
-   * that followed a click, and openSinceLoad one that its page began with. isFirst: the table's first
-   * rows are read; for further rows only newer answers count. isAnsweredEmpty: the last click has asked
-   * for a list of its own, and the server has said that it is empty. */
-  robot.requests = (isFirst, noneCodes) => {
+  /** What the requests say about a table: {failure, none, open}. failure and none describe the last answer
+   * with that verdict (answer.js), and open a request that has none. isFirst: the table's first rows are
+   * read; for further rows only newer answers count. isEmpty: the table el has no rows or is not there. */
+  robot.requests = ({ isFirst, isEmpty, el, noneCodes }) => {
     robot.noteShown(answers())
     const all = [...heard.values()]
-      .filter(({ isNew }) => isFirst || isNew)
+      .filter(({ isNew, turn }) => isFirst || (isNew && turn === turns))
       .map((one) => ({ ...one, verdict: robot.verdictOn(one.answer, noneCodes) }))
+    const sinceTurn = all.filter(({ turn }) => turn === turns)
+    const counts = ({ turn }) => turn === turns || (isEmpty && !isOwnTable(el, sinceTurn))
     const [failed, none] = ['failed', 'none'].map((wanted) =>
-      all.findLast(({ verdict }) => verdict === wanted),
+      all.findLast((one) => one.verdict === wanted && counts(one)),
     )
+    const waiting = [...open].find((one) => one.doc.defaultView && !isRenewal(one) && counts(one))
     if (failed) notice = robot.documents().map(popUpOf).find(Boolean) ?? notice
-    const ofClick = all.filter(({ click }) => click === clicks)
-    const isEmpty = ({ wasCaused, verdict, answer }) =>
-      wasCaused && (verdict === 'none' || (answer.lists.length > 0 && !answer.hasRows))
     return {
       failure: failed && describe(failed.answer),
       none: none && describe(none.answer),
-      open: describeOpen(false),
-      openSinceLoad: describeOpen(true),
-      isAnsweredEmpty:
-        ofClick.some(isEmpty) && !ofClick.some(({ verdict }) => verdict === 'failed'),
+      open: waiting && describeOpen(waiting),
     }
   }
   robot.answeredTotal = (rows) => robot.totalAmong(answers(), rows)

@@ -178,6 +178,16 @@
     )
   /** What begins now is awaited as if a click had brought it about. */
   robot.willCause = () => goOnWith(0)
+  /** So is what the page begins when it hears that this box has moved, which is only at its next frame. */
+  robot.awaitScrolling = (box) => {
+    const [win, id] = [windowOf(box), Symbol()]
+    const onScroll = () => {
+      goOnWith(0)
+      robot.setTimeout(() => win.__awaited.delete(id), CAUSE_MS)
+    }
+    win.__awaited.set(id, 0)
+    win.addEventListener('scroll', onScroll, { capture: true, once: true })
+  }
   /** Something that the last click has begun is not over. */
   robot.isAwaiting = () => every().some((win) => win.__awaited?.size > 0)
   /** The last click has set a timer that is up in a moment. */

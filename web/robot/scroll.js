@@ -55,8 +55,10 @@
     }
   }
   const scrollTo = (box, top) => {
+    const from = box.scrollTop
     robot.willCause()
     box.scrollTo({ top, behavior: 'instant' })
+    if (box.scrollTop !== from) robot.awaitScrolling(box)
   }
   const STILL_MS = 1200
   /** Room that stays blank while it is in sight is a margin. */

@@ -16,16 +16,14 @@
   const isFilled = (grid) =>
     robot.standsFor('rows', `${isBare(grid)}|${said(grid.heads)}`) >= EMPTY_MS || !isBare(grid)
   const FIRST_ANSWER_MS = 15000 // some pages always keep a request open, to be told news
-  /** Many tables say 暂无数据 until the request is answered that their page began with, and are
-   * drawn a moment later. Nothing tells that request from a wait for news, so only the flow can say that
-   * it does not count. */
+  /** Many tables say 暂无数据 until their request is answered, and are drawn a moment later. A young page
+   * may have sent that request by a timer. */
   const awaitsRows = ({ el, rows }, { requests, isLate }) => {
-    const { openSinceLoad, isAnsweredEmpty, isTrusted } = requests
+    const { open, isTrusted } = requests
     if (isTrusted && isLate) return false
     const win = robot.windowOf(el)
     const age = win.performance.now()
-    const isAsking = openSinceLoad && !isAnsweredEmpty
-    if (isAsking || (age < FIRST_ANSWER_MS && robot.hasRequests())) win.__askingAt = age
+    if (open || (age < FIRST_ANSWER_MS && robot.hasRequests())) win.__askingAt = age
     return !rows.length && age < win.__askingAt + EMPTY_MS
   }
 
@@ -128,12 +126,11 @@
   }
   /** An empty table counts only after a good answer, and so do rows that stood there before. */
   const doubtOfRows = (grid, isAsBefore, requests) => {
-    const { failure, none, isAnsweredEmpty, isTrusted } = requests
+    const { failure, none, isTrusted } = requests
     if (isTrusted) return null
     if (grid.rows.length) return isAsBefore ? distrust(failure ?? none, requests) : null
     const shown = shownFailure(grid)
-    if (shown) return distrust(`网页提示“${shown}”`, requests)
-    return isAnsweredEmpty ? null : distrust(failure, requests)
+    return distrust(shown ? `网页提示“${shown}”` : failure, requests)
   }
   /** The answer where a table ends before the rows that are stated, else null. */
   const shortOf = ({ more, total, button, isLast }, { count, spares }, { next, requests }) => {
@@ -221,10 +218,8 @@
     if (taken.rows && !taken.progress) view.box.scrollTo({ top: 0, behavior: 'instant' })
     return taken
   }
-  const look = (asked) => {
-    const { names, least, page, anchor, sought, requests } = asked
-    const all = robot.roots().flatMap(gridsFor(names))
-    const best = bestOf(all, names)
+  const look = (best, all, asked) => {
+    const { names, least, page, anchor, sought } = asked
     const lack = lacking(names, best?.found ?? new Map(), least, best?.unfit ?? [])
     if (lack) return { ...lack, hasColumns: best?.found.size >= least }
     const stale = page === 1 && !anchor && staleOf(best, sought)
@@ -232,8 +227,7 @@
     if (doubtOf(best)) return { stop: doubtOf(best) }
     const why = robot.unfinished(robot.windowOf(best.el), isBare(best))
     if (why) return waitFor(why)
-    if (!isFilled(best) || awaitsRows(best, asked))
-      return { ...waitFor('表格一直没有载入完'), cause: requests.openSinceLoad }
+    if (!isFilled(best) || awaitsRows(best, asked)) return waitFor('表格一直没有载入完')
     return (anchor ? readFurther : readPage)(best, othersThan(best, all), asked)
   }
 
@@ -246,12 +240,16 @@
   robot.table = (given) => {
     const asked = { page: 1, count: 0, spares: 0, ...given }
     const isFirst = asked.page === 1 && !asked.anchor
+    const all = robot.roots().flatMap(gridsFor(asked.names))
+    const best = bestOf(all, asked.names)
+    const el = best?.found.size >= asked.least ? best.el : null
+    const isEmpty = isFirst && (el ? !best.rows.length : asked.isOptional)
     const requests = asked.isTrusting
       ? { isTrusted: true }
-      : robot.requests(isFirst, asked.noneCodes)
-    const answer = look({ ...asked, requests })
+      : robot.requests({ isFirst, isEmpty, el, noneCodes: asked.noneCodes })
+    const answer = look(best, all, { ...asked, requests })
     if (!asked.isLate || !answer.again || (answer.hasColumns && isFirst)) return answer
-    const cause = requests.failure ?? requests.open ?? answer.cause
+    const cause = requests.failure ?? requests.open
     if (cause) return { refused: spoiltBy(cause) }
     const isPart = asked.isOptional && (answer.short || !isFirst)
     return isPart

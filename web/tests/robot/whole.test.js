@@ -223,4 +223,14 @@ test('a box that loads more at its end is read to that end, or not at all', asyn
   assert.deepEqual(await read({}, 9000), sumsOf(12))
   await show(body, { '/api/rows': [json({}, 502)] })
   assert.match(await read({}, 9000), /HTTP 502/)
+  // A busy browser is asked for further rows before it has told the page of the scrolling.
+  await show(body, { '/api/rows': [good(records(4, 8))] })
+  const further = await page.evaluate(
+    async (asked) => {
+      const { progress } = await window.__robot.run('table', asked)
+      return window.__robot.run('table', { ...asked, ...progress }, 9000)
+    },
+    { names, least: 2, next: ['下一页'] },
+  )
+  assert.equal(further.rows.length, 4)
 })

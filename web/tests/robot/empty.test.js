@@ -1,0 +1,102 @@
+// Seeded pages whose table says 暂无数据 until its request is answered, among other requests. A robot
+// takes that table for empty only if it is, whenever the page has asked for it.
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { openBrowser, openRobot } from './page.js'
+
+const browser = await openBrowser()
+after(() => browser.close())
+
+const SEED = Number(process.env.SEED ?? 1)
+const [PAGES, AT_ONCE] = [Number(process.env.PAGES ?? 60), 6]
+const names = ['担保人', '证件号码'].map((name) => ({ name, words: [name], type: '文字' }))
+/** What a page may do, in this order. `row` turns the flow to a loan. */
+const MOMENTS = ['load', 'menu', 'row', 'tab']
+const LABELS = { menu: '贷后管理', row: '查看', tab: '担保信息' }
+const ANSWERS = {
+  none: { json: { code: 0, data: [] } },
+  some: { json: { code: 0, data: [{ name: '吴桂芳', id: '3701' }] } },
+  record: { json: { code: 0, data: { rate: 7.2 } } },
+  failed: { status: 502, json: {} },
+  silent: null,
+}
+
+/** requests: [{moment, address, fate}]; the first one fills the table. The table is in sight from the
+ * start, or, if isLater, from the moment of its request. The page has long been open. */
+const pageOf = (requests, isLater) => `
+  <button onclick="at('menu')">${LABELS.menu}</button>
+  <table><tr><th>借据编号<th>操作<tr><td>JJ-1<td><button onclick="at('row')">${LABELS.row}</button></table>
+  <button onclick="at('tab')">${LABELS.tab}</button>
+  <div id=box ${isLater ? 'hidden' : ''}><table><thead><tr><th>担保人<th>证件号码
+  <tbody id=rows><tr><td colspan=2>暂无数据</table></div><script>
+  const now = performance.now.bind(performance)
+  performance.now = () => now() + 60000
+  const at = (now) => ${JSON.stringify(requests)}.forEach(async ({ moment, address }, place) => {
+    if (moment !== now) return
+    if (place === 0) box.hidden = false
+    const { data } = await (await fetch(address)).json()
+    if (place === 0 && data?.length) rows.innerHTML = '<tr><td>' + data[0].name + '<td>' + data[0].id
+  })
+  at('load')</script>`
+
+/** The rows, or why the robot stops. */
+const read = async ({ requests, clicks, isLater }) => {
+  const { page, ask } = await openRobot(browser, { '/shown': pageOf(requests, isLater) })
+  await page.route('**/api/**', (route) => {
+    const { fate } = requests.find(({ address }) => route.request().url().endsWith(address))
+    return ANSWERS[fate] && route.fulfill(ANSWERS[fate])
+  })
+  await page.goto('http://old.test/shown')
+  for (const moment of clicks) {
+    const near = moment === 'row' ? ['JJ-1'] : undefined
+    const { point } = await ask('click', { words: [LABELS[moment]], near }, 5000)
+    await page.mouse.click(point.x, point.y)
+    await page.evaluate(() => window.__robot.settle(200))
+  }
+  const asked = { names, least: 2, next: ['下一页'] }
+  let found = await ask('table', asked, 2000)
+  if (found.again) found = await ask('table', { ...asked, isLate: true })
+  await page.context().close()
+  return found.rows ?? found.refused ?? found.why
+}
+
+let state = SEED
+const pick = (some) => some[(state = (state * 48271) % 2147483647) % some.length]
+/** Some systems have one address for every transaction. */
+const drawPage = () => {
+  const clicks = ['menu', 'row', 'tab'].filter(() => pick([true, true, false]))
+  const moments = MOMENTS.filter((moment) => !LABELS[moment] || clicks.includes(moment))
+  const path = pick(['/api/', '/api/gateway?transaction='])
+  const fates = [
+    pick(['none', 'some', 'failed', 'silent', 'silent']),
+    ...[1, 2, 3].map(() => pick(['none', 'none', 'some', 'record'])),
+  ]
+  const requests = fates.map((fate, at) => ({ moment: pick(moments), address: path + at, fate }))
+  return { requests, clicks, isLater: pick([true, false]) }
+}
+
+test('a table is empty only if its own request has said so', async () => {
+  const pages = Array.from({ length: PAGES }, drawPage)
+  const wrong = []
+  const checkSome = async () => {
+    for (let one; (one = pages.pop());) {
+      const [found, [{ fate }]] = [await read(one), one.requests]
+      const isRight = ANSWERS[fate]?.json.data
+        ? Array.isArray(found) && found.length === ANSWERS[fate].json.data.length
+        : /数据请求失败/.test(found)
+      if (!isRight) wrong.push(JSON.stringify({ ...one, found }))
+    }
+  }
+  await Promise.all(Array.from({ length: AT_ONCE }, checkSome))
+  assert.deepEqual(wrong, [], `SEED=${SEED}`)
+})
+
+test("a start page's failed request, or its wait for news, spoils no table of a loan", async () => {
+  for (const fate of ['failed', 'silent']) {
+    const requests = [
+      { moment: 'tab', address: '/api/rows', fate: 'none' },
+      { moment: 'load', address: '/api/news', fate },
+    ]
+    assert.deepEqual(await read({ requests, clicks: ['row', 'tab'], isLater: true }), [], fate)
+  }
+})
