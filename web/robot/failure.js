@@ -4,7 +4,7 @@
 // counts too, unless the table is that loan's own (isOwnTable).
 ;((robot) => {
   const NO_DATA =
-    /\.(svg|png|gif|jpe?g|ico|woff2?|ttf|css|js|map)$|heart-?beat|keep-?alive|long-?poll|\/ping$/i
+    /\.(svg|png|gif|jpe?g|ico|woff2?|ttf|css|js|map)$|heart-?beat|keep-?alive|\/ping$/i
   const QUOTE_MAX = 60
   const [RENEWAL_MS, HELD_MS] = [1500, 10000]
 
@@ -152,7 +152,10 @@
     const [failed, none] = ['failed', 'none'].map((wanted) =>
       all.findLast((one) => one.verdict === wanted && counts(one)),
     )
-    const waiting = [...open].find((one) => one.doc.defaultView && !isRenewal(one) && counts(one))
+    // A request that the page began with brings no further rows and replaces none.
+    const waiting = [...open].find(
+      (one) => one.doc.defaultView && !isRenewal(one) && counts(one) && (isEmpty || !one.isOfLoad),
+    )
     if (failed) notice = robot.documents().map(popUpOf).find(Boolean) ?? notice
     return {
       failure: failed && describe(failed.answer),

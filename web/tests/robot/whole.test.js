@@ -221,6 +221,11 @@ test('a box that loads more at its end is read to that end, or not at all', asyn
     }, 200)</script>`
   await show(body, { '/api/rows': [good(records(4, 8))] })
   assert.deepEqual(await read({}, 9000), sumsOf(12))
+  await show(`${body}<script>fetch('/api/news')</script>`, {
+    '/api/rows': [good(records(4, 8))],
+    '/api/news': [null],
+  })
+  assert.deepEqual(await read({}, 1500), sumsOf(12))
   await show(body, { '/api/rows': [json({}, 502)] })
   assert.match(await read({}, 9000), /HTTP 502/)
   // A busy browser is asked for further rows before it has told the page of the scrolling.
