@@ -71,7 +71,7 @@ def count_trips(server: Postgres) -> None:
         OfficerForm(officer, case.removeprefix("suits/")).submit(is_stated=True)
         for loan in "new", "known":
             row(f"a single push for a {loan} loan", bank.of_push("HT-100"))
-        for route in *CASE_ROUTES, "/days?next=todo":
+        for route in CASE_ROUTES:
             row(f"a long case's page: suits/ID{route}",
                 min(bank.of_page(officer, case + route) for _ in range(LOOKS)), 0, "at most 15")
 

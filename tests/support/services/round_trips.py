@@ -15,7 +15,8 @@ from support.suits.served_suit import ServedSuit
 from support.waiting import until
 
 CONFIGS = {"bank": "bank/config.yaml", "court": "court-high/platform.yaml"}
-CASE_ROUTES = ["", "/papers", "/facts", "/days", "/motions", "/judged", "/timeline"]
+CASE_ROUTES = ["", "/papers", "/facts", "/days", "/days?next=todo", "/motions", "/judged",
+               "/timeline"]
 
 
 def connect_through(chain, name, host):

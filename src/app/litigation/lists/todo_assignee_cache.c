@@ -6,10 +6,25 @@
 #include "base/wiped_buf.h"
 #include "store/db/db_bulk.h"
 
+enum { ABSENCES, ASSIGNMENTS, TABLES };
+
+static enum gz_err read_table(void *cache, size_t table)
+{
+    struct todo_assignee_cache *r = cache;
+    return table == ABSENCES ? todo_staff_absences_read(r->context.db, &r->absences)
+                             : todo_assignment_list(r->context.db, &r->assignments);
+}
+
+static enum gz_err foresee_table(void *cache, size_t table)
+{
+    const struct todo_assignee_cache                          *r = cache;
+    DEFER(todo_assignee_cache_fini) struct todo_assignee_cache unused = {.context = r->context};
+    return read_table(&unused, table);
+}
+
 enum gz_err todo_assignee_cache_read(struct todo_assignee_cache *r)
 {
-    TRY(todo_staff_absences_read(r->context.db, &r->absences));
-    return todo_assignment_list(r->context.db, &r->assignments);
+    return db_read_many(r->context.db, TABLES, foresee_table, read_table, r);
 }
 
 void todo_assignee_cache_fini(struct todo_assignee_cache *r)
