@@ -13,8 +13,8 @@
 
   /** What the flow has turned to last, and how often it has turned and clicked. */
   let [subject, turns, clicks] = [null, 0, 0]
-  /** The last answer to each request, by the request's key: {answer, doc, turn, isNew}. isNew: it came
-   * after rows were last read. Of earlier turns only the failures are kept. */
+  /** The last answer to each request, by the request's key: {answer, doc, turn, isNew}. turn: in which it
+   * was asked for. isNew: it came after rows were last read. A turn keeps only the failures. */
   const heard = new Map()
   /** The requests for data that have not ended: {doc, path, key, at, turn, click, wasCaused, isOfLoad}.
    * wasCaused: it came at once after a click. isOfLoad: it came before the first click in its document. */
@@ -65,13 +65,9 @@
       const isOfClick = open.delete(one) && !one.isOfLoad && one.click === clicks && !isRenewal(one)
       if (!isOfClick) news.set(pathOf(request), { key, at: one?.at, endedAt: performance.now() })
       begun.delete(request.id)
-      if (!isForData(request, one?.wasCaused)) return true
-      heard.set(key, {
-        answer: robot.answerOf(request),
-        doc: win.document,
-        turn: turns,
-        isNew: true,
-      })
+      const turn = one?.turn ?? turns
+      if (!isForData(request, one?.wasCaused) || heard.get(key)?.turn > turn) return true
+      heard.set(key, { answer: robot.answerOf(request), doc: win.document, turn, isNew: true })
       return true
     })
     win.performance.dispatchEvent(new Event('guzheng:recall'))

@@ -18,32 +18,35 @@ const ANSWERS = {
   some: { json: { code: 0, data: [{ name: '吴桂芳', id: '3701' }] } },
   record: { json: { code: 0, data: { rate: 7.2 } } },
   failed: { status: 502, json: {} },
+  failedLate: { status: 502, json: {} },
   silent: null,
 }
 
-/** requests: [{moment, address, fate}]; the first one fills the table. The table is in sight from the
- * start, or, if isLater, from the moment of its request. The page has long been open. */
-const pageOf = (requests, isLater) => `
+/** requests: [{moment, address, fate}]; the first one fills the table. The table comes into sight at
+ * the moment shownAt. The page has long been open. */
+const pageOf = (requests, shownAt) => `
   <button onclick="at('menu')">${LABELS.menu}</button>
   <table><tr><th>借据编号<th>操作<tr><td>JJ-1<td><button onclick="at('row')">${LABELS.row}</button></table>
   <button onclick="at('tab')">${LABELS.tab}</button>
-  <div id=box ${isLater ? 'hidden' : ''}><table><thead><tr><th>担保人<th>证件号码
+  <div id=box hidden><table><thead><tr><th>担保人<th>证件号码
   <tbody id=rows><tr><td colspan=2>暂无数据</table></div><script>
   const now = performance.now.bind(performance)
   performance.now = () => now() + 60000
   const at = (now) => ${JSON.stringify(requests)}.forEach(async ({ moment, address }, place) => {
+    if (now === '${shownAt}') box.hidden = false
     if (moment !== now) return
-    if (place === 0) box.hidden = false
     const { data } = await (await fetch(address)).json()
     if (place === 0 && data?.length) rows.innerHTML = '<tr><td>' + data[0].name + '<td>' + data[0].id
   })
   at('load')</script>`
 
 /** The rows, or why the robot stops. */
-const read = async ({ requests, clicks, isLater }) => {
-  const { page, ask } = await openRobot(browser, { '/shown': pageOf(requests, isLater) })
-  await page.route('**/api/**', (route) => {
+const read = async ({ requests, clicks, shownAt }) => {
+  const { page, ask } = await openRobot(browser, { '/shown': pageOf(requests, shownAt) })
+  const clicked = Promise.withResolvers()
+  await page.route('**/api/**', async (route) => {
     const { fate } = requests.find(({ address }) => route.request().url().endsWith(address))
+    if (fate === 'failedLate') await clicked.promise
     return ANSWERS[fate] && route.fulfill(ANSWERS[fate])
   })
   await page.goto('http://old.test/shown')
@@ -51,6 +54,7 @@ const read = async ({ requests, clicks, isLater }) => {
     const near = moment === 'row' ? ['JJ-1'] : undefined
     const { point } = await ask('click', { words: [LABELS[moment]], near }, 5000)
     await page.mouse.click(point.x, point.y)
+    clicked.resolve()
     await page.evaluate(() => window.__robot.settle(200))
   }
   const asked = { names, least: 2, next: ['下一页'] }
@@ -72,7 +76,7 @@ const drawPage = () => {
     ...[1, 2, 3].map(() => pick(['none', 'none', 'some', 'record'])),
   ]
   const requests = fates.map((fate, at) => ({ moment: pick(moments), address: path + at, fate }))
-  return { requests, clicks, isLater: pick([true, false]) }
+  return { requests, clicks, shownAt: pick([requests[0].moment, 'load']) }
 }
 
 test('a table is empty only if its own request has said so', async () => {
@@ -92,11 +96,20 @@ test('a table is empty only if its own request has said so', async () => {
 })
 
 test("a start page's failed request, or its wait for news, spoils no table of a loan", async () => {
-  for (const fate of ['failed', 'silent']) {
+  for (const fate of ['failed', 'failedLate', 'silent']) {
     const requests = [
       { moment: 'tab', address: '/api/rows', fate: 'none' },
       { moment: 'load', address: '/api/news', fate },
     ]
-    assert.deepEqual(await read({ requests, clicks: ['row', 'tab'], isLater: true }), [], fate)
+    assert.deepEqual(await read({ requests, clicks: ['row', 'tab'], shownAt: 'tab' }), [], fate)
   }
+})
+
+test('it spoils a table for which the server has stated no empty list', async () => {
+  const requests = [
+    { moment: 'load', address: '/api/rows', fate: 'failed' },
+    { moment: 'row', address: '/api/note', fate: 'record' },
+  ]
+  const found = await read({ requests, clicks: ['row', 'tab'], shownAt: 'tab' })
+  assert.match(String(found), /HTTP 502/)
 })
