@@ -788,7 +788,7 @@ static const char *const court_steps[] = {
     schema_case_exchange,
     schema_appeals, schema_record_parts, schema_journal_position,
     schema_filing_list_texts, schema_rechecked_parts, schema_case_troubles, schema_case_feed_marks,
-    schema_refused_papers};
+    schema_refused_papers, schema_import_index};
 /* clang-format on */
 
 static_assert(DB_APPLICATION_ID == 1197098050, "the same number twice");

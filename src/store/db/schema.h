@@ -52,7 +52,7 @@ extern const char schema_seals[];
 extern const char schema_reminders[];
 extern const char schema_audit_lines[];
 extern const char schema_desk_batches[];
-extern const char schema_file_lists[];
+extern const char schema_file_lists[], schema_import_index[];
 extern const char schema_hearing_attendees[];
 extern const char schema_callers[];
 extern const char schema_loan_index[], schema_setting_changes[];
