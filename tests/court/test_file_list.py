@@ -142,6 +142,22 @@ def file_suit(court):
     return court.register("S")
 
 
+def check_task_is_ready(court):
+    """No filing can be decrypted, so only a row that was built in advance serves. The job has
+    finished with the new list once it has taken up a further change."""
+    sql = court.chain.databases["court"].sql
+    for further in 0, 1:
+        sql("UPDATE file_list SET changes = changes + ?", further)
+        until(lambda: sql("SELECT 1 FROM file_list WHERE listed = changes"))
+    lines = sql("SELECT line, id FROM filed")
+    sql("UPDATE filed SET line = ?", b"unreadable")
+    answer = court.clerk.call("GET", "imports")
+    for line in lines:
+        sql("UPDATE filed SET line = ? WHERE id = ?", *line)
+    check("the task is built before a clerk asks for it",
+          answer[0] == 200 and answer[1]["total"] == 1, answer)
+
+
 def check_first_items(court):
     listed = court.files()
     names = [i["name"] for i in listed["items"]]
@@ -363,6 +379,7 @@ def main():
     with CourtPlatform() as chain:
         court = Court(chain)
         number = file_suit(court)
+        check_task_is_ready(court)
         path = check_zip(court, check_first_items(court))
         check_defendants_papers(court, number)
         check_confirmation(court, path)

@@ -232,10 +232,16 @@ enum gz_err list_all_suits_awaiting_manual_import(struct db                    *
     return GZ_OK;
 }
 
-enum gz_err case_file_get_time_manual_import_became_due(struct db *db, int64_t filed_id,
-                                                        int64_t *since_ms)
+enum gz_err get_suit_awaiting_manual_import(struct db *db, int64_t filed_id,
+                                            struct suit_awaiting_manual_import *out)
 {
-    static const char sql[] = "SELECT manual_ms FROM file_item WHERE filed_id = ?"
-                              " AND state IN (3, 4) AND is_struck = 0 ORDER BY manual_ms LIMIT 1";
-    return DB_VALUE(since_ms, db, sql, filed_id);
+    static const char sql[] =
+        "SELECT (SELECT place FROM filed WHERE id = filed_id), min(manual_ms), count(*)" ITEMS_DUE
+        " AND filed_id = ? GROUP BY filed_id";
+    DB_FIRST_ROW(q, db, sql, filed_id);
+    *out = (struct suit_awaiting_manual_import){.filed_id = filed_id,
+                                                .change_number = column_u64(&q, 0),
+                                                .since_ms = column_i64(&q, 1),
+                                                .document_count = column_i64(&q, 2)};
+    return GZ_OK;
 }

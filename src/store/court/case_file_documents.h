@@ -115,6 +115,6 @@ enum gz_err list_suits_awaiting_manual_import(struct db *db, struct bytes court,
 /* Visits all suits with documents to import by hand, by court. document_count is left at 0. */
 enum gz_err list_all_suits_awaiting_manual_import(struct db                    *db,
                                                   pending_manual_import_visitor visit, void *ctx);
-/* Returns since when a suit has had documents to import by hand. GZ_MISSING: it has none. */
-enum gz_err case_file_get_time_manual_import_became_due(struct db *db, int64_t filed_id,
-                                                        int64_t *since_ms);
+/* Leaves `court` empty. GZ_MISSING: the suit has no documents to import by hand. */
+enum gz_err get_suit_awaiting_manual_import(struct db *db, int64_t filed_id,
+                                            struct suit_awaiting_manual_import *out);

@@ -4,6 +4,7 @@
 #include "app/court/desk/suit_list_row.h"
 #include "app/court/filing_text_cache.h"
 #include "base/beijing.h"
+#include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/working_day_calendar.h"
@@ -17,9 +18,9 @@ struct date case_file_import_deadline(int64_t since_ms)
 
 enum gz_err case_file_import_deadline_of_suit(struct db *db, int64_t suit_id, struct date *out)
 {
-    int64_t           since_ms = 0;
-    const enum gz_err e = case_file_get_time_manual_import_became_due(db, suit_id, &since_ms);
-    *out = e == GZ_OK ? case_file_import_deadline(since_ms) : (struct date){0};
+    struct suit_awaiting_manual_import due;
+    const enum gz_err                  e = get_suit_awaiting_manual_import(db, suit_id, &due);
+    *out = e == GZ_OK ? case_file_import_deadline(due.since_ms) : (struct date){0};
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
@@ -70,4 +71,13 @@ enum gz_err case_file_import_tasks_write_rows(const struct court_staff_context *
     return list_suits_awaiting_manual_import(d->db, permission_requester_unit(&d->permit),
                                              write_cached_import_task_row,
                                              &(struct file_import_task_list_builder){d, out});
+}
+
+enum gz_err case_file_import_task_precache(const struct court_staff_context *d, int64_t suit_id)
+{
+    DEFER(wiped_buf_fini) struct buf   unused = {0};
+    struct suit_awaiting_manual_import due;
+    const enum gz_err                  e = get_suit_awaiting_manual_import(d->db, suit_id, &due);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    return write_cached_import_task_row(&(struct file_import_task_list_builder){d, &unused}, &due);
 }

@@ -13,3 +13,5 @@ enum gz_err case_file_import_deadline_of_suit(struct db *db, int64_t suit_id, st
 /* Appends a row of the clerk's task list for each case at the user's court with files that must be
  * imported by hand into the case management system. The row's field "files" is their number. */
 enum gz_err case_file_import_tasks_write_rows(const struct court_staff_context *d, struct buf *out);
+/* Builds the suit's row in advance, if it has one, so that no clerk waits for thousands of them. */
+enum gz_err case_file_import_task_precache(const struct court_staff_context *d, int64_t suit_id);

@@ -5,6 +5,7 @@
 #include "app/court/comparison/suit_evidence_comparison.h"
 #include "app/court/desk/appeal_list.h"
 #include "app/court/desk/case_next_steps.h"
+#include "app/court/desk/clerk_file_import_reminder.h"
 #include "app/court/desk/suit_supervision.h"
 #include "app/court/desk/defendant_related_tasks.h"
 #include "app/court/desk/cases_heard_together.h"
@@ -488,6 +489,7 @@ static enum gz_err precache_all_list_rows_of_suit(struct suit_list_context *l, i
     TRY(read_cached_list_row(l, &r, &s));
     TRY(supervision_precache_suit_events(&l->desk, &r));
     TRY(appeal_list_precache_row(&l->desk, &r));
+    TRY(case_file_import_task_precache(&l->desk, id));
     return suit_belongs_in_active_case_list(&r) ? read_cached_case_tasks(l, &r, &s) : GZ_OK;
 }
 
