@@ -17,6 +17,9 @@ struct filing_texts {
     uint8_t *p;
     size_t   n;
     bool     is_unsaved;
+    /* Where each kind's first text begins, or n. A list looks up every filing, and passing the
+     * other kinds would cost it a read from main memory for each. */
+    size_t   first[CACHED_KINDS];
 };
 struct filing_text_cache {
     pthread_mutex_t      lock;
@@ -81,7 +84,8 @@ enum gz_err filing_text_cache_get(struct filing_text_cache *k, const struct text
     calendar_seen[key->kind] = reference_data_now()->calendar_version;
     TURN_TAKE(k->lock);
     if ((size_t)key->filed_id >= k->capacity) return GZ_MISSING;
-    for (size_t at = 0; filing_texts_next(&k->filings[key->filed_id], &at, &header, &text);)
+    const struct filing_texts *texts = &k->filings[key->filed_id];
+    for (size_t at = texts->first[key->kind]; filing_texts_next(texts, &at, &header, &text);)
         if (header.kind == key->kind && header.calendar_version == calendar_seen[key->kind] &&
             header.first_day <= key->day && key->day <= header.last_day &&
             hash_eq(header.inputs_hash, key->inputs_hash))
@@ -101,9 +105,19 @@ static enum gz_err grow_text_cache_for_filing(struct filing_text_cache *k, int64
     return GZ_OK;
 }
 
+static void filing_texts_index(struct filing_texts *t)
+{
+    struct text_header header;
+    struct bytes       text;
+    for (size_t kind = 0; kind < CACHED_KINDS; kind++) t->first[kind] = t->n;
+    for (size_t at = 0, begin = 0; filing_texts_next(t, &at, &header, &text); begin = at)
+        if (t->first[header.kind] == t->n) t->first[header.kind] = begin;
+}
+
 static void replace_filing_texts(struct filing_text_cache *k, int64_t filed_id,
                                  struct filing_texts texts)
 {
+    filing_texts_index(&texts);
     k->unsaved_n = k->unsaved_n + texts.is_unsaved - k->filings[filed_id].is_unsaved;
     filing_texts_fini(&k->filings[filed_id]);
     k->filings[filed_id] = texts;
