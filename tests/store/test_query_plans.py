@@ -67,8 +67,7 @@ def main():
         slow = {sql: steps for sql, steps in plans.items()
                 if reads_all_filings(sql, steps) and not sql.endswith(MEANT_FILINGS)}
         check("nor all filings of the courts", not slow, slow)
-        reads = [step for sql, steps in plans.items() if sql.startswith("WITH RECURSIVE due")
-                 for step in steps if step.startswith("SEARCH file_item")]
+        reads = [step for sql, steps in plans.items() if "min(manual_ms)" in sql for step in steps]
         check("the lists of cases to import read no document's row",
               reads and all("COVERING INDEX" in step for step in reads), reads)
     check.finish()

@@ -189,42 +189,21 @@ enum gz_err case_file_get_time_of_oldest_unsent_change(struct db *db, int64_t *s
 }
 
 /* The SQL condition for documents that a clerk must import into the courts' case system by hand:
- * those in the states FILE_REFUSED (3) and FILE_MANUAL (4) that are not struck out. The recursive
- * query below jumps through the index from suit to suit, to avoid reading every document. */
-#define ITEMS_DUE " FROM file_item WHERE state IN (3, 4) AND is_struck = 0"
-#define SELECT_IMPORTS_DUE(items_n)                                                                \
-    "WITH RECURSIVE due (id) AS (SELECT min(filed_id)" ITEMS_DUE " UNION ALL SELECT"               \
-    " (SELECT min(filed_id)" ITEMS_DUE                                                             \
-    " AND filed_id > due.id) FROM due WHERE due.id IS NOT NULL)"                                   \
-    " SELECT f.id, f.place, (SELECT min(manual_ms)" ITEMS_DUE                                      \
-    " AND filed_id = f.id) AS since_ms, " items_n                                                  \
-    ", f.court FROM due CROSS JOIN filed f WHERE f.id = due.id"
+ * those in the states FILE_REFUSED (3) and FILE_MANUAL (4) that are not struck out. */
+#define ITEMS_DUE          " FROM file_item WHERE state IN (3, 4) AND is_struck = 0"
+#define SELECT_IMPORTS_DUE "SELECT filed_id, min(manual_ms), count(*)" ITEMS_DUE
 
 static struct suit_awaiting_manual_import read_suit_awaiting_manual_import(
     const struct statement *q)
 {
-    return (struct suit_awaiting_manual_import){
-        column_i64(q, 0), column_u64(q, 1), column_i64(q, 2), column_i64(q, 3), column_bytes(q, 4)};
+    return (struct suit_awaiting_manual_import){column_i64(q, 0), column_i64(q, 1),
+                                                column_i64(q, 2)};
 }
 
-enum gz_err list_suits_awaiting_manual_import(struct db *db, struct bytes court,
-                                              pending_manual_import_visitor visit, void *ctx)
+enum gz_err list_suits_awaiting_manual_import(struct db *db, pending_manual_import_visitor visit,
+                                              void *ctx)
 {
-    static const char sql[] =
-        SELECT_IMPORTS_DUE("(SELECT count(*)" ITEMS_DUE
-                           " AND filed_id = f.id)") " AND f.court = ? ORDER BY since_ms, f.id";
-    DB_QUERY(q, db, sql, court);
-    DB_EACH_ROW(q) {
-        const struct suit_awaiting_manual_import due = read_suit_awaiting_manual_import(&q);
-        TRY(visit(ctx, &due));
-    }
-    return GZ_OK;
-}
-
-enum gz_err list_all_suits_awaiting_manual_import(struct db                    *db,
-                                                  pending_manual_import_visitor visit, void *ctx)
-{
-    DB_QUERY(q, db, SELECT_IMPORTS_DUE("0") " ORDER BY f.court");
+    DB_QUERY(q, db, SELECT_IMPORTS_DUE " GROUP BY filed_id ORDER BY filed_id");
     DB_EACH_ROW(q) {
         const struct suit_awaiting_manual_import due = read_suit_awaiting_manual_import(&q);
         TRY(visit(ctx, &due));
@@ -235,13 +214,7 @@ enum gz_err list_all_suits_awaiting_manual_import(struct db                    *
 enum gz_err get_suit_awaiting_manual_import(struct db *db, int64_t filed_id,
                                             struct suit_awaiting_manual_import *out)
 {
-    static const char sql[] =
-        "SELECT (SELECT place FROM filed WHERE id = filed_id), min(manual_ms), count(*)" ITEMS_DUE
-        " AND filed_id = ? GROUP BY filed_id";
-    DB_FIRST_ROW(q, db, sql, filed_id);
-    *out = (struct suit_awaiting_manual_import){.filed_id = filed_id,
-                                                .change_number = column_u64(&q, 0),
-                                                .since_ms = column_i64(&q, 1),
-                                                .document_count = column_i64(&q, 2)};
+    DB_FIRST_ROW(q, db, SELECT_IMPORTS_DUE " AND filed_id = ? GROUP BY filed_id", filed_id);
+    *out = read_suit_awaiting_manual_import(&q);
     return GZ_OK;
 }

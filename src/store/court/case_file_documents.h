@@ -101,20 +101,15 @@ enum gz_err case_file_get_time_of_oldest_unsent_change(struct db *db, int64_t *s
 
 /* A suit with documents that a clerk must import into the case system by hand. */
 struct suit_awaiting_manual_import {
-    int64_t      filed_id;
-    uint64_t     change_number; /* A number that grows with each change to the suit. */
-    int64_t      since_ms;      /* Since when the oldest document has waited for import. */
-    int64_t      document_count;
-    struct bytes court; /* The court's code; borrowed for the call. */
+    int64_t filed_id;
+    int64_t since_ms; /* Since when the oldest document has waited for import. */
+    int64_t document_count;
 };
 typedef enum gz_err (*pending_manual_import_visitor)(void                                     *ctx,
                                                      const struct suit_awaiting_manual_import *due);
-/* Visits this court's suits with documents to import by hand, longest waiting first. */
-enum gz_err list_suits_awaiting_manual_import(struct db *db, struct bytes court,
-                                              pending_manual_import_visitor visit, void *ctx);
-/* Visits all suits with documents to import by hand, by court. document_count is left at 0. */
-enum gz_err list_all_suits_awaiting_manual_import(struct db                    *db,
-                                                  pending_manual_import_visitor visit, void *ctx);
-/* Leaves `court` empty. GZ_MISSING: the suit has no documents to import by hand. */
+/* Visits the suits of all courts that have documents to import by hand, in the order of IDs. */
+enum gz_err list_suits_awaiting_manual_import(struct db *db, pending_manual_import_visitor visit,
+                                              void *ctx);
+/* GZ_MISSING: the suit has no documents to import by hand. */
 enum gz_err get_suit_awaiting_manual_import(struct db *db, int64_t filed_id,
                                             struct suit_awaiting_manual_import *out);

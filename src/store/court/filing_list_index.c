@@ -46,10 +46,6 @@ enum gz_err filing_list_row_get(struct db *db, int64_t id, struct filing_list_ro
     return GZ_OK;
 }
 
-struct filing_list_index_entry {
-    struct filing_list_row row;
-    char                   court[FILING_COURT_MAX + 1];
-};
 struct filing_list_index {
     pthread_mutex_t
         update_lock; /* Serialises updates, so that older data never replaces newer data. */
@@ -103,6 +99,15 @@ enum gz_err filing_list_index_update(struct filing_list_index *index, struct db 
     }
     index->change_number = last;
     return GZ_OK;
+}
+
+bool filing_list_index_find(struct filing_list_index *index, int64_t id,
+                            struct filing_list_index_entry *out)
+{
+    TURN_TAKE(index->update_lock);
+    if ((size_t)id >= index->rows.n / sizeof *out) return false;
+    memcpy(out, index->rows.p + (size_t)id * sizeof *out, sizeof *out);
+    return out->row.id == id;
 }
 
 enum { ROWS_COPIED_AT_ONCE = 256 };

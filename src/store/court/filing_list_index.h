@@ -4,6 +4,7 @@
  * follow-up filings. */
 #pragma once
 #include "litigation/court_filing_state.h"
+#include "store/court/filing_row.h"
 #include "store/db/db.h"
 
 struct filing_list_row {
@@ -38,6 +39,10 @@ struct filing_state_range {
     enum court_filing_state first, last;
 };
 
+struct filing_list_index_entry {
+    struct filing_list_row row;
+    char                   court[FILING_COURT_MAX + 1];
+};
 struct filing_list_index;
 enum gz_err filing_list_index_new(struct filing_list_index **out);
 /* Destructor, for scope-exit cleanup with DEFER. */
@@ -45,6 +50,9 @@ void        filing_list_index_free(struct filing_list_index **index);
 /* Brings the index up to date with the database. Any thread may call this and
  * filing_list_index_each, but not inside a transaction that has uncommitted writes. */
 enum gz_err filing_list_index_update(struct filing_list_index *index, struct db *db);
+/* Returns false if the filing came after the index's last update. */
+bool        filing_list_index_find(struct filing_list_index *index, int64_t id,
+                                   struct filing_list_index_entry *out);
 /* Updates the index and visits a court's filings in these states, in the order of their IDs. */
 enum gz_err filing_list_index_each(struct filing_list_index *index, struct db *db,
                                    struct bytes court, struct filing_state_range states,

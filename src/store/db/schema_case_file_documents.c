@@ -60,8 +60,9 @@ const char schema_file_lists[] =
     " PRIMARY KEY (download_id, filed_id, number)"
     ") STRICT, WITHOUT ROWID;";
 
-/* SQLite reads a row for each entry of a partial index, unless the index also has the columns of its
- * condition. The clerks' list of cases counts the entries of every case that awaits an import. */
+/* SQLite reads a row for each entry of a partial index, unless the index also has the columns of
+ * its condition. The clerks' list of cases counts the entries of every case that awaits an import.
+ */
 const char schema_import_index[] =
     "-- outdates file_item_manual\n"
     "CREATE INDEX file_item_import ON file_item (filed_id, manual_ms, state, is_struck)"

@@ -45,31 +45,41 @@ static enum gz_err build_import_task_row(struct court_staff_context             
     return case_task_serialise_for_cache(head, row, out);
 }
 
+static enum gz_err write_cached_import_task_row(const struct court_staff_context         *d,
+                                                const struct suit_awaiting_manual_import *due,
+                                                uint64_t change_number, struct buf *out)
+{
+    const size_t          at = out->n;
+    struct text_cache_key key = {.filed_id = due->filed_id, .kind = CACHED_IMPORT_TASK};
+    const int64_t         basis[] = {(int64_t)change_number, due->document_count,
+                                     date_to_days(case_file_import_deadline(due->since_ms))};
+    memcpy(key.inputs_hash.b, basis, sizeof basis);
+    const enum gz_err e = filing_text_cache_get(d->court->kept, &key, out);
+    if (e != GZ_MISSING) return e;
+    TRY(build_import_task_row(*d, due, out));
+    return filing_text_cache_put(d->court->kept, &key, bytes_slice(buf_bytes(out), at, out->n));
+}
+
 struct file_import_task_list_builder {
     const struct court_staff_context *desk;
     struct buf                       *out;
 };
 
-static enum gz_err write_cached_import_task_row(void                                     *ctx,
-                                                const struct suit_awaiting_manual_import *due)
+static enum gz_err write_import_task_of_own_court(void                                     *ctx,
+                                                  const struct suit_awaiting_manual_import *due)
 {
     const struct file_import_task_list_builder *w = ctx;
-    const size_t                                at = w->out->n;
-    struct text_cache_key key = {.filed_id = due->filed_id, .kind = CACHED_IMPORT_TASK};
-    const int64_t         basis[] = {(int64_t)due->change_number, due->document_count,
-                                     date_to_days(case_file_import_deadline(due->since_ms))};
-    memcpy(key.inputs_hash.b, basis, sizeof basis);
-    const enum gz_err e = filing_text_cache_get(w->desk->court->kept, &key, w->out);
-    if (e != GZ_MISSING) return e;
-    TRY(build_import_task_row(*w->desk, due, w->out));
-    return filing_text_cache_put(w->desk->court->kept, &key,
-                                 bytes_slice(buf_bytes(w->out), at, w->out->n));
+    struct filing_list_index_entry              suit;
+    if (!filing_list_index_find(w->desk->court->index, due->filed_id, &suit) ||
+        !bytes_eq(permission_requester_unit(&w->desk->permit), bytes_str(suit.court)))
+        return GZ_OK;
+    return write_cached_import_task_row(w->desk, due, suit.row.change_number, w->out);
 }
 
 enum gz_err case_file_import_tasks_write_rows(const struct court_staff_context *d, struct buf *out)
 {
-    return list_suits_awaiting_manual_import(d->db, permission_requester_unit(&d->permit),
-                                             write_cached_import_task_row,
+    TRY(filing_list_index_update(d->court->index, d->db));
+    return list_suits_awaiting_manual_import(d->db, write_import_task_of_own_court,
                                              &(struct file_import_task_list_builder){d, out});
 }
 
@@ -77,7 +87,9 @@ enum gz_err case_file_import_task_precache(const struct court_staff_context *d, 
 {
     DEFER(wiped_buf_fini) struct buf   unused = {0};
     struct suit_awaiting_manual_import due;
+    struct filing_list_row             suit;
     const enum gz_err                  e = get_suit_awaiting_manual_import(d->db, suit_id, &due);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    return write_cached_import_task_row(&(struct file_import_task_list_builder){d, &unused}, &due);
+    TRY(filing_list_row_get(d->db, suit_id, &suit));
+    return write_cached_import_task_row(d, &due, suit.change_number, &unused);
 }

@@ -179,16 +179,20 @@ static enum gz_err report_overdue_case_system_import(void                       
 {
     const struct supervision_scan *w = ctx;
     const int64_t                  day = date_to_days(case_file_import_deadline(due->since_ms));
-    if (day >= w->today) return GZ_OK;
-    return w->visit(w->ctx, &(struct suit_flagged_for_supervisor){WATCH_UNIMPORTED, due->filed_id,
-                                                                  due->court, .due_day = day});
+    struct filing_list_index_entry suit;
+    if (day >= w->today || !filing_list_index_find(w->desk->court->index, due->filed_id, &suit))
+        return GZ_OK;
+    return w->visit(w->ctx,
+                    &(struct suit_flagged_for_supervisor){WATCH_UNIMPORTED, due->filed_id,
+                                                          bytes_str(suit.court), .due_day = day});
 }
 
 enum gz_err supervision_visit_suits_with_overdue_import(const struct court_staff_context *d,
                                                         supervised_suit_visitor visit, void *ctx)
 {
     struct supervision_scan w = begin_supervision_scan(d, (struct bytes){0}, visit, ctx);
-    return list_all_suits_awaiting_manual_import(d->db, report_overdue_case_system_import, &w);
+    TRY(filing_list_index_update(d->court->index, d->db));
+    return list_suits_awaiting_manual_import(d->db, report_overdue_case_system_import, &w);
 }
 
 enum gz_err supervision_append_responsible_staff_name(const struct court_staff_context         *d,
