@@ -2,6 +2,7 @@
 
 #include "app/court/evidence/recheck_pending_evidence.h"
 #include "app/court/filing_file_storage.h"
+#include "app/court/desk/clerk_file_import_reminder.h"
 #include "app/court/desk/operative_recheck.h"
 #include "app/court/desk/publication_expiry.h"
 #include "app/court/desk/suit_list_row.h"
@@ -177,6 +178,14 @@ static bool should_wait_for_pause_in_filing_changes(struct case_file_list_job_st
     return now_ms - l->last_change_ms < QUIET_MS && now_ms - l->first_change_ms < HOLD_MS;
 }
 
+static enum gz_err update_next_file_list_and_import_task(const struct court *c, struct db *db)
+{
+    int64_t suit_id = 0;
+    TRY(case_file_list_update_next_outdated(c, db, &suit_id));
+    return case_file_import_task_precache(&(struct court_staff_context){c, db, .now = clock_now()},
+                                          suit_id);
+}
+
 static int64_t refresh_next_outdated_case_file_list(struct job *job)
 {
     const struct file_list_job_options *o = job->options;
@@ -184,7 +193,7 @@ static int64_t refresh_next_outdated_case_file_list(struct job *job)
     uint64_t                            place = 0;
     enum gz_err                         e = filing_row_max_change_number(job->db, &place);
     if (e == GZ_OK && should_wait_for_pause_in_filing_changes(l, place)) return QUIET_MS;
-    if (e == GZ_OK) e = case_file_list_update_next_outdated(o->court, job->db);
+    if (e == GZ_OK) e = update_next_file_list_and_import_task(o->court, job->db);
     if (e != GZ_MISSING) return log_error_and_get_sleep_ms(e, 0, "filling file lists");
     l->first_change_ms = 0;
     return IDLE_MS;

@@ -2,7 +2,6 @@
 
 #include <stdio.h>
 
-#include "app/court/desk/clerk_file_import_reminder.h"
 #include "app/court/filing_file_storage.h"
 #include "app/court/file_list/case_file_documents.h"
 #include "app/court/file_list/streaming_zip.h"
@@ -270,19 +269,16 @@ enum gz_err case_file_list_update(const struct court *c, struct db *db, int64_t 
     }
 }
 
-enum gz_err case_file_list_update_next_outdated(const struct court *c, struct db *db)
+enum gz_err case_file_list_update_next_outdated(const struct court *c, struct db *db,
+                                                int64_t *suit_id)
 {
     const int64_t now_ms = time_to_ms(clock_now());
-    int64_t       suit_id = 0;
-    TRY(case_file_list_find_suit_needing_update(db, now_ms, &suit_id));
-    const enum gz_err e = case_file_list_update(c, db, suit_id);
-    if (e == GZ_OK)
-        return case_file_import_task_precache(
-            &(struct court_staff_context){c, db, .now = clock_now()}, suit_id);
-    if (outage_explains(e)) return e;
+    TRY(case_file_list_find_suit_needing_update(db, now_ms, suit_id));
+    const enum gz_err e = case_file_list_update(c, db, *suit_id);
+    if (e == GZ_OK || outage_explains(e)) return e;
     log_line(LOG_ERROR, "court", "a file list was not updated filing=%lld: %s; tried again",
-             (long long)suit_id, err_name(e));
+             (long long)*suit_id, err_name(e));
     DB_BEGIN(db);
-    TRY(case_file_list_postpone_update(db, suit_id, now_ms, now_ms + AGAIN_MS));
+    TRY(case_file_list_postpone_update(db, *suit_id, now_ms, now_ms + AGAIN_MS));
     return db_commit(db);
 }
