@@ -54,6 +54,7 @@ static const char *parse_flow_header_field(struct flow *f, const struct yaml_nod
                        {"登录", &f->login},
                        {"会话失效", &f->session_expiry_texts},
                        {"无记录代码", &f->no_record_codes},
+                       {"无关请求", &f->unrelated_requests},
                        {"步骤", &f->steps}};
     const char *key = (const char *)m->key.p;
     for (size_t i = 0; i < COUNT_OF(texts); i++)
@@ -70,7 +71,8 @@ static const char *parse_flow_header_field(struct flow *f, const struct yaml_nod
         return parse_flow_purpose(f, m) ? NULL : "须是 采集、立案 或 查询";
     if (strcmp(key, "人工分钟") == 0)
         return parse_manual_work_minutes(f, m) ? NULL : "须是 0 到 600 的整数";
-    return "无此项；可用的项：流程 说明 系统 用途 参数 结果 人工分钟 登录 会话失效 无记录代码 步骤";
+    return "无此项；可用的项：流程 说明 系统 用途 参数 结果 人工分钟 登录 会话失效 无记录代码 "
+           "无关请求 步骤";
 }
 
 static enum gz_err parse_flow_header(struct flow *f, const struct yaml_node *root, struct buf *why)

@@ -33,6 +33,8 @@ struct flow {
     const struct yaml_node *session_expiry_texts;
     /* The codes by which the system's answers say that there are no records, or NULL. */
     const struct yaml_node *no_record_codes;
+    /* The paths of the system's requests that fill no table, or NULL. */
+    const struct yaml_node *unrelated_requests;
     const struct yaml_node *steps;
 };
 /* Parses and checks a flow. After GZ_MALFORMED, *why has a line "path:line: …" for each error. */

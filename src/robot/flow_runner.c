@@ -188,6 +188,8 @@ json_t *flow_runner_build_script_options(const struct flow_runner *p, const json
     json_object_set_new(all, "others", website_origins_of_robot_account(p->execution->account));
     json_object_set_new(all, "noneCodes",
                         yaml_list_to_json_array(p->execution->flow->no_record_codes));
+    json_object_set_new(all, "unrelated",
+                        yaml_list_to_json_array(p->execution->flow->unrelated_requests));
     if (p->search_term != NULL)
         json_object_set(all, p->is_starting_search ? "seeks" : "sought", p->search_term);
     return all;

@@ -84,7 +84,7 @@ def check_first_requests(check):
         in_window, in_place, in_tab, trusted = pool.map(
             read_pop_up, (OPENERS[0], LINK, LINK, LINK), [hang_until_shutdown] * 4,
             (READ, LINGER + READ, LINGER + "  - 点击: 担保信息\n" + READ,
-             READ.replace("}", ", 不查请求: 是}")))
+             READ + "无关请求: [/rows]\n"))
     for place, run in (("a new window", in_window), ("a window that has long been open", in_place),
                        ("a tab that gets another empty list", in_tab)):
         check(f"a page's first request is never answered in {place}, and the run stops",

@@ -140,7 +140,7 @@ static void a_head_that_lacks_something_is_refused(void **state)
     says("流程: 试\n系统: 台账\n", "t.yaml:1: 缺少“步骤”\n");
     says(FLOW_HEAD "目的: 甲\n步骤:\n- 完成:\n",
          "t.yaml:3: 目的：无此项；可用的项：流程 说明 系统 用途 参数 结果 人工分钟 登录 会话失效 "
-         "无记录代码 步骤\n");
+         "无记录代码 无关请求 步骤\n");
     says("- 甲\n", "t.yaml:1: 流程文件以“流程: 名称”开头\n");
     says(FLOW_HEAD "结果: [表]\n步骤:\n- 完成:\n", "t.yaml:3: 表：结果中的变量未出现过\n");
 }

@@ -1,7 +1,7 @@
 // Requests for data that have failed or are still open. A page then shows an empty table or keeps its old
-// rows, and neither may be taken for the loan's. Nothing tells which request fills which table, so every
-// request counts since the page was loaded or the flow turned to a loan or a customer. An earlier one
-// counts too, unless the table is that loan's own (isOwnTable).
+// rows, and neither may be taken for the loan's. Nothing tells which request fills which table, so against
+// an empty table every request counts that the flow does not name as unrelated. Against old rows, those count
+// that were sent since the flow turned to a loan or a customer.
 ;((robot) => {
   const NO_DATA =
     /\.(svg|png|gif|jpe?g|ico|woff2?|ttf|css|js|map)$|heart-?beat|keep-?alive|\/ping$/i
@@ -21,15 +21,9 @@
   const open = new Set()
   /** What the page has said in a pop-up since the turn. */
   let notice = ''
-  /** The elements that were in sight when the flow opened a row. */
-  let beside = new WeakSet()
   const answers = () => [...heard.values()].map(({ answer }) => answer)
 
   const pathOf = ({ address }) => address.split('?')[0]
-  const isForData = (request, wasCaused) => {
-    const isRoutine = request.timer === 'interval' || (request.timer === 'timeout' && !wasCaused)
-    return !isRoutine && !NO_DATA.test(pathOf(request))
-  }
   /** The last request of each path that may have waited for news: {key, at, endedAt}. */
   const news = new Map()
   /** A page renews such a request at once. Some systems have one path for every transaction, so the
@@ -43,6 +37,16 @@
   robot.watchFailures = (win) => {
     const begun = new Map()
     let wasPressed = false
+    /** A delayed request is a heartbeat only when it recurs: the first to each path may fill a table. */
+    const firstDelayed = new Map()
+    const isForData = (request, wasCaused) => {
+      const { id, timer } = request
+      const path = pathOf(request)
+      if (timer === 'interval' || NO_DATA.test(path)) return false
+      if (timer !== 'timeout' || wasCaused) return true
+      if (!firstDelayed.has(path)) firstDelayed.set(path, id)
+      return firstDelayed.get(path) === id
+    }
     const onPress = () => {
       clicks++
       wasPressed = true
@@ -72,17 +76,14 @@
     })
     win.performance.dispatchEvent(new Event('guzheng:recall'))
   }
-  const inSight = () =>
-    robot.documents().flatMap((root) => [...root.querySelectorAll('*')].filter(robot.isShown))
   /** The flow searches for this value, or opens its row. */
-  robot.turnTo = (value, isSearch) => {
+  robot.turnTo = (value) => {
     if (value === subject) return
     subject = value
     turns++
     for (const [key, { answer, doc }] of heard)
       if (!doc.defaultView || robot.verdictOn(answer) !== 'failed') heard.delete(key)
     for (const one of open) if (!one.doc.defaultView) open.delete(one)
-    beside = new WeakSet(!isSearch && heard.size + open.size > 0 ? inSight() : [])
     notice = ''
     robot.willOpen()
   }
@@ -127,24 +128,19 @@
     return [brief(path.split(';')[0]), signOf(answer), said].filter(Boolean).join('，')
   }
   const describeOpen = ({ path }) => `${brief(path.split(';')[0])}，一直没有应答`
-  const statesNoRows = ({ verdict, answer: { lists, other } }) =>
-    verdict === 'none' ||
-    (verdict === 'good' && (other?.isTable || lists.some(({ list }) => !list.length)))
-  /** A start page often has a request that always fails or waits for news, which must not stop a flow.
-   * But a table that stood beside the opened row, or for which the server has stated no empty list since,
-   * may have been filled by just that request. el is null for a table that is not there. */
-  const isOwnTable = (el, sinceTurn) => !beside.has(el) && sinceTurn.some(statesNoRows)
 
   /** What the requests say about a table: {failure, none, open}. failure and none describe the last answer
    * with that verdict (answer.js), and open a request that has none. isFirst: the table's first rows are
-   * read; for further rows only newer answers count. isEmpty: the table el has no rows or is not there. */
-  robot.requests = ({ isFirst, isEmpty, el, noneCodes }) => {
+   * read; for further rows only newer answers count. isEmpty: the table has no rows or is not there.
+   * unrelated: the ends of the paths that fill no table. */
+  robot.requests = ({ isFirst, isEmpty, noneCodes, unrelated }) => {
     robot.noteShown(answers())
     const all = [...heard.values()]
       .filter(({ isNew, turn }) => isFirst || (isNew && turn === turns))
       .map((one) => ({ ...one, verdict: robot.verdictOn(one.answer, noneCodes) }))
-    const sinceTurn = all.filter(({ turn }) => turn === turns)
-    const counts = ({ turn }) => turn === turns || (isEmpty && !isOwnTable(el, sinceTurn))
+    const isUnrelated = (path) => unrelated?.some((end) => end && path.split(';')[0].endsWith(end))
+    const counts = ({ turn, answer, path = answer.path }) =>
+      (isEmpty || turn === turns) && !isUnrelated(path)
     const [failed, none] = ['failed', 'none'].map((wanted) =>
       all.findLast((one) => one.verdict === wanted && counts(one)),
     )

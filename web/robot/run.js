@@ -76,7 +76,7 @@
     const subject = options?.seeks?.value ?? (act === 'click' && options.near?.join())
     if (subject) {
       robot.watch()
-      robot.turnTo(subject, Boolean(options.seeks))
+      robot.turnTo(subject)
     }
     const isInRow = act === 'file' || (act === 'click' && options.near?.length > 0)
     if (isInRow && !options.isStrict) await standstill(options)

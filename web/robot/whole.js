@@ -15,15 +15,11 @@
    * words have stood there. */
   const isFilled = (grid) =>
     robot.standsFor('rows', `${isBare(grid)}|${said(grid.heads)}`) >= EMPTY_MS || !isBare(grid)
-  const FIRST_ANSWER_MS = 15000 // some pages always keep a request open, to be told news
-  /** Many tables say 暂无数据 until their request is answered, and are drawn a moment later. A young page
-   * may have sent that request by a timer. */
-  const awaitsRows = ({ el, rows }, { requests, isLate }) => {
-    const { open, isTrusted } = requests
-    if (isTrusted && isLate) return false
+  /** Many tables say 暂无数据 until their request is answered, and are drawn a moment later. */
+  const awaitsRows = ({ el, rows }, { requests }) => {
     const win = robot.windowOf(el)
     const age = win.performance.now()
-    if (open || (age < FIRST_ANSWER_MS && robot.hasRequests())) win.__askingAt = age
+    if (requests.open) win.__askingAt = age
     return !rows.length && age < win.__askingAt + EMPTY_MS
   }
 
@@ -117,7 +113,7 @@
   const spoiltBy = (cause) =>
     `网页的数据请求失败（${cause}），表格为空、不全或仍是之前的内容。请稍后重新开始；` +
     '系统以该代码表示没有记录的，请在流程中写明 无记录代码；' +
-    '失败的请求与该表无关的，请在该步骤添加一行 不查请求: 是'
+    '该请求与表格无关的，请把它的地址写进流程的 无关请求'
   /** The answer where a request casts doubt on rows that prove nothing by themselves, else null. The page
    * may still send a failed request again. */
   const distrust = (cause, { open }) => {
@@ -231,10 +227,10 @@
     return (anchor ? readFurther : readPage)(best, othersThan(best, all), asked)
   }
 
-  /** {names, least, next, sought (stale.js), noneCodes (answer.js)} → the rows that are drawn now. If the
-   * table goes on, the program clicks on the point `next`, where there is one, and asks again with the
-   * members of `progress`: page, from 1; count and spares, the rows so far; total, as an answer states it;
-   * seen, the sign of the page; anchor (scroll.js).
+  /** {names, least, next, sought (stale.js), noneCodes (answer.js), unrelated (failure.js)} → the rows that
+   * are drawn now. If the table goes on, the program clicks on the point `next`, where there is one, and
+   * asks again with the members of `progress`: page, from 1; count and spares, the rows so far; total, as
+   * an answer states it; seen, the sign of the page; anchor (scroll.js).
    * isTrusting: requests do not count. isLate: the wait is over. isOptional: the flow would go on without
    * the table, which a part of it must not make it do. `refused` says why the table is spoilt. */
   robot.table = (given) => {
@@ -242,11 +238,11 @@
     const isFirst = asked.page === 1 && !asked.anchor
     const all = robot.roots().flatMap(gridsFor(asked.names))
     const best = bestOf(all, asked.names)
-    const el = best?.found.size >= asked.least ? best.el : null
-    const isEmpty = isFirst && (el ? !best.rows.length : asked.isOptional)
+    const isThere = best?.found.size >= asked.least
+    const isEmpty = isFirst && (isThere ? !best.rows.length : asked.isOptional)
     const requests = asked.isTrusting
       ? { isTrusted: true }
-      : robot.requests({ isFirst, isEmpty, el, noneCodes: asked.noneCodes })
+      : robot.requests({ ...asked, isFirst, isEmpty })
     const answer = look(best, all, { ...asked, requests })
     if (!asked.isLate || !answer.again || (answer.hasColumns && isFirst)) return answer
     const cause = requests.failure ?? requests.open

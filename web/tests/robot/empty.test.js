@@ -11,14 +11,13 @@ const SEED = Number(process.env.SEED ?? 1)
 const [PAGES, AT_ONCE] = [Number(process.env.PAGES ?? 60), 6]
 const names = ['担保人', '证件号码'].map((name) => ({ name, words: [name], type: '文字' }))
 /** What a page may do, in this order. `row` turns the flow to a loan. */
-const MOMENTS = ['load', 'menu', 'row', 'tab']
+const MOMENTS = ['load', 'timer', 'menu', 'row', 'tab']
 const LABELS = { menu: '贷后管理', row: '查看', tab: '担保信息' }
 const ANSWERS = {
   none: { json: { code: 0, data: [] } },
   some: { json: { code: 0, data: [{ name: '吴桂芳', id: '3701' }] } },
   record: { json: { code: 0, data: { rate: 7.2 } } },
   failed: { status: 502, json: {} },
-  failedLate: { status: 502, json: {} },
   silent: null,
 }
 
@@ -38,26 +37,25 @@ const pageOf = (requests, shownAt) => `
     const { data } = await (await fetch(address)).json()
     if (place === 0 && data?.length) rows.innerHTML = '<tr><td>' + data[0].name + '<td>' + data[0].id
   })
-  at('load')</script>`
+  at('load')
+  window.hasBegun = new Promise((done) => setTimeout(() => done(at('timer')), 1000))</script>`
 
 /** The rows, or why the robot stops. */
-const read = async ({ requests, clicks, shownAt }) => {
+const read = async ({ requests, clicks, shownAt }, unrelated) => {
   const { page, ask } = await openRobot(browser, { '/shown': pageOf(requests, shownAt) })
-  const clicked = Promise.withResolvers()
-  await page.route('**/api/**', async (route) => {
+  await page.route('**/api/**', (route) => {
     const { fate } = requests.find(({ address }) => route.request().url().endsWith(address))
-    if (fate === 'failedLate') await clicked.promise
     return ANSWERS[fate] && route.fulfill(ANSWERS[fate])
   })
   await page.goto('http://old.test/shown')
+  await page.evaluate(() => window.hasBegun)
   for (const moment of clicks) {
     const near = moment === 'row' ? ['JJ-1'] : undefined
     const { point } = await ask('click', { words: [LABELS[moment]], near }, 5000)
     await page.mouse.click(point.x, point.y)
-    clicked.resolve()
     await page.evaluate(() => window.__robot.settle(200))
   }
-  const asked = { names, least: 2, next: ['下一页'] }
+  const asked = { names, least: 2, next: ['下一页'], unrelated }
   let found = await ask('table', asked, 2000)
   if (found.again) found = await ask('table', { ...asked, isLate: true })
   await page.context().close()
@@ -76,7 +74,7 @@ const drawPage = () => {
     ...[1, 2, 3].map(() => pick(['none', 'none', 'some', 'record'])),
   ]
   const requests = fates.map((fate, at) => ({ moment: pick(moments), address: path + at, fate }))
-  return { requests, clicks, shownAt: pick([requests[0].moment, 'load']) }
+  return { requests, clicks, shownAt: pick(moments) }
 }
 
 test('a table is empty only if its own request has said so', async () => {
@@ -95,21 +93,14 @@ test('a table is empty only if its own request has said so', async () => {
   assert.deepEqual(wrong, [], `SEED=${SEED}`)
 })
 
-test("a start page's failed request, or its wait for news, spoils no table of a loan", async () => {
-  for (const fate of ['failed', 'failedLate', 'silent']) {
+test('a request that the flow names as unrelated spoils no table', async () => {
+  for (const fate of ['failed', 'silent']) {
     const requests = [
       { moment: 'tab', address: '/api/rows', fate: 'none' },
-      { moment: 'load', address: '/api/news', fate },
+      { moment: 'load', address: '/api/news?since=7', fate },
     ]
-    assert.deepEqual(await read({ requests, clicks: ['row', 'tab'], shownAt: 'tab' }), [], fate)
+    const one = { requests, clicks: ['row', 'tab'], shownAt: 'tab' }
+    assert.match(String(await read(one, ['/api/new'])), /\/api\/news.*无关请求/)
+    assert.deepEqual(await read(one, ['/api/news']), [], fate)
   }
-})
-
-test('it spoils a table for which the server has stated no empty list', async () => {
-  const requests = [
-    { moment: 'load', address: '/api/rows', fate: 'failed' },
-    { moment: 'row', address: '/api/note', fate: 'record' },
-  ]
-  const found = await read({ requests, clicks: ['row', 'tab'], shownAt: 'tab' })
-  assert.match(String(found), /HTTP 502/)
 })
