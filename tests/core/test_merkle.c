@@ -11,10 +11,12 @@
 #include "check.h"
 #include "core/base64.h"
 
-enum { SIZE_MAX_TRIED = 130, LEAVES_MAX = 512 };
+enum { SIZE_MAX_TRIED = 130, LEVELS = 10, LEAVES_MAX = 1 << (LEVELS - 1) };
 
 static const char *folder;
 static struct hash leaves[LEAVES_MAX];
+/* The naive roots of the full subtrees, by level and index. The proofs ask for each very often. */
+static struct hash subtrees[LEVELS][LEAVES_MAX];
 
 static uint64_t split_of(uint64_t n)
 {
@@ -33,10 +35,12 @@ static struct hash naive_root(enum suite suite, uint64_t from, uint64_t n)
 
 static enum gz_err get_node(void *ctx, unsigned level, uint64_t index, struct hash *out)
 {
-    const enum suite *suite = ctx;
-    *out = naive_root(*suite, index << level, UINT64_C(1) << level);
+    (void)ctx;
+    *out = subtrees[level][index];
     return GZ_OK;
 }
+
+static const struct merkle_source source = {NULL, get_node};
 
 static void make_leaves(enum suite suite)
 {
@@ -45,6 +49,9 @@ static void make_leaves(enum suite suite)
         write_be32(raw, i);
         leaves[i] = merkle_leaf(suite, BYTES_OF(raw));
     }
+    for (unsigned level = 0; level < LEVELS; level++)
+        for (uint64_t i = 0; i < (uint64_t)LEAVES_MAX >> level; i++)
+            subtrees[level][i] = naive_root(suite, i << level, UINT64_C(1) << level);
 }
 
 static void growing_gives_the_naive_root(void **state)
@@ -74,9 +81,9 @@ static void check_at_once(enum suite suite, uint64_t size, size_t n)
     assert_memory_equal(&all.edge, &single.edge,
                         sizeof all.edge[0] * (size_t)__builtin_popcountll(all.size));
     const struct hash *next = nodes;
-    for (unsigned level = 0; level < 10; level++)
+    for (unsigned level = 0; level < LEVELS; level++)
         for (uint64_t i = size >> level; i < (size + n) >> level; i++)
-            assert_true(hash_eq(*next++, naive_root(suite, i << level, UINT64_C(1) << level)));
+            assert_true(hash_eq(*next++, subtrees[level][i]));
     assert_int_equal(next - nodes, merkle_count_all_new(size, n));
 }
 
@@ -112,7 +119,7 @@ static void loading_gives_the_same_edge(void **state)
     merkle_init(&grown, suite);
     for (uint64_t n = 1; n <= SIZE_MAX_TRIED; n++) {
         assert_ok(merkle_append(&grown, leaves[n - 1]));
-        assert_ok(merkle_load(&loaded, suite, (struct merkle_source){&suite, get_node}, n));
+        assert_ok(merkle_load(&loaded, suite, source, n));
         assert_true(hash_eq(merkle_root(&loaded), merkle_root(&grown)));
         assert_ok(merkle_append(&loaded, leaves[n]));
         assert_true(hash_eq(merkle_root(&loaded), naive_root(suite, 0, n + 1)));
@@ -122,8 +129,7 @@ static void loading_gives_the_same_edge(void **state)
 static void every_inclusion_proof(void **state)
 {
     (void)state;
-    enum suite                 suite = SUITE_INTL;
-    const struct merkle_source source = {&suite, get_node};
+    const enum suite suite = SUITE_INTL;
     make_leaves(suite);
     for (uint64_t n = 1; n <= SIZE_MAX_TRIED; n++) {
         const struct hash   root = naive_root(suite, 0, n);
@@ -173,13 +179,13 @@ static void check_earlier(uint64_t from, struct hash old_root, uint64_t to, stru
 static void every_consistency_proof(void **state)
 {
     (void)state;
-    enum suite                 suite = SUITE_INTL;
-    const struct merkle_source source = {&suite, get_node};
+    const enum suite suite = SUITE_INTL;
+    struct hash      roots[SIZE_MAX_TRIED + 1];
     make_leaves(suite);
     for (uint64_t to = 0; to <= SIZE_MAX_TRIED; to++) {
-        const struct hash new_root = naive_root(suite, 0, to);
+        const struct hash new_root = roots[to] = naive_root(suite, 0, to);
         for (uint64_t from = 0; from <= to; from++) {
-            const struct hash  old_root = naive_root(suite, 0, from);
+            const struct hash  old_root = roots[from];
             struct merkle_path p;
             assert_ok(merkle_prove_consistency(suite, source, from, to, &p));
             assert_ok(merkle_verify_consistency(suite, from, old_root, to, new_root, &p));
