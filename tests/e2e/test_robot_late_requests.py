@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """A robot notices a request whenever a page sends it: long after the click, if the page is slow to
-draw, or in a new window before the robot has got there. A wait for news holds nothing up."""
+draw, in a new window before the robot has got there, or from a timer. A wait for news holds
+nothing up."""
 import tempfile
 import threading
 from concurrent.futures import ThreadPoolExecutor
@@ -29,6 +30,14 @@ if (location.search) listen()
 </script>"""
 POP_UP = """<table><thead><tr><th>担保人姓名<th>证件号码<tbody><tr><td colspan=2>暂无数据</table>
 <button onclick="fetch('/pledges')">担保信息</button><script>fetch('/rows')</script>"""
+POLLING = """<label>合同编号<input id=no></label><button onclick="search()">查询</button>
+<table><thead><tr><th>担保人姓名<th>证件号码<tbody id=rows><tr><td colspan=2>暂无数据</table>
+<p id=shown></p><script>
+let sought = ''
+const search = () => (shown.textContent = '已查询 ' + (sought = no.value))
+setInterval(async () => (rows.innerHTML = await (await fetch('/rows?' + sought)).text()), 6000)
+</script>"""
+GUARANTORS = {"HT-1": "吴桂芳", "HT-2": "郑海峰"}
 LINK = "<a href=/loan>查看</a>"
 OPENERS = ("<a href=/loan target=_blank>查看</a>",
            "<a href=//other.test:PORT/loan target=_blank rel=noreferrer>查看</a>",
@@ -64,6 +73,27 @@ def read_two_loans(is_listening):
           tempfile.TemporaryDirectory() as folder):
         address = f"http://127.0.0.1:{site.port}/" + "?news" * is_listening
         return run_robot_flow(folder, "步骤:\n  - 打开: 首页\n" + STEPS, {"地址": address})
+
+
+def read_polling_page(steps):
+    def send_rows(handler):
+        name = GUARANTORS.get(handler.path.partition("?")[2])
+        row = f"<tr><td>{name}<td>{ROW['证件号码']}" if name else "<tr><td colspan=2>暂无数据"
+        handler.answer(row.encode(), "text/html; charset=utf-8")
+
+    with (StubSite({"/": POLLING, "/rows": send_rows}) as site,
+          tempfile.TemporaryDirectory() as folder):
+        return run_robot_flow(folder, "步骤:\n  - 打开: 首页\n" + steps,
+                              {"地址": f"http://127.0.0.1:{site.port}/"})
+
+
+def check_polling(check):
+    with ThreadPoolExecutor() as pool:
+        first, second = pool.map(read_polling_page, (STEPS[:STEPS.index(READ)] + READ, STEPS))
+    check("a table that its page fills every 6 seconds is not taken for empty",
+          first.read == [ROW], first.told)
+    check("  nor is the first loan's guarantor taken for the second's",
+          second.read == [ROW | {"担保人姓名": GUARANTORS["HT-2"]}], second.told)
 
 
 def read_pop_up(opener, send_rows, last_steps=READ):
@@ -108,6 +138,7 @@ def main():
     check("equal rows count although the page waits for news",
           listening.read == [ROW] and "×" not in listening.told, listening.told)
     check_first_requests(check)
+    check_polling(check)
     check.finish()
 
 

@@ -170,6 +170,8 @@
    * isAgain: the same click brought nothing; isStrict: only on these very words, in a row that has
    * these very cells. */
   robot.click = ({ words, near, isButton, isAgain, isStrict, over }) => {
+    // The table is there, and another click would only begin the wait for its timers anew.
+    if (isAgain && robot.isInRound()) return {}
     const key = JSON.stringify([words, near])
     const found = candidates({ words, near, isButton, isStrict })
     if (found.length && !isSure(found[0], key)) return { again: true, missing: true }

@@ -16,8 +16,9 @@
   /** The last answer to each request, by the request's key: {answer, doc, turn, isNew}. turn: in which it
    * was asked for. isNew: it came after rows were last read. A turn keeps only the failures. */
   const heard = new Map()
-  /** The requests for data that have not ended: {doc, path, key, at, turn, click, wasCaused, isOfLoad}.
-   * wasCaused: it came at once after a click. isOfLoad: it came before the first click in its document. */
+  /** The requests for data that have not ended: {doc, path, key, at, turn, click, wasCaused, isTimed,
+   * isOfLoad}. wasCaused: it came at once after a click. isTimed: a slow timer sent it. isOfLoad: it came
+   * before the first click in its document. */
   const open = new Set()
   /** What the page has said in a pop-up since the turn. */
   let notice = ''
@@ -28,24 +29,22 @@
   const news = new Map()
   /** A page renews such a request at once. Some systems have one path for every transaction, so the
    * request before must have been the same, or have been held back as a server does without news. */
-  const isRenewal = ({ wasCaused, path, key, at }) => {
+  const isRenewal = ({ wasCaused, isTimed, path, key, at }) => {
     const before = news.get(path)
     if (wasCaused || !before || Math.abs(at - before.endedAt) >= RENEWAL_MS) return false
-    return before.key === key || before.endedAt - before.at >= HELD_MS
+    return (before.key === key && !isTimed) || before.endedAt - before.at >= HELD_MS
   }
   /** Also hears of the requests that began before anybody watched this window. */
   robot.watchFailures = (win) => {
     const begun = new Map()
     let wasPressed = false
-    /** A delayed request is a heartbeat only when it recurs: the first to each path may fill a table. */
-    const firstDelayed = new Map()
-    const isForData = (request, wasCaused) => {
-      const { id, timer } = request
-      const path = pathOf(request)
-      if (timer === 'interval' || NO_DATA.test(path)) return false
-      if (timer !== 'timeout' || wasCaused) return true
-      if (!firstDelayed.has(path)) firstDelayed.set(path, id)
-      return firstDelayed.get(path) === id
+    /** A timer's request is a heartbeat only when it recurs. In a round (timers.js) it counts anyway. */
+    const firstTimed = new Map()
+    const isHeartbeat = (request) => {
+      if (!request.isTimed) return false
+      const key = keyOf(request)
+      if (!firstTimed.has(key)) firstTimed.set(key, request.id)
+      return firstTimed.get(key) !== request.id
     }
     const onPress = () => {
       clicks++
@@ -56,10 +55,12 @@
     // A page that is slow to draw asks for its rows long after the click.
     const onAsking = (request) => {
       const wasCaused = win.__awaited.has(request.id)
-      if (!wasCaused && !isForData(request)) return
+      const isRoutine = isHeartbeat(request) && !robot.isInRound()
+      if (!wasCaused && (isRoutine || NO_DATA.test(pathOf(request)))) return
       const what = { doc: win.document, path: pathOf(request), key: keyOf(request) }
       const when = { at: performance.now(), turn: turns, click: clicks }
-      const one = { ...what, ...when, wasCaused, isOfLoad: !wasCaused && !wasPressed }
+      const { isTimed } = request
+      const one = { ...what, ...when, wasCaused, isTimed, isOfLoad: !wasCaused && !wasPressed }
       begun.set(request.id, one)
       open.add(one)
     }
@@ -70,8 +71,11 @@
       if (!isOfClick) news.set(pathOf(request), { key, at: one?.at, endedAt: performance.now() })
       begun.delete(request.id)
       const turn = one?.turn ?? turns
-      if (!isForData(request, one?.wasCaused) || heard.get(key)?.turn > turn) return true
-      heard.set(key, { answer: robot.answerOf(request), doc: win.document, turn, isNew: true })
+      if (NO_DATA.test(pathOf(request)) || heard.get(key)?.turn > turn) return true
+      const answer = robot.answerOf(request)
+      // A heartbeat's good answer makes up for an earlier failure.
+      if (one || !isHeartbeat(request) || robot.verdictOn(answer) === 'good')
+        heard.set(key, { answer, doc: win.document, turn, isNew: true })
       return true
     })
     win.performance.dispatchEvent(new Event('guzheng:recall'))

@@ -66,7 +66,13 @@
   const ANSWER_MAX = 1000
   /** What begins now was brought about by the last click, by way of so many timers. */
   let cause = { until: 0, deep: 0 }
-  const goOnWith = (deep) => (cause = { until: performance.now() + CAUSE_MS, deep })
+  let acts = 0
+  const goOnWith = (deep) => {
+    if (deep === 0) acts++
+    cause = { until: performance.now() + CAUSE_MS, deep }
+  }
+  /** This number changes with each click, choice or scrolling. */
+  robot.lastAct = () => acts
   const isCaused = () => performance.now() < cause.until
   /** What witness.js tells of the page's own scripts. A handler that returns true asks for more. */
   const overhear = (win, kind, handler) =>

@@ -192,6 +192,8 @@
         : sign.rows === seen.rows || view?.isOpenAbove
     const doubt = doubtOfRows(grid, isAsBefore, requests)
     if (doubt) return doubt
+    const mayChange = page === 1 && (isAsBefore || !rows.length) && !requests.isTrusted
+    if (mayChange && !isLate && robot.awaitsTimers()) return waitFor('表格一直没有载入完')
     if (view && !robot.showsTop(view)) return { ...waitFor(UNDRAWN), short: UNDRAWN }
     // A pager may move on before its page has even asked for the rows.
     if (sign.rows === seen?.rows && robot.isAwaiting() && !isLate) return waitFor()

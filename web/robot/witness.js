@@ -8,22 +8,23 @@
   const { apply } = Reflect
   if (!line?.dispatchEvent || line.isWitnessed) return
   line.isWitnessed = true
+  const now = line.now.bind(line)
 
   /** True: who listens wants to hear more of it. */
   const tell = (kind, detail) =>
     !line.dispatchEvent(new CustomEvent(`guzheng:${kind}`, { detail, cancelable: true }))
 
-  // A heartbeat is told from a request for data by the timer that sends it.
+  // A heartbeat comes from a slow timer.
   const ROUTINE_MS = { timeout: 1000, interval: 200 }
   const PROMISES_DEEP = 40 // a library sends a request some promises after it was asked to
-  let timer = ''
+  let isTimed = false
   const endTimerAfter = (promises) =>
-    promises > 0 ? soon(() => endTimerAfter(promises - 1)) : (timer = '')
+    promises > 0 ? soon(() => endTimerAfter(promises - 1)) : (isTimed = false)
   const markTimer = (given, kind) => {
     const act = given[0]
     if (typeof act !== 'function' || !(given[1] >= ROUTINE_MS[kind])) return given
     given[0] = function () {
-      timer = kind
+      isTimed = true
       try {
         return apply(act, this, arguments)
       } finally {
@@ -32,19 +33,31 @@
     }
     return given
   }
-  window.setInterval = function () {
-    return apply(repeat, window, markTimer(arguments, 'interval'))
+  /** The timers that are set, by their ids: {ms, setAt, isInterval}. */
+  const pending = { __proto__: null }
+  window.setInterval = function (_, ms) {
+    const id = apply(repeat, window, markTimer(arguments, 'interval'))
+    pending[id] = { ms: +ms || 0, isInterval: true }
+    return id
   }
   window.setTimeout = function (_, ms) {
-    set(() => tell('due', id), ms)
+    set(() => delete pending[id] && tell('due', id), ms)
     const id = apply(set, window, markTimer(arguments, 'timeout'))
+    pending[id] = { ms: +ms || 0, setAt: now() }
     tell('timer', { id, ms: +ms || 0 })
     return id
   }
-  window.clearTimeout = (id) => {
+  window.clearTimeout = window.clearInterval = (id) => {
+    delete pending[id]
     if (typeof id === 'number') tell('cleared', id)
     clear(id)
   }
+  line.addEventListener('guzheng:timers', () => {
+    for (const id in pending) {
+      const { ms, setAt, isInterval } = pending[id]
+      tell('pending', { ms, isInterval, leftMs: isInterval ? ms : setAt + ms - now() })
+    }
+  })
 
   const [TEXT_MAX, UNHEARD_MAX] = [2e6, 100]
   let requests = 0
@@ -54,7 +67,7 @@
   const unheard = []
   const begin = (address, body) => {
     const sent = typeof body === 'string' ? body : ''
-    const request = { id: `request ${++requests}`, address: `${address}`, sent, timer }
+    const request = { id: `request ${++requests}`, address: `${address}`, sent, isTimed }
     unanswered[request.id] = request
     return { ...request, isWanted: tell('asking', request) }
   }

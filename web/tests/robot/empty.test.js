@@ -8,7 +8,7 @@ const browser = await openBrowser()
 after(() => browser.close())
 
 const SEED = Number(process.env.SEED ?? 1)
-const [PAGES, AT_ONCE] = [Number(process.env.PAGES ?? 60), 6]
+const [PAGES, AT_ONCE] = [Number(process.env.PAGES ?? 60), 10]
 const names = ['担保人', '证件号码'].map((name) => ({ name, words: [name], type: '文字' }))
 /** What a page may do, in this order. `row` turns the flow to a loan. */
 const MOMENTS = ['load', 'timer', 'menu', 'row', 'tab']
@@ -21,9 +21,25 @@ const ANSWERS = {
   silent: null,
 }
 
-/** requests: [{moment, address, fate}]; the first one fills the table. The table comes into sight at
- * the moment shownAt. The page has long been open. */
-const pageOf = (requests, shownAt) => `
+/** How a page may put off a request, which `send` makes. */
+const DELAYS = {
+  none: 'send()',
+  timeout: 'setTimeout(send, 1800)',
+  timeouts: 'setTimeout(() => setTimeout(send, 1500), 1500)',
+  poll: 'setInterval(send, 1800)',
+  pollByText: `window.poll = send; setInterval('poll()', 1800)`,
+  oneTick: 'const id = setInterval(() => send(clearInterval(id)), 200)',
+}
+/** How a page may repeat a request that fills no table. */
+const HEARTBEATS = {
+  none: '',
+  interval: 'setInterval(beat, 500)',
+  timeouts: 'const again = () => setTimeout(() => beat().then(again), 1000); again()',
+}
+
+/** requests: [{moment, address, fate}]; the first one fills the table, after its delay. The table comes
+ * into sight at the moment shownAt. The page has long been open. */
+const pageOf = ({ requests, shownAt, delay = 'none', heartbeat = 'none', path }) => `
   <button onclick="at('menu')">${LABELS.menu}</button>
   <table><tr><th>借据编号<th>操作<tr><td>JJ-1<td><button onclick="at('row')">${LABELS.row}</button></table>
   <button onclick="at('tab')">${LABELS.tab}</button>
@@ -31,20 +47,27 @@ const pageOf = (requests, shownAt) => `
   <tbody id=rows><tr><td colspan=2>暂无数据</table></div><script>
   const now = performance.now.bind(performance)
   performance.now = () => now() + 60000
-  const at = (now) => ${JSON.stringify(requests)}.forEach(async ({ moment, address }, place) => {
-    if (now === '${shownAt}') box.hidden = false
-    if (moment !== now) return
+  const fill = async (address) => {
     const { data } = await (await fetch(address)).json()
-    if (place === 0 && data?.length) rows.innerHTML = '<tr><td>' + data[0].name + '<td>' + data[0].id
+    if (data?.length) rows.innerHTML = '<tr><td>' + data[0].name + '<td>' + data[0].id
+  }
+  const putOff = (send) => { ${DELAYS[delay]} }
+  const at = (now) => ${JSON.stringify(requests)}.forEach(({ moment, address }, place) => {
+    if (now === '${shownAt}') box.hidden = false
+    if (moment === now) place === 0 ? putOff(() => fill(address)) : fetch(address)
   })
+  const beat = () => fetch('${path}unread')
+  ${HEARTBEATS[heartbeat]}
   at('load')
   window.hasBegun = new Promise((done) => setTimeout(() => done(at('timer')), 1000))</script>`
 
 /** The rows, or why the robot stops. */
-const read = async ({ requests, clicks, shownAt }, unrelated) => {
-  const { page, ask } = await openRobot(browser, { '/shown': pageOf(requests, shownAt) })
+const read = async (drawn, unrelated) => {
+  const { requests, clicks } = drawn
+  const { page, ask } = await openRobot(browser, { '/shown': pageOf(drawn) })
   await page.route('**/api/**', (route) => {
-    const { fate } = requests.find(({ address }) => route.request().url().endsWith(address))
+    const isAsked = ({ address }) => route.request().url().endsWith(address)
+    const fate = requests.find(isAsked)?.fate ?? 'record'
     return ANSWERS[fate] && route.fulfill(ANSWERS[fate])
   })
   await page.goto('http://old.test/shown')
@@ -56,7 +79,7 @@ const read = async ({ requests, clicks, shownAt }, unrelated) => {
     await page.evaluate(() => window.__robot.settle(200))
   }
   const asked = { names, least: 2, next: ['下一页'], unrelated }
-  let found = await ask('table', asked, 2000)
+  let found = await ask('table', asked, drawn.delay ? 6000 : 2000)
   if (found.again) found = await ask('table', { ...asked, isLate: true })
   await page.context().close()
   return found.rows ?? found.refused ?? found.why
@@ -74,7 +97,8 @@ const drawPage = () => {
     ...[1, 2, 3].map(() => pick(['none', 'none', 'some', 'record'])),
   ]
   const requests = fates.map((fate, at) => ({ moment: pick(moments), address: path + at, fate }))
-  return { requests, clicks, shownAt: pick(moments) }
+  const [delay, heartbeat] = [DELAYS, HEARTBEATS].map((ways) => pick(Object.keys(ways)))
+  return { requests, clicks, shownAt: pick(moments), delay, heartbeat, path }
 }
 
 test('a table is empty only if its own request has said so', async () => {

@@ -6,7 +6,7 @@ export { openBrowser } from '../browser.js'
 
 const scriptOf = (name) => readFileSync(new URL(`../../robot/${name}.js`, import.meta.url), 'utf8')
 const SCRIPTS =
-  'traditional text place rows answer failure stale click hint typed form lists draft sign_in unit read column heading table pager scroll whole files likely survey cover frames stalled carry run'
+  'traditional text place rows answer timers failure stale click hint typed form lists draft sign_in unit read column heading table pager scroll whole files likely survey cover frames stalled carry run'
     .split(' ')
     .map(scriptOf)
     .join('')
