@@ -65,6 +65,7 @@
   /** The addresses that have given lists, and the codes that came with rows: each system has its own. */
   const [dataPaths, goodCodes] = [new Set(), new Set()]
   const pathOf = (address) => address.split('?')[0]
+  robot.hasGivenLists = (address) => dataPaths.has(pathOf(address))
 
   /** Takes a request as witness.js tells of it, and returns what robot.verdictOn needs. */
   robot.answerOf = ({ address, status, type, from = '', text }) => {

@@ -11,6 +11,12 @@
   /** The same request again has another time stamp. */
   const keyOf = ({ address, sent }) => `${address} ${sent}`.replace(/\b1\d{12}\b|\b0\.\d{8,}/g, '')
 
+  /** Whether a request may ask about a loan: it has a number or a name, or its address gives lists. */
+  const mayAskForRows = (request) =>
+    request.hasForm ||
+    /[\d\p{sc=Han}]/u.test(keyOf(request).replace(/^\w*:?\/\/[^/]*|\/v\d+\b/g, '')) ||
+    robot.hasGivenLists(request.address)
+
   /** What the flow has turned to last, and how often it has turned and clicked. */
   let [subject, turns, clicks] = [null, 0, 0]
   /** The last answer to each request, by the request's key: {answer, doc, turn, isNew}. turn: in which it
@@ -38,10 +44,11 @@
   robot.watchFailures = (win) => {
     const begun = new Map()
     let wasPressed = false
-    /** A timer's request is a heartbeat only when it recurs. In a round (timers.js) it counts anyway. */
+    /** A timer's request is a heartbeat when it recurs, or when an interval asks about nothing. */
     const firstTimed = new Map()
     const isHeartbeat = (request) => {
-      if (!request.isTimed) return false
+      if (!request.timer) return false
+      if (request.timer === 'interval' && !mayAskForRows(request)) return true
       const key = keyOf(request)
       if (!firstTimed.has(key)) firstTimed.set(key, request.id)
       return firstTimed.get(key) !== request.id
@@ -55,12 +62,18 @@
     // A page that is slow to draw asks for its rows long after the click.
     const onAsking = (request) => {
       const wasCaused = win.__awaited.has(request.id)
-      const isRoutine = isHeartbeat(request) && !robot.isInRound()
-      if (!wasCaused && (isRoutine || NO_DATA.test(pathOf(request)))) return
+      // The click's own timer may send the same request again, and so may the poll that fills a table.
+      const isDue =
+        (wasCaused && request.timer === 'timeout') || (robot.isInRound() && mayAskForRows(request))
+      if ((isHeartbeat(request) && !isDue) || (!wasCaused && NO_DATA.test(pathOf(request)))) return
       const what = { doc: win.document, path: pathOf(request), key: keyOf(request) }
       const when = { at: performance.now(), turn: turns, click: clicks }
-      const { isTimed } = request
-      const one = { ...what, ...when, wasCaused, isTimed, isOfLoad: !wasCaused && !wasPressed }
+      const why = {
+        wasCaused,
+        isTimed: Boolean(request.timer),
+        isOfLoad: !wasCaused && !wasPressed,
+      }
+      const one = { ...what, ...when, ...why }
       begun.set(request.id, one)
       open.add(one)
     }

@@ -17,14 +17,14 @@
   // A heartbeat comes from a slow timer.
   const ROUTINE_MS = { timeout: 1000, interval: 200 }
   const PROMISES_DEEP = 40 // a library sends a request some promises after it was asked to
-  let isTimed = false
+  let timer = ''
   const endTimerAfter = (promises) =>
-    promises > 0 ? soon(() => endTimerAfter(promises - 1)) : (isTimed = false)
+    promises > 0 ? soon(() => endTimerAfter(promises - 1)) : (timer = '')
   const markTimer = (given, kind) => {
     const act = given[0]
     if (typeof act !== 'function' || !(given[1] >= ROUTINE_MS[kind])) return given
     given[0] = function () {
-      isTimed = true
+      timer = kind
       try {
         return apply(act, this, arguments)
       } finally {
@@ -67,7 +67,8 @@
   const unheard = []
   const begin = (address, body) => {
     const sent = typeof body === 'string' ? body : ''
-    const request = { id: `request ${++requests}`, address: `${address}`, sent, isTimed }
+    const hasForm = typeof body === 'object' && body !== null
+    const request = { id: `request ${++requests}`, address: `${address}`, sent, hasForm, timer }
     unanswered[request.id] = request
     return { ...request, isWanted: tell('asking', request) }
   }

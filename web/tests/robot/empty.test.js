@@ -32,9 +32,16 @@ const DELAYS = {
 }
 /** How a page may repeat a request that fills no table. */
 const HEARTBEATS = {
-  none: '',
-  interval: 'setInterval(beat, 500)',
-  timeouts: 'const again = () => setTimeout(() => beat().then(again), 1000); again()',
+  none: { script: '' },
+  interval: { script: 'setInterval(beat, 500)', fate: 'record' },
+  failing: {
+    script: `setInterval(() => fetch('/api/v2/unread?_=' + Date.now()), 500)`,
+    fate: 'failed',
+  },
+  timeouts: {
+    script: 'const again = () => setTimeout(() => beat().then(again), 1000); again()',
+    fate: 'record',
+  },
 }
 
 /** requests: [{moment, address, fate}]; the first one fills the table, after its delay. The table comes
@@ -57,7 +64,7 @@ const pageOf = ({ requests, shownAt, delay = 'none', heartbeat = 'none', path })
     if (moment === now) place === 0 ? putOff(() => fill(address)) : fetch(address)
   })
   const beat = () => fetch('${path}unread')
-  ${HEARTBEATS[heartbeat]}
+  ${HEARTBEATS[heartbeat].script}
   at('load')
   window.hasBegun = new Promise((done) => setTimeout(() => done(at('timer')), 1000))</script>`
 
@@ -67,7 +74,7 @@ const read = async (drawn, unrelated) => {
   const { page, ask } = await openRobot(browser, { '/shown': pageOf(drawn) })
   await page.route('**/api/**', (route) => {
     const isAsked = ({ address }) => route.request().url().endsWith(address)
-    const fate = requests.find(isAsked)?.fate ?? 'record'
+    const fate = requests.find(isAsked)?.fate ?? HEARTBEATS[drawn.heartbeat].fate
     return ANSWERS[fate] && route.fulfill(ANSWERS[fate])
   })
   await page.goto('http://old.test/shown')
