@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """Runs a script on the tests' clock: `with_clock.py LIBRARY SCRIPT [ARGUMENT…]`.
 
-LIBRARY is built from fixed_clock.c. GUZHENG_TEST_START names another start, in Beijing time."""
+LIBRARY is built from fixed_clock.c and cheap_passwords.c. GUZHENG_TEST_START names another start,
+in Beijing time."""
 import os
 import sys
 import time
