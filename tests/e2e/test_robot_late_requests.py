@@ -37,6 +37,12 @@ let sought = ''
 const search = () => (shown.textContent = '已查询 ' + (sought = no.value))
 setInterval(async () => (rows.innerHTML = await (await fetch('/rows?' + sought)).text()), 6000)
 </script>"""
+LATE_TABLE = """<label>合同编号<input id=no></label><button onclick="sought = no.value">查询</button>
+<div id=box></div><script>
+let sought = ''
+setInterval(async () => (box.innerHTML = '<table><thead><tr><th>担保人姓名<th>证件号码<tbody>' +
+  await (await fetch('/rows?' + sought)).text() + '</table>'), 10000)
+</script>"""
 GUARANTORS = {"HT-1": "吴桂芳", "HT-2": "郑海峰"}
 LINK = "<a href=/loan>查看</a>"
 OPENERS = ("<a href=/loan target=_blank>查看</a>",
@@ -75,25 +81,33 @@ def read_two_loans(is_listening):
         return run_robot_flow(folder, "步骤:\n  - 打开: 首页\n" + STEPS, {"地址": address})
 
 
-def read_polling_page(steps):
+def read_polling_page(steps, page=POLLING):
     def send_rows(handler):
         name = GUARANTORS.get(handler.path.partition("?")[2])
         row = f"<tr><td>{name}<td>{ROW['证件号码']}" if name else "<tr><td colspan=2>暂无数据"
         handler.answer(row.encode(), "text/html; charset=utf-8")
 
-    with (StubSite({"/": POLLING, "/rows": send_rows}) as site,
+    with (StubSite({"/": page, "/rows": send_rows}) as site,
           tempfile.TemporaryDirectory() as folder):
         return run_robot_flow(folder, "步骤:\n  - 打开: 首页\n" + steps,
                               {"地址": f"http://127.0.0.1:{site.port}/"})
 
 
 def check_polling(check):
+    search = STEPS[:STEPS.index(READ)]
+    flows = (search + READ, STEPS, search + READ.replace("}", ", 最多: 2}"),
+             search + READ.replace("}", ", 可没有: 是}"))
     with ThreadPoolExecutor() as pool:
-        first, second = pool.map(read_polling_page, (STEPS[:STEPS.index(READ)] + READ, STEPS))
+        first, second, hasty, optional = pool.map(read_polling_page, flows,
+                                                  (POLLING, POLLING, POLLING, LATE_TABLE))
     check("a table that its page fills every 6 seconds is not taken for empty",
           first.read == [ROW], first.told)
     check("  nor is the first loan's guarantor taken for the second's",
           second.read == [ROW | {"担保人姓名": GUARANTORS["HT-2"]}], second.told)
+    check("a step whose wait ends before the page's timer stops, and names the remedy",
+          hasty.status == 1 and "最多" in hasty.why, hasty.told)
+    check("an optional table that a timer draws is not taken for absent", optional.read == [ROW],
+          optional.told)
 
 
 def read_pop_up(opener, send_rows, last_steps=READ):

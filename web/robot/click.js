@@ -171,7 +171,7 @@
    * these very cells. */
   robot.click = ({ words, near, isButton, isAgain, isStrict, over }) => {
     // The table is there, and another click would only begin the wait for its timers anew.
-    if (isAgain && robot.isInRound()) return {}
+    if (isAgain && robot.isTableInRound()) return {}
     const key = JSON.stringify([words, near])
     const found = candidates({ words, near, isButton, isStrict })
     if (found.length && !isSure(found[0], key)) return { again: true, missing: true }

@@ -1,5 +1,5 @@
 // A page may send a table's request from a timer: it waits for the typing to end, or it polls. So a table
-// that is empty or unchanged is believed only after a round in which each of the page's timers has run.
+// that is empty, unchanged or absent is believed only after a round in which each of its timers has run.
 ;((robot) => {
   const ROUNDS = 2 // a timer may set the one that sends the request
   const PATIENCE_MS = 10000 // for all rounds together
@@ -17,10 +17,11 @@
       return timers
     })
 
-  /** The rounds since the robot last acted on the page: {act, count, until, isRunning}. */
+  /** The rounds since the robot last acted on the page: {act, count, until, isRunning, hasTable}. */
   let rounds = {}
   const areCurrent = () => rounds.act === robot.lastAct()
   robot.isInRound = () => areCurrent() && rounds.isRunning
+  robot.isTableInRound = () => robot.isInRound() && rounds.hasTable
 
   /** A timer of our own ends the round, because a busy browser runs the page's timers late. */
   const beginRound = (these) => {
@@ -34,9 +35,10 @@
     robot.setTimeout(() => (these.isRunning = false), Math.max(0, ...waits) + SENDING_MS)
   }
   /** Whether a timer may still bring rows. It begins the next round where one is due. */
-  robot.awaitsTimers = () => {
+  robot.awaitsTimers = ({ hasTable }) => {
     if (!areCurrent())
       rounds = { act: robot.lastAct(), count: 0, until: performance.now() + PATIENCE_MS }
+    rounds.hasTable = hasTable
     if (!rounds.isRunning && rounds.count < ROUNDS) beginRound(rounds)
     if (rounds.isRunning) robot.stir()
     return rounds.isRunning

@@ -140,6 +140,7 @@
       : { again: true, missing: next.slice(0, 1), short: why }
   }
   const UNDRAWN = '表格不全：滚动后没有显示其余的行。请稍后重新开始；仍不全的，请人工办理'
+  const UNREFRESHED = '网页定时刷新，等待结束时还没有刷新。请在该步骤写明更长的等待，如 最多: 30'
 
   /** What follows the rows that were read: {next, progress}, as robot.table has them, or the answer that says
    * why they are not all. at: how far the reading has come with these rows. */
@@ -193,7 +194,7 @@
     const doubt = doubtOfRows(grid, isAsBefore, requests)
     if (doubt) return doubt
     const mayChange = page === 1 && (isAsBefore || !rows.length) && !requests.isTrusted
-    if (mayChange && !isLate && robot.awaitsTimers()) return waitFor('表格一直没有载入完')
+    if (mayChange && robot.awaitsTimers({ hasTable: true })) return waitFor('表格一直没有载入完')
     if (view && !robot.showsTop(view)) return { ...waitFor(UNDRAWN), short: UNDRAWN }
     // A pager may move on before its page has even asked for the rows.
     if (sign.rows === seen?.rows && robot.isAwaiting() && !isLate) return waitFor()
@@ -246,9 +247,11 @@
       ? { isTrusted: true }
       : robot.requests({ ...asked, isFirst, isEmpty })
     const answer = look(best, all, { ...asked, requests })
+    if (isEmpty && !isThere && !asked.isTrusting) robot.awaitsTimers({ hasTable: false })
     if (!asked.isLate || !answer.again || (answer.hasColumns && isFirst)) return answer
     const cause = requests.failure ?? requests.open
     if (cause) return { refused: spoiltBy(cause) }
+    if (robot.isInRound()) return { refused: UNREFRESHED }
     const isPart = asked.isOptional && (answer.short || !isFirst)
     return isPart
       ? { refused: answer.short ?? '表格不全：其余的行没有显示。请稍后重新开始' }

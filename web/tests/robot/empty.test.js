@@ -86,7 +86,7 @@ const read = async (drawn, unrelated) => {
     await page.evaluate(() => window.__robot.settle(200))
   }
   const asked = { names, least: 2, next: ['下一页'], unrelated }
-  let found = await ask('table', asked, drawn.delay ? 6000 : 2000)
+  let found = await ask('table', asked, drawn.delay ? 15000 : 2000)
   if (found.again) found = await ask('table', { ...asked, isLate: true })
   await page.context().close()
   return found.rows ?? found.refused ?? found.why
