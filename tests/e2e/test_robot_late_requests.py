@@ -37,7 +37,8 @@ let sought = ''
 const search = () => (shown.textContent = '已查询 ' + (sought = no.value))
 setInterval(async () => (rows.innerHTML = await (await fetch('/rows?' + sought)).text()), 6000)
 </script>"""
-LATE_TABLE = """<label>合同编号<input id=no></label><button onclick="sought = no.value">查询</button>
+LATE_TABLE = """<label>合同编号<input id=no></label>
+<button onclick="sought = no.value">查询</button>
 <div id=box></div><script>
 let sought = ''
 setInterval(async () => (box.innerHTML = '<table><thead><tr><th>担保人姓名<th>证件号码<tbody>' +
