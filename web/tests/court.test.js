@@ -164,7 +164,7 @@ test('an act is taken back with Z, and given again ends in a case number', async
   await page
     .getByText(/民初.*号/)
     .first()
-    .waitFor({ timeout: 40000 })
+    .waitFor()
   await page.getByText(/^流程记录 \d+ 条$/).click()
   await checkPage(page, 'court-accepted')
   for (const [name, words] of [

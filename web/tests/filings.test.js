@@ -29,13 +29,12 @@ const open = async (name, path, width, answer) => {
 }
 const COURT_OF_WAITING = '鲁9922'
 /** Bank, court and case system tell one another, on a machine that does much else. */
-const later = { timeout: 90000 }
 
 test('a suit is handed in, supplemented, registered and withdrawn', async () => {
   const reference = approvedSuit()
   const page = await open('yu', `/filings?case=${reference}`)
   const one = page.getByRole('complementary', { name: '案件详情' })
-  const stage = (word) => page.locator('tr.on').getByText(word, { exact: true }).waitFor(later)
+  const stage = (word) => page.locator('tr.on').getByText(word, { exact: true }).waitFor()
 
   await stage('待提交')
   await checkPage(page, 'filings-ready')
@@ -46,7 +45,7 @@ test('a suit is handed in, supplemented, registered and withdrawn', async () => 
 
   const reasons = ['identity_unclear', 'claims_unclear'].flatMap((r) => ['--reason', r])
   clerkOf(COURT_OF_WAITING, 'supplement', reference, ...reasons)
-  await one.getByText('2 处问题须一并修改后一次提交。').waitFor(later)
+  await one.getByText('2 处问题须一并修改后一次提交。').waitFor()
   await one.getByText('诉讼请求（完整表述）').waitFor()
   assert.equal(await one.getByRole('button', { name: '提交补正材料' }).count(), 0)
   await checkPage(page, 'filings-supplement')
@@ -93,7 +92,7 @@ const withdraw = async (reference) => {
   await checkPage(page, 'filings-withdraw')
   await give('%PDF-1.4\n%%EOF\n')
   await send.click()
-  await page.locator('tr.on').getByText('撤诉申请已提交，待法院办理').waitFor(later)
+  await page.locator('tr.on').getByText('撤诉申请已提交，待法院办理').waitFor()
 }
 
 test('no answer came: the court is asked, and nothing files again', async () => {

@@ -22,6 +22,6 @@ test('the form for service asks for the domicile, and the answer is entered with
   await page.getByRole('radio', { name: /^没有/ }).check()
   await checkPage(page, 'court-domicile')
   await page.getByRole('button', { name: '登记', exact: true }).click()
-  await row.getByText('在内地没有住所').waitFor({ timeout: 60_000 })
+  await row.getByText('在内地没有住所').waitFor()
   await row.getByText(/\d+月\d+日/).waitFor()
 })

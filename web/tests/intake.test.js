@@ -232,7 +232,7 @@ test('a large file is read while nobody looks, and the list tells of every way',
   await page.getByRole('link', { name: '待办事项' }).click()
   await page.getByRole('navigation', { name: '主菜单' }).getByRole('link', { name: '数据' }).click()
   const line = page.getByRole('row', { name: /repayment_large/ }).first()
-  await line.getByText('已接收', { exact: true }).waitFor({ timeout: 120000 })
+  await line.getByText('已接收', { exact: true }).waitFor()
   assert.match(await line.innerText(), /12,000\s+12,000\s+0/)
   await page.getByText('命令提交').first().waitFor()
   for (const width of [1440, 768, 390]) {

@@ -25,7 +25,6 @@ import {
 } from './world.js'
 
 const { GUZHENG } = process.env
-const SERVED_MS = 150000 // the case system serves some steps after the case number
 const LATE = /形成，延迟 \d+ 天，于.*存证；无法证明存证前是否改动。/
 const run = randomBytes(3).toString('hex')
 const folder = mkdtempSync(join(tmpdir(), 'late-'))
@@ -154,7 +153,7 @@ test('the borrower is not told that it was unaltered since he signed', async () 
   await page.click('form button[type=submit]')
   await page.getByRole('heading', { name: '我的贷款', exact: true }).waitFor()
   const served = async () => (await (await fetch('/phone/api/home')).json()).suits[0]?.reference
-  const reference = await until(() => page.evaluate(served), 'the service', SERVED_MS)
+  const reference = await until(() => page.evaluate(served), 'the service')
   await page.route('**/original', (route) => route.fulfill({ path: contract.original }))
   await page.route('**/certificate', (route) => route.fulfill({ path: contract.certificate }))
   await page.goto(`${CUSTOMERS}/phone/suits/${reference}`)

@@ -19,7 +19,6 @@ import {
 } from './world.js'
 
 const FIRST_SCREEN_MAX = 120 * 1024
-const SERVED_MS = 150000 // the case system serves some steps after the case number
 const numbers = readFileSync(`${FOLDER}/accounts`, 'utf8').match(/^\d{17}[\dX]/gm)
 const [sued, notSued] = numbers
 
@@ -34,7 +33,7 @@ const openPhone = async (number, width = 390) => {
   await page.waitForSelector('#first')
   return page
 }
-const openSuit = (page) => reloadUntil(page, page.locator('text=查看起诉内容'), SERVED_MS)
+const openSuit = (page) => reloadUntil(page, page.locator('text=查看起诉内容'))
 const ask = (page, path) =>
   page.evaluate(async (p) => {
     const answer = await fetch(p)

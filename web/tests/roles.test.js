@@ -34,9 +34,7 @@ const at = async (address, name) => {
 }
 const press = (page, name) => page.getByRole('button', { name }).click()
 /** Bank, court and case system tell one another, on a machine that does much else. */
-const later = { timeout: 90000 }
 const COLLECTED_MS = 360000
-const SERVED_MS = 150000 // the case system serves some steps after the case number
 
 test('officer, reviewer and clerk: an overdue loan gets a case number', async () => {
   const officer = await at(`${BANK}/suits`, 'yu')
@@ -47,7 +45,7 @@ test('officer, reviewer and clerk: an overdue loan gets a case number', async ()
   const borrower = (await officer.locator('tr.chosen td.name a').innerText()).trim()
   await press(officer, '生成起诉材料')
   const drafted = officer.getByRole('region', { name: '生成起诉材料' })
-  await drafted.getByText('已生成 1 件').waitFor(later)
+  await drafted.getByText('已生成 1 件').waitFor()
   const reference = await drafted.getByRole('link').innerText()
 
   const reviewer = await at(`${BANK}/`, 'feng')
@@ -75,7 +73,7 @@ test('officer, reviewer and clerk: an overdue loan gets a case number', async ()
 
   await officer.goto(`${BANK}/filings?case=${reference}`)
   const number = officer.getByText(/（\d{4}）鲁9922民初\d+号/).first()
-  await number.waitFor(later)
+  await number.waitFor()
   assert.ok(await number.isVisible())
 })
 
@@ -94,7 +92,7 @@ test('a borrower opens the suit against him on the phone and checks his contract
   await signInPhone(page, sued)
   await page.waitForSelector('#first')
   const suit = page.locator('text=查看起诉内容')
-  await reloadUntil(page, suit, SERVED_MS)
+  await reloadUntil(page, suit)
   await suit.first().click()
   await page.click('text=查看全部')
   await checkPage(page, 'roles-borrower')

@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict'
 import { setTimeout as pause } from 'node:timers/promises'
 
-const PATIENCE_MS = 90_000
+/** This limit ends a test that hangs, here and in a page. It says nothing about speed: beside the
+ * other scripts, a server's job may get a tenth of a core. */
+export const PATIENCE_MS = 180_000
 const FIRST_PAUSE_MS = 25
 const LONGEST_PAUSE_MS = 400
 

@@ -32,7 +32,6 @@ const openWebView = async (url, userAgent, storageState) => {
   const context = await browser.newContext({ ...options, reducedMotion: 'reduce' })
   await context.addInitScript(refuseWhatWebViewsLack)
   page = await context.newPage()
-  page.setDefaultTimeout(60_000)
   page.said = []
   page.on('pageerror', (error) => page.said.push(error.message))
   page.on('console', (m) => {

@@ -45,7 +45,6 @@ export const openPage = async (browser, url, width = 1440) => {
     reducedMotion: 'reduce',
   })
   const page = await context.newPage()
-  page.setDefaultTimeout(60000)
   page.said = []
   page.on('pageerror', (error) => page.said.push(error.message))
   page.on('console', (m) => {

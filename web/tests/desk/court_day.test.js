@@ -69,9 +69,7 @@ test('suits are reviewed one after another, with one key each', async () => {
   }
   await own.waitForURL(`${COURT}/`)
   console.log(`${filings.length} reviewed in ${(performance.now() - begin).toFixed()} ms`)
-  await own
-    .getByRole('heading', { name: '暂无待审查的申请', level: 1 })
-    .waitFor({ timeout: 60_000 })
+  await own.getByRole('heading', { name: '暂无待审查的申请', level: 1 }).waitFor()
   assert.equal((await ask('counts')).approved, SINGLES)
   await own.context().close()
 })

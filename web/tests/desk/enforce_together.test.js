@@ -10,7 +10,6 @@ import { reloadUntil } from '../wait.js'
 import { BANK, checkPage, closeBrowser, openBrowser, openPage, signIn } from '../world.js'
 
 const { AWAITING, FOLDER, OFFICER, REVIEWER } = process.env
-const MANY = { timeout: 120_000 }
 typedByUsers('yu', 'feng')
 const browser = await openBrowser()
 after(() => closeBrowser(browser))
@@ -19,7 +18,6 @@ let inputs = 0
 /** Counts each click, and each field that is typed into or given a file. */
 const enter = async (path, user, password) => {
   const page = await openPage(browser, BANK + path)
-  page.setDefaultTimeout(25000)
   await page.setViewportSize({ width: 1366, height: 768 })
   await signIn(page, user, password)
   await page.exposeFunction('countInput', () => inputs++)
@@ -73,19 +71,19 @@ part('the ticked cases are drafted once, and one says why it is not', async () =
   await officer.getByLabel('全选当前列出的案件').check()
   assert.equal(await button(bar, '下载执行材料').count(), 0)
   await button(bar, '起草执行申请书').click()
-  await bar.getByText('已提交复核 32 件，1 件无需办理，1 件未提交复核').waitFor(MANY)
+  await bar.getByText('已提交复核 32 件，1 件无需办理，1 件未提交复核').waitFor()
   await sees(bar, /严英春：受诉法院未登记/)
   await sees(bar, /同案合同 AJ-101B? 的申请书已包括本笔贷款/)
   await checkPage(officer, 'together-drafted')
   await uncounted(() => button(bar, '起草执行申请书').click())
-  await bar.getByText('已提交复核 0 件，33 件无需办理，1 件未提交复核').waitFor(MANY)
+  await bar.getByText('已提交复核 0 件，33 件无需办理，1 件未提交复核').waitFor()
 })
 
 part('no application with an unconfirmed warning is approved', async () => {
   await reviewer.getByRole('navigation', { name: '主菜单' }).getByText('复核').click()
   await reviewer.getByRole('link', { name: '批量批准执行申请' }).click()
   const warnings = region(reviewer, '待确认的提醒')
-  await warnings.waitFor(MANY)
+  await warnings.waitFor()
   assert.ok(await button(reviewer, '批准 0 件').isDisabled())
   const row = reviewer.getByRole('row', { name: '孔桂国' })
   assert.match(await row.innerText(), /申请执行的总额 103,000\.00元[^]*何芳文的保证方式不详/)
@@ -95,12 +93,12 @@ part('no application with an unconfirmed warning is approved', async () => {
   await button(reviewer, '批准 31 件').click()
   await sees(reviewer, '另有 1 件的提醒未确认')
   await button(reviewer, '批准 31 件').click()
-  await reviewer.getByText('已批准 31 件').waitFor(MANY)
+  await reviewer.getByText('已批准 31 件').waitFor()
 })
 
 part('one archive and one receipt serve all that were downloaded', async () => {
   // The cases were ticked before their approval, and the page is not loaded again.
-  const saved = officer.waitForEvent('download', MANY)
+  const saved = officer.waitForEvent('download')
   await button(bar, '下载执行材料').click()
   await (await saved).saveAs(`${FOLDER}/执行材料.zip`)
   await sees(bar, '已下载 31 件')
@@ -118,7 +116,7 @@ part('one archive and one receipt serve all that were downloaded', async () => {
   await button(bar, '登记窗口提交').click()
   await checkPage(officer, 'together-hand-in')
   await fill(bar, RECEIPT)
-  await bar.getByText('已登记 30 件，1 件无需办理，2 件未登记').waitFor(MANY)
+  await bar.getByText('已登记 30 件，1 件无需办理，2 件未登记').waitFor()
   await sees(bar, '孔桂国：尚未下载执行材料')
   console.log(`thirty applications: ${inputs} inputs`)
   assert.ok(inputs <= 20, `${inputs} inputs`)

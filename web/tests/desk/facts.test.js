@@ -380,10 +380,10 @@ test('where the courts take long to sign, the page says so and drafts by itself'
   signal('SIGSTOP')
   await mend(row(/^被告/, '电话').first(), '更正', { 电话: PHONE, 信息来源: '本人确认' })
   await page.getByRole('button', { name: /^起草|^送.*复核/ }).click()
-  await page.getByText('正在存证', { exact: true }).waitFor({ timeout: 60e3 })
+  await page.getByText('正在存证', { exact: true }).waitFor()
   await checkPage(page, 'facts-waiting-1024')
   signal('SIGCONT')
-  await page.waitForURL(/\/suits\/S\d{8}-/, { timeout: 60e3 })
+  await page.waitForURL(/\/suits\/S\d{8}-/)
   assert.equal((await yu(`suits/${id}`)).suit.defendants[0].phone, PHONE)
 })
 

@@ -12,7 +12,6 @@ import { reloadUntil } from '../wait.js'
 import { BANK, FOLDER, checkPage, closeBrowser, openBrowser, openPage, signIn } from '../world.js'
 
 const CASES = JSON.parse(process.env.CASES)
-const MANY = { timeout: 120_000 }
 /** The ruling on the first flat calls it otherwise than its contract does. */
 const AS_SEALED = '望江路11号住宅'
 typedByUsers('yu', 'feng')
@@ -79,30 +78,30 @@ const apply = async () => {
   await takesAtMost(2, 'drafting ten applications', async () => {
     await tickAll()
     await button(bar, '起草执行申请书').click()
-    await bar.getByText('已提交复核 10 件').waitFor(MANY)
+    await bar.getByText('已提交复核 10 件').waitFor()
   })
   const reviewer = await enter('/review/applications', 'feng', process.env.REVIEWER)
-  await region(reviewer, '复核决定').waitFor(MANY)
+  await region(reviewer, '复核决定').waitFor()
   await sees(reviewer, '合同约定的抵押物，已查封')
   const approve = async () => {
     const warnings = region(reviewer, '待确认的提醒').locator('label')
     for (const label of await warnings.all()) await label.click()
     await button(reviewer, '批准 10 件').click()
     await button(reviewer, '批准 10 件').click()
-    await reviewer.getByText('已批准 10 件').waitFor(MANY)
+    await reviewer.getByText('已批准 10 件').waitFor()
   }
   await takesAtMost(8, 'approving them', approve, reviewer)
   await officer.reload()
   await takesAtMost(8, 'handing them in', async () => {
     await tickAll()
-    const saved = officer.waitForEvent('download', MANY)
+    const saved = officer.waitForEvent('download')
     await button(bar, '下载执行材料').click()
     await (await saved).saveAs(`${FOLDER}/执行材料.zip`)
     await button(bar, '登记窗口提交').click()
     const buffer = readFileSync(`${FOLDER}/收件凭证.pdf`)
     const receipt = { name: '收件凭证.pdf', mimeType: 'application/pdf', buffer }
     await fill(bar, { 法院收件日: '2026-12-15', 收件凭证: receipt })
-    await bar.getByText('已登记 10 件').waitFor(MANY)
+    await bar.getByText('已登记 10 件').waitFor()
   })
 }
 

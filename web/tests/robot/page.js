@@ -24,7 +24,6 @@ const openPages = async (browser, pages, scripts) => {
     return route.fulfill({ contentType: 'text/html', body: head + (body ?? '') })
   })
   const page = await context.newPage()
-  page.setDefaultTimeout(60_000)
   return page
 }
 
