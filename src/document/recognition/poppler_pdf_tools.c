@@ -49,9 +49,10 @@ struct tool_command {
 
 /* --- Running a Poppler tool in a child process ------------------------------------------------ */
 
-/* Runs in the forked child: sets the limits and descriptors, then executes the tool. */
-static void exec_tool(const struct tool_command *o, int pdf_fd, int stdout_fd, int stderr_fd,
-                      pid_t parent)
+/* Runs in the child: sets the limits and descriptors, then executes the tool. The child still has
+ * the server's memory, so it must not allocate, lock or return. */
+static _Noreturn void exec_tool(const struct tool_command *o, int pdf_fd, int stdout_fd,
+                                int stderr_fd, pid_t parent)
 {
     char *const        *arguments = (char *const *)(uintptr_t)o->arguments;
     /* The soft CPU limit is one second below the hard one, so that the tool dies of SIGXCPU and the
@@ -77,6 +78,17 @@ static void exec_tool(const struct tool_command *o, int pdf_fd, int stdout_fd, i
     else (void)dup2(pdf_fd, FILE_FD);
     execvp(arguments[0], arguments);
     _exit(NOT_FOUND);
+}
+
+/* fork() would copy the page tables of the whole server for each PDF, and posix_spawn() cannot set
+ * limits. No signal handler can run in the child, since the servers have none. */
+static pid_t start_tool(const struct tool_command *o, int pdf_fd, int stdout_fd, int stderr_fd)
+{
+    const pid_t parent = getpid();
+    const pid_t pid = vfork(); /* NOLINT(clang-analyzer-security.insecureAPI.vfork) */
+    /* NOLINTNEXTLINE(clang-analyzer-unix.Vfork): it makes only system calls. */
+    if (pid == 0) exec_tool(o, pdf_fd, stdout_fd, stderr_fd, parent);
+    return pid;
 }
 
 /* Reads the tool's output to its end. Returns GZ_LIMIT if there is too much, or GZ_BUSY on
@@ -152,7 +164,6 @@ static enum gz_err tool_spawn_and_wait(struct bytes file, const struct tool_comm
     DEFER(file_close) int from = -1, to = -1, content = memfd_create("paper", MFD_CLOEXEC);
     DEFER(file_close) int heard = -1, complaints = -1;
     int                   ends[2];
-    const pid_t           parent = getpid();
     if (content < 0 || pipe2(ends, O_CLOEXEC) != 0) return GZ_IO;
     from = ends[0], to = ends[1];
     /* The stderr pipe is read only after the tool exits. It is non-blocking, so excess output is
@@ -162,8 +173,7 @@ static enum gz_err tool_spawn_and_wait(struct bytes file, const struct tool_comm
     /* Remove any bytes before "%PDF-". Browsers accept more junk there than Poppler does. */
     file = content_skip_to_pdf_header(file);
     TRY(file_write_all(content, file.p, file.n, 0));
-    const pid_t pid = fork();
-    if (pid == 0) exec_tool(o, content, to, complaints, parent);
+    const pid_t pid = start_tool(o, content, to, complaints);
     if (pid < 0) return errno == ENOMEM ? GZ_MEMORY : GZ_IO;
     file_close(&to);
     TRY(reap_tool_process(pid, read_tool_output(from, o, out)));
