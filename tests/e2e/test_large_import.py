@@ -1,12 +1,15 @@
 #!/usr/bin/python3
 """One file may hold a whole bank. All people are invented."""
 import tempfile
+from pathlib import Path
 
 from support.alone import OFFICER, REVIEWER, Alone, save_first_settings
 from support.bank.sheet_import import SheetImport
 from support.consortium import Checks
+from support.documents.upload_samples import OPENS, all_upload_samples
 
 from old_cases import as_csv
+from old_loans import as_zip
 
 check = Checks()
 CASES_MAX = 100_000
@@ -31,12 +34,26 @@ def check_limits(officer):
     check("so are too many bytes", "超过 64 MB" in draft.get("says", ""), draft.get("says"))
 
 
+def check_mixed_scans(officer, folder):
+    """Several threads check the scans. No loan is known, so the preview lists every one."""
+    samples = all_upload_samples(folder)
+    faults = {fault for _, fault, _ in samples}
+    files = {f"{copy}/{name}": content for copy in "甲乙丙" for name, _, content in samples}
+    expected = {f"{copy}/{name}": fault for copy in "甲乙丙" for name, fault, _ in samples}
+    draft = SheetImport(officer, {}, {"影像.zip": as_zip(files)}).draft
+    said = {scan["name"]: scan["cause"] if scan["cause"] in faults else OPENS
+            for scan in draft["preview"]["unused_scans"]}
+    check("each damaged scan of a ZIP is named with its own fault, and no sound one",
+          said == expected, set(said.items()) ^ set(expected.items()))
+
+
 def main():
     with tempfile.TemporaryDirectory() as place, Alone(place) as bank:
         bank.start()
         officer, reviewer = bank.sign_in(OFFICER), bank.sign_in(REVIEWER)
         save_first_settings(reviewer)
         check_limits(officer)
+        check_mixed_scans(officer, Path(place))
     check.finish()
 
 

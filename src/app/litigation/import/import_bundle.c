@@ -9,6 +9,8 @@
 #include "base/refusal.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
+#include "host/parallel_work.h"
+#include "host/turn.h"
 #include "intake/charset.h"
 #include "intake/original.h"
 
@@ -191,17 +193,44 @@ static enum gz_err check_scan_opens(struct bytes content, struct buf *why)
     return uploaded_file_check_can_be_opened(content, why);
 }
 
-static enum gz_err note_fault_of_scan(struct import_bundle *b, struct bundled_file *scan,
-                                      struct buf *why)
+/* Each PDF takes a process of its own, so the scans are checked on several cores. */
+struct scan_checks {
+    struct import_bundle   *bundle;
+    struct import_progress *progress;
+    pthread_mutex_t         lock;  /* for the bundle's pool, and for changing the members below */
+    _Atomic enum gz_err     error; /* the first that is no fault of a scan */
+    struct buf             *why;
+};
+
+static void check_bundled_file(void *ctx, size_t thread_index, size_t i)
 {
     DEFER(buf_fini) struct buf said = {0};
-    const enum gz_err          e = check_scan_opens(scan->content, &said);
-    if (e == GZ_OK) return GZ_OK;
-    const char *sentence = pool_copy_string(&b->pool, buf_bytes(&said));
-    if (e != GZ_MALFORMED) return refuse(why, e, sentence);
-    scan->fault = sentence;
-    scan->content.n = 0;
-    return pool_check_for_failed_allocation(&b->pool);
+    struct scan_checks        *c = ctx;
+    struct bundled_file       *file = &c->bundle->files.all[i];
+    (void)thread_index;
+    if (file->role != BUNDLED_SCAN || c->progress->is_cancelled || c->error != GZ_OK) return;
+    const enum gz_err e = file->fault[0] == 0 ? check_scan_opens(file->content, &said) : GZ_OK;
+    c->progress->done++;
+    if (e == GZ_OK) return;
+    TURN_TAKE(c->lock);
+    const char *sentence = pool_copy_string(&c->bundle->pool, buf_bytes(&said));
+    if (e == GZ_MALFORMED) {
+        file->fault = sentence;
+        file->content.n = 0;
+    } else if (c->error == GZ_OK) {
+        c->error = refuse(c->why, e, sentence);
+    }
+}
+
+static enum gz_err check_scans(struct import_bundle *b, struct import_progress *progress,
+                               struct buf *why)
+{
+    struct scan_checks         checks = {b, progress, PTHREAD_MUTEX_INITIALIZER, .why = why};
+    const struct parallel_work work = {b->files.n, &checks, .parallel_step = check_bundled_file};
+    progress->total = import_bundle_count(b, BUNDLED_SCAN);
+    parallel_work_run(&work, parallel_work_choose_thread_count(progress->total));
+    TRY(checks.error);
+    return progress->is_cancelled ? GZ_BUSY : pool_check_for_failed_allocation(&b->pool);
 }
 
 enum gz_err import_bundle_unpack(const struct import_bundle *b, struct import_progress *progress,
@@ -212,12 +241,5 @@ enum gz_err import_bundle_unpack(const struct import_bundle *b, struct import_pr
         else if (file->role != BUNDLED_SCAN || !is_folder_or_litter(file->name))
             TRY(import_bundle_add(out, *file, why));
     }
-    progress->total = import_bundle_count(out, BUNDLED_SCAN);
-    POOL_EACH(file, out->files) {
-        if (progress->is_cancelled) return GZ_BUSY;
-        if (file->role != BUNDLED_SCAN) continue;
-        if (file->fault[0] == 0) TRY(note_fault_of_scan(out, file, why));
-        progress->done++;
-    }
-    return GZ_OK;
+    return check_scans(out, progress, why);
 }
