@@ -35,11 +35,15 @@ from disorder_play import Play
 from disorder_routes import ROUTES_COVERING, ROUTES_FROM, make_routed_lives
 from suit_year_world import SuitYearSimulation
 
+FIRST_LIVES = [1, MONEY_FROM, APPEALS_FROM, IMPORTS_FROM, ROUTES_FROM, BLANKS_FROM, INTAKES_FROM]
+
 
 def read_options():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--lives", type=int, default=len(COVERING))
     parser.add_argument("--life", type=int, action="append", help="only this one, counted from 1")
+    parser.add_argument("--short", dest="life", action="store_const", const=FIRST_LIVES,
+                        help="only the first life of each kind, as in CI")
     parser.add_argument("--seed", type=int, default=int(os.environ.get("GUZHENG_SEED", "1")))
     parser.add_argument("--patience", type=float, default=30,
                         help="seconds that a new kind of fault must last; 3 lists many faults fast")
