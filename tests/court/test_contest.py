@@ -69,6 +69,8 @@ class Case:
         self.desk.act(clerk, "accept", self.reference)
         until(lambda: filing_status(self.filer, self.reference).get("case_number"))
         self.call("clerk", "docket", {"code": "assigned", "judge": judge})
+        # The bank delivers the loan's records after the filing, and the proposals rest on them.
+        until(lambda: self.get("contest")["records"]["result"] == "whole")
         self.borrower, self.guarantor = (p["place"] for p in self.get("defendants")["parties"])
 
     def with_instalments(self):
