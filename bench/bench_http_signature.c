@@ -18,16 +18,14 @@ struct work {
     size_t                  text_n, der_n;
 };
 
-static enum gz_err find_key(void *ctx, struct bytes keyid, struct http_signing_key *out)
+static enum gz_err find_key(void *ctx, struct bytes, struct http_signing_key *out)
 {
-    (void)keyid;
     *out = ((const struct work *)ctx)->key;
     return GZ_OK;
 }
 
-static enum gz_err take_nonce(void *ctx, struct bytes keyid, struct bytes nonce, int64_t until_s)
+static enum gz_err take_nonce(void *, struct bytes, struct bytes, int64_t)
 {
-    (void)ctx, (void)keyid, (void)nonce, (void)until_s;
     return GZ_OK;
 }
 

@@ -9,7 +9,7 @@
 
 enum { COUNTED_CALLS_MAX = 4096, COUNTED_ABOUT_SIZE = 80 };
 
-static _Thread_local struct {
+static thread_local struct {
     size_t      statements_n, decryptions_n;
     const char *statements[COUNTED_CALLS_MAX];                      /* their SQL */
     char        decryptions[COUNTED_CALLS_MAX][COUNTED_ABOUT_SIZE]; /* what each text is about */

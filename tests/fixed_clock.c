@@ -23,7 +23,7 @@
     ({                                                                                             \
         static void *_Atomic next;                                                                 \
         if (next == NULL) next = dlsym(RTLD_NEXT, #name);                                          \
-        (__typeof__(&(name)))next;                                                                 \
+        (typeof(&(name)))next;                                                                 \
     })
 
 enum { UPTIME_MAX_S = 1000 * 1000 * 1000 };
@@ -115,7 +115,7 @@ REPLACE(int, fstat, int fd, struct stat *s)
     return shifted_fstatat(fd, "", s, AT_EMPTY_PATH);
 }
 
-#define ALSO_64(name) __typeof__(name##64) name##64 __attribute__((alias(#name)))
+#define ALSO_64(name) typeof(name##64) name##64 __attribute__((alias(#name)))
 ALSO_64(fstatat);
 ALSO_64(stat);
 ALSO_64(lstat);

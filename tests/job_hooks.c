@@ -21,7 +21,7 @@
 extern const struct background_job_definition screening_job, sandbox_job;
 
 #define WRAPPED(name)                                                                              \
-    __typeof__(name) real_##name __asm__("__real_" #name), hooked_##name __asm__("__wrap_" #name)
+    typeof(name) real_##name __asm__("__real_" #name), hooked_##name __asm__("__wrap_" #name)
 WRAPPED(worker_start);
 WRAPPED(worker_start_held);
 WRAPPED(worker_stop);
@@ -45,7 +45,7 @@ static pthread_mutex_t       lock = PTHREAD_MUTEX_INITIALIZER;
 static pthread_cond_t        round_ended = PTHREAD_COND_INITIALIZER;
 static struct watched_worker watched[WORKERS_MAX];
 static unsigned              requests, signs_of_work;
-static _Thread_local bool    is_requested_round;
+static thread_local bool    is_requested_round;
 
 static struct watched_worker *find_worker(const struct worker *worker)
 {

@@ -24,7 +24,7 @@ struct audited_request {
 
 static struct db_pool                       *audit_pool;
 static struct audit_queue                   *waiting_lines;
-static _Thread_local struct audited_request *current_request;
+static thread_local struct audited_request *current_request;
 
 /* --- classifying actions and routes for the audit log ----------------------------------------- */
 

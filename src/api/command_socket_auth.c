@@ -9,8 +9,8 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
-static _Thread_local const struct account                 *admitted_person;
-static _Thread_local const struct command_auth_middleware *passed_gate;
+static thread_local const struct account                 *admitted_person;
+static thread_local const struct command_auth_middleware *passed_gate;
 
 const struct command_auth_middleware *command_auth_current_middleware(void)
 {

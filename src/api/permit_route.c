@@ -50,10 +50,9 @@ struct destruction_order_signers {
     bool                      includes_destroyer;
 };
 
-static enum gz_err count_signer_of_destruction_order(void *ctx, int64_t account, struct time at)
+static enum gz_err count_signer_of_destruction_order(void *ctx, int64_t account, struct time)
 {
     struct destruction_order_signers *signers = ctx;
-    (void)at;
     signers->n += account != signers->last_account;
     signers->last_account = account;
     signers->includes_destroyer |= permission_breaks_separation_of_duties(

@@ -57,14 +57,13 @@ static enum gz_err count_unconfirmed_scan(void *ctx, const struct scanned_docume
 }
 
 static enum gz_err build_pending_work_counts(void                     *access,
-                                             struct account_id_filter *excluded_accounts,
+                                             struct account_id_filter *,
                                              struct buf               *out)
 {
     struct robot_pending_work_counts  w = {0};
     struct robot_pending_work_counter c = {access, &w};
     struct db                        *db = c.access->db;
     /* These counts are never personal, so no user needs a separate cached response. */
-    (void)excluded_accounts;
     TRY(robot_question_list_pending(db, count_unanswered_question, &c));
     TRY(scanned_document_list_in_state(db, SCANNED_OPEN, SCANS_MAX, count_unconfirmed_scan, &c));
     TRY(robot_task_metadata_list(db, INT64_MAX, count_stopped_task, &c));

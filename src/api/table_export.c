@@ -50,12 +50,11 @@ static enum gz_err audit_table_export(const json_t *list, size_t *rows_n)
     return GZ_OK;
 }
 
-static enum gz_err post_record_printout_in_audit_log(void *ctx, struct page_call *call,
+static enum gz_err post_record_printout_in_audit_log(void *, struct page_call *call,
                                                      json_t **answer)
 {
     DEFER(buf_fini) struct buf stamp = {0};
     size_t                     rows_n;
-    (void)ctx;
     TRY(explain_table_export_error(audit_table_export(call->body, &rows_n), &call->why));
     TRY(export_append_attribution_text(call, &stamp));
     return json_assign_or_fail_if_null(answer, json_pack("{ss%}", "stamp", stamp.p, stamp.n));
@@ -128,10 +127,9 @@ static enum gz_err parse_ndjson_table_lines(struct table_xlsx_export *f, struct 
                                                        : buf_add(&f->partial_line, chunk);
 }
 
-static enum gz_err begin_table_export(void *ctx, struct page_call *call, void **state)
+static enum gz_err begin_table_export(void *, struct page_call *call, void **state)
 {
     struct table_xlsx_export *f = *state = calloc(1, sizeof *f);
-    (void)ctx;
     return f == NULL ? GZ_MEMORY : export_append_attribution_text(call, &f->attribution_text);
 }
 

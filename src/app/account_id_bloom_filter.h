@@ -1,7 +1,6 @@
 /* A Bloom filter of user account IDs, used to note the users for whom an HTTP response has personal
  * content. It may give false positives, but never false negatives. {0} is the empty set. */
 #pragma once
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { ACCOUNT_ID_FILTER_BITS = 8192 };

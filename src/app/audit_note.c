@@ -1,6 +1,6 @@
 #include "app/audit_note.h"
 
-static _Thread_local struct request_details_for_audit_log *current_note;
+static thread_local struct request_details_for_audit_log *current_note;
 
 void audit_note_set_for_current_thread(struct request_details_for_audit_log *note)
 {

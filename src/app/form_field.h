@@ -2,7 +2,6 @@
  * and to parse the user's answer. */
 #pragma once
 #include <jansson.h>
-#include <stdbool.h>
 
 #include "base/err.h"
 

@@ -3,7 +3,6 @@
  * is gone. NULL stands for a process that is alone: nothing is done then. */
 #pragma once
 #include <pthread.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -1,7 +1,6 @@
 /* Borrowed bytes: a pointer and a length that belong to somebody else. Pure. */
 #pragma once
 #include <assert.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>

@@ -56,24 +56,21 @@ static enum check_digit check_foreign_resident_card_number(struct bytes number, 
 
 /* The number of a Hong Kong or Macao resident's travel permit is H or M and eight digits. Older
  * cards add a two-digit issue number. */
-static enum check_digit check_hong_kong_permit_number(struct bytes number, struct date today)
+static enum check_digit check_hong_kong_permit_number(struct bytes number, struct date)
 {
-    (void)today;
     if (number.n != 9 && number.n != 11) return CHECK_DIGIT_FORM;
     return ok_or_format_error((number.p[0] == 'H' || number.p[0] == 'M') &&
                               count_digits(bytes_slice(number, 1, number.n)) == number.n - 1);
 }
 
-static enum check_digit check_taiwan_permit_number(struct bytes number, struct date today)
+static enum check_digit check_taiwan_permit_number(struct bytes number, struct date)
 {
-    (void)today;
     return ok_or_format_error(number.n == 8 && count_digits(number) == 8);
 }
 
-static enum check_digit check_passport_number(struct bytes number, struct date today)
+static enum check_digit check_passport_number(struct bytes number, struct date)
 {
     size_t n = 0, digits = 0;
-    (void)today;
     for (; n < number.n; n++) {
         const struct bytes one = bytes_slice(number, n, n + 1);
         if (count_digits(one) + count_leading_capitals(one) == 0) return CHECK_DIGIT_FORM;

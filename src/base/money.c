@@ -1,5 +1,6 @@
 #include "base/money.h"
 
+#include <stdckdint.h>
 #include <stdio.h>
 
 #include "base/text.h"
@@ -29,7 +30,7 @@ const char *money_encode(struct money m, char out[MONEY_TEXT_SIZE])
 enum gz_err money_add(struct money a, struct money b, struct money *sum)
 {
     int64_t fen;
-    if (__builtin_add_overflow(a.fen, b.fen, &fen)) return GZ_LIMIT;
+    if (ckd_add(&fen, a.fen, b.fen)) return GZ_LIMIT;
     *sum = (struct money){fen};
     return GZ_OK;
 }

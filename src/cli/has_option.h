@@ -1,7 +1,6 @@
 /* Tests whether a command line contains an option, so that a command can decide which of its option
  * parsers to use. */
 #pragma once
-#include <stdbool.h>
 #include <string.h>
 
 /* Returns true if `option` is among the arguments, as "--name" or "--name=…". */

@@ -1,7 +1,6 @@
 /* Parses a server's URL for the set-up commands. The server itself listens only in plain HTTP on
  * loopback, so any other URL means that a gateway must run in front of it. */
 #pragma once
-#include <stdbool.h>
 
 enum { INIT_HOST_MAX = 120, INIT_PORT_MAX = 65535 };
 

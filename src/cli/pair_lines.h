@@ -2,7 +2,6 @@
  * text. */
 #pragma once
 #include <jansson.h>
-#include <stdbool.h>
 
 /* Prints the status of the active and the standby machine, and the last takeover. `padding` widens
  * the first column. */

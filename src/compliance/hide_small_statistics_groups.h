@@ -1,6 +1,5 @@
 /* Decides which groups in a statistic have too few persons to be shown anonymously. */
 #pragma once
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -1,9 +1,9 @@
 #include "compliance/metric_alarm_thresholds.h"
 
 #define NEVER METRIC_NEVER
-#define HOUR  INT64_C(3600)
-#define DAY   (24 * HOUR)
-#define GIB   (INT64_C(1) << 30)
+constexpr int64_t HOUR = 3600;
+constexpr int64_t DAY = 24 * HOUR;
+constexpr int64_t GIB = INT64_C(1) << 30;
 
 enum { MILLION = 1000 * 1000, PERCENT = 100, LASTING_PERCENT = 90 };
 

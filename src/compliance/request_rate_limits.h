@@ -2,7 +2,6 @@
  * budget is the set of limits for one kind of request, and each budget is counted separately.
  * api/route_table.c assigns each public route its budget; docs/ops/limits.md lists the figures. */
 #pragma once
-#include <stdbool.h>
 #include <stdint.h>
 
 enum budget_kind {

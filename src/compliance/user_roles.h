@@ -1,7 +1,5 @@
 /* The roles of users and programs. Each person has one account with one role. */
 #pragma once
-#include <stdbool.h>
-
 #include "base/err.h"
 
 /* The user roles. Accounts store their role by number, so add new roles only at the end. */

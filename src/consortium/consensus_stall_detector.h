@@ -2,7 +2,6 @@
  * stalled engine may still run and answer requests, and only a restart helps. The code is pure: the
  * caller supplies monotonic times in milliseconds. */
 #pragma once
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -1,6 +1,5 @@
 /* Tree sizes that wait for something, oldest first; of too many the oldest are left out. */
 #pragma once
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
  * arguments begin at argv[optind]. */
 #pragma once
 #include <getopt.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 /* One entry in a command's table of options; the table ends with {0}. An entry sets exactly one of

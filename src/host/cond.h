@@ -1,7 +1,6 @@
 /* Waiting for a condition until a time of clock_monotonic_ms. */
 #pragma once
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 void cond_init(pthread_cond_t *c); /* of cond_wait_until */

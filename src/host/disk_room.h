@@ -1,7 +1,6 @@
 /* Monitors the free space on the disks that this process writes to. It sets the metrics and the
  * disk_full alarm, and decides whether new records may still be accepted. Thread-safe. */
 #pragma once
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/err.h"

@@ -2,7 +2,6 @@
  * may be NULL. */
 #pragma once
 #include <jansson.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "base/bytes.h"

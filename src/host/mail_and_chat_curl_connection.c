@@ -39,11 +39,10 @@ enum notification_host_kind notification_classify_host(const char *url, const ch
     return host;
 }
 
-static int abort_transfer_on_shutdown(void *ctx, curl_off_t down_total, curl_off_t down,
-                                      curl_off_t up_total, curl_off_t up)
+static int abort_transfer_on_shutdown(void *ctx, curl_off_t, curl_off_t,
+                                      curl_off_t, curl_off_t)
 {
     const struct notification_connection *l = ctx;
-    (void)down_total, (void)down, (void)up_total, (void)up;
     return l->is_shutting_down != NULL && *l->is_shutting_down;
 }
 

@@ -1,7 +1,6 @@
 #include "host/ordered_worker.h"
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdlib.h>
 
 struct ordered_worker {

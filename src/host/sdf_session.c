@@ -209,7 +209,7 @@ static enum gz_err wrap_or_unwrap(struct sdf_session *s, const struct sdf_key *k
 static enum gz_err make_call(struct sdf_session *s, const struct sdf_key *k, struct sdf_call *call,
                              struct buf *why)
 {
-    _Alignas(uint64_t) uint8_t room[STRUCT_ROOM] = {0};
+    alignas(uint64_t) uint8_t room[STRUCT_ROOM] = {0};
     if (call->kind == SDF_WRAP || call->kind == SDF_UNWRAP)
         return wrap_or_unwrap(s, k, call, room, why);
     if (call->kind == SDF_SIGN) {

@@ -1,6 +1,5 @@
 /* Detects whether a file delivered by another program is complete or is still being written. */
 #pragma once
-#include <stdbool.h>
 
 enum {
     /* How long a file must be unchanged if its writers cannot be detected. */

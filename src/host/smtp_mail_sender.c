@@ -99,13 +99,12 @@ struct smtp_session {
 /* curl's progress callback, which aborts a mail after MESSAGE_WITHIN_MS. That limit does not apply
  * while waiting for the server to confirm the mail: a content filter may take minutes, and giving
  * up then would send the mail twice. */
-static int enforce_smtp_timeout(void *ctx, curl_off_t down_total, curl_off_t down,
-                                curl_off_t up_total, curl_off_t up)
+static int enforce_smtp_timeout(void *ctx, curl_off_t, curl_off_t,
+                                curl_off_t, curl_off_t)
 {
     struct smtp_session *x = ctx;
     const _Atomic bool  *is_ending = x->server->connection.is_shutting_down;
     const int64_t        now_ms = clock_monotonic_ms();
-    (void)down_total, (void)down, (void)up_total, (void)up;
     curl_easy_getinfo(x->curl, CURLINFO_RESPONSE_CODE, &x->smtp_status);
     if (x->smtp_status == SMTP_AWAITS_DATA) x->deadline_ms = now_ms + MESSAGE_WITHIN_MS;
     x->has_timed_out = now_ms > x->deadline_ms;

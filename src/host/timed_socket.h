@@ -1,7 +1,6 @@
 /* A TCP client connection on which every step ends by one deadline, however slowly the peer
  * sends. */
 #pragma once
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

@@ -1,6 +1,5 @@
 #include "host/url_text.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

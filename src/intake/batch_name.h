@@ -1,7 +1,6 @@
 /* Classifies a file in an intake folder by its name. Copying, downloading and opening files leaves
  * temporary files there, and a partial file must never be taken for a complete batch. */
 #pragma once
-#include <stdbool.h>
 
 /* The classes of file names. Each row is X(constant, code, Chinese explanation and advice). */
 #define BATCH_NAME_TABLE(X)                                                                        \

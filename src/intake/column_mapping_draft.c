@@ -312,7 +312,7 @@ static bool read_rate_in_cell(const struct mapping_draft_writer *d, size_t colum
                               struct conversion c, size_t row, uint64_t *out)
 {
     enum { RATE_CELL_MAX = 64 };
-    _Alignas(max_align_t) uint8_t room[4096];
+    alignas(max_align_t) uint8_t room[4096];
     const struct kind_field      *f = d->g->columns[column].field;
     struct arena                  arena = {.p = room, .cap = sizeof room};
     struct bytes                  cell = d->s->cells[row][column];

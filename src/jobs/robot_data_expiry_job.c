@@ -12,7 +12,7 @@ enum {
     POLL_MS = 3600 * 1000,
     AGAIN_MS = 60 * 1000,
 };
-#define DAY_MS (INT64_C(24) * 3600 * 1000)
+constexpr int64_t DAY_MS = INT64_C(24) * 3600 * 1000;
 
 static enum gz_err delete_expired_robot_data(const struct job *job, uint64_t *removed)
 {

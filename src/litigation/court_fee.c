@@ -4,7 +4,7 @@
 #include "litigation/json_calculation_in_growing_arena.h"
 
 enum { FEN_A_YUAN = 100 };
-#define COURT_FEE_NO_END (INT64_MAX / FEN_A_YUAN)
+constexpr int64_t COURT_FEE_NO_END = INT64_MAX / FEN_A_YUAN;
 
 /* The bands of the court fee by amount in dispute. The first band has a flat fee in yuan. Each
  * other band charges its rate, in parts per million, on the part of the amount within the band. */

@@ -1,7 +1,5 @@
 /* The states of a filing at the court, and who may change them. Pure. */
 #pragma once
-#include <stdbool.h>
-
 #include "base/err.h"
 
 /* The states of a filing at the court. Columns: number, constant, API name, Chinese label. The

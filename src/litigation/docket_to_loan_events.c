@@ -292,10 +292,9 @@ struct loan_event docket_event_of_ending_appeal(enum docket_entry_outcome result
                : (struct loan_event){EVENT_WITHDRAWN, .choice = APPEAL_SUIT_WITHDRAWN};
 }
 
-static bool convert_appeal_decision(struct docket_conversion_state *c, enum loan_event_kind kind)
+static bool convert_appeal_decision(struct docket_conversion_state *c, enum loan_event_kind)
 {
     const struct docket_entry *e = c->entry, *first = c->decisions.first.newest_entry;
-    (void)kind;
     c->summary.appeal_decided_on = c->on;
     if (docket_entry_is_remand(e) || (first != NULL && first->trial > e->trial)) {
         c->summary.remanded_on = c->on;
@@ -592,10 +591,9 @@ static void record_failure_to_serve_defendant(struct docket_conversion_state *c)
  * summary. Adds no loan event. The docket does not say what an amendment is about, so an amendment
  * only ends the reminder about a failed service. */
 static bool update_docket_summary_from_entry(struct docket_conversion_state *c,
-                                             enum loan_event_kind            kind)
+                                             enum loan_event_kind)
 {
     const enum docket_entry_code code = c->entry->code;
-    (void)kind;
     if (code == DOCKET_CONCLUDED) c->summary.concluded_on = c->on;
     if (code == DOCKET_ASSIGNED) copy_judge_name_to_docket_summary(c);
     if (code == DOCKET_SERVICE_FAILED) record_failure_to_serve_defendant(c);

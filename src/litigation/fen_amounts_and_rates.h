@@ -17,8 +17,8 @@ enum {
     RATE_TEXT_SIZE = 24,
     PPM = 1000000, /* 100% in parts per million, the unit of statutory rates and of the LPR */
 };
-#define RATE_WHOLE    INT64_C(1000000000000) /* a rate of 100% */
-#define RATE_PER_CENT (RATE_WHOLE / 100)
+constexpr int64_t RATE_WHOLE = 1000000000000; /* a rate of 100% */
+constexpr int64_t RATE_PER_CENT = RATE_WHOLE / 100;
 
 /* Returns a ÷ b, rounded half up. Requires a >= 0, b > 0, and that 2a + b does not overflow. */
 exact       divide_round_half_up(exact a, exact b);

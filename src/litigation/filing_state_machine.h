@@ -2,7 +2,6 @@
  * responses get lost. Pure: the caller must store the delivery state and the filing's bytes before
  * it carries out an action. */
 #pragma once
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/bytes.h"

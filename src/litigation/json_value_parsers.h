@@ -5,7 +5,7 @@
 #include "base/money.h"
 
 enum { INPUT_YEAR_FIRST = 1990, INPUT_YEAR_LAST = 2099, INPUT_TEXT_MAX = 100 };
-#define INPUT_MONEY_MAX_FEN INT64_C(99999999999999)
+constexpr int64_t INPUT_MONEY_MAX_FEN = 99999999999999;
 
 /* Parses yuan: 1 to 12 digits without a leading zero, and at most two decimals. Zero is valid. */
 bool input_money_decode(struct bytes text, struct money *out);

@@ -2,8 +2,6 @@
  * the suit, warns staff, or reports an automatic correction. data/findings.tbl lists them all. Code
  * must rely on the enums, because the messages are only for display. Pure. */
 #pragma once
-#include <stdbool.h>
-
 #include "base/buf.h"
 
 /* The kinds of problem or notice that the pre-filing checks can report. These numbers are never

@@ -1,7 +1,5 @@
 /* The states of a suit's draft at the bank, and the allowed changes between them. Pure. */
 #pragma once
-#include <stdbool.h>
-
 #include "base/err.h"
 
 /* The states of a suit's draft. Columns: number, constant, API name, Chinese label. The numbers are

@@ -4,7 +4,6 @@
  * server is stopped. This state is stored in the file `comeback` in the data folder, so that it
  * survives restarts and imports. Safe for several threads and processes. */
 #pragma once
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/err.h"

@@ -56,12 +56,11 @@ void bank_seal_service_close(struct official_seal_config *s)
     wiped_buf_fini(&s->token);
 }
 
-static void fill_one_list_cache(void *ctx, size_t thread_index, size_t which)
+static void fill_one_list_cache(void *ctx, size_t, size_t which)
 {
     enum { COUNT_MS = 5000 };
     const struct litigation_pages_context *page = ctx;
     const struct date                      today = date_in_beijing(clock_now());
-    (void)thread_index;
     if (which == 0) (void)!deadline_cache_refresh(page->days, today, COUNT_MS, &(bool){false});
     else (void)!suit_list_cache_refresh(page->board);
 }

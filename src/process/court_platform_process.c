@@ -426,10 +426,9 @@ static struct bytes court_name_for_unit_code(void *ctx, struct bytes unit_code)
     return filing_rules_find_court(rules, unit_code, &row) ? row.name : BYTES_LIT(COURT_HOUSE);
 }
 
-static enum gz_err handle_accounts_command(void *ctx, const struct http_request *r,
+static enum gz_err handle_accounts_command(void *, const struct http_request *r,
                                            struct http_reply *out)
 {
-    (void)ctx;
     return accounts_handle_import_command(NULL, r, out);
 }
 

@@ -54,10 +54,9 @@ static enum gz_err test_masters(const struct config *c,
     return before = e;
 }
 
-static enum gz_err refuse_while_waiting(void *ctx, const struct http_request *r,
+static enum gz_err refuse_while_waiting(void *, const struct http_request *,
                                         struct http_reply *reply)
 {
-    (void)ctx, (void)r;
     return page_write_problem(reply, 503, err_name(GZ_BUSY),
                               BYTES_LIT("进程正在等待密码设备 (device_down)，恢复后自动启动："
                                         "请用 guzheng check-config 查看原因"),

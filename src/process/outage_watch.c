@@ -19,9 +19,8 @@ enum {
     WAITS_GRACE_MS = 10 * 1000,
 };
 
-static int64_t probe_database_server(void *ctx)
+static int64_t probe_database_server(void *)
 {
-    (void)ctx;
     outage_probe_database();
     return POLL_INTERVAL_MS;
 }

@@ -32,10 +32,9 @@ static enum gz_err begin_file_upload(void *ctx, const struct http_request *r,
     return streamed_upload_begin(&((struct pages *)ctx)->uploads, r, reply, state);
 }
 
-static enum gz_err finish_file_upload(void *ctx, const struct http_request *r,
+static enum gz_err finish_file_upload(void *, const struct http_request *r,
                                       struct http_reply *reply)
 {
-    (void)ctx;
     return streamed_upload_finish(r, reply);
 }
 

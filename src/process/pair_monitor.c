@@ -143,10 +143,9 @@ void pair_monitor_mark_serving(const struct pair_monitor *w)
 
 /* --- Starting the monitor and the standby's command socket ------------------------------------ */
 
-static enum gz_err refuse_command_on_standby(void *ctx, const struct http_request *r,
+static enum gz_err refuse_command_on_standby(void *, const struct http_request *,
                                              struct http_reply *reply)
 {
-    (void)ctx, (void)r;
     return page_write_problem(reply, 503, "standby",
                               BYTES_LIT("本机是备机：请在主机上执行，主机见 guzheng status"), NULL);
 }

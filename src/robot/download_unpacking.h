@@ -5,7 +5,7 @@
 #include "base/buf.h"
 
 enum { DOWNLOAD_FILES_MAX = 2000 };
-#define DOWNLOAD_UNPACKED_MAX (UINT64_C(512) * 1024 * 1024)
+constexpr uint64_t DOWNLOAD_UNPACKED_MAX = UINT64_C(512) * 1024 * 1024;
 
 /* Moves the downloaded file at `path` into `folder`, unpacking a ZIP. *files receives a new array
  * of {"名称","路径","大小"} (name, path, size). File names may arrive in GBK or UTF-8. Returns

@@ -34,12 +34,11 @@ static json_t *look_up_label_synonyms(const struct flow_runner *p, const json_t 
 
 /* Opens a URL, which must belong to the website of the robot's account. */
 static enum gz_err do_open_url_step(struct flow_runner *p, const struct flow_action *a,
-                                    json_t **answer, struct buf *why)
+                                    json_t **, struct buf *why)
 {
     DEFER(buf_fini) struct buf url = {0};
     const struct bytes home = json_string_bytes(json_object_get(p->execution->account, "地址"));
     const struct bytes wanted = json_string_bytes(a->argument), origin = url_origin_part(home);
-    (void)answer;
     if (bytes_eq(wanted, BYTES_LIT("首页"))) TRY(buf_add(&url, home));
     else if (bytes_starts(wanted, BYTES_LIT("/"))) {
         TRY(buf_add(&url, origin));
@@ -93,10 +92,9 @@ void flow_runner_forget_last_click(struct flow_runner *p)
 }
 
 static enum gz_err do_click_step(struct flow_runner *p, const struct flow_action *a,
-                                 json_t **answer, struct buf *why)
+                                 json_t **, struct buf *why)
 {
     DEFER(json_unref) json_t *options = build_click_options(p, a);
-    (void)answer;
     TRY(hover_to_open_menus(p, a, why));
     TRY(flow_runner_run_page_action(p, "click", options, flow_action_timeout_ms(a), NULL, why));
     flow_runner_forget_last_click(p);
@@ -128,21 +126,19 @@ static enum gz_err read_page_retrying_last_click(struct flow_runner *p, const ch
 }
 
 static enum gz_err do_select_table_row_step(struct flow_runner *p, const struct flow_action *a,
-                                            json_t **answer, struct buf *why)
+                                            json_t **, struct buf *why)
 {
     DEFER(json_unref)
     json_t *options =
         json_pack("{s:o, s:b}", "near", wrap_in_json_array(a->argument), "isStrict", is_strict(a));
-    (void)answer;
     return flow_runner_run_page_action(p, "tick", options, flow_action_timeout_ms(a), NULL, why);
 }
 
 static enum gz_err do_accept_terms_step(struct flow_runner *p, const struct flow_action *a,
-                                        json_t **answer, struct buf *why)
+                                        json_t **, struct buf *why)
 {
     DEFER(json_unref)
     json_t *options = json_pack("{s:o}", "words", look_up_label_synonyms(p, a->argument));
-    (void)answer;
     return flow_runner_run_page_action(p, "agree", options, flow_action_timeout_ms(a), NULL, why);
 }
 
@@ -167,26 +163,23 @@ enum gz_err flow_runner_sleep(const struct flow_runner *p, unsigned seconds)
 }
 
 static enum gz_err do_pause_step(struct flow_runner *p, const struct flow_action *a,
-                                 json_t **answer, struct buf *why)
+                                 json_t **, struct buf *)
 {
     uint64_t seconds = (uint64_t)json_integer_value(a->argument);
-    (void)answer, (void)why;
     if (json_is_string(a->argument))
         TRY(text_to_u64(json_string_bytes(a->argument), INT32_MAX, &seconds));
     return flow_runner_sleep(p, (unsigned)seconds);
 }
 
-static enum gz_err do_close_other_windows_step(struct flow_runner *p, const struct flow_action *a,
-                                               json_t **answer, struct buf *why)
+static enum gz_err do_close_other_windows_step(struct flow_runner *p, const struct flow_action *,
+                                               json_t **, struct buf *)
 {
-    (void)a, (void)answer, (void)why;
     return browser_close_other_windows(p->execution->browser);
 }
 
-static enum gz_err do_browser_back_step(struct flow_runner *p, const struct flow_action *a,
-                                        json_t **answer, struct buf *why)
+static enum gz_err do_browser_back_step(struct flow_runner *p, const struct flow_action *,
+                                        json_t **, struct buf *why)
 {
-    (void)a, (void)answer;
     return browser_back(p->execution->browser, why);
 }
 
@@ -244,25 +237,22 @@ static enum gz_err fill_form_fields(struct flow_runner *p, const struct flow_act
 }
 
 static enum gz_err do_fill_all_fields_step(struct flow_runner *p, const struct flow_action *a,
-                                           json_t **answer, struct buf *why)
+                                           json_t **, struct buf *why)
 {
-    (void)answer;
     return fill_form_fields(p, a, true, why);
 }
 
 static enum gz_err do_fill_matching_fields_step(struct flow_runner *p, const struct flow_action *a,
-                                                json_t **answer, struct buf *why)
+                                                json_t **, struct buf *why)
 {
-    (void)answer;
     return fill_form_fields(p, a, false, why);
 }
 
 /* Fails if a dialog appeared since the last step, or if the page shows error text in red. */
 static enum gz_err do_check_page_errors_step(struct flow_runner *p, const struct flow_action *a,
-                                             json_t **answer, struct buf *why)
+                                             json_t **, struct buf *why)
 {
     DEFER(json_unref) json_t *found = NULL;
-    (void)answer;
     TRY(flow_runner_run_page_action(p, "faults", NULL, 0, &found, why));
     const json_t *dialog_text = json_object_get(p->vars, "提示");
     const json_t *faults = json_object_get(found, "faults");
@@ -383,9 +373,8 @@ enum gz_err flow_runner_walk_table(struct flow_runner *p, const struct flow_acti
     return refusef(why, GZ_CONFLICT, "表格超过 %d 页，请先在系统中缩小查询范围", PAGES_MAX);
 }
 
-static enum gz_err keep_rows(void *pages, const json_t *part, bool is_scrolled, struct buf *why)
+static enum gz_err keep_rows(void *pages, const json_t *part, bool, struct buf *)
 {
-    (void)is_scrolled, (void)why;
     return json_append(pages, json_incref((json_t *)(uintptr_t)part));
 }
 
@@ -434,10 +423,9 @@ static enum gz_err do_ask_person_step(struct flow_runner *p, const struct flow_a
 }
 
 static enum gz_err do_screenshot_step(struct flow_runner *p, const struct flow_action *a,
-                                      json_t **answer, struct buf *why)
+                                      json_t **, struct buf *)
 {
     int64_t number = 0;
-    (void)answer, (void)why;
     return flow_runner_take_screenshot(p, json_string_value(a->argument), &number);
 }
 

@@ -72,13 +72,12 @@ static enum gz_err upload_files_into_field(struct flow_runner *p, const char *fi
 }
 
 enum gz_err flow_run_file_upload_step(struct flow_runner *p, const struct flow_action *a,
-                                      json_t **answer, struct buf *why)
+                                      json_t **, struct buf *why)
 {
     const bool     has_timeout_option = json_object_get(a->options, "最多") != NULL;
     const unsigned wait_ms = has_timeout_option ? flow_action_timeout_ms(a) : UPLOAD_MS;
     const char    *slot;
     json_t        *value;
-    (void)answer;
     json_object_foreach(a->argument, slot, value) {
         DEFER(json_unref)
         json_t *files = json_is_array(value) ? json_incref(value) : json_pack("[O]", value);

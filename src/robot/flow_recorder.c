@@ -353,9 +353,8 @@ static enum gz_err record_back_button(struct flow_recorder *r, const json_t *act
                                           : add_step(r->steps, json_pack("{s:s}", "后退", ""));
 }
 
-static enum gz_err record_unmasking_of_hidden_values(struct flow_recorder *r, const json_t *act)
+static enum gz_err record_unmasking_of_hidden_values(struct flow_recorder *r, const json_t *)
 {
-    (void)act;
     free(r->unmask_reason);
     r->unmask_reason = strdup("诉讼");
     return r->unmask_reason == NULL ? GZ_MEMORY : GZ_OK;
@@ -408,9 +407,8 @@ static enum gz_err record_upload_action(struct flow_recorder *r, const json_t *a
                                                           : add_step(r->steps, json_incref(step));
 }
 
-static enum gz_err record_site_message_after_click(struct flow_recorder *r, const json_t *act)
+static enum gz_err record_site_message_after_click(struct flow_recorder *r, const json_t *)
 {
-    (void)act;
     if (is_click(last_recorded_step(r->steps)))
         json_object_set_new(last_recorded_step(r->steps), "@remark", json_true());
     return GZ_OK;
@@ -433,9 +431,8 @@ static void add_error_checks_after_form_submits(struct flow_recorder *r)
 
 /* Ends the recording. If anything was read, drops the final clicks, which only led out of the
  * system. */
-static enum gz_err finish_flow_recording(struct flow_recorder *r, const json_t *act)
+static enum gz_err finish_flow_recording(struct flow_recorder *r, const json_t *)
 {
-    (void)act;
     TRY(recorder_add_steps_for_viewed_data(r));
     recorder_extract_once_per_login_steps(r);
     if (r->purpose == FLOW_FILE) add_error_checks_after_form_submits(r);

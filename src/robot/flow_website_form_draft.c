@@ -131,14 +131,13 @@ enum gz_err flow_draft_reopen_on_website(struct flow_runner *p, const struct flo
 }
 
 enum gz_err flow_empty_all_lists_in_web_form(struct flow_runner *p, const struct flow_action *a,
-                                             json_t **answer, struct buf *why)
+                                             json_t **, struct buf *why)
 {
     DEFER(json_unref)
     json_t *options = json_pack(
         "{s:o, s:o, s:[O*], s:O*}", "words", synonyms_of_name(p, json_string_value(a->argument)),
         "yes", synonyms_of_name(p, "确定"), "keep", json_object_get(a->options, "留下"), "gone",
         json_object_get(a->options, "不剩"));
-    (void)answer;
     for (json_int_t before = LINES_MAX;;) {
         DEFER(json_unref) json_t *found = NULL;
         TRY(flow_runner_run_page_action(p, "emptying", options, LOAD_MS, &found, why));

@@ -1,5 +1,6 @@
 #include "robot/normalise_amount_and_rate.h"
 
+#include <stdckdint.h>
 #include <string.h>
 
 #include "base/text.h"
@@ -87,7 +88,7 @@ static bool round_decimal(struct decimal *d, int places)
 {
     int64_t unit = 1;
     for (; d->places < places; d->places++)
-        if (__builtin_mul_overflow(d->digits, 10, &d->digits)) return false;
+        if (ckd_mul(&d->digits, d->digits, 10)) return false;
     for (; d->places > places; d->places--) unit *= 10;
     d->digits = d->digits / unit + (2 * (d->digits % unit) >= unit);
     return true;
@@ -212,7 +213,7 @@ static bool parse_interest_rate(struct bytes text, struct decimal *d, struct byt
 static int64_t to_annual_rate(struct decimal rate, int periods_per_year, int extra_decimals)
 {
     rate.places += extra_decimals;
-    if (__builtin_mul_overflow(rate.digits, periods_per_year, &rate.digits)) return -1;
+    if (ckd_mul(&rate.digits, rate.digits, periods_per_year)) return -1;
     if (periods_per_year > 1) {
         if (!round_decimal(&rate, CONVERTED_RATE_PLACES)) return -1;
         rate.places = CONVERTED_RATE_PLACES;

@@ -50,12 +50,11 @@ static enum gz_err add_download_of_rows(struct flow_recorder *r, const json_t *c
     return GZ_OK;
 }
 
-enum gz_err recorder_add_download(struct flow_recorder *r, const json_t *act)
+enum gz_err recorder_add_download(struct flow_recorder *r, const json_t *)
 {
     const bool is_dropped = r->dropped_click != NULL;
     DEFER(json_unref)
     json_t *click = json_incref(is_dropped ? r->dropped_click : last_recorded_step(r->steps));
-    (void)act;
     if (recorded_step_has_key(click, "下载")) return GZ_OK;
     if (recorded_step_has_key(click, "@files")) {
         if (is_dropped) json_array_remove(r->dropped_actions, recorder_dropped_count(r) - 1);

@@ -99,19 +99,17 @@ struct blob_move_batch {
     } items[MOVE_BATCH_MAX];
 };
 
-static void move_one_blob_of_batch(void *ctx, size_t thread_index, size_t item_index)
+static void move_one_blob_of_batch(void *ctx, size_t, size_t item_index)
 {
     struct blob_move_batch *m = ctx;
-    (void)thread_index;
     m->items[item_index].error =
         m->move(m->vault, m->items[item_index].name, &m->items[item_index].size);
 }
 
-static void add_blob_result_to_totals(void *ctx, size_t thread_index, size_t item_index)
+static void add_blob_result_to_totals(void *ctx, size_t, size_t item_index)
 {
     struct blob_move_batch      *m = ctx;
     const struct blob_move_item *b = &m->items[item_index];
-    (void)thread_index;
     if (b->error == GZ_OK) {
         m->totals->bytes += b->size;
         if (++m->totals->blobs % LOG_EVERY_N_BLOBS == 0)
@@ -141,11 +139,10 @@ static enum gz_err queue_blob_for_move(void *ctx, const char *name)
     return ++m->n == MOVE_BATCH_MAX ? move_blob_batch(m) : GZ_OK;
 }
 
-static enum gz_err queue_object_for_download(void *ctx, const char *object, struct time written,
-                                             int64_t age_s)
+static enum gz_err queue_object_for_download(void *ctx, const char *object, struct time,
+                                             int64_t)
 {
     char name[BLOB_NAME_SIZE + 1];
-    (void)written, (void)age_s;
     const bool is_head = blob_object_name(object, name) && strcmp(object, name) == 0;
     return is_head ? queue_blob_for_move(ctx, name) : GZ_OK;
 }

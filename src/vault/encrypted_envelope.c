@@ -10,7 +10,7 @@
 #include "vault/cipher.h"
 
 #define FORMAT   "guzheng/envelope/v1"
-#define LAST_BIT UINT32_C(0x80000000)
+constexpr uint32_t LAST_BIT = 0x80000000;
 
 struct envelope {
     struct gcry_cipher_handle *cipher;

@@ -266,9 +266,8 @@ void object_store_close(struct object_store **s)
     *s = NULL;
 }
 
-static enum gz_err ignore_listed_object(void *ctx, const char *key, struct time written)
+static enum gz_err ignore_listed_object(void *, const char *, struct time)
 {
-    (void)ctx, (void)key, (void)written;
     return GZ_OK;
 }
 

@@ -38,9 +38,8 @@ static void assert_limits(enum route_listener door, int64_t idle_minutes, int64_
     assert_err(find_after(door, whole_s, true), GZ_MISSING);
 }
 
-static void each_listener_and_mode_has_its_limits(void **state)
+static void each_listener_and_mode_has_its_limits(void **)
 {
-    (void)state;
     real_name_login_configure(true, NULL);
     assert_limits(AT_BANK_PAGES, 15, 8);
     assert_limits(AT_COURT_PAGES, 15, 8);
@@ -52,9 +51,8 @@ static void each_listener_and_mode_has_its_limits(void **state)
     assert_limits(AT_PARTY_PAGES, 10, 1);
 }
 
-static void only_its_own_cookie_and_listener_open_a_session(void **state)
+static void only_its_own_cookie_and_listener_open_a_session(void **)
 {
-    (void)state;
     begin_session_at(AT_CUSTOMER_PAGES);
     assert_err(find_after(AT_BANK_PAGES, 1, true), GZ_MISSING);
     for (size_t i = 0; i < PAGE_COOKIE_SIZE - 1; i++) {
@@ -70,9 +68,8 @@ static void only_its_own_cookie_and_listener_open_a_session(void **state)
     assert_err(find_after(AT_CUSTOMER_PAGES, 1, true), GZ_MISSING);
 }
 
-static void a_read_does_not_wait_for_another_writer(void **state)
+static void a_read_does_not_wait_for_another_writer(void **)
 {
-    (void)state;
     begin_session_at(AT_CUSTOMER_PAGES);
     assert_ok(db_begin(db));
     assert_ok(find_after(AT_CUSTOMER_PAGES, 60, true));

@@ -13,10 +13,9 @@ static enum rate_limit_verdict ask_once(enum budget_kind kind, const char *spend
         &(struct rate_limit_request){kind, bytes_str(spender), 0, now_s}, &pass, &wait_s);
 }
 
-static void a_budget_returns_with_the_next_period(void **state)
+static void a_budget_returns_with_the_next_period(void **)
 {
     const struct budget *b = budget_of(BUDGET_ARCHIVE);
-    (void)state;
     for (int i = 0; i < b->requests; i++)
         assert_int_equal(ask_once(BUDGET_ARCHIVE, "a", 100000), BUDGET_GRANTED);
     assert_int_equal(ask_once(BUDGET_ARCHIVE, "a", 100000 + b->period_s - 1), BUDGET_TOO_OFTEN);
@@ -25,11 +24,10 @@ static void a_budget_returns_with_the_next_period(void **state)
     assert_int_equal(ask_once(BUDGET_ARCHIVE, "a", 100000 + b->period_s), BUDGET_GRANTED);
 }
 
-static void strangers_cannot_displace_a_persons_count(void **state)
+static void strangers_cannot_displace_a_persons_count(void **)
 {
     const struct budget *b = budget_of(BUDGET_STRANGER_READ);
     char                 address[32];
-    (void)state;
     while (ask_once(BUDGET_SIGN_IN, "c", 200000) == BUDGET_GRANTED) continue;
     for (int minute = 0, n = 0; minute < 30; minute++) {
         int granted = 0;
@@ -43,13 +41,12 @@ static void strangers_cannot_displace_a_persons_count(void **state)
     assert_int_equal(ask_once(BUDGET_SIGN_IN, "c", 201800), BUDGET_TOO_OFTEN);
 }
 
-static void memory_is_shared_and_given_back(void **state)
+static void memory_is_shared_and_given_back(void **)
 {
     struct rate_limit_reservation held = {0}, second = {0};
     int64_t                       wait_s;
     struct rate_limit_request     r = {BUDGET_UPLOAD, BYTES_LIT("d"),
                                        budget_of(BUDGET_UPLOAD)->held_bytes / 2, 300000};
-    (void)state;
     assert_int_equal(rate_limiter_admit_request(&r, &held, &wait_s), BUDGET_GRANTED);
     r.memory_bytes = 1;
     assert_int_equal(rate_limiter_admit_request(&r, &second, &wait_s), BUDGET_NO_MEMORY);

@@ -23,9 +23,8 @@ static enum gz_err read_version(void *seen, struct hasher *version)
     return number == failing_check ? GZ_BUSY : GZ_OK;
 }
 
-static enum gz_err build_response(void *seen, struct account_id_filter *excluded, struct buf *out)
+static enum gz_err build_response(void *seen, struct account_id_filter *, struct buf *out)
 {
-    (void)excluded;
     is_building = true;
     while (is_build_held) (void)sched_yield();
     return buf_add_byte(out, *(uint8_t *)seen);
@@ -83,26 +82,23 @@ static int ask_during_check(unsigned failing)
     return current;
 }
 
-static void waiters_share_one_check(void **state)
+static void waiters_share_one_check(void **)
 {
-    (void)state;
     assert_int_equal(ask_during_check(0), WAITERS);
     assert_int_equal(checks, 3);
 }
 
-static void a_failed_check_is_not_shared(void **state)
+static void a_failed_check_is_not_shared(void **)
 {
-    (void)state;
     assert_int_equal(ask_during_check(2), WAITERS - 1);
     assert_int_equal(checks, 4);
 }
 
 /* A poll that waited for the held build would never return. */
-static void a_poll_gets_the_last_response_during_a_rebuild(void **state)
+static void a_poll_gets_the_last_response_during_a_rebuild(void **)
 {
     pthread_t opened_page;
     uint8_t   answer = 0;
-    (void)state;
     response_cache_init(&cache);
     first_check_lasts_until = failing_check = 0;
     source = 'a';

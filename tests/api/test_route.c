@@ -27,18 +27,16 @@ static void assert_found_by_itself(const struct route *route, enum route_listene
     assert_ptr_equal(found.route, route);
 }
 
-static void no_row_hides_another(void **state)
+static void no_row_hides_another(void **)
 {
-    (void)state;
     for (size_t i = 0; i < route_table_n; i++)
         for (unsigned door = 1; door <= route_table[i].doors; door <<= 1)
             if ((route_table[i].doors & door) != 0) assert_found_by_itself(&route_table[i], door);
 }
 
-static void names_are_cut_out(void **state)
+static void names_are_cut_out(void **)
 {
     struct routed f;
-    (void)state;
     assert_string_equal(
         find_route_name(AT_BANK_PAGES, "GET", "/api/suits/S-1/papers/a.pdf", "", &f),
         "GET /api/suits/{id}/papers/{name}");
@@ -49,7 +47,7 @@ static void names_are_cut_out(void **state)
     assert_true(bytes_eq(f.names[0], BYTES_LIT("a/b")));
 }
 
-static void what_resembles_an_operation_is_none(void **state)
+static void what_resembles_an_operation_is_none(void **)
 {
     static const char *const paths[] = {"/api/suits/",
                                         "/api/suits//papers",
@@ -59,7 +57,6 @@ static void what_resembles_an_operation_is_none(void **state)
                                         "/api/inbox",
                                         ""};
     struct routed            f;
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(paths); i++)
         assert_string_equal(find_route_name(AT_BANK_PAGES, "GET", paths[i], "", &f), "");
     assert_string_equal(find_route_name(AT_BANK_PAGES, "POST", "/api/suits", "", &f), "");

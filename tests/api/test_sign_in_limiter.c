@@ -28,13 +28,12 @@ static void *attempt_in_crowd(void *network)
     return NULL;
 }
 
-static void a_crowd_is_refused_at_once_and_keeps_out_no_other(void **state)
+static void a_crowd_is_refused_at_once_and_keeps_out_no_other(void **)
 {
     struct rate_limited_sign_in first = {SIGN_IN_PHONE_PASSWORD, 1, .now = {1000, 0}};
     struct http_reply           reply = {0};
     pthread_t                   threads[CROWD + 2];
     uint64_t                    networks[CROWD + 2];
-    (void)state;
     assert_int_equal(attempt(SIGN_IN_PHONE_PASSWORD, OFFICE, GZ_OK), 0);
     assert_ok(sign_in_limiter_admit_attempt(&first, &reply));
     for (int i = 0; i < CROWD + 2; i++) {
@@ -52,9 +51,8 @@ static void a_crowd_is_refused_at_once_and_keeps_out_no_other(void **state)
     assert_int_equal(admitted, PHONE_PLACES);
 }
 
-static void a_good_ticket_enters_from_a_network_that_waits(void **state)
+static void a_good_ticket_enters_from_a_network_that_waits(void **)
 {
-    (void)state;
     for (int i = 0; i < 60; i++) {
         assert_int_equal(attempt(SIGN_IN_PARTY_CODE, 5, GZ_DENIED), 0);
         assert_int_equal(attempt(SIGN_IN_PARTY_TICKET, 5, GZ_DENIED), 0);

@@ -10,16 +10,14 @@ static inline void earlier_run(sqlite3 *c, const char *sql)
     if (sqlite3_exec(c, sql, NULL, NULL, NULL) != SQLITE_OK) fail_msg("%s", sqlite3_errmsg(c));
 }
 
-static inline int earlier_note(void *ctx, int n, char **values, char **names)
+static inline int earlier_note(void *ctx, int, char **values, char **)
 {
-    (void)n, (void)names;
     return buf_add_str(ctx, values[0]) != GZ_OK;
 }
 
 /* The steps of the migration call these on tables that are empty here. */
-static inline void earlier_function(sqlite3_context *c, int n, sqlite3_value **values)
+static inline void earlier_function(sqlite3_context *c, int, sqlite3_value **)
 {
-    (void)n, (void)values;
     sqlite3_result_null(c);
 }
 

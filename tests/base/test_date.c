@@ -4,9 +4,8 @@
 
 static const struct date unknown = {0}, new_year = {2027, 1, 1}, its_eve = {2026, 12, 31};
 
-static void test_known_days_are_ordered(void **state)
+static void test_known_days_are_ordered(void **)
 {
-    (void)state;
     assert_true(date_is_before(its_eve, new_year));
     assert_false(date_is_before(new_year, its_eve));
     assert_false(date_is_before(new_year, new_year));
@@ -18,9 +17,8 @@ static void test_known_days_are_ordered(void **state)
     assert_true(date_is_same(date_later(its_eve, new_year), new_year));
 }
 
-static void test_an_unknown_day_has_no_place_in_the_order(void **state)
+static void test_an_unknown_day_has_no_place_in_the_order(void **)
 {
-    (void)state;
     assert_false(date_is_known(unknown));
     assert_false(date_is_before(unknown, new_year));
     assert_false(date_is_before(new_year, unknown));

@@ -4,7 +4,7 @@
 
 static const struct date today = {2026, 11, 25};
 
-static void each_number_is_of_its_document(void **state)
+static void each_number_is_of_its_document(void **)
 {
     static const struct {
         const char            *name, *number;
@@ -21,7 +21,6 @@ static void each_number_is_of_its_document(void **state)
         {"护照", "E12345678", DOCUMENT_PASSPORT},
         {"护照", "H12345678", DOCUMENT_HONG_KONG_PERMIT},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         const struct bytes           number = bytes_str(rows[i].number);
         const enum identity_document d = identity_document_named(bytes_str(rows[i].name));
@@ -33,7 +32,7 @@ static void each_number_is_of_its_document(void **state)
     }
 }
 
-static void numbers_of_no_document(void **state)
+static void numbers_of_no_document(void **)
 {
     static const struct {
         enum identity_document document;
@@ -52,7 +51,6 @@ static void numbers_of_no_document(void **state)
         {DOCUMENTS, "110105194912310021", CHECK_DIGIT_WRONG},
         {DOCUMENTS, "", CHECK_DIGIT_FORM},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++)
         assert_int_equal(
             identity_document_check(rows[i].document, bytes_str(rows[i].number), today),

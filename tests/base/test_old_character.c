@@ -19,7 +19,7 @@ static uint32_t decode(iconv_t cd, const uint8_t *two)
 
 /* Rows A6, A8, A9 and FE are where GBK had no code points of Unicode for its characters; Microsoft
  * gave them numbers in the order of their bytes. */
-static void successors_are_those_of_the_standard(void **state)
+static void successors_are_those_of_the_standard(void **)
 {
     static const struct {
         uint8_t  row, first, last;
@@ -29,7 +29,6 @@ static void successors_are_those_of_the_standard(void **state)
         {0xa6, 0xf3, 0xf3, 0xe796}, {0xa8, 0xbc, 0xbc, 0xe7c7}, {0xa8, 0xbf, 0xbf, 0xe7c8},
         {0xa9, 0x89, 0x95, 0xe7e7}, {0xfe, 0x50, 0x7e, 0xe815}, {0xfe, 0x80, 0xa0, 0xe844},
     };
-    (void)state;
     size_t  n = 0;
     iconv_t cd = iconv_open("UTF-8", "GB18030");
     for (size_t i = 0; i < COUNT_OF(runs); i++)
@@ -47,14 +46,13 @@ static void successors_are_those_of_the_standard(void **state)
     assert_int_equal(n, 0);
 }
 
-static void texts_get_the_characters_of_today(void **state)
+static void texts_get_the_characters_of_today(void **)
 {
     static const char *const rows[][2] = {{"王\ue863", "王䶮"},
                                           {"\ue816\ue817x", "𠂇𠂉x"},
                                           {"\ue000", "\ue000"},
                                           {"王䶮", "王䶮"},
                                           {"", ""}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         uint8_t      room[40];
         struct arena arena = {room, 0, strlen(rows[i][0]) * 4 / 3 + 8};

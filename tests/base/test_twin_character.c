@@ -5,7 +5,7 @@
 
 #include "check.h"
 
-static void texts_get_the_usual_characters(void **state)
+static void texts_get_the_usual_characters(void **)
 {
     static const char *const rows[][2] = {{"\u2f45\u2f29\u2f5f", "方小玉"},
                                           {"\u2ee2\u2ed3\u2ec9", "马长贝"},
@@ -21,7 +21,6 @@ static void texts_get_the_usual_characters(void **state)
                                           {"\u2022 第一；\u2022第二", "\u2022 第一；\u2022第二"},
                                           {"\ufa0e\ufa11𠮷①㈱Ａ", "\ufa0e\ufa11𠮷①㈱Ａ"},
                                           {"", ""}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         uint8_t      room[64];
         struct arena arena = {room, 0, strlen(rows[i][0]) * 4 / 3 + 8};
@@ -32,9 +31,8 @@ static void texts_get_the_usual_characters(void **state)
 }
 
 /* Else a record that is sent again would be another one. */
-static void what_is_usual_stays_so(void **state)
+static void what_is_usual_stays_so(void **)
 {
-    (void)state;
     for (uint32_t r = 1; r < 0x110000; r++) {
         const uint32_t usual = lookalike_to_usual_character(0, r, 0);
         assert_int_equal(lookalike_to_usual_character(0, usual, 0), usual);

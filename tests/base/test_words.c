@@ -2,9 +2,8 @@
 
 #include "check.h"
 
-static void any_word_is_found_anywhere_in_the_text(void **state)
+static void any_word_is_found_anywhere_in_the_text(void **)
 {
-    (void)state;
     const struct bytes text = BYTES_LIT("连带保证责任");
     assert_true(words_any_in(text, WORDS("连带")));
     assert_true(words_any_in(text, WORDS("抵押", "责任")));
@@ -13,9 +12,8 @@ static void any_word_is_found_anywhere_in_the_text(void **state)
     assert_false(words_any_in((struct bytes){0}, WORDS("连带")));
 }
 
-static void each_added_dropped_or_replaced_letter_is_one_edit(void **state)
+static void each_added_dropped_or_replaced_letter_is_one_edit(void **)
 {
-    (void)state;
     const struct word_letters kitten = {6, U"kitten"}, sitting = {7, U"sitting"}, none = {0};
     const struct word_letters longest = {.n = WORD_LETTERS_MAX};
     assert_int_equal(words_edit_distance(&kitten, &kitten), 0);

@@ -62,9 +62,8 @@ static void assert_told(struct played_alarm p, const char *wanted)
     assert_told_at(false, p, wanted);
 }
 
-static void the_court_escalates_over_its_own_roles(void **state)
+static void the_court_escalates_over_its_own_roles(void **)
 {
-    (void)state;
     assert_told_at(true, (struct played_alarm){ALARM_QUORUM_LOST, ALARM_RED, COURT_STAFF, NEVER, 2},
                    "14T23:00 operator; 14T23:15 security; 14T23:30 supervisor; ");
     assert_told_at(true, (struct played_alarm){ALARM_KEY_MISUSED, ALARM_RED, COURT_STAFF, NEVER, 2},
@@ -73,9 +72,8 @@ static void the_court_escalates_over_its_own_roles(void **state)
                    "14T23:00 operator; ");
 }
 
-static void each_level_waits_its_time_for_a_note(void **state)
+static void each_level_waits_its_time_for_a_note(void **)
 {
-    (void)state;
     assert_told((struct played_alarm){ALARM_QUORUM_LOST, ALARM_RED, STAFF, NEVER, 24},
                 "14T23:00 operator; 14T23:15 chief; 15T09:00 operator; 15T09:00 chief; ");
     assert_told((struct played_alarm){ALARM_FILING_STUCK, ALARM_ORANGE, STAFF, NEVER, 24},
@@ -85,48 +83,43 @@ static void each_level_waits_its_time_for_a_note(void **state)
                 "17T23:00 chief; ");
 }
 
-static void what_is_noted_stays_with_its_role(void **state)
+static void what_is_noted_stays_with_its_role(void **)
 {
-    (void)state;
     assert_told((struct played_alarm){ALARM_QUORUM_LOST, ALARM_RED, STAFF, 14, 24},
                 "14T23:00 operator; 15T09:00 operator; ");
     assert_told((struct played_alarm){ALARM_QUORUM_LOST, ALARM_RED, STAFF, 16, 24},
                 "14T23:00 operator; 14T23:15 chief; 15T09:00 operator; ");
 }
 
-static void roles_without_accounts_are_the_chiefs(void **state)
+static void roles_without_accounts_are_the_chiefs(void **)
 {
     static const enum alarm_code codes[] = {ALARM_SECRET_REFUSED, ALARM_SIGN_INS_FAIL,
                                             ALARM_FUND_LOW, ALARM_KEY_MISUSED};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(codes); i++)
         assert_told((struct played_alarm){codes[i], ALARM_RED, STAFF, NEVER, 2},
                     "14T23:00 chief; ");
 }
 
-static void a_role_without_a_mailbox_is_passed_over(void **state)
+static void a_role_without_a_mailbox_is_passed_over(void **)
 {
-    (void)state;
     assert_told((struct played_alarm){ALARM_QUORUM_LOST, ALARM_RED, OFFICER | CHIEF, NEVER, 2},
                 "14T23:00 chief; ");
     assert_told((struct played_alarm){ALARM_QUORUM_LOST, ALARM_RED, OFFICER | REVIEWER, NEVER, 2},
                 "14T23:00 officer; 14T23:00 reviewer; ");
 }
 
-static void the_chat_hears_of_each_step(void **state)
+static void the_chat_hears_of_each_step(void **)
 {
-    (void)state;
     assert_told((struct played_alarm){ALARM_FILING_VANISHED, ALARM_RED, 0, NEVER, 24},
                 "14T23:00 chat; 14T23:15 chat; 14T23:30 chat; 15T09:00 chat; ");
 }
 
-static void a_clock_that_was_ahead_silences_nobody(void **state)
+static void a_clock_that_was_ahead_silences_nobody(void **)
 {
     const int64_t noon_s = beijing_midnight((struct date){2026, 9, 15}).s + 12 * 3600;
     const int64_t ahead_s = noon_s + INT64_C(400) * 24 * 3600;
     const struct alarm_escalation_state w = {ALARM_CLOCK_WRONG, ALARM_RED, ahead_s, false, false};
     const struct alarm_recipient        r = {OPERATOR, ahead_s, OPERATOR};
-    (void)state;
     assert_int_equal(alarm_roles_to_notify(&w, STAFF, noon_s), OPERATOR);
     assert_true(alarm_is_message_due(&r, OPERATOR, noon_s, FIRST_MINUTE));
 }

@@ -30,9 +30,8 @@ static void check_alarm_trace(struct alarm a, const char *events, const char *ex
     assert_string_equal(trace, expected);
 }
 
-static void it_ends_a_minute_after_its_cause(void **state)
+static void it_ends_a_minute_after_its_cause(void **)
 {
-    (void)state;
     const struct alarm away = {.code = ALARM_COURT_AWAY};
     check_alarm_trace(away, "1- 2t 3n 100t", "");
     check_alarm_trace(away, "1O 2O 500t", "1 begins orange; ");
@@ -40,17 +39,15 @@ static void it_ends_a_minute_after_its_cause(void **state)
     check_alarm_trace(away, "1O 10- 50O 55- 70t 114t 115t", "1 begins orange; 115 ends none; ");
 }
 
-static void it_rises_at_once_and_falls_slowly(void **state)
+static void it_rises_at_once_and_falls_slowly(void **)
 {
-    (void)state;
     const struct alarm disk = {.code = ALARM_DISK_FULL};
     check_alarm_trace(disk, "1Y 2R 3O 4R 5O 64t 65t 66- 125t 126t",
                       "1 begins yellow; 2 rises red; 65 falls orange; 126 ends none; ");
 }
 
-static void a_note_ends_only_those_that_wait_for_one(void **state)
+static void a_note_ends_only_those_that_wait_for_one(void **)
 {
-    (void)state;
     check_alarm_trace((struct alarm){.code = ALARM_KEY_MISUSED}, "1R 2- 9000t 9001n 9002R",
                       "1 begins red; 9001 ends none; 9002 begins red; ");
     check_alarm_trace((struct alarm){.code = ALARM_QUORUM_LOST}, "1R 2n 900t",
@@ -61,9 +58,8 @@ static void a_note_ends_only_those_that_wait_for_one(void **state)
                       "1 begins red; 2 noted red; 63 ends none; ");
 }
 
-static void a_higher_level_wants_a_new_note(void **state)
+static void a_higher_level_wants_a_new_note(void **)
 {
-    (void)state;
     struct alarm a = {.code = ALARM_DISK_FULL};
     (void)alarm_handle_event(&a, &(struct alarm_event){.level = ALARM_ORANGE, .now = {1, 0}});
     (void)alarm_handle_event(
@@ -75,9 +71,8 @@ static void a_higher_level_wants_a_new_note(void **state)
     assert_int_equal(a.since.s, 1);
 }
 
-static void each_code_names_one_row(void **state)
+static void each_code_names_one_row(void **)
 {
-    (void)state;
     enum alarm_code found;
     for (enum alarm_code c = 0; c < ALARM_CODES; c++) {
         assert_ok(alarm_code_decode(bytes_str(alarm_row_of(c)->code), &found));
@@ -86,14 +81,13 @@ static void each_code_names_one_row(void **state)
     assert_int_equal(alarm_code_decode(BYTES_LIT("court"), &found), GZ_MISSING);
 }
 
-static void what_a_bank_alone_can_raise_names_no_chain_or_court(void **state)
+static void what_a_bank_alone_can_raise_names_no_chain_or_court(void **)
 {
     static const enum alarm_code codes[] = {
         ALARM_PUBLISH_STOPPED, ALARM_PUBLISH_FAILS,    ALARM_PUBLISH_SLOW,
         ALARM_LOG_STOPPED,     ALARM_CLOCK_WRONG,      ALARM_STORE_OLD,
         ALARM_TAKEN_OVER,      ALARM_EVIDENCE_DIFFERS, ALARM_AUDIT_ALTERED};
     static const char *const unearned[] = {"链", "法院", "共签"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(codes); i++) {
         const struct alarm_row *row = alarm_row_of(codes[i]);
         for (size_t k = 0; k < COUNT_OF(unearned); k++)

@@ -14,7 +14,7 @@ static const char *label_of(const char *route, const char *event, const char *de
     return name == NULL ? "" : name->label;
 }
 
-static void the_most_specific_key_wins(void **state)
+static void the_most_specific_key_wins(void **)
 {
     static const char *const rows[][4] = {
         {"POST /api/suits/{id}/review", "approve", "", "批准起诉材料"},
@@ -31,7 +31,6 @@ static void the_most_specific_key_wins(void **state)
         {"account.change", "disable", "", "用命令停用账号"},
         {"GET /api/suit", "", "", ""},
         {"", "", "", ""}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++)
         assert_string_equal(label_of(rows[i][0], rows[i][1], rows[i][2]), rows[i][3]);
 }
@@ -46,9 +45,8 @@ static void assert_key_is_sound(const char *key, const struct audit_action_displ
     if (label_of(route, "", "")[0] == 0) fail_msg("old lines of %s have no name", route);
 }
 
-static void each_name_and_key_occurs_once(void **state)
+static void each_name_and_key_occurs_once(void **)
 {
-    (void)state;
     for (const struct audit_action_display_name *a = audit_names; a < audit_names + audit_names_n;
          a++) {
         for (const struct audit_action_display_name *b = audit_names; b < a; b++)
@@ -58,18 +56,16 @@ static void each_name_and_key_occurs_once(void **state)
     }
 }
 
-static struct bytes read_given(void *value, struct bytes source)
+static struct bytes read_given(void *value, struct bytes)
 {
-    (void)source;
     return *(const struct bytes *)value;
 }
 
-static void only_details_of_the_table_are_stored(void **state)
+static void only_details_of_the_table_are_stored(void **)
 {
     static const char paper[] = "GET /api/suits/{id}/papers/{name}";
     struct bytes      copy = BYTES_LIT("authority-2.pdf"), typed = BYTES_LIT("林晓岚.pdf"),
                  empty = BYTES_LIT(""), unknown = {0};
-    (void)state;
     assert_string_equal(audit_find_condition_met_by_request(paper, "", read_given, &copy),
                         "{name}=authority*");
     assert_string_equal(audit_find_condition_met_by_request(paper, "", read_given, &typed), "");
@@ -81,11 +77,10 @@ static void only_details_of_the_table_are_stored(void **state)
 }
 
 /* The OpenAPI documents do not list these acts. */
-static void each_step_of_a_procedure_has_a_name(void **state)
+static void each_step_of_a_procedure_has_a_name(void **)
 {
     static const char *const routes[] = {"POST /control/grievances", "POST /control/compensations",
                                          "POST /control/incidents", "POST /control/exit"};
-    (void)state;
     for (size_t kind = 0; kind < COUNT_OF(routes); kind++)
         for (const struct state_machine_event_rule *row = procedure_machines[kind]->event_rules;
              row->name != NULL; row++)

@@ -6,9 +6,8 @@
 enum { DAY_S = 24 * 3600, START_MS = 1000 * 1000 };
 #define GIB (UINT64_C(1) << 30)
 
-static void gauges_at_their_thresholds(void **state)
+static void gauges_at_their_thresholds(void **)
 {
-    (void)state;
     assert_int_equal(metric_alarm_level_of(METRIC_UNPUBLISHED_OLDEST, 300), ALARM_NONE);
     assert_int_equal(metric_alarm_level_of(METRIC_UNPUBLISHED_OLDEST, 301), ALARM_ORANGE);
     assert_int_equal(metric_alarm_level_of(METRIC_UNPUBLISHED_OLDEST, 3601), ALARM_RED);
@@ -18,9 +17,8 @@ static void gauges_at_their_thresholds(void **state)
     assert_int_equal(metric_alarm_level_of(METRIC_USERS, INT64_MAX), ALARM_NONE);
 }
 
-static void a_disk_is_full_by_share_and_by_size(void **state)
+static void a_disk_is_full_by_share_and_by_size(void **)
 {
-    (void)state;
     assert_int_equal(metric_disk_space_alarm_level(100 * GIB, 10000 * GIB), ALARM_NONE);
     assert_int_equal(metric_disk_space_alarm_level(1 * GIB, 2 * GIB), ALARM_NONE);
     assert_int_equal(metric_disk_space_alarm_level(49 * GIB, 10000 * GIB), ALARM_YELLOW);
@@ -35,9 +33,8 @@ static void observe_times(struct metric_window *w, enum metric m, uint64_t value
     while (times-- > 0) metric_window_add(w, m, value, START_MS);
 }
 
-static void a_percentile_forgives_one_in_a_hundred(void **state)
+static void a_percentile_forgives_one_in_a_hundred(void **)
 {
-    (void)state;
     const enum metric    m = METRIC_PUBLISH_SECONDS;
     struct metric_window w = {0};
     observe_times(&w, m, 61000, 1);
@@ -51,9 +48,8 @@ static void a_percentile_forgives_one_in_a_hundred(void **state)
     assert_int_equal(metric_window_alarm_level(&w, m, START_MS + 300 * 1000), ALARM_NONE);
 }
 
-static void counts_and_shares_within_their_window(void **state)
+static void counts_and_shares_within_their_window(void **)
 {
-    (void)state;
     struct metric_window failures = {0}, errors = {0};
     observe_times(&failures, METRIC_SIGN_IN_FAILURES, 1, 20);
     assert_int_equal(metric_window_alarm_level(&failures, METRIC_SIGN_IN_FAILURES, START_MS),

@@ -20,9 +20,8 @@ static void expect_masked(const char *text, const char *wanted)
     expect_restored(wanted, text, text);
 }
 
-static void numbers_are_masked_as_people_write_them(void **state)
+static void numbers_are_masked_as_people_write_them(void **)
 {
-    (void)state;
     expect_masked("379999198704120115", "3****************5");
     expect_masked("妻37999919870412006x。", "妻3****************X。");
     expect_masked("379999 19870412 0115", "3****************5");
@@ -39,7 +38,7 @@ static void numbers_are_masked_as_people_write_them(void **state)
     expect_masked("154****0007 15410000007 15499990007", "154****0007 154****0007 154****0007");
 }
 
-static void other_figures_stay(void **state)
+static void other_figures_stay(void **)
 {
     static const char *const texts[] = {"",
                                         "2024-01-05 2024-02-06",
@@ -53,22 +52,19 @@ static void other_figures_stay(void **state)
                                         "154100000071",
                                         "15410000007154100000071541",
                                         "\xff\xef\xbc"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(texts); i++) expect_masked(texts[i], texts[i]);
 }
 
-static void an_edit_keeps_the_numbers_that_it_leaves_masked(void **state)
+static void an_edit_keeps_the_numbers_that_it_leaves_masked(void **)
 {
-    (void)state;
     expect_restored("停机 154****0008", "15410000007，15410000008", "停机 15410000008");
     expect_restored("154****0009", "15410000007", "154****0009");
 }
 
-static void an_edit_beside_a_shared_mask_is_a_conflict(void **state)
+static void an_edit_beside_a_shared_mask_is_a_conflict(void **)
 {
     static const char          original[] = "父15410000007；母15499990007";
     DEFER(buf_fini) struct buf out = {0};
-    (void)state;
     for (const char *const *edited =
              (const char *const[]){"母154****0007", "母154****0007；父154****0007", NULL};
          *edited != NULL; edited++)

@@ -29,7 +29,7 @@ static void play(const struct moment *list, size_t n, size_t members)
     }
 }
 
-static void an_engine_that_stands_still_starts_again(void **state)
+static void an_engine_that_stands_still_starts_again(void **)
 {
     static const struct moment list[] = {
         {0, 7, false, true, 0, false, false},   /* all of one height */
@@ -44,11 +44,10 @@ static void an_engine_that_stands_still_starts_again(void **state)
         {749, 9, false, true, 3, false, false}, {750, 9, false, true, 3, true, true},
         {755, 9, false, true, 0, false, false},
     };
-    (void)state;
     play(list, COUNT_OF(list), 4);
 }
 
-static void one_that_works_or_is_alone_does_not(void **state)
+static void one_that_works_or_is_alone_does_not(void **)
 {
     static const struct moment list[] = {
         {0, 7, false, true, 0, false, false},
@@ -62,16 +61,14 @@ static void one_that_works_or_is_alone_does_not(void **state)
         {900, 10, false, false, 3, false, false}, /* not there */
         {929, 10, false, true, 3, false, false},
     };
-    (void)state;
     play(list, COUNT_OF(list), 4);
 }
 
-static void in_vain_it_is_tried_once_an_hour(void **state)
+static void in_vain_it_is_tried_once_an_hour(void **)
 {
     struct engine_stall_detector    s = {0};
     struct engine_stall_observation v = {.is_connected = true, .members_ahead = 3, .members = 4};
     unsigned                        starts = 0;
-    (void)state;
     for (v.now_ms = 0; v.now_ms < 24 * 3600 * S; v.now_ms += 5 * S)
         starts += engine_stall_should_restart(&s, &v);
     assert_in_range(starts, 24, 31);

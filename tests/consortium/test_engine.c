@@ -9,14 +9,13 @@
 
 static const char *answer;
 
-static enum gz_err give(void *ctx, const struct http_request *r, struct http_reply *reply)
+static enum gz_err give(void *, const struct http_request *, struct http_reply *reply)
 {
-    (void)ctx, (void)r;
     reply->content_type = "application/json";
     return buf_add_str(&reply->body, answer);
 }
 
-static void a_submission_is_taken_only_with_code_0(void **state)
+static void a_submission_is_taken_only_with_code_0(void **)
 {
     static const struct {
         const char *answer;
@@ -33,7 +32,6 @@ static void a_submission_is_taken_only_with_code_0(void **state)
     struct http_server            *server = NULL;
     struct engine                 *engine = NULL;
     char                           url[64];
-    (void)state;
     log_set_level(LOG_ALARM);
     assert_ok(http_server_open(&o, &server));
     (void)snprintf(url, sizeof url, "http://127.0.0.1:%u", http_server_port(server));

@@ -148,9 +148,8 @@ static void expect_failure(unsigned check, struct verify_report r)
     assert_false(verify_lacks_only_witness(&r));
 }
 
-static void a_self_line_stands_with_one_log_only(void **state)
+static void a_self_line_stands_with_one_log_only(void **)
 {
-    (void)state;
     static const char *const unusable[] = {"log %\nself\n",
                                            "self a\n",
                                            "log %\nself a\nself b\n",
@@ -171,9 +170,8 @@ static void a_self_line_stands_with_one_log_only(void **state)
     assert_false(policy_is_self_signed(h.versions[0].policy));
 }
 
-static void the_banks_signature_is_a_statement_and_proves_no_time(void **state)
+static void the_banks_signature_is_a_statement_and_proves_no_time(void **)
 {
-    (void)state;
     use_policy("log %\nself \t" NAME " \n");
     expect_self_signed(verify_certificate_signed_as((struct signing){1, &bank, .stated = NOON_S}));
     expect_self_signed(verify_certificate_signed_as(
@@ -190,9 +188,8 @@ static void the_banks_signature_is_a_statement_and_proves_no_time(void **state)
                                     (struct signing){1, &bank, .stated = NOON_S - 301}));
 }
 
-static void the_library_reports_no_time_and_no_witness(void **state)
+static void the_library_reports_no_time_and_no_witness(void **)
 {
-    (void)state;
     const struct gz_policy *policy = NULL;
     const struct gz_report *r = NULL;
     const char             *why = NULL;
@@ -206,9 +203,8 @@ static void the_library_reports_no_time_and_no_witness(void **state)
     assert_int_equal(r->quorum_time + r->proven_time + r->witnesses_n, 0);
 }
 
-static void an_old_certificate_stays_self_signed_when_a_court_joins(void **state)
+static void an_old_certificate_stays_self_signed_when_a_court_joins(void **)
 {
-    (void)state;
     let_court_join("rotated");
     expect_self_signed(verify_certificate_signed_as((struct signing){1, &bank, .stated = NOON_S}));
     expect_self_signed(verify_certificate_signed_as(
@@ -220,9 +216,8 @@ static void an_old_certificate_stays_self_signed_when_a_court_joins(void **state
     assert_int_equal(verify_stated_time(&anew), 0);
 }
 
-static void the_bank_alone_signs_nothing_after_a_court_has_joined(void **state)
+static void the_bank_alone_signs_nothing_after_a_court_has_joined(void **)
 {
-    (void)state;
     struct policy_history h;
     let_court_join("rotated");
     expect_failure(CHECKPOINT_CHECK,
@@ -234,9 +229,8 @@ static void the_bank_alone_signs_nothing_after_a_court_has_joined(void **state)
     assert_string_equal(decode_policy(&h), "a self-signed version follows one with witnesses");
 }
 
-static void a_stolen_key_is_not_even_the_banks_statement(void **state)
+static void a_stolen_key_is_not_even_the_banks_statement(void **)
 {
-    (void)state;
     let_court_join("compromised");
     const struct verify_report r =
         verify_certificate_signed_as((struct signing){1, &bank, .stated = NOON_S});
@@ -245,9 +239,8 @@ static void a_stolen_key_is_not_even_the_banks_statement(void **state)
     assert_false(verify_lacks_only_witness(&r));
 }
 
-static int make_keys_and_entry(void **state)
+static int make_keys_and_entry(void **)
 {
-    (void)state;
     const struct hash  digest = {{1}};
     const struct entry e = {.suite = SUITE_INTL,
                             .id = BYTES_LIT("019cbb9d-b1c0-7391-aae7-71e61abd724c"),
@@ -266,9 +259,8 @@ static int make_keys_and_entry(void **state)
     return entry_encode(&e, &a, &entry) != GZ_OK;
 }
 
-static int free_keys_and_entry(void **state)
+static int free_keys_and_entry(void **)
 {
-    (void)state;
     struct maker *const makers[] = {&bank, &next_bank, &stranger, &court};
     for (size_t i = 0; i < COUNT_OF(makers); i++) maker_fini(makers[i]);
     buf_fini(&policy_text);

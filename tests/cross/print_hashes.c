@@ -27,9 +27,8 @@ static void print_hashes(const struct hash *hashes, size_t n)
     }
 }
 
-int main(int argc, char **argv)
+int main(int argc, char **)
 {
-    (void)argv;
     is_plain = argc > 1;
     for (size_t i = 0; i < sizeof input; i++) input[i] = (uint8_t)(i * i / 7);
     printf("instructions %d lanes %u\n", sha256_has_instructions(), hash_lanes());

@@ -30,9 +30,8 @@ static void expect(const char *marked)
     assert_string_equal(found, marked);
 }
 
-static void numbers_stay_whole(void **state)
+static void numbers_stay_whole(void **)
 {
-    (void)state;
     expect("欠|240,000.00元，|自|2026年12月1日|止");
     expect("年|利|率|6.525%|的，|4.35%/年");
     expect("加|135个基|点，|第1项、|第2项");
@@ -42,18 +41,16 @@ static void numbers_stay_whole(void **state)
     expect("1. 甲|乙；|2. 丙");
 }
 
-static void titles_and_marks(void **state)
+static void titles_and_marks(void **)
 {
-    (void)state;
     expect("见|《保证合同》；|《利息计算表》。");
     expect("《最|高|人|民|法|院|关|于|适|用|〈中|华|人|民|共|和|国|民|事|诉|讼|法〉|的|解|释》");
     expect("其|其|格·娜|仁|（保|证|人），|住");
     expect("代|表|人/|负|责|人");
 }
 
-static void options_keep_their_boxes(void **state)
+static void options_keep_their_boxes(void **)
 {
-    (void)state;
     expect("类|型：|股份有限公司☑ |上市公司□");
     expect("国有☑|（控股☑ |参股□） |民营□");
     expect("是☑ |提前还款（加速到期）☑ / |解除合同□");

@@ -39,10 +39,9 @@ static void *measure_runes(void *ctx)
     return NULL;
 }
 
-static void threads_find_what_one_finds_alone(void **state)
+static void threads_find_what_one_finds_alone(void **)
 {
     struct printer printers[THREADS] = {0}, alone = {.size = 9};
-    (void)state;
     for (size_t i = 0; i < THREADS; i++) {
         printers[i].size = 10 + (double)i;
         assert_int_equal(pthread_create(&printers[i].thread, NULL, measure_runes, &printers[i]), 0);

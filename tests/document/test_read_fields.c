@@ -19,14 +19,13 @@ static void assert_values(json_t *values, const char *wanted)
     json_decref(values);
 }
 
-static void signs_in_a_value_stay_in_it(void **state)
+static void signs_in_a_value_stay_in_it(void **)
 {
     static const char wanted[] = "{\"名称\":\"甲；信用代码：1\",\"地址\":\"\\\"东\\\"；3\\\\4\"}";
     DEFER(buf_fini) struct buf text = {0};
     DEFER(json_unref)
     json_t *fields = json_pack("[{ssss},{ssss},{ssss}]", "name", "名称", "text", "甲；信用代码：1",
                                "name", "类型", "text", "", "name", "地址", "text", "\"东\"；3\\4");
-    (void)state;
     assert_ok(ocr_fields_encode(NULL, CHARACTERS_MAX, BYTES_MAX, &text));
     assert_int_equal(text.n, 0);
     assert_ok(ocr_fields_encode(fields, CHARACTERS_MAX, BYTES_MAX, &text));
@@ -48,12 +47,11 @@ static json_t *licence_pages(int pages)
     return fields;
 }
 
-static void twelve_pages_fit_and_more_are_told(void **state)
+static void twelve_pages_fit_and_more_are_told(void **)
 {
     DEFER(json_unref) json_t  *twelve = licence_pages(12), *sixty = licence_pages(60);
     DEFER(buf_fini) struct buf text = {0};
     char                       told[64];
-    (void)state;
     assert_ok(ocr_fields_encode(twelve, CHARACTERS_MAX, BYTES_MAX, &text));
     DEFER(json_unref) json_t *all = read_fields_rows(buf_bytes(&text));
     assert_int_equal(json_object_size(all), json_array_size(twelve));
@@ -67,7 +65,7 @@ static void twelve_pages_fit_and_more_are_told(void **state)
     assert_string_equal(json_member_str(some, "没有记入"), told);
 }
 
-static void sentences_stay_readable(void **state)
+static void sentences_stay_readable(void **)
 {
     static const char *const all[][2] = {
         {"姓名：王思远；性别：男", "{\"姓名\":\"王思远\",\"性别\":\"男\"}"},
@@ -76,17 +74,15 @@ static void sentences_stay_readable(void **state)
         {"没有名称；甲：；", "{\"甲\":\"\"}"},
         {"{姓名：王", "{}"},
         {"", "{}"}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(all); i++)
         assert_values(ocr_fields_decode(bytes_str(all[i][0])), all[i][1]);
 }
 
-static void only_an_object_of_texts_is_rows(void **state)
+static void only_an_object_of_texts_is_rows(void **)
 {
     static const char *const others[] = {"姓名：王", "{}", "{\"a\":1}", "{\"a\":\"1\"}x",
                                          "{\"a\":\"1\",\"a\":\"2\"}"};
     const struct bytes       json = BYTES_LIT("\"{\\\"a\\\":\\\"1\\\"}\"");
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(others); i++)
         assert_null(read_fields_rows(bytes_str(others[i])));
     assert_values(read_fields_disclosed(BYTES_LIT("case.scan"), BYTES_LIT(READ_FIELDS), json),

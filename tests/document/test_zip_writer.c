@@ -16,13 +16,12 @@ static void write_at(int fd, uint64_t offset, struct buf *piece)
 }
 
 /* The large files are holes, so the archive takes no room on the disk. */
-static void a_file_beyond_4_gib_is_found(void **state)
+static void a_file_beyond_4_gib_is_found(void **)
 {
     static uint8_t                           content[LAST_SIZE], found[LAST_SIZE + 1];
     DEFER(zip_writer_fini) struct zip_writer w = {0};
     DEFER(buf_fini) struct buf               out = {0};
     FILE                                    *file = tmpfile();
-    (void)state;
     for (size_t i = 0; i < sizeof content; i++) content[i] = (uint8_t)(i * 7 / 3);
     for (const char *name = "ab"; *name != 0; name++) {
         const uint64_t at = w.offset;
@@ -51,11 +50,10 @@ static void a_file_beyond_4_gib_is_found(void **state)
     (void)fclose(file);
 }
 
-static void a_file_that_is_too_large_is_refused(void **state)
+static void a_file_that_is_too_large_is_refused(void **)
 {
     DEFER(zip_writer_fini) struct zip_writer w = {0};
     DEFER(buf_fini) struct buf               out = {0};
-    (void)state;
     assert_int_equal(zip_writer_begin_file(&w, BYTES_LIT("a"), ZIP_FILE_MAX + 1, &out), GZ_LIMIT);
 }
 

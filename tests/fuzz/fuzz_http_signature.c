@@ -10,17 +10,15 @@ static const char vkey[] = "bank-example+e0f6a4a5+/2VkMjU1MTkvaHR0cC92MQD1dolSR9
                            "PFB5qczBBOU0orYJw==";
 enum { NOW = 1797816600 };
 
-static enum gz_err find_key(void *ctx, struct bytes keyid, struct http_signing_key *out)
+static enum gz_err find_key(void *, struct bytes keyid, struct http_signing_key *out)
 {
     *out = (struct http_signing_key){.valid_from = {2026, 1, 1}, .valid_until = {2026, 12, 31}};
-    (void)ctx;
     require(keyid.n > 0);
     return key_decode(BYTES_LIT(vkey), &out->key);
 }
 
-static enum gz_err take_nonce(void *ctx, struct bytes keyid, struct bytes nonce, int64_t until_s)
+static enum gz_err take_nonce(void *ctx, struct bytes, struct bytes nonce, int64_t until_s)
 {
-    (void)keyid;
     *(bool *)ctx = true;
     require(nonce.n >= HTTP_NONCE_MIN && nonce.n <= HTTP_NONCE_MAX && until_s == NOW + 600);
     return GZ_OK;

@@ -5,9 +5,8 @@
 #include "fuzz.h"
 
 /* Stands in for fonts that lack emoji and other characters beyond the basic plane. */
-static bool has_glyph(void *fonts, uint32_t rune)
+static bool has_glyph(void *, uint32_t rune)
 {
-    (void)fonts;
     return rune <= 0xffff;
 }
 

@@ -3,9 +3,8 @@
 #include "fuzz.h"
 #include "vault/s3_xml_parser.h"
 
-static enum gz_err check_key(void *ctx, const char *key, struct time written)
+static enum gz_err check_key(void *, const char *key, struct time written)
 {
-    (void)ctx;
     require(key[0] != 0 && written.ns >= 0);
     return GZ_OK;
 }

@@ -17,7 +17,7 @@ static const json_t *touched(const json_t *value)
 }
 
 #define WRAPPED(name)                                                                              \
-    __typeof__(name) real_##name __asm__("__real_" #name), guarded_##name __asm__("__wrap_" #name)
+    typeof(name) real_##name __asm__("__real_" #name), guarded_##name __asm__("__wrap_" #name)
 #define GUARDED(result, name)                                                                      \
     WRAPPED(name);                                                                                 \
     result guarded_##name(const json_t *value)                                                     \

@@ -26,9 +26,8 @@ static bool metrics_have(const char *line)
     return contains(buf_bytes(&text), bytes_str(line));
 }
 
-static void each_subject_has_its_own_cause(void **state)
+static void each_subject_has_its_own_cause(void **)
 {
-    (void)state;
     alarm_raise_only_for_subjects(ALARM_COURT_AWAY, (const char *const[]){"court.a", "court.b"}, 2);
     alarm_raise_only_for_subjects(ALARM_COURT_AWAY, (const char *const[]){"court.b"}, 1);
     alarm_pulse(ALARM_COSIGN_LATE, "a \"b\"\n", "test", "refused");
@@ -42,9 +41,8 @@ static void each_subject_has_its_own_cause(void **state)
     assert_int_equal(alarm_get_transition_counts(ALARM_COURT_AWAY).ended, 1);
 }
 
-static void too_many_subjects_share_one(void **state)
+static void too_many_subjects_share_one(void **)
 {
-    (void)state;
     for (int i = 0; i < 3 * ALARM_SUBJECTS_MAX; i++) {
         char subject[16];
         (void)snprintf(subject, sizeof subject, "file-%d", i);
@@ -57,9 +55,8 @@ static void too_many_subjects_share_one(void **state)
     assert_false(metrics_have("intake_fails"));
 }
 
-static void a_neighbours_alarm_ends_when_it_ends_there(void **state)
+static void a_neighbours_alarm_ends_when_it_ends_there(void **)
 {
-    (void)state;
     struct alarm theirs = {
         .code = ALARM_KEY_MISUSED, .subject = "node", .level = ALARM_RED, .cause = ALARM_RED};
     alarm_import_from_chain_node_process(&(struct alarm_list){1, &theirs});
@@ -72,9 +69,8 @@ static void a_neighbours_alarm_ends_when_it_ends_there(void **state)
     assert_false(metrics_have("key_misused"));
 }
 
-static void a_metric_over_its_threshold_is_an_alarm(void **state)
+static void a_metric_over_its_threshold_is_an_alarm(void **)
 {
-    (void)state;
     metric_set(METRIC_EXPIRES, "licence", -5);
     metric_set(METRIC_FUND, "", -5);
     for (int i = 0; i < 250; i++) metric_add(METRIC_HTTP_SECONDS, "bank", "GET /a", 20);
@@ -90,9 +86,8 @@ static void a_metric_over_its_threshold_is_an_alarm(void **state)
     assert_false(metrics_have("expir"));
 }
 
-static void a_note_that_is_not_kept_ends_nothing(void **state)
+static void a_note_that_is_not_kept_ends_nothing(void **)
 {
-    (void)state;
     struct alarm_operator_note note = {ALARM_FILING_WRONG, NULL, "周宁", "登录密码：Abc12345"};
     assert_ok(alarm_persistence_start(folder));
     assert_false(exists(in_folder("alarms.json")));
@@ -110,9 +105,8 @@ static void a_note_that_is_not_kept_ends_nothing(void **state)
     assert_int_equal(alarm_acknowledge_with_note(&note), GZ_MISSING);
 }
 
-static void a_damaged_file_is_itself_an_alarm(void **state)
+static void a_damaged_file_is_itself_an_alarm(void **)
 {
-    (void)state;
     assert_ok(file_create(in_folder("alarms.json"), BYTES_LIT("[{\"code\":"), 0600));
     assert_ok(alarm_persistence_start(folder));
     assert_int_equal(find_standing(ALARM_EVIDENCE_NOT_KEPT, "alarms.json").level, ALARM_RED);

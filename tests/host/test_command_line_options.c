@@ -42,9 +42,8 @@ static struct given read_line(bool (*parse)(int, char **, const struct command_o
     return g;
 }
 
-static void values_reach_their_places(void **state)
+static void values_reach_their_places(void **)
 {
-    (void)state;
     const struct given g =
         read_line(options_parse, "word --config a --con=b --cou -o c --days 30 --set x --set yz");
     assert_true(g.is_good && g.is_court && !g.is_help);
@@ -55,18 +54,16 @@ static void values_reach_their_places(void **state)
     assert_int_equal(optind, 13); /* only the word is left */
 }
 
-static void wrong_options_are_refused(void **state)
+static void wrong_options_are_refused(void **)
 {
     static const char *const lines[] = {"--other",  "--co a", "--config", "--court=1", "--days 31",
                                         "--days x", "--set=", "--late",   "-c a"};
-    (void)state;
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
         assert_false(read_line(options_parse, lines[i]).is_good);
 }
 
-static void reading_ends_where_the_command_wants(void **state)
+static void reading_ends_where_the_command_wants(void **)
 {
-    (void)state;
     assert_true(read_line(options_parse, "--help --other").is_good);
     assert_false(read_line(options_parse, "--other --help").is_help);
     const struct given g = read_line(options_parse_despite_errors, "--other --help --court");

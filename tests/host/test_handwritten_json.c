@@ -16,9 +16,8 @@ static void reads_as(struct bytes typed, const char *meant)
     free(text);
 }
 
-static void what_people_type_is_read_as_it_was_meant(void **state)
+static void what_people_type_is_read_as_it_was_meant(void **)
 {
-    (void)state;
     static const struct {
         const char *typed, *meant;
     } rows[] = {
@@ -48,9 +47,8 @@ static void refuses(const char *typed, const char *says)
     if (strstr((const char *)why.p, says) == NULL) fail_msg("%s: %s", typed, (const char *)why.p);
 }
 
-static void what_is_wrong_has_its_line(void **state)
+static void what_is_wrong_has_its_line(void **)
 {
-    (void)state;
     refuses("{\"a\": 1\n\"b\": 2}", "f.json:2: 不符合 JSON 格式");
     refuses("{\"a\": 1,\n\"a\": 2}", "f.json:2: 同一项重复");
     refuses("{\"a\": [1, 2\n", "内容不完整");

@@ -5,7 +5,7 @@
 #include "host/http_multi_client.h"
 
 /* A receiver that answers quickly ends a request in its first step, as this address does. */
-static void nobody_waits_for_a_request_that_is_over(void **state)
+static void nobody_waits_for_a_request_that_is_over(void **)
 {
     enum { ID = 7 };
     DEFER(http_multi_free) struct http_multi_client *many = NULL;
@@ -13,7 +13,6 @@ static void nobody_waits_for_a_request_that_is_over(void **state)
     const struct http_client_request r = {.method = "GET", .url = "none://", .timeout_ms = 1000};
     int64_t                          id = 0;
     enum gz_err                      how = GZ_OK;
-    (void)state;
     assert_ok(http_multi_new(&many));
     assert_ok(http_multi_start_request(many, &r, ID));
     do http_multi_wait(many, INT_MAX);

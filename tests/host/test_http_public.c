@@ -18,15 +18,13 @@ static _Atomic int                     answers_over, turns_begun;
 static _Atomic bool                    is_held;
 static struct http_connection *_Atomic last_connection;
 
-static void count_over(void *ctx)
+static void count_over(void *)
 {
-    (void)ctx;
     answers_over++;
 }
 
-static enum gz_err answer_done(void *ctx, const struct http_request *r, struct http_reply *reply)
+static enum gz_err answer_done(void *, const struct http_request *r, struct http_reply *reply)
 {
-    (void)ctx;
     const char *caller = http_query(r, "caller");
     if (caller != NULL && !http_take_turn(r, (uint8_t)caller[0])) return GZ_OK;
     turns_begun += caller != NULL;
@@ -50,9 +48,8 @@ static int open_server(int64_t grace_ms)
     return http_server_open(&o, &server) != GZ_OK;
 }
 
-static int close_server(void **state)
+static int close_server(void **)
 {
-    (void)state;
     is_held = false;
     http_server_close(&server);
     return 0;
@@ -84,9 +81,8 @@ static bool is_answered_with(int fd, const char *status)
     return strncmp(answer + strlen("HTTP/1.1 "), status, strlen(status)) == 0;
 }
 
-static void a_trickling_body_is_cut_off(void **state)
+static void a_trickling_body_is_cut_off(void **)
 {
-    (void)state;
     assert_int_equal(open_server(GRACE_MS), 0);
     struct pollfd end = {.fd = begin_post("/", MEGABYTE, 0), .events = POLLIN};
     for (int waited = 0; waited < PATIENCE_MS && poll(&end, 1, STEP_MS) == 0; waited += STEP_MS)
@@ -95,22 +91,20 @@ static void a_trickling_body_is_cut_off(void **state)
     (void)close(end.fd);
 }
 
-static void the_handlers_time_does_not_count(void **state)
+static void the_handlers_time_does_not_count(void **)
 {
-    (void)state;
     assert_int_equal(open_server(GRACE_MS), 0);
     assert_true(is_answered_with(begin_post("/?slow=1", 0, 0), "200"));
     http_server_close(&server);
     assert_int_equal(answers_over, 1);
 }
 
-static void large_bodies_cannot_shut_out_small_ones(void **state)
+static void large_bodies_cannot_shut_out_small_ones(void **)
 {
     enum { HELD = HTTP_PUBLIC_KEPT_MAX / MEGABYTE + 1 };
     int           held[HELD];
     bool          is_full = false;
     const int64_t until = clock_monotonic_ms() + PATIENCE_MS;
-    (void)state;
     assert_int_equal(open_server(HTTP_GRACE_MS), 0);
     for (size_t i = 0; i < HELD; i++) held[i] = begin_post("/", MEGABYTE, MEGABYTE - 1);
     while (!is_full && clock_monotonic_ms() < until)
@@ -120,10 +114,9 @@ static void large_bodies_cannot_shut_out_small_ones(void **state)
     for (size_t i = 0; i < HELD; i++) (void)close(held[i]);
 }
 
-static void one_caller_occupies_one_thread(void **state)
+static void one_caller_occupies_one_thread(void **)
 {
     int waiting[16];
-    (void)state;
     assert_int_equal(open_server(HTTP_GRACE_MS), 0);
     is_held = true;
     for (size_t i = 0; i < COUNT_OF(waiting); i++) waiting[i] = begin_post("/?caller=a", 0, 0);
@@ -136,9 +129,8 @@ static void one_caller_occupies_one_thread(void **state)
     assert_int_equal(turns_begun, COUNT_OF(waiting) + 1);
 }
 
-static void a_slow_reader_has_time_to_drain_the_buffers(void **state)
+static void a_slow_reader_has_time_to_drain_the_buffers(void **)
 {
-    (void)state;
     assert_int_equal(open_server(HTTP_GRACE_MS), 0);
     struct pollfd reader = {.fd = begin_post("/?large=1", 0, 0), .events = POLLIN};
     assert_int_equal(poll(&reader, 1, PATIENCE_MS), 1);

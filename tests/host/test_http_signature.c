@@ -151,9 +151,8 @@ static enum gz_err take_nonce(void *ctx, struct bytes keyid, struct bytes nonce,
     return GZ_OK;
 }
 
-static int begin(void **state)
+static int begin(void **)
 {
-    (void)state;
     known = (struct known){0};
     for (size_t i = 0; i < COUNT_OF(examples); i++) {
         known.keys[i] =
@@ -165,9 +164,8 @@ static int begin(void **state)
 
 static struct http_signature_result result;
 
-static int end(void **state)
+static int end(void **)
 {
-    (void)state;
     http_signature_fini(&result);
     return 0;
 }
@@ -216,9 +214,8 @@ static bool says(const char *text)
     return memmem(result.detail.p, result.detail.n, text, strlen(text)) != NULL;
 }
 
-static void the_examples_are_right(void **state)
+static void the_examples_are_right(void **)
 {
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(examples); i++) {
         assert_int_equal(judge_example(examples[i]), HTTP_SIGNATURE_FITS);
         assert_string_equal(result.key.name, i == 2 ? "court-example" : "bank-example");
@@ -227,7 +224,7 @@ static void the_examples_are_right(void **state)
     }
 }
 
-static void each_defect_has_its_name(void **state)
+static void each_defect_has_its_name(void **)
 {
     static const char first[] = "\"@method\" \"@target-uri\" \"content-digest\"";
     static const struct {
@@ -286,7 +283,6 @@ static void each_defect_has_its_name(void **state)
         {"sig=:Cs8f", "sig=:", HTTP_SIGNATURE_WRONG},
         {"sig=:Cs8f", "sig=:Cs8fCs8f", HTTP_SIGNATURE_WRONG},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         const char *request = changed(with_body.request, cases[i].from, cases[i].to);
         const enum http_signature_check_rule rule =
@@ -298,9 +294,8 @@ static void each_defect_has_its_name(void **state)
     assert_int_equal(judge_example(&with_body), HTTP_SIGNATURE_FITS);
 }
 
-static void a_body_must_be_the_signed_one(void **state)
+static void a_body_must_be_the_signed_one(void **)
 {
-    (void)state;
     assert_int_equal(judge(with_body.base, with_body.request, BYTES_LIT("{}"), CREATED),
                      HTTP_SIGNATURE_DIGEST);
     assert_true(says("is not the sm3 of the body"));
@@ -310,10 +305,9 @@ static void a_body_must_be_the_signed_one(void **state)
     assert_true(says("@method @target-uri content-digest content-type"));
 }
 
-static void the_first_rule_that_fails_is_named(void **state)
+static void the_first_rule_that_fails_is_named(void **)
 {
     const char *request = with_body.request;
-    (void)state;
     request = changed(request, "sig=:Cs8f", "sig=:Cs8g");
     assert_int_equal(judge(with_body.base, request, BYTES_LIT("{}"), CREATED),
                      HTTP_SIGNATURE_WRONG);
@@ -336,9 +330,8 @@ static void the_first_rule_that_fails_is_named(void **state)
                      HTTP_SIGNATURE_NONCE);
 }
 
-static void who_signs_wrongly_sees_the_base(void **state)
+static void who_signs_wrongly_sees_the_base(void **)
 {
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(examples); i++) {
         const struct example *x = examples[i];
         const char *request = changed(x->request, "Signature: sig=:", "Signature: sig=:aaaa");
@@ -352,10 +345,9 @@ static void who_signs_wrongly_sees_the_base(void **state)
     assert_true(says("\"@target-uri\": https://other.example/v1/filings\n"));
 }
 
-static void a_key_has_its_days(void **state)
+static void a_key_has_its_days(void **)
 {
     struct http_signing_key *k = &known.keys[0]; /* CREATED is 2026-12-21 in Beijing */
-    (void)state;
     k->valid_from = (struct date){2026, 12, 22};
     assert_int_equal(judge_example(&with_body), HTTP_SIGNATURE_KEY);
     assert_string_equal(http_signature_key_rejection_reason(&result), "key_not_yet_valid");
@@ -369,14 +361,13 @@ static void a_key_has_its_days(void **state)
     assert_int_equal(judge_example(&with_body), HTTP_SIGNATURE_KEY);
 }
 
-static void a_broken_store_is_no_refusal(void **state)
+static void a_broken_store_is_no_refusal(void **)
 {
     char text[] = "GET / HTTP/1.0\r\nSignature-Input: a=(\"@method\" \"@target-uri\");created=1;"
                   "nonce=\"1234567890123456\";keyid=\"a\"\r\nSignature: a=:aaaa:\r\n\r\n";
     const struct http_signature_verifier j = {"http://a", 1,    &known, find_key,
                                               take_nonce, NULL, NULL};
     struct http_head                     head;
-    (void)state;
     known.fails = GZ_IO;
     assert_ok(http_head_read(text, sizeof text - 1, &head));
     head.target = "/";
@@ -437,9 +428,8 @@ static const char *made(struct signer *s, const struct http_to_sign *r)
 }
 
 /* Each line of ours is one of the example's, but for the case of names; SM2 signs with chance. */
-static void our_headers_are_the_examples(void **state)
+static void our_headers_are_the_examples(void **)
 {
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(examples); i++) {
         const struct example     *x = examples[i];
         struct signer            *s = open_signer(x->key, NULL);
@@ -458,7 +448,7 @@ static void our_headers_are_the_examples(void **state)
 }
 
 /* Signed by the right key, so that nothing else is wrong with it. */
-static void an_empty_digest_fits_no_body(void **state)
+static void an_empty_digest_fits_no_body(void **)
 {
     static const char parameters[] = "(\"@method\" \"@target-uri\" \"content-digest\" "
                                      "\"content-type\");created=1797816600;"
@@ -466,7 +456,6 @@ static void an_empty_digest_fits_no_body(void **state)
     struct signer    *s = open_signer(&bank_sm2, NULL);
     char              text[TEXT_MAX], encoded[128] = {0};
     uint8_t           signature[KEY_SIGNATURE_SIZE];
-    (void)state;
     (void)snprintf(text, sizeof text,
                    "\"@method\": POST\n\"@target-uri\": https://court.example/a\n"
                    "\"content-digest\": \n\"content-type\": a/b\n\"@signature-params\": %s",
@@ -482,11 +471,10 @@ static void an_empty_digest_fits_no_body(void **state)
     signer_free(&s);
 }
 
-static void each_sending_has_its_own_nonce(void **state)
+static void each_sending_has_its_own_nonce(void **)
 {
     struct signer      *s = open_signer(&bank_sm2, NULL);
     struct http_to_sign r = as_made(&with_body);
-    (void)state;
     r.nonce = NULL;
     r.method = "PUT";
     r.body = (struct bytes){0};
@@ -495,13 +483,12 @@ static void each_sending_has_its_own_nonce(void **state)
     signer_free(&s);
 }
 
-static void what_no_header_carries_is_not_signed(void **state)
+static void what_no_header_carries_is_not_signed(void **)
 {
     struct signer             *s = open_signer(&bank_sm2, NULL), *chinese = NULL;
     const struct http_to_sign  good = as_made(&call_back);
     struct http_to_sign        tries[11];
     DEFER(buf_fini) struct buf headers = {0};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(tries); i++) tries[i] = good;
     tries[0].base = "https://court.example/";
     tries[1].base = "";
@@ -551,9 +538,8 @@ static enum gz_err open_body(void *ctx, const struct http_request *r, struct htt
     return e;
 }
 
-static enum gz_err take_body(void *state, struct bytes piece, struct http_reply *reply)
+static enum gz_err take_body(void *state, struct bytes piece, struct http_reply *)
 {
-    (void)reply;
     hasher_add(&((struct arriving *)state)->hasher, piece);
     return GZ_OK;
 }
@@ -564,16 +550,15 @@ static void close_body(void *state)
     free(state);
 }
 
-static enum gz_err end_body(void *ctx, const struct http_request *r, struct http_reply *reply)
+static enum gz_err end_body(void *, const struct http_request *r, struct http_reply *reply)
 {
     struct arriving  *a = r->upload;
     const enum gz_err e = http_signature_check_body(&a->signature, hasher_end(&a->hasher));
-    (void)ctx;
     return e == GZ_DENIED ? answer_refusal(&a->signature, reply) : e;
 }
 
 /* No target may end in "?", because newer libcurl drops an empty query. */
-static void a_request_arrives_as_it_was_signed(void **state)
+static void a_request_arrives_as_it_was_signed(void **)
 {
     static char                     base[] = "https://court.example";
     static const char *const        targets[] = {"/a/x?offset=0&size=7", "/a/../a/./b//c?d=../e",
@@ -591,7 +576,6 @@ static void a_request_arrives_as_it_was_signed(void **state)
     struct http_server             *server = NULL;
     struct http_client             *client = NULL;
     struct http_answer              answer = {0};
-    (void)state;
     assert_ok(http_server_open(&o, &server));
     assert_ok(http_client_new(&client));
     for (size_t i = 0; i < 2 * COUNT_OF(targets); i++) {

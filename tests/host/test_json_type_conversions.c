@@ -15,9 +15,8 @@ static void assert_json(json_t *taken, const char *expected)
     json_decref(taken);
 }
 
-static void members_of_another_form_read_as_nothing(void **state)
+static void members_of_another_form_read_as_nothing(void **)
 {
-    (void)state;
     DEFER(json_unref)
     json_t *o =
         json_loads("{\"n\":7,\"is\":true,\"on\":\"2026-03-05\",\"sum\":\"12.50\"}", 0, NULL);
@@ -31,9 +30,8 @@ static void members_of_another_form_read_as_nothing(void **state)
     assert_int_equal(money_fen(json_member_money(NULL, "sum")), 0);
 }
 
-static void a_loop_can_skip_and_stop(void **state)
+static void a_loop_can_skip_and_stop(void **)
 {
-    (void)state;
     DEFER(json_unref) json_t *list = json_pack("[i, i, i, i, i]", 1, 2, 3, 4, 5);
     json_int_t                sum = 0;
     JSON_EACH(item, list) {
@@ -45,9 +43,8 @@ static void a_loop_can_skip_and_stop(void **state)
     assert_int_equal(sum, 1 + 3);
 }
 
-static void values_are_converted_by_their_types(void **state)
+static void values_are_converted_by_their_types(void **)
 {
-    (void)state;
     const struct date day = {2026, 3, 5};
     const struct time moment = {0, 5000000};
     assert_json(JSON_OBJECT_OF(PUT("a", "甲"), PUT("b", (struct bytes){0}), PUT("c", day),
@@ -57,9 +54,8 @@ static void values_are_converted_by_their_types(void **state)
                 "\"e\":\"1970-01-01T08:00:00.005+08:00\",\"f\":true,\"g\":2}");
 }
 
-static void absent_values_are_left_out_or_null(void **state)
+static void absent_values_are_left_out_or_null(void **)
 {
-    (void)state;
     const struct date no_day = {0};
     const char       *no_text = NULL;
     assert_json(JSON_OBJECT_OF(PUT_IF_ANY("a", no_text), PUT_OR_NULL("b", no_text),
@@ -69,9 +65,8 @@ static void absent_values_are_left_out_or_null(void **state)
                 "{\"b\":null,\"d\":null}");
 }
 
-static void a_missing_value_releases_all_others(void **state)
+static void a_missing_value_releases_all_others(void **)
 {
-    (void)state;
     DEFER(json_unref) json_t *held = json_array();
     const json_t             *shared = held;
     assert_null(JSON_OBJECT_OF(PUT("a", shared), PUT("b", (const char *)NULL),
@@ -93,9 +88,8 @@ static void assert_parsed_as_by_jansson(const char *text, size_t n)
 }
 
 /* Each text is also cut short at every byte, and has every byte replaced by every value. */
-static void parsing_gives_the_same_results_as_jansson(void **state)
+static void parsing_gives_the_same_results_as_jansson(void **)
 {
-    (void)state;
     static const char *const texts[] = {
         " {\"a\":[0, 10,true,false,null,{},[]],\"\":\"\",\"b\":\"甲\",\"a\":1}\n",
         "{\"\\u0010\\n\":\"\\u0001\\\"\\\\\\/\\ud842\\udfb7\"}",
@@ -119,9 +113,8 @@ static void parsing_gives_the_same_results_as_jansson(void **state)
     }
 }
 
-static void unwanted_members_are_checked_and_skipped(void **state)
+static void unwanted_members_are_checked_and_skipped(void **)
 {
-    (void)state;
     static const char *const names[] = {"b", "z", NULL};
     assert_json(json_parse_members(BYTES_LIT("{\"a\":{\"b\":[-1]},\"\\u0062\":{\"a\":2}}"), names),
                 "{\"b\":{\"a\":2}}");

@@ -60,9 +60,8 @@ static int machine_set_up(void **state)
     return unsetenv("GUZHENG_NO_LOAD_ALARMS");
 }
 
-static void an_import_raises_nothing_and_a_lasting_load_does(void **state)
+static void an_import_raises_nothing_and_a_lasting_load_does(void **)
 {
-    (void)state;
     pass_minutes(90, 100);
     assert_true(metrics_have("cpu_used_ratio 1.000000\n"));
     pass_minutes(5, 10);
@@ -76,9 +75,8 @@ static void an_import_raises_nothing_and_a_lasting_load_does(void **state)
     assert_int_equal(alarm_get_transition_counts(ALARM_CPU_BUSY).ended, 1);
 }
 
-static void low_memory_must_last_and_ends_by_itself(void **state)
+static void low_memory_must_last_and_ends_by_itself(void **)
 {
-    (void)state;
     put_memory(96);
     pass_minutes(8, 0);
     now_ms += 100 * 1000LL; /* The process was frozen, which proves nothing. */
@@ -92,9 +90,8 @@ static void low_memory_must_last_and_ends_by_itself(void **state)
     assert_true(metrics_have("memory_resident_bytes 2097152\n"));
 }
 
-static void a_shared_machine_has_only_the_metrics(void **state)
+static void a_shared_machine_has_only_the_metrics(void **)
 {
-    (void)state;
     assert_int_equal(setenv("GUZHENG_NO_LOAD_ALARMS", "1", 1), 0);
     put_memory(99);
     pass_minutes(15, 0);
@@ -102,9 +99,8 @@ static void a_shared_machine_has_only_the_metrics(void **state)
     assert_int_equal(alarm_cause_of(ALARM_MEMORY_LOW), ALARM_NONE);
 }
 
-static void the_tightest_limit_of_cgroup_v2_counts(void **state)
+static void the_tightest_limit_of_cgroup_v2_counts(void **)
 {
-    (void)state;
     put_file("proc/self/cgroup", "0::/a.slice/b.service\n");
     put_file("proc/self/mountinfo", "1 0 8:1 / / rw - ext4 /dev/sda1 rw\n"
                                     "2 1 0:26 / /cg rw shared:9 - cgroup2 cgroup2 rw,nsdelegate\n");
@@ -125,9 +121,8 @@ static void the_tightest_limit_of_cgroup_v2_counts(void **state)
     assert_true(metrics_have("memory_available_bytes 41943040\n"));
 }
 
-static void a_container_on_cgroup_v1_sees_only_its_own_part(void **state)
+static void a_container_on_cgroup_v1_sees_only_its_own_part(void **)
 {
-    (void)state;
     put_file("proc/self/cgroup",
              "5:cpuset:/\n4:memory:/docker/c1\n3:cpu,cpuacct:/docker/c1\n0::/\n");
     put_file("proc/self/mountinfo",
@@ -152,9 +147,8 @@ static void a_container_on_cgroup_v1_sees_only_its_own_part(void **state)
     assert_true(metrics_have("memory_used_ratio 0.200000\n"));
 }
 
-static void what_cannot_be_read_is_not_shown(void **state)
+static void what_cannot_be_read_is_not_shown(void **)
 {
-    (void)state;
     pass_minutes(1, 50);
     load_monitor_poll(&watch, in_folder("nothing"), now_ms + ALARM_PROBE_MS);
     assert_false(metrics_have("memory_") || metrics_have("cpu_"));

@@ -11,10 +11,9 @@ static uint64_t digest_of(uint64_t n)
     return nonce_digest(BYTES_LIT("core+00000000"), BYTES_OF(nonce));
 }
 
-static void nonces_outlast_a_restart_and_are_then_forgotten(void **state)
+static void nonces_outlast_a_restart_and_are_then_forgotten(void **)
 {
     DEFER(nonce_store_close) struct nonce_store *s = NULL;
-    (void)state;
     assert_int_equal(nonce_store_open(folder, &s), GZ_OK);
     for (uint64_t n = 0; n < MANY; n++) {
         assert_false(nonce_store_has(s, digest_of(n)));

@@ -1,7 +1,6 @@
 /* Pieces are done once, in their order, and none after the end. */
 #include <semaphore.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 
 #include "check.h"
 #include "host/ordered_worker.h"

@@ -3,7 +3,6 @@
 #include <sched.h>
 #include <semaphore.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 
 #include "check.h"
 #include "host/parallel_work.h"
@@ -34,9 +33,8 @@ static void count_end(void *ctx, size_t hand, size_t piece)
     t->ending--;
 }
 
-static void pieces_end_in_their_order(void **state)
+static void pieces_end_in_their_order(void **)
 {
-    (void)state;
     for (size_t hands = 1; hands <= PARALLEL_THREADS_MAX; hands++) {
         struct tally t = {0};
         parallel_work_run(&(struct parallel_work){0, &t, count_work, count_end}, hands);
@@ -47,10 +45,9 @@ static void pieces_end_in_their_order(void **state)
     }
 }
 
-static void pieces_need_no_end(void **state)
+static void pieces_need_no_end(void **)
 {
     struct tally t = {0};
-    (void)state;
     parallel_work_run(&(struct parallel_work){PIECES, &t, count_work, NULL}, PARALLEL_THREADS_MAX);
     for (size_t i = 0; i < PIECES; i++) assert_int_equal(t.worked[i], 1);
 }
@@ -63,9 +60,8 @@ static void hold_first(void *ctx, size_t hand, size_t piece)
     if (piece == 2) (void)sem_post(&t->last_is_worked);
 }
 
-static void a_slow_piece_holds_up_no_other_work(void **state)
+static void a_slow_piece_holds_up_no_other_work(void **)
 {
-    (void)state;
     struct tally t = {0};
     assert_int_equal(sem_init(&t.last_is_worked, 0, 0), 0);
     parallel_work_run(&(struct parallel_work){3, &t, hold_first, count_end}, 2);
@@ -73,9 +69,8 @@ static void a_slow_piece_holds_up_no_other_work(void **state)
     assert_false(t.is_wrong);
 }
 
-static void one_piece_needs_no_thread(void **state)
+static void one_piece_needs_no_thread(void **)
 {
-    (void)state;
     assert_int_equal(parallel_work_choose_thread_count(0), 1);
     assert_int_equal(parallel_work_choose_thread_count(1), 1);
     assert_in_range(parallel_work_choose_thread_count(PIECES), 1, PARALLEL_THREADS_MAX);

@@ -5,9 +5,8 @@
 #include "check.h"
 
 /* The scripts hash at a lower cost (cheap_passwords.c), so only this test sees the real one. */
-static void a_password_is_hashed_at_full_cost(void **state)
+static void a_password_is_hashed_at_full_cost(void **)
 {
-    (void)state;
     static const char cost[] = "$argon2id$v=19$m=19456,t=2,p=1$";
     char              hash[PASSWORD_HASH_SIZE];
     assert_ok(password_hash(BYTES_LIT("password of yu"), hash));

@@ -11,9 +11,8 @@ static void becomes(const char *path, const char *text)
     assert_string_equal(path_text(path, out, sizeof out), text);
 }
 
-static void a_text_stays_and_bytes_become_one(void **state)
+static void a_text_stays_and_bytes_become_one(void **)
 {
-    (void)state;
     becomes("", "");
     becomes("/a/合同 永𠮷.pdf", "/a/合同 永𠮷.pdf");
     becomes("csvgb_\xbb\xb9\xbf\xee.csv", "csvgb_还款.csv");
@@ -22,9 +21,8 @@ static void a_text_stays_and_bytes_become_one(void **state)
     becomes("合\xff\xff", "合\\xff\\xff");
 }
 
-static void what_does_not_fit_is_cut(void **state)
+static void what_does_not_fit_is_cut(void **)
 {
-    (void)state;
     char out[8], long_name[PATH_TEXT_NAME_SIZE];
     assert_string_equal(path_text("a/还款/b", out, sizeof out), "a/还");
     assert_string_equal(path_text("\xbb\xb9\xbf\xee/b", out, sizeof out), "还款/");
@@ -34,9 +32,8 @@ static void what_does_not_fit_is_cut(void **state)
     assert_int_equal(strlen(path_text(long_name, text, sizeof text)), 4 * NAME_MAX);
 }
 
-static void every_byte_gives_utf8(void **state)
+static void every_byte_gives_utf8(void **)
 {
-    (void)state;
     for (unsigned a = 1; a < 256; a++)
         for (unsigned b = 1; b < 256; b++) {
             const char name[] = {'x', (char)a, (char)b, 0};
@@ -45,9 +42,8 @@ static void every_byte_gives_utf8(void **state)
         }
 }
 
-static void the_same_name_in_gbk(void **state)
+static void the_same_name_in_gbk(void **)
 {
-    (void)state;
     char out[16];
     assert_true(path_text_to_gbk("还款.csv", out, sizeof out));
     assert_string_equal(out, "\xbb\xb9\xbf\xee.csv");

@@ -2,9 +2,8 @@
 
 #include "check.h"
 
-static void letters_differ_in_case_width_and_dashes(void **state)
+static void letters_differ_in_case_width_and_dashes(void **)
 {
-    (void)state;
     static const char *const same[] = {"utf-8", "UTF-8", "utf8", "Utf_8", "ＵＴＦ－８", "　utf-8 "};
     static const char *const others[] = {"", "utf", "utf-88", "utf 8", "-", "一"};
     for (size_t i = 0; i < COUNT_OF(same); i++)
@@ -13,9 +12,8 @@ static void letters_differ_in_case_width_and_dashes(void **state)
         if (typed_is_word(bytes_str(others[i]), "utf-8")) fail_msg("%s", others[i]);
 }
 
-static void truths_have_many_words(void **state)
+static void truths_have_many_words(void **)
 {
-    (void)state;
     static const char *const words[][2] = {
         {"true", "false"}, {"True", "FALSE"}, {"yes", "No"}, {"on", "off"}, {"是", "否"}};
     bool out = false;
@@ -28,9 +26,8 @@ static void truths_have_many_words(void **state)
     assert_false(typed_truth(BYTES_LIT(""), &out));
 }
 
-static void numbers_of_the_input_method_are_numbers(void **state)
+static void numbers_of_the_input_method_are_numbers(void **)
 {
-    (void)state;
     uint8_t held[TYPED_WORD_MAX];
     assert_true(bytes_eq(typed_narrow(BYTES_LIT("１８０８４"), held), BYTES_LIT("18084")));
     assert_true(bytes_eq(typed_narrow(BYTES_LIT("甲　乙　"), held), BYTES_LIT("甲　乙")));

@@ -3,7 +3,7 @@
 
 #include "check.h"
 
-static void names_of_all_sorts(void **state)
+static void names_of_all_sorts(void **)
 {
     static const struct {
         const char     *name;
@@ -34,7 +34,6 @@ static void names_of_all_sorts(void **state)
         {".DS_Store", BATCH_NAME_SYSTEM},
         {"._repayment_1.csv", BATCH_NAME_SYSTEM},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++)
         if (batch_name_of(cases[i].name) != cases[i].want)
             fail_msg("%s: %s", cases[i].name, batch_name_code(batch_name_of(cases[i].name)));

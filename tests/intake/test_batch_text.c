@@ -13,9 +13,8 @@ static const char *vectors;
 
 #define ROW "\"L1\" \"王芳\" \"1.00\" \"2026-03-05T09:30:00+08:00\"\n"
 
-static void a_spreadsheet_says_its_form(void **state)
+static void a_spreadsheet_says_its_form(void **)
 {
-    (void)state;
     static const char *const all[][2] = {
         {"编号,号,名,额,时\nE1,L1,王芳,1.00,2026-03-05 09:30:00\n", "2 E1 " ROW},
         {"编号\t号\t名\t额\t时\r\nE1\tL1\t王芳\t1.00\t2026-03-05 09:30:00\r\n", "2 E1 " ROW},
@@ -51,9 +50,8 @@ static void a_last_cell_without_a_line_end(void **state)
     expect_rows(STRICT "utf-8\n", BYTES_LIT(OPEN("500.00")), READ("")); /* a program's habit */
 }
 
-static void a_mark_says_the_charset(void **state)
+static void a_mark_says_the_charset(void **)
 {
-    (void)state;
     static const char utf8[] = "\xef\xbb\xbf编号,号,名,额,时\nE1,L1,王芳,1.00,\n";
     static const char utf16[] =
         "\xff\xfe\x16\x7f\xf7\x53\t\0\xf7\x53\t\0\x0d\x54\t\0\x9d\x98\t\0\xf6\x65\n\0"
@@ -76,16 +74,14 @@ static void a_mark_says_the_charset(void **state)
 }
 
 /* They change no column's meaning, whoever wrote them. */
-static void blanks_in_a_header_are_of_no_matter(void **state)
+static void blanks_in_a_header_are_of_no_matter(void **)
 {
-    (void)state;
     expect_rows(STRICT "utf-8\n", BYTES_LIT("编号 , 号, 名,\xe3\x80\x80额,时\nE1,L1,王芳,1.00,\n"),
                 "2 E1 \"L1\" \"王芳\" \"1.00\"\n");
 }
 
-static void the_cause_is_named(void **state)
+static void the_cause_is_named(void **)
 {
-    (void)state;
     static const char strict[] = STRICT "gb18030\n";
     expect_refused(strict, "编号\t号\t名\t额\t时\n", "以制表符分隔各列，映射规定的是逗号");
     expect_refused(strict, "3月明细,,,,\n编号,号,名,额,时\n", "列名在第 2 行");
@@ -150,9 +146,8 @@ static void expect_workbook(const char *const *parts, const char *want)
     expect_sheets(STRICT SAVED, parts, want);
 }
 
-static void workbooks_are_taken(void **state)
+static void workbooks_are_taken(void **)
 {
-    (void)state;
     const char *const good[] = {
         SHEET("1", "<row>" TEXT("说明") "</row></sheetData>"),
         SHEET("2", HEAD "<row r='4'>" TEXT("E1") TEXT("L1") TEXT(
@@ -175,9 +170,8 @@ static void workbooks_are_taken(void **state)
 }
 
 /* 23 shown as 23万元, and 1 shown as 是. */
-static void formats_that_say_more_than_the_number(void **state)
+static void formats_that_say_more_than_the_number(void **)
 {
-    (void)state;
     const char *const units[] = {
         SHEET("1", HEAD "<row r='3'>" TEXT("E1") TEXT("L1") TEXT(
                        "王芳") "<c s='2'><v>23</v></c></row>"
@@ -275,9 +269,8 @@ static void workbooks_that_explain_their_columns(void **state)
 /* --- the documented mapping ------------------------------------------------------------------- */
 
 /* Whoever begins with the example has a bank that starts. */
-static void the_documented_mapping_is_one(void **state)
+static void the_documented_mapping_is_one(void **)
 {
-    (void)state;
     static const char          fence[] = "```yaml\n";
     char                       folder[] = "/tmp/guzheng-text-XXXXXX", path[4096], kinds[4096];
     DEFER(buf_fini) struct buf page = {0}, why = {0};

@@ -4,7 +4,7 @@
 #include "base/err.h"
 #include "check.h"
 
-static void signs_for_nothing(void **state)
+static void signs_for_nothing(void **)
 {
     static const struct {
         enum cell_placeholder_kind want;
@@ -19,13 +19,12 @@ static void signs_for_nothing(void **state)
          {"无锡路1号", "NULL-1", "nanny", "-1", "LS-1", "空军大院3号", "无需担保", "0", "a/b",
           "周梅", "同上村12号", "- 1", "()", "N", "nada"}},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++)
         for (const char *const *c = rows[i].cells; *c != NULL; c++)
             if (cell_sign_of(bytes_str(*c)) != rows[i].want) fail_msg("%s", *c);
 }
 
-static void hidden_parts(void **state)
+static void hidden_parts(void **)
 {
     static const char *const
                names[] = {"周*梅", "周＊",  "**梅", "周某",       "周某某",  "周XX",
@@ -33,7 +32,6 @@ static void hidden_parts(void **state)
         *const numbers[] = {"JJ-****0001", "370***********091X", "JJ●●01"},
         *const whole[] = {"周梅",  "XXL服饰店", "Max Wu", "LS-2026-0001", "云汀市槐荫巷“甲”1—2号",
                           "Exxon", "周X",       "某公司", "某人",         "3XXL服饰店"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(names); i++)
         if (!cell_sign_is_masked(bytes_str(names[i]), MASKED_NAME)) fail_msg("%s", names[i]);
     for (size_t i = 0; i < COUNT_OF(numbers); i++)
@@ -44,7 +42,7 @@ static void hidden_parts(void **state)
     assert_false(cell_sign_is_masked(BYTES_LIT("云汀银（2026）某支1号"), MASKED_NUMBER));
 }
 
-static void numbers_that_became_days(void **state)
+static void numbers_that_became_days(void **)
 {
     static const struct {
         const char   *cell;
@@ -70,7 +68,6 @@ static void numbers_that_became_days(void **state)
         {"", MADE_NO_DAY},
         {"2026年第3号", MADE_NO_DAY},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++)
         if (cell_sign_made_day(bytes_str(rows[i].cell)) != rows[i].want)
             fail_msg("%s", rows[i].cell);

@@ -29,9 +29,8 @@ static struct bytes convert_text(const char *to, struct bytes text, uint8_t *out
     return (struct bytes){out, size - room};
 }
 
-static void signs_of_charsets(void **state)
+static void signs_of_charsets(void **)
 {
-    (void)state;
     static const struct {
         enum charset      said;
         const char       *text;
@@ -127,9 +126,8 @@ static void make_file(uint64_t *drawing, char out[1024])
 
 /* A file in GB 18030 is hardly ever well-formed UTF-8, and then nearly always known by its signs:
  * 叶璇玥 alone, which could be Ҷ诫h, is not. */
-static void short_files_of_names(void **state)
+static void short_files_of_names(void **)
 {
-    (void)state;
     enum { FILES = 50000, UNKNOWN_MAX = FILES / 5000 };
     size_t   unknown = 0;
     uint64_t drawing = draw_seed();

@@ -40,9 +40,8 @@ static void expect_export(const char *mapping, const char *content, const char *
         fail_msg("%s\ninstead of\n%s", got, want);
 }
 
-static void a_key_of_several_columns(void **state)
+static void a_key_of_several_columns(void **)
 {
-    (void)state;
     expect_export(HEAD "event_number: [DT, {column: SEQ, digits: 3}]\n" DAY,
                   "NO|SEQ|DT\nA|001|20250921\nA|001|20250922\nA|1|20250922\nA||20250922\n",
                   "2 loan.test+2025-09-21+001 \"A\" \"2025-09-21\"\n"
@@ -64,9 +63,8 @@ static void a_key_of_several_columns(void **state)
 }
 
 /* The digests were computed with `openssl dgst -sm3`. */
-static void a_key_that_cannot_be_written_out_is_a_digest(void **state)
+static void a_key_that_cannot_be_written_out_is_a_digest(void **)
 {
-    (void)state;
     expect_export(HEAD "event_number: [NO, SEQ]\n" DAY,
                   "NO|SEQ|DT\nA+B|C|20250921\nA|B+C|20250921\n借字第1号|1|20250921\n",
                   "2 sm3-264b5599a24b34b2e0f62f321c387f1421b7e0c9 \"A+B\" \"2025-09-21\"\n"
@@ -81,17 +79,15 @@ static void a_key_that_cannot_be_written_out_is_a_digest(void **state)
                   "2 sm3-f372a8f4f3ce200348ed567dd44678c525bc7ae5 \"A\" \"2025-09-21\"\n");
 }
 
-static void a_column_is_key_and_field(void **state)
+static void a_column_is_key_and_field(void **)
 {
-    (void)state;
     expect_export(HEAD "event_number: NO\n" DAY, "DT|NO\n20250921|JJ-1\n20250921|借字1\n",
                   "2 JJ-1 \"JJ-1\" \"2025-09-21\"\n"
                   "3 sm3-a3c306db6895193536dfb3cba68b74e38e75dc7a \"借字1\" \"2025-09-21\"\n");
 }
 
-static void day_and_time_in_two_columns(void **state)
+static void day_and_time_in_two_columns(void **)
 {
-    (void)state;
     expect_export(CLOCK("hhmmss"),
                   "ID|NO|DT|TM\n1|A|20250921|230512\n2|A|20250921|93005\n3|A|20250921|5\n"
                   "4|A|20250921|9:30:05\n5|A|20250921|\n6|A|20250921|0930\n7|A|20250921|256000\n"
@@ -109,9 +105,8 @@ static void day_and_time_in_two_columns(void **state)
                   "2 1 \"A\" \"2026-04-07T09:30:05+08:00\"\n");
 }
 
-static void a_day_alone_is_no_time(void **state)
+static void a_day_alone_is_no_time(void **)
 {
-    (void)state;
     expect_export(HEAD "event_number: ID\n" DAY, "ID|NO|DT\n1|A|20261125\n2|A|20261126\n3|A|\n",
                   "2 1 \"A\" \"2026-11-25\"\n3 2 \"A\" future:DT\n4 3 \"A\" required:DT\n");
     expect_export(HEAD "event_number: ID\ncolumns:\n  NO: no\n"
@@ -121,7 +116,7 @@ static void a_day_alone_is_no_time(void **state)
                   "occurred_at: not together with occurred_on");
 }
 
-static void a_pushed_record_has_a_time_or_a_day(void **state)
+static void a_pushed_record_has_a_time_or_a_day(void **)
 {
     static const char *const all[][2] = {
         {"\"occurred_on\":\"2025-09-21\"", ""},
@@ -131,7 +126,6 @@ static void a_pushed_record_has_a_time_or_a_day(void **state)
     DEFER(catalog_close) struct catalog            *c = NULL;
     DEFER(json_item_close) struct json_item_reader *reader = NULL;
     struct intake_item                              item;
-    (void)state;
     assert_ok(catalog_of("loan.test", dated_kind, HEAD "event_number: ID\n" DAY, &c, &text));
     assert_ok(json_item_open(c, &reader));
     for (size_t i = 0; i < COUNT_OF(all); i++) {
@@ -145,9 +139,8 @@ static void a_pushed_record_has_a_time_or_a_day(void **state)
     }
 }
 
-static void a_rate_loses_its_padding_and_nothing_else(void **state)
+static void a_rate_loses_its_padding_and_nothing_else(void **)
 {
-    (void)state;
     expect_export(
         HEAD "event_number: ID\n" DAY "  RT: rate\n",
         "ID|NO|DT|RT\n1|A|20250921|5.220000\n2|A|20250921|5.2200\n3|A|20250921|5.220010\n",
@@ -155,9 +148,8 @@ static void a_rate_loses_its_padding_and_nothing_else(void **state)
         "4 3 \"A\" \"2025-09-21\" \"5.22001\"\n");
 }
 
-static void a_labelled_unit_is_read_exactly_or_refused(void **state)
+static void a_labelled_unit_is_read_exactly_or_refused(void **)
 {
-    (void)state;
     expect_saved("单位：10万元\n编号,号,名,额,时\nU0,A,周梅,0.25,\n",
                  "3 U0 \"A\" \"周梅\" \"25000.00\"\n");
     expect_refused(STRICT SAVED, "单位：5万元\n编号,号,名,额,时\nU0,A,周梅,0.25,\n",
@@ -168,9 +160,8 @@ static void a_labelled_unit_is_read_exactly_or_refused(void **state)
                    "编号,号,名,额,时,单位\nU0,A,周梅,0.25,,10万元\n", "2 U0 unit:");
 }
 
-static void quotation_marks_around_a_name_or_number(void **state)
+static void quotation_marks_around_a_name_or_number(void **)
 {
-    (void)state;
     expect_saved("编号,号,名,额,时\n1,“A”,‘林秀英’,1,\n2,A,「林秀英」,『1』,\n3,A,“小王”饭店,1,\n"
                  "4,A,“甲”和“乙”,1,\n",
                  "2 1 \"A\" \"林秀英\" \"1.00\"\n3 2 \"A\" \"林秀英\" \"1.00\"\n"

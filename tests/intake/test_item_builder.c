@@ -37,9 +37,8 @@ static void expect(const char *text, const char *want)
     if (strcmp((const char *)got.p, want) != 0) fail_msg("%s\n%s\nnot\n%s", text, got.p, want);
 }
 
-static void a_number_is_of_its_document(void **state)
+static void a_number_is_of_its_document(void **)
 {
-    (void)state;
     expect(DOCUMENT("居民身份证", "11010519491231002X"), "");
     expect(DOCUMENT("外国人永久居留身份证", "937840197802140015"), "");
     expect(DOCUMENT("港澳台居民居住证", "830000197810100019"), "");
@@ -54,20 +53,18 @@ static void a_number_is_of_its_document(void **state)
            "id_number 按本条其他字段的取值，此项必填，不能为空\n");
 }
 
-static void a_name_in_radicals_is_recorded_in_characters(void **state)
+static void a_name_in_radicals_is_recorded_in_characters(void **)
 {
     static const char  copied[] = PARTY("\"name\":\"\u2f45\u00ad\u2f29\u2022\u2ee2\"");
     struct intake_item item;
     size_t             at = 0;
-    (void)state;
     assert_ok(json_item_read(reader, bytes_str(copied), 0, now, NULL, &item));
     while (at < item.values_n && !bytes_eq(item.values[at].field->name, BYTES_LIT("name"))) at++;
     assert_true(at < item.values_n && bytes_eq(item.values[at].json, BYTES_LIT("\"方小·马\"")));
 }
 
-static void a_firm_has_its_code(void **state)
+static void a_firm_has_its_code(void **)
 {
-    (void)state;
     expect(PARTY("\"name\":\"甲\",\"id_type\":\"营业执照\",\"credit_code\":\"91350100M000100Y43\""),
            "");
     expect(PARTY("\"name\":\"甲\",\"id_type\":\"营业执照\",\"credit_code\":\"91350299M0003QKT79\""),
@@ -75,9 +72,8 @@ static void a_firm_has_its_code(void **state)
 }
 
 /* One borrower has one name, whatever code point an older system gives a character. */
-static void old_characters_become_those_of_today(void **state)
+static void old_characters_become_those_of_today(void **)
 {
-    (void)state;
     struct intake_item item;
     const char        *text = PARTY("\"name\":\"王\ue863\",\"id_type\":\"护照\",\"id_number\":"
                                            "\"E12345678\"");
@@ -86,9 +82,8 @@ static void old_characters_become_those_of_today(void **state)
     assert_true(bytes_eq(item.values[2].json, BYTES_LIT("\"王䶮\"")));
 }
 
-static void a_wrong_order_names_the_other_date(void **state)
+static void a_wrong_order_names_the_other_date(void **)
 {
-    (void)state;
     expect("{\"event_number\":\"E1\",\"source\":\"core\",\"kind\":\"consent.grant\",\"matter\":"
            "\"L1\",\"fields\":{\"contract_no\":\"L1\",\"consent_no\":\"1\",\"agreement\":"
            "\"业务授权\",\"version\":\"1\",\"purposes\":\"授信\",\"subject.name\":\"甲\","
@@ -97,18 +92,16 @@ static void a_wrong_order_names_the_other_date(void **state)
            "valid_until 早于“有效期起”，请核对这两个日期\n");
 }
 
-static int set_up(void **state)
+static int set_up(void **)
 {
     DEFER(buf_fini) struct buf why = {0};
-    (void)state;
     assert_ok(catalog_open_built_in(&catalog, &why));
     assert_ok(json_item_open(catalog, &reader));
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     json_item_close(&reader);
     catalog_close(&catalog);
     return 0;

@@ -19,13 +19,12 @@ static void assert_same_field(const struct kind_field *a, const struct kind_fiel
 }
 
 /* The mappings of today name fields that a release did not have. */
-static void released_kinds_become_those_of_today(void **state)
+static void released_kinds_become_those_of_today(void **)
 {
     static const char *const             releases[] = {"f311646", "48cc470"};
     DEFER(catalog_close) struct catalog *today = NULL;
     DEFER(buf_fini) struct buf           why = {0};
     char                                 kinds[4096], mappings[4096];
-    (void)state;
     assert_ok(catalog_open_built_in(&today, &why));
     assert_ok(path_join(vectors, "../../data/mappings", mappings, sizeof mappings));
     for (size_t r = 0; r < COUNT_OF(releases); r++) {
@@ -73,7 +72,7 @@ static const struct kind_field *field_in(const struct catalog *c, const char *ki
     return kind_field_named(catalog_kind(c, bytes_str(kind)), bytes_str(name));
 }
 
-static void what_a_bank_has_changed_stays(void **state)
+static void what_a_bank_has_changed_stays(void **)
 {
     // clang-format off
     static const char own[] = HEAD("loan.contract") NUMBER
@@ -85,7 +84,6 @@ static void what_a_bank_has_changed_stays(void **state)
     // clang-format on
     DEFER(catalog_close) struct catalog *c = catalog_with("loan.contract", own);
     const struct kind                   *k = catalog_kind(c, BYTES_LIT("loan.contract"));
-    (void)state;
     assert_true(k->retention_days == 9 && k->fields[0].max == 7 && k->fields[0].mask == MASK_NONE);
     for (size_t i = 1; i < k->fields_n; i++)
         assert_true(!k->fields[i].required && k->fields[i].when_field < 0);
@@ -103,28 +101,25 @@ static void what_a_bank_has_changed_stays(void **state)
     assert_non_null(field_in(c, "loan.drawdown", "storage"));
 }
 
-static void a_length_of_its_own_stays(void **state)
+static void a_length_of_its_own_stays(void **)
 {
     DEFER(catalog_close)
     struct catalog *c = catalog_with(
         "case.scan",
         HEAD("case.scan") NUMBER FIELD("name: read.fields, label: 全, type: text, max: 300"));
-    (void)state;
     assert_int_equal(field_in(c, "case.scan", "read.fields")->max, 300);
 }
 
-static void a_kind_of_the_bank_gets_the_common_fields(void **state)
+static void a_kind_of_the_bank_gets_the_common_fields(void **)
 {
     DEFER(catalog_close)
     struct catalog *c = catalog_with("bank.own", HEAD("bank.own") "common: true\n" NUMBER);
-    (void)state;
     assert_non_null(field_in(c, "bank.own", "corroboration"));
 }
 
-static void a_full_kind_opens_as_it_is(void **state)
+static void a_full_kind_opens_as_it_is(void **)
 {
     DEFER(buf_fini) struct buf text = {0};
-    (void)state;
     assert_ok(buf_add_str(&text, HEAD("loan.contract") NUMBER));
     for (int i = 1; i < CATALOG_FIELDS_MAX; i++)
         assert_ok(buf_addf(&text, FIELD("name: f%d, label: 日, type: date"), i));

@@ -18,9 +18,8 @@ static void a_jpeg(void **state)
     EXPECT(jpeg_end_check, "\xff\xd8\xff\xe1\0\6\xff\xd8\xff\xd9\xff\xda\0", CELL_FILE_CUT);
 }
 
-static void a_jpeg_sent_as_text(void **state)
+static void a_jpeg_sent_as_text(void **)
 {
-    (void)state;
     DEFER(buf_fini) struct buf jpeg = {0};
     assert_ok(buf_add_str(&jpeg, "\xff\xd8\xff\xda"));
     for (int i = 0; i < 100; i++) assert_ok(buf_add_str(&jpeg, "\r\n........"));
@@ -31,9 +30,8 @@ static void a_jpeg_sent_as_text(void **state)
 }
 
 /* A scan of nothing but such bytes, without its end, is read once. */
-static void a_jpeg_full_of_markers(void **state)
+static void a_jpeg_full_of_markers(void **)
 {
-    (void)state;
     static uint8_t jpeg[8 * 1024 * 1024];
     for (size_t i = 0; i < sizeof jpeg; i++) jpeg[i] = i % 2 == 0 ? 0xff : i == 1 ? 0xd8 : 0;
     expect_end(jpeg_end_check, BYTES_OF(jpeg), CELL_FILE_CUT);
@@ -77,9 +75,8 @@ static void a_tiff_with_a_nonsensical_size(void **state)
 }
 
 /* Its one directory lists a million strips, and is its own next one. */
-static void a_tiff_in_a_circle(void **state)
+static void a_tiff_in_a_circle(void **)
 {
-    (void)state;
     enum { STRIPS = 1000000 };
     static uint8_t tiff[13 + 18 + 4 * STRIPS] =
         "II*\0\10\0\0\0\1\0\x11\1\4\0\x40\x42\x0f\0\x1a\0\0\0\10\0\0";

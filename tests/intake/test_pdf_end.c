@@ -26,9 +26,8 @@ static void expect_part(const struct buf *pdf, size_t n, enum cell_defect want)
     expect_end(pdf_end_check, (struct bytes){pdf->p, n}, want);
 }
 
-static void a_pdf_is_whole_or_broke_off(void **state)
+static void a_pdf_is_whole_or_broke_off(void **)
 {
-    (void)state;
     DEFER(buf_fini) struct buf pdf = {0};
     make_pdf(&pdf, 0);
     expect_part(&pdf, pdf.n, CELL_NONE);
@@ -41,9 +40,8 @@ static void a_pdf_is_whole_or_broke_off(void **state)
     expect_part(&pdf, pdf.n, CELL_FILE_CUT);
 }
 
-static void what_stands_behind_the_end(void **state)
+static void what_stands_behind_the_end(void **)
 {
-    (void)state;
     DEFER(buf_fini) struct buf pdf = {0};
     make_pdf(&pdf, 0);
     for (size_t i = 0; i < 70000; i++) assert_ok(buf_add_byte(&pdf, i % 3 == 0 ? '\n' : 0));
@@ -55,9 +53,8 @@ static void what_stands_behind_the_end(void **state)
     expect_part(&pdf, pdf.n, CELL_NONE);
 }
 
-static void references_that_fit_nowhere_are_repaired(void **state)
+static void references_that_fit_nowhere_are_repaired(void **)
 {
-    (void)state;
     DEFER(buf_fini) struct buf pdf = {0};
     make_pdf(&pdf, 31);
     expect_part(&pdf, pdf.n, CELL_NONE);
@@ -89,9 +86,8 @@ static void read_as_utf8(struct bytes from, struct buf *out)
         else assert_ok(buf_add_str(out, "\xef\xbf\xbd"));
 }
 
-static void sent_as_text(void **state)
+static void sent_as_text(void **)
 {
-    (void)state;
     static void (*const ways[])(struct bytes, struct buf *) = {add_carriage_returns,
                                                                drop_carriage_returns, read_as_utf8};
     DEFER(buf_fini) struct buf pdf = {0};
@@ -105,9 +101,8 @@ static void sent_as_text(void **state)
 }
 
 /* No cross-references, and streams whose length is an object that is missing, or the last one. */
-static void streams_of_unknown_length(void **state)
+static void streams_of_unknown_length(void **)
 {
-    (void)state;
     for (int last = 0; last < 2; last++) {
         DEFER(buf_fini) struct buf pdf = {0};
         assert_ok(buf_add_str(&pdf, "%PDF-1.7\n1 0 obj\n"));
@@ -133,9 +128,8 @@ static void make_signed(struct buf *out, size_t behind, size_t size)
 
 /* All of it is text, so a viewer opens it; but what was signed lies elsewhere, or is not all there.
  */
-static void a_signed_pdf_of_text(void **state)
+static void a_signed_pdf_of_text(void **)
 {
-    (void)state;
     DEFER(buf_fini) struct buf pdf = {0}, sent = {0};
     make_signed(&pdf, 100, 200);
     const uint8_t *value = memmem(pdf.p, pdf.n, "<00>", 4);
@@ -146,9 +140,8 @@ static void a_signed_pdf_of_text(void **state)
     expect_part(&sent, sent.n, CELL_FILE_AS_TEXT);
 }
 
-static void no_pdf_at_all_is_not_judged(void **state)
+static void no_pdf_at_all_is_not_judged(void **)
 {
-    (void)state;
     static const uint8_t zeros[5000] = "%PDF-1.7";
     expect_end(pdf_end_check, BYTES_LIT("%PDF-1.7 and no object"), CELL_NONE);
     expect_end(pdf_end_check, BYTES_OF(zeros), CELL_FILE_CUT);

@@ -22,13 +22,12 @@ static void expect_rows(const struct raw_batch_row *row, size_t n, const char *l
     if (n > 0) assert_true(bytes_eq(row->cells[n - 1], bytes_str(last)));
 }
 
-static void rows_are_found_by_their_line(void **state)
+static void rows_are_found_by_their_line(void **)
 {
     const struct mapping m = mapping_of(ROWS_CSV, ",");
     const struct bytes   content = BYTES_LIT("event,note\r\nE1,a\r\nE2,\"b\nc\"\r\nE3,d\r\nE4,\"e");
     struct raw_batch_row_reader *r = NULL;
     const struct raw_batch_row  *row;
-    (void)state;
     assert_ok(raw_batch_rows_open(&m, content, &r, &row));
     expect_rows(row, 2, "note");
     assert_ok(raw_batch_rows_find_by_line(r, 3, &row));
@@ -43,9 +42,8 @@ static void rows_are_found_by_their_line(void **state)
 
 /* Excel leaves the last delimiters out. In a last row that was perhaps cut off they may be missing,
  * and so may be what stood behind them. */
-static void rows_of_a_spreadsheet_are_as_wide_as_its_head(void **state)
+static void rows_of_a_spreadsheet_are_as_wide_as_its_head(void **)
 {
-    (void)state;
     for (int saved = 0; saved < 2; saved++) {
         struct mapping               m = mapping_of(ROWS_CSV, ",");
         const struct bytes           content = BYTES_LIT("event,a,note\nE1,a\n1,2,3,4\nE2,b");

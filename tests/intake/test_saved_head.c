@@ -9,9 +9,8 @@
 #define YUAN " E1 \"L1\" \"王芳\" \"0.10\"\n"
 #define WAN  " E1 \"L1\" \"王芳\" \"1000.00\"\n"
 
-static void an_amount_is_in_its_unit(void **state)
+static void an_amount_is_in_its_unit(void **)
 {
-    (void)state;
     static const char *const all[][2] = {
         {"单位：万元,,,,\n" HEAD ROW, "3" WAN},
         {"3月明细,,,单位：,万元\n" HEAD ROW, "3" WAN},
@@ -35,9 +34,8 @@ static void an_amount_is_in_its_unit(void **state)
     for (size_t i = 0; i < COUNT_OF(all); i++) expect_saved(all[i][0], all[i][1]);
 }
 
-static void an_unclear_unit_refuses_the_file(void **state)
+static void an_unclear_unit_refuses_the_file(void **)
 {
-    (void)state;
     expect_refused(STRICT SAVED, "单位：万元,,,,\n编号,号,名,额（元）,时\n" ROW, "单位");
     expect_refused(STRICT SAVED, "单位：万元,,单位：元,,\n" HEAD ROW, "有两种");
     expect_refused(STRICT SAVED, "币种：美元,,,,\n" HEAD ROW, "外币");
@@ -56,9 +54,8 @@ static void an_unclear_unit_refuses_the_file(void **state)
     expect_refused(STRICT "gb18030\n", "编号,号,名,额（万元）,时\n" ROW, "缺少此列");
 }
 
-static void headers_as_people_write_them(void **state)
+static void headers_as_people_write_them(void **)
 {
-    (void)state;
     static const char *const all[][2] = {
         {"*编号,*号（必填）,名：,额（元）,时（YYYY-MM-DD hh:mm:ss）\n" ROW, "2" YUAN},
         {"序号,编号,号,名,额,时\n1,E1,L1,王芳,0.10,\n", "2" YUAN},
@@ -75,9 +72,8 @@ static void headers_as_people_write_them(void **state)
     expect_refused(STRICT SAVED, "编号，号，名，额，时\nE1，L1，王芳，0.10，\n", "中文标点“，”");
 }
 
-static void rows_that_are_no_data(void **state)
+static void rows_that_are_no_data(void **)
 {
-    (void)state;
     static const char *const all[][2] = {
         {HEAD ROW "合　　计,,,0.10,\n", "2" YUAN "3  columns:\n"},
         {HEAD ROW "Total,,,0.10,\n", "2" YUAN "3 Total columns:\n"},
@@ -93,9 +89,8 @@ static void rows_that_are_no_data(void **state)
 }
 
 /* The first table ends where another unit begins, however long both are. */
-static void a_second_table_in_another_unit(void **state)
+static void a_second_table_in_another_unit(void **)
 {
-    (void)state;
     DEFER(buf_fini) struct buf text = {0}, content = {0}, out = {0};
     assert_ok(buf_add_str(&text, HEAD));
     for (int i = 0; i < 100; i++) {
@@ -113,18 +108,16 @@ static void a_second_table_in_another_unit(void **state)
 #define IGNORED "gb18030\nspreadsheet: true\nignored: [币种]\n"
 
 /* A column that the mapping passes over may still say that an amount is none of ours. */
-static void a_column_of_currencies(void **state)
+static void a_column_of_currencies(void **)
 {
-    (void)state;
     DEFER(buf_fini) struct buf content = {0};
     add_gb18030("编号,号,名,额,时,币种\nE1,L1,王芳,0.10,,人民币\nE2,L1,王芳,0.10,,156\n", &content);
     expect_rows(STRICT IGNORED, buf_bytes(&content), "2" YUAN "3 E2 \"L1\" \"王芳\" \"0.10\"\n");
     expect_refused(STRICT IGNORED, "编号,号,名,额,时,币种\nE1,L1,王芳,0.10,,USD\n", "unit");
 }
 
-static void the_cell_above(void **state)
+static void the_cell_above(void **)
 {
-    (void)state;
     static const char *const all[][2] = {
         {HEAD ROW "E2,同上,〃,0.20,\nE3,同 上,李娜,0.30,\n",
          "2" YUAN "3 E2 \"L1\" \"王芳\" \"0.20\"\n4 E3 \"L1\" \"李娜\" \"0.30\"\n"},
@@ -136,9 +129,8 @@ static void the_cell_above(void **state)
     for (size_t i = 0; i < COUNT_OF(all); i++) expect_saved(all[i][0], all[i][1]);
 }
 
-static void cells_as_programs_write_them_for_excel(void **state)
+static void cells_as_programs_write_them_for_excel(void **)
 {
-    (void)state;
     expect_saved(HEAD "=\"E1\",=\"L1\",'王芳',0.10,\n", "2" YUAN);
     expect_saved("编号,号,名,额,时\r\r\nE1,L1,王芳,0.10,\r\r\n", "2" YUAN);
     expect_saved(HEAD "E1,=\"L1,王芳,0.10,\n", "2 E1 quote:\n");

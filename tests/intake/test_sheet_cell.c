@@ -40,9 +40,8 @@ static void expect(reader *read, const char *cell, const char *want)
 }
 
 /* With 15 digits, as it is shown, and with the 17 that a workbook keeps of its binary value. */
-static void every_amount_reads_as_the_same_fen(void **state)
+static void every_amount_reads_as_the_same_fen(void **)
 {
-    (void)state;
     for (int i = 0; i < ROUNDS; i++) {
         const uint64_t limit = (uint64_t[]){1000, 1000000, 10000000000, 999999999999999}[i % 4];
         const uint64_t fen = random_below(limit);
@@ -61,9 +60,8 @@ static void every_amount_reads_as_the_same_fen(void **state)
     }
 }
 
-static void numbers_of_a_workbook(void **state)
+static void numbers_of_a_workbook(void **)
 {
-    (void)state;
     expect(sheet_read_money, "1234.5599999999999", "1234.56");
     expect(sheet_read_money, "0.30000000000000004", "0.30");
     expect(sheet_read_money, "1000.125", "1000.125"); /* more than fen: its field refuses it */

@@ -17,9 +17,8 @@ static void expect_unit(struct sheet_unit unit, const char *text, const char *wa
     if (strcmp(got, want) != 0) fail_msg("%s: %s instead of %s", text, got, want);
 }
 
-static void what_a_text_states(void **state)
+static void what_a_text_states(void **)
 {
-    (void)state;
     static const char *const all[][2] = {
         {"单位：万元", "万元"},
         {"单位:千元", "千元"},
@@ -94,9 +93,8 @@ static void what_a_text_states(void **state)
         expect_unit(sheet_unit_stated(bytes_str(all[i][0])), all[i][0], all[i][1]);
 }
 
-static void what_stands_around_a_header(void **state)
+static void what_stands_around_a_header(void **)
 {
-    (void)state;
     static const char *const all[][3] = {
         {"还本金额（元）", "还本金额", "元"},
         {"还本金额(万元)", "还本金额", "万元"},

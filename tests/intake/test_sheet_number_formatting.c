@@ -14,9 +14,8 @@ static void expect(const char *value, struct sheet_number_format f,
         fail_msg("%s: %.*s instead of %s", value, (int)got.n, (const char *)got.p, want);
 }
 
-static void numbers_as_shown(void **state)
+static void numbers_as_shown(void **)
 {
-    (void)state;
     static const char *const all[][3] = {
         {"", "1000", "1000"},
         {"", "0", "0"},
@@ -59,9 +58,8 @@ static void numbers_as_shown(void **state)
 }
 
 /* As the same text in a CSV: the field refuses it, or has it as people see it. */
-static void units_stay_with_the_number(void **state)
+static void units_stay_with_the_number(void **)
 {
-    (void)state;
     static const char *const all[][3] = {
         {"0.00\"万元\"", "23", "23万元"},
         {"0.00万元", "23", "23万元"},
@@ -108,9 +106,8 @@ static void units_stay_with_the_number(void **state)
         expect(all[i][1], sheet_format_parse(bytes_str(all[i][0])), SHEET_SINCE_1900, all[i][2]);
 }
 
-static void days_and_times(void **state)
+static void days_and_times(void **)
 {
-    (void)state;
     static const char *const all[][3] = {
         {"yyyy/m/d h:mm", "46086.395833333336", "2026-03-05 09:30:00"},
         {"yyyy\\-mm\\-dd\\ hh:mm:ss", "46117.586909722224", "2026-04-05 14:05:09"},
@@ -159,9 +156,8 @@ static void expect_shown(const char *value, const char *code, enum number_to_tex
 }
 
 /* An amount has the places that people see, a version its zeros; nothing else changes. */
-static void what_people_see(void **state)
+static void what_people_see(void **)
 {
-    (void)state;
     expect_shown("37.4583333333333", "0.00", SHEET_AS_AMOUNT, "37.46");
     expect_shown("37.4549999999999997", "#,##0.00", SHEET_AS_AMOUNT, "37.46");
     expect_shown("999.999", "0.00_ ", SHEET_AS_AMOUNT, "1000");

@@ -57,7 +57,7 @@ static void every_day_reads_as_the_same_one(void **state)
 }
 
 /* All of them are half past nine, and a quarter of a minute. */
-static void one_time_in_many_words(void **state)
+static void one_time_in_many_words(void **)
 {
     static const char *const cells[] = {
         "2026-03-05 09:30:15",
@@ -79,14 +79,13 @@ static void one_time_in_many_words(void **state)
         "2026－03－05　09：30：15",
         "2026。3。5 9:30:15",
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cells); i++) {
         expect(SHEET_TIME_MOMENT, cells[i], "2026-03-05 09:30:15");
         assert_false(sheet_time_lacks_seconds(bytes_str(cells[i])));
     }
 }
 
-static void parts_of_the_day(void **state)
+static void parts_of_the_day(void **)
 {
     static const char *const cells[][2] = {
         {"2026/3/5 下午 3:30:15", "2026-03-05 15:30:15"},
@@ -102,25 +101,23 @@ static void parts_of_the_day(void **state)
         {"2026年3月5日 9点整", "2026-03-05 09:00:00"},
         {"2026-03-05-09.30.15.123456", "2026-03-05 09:30:15.123456"},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cells); i++)
         expect(SHEET_TIME_MOMENT, cells[i][0], cells[i][1]);
 }
 
-static void days_in_words(void **state)
+static void days_in_words(void **)
 {
     static const char *const cells[] = {
         "2026年3月5日",       "二〇二六年三月五日", "2026年3月5日 星期四",
         "2026－3－5",         "2026—03—05",         "2026. 3. 5",
         "2026-03-05 0:00:00", "20260305",           "2026年3月5号"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cells); i++) expect(SHEET_TIME_DAY, cells[i], "2026-03-05");
     expect(SHEET_TIME_DAY, "二〇二六年十二月二十日", "2026-12-20");
     expect(SHEET_TIME_DAY, "二〇二六年十月十五日", "2026-10-15");
     expect(SHEET_TIME_DAY, "二〇二六年十一月二十一日", "2026-11-21");
 }
 
-static void what_two_people_read_differently(void **state)
+static void what_two_people_read_differently(void **)
 {
     static const char *const cells[] = {"2026/3/5 上午 12:30:15",
                                         "2026/3/5 晚上 12:30:15",
@@ -137,15 +134,13 @@ static void what_two_people_read_differently(void **state)
                                         "约2026/3/5 9:30:15",
                                         "2026/3/5 9:3:15",
                                         "2026-03-05T09:30:15Z"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cells); i++) expect(SHEET_TIME_MOMENT, cells[i], cells[i]);
 }
 
-static void seconds_that_are_missing(void **state)
+static void seconds_that_are_missing(void **)
 {
     static const char *const cells[] = {"2026/3/5 9:30", "202603050930", "2026年3月5日 9时30分",
                                         "2026年3月5日 ９：３０"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cells); i++) {
         expect(SHEET_TIME_MOMENT, cells[i], "2026-03-05 09:30:00");
         assert_true(sheet_time_lacks_seconds(bytes_str(cells[i])));
@@ -153,7 +148,7 @@ static void seconds_that_are_missing(void **state)
     assert_false(sheet_time_lacks_seconds(BYTES_LIT("2026/3/5")));
 }
 
-static void what_is_lost_is_not_guessed(void **state)
+static void what_is_lost_is_not_guessed(void **)
 {
     static const struct {
         const char      *cell;
@@ -172,7 +167,6 @@ static void what_is_lost_is_not_guessed(void **state)
         {"2026/3-5", CELL_NONE},
         {"2026/3/5 25", CELL_NONE},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         expect(SHEET_TIME_MOMENT, rows[i].cell, rows[i].cell);
         assert_int_equal(sheet_time_trap(SHEET_TIME_MOMENT, bytes_str(rows[i].cell)), rows[i].trap);

@@ -18,14 +18,13 @@ static void expect_rows(struct bytes workbook, const char *wanted)
         fail_msg("%.*s", (int)csv.n, (const char *)csv.p);
 }
 
-static void texts_stay_what_they_are(void **state)
+static void texts_stay_what_they_are(void **)
 {
     static const char *const   cells[][3] = {{"event", "name", "note"},
                                              {"=1+1", " 6200990001100773670", "mend it"},
                                              {"<a> & \"b\"", "00123", ""},
                                              {"", "", "far"}};
     DEFER(buf_fini) struct buf sheet = {0}, out = {0};
-    (void)state;
     assert_ok(workbook_begin_sheet(&sheet, 3));
     for (size_t i = 0; i < COUNT_OF(cells); i++) {
         for (size_t k = 0; k < 3; k++)
@@ -83,22 +82,20 @@ static const char *const odd_parts[][2] = {
      "<s><cellXfs><xf numFmtId='0'/><xf numFmtId='10'/><xf numFmtId='14'/></cellXfs></s>"}};
 static const char odd_rows[] = "\"event\",\"rate\"\n\"2026-03-05\",\"4.35%\"\n";
 
-static void parts_are_found_by_their_relations(void **state)
+static void parts_are_found_by_their_relations(void **)
 {
     DEFER(buf_fini) struct buf out = {0}, csv = {0};
     enum cell_defect           what;
-    (void)state;
     pack_parts(&out, odd_parts, COUNT_OF(odd_parts));
     expect_rows(buf_bytes(&out), odd_rows);
     pack_parts(&out, odd_parts, COUNT_OF(odd_parts) - 1); /* its formats are lost */
     assert_int_equal(workbook_read(buf_bytes(&out), &wish, &csv, &what), GZ_MALFORMED);
 }
 
-static void no_damaged_byte_changes_a_value(void **state)
+static void no_damaged_byte_changes_a_value(void **)
 {
     DEFER(buf_fini) struct buf out = {0};
     size_t                     refused = 0;
-    (void)state;
     pack_parts(&out, odd_parts, COUNT_OF(odd_parts));
     for (size_t i = 0; i < out.n; i++) {
         DEFER(buf_fini) struct buf csv = {0};
@@ -111,7 +108,7 @@ static void no_damaged_byte_changes_a_value(void **state)
     assert_true(refused > out.n / 2);
 }
 
-static void as_spreadsheets_save_it(void **state)
+static void as_spreadsheets_save_it(void **)
 {
     static const char strings[] =
         "<sst xmlns='x'><si><t>event</t></si><si><r><t>na</t></r><r><t>me</t></r></si>"
@@ -122,13 +119,12 @@ static void as_spreadsheets_save_it(void **state)
         "</x:c><x:c r='C3' s='1'/></x:row><x:row r='4'><x:c r='A4'><x:f>1+1</x:f><x:v>2</x:v></x:c>"
         "<x:c r='C4'><x:v>7</x:v></x:c></x:row></x:sheetData></x:worksheet>";
     DEFER(buf_fini) struct buf out = {0};
-    (void)state;
     pack_workbook(&out, strings, sheet);
     expect_rows(buf_bytes(&out), "\"event\",\"name\"\n\n\"\",\"曾\"\n\"2\",\"\",\"7\"\n");
 }
 
 /* IF(B2="","",…) is filled down as far as rows may come. */
-static void formulas_that_came_to_an_empty_text(void **state)
+static void formulas_that_came_to_an_empty_text(void **)
 {
     static const char sheet[] = "<worksheet><sheetData><row><c t='str'><v>event</v></c></row>"
                                 "<row><c t='str'><f>A1</f><v></v></c></row>"
@@ -136,24 +132,22 @@ static void formulas_that_came_to_an_empty_text(void **state)
                                 "<row><c t='str'><f>A1</f></c></row>"
                                 "<row><c><f>A1</f><v></v></c></row></sheetData></worksheet>";
     DEFER(buf_fini) struct buf out = {0};
-    (void)state;
     pack_workbook(&out, "<sst/>", sheet);
     expect_rows(buf_bytes(&out), "\"event\"\n\n\n\"=\"\n\"=\"\n");
 }
 
 /* Whoever mends rows may widen a header, and the note is still left out. */
-static void a_note_under_a_changed_header(void **state)
+static void a_note_under_a_changed_header(void **)
 {
     static const char          sheet[] = "<worksheet><sheetData><row><c t='str'><v>event </v></c>"
                                          "<c t='str'><v>no\nte</v></c></row><row><c><v>1</v></c>"
                                          "<c t='str'><v>done</v></c></row></sheetData></worksheet>";
     DEFER(buf_fini) struct buf out = {0};
-    (void)state;
     pack_workbook(&out, "<sst/>", sheet);
     expect_rows(buf_bytes(&out), "\"event \"\n\"1\"\n");
 }
 
-static void what_is_none_is_refused(void **state)
+static void what_is_none_is_refused(void **)
 {
     static const char *const sheets[] = {
         "<worksheet><sheetData><row><c t='s'><v>9</v></c></row></sheetData></worksheet>",
@@ -163,7 +157,6 @@ static void what_is_none_is_refused(void **state)
     };
     DEFER(buf_fini) struct buf out = {0}, csv = {0};
     enum cell_defect           what;
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(sheets); i++) {
         pack_workbook(&out, "<sst/>", sheets[i]);
         assert_int_equal(workbook_read(buf_bytes(&out), &wish, &csv, &what), GZ_MALFORMED);

@@ -55,14 +55,13 @@ static void wait_for_robots(struct bank_fixture *f, int64_t matter_id)
     assert_true(round_of(f, matter_id) > 0);
 }
 
-static void what_comes_into_default_is_collected_once(void **state)
+static void what_comes_into_default_is_collected_once(void **)
 {
     struct bank_fixture                            f;
     DEFER(buf_fini) struct buf                     why = {0};
     DEFER(flow_library_close) struct flow_library *flows = NULL;
     struct job                                    *job = NULL;
     struct fixture_result                          r;
-    (void)state;
     fixture_init(&f);
     add_notices(&f);
     fixture_write(

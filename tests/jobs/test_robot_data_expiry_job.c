@@ -32,9 +32,8 @@ static int64_t add_task(int64_t loan, int days_ago)
     return t.id;
 }
 
-static enum gz_err count_file(void *ctx, int64_t id)
+static enum gz_err count_file(void *ctx, int64_t)
 {
-    (void)id;
     ++*(int *)ctx;
     return GZ_OK;
 }
@@ -52,13 +51,12 @@ static bool has_task(int64_t id)
     return robot_task_get(db, id, &t) == GZ_OK;
 }
 
-static void what_is_old_goes_by_itself(void **state)
+static void what_is_old_goes_by_itself(void **)
 {
     struct job     *job = NULL;
     struct matter   m;
     struct db      *writer = NULL;
     struct db_pool *pool = NULL;
-    (void)state;
     assert_ok(db_begin(db));
     add_matter(1, &m);
     const int64_t ancient = add_task(m.id, ROBOT_TASK_DAYS + 1);

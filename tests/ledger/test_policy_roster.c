@@ -36,9 +36,8 @@ static void assert_policy(const struct policy_roster *r, const char *pattern,
     assert_string_equal((const char *)made.p, (const char *)wanted.p);
 }
 
-static void a_chain_changes_by_one_member_at_a_time(void **state)
+static void a_chain_changes_by_one_member_at_a_time(void **)
 {
-    (void)state;
     const struct roster_seat a = new_seat("a", "http://a"), c = new_seat("c", "http://c"),
                              b = new_seat("b", "http://b"), rekeyed = new_seat("c", "http://c");
     const struct key           keys[] = {a.log, a.witness, c.log,       c.witness,
@@ -67,9 +66,8 @@ static void a_chain_changes_by_one_member_at_a_time(void **state)
                   keys);
 }
 
-static void a_court_takes_the_place_of_a_single_witness(void **state)
+static void a_court_takes_the_place_of_a_single_witness(void **)
 {
-    (void)state;
     const struct roster_seat own = new_seat("bank", "http://bank"),
                              court = new_seat("c", "http://c");
     const struct key           keys[] = {own.log, own.witness, court.witness};
@@ -91,9 +89,8 @@ static void a_court_takes_the_place_of_a_single_witness(void **state)
 }
 
 /* Writing these anew would change who must cosign, or whose log key one is. */
-static void other_shapes_are_refused(void **state)
+static void other_shapes_are_refused(void **)
 {
-    (void)state;
     static const char *const patterns[] = {
         "log @0 A\nlog @2 B\nwitness a @1 A\nwitness b @3 B\nquorum a\n",
         "log @0 A\nlog @2 B\nwitness a @1 A\nwitness b @3 B\ngroup g 1 a\nquorum g\n",

@@ -81,11 +81,10 @@ static void check_vector(json_t *row)
     free(text);
 }
 
-static void published_vectors(void **state)
+static void published_vectors(void **)
 {
     char   path[512];
     size_t rows = 0;
-    (void)state;
     snprintf(path, sizeof path, "%s/calc.jsonl", folder);
     FILE *f = fopen(path, "rb");
     assert_non_null(f);
@@ -131,14 +130,13 @@ static void is_text(fen amount, const char *text)
     assert_string_equal(fen_format_as_yuan(amount, out), text);
 }
 
-static void example_of_a_simple_loan(void **state)
+static void example_of_a_simple_loan(void **)
 {
     const struct claim_loan_note n =
         note(500000, 43500, (struct date){2024, 3, 21}, (struct date){2024, 7, 1});
     const struct claim_input in = {.notes_n = 1, .notes = &n, .cutoff = {2024, 12, 31}};
     struct claim_result      r;
     char                     rate[RATE_TEXT_SIZE];
-    (void)state;
     calculate(&in, &r);
     is_text(r.interest, "6162.51");
     is_text(r.penalty, "16584.38");
@@ -148,7 +146,7 @@ static void example_of_a_simple_loan(void **state)
     assert_string_equal(rate_format_as_percent(r.notes[0].penalty_rate, rate), "6.525");
 }
 
-static void example_of_instalments(void **state)
+static void example_of_instalments(void **)
 {
     static const struct claim_instalment schedule[] = {
         {{2025, 2, 21}, {2000000}}, {{2025, 3, 21}, {2000000}}, {{2025, 4, 21}, {2000000}}};
@@ -158,7 +156,6 @@ static void example_of_instalments(void **state)
         note(120000, 36000, (struct date){2025, 1, 21}, (struct date){2025, 6, 21});
     const struct claim_input in = {.notes_n = 1, .notes = &n, .cutoff = {2025, 6, 10}};
     struct claim_result      r;
-    (void)state;
     n.schedule = schedule;
     n.schedule_n = COUNT_OF(schedule);
     n.payments = payments;
@@ -172,7 +169,7 @@ static void example_of_instalments(void **state)
     is_text(r.total, "96267.25");
 }
 
-static void example_of_two_notes(void **state)
+static void example_of_two_notes(void **)
 {
     static const struct claim_payment       payment = {{2025, 4, 10}, {6000000}};
     static const struct claim_recovery_cost cost = {.name = BYTES_LIT("律师费"),
@@ -189,7 +186,6 @@ static void example_of_two_notes(void **state)
                                    .cutoff = {2025, 7, 1},
                                    .bankruptcy_on = {2025, 6, 1}};
     struct claim_result      r;
-    (void)state;
     notes[1].posting = POSTING_AT_MATURITY;
     calculate(&in, &r);
     is_text(r.principal, "72720.00");
@@ -215,13 +211,12 @@ static void refuse_note(const struct claim_loan_note *n, const char *pointer,
     assert_true(bytes_eq(refusals.first->pointer, bytes_str(pointer)));
 }
 
-static void values_out_of_bounds(void **state)
+static void values_out_of_bounds(void **)
 {
     const struct claim_loan_note good =
         note(500000, 43500, (struct date){2024, 3, 21}, (struct date){2024, 7, 1});
     const struct claim_instalment instalment = {.due = {2024, 5, 1}};
     struct claim_loan_note        bad = good;
-    (void)state;
     bad.principal = (struct money){0};
     refuse_note(&bad, "/notes/0/principal", REFUSAL_POSITIVE);
     bad = good;

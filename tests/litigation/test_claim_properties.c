@@ -171,10 +171,9 @@ static void days_are_additive(const struct invented *v)
         fail_msg("seed %" PRIu64 ": days are not additive", seed);
 }
 
-static void every_claim(void **state)
+static void every_claim(void **)
 {
     static struct invented v;
-    (void)state;
     for (const uint64_t end = seed + CLAIMS; seed < end; seed++) {
         invent(&v);
         steps_add_up(&v);
@@ -184,10 +183,9 @@ static void every_claim(void **state)
     }
 }
 
-static void fee_is_monotone(void **state)
+static void fee_is_monotone(void **)
 {
     struct court_fee last = {0};
-    (void)state;
     for (fen amount = 1; amount < (fen)INT64_MAX; amount += 1 + amount / 997) {
         const struct court_fee fee = court_fee_for_claim_amount(amount);
         assert_true(fee.full_fee >= last.full_fee && fee.halved_fee >= last.halved_fee &&

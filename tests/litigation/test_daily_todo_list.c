@@ -47,9 +47,8 @@ static void check_day(const struct suit_todo_input *cases, size_t n, enum daily_
     }
 #define TOLD(task) .is_filed = true, .told = FILING_TASK_BIT(task)
 
-static void what_follows_decides_the_order(void **state)
+static void what_follows_decides_the_order(void **)
 {
-    (void)state;
     const struct suit_todo_input cases[] = {
         SUIT("A", APPROVED), /* came first, and can wait */
         SUIT("B", RETURNED),
@@ -72,9 +71,8 @@ static void what_follows_decides_the_order(void **state)
               "later fee 1 2026-12-29 2.00 G\n");
 }
 
-static void each_sees_what_he_can_do(void **state)
+static void each_sees_what_he_can_do(void **)
 {
-    (void)state;
     const struct suit_todo_input cases[] = {
         SUIT("A", DRAFTED),
         SUIT("B", DRAFTED, .is_drafted_by_user = true), /* somebody else approves it */
@@ -96,9 +94,8 @@ static void each_sees_what_he_can_do(void **state)
               "open complete 1 2026-12-18 1000.00 C\n");
 }
 
-static void nothing_waits(void **state)
+static void nothing_waits(void **)
 {
-    (void)state;
     const struct suit_todo_input cases[] = {
         SUIT("A", APPROVED, .is_filed = true), /* the court has it */
         SUIT("B", DRAFTING),
@@ -122,9 +119,8 @@ static const char *stage_suit(enum filing_state filing, const char *court, bool 
         filed_suit_stage_as_shown_in_api(filed_suit_progress_of(&f)));
 }
 
-static void the_court_says_how_far_a_case_is(void **state)
+static void the_court_says_how_far_a_case_is(void **)
 {
-    (void)state;
     assert_string_equal(stage_suit(FILING_READY, "", false, false), "sending");
     assert_string_equal(stage_suit(FILING_SENT, "", false, false), "sending");
     assert_string_equal(stage_suit(FILING_UNKNOWN, "", false, false), "unknown");
@@ -142,9 +138,8 @@ static void the_court_says_how_far_a_case_is(void **state)
     assert_string_equal(stage_suit(FILING_DROPPED, "", false, false), "withdrawn");
 }
 
-static void a_change_is_the_drafter_s_until_its_last_day(void **state)
+static void a_change_is_the_drafter_s_until_its_last_day(void **)
 {
-    (void)state;
     const struct suit_todo_input cases[] = {
         SUIT("A", APPROVED, TOLD(CHANGED), .change_due = day_of(0), .is_drafted_by_user = true),
         SUIT("B", APPROVED, TOLD(CHANGED), .change_due = day_of(-1)),

@@ -57,9 +57,8 @@ static void assert_told(struct reminder_deadline d, const char *from, int days, 
     assert_string_equal((const char *)trace.p, wanted);
 }
 
-static void the_unseen_is_told_daily_and_then_to_reviewers(void **state)
+static void the_unseen_is_told_daily_and_then_to_reviewers(void **)
 {
-    (void)state;
     assert_told(duty_until(10, 13, REMINDER_YELLOW), "09-14 00:00", 4,
                 "09-14 09:00 chat owner\n09-15 09:00 chat owner\n09-16 09:00 chat owner\n"
                 "09-17 09:00 chat owner reviewer\n");
@@ -70,18 +69,16 @@ static void the_unseen_is_told_daily_and_then_to_reviewers(void **state)
                 "09-16 14:00 chat owner reviewer\n");
 }
 
-static void what_nobody_has_goes_to_all_who_draft(void **state)
+static void what_nobody_has_goes_to_all_who_draft(void **)
 {
     struct reminder_deadline d = duty_until(10, 13, REMINDER_YELLOW);
-    (void)state;
     d.responsible_account = 0;
     assert_told(d, "09-14 00:00", 1, "09-14 09:00 chat owner colleague\n");
 }
 
-static void a_look_silences_all_but_the_last_afternoon(void **state)
+static void a_look_silences_all_but_the_last_afternoon(void **)
 {
     struct reminder_deadline d = duty_until(9, 16, REMINDER_RED);
-    (void)state;
     d.is_seen_by_staff = true;
     assert_told(d, "09-14 00:00", 5, "09-16 14:00 chat owner reviewer\n");
     d.hearing_start_minute = 9 * 60 + 30; /* the hearing is over by then */
@@ -93,10 +90,9 @@ static void a_look_silences_all_but_the_last_afternoon(void **state)
     assert_told(d, "09-14 00:00", 5, "");
 }
 
-static void a_day_behind_rest_days_is_told_before_them(void **state)
+static void a_day_behind_rest_days_is_told_before_them(void **)
 {
     struct reminder_deadline d = duty_until(10, 8, REMINDER_YELLOW);
-    (void)state;
     d.is_seen_by_staff = true;
     assert_told(d, "09-28 00:00", 10, "09-30 09:00 chat owner\n");
     d.due_on.day = 9;
@@ -107,9 +103,8 @@ static void a_day_behind_rest_days_is_told_before_them(void **state)
                 "10-03 14:00 chat owner reviewer\n");
 }
 
-static void evenings_and_rest_days_are_for_what_cannot_wait(void **state)
+static void evenings_and_rest_days_are_for_what_cannot_wait(void **)
 {
-    (void)state;
     assert_told(duty_until(10, 8, REMINDER_RED), "10-06 00:00", 2, "");
     assert_told(duty_until(9, 1, REMINDER_RED), "10-02 00:00", 2, "");
     assert_told(duty_until(10, 4, REMINDER_RED), "10-02 00:00", 1,
@@ -120,7 +115,7 @@ static void evenings_and_rest_days_are_for_what_cannot_wait(void **state)
                 "09-15 19:00 chat owner\n09-15 19:15 reviewer\n09-16 09:00 chat owner reviewer\n");
 }
 
-static void what_comes_behind_a_message_waits_by_its_level(void **state)
+static void what_comes_behind_a_message_waits_by_its_level(void **)
 {
     static const struct {
         enum reminder_urgency level;
@@ -129,7 +124,6 @@ static void what_comes_behind_a_message_waits_by_its_level(void **state)
                  {REMINDER_ORANGE, "09-14 12:59", "09-14 13:00"},
                  {REMINDER_YELLOW, "09-14 17:59", "09-15 09:00"}};
     const struct reminder_recipient r = {OWNER, .last_message_at_s = seconds_at("09-14 09:00")};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         const struct reminder_deadline d = duty_until(9, 16, cases[i].level);
         assert_int_equal(reminder_decide_when_to_send(&d, &r, clock_at(seconds_at(cases[i].along))),
@@ -159,9 +153,8 @@ static void assert_digest(size_t size_max, const char *wanted)
     "固证：4 项期限待办，2 项须今日办理\n"                                          \
     "\n诉讼 S-1：缴费，2026年9月30日（今日到期）\nhttps://b/suits/S-1\n"
 
-static void a_digest_begins_with_what_ends_first_and_counts_the_rest(void **state)
+static void a_digest_begins_with_what_ends_first_and_counts_the_rest(void **)
 {
-    (void)state;
     assert_digest(
         1000, DIGEST_HEAD
         "\n诉讼 S-2：上诉，2026年10月8日（明日起为休息日，请今日办理）\nhttps://b/suits/S-2\n"

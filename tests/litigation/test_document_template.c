@@ -83,9 +83,8 @@ static const struct sample {
      "A|甲⏎乙"},
 };
 
-static void what_forms_say(void **state)
+static void what_forms_say(void **)
 {
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(samples); i++) {
         DEFER(buf_fini) struct buf out = {0};
         struct template_error      fault = {0};
@@ -125,9 +124,8 @@ static const struct wrong {
     {"A | \xb0\xa1", 0, ""},
 };
 
-static void what_is_wrong_with_a_form(void **state)
+static void what_is_wrong_with_a_form(void **)
 {
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(wrongs); i++) {
         DEFER(buf_fini) struct buf out = {0};
         struct template_error      f = {0};
@@ -140,7 +138,7 @@ static void what_is_wrong_with_a_form(void **state)
 }
 
 /* Every name in them leads somewhere, whatever a suit says. */
-static void built_in_forms(void **state)
+static void built_in_forms(void **)
 {
     static const struct {
         enum court_document_kind kind;
@@ -154,7 +152,6 @@ static void built_in_forms(void **state)
                {PAPER_FILING, ""}};
     const struct bytes       none = {0};
     struct document_template form;
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(all); i++) {
         struct template_error f = {0};
         assert_ok(document_template_load(all[i].kind, bytes_str(all[i].version), none, &arena,
@@ -169,7 +166,7 @@ static void built_in_forms(void **state)
 }
 
 /* The contract may come from the bank's own system, and only the payments from a sheet. */
-static void the_evidence_list_promises_nothing_from_an_import(void **state)
+static void the_evidence_list_promises_nothing_from_an_import(void **)
 {
     struct suit_exhibit      payments = *(const struct suit_exhibit *)suit.evidence.first;
     struct suit_facts        imported = suit;
@@ -177,7 +174,6 @@ static void the_evidence_list_promises_nothing_from_an_import(void **state)
     struct template_error    f = {0};
     struct document_template form;
     struct paper             list;
-    (void)state;
     payments.source = BYTES_LIT("台账导入");
     payments.timing = BYTES_LIT("含导入的记录");
     payments.timing_tone = BYTES_LIT("warn");

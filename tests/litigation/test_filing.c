@@ -35,7 +35,7 @@ static struct buf repeat(const char *front, const char *piece, size_t most, cons
     return b;
 }
 
-static void all_defects_have_room(void **state)
+static void all_defects_have_room(void **)
 {
     static const struct {
         const char *front, *piece, *end;
@@ -49,7 +49,6 @@ static void all_defects_have_room(void **state)
         {"{\"subject\":[", "0", "]}", FILING_LINE_MAX},
         {"[", "[]", "]", FILING_LINE_MAX},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(lines); i++) {
         DEFER(buf_fini)
         struct buf    line = repeat(lines[i].front, lines[i].piece, lines[i].most, lines[i].end);
@@ -58,7 +57,7 @@ static void all_defects_have_room(void **state)
     }
 }
 
-static void a_line_is_strict(void **state)
+static void a_line_is_strict(void **)
 {
     static const char *const wrong[] = {"",
                                         "null",
@@ -67,7 +66,6 @@ static void a_line_is_strict(void **state)
                                         "{} {}",
                                         "{\"kind\":\"a\",\"kind\":\"a\"}",
                                         "{\"elements\":{\"a\":\"\",\"a\":\"\"}}"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(wrong); i++) {
         struct filing f;
         assert_int_equal(read_line(bytes_str(wrong[i]), &f), 1);
@@ -76,7 +74,7 @@ static void a_line_is_strict(void **state)
 }
 
 /* The whole table, as the specification has it. */
-static void who_may_move_what(void **state)
+static void who_may_move_what(void **)
 {
     static const char          wanted[] = "received: supplement_due by clerk\n"
                                           "received: accepted by case_system\n"
@@ -93,7 +91,6 @@ static void who_may_move_what(void **state)
                                           "accepted: deemed_withdrawn by judge\n"
                                           "returned: refused by judge\n";
     DEFER(buf_fini) struct buf seen = {0};
-    (void)state;
     for (enum court_filing_state from = COURT_RECEIVED; from <= COURT_DEEMED_WITHDRAWN; from++)
         for (enum court_filing_state to = COURT_RECEIVED; to <= COURT_DEEMED_WITHDRAWN; to++)
             for (enum court_step_actor by = 0; by < COURT_ACTORS; by++) {

@@ -24,9 +24,8 @@ static void assert_refusals(const char *name, unsigned n, uint64_t files_bytes, 
     assert_string_equal((const char *)lines.p, wanted);
 }
 
-static void each_limit_is_said_once_it_is_passed(void **state)
+static void each_limit_is_said_once_it_is_passed(void **)
 {
-    (void)state;
     assert_refusals("principal", 400, 2097152, "");
     assert_refusals("principal", 401, 0, "借据或担保过多，案件要素的项数超过法院在线接收的上限\n");
     assert_refusals("principal", 1200, 0, "起诉状和证据清单的文字总量超过法院在线接收的上限\n");
@@ -34,10 +33,9 @@ static void each_limit_is_said_once_it_is_passed(void **state)
     assert_refusals("colour", 3, 0, "案件要素有法院的受理规则未列出的内容\n");
 }
 
-static void a_court_without_rules_takes_the_usual_formats(void **state)
+static void a_court_without_rules_takes_the_usual_formats(void **)
 {
     const struct bytes court = BYTES_LIT("鲁9902"), none = {0};
-    (void)state;
     assert_true(filing_precheck_accepts_type(bytes_str(rules), court, "application/pdf"));
     assert_false(filing_precheck_accepts_type(bytes_str(rules), court, "image/png"));
     assert_true(filing_precheck_accepts_type(none, none, "image/png"));

@@ -47,9 +47,8 @@ static const char line[] =
 
 static struct key key;
 
-static int begin(void **state)
+static int begin(void **)
 {
-    (void)state;
     assert_ok(key_decode(bytes_str(vkey), &key));
     return 0;
 }
@@ -66,13 +65,12 @@ static struct expected_filing_receipt as_filed(void)
                                             .keys_n = 1};
 }
 
-static void the_example_is_right_and_encodes_to_itself(void **state)
+static void the_example_is_right_and_encodes_to_itself(void **)
 {
     DEFER(buf_fini) struct buf           text = {0};
     const struct expected_filing_receipt filed = as_filed();
     struct filing_receipt                r = {0};
     const char                          *why = NULL;
-    (void)state;
     assert_ok(filing_receipt_check(BYTES_LIT(example), &filed, &r, &why));
     assert_int_equal(r.received_at.s, 1797816600);
     assert_int_equal(time_diff_ms(r.publish_by, r.received_at),
@@ -82,10 +80,9 @@ static void the_example_is_right_and_encodes_to_itself(void **state)
     assert_memory_equal(example + text.n, "\n—", 4);
 }
 
-static void no_other_byte_is_taken(void **state)
+static void no_other_byte_is_taken(void **)
 {
     const struct expected_filing_receipt filed = as_filed();
-    (void)state;
     for (size_t i = 0; i < sizeof example - 1; i++) {
         uint8_t               wire[sizeof example - 1];
         struct filing_receipt r = {0};
@@ -100,13 +97,12 @@ static void no_other_byte_is_taken(void **state)
 }
 
 /* Rightly signed, but not for this filing. */
-static void it_is_for_this_filing_alone(void **state)
+static void it_is_for_this_filing_alone(void **)
 {
     struct expected_filing_receipt tries[7];
     struct filing_receipt          r;
     const char                    *why;
     struct key                     other = key;
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(tries); i++) tries[i] = as_filed();
     tries[0].chain_name = BYTES_LIT("guzheng/other");
     tries[1].court = BYTES_LIT("court-other");
@@ -124,7 +120,7 @@ static void it_is_for_this_filing_alone(void **state)
 }
 
 /* As a court does it. */
-static void what_a_court_signs_is_taken(void **state)
+static void what_a_court_signs_is_taken(void **)
 {
     char                       path[] = "/tmp/filing_receipt_XXXXXX";
     DEFER(buf_fini) struct buf note = {0}, signature = {0};
@@ -141,7 +137,6 @@ static void what_a_court_signs_is_taken(void **state)
                                         BYTES_LIT("0197c2f0-0000-7000-8000-000000000001")};
     struct key                 fresh;
     const char                *why;
-    (void)state;
     (void)close(mkstemp(path));
     (void)unlink(path);
     assert_ok(signer_create(path, SUITE_INTL, KEY_RECEIPT, r.court, &fresh));
@@ -157,7 +152,7 @@ static void what_a_court_signs_is_taken(void **state)
     signer_free(&signer);
 }
 
-static void no_value_makes_another_line(void **state)
+static void no_value_makes_another_line(void **)
 {
     DEFER(buf_fini) struct buf           text = {0};
     const struct expected_filing_receipt filed = as_filed();
@@ -165,7 +160,6 @@ static void no_value_makes_another_line(void **state)
     const char                          *why;
     const struct bytes wrong[] = {BYTES_LIT(""), BYTES_LIT("a\nb"), BYTES_LIT("a b"),
                                   BYTES_LIT("a\r")};
-    (void)state;
     assert_ok(filing_receipt_check(BYTES_LIT(example), &filed, &good, &why));
     for (size_t i = 0; i < COUNT_OF(wrong); i++) {
         r = good;

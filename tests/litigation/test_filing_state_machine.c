@@ -56,11 +56,10 @@ static void check_step(const char *trace, struct filing_delivery_state *c, const
     }
 }
 
-static void published_transcripts(void **state)
+static void published_transcripts(void **)
 {
     char   path[512];
     size_t rows = 0;
-    (void)state;
     (void)snprintf(path, sizeof path, "%s/filer-traces.jsonl", folder);
     FILE *f = fopen(path, "rb");
     assert_non_null(f);
@@ -206,12 +205,11 @@ static void pass_second(struct world *w, bool is_calm)
     else w->due_s = w->now_s;
 }
 
-static void whatever_happens_one_suit_is_filed_or_none(void **state)
+static void whatever_happens_one_suit_is_filed_or_none(void **)
 {
     static struct world w;
     const uint64_t      first = draw_seed();
     size_t              filed = 0, dropped = 0;
-    (void)state;
     for (uint64_t n = 0; n < WORLDS; n++) {
         w = (struct world){.seed = first + n, .c = {.state = FILING_READY}, .bytes = 1};
         w.random = (first + n) * 0x9e3779b97f4a7c15u | 1;

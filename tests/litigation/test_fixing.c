@@ -31,11 +31,10 @@ static struct fixing fixing_of(const json_t *of)
     return f;
 }
 
-static void the_words_are_those_of_the_vectors(void **state)
+static void the_words_are_those_of_the_vectors(void **)
 {
     char   path[1024], line[1024], words[DELAY_LABEL_SIZE];
     size_t n = 0;
-    (void)state;
     (void)snprintf(path, sizeof path, "%s/fixing.jsonl", folder);
     FILE *file = fopen(path, "r");
     assert_non_null(file);
@@ -58,13 +57,12 @@ static void the_words_are_those_of_the_vectors(void **state)
     assert_true(n >= 15);
 }
 
-static void a_paper_is_as_late_as_its_latest_record(void **state)
+static void a_paper_is_as_late_as_its_latest_record(void **)
 {
     const struct date   june = {2026, 6, 8}, july = {2026, 7, 21}, december = {2026, 12, 22};
     const struct fixing early[] = {{july, july, .is_made = false}, {june, june, .is_made = false}};
     struct fixing       paper = {.fixed = december, .is_made = true, .basis.is_checked = true};
     char                words[DELAY_LABEL_SIZE];
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(early); i++)
         add_source_record_to_delay_statistics(&paper, &early[i]);
     assert_string_equal(recording_delay_short_label(&paper, words), "原始记录当日存证");
@@ -89,11 +87,10 @@ static void a_paper_is_as_late_as_its_latest_record(void **state)
     assert_true(fixing_days(&imported) < 0);
 }
 
-static void few_records_are_cited_by_number(void **state)
+static void few_records_are_cited_by_number(void **)
 {
     const struct cited_record  list[] = {{BYTES_LIT("a-1"), 3}, {BYTES_LIT("b-2"), 4}};
     DEFER(buf_fini) struct buf text = {0};
-    (void)state;
     assert_ok(exhibit_citation_encode(list, COUNT_OF(list), &text));
     assert_true(bytes_eq(buf_bytes(&text), BYTES_LIT("a-1、b-2")));
     assert_true(exhibit_citation_includes_record(buf_bytes(&text),
@@ -105,10 +102,9 @@ static void few_records_are_cited_by_number(void **state)
 }
 
 /* Places 1, 2, 4, 5, 7, 8 …: a notice stands between each two repayments. */
-static void many_records_are_cited_by_place(void **state)
+static void many_records_are_cited_by_place(void **)
 {
     static struct cited_record list[3000];
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(list); i++) list[i].seq = i + i / 2 + 1;
     DEFER(buf_fini) struct buf text = {0}, cut = {0};
     assert_ok(exhibit_citation_encode(list, 600, &text));
@@ -123,11 +119,10 @@ static void many_records_are_cited_by_place(void **state)
 }
 
 /* A loan that an earlier version has parted: the second and third are of another matter. */
-static void records_of_other_matters_are_cited_by_number(void **state)
+static void records_of_other_matters_are_cited_by_number(void **)
 {
     static struct cited_record list[CITATION_IDS_MAX + 3];
     DEFER(buf_fini) struct buf text = {0};
-    (void)state;
     for (size_t i = 3; i < COUNT_OF(list); i++) list[i].seq = i - 1;
     list[0].seq = 1;
     list[1].evidence_number = BYTES_LIT("a-1");

@@ -6,9 +6,8 @@
 #include "litigation/loan_event.h"
 #include "check.h"
 
-static void a_docket_code_beyond_64_is_found(void **state)
+static void a_docket_code_beyond_64_is_found(void **)
 {
-    (void)state;
     struct docket_entry entries[] = {{.code = 127}, {.code = 63}};
     const struct docket docket = {.entries = entries, .n = COUNT_OF(entries)};
     assert_ptr_equal(docket_find_last_entry(&docket, DOCKET_BIT_OF(127), 0), &entries[0]);
@@ -16,9 +15,8 @@ static void a_docket_code_beyond_64_is_found(void **state)
     assert_int_equal(docket_count_entries(&docket, DOCKET_ANY_CODE), 2);
 }
 
-static void a_loan_event_beyond_64_is_found(void **state)
+static void a_loan_event_beyond_64_is_found(void **)
 {
-    (void)state;
     const struct loan_event    high = {.kind = 127}, low = {.kind = 63};
     const struct deadline_rule rule = {.begins = ON_KIND(127), .ends = ON_ANY};
     assert_true(loan_event_kind_is_in(&high, rule.begins));
@@ -26,9 +24,8 @@ static void a_loan_event_beyond_64_is_found(void **state)
     assert_true(loan_event_kind_is_in(&high, rule.ends));
 }
 
-static void a_filing_task_beyond_32_is_not_taken_for_another(void **state)
+static void a_filing_task_beyond_32_is_not_taken_for_another(void **)
 {
-    (void)state;
     const struct date      today = {2026, 12, 21};
     struct suit_todo_input suit = {
         .suit = SUIT_APPROVED, .is_filed = true, .told = FILING_TASK_BIT_OF(32 + FILING_TASK_FEE)};

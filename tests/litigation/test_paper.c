@@ -3,7 +3,7 @@
 
 #include "check.h"
 
-static void cells_and_their_lines(void **state)
+static void cells_and_their_lines(void **)
 {
     static const struct court_document_row rows[] = {
         {.cells_n = 2, .cells = {BYTES_LIT("A1"), BYTES_LIT("一\n二")}},
@@ -11,12 +11,11 @@ static void cells_and_their_lines(void **state)
     };
     const struct paper         p = {.kind = PAPER_ELEMENTS, .rows_n = 2, .rows = rows};
     DEFER(buf_fini) struct buf out = {0};
-    (void)state;
     assert_ok(court_document_to_plain_text(&p, &out));
     assert_true(bytes_eq(buf_bytes(&out), BYTES_LIT("A1|一⏎二\n|无|\n")));
 }
 
-static void as_json(void **state)
+static void as_json(void **)
 {
     static const struct suit_value_location_in_cell mark = {1, 0, 1, BYTES_LIT("/date")};
     static const struct court_document_row          row = {
@@ -29,7 +28,6 @@ static void as_json(void **state)
     };
     const struct paper         p = {.title = BYTES_LIT("表"), .rows_n = 1, .rows = &row};
     DEFER(buf_fini) struct buf out = {0};
-    (void)state;
     assert_ok(court_document_to_json(&p, &out));
     assert_true(bytes_eq(
         buf_bytes(&out),

@@ -12,11 +12,10 @@ static enum personal_document_owner owner_for(const char                        
     return personal_document_owner_of(&r, &reader);
 }
 
-static void an_authorisation_is_its_subjects(void **state)
+static void an_authorisation_is_its_subjects(void **)
 {
     struct personal_document_attributes r = {BYTES_LIT("consent.grant"),
                                              .subject_name = BYTES_LIT("恒润五金店")};
-    (void)state;
     assert_int_equal(owner_for(HERS, r), PERSONAL_OF_VIEWER);
     r.subject_name = BYTES_LIT("宋海涛");
     assert_int_equal(owner_for(HERS, r), PERSONAL_OF_OTHER);
@@ -24,22 +23,20 @@ static void an_authorisation_is_its_subjects(void **state)
     assert_int_equal(owner_for(HERS, r), PERSONAL_OWNER_UNKNOWN);
 }
 
-static void a_number_counts_before_a_name(void **state)
+static void a_number_counts_before_a_name(void **)
 {
     const struct personal_document_attributes r = {
         BYTES_LIT("identity.check"), .subject_name = BYTES_LIT("罗春燕"),
         .subject_number = BYTES_LIT("37999919800101001x")};
-    (void)state;
     assert_int_equal(owner_for(HERS, r), PERSONAL_OF_VIEWER);
     assert_int_equal(owner_for("379999198501010012", r), PERSONAL_OF_OTHER);
     assert_int_equal(owner_for("", r), PERSONAL_OF_VIEWER);
 }
 
-static void a_licence_and_a_contract_are_nobodys(void **state)
+static void a_licence_and_a_contract_are_nobodys(void **)
 {
     struct personal_document_attributes r = {BYTES_LIT("case.exhibit"),
                                              .title = BYTES_LIT("营业执照或身份证")};
-    (void)state;
     assert_int_equal(owner_for(HERS, r), PERSONAL_OWNER_UNKNOWN);
     r.listed_as = BYTES_LIT("营业执照");
     assert_int_equal(owner_for(HERS, r), PERSONAL_NOT_PERSONAL);

@@ -3,9 +3,8 @@
 
 #include "check.h"
 
-static void each_says_what_it_means_and_who_ends_it(void **state)
+static void each_says_what_it_means_and_who_ends_it(void **)
 {
-    (void)state;
     for (enum screening_finding_code f = 0; f < SCREENING_CODES_N; f++) {
         const struct screening_finding_definition *r = screening_finding_definition_of(f);
         enum screening_finding_code                named = SCREENING_CODES_N;
@@ -25,9 +24,8 @@ static void each_says_what_it_means_and_who_ends_it(void **state)
 /* A decision names the code alone. The papers' rules on periods are told of a file alone, where
  * nobody decides. Their `not_due` takes no reason: it checks that the complaint has the declaration
  * which the reason for the loan's `not_due` asks for. */
-static void no_reason_is_taken_for_two(void **state)
+static void no_reason_is_taken_for_two(void **)
 {
-    (void)state;
     for (enum screening_finding_code a = 0; a < SCREENING_CODES_N; a++)
         for (enum screening_finding_code b = 0;
              b < SCREENING_CODES_N &&
@@ -39,9 +37,8 @@ static void no_reason_is_taken_for_two(void **state)
                                screening_finding_definition_of(b)->code) != 0);
 }
 
-static void those_of_a_loan_stand_in_the_order_of_an_answer(void **state)
+static void those_of_a_loan_stand_in_the_order_of_an_answer(void **)
 {
-    (void)state;
     for (enum screening_finding_code f = 1; f < SCREENING_CODES_N; f++) {
         const struct screening_finding_definition *before = screening_finding_definition_of(f - 1),
                                                   *r = screening_finding_definition_of(f);
@@ -52,11 +49,10 @@ static void those_of_a_loan_stand_in_the_order_of_an_answer(void **state)
     }
 }
 
-static void what_is_filled_in_stays_text(void **state)
+static void what_is_filled_in_stays_text(void **)
 {
     DEFER(buf_fini) struct buf said = {0};
     const struct bytes         fill[] = {BYTES_LIT("{}%s"), BYTES_LIT("JJ-1")};
-    (void)state;
     assert_ok(screening_finding_append_message(SCREENING_LOAN_NUMBER, fill, &said));
     assert_true(bytes_eq(buf_bytes(&said), BYTES_LIT("记录的借据编号写作{}%s，按JJ-1计入")));
 }

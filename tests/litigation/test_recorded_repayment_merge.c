@@ -9,9 +9,8 @@ static struct recorded_repayment     rows[ROWS_MAX];
 static struct recorded_repayments    recorded;
 static struct judge_findings_of_fact facts;
 
-static int clear_case(void **state)
+static int clear_case(void **)
 {
-    (void)state;
     recorded = (struct recorded_repayments){rows, 0};
     facts = (struct judge_findings_of_fact){0};
     return 0;
@@ -42,9 +41,8 @@ static int64_t deducted_yuan(void)
     return sum / 100;
 }
 
-static void only_adopted_records_are_added(void **state)
+static void only_adopted_records_are_added(void **)
 {
-    (void)state;
     record_repayment(1, 1, REPAYMENT_OMITTED, REPAYMENT_COUNTED);
     record_repayment(2, 20, REPAYMENT_LATER, REPAYMENT_UNDECIDED);
     record_repayment(3, 300, REPAYMENT_LATER, REPAYMENT_DECLINED);
@@ -96,9 +94,8 @@ static void a_payment_in_parts_is_the_same_payment(void **state)
     assert_int_equal(deducted_yuan(), 20001);
 }
 
-static void one_beyond_the_limit_is_open_again(void **state)
+static void one_beyond_the_limit_is_open_again(void **)
 {
-    (void)state;
     while (recorded.n < ROWS_MAX) record_repayment(16, 1, REPAYMENT_LATER, REPAYMENT_ADOPTED);
     assert_int_equal(deducted_yuan(), FOUND_REPAYMENTS_MAX);
     assert_int_equal(rows[ROWS_MAX - 1].ruling, REPAYMENT_UNDECIDED);
@@ -130,18 +127,16 @@ static void later_payments_up_to_one_yuan_need_no_ruling(void **state)
     }
 }
 
-static void a_decision_does_not_deduct_what_follows_it(void **state)
+static void a_decision_does_not_deduct_what_follows_it(void **)
 {
-    (void)state;
     record_sweep(1, 18);
     record_sweep(5, 18);
     record_sweep(6, 500000);
     assert_int_equal(count_deducted_unasked((struct date){2026, 11, 5}), 1);
 }
 
-static void only_unasked_adoptions_are_taken_back(void **state)
+static void only_unasked_adoptions_are_taken_back(void **)
 {
-    (void)state;
     for (int day = 1; day <= 3; day++) record_sweep(day, 18);
     facts.repayments[facts.repayments_n++] = rows[1].paid;
     rows[2].ruling = REPAYMENT_DECLINED;

@@ -24,7 +24,7 @@ static int64_t one_year_ppm_on(const struct reference_data *data, struct date da
     return (int64_t)rate;
 }
 
-static void a_correction_holds_until_the_next_quote(void **state)
+static void a_correction_holds_until_the_next_quote(void **)
 {
     static const struct {
         struct date day;
@@ -37,7 +37,6 @@ static void a_correction_holds_until_the_next_quote(void **state)
                  {{2026, 2, 24}, 30000},  {{2026, 12, 20}, 27000},
                  {{2026, 12, 21}, 26000}};
     struct reference_data data;
-    (void)state;
     decode("LPR 2026-12-21 2.6 3.3\n更正 LPR 2026-01-20 2.8 3.3\n更正 LPR 2026-11-20 2.7 3.3\n"
            "更正 LPR 2024-07-23 3.35 3.85\n更正 LPR 2025-04-21 2.9 3.3",
            &data);
@@ -48,16 +47,15 @@ static void a_correction_holds_until_the_next_quote(void **state)
     assert_int_equal(data.calendar_version, 0);
 }
 
-static void a_line_that_repeats_the_table_changes_nothing(void **state)
+static void a_line_that_repeats_the_table_changes_nothing(void **)
 {
     struct reference_data data;
-    (void)state;
     decode("LPR 2026-01-20 3 3.5\nLPR 2025-05-20 3 3.5", &data);
     assert_int_equal(data.version, 0);
     assert_int_equal(data.ignored_line, 0);
 }
 
-static void a_line_that_would_not_count_is_refused(void **state)
+static void a_line_that_would_not_count_is_refused(void **)
 {
     static const char *const cases[][2] = {
         {"#\nLPR 2026-01-20 2.8 3.3", "更正"},
@@ -68,7 +66,6 @@ static void a_line_that_would_not_count_is_refused(void **state)
         {"LPR 2026-12-21 3 3.5\nLPR 2026-12-21 2.9 3.5", "修改原来的一行"},
         {"LPR 2026-12-21 3 3.5\n更正 LPR 2026-12-21 2.9 3.5", "修改原来的一行"}};
     struct reference_data data;
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         DEFER(buf_fini) struct buf why = {0};
         assert_err(reference_data_decode(bytes_str(cases[i][0]), today, &data, &why), GZ_MALFORMED);
@@ -77,10 +74,9 @@ static void a_line_that_would_not_count_is_refused(void **state)
     }
 }
 
-static void such_a_line_of_a_release_stays_without_effect(void **state)
+static void such_a_line_of_a_release_stays_without_effect(void **)
 {
     struct reference_data data;
-    (void)state;
     assert_ok(reference_data_decode_stored(
         BYTES_LIT("LPR 2026-01-20 2.8 3.3\nLPR 2026-12-21 2.9 3.4"), &data, &(struct buf){0}));
     assert_int_equal(data.ignored_line, 1);
@@ -88,11 +84,10 @@ static void such_a_line_of_a_release_stays_without_effect(void **state)
     assert_int_equal(one_year_ppm_on(&data, (struct date){2026, 12, 25}), 29000);
 }
 
-static void changes_are_listed_in_the_words_of_the_text(void **state)
+static void changes_are_listed_in_the_words_of_the_text(void **)
 {
     DEFER(buf_fini) struct buf lines = {0};
     struct reference_data      before, after;
-    (void)state;
     decode("放假 2027-05-08 2027-05-16 临时\n上班 2027-03-06\nLPR 2026-12-21 3 3.5", &before);
     decode("放假 2027-05-08 2027-05-14 临时\n上班 2027-05-16\n上班 2027-03-06\n"
            "LPR 2026-12-21 2.95 3.5\n更正 LPR 2026-01-20 2.875 3.3",

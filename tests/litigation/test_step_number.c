@@ -35,11 +35,10 @@ static json_t *steps_of_type(enum case_type type)
     return names;
 }
 
-static void numbers_are_read_as_in_the_vectors(void **state)
+static void numbers_are_read_as_in_the_vectors(void **)
 {
     char   path[1024], line[1024];
     size_t n = 0;
-    (void)state;
     (void)snprintf(path, sizeof path, "%s/case-numbers.jsonl", folder);
     FILE *file = fopen(path, "r");
     assert_non_null(file);
@@ -61,9 +60,8 @@ static void assert_found(const char *text, const char *number)
     if (!bytes_eq(case_number_find(bytes_str(text)), bytes_str(number))) fail_msg("%s", text);
 }
 
-static void a_running_text_gives_its_first_number(void **state)
+static void a_running_text_gives_its_first_number(void **)
 {
-    (void)state;
     assert_found("（盖章）案号(2026) 鲁99民终 3 号之一，1号法庭", "(2026) 鲁99民终 3 号");
     assert_found("（2026）借字第1号合同，见〔2026〕鲁9902执5号", "〔2026〕鲁9902执5号");
     assert_found("（2026）鲁9902民初1号、2号两案", "（2026）鲁9902民初1号、2号");
@@ -74,9 +72,8 @@ static void a_running_text_gives_its_first_number(void **state)
     assert_false(case_number_type_is_cited(CASE_TYPE_APPEAL, "终本；（2026）鲁9902执5号"));
 }
 
-static void stored_texts_keep_their_keys_and_types(void **state)
+static void stored_texts_keep_their_keys_and_types(void **)
 {
-    (void)state;
     assert_string_equal(case_number_key(BYTES_LIT("（2026）京0105民初第0810号")).text,
                         "2026京105民初810");
     assert_string_equal(case_number_key(BYTES_LIT("案号：２０２６年 鲁99o2民初8号")).text,
@@ -96,9 +93,8 @@ static void assert_doubt(enum loan_event_kind step, const char *text, int month,
         fail_msg("%s: %s", text, doubts.p);
 }
 
-static void a_step_doubts_what_it_cannot_give(void **state)
+static void a_step_doubts_what_it_cannot_give(void **)
 {
-    (void)state;
     assert_doubt(EVENT_ACCEPTED, "（2026）鲁9902财保14号", 6, "保全");
     assert_doubt(EVENT_ACCEPTED, "（2026）鲁9902民初101-105号", 6, "多个");
     assert_doubt(EVENT_ACCEPTED, "（2062）鲁9902民初17号", 12, "2062");

@@ -50,12 +50,11 @@ static void assert_date(struct date d, int year, int month, int day)
         fail_msg("%d-%d-%d, not %d-%d-%d", d.year, d.month, d.day, year, month, day);
 }
 
-static void a_shop_and_its_guarantor(void **state)
+static void a_shop_and_its_guarantor(void **)
 {
     DEFER(opened_fini) struct opened o = {0};
     const struct suit_derived       *d = open_example("trader-matured", &o);
     const struct suit_party         *shop = o.suit.defendants.first;
-    (void)state;
     assert_date(d->last, 2026, 11, 30);
     assert_date(d->paid_through, 2026, 8, 20); /* 2,000.00 covers two periods of three */
     assert_int_equal(d->overdue_days, 133);
@@ -66,40 +65,36 @@ static void a_shop_and_its_guarantor(void **state)
     assert_true(bytes_eq(d->terms->penalty_surcharge, BYTES_LIT("50"))); /* not written there */
 }
 
-static void a_shop_without_a_name(void **state)
+static void a_shop_without_a_name(void **)
 {
     DEFER(opened_fini) struct opened o = {0};
     open_example("trader-no-name", &o);
     const struct suit_party *p = o.suit.defendants.first;
-    (void)state;
     assert_true(p->is_person && bytes_eq(p->name, BYTES_LIT("谢桂英")));
     assert_true(bytes_eq(p->id_number, p->shop_operator->id_number));
 }
 
-static void notes_of_two_rates(void **state)
+static void notes_of_two_rates(void **)
 {
     DEFER(opened_fini) struct opened o = {0};
     const struct suit_derived       *d = open_example("revolving-four-notes", &o);
     const struct suit_interest_base *later = d->later_penalty.first;
     char                             text[MONEY_TEXT_SIZE];
-    (void)state;
     assert_true(d->rates_differ);
     assert_int_equal(d->later_penalty.n, 2);
     assert_string_equal(money_encode(later[0].base, text), "323409.52");
     assert_date(d->paid_through, 2026, 4, 20); /* of the three notes on which nothing was paid */
 }
 
-static void nothing_was_ever_paid(void **state)
+static void nothing_was_ever_paid(void **)
 {
     DEFER(opened_fini) struct opened o = {0};
-    (void)state;
     assert_int_equal(open_example("guarantee-ending", &o)->paid_through.year, 0);
 }
 
-static void what_is_no_suit(void **state)
+static void what_is_no_suit(void **)
 {
     static const char *const bad[] = {"", "[]", "{", "{\"court\":\"a\"} x", "{\"a\":\"\\u0000\"}"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(bad); i++) {
         DEFER(opened_fini) struct opened o = {0};
         assert_ok(buf_add_str(&o.json, bad[i]));

@@ -12,18 +12,16 @@ static void assert_last_day(unsigned reasons, struct date hearing, const char *w
         wanted);
 }
 
-static void the_weightiest_reason_gives_the_working_days(void **state)
+static void the_weightiest_reason_gives_the_working_days(void **)
 {
     const struct date none = {0};
-    (void)state;
     assert_last_day(CHANGE_SETTLED | CHANGE_PAID, none, "2026-09-30");
     assert_last_day(CHANGE_PARTY | CHANGE_PAID, none, "2026-10-08");
     assert_last_day(CHANGE_PAID, none, "2026-10-09");
 }
 
-static void a_hearing_that_comes_sooner_is_the_last_day(void **state)
+static void a_hearing_that_comes_sooner_is_the_last_day(void **)
 {
-    (void)state;
     assert_last_day(CHANGE_PAID, (struct date){2026, 10, 8}, "2026-10-08");
     assert_last_day(CHANGE_PAID, (struct date){2026, 10, 20}, "2026-10-09");
     assert_last_day(CHANGE_PAID, (struct date){2026, 9, 1}, "2026-10-09");

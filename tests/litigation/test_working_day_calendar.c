@@ -23,7 +23,7 @@ static const char *text_of(struct working_day_date w)
     return out;
 }
 
-static void a_period_ends_on_a_working_day(void **state)
+static void a_period_ends_on_a_working_day(void **)
 {
     static const struct {
         const char *from;
@@ -43,7 +43,6 @@ static void a_period_ends_on_a_working_day(void **state)
         {"2026-12-21", 1, "2026-12-22"},   {"2026-12-25", 1, "2026-12-28"},
         {"2024-02-21", 8, "2024-02-29 ?"},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++)
         assert_string_equal(
             text_of(period_end_moved_to_working_day(day(cases[i].from), cases[i].days)),
@@ -52,9 +51,8 @@ static void a_period_ends_on_a_working_day(void **state)
     assert_string_equal(text_of(first_working_day_on_or_after(day("2026-12-26"))), "2026-12-28");
 }
 
-static void without_a_calendar_only_weekends_rest(void **state)
+static void without_a_calendar_only_weekends_rest(void **)
 {
-    (void)state;
     assert_true(holidays_are_known_for_year(2025) && holidays_are_known_for_year(2026));
     assert_false(holidays_are_known_for_year(2024) || holidays_are_known_for_year(2099));
     assert_string_equal(text_of(first_working_day_on_or_after(day("2099-10-01"))), "2099-10-01 ?");
@@ -93,7 +91,7 @@ static void the_data_are_in_order(void **state)
     }
 }
 
-static void a_day_begins_at_midnight_in_beijing(void **state)
+static void a_day_begins_at_midnight_in_beijing(void **)
 {
     static const struct {
         const char *time, *day;
@@ -102,7 +100,6 @@ static void a_day_begins_at_midnight_in_beijing(void **state)
                  {"1969-12-31T15:59:59Z", "1969-12-31"},
                  {"1969-12-31T16:00:00Z", "1970-01-01"},
                  {"1960-01-01T00:00:00+08:00", "1960-01-01"}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct time t;
         char        text[DATE_TEXT_SIZE];

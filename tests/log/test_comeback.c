@@ -14,16 +14,14 @@ enum { PATH = 64, NOW = 1790000000, LATER = NOW + 3600 };
 
 static char folder[PATH];
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     (void)strcpy(folder, "/tmp/guzheng-comeback-XXXXXX");
     return mkdtemp(folder) == NULL;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     return folder_remove(folder) != GZ_OK;
 }
 
@@ -50,9 +48,8 @@ static bool asks_after_store(uint64_t log_next, uint64_t store_next, bool is_imp
     return asks();
 }
 
-static void a_store_that_has_all_asks_nobody(void **state)
+static void a_store_that_has_all_asks_nobody(void **)
 {
-    (void)state;
     assert_false(asks());
     assert_false(asks_after_store(1, 1, false)); /* a new bank */
     assert_false(asks_after_store(7, 7, false));
@@ -60,9 +57,8 @@ static void a_store_that_has_all_asks_nobody(void **state)
     assert_err(comeback_confirm_old_instance_stopped(folder, NOW), GZ_MISSING);
 }
 
-static void a_log_that_was_behind_asks_until_a_person_answers(void **state)
+static void a_log_that_was_behind_asks_until_a_person_answers(void **)
 {
-    (void)state;
     assert_true(asks_after_log(5, NOW));
     assert_true(asks_after_store(7, 7, false)); /* now it has all, and looks as ever */
     assert_true(asks_after_store(7, 7, true));
@@ -76,27 +72,24 @@ static void a_log_that_was_behind_asks_until_a_person_answers(void **state)
 }
 
 /* Nobody else is known to have written: the log was lost, and the courts give it back. */
-static void a_lost_log_asks_nobody(void **state)
+static void a_lost_log_asks_nobody(void **)
 {
-    (void)state;
     assert_false(asks_after_log(0, NOW));
     assert_false(asks_after_log(3, NOW)); /* killed while it was fetched */
     assert_false(asks_after_store(7, 7, false));
     assert_true(asks_after_log(3, NOW));
 }
 
-static void the_right_database_takes_the_question_back_and_an_import_does_not(void **state)
+static void the_right_database_takes_the_question_back_and_an_import_does_not(void **)
 {
-    (void)state;
     assert_true(asks_after_store(7, 5, false));
     assert_true(asks_after_store(7, 7, true));
     assert_false(asks_after_store(7, 7, false));
 }
 
 /* Confirmed before the import, with restarts in between. */
-static void a_confirmation_holds_until_all_is_taken_over(void **state)
+static void a_confirmation_holds_until_all_is_taken_over(void **)
 {
-    (void)state;
     assert_true(asks_after_store(7, 5, false));
     assert_ok(comeback_confirm_old_instance_stopped(folder, NOW));
     assert_false(asks_after_log(9, NOW - 60)); /* what the old one did before it went off */
@@ -113,9 +106,8 @@ static void confirm_and_look(void)
     assert_false(asks_after_store(7, 5, false));
 }
 
-static void a_confirmation_does_not_hold_for_another_copy(void **state)
+static void a_confirmation_does_not_hold_for_another_copy(void **)
 {
-    (void)state;
     confirm_and_look();
     assert_true(asks_after_store(8, 5, false)); /* the chain has gone on in our name */
     assert_ok(comeback_confirm_old_instance_stopped(folder, NOW));
@@ -128,10 +120,9 @@ static void a_confirmation_does_not_hold_for_another_copy(void **state)
     assert_true(asks_after_log(9, NOW)); /* it had all, so this is a copy of that state */
 }
 
-static void a_damaged_file_asks(void **state)
+static void a_damaged_file_asks(void **)
 {
     char path[PATH + 16];
-    (void)state;
     assert_true(asks_after_store(7, 5, false));
     (void)snprintf(path, sizeof path, "%s/comeback", folder);
     assert_int_equal(truncate(path, 20), 0);

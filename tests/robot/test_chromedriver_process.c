@@ -17,9 +17,8 @@ static enum gz_err start_driver(int failures, struct chromedriver_process *out, 
     return chromedriver_process_start(in_folder("driver"), NULL, out, why);
 }
 
-static void a_taken_port_is_chosen_anew(void **state)
+static void a_taken_port_is_chosen_anew(void **)
 {
-    (void)state;
     DEFER(buf_fini) struct buf                                   why = {0};
     DEFER(chromedriver_process_stop) struct chromedriver_process driver = {0};
     assert_ok(start_driver(2, &driver, &why));
@@ -27,9 +26,8 @@ static void a_taken_port_is_chosen_anew(void **state)
     assert_int_equal(why.n, 0);
 }
 
-static void a_lack_of_ports_is_named(void **state)
+static void a_lack_of_ports_is_named(void **)
 {
-    (void)state;
     DEFER(buf_fini) struct buf  why = {0};
     struct chromedriver_process driver = {0};
     assert_int_equal(start_driver(1000, &driver, &why), GZ_IO);

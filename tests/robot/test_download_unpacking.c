@@ -49,9 +49,8 @@ static int count_files(const char *in)
     return folder_list_read(in, is_anything, &all) == GZ_OK ? all.n : 0;
 }
 
-static void all_members_come_with_their_names(void **state)
+static void all_members_come_with_their_names(void **)
 {
-    (void)state;
     static const struct member members[] = {
         {"\xd6\xa4\xbc\xfe/1.jpg", BYTES_LIT("one")}, /* 证件, in GBK */
         {"../../etc/2.pdf", BYTES_LIT("two")},
@@ -75,9 +74,8 @@ static void all_members_come_with_their_names(void **state)
     assert_int_equal(count_files(in_folder("out")), 4);
 }
 
-static void what_is_no_archive_stays_whole(void **state)
+static void what_is_no_archive_stays_whole(void **)
 {
-    (void)state;
     static const struct member sheet[] = {{"[Content_Types].xml", BYTES_LIT("<a/>")},
                                           {"xl/workbook.xml", BYTES_LIT("<b/>")}};
     DEFER(json_unref) json_t  *files = NULL;
@@ -91,9 +89,8 @@ static void what_is_no_archive_stays_whole(void **state)
     assert_int_equal(json_array_size(sheets), 1);
 }
 
-static void a_message_is_no_scan(void **state)
+static void a_message_is_no_scan(void **)
 {
-    (void)state;
     static const char refusal[] = "下载到的是系统的提示，不是文件：请在原系统中打开核实";
     const struct {
         const char  *name, *said;
@@ -115,9 +112,8 @@ static void a_message_is_no_scan(void **state)
     }
 }
 
-static void a_damaged_workbook_is_refused(void **state)
+static void a_damaged_workbook_is_refused(void **)
 {
-    (void)state;
     static const struct member sheet[] = {{"[Content_Types].xml", BYTES_LIT("<a/>")},
                                           {"xl/worksheets/sheet1.xml", BYTES_LIT("5.25")}};
     DEFER(json_unref) json_t  *files = NULL;
@@ -134,9 +130,8 @@ static void a_damaged_workbook_is_refused(void **state)
     assert_int_equal(count_files(in_folder("out")), 0);
 }
 
-static void a_bomb_leaves_nothing_behind(void **state)
+static void a_bomb_leaves_nothing_behind(void **)
 {
-    (void)state;
     static uint8_t            zeros[4 * 1024 * 1024];
     static struct member      members[140]; /* 560 MB in half a megabyte */
     DEFER(json_unref) json_t *files = NULL;
@@ -153,9 +148,8 @@ static void a_bomb_leaves_nothing_behind(void **state)
     assert_int_equal(count_files(in_folder("out")), 0);
 }
 
-static void a_damaged_archive_is_refused(void **state)
+static void a_damaged_archive_is_refused(void **)
 {
-    (void)state;
     static const struct member one[] = {
         {"1.txt", BYTES_LIT("aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa")}};
     DEFER(json_unref) json_t *files = NULL;
@@ -167,9 +161,8 @@ static void a_damaged_archive_is_refused(void **state)
     assert_int_equal(count_files(in_folder("out")), 0);
 }
 
-static void a_full_disk_is_said(void **state)
+static void a_full_disk_is_said(void **)
 {
-    (void)state;
     static const struct member two[] = {{"1.txt", BYTES_LIT("one")}, {"2.txt", BYTES_LIT("two")}};
     DEFER(json_unref) json_t  *files = NULL;
     pack(in_folder("f.zip"), two, 2);

@@ -77,18 +77,16 @@ static void plays(const char *text, const char *vars, const char *answers, const
     check_said(&p, wanted);
 }
 
-static void steps_come_in_order_with_their_values(void **state)
+static void steps_come_in_order_with_their_values(void **)
 {
-    (void)state;
     plays(FLOW_HEAD "参数: [号]\n步骤:\n- 点击: 查询\n  在: '${号}'\n- 读取: [甲]\n  存为: 值\n"
                     "- 填写: {乙: '前${值.甲}后'}\n",
           "{\"号\":\"7\"}", "[null,{\"甲\":\"x\"},null]",
           "5 点击 \"查询\"\n7 读取 [\"甲\"]\n9 填写 {\"乙\":\"前x后\"}\n（做完）\n");
 }
 
-static void conditions_ask_the_page_only_as_far_as_they_must(void **state)
+static void conditions_ask_the_page_only_as_far_as_they_must(void **)
 {
-    (void)state;
     static const char text[] =
         FLOW_HEAD "参数: [号]\n步骤:\n- 如果: {有: '${号}', 看到: 甲, 没看到: 乙}\n  那么:\n"
                   "  - 点击: 是\n  否则:\n  - 点击: 否\n";
@@ -99,9 +97,8 @@ static void conditions_ask_the_page_only_as_far_as_they_must(void **state)
     plays(text, "{\"号\":\"\"}", "[null]", "9 点击 \"否\"\n（做完）\n");
 }
 
-static void values_are_compared_as_texts(void **state)
+static void values_are_compared_as_texts(void **)
 {
-    (void)state;
     static const struct {
         const char *condition;
         bool        holds;
@@ -135,9 +132,8 @@ static void values_are_compared_as_texts(void **state)
     }
 }
 
-static void loops_end_by_their_items_or_their_condition(void **state)
+static void loops_end_by_their_items_or_their_condition(void **)
 {
-    (void)state;
     plays(FLOW_HEAD "参数: [表]\n步骤:\n- 逐个: ${表}\n  叫: 行\n  步骤:\n  - 点击: ${行.号}\n"
                     "  - 记入: {全部: '${行.号}'}\n- 点击: ${全部.1}\n",
           "{\"表\":[{\"号\":\"a\"},{\"号\":\"b\"}]}", "[null,null,null]",
@@ -155,9 +151,8 @@ static void loops_end_by_their_items_or_their_condition(void **state)
           "10 点击 \"丁\"\n（做完）\n");
 }
 
-static void a_variable_without_value_stops_by_name(void **state)
+static void a_variable_without_value_stops_by_name(void **)
 {
-    (void)state;
     DEFER(end)
     struct play p = begin(FLOW_HEAD "参数: [号]\n步骤:\n- 点击: ${号.内}\n", "{\"号\":{}}", NULL);
     assert_err(go_on(&p, "[]"), GZ_MISSING);
@@ -167,9 +162,8 @@ static void a_variable_without_value_stops_by_name(void **state)
 static const char safe_points[] = FLOW_HEAD "步骤:\n- 记下: {甲: '1'}\n- 点击: 一\n- 安全点: 中间\n"
                                             "- 记下: {甲: '2'}\n- 点击: '二${甲}'\n- 点击: 三\n";
 
-static void it_begins_again_at_the_last_safe_point(void **state)
+static void it_begins_again_at_the_last_safe_point(void **)
 {
-    (void)state;
     DEFER(end) struct play p = begin(safe_points, "{}", NULL);
     assert_ok(go_on(&p, "[null,null]"));
     check_said(&p, "5 点击 \"一\"\n6 安全点 \"中间\"\n8 点击 \"二2\"\n");
@@ -179,9 +173,8 @@ static void it_begins_again_at_the_last_safe_point(void **state)
     check_said(&p, "8 点击 \"二2\"\n9 点击 \"三\"\n（做完）\n");
 }
 
-static void another_run_goes_on_where_one_was_killed(void **state)
+static void another_run_goes_on_where_one_was_killed(void **)
 {
-    (void)state;
     DEFER(end) struct play p = begin(safe_points, "{\"账号\":{\"密码\":\"x\"},\"会话\":{}}", NULL);
     assert_ok(go_on(&p, "[null,null]"));
     DEFER(json_unref) json_t *saved = flow_interpreter_resume_state(p.run);
@@ -194,9 +187,8 @@ static void another_run_goes_on_where_one_was_killed(void **state)
 }
 
 /* Papers to hand in lie elsewhere in each robot. */
-static void a_run_that_goes_on_has_its_own_parameters(void **state)
+static void a_run_that_goes_on_has_its_own_parameters(void **)
 {
-    (void)state;
     static const char upload[] =
         FLOW_HEAD "参数: [材料]\n步骤:\n- 记下: {甲: '1'}\n- 安全点: 中间\n"
                   "- 上传: ${材料}\n- 点击: '${甲}'\n";
@@ -214,22 +206,19 @@ static const char once[] = FLOW_HEAD
     "  准备:\n  - 点击: 新建\n  步骤:\n  - 读取: [号]\n    存为: 回执\n"
     "  - 如果: {有: '${回执.号?}'}\n    那么:\n    - 记下: {号: '${回执.号}'}\n";
 
-static void what_is_done_already_is_not_done_again(void **state)
+static void what_is_done_already_is_not_done_again(void **)
 {
-    (void)state;
     plays(once, "{}", "[{\"号\":\"9\"}]", "8 读取 [\"号\"]\n（做完）\n");
 }
 
-static void it_is_noted_before_it_is_done(void **state)
+static void it_is_noted_before_it_is_done(void **)
 {
-    (void)state;
     plays(once, "{}", "[{},null,null,{\"号\":\"9\"}]",
           "8 读取 [\"号\"]\n14 点击 \"新建\"\n5 只做一次 \"提交\"\n16 读取 [\"号\"]\n（做完）\n");
 }
 
-static void what_was_not_admitted_was_not_begun(void **state)
+static void what_was_not_admitted_was_not_begun(void **)
 {
-    (void)state;
     DEFER(end) struct play p = begin(once, "{}", NULL);
     DEFER(flow_action_fini)
     struct flow_action act = {.verb = VERB_ONCE, .argument = json_string("提交")};
@@ -242,9 +231,8 @@ static void what_was_not_admitted_was_not_begun(void **state)
 }
 
 /* The site may show late what an earlier run has begun: six looks, ten seconds apart. */
-static void what_was_begun_is_looked_for_with_patience(void **state)
+static void what_was_begun_is_looked_for_with_patience(void **)
 {
-    (void)state;
     DEFER(end) struct play p = begin(once, "{}", NULL);
     assert_ok(go_on(&p, "[{},null,null]"));
     check_said(&p, "8 读取 [\"号\"]\n14 点击 \"新建\"\n5 只做一次 \"提交\"\n16 读取 [\"号\"]\n");
@@ -261,9 +249,8 @@ static void what_was_begun_is_looked_for_with_patience(void **state)
 }
 
 /* A site that finds a fault then has nothing: the suit can be corrected, or given up. */
-static void what_came_to_nothing_is_not_begun_any_more(void **state)
+static void what_came_to_nothing_is_not_begun_any_more(void **)
 {
-    (void)state;
     DEFER(json_unref) json_t *before = json_of("{\"begun\":{\"提交\":true}}");
     DEFER(end) struct play    p = begin(once, "{}", before);
     assert_ok(go_on(&p, "[{},null,{},null,{},null,{},null,{},null]"));
@@ -274,9 +261,8 @@ static void what_came_to_nothing_is_not_begun_any_more(void **state)
     assert_int_equal(json_object_size(json_object_get(saved, "begun")), 0);
 }
 
-static void what_left_no_proof_is_no_success(void **state)
+static void what_left_no_proof_is_no_success(void **)
 {
-    (void)state;
     DEFER(end) struct play p = begin(once, "{}", NULL);
     assert_err(go_on(&p, "[{},null,null,{}]"), GZ_MISSING);
 }
@@ -318,9 +304,8 @@ static void compares(const char *looks, const char *acts, const char *told)
     assert_string_equal(json_string_value(json_object_get(result, "号")), "9");
 }
 
-static void what_is_done_is_compared_with_what_is_there(void **state)
+static void what_is_done_is_compared_with_what_is_there(void **)
 {
-    (void)state;
     compares("[{\"号\":\"5\"},{\"号\":\"9\"}]", "",
              "[{\"proof\":\"号\",\"number\":\"9\",\"others\":[]}]");
     compares("[{\"号\":\"9\"},{\"号\":\"7\"}],[{\"号\":\"9\"},{\"号\":\"7\"}]", "9 读表 [\"号\"]\n",
@@ -341,9 +326,8 @@ static void what_is_unfinished_beside_it_is_waited_for(void **state)
              "[{\"proof\":\"号\",\"number\":\"9\",\"others\":[],\"unchecked\":\"没有编号\"}]");
 }
 
-static void a_run_that_was_killed_only_compares(void **state)
+static void a_run_that_was_killed_only_compares(void **)
 {
-    (void)state;
     DEFER(end) struct play p = begin(told_apart, "{}", NULL);
     assert_ok(go_on(&p, "[[],null,{\"号\":\"9\"},null]"));
     check_said(&p, HANDED_IN);
@@ -354,9 +338,8 @@ static void a_run_that_was_killed_only_compares(void **state)
     check_said(&next, "9 读表 [\"号\"]\n" LEFT);
 }
 
-static void where_nothing_can_be_compared_the_run_goes_on(void **state)
+static void where_nothing_can_be_compared_the_run_goes_on(void **)
 {
-    (void)state;
     DEFER(end) struct play p = begin(told_apart, "{}", NULL);
     assert_false(
         flow_interpreter_skip_duplicate_check(p.run, BYTES_LIT("坏了"))); /* nothing is done yet */
@@ -369,9 +352,8 @@ static void where_nothing_can_be_compared_the_run_goes_on(void **state)
     assert_string_equal(json_string_value(json_object_get(p.vars, "号")), "9");
 }
 
-static void only_named_results_are_given_out(void **state)
+static void only_named_results_are_given_out(void **)
 {
-    (void)state;
     DEFER(end)
     struct play p = begin(FLOW_HEAD "结果: [甲]\n步骤:\n- 记下: {甲: '1', 乙: '2'}\n", "{}", NULL);
     assert_ok(go_on(&p, "[]"));

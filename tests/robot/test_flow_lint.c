@@ -13,9 +13,8 @@ static void assert_advice(const char *text, const char *wanted)
     assert_string_equal((const char *)out.p, wanted);
 }
 
-static void the_shipped_flows_need_none(void **state)
+static void the_shipped_flows_need_none(void **)
 {
-    (void)state;
     for (size_t i = 0; i < built_in_flows_n; i++) {
         DEFER(flow_free) struct flow *f = NULL;
         DEFER(buf_fini) struct buf    out = {0};
@@ -31,9 +30,8 @@ static void the_shipped_flows_need_none(void **state)
 #define LOG_IN "登录:\n- 填写: {用户名: a, 密码: '${账号.密码}'}\n- 点击: 登录\n"
 #define WORK   "步骤:\n- 打开: 首页\n- 点击: 贷款查询\n"
 
-static void a_log_in_needs_its_signs(void **state)
+static void a_log_in_needs_its_signs(void **)
 {
-    (void)state;
     assert_advice(FLOW_HEAD LOG_IN WORK,
                   "t.yaml:3: 请注意：缺少“会话失效”：系统不返回登录页时，机器人无法判断会话已失效。"
                   "请按系统的提示文字，在该行之前添加 "
@@ -52,9 +50,8 @@ static void a_log_in_needs_its_signs(void **state)
 
 #define SEARCH "参数: [号]\n步骤:\n- 填写: {合同编号: '${号}'}\n- 点击: 查询\n"
 
-static void what_was_searched_for_is_compared(void **state)
+static void what_was_searched_for_is_compared(void **)
 {
-    (void)state;
     assert_advice(FLOW_HEAD SEARCH "- 如果: {看到: 有}\n  那么:\n"
                                    "  - 读取: [合同编号, 借款人]\n    存为: 得\n",
                   "t.yaml:9: 请注意：查询后的该步骤缺少“核对”，页面未刷新时会读取到上一笔的数据。"
@@ -70,9 +67,8 @@ static void what_was_searched_for_is_compared(void **state)
                   "");
 }
 
-static void what_is_handed_back_needs_its_names(void **state)
+static void what_is_handed_back_needs_its_names(void **)
 {
-    (void)state;
     assert_advice(FLOW_HEAD "结果: [得, 都]\n步骤:\n"
                             "- 读取: [保证人, 借款人, 贷款余额]\n  存为: 得\n"
                             "- 读表: [押品, 估价]\n  存为: 押\n- 记入: {都: {押: '${押}'}}\n"
@@ -87,9 +83,8 @@ static void what_is_handed_back_needs_its_names(void **state)
     "用途: 立案\n参数: [申请]\n步骤:\n- 只做一次: 交\n  凭: 号\n  先查: []\n"   \
     "  步骤:\n  - 停止: 没有写\n  准备:\n"
 
-static void a_form_that_was_sent_is_looked_at(void **state)
+static void a_form_that_was_sent_is_looked_at(void **)
 {
-    (void)state;
     assert_advice(FLOW_HEAD ONCE "  - 填表: ${申请}\n  - 点击: 下一步\n  - 点击: 再下一步\n",
                   "t.yaml:13: 请注意：提交表单后缺少“检查报错”，网站拒收时也会继续执行。"
                   "除网站平时即有提示框或红字外，请在该步骤之后添加 - 检查报错: 网站指出\n");
@@ -99,9 +94,8 @@ static void a_form_that_was_sent_is_looked_at(void **state)
     assert_advice(FLOW_HEAD "步骤:\n- 填写: {用途: 诉讼}\n- 点击: 确定\n", "");
 }
 
-static void a_flow_in_place_of_one_of_the_bank_brings_the_same(void **state)
+static void a_flow_in_place_of_one_of_the_bank_brings_the_same(void **)
 {
-    (void)state;
     assert_advice(
         "流程: 试\n系统: 客户系统\n参数: [姓名]\n结果: [客户]\n步骤:\n"
         "- 读取: [客户名称, 电话]\n  必有: [客户名称]\n  存为: 人\n"

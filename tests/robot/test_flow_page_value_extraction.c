@@ -4,9 +4,8 @@
 #include "flow_fixture.h"
 #include "host/json_ref.h"
 
-static void people_in_an_application_are_covered(void **state)
+static void people_in_an_application_are_covered(void **)
 {
-    (void)state;
     DEFER(json_unref) json_t *names = json_array();
     DEFER(json_unref)
     json_t *typed =

@@ -21,9 +21,8 @@ static void looks(const char *text, const char *wanted)
                  (const char *)defects.p, (int)notices.n, (const char *)notices.p);
 }
 
-static void a_chinese_comma_parts_no_list(void **state)
+static void a_chinese_comma_parts_no_list(void **)
 {
-    (void)state;
     looks("查询: [检索，立即检索，调阅台账]\n", "1|");
     looks("查询: [检索、查找]\n返回: [收起；关闭]\n", "12|");
     looks("查询: [检索, 查找]\n下载: [下载, 打包完成，点击下载]\n", "|2");
@@ -31,17 +30,15 @@ static void a_chinese_comma_parts_no_list(void **state)
     looks("等待: 甲｜乙\n", "1|");
 }
 
-static void a_text_may_have_commas(void **state)
+static void a_text_may_have_commas(void **)
 {
-    (void)state;
     looks("查询: ['检索，立即检索']\n说明: 先登录，再查询\n", "|");
     looks("按月付息到期还本: [按月付息，到期还本]\n存续: [存续（在营、开业）, 正常]\n", "|");
     looks("a: [1\n", "|"); /* no YAML: others say that */
 }
 
-static void the_programs_own_flows_are_typed_well(void **state)
+static void the_programs_own_flows_are_typed_well(void **)
 {
-    (void)state;
     for (size_t i = 0; i < built_in_flows_n; i++) {
         DEFER(buf_fini) struct buf defects = {0}, notices = {0};
         assert_ok(flow_check_full_width_punctuation(built_in_flows[i].name,

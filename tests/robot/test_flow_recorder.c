@@ -7,9 +7,8 @@
     "{\"act\":\"fill\",\"name\":\"密码\",\"value\":\"${账号.密码}\",\"login\":true},"        \
     "{\"act\":\"click\",\"name\":\"登录\",\"login\":true},"
 
-static void a_log_in_is_apart_and_its_attempts_are_one(void **state)
+static void a_log_in_is_apart_and_its_attempts_are_one(void **)
 {
-    (void)state;
     assert_flow(FLOW_COLLECT, "{}", "[" LOG_IN LOG_IN "{\"act\":\"click\",\"name\":\"查询\"}]",
                 "登录:\n"
                 "  - 打开: 首页\n"
@@ -19,9 +18,8 @@ static void a_log_in_is_apart_and_its_attempts_are_one(void **state)
                 "  - 点击: 查询\n");
 }
 
-static void a_captcha_is_asked_for_until_somebody_is_signed_in(void **state)
+static void a_captcha_is_asked_for_until_somebody_is_signed_in(void **)
 {
-    (void)state;
     assert_flow(
         FLOW_COLLECT, "{}",
         "[{\"act\":\"click\",\"name\":\"我要立案\"},"
@@ -49,9 +47,8 @@ static void a_captcha_is_asked_for_until_somebody_is_signed_in(void **state)
 
 /* What stood there when something was typed was only passed; what opened a menu or was called off
  * did not count. */
-static void what_was_looked_at_is_read(void **state)
+static void what_was_looked_at_is_read(void **)
 {
-    (void)state;
     assert_flow(
         FLOW_COLLECT, "{\"合同编号\":\"LS1\"}",
         "[{\"act\":\"click\",\"name\":\"贷后管理\",\"first\":true},"
@@ -88,9 +85,8 @@ static void what_was_looked_at_is_read(void **state)
         "  - 关闭窗口:\n");
 }
 
-static void masked_values_are_shown_for_a_reason(void **state)
+static void masked_values_are_shown_for_a_reason(void **)
 {
-    (void)state;
     assert_flow(FLOW_COLLECT, "{\"电话\":\"15400000001\"}",
                 "[{\"act\":\"click\",\"name\":\"全景\"},{\"act\":\"reveal\"},"
                 "{\"act\":\"click\",\"name\":\"司法诉讼\",\"isReason\":true},"
@@ -168,9 +164,8 @@ static const char suit_of_two[] = "{\"申请\":{\"标的额\":\"1\",\"被告\":[
 #define EACH        "      - 逐个: ${申请.被告}\n        叫: 一项\n        步骤:\n"
 
 /* Several of a list are a loop over it, and so is the only one, as the next suit may have more. */
-static void what_is_added_one_after_another_is_a_loop(void **state)
+static void what_is_added_one_after_another_is_a_loop(void **)
 {
-    (void)state;
     assert_flow(FLOW_FILE, suit_of_two,
                 "[" CLICK("下一步") DEFENDANT("0") CLICK("保存被告") DEFENDANT("1")
                     CLICK("保存被告") "{\"act\":\"click\",\"name\":\"下一步\"}]",
@@ -186,9 +181,8 @@ static void what_is_added_one_after_another_is_a_loop(void **state)
 }
 
 /* The form stood open for the first one; later it has to be opened. */
-static void what_opens_a_form_belongs_to_the_loop(void **state)
+static void what_opens_a_form_belongs_to_the_loop(void **)
 {
-    (void)state;
     assert_flow(FLOW_FILE, suit_of_two,
                 "[" DEFENDANT("0") CLICK("保存") CLICK("再来一个") DEFENDANT("1")
                     CLICK("保存") "{\"act\":\"click\",\"name\":\"下一步\"}]",
@@ -202,9 +196,8 @@ static void what_opens_a_form_belongs_to_the_loop(void **state)
 }
 
 /* What the site refused is filled in rightly by the flow, so that the second click has no page. */
-static void a_refused_click_is_not_made_again(void **state)
+static void a_refused_click_is_not_made_again(void **)
 {
-    (void)state;
     assert_flow(
         FLOW_FILE, suit_of_two,
         "[" FILL("标的额", "l") CLICK("下一步") "{\"act\":\"undone\",\"isRed\":true}," FILL(
@@ -221,7 +214,7 @@ static void a_refused_click_is_not_made_again(void **state)
     "  - 读取: [甲]\n    存为: 查看\n"
 
 /* A mistyped number, the wrong row, a site that was busy. */
-static void what_was_in_vain_is_left_out(void **state)
+static void what_was_in_vain_is_left_out(void **)
 {
     static const char *const ways[] = {
         "[" SEARCH("LS2") SEARCH("${合同编号}") ROW("${合同编号}") VIEW("\"甲\"") "{}]",
@@ -232,15 +225,13 @@ static void what_was_in_vain_is_left_out(void **state)
             VIEW("\"甲\"") "{\"act\":\"back\"}," ROW("${合同编号}") VIEW("\"甲\"") "{}]",
         "[" SEARCH("${合同编号}") CLICK("别的") "{\"act\":\"back\"}," ROW("${合同编号}")
             VIEW("\"甲\"") "{}]"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(ways); i++)
         assert_flow(FLOW_COLLECT, "{\"合同编号\":\"LS1\"}", ways[i], LOOK_UP);
 }
 
 /* The first click had lacked what was filled in behind it. */
-static void a_click_is_made_once_all_is_filled_in(void **state)
+static void a_click_is_made_once_all_is_filled_in(void **)
 {
-    (void)state;
     assert_flow(FLOW_COLLECT, "{}",
                 "[" CLICK("下载") CLICK("确定") FILL("用途", "诉讼") CLICK("确定") "{}]",
                 "步骤:\n  - 打开: 首页\n  - 点击: 下载\n  - 填写: {用途: 诉讼}\n"
@@ -252,9 +243,8 @@ static void a_click_is_made_once_all_is_filled_in(void **state)
     "\"beside\":[\"缴费\",\"押品\",\"走访\"]},"
 
 /* A tab that was looked at again, and a window that was closed too early. */
-static void what_is_opened_twice_is_opened_once(void **state)
+static void what_is_opened_twice_is_opened_once(void **)
 {
-    (void)state;
     assert_flow(FLOW_COLLECT, "{}",
                 "[" TAB("缴费") VIEW("\"甲\"") TAB("押品") VIEW("\"乙\"") TAB("缴费") VIEW("\"甲\"")
                     TAB("走访") VIEW("\"丙\"") "{}]",
@@ -272,9 +262,8 @@ static void what_is_opened_twice_is_opened_once(void **state)
         "  - 点击: 缴费\n  - 读取: [乙]\n    存为: 缴费\n  - 关闭窗口:\n");
 }
 
-static void a_day_picked_from_a_calendar_is_filled_in(void **state)
+static void a_day_picked_from_a_calendar_is_filled_in(void **)
 {
-    (void)state;
     assert_flow(FLOW_COLLECT, "{}",
                 "[" CLICK("查询") CLICK("下月") CLICK(
                     "15") "{\"act\":\"picked\",\"clicks\":2}," FILL("起始日", "2026-03-15") "{}]",
@@ -282,9 +271,8 @@ static void a_day_picked_from_a_calendar_is_filled_in(void **state)
 }
 
 /* Back from a page that was read. */
-static void the_way_back_is_a_step(void **state)
+static void the_way_back_is_a_step(void **)
 {
-    (void)state;
     assert_flow(FLOW_COLLECT, "{}",
                 "[" CLICK("台账") VIEW("\"甲\"") "{\"act\":\"back\"},"
                                                  "" CLICK("图片") VIEW("\"乙\"") "{}]",
@@ -292,7 +280,7 @@ static void the_way_back_is_a_step(void **state)
                 "  - 后退:\n  - 点击: 图片\n  - 读取: [乙]\n    存为: 图片\n");
 }
 
-static void what_a_person_has_to_mend_is_told(void **state)
+static void what_a_person_has_to_mend_is_told(void **)
 {
     DEFER(json_unref) json_t *values = json_pack("{s:s, s:s}", "甲", "1", "甲乙", "2");
     DEFER(json_unref)
@@ -304,7 +292,6 @@ static void what_a_person_has_to_mend_is_told(void **state)
     json_t *upload =
         json_loads("{\"act\":\"upload\",\"slot\":\"起诉状\",\"files\":[\"a.pdf\"]}", 0, NULL);
     DEFER(flow_recorder_free) struct flow_recorder *r = NULL;
-    (void)state;
     assert_ok(flow_recorder_new(values, FLOW_COLLECT, &r));
     assert_ok(flow_recorder_add_user_action(r, fill));
     assert_ok(flow_recorder_add_user_action(r, other));

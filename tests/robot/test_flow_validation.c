@@ -11,9 +11,8 @@ static void says(const char *text, const char *wanted)
     assert_string_equal((const char *)why.p, wanted);
 }
 
-static void a_sound_flow_is_taken(void **state)
+static void a_sound_flow_is_taken(void **)
 {
-    (void)state;
     DEFER(flow_free)
     struct flow *f =
         flow_of(FLOW_HEAD "用途: 采集\n人工分钟: 12\n参数: [号]\n结果: [表]\n"
@@ -23,9 +22,8 @@ static void a_sound_flow_is_taken(void **state)
     assert_int_equal(f->purpose, FLOW_COLLECT);
 }
 
-static void all_defects_come_at_once(void **state)
+static void all_defects_come_at_once(void **)
 {
-    (void)state;
     says(
         FLOW_HEAD "步骤:\n"
                   "- 点及: 查询\n"
@@ -42,17 +40,15 @@ static void all_defects_come_at_once(void **state)
         "t.yaml:10: 看见：条件可写 看到、没看到、能点、有、没有、相同、不同、包含、不包含、属于、不属于\n");
 }
 
-static void a_parameter_is_not_set(void **state)
+static void a_parameter_is_not_set(void **)
 {
-    (void)state;
     says(FLOW_HEAD "参数: [号]\n步骤:\n- 读取: [号]\n  存为: 号\n- 记下: {号: '1'}\n",
          "t.yaml:6: 号：该名称是参数，步骤不能改写：请更换变量名\n"
          "t.yaml:7: 号：该名称是参数，步骤不能改写：请更换变量名\n");
 }
 
-static void what_is_never_reached_is_named(void **state)
+static void what_is_never_reached_is_named(void **)
 {
-    (void)state;
     says(FLOW_HEAD "步骤:\n- 停止: 到此\n- 点击: 查询\n", "t.yaml:5: 点击：不可达：上一步已结束\n");
     says(FLOW_HEAD
          "步骤:\n- 如果: {看到: 甲}\n  那么:\n  - 完成:\n  否则:\n  - 停止: 没有\n- 点击: 乙\n",
@@ -64,18 +60,16 @@ static void what_is_never_reached_is_named(void **state)
 }
 
 /* A branch that no run can take, or that every run takes. */
-static void a_condition_that_cannot_change_is_named(void **state)
+static void a_condition_that_cannot_change_is_named(void **)
 {
-    (void)state;
     says(FLOW_HEAD "步骤:\n- 如果: {相同: [甲, 乙]}\n  那么:\n  - 点击: 乙\n",
          "t.yaml:4: 相同：条件中无变量，结果恒定\n");
     says(FLOW_HEAD "步骤:\n- 如果: {有: 甲}\n  那么:\n  - 点击: 乙\n",
          "t.yaml:4: 有：条件中无变量，结果恒定\n");
 }
 
-static void filing_is_done_once_or_not_at_all(void **state)
+static void filing_is_done_once_or_not_at_all(void **)
 {
-    (void)state;
     says(FLOW_HEAD "用途: 立案\n步骤:\n- 点击: 提交\n", "t.yaml:4: 立案：提交须放在“只做一次”中\n");
     says(FLOW_HEAD "用途: 立案\n步骤:\n- 只做一次: 提交\n  步骤:\n  - 点击: 提交\n",
          "t.yaml:5: 只做一次：须写 先查: 判断是否已执行的步骤\n"
@@ -85,9 +79,8 @@ static void filing_is_done_once_or_not_at_all(void **state)
 }
 
 /* What a run would not understand, or would not look at. */
-static void an_option_that_does_nothing_is_named(void **state)
+static void an_option_that_does_nothing_is_named(void **)
 {
-    (void)state;
     says(FLOW_HEAD "步骤:\n"
                    "- 点击: 甲\n  最多: 60秒\n  可没有: 否\n"
                    "- 读取: [甲, 乙]\n  必有: [丙]\n  核对: {丁: '1'}\n  至少: 3\n  存为: 值\n"
@@ -104,9 +97,8 @@ static void an_option_that_does_nothing_is_named(void **state)
          "t.yaml:19: 过：须是分钟数，1 到 10080 的整数\n");
 }
 
-static void what_the_log_in_sets_is_not_known_behind_it(void **state)
+static void what_the_log_in_sets_is_not_known_behind_it(void **)
 {
-    (void)state;
     says(FLOW_HEAD "登录:\n- 读表: [甲]\n  存为: 表\n- 点击: ${表.0.甲}\n步骤:\n"
                    "- 点击: ${会话.表.0.甲}\n- 点击: ${表.0.甲}\n",
          "t.yaml:9: 表：该变量此前未出现过\n");
@@ -133,9 +125,8 @@ static void the_proof_of_what_is_done_once_is_set_before_and_after(void **state)
     }
 }
 
-static void a_head_that_lacks_something_is_refused(void **state)
+static void a_head_that_lacks_something_is_refused(void **)
 {
-    (void)state;
     says("流程: 试\n步骤:\n- 完成:\n", "t.yaml:1: 缺少“系统”\n");
     says("流程: 试\n系统: 台账\n", "t.yaml:1: 缺少“步骤”\n");
     says(FLOW_HEAD "目的: 甲\n步骤:\n- 完成:\n",

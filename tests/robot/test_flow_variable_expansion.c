@@ -15,9 +15,8 @@ static void becomes(const char *text, const char *wanted)
     free(said);
 }
 
-static void names_become_their_values(void **state)
+static void names_become_their_values(void **)
 {
-    (void)state;
     becomes("甲", "\"甲\"");
     becomes("", "\"\"");
     becomes("${甲.乙.0.丙}", "\"值\"");
@@ -31,9 +30,8 @@ static void names_become_their_values(void **state)
 }
 
 /* What a page says is a value, and never read as a part of the flow. */
-static void a_value_is_not_looked_into(void **state)
+static void a_value_is_not_looked_into(void **)
 {
-    (void)state;
     DEFER(json_unref) json_t *vars = json_of("{\"页\":\"${账号.密码}\",\"账号\":{\"密码\":\"x\"}}");
     DEFER(json_unref) json_t  *found = NULL;
     DEFER(buf_fini) struct buf why = {0};
@@ -42,9 +40,8 @@ static void a_value_is_not_looked_into(void **state)
 }
 
 /* Names are apart by |, and may be selectors: where the flow says so, never where a page does. */
-static void a_value_is_neither_a_name_nor_a_selector(void **state)
+static void a_value_is_neither_a_name_nor_a_selector(void **)
 {
-    (void)state;
     static const struct {
         const char *text, *wanted;
     } all[] = {{"${甲}|css=#a", "一 css=#b|css=#a"},
@@ -62,9 +59,8 @@ static void a_value_is_neither_a_name_nor_a_selector(void **state)
     }
 }
 
-static void what_has_no_value_is_named(void **state)
+static void what_has_no_value_is_named(void **)
 {
-    (void)state;
     static const char *const names[] = {"${无}", "${甲.乙}", "${表.2}", "${表.x}", "${表.-1}"};
     DEFER(json_unref) json_t *vars = json_of("{\"甲\":\"1\",\"表\":[1,2]}");
     for (size_t i = 0; i < COUNT_OF(names); i++) {

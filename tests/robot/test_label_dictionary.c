@@ -15,9 +15,8 @@ static struct label_dictionary *words_of(const char *text)
     return w;
 }
 
-static void a_thing_has_all_its_names_in_order(void **state)
+static void a_thing_has_all_its_names_in_order(void **)
 {
-    (void)state;
     DEFER(label_dictionary_free)
     struct label_dictionary *w =
         words_of("查询: [检索, 搜索]\n性别: []\n金额: {又叫: [额], 类型: 金额}\n");
@@ -32,9 +31,8 @@ static void a_thing_has_all_its_names_in_order(void **state)
     assert_null(label_dictionary_find_entry(w, BYTES_LIT("检索")));
 }
 
-static void every_defect_has_its_line(void **state)
+static void every_defect_has_its_line(void **)
 {
-    (void)state;
     DEFER(label_dictionary_free) struct label_dictionary *w = NULL;
     DEFER(buf_fini) struct buf                            why = {0};
     assert_err(

@@ -16,7 +16,7 @@ static void assert_edited(const char *before, const char *word, const char *afte
     assert_string_equal((const char *)e.text.p, after);
 }
 
-static void every_way_to_write_an_entry_takes_a_word(void **state)
+static void every_way_to_write_an_entry_takes_a_word(void **)
 {
     static const struct {
         const char *before, *after;
@@ -35,24 +35,21 @@ static void every_way_to_write_an_entry_takes_a_word(void **state)
         {"甲: [] # 完", "甲: [] # 完\n查询: [筛选]", 2},
         {"查询：[检索]\n甲: []\n", "查询：[检索, 筛选]\n甲: []\n", 1},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++)
         assert_edited(cases[i].before, "筛选", cases[i].after, cases[i].line);
 }
 
-static void what_notepad_has_saved_stays_readable_there(void **state)
+static void what_notepad_has_saved_stays_readable_there(void **)
 {
-    (void)state;
     assert_edited("\xef\xbb\xbf查询: [检索]\r\n", "筛选", "\xef\xbb\xbf查询: [检索, 筛选]\r\n", 1);
     assert_edited("甲: []\r\n", "筛选", "甲: []\r\n查询: [筛选]\r\n", 2);
     assert_edited("\xb2\xe9\xd1\xaf: []\r\n", "筛选", "\xef\xbb\xbf查询: [筛选]\r\n", 1);
 }
 
-static void a_word_stays_one_word(void **state)
+static void a_word_stays_one_word(void **)
 {
     DEFER(label_synonym_file_edit_fini) struct label_synonym_file_edit e = {0};
     const struct bytes file = BYTES_LIT("查询: [检索]\n"), name = BYTES_LIT("查询");
-    (void)state;
     assert_edited("查询: []\n", "筛], '选: #", "查询: ['筛], ''选: #']\n", 1);
     assert_int_equal(label_dictionary_add_synonym(file, name, BYTES_LIT("筛\n选"), &e),
                      GZ_MALFORMED);

@@ -4,19 +4,18 @@
 
 #include "check.h"
 
-static void addresses_of_this_machine_are_known(void **state)
+static void addresses_of_this_machine_are_known(void **)
 {
     static const char *const own[] = {"127.0.0.1", "127.9.8.7", "::1", "[::1]", "::ffff:127.0.0.1"};
     static const char *const others[] = {"10.1.2.3", "128.0.0.1", "::2",       "::ffff:10.1.2.3",
                                          "0.0.0.0",  "",          "localhost", "127.0.0.1.cn"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(own); i++)
         if (!is_loopback_ip_text(bytes_str(own[i]))) fail_msg("%s", own[i]);
     for (size_t i = 0; i < COUNT_OF(others); i++)
         if (is_loopback_ip_text(bytes_str(others[i]))) fail_msg("%s", others[i]);
 }
 
-static void a_url_is_judged_by_its_host(void **state)
+static void a_url_is_judged_by_its_host(void **)
 {
     static const char *const own[] = {"http://127.0.0.1:8800/wsla/", "https://[::1]:1/",
                                       "http://localhost/x",          "http://a.LocalHost:1",
@@ -29,7 +28,6 @@ static void a_url_is_judged_by_its_host(void **state)
                                          "127.0.0.1",
                                          "http://[::2]/",
                                          "http://"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(own); i++)
         if (!url_host_is_loopback(bytes_str(own[i]))) fail_msg("%s", own[i]);
     for (size_t i = 0; i < COUNT_OF(others); i++)

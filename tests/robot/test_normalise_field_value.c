@@ -33,9 +33,8 @@ static void all_become(const char *name, const struct form *forms, size_t n)
         becomes(name, forms[i].label, forms[i].text, NULL, forms[i].wanted, NORMALISE_DONE);
 }
 
-static void money_has_two_places_and_its_unit(void **state)
+static void money_has_two_places_and_its_unit(void **)
 {
-    (void)state;
     static const struct form forms[] = {
         {"金额", "1,234,567.8", "1234567.80"},
         {"金额(元)", "￥5", "5.00"},
@@ -75,9 +74,8 @@ static void money_has_two_places_and_its_unit(void **state)
 }
 
 /* A year in per cent, whatever the label states. */
-static void rates_are_of_a_year(void **state)
+static void rates_are_of_a_year(void **)
 {
-    (void)state;
     static const struct form forms[] = {
         {"月利率‰", "3.62500", "4.35"},
         {"执行年利率(%)", "4.3500", "4.35"},
@@ -109,9 +107,8 @@ static void rates_are_of_a_year(void **state)
     becomes("利率", "年利率", "LPR+50BP", NULL, "LPR+50BP", NORMALISE_UNRECOGNISED);
 }
 
-static void days_are_written_one_way(void **state)
+static void days_are_written_one_way(void **)
 {
-    (void)state;
     static const struct form forms[] = {
         {"日", "20260321", "2026-03-21"},
         {"日", "2026/3/1", "2026-03-01"},
@@ -135,9 +132,8 @@ static void days_are_written_one_way(void **state)
 }
 
 /* The system's own list goes before ours, and only the part of it that is about this field. */
-static void codes_mean_what_their_system_says(void **state)
+static void codes_mean_what_their_system_says(void **)
 {
-    (void)state;
     DEFER(json_unref)
     json_t *codes = json_pack("[{s:s,s:s,s:s},{s:s,s:s,s:s}]", "参数类别", "五级分类", "代码", "2",
                               "含义", "关注", "参数类别", "贷款状态", "代码", "2", "含义", "呆滞");
@@ -149,9 +145,8 @@ static void codes_mean_what_their_system_says(void **state)
     becomes("号", "号", "0012", NULL, "0012", NORMALISE_DONE);
 }
 
-static void traditional_and_wide_characters_are_read(void **state)
+static void traditional_and_wide_characters_are_read(void **)
 {
-    (void)state;
     DEFER(json_unref)
     json_t *codes = json_pack("[{s:s,s:s,s:s}]", "参数类别", "狀態", "代码", "8", "含义", "核銷");
     becomes("日期", "日", "２０２６年３月５號", NULL, "2026-03-05", NORMALISE_DONE);
@@ -165,9 +160,8 @@ static void traditional_and_wide_characters_are_read(void **state)
     becomes("姓名", "姓名", "張國樑", NULL, "張國樑", NORMALISE_DONE);
 }
 
-static void a_line_may_be_a_code(void **state)
+static void a_line_may_be_a_code(void **)
 {
-    (void)state;
     DEFER(json_unref)
     json_t *codes = json_pack("[{s:s,s:s,s:s}]", "参数类别", "状态", "代码", "-", "含义", "冲正");
     becomes("代码", "代码", "-", NULL, "-", NORMALISE_DONE);
@@ -176,9 +170,8 @@ static void a_line_may_be_a_code(void **state)
     becomes("金额", "金额", "-", codes, "", NORMALISE_DONE);
 }
 
-static void a_name_is_brought_in_its_characters(void **state)
+static void a_name_is_brought_in_its_characters(void **)
 {
-    (void)state;
     becomes("姓名", "姓名", "\u2f45\u2f29\u2f5f", NULL, "方小玉", NORMALISE_DONE);
 }
 

@@ -43,9 +43,8 @@ static void assert_lacks(const struct buf *text, const char *part)
 
 /* --- the session ------------------------------------------------------------------------------ */
 
-static void the_sign_is_of_the_first_page_and_not_of_the_sign_in_page(void **state)
+static void the_sign_is_of_the_first_page_and_not_of_the_sign_in_page(void **)
 {
-    (void)state;
     DEFER(recording_fini)
     struct recording r = record_loan("[" SIGNS("{`name`:`门户`,`words`:[`门户`]}") LOG_IN SIGNS(
         SEEK) SIGNS(SEEK "," LEAVE) CLICK("台账") SIGNS("{`name`:`后来`,`words`:[`后来`]}") "{}]");
@@ -56,9 +55,8 @@ static void the_sign_is_of_the_first_page_and_not_of_the_sign_in_page(void **sta
     assert_has(&none.report, "登录后未校验是否成功");
 }
 
-static void a_wrong_password_is_not_tried_with_each_captcha(void **state)
+static void a_wrong_password_is_not_tried_with_each_captcha(void **)
 {
-    (void)state;
     DEFER(recording_fini)
     struct recording r = record_loan("[{`act`:`captcha`,`name`:`验证码`}," PASSWORD ENTER(
         "密码错误五次将被锁定") SIGNS(LEAVE) CLICK("台账") "{}]");
@@ -70,9 +68,8 @@ static void a_wrong_password_is_not_tried_with_each_captcha(void **state)
 
 /* 登录超时 stands on a page on which work goes on. What was done in vain before the session ended
  * is forgotten, what was read is not. */
-static void what_a_sign_in_followed_shows_a_lost_session(void **state)
+static void what_a_sign_in_followed_shows_a_lost_session(void **)
 {
-    (void)state;
     DEFER(recording_fini)
     struct recording r = record_loan("[" LOG_IN LOST("登录超时") CLICK("台账") OWN("甲") CLICK(
         "白点") LOST("被迫下线") CLICK("重新登录") LOG_IN CLICK("押品") OWN("乙") "{}]");
@@ -89,9 +86,8 @@ static void what_a_sign_in_followed_shows_a_lost_session(void **state)
     VIEW("读表",                                                                                   \
          "`names`:[`姓名`,`电话`]," MODEL("担保", "false", "`担保人姓名`,`电话`,`地址`", ""))
 
-static void what_the_bank_reads_bears_its_names(void **state)
+static void what_the_bank_reads_bears_its_names(void **)
 {
-    (void)state;
     DEFER(recording_fini)
     struct recording r = record_loan("[" SEARCH CLICK("担保信息") GUARANTORS "{}]");
     assert_has(&r.text, "结果: [担保]\n");
@@ -103,13 +99,12 @@ static void what_the_bank_reads_bears_its_names(void **state)
 
 #define PLAN CLICK("还款计划") VIEW("读表", "`names`:[`本金`]," MODEL("还款", "true", "`还本`", ""))
 
-static void what_only_resembles_it_does_not(void **state)
+static void what_only_resembles_it_does_not(void **)
 {
     static const char *const ways[] = {"[" SEARCH CLICK("联系人") GUARANTORS "{}]",
                                        "[" SEARCH CLICK("担保") OWN("甲") "{}]",
                                        "[" SEARCH PLAN "{}]"};
     static const char *const results[] = {"结果: [联系人]", "结果: [担保2]", "结果: [还款计划]"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(ways); i++) {
         DEFER(recording_fini) struct recording r = record_loan(ways[i]);
         assert_has(&r.text, results[i]);
@@ -123,9 +118,8 @@ static void what_only_resembles_it_does_not(void **state)
 #define CONTRACT VIEW("读取", "`isMasked`:true," MODEL("合同", "true", FOUND, SAME DOUBTS))
 #define CODES    VIEW("读表", MODEL("代码表", "true", "`参数类别`,`代码`,`含义`", ""))
 
-static void what_is_left_to_a_person_is_told_with_its_line(void **state)
+static void what_is_left_to_a_person_is_told_with_its_line(void **)
 {
-    (void)state;
     DEFER(recording_fini)
     struct recording r =
         record_loan("[" SEARCH "{`act`:`click`,`name`:`详情`,`heads`:`甲|乙`}," CONTRACT "{}]");
@@ -141,12 +135,11 @@ static void what_is_left_to_a_person_is_told_with_its_line(void **state)
     assert_has(&r.report, "“详情”每次点击的都是列表中最前面的一行");
 }
 
-static void the_list_of_codes_is_read_once_for_a_session(void **state)
+static void the_list_of_codes_is_read_once_for_a_session(void **)
 {
     static const char *const ways[] = {
         "[" LOG_IN SIGNS(LEAVE) CLICK("字典") CODES CLICK("台账") SEARCH CONTRACT "{}]",
         "[" LOG_IN SIGNS(LEAVE) CLICK("台账") SEARCH CONTRACT CLICK("字典") CODES "{}]"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(ways); i++) {
         DEFER(recording_fini) struct recording r = record_loan(ways[i]);
         assert_has(&r.text, "  - 等待: 签退\n  - 点击: 字典\n  - 读表: [参数类别, 代码, 含义]\n");
@@ -156,9 +149,8 @@ static void the_list_of_codes_is_read_once_for_a_session(void **state)
     }
 }
 
-static void a_list_that_was_passed_is_not_read_on_the_way_back(void **state)
+static void a_list_that_was_passed_is_not_read_on_the_way_back(void **)
 {
-    (void)state;
     DEFER(recording_fini)
     struct recording r = record_loan(
         "[" SEARCH "{`act`:`tick`,`near`:`${合同编号}`,`heads`:`甲|乙`}," CLICK("详情") OWN("丙")
@@ -170,9 +162,8 @@ static void a_list_that_was_passed_is_not_read_on_the_way_back(void **state)
     VIEW("读表", "`heads`:`甲|乙`," more MODEL("借据", "true", "`发放日`,`借据余额`", ""))
 #define OPEN_LOAN "{`act`:`click`,`name`:`查看`,`near`:`${合同编号}`,`heads`:`甲|乙`},"
 
-static void a_list_of_loans_is_not_taken_for_their_notes(void **state)
+static void a_list_of_loans_is_not_taken_for_their_notes(void **)
 {
-    (void)state;
     DEFER(recording_fini)
     struct recording r = record_loan("[" SEARCH LOANS("`isUsed`:true,") OPEN_LOAN CLICK("借据信息")
                                          LOANS("") CLICK("其他") OWN("甲") "{}]");
@@ -186,9 +177,8 @@ static void a_list_of_loans_is_not_taken_for_their_notes(void **state)
 #define EVERY_ROW                                                                                  \
     "步骤:\n  - 打开: 首页\n  - 下载: 下载\n    列表: 文件名称\n    最多: 60\n    存为: 文件\n"
 
-static void the_files_of_a_list_are_one_step(void **state)
+static void the_files_of_a_list_are_one_step(void **)
 {
-    (void)state;
     assert_flow(FLOW_COLLECT, "{}", "[" ROW_LINK(0) FILE_COMES ROW_LINK(1) FILE_COMES "{}]",
                 EVERY_ROW);
     assert_flow(FLOW_COLLECT, "{}", "[" ROW_LINK(0) ROW_LINK(1) FILE_COMES FILE_COMES "{}]",
@@ -208,9 +198,8 @@ static void the_files_of_a_list_are_one_step(void **state)
 #define FILE_OF(more) VIEW("读取", MODEL("档案", "true", "`客户名称`,`证件号码`," more, ""))
 
 /* The second one whom the person opens is a firm. */
-static void one_customer_stands_for_each(void **state)
+static void one_customer_stands_for_each(void **)
 {
-    (void)state;
     DEFER(recording_fini)
     struct recording r = record_loan("[" SEARCH PERSON("韩立冬") FILE_OF("`性别`") CLICK(
         "押品") OWN("甲") CLICK("返回") SEARCH PERSON("立冬商行") FILE_OF("`信用代码`") "{}]");
@@ -227,9 +216,8 @@ static void one_customer_stands_for_each(void **state)
 
 /* --- menus and forms -------------------------------------------------------------------------- */
 
-static void a_menu_is_opened_by_the_pointer(void **state)
+static void a_menu_is_opened_by_the_pointer(void **)
 {
-    (void)state;
     assert_flow(FLOW_COLLECT, "{}",
                 "[{`act`:`click`,`name`:`台账`,`over`:[`贷后`,`押品`]},"
                 "{`act`:`click`,`name`:`表格`,`over`:[`导出`]},{`act`:`download`}]",
@@ -237,10 +225,9 @@ static void a_menu_is_opened_by_the_pointer(void **state)
                 "  - 下载: 表格\n    悬停: [导出]\n    最多: 60\n    存为: 文件\n");
 }
 
-static void errors_are_looked_for_where_a_good_form_gets_no_remark(void **state)
+static void errors_are_looked_for_where_a_good_form_gets_no_remark(void **)
 {
     DEFER(recording_fini) struct recording r = {0};
-    (void)state;
     record_acts(
         FLOW_FILE, "{`合同编号`:`LS01`}",
         "[" SEARCH "{`act`:`fill`,`name`:`甲`,`value`:`1`}," CLICK(
@@ -256,10 +243,9 @@ static void errors_are_looked_for_where_a_good_form_gets_no_remark(void **state)
 #define SUBMIT(name) "{`act`:`click`,`name`:`" name "`,`kind`:`" name "`,`submits`:true},"
 #define TYPE(name)   "{`act`:`fill`,`name`:`" name "`,`value`:`1`},"
 
-static void a_submission_of_another_name_is_no_preparation(void **state)
+static void a_submission_of_another_name_is_no_preparation(void **)
 {
     DEFER(recording_fini) struct recording r = {0};
-    (void)state;
     record_acts(FLOW_FILE, "{}",
                 "[" TYPE("甲") SUBMIT("提交本页") TYPE("乙") SUBMIT("递交法院")
                     SUBMIT("确认递交") "{}]",
@@ -270,18 +256,16 @@ static void a_submission_of_another_name_is_no_preparation(void **state)
 
 #define SEND "{`act`:`click`,`name`:`发送催收函`,`changes`:true},"
 
-static void a_click_that_changes_data_is_told(void **state)
+static void a_click_that_changes_data_is_told(void **)
 {
-    (void)state;
     DEFER(recording_fini)
     struct recording r = record_loan("[" TYPE("甲") SUBMIT("提交") SEND OWN("乙") "{}]");
     assert_has(&r.report, "“发送催收函”可能会改动");
     assert_lacks(&r.report, "“提交”可能会");
 }
 
-static void an_action_that_no_step_says_is_told(void **state)
+static void an_action_that_no_step_says_is_told(void **)
 {
-    (void)state;
     DEFER(recording_fini)
     struct recording r = record_loan("[" SEARCH "{`act`:`dropped`,`why`:`点击整行`},"
                                      "{`act`:`download`}," OWN("乙") "{}]");
@@ -294,9 +278,8 @@ static void an_action_that_no_step_says_is_told(void **state)
 
 #define STRANGE ",`guesses`:{`还本`:`实收本金`},`unused`:[`账务动作`]"
 
-static void on_a_strange_page_all_that_the_bank_needs_is_demanded(void **state)
+static void on_a_strange_page_all_that_the_bank_needs_is_demanded(void **)
 {
-    (void)state;
     DEFER(recording_fini)
     struct recording r = record_loan("[" SEARCH CLICK("清偿流水")
                                          VIEW("读表", MODEL("还款", "true", "", STRANGE)) "{}]");

@@ -14,9 +14,8 @@ static json_t *account_of(const char *text, struct buf *why)
     return values;
 }
 
-static void every_password_is_taken_as_typed(void **state)
+static void every_password_is_taken_as_typed(void **)
 {
-    (void)state;
     static const struct {
         const char *typed, *meant;
     } rows[] = {
@@ -50,9 +49,8 @@ static void every_password_is_taken_as_typed(void **state)
 }
 
 /* Never a shorter one: the account would be locked. */
-static void what_yaml_would_change_is_refused(void **state)
+static void what_yaml_would_change_is_refused(void **)
 {
-    (void)state;
     static const char *const all[] = {
         "Ab12 #9", "#Ab129",  "# Ab129",  "Ab12 # 9",   "Ab12 ",  "  Ab12", "{Ab12}", "[Ab12]",
         "&Ab12",   "*Ab12",   "!Ab12",    "%Ab12",      "@Ab12",  "`Ab12",  "|Ab12",  ">Ab12",
@@ -69,9 +67,8 @@ static void what_yaml_would_change_is_refused(void **state)
     }
 }
 
-static void values_may_stand_one_below_the_other(void **state)
+static void values_may_stand_one_below_the_other(void **)
 {
-    (void)state;
     DEFER(buf_fini) struct buf why = {0};
     DEFER(json_unref)
     json_t *values = account_of("地址:   http://a/ # 台账\n用户名: 甲\n密码:   Ab12\n", &why);
@@ -80,11 +77,10 @@ static void values_may_stand_one_below_the_other(void **state)
     assert_string_equal(json_string_value(json_object_get(values, "地址")), "http://a/");
 }
 
-static void other_addresses_must_be_addresses(void **state)
+static void other_addresses_must_be_addresses(void **)
 {
     static const char *const wrong[] = {"其他地址: 10.1.2.4\n", "其他地址: http://a，http://b\n",
                                         "其他地址:\n  - http://a\n"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(wrong); i++) {
         DEFER(buf_fini) struct buf why = {0};
         assert_null(account_of(wrong[i], &why));

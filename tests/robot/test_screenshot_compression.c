@@ -26,10 +26,9 @@ static void add_screen(struct buf *png)
     lept_free(written);
 }
 
-static void screen_gets_small(void **state)
+static void screen_gets_small(void **)
 {
     DEFER(buf_fini) struct buf png = {0};
-    (void)state;
     add_screen(&png);
     const size_t before = png.n;
     assert_ok(screenshot_shrink(&png));
@@ -41,10 +40,9 @@ static void screen_gets_small(void **state)
     pixDestroy(&p);
 }
 
-static void other_bytes_stay(void **state)
+static void other_bytes_stay(void **)
 {
     DEFER(buf_fini) struct buf text = {0};
-    (void)state;
     assert_ok(buf_add_str(&text, "no picture"));
     assert_ok(screenshot_shrink(&text));
     assert_int_equal(text.n, strlen("no picture"));

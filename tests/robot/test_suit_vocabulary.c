@@ -31,9 +31,8 @@ static void assert_term(const char *from, const char *text, const char *name, co
     assert_string_equal(made == NULL ? "" : made, wanted);
 }
 
-static void systems_words_become_those_of_a_suit(void **state)
+static void systems_words_become_those_of_a_suit(void **)
 {
-    (void)state;
     assert_term("民族", "汉族", "民族", "汉");
     assert_term("民族", "维吾尔", "民族", "维吾尔");
     assert_term("企业类型", "有限责任公司（自然人投资或控股）", "组织形式", "有限责任公司");
@@ -53,12 +52,11 @@ static void systems_words_become_those_of_a_suit(void **state)
     assert_term("还款方式", "先息后本", "约定还款方式", "按月付息到期还本");
 }
 
-static void a_clause_tells_how_long_somebody_answers(void **state)
+static void a_clause_tells_how_long_somebody_answers(void **)
 {
     static const char joint[] =
         "某人为本合同项下全部债务提供连带责任保证，保证期间为主债务履行期限届满之日起三年";
     static const char general[] = "某人承担一般保证责任，保证期间自债务履行期届满之日起六个月";
-    (void)state;
     assert_term("保证条款", joint, "保证责任", "joint");
     assert_term("保证条款", joint, "保证月数", "36");
     assert_term("保证条款", general, "保证责任", "general");
@@ -74,9 +72,8 @@ static void a_clause_tells_how_long_somebody_answers(void **state)
     assert_term("保证条款", "承担一般保证责任，各保证人之间承担连带责任", "保证责任", "");
 }
 
-static void what_has_no_counterpart_is_told_with_a_remedy(void **state)
+static void what_has_no_counterpart_is_told_with_a_remedy(void **)
 {
-    (void)state;
     DEFER(suit_term_translations_free) struct suit_term_translations *t = own_terms();
     DEFER(json_unref) json_t *values = json_pack("{s:s}", "企业类型", "某种新形式");
     DEFER(json_unref) json_t *unknown = json_array();
@@ -99,9 +96,8 @@ static void assert_address(const char *text, const char *wanted, bool has_remedy
     assert_int_equal(remedy != NULL, has_remedy);
 }
 
-static void addresses_go_from_province_to_door(void **state)
+static void addresses_go_from_province_to_door(void **)
 {
-    (void)state;
     assert_address("云汀市青棠区同心路 1号", "山东省云汀市青棠区同心路1号", false);
     assert_address("山东省云汀市青棠区同心路1号", "山东省云汀市青棠区同心路1号", false);
     assert_address("雲汀市青棠區同心路１２號", "山东省云汀市青棠区同心路12号", false);
@@ -115,9 +111,8 @@ static json_t *address_row(const char *sort, const char *text, const char *on, c
                      "地址状态", state);
 }
 
-static void the_newest_address_in_force_holds(void **state)
+static void the_newest_address_in_force_holds(void **)
 {
-    (void)state;
     DEFER(suit_term_translations_free) struct suit_term_translations *t = own_terms();
     DEFER(json_unref)
     json_t *rows = json_pack("[o, o, o, o]", address_row("通讯地址", "甲", "2024-01-01", "有效"),
@@ -131,9 +126,8 @@ static void the_newest_address_in_force_holds(void **state)
     assert_null(suit_choose_customer_address(t, "登记地址", rows));
 }
 
-static void every_defect_has_its_line(void **state)
+static void every_defect_has_its_line(void **)
 {
-    (void)state;
     DEFER(suit_term_translations_free) struct suit_term_translations *t = NULL;
     DEFER(buf_fini) struct buf                                        why = {0};
     static const char text[] = "甲: {写成: {乙: [丙]}}\n丁: {取自: 戊, 写作: {}}\n";
@@ -143,9 +137,8 @@ static void every_defect_has_its_line(void **state)
     assert_non_null(strstr((const char *)why.p, "t.yaml:2: 写作"));
 }
 
-static void a_full_width_wildcard_is_a_wildcard(void **state)
+static void a_full_width_wildcard_is_a_wildcard(void **)
 {
-    (void)state;
     static const char text[] = "组织形式: {取自: 企业类型, 写成: {股份: ['＊股份有限公司＊']}}\n";
     DEFER(suit_term_translations_free) struct suit_term_translations *t = NULL;
     DEFER(buf_fini) struct buf                                        why = {0};

@@ -13,9 +13,8 @@ static void expect_origins(const char *home, const char *others, const char *wan
     free(text);
 }
 
-static void origins_are_written_as_a_browser_does(void **state)
+static void origins_are_written_as_a_browser_does(void **)
 {
-    (void)state;
     expect_origins("http://10.1.2.3:8080/xd/", NULL, "[\"http://10.1.2.3:8080\"]");
     expect_origins("HTTP://XD.Bank:80?a=/b", "", "[\"http://xd.bank\"]");
     expect_origins("https://u:p@[::1]:443#x", NULL, "[\"https://[::1]\"]");
@@ -23,9 +22,8 @@ static void origins_are_written_as_a_browser_does(void **state)
                    "[\"https://a:80\",\"http://b\",\"http://c:443\"]");
 }
 
-static void what_is_no_site_is_left_out(void **state)
+static void what_is_no_site_is_left_out(void **)
 {
-    (void)state;
     expect_origins("http://a/", "b.bank file:///etc * null", "[\"http://a\"]");
     expect_origins("http://a/@b", "http://c?@d", "[\"http://a\",\"http://c\"]");
 }

@@ -24,7 +24,6 @@
 #include <openssl/ec.h>
 #include <openssl/evp.h>
 #include <openssl/rand.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -331,9 +330,8 @@ int SDF_Decrypt(void *s, void *key, unsigned algorithm, uint8_t *iv, uint8_t *in
     return run_sm4(s, key, algorithm, iv, in, n, out, out_n, 0);
 }
 
-int SDF_DestroyKey(void *session, void *key)
+int SDF_DestroyKey(void *, void *key)
 {
-    (void)session;
     free(key);
     return 0;
 }

@@ -52,12 +52,11 @@ static enum gz_err read_by_key(struct bytes file, const char *name)
     return read_texts(file, &(struct envelope_decryption_key){.key = k});
 }
 
-static void each_reader_opens_it_and_nobody_else(void **state)
+static void each_reader_opens_it_and_nobody_else(void **)
 {
     DEFER(buf_fini) struct buf       file = {0};
     DEFER(vault_close) struct vault *other = NULL;
     size_t                           ends[4];
-    (void)state;
     seal_texts(&file, ends);
     assert_false(contains(buf_bytes(&file), bytes_str(texts[0])));
     assert_ok(read_by_key(buf_bytes(&file), "first"));
@@ -72,12 +71,11 @@ static void each_reader_opens_it_and_nobody_else(void **state)
                GZ_DENIED);
 }
 
-static void every_change_is_refused(void **state)
+static void every_change_is_refused(void **)
 {
     DEFER(buf_fini) struct buf           file = {0}, shorter = {0};
     const struct envelope_decryption_key by = {.vault = vault};
     size_t                               ends[4];
-    (void)state;
     seal_texts(&file, ends);
     for (size_t i = 0; i < file.n; i++) {
         file.p[i] ^= 1;
@@ -93,13 +91,12 @@ static void every_change_is_refused(void **state)
     assert_err(read_texts(buf_bytes(&file), &by), GZ_MISMATCH);
 }
 
-static void readers_are_backup_keys_each_once(void **state)
+static void readers_are_backup_keys_each_once(void **)
 {
     DEFER(buf_fini) struct buf backup = {0}, receipt = {0}, head = {0};
     struct envelope_recipients to = {0};
     struct envelope           *e = NULL;
     const struct key           keys[] = {make_key("a", KEY_BACKUP), make_key("b", KEY_RECEIPT)};
-    (void)state;
     assert_ok(key_encode(&keys[0], &backup));
     assert_ok(key_encode(&keys[1], &receipt));
     assert_err(envelope_begin_encryption(&to, "trial", "", &e, &head), GZ_MISSING);

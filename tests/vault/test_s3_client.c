@@ -25,12 +25,11 @@ static enum gz_err turn_page(struct bytes page, struct s3_cursor *at, struct buf
     return buf_add(&at->text, buf_bytes(&next.text));
 }
 
-static void pages_lead_on_and_end(void **state)
+static void pages_lead_on_and_end(void **)
 {
     DEFER(buf_fini) struct buf             seen = {0};
     DEFER(s3_cursor_fini) struct s3_cursor at = {0};
     const struct bytes                     first = PAGE(MORE OBJECT("a&amp;b") TOKEN);
-    (void)state;
     assert_int_equal(turn_page(first, &at, &seen), GZ_OK);
     assert_true(bytes_eq(buf_bytes(&seen), BYTES_LIT("a&b@60")));
     assert_true(bytes_eq(buf_bytes(&at.text), BYTES_LIT("t")) && !at.is_object_key);
@@ -39,12 +38,11 @@ static void pages_lead_on_and_end(void **state)
     assert_int_equal(at.text.n, 0);
 }
 
-static void without_a_token_the_list_goes_on_behind_the_last_key(void **state)
+static void without_a_token_the_list_goes_on_behind_the_last_key(void **)
 {
     DEFER(buf_fini) struct buf             seen = {0};
     DEFER(s3_cursor_fini) struct s3_cursor at = {0};
     const struct bytes                     first = PAGE(MORE OBJECT("a") OBJECT("b"));
-    (void)state;
     assert_int_equal(turn_page(first, &at, &seen), GZ_OK);
     assert_true(bytes_eq(buf_bytes(&at.text), BYTES_LIT("b")) && at.is_object_key);
     assert_int_equal(turn_page(first, &at, &seen), GZ_MALFORMED);
@@ -54,7 +52,7 @@ static void without_a_token_the_list_goes_on_behind_the_last_key(void **state)
     assert_true(bytes_eq(buf_bytes(&seen), BYTES_LIT("a@60b@60c@60")));
 }
 
-static void a_doubtful_page_is_not_the_last(void **state)
+static void a_doubtful_page_is_not_the_last(void **)
 {
     DEFER(buf_fini) struct buf seen = {0};
     const struct bytes         pages[] = {
@@ -65,16 +63,14 @@ static void a_doubtful_page_is_not_the_last(void **state)
                 BYTES_LIT("<ListBucketResult>" LAST),
                 BYTES_LIT("<!DOCTYPE a><ListBucketResult>" LAST "</ListBucketResult>"),
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(pages); i++)
         assert_int_equal(turn_page(pages[i], &(struct s3_cursor){0}, &seen), GZ_MALFORMED);
     assert_int_equal(seen.n, 0);
 }
 
-static void only_our_names_are_blobs(void **state)
+static void only_our_names_are_blobs(void **)
 {
     char name[BLOB_NAME_SIZE + 1];
-    (void)state;
     assert_true(blob_object_name(NAME ".segments", name));
     assert_string_equal(name, NAME);
     assert_false(blob_object_name(NAME "0", name));

@@ -4,10 +4,9 @@
 
 enum { HOUR = 500000, NOW_S = HOUR * 3600 };
 
-static void it_measures_from_taken_to_cosigned(void **state)
+static void it_measures_from_taken_to_cosigned(void **)
 {
     struct publish_times p = {0};
-    (void)state;
     publish_times_taken(&p, 100, 0); /* was there already */
     publish_times_taken(&p, 101, 1000);
     publish_times_taken(&p, 104, 1500);
@@ -22,10 +21,9 @@ static void it_measures_from_taken_to_cosigned(void **state)
     assert_int_equal(get_cosigning_delay_stats_of_hour(&p, HOUR).worst_ms, 1000);
 }
 
-static void a_day_later_an_hour_begins_anew(void **state)
+static void a_day_later_an_hour_begins_anew(void **)
 {
     struct publish_times p = {0};
-    (void)state;
     publish_times_taken(&p, 1, 0);
     publish_times_taken(&p, 2, 0);
     publish_times_cosigned(&p, 2, 700, NOW_S);
@@ -36,10 +34,9 @@ static void a_day_later_an_hour_begins_anew(void **state)
     assert_int_equal(get_cosigning_delay_stats_of_hour(&p, HOUR).entries, 0);
 }
 
-static void what_waits_beyond_its_room_is_left_out(void **state)
+static void what_waits_beyond_its_room_is_left_out(void **)
 {
     struct publish_times p = {0};
-    (void)state;
     for (uint64_t size = 1; size <= PUBLISH_WAITING_MAX + 10; size++)
         publish_times_taken(&p, size, (int64_t)size);
     publish_times_cosigned(&p, UINT64_MAX, 5000, NOW_S);

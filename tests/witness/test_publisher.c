@@ -16,9 +16,8 @@ enum gz_err sign_or_refuse(struct signer *s, struct bytes text, struct buf *line
     return atomic_fetch_sub(&refusals_left, 1) > 0 ? GZ_MEMORY : sign_really(s, text, line);
 }
 
-static void a_checkpoint_that_was_not_signed_is_published_later(void **state)
+static void a_checkpoint_that_was_not_signed_is_published_later(void **)
 {
-    (void)state;
     DEFER(buf_fini) struct buf wire = {0};
     net_init(&net, 0);
     net_open_all(&net);

@@ -182,10 +182,9 @@ static enum gz_err read_stored_member_directory(const struct bank *bank, json_t 
     return bank_directory_read(db, out);
 }
 
-static enum gz_err get_organisation_names(struct public_pages_api *p, const struct http_request *r,
+static enum gz_err get_organisation_names(struct public_pages_api *p, const struct http_request *,
                                           struct http_reply *reply)
 {
-    (void)r;
     DEFER(json_unref) json_t *stored = NULL;
     /* Reads the organisations' names from the database. If that fails, the pages show identifiers
      * in place of names. */
@@ -201,10 +200,9 @@ static enum gz_err get_organisation_names(struct public_pages_api *p, const stru
 }
 
 static enum gz_err get_log_verification_policy(struct public_pages_api   *p,
-                                               const struct http_request *r,
+                                               const struct http_request *,
                                                struct http_reply         *reply)
 {
-    (void)r;
     TRY(policy_of_log_write(p->bank->log, p->bank->origin, p->bank->policy_text, &reply->body));
     reply->status = 200;
     reply->content_type = "text/plain; charset=utf-8";
@@ -226,7 +224,7 @@ static const char *chain_state_name(enum log_state state, bool is_paused)
     return state == LOG_ASKING || state == LOG_HELD ? "starting" : "stopped";
 }
 
-static enum gz_err get_public_chain_state(struct public_pages_api *p, const struct http_request *r,
+static enum gz_err get_public_chain_state(struct public_pages_api *p, const struct http_request *,
                                           struct http_reply *reply)
 {
     struct log_service      *log = p->bank->log;
@@ -237,7 +235,6 @@ static enum gz_err get_public_chain_state(struct public_pages_api *p, const stru
     struct publish_times     times;
     struct log_status        status;
     const bool               held = is_paused_after_backup_restore(p->bank);
-    (void)r;
     log_service_status(log, &status);
     log_service_publish_times(log, &times);
     if (p->bank->members != NULL) member_watch_get(p->bank->members, &members);

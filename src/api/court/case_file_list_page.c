@@ -129,13 +129,12 @@ static enum gz_err send_zip(struct streaming_zip **zip, struct bytes name, struc
     return GZ_OK;
 }
 
-static enum gz_err get_case_download_zip(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_case_download_zip(void *ctx, struct page_call *call, json_t **)
 {
     const struct court_staff_api_context           *s = ctx;
     DEFER(streaming_zip_free) struct streaming_zip *zip = NULL;
     DEFER(buf_fini) struct buf                      stamp = {0}, name = {0};
     struct clerk_download                           download;
-    (void)answer;
     DB_SESSION(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_for_request(s, db, call);
     TRY(zip_download_find_by_token(&d, call->path_values[0], &download, &call->why));
@@ -147,7 +146,7 @@ static enum gz_err get_case_download_zip(void *ctx, struct page_call *call, json
 }
 
 static enum gz_err get_plaintiff_loan_records_zip(void *ctx, struct page_call *call,
-                                                  json_t **answer)
+                                                  json_t **)
 {
     const struct court_staff_api_context           *s = ctx;
     DEFER(streaming_zip_free) struct streaming_zip *zip = NULL;
@@ -157,7 +156,6 @@ static enum gz_err get_plaintiff_loan_records_zip(void *ctx, struct page_call *c
                                      call->path_values[0].p,
                                      call->path_values[0].n + 1 + call->path_values[1].n,
     };
-    (void)answer;
     DB_SESSION(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_for_request(s, db, call);
     TRY(staff_find_accessible_filing(&d, name, &suit, &call->why));

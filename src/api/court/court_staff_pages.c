@@ -69,7 +69,7 @@ static const char *search_text_of(const struct page_call *call)
     return text != NULL ? text : json_member_str(call->body, "q");
 }
 
-static enum gz_err get_inbox(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_inbox(void *ctx, struct page_call *call, json_t **)
 {
     struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
@@ -78,7 +78,6 @@ static enum gz_err get_inbox(void *ctx, struct page_call *call, json_t **answer)
     struct inbox_search              search = {.view = INBOX_VIEW_COUNT,
                                                .text = bytes_str(search_text_of(call)),
                                                .rows_max = list_row_limit(call, DESK_LISTED_MAX)};
-    (void)answer;
     if (view != NULL && inbox_tab_from_api_name(view, &search.view) != GZ_OK)
         return refuse(&call->why, GZ_MALFORMED, "不支持该状态");
     TRY(court_inbox_write_json(&d, &search, &call->reply->body));
@@ -138,11 +137,10 @@ static enum gz_err send_whole_case_as_html_file(const struct court_staff_context
     return reply_with_whole_case_as_html_file(&c, NULL, call);
 }
 
-static enum gz_err get_filing_file(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_filing_file(void *ctx, struct page_call *call, json_t **)
 {
     struct court_staff_api_context *s = ctx;
     const char                     *type = NULL;
-    (void)answer;
     DB_SESSION_KEEPING_READS(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_for_request(s, db, call);
     if (bytes_eq(call->path_values[2], BYTES_LIT("case.html")))
@@ -256,15 +254,13 @@ static enum gz_err send_claim_calculation(const struct court_staff_api_context *
     return reply_with_calculation_sheet(&c, format, call);
 }
 
-static enum gz_err get_claim_calculation(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_claim_calculation(void *ctx, struct page_call *call, json_t **)
 {
-    (void)answer;
     return send_claim_calculation(ctx, call, SHEET_AS_JSON);
 }
 
-static enum gz_err get_claim_calculation_pdf(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_claim_calculation_pdf(void *ctx, struct page_call *call, json_t **)
 {
-    (void)answer;
     return send_claim_calculation(ctx, call, SHEET_AS_PDF);
 }
 
@@ -411,10 +407,9 @@ static enum gz_err reply_with_defendant_document(const struct case_with_defendan
     return GZ_OK;
 }
 
-static enum gz_err get_defendant_document_file(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_defendant_document_file(void *ctx, struct page_call *call, json_t **)
 {
     struct court_staff_api_context *s = ctx;
-    (void)answer;
     DB_SESSION(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_for_request(s, db, call);
     DEFER(case_with_defendants_fini) struct case_with_defendants c = {0};
@@ -564,9 +559,8 @@ static enum gz_err begin_document_upload(void *ctx, struct page_call *call, cons
     return buf_add_str(&r->text, text == NULL ? "" : text);
 }
 
-static enum gz_err add_document_upload_chunk(void *state, struct bytes chunk, struct buf *why)
+static enum gz_err add_document_upload_chunk(void *state, struct bytes chunk, struct buf *)
 {
-    (void)why;
     return buf_add(&((struct court_document_upload *)state)->pdf, chunk);
 }
 

@@ -6,12 +6,11 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 
-enum gz_err court_post_defendant_evidence(void *ctx, const struct http_request *r,
+enum gz_err court_post_defendant_evidence(void *, const struct http_request *r,
                                           struct http_reply *reply)
 {
     DEFER(filing_api_call_close_db) struct filing_api_call *c = NULL;
     DEFER(buf_fini) struct buf                              why = {0};
-    (void)ctx;
     TRY(filing_api_call_verify_body(r, reply, &c));
     if (c == NULL) return GZ_OK;
     if (!media_type_is(http_header(r, "Content-Type"), "application/json"))

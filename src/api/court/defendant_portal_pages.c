@@ -189,9 +189,8 @@ static enum gz_err send_defence_form_pdf(struct page_call                       
     return set_file_reply_content_type(call, answer);
 }
 
-static enum gz_err get_blank_defence_form(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_blank_defence_form(void *, struct page_call *call, json_t **answer)
 {
-    (void)ctx;
     return send_defence_form_pdf(call, NULL, answer);
 }
 
@@ -302,10 +301,9 @@ static enum gz_err get_verification_report(void *ctx, struct page_call *call, js
     return set_file_reply_content_type(call, answer);
 }
 
-static enum gz_err get_whole_case_as_html_file(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_whole_case_as_html_file(void *ctx, struct page_call *call, json_t **)
 {
     PARTY_CALL(SERVICE_REQUIRED);
-    (void)answer;
     return reply_with_whole_case_as_html_file(&p.session->party_case, p.defendant, call);
 }
 
@@ -503,14 +501,13 @@ static enum gz_err post_defendant_document(void *ctx, struct page_call *call, js
     return defendant_document_json_with_verification(&p.desk, paper, answer);
 }
 
-static enum gz_err post_withdraw_document(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_withdraw_document(void *ctx, struct page_call *call, json_t **)
 {
     PARTY_CALL(SERVICE_REQUIRED);
     DEFER(json_unref)
     json_t *body =
         json_pack("{s:s, s:I}", "act", "take_back", "paper", (json_int_t)number_in_path(call));
     const struct defendant_action_request order = build_party_action_request(&p, body);
-    (void)answer;
     return defendant_action_run(&p.desk, &order, NULL, &call->why);
 }
 

@@ -47,11 +47,10 @@ static enum gz_err store_upload_chunk(struct filing_api_call *c, const struct ht
                     (unsigned long long)received);
 }
 
-enum gz_err court_put_file(void *ctx, const struct http_request *r, struct http_reply *reply)
+enum gz_err court_put_file(void *, const struct http_request *r, struct http_reply *reply)
 {
     DEFER(filing_api_call_close_db) struct filing_api_call *c = NULL;
     struct court_upload_chunk                               p = {0};
-    (void)ctx;
     TRY(filing_api_call_verify_body(r, reply, &c));
     if (c == NULL) return GZ_OK;
     if (!media_type_is(http_header(r, "Content-Type"), "application/octet-stream"))
@@ -115,12 +114,11 @@ static enum gz_err store_small_files(struct filing_api_call *c, const struct sma
     return json_add_text(answer, response);
 }
 
-enum gz_err court_post_small_files(void *ctx, const struct http_request *r,
+enum gz_err court_post_small_files(void *, const struct http_request *r,
                                    struct http_reply *reply)
 {
     DEFER(filing_api_call_close_db) struct filing_api_call *c = NULL;
     DEFER(small_files_fini) struct small_files              files = {0};
-    (void)ctx;
     TRY(filing_api_call_verify_body(r, reply, &c));
     if (c == NULL) return GZ_OK;
     if (!media_type_is(http_header(r, "Content-Type"), "application/json"))

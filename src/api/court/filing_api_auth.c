@@ -136,10 +136,9 @@ enum gz_err filing_api_body_begin(void *ctx, const struct http_request *r, struc
     return reply->status != 0 ? GZ_OK : begin_receiving_body(c, r, reply);
 }
 
-enum gz_err filing_api_body_add_chunk(void *state, struct bytes chunk, struct http_reply *reply)
+enum gz_err filing_api_body_add_chunk(void *state, struct bytes chunk, struct http_reply *)
 {
     struct filing_api_call *c = state;
-    (void)reply;
     hasher_add(&c->hasher, chunk);
     return buf_add(&c->body, chunk);
 }

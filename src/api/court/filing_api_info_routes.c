@@ -16,23 +16,20 @@ static enum gz_err reply_with_content(struct http_reply *reply, const char *medi
     return buf_add(&reply->body, content);
 }
 
-enum gz_err court_get_health(void *ctx, const struct http_request *r, struct http_reply *reply)
+enum gz_err court_get_health(void *, const struct http_request *, struct http_reply *reply)
 {
-    (void)ctx, (void)r;
     return reply_with_content(reply, "application/json", BYTES_LIT("{\"status\":\"ok\"}\n"));
 }
 
-enum gz_err court_get_openapi_document(void *ctx, const struct http_request *r,
+enum gz_err court_get_openapi_document(void *, const struct http_request *,
                                        struct http_reply *reply)
 {
-    (void)ctx, (void)r;
     return reply_with_content(reply, "application/json", court_documents[DOCUMENT].content);
 }
 
-enum gz_err court_get_api_docs_page(void *ctx, const struct http_request *r,
+enum gz_err court_get_api_docs_page(void *, const struct http_request *,
                                     struct http_reply *reply)
 {
-    (void)ctx, (void)r;
     return reply_with_content(reply, "text/html; charset=utf-8", court_documents[PAGE].content);
 }
 

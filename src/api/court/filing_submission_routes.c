@@ -74,16 +74,14 @@ static enum gz_err post_ndjson_filings(const struct http_request *r, enum filing
     return GZ_OK;
 }
 
-enum gz_err court_post_validate_filings(void *ctx, const struct http_request *r,
+enum gz_err court_post_validate_filings(void *, const struct http_request *r,
                                         struct http_reply *reply)
 {
-    (void)ctx;
     return post_ndjson_filings(r, FILING_DRY_RUN, reply);
 }
 
-enum gz_err court_post_filings(void *ctx, const struct http_request *r, struct http_reply *reply)
+enum gz_err court_post_filings(void *, const struct http_request *r, struct http_reply *reply)
 {
-    (void)ctx;
     return post_ndjson_filings(r, FILING_SUBMIT, reply);
 }
 

@@ -69,13 +69,12 @@ static enum gz_err load_chosen_cases(const struct court_staff_api_context *s,
 }
 
 static enum gz_err post_download_judgment_drafts_zip(void *ctx, struct page_call *call,
-                                                     json_t **answer)
+                                                     json_t **)
 {
     const struct court_staff_api_context                        *s = ctx;
     DEFER(cases_heard_together_fini) struct cases_heard_together sitting = {0};
     DEFER(judgment_signing_fini) struct judgment_signing         signing = {0};
     const json_t *asked = json_object_get(call->body, "signing");
-    (void)answer;
     TRY(load_chosen_cases(s, call, SITTING_CASES_MAX, &sitting));
     if (asked != NULL)
         TRY(judgment_signing_read(asked, date_in_beijing(call->now), &signing, &call->why));

@@ -92,12 +92,11 @@ static enum gz_err post_judgment_payment_terms(void *ctx, struct page_call *call
     return get_judgment_drafting_status(ctx, call, answer);
 }
 
-static enum gz_err get_judgment_draft_docx(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_judgment_draft_docx(void *ctx, struct page_call *call, json_t **)
 {
     const struct court_staff_api_context *s = ctx;
     DB_SESSION_KEEPING_READS(db, s->court->records->pool);
     DEFER(judgment_page_context_fini) struct judgment_page_context c = {0};
-    (void)answer;
     audit_note_set_reason(BYTES_LIT(JUDGMENT_DRAFT_AUDITED));
     TRY(load_judgment_page_context(s->court, db, call, &c));
     TRY(judgment_draft_write(&c.judgment, &call->reply->body, &call->why));

@@ -46,14 +46,13 @@ static enum gz_err refuse_records_upload(const struct http_request *r, enum gz_e
     return filing_api_refuse_for_error(r, e, reply);
 }
 
-enum gz_err court_post_loan_records(void *ctx, const struct http_request *r,
+enum gz_err court_post_loan_records(void *, const struct http_request *r,
                                     struct http_reply *reply)
 {
     DEFER(filing_api_call_close_db) struct filing_api_call *c = NULL;
     DEFER(buf_fini) struct buf                              why = {0};
     struct loan_records_zip_import_result                   answer;
     struct hash                                             zip;
-    (void)ctx;
     TRY(filing_api_call_verify_body(r, reply, &c));
     if (c == NULL) return GZ_OK;
     if (!media_type_is(http_header(r, "Content-Type"), "application/json"))

@@ -53,12 +53,11 @@ static enum gz_err get_mediation_form(void *ctx, struct page_call *call, json_t 
 }
 
 static enum gz_err post_generate_mediation_statement_docx(void *ctx, struct page_call *call,
-                                                          json_t **answer)
+                                                          json_t **)
 {
     const struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
     DEFER(mediation_page_context_fini) struct mediation_page_context c = {0};
-    (void)answer;
     TRY(load_mediation_page_context(s->court, db, call, &c));
     TRY(mediation_statement_parse_form(&c.court_case, call->body, (struct bytes){0}, &c.mediation,
                                        &call->why));

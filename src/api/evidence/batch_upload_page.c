@@ -113,12 +113,11 @@ static enum gz_err get_uploaded_batches(void *ctx, struct page_call *call, json_
 
 /* Lists the file name prefixes that the bank recognises, to help a user whose file is not
  * recognised. */
-static enum gz_err get_known_file_name_prefixes(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_known_file_name_prefixes(void *ctx, struct page_call *, json_t **answer)
 {
     const struct batch_upload_page_context *p = ctx;
     const struct catalog                   *c = p->bank->catalog;
     json_t                                 *list = json_array();
-    (void)call;
     for (size_t i = 0; i < catalog_count_mappings(c); i++) {
         const struct mapping *m = catalog_mapping_at(c, i);
         json_array_append_new(list, json_pack("{s:s%, s:s%}", "begins", m->file.p, m->file.n,

@@ -12,9 +12,8 @@
 enum { ONE_LOAN_IN_S = 600, LOAN_ID_TEXT_SIZE = 24 };
 
 static enum gz_err fail_if_action_is_by_same_account(void *wanted_account, int64_t account,
-                                                     struct time at)
+                                                     struct time)
 {
-    (void)at;
     return account == *(const int64_t *)wanted_account ? GZ_CONFLICT : GZ_OK;
 }
 

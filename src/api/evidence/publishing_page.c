@@ -14,12 +14,11 @@ static const struct blockchain_outage_banner {
     [PUBLISHING_REFUSED] = {"refused", "新记录暂不能完成存证：账本拒绝本行的交易",
                             "请运维人员按银行进程日志中 publish 的 alarm 排除故障，再重启进程"}};
 
-static enum gz_err get_blockchain_outage_banner(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_blockchain_outage_banner(void *ctx, struct page_call *, json_t **answer)
 {
     const struct publishing_page          *p = ctx;
     const enum publishing_stop             stop = p->stop(p->ctx);
     const struct blockchain_outage_banner *w = &banners[stop];
-    (void)call;
     if (stop == PUBLISHING_GOES_ON) *answer = json_pack("{s:n}", "stop");
     else
         *answer = json_pack(

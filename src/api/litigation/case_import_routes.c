@@ -148,9 +148,8 @@ static enum gz_err reply_with_workbook(struct http_reply *reply, const char *ste
     return content_disposition_add_header(buf_bytes(&name), &reply->fields);
 }
 
-static enum gz_err get_template(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_template(void *, struct page_call *call, json_t **)
 {
-    (void)ctx, (void)answer;
     const struct bytes name = query_or_empty(call, "kind");
     for (const struct import_kind *const *kind = import_kinds; *kind != NULL; kind++) {
         if (name.n > 0 && !bytes_eq(name, bytes_str((*kind)->name))) continue;
@@ -160,9 +159,8 @@ static enum gz_err get_template(void *ctx, struct page_call *call, json_t **answ
     return refuse(&call->why, GZ_MISSING, "没有这种模板：请在导入页面下载");
 }
 
-static enum gz_err get_refused_rows(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_refused_rows(void *ctx, struct page_call *call, json_t **)
 {
-    (void)answer;
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     struct case_import_request                                   r;
     TRY(begin_page_request(ctx, call, &l, &r));
@@ -172,9 +170,8 @@ static enum gz_err get_refused_rows(void *ctx, struct page_call *call, json_t **
     return reply_with_workbook(call->reply, "未导入的行", "");
 }
 
-static enum gz_err get_scan(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_scan(void *ctx, struct page_call *call, json_t **)
 {
-    (void)answer;
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     struct case_import_request                                   r;
     uint64_t                                                     index;

@@ -34,10 +34,9 @@ static enum gz_err find_court_key(void *ctx, struct bytes keyid, struct http_sig
 }
 
 /* Accepts every nonce. A replayed callback carries a known status and so changes nothing. */
-static enum gz_err accept_any_nonce(void *ctx, struct bytes keyid, struct bytes nonce,
-                                    int64_t until_s)
+static enum gz_err accept_any_nonce(void *, struct bytes, struct bytes,
+                                    int64_t)
 {
-    (void)ctx, (void)keyid, (void)nonce, (void)until_s;
     return GZ_OK;
 }
 

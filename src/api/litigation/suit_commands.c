@@ -30,20 +30,18 @@ struct suit_command_context {
 /* --- commands that list, draft and review suits ----------------------------------------------- */
 
 static enum gz_err run_suit_list_command(const struct suit_command_context *c,
-                                         const struct account *who, const json_t *request,
-                                         json_t **answer, struct buf *why)
+                                         const struct account *, const json_t *,
+                                         json_t **answer, struct buf *)
 {
-    (void)who, (void)request, (void)why;
     return suit_list_command_json(c->l, answer);
 }
 
 static enum gz_err run_suit_show_command(const struct suit_command_context *c,
-                                         const struct account *who, const json_t *request,
+                                         const struct account *, const json_t *request,
                                          json_t **answer, struct buf *why)
 {
     const json_t *references = json_object_get(request, "references");
     const bool    wants_papers = json_member_bool(request, "papers");
-    (void)who;
     if (references != NULL)
         return suit_show_many_command_json(c->l, references, wants_papers, answer, why);
     return suit_show_command_json(c->l, command_request_string_field(request, "reference"),
@@ -77,20 +75,18 @@ static enum gz_err run_suit_review_command(const struct suit_command_context *c,
 /* --- commands that check, stamp, file and follow up a suit at the court ----------------------- */
 
 static enum gz_err run_command_to_validate_suit_at_court(const struct suit_command_context *c,
-                                                         const struct account              *who,
+                                                         const struct account              *,
                                                          const json_t *request, json_t **answer,
                                                          struct buf *why)
 {
-    (void)who;
     return suit_precheck_at_court(c->l, c->site->court,
                                   command_request_string_field(request, "reference"), answer, why);
 }
 
 static enum gz_err run_suit_status_command(const struct suit_command_context *c,
-                                           const struct account *who, const json_t *request,
+                                           const struct account *, const json_t *request,
                                            json_t **answer, struct buf *why)
 {
-    (void)who;
     TRY(filings_of_suits_json(c->l, command_request_string_field(request, "reference"), answer,
                               why));
     TRY(filings_add_task_details_to_json(c->l, *answer));

@@ -19,11 +19,10 @@ enum gz_err litigation_pages_require_feature_available(const struct litigation_p
                   "本机缺少文书所需的字体，无法办理诉讼业务：请通知运维人员，缺少的字体见日志");
 }
 
-static enum gz_err list_suits(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err list_suits(void *ctx, struct page_call *call, json_t **)
 {
     const struct litigation_pages_context *p = ctx;
     DEFER(json_unref) json_t              *debts = NULL;
-    (void)answer;
     TRY(litigation_pages_require_feature_available(p, call));
     TRY(deadline_cache_debts_json(p->days, date_in_beijing(call->now), &debts));
     TRY(suit_list_cache_update_suit_stages(p->board, p->days, date_in_beijing(call->now)));

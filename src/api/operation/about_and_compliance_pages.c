@@ -54,21 +54,19 @@ static enum gz_err reply_with_content(struct page_call *call, const char *conten
     return buf_add(&call->reply->body, buf_bytes(content));
 }
 
-static enum gz_err get_about_page(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_about_page(void *ctx, struct page_call *call, json_t **)
 {
     struct about_page *page = ctx;
-    (void)answer;
     TURN_TAKE(page->lock);
     TRY(refresh_cached_about_response(page, call->now));
     return reply_with_content(call, "application/json", &page->cached_response);
 }
 
-static enum gz_err get_monthly_report_file(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_monthly_report_file(void *ctx, struct page_call *call, json_t **)
 {
     const struct about_page   *page = ctx;
     DEFER(buf_fini) struct buf report = {0};
     char                       uuid[ENTRY_ID_SIZE + 1];
-    (void)answer;
     DB_SESSION(db, page->bank->pool);
     TRY(monthly_report_find_evidence_number(db, call->path_values[0], uuid));
     TRY(evidence_read_first_file(page->bank, db, bytes_str(uuid), &report));
@@ -76,13 +74,12 @@ static enum gz_err get_monthly_report_file(void *ctx, struct page_call *call, js
 }
 
 static enum gz_err get_monthly_report_certificate(void *ctx, struct page_call *call,
-                                                  json_t **answer)
+                                                  json_t **)
 {
     const struct about_page                                 *page = ctx;
     DEFER(issued_certificate_fini) struct issued_certificate issued = {0};
     char                                                     uuid[ENTRY_ID_SIZE + 1];
     const char                                              *why = NULL;
-    (void)answer;
     DB_SESSION(db, page->bank->pool);
     TRY(monthly_report_find_evidence_number(db, call->path_values[0], uuid));
     TRY(issue_certificate(page->bank, db, bytes_str(uuid),

@@ -47,12 +47,11 @@ enum gz_err alarm_note_decode(const json_t *request, struct alarm_operator_note 
     return GZ_OK;
 }
 
-enum gz_err alarm_handle_control_request(void *ctx, const struct http_request *r,
+enum gz_err alarm_handle_control_request(void *, const struct http_request *r,
                                          struct http_reply *reply)
 {
     struct routed              found;
     struct alarm_operator_note note;
-    (void)ctx;
     /* The bank's route table is also used on a court's server, because both have the same alarm
      * routes. */
     TRY(route_enter(AT_BANK_SOCKET, r, ROLE_NOBODY, &found));
@@ -65,31 +64,28 @@ enum gz_err alarm_handle_control_request(void *ctx, const struct http_request *r
                       : reply_with_alarm_note_error(e, reply);
 }
 
-enum gz_err alarm_handle_status_request(void *ctx, const struct http_request *r,
+enum gz_err alarm_handle_status_request(void *, const struct http_request *,
                                         struct http_reply *reply)
 {
     DEFER(json_unref)
     json_t *status = JSON_OBJECT_OF(PUT("version", version_own()->number),
                                     PUT("alarms", alarm_encode_standing()),
                                     PUT_IF_ANY("pair", pair_report_encode_published()));
-    (void)ctx, (void)r;
     reply->status = 200;
     reply->content_type = "application/json";
     return json_add_text(status, &reply->body);
 }
 
-enum gz_err alarm_handle_public(void *ctx, const struct http_request *r, struct http_reply *reply)
+enum gz_err alarm_handle_public(void *, const struct http_request *, struct http_reply *reply)
 {
     json_t *alarms = alarm_encode_standing();
-    (void)ctx, (void)r;
     JSON_EACH(alarm, alarms) (void)json_object_del(alarm, "noted_by");
     return reply_with_alarms(alarms, reply);
 }
 
-enum gz_err alarm_handle_metrics_request(void *ctx, const struct http_request *r,
+enum gz_err alarm_handle_metrics_request(void *, const struct http_request *,
                                          struct http_reply *reply)
 {
-    (void)ctx, (void)r;
     reply->status = 200;
     reply->content_type = "text/plain; version=0.0.4; charset=utf-8";
     TRY(buf_add_all(&reply->body, "# HELP guzheng_build_info 运行中的版本\n",

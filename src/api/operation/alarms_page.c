@@ -242,12 +242,11 @@ static enum gz_err explain_alarm_note_error(enum gz_err e, struct buf *why)
     return e;
 }
 
-static enum gz_err post_alarm_note(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_alarm_note(void *, struct page_call *call, json_t **answer)
 {
     struct alarm_operator_note note = {.subject = json_member_str(call->body, "subject"),
                                        .operator_name = call->who.name,
                                        .text = json_member_str(call->body, "reason")};
-    (void)ctx;
     enum gz_err e = alarm_code_decode(json_member_bytes(call->body, "code"), &note.code);
     if (e == GZ_OK) e = alarm_acknowledge_with_note(&note);
     TRY(explain_alarm_note_error(e, &call->why));

@@ -133,13 +133,12 @@ static enum gz_err read_attachment(const struct bank *bank, struct db *db, int64
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-static enum gz_err get_procedure_case_attachment(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_procedure_case_attachment(void *ctx, struct page_call *call, json_t **)
 {
     const struct procedure_route_context              *site = ctx;
     DEFER(compliance_case_fini) struct compliance_case f = {0};
     DEFER(buf_fini) struct buf                         content = {0};
     uint64_t                                           step;
-    (void)answer;
     DB_SESSION(db, site->bank->pool);
     const struct compliance_page_context v = procedure_view_for_request(site, db, call);
     TRY(find_requested_procedure_case(&v, call, &f.row));

@@ -86,23 +86,21 @@ static enum gz_err get_first_steps(void *ctx, struct page_call *call, json_t **a
                                PUT_IF(shows_backup, "backup", newest_backup_json(&s))));
 }
 
-static enum gz_err post_backup(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_backup(void *ctx, struct page_call *call, json_t **)
 {
     const struct first_steps_page *p = ctx;
     struct created_backup          made;
-    (void)answer;
     if (p->backup_folder[0] == 0)
         return refuse(&call->why, GZ_CONFLICT, "尚未配置备份目录：请运维人员按《备份与恢复》配置");
     return backup_runner_make_backup(p->backups, NULL, &made, &call->why);
 }
 
-static enum gz_err get_backup_file(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_backup_file(void *ctx, struct page_call *call, json_t **)
 {
     const struct first_steps_page  *p = ctx;
     const struct process_to_back_up source = backup_runner_get_backup_source(p->backups);
     struct backup_state             state;
     char                            path[BACKUP_PATH_SIZE];
-    (void)answer;
     backup_state_read(p->bank->folder, &state);
     const bool is_incomplete = source.carries_master_keys && !state.has_master_keys;
     if (p->backup_folder[0] == 0 || is_incomplete || state.is_damaged ||

@@ -68,13 +68,12 @@ enum gz_err shutdown_export_handle_request(const struct procedure_route_context 
     return command_write_reply(e, report, &why, reply);
 }
 
-static enum gz_err get_customer_evidence_package(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_customer_evidence_package(void *ctx, struct page_call *call, json_t **)
 {
     const struct bank            *bank = ((struct procedure_route_context *)ctx)->bank;
     uint8_t                       person[PERSON_HASH_SIZE];
     bool                          is_partial;
     struct shutdown_notice_counts customer_counts;
-    (void)answer;
     DB_SESSION(db, bank->pool);
     DEFER(shutdown_package_inputs_fini)
     struct shutdown_package_inputs p = {.bank = bank, .db = db, .is_for_phone = true};

@@ -221,12 +221,11 @@ static enum gz_err get_api_callers(void *ctx, struct page_call *call, json_t **a
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-static enum gz_err post_api_caller_action(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_api_caller_action(void *ctx, struct page_call *call, json_t **)
 {
     const struct api_callers_page_context *p = ctx;
     const struct api_caller_action_request order = {&call->who, call->now, call->path_values[0],
                                                     call->body};
-    (void)answer;
     DB_SESSION(db, p->pool);
     TRY(api_caller_action_run(db, &order, &call->why));
     return api_admission_reload_callers(p->authenticator);

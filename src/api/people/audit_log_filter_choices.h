@@ -1,7 +1,6 @@
 /* The choices that the auditor's page offers for its search. */
 #pragma once
 #include <jansson.h>
-#include <stdbool.h>
 
 /* Returns a new array of {name, label} with the permissions by which the audit log can be
  * filtered. */

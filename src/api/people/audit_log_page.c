@@ -45,19 +45,17 @@ static enum gz_err encode_audit_log_integrity(const struct audit_log_page_contex
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-static enum gz_err get_log_integrity_and_filters(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_log_integrity_and_filters(void *ctx, struct page_call *, json_t **answer)
 {
     const struct audit_log_page_context *page = ctx;
-    (void)call;
     TRY(encode_audit_log_integrity(page, answer));
     TRY(json_put(*answer, "actions", audit_filter_actions_json()));
     return json_put(*answer, "groups", audit_filter_action_groups_json(page->court != NULL));
 }
 
-static enum gz_err verify_log_integrity(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err verify_log_integrity(void *ctx, struct page_call *, json_t **answer)
 {
     const struct audit_log_page_context *page = ctx;
-    (void)call;
     TRY(audit_monitor_verify_whole_log(page->watch));
     return encode_audit_log_integrity(page, answer);
 }

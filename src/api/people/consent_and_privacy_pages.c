@@ -168,10 +168,9 @@ static enum gz_err get_personal_data_as_json(void *ctx, struct page_call *call, 
     return customer_app_add_dates_sent_to_court(&x, &o.subject, *answer);
 }
 
-static enum gz_err get_personal_data_as_pdf(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_personal_data_as_pdf(void *ctx, struct page_call *call, json_t **)
 {
     DEFER(json_unref) json_t *copy = NULL;
-    (void)answer;
     TRY(get_personal_data_as_json(ctx, call, &copy));
     TRY(personal_data_render_pdf(call->now, copy, &call->reply->body));
     call->reply->content_type = "application/pdf";
@@ -193,10 +192,9 @@ static enum gz_err get_data_requests(void *ctx, struct page_call *call, json_t *
     return data_request_list_json(&x, answer);
 }
 
-static enum gz_err post_data_request_answer(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_data_request_answer(void *ctx, struct page_call *call, json_t **)
 {
     PRIVACY_CALL(x);
-    (void)answer;
     TRY(personal_data_request_answer(&x, parse_id_from_path(call->path_values[0])));
     return signal_privacy_records_ready_for_chain(ctx);
 }
@@ -207,11 +205,10 @@ static enum gz_err get_agreements(void *ctx, struct page_call *call, json_t **an
     return agreement_list_json(&x, answer);
 }
 
-static enum gz_err post_agreement_draft_action(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_agreement_draft_action(void *ctx, struct page_call *call, json_t **)
 {
     PRIVACY_CALL(x);
     const int64_t id = parse_id_from_path(call->path_values[0]);
-    (void)answer;
     if (x.permit->act == ACT_TEXT_PUBLISH)
         return agreement_publish_or_reject_draft(&x, id, json_member_is(x.body, "act", "publish"));
     if (json_member_is(x.body, "act", "write")) return agreement_save_draft(&x, 0);

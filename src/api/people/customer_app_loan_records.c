@@ -71,10 +71,9 @@ static enum gz_err open_loan_and_check_record_access(void *site, struct page_cal
     return refuse(&call->why, GZ_MISSING, "没有找到这条记录。请返回上一页再看一次。");
 }
 
-enum gz_err customer_app_get_record_certificate(void *site, struct page_call *call, json_t **answer)
+enum gz_err customer_app_get_record_certificate(void *site, struct page_call *call, json_t **)
 {
     DEFER(customer_app_loan_fini) struct customer_app_loan l = {0};
-    (void)answer;
     TRY(open_loan_and_check_record_access(site, call, &l));
     TRY(issue_record_certificate_for_party(l.request.bank, l.request.db, call->path_values[1],
                                            &call->reply->body));
@@ -83,11 +82,10 @@ enum gz_err customer_app_get_record_certificate(void *site, struct page_call *ca
     return GZ_OK;
 }
 
-enum gz_err customer_app_get_record_file(void *site, struct page_call *call, json_t **answer)
+enum gz_err customer_app_get_record_file(void *site, struct page_call *call, json_t **)
 {
     DEFER(customer_app_loan_fini) struct customer_app_loan l = {0};
     uint64_t                                               n = 0;
-    (void)answer;
     TRY(open_loan_and_check_record_access(site, call, &l));
     if (text_to_u64(call->path_values[2], CERTIFICATE_FILES_MAX, &n) != GZ_OK || n == 0)
         return GZ_MISSING;

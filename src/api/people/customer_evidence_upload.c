@@ -54,7 +54,7 @@ enum gz_err customer_app_list_uploaded_evidence(void *site, struct page_call *ca
                                        json_pack("{s:O, s:O*}", "kept", kept, "sealing", sealing));
 }
 
-enum gz_err customer_app_upload_evidence(void *site, struct page_call *call, json_t **answer)
+enum gz_err customer_app_upload_evidence(void *site, struct page_call *call, json_t **)
 {
     /* Serialises uploads, because a file's number is derived from the count of earlier files. */
     static pthread_mutex_t         lock = PTHREAD_MUTEX_INITIALIZER;
@@ -63,7 +63,6 @@ enum gz_err customer_app_upload_evidence(void *site, struct page_call *call, jso
     const struct customer_app_context                     *s = site;
     DEFER(customer_app_loan_fini) struct customer_app_loan l = {0};
     DEFER(form_fini) struct form                           form = {.body = call->body};
-    (void)answer;
     TURN_TAKE(lock);
     TRY(open_loan_for_evidence_upload(site, call, &l));
     TRY(form_read(&form, fields, &call->why));

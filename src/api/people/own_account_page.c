@@ -113,11 +113,10 @@ static enum gz_err end_own_sessions(struct db *db, const struct page_call *call,
     return db_commit(db);
 }
 
-static enum gz_err post_own_account_action(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_own_account_action(void *ctx, struct page_call *call, json_t **)
 {
     DB_SESSION(db, ((const struct page_site *)ctx)->pool);
     const struct staff_absence_context desk = absence_context_of(db, call);
-    (void)answer;
     if (json_member_is(call->body, "act", "away"))
         return staff_absence_begin(&desk, call->body, &call->why);
     if (json_member_is(call->body, "act", "back")) return staff_absence_end(&desk);
@@ -125,12 +124,11 @@ static enum gz_err post_own_account_action(void *ctx, struct page_call *call, js
     return refuse(&call->why, GZ_MALFORMED, "没有此项操作：请刷新页面");
 }
 
-static enum gz_err change_own_password(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err change_own_password(void *ctx, struct page_call *call, json_t **)
 {
     const struct page_site *site = ctx;
     DB_SESSION(db, site->pool);
     struct credentials c = command_read_credentials(call->body);
-    (void)answer;
     c.user = bytes_str(call->who.name);
     if (c.new_password.n == 0 ||
         !bytes_eq(c.new_password, command_request_string_field(call->body, "repeated")))

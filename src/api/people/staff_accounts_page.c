@@ -76,11 +76,10 @@ static enum gz_err get_accounts_page(void *ctx, struct page_call *call, json_t *
         answer);
 }
 
-static enum gz_err send_staff_template(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err send_staff_template(void *ctx, struct page_call *call, json_t **)
 {
     const struct accounts_page_context *p = ctx;
     const struct accounts_request       x = accounts_request_of(p->site, NULL, call);
-    (void)answer;
     TRY(staff_list_write_excel_template(&x.organisation, &call->reply->body));
     call->reply->status = 200;
     call->reply->content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";

@@ -37,26 +37,24 @@ static struct robot_lease parse_lease_from_request(const json_t *request)
 }
 
 static enum gz_err handle_lease_task(struct robot_task_context *o, const json_t *r, json_t **answer,
-                                     struct buf *why)
+                                     struct buf *)
 {
     const struct time            now = clock_now();
     const struct robot_heartbeat seen = {.name = command_request_string_field(r, "robot"),
                                          .browser = command_request_string_field(r, "version"),
                                          .seen_ms = time_to_ms(now)};
-    (void)why;
     TRY(robot_mark_online(o, &seen));
     return robot_worker_lease_task(o, seen.name, command_request_string_field(r, "browser"), now,
                                    answer);
 }
 
 static enum gz_err handle_robot_heartbeat(struct robot_task_context *o, const json_t *r,
-                                          json_t **answer, struct buf *why)
+                                          json_t **answer, struct buf *)
 {
     const struct robot_lease     l = parse_lease_from_request(r);
     const struct time            now = clock_now();
     const struct robot_heartbeat seen = {.name = l.robot, .seen_ms = time_to_ms(now)};
     bool                         goes_on = false;
-    (void)why;
     TRY(robot_mark_online(o, &seen));
     TRY(robot_worker_heartbeat(o, &l, json_object_get(r, "steps"), now, &goes_on));
     *answer = json_pack("{s:b}", "goes_on", goes_on);
@@ -64,11 +62,10 @@ static enum gz_err handle_robot_heartbeat(struct robot_task_context *o, const js
 }
 
 static enum gz_err handle_fetch_task_document(struct robot_task_context *o, const json_t *r,
-                                              json_t **answer, struct buf *why)
+                                              json_t **answer, struct buf *)
 {
     const struct robot_lease         l = parse_lease_from_request(r);
     DEFER(wiped_buf_fini) struct buf name = {0}, content = {0}, text = {0};
-    (void)why;
     TRY(robot_worker_fetch_document(o, &l, json_member_int(r, "number"), &name, &content));
     TRY(base64_add(BASE64_STD_PADDED, buf_bytes(&content), &text));
     *answer = json_pack("{s:s%, s:s%}", "name", name.p, name.n, "content", text.p, text.n);
@@ -76,10 +73,9 @@ static enum gz_err handle_fetch_task_document(struct robot_task_context *o, cons
 }
 
 static enum gz_err handle_save_task_progress(struct robot_task_context *o, const json_t *r,
-                                             json_t **answer, struct buf *why)
+                                             json_t **, struct buf *)
 {
     const struct robot_lease l = parse_lease_from_request(r);
-    (void)answer, (void)why;
     return robot_worker_save_resume_point(o, &l, json_object_get(r, "saved"), clock_now());
 }
 
@@ -112,10 +108,9 @@ static enum gz_err handle_robot_question_to_staff(struct robot_task_context *o, 
 }
 
 static enum gz_err handle_poll_for_staff_answer(struct robot_task_context *o, const json_t *r,
-                                                json_t **answer, struct buf *why)
+                                                json_t **answer, struct buf *)
 {
     DEFER(buf_fini) struct buf text = {0};
-    (void)why;
     const enum gz_err e = robot_worker_poll_human_answer(o, json_member_int(r, "question"), &text);
     if (e == GZ_BUSY) return GZ_OK;
     TRY(e);
@@ -123,24 +118,22 @@ static enum gz_err handle_poll_for_staff_answer(struct robot_task_context *o, co
     return *answer == NULL ? GZ_MALFORMED : GZ_OK;
 }
 
-static enum gz_err handle_end_task(struct robot_task_context *o, const json_t *r, json_t **answer,
-                                   struct buf *why)
+static enum gz_err handle_end_task(struct robot_task_context *o, const json_t *r, json_t **,
+                                   struct buf *)
 {
     const struct robot_lease l = parse_lease_from_request(r);
-    (void)answer, (void)why;
     return robot_worker_finish_task_run(o, &l, r, clock_now());
 }
 
 /* --- requests from operators ------------------------------------------------------------------ */
 
 static enum gz_err handle_set_robot_account(struct robot_task_context *o, const json_t *r,
-                                            json_t **answer, struct buf *why)
+                                            json_t **, struct buf *why)
 {
     const struct bytes system = command_request_string_field(r, "system"),
                        name = command_request_string_field(r, "name"),
                        by = command_request_string_field(r, "by");
     const json_t *values = json_object_get(r, "values");
-    (void)answer;
     const enum gz_err e = values == NULL
                               ? robot_account_delete(o, system, name, by, clock_now())
                               : robot_account_store(o, system, name, values, by, clock_now());
@@ -149,7 +142,7 @@ static enum gz_err handle_set_robot_account(struct robot_task_context *o, const 
 }
 
 static enum gz_err handle_set_website_permission(struct robot_task_context *o, const json_t *r,
-                                                 json_t **answer, struct buf *why)
+                                                 json_t **, struct buf *why)
 {
     struct robot_website_permission p = {.from_minute = (int)json_member_int(r, "opens"),
                                          .until_minute = (int)json_member_int(r, "closes"),
@@ -160,7 +153,6 @@ static enum gz_err handle_set_website_permission(struct robot_task_context *o, c
     const struct bytes              system = command_request_string_field(r, "system"),
                        by = command_request_string_field(r, "by");
     const struct bytes document = command_request_string_field(r, "document");
-    (void)answer;
     if (system.n > ROBOT_SYSTEM_MAX || by.n > ROBOT_TEXT_MAX || document.n > ROBOT_TEXT_MAX)
         return GZ_LIMIT;
     (void)snprintf(p.system, sizeof p.system, "%.*s", (int)system.n, (const char *)system.p);
@@ -192,26 +184,23 @@ static enum gz_err handle_collect_loan_data(struct robot_task_context *o, const 
 }
 
 static enum gz_err handle_list_robot_tasks(struct robot_task_context *o, const struct account *who,
-                                           const json_t *r, json_t **answer, struct buf *why)
+                                           const json_t *, json_t **answer, struct buf *)
 {
-    (void)r, (void)why;
     TRY(robot_tasks_json(o, clock_now(), answer));
     return mask_customer_data_in_json(who, *answer);
 }
 
 static enum gz_err handle_stop_task(struct robot_task_context *o, const struct account *who,
-                                    const json_t *r, json_t **answer, struct buf *why)
+                                    const json_t *r, json_t **, struct buf *why)
 {
-    (void)answer;
     const enum gz_err e = robot_cancel_task(o, who, json_member_int(r, "task"), clock_now());
     if (e == GZ_MISSING) (void)buf_add_str(why, "该任务已结束");
     return e;
 }
 
 static enum gz_err handle_restart_task(struct robot_task_context *o, const struct account *who,
-                                       const json_t *r, json_t **answer, struct buf *why)
+                                       const json_t *r, json_t **, struct buf *why)
 {
-    (void)answer;
     const enum gz_err e = robot_restart_task(o, who, json_member_int(r, "task"), clock_now());
     if (e == GZ_MISSING) (void)buf_add_str(why, "仅已停止的任务可以重新开始");
     return e;
@@ -219,9 +208,8 @@ static enum gz_err handle_restart_task(struct robot_task_context *o, const struc
 
 static enum gz_err handle_answer_robot_question(struct robot_task_context *o,
                                                 const struct account *who, const json_t *r,
-                                                json_t **answer, struct buf *why)
+                                                json_t **, struct buf *why)
 {
-    (void)answer;
     const enum gz_err e =
         robot_store_human_answer(o, who, json_member_int(r, "question"),
                                  command_request_string_field(r, "answer"), clock_now());

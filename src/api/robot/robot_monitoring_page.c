@@ -79,16 +79,14 @@ static enum gz_err get_robots_overview(void *ctx, struct page_call *call, json_t
     return mask_customer_data_in_json(&call->who, *answer);
 }
 
-static enum gz_err note_that_robot_exists(void *has_robot, const struct robot_heartbeat *r)
+static enum gz_err note_that_robot_exists(void *has_robot, const struct robot_heartbeat *)
 {
-    (void)r;
     *(bool *)has_robot = true;
     return GZ_OK;
 }
 
-static enum gz_err note_that_caller_exists(void *has_source, const struct caller *c)
+static enum gz_err note_that_caller_exists(void *has_source, const struct caller *)
 {
-    (void)c;
     *(bool *)has_source = true;
     return GZ_OK;
 }
@@ -176,13 +174,12 @@ static enum gz_err find_task_of_screenshot(void *ctx, const struct robot_task_fi
     return GZ_OK;
 }
 
-static enum gz_err get_task_screenshot(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_task_screenshot(void *ctx, struct page_call *call, json_t **)
 {
     struct robot_page_context               *p = ctx;
     DEFER(robot_task_fini) struct robot_task t = {0};
     DEFER(buf_fini) struct buf               name = {0};
     int64_t                                  id = 0, task = 0;
-    (void)answer;
     DEFER(robot_page_request_close) struct robot_page_request v = {0};
     TRY(robot_page_request_open(p, call, &v));
     TRY(parse_id_from_path(call, &id));
@@ -205,11 +202,10 @@ static enum gz_err copy_robot_question_image(void *ctx, const struct robot_quest
     return q->picture.n == 0 ? GZ_MISSING : buf_add(x->out, q->picture);
 }
 
-static enum gz_err get_robot_question_image(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_robot_question_image(void *ctx, struct page_call *call, json_t **)
 {
     struct robot_page_context *p = ctx;
     int64_t                    id = 0;
-    (void)answer;
     DEFER(robot_page_request_close) struct robot_page_request v = {0};
     TRY(robot_page_request_open(p, call, &v));
     struct robot_question_image_lookup x = {&v, &call->reply->body};
@@ -281,12 +277,11 @@ static enum gz_err check_access_to_question(void *ctx, const struct robot_questi
     return robot_task_load_and_audit(ctx, q->task_id, &t);
 }
 
-static enum gz_err post_answer_to_robot(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_answer_to_robot(void *ctx, struct page_call *call, json_t **)
 {
     struct robot_page_context *p = ctx;
     const int64_t              id = json_member_int(call->body, "question");
     const struct bytes         answer_text = command_request_string_field(call->body, "answer");
-    (void)answer;
     DEFER(robot_page_request_close) struct robot_page_request v = {0};
     TRY(robot_page_request_open(p, call, &v));
     enum gz_err e = robot_question_visit_by_id(v.task_context.db, id, check_access_to_question, &v);

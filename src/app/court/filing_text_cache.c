@@ -30,7 +30,7 @@ struct filing_text_cache {
 
 /* The version of the holidays when this thread last looked for a text. A text that it then builds
  * is stored under that version, in case the holidays change meanwhile. */
-static _Thread_local uint64_t calendar_seen[CACHED_KINDS];
+static thread_local uint64_t calendar_seen[CACHED_KINDS];
 
 static void filing_texts_fini(struct filing_texts *t)
 {

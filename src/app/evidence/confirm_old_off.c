@@ -48,9 +48,8 @@ enum gz_err confirm_old_off(const char *folder, struct db *db, struct bytes by, 
     return comeback_confirm_old_instance_stopped(folder, now.s);
 }
 
-static enum gz_err note_confirmation(void *was_given, int64_t id, const struct audit *a)
+static enum gz_err note_confirmation(void *was_given, int64_t, const struct audit *a)
 {
-    (void)id;
     *(bool *)was_given |= bytes_eq(a->action, BYTES_LIT(AUDITED_ACTION));
     return GZ_OK;
 }

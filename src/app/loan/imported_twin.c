@@ -101,10 +101,9 @@ static void pair_twins(struct matching *m, twin_test are_twins,
                 settle(m, imported, reported);
 }
 
-static void prefer_reported(struct matching *m, struct candidate *imported,
+static void prefer_reported(struct matching *, struct candidate *imported,
                             struct candidate *reported)
 {
-    (void)m;
     outrank_twin(reported, imported);
 }
 

@@ -13,7 +13,7 @@ struct cached_decrypted_record {
     struct issued_value values[];
 };
 
-static _Thread_local struct decrypted_record_cache *current;
+static thread_local struct decrypted_record_cache *current;
 
 static void wipe_cached_records(void)
 {

@@ -41,10 +41,9 @@ struct regulatory_commitment {
 };
 
 static enum gz_err find_last_court_cosignature_time(const struct commitment_check_context  *s,
-                                                    const char                             *subject,
+                                                    const char                             *,
                                                     struct evidence_that_commitment_is_met *out)
 {
-    (void)subject;
     return stats_last_cosigning_time(s->db, &out->at);
 }
 
@@ -60,18 +59,16 @@ static enum gz_err find_last_witnessed_time(const struct commitment_check_contex
 }
 
 static enum gz_err find_last_filing_time(const struct commitment_check_context  *s,
-                                         const char                             *subject,
+                                         const char                             *,
                                          struct evidence_that_commitment_is_met *out)
 {
-    (void)subject;
     return stats_last_filing_time(s->db, &out->at);
 }
 
 static enum gz_err find_last_expiry_alarm_check_time(const struct commitment_check_context *s,
-                                                     const char                            *subject,
+                                                     const char                            *,
                                                      struct evidence_that_commitment_is_met *out)
 {
-    (void)subject;
     out->at = alarm_time_of_last_expiry_check();
     /* The bank may read the alarms with its own monitoring, which this program cannot see. */
     out->lacks_standard = config_text(s->config, "mail_url")[0] == 0 &&
@@ -82,10 +79,9 @@ static enum gz_err find_last_expiry_alarm_check_time(const struct commitment_che
 }
 
 static enum gz_err find_audit_log_integrity_evidence(const struct commitment_check_context *s,
-                                                     const char                            *subject,
+                                                     const char                            *,
                                                      struct evidence_that_commitment_is_met *out)
 {
-    (void)subject;
     out->at = s->audit.compared_at;
     out->is_broken = s->audit.verdict != AUDIT_INTACT;
     (void)snprintf(out->outcome_text, sizeof out->outcome_text, "：%s",
@@ -157,10 +153,9 @@ static enum gz_err find_last_audited_action_time(const struct commitment_check_c
 }
 
 static enum gz_err find_last_consent_time(const struct commitment_check_context  *s,
-                                          const char                             *subject,
+                                          const char                             *,
                                           struct evidence_that_commitment_is_met *out)
 {
-    (void)subject;
     return stats_last_consent_time(s->db, &out->at);
 }
 
@@ -180,10 +175,9 @@ static enum gz_err find_evidence_of_encryption_at_rest(const struct commitment_c
 
 /* Without a floor, any balance would count as a sufficient fund. */
 static enum gz_err check_compensation_fund(const struct commitment_check_context  *s,
-                                           const char                             *subject,
+                                           const char                             *,
                                            struct evidence_that_commitment_is_met *out)
 {
-    (void)subject;
     out->lacks_standard = config_integer(s->config, "fund_least") == 0;
     if (!out->lacks_standard) return GZ_OK;
     (void)snprintf(out->outcome_text, sizeof out->outcome_text, "未设置准备金下限");

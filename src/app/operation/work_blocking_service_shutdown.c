@@ -14,9 +14,8 @@ static enum gz_err add_shutdown_blockers(const char *label, int64_t n, int64_t *
                              (long long)n);
 }
 
-static enum gz_err increment_unfinished_filing_count(void *n, const struct filing *f)
+static enum gz_err increment_unfinished_filing_count(void *n, const struct filing *)
 {
-    (void)f;
     ++*(int64_t *)n;
     return GZ_OK;
 }

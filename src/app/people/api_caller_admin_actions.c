@@ -73,9 +73,8 @@ static enum gz_err refuse_revoked_key(void *ctx, const struct api_caller_event *
     return GZ_OK;
 }
 
-static void add_public_key_fields(struct form *f, const struct caller *c)
+static void add_public_key_fields(struct form *f, const struct caller *)
 {
-    (void)c;
     api_caller_form_add_key_fields(f);
 }
 
@@ -257,9 +256,8 @@ const struct api_caller_action *api_caller_action_find(struct bytes action_key)
     return NULL;
 }
 
-static enum gz_err increment_history_event_count(void *count, const struct api_caller_event *e)
+static enum gz_err increment_history_event_count(void *count, const struct api_caller_event *)
 {
-    (void)e;
     ++*(int64_t *)count;
     return GZ_OK;
 }

@@ -8,7 +8,7 @@
 #include "host/json_member.h"
 
 enum { FRESH_CHECK_S = 300 };
-_Static_assert((int)TICKET_FIRMS_MAX <= (int)VISIT_FIRMS_MAX, "a visit holds a ticket's firms");
+static_assert((int)TICKET_FIRMS_MAX <= (int)VISIT_FIRMS_MAX, "a visit holds a ticket's firms");
 
 enum gz_err customer_sign_in_ticket_issue(const struct bank *bank, const json_t *request,
                                           struct time now, char ticket[TICKET_TEXT_SIZE])

@@ -48,11 +48,10 @@ struct unmasking_limit_warning_list {
     int64_t    last_account;
 };
 
-static enum gz_err add_unmasking_limit_warning(void *ctx, int64_t account, struct time at)
+static enum gz_err add_unmasking_limit_warning(void *ctx, int64_t account, struct time)
 {
     struct unmasking_limit_warning_list *notices = ctx;
     struct account                       person;
-    (void)at;
     if (account == notices->last_account) return GZ_OK;
     notices->last_account = account;
     TRY(account_get_by_id(notices->db, account, &person));

@@ -1,6 +1,6 @@
 #include "app/people/sign_in_lock_handling.h"
 
-static _Thread_local struct lock_held_during_sign_in held;
+static thread_local struct lock_held_during_sign_in held;
 
 void register_lock_held_for_sign_in(struct lock_held_during_sign_in lock)
 {

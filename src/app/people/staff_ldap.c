@@ -88,10 +88,9 @@ static void set_server_health(size_t server_index, const char *failure_cause)
     alarm_set_if(ALARM_DIRECTORY_AWAY, "", count_working_servers() == 0);
 }
 
-static int64_t probe_ldap_servers(void *ctx)
+static int64_t probe_ldap_servers(void *)
 {
     bool all_work = true;
-    (void)ctx;
     for (size_t i = 0; i < directory.servers_n; i++) {
         const char *cause = NULL;
         if (ldap_login_test_connection(&directory.settings, &directory.servers[i], &cause) !=

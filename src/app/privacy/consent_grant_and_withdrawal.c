@@ -195,11 +195,10 @@ static enum gz_err add_consent_grant_record(struct consent_action_state *w)
     return x->is_on_phone ? consent_render_pdf(x->now, fields, text->body, &w->document) : GZ_OK;
 }
 
-static enum gz_err guard_against_double_consent_submit(void *action_state, const char *record_id)
+static enum gz_err guard_against_double_consent_submit(void *action_state, const char *)
 {
     const struct consent_action_state *w = action_state;
     const enum gz_err                  e = consent_text_shown_to_user_delete(w->x->db, &w->showing);
-    (void)record_id;
     return e == GZ_MISSING ? refuse(w->x->why, GZ_CONFLICT, "刚才已经办好，请返回查看。") : e;
 }
 

@@ -1,8 +1,6 @@
 /* The day on which the bank shut down this service for good. Records from other systems are then
  * refused. It is kept in memory, which saves a database query for each incoming record. */
 #pragma once
-#include <stdbool.h>
-
 #include "base/date.h"
 
 #define SERVICE_ENDED "本服务已终止"

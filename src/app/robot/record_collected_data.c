@@ -14,11 +14,10 @@
 
 enum { COUNT_SIZE = 24 };
 
-static bool supply_pdf_as_record_attachment(void *ctx, struct bytes name,
+static bool supply_pdf_as_record_attachment(void *ctx, struct bytes,
                                             struct json_item_part *out)
 {
     const struct bytes *paper = ctx;
-    (void)name;
     *out = (struct json_item_part){.content = *paper, .size = paper->n};
     return true;
 }

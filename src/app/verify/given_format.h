@@ -2,8 +2,6 @@
  * hash does not match, it is reported as altered only if it has the original's format. A photograph
  * of a PDF, for example, is not an altered PDF. */
 #pragma once
-#include <stdbool.h>
-
 #include "base/bytes.h"
 
 /* The media type of a file given for verification, as detected from its name and from its content.

@@ -1,6 +1,5 @@
 #include "cli/consortium/gov_text.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

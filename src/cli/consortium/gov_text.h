@@ -1,7 +1,6 @@
 /* Governance for people to read. */
 #pragma once
 #include <jansson.h>
-#include <stdbool.h>
 
 /* status: of the node's answer, 0: none. why: the node's reason, or NULL. */
 const char *gov_text_refusal(int status, const char *why);

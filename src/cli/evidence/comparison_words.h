@@ -2,7 +2,6 @@
  * claiming more than was compared. */
 #pragma once
 #include <jansson.h>
-#include <stdbool.h>
 
 /* Prints a one-sentence summary of a reconciliation, without a newline. `result` comes from
  * reconcile_result_json. */

@@ -95,18 +95,16 @@ static enum gz_err calculate_deadlines(struct bytes line, struct loan_calculatio
 }
 
 static enum gz_err run_user_rules_test_vector(struct bytes                     line,
-                                              struct loan_calculation_buffers *memory,
+                                              struct loan_calculation_buffers *,
                                               struct buf                      *out)
 {
-    (void)memory;
     return user_rules_test_vector_run(line, out);
 }
 
 static enum gz_err run_compliance_test_vector(struct bytes                     line,
-                                              struct loan_calculation_buffers *memory,
+                                              struct loan_calculation_buffers *,
                                               struct buf                      *out)
 {
-    (void)memory;
     return compliance_test_vector_run(line, out);
 }
 

@@ -1,7 +1,6 @@
 /* Prints the bank's responses about suits as text for the terminal. */
 #pragma once
 #include <jansson.h>
-#include <stdbool.h>
 
 #include "base/err.h"
 

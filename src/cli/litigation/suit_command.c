@@ -326,10 +326,9 @@ static enum gz_err write_suit_batch_files(const struct suit_download_pipeline *x
     return GZ_OK;
 }
 
-static void run_fetch_or_write_job(void *ctx, size_t thread_index, size_t job_index)
+static void run_fetch_or_write_job(void *ctx, size_t, size_t job_index)
 {
     struct suit_download_pipeline *x = ctx;
-    (void)thread_index;
     if (job_index == 0 && x->fetching.n > 0) x->fetching.error = fetch_suit_batch(x, &x->fetching);
     if (job_index == 1 && x->writing.n > 0)
         x->writing.error = write_suit_batch_files(x, &x->writing);

@@ -77,10 +77,9 @@ static enum gz_err write_suit_to_subfolder(const json_t *suit, const char *paren
     return e == GZ_OK ? suit_write_files(suit, folder) : e;
 }
 
-static void write_suit_folder(void *ctx, size_t thread_index, size_t job_index)
+static void write_suit_folder(void *ctx, size_t, size_t job_index)
 {
     struct suit_folder_writing_job *x = ctx;
-    (void)thread_index;
     x->errors[job_index] = write_suit_to_subfolder(json_array_get(x->suits, job_index), x->parent);
 }
 

@@ -1,7 +1,6 @@
 /* Lets a command that root has started act for the installed package's services. Errors are
  * explained on standard error. */
 #pragma once
-#include <stdbool.h>
 #include <sys/stat.h>
 
 #include "base/err.h"

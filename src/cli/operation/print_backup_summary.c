@@ -1,6 +1,5 @@
 #include "cli/operation/print_backup_summary.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "base/time.h"

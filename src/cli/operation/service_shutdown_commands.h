@@ -1,7 +1,6 @@
 /* The commands for a bank that shuts down this service for good: `guzheng exit export` exports all
  * data, `open` decrypts an export, and `--rehearse` rehearses the shutdown. */
 #pragma once
-#include <stdbool.h>
 
 extern const char exit_work_usage[];
 

@@ -204,7 +204,7 @@ static enum gz_err describe_account_error(enum gz_err e, const struct account_op
     return e;
 }
 
-static enum gz_err apply_subcommand_to_account(struct db *db, const struct account_options *o,
+static enum gz_err apply_subcommand_to_account(struct db *, const struct account_options *o,
                                                struct account *a, struct buf *why)
 {
     if (strcmp(o->subcommand, "password") == 0) {
@@ -216,7 +216,6 @@ static enum gz_err apply_subcommand_to_account(struct db *db, const struct accou
     }
     a->is_disabled = strcmp(o->subcommand, "disable") == 0;
     if (!a->is_disabled) a->failures = 0;
-    (void)db;
     return GZ_OK;
 }
 

@@ -157,9 +157,8 @@ static json_t *build_json_for_browser_action_recorder(const struct robot_recordi
 
 static volatile sig_atomic_t is_over;
 
-static void stop_recording_on_signal(int signal)
+static void stop_recording_on_signal(int)
 {
-    (void)signal;
     is_over = 1;
 }
 

@@ -71,9 +71,8 @@ static bool parse_robot_run_options(int argc, char **argv, struct robot_run_opti
 
 /* --- Callbacks that a running robot script invokes -------------------------------------------- */
 
-static void print_script_step_timing(void *ctx, const struct flow_step_report *report)
+static void print_script_step_timing(void *, const struct flow_step_report *report)
 {
-    (void)ctx;
     fprintf(stderr, "%4u  %6lld ms  %s %.*s%s%.*s\n", report->line, (long long)report->duration_ms,
             report->verb, (int)(report->argument.n > 120 ? 120 : report->argument.n),
             (const char *)report->argument.p, report->result == GZ_OK ? "" : "  × ",
@@ -87,12 +86,11 @@ static enum gz_err write_screenshot_file(const struct robot_run_options *o, int6
     return file_replace(path, png, FILE_MODE);
 }
 
-static enum gz_err save_numbered_screenshot(void *ctx, const char *description, struct bytes png,
+static enum gz_err save_numbered_screenshot(void *ctx, const char *, struct bytes png,
                                             int64_t *number)
 {
     struct robot_run_options *o = ctx;
     char                      path[PATH_MAX];
-    (void)description;
     *number = ++o->screenshots_n;
     return write_screenshot_file(o, *number, png, path, sizeof path);
 }

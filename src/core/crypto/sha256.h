@@ -3,9 +3,8 @@
 #pragma once
 #include "base/bytes.h"
 
-/* Where sha256_arm.c has the instructions. Linux says whether a processor knows them; clang 14 has
- * no way to use them in one function alone. */
-#if defined(__aarch64__) && defined(__AARCH64EL__) && defined(__linux__) && !defined(__clang__)
+/* Where sha256_arm.c has the instructions. Linux says whether a processor knows them. */
+#if defined(__aarch64__) && defined(__AARCH64EL__) && defined(__linux__)
 #define SHA256_ARM
 #endif
 

@@ -2,8 +2,7 @@
 
 #include <assert.h>
 
-/* clang 14 cannot ask for this instruction set at run time. */
-#if defined(__x86_64__) && defined(__GNUC__) && !defined(__clang__)
+#if defined(__x86_64__)
 #include <immintrin.h>
 
 bool sha256_has_instructions(void)

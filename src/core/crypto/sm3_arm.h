@@ -29,22 +29,19 @@ union lanes_state {
 
 /* The arm64 functions ignore `lanes`, the number of hashes computed in parallel. Only the x86-64
  * versions need it, because they choose between two vector widths. */
-static inline void begin_lanes(unsigned lanes, union lanes_state *s)
+static inline void begin_lanes(unsigned, union lanes_state *s)
 {
-    (void)lanes;
     begin_4(s->v4);
 }
 
-static inline void add_lanes(unsigned lanes, union lanes_state *s, const uint8_t *blocks,
+static inline void add_lanes(unsigned, union lanes_state *s, const uint8_t *blocks,
                              size_t apart)
 {
-    (void)lanes;
     add_4(s->v4, blocks, apart);
 }
 
-static inline void end_lanes(unsigned lanes, const union lanes_state *s, struct hash *out)
+static inline void end_lanes(unsigned, const union lanes_state *s, struct hash *out)
 {
-    (void)lanes;
     end_4(s->v4, out);
 }
 #endif

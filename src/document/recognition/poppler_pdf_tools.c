@@ -51,7 +51,7 @@ struct tool_command {
 
 /* Runs in the child: sets the limits and descriptors, then executes the tool. The child still has
  * the server's memory, so it must not allocate, lock or return. */
-static _Noreturn void exec_tool(const struct tool_command *o, int pdf_fd, int stdout_fd,
+[[noreturn]] static void exec_tool(const struct tool_command *o, int pdf_fd, int stdout_fd,
                                 int stderr_fd, pid_t parent)
 {
     char *const        *arguments = (char *const *)(uintptr_t)o->arguments;

@@ -6,7 +6,7 @@
 enum { PDF_SIGNATURES_MAX = 1000 };
 /* The most bytes to hash for one file. Each signature covers everything before it, so the total
  * grows quickly. */
-#define PDF_COVERED_MAX (UINT64_C(4) * 1024 * 1024 * 1024)
+constexpr uint64_t PDF_COVERED_MAX = UINT64_C(4) * 1024 * 1024 * 1024;
 
 struct pdf_signature_list {
     struct pdf_signature_place *list;

@@ -1,8 +1,6 @@
 /* Derives a filed suit's progress from the status of its court filings alone. Also maps that
  * progress to the field `stage` of API responses. Pure. */
 #pragma once
-#include <stdbool.h>
-
 #include "litigation/case/case_status.h"
 #include "litigation/filing_state_machine.h"
 

@@ -1,8 +1,6 @@
 /* How a suit has reached its court, or is on its way there. Every route leads to the same state,
  * so code asks the predicates below, and tests for a route only where routes differ. Pure. */
 #pragma once
-#include <stdbool.h>
-
 #include "litigation/court_filing_state.h"
 
 enum suit_route {

@@ -1,6 +1,5 @@
 /* The ways in which a defendant can be liable for a debt. Both bank and court use them. Pure. */
 #pragma once
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,8 +2,6 @@
  * by it, owed by the defendants, refunded, or due from the court. Sums are fen. Days count from
  * 1970, and 0 is none. Pure. */
 #pragma once
-#include <stdbool.h>
-
 #include "litigation/dated_sum.h"
 #include "litigation/judged/named_fees.h"
 #include "litigation/memory_pool.h"

@@ -1,8 +1,6 @@
 /* The sums with which a judged debt opens, and the day up to which they count interest (the sums'
  * day). Sums are fen, and days count from 1970. Pure. */
 #pragma once
-#include <stdbool.h>
-
 #include "litigation/judged/awarded_sums.h"
 
 struct operative_part;

@@ -3,8 +3,8 @@
 #include "base/text.h"
 #include "litigation/judged/written_number.h"
 
-#define FEN       (RATE_WHOLE / 100)
-#define VALUE_MAX ((exact)RATE_WHOLE * RATE_WHOLE) /* A larger figure is not read. */
+constexpr int64_t FEN = RATE_WHOLE / 100;
+constexpr exact   VALUE_MAX = (exact)RATE_WHOLE * RATE_WHOLE; /* A larger figure is not read. */
 enum { FIRST_YEAR = 1980, LAST_YEAR = 2200 };
 
 struct scanner {
@@ -36,7 +36,7 @@ static size_t match_word(const uint32_t *text, const char *word)
         const uint32_t rune = fold(text_next_rune(name, &at));
         /* Courts leave the legal form out of a branch's name. */
         const bool     is_left_out = from > 0 && text[n] != rune &&
-                                 bytes_starts(bytes_slice(name, from, name.n), legal_form);
+                                     bytes_starts(bytes_slice(name, from, name.n), legal_form);
         if (is_left_out) at = from + legal_form.n;
         else if (text_says_something(bytes_slice(name, from, at)) && text[n++] != rune) return 0;
     }

@@ -1,7 +1,6 @@
 /* How an operative part was held against its paper, and what the person answered. The other side
  * and the bank's reviewer see it. Texts and lists are borrowed, and an absent text is "". Pure. */
 #pragma once
-#include <stdbool.h>
 #include <stddef.h>
 
 enum paper_mark {

@@ -1,7 +1,6 @@
 /* Divides one payment among the debts of a case. Amounts are fen, and days are counted since 1970.
  * Pure. */
 #pragma once
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -1,6 +1,6 @@
 #include "litigation/judged/written_number.h"
 
-#define ONE ((exact)RATE_WHOLE)
+constexpr exact ONE = RATE_WHOLE;
 /* A longer run of digits is read as several numbers, so no digit is rounded away. */
 enum { WHOLE_DIGITS_MAX = 13, DECIMALS_MAX = 8, MYRIAD = 10000, NO_NUMBER = -1 };
 

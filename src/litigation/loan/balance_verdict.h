@@ -2,8 +2,6 @@
  * (docs/dev/balances.md). It calculates no debt. Amounts are in fen, and days are counted since
  * 1970. Pure. */
 #pragma once
-#include <stdbool.h>
-
 #include "litigation/dated_sum.h"
 
 /* The first of these that fits applies. */

@@ -3,7 +3,7 @@
 #include "litigation/court_filing_state.h"
 #include "store/db/sql_query_helpers.h"
 
-#define PASSED_KEPT_MS (INT64_C(30) * 24 * 3600 * 1000)
+constexpr int64_t PASSED_KEPT_MS = INT64_C(30) * 24 * 3600 * 1000;
 #define SELECT         "SELECT name, after_event, suit_id, state, cause FROM skipped_event"
 #define OF_SUITS       " WHERE state = ? AND suit_id BETWEEN ? AND ?"
 

@@ -37,9 +37,8 @@ static enum gz_err check_pg_result(const struct db_move_schema_connection *s, co
     return refusef(s->why, GZ_IO, "PostgreSQL (%s)：%s (%s)\n", s->schema, message, where);
 }
 
-static int append_first_column_value(void *out, int columns, char **values, char **names)
+static int append_first_column_value(void *out, int columns, char **values, char **)
 {
-    (void)names;
     return out != NULL && columns > 0 && buf_add_all(out, values[0]) != GZ_OK;
 }
 

@@ -285,9 +285,8 @@ static enum gz_err classify_connect_error(const PGconn *c, char cause[DB_SERVER_
     return GZ_BUSY;
 }
 
-static void on_server_warning(void *was_warned, const PGresult *notice)
+static void on_server_warning(void *was_warned, const PGresult *)
 {
-    (void)notice;
     if (was_warned != NULL) *(bool *)was_warned = true;
 }
 

@@ -78,4 +78,4 @@ bool        pg_lease_is_connected(const struct pg_lease *lease);
 
 /* Exits at once, after the other machine has taken over the lease. Nothing is cleaned up, because
  * the shared files now belong to that machine. */
-_Noreturn void pg_lease_exit_after_takeover(void);
+[[noreturn]] void pg_lease_exit_after_takeover(void);

@@ -66,12 +66,11 @@ struct seed_row_writer {
 
 /* Appends an INSERT that copies one of the schema's initial rows from SQLite to PostgreSQL. Such
  * rows hold only numbers, so no quoting is needed. */
-static int append_seed_row_insert(void *ctx, int n, char **values, char **names)
+static int append_seed_row_insert(void *ctx, int n, char **values, char **)
 {
     const struct seed_row_writer *r = ctx;
     enum gz_err                   e =
         buf_addf(r->script, "INSERT INTO %.*s VALUES (", (int)r->table.n, (const char *)r->table.p);
-    (void)names;
     for (int i = 0; i < n && e == GZ_OK; i++)
         e = buf_add_all(r->script, values[i], i + 1 < n ? ", " : ");");
     return e != GZ_OK;

@@ -2,7 +2,6 @@
  * served. SQLite only lets them try again and again, so that one that writes without a pause
  * starves the others; between processes it is still SQLite that decides. */
 #pragma once
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/err.h"

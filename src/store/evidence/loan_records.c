@@ -29,10 +29,9 @@ struct record_page {
     size_t              n; /* rows visited */
 };
 
-static enum gz_err visit_page(void *ctx, size_t step)
+static enum gz_err visit_page(void *ctx, size_t)
 {
     struct record_page *p = ctx;
-    (void)step;
     DB_QUERY(q, p->db, select_page, p->loan_id, p->after, SEARCH_PAGE, p->kinds);
     p->n = 0;
     DB_EACH_ROW(q) {

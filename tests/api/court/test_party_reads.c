@@ -43,9 +43,8 @@ struct visited_court {
     _Atomic int                        batches;
 };
 
-static void wake_nobody(void *ctx)
+static void wake_nobody(void *)
 {
-    (void)ctx;
 }
 
 /* Gives the fixture the database, the kinds of records and the receipt key of a court. */

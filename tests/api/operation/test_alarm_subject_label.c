@@ -16,9 +16,8 @@ static void assert_words(const char *key, const char *wanted)
     assert_string_equal(json_string_value(words), wanted);
 }
 
-static void keys_get_names_and_other_subjects_stay(void **state)
+static void keys_get_names_and_other_subjects_stay(void **)
 {
-    (void)state;
     for (enum deadline_code code = 0; code < LAST_DAY_CODES; code++)
         assert_words(deadline_wording(code)->api_name, deadline_wording(code)->label);
     assert_words("witness:folder", "见证进程：数据目录");
@@ -28,19 +27,17 @@ static void keys_get_names_and_other_subjects_stay(void **state)
     assert_words("", "");
 }
 
-static void an_indicator_names_its_label(void **state)
+static void an_indicator_names_its_label(void **)
 {
     char key[128];
-    (void)state;
     (void)snprintf(key, sizeof key, "%s:seal_roots", metric_definition_of(METRIC_EXPIRES)->name);
     DEFER(json_unref) json_t *seen = json_pack("{s:{s:i, s:s}}", key, "last", 60, "level", "none");
     DEFER(json_unref) json_t *rows = indicator_rows_json(seen);
     assert_non_null(strstr(json_member_str(json_array_get(rows, 0), "name"), "：印章根证书"));
 }
 
-static void the_fund_is_shown_in_yuan(void **state)
+static void the_fund_is_shown_in_yuan(void **)
 {
-    (void)state;
     DEFER(json_unref)
     json_t *seen = json_pack("{s:{s:i, s:s}}", "fund_yuan", "last", -130000, "level", "none");
     DEFER(json_unref) json_t *rows = indicator_rows_json(seen);

@@ -111,13 +111,12 @@ static void staff_and_borrowers_are_apart(void **state)
     assert_err(w->people.load_account(w->people.ctx, who.id, &(struct page_call){0}), GZ_MISSING);
 }
 
-static void an_unnamed_identity_check_opens_only_for_a_sole_defendant(void **state)
+static void an_unnamed_identity_check_opens_only_for_a_sole_defendant(void **)
 {
     DEFER(json_unref) json_t            *item = json_pack("{ss}", "kind", "check");
     DEFER(json_unref) json_t            *suit = json_pack("{s[{}]}", "defendants");
     const struct customer_loan_with_suit p = {.served.suit = suit,
                                               .customer.id_number = BYTES_LIT(NUMBER)};
-    (void)state;
     assert_false(evidence_is_others_id_document(&p, item));
     json_array_append_new(json_object_get(suit, "defendants"), json_object());
     assert_true(evidence_is_others_id_document(&p, item));

@@ -15,12 +15,11 @@ static void assert_refused(struct robot_route_context *site, const char *act, bo
     buf_fini(&reply.body);
 }
 
-static void only_robots_are_heard(void **state)
+static void only_robots_are_heard(void **)
 {
     DEFER(flow_library_close) struct flow_library *flows = NULL;
     DEFER(buf_fini) struct buf                     why = {0};
     struct robot_route_context                     site = {0};
-    (void)state;
     assert_ok(flow_library_open("/nowhere", &flows, &why)); /* the program's own */
     site.office.scripts = flows;
     static const char *const of_people[] = {"account", "permission", "collect", "list",

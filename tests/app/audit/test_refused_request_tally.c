@@ -36,10 +36,9 @@ static const struct audit_entry *line_at(const struct tallied *t, size_t i)
     return (const struct audit_entry *)(const void *)t->lines.p + i;
 }
 
-static void the_count_follows_when_the_hour_ends(void **state)
+static void the_count_follows_when_the_hour_ends(void **)
 {
     DEFER(tallied_fini) struct tallied t = {0};
-    (void)state;
     for (int i = 0; i < 100; i++) refuse(&t, "phone", 1, i, ROLE_NOBODY);
     assert_ok(refused_request_counts_flush_past_hour(
         &t.tally, (struct time){NOON_S + HOUR_S - 1, 0}, &t.lines));
@@ -53,11 +52,10 @@ static void the_count_follows_when_the_hour_ends(void **state)
     assert_string_equal(line_at(&t, 1)->from, line_at(&t, 0)->from);
 }
 
-static void varying_networks_and_customers_hide_no_staff(void **state)
+static void varying_networks_and_customers_hide_no_staff(void **)
 {
     DEFER(tallied_fini) struct tallied t = {0};
     int64_t                            sum = 0;
-    (void)state;
     for (int i = 0; i < 1000; i++) refuse(&t, "phone", i, i, ROLE_BORROWER);
     assert_int_equal(count_lines(&t), TALLY_CUSTOMERS_MAX + TALLY_NETWORKS_MAX + 1);
     for (int i = 0; i < 1000; i++) refuse(&t, "pages", i, i, ROLE_NOBODY);

@@ -36,9 +36,8 @@ static void assert_right(const char *steps, const char *wanted)
     assert_string_equal(found, wanted);
 }
 
-static void each_served_decision_has_its_own_period(void **state)
+static void each_served_decision_has_its_own_period(void **)
 {
-    (void)state;
     assert_right(JUDGED, "judgment 2027-01-05");
     assert_right(JUDGED ABROAD(3), "judgment 2027-01-20");
     assert_right(SUED STEP("12-18", "dismissed", "") HANDED(3), "dismissal 2026-12-31");
@@ -72,11 +71,10 @@ static struct defendant_document appeal_at(const char *time, struct defendant_li
     return d->documents[0];
 }
 
-static void a_late_appeal_waits_for_the_judge(void **state)
+static void a_late_appeal_waits_for_the_judge(void **)
 {
     static struct defendant_litigation_status d;
     struct defendant_event_side_effects       effects = {0};
-    (void)state;
     const struct defendant_document timely = appeal_at("2027-01-05T23:59:59+08:00", &d);
     assert_true(!timely.is_late && timely.is_sent);
     const struct defendant_document late = appeal_at("2027-01-06T00:00:00+08:00", &d);

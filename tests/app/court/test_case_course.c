@@ -30,9 +30,8 @@ static void assert_force(const char *steps, enum decision_finality_stage stage, 
     assert_string_equal(f.pay_by.year == 0 ? "" : date_encode(f.pay_by, day), until);
 }
 
-static void a_judgment_is_in_force_after_the_last_day_of_the_last_party(void **state)
+static void a_judgment_is_in_force_after_the_last_day_of_the_last_party(void **)
 {
-    (void)state;
     assert_force(BEGUN STEP("03-02", "decision", ",'result':'ruling'") ALL_SERVED,
                  FINALITY_UNDECIDED, NULL, NULL);
     assert_force(JUDGED TWO_SERVED, FINALITY_UNSERVED, NULL, NULL);
@@ -49,9 +48,8 @@ static void a_judgment_is_in_force_after_the_last_day_of_the_last_party(void **s
                  FINALITY_CONFIRMED, "2026-03-30", "2026-05-06");
 }
 
-static void other_ends_have_days_of_their_own(void **state)
+static void other_ends_have_days_of_their_own(void **)
 {
-    (void)state;
     assert_force(JUDGED STEP("02-02", "accepted", ",'result':'small'") ALL_SERVED,
                  FINALITY_COMPUTED, "2026-03-06", "2026-03-16");
     assert_force(BEGUN STEP("03-02", "decision", ",'result':'mediation'") ALL_SERVED,
@@ -71,9 +69,8 @@ static void other_ends_have_days_of_their_own(void **state)
             STEP("06-02", "final_served", TO(1)) STEP("06-02", "final_served", TO(3))              \
                 STEP("06-02", "final_served", TO(4))
 
-static void a_remand_leaves_the_case_undecided(void **state)
+static void a_remand_leaves_the_case_undecided(void **)
 {
-    (void)state;
     assert_force(REMANDED, FINALITY_UNDECIDED, NULL, NULL);
     /* The case system reports the ruling again, and that it has taken effect. */
     assert_force(REMANDED STEP("06-01", "appeal_decision", "") STEP("06-03", "effective", ""),
@@ -92,9 +89,8 @@ static void a_remand_leaves_the_case_undecided(void **state)
 }
 
 /* The case system may report a service before the ruling that was served. */
-static void a_remand_is_served_by_date(void **state)
+static void a_remand_is_served_by_date(void **)
 {
-    (void)state;
     DEFER(sample_fini)
     struct sample s =
         sample_in("concluded", JUDGED ALL_SERVED STEP("03-09", "appeal", TO(4))
@@ -163,9 +159,8 @@ static void what_is_struck_counts_no_more(void **state)
         FINALITY_COMPUTED, "2026-03-21", "2026-03-31");
 }
 
-static void an_old_decision_is_a_settlement_by_its_text(void **state)
+static void an_old_decision_is_a_settlement_by_its_text(void **)
 {
-    (void)state;
     assert_force(BEGUN STEP("03-02", "decision", ",'text':'双方达成调解协议'") ALL_SERVED,
                  FINALITY_COMPUTED, "2026-03-06", "");
     assert_force(BEGUN STEP("03-02", "decision", ",'result':'judgment','text':'调解不成'")
@@ -173,14 +168,13 @@ static void an_old_decision_is_a_settlement_by_its_text(void **state)
                  FINALITY_COMPUTED, "2026-03-24", "");
 }
 
-static void unknown_codes_and_unreadable_members_are_no_error(void **state)
+static void unknown_codes_and_unreadable_members_are_no_error(void **)
 {
     DEFER(sample_fini)
     struct sample s =
         sample_in("accepted", STEP("03-02", "new",
                                    ",'result':'new','party':'3','days':-5,'until':'soon'") "7,");
     const struct docket_entry *e = s.course.docket.entries;
-    (void)state;
     assert_int_equal(s.course.docket.n, 2);
     assert_true(e[0].code == DOCKET_OTHER && e[0].result == RESULT_UNKNOWN && e[0].on.day == 2);
     assert_true(e[0].party == -1 && e[0].days == -1 && e[0].until.year == 0);
@@ -233,9 +227,8 @@ static bool can_be_meant(const char *kind, const char *state, const char *steps)
     return court_case_explain_why_filing_is_barred(&s.course, kind) == NULL;
 }
 
-static void a_filing_is_too_late_only_where_it_cannot_be_meant(void **state)
+static void a_filing_is_too_late_only_where_it_cannot_be_meant(void **)
 {
-    (void)state;
     assert_true(can_be_meant("appeal", "concluded", JUDGED STEP("03-30", "effective", "")));
     assert_true(can_be_meant("appeal", "refused", STEP("01-06", "refused", "")));
     assert_false(can_be_meant("appeal", "withdrawn", BEGUN));
@@ -265,11 +258,10 @@ static void assert_late(const char *kind, const char *steps, const char *came, c
     assert_string_equal(late == NULL ? "" : json_string_value(late), says);
 }
 
-static void the_judge_is_told_of_a_missed_day(void **state)
+static void the_judge_is_told_of_a_missed_day(void **)
 {
     static const char frozen[] =
         BEGUN         STEP("01-09", "preserved", ",'thing':'2','until':'2026-06-30'");
-    (void)state;
     assert_late("appeal", JUDGED ALL_SERVED, "2026-03-18T23:59:00.000+08:00", "");
     assert_late("appeal", JUDGED ALL_SERVED, AT("03-19"), "上诉期至2026年3月18日，已超期 1 天");
     assert_late("enforcement", JUDGED ALL_SERVED, AT("04-03"),
@@ -297,7 +289,7 @@ static bool is_told_double(const char *steps, const char *code, const char *when
                                                              .extra_fields = members});
 }
 
-static void a_service_that_overtook_its_judgment_is_not_entered_again(void **state)
+static void a_service_that_overtook_its_judgment_is_not_entered_again(void **)
 {
     DEFER(sample_fini)
     struct sample s = sample_in(
@@ -307,7 +299,6 @@ static void a_service_that_overtook_its_judgment_is_not_entered_again(void **sta
     DEFER(json_unref) json_t *party = read_quoted("{'party':3}");
     struct docket_entry_draft again = {
         .code = "decision_served", .at = time_at(AT("03-23")), .extra_fields = party};
-    (void)state;
     assert_non_null(docket_find_duplicate_entry(&s.course.docket, &again));
     again.code = "jurisdiction_ruled";
     assert_null(docket_find_duplicate_entry(&s.course.docket, &again));
@@ -348,9 +339,8 @@ static void assert_typed(const char *code, const char *typed, const char *refusa
     assert_true(refusal[0] == 0 || bytes_starts(buf_bytes(&why), bytes_str(refusal)));
 }
 
-static void what_is_typed_is_refused_by_its_name(void **state)
+static void what_is_typed_is_refused_by_its_name(void **)
 {
-    (void)state;
     assert_typed("decision_served", "{'party':1,'on':'2026-03-02','way':'post'}", "");
     assert_typed("decision_served", "{'party':1,'on':'2026-03-02'}", "“送达方式”未填写");
     assert_typed("decision_served", "{'party':1,'way':'post'}", "“日期”未填写");
@@ -373,14 +363,13 @@ static void what_is_typed_is_refused_by_its_name(void **state)
     assert_typed("finding", "{'result':'partly','text':'因','rows':'D5 Z'}", "“起诉状行号”");
 }
 
-static void an_amendment_shifts_nobody(void **state)
+static void an_amendment_shifts_nobody(void **)
 {
     DEFER(json_unref) json_t *roll = read_quoted(participants);
     DEFER(json_unref)
     json_t *amended = read_quoted("[{'role':'defendant','id_number':'5','name':'丙'},"
                                   "{'role':'defendant','id_number':'44','name':'乙'}]");
     DEFER(json_unref) json_t *after = case_participants_apply_amendment(roll, amended);
-    (void)state;
     assert_int_equal(json_array_size(after), 5);
     assert_string_equal(json_member_str(json_array_get(after, 2), "name"), "甲");
     assert_int_equal(case_participant_position(after, json_array_get(amended, 0)), 5);

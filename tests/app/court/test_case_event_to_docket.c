@@ -32,9 +32,8 @@ static void assert_members(json_t *said, const char *wanted)
     free(text);
 }
 
-static void a_name_becomes_the_place_of_the_one_party_that_has_it(void **state)
+static void a_name_becomes_the_place_of_the_one_party_that_has_it(void **)
 {
-    (void)state;
     assert_members(json_pack("{s:s}", "who", "张三"), "{\"party\":3}"); /* and not the agent's */
     assert_members(json_pack("{s:s}", "who", "甲行"), "{\"party\":1}");
     assert_members(json_pack("{s:s}", "who", "李四"), ASIDE("\"party\""));
@@ -44,9 +43,8 @@ static void a_name_becomes_the_place_of_the_one_party_that_has_it(void **state)
     assert_members(json_pack("{s:s, s:n}", "who", "", "days"), "{}");
 }
 
-static void only_what_has_the_form_of_the_docket_is_entered(void **state)
+static void only_what_has_the_form_of_the_docket_is_entered(void **)
 {
-    (void)state;
     assert_members(json_pack("{s:s, s:s, s:i, s:s, s:s}", "ft", "第3法庭", "kind", "民事判决书",
                              "days", 10, "until", "2027-04-07", "clerk", "安然"),
                    "{\"room\":\"第3法庭\",\"result\":\"judgment\",\"days\":10,"

@@ -37,9 +37,8 @@ static const struct answer_example {
     {503, DATA("[]"), .result = GZ_BUSY},
 };
 
-static void each_answer_proves_only_what_it_says(void **state)
+static void each_answer_proves_only_what_it_says(void **)
 {
-    (void)state;
     DEFER(json_unref)
     json_t *mapping = json_pack("{s:{s:s, s:s, s:i}, s:{s:s}}", "answer", "code", "code", "data",
                                 "data", "done", 200, "fields", "ref", "id");

@@ -70,10 +70,9 @@ static void a_correcting_ruling_starts_no_period_unasked(void **state)
                after, LAST_DAY_APPEAL, "2026-12-07");
 }
 
-static void the_days_to_pay_follow_the_result(void **state)
+static void the_days_to_pay_follow_the_result(void **)
 {
     const struct date today = {2027, 3, 3};
-    (void)state;
     assert_day(SECOND(",'result':'upheld'"), today, LAST_DAY_PERFORM, "2027-03-12");
     assert_day(SECOND(",'result':'changed'"), today, LAST_DAY_PERFORM, "");
     assert_day(SECOND(",'result':'suit_withdrawn'")
@@ -105,10 +104,9 @@ static void a_paper_that_changes_the_orders_takes_the_day_to_pay(void **state)
                today, LAST_DAY_PERFORM, "");
 }
 
-static void a_judgment_takes_effect_with_the_last_withdrawal(void **state)
+static void a_judgment_takes_effect_with_the_last_withdrawal(void **)
 {
     const struct date today = {2026, 12, 11};
-    (void)state;
     assert_day(APPEALED DATED("2026-12-10", "appeal_withdrawn", ",'party':1"), today,
                LAST_DAY_PERFORM, "");
     assert_day(APPEALED ON_ALL("2026-12-10", "appeal_withdrawn"), today, LAST_DAY_PERFORM,
@@ -137,24 +135,21 @@ static void a_withdrawn_appeal_leaves_the_restart(void **state)
                "2026-12-21");
 }
 
-static void a_service_may_be_reported_before_its_ruling(void **state)
+static void a_service_may_be_reported_before_its_ruling(void **)
 {
-    (void)state;
     assert_day(JUDGED DATED("2026-11-18", "ruling_served", ",'party':2,'serves':''") RESTART,
                (struct date){2026, 11, 23}, LAST_DAY_APPEAL, "2026-12-03");
 }
 
-static void a_late_change_needs_a_new_part(void **state)
+static void a_late_change_needs_a_new_part(void **)
 {
-    (void)state;
     assert_day(SECOND("") DATED("2027-03-02", "operative", ",'days':10") DATED(
                    "2027-03-03", "appeal_decision", ",'result':'changed','when':'2027-03-01'"),
                (struct date){2027, 3, 3}, LAST_DAY_PERFORM, "");
 }
 
-static void a_judgment_that_is_reported_again_keeps_its_part(void **state)
+static void a_judgment_that_is_reported_again_keeps_its_part(void **)
 {
-    (void)state;
     assert_day(DATED("2026-11-10", "decision", ",'result':'judgment','entered':true")
                    DATED("2026-11-10", "operative", ",'days':10")
                        ON_ALL("2026-11-10", "decision_served") ON_ALL("2026-11-20", "appeal")
@@ -164,9 +159,8 @@ static void a_judgment_that_is_reported_again_keeps_its_part(void **state)
                (struct date){2027, 3, 3}, LAST_DAY_PERFORM, "2027-03-12");
 }
 
-static void a_stored_result_may_be_worded_freely(void **state)
+static void a_stored_result_may_be_worded_freely(void **)
 {
-    (void)state;
     assert_int_equal(case_decisions_result_of_text("二审判决：驳回上诉,维持原判"), RESULT_UPHELD);
     assert_int_equal(case_decisions_result_of_text("裁定撤销原判 发回重审"), RESULT_REMANDED);
     assert_int_equal(case_decisions_result_of_text("维持原判，发回重审"), RESULT_ABSENT);
@@ -225,12 +219,11 @@ static void two_rulings_of_one_day_differ_by_their_papers(void **state)
                (struct date){2026, 11, 23}, LAST_DAY_APPEAL, "2026-12-07");
 }
 
-static void the_appeal_court_is_not_told_the_steps_of_a_retrial(void **state)
+static void the_appeal_court_is_not_told_the_steps_of_a_retrial(void **)
 {
     DEFER(json_unref) json_t *remanded = json_of_quoted(STATUS_OF(SECOND(",'result':'remanded'")));
     DEFER(decoded_suit_fini) struct decoded_suit c = {0};
     const struct next_step step = {NEXT_WAITING, "答辩期届满", .on = {2027, 3, 20}};
-    (void)state;
     assert_ok(court_status_decode(remanded, NULL, &c.status));
     DEFER(json_unref) json_t *above = case_page_appeal_heading_json(&c, &step);
     DEFER(json_unref) json_t *below = case_page_heading_json(&c, &step);

@@ -37,10 +37,9 @@ static void assert_due(const char *steps, const char *wanted)
                      wanted == NULL ? DELIVERY_NEVER : seconds_at(wanted));
 }
 
-static void a_receipt_and_a_counted_record_are_delivered_at_once(void **state)
+static void a_receipt_and_a_counted_record_are_delivered_at_once(void **)
 {
     struct record_delivery_timing_input first = usual_facts(), news = first, again = first;
-    (void)state;
     first.last_delivered_at_s = 0;
     news.has_new_records = true;
     again.suit_filed_at_s = seconds_at("03-04T08:00");
@@ -50,9 +49,8 @@ static void a_receipt_and_a_counted_record_are_delivered_at_once(void **state)
     assert_due(BEGUN, WEEK_LATER);
 }
 
-static void a_hearing_counts_unless_it_is_moved_struck_or_over(void **state)
+static void a_hearing_counts_unless_it_is_moved_struck_or_over(void **)
 {
-    (void)state;
     assert_due(BEGUN HEARING("02-02", "03-06"), "03-06T07:00");
     assert_due(BEGUN HEARING("02-02", "03-06") HEARING("02-03", "03-06"), "03-06T07:00");
     assert_due(BEGUN HEARING("03-05", "03-05"), "03-05T07:00");
@@ -64,9 +62,8 @@ static void a_hearing_counts_unless_it_is_moved_struck_or_over(void **state)
     assert_due(BEGUN HEARING("02-02", "03-20"), WEEK_LATER);
 }
 
-static void a_court_that_reports_missing_entries_gets_one_delivery(void **state)
+static void a_court_that_reports_missing_entries_gets_one_delivery(void **)
 {
-    (void)state;
     assert_due(BEGUN RECORDS("03-04", "gap"), "03-04T09:00");
     assert_due(BEGUN RECORDS("03-04", "stale"), "03-04T09:00");
     assert_due(BEGUN RECORDS("03-01", "gap"), WEEK_LATER);
@@ -74,20 +71,18 @@ static void a_court_that_reports_missing_entries_gets_one_delivery(void **state)
     assert_due(BEGUN RECORDS("03-04", "contradicted"), WEEK_LATER);
 }
 
-static void a_delivery_that_lacked_a_damaged_record_is_repeated_daily(void **state)
+static void a_delivery_that_lacked_a_damaged_record_is_repeated_daily(void **)
 {
     struct record_delivery_timing_input damaged = usual_facts();
-    (void)state;
     damaged.omitted_damaged_record = true;
     assert_int_equal(due_in("accepted", BEGUN, damaged), seconds_at("03-03T10:00"));
 }
 
-static void a_decision_ends_the_deliveries_until_it_is_undone(void **state)
+static void a_decision_ends_the_deliveries_until_it_is_undone(void **)
 {
     static const char *const            ends[] = {"concluded", "returned", "refused", "withdrawn",
                                                   "deemed_withdrawn"};
     struct record_delivery_timing_input news = usual_facts();
-    (void)state;
     news.has_new_records = true;
     for (size_t i = 0; i < COUNT_OF(ends); i++)
         assert_int_equal(due_in(ends[i], BEGUN, news), DELIVERY_NEVER);
@@ -100,9 +95,8 @@ static void a_decision_ends_the_deliveries_until_it_is_undone(void **state)
                WEEK_LATER);
 }
 
-static void retries_slow_down_to_half_an_hour(void **state)
+static void retries_slow_down_to_half_an_hour(void **)
 {
-    (void)state;
     assert_int_equal(time_to_retry_sending_records_to_court(1000, 1000), 1002);
     assert_int_equal(time_to_retry_sending_records_to_court(1000, 1060), 1120);
     assert_int_equal(time_to_retry_sending_records_to_court(1000, 90000), 91800);

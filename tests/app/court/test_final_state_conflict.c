@@ -30,10 +30,9 @@ static struct reported_step step_on(enum docket_entry_code code, int day,
     return (struct reported_step){entry_on(code, day), .state = state};
 }
 
-static void a_suit_that_ended_unregistered_has_no_case(void **state)
+static void a_suit_that_ended_unregistered_has_no_case(void **)
 {
     static const enum court_filing_state ends[] = {COURT_RETURNED, COURT_REFUSED, COURT_WITHDRAWN};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(ends); i++) {
         assert_true(
             conflicts(DOCKET_RECEIVED, ends[i], step_on(DOCKET_ACCEPTED, -1, COURT_ACCEPTED)));
@@ -43,12 +42,11 @@ static void a_suit_that_ended_unregistered_has_no_case(void **state)
     assert_false(conflicts(DOCKET_RECEIVED, COURT_REFUSED, step_on(DOCKET_APPEAL, 5, 0)));
 }
 
-static void an_ended_case_is_not_tried_but_news_may_be_late(void **state)
+static void an_ended_case_is_not_tried_but_news_may_be_late(void **)
 {
     static const enum court_filing_state ends[] = {COURT_CONCLUDED, COURT_WITHDRAWN,
                                                    COURT_DEEMED_WITHDRAWN};
     struct reported_step                 again = step_on(DOCKET_ACCEPTED, -30, COURT_ACCEPTED);
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(ends); i++) {
         assert_true(conflicts(DOCKET_ACCEPTED, ends[i], step_on(DOCKET_HEARING, 9, 0)));
         assert_false(conflicts(DOCKET_ACCEPTED, ends[i], step_on(DOCKET_HEARING, -9, 0)));
@@ -64,11 +62,10 @@ static void an_ended_case_is_not_tried_but_news_may_be_late(void **state)
     assert_false(conflicts(DOCKET_RECEIVED, COURT_ACCEPTED, again));
 }
 
-static void a_case_does_not_end_in_two_ways(void **state)
+static void a_case_does_not_end_in_two_ways(void **)
 {
     const struct reported_step withdrawn = step_on(DOCKET_DECISION, -1, COURT_WITHDRAWN);
     const struct reported_step paid = step_on(DOCKET_FEE_PAID, -1, 0);
-    (void)state;
     assert_true(conflicts(DOCKET_ACCEPTED, COURT_CONCLUDED, withdrawn));
     assert_true(conflicts(DOCKET_ACCEPTED, COURT_DEEMED_WITHDRAWN, withdrawn));
     assert_true(conflicts(DOCKET_ACCEPTED, COURT_DEEMED_WITHDRAWN, paid));

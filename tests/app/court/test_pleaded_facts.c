@@ -66,10 +66,9 @@ static void assert_all_facts(const json_t *filing)
     assert_string_equal(date_encode(pleaded_facts_notice_day(elements), day), "2026-10-12");
 }
 
-static void the_elements_survive_any_wording(void **state)
+static void the_elements_survive_any_wording(void **)
 {
     DEFER(json_unref) json_t *filing = file_with_bank_template();
-    (void)state;
     assert_all_facts(filing);
     set_elements(
         filing,
@@ -82,10 +81,9 @@ static void the_elements_survive_any_wording(void **state)
     assert_int_equal(pleaded_facts_heirship(PARTY(LIMITED_GUARANTOR)), PLEADED_HEIR_UNREAD);
 }
 
-static void the_sentences_alone_give_the_same_facts(void **state)
+static void the_sentences_alone_give_the_same_facts(void **)
 {
     DEFER(json_unref) json_t *filing = file_with_bank_template();
-    (void)state;
     remove_award_elements(filing);
     assert_all_facts(filing);
     set_elements(filing,
@@ -93,11 +91,10 @@ static void the_sentences_alone_give_the_same_facts(void **state)
     assert_int_equal(pleaded_facts_limit(PARTY(LIMITED_GUARANTOR)).amount_fen, PLEADED_UNREAD);
 }
 
-static void an_element_that_contradicts_the_sentence_is_unread(void **state)
+static void an_element_that_contradicts_the_sentence_is_unread(void **)
 {
     DEFER(json_unref) json_t *filing = file_with_bank_template();
     const json_t             *elements = json_object_get(filing, "elements");
-    (void)state;
     set_elements(filing, "{'guarantee_limit.2':'900000.00','guarantee_months.2':'48','heirs':'无',"
                          "'day_base':'360','acceleration_notice_date':'2026-10-01',"
                          "'guarantee_content':'《最高额保证合同》'}");
@@ -109,10 +106,9 @@ static void an_element_that_contradicts_the_sentence_is_unread(void **state)
     assert_int_equal(pleaded_facts_notice_day(elements).year, 0);
 }
 
-static void an_upgrade_alone_is_no_supplement(void **state)
+static void an_upgrade_alone_is_no_supplement(void **)
 {
     DEFER(json_unref) json_t *newer = file_with_bank_template(), *older = json_deep_copy(newer);
-    (void)state;
     remove_award_elements(older);
     DEFER(json_unref) json_t *upgraded = filing_json_parts_not_yet_sent(older, newer);
     DEFER(json_unref) json_t *rolled_back = filing_json_parts_not_yet_sent(newer, older);
@@ -123,7 +119,7 @@ static void an_upgrade_alone_is_no_supplement(void **state)
     assert_non_null(json_path_get(changed, "elements/heirs"));
 }
 
-static void doubtful_wording_is_never_guessed(void **state)
+static void doubtful_wording_is_never_guessed(void **)
 {
     static const char *const limits[] = {
         "以500,000元为限",    "最高额为伍拾万元，违约金5,000元",  "最高额1亿5000万元",
@@ -136,7 +132,6 @@ static void doubtful_wording_is_never_guessed(void **state)
                                         "各被告在继承遗产范围内清偿",
                                         "被告孙丽对被告李芳在所得遗产范围内的债务负责",
                                         "孙丽系其继承人", "被告孙丽华在所得遗产范围内清偿"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(limits); i++)
         if (complaint_prose_limit(limits[i]).amount_fen != PLEADED_UNREAD)
             fail_msg("%s", limits[i]);
@@ -167,11 +162,10 @@ static json_t *file_declaration(const char *form, json_t *day)
     return filing;
 }
 
-static void a_declaration_is_read_from_its_elements_or_its_sentence(void **state)
+static void a_declaration_is_read_from_its_elements_or_its_sentence(void **)
 {
     DEFER(json_unref) json_t *notified = file_with_bank_template();
     char                      day[DATE_TEXT_SIZE];
-    (void)state;
     assert_false(pleaded_declaration_exists(
         pleaded_declaration_read(json_object_get(notified, "elements"))));
     for (int i = 0; i < 4; i++) {
@@ -192,7 +186,7 @@ static void a_declaration_is_read_from_its_elements_or_its_sentence(void **state
     }
 }
 
-static void the_last_debtor_served_makes_the_loan_due(void **state)
+static void the_last_debtor_served_makes_the_loan_due(void **)
 {
     /* Each has: is a party, is a debtor, the day of service, the day of joining. */
     struct {
@@ -210,7 +204,6 @@ static void the_last_debtor_served_makes_the_loan_due(void **state)
         /* A second borrower is joined before the first is served. */
         {{{true, true, 25, 0}, {true, true, 30, 20}}, 30},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         const struct declaration_addressees list = {rows[i].all, COUNT_OF(rows[i].all)};
         assert_int_equal(days_since_1970_or_zero(pleaded_declaration_service_day(list)),

@@ -73,9 +73,8 @@ static void assert_reads(const char *steps, int place, const char *wanted)
     assert_reads_in("accepted", steps, place, wanted);
 }
 
-static void a_party_reads_a_ruling_from_its_service_on_him(void **state)
+static void a_party_reads_a_ruling_from_its_service_on_him(void **)
 {
-    (void)state;
     assert_reads(REJECTED HANDED("03-03", 4), 3, "");
     assert_reads(REJECTED ALL_HANDED, 3, "jurisdiction rejected a 03-13");
     assert_reads(REJECTED ALL_HANDED HANDED("03-04", 3), 3, "jurisdiction rejected a 03-16");
@@ -278,9 +277,8 @@ static enum findings_stage stage_of_findings(const char *steps)
     return findings_current_stage(&c, &(struct findings){.entered_with = 4});
 }
 
-static void a_second_report_does_not_ask_for_the_findings_again(void **state)
+static void a_second_report_does_not_ask_for_the_findings_again(void **)
 {
-    (void)state;
     assert_int_equal(stage_of_findings(SUED BY_HAND BY_SYSTEM), FINDINGS_ENTERED);
     assert_int_equal(stage_of_findings(SUED BY_HAND STEP("03-24", "appeal", TO(3)) STEP(
                          "04-20", "appeal_decision", "") JUDGMENT("06-01", "06-01")),

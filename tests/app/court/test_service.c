@@ -34,9 +34,8 @@ static void assert_case(const char *steps, const char *last_day, const char *eff
                         effect);
 }
 
-static void a_publication_gives_a_last_day_but_no_effect(void **state)
+static void a_publication_gives_a_last_day_but_no_effect(void **)
 {
-    (void)state;
     assert_case(JUDGED PUBLISHED("08-25", "decision_served"), "2026-10-09", "");
     assert_case(JUDGED PUBLISHED("08-25", "decision_served") ENDED, "2026-10-09", "2026-10-10");
     assert_case(JUDGED PUBLISHED("08-25", "decision_served") ABROAD, "2026-11-23", "");
@@ -49,9 +48,8 @@ static void a_publication_gives_a_last_day_but_no_effect(void **state)
                 "");
 }
 
-static void a_publication_does_not_serve_a_later_ruling(void **state)
+static void a_publication_does_not_serve_a_later_ruling(void **)
 {
-    (void)state;
     DEFER(sample_fini)
     struct sample s =
         sample_in("accepted", JUDGED PUBLISHED("08-25", "decision_served")
@@ -75,9 +73,8 @@ static void assert_doubts(const char *steps, int for_clerk, bool is_effect_in_do
     assert_int_not_equal(own.stage, PARTY_IN_FORCE);
 }
 
-static void a_stored_service_that_was_too_early_is_found(void **state)
+static void a_stored_service_that_was_too_early_is_found(void **)
 {
-    (void)state;
     assert_doubts(TOO_EARLY IN_FORCE("09-10"), 1, true);
     assert_doubts(TOO_EARLY PUBLISHED("08-25", "decision_served"), 0, false);
     assert_doubts(TOO_EARLY IN_FORCE("09-10") PUBLISHED("08-25", "decision_served"), 0, true);
@@ -99,9 +96,8 @@ static void a_stored_service_that_was_too_early_is_found(void **state)
 #define NOTICE         PUBLISHED("08-25", "decision_served")
 #define NO_WAY(d, who) STEP(d, "decision_served", who ",'by':'case_system'")
 
-static void a_report_without_a_way_does_not_shorten_a_publication(void **state)
+static void a_report_without_a_way_does_not_shorten_a_publication(void **)
 {
-    (void)state;
     assert_case(JUDGED NOTICE NO_WAY("08-31", TO(3)), "2026-10-09", "");
     assert_case(JUDGED NO_WAY("08-31", TO(3)) NOTICE, "2026-10-09", "");
     assert_case(JUDGED NOTICE NO_WAY("08-31", ""), "2026-10-09", "");
@@ -138,9 +134,8 @@ static void assert_entry(enum way_in way, const char *steps, const char *code, c
 #define APPEARED(day)   "{'party':3,'published_on':'2026-" day "'}"
 #define SAID(day, text) "{'party':3,'when':'" AT(day) "','text':'" text "'}"
 
-static void staff_type_the_day_of_publication(void **state)
+static void staff_type_the_day_of_publication(void **)
 {
-    (void)state;
     assert_entry(TYPED, JUDGED, "decision_served", APPEARED("09-01"), "decision_served 2026-10-01");
     assert_entry(TYPED, JUDGED, "decision_served", APPEARED("09-02"), "published 2026-09-02");
     assert_entry(TYPED, JUDGED ABROAD, "decision_served", APPEARED("09-01"), "published");
@@ -156,9 +151,8 @@ static void staff_type_the_day_of_publication(void **state)
     assert_entry(TYPED, BEGUN, "heard", APPEARED("09-02"), "尚未送达");
 }
 
-static void a_report_never_becomes_an_early_service(void **state)
+static void a_report_never_becomes_an_early_service(void **)
 {
-    (void)state;
     assert_entry(REPORTED, JUDGED, "decision_served", SAID("08-26", "公告"), "served 2026-09-25");
     assert_entry(REPORTED, JUDGED, "decision_served", SAID("09-10", "公告"),
                  "published 2026-09-10");

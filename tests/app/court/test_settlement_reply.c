@@ -50,9 +50,8 @@ static int refuser_of(const char *steps)
     return e == NULL ? 0 : e->party;
 }
 
-static void the_latest_reply_to_the_newest_request_counts(void **state)
+static void the_latest_reply_to_the_newest_request_counts(void **)
 {
-    (void)state;
     assert_int_equal(reply_of(BEGUN NO("13", 2) YES("13", 2), 2), RESULT_CONFIRMED);
     assert_int_equal(reply_of(BEGUN YES("13", 2), 3), RESULT_ABSENT);
     assert_int_equal(reply_of(BEGUN NO("14", 2) REPLY("15", 2, "confirmed", GIVEN("13")), 2),
@@ -68,9 +67,8 @@ static void the_latest_reply_to_the_newest_request_counts(void **state)
     assert_int_equal(first_defendant_without_consent(&sample), 0);
 }
 
-static void a_refusal_ends_with_its_reason(void **state)
+static void a_refusal_ends_with_its_reason(void **)
 {
-    (void)state;
     assert_int_equal(refuser_of(BEGUN NO("13", 3) YES("13", 2)), 3);
     assert_int_equal(refuser_of(BEGUN NO("13", 3) YES("14", 3)), 0);
     assert_int_equal(refuser_of(BEGUN NO("13", 3) ASKED("14")), 0);
@@ -82,9 +80,8 @@ static void a_refusal_ends_with_its_reason(void **state)
     assert_non_null(settlement_why_reply_barred(course, NOW));
 }
 
-static void he_may_back_out_until_the_last_party_has_signed(void **state)
+static void he_may_back_out_until_the_last_party_has_signed(void **)
 {
-    (void)state;
     assert_null(settlement_why_reply_barred(course_of(ISSUED SIGNED("14", 3)), NOW));
     assert_non_null(settlement_why_reply_barred(course_of(IN_FORCE), NOW));
     assert_null(settlement_why_reply_barred(course, (struct date){2026, 1, 15}));

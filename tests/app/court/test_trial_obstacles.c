@@ -67,9 +67,8 @@ static void a_default_needs_the_answer_period_to_have_ended(void **state)
                  "开庭时答辩期未届满，请在届满后重新开庭");
 }
 
-static void an_absent_party_must_have_been_summoned(void **state)
+static void an_absent_party_must_have_been_summoned(void **)
 {
-    (void)state;
     assert_obstacles(SIMPLE DEFAULT("12-17", "12-01", "publication"), "summons3");
     assert_obstacles(ORDINARY DEFAULT("12-17", "12-01", "publication"), "");
     assert_obstacles(SIMPLE DEFAULT("12-17", "12-01", "publication") PROCEDURE("12-18", "ordinary"),
@@ -90,10 +89,9 @@ static void every_remaining_party_is_served_and_heard(void **state)
     assert_obstacles(CLEAR HEARING("12-18"), "unheard1 unheard3 unheard4");
 }
 
-static void before_the_hearing_the_first_four_only_warn(void **state)
+static void before_the_hearing_the_first_four_only_warn(void **)
 {
     const struct judgment_obstacle_input early = {.now = time_at("2026-12-16T08:59:00.000+08:00")};
-    (void)state;
     assert_obstacles(BEGUN, "unserved3? unserved4? unheard0?");
     assert_found(SIMPLE HEARING("12-16") STEP("11-03", "served", TO(4) ",'text':'公告期满视为送达'")
                      STEP("12-03", "jurisdiction_objection", TO(3)),
@@ -188,7 +186,7 @@ static void a_retrial_starts_afresh(void **state)
     assert_summons(RETRIED HEARING("12-17"), "", SERVICE_UNSTATED);
 }
 
-static void a_panel_is_odd_and_has_one_presiding_judge(void **state)
+static void a_panel_is_odd_and_has_one_presiding_judge(void **)
 {
     static const char *const wrong[] = {"审判长甲",
                                         "审判长甲、审判员乙",
@@ -197,7 +195,6 @@ static void a_panel_is_odd_and_has_one_presiding_judge(void **state)
                                         "审判员甲、审判员乙、审判员丙",
                                         "审判长甲、审判长乙、审判员丙",
                                         "审判长甲、审判员乙、审判员"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(wrong); i++)
         assert_int_equal(trial_panel_decode(bytes_str(wrong[i])).n, 0);
     const struct trial_panel panel =

@@ -30,9 +30,8 @@ static void expect(const char *from, const char *to, const char *want)
         fail_msg("%s: %s", to, why);
 }
 
-static void the_member_is_told(void **state)
+static void the_member_is_told(void **)
 {
-    (void)state;
     expect("m", "m", "");
     expect("2026-01-31", "2026/1/31", "retention_until 须");
     expect("2026-01-31", "2026-02-30", "retention_until 须");
@@ -47,11 +46,10 @@ static void the_member_is_told(void **state)
     expect("}", "", "指令不是一个完整的 JSON 对象");
 }
 
-static void as_windows_saves_it(void **state)
+static void as_windows_saves_it(void **)
 {
     DEFER(buf_fini) struct buf out = {0};
     const char                *why = "";
-    (void)state;
     assert_ok(
         destroy_order_clean(BYTES_LIT("\xef\xbb\xbf{}\r\n\r\n\xe2\x80\x94 a b\r\n"), &out, &why));
     assert_true(bytes_eq(buf_bytes(&out), BYTES_LIT("{}\n\n\xe2\x80\x94 a b\n")));
@@ -72,14 +70,13 @@ static struct signer *make_signer(const char *path, const char *name, struct key
     return s;
 }
 
-static void one_person_signs_once(void **state)
+static void one_person_signs_once(void **)
 {
     char                       folder[] = "/tmp/guzheng-order-XXXXXX", a[64], b[64];
     struct key                 keys[4];
     DEFER(buf_fini) struct buf wire = {0}, names = {0};
     struct note                note;
     const char                *why;
-    (void)state;
     assert_non_null(mkdtemp(folder));
     (void)snprintf(a, sizeof a, "%s/a.pem", folder);
     (void)snprintf(b, sizeof b, "%s/b.pem", folder);

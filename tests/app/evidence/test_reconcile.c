@@ -20,10 +20,9 @@ static bool differs_after(struct reconcile_memory *m, struct reconcile_result r)
     return m->has_differing;
 }
 
-static void a_difference_is_told_until_all_was_looked_at_again(void **state)
+static void a_difference_is_told_until_all_was_looked_at_again(void **)
 {
     struct reconcile_memory m = {0};
-    (void)state;
     assert_false(differs_after(&m, comparison_result(RECONCILE_SAMPLE, 0, 0, 0)));
     assert_true(differs_after(&m, comparison_result(RECONCILE_FULL, 0, 2, 0)));
     assert_true(
@@ -35,18 +34,16 @@ static void a_difference_is_told_until_all_was_looked_at_again(void **state)
 }
 
 /* The courts were away for long: over once they have cosigned, whatever is compared next. */
-static void what_is_overdue_is_told_by_the_newest_alone(void **state)
+static void what_is_overdue_is_told_by_the_newest_alone(void **)
 {
     struct reconcile_memory m = {0};
-    (void)state;
     assert_false(differs_after(&m, comparison_result(RECONCILE_SAMPLE, 2, 1, 1)));
     assert_true(differs_after(&m, comparison_result(RECONCILE_SAMPLE, 2, 2, 1)));
 }
 
-static void without_any_court_nothing_was_compared_with_them(void **state)
+static void without_any_court_nothing_was_compared_with_them(void **)
 {
     struct reconcile_result r = comparison_result(RECONCILE_FULL, 3, 0, 0);
-    (void)state;
     assert_true(reconcile_was_alone(&r));
     r.silent = 2;
     assert_false(reconcile_was_alone(&r));

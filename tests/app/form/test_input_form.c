@@ -19,7 +19,7 @@ static void assert_answer(struct form_field f, const char *typed, const char *va
     assert_int_equal(json_object_size(form.errors), value == NULL);
 }
 
-static void each_type_takes_what_people_type(void **state)
+static void each_type_takes_what_people_type(void **)
 {
     static const struct {
         enum form_type type;
@@ -52,7 +52,6 @@ static void each_type_takes_what_people_type(void **state)
                  {TYPED_PHONE, "1540213888", NULL},
                  {TYPED_PHONE, "不详", NULL},
                  {TYPED_NUMBER, "3799 ９９x", "379999X"}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++)
         assert_answer((struct form_field){.type = cases[i].type, .max = 36}, cases[i].typed,
                       cases[i].value);
@@ -90,30 +89,27 @@ static void assert_wrong(const char *typed, const char *sentences)
     assert_string_equal((const char *)why.p, sentences);
 }
 
-static void rows_come_as_lines_or_as_objects(void **state)
+static void rows_come_as_lines_or_as_objects(void **)
 {
     static const char *const values =
         "{'way':'cash','why':['甲','乙'],'plan':[{'on':'2027-03-31','sum':'50000.00'}]}";
-    (void)state;
     assert_read("{'way':'现金','why':'甲\\n \\n乙','plan':'2027-03-31\u300050 000\\n'}", values);
     assert_read("{'way':'cash','why':'甲\\r\\n乙','plan':[{'on':'2027-03-31','sum':'50000'}]}",
                 values);
     assert_read("{'way':'cash','why':'甲','plan':[],'other':1}", "{'way':'cash','why':['甲']}");
 }
 
-static void every_wrong_field_is_named(void **state)
+static void every_wrong_field_is_named(void **)
 {
-    (void)state;
     assert_wrong("{'why':7,'plan':'2027-03-31 1\\n2027-04-30'}",
                  "“方式”未填写。“理由”须为文本。“分期”第 2 行的“金额”未填写");
     assert_wrong("{'way':'cash','why':'甲','plan':'1\\n2\\n3'}", "“分期”内容过长：最多 2 行");
 }
 
-static void a_stored_text_is_not_checked_again(void **state)
+static void a_stored_text_is_not_checked_again(void **)
 {
     DEFER(json_unref) json_t    *body = json_pack("{s:s}", "x", "\u3000甲乙丙");
     DEFER(form_fini) struct form form = {.body = body, .is_stored = true};
-    (void)state;
     form_read_field(&form, &(struct form_field){"x", "项", .max = 2});
     assert_true(json_equal(form.values, body));
 }

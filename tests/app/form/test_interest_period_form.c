@@ -120,9 +120,8 @@ static int64_t debt_of(const char *fields, bool is_partly_repaid)
     return owed_on_day(&t, NULL, 0, day(2026, 10, 15)).total;
 }
 
-static void every_pattern_gives_its_debt(void **state)
+static void every_pattern_gives_its_debt(void **)
 {
-    (void)state;
     static const struct {
         const char *fields;
         int64_t     debt;
@@ -178,9 +177,8 @@ static void principal_that_the_claim_counted_as_repaid_bears_interest_until_then
                      21503500);
 }
 
-static void a_rate_has_a_surcharge_and_a_ceiling(void **state)
+static void a_rate_has_a_surcharge_and_a_ceiling(void **)
 {
-    (void)state;
     static const struct {
         const char *text;
         int64_t     ppm; /* on 2025-06-02, when the LPR was 3 %; 0: refused */
@@ -210,9 +208,8 @@ static void a_rate_has_a_surcharge_and_a_ceiling(void **state)
     }
 }
 
-static void only_what_the_first_type_cannot_say_has_the_second(void **state)
+static void only_what_the_first_type_cannot_say_has_the_second(void **)
 {
-    (void)state;
     static const char *const cases[][2] = {
         {PARTS ROWS("本金 合同 320000 5.4%\\n本金 2026-04-01 合同 5.4%\\n利息 合同 930 LPR"),
          OPERATIVE_TYPE},
@@ -230,9 +227,8 @@ static void only_what_the_first_type_cannot_say_has_the_second(void **state)
     }
 }
 
-static void what_cannot_be_calculated_is_asked(void **state)
+static void what_cannot_be_calculated_is_asked(void **)
 {
-    (void)state;
     static const char *const cases[][2] = {
         {PARTS ROWS("本金 2026-03-02 合同 5.4%"), "须晚于计息截止日"},
         {PARTS ROWS("本金 明天 合同 5.4%"), "“起算日”须为日期"},
@@ -255,9 +251,8 @@ static void what_cannot_be_calculated_is_asked(void **state)
     }
 }
 
-static void the_penalty_rate_begins_when_the_principal_is_due(void **state)
+static void the_penalty_rate_begins_when_the_principal_is_due(void **)
 {
-    (void)state;
     struct contract_interest declared = contract(false), instalments = contract(false);
     declared.overdue_from = day(2026, 3, 21);
     instalments.rate = -1;

@@ -60,9 +60,8 @@ static json_t *unchanged_answers(const struct operative_part *p)
     return answers;
 }
 
-static void a_part_comes_back_from_its_file_and_its_form(void **state)
+static void a_part_comes_back_from_its_file_and_its_form(void **)
 {
-    (void)state;
     static const char *const files[] = {FIRST_EXAMPLE, SEVERAL_RATES, SETTLEMENT};
     for (size_t i = 0; i < COUNT_OF(files); i++) {
         DEFER(pool_fini) struct memory_pool pool = {0};
@@ -85,9 +84,8 @@ static void a_part_comes_back_from_its_file_and_its_form(void **state)
     }
 }
 
-static void a_file_that_cannot_be_read_whole_is_refused(void **state)
+static void a_file_that_cannot_be_read_whole_is_refused(void **)
 {
-    (void)state;
     static const char *const changes[] = {
         "{'principal':300000}",
         "{'counted_until':'2026-02-30'}",
@@ -133,9 +131,8 @@ static void assert_wrong_fields(const char *file, const char *typed, const char 
     assert_string_equal((const char *)wrong.p, keys);
 }
 
-static void every_wrong_field_is_named_at_once(void **state)
+static void every_wrong_field_is_named_at_once(void **)
 {
-    (void)state;
     assert_wrong_fields(FIRST_EXAMPLE,
                         "{'penalty':'-1','liable.3':'','fee':'3000','counted_until':'2026-12-18',"
                         "'periods':'利息 合同 合同 27%'}",
@@ -150,9 +147,8 @@ static void every_wrong_field_is_named_at_once(void **state)
     assert_wrong_fields(SETTLEMENT, "{'costs':'x'}", "costs ");
 }
 
-static void the_consequence_of_a_default_is_required_only_of_several_instalments(void **state)
+static void the_consequence_of_a_default_is_required_only_of_several_instalments(void **)
 {
-    (void)state;
     DEFER(form_fini) struct form     form = {0};
     const struct operative_part_form f = form_of(DECIDED_BY_SETTLEMENT, NULL);
     DEFER(json_unref) json_t        *when = read_quoted("{'key':'instalments','is':[]}");

@@ -134,11 +134,10 @@ static void assert_has(const json_t *object, const char *members)
     }
 }
 
-static void a_wholly_read_paper_needs_one_confirmation(void **state)
+static void a_wholly_read_paper_needs_one_confirmation(void **)
 {
     DEFER(desk_fini) struct desk d = {0};
     DEFER(buf_fini) struct buf   joined = {0};
-    (void)state;
     open_form(&d, WHOLE, court_fees);
     assert_has(d.known, "{'principal':'90000.00','days':'30','compound':'0.00','fee':'5862.00',"
                         "'fee_to_bank':'0.00','liable.4':'连带责任','day_base':'365'}");
@@ -154,7 +153,7 @@ static void a_wholly_read_paper_needs_one_confirmation(void **state)
     assert_confirmed(&d, "{'liable.4':'还款','runs':'按合同约定','periods':''}", 0);
 }
 
-static void each_contradicted_value_needs_its_own_reason(void **state)
+static void each_contradicted_value_needs_its_own_reason(void **)
 {
     static const char *const changes[][2] = {
         {"{'days':'10'}", "reason.days"},
@@ -168,7 +167,6 @@ static void each_contradicted_value_needs_its_own_reason(void **state)
         {"{'periods':'本金 2026-03-09 合同 5.4%'}", "reason.runs"},
         {"{'runs_until':'生效之日'}", "reason.runs_until"}};
     DEFER(desk_fini) struct desk d = {0};
-    (void)state;
     open_form(&d, WHOLE, court_fees);
     for (size_t i = 0; i < COUNT_OF(changes); i++) {
         assert_refused(&d, changes[i][0], "与文书不同的理由");
@@ -182,11 +180,10 @@ static void each_contradicted_value_needs_its_own_reason(void **state)
     assert_string_equal(d.part.further_orders, "");
 }
 
-static void both_sides_have_the_same_defaults(void **state)
+static void both_sides_have_the_same_defaults(void **)
 {
     DEFER(desk_fini) struct desk bank = {0}, court = {0};
     struct operative_part        sent;
-    (void)state;
     open_form(&bank, PAYS "及截至2026年3月2日的利息、罚息、复利共计4134.90元。" FEE, bank_fees);
     assert_has(bank.known, "{'fee':'0.00','interest':'930.00','penalty':'3195.00',"
                            "'compound':'9.90','liable.4':'不承担责任'}");
@@ -205,10 +202,9 @@ static void both_sides_have_the_same_defaults(void **state)
     assert_refused(&court, "{'fee_to_bank':'5863'}", "多于被告负担的诉讼费");
 }
 
-static void an_unread_sentence_needs_one_of_three_answers(void **state)
+static void an_unread_sentence_needs_one_of_three_answers(void **)
 {
     DEFER(desk_fini) struct desk d = {0};
-    (void)state;
     open_form(&d, PAYS INTEREST LATER GUARANTEE "三、原告注销抵押登记。" FEE, bank_fees);
     json_object_update_missing_new(d.known, read_quoted("{'costs':'0','compound':'0'}"));
     assert_int_equal(json_array_size(json_object_get(d.page, "sentences")), 1);
@@ -232,10 +228,9 @@ static size_t count_unexplained(struct desk *d, const char *changes)
     return found.remarks.n;
 }
 
-static void an_inspection_finds_what_a_part_contradicts_or_lacks(void **state)
+static void an_inspection_finds_what_a_part_contradicts_or_lacks(void **)
 {
     DEFER(desk_fini) struct desk court = {0}, bank = {0};
-    (void)state;
     open_form(&court, WHOLE, court_fees);
     assert_int_equal(count_unexplained(&court, "{}"), 0);
     assert_int_equal(count_unexplained(&court, "{'days':'10','liable.4':'不承担责任'}"), 2);
@@ -244,7 +239,7 @@ static void an_inspection_finds_what_a_part_contradicts_or_lacks(void **state)
     assert_int_equal(count_unexplained(&bank, "{'principal':'100000','days':''}"), 2);
 }
 
-static void a_statement_fills_the_form_only_without_text(void **state)
+static void a_statement_fills_the_form_only_without_text(void **)
 {
     DEFER(json_unref)
     json_t *all = read_quoted("{'principal':'100000.00','interest':'0','penalty':'0','costs':'0',"
@@ -253,7 +248,6 @@ static void a_statement_fills_the_form_only_without_text(void **state)
     DEFER(desk_fini) struct desk scan = {.paper = {.statement = all, "全部支持"}};
     DEFER(desk_fini) struct desk text = {.paper = {.statement = all, "全部支持"}};
     DEFER(desk_fini) struct desk again = {.paper.earlier = all};
-    (void)state;
     open_form(&text, "被告林晓岚还原告九万。" FEE, bank_fees);
     assert_has(text.known, "{'principal':null,'days':null,'runs':null}");
     assert_has(text.page, "{'state':'read','statement':null}");
@@ -283,10 +277,9 @@ static void assert_label(struct desk *d, const char *changes, const char *label)
     "'interest':'930','penalty':'0','compound':'0','costs':'0','fee':'0','runs':'不再计息',"   \
     "'liable.4':'连带责任'"
 
-static void only_a_paper_that_bears_a_statement_out_makes_it_checked(void **state)
+static void only_a_paper_that_bears_a_statement_out_makes_it_checked(void **)
 {
     DEFER(desk_fini) struct desk whole = {0}, cut = {0};
-    (void)state;
     open_form(&whole, WHOLE, bank_fees);
     assert_label(&whole, "{'by_statement':'1'}", "已人工核对");
     assert_label(&whole, "{'by_statement':'1','days':'10','reason.days':'笔误'}", "未经比对");
@@ -303,28 +296,25 @@ static void only_a_paper_that_bears_a_statement_out_makes_it_checked(void **stat
     assert_refused(&cut, "{" REST ",'principal':'100000'}", "本金与文书不同");
 }
 
-static void a_dismissal_of_the_rest_frees_an_unnamed_guarantor(void **state)
+static void a_dismissal_of_the_rest_frees_an_unnamed_guarantor(void **)
 {
     DEFER(desk_fini) struct desk d = {0};
-    (void)state;
     open_form(&d, PAYS "；二、驳回原告的其他诉讼请求。", bank_fees);
     assert_has(d.known, "{'liable.4':'不承担责任','interest':'0.00','fee':null}");
     assert_refused(&d, "{" REST "}", "周明远与文书不同");
 }
 
-static void days_that_wholly_read_orders_lack_are_asked_for(void **state)
+static void days_that_wholly_read_orders_lack_are_asked_for(void **)
 {
     DEFER(desk_fini) struct desk d = {0};
-    (void)state;
     open_form(&d, "被告林晓岚归还原告本金90000元。" FEE, bank_fees);
     assert_refused(&d, "{}", "履行天数");
     assert_confirmed(&d, "{'days':'0'}", 0);
 }
 
-static void interest_beyond_the_claim_needs_a_reason(void **state)
+static void interest_beyond_the_claim_needs_a_reason(void **)
 {
     DEFER(desk_fini) struct desk d = {0};
-    (void)state;
     open_form(&d, "", bank_fees);
     json_object_update_new(d.known, read_quoted("{" REST ",'principal':'100000','days':'10',"
                                                 "'liable.2':'还款','counted_until':'2026-04-01',"
@@ -336,10 +326,9 @@ static void interest_beyond_the_claim_needs_a_reason(void **state)
                    "后续利息多于诉讼请求");
 }
 
-static void an_unread_limit_of_two_sureties_is_not_given_to_each_unasked(void **state)
+static void an_unread_limit_of_two_sureties_is_not_given_to_each_unasked(void **)
 {
     DEFER(desk_fini) struct desk d = {0};
-    (void)state;
     open_form(&d, "", bank_fees);
     json_object_update_new(d.known, read_quoted("{" REST ",'principal':'100000','days':'10',"
                                                 "'liable.2':'连带责任','max.2':'5','max.4':'5'}"));
@@ -348,13 +337,12 @@ static void an_unread_limit_of_two_sureties_is_not_given_to_each_unasked(void **
     assert_confirmed(&d, "{'max.2':'6'}", 0);
 }
 
-static void a_liability_beyond_the_claim_needs_a_reason(void **state)
+static void a_liability_beyond_the_claim_needs_a_reason(void **)
 {
     struct liable_party          sued[] = {{"", LIABLE_JOINT, .party_number = 2},
                                            {"", LIABLE_GENERAL, 500, .party_number = 4}};
     struct paper_claim           limited = claim;
     DEFER(desk_fini) struct desk d = {0}, read = {0};
-    (void)state;
     limited.liable = (struct liable_parties){sued, COUNT_OF(sued)};
     open_form(&d, "", bank_fees);
     d.paper.claim = &limited;
@@ -375,10 +363,9 @@ static void a_liability_beyond_the_claim_needs_a_reason(void **state)
     assert_confirmed(&read, "{}", 0);
 }
 
-static void the_bearers_of_no_fee_contradict_nothing(void **state)
+static void the_bearers_of_no_fee_contradict_nothing(void **)
 {
     DEFER(desk_fini) struct desk bank = {0}, court = {0};
-    (void)state;
     open_form(&bank, WHOLE, bank_fees);
     assert_confirmed(&bank, "{'fee_bearers':'各被告'}", 0);
     open_form(&court, WHOLE, court_fees);
@@ -390,10 +377,9 @@ static bool is_needed(const struct desk *d, const char *key)
     return json_member_bool(json_object_get(json_object_get(d->page, "fields"), key), "is_needed");
 }
 
-static void an_unread_security_needs_an_answer(void **state)
+static void an_unread_security_needs_an_answer(void **)
 {
     DEFER(desk_fini) struct desk d = {.has_house = true}, silent = {.has_house = true};
-    (void)state;
     open_form(&d, PAYS "；二、原告对被告抵押的槐安路8号房产（权证第1号）享有优先受偿权。" FEE,
               bank_fees);
     json_object_set_new(d.known, "liable.4", json_string("不承担责任"));
@@ -409,17 +395,16 @@ static void an_unread_security_needs_an_answer(void **state)
     assert_confirmed(&silent, "{}", 0);
 }
 
-static void a_silent_settlement_refuses_no_security(void **state)
+static void a_silent_settlement_refuses_no_security(void **)
 {
     DEFER(desk_fini) struct desk d = {.has_house = true, .is_settled = true};
-    (void)state;
     open_form(&d, "被告林晓岚于2026年12月30日前归还原告本金240000元。" FEE, bank_fees);
     assert_has(d.known, "{'priority.1':'未写明'}");
     assert_confirmed(&d, "{'counted_until':'2026-03-02','on_default':'其余各期一并到期'}", 0);
     assert_int_equal(d.part.priorities.n, 0);
 }
 
-static void each_unread_field_whose_blank_would_decide_needs_an_answer(void **state)
+static void each_unread_field_whose_blank_would_decide_needs_an_answer(void **)
 {
     static const char *const     answers[][2] = {{"runs_until", "实际清偿之日"},
                                                  {"fee_bearers", "各被告"},
@@ -427,7 +412,6 @@ static void each_unread_field_whose_blank_would_decide_needs_an_answer(void **st
                                                  {"damages", "0"},
                                                  {"max.4", "0"}};
     DEFER(desk_fini) struct desk d = {.has_house = true};
-    (void)state;
     open_form(&d, PAYS "，息金另算，违约金酌付；二、周明远以五万为限担责。受理费酌定。", bank_fees);
     json_object_update_new(d.known, read_quoted("{" REST ",'sentence.1':'held',"
                                                 "'sentence.2':'held','sentence.3':'held'}"));
@@ -520,12 +504,11 @@ static bool is_in_summary(const struct desk *d, const char *key, const char *wor
     return false;
 }
 
-static void the_summary_has_each_valid_value_as_it_is_stored(void **state)
+static void the_summary_has_each_valid_value_as_it_is_stored(void **)
 {
     DEFER(desk_fini) struct desk d = {0};
     const char                  *key;
     json_t                      *value;
-    (void)state;
     open_form(&d, WHOLE, court_fees);
     assert_true(is_in_summary(&d, "principal", "本金 90,000.00 元"));
     assert_true(is_in_summary(&d, "liable.4", "周明远承担连带责任"));
@@ -541,11 +524,10 @@ static void the_summary_has_each_valid_value_as_it_is_stored(void **state)
     assert_false(is_in_summary(&d, "principal", "") || is_in_summary(&d, "counted_until", ""));
 }
 
-static void without_a_payee_the_defendants_owe_the_plaintiff_its_outlays(void **state)
+static void without_a_payee_the_defendants_owe_the_plaintiff_its_outlays(void **)
 {
     DEFER(desk_fini) struct desk d = {0};
     struct operative_part        sent;
-    (void)state;
     open_form(&d, PAYS INTEREST LATER GUARANTEE "案件受理费5862元、公告费260元，由被告林晓岚负担。",
               fee_fields_of_court(DECIDED_BY_JUDGMENT));
     assert_has(d.known, "{'fee':'6122.00','fee_to_bank':'260.00','fee_outlays':'260.00'}");

@@ -5,13 +5,12 @@
 #include "host/json_type_conversions.h"
 #include "host/json_ref.h"
 
-static void a_reason_ends_only_what_a_person_decides(void **state)
+static void a_reason_ends_only_what_a_person_decides(void **)
 {
     DEFER(screening_results_fini) struct screening_results f = {0};
     DEFER(json_unref)
     json_t *reasons =
         json_pack("{s:s, s:s, s:s}", "twin", "确是两笔", "no_plan", "照样起诉", "transaction", "");
-    (void)state;
     assert_ok(screening_results_add(&f, SCREENING_LOAN_TWIN, NULL));
     assert_ok(
         screening_results_add(&f, SCREENING_LOAN_NO_PLAN, (struct bytes[]){BYTES_LIT("JJ-1")}));
@@ -26,14 +25,13 @@ static void a_reason_ends_only_what_a_person_decides(void **state)
     assert_null(screening_results_find(&f, SCREENING_PAPER_NOT_DUE));
 }
 
-static void what_an_earlier_version_kept_gets_its_row(void **state)
+static void what_an_earlier_version_kept_gets_its_row(void **)
 {
     DEFER(screening_results_fini) struct screening_results f = {0};
     DEFER(json_unref)
     json_t *kept = json_pack("[{s:s, s:s, s:s, s:s}, {s:s, s:s, s:s}]", "level", "提醒", "code",
                              "balance", "words", "余额不同；请对账", "decision", "已对账", "level",
                              "提醒", "code", "too_large", "words", "原件过大");
-    (void)state;
     JSON_EACH(row, kept) assert_ok(screening_results_add_stored(&f, row));
     assert_true(f.blocking_n == 0 && f.warnings_n == 2);
     const struct screening_result *balance = screening_results_find(&f, SCREENING_LOAN_BALANCE);
@@ -43,14 +41,13 @@ static void what_an_earlier_version_kept_gets_its_row(void **state)
     assert_int_equal(screening_results_last_added(&f)->id, SCREENING_DRAFT_TOO_LARGE);
 }
 
-static void a_kept_row_is_sent_as_it_was_stored(void **state)
+static void a_kept_row_is_sent_as_it_was_stored(void **)
 {
     DEFER(screening_results_fini) struct screening_results f = {0};
     DEFER(json_unref)
     json_t *kept = json_pack("{s:s, s:s, s:s, s:s, s:s}", "source", "loan", "code", "balance",
                              "title", "旧标题", "who", "reviewer", "since_dropped", "x");
     DEFER(json_unref) json_t *unknown = json_pack("{s:s}", "code", "no_such_code");
-    (void)state;
     assert_ok(screening_results_add_stored(&f, kept));
     DEFER(json_unref) json_t *sent = screening_result_json(screening_results_last_added(&f));
     assert_string_equal(screening_results_last_added(&f)->title, "旧标题");
@@ -59,9 +56,8 @@ static void a_kept_row_is_sent_as_it_was_stored(void **state)
     assert_int_equal(screening_results_add_stored(&f, unknown), GZ_CORRUPT);
 }
 
-static void a_blank_is_no_reason(void **state)
+static void a_blank_is_no_reason(void **)
 {
-    (void)state;
     DEFER(screening_results_fini) struct screening_results f = {0};
     DEFER(json_unref)
     json_t *reasons =

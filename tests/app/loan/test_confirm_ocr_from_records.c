@@ -39,9 +39,8 @@ static void assert_settled(const char *text, const char *mark, bool by_name, con
     assert_string_equal(json_member_str(field, "text"), expected != NULL ? expected : text);
 }
 
-static void an_unclear_number_that_a_party_has_is_sure(void **state)
+static void an_unclear_number_that_a_party_has_is_sure(void **)
 {
-    (void)state;
     assert_settled(CODE, RECOGNITION_UNCLEAR, false, CODE);
     assert_settled(HEAD, RECOGNITION_UNCLEAR, false, HEAD);
     assert_settled("91379999MA00009999", RECOGNITION_UNCLEAR, false, NULL);
@@ -49,9 +48,8 @@ static void an_unclear_number_that_a_party_has_is_sure(void **state)
     assert_settled(CODE, "文件自带的文字和图片上的不一致，请对照图片", false, NULL);
 }
 
-static void a_name_becomes_the_registered_one(void **state)
+static void a_name_becomes_the_registered_one(void **)
 {
-    (void)state;
     assert_settled("吉祥厂", "?", true, "𠮷祥厂");
     assert_settled("吉利厂", "?", true, NULL);
     assert_settled("吉祥厂", "?", false, NULL);
@@ -64,9 +62,8 @@ static void assert_meant(size_t paper, const char *name, const char *number, con
                          bytes_str(meant)));
 }
 
-static void a_misread_number_needs_the_name_and_one_party(void **state)
+static void a_misread_number_needs_the_name_and_one_party(void **)
 {
-    (void)state;
     assert_meant(CARD_PAPER_LICENCE, "𠮷祥厂", "91379999MA8000I234", CODE);
     assert_meant(CARD_PAPER_IDENTITY, "甲", "379999197001010071", HEAD);
     assert_meant(CARD_PAPER_LICENCE, "别的厂", CODE, "");

@@ -88,9 +88,8 @@ static bool is_clear_beside(const char *source, const char *day, const char *pri
     return loan.is_up_to_date;
 }
 
-static void a_typed_number_proves_no_second_repayment(void **state)
+static void a_typed_number_proves_no_second_repayment(void **)
 {
-    (void)state;
     assert_true(is_clear_beside("counter", "2026-02-05", "10.00", "0.00"));
     assert_true(is_clear_beside(ENTERED_SOURCE, "2026-02-05", "11.00", "0.00"));
     assert_true(is_clear_beside(ENTERED_SOURCE, "2026-01-06", "10.00", "0.00"));
@@ -98,9 +97,8 @@ static void a_typed_number_proves_no_second_repayment(void **state)
     assert_false(is_clear_beside(ENTERED_SOURCE, "2026-02-03", "9.00", "1.00"));
 }
 
-static void an_open_note_needs_its_plan_and_no_word_against_it(void **state)
+static void an_open_note_needs_its_plan_and_no_word_against_it(void **)
 {
-    (void)state;
     assert_true(reaches_today((struct stored_screening_report){"40.00", "60.00", true, 0}));
     assert_true(reaches_today((struct stored_screening_report){"40.00", "", true, 0}));
     assert_false(reaches_today((struct stored_screening_report){"40.00", "70.00", true, 0}));
@@ -108,27 +106,24 @@ static void an_open_note_needs_its_plan_and_no_word_against_it(void **state)
     assert_false(reaches_today((struct stored_screening_report){"40.00", "60.00", true, 1}));
 }
 
-static void a_repaid_note_needs_a_balance_of_zero(void **state)
+static void a_repaid_note_needs_a_balance_of_zero(void **)
 {
-    (void)state;
     assert_true(reaches_today((struct stored_screening_report){"100.00", "0.00", false, 0}));
     assert_false(reaches_today((struct stored_screening_report){"100.00", "", true, 0}));
     assert_false(reaches_today((struct stored_screening_report){"100.00", "10.00", true, 0}));
 }
 
-static void the_next_instalment_leaves_out_what_was_prepaid(void **state)
+static void the_next_instalment_leaves_out_what_was_prepaid(void **)
 {
-    (void)state;
     assert_int_equal(
         money_fen(read_loan_with((struct stored_screening_report){"40.00", "60.00", true, 0}, 0)
                       .next_sum),
         6000);
 }
 
-static void a_later_repayment_hides_no_differing_balance(void **state)
+static void a_later_repayment_hides_no_differing_balance(void **)
 {
     struct stored_screening_report told = {"40.00", "60.00", true, 0};
-    (void)state;
     assert_true(read_loan_with(told, 1).is_up_to_date);
     told.balance = "70.00";
     NEVER_SAYS("没有逾期", assert_false(read_loan_with(told, 1).is_up_to_date));

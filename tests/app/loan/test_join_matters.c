@@ -73,9 +73,8 @@ static void expect_loan(struct installed_bank *b, int64_t matter_id, const char 
     expect_until(b, matter_id, UINT64_MAX, wanted);
 }
 
-static enum gz_err count_found(void *ctx, const struct found_record *f)
+static enum gz_err count_found(void *ctx, const struct found_record *)
 {
-    (void)f;
     ++*(size_t *)ctx;
     return GZ_OK;
 }
@@ -89,9 +88,8 @@ static size_t find_contract(struct installed_bank *b, const char *number, const 
     return n;
 }
 
-static enum gz_err count_row(void *ctx, const struct issued_row *row)
+static enum gz_err count_row(void *ctx, const struct issued_row *)
 {
-    (void)row;
     return count_found(ctx, NULL);
 }
 
@@ -182,15 +180,13 @@ static void record_parted(struct installed_bank *b)
     ACCEPTED(send_repayment(b, (struct sent){"core", "R2", "ht 1"}, "J1"));
 }
 
-static enum gz_err count_hold(void *ctx, const struct hold *h)
+static enum gz_err count_hold(void *ctx, const struct hold *)
 {
-    (void)h;
     return count_found(ctx, NULL);
 }
 
-static void never_found(void *ctx, const struct found_in_store *f)
+static void never_found(void *, const struct found_in_store *f)
 {
-    (void)ctx;
     fail_msg("record %d: %s", (int)f->record_id, store_finding_word(f->what));
 }
 

@@ -4,14 +4,13 @@
 #include "check.h"
 #include "compliance/user_roles.h"
 
-static void a_digest_counts_what_does_not_fit(void **state)
+static void a_digest_counts_what_does_not_fit(void **)
 {
     DEFER(buf_fini) struct buf      subject = {0}, text = {0};
     const struct alarm              away = {ALARM_COURT_AWAY, "court-high", .level = ALARM_ORANGE};
     const struct alarm_digest_entry line = {&away, 1U << ROLE_OPERATOR | 1U << ROLE_CHIEF, true};
     const struct alarm_digest_entry lines[] = {line, line, line};
     const struct alarm_digest       d = {"https://b.example", lines, COUNT_OF(lines), 400};
-    (void)state;
     assert_ok(alarm_digest_write(&d, &subject, &text));
     assert_true(
         bytes_eq(buf_bytes(&subject), BYTES_LIT("固证告警【橙】成员或法院无响应，等 3 项")));
@@ -24,14 +23,13 @@ static void a_digest_counts_what_does_not_fit(void **state)
         "另有 2 项：https://b.example/alarms\n");
 }
 
-static void the_court_names_commands_instead_of_links(void **state)
+static void the_court_names_commands_instead_of_links(void **)
 {
     DEFER(buf_fini) struct buf      subject = {0}, text = {0};
     const struct alarm              away = {ALARM_COURT_AWAY, "court-high", .level = ALARM_ORANGE};
     const struct alarm_digest_entry line = {&away, 1U << ROLE_OPERATOR, false};
     const struct alarm_digest_entry lines[] = {line, line, line};
     const struct alarm_digest       d = {NULL, lines, COUNT_OF(lines), 400};
-    (void)state;
     assert_ok(alarm_digest_write(&d, &subject, &text));
     assert_ok(buf_add_byte(&text, 0));
     assert_string_equal(

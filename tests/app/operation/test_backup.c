@@ -84,12 +84,11 @@ static enum gz_err restore_as_new(const char *file)
     return e;
 }
 
-static void a_node_comes_back_at_another_place(void **state)
+static void a_node_comes_back_at_another_place(void **)
 {
     DEFER(config_free) struct config *c = NULL;
     DEFER(buf_fini) struct buf        why = {0};
     struct created_backup             made;
-    (void)state;
     assert_ok(make_backup(&made));
     assert_ok(restore_as_new(made.path));
     assert_ok(folder_remove(in_folder("common")));
@@ -107,11 +106,10 @@ static void a_node_comes_back_at_another_place(void **state)
     assert_err(make_backup(&made), GZ_MISSING);
 }
 
-static void a_failing_disk_leaves_nothing(void **state)
+static void a_failing_disk_leaves_nothing(void **)
 {
     struct created_backup made;
     uint64_t              n = 0;
-    (void)state;
     for (enum gz_err e = GZ_IO; e != GZ_OK; n++) {
         file_fault_set(FILE_FAULT_ANY, n, ENOSPC);
         e = make_backup(&made);
@@ -129,11 +127,10 @@ static void a_failing_disk_leaves_nothing(void **state)
 }
 
 /* Anybody who has the public key can seal what he likes. */
-static void no_path_leaves_the_folder(void **state)
+static void no_path_leaves_the_folder(void **)
 {
     static const char *const places[] = {"../out", "a/../../out", "/", "a//b", ".", ""};
     char                     label[BACKUP_LABEL_SIZE];
-    (void)state;
     backup_label_encode(&source.label, label);
     for (size_t i = 0; i < 2 * COUNT_OF(places); i++) {
         DEFER(buf_fini) struct buf            file = {0}, plain = {0};
@@ -152,24 +149,22 @@ static void no_path_leaves_the_folder(void **state)
     }
 }
 
-static void every_path_of_a_configuration_has_its_way(void **state)
+static void every_path_of_a_configuration_has_its_way(void **)
 {
     const struct config_row *const tables[] = {bank_config, court_config, witness_config,
                                                node_config};
     const size_t counts[] = {bank_config_n, court_config_n, witness_config_n, node_config_n};
-    (void)state;
     for (size_t t = 0; t < COUNT_OF(tables); t++)
         for (const struct config_row *r = tables[t]; r < tables[t] + counts[t]; r++)
             if (r->type == CONFIG_PATH && !backup_plan_has_rule_for_path_setting(r->name))
                 fail_msg("backup_file_plan.c does not say what becomes of %s", r->name);
 }
 
-static void daily_weekly_and_after_new_master_keys(void **state)
+static void daily_weekly_and_after_new_master_keys(void **)
 {
     const int64_t       at = beijing_midnight((struct date){2027, 3, 1}).s + HALF_PAST_THREE * 60;
     struct backup_state s = {
         .folder_backup_s = at + 5, .folder_backup_generation = 1, .tested_s = at + 9};
-    (void)state;
     assert_int_equal(backup_task_due_now(&s, 1, HALF_PAST_THREE, at + DAY_S - 1),
                      BACKUP_NOTHING_DUE);
     assert_int_equal(backup_task_due_now(&s, 1, HALF_PAST_THREE, at + DAY_S), BACKUP_MAKE_DUE);

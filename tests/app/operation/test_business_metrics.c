@@ -36,10 +36,9 @@ static void measure_at(int64_t now_s, uint64_t *seen)
     assert_ok(update_chain_publishing_delay_metrics(db, (struct time){now_s, 0}, seen));
 }
 
-static void each_record_counts_once_and_the_oldest_that_waits_is_known(void **state)
+static void each_record_counts_once_and_the_oldest_that_waits_is_known(void **)
 {
     uint64_t seen = UINT64_MAX;
-    (void)state;
     take_in_many(0, 153); /* received from second 1 on */
     send_to_log(1, 0, 1);
     publish_log(1, 900 * 1000); /* before the start, and so not counted */
@@ -78,11 +77,10 @@ static void add_ended_tasks(int64_t matter_id, enum robot_task_state state, int6
     assert_ok(db_commit(db));
 }
 
-static void a_handful_of_tasks_is_not_judged(void **state)
+static void a_handful_of_tasks_is_not_judged(void **)
 {
     const struct time now = {100LL * DAY_S, 0};
     struct matter     m;
-    (void)state;
     assert_ok(db_begin(db));
     add_matter(1, &m);
     assert_ok(db_commit(db));
@@ -123,10 +121,9 @@ static void add_sent_filing(const char *name, const char *kind, enum filing_stat
     assert_ok(db_commit(db));
 }
 
-static void a_year_has_the_suits_that_a_court_received_in_it(void **state)
+static void a_year_has_the_suits_that_a_court_received_in_it(void **)
 {
     const struct time new_year = beijing_midnight((struct date){2027, 1, 1});
-    (void)state;
     add_sent_filing("a", "first_instance", FILING_FILED, new_year.s - 1);
     add_sent_filing("b", "first_instance", FILING_FILED, new_year.s);
     add_sent_filing("c", "first_instance", FILING_DROPPED, new_year.s);

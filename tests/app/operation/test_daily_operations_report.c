@@ -26,12 +26,11 @@ static int count_reports_made(struct daily_report_state *d, struct db *db, const
     return n;
 }
 
-static void each_day_has_one_report_from_ten_past_midnight_on(void **state)
+static void each_day_has_one_report_from_ten_past_midnight_on(void **)
 {
     struct bank_fixture       f;
     struct daily_report_state d = {.bank = &f.bank};
     struct date               last;
-    (void)state;
     fixture_init(&f);
     f.bank.folder = f.folder;
     assert_ok(daily_report_load_saved_metrics(&d));
@@ -52,10 +51,9 @@ static void each_day_has_one_report_from_ten_past_midnight_on(void **state)
     fixture_fini(&f);
 }
 
-static void a_day_has_what_happened_on_it(void **state)
+static void a_day_has_what_happened_on_it(void **)
 {
     DEFER(json_unref) json_t *day = json_object();
-    (void)state;
     metric_add(METRIC_SIGN_IN_FAILURES, "bank", "", 5);
     DEFER(json_unref) json_t *yesterday = take_metrics_and_alarms_sample();
     metric_add(METRIC_SIGN_IN_FAILURES, "bank", "", 2);

@@ -49,10 +49,9 @@ static bool is_overdue(const char *name)
     return metrics_have(line);
 }
 
-static void only_a_drill_that_is_passed_makes_it_young(void **state)
+static void only_a_drill_that_is_passed_makes_it_young(void **)
 {
     struct bank_fixture f;
-    (void)state;
     fixture_init(&f);
     measure_on_day(&f, 0);
     measure_on_day(&f, 335);
@@ -74,10 +73,9 @@ static void only_a_drill_that_is_passed_makes_it_young(void **state)
     fixture_fini(&f);
 }
 
-static void what_is_no_new_report_is_refused(void **state)
+static void what_is_no_new_report_is_refused(void **)
 {
     struct bank_fixture f;
-    (void)state;
     fixture_init(&f);
     assert_ok(record_drill(&f, "key-stolen", 400, json_true()));
     assert_err(record_drill(&f, "key-stolen", 400, json_true()), GZ_CONFLICT);

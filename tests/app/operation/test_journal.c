@@ -50,9 +50,8 @@ int fdatasync(int fd)
     synced_size = (uint64_t)lseek(fd, 0, SEEK_END);
     return 0;
 }
-int fsync(int fd)
+int fsync(int)
 {
-    (void)fd;
     return 0;
 }
 int syncfs(int fd)
@@ -408,7 +407,7 @@ static void lose_disk(void)
 
 /* --- the tests -------------------------------------------------------------------------------- */
 
-static void any_history_is_restored(void **state)
+static void any_history_is_restored(void **)
 {
     enum { SEED = 183386562 };
     static void (*const events[])(void) = {
@@ -417,7 +416,6 @@ static void any_history_is_restored(void **state)
         restart_process, crash_process,  run_without_journal, write_past_it, hand_in_folder,
         make_backup,     lose_disk};
     const char *seed = getenv("GUZHENG_SEED");
-    (void)state;
     dice = seed != NULL ? strtoull(seed, NULL, 10) : SEED;
     print_message("GUZHENG_SEED=%llu\n", (unsigned long long)dice);
     for (int left = getenv("GUZHENG_SOAK") != NULL ? 3000 : 120; left > 0; left--)
@@ -425,12 +423,11 @@ static void any_history_is_restored(void **state)
     lose_disk();
 }
 
-static void only_what_is_new_is_written(void **state)
+static void only_what_is_new_is_written(void **)
 {
     static void (*const events[])(void) = {commit_early, carry_wal,       roll_back_spilled,
                                            carry_wal,    restart_process, fail_disk,
                                            lose_disk,    carry_wal};
-    (void)state;
     const uint64_t before = journal_size();
     for (size_t i = 0; i < COUNT_OF(events); i++) {
         events[i]();
@@ -444,11 +441,10 @@ static void only_what_is_new_is_written(void **state)
     assert_all_is_restored();
 }
 
-static void it_is_sealed_and_synced_before_the_commit_returns(void **state)
+static void it_is_sealed_and_synced_before_the_commit_returns(void **)
 {
     char        path[PATH_MAX];
     struct stat s;
-    (void)state;
     assert_ok(db_begin(db));
     run_sql(db->c, "INSERT INTO t VALUES (99, 'a borrower of Yunting')");
     assert_ok(db_commit(db));
@@ -467,12 +463,11 @@ static void stop_periodic_deliveries(void)
     tick_ms = WAIT_MS;
 }
 
-static void a_cut_anywhere_gives_the_last_whole_commit(void **state)
+static void a_cut_anywhere_gives_the_last_whole_commit(void **)
 {
     enum { COMMITS = 4, CUTS = 12 };
     struct hash rows[COMMITS + 1];
     uint64_t    ends[COMMITS + 1];
-    (void)state;
     stop_periodic_deliveries();
     restart_process();
     for (size_t i = 0; i <= COMMITS; i++) {
@@ -507,12 +502,11 @@ static void assert_gap(const char *harm, uint64_t number, const struct hash *row
     else run_shell("cmp backup/db0 restored/db0");
 }
 
-static void a_gap_is_said(void **state)
+static void a_gap_is_said(void **)
 {
     static const char alter[] =
         "printf 'altered!' | dd of=$f bs=1 seek=$(($(stat -c %s $f) - 8)) conv=notrunc status=none";
     struct hash rows[3];
-    (void)state;
     stop_periodic_deliveries();
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         rows[i] = hash_of_rows(db);
@@ -529,10 +523,9 @@ static void a_gap_is_said(void **state)
     assert_all_is_restored();
 }
 
-static void it_is_laid_only_over_its_backup_and_by_its_key(void **state)
+static void it_is_laid_only_over_its_backup_and_by_its_key(void **)
 {
     const struct journal_files_at_backup_start_and_end older = mark;
-    (void)state;
     make_backup();
     const struct journal_files_at_backup_start_and_end newer = mark;
     mark = older;
@@ -547,9 +540,8 @@ static void it_is_laid_only_over_its_backup_and_by_its_key(void **state)
     assert_err(restore_from("far", JOURNAL_REFUSE_GAP), GZ_DENIED);
 }
 
-static void a_disk_that_hangs_is_given_up_and_taken_again(void **state)
+static void a_disk_that_hangs_is_given_up_and_taken_again(void **)
 {
-    (void)state;
     close_all();
     patience_ms = HANG_MS;
     open_database("bank a");
@@ -564,10 +556,9 @@ static void a_disk_that_hangs_is_given_up_and_taken_again(void **state)
 }
 
 /* The folder of a disk that is not mounted is there, and empty. */
-static void an_empty_folder_is_no_journal_until_somebody_says_so(void **state)
+static void an_empty_folder_is_no_journal_until_somebody_says_so(void **)
 {
     DEFER(buf_fini) struct buf why = {0};
-    (void)state;
     run_shell("mv far away && mkdir far");
     await_health(false);
     assert_err(db_begin(db), GZ_BUSY);
@@ -588,9 +579,8 @@ static void an_empty_folder_is_no_journal_until_somebody_says_so(void **state)
     assert_all_is_restored();
 }
 
-static void what_root_writes_belongs_to_the_process(void **state)
+static void what_root_writes_belongs_to_the_process(void **)
 {
-    (void)state;
     if (geteuid() != 0) skip();
     close_all();
     run_shell("rm -r far/* live/db0" JOURNAL_STATE_SUFFIX " && chown 4242 far live/db0");
@@ -598,9 +588,8 @@ static void what_root_writes_belongs_to_the_process(void **state)
     run_shell("test -z \"$(find far live/db0" JOURNAL_STATE_SUFFIX " ! -uid 4242)\"");
 }
 
-static void another_owner_does_not_share_the_folder(void **state)
+static void another_owner_does_not_share_the_folder(void **)
 {
-    (void)state;
     close_all();
     run_shell("rm -r live/db0" JOURNAL_STATE_SUFFIX);
     open_database("court b");
@@ -609,9 +598,8 @@ static void another_owner_does_not_share_the_folder(void **state)
 }
 
 /* A machine that was set back to a snapshot: its history counts, and the other is told of. */
-static void two_histories_are_not_mixed(void **state)
+static void two_histories_are_not_mixed(void **)
 {
-    (void)state;
     assert_ok(db_sync(db));
     close_all();
     run_shell("cp -a live snapshot");
@@ -626,9 +614,8 @@ static void two_histories_are_not_mixed(void **state)
 }
 
 /* Somebody has started a restored copy with the same journal_folder, while the true one runs. */
-static void a_copy_beside_the_true_one_is_noticed(void **state)
+static void a_copy_beside_the_true_one_is_noticed(void **)
 {
-    (void)state;
     assert_all_is_restored();
     const struct backup_journal_source_paths own = live;
     struct db                               *true_one = db;

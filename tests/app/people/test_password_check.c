@@ -21,10 +21,9 @@ static enum gz_err try_at(int64_t s, struct bytes name, struct bytes password, i
     return verify_login_and_password(db, name, password, (struct time){s, 0}, &a, wait_s);
 }
 
-static void guessing_is_slow(void **state)
+static void guessing_is_slow(void **)
 {
     int64_t wait_s;
-    (void)state;
     add_person();
     assert_ok(try_at(100, BYTES_LIT("yu"), right, &wait_s));
     assert_err(try_at(100, BYTES_LIT("nobody"), right, &wait_s), GZ_DENIED);
@@ -38,11 +37,10 @@ static void guessing_is_slow(void **state)
     assert_ok(try_at(103, BYTES_LIT("yu"), right, &wait_s)); /* all is forgotten */
 }
 
-static void who_is_disabled_stays_out(void **state)
+static void who_is_disabled_stays_out(void **)
 {
     struct account a;
     int64_t        wait_s;
-    (void)state;
     add_person();
     assert_ok(account_get(db, BYTES_LIT("yu"), &a));
     a.is_disabled = true;
@@ -52,9 +50,8 @@ static void who_is_disabled_stays_out(void **state)
     assert_err(try_at(100, BYTES_LIT("yu"), right, &wait_s), GZ_DENIED);
 }
 
-static void passwords_that_can_be_typed(void **state)
+static void passwords_that_can_be_typed(void **)
 {
-    (void)state;
     assert_ok(password_check_policy(BYTES_LIT("十二个汉字就可以当作密码")));
     assert_err(password_check_policy(BYTES_LIT("elevenchars")), GZ_MALFORMED);
     assert_err(password_check_policy(BYTES_LIT("twelve chars\t")), GZ_MALFORMED);

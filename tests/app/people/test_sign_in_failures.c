@@ -17,9 +17,8 @@ static void fail_at(uint64_t from, int64_t now_s)
     sign_in_failures_add(&failures, limit, from, now_s);
 }
 
-static void one_subscriber_is_one_network(void **state)
+static void one_subscriber_is_one_network(void **)
 {
-    (void)state;
     assert_true(network("2001:db8:1:2::1") == network("2001:DB8:1:2:aaaa:bbbb:cccc:dddd"));
     assert_true(network("2001:db8:1:2::1") != network("2001:db8:1:3::1"));
     assert_true(network("192.0.2.7") == network("::ffff:192.0.2.7"));
@@ -28,9 +27,8 @@ static void one_subscriber_is_one_network(void **state)
     assert_true(network("") == 0 && network("cafe") == 0);
 }
 
-static void the_window_slides_and_the_wait_ends(void **state)
+static void the_window_slides_and_the_wait_ends(void **)
 {
-    (void)state;
     fail_at(1, 1000), fail_at(1, 1090), fail_at(1, 1100);
     assert_int_equal(sign_in_failures_wait_s(&failures, 1, 1100), 0);
     fail_at(1, 1110);
@@ -42,16 +40,14 @@ static void the_window_slides_and_the_wait_ends(void **state)
     assert_int_equal(sign_in_failures_wait_s(&failures, 1, 1210), 0);
 }
 
-static void nobody_waits_without_a_gateway(void **state)
+static void nobody_waits_without_a_gateway(void **)
 {
-    (void)state;
     for (int i = 0; i < 10; i++) fail_at(0, 2000);
     assert_int_equal(sign_in_failures_wait_s(&failures, 0, 2000), 0);
 }
 
-static void many_networks_do_not_free_one_that_waits(void **state)
+static void many_networks_do_not_free_one_that_waits(void **)
 {
-    (void)state;
     for (unsigned i = 0; i < limit.failures; i++) fail_at(1, 3000);
     for (uint64_t other = 2; other < 2 * FAILING_NETWORKS_MAX; other++) fail_at(other, 3001);
     assert_int_equal(sign_in_failures_wait_s(&failures, 1, 3001), 99);

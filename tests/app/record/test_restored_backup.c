@@ -13,17 +13,15 @@ static void publish_one(void)
     in_log++;
 }
 
-enum gz_err outbox_last_seq(struct db *db, uint64_t *seq)
+enum gz_err outbox_last_seq(struct db *, uint64_t *seq)
 {
-    (void)db;
     *seq = numbered;
     publish_one();
     return GZ_OK;
 }
 
-uint64_t chain_next_seq(const struct chain_files *c, struct bytes org)
+uint64_t chain_next_seq(const struct chain_files *, struct bytes)
 {
-    (void)c, (void)org;
     const uint64_t next = in_log + 1;
     publish_one();
     return next;
@@ -38,9 +36,8 @@ static bool is_behind_at(uint64_t database, uint64_t log)
     return is_behind;
 }
 
-static void a_publication_between_the_reads_is_no_sign_of_an_old_copy(void **state)
+static void a_publication_between_the_reads_is_no_sign_of_an_old_copy(void **)
 {
-    (void)state;
     assert_false(is_behind_at(7, 7));
     assert_true(is_behind_at(3, 7));
 }

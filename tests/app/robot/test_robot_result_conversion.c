@@ -19,9 +19,8 @@ static json_t *unknown_of(const char *result_text)
     return c.unconverted_values;
 }
 
-static void remarks_keep_page_label_and_row(void **state)
+static void remarks_keep_page_label_and_row(void **)
 {
-    (void)state;
     DEFER(json_unref)
     json_t *unknown = unknown_of(
         "{\"unknown\":[{\"name\":\"还本\",\"label\":\"实收本金\",\"text\":\"见附页\",\"row\":7,"
@@ -50,9 +49,8 @@ static size_t count_unchosen(const char *sort)
     return n;
 }
 
-static void addresses_of_unknown_sorts_are_told(void **state)
+static void addresses_of_unknown_sorts_are_told(void **)
 {
-    (void)state;
     assert_int_equal(count_unchosen("落脚处"), 1);
     assert_int_equal(count_unchosen("居住地址"), 0);
 }

@@ -60,17 +60,15 @@ static void assert_may(const char *flow, const char *when, const char *words)
 
 /* --- permission ------------------------------------------------------------------------------- */
 
-static void without_the_courts_word_nobody_goes(void **state)
+static void without_the_courts_word_nobody_goes(void **)
 {
-    (void)state;
     assert_may("court-filing", "2026-12-21T10:00:00+08:00", "书面许可");
     assert_may("court-status", "2026-12-21T10:00:00+08:00", "书面许可");
     assert_may("loan-ledger", "2026-12-19T03:00:00+08:00", NULL); /* the bank's own, at any time */
 }
 
-static void rest_days_are_those_of_the_state(void **state)
+static void rest_days_are_those_of_the_state(void **)
 {
-    (void)state;
     permit_site(9 * 60, 17 * 60, false, 5);
     assert_may("court-filing", "2026-12-21T10:00:00+08:00", NULL);
     assert_may("court-filing", "2026-12-19T10:00:00+08:00", "工作日"); /* a Saturday */
@@ -80,9 +78,8 @@ static void rest_days_are_those_of_the_state(void **state)
     assert_may("court-filing", "2026-09-25T10:00:00+08:00", NULL);
 }
 
-static void hours_are_those_of_beijing(void **state)
+static void hours_are_those_of_beijing(void **)
 {
-    (void)state;
     permit_site(0, 17 * 60, false, 5);
     assert_may("court-filing", "2026-12-20T15:59:59Z", "工作日"); /* Sunday's last second */
     assert_may("court-filing", "2026-12-20T16:00:00Z", NULL);     /* Monday there */
@@ -93,9 +90,8 @@ static void hours_are_those_of_beijing(void **state)
 }
 
 /* A filing that begins at the last minute would go on when the robot may no longer be there. */
-static void none_begins_that_could_not_be_over_in_time(void **state)
+static void none_begins_that_could_not_be_over_in_time(void **)
 {
-    (void)state;
     permit_site(9 * 60, 17 * 60, false, 5);
     assert_may("court-filing", "2026-12-21T16:39:59+08:00", NULL);
     assert_may("court-filing", "2026-12-21T16:40:00+08:00", "不再开始新任务");
@@ -103,7 +99,7 @@ static void none_begins_that_could_not_be_over_in_time(void **state)
     assert_may("court-filing", "2026-12-21T23:59:59+08:00", NULL); /* it goes on after midnight */
 }
 
-static void a_permission_that_cannot_be_is_refused(void **state)
+static void a_permission_that_cannot_be_is_refused(void **)
 {
     static const struct robot_website_permission wrong[] = {
         {.system = SITE,
@@ -119,16 +115,14 @@ static void a_permission_that_cannot_be_is_refused(void **state)
         {.system = SITE, .permit_reference = "1号", .from_minute = 540, .until_minute = 1020},
         {.system = SITE, .from_minute = 540, .until_minute = 1020, .visits_per_hour = 5},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(wrong); i++)
         assert_err(robot_store_permit_for_court_website(&office, &wrong[i]), GZ_MALFORMED);
 }
 
 /* Two copies of a bank would file one suit twice. */
-static void a_copy_that_came_back_files_nothing(void **state)
+static void a_copy_that_came_back_files_nothing(void **)
 {
     char folder[] = "/tmp/guzheng-rules-XXXXXX", path[sizeof folder + 16];
-    (void)state;
     assert_non_null(mkdtemp(folder));
     permit_site(0, 24 * 60, true, 5);
     f.bank.folder = folder;
@@ -201,10 +195,9 @@ static enum robot_task_state state_of(int64_t task)
     return t.state;
 }
 
-static void the_rate_holds_for_all_robots_together(void **state)
+static void the_rate_holds_for_all_robots_together(void **)
 {
     const struct time now = time_of("2026-12-21T10:00:00+08:00");
-    (void)state;
     permit_site(9 * 60, 17 * 60, false, 2);
     add_account(SITE, "a");
     add_account(SITE, "b");
@@ -221,10 +214,9 @@ static void the_rate_holds_for_all_robots_together(void **state)
 }
 
 /* Else the looks at many filings would use up the hour. */
-static void what_is_handed_in_goes_before_news(void **state)
+static void what_is_handed_in_goes_before_news(void **)
 {
     const struct time now = time_of("2026-12-21T10:00:00+08:00");
-    (void)state;
     permit_site(9 * 60, 17 * 60, false, 3);
     add_account(SITE, "a");
     add_account(SITE, "b");
@@ -241,10 +233,9 @@ static void what_is_handed_in_goes_before_news(void **state)
     }
 }
 
-static void what_the_site_puts_off_comes_up_then(void **state)
+static void what_the_site_puts_off_comes_up_then(void **)
 {
     const struct time now = time_of("2026-12-21T10:00:00+08:00");
-    (void)state;
     add_account(LEDGER, "a");
     order_flow("loan-ledger", now);
     const int64_t task = lease_task("r1", now);
@@ -253,13 +244,12 @@ static void what_the_site_puts_off_comes_up_then(void **state)
     assert_int_equal(lease_task("r1", seconds_after(now, 3600)), task);
 }
 
-static void what_is_asked_for_tonight_waits_till_then(void **state)
+static void what_is_asked_for_tonight_waits_till_then(void **)
 {
     static const struct account by = {0};
     const struct time           now = time_of("2026-12-21T21:30:15+08:00");
     DEFER(json_unref) json_t   *answer = NULL, *again = NULL, *third = NULL;
     DEFER(json_unref) json_t   *contracts = json_pack("[s]", CONTRACT);
-    (void)state;
     add_account(LEDGER, "a");
     for (size_t i = 0; i < 4; i++) {
         static const char *const             wrong[] = {"20", "24:00", "20:60", "2 :00"};
@@ -282,10 +272,9 @@ static void what_is_asked_for_tonight_waits_till_then(void **state)
     assert_int_equal(json_array_size(json_object_get(third, "refused")), 1); /* once is enough */
 }
 
-static void a_broken_browser_is_tried_again_but_not_for_ever(void **state)
+static void a_broken_browser_is_tried_again_but_not_for_ever(void **)
 {
     struct time now = time_of("2026-12-21T10:00:00+08:00");
-    (void)state;
     add_account(LEDGER, "a");
     order_flow("loan-ledger", now);
     const int64_t task = lease_task("r1", now);
@@ -306,11 +295,10 @@ static void end_missing(unsigned line, struct time now)
     assert_ok(robot_worker_finish_task_run(&office, &last, end, now));
 }
 
-static void what_a_page_lacks_is_looked_for_twice(void **state)
+static void what_a_page_lacks_is_looked_for_twice(void **)
 {
     const struct time  now = time_of("2026-12-21T10:00:00+08:00");
     const struct flow *flow = flow_library_find(flows, "loan-ledger");
-    (void)state;
     add_account(LEDGER, "a");
     order_flow("loan-ledger", now);
     const int64_t task = lease_task("r1", now);
@@ -322,10 +310,9 @@ static void what_a_page_lacks_is_looked_for_twice(void **state)
 }
 
 /* Another try with a wrong password would lock the account. */
-static void who_is_not_let_in_stops_at_once(void **state)
+static void who_is_not_let_in_stops_at_once(void **)
 {
     const struct time now = time_of("2026-12-21T10:00:00+08:00");
-    (void)state;
     add_account(LEDGER, "a");
     order_flow("loan-ledger", now);
     const int64_t task = lease_task("r1", now);
@@ -333,11 +320,10 @@ static void who_is_not_let_in_stops_at_once(void **state)
     assert_int_equal(state_of(task), ROBOT_STOPPED);
 }
 
-static void a_silent_robots_work_goes_to_another(void **state)
+static void a_silent_robots_work_goes_to_another(void **)
 {
     const struct time now = time_of("2026-12-21T10:00:00+08:00");
     bool              goes_on;
-    (void)state;
     add_account(LEDGER, "a");
     order_flow("loan-ledger", now);
     const int64_t            task = lease_task("r1", now);
@@ -352,11 +338,10 @@ static void a_silent_robots_work_goes_to_another(void **state)
 }
 
 /* What is collected any account can read; what was filed only the one that filed it. */
-static void an_account_that_was_removed_is_done_without(void **state)
+static void an_account_that_was_removed_is_done_without(void **)
 {
     const struct time          now = time_of("2026-12-21T10:00:00+08:00");
     DEFER(buf_fini) struct buf any = {0}, own = {0};
-    (void)state;
     add_account(LEDGER, "a");
     order_flow("loan-ledger", now);
     const int64_t task = lease_task("r1", now);
@@ -373,13 +358,12 @@ static void an_account_that_was_removed_is_done_without(void **state)
     assert_true(own.n > 0);
 }
 
-static void a_robot_gets_its_own_papers_alone(void **state)
+static void a_robot_gets_its_own_papers_alone(void **)
 {
     const struct time                        now = time_of("2026-12-21T10:00:00+08:00");
     DEFER(buf_fini) struct buf               name = {0}, content = {0};
     DEFER(robot_task_fini) struct robot_task t = {0};
     int64_t                                  paper, picture;
-    (void)state;
     add_account(LEDGER, "a");
     order_flow("loan-ledger", now);
     assert_ok(robot_task_get(f.db, lease_task("r1", now), &t));
@@ -398,11 +382,10 @@ static void a_robot_gets_its_own_papers_alone(void **state)
 }
 
 /* A robot's configuration was copied to another machine. */
-static void of_two_with_one_name_one_goes_on(void **state)
+static void of_two_with_one_name_one_goes_on(void **)
 {
     const struct time         now = time_of("2026-12-21T10:00:00+08:00");
     DEFER(json_unref) json_t *saved = json_object();
-    (void)state;
     add_account(LEDGER, "a");
     order_flow("loan-ledger", now);
     const int64_t            task = lease_task("r1", now);
@@ -414,11 +397,10 @@ static void of_two_with_one_name_one_goes_on(void **state)
 }
 
 /* Else every robot would come to a halt before it. */
-static void a_destroyed_loans_task_is_given_up(void **state)
+static void a_destroyed_loans_task_is_given_up(void **)
 {
     const struct time now = time_of("2026-12-21T10:00:00+08:00");
     struct matter     m;
-    (void)state;
     add_account(LEDGER, "a");
     DEFER(json_unref) json_t *none = json_object();
     const int64_t             task = order_with("loan-ledger", none, now);
@@ -462,12 +444,11 @@ static int64_t file_on_site(const char *reference, const char *amount, struct ti
 }
 
 /* The first was handed in and the browser crashed: its receipt would be taken for the other's. */
-static void of_two_alike_the_second_waits_for_the_firsts_number(void **state)
+static void of_two_alike_the_second_waits_for_the_firsts_number(void **)
 {
     const struct time         now = time_of("2026-12-21T10:00:00+08:00");
     DEFER(json_unref) json_t *saved = json_pack("{s:{s:b}}", "begun", "提交立案申请", true);
     DEFER(json_unref) json_t *answer = NULL;
-    (void)state;
     permit_site(0, 24 * 60, true, 100);
     add_account(SITE, "a");
     const int64_t first = file_on_site("s1", "1.00", now);
@@ -486,11 +467,10 @@ static void of_two_alike_the_second_waits_for_the_firsts_number(void **state)
 
 /* ---------------------------------------------------------------------------------------------- */
 
-static int set_up(void **state)
+static int set_up(void **)
 {
     DEFER(buf_fini) struct buf why = {0};
     struct fixture_result      r;
-    (void)state;
     fixture_init(&f);
     fixture_write(&f, "batch/contract_1.txt",
                   "event|contract|name|amount|file\nE1|" CONTRACT "|甲|1.00|\n");
@@ -501,9 +481,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     flow_library_close(&flows);
     fixture_fini(&f);
     return 0;

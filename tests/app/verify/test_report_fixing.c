@@ -16,10 +16,9 @@ static struct fixing fixing_of_exhibit(const char *title)
     return report_fixing(&report);
 }
 
-static void bound_scans_are_neither_made_for_the_suit_nor_timely(void **state)
+static void bound_scans_are_neither_made_for_the_suit_nor_timely(void **)
 {
     const struct fixing bound = fixing_of_exhibit("\"扫描件合订本\"");
-    (void)state;
     assert_true(fixing_of_exhibit("\"还款明细\"").is_made);
     assert_false(bound.is_made);
     assert_string_equal(recording_delay_status_colour(&bound), "warn");

@@ -30,7 +30,7 @@ static void expect_field(struct ocr_scanned_file *p, const char *name, const cha
     expect(read, name, text, check);
 }
 
-static void a_type_must_be_one_that_registries_use(void **state)
+static void a_type_must_be_one_that_registries_use(void **)
 {
     static const char *const cases[][2] = {{usual_type, NULL},
                                            {"有限责任公司分公司", NULL},
@@ -39,7 +39,6 @@ static void a_type_must_be_one_that_registries_use(void **state)
                                            {"有限任公司", "企业类型"},
                                            {"个体工商户户", "企业类型"},
                                            {"有限责任公司（自然人独）", "企业类型"}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         DEFER(scanned_pages_fini)
         struct ocr_scanned_file p = licence_with(cases[i][0], usual_scope);
@@ -47,21 +46,20 @@ static void a_type_must_be_one_that_registries_use(void **state)
     }
 }
 
-static void a_scope_must_have_its_phrases_whole(void **state)
+static void a_scope_must_have_its_phrases_whole(void **)
 {
     static const char *const cases[][2] = {{"建筑材料销售；艺术服务", NULL},
                                            {"建筑材销售", "漏字"},
                                            {"建筑材料销售；建筑材加工", "漏字"},
                                            {"道路物运输", "漏字"},
                                            {"家具制制造", "多字"}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         DEFER(scanned_pages_fini) struct ocr_scanned_file p = licence_with(usual_type, cases[i][0]);
         expect_field(&p, "经营范围", cases[i][0], cases[i][1]);
     }
 }
 
-static void a_long_text_needs_two_readings_that_agree(void **state)
+static void a_long_text_needs_two_readings_that_agree(void **)
 {
     static const char *const others[][2] = {
         {"花卉苗木种植,销售;新鲜水果零售理发服务", NULL},
@@ -71,7 +69,6 @@ static void a_long_text_needs_two_readings_that_agree(void **state)
         {"鲜花卉苗木种植、销售；新鲜水果零售；理发服务", "两次识别"},
         {"花卉苗木种植、销售；新鲜水产零售；理发服务", "两次识别"},
         {"", "两次识别"}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(others); i++) {
         DEFER(scanned_pages_fini) struct ocr_scanned_file p = licence_with(usual_type, usual_scope);
         line_mark_where_readings_differ(&p.pages->lines[SCOPE], bytes_str(others[i][0]));
@@ -93,10 +90,9 @@ static void stamp_line(struct ocr_text_line *l, size_t top, size_t bottom)
     line_mark_part_under_seal(l);
 }
 
-static void text_under_a_seal_is_marked_unless_a_check_digit_fits(void **state)
+static void text_under_a_seal_is_marked_unless_a_check_digit_fits(void **)
 {
     DEFER(scanned_pages_fini) struct ocr_scanned_file p = licence_with(usual_type, usual_scope);
-    (void)state;
     stamp_line(&p.pages->lines[TYPE], 0, STRIP_HEIGHT);
     stamp_line(&p.pages->lines[CODE], 0, STRIP_HEIGHT);
     stamp_line(&p.pages->lines[SCOPE], 0, 22); /* the seal only touches the characters */

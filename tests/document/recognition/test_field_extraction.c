@@ -4,9 +4,8 @@
 
 #include "written_page.h"
 
-static void a_card_is_read(void **state)
+static void a_card_is_read(void **)
 {
-    (void)state;
     const struct line         lines[] = CARD("379999196810120099", 60);
     DEFER(json_unref) json_t *p = read_lines(lines, COUNT_OF(lines), RECOGNITION_UNKNOWN);
     assert_string_equal(json_string_value(json_object_get(p, "kind")), "id_front");
@@ -23,9 +22,8 @@ static void a_card_is_read(void **state)
 }
 
 /* 民族 is a label, and begins names of streets. */
-static void an_address_goes_on_with_a_word_of_a_label(void **state)
+static void an_address_goes_on_with_a_word_of_a_label(void **)
 {
-    (void)state;
     struct line lines[] = CARD("379999196810120099", 0);
     lines[7].text = "湖北省恩施市舞阳坝街道";
     lines[8] = (struct line){120, 238, 120, "民族路26号", 0};
@@ -34,9 +32,8 @@ static void an_address_goes_on_with_a_word_of_a_label(void **state)
     expect(p, "民族", "汉", NULL);
 }
 
-static void words_across_a_copy_are_told(void **state)
+static void words_across_a_copy_are_told(void **)
 {
-    (void)state;
     struct line lines[] = CARD("379999196810120099", 0);
     lines[8] = (struct line){120, 238, 260, "283号仅供贷款审批", 0};
     DEFER(json_unref) json_t *p = read_lines(lines, COUNT_OF(lines), RECOGNITION_UNKNOWN);
@@ -45,14 +42,13 @@ static void words_across_a_copy_are_told(void **state)
 }
 
 /* Its lines lie among those of the card, so that no white band parts them. */
-static void another_paper_that_overlaps_is_told(void **state)
+static void another_paper_that_overlaps_is_told(void **)
 {
     static const char *const others[][4] = {
         {"营业执照", "统一社会信用代码", "经营范围", "（营业执照）"},
         {"李宁", "女", "379999198712225806", "（身份证正面）"},
         {"居民身份证", "签发机关云汀市公安局", "有效期限", "（身份证背面）"}};
     const struct line card[] = CARD("379999196810120099", 0);
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(others); i++) {
         struct line lines[COUNT_OF(card) + 3];
         memcpy(lines, card, sizeof card);
@@ -66,9 +62,8 @@ static void another_paper_that_overlaps_is_told(void **state)
     }
 }
 
-static void a_name_in_radicals_is_read_in_characters(void **state)
+static void a_name_in_radicals_is_read_in_characters(void **)
 {
-    (void)state;
     DEFER(text_line_fini) struct ocr_text_line l = {0};
     assert_ok(buf_add_str(&l.text, "\u2f45\u00ad\u2f29\u2022\u2ee2"));
     for (size_t k = 0; k < l.text.n; k++) assert_ok(buf_add_byte(&l.sure, 100));
@@ -77,18 +72,16 @@ static void a_name_in_radicals_is_read_in_characters(void **state)
     assert_int_equal(l.sure.n, l.text.n);
 }
 
-static void a_wrong_digit_is_told(void **state)
+static void a_wrong_digit_is_told(void **)
 {
-    (void)state;
     const struct line         lines[] = CARD("379999196810120098", 0);
     DEFER(json_unref) json_t *p = read_lines(lines, COUNT_OF(lines), RECOGNITION_ID_FRONT);
     expect(p, "证件号码", "379999196810120098", "校验码");
 }
 
 /* The number is right in itself, and of another day. */
-static void birth_and_number_disagree(void **state)
+static void birth_and_number_disagree(void **)
 {
-    (void)state;
     const struct line         lines[] = CARD("379999197604050661", 0);
     DEFER(json_unref) json_t *p = read_lines(lines, COUNT_OF(lines), RECOGNITION_ID_FRONT);
     expect(p, "出生日期", "1968-10-12", "证件号码");
@@ -96,9 +89,8 @@ static void birth_and_number_disagree(void **state)
 }
 
 /* 𠮷 is read as 吉. The place 吉林 has no other way to be written. */
-static void a_name_that_may_be_rare_is_told(void **state)
+static void a_name_that_may_be_rare_is_told(void **)
 {
-    (void)state;
     struct line               lines[] = CARD("379999196810120099", 0);
     DEFER(json_unref) json_t *plain = read_lines(lines, COUNT_OF(lines), RECOGNITION_ID_FRONT);
     assert_null(json_object_get(field_of(plain, "姓名"), "settled_by_name"));
@@ -113,9 +105,8 @@ static void a_name_that_may_be_rare_is_told(void **state)
 }
 
 /* A stamp covers the end of a line. */
-static void an_end_that_is_covered_is_told(void **state)
+static void an_end_that_is_covered_is_told(void **)
 {
-    (void)state;
     const struct line         lines[] = {{50, 60, 90, "营业执照", 0},
                                          {50, 110, 400, "名称云汀市宏图商贸有限公", 0},
                                          {50, 160, 90, "注册资本", 0},
@@ -130,9 +121,8 @@ static void an_end_that_is_covered_is_told(void **state)
     expect(p, "注册资本", "300万元人民币", NULL);
 }
 
-static void what_is_missing_is_told(void **state)
+static void what_is_missing_is_told(void **)
 {
-    (void)state;
     const struct line         lines[] = {{50, 60, 60, "姓名", 0}, {50, 110, 80, "性别男", 0}};
     DEFER(json_unref) json_t *p = read_lines(lines, COUNT_OF(lines), RECOGNITION_ID_FRONT);
     expect(p, "姓名", "", "未找到");
@@ -158,9 +148,8 @@ static void what_is_missing_is_told(void **state)
             {50, 480, 500, "期限自2026-11-24起至2027-11-24止。", 0},                               \
     }
 
-static void a_contract_is_read(void **state)
+static void a_contract_is_read(void **)
 {
-    (void)state;
     const struct line         lines[] = CONTRACT("480,000.00");
     DEFER(json_unref) json_t *p = read_lines(lines, COUNT_OF(lines), RECOGNITION_UNKNOWN);
     assert_string_equal(json_string_value(json_object_get(p, "kind")), "contract");
@@ -178,9 +167,8 @@ static void a_contract_is_read(void **state)
     assert_null(field_of(p, "保证人"));
 }
 
-static void figures_and_capitals_disagree(void **state)
+static void figures_and_capitals_disagree(void **)
 {
-    (void)state;
     const struct line         lines[] = CONTRACT("430,000.00");
     DEFER(json_unref) json_t *p = read_lines(lines, COUNT_OF(lines), RECOGNITION_UNKNOWN);
     expect(p, "合同金额", "430000.00", "大写金额");
@@ -188,9 +176,8 @@ static void figures_and_capitals_disagree(void **state)
 }
 
 /* Their labels differ by one character, as if it had been misread. */
-static void a_payee_is_no_payer(void **state)
+static void a_payee_is_no_payer(void **)
 {
-    (void)state;
     struct line               slip[] = {{50, 60, 200, "银行电子回单", 0},
                                         {50, 90, 300, "收款人名称：云汀水果店", 0},
                                         {50, 120, 300, "收款人账号：6200990000700496500", 0}};
@@ -203,9 +190,8 @@ static void a_payee_is_no_payer(void **state)
     expect(misread, "付款人", "云汀水果店", NULL);
 }
 
-static void another_paper_has_no_fields(void **state)
+static void another_paper_has_no_fields(void **)
 {
-    (void)state;
     const struct line lines[] = {{50, 60, 300, "今天的菜单", 0}, {50, 90, 300, "面条 12 元", 0}};
     DEFER(json_unref) json_t *p = read_lines(lines, COUNT_OF(lines), RECOGNITION_UNKNOWN);
     assert_string_equal(json_string_value(json_object_get(p, "kind")), "unknown");
@@ -214,9 +200,8 @@ static void another_paper_has_no_fields(void **state)
 }
 
 /* They have most labels of a card or a loan's contract. */
-static void what_only_looks_like_it_is_unknown(void **state)
+static void what_only_looks_like_it_is_unknown(void **)
 {
-    (void)state;
     const struct line form[] = {
         {300, 30, 200, "借款申请表", 0},    {50, 60, 200, "姓名王思远", 0},
         {50, 110, 80, "性别男", 0},         {50, 160, 300, "出生1968年10月12日", 0},
@@ -278,9 +263,8 @@ static const struct line back_page[] = {{50, 60, 200, "居民身份证", 0},
                                         {160, 160, 300, "2020.01.02-2040.01.02", 0}};
 
 /* The first date that can be read is then the term's end. */
-static void a_term_with_one_unreadable_date_doubts_the_other(void **state)
+static void a_term_with_one_unreadable_date_doubts_the_other(void **)
 {
-    (void)state;
     struct line lines[COUNT_OF(back_page)];
     memcpy(lines, back_page, sizeof lines);
     lines[4] = (struct line){160, 160, 300, "2020:01.02-2040.01.02", 0};
@@ -290,9 +274,8 @@ static void a_term_with_one_unreadable_date_doubts_the_other(void **state)
 }
 
 /* Both have an address, and every field of both may be sure. */
-static void another_paper_in_the_file_is_set_apart(void **state)
+static void another_paper_in_the_file_is_set_apart(void **)
 {
-    (void)state;
     const struct page         pages[] = {PAGE(licence_page), PAGE(card_page)};
     DEFER(json_unref) json_t *p = read_pages(pages, 2, RECOGNITION_UNKNOWN);
     assert_string_equal(json_string_value(json_object_get(p, "kind")), "licence");
@@ -303,9 +286,8 @@ static void another_paper_in_the_file_is_set_apart(void **state)
 }
 
 /* What the first card lacks is not taken from the second, which is another person's. */
-static void two_cards_are_two_papers(void **state)
+static void two_cards_are_two_papers(void **)
 {
-    (void)state;
     const struct line nameless[] = {{50, 110, 80, "性别男", 0},
                                     {160, 110, 90, "民族汉", 0},
                                     {50, 400, 500, "公民身份号码379999196810120099", 0}};
@@ -322,9 +304,8 @@ static void two_cards_are_two_papers(void **state)
     expect(p, "姓名", "", "未找到"); /* nor from a page that nobody can tell */
 }
 
-static void an_unknown_page_behind_a_card_is_named(void **state)
+static void an_unknown_page_behind_a_card_is_named(void **)
 {
-    (void)state;
     const struct line poor[] = {
         {50, 60, 60, "李宁", 0}, {50, 110, 90, "新华街", 0}, {50, 400, 200, "3799991987", 0}};
     const struct page         pages[] = {PAGE(card_page), {poor, 1}, PAGE(poor)};
@@ -337,9 +318,8 @@ static void an_unknown_page_behind_a_card_is_named(void **state)
 }
 
 /* Its title is in large letters that stand apart. */
-static void a_title_in_pieces_is_known(void **state)
+static void a_title_in_pieces_is_known(void **)
 {
-    (void)state;
     struct line apart[COUNT_OF(back_page) + 1] = {{260, 60, 30, "证", 0}};
     memcpy(apart + 1, back_page, sizeof back_page);
     apart[1] = (struct line){50, 60, 160, "居民身份", 0};
@@ -354,9 +334,8 @@ static void a_title_in_pieces_is_known(void **state)
     assert_string_equal(json_string_value(json_object_get(contract, "kind")), "contract");
 }
 
-static void both_sides_of_a_card_are_one_paper(void **state)
+static void both_sides_of_a_card_are_one_paper(void **)
 {
-    (void)state;
     const struct page pages[] = {PAGE(back_page), PAGE(card_page), PAGE(back_page)};
     for (unsigned from = 0; from < 2; from++) {
         DEFER(json_unref) json_t *p = read_pages(pages + from, 2, RECOGNITION_UNKNOWN);
@@ -367,9 +346,8 @@ static void both_sides_of_a_card_are_one_paper(void **state)
 }
 
 /* Its signs stand on every page. */
-static void a_contract_goes_on_overleaf(void **state)
+static void a_contract_goes_on_overleaf(void **)
 {
-    (void)state;
     const struct line         first[] = CONTRACT("480,000.00");
     const struct line         second[] = {{50, 60, 300, "借款合同", 0},
                                           {50, 90, 300, "合同编号LS2026112401000001", 0},
@@ -379,9 +357,8 @@ static void a_contract_goes_on_overleaf(void **state)
     expect(p, "保证期间", "三年", NULL);
 }
 
-static void rules_name_their_defects(void **state)
+static void rules_name_their_defects(void **)
 {
-    (void)state;
     static const struct {
         const char *text, *why;
     } rows[] = {

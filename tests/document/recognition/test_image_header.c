@@ -17,9 +17,8 @@ static const uint8_t jpeg[] = {0xff, 0xd8, 0xff, 0xc0, 0,    11,   8,    0,    3
                                1,    0x11, 0,    0xff, 0xda, 0,    8,    1,    1,    0,   0,  0x3f,
                                0,    0x55, 0xff, 0,    0x12, 0xff, 0xd0, 0x34, 0xff, 0xd9};
 
-static void sizes_are_read(void **state)
+static void sizes_are_read(void **)
 {
-    (void)state;
     struct image_header h;
     assert_ok(image_header_read(BYTES_OF(png), &h));
     assert_int_equal(h.format, IMAGE_PNG);
@@ -38,9 +37,8 @@ static void sizes_are_read(void **state)
     assert_int_equal(h.format, IMAGE_PDF);
 }
 
-static void bombs_are_refused(void **state)
+static void bombs_are_refused(void **)
 {
-    (void)state;
     struct image_header h = {.pages = 7};
     uint8_t             bomb[sizeof tiff];
     memcpy(bomb, png, sizeof png);
@@ -60,9 +58,8 @@ static void bombs_are_refused(void **state)
 }
 
 /* The library that decodes takes the first of two widths. */
-static void a_size_that_is_said_twice_is_refused(void **state)
+static void a_size_that_is_said_twice_is_refused(void **)
 {
-    (void)state;
     static const uint16_t tags[] = {256, 257, 322, 323};
     struct image_header   h;
     for (size_t i = 0; i < COUNT_OF(tags); i++) {
@@ -79,9 +76,8 @@ static void a_size_that_is_said_twice_is_refused(void **state)
 }
 
 /* A picture of many scans is small, and takes as many times as long. */
-static void scans_are_counted(void **state)
+static void scans_are_counted(void **)
 {
-    (void)state;
     struct image_header h;
     uint8_t             many[15 + 10 * (IMAGE_SCANS_MAX + 1)];
     memcpy(many, jpeg, 15);
@@ -90,9 +86,8 @@ static void scans_are_counted(void **state)
     assert_ok(image_header_read((struct bytes){many, sizeof many - 10}, &h));
 }
 
-static void what_is_cut_off_is_no_picture(void **state)
+static void what_is_cut_off_is_no_picture(void **)
 {
-    (void)state;
     struct image_header h;
     for (size_t n = 0; n < 26; n++)
         assert_err(image_header_read((struct bytes){png, n}, &h), GZ_MALFORMED);

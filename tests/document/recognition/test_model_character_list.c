@@ -6,9 +6,8 @@
 #define HEAD "PostProcess:\n  name: CTCLabelDecode\n  character_dict:\n"
 
 /* Other parts refer to one another, which our YAML refuses. */
-static void the_list_is_taken_as_it_stands(void **state)
+static void the_list_is_taken_as_it_stands(void **)
 {
-    (void)state;
     DEFER(buf_fini) struct buf out = {0};
     const struct bytes         settings =
         bytes_str("Global:\n  model_name: PP-OCRv6_small_rec\nHpi:\n  shapes: &id001\n  - - 1\n"
@@ -18,9 +17,8 @@ static void the_list_is_taken_as_it_stands(void **state)
     assert_true(bytes_eq(buf_bytes(&out), bytes_str("!\n'\n\"\n\\\n吉\n\u3000\n-\n")));
 }
 
-static void settings_without_a_list_are_refused(void **state)
+static void settings_without_a_list_are_refused(void **)
 {
-    (void)state;
     static const struct {
         const char *text;
         enum gz_err e;

@@ -23,25 +23,22 @@ static bool is_penalty_rate_flagged(const char *start, const char *rate, const c
     return is_flagged;
 }
 
-static void the_range_binds_only_earlier_contracts(void **state)
+static void the_range_binds_only_earlier_contracts(void **)
 {
-    (void)state;
     assert_true(is_penalty_rate_flagged("2027-03-20", "3", "6"));
     assert_true(is_penalty_rate_flagged("", "3", "6"));
     assert_false(is_penalty_rate_flagged("2027-03-21", "3", "6"));
     assert_true(is_penalty_rate_flagged("2027-03-21", "3", "0.6"));
 }
 
-static void every_decimal_counts(void **state)
+static void every_decimal_counts(void **)
 {
-    (void)state;
     assert_false(is_penalty_rate_flagged("2026-01-01", "7.1775", "10.76625"));
     assert_true(is_penalty_rate_flagged("2026-01-01", "7.1775", "10.766251"));
 }
 
-static void only_a_doubtful_business_scope_is_dropped(void **state)
+static void only_a_doubtful_business_scope_is_dropped(void **)
 {
-    (void)state;
     DEFER(json_unref)
     json_t *result = json_pack("{s:[{s:s,s:s},{s:s,s:s},{s:s}]}", "fields", "name", "名称", "check",
                                "模糊", "name", "经营范围", "check", "模糊", "name", "经营范围");

@@ -42,9 +42,8 @@ static int brightness_at(const struct picture *p, float x, float y)
     return box_brightness_at(p, &b, 0, 0);
 }
 
-static void rules_part_boxes_and_strokes_do_not(void **state)
+static void rules_part_boxes_and_strokes_do_not(void **)
 {
-    (void)state;
     DEFER(picture_fini) struct picture p = white_page();
     struct slanted_box                 list[4] = {level_box(300, 200, 400, 40)};
     struct text_boxes                  boxes = {list, 1};
@@ -58,9 +57,8 @@ static void rules_part_boxes_and_strokes_do_not(void **state)
     assert_true(rules.has_rule_at_left && rules.above == 0 && fabsf(rules.below - 35) < 4);
 }
 
-static void a_box_grows_over_a_lone_stroke_and_over_no_rule(void **state)
+static void a_box_grows_over_a_lone_stroke_and_over_no_rule(void **)
 {
-    (void)state;
     DEFER(picture_fini) struct picture p = white_page();
     struct slanted_box                 line = level_box(300, 200, 200, 40);
     paint_box(&p, level_box(188, 200, 28, 2), black);
@@ -69,9 +67,8 @@ static void a_box_grows_over_a_lone_stroke_and_over_no_rule(void **state)
     assert_true(line.x - line.width / 2 < 174 && fabsf(line.x + line.width / 2 - 400) < 1);
 }
 
-static void upright_characters_get_a_box_each(void **state)
+static void upright_characters_get_a_box_each(void **)
 {
-    (void)state;
     DEFER(picture_fini) struct picture p = white_page();
     struct slanted_box                 list[8] = {level_box(100, 200, 40, 150)};
     struct text_boxes                  boxes = {list, 1};
@@ -81,9 +78,8 @@ static void upright_characters_get_a_box_each(void **state)
     for (int i = 0; i < 3; i++) assert_true(fabsf(list[i].y - (145 + 55 * (float)i)) < 4);
 }
 
-static void a_seal_fades_and_a_red_form_stays(void **state)
+static void a_seal_fades_and_a_red_form_stays(void **)
 {
-    (void)state;
     DEFER(picture_fini) struct picture p = white_page(), unfaded = {0};
     for (int i = 0; i < 36; i++) {
         const float ux = cosf((float)i / 18 * (float)M_PI), uy = sinf((float)i / 18 * (float)M_PI);
@@ -99,9 +95,8 @@ static void a_seal_fades_and_a_red_form_stays(void **state)
     assert_true(brightness_at(&p, 400, 500) < 150);
 }
 
-static void only_pale_words_across_a_page_fade(void **state)
+static void only_pale_words_across_a_page_fade(void **)
 {
-    (void)state;
     for (int is_pale = 0; is_pale < 2; is_pale++) {
         DEFER(picture_fini) struct picture       p = white_page();
         DEFER(text_boxes_fini) struct text_boxes over = {0};

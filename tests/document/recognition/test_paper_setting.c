@@ -53,9 +53,8 @@ static json_t *read_licence_with(size_t at, struct line other)
     return read_lines(lines, COUNT_OF(lines), RECOGNITION_UNKNOWN);
 }
 
-static void spread_labels_and_variants_are_read(void **state)
+static void spread_labels_and_variants_are_read(void **)
 {
-    (void)state;
     READ(p, licence);
     expect(p, "名称", "云汀市宏图商贸有限公司", NULL);
     expect(p, "企业类型", "有限责任公司", NULL);
@@ -67,9 +66,8 @@ static void spread_labels_and_variants_are_read(void **state)
     expect(q, "法定代表人", "萬思東", NULL); /* a name keeps its characters */
 }
 
-static void a_half_lost_label_is_known_by_its_column(void **state)
+static void a_half_lost_label_is_known_by_its_column(void **)
 {
-    (void)state;
     DEFER(json_unref)
     json_t *p =
         read_licence_with(NAME_END, (struct line){130, 120, 240, "秤云汀市宏图商贸有限公司", 0});
@@ -78,9 +76,8 @@ static void a_half_lost_label_is_known_by_its_column(void **state)
     expect(q, "地址", "山东省云汀市云汀开发区学府路1号院内东侧二层办公楼203室", NULL);
 }
 
-static void the_note_of_an_electronic_licence_begins_no_second_one(void **state)
+static void the_note_of_an_electronic_licence_begins_no_second_one(void **)
 {
-    (void)state;
     const struct line foot[] = {{50, 0, 100, "经营范围", 0},
                                 {160, 0, 160, "建筑材料销售。", 0},
                                 {600, 150, 100, "登记机关", 0},
@@ -97,15 +94,14 @@ static void the_note_of_an_electronic_licence_begins_no_second_one(void **state)
     }
 }
 
-static void a_line_that_was_read_again_as_nothing_is_none(void **state)
+static void a_line_that_was_read_again_as_nothing_is_none(void **)
 {
-    (void)state;
     DEFER(json_unref) json_t *p = read_licence_with(PERSON, (struct line){160, 200, 60, "", 0});
     expect(p, "法定代表人", "", "未找到");
     assert_int_equal(json_array_size(json_object_get(p, "remarks")), 0);
 }
 
-static void what_may_be_wrong_bears_a_mark(void **state)
+static void what_may_be_wrong_bears_a_mark(void **)
 {
     static const char cut[] = "山东省云汀市云汀开发区学府路1号院内东侧二层办公楼2";
     static const struct {
@@ -120,7 +116,6 @@ static void what_may_be_wrong_bears_a_mark(void **state)
         {LAST_ROW, {50, 500, 200, "91379999MA1GHCTC10", 0}, "法定代表人", "王思远", "另有一份材料"},
         {FOUNDED, {610, 120, 160, "辛丑年冬月初三", 0}, "成立日期", "辛丑年冬月初三", "无法解析"},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         DEFER(json_unref) json_t *p = read_licence_with(rows[i].at, rows[i].line);
         expect(p, rows[i].name, rows[i].text, rows[i].why);
@@ -155,9 +150,8 @@ static json_t *read_slip_with(struct page heads)
     return read_lines(sheet, n, RECOGNITION_UNKNOWN);
 }
 
-static void heads_say_whose_rows_they_are(void **state)
+static void heads_say_whose_rows_they_are(void **)
 {
-    (void)state;
     const struct line upright[] = {{60, 100, 20, "收", 0},  {60, 140, 20, "款", 0},
                                    {60, 180, 20, "人", 0},  {520, 110, 20, "付", 0},
                                    {520, 140, 20, "款", 0}, {520, 170, 20, "方", 0}};
@@ -176,18 +170,16 @@ static void heads_say_whose_rows_they_are(void **state)
 }
 
 /* Payees stand on the left too. */
-static void without_heads_nobody_is_guessed(void **state)
+static void without_heads_nobody_is_guessed(void **)
 {
-    (void)state;
     READ(p, slip);
     expect(p, "付款人", "", "未找到");
     expect(p, "其他号码（第1页）", "6270700127802370204", "所属的栏目");
     expect(p, "其他号码2（第1页）", "6289290130278447509", "所属的栏目");
 }
 
-static void a_party_has_the_rows_below_its_name(void **state)
+static void a_party_has_the_rows_below_its_name(void **)
 {
-    (void)state;
     struct line lines[] = {{300, 20, 200, "银行电子回单", 0},
                            {20, 60, 200, "付款人：王思远", 0},
                            {20, 85, 300, "账号：6270700127802370204", 0},
@@ -204,9 +196,8 @@ static void a_party_has_the_rows_below_its_name(void **state)
     expect(twice, "收款人", "王思远", "另一字段");
 }
 
-static void parties_may_be_columns_of_a_table(void **state)
+static void parties_may_be_columns_of_a_table(void **)
 {
-    (void)state;
     const struct line lines[] = {{300, 20, 200, "银行电子回单", 0},
                                  {220, 60, 60, "收款方", 0},
                                  {620, 60, 60, "付款方", 0},
@@ -237,9 +228,8 @@ static const struct line faint[] = {
     {60, 100, 130, "1987 12H22", 0}, {60, 135, 220, "山东省澜屿县新华街208", 0},
     {60, 158, 60, "号1室", 0},       {140, 230, 230, "379999198712225806", 0}};
 
-static void a_card_without_labels_is_read_by_its_number(void **state)
+static void a_card_without_labels_is_read_by_its_number(void **)
 {
-    (void)state;
     READ(p, faint);
     assert_string_equal(kind_of(p), "id_front");
     expect(p, "姓名", "李宁", NULL);
@@ -254,9 +244,8 @@ static void a_card_without_labels_is_read_by_its_number(void **state)
     assert_string_equal(kind_of(list), "unknown");
 }
 
-static void a_purpose_is_no_part_of_the_address(void **state)
+static void a_purpose_is_no_part_of_the_address(void **)
 {
-    (void)state;
     const struct line purpose[] = {{60, 181, 280, "此件仅用于办理贷款业务", 0}};
     struct line       sheet[16];
     size_t            n = 0;
@@ -268,9 +257,8 @@ static void a_purpose_is_no_part_of_the_address(void **state)
     assert_string_equal(json_string_value(json_object_get(remark, "text")), purpose[0].text);
 }
 
-static void a_level_watermark_may_hide_a_paper(void **state)
+static void a_level_watermark_may_hide_a_paper(void **)
 {
-    (void)state;
     const struct line words[] = {{60, 0, 280, "仅供贷款审批使用", 0}};
     struct line       sheet[16];
     size_t            n = 0;
@@ -291,10 +279,9 @@ static const struct line back[] = {{100, 30, 200, "居民身份证", 0},
                                    {60, 120, 240, "签发机关云汀市公安局", 0},
                                    {60, 160, 300, "有效期限2020.01.02-2040.01.02", 0}};
 
-static void two_cards_on_a_sheet_are_both_read(void **state)
+static void two_cards_on_a_sheet_are_both_read(void **)
 {
     static const float places[][2] = {{600, 40}, {0, 430}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(places); i++) {
         struct line sheet[32];
         size_t      n = 0;
@@ -310,9 +297,8 @@ static void two_cards_on_a_sheet_are_both_read(void **state)
     }
 }
 
-static void a_back_goes_with_the_only_front(void **state)
+static void a_back_goes_with_the_only_front(void **)
 {
-    (void)state;
     struct line sheet[32];
     size_t      n = 0;
     lay_down(sheet, &n, PAGE(back), 0, 0);
@@ -331,9 +317,8 @@ static void a_back_goes_with_the_only_front(void **state)
     expect(between, "有效期止", "2040-01-02", NULL);
 }
 
-static void a_licence_goes_before_a_card_unless_that_is_wanted(void **state)
+static void a_licence_goes_before_a_card_unless_that_is_wanted(void **)
 {
-    (void)state;
     struct line sheet[32];
     size_t      n = 0;
     lay_down(sheet, &n, PAGE(faint), 200, 0);
@@ -346,9 +331,8 @@ static void a_licence_goes_before_a_card_unless_that_is_wanted(void **state)
     expect(wanted, "名称（第1页第2份）", "云汀市宏图商贸有限公司", NULL);
 }
 
-static void what_else_lies_on_the_sheet_is_named(void **state)
+static void what_else_lies_on_the_sheet_is_named(void **)
 {
-    (void)state;
     const struct line bank_card[] = {{0, 0, 60, "王思远", 0},
                                      {0, 30, 100, "2026.1.5", 0},
                                      {0, 60, 80, "云汀银行", 0},
@@ -369,9 +353,8 @@ static void what_else_lies_on_the_sheet_is_named(void **state)
 }
 
 /* As results of earlier versions have them. */
-static void a_mark_decides_where_the_confidence_differs(void **state)
+static void a_mark_decides_where_the_confidence_differs(void **)
 {
-    (void)state;
     DEFER(json_unref) json_t *vouched = json_pack("{s:i, s:s}", "confidence", 50, "check", "");
     DEFER(json_unref) json_t *marked = json_pack("{s:i, s:s}", "confidence", 99, "check", "吉");
     assert_true(recognition_field_is_confident(vouched));

@@ -16,7 +16,7 @@ static long count_page_faults(void)
 }
 
 /* A copy takes time in proportion to the memory, and then each page faults when it is written. */
-static void the_servers_memory_is_not_copied_for_a_tool(void **state)
+static void the_servers_memory_is_not_copied_for_a_tool(void **)
 {
     enum { PAGES = 4096 };
     static const char pdf[] = "%PDF-1.4\n1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj\n"
@@ -26,7 +26,6 @@ static void the_servers_memory_is_not_copied_for_a_tool(void **state)
     const size_t      size = PAGES * (size_t)sysconf(_SC_PAGESIZE);
     void    *memory = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     unsigned n = 0;
-    (void)state;
     assert_ptr_not_equal(memory, MAP_FAILED);
     (void)madvise(memory, size, MADV_NOHUGEPAGE);
     memset(memory, 1, size);

@@ -35,9 +35,8 @@ static void expect_text(const char *expected, const struct drawn_text *drawn)
     assert_string_equal((const char *)text.p, expected);
 }
 
-static void lines_are_read_as_printed(void **state)
+static void lines_are_read_as_printed(void **)
 {
-    (void)state;
     EXPECT_TEXT("本金100元\n利息5元\n\f", {AT(50, 688), "利息"}, {AT(80, 688), "元"},
                 {AT(50, 700), "本金"}, {AT(100, 700), "元"}, {AT(70, 701), "100"},
                 {AT(70, 687), "5"});
@@ -53,10 +52,9 @@ static void lines_are_read_as_printed(void **state)
     WORD(0, 2, 20, "本金")                                                                         \
     WORD(50, 1, 90, "尚欠十万") WORD(50, 2, 90, "元，另欠12") WORD(50, 3, 60, "34") "</page>"
 
-static void paragraphs_keep_cells_together_and_figures_apart(void **state)
+static void paragraphs_keep_cells_together_and_figures_apart(void **)
 {
     DEFER(buf_fini) struct buf text = {0};
-    (void)state;
     assert_ok(printed_lines_read_paragraphs(CELLS, &text));
     assert_ok(
         printed_lines_read_paragraphs("<meta name=\"Creator\" content=\"WPS\"/>" CELLS, &text));
@@ -65,9 +63,8 @@ static void paragraphs_keep_cells_together_and_figures_apart(void **state)
                                               "借款 尚欠十万\n本金 元，另欠12\n34\n\f");
 }
 
-static void overprinted_characters_are_read_once(void **state)
+static void overprinted_characters_are_read_once(void **)
 {
-    (void)state;
     EXPECT_TEXT("判决\n\f", {AT(50, 700), "判"}, {AT(50.3, 700), "判"}, {AT(60, 700), "决"},
                 {AT(60.3, 700), "决"});
     EXPECT_TEXT("判决\n\f", {AT(50, 700), "判决"}, {AT(50.3, 700.3), "判决"});
@@ -79,9 +76,8 @@ static void overprinted_characters_are_read_once(void **state)
     EXPECT_TEXT("10000\n\f", {AT(79, 700), "00"}, {AT(50, 700), "100"});
 }
 
-static void a_watermark_is_left_out_and_italics_are_not(void **state)
+static void a_watermark_is_left_out_and_italics_are_not(void **)
 {
-    (void)state;
     EXPECT_TEXT("三十日内\n\f", {"1 0 0.33 1 50 700", "三十"},
                 {"0.8 0.6 -0.6 0.8 55 690", "人民法院"}, {AT(70, 700), "日内"});
     EXPECT_TEXT("十日\n\f", {"3 3 -3 3 55 690", "副本"}, {"1 -2 2 1 55 730", "人 民 法 院"},
@@ -90,16 +86,14 @@ static void a_watermark_is_left_out_and_italics_are_not(void **state)
                 {AT(82.1, 686), "、"});
 }
 
-static void lookalikes_and_entities_become_usual_characters(void **state)
+static void lookalikes_and_entities_become_usual_characters(void **)
 {
-    (void)state;
     EXPECT_TEXT("十日利率<&>\n\f", {AT(50, 700), "\u2f17\u2f47\uf9dd\uf961<&>"});
 }
 
-static void odd_output_is_read_or_refused(void **state)
+static void odd_output_is_read_or_refused(void **)
 {
     DEFER(buf_fini) struct buf text = {0};
-    (void)state;
     assert_ok(
         printed_lines_read("</page><word a=\"1\" b=\"1\" c=\"9\" d=\"9\">1\f\xff</page>", &text));
     assert_true(bytes_eq(buf_bytes(&text), BYTES_LIT("\f1\ufffd\n\f")));

@@ -18,9 +18,8 @@ static void expect(enum value_format form, const char *text, const char *expecte
     assert_true(v.from < v.to && v.to <= strlen(text));
 }
 
-static void days(void **state)
+static void days(void **)
 {
-    (void)state;
     expect(VALUE_DATE, "1968年10月12日", "1968-10-12");
     expect(VALUE_DATE, "1968 年 3 月 1 日", "1968-03-01");
     expect(VALUE_DATE, "2014.10.12-长期", "2014-10-12");
@@ -32,9 +31,8 @@ static void days(void **state)
     expect(VALUE_LAST_DAY, "2014.10.12-长期", "长期");
 }
 
-static void numbers(void **state)
+static void numbers(void **)
 {
-    (void)state;
     expect(VALUE_ID_NUMBER, "37999919681012009x", "37999919681012009X");
     expect(VALUE_ID_NUMBER, "379999 19681012 0O99", "379999196810120099");
     expect(VALUE_ID_NUMBER, "6200990000700496500", NULL); /* a digit more is another number */
@@ -44,9 +42,8 @@ static void numbers(void **state)
     expect(VALUE_NUMBER, "（以下简称甲方）", NULL);
 }
 
-static void amounts(void **state)
+static void amounts(void **)
 {
-    (void)state;
     expect(VALUE_MONEY, "肆拾捌万元整（¥480,000.00）", "480000.00");
     expect(VALUE_MONEY, "借款48万元整", "480000.00");
     expect(VALUE_MONEY, "1234.5元", "1234.50");
@@ -61,9 +58,8 @@ static void amounts(void **state)
 }
 
 /* Names may begin with 为. */
-static void words(void **state)
+static void words(void **)
 {
-    (void)state;
     expect(VALUE_LONG_TEXT, "：为民大药房", "为民大药房");
     expect(VALUE_TEXT, "为民大药房", "为民大药房");
     expect(VALUE_NAME, "：为民大药房（盖章）", "为民大药房");
@@ -71,9 +67,8 @@ static void words(void **state)
     expect(VALUE_PHRASE, "：为民大药房进货，不得", "为民大药房进货");
 }
 
-static void capitals_are_counted(void **state)
+static void capitals_are_counted(void **)
 {
-    (void)state;
     static const struct {
         const char *text;
         int64_t     fen;

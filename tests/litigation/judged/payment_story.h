@@ -2,7 +2,6 @@
  * took them in: late, under a later day, in parts, reversed and booked anew. Amounts repeat, and
  * often equal the claim's costs. Days count from the claim's last day. */
 #pragma once
-#include <stdbool.h>
 #include <stdlib.h>
 
 #include "check.h"

@@ -10,7 +10,7 @@
 #define FIRST             "青棠区人民法院（2026）鲁9902民初12号民事判决"
 #define IS(result)        (UINT64_C(1) << RESULT_##result)
 
-static void a_paper_admits_only_its_own_result(void **state)
+static void a_paper_admits_only_its_own_result(void **)
 {
     static const struct {
         const char *text;
@@ -34,7 +34,6 @@ static void a_paper_admits_only_its_own_result(void **state)
         {RULING "驳回上诉，维持原裁定。", 0},
         {"民事判决书\n（2026）鲁9902民初12号\n原告：示范银行。判决如下：\n被告偿还本金5元。", 0},
         {"", UINT64_MAX}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(papers); i++) {
         DEFER(pool_fini) struct memory_pool pool = {0};
         DEFER(buf_fini) struct buf          why = {0};
@@ -50,10 +49,9 @@ static void a_paper_admits_only_its_own_result(void **state)
     }
 }
 
-static void a_paper_that_decides_the_appeal_is_no_withdrawal(void **state)
+static void a_paper_that_decides_the_appeal_is_no_withdrawal(void **)
 {
     DEFER(buf_fini) struct buf why = {0};
-    (void)state;
     assert_int_equal(appeal_paper_check_withdrawal(RESULT_PARTLY, &why), GZ_MALFORMED);
     assert_int_equal(appeal_paper_check_withdrawal(RESULT_UPHELD, &why), GZ_MALFORMED);
     assert_int_equal(appeal_paper_check_withdrawal(RESULT_WITHDRAWN, &why), GZ_OK);

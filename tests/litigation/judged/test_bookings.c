@@ -36,30 +36,27 @@ static void assert_places(const struct debt_start *start, struct bookings books,
     assert_string_equal(got, want);
 }
 
-static void days_decide_only_outside_the_time_of_the_suit(void **state)
+static void days_decide_only_outside_the_time_of_the_suit(void **)
 {
     struct debt_start     start = {.made_on = 67, .claimed_until = 10};
     const struct bookings books = BOOKS(STANDING("a", 10, 500), STANDING("b", 11, 500),
                                         STANDING("c", 67, 500), STANDING("d", 68, 500));
-    (void)state;
     assert_places(&start, books, "???a");
     start.is_complete = true;
     assert_places(&start, books, "?aaa");
 }
 
-static void a_yuan_in_all_is_not_asked_about(void **state)
+static void a_yuan_in_all_is_not_asked_about(void **)
 {
     const struct debt_start start = {.made_on = 67};
-    (void)state;
     assert_places(&start, BOOKS({"a", 5, .fen = 60}, {"b", 6, .fen = 40}), "aa");
     assert_places(&start, BOOKS({"a", 5, .fen = 60}, {"b", 6, .fen = 41}), "??");
 }
 
-static void a_line_takes_the_bookings_of_its_day_and_amount(void **state)
+static void a_line_takes_the_bookings_of_its_day_and_amount(void **)
 {
     const struct debt_start start = {67, .is_complete = true,
                                      .lines = LINES({"L", 25, .fen = 500000})};
-    (void)state;
     assert_places(&start, BOOKS(STANDING("a", 25, 5000), STANDING("b", 25, 5000)), "ia");
     assert_places(&start, BOOKS(STANDING("a", 25, 4000), STANDING("b", 25, 1000)), "ii");
     assert_places(&start, BOOKS(STANDING("a", 25, 4000), STANDING("b", 90, 1000)), "??");
@@ -67,7 +64,7 @@ static void a_line_takes_the_bookings_of_its_day_and_amount(void **state)
     assert_places(&start, BOOKS(REVERSED("a", 25, 5000)), "ix");
 }
 
-static void a_reversal_opens_the_line_and_the_answers_since(void **state)
+static void a_reversal_opens_the_line_and_the_answers_since(void **)
 {
     struct placement said[] = {
         {STANDING("a", 25, 10000), .answer = ANSWER_DEDUCTED},
@@ -77,7 +74,6 @@ static void a_reversal_opens_the_line_and_the_answers_since(void **state)
     struct debt_start     start = {.made_on = 67, .placements = {said, 2}};
     const struct bookings books =
         BOOKS(REVERSED("a", 25, 10000), STANDING("b", 90, 300), STANDING("c", 95, 9950));
-    (void)state;
     assert_places(&start, BOOKS(STANDING("a", 25, 10000), STANDING("b", 90, 300)), "ia");
     assert_places(&start, books, "i??x");
     start.placements.n = 3;
@@ -89,32 +85,29 @@ static void a_reversal_opens_the_line_and_the_answers_since(void **state)
     assert_places(&start, books, "iaa");
 }
 
-static void an_answer_lapses_with_the_day_or_the_amount(void **state)
+static void an_answer_lapses_with_the_day_or_the_amount(void **)
 {
     const struct debt_start start = {
         .made_on = 67, .placements = ANSWERS({STANDING("a", 25, 700), .answer = ANSWER_DEDUCTED})};
-    (void)state;
     assert_places(&start, BOOKS(STANDING("a", 90, 700)), "?x");
     assert_places(&start, BOOKS(STANDING("a", 25, 7000)), "?x");
     assert_places(&start, BOOKS(STANDING("twin", 25, 700)), "i");
 }
 
-static void a_booking_never_exceeds_its_lines(void **state)
+static void a_booking_never_exceeds_its_lines(void **)
 {
     struct placement said = {STANDING("a", 90, 5000), ANSWER_IS_LINE, .lines = KEYS("K", "L")};
     const struct debt_start start = {
         67, .lines = LINES({"K", 5, .fen = 300000}, {"L", 6, .fen = 200000}),
         .placements = {&said, 1}};
-    (void)state;
     assert_places(&start, BOOKS(STANDING("a", 90, 5000), STANDING("b", 91, 5000)), "ia");
     said.lines.n = 1;
     assert_places(&start, BOOKS(STANDING("a", 90, 5000)), "?");
 }
 
-static void an_incomplete_list_may_have_a_reversed_payment(void **state)
+static void an_incomplete_list_may_have_a_reversed_payment(void **)
 {
     struct debt_start start = {.made_on = 67};
-    (void)state;
     assert_places(&start, BOOKS(REVERSED("a", 25, 500), REVERSED("b", 68, 500)), "?a");
     assert_places(&start, BOOKS(REVERSED("a", 25, 500), STANDING("b", 25, 500)), "a?");
     start.is_complete = true;
@@ -229,9 +222,8 @@ static void check_day(struct played_story *x, int32_t today, uint64_t seed)
         fail_msg("seed %llu, day %d", (unsigned long long)seed, today);
 }
 
-static void generated_payments_are_deducted_once(void **state)
+static void generated_payments_are_deducted_once(void **)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 20000; seed++) {
         struct played_story x = {.story = story_draw_case(seed)};
         state_lines(&x);

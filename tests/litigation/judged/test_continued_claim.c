@@ -87,18 +87,16 @@ static struct judged_notes loan_c(void)
         assert_int_equal(found.balances[OWED_DELAY_INTEREST], delay);                              \
     } while (0)
 
-static void a_loan_that_the_complaint_declared_due_runs_on(void **state)
+static void a_loan_that_the_complaint_declared_due_runs_on(void **)
 {
-    (void)state;
     JUDGED(j, loan_a);
     assert_true(judge(&j, PAY_BY));
     ASSERT_OWED(owed(&j, JUNE), 43015380, 5265978, 316163);
     assert_int_equal(owed(&j, JUNE).daily_increase, 16103 + 7528);
 }
 
-static void refused_compound_interest_does_not_accrue(void **state)
+static void refused_compound_interest_does_not_accrue(void **)
 {
-    (void)state;
     JUDGED(j, loan_a);
     j.part.sums.compound = 0;
     j.part.periods.n = 0;
@@ -107,9 +105,8 @@ static void refused_compound_interest_does_not_accrue(void **state)
     ASSERT_OWED(owed(&j, JUNE), 43015380, 5054822, 316163);
 }
 
-static void a_cut_comes_off_overdue_principal_and_the_interest_that_compounds(void **state)
+static void a_cut_comes_off_overdue_principal_and_the_interest_that_compounds(void **)
 {
-    (void)state;
     JUDGED(j, loan_a);
     j.part.sums = (struct awarded_sums){40000000, .penalty = 2500000};
     assert_true(judge(&j, PAY_BY));
@@ -117,9 +114,8 @@ static void a_cut_comes_off_overdue_principal_and_the_interest_that_compounds(vo
     ASSERT_OWED(owed(&j, JUNE), 40000000, 4560681, 294000);
 }
 
-static void a_ceiling_caps_the_rates_and_their_total(void **state)
+static void a_ceiling_caps_the_rates_and_their_total(void **)
 {
-    (void)state;
     JUDGED(j, loan_a);
     j.part.periods.n = 0;
     add_period(&j, ACCRUES_ON_PRINCIPAL, "合同，以年利率12%为限");
@@ -131,9 +127,8 @@ static void a_ceiling_caps_the_rates_and_their_total(void **state)
     ASSERT_OWED(owed(&j, JUNE), 43015380, 5265978, 316163);
 }
 
-static void a_paper_without_a_day_has_the_sums_of_its_claim(void **state)
+static void a_paper_without_a_day_has_the_sums_of_its_claim(void **)
 {
-    (void)state;
     JUDGED(j, loan_a);
     j.part.counted_until = 0;
     assert_true(judge(&j, PAY_BY));
@@ -147,18 +142,16 @@ static void a_paper_without_a_day_has_the_sums_of_its_claim(void **state)
     ASSERT_OWED(owed(&j, JUNE), 43015380, 5054822, 316163);
 }
 
-static void each_note_keeps_its_rate_and_a_transfer_pays_the_dearest(void **state)
+static void each_note_keeps_its_rate_and_a_transfer_pays_the_dearest(void **)
 {
-    (void)state;
     JUDGED(j, loan_b);
     assert_true(judge(&j, PAY_BY));
     pay(&j, on(2027, 5, 10), 10000000, ALL_NOTES);
     ASSERT_OWED(owed(&j, JUNE), 64776452, 3514002, 503131);
 }
 
-static void what_a_note_or_a_split_cannot_take_goes_to_the_rest(void **state)
+static void what_a_note_or_a_split_cannot_take_goes_to_the_rest(void **)
 {
-    (void)state;
     JUDGED(j, loan_b);
     assert_true(judge(&j, PAY_BY));
     const int64_t before = owed(&j, on(2027, 3, 1)).total;
@@ -173,9 +166,8 @@ static void what_a_note_or_a_split_cannot_take_goes_to_the_rest(void **state)
     assert_in_range(all_interest(owed(&j, on(2027, 4, 6))) - later, 9014, 9016);
 }
 
-static void the_contracts_order_holds_after_the_judgment(void **state)
+static void the_contracts_order_holds_after_the_judgment(void **)
 {
-    (void)state;
     static const char *const rates[] = {"合同", "9%", "9.0001%"};
     for (size_t i = 0; i < COUNT_OF(rates); i++) {
         JUDGED(j, loan_c);
@@ -187,9 +179,8 @@ static void the_contracts_order_holds_after_the_judgment(void **state)
     }
 }
 
-static void principal_first_pays_the_fee_before_the_interest(void **state)
+static void principal_first_pays_the_fee_before_the_interest(void **)
 {
-    (void)state;
     JUDGED(j, loan_c);
     operative_part_set_fee_to_plaintiff(&j.part, 339500);
     assert_true(judge(&j, on(2026, 11, 9)));
@@ -198,9 +189,8 @@ static void principal_first_pays_the_fee_before_the_interest(void **state)
     assert_int_equal(owed(&j, on(2027, 1, 5)).balances[OWED_COURT_FEE], 139500);
 }
 
-static void deducted_principal_bears_interest_until_its_day(void **state)
+static void deducted_principal_bears_interest_until_its_day(void **)
 {
-    (void)state;
     JUDGED(j, loan_c);
     struct dated_sum deducted = {on(2026, 9, 28), 1000000};
     j.part.sums.principal = 9000000;
@@ -216,9 +206,8 @@ static void deducted_principal_bears_interest_until_its_day(void **state)
     ASSERT_OWED(owed(&j, on(2027, 1, 5)), 8700000, 3282225, 86783);
 }
 
-static void figures_follow_the_contract_only_if_they_repeat_due_notes(void **state)
+static void figures_follow_the_contract_only_if_they_repeat_due_notes(void **)
 {
-    (void)state;
     static const struct claim_rate_change higher = {{2027, 2, 1}, PER_MILLE(100)};
     JUDGED(j, loan_b);
     assert_true(judge(&j, PAY_BY));
@@ -242,9 +231,8 @@ static void figures_follow_the_contract_only_if_they_repeat_due_notes(void **sta
     assert_false(judge(&running, PAY_BY));
 }
 
-static void other_words_are_own_periods(void **state)
+static void other_words_are_own_periods(void **)
 {
-    (void)state;
     static const char *const rates[] = {"合同利率", "合同罚息利率上浮50%", "LPR"};
     JUDGED(j, loan_c);
     for (size_t i = 0; i < COUNT_OF(rates); i++) {
@@ -269,9 +257,8 @@ static void other_words_are_own_periods(void **state)
     assert_false(judge(&j, PAY_BY));
 }
 
-static void principal_that_is_not_yet_due_is_left_out(void **state)
+static void principal_that_is_not_yet_due_is_left_out(void **)
 {
-    (void)state;
     JUDGED(j, loan_a);
     j.part.sums.principal = 10331916;
     j.part.not_due = 43015380 - 10331916;
@@ -304,9 +291,8 @@ static void assert_opening_principal(struct judged_notes *j, int64_t first, int6
     assert_int_equal(notes[1].principal, second);
 }
 
-static void a_cut_takes_all_overdue_principal_first_and_more_goes_to_the_last_note(void **state)
+static void a_cut_takes_all_overdue_principal_first_and_more_goes_to_the_last_note(void **)
 {
-    (void)state;
     JUDGED(j, two_running_notes);
     j.part.sums.principal = 53015380 - 10331916 - 500000;
     assert_opening_principal(&j, 43015380 - 10331916, 9500000);
@@ -314,9 +300,8 @@ static void a_cut_takes_all_overdue_principal_first_and_more_goes_to_the_last_no
     assert_opening_principal(&j, 43015380, 10500000);
 }
 
-static void an_award_of_overdue_principal_ignores_the_acceleration(void **state)
+static void an_award_of_overdue_principal_ignores_the_acceleration(void **)
 {
-    (void)state;
     JUDGED(j, two_running_notes);
     j.part.counted_until = on(2027, 3, 31);
     j.part.sums.principal = 10331916 + 2000000;
@@ -324,9 +309,8 @@ static void an_award_of_overdue_principal_ignores_the_acceleration(void **state)
     assert_opening_principal(&j, 10331916, 2000000);
 }
 
-static void damages_bear_nothing_and_are_paid_after_the_penalty(void **state)
+static void damages_bear_nothing_and_are_paid_after_the_penalty(void **)
 {
-    (void)state;
     JUDGED(j, loan_c);
     j.c.complaint.all->terms.allocation = ALLOCATION_561;
     j.part.sums.damages = 500000;
@@ -337,9 +321,8 @@ static void damages_bear_nothing_and_are_paid_after_the_penalty(void **state)
     assert_int_equal(debt.balances[OWED_DAMAGES], 300000);
 }
 
-static void bankruptcy_a_stop_and_the_judged_end_all_end_the_interest(void **state)
+static void bankruptcy_a_stop_and_the_judged_end_all_end_the_interest(void **)
 {
-    (void)state;
     JUDGED(j, loan_a);
     assert_true(judge(&j, OWED_NEVER));
     const int64_t then = owed(&j, on(2027, 2, 1)).total;
@@ -352,9 +335,8 @@ static void bankruptcy_a_stop_and_the_judged_end_all_end_the_interest(void **sta
     }
 }
 
-static void a_confirmed_balance_is_booked_like_an_award(void **state)
+static void a_confirmed_balance_is_booked_like_an_award(void **)
 {
-    (void)state;
     JUDGED(j, loan_b);
     assert_true(judge(&j, OWED_NEVER));
     const struct judgment_debt march = owed(&j, on(2027, 3, 1)), june = owed(&j, JUNE);
@@ -370,9 +352,8 @@ static void a_confirmed_balance_is_booked_like_an_award(void **state)
     assert_in_range(june.total - owed(&j, JUNE).total - 2561040, 83446, 83448);
 }
 
-static void a_change_of_the_fee_acts_on_its_day(void **state)
+static void a_change_of_the_fee_acts_on_its_day(void **)
 {
-    (void)state;
     JUDGED(j, loan_c);
     struct dated_sum changes[] = {{on(2026, 9, 11), 100000}, {on(2026, 9, 21), -300000}};
     assert_true(judge(&j, PAY_BY));

@@ -151,9 +151,8 @@ static void draw_payments(struct drawn_case *d, int64_t most)
     }
 }
 
-static void a_granted_claim_runs_on_to_the_fen(void **state)
+static void a_granted_claim_runs_on_to_the_fen(void **)
 {
-    (void)state;
     for (unsigned seed = 1; seed <= SEEDS; seed++) {
         DEFER(drawn_case_fini) struct drawn_case d = {.seed = seed};
         struct judged_notes                     *j = &d.j;
@@ -191,9 +190,8 @@ static void draw_award(struct drawn_case *d)
     if (below(d, 3) == 0) d->last_day = d->j.part.counted_until += (int32_t)below(d, 150);
 }
 
-static void an_award_opens_with_its_sums_and_a_lower_one_owes_less(void **state)
+static void an_award_opens_with_its_sums_and_a_lower_one_owes_less(void **)
 {
-    (void)state;
     for (unsigned seed = 1; seed <= SEEDS; seed++) {
         DEFER(drawn_case_fini) struct drawn_case d = {.seed = seed};
         struct judged_notes                     *j = &d.j;
@@ -216,9 +214,8 @@ static void an_award_opens_with_its_sums_and_a_lower_one_owes_less(void **state)
     }
 }
 
-static void a_payment_lowers_the_debt_by_at_least_its_amount(void **state)
+static void a_payment_lowers_the_debt_by_at_least_its_amount(void **)
 {
-    (void)state;
     for (unsigned seed = 1; seed <= SEEDS; seed++) {
         DEFER(drawn_case_fini) struct drawn_case d = {.seed = seed};
         struct judged_notes                     *j = &d.j;

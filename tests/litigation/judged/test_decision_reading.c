@@ -223,9 +223,8 @@ static const char *const patterns[][2] = {
      "liable=debtor<250000,none,none"},
 };
 
-static void each_pattern_is_wholly_read(void **state)
+static void each_pattern_is_wholly_read(void **)
 {
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(patterns); i++) {
         expect(patterns[i][0], patterns[i][1], false);
         expect(patterns[i][0], "unread=0", false);
@@ -292,16 +291,15 @@ static const char *const traps[][2] = {
     {PRINCIPAL "。", "principal=300000 periods=? fee=? liable=debtor,?,?"},
 };
 
-static void no_trap_gives_a_value(void **state)
+static void no_trap_gives_a_value(void **)
 {
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(traps); i++) expect(traps[i][0], traps[i][1], false);
 }
 
 #define CALCULATION "自2025年12月22日至2026年3月2日按年利率5.4%计算"
 #define RUNS_ON     "，并自2026年3月3日起按年利率5.4%支付利息至还清之日。"
 
-static void the_calculation_of_a_sum_is_no_further_interest(void **state)
+static void the_calculation_of_a_sum_is_no_further_interest(void **)
 {
     static const char *const explained[][2] = {
         {PRINCIPAL "、利息2556元（" CALCULATION "）" RUNS_ON FEE, "periods=[0,年利率5.4%]"},
@@ -326,7 +324,6 @@ static void the_calculation_of_a_sum_is_no_further_interest(void **state)
                   "此后按年利率5.4%计算。" FEE,
         PRINCIPAL "、利息930元（自2025年11月21日至12月21日按年利率3.6%计算）、罚息2556元，"
                   "此后按年利率5.4%计算。" FEE};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(explained); i++) {
         expect(explained[i][0], explained[i][1], false);
         expect(explained[i][0], "until=2026-03-02 unread=0", false);
@@ -334,7 +331,7 @@ static void the_calculation_of_a_sum_is_no_further_interest(void **state)
     for (size_t i = 0; i < COUNT_OF(doubtful); i++) expect(doubtful[i], "periods=?", false);
 }
 
-static void a_total_of_fees_is_not_added_to_its_parts(void **state)
+static void a_total_of_fees_is_not_added_to_its_parts(void **)
 {
     static const char *const fees[][2] = {
         {"案件受理费4950元，减半收取2475元，保全费1720元，合计诉讼费4195元", "fee=4195 unread=0"},
@@ -348,7 +345,6 @@ static void a_total_of_fees_is_not_added_to_its_parts(void **state)
         {"诉讼费3075元（含公告费600元）", "fee=? total=?"},
         {"案件受理费3075元（公告费600元）", "fee=? total=?"},
         {"案件受理费3075元（含公告费600元）", "fee=? total=?"}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(fees); i++) {
         struct text orders = {""};
         add(&orders, PRINCIPAL "。%s，由被告林晓岚负担。", fees[i][0]);
@@ -356,17 +352,15 @@ static void a_total_of_fees_is_not_added_to_its_parts(void **state)
     }
 }
 
-static void an_unread_sentence_after_the_fee_may_name_its_payee(void **state)
+static void an_unread_sentence_after_the_fee_may_name_its_payee(void **)
 {
-    (void)state;
     expect(PRINCIPAL "。" FEE "（该款原告先行垫付，待被告归还借款时一并给付原告）。",
            "fee=5862 bank=?", false);
     expect(PRINCIPAL "；被告登报道歉。" FEE, "bank=0", false);
 }
 
-static void an_advanced_fee_may_be_paid_with_the_debt(void **state)
+static void an_advanced_fee_may_be_paid_with_the_debt(void **)
 {
-    (void)state;
     expect(PRINCIPAL "。" FEE "（此款原告已预交，被告在履行上述义务时一并给付原告）。",
            "fee=5862 bank=5862", false);
 }
@@ -380,7 +374,7 @@ static void a_part_of_the_fee_needs_its_own_payee(void **state)
     expect(ADVANCED "。", "bank=?", false);
 }
 
-static void zero_is_not_proposed_for_a_sum_that_unread_words_may_award(void **state)
+static void zero_is_not_proposed_for_a_sum_that_unread_words_may_award(void **)
 {
     static const struct {
         const char        *orders;
@@ -403,7 +397,6 @@ static void zero_is_not_proposed_for_a_sum_that_unread_words_may_award(void **st
                 {"。受理费5862元，律师费5000元，由被告负担。", READ_COSTS, false},
                 {"。受理费5862元，罚息3195元，由被告负担。", READ_PENALTY, false},
                 {"。受理费5862元，原告支出的代理费5000元，由被告负担。", READ_COSTS, false}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         DEFER(pool_fini) struct memory_pool pool = {0};
         struct text                         orders = {""};
@@ -415,9 +408,8 @@ static void zero_is_not_proposed_for_a_sum_that_unread_words_may_award(void **st
     }
 }
 
-static void a_security_for_the_fee_too_is_not_refused_by_silence(void **state)
+static void a_security_for_the_fee_too_is_not_refused_by_silence(void **)
 {
-    (void)state;
     expect(PRINCIPAL "；原告就上述债务及诉讼费有权拍卖被告的房产并先行受偿。" FEE, "priority=?",
            false);
     expect(PRINCIPAL "。" FEE "被告周明远负保证责任。", "liable=debtor,?,?", false);
@@ -426,9 +418,8 @@ static void a_security_for_the_fee_too_is_not_refused_by_silence(void **state)
            false);
 }
 
-static void interest_after_the_day_that_follows_the_sums_has_no_gap(void **state)
+static void interest_after_the_day_that_follows_the_sums_has_no_gap(void **)
 {
-    (void)state;
     expect(SUMS "，2026年3月3日以后的利息按年利率5.4%计算至还清之日。" FEE,
            "periods=[0,年利率5.4%] unread=0", false);
     expect(SUMS "，2026年3月2日之后的利息按年利率5.4%计算。" FEE, "periods=[0,年利率5.4%]", false);
@@ -436,9 +427,8 @@ static void interest_after_the_day_that_follows_the_sums_has_no_gap(void **state
            "periods=[2026-03-04,年利率5.4%]", false);
 }
 
-static void interest_after_another_day_has_no_certain_first_day(void **state)
+static void interest_after_another_day_has_no_certain_first_day(void **)
 {
-    (void)state;
     expect(PRINCIPAL "及2026年3月3日以后的利息，按年利率5.4%计算至还清之日。" FEE, "periods=?",
            false);
     expect(PRINCIPAL "、利息930元，2026年3月3日以后的利息按年利率5.4%计算。" FEE, "periods=?",
@@ -487,7 +477,7 @@ static void a_settlement_with_one_day_is_read_and_a_schedule_is_not(void **state
     expect(BY_DAY "。" FEE, "days=? unread=1", false);
 }
 
-static void a_paper_is_dated_only_below_its_judges(void **state)
+static void a_paper_is_dated_only_below_its_judges(void **)
 {
     static const char *const endings[][2] = {
         {"审　判　员　钟衡\n二〇二六年十月十五日\n书记员　林溪\n", "2026-10-15"},
@@ -497,7 +487,6 @@ static void a_paper_is_dated_only_below_its_judges(void **state)
         {"审判员钟衡适用简易程序于\n2026年9月1日公开开庭审理。\n", "0"},
         {"二〇二六年十月十五日\n", "0"},
         {"审判员 钟衡\n二〇二六年九月三十一日\n", "0"}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(endings); i++) {
         DEFER(pool_fini) struct memory_pool pool = {0};
         struct text                         paper = {""}, day = {""};
@@ -513,13 +502,12 @@ static void assert_span(const struct decision_reading *r, struct reading_span sp
     assert_true(bytes_eq(bytes_slice(r->orders, span.from, span.to), bytes_str(text)));
 }
 
-static void values_and_unread_sentences_have_their_words(void **state)
+static void values_and_unread_sentences_have_their_words(void **)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
     const struct decision_reading       r =
         read_paper(HEADING, PAYS "本金３００,\n- 1 -\n\f000元；\n被告登报道歉。\n" FEE, &pool);
     const struct reading_value principal = decision_reading_value(&r, READ_PRINCIPAL, 0);
-    (void)state;
     assert_int_equal(principal.words.n, 2);
     assert_span(&r, principal.words.all[1], "300,000元");
     assert_int_equal(r.unread.n, 1);
@@ -630,11 +618,10 @@ static bool check_reading(const int *v, uint64_t wording)
     return decision_reading_is_whole(&r);
 }
 
-static void drawn_values_are_right_or_empty_also_after_an_edit(void **state)
+static void drawn_values_are_right_or_empty_also_after_an_edit(void **)
 {
     static const int largest[FIGURES] = {900, 90000, 90000, 60, 12, 24, 9000, 900, 2};
     int              wholly_read = 0;
-    (void)state;
     for (uint64_t seed = 1; seed <= ROUNDS; seed++) {
         int v[FIGURES];
         random_state = seed;

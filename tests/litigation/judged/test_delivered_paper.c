@@ -39,9 +39,8 @@ static void assert_match(enum loan_event_kind event, const char *text, const cha
     if (strcmp(said, expected) != 0) fail_msg("%s, not %s: %s", said, expected, text);
 }
 
-static void a_new_number_goes_to_the_only_named_case(void **state)
+static void a_new_number_goes_to_the_only_named_case(void **)
 {
-    (void)state;
     assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("唐雨"), "m0");
     assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW "你诉被告：唐\n雨、王五一案", "m0");
     assert_match(EVENT_ACCEPTED, CONTACTS ACCEPTANCE NEW ABOUT("唐雨"), "m0");
@@ -55,9 +54,8 @@ static void a_new_number_goes_to_the_only_named_case(void **state)
     assert_match(EVENT_ACCEPTED, ACCEPTANCE ABOUT("唐雨"), "?0");
 }
 
-static void a_guarantor_does_not_decide(void **state)
+static void a_guarantor_does_not_decide(void **)
 {
-    (void)state;
     assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("何川、青棠担保公司"), "m7");
     assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("青棠担保公司、周岚"), "m8");
     assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("何川、周岚、青棠担保公司"), "?78");
@@ -65,9 +63,8 @@ static void a_guarantor_does_not_decide(void **state)
     assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("王五、云汀商贸(集团)有限公司"), "?1");
 }
 
-static void an_enforcement_is_told_by_its_number(void **state)
+static void an_enforcement_is_told_by_its_number(void **)
 {
-    (void)state;
     assert_match(EVENT_ACCEPTED, ACCEPTANCE ENFORCED ABOUT("唐雨"), "-");
     assert_match(EVENT_ENFORCEMENT_NUMBERED, ACCEPTANCE NEW ABOUT("唐雨"), "-");
     assert_match(EVENT_ENFORCEMENT_NUMBERED, ACCEPTANCE "（2027）鲁9902执保3号" ABOUT("唐雨"), "-");
@@ -77,9 +74,8 @@ static void an_enforcement_is_told_by_its_number(void **state)
                  ACCEPTANCE ENFORCED ABOUT("吴桐") "依据（2026）鲁9902民初811号判决", "m56");
 }
 
-static void other_events_need_the_number(void **state)
+static void other_events_need_the_number(void **)
 {
-    (void)state;
     assert_match(EVENT_FEE_DUE, COURT "缴费通知书\n〔2026〕鲁9902民初 810 号", "m4");
     assert_match(EVENT_FEE_DUE, COURT "诉讼费用交费通知书\n（2026）鲁9902民初811号", "m56");
     assert_match(EVENT_FEE_DUE, COURT "交纳诉讼费用通知书\n（2026）鲁9902民初81号", "?");
@@ -88,9 +84,8 @@ static void other_events_need_the_number(void **state)
     assert_match(EVENT_DECISION_SERVED, COURT "民事判决书\n（2026）鲁9902民初810号", "m4");
 }
 
-static void a_ruling_has_the_number_of_the_trial_the_enforcement_or_the_freeze(void **state)
+static void a_ruling_has_the_number_of_the_trial_the_enforcement_or_the_freeze(void **)
 {
-    (void)state;
     assert_match(EVENT_PRESERVED, COURT "民事裁定书\n（2026）鲁9902民初810号之一", "m4");
     assert_match(EVENT_PRESERVED, COURT "民事裁定书\n（2027）鲁9902执保3号" ABOUT("唐雨"), "m0");
     assert_match(EVENT_PRESERVED, COURT "民事裁定书\n（2027）鲁9902执保3号" ABOUT("李娜"), "?23");
@@ -100,9 +95,8 @@ static void a_ruling_has_the_number_of_the_trial_the_enforcement_or_the_freeze(v
                  "?");
 }
 
-static void other_titles_are_unused(void **state)
+static void other_titles_are_unused(void **)
 {
-    (void)state;
     assert_match(EVENT_FEE_DUE, ACCEPTANCE "（2026）鲁9902民初810号", "-");
     assert_match(EVENT_FEE_DUE, COURT "退还诉讼费用通知书\n（2026）鲁9902民初810号", "-");
     assert_match(EVENT_ACCEPTED, COURT "不予受理通知书\n" NEW ABOUT("唐雨"), "-");
@@ -110,9 +104,8 @@ static void other_titles_are_unused(void **state)
     assert_match(EVENT_ACCEPTED, "", "-");
 }
 
-static void a_case_that_is_not_ticked_may_be_meant(void **state)
+static void a_case_that_is_not_ticked_may_be_meant(void **)
 {
-    (void)state;
     assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("甘霖"), "?9");
     assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("甘霖、宋海"), "?9");
     assert_match(EVENT_ACCEPTED, ACCEPTANCE NEW ABOUT("林岫、唐雨"), "?0");
@@ -120,9 +113,8 @@ static void a_case_that_is_not_ticked_may_be_meant(void **state)
     assert_match(EVENT_HEARING, COURT "传票\n（2026）鲁9902民初810号" ABOUT("甘霖"), "m4");
 }
 
-static void a_range_or_another_procedure_is_left_to_a_person(void **state)
+static void a_range_or_another_procedure_is_left_to_a_person(void **)
 {
-    (void)state;
     assert_match(EVENT_ACCEPTED, ACCEPTANCE "（2026）鲁9902民初900-902号" ABOUT("唐雨等"), "?0");
     assert_match(EVENT_ACCEPTED, ACCEPTANCE "（2026）鲁9902民初900号、901号" ABOUT("唐雨"), "?0");
     assert_match(EVENT_ACCEPTED, ACCEPTANCE "（2026）鲁9902诉前调9号" ABOUT("唐雨"), "?0");
@@ -132,9 +124,8 @@ static void a_range_or_another_procedure_is_left_to_a_person(void **state)
 #define OWN      "（2026）鲁9902民初810号\n"
 #define JUDGMENT COURT "民 事 判 决 书\n" OWN "原告：示范银行。\n被告：吴桐。\n本院认为：\n"
 
-static void a_file_with_several_cases_finds_none(void **state)
+static void a_file_with_several_cases_finds_none(void **)
 {
-    (void)state;
     assert_match(EVENT_ACCEPTED, ACCEPTANCE OWN ABOUT("王五") "\f" ACCEPTANCE NEW ABOUT("唐雨"),
                  "+");
     assert_match(EVENT_DECIDED, JUDGMENT "\f" COURT "民事判决书\n" NEW, "+");
@@ -147,9 +138,8 @@ static void a_file_with_several_cases_finds_none(void **state)
                  "+");
 }
 
-static void one_case_may_have_several_papers_and_cite_others(void **state)
+static void one_case_may_have_several_papers_and_cite_others(void **)
 {
-    (void)state;
     assert_match(EVENT_DECIDED, JUDGMENT "\f法律文书生效证明\n" OWN, "m4");
     assert_match(EVENT_DECIDED, JUDGMENT "\f民事裁定书\n（2026）鲁9902民初810号之一\n", "m4");
     assert_match(EVENT_DECIDED, JUDGMENT "\f执行裁定书\n（2026）鲁9902执保3号\n", "m4");

@@ -9,7 +9,7 @@
     }
 enum { LISTED = 3 };
 
-static void each_yuan_counts_once(void **state)
+static void each_yuan_counts_once(void **)
 {
     const struct same_case {
         const char             *about;
@@ -73,7 +73,6 @@ static void each_yuan_counts_once(void **state)
          {SUM(20, 450, .transaction_no = BYTES_LIT("T1"))},
          500},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct same_case     c = cases[i];
         int64_t              all = 0;

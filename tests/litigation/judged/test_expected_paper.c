@@ -39,7 +39,7 @@ static enum verdict as_step(const char *text, enum docket_entry_code code)
     return verdict_on(text, PRINTED, code, RESULT_ABSENT);
 }
 
-static void a_wrong_heading_is_refused_unless_it_was_recognised(void **state)
+static void a_wrong_heading_is_refused_unless_it_was_recognised(void **)
 {
     static const char *const wrong[] = {"草稿\n民事判决书\n" OWN "\n原告",
                                         "民事判决书（送审稿）\n" OWN "\n原告",
@@ -57,7 +57,6 @@ static void a_wrong_heading_is_refused_unless_it_was_recognised(void **state)
                                         "送达被告\n民事判决书\n" OWN "\n原告",
                                         "送达公告\n民事判决书\n" OWN "\n原告",
                                         "民事判决书\n" OWN "之一\n案由：借款合同\n原告"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(wrong); i++) {
         assert_int_equal(as_judgment(wrong[i], PRINTED), REFUSED);
         assert_int_equal(as_judgment(wrong[i], RECOGNISED), NEEDS_REASON);
@@ -68,9 +67,8 @@ static void a_wrong_heading_is_refused_unless_it_was_recognised(void **state)
     }
 }
 
-static void the_step_says_which_kind_it_takes(void **state)
+static void the_step_says_which_kind_it_takes(void **)
 {
-    (void)state;
     assert_int_equal(as_step("民事裁定书\n" OWN "之一\n判决书有笔误", DOCKET_CORRECTING_RULING),
                      PASSES);
     assert_int_equal(as_step("民事判决书\n" OWN, DOCKET_CORRECTING_RULING), REFUSED);

@@ -101,10 +101,9 @@ static void open_three_fees(struct invented *v, enum fee_stage stage)
     pay(v, FEE_KIND_ANNOUNCEMENT, PAID, YUAN(260));
 }
 
-static void a_stored_part_covers_what_was_paid_by_its_day(void **state)
+static void a_stored_part_covers_what_was_paid_by_its_day(void **)
 {
     struct invented v;
-    (void)state;
     open_three_fees(&v, FEES_DECIDED);
     assert_parts(&v, 260, 0, 0, 3395);
     v.facts.decision.to_bank = YUAN(260);
@@ -118,10 +117,9 @@ static void a_stored_part_covers_what_was_paid_by_its_day(void **state)
     assert_parts(&v, 1295, 0, 0, 2360);
 }
 
-static void a_decision_shows_fees_that_nobody_entered(void **state)
+static void a_decision_shows_fees_that_nobody_entered(void **)
 {
     struct invented v;
-    (void)state;
     open_case(&v, FEES_DECIDED);
     v.facts.acceptance = 0;
     v.facts.decision.named = (struct named_fees){YUAN(1180), FEE_UNSTATED, YUAN(1035)};
@@ -134,19 +132,17 @@ static void a_decision_shows_fees_that_nobody_entered(void **state)
     assert_parts(&v, 0, 1180, 2215, 0);
 }
 
-static void an_omitted_fee_is_borne(void **state)
+static void an_omitted_fee_is_borne(void **)
 {
     struct invented v;
-    (void)state;
     open_three_fees(&v, FEES_DECIDED);
     v.facts.decision.named = (struct named_fees){YUAN(2360), FEE_UNSTATED, 0};
     assert_parts(&v, 1295, 0, 0, 2360);
 }
 
-static void an_appeal_fee_returns_after_a_remand_and_half_after_a_withdrawal(void **state)
+static void an_appeal_fee_returns_after_a_remand_and_half_after_a_withdrawal(void **)
 {
     struct invented v;
-    (void)state;
     open_case(&v, FEES_DECIDED);
     v.facts.decision.to_bank = YUAN(2360);
     pay(&v, FEE_KIND_APPEAL, DECIDED + 5, YUAN(2360));
@@ -159,10 +155,9 @@ static void an_appeal_fee_returns_after_a_remand_and_half_after_a_withdrawal(voi
     assert_parts(&v, 0, 2360, 0, 2360);
 }
 
-static void a_closed_refund_stays_closed_but_a_later_one_opens(void **state)
+static void a_closed_refund_stays_closed_but_a_later_one_opens(void **)
 {
     struct invented v;
-    (void)state;
     open_three_fees(&v, FEES_DECIDED);
     add(&v.facts.overpayments, PAID, YUAN(100));
     add(&v.facts.refunds, PAID + 5, 0);
@@ -174,10 +169,9 @@ static void a_closed_refund_stays_closed_but_a_later_one_opens(void **state)
     assert_parts(&v, 1295, 0, 2460, 0);
 }
 
-static void a_rest_of_one_yuan_is_borne(void **state)
+static void a_rest_of_one_yuan_is_borne(void **)
 {
     struct invented v;
-    (void)state;
     open_case(&v, FEES_ESTIMATED);
     v.facts.is_halved = true;
     v.facts.acceptance = YUAN(1181);
@@ -187,20 +181,18 @@ static void a_rest_of_one_yuan_is_borne(void **state)
 }
 
 /* The fee of 103,015.50 is 2,360.31. */
-static void a_rounded_fee_is_halved_as_it_was_charged(void **state)
+static void a_rounded_fee_is_halved_as_it_was_charged(void **)
 {
     struct invented v;
-    (void)state;
     open_case(&v, FEES_ESTIMATED);
     v.facts.is_halved = true;
     v.facts.claimed += 1550;
     assert_parts(&v, 1180, 0, 0, 1180);
 }
 
-static void without_its_share_the_bank_bears_a_lost_suit_and_a_halved_settlement(void **state)
+static void without_its_share_the_bank_bears_a_lost_suit_and_a_halved_settlement(void **)
 {
     struct invented v;
-    (void)state;
     open_case(&v, FEES_DECIDED);
     v.facts.decision.banks_share = -1;
     v.facts.decision.is_lost = true;
@@ -269,7 +261,7 @@ static void invent_facts(struct invented *v)
 #define SHUFFLE(list)                                                                              \
     for (size_t n = (list).n; n > 1; n--) {                                                        \
         const size_t                  at = (size_t)random_below((int64_t)n);                       \
-        const __typeof__(*(list).all) last = (list).all[n - 1];                                    \
+        const typeof(*(list).all) last = (list).all[n - 1];                                    \
         (list).all[n - 1] = (list).all[at];                                                        \
         (list).all[at] = last;                                                                     \
     }
@@ -298,9 +290,8 @@ static void check_no_outlay_is_due(struct invented *v, struct fee_account before
     EXPECT(after.due == before.due && after.refunded == before.refunded);
 }
 
-static void the_parts_add_up_in_any_order_and_none_is_negative(void **state)
+static void the_parts_add_up_in_any_order_and_none_is_negative(void **)
 {
-    (void)state;
     for (seed = 1; seed <= CASES; seed++) {
         struct invented v;
         random_state = seed;
@@ -326,9 +317,8 @@ static void the_parts_add_up_in_any_order_and_none_is_negative(void **state)
 
 /* The court holds what it has received and not refunded. In the end it keeps only the bank's share
  * and what the defendants owe the bank. All sums are whole tens of yuan. */
-static void the_account_agrees_with_the_courts_books(void **state)
+static void the_account_agrees_with_the_courts_books(void **)
 {
-    (void)state;
     for (seed = 1; seed <= CASES; seed++) {
         struct invented v;
         random_state = seed;

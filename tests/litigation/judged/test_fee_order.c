@@ -7,18 +7,16 @@ static const struct operative_part judgment = {
     .sums.fee = 118819, .liable = {parties, 2}, .is_compared = true, .further_orders = ""};
 static const struct date saturday = {2026, 11, 7};
 
-static void the_period_runs_from_the_effect_to_a_working_day(void **state)
+static void the_period_runs_from_the_effect_to_a_working_day(void **)
 {
-    (void)state;
     assert_int_equal(fee_order_of(&judgment, LIABLE_JOINT, (struct date){0}).by.year, 0);
     assert_int_equal(fee_order_of(&judgment, LIABLE_JOINT, (struct date){2026, 11, 5}).by.day, 12);
     assert_int_equal(fee_order_of(&judgment, LIABLE_JOINT, saturday).by.day, 16);
 }
 
-static void the_payers_and_the_payee_are_those_that_the_orders_print(void **state)
+static void the_payers_and_the_payee_are_those_that_the_orders_print(void **)
 {
     struct operative_part p = judgment;
-    (void)state;
     assert_int_equal(fee_order_of(&p, LIABLE_NONE, saturday).payee, FEE_PAYEE_NONE);
     p.liable.n = 1;
     assert_int_equal(fee_order_of(&p, LIABLE_NONE, saturday).payee, FEE_PAYEE_COURT);
@@ -28,7 +26,7 @@ static void the_payers_and_the_payee_are_those_that_the_orders_print(void **stat
     assert_int_equal(fee_order_of(&p, LIABLE_NONE, saturday).by.year, 0);
 }
 
-static void nothing_is_named_that_the_paper_may_contradict(void **state)
+static void nothing_is_named_that_the_paper_may_contradict(void **)
 {
     struct orders_piece   pieces[] = {{PIECE_MATERIAL, 0, "", "交还证书"},
                                       {PIECE_MATERIAL, 1, "七", "三"},
@@ -36,7 +34,6 @@ static void nothing_is_named_that_the_paper_may_contradict(void **state)
                                       {PIECE_SAME, 2, "案件受理费", "案件受理费"},
                                       {PIECE_MATERIAL, 2, "1,188.19", "900"}};
     struct operative_part p = judgment;
-    (void)state;
     p.is_compared = false;
     assert_int_equal(fee_order_of(&p, LIABLE_DEBTOR, saturday).days, 0);
     p.further_orders = "见文书";

@@ -9,7 +9,7 @@ static const struct dated_sum plan[] = {{JAN + 20, PART}, {FEB + 24, PART}, {MAR
 static const struct judgment_debt_terms terms = {.instalments_n = COUNT_OF(plan),
                                                  .instalments = plan};
 
-static void the_state_follows_from_the_days_of_payment(void **state)
+static void the_state_follows_from_the_days_of_payment(void **)
 {
     struct {
         struct dated_sum           paid[LISTED];
@@ -30,7 +30,6 @@ static void the_state_follows_from_the_days_of_payment(void **state)
         /* The files that could still show a payment of the 20th are not due yet. */
         {{{JAN + 21, PART}}, JAN + 20, INSTALMENT_PLAN_RUNNING, 0, plan[1]},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct dated_sums paid = {cases[i].paid, 0};
         while (paid.n < LISTED && paid.all[paid.n].day != 0) paid.n++;
@@ -43,11 +42,10 @@ static void the_state_follows_from_the_days_of_payment(void **state)
     }
 }
 
-static void each_instalment_has_its_state(void **state)
+static void each_instalment_has_its_state(void **)
 {
     struct dated_sum         paid[] = {{JAN + 22, PART + 100}};
     struct instalment_status each[LISTED];
-    (void)state;
     (void)instalment_plan_status_on_day(&terms, paid, 1, MAR + 1, each);
     assert_int_equal(each[0].state, INSTALMENT_PAID_LATE);
     assert_int_equal(each[1].state, INSTALMENT_OVERDUE);

@@ -131,7 +131,7 @@ static void assert_sheet(const struct decided *d, const char *words)
     if (strstr((const char *)text.p, words) == NULL) fail_msg("no %s in %s", words, text.p);
 }
 
-static void the_examples_give_their_figures(void **state)
+static void the_examples_give_their_figures(void **)
 {
     const struct {
         struct trial trial;
@@ -182,7 +182,6 @@ static void the_examples_give_their_figures(void **state)
          false},
     };
     DEFER(decided_fini) struct decided d = {0};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(examples); i++) {
         decide(examples[i].trial, &d);
         assert_sums(&d.award, examples[i].sums);
@@ -193,10 +192,9 @@ static void the_examples_give_their_figures(void **state)
     }
 }
 
-static void a_later_repayment_pays_costs_first(void **state)
+static void a_later_repayment_pays_costs_first(void **)
 {
     DEFER(decided_fini) struct decided d = {0};
-    (void)state;
     decide((struct trial){.claimed = {800000, 369750, 500250, 7804, 30000000},
                           .facts = {REPAID(10, 1, 500000)}},
            &d);
@@ -206,12 +204,11 @@ static void a_later_repayment_pays_costs_first(void **state)
 }
 
 /* The repayment splits the penalty interest into two sums, each of which is rounded up. */
-static void a_fen_of_rounding_is_no_obstacle(void **state)
+static void a_fen_of_rounding_is_no_obstacle(void **)
 {
     struct trial t = {.facts = {.repayments = {{{2026, 7, 2}, {10000}}, {{2026, 11, 16}, {10000}}},
                                 .repayments_n = 2}};
     DEFER(decided_fini) struct decided d = {0};
-    (void)state;
     decide(t, &d);
     assert_string_equal(d.award.why_no_amount, "");
     t.facts.repayments_n = 1;
@@ -219,7 +216,7 @@ static void a_fen_of_rounding_is_no_obstacle(void **state)
     assert_int_equal((int64_t)d.claim.excess.penalty, 1);
 }
 
-static void there_is_no_sum_where_it_would_be_wrong(void **state)
+static void there_is_no_sum_where_it_would_be_wrong(void **)
 {
     static const struct award_defendant heavier = {3, LIABLE_GENERAL,
                                                    .found_liability = LIABLE_JOINT};
@@ -241,7 +238,6 @@ static void there_is_no_sum_where_it_would_be_wrong(void **state)
         {{.question = "{\"notes\":[{" NOTE "},{" NOTE ",\"day_base\":365}]," CUTOFF "}"}, "年天数"},
     };
     DEFER(decided_fini) struct decided d = {0};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         decide(cases[i].trial, &d);
         assert_non_null(strstr(d.award.why_no_amount, cases[i].why));
@@ -258,11 +254,10 @@ static void there_is_no_sum_where_it_would_be_wrong(void **state)
 
 /* By hand: interest is 360.00 + 279.00 + 279.00 up to 21 September, and 60.00 after it is not due.
  * The penalty is 4.50 a day for 72 days on one instalment and for 10 on the other. */
-static void without_acceleration_only_due_instalments_count(void **state)
+static void without_acceleration_only_due_instalments_count(void **)
 {
     struct trial t = {accelerated, .facts.acceleration = ACCELERATION_REJECTED};
     DEFER(decided_fini) struct decided d = {0};
-    (void)state;
     decide(t, &d);
     assert_sums(&d.award, "60000.00 918.00 369.00 0.00 61287.00 1364.67 688.55");
     assert_accrues(&d.award, "2026-09-30 principal 60000.00@5.4");
@@ -279,11 +274,10 @@ static void without_acceleration_only_due_instalments_count(void **state)
 }
 
 /* The bank claims 738.00 of interest and 729.00 of penalty interest. */
-static void a_later_acceleration_turns_penalty_into_interest(void **state)
+static void a_later_acceleration_turns_penalty_into_interest(void **)
 {
     struct trial                       t = {accelerated, .facts.acceleration = ACCELERATION_MOVED};
     DEFER(decided_fini) struct decided d = {0};
-    (void)state;
     t.facts.due_on = (struct date){2026, 9, 21};
     decide(t, &d);
     assert_sums(&d.award, "120000.00 918.00 459.00 0.00 121377.00 1364.67 1363.66");
@@ -301,10 +295,9 @@ static void a_later_acceleration_turns_penalty_into_interest(void **state)
     assert_false(d.award.is_less_than_claimed);
 }
 
-static void only_what_is_claimed_accrues(void **state)
+static void only_what_is_claimed_accrues(void **)
 {
     DEFER(decided_fini) struct decided d = {0};
-    (void)state;
     decide((struct trial){.ends_at_last_day = true}, &d);
     assert_accrues(&d.award, "2026-09-30");
     decide((struct trial){.claimed = {0, 369750, 460000, 0, 29000000},
@@ -315,10 +308,9 @@ static void only_what_is_claimed_accrues(void **state)
     assert_sums(&d.award, "300000.00 3697.50 5002.50 50.00 308750.00 2965.63 2965.63");
 }
 
-static void each_rate_accrues_on_its_own_notes(void **state)
+static void each_rate_accrues_on_its_own_notes(void **)
 {
     DEFER(decided_fini) struct decided d = {0};
-    (void)state;
     decide((struct trial){.question = "{\"notes\":[{" DEAR "},{" NOTE "},{" NOTE "}]," CUTOFF "}"},
            &d);
     assert_accrues(&d.award, "2026-09-30 principal 600000.00@6.525 principal 300000.00@27 "
@@ -334,13 +326,12 @@ static void each_rate_accrues_on_its_own_notes(void **state)
     assert_true(d.award.is_rate_frozen);
 }
 
-static void a_released_defendant_is_less_than_claimed(void **state)
+static void a_released_defendant_is_less_than_claimed(void **)
 {
     struct award_defendant parties[] = {{2, LIABLE_DEBTOR, .found_liability = LIABLE_DEBTOR},
                                         {3, LIABLE_JOINT, .found_liability = LIABLE_DEBTOR}};
     const struct trial     t = {.in = {.parties = parties, .parties_n = COUNT_OF(parties)}};
     DEFER(decided_fini) struct decided d = {0};
-    (void)state;
     decide(t, &d);
     assert_false(d.award.is_less_than_claimed);
     parties[1].found_liability = LIABLE_NONE;
@@ -359,13 +350,12 @@ static void a_released_defendant_is_less_than_claimed(void **state)
 #define FOUND(day, principal, interest)                                                            \
     .balance = {{2026, 9, day}, {principal, interest, BALANCE_AS_BOOKED, BALANCE_AS_BOOKED}}
 
-static void a_found_balance_replaces_the_books(void **state)
+static void a_found_balance_replaces_the_books(void **)
 {
     struct trial t = {"{\"notes\":[" BOOKS("60000.00", "7.2", "2026-07-01") "," BOOKS(
                           "40000.00", "5.4", "2026-06-01") "]," CUTOFF "}",
                       .facts = {REPAID(1, 12, 5000000), FOUND(30, 5000000, 150000)}};
     DEFER(decided_fini) struct decided d = {0};
-    (void)state;
     decide(t, &d); /* The note that fell due first is paid first. */
     assert_sums(&d.award, "50000.00 1500.00 0.00 0.00 51500.00 1170.00 590.74");
     assert_accrues(&d.award, "2026-09-30 principal 50000.00@7.2");
@@ -396,7 +386,7 @@ static void a_found_balance_replaces_the_books(void **state)
     assert_non_null(strstr(d.award.why_no_amount, "请重新认定"));
 }
 
-static void notes_with_different_balance_days_say_why_they_have_no_sum(void **state)
+static void notes_with_different_balance_days_say_why_they_have_no_sum(void **)
 {
     const char *question = "{\"notes\":[" BOOKS(
         "60000.00", "7.2",
@@ -406,7 +396,6 @@ static void notes_with_different_balance_days_say_why_they_have_no_sum(void **st
                                                    {question, .in.results.sum = RESULT_NOT_PROVED},
                                                    {question, .in.results.sum = RESULT_PARTLY}};
     DEFER(decided_fini) struct decided d = {0};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(trials); i++) {
         decide(trials[i], &d);
         assert_non_null(strstr(d.award.why_no_amount, "各笔借据不是从同一日的账面余额起算"));
@@ -416,7 +405,7 @@ static void notes_with_different_balance_days_say_why_they_have_no_sum(void **st
     assert_string_equal(d.award.why_no_amount, "");
 }
 
-static void a_found_balance_pays_the_overdue_principal_first(void **state)
+static void a_found_balance_pays_the_overdue_principal_first(void **)
 {
     const struct trial t = {
         "{\"from_books\":true,\"principal\":\"100000.00\",\"annual_rate\":\"3.6\","
@@ -425,7 +414,6 @@ static void a_found_balance_pays_the_overdue_principal_first(void **state)
         "\"cutoff\":\"2026-10-11\"}",
         .facts = {FOUND(30, 8000000, 0)}};
     DEFER(decided_fini) struct decided d = {0};
-    (void)state;
     decide(t, &d);
     assert_int_equal(d.award.amounts_by_component.principal, 1000000);
     assert_int_equal(d.award.principal_not_due, 7000000);

@@ -11,7 +11,7 @@ static bool is_named(const char *text, const char *number)
     return head.number.is_known && case_number_is_same(head.number.printed, number);
 }
 
-static void the_number_is_found_in_any_spelling(void **state)
+static void the_number_is_found_in_any_spelling(void **)
 {
     static const char *const texts[] = {TITLE NUMBER BODY,
                                         TITLE "(2026)鲁9902民初12号" BODY,
@@ -20,7 +20,6 @@ static void the_number_is_found_in_any_spelling(void **state)
                                         NUMBER "\n" TITLE                              BODY,
                                         "关联案件（2025）鲁9902民初7号\n" TITLE NUMBER BODY,
                                         "\f" TITLE "(2026)\n（盖章）\n" NUMBER         BODY};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(texts); i++) {
         assert_true(is_named(texts[i], NUMBER));
         assert_false(is_named(texts[i], "（2025）鲁9902民初7号"));
@@ -29,9 +28,8 @@ static void the_number_is_found_in_any_spelling(void **state)
     }
 }
 
-static void other_papers_are_told_apart(void **state)
+static void other_papers_are_told_apart(void **)
 {
-    (void)state;
     assert_string_equal(judgment_heading_read(BYTES_LIT(TITLE BODY)).number.printed, "");
     assert_false(is_named(TITLE BODY, ""));
     assert_true(is_named(TITLE NUMBER "之一" BODY, NUMBER));

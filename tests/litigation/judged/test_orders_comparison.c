@@ -42,7 +42,7 @@ static void assert_edits(const char *const (*pairs)[2], size_t n, enum orders_ve
     }
 }
 
-static void a_number_is_equal_however_it_is_written(void **state)
+static void a_number_is_equal_however_it_is_written(void **)
 {
     static const char *const pairs[][2] = {{"计100,000.00元", "计壹拾万元"},
                                            {"计" SUM, "计３００，０００．０ 元"},
@@ -64,11 +64,10 @@ static void a_number_is_equal_however_it_is_written(void **state)
                                            {"第264条", "第二百六十四条"},
                                            {"至2026年9月30日", "至二〇二六年九月三十日"},
                                            {"至2026年2月4日", "至二O二六年02月04日"}};
-    (void)state;
     assert_edits(pairs, COUNT_OF(pairs), ORDERS_EQUAL);
 }
 
-static void other_figures_parties_and_liabilities_differ(void **state)
+static void other_figures_parties_and_liabilities_differ(void **)
 {
     static const char *const pairs[][2] = {
         {"计" SUM, "计300,000.01元"},
@@ -106,11 +105,10 @@ static void other_figures_parties_and_liabilities_differ(void **state)
         {"判决生效之日", "判决之日"},
         {"未按时", "连续多期未按时"},
         {"此外", "此外还要登报公开赔礼道歉"}};
-    (void)state;
     NEVER_SAYS("判项与文书主文一致", assert_edits(pairs, COUNT_OF(pairs), ORDERS_DIFFER));
 }
 
-static void no_other_word_is_equal(void **state)
+static void no_other_word_is_equal(void **)
 {
     static const char *const pairs[][2] = {{"向李芳偿还", "向李芳归还"},
                                            {"如果未按", "如未按"},
@@ -125,11 +123,10 @@ static void no_other_word_is_equal(void **state)
                                            {"实现债权的费用", "律师费"},
                                            {"甲，乙", "甲；乙"},
                                            {"甲；乙", "甲。乙"}};
-    (void)state;
     assert_edits(pairs, COUNT_OF(pairs), ORDERS_DIFFER);
 }
 
-static void page_numbers_and_running_heads_are_left_out(void **state)
+static void page_numbers_and_running_heads_are_left_out(void **)
 {
     static const char *const papers[] = {
         PAPER_WITH("300,\n000.\n00\n元"),
@@ -145,11 +142,10 @@ static void page_numbers_and_running_heads_are_left_out(void **state)
         "作出如下判决：\n" DATA FOOT,
         "民事判决书\n民初1号\n" PAPER_WITH("3000\n第一页\n\f民初1号\n00元"),
         HEAD DATA "审判员 钟衡"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(papers); i++) assert_verdict(DATA, papers[i], ORDERS_EQUAL);
 }
 
-static void no_order_hides_at_an_edge(void **state)
+static void no_order_hides_at_an_edge(void **)
 {
     static const char *const papers[] = {
         PAPER_WITH("300000\n- 1 -\n\f0元"),
@@ -162,7 +158,6 @@ static void no_order_hides_at_an_edge(void **state)
         "判决如下（李芳除外）：\n" DATA FOOT,
         HEAD PAY "1元。\n原稿判决如下：\n" DATA FOOT,
         HEAD                                    DATA "如不服本判决\n" PAPER_WITH("1元")};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(papers); i++) assert_verdict(DATA, papers[i], ORDERS_DIFFER);
     assert_verdict(DATA, "裁定如下：\n" DATA FOOT, ORDERS_NOT_FOUND);
     assert_verdict("", HEAD FOOT, ORDERS_NOT_FOUND);
@@ -170,10 +165,9 @@ static void no_order_hides_at_an_edge(void **state)
                    ORDERS_DIFFER);
 }
 
-static void only_the_differing_sentences_are_listed(void **state)
+static void only_the_differing_sentences_are_listed(void **)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
-    (void)state;
     struct orders_differences list =
         compare("被告偿还本金。" FEE, HEAD "被告归还本金。" FEE FOOT, &pool).differences;
     assert_int_equal(list.n, 1);

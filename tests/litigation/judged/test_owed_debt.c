@@ -23,14 +23,13 @@ static struct judgment_debt_terms terms_due_on(int32_t pay_by)
                                         .has_delay = true};
 }
 
-static void the_doubled_interest_is_on_principal_and_costs(void **state)
+static void the_doubled_interest_is_on_principal_and_costs(void **)
 {
     static const struct {
         int64_t principal, costs, interest, fee, days, delay;
     } cases[] = {{330000, 0, 0, 0, 100, 577500},   {500000, 0, 0, 0, 90, 787500},
                  {500000, 8000, 0, 0, 90, 800100}, {500000, 8000, 20000, 4400, 90, 800100},
                  {500000, 0, 0, 0, 1, 8750},       {500000, 0, 0, 0, 0, 0}};
-    (void)state;
     assert_int_equal(day_of(2025, 3, 10) + 100, day_of(2025, 6, 18));
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         struct judgment_debt_terms t = terms_due_on(day_of(2025, 3, 10));
@@ -57,10 +56,9 @@ static struct judgment_debt_terms running_terms(void)
     return t;
 }
 
-static void general_interest_runs_to_the_eve(void **state)
+static void general_interest_runs_to_the_eve(void **)
 {
     struct judgment_debt_terms t = running_terms();
-    (void)state;
     assert_int_equal(owed_on_day(&t, NULL, 0, 940).total, YUAN(101700));
     assert_int_equal(owed_on_day(&t, NULL, 0, 951).total, YUAN(101700));
     assert_int_equal(owed_on_day(&t, NULL, 0, 961).total, YUAN(101801));
@@ -71,13 +69,12 @@ static void general_interest_runs_to_the_eve(void **state)
     assert_int_equal(owed_on_day(&t, NULL, 0, 2000).overdue, 0);
 }
 
-static void money_takes_the_doubled_interest_last(void **state)
+static void money_takes_the_doubled_interest_last(void **)
 {
     const struct judgment_debt_terms t = running_terms();
     /* On day 1011: 606.00 of general interest, 192.50 of doubled. */
     const struct dated_sum           paid[] = {
                   {1011, YUAN(52306)}, {1021, YUAN(50050)}, {1030, YUAN(300)}, {1031, YUAN(5)}};
-    (void)state;
     struct judgment_debt d = owed_on_day(&t, paid, COUNT_OF(paid), 1011);
     assert_int_equal(d.balances[OWED_PRINCIPAL], YUAN(50000));
     assert_int_equal(d.total, YUAN(50000) + 19250);
@@ -92,12 +89,11 @@ static void money_takes_the_doubled_interest_last(void **state)
     assert_int_equal(d.overpaid, YUAN(25));
 }
 
-static void instalments_fall_due_one_by_one_or_all_at_once(void **state)
+static void instalments_fall_due_one_by_one_or_all_at_once(void **)
 {
     const struct dated_sum plan[] = {{1010, YUAN(10000)}, {1020, YUAN(10000)}, {1030, YUAN(80000)}};
     const struct dated_sum paid[] = {{1010, YUAN(10000)}, {1025, YUAN(10000)}};
     struct judgment_debt_terms t = terms_due_on(1000);
-    (void)state;
     t.awarded[OWED_PRINCIPAL] = YUAN(100000);
     t.instalments = plan;
     t.instalments_n = COUNT_OF(plan);
@@ -170,9 +166,8 @@ static exact total_day_by_day(const struct random_debt *r)
     return total;
 }
 
-static void a_count_day_by_day_agrees_but_for_rounding(void **state)
+static void a_count_day_by_day_agrees_but_for_rounding(void **)
 {
-    (void)state;
     for (unsigned seed = 1; seed <= SEEDS; seed++) {
         const struct random_debt r = draw_debt(seed);
         const int64_t            total = owed_on_day(&r.terms, r.paid, r.n, r.day).total;
@@ -182,9 +177,8 @@ static void a_count_day_by_day_agrees_but_for_rounding(void **state)
     }
 }
 
-static void who_pays_what_he_is_told_owes_nothing_and_a_fen_less_does_not_do(void **state)
+static void who_pays_what_he_is_told_owes_nothing_and_a_fen_less_does_not_do(void **)
 {
-    (void)state;
     for (unsigned seed = 1; seed <= SEEDS; seed++) {
         struct random_debt         r = draw_debt(seed);
         const struct judgment_debt d = owed_on_day(&r.terms, r.paid, r.n, r.day);

@@ -12,7 +12,7 @@
         .tie = (how), .total = (fen), .overdue = (fen)                                             \
     }
 
-static void each_rule_decides_in_turn(void **state)
+static void each_rule_decides_in_turn(void **)
 {
     const struct division_case {
         const char           *about;
@@ -36,7 +36,6 @@ static void each_rule_decides_in_turn(void **state)
         {"named", {DUE(100), {TIE_NAMED, .total = 300, .securities = 1}}, 320, {20, 300}},
         {"another debtor's", {TIED(TIE_OTHER_DEBTOR, 100), DUE(300)}, 320, {20, 300}},
         {"not the payer's", {TIED(TIE_NONE, 100), DUE(300)}, 320, {0, 300}}};
-    (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct division_case c = cases[i];
         const int64_t        left = payment_division_apply(c.debts, 2, c.paid);

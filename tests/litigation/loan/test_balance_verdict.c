@@ -52,9 +52,8 @@ static enum balance_verdict judge_january(int64_t paid, int64_t principal, int64
     return judge_newest(&l);
 }
 
-static void the_allowance_is_the_interest_that_the_books_may_have_added(void **state)
+static void the_allowance_is_the_interest_that_the_books_may_have_added(void **)
 {
-    (void)state;
     /* The total has risen by 1,395.00 and the allowance is 1,468.24, with 1.00 of tolerance. */
     assert_int_equal(judge_january(7424, YUAN(150000), YUAN(9270)), BALANCE_IS_ROUTINE);
     assert_int_equal(judge_january(7425, YUAN(150000), YUAN(9270)), BALANCE_LAGS);
@@ -62,9 +61,8 @@ static void the_allowance_is_the_interest_that_the_books_may_have_added(void **s
     assert_int_equal(judge_january(146925, YUAN(150000), YUAN(7875)), BALANCE_LAGS);
 }
 
-static void books_of_an_unknown_rate_have_an_allowance_only_if_they_fell(void **state)
+static void books_of_an_unknown_rate_have_an_allowance_only_if_they_fell(void **)
 {
-    (void)state;
     struct ledger l;
     open_ledger(&l);
     pay(&l, JANUARY, YUAN(2));
@@ -81,16 +79,14 @@ static void books_of_an_unknown_rate_have_an_allowance_only_if_they_fell(void **
     assert_int_equal(judge_newest(&l), BALANCE_LAGS);
 }
 
-static void money_that_the_principal_has_taken_does_not_lag(void **state)
+static void money_that_the_principal_has_taken_does_not_lag(void **)
 {
-    (void)state;
     assert_int_equal(judge_january(YUAN(10000), YUAN(140000), YUAN(29000)), BALANCE_IS_ROUTINE);
     assert_int_equal(judge_january(YUAN(10000), YUAN(140002), YUAN(29000)), BALANCE_LAGS);
 }
 
-static void a_fall_is_what_the_known_money_does_not_explain(void **state)
+static void a_fall_is_what_the_known_money_does_not_explain(void **)
 {
-    (void)state;
     assert_int_equal(judge_january(0, YUAN(149999), YUAN(7875)), BALANCE_IS_ROUTINE);
     assert_int_equal(judge_january(0, YUAN(149999) - 1, YUAN(9270)), BALANCE_FELL);
     assert_int_equal(judge_january(0, YUAN(150000), YUAN(7000)), BALANCE_FELL);
@@ -99,9 +95,8 @@ static void a_fall_is_what_the_known_money_does_not_explain(void **state)
     assert_int_equal(judge_january(0, YUAN(150000), YUAN(90000)), BALANCE_IS_ROUTINE);
 }
 
-static void a_balance_is_compared_with_the_last_one_that_counted(void **state)
+static void a_balance_is_compared_with_the_last_one_that_counted(void **)
 {
-    (void)state;
     struct ledger l;
     open_ledger(&l);
     pay(&l, DECEMBER, YUAN(70000)); /* The first balance has it. */
@@ -115,9 +110,8 @@ static void a_balance_is_compared_with_the_last_one_that_counted(void **state)
     assert_int_equal(balance_verdict_unexplained(next), 0);
 }
 
-static void only_a_balance_from_the_books_lags(void **state)
+static void only_a_balance_from_the_books_lags(void **)
 {
-    (void)state;
     struct ledger l;
     open_ledger(&l);
     pay(&l, JANUARY, YUAN(10000));
@@ -128,9 +122,8 @@ static void only_a_balance_from_the_books_lags(void **state)
     assert_int_equal(judge_newest(&l), BALANCE_IS_CONFIRMED);
 }
 
-static void a_total_has_only_what_both_balances_state(void **state)
+static void a_total_has_only_what_both_balances_state(void **)
 {
-    (void)state;
     assert_int_equal(judge_january(0, YUAN(150000), BALANCE_UNSTATED), BALANCE_IS_ROUTINE);
     assert_int_equal(judge_january(0, 0, BALANCE_UNSTATED), BALANCE_FELL);
     assert_int_equal(judge_january(0, 0, 0), BALANCE_IS_ZERO);
@@ -146,9 +139,8 @@ static void a_total_has_only_what_both_balances_state(void **state)
     assert_int_equal(judge_newest(&l), BALANCE_FELL);
 }
 
-static void the_ledger_of_a_case_may_carry_a_written_off_debt(void **state)
+static void the_ledger_of_a_case_may_carry_a_written_off_debt(void **)
 {
-    (void)state;
     struct ledger l;
     open_ledger(&l);
     struct judged_balance *b = add(&l, JANUARY, YUAN(140000), YUAN(9270));
@@ -164,9 +156,8 @@ static void the_ledger_of_a_case_may_carry_a_written_off_debt(void **state)
     assert_ptr_equal(balance_verdict_newest(&l.series), b);
 }
 
-static void only_an_unexplained_zero_leads_up_to_a_write_off(void **state)
+static void only_an_unexplained_zero_leads_up_to_a_write_off(void **)
 {
-    (void)state;
     struct ledger l;
     open_ledger(&l);
     l.series.booked_out_on = FEBRUARY + 1;
@@ -180,9 +171,8 @@ static void only_an_unexplained_zero_leads_up_to_a_write_off(void **state)
     assert_int_equal(judge_newest(&l), BALANCE_IS_ZERO);
 }
 
-static void a_second_blank_is_no_zero_either(void **state)
+static void a_second_blank_is_no_zero_either(void **)
 {
-    (void)state;
     struct ledger l;
     open_ledger(&l);
     add(&l, JANUARY, 0, BALANCE_UNSTATED);
@@ -191,9 +181,8 @@ static void a_second_blank_is_no_zero_either(void **state)
     assert_int_equal(balance_verdict_doubt(b), BALANCE_HAS_BLANK_INTEREST);
 }
 
-static void only_stated_freedom_from_arrears_cures_a_running_loan(void **state)
+static void only_stated_freedom_from_arrears_cures_a_running_loan(void **)
 {
-    (void)state;
     struct ledger l;
     open_ledger(&l);
     l.series.all_due_on = FEBRUARY + 1;
@@ -209,9 +198,8 @@ static void only_stated_freedom_from_arrears_cures_a_running_loan(void **state)
     assert_int_equal(judge_newest(&l), BALANCE_FELL);
 }
 
-static void interest_that_has_not_risen_has_stopped(void **state)
+static void interest_that_has_not_risen_has_stopped(void **)
 {
-    (void)state;
     struct ledger l;
     open_ledger(&l);
     struct judged_balance *b = add(&l, JANUARY, YUAN(150000), YUAN(7875));

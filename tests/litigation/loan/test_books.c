@@ -131,9 +131,8 @@ static int32_t day_of_event(const struct sample_loan *l, enum loan_event_kind ki
 
 /* --- the claim -------------------------------------------------------------------------------- */
 
-static void the_complaint_claims_the_books_and_the_list_counts_on(void **state)
+static void the_complaint_claims_the_books_and_the_list_counts_on(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend_matured_loan(&l);
     assert_int_equal(calculate(&l), 15810000);
@@ -146,9 +145,8 @@ static void the_complaint_claims_the_books_and_the_list_counts_on(void **state)
         loan_find_screening_result(&l.result, SCREENING_LOAN_BALANCE)));
 }
 
-static void an_unsplit_repayment_follows_the_contracts_order(void **state)
+static void an_unsplit_repayment_follows_the_contracts_order(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend_matured_loan(&l);
     REPAY(&l, "2026-12-31", "unsplit", "3000.00"); /* The balance has it already. */
@@ -160,9 +158,8 @@ static void an_unsplit_repayment_follows_the_contracts_order(void **state)
     assert_int_equal(loan_sums_of_repayment(l.result.notes->payments[1]).penalty, 801000);
 }
 
-static void a_split_repayment_keeps_its_split(void **state)
+static void a_split_repayment_keeps_its_split(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend_matured_loan(&l);
     REPAY(&l, "2027-01-02", "principal", "50000.00");
@@ -173,9 +170,8 @@ static void a_split_repayment_keeps_its_split(void **state)
     assert_int_equal(claimed.penalty, 3000);
 }
 
-static void a_balance_of_today_includes_todays_repayment(void **state)
+static void a_balance_of_today_includes_todays_repayment(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend_matured_loan(&l);
     REPAY(&l, "2026-12-31", "unsplit", "3000.00");
@@ -185,9 +181,8 @@ static void a_balance_of_today_includes_todays_repayment(void **state)
     assert_int_equal(loan_sums_total(claim_of_complaint(&l, (struct date){2027, 1, 1})), 15787500);
 }
 
-static void only_separate_contract_interest_compounds(void **state)
+static void only_separate_contract_interest_compounds(void **)
 {
-    (void)state;
     LOAN(lump, SHEET);
     LOAN(parts, SHEET);
     lend(&lump, "200000.00", "2026-04-14", "按月付息到期还本");
@@ -199,9 +194,8 @@ static void only_separate_contract_interest_compounds(void **state)
     assert_int_equal(calculate(&parts), 15122650);
 }
 
-static void impossible_books_stop_the_suit(void **state)
+static void impossible_books_stop_the_suit(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend(&l, "200000.00", "2026-04-14", "按月付息到期还本");
     BALANCE(&l, "2026-12-29", "1500000.00", "balance.interest", "7875.00");
@@ -217,9 +211,8 @@ static void impossible_books_stop_the_suit(void **state)
     assert_true(FOUND(&l, BOOKS_OVER) && FOUND(&l, BOOKS_DIFFER));
 }
 
-static void a_later_repayment_that_states_less_principal_stops_the_suit(void **state)
+static void a_later_repayment_that_states_less_principal_stops_the_suit(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend_matured_loan(&l);
     REPAY(&l, "2027-01-04", "principal", "10000.00", "balance", "100000.00");
@@ -228,9 +221,8 @@ static void a_later_repayment_that_states_less_principal_stops_the_suit(void **s
         loan_find_screening_result(&l.result, SCREENING_LOAN_BALANCE)));
 }
 
-static void a_later_principal_alone_is_only_compared(void **state)
+static void a_later_principal_alone_is_only_compared(void **)
 {
-    (void)state;
     static const enum loan_basis_rule rules[] = {LOAN_BASIS_BOOKS, LOAN_BASIS_OF_SUIT};
     for (size_t i = 0; i < 2 * COUNT_OF(rules); i++) {
         LOAN(l, i % 2 == 0 ? SHEET : CORE);
@@ -246,9 +238,8 @@ static void a_later_principal_alone_is_only_compared(void **state)
     }
 }
 
-static void a_principal_after_a_write_off_is_not_compared(void **state)
+static void a_principal_after_a_write_off_is_not_compared(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend_matured_loan(&l);
     ADD(&l, "loan.status", "occurred_on", "2027-01-02", "status", "核销");
@@ -269,16 +260,14 @@ static bool are_twin_repayments_doubted(const char *day)
     return FOUND(&l, TWIN);
 }
 
-static void twin_repayments_matter_only_after_the_balance(void **state)
+static void twin_repayments_matter_only_after_the_balance(void **)
 {
-    (void)state;
     assert_false(are_twin_repayments_doubted("2026-12-31"));
     assert_true(are_twin_repayments_doubted("2027-01-04"));
 }
 
-static void a_suit_on_the_records_is_stopped_by_a_lower_principal_alone(void **state)
+static void a_suit_on_the_records_is_stopped_by_a_lower_principal_alone(void **)
 {
-    (void)state;
     LOAN(l, CORE);
     lend(&l, "36000.00", "2025-04-25", "利随本清");
     l.basis = (struct loan_basis){LOAN_BASIS_OF_SUIT, .cutoff = (int32_t)DAY(2027, 1, 1)};
@@ -287,9 +276,8 @@ static void a_suit_on_the_records_is_stopped_by_a_lower_principal_alone(void **s
     assert_true(FOUND(&l, BALANCE) && l.result.notes->books == NULL);
 }
 
-static void a_sheet_without_interest_or_history_claims_none(void **state)
+static void a_sheet_without_interest_or_history_claims_none(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend(&l, "200000.00", "2026-04-14", "按月付息到期还本");
     BALANCE(&l, "2026-12-31", "200000.00", "overdue_days", "262");
@@ -297,9 +285,8 @@ static void a_sheet_without_interest_or_history_claims_none(void **state)
     assert_true(FOUND(&l, TERMS_MISSING));
 }
 
-static void no_part_of_a_split_repayment_vanishes(void **state)
+static void no_part_of_a_split_repayment_vanishes(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend_matured_loan(&l);
     REPAY(&l, "2027-01-04", "interest", "8010.00");
@@ -313,9 +300,8 @@ static void no_part_of_a_split_repayment_vanishes(void **state)
     assert_int_equal(calculate(&l), 0);
 }
 
-static void impossible_arrears_stop_the_suit(void **state)
+static void impossible_arrears_stop_the_suit(void **)
 {
-    (void)state;
     static const char *const wrong[][2] = {{"balance.overdue", "150000.01"},
                                            {"overdue_days", "2000"}};
     for (size_t i = 0; i < COUNT_OF(wrong); i++) {
@@ -330,9 +316,8 @@ static void impossible_arrears_stop_the_suit(void **state)
 
 /* --- the basis -------------------------------------------------------------------------------- */
 
-static void a_source_systems_note_keeps_its_stop_until_the_books_are_chosen(void **state)
+static void a_source_systems_note_keeps_its_stop_until_the_books_are_chosen(void **)
 {
-    (void)state;
     LOAN(l, CORE);
     lend_matured_loan(&l);
     assert_int_equal(calculate(&l), 15810000);
@@ -344,9 +329,8 @@ static void a_source_systems_note_keeps_its_stop_until_the_books_are_chosen(void
     assert_int_equal(count_stops_and_reminders(&l), 0);
 }
 
-static void records_that_explain_their_balance_stay_the_basis(void **state)
+static void records_that_explain_their_balance_stay_the_basis(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend(&l, "36000.00", "2025-04-25", "利随本清");
     BALANCE(&l, "2025-04-24", "36000.00", "balance.interest", "72.00");
@@ -357,9 +341,8 @@ static void records_that_explain_their_balance_stay_the_basis(void **state)
     assert_true(loan_basis_may_keep_records(&l.result));
 }
 
-static void a_plan_that_fits_no_rate_cannot_be_the_basis(void **state)
+static void a_plan_that_fits_no_rate_cannot_be_the_basis(void **)
 {
-    (void)state;
     LOAN(l, CORE);
     lend(&l, "36000.00", "2025-06-15", "等额本金");
     ADD(&l, "loan.repayment_plan", "note_no", "1", "occurred_on", "2025-04-15", "instalment", "1",
@@ -373,9 +356,8 @@ static void a_plan_that_fits_no_rate_cannot_be_the_basis(void **state)
     assert_false(l.result.notes->books->may_keep_records);
 }
 
-static void a_default_that_only_the_books_show_is_claimed_on_them(void **state)
+static void a_default_that_only_the_books_show_is_claimed_on_them(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     ADD(&l, "loan.contract", "occurred_on", "2026-04-15", "amount", "200000.00", "rate", "7.2",
         "term.start", "2026-04-15", "term.end", "2027-04-14", "penalty_rate", "10.8", "day_base",
@@ -388,9 +370,8 @@ static void a_default_that_only_the_books_show_is_claimed_on_them(void **state)
 }
 
 static void a_typed_balance_yields_to_a_source_systems_and_none_counts_after_a_write_off(
-    void **state)
+    void **)
 {
-    (void)state;
     LOAN(l, CORE);
     lend_matured_loan(&l);
     l.system = "人工补录";
@@ -401,9 +382,8 @@ static void a_typed_balance_yields_to_a_source_systems_and_none_counts_after_a_w
     assert_int_equal(calculate(&l), 15810000);
 }
 
-static void a_note_without_a_rate_is_listed_and_stands_still(void **state)
+static void a_note_without_a_rate_is_listed_and_stands_still(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     ADD(&l, "loan.contract", "borrower.name", "张三");
     ADD(&l, "loan.drawdown", "note_no", "1");
@@ -415,9 +395,8 @@ static void a_note_without_a_rate_is_listed_and_stands_still(void **state)
 
 /* --- the default ------------------------------------------------------------------------------ */
 
-static void a_running_loan_with_unpaid_interest_is_listed_and_can_be_declared_due(void **state)
+static void a_running_loan_with_unpaid_interest_is_listed_and_can_be_declared_due(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend_in_instalments(&l);
     BALANCE(&l, "2026-12-31", "441806.52", "balance.interest", "7690.11");
@@ -428,9 +407,8 @@ static void a_running_loan_with_unpaid_interest_is_listed_and_can_be_declared_du
     assert_int_equal(day_of_event(&l, EVENT_MISSED), DAY(2025, 4, 16));
 }
 
-static void one_periods_interest_proves_no_default(void **state)
+static void one_periods_interest_proves_no_default(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend_in_instalments(&l);
     BALANCE(&l, "2026-12-29", "441806.52", "balance.interest", "1400.00");
@@ -461,9 +439,8 @@ static void owe_interest_beside_zero_days(struct sample_loan *l, const char *int
     calculate(l);
 }
 
-static void zero_overdue_days_do_not_overrule_more_than_a_periods_interest(void **state)
+static void zero_overdue_days_do_not_overrule_more_than_a_periods_interest(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     owe_interest_beside_zero_days(&l, "930.00", "balance.penalty", "0.00");
     assert_int_equal(l.result.default_status, LOAN_IN_ORDER);
@@ -476,9 +453,8 @@ static void zero_overdue_days_do_not_overrule_more_than_a_periods_interest(void 
     assert_false(FOUND(&l, BOOKS_ACCRUED));
 }
 
-static void zero_overdue_days_hold_while_the_rate_is_unknown(void **state)
+static void zero_overdue_days_hold_while_the_rate_is_unknown(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     ADD(&l, "loan.contract", "borrower.name", "张三");
     ADD(&l, "loan.drawdown", "note_no", "1");
@@ -487,9 +463,8 @@ static void zero_overdue_days_hold_while_the_rate_is_unknown(void **state)
     assert_int_equal(l.result.default_status, LOAN_IN_ORDER);
 }
 
-static void an_old_first_overdue_day_beside_zero_days_needs_more_interest(void **state)
+static void an_old_first_overdue_day_beside_zero_days_needs_more_interest(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     owe_interest_beside_zero_days(&l, "900.00", "overdue_since", "2026-12-15");
     assert_true(l.result.default_status == LOAN_IN_DEFAULT && !FOUND(&l, BOOKS_ACCRUED));
@@ -499,9 +474,8 @@ static void an_old_first_overdue_day_beside_zero_days_needs_more_interest(void *
     assert_true(l.result.default_status == LOAN_IN_DEFAULT && FOUND(&l, BOOKS_ACCRUED));
 }
 
-static void a_first_overdue_day_alone_shows_and_dates_the_default(void **state)
+static void a_first_overdue_day_alone_shows_and_dates_the_default(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend_in_instalments(&l);
     BALANCE(&l, "2026-12-31", "441806.52", "balance.interest", "0.00", "overdue_since",
@@ -512,9 +486,8 @@ static void a_first_overdue_day_alone_shows_and_dates_the_default(void **state)
     assert_int_equal(day_of_event(&l, EVENT_MISSED), DAY(2026, 12, 15));
 }
 
-static void the_complaint_counts_through_a_later_acceleration(void **state)
+static void the_complaint_counts_through_a_later_acceleration(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend_in_instalments(&l);
     BALANCE(&l, "2026-12-31", "360000.00", "balance.interest", "7690.11");
@@ -527,9 +500,8 @@ static void the_complaint_counts_through_a_later_acceleration(void **state)
     assert_int_equal(claimed.penalty, 10800);
 }
 
-static void books_cannot_make_a_running_loan_due(void **state)
+static void books_cannot_make_a_running_loan_due(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend_in_instalments(&l);
     BALANCE(&l, "2026-12-31", "430000.00", "balance.interest", "100.00", "balance.overdue",
@@ -551,9 +523,8 @@ static bool is_acceleration_doubted(const char *day, const char *field, const ch
     return FOUND(&l, CALLED_WITHOUT_ARREARS);
 }
 
-static void an_acceleration_needs_arrears(void **state)
+static void an_acceleration_needs_arrears(void **)
 {
-    (void)state;
     assert_false(is_acceleration_doubted("2026-10-01", "overdue_since", "2026-08-15", "9000.00"));
     assert_true(is_acceleration_doubted("2026-10-01", "overdue_since", "2026-11-15", "5.00"));
     assert_false(is_acceleration_doubted("2026-10-01", "overdue_days", "0", "5.00"));
@@ -568,9 +539,8 @@ static void an_acceleration_needs_arrears(void **state)
     assert_true(FOUND(&l, CALLED_WITHOUT_ARREARS));
 }
 
-static void arrears_that_were_paid_since_prove_no_default(void **state)
+static void arrears_that_were_paid_since_prove_no_default(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend_in_instalments(&l);
     BALANCE(&l, "2026-11-30", "430000.00", "balance.interest", "2700.00", "overdue_days", "5");
@@ -582,9 +552,8 @@ static void arrears_that_were_paid_since_prove_no_default(void **state)
     assert_true(FOUND(&l, BOOKS_ACCRUED) && l.result.default_status == LOAN_IN_DEFAULT);
 }
 
-static void only_a_loan_repaid_at_its_end_defaults_at_maturity(void **state)
+static void only_a_loan_repaid_at_its_end_defaults_at_maturity(void **)
 {
-    (void)state;
     LOAN(at_end, SHEET);
     LOAN(in_parts, SHEET);
     lend_matured_loan(&at_end);
@@ -641,17 +610,15 @@ static unsigned changes_of_suit_with_reason(const char *principal, const char *i
     return since.change_kinds;
 }
 
-static void an_old_draft_that_claims_repaid_principal_is_outdated(void **state)
+static void an_old_draft_that_claims_repaid_principal_is_outdated(void **)
 {
-    (void)state;
     assert_int_equal(changes_of_suit_with_reason("30000.00", "900.00", SCREENING_LOAN_BALANCE),
                      LOAN_CHANGE_AMOUNTS);
     assert_int_equal(changes_of_suit_with_reason("36000.00", "9.00", SCREENING_LOAN_BOOKS_LESS), 0);
 }
 
-static void a_newer_balance_changes_a_suit_only_by_unexplained_money(void **state)
+static void a_newer_balance_changes_a_suit_only_by_unexplained_money(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend_matured_loan(&l);
     assert_int_equal(changes_after_newer_balance(&l, "150000.00", "9270.00", "是"), 0);
@@ -687,9 +654,8 @@ static int64_t debt_after_january(const char *first, const char *second, const c
     return debt;
 }
 
-static void the_debt_runs_on_from_the_last_balance_that_counts(void **state)
+static void the_debt_runs_on_from_the_last_balance_that_counts(void **)
 {
-    (void)state;
     static const struct {
         const char          *first, *second, *principal, *penalty;
         enum balance_verdict verdict;
@@ -712,9 +678,8 @@ static void the_debt_runs_on_from_the_last_balance_that_counts(void **state)
                          examples[i].debt);
 }
 
-static void a_suit_claims_no_more_principal_than_the_newest_balance(void **state)
+static void a_suit_claims_no_more_principal_than_the_newest_balance(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend_matured_loan(&l);
     REPAY(&l, "2027-01-10", "unsplit", "10000.00");
@@ -726,9 +691,8 @@ static void a_suit_claims_no_more_principal_than_the_newest_balance(void **state
     assert_int_equal(l.result.claimed.principal, 14000000);
 }
 
-static void a_lagging_balance_with_less_principal_stops_a_new_claim(void **state)
+static void a_lagging_balance_with_less_principal_stops_a_new_claim(void **)
 {
-    (void)state;
     LOAN(l, SHEET);
     lend_matured_loan(&l);
     l.day = (struct date){2027, 2, 1};
@@ -845,9 +809,8 @@ static bool compare_random_loan_with_its_balance(void)
     return is_all_due;
 }
 
-static void a_balance_gives_its_historys_debt_or_less(void **state)
+static void a_balance_gives_its_historys_debt_or_less(void **)
 {
-    (void)state;
     enum { LOANS = 600 };
     int all_due_n = 0;
     for (int i = 0; i < LOANS; i++) all_due_n += compare_random_loan_with_its_balance();

@@ -85,11 +85,10 @@ static void assert_day(int32_t day, int month, int day_of_month)
     assert_int_equal(day, date_to_days((struct date){2025, month, day_of_month}));
 }
 
-static void an_interest_day_gives_the_claim_of_the_plan_that_it_replaces(void **state)
+static void an_interest_day_gives_the_claim_of_the_plan_that_it_replaces(void **)
 {
     LOAN(planned, IMPORT_SOURCE_SYSTEM);
     LOAN(unplanned, IMPORT_SOURCE_SYSTEM);
-    (void)state;
     add_contract_and_drawdown(&planned, "按月付息到期还本", "");
     add_instalment(&planned, "2025-01-31", "0.00", "210.00");
     add_instalment(&planned, "2025-02-28", "0.00", "280.00");
@@ -106,12 +105,11 @@ static void an_interest_day_gives_the_claim_of_the_plan_that_it_replaces(void **
     assert_false(is_found(&planned, SCREENING_LOAN_RATE));
 }
 
-static void only_monthly_and_quarterly_interest_needs_no_plan(void **state)
+static void only_monthly_and_quarterly_interest_needs_no_plan(void **)
 {
     LOAN(quarterly, IMPORT_SOURCE_SYSTEM);
     LOAN(annuity, IMPORT_SOURCE_SYSTEM);
     LOAN(dayless, IMPORT_SOURCE_SYSTEM);
-    (void)state;
     add_contract_and_drawdown(&quarterly, "按季付息到期还本", "21");
     add_contract_and_drawdown(&annuity, "等额本息", "21");
     add_contract_and_drawdown(&dayless, "按月付息到期还本", "");
@@ -122,13 +120,12 @@ static void only_monthly_and_quarterly_interest_needs_no_plan(void **state)
     assert_true(is_found(&dayless, SCREENING_LOAN_NO_PLAN));
 }
 
-static void a_total_pays_its_instalment_early_on_time_or_late(void **state)
+static void a_total_pays_its_instalment_early_on_time_or_late(void **)
 {
     static const char *const payments[][2] = {{"2025-02-10", "12310.00"},
                                               {"2025-02-09", "12310.00"},
                                               {"2025-02-20", "12310.00"},
                                               {"2025-02-20", "12361.29"}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(payments); i++) {
         LOAN(l, IMPORT_SOURCE_SYSTEM);
         lend_in_three_parts(&l);
@@ -140,10 +137,9 @@ static void a_total_pays_its_instalment_early_on_time_or_late(void **state)
     }
 }
 
-static void a_part_payment_ends_no_arrears(void **state)
+static void a_part_payment_ends_no_arrears(void **)
 {
     LOAN(l, IMPORT_SOURCE_SYSTEM);
-    (void)state;
     lend_in_three_parts(&l);
     add_unsplit_repayment(&l, "2025-02-10", "5310.00");
     const struct loan_note *n = calculate_note(&l);
@@ -151,10 +147,9 @@ static void a_part_payment_ends_no_arrears(void **state)
     assert_int_equal(n->claimed.principal, 3100000);
 }
 
-static void a_reversal_needs_only_the_total_of_an_unsplit_payment(void **state)
+static void a_reversal_needs_only_the_total_of_an_unsplit_payment(void **)
 {
     LOAN(l, IMPORT_SOURCE_SYSTEM);
-    (void)state;
     lend_in_three_parts(&l);
     ADD(&l, "loan.repayment", "note_no", "1", "occurred_on", "2025-02-10", "unsplit", "12310.00",
         "transaction_no", "T1");
@@ -165,7 +160,7 @@ static void a_reversal_needs_only_the_total_of_an_unsplit_payment(void **state)
 }
 
 /* 10 May 2025 is a Saturday, so the interest runs for 122 days, until the Monday. */
-static void interest_paid_before_a_moved_maturity_is_not_claimed_again(void **state)
+static void interest_paid_before_a_moved_maturity_is_not_claimed_again(void **)
 {
     static const struct {
         const char *day, *principal;
@@ -173,7 +168,6 @@ static void interest_paid_before_a_moved_maturity_is_not_claimed_again(void **st
     } cases[] = {{"2025-04-20", "0.00", 22000},
                  {"2025-05-10", "0.00", 22000},
                  {"2025-04-20", "18000.00", 11000}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         LOAN(l, IMPORT_SOURCE_SYSTEM);
         ADD(&l, "loan.contract", "amount", "36000.00", "rate", "10", "term.start", "2025-01-10",
@@ -188,10 +182,9 @@ static void interest_paid_before_a_moved_maturity_is_not_claimed_again(void **st
     }
 }
 
-static void a_source_system_must_still_send_everything(void **state)
+static void a_source_system_must_still_send_everything(void **)
 {
     LOAN(l, "核心系统");
-    (void)state;
     lend_in_three_parts(&l);
     add_unsplit_repayment(&l, "2025-02-10", "12310.00");
     (void)calculate_note(&l);

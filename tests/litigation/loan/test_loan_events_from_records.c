@@ -78,12 +78,11 @@ static size_t check_vector(const json_t *vector)
     return compared;
 }
 
-static void each_note_is_missed_on_the_day_that_its_claim_names(void **state)
+static void each_note_is_missed_on_the_day_that_its_claim_names(void **)
 {
     char    path[4096];
     size_t  compared = 0;
     json_t *vector;
-    (void)state;
     (void)snprintf(path, sizeof path, "%s/loan.jsonl", vectors);
     FILE *file = fopen(path, "r");
     assert_non_null(file);

@@ -136,9 +136,8 @@ static void assert_only_period(struct date from, struct date to, int days)
 
 /* --- examples --------------------------------------------------------------------------------- */
 
-static void all_entries_are_whole_for_eight_days(void **state)
+static void all_entries_are_whole_for_eight_days(void **)
 {
-    (void)state;
     make_example();
     assert_standing(day_in_2026(10, 9), CHAIN_COMPLETE, "截至2026年10月1日记录连续，共36条");
     assert_true(loan_records_are_proved_complete(&standing));
@@ -147,17 +146,15 @@ static void all_entries_are_whole_for_eight_days(void **state)
     assert_standing(day_in_2026(10, 10), CHAIN_STALE, "记录截至2026年10月1日，此后未更新");
 }
 
-static void evidence_alone_is_no_delivery(void **state)
+static void evidence_alone_is_no_delivery(void **)
 {
-    (void)state;
     make_example();
     for (size_t i = 0; i < loan.n; i++) loan.links[i].is_delivered = false;
     assert_standing(day_in_2026(10, 1), CHAIN_NONE, "原告未提交全部记录");
 }
 
-static void a_missing_number_or_tally_is_a_gap(void **state)
+static void a_missing_number_or_tally_is_a_gap(void **)
 {
-    (void)state;
     make_example();
     leave_out(REPAYMENT_AT);
     assert_standing(day_in_2026(10, 1), CHAIN_GAP, "缺少第28条记录");
@@ -173,9 +170,8 @@ static void a_missing_number_or_tally_is_a_gap(void **state)
     assert_standing(day_in_2026(10, 1), CHAIN_GAP, "缺少清点记录");
 }
 
-static void a_closed_field_is_withheld(void **state)
+static void a_closed_field_is_withheld(void **)
 {
-    (void)state;
     make_example();
     loan.links[15].disclosed_field_mask = 0;
     loan.links[REPAYMENT_AT].disclosed_field_mask = loan_kinds[LOAN_KIND_REPAYMENT].required_fields;
@@ -187,9 +183,8 @@ static void a_closed_field_is_withheld(void **state)
     assert_standing(day_in_2026(10, 1), CHAIN_WITHHELD, "第36条记录未披露内容");
 }
 
-static void a_correction_must_be_delivered_and_shown(void **state)
+static void a_correction_must_be_delivered_and_shown(void **)
 {
-    (void)state;
     make_example();
     loan.links[15].has_undelivered_correction = true;
     assert_int_equal(result_on(day_in_2026(10, 1)), CHAIN_COMPLETE);
@@ -204,9 +199,8 @@ static void a_correction_must_be_delivered_and_shown(void **state)
     assert_standing(day_in_2026(10, 1), CHAIN_WITHHELD, "第37条记录未披露内容");
 }
 
-static void a_replaced_repayment_leaves_a_period_until_it_is_shown(void **state)
+static void a_replaced_repayment_leaves_a_period_until_it_is_shown(void **)
 {
-    (void)state;
     make_example();
     struct loan_record_at_court real = loan.links[REPAYMENT_AT];
     loan.n = REPAYMENT_AT;
@@ -220,9 +214,8 @@ static void a_replaced_repayment_leaves_a_period_until_it_is_shown(void **state)
     assert_standing(day_in_2026(10, 1), CHAIN_CONTRADICTED, "记录相互矛盾");
 }
 
-static void a_default_before_the_upgrade_is_uncovered(void **state)
+static void a_default_before_the_upgrade_is_uncovered(void **)
 {
-    (void)state;
     begin_loan();
     add_link(HEAD, LOAN_KIND_NOTICE, day_in_2026(7, 10));
     add_tally(day_in_2026(10, 1));
@@ -233,9 +226,8 @@ static void a_default_before_the_upgrade_is_uncovered(void **state)
     assert_int_equal(standing.periods_n, 2);
 }
 
-static void a_joined_matter_has_its_own_numbers(void **state)
+static void a_joined_matter_has_its_own_numbers(void **)
 {
-    (void)state;
     make_example();
     for (int i = 0; i < 3; i++) add_link(JOINED, LOAN_KIND_PLAN, day_in_2026(10, 1));
     add_tally(day_in_2026(10, 1));
@@ -248,9 +240,8 @@ static void a_joined_matter_has_its_own_numbers(void **state)
     assert_standing(day_in_2026(10, 1), CHAIN_GAP, "缺少并入的第1组第3条记录");
 }
 
-static void only_evidence_and_tallies_make_a_matter_belong(void **state)
+static void only_evidence_and_tallies_make_a_matter_belong(void **)
 {
-    (void)state;
     make_example();
     struct loan_record_at_court *second = add_link(OTHER, LOAN_KIND_REPAYMENT, day_in_2026(10, 1));
     assert_standing(day_in_2026(10, 1), CHAIN_COMPLETE, "截至2026年10月1日记录连续，共36条");
@@ -265,9 +256,8 @@ static void only_evidence_and_tallies_make_a_matter_belong(void **state)
 /* --- a dishonest bank ------------------------------------------------------------------------- */
 
 /* The bank drops a joined matter's last entry, which the tally of 07-09 has named. */
-static void an_older_tally_counts_however_it_is_shown(void **state)
+static void an_older_tally_counts_however_it_is_shown(void **)
 {
-    (void)state;
     begin_loan();
     add_link(JOINED, LOAN_KIND_PLAN, day_in_2026(1, 21));
     add_tally(day_in_2026(7, 2));
@@ -293,9 +283,8 @@ static void add_busy_matter(void)
         add_link(OTHER, LOAN_KINDS, date_of_days(day));
 }
 
-static void a_busy_matter_of_something_else_covers_no_period(void **state)
+static void a_busy_matter_of_something_else_covers_no_period(void **)
 {
-    (void)state;
     begin_loan();
     add_busy_matter();
     add_tally_to(OTHER, HEAD, day_in_2026(10, 1));
@@ -306,9 +295,8 @@ static void a_busy_matter_of_something_else_covers_no_period(void **state)
     assert_only_period(day_in_2026(1, 21), day_in_2026(10, 1), 253);
 }
 
-static void nor_does_it_once_the_contract_is_recorded_in_it_again(void **state)
+static void nor_does_it_once_the_contract_is_recorded_in_it_again(void **)
 {
-    (void)state;
     begin_loan();
     loan.n = 0;
     add_busy_matter();
@@ -318,9 +306,8 @@ static void nor_does_it_once_the_contract_is_recorded_in_it_again(void **state)
     assert_only_period(day_in_2026(7, 2), day_in_2026(10, 1), 91);
 }
 
-static void only_tallies_cover_a_joined_matter(void **state)
+static void only_tallies_cover_a_joined_matter(void **)
 {
-    (void)state;
     begin_loan();
     add_link(JOINED, LOAN_KIND_DRAWDOWN, day_in_2026(1, 21))->is_evidence = true;
     add_tally(day_in_2026(7, 2));
@@ -334,11 +321,10 @@ static void only_tallies_cover_a_joined_matter(void **state)
     assert_only_period(day_in_2026(7, 8), day_in_2026(7, 20), 12);
 }
 
-static void a_matter_beyond_the_limit_is_not_lost(void **state)
+static void a_matter_beyond_the_limit_is_not_lost(void **)
 {
     static char                handles[CHAIN_MATTERS_MAX][ENTRY_MATTER_SIZE + 1];
     DEFER(buf_fini) struct buf named = {0};
-    (void)state;
     begin_loan();
     add_link(JOINED, LOAN_KIND_REPAYMENT, day_in_2026(7, 1));
     add_tally(day_in_2026(7, 2));
@@ -384,12 +370,11 @@ static void assert_green(bool is_green, struct date today, unsigned seed, size_t
         fail_msg("SEED=%u, entry %zu", seed, at);
 }
 
-static void no_omission_is_green(void **state)
+static void no_omission_is_green(void **)
 {
     static struct loan honest;
     const char        *given = getenv("SEED");
     const unsigned     first = given == NULL ? 1 : (unsigned)strtoul(given, NULL, 10);
-    (void)state;
     for (unsigned seed = first; seed < first + LIVES; seed++) {
         const struct date today = make_life(&(unsigned){seed});
         assert_green(true, today, seed, 0);

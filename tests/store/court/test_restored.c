@@ -78,18 +78,16 @@ static int close_old(void **state)
     return folder_tear_down(state);
 }
 
-static void filings_are_as_they_were(void **state)
+static void filings_are_as_they_were(void **)
 {
-    (void)state;
     DEFER(filing_row_fini) struct filing_row f = {0};
     assert_ok(filing_row_get_by_reference(db, 1, BYTES_LIT("R1"), &f));
     assert_int_equal(f.version, 3);
     assert_int_equal(f.change_number, 7);
 }
 
-static void a_place_is_never_given_twice(void **state)
+static void a_place_is_never_given_twice(void **)
 {
-    (void)state;
     DEFER(filing_row_fini) struct filing_row f = {0};
     assert_ok(filing_row_get_by_reference(db, 1, BYTES_LIT("R1"), &f));
     f.change_number = 1797816600000;
@@ -107,9 +105,8 @@ static enum gz_err keep_desk_row(void *ctx, const struct filing_list_row *r)
     return GZ_OK;
 }
 
-static void an_old_filing_is_listed_at_its_court_alone(void **state)
+static void an_old_filing_is_listed_at_its_court_alone(void **)
 {
-    (void)state;
     const struct filing_state_range waiting = {COURT_RECEIVED, COURT_SUPPLEMENT_DUE};
     const struct filing_state_range later = {COURT_ACCEPTED, COURT_DEEMED_WITHDRAWN};
     struct filing_list_row          r = {0};
@@ -148,9 +145,8 @@ static void move_filing(int64_t id, const char *court, enum court_filing_state t
     assert_ok(db_commit(db));
 }
 
-static void the_index_follows_a_request_and_a_transfer(void **state)
+static void the_index_follows_a_request_and_a_transfer(void **)
 {
-    (void)state;
     DEFER(filing_list_index_free) struct filing_list_index *index = NULL;
     assert_ok(filing_list_index_new(&index));
     assert_true(registered_at(index, "鲁9904").has_pending_follow_up);
@@ -162,9 +158,8 @@ static void the_index_follows_a_request_and_a_transfer(void **state)
 }
 
 /* A PostgreSQL database can be set back under a running process, which then goes on reading. */
-static void the_index_follows_a_database_that_is_set_back(void **state)
+static void the_index_follows_a_database_that_is_set_back(void **)
 {
-    (void)state;
     DEFER(filing_list_index_free) struct filing_list_index *index = NULL;
     assert_ok(filing_list_index_new(&index));
     move_filing(2, "鲁9903", COURT_ACCEPTED);
@@ -174,9 +169,8 @@ static void the_index_follows_a_database_that_is_set_back(void **state)
     assert_int_equal(registered_at(index, "鲁9904").id, 2);
 }
 
-static void a_file_is_of_the_filings_that_name_it(void **state)
+static void a_file_is_of_the_filings_that_name_it(void **)
 {
-    (void)state;
     const struct hash sm3 = {0};
     struct upload     u;
     assert_err(upload_find_in_filing(db, 1, &sm3, &u), GZ_MISSING);
@@ -188,9 +182,8 @@ static void a_file_is_of_the_filings_that_name_it(void **state)
 }
 
 /* It is a file that no filing names, until the line comes. */
-static void a_held_status_goes_with_its_upload(void **state)
+static void a_held_status_goes_with_its_upload(void **)
 {
-    (void)state;
     struct upload u;
     assert_ok(db_begin(db));
     assert_ok(link_reuploaded_status_to_filing(db, 1, BYTES_LIT("R2"), 1));
@@ -215,9 +208,8 @@ static enum gz_err add_told(const char *text)
     return e;
 }
 
-static void a_told_step_is_asked_about_once(void **state)
+static void a_told_step_is_asked_about_once(void **)
 {
-    (void)state;
     DEFER(lost_docket_entry_fini) struct lost_docket_entry t = {0};
     assert_ok(add_told("a"));
     assert_ok(add_told("a"));
@@ -243,11 +235,10 @@ static void keep_number(uint64_t seq, const char *receipt_id, const char *court)
 }
 
 /* Else a case would end before it begins. */
-static void events_of_a_filing_wait_for_those_before_them(void **state)
+static void events_of_a_filing_wait_for_those_before_them(void **)
 {
     static const char receipt_id[] = "01a29f78-531a-75c1-9da2-8c9570756057";
     bool              waits = true;
-    (void)state;
     assert_ok(case_event_is_queued_for_receipt_id(db, bytes_str(receipt_id), &waits));
     assert_false(waits);
     keep_number(7, receipt_id, "鲁9902");
@@ -261,9 +252,8 @@ static void events_of_a_filing_wait_for_those_before_them(void **state)
 }
 
 /* Its last day is over, and only a person can tell whether it has a case. */
-static void a_suit_that_may_have_a_case_waits_for_a_person(void **state)
+static void a_suit_that_may_have_a_case_waits_for_a_person(void **)
 {
-    (void)state;
     DEFER(filing_row_fini) struct filing_row f = {0}, found = {0}, none = {0};
     assert_ok(filing_row_get_by_reference(db, 1, BYTES_LIT("R1"), &f));
     f.review_deadline_day = 5;
@@ -277,9 +267,8 @@ static void a_suit_that_may_have_a_case_waits_for_a_person(void **state)
     assert_err(filing_row_find_past_review_deadline(db, 5, &none), GZ_MISSING);
 }
 
-static void an_old_request_stays_with_the_desk(void **state)
+static void an_old_request_stays_with_the_desk(void **)
 {
-    (void)state;
     DEFER(filing_row_fini) struct filing_row f = {0};
     struct queued_follow_up_filing           due;
     assert_ok(filing_row_oldest_pending_follow_up(db, 2, BYTES_LIT("withdrawal"), &f));
@@ -294,9 +283,8 @@ static void an_old_request_stays_with_the_desk(void **state)
     assert_int_equal(due.filed_id, f.id);
 }
 
-static void an_old_suit_has_each_new_event_once(void **state)
+static void an_old_suit_has_each_new_event_once(void **)
 {
-    (void)state;
     const struct seen_case_event event = {.filed_id = 2};
     bool                         is_first = false, is_second = true;
     assert_ok(db_begin(db));

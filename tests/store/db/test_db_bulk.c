@@ -14,18 +14,16 @@ static enum gz_err add_numbered(void *ctx, size_t i)
     return matter_add(db, hash_n(*first + i).b, &matters[i]);
 }
 
-static enum gz_err read_by_reference_then_id(void *ctx, size_t i)
+static enum gz_err read_by_reference_then_id(void *, size_t i)
 {
     struct matter m;
-    (void)ctx;
     TRY(matter_get(db, hash_n(i).b, &m));
     return matter_get_id(db, m.id, &m);
 }
 
-static void many_rows_take_few_calls(void **state)
+static void many_rows_take_few_calls(void **)
 {
     struct matter m;
-    (void)state;
     assert_ok(db_begin(db));
     add_matter(MANY + 1, &m);
     const int64_t before = server_count_calls(db);
@@ -42,16 +40,14 @@ static void many_rows_take_few_calls(void **state)
     assert_ok(db_commit(db));
 }
 
-static enum gz_err advance_numbered(void *ctx, size_t i)
+static enum gz_err advance_numbered(void *, size_t i)
 {
-    (void)ctx;
     return matter_advance(db, &matters[i], i + 1, hash_n(i));
 }
 
-static void no_answer_outlives_a_write_or_its_transaction(void **state)
+static void no_answer_outlives_a_write_or_its_transaction(void **)
 {
     struct matter m;
-    (void)state;
     assert_ok(db_begin(db));
     assert_ok(db_write_many(db, 2, add_numbered, &(uint64_t){0}));
     assert_ok(db_read_ahead(db, 3, read_by_reference_then_id, NULL));
@@ -69,17 +65,15 @@ static void no_answer_outlives_a_write_or_its_transaction(void **state)
     assert_err(matter_get(db, hash_n(1).b, &m), GZ_MISSING);
 }
 
-static enum gz_err read_second(void *ctx, size_t i)
+static enum gz_err read_second(void *, size_t)
 {
     struct matter m;
-    (void)ctx, (void)i;
     return matter_get(db, hash_n(1).b, &m);
 }
 
-static void no_answer_outlives_a_read_of_many(void **state)
+static void no_answer_outlives_a_read_of_many(void **)
 {
     struct matter m;
-    (void)state;
     assert_err(db_read_many(db, 2, read_second, read_second, NULL), GZ_MISSING);
     assert_null(db->link->bulk);
     assert_ok(db_begin(db));
@@ -96,18 +90,16 @@ static enum gz_err add_and_read_first(void *ctx, size_t i)
     return i == 2 ? read_by_reference_then_id(NULL, 0) : GZ_OK;
 }
 
-static void a_read_sees_what_was_kept_back(void **state)
+static void a_read_sees_what_was_kept_back(void **)
 {
-    (void)state;
     assert_ok(db_begin(db));
     assert_ok(db_write_many(db, 5, add_and_read_first, &(uint64_t){0}));
     assert_int_equal(matters[4].id, 5);
     assert_ok(db_commit(db));
 }
 
-static void what_is_refused_is_told_at_the_end(void **state)
+static void what_is_refused_is_told_at_the_end(void **)
 {
-    (void)state;
     assert_ok(db_begin(db));
     assert_ok(db_write_many(db, 3, add_numbered, &(uint64_t){0}));
     matters[1].last_seq = 7; /* not what the row has */
@@ -119,11 +111,10 @@ static void what_is_refused_is_told_at_the_end(void **state)
 
 /* --- pipelined transactions ------------------------------------------------------------------- */
 
-static void a_failed_deferred_write_commits_nothing(void **state)
+static void a_failed_deferred_write_commits_nothing(void **)
 {
     enum { INSERT, INSERT_THEN_READ, UPDATE, UPDATE_THEN_READ, FAULTS };
     struct matter m;
-    (void)state;
     for (int fault = INSERT; fault < FAULTS; fault++) {
         const bool reads = fault == INSERT_THEN_READ || fault == UPDATE_THEN_READ;
         assert_ok(db_begin_pipelined(db, DB_SYNCED_AT_COMMIT));
@@ -139,10 +130,9 @@ static void a_failed_deferred_write_commits_nothing(void **state)
     }
 }
 
-static void more_writes_than_a_pipeline_holds_keep_their_ids(void **state)
+static void more_writes_than_a_pipeline_holds_keep_their_ids(void **)
 {
     struct matter m;
-    (void)state;
     assert_ok(db_begin_pipelined(db, DB_SYNCED_AT_COMMIT));
     for (size_t i = 0; i <= PG_QUEUE_MAX; i++) assert_ok(add_numbered(&(uint64_t){0}, i));
     assert_ok(db_commit(db));
@@ -151,18 +141,16 @@ static void more_writes_than_a_pipeline_holds_keep_their_ids(void **state)
     assert_int_equal(m.id, matters[PG_QUEUE_MAX].id);
 }
 
-static enum gz_err read_by_reference_and_id(void *ctx, size_t i)
+static enum gz_err read_by_reference_and_id(void *, size_t i)
 {
     struct matter m;
-    (void)ctx;
     (void)!matter_get(db, hash_n(i).b, &m);
     return matter_get_id(db, (int64_t)i + 1, &m);
 }
 
-static void a_new_row_outdates_only_the_answers_about_it(void **state)
+static void a_new_row_outdates_only_the_answers_about_it(void **)
 {
     struct matter m;
-    (void)state;
     assert_ok(db_begin_pipelined(db, DB_SYNCED_AT_COMMIT));
     assert_ok(db_read_ahead(db, 2, read_by_reference_and_id, NULL));
     add_matter(0, &m);
@@ -174,12 +162,11 @@ static void a_new_row_outdates_only_the_answers_about_it(void **state)
 
 /* --- kept reads ------------------------------------------------------------------------------- */
 
-static void a_kept_read_ends_with_a_commit_or_its_request(void **state)
+static void a_kept_read_ends_with_a_commit_or_its_request(void **)
 {
     DEFER(db_pool_close) struct db_pool *pool = NULL;
     DEFER(db_close) struct db           *writer = server_open(&on_server, DB_OF_BANK), *page = NULL;
     struct matter                        m = matter_n(0);
-    (void)state;
     assert_ok(db_pool_open(&writer, &pool));
     assert_ok(db_session_open(pool, &writer));
     assert_ok(db_session_open(pool, &page));

@@ -60,11 +60,10 @@ static enum gz_err commit_matter(struct db *session, uint64_t n)
     return db_commit(session);
 }
 
-static void each_sees_of_others_what_is_committed(void **state)
+static void each_sees_of_others_what_is_committed(void **)
 {
     DEFER(db_close) struct db *other = NULL;
     struct matter              m;
-    (void)state;
     assert_ok(db_session_open(pool, &other));
     assert_ok(db_begin_early(db));
     add_matter(0, &m);
@@ -83,11 +82,10 @@ static void each_sees_of_others_what_is_committed(void **state)
     assert_int_equal(count_matters(other), 2);
 }
 
-static void who_waits_between_statements_holds_no_connection(void **state)
+static void who_waits_between_statements_holds_no_connection(void **)
 {
     struct db       *sessions[MANY], *first = NULL;
     struct statement q = {0};
-    (void)state;
     for (size_t i = 0; i < MANY; i++) {
         assert_ok(db_session_open(pool, &sessions[i]));
         assert_ok(begin_reading(sessions[i], &q));
@@ -98,10 +96,9 @@ static void who_waits_between_statements_holds_no_connection(void **state)
     for (size_t i = 0; i < MANY; i++) db_close(&sessions[i]);
 }
 
-static void statements_of_one_session_share_a_connection(void **state)
+static void statements_of_one_session_share_a_connection(void **)
 {
     DEFER(statement_end) struct statement outer = {0}, inner = {0}, person = {0}, wrong = {0};
-    (void)state;
     assert_ok(statement_read(db->identity, "SELECT count(*) FROM migration", &person));
     assert_ok(begin_reading(db, &outer));
     assert_ok(begin_reading(db, &inner));
@@ -116,11 +113,10 @@ static void statements_of_one_session_share_a_connection(void **state)
     assert_null(db->borrowed);
 }
 
-static void readers_that_stand_still_hold_up_nobody(void **state)
+static void readers_that_stand_still_hold_up_nobody(void **)
 {
     struct db       *sessions[MANY];
     struct statement q[MANY] = {0};
-    (void)state;
     for (size_t i = 0; i < MANY; i++) {
         assert_ok(db_session_open(pool, &sessions[i]));
         assert_ok(begin_reading(sessions[i], &q[i]));
@@ -142,11 +138,10 @@ static enum gz_err read_long(struct db *session)
     return statement_row(&q);
 }
 
-static void breaking_off_ends_one_session_alone(void **state)
+static void breaking_off_ends_one_session_alone(void **)
 {
     DEFER(db_close) struct db *other = NULL;
     _Atomic bool               is_over = true;
-    (void)state;
     assert_ok(db_session_open(pool, &other));
     db_read_until(db, &is_over);
     assert_err(read_long(db), GZ_BUSY);
@@ -156,11 +151,10 @@ static void breaking_off_ends_one_session_alone(void **state)
 }
 
 /* It would read one database and write another. */
-static void no_connection_goes_to_another_file(void **state)
+static void no_connection_goes_to_another_file(void **)
 {
     DEFER(db_close) struct db *another = NULL, *beside = NULL;
     char                       path[512];
-    (void)state;
     (void)snprintf(path, sizeof path, "%s", in_folder("db"));
     assert_ok(open_code(in_folder("another"), &another));
     db_close(&another);
@@ -187,12 +181,11 @@ static void *call_often(void *ctx)
     return NULL;
 }
 
-static void threads_read_what_they_have_written(void **state)
+static void threads_read_what_they_have_written(void **)
 {
     pthread_t        threads[MANY];
     _Atomic uint64_t next = 0;
     void            *failed = NULL;
-    (void)state;
     for (size_t i = 0; i < MANY; i++)
         assert_int_equal(pthread_create(&threads[i], NULL, call_often, (void *)&next), 0);
     for (size_t i = 0; i < MANY; i++) {
@@ -253,11 +246,10 @@ static void nested_readers_share_a_fixed_number_of_connections(void **state)
     assert_int_equal(count_server_sessions(), 1 + PG_READ_CONNECTIONS_MAX);
 }
 
-static void all_statements_stay_prepared_up_to_the_limit(void **state)
+static void all_statements_stay_prepared_up_to_the_limit(void **)
 {
     static char texts[DB_STATEMENTS_MAX + 1][16];
     size_t      kept = 0;
-    (void)state;
     for (size_t i = 0; i < 2 * COUNT_OF(texts); i++) {
         DEFER(statement_end) struct statement q = {0};
         const size_t                          n = i % COUNT_OF(texts);
@@ -280,9 +272,8 @@ static int64_t cache_kib(struct db *session)
     return -column_i64(&q, 0);
 }
 
-static void only_the_writer_has_a_large_cache(void **state)
+static void only_the_writer_has_a_large_cache(void **)
 {
-    (void)state;
     assert_int_equal(cache_kib(db), 1024);
     assert_int_equal(cache_kib(db->identity), 1024);
     assert_ok(db_begin(db));

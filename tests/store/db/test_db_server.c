@@ -20,11 +20,10 @@ static void assert_refused(struct db_server server, enum db_kind kind, enum gz_e
     assert_false(contains(buf_bytes(&why), BYTES_LIT("s3cret")));
 }
 
-static void what_cannot_be_used_is_refused_with_its_remedy(void **state)
+static void what_cannot_be_used_is_refused_with_its_remedy(void **)
 {
     const struct test_database ascii = server_name(NULL), absent = server_name("absent");
     char                       url[1024];
-    (void)state;
     (void)snprintf(url, sizeof url, "%s&password=s3cret", on_server.url);
     assert_refused((struct db_server){url, "", "", 0}, DB_OF_BANK, GZ_MALFORMED,
                    "database_password_file");
@@ -44,12 +43,11 @@ static void what_cannot_be_used_is_refused_with_its_remedy(void **state)
                    "CREATE DATABASE");
 }
 
-static void a_copy_of_the_folder_is_refused_while_the_true_one_is_connected(void **state)
+static void a_copy_of_the_folder_is_refused_while_the_true_one_is_connected(void **)
 {
     const struct db_server own = {on_server.url, "", "a'1", 0}, copy = {on_server.url, "", "b", 0};
     DEFER(db_close) struct db *process = NULL, *command = NULL, *looking = NULL, *trial = NULL;
     DEFER(buf_fini) struct buf why = {0};
-    (void)state;
     assert_ok(db_server_open(&copy, DB_OF_BANK, DB_LOOK, &looking, &why));
     assert_ok(db_server_open(&own, DB_OF_BANK, DB_MAKE, &process, &why));
     assert_ok(db_server_open(&own, DB_OF_BANK, DB_MIGRATE, &command, &why));
@@ -57,10 +55,9 @@ static void a_copy_of_the_folder_is_refused_while_the_true_one_is_connected(void
     assert_true(contains(buf_bytes(&why), BYTES_LIT("a'1")));
 }
 
-static void a_password_may_be_saved_on_windows(void **state)
+static void a_password_may_be_saved_on_windows(void **)
 {
     DEFER(pg_connection_settings_fini) struct pg_connection_settings login = {0};
-    (void)state;
     assert_ok(file_create(in_folder("password"), BYTES_LIT("\xef\xbb\xbfp 'w\r\n"), 0600));
     assert_ok(pg_connection_settings_init(
         &(struct db_server){on_server.url, in_folder("password"), "", 0}, &login,
@@ -93,12 +90,11 @@ static enum gz_err compare_audit(void *ctx, int64_t id, const struct audit *a)
     return GZ_OK;
 }
 
-static void any_bytes_come_back_from_a_long_list(void **state)
+static void any_bytes_come_back_from_a_long_list(void **)
 {
     enum { ROWS = 4 * PG_FETCH_ROWS };
     uint8_t room[32];
     size_t  n = 0;
-    (void)state;
     assert_ok(db_begin(db));
     for (size_t i = 0; i < ROWS; i++)
         assert_ok(audit_add(db, &(struct audit){.at_ms = 1, .detail = odd_text(i, room)}));
@@ -107,10 +103,9 @@ static void any_bytes_come_back_from_a_long_list(void **state)
     assert_int_equal(n, ROWS);
 }
 
-static void a_row_without_its_parent_is_found(void **state)
+static void a_row_without_its_parent_is_found(void **)
 {
     DEFER(buf_fini) struct buf why = {0};
-    (void)state;
     assert_ok(alter_rows(db, "ALTER TABLE loan_look DROP CONSTRAINT loan_look_loan_id_fkey;"
                              "INSERT INTO loan_look VALUES (7, 1, 1); ALTER TABLE loan_look"
                              " ADD FOREIGN KEY (loan_id) REFERENCES matter NOT VALID"));
@@ -127,9 +122,8 @@ static void end_sessions(void)
                              on_server.name));
 }
 
-static void an_idle_connection_that_broke_is_not_felt(void **state)
+static void an_idle_connection_that_broke_is_not_felt(void **)
 {
-    (void)state;
     take_in_many(0, 1);
     end_sessions();
     assert_int_equal(count_records(), 1);
@@ -138,10 +132,9 @@ static void an_idle_connection_that_broke_is_not_felt(void **state)
     assert_int_equal(db_server_health(db).state, DB_SERVER_HEALTHY);
 }
 
-static void a_transaction_does_not_go_on_over_a_new_connection(void **state)
+static void a_transaction_does_not_go_on_over_a_new_connection(void **)
 {
     struct matter m;
-    (void)state;
     assert_ok(db_begin(db));
     add_matter(0, &m);
     end_sessions();
@@ -152,10 +145,9 @@ static void a_transaction_does_not_go_on_over_a_new_connection(void **state)
 }
 
 /* Shutting the reading side lets the commit go out, and loses its answer. */
-static void a_commit_without_an_answer_is_asked_about(void **state)
+static void a_commit_without_an_answer_is_asked_about(void **)
 {
     struct matter m;
-    (void)state;
     assert_ok(db_begin(db));
     add_matter(0, &m);
     assert_int_equal(shutdown(PQsocket(db->link->c), SHUT_RD), 0);
@@ -171,11 +163,10 @@ static void a_commit_without_an_answer_is_asked_about(void **state)
 }
 
 /* As behind a proxy: the program's end of the connection is dead, and the server's stays open. */
-static void an_abandoned_session_is_ended(void **state)
+static void an_abandoned_session_is_ended(void **)
 {
     struct matter m;
     int           dead[2];
-    (void)state;
     assert_ok(db_begin(db));
     add_matter(0, &m);
     DEFER(file_close) int kept_open = dup(PQsocket(db->link->c));
@@ -191,9 +182,8 @@ static void an_abandoned_session_is_ended(void **state)
 
 /* A hardened server withdraws pg_terminate_backend. This role cannot do that, so a view that is
  * found first makes the server refuse the same statement. */
-static void a_reconnect_needs_no_right_to_end_sessions(void **state)
+static void a_reconnect_needs_no_right_to_end_sessions(void **)
 {
-    (void)state;
     assert_ok(pg_link_run_sql(db->link, "CREATE TEMP VIEW pg_stat_activity AS SELECT 1 AS nothing",
                               NULL));
     assert_ok(pg_lock_holder_replace_own_session(db->link));
@@ -201,19 +191,17 @@ static void a_reconnect_needs_no_right_to_end_sessions(void **state)
 }
 
 /* A pooler that does not reset its sessions may return the same one, with the mark on it. */
-static void a_reconnect_spares_the_new_session(void **state)
+static void a_reconnect_spares_the_new_session(void **)
 {
     const int pid = PQbackendPID(db->link->c);
-    (void)state;
     assert_ok(pg_lock_holder_replace_own_session(db->link));
     take_in_many(0, 1);
     assert_int_equal(PQbackendPID(db->link->c), pid);
 }
 
-static void a_pipelined_transaction_meets_the_same_losses(void **state)
+static void a_pipelined_transaction_meets_the_same_losses(void **)
 {
     struct matter m;
-    (void)state;
     end_sessions();
     assert_ok(db_begin_pipelined(db, DB_SYNCED_AT_COMMIT));
     assert_err(matter_next(db, 0, &m), GZ_MISSING);
@@ -249,9 +237,8 @@ static bool survives_with_epoch(int64_t epoch, bool writes)
     return WEXITSTATUS(status) == SURVIVED;
 }
 
-static void a_pipelined_transaction_checks_the_lease_first(void **state)
+static void a_pipelined_transaction_checks_the_lease_first(void **)
 {
-    (void)state;
     assert_ok(alter_rows(db, "CREATE SCHEMA pair; CREATE TABLE pair.lease AS SELECT 12 AS epoch"));
     for (int writes = 0; writes < 2; writes++) {
         assert_true(survives_with_epoch(12, writes));
@@ -259,9 +246,8 @@ static void a_pipelined_transaction_checks_the_lease_first(void **state)
     }
 }
 
-static void a_server_that_is_away_is_told_and_found_again(void **state)
+static void a_server_that_is_away_is_told_and_found_again(void **)
 {
-    (void)state;
     assert_true(server_order("ALTER DATABASE %s ALLOW_CONNECTIONS false", on_server.name));
     end_sessions();
     assert_err(db_begin(db), GZ_BUSY);
@@ -272,9 +258,8 @@ static void a_server_that_is_away_is_told_and_found_again(void **state)
     assert_int_equal(db_server_health(db).state, DB_SERVER_HEALTHY);
 }
 
-static void nothing_is_written_to_a_server_that_lacks_a_commit(void **state)
+static void nothing_is_written_to_a_server_that_lacks_a_commit(void **)
 {
-    (void)state;
     take_in_many(0, 1);
     assert_ok(alter_rows(db, "UPDATE last_commit SET n = n - 1"));
     end_sessions();
@@ -301,20 +286,18 @@ static void *add_beside(void *own)
     return add_audits(own) == GZ_OK ? own : NULL;
 }
 
-static enum gz_err count_audit(void *ctx, int64_t id, const struct audit *a)
+static enum gz_err count_audit(void *ctx, int64_t, const struct audit *)
 {
-    (void)id, (void)a;
     ++*(size_t *)ctx;
     return GZ_OK;
 }
 
 /* Each row of the audit is chained to the one before. */
-static void writers_that_share_no_turn_go_one_at_a_time(void **state)
+static void writers_that_share_no_turn_go_one_at_a_time(void **)
 {
     DEFER(db_close) struct db *other = server_open(&on_server, DB_OF_BANK);
     pthread_t                  thread;
     size_t                     n = 0;
-    (void)state;
     assert_int_equal(pthread_create(&thread, NULL, add_beside, other), 0);
     assert_ok(add_audits(db));
     assert_int_equal(pthread_join(thread, NULL), 0);
@@ -329,14 +312,13 @@ static enum gz_err write_one_audit_row(void)
     return db_commit(db);
 }
 
-static void the_holder_of_a_lock_is_named_until_it_lets_go(void **state)
+static void the_holder_of_a_lock_is_named_until_it_lets_go(void **)
 {
     static const char *const   locks[] = {"BEGIN; SELECT pg_advisory_xact_lock(" PG_WRITE_LOCK_KEY
                                           ")",
                                           "BEGIN; LOCK audit IN SHARE MODE"};
     DEFER(db_close) struct db *other = server_open(&on_server, DB_OF_BANK);
     char                       pid[32];
-    (void)state;
     (void)snprintf(pid, sizeof pid, "pid=%d ", PQbackendPID(other->link->c));
     assert_ok(pg_link_run_sql(db->link, "SET lock_timeout = 50", NULL));
     for (size_t i = 0; i < COUNT_OF(locks); i++) {
@@ -355,12 +337,11 @@ static void the_holder_of_a_lock_is_named_until_it_lets_go(void **state)
 }
 
 /* A long read blocks an administrator's ALTER TABLE, and every write queues behind that. */
-static void a_session_that_only_waits_for_a_table_is_named_too(void **state)
+static void a_session_that_only_waits_for_a_table_is_named_too(void **)
 {
     DEFER(db_close) struct db *reader = server_open(&on_server, DB_OF_BANK);
     DEFER(db_close) struct db *admin = server_open(&on_server, DB_OF_BANK);
     char                       pid[32];
-    (void)state;
     (void)snprintf(pid, sizeof pid, "pid=%d ", PQbackendPID(admin->link->c));
     assert_ok(pg_link_run_sql(db->link, "SET lock_timeout = 50", NULL));
     assert_ok(pg_link_run_sql(reader->link, "BEGIN; SELECT count(*) FROM audit", NULL));
@@ -373,9 +354,8 @@ static void a_session_that_only_waits_for_a_table_is_named_too(void **state)
     assert_non_null(strstr(health.cause, pid));
 }
 
-static void a_full_disk_of_the_server_raises_an_alarm(void **state)
+static void a_full_disk_of_the_server_raises_an_alarm(void **)
 {
-    (void)state;
     assert_ok(pg_link_run_sql(db->link,
                               "CREATE FUNCTION no_room() RETURNS trigger LANGUAGE plpgsql"
                               " AS 'BEGIN RAISE disk_full; END';"

@@ -14,9 +14,8 @@ static void assert_translated(const char *sql, const char *schema, const char *e
     assert_string_equal(out.p, expected);
 }
 
-static void words_change_and_quoted_texts_do_not(void **state)
+static void words_change_and_quoted_texts_do_not(void **)
 {
-    (void)state;
     assert_translated("SELECT ?, ?3, ?, ?1, x'00ff', 'IS NOT ? it''s TEXT', text", NULL,
                       "SELECT $1, $3, $4, $1, '\\x00ff'::bytea, 'IS NOT ? it''s TEXT', text");
     assert_translated("SELECT a IS NOT b, a IS NOT NULL FROM t", "s",
@@ -102,13 +101,12 @@ static void assert_all_prepared(struct db *db, const struct buf *program, size_t
     assert_true(found >= least);
 }
 
-static void every_text_of_the_program_is_prepared(void **state)
+static void every_text_of_the_program_is_prepared(void **)
 {
     const struct test_database of_bank = server_make_bank(), of_court = server_make_empty();
     DEFER(buf_fini) struct buf program = {0};
     DEFER(db_close) struct db *bank = server_open(&of_bank, DB_OF_BANK);
     DEFER(db_close) struct db *court = server_open(&of_court, DB_OF_COURT);
-    (void)state;
     assert_ok(file_read(getenv("GUZHENG"), INT32_MAX, &program));
     assert_ok(buf_add_byte(&program, 0));
     assert_all_prepared(bank, &program, 350);

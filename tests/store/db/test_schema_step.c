@@ -36,10 +36,9 @@ static enum gz_err start_newer(struct schema s)
     return migration_run(newer);
 }
 
-static void the_older_program_goes_on_until_something_is_dropped(void **state)
+static void the_older_program_goes_on_until_something_is_dropped(void **)
 {
     struct statement q = {0};
-    (void)state;
     take_in_many(0, 2);
     assert_ok(start_newer(schema_with(adding, NULL)));
     take_in_many(2, 2); /* by what it had prepared before */
@@ -57,7 +56,7 @@ static void the_older_program_goes_on_until_something_is_dropped(void **state)
     assert_err(migration_check(db), GZ_CONFLICT);
 }
 
-static void a_step_that_would_break_the_older_one_does_not_run(void **state)
+static void a_step_that_would_break_the_older_one_does_not_run(void **)
 {
     static const char *const breaking[] = {
         "DROP TABLE nonce",
@@ -71,7 +70,6 @@ static void a_step_that_would_break_the_older_one_does_not_run(void **state)
         "INSERT INTO robot_visit (system, at_ms) VALUES ('', 1)",
         "DELETE FROM stray"};
     uint64_t version = 0;
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(breaking); i++)
         assert_err(start_newer(schema_with(adding, breaking[i])), GZ_MALFORMED);
     assert_ok(migration_version(db, &version));

@@ -16,9 +16,8 @@ static enum gz_err check_bound_values(void)
     return GZ_OK;
 }
 
-static void arguments_are_bound_by_their_types(void **state)
+static void arguments_are_bound_by_their_types(void **)
 {
-    (void)state;
     assert_ok(check_bound_values());
 }
 
@@ -40,11 +39,10 @@ static enum gz_err sum_ids(uint64_t above, int64_t *sum)
     return GZ_OK;
 }
 
-static void queries_return_their_rows_or_their_error(void **state)
+static void queries_return_their_rows_or_their_error(void **)
 {
     struct matter m;
     int64_t       sum = 0;
-    (void)state;
     assert_ok(db_begin(db));
     for (uint64_t n = 1; n <= 5; n++) add_matter(n, &m);
     assert_ok(db_commit(db));
@@ -55,11 +53,10 @@ static void queries_return_their_rows_or_their_error(void **state)
     assert_err(sum_ids(UINT64_MAX, &sum), GZ_LIMIT);
 }
 
-static void a_change_counts_its_rows(void **state)
+static void a_change_counts_its_rows(void **)
 {
     struct matter m;
     uint64_t      changed = 0;
-    (void)state;
     assert_ok(db_begin(db));
     for (uint64_t n = 1; n <= 3; n++) add_matter(n, &m);
     assert_ok(DB_CHANGE(&changed, db, "DELETE FROM matter WHERE id > ?", 1));

@@ -1,7 +1,6 @@
 /* Turns to write: one at a time, first come first served, and no wait without an end. */
 #include <pthread.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <unistd.h>
 

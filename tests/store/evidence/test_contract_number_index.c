@@ -32,9 +32,8 @@ static int64_t find_similar(uint64_t n, int64_t similarity)
     return loan_id;
 }
 
-static void only_another_number_with_a_contract_is_similar(void **state)
+static void only_another_number_with_a_contract_is_similar(void **)
 {
-    (void)state;
     assert_ok(db_begin(db));
     add_loan(1, 7, false);
     assert_int_equal(find_similar(3, 7), 0);
@@ -54,9 +53,8 @@ static int64_t count_contracts_read(void)
 }
 
 /* The first search fixes the plan while the tables are empty, as in a new bank. */
-static void postgresql_reads_no_contract_for_a_new_number(void **state)
+static void postgresql_reads_no_contract_for_a_new_number(void **)
 {
-    (void)state;
     if (!tests_on_server()) skip();
     assert_ok(db_begin(db));
     assert_int_equal(find_similar(LOANS, LOANS), 0);

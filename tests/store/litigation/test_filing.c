@@ -34,11 +34,10 @@ static struct filing add_one(const char *reference, int64_t due_s)
     return f;
 }
 
-static void what_a_robot_files_is_not_due_here(void **state)
+static void what_a_robot_files_is_not_due_here(void **)
 {
     int64_t ids[4], at_s;
     size_t  n;
-    (void)state;
     assert_ok(db_begin(db));
     DEFER(filing_fini) struct filing f = add_one("s", 7);
     const struct website_filing_row  s = {.filing_id = f.id, .website = "site", .task_id = 1};
@@ -55,11 +54,10 @@ static enum gz_err join_receipt(void *ctx, const char *receipt)
 }
 
 /* A robot that has just handed in one suit may get the next at once, over the same amount. */
-static void receipts_of_other_suits_are_known(void **state)
+static void receipts_of_other_suits_are_known(void **)
 {
     DEFER(buf_fini) struct buf all = {0};
     struct robot_task          t = {.script_name = "court-filing", .state = ROBOT_DONE};
-    (void)state;
     assert_ok(db_begin(db));
     DEFER(filing_fini) struct filing f = add_one("r", 7), g = add_one("q", 7);
     struct website_filing_row        s = {.filing_id = f.id, .website = "甲", .task_id = 99};
@@ -80,12 +78,11 @@ static void receipts_of_other_suits_are_known(void **state)
     assert_true(bytes_eq(buf_bytes(&all), BYTES_LIT("S-1 ")));
 }
 
-static void a_filing_comes_back_whole(void **state)
+static void a_filing_comes_back_whole(void **)
 {
     DEFER(filing_fini) struct filing found = {0};
     int64_t                          ids[4], at_s = 0;
     size_t                           n;
-    (void)state;
     assert_ok(db_begin(db));
     DEFER(filing_fini) struct filing first = add_one("b", 7);
     DEFER(filing_fini) struct filing later = add_one("a", 9);
@@ -111,10 +108,9 @@ static void a_filing_comes_back_whole(void **state)
     assert_sound();
 }
 
-static void files_are_known_by_their_content(void **state)
+static void files_are_known_by_their_content(void **)
 {
     DEFER(filing_file_fini) struct filing_file next = {0};
-    (void)state;
     assert_ok(db_begin(db));
     DEFER(filing_fini) struct filing f = add_one("a", 1);
     struct filing_file               paper = {.filing_id = f.id, .sm3 = hash_n(1), .size = 5};
@@ -147,17 +143,15 @@ static void files_are_known_by_their_content(void **state)
     filing_file_fini(&paper);
 }
 
-static enum gz_err count_todo(void *ctx, const struct filing_todo *t)
+static enum gz_err count_todo(void *ctx, const struct filing_todo *)
 {
-    (void)t;
     ++*(size_t *)ctx;
     return GZ_OK;
 }
 
-static void a_task_told_twice_is_one(void **state)
+static void a_task_told_twice_is_one(void **)
 {
     size_t n = 0;
-    (void)state;
     assert_ok(db_begin(db));
     DEFER(filing_fini) struct filing f = add_one("a", 1);
     const struct filing_todo         fee = {f.id, FILING_TASK_FEE, 1, BYTES_LIT("")};
@@ -173,10 +167,9 @@ static void a_task_told_twice_is_one(void **state)
     assert_ok(db_commit(db));
 }
 
-static void the_feed_begins_empty(void **state)
+static void the_feed_begins_empty(void **)
 {
     DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
-    (void)state;
     assert_ok(court_sync_state_get(db, &feed));
     assert_true(feed.next_cursor[0] == 0 && feed.full_read_ms == 0 && feed.court_rules.n == 0);
     (void)snprintf(feed.next_cursor, sizeof feed.next_cursor, "41");

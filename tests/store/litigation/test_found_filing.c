@@ -20,12 +20,11 @@ static enum gz_err join_reference(void *ctx, const struct filing_known_only_to_c
     return buf_addf(ctx, "%s ", f->reference);
 }
 
-static void who_decides_is_asked_until_he_has(void **state)
+static void who_decides_is_asked_until_he_has(void **)
 {
     DEFER(buf_fini) struct buf                                               waiting = {0};
     DEFER(filing_known_only_to_court_fini) struct filing_known_only_to_court next = {0};
     uint64_t                                                                 open, foreign, taken;
-    (void)state;
     assert_ok(db_begin(db));
     put("b", FOUND_UNREAD, 1);
     put("a", FOUND_HOMELESS, 2);
@@ -57,10 +56,9 @@ static void who_decides_is_asked_until_he_has(void **state)
     assert_sound();
 }
 
-static void one_that_was_put_off_lets_others_go_before_it(void **state)
+static void one_that_was_put_off_lets_others_go_before_it(void **)
 {
     DEFER(filing_known_only_to_court_fini) struct filing_known_only_to_court next = {0};
-    (void)state;
     assert_ok(db_begin(db));
     put("a", FOUND_UNREAD, 1);
     put("b", FOUND_UNREAD, 2);
@@ -80,14 +78,13 @@ static bool covers(int64_t at_ms)
     return is;
 }
 
-static void a_lost_time_has_a_begin_and_an_end(void **state)
+static void a_lost_time_has_a_begin_and_an_end(void **)
 {
     struct period_lost_in_db_restore first = {.start_ms = 100, .detected_ms = 200}, last = {0};
     struct period_lost_in_db_restore second = {
         .start_ms = 500, .detected_ms = 600, .lost_records = 4};
     uint64_t lost;
     int64_t  since_ms;
-    (void)state;
     assert_err(period_lost_in_db_restore_get_newest(db, &last), GZ_MISSING);
     assert_ok(db_begin(db));
     assert_ok(period_lost_in_db_restore_add(db, &first));

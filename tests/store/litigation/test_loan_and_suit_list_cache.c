@@ -50,14 +50,13 @@ static void put_overview(struct cached_list_entry o, const char *sealed)
 
 /* The loan is not listed while its suit stands; the suit is made anew with each draft, and with
  * each record. */
-static void a_suit_takes_the_loan_s_place(void **state)
+static void a_suit_takes_the_loan_s_place(void **)
 {
     struct matter  m;
     struct seen    unsued = {0}, own = {0};
     struct account a = {
         .role = ROLE_OFFICER, .name = "a", .person = "x", .branch = "x", .password = "x"};
     struct suit suit = {.reference = "S1", .state = SUIT_DRAFTING, .version = 1, .drafted_ms = 5};
-    (void)state;
     assert_ok(db_begin(db));
     add_matter(1, &m);
     put_overview((struct cached_list_entry){.matter_id = m.id, .source_version = 1}, "in default");
@@ -93,11 +92,10 @@ static void a_suit_takes_the_loan_s_place(void **state)
     assert_ok(db_commit(db));
 }
 
-static void robots_go_by_themselves_where_somebody_was_reminded(void **state)
+static void robots_go_by_themselves_where_somebody_was_reminded(void **)
 {
     struct matter m;
     struct seen   s = {0};
-    (void)state;
     assert_ok(db_begin(db));
     add_matter(1, &m);
     put_overview((struct cached_list_entry){.matter_id = m.id, .source_version = 1}, "in default");
@@ -109,11 +107,10 @@ static void robots_go_by_themselves_where_somebody_was_reminded(void **state)
     assert_ok(db_commit(db));
 }
 
-static void changes_come_in_their_order(void **state)
+static void changes_come_in_their_order(void **)
 {
     struct matter m[3];
     struct seen   s = {0};
-    (void)state;
     assert_ok(db_begin(db));
     for (size_t i = 0; i < COUNT_OF(m); i++) {
         add_matter(i, &m[i]);
@@ -131,12 +128,11 @@ static enum gz_err see_matter(void *ctx, int64_t matter_id)
     return see_overview(ctx, &(struct cached_list_entry){.matter_id = matter_id});
 }
 
-static void changes_name_the_loans_to_look_at(void **state)
+static void changes_name_the_loans_to_look_at(void **)
 {
     struct matter late, other, sound;
     struct seen   changed = {0};
     int64_t       place = 0;
-    (void)state;
     assert_ok(db_begin(db));
     add_matter(1, &late);
     add_matter(2, &other);

@@ -66,11 +66,10 @@ static void add_loans(struct matter m[3])
     assert_ok(list_cache_put(db, &o));
 }
 
-static void news_come_first_for_loans_that_are_listed_then_the_newest(void **state)
+static void news_come_first_for_loans_that_are_listed_then_the_newest(void **)
 {
     struct matter m[3], undrawn;
     size_t        later = 0;
-    (void)state;
     add_loans(m);
     add_matter(9, &undrawn);
     take_kind(&undrawn, "loan.contract");
@@ -87,10 +86,9 @@ static void news_come_first_for_loans_that_are_listed_then_the_newest(void **sta
     assert_ok(db_commit(db));
 }
 
-static void imported_loans_wait_for_older_news(void **state)
+static void imported_loans_wait_for_older_news(void **)
 {
     struct matter m[3];
-    (void)state;
     add_loans(m);
     take_kind(&m[1], "loan.repayment");
     take_kind(&m[0], "case.ledger");
@@ -99,10 +97,9 @@ static void imported_loans_wait_for_older_news(void **state)
     assert_ok(db_commit(db));
 }
 
-static void what_comes_during_a_look_gets_another(void **state)
+static void what_comes_during_a_look_gets_another(void **)
 {
     struct matter m[3];
-    (void)state;
     add_loans(m);
     take_kind(&m[1], "loan.repayment");
     const struct due first = due_now();
@@ -116,10 +113,9 @@ static void what_comes_during_a_look_gets_another(void **state)
     assert_ok(db_commit(db));
 }
 
-static void one_that_waits_for_the_courts_goes_before_a_night_s_work(void **state)
+static void one_that_waits_for_the_courts_goes_before_a_night_s_work(void **)
 {
     struct matter m[3];
-    (void)state;
     add_loans(m);
     const struct due all = due_with((struct screening_queue_progress){.default_rules_hash = 1});
     assert_true(all.n == 3 && all.list[2].loan_id == m[2].id);
@@ -129,10 +125,9 @@ static void one_that_waits_for_the_courts_goes_before_a_night_s_work(void **stat
     assert_ok(db_commit(db));
 }
 
-static void other_answers_are_about_listed_loans_and_other_terms_about_all(void **state)
+static void other_answers_are_about_listed_loans_and_other_terms_about_all(void **)
 {
     struct matter m[3];
-    (void)state;
     add_loans(m);
     struct due d = due_with((struct screening_queue_progress){.settings_hash = 1, .day = 5});
     assert_true(d.n == 1 && d.list[0].loan_id == m[0].id);
@@ -147,11 +142,10 @@ static void other_answers_are_about_listed_loans_and_other_terms_about_all(void 
     assert_ok(db_commit(db));
 }
 
-static void a_destroyed_loan_is_looked_at_once_more(void **state)
+static void a_destroyed_loan_is_looked_at_once_more(void **)
 {
     struct matter                            m[3];
     struct loan_facts_for_pre_suit_screening signs;
-    (void)state;
     add_loans(m);
     assert_ok(get_loan_facts_for_pre_suit_screening(db, m[0].id, &signs));
     assert_true(signs.has_drawdown && signs.has_list_entry && !signs.has_debtor_notice &&

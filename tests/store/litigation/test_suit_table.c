@@ -34,7 +34,7 @@ static void assert_approval_outlasts_drafts(struct suit *s)
     }
 }
 
-static void a_suit_comes_back_whole(void **state)
+static void a_suit_comes_back_whole(void **)
 {
     DEFER(suit_fini)
     struct suit                  s = {.reference = "S20261221-0001",
@@ -45,7 +45,6 @@ static void a_suit_comes_back_whole(void **state)
     DEFER(suit_fini) struct suit found = {0};
     struct matter                m;
     uint64_t                     count;
-    (void)state;
     assert_ok(buf_add_str(&s.encrypted_draft, "sealed"));
     assert_ok(db_begin(db));
     add_matter(1, &m);

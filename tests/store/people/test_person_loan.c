@@ -24,11 +24,10 @@ static void add_loan(const uint8_t person[PERSON_HASH_SIZE], int64_t matter_id,
     assert_ok(person_loan_add(db, &p));
 }
 
-static void each_finds_his_own(void **state)
+static void each_finds_his_own(void **)
 {
     struct matter m[2];
     struct found  f = {0};
-    (void)state;
     assert_ok(db_begin(db));
     for (uint64_t i = 0; i < COUNT_OF(m); i++) add_matter(i, &m[i]);
     add_loan(one, m[0].id, PERSON_GUARANTOR);
@@ -44,11 +43,10 @@ static void each_finds_his_own(void **state)
     assert_err(person_loan_check(db, other, m[1].id), GZ_MISSING);
 }
 
-static void a_loan_takes_its_rows_along(void **state)
+static void a_loan_takes_its_rows_along(void **)
 {
     struct matter m;
     struct found  f = {0};
-    (void)state;
     assert_ok(db_begin(db));
     add_matter(1, &m);
     add_loan(one, m.id, PERSON_BORROWER);
@@ -59,12 +57,11 @@ static void a_loan_takes_its_rows_along(void **state)
 }
 
 /* Of what was recorded before there was an index too. */
-static void records_of_parties_come_in_their_order(void **state)
+static void records_of_parties_come_in_their_order(void **)
 {
     static const char *const kinds[] = {"loan.party", "loan.contract", "evidence.correction"};
     struct matter            m;
     int64_t                  ids[COUNT_OF(kinds)];
-    (void)state;
     assert_ok(db_begin(db));
     add_matter(1, &m);
     for (uint64_t i = 0; i < COUNT_OF(kinds); i++) {

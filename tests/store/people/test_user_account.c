@@ -15,10 +15,9 @@ static struct account make_account(const char *name, enum role role)
     return a;
 }
 
-static void what_was_added_is_found_and_changed(void **state)
+static void what_was_added_is_found_and_changed(void **)
 {
     struct account a = make_account("yu.yajing", ROLE_OFFICER), found;
-    (void)state;
     assert_ok(account_get(db, BYTES_LIT("yu.yajing"), &found));
     assert_int_equal(found.id, a.id);
     assert_string_equal(found.person, "于雅静");
@@ -33,10 +32,9 @@ static void what_was_added_is_found_and_changed(void **state)
     assert_err(account_get(db, BYTES_LIT("nobody"), &a), GZ_MISSING);
 }
 
-static void names_are_unique_and_plain(void **state)
+static void names_are_unique_and_plain(void **)
 {
     struct account a = make_account("a", ROLE_REVIEWER);
-    (void)state;
     assert_ok(db_begin(db));
     assert_err(account_add(db, &a), GZ_CONFLICT);
     (void)snprintf(a.name, sizeof a.name, "%s", "A b");

@@ -16,11 +16,10 @@ static void add_task(int64_t matter_id, const char *flow, enum robot_task_state 
     robot_task_fini(&t);
 }
 
-static void demand_counts_what_may_begin(void **state)
+static void demand_counts_what_may_begin(void **)
 {
     struct matter             m;
     struct robot_task_backlog ledger, customer;
-    (void)state;
     assert_ok(db_begin(db));
     add_matter(1, &m);
     add_task(m.id, "loan-ledger", ROBOT_WAITING, 0);
@@ -61,10 +60,9 @@ static int64_t see_robot(int64_t at_ms, const char *browser)
     return seen_ms;
 }
 
-static void idle_robot_writes_seldom(void **state)
+static void idle_robot_writes_seldom(void **)
 {
     char browser[16] = "";
-    (void)state;
     assert_int_equal(see_robot(NOW_MS, ""), NOW_MS);
     assert_int_equal(see_robot(NOW_MS + 2000, ""), NOW_MS);
     assert_int_equal(see_robot(NOW_MS + 3000, "chrome 1"), NOW_MS + 3000); /* news */

@@ -30,11 +30,10 @@ static enum gz_err note_head(void *ctx, const struct robot_task_metadata *h)
     return GZ_OK;
 }
 
-static void open_ones_and_late_ones_the_newest_first(void **state)
+static void open_ones_and_late_ones_the_newest_first(void **)
 {
     struct matter m;
     struct seen   s = {0};
-    (void)state;
     assert_ok(db_begin(db));
     add_matter(1, &m);
     loan = m.id;

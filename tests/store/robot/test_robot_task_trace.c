@@ -40,16 +40,14 @@ static void begin_with_loan(void)
     loan = m.id;
 }
 
-static enum gz_err count_step(void *ctx, struct bytes sealed)
+static enum gz_err count_step(void *ctx, struct bytes)
 {
-    (void)sealed;
     ++*(int *)ctx;
     return GZ_OK;
 }
 
-static enum gz_err count_file(void *ctx, int64_t id)
+static enum gz_err count_file(void *ctx, int64_t)
 {
-    (void)id;
     ++*(int *)ctx;
     return GZ_OK;
 }
@@ -63,10 +61,9 @@ static int count_left(int64_t task)
     return n;
 }
 
-static void files_of_tasks_that_ended_before_go_in_pieces(void **state)
+static void files_of_tasks_that_ended_before_go_in_pieces(void **)
 {
     uint64_t removed = 0;
-    (void)state;
     begin_with_loan();
     const int64_t over = add_task(900, 800), late = add_task(1000, 800), runs = add_task(0, 800);
     assert_ok(robot_file_delete_old(db, 1000, 1, &removed));
@@ -84,10 +81,9 @@ static void files_of_tasks_that_ended_before_go_in_pieces(void **state)
 }
 
 /* Somebody may let it go on after his holidays. */
-static void a_stopped_filing_keeps_its_papers(void **state)
+static void a_stopped_filing_keeps_its_papers(void **)
 {
     uint64_t removed = 0;
-    (void)state;
     begin_with_loan();
     for (int s = ROBOT_DONE; s <= ROBOT_STOPPED; s++) {
         DEFER(robot_task_fini) struct robot_task t = {0};
@@ -106,11 +102,10 @@ static void a_stopped_filing_keeps_its_papers(void **state)
     assert_ok(db_commit(db));
 }
 
-static void tasks_go_with_all_that_belongs_to_them(void **state)
+static void tasks_go_with_all_that_belongs_to_them(void **)
 {
     struct robot_task found;
     uint64_t          removed = 0;
-    (void)state;
     begin_with_loan();
     const int64_t first = add_task(800, 800), second = add_task(900, 800), runs = add_task(0, 1);
     assert_ok(robot_task_delete_old(db, 1000, 1, &removed));

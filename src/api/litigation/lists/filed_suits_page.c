@@ -96,7 +96,7 @@ static enum gz_err files_only_by_hand(const struct case_site *site, struct buf *
 /* Returns the list of filed suits. A polling page sends a version tag (like an ETag) and gets only
  * the changes since that version. The tag becomes invalid when the user's permissions change or a
  * new year begins, because a new batch's name contains the year. */
-static enum gz_err get_filed_suits_and_batches(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_filed_suits_and_batches(void *ctx, struct page_call *call, json_t **)
 {
     const struct litigation_pages_context *p = ctx;
     const struct date                      today = date_in_beijing(call->now);
@@ -106,7 +106,6 @@ static enum gz_err get_filed_suits_and_batches(void *ctx, struct page_call *call
     const size_t                           prefix_length =
         (size_t)snprintf(mark, sizeof mark, "%llx-%d-",
                          (unsigned long long)hash_account_permissions(&call->permit), today.year);
-    (void)answer;
     TRY(litigation_pages_require_feature_available(p, call));
     if (strncmp(asked, mark, prefix_length) == 0)
         (void)(text_to_u64(bytes_str(asked + prefix_length), UINT64_MAX,
@@ -183,12 +182,11 @@ static enum gz_err read_filing_document_into_reply(const struct litigation_pages
 
 /* Sends one of a filing's documents. The web UI may not embed a PDF in a frame, so it can ask for
  * the PDF's pages as images (api/file_preview_and_download.h). */
-static enum gz_err get_filing_document(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_filing_document(void *ctx, struct page_call *call, json_t **)
 {
     struct litigation_pages_context *p = ctx;
     char                             name[COURT_PAPER_NAME_MAX + 1];
     const char                      *view = http_query(call->request, "view");
-    (void)answer;
     if (bytes_eq(call->path_values[1], BYTES_LIT("receipt.pdf")))
         return relay_court_pdf(p->site, call, "receipt.pdf", "收件回执.pdf");
     if (bytes_eq(call->path_values[1], BYTES_LIT("report.pdf")))
@@ -205,12 +203,11 @@ static enum gz_err get_filing_document(void *ctx, struct page_call *call, json_t
     return GZ_OK;
 }
 
-static enum gz_err get_withdrawal_motion_pdf(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_withdrawal_motion_pdf(void *ctx, struct page_call *call, json_t **)
 {
     struct litigation_pages_context *p = ctx;
     const char                      *reason = http_query(call->request, "reason");
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
-    (void)answer;
     TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
     const struct suit_access_context v = {l, p->board, &call->who, &call->permit};
     TRY(withdrawal_motion_pdf(&v, call->path_values[0], bytes_str(reason == NULL ? "" : reason),
@@ -284,10 +281,9 @@ static enum gz_err open_amendment_upload(void *ctx, struct page_call *call, void
     return GZ_OK;
 }
 
-static enum gz_err append_motion_upload_chunk(void *state, struct bytes chunk, struct buf *why)
+static enum gz_err append_motion_upload_chunk(void *state, struct bytes chunk, struct buf *)
 {
     struct signed_motion_upload *w = state;
-    (void)why;
     return buf_add(&w->request, chunk);
 }
 

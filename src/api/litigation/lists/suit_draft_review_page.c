@@ -43,15 +43,14 @@ static enum gz_err compute_review_queue_cache_version(void *ctx, struct hasher *
     return GZ_OK;
 }
 
-static enum gz_err build_review_queue(void *ctx, struct account_id_filter *account_filter,
+static enum gz_err build_review_queue(void *ctx, struct account_id_filter *,
                                       struct buf *out)
 {
     const struct review_queue_query *x = ctx;
-    (void)account_filter;
     return review_queue_write_json(&x->reviewer, x->today, x->group_max, out);
 }
 
-static enum gz_err get_review_queue(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_review_queue(void *ctx, struct page_call *call, json_t **)
 {
     struct litigation_pages_context *p = ctx;
     struct review_queue_query        x = {reviewer_of(p, call), date_in_beijing(call->now),
@@ -64,7 +63,6 @@ static enum gz_err get_review_queue(void *ctx, struct page_call *call, json_t **
                                               .read_version = compute_review_queue_cache_version,
                                               .build = build_review_queue};
     struct hash                          digest;
-    (void)answer;
     TRY(litigation_pages_require_feature_available(p, call));
     TRY(response_cache_get(&p->answers, &q, &call->reply->body, &digest));
     return page_reply_if_changed(call, digest);
@@ -148,14 +146,13 @@ static uint64_t draft_version_in_request(const json_t *request)
 
 /* Approves one draft suit or returns it to its drafter. The draft's warnings count as confirmed,
  * because the page showed them to the reviewer. */
-static enum gz_err post_review_decision(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_review_decision(void *ctx, struct page_call *call, json_t **)
 {
     const struct litigation_pages_context *p = ctx;
     const struct reviewer_accessing_queue  r = reviewer_of(p, call);
     const char                            *act = json_member_str(call->body, "act");
     const bool                             is_return = strcmp(act, "return") == 0;
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
-    (void)answer;
     TRY(litigation_pages_require_feature_available(p, call));
     TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
     const struct suit_access_context v = {l, p->board, &call->who, &call->permit};

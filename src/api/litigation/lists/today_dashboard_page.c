@@ -153,7 +153,7 @@ static struct hash dashboard_version_tag(struct hash                          di
     return hasher_end(&mark);
 }
 
-static enum gz_err get_dashboard(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_dashboard(void *ctx, struct page_call *call, json_t **)
 {
     struct litigation_pages_context *p = ctx;
     DEFER(wiped_buf_fini) struct buf text = {0};
@@ -169,7 +169,6 @@ static enum gz_err get_dashboard(void *ctx, struct page_call *call, json_t **ans
                                 dashboard_recent_events_start_s(date_in_beijing(call->now)),
                                 call->now, &progress.records));
     const struct hash mark = dashboard_version_tag(digest, &progress);
-    (void)answer;
     if (!page_client_has_current_version(call, mark))
         TRY(reply_from_cached_dashboard(buf_bytes(&text), &progress, call->reply));
     return page_reply_if_changed(call, mark);
@@ -187,11 +186,10 @@ static enum gz_err build_case_steps(void *ctx, struct account_id_filter *exclude
     return case_steps_write_json(&l, out);
 }
 
-static enum gz_err get_case_steps(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_case_steps(void *ctx, struct page_call *call, json_t **)
 {
     struct litigation_pages_context *p = ctx;
     struct hash                      digest;
-    (void)answer;
     TRY(litigation_pages_require_feature_available(p, call));
     DB_SESSION(db, p->bank->pool);
     struct dashboard_request             x = {p, call, db, {.page = p, .permit = &call->permit}};
@@ -312,13 +310,12 @@ static enum gz_err post_reassign_todos(void *ctx, struct page_call *call, json_t
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-static enum gz_err post_mark_todos_seen(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_mark_todos_seen(void *ctx, struct page_call *call, json_t **)
 {
     const struct litigation_pages_context *p = ctx;
     const json_t                          *keys = json_object_get(call->body, "keys");
     DEFER(todo_selection_fini)
     struct todo_selection c = {.filter = SHOW_ALL, .keys = json_object()};
-    (void)answer;
     if (!json_is_array(keys) || json_array_size(keys) > TODAY_SEEN_MAX)
         return refusef(&call->why, GZ_MALFORMED, "keys 请列出看过的行，一次最多 %d 行",
                        TODAY_SEEN_MAX);

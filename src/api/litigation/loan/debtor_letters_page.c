@@ -140,10 +140,9 @@ static enum gz_err post_create_debtor_letters(void *ctx, struct page_call *call,
     return debtor_letters_draft(&c.letter_context, &asked, answer, &call->why);
 }
 
-static enum gz_err post_print_debtor_letters(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_print_debtor_letters(void *ctx, struct page_call *call, json_t **)
 {
     DEFER(letter_request_context_fini) struct debtor_letter_request_context c = {0};
-    (void)answer;
     TRY(open_letter_request_context(ctx, call, &c));
     TRY(debtor_letters_print(&c.letter_context, json_object_get(call->body, "numbers"),
                              &call->reply->body, &call->why));

@@ -241,15 +241,13 @@ static enum gz_err send_loan_records_as_file(void *ctx, struct page_call *call,
     return GZ_OK;
 }
 
-static enum gz_err post_print_records(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_print_records(void *ctx, struct page_call *call, json_t **)
 {
-    (void)answer;
     return send_loan_records_as_file(ctx, call, records_export_pdf, "application/pdf");
 }
 
-static enum gz_err post_download_evidence_zip(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_download_evidence_zip(void *ctx, struct page_call *call, json_t **)
 {
-    (void)answer;
     return send_loan_records_as_file(ctx, call, records_export_packages, "application/zip");
 }
 

@@ -371,9 +371,8 @@ static enum gz_err post_validate_ocr_corrections(void *ctx, struct page_call *ca
 }
 
 static enum gz_err discard_ocr_result(const struct scan_request_context *v, int64_t id,
-                                      json_t *answer, struct buf *why)
+                                      json_t *, struct buf *why)
 {
-    (void)answer;
     return scan_discard(v->l, &v->call->who, id, json_member_str(v->call->body, "reason"),
                         v->call->now, why);
 }

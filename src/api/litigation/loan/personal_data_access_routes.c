@@ -131,10 +131,9 @@ static enum gz_err change_export_request_state(struct db *db, struct page_call *
     return add_reason_to_client_error(call, e, why);
 }
 
-static enum gz_err post_export_request_decision(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_export_request_decision(void *ctx, struct page_call *call, json_t **)
 {
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
-    (void)answer;
     TRY(acquire_litigation_context(ctx, call, &l));
     const char *act = json_member_str(call->body, "act");
     if (strcmp(act, "allow") == 0) return change_export_request_state(l->db, call, EXPORT_APPROVED);
@@ -146,7 +145,7 @@ static enum gz_err post_export_request_decision(void *ctx, struct page_call *cal
 
 /* Sends the export's ZIP. The export is marked as downloaded only after the file is built, so a
  * failure does not require a new approval. */
-static enum gz_err download_export(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err download_export(void *ctx, struct page_call *call, json_t **)
 {
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     DEFER(buf_fini) struct buf                                   selection = {0}, watermark = {0};
@@ -154,7 +153,6 @@ static enum gz_err download_export(void *ctx, struct page_call *call, json_t **a
     struct permission_request                                    reading = call->permit;
     const char                                                  *why = EXPORT_IS_MISSING;
     char number[EXPORT_NUMBER_SIZE], at[EXPORT_TIME_SIZE];
-    (void)answer;
     TRY(acquire_litigation_context(ctx, call, &l));
     enum gz_err e =
         export_request_get(l->db, parse_export_number_to_id(call->path_values[0]), &x, &selection);

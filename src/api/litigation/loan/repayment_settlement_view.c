@@ -256,14 +256,13 @@ static enum settlement_worklist_group worklist_group_of_settlement(
 }
 
 static enum gz_err add_settlement_to_listing(void *ctx, const struct repayment_settlement *s,
-                                             const struct loan_branch *lent_by)
+                                             const struct loan_branch *)
 {
     struct settlement_list_builder      *x = ctx;
     const struct settlement_status_texts caption = settlement_status_texts_of(s);
     const struct dated_sum               next = s->progress.next_instalment;
     json_t *actions = settlement_actions_json(s, x->who), *summary = NULL;
     int64_t day = 0;
-    (void)lent_by;
     if (settlement_has_open_offer(s)) {
         day = date_to_days(settlement_offer_deadline(&s->state_machine.newest_offer));
         summary = format_yuan_sum("合计 ", s->state_machine.newest_offer.sum);

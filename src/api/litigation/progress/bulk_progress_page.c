@@ -95,11 +95,9 @@ static json_t *step_json(const struct bulk_step *s)
                           PUT_IF(s->begins_group, "begins_group", json_true()));
 }
 
-static enum gz_err get_steps(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_steps(void *, struct page_call *, json_t **answer)
 {
     DEFER(json_unref) json_t *steps = json_array();
-    (void)ctx;
-    (void)call;
     for (size_t i = 0; i < COUNT_OF(bulk_steps); i++)
         TRY(json_append(steps, step_json(&bulk_steps[i])));
     return json_assign_or_fail_if_null(

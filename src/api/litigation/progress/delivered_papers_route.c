@@ -99,13 +99,12 @@ static enum gz_err append_paper(const struct delivery *d, struct bytes file, jso
     return append_match(d, &paper, list);
 }
 
-static enum gz_err post_delivered_papers(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_delivered_papers(void *, struct page_call *call, json_t **answer)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
     struct delivery                     d = {0};
     DEFER(json_unref) json_t           *papers = json_array();
     struct bytes                        file;
-    (void)ctx;
     TRY(decode_delivery(call->body, &pool, &d, &call->why));
     if (page_call_get_uploaded_file(call, "paper", DELIVERY_FILES_MAX + 1, &file))
         return refusef(&call->why, GZ_MALFORMED, "每次至多识别 %d 个文件", DELIVERY_FILES_MAX);

@@ -130,12 +130,11 @@ static enum gz_err get_hearings(void *ctx, struct page_call *call, json_t **answ
                                        json_pack("{s:O, s:I}", "hearings", list, "mine", mine));
 }
 
-static enum gz_err get_hearing_calendar(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_hearing_calendar(void *ctx, struct page_call *call, json_t **)
 {
     const struct litigation_pages_context *p = ctx;
     const char                            *whose = http_query(call->request, "whose");
     const bool                             is_mine = whose != NULL && strcmp(whose, "mine") == 0;
-    (void)answer;
     if (whose != NULL && !is_mine && strcmp(whose, "all") != 0)
         return refuse(&call->why, GZ_MALFORMED, "whose 请写 mine 或 all");
     DB_SESSION(db, p->bank->pool);

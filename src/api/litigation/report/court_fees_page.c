@@ -15,9 +15,8 @@
 
 enum { FEE_BATCH_MAX = 50, FEE_CREDIT_DAYS = 2, FEE_ACCOUNTS_MAX = 200 };
 
-static bool has_fee_payment_or_refund_due(const void *ctx, const struct suit_figures *f)
+static bool has_fee_payment_or_refund_due(const void *, const struct suit_figures *f)
 {
-    (void)ctx;
     return f->fee.pay_by.year != 0 || f->fee.refund_by.year != 0;
 }
 
@@ -149,9 +148,8 @@ static enum gz_err reply_with_court_fee_lists(const struct court_fee_lists *shee
 
 /* --- where each case's fees have gone --------------------------------------------------------- */
 
-static bool has_paid_fees(const void *ctx, const struct suit_figures *f)
+static bool has_paid_fees(const void *, const struct suit_figures *f)
 {
-    (void)ctx;
     return f->fee.account.paid > 0;
 }
 
@@ -181,13 +179,12 @@ static enum gz_err add_account_row(const struct suit_report_entry *s, struct buf
     return buf_add_byte(out, '}');
 }
 
-static enum gz_err get_fee_accounts(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_fee_accounts(void *ctx, struct page_call *call, json_t **)
 {
     const struct litigation_pages_context                       *p = ctx;
     DEFER(suit_report_snapshot_fini) struct suit_report_snapshot suits = {0};
     struct buf                                                  *out = &call->reply->body;
     struct fee_account                                           total = {0};
-    (void)answer;
     TRY(litigation_pages_require_feature_available(p, call));
     TRY(suit_report_snapshot_read(&(struct suit_report_query){p->board, p->days, &call->permit,
                                                               date_in_beijing(call->now),
@@ -215,13 +212,12 @@ static enum gz_err get_fee_accounts(void *ctx, struct page_call *call, json_t **
 
 /* --- the lists of what is open, and their entries --------------------------------------------- */
 
-static enum gz_err get_court_fee_lists(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_court_fee_lists(void *ctx, struct page_call *call, json_t **)
 {
     const struct litigation_pages_context                       *p = ctx;
     const struct date                                            today = date_in_beijing(call->now);
     DEFER(suit_report_snapshot_fini) struct suit_report_snapshot suits = {0};
     DEFER(court_fee_lists_fini) struct court_fee_lists           sheet = {0};
-    (void)answer;
     TRY(litigation_pages_require_feature_available(p, call));
     TRY(suit_report_snapshot_read(&(struct suit_report_query){p->board, p->days, &call->permit,
                                                               today, has_fee_payment_or_refund_due,

@@ -9,9 +9,8 @@
 #include "host/json_ref.h"
 #include "host/json_text.h"
 
-static bool is_suit_in_enforcement(const void *ctx, const struct suit_figures *f)
+static bool is_suit_in_enforcement(const void *, const struct suit_figures *f)
 {
-    (void)ctx;
     return is_enforcement_stage(f->stage);
 }
 
@@ -28,12 +27,11 @@ static enum gz_err add_enforcement_row(const struct suit_report_entry *s, struct
     return buf_add_all(out, ",\"enforcement\":", s->enforcement, "}");
 }
 
-static enum gz_err get_enforcement_report(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_enforcement_report(void *ctx, struct page_call *call, json_t **)
 {
     const struct litigation_pages_context                       *p = ctx;
     DEFER(suit_report_snapshot_fini) struct suit_report_snapshot suits = {0};
     struct buf                                                  *body = &call->reply->body;
-    (void)answer;
     TRY(litigation_pages_require_feature_available(p, call));
     TRY(suit_report_snapshot_read(&(struct suit_report_query){p->board, p->days, &call->permit,
                                                               date_in_beijing(call->now),

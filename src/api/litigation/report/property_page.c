@@ -68,14 +68,13 @@ static enum gz_err add_row(const struct page_call *call, const struct listed_pro
     return buf_add_byte(out, '}');
 }
 
-static enum gz_err get_property(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_property(void *ctx, struct page_call *call, json_t **)
 {
     const struct litigation_pages_context         *p = ctx;
     DEFER(property_list_fini) struct property_list list = {0};
     struct buf                                    *body = &call->reply->body;
     struct property_page                           page;
     size_t                                         shown_n = 0;
-    (void)answer;
     TRY(litigation_pages_require_feature_available(p, call));
     TRY(read_page(call, &page));
     TRY(property_list_read((struct suit_report_query){p->board, p->days, &call->permit,

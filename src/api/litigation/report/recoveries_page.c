@@ -29,10 +29,8 @@ static void recovery_report_data_fini(struct recovery_report_data *r)
     former_officers_fini(&r->officers);
 }
 
-static bool accept_any_suit(const void *ctx, const struct suit_figures *f)
+static bool accept_any_suit(const void *, const struct suit_figures *)
 {
-    (void)ctx;
-    (void)f;
     return true;
 }
 

@@ -171,10 +171,9 @@ static bool offer_link_to_suit_tab(const struct draft_problem_context *p, const 
     return name != NULL;
 }
 
-static bool offer_link_to_review_scans(const struct draft_problem_context *p,
+static bool offer_link_to_review_scans(const struct draft_problem_context *,
                                        const char *remedy_argument, json_t *actions)
 {
-    (void)p;
     append_link_action("前往识别待确认", json_string("/robots/recognitions"), actions);
     return remedy_argument[0] == 0;
 }
@@ -226,10 +225,9 @@ static bool offer_button_to_redraft_suit(const struct draft_problem_context *p,
     return remedy_argument[0] == 0;
 }
 
-static bool offer_undo_decision_not_to_sue(const struct draft_problem_context *p,
+static bool offer_undo_decision_not_to_sue(const struct draft_problem_context *,
                                            const char *remedy_argument, json_t *actions)
 {
-    (void)p;
     append_action_json(actions, &(struct ui_action_button){.key = "undo",
                                                            .extra_body_fields = json_pack(
                                                                "{s:s}", "demand", OPEN_ITEM_END),
@@ -237,10 +235,9 @@ static bool offer_undo_decision_not_to_sue(const struct draft_problem_context *p
     return remedy_argument[0] == 0;
 }
 
-static bool offer_no_button(const struct draft_problem_context *p, const char *remedy_argument,
-                            json_t *actions)
+static bool offer_no_button(const struct draft_problem_context *, const char *remedy_argument,
+                            json_t *)
 {
-    (void)p, (void)actions;
     return remedy_argument[0] == 0;
 }
 

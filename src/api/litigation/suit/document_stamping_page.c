@@ -176,12 +176,11 @@ static enum gz_err mark_reply_as_pdf(struct http_reply *reply)
     return GZ_OK;
 }
 
-static enum gz_err get_stamped_document(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_stamped_document(void *ctx, struct page_call *call, json_t **)
 {
     DEFER(stamping_request_fini) struct stamping_page_request  c = {0};
     DEFER(suit_fini) struct suit                               s = {0};
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
-    (void)answer;
     TRY(stamping_request_begin(ctx, call, &c));
     TRY(select_suit_for_stamping_if_allowed(&c, call->path_values[0]));
     TRY(suit_get_by_id(c.l->db, c.suits[0], &s));
@@ -225,12 +224,11 @@ static enum gz_err add_suit_documents_to_print_job(const struct stamping_page_re
     return GZ_OK;
 }
 
-static enum gz_err get_documents_to_print(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_documents_to_print(void *ctx, struct page_call *call, json_t **)
 {
     DEFER(stamping_request_fini) struct stamping_page_request c = {0};
     DEFER(pdf_join_list_fini) struct pdf_join_list            stack = {0};
     const char *asked = http_query(call->request, "references");
-    (void)answer;
     TRY(stamping_request_begin(ctx, call, &c));
     for (struct bytes rest = bytes_str(asked == NULL ? "" : asked); rest.n > 0;) {
         const size_t n = bytes_find(rest, ',');

@@ -327,7 +327,7 @@ static enum gz_err remove_chosen_branch(const struct litigation_context *l, stru
     return refuse(&call->why, GZ_CONFLICT, "该支行已删除、已有贷款，或不由您管理：请刷新页面");
 }
 
-static enum gz_err post_suit_settings(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err post_suit_settings(void *ctx, struct page_call *call, json_t **)
 {
     const json_t *body = call->body;
     const char   *act = json_member_str(body, "act");
@@ -344,7 +344,6 @@ static enum gz_err post_suit_settings(void *ctx, struct page_call *call, json_t 
 
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     DEFER(json_unref) json_t                                    *places = NULL;
-    (void)answer;
     TRY(litigation_context_acquire(((const struct settings_page *)ctx)->pool, &l, &call->why));
     TRY(settings_list_branches_and_templates(l, NULL, &places));
     if (strcmp(act, ACT_REMOVE) == 0) return remove_chosen_branch(l, call, places, &c);

@@ -151,13 +151,12 @@ static enum gz_err get_motion(void *ctx, struct page_call *call, json_t **answer
 
 /* Sends one of a motion's documents, sealed if it has a seal. With ?scan it sends the uploaded
  * scans that await confirmation, and with ?plain the unsealed version for printing. */
-static enum gz_err get_motion_document_pdf(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err get_motion_document_pdf(void *ctx, struct page_call *call, json_t **)
 {
     DEFER(motion_request_fini) struct motion_request           c = {0};
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
     struct buf                                                *pdf = &call->reply->body;
     uint64_t                                                   number = 0;
-    (void)answer;
     TRY(begin_request_and_load_suit(ctx, call, &c));
     TRY(load_motion_by_reference(&c, call->path_values[1]));
     TRY(motion_render_documents_for_sealing(&c.action_context, &seals));
@@ -175,10 +174,9 @@ static enum gz_err get_motion_document_pdf(void *ctx, struct page_call *call, js
     return GZ_OK;
 }
 
-static enum gz_err send_motion_package(void *ctx, struct page_call *call, json_t **answer)
+static enum gz_err send_motion_package(void *ctx, struct page_call *call, json_t **)
 {
     DEFER(motion_request_fini) struct motion_request c = {0};
-    (void)answer;
     TRY(begin_request_and_load_suit(ctx, call, &c));
     TRY(load_motion_by_reference(&c, call->path_values[1]));
     audit_note_set_item_description(motion_kind_title(c.action_context.motion.kind));

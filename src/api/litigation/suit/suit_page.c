@@ -49,22 +49,20 @@ static enum gz_err build_correctable_facts_json(struct suit_page_request *c, jso
     return suit_correctable_facts_json(c->l, c->page, &c->view, answer);
 }
 
-static enum gz_err send_suit_documents_json(struct suit_page_request *c, json_t **answer)
+static enum gz_err send_suit_documents_json(struct suit_page_request *c, json_t **)
 {
     struct http_reply *reply = c->page->reply;
-    (void)answer;
     TRY(suit_view_write_documents(c->l, &c->view, &reply->body));
     reply->content_type = "application/json";
     reply->status = 200;
     return GZ_OK;
 }
 
-static enum gz_err send_suit_document_file(struct suit_page_request *c, json_t **answer)
+static enum gz_err send_suit_document_file(struct suit_page_request *c, json_t **)
 {
     struct http_reply *reply = c->page->reply;
     const enum gz_err  e =
         suit_view_render_document(c->l, &c->view, c->page->path_values[1], &reply->body);
-    (void)answer;
     if (e == GZ_MISSING) (void)buf_add_str(&c->page->why, "本案无此文书");
     TRY(e);
     TRY(suit_gate_pass_download(c->l, &c->view.row, &c->page->why));
@@ -88,11 +86,10 @@ static enum gz_err refuse_held_download(struct suit_page_request *c)
     return suit_gate_refuse(&c->view.problems, SUIT_WAY_DOWNLOAD, &c->page->why);
 }
 
-static enum gz_err send_suit_zip(struct suit_page_request *c, json_t **answer)
+static enum gz_err send_suit_zip(struct suit_page_request *c, json_t **)
 {
     struct http_reply         *reply = c->page->reply;
     DEFER(buf_fini) struct buf stamp = {0};
-    (void)answer;
     TRY(refuse_held_download(c));
     TRY(export_append_attribution_text(c->page, &stamp));
     const enum gz_err e =
@@ -114,12 +111,11 @@ static enum gz_err choose_version_to_pack(struct suit_page_request *c, struct su
     return refuse_held_download(c);
 }
 
-static enum gz_err send_upload_package(struct suit_page_request *c, json_t **answer)
+static enum gz_err send_upload_package(struct suit_page_request *c, json_t **)
 {
     struct http_reply *reply = c->page->reply;
     const json_t      *limit = json_object_get(c->page->body, "file_mb");
     const json_int_t   file_mb = json_integer_value(limit);
-    (void)answer;
     if (limit != NULL && (file_mb < 1 || file_mb > UPLOAD_FILE_MB_MAX))
         return refusef(&c->page->why, GZ_MALFORMED, "单个文件的上限须为 1 至 %d 的整数（MB）",
                        UPLOAD_FILE_MB_MAX);
@@ -134,13 +130,12 @@ static enum gz_err send_upload_package(struct suit_page_request *c, json_t **ans
     return GZ_OK;
 }
 
-static enum gz_err send_evidence_original(struct suit_page_request *c, json_t **answer)
+static enum gz_err send_evidence_original(struct suit_page_request *c, json_t **)
 {
     struct http_reply *reply = c->page->reply;
     enum gz_err e = suit_view_has_record(&c->view, c->page->path_values[1]) ? GZ_OK : GZ_MISSING;
     const char *which = http_query(c->page->request, "file");
     uint64_t    n = 1;
-    (void)answer;
     if (which != NULL && text_to_u64(bytes_str(which), CATALOG_FIELDS_MAX, &n) != GZ_OK)
         e = GZ_MISSING;
     if (e == GZ_OK)
@@ -201,15 +196,14 @@ static enum gz_err draft_suit(struct suit_page_request *c, json_t **answer)
 }
 
 static enum gz_err save_staff_response_to_draft_problem(struct suit_page_request *c,
-                                                        json_t                  **answer)
+                                                        json_t                  **)
 {
-    (void)answer;
     if (c->view.row.id != 0 && json_member_is(c->page->body, "act", "still_owed"))
         return lacking_loan_confirm_owed(c->l->db, &c->page->who, &c->view.row, &c->page->why);
     return draft_problem_store_staff_response(c->l, c->page, &c->view);
 }
 
-static enum gz_err review_suit(struct suit_page_request *c, json_t **answer)
+static enum gz_err review_suit(struct suit_page_request *c, json_t **)
 {
     static const struct {
         const char            *name;
@@ -220,7 +214,6 @@ static enum gz_err review_suit(struct suit_page_request *c, json_t **answer)
                 {"release", SUIT_APPROVE}};
     const json_t *body = c->page->body;
     const char   *act = json_string_value(json_object_get(body, "act"));
-    (void)answer;
     for (size_t i = 0; act != NULL && i < COUNT_OF(acts); i++) {
         const struct suit_review_request r = {
             .action = acts[i].act,

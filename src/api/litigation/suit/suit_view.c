@@ -185,13 +185,12 @@ static const char *suit_history_event_label(struct bytes action)
     return NULL;
 }
 
-static enum gz_err add_audited_action_to_history(void *ctx, int64_t id, const struct audit *a)
+static enum gz_err add_audited_action_to_history(void *ctx, int64_t, const struct audit *a)
 {
     const struct suit_history_builder *x = ctx;
     const char                        *label = suit_history_event_label(a->action);
     struct account                     by;
     char                               at[TIME_TEXT_SIZE];
-    (void)id;
     if (label == NULL || !bytes_starts(a->detail, bytes_str(x->reference))) return GZ_OK;
     const enum gz_err e = account_get(x->db, a->who, &by);
     const struct time then = {.s = a->at_ms / 1000};

@@ -51,10 +51,9 @@ static enum gz_err set_common_template_values(const struct filed_suit_defendant_
 }
 
 static enum gz_err render_form_as_pdf(void *out, const struct paper *form,
-                                      const struct paper *complaint)
+                                      const struct paper *)
 {
     DEFER(fonts_close) struct fonts *fonts = NULL;
-    (void)complaint;
     TRY(fonts_open(NULL, &fonts, NULL));
     return court_document_render_pdf(fonts, form, out);
 }

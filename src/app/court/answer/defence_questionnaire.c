@@ -58,10 +58,9 @@ static enum gz_err read_question_from_form(const struct paper *form, size_t *row
 }
 
 static enum gz_err collect_questions_from_form(void *ctx, const struct paper *form,
-                                               const struct paper *complaint)
+                                               const struct paper *)
 {
     struct defence_questionnaire *all = ctx;
-    (void)complaint;
     all->jurisdiction_statement = pool_copy_string(&all->pool, form->head);
     for (size_t at = 0; at < form->rows_n;) TRY(read_question_from_form(form, &at, all));
     return GZ_OK;

@@ -415,11 +415,10 @@ static void resendable_file_collector_fini(struct files_to_resend_collector *x)
 }
 
 static enum gz_err collect_file_if_sendable(void *ctx, const struct case_file_item_row *r,
-                                            struct bytes name, struct bytes note)
+                                            struct bytes, struct bytes)
 {
     struct files_to_resend_collector *x = ctx;
     const struct suit_file_key        key = {r->filed_id, r->number};
-    (void)name, (void)note;
     if (case_file_unsendable_reason(x->system, r) != NULL) return GZ_OK;
     return buf_add(&x->sendable_keys, (struct bytes){(const uint8_t *)&key, sizeof key});
 }

@@ -77,11 +77,10 @@ static void signed_request_fini(struct signed_request *r)
     http_answer_fini(&r->answer);
 }
 
-static bool should_keep_waiting_for_response(void *ctx, uint64_t received)
+static bool should_keep_waiting_for_response(void *ctx, uint64_t)
 {
     struct signed_request *r = ctx;
     const int64_t          now_ms = clock_monotonic_ms();
-    (void)received;
     if (r->call.meanwhile != NULL && now_ms >= r->deadline_ms - r->request.timeout_ms + LATE_MS) {
         r->call.meanwhile(r->call.ctx);
         r->deadline_ms += clock_monotonic_ms() - now_ms;

@@ -63,11 +63,9 @@ struct download_file_selection {
 };
 
 static enum gz_err add_file_to_download_if_wanted(void *ctx, const struct case_file_item_row *r,
-                                                  struct bytes name, struct bytes note)
+                                                  struct bytes, struct bytes)
 {
     struct download_file_selection *choice = ctx;
-    (void)name;
-    (void)note;
     if (choice->download->has_all_documents ? r->is_struck_out : !case_file_item_awaits_transfer(r))
         return GZ_OK;
     choice->n++;

@@ -85,9 +85,8 @@ static bool is_party_field(const struct mapping_file_validator *c, const char *n
            is_complaint_element_name(c, name);
 }
 
-static bool is_party_type(const struct mapping_file_validator *c, const char *name)
+static bool is_party_type(const struct mapping_file_validator *, const char *name)
 {
-    (void)c;
     return word_is_in_list("person organisation", name);
 }
 

@@ -42,10 +42,9 @@ static void add_issue_to_dispute(struct case_dispute *c, struct disputed_issue i
 }
 
 static enum gz_err collect_plaintiff_statements(void *ctx, const struct paper *form,
-                                                const struct paper *complaint)
+                                                const struct paper *)
 {
     struct case_dispute *c = ctx;
-    (void)complaint;
     for (size_t i = 0; i < form->rows_n; i++) {
         for (const struct answerable_complaint_row *row = defence_rows;
              row < defence_rows + DEFENCE_ROWS; row++) {

@@ -461,10 +461,9 @@ static enum gz_err write_draft_or_final_docx(const struct decision_draft *draft,
 }
 
 static enum gz_err write_filled_draft(void *ctx, const struct paper *form,
-                                      const struct paper *complaint)
+                                      const struct paper *)
 {
     const struct draft_output *o = ctx;
-    (void)complaint;
     if (o->is_docx) return write_draft_or_final_docx(o->draft, *form, o->out);
     for (size_t i = 0; i < form->rows_n; i++) {
         const struct bytes style = form->rows[i].cells[0], text = form->rows[i].cells[1];

@@ -238,9 +238,8 @@ static enum gz_err transfer_by_jurisdiction_ruling(struct staff_action_context *
 }
 
 static enum gz_err action_transfer_filing(struct staff_action_context *d,
-                                          enum court_filing_state      to)
+                                          enum court_filing_state)
 {
-    (void)to;
     if (d->filing->state == COURT_ACCEPTED) return transfer_by_jurisdiction_ruling(d);
     if (d->filing->state != COURT_RECEIVED && d->filing->state != COURT_SUPPLEMENT_DUE)
         return refuse(d->why, GZ_CONFLICT, "该申请的当前状态不允许移送");
@@ -470,18 +469,16 @@ static enum gz_err require_suit_referred_to_judge(const struct staff_action_cont
 }
 
 static enum gz_err action_uphold_acceptance_of_suit(struct staff_action_context *d,
-                                                    enum court_filing_state      to)
+                                                    enum court_filing_state)
 {
-    (void)to;
     TRY(require_suit_referred_to_judge(d));
     return prepare_docket_entry_for_correction(d, CORRECTION_UPHELD);
 }
 
 /* Enters a judge's dismissal in the docket. The suit's state stays unchanged, because the dismissal
  * may be appealed and only the case system closes a case. */
-static enum gz_err action_dismiss_suit(struct staff_action_context *d, enum court_filing_state to)
+static enum gz_err action_dismiss_suit(struct staff_action_context *d, enum court_filing_state)
 {
-    (void)to;
     TRY(require_suit_referred_to_judge(d));
     if (!has_uploaded_pdf(d)) return refuse(d->why, GZ_MALFORMED, "须附裁定书 (--ruling FILE.pdf)");
     d->entry.code = DISMISSED_CODE;

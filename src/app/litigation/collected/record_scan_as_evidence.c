@@ -57,11 +57,10 @@ struct scan_record_input {
     struct bytes source, file;
 };
 
-static bool pass_scan_file_to_record_parser(void *ctx, struct bytes name,
+static bool pass_scan_file_to_record_parser(void *ctx, struct bytes,
                                             struct json_item_part *out)
 {
     const struct scan_record_input *x = ctx;
-    (void)name;
     *out = (struct json_item_part){.content = x->file, .size = x->file.n};
     return true;
 }

@@ -119,10 +119,9 @@ static bool has_open_notice_of_kind(const struct new_notice *n)
 /* A pasted line or a delivered paper finds every loan of its case, but the fee is due only once. */
 static enum gz_err check_other_loan_lacks_notice(const void                   *ctx,
                                                  const struct suit_in_history *other,
-                                                 const struct manual_entries  *entries)
+                                                 const struct manual_entries  *)
 {
     const struct new_notice *n = ctx;
-    (void)entries;
     POOL_EACH(fee, other->fee_noticed.notices)
         if (fee->kind == n->sum.kind &&
             (noticed_fee_is_open(fee) || days_since_1970_or_zero(fee->on) == n->day))

@@ -28,11 +28,10 @@ void generated_exhibit_fini(struct generated_exhibit *e)
 
 /* Supplies the exhibit's PDF to the parser of submitted records (json_item_read), as if the PDF
  * were a part of a multipart HTTP request. */
-static bool pass_exhibit_pdf_to_record_parser(void *ctx, struct bytes name,
+static bool pass_exhibit_pdf_to_record_parser(void *ctx, struct bytes,
                                               struct json_item_part *out)
 {
     const struct generated_exhibit *e = ctx;
-    (void)name;
     *out = (struct json_item_part){.content = buf_bytes(&e->pdf), .size = e->pdf.n};
     return true;
 }

@@ -11,10 +11,9 @@
 
 enum { TARGET_MAX = 512, URL_MAX = 1024 };
 
-static bool should_keep_waiting_for_response(void *ctx, uint64_t received)
+static bool should_keep_waiting_for_response(void *ctx, uint64_t)
 {
     const struct court_client *c = ctx;
-    (void)received;
     if (c->parent != NULL && c->parent->is_stopping) return false;
     return !c->is_stopping && clock_monotonic_ms() < c->deadline_ms;
 }

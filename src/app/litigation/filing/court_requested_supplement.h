@@ -3,7 +3,6 @@
  * get nothing new, since the court will notice that too. */
 #pragma once
 #include <jansson.h>
-#include <stdbool.h>
 
 #include "app/decoded_filing_status.h"
 #include "base/err.h"

@@ -306,9 +306,8 @@ static enum gz_err add_suit_fields(const struct litigation_context *l, struct pa
     return filing_json_fit_elements(l, f, json_object_get(filing, "elements"));
 }
 
-static enum gz_err add_placeholder_document(void *ctx, const char *file_name, const struct paper *p)
+static enum gz_err add_placeholder_document(void *ctx, const char *file_name, const struct paper *)
 {
-    (void)p;
     return add_generated_suit_document(ctx, file_name, bytes_str(file_name));
 }
 

@@ -112,12 +112,11 @@ enum gz_err filing_send_back_unsent(struct db *db, int64_t filing_id, const char
 /* Reads from an audit entry the sequence number of the last changed loan record that staff were
  * told about. Unlike the staff task, the audit entry is permanent. Its detail text is the suit's
  * reference and that number: "S20261221-0001 17". */
-static enum gz_err read_last_reported_record_no_from_audit(void *ctx, int64_t id,
+static enum gz_err read_last_reported_record_no_from_audit(void *ctx, int64_t,
                                                            const struct audit *a)
 {
     uint64_t    *until = ctx, seq;
     const size_t blank = bytes_find(a->detail, ' ');
-    (void)id;
     /* What staff were told before a hand-in concerned another version, or a mistaken entry. */
     if (bytes_eq(a->action, BYTES_LIT(HAND_IN_AUDIT_ACTION))) *until = 0;
     if (bytes_eq(a->action, BYTES_LIT(REPORTED_ACTION)) && blank < a->detail.n &&

@@ -123,10 +123,9 @@ static enum gz_err mark_release(const struct suit *s, const struct buf *hold_rea
     return GZ_OK;
 }
 
-static enum gz_err match_mark(void *ctx, int64_t id, const struct audit *a)
+static enum gz_err match_mark(void *ctx, int64_t, const struct audit *a)
 {
     struct audit_mark *m = ctx;
-    (void)id;
     m->is_found |=
         bytes_eq(a->action, bytes_str(m->action)) && bytes_starts(a->detail, bytes_str(m->text));
     return GZ_OK;

@@ -91,11 +91,9 @@ struct balance_series case_balances_judge(struct loan_history          *h,
     return s;
 }
 
-static bool is_of_staff(const struct loan_history *h, const struct suit_in_history *suit,
+static bool is_of_staff(const struct loan_history *, const struct suit_in_history *,
                         const struct judgment_entry *balance)
 {
-    (void)h;
-    (void)suit;
     return !confirmed_balance_is_from_sheet(balance);
 }
 

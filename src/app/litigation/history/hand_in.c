@@ -39,12 +39,11 @@ struct version_trail {
     int64_t      next_drafted_ms;
 };
 
-static enum gz_err follow_version_trail(void *ctx, int64_t id, const struct audit *a)
+static enum gz_err follow_version_trail(void *ctx, int64_t, const struct audit *a)
 {
     struct version_trail *t = ctx;
     struct suit          *v = t->version;
     struct account        by;
-    (void)id;
     const bool is_draft = bytes_eq(a->action, BYTES_LIT("suit_drafted"));
     const bool is_approval = bytes_eq(a->action, BYTES_LIT("suit_approved"));
     if (!(is_draft || is_approval) || !bytes_eq(a->detail, bytes_str(v->reference))) return GZ_OK;

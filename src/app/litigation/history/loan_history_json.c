@@ -363,7 +363,7 @@ static void decode_events(const json_t *list, struct loan_event_list *out)
  * The items are allocated in the memory pool of the history `h`. */
 #define DECODE_LIST(h, of, list, table, json)                                                      \
     JSON_EACH(encoded, json_object_get(json, #list)) {                                             \
-        __typeof__(*(of)->list.all) item = {0};                                                    \
+        typeof(*(of)->list.all) item = {0};                                                    \
         decode_json_into_mapped_members(table, encoded, &(h)->pool, &item);                        \
         POOL_APPEND(&(h)->pool, (of)->list, &item);                                                \
     }

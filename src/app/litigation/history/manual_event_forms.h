@@ -3,7 +3,6 @@
  * assets are stored by identifier, and choices by their Chinese label. */
 #pragma once
 #include <jansson.h>
-#include <stdbool.h>
 
 #include "app/litigation/history/loan_history.h"
 #include "base/buf.h"

@@ -1,8 +1,6 @@
 /* Queries about a suit's progress, answered from the events of its loan's history
  * (loan_history.h). */
 #pragma once
-#include <stdbool.h>
-
 #include "app/litigation/history/loan_history.h"
 #include "store/litigation/suit_table.h"
 

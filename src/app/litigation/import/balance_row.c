@@ -106,7 +106,7 @@ static void drop_write_off_of_some_notes(const struct import_item *item, struct 
 enum gz_err balance_row_check_for_case(const struct import_source *source,
                                        enum import_purpose purpose, struct import_item *item)
 {
-    const __typeof__(item->rows) rows = item->rows;
+    const typeof(item->rows) rows = item->rows;
     equal_balances_refuse_unconfirmed(item);
     POOL_EACH(at, rows) {
         const char *fault = rows.n > 1 ? find_fault_of_addend(item, at) : NULL;
@@ -116,7 +116,7 @@ enum gz_err balance_row_check_for_case(const struct import_source *source,
     if (view.row == NULL) return GZ_MEMORY;
     for (size_t i = 1; i < rows.n; i++) row_view_add(item, view, rows.all[i]);
     if (rows.n > 1) drop_write_off_of_some_notes(item, view.row);
-    item->rows = (__typeof__(item->rows)){0};
+    item->rows = (typeof(item->rows)){0};
     TRY(case_import_kind_check_view(source, view, purpose, item));
     item->rows = rows;
     return GZ_OK;

@@ -61,12 +61,11 @@ static bool may_be_drawdown_of_row(const struct loan_facts *f, const struct vouc
 }
 
 static enum gz_err count_if_it_fits(void *ctx, const struct loan_facts *f,
-                                    const struct loan_search_match *match)
+                                    const struct loan_search_match *)
 {
     struct number_search *s = ctx;
     const struct bytes contract_no = loan_field_value(f, loan_contract_or_ledger(f), "contract_no");
     bool               has_number = id_numbers_match(contract_no, s->number);
-    (void)match;
     if (contract_no.n == 0 || (s->like != NULL && !has_borrower_of_row(f, *s->like))) return GZ_OK;
     for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
          r++)

@@ -202,12 +202,11 @@ struct scan_checks {
     struct buf             *why;
 };
 
-static void check_bundled_file(void *ctx, size_t thread_index, size_t i)
+static void check_bundled_file(void *ctx, size_t, size_t i)
 {
     DEFER(buf_fini) struct buf said = {0};
     struct scan_checks        *c = ctx;
     struct bundled_file       *file = &c->bundle->files.all[i];
-    (void)thread_index;
     if (file->role != BUNDLED_SCAN || c->progress->is_cancelled || c->error != GZ_OK) return;
     const enum gz_err e = file->fault[0] == 0 ? check_scan_opens(file->content, &said) : GZ_OK;
     c->progress->done++;

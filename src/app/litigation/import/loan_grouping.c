@@ -86,11 +86,10 @@ struct person_search {
 
 /* The search also finds numbers that merely end so. */
 static enum gz_err note_found_loan(void *ctx, const struct loan_facts *f,
-                                   const struct loan_search_match *match)
+                                   const struct loan_search_match *)
 {
     const struct person_search *s = ctx;
     const struct bytes contract_no = loan_field_value(f, loan_contract_or_ledger(f), "contract_no");
-    (void)match;
     for (size_t i = 0; i < f->rows.records_n && contract_no.n > 0; i++)
         for (const char *const *field = WORDS("id_number", "credit_code"); *field != NULL; field++)
             if (id_numbers_match(loan_field_value(f, &f->rows.records[i], *field), s->number))

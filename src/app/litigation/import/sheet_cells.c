@@ -419,7 +419,7 @@ enum gz_err sheet_cells_read_answer(struct row_reading *r, size_t field, struct 
 enum { VALUE_SIZE_MAX = 256, VALUE_MEMORY = 4 * VALUE_SIZE_MAX + CONVERSION_ROOM };
 
 /* A trillion yuan. A row of smaller amounts can be added without overflow. */
-#define AMOUNT_FEN_MAX INT64_C(100000000000000)
+constexpr int64_t AMOUNT_FEN_MAX = 100000000000000;
 
 /* A formula's result is seldom rounded to the fen. */
 static struct bytes cut_fractions_of_fen(struct bytes text, int power)

@@ -6,13 +6,12 @@
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 
-void agreement_entry_define_form(struct form *form, const struct decided_suit_context *s)
+void agreement_entry_define_form(struct form *form, const struct decided_suit_context *)
 {
     const struct form_field fields[] = {
         {"after_instalments", "各期按时付清后", TYPED_CHOICE,
          .choices = FORM_CHOICES({.word = AGREEMENT_ENDS_DEBT}, {.word = AGREEMENT_LEAVES_REST})},
         {"proof", "和解协议或笔录", .type = TYPED_FILE}};
-    (void)s;
     POOL_EACH(shared, operative_part_fields) {
         struct form_field rows = shared->form;
         rows.is_optional = false;

@@ -13,9 +13,8 @@
 
 /* --- the forms -------------------------------------------------------------------------------- */
 
-void balance_entry_define_stop_form(struct form *form, const struct decided_suit_context *s)
+void balance_entry_define_stop_form(struct form *form, const struct decided_suit_context *)
 {
-    (void)s;
     ASK(form, NULL, "on", "发生日", TYPED_DAY, .hint = "欠款暂计至该日。");
     ASK(form, NULL, "reason", "事项", TYPED_TEXT, .max = JUDGED_LINE_MAX,
         .hint = "如抵销、债务免除。");

@@ -6,14 +6,13 @@
 #include "base/refusal.h"
 #include "host/json_ref.h"
 
-void correction_entry_define_form(struct form *form, const struct decided_suit_context *s)
+void correction_entry_define_form(struct form *form, const struct decided_suit_context *)
 {
     static const struct form_field fields[] = {
         {"on", "裁定日", TYPED_DAY, .hint = "填写裁定书落款的日期。"},
         {"proof", "补正裁定书", .type = TYPED_FILE},
         {"reason", PAPER_REASON_LABEL, TYPED_TEXT, .is_optional = true, .max = JUDGED_LINE_MAX,
          .hint = "系统提示文书可能不符时填写。"}};
-    (void)s;
     for (size_t i = 0; i < COUNT_OF(fields); i++)
         form_declare_and_read_field(form, &fields[i], NULL);
 }

@@ -111,9 +111,8 @@ enum gz_err judgment_request_open_form(const struct judgment_entry_request *x,
     return officer_form_open(&x->suit, kind, out, x->why);
 }
 
-static void define_paper_form(struct form *form, const struct decided_suit_context *s)
+static void define_paper_form(struct form *form, const struct decided_suit_context *)
 {
-    (void)s;
     form_read_field(form, &(struct form_field)RECEIVED_DECISION_REASON_FIELD);
 }
 

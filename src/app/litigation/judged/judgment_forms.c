@@ -99,9 +99,8 @@ void define_tip_on_debtor_assets_form(struct form *form, const struct decided_su
         "");
 }
 
-void define_reason_only_form(struct form *form, const struct decided_suit_context *s)
+void define_reason_only_form(struct form *form, const struct decided_suit_context *)
 {
-    (void)s;
     add_prefilled_field(form, FIELD("reason", "理由", TEXT), "");
 }
 

@@ -211,11 +211,10 @@ static enum gz_err add_history_to_batch(void *batch, const struct cached_loan_hi
     return GZ_OK;
 }
 
-static void calculate_loan_of_batch(void *batch, size_t thread_index, size_t i)
+static void calculate_loan_of_batch(void *batch, size_t, size_t i)
 {
     struct history_batch  *x = batch;
     struct loaded_history *one = &x->all[i];
-    (void)thread_index;
     if (one->loan != NULL)
         one->outcome = cached_loan_calculate(one->loan, buf_bytes(&one->json), x->today, x->days);
 }
@@ -241,17 +240,15 @@ static enum gz_err foresee_history_keys(void *db, const struct cached_loan_histo
     return GZ_OK;
 }
 
-static enum gz_err foresee_next_histories(void *ctx, size_t step)
+static enum gz_err foresee_next_histories(void *ctx, size_t)
 {
-    (void)step;
     const struct deadline_cache *b = ((struct history_batch *)ctx)->b;
     return cached_history_list_changed(b->db, b->history_log_position, BATCH_HISTORIES,
                                        foresee_history_keys, b->db);
 }
 
-static enum gz_err load_next_histories(void *ctx, size_t step)
+static enum gz_err load_next_histories(void *ctx, size_t)
 {
-    (void)step;
     const struct deadline_cache *b = ((struct history_batch *)ctx)->b;
     return cached_history_list_changed(b->db, b->history_log_position, BATCH_HISTORIES,
                                        add_history_to_batch, ctx);
@@ -323,9 +320,8 @@ struct feed_reading {
 };
 
 /* Every poll waits for the feeds under the lock, so they are asked together. */
-static enum gz_err foresee_feeds(void *ctx, size_t step)
+static enum gz_err foresee_feeds(void *ctx, size_t)
 {
-    (void)step;
     struct deadline_cache *b = ((struct feed_reading *)ctx)->b;
     struct branch_record   records[LOAN_BRANCH_BATCH];
     (void)!foresee_next_histories(&(struct history_batch){.b = b}, 0);
@@ -335,9 +331,8 @@ static enum gz_err foresee_feeds(void *ctx, size_t step)
     return GZ_OK;
 }
 
-static enum gz_err read_feeds(void *ctx, size_t step)
+static enum gz_err read_feeds(void *ctx, size_t)
 {
-    (void)step;
     struct feed_reading *r = ctx;
     TRY(load_changed_loan_histories(r->b, r->today, r->until_ms, &r->has_more));
     return mark_changed_loans_stale(r->b);

@@ -298,17 +298,15 @@ static enum gz_err foresee_summary_keys(void *db, const struct cached_list_entry
     return GZ_OK;
 }
 
-static enum gz_err foresee_next_summaries(void *ctx, size_t step)
+static enum gz_err foresee_next_summaries(void *ctx, size_t)
 {
-    (void)step;
     const struct suit_list_cache *b = ctx;
     return list_cache_visit_changed_entries(b->db, b->overview_log_position, foresee_summary_keys,
                                             b->db);
 }
 
-static enum gz_err load_next_summaries(void *ctx, size_t step)
+static enum gz_err load_next_summaries(void *ctx, size_t)
 {
-    (void)step;
     struct suit_list_cache *b = ctx;
     return list_cache_visit_changed_entries(b->db, b->overview_log_position,
                                             load_list_summary_into_cache, b);
@@ -527,9 +525,8 @@ static enum gz_err rebuild_stale_rows(struct suit_list_cache *b)
 /* Loads all changes from the database into the cache. Each suit's summary is read before the suit
  * itself, so that no summary is cached without its suit. After an error, the next call resumes
  * where this call stopped. */
-static enum gz_err read_changes(void *ctx, size_t step)
+static enum gz_err read_changes(void *ctx, size_t)
 {
-    (void)step;
     struct suit_list_cache *b = ctx;
     const uint64_t          before = b->overview_log_position;
     TRY(load_changed_list_summaries(b));
@@ -546,9 +543,8 @@ static enum gz_err read_changes(void *ctx, size_t step)
 
 /* Every poll waits for this under the lock, so the feeds are asked together. In the dry run, each
  * call ends at its first query. */
-static enum gz_err foresee_changes(void *ctx, size_t step)
+static enum gz_err foresee_changes(void *ctx, size_t)
 {
-    (void)step;
     struct suit_list_cache *b = ctx;
     (void)!load_next_summaries(b, 0);
     (void)!loan_change_feed_visit_after(b->db, &b->loan_change_position, mark_loan_and_suits_stale,

@@ -658,9 +658,8 @@ void todo_list_filter(struct todo_list *l,
     l->items.n = kept * sizeof(struct todo_item);
 }
 
-static bool has_next_step(const void *ctx, const struct todo_item *d)
+static bool has_next_step(const void *, const struct todo_item *d)
 {
-    (void)ctx;
     return d->next_step != NULL;
 }
 

@@ -84,11 +84,10 @@ struct letter_audit_log_context {
     const json_t                              *letter, *fields;
 };
 
-static enum gz_err audit_letter_dispatch_or_outcome(void *ctx, const char *record_id)
+static enum gz_err audit_letter_dispatch_or_outcome(void *ctx, const char *)
 {
     const struct letter_audit_log_context *x = ctx;
     const bool is_sending = strcmp(json_member_str(x->fields, "delivery"), "待回执") == 0;
-    (void)record_id;
     return letter_write_audit_entry(x->action, is_sending ? "notice_sent" : "notice_reported",
                                     x->letter);
 }

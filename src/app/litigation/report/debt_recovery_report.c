@@ -1,5 +1,6 @@
 #include "app/litigation/report/debt_recovery_report.h"
 
+#include <stdckdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -56,7 +57,7 @@ static void accumulate_recovery_figures(const struct debt_recovery_report_figure
 {
     for (size_t i = 0; i < RECOVERY_FIGURES_N; i++)
         if (f->values[i] != 0 && (span_mask >> recovery_figure_definitions[i].span & 1) != 0 &&
-            __builtin_add_overflow(to->values[i], f->values[i], &to->values[i]))
+            ckd_add(&to->values[i], to->values[i], f->values[i]))
             to->values[i] = INT64_MAX;
 }
 

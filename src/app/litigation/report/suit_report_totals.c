@@ -1,5 +1,6 @@
 #include "app/litigation/report/suit_report_totals.h"
 
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -24,7 +25,7 @@ static enum gz_err sum_suit_figures(struct suit_report_entry *const *suits, size
             const int64_t value = suits[i]->figures.values[figure];
             if (value == FIGURE_ABSENT) continue;
             if (is_median) days[days_n++] = value;
-            else if (__builtin_add_overflow(sum, value, &sum)) sum = INT64_MAX;
+            else if (ckd_add(&sum, sum, value)) sum = INT64_MAX;
         }
         qsort(days, days_n, sizeof *days, compare_day_counts);
         out->values[figure] = !is_median ? sum : days_n == 0 ? FIGURE_ABSENT : days[days_n / 2];

@@ -154,11 +154,10 @@ static enum gz_err mark_settlement_outcome_as_seen(struct settlement_action_cont
 
 /* --- agreeing to a settlement offer ----------------------------------------------------------- */
 
-static enum gz_err store_settlement_agreement(void *ctx, const char *record)
+static enum gz_err store_settlement_agreement(void *ctx, const char *)
 {
     struct settlement_action_context *x = ctx;
     struct settlement_being_updated  *c = x->refreshed;
-    (void)record;
     if (c->must_drop_suit) {
         const enum gz_err e =
             suit_drop_if_not_at_court(c->l, &x->approver, c->settlement.suit, "双方已达成和解");

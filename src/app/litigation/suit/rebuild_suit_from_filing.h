@@ -2,7 +2,6 @@
  * structured filing data that the court holds. The rebuilt suit is marked "taken_over". */
 #pragma once
 #include <jansson.h>
-#include <stdbool.h>
 
 /* Rebuilds a suit's JSON from `filing_data`, the structured data of its filing. The result is too
  * incomplete to make court documents from. Returns a new reference, or NULL if out of memory. */

@@ -4,9 +4,8 @@
 #include "api/litigation/lists/case_steps.h"
 #include "api/litigation/lists/todo_fixture.h"
 
-static void our_work_changes_the_act_and_never_the_row(void **state)
+static void our_work_changes_the_act_and_never_the_row(void **)
 {
-    (void)state;
     give_loan(2, ENDS_TODAY, "");
     CHECK_PAGE(&w.yu, SHOW_ALL, "due limitation 2026-12-22 补填 /suits/L2\n", ROW);
     give_suit(2, SUIT_DRAFTED)->task_facts.is_blocked_by_screening = true;
@@ -26,9 +25,8 @@ static void our_work_changes_the_act_and_never_the_row(void **state)
     CHECK_PAGE(&w.yu, SHOW_ALL, "due limitation 2026-12-22 查看进度 /filings?case=S2\n", ROW);
 }
 
-static void each_unpaid_instalment_of_a_settlement_has_its_row(void **state)
+static void each_unpaid_instalment_of_a_settlement_has_its_row(void **)
 {
-    (void)state;
     const int32_t          today = days_since_1970_or_zero(w.today);
     const struct dated_sum plan[] = {
         {today, 500}, {today + 2, 500}, {today + 30, 500}, {today + 31, 500}};
@@ -47,9 +45,8 @@ static void each_unpaid_instalment_of_a_settlement_has_its_row(void **state)
                "code", "on", "to");
 }
 
-static void a_settlement_without_a_day_of_effect_asks_for_it_and_keeps_its_instalments(void **state)
+static void a_settlement_without_a_day_of_effect_asks_for_it_and_keeps_its_instalments(void **)
 {
-    (void)state;
     const struct dated_sum          plan = {days_since_1970_or_zero(w.today) + 2, 500};
     struct operative_part           part = operative_part_make_empty(DECIDED_BY_SETTLEMENT);
     const struct judged_debt_inputs judged = {
@@ -63,9 +60,8 @@ static void a_settlement_without_a_day_of_effect_asks_for_it_and_keeps_its_insta
                "to");
 }
 
-static void rights_come_before_money_and_money_before_reminders(void **state)
+static void rights_come_before_money_and_money_before_reminders(void **)
 {
-    (void)state;
     const int32_t          today = days_since_1970_or_zero(w.today);
     const struct dated_sum plan[] = {{today - 30, 500}, {today - 3, 9315519}, {today + 40, 500}};
     struct dated_sum       paid[] = {{today - 30, 500}, {today - 1, 9315519}};
@@ -98,9 +94,8 @@ static void rights_come_before_money_and_money_before_reminders(void **state)
                "group", "missed");
 }
 
-static void the_title_counts_the_first_group_and_names_the_nearest_day(void **state)
+static void the_title_counts_the_first_group_and_names_the_nearest_day(void **)
 {
-    (void)state;
     w.order = TODOS_BY_KIND;
     give_loan(3, "2024-01-15", "");
     for (int n = 1; n <= 2; n++) {
@@ -117,9 +112,8 @@ static void the_title_counts_the_first_group_and_names_the_nearest_day(void **st
     assert_string_equal(json_member_str(counts, "next_on"), "2026-12-25");
 }
 
-static void what_only_waits_has_no_day(void **state)
+static void what_only_waits_has_no_day(void **)
 {
-    (void)state;
     for (int n = 3; n <= 6; n++) give_loan(n, "2026-06-01", "");
     give_loan(1, ENDS_TODAY, "");
     give_suit(4, SUIT_DRAFTED);
@@ -135,9 +129,8 @@ static void what_only_waits_has_no_day(void **state)
                "who", "to");
 }
 
-static void a_suit_s_duties_say_what_hangs_on_it(void **state)
+static void a_suit_s_duties_say_what_hangs_on_it(void **)
 {
-    (void)state;
     w.today.day = 23;
     give_loan(
         1, ENDS_TODAY,
@@ -168,9 +161,8 @@ static void a_suit_s_duties_say_what_hangs_on_it(void **state)
 #define SURETY(key, mode)                                                                          \
     ",{'event':'guarantee','on':'2019-01-02','party':'" key "','months':6" mode "}"
 
-static void a_letter_is_offered_against_joint_guarantors_alone(void **state)
+static void a_letter_is_offered_against_joint_guarantors_alone(void **)
 {
-    (void)state;
     give_loan(2, "2026-06-25", SURETY("G", ",'mode':'general'"));
     CHECK_PAGE(&w.yu, SHOW_MINE, "week guarantee 2026-12-25 补填 /suits/L2\n", ROW);
     give_loan(2, "2026-06-25", SURETY("G", ""));
@@ -188,11 +180,10 @@ static void a_letter_is_offered_against_joint_guarantors_alone(void **state)
     CHECK_PAGE(&w.yu, SHOW_MINE, "guarantee 2026-12-25 办理送达\n", "code", "on", "act");
 }
 
-static void a_right_that_a_suit_keeps_is_not_due_on_its_day(void **state)
+static void a_right_that_a_suit_keeps_is_not_due_on_its_day(void **)
 {
     DEFER(todo_list_fini) struct todo_list l;
     DEFER(buf_fini) struct buf             text = {0};
-    (void)state;
     give_loan(1, "2026-06-22",
               SURETY("G", ",'mode':'general'") STEP("filed", "12-21", ",'parties':['B','G']"));
     give_suit(1, SUIT_DROPPED);
@@ -211,10 +202,9 @@ static json_int_t number_at(const json_t *page, const char *list, size_t at, con
         json_object_get(json_array_get(json_object_get(page, list), at), member));
 }
 
-static void many_are_counted_and_few_listed(void **state)
+static void many_are_counted_and_few_listed(void **)
 {
     char due[DATE_TEXT_SIZE];
-    (void)state;
     for (int n = 3; n <= 42; n++) /* each has ended in a week of its own, years ago */
         give_loan(n,
                   date_encode(date_of_days(date_to_days((struct date){2020, 1, 1}) + 14 * n), due),
@@ -257,9 +247,8 @@ static void assert_member_text(const json_t *object, const char *member, const c
 #define TOLD(suit, event, until)                                                                   \
     ",{'event':'" event "','on':'2026-12-22','suit':'" suit "','until':'" until "'}"
 
-static void a_judgment_ends_the_reminders_of_earlier_steps(void **state)
+static void a_judgment_ends_the_reminders_of_earlier_steps(void **)
 {
-    (void)state;
     static const char *const cases[][2] = {
         {TAKEN, "service\ntrial\n"},
         {TAKEN STEP("decided", "12-01", ""), "judgment\n"},
@@ -273,11 +262,10 @@ static void a_judgment_ends_the_reminders_of_earlier_steps(void **state)
     }
 }
 
-static void a_case_is_not_due_because_its_court_is_late(void **state)
+static void a_case_is_not_due_because_its_court_is_late(void **)
 {
     DEFER(todo_list_fini) struct todo_list l;
     DEFER(buf_fini) struct buf             text = {0};
-    (void)state;
     give_loan(1, "2025-12-01", SUED);
     give_loan(3, "2023-12-23", "");
     read_list(&w.yu, &l);
@@ -290,11 +278,10 @@ static void a_case_is_not_due_because_its_court_is_late(void **state)
     assert_true(json_member_int(right, "rank") < json_member_int(reminder, "rank"));
 }
 
-static void the_calendar_has_the_days_of_suits_however_far(void **state)
+static void the_calendar_has_the_days_of_suits_however_far(void **)
 {
     DEFER(todo_list_fini) struct todo_list l;
     struct suit_todo_state                *work;
-    (void)state;
     give_loan(1, "2026-06-01", FILED("S1", ""));
     give_loan(2, "2026-06-01", FILED("S2", TOLD("S2", "supplement_due", "2027-03-01")));
     struct cached_suit_state *c = give_suit(2, SUIT_APPROVED);
@@ -319,7 +306,7 @@ static void the_calendar_has_the_days_of_suits_however_far(void **state)
                        "[{'what':'补正','n':1},{'what':'开庭','n':1},{'what':'诉讼时效','n':1}]");
 }
 
-static void a_loan_that_cannot_be_counted_claims_no_day(void **state)
+static void a_loan_that_cannot_be_counted_claims_no_day(void **)
 {
     DEFER(todo_list_fini)
     struct todo_list l = {
@@ -328,7 +315,6 @@ static void a_loan_that_cannot_be_counted_claims_no_day(void **state)
     DEFER(loan_history_free) struct loan_history *history = history_of_quoted("{'id':'L1'}");
     struct deadline            uncounted = placeholder_for_incalculable_deadlines(w.today);
     const struct deadline_rows rows = {&uncounted, .n = 1};
-    (void)state;
     assert_ok(todo_list_begin(&l));
     assert_ok(todo_list_add_deadlines(
         &l, &(struct loan_deadlines_view){1, history, rows, .lent_by = &lent_by}));
@@ -340,9 +326,8 @@ static void a_loan_that_cannot_be_counted_claims_no_day(void **state)
                        "该笔贷款的期限暂由人工核对，否则可能错过诉讼时效和保证期间。'");
 }
 
-static void a_last_day_leads_to_the_motion_that_keeps_it(void **state)
+static void a_last_day_leads_to_the_motion_that_keeps_it(void **)
 {
-    (void)state;
     GIVE_CASE(3, "", "'event':'decided'", "'event':'decision_served','party':'bank'");
     GIVE_CASE(4, "", "'event':'proof_due','until':'2027-01-06'");
     GIVE_CASE(5, "", "'event':'preserved','thing':'T','kind':'deposit','until':'2027-01-18'");
@@ -368,9 +353,8 @@ static void give_motion(int n, enum motion_kind kind, enum motion_state state)
     c->task_facts.motion_work_on = state == MOTION_DRAFT ? w.today : none;
 }
 
-static void a_row_says_how_far_its_motion_is_and_stays(void **state)
+static void a_row_says_how_far_its_motion_is_and_stays(void **)
 {
-    (void)state;
     GIVE_CASE(5, "", "'event':'preserved','thing':'T','kind':'deposit','until':'2027-01-18'");
     give_motion(5, MOTION_EVIDENCE, MOTION_DRAFT);
     CHECK_PAGE(&w.yu, SHOW_MINE, "renew 申请续行保全\nmotion 继续办理\n", "code", "act");

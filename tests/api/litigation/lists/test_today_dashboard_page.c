@@ -29,9 +29,8 @@ static struct reading {
     json_t *statements;  /* their texts, as names */
 } reading;
 
-static int note_reading(unsigned event, void *ctx, void *statement, void *detail)
+static int note_reading(unsigned event, void *, void *statement, void *)
 {
-    (void)ctx, (void)detail;
     if (event == SQLITE_TRACE_ROW) reading.rows++;
     else reading.steps += (size_t)sqlite3_stmt_status(statement, SQLITE_STMTSTATUS_VM_STEP, 1);
     if (reading.statements != NULL)
@@ -39,9 +38,8 @@ static int note_reading(unsigned event, void *ctx, void *statement, void *detail
     return 0;
 }
 
-static int watch_connection(sqlite3 *c, char **why, const void *api)
+static int watch_connection(sqlite3 *c, char **, const void *)
 {
-    (void)why, (void)api;
     return sqlite3_trace_v2(c, SQLITE_TRACE_ROW | SQLITE_TRACE_PROFILE, note_reading, NULL);
 }
 
@@ -290,10 +288,9 @@ static void the_progress_of_a_file_causes_no_build(void **state)
     assert_int_equal(reading.rows, 5 * of_one_poll);
 }
 
-static int note_table(void *tables, int action, const char *table, const char *column,
-                      const char *db, const char *trigger)
+static int note_table(void *tables, int action, const char *table, const char *,
+                      const char *, const char *)
 {
-    (void)column, (void)db, (void)trigger;
     if (action == SQLITE_READ) json_object_set_new(tables, table, json_true());
     return SQLITE_OK;
 }

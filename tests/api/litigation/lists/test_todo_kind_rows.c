@@ -32,9 +32,8 @@ static const json_t *row_at(const json_t *page, size_t index)
     return json_array_get(json_object_get(page, "duties"), index);
 }
 
-static void reminders_of_one_kind_are_one_row(void **state)
+static void reminders_of_one_kind_are_one_row(void **)
 {
-    (void)state;
     for (int n = 3; n <= 42; n++) give_unanswered_case(n, 7 * n);
     w.order = TODOS_BY_KIND;
     CHECK_PAGE(&w.yu, SHOW_ALL, "reminder accept 40 件 2026-03-10 2026-12-08 40000.00\n", "stake",
@@ -43,9 +42,8 @@ static void reminders_of_one_kind_are_one_row(void **state)
                            "法院的期限已过，尚无进展"));
 }
 
-static void a_few_rights_keep_their_names_but_two_reminders_do_not(void **state)
+static void a_few_rights_keep_their_names_but_two_reminders_do_not(void **)
 {
-    (void)state;
     w.order = TODOS_BY_KIND;
     give_unanswered_case(20, 21);
     give_unanswered_case(21, 28);
@@ -57,9 +55,8 @@ static void a_few_rights_keep_their_names_but_two_reminders_do_not(void **state)
                "who", "on", "last_on", "level");
 }
 
-static void a_joined_row_hides_neither_today_nor_another_kind(void **state)
+static void a_joined_row_hides_neither_today_nor_another_kind(void **)
 {
-    (void)state;
     w.order = TODOS_BY_KIND;
     for (int n = 3; n <= 8; n++) give_limitation(n, n % 2 == 0 ? 2 : 21);
     for (int n = 9; n <= 14; n++) give_limitation(n, -7 * n);
@@ -71,9 +68,8 @@ static void a_joined_row_hides_neither_today_nor_another_kind(void **state)
                "stake", "code", "who");
 }
 
-static void the_key_of_a_row_selects_its_cases_while_any_is_left(void **state)
+static void the_key_of_a_row_selects_its_cases_while_any_is_left(void **)
 {
-    (void)state;
     w.order = TODOS_BY_KIND;
     for (int n = 3; n <= 5; n++) give_unanswered_case(n, 7 * n);
     give_limitation(6, 2);
@@ -108,9 +104,8 @@ static json_t *page_with_doubts(const char *only_key)
     return page;
 }
 
-static void a_row_of_one_day_opens_no_case_of_another_row(void **state)
+static void a_row_of_one_day_opens_no_case_of_another_row(void **)
 {
-    (void)state;
     w.order = TODOS_BY_KIND;
     for (int n = 3; n <= 8; n++) give_limitation(n, n % 2 == 0 ? 2 : 21);
     give_limitation(20, 2);
@@ -126,9 +121,8 @@ static void a_row_of_one_day_opens_no_case_of_another_row(void **state)
 #define FROZEN(thing, until)                                                                       \
     "'event':'preserved','thing':'" thing "','kind':'deposit','until':'" until "'"
 
-static void a_total_counts_each_debt_once_and_names_what_it_omits(void **state)
+static void a_total_counts_each_debt_once_and_names_what_it_omits(void **)
 {
-    (void)state;
     w.order = TODOS_BY_KIND;
     for (int n = 3; n <= 5; n++)
         GIVE_CASE(n, "", FROZEN("T", "2027-01-18"), FROZEN("U", "2027-01-20"));
@@ -145,9 +139,8 @@ static void a_total_counts_each_debt_once_and_names_what_it_omits(void **state)
 #define JOINT(key, months)                                                                         \
     ",{'event':'guarantee','on':'2019-01-02','party':'" key "','mode':'joint'," months "}"
 
-static void a_loan_with_two_items_in_a_row_gets_its_letters_once(void **state)
+static void a_loan_with_two_items_in_a_row_gets_its_letters_once(void **)
 {
-    (void)state;
     w.order = TODOS_BY_KIND;
     w.today = (struct date){2027, 1, 31};
     for (int n = 3; n <= 5; n++)

@@ -24,16 +24,14 @@ static void change_account(struct account *a)
     assert_ok(db_commit(w.f.db));
 }
 
-static enum gz_err write_trail(void *text, int64_t id, const struct audit *a)
+static enum gz_err write_trail(void *text, int64_t, const struct audit *a)
 {
-    (void)id;
     return buf_addf(text, "%.*s: %.*s\n", (int)a->who.n, a->who.p, (int)a->detail.n, a->detail.p);
 }
 
-static void a_duty_goes_only_to_who_can_do_it(void **state)
+static void a_duty_goes_only_to_who_can_do_it(void **)
 {
     DEFER(buf_fini) struct buf trail = {0};
-    (void)state;
     give_loan(2, ENDS_TODAY, "");
     CHECK_PAGE(&w.cao, SHOW_MINE, "limitation -\n", "code", "owner");
     give_suit(2, SUIT_APPROVED);
@@ -74,9 +72,8 @@ static bool was_looked_at(const struct account *owner)
     return h.has_seen;
 }
 
-static void a_look_counts_for_its_level_and_its_person(void **state)
+static void a_look_counts_for_its_level_and_its_person(void **)
 {
-    (void)state;
     give_loan(2, ENDS_TODAY, "");
     w.today.day = 1;
     assert_false(was_looked_at(NULL));
@@ -109,9 +106,8 @@ static void send_goer(int n, const struct account *a, const char *agent)
             assert_ok(hearing_attendee_store_choice(w.f.db, &w.yu, &all[i], goer, clock_now()));
 }
 
-static void a_hearing_waits_for_somebody_who_can_go(void **state)
+static void a_hearing_waits_for_somebody_who_can_go(void **)
 {
-    (void)state;
     GIVE_CASE(3, "青棠区法院", HEARING("2026-12-28", "09:00"));
     GIVE_CASE(4, "白鹭县法院", HEARING("2027-03-01", "10:30"));
     CHECK_PAGE(&w.yu, SHOW_MINE,
@@ -139,11 +135,10 @@ static void a_hearing_waits_for_somebody_who_can_go(void **state)
     CHECK_PAGE(&w.yu, SHOW_MINE, "open hearing - 指定出庭人员 /suits/S4?view=course\n", ROW);
 }
 
-static void the_calendar_file_has_his_hearings_and_no_name(void **state)
+static void the_calendar_file_has_his_hearings_and_no_name(void **)
 {
     DEFER(todo_list_fini) struct todo_list l;
     DEFER(buf_fini) struct buf             file = {0};
-    (void)state;
     GIVE_CASE(3, "山东省云汀市青棠区人民法院;望海街人民法庭,东侧审判楼二层",
               HEARING("2026-12-28", "07:30"));
     GIVE_CASE(4, "白鹭县法院", HEARING("2027-03-01", "10:30"));
@@ -184,9 +179,8 @@ static void hand_suit_to(int n, const struct account *to, int day)
     assert_ok(suit_officer_get(w.f.db, one.id, &kept->metadata.officer_id));
 }
 
-static void tasks_and_reminders_follow_a_hand_over(void **state)
+static void tasks_and_reminders_follow_a_hand_over(void **)
 {
-    (void)state;
     give_loan(2, ENDS_TODAY, "");
     struct cached_suit_state *c = give_suit(2, SUIT_APPROVED);
     hand_all_to(NULL);
@@ -200,11 +194,10 @@ static void tasks_and_reminders_follow_a_hand_over(void **state)
     CHECK_PAGE(&w.cao, SHOW_MINE, "cao\n", "owner");
 }
 
-static void the_successor_attends_and_earlier_days_keep_their_officer(void **state)
+static void the_successor_attends_and_earlier_days_keep_their_officer(void **)
 {
     DEFER(former_officers_fini) struct former_officers_of_suits former = {0};
     const struct suit_officer                                   present = {w.far.id, "far"};
-    (void)state;
     GIVE_CASE(3, "青棠区法院", HEARING("2026-12-28", "09:00"));
     send_goer(3, &w.yu, NULL);
     hand_suit_to(3, &w.cao, 10);
@@ -223,9 +216,8 @@ static void the_successor_attends_and_earlier_days_keep_their_officer(void **sta
                         "far");
 }
 
-static void the_successor_attends_for_somebody_who_has_left(void **state)
+static void the_successor_attends_for_somebody_who_has_left(void **)
 {
-    (void)state;
     GIVE_CASE(3, "青棠区法院", HEARING("2026-12-28", "09:00"));
     send_goer(3, &w.yu, NULL);
     w.yu.is_disabled = true;

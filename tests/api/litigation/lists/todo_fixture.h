@@ -34,9 +34,8 @@ static inline void add_person(struct account *a, const char *name, const char *b
     assert_ok(account_add(w.f.db, a));
 }
 
-static inline int set_up_bank(void **state)
+static inline int set_up_bank(void **)
 {
-    (void)state;
     memset(&w, 0, sizeof w);
     w.today = (struct date){2026, 12, 22}; /* a Tuesday */
     fixture_init(&w.f);
@@ -56,9 +55,8 @@ static inline int set_up_bank(void **state)
     return 0;
 }
 
-static inline int tear_down_bank(void **state)
+static inline int tear_down_bank(void **)
 {
-    (void)state;
     for (int n = 1; n <= LOANS; n++) loan_history_free(&w.lives[n]);
     fixture_fini(&w.f);
     return 0;

@@ -520,11 +520,10 @@ static void all_readers_agree_over_a_life(void **state)
 }
 
 /* Guards the test itself: agreement means nothing if a reader never stated a sum. */
-static void the_lives_reach_every_reader_and_stage(void **state)
+static void the_lives_reach_every_reader_and_stage(void **)
 {
     static const enum suit_stage stages[] = {STAGE_JUDGED,    STAGE_SETTLEMENT, STAGE_ENFORCEABLE,
                                              STAGE_ENFORCING, STAGE_PAID,       STAGE_WITHDRAWN};
-    (void)state;
     for (size_t i = 0; i < READERS; i++)
         if (compared[i] < 3) fail_msg("reader %zu stated %u sums", i, compared[i]);
     for (size_t i = 0; i < COUNT_OF(stages); i++)

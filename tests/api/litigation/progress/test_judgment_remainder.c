@@ -274,13 +274,12 @@ static void the_second_complaint_does_not_date_the_judgment_by_its_effect(void *
     assert_second_complaint_dates_judgment(&d, "2025-05-06");
 }
 
-static void the_terms_survive_as_text_and_a_cut_text_is_refused(void **state)
+static void the_terms_survive_as_text_and_a_cut_text_is_refused(void **)
 {
     DEFER(buf_fini) struct buf text = {0};
     const struct bytes         stated =
         BYTES_LIT("2025-05-06 2025-02-28 20000.00 2025-03-01 80000.00 2025-06-10 5.00 #J 1");
     struct loan_remainder r;
-    (void)state;
     assert_ok(loan_remainder_decode(stated, &r));
     assert_ok(loan_remainder_encode(&r, &text));
     assert_true(r.principal == 8000000 && bytes_eq(buf_bytes(&text), stated));

@@ -145,7 +145,7 @@ static void an_instalment_of_a_mediation_waits_for_the_nights_files(void **state
                      STAGE_SETTLEMENT);
 }
 
-static void an_offer_covers_a_judged_note_that_has_no_arrears_in_the_books(void **state)
+static void an_offer_covers_a_judged_note_that_has_no_arrears_in_the_books(void **)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
     DEFER(loan_history_free)
@@ -153,7 +153,6 @@ static void an_offer_covers_a_judged_note_that_has_no_arrears_in_the_books(void 
         "{'day':'2025-07-01','notes':[{'key':'A'},{'key':'B'},{'key':'C'}],'suits':{'S':{}},"
         "'events':[{'event':'filed','on':'2025-03-03','suit':'S','parties':['P'],'notes':['A']},"
         "{'event':'decided','on':'2025-05-06','suit':'S'}]}");
-    (void)state;
     h->notes.all[1].overdue.principal = 100;
     const struct identifier_list notes =
         notes_and_payments_for_new_offer(&(struct loan_facts){0}, &(struct loan_calc_result){0}, h,

@@ -137,9 +137,8 @@ static json_t *texts_about_freeze(const char *suit, const char *more)
         PUT("stage", json_string_value(part_of_stage(stages, "preservation", "says"))));
 }
 
-static void the_reminder_of_an_imported_freeze_without_an_end_says_so(void **state)
+static void the_reminder_of_an_imported_freeze_without_an_end_says_so(void **)
 {
-    (void)state;
     DEFER(json_unref) json_t *open = texts_about_freeze("台账1-0004", "");
     assert_non_null(strstr(json_member_str(open, "name"), "到期日待补"));
     assert_non_null(strstr(json_member_str(open, "todo"), "对照裁定"));

@@ -19,9 +19,8 @@ static void assert_for_pages(const char *sentence)
         if (strstr(sentence, words[i]) != NULL) fail_msg("%s", sentence);
 }
 
-static void each_finding_that_asks_something_has_an_act(void **state)
+static void each_finding_that_asks_something_has_an_act(void **)
 {
-    (void)state;
     for (enum screening_finding_code f = 0; f < SCREENING_CODES_N; f++) {
         const struct screening_finding_definition *r = screening_finding_definition_of(f);
         const struct draft_problem_context         p = {
@@ -36,12 +35,11 @@ static void each_finding_that_asks_something_has_an_act(void **state)
     }
 }
 
-static void a_link_leads_to_the_record_and_back(void **state)
+static void a_link_leads_to_the_record_and_back(void **)
 {
     DEFER(json_unref) json_t          *records = json_pack("[s]", "r7");
     DEFER(json_unref) json_t          *acts = json_array();
     const struct draft_problem_context p = {.facts = &facts, .reference = "", .records = records};
-    (void)state;
     assert_true(draft_problem_add_fix_buttons(&p, "record", acts));
     assert_string_equal(json_member_str(json_array_get(acts, 0), "to"),
                         "/loans/m1?record=r7&back=/suits/m1");
@@ -49,7 +47,7 @@ static void a_link_leads_to_the_record_and_back(void **state)
     assert_false(draft_problem_add_fix_buttons(&p, "guess", acts));
 }
 
-static void a_finding_offers_nothing_for_a_defendant_with_part_of_the_name(void **state)
+static void a_finding_offers_nothing_for_a_defendant_with_part_of_the_name(void **)
 {
     DEFER(json_unref) json_t *acts = json_array();
     DEFER(json_unref)
@@ -59,7 +57,6 @@ static void a_finding_offers_nothing_for_a_defendant_with_part_of_the_name(void 
                                             .place = "",
                                             .reason = "王伟明的保证期间即将届满",
                                             .party = "王伟明"};
-    (void)state;
     correction_add_buttons_for_failed_check(&(struct next_draft_preview){.suit = suit}, suit,
                                             &ending, acts);
     assert_int_equal(json_array_size(acts), 1);
@@ -72,12 +69,11 @@ static void assert_meant(const char *words, json_t *unnamed, json_t *all, json_t
     assert_true(json_equal(meant, expected));
 }
 
-static void each_point_gets_the_changes_on_its_subject(void **state)
+static void each_point_gets_the_changes_on_its_subject(void **)
 {
     DEFER(json_unref)
     json_t *phone = json_pack("[{s:s}]", "what", "林晓岚的电话"), *none = json_array(),
            *address = json_pack("[{s:s}]", "what", "林晓岚的住址"), *both = json_copy(phone);
-    (void)state;
     assert_int_equal(json_array_extend(both, address), 0);
     assert_meant("被告手机是空号", both, both, phone);
     assert_meant("门牌号不全", address, both, address);
@@ -85,10 +81,9 @@ static void each_point_gets_the_changes_on_its_subject(void **state)
     assert_meant("请再核一遍", both, both, both);
 }
 
-static void commands_alone_are_told_of_commands(void **state)
+static void commands_alone_are_told_of_commands(void **)
 {
     DEFER(buf_fini) struct buf refusal = {0}, said = {0};
-    (void)state;
     for (enum error_advice a = 0; a < ADVICES_N; a++) assert_for_pages(advice_text_for_web(a));
     assert_ok(buf_add_all(&refusal, "S1 ", advice_text_for_web(ADVICE_DROP_INSTEAD)));
     assert_ok(advice_reword_for_command_line(buf_bytes(&refusal), &said));

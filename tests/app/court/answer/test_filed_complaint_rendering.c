@@ -45,10 +45,9 @@ static const char *cell_of(const json_t *paper, const char *key, size_t cell)
     return json_string_value(json_array_get(json_object_get(row_of(paper, key), "cells"), cell));
 }
 
-static void rows_are_the_templates(void **state)
+static void rows_are_the_templates(void **)
 {
     DEFER(json_unref) json_t *paper = lay_out();
-    (void)state;
     assert_string_equal(cell_of(paper, "T1", 2), "民事起诉状");
     assert_string_equal(cell_of(paper, "B1", 1), "1. 本金");
     assert_string_equal(cell_of(paper, "B1", 2),
@@ -58,30 +57,27 @@ static void rows_are_the_templates(void **state)
     assert_string_equal(cell_of(paper, "F1", 2), "此致\n某法院");
 }
 
-static void numbered_elements_repeat(void **state)
+static void numbered_elements_repeat(void **)
 {
     DEFER(json_unref) json_t *paper = lay_out();
-    (void)state;
     assert_string_equal(cell_of(paper, "D6", 2),
                         "2025年9月10日，100,000.00元。\n2025年10月10日，86,000.00元。");
 }
 
-static void each_party_has_its_own_evidence(void **state)
+static void each_party_has_its_own_evidence(void **)
 {
     DEFER(json_unref) json_t *paper = lay_out();
     const json_t             *person = json_object_get(row_of(paper, "A4"), "evidence");
     const json_t             *firm = json_object_get(row_of(paper, "A5"), "evidence");
-    (void)state;
     assert_int_equal(json_array_size(person), 1);
     assert_int_equal(json_integer_value(json_array_get(person, 0)), 2);
     assert_int_equal(json_integer_value(json_array_get(firm, 0)), 1);
 }
 
 /* What a filing does not say is said to be unknown, as in the bank's papers. */
-static void nothing_is_invented(void **state)
+static void nothing_is_invented(void **)
 {
     DEFER(json_unref) json_t *paper = lay_out();
-    (void)state;
     assert_non_null(strstr(cell_of(paper, "A4", 2), "民族：不详"));
     assert_non_null(strstr(cell_of(paper, "B4", 2), "否☑"));
 }

@@ -97,11 +97,10 @@ static void assert_combination(const struct defence_questionnaire *q,
 }
 
 /* Both groups of eight questions run through all their combinations, at different paces. */
-static void each_combination_ticks_only_what_was_asked(void **state)
+static void each_combination_ticks_only_what_was_asked(void **)
 {
     DEFER(defence_questionnaire_fini) struct defence_questionnaire q = {0};
     enum defence_stance                                            said[COUNT_OF(table)];
-    (void)state;
     ask(SUIT(EVERY_ROW), &q);
     assert_int_equal(q.n, COUNT_OF(table) + 1); /* and mediation */
     for (size_t i = 0; i < COUNT_OF(table); i++)
@@ -114,12 +113,11 @@ static void each_combination_ticks_only_what_was_asked(void **state)
     }
 }
 
-static void a_matured_loan_has_no_question_about_acceleration(void **state)
+static void a_matured_loan_has_no_question_about_acceleration(void **)
 {
     DEFER(defence_questionnaire_fini) struct defence_questionnaire q = {0};
     DEFER(defence_fini) struct statement_of_defence                d = {0};
     DEFER(buf_fini) struct buf                                     why = {0};
-    (void)state;
     ask(SUIT(",'early_maturity':'否'"), &q);
     assert_true(find(&q, "11") == NULL && find(&q, "14") == NULL);
     assert_ok(fill(&q,
@@ -130,7 +128,7 @@ static void a_matured_loan_has_no_question_about_acceleration(void **state)
     assert_int_equal(d.row_replies[defence_find_complaint_row_index("B2")].stance, DEFENCE_SILENT);
 }
 
-static void wrong_replies_name_their_cause(void **state)
+static void wrong_replies_name_their_cause(void **)
 {
     static const char *const cases[][2] = {
         {"{'replies':[]}", "无法识别"},
@@ -142,7 +140,6 @@ static void wrong_replies_name_their_cause(void **state)
         {"{'replies':{'8':{'choice':'yes','text':'但是'}}}", "请选择有异议"},
         {"{'replies':{},'rows':{'B3':{'agrees':true}}}", "只用其中一种"}};
     DEFER(defence_questionnaire_fini) struct defence_questionnaire q = {0};
-    (void)state;
     ask(SUIT(EVERY_ROW), &q);
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         DEFER(defence_fini) struct statement_of_defence d = {0};

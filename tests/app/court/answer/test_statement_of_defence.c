@@ -25,7 +25,7 @@ static const char line[] =
     "'elements':{'borrower':'赵戊、王丙商店','guarantor':'孙己','guarantor.2':'王丙',"
     "'principal_paid':'60000.00','interest_paid':'12.00','other_claims':'无'}}";
 
-static void typed_answer_is_stored_in_normal_form(void **state)
+static void typed_answer_is_stored_in_normal_form(void **)
 {
     DEFER(defence_fini) struct statement_of_defence d = {0}, again = {0};
     DEFER(buf_fini) struct buf                      why = {0};
@@ -38,7 +38,6 @@ static void typed_answer_is_stored_in_normal_form(void **state)
     json_t *normal = parse("{'rows':{'D1':{'agrees':true},'D8':{'agrees':false,'text':'转账',"
                            "'paid':[{'on':'2026-10-28','amount':'5000.00'}]}},"
                            "'other':{'agrees':false},'mediation':'unsure'}");
-    (void)state;
     assert_ok(defence_parse_input(typed, today, FORM_BY_PARTY, &d, &why));
     DEFER(json_unref) json_t *stored = defence_encode(&d);
     assert_true(json_equal(stored, normal));
@@ -48,7 +47,7 @@ static void typed_answer_is_stored_in_normal_form(void **state)
     assert_int_equal(money_fen(again.alleged_repayments[0].amount), 500000);
 }
 
-static void wrong_answers_name_their_cause(void **state)
+static void wrong_answers_name_their_cause(void **)
 {
     static const char *const cases[][2] = {
         {"[]", "无法识别"},
@@ -59,7 +58,6 @@ static void wrong_answers_name_their_cause(void **state)
         {"{'rows':{'D8':{'agrees':false,'paid':[{'on':'2026-12-27','amount':'1'}]}}}", "晚于今日"},
         {"{'rows':{'D8':{'agrees':false,'paid':[{'on':'2026-10-28','amount':'0'}]}}}", "还款金额"},
         {"{'mediation':'maybe'}", "调解意愿"}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         DEFER(defence_fini) struct statement_of_defence d = {0};
         DEFER(buf_fini) struct buf                      why = {0};
@@ -107,10 +105,9 @@ static void assert_asked(const json_t *filing, const char *expected)
     assert_string_equal((const char *)rows.p, expected);
 }
 
-static void only_rows_that_occur_are_asked(void **state)
+static void only_rows_that_occur_are_asked(void **)
 {
     DEFER(json_unref) json_t *filing = parse(line);
-    (void)state;
     assert_asked(filing, "D1D2|D3|D4|D8|D14|B1B2B8|||");
     json_object_update_new(
         json_object_get(filing, "elements"),

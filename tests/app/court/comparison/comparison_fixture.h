@@ -36,17 +36,15 @@ static const char line_text[] =
 static json_t                          *line, *evidence, *delivered;
 static struct loan_records_completeness standing;
 
-static inline int read_suit(void **state)
+static inline int read_suit(void **)
 {
-    (void)state;
     line = read_quoted(line_text);
     evidence = read_quoted(evidence_text);
     return 0;
 }
 
-static inline int free_suit(void **state)
+static inline int free_suit(void **)
 {
-    (void)state;
     json_decref(line);
     json_decref(evidence);
     json_decref(delivered);

@@ -1,9 +1,8 @@
 /* A complaint beside its evidence: what is forged differs, what is not disclosed never matches. */
 #include "app/court/comparison/comparison_fixture.h"
 
-static void an_honest_suit_matches(void **state)
+static void an_honest_suit_matches(void **)
 {
-    (void)state;
     assert_rows("differs", "");
     assert_rows("unchecked", "名称、号码（被告二） 借款人本人签署 还款记录完整性 ");
 }
@@ -20,9 +19,8 @@ static void add_check(int seq, const char *number, const char *result)
     json_array_append_new(cited_records(), read_quoted(text));
 }
 
-static void who_signed_always_has_a_row(void **state)
+static void who_signed_always_has_a_row(void **)
 {
-    (void)state;
     assert_row("借款人本人签署", "unchecked wait");
     add_check(10, "37", "通过");
     assert_row("借款人本人签署", "unchecked wait");
@@ -46,10 +44,9 @@ static void add_call(int number, const char *id, const char *file, const char *d
     json_array_append_new(evidence, read_quoted(text));
 }
 
-static void a_delivery_matches_only_with_its_receipt(void **state)
+static void a_delivery_matches_only_with_its_receipt(void **)
 {
     static const char what[] = "提前到期通知的送达";
-    (void)state;
     assert_row(what, "");
     set_element("early_maturity", "是");
     set_element("facts_text", "原告宣布借款提前到期，通知于2026年5月6日送达。");
@@ -69,9 +66,8 @@ static json_t *fields_of_item(size_t place)
     return json_object_get(json_array_get(evidence, place), "fields");
 }
 
-static void a_guarantors_receipt_is_not_the_borrowers(void **state)
+static void a_guarantors_receipt_is_not_the_borrowers(void **)
 {
-    (void)state;
     set_element("early_maturity", "是");
     set_element("facts_text", "提前到期通知于2026年5月6日送达。");
     add_call(4, "g", "file/2", "已签收");
@@ -104,10 +100,9 @@ static void records_with_a_day_alone_are_compared(void **state)
     assert_row("提前到期通知的送达", "matches ok");
 }
 
-static void another_shop_differs(void **state)
+static void another_shop_differs(void **)
 {
     json_t *shop = json_array_get(json_object_get(line, "participants"), 0);
-    (void)state;
     set_text(shop, "id_number", "92Y");
     /* A defendant with the name of the licence and another shop's number. */
     NEVER_SAYS("相符", assert_rows("differs", "名称、号码（被告一） 借款人是否列为被告 "));
@@ -115,9 +110,8 @@ static void another_shop_differs(void **state)
     assert_rows("differs", "名称、号码（被告一） 借款人是否列为被告 ");
 }
 
-static void forged_terms_and_sums_differ(void **state)
+static void forged_terms_and_sums_differ(void **)
 {
-    (void)state;
     set_element("penalty_interest", "20575.00");
     set_element("penalty_rate.2", "36");
     set_element("term_until", "2026-06-01");
@@ -126,9 +120,8 @@ static void forged_terms_and_sums_differ(void **state)
 }
 
 /* The complaint's costs are what the repayment has left of them, so it must not count twice. */
-static void a_repayment_may_have_gone_to_the_costs(void **state)
+static void a_repayment_may_have_gone_to_the_costs(void **)
 {
-    (void)state;
     json_array_append_new(
         cited_records(),
         read_quoted("{'id':'r','seq':4,'kind':'loan.repayment','fields':{'contract_no':'HT-1',"
@@ -141,9 +134,8 @@ static void a_repayment_may_have_gone_to_the_costs(void **state)
     assert_rows("differs", "");
 }
 
-static void a_repayment_and_a_correction_count(void **state)
+static void a_repayment_and_a_correction_count(void **)
 {
-    (void)state;
     json_array_append_new(
         cited_records(),
         read_quoted("{'id':'x','seq':5,'kind':'evidence.correction','corrects':'c','fields':{"
@@ -159,7 +151,7 @@ static void a_repayment_and_a_correction_count(void **state)
 }
 
 /* By hand: after two days of grace 183 days at 4 %, then 28 days at 6 % of 99,000. */
-static void the_court_counts_by_the_banks_rules(void **state)
+static void the_court_counts_by_the_banks_rules(void **)
 {
     static const char *const more[] = {
         "{'id':'s','seq':4,'kind':'loan.contract','fields':{'contract_no':'ht 1','rate':'4',"
@@ -176,7 +168,6 @@ static void the_court_counts_by_the_banks_rules(void **state)
         {"agreed_amount", "120000.00"}, {"annual_rate", "4"},      {"penalty_rate", "6"},
         {"principal", "99000.00"},      {"term_interest", "0.00"}, {"penalty_interest", "462.00"},
         {"compound_interest", "0.00"}};
-    (void)state;
     json_object_set_new(line, "subject", read_quoted("['JJ-1']"));
     for (size_t i = 0; i < COUNT_OF(more); i++)
         json_array_append_new(cited_records(), read_quoted(more[i]));
@@ -187,9 +178,8 @@ static void the_court_counts_by_the_banks_rules(void **state)
     assert_rows("differs", "本金 罚息 ");
 }
 
-static void what_is_not_disclosed_is_unchecked(void **state)
+static void what_is_not_disclosed_is_unchecked(void **)
 {
-    (void)state;
     json_object_del(json_object_get(json_array_get(evidence, 1), "fields"), "penalty_rate");
     /* The contract discloses no penalty rate, and the usual one would fit. */
     NEVER_SAYS("本院重算", assert_rows("unchecked", "名称、号码（被告二） 借款人本人签署 罚息 复利 "
@@ -211,9 +201,8 @@ static void cite(const char *quoted)
     json_array_append_new(cited_records(), read_quoted(quoted));
 }
 
-static void superseded_terms_do_not_match(void **state)
+static void superseded_terms_do_not_match(void **)
 {
-    (void)state;
     cite("{'id':'s','seq':4,'kind':'loan.contract','fields':{'contract_no':'HT-1','rate':'4',"
          "'penalty_rate':'6','amount':'120000.00','term.start':'2026-01-01',"
          "'term.end':'2026-07-10','occurred_at':'2026-03-01T09:00:00+08:00'}}");
@@ -227,9 +216,8 @@ static void superseded_terms_do_not_match(void **state)
     assert_row("罚息年利率（%）", "matches ok");
 }
 
-static void one_notes_penalty_rate_is_not_every_notes(void **state)
+static void one_notes_penalty_rate_is_not_every_notes(void **)
 {
-    (void)state;
     cite("{'id':'e','seq':4,'kind':'loan.drawdown','fields':{'contract_no':'HT-1','rate':'4',"
          "'note_no':'JJ-2','amount':'50000.00','term.end':'2026-07-01',"
          "'occurred_at':'2026-02-01T10:00:00+08:00'}}");
@@ -238,25 +226,22 @@ static void one_notes_penalty_rate_is_not_every_notes(void **state)
     assert_row("罚息年利率（%）", "matches ok");
 }
 
-static void another_contracts_rate_does_not_match(void **state)
+static void another_contracts_rate_does_not_match(void **)
 {
-    (void)state;
     cite("{'id':'o','seq':4,'kind':'loan.rate','fields':{'contract_no':'HT-9','rate':'18'}}");
     set_element("annual_rate", "18");
     NEVER_SAYS("相符", assert_row("年利率（%）", "differs bad"));
 }
 
-static void another_contracts_signing_does_not_match(void **state)
+static void another_contracts_signing_does_not_match(void **)
 {
-    (void)state;
     add_check(10, "11", "通过");
     set_text(json_object_get(json_array_get(cited_records(), 2), "fields"), "contract_no", "HT-9");
     NEVER_SAYS("相符", assert_row("借款人本人签署", "unchecked wait"));
 }
 
-static void another_contracts_notice_does_not_match(void **state)
+static void another_contracts_notice_does_not_match(void **)
 {
-    (void)state;
     set_element("early_maturity", "是");
     set_element("facts_text", "通知于2026年5月6日送达。");
     add_call(4, "n", "file/2", "已签收");
@@ -264,9 +249,8 @@ static void another_contracts_notice_does_not_match(void **state)
     NEVER_SAYS("相符", assert_row("提前到期通知的送达", "unchecked wait"));
 }
 
-static void a_second_contract_is_not_proved_by_the_first(void **state)
+static void a_second_contract_is_not_proved_by_the_first(void **)
 {
-    (void)state;
     set_element("contract_number.2", "HT-2");
     set_element("agreed_amount.3", "900000.00");
     NEVER_SAYS("相符", assert_row("合同编号", "unchecked wait"));

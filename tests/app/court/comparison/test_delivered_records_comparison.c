@@ -82,13 +82,12 @@ static void assert_uncounted(const char *listed)
     assert_string_equal((const char *)found.p, listed);
 }
 
-static void only_whole_records_without_a_period_match(void **state)
+static void only_whole_records_without_a_period_match(void **)
 {
     static const char *const rows[] = {
         [CHAIN_NONE] = "unchecked wait",  [CHAIN_CONTRADICTED] = "differs bad",
         [CHAIN_GAP] = "differs bad",      [CHAIN_WITHHELD] = "differs bad",
         [CHAIN_STALE] = "unchecked wait", [CHAIN_COMPLETE] = "matches ok"};
-    (void)state;
     for (enum loan_records_completeness_verdict result = CHAIN_NONE; result < CHAIN_RESULTS;
          result++) {
         deliver_cited_records(result);
@@ -111,13 +110,12 @@ static void deliver_rate(const char *from, const char *rate)
     json_array_append_new(delivered, read_quoted(text));
 }
 
-static void a_judge_counts_on_with_later_rates_up_to_the_claimed_one(void **state)
+static void a_judge_counts_on_with_later_rates_up_to_the_claimed_one(void **)
 {
     DEFER(complaint_comparison_outcome_fini) struct complaint_comparison_outcome compared = {0};
     DEFER(json_unref)
     json_t *wanted = read_quoted("[{'from':'2026-08-03','annual_rate':'4.1'},"
                                  "{'from':'2026-08-10','annual_rate':'4.6'}]");
-    (void)state;
     deliver_cited_records(CHAIN_COMPLETE);
     deliver_rate("2026-08-03", "4.1");
     deliver_rate("2026-08-10", "5");
@@ -128,9 +126,8 @@ static void a_judge_counts_on_with_later_rates_up_to_the_claimed_one(void **stat
 
 /* By hand: 10,000.00 on 07-21 pays 2,312.78, 383.33 and 8.87 of interest. The principal left,
  * 92,704.98, bears 177.68 in ten more days. */
-static void an_omitted_repayment_counts_once_and_is_a_mismatch(void **state)
+static void an_omitted_repayment_counts_once_and_is_a_mismatch(void **)
 {
-    (void)state;
     deliver_cited_records(CHAIN_COMPLETE);
     add_repayment(delivered, "a", "07-21", "'transaction_no':'T1'");
     add_repayment(delivered, "b", "07-21", "'transaction_no':'T1'");
@@ -148,14 +145,13 @@ static void an_omitted_repayment_counts_once_and_is_a_mismatch(void **state)
     assert_rows("differs", "");
 }
 
-static void a_later_repayment_is_listed_until_an_amendment_includes_it(void **state)
+static void a_later_repayment_is_listed_until_an_amendment_includes_it(void **)
 {
     static const char *const amended[][2] = {{"interest_until", "2026-07-31"},
                                              {"principal", "92901.08"},
                                              {"term_interest", "0.00"},
                                              {"penalty_interest", "17.81"},
                                              {"compound_interest", "0.00"}};
-    (void)state;
     deliver_cited_records(CHAIN_COMPLETE);
     add_repayment(delivered, "a", "07-31", "'transaction_no':'T1'");
     assert_review(WHOLE "；起诉后还款1笔，共10,000.00元", "later open a/2026-07-31/10000.00;");
@@ -168,9 +164,8 @@ static void a_later_repayment_is_listed_until_an_amendment_includes_it(void **st
     assert_review(NULL, "");
 }
 
-static void a_correction_gives_a_repayment_another_key(void **state)
+static void a_correction_gives_a_repayment_another_key(void **)
 {
-    (void)state;
     deliver_cited_records(CHAIN_STALE);
     add_repayment(delivered, "a", "08-03", "'transaction_no':'T1'");
     deliver_correction("a", "principal", "1000.00");
@@ -179,9 +174,8 @@ static void a_correction_gives_a_repayment_another_key(void **state)
                         "uncounted cancelled a/2026-08-03/9000.00/2.20668;");
 }
 
-static void another_notes_repayment_is_not_listed(void **state)
+static void another_notes_repayment_is_not_listed(void **)
 {
-    (void)state;
     deliver_cited_records(CHAIN_COMPLETE);
     json_t *other = json_deep_copy(json_array_get(delivered, 1));
     set_text(other, "id", "e");
@@ -217,7 +211,7 @@ static void deliver_one_repayment(void)
     prove_on("07-21");
 }
 
-static void a_repayment_does_not_vanish_without_a_word(void **state)
+static void a_repayment_does_not_vanish_without_a_word(void **)
 {
     static const char *const changes[][3] = {
         {"principal", "0.00", "corrected open 07-21 10000;"},
@@ -228,7 +222,6 @@ static void a_repayment_does_not_vanish_without_a_word(void **state)
         {"reverses", "T9", "corrected open 07-21 10000;"},
         {"occurred_at", "2026-07-25T10:00:00+08:00", "redated open 07-21 10000;"},
         {"balance", "不详", "unreadable open 07-21 10000;"}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(changes); i++) {
         deliver_one_repayment();
         deliver_correction("a", changes[i][0], changes[i][1]);
@@ -248,9 +241,8 @@ static void a_repayment_does_not_vanish_without_a_word(void **state)
     assert_uncounted("corrected open 07-21 9000;");
 }
 
-static void only_an_act_within_three_days_needs_no_ruling(void **state)
+static void only_an_act_within_three_days_needs_no_ruling(void **)
 {
-    (void)state;
     deliver_one_repayment();
     add_repayment(delivered, "b", "07-21", "'reverses':'T1'");
     prove_on("07-24");
@@ -277,9 +269,8 @@ static void only_an_act_within_three_days_needs_no_ruling(void **state)
     assert_uncounted("corrected open 07-21 10000;");
 }
 
-static void the_evidence_counts_where_the_delivery_does_not(void **state)
+static void the_evidence_counts_where_the_delivery_does_not(void **)
 {
-    (void)state;
     add_repayment(cited_records(), "a", "07-21", "'transaction_no':'T1','channel':'柜面'");
     deliver_cited_records(CHAIN_GAP);
     add_repayment(delivered, "b", "08-05", "'reverses':'T1'");
@@ -292,9 +283,8 @@ static void the_evidence_counts_where_the_delivery_does_not(void **state)
 }
 
 /* The judge's adoption is stored under the key, and must not deduct the money a second time. */
-static void booking_a_repayment_anew_voids_its_ruling(void **state)
+static void booking_a_repayment_anew_voids_its_ruling(void **)
 {
-    (void)state;
     deliver_one_repayment();
     add_repayment(delivered, "b", "08-05", "'reverses':'T1'");
     add_repayment(delivered, "f", "07-21", "'principal':'4000.00'");
@@ -306,9 +296,8 @@ static void booking_a_repayment_anew_voids_its_ruling(void **state)
                         "uncounted open a/2026-07-21/10000.00/1.20670.1;");
 }
 
-static void a_duplicate_is_not_listed_twice(void **state)
+static void a_duplicate_is_not_listed_twice(void **)
 {
-    (void)state;
     deliver_one_repayment();
     add_repayment(delivered, "b", "07-21", "'transaction_no':'T1'");
     add_repayment(delivered, "f", "07-21", "'transaction_no':'T1'");
@@ -325,9 +314,8 @@ static void a_duplicate_is_not_listed_twice(void **state)
     assert_uncounted("unknown_note open 07-21 10000;unknown_note open 07-21 10000;");
 }
 
-static void a_gap_does_not_hide_that_a_repayment_was_raised(void **state)
+static void a_gap_does_not_hide_that_a_repayment_was_raised(void **)
 {
-    (void)state;
     add_repayment(cited_records(), "a", "07-21", "'transaction_no':'T1'");
     deliver_cited_records(CHAIN_GAP);
     deliver_correction("a", "principal", "40000.00");
@@ -335,9 +323,8 @@ static void a_gap_does_not_hide_that_a_repayment_was_raised(void **state)
     assert_review(NULL, "omitted open a/2026-07-21/30000.00;");
 }
 
-static void interest_rebooked_as_penalty_is_listed(void **state)
+static void interest_rebooked_as_penalty_is_listed(void **)
 {
-    (void)state;
     deliver_cited_records(CHAIN_COMPLETE);
     add_repayment(delivered, "a", "07-21", "'principal':'0.00','interest':'2000.00'");
     prove_on("07-21");
@@ -347,9 +334,8 @@ static void interest_rebooked_as_penalty_is_listed(void **state)
     assert_uncounted("split open 07-21 2000;");
 }
 
-static void the_days_after_the_last_tally_are_uncovered(void **state)
+static void the_days_after_the_last_tally_are_uncovered(void **)
 {
-    (void)state;
     deliver_cited_records(CHAIN_COMPLETE);
     standing.as_of = (struct date){2026, 7, 30};
     assert_row(RECORDS_TITLE, "matches ok");
@@ -357,9 +343,8 @@ static void the_days_after_the_last_tally_are_uncovered(void **state)
     NEVER_SAYS("相符", assert_row(RECORDS_TITLE, "unchecked wait"));
 }
 
-static void a_complaint_gains_nothing_by_leaving_out_its_basis(void **state)
+static void a_complaint_gains_nothing_by_leaving_out_its_basis(void **)
 {
-    (void)state;
     deliver_cited_records(CHAIN_COMPLETE);
     add_repayment(delivered, "a", "07-21", "'transaction_no':'T1'");
     json_object_del(json_object_get(line, "elements"), "interest_until");
@@ -373,9 +358,8 @@ static void a_complaint_gains_nothing_by_leaving_out_its_basis(void **state)
 }
 
 /* The principal fell due on 07-01. */
-static void a_later_claimed_default_hides_no_period(void **state)
+static void a_later_claimed_default_hides_no_period(void **)
 {
-    (void)state;
     deliver_cited_records(CHAIN_COMPLETE);
     standing.default_on = (struct date){2026, 7, 10};
     assert_row(RECORDS_TITLE, "matches ok");
@@ -387,9 +371,8 @@ static void a_later_claimed_default_hides_no_period(void **state)
     assert_period("2026年7月2日至2026年8月15日（44天）");
 }
 
-static void a_second_contracts_cited_repayment_is_not_omitted(void **state)
+static void a_second_contracts_cited_repayment_is_not_omitted(void **)
 {
-    (void)state;
     add_repayment(cited_records(), "a", "07-21", "'contract_no':'HT-2'");
     deliver_cited_records(CHAIN_COMPLETE);
     set_element("contract_number.2", "HT-2");

@@ -33,11 +33,10 @@ static struct case_defendant              defendants[3];
 static struct case_with_defendants        suit;
 static uint64_t                           seed, random_state;
 
-static int open_suit(void **state)
+static int open_suit(void **)
 {
     DEFER(buf_fini) struct buf why = {0};
     DEFER(json_unref) json_t  *line = read_quoted(filing);
-    (void)state;
     assert_ok(court_rules_open("", &rules, &why));
     court.rules = rules;
     suit = (struct case_with_defendants){
@@ -55,9 +54,8 @@ static int open_suit(void **state)
     return 0;
 }
 
-static int close_suit(void **state)
+static int close_suit(void **)
 {
-    (void)state;
     court_progress_fini(&suit.decoded.status.progress);
     filing_content_fini(&suit.decoded.filing);
     json_decref(status);
@@ -172,9 +170,8 @@ static enum orders_verdict compare(const struct operative_part *p, struct bytes 
     return result.verdict;
 }
 
-static void ignored_changes_leave_the_orders_equal(void **state)
+static void ignored_changes_leave_the_orders_equal(void **)
 {
-    (void)state;
     for (seed = 1; seed <= ROUNDS; seed++) {
         DEFER(pool_fini) struct memory_pool pool = {0};
         DEFER(buf_fini) struct buf          orders = {0}, respelt = {0};
@@ -237,10 +234,9 @@ static struct edit draw_edit(int kind, struct bytes text)
     return (struct edit){from, at, .first = BYTES_LIT("酌")};
 }
 
-static void no_edit_of_the_paper_is_equal(void **state)
+static void no_edit_of_the_paper_is_equal(void **)
 {
     int edits_n = 0;
-    (void)state;
     for (seed = 1; seed <= ROUNDS; seed++) {
         DEFER(pool_fini) struct memory_pool pool = {0};
         DEFER(buf_fini) struct buf          orders = {0};
@@ -301,9 +297,8 @@ static bool change_member(int member, struct memory_pool *pool, struct operative
     return true;
 }
 
-static void no_change_of_the_data_is_equal(void **state)
+static void no_change_of_the_data_is_equal(void **)
 {
-    (void)state;
     for (seed = 1; seed <= ROUNDS / 3; seed++) {
         DEFER(pool_fini) struct memory_pool pool = {0};
         DEFER(buf_fini) struct buf          orders = {0};
@@ -350,13 +345,12 @@ static void draw_further_terms(struct memory_pool *pool, struct operative_part *
     if (draw(2)) p->delay = DELAY_INTEREST_REPLACED;
 }
 
-static void the_reader_reads_the_draft_wholly(void **state)
+static void the_reader_reads_the_draft_wholly(void **)
 {
     const char *const plaintiffs[] = {"云汀银行青棠支行"}, *const names[] = {"三禾食品有限公司",
                                                                              "李芳", "陆万一"};
     const struct reading_collateral things[] = {{"槐安路8号房屋", 0}, {"存单", 0}};
     const struct reading_case       c = {plaintiffs, names, 1, 3, things, 2};
-    (void)state;
     for (seed = 1; seed <= ROUNDS; seed++) {
         DEFER(pool_fini) struct memory_pool pool = {0};
         DEFER(buf_fini) struct buf          orders = {0}, paper = {0};
@@ -398,9 +392,8 @@ static void the_reader_reads_the_draft_wholly(void **state)
     }
 }
 
-static void a_shared_limit_is_printed(void **state)
+static void a_shared_limit_is_printed(void **)
 {
-    (void)state;
     for (seed = 1; seed <= 3; seed++) {
         DEFER(pool_fini) struct memory_pool pool = {0};
         DEFER(buf_fini) struct buf          orders = {0};
@@ -413,10 +406,9 @@ static void a_shared_limit_is_printed(void **state)
     }
 }
 
-static void the_summary_follows_the_fields(void **state)
+static void the_summary_follows_the_fields(void **)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
-    (void)state;
     seed = 1;
     struct operative_part p = draw_part(&pool);
     p.liable.all[2].liability = LIABLE_COLLATERAL;

@@ -50,7 +50,7 @@ static void set_terms(const struct case_dispute *c, const char *terms)
         json_put(c->court_case.decoded.filing.elements, "guarantee_content.2", json_string(terms)));
 }
 
-static void each_defendant_has_his_own_claim(void **state)
+static void each_defendant_has_his_own_claim(void **)
 {
     static const struct award_defendant wanted[] = {
         {.claimed_liability = LIABLE_DEBTOR},
@@ -60,7 +60,6 @@ static void each_defendant_has_his_own_claim(void **state)
         {.claimed_liability = LIABLE_COLLATERAL}};
     DEFER(json_unref) json_t *line = read_quoted(line_text);
     struct case_dispute       c = {0};
-    (void)state;
     open_contest(line, &c);
     for (size_t i = 0; i < COUNT_OF(wanted); i++) {
         const struct award_defendant party = defendant_claimed_liability(&c, &defendants[i]);
@@ -81,13 +80,12 @@ static void assert_day(struct date day, const char *wanted)
     assert_string_equal(day.year == 0 ? "" : date_encode(day, text), wanted);
 }
 
-static void a_demand_within_the_period_keeps_a_joint_guarantor(void **state)
+static void a_demand_within_the_period_keeps_a_joint_guarantor(void **)
 {
     const struct date         due = {2024, 2, 20};
     DEFER(json_unref) json_t *line = read_quoted(line_text), *checked = read_quoted(evidence_text);
     DEFER(dispute_evidence_fini) struct dispute_evidence e = {0};
     struct case_dispute                                  c = {0};
-    (void)state;
     open_contest(line, &c);
     assert_ok(proved_records_from_evidence(checked, &e.proved));
     struct guarantee_period p = guarantee_period_check_expiry(&c, &e, &defendants[2], due);

@@ -35,7 +35,7 @@ static void the_facts_carry_each_order(void **state)
     ASSERT_SAYS(&d, "原告主张，其已宣布借款提前到期，通知于2026年9月1日", "!通知已经送达");
 }
 
-static void the_order_of_recourse_is_found_reasoned_and_ordered(void **state)
+static void the_order_of_recourse_is_found_reasoned_and_ordered(void **)
 {
     DEFER(drafted_fini) struct drafted d = {0};
 
@@ -51,7 +51,6 @@ static void the_order_of_recourse_is_found_reasoned_and_ordered(void **state)
         .answer = "{'rows':{'D1':{'agrees':true}}}",
         .answers = "'recourse':'yes'",
         .signing = ""};
-    (void)state;
     draft_judgment(t, &d);
     ASSERT_SAYS(&d, "为上述借款提供连带责任保证", "当事人未就实现担保的顺序", "本院认为",
                 "被告李芳应当就借款人的担保物清偿后仍不足的部分", "\n被告李芳未到庭",
@@ -62,7 +61,7 @@ static void the_order_of_recourse_is_found_reasoned_and_ordered(void **state)
     ASSERT_SAYS(&d, "当事人约定，原告可以不先", "本院认为", "第三百九十二条", "!不足");
 }
 
-static void a_final_text_names_only_who_is_known(void **state)
+static void a_final_text_names_only_who_is_known(void **)
 {
     DEFER(drafted_fini) struct drafted d = {0};
 
@@ -70,7 +69,6 @@ static void a_final_text_names_only_who_is_known(void **state)
                           ",{'role':'agent','type':'person','name':'韩律','id_number':'9'}",
                       .steps = PROCEDURE("ordinary") HEARING ABSENT(3),
                       .signing = ""};
-    (void)state;
     draft_judgment(t, &d);
     ASSERT_SAYS(&d, "草稿", "由【请补充】审理", BANK "到庭参加", "!合议庭");
     t.signing = ",'sits_alone':true,'attendees':'韩律'";

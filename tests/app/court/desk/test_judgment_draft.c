@@ -1,10 +1,9 @@
 /* The parts and orders of a drafted judgment, and the questions that it leaves to the judge. */
 #include "app/court/desk/judgment_fixture.h"
 
-static void an_absent_borrower_gets_all_nine_parts(void **state)
+static void an_absent_borrower_gets_all_nine_parts(void **)
 {
     DEFER(drafted_fini) struct drafted d = {0};
-    (void)state;
     draft_judgment((struct trial){.name = "absent-borrower"}, &d);
     ASSERT_SAYS(&d, "草稿\n演示省云汀市青棠区人民法院\n民事判决书\n（2026）鲁9902民初1234号",
                 "负责人：周明远", "委托诉讼代理人：于静", "被告：" FIRM, "法定代表人：李芳",
@@ -25,7 +24,7 @@ static void an_absent_borrower_gets_all_nine_parts(void **state)
     assert_int_equal(compare_with_orders(&d), ORDERS_DIFFER);
 }
 
-static void the_other_examples_pass_the_comparison(void **state)
+static void the_other_examples_pass_the_comparison(void **)
 {
     const struct {
         struct trial trial;
@@ -47,14 +46,13 @@ static void the_other_examples_pass_the_comparison(void **state)
         {{.claimed = {0, 369750, 490000, 7804, 30000000}}, "罚息4,900.00元", "!驳回"},
     };
     DEFER(drafted_fini) struct drafted d = {0};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(examples); i++) {
         draft_judgment(examples[i].trial, &d);
         ASSERT_SAYS(&d, "判决如下", examples[i].order, examples[i].fee);
     }
 }
 
-static void sureties_answer_as_found(void **state)
+static void sureties_answer_as_found(void **)
 {
     struct trial t = {
         "guarantors-mortgage-repayment",
@@ -69,7 +67,6 @@ static void sureties_answer_as_found(void **state)
         .answer = "{'rows':{'D1':{'agrees':true},'D8':{'agrees':false,'text':'另还过{一笔}<款>',"
                   "'paid':[{'on':'2026-08-10','amount':'50000.00'}]}}}"};
     DEFER(drafted_fini) struct drafted d = {0};
-    (void)state;
     draft_judgment(t, &d);
     ASSERT_SAYS(&d, "简易程序，后转为普通程序", "于静，被告" FIRM "的法定代表人李芳到庭",
                 "被告赵敏经公告送达传票", "另还过{一笔}&#60;款&#62;。", "对合同签订情况无异议",
@@ -110,14 +107,13 @@ static const char things_and_heir[] =
     "'guarantor':'李芳','guarantee_mode':'连带责任保证','guarantee_content':'最高额为伍拾万元'";
 /* clang-format on */
 
-static void things_and_estates_limit_the_orders(void **state)
+static void things_and_estates_limit_the_orders(void **)
 {
     DEFER(drafted_fini) struct drafted d = {0};
     struct trial t = {"things-and-heir", .more_parties = SURETIES, .elements = things_and_heir,
                       .answers = "'max.4':'500000'",
                       .findings = "'party-4':{'result':'joint'},'party-5':{'result':'limited'},"
                                   "'party-6':{'result':'limited'}"};
-    (void)state;
     draft_judgment(t, &d);
     ASSERT_SAYS(&d, "关于保证期间，【请补充】", "保证人承担责任的顺序，【请补充】",
                 "第四百二十五条", "第一千一百六十一条",
@@ -130,11 +126,10 @@ static void things_and_estates_limit_the_orders(void **state)
     ASSERT_SAYS(&d, "原告就存单优先受偿的请求，本院不予支持", "三、驳回", "!有权在");
 }
 
-static void agents_and_amendments_are_named(void **state)
+static void agents_and_amendments_are_named(void **)
 {
     DEFER(drafted_fini) struct drafted d = {0};
     DEFER(buf_fini) struct buf         file = {0}, why = {0};
-    (void)state;
     draft_judgment((struct trial){.answer = "{'rows':{'B1':{'agrees':true}},'grounds':'利率过高'}"},
                    &d);
     d.contest.amended_ms = INT64_C(1797000000000); /* after the answer */
@@ -163,11 +158,10 @@ static struct issue_outcome find_rate_outcome(struct drafted *d)
     return a->outcomes[TOPIC_RATE - TOPIC_CONTRACT];
 }
 
-static void interest_above_24_per_cent_needs_a_finding(void **state)
+static void interest_above_24_per_cent_needs_a_finding(void **)
 {
     DEFER(drafted_fini) struct drafted d = {0};
     struct trial t = {.question = LOAN("'annual_rate':'18','penalty_rate':'27'")};
-    (void)state;
     draft_judgment((struct trial){0}, &d);
     assert_int_equal(find_rate_outcome(&d).source, OUTCOME_PROPOSED);
     draft_judgment(t, &d);
@@ -196,10 +190,9 @@ static void the_judges_last_word_gives_the_days(void **state)
     }
 }
 
-static void a_small_claim_is_short_and_final(void **state)
+static void a_small_claim_is_short_and_final(void **)
 {
     DEFER(drafted_fini) struct drafted d = {0};
-    (void)state;
     draft_judgment((struct trial){"small-claim", .steps = PROCEDURE("small") HEARING ABSENT(3),
                                   .choices = {true, 15, 100000, 593167, true}},
                    &d);
@@ -209,10 +202,9 @@ static void a_small_claim_is_short_and_final(void **state)
                 d.judgment.operative_part.is_fee_paid_to_plaintiff);
 }
 
-static void every_claim_is_answered(void **state)
+static void every_claim_is_answered(void **)
 {
     DEFER(drafted_fini) struct drafted d = {0};
-    (void)state;
     draft_judgment(
         (struct trial){"rejected-acceleration", accelerated,
                        .elements =
@@ -248,11 +240,10 @@ static const struct trial doubtful = {
     .findings = FOUND(3, "'text':'略'") "," FOUND(7, "'text':'略'") ",'party-4':{'result':'joint'}",
     .choices = {true, 10, 1, 2, false}};
 
-static void an_open_question_grants_nothing(void **state)
+static void an_open_question_grants_nothing(void **)
 {
     DEFER(drafted_fini) struct drafted d = {0};
     const struct operative_part       *p = &d.judgment.operative_part;
-    (void)state;
     draft_judgment((struct trial){0}, &d);
     assert_int_equal(d.judgment.questions.n, 0);
     draft_judgment(doubtful, &d);
@@ -266,12 +257,11 @@ static void an_open_question_grants_nothing(void **state)
     assert_int_equal(answer_questions("'priority.2':'支持'", &d.judgment), GZ_MALFORMED);
 }
 
-static void the_answers_fill_the_operative_part(void **state)
+static void the_answers_fill_the_operative_part(void **)
 {
     DEFER(drafted_fini) struct drafted d = {0};
     const struct operative_part       *p = &d.judgment.operative_part;
     struct trial                       t = doubtful;
-    (void)state;
     t.answers = "'max.4':'0','priority.1':'不予支持','termination':'不予支持','other':'无'";
     draft_judgment(t, &d);
     ASSERT_SAYS(&d, "解除合同的请求，本院不予支持", "优先受偿的请求，本院不予支持", "!的顺序");
@@ -328,7 +318,7 @@ static void a_guarantor_who_inherits_is_served_in_the_borrowers_place(void **sta
     }
 }
 
-static void an_exhibit_is_timely_only_if_that_is_shown(void **state)
+static void an_exhibit_is_timely_only_if_that_is_shown(void **)
 {
     const struct date   signed_on = {2025, 2, 10}, later = {2026, 4, 20};
     const struct fixing delays[] = {
@@ -342,7 +332,6 @@ static void an_exhibit_is_timely_only_if_that_is_shown(void **state)
     struct dispute_exhibit             exhibits[COUNT_OF(delays)];
     DEFER(drafted_fini) struct drafted d = {0};
     DEFER(buf_fini) struct buf         file = {0}, why = {0};
-    (void)state;
     draft_judgment((struct trial){0}, &d);
     for (size_t i = 0; i < COUNT_OF(exhibits); i++)
         exhibits[i] =
@@ -381,10 +370,9 @@ static void each_owner_of_one_house_answers_once_and_for_his_share(void **state)
                 "优先受偿，被告李芳承担担保责任后", "对被告孙丽的诉讼请求");
 }
 
-static void a_draft_without_amounts_keeps_its_other_orders(void **state)
+static void a_draft_without_amounts_keeps_its_other_orders(void **)
 {
     DEFER(drafted_fini) struct drafted d = {0};
-    (void)state;
     draft_judgment((struct trial){"金额留空", .more_parties = SURETIES, .elements = SECURITY,
                                   .findings = SECURED "," REPAID("2026-01-12", "20000.00"),
                                   .lacks_amounts = true},

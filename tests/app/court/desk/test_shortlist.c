@@ -29,20 +29,18 @@ static void check_first_rows(size_t max)
     assert_true(json_equal(json_object_get(got, "rows"), expected));
 }
 
-static void it_equals_the_beginning_of_a_stable_sort(void **state)
+static void it_equals_the_beginning_of_a_stable_sort(void **)
 {
-    (void)state;
     const size_t limits[] = {1, 2, 13, 100, ROWS / 2, ROWS - 1, ROWS, SIZE_MAX};
     for (size_t i = 0; i < COUNT_OF(limits); i++) check_first_rows(limits[i]);
 }
 
-static void case_numbers_sort_by_their_value(void **state)
+static void case_numbers_sort_by_their_value(void **)
 {
     static const char *const numbers[] = {"（2026）鲁9902民初1号", "（2026）鲁9902民初9号",
                                           "（2026）鲁9902民初10号", "（2027）鲁9902民初2号"};
     DEFER(buf_fini) struct buf rows = {0};
     struct cached_case_task    last = {.sort_key = ""}, next;
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(numbers); i++) {
         DEFER(json_unref) json_t *row = json_pack("{s:s}", "case_number", numbers[i]);
         assert_ok(case_task_serialise_for_cache(row, row, &rows));

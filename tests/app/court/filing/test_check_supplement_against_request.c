@@ -46,9 +46,8 @@ static void assert_answer(const char *code, const char *line, const char *result
                                                           : "要求 1 项，已提交 0 项");
 }
 
-static void a_paper_is_new_and_of_its_kind(void **state)
+static void a_paper_is_new_and_of_its_kind(void **)
 {
-    (void)state;
     assert_answer("identity_unclear", "{'documents':[{'slot':'identity','sm3':'new'}]}", "matches",
                   "已提交 ");
     /* The same paper again, and a new one of another kind. */
@@ -61,9 +60,8 @@ static void a_paper_is_new_and_of_its_kind(void **state)
                   "无法核对 系统无法判断该项应提交的内容，需人工审查");
 }
 
-static void a_member_has_really_changed(void **state)
+static void a_member_has_really_changed(void **)
 {
-    (void)state;
     assert_answer("defendant_unclear",
                   "{'participants':[{'role':'defendant','name':'乙','address':'某街7号'}]}",
                   "matches", "已提交 被告的住所地已修改，见起诉状");
@@ -81,9 +79,8 @@ static void a_member_has_really_changed(void **state)
 
 #define REMARKS(text) "{'elements':{'other_facts':'" text "'}}"
 
-static void a_new_address_for_service_answers_the_request(void **state)
+static void a_new_address_for_service_answers_the_request(void **)
 {
-    (void)state;
     assert_answer(
         "defendant_unclear",
         REMARKS("其他\\n约定的诉讼文书送达地址：乙，某街，1；丙，新村8号，2（经更正，见合同）"),
@@ -95,13 +92,12 @@ static void a_new_address_for_service_answers_the_request(void **state)
                              "matches", "未提交 被告的名称、证件号码、住址和电话均未变更"));
 }
 
-static void a_reply_stands_beside_its_reason_and_supplies_nothing(void **state)
+static void a_reply_stands_beside_its_reason_and_supplies_nothing(void **)
 {
     DEFER(json_unref)
     json_t *rules = read_quoted(policy), *before = read_quoted(suit), *out = NULL,
            *reasons = read_quoted("['identity_unclear','defendant_unclear']"),
            *answer = read_quoted("{'replies':[{'code':'defendant_unclear','text':'地址无误。'}]}");
-    (void)state;
     DEFER(filing_content_fini) struct filing_content filed = {0}, supplement = {0};
     assert_ok(filing_content_decode(before, &filed));
     assert_ok(filing_content_decode(answer, &supplement));
@@ -115,10 +111,9 @@ static void a_reply_stands_beside_its_reason_and_supplies_nothing(void **state)
     assert_string_equal(json_member_str(out, "says"), "要求 2 项，已提交 0 项");
 }
 
-static void evidence_has_to_verify(void **state)
+static void evidence_has_to_verify(void **)
 {
     static const char other[] = "{'evidence':[{'number':4,'sm3':'new','certificate':'c'}]}";
-    (void)state;
     assert_answer("evidence_differs", other, "matches", "已提交 ");
     /* Another file that is not the one that was fixed either. */
     NEVER_SAYS("已提交", assert_answer("evidence_differs", other, "differs",

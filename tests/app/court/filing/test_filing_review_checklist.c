@@ -46,7 +46,7 @@ static void assert_asks(const json_t *points, const char *at, const char *reason
     assert_string_equal(json_string_value(json_object_get(p, "reason")), reason);
 }
 
-static void a_sound_filing_asks_for_nothing(void **state)
+static void a_sound_filing_asks_for_nothing(void **)
 {
     DEFER(json_unref)
     json_t *points = judge_filing(
@@ -59,11 +59,10 @@ static void a_sound_filing_asks_for_nothing(void **state)
         "{\"evidence\":[{\"number\":1,\"result\":\"matches\"}]}");
     size_t        i;
     const json_t *p;
-    (void)state;
     json_array_foreach(points, i, p) assert_false(evidence_comparison_needs_attention(p));
 }
 
-static void all_that_does_not_fit_is_named(void **state)
+static void all_that_does_not_fit_is_named(void **)
 {
     DEFER(json_unref)
     json_t *points = judge_filing(
@@ -74,7 +73,6 @@ static void all_that_does_not_fit_is_named(void **state)
         "\"elements\":{\"principal\":\"100.00\",\"interest\":\"10.00\"},"
         "\"evidence\":[{\"number\":7,\"name\":\"合同\"}]}",
         "{\"evidence\":[{\"number\":7,\"result\":\"differs\"}]}");
-    (void)state;
     assert_asks(points, "/participants/0/id_number", "defendant_unclear");
     assert_asks(points, "/participants/1/address", "defendant_unclear");
     assert_asks(points, "/amount", "claims_unclear");
@@ -82,7 +80,7 @@ static void all_that_does_not_fit_is_named(void **state)
     assert_asks(points, "/evidence/7", "evidence_differs");
 }
 
-static void an_import_excuses_no_altered_exhibit(void **state)
+static void an_import_excuses_no_altered_exhibit(void **)
 {
     DEFER(json_unref)
     json_t *points = judge_filing(
@@ -90,7 +88,6 @@ static void an_import_excuses_no_altered_exhibit(void **state)
         "{\"evidence\":["
         "{\"number\":1,\"result\":\"late\",\"fixing\":{\"tone\":\"warn\",\"is_imported\":true}},"
         "{\"number\":2,\"result\":\"differs\",\"fixing\":{\"is_imported\":true}}]}");
-    (void)state;
     assert_false(evidence_comparison_needs_attention(point_at(points, "/evidence/1")));
     assert_asks(points, "/evidence/2", "evidence_differs");
 }
@@ -118,7 +115,7 @@ static bool says_anywhere(const json_t *checks, const char *words)
     return false;
 }
 
-static void what_is_only_there_does_not_match(void **state)
+static void what_is_only_there_does_not_match(void **)
 {
     DEFER(json_unref) json_t *heading = NULL;
     DEFER(json_unref)
@@ -128,14 +125,13 @@ static void what_is_only_there_does_not_match(void **state)
         "\"id_number\":\"92379999MA00000026\",\"address\":\"某区某街1号\"}],\"elements\":{"
         "\"principal\":\"60.00\",\"jurisdiction_clause\":\"第十条\",\"security_claim\":\"连带\"}}",
         NULL, &heading);
-    (void)state;
     assert_true(says_anywhere(checks, "校验通过") && says_anywhere(checks, "齐全"));
     /* Numbers that pass, papers that are there, clauses that nobody read. */
     NEVER_SAYS("相符", assert_null(find_json_row_by_field(checks, "result", "matches")));
     assert_string_equal(json_member_str(heading, "says"), "系统均无法核对，7 项需人工审查");
 }
 
-static void only_a_check_digit_passes(void **state)
+static void only_a_check_digit_passes(void **)
 {
     DEFER(json_unref) json_t *heading = NULL;
     DEFER(json_unref)
@@ -147,7 +143,6 @@ static void only_a_check_digit_passes(void **state)
         "{\"role\":\"defendant\",\"type\":\"organisation\","
         "\"id_number\":\"92379999MA00000027\"}]}",
         evidence, &heading);
-    (void)state;
     /* A passport, which has no check digit, and a code with a wrong one. */
     NEVER_SAYS("校验通过", assert_false(says_anywhere(checks, "校验通过")));
     /* A paper that the rules ask for is missing. */
@@ -155,10 +150,9 @@ static void only_a_check_digit_passes(void **state)
     assert_string_equal(json_member_str(heading, "says"), "2 处不符，1 份证据存证明显延迟");
 }
 
-static void no_evidence_is_not_unaltered_evidence(void **state)
+static void no_evidence_is_not_unaltered_evidence(void **)
 {
     DEFER(buf_fini) struct buf text = {0};
-    (void)state;
     assert_ok(evidence_report_append_summary(NULL, "", &text));
     NEVER_SAYS("存证后均未改动", assert_true(bytes_eq(buf_bytes(&text), BYTES_LIT("0 份证据。"))));
 }

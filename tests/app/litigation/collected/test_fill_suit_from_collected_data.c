@@ -1,6 +1,5 @@
 #include "app/litigation/collected/fill_suit_from_robot_data.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -32,9 +31,8 @@ static const char *said(const json_t *suit, size_t defendant, const char *a, con
     return json_is_string(value) ? json_string_value(value) : "";
 }
 
-static void what_is_missing_is_filled_and_nothing_else(void **state)
+static void what_is_missing_is_filled_and_nothing_else(void **)
 {
-    (void)state;
     DEFER(json_unref) json_t *collected = json_quoted(collected_text);
     DEFER(json_unref) json_t *suit = json_quoted(suit_text);
     assert_ok(fill_suit_from_robot_data(collected, suit, NULL));
@@ -50,11 +48,10 @@ static void what_is_missing_is_filled_and_nothing_else(void **state)
 }
 
 /* "None was agreed" is a statement of the bank's own: only staff make it. */
-static void what_was_not_read_of_a_guarantee_is_asked_for(void **state)
+static void what_was_not_read_of_a_guarantee_is_asked_for(void **)
 {
     static const char *const cards[] = {"'保证责任':'joint'",
                                         "'保证责任':'joint','保证月数':'36','保证合同':'另有合同'"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cards); i++) {
         char text[500];
         (void)snprintf(text, sizeof text,
@@ -70,9 +67,8 @@ static void what_was_not_read_of_a_guarantee_is_asked_for(void **state)
     }
 }
 
-static void each_fact_says_where_it_stood_and_whether_it_is_used(void **state)
+static void each_fact_says_where_it_stood_and_whether_it_is_used(void **)
 {
-    (void)state;
     DEFER(json_unref) json_t *collected = json_quoted(collected_text);
     DEFER(json_unref) json_t *suit = json_quoted(suit_text);
     DEFER(json_unref) json_t *facts = json_array();
@@ -96,9 +92,8 @@ static void each_fact_says_where_it_stood_and_whether_it_is_used(void **state)
     assert_null(json_object_get(sources, "/defendants/0/post"));
 }
 
-static void how_the_loan_is_secured_is_a_fact(void **state)
+static void how_the_loan_is_secured_is_a_fact(void **)
 {
-    (void)state;
     DEFER(json_unref)
     json_t *collected =
         json_quoted("{'cards':[{'about':'loan','of':'','values':{'担保种类':'保证'}," SOURCE "}]}");
@@ -114,9 +109,8 @@ static void how_the_loan_is_secured_is_a_fact(void **state)
     assert_false(json_is_true(json_object_get(json_array_get(facts, 0), "is_used")));
 }
 
-static void without_robots_a_suit_stays_as_it_is(void **state)
+static void without_robots_a_suit_stays_as_it_is(void **)
 {
-    (void)state;
     DEFER(json_unref) json_t *suit = json_quoted(suit_text);
     DEFER(json_unref) json_t *before = json_deep_copy(suit);
     assert_ok(fill_suit_from_robot_data(NULL, suit, NULL));

@@ -67,9 +67,8 @@ enum { ALONE = 2, GUARANTEED = COUNT_OF(records) };
 #define NONE     "{}"
 #define MORTGAGE "{'collateral':[{'kind':'抵押','owner':'甲','object':'房'}]}"
 
-static void a_security_that_only_one_side_has_is_a_notice(void **state)
+static void a_security_that_only_one_side_has_is_a_notice(void **)
 {
-    (void)state;
     assert_found(ALONE, NONE, LOAN("'担保方式':'信用','担保种类':'信用'"), "");
     assert_found(ALONE, NONE, LOAN("'担保方式':'房产抵押','担保种类':'抵押'"),
                  "提醒 conflict_security\n");
@@ -80,9 +79,8 @@ static void a_security_that_only_one_side_has_is_a_notice(void **state)
     assert_found(ALONE, MORTGAGE, LOAN("'担保方式':'组合担保'"), ""); /* nobody knows which */
 }
 
-static void a_guarantee_without_a_guarantor_is_a_notice(void **state)
+static void a_guarantee_without_a_guarantor_is_a_notice(void **)
 {
-    (void)state;
     assert_found(ALONE, NONE, LOAN("'担保方式':'保证','担保种类':'保证'"),
                  "提醒 conflict_security\n");
     assert_found(GUARANTEED, NONE, LOAN("'担保种类':'保证','保证人':'乙'"), "");
@@ -91,12 +89,11 @@ static void a_guarantee_without_a_guarantor_is_a_notice(void **state)
                  "停止 conflict_guarantor\n");
 }
 
-static void another_document_stops_the_suit(void **state)
+static void another_document_stops_the_suit(void **)
 {
     static const char loan[] = LOAN("'保证人':'乙','身份证件':'居民身份证'");
     static const char other[] = LOAN("'保证人':'乙','身份证件':'护照'");
     char              both[1000];
-    (void)state;
     assert_found(GUARANTEED, NONE, loan, "");
     assert_found(GUARANTEED, NONE, other, "停止 conflict_id_type\n");
     (void)snprintf(both, sizeof both, "%s,%s", loan, GUARANTOR("'身份证件':'护照'"));
@@ -105,10 +102,9 @@ static void another_document_stops_the_suit(void **state)
     assert_found(GUARANTEED, NONE, both, "停止 conflict_id_type\n");
 }
 
-static void who_is_dead_stops_a_suit_only_while_he_is_sued(void **state)
+static void who_is_dead_stops_a_suit_only_while_he_is_sued(void **)
 {
     static const char cards[] = LOAN("'保证人':'乙'") "," GUARANTOR("'主体状态':'已死亡'");
-    (void)state;
     assert_found(GUARANTEED, "{'defendants':[{'id_number':'1'},{'id_number':'2'}]}", cards,
                  "停止 conflict_closed\n");
     assert_found(GUARANTEED, "{'defendants':[{'id_number':'1'}]}", cards, "");
@@ -126,9 +122,8 @@ static void a_corrected_value_is_the_last_word(void **state)
                  "停止 conflict_phone\n");
 }
 
-static void a_guarantor_whom_only_the_ledgers_line_names_is_told(void **state)
+static void a_guarantor_whom_only_the_ledgers_line_names_is_told(void **)
 {
-    (void)state;
     assert_found(GUARANTEED, NONE, LOAN("'保证人':'乙、丙'"), "停止 conflict_guarantor\n");
     assert_found(ALONE, NONE, LOAN("'保证人':'丙'"), "停止 conflict_guarantor\n");
     assert_found(ALONE, NONE, LOAN("'保证人':'无'"), "");
@@ -149,9 +144,8 @@ static void a_label_that_the_page_lacks_contradicts_nothing(void **state)
 }
 
 /* Where the record says nothing the claim counts 360 days, and interest on interest. */
-static void terms_that_the_record_leaves_out_are_compared(void **state)
+static void terms_that_the_record_leaves_out_are_compared(void **)
 {
-    (void)state;
     assert_found(ALONE, NONE, LOAN("'计息年天数':'360','复利':'计收'"), "");
     assert_found(ALONE, NONE, LOAN("'计息年天数':'365'"), "停止 conflict_terms\n");
     assert_found(ALONE, NONE, LOAN("'复利':'不计收'"), "停止 conflict_terms\n");
@@ -178,7 +172,7 @@ static struct voucher_field drawn[] = {FIELD("note_no", "J1"), FIELD("amount", "
                                        FIELD("occurred_at", "2026-01-05T10:00:00+08:00"),
                                        FIELD("term.end", "2026-07-05")};
 
-static void notes_of_both_sides_are_the_same(void **state)
+static void notes_of_both_sides_are_the_same(void **)
 {
     static const struct voucher_record note[] = {RECORD("1", "loan.contract", contract, "", ""),
                                                  RECORD("2", "loan.party", borrower, "", ""),
@@ -198,7 +192,6 @@ static void notes_of_both_sides_are_the_same(void **state)
         {OTHER_NOTE("J2", ",'借据金额':'6000.00'"), 1},
     };
     const struct loan_facts f = {.rows = {.records_n = COUNT_OF(note), .records = note}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(all); i++) {
         char text[1500];
         (void)snprintf(text, sizeof text, "{'cards':[%s,%s]}", LOAN("'借款人':'甲'"), all[i].cards);
@@ -211,7 +204,7 @@ static void notes_of_both_sides_are_the_same(void **state)
 }
 
 /* Else it would be claimed again. */
-static void a_repayment_that_the_records_lack_stops_the_suit(void **state)
+static void a_repayment_that_the_records_lack_stops_the_suit(void **)
 {
     static struct voucher_field repaid[] = {FIELD("note_no", "J1"), FIELD("occurred_at", REPAID_AT),
                                             FIELD("principal", "100.00")};
@@ -234,7 +227,6 @@ static void a_repayment_that_the_records_lack_stops_the_suit(void **state)
          false},
         {NOTE, false}, /* the ledger may hear of it later */
     };
-    (void)state;
     assert_found(ALONE, NONE, LOAN("'借款人':'甲'") "," NOTE "," REPAID("2026-09-15", "30000.00"),
                  "停止 conflict_repayment\n停止 conflict_note\n");
     for (size_t i = 0; i < COUNT_OF(all); i++) {
@@ -248,13 +240,12 @@ static void a_repayment_that_the_records_lack_stops_the_suit(void **state)
 }
 
 /* The licence was changed after the contract. */
-static void a_licence_with_another_head_is_told(void **state)
+static void a_licence_with_another_head_is_told(void **)
 {
     static struct voucher_field firm[] = {FIELD("role", "小微企业"), FIELD("name", "甲乙公司"),
                                           FIELD("person.name", "丙"), FIELD("credit_code", "9")};
     static const struct voucher_record one[] = {RECORD("1", "loan.party", firm, "", "")};
     const struct loan_facts            f = {.rows = {.records_n = 1, .records = one}};
-    (void)state;
     DEFER(json_unref)
     json_t *collected = json_quoted("{'cards':[{'about':'licence','of':'9','values':{'名称':"
                                     "'甲乙公司','法定代表人':'丁'}," SOURCE "}]}");
@@ -265,16 +256,15 @@ static void a_licence_with_another_head_is_told(void **state)
 }
 
 /* Somebody's telephone was corrected: he is a guarantor all the same. */
-static void a_corrected_record_holds(void **state)
+static void a_corrected_record_holds(void **)
 {
-    (void)state;
     assert_found(GUARANTEED, NONE, LOAN("'保证人':'乙'") "," GUARANTOR("'电话':'4'"), "");
     assert_found(GUARANTEED, NONE, LOAN("'保证人':'乙'") "," GUARANTOR("'电话':'3'"),
                  "提醒 conflict_phone\n");
 }
 
 /* A firm's name is nobody's; of two addresses people have to say which one holds. */
-static void what_people_have_to_compare_is_not_hidden(void **state)
+static void what_people_have_to_compare_is_not_hidden(void **)
 {
     static struct voucher_field firm[] = {
         FIELD("role", "小微企业"),     FIELD("name", "甲乙公司"),
@@ -282,7 +272,6 @@ static void what_people_have_to_compare_is_not_hidden(void **state)
         FIELD("phone", "13800000001"), FIELD("address", "某市某区甲路1号")};
     static const struct voucher_record one[] = {RECORD("1", "loan.party", firm, "", "")};
     const struct loan_facts            f = {.rows = {.records_n = 1, .records = one}};
-    (void)state;
     DEFER(json_unref)
     json_t *collected =
         json_quoted("{'cards':[{'about':'customer','of':'9','values':{'客户名称':'甲乙公司',"

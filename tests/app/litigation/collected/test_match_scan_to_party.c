@@ -56,9 +56,8 @@ static void assert_subject(size_t n, const char *paper, const char *said)
 #define LICENCE(code, name) PAPER("licence", SAYS("信用代码", code) "," SAYS("名称", name))
 #define CARD(number, name)  PAPER("id_front", SAYS("证件号码", number) "," SAYS("姓名", name))
 
-static void a_licence_belongs_to_any_party(void **state)
+static void a_licence_belongs_to_any_party(void **)
 {
-    (void)state;
     assert_subject(ALL, LICENCE("A", "甲厂"), "甲厂 1 A 通过");
     assert_subject(ALL, LICENCE("B", "乙厂"), "甲厂 1 B 通过");
     assert_subject(ALL, LICENCE("B", "丙厂"), "甲厂 1 B 不通过?");
@@ -66,9 +65,8 @@ static void a_licence_belongs_to_any_party(void **state)
     assert_subject(ALL, LICENCE("", "甲厂"), "甲厂 1 A 不通过?");
 }
 
-static void a_card_belongs_to_any_party(void **state)
+static void a_card_belongs_to_any_party(void **)
 {
-    (void)state;
     assert_subject(ALL, CARD("1", "甲"), "甲 1  通过");
     assert_subject(ALL, CARD("2", "乙"), "乙 2  通过");
     assert_subject(ALL, CARD("2", "丙"), "乙 2  不通过?");
@@ -76,17 +74,15 @@ static void a_card_belongs_to_any_party(void **state)
 }
 
 /* The back of a card names nobody. */
-static void a_back_needs_a_person_where_there_are_several(void **state)
+static void a_back_needs_a_person_where_there_are_several(void **)
 {
-    (void)state;
     assert_subject(ALONE, PAPER("id_back", SAYS("签发机关", "云汀公安局")), "甲厂 1 A 未比对");
     assert_subject(ALL, PAPER("id_back", SAYS("签发机关", "云汀公安局")), "甲厂 1 A 未比对?");
 }
 
 /* Nobody may take a stranger's payment for the borrower's. */
-static void a_slip_names_a_party(void **state)
+static void a_slip_names_a_party(void **)
 {
-    (void)state;
     assert_subject(ALL, PAPER("receipt", SAYS("付款人", "甲厂") "," SAYS("收款人", "某银行")),
                    "甲厂 1 A 未比对");
     assert_subject(ALL, PAPER("receipt", SAYS("付款人", "某银行") "," SAYS("收款人", "乙")),
@@ -99,9 +95,8 @@ static void a_slip_names_a_party(void **state)
 }
 
 /* The contract is recorded as 甲银（2026）借字1号, and its borrower as 阿依·甲（个体）. */
-static void brackets_and_dots_make_no_difference(void **state)
+static void brackets_and_dots_make_no_difference(void **)
 {
-    (void)state;
     static struct voucher_field fields[] = {FIELD("contract_no", "甲银（2026）借字1号"),
                                             FIELD("borrower.name", "阿依·甲（个体）"),
                                             FIELD("borrower.id_number", "1")};
@@ -121,9 +116,8 @@ static void brackets_and_dots_make_no_difference(void **state)
     assert_string_equal(scan_match_to_party(&f, other).match_result, "不通过");
 }
 
-static void a_record_that_was_replaced_is_nobody(void **state)
+static void a_record_that_was_replaced_is_nobody(void **)
 {
-    (void)state;
     assert_subject(ALL, LICENCE("A", "申厂"), "甲厂 1 A 不通过?");
     assert_subject(ALL, CARD("9", "申"), "甲厂 1 A 不通过?");
     const struct loan_facts f = {.rows = {.records_n = ALL, .records = parties}};
@@ -150,9 +144,8 @@ static void assert_further(const char *paper, const char *said)
     assert_string_equal((const char *)told.p, said);
 }
 
-static void a_further_paper_is_named_with_place_and_holder(void **state)
+static void a_further_paper_is_named_with_place_and_holder(void **)
 {
-    (void)state;
     assert_further(CARD("1", "甲"), "");
     assert_further(BELOW_OWN(SECOND("2", "乙")), "第1页第2份是保证人乙的身份证正面。");
     assert_further(BELOW_OWN(SECOND("1", "甲")), "第1页第2份是借款人一方甲的身份证正面。");
@@ -187,9 +180,8 @@ static void assert_picture(const struct voucher_record *records, size_t n, const
     else assert_true(r != NULL && bytes_eq(r->id, bytes_str(id)));
 }
 
-static void a_strange_licence_shows_nobody(void **state)
+static void a_strange_licence_shows_nobody(void **)
 {
-    (void)state;
     const struct voucher_record records[] = {RECORD("1", "case.scan", own, "", ""),
                                              RECORD("2", "case.scan", strange, "", ""),
                                              RECORD("3", "case.scan", misnamed, "", ""),
@@ -203,9 +195,8 @@ static void a_strange_licence_shows_nobody(void **state)
     assert_picture(records, 4, "", NULL);
 }
 
-static void a_rare_character_leaves_the_holder(void **state)
+static void a_rare_character_leaves_the_holder(void **)
 {
-    (void)state;
     static struct voucher_field party[] = {FIELD("name", "王𠮷"), FIELD("id_number", "2")};
     const struct voucher_record record = RECORD("1", "loan.party", party, "", "");
     const struct loan_facts     f = {.rows = {.records_n = 1, .records = &record}};
@@ -218,9 +209,8 @@ static void a_rare_character_leaves_the_holder(void **state)
         scan_find_document_holder(&f, &identity_document_types[CARD_PAPER_IDENTITY], other));
 }
 
-static void a_further_paper_shows_its_holder(void **state)
+static void a_further_paper_shows_its_holder(void **)
 {
-    (void)state;
     static struct voucher_field sheet[] = {
         FIELD("image_kind", "身份证正面"), FIELD("result", "通过"),
         FIELD("read.fields", "{\"名称（第2页）\":\"乙厂\",\"信用代码（第2页）\":\"B\","

@@ -21,9 +21,8 @@ static void expect_faults(const char *fields_text, const char *names_text)
     if (!json_equal(names, wanted)) fail_msg("%s: %s", fields_text, json_dumps(names, 0));
 }
 
-static void check_digits(void **state)
+static void check_digits(void **)
 {
-    (void)state;
     expect_faults("{'信用代码':'91379999MAUCJXRR9R'}", "[]");
     expect_faults("{'信用代码':'91379999MAJCJXRR9R'}", "['信用代码']");
     expect_faults("{'信用代码':'9137'}", "['信用代码']");
@@ -31,9 +30,8 @@ static void check_digits(void **state)
     expect_faults("{'证件号码':'379999198603020288'}", "['证件号码']");
 }
 
-static void fields_that_contradict_each_other(void **state)
+static void fields_that_contradict_each_other(void **)
 {
-    (void)state;
     expect_faults("{'性别':'男','证件号码':'379999198603020289'}", "['性别']");
     expect_faults("{'出生日期':'1986-03-07','证件号码':'379999198603020289'}",
                   "['出生日期','证件号码']");
@@ -42,9 +40,8 @@ static void fields_that_contradict_each_other(void **state)
     expect_faults("{'成立日期':'2019-02-30'}", "['成立日期']");
 }
 
-static void what_is_right_in_another_writing_or_merely_unusual(void **state)
+static void what_is_right_in_another_writing_or_merely_unusual(void **)
 {
-    (void)state;
     expect_faults("{'出生日期':'1986年3月2日','证件号码':'379999198603020289'}", "[]");
     expect_faults("{'大写金额':'肆拾捌万元整','合同金额':'480,000.00'}", "[]");
     expect_faults("{'大写金额':'肆拾捌万元整','合同金额':'480000'}", "[]");
@@ -53,9 +50,8 @@ static void what_is_right_in_another_writing_or_merely_unusual(void **state)
     expect_faults("{'年利率':'4','罚息年利率':'8','证件号码':''}", "[]");
 }
 
-static void each_paper_of_a_file_by_itself(void **state)
+static void each_paper_of_a_file_by_itself(void **)
 {
-    (void)state;
     expect_faults("{'性别':'男','证件号码（第2页）':'379999198603020289',"
                   "'信用代码（第3页）':'91379999MAJCJXRR9R'}",
                   "['信用代码（第3页）']");

@@ -26,9 +26,8 @@ static void assert_said(const struct loan_event *more, enum deadline_code code,
     assert_string_equal((const char *)says.p, expected);
 }
 
-static void a_row_names_whom_and_what_it_is_about(void **state)
+static void a_row_names_whom_and_what_it_is_about(void **)
 {
-    (void)state;
     assert_said(NULL, LAST_DAY_GUARANTEE,
                 "保证人周建对借据JJ-1的保证期间：按2024年6月1日办理（另有观点认为此后仍未届满）");
     assert_said(NULL, LAST_DAY_MORTGAGE,
@@ -38,21 +37,19 @@ static void a_row_names_whom_and_what_it_is_about(void **state)
     assert_said(NULL, LAST_DAY_ACCEPT, "立案期限：至2026年11月27日为止");
 }
 
-static void further_events_count_as_if_they_had_happened(void **state)
+static void further_events_count_as_if_they_had_happened(void **)
 {
     const struct loan_event withdrawn = {EVENT_WITHDRAWN, {2026, 12, 10}, .suit = BYTES_LIT("S")};
-    (void)state;
     assert_said(&withdrawn, LAST_DAY_LIMITATION,
                 "借据JJ-1的诉讼时效：按2026年12月1日办理（另有观点认为至2029年12月10日）");
     assert_said(&withdrawn, LAST_DAY_HEARING, "");
 }
 
-static void a_long_life_with_long_names_is_counted(void **state)
+static void a_long_life_with_long_names_is_counted(void **)
 {
     DEFER(loan_history_free) struct loan_history  *history = history_of_quoted(life_text);
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
     char                                           name[101];
-    (void)state;
     (void)snprintf(name, sizeof name, "%0100d", 7);
     for (int i = 0; i < 11000; i++)
         loan_event_list_add(

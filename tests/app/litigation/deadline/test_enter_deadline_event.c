@@ -286,9 +286,8 @@ static void a_filing_stays_before_what_followed_it(void **state)
     assert_row(&d, "accept", "last", "");
 }
 
-static enum gz_err add_audited(void *said, int64_t id, const struct audit *a)
+static enum gz_err add_audited(void *said, int64_t, const struct audit *a)
 {
-    (void)id;
     return buf_addf(said, "%.*s %.*s;", (int)a->who.n, a->who.p, (int)a->action.n, a->action.p);
 }
 

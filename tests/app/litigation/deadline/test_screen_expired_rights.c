@@ -36,18 +36,16 @@ static void assert_findings(const char *events, const char *suit, const char *da
 
 static const char over[] = "guarantee_over stop: 周建的保证期间已于2024年12月3日届满（借据J1）;";
 
-static void a_guarantee_runs_out(void **state)
+static void a_guarantee_runs_out(void **)
 {
-    (void)state;
     assert_findings("", SUED(""), "2024-11-02", "");
     assert_findings("", SUED(""), "2024-12-03",
                     "guarantee_soon notice: 周建的保证期间至2024年12月3日届满（借据J1）;");
     assert_findings("", SUED(""), "2024-12-04", over);
 }
 
-static void only_what_the_suit_claims_counts(void **state)
+static void only_what_the_suit_claims_counts(void **)
 {
-    (void)state;
     assert_findings("", "{'notes':[{'no':'J1'}],'defendants':[]}", "2024-12-04", "");
     assert_findings("", "{'notes':[{'no':'J3'}]}", "2030-01-01", "");
     assert_findings(
@@ -55,9 +53,8 @@ static void only_what_the_suit_claims_counts(void **state)
         "limitation_over stop: 对借款人的诉讼时效已于2027年6月3日届满（借据J1，另有1笔借据）;");
 }
 
-static void a_demand_or_a_suit_in_time_keeps_it(void **state)
+static void a_demand_or_a_suit_in_time_keeps_it(void **)
 {
-    (void)state;
     assert_findings(ASKED("true"), SUED(""), "2025-06-01", "");
     assert_findings(",{'event':'filed','on':'2024-12-03','suit':'S','parties':['B','G']}", SUED(""),
                     "2030-01-01", "");
@@ -69,32 +66,28 @@ static void a_demand_or_a_suit_in_time_keeps_it(void **state)
                     "另有观点认为至2029年8月1日;");
 }
 
-static void what_has_no_receipt_is_doubtful(void **state)
+static void what_has_no_receipt_is_doubtful(void **)
 {
     static const char doubtful[] = "guarantee_doubtful notice: 周建的保证期间可能已于2024年12月3日"
                                    "届满（借据J1），另有观点认为尚未届满;";
-    (void)state;
     assert_findings(ASKED("false"), SUED(""), "2025-06-01", doubtful);
     assert_findings("", SUED("'demanded_on':'2024-08-01'"), "2025-06-01", doubtful);
 }
 
-static void the_suits_own_terms_count(void **state)
+static void the_suits_own_terms_count(void **)
 {
-    (void)state;
     assert_findings("", SUED("'months':36"), "2025-06-01", "");
     assert_findings("", SUED("'months':null"), "2025-06-01", over);
 }
 
-static void a_waiver_revives_nothing(void **state)
+static void a_waiver_revives_nothing(void **)
 {
-    (void)state;
     assert_findings(",{'event':'waived','on':'2025-01-01','code':'guarantee'}", SUED(""),
                     "2025-06-01", over);
 }
 
-static void a_life_that_cannot_be_counted_stops_nothing(void **state)
+static void a_life_that_cannot_be_counted_stops_nothing(void **)
 {
-    (void)state;
     assert_findings(",{'event':'lost'}", SUED(""), "2025-06-01",
                     "limitation notice: 无法计算诉讼时效和保证期间;");
 }

@@ -76,35 +76,31 @@ static const char *tells(const char *once, const char *todo, const char *others)
     return label;
 }
 
-static void one_that_is_there_once_needs_nobody(void **state)
+static void one_that_is_there_once_needs_nobody(void **)
 {
-    (void)state;
     assert_string_equal(tells("[{\"proof\":\"收件编号\",\"number\":\"A1\",\"others\":[]}]", "", ""),
                         "法院已收件");
     /* A robot that has not looked into the site's list. */
     NEVER_SAYS("法院已收件", assert_string_not_equal(tells("[]", "", ""), "法院已收件"));
 }
 
-static void a_double_is_a_task_with_both_numbers(void **state)
+static void a_double_is_a_task_with_both_numbers(void **)
 {
-    (void)state;
     const char *label = tells("[{\"proof\":\"收件编号\",\"number\":\"A1\",\"others\":[\"A2\"]}]",
                               "请登录网站撤回 A2，保留 A1", "A2 ");
     /* The site's list shows the suit twice. */
     NEVER_SAYS("法院已收件", assert_string_not_equal(label, "法院已收件"));
 }
 
-static void what_was_not_looked_at_is_no_success(void **state)
+static void what_was_not_looked_at_is_no_success(void **)
 {
-    (void)state;
     tells("[{\"proof\":\"收件编号\",\"number\":\"A1\",\"others\":[],\"unchecked\":\"网站出错\"}]",
           "unchecked ", "");
 }
 
-static void a_long_number_in_a_remark_is_no_date(void **state)
+static void a_long_number_in_a_remark_is_no_date(void **)
 {
     char day[DATE_TEXT_SIZE];
-    (void)state;
     assert_true(find_date_in_clerk_remark("借期3年，请于2026年12月27日前补正", day));
     assert_string_equal(day, "2026-12-27");
     /* Each of these numbers is a part of that date modulo 2³². */

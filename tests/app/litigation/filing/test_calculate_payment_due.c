@@ -42,11 +42,10 @@ static struct facts_for_payment_due judged_case(enum liability liability, int64_
     return c;
 }
 
-static void the_contract_asks_the_guarantor_only_for_arrears(void **state)
+static void the_contract_asks_the_guarantor_only_for_arrears(void **)
 {
     struct customer_loan_summary loan = {
         .next_due = DAY(1010), .next_sum = money_of_fen(70), .is_up_to_date = true};
-    (void)state;
     ASSERT_LINE(payment_due_under_contract(BORROWER, &loan, 0), SCHEDULED, CONTRACT, 70, 1010);
     ASSERT_LINE(payment_due_under_contract(SURETY, &loan, 0), NOTHING, CONTRACT, 0, 0);
     loan.overdue_since = DAY(980);
@@ -59,10 +58,9 @@ static void the_contract_asks_the_guarantor_only_for_arrears(void **state)
     ASSERT_LINE(payment_due_under_contract(BORROWER, &loan, 90), UNKNOWN, CONTRACT, 0, 0);
 }
 
-static void a_plan_defers_the_debt_until_it_is_broken(void **state)
+static void a_plan_defers_the_debt_until_it_is_broken(void **)
 {
     struct facts_for_payment_due c = overdue_case();
-    (void)state;
     c.plan = (struct instalment_plan_status){INSTALMENT_PLAN_RUNNING, .next_number = 1,
                                              .next_instalment = {1008, 300}};
     ASSERT_LINE(payment_due_under_plan_or_suit(BORROWER, &c), INSTALMENT, PLAN, 300, 1008);
@@ -77,10 +75,9 @@ static void a_plan_defers_the_debt_until_it_is_broken(void **state)
     ASSERT_LINE(payment_due_under_plan_or_suit(SURETY, &c), NOTHING, PLAN_KEPT, 0, 0);
 }
 
-static void a_judgment_asks_each_for_his_own_share(void **state)
+static void a_judgment_asks_each_for_his_own_share(void **)
 {
     struct facts_for_payment_due c = judged_case(LIABLE_JOINT, 500);
-    (void)state;
     ASSERT_LINE(payment_due_under_plan_or_suit(SURETY, &c), JUDGED, JUDGMENT, 500, 1005);
     c.debt.is_in_force = false;
     ASSERT_LINE(payment_due_under_plan_or_suit(SURETY, &c), JUDGED, JUDGMENT, 500, 0);
@@ -99,10 +96,9 @@ static void a_judgment_asks_each_for_his_own_share(void **state)
     ASSERT_LINE(payment_due_under_plan_or_suit(SURETY, &c), NOTHING, ENFORCED, 0, 0);
 }
 
-static void nothing_is_told_of_a_decision_that_is_unserved_or_not_entered(void **state)
+static void nothing_is_told_of_a_decision_that_is_unserved_or_not_entered(void **)
 {
     struct facts_for_payment_due c = judged_case(LIABLE_UNNAMED, 0);
-    (void)state;
     c.party_share = (struct loan_debt){0};
     ASSERT_LINE(payment_due_under_plan_or_suit(BORROWER, &c), UNKNOWN, JUDGMENT, 0, 1005);
     c.debt.pay_by = c.debt.effective_on;
@@ -113,10 +109,9 @@ static void nothing_is_told_of_a_decision_that_is_unserved_or_not_entered(void *
     ASSERT_LINE(payment_due_under_plan_or_suit(BORROWER, &c), NOTHING, SETTLED, 0, 0);
 }
 
-static void a_default_under_a_mediation_makes_due_what_its_terms_say(void **state)
+static void a_default_under_a_mediation_makes_due_what_its_terms_say(void **)
 {
     struct facts_for_payment_due c = judged_case(LIABLE_DEBTOR, 800);
-    (void)state;
     c.party_share.basis = DEBT_SETTLEMENT;
     c.mediation_terms = (struct instalment_plan_status){INSTALMENT_PLAN_RUNNING, .next_number = 1,
                                                         .next_instalment = {1005, 200}};

@@ -17,9 +17,8 @@ static void assert_answer(const char *clause, const char *expected)
     assert_string_equal(json_member_str(json_array_get(answers, 0), "answer"), expected);
 }
 
-static void blanks_and_deletions_are_no_new_content(void **state)
+static void blanks_and_deletions_are_no_new_content(void **)
 {
-    (void)state;
     assert_answer("第13条", "new");
     NEVER_SAYS("本项有新内容", assert_answer("第 １２ 条", "none"));
     NEVER_SAYS("本项有新内容", assert_answer("", "none"));

@@ -41,7 +41,7 @@ static void assert_sums(const json_t *debt, const char *expected)
     assert_string_equal(text, expected);
 }
 
-static void each_reads_his_own_part_and_no_more(void **state)
+static void each_reads_his_own_part_and_no_more(void **)
 {
     static const struct {
         const struct judgment_debt_summary *debt;
@@ -66,7 +66,6 @@ static void each_reads_his_own_part_and_no_more(void **state)
         {&entered, {{"shop"}, 1}, true, "paid", "debtor - 90.00 - - 9.00"},
     };
     const struct money tomorrow = money_of_fen(8510);
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         DEFER(json_unref)
         json_t                   *debt = json_object();

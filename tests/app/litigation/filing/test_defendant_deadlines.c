@@ -58,9 +58,8 @@ static void assert_days(const char *entries, uint64_t his, const char *today, co
     assert_string_equal(text, expected);
 }
 
-static void each_has_his_own_days_and_nobody_elses(void **state)
+static void each_has_his_own_days_and_nobody_elses(void **)
 {
-    (void)state;
     assert_days(SERVED, FIRST, "2026-03-03", "answer 03-11;jurisdiction 03-11;");
     assert_days(SERVED, SECOND, "2026-03-03", "answer 03-17;jurisdiction 03-17;");
     assert_days(SERVED, FIRST, "2026-03-12", "");
@@ -80,9 +79,8 @@ static void each_has_his_own_days_and_nobody_elses(void **state)
                 "2026-03-16", "");
 }
 
-static void a_judgment_that_nobody_appeals_is_to_be_performed(void **state)
+static void a_judgment_that_nobody_appeals_is_to_be_performed(void **)
 {
-    (void)state;
     assert_days(HANDED, FIRST, "2026-03-25", "appeal 03-25;");
     assert_days(HANDED, FIRST, "2026-03-26", "perform 04-07;");
     assert_days(HANDED, FIRST, "2026-04-08", "");
@@ -110,9 +108,8 @@ static bool sees_suit(const char *entries, uint64_t his)
                                         h->day, &at) == GZ_OK;
 }
 
-static void a_service_that_staff_enter_shows_the_suit_to_nobody_else(void **state)
+static void a_service_that_staff_enter_shows_the_suit_to_nobody_else(void **)
 {
-    (void)state;
     assert_true(sees_suit("", FIRST));
     assert_false(sees_suit("", SECOND));
     assert_false(sees_suit(ENTRY("served", "02-24", ""), SECOND));

@@ -50,9 +50,8 @@ static const char *told(const char *state, const char *entries, uint64_t his, co
 #define TOLD(state, entries, his, today, words)                                                    \
     assert_string_equal(told(state, entries, his, today), words)
 
-static void each_is_told_by_his_own_service(void **state)
+static void each_is_told_by_his_own_service(void **)
 {
-    (void)state;
     TOLD("accepted", SERVED_FIRST, FIRST, "2026-03-05", "served, answer 2026-03-17");
     TOLD("accepted", SERVED_FIRST, SECOND, "2026-03-05", "nothing");
     TOLD("accepted", SERVED_FIRST SERVED_FIRST, SECOND, "2026-03-05", "nothing");
@@ -84,9 +83,8 @@ static int coming_hearing_day(const char *entries)
     return court_case_hearing_date(&c).day;
 }
 
-static void a_hearing_is_ahead_until_its_day_is_over(void **state)
+static void a_hearing_is_ahead_until_its_day_is_over(void **)
 {
-    (void)state;
     TOLD("accepted", SERVED_BOTH HEARING, FIRST, "2026-03-12", "hearing, answer 2026-03-17");
     TOLD("accepted", SERVED_BOTH HEARING, FIRST, "2026-04-15", "hearing");
     TOLD("accepted", SERVED_BOTH HEARING, FIRST, "2026-04-16", "heard");
@@ -262,17 +260,15 @@ static bool has_paper(const char *entries)
     return has;
 }
 
-static void he_has_a_served_judgment_however_it_was_reported(void **state)
+static void he_has_a_served_judgment_however_it_was_reported(void **)
 {
-    (void)state;
     assert_false(has_paper(JUDGED SENT));
     assert_true(has_paper(JUDGED SENT AT_ONCE));
     assert_true(has_paper(SERVED_BOTH BY_HAND DECISION AT_ONCE));
 }
 
-static void a_second_report_does_not_undo_the_service(void **state)
+static void a_second_report_does_not_undo_the_service(void **)
 {
-    (void)state;
     TOLD("accepted", SERVED_BOTH BY_HAND AT_ONCE DECISION, FIRST, "2026-05-07",
          "may_appeal, appeal 2026-05-21");
 }

@@ -21,9 +21,8 @@ static bool has_lost(const char *held, const char *newer)
     "{\"at\":\"" #at "\",\"when\":\"1\",\"party\":" #party ",\"code\":\"served\"}"
 #define PAID "{\"at\":\"3\",\"by\":\"platform\",\"code\":\"paid\"}"
 
-static void what_only_grows_has_lost_nothing(void **state)
+static void what_only_grows_has_lost_nothing(void **)
 {
-    (void)state;
     assert_false(has_lost("{}", "{\"docket\":[]}"));
     assert_false(has_lost("{\"docket\":[" RECEIVED "]}", "{\"docket\":[" RECEIVED "]}"));
     assert_false(
@@ -33,9 +32,8 @@ static void what_only_grows_has_lost_nothing(void **state)
                           "{\"docket\":[{\"at\":\"1\",\"code\":\"received\",\"files\":[]}]}"));
 }
 
-static void an_entry_that_is_gone_is_missed(void **state)
+static void an_entry_that_is_gone_is_missed(void **)
 {
-    (void)state;
     assert_true(
         has_lost("{\"docket\":[" RECEIVED "," ACCEPTED "]}", "{\"docket\":[" RECEIVED "]}"));
     /* Another one of the same kind is none. */
@@ -46,9 +44,8 @@ static void an_entry_that_is_gone_is_missed(void **state)
     assert_true(has_lost("{\"docket\":[" SERVED(2, 1) "]}", "{\"docket\":[" SERVED(1, 0) "]}"));
 }
 
-static void what_a_clerk_has_entered_again_is_there(void **state)
+static void what_a_clerk_has_entered_again_is_there(void **)
 {
-    (void)state;
     assert_false(has_lost("{\"docket\":[" ACCEPTED "]}",
                           "{\"docket\":[" RECEIVED
                           ",{\"at\":\"9\",\"when\":\"2\",\"code\":\"accepted\"}]}"));
@@ -83,13 +80,12 @@ static void loses(struct filing *f, const char *status, const char *kept)
 }
 
 /* Twice within days: the clerk had not entered the first lost steps again. */
-static void a_court_that_loses_twice_gets_all_back(void **state)
+static void a_court_that_loses_twice_gets_all_back(void **)
 {
     static const char whole[] = "{\"docket\":[" RECEIVED "," ACCEPTED "]}";
     static const char again[] = "{ \"docket\":[" RECEIVED "," ACCEPTED "," PAID "]}";
     DEFER(filing_fini)
     struct filing f = {.reference = "S", .kind = "first_instance", .context.state = FILING_FILED};
-    (void)state;
     assert_ok(db_begin(db));
     add_filed(&f);
     loses(&f, whole, whole);

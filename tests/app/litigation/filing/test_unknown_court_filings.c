@@ -17,10 +17,9 @@ static void put(const char *reference, const char *status)
     assert_ok(db_commit(db));
 }
 
-static void who_drafts_cannot_settle_them(void **state)
+static void who_drafts_cannot_settle_them(void **)
 {
     DEFER(buf_fini) struct buf why = {0};
-    (void)state;
     put("S", "{\"kind\":\"first_instance\"}");
     assert_err(dismiss_filing_known_only_to_court(db, &officer, BYTES_LIT("S"), &why), GZ_DENIED);
     assert_true(why.n > 0);
@@ -29,12 +28,11 @@ static void who_drafts_cannot_settle_them(void **state)
 }
 
 /* Else it would stand here as a suit of its own, beside the one that it is about. */
-static void a_withdrawal_gets_no_loan_of_its_own(void **state)
+static void a_withdrawal_gets_no_loan_of_its_own(void **)
 {
     DEFER(buf_fini) struct buf                                               why = {0};
     DEFER(filing_known_only_to_court_fini) struct filing_known_only_to_court f = {0};
     const struct litigation_context                                          l = {.db = db};
-    (void)state;
     put("S-C1", "{\"kind\":\"withdrawal\"}");
     assert_err(
         assign_court_only_filing_to_loan(&l, &officer, BYTES_LIT("S-C1"), BYTES_LIT("HT-1"), &why),
@@ -45,9 +43,8 @@ static void a_withdrawal_gets_no_loan_of_its_own(void **state)
 }
 
 /* Its last days run at the court meanwhile. */
-static void what_a_court_never_gives_out_waits_for_a_person(void **state)
+static void what_a_court_never_gives_out_waits_for_a_person(void **)
 {
-    (void)state;
     assert_false(filing_known_only_to_court_needs_staff(
         state_after_waiting_for_filing_content(FOUND_UNREAD, UNREAD_AGAIN_MS)));
     assert_true(filing_known_only_to_court_needs_staff(

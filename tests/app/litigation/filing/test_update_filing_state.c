@@ -21,9 +21,8 @@ static enum suit_stage_shown_in_api stage_of(const char *status_text)
     return filed_suit_stage_as_shown_in_api(filed_suit_progress_of(&f));
 }
 
-static void a_dismissed_case_is_stopped(void **state)
+static void a_dismissed_case_is_stopped(void **)
 {
-    (void)state;
     assert_int_equal(stage_of("{'fee':{'amount':'50.00'},'docket':[{'code':'corrected'}]}"),
                      CASE_FEE);
     /* A case that the judge has dismissed, whose state is still accepted. */
@@ -32,14 +31,13 @@ static void a_dismissed_case_is_stopped(void **state)
                              CASE_STOPPED));
 }
 
-static void a_late_certificate_is_no_paper_of_a_defendant(void **state)
+static void a_late_certificate_is_no_paper_of_a_defendant(void **)
 {
     DEFER(json_unref)
     json_t *stored = json_quoted(
         "{'docket':[{'code':'party_evidence','by':'clerk','files':[{'slot':'party_paper'}]},"
         "{'code':'party_evidence','by':'platform','files':[{'slot':'party_certificate'}]}]}");
     DEFER(court_status_fini) struct court_status status = {0};
-    (void)state;
     assert_ok(court_status_decode(stored, NULL, &status));
     assert_true(
         docket_entry_is_defendant_document(stored, &status.progress.docket.stored_entries[0]));

@@ -43,13 +43,12 @@ static json_t *defendant(const json_t *suit, size_t i)
     return json_array_get(json_object_get(suit, "defendants"), i);
 }
 
-static void only_consent_is_consent_to_electronic_service(void **state)
+static void only_consent_is_consent_to_electronic_service(void **)
 {
     static const char *const rows[][2] = {
         {NULL, "同意"}, {"是", "同意"}, {"否", "不同意"}, {"未表态", "不同意"}};
     DEFER(json_unref) json_t *suit = load_suit("firm-accelerated");
     json_t *service = json_object_get(json_object_get(suit, "plaintiff"), "service");
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         DEFER(json_unref) json_t  *a = NULL;
         DEFER(buf_fini) struct buf why = {0};
@@ -59,13 +58,12 @@ static void only_consent_is_consent_to_electronic_service(void **state)
     }
 }
 
-static void parties_are_as_sites_want_them(void **state)
+static void parties_are_as_sites_want_them(void **)
 {
     DEFER(json_unref) json_t  *suit = load_suit("firm-accelerated");
     DEFER(json_unref) json_t  *a = NULL;
     DEFER(buf_fini) struct buf why = {0};
     json_t                    *person = defendant(suit, 1);
-    (void)state;
     json_object_set_new(person, "name", json_string("高文𠮷 (David)"));
     json_object_set_new(person, "people", json_string("仡佬"));
     json_object_set_new(person, "address", json_string("云汀市青棠区迎宾路8号院3号楼"));
@@ -88,13 +86,12 @@ static void parties_are_as_sites_want_them(void **state)
     assert_member(a, "标的额", "826257.22");
 }
 
-static void a_city_may_be_called_as_its_province(void **state)
+static void a_city_may_be_called_as_its_province(void **)
 {
     static const char *const addresses[][2] = {
         {"吉林市昌邑区甲街1号院3号楼", "吉林省吉林市昌邑区甲街1号院3号楼"},
         {"吉林长春市甲街1号院3号楼", "吉林省长春市甲街1号院3号楼"},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(addresses); i++) {
         DEFER(json_unref) json_t  *suit = load_suit("firm-accelerated");
         DEFER(json_unref) json_t  *a = NULL;
@@ -106,14 +103,13 @@ static void a_city_may_be_called_as_its_province(void **state)
 }
 
 /* The court's messages must not go to the head's phone; then the next agent is named. */
-static void the_agent_has_a_phone_of_his_own(void **state)
+static void the_agent_has_a_phone_of_his_own(void **)
 {
     DEFER(json_unref) json_t  *suit = load_suit("firm-accelerated");
     DEFER(json_unref) json_t  *a = NULL;
     DEFER(buf_fini) struct buf why = {0};
     const json_t              *plaintiff = json_object_get(suit, "plaintiff");
     json_t                    *agents = json_object_get(plaintiff, "agents");
-    (void)state;
     const json_t *phone = json_object_get(json_object_get(plaintiff, "head"), "phone");
     json_object_set_new(json_array_get(agents, 0), "phone", json_copy((json_t *)(uintptr_t)phone));
     if (json_array_size(agents) > 1) {
@@ -126,12 +122,11 @@ static void the_agent_has_a_phone_of_his_own(void **state)
     assert_non_null(memmem(why.p, why.n, "代理人", strlen("代理人")));
 }
 
-static void all_that_is_missing_is_told_at_once(void **state)
+static void all_that_is_missing_is_told_at_once(void **)
 {
     DEFER(json_unref) json_t  *suit = load_suit("firm-accelerated");
     DEFER(json_unref) json_t  *a = NULL;
     DEFER(buf_fini) struct buf why = {0};
-    (void)state;
     json_object_set_new(defendant(suit, 1), "phone", json_string("0531-88880000"));
     json_object_set_new(defendant(suit, 2), "address", json_string("幸福小区3号楼2单元101室"));
     assert_err(make_application(suit, &a, &why), GZ_CONFLICT);
@@ -141,13 +136,12 @@ static void all_that_is_missing_is_told_at_once(void **state)
 }
 
 /* The shorter wording keeps every sum and rate. */
-static void long_claims_are_said_shorter(void **state)
+static void long_claims_are_said_shorter(void **)
 {
     DEFER(json_unref) json_t  *suit = load_suit("firm-accelerated");
     DEFER(json_unref) json_t  *a = NULL, *before = NULL;
     DEFER(buf_fini) struct buf why = {0};
     char                       long_name[1000] = "";
-    (void)state;
     assert_ok(make_application(suit, &before, &why));
     for (size_t i = 0; i < 300; i++) memcpy(long_name + i * strlen("长"), "长", sizeof "长");
     json_object_set_new(defendant(suit, 0), "name", json_string(long_name));

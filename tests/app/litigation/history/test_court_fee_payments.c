@@ -25,7 +25,7 @@ static struct court_fee_status standing_after_voucher(const char *asked, const c
     return court_fee_status_of_suit(h, h->suits.all, &rows);
 }
 
-static void nothing_that_is_on_its_way_is_asked_for_again(void **state)
+static void nothing_that_is_on_its_way_is_asked_for_again(void **)
 {
     static const struct {
         const char *asked, *credited;
@@ -35,7 +35,6 @@ static void nothing_that_is_on_its_way_is_asked_for_again(void **state)
                  {"120.00", "0.00", 3000, 9000},
                  {"120.00", "90.00", 3000, 0},
                  {"45.00", "0.00", 0, 4500}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         const struct court_fee_status fee =
             standing_after_voucher(cases[i].asked, cases[i].credited, "");
@@ -49,9 +48,8 @@ static void nothing_that_is_on_its_way_is_asked_for_again(void **state)
     assert_int_equal(confirmed.pay_by.year + confirmed.unconfirmed_payment.on.year, 0);
 }
 
-static void a_suit_that_is_taken_up_again_asks_for_no_second_payment(void **state)
+static void a_suit_that_is_taken_up_again_asks_for_no_second_payment(void **)
 {
-    (void)state;
     const struct court_fee_status fee =
         standing_after_voucher("90.00", "0.00",
                                ",{'event':'deemed_withdrawn','on':'2026-03-05','suit':'S'},"
@@ -92,7 +90,7 @@ static void a_fee_on_paper_waits_for_the_courts_receipt(void **state)
 #define TWICE                 ",'overpayments':[{'day':20544,'amount':230000}]" /* on 1 April */
 
 /* The claim is 100,000.00, whose whole fee is 2,300.00. It was to be paid by 11 March. */
-static void every_refundable_fee_has_its_cause_day_and_sum(void **state)
+static void every_refundable_fee_has_its_cause_day_and_sum(void **)
 {
     static const char *const cases[][3] = {
         {FEE("2300.00", "0.00"), DEEMED, ""},
@@ -129,7 +127,6 @@ static void every_refundable_fee_has_its_cause_day_and_sum(void **state)
          "overpayment 04-01 230000"},
         {FEE("2300.00", "2300.00") TWICE, PAID("03-05") REFUNDED("04-02"), ""},
         {"", PAID("03-05") DEEMED, "deemed_withdrawal 03-20 -1"}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         char text[1024], said[64] = "";
         (void)snprintf(

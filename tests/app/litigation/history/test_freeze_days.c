@@ -23,9 +23,8 @@ static size_t count_dropped(struct manual_entry filing, struct manual_entry appl
     return COUNT_OF(all) - entries.n;
 }
 
-static void a_freeze_is_no_enforcement(void **state)
+static void a_freeze_is_no_enforcement(void **)
 {
-    (void)state;
     const struct manual_entry dated = ENTRY(ENFORCEMENT, ROW, .on = {2024, 1, 10});
     assert_int_equal(count_dropped(FROZEN, APPLIED, ENTRY(ACCEPTED, ROW)), 2);
     assert_int_equal(count_dropped(FROZEN, dated, ENTRY(ACCEPTED, ROW)), 2);
@@ -33,9 +32,8 @@ static void a_freeze_is_no_enforcement(void **state)
     assert_int_equal(count_dropped(FROZEN, APPLIED, ENTRY(EFFECTIVE, OTHER_ROW)), 2);
 }
 
-static void any_other_sign_keeps_the_enforcement(void **state)
+static void any_other_sign_keeps_the_enforcement(void **)
 {
-    (void)state;
     const struct manual_entry signs[] = {
         ENTRY(DECIDED, ROW), ENTRY(DECIDED, "", .on = {2024, 1, 10}),
         ENTRY(ENFORCEMENT_NUMBERED, ROW), ENTRY(ENFORCEMENT_ENDED, ""), ENTRY(MEASURE, "")};
@@ -43,9 +41,8 @@ static void any_other_sign_keeps_the_enforcement(void **state)
         assert_int_equal(count_dropped(FROZEN, APPLIED, signs[i]), 0);
 }
 
-static void only_the_row_with_the_number_is_meant(void **state)
+static void only_the_row_with_the_number_is_meant(void **)
 {
-    (void)state;
     const struct manual_entry more = ENTRY(ACCEPTED, ROW),
                               typed = ENTRY(ENFORCEMENT, "", .on = {2024, 1, 10}),
                               later = ENTRY(ENFORCEMENT, OTHER_ROW, .on = {2024, 1, 10});

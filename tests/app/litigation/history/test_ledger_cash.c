@@ -52,9 +52,8 @@ static struct date assert_cash(struct example e, const char *expected)
     return cash.unknown_until;
 }
 
-static void a_rise_counts_less_the_payments_between_the_two_days(void **state)
+static void a_rise_counts_less_the_payments_between_the_two_days(void **)
 {
-    (void)state;
     assert_cash((struct example){{{20261031, 100}, {20261130, 190}},
                                  .payments = {{20261031, 7}, {20261130, 20}}},
                 "2026-11-30:70 ");
@@ -63,9 +62,8 @@ static void a_rise_counts_less_the_payments_between_the_two_days(void **state)
                 "2026-12-31:20 ");
 }
 
-static void a_correction_is_no_cash(void **state)
+static void a_correction_is_no_cash(void **)
 {
-    (void)state;
     assert_cash((struct example){.in_all = {{20261031, 100}, {20261031, 190}}}, "");
     assert_cash((struct example){.in_all = {{20261031, 100}, {20261130, 900}, {20261231, 130}}},
                 "2026-11-30:30 ");
@@ -74,9 +72,8 @@ static void a_correction_is_no_cash(void **state)
         "2026-12-31:30 ");
 }
 
-static void a_years_sum_counts_once(void **state)
+static void a_years_sum_counts_once(void **)
 {
-    (void)state;
     assert_cash((struct example){{{20261031, 100}, {20261130, 190}},
                                  {{20261031, 40}, {20261130, 130}},
                                  .payments = {{20251231, 9}, {20260301, 5}}},
@@ -85,9 +82,8 @@ static void a_years_sum_counts_once(void **state)
                 "2026-12-31:10 2027-01-31:6 rest 2026-12-31:40 rest 2027-01-31:0 ");
 }
 
-static void months_are_unknown_until_the_first_sheet(void **state)
+static void months_are_unknown_until_the_first_sheet(void **)
 {
-    (void)state;
     assert_int_equal(assert_cash((struct example){.in_all = {{20261031, 100}}}, "").day, 31);
     assert_int_equal(assert_cash((struct example){.in_all = {{20261130, 100}}}, "").day, 4);
     assert_int_equal(assert_cash((struct example){0}, "").day, 4);

@@ -38,7 +38,7 @@ static struct loan_debt debt_of(const char *suit, const char *events,
     return debt;
 }
 
-static void each_note_is_owed_by_its_contract_or_its_judgment(void **state)
+static void each_note_is_owed_by_its_contract_or_its_judgment(void **)
 {
     static const struct {
         const char                       *suit, *events;
@@ -76,7 +76,6 @@ static void each_note_is_owed_by_its_contract_or_its_judgment(void **state)
          DEBT_JUDGMENT,
          80800},
     };
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         const struct loan_debt d = debt_of(rows[i].suit, rows[i].events, rows[i].scope, today);
         if (d.basis != rows[i].basis || d.sums.total != rows[i].total)
@@ -84,13 +83,12 @@ static void each_note_is_owed_by_its_contract_or_its_judgment(void **state)
     }
 }
 
-static void sales_write_offs_and_estimates_are_marked(void **state)
+static void sales_write_offs_and_estimates_are_marked(void **)
 {
     const struct loan_debt whole = debt_of("", "", (struct debt_suit_and_party_filter){0}, today);
     const struct loan_debt sued =
         debt_of("", "", (struct debt_suit_and_party_filter){.suit = "S"}, today);
     const struct date later = {2025, 6, 12};
-    (void)state;
     assert_true(whole.is_sold && whole.is_written_off && !whole.is_estimate);
     assert_true(!sued.is_sold && sued.is_written_off);
     assert_true(debt_of("", "", (struct debt_suit_and_party_filter){0}, later).is_estimate);
@@ -101,7 +99,7 @@ static void sales_write_offs_and_estimates_are_marked(void **state)
 }
 
 /* G is liable for 300.00 of the principal of 900.00, and for the interest on that. */
-static void a_limit_on_principal_bears_its_own_interest(void **state)
+static void a_limit_on_principal_bears_its_own_interest(void **)
 {
     static const struct {
         const char *came_in;
@@ -113,7 +111,6 @@ static void a_limit_on_principal_bears_its_own_interest(void **state)
         {"{'on':'2025-06-01','amount':'350.00','by':'乙'}", 0, 0},
     };
     char suit[512];
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         (void)snprintf(suit, sizeof suit,
                        "'judged':{'entries':[{'event':'part','state':'counts','day':'2025-06-01',"
@@ -130,7 +127,7 @@ static void a_limit_on_principal_bears_its_own_interest(void **state)
 }
 
 /* The text of the first suit closes itself and opens a second one, T, about the note N. */
-static void one_estimated_judgment_makes_the_whole_debt_an_estimate(void **state)
+static void one_estimated_judgment_makes_the_whole_debt_an_estimate(void **)
 {
     const struct loan_debt d =
         debt_of("'judged':{'entries':[{'event':'part','state':'counts','day':'2025-06-01',"
@@ -139,7 +136,6 @@ static void one_estimated_judgment_makes_the_whole_debt_an_estimate(void **state
                 DECIDED EVENT("filed", "03-04", "'suit':'T','parties':['B'],'notes':['N']")
                     EVENT("decided", "06-01", "'suit':'T'"),
                 (struct debt_suit_and_party_filter){0}, (struct date){2080, 1, 1});
-    (void)state;
     assert_int_equal(d.sums.balances[OWED_PRINCIPAL], 170000);
     assert_true(d.is_estimate);
 }
@@ -165,9 +161,8 @@ static struct judgment_debt debt_after_plan(int overdue_on_n, const char *n_miss
     return debt.sums;
 }
 
-static void a_plan_about_one_note_does_not_pay_a_judgment_about_two(void **state)
+static void a_plan_about_one_note_does_not_pay_a_judgment_about_two(void **)
 {
-    (void)state;
     NEVER_SAYS("已清偿",
                assert_int_equal(debt_after_plan(20000, "2025-03-01").paid_on, OWED_NEVER));
     assert_int_equal(debt_after_plan(0, "2025-03-01").total, 0);

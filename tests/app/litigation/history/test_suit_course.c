@@ -68,9 +68,8 @@ static const char *events_told(struct loan_history *history)
 #define GOES_ON(entries, events)                                                                   \
     GIVES("'state':'accepted'", ACCEPTED entries, "accepted 03-04" events)
 
-static void a_suit_is_filed_on_the_beijing_day_of_its_receipt(void **state)
+static void a_suit_is_filed_on_the_beijing_day_of_its_receipt(void **)
 {
-    (void)state;
     DEFER(json_unref)
     json_t *course =
         json_of_history(course_of(TWO, "'state':'received'", ENTRY("approved", "03-03", ""), 0));
@@ -83,9 +82,8 @@ static void a_suit_is_filed_on_the_beijing_day_of_its_receipt(void **state)
           "withdrawn 03-02");
 }
 
-static void a_whole_course_is_told(void **state)
+static void a_whole_course_is_told(void **)
 {
-    (void)state;
     GOES_ON(ENTRY("served", "03-12", ",'party':4,'when':'2026-03-09T09:00:00+08:00'")
                 ENTRY("service_failed", "03-12", ",'party':3")
                     ENTRY("defence", "03-13", ",'party':4")
@@ -107,9 +105,8 @@ static void a_whole_course_is_told(void **state)
             "; preserved 02-20 S/2 movable; released 04-01 S/2");
 }
 
-static void a_place_is_read_as_the_court_held_the_participants_then(void **state)
+static void a_place_is_read_as_the_court_held_the_participants_then(void **)
 {
-    (void)state;
     assert_string_equal(
         events_told(
             course_of(TWO "," ROLL("03-06", DEFENDANT("C") DEFENDANT("A")), "'state':'received'",
@@ -133,9 +130,8 @@ static void the_fee_is_due_until_all_is_paid(void **state)
     GIVES(FEE(",'paid':'90.00'"), ACCEPTED, "accepted 03-04; fee_due 03-04 03-11; fee_paid 03-04");
 }
 
-static void a_change_of_the_way_begins_nothing_anew(void **state)
+static void a_change_of_the_way_begins_nothing_anew(void **)
 {
-    (void)state;
     GOES_ON(ENTRY("served", "03-04", ",'party':3") ENTRY("accepted", "04-01", ",'result':'small'"),
             " small; served 03-04 A");
 }
@@ -206,9 +202,8 @@ static void a_request_without_a_day_is_marked_while_it_is_open(void **state)
           "supplement_due 03-03 03-10; supplemented 03-04");
 }
 
-static void odd_entries_give_no_event_and_are_counted(void **state)
+static void odd_entries_give_no_event_and_are_counted(void **)
 {
-    (void)state;
     GOES_ON(ENTRY("served", "03-09", ",'party':9") ENTRY("served", "03-09", ",'party':'3'")
                 ENTRY("proof_due", "03-09", ",'until':'四月'") ENTRY("hearing", "03-09", "")
                     ENTRY("decision", "03-09", ",'result':7") ENTRY("effective", "13-40", "")
@@ -235,9 +230,8 @@ static const char *unserved_told(const char *entries)
 #define FAILED(day, more)          ENTRY("service_failed", day, more)
 #define LEAVES_UNSERVED(more, who) assert_string_equal(unserved_told(ACCEPTED more), who)
 
-static void a_failed_service_is_open_until_he_is_found(void **state)
+static void a_failed_service_is_open_until_he_is_found(void **)
 {
-    (void)state;
     LEAVES_UNSERVED(FAILED("03-09", ",'party':1"), "");
     LEAVES_UNSERVED(FAILED("03-09", ",'party':3") ENTRY("served", "03-10", ",'party':4"),
                     "2026-03-09 (A)");

@@ -128,13 +128,12 @@ static void make_workbook(const char *const *sheets, size_t n, struct buf *out)
 
 /* --- columns ---------------------------------------------------------------------------------- */
 
-static void a_banks_own_headings_are_guessed(void **state)
+static void a_banks_own_headings_are_guessed(void **)
 {
     static const char csv[] =
         "诉讼台账\n序号,协议编号,被执行人,支行,客户经理,管辖法院,诉讼案号,判决日期,"
         "生效时间,抵押物,查询密码\n1," ROW ",2024.5.6,2024.6.1,厂房,123456\n";
     READING(r);
-    (void)state;
     read_text(&r, csv, "{}");
     expect_no_fault(&r);
     assert_string_equal(value_at(&r, 0, COL_CONTRACT), "HT-1");
@@ -148,13 +147,12 @@ static void a_banks_own_headings_are_guessed(void **state)
     expect_in(r.survey, "'heading':'查询密码','stated_unit':'','values':[],'use':'none'");
 }
 
-static void an_amount_under_another_heading_is_no_debt(void **state)
+static void an_amount_under_another_heading_is_no_debt(void **)
 {
     static const char recovered[] = HEAD ",已收回,\n,,,,,,本金,利息\n" ROW ",180000,9000\n";
     static const char both[] =
         ",,,,,,已收回,,当前欠款情况\n" HEAD ",本金,利息,本金\n" ROW ",18,9,30\n";
     READING(r);
-    (void)state;
     read_text(&r, recovered, "{}");
     assert_string_equal(value_at(&r, 0, COL_PRINCIPAL), "");
     expect_in(r.survey,
@@ -165,10 +163,9 @@ static void an_amount_under_another_heading_is_no_debt(void **state)
     assert_true(r.file.is_blocked);
 }
 
-static void an_amount_is_not_the_thing_that_its_heading_begins_with(void **state)
+static void an_amount_is_not_the_thing_that_its_heading_begins_with(void **)
 {
     READING(r);
-    (void)state;
     read_text(&r, HEAD ",保全财产金额,利息金额\n" ROW ",200,7\n", "{}");
     expect_in(r.survey, "'values':['200'],'use':'text'");
     expect_in(r.survey, "'values':['7'],'use':'interest'");
@@ -177,10 +174,9 @@ static void an_amount_is_not_the_thing_that_its_heading_begins_with(void **state
     expect_in(r.survey, "'values':['90000'],'use':'text'");
 }
 
-static void a_debt_or_party_that_stays_a_memo_is_pointed_out(void **state)
+static void a_debt_or_party_that_stays_a_memo_is_pointed_out(void **)
 {
     READING(r);
-    (void)state;
     read_text(&r, HEAD ",起诉时间,起诉本金不导入,备注,备注\n" ROW ",2024.1.2,9,甲,乙\n", "{}");
     expect_no_fault(&r);
     expect_in(r.preview, "'passed_over':['起诉本金不导入']");
@@ -196,14 +192,13 @@ static void a_debt_or_party_that_stays_a_memo_is_pointed_out(void **state)
     assert_string_equal(value_at(&r, 0, COL_FROZEN_UNTIL), "2027-01-01");
 }
 
-static void a_further_column_refuses_no_ledger(void **state)
+static void a_further_column_refuses_no_ledger(void **)
 {
     static const char *const headings[] = {
         "本金（不导入）", "欠息不导入", "担保人(不导入)", "已收利息", "已还本金", "已收回本金",
         "利息合计",       "本息合计",   "查封法院",       "执行法官", "执行法院", "担保人信息"};
     char csv[256];
     READING(r);
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(headings); i++) {
         (void)snprintf(csv, sizeof csv, HEAD ",%s\n" ROW ",5\n", headings[i]);
         read_text(&r, csv, "{}");
@@ -213,12 +208,11 @@ static void a_further_column_refuses_no_ledger(void **state)
     }
 }
 
-static void a_heading_can_leave_its_column_out(void **state)
+static void a_heading_can_leave_its_column_out(void **)
 {
     static const char csv[] = HEAD ",内部意见（不导入）\n" ROW ",体弱\n";
     READING(r);
     READING(next);
-    (void)state;
     read_text(&r, csv,
               "{'sheets':[{'name':'','kind':'cases','columns':["
               "{'heading':'内部意见（不导入）','use':'text'}]}]}");
@@ -228,17 +222,16 @@ static void a_heading_can_leave_its_column_out(void **state)
     assert_int_equal(next.file.sheets.all->rows.all->texts.n, 0);
 }
 
-static void a_kept_columns_unit_is_only_its_own(void **state)
+static void a_kept_columns_unit_is_only_its_own(void **)
 {
     READING(r);
-    (void)state;
     read_text(&r, HEAD ",本金,评估金额（万元）\n" ROW ",300000,50\n", "{}");
     expect_in(r.survey, "'stated_unit':'','values':['300000'],'use':'principal','unit':'yuan'");
     read_text(&r, HEAD ",本金,金额单位：万元\n" ROW ",30,\n", "{}");
     expect_in(r.survey, "'stated_unit':'万元','values':['30'],'use':'principal','unit':'wan'");
 }
 
-static void a_sheet_of_recoveries_is_no_plan(void **state)
+static void a_sheet_of_recoveries_is_no_plan(void **)
 {
     static const char csv[] =
         "合同号,收回日期,收回本金,收回利息,收回合计\nHT-1,2025-07-20,0,500,500\n";
@@ -248,20 +241,18 @@ static void a_sheet_of_recoveries_is_no_plan(void **state)
                                         offered, &(struct sheet_choices){0},
                                         .now = beijing_midnight((struct date){2026, 12, 1})};
     READING(r);
-    (void)state;
     assert_ok(import_file_read(&source, &r.file, &r.why));
     assert_ptr_equal(r.file.sheets.all->kind, &repayments_sheet_kind);
     assert_true(import_sheet_has_column(r.file.sheets.all, REPAID_DAY));
 }
 
-static void amounts_wait_for_their_units(void **state)
+static void amounts_wait_for_their_units(void **)
 {
     static const char csv[] =
         "金额单位：万元\n" HEAD ",本金,诉讼费,月利率\n" ROW ",30,3087,5.4375\n";
     static const char plain[] = HEAD ",本金,诉讼费,月利率\n" ROW ",300000,3087,5.4375‰\n";
     READING(r);
     READING(next);
-    (void)state;
     read_text(&r, csv, "{}");
     assert_int_equal(r.file.faults.n, 2); /* the rate, and the sum of the debt */
     expect_in(r.survey, "'stated_unit':'万元','values':['3087'],'use':'fee','unit':'wan',"
@@ -288,11 +279,10 @@ static void amounts_wait_for_their_units(void **state)
     expect_in(r.survey, "'unit_doubt':'列“本金”为外币");
 }
 
-static void a_confirmation_holds_only_for_the_same_headings(void **state)
+static void a_confirmation_holds_only_for_the_same_headings(void **)
 {
     READING(r);
     READING(next);
-    (void)state;
     read_text(&r, HEAD ",结欠本金\n" ROW ",30\n",
               "{'sheets':[{'name':'','kind':'cases','columns':["
               "{'heading':'结欠本金','use':'principal','unit':'yuan','confirmed':true}]}]}");
@@ -303,11 +293,10 @@ static void a_confirmation_holds_only_for_the_same_headings(void **state)
     expect_in(next.survey, "'unit':'yuan','origin':'remembered','needs_confirmation':true");
 }
 
-static void a_unit_that_the_file_does_not_show_is_confirmed_each_time(void **state)
+static void a_unit_that_the_file_does_not_show_is_confirmed_each_time(void **)
 {
     READING(r);
     READING(next);
-    (void)state;
     read_text(&r, HEAD ",本金,年利率\n" ROW ",30,5.4375\n",
               "{'sheets':[{'name':'','kind':'cases','columns':["
               "{'heading':'本金','use':'principal','unit':'wan','confirmed':true},"
@@ -320,10 +309,9 @@ static void a_unit_that_the_file_does_not_show_is_confirmed_each_time(void **sta
     expect_in(next.survey, "'permille_month','origin':'remembered','needs_confirmation':true");
 }
 
-static void one_of_two_equal_headings_is_a_guess(void **state)
+static void one_of_two_equal_headings_is_a_guess(void **)
 {
     READING(r);
-    (void)state;
     read_text(&r, HEAD ",本金,本金\n" ROW ",500000,30000\n",
               "{'sheets':[{'name':'','kind':'cases','columns':["
               "{'heading':'本金','use':'principal','unit':'yuan','confirmed':false}]}]}");
@@ -331,11 +319,10 @@ static void one_of_two_equal_headings_is_a_guess(void **state)
 }
 
 /* The page sends back as confirmed whatever needed no confirmation. */
-static void a_unit_below_the_rows_is_seen_while_a_column_is_missing(void **state)
+static void a_unit_below_the_rows_is_seen_while_a_column_is_missing(void **)
 {
     DEFER(buf_fini) struct buf sheet = {0}, xlsx = {0};
     READING(r);
-    (void)state;
     assert_ok(buf_add_str(&sheet, "台账\n甲,借款人,经办支行,经办人,法院,本金\n"));
     for (int i = 0; i < 200; i++) assert_ok(buf_add_str(&sheet, ROW "=30\n"));
     assert_ok(buf_add_str(&sheet, "金额单位：万元\n"));
@@ -346,20 +333,18 @@ static void a_unit_below_the_rows_is_seen_while_a_column_is_missing(void **state
     expect_in(r.survey, "'origin':'template','needs_confirmation':true");
 }
 
-static void a_second_table_holds_back_the_first(void **state)
+static void a_second_table_holds_back_the_first(void **)
 {
     READING(r);
-    (void)state;
     read_text(&r, HEAD ",本金\n" ROW ",30\n" HEAD ",本金\n" ROW ",30\n", CONFIRMED);
     expect_no_fault(&r);
     read_text(&r, HEAD ",本金\n" ROW ",30\n" HEAD ",本金（万元）\n" ROW ",30\n", CONFIRMED);
     assert_true(r.file.is_blocked);
 }
 
-static void a_text_takes_one_column(void **state)
+static void a_text_takes_one_column(void **)
 {
     READING(r);
-    (void)state;
     read_text(&r, HEAD ",甲\n" ROW ",乙法院\n",
               "{'sheets':[{'name':'','kind':'cases','columns':[{'heading':'法院','use':'court'},"
               "{'heading':'甲','use':'court'},{'heading':'合同编号','use':'none'}]}]}");
@@ -368,13 +353,12 @@ static void a_text_takes_one_column(void **state)
     expect_in(r.survey, "'missing':['合同编号']");
 }
 
-static void an_amount_is_the_sum_of_its_columns(void **state)
+static void an_amount_is_the_sum_of_its_columns(void **)
 {
     static const char csv[] = HEAD ",表内欠息,表外欠息（万元）\n" ROW ",100.50,0.2\n" ROW
                                    ",,1\n" ROW ",7,\n合计,,,,,,107.50,1.2\n";
     READING(r);
     READING(next);
-    (void)state;
     read_text(&r, csv, "{}");
     expect_in(r.survey,
               "'use':'interest','unit':'wan','origin':'guessed','needs_confirmation':true");
@@ -399,12 +383,11 @@ static void an_amount_is_the_sum_of_its_columns(void **state)
 #define ANSWERS(kind, fields)                                                                      \
     "{'confirmed':true,'sheets':[{'name':'','kind':'" kind "','fields':[" fields "]}]}"
 
-static void a_missing_field_is_asked_for_and_blocks_nothing(void **state)
+static void a_missing_field_is_asked_for_and_blocks_nothing(void **)
 {
     static const char csv[] = "合同编号,借款人,本金\nHT-1,张三,5\n";
     READING(r);
     READING(next);
-    (void)state;
     read_text(&r, csv, CONFIRMED);
     expect_no_fault(&r);
     expect_in(r.survey, "'field':'yearly_rate','label':'年利率','if_unknown':'余额不续计利息'");
@@ -429,12 +412,11 @@ static void a_missing_field_is_asked_for_and_blocks_nothing(void **state)
     expect_in(r.survey, "'fault':'各行的金额不同");
 }
 
-static void a_field_shares_a_column_but_not_the_balance(void **state)
+static void a_field_shares_a_column_but_not_the_balance(void **)
 {
     static const char csv[] =
         "合同编号,借款人,放款金额（万元）,放款日,本金余额\nHT-1,张三,20,2025.4.15,9\n";
     READING(r);
-    (void)state;
     r.is_of_loans = true;
     read_text(&r, csv,
               ANSWERS("loans", "{'field':'contract_amount','column':'放款金额（万元）'},"
@@ -448,7 +430,7 @@ static void a_field_shares_a_column_but_not_the_balance(void **state)
     assert_string_equal(value_at(&r, 0, LOANS_AMOUNT), "");
 }
 
-static void the_day_in_the_title_is_proposed(void **state)
+static void the_day_in_the_title_is_proposed(void **)
 {
     static const char *const titles[][2] = {
         {"诉讼台账（截至2026年10月31日）", "2026-10-31"},
@@ -461,7 +443,6 @@ static void the_day_in_the_title_is_proposed(void **state)
         {"截至2026年12月31日", ""}};
     char csv[256];
     READING(r);
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(titles); i++) {
         (void)snprintf(csv, sizeof csv, "%s\n" HEAD ",本金\n" ROW ",5\n", titles[i][0]);
         read_text(&r, csv, "{}");
@@ -472,10 +453,9 @@ static void the_day_in_the_title_is_proposed(void **state)
     assert_string_equal(value_at(&r, 0, COL_BALANCE_DAY), "");
 }
 
-static void an_ordinary_export_is_read(void **state)
+static void an_ordinary_export_is_read(void **)
 {
     READING(r);
-    (void)state;
     read_text(&r, HEAD ",担保人\n" ROW ", / \n", "{}");
     expect_no_fault(&r);
     r.is_of_loans = true;
@@ -522,12 +502,11 @@ static void read_merged(struct reading *r, const char *const *rows, const char *
     read_remembering(r, buf_bytes(&xlsx), CONFIRMED, NULL);
 }
 
-static void an_amount_that_is_merged_like_its_loan_counts_once(void **state)
+static void an_amount_that_is_merged_like_its_loan_counts_once(void **)
 {
     const char *const *rows = WORDS("合同编号,借据编号,借款人,本金余额,保证人",
                                     "HT-1,JJ-1,张三,5,李四", ",JJ-2,,,王五", "合计,,,5,");
     READING(r);
-    (void)state;
     r.is_of_loans = true;
     read_merged(&r, rows, WORDS("A2:A3", "B2:B3", "C2:C3", "D2:D3"));
     expect_no_fault(&r);
@@ -537,20 +516,18 @@ static void an_amount_that_is_merged_like_its_loan_counts_once(void **state)
     expect_in(r.preview, "金额跨行合并");
 }
 
-static void a_total_of_the_visible_rows_is_named(void **state)
+static void a_total_of_the_visible_rows_is_named(void **)
 {
     READING(r);
-    (void)state;
     read_merged(&r, WORDS(HEAD ",本金", ROW ",1", "HT-2,李四,,yu,某法院,,20", "合计,,,,,,1"),
                 (const char *const[]){NULL});
     assert_true(r.file.is_blocked);
     expect_in(r.preview, "合计可能只含可见的行");
 }
 
-static void some_headings_are_explained_by_their_neighbours(void **state)
+static void some_headings_are_explained_by_their_neighbours(void **)
 {
     READING(r);
-    (void)state;
     read_text(&r, "借据号,客户号,法律文书生效日,本金,身份\nJJ-1,C9435283,2026-01-05,1,农户\n",
               "{}");
     assert_string_equal(value_at(&r, 0, COL_CONTRACT), "JJ-1");
@@ -567,10 +544,9 @@ static void some_headings_are_explained_by_their_neighbours(void **state)
     assert_string_equal(value_at(&r, 0, COL_PARTY_ID), "1");
 }
 
-static void merged_and_hidden_rows_concern_only_themselves(void **state)
+static void merged_and_hidden_rows_concern_only_themselves(void **)
 {
     READING(r);
-    (void)state;
     read_merged(&r,
                 WORDS(HEAD ",本金,走访", ROW ",1,已上门", "HT-2,李四,,yu,某法院,,2,",
                       "HT-3,王五,二支行,yu,某法院,,3,", "HT-4,赵六,二支行,yu,某法院,,,",
@@ -584,14 +560,13 @@ static void merged_and_hidden_rows_concern_only_themselves(void **state)
     expect_in(r.preview, "'hidden_rows':1");
 }
 
-static void each_unknown_word_is_chosen_once(void **state)
+static void each_unknown_word_is_chosen_once(void **)
 {
     static const char csv[] = HEAD ",财产种类,结案方式\n"
                                    "HT-1,张三,一支行,小于,某法院,,门面,和了\n"
                                    "HT-2,李四,一支行,于雅静,某法院,,存款；门面,\n";
     READING(r);
     READING(next);
-    (void)state;
     read_text(&r, csv, "{}");
     expect_in(r.survey, "'label':'不详，原文存为备注'}],'words':[{'word':'小于','n':1}]");
     expect_in(r.survey, "'words':[{'word':'门面','n':2}]");
@@ -611,10 +586,9 @@ static void each_unknown_word_is_chosen_once(void **state)
     assert_string_equal(next.file.sheets.all->rows.all->texts.all[1].text, "和了");
 }
 
-static void a_chosen_name_is_one_that_a_cell_could_hold(void **state)
+static void a_chosen_name_is_one_that_a_cell_could_hold(void **)
 {
     READING(r);
-    (void)state;
     read_text(&r, HEAD "\n" ROW "\n",
               "{'words':[{'field':'officer','word':'yu','means':'y\\u001bu'},"
               "{'field':'sub_branch','word':'一支行','means':'"
@@ -630,14 +604,13 @@ static void a_chosen_name_is_one_that_a_cell_could_hold(void **state)
 
 /* --- sheets ----------------------------------------------------------------------------------- */
 
-static void every_sheet_is_read_or_named(void **state)
+static void every_sheet_is_read_or_named(void **)
 {
     static const char *const sheets[] = {
         "2025年\n" HEAD "\n" ROW "\n", "说明\n填表须知\n每件案件一行\n",
         "2024年\n借款合同号,被执行人,经办支行,经办人,法院,案号\n" ROW "\n" ROW "\n"};
     DEFER(buf_fini) struct buf xlsx = {0};
     READING(r);
-    (void)state;
     make_workbook(sheets, 3, &xlsx);
     read_remembering(&r, buf_bytes(&xlsx), "{}", NULL);
     expect_no_fault(&r);
@@ -652,11 +625,10 @@ static void every_sheet_is_read_or_named(void **state)
     expect_no_fault(&r);
 }
 
-static void the_template_has_a_sheet_for_each_kind_and_no_row(void **state)
+static void the_template_has_a_sheet_for_each_kind_and_no_row(void **)
 {
     DEFER(buf_fini) struct buf xlsx = {0};
     READING(r);
-    (void)state;
     assert_ok(sheet_export_template(kinds, &xlsx));
     read_remembering(&r, buf_bytes(&xlsx), "{}", NULL);
     expect_no_fault(&r);
@@ -666,11 +638,10 @@ static void the_template_has_a_sheet_for_each_kind_and_no_row(void **state)
     }
 }
 
-static void refused_rows_come_back_and_are_read_alike(void **state)
+static void refused_rows_come_back_and_are_read_alike(void **)
 {
     DEFER(buf_fini) struct buf xlsx = {0}, second = {0};
     READING(r);
-    (void)state;
     read_text(&r,
               "单位：万元\n" HEAD ",欠款,\n,,,,,,本金,利息\n" ROW ",1,0\n"
               "HT-2,李四,同上,yu,某法院,,2.5,约3\n合计,,,,,,3.5,\n",
@@ -693,7 +664,7 @@ static void refused_rows_come_back_and_are_read_alike(void **state)
 
 /* --- cells and limits ------------------------------------------------------------------------- */
 
-static void amounts_are_read_as_people_mean_them(void **state)
+static void amounts_are_read_as_people_mean_them(void **)
 {
     static const char *const   cells[][2] = {{"=518.240000000005", "518.24"},
                                              {"=518.239999999991", "518.24"},
@@ -705,7 +676,6 @@ static void amounts_are_read_as_people_mean_them(void **state)
                                              {"=518.2401", ""}};
     DEFER(buf_fini) struct buf xlsx = {0};
     READING(r);
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cells); i++) {
         char sheet[256];
         (void)snprintf(sheet, sizeof sheet, "一\n" HEAD ",本金\n" ROW ",%s\n", cells[i][0]);
@@ -728,11 +698,10 @@ static void a_total_may_differ_by_rounding_only(void **state)
     assert_true(r.file.is_blocked);
 }
 
-static void reading_ends_at_the_first_row_too_many(void **state)
+static void reading_ends_at_the_first_row_too_many(void **)
 {
     static const struct sheet_kind few = {"few", "还款", payment_columns, 3, .rows_max = 1000};
     DEFER(buf_fini) struct buf     xlsx = {0}, why = {0};
-    (void)state;
     for (size_t rows = 1000; rows <= 1200; rows += 200) {
         DEFER(import_file_fini) struct import_file file = {0};
         struct worksheet_draft                     draft = {.name = "一"};

@@ -7,12 +7,11 @@
 
 #define CARD "379999198704120115"
 
-static enum gz_err is_known_contract(void *ctx, struct bytes text, bool *out)
+static enum gz_err is_known_contract(void *, struct bytes text, bool *out)
 {
     static const char *const   known[] = {"HT-1",     "HT-12",         "HT-12-3",
                                           "20250001", "借字2025第1号", "借字2025第1号补"};
     DEFER(buf_fini) struct buf folded = {0};
-    (void)ctx;
     TRY(folded_number_add(text, &folded));
     *out = false;
     for (size_t i = 0; i < COUNT_OF(known); i++)
@@ -42,7 +41,7 @@ static enum loan_paper paper_of(const char *text)
     return read_name(text).unusable_because != NULL ? LOAN_PAPERS : paper_name_read(&path).paper;
 }
 
-static void a_name_gives_its_contract_person_and_paper(void **state)
+static void a_name_gives_its_contract_person_and_paper(void **)
 {
     static const struct {
         const char     *path, *contract, *person;
@@ -70,7 +69,6 @@ static void a_name_gives_its_contract_person_and_paper(void **state)
         {"HT-1/" CARD ".jpg", "HT-1", CARD, LOAN_PAPER_IDENTITY},
         {"HT-1-" CARD "身份证.jpg", "HT-1", CARD, LOAN_PAPER_IDENTITY},
         {"孙立峰" CARD "-2.jpg", "", CARD, LOAN_PAPER_IDENTITY}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         const struct scan_name name = read_name(cases[i].path);
         if (paper_of(cases[i].path) != cases[i].paper ||
@@ -80,7 +78,7 @@ static void a_name_gives_its_contract_person_and_paper(void **state)
     }
 }
 
-static void a_doubtful_name_is_not_used(void **state)
+static void a_doubtful_name_is_not_used(void **)
 {
     static const char *const paths[] = {"HT-13.pdf",
                                         "借字2025第1号-2.pdf",
@@ -116,19 +114,17 @@ static void a_doubtful_name_is_not_used(void **state)
                                         "HT-1_" CARD ".jpg",
                                         "",
                                         ".pdf"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(paths); i++)
         if (paper_of(paths[i]) != LOAN_PAPERS) fail_msg("%s", paths[i]);
     assert_int_equal(read_name("A-20250001.pdf").contract_no.n, 0);
 }
 
-static void a_path_has_a_common_and_a_stored_name(void **state)
+static void a_path_has_a_common_and_a_stored_name(void **)
 {
     static const char *const cases[][3] = {
         {"影像.zip/HT-1张三律师意见第2页.pdf", "律师意见", "HT-1张三律师意见第2页.pdf"},
         {"HT-12.zip/律师意见.pdf", "律师意见", "HT-12/律师意见.pdf"},
         {"第2批.zip/扫描件/配偶/HT-1.jpg", "配偶", "扫描件/配偶/HT-1.jpg"}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         DEFER(buf_fini) struct buf common = {0}, stored = {0};
         const struct paper_path    path = path_of(cases[i][0]);
@@ -140,7 +136,7 @@ static void a_path_has_a_common_and_a_stored_name(void **state)
     }
 }
 
-static void a_strange_folder_around_a_clear_name_is_named(void **state)
+static void a_strange_folder_around_a_clear_name_is_named(void **)
 {
     static const struct {
         const char     *path, *folder;
@@ -153,7 +149,6 @@ static void a_strange_folder_around_a_clear_name_is_named(void **state)
                  {"待起诉/HT-1/律师意见.pdf", "", LOAN_PAPERS},
                  {"待起诉/HT-1/配偶/身份证.jpg", "", LOAN_PAPERS},
                  {"律师意见/HT-1.pdf", "", LOAN_PAPERS}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         const struct paper_path path = path_of(cases[i].path);
         const struct paper_name name = paper_name_read(&path);
@@ -163,7 +158,7 @@ static void a_strange_folder_around_a_clear_name_is_named(void **state)
     }
 }
 
-static void a_further_paper_keeps_its_name(void **state)
+static void a_further_paper_keeps_its_name(void **)
 {
     static const char *const cases[][2] = {{"待起诉/HT-1/催收通知书.pdf", "催收通知书"},
                                            {"HT-1_股东会决议第2页.jpg", "股东会决议"},
@@ -176,7 +171,6 @@ static void a_further_paper_keeps_its_name(void **state)
                                            {"法务部/HT-1/IMG_01.jpg", ""},
                                            {"法务部/IMG_01.jpg", ""},
                                            {"", ""}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         const struct paper_path path = path_of(cases[i][0]);
         if (!bytes_eq(paper_name_title(&path), bytes_str(cases[i][1]))) fail_msg("%s", cases[i][0]);
@@ -184,7 +178,7 @@ static void a_further_paper_keeps_its_name(void **state)
     }
 }
 
-static void pages_are_ordered_by_their_names(void **state)
+static void pages_are_ordered_by_their_names(void **)
 {
     static const char *const pairs[][2] = {{"合同第2页.jpg", "合同第10页.jpg"},
                                            {"合同第九页.jpg", "合同第十页.jpg"},
@@ -203,7 +197,6 @@ static void pages_are_ordered_by_their_names(void **state)
                                            {"HT-7/合同/3.jpg", "HT-7(2)/合同/1.jpg"},
                                            {"合同1-9.jpg", "合同2-1.jpg"},
                                            {"HT-1/抵押合同/2.jpg", "HT-1/他项权证/1.jpg"}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(pairs); i++)
         if (paper_name_compare(bytes_str(pairs[i][0]), bytes_str(pairs[i][1])) >= 0)
             fail_msg("%s", pairs[i][0]);

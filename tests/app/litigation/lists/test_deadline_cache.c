@@ -285,9 +285,8 @@ static int64_t bytes_held_after_months(int months)
     return held / LOANS;
 }
 
-static void a_cached_case_does_not_grow_with_its_monthly_balances(void **state)
+static void a_cached_case_does_not_grow_with_its_monthly_balances(void **)
 {
-    (void)state;
     const int64_t young = bytes_held_after_months(1);
     assert_true(bytes_held_after_months(60) <= young + young / 5);
 }
@@ -388,11 +387,9 @@ struct second_reader {
     bool                   has_ended;
 };
 
-static enum gz_err count_settlement(void *n, const struct repayment_settlement *s,
-                                    const struct loan_branch *lent_by)
+static enum gz_err count_settlement(void *n, const struct repayment_settlement *,
+                                    const struct loan_branch *)
 {
-    (void)s;
-    (void)lent_by;
     ++*(size_t *)n;
     return GZ_OK;
 }
@@ -405,13 +402,11 @@ static void *read_settlements(void *ctx)
     return NULL;
 }
 
-static enum gz_err wait_for_second_reader(void *ctx, const struct repayment_settlement *s,
-                                          const struct loan_branch *lent_by)
+static enum gz_err wait_for_second_reader(void *ctx, const struct repayment_settlement *,
+                                          const struct loan_branch *)
 {
     enum { HANG_S = 20 };
     struct second_reader *r = ctx;
-    (void)s;
-    (void)lent_by;
     assert_int_equal(pthread_create(&r->thread, NULL, read_settlements, r), 0);
     r->has_ended =
         pthread_timedjoin_np(r->thread, NULL, &(struct timespec){time(NULL) + HANG_S, 0}) == 0;

@@ -56,11 +56,10 @@ static void assert_bank_stage(struct case_status_known_to_bank bank, enum suit_s
     assert_int_equal(standing.stage, stage);
 }
 
-static void the_draft_and_the_debt_decide_what_no_court_knows(void **state)
+static void the_draft_and_the_debt_decide_what_no_court_knows(void **)
 {
     const struct case_milestones settled = {
         .is_received = true, .is_decided = true, .is_settlement = true, .is_in_force = true};
-    (void)state;
     assert_bank_stage((struct case_status_known_to_bank){.draft_state = SUIT_RETURNED},
                       STAGE_DRAFTING);
     assert_bank_stage((struct case_status_known_to_bank){.draft_state = SUIT_DRAFTED},

@@ -98,11 +98,10 @@ static void assert_loans(struct board_fixture *x, const char *branch, const char
     assert_int_equal(json_integer_value(json_object_get(list, "total")), json_array_size(loans));
 }
 
-static void staff_see_what_their_branch_has_lent(void **state)
+static void staff_see_what_their_branch_has_lent(void **)
 {
     struct board_fixture x;
     int64_t              ids[3];
-    (void)state;
     board_set_up(&x);
     assert_loans(&x, "云汀分行", "");
     assert_ok(db_begin(x.f.db));
@@ -133,10 +132,9 @@ static void staff_see_what_their_branch_has_lent(void **state)
     board_tear_down(&x);
 }
 
-static void what_is_made_anew_takes_the_old_one_s_place(void **state)
+static void what_is_made_anew_takes_the_old_one_s_place(void **)
 {
     struct board_fixture x;
-    (void)state;
     board_set_up(&x);
     assert_ok(db_begin(x.f.db));
     const int64_t id = add_matter(&x, 0);
@@ -216,11 +214,10 @@ static const char *follow_board(struct board_fixture *x, struct follower *f)
     return f->told;
 }
 
-static void who_follows_is_told_what_has_changed_and_no_more(void **state)
+static void who_follows_is_told_what_has_changed_and_no_more(void **)
 {
     struct board_fixture x;
     struct follower      f = {0};
-    (void)state;
     board_set_up(&x);
     assert_ok(db_begin(x.f.db));
     DEFER(suit_fini)
@@ -261,11 +258,10 @@ static void who_follows_is_told_what_has_changed_and_no_more(void **state)
     board_tear_down(&x);
 }
 
-static void who_cannot_be_told_gets_all(void **state)
+static void who_cannot_be_told_gets_all(void **)
 {
     struct board_fixture x;
     struct follower      f = {0};
-    (void)state;
     board_set_up(&x);
     assert_ok(db_begin(x.f.db));
     DEFER(suit_fini)
@@ -291,10 +287,9 @@ static double cpu_ms(void)
     return (double)clock() * 1000 / CLOCKS_PER_SEC;
 }
 
-static void ten_thousand_rows_are_no_trouble(void **state)
+static void ten_thousand_rows_are_no_trouble(void **)
 {
     struct board_fixture x;
-    (void)state;
     board_set_up(&x);
     assert_ok(db_begin(x.f.db));
     for (int i = 0; i < MANY; i++)
@@ -387,11 +382,10 @@ static void end_draft(struct board_fixture *x, const struct reviewer_accessing_q
     set_state(x, &s, state);
 }
 
-static void the_usual_ones_wait_for_those_that_were_drawn(void **state)
+static void the_usual_ones_wait_for_those_that_were_drawn(void **)
 {
     struct board_fixture            x;
     struct reviewer_accessing_queue r = {.who = &feng, .permit = &of_house};
-    (void)state;
     board_set_up(&x);
     assert_ok(review_queue_new(x.board, &r.queue));
     add_drafts(&x, 1, 23); /* one with own text, the greatest, and three of 21 */
@@ -419,11 +413,10 @@ static void the_usual_ones_wait_for_those_that_were_drawn(void **state)
     board_tear_down(&x);
 }
 
-static void a_drawn_one_that_leaves_unseen_is_replaced(void **state)
+static void a_drawn_one_that_leaves_unseen_is_replaced(void **)
 {
     struct board_fixture            x;
     struct reviewer_accessing_queue r = {.who = &feng, .permit = &of_house};
-    (void)state;
     board_set_up(&x);
     assert_ok(review_queue_new(x.board, &r.queue));
     add_drafts(&x, 2, 9);
@@ -438,13 +431,12 @@ static void a_drawn_one_that_leaves_unseen_is_replaced(void **state)
     board_tear_down(&x);
 }
 
-static void open_papers_count_for_one_person_and_one_version(void **state)
+static void open_papers_count_for_one_person_and_one_version(void **)
 {
     struct board_fixture            x;
     struct reviewer_accessing_queue r = {.who = &feng, .permit = &of_house};
     DEFER(suit_fini) struct suit    s = {0};
     DEFER(buf_fini) struct buf      why = {0};
-    (void)state;
     board_set_up(&x);
     assert_ok(review_queue_new(x.board, &r.queue));
     add_drafts(&x, 1, 2);
@@ -473,12 +465,11 @@ static void open_papers_count_for_one_person_and_one_version(void **state)
     board_tear_down(&x);
 }
 
-static void five_thousand_drafts_are_drawn_by_chance_and_at_once(void **state)
+static void five_thousand_drafts_are_drawn_by_chance_and_at_once(void **)
 {
     struct board_fixture            x;
     struct account                  who = feng;
     struct reviewer_accessing_queue r = {.who = &who, .permit = &of_house};
-    (void)state;
     board_set_up(&x);
     assert_ok(review_queue_new(x.board, &r.queue));
     add_drafts(&x, 1, MANY / 2);

@@ -425,7 +425,7 @@ static void enforcement_brings_the_licence_from_the_settings(void **state)
     assert_true(json_equal(json_path_get(line, "documents/4/sm3"), sm3));
 }
 
-static void a_shop_and_a_firm_are_named_as_in_the_complaint(void **state)
+static void a_shop_and_a_firm_are_named_as_in_the_complaint(void **)
 {
     DEFER(json_unref) json_t *paper = NULL;
     DEFER(json_unref)
@@ -436,7 +436,6 @@ static void a_shop_and_a_firm_are_named_as_in_the_complaint(void **state)
         "'operator':{'id_number':'" LIN "','people':'汉族','address':'同心路211号'}},"
         "{'type':'organisation','name':'建达公司','id_number':'91B','address':'西街2号',"
         "'elements':{'representative':'周建','representative_title':'执行董事'}}]}");
-    (void)state;
     assert_ok(motion_document_from_template("forms/motion-enforcement", facts, &paper));
     const char *text = json_string_value(json_path_get(paper, "rows/0/1"));
     assert_says(text, "被申请人：岚记面馆，统一社会信用代码92A，住所地东街1号，经营者林晓岚，女，");

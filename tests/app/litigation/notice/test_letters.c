@@ -225,9 +225,8 @@ static const char *delivered_call_says(struct office *o)
     return says == NULL ? "-" : keep_said(o, bytes_str(json_string_value(says)));
 }
 
-static enum gz_err note_audited(void *all, int64_t id, const struct audit *a)
+static enum gz_err note_audited(void *all, int64_t, const struct audit *a)
 {
-    (void)id;
     TRY(buf_add(all, a->action));
     return buf_add_byte(all, ' ');
 }

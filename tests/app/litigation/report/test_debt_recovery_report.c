@@ -87,11 +87,10 @@ static void assert_column(struct recovery_report_lines     lines,
     assert_string_equal(text, expected);
 }
 
-static void each_event_counts_in_its_own_month(void **state)
+static void each_event_counts_in_its_own_month(void **)
 {
     DEFER(two_suits_fini) struct two_suits x = {0};
     struct recovery_report                 r;
-    (void)state;
     assert_ok(recovery_report_build(read_suits(WITHDRAWN, &x),
                                     (struct report_period){{2025, 12, 10}, {2026, 3, 31}}, &r));
     const struct recovery_report_lines months = r.lines[RECOVERY_BY_MONTH];
@@ -111,14 +110,13 @@ static void each_event_counts_in_its_own_month(void **state)
     assert_int_equal(r.month_so_far.values[RECOVERY_FEES], 200);
 }
 
-static void a_list_has_the_events_of_its_sum(void **state)
+static void a_list_has_the_events_of_its_sum(void **)
 {
     DEFER(two_suits_fini) struct two_suits x = {0};
     const struct recovery_report_input     from = read_suits(WITHDRAWN, &x);
     struct recovery_report_cell            sum = {
                    {{2025, 12, 11}, today}, RECOVERY_INTEREST, RECOVERY_GROUPINGS_N, ""};
     struct recovery_event_list list;
-    (void)state;
     assert_ok(recovery_list_events_in_cell(from, sum, &list));
     assert_int_equal(list.n, 2);
     assert_int_equal(list.all[0].on.month, 4);
@@ -128,11 +126,10 @@ static void a_list_has_the_events_of_its_sum(void **state)
     assert_int_equal(list.total.values[RECOVERY_CASH], 3100);
 }
 
-static void two_pending_suits_about_one_debt_count_it_once(void **state)
+static void two_pending_suits_about_one_debt_count_it_once(void **)
 {
     DEFER(two_suits_fini) struct two_suits x = {0};
     struct recovery_report                 r;
-    (void)state;
     assert_ok(recovery_report_build(read_suits("", &x), (struct report_period){today, today}, &r));
     assert_int_equal(r.total.values[RECOVERY_OPEN], 2);
     assert_int_equal(r.total.values[RECOVERY_OWED], 3600);
@@ -140,7 +137,7 @@ static void two_pending_suits_about_one_debt_count_it_once(void **state)
     assert_int_equal(r.total.values[RECOVERY_CASH], 0);
 }
 
-static void both_reports_agree_on_cash_and_rate(void **state)
+static void both_reports_agree_on_cash_and_rate(void **)
 {
     static const struct {
         const char *events;
@@ -150,7 +147,6 @@ static void both_reports_agree_on_cash_and_rate(void **state)
                  {WITHDRAWN, false, true, 6600, 10000},  {"", false, true, 6600, 10000},
                  {WITHDRAWN, true, false, 3600, 7200},   {"", true, false, 3600, 7200},
                  {WITHDRAWN, true, true, 0, 0},          {"", true, true, 0, 0}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         DEFER(two_suits_fini)
         struct two_suits x = {
@@ -178,7 +174,7 @@ static void both_reports_agree_on_cash_and_rate(void **state)
         YUAN(claimed), YUAN(recovered), .recovered_until = { __VA_ARGS__ }                         \
     }
 
-static void stated_totals_count_in_the_rate_once_and_in_no_month(void **state)
+static void stated_totals_count_in_the_rate_once_and_in_no_month(void **)
 {
     const struct {
         const char        *events;
@@ -192,7 +188,6 @@ static void stated_totals_count_in_the_rate_once_and_in_no_month(void **state)
                  {WITHDRAWN, {TOTALS(100, 40, 2026, 2, 1), TOTALS(60, 0, 2026, 2, 1)}, 7600, 10000},
                  {"", {{.claimed = YUAN(100)}}, 0, 0},
                  {"", {{.recovered = YUAN(40), .recovered_until = {2026, 2, 1}}}, 0, 0}};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
         DEFER(two_suits_fini)
         struct two_suits x = {{true, true}, .totals = {cases[i].totals[0], cases[i].totals[1]}};
@@ -211,7 +206,7 @@ static void stated_totals_count_in_the_rate_once_and_in_no_month(void **state)
     }
 }
 
-static void a_total_lacks_what_was_repaid_between_its_day_and_the_import(void **state)
+static void a_total_lacks_what_was_repaid_between_its_day_and_the_import(void **)
 {
     struct suit_recovered_payment paid[] = {
         {{2026, 1, 31}, {.principal = 100}, .is_before_import = true},
@@ -221,15 +216,13 @@ static void a_total_lacks_what_was_repaid_between_its_day_and_the_import(void **
     const struct suit_in_history suit = {IMPORTED_SUIT_FRONT "1-0002",
                                          .totals = TOTALS(100, 40, 2026, 1, 31)};
     const struct earlier_cash    cash = suit_totals_earlier_cash(&h, &suit);
-    (void)state;
     assert_int_equal(cash.fen, 4020);
     assert_int_equal(cash.until.day, 3);
 }
 
 /* Otherwise a period with only suit B would have cash in its rate, but no claim. */
-static void cash_counts_in_the_rate_of_the_suit_that_has_the_claim(void **state)
+static void cash_counts_in_the_rate_of_the_suit_that_has_the_claim(void **)
 {
-    (void)state;
     for (int is_on_paper = 0; is_on_paper < 2; is_on_paper++) {
         DEFER(two_suits_fini) struct two_suits x = {.is_on_paper[1] = is_on_paper};
         (void)read_suits("", &x);

@@ -148,14 +148,13 @@ static void nobody_overwrites_what_he_has_not_seen(void **state)
 }
 
 /* The house that he has signed in at comes from the file, and may be misspelt there. */
-static void the_house_of_the_loans_changes_whatever_the_file_says(void **state)
+static void the_house_of_the_loans_changes_whatever_the_file_says(void **)
 {
     DEFER(json_unref) json_t *none = json_array();
     DEFER(json_unref)
     json_t *places = json_of("[{'for':{'lender':'某行甲分行'}},{'for':{'template_id':'T'}}]");
     struct permission_request p = {
         .role = ROLE_REVIEWER, .unit = "甲分行", .head_branch = BYTES_LIT("某行假分行")};
-    (void)state;
     assert_true(settings_user_may_change(&p, places, json_path_get(places, "0/for")));
     assert_true(settings_user_may_change(&p, places, json_path_get(places, "1/for")));
     (void)snprintf(p.unit, sizeof p.unit, "一支行");
@@ -251,26 +250,24 @@ static void a_sub_branch_is_found_with_its_lender(void **state)
     assert_int_equal(json_array_size(u.form_options), 4);
 }
 
-static void what_holds_for_all_lenders_is_not_one_lenders_to_change(void **state)
+static void what_holds_for_all_lenders_is_not_one_lenders_to_change(void **)
 {
     DEFER(json_unref) json_t *general = json_object();
     DEFER(json_unref)
     json_t *places = json_of("[{'for':{'lender':'某行甲分行'},'loans':1},"
                              "{'for':{'lender':'某行乙分行'},'loans':0}]");
     const struct permission_request p = {.role = ROLE_REVIEWER, .unit = "甲分行"};
-    (void)state;
     assert_true(settings_user_may_change(&p, places, general));
     assert_ok(json_path_set(json_array_get(places, 1), "loans", json_integer(1)));
     assert_false(settings_user_may_change(&p, places, general));
 }
 
-static void a_sub_branch_cannot_name_the_bank_of_other_sub_branches(void **state)
+static void a_sub_branch_cannot_name_the_bank_of_other_sub_branches(void **)
 {
     DEFER(json_unref) json_t *general = json_object();
     DEFER(json_unref)
     json_t *places = json_of("[{'for':{'lender':'','sub_branch':'一支行'},'loans':1}]");
     struct permission_request p = {.role = ROLE_REVIEWER, .unit = "二支行"};
-    (void)state;
     bank_identity_set(BYTES_LIT(""), BYTES_LIT(""), BYTES_LIT(""));
     assert_false(settings_user_may_change(&p, places, general));
     (void)snprintf(p.unit, sizeof p.unit, "一支行");

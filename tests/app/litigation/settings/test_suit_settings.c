@@ -49,9 +49,8 @@ static json_t *settings_of(const char *text)
     return settings;
 }
 
-static void a_loan_is_found_by_what_people_type(void **state)
+static void a_loan_is_found_by_what_people_type(void **)
 {
-    (void)state;
     static const char *const same[] = {"LS-2026-01",      "LS-2026-01 ",    " LS-2026-01　",
                                        "ls-2026-01",      "ＬＳ－2026－01", "LS-2026-01\u200b",
                                        "LS-2026-01\u00a0"};
@@ -85,9 +84,8 @@ static void a_wrong_row_of_the_lpr_is_refused(void **state)
 }
 
 /* Where two loans have almost one number, each has its own answers. */
-static void the_very_number_comes_first(void **state)
+static void the_very_number_comes_first(void **)
 {
-    (void)state;
     DEFER(json_unref)
     json_t *settings = settings_of("{\"matters\": [{\"contract_no\": \"ls-2026-01\", \"a\": 1},"
                                    "{\"contract_no\": \"LS-2026-01\", \"a\": 2}]}");
@@ -95,9 +93,8 @@ static void the_very_number_comes_first(void **state)
     assert_int_equal(json_integer_value(json_object_get(row, "a")), 2);
 }
 
-static void a_branch_is_found_and_a_text_stays_as_it_was_signed(void **state)
+static void a_branch_is_found_and_a_text_stays_as_it_was_signed(void **)
 {
-    (void)state;
     DEFER(json_unref)
     json_t *settings = settings_of(
         "{\"branches\": [{\"lender\": \"甲银行(云汀)分行 \", \"sub_branch\": \"青棠支行\","
@@ -109,9 +106,8 @@ static void a_branch_is_found_and_a_text_stays_as_it_was_signed(void **state)
     assert_string_equal(json_string_value(json_object_get(text, "clauses")), "第一条 ");
 }
 
-static void a_code_in_small_letters_is_no_other_defendant(void **state)
+static void a_code_in_small_letters_is_no_other_defendant(void **)
 {
-    (void)state;
     DEFER(json_unref)
     json_t *settings = settings_of(
         "{\"branches\": [{}], \"matters\": [{\"contract_no\": \"LS-2026-01\", \"defendants\": ["
@@ -128,11 +124,10 @@ static void a_code_in_small_letters_is_no_other_defendant(void **state)
     assert_string_equal(json_string_value(json_object_get(first, "phone")), "15410000001");
 }
 
-static void a_slip_in_the_lenders_terms_is_no_default(void **state)
+static void a_slip_in_the_lenders_terms_is_no_default(void **)
 {
     static const char *const wrong[] = {"{\"rest_day\": \"不顺延\"}", "{\"rest_days\": \"不顺\"}",
                                         "{\"grace_days\": 3}", "{\"penalty_rate\": \"9\"}", "[]"};
-    (void)state;
     for (size_t i = 0; i < COUNT_OF(wrong); i++) {
         DEFER(buf_fini) struct buf text = {0}, why = {0};
         json_t                    *settings = NULL;

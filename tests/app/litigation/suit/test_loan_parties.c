@@ -43,33 +43,29 @@ static bool find_loans(const char *number, enum loan_participant_role *role)
     return true;
 }
 
-static void each_has_his_part(void **state)
+static void each_has_his_part(void **)
 {
     enum loan_participant_role role;
-    (void)state;
     assert_true(find_loans(OWNER, &role) && role == PERSON_OWNER);
     assert_true(find_loans(GUARANTOR, &role) && role == PERSON_GUARANTOR);
 }
 
 /* The first record had named the wrong person. */
-static void who_was_named_by_mistake_has_none(void **state)
+static void who_was_named_by_mistake_has_none(void **)
 {
     enum loan_participant_role role;
-    (void)state;
     assert_false(find_loans(ANOTHER, &role));
     assert_false(find_loans("", &role));
 }
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     fixture_init(&f);
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     fixture_fini(&f);
     return 0;
 }

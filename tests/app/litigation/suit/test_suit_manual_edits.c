@@ -61,9 +61,8 @@ static void expect_composed(const char *mendings_text, const char *path, const c
     "[{'seq': " seq ", 'steps': [{'party': '" party "', 'member': '" member "', 'value': '" value  \
     "'}]}]"
 
-static void a_mending_goes_before_settings_and_answers(void **state)
+static void a_mending_goes_before_settings_and_answers(void **)
 {
-    (void)state;
     expect_composed("[]", "defendants/0/type", "回答");
     expect_composed(SETS("4", CODE, "type", "改的"), "defendants/0/type", "改的");
     expect_composed(SETS("4", CODE, "ownership", "改的"), "defendants/0/ownership", "改的");
@@ -73,16 +72,14 @@ static void a_mending_goes_before_settings_and_answers(void **state)
                     "collateral/0", NULL);
 }
 
-static void of_a_mending_and_a_correction_the_later_counts(void **state)
+static void of_a_mending_and_a_correction_the_later_counts(void **)
 {
-    (void)state;
     expect_composed(SETS("2", OLD_CODE, "phone", "0531-1"), "defendants/0/phone", "15400000002");
     expect_composed(SETS("3", OLD_CODE, "phone", "0531-1"), "defendants/0/phone", "0531-1");
 }
 
-static void a_number_is_as_printed_only_while_he_has_it(void **state)
+static void a_number_is_as_printed_only_while_he_has_it(void **)
 {
-    (void)state;
     expect_composed(SETS("4", CODE, "as_printed", CODE), "defendants/0/as_printed", CODE);
     expect_composed(SETS("2", OLD_CODE, "as_printed", OLD_CODE), "defendants/0/as_printed", NULL);
 }
@@ -102,9 +99,8 @@ static void expect_story(int64_t since_ms, const char *expected)
     assert_true(json_equal(rows, wanted));
 }
 
-static void a_thing_is_told_once_and_not_where_it_was_changed_back(void **state)
+static void a_thing_is_told_once_and_not_where_it_was_changed_back(void **)
 {
-    (void)state;
     expect_story(0, "[{'slot': 'a', 'before': '甲', 'after': '丙'}]");
     expect_story(2, "[{'slot': 'a', 'before': '乙', 'after': '丙'},"
                     " {'slot': 'b', 'before': '一', 'after': ''}]");

@@ -62,34 +62,31 @@ static void assert_parties(const struct voucher_record *records, size_t n, const
     assert_string_equal((const char *)all.p, said);
 }
 
-static void a_guarantor_is_what_he_is_himself(void **state)
+static void a_guarantor_is_what_he_is_himself(void **)
 {
     static const struct voucher_record all[] = {PARTY(firm), PARTY(head), PARTY(other),
                                                 PARTY(shop)};
-    (void)state;
     assert_parties(all, COUNT_OF(all),
                    "borrower firm 甲公司\nguarantor person 张三\nguarantor firm 乙公司\n"
                    "owner trader 丙店\n");
 }
 
-static void a_row_that_says_little_is_read_beside_the_others(void **state)
+static void a_row_that_says_little_is_read_beside_the_others(void **)
 {
     static const struct voucher_record all[] = {PARTY(firm), PARTY(brief), PARTY(named)};
-    (void)state;
     assert_parties(all, COUNT_OF(all),
                    "borrower firm 甲公司\nguarantor person 张三\nguarantor firm 丁公司\n");
 }
 
-static void who_keeps_a_shop_without_a_name_stands_there_once(void **state)
+static void who_keeps_a_shop_without_a_name_stands_there_once(void **)
 {
     static const struct voucher_record all[] = {PARTY(keeper), PARTY(surety)},
                                        turned[] = {PARTY(surety), PARTY(keeper)};
-    (void)state;
     assert_parties(all, COUNT_OF(all), "borrower trader 赵六\n");
     assert_parties(turned, COUNT_OF(turned), "borrower trader 赵六\n");
 }
 
-static void a_guarantors_record_says_what_he_has_promised(void **state)
+static void a_guarantors_record_says_what_he_has_promised(void **)
 {
     struct voucher_field        promised[] = {FIELD("role", "保证人"),
                                               FIELD("name", "张三"),
@@ -106,7 +103,6 @@ static void a_guarantors_record_says_what_he_has_promised(void **state)
     json_t *wanted =
         json_quoted("{'mode':'general','months':null,'max':'9.00','signed_on':'2026-01-05',"
                     "'in_contract':true}");
-    (void)state;
     assert_true(json_equal(json_object_get(json_array_get(list, 0), "guarantee"), wanted));
     assert_null(json_object_get(json_array_get(list, 1), "guarantee"));
 }

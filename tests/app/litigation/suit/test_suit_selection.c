@@ -40,9 +40,8 @@ static void expect_selected(const char *overview, const char *guarantors, const 
     }
 }
 
-static void only_a_mentioned_kind_is_reserved(void **state)
+static void only_a_mentioned_kind_is_reserved(void **)
 {
-    (void)state;
     static const char *const none[] = {"", "信用", "无", "无抵押担保", "免担保", "担保方式：信用"};
     for (size_t i = 0; i < COUNT_OF(none); i++)
         expect_selected(none[i], "无", "{}", "{'reserved':null}");
@@ -56,9 +55,8 @@ static void only_a_mentioned_kind_is_reserved(void **state)
                     "{'reserved':[{'kind':'其他'}]}");
 }
 
-static void unfamiliar_words_deny_no_security(void **state)
+static void unfamiliar_words_deny_no_security(void **)
 {
-    (void)state;
     expect_selected("存单", "", "{}", "{'reserved':[{'kind':'其他'}]}");
     expect_selected("非信用", "", "{}", "{'reserved':[{'kind':'其他'}]}");
     expect_selected("信用+法人连带责任", "", "{}", "{'reserved':[{'kind':'保证'}]}");
@@ -72,16 +70,14 @@ static void unfamiliar_words_deny_no_security(void **state)
     assert_true(security_wording_read(BYTES_LIT("房产抵押+连带保证")).is_complete);
 }
 
-static void one_described_guarantor_does_not_answer_for_another(void **state)
+static void one_described_guarantor_does_not_answer_for_another(void **)
 {
-    (void)state;
     expect_selected("保证", "周建,吴敏", "{'defendants':[{'role':'guarantor','name':'周建'}]}",
                     "{'reserved':[{'kind':'保证','owner':'吴敏'}]}");
 }
 
-static void who_is_no_more_is_not_sued_beside_his_successor(void **state)
+static void who_is_no_more_is_not_sued_beside_his_successor(void **)
 {
-    (void)state;
     expect_selected("", "",
                     "{'defendants':[{'role':'borrower','name':'丙店(东区)'},"
                     "{'role':'borrower','name':'王五','stands_for':{'name':'丙店（东区）'}}]}",
@@ -89,9 +85,8 @@ static void who_is_no_more_is_not_sued_beside_his_successor(void **state)
                     "'signers':[{'role':'borrower','name':'丙店(东区)','label':'丙店(东区)'}]}");
 }
 
-static void a_guarantor_who_inherits_from_an_owner_stays_a_guarantor(void **state)
+static void a_guarantor_who_inherits_from_an_owner_stays_a_guarantor(void **)
 {
-    (void)state;
     expect_selected("", "",
                     "{'defendants':[{'role':'owner','name':'甲'},"
                     "{'role':'guarantor','name':'乙','id_number':'2'},"
@@ -100,9 +95,8 @@ static void a_guarantor_who_inherits_from_an_owner_stays_a_guarantor(void **stat
                     "'defendants/0/stands_for/debtor_role':'owner'}");
 }
 
-static void an_ordinary_suit_has_no_further_member(void **state)
+static void an_ordinary_suit_has_no_further_member(void **)
 {
-    (void)state;
     expect_selected("信用", "", "{'defendants':[{'role':'borrower','name':'甲','sued':true}]}",
                     "{'defendants':[{'role':'borrower','name':'甲'}],'signers':null,"
                     "'collateral':null}");

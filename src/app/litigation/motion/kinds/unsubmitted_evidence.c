@@ -106,9 +106,8 @@ struct coming_records {
     const struct voucher_record *all;
 };
 
-static enum gz_err ignore_file(void *ctx, const struct record_file *file)
+static enum gz_err ignore_file(void *, const struct record_file *)
 {
-    (void)ctx, (void)file;
     return GZ_OK;
 }
 
