@@ -23,7 +23,7 @@
     ({                                                                                             \
         static void *_Atomic next;                                                                 \
         if (next == NULL) next = dlsym(RTLD_NEXT, #name);                                          \
-        (typeof(&(name)))next;                                                                 \
+        (typeof(&(name)))next;                                                                     \
     })
 
 enum { UPTIME_MAX_S = 1000 * 1000 * 1000 };

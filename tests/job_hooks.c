@@ -45,7 +45,7 @@ static pthread_mutex_t       lock = PTHREAD_MUTEX_INITIALIZER;
 static pthread_cond_t        round_ended = PTHREAD_COND_INITIALIZER;
 static struct watched_worker watched[WORKERS_MAX];
 static unsigned              requests, signs_of_work;
-static thread_local bool    is_requested_round;
+static thread_local bool     is_requested_round;
 
 static struct watched_worker *find_worker(const struct worker *worker)
 {

@@ -22,8 +22,8 @@ struct audited_request {
     size_t committed_lines_n; /* The number of audit lines already committed. */
 };
 
-static struct db_pool                       *audit_pool;
-static struct audit_queue                   *waiting_lines;
+static struct db_pool                      *audit_pool;
+static struct audit_queue                  *waiting_lines;
 static thread_local struct audited_request *current_request;
 
 /* --- classifying actions and routes for the audit log ----------------------------------------- */

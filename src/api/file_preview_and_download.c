@@ -58,10 +58,10 @@ static enum gz_err reply_with_file_info(const struct file_view_request *v, struc
         pages = 0;
     if (v->session != NULL)
         download_token_make(call->request, &v->session->row.token_hash, call->now, token);
-    DEFER(json_unref)
-    json_t *facts = json_pack("{ss ss% so* ss* si}", "type", reply->content_type, "name", name.p,
-                              name.n, "pages", pages == 0 ? NULL : json_integer(pages), "token",
-                              v->session == NULL ? NULL : token, "token_s", FILE_TOKEN_LIFE_S);
+    DEFER(json_unref) json_t *facts =
+        json_pack("{ss ss% so* ss* si}", "type", reply->content_type, "name", name.p, name.n,
+                  "pages", pages == 0 ? NULL : json_integer(pages), "token",
+                  v->session == NULL ? NULL : token, "token_s", FILE_TOKEN_LIFE_S);
     buf_fini(&reply->body);
     return facts == NULL ? GZ_MEMORY : page_write_json(reply, 200, facts);
 }
@@ -111,8 +111,8 @@ static enum gz_err reply_with_orders_position(struct http_reply *reply)
     struct pdf_page_position         at = {0};
     if (pdf_tool_extract_plain_text(buf_bytes(&reply->body), &text) == GZ_OK)
         at = judgment_first_order_position(buf_bytes(&text));
-    DEFER(json_unref)
-    json_t *position = json_pack("{si si}", "page", (int)at.page, "percent", (int)at.percent);
+    DEFER(json_unref) json_t *position =
+        json_pack("{si si}", "page", (int)at.page, "percent", (int)at.percent);
     buf_fini(&reply->body);
     return position == NULL ? GZ_MEMORY : page_write_json(reply, 200, position);
 }
@@ -150,10 +150,9 @@ enum gz_err file_view_convert_reply_as_requested(const struct file_view_request 
      * name. */
     reply->fields.n = v->original_headers_size;
     const bool runs_tool = is_pdf_reply(reply) && v->kind != FILE_VIEW_DOWNLOAD;
-    DEFER(request_limit_check_fini)
-    struct request_limit_check budget = {v->listener, NULL, call,
-                                         runs_tool ? BUDGET_PICTURE : BUDGET_NONE,
-                                         .upload_bytes = PDF_QUICK_MEMORY_MAX};
+    DEFER(request_limit_check_fini) struct request_limit_check budget = {
+        v->listener, NULL, call, runs_tool ? BUDGET_PICTURE : BUDGET_NONE,
+        .upload_bytes = PDF_QUICK_MEMORY_MAX};
     TRY(request_limits_admit(&budget));
     const enum gz_err e = reply_with_file_info_image_or_download(v, call);
     return e == GZ_OK ? e : page_write_error(reply, e, buf_bytes(&call->why));

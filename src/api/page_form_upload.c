@@ -35,11 +35,10 @@ enum gz_err page_form_begin_upload(struct page_site *s, const struct http_reques
         return page_write_error(reply, GZ_LIMIT, bytes_str(s->form_too_large_message));
     const size_t size = r->declared > 0 ? r->declared : s->form_max;
     const bool   is_public = s->listener == AT_CUSTOMER_PAGES || s->listener == AT_PARTY_PAGES;
-    DEFER(request_limit_check_fini)
-    struct request_limit_check budget = {s->listener, s->pool, &call,
-                                         is_public ? BUDGET_UPLOAD : BUDGET_STAFF_UPLOAD,
-                                         .upload_bytes = (int64_t)size};
-    const enum gz_err          admitted = request_limits_admit(&budget);
+    DEFER(request_limit_check_fini) struct request_limit_check budget = {
+        s->listener, s->pool, &call, is_public ? BUDGET_UPLOAD : BUDGET_STAFF_UPLOAD,
+        .upload_bytes = (int64_t)size};
+    const enum gz_err admitted = request_limits_admit(&budget);
     if (admitted != GZ_OK) return admitted == GZ_DENIED ? GZ_OK : admitted;
     struct multipart_form_upload *f = calloc(1, sizeof *f);
     if (f == NULL) return GZ_MEMORY;

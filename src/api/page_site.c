@@ -46,8 +46,7 @@ enum gz_err page_write_json(struct http_reply *reply, int status, const json_t *
 enum gz_err page_write_problem(struct http_reply *reply, int status, const char *code,
                                struct bytes detail, json_t *extra_fields)
 {
-    DEFER(json_unref)
-    json_t *j =
+    DEFER(json_unref) json_t *j =
         json_pack("{s:i, s:s, s:s%}", "status", status, "code", code, "detail", detail.p, detail.n);
     if (j == NULL || (extra_fields != NULL && json_object_update(j, extra_fields) != 0))
         return GZ_MEMORY;
@@ -226,8 +225,8 @@ static enum gz_err rate_limit_sign_in_or_out(const struct page_site    *s,
         call.who = *who;
         audit_note_set_account(who);
     }
-    DEFER(request_limit_check_fini)
-    struct request_limit_check budget = {s->listener, s->pool, &call, .kind = found.route->budget};
+    DEFER(request_limit_check_fini) struct request_limit_check budget = {
+        s->listener, s->pool, &call, .kind = found.route->budget};
     return request_limits_admit(&budget);
 }
 
@@ -334,8 +333,7 @@ static enum gz_err reply_sign_in_required(const struct page_site *s, bool is_ses
 {
     if (is_staff_web_ui(s)) people_refresh();
     const char *detail = is_session_replaced ? "本账号已在其他设备登录，请重新登录" : "请登录";
-    DEFER(json_unref)
-    json_t *more =
+    DEFER(json_unref) json_t *more =
         json_pack("{so* so* so*}", "asks_code",
                   is_staff_web_ui(s) && some_users_sign_in_with_totp() ? json_true() : NULL,
                   "uses_directory", is_staff_web_ui(s) && staff_ldap_is_used() ? json_true() : NULL,
@@ -497,22 +495,21 @@ static enum gz_err authorise_and_run_request(const struct page_site    *s,
                                              const struct http_request *r, struct multipart *files,
                                              struct routed *found, struct http_reply *reply)
 {
-    DEFER(free_caller_data)
-    struct page_call               call = {.request = r,
-                                           .now = clock_now(),
-                                           .path_values = found->names,
-                                           .files = files,
-                                           .reply = reply};
-    struct login_session           session;
-    const bool                     is_open = needs_no_sign_in(s, r);
+    DEFER(free_caller_data) struct page_call call = {.request = r,
+                                                     .now = clock_now(),
+                                                     .path_values = found->names,
+                                                     .files = files,
+                                                     .reply = reply};
+    struct login_session                     session;
+    const bool                               is_open = needs_no_sign_in(s, r);
     const struct file_view_request view = {file_view_requested_kind(s->listener, r), s->listener,
                                            is_open ? NULL : &session, reply->fields.n};
     if (!is_open)
         TRY(view.kind == FILE_VIEW_DOWNLOAD ? authorise_download_by_token(s, &call, &session)
                                             : check_session_and_csrf_token(s, &call, &session));
-    DEFER(request_limit_check_fini)
-    struct request_limit_check budget = {s->listener, s->pool, &call, rate_limit_kind_of_path(s, r),
-                                         .upload_bytes = size_of_files(files)};
+    DEFER(request_limit_check_fini) struct request_limit_check budget = {
+        s->listener, s->pool, &call, rate_limit_kind_of_path(s, r),
+        .upload_bytes = size_of_files(files)};
     TRY(request_limits_admit(&budget));
     DEFER(json_unref) json_t *body = json_parse(r->body);
     if (route_find(s->listener, r, body, found) != GZ_OK ||

@@ -56,9 +56,8 @@ static enum gz_err count_unconfirmed_scan(void *ctx, const struct scanned_docume
     return GZ_OK;
 }
 
-static enum gz_err build_pending_work_counts(void                     *access,
-                                             struct account_id_filter *,
-                                             struct buf               *out)
+static enum gz_err build_pending_work_counts(void       *access, struct account_id_filter *,
+                                             struct buf *out)
 {
     struct robot_pending_work_counts  w = {0};
     struct robot_pending_work_counter c = {access, &w};

@@ -61,9 +61,9 @@ enum gz_err route_find(enum route_listener listener, const struct http_request *
         if ((route->doors & listener) == 0 || strncmp(route->name, r->method, method) != 0 ||
             route->name[method] != ' ')
             continue;
-        const char *path = route->name + method + 1;
+        const char        *path = route->name + method + 1;
         const struct bytes template = {(const uint8_t *)path, strcspn(path, body_marks)};
-        struct routed found = {.route = route};
+        struct routed      found = {.route = route};
         if (!path_matches_template(template, r->path, found.names) ||
             !body_matches_condition(bytes_str(path + template.n), body))
             continue;

@@ -25,8 +25,8 @@ enum {
 /* The table of routes. Only routes for customers and anonymous callers set the last column, the
  * rate limit. */
 #pragma GCC diagnostic ignored "-Wmissing-field-initializers"
-const struct route     route_table[] = {
-        /* The routes that the bank's and the courts' web UIs share. */
+const struct route route_table[] = {
+    /* The routes that the bank's and the courts' web UIs share. */
     {PAGES, "GET /api/session", ACT_SESSION, ASKS_ROLE},
     {PAGES, "POST /api/session", ACT_SESSION, ASKS_ROLE},
     {PAGES, "POST /api/session/end", ACT_SESSION, ASKS_ROLE},
@@ -120,7 +120,7 @@ const struct route     route_table[] = {
     {BANK, "POST /api/settlements/{id}/events:agree", ACT_SETTLEMENT_AGREE, ASKS_ROLE},
     {BANK, "POST /api/settlements/{id}/events:refuse", ACT_SETTLEMENT_AGREE, ASKS_ROLE},
     {BANK, "POST /api/settlements/{id}/events", ACT_SETTLEMENT_PROPOSE, ASKS_ROLE},
-    #include "api/procedure_routes.tbl"
+#include "api/procedure_routes.tbl"
     {BANK, "GET /api/notices", ACT_SUIT_LIST, ASKS_ROLE},
     {BANK, "POST /api/notices/write", ACT_NOTICE_WRITE, ASKS_ROLE_WORDS},
     {BANK, "POST /api/notices/print", ACT_NOTICE_WRITE, ASKS_ROLE_WORDS},

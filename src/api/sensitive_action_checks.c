@@ -10,8 +10,7 @@ enum gz_err sensitive_action_write_refusal(struct page_call *call, enum permissi
 {
     const int   status = verdict == VERDICT_REASON ? 422 : verdict == VERDICT_LIMIT ? 429 : 403;
     const char *label = audit_request_action_label();
-    DEFER(json_unref)
-    json_t *more =
+    DEFER(json_unref) json_t *more =
         json_pack("{ss}", "action", label != NULL ? label : permission_of(call->permit.act)->what);
     if (more == NULL) return GZ_MEMORY;
     return page_write_problem(call->reply, status, permission_verdict_name(verdict),

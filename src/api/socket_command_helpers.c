@@ -60,9 +60,8 @@ static enum gz_err write_json_to_reply_body(const json_t *answer, struct http_re
 static enum gz_err write_problem_reply(enum gz_err e, const struct buf *why,
                                        struct http_reply *reply)
 {
-    const char *detail = why->n == 0 ? error_text(e) : (const char *)why->p;
-    DEFER(json_unref)
-    json_t *problem =
+    const char               *detail = why->n == 0 ? error_text(e) : (const char *)why->p;
+    DEFER(json_unref) json_t *problem =
         json_pack("{s:i, s:s, s:s, s:s%}", "status", err_status(e), "code", err_name(e), "title",
                   err_sentence(e), "detail", detail, why->n == 0 ? strlen(detail) : why->n);
     reply->status = err_status(e);

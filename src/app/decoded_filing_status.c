@@ -75,8 +75,7 @@ enum gz_err court_status_decode(json_t *stored, const json_t *roster, struct cou
 
 enum gz_err court_status_parse(struct bytes text, const json_t *roster, struct court_status *out)
 {
-    DEFER(json_unref)
-    json_t *stored = json_parse(text);
+    DEFER(json_unref) json_t *stored = json_parse(text);
     return court_status_decode(stored, roster, out);
 }
 

@@ -57,10 +57,12 @@ struct court_status {
     const char                       *differing_part;
 };
 #define COURT_STATUS_NONE                                                                          \
-    {                                                                                              \
-        .court = "", .case_number = "", .receipt = "", .state_name = "", .differing_part = "",     \
-        .fee.payment_code = ""                                                                     \
-    }
+    {.court = "",                                                                                  \
+     .case_number = "",                                                                            \
+     .receipt = "",                                                                                \
+     .state_name = "",                                                                             \
+     .differing_part = "",                                                                         \
+     .fee.payment_code = ""}
 void court_status_fini(struct court_status *s);
 
 /* Decodes a status from the JSON `stored`, which may be NULL, and takes its own reference to it.

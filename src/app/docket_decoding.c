@@ -223,15 +223,15 @@ const struct docket_entry *docket_find_entry_with_decision_pdf(const json_t     
     if (decision.newest_entry == NULL) return NULL;
     const char *name = decision.newest_entry->code == DOCKET_APPEAL_DECISION ? "二审裁判.pdf"
                        : decision.newest_entry->result == RESULT_MEDIATION   ? "民事调解书.pdf"
-                                                                           : "民事判决书.pdf";
+                                                                             : "民事判决书.pdf";
     DOCKET_EACH(e, d) {
         const json_t *file = first_file_of_docket_entry(docket_entry_stored_json(status, e));
         const size_t  owner =
             find_docket_entry_that_notice_refers_to(json_object_get(status, "docket"), e->index);
         const struct docket_entry *of = owner == SIZE_MAX ? e : &d->stored_entries[owner];
-        const bool                 is_its = of->code == DOCKET_NOTICE
-                                                ? json_member_is(file, "name", name)
-                                                : of->code == decision.newest_entry->code &&
+        const bool is_its = of->code == DOCKET_NOTICE
+                                ? json_member_is(file, "name", name)
+                                : of->code == decision.newest_entry->code &&
                                       docket_entry_decides_claim(of) && !of->is_struck;
         if (is_its && file != NULL && of->index >= decision.first_entry_index &&
             (found == NULL || e->index > found->index))
@@ -267,8 +267,8 @@ static int64_t decode_fee_fen(const json_t *status, const char *member)
 enum gz_err court_progress_decode(const json_t *status, const json_t *roster,
                                   struct court_case_progress *out)
 {
-    DEFER(court_progress_fini)
-    struct court_case_progress c = {.participants_n = (int)json_array_size(roster)};
+    DEFER(court_progress_fini) struct court_case_progress c = {.participants_n =
+                                                                   (int)json_array_size(roster)};
     TRY(docket_decode(status, &c.docket));
     c.roles = calloc((size_t)c.participants_n + 1, sizeof *c.roles);
     if (c.roles == NULL) return GZ_MEMORY;

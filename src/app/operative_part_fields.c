@@ -16,7 +16,7 @@
 
 static const struct form_field_display_condition if_named = {"runs", {"按另定的年利率"}},
                                                  if_plan = {"instalments", {NULL}};
-static const struct form_field dated_columns[] = {
+static const struct form_field                   dated_columns[] = {
     {"on", "日期", .type = TYPED_ANY_DAY}, {"amount", "金额", .type = TYPED_MONEY}, {0}};
 
 /* A first day or base may be a word, so app/form/interest_period_form.c reads their texts. */

@@ -279,7 +279,7 @@ static bool decode_undated_interest(const json_t *json, struct memory_pool *pool
 {
     struct undated_interest undated = {0};
     const json_t           *rates = json_object_get(json, "accrues");
-    bool                    fits = rates != NULL && p->counted_until != 0 &&
+    bool fits = rates != NULL && p->counted_until != 0 &&
                 interest_periods_decode(rates, p->day_base, pool, &undated.rates) &&
                 dated_amounts_decode(json_object_get(json, "bases"), pool, &undated.bases);
     POOL_EACH(row, undated.rates)

@@ -3,7 +3,7 @@
 #include "base/bytes.h"
 #include "base/err.h"
 
-#define BASE32_LENGTH(bytes) (((bytes)*8 + 4) / 5)
+#define BASE32_LENGTH(bytes) (((bytes) * 8 + 4) / 5)
 
 /* Writes BASE32_LENGTH(data.n) characters and a NUL. */
 void        base32_encode(struct bytes data, char *out);

@@ -24,8 +24,8 @@ enum gz_err command_permit(const struct config *config, struct db *db, enum act 
     TRY(process_people_are_named(config, db, &is_named));
     if (!is_named) return GZ_OK;
     DEFER(json_unref) json_t *answer = NULL;
-    DEFER(json_unref)
-    json_t *request = json_pack("{ss ss*}", "act", permission_of(act)->name, "reason", reason);
+    DEFER(json_unref) json_t *request =
+        json_pack("{ss ss*}", "act", permission_of(act)->name, "reason", reason);
     TRY(ask_server_for_permission_to_run_command(config_text(config, "socket"), request, &answer));
     (void)snprintf(user, ACCOUNT_NAME_MAX + 1, "%s", json_member_str(answer, "user"));
     return GZ_OK;
@@ -35,8 +35,8 @@ enum gz_err command_permit_order(const char *socket, struct bytes order, struct 
 {
     if (!saved_session_token_exists()) return GZ_OK;
     DEFER(json_unref) json_t *answer = NULL;
-    DEFER(json_unref)
-    json_t *request = json_pack("{ss ss% ss%}", "act", permission_of(ACT_LOAN_ORDER)->name, "order",
-                                order.p, order.n, "reason", reason.p, reason.n);
+    DEFER(json_unref) json_t *request =
+        json_pack("{ss ss% ss%}", "act", permission_of(ACT_LOAN_ORDER)->name, "order", order.p,
+                  order.n, "reason", reason.p, reason.n);
     return ask_server_for_permission_to_run_command(socket, request, &answer);
 }

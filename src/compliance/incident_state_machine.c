@@ -142,7 +142,7 @@ static void update_incident_facts_and_severity(struct incident_facts_and_reports
     keep_worse_of_each_incident_fact(x->facts, e->facts);
     const unsigned grade = incident_severity_grade(x);
     const bool     is_data = incident_affects_data(x),
-               is_publicised = x->facts[INCIDENT_FACT_IN_NEWS] > 0;
+                   is_publicised = x->facts[INCIDENT_FACT_IN_NEWS] > 0;
     for (size_t i = 0; i < INCIDENT_REPORTS; i++) {
         const struct incident_report_rule *r = &report_rules[i];
         if (grade > r->grade && !(r->required_if_publicised && is_publicised) &&

@@ -23,7 +23,7 @@ enum event_refusal procedure_check_event(const struct procedure *p, const struct
 {
     const struct procedure_state_machine *m = procedure_machines[p->kind];
     const enum event_refusal              refusal = event_check_time_state_and_role(
-                     &m->event_rules[e->kind], p->state, p->last_event_at, &e->by);
+        &m->event_rules[e->kind], p->state, p->last_event_at, &e->by);
     if (refusal != STEP_ACCEPTED) return refusal;
     if (account_names_contain(&p->accused_accounts, e->by.account)) return STEP_INTERESTED;
     return p->accused_accounts.n + e->accused_accounts.n > PROCEDURE_AGAINST_MAX ? STEP_LIMIT

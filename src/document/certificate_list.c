@@ -107,7 +107,7 @@ static enum gz_err write_list_head(struct writing *w, const struct certificate_l
 
 static enum gz_err write_column_heads(struct writing *w, const struct certificate_list *list)
 {
-    const char *digests = list->witnesses.n > 0 ? "存证编号、查询码和 SM3" : "存证编号和 SM3";
+    const char     *digests = list->witnesses.n > 0 ? "存证编号、查询码和 SM3" : "存证编号和 SM3";
     struct page_row head = {.cells_n = 3, .above_pt = 8, .tinted = true, .kept = true};
     head.cells[0] = (struct page_cell){BYTES_LIT("页码"), PAGE_LABEL, PAGE_LEFT, PAGES_PT};
     head.cells[1] = (struct page_cell){bytes_str(digests), PAGE_LABEL, PAGE_LEFT, 0};

@@ -189,9 +189,9 @@ static enum gz_err add_laid_out_line(struct text_lines *t, const struct paragrap
                                      const struct paragraph_characters *w, size_t from, size_t to,
                                      int width)
 {
-    const bool is_first = from == w->body_start, is_last = to == w->n;
-    const int  size = styles[p->style].size,
-              indent = p->indent + (is_first ? p->first_line_indent : 0);
+    const bool       is_first = from == w->body_start, is_last = to == w->n;
+    const int        size = styles[p->style].size,
+                     indent = p->indent + (is_first ? p->first_line_indent : 0);
     struct text_line line = {.glyphs = t->placed_glyphs.n / sizeof(struct text_glyph),
                              .text = t->text.n,
                              .x = is_first && w->body_start > 0 ? 0 : indent,

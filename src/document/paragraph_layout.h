@@ -8,7 +8,7 @@
 
 enum { PT = 1024 };
 /* Converts tenths of a millimetre to layout units. */
-#define MM_10(tenths) ((tenths)*PT * 72 / 254)
+#define MM_10(tenths) ((tenths) * PT * 72 / 254)
 
 enum text_style {
     LINE_TEXT,

@@ -115,7 +115,7 @@ enum gz_err printed_text_add(const struct repertoire *r, struct bytes text,
     for (size_t at = 0; at < text.n;) {
         const uint32_t typed = next_rune_merging_crlf(text, &at),
                        rune = printed_text_normalise_rune(typed);
-        const bool hides = text_is_hidden_rune(typed) && rune != '\n' && typed != '\t';
+        const bool     hides = text_is_hidden_rune(typed) && rune != '\n' && typed != '\t';
         if ((as == PRINTED_RECORD && hides) || (r != NULL && printed_text_lacks_glyph(r, typed))) {
             TRY(buf_addf(out, "%sU+%04X", is_in_run ? " " : "〔无法打印：", (unsigned)typed));
             is_in_run = true;

@@ -61,8 +61,8 @@ json_t *read_fields_rows(struct bytes text)
     const json_t *value;
     if (!bytes_starts(text, BYTES_LIT("{"))) return NULL;
     /* Duplicate names are rejected, because the second value would hide the first. */
-    DEFER(json_unref)
-    json_t *rows = json_loadb((const char *)text.p, text.n, JSON_REJECT_DUPLICATES, NULL);
+    DEFER(json_unref) json_t *rows =
+        json_loadb((const char *)text.p, text.n, JSON_REJECT_DUPLICATES, NULL);
     json_object_foreach(rows, name, value)
         if (!json_is_string(value)) return NULL;
     return json_object_size(rows) == 0 ? NULL : json_incref(rows);
@@ -73,8 +73,8 @@ json_t *read_fields_disclosed(struct bytes kind, struct bytes name, struct bytes
     const bool is_corrected =
         bytes_eq(kind, BYTES_LIT("evidence.correction")) && bytes_eq(name, BYTES_LIT("value"));
     if (!is_corrected && !bytes_eq(name, BYTES_LIT(READ_FIELDS))) return NULL;
-    DEFER(json_unref)
-    json_t *text = json_loadb((const char *)json.p, json.n, JSON_DECODE_ANY, NULL);
+    DEFER(json_unref) json_t *text =
+        json_loadb((const char *)json.p, json.n, JSON_DECODE_ANY, NULL);
     return json_is_string(text) ? read_fields_rows(bytes_str(json_string_value(text))) : NULL;
 }
 

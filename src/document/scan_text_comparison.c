@@ -78,7 +78,7 @@ enum gz_err normalise_text_for_comparison(struct bytes                          
     for (size_t at = 0; at < lines.n;) {
         const uint32_t given = text_next_rune(lines, &at), rune = fold_lookalike_rune(given);
         const bool     is_in_figure = (given == ',' || given == '.') && ascii_is_digit(before) &&
-                                  at < lines.n && ascii_is_digit(lines.p[at]);
+                                      at < lines.n && ascii_is_digit(lines.p[at]);
         if (!is_in_figure) TRY(add_rune_to_buffer(&t.with_markers, rune));
         if (rune == GAP) continue;
         if (rune != LINE_END) TRY(add_rune_to_buffer(&t.without_markers, rune));
@@ -109,7 +109,7 @@ unsigned comparable_text_similarity(const struct normalised_text_for_comparison 
 {
     const struct code_point_span x = buffer_as_code_points(&a->character_pairs),
                                  y = buffer_as_code_points(&b->character_pairs);
-    uint64_t both = 0;
+    uint64_t                     both = 0;
     for (size_t i = 0, k = 0; i < x.n && k < y.n;) {
         const int order = compare_character_pairs(x.p + i, y.p + k);
         both += order == 0 ? 4 : 0;

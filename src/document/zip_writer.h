@@ -7,7 +7,8 @@
 #include "base/buf.h"
 #include "base/time.h"
 
-constexpr uint64_t ZIP_FILE_MAX = UINT64_C(4000) * 1000 * 1000; /* The size limit of one file, in bytes. */
+constexpr uint64_t ZIP_FILE_MAX =
+    UINT64_C(4000) * 1000 * 1000; /* The size limit of one file, in bytes. */
 
 /* A ZIP archive being written. Initialise it with {.at = …}, the time to give its files. The
  * functions below append the archive's next bytes to their parameter `out`. */

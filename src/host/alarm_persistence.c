@@ -127,8 +127,7 @@ static enum gz_err save_alarm_note(const struct alarm *a, const struct alarm_ope
 {
     DEFER(buf_fini) struct buf line = {0};
     char                       at[TIME_TEXT_SIZE], since[TIME_TEXT_SIZE];
-    DEFER(json_unref)
-    json_t *j =
+    DEFER(json_unref) json_t  *j =
         json_pack("{ss ss ss ss ss ss}", "at", time_encode(clock_now(), BEIJING_MINUTES, at),
                   "code", alarm_row_of(a->code)->code, "subject", a->subject, "since",
                   time_encode(a->since, BEIJING_MINUTES, since), "by", note->operator_name, "text",

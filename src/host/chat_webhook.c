@@ -110,10 +110,9 @@ enum gz_err chat_send(const struct chat_webhook *h, struct bytes text, struct bu
         TRY(write_signed_url(link.url, &sign, &url));
         link.url = (const char *)url.p;
     }
-    DEFER(json_unref)
-    json_t *body = build_chat_request_body(h->kind, text, is_signed ? &sign : NULL);
-    DEFER(notification_free_curl_list)
-    struct curl_slist *headers =
+    DEFER(json_unref) json_t *body =
+        build_chat_request_body(h->kind, text, is_signed ? &sign : NULL);
+    DEFER(notification_free_curl_list) struct curl_slist *headers =
         curl_slist_append(NULL, "Content-Type: application/json; charset=utf-8");
     DEFER(notification_curl_close) CURL *curl = NULL;
     TRY(notification_curl_open(&link, "http,https", &curl));

@@ -52,8 +52,8 @@ static enum alarm_level measure_disk(const char *name, const char *path)
 {
     struct statvfs s;
     if (statvfs(path, &s) != 0) s = (struct statvfs){0};
-    const uint64_t free_bytes = (uint64_t)s.f_bavail * s.f_frsize,
-                   total_bytes = (uint64_t)s.f_blocks * s.f_frsize;
+    const uint64_t         free_bytes = (uint64_t)s.f_bavail * s.f_frsize,
+                           total_bytes = (uint64_t)s.f_blocks * s.f_frsize;
     const enum alarm_level level = has_free_space_declared_enough_by_env(free_bytes)
                                        ? ALARM_NONE
                                        : metric_disk_space_alarm_level(free_bytes, total_bytes);

@@ -111,7 +111,7 @@ json_t *json_parse_members(struct bytes text, const char *const *names)
 {
     DEFER(json_unref) json_t *object = json_object();
     struct json               j;
-    const bool                is_read = json_init(&j, text) == GZ_OK &&
+    const bool is_read = json_init(&j, text) == GZ_OK &&
                          read_json_members(&j, names, object) == GZ_OK && json_end(&j) == GZ_OK;
     return is_read ? json_incref(object) : json_parse(text);
 }

@@ -106,7 +106,7 @@ enum gz_err ldap_settings_check(const struct ldap_settings *s, struct buf *defec
     DEFER(buf_fini) struct buf roots = {0};
     const bool                 binds = s->bind_name_pattern[0] != 0;
     const bool                 searches = s->search_base[0] != 0 || s->search_filter[0] != 0 ||
-                          s->search_user[0] != 0 || s->search_password_file[0] != 0;
+                                          s->search_user[0] != 0 || s->search_password_file[0] != 0;
     const bool has_roots = file_read(s->root_certs_file, ROOTS_MAX, &roots) == GZ_OK &&
                            buf_add_byte(&roots, 0) == GZ_OK &&
                            strstr((const char *)roots.p, "-----BEGIN CERTIFICATE-----") != NULL;

@@ -39,8 +39,7 @@ enum notification_host_kind notification_classify_host(const char *url, const ch
     return host;
 }
 
-static int abort_transfer_on_shutdown(void *ctx, curl_off_t, curl_off_t,
-                                      curl_off_t, curl_off_t)
+static int abort_transfer_on_shutdown(void *ctx, curl_off_t, curl_off_t, curl_off_t, curl_off_t)
 {
     const struct notification_connection *l = ctx;
     return l->is_shutting_down != NULL && *l->is_shutting_down;

@@ -30,7 +30,7 @@ enum gz_err saved_text(struct bytes text, struct buf *held, struct bytes *out)
 {
     const struct bytes mark = BYTES_LIT("\xef\xbb\xbf");
     const bool         is_little = bytes_starts(text, BYTES_LIT("\xff\xfe")),
-               is_big = bytes_starts(text, BYTES_LIT("\xfe\xff"));
+                       is_big = bytes_starts(text, BYTES_LIT("\xfe\xff"));
     held->n = 0;
     *out = text;
     if (bytes_starts(text, mark)) *out = bytes_slice(text, mark.n, text.n);

@@ -17,10 +17,13 @@ enum { NO_INDEX = -1, INDEX_MAX = 1000000, TIMEOUT_MIN_MS = 1000, TIMEOUT_MAX_MS
 #define DEFAULT_LOGIN_TRIES "3"
 
 #define ROW(row, kind, least, most, otherwise, words)                                              \
-    {                                                                                              \
-        .name = (row), .type = (kind), .min = (least), .max = (most), .preset = (otherwise),       \
-        .sentence = (words), .choices = "standard|compact"                                         \
-    }
+    {.name = (row),                                                                                \
+     .type = (kind),                                                                               \
+     .min = (least),                                                                               \
+     .max = (most),                                                                                \
+     .preset = (otherwise),                                                                        \
+     .sentence = (words),                                                                          \
+     .choices = "standard|compact"}
 #define DEVICE_ROWS                                                                                \
     ROW("library", CONFIG_STRING, 1, SDF_PATH_SIZE - 1, NULL, "厂商的 SDF 共享库"),                \
         ROW("password_file", CONFIG_STRING, 0, SDF_PATH_SIZE - 1, "", "口令文件"),                 \

@@ -99,8 +99,7 @@ struct smtp_session {
 /* curl's progress callback, which aborts a mail after MESSAGE_WITHIN_MS. That limit does not apply
  * while waiting for the server to confirm the mail: a content filter may take minutes, and giving
  * up then would send the mail twice. */
-static int enforce_smtp_timeout(void *ctx, curl_off_t, curl_off_t,
-                                curl_off_t, curl_off_t)
+static int enforce_smtp_timeout(void *ctx, curl_off_t, curl_off_t, curl_off_t, curl_off_t)
 {
     struct smtp_session *x = ctx;
     const _Atomic bool  *is_ending = x->server->connection.is_shutting_down;

@@ -310,8 +310,8 @@ static enum gz_err append_repaired_yaml_line(const struct yaml_source_line *l, s
     /* Keeps the original spacing after the colon if it was already valid. */
     const struct bytes between = bytes_slice(l->text, l->colon + l->colon_n, value);
     const bool         is_right = between.n > 0 && bytes_find(between, ' ') == 0 &&
-                          memchr(between.p, 0xc2, between.n) == NULL &&
-                          memchr(between.p, 0xe3, between.n) == NULL;
+                                  memchr(between.p, 0xc2, between.n) == NULL &&
+                                  memchr(between.p, 0xe3, between.n) == NULL;
     TRY(buf_add(out, is_right ? between : BYTES_LIT(" ")));
     return buf_add(out, bytes_slice(l->text, value, l->text.n));
 }
@@ -374,7 +374,7 @@ static enum gz_err append_line_with_ascii_punctuation(struct bytes              
             find_chinese_punctuation(bytes_slice(line, i, line.n));
         const bool is_replaced = m != NULL && m->min_repair_level <= marks && s.quote == 0 &&
                                  (s.bracket_depth > 0 || is_wide);
-        size_t at = i;
+        size_t     at = i;
         if (is_replaced) TRY(buf_add_str(out, m->ascii));
         n = is_replaced ? strlen(m->typed) : 1;
         if (is_replaced) s.last_byte = ',';

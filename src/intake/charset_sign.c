@@ -185,8 +185,8 @@ static bool is_utf16(struct bytes text)
 
 enum gz_err charset_contradicts(enum charset declared, struct bytes text, enum charset_sign *out)
 {
-    static const enum charset_sign signs[] = {
-        [CHARSET_GB18030] = SIGN_GB18030, [CHARSET_UTF8] = SIGN_UTF8};
+    static const enum charset_sign     signs[] = {[CHARSET_GB18030] = SIGN_GB18030,
+                                                  [CHARSET_UTF8] = SIGN_UTF8};
     size_t                             n = 0;
     struct decoding_plausibility_score utf8, gb;
     *out = charset_from_byte_order_mark(text, &n);

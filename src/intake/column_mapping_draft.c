@@ -313,11 +313,11 @@ static bool read_rate_in_cell(const struct mapping_draft_writer *d, size_t colum
 {
     enum { RATE_CELL_MAX = 64 };
     alignas(max_align_t) uint8_t room[4096];
-    const struct kind_field      *f = d->g->columns[column].field;
-    struct arena                  arena = {.p = room, .cap = sizeof room};
-    struct bytes                  cell = d->s->cells[row][column];
-    struct field_value            value;
-    enum cell_defect              defect = CELL_NONE;
+    const struct kind_field     *f = d->g->columns[column].field;
+    struct arena                 arena = {.p = room, .cap = sizeof room};
+    struct bytes                 cell = d->s->cells[row][column];
+    struct field_value           value;
+    enum cell_defect             defect = CELL_NONE;
     c.is_rate = true;
     if (d->fit_options.is_spreadsheet) typed_cell_enable_lenient_parsing(f, &c);
     if (cell.n > RATE_CELL_MAX || conversion_apply(&c, cell, &arena, &cell, &defect) != GZ_OK)

@@ -128,8 +128,8 @@ static enum gz_err list_column_field_matches(const struct column_guess_context *
             const unsigned     own = header_score_for_field(k, &k->fields[field], header);
             const unsigned     usual =
                 t->usual == NULL
-                        ? NAME_NONE
-                        : header_score_among_names(t->usual[field], k->fields[field].type, header);
+                    ? NAME_NONE
+                    : header_score_among_names(t->usual[field], k->fields[field].type, header);
             const struct column_field_match p = {own > usual ? own : usual, column, field,
                                                  usual > NAME_NONE &&
                                                      is_first_of_names(t->usual[field], header)};

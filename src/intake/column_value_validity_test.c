@@ -156,8 +156,7 @@ enum gz_err column_test_values_against_field(const struct sample *s, size_t colu
                                              struct column_value_test_options o,
                                              struct column_value_test_result *out)
 {
-    DEFER(best_cell_conversion_search_fini)
-    struct best_cell_conversion_search t = {
+    DEFER(best_cell_conversion_search_fini) struct best_cell_conversion_search t = {
         .sample = s, .column = column, .field = *f, .options = o};
     TRY(buf_reserve(&t.scratch, ROOM));
     struct conversion c = {.trim = !o.is_spreadsheet && has_space_padded_cells(&t)};
@@ -195,8 +194,7 @@ enum gz_err column_holds_only_dates(const struct sample *s, size_t column, struc
 enum gz_err column_test_values_as_times_of_day(const struct sample *s, size_t column,
                                                struct column_value_test_result *out)
 {
-    DEFER(best_cell_conversion_search_fini)
-    struct best_cell_conversion_search t = {
+    DEFER(best_cell_conversion_search_fini) struct best_cell_conversion_search t = {
         .sample = s, .column = column, .field = {.type = FIELD_TEXT, .max = CELL_MAX}};
     size_t longest = 0, colons = 0;
     TRY(buf_reserve(&t.scratch, ROOM));

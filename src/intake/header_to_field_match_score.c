@@ -312,7 +312,7 @@ static unsigned score_normalised_header(const struct kind *k, const struct kind_
 {
     const struct normalised_header own = normalise_column_header(f->name),
                                    label = normalise_column_header(f->label);
-    unsigned best = higher_score(
+    unsigned                       best = higher_score(
         score_header_against_name(normalised_header_bytes(&label), f->type, header, NAME_EXACT),
         score_header_against_name(normalised_header_bytes(&own), f->type, header, NAME_EXACT));
     for (size_t i = 0; i < COUNT_OF(known_names); i++) {

@@ -77,7 +77,7 @@ enum gz_err mapping_key_place(struct yaml_form *f, const struct yaml_node *root,
     const struct mapping   *m = &out->mapping;
     const struct yaml_node *node = yaml_get(root, member);
     struct mapping_column   part = {
-          .header = m->event_header, .field = MAPPING_NO_FIELD, .conversion = m->event};
+        .header = m->event_header, .field = MAPPING_NO_FIELD, .conversion = m->event};
     /* An invalid header for the row ID column has already been reported by an earlier check. */
     if (!mapping_is_header(m, m->event_header)) return GZ_OK;
     if (!m->key.is_list && mapping_find_column(m, m->event_header) == m->columns_n) return GZ_OK;

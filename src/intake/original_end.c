@@ -147,8 +147,8 @@ static uint64_t tiff_uncompressed_size(const struct tiff_reader *t, const struct
     const uint64_t line = (uint64_t)tiff_tag_value_at(t, &p->columns, 0) *
                           tiff_tag_value_at(t, &p->bits, 0) *
                           (p->samples.n == 0 ? 1 : tiff_tag_value_at(t, &p->samples, 0));
-    const bool is_known = tiff_tag_value_at(t, &p->compression, 0) == TIFF_UNCOMPRESSED &&
-                          line > 0 && line < UINT32_MAX;
+    const bool     is_known = tiff_tag_value_at(t, &p->compression, 0) == TIFF_UNCOMPRESSED &&
+                              line > 0 && line < UINT32_MAX;
     return is_known ? (line + 7) / 8 * tiff_tag_value_at(t, &p->rows, 0) : UINT64_MAX;
 }
 

@@ -72,7 +72,7 @@ static bool find_stream_length(struct original_reader *r, uint64_t stream, uint6
     const int      n = snprintf(object, sizeof object, "\n%llu 0 obj", (unsigned long long)*length);
     const uint64_t rest = r->from.size - stream,
                    searched = rest < *search_budget ? rest : *search_budget;
-    const bool is_found =
+    const bool     is_found =
         original_file_find_bytes(r, stream, stream + searched, bytes_str(object), &at);
     *search_budget -= is_found ? at - stream : searched;
     if (!is_found) return false;

@@ -19,4 +19,4 @@ enum gz_err raw_batch_rows_open(const struct mapping *m, struct bytes content,
 enum gz_err raw_batch_rows_find_by_line(struct raw_batch_row_reader *r, unsigned line,
                                         const struct raw_batch_row **out);
 void        raw_batch_rows_close(
-           struct raw_batch_row_reader **r); /* Wipes and frees the reader. Use with DEFER. */
+    struct raw_batch_row_reader **r); /* Wipes and frees the reader. Use with DEFER. */

@@ -234,10 +234,10 @@ static struct sheet_unit parse_currency_unit_after_label(struct bytes before, st
 {
     const struct bytes after_label = skip_separator_after_unit_label(*text);
     const bool         is_of_amounts = !is_alnum_or_chinese(last_code_point(before)) ||
-                               ends_with_term_from_list(before, of_amounts);
-    struct bytes rest = after_label;
-    bool         is_whole = false;
-    int          power = 0;
+                                       ends_with_term_from_list(before, of_amounts);
+    struct bytes       rest = after_label;
+    bool               is_whole = false;
+    int                power = 0;
     (void)consume_power_of_ten(&rest, &power);
     struct sheet_unit unit = consume_amount_unit(&rest, &is_whole);
     unit.power += power;

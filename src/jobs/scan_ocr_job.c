@@ -55,7 +55,7 @@ static void store_ocr_stall_reason_for_staff(struct ocr_stall_reason *stall_reas
                                              struct buf *why)
 {
     if (e != GZ_OK && why->n == 0)
-        (void)buf_add_str(why, e == GZ_BUSY ? "本机时间尚未完成核对，或数据库繁忙"
+        (void)buf_add_str(why, e == GZ_BUSY     ? "本机时间尚未完成核对，或数据库繁忙"
                                : e == GZ_MEMORY ? "内存不足"
                                                 : "磁盘或数据库读写失败");
     ocr_stall_reason_set(stall_reason, buf_bytes(why));

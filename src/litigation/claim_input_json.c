@@ -114,10 +114,8 @@ static const struct json_field_schema note_members[] = {
 };
 
 #define NOTE_FORM_FROM(first)                                                                      \
-    {                                                                                              \
-        note_members + (first), COUNT_OF(note_members) - (first), sizeof(struct claim_loan_note),  \
-            &claim_note_defaults                                                                   \
-    }
+    {note_members + (first), COUNT_OF(note_members) - (first), sizeof(struct claim_loan_note),     \
+     &claim_note_defaults}
 static const struct json_struct_schema single_form = NOTE_FORM_FROM(0),
                                        note_form = NOTE_FORM_FROM(1);
 

@@ -260,7 +260,7 @@ static void init_account_dates(struct claim_interest_account *a, const struct cl
     const struct date bankruptcy = claim_bankruptcy_date(in, a->note);
     const int32_t     never = NEVER;
     const int32_t     ends[] = {
-            (int32_t)date_to_days(a->note->maturity),
+        (int32_t)date_to_days(a->note->maturity),
         a->note->accelerated_on.year != 0 ? (int32_t)date_to_days(a->note->accelerated_on) : never,
         bankruptcy.year != 0 ? (int32_t)date_to_days(bankruptcy) : never,
     };

@@ -50,7 +50,7 @@ struct claim_interest_account {
     size_t                        rate_changes_n, instalments_n;
     size_t next_pay_day_index; /* index of the next listed interest payment day */
     int    posting_month;      /* the next posting month, as year × 12 + month - 1 */
-    exact  fen_divisor; /* amount × rate × days divided by this gives the interest in fen */
+    exact  fen_divisor;        /* amount × rate × days divided by this gives the interest in fen */
 
     int64_t principal, due, paid; /* the principal, and how much of it is due and paid so far */
     int64_t overdue, not_due;     /* unpaid principal that is overdue, and that is not yet due */

@@ -281,9 +281,8 @@ enum gz_err document_make_from_values(const struct document_template *tmpl,
                                       struct suit_struct_array evidence, struct arena *arena,
                                       struct paper *out, struct template_error *error)
 {
-    struct paper paper = {.kind = out->kind};
-    DEFER(document_build_state_fini)
-    struct document_build_state m = {
+    struct paper                                                 paper = {.kind = out->kind};
+    DEFER(document_build_state_fini) struct document_build_state m = {
         .renderer = {.template_file = tmpl, .arena = arena, .error = error},
         .arena = arena,
         .evidence = evidence};
@@ -311,8 +310,7 @@ enum gz_err document_template_check(const struct document_template *tmpl, struct
     const struct template_scope suit = {NULL, &suit_group, NULL, 0};
     const struct template_scope derived = {&suit, &derived_group, NULL, 0};
     struct paper                paper = {0};
-    DEFER(document_build_state_fini)
-    struct document_build_state m = {
+    DEFER(document_build_state_fini) struct document_build_state m = {
         .renderer = {.template_file = tmpl, .arena = arena, .error = error, .is_dry_run = true},
         .arena = arena};
     return render_whole_document(&m, &derived, &paper);

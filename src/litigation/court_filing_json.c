@@ -152,27 +152,27 @@ struct filing_object_schema {
 #define LENGTH_HINT "请填写内容，并不超过接口说明所定的长度"
 
 #define TEXT_ROW(word, must, place, longest, says, form)                                           \
-    {                                                                                              \
-        .name = word, .kind = TEXT, .required = must, .at = place, .max = longest, .hint = says,   \
-        .fits = form                                                                               \
-    }
+    {.name = word,                                                                                 \
+     .kind = TEXT,                                                                                 \
+     .required = must,                                                                             \
+     .at = place,                                                                                  \
+     .max = longest,                                                                               \
+     .hint = says,                                                                                 \
+     .fits = form}
 #define DIGEST_ROW(word, must, place)                                                              \
-    {                                                                                              \
-        .name = word, .kind = DIGEST, .required = must, .at = place, .hint = DIGEST_HINT           \
-    }
+    {.name = word, .kind = DIGEST, .required = must, .at = place, .hint = DIGEST_HINT}
 #define WORD_ROW(word, place, list, says)                                                          \
-    {                                                                                              \
-        .name = word, .kind = WORD, .required = true, .at = place, .words = list, .hint = says     \
-    }
-#define NAMED_ROW(word, place)                                                                     \
-    {                                                                                              \
-        .name = word, .kind = NAMED, .at = place                                                   \
-    }
+    {.name = word, .kind = WORD, .required = true, .at = place, .words = list, .hint = says}
+#define NAMED_ROW(word, place) {.name = word, .kind = NAMED, .at = place}
 #define LIST_ROW(word, form, member, longest, empty, says)                                         \
-    {                                                                                              \
-        .name = word, .kind = LIST, .at = F(filing, member), .count_at = F(filing, member##_n),    \
-        .max = longest, .may_be_empty = empty, .of = &(form), .hint = says                         \
-    }
+    {.name = word,                                                                                 \
+     .kind = LIST,                                                                                 \
+     .at = F(filing, member),                                                                      \
+     .count_at = F(filing, member##_n),                                                            \
+     .max = longest,                                                                               \
+     .may_be_empty = empty,                                                                        \
+     .of = &(form),                                                                                \
+     .hint = says}
 
 static const char *const roles[] = {"plaintiff", "defendant", "third_party", "agent", NULL};
 static const char *const types[] = {"person", "organisation", NULL};
@@ -262,15 +262,18 @@ static const struct filing_object_schema replies = {
 
 #define SEQUENCE_HINT "请写流程记录所载的序号"
 #define RESPONSE_NUMBER_ROW(member)                                                                \
-    {                                                                                              \
-        .name = #member, .kind = NUMBER, .required = true,                                         \
-        .at = F(filing_response_to_defence, member), .max = 9999, .hint = SEQUENCE_HINT            \
-    }
+    {.name = #member,                                                                              \
+     .kind = NUMBER,                                                                               \
+     .required = true,                                                                             \
+     .at = F(filing_response_to_defence, member),                                                  \
+     .max = 9999,                                                                                  \
+     .hint = SEQUENCE_HINT}
 #define STANCE_ROW(word, point)                                                                    \
-    {                                                                                              \
-        .name = word, .kind = WORD, .at = F(filing_response_to_defence, stances[point]),           \
-        .words = stances, .hint = "可写 admitted、denied、unconfirmed"                         \
-    }
+    {.name = word,                                                                                 \
+     .kind = WORD,                                                                                 \
+     .at = F(filing_response_to_defence, stances[point]),                                          \
+     .words = stances,                                                                             \
+     .hint = "可写 admitted、denied、unconfirmed"}
 static const char *const                stances[] = {"admitted", "denied", "unconfirmed", NULL};
 static const struct filing_field_schema response_fields[] = {
     RESPONSE_NUMBER_ROW(party),
@@ -290,11 +293,14 @@ static const struct filing_object_schema responses = {response_fields, COUNT_OF(
     TEXT_ROW(word, must, place, MONEY_TEXT_MAX, "请写大于 0、两位小数的金额，如 \"33541.99\"",     \
              is_positive_money_text)
 #define PLAN_LIST_ROW(member, longest, says)                                                       \
-    {                                                                                              \
-        .name = #member, .kind = LIST, .required = true, .at = F(filing_settlement_plan, member),  \
-        .count_at = F(filing_settlement_plan, member##_n), .max = longest, .of = &(member),        \
-        .hint = says                                                                               \
-    }
+    {.name = #member,                                                                              \
+     .kind = LIST,                                                                                 \
+     .required = true,                                                                             \
+     .at = F(filing_settlement_plan, member),                                                      \
+     .count_at = F(filing_settlement_plan, member##_n),                                            \
+     .max = longest,                                                                               \
+     .of = &(member),                                                                              \
+     .hint = says}
 static const struct filing_field_schema instalment_fields[] = {
     DAY_ROW("on", F(filing_settlement_instalment, due_on)),
     SUM_ROW("amount", true, F(filing_settlement_instalment, amount)),

@@ -31,10 +31,7 @@ bool debtor_letter_kind_from_name(struct bytes name, enum debtor_letter_kind *ou
 }
 
 #define NOTICE_FACT(type_, name_)                                                                  \
-    {                                                                                              \
-        .name = #name_, .type = FACT_##type_,                                                      \
-        .offset = offsetof(struct debtor_letter_values, name_)                                     \
-    }
+    {.name = #name_, .type = FACT_##type_, .offset = offsetof(struct debtor_letter_values, name_)}
 
 static const struct suit_field_schema notice_fact_list[] = {
     NOTICE_FACT(TEXT, number),         NOTICE_FACT(DATE, on),

@@ -14,7 +14,7 @@ enum gz_err filing_errors_add(struct filing_validation_errors *d, const struct j
                               const char *code, const char *detail,
                               enum filing_error_severity severity)
 {
-    DEFER(buf_fini) struct buf pointer = {0};
+    DEFER(buf_fini) struct buf      pointer = {0};
     struct filing_validation_error *new = arena_alloc(d->arena, sizeof *new);
     if (new == NULL) return GZ_MEMORY;
     TRY(json_location_to_pointer(at, &pointer));

@@ -52,7 +52,7 @@ enum gz_err json_input_errors_add(struct json_input_errors *errors, const struct
                                   enum json_input_error_code code, const char *detail)
 {
     DEFER(buf_fini) struct buf pointer = {0};
-    struct json_input_error *new = arena_alloc(errors->arena, sizeof *new);
+    struct json_input_error   *new = arena_alloc(errors->arena, sizeof *new);
     if (new == NULL) return GZ_MEMORY;
     TRY(json_location_to_pointer(at, &pointer));
     uint8_t *p = arena_alloc(errors->arena, pointer.n);

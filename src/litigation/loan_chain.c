@@ -29,7 +29,7 @@ enum gz_err tally_line_take(struct bytes *lines, struct tally_line *out)
     struct bytes       line = pop_text_until_separator(lines, '\n');
     const struct bytes handle = pop_text_until_separator(&line, ' '),
                        seq = pop_text_until_separator(&line, ' ');
-    struct tally_line m = {0};
+    struct tally_line  m = {0};
     if (handle.n != ENTRY_MATTER_SIZE || !text_is_plain(handle)) return GZ_MALFORMED;
     memcpy(m.group_id, handle.p, handle.n);
     TRY(text_to_u64(seq, INT64_MAX, &m.seq));

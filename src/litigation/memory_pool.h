@@ -24,9 +24,9 @@ const char *pool_copy_string(struct memory_pool *p, struct bytes text);
 void *pool_list_append(struct memory_pool *p, void *items, size_t *n, const void *item,
                        size_t item_size);
 #define POOL_APPEND(pool, list, item)                                                              \
-    ((list).all = (typeof((list).all))pool_list_append(                                        \
-         (pool), (void *)(list).all, &(list).n, (const void *)(item), sizeof *(list).all))
+    ((list).all = (typeof((list).all))pool_list_append((pool), (void *)(list).all, &(list).n,      \
+                                                       (const void *)(item), sizeof *(list).all))
 /* Loops over a list, with `item` declared as a pointer to each item. */
 #define POOL_EACH(item, list)                                                                      \
-    for (typeof(*(list).all) *(item) = (list).all;                                             \
+    for (typeof(*(list).all) *(item) = (list).all;                                                 \
          (item) != NULL && (item) < (list).all + (list).n; (item)++)

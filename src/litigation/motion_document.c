@@ -3,10 +3,7 @@
 #include "litigation/court_document_generator.h"
 
 #define FACT_OF(struct_, type_, name_, ...)                                                        \
-    {                                                                                              \
-        .name = #name_, .type = FACT_##type_, .offset = offsetof(struct struct_, name_),           \
-        __VA_ARGS__                                                                                \
-    }
+    {.name = #name_, .type = FACT_##type_, .offset = offsetof(struct struct_, name_), __VA_ARGS__}
 #define ASKED(...) FACT_OF(motion_template_values, __VA_ARGS__)
 
 static const struct suit_field_schema line_facts[] = {

@@ -5,7 +5,7 @@
 
 #define LEGAL_FIGURE(name, ppm, from, source) LEGAL_##name##_PPM = (ppm),
 #define LEGAL_END(name, year, month, day, source)                                                  \
-    LEGAL_##name##_END = (year)*10000 + (month)*100 + (day),
+    LEGAL_##name##_END = (year) * 10000 + (month) * 100 + (day),
 enum {
 #include "../../data/legal/figures.tbl"
 };

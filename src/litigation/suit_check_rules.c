@@ -109,7 +109,7 @@ static enum gz_err check_suit_date_consistency(const struct suit_facts       *s,
     const int64_t signed_on = date_to_days(s->contract->signed_on),
                   overdue = date_to_days(s->overdue_since), cutoff = date_to_days(s->claim->cutoff),
                   date = date_to_days(s->date);
-    const bool in_order = signed_on <= overdue && overdue < cutoff && cutoff <= date + 1;
+    const bool    in_order = signed_on <= overdue && overdue < cutoff && cutoff <= date + 1;
     TRY(add_problem_if_rule_broken(d, !in_order, SCREENING_PAPER_DATES));
     /* A claim on the books ends with their day, whose age the screening judges. */
     return add_problem_if_rule_broken(

@@ -37,7 +37,7 @@ struct suit_step {
     const struct suit_split {
         struct bytes at;
         struct money costs, interest, penalty, compound, principal;
-    } * split;
+    } *split;
 };
 /* A period whose claimed interest differs from the repayment plan (loan/plan_difference.h). */
 struct suit_plan_difference {

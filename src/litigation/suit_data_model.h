@@ -21,7 +21,7 @@ struct suit_plaintiff {
     const struct suit_person *head;
     const struct suit_service {
         struct bytes at, address, receiver, phone, email, e_service;
-    } * service;
+    }                       *service;
     struct suit_struct_array agents; /* the plaintiff's litigation agents (suit_person) */
 };
 struct suit_guarantee {
@@ -43,7 +43,7 @@ struct suit_party {
         struct bytes                 at, name, why, role;
         struct date                  on;
         const struct suit_guarantee *guarantee; /* set if the successor has his own as well */
-    } * stands_for;
+    }           *stands_for;
     struct bytes own_role, why; /* what a successor has signed himself; why a signer is omitted */
     bool         is_omitted, inherits_debt, inherits_guarantee;
     bool         is_person;          /* a natural person, or a shop without a trade name */
@@ -58,8 +58,8 @@ struct suit_contract {
         struct bytes at, rate, penalty, compound, acceleration, costs, service, guarantee;
         const struct suit_jurisdiction {
             struct bytes at, no, text;
-        } * jurisdiction;
-    } * clauses;
+        } *jurisdiction;
+    } *clauses;
 };
 struct suit_collateral_item {
     struct bytes at, owner, kind, object, registered, why, is_max /* only without `max` */;
@@ -75,7 +75,7 @@ struct suit_note {
     const struct suit_paid {
         struct bytes at;
         struct money principal, interest;
-    } * paid;
+    }                             *paid;
     const struct suit_balance     *balance; /* NULL unless the note starts from the books */
     const struct suit_claim_note  *claim;   /* the note's input to the claim calculation */
     const struct suit_result_note *result;  /* the note's calculated amounts */
@@ -105,11 +105,11 @@ struct suit_facts {
     const struct suit_preserved {
         struct bytes at, court, case_no;
         struct date  on;
-    } * preserved;
+    } *preserved;
     const struct suit_preserve {
         struct bytes             at;
         struct suit_struct_array property; /* the assets to be frozen (suit_word items) */
-    } * preserve;
+    }                         *preserve;
     struct suit_struct_array   supplement; /* replies to the court's request for material */
     const struct suit_derived *derived;
     uint64_t                   wording; /* SUIT_WORDING when it was drafted, or 0 */

@@ -6,10 +6,7 @@
 #include "litigation/suit_json_reader.h"
 
 #define NAMED(T, type_, name_, field, ...)                                                         \
-    {                                                                                              \
-        .name = #name_, .type = FACT_##type_, .offset = offsetof(struct suit_##T, field),          \
-        __VA_ARGS__                                                                                \
-    }
+    {.name = #name_, .type = FACT_##type_, .offset = offsetof(struct suit_##T, field), __VA_ARGS__}
 #define FACT(T, type_, name_, ...) NAMED(T, type_, name_, name_, __VA_ARGS__)
 #define NEEDED(T, type_, name_, label_, ...)                                                       \
     FACT(T, type_, name_, .label = (label_), .needed = "*", __VA_ARGS__)
@@ -18,10 +15,7 @@
  * from an identity number. */
 #define VIEW(T, type_, name_, field, ...) NAMED(T, type_, name_, field, .from = #field, __VA_ARGS__)
 #define GROUP(T, facts_, ...)                                                                      \
-    {                                                                                              \
-        .size = sizeof(struct suit_##T), .facts = (facts_), .facts_n = COUNT_OF(facts_),           \
-        __VA_ARGS__                                                                                \
-    }
+    {.size = sizeof(struct suit_##T), .facts = (facts_), .facts_n = COUNT_OF(facts_), __VA_ARGS__}
 
 #define WHY "shop_closed firm_closed merged died"
 
@@ -193,30 +187,30 @@ static const struct suit_field_schema jurisdiction_facts[] = {
 };
 static const struct suit_object_schema jurisdiction_group = GROUP(jurisdiction, jurisdiction_facts);
 static const struct suit_field_schema  clauses_facts[] = {
-     NEEDED(clauses, TEXT, rate, "利率条款编号"),
-     NEEDED(clauses, TEXT, penalty, "罚息条款编号"),
-     OPTIONAL(clauses, TEXT, compound, "复利条款编号"),
-     OPTIONAL(clauses, TEXT, acceleration, "提前到期条款编号"),
-     OPTIONAL(clauses, TEXT, costs, "费用承担条款编号"),
-     OPTIONAL(clauses, TEXT, service, "送达条款编号"),
-     OPTIONAL(clauses, TEXT, guarantee, "保证条款编号"),
-     OPTIONAL(clauses, GROUP, jurisdiction, "管辖条款", .group = &jurisdiction_group),
+    NEEDED(clauses, TEXT, rate, "利率条款编号"),
+    NEEDED(clauses, TEXT, penalty, "罚息条款编号"),
+    OPTIONAL(clauses, TEXT, compound, "复利条款编号"),
+    OPTIONAL(clauses, TEXT, acceleration, "提前到期条款编号"),
+    OPTIONAL(clauses, TEXT, costs, "费用承担条款编号"),
+    OPTIONAL(clauses, TEXT, service, "送达条款编号"),
+    OPTIONAL(clauses, TEXT, guarantee, "保证条款编号"),
+    OPTIONAL(clauses, GROUP, jurisdiction, "管辖条款", .group = &jurisdiction_group),
 };
 static const struct suit_object_schema clauses_group = GROUP(clauses, clauses_facts);
 static const struct suit_field_schema  contract_facts[] = {
-     NEEDED(contract, TEXT, title, "合同名称"),
-     NEEDED(contract, TEXT, no, "合同编号"),
-     NEEDED(contract, DATE, signed_on, "合同签订日期"),
-     NEEDED(contract, TEXT, place, "合同签订地点"),
-     NEEDED(contract, MONEY, amount, "合同金额", .flags = FACT_ABOVE_ZERO),
-     NEEDED(contract, TRUTH, revolving, "是否循环额度"),
-     NEEDED(contract, DATE, from, "借款起始日"),
-     NEEDED(contract, DATE, to, "借款到期日"),
-     NEEDED(contract, TEXT, method, "还款方式"),
-     OPTIONAL(contract, TEXT, bp, "加点基点数"),
-     OPTIONAL(contract, TRUTH, lacks_day_base, "计息年天数是否未载明"),
-     VIEW(contract, BELOW_ZERO, bp_below, bp),
-     NEEDED(contract, GROUP, clauses, "合同条款编号", .group = &clauses_group),
+    NEEDED(contract, TEXT, title, "合同名称"),
+    NEEDED(contract, TEXT, no, "合同编号"),
+    NEEDED(contract, DATE, signed_on, "合同签订日期"),
+    NEEDED(contract, TEXT, place, "合同签订地点"),
+    NEEDED(contract, MONEY, amount, "合同金额", .flags = FACT_ABOVE_ZERO),
+    NEEDED(contract, TRUTH, revolving, "是否循环额度"),
+    NEEDED(contract, DATE, from, "借款起始日"),
+    NEEDED(contract, DATE, to, "借款到期日"),
+    NEEDED(contract, TEXT, method, "还款方式"),
+    OPTIONAL(contract, TEXT, bp, "加点基点数"),
+    OPTIONAL(contract, TRUTH, lacks_day_base, "计息年天数是否未载明"),
+    VIEW(contract, BELOW_ZERO, bp_below, bp),
+    NEEDED(contract, GROUP, clauses, "合同条款编号", .group = &clauses_group),
 };
 static const struct suit_object_schema contract_group = GROUP(contract, contract_facts);
 
@@ -283,7 +277,7 @@ static const struct suit_field_schema step_facts[] = {
     NEEDED(step, TAKEN, amount, "计算步骤"),
     VIEW(step, DAY_BEFORE, until, to),
 };
-static const struct suit_field_schema warning_facts[] = {NEEDED(warning, TEXT, code, "计算提示")};
+static const struct suit_field_schema  warning_facts[] = {NEEDED(warning, TEXT, code, "计算提示")};
 static const struct suit_object_schema result_note_group =
     GROUP(result_note, result_note_facts, .max = 100, .allows_unknown_fields = true);
 static const struct suit_object_schema step_group =
@@ -325,17 +319,17 @@ static const struct suit_field_schema paid_facts[] = {
 };
 static const struct suit_object_schema paid_group = GROUP(paid, paid_facts);
 static const struct suit_field_schema  note_facts[] = {
-     NEEDED(note, TEXT, no, "借据编号"),
-     NEEDED(note, DATE, drawn_on, "借据发放日"),
-     OPTIONAL(note, DATE, due_on, "借据到期日"),
-     OPTIONAL(note, DATE, first_due_on, "借据原到期日"),
-     NEEDED(note, MONEY, amount, "借据金额", .flags = FACT_ABOVE_ZERO),
-     NEEDED(note, GROUP, paid, "借据已还金额", .group = &paid_group),
-     OPTIONAL(note, MONEY, judged, "前案判决的本金"),
-     OPTIONAL(note, TRUTH, due_by_complaint, "是否以起诉状宣布提前到期"),
-     OPTIONAL(note, GROUP, balance, "作为起算点的账面余额", .group = &balance_group),
-     FACT(note, GROUP, claim, .group = &claim_note_group),
-     FACT(note, GROUP, result, .group = &result_note_group),
+    NEEDED(note, TEXT, no, "借据编号"),
+    NEEDED(note, DATE, drawn_on, "借据发放日"),
+    OPTIONAL(note, DATE, due_on, "借据到期日"),
+    OPTIONAL(note, DATE, first_due_on, "借据原到期日"),
+    NEEDED(note, MONEY, amount, "借据金额", .flags = FACT_ABOVE_ZERO),
+    NEEDED(note, GROUP, paid, "借据已还金额", .group = &paid_group),
+    OPTIONAL(note, MONEY, judged, "前案判决的本金"),
+    OPTIONAL(note, TRUTH, due_by_complaint, "是否以起诉状宣布提前到期"),
+    OPTIONAL(note, GROUP, balance, "作为起算点的账面余额", .group = &balance_group),
+    FACT(note, GROUP, claim, .group = &claim_note_group),
+    FACT(note, GROUP, result, .group = &result_note_group),
 };
 static const struct suit_field_schema exhibit_facts[] = {
     NEEDED(exhibit, TEXT, kind, "证据种类", .choices = SUIT_EXHIBIT_KINDS),
@@ -374,7 +368,7 @@ static const struct suit_object_schema exhibit_group = GROUP(exhibit, exhibit_fa
 static const struct suit_object_schema preserved_group = GROUP(preserved, preserved_facts);
 static const struct suit_object_schema word_group = GROUP(word, word_facts, .max = 100);
 static const struct suit_field_schema  preserve_facts[] = {
-     NEEDED(preserve, LIST, property, "财产线索", .group = &word_group),
+    NEEDED(preserve, LIST, property, "财产线索", .group = &word_group),
 };
 static const struct suit_object_schema preserve_group = GROUP(preserve, preserve_facts);
 

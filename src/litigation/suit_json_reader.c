@@ -158,7 +158,7 @@ static enum gz_err read_suit_list_item(struct suit_document_problems   *d,
     const struct suit_field_schema *only = schema->facts;
     const struct bytes wrong = BYTES_LIT("此项的类型有误，请核对 docs/dev/documents.md"),
                        label = bytes_str(only->label);
-    const bool is_text = only->from != NULL && only->from[0] == '.';
+    const bool         is_text = only->from != NULL && only->from[0] == '.';
     if (node->kind == JSON_OBJECT && !is_text)
         return read_suit_object(d, schema, node, json_pointer, out);
     if (node->kind != JSON_STRING || !is_text)

@@ -22,7 +22,7 @@ struct template_field_lookup_result {
 struct template_field_lookup_result template_scope_look_up(const struct template_scope *s,
                                                            struct bytes                 path);
 static inline const void           *template_lookup_value_address(
-              const struct template_field_lookup_result *f)
+    const struct template_field_lookup_result *f)
 {
     return f->parent_struct + f->field_schema->offset;
 }

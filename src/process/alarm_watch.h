@@ -11,10 +11,11 @@
      .max = 65535,                                                                                 \
      .preset = "0",                                                                                \
      .sentence = "告警与指标 (GET /metrics) 的端口，只在本机回环地址；0 为不开放"},                \
-    {                                                                                              \
-        .name = "test_alarm_quiet", .type = CONFIG_DURATION, .max = 60 * 1000, .preset = "60s",    \
-        .sentence = "仅供测试：原因消除多久以后告警结束"                          \
-    }
+        {.name = "test_alarm_quiet",                                                               \
+         .type = CONFIG_DURATION,                                                                  \
+         .max = 60 * 1000,                                                                         \
+         .preset = "60s",                                                                          \
+         .sentence = "仅供测试：原因消除多久以后告警结束"}
 
 enum {
     ALARM_GRACE_MS = 4000 /* how long a condition must last before its alarm is raised, so that

@@ -27,10 +27,12 @@ enum { BACKUP_KEEP_MAX = 1000 };
          .max = 5,                                                                                 \
          .preset = "03:30",                                                                        \
          .sentence = "每天自动备份的时刻（北京时间 HH:MM）"},                                      \
-    {                                                                                              \
-        .name = "backup_keep", .type = CONFIG_INTEGER, .min = 1, .max = BACKUP_KEEP_MAX,           \
-        .preset = "14", .sentence = "backup_folder 中保留的最新备份数量"                 \
-    }
+        {.name = "backup_keep",                                                                    \
+         .type = CONFIG_INTEGER,                                                                   \
+         .min = 1,                                                                                 \
+         .max = BACKUP_KEEP_MAX,                                                                   \
+         .preset = "14",                                                                           \
+         .sentence = "backup_folder 中保留的最新备份数量"}
 
 /* Reads the public keys for encrypting backups from the named setting, such as `backup_keys`.
  * Leaves out->vault unset. Returns GZ_MALFORMED with an error line in *why. */

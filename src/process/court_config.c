@@ -16,15 +16,13 @@
 enum { PORT_MAX = 65535, ADDRESS_MAX = 45, DAY_TEXT = 10, HEADER_MAX = 64 };
 
 #define PATH_ROW(row, default_path, says)                                                          \
-    {                                                                                              \
-        .name = row, .type = CONFIG_PATH, .max = PROCESS_PATH_MAX, .preset = default_path,         \
-        .sentence = says                                                                           \
-    }
+    {.name = row,                                                                                  \
+     .type = CONFIG_PATH,                                                                          \
+     .max = PROCESS_PATH_MAX,                                                                      \
+     .preset = default_path,                                                                       \
+     .sentence = says}
 #define TEXT_ROW(row, longest, default_text, says)                                                 \
-    {                                                                                              \
-        .name = row, .type = CONFIG_STRING, .max = longest, .preset = default_text,                \
-        .sentence = says                                                                           \
-    }
+    {.name = row, .type = CONFIG_STRING, .max = longest, .preset = default_text, .sentence = says}
 
 static const struct config_row filer_fields[] = {
     TEXT_ROW("key", 400, NULL,

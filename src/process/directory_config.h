@@ -5,9 +5,7 @@
 #include "process/process_config.h"
 
 #define DIRECTORY_ROW(row, kind, says)                                                             \
-    {                                                                                              \
-        .name = row, .type = kind, .max = PROCESS_PATH_MAX, .preset = "", .sentence = says         \
-    }
+    {.name = row, .type = kind, .max = PROCESS_PATH_MAX, .preset = "", .sentence = says}
 #define DIRECTORY_ROWS                                                                             \
     {.name = "staff_passwords",                                                                    \
      .type = CONFIG_CHOICE,                                                                        \
@@ -42,10 +40,12 @@
          .max = 24 * 3600 * 1000,                                                                  \
          .preset = "30m",                                                                          \
          .sentence = "暂停核对的时长；不得短于目录重置错误计数的时间"},                            \
-    {                                                                                              \
-        .name = "ldap_timeout", .type = CONFIG_DURATION, .min = 100, .max = 10 * 1000,             \
-        .preset = "3s", .sentence = "每台目录服务器的时限，超过后改用下一台"    \
-    }
+        {.name = "ldap_timeout",                                                                   \
+         .type = CONFIG_DURATION,                                                                  \
+         .min = 100,                                                                               \
+         .max = 10 * 1000,                                                                         \
+         .preset = "3s",                                                                           \
+         .sentence = "每台目录服务器的时限，超过后改用下一台"}
 
 /* Returns true if the configuration has staff passwords checked against an LDAP directory. */
 bool        ldap_config_is_enabled(const struct config *c);

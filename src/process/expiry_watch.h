@@ -9,11 +9,13 @@
 enum { EXPIRIES_MAX = 32, EXPIRY_FIELDS = 3 };
 extern const struct config_row expiry_fields[EXPIRY_FIELDS];
 #define EXPIRY_ROW                                                                                 \
-    {                                                                                              \
-        .name = "expires", .type = CONFIG_MAPS, .max = EXPIRIES_MAX, .preset = "",                 \
-        .sentence = "有有效期的许可证、评估、保险、证书，每种一项；提前 180 天告警",               \
-        .fields = expiry_fields, .fields_n = EXPIRY_FIELDS                                         \
-    }
+    {.name = "expires",                                                                            \
+     .type = CONFIG_MAPS,                                                                          \
+     .max = EXPIRIES_MAX,                                                                          \
+     .preset = "",                                                                                 \
+     .sentence = "有有效期的许可证、评估、保险、证书，每种一项；提前 180 天告警",                  \
+     .fields = expiry_fields,                                                                      \
+     .fields_n = EXPIRY_FIELDS}
 
 /* Validates the setting `expires`, which lists the dates and certificates whose expiry is
  * monitored. After GZ_MALFORMED, *why has a line for each error. */

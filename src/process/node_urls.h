@@ -4,11 +4,11 @@
 #include "witness/node_choice.h"
 
 #define NODE_URL_ROW(more)                                                                         \
-    {                                                                                              \
-        .name = "node_url", .type = CONFIG_SEVERAL, .max = NODES_MAX, .preset = "",                \
-        .sentence =                                                                                \
-            "联盟链：节点地址，一个或多个。第一个是本机构的节点，其故障时改用其余的；" more        \
-    }
+    {.name = "node_url",                                                                           \
+     .type = CONFIG_SEVERAL,                                                                       \
+     .max = NODES_MAX,                                                                             \
+     .preset = "",                                                                                 \
+     .sentence = "联盟链：节点地址，一个或多个。第一个是本机构的节点，其故障时改用其余的；" more}
 
 static inline struct spare_nodes spare_nodes_of(const struct config *config)
 {

@@ -17,7 +17,7 @@ struct heartbeat heartbeat_read(const char *path)
     DEFER(file_close) int fd = -1;
     struct heartbeat      beat;
     const bool            is_read = file_open(path, O_RDONLY, 0, &fd) == GZ_OK &&
-                         file_read_all(fd, &beat, sizeof beat, 0) == GZ_OK;
+                                    file_read_all(fd, &beat, sizeof beat, 0) == GZ_OK;
     return is_read ? beat : (struct heartbeat){0};
 }
 

@@ -81,10 +81,10 @@ static void unpacked_backup_fini(struct unpacked_backup *b)
 static enum gz_err check_files_of_start(const struct process_to_back_up *s, const json_t *manifest,
                                         const char *folder, struct buf *why)
 {
-    DEFER(unpacked_backup_fini)
-    struct unpacked_backup b = {manifest, folder, s->label.organisation, .why = why};
-    const bool             is_bank = s->label.role == BACKUP_BANK,
-               is_on_chain = config_text(s->config, "node_url")[0] != 0;
+    DEFER(unpacked_backup_fini) struct unpacked_backup b = {manifest, folder, s->label.organisation,
+                                                            .why = why};
+    const bool                                         is_bank = s->label.role == BACKUP_BANK;
+    const bool  is_on_chain = config_text(s->config, "node_url")[0] != 0;
     const char *unheard;
     char        path[BACKUP_PATH_SIZE];
     TRY(backup_manifest_get_unpacked_path(manifest, folder, "genesis", path));

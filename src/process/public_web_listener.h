@@ -13,10 +13,7 @@ enum { PUBLIC_THREADS = 8, PUBLIC_ROUTES_MAX = 16 };
 struct public_app_paths {
     const char *page, *prefix, *file, *api, *forms;
 };
-#define PUBLIC_PATHS(page)                                                                         \
-    {                                                                                              \
-        page, page "/", page ".html", page "/api/", page "/api/with-files/"                        \
-    }
+#define PUBLIC_PATHS(page) {page, page "/", page ".html", page "/api/", page "/api/with-files/"}
 
 struct public_listener {
     /* The caller sets `paths`, `app_api`, `public_pages` and `about` before opening the

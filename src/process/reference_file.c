@@ -55,7 +55,7 @@ static struct installed_reference_data {
     struct installed_reference_data *earlier;
     size_t                           first_of_settings; /* The index in data.quotes. */
     bool                             is_audited;
-} * newest;
+}                     *newest;
 static struct db_pool *audit_pool;
 static struct buf      quotes_of_settings; /* struct prime_rate_announcement */
 

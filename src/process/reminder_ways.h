@@ -8,20 +8,20 @@ enum { MAILBOX_FIELDS = 2 };
 extern const struct config_row mailbox_fields[MAILBOX_FIELDS];
 
 #define MESSAGE_ROW(row, kind, longest, says)                                                      \
-    {                                                                                              \
-        .name = (row), .type = (kind), .max = (longest), .preset = "", .sentence = (says)          \
-    }
+    {.name = (row), .type = (kind), .max = (longest), .preset = "", .sentence = (says)}
 #define MINUTE_ROW(row, default_time, says)                                                        \
-    {                                                                                              \
-        .name = (row), .type = CONFIG_STRING, .min = 5, .max = 5, .preset = (default_time),        \
-        .sentence = (says)                                                                         \
-    }
+    {.name = (row),                                                                                \
+     .type = CONFIG_STRING,                                                                        \
+     .min = 5,                                                                                     \
+     .max = 5,                                                                                     \
+     .preset = (default_time),                                                                     \
+     .sentence = (says)}
 
 /* The configuration settings for mail and chat messages that a bank and the court platform
  * share. */
 #define MESSAGE_ROWS                                                                               \
     MESSAGE_ROW("mail_url", CONFIG_STRING, PROCESS_URL_MAX,                                        \
-                "发送告警和提醒的邮件服务器：smtps://主机:465，"                  \
+                "发送告警和提醒的邮件服务器：smtps://主机:465，"                                   \
                 "或 smtp://主机:587 (STARTTLS)；留空则不发邮件"),                                  \
         MESSAGE_ROW("mail_from", CONFIG_STRING, MAIL_ADDRESS_MAX, "发件地址"),                     \
         MESSAGE_ROW("mail_user", CONFIG_STRING, MAIL_ADDRESS_MAX,                                  \
@@ -36,7 +36,7 @@ extern const struct config_row mailbox_fields[MAILBOX_FIELDS];
          .fields = mailbox_fields,                                                                 \
          .fields_n = MAILBOX_FIELDS},                                                              \
         MESSAGE_ROW("chat_url_file", CONFIG_PATH, PROCESS_PATH_MAX,                                \
-                    "工作群机器人的 Webhook 地址所在的文件，权限 0600；"         \
+                    "工作群机器人的 Webhook 地址所在的文件，权限 0600；"                           \
                     "留空则不发群消息"),                                                           \
         {.name = "chat_kind",                                                                      \
          .type = CONFIG_CHOICE,                                                                    \
@@ -49,10 +49,12 @@ extern const struct config_row mailbox_fields[MAILBOX_FIELDS];
                     "邮件服务器和工作群的根证书 (PEM 文件)；留空则使用系统根证书"),                \
         MINUTE_ROW("remind_from", "09:00", "每日开始发送提醒的时刻（北京时间 HH:MM）")
 #define REMIND_EVERY_ROW                                                                           \
-    {                                                                                              \
-        .name = "remind_every", .type = CONFIG_DURATION, .min = 100, .max = 15LL * 60 * 1000,      \
-        .preset = "1m", .sentence = "检查待提醒事项的间隔"                               \
-    }
+    {.name = "remind_every",                                                                       \
+     .type = CONFIG_DURATION,                                                                      \
+     .min = 100,                                                                                   \
+     .max = 15LL * 60 * 1000,                                                                      \
+     .preset = "1m",                                                                               \
+     .sentence = "检查待提醒事项的间隔"}
 
 /* Reads the mail and chat settings. *out must be zeroed, borrows from `config`, and needs
  * reminder_channels_fini even after an error. After GZ_MALFORMED, *why has a line for each error,

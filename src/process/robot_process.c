@@ -284,9 +284,9 @@ static void *run_browser_worker(void *ctx)
     struct browser_worker *l = ctx;
     for (int idle_s = 0; !l->robot->is_ending;) {
         DEFER(json_unref) json_t *lease = NULL;
-        json_t                   *asked = json_pack("{s:s, s:s}", "browser", l->name, "version",
-                                  l->browser == NULL ? "" : browser_name(l->browser));
-        enum gz_err               e = robot_bank_call(l->bank, "lease", asked, &lease);
+        json_t     *asked = json_pack("{s:s, s:s}", "browser", l->name, "version",
+                                      l->browser == NULL ? "" : browser_name(l->browser));
+        enum gz_err e = robot_bank_call(l->bank, "lease", asked, &lease);
         if (e == GZ_OK && json_object_get(lease, "task") == NULL) {
             idle_s += IDLE_S;
             if (idle_s >= RESPONSE_IDLE_S) browser_close(&l->browser);

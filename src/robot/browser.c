@@ -336,8 +336,7 @@ static const char *frame_id_of_last_script_call(const struct browser *b)
  * state of the first frame that is still changing, or else of the last frame. */
 static enum gz_err poll_page_state(struct browser *b, json_t **answer)
 {
-    DEFER(json_unref)
-    json_t *arguments =
+    DEFER(json_unref) json_t *arguments =
         json_pack("[i,o]", ELEMENT_SEARCH_MS, page_loading_stalled_urls_json(&b->loading));
     TRY(prepare_page_for_scripts(b));
     TRY(page_script_call(b->web, b->current_window, "arrive", arguments, answer));
@@ -711,9 +710,9 @@ enum gz_err browser_masked_screenshot(struct browser *b, const json_t *names, st
     DEFER(json_unref) json_t *value = NULL;
     /* Use DevTools' fast PNG encoding instead of the driver's slow, strong compression, because the
      * screenshot is compressed again afterwards anyway. */
-    DEFER(json_unref)
-    json_t *wanted = json_pack("{s:s, s:{s:s, s:b}}", "cmd", "Page.captureScreenshot", "params",
-                               "format", "png", "optimizeForSpeed", 1);
+    DEFER(json_unref) json_t *wanted =
+        json_pack("{s:s, s:{s:s, s:b}}", "cmd", "Page.captureScreenshot", "params", "format", "png",
+                  "optimizeForSpeed", 1);
     TRY(mask_personal_data(b, names));
     TRY(webdriver_send_command(b->web, "/goog/cdp/execute", wanted, &value));
     TRY(decode_base64_screenshot(json_object_get(value, "data"), png));

@@ -19,9 +19,9 @@ enum gz_err browser_add_options_to_prevent_resends(json_t *capabilities)
 
 enum gz_err browser_disable_keep_alive(struct webdriver *w, struct buf *why)
 {
-    DEFER(json_unref)
-    json_t *close = json_pack("{s:[{s:s, s:{s:s, s:s}}]}", "headers", "name", "Connection", "value",
-                              "type", "string", "value", "close");
+    DEFER(json_unref) json_t *close =
+        json_pack("{s:[{s:s, s:{s:s, s:s}}]}", "headers", "name", "Connection", "value", "type",
+                  "string", "value", "close");
     const enum gz_err e = webdriver_send_bidi(w, "network.setExtraHeaders", close);
     if (e != GZ_OK)
         (void)buf_add_str(why, "该浏览器无法保证提交仅发出一次，不予用于提交。请同时更新："

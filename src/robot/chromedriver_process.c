@@ -50,7 +50,7 @@ static enum gz_err make_driver_environment(struct bytes overrides, struct buf *o
 static void exec_chromedriver(const char *program, char *const *environment, int stdout_fd,
                               pid_t parent)
 {
-    char     *arguments[] = {(char *)(uintptr_t)program, (char *)(uintptr_t) "--port=0", NULL};
+    char     *arguments[] = {(char *)(uintptr_t)program, (char *)(uintptr_t)"--port=0", NULL};
     const int none = open("/dev/null", O_RDWR);
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (getppid() != parent) _exit(NOT_FOUND); /* The parent has already exited. */

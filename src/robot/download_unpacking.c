@@ -192,9 +192,9 @@ enum gz_err download_move_or_unzip(const char *path, const char *name, const cha
         return GZ_OK;
     }
     download_delete_files(all);
-    (void)buf_add_str(why, is_damaged ? "下载的文件已损坏，与它自带的校验和不符"
+    (void)buf_add_str(why, is_damaged          ? "下载的文件已损坏，与它自带的校验和不符"
                            : e == GZ_MALFORMED ? "下载的压缩包无法打开"
                            : e == GZ_LIMIT     ? "下载的压缩包过大"
-                                           : "下载的文件无法保存，请检查磁盘是否已满");
+                                               : "下载的文件无法保存，请检查磁盘是否已满");
     return e;
 }

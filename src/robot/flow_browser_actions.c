@@ -33,8 +33,8 @@ static json_t *look_up_label_synonyms(const struct flow_runner *p, const json_t 
 }
 
 /* Opens a URL, which must belong to the website of the robot's account. */
-static enum gz_err do_open_url_step(struct flow_runner *p, const struct flow_action *a,
-                                    json_t **, struct buf *why)
+static enum gz_err do_open_url_step(struct flow_runner *p, const struct flow_action *a, json_t **,
+                                    struct buf *why)
 {
     DEFER(buf_fini) struct buf url = {0};
     const struct bytes home = json_string_bytes(json_object_get(p->execution->account, "地址"));
@@ -78,8 +78,8 @@ static enum gz_err hover_to_open_menus(struct flow_runner *p, const struct flow_
                                        struct buf *why)
 {
     JSON_EACH(head, json_object_get(a->options, "悬停")) {
-        DEFER(json_unref)
-        json_t *options = json_pack("{s:o}", "words", look_up_label_synonyms(p, head));
+        DEFER(json_unref) json_t *options =
+            json_pack("{s:o}", "words", look_up_label_synonyms(p, head));
         TRY(flow_runner_run_page_action(p, "hover", options, flow_action_timeout_ms(a), NULL, why));
     }
     return GZ_OK;
@@ -91,8 +91,8 @@ void flow_runner_forget_last_click(struct flow_runner *p)
     p->last_click = NULL;
 }
 
-static enum gz_err do_click_step(struct flow_runner *p, const struct flow_action *a,
-                                 json_t **, struct buf *why)
+static enum gz_err do_click_step(struct flow_runner *p, const struct flow_action *a, json_t **,
+                                 struct buf *why)
 {
     DEFER(json_unref) json_t *options = build_click_options(p, a);
     TRY(hover_to_open_menus(p, a, why));
@@ -126,27 +126,26 @@ static enum gz_err read_page_retrying_last_click(struct flow_runner *p, const ch
 }
 
 static enum gz_err do_select_table_row_step(struct flow_runner *p, const struct flow_action *a,
-                                            json_t **, struct buf *why)
+                                            json_t **, struct buf                           *why)
 {
-    DEFER(json_unref)
-    json_t *options =
+    DEFER(json_unref) json_t *options =
         json_pack("{s:o, s:b}", "near", wrap_in_json_array(a->argument), "isStrict", is_strict(a));
     return flow_runner_run_page_action(p, "tick", options, flow_action_timeout_ms(a), NULL, why);
 }
 
 static enum gz_err do_accept_terms_step(struct flow_runner *p, const struct flow_action *a,
-                                        json_t **, struct buf *why)
+                                        json_t **, struct buf                           *why)
 {
-    DEFER(json_unref)
-    json_t *options = json_pack("{s:o}", "words", look_up_label_synonyms(p, a->argument));
+    DEFER(json_unref) json_t *options =
+        json_pack("{s:o}", "words", look_up_label_synonyms(p, a->argument));
     return flow_runner_run_page_action(p, "agree", options, flow_action_timeout_ms(a), NULL, why);
 }
 
 static enum gz_err do_wait_for_text_step(struct flow_runner *p, const struct flow_action *a,
                                          json_t **answer, struct buf *why)
 {
-    DEFER(json_unref)
-    json_t *options = json_pack("{s:o}", "words", look_up_label_synonyms(p, a->argument));
+    DEFER(json_unref) json_t *options =
+        json_pack("{s:o}", "words", look_up_label_synonyms(p, a->argument));
     *answer = json_true();
     return flow_runner_run_page_action(p, "wait", options, flow_action_timeout_ms(a), NULL, why);
 }
@@ -162,8 +161,8 @@ enum gz_err flow_runner_sleep(const struct flow_runner *p, unsigned seconds)
     return GZ_OK;
 }
 
-static enum gz_err do_pause_step(struct flow_runner *p, const struct flow_action *a,
-                                 json_t **, struct buf *)
+static enum gz_err do_pause_step(struct flow_runner *p, const struct flow_action *a, json_t **,
+                                 struct buf *)
 {
     uint64_t seconds = (uint64_t)json_integer_value(a->argument);
     if (json_is_string(a->argument))
@@ -192,8 +191,7 @@ static enum gz_err evaluate_page_condition(struct flow_runner *p, const struct f
     const char               *key = json_object_iter_key(json_object_iter(a->argument));
     const bool                is_button = strcmp(key, "能点") == 0;
     json_t *synonyms = look_up_label_synonyms(p, json_object_get(a->argument, key));
-    DEFER(json_unref)
-    json_t *options =
+    DEFER(json_unref) json_t *options =
         is_button ? json_pack("{s:o}", "words", synonyms) : json_pack("{s:[o]}", "any", synonyms);
     TRY(flow_runner_run_page_action(p, is_button ? "has" : "see", options, 0, &seen, why));
     const bool is_there = json_member_int(seen, "seen") >= 0;
@@ -216,8 +214,7 @@ static enum gz_err fill_form_fields(struct flow_runner *p, const struct flow_act
                                     bool requires_all_fields, struct buf *why)
 {
     DEFER(json_unref) json_t *filled = NULL;
-    DEFER(json_unref)
-    json_t *options =
+    DEFER(json_unref) json_t *options =
         json_pack("{s:o, s:b, s:b}", "fields", describe_fields_to_fill(p, a->argument), "all",
                   requires_all_fields, "isStrict", is_strict(a));
     if (!requires_all_fields)
@@ -237,7 +234,7 @@ static enum gz_err fill_form_fields(struct flow_runner *p, const struct flow_act
 }
 
 static enum gz_err do_fill_all_fields_step(struct flow_runner *p, const struct flow_action *a,
-                                           json_t **, struct buf *why)
+                                           json_t **, struct buf                           *why)
 {
     return fill_form_fields(p, a, true, why);
 }
@@ -250,7 +247,7 @@ static enum gz_err do_fill_matching_fields_step(struct flow_runner *p, const str
 
 /* Fails if a dialog appeared since the last step, or if the page shows error text in red. */
 static enum gz_err do_check_page_errors_step(struct flow_runner *p, const struct flow_action *a,
-                                             json_t **, struct buf *why)
+                                             json_t **, struct buf                           *why)
 {
     DEFER(json_unref) json_t *found = NULL;
     TRY(flow_runner_run_page_action(p, "faults", NULL, 0, &found, why));
@@ -322,9 +319,9 @@ static enum gz_err read_drawn_rows(struct flow_runner *p, const struct flow_acti
     const size_t why_length = why->n;
     enum gz_err  e =
         json_object_get(options, "seen") == NULL
-             ? read_page_retrying_last_click(p, "table", options, flow_action_timeout_ms(a), found,
-                                             why)
-             : flow_runner_run_page_action(p, "table", options, SAME_PAGE_MS, found, why);
+            ? read_page_retrying_last_click(p, "table", options, flow_action_timeout_ms(a), found,
+                                            why)
+            : flow_runner_run_page_action(p, "table", options, SAME_PAGE_MS, found, why);
     if (e == GZ_MISSING) {
         DEFER(json_unref) json_t *late = flow_runner_build_script_options(p, options);
         json_object_set_new(late, "isLate", json_true());
@@ -407,8 +404,8 @@ static enum gz_err do_ask_person_step(struct flow_runner *p, const struct flow_a
     const json_t                *beside = json_object_get(a->options, "图");
     const struct flow_callbacks *host = p->execution->callbacks;
     if (beside != NULL) {
-        DEFER(json_unref)
-        json_t *options = json_pack("{s:o}", "words", look_up_label_synonyms(p, beside));
+        DEFER(json_unref) json_t *options =
+            json_pack("{s:o}", "words", look_up_label_synonyms(p, beside));
         TRY(flow_runner_run_page_action(p, "picture", options, FLOW_WAIT_MS, NULL, why));
         TRY(browser_element_screenshot(p->execution->browser, &png));
     }
@@ -422,8 +419,8 @@ static enum gz_err do_ask_person_step(struct flow_runner *p, const struct flow_a
     return *answer == NULL ? GZ_MALFORMED : GZ_OK;
 }
 
-static enum gz_err do_screenshot_step(struct flow_runner *p, const struct flow_action *a,
-                                      json_t **, struct buf *)
+static enum gz_err do_screenshot_step(struct flow_runner *p, const struct flow_action *a, json_t **,
+                                      struct buf *)
 {
     int64_t number = 0;
     return flow_runner_take_screenshot(p, json_string_value(a->argument), &number);

@@ -79,9 +79,9 @@ static void name_list(struct download *d, const json_t *heading)
 static enum gz_err download_table(struct download *d, const json_t *heading, struct buf *why)
 {
     name_list(d, heading);
-    DEFER(json_unref)
-    json_t *options = json_pack("{s:[{s:O, s:O}], s:i}", "names", "name", heading, "words",
-                                json_object_get(d->options, "list"), "least", 1);
+    DEFER(json_unref) json_t *options =
+        json_pack("{s:[{s:O, s:O}], s:i}", "names", "name", heading, "words",
+                  json_object_get(d->options, "list"), "least", 1);
     if (options == NULL) return GZ_MEMORY;
     const struct flow_table_visitor visitor = {.visit = download_rows, .ctx = d, .clicks = true};
     return flow_runner_walk_table(d->runner, d->action, options, &visitor, why);

@@ -49,8 +49,7 @@ static enum gz_err wait_for_upload_to_finish(struct flow_runner *p, const json_t
 static enum gz_err upload_files_into_field(struct flow_runner *p, const char *field_name,
                                            const json_t *files, unsigned wait_ms, struct buf *why)
 {
-    DEFER(json_unref)
-    json_t *options = json_pack(
+    DEFER(json_unref) json_t *options = json_pack(
         "{s:o, s:[]}", "words",
         label_dictionary_list_synonyms(p->execution->dictionary, bytes_str(field_name)), "names");
     for (size_t i = 0; i < json_array_size(files);) {
@@ -71,16 +70,16 @@ static enum gz_err upload_files_into_field(struct flow_runner *p, const char *fi
     return GZ_OK;
 }
 
-enum gz_err flow_run_file_upload_step(struct flow_runner *p, const struct flow_action *a,
-                                      json_t **, struct buf *why)
+enum gz_err flow_run_file_upload_step(struct flow_runner *p, const struct flow_action *a, json_t **,
+                                      struct buf *why)
 {
     const bool     has_timeout_option = json_object_get(a->options, "最多") != NULL;
     const unsigned wait_ms = has_timeout_option ? flow_action_timeout_ms(a) : UPLOAD_MS;
     const char    *slot;
     json_t        *value;
     json_object_foreach(a->argument, slot, value) {
-        DEFER(json_unref)
-        json_t *files = json_is_array(value) ? json_incref(value) : json_pack("[O]", value);
+        DEFER(json_unref) json_t *files =
+            json_is_array(value) ? json_incref(value) : json_pack("[O]", value);
         TRY(buf_addf(why, "（%s）", slot));
         TRY(upload_files_into_field(p, slot, files, wait_ms, why));
         why->n = 0;

@@ -159,9 +159,9 @@ void flow_interpreter_free(struct flow_interpreter **r)
 void flow_rewind_to_checkpoint(struct flow_interpreter *r)
 {
     DEFER(json_unref) json_t *before = json_deep_copy(r->checkpoint_vars);
-    DEFER(json_unref)
-    json_t *session = json_pack("{s:O?, s:O?}", "会话", json_object_get(r->vars, "会话"), "账号",
-                                json_object_get(r->vars, "账号"));
+    DEFER(json_unref) json_t *session =
+        json_pack("{s:O?, s:O?}", "会话", json_object_get(r->vars, "会话"), "账号",
+                  json_object_get(r->vars, "账号"));
     pop_all_stack_frames(r);
     json_object_clear(r->vars);
     json_object_update(r->vars, before);
@@ -286,7 +286,7 @@ static enum gz_err evaluate_step_conditions(struct flow_interpreter *r, const st
     for (; m != NULL && r->conditions_hold; m = m->next) {
         DEFER(json_unref) json_t *value = NULL;
         const char               *key = (const char *)m->key.p;
-        const bool  is_seen = space_separated_list_contains("看到 没看到 能点", key);
+        const bool                is_seen = space_separated_list_contains("看到 没看到 能点", key);
         enum gz_err e = is_seen ? flow_expand_variables_in_labels(r->vars, m->text, &value, why)
                                 : flow_expand_variables_in_yaml(r->vars, m, &value, why);
         if (e == GZ_MISSING && space_separated_list_contains("有 没有", key)) {
@@ -433,8 +433,8 @@ static enum gz_err record_duplicate_filing_number(struct flow_interpreter  *r,
     TRY(flow_append_value_as_text(
         flow_look_up_variable(r->vars, yaml_get(p->loop_step, "凭")->text), &number));
     restore_variables_from_stack_frame(r, p);
-    DEFER(json_unref)
-    json_t *known = json_pack("[O, O]", json_object_get(submission, "number"), others);
+    DEFER(json_unref) json_t *known =
+        json_pack("[O, O]", json_object_get(submission, "number"), others);
     TRY(find_text_in_nested_list(buf_bytes(&number), known, 0, &is_known));
     if (number.n > 0 && !is_known)
         json_array_append_new(others, json_stringn((const char *)number.p, number.n));

@@ -31,7 +31,7 @@ struct flow_interpreter;
 enum gz_err flow_interpreter_new(const struct flow *f, const struct yaml_node *steps, json_t *vars,
                                  const json_t *resume_state, struct flow_interpreter **out);
 void        flow_interpreter_free(
-           struct flow_interpreter **r); /* Destructor, for scope-exit cleanup with DEFER. */
+    struct flow_interpreter **r); /* Destructor, for scope-exit cleanup with DEFER. */
 /* Advances to the next action. `previous_result` is the last action's result, or NULL at first; the
  * call takes over the reference. Returns GZ_MISSING if a variable has no value, and *why names it.
  */

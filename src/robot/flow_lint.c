@@ -291,10 +291,10 @@ static enum gz_err warn_of_missing_flow_output(const struct flow_lint_state *a,
 static enum gz_err warn_of_missing_field_names(const struct flow_lint_state *a,
                                                const json_t *built_in_step, const json_t *read_step)
 {
-    const json_t *needed = json_object_get(built_in_step, "must");
-    const json_t *must = json_object_get(read_step, "must");
-    DEFER(json_unref)
-    json_t *unread = name_array_difference(needed, json_object_get(read_step, "names"));
+    const json_t             *needed = json_object_get(built_in_step, "must");
+    const json_t             *must = json_object_get(read_step, "must");
+    DEFER(json_unref) json_t *unread =
+        name_array_difference(needed, json_object_get(read_step, "names"));
     DEFER(json_unref) json_t *unsure = name_array_difference(needed, must);
     const bool                is_read = json_array_size(unread) == 0;
     if (is_read && (json_array_size(must) == 0 || json_array_size(unsure) == 0)) return GZ_OK;

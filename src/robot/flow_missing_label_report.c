@@ -121,8 +121,8 @@ static enum gz_err collect_missing_labels(struct flow_runner *p, const struct fl
     JSON_EACH(lack, json_object_get(found, "lacks")) {
         if (is_missing_field_optional(optional, lack) && likely_replacement_label(lack) == NULL)
             continue;
-        DEFER(json_unref)
-        json_t *one = describe_missing_label(p, a, json_member_str(found, "page"), lack);
+        DEFER(json_unref) json_t *one =
+            describe_missing_label(p, a, json_member_str(found, "page"), lack);
         if (one == NULL) return GZ_MEMORY;
         if (is_missing_label_already_listed(p->out->missing_labels, a,
                                             json_object_get(one, "name")))

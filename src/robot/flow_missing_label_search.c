@@ -81,8 +81,8 @@ static json_t *list_all_labels_and_synonyms(const struct label_dictionary *w)
 {
     json_t *all = json_array();
     for (size_t i = 0; w != NULL && i < label_dictionary_entry_count(w); i++) {
-        DEFER(json_unref)
-        json_t *names = label_dictionary_list_synonyms(w, label_dictionary_entry_at(w, i)->name);
+        DEFER(json_unref) json_t *names =
+            label_dictionary_list_synonyms(w, label_dictionary_entry_at(w, i)->name);
         json_array_extend(all, names);
     }
     return all;
@@ -97,7 +97,7 @@ static json_t *build_label_search_options(const struct flow_runner *p, const str
      * suggest a submit button as the replacement for a missing "next page" button. */
     const bool may_not_submit = p->execution->flow->purpose != FLOW_COLLECT &&
                                 !p->has_begun_once_only_step && !p->is_signing_in;
-    json_t *options = JSON_OBJECT_OF(
+    json_t    *options = JSON_OBJECT_OF(
         PUT("sort", element_type_names[a->verb]),
         PUT("names", describe_labels_that_step_needs(p, a)),
         PUT("people", json_incref(p->texts_to_mask)),

@@ -13,7 +13,7 @@ static size_t matching_prefix_length(struct bytes text, const char *const *prefi
  * inside brackets, as in 存续（在营、开业）, is ignored. */
 static const char *find_full_width_list_separator(struct bytes text)
 {
-    static const char *const        commas[] = {"，", "、", "；"},
+    static const char *const commas[] = {"，", "、", "；"},
                              *const fronts[] = {"（", "《", "“", "("},
                              *const ends[] = {"）", "》", "”", ")"};
     int                             depth = 0;

@@ -125,7 +125,7 @@ static void drop_click_superseded_by_new_one(struct flow_recorder *r, const json
         const json_t *step = json_array_get(r->steps, i - 1);
         const size_t  since = json_array_size(r->steps) - i;
         const bool    is_other = !is_variable_reference(json_member_str(step, "点击")) &&
-                              !is_variable_reference(json_member_str(step, "在"));
+                                 !is_variable_reference(json_member_str(step, "在"));
         typed += is_fill_or_select_step(step) ? 1 : 0;
         if (!json_equal(json_object_get(step, "@kind"), json_object_get(click, "@kind"))) continue;
         const bool is_again = is_same_step_action(step, click);
@@ -250,9 +250,9 @@ static enum gz_err record_field_input(struct flow_recorder *r, const json_t *act
  * captcha, and that step comes before the login form is filled in. */
 static enum gz_err record_captcha_input(struct flow_recorder *r, const json_t *act)
 {
-    json_t *name = json_object_get(act, "name");
-    DEFER(json_unref)
-    json_t *fill = json_pack("{s:O, s:s, s:b}", "name", name, "value", "${验证码}", "login", 1);
+    json_t                   *name = json_object_get(act, "name");
+    DEFER(json_unref) json_t *fill =
+        json_pack("{s:O, s:s, s:b}", "name", name, "value", "${验证码}", "login", 1);
     TRY(record_field_input(r, fill));
     if (json_object_get(json_array_get(r->login, r->login_attempt_start), "问人") != NULL)
         return GZ_OK;

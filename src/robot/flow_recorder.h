@@ -13,7 +13,7 @@ struct flow_recorder;
 enum gz_err flow_recorder_new(const json_t *parameter_values, enum flow_purpose purpose,
                               struct flow_recorder **out);
 void        flow_recorder_free(
-           struct flow_recorder **r); /* Destructor, for scope-exit cleanup with DEFER. */
+    struct flow_recorder **r); /* Destructor, for scope-exit cleanup with DEFER. */
 
 /* Takes one action {"act","first",…}; "first" means that it happened in the first window.
  * - click {"name","near","over","login","text","agrees","isNotice","isReason","known","heads",

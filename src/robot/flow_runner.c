@@ -124,10 +124,9 @@ static enum gz_err detect_password_refusal(struct flow_runner *p)
     DEFER(buf_fini) struct buf none = {0};
     DEFER(json_unref) json_t  *answer = NULL;
     if (p->password_hints == NULL || json_string_length(p->password_refusal) > 0) return GZ_OK;
-    DEFER(json_unref)
-    json_t *options = json_pack("{s:O, s:[O?, O?], s:b}", "hints", p->password_hints, "said",
-                                p->previous_dialog_text, json_object_get(p->vars, "提示"),
-                                "isSigningIn", p->is_signing_in);
+    DEFER(json_unref) json_t *options = json_pack(
+        "{s:O, s:[O?, O?], s:b}", "hints", p->password_hints, "said", p->previous_dialog_text,
+        json_object_get(p->vars, "提示"), "isSigningIn", p->is_signing_in);
     const enum gz_err e =
         browser_run_page_action(p->execution->browser, "refusal", options, 0, &answer, &none);
     json_t *refusal = json_object_get(answer, "refusal");
@@ -165,8 +164,8 @@ static enum gz_err diagnose_missing_element(struct flow_runner *p, struct buf *w
     static const char *const   failures[] = {"HTTP Status 500", "Internal Server Error",
                                              "502 Bad Gateway"};
     DEFER(buf_fini) struct buf none = {0};
-    DEFER(json_unref)
-    json_t *lost = yaml_list_to_json_array(p->execution->flow->session_expiry_texts);
+    DEFER(json_unref) json_t  *lost =
+        yaml_list_to_json_array(p->execution->flow->session_expiry_texts);
     DEFER(json_unref) json_t *found = NULL;
     DEFER(json_unref) json_t *broken = site_maintenance_phrases();
     DEFER(json_unref) json_t *options = json_pack("{s:O, s:O}", "lost", lost, "broken", broken);
@@ -432,7 +431,7 @@ static enum gz_err prepare_restart_or_give_up(struct flow_runner *p, enum gz_err
     const bool may_help = e == GZ_MISSING || e == GZ_DENIED || e == GZ_MALFORMED;
     const bool is_again = is_lacking && p->failed_line == p->out->line &&
                           !browser_retry_unloaded_scripts_and_css(p->execution->browser);
-    int64_t number;
+    int64_t    number;
     p->is_table_spoilt = false;
     p->is_site_closed |= browser_rejected_certificate(p->execution->browser);
     if (is_password_rejected(p, e)) return stop_run_for_rejected_password(p, why);

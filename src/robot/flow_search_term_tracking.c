@@ -20,7 +20,7 @@ static bool json_contains_search_term(const json_t *haystack, const json_t *sear
     json_t     *member;
     size_t      i;
     bool        holds = json_is_string(haystack) &&
-                 strstr(json_string_value(haystack), json_string_value(search_term)) != NULL;
+                        strstr(json_string_value(haystack), json_string_value(search_term)) != NULL;
     json_array_foreach(haystack, i, member) holds |= json_contains_search_term(member, search_term);
     json_object_foreach((json_t *)(uintptr_t)haystack, key, member)
         holds |= json_equal(member, search_term);

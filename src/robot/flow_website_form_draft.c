@@ -28,8 +28,7 @@ static enum gz_err remember_web_form_draft_number_and_labels(struct flow_runner 
 {
     const bool                is_first = p->draft_number_pages_left == NUMBERED_PAGES;
     DEFER(json_unref) json_t *open = NULL;
-    DEFER(json_unref)
-    json_t *options =
+    DEFER(json_unref) json_t *options =
         json_pack("{s:O*}", "known", is_first ? NULL : json_object_get(p->draft, "marks"));
     TRY(flow_runner_run_page_action(p, "draft", options, FLOW_WAIT_MS, &open, why));
     if (is_first) {
@@ -79,8 +78,7 @@ static enum gz_err find_and_open_saved_draft(struct flow_runner *p, const struct
                                              bool *is_open, struct buf *why)
 {
     DEFER(json_unref) json_t *before = NULL;
-    DEFER(json_unref)
-    json_t *options =
+    DEFER(json_unref) json_t *options =
         json_pack("{s:o, s:O}", "words", synonyms_of_name(p, json_string_value(a->argument)),
                   "marks", json_object_get(p->draft, "marks"));
     bool has_moved = true;
@@ -101,9 +99,9 @@ static enum gz_err find_and_open_saved_draft(struct flow_runner *p, const struct
  * bank may have edited the suit since the website saved the draft. */
 static enum gz_err return_to_first_form_page(struct flow_runner *p, struct buf *why)
 {
-    DEFER(json_unref)
-    json_t *options = json_pack("{s:O}", "labels", json_object_get(p->draft, "labels"));
-    bool    has_moved = true;
+    DEFER(json_unref) json_t *options =
+        json_pack("{s:O}", "labels", json_object_get(p->draft, "labels"));
+    bool has_moved = true;
     for (int step = 0; step < STEPS_MAX && has_moved; step++) {
         DEFER(json_unref) json_t *found = NULL;
         TRY(flow_runner_run_page_action(p, "isFirstStep", options, LOAD_MS, &found, why));
@@ -131,10 +129,9 @@ enum gz_err flow_draft_reopen_on_website(struct flow_runner *p, const struct flo
 }
 
 enum gz_err flow_empty_all_lists_in_web_form(struct flow_runner *p, const struct flow_action *a,
-                                             json_t **, struct buf *why)
+                                             json_t **, struct buf                           *why)
 {
-    DEFER(json_unref)
-    json_t *options = json_pack(
+    DEFER(json_unref) json_t *options = json_pack(
         "{s:o, s:o, s:[O*], s:O*}", "words", synonyms_of_name(p, json_string_value(a->argument)),
         "yes", synonyms_of_name(p, "确定"), "keep", json_object_get(a->options, "留下"), "gone",
         json_object_get(a->options, "不剩"));

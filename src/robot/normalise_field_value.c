@@ -118,7 +118,7 @@ static struct bytes look_up_code_in_website_table(const struct label_dictionary_
     JSON_EACH(row, codes) {
         const struct bytes sort = json_member_bytes(row, "参数类别"),
                            meaning = json_member_bytes(row, "含义");
-        const bool is_own = bytes_eq(sort, label) || is_name_or_synonym(entry, sort);
+        const bool         is_own = bytes_eq(sort, label) || is_name_or_synonym(entry, sort);
         if (is_own && bytes_eq(meaning, text)) return meaning;
         if (!bytes_eq(json_member_bytes(row, "代码"), text)) continue;
         if (is_own) return meaning;

@@ -75,7 +75,7 @@ static enum gz_err list_cross_origin_child_frames(struct webdriver *w, const jso
         const json_t *origin = json_object_get(frame, "securityOrigin");
         const char   *id = json_string_value(json_object_get(frame, "id"));
         const bool    is_foreign = json_is_string(origin) && !json_equal(origin, own) &&
-                                strncmp(json_string_value(origin), "http", 4) == 0;
+                                   strncmp(json_string_value(origin), "http", 4) == 0;
         if (is_foreign && describe_frame(w, id, frames) == GZ_IO) return GZ_IO;
         TRY(list_cross_origin_child_frames(w, below, frames));
     }
@@ -239,11 +239,10 @@ bool page_action_continues_in_same_frame(const struct page_frames *f, const char
 enum gz_err page_frames_run_action(struct page_frames *f, struct webdriver *w, const char *act,
                                    const json_t *options, json_t **answer)
 {
-    static const char *const telling[] = {"see",     "has",   "faults",     "trouble",
-                                          "refusal", "cover", "awaitsFile", NULL};
-    DEFER(json_unref)
-    json_t *question = json_pack("[s,o,i,b]", act,
-                                 options == NULL ? json_object() : json_deep_copy(options), 0, 1);
+    static const char *const  telling[] = {"see",     "has",   "faults",     "trouble",
+                                           "refusal", "cover", "awaitsFile", NULL};
+    DEFER(json_unref) json_t *question = json_pack(
+        "[s,o,i,b]", act, options == NULL ? json_object() : json_deep_copy(options), 0, 1);
     if (question == NULL) return GZ_MEMORY;
     if (page_action_continues_in_same_frame(f, act, options))
         return run_action_in_one_frame(f, w, f->last_used_index, question, answer);
@@ -255,8 +254,8 @@ enum gz_err page_frames_to_window_coords(const struct page_frames *f, struct web
                                          json_t **point)
 {
     for (size_t place = f->last_used_index; place > 0;) {
-        DEFER(json_unref)
-        json_t *arguments = json_pack("[O,O]", frame_json_field(f, place, "path"), *point);
+        DEFER(json_unref) json_t *arguments =
+            json_pack("[O,O]", frame_json_field(f, place, "path"), *point);
         json_t *lifted = NULL;
         place = (size_t)json_integer_value(frame_json_field(f, place, "parent"));
         TRY(page_script_call(w, page_frames_id_at(f, place), "outOfFrame", arguments, &lifted));

@@ -114,8 +114,8 @@ enum gz_err page_loading_check_error_page(struct webdriver *w, const json_t *ori
     DEFER(json_unref) json_t *answer = NULL;
     if (webdriver_call_devtools(w, "Page.getFrameTree", json_object(), &frames) == GZ_IO)
         return GZ_IO;
-    DEFER(json_unref)
-    json_t *origin = origin_of_failed_frame(json_object_get(frames, "frameTree"), origins, 0);
+    DEFER(json_unref) json_t *origin =
+        origin_of_failed_frame(json_object_get(frames, "frameTree"), origins, 0);
     if (origin == NULL) return GZ_OK;
     if (webdriver_call_devtools(w, "Page.navigate", json_pack("{s:O}", "url", origin), &answer) ==
         GZ_IO)

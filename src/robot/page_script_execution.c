@@ -11,9 +11,8 @@ static const char world_name[] = "guzheng";
 
 enum gz_err page_script_install_activity_monitor(struct webdriver *w, struct buf *why)
 {
-    const struct bytes script = witness_script[0].content;
-    DEFER(json_unref)
-    json_t *params =
+    const struct bytes        script = witness_script[0].content;
+    DEFER(json_unref) json_t *params =
         json_pack("{s:s+%+}", "functionDeclaration", "() => {\n", script.p, script.n, "\n}");
     const enum gz_err e = webdriver_send_bidi(w, "script.addPreloadScript", params);
     if (e != GZ_MALFORMED) return e;
@@ -66,8 +65,8 @@ enum gz_err page_script_call(struct webdriver *w, const char *window, const char
     static const char          ask[] = "(...all) => window.__robot?.carry?.(...all) ?? 0";
     DEFER(buf_fini) struct buf text = {0};
     DEFER(json_unref) json_t  *first = NULL;
-    DEFER(json_unref)
-    json_t    *given = json_pack("[{s:s}, {s:O}]", "value", function, "value", arguments);
+    DEFER(json_unref) json_t  *given =
+        json_pack("[{s:s}, {s:O}]", "value", function, "value", arguments);
     json_int_t world = 0;
     TRY(get_isolated_context_id(w, window, &world));
     TRY(call_in_isolated_context(w, world, bytes_str(ask), given, &first));

@@ -259,9 +259,9 @@ enum gz_err recorder_browser_poll_actions(struct recorder_browser *b, json_t *ac
 static bool can_run_first_flow_step_in_any_frame(struct recorder_browser *b,
                                                  const json_t            *script_arguments)
 {
-    DEFER(json_unref) json_t *account = json_pack("{s:s}", "地址", b->options.url);
-    DEFER(page_frames_fini)
-    struct page_frames frames = {.origins = website_origins_of_robot_account(account)};
+    DEFER(json_unref) json_t                  *account = json_pack("{s:s}", "地址", b->options.url);
+    DEFER(page_frames_fini) struct page_frames frames = {
+        .origins = website_origins_of_robot_account(account)};
     if (page_frames_rediscover(&frames, b->web, b->first_window) != GZ_OK) return false;
     for (size_t place = 1; place < page_frames_count(&frames); place++) {
         DEFER(json_unref) json_t *can = NULL;

@@ -52,9 +52,9 @@ static enum gz_err add_download_of_rows(struct flow_recorder *r, const json_t *c
 
 enum gz_err recorder_add_download(struct flow_recorder *r, const json_t *)
 {
-    const bool is_dropped = r->dropped_click != NULL;
-    DEFER(json_unref)
-    json_t *click = json_incref(is_dropped ? r->dropped_click : last_recorded_step(r->steps));
+    const bool                is_dropped = r->dropped_click != NULL;
+    DEFER(json_unref) json_t *click =
+        json_incref(is_dropped ? r->dropped_click : last_recorded_step(r->steps));
     if (recorded_step_has_key(click, "下载")) return GZ_OK;
     if (recorded_step_has_key(click, "@files")) {
         if (is_dropped) json_array_remove(r->dropped_actions, recorder_dropped_count(r) - 1);

@@ -183,8 +183,7 @@ static enum gz_err write_flow_header(const struct flow_recorder        *r,
     char                       minutes[16];
     TRY(write_flow_description(r, h->system, results, &about));
     (void)snprintf(minutes, sizeof minutes, "%u", h->manual_work_minutes);
-    DEFER(json_unref)
-    json_t *map =
+    DEFER(json_unref) json_t *map =
         json_pack("{s:s, s:s%, s:s, s:s, s:s}", "流程", h->name, "说明", about.p, about.n, "系统",
                   h->system, "用途", flow_purpose_name(r->purpose), "人工分钟", minutes);
     if (map == NULL) return GZ_MALFORMED;

@@ -79,7 +79,7 @@ json_t *recorder_session_expiry_phrases(const struct flow_recorder *r)
 static json_t *build_stop_on_wrong_password_step(const struct flow_recorder *r,
                                                  const char                 *signed_in_text)
 {
-    static const char *const wrong[] = {"密码错误", "密码不正确", "密码不对", "密码有误"};
+    static const char *const   wrong[] = {"密码错误", "密码不正确", "密码不对", "密码有误"};
     DEFER(json_unref) json_t  *phrases = json_array();
     DEFER(buf_fini) struct buf any = {0};
     for (size_t i = 0; i < COUNT_OF(wrong); i++)
@@ -106,15 +106,14 @@ static json_t *build_login_retry_loop(const struct flow_recorder *r, json_t *att
 
 json_t *recorder_build_login_steps(const struct flow_recorder *r)
 {
-    const char *sign = recorder_login_success_text(r);
-    json_t     *all = json_pack("[{s:s}]", "打开", "首页");
-    DEFER(json_unref)
-    json_t *before = recorder_convert_to_flow_steps(r->login, 0, r->login_attempt_start, NULL);
-    DEFER(json_unref)
-    json_t *attempt =
+    const char               *sign = recorder_login_success_text(r);
+    json_t                   *all = json_pack("[{s:s}]", "打开", "首页");
+    DEFER(json_unref) json_t *before =
+        recorder_convert_to_flow_steps(r->login, 0, r->login_attempt_start, NULL);
+    DEFER(json_unref) json_t *attempt =
         recorder_convert_to_flow_steps(r->login, r->login_attempt_start, SIZE_MAX, NULL);
-    DEFER(json_unref)
-    json_t *once = recorder_convert_to_flow_steps(r->per_session_steps, 0, SIZE_MAX, NULL);
+    DEFER(json_unref) json_t *once =
+        recorder_convert_to_flow_steps(r->per_session_steps, 0, SIZE_MAX, NULL);
     json_array_extend(all, before);
     if (recorded_step_has_key(json_array_get(attempt, 0), "问人"))
         json_array_append_new(all, build_login_retry_loop(r, attempt, sign));

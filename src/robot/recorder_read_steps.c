@@ -66,8 +66,7 @@ static bool is_table_used_to_navigate(const struct flow_recorder *r, const json_
 
 static bool has_required_names(const json_t *model, const json_t *seen)
 {
-    DEFER(json_unref)
-    json_t *lacking =
+    DEFER(json_unref) json_t *lacking =
         name_array_difference(json_object_get(model, "must"), json_object_get(seen, "found"));
     return json_array_size(lacking) == 0;
 }

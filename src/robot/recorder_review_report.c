@@ -94,9 +94,8 @@ static enum gz_err report_read_step_warnings(const struct flow_recorder *r, cons
         TRY(buf_addf(out, "%s录制时只下载了列表的第一行；须下载每一行的，请删去 只取首行\n",
                      where));
     TRY(report_guessed_labels(seen, where, out));
-    DEFER(json_unref)
-    json_t *absent = name_array_difference(json_object_get(seen, "absent"),
-                                           json_object_get(read_step, "optional"));
+    DEFER(json_unref) json_t *absent = name_array_difference(
+        json_object_get(seen, "absent"), json_object_get(read_step, "optional"));
     TRY(append_name_list_sentence(where, absent,
                                   " 在本页面上未识别：如有其他名称，请用 learn 选定\n", out));
     TRY(append_name_list_sentence(where, json_object_get(seen, "unused"),

@@ -61,9 +61,9 @@ enum gz_err suit_term_translations_parse(const char *path, struct bytes text,
     enum gz_err e = yaml_tree_new(text, YAML_REFUSE_DUPLICATES, &tree, &yaml_errors);
     TRY(yaml_tell(path, buf_bytes(&yaml_errors), why));
     TRY(e);
-    const struct yaml_node *root = yaml_tree_root(tree);
-    DEFER(suit_term_translations_free)
-    struct suit_term_translations *t = calloc(1, sizeof *t + root->count * sizeof *t->rules);
+    const struct yaml_node                                           *root = yaml_tree_root(tree);
+    DEFER(suit_term_translations_free) struct suit_term_translations *t =
+        calloc(1, sizeof *t + root->count * sizeof *t->rules);
     if (t == NULL) return GZ_MEMORY;
     for (const struct yaml_node *m = root->first; m != NULL; m = m->next) {
         if (bytes_eq(m->key, BYTES_LIT("地址"))) t->address_rules = m;

@@ -117,8 +117,7 @@ static enum gz_err send_command_over_http(struct webdriver *w, const char *metho
  * would make every later call time out too. */
 static bool is_browser_hung(struct webdriver *w)
 {
-    DEFER(json_unref)
-    json_t *sign =
+    DEFER(json_unref) json_t *sign =
         json_pack("{s:s, s:{s:s}}", "cmd", "Runtime.evaluate", "params", "expression", "1");
     DEFER(buf_fini) struct buf why = w->error_text; /* Preserve the original command's error. */
     w->error_text = (struct buf){0};
@@ -160,8 +159,8 @@ static enum gz_err send_command(struct webdriver *w, const char *method, const c
 static enum gz_err start_webdriver_session(struct webdriver *w, const json_t *capabilities)
 {
     DEFER(json_unref) json_t *answer = NULL;
-    DEFER(json_unref)
-    json_t *body = json_pack("{s:{s:O}}", "capabilities", "alwaysMatch", capabilities);
+    DEFER(json_unref) json_t *body =
+        json_pack("{s:{s:O}}", "capabilities", "alwaysMatch", capabilities);
     TRY(send_command(w, "POST", "", body, &answer));
     const char *id = json_string_value(json_object_get(answer, "sessionId"));
     json_t     *got = json_object_get(answer, "capabilities");
@@ -255,10 +254,10 @@ static enum gz_err send_bidi_within(struct webdriver *w, const char *method, con
 {
     DEFER(buf_fini) struct buf reply = {0};
     DEFER(json_unref) json_t  *answer = NULL;
-    DEFER(json_unref)
-    json_t *command = json_pack("{s:i, s:s, s:O}", "id", 1, "method", method, "params", params);
-    char    path[URL_SIZE];
-    char   *text = command == NULL ? NULL : json_dumps(command, JSON_COMPACT);
+    DEFER(json_unref) json_t  *command =
+        json_pack("{s:i, s:s, s:O}", "id", 1, "method", method, "params", params);
+    char  path[URL_SIZE];
+    char *text = command == NULL ? NULL : json_dumps(command, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
     (void)snprintf(path, sizeof path, "/session/%s", w->session);
     const enum gz_err e = web_socket_request(w->port, path, bytes_str(text), wait_ms, &reply);

@@ -139,10 +139,9 @@ static enum gz_err queue_blob_for_move(void *ctx, const char *name)
     return ++m->n == MOVE_BATCH_MAX ? move_blob_batch(m) : GZ_OK;
 }
 
-static enum gz_err queue_object_for_download(void *ctx, const char *object, struct time,
-                                             int64_t)
+static enum gz_err queue_object_for_download(void *ctx, const char *object, struct time, int64_t)
 {
-    char name[BLOB_NAME_SIZE + 1];
+    char       name[BLOB_NAME_SIZE + 1];
     const bool is_head = blob_object_name(object, name) && strcmp(object, name) == 0;
     return is_head ? queue_blob_for_move(ctx, name) : GZ_OK;
 }

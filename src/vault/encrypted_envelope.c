@@ -9,7 +9,7 @@
 #include "host/host.h"
 #include "vault/cipher.h"
 
-#define FORMAT   "guzheng/envelope/v1"
+#define FORMAT "guzheng/envelope/v1"
 constexpr uint32_t LAST_BIT = 0x80000000;
 
 struct envelope {

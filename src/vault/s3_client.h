@@ -32,7 +32,7 @@ struct s3_client;
  * with the invalid setting's name. */
 enum gz_err s3_open(const struct s3_settings *settings, struct s3_client **out, struct buf *why);
 void        s3_abort_all_requests(
-           struct s3_client *s); /* Aborts current and future requests within a second. */
+    struct s3_client *s); /* Aborts current and future requests within a second. */
 /* Aborts current and future listings, but no other requests. */
 void s3_abort_listings(struct s3_client *s);
 void s3_close(struct s3_client **s); /* Wipes the secret. Use with DEFER. */

@@ -49,7 +49,7 @@ static inline void open_log(struct bank_fixture *f, struct fixture_log *w)
 {
     DEFER(buf_fini) struct buf why = {0};
     const struct log_options   o = {
-          .folder = w->folder, .genesis = buf_bytes(&w->genesis), .signer = w->log_signer};
+        .folder = w->folder, .genesis = buf_bytes(&w->genesis), .signer = w->log_signer};
     assert_ok(log_service_open(&o, &w->log, &why));
     f->bank.log = w->log;
 }

@@ -11,8 +11,8 @@ static void fold(const char *number, struct buf *out)
 
 static void one_number_in_many_typings(void **)
 {
-    static const char *const typed[] = {"JJ-1", "jj-1",  "JJ 1",    "jj_1",  "ＪＪ－１",  "JJ—1",
-                                        "JJ–1", "-JJ-1", "JJ - 1 ", "JJ(1)", "（JJ）　1", "jJ−1"};
+    static const char *const   typed[] = {"JJ-1", "jj-1",  "JJ 1",    "jj_1",  "ＪＪ－１",  "JJ—1",
+                                          "JJ–1", "-JJ-1", "JJ - 1 ", "JJ(1)", "（JJ）　1", "jJ−1"};
     DEFER(buf_fini) struct buf got = {0};
     for (size_t i = 0; i < COUNT_OF(typed); i++) {
         fold(typed[i], &got);

@@ -65,7 +65,7 @@ static void only_details_of_the_table_are_stored(void **)
 {
     static const char paper[] = "GET /api/suits/{id}/papers/{name}";
     struct bytes      copy = BYTES_LIT("authority-2.pdf"), typed = BYTES_LIT("林晓岚.pdf"),
-                 empty = BYTES_LIT(""), unknown = {0};
+                      empty = BYTES_LIT(""), unknown = {0};
     assert_string_equal(audit_find_condition_met_by_request(paper, "", read_given, &copy),
                         "{name}=authority*");
     assert_string_equal(audit_find_condition_met_by_request(paper, "", read_given, &typed), "");

@@ -23,9 +23,9 @@ static void signs_in_a_value_stay_in_it(void **)
 {
     static const char wanted[] = "{\"名称\":\"甲；信用代码：1\",\"地址\":\"\\\"东\\\"；3\\\\4\"}";
     DEFER(buf_fini) struct buf text = {0};
-    DEFER(json_unref)
-    json_t *fields = json_pack("[{ssss},{ssss},{ssss}]", "name", "名称", "text", "甲；信用代码：1",
-                               "name", "类型", "text", "", "name", "地址", "text", "\"东\"；3\\4");
+    DEFER(json_unref) json_t  *fields =
+        json_pack("[{ssss},{ssss},{ssss}]", "name", "名称", "text", "甲；信用代码：1", "name",
+                  "类型", "text", "", "name", "地址", "text", "\"东\"；3\\4");
     assert_ok(ocr_fields_encode(NULL, CHARACTERS_MAX, BYTES_MAX, &text));
     assert_int_equal(text.n, 0);
     assert_ok(ocr_fields_encode(fields, CHARACTERS_MAX, BYTES_MAX, &text));

@@ -55,9 +55,9 @@ static void a_second_reading_mends_the_first(void **)
 
 static enum gz_err compare_draft(const char *now, const char *before, const char *scanned)
 {
-    DEFER(comparable_text_fini)
-    struct normalised_text_for_comparison page = {0}, former = {0}, read = {0};
-    DEFER(buf_fini) struct buf            words = {0};
+    DEFER(comparable_text_fini) struct normalised_text_for_comparison page = {0}, former = {0},
+                                                                      read = {0};
+    DEFER(buf_fini) struct buf                                        words = {0};
     assert_ok(normalise_text_for_comparison(bytes_str(now), &page));
     assert_ok(normalise_text_for_comparison(bytes_str(before), &former));
     assert_ok(normalise_text_for_comparison(bytes_str(scanned), &read));

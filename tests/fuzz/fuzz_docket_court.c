@@ -59,9 +59,9 @@ static void enter_and_strike(const json_t *before, const struct docket_entry_dra
 
 static void read_as_form(const struct docket_form_case_context *c, const json_t *status)
 {
-    const json_t *said = json_object_get(status, "said");
-    DEFER(json_unref)
-    json_t *members = NULL, *offered = docket_available_forms_json(c, 0, DOCKET_ANY_CODE);
+    const json_t             *said = json_object_get(status, "said");
+    DEFER(json_unref) json_t *members = NULL,
+                             *offered = docket_available_forms_json(c, 0, DOCKET_ANY_CODE);
     DEFER(buf_fini) struct buf      why = {0};
     const struct docket_entry_form *form = docket_form_for_code(json_member_str(said, "code"));
     require(offered != NULL);

@@ -34,7 +34,7 @@ static void create_bank(void)
 {
     DEFER(buf_fini) struct buf why = {0};
     const struct scratch_path  bank = scratch_path("bank.db"),
-                              identity = scratch_path("identity.db");
+                               identity = scratch_path("identity.db");
     REQUIRE_OK(db_open(bank.text, &db, &why));
     require(atexit(close_bank) == 0);
     REQUIRE_OK(db_join_identity(db, identity.text, &why));

@@ -23,8 +23,8 @@ static void check_number(struct bytes pages, enum docket_entry_code code)
 {
     DEFER(buf_fini) struct buf    why = {0};
     const struct judgment_heading head = judgment_heading_read(pages);
-    const struct expected_paper expected = {.code = code, .case_number = "（2026）鲁9902民初1号"};
-    bool                        needs_reason = false;
+    const struct expected_paper   expected = {.code = code, .case_number = "（2026）鲁9902民初1号"};
+    bool                          needs_reason = false;
     const enum gz_err e = expected_paper_check(&expected, &head, false, &needs_reason, &why);
     require(e == GZ_OK || (e == GZ_MALFORMED && why.n > 0 && text_is_utf8(buf_bytes(&why))));
 }

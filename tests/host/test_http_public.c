@@ -13,9 +13,9 @@
 
 enum { GRACE_MS = 200, STEP_MS = 20, PATIENCE_MS = 20000, MEGABYTE = 1024 * 1024 };
 
-static struct http_server             *server;
-static _Atomic int                     answers_over, turns_begun;
-static _Atomic bool                    is_held;
+static struct http_server *server;
+static _Atomic int         answers_over, turns_begun;
+static _Atomic bool        is_held;
 static struct http_connection *_Atomic last_connection;
 
 static void count_over(void *)

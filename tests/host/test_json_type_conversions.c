@@ -17,8 +17,7 @@ static void assert_json(json_t *taken, const char *expected)
 
 static void members_of_another_form_read_as_nothing(void **)
 {
-    DEFER(json_unref)
-    json_t *o =
+    DEFER(json_unref) json_t *o =
         json_loads("{\"n\":7,\"is\":true,\"on\":\"2026-03-05\",\"sum\":\"12.50\"}", 0, NULL);
     assert_int_equal(json_member_int(o, "n"), 7);
     assert_true(json_member_bool(o, "is"));

@@ -12,10 +12,10 @@ static const char kind[] =
     "  - {name: at, label: 时, type: time, class: C2, mask: none, required: false}\n";
 
 #define STRICT                                                                                     \
-    "kind: loan.test\nfile: test\nsource: core\nmatter: no\nevent_number: 编号\nformat: csv\n"   \
+    "kind: loan.test\nfile: test\nsource: core\nmatter: no\nevent_number: 编号\nformat: csv\n"     \
     "columns:\n  号: no\n  名: name\n  额: amount\n  时: at\ncharset: "
 #define DELIMITED                                                                                  \
-    "kind: loan.test\nfile: test\nsource: core\nmatter: no\nevent_number: 编号\n"                \
+    "kind: loan.test\nfile: test\nsource: core\nmatter: no\nevent_number: 编号\n"                  \
     "columns:\n  号: no\n  名: name\n  额: amount\n  时: at\ncharset: gb18030\n"
 #define SAVED "gb18030\nspreadsheet: true\n"
 

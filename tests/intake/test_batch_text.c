@@ -102,7 +102,7 @@ static void the_cause_is_named(void **)
 
 #define SHEET(n, rows) "xl/worksheets/sheet" n ".xml", "<worksheet><sheetData>" rows "</worksheet>"
 #define TEXT(t)        "<c t='inlineStr'><is><t>" t "</t></is></c>"
-#define HEAD           "<row r='2'>" TEXT("编号") TEXT("号") TEXT("名") TEXT("额") TEXT("时") "</row>"
+#define HEAD "<row r='2'>" TEXT("编号") TEXT("号") TEXT("名") TEXT("额") TEXT("时") "</row>"
 
 #define TWO_SHEETS                                                                                 \
     "format  多张工作表在列名行下有内容：请将每张另存为一个文件，无需提交的请删去或隐藏"
@@ -255,8 +255,8 @@ static void workbooks_that_explain_their_columns(void **state)
     const char *const  empty[] = {SHEET("1", HEAD "</sheetData>"), SHEET("2", HEAD "</sheetData>"),
                                   NULL};
     const char *const  two[] = {
-         SHEET("1", DATA),
-         SHEET("2", "<row>" TEXT("编号") TEXT("额") "</row>" EVENT("2") "</sheetData>"), NULL};
+        SHEET("1", DATA),
+        SHEET("2", "<row>" TEXT("编号") TEXT("额") "</row>" EVENT("2") "</sheetData>"), NULL};
     const char *const misnamed[] = {SHEET("1", "</sheetData>"), SHEET("2", MISNAMED), NULL};
     expect_workbook(behind, row);
     expect_workbook(before, row);

@@ -27,8 +27,8 @@ static void signs_for_nothing(void **)
 static void hidden_parts(void **)
 {
     static const char *const
-               names[] = {"周*梅", "周＊",  "**梅", "周某",       "周某某",  "周XX",
-                          "周xx",  "周×梅", "某某", "山东省****", "XX路1号", "槐荫巷38xx号"},
+        names[] = {"周*梅", "周＊",  "**梅", "周某",       "周某某",  "周XX",
+                   "周xx",  "周×梅", "某某", "山东省****", "XX路1号", "槐荫巷38xx号"},
         *const numbers[] = {"JJ-****0001", "370***********091X", "JJ●●01"},
         *const whole[] = {"周梅",  "XXL服饰店", "Max Wu", "LS-2026-0001", "云汀市槐荫巷“甲”1—2号",
                           "Exxon", "周X",       "某公司", "某人",         "3XXL服饰店"};

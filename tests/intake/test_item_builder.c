@@ -13,7 +13,7 @@ static struct json_item_reader *reader;
 
 #define PARTY(fields)                                                                              \
     "{\"event_number\":\"E1\",\"source\":\"core\",\"kind\":\"loan.party\",\"matter\":\"L1\","      \
-    "\"fields\":{\"contract_no\":\"L1\",\"role\":\"保证人\",\"occurred_at\":"                   \
+    "\"fields\":{\"contract_no\":\"L1\",\"role\":\"保证人\",\"occurred_at\":"                      \
     "\"2026-03-05T09:30:00+08:00\"," fields "}}"
 #define DOCUMENT(type, number)                                                                     \
     PARTY("\"name\":\"甲\",\"id_type\":\"" type "\",\"id_number\":\"" number "\"")
@@ -76,7 +76,7 @@ static void old_characters_become_those_of_today(void **)
 {
     struct intake_item item;
     const char        *text = PARTY("\"name\":\"王\ue863\",\"id_type\":\"护照\",\"id_number\":"
-                                           "\"E12345678\"");
+                                    "\"E12345678\"");
     assert_ok(json_item_read(reader, bytes_str(text), 0, now, NULL, &item));
     assert_int_equal(item.defects_n, 0);
     assert_true(bytes_eq(item.values[2].json, BYTES_LIT("\"王䶮\"")));

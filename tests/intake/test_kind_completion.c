@@ -45,11 +45,11 @@ static void released_kinds_become_those_of_today(void **)
 }
 
 #define HEAD(name)                                                                                 \
-    "kind: " name "\nlabel: 本行\nlegal_ground: x\nlate_after: 60\nbasis: contract\n"            \
+    "kind: " name "\nlabel: 本行\nlegal_ground: x\nlate_after: 60\nbasis: contract\n"              \
     "consent: none\nretention_days: 9\n"
 #define NUMBER                                                                                     \
     "fields:\n"                                                                                    \
-    "  - {name: contract_no, label: 号, type: text, max: 7, class: C2, mask: none, "              \
+    "  - {name: contract_no, label: 号, type: text, max: 7, class: C2, mask: none, "               \
     "required: true}\n"
 #define FIELD(rest) "  - {" rest ", class: C1, mask: none, required: false}\n"
 
@@ -103,8 +103,7 @@ static void what_a_bank_has_changed_stays(void **)
 
 static void a_length_of_its_own_stays(void **)
 {
-    DEFER(catalog_close)
-    struct catalog *c = catalog_with(
+    DEFER(catalog_close) struct catalog *c = catalog_with(
         "case.scan",
         HEAD("case.scan") NUMBER FIELD("name: read.fields, label: 全, type: text, max: 300"));
     assert_int_equal(field_in(c, "case.scan", "read.fields")->max, 300);
@@ -112,8 +111,8 @@ static void a_length_of_its_own_stays(void **)
 
 static void a_kind_of_the_bank_gets_the_common_fields(void **)
 {
-    DEFER(catalog_close)
-    struct catalog *c = catalog_with("bank.own", HEAD("bank.own") "common: true\n" NUMBER);
+    DEFER(catalog_close) struct catalog *c =
+        catalog_with("bank.own", HEAD("bank.own") "common: true\n" NUMBER);
     assert_non_null(field_in(c, "bank.own", "corroboration"));
 }
 

@@ -37,8 +37,8 @@ static void every_day_reads_as_the_same_one(void **state)
     for (int i = 0; i < ROUNDS; i++) {
         const struct date d = date_of_days((int64_t)random_below(47000));
         const int         hour = (int)random_below(24), minute = (int)random_below(60),
-                  second = (int)random_below(60);
-        char want[40], cell[64];
+                          second = (int)random_below(60);
+        char              want[40], cell[64];
         (void)date_encode(d, want);
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wformat-nonliteral"

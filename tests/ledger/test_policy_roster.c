@@ -38,8 +38,8 @@ static void assert_policy(const struct policy_roster *r, const char *pattern,
 
 static void a_chain_changes_by_one_member_at_a_time(void **)
 {
-    const struct roster_seat a = new_seat("a", "http://a"), c = new_seat("c", "http://c"),
-                             b = new_seat("b", "http://b"), rekeyed = new_seat("c", "http://c");
+    const struct roster_seat   a = new_seat("a", "http://a"), c = new_seat("c", "http://c"),
+                               b = new_seat("b", "http://b"), rekeyed = new_seat("c", "http://c");
     const struct key           keys[] = {a.log, a.witness, c.log,       c.witness,
                                          b.log, b.witness, rekeyed.log, rekeyed.witness};
     DEFER(buf_fini) struct buf text = {0};
@@ -68,8 +68,8 @@ static void a_chain_changes_by_one_member_at_a_time(void **)
 
 static void a_court_takes_the_place_of_a_single_witness(void **)
 {
-    const struct roster_seat own = new_seat("bank", "http://bank"),
-                             court = new_seat("c", "http://c");
+    const struct roster_seat   own = new_seat("bank", "http://bank"),
+                               court = new_seat("c", "http://c");
     const struct key           keys[] = {own.log, own.witness, court.witness};
     DEFER(buf_fini) struct buf text = {0};
     struct policy_roster       r;

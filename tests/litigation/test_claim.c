@@ -175,8 +175,8 @@ static void example_of_two_notes(void **)
     static const struct claim_recovery_cost cost = {.name = BYTES_LIT("律师费"),
                                                     .amount = {200000}};
     struct claim_loan_note                  notes[] = {
-                         note(50000, 48000, (struct date){2025, 3, 1}, (struct date){2025, 3, 1}),
-                         note(80000, 36000, (struct date){2025, 3, 1}, (struct date){2025, 12, 1})};
+        note(50000, 48000, (struct date){2025, 3, 1}, (struct date){2025, 3, 1}),
+        note(80000, 36000, (struct date){2025, 3, 1}, (struct date){2025, 12, 1})};
     const struct claim_input in = {.notes_n = 2,
                                    .payments_n = 1,
                                    .costs_n = 1,

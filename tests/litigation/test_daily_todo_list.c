@@ -41,10 +41,13 @@ static void check_day(const struct suit_todo_input *cases, size_t n, enum daily_
 }
 
 #define SUIT(name, how, ...)                                                                       \
-    {                                                                                              \
-        .reference = BYTES_LIT(name), .suit = SUIT_##how, .drafted_on = {2026, 12, 18},            \
-        .approved_on = {2026, 12, 20}, .told_on = {2026, 12, 19}, .total = {100000}, __VA_ARGS__   \
-    }
+    {.reference = BYTES_LIT(name),                                                                 \
+     .suit = SUIT_##how,                                                                           \
+     .drafted_on = {2026, 12, 18},                                                                 \
+     .approved_on = {2026, 12, 20},                                                                \
+     .told_on = {2026, 12, 19},                                                                    \
+     .total = {100000},                                                                            \
+     __VA_ARGS__}
 #define TOLD(task) .is_filed = true, .told = FILING_TASK_BIT(task)
 
 static void what_follows_decides_the_order(void **)

@@ -150,7 +150,7 @@ static void assert_digest(size_t size_max, const char *wanted)
 }
 
 #define DIGEST_HEAD                                                                                \
-    "固证：4 项期限待办，2 项须今日办理\n"                                          \
+    "固证：4 项期限待办，2 项须今日办理\n"                                                         \
     "\n诉讼 S-1：缴费，2026年9月30日（今日到期）\nhttps://b/suits/S-1\n"
 
 static void a_digest_begins_with_what_ends_first_and_counts_the_rest(void **)

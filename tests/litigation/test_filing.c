@@ -50,8 +50,8 @@ static void all_defects_have_room(void **)
         {"[", "[]", "]", FILING_LINE_MAX},
     };
     for (size_t i = 0; i < COUNT_OF(lines); i++) {
-        DEFER(buf_fini)
-        struct buf    line = repeat(lines[i].front, lines[i].piece, lines[i].most, lines[i].end);
+        DEFER(buf_fini) struct buf line =
+            repeat(lines[i].front, lines[i].piece, lines[i].most, lines[i].end);
         struct filing f;
         assert_true(read_line(buf_bytes(&line), &f) > 0);
     }

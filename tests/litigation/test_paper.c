@@ -19,12 +19,12 @@ static void as_json(void **)
 {
     static const struct suit_value_location_in_cell mark = {1, 0, 1, BYTES_LIT("/date")};
     static const struct court_document_row          row = {
-                 .cells_n = 2,
-                 .cells = {BYTES_LIT("A1"), BYTES_LIT("一\n\"二\"")},
-                 .source_json_pointers = BYTES_LIT("/date\n/court\n"),
-                 .evidence_numbers = BYTES_LIT("2,5"),
-                 .value_origins_n = 1,
-                 .value_origins = &mark,
+        .cells_n = 2,
+        .cells = {BYTES_LIT("A1"), BYTES_LIT("一\n\"二\"")},
+        .source_json_pointers = BYTES_LIT("/date\n/court\n"),
+        .evidence_numbers = BYTES_LIT("2,5"),
+        .value_origins_n = 1,
+        .value_origins = &mark,
     };
     const struct paper         p = {.title = BYTES_LIT("表"), .rows_n = 1, .rows = &row};
     DEFER(buf_fini) struct buf out = {0};

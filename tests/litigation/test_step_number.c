@@ -46,9 +46,9 @@ static void numbers_are_read_as_in_the_vectors(void **)
         DEFER(json_unref) json_t *row = json_loads(line, 0, NULL);
         const char               *text = json_string_value(json_object_get(row, "text"));
         const struct case_number  number = case_number_read(bytes_str(text));
-        DEFER(json_unref)
-        json_t *read = json_pack("{s:s, s:o, s:o}", "text", text, "number", json_of_number(&number),
-                                 "steps", steps_of_type(number.type));
+        DEFER(json_unref) json_t *read =
+            json_pack("{s:s, s:o, s:o}", "text", text, "number", json_of_number(&number), "steps",
+                      steps_of_type(number.type));
         if (!json_equal(read, row)) fail_msg("%s, not %s", json_dumps(read, 0), line);
     }
     (void)fclose(file);

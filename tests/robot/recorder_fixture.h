@@ -25,7 +25,7 @@ static inline void record_acts(enum flow_purpose purpose, const char *values, co
     DEFER(flow_recorder_free) struct flow_recorder *r = NULL;
     DEFER(flow_free) struct flow                   *flow = NULL;
     const struct recorded_flow_header               head = {
-                      .name = "新流程", .system = "新系统", .manual_work_minutes = 3};
+        .name = "新流程", .system = "新系统", .manual_work_minutes = 3};
     const json_t *act;
     size_t        i;
     assert_ok(flow_recorder_new(given, purpose, &r));

@@ -153,8 +153,8 @@ static void loops_end_by_their_items_or_their_condition(void **)
 
 static void a_variable_without_value_stops_by_name(void **)
 {
-    DEFER(end)
-    struct play p = begin(FLOW_HEAD "参数: [号]\n步骤:\n- 点击: ${号.内}\n", "{\"号\":{}}", NULL);
+    DEFER(end) struct play p =
+        begin(FLOW_HEAD "参数: [号]\n步骤:\n- 点击: ${号.内}\n", "{\"号\":{}}", NULL);
     assert_err(go_on(&p, "[]"), GZ_MISSING);
     check_said(&p, "变量“号.内”没有值 ");
 }
@@ -195,7 +195,7 @@ static void a_run_that_goes_on_has_its_own_parameters(void **)
     DEFER(end) struct play p = begin(upload, "{\"材料\":{\"诉状\":[\"/1/a.pdf\"]}}", NULL);
     assert_ok(go_on(&p, "[null]"));
     DEFER(json_unref) json_t *saved = flow_interpreter_resume_state(p.run);
-    DEFER(end) struct play next = begin(upload, "{\"材料\":{\"诉状\":[\"/2/b.pdf\"]}}", saved);
+    DEFER(end) struct play    next = begin(upload, "{\"材料\":{\"诉状\":[\"/2/b.pdf\"]}}", saved);
     assert_ok(go_on(&next, "[null]"));
     check_said(&next, "7 上传 {\"诉状\":[\"/2/b.pdf\"]}\n8 点击 \"1\"\n");
 }
@@ -219,9 +219,9 @@ static void it_is_noted_before_it_is_done(void **)
 
 static void what_was_not_admitted_was_not_begun(void **)
 {
-    DEFER(end) struct play p = begin(once, "{}", NULL);
-    DEFER(flow_action_fini)
-    struct flow_action act = {.verb = VERB_ONCE, .argument = json_string("提交")};
+    DEFER(end) struct play                     p = begin(once, "{}", NULL);
+    DEFER(flow_action_fini) struct flow_action act = {.verb = VERB_ONCE,
+                                                      .argument = json_string("提交")};
     assert_ok(go_on(&p, "[{},null]"));
     DEFER(json_unref) json_t *before = flow_interpreter_resume_state(p.run);
     assert_int_equal(json_object_size(json_object_get(before, "begun")), 1);
@@ -354,8 +354,8 @@ static void where_nothing_can_be_compared_the_run_goes_on(void **)
 
 static void only_named_results_are_given_out(void **)
 {
-    DEFER(end)
-    struct play p = begin(FLOW_HEAD "结果: [甲]\n步骤:\n- 记下: {甲: '1', 乙: '2'}\n", "{}", NULL);
+    DEFER(end) struct play p =
+        begin(FLOW_HEAD "结果: [甲]\n步骤:\n- 记下: {甲: '1', 乙: '2'}\n", "{}", NULL);
     assert_ok(go_on(&p, "[]"));
     DEFER(json_unref) json_t *result = flow_interpreter_output_values(p.run);
     DEFER(json_unref) json_t *wanted = json_of("{\"甲\":\"1\"}");

@@ -80,7 +80,7 @@ static void what_is_handed_back_needs_its_names(void **)
 }
 
 #define ONCE                                                                                       \
-    "用途: 立案\n参数: [申请]\n步骤:\n- 只做一次: 交\n  凭: 号\n  先查: []\n"   \
+    "用途: 立案\n参数: [申请]\n步骤:\n- 只做一次: 交\n  凭: 号\n  先查: []\n"                      \
     "  步骤:\n  - 停止: 没有写\n  准备:\n"
 
 static void a_form_that_was_sent_is_looked_at(void **)

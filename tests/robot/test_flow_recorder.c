@@ -3,8 +3,8 @@
 #include "recorder_fixture.h"
 
 #define LOG_IN                                                                                     \
-    "{\"act\":\"fill\",\"name\":\"用户名\",\"value\":\"${账号.用户}\",\"login\":true},"     \
-    "{\"act\":\"fill\",\"name\":\"密码\",\"value\":\"${账号.密码}\",\"login\":true},"        \
+    "{\"act\":\"fill\",\"name\":\"用户名\",\"value\":\"${账号.用户}\",\"login\":true},"            \
+    "{\"act\":\"fill\",\"name\":\"密码\",\"value\":\"${账号.密码}\",\"login\":true},"              \
     "{\"act\":\"click\",\"name\":\"登录\",\"login\":true},"
 
 static void a_log_in_is_apart_and_its_attempts_are_one(void **)
@@ -109,18 +109,18 @@ static void a_suit_is_filed_only_behind_a_look(void **state)
                                  "\"材料\":{\"起诉状\":[\"/tmp/a.pdf\"]}}}";
     (void)state;
 #define SUIT                                                                                       \
-    "[{\"act\":\"click\",\"name\":\"同意\",\"agrees\":true},"                                    \
-    "{\"act\":\"fill\",\"name\":\"标的额\",\"value\":\"${申请.标的额}\"},"                 \
-    "{\"act\":\"fill\",\"name\":\"案由\",\"value\":\"${申请.案由}\"},"                       \
-    "{\"act\":\"fill\",\"name\":\"备注\",\"value\":\"a: 'b'\"},"                                 \
+    "[{\"act\":\"click\",\"name\":\"同意\",\"agrees\":true},"                                      \
+    "{\"act\":\"fill\",\"name\":\"标的额\",\"value\":\"${申请.标的额}\"},"                         \
+    "{\"act\":\"fill\",\"name\":\"案由\",\"value\":\"${申请.案由}\"},"                             \
+    "{\"act\":\"fill\",\"name\":\"备注\",\"value\":\"a: 'b'\"},"                                   \
     "{\"act\":\"upload\",\"slot\":\"起诉状\",\"files\":[\"a.pdf\"]}"
 #define PREPARED                                                                                   \
-    "    准备:\n"                                                                                \
-    "      - 读完: 同意\n"                                                                     \
-    "        最多: 60\n"                                                                         \
-    "      - 填表: ${申请}\n"                                                                  \
-    "      - 填写: {备注: 'a: ''b'''}\n"                                                       \
-    "      - 上传: ${申请.材料}\n"                                                           \
+    "    准备:\n"                                                                                  \
+    "      - 读完: 同意\n"                                                                         \
+    "        最多: 60\n"                                                                           \
+    "      - 填表: ${申请}\n"                                                                      \
+    "      - 填写: {备注: 'a: ''b'''}\n"                                                           \
+    "      - 上传: ${申请.材料}\n"                                                                 \
     "    步骤:\n"
     assert_flow(FLOW_FILE, values, SUIT "]",
                 "步骤:\n"
@@ -152,12 +152,12 @@ static const char suit_of_two[] = "{\"申请\":{\"标的额\":\"1\",\"被告\":[
     "{\"act\":\"fill\",\"name\":\"" field "\",\"value\":\"" value "\",\"kind\":\"" field "\"},"
 /* A value that the other defendant has too. */
 #define WOMAN                                                                                      \
-    "{\"act\":\"fill\",\"name\":\"性别\",\"value\":\"${申请.被告.0.性别}\","               \
+    "{\"act\":\"fill\",\"name\":\"性别\",\"value\":\"${申请.被告.0.性别}\","                       \
     "\"from\":[\"${申请.被告.1.性别}\"]},"
 #define DEFENDANT(at)                                                                              \
     FILL("姓名", "${申请.被告." at ".姓名}") WOMAN FILL("电话", "${申请.被告." at ".电话}")
 #define ONCE                                                                                       \
-    "步骤:\n  - 打开: 首页\n  - 只做一次: 提交立案申请\n"                          \
+    "步骤:\n  - 打开: 首页\n  - 只做一次: 提交立案申请\n"                                          \
     "    凭: 收件编号\n    先查: []\n    准备:\n"
 #define NOT_WRITTEN "    步骤:\n      - 停止: 提交步骤尚未编写：请先编写“先查”，再在此处编写\n"
 #define FAULTS      "      - 检查报错: 网站指出\n"
@@ -209,8 +209,8 @@ static void a_refused_click_is_not_made_again(void **)
 #define ROW(near)    "{\"act\":\"click\",\"name\":\"查看\",\"near\":\"" near "\",\"kind\":\"row\"},"
 #define VIEW(names)  "{\"act\":\"view\",\"reads\":[{\"verb\":\"读取\",\"names\":[" names "]}]},"
 #define LOOK_UP                                                                                    \
-    "步骤:\n  - 打开: 首页\n  - 填写: {合同编号: '${合同编号}'}\n"                 \
-    "  - 点击: 查询\n  - 点击: 查看\n    在: ${合同编号}\n"                           \
+    "步骤:\n  - 打开: 首页\n  - 填写: {合同编号: '${合同编号}'}\n"                                 \
+    "  - 点击: 查询\n  - 点击: 查看\n    在: ${合同编号}\n"                                        \
     "  - 读取: [甲]\n    存为: 查看\n"
 
 /* A mistyped number, the wrong row, a site that was busy. */
@@ -283,13 +283,11 @@ static void the_way_back_is_a_step(void **)
 static void what_a_person_has_to_mend_is_told(void **)
 {
     DEFER(json_unref) json_t *values = json_pack("{s:s, s:s}", "甲", "1", "甲乙", "2");
-    DEFER(json_unref)
-    json_t *fill = json_loads("{\"act\":\"fill\",\"name\":\"用途\",\"value\":\"诉讼\"}", 0, NULL);
-    DEFER(json_unref)
-    json_t *other =
+    DEFER(json_unref) json_t *fill =
+        json_loads("{\"act\":\"fill\",\"name\":\"用途\",\"value\":\"诉讼\"}", 0, NULL);
+    DEFER(json_unref) json_t *other =
         json_loads("{\"act\":\"fill\",\"name\":\"编号\",\"value\":\"${甲乙}\"}", 0, NULL);
-    DEFER(json_unref)
-    json_t *upload =
+    DEFER(json_unref) json_t *upload =
         json_loads("{\"act\":\"upload\",\"slot\":\"起诉状\",\"files\":[\"a.pdf\"]}", 0, NULL);
     DEFER(flow_recorder_free) struct flow_recorder *r = NULL;
     assert_ok(flow_recorder_new(values, FLOW_COLLECT, &r));

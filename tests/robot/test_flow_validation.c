@@ -13,8 +13,7 @@ static void says(const char *text, const char *wanted)
 
 static void a_sound_flow_is_taken(void **)
 {
-    DEFER(flow_free)
-    struct flow *f =
+    DEFER(flow_free) struct flow *f =
         flow_of(FLOW_HEAD "用途: 采集\n人工分钟: 12\n参数: [号]\n结果: [表]\n"
                           "步骤:\n- 填写: {合同编号: '${号}'}\n- 读表: [甲]\n  存为: 表\n");
     assert_int_equal(f->steps->count, 2);

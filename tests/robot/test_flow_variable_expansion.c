@@ -5,8 +5,8 @@
 
 static void becomes(const char *text, const char *wanted)
 {
-    DEFER(json_unref)
-    json_t *vars = json_of("{\"甲\":{\"乙\":[{\"丙\":\"值\"},7]},\"空\":\"\",\"真\":true}");
+    DEFER(json_unref) json_t *vars =
+        json_of("{\"甲\":{\"乙\":[{\"丙\":\"值\"},7]},\"空\":\"\",\"真\":true}");
     DEFER(json_unref) json_t  *found = NULL;
     DEFER(buf_fini) struct buf why = {0};
     assert_ok(flow_expand_variables_in_text(vars, bytes_str(text), &found, &why));
@@ -33,7 +33,7 @@ static void names_become_their_values(void **)
 static void a_value_is_not_looked_into(void **)
 {
     DEFER(json_unref) json_t *vars = json_of("{\"页\":\"${账号.密码}\",\"账号\":{\"密码\":\"x\"}}");
-    DEFER(json_unref) json_t  *found = NULL;
+    DEFER(json_unref) json_t *found = NULL;
     DEFER(buf_fini) struct buf why = {0};
     assert_ok(flow_expand_variables_in_text(vars, BYTES_LIT("看 ${页}"), &found, &why));
     assert_string_equal(json_string_value(found), "看 ${账号.密码}");
@@ -49,8 +49,8 @@ static void a_value_is_neither_a_name_nor_a_selector(void **)
                {"查|${乙}", "查| css=#c"},
                {"看${乙}", "看css=#c"},
                {"${丙}|${无?}", "LS1|"}};
-    DEFER(json_unref)
-    json_t *vars = json_of("{\"甲\":\"一|css=#b\",\"乙\":\"css=#c\",\"丙\":\"LS1\"}");
+    DEFER(json_unref) json_t *vars =
+        json_of("{\"甲\":\"一|css=#b\",\"乙\":\"css=#c\",\"丙\":\"LS1\"}");
     for (size_t i = 0; i < COUNT_OF(all); i++) {
         DEFER(json_unref) json_t  *found = NULL;
         DEFER(buf_fini) struct buf why = {0};
@@ -61,7 +61,7 @@ static void a_value_is_neither_a_name_nor_a_selector(void **)
 
 static void what_has_no_value_is_named(void **)
 {
-    static const char *const names[] = {"${无}", "${甲.乙}", "${表.2}", "${表.x}", "${表.-1}"};
+    static const char *const  names[] = {"${无}", "${甲.乙}", "${表.2}", "${表.x}", "${表.-1}"};
     DEFER(json_unref) json_t *vars = json_of("{\"甲\":\"1\",\"表\":[1,2]}");
     for (size_t i = 0; i < COUNT_OF(names); i++) {
         json_t                    *found = NULL;

@@ -17,12 +17,11 @@ static struct label_dictionary *words_of(const char *text)
 
 static void a_thing_has_all_its_names_in_order(void **)
 {
-    DEFER(label_dictionary_free)
-    struct label_dictionary *w =
+    DEFER(label_dictionary_free) struct label_dictionary *w =
         words_of("查询: [检索, 搜索]\n性别: []\n金额: {又叫: [额], 类型: 金额}\n");
-    DEFER(json_unref)
-    json_t *all = label_dictionary_list_synonyms(w, BYTES_LIT("查询|css=#go|别的"));
-    char   *text = json_dumps(all, JSON_COMPACT);
+    DEFER(json_unref) json_t *all =
+        label_dictionary_list_synonyms(w, BYTES_LIT("查询|css=#go|别的"));
+    char *text = json_dumps(all, JSON_COMPACT);
     assert_string_equal(text, "[\"查询\",\"检索\",\"搜索\",\"css=#go\",\"别的\"]");
     free(text);
     assert_int_equal(label_dictionary_entry_count(w), 3);

@@ -134,9 +134,9 @@ static void days_are_written_one_way(void **)
 /* The system's own list goes before ours, and only the part of it that is about this field. */
 static void codes_mean_what_their_system_says(void **)
 {
-    DEFER(json_unref)
-    json_t *codes = json_pack("[{s:s,s:s,s:s},{s:s,s:s,s:s}]", "参数类别", "五级分类", "代码", "2",
-                              "含义", "关注", "参数类别", "贷款状态", "代码", "2", "含义", "呆滞");
+    DEFER(json_unref) json_t *codes =
+        json_pack("[{s:s,s:s,s:s},{s:s,s:s,s:s}]", "参数类别", "五级分类", "代码", "2", "含义",
+                  "关注", "参数类别", "贷款状态", "代码", "2", "含义", "呆滞");
     becomes("状态", "贷款状态", "2", codes, "呆滞", NORMALISE_DONE);
     becomes("状态", "贷款状态", "2", NULL, "逾期", NORMALISE_DONE);
     becomes("状态", "贷款状态", "逾期", codes, "逾期", NORMALISE_DONE);
@@ -147,8 +147,8 @@ static void codes_mean_what_their_system_says(void **)
 
 static void traditional_and_wide_characters_are_read(void **)
 {
-    DEFER(json_unref)
-    json_t *codes = json_pack("[{s:s,s:s,s:s}]", "参数类别", "狀態", "代码", "8", "含义", "核銷");
+    DEFER(json_unref) json_t *codes =
+        json_pack("[{s:s,s:s,s:s}]", "参数类别", "狀態", "代码", "8", "含义", "核銷");
     becomes("日期", "日", "２０２６年３月５號", NULL, "2026-03-05", NORMALISE_DONE);
     becomes("日期", "日", "二〇二六年三月五日", NULL, "二〇二六年三月五日", NORMALISE_UNRECOGNISED);
     becomes("金额", "餘額", "人民幣１２．５萬圓", NULL, "125000.00", NORMALISE_DONE);
@@ -162,8 +162,8 @@ static void traditional_and_wide_characters_are_read(void **)
 
 static void a_line_may_be_a_code(void **)
 {
-    DEFER(json_unref)
-    json_t *codes = json_pack("[{s:s,s:s,s:s}]", "参数类别", "状态", "代码", "-", "含义", "冲正");
+    DEFER(json_unref) json_t *codes =
+        json_pack("[{s:s,s:s,s:s}]", "参数类别", "状态", "代码", "-", "含义", "冲正");
     becomes("代码", "代码", "-", NULL, "-", NORMALISE_DONE);
     becomes("状态", "状态", "-", codes, "冲正", NORMALISE_DONE);
     becomes("状态", "状态", "-", NULL, "", NORMALISE_DONE);

@@ -45,21 +45,21 @@ static void assert_lacks(const struct buf *text, const char *part)
 
 static void the_sign_is_of_the_first_page_and_not_of_the_sign_in_page(void **)
 {
-    DEFER(recording_fini)
-    struct recording r = record_loan("[" SIGNS("{`name`:`门户`,`words`:[`门户`]}") LOG_IN SIGNS(
-        SEEK) SIGNS(SEEK "," LEAVE) CLICK("台账") SIGNS("{`name`:`后来`,`words`:[`后来`]}") "{}]");
+    DEFER(recording_fini) struct recording r = record_loan(
+        "[" SIGNS("{`name`:`门户`,`words`:[`门户`]}") LOG_IN SIGNS(SEEK) SIGNS(SEEK "," LEAVE)
+            CLICK("台账") SIGNS("{`name`:`后来`,`words`:[`后来`]}") "{}]");
     assert_has(&r.text, "  - 点击: 登录\n  - 等待: 签退\n");
-    DEFER(recording_fini)
-    struct recording none = record_loan("[" LOG_IN SIGNS(SEEK) CLICK("台账") "{}]");
+    DEFER(recording_fini) struct recording none =
+        record_loan("[" LOG_IN SIGNS(SEEK) CLICK("台账") "{}]");
     assert_lacks(&none.text, "等待");
     assert_has(&none.report, "登录后未校验是否成功");
 }
 
 static void a_wrong_password_is_not_tried_with_each_captcha(void **)
 {
-    DEFER(recording_fini)
-    struct recording r = record_loan("[{`act`:`captcha`,`name`:`验证码`}," PASSWORD ENTER(
-        "密码错误五次将被锁定") SIGNS(LEAVE) CLICK("台账") "{}]");
+    DEFER(recording_fini) struct recording r =
+        record_loan("[{`act`:`captcha`,`name`:`验证码`}," PASSWORD ENTER("密码错误五次将被锁定")
+                        SIGNS(LEAVE) CLICK("台账") "{}]");
     assert_has(&r.text, "    直到: {看到: 签退}\n");
     assert_has(&r.text, "      - 等待: 签退\n        可没有: 是\n"
                         "      - 如果: {没看到: 签退, 看到: 密码不正确|密码不对|密码有误}\n"
@@ -70,9 +70,9 @@ static void a_wrong_password_is_not_tried_with_each_captcha(void **)
  * is forgotten, what was read is not. */
 static void what_a_sign_in_followed_shows_a_lost_session(void **)
 {
-    DEFER(recording_fini)
-    struct recording r = record_loan("[" LOG_IN LOST("登录超时") CLICK("台账") OWN("甲") CLICK(
-        "白点") LOST("被迫下线") CLICK("重新登录") LOG_IN CLICK("押品") OWN("乙") "{}]");
+    DEFER(recording_fini) struct recording r =
+        record_loan("[" LOG_IN LOST("登录超时") CLICK("台账") OWN("甲") CLICK("白点")
+                        LOST("被迫下线") CLICK("重新登录") LOG_IN CLICK("押品") OWN("乙") "{}]");
     assert_has(&r.text, "会话失效: [被迫下线, 会话已超时, 会话失效, 登录已失效, 登录已过期]\n");
     assert_has(&r.text, "    存为: 台账\n  - 关闭窗口:\n  - 点击: 押品\n");
     assert_has(&r.report, "出现“被迫下线”时重新登录");
@@ -88,8 +88,8 @@ static void what_a_sign_in_followed_shows_a_lost_session(void **)
 
 static void what_the_bank_reads_bears_its_names(void **)
 {
-    DEFER(recording_fini)
-    struct recording r = record_loan("[" SEARCH CLICK("担保信息") GUARANTORS "{}]");
+    DEFER(recording_fini) struct recording r =
+        record_loan("[" SEARCH CLICK("担保信息") GUARANTORS "{}]");
     assert_has(&r.text, "结果: [担保]\n");
     assert_has(&r.text, "  - 读表: [担保人姓名, 证件类型, 证件号码, 电话, 地址]\n"
                         "    必有: [担保人姓名]\n");
@@ -120,8 +120,7 @@ static void what_only_resembles_it_does_not(void **)
 
 static void what_is_left_to_a_person_is_told_with_its_line(void **)
 {
-    DEFER(recording_fini)
-    struct recording r =
+    DEFER(recording_fini) struct recording r =
         record_loan("[" SEARCH "{`act`:`click`,`name`:`详情`,`heads`:`甲|乙`}," CONTRACT "{}]");
     assert_has(&r.text, "    必有: [借款人, 贷款余额]\n    可缺: [信用代码, 法定代表人, 保证人]\n"
                         "    核对: {合同编号: '${合同编号}'}\n    存为: 合同\n");
@@ -151,8 +150,7 @@ static void the_list_of_codes_is_read_once_for_a_session(void **)
 
 static void a_list_that_was_passed_is_not_read_on_the_way_back(void **)
 {
-    DEFER(recording_fini)
-    struct recording r = record_loan(
+    DEFER(recording_fini) struct recording r = record_loan(
         "[" SEARCH "{`act`:`tick`,`near`:`${合同编号}`,`heads`:`甲|乙`}," CLICK("详情") OWN("丙")
             CLICK("返回") VIEW("读表", "`names`:[`甲`],`heads`:`甲|乙`") "{}]");
     assert_has(&r.text, "结果: [详情]\n");
@@ -164,9 +162,8 @@ static void a_list_that_was_passed_is_not_read_on_the_way_back(void **)
 
 static void a_list_of_loans_is_not_taken_for_their_notes(void **)
 {
-    DEFER(recording_fini)
-    struct recording r = record_loan("[" SEARCH LOANS("`isUsed`:true,") OPEN_LOAN CLICK("借据信息")
-                                         LOANS("") CLICK("其他") OWN("甲") "{}]");
+    DEFER(recording_fini) struct recording r = record_loan("[" SEARCH LOANS(
+        "`isUsed`:true,") OPEN_LOAN CLICK("借据信息") LOANS("") CLICK("其他") OWN("甲") "{}]");
     assert_lacks(&r.text, "存为: 借据");
 }
 
@@ -183,8 +180,8 @@ static void the_files_of_a_list_are_one_step(void **)
                 EVERY_ROW);
     assert_flow(FLOW_COLLECT, "{}", "[" ROW_LINK(0) ROW_LINK(1) FILE_COMES FILE_COMES "{}]",
                 EVERY_ROW);
-    DEFER(recording_fini)
-    struct recording alike = record_loan("[" ROW_LINK(0) FILE_COMES NAMELESS(1) FILE_COMES "{}]");
+    DEFER(recording_fini) struct recording alike =
+        record_loan("[" ROW_LINK(0) FILE_COMES NAMELESS(1) FILE_COMES "{}]");
     assert_has(&alike.text, EVERY_ROW);
     assert_lacks(&alike.text, "只取首行");
     assert_lacks(&alike.report, "未能录制");
@@ -200,9 +197,9 @@ static void the_files_of_a_list_are_one_step(void **)
 /* The second one whom the person opens is a firm. */
 static void one_customer_stands_for_each(void **)
 {
-    DEFER(recording_fini)
-    struct recording r = record_loan("[" SEARCH PERSON("韩立冬") FILE_OF("`性别`") CLICK(
-        "押品") OWN("甲") CLICK("返回") SEARCH PERSON("立冬商行") FILE_OF("`信用代码`") "{}]");
+    DEFER(recording_fini) struct recording r =
+        record_loan("[" SEARCH PERSON("韩立冬") FILE_OF("`性别`") CLICK("押品") OWN("甲")
+                        CLICK("返回") SEARCH PERSON("立冬商行") FILE_OF("`信用代码`") "{}]");
     assert_has(&r.text, "结果: [客户]\n");
     assert_has(&r.text, "  - 逐个: ${名单}\n    叫: 一位\n    步骤:\n"
                         "      - 如果: {有: '${客户?}'}\n        那么:\n          - 关闭窗口:\n");
@@ -258,17 +255,17 @@ static void a_submission_of_another_name_is_no_preparation(void **)
 
 static void a_click_that_changes_data_is_told(void **)
 {
-    DEFER(recording_fini)
-    struct recording r = record_loan("[" TYPE("甲") SUBMIT("提交") SEND OWN("乙") "{}]");
+    DEFER(recording_fini) struct recording r =
+        record_loan("[" TYPE("甲") SUBMIT("提交") SEND OWN("乙") "{}]");
     assert_has(&r.report, "“发送催收函”可能会改动");
     assert_lacks(&r.report, "“提交”可能会");
 }
 
 static void an_action_that_no_step_says_is_told(void **)
 {
-    DEFER(recording_fini)
-    struct recording r = record_loan("[" SEARCH "{`act`:`dropped`,`why`:`点击整行`},"
-                                     "{`act`:`download`}," OWN("乙") "{}]");
+    DEFER(recording_fini) struct recording r =
+        record_loan("[" SEARCH "{`act`:`dropped`,`why`:`点击整行`},"
+                    "{`act`:`download`}," OWN("乙") "{}]");
     assert_has(&r.report, "以下操作未能录制");
     assert_has(&r.report, "点击整行");
     assert_has(&r.text, "点击: 查询");
@@ -280,9 +277,8 @@ static void an_action_that_no_step_says_is_told(void **)
 
 static void on_a_strange_page_all_that_the_bank_needs_is_demanded(void **)
 {
-    DEFER(recording_fini)
-    struct recording r = record_loan("[" SEARCH CLICK("清偿流水")
-                                         VIEW("读表", MODEL("还款", "true", "", STRANGE)) "{}]");
+    DEFER(recording_fini) struct recording r = record_loan(
+        "[" SEARCH CLICK("清偿流水") VIEW("读表", MODEL("还款", "true", "", STRANGE)) "{}]");
     assert_has(&r.text, "必有: [还款日期, 交易类型, 还本, ");
 }
 

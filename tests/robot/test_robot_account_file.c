@@ -70,8 +70,8 @@ static void what_yaml_would_change_is_refused(void **)
 static void values_may_stand_one_below_the_other(void **)
 {
     DEFER(buf_fini) struct buf why = {0};
-    DEFER(json_unref)
-    json_t *values = account_of("地址:   http://a/ # 台账\n用户名: 甲\n密码:   Ab12\n", &why);
+    DEFER(json_unref) json_t  *values =
+        account_of("地址:   http://a/ # 台账\n用户名: 甲\n密码:   Ab12\n", &why);
     assert_non_null(values);
     assert_string_equal(json_string_value(json_object_get(values, "密码")), "Ab12");
     assert_string_equal(json_string_value(json_object_get(values, "地址")), "http://a/");
@@ -87,7 +87,7 @@ static void other_addresses_must_be_addresses(void **)
         assert_non_null(strstr((const char *)why.p, "http://"));
     }
     DEFER(buf_fini) struct buf why = {0};
-    DEFER(json_unref) json_t *values = account_of("其他地址: http://a:8080 https://b/x\n", &why);
+    DEFER(json_unref) json_t  *values = account_of("其他地址: http://a:8080 https://b/x\n", &why);
     assert_non_null(values);
 }
 

@@ -114,11 +114,11 @@ static json_t *address_row(const char *sort, const char *text, const char *on, c
 static void the_newest_address_in_force_holds(void **)
 {
     DEFER(suit_term_translations_free) struct suit_term_translations *t = own_terms();
-    DEFER(json_unref)
-    json_t *rows = json_pack("[o, o, o, o]", address_row("通讯地址", "甲", "2024-01-01", "有效"),
-                             address_row("通訊地址", "乙", "2025-06-01", "有效"),
-                             address_row("通讯地址", "丙", "2026-01-01", "历史"),
-                             address_row("户籍地址", "丁", "2026-02-01", "有效"));
+    DEFER(json_unref) json_t                                         *rows =
+        json_pack("[o, o, o, o]", address_row("通讯地址", "甲", "2024-01-01", "有效"),
+                  address_row("通訊地址", "乙", "2025-06-01", "有效"),
+                  address_row("通讯地址", "丙", "2026-01-01", "历史"),
+                  address_row("户籍地址", "丁", "2026-02-01", "有效"));
     const json_t *lives = suit_choose_customer_address(t, "经常居住地", rows);
     assert_string_equal(json_string_value(json_object_get(lives, "详细地址")), "乙");
     const json_t *home = suit_choose_customer_address(t, "户籍所在地", rows);

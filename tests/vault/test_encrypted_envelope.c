@@ -17,7 +17,7 @@ static void seal_texts(struct buf *file, size_t ends[4])
 {
     DEFER(envelope_free) struct envelope *e = NULL;
     const struct envelope_recipients      to = {
-             2, {make_key("first", KEY_BACKUP), make_key("second", KEY_BACKUP)}, vault};
+        2, {make_key("first", KEY_BACKUP), make_key("second", KEY_BACKUP)}, vault};
     assert_ok(envelope_begin_encryption(&to, "trial", "of today", &e, file));
     ends[0] = file->n;
     for (size_t i = 0; i < COUNT_OF(texts); i++) {

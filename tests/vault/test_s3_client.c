@@ -56,12 +56,12 @@ static void a_doubtful_page_is_not_the_last(void **)
 {
     DEFER(buf_fini) struct buf seen = {0};
     const struct bytes         pages[] = {
-                {0},
-                PAGE(""),
-                PAGE("<IsTruncated>true</IsTruncated><NextMarker>of version 1</NextMarker>"),
-                PAGE(LAST "<Contents><Key>without a time</Key></Contents>"),
-                BYTES_LIT("<ListBucketResult>" LAST),
-                BYTES_LIT("<!DOCTYPE a><ListBucketResult>" LAST "</ListBucketResult>"),
+        {0},
+        PAGE(""),
+        PAGE("<IsTruncated>true</IsTruncated><NextMarker>of version 1</NextMarker>"),
+        PAGE(LAST "<Contents><Key>without a time</Key></Contents>"),
+        BYTES_LIT("<ListBucketResult>" LAST),
+        BYTES_LIT("<!DOCTYPE a><ListBucketResult>" LAST "</ListBucketResult>"),
     };
     for (size_t i = 0; i < COUNT_OF(pages); i++)
         assert_int_equal(turn_page(pages[i], &(struct s3_cursor){0}, &seen), GZ_MALFORMED);

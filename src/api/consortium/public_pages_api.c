@@ -183,25 +183,24 @@ static enum gz_err read_stored_member_directory(const struct bank *bank, json_t 
 }
 
 static enum gz_err get_organisation_names(struct public_pages_api *p, const struct http_request *,
-                                          struct http_reply *reply)
+                                          struct http_reply       *reply)
 {
     DEFER(json_unref) json_t *stored = NULL;
     /* Reads the organisations' names from the database. If that fails, the pages show identifiers
      * in place of names. */
     if (p->directory == NULL) (void)!read_stored_member_directory(p->bank, &stored);
     const json_t *names = json_object_get(stored != NULL ? stored : p->directory, "member_names");
-    DEFER(json_unref)
-    json_t    *j = json_pack("{s:s%, s:O*}", "name", p->organisation_name.p, p->organisation_name.n,
-                             "member_names", names);
-    const bool is_bank = p->directory == NULL;
-    const struct bytes self_signer = log_self_signer(p->bank->log);
+    DEFER(json_unref) json_t *j = json_pack("{s:s%, s:O*}", "name", p->organisation_name.p,
+                                            p->organisation_name.n, "member_names", names);
+    const bool                is_bank = p->directory == NULL;
+    const struct bytes        self_signer = log_self_signer(p->bank->log);
     if (is_bank && self_signer.n > 0) json_member_set(j, "self_signer", self_signer);
     return reply_with_json(reply, j);
 }
 
-static enum gz_err get_log_verification_policy(struct public_pages_api   *p,
+static enum gz_err get_log_verification_policy(struct public_pages_api *p,
                                                const struct http_request *,
-                                               struct http_reply         *reply)
+                                               struct http_reply *reply)
 {
     TRY(policy_of_log_write(p->bank->log, p->bank->origin, p->bank->policy_text, &reply->body));
     reply->status = 200;
@@ -225,7 +224,7 @@ static const char *chain_state_name(enum log_state state, bool is_paused)
 }
 
 static enum gz_err get_public_chain_state(struct public_pages_api *p, const struct http_request *,
-                                          struct http_reply *reply)
+                                          struct http_reply       *reply)
 {
     struct log_service      *log = p->bank->log;
     struct checkpoint_store *store = log_service_checkpoints(log);
@@ -238,9 +237,8 @@ static enum gz_err get_public_chain_state(struct public_pages_api *p, const stru
     log_service_status(log, &status);
     log_service_publish_times(log, &times);
     if (p->bank->members != NULL) member_watch_get(p->bank->members, &members);
-    const uint64_t size = status.published_size;
-    DEFER(json_unref)
-    json_t *j = JSON_OBJECT_OF(
+    const uint64_t            size = status.published_size;
+    DEFER(json_unref) json_t *j = JSON_OBJECT_OF(
         PUT("origin", p->bank->origin), PUT("state", chain_state_name(status.state, held)),
         PUT("is_held", (bool)((int)held)), PUT("size", size),
         PUT("waiting", (json_int_t)(status.size > size ? status.size - size : 0)),
@@ -345,9 +343,9 @@ enum gz_err public_pages_api_handle_request(void *ctx, const struct http_request
     TRY(page_add_security_headers(reply, "no-cache"));
     TRY(route_enter(AT_PUBLIC_PAGES, r, ROLE_NOBODY, &found));
     struct page_call call = {.request = r, .now = clock_now(), .reply = reply};
-    DEFER(request_limit_check_fini)
-    struct request_limit_check budget = {AT_PUBLIC_PAGES, NULL, &call, .kind = found.route->budget};
-    const enum gz_err          e = request_limits_admit(&budget);
+    DEFER(request_limit_check_fini) struct request_limit_check budget = {
+        AT_PUBLIC_PAGES, NULL, &call, .kind = found.route->budget};
+    const enum gz_err e = request_limits_admit(&budget);
     if (e != GZ_OK) return e == GZ_DENIED ? GZ_OK : e;
     for (size_t i = 0; i < COUNT_OF(rows); i++)
         if (route_is(found.route, rows[i].route)) return rows[i].get(ctx, r, reply);

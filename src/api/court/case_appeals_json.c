@@ -63,7 +63,7 @@ json_t *appeals_for_staff_json(const struct case_with_defendants *c)
     }
     const struct appeal_citation cited = decoded_suit_cite_appeal(&c->decoded);
     const struct docket_entry   *decision = court_case_find_entry_since_decision(
-          &c->decoded.status.progress, DOCKET_BIT(APPEAL_DECISION), 0);
+        &c->decoded.status.progress, DOCKET_BIT(APPEAL_DECISION), 0);
     json_t *paper = decision == NULL ? NULL : docket_paper_page_appeal_json(decision->paper_says);
     return JSON_OBJECT_OF(
         PUT("stage", appeal_stage_name(s.stage)), PUT_IF_ANY("paper", paper),

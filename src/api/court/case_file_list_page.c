@@ -145,16 +145,15 @@ static enum gz_err get_case_download_zip(void *ctx, struct page_call *call, json
     return send_zip(&zip, buf_bytes(&name), call->reply);
 }
 
-static enum gz_err get_plaintiff_loan_records_zip(void *ctx, struct page_call *call,
-                                                  json_t **)
+static enum gz_err get_plaintiff_loan_records_zip(void *ctx, struct page_call *call, json_t **)
 {
     const struct court_staff_api_context           *s = ctx;
     DEFER(streaming_zip_free) struct streaming_zip *zip = NULL;
     DEFER(filing_row_fini) struct filing_row        suit = {0};
     DEFER(buf_fini) struct buf                      file_name = {0};
     const struct bytes                              name = {
-                                     call->path_values[0].p,
-                                     call->path_values[0].n + 1 + call->path_values[1].n,
+        call->path_values[0].p,
+        call->path_values[0].n + 1 + call->path_values[1].n,
     };
     DB_SESSION(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_for_request(s, db, call);
@@ -181,11 +180,11 @@ static enum gz_err post_confirm_files_imported(void *ctx, struct page_call *call
 static enum gz_err get_cases_with_files_to_import(void *ctx, struct page_call *call,
                                                   json_t **answer)
 {
-    const struct court_staff_api_context *s = ctx;
-    DEFER(wiped_buf_fini) struct buf      text = {0};
-    DEFER(top_n_rows_fini)
-    struct top_n_rows       rows = {.max = list_row_limit(call, CASE_LIST_GROUP_MAX)};
-    struct cached_case_task step;
+    const struct court_staff_api_context    *s = ctx;
+    DEFER(wiped_buf_fini) struct buf         text = {0};
+    DEFER(top_n_rows_fini) struct top_n_rows rows = {.max =
+                                                         list_row_limit(call, CASE_LIST_GROUP_MAX)};
+    struct cached_case_task                  step;
     DB_SESSION(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_for_request(s, db, call);
     TRY(case_file_import_tasks_write_rows(&d, &text));
@@ -246,8 +245,8 @@ static enum gz_err handle_case_file_list_request(void *ctx, struct page_call *ca
     const struct court_staff_api_context    *s = ctx;
     DEFER(filing_row_fini) struct filing_row suit = {0};
     const struct bytes                       name = {
-                              call->path_values[0].p,
-                              call->path_values[0].n + 1 + call->path_values[1].n,
+        call->path_values[0].p,
+        call->path_values[0].n + 1 + call->path_values[1].n,
     };
     DB_SESSION_KEEPING_READS(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_for_request(s, db, call);

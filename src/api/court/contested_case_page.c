@@ -68,8 +68,8 @@ static json_t *evidence_objections_json(const struct case_defendant *d, int evid
     json_t *list = json_array();
     for (size_t i = 0; i < d->papers_n; i++) {
         const struct submitted_document_content *content = &d->papers[i].content;
-        char   points[sizeof "真实性、合法性、关联性"] = "";
-        size_t n = 0;
+        char                                     points[sizeof "真实性、合法性、关联性"] = "";
+        size_t                                   n = 0;
         if (d->papers[i].machine_state.kind != PARTY_PAPER_DISPUTE ||
             content->evidence_item != evidence_number)
             continue;

@@ -349,7 +349,7 @@ static enum gz_err post_staff_action_on_defendant(void *ctx, struct page_call *c
     DB_SESSION(db, s->court->records->pool);
     const struct court_staff_context d = staff_context_for_request(s, db, call);
     struct defendant_action_request  o = {
-         .party_position = parse_number_or_zero(call->path_values[2]), .body = call->body};
+        .party_position = parse_number_or_zero(call->path_values[2]), .body = call->body};
     char    code[PARTY_CODE_SIZE] = "";
     int64_t paper = 0;
     TRY(find_suit_id(&d, call, &o.suit_id));

@@ -504,8 +504,7 @@ static enum gz_err post_defendant_document(void *ctx, struct page_call *call, js
 static enum gz_err post_withdraw_document(void *ctx, struct page_call *call, json_t **)
 {
     PARTY_CALL(SERVICE_REQUIRED);
-    DEFER(json_unref)
-    json_t *body =
+    DEFER(json_unref) json_t *body =
         json_pack("{s:s, s:I}", "act", "take_back", "paper", (json_int_t)number_in_path(call));
     const struct defendant_action_request order = build_party_action_request(&p, body);
     return defendant_action_run(&p.desk, &order, NULL, &call->why);

@@ -114,8 +114,7 @@ static enum gz_err store_small_files(struct filing_api_call *c, const struct sma
     return json_add_text(answer, response);
 }
 
-enum gz_err court_post_small_files(void *, const struct http_request *r,
-                                   struct http_reply *reply)
+enum gz_err court_post_small_files(void *, const struct http_request *r, struct http_reply *reply)
 {
     DEFER(filing_api_call_close_db) struct filing_api_call *c = NULL;
     DEFER(small_files_fini) struct small_files              files = {0};

@@ -27,8 +27,7 @@ enum gz_err court_get_openapi_document(void *, const struct http_request *,
     return reply_with_content(reply, "application/json", court_documents[DOCUMENT].content);
 }
 
-enum gz_err court_get_api_docs_page(void *, const struct http_request *,
-                                    struct http_reply *reply)
+enum gz_err court_get_api_docs_page(void *, const struct http_request *, struct http_reply *reply)
 {
     return reply_with_content(reply, "text/html; charset=utf-8", court_documents[PAGE].content);
 }

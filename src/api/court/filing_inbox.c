@@ -267,9 +267,9 @@ static enum gz_err write_inbox_rows(struct inbox_search_results *l, struct buf *
 enum gz_err court_inbox_write_json(const struct court_staff_context *d,
                                    const struct inbox_search *s, struct buf *out)
 {
-    DEFER(inbox_search_results_fini)
-    struct inbox_search_results l = {.lister.desk = *d, .search = s};
-    const struct bytes          court = permission_requester_unit(&d->permit);
+    DEFER(inbox_search_results_fini) struct inbox_search_results l = {.lister.desk = *d,
+                                                                      .search = s};
+    const struct bytes court = permission_requester_unit(&d->permit);
     TRY(suit_search_normalise(s->text, &l.normalised_search_text));
     TRY(suit_list_context_begin(&l.lister, court));
     TRY(s->view == VIEW_TOLD ? list_filings_with_lost_docket_entry(

@@ -36,13 +36,13 @@ static enum gz_err process_filing_batch(struct filing_api_call *c, enum filing_m
 {
     const struct court                                    *court = c->api_state->options.court;
     DEFER(evidence_verifier_fini) struct evidence_verifier gate = {0};
-    DEFER(filing_check_context_fini)
-    struct filing_check_context b = {.court = court,
-                                     .db = c->db,
-                                     .verifier = &gate,
-                                     .organisation = bytes_str(filing_api_caller_name(c)),
-                                     .filer = &c->filer,
-                                     .now = clock_now()};
+    DEFER(filing_check_context_fini) struct filing_check_context b = {
+        .court = court,
+        .db = c->db,
+        .verifier = &gate,
+        .organisation = bytes_str(filing_api_caller_name(c)),
+        .filer = &c->filer,
+        .now = clock_now()};
     /* The limitation period depends on the time of receipt, so the clock must be trusted. */
     if (!witness_clock_is_trusted(court->records->clock)) return GZ_BUSY;
     if (mode == FILING_SUBMIT && signer_is_down(court->records->receipt_signer)) return GZ_BUSY;

@@ -68,8 +68,7 @@ static enum gz_err load_chosen_cases(const struct court_staff_api_context *s,
                                      &call->why);
 }
 
-static enum gz_err post_download_judgment_drafts_zip(void *ctx, struct page_call *call,
-                                                     json_t **)
+static enum gz_err post_download_judgment_drafts_zip(void *ctx, struct page_call *call, json_t **)
 {
     const struct court_staff_api_context                        *s = ctx;
     DEFER(cases_heard_together_fini) struct cases_heard_together sitting = {0};
@@ -96,8 +95,7 @@ static enum gz_err enter_stamped_judgment_in_docket(struct court_staff_api_conte
     DEFER(json_unref) json_t  *status = NULL;
     DEFER(buf_fini) struct buf name = {0};
     const json_t              *on = json_object_get(call->body, "on");
-    DEFER(json_unref)
-    json_t *docket_fields = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t  *docket_fields = JSON_OBJECT_OF(
         PUT("code", "decision"), PUT("result", "judgment"),
         PUT_IF_ANY("on", judged->reported_on.year != 0 ? json_of_date(judged->reported_on)
                                                        : json_deep_copy(on)),

@@ -28,8 +28,8 @@ static enum gz_err load_judgment_page_context(const struct court *court, struct 
 {
     DEFER(filing_row_fini) struct filing_row suit = {0};
     const struct bytes                       name = {
-                              call->path_values[0].p,
-                              call->path_values[0].n + 1 + call->path_values[1].n,
+        call->path_values[0].p,
+        call->path_values[0].n + 1 + call->path_values[1].n,
     };
     out->desk = (struct court_staff_context){
         court, db, call->who, account_build_permission_request(&call->who, call->permit.act),

@@ -17,8 +17,7 @@ static enum gz_err reply_whether_loan_records_are_complete(
     for (const struct loan_record_group *m = a->matters.all; m < a->matters.all + a->matters.n; m++)
         TRY(json_append(
             matters, JSON_OBJECT_OF(PUT("matter", m->handle), PUT("seq", m->delivered_until_seq))));
-    DEFER(json_unref)
-    json_t *answer =
+    DEFER(json_unref) json_t *answer =
         JSON_OBJECT_OF(PUT("result", completeness_verdict_name(a->completeness.verdict)),
                        PUT_IF_ANY("as_of", json_of_date_unless_unset(a->completeness.as_of)),
                        PUT("matters", json_incref(matters)));
@@ -46,8 +45,7 @@ static enum gz_err refuse_records_upload(const struct http_request *r, enum gz_e
     return filing_api_refuse_for_error(r, e, reply);
 }
 
-enum gz_err court_post_loan_records(void *, const struct http_request *r,
-                                    struct http_reply *reply)
+enum gz_err court_post_loan_records(void *, const struct http_request *r, struct http_reply *reply)
 {
     DEFER(filing_api_call_close_db) struct filing_api_call *c = NULL;
     DEFER(buf_fini) struct buf                              why = {0};
@@ -57,8 +55,8 @@ enum gz_err court_post_loan_records(void *, const struct http_request *r,
     if (c == NULL) return GZ_OK;
     if (!media_type_is(http_header(r, "Content-Type"), "application/json"))
         return filing_api_refuse(r, COURT_MEDIA_TYPE, "application/json", reply);
-    DEFER(json_unref)
-    json_t *body = json_loadb((const char *)c->body.p, c->body.n, JSON_REJECT_DUPLICATES, NULL);
+    DEFER(json_unref) json_t *body =
+        json_loadb((const char *)c->body.p, c->body.n, JSON_REJECT_DUPLICATES, NULL);
     const struct bytes about = json_member_bytes(body, "about");
     if (about.n == 0 || text_from_hex(json_member_bytes(body, "sm3"), zip.b, HASH_SIZE) != GZ_OK)
         return filing_api_refuse(r, COURT_PARAMETER,

@@ -76,7 +76,7 @@ json_t *operative_part_view_json(const struct decoded_suit *c, const struct oper
 {
     const bool is_doubted = c->status.part_differs_since.year != 0 ||
                             correcting_ruling_outdates_part(&c->status.progress.docket);
-    json_t *liable = json_array(), *instalments = json_array();
+    json_t    *liable = json_array(), *instalments = json_array();
     POOL_EACH(one, p->liable)
         if (defendant_number == 0 || one->party_number == defendant_number)
             json_array_append_new(

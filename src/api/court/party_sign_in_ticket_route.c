@@ -16,8 +16,8 @@ enum gz_err court_post_sign_in_ticket(void *, const struct http_request *r,
     if (c == NULL) return GZ_OK;
     if (!media_type_is(http_header(r, "Content-Type"), "application/json"))
         return filing_api_refuse(r, COURT_MEDIA_TYPE, "application/json", reply);
-    DEFER(json_unref)
-    json_t *body = json_loadb((const char *)c->body.p, c->body.n, JSON_REJECT_DUPLICATES, NULL);
+    DEFER(json_unref) json_t *body =
+        json_loadb((const char *)c->body.p, c->body.n, JSON_REJECT_DUPLICATES, NULL);
     const struct court_staff_context desk = {c->api_state->options.court, c->db,
                                              .now = clock_now()};
     const enum gz_err                e = party_sign_in_ticket_issue(&desk, body, ticket, &why);

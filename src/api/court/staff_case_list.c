@@ -133,8 +133,7 @@ enum gz_err case_list_by_next_step(const struct court_staff_context *d, size_t g
     DEFER(case_list_builder_fini) struct case_list_builder g = {.lister.desk = *d};
     TRY(sort_cases_into_groups(&g, group_max, 1));
     TRY(g.is_judge ? add_defendant_requests_awaiting_ruling(&g) : add_case_file_import_tasks(&g));
-    DEFER(json_unref)
-    json_t *answer =
+    DEFER(json_unref) json_t *answer =
         json_pack("{s:I, s:I}", "today", g.hearings_today, "to_judge",
                   (json_int_t)g.rows[CASES_JOINT_HEARING_FIRST + HEARING_STAGE_HEARD].total);
     TRY(json_put(answer, "to_import", json_integer(g.import_tasks_n)));

@@ -157,10 +157,10 @@ static enum gz_err add_file_format_details(const struct mapping *m, const char *
                                            json_t *answer)
 {
     if (m == NULL) return GZ_OK;
-    const char *text = m->charset == CHARSET_UTF8 ? "UTF-8" : "GB 18030";
-    DEFER(json_unref)
-    json_t *facts = json_pack("{s:s%, s:s}", "source", m->source.p, m->source.n, "charset",
-                              is_xlsx_file_name(name) ? "Excel 工作簿" : text);
+    const char               *text = m->charset == CHARSET_UTF8 ? "UTF-8" : "GB 18030";
+    DEFER(json_unref) json_t *facts =
+        json_pack("{s:s%, s:s}", "source", m->source.p, m->source.n, "charset",
+                  is_xlsx_file_name(name) ? "Excel 工作簿" : text);
     return facts != NULL && json_object_update(answer, facts) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -174,8 +174,7 @@ static enum gz_err add_batch_report_summary(const struct batch_upload_request_co
     const enum gz_err         e = batch_report_read(p->bank, p->db, id, &until_ms, &report);
     if (e == GZ_MISSING) return GZ_OK;
     TRY(e);
-    DEFER(json_unref)
-    json_t *facts = json_pack(
+    DEFER(json_unref) json_t *facts = json_pack(
         "{s:o, s:I, s:I, s:O, s:O?}", "kept_until", json_of_epoch_ms_or_null(until_ms), "kept",
         (json_int_t)json_array_size(json_object_get(report, "rows")), "noticed",
         (json_int_t)json_array_size(json_object_get(report, "noticed")), "control",

@@ -29,8 +29,8 @@ enum gz_err evidence_post_ticket(void *ctx, const struct http_request *r, struct
     if (!evidence_is_sealed(r) &&
         !media_type_is(http_header(r, "Content-Type"), "application/json"))
         return refuse_sign_in_ticket_request(r, PROBLEM_MEDIA_TYPE, "须为 application/json", reply);
-    DEFER(json_unref)
-    json_t *body = json_loadb((const char *)r->body.p, r->body.n, JSON_REJECT_DUPLICATES, NULL);
+    DEFER(json_unref) json_t *body =
+        json_loadb((const char *)r->body.p, r->body.n, JSON_REJECT_DUPLICATES, NULL);
     if (body == NULL) return refuse_sign_in_ticket_request(r, PROBLEM_JSON, NULL, reply);
     const char *fault = sign_in_ticket_validate_request(body, now);
     if (fault != NULL) return refuse_sign_in_ticket_request(r, PROBLEM_PARAMETER, fault, reply);

@@ -46,8 +46,7 @@ enum gz_err evidence_get_strays(void *ctx, const struct http_request *r, struct 
         q.after_id = s.record_id;
     }
     if (e != GZ_OK && e != GZ_MISSING) return e;
-    DEFER(json_unref)
-    json_t *answer = json_pack("{s:O, s:o}", "strays", rows, "next",
-                               e == GZ_OK ? json_integer(q.after_id) : json_null());
+    DEFER(json_unref) json_t *answer = json_pack(
+        "{s:O, s:o}", "strays", rows, "next", e == GZ_OK ? json_integer(q.after_id) : json_null());
     return answer == NULL ? GZ_MEMORY : page_write_json(reply, 200, answer);
 }

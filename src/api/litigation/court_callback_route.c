@@ -34,8 +34,7 @@ static enum gz_err find_court_key(void *ctx, struct bytes keyid, struct http_sig
 }
 
 /* Accepts every nonce. A replayed callback carries a known status and so changes nothing. */
-static enum gz_err accept_any_nonce(void *, struct bytes, struct bytes,
-                                    int64_t)
+static enum gz_err accept_any_nonce(void *, struct bytes, struct bytes, int64_t)
 {
     return GZ_OK;
 }

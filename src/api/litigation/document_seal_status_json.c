@@ -18,7 +18,7 @@
 #define SCAN_HINT "彩色扫描，200 至 300 dpi；PDF，单页的也可以是 JPEG 或 PNG。"
 #define SEAL_SAYS "在每份文书落款处加盖原告电子印章。用印将登记备查。"
 #define UNSIGNED_SAYS                                                                              \
-    "授权委托书的“负责人（签字）”栏仍为空："                                 \
+    "授权委托书的“负责人（签字）”栏仍为空："                                                       \
     "如需签字，请打印、签字、盖章后通过“上传盖章件”替换。"
 
 /* The context for encoding the seal status of a suit's or motion's documents as JSON. */
@@ -182,12 +182,12 @@ static json_t *buttons_to_stamp_documents_json(const struct stamping_status_json
     const struct form_field   paper = {"paper", "文书", TYPED_CHOICE, .choices = choices,
                                        .initial_value = choices->word};
     struct ui_action_button   offered[] = {
-          {.key = "seal",
-           .name = "加盖电子印章",
-           .says = has_authority ? SEAL_SAYS UNSIGNED_SAYS : SEAL_SAYS,
-           .fields = FORM_FIELDS(paper),
-           .success_text = "已盖章。"},
-          {.key = "scan", .name = "上传盖章件", .fields = FORM_FIELDS(paper, scan_field)}};
+        {.key = "seal",
+         .name = "加盖电子印章",
+         .says = has_authority ? SEAL_SAYS UNSIGNED_SAYS : SEAL_SAYS,
+         .fields = FORM_FIELDS(paper),
+         .success_text = "已盖章。"},
+        {.key = "scan", .name = "上传盖章件", .fields = FORM_FIELDS(paper, scan_field)}};
     for (size_t i = seal_service_is_configured(r->page->l) ? 0 : 1; i < COUNT_OF(offered); i++) {
         offered[i].extra_body_fields =
             json_pack("{s:[s], s:b}", "references", r->seals->suit->reference, "again", true);

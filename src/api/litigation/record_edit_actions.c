@@ -212,11 +212,9 @@ static enum gz_err run_record_correction_action(const struct manual_record_conte
     const struct kind_field     *field = kind_field_named(kind, c.field);
     if (r == NULL || field == NULL || !is_correctable_on_page(kind, field, f, r))
         return refuse(&call->why, GZ_MALFORMED, "该笔贷款无此可更正的项目：请刷新页面后重试");
-    DEFER(json_unref)
-    json_t *name = json_of_bytes(c.field), *value = json_of_bytes(c.value);
+    DEFER(json_unref) json_t *name = json_of_bytes(c.field), *value = json_of_bytes(c.value);
     if (name == NULL) return GZ_MEMORY;
-    DEFER(json_unref)
-    json_t *now =
+    DEFER(json_unref) json_t *now =
         record_field_display_text_json(field, loan_field_value(f, r, json_string_value(name)));
     if (json_equal(now, value)) return refuse(&call->why, GZ_CONFLICT, "与当前内容相同，无需更正");
     if (bytes_eq(r->kind, BYTES_LIT("loan.status")) && bytes_eq(field->name, BYTES_LIT("status")) &&
@@ -451,12 +449,11 @@ static json_t *button_for_adding_record_json(const struct litigation_context    
                                              const struct new_record_form_definition *a,
                                              const struct loan_facts *f, struct date today)
 {
-    const struct kind *kind = catalog_kind(l->bank->catalog, bytes_str(a->kind));
-    DEFER(json_unref)
-    json_t *owner = json_array(),
-           *name = is_balance_form(a) ? json_string(a->name) : json_sprintf("补录%s", a->name);
-    DEFER(json_unref)
-    json_t *explanation = json_sprintf(
+    const struct kind        *kind = catalog_kind(l->bank->catalog, bytes_str(a->kind));
+    DEFER(json_unref) json_t *owner = json_array(), *name = is_balance_form(a)
+                                                                ? json_string(a->name)
+                                                                : json_sprintf("补录%s", a->name);
+    DEFER(json_unref) json_t *explanation = json_sprintf(
         "%s登记后即存证，不可删除。%s", a->explanation,
         intake_is_closed() && strcmp(a->kind, "loan.repayment") == 0 ? REPAYMENT_NOT_SENT : "");
     const bool                   is_repayment = strcmp(a->key, "loan.repayment") == 0;
@@ -549,11 +546,11 @@ static enum gz_err submit_record_for_review(const struct litigation_context *l,
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     if (entry == NULL) return GZ_MEMORY;
     TRY(loan_deadlines_read(l, &call->permit, f->matter_id, date_in_beijing(call->now), &loan));
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {.context = manual_record_context_of(l, call),
-                                        .deadlines = &loan,
-                                        .input = entry,
-                                        .why = &call->why};
+    DEFER(deadline_action_request_fini) struct deadline_action_request x = {
+        .context = manual_record_context_of(l, call),
+        .deadlines = &loan,
+        .input = entry,
+        .why = &call->why};
     TRY(read_form_field_upload(call, "file/1", &x.scan));
     TRY(request_loan_status_change(&x));
     memcpy(out->record_id, x.record, sizeof out->record_id);
@@ -592,8 +589,7 @@ static enum gz_err submit_loan_sale_or_write_off_for_review(const struct litigat
     const struct manual_entry_form *form =
         review_form_for_sale_or_write_off(form_trim_whitespace(json_member_bytes(body, "status")));
     if (form == NULL) return refuse(&call->why, GZ_MALFORMED, "状态：请从列表中选择");
-    DEFER(json_unref)
-    json_t *request_body = json_pack(
+    DEFER(json_unref) json_t *request_body = json_pack(
         "{s:s, s:s, s:s, s:s}", "event", form->event, "on", json_member_str(body, "occurred_at"),
         "buyer", json_member_str(body, "buyer"), "until", json_member_str(body, "notified_on"));
     return submit_record_for_review(l, f, call, request_body, out);
@@ -648,8 +644,8 @@ enum gz_err record_edit_handle_request(const struct litigation_context *l,
                                        const struct loan_facts *f, struct page_call *call,
                                        json_t **answer)
 {
-    DEFER(record_edit_result_fini)
-    struct record_edit_result done = {.repayment.says = &done.message};
+    DEFER(record_edit_result_fini) struct record_edit_result done = {.repayment.says =
+                                                                         &done.message};
     TRY(dispatch_record_edit_action(l, f, call, &done));
     const struct bytes notices = buf_bytes(&call->why);
     if (notices.n > 0) TRY(buf_add_str(&done.message, "请核对："));

@@ -188,10 +188,10 @@ enum gz_err suit_show_many_command_json(const struct litigation_context *l,
                                         const json_t *references, bool with_documents, json_t **out,
                                         struct buf *why)
 {
-    DEFER(parallel_suit_json_job_fini)
-    struct parallel_suit_json_job x = {.with_documents = with_documents};
-    DEFER(json_unref) json_t     *suits = json_array();
-    const size_t                  n = json_array_size(references);
+    DEFER(parallel_suit_json_job_fini) struct parallel_suit_json_job x = {.with_documents =
+                                                                              with_documents};
+    DEFER(json_unref) json_t                                        *suits = json_array();
+    const size_t n = json_array_size(references);
     if (n == 0 || n > SHOWN_TOGETHER_MAX) return refuse_bad_reference_list(why);
     for (size_t i = 0; i < n; i++) {
         const char *reference = json_string_value(json_array_get(references, i));
@@ -303,9 +303,9 @@ static enum gz_err add_suit_drafting_outcome_row(struct bulk_suit_drafting_state
                                                  struct buf                      *why)
 {
     const struct screened_loan *loan = &g->draft.loan;
-    const bool should_report = x->request.is_contract_number || x->is_user_selection ||
-                               loan->is_too_large ||
-                               loan->claim.calculation.default_status == LOAN_IN_DEFAULT;
+    const bool  should_report = x->request.is_contract_number || x->is_user_selection ||
+                                loan->is_too_large ||
+                                loan->claim.calculation.default_status == LOAN_IN_DEFAULT;
     const char *outcome = !g->has_recorded_exhibits ? "stopped"
                           : g->error == GZ_OK       ? "drafted"
                                                     : "failed";

@@ -30,8 +30,8 @@ struct suit_command_context {
 /* --- commands that list, draft and review suits ----------------------------------------------- */
 
 static enum gz_err run_suit_list_command(const struct suit_command_context *c,
-                                         const struct account *, const json_t *,
-                                         json_t **answer, struct buf *)
+                                         const struct account *, const json_t *, json_t **answer,
+                                         struct buf *)
 {
     return suit_list_command_json(c->l, answer);
 }
@@ -75,7 +75,7 @@ static enum gz_err run_suit_review_command(const struct suit_command_context *c,
 /* --- commands that check, stamp, file and follow up a suit at the court ----------------------- */
 
 static enum gz_err run_command_to_validate_suit_at_court(const struct suit_command_context *c,
-                                                         const struct account              *,
+                                                         const struct account *,
                                                          const json_t *request, json_t **answer,
                                                          struct buf *why)
 {
@@ -192,8 +192,8 @@ static enum gz_err run_command_to_mark_filing_task_done(const struct suit_comman
     const struct bytes task = command_request_string_field(request, "task");
     const enum gz_err  e =
         filing_known_only_to_court_needs_staff(filing_known_only_to_court_parse_state(task))
-             ? dismiss_filing_known_only_to_court(c->l->db, who, reference, why)
-             : filing_finish_task(c->l->db, who, reference, request, why);
+            ? dismiss_filing_known_only_to_court(c->l->db, who, reference, why)
+            : filing_finish_task(c->l->db, who, reference, request, why);
     if (e == GZ_MISSING && why->n == 0)
         (void)buf_add_str(why, "该待办不存在：见 guzheng case status");
     TRY(e);

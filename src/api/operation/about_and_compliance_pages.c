@@ -36,9 +36,9 @@ static enum gz_err refresh_cached_about_response(struct about_page *page, struct
     if (begun_ms < page->fresh_until_ms) return GZ_OK;
     DB_SESSION(db, page->bank->pool);
     TRY(public_statistics_encode(page->bank, db, now, &figures));
-    DEFER(json_unref)
-    json_t *about = json_pack("{sO* so so}", "declaration", page->declaration, "figures", figures,
-                              "channels", complaint_channels_json());
+    DEFER(json_unref) json_t *about =
+        json_pack("{sO* so so}", "declaration", page->declaration, "figures", figures, "channels",
+                  complaint_channels_json());
     if (intake_is_closed()) TRY(json_put(about, "ended_on", json_of_date(intake_closed_on())));
     page->cached_response.n = 0;
     TRY(json_add_text(about, &page->cached_response));
@@ -73,8 +73,7 @@ static enum gz_err get_monthly_report_file(void *ctx, struct page_call *call, js
     return reply_with_content(call, "application/octet-stream", &report);
 }
 
-static enum gz_err get_monthly_report_certificate(void *ctx, struct page_call *call,
-                                                  json_t **)
+static enum gz_err get_monthly_report_certificate(void *ctx, struct page_call *call, json_t **)
 {
     const struct about_page                                 *page = ctx;
     DEFER(issued_certificate_fini) struct issued_certificate issued = {0};

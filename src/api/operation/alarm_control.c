@@ -28,9 +28,9 @@ static const char *why_alarm_note_refused(enum gz_err e)
 
 static enum gz_err reply_with_alarm_note_error(enum gz_err e, struct http_reply *reply)
 {
-    DEFER(json_unref)
-    json_t *problem = json_pack("{si ss ss ss}", "status", err_status(e), "code", err_name(e),
-                                "title", err_sentence(e), "detail", why_alarm_note_refused(e));
+    DEFER(json_unref) json_t *problem =
+        json_pack("{si ss ss ss}", "status", err_status(e), "code", err_name(e), "title",
+                  err_sentence(e), "detail", why_alarm_note_refused(e));
     reply->status = err_status(e);
     reply->content_type = "application/problem+json";
     return json_add_text(problem, &reply->body);
@@ -67,10 +67,9 @@ enum gz_err alarm_handle_control_request(void *, const struct http_request *r,
 enum gz_err alarm_handle_status_request(void *, const struct http_request *,
                                         struct http_reply *reply)
 {
-    DEFER(json_unref)
-    json_t *status = JSON_OBJECT_OF(PUT("version", version_own()->number),
-                                    PUT("alarms", alarm_encode_standing()),
-                                    PUT_IF_ANY("pair", pair_report_encode_published()));
+    DEFER(json_unref) json_t *status = JSON_OBJECT_OF(
+        PUT("version", version_own()->number), PUT("alarms", alarm_encode_standing()),
+        PUT_IF_ANY("pair", pair_report_encode_published()));
     reply->status = 200;
     reply->content_type = "application/json";
     return json_add_text(status, &reply->body);

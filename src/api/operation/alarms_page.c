@@ -118,9 +118,9 @@ static json_t *alarm_actions_json(const struct alarms_page_data *v, const struct
 
 static json_t *alarm_state_text(const struct alarm *a, const json_t *indicator)
 {
-    DEFER(json_unref)
-    json_t *title = indicator != NULL ? json_incref(json_object_get(indicator, "name"))
-                                      : alarm_subject_label(a->subject);
+    DEFER(json_unref) json_t *title = indicator != NULL
+                                          ? json_incref(json_object_get(indicator, "name"))
+                                          : alarm_subject_label(a->subject);
     if (title == NULL) return NULL;
     const char *subject = json_string_value(title);
     const char *noted = a->noted_at.s == 0 ? "" : "，处理中";
@@ -170,7 +170,7 @@ unsigned alarms_page_held_roles(struct db_pool *pool)
     DEFER(db_close) struct db *db = NULL;
     unsigned                   roles = 0;
     const bool                 is_known = !outage_is_on() && db_session_open(pool, &db) == GZ_OK &&
-                          account_list_staff(db, add_held_role, &roles) == GZ_OK;
+                                          account_list_staff(db, add_held_role, &roles) == GZ_OK;
     return is_known ? roles : ALARM_ALL_ROLES;
 }
 

@@ -145,11 +145,11 @@ static enum gz_err add_warning_rows(const struct case_detail_rows_builder *s)
 
 static enum gz_err add_incident_detail_rows(const struct case_detail_rows_builder *s)
 {
-    static const char *const calls[] = {"总行（立即）；", "分行行长（15 分钟内）；",
-                                        "负责人、消保岗（15 分钟内），法院运维人员；", "",
-                                        "运维岗（15 分钟内）"};
-    const struct procedure  *p = &s->procedure_case->state_machine;
-    const unsigned           grade = incident_severity_grade(&p->incident);
+    static const char *const   calls[] = {"总行（立即）；", "分行行长（15 分钟内）；",
+                                          "负责人、消保岗（15 分钟内），法院运维人员；", "",
+                                          "运维岗（15 分钟内）"};
+    const struct procedure    *p = &s->procedure_case->state_machine;
+    const unsigned             grade = incident_severity_grade(&p->incident);
     struct due_incident_report due[INCIDENT_REPORTS];
     TRY(append_detail_row(s, "事件级别", incident_grade_label(&p->incident)));
     TRY(incident_append_impact_text(p->incident.facts, s->text));
@@ -196,10 +196,10 @@ static enum gz_err add_case_if_open(void *ctx, const struct suit_report_figures_
 /* Adds what the end of the service leaves behind. Neither prevents the signature. */
 static enum gz_err add_rows_before_shut(const struct case_detail_rows_builder *s)
 {
-    const struct compliance_user_context *u = &s->view->user;
-    DEFER(open_case_list_fini)
-    struct open_case_list cases = {.is_clear = account_role_allows(u->account, ACT_SUIT_LIST)};
-    int64_t               loans_n;
+    const struct compliance_user_context            *u = &s->view->user;
+    DEFER(open_case_list_fini) struct open_case_list cases = {
+        .is_clear = account_role_allows(u->account, ACT_SUIT_LIST)};
+    int64_t loans_n;
     TRY(exit_customers_count_loans_without(u->db, &loans_n));
     if (loans_n > 0)
         TRY(buf_addf(s->text, "%lld 笔贷款没有带证件号码的当事人，收不到通知", (long long)loans_n));

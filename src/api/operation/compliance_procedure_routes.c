@@ -176,11 +176,11 @@ static enum gz_err get_operations_overview(void *ctx, struct page_call *call, js
     const struct procedure_route_context *site = ctx;
     DEFER(json_unref) json_t             *grievances = json_array();
     DB_SESSION(db, site->bank->pool);
-    struct compliance_user_context u = {site->bank, db, &call->who, call->permit};
-    DEFER(todo_list_fini)
-    struct todo_list l = {.viewer = &call->who,
-                          .today = date_in_beijing(call->now),
-                          .assignees.context = {.bank = site->bank, .db = db}};
+    struct compliance_user_context         u = {site->bank, db, &call->who, call->permit};
+    DEFER(todo_list_fini) struct todo_list l = {
+        .viewer = &call->who,
+        .today = date_in_beijing(call->now),
+        .assignees.context = {.bank = site->bank, .db = db}};
     TRY(todo_list_read_compliance_only(&l, &call->permit));
     u.permit.act = ACT_PROCESS_READ;
     if (account_role_allows(&call->who, ACT_PROCESS_READ))
@@ -238,12 +238,12 @@ static enum gz_err run_procedure_command(struct procedure_route_context *site,
 enum gz_err procedure_handle_socket_command(struct procedure_route_context *route_context,
                                             const struct http_request *r, struct http_reply *reply)
 {
-    DEFER(json_unref)
-    json_t *body = json_loadb((const char *)r->body.p, r->body.n, JSON_REJECT_DUPLICATES, NULL);
+    DEFER(json_unref) json_t *body =
+        json_loadb((const char *)r->body.p, r->body.n, JSON_REJECT_DUPLICATES, NULL);
     DEFER(json_unref) json_t *answer = NULL;
     const struct bytes        number = command_request_string_field(body, "number");
     struct page_call          call = {
-                 .request = r, .now = clock_now(), .path_values = &number, .body = body};
+        .request = r, .now = clock_now(), .path_values = &number, .body = body};
     const enum gz_err          e = run_procedure_command(route_context, &call, &answer);
     DEFER(buf_fini) struct buf why = call.why;
     return command_write_reply(e, answer, &why, reply);

@@ -340,9 +340,8 @@ enum gz_err procedure_list_json(const struct compliance_page_context *v, enum pr
         "7 个工作日内答复。投诉不影响法院的期限。",
         "认定、审批、支付由三人分别办理。代客户登记申请的人不能审批。",
         "先联络，再报告。每一步均存证。", "提前 60 日制定计划，提前 30 日通知客户。"};
-    DEFER(json_unref)
-    json_t *open = json_array(), *waiting = json_array(), *fund = json_array(),
-           *ended = json_array(), *begin = json_array();
+    DEFER(json_unref) json_t *open = json_array(), *waiting = json_array(), *fund = json_array(),
+                             *ended = json_array(), *begin = json_array();
     struct procedure_cases_by_status g = {v, open, waiting, fund, ended};
     struct procedure_row             row;
     const char                      *label = procedure_tables[kind].label;

@@ -22,8 +22,8 @@ json_t *indicator_format_duration(int64_t seconds)
 
 static json_t *format_time_left(int64_t seconds)
 {
-    DEFER(json_unref)
-    json_t *long_for = indicator_format_duration(seconds < 0 ? -seconds : seconds);
+    DEFER(json_unref) json_t *long_for =
+        indicator_format_duration(seconds < 0 ? -seconds : seconds);
     if (long_for == NULL) return NULL;
     return json_sprintf("%s %s", seconds < 0 ? "已过" : "剩余", json_string_value(long_for));
 }
@@ -80,8 +80,8 @@ static const char *label_part_of_indicator_key(const struct metric_definition *r
 static json_t *indicator_json(const struct metric_definition *row, const char *key,
                               const json_t *value)
 {
-    DEFER(json_unref)
-    json_t *subject_label = alarm_subject_label(label_part_of_indicator_key(row, key));
+    DEFER(json_unref) json_t *subject_label =
+        alarm_subject_label(label_part_of_indicator_key(row, key));
     if (subject_label == NULL) return NULL;
     const char *label = json_string_value(subject_label);
     const char *level = json_member_str(value, "level");

@@ -38,8 +38,7 @@ static enum gz_err export_all_evidence_packages(const struct bank               
 {
     if (folder[0] != '/') return GZ_MALFORMED;
     DB_SESSION(db, bank->pool);
-    DEFER(shutdown_package_inputs_fini)
-    struct shutdown_package_inputs p = {.bank = bank, .db = db};
+    DEFER(shutdown_package_inputs_fini) struct shutdown_package_inputs p = {.bank = bank, .db = db};
     TRY(load_shutdown_package_inputs(&p, why));
     if (sealing->readers.keys_n == 0)
         return refuse(why, GZ_CONFLICT,
@@ -75,8 +74,8 @@ static enum gz_err get_customer_evidence_package(void *ctx, struct page_call *ca
     bool                          is_partial;
     struct shutdown_notice_counts customer_counts;
     DB_SESSION(db, bank->pool);
-    DEFER(shutdown_package_inputs_fini)
-    struct shutdown_package_inputs p = {.bank = bank, .db = db, .is_for_phone = true};
+    DEFER(shutdown_package_inputs_fini) struct shutdown_package_inputs p = {
+        .bank = bank, .db = db, .is_for_phone = true};
     TRY(text_from_hex(bytes_str(call->who.name), person, sizeof person));
     TRY(count_customers_by_shutdown_notice_state(db, person, &customer_counts));
     /* Refuse customers who have not yet been notified of the service's shutdown. The package

@@ -90,9 +90,9 @@ static json_t *describe_caller_usage(struct api_caller_usage u)
  * one that it would replace. */
 static json_t *caller_detail_rows_json(const struct caller *c, struct api_caller_usage usage)
 {
-    const bool was_approved = c->terms.access.rights != 0;
-    DEFER(json_unref)
-    json_t *now = describe_access_conditions(was_approved ? &c->terms : &c->proposal);
+    const bool                was_approved = c->terms.access.rights != 0;
+    DEFER(json_unref) json_t *now =
+        describe_access_conditions(was_approved ? &c->terms : &c->proposal);
     DEFER(json_unref) json_t *proposed = describe_access_conditions(&c->proposal);
     json_t                   *facts = json_array(), *value;
     const char               *label;
@@ -203,7 +203,7 @@ static json_t *callers_page_title(const struct api_callers_page_builder *v)
 
 static enum gz_err get_api_callers(void *ctx, struct page_call *call, json_t **answer)
 {
-    static const char *const names[CALLER_GROUPS] = {"待审批", "已上线", "未在使用"};
+    static const char *const               names[CALLER_GROUPS] = {"待审批", "已上线", "未在使用"};
     const struct api_callers_page_context *p = ctx;
     DEFER(json_unref) json_t              *groups = json_array();
     DB_SESSION(db, p->pool);

@@ -30,8 +30,8 @@ static enum gz_err suit_is_about_contract(struct suit_list_context     *l,
 static enum gz_err find_suits_of_contract(struct audit_log_case_number_lookup *o,
                                           struct bytes contract_no, struct buf *ids)
 {
-    DEFER(suit_list_context_fini)
-    struct suit_list_context   l = {.desk = {.court = o->court, .db = o->db}};
+    DEFER(suit_list_context_fini) struct suit_list_context l = {
+        .desk = {.court = o->court, .db = o->db}};
     DEFER(buf_fini) struct buf folded = {0}, suits = {0};
     TRY(suit_search_normalise(contract_no, &folded));
     if (folded.n < CONTRACT_NO_MIN) return GZ_OK;

@@ -43,9 +43,9 @@ static bool action_can_occur_on_server(const struct audit_action_display_name *n
 {
     /* Of the audited actions that have no HTTP route, only those about sign-in and accounts, and
      * the load of reference data, also occur at a court. */
-    const bool is_shared = name->group == AUDIT_GROUP_SIGN_IN ||
-                           name->group == AUDIT_GROUP_ACCOUNT ||
-                           strcmp(name->keys[0], "reference.load") == 0;
+    const bool     is_shared = name->group == AUDIT_GROUP_SIGN_IN ||
+                               name->group == AUDIT_GROUP_ACCOUNT ||
+                               strcmp(name->keys[0], "reference.load") == 0;
     const unsigned listeners = is_court ? COURT_LISTENERS : ~(unsigned)COURT_LISTENERS;
     /* Actions on suits occur only at the bank. The route check below would miss this for suit
      * handovers, whose route also exists at courts. */

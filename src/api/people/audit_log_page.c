@@ -86,12 +86,12 @@ static enum gz_err search_audit_log(const struct audit_log_page_context *page,
 {
     DEFER(audit_search_fini) struct audit_search search = {0};
     DB_SESSION(db, page->watch->bank->pool);
-    DEFER(audit_log_case_number_lookup_fini)
-    struct audit_log_case_number_lookup objects = {.bank = page->watch->bank,
-                                                   .db = db,
-                                                   .court = page->court,
-                                                   .suit_cache = page->board,
-                                                   .deadlines = page->days};
+    DEFER(audit_log_case_number_lookup_fini) struct audit_log_case_number_lookup objects = {
+        .bank = page->watch->bank,
+        .db = db,
+        .court = page->court,
+        .suit_cache = page->board,
+        .deadlines = page->days};
     TRY(audit_search_parse(db, call->body, &search, &call->why));
     TRY(audit_object_resolve_search_term(&objects, &search));
     search.query.limit = (int64_t)found->max + 1;

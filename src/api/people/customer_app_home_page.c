@@ -126,7 +126,7 @@ static enum gz_err add_ledger_loan_to_home(struct customer_home_page_builder    
 {
     const struct loan_facts     *f = &p->facts;
     const struct voucher_record *ledger = p->customer.party;
-    const struct bytes           branch = loan_field_value(f, ledger, "sub_branch"),
+    const struct bytes branch = loan_field_value(f, ledger, "sub_branch"),
                        phone = suit_settings_repayment_account(h->context->suit_settings, f).phone;
     return json_append(
         h->ledger_loans,

@@ -21,8 +21,8 @@ static enum gz_err add_date_records_were_sent_to_court(void                     
     if (!bytes_eq(d->suit_reference, bytes_str(x->suit->reference)) &&
         time_cmp(d->at, x->suit->on_file.status.received_at) > 0)
         return GZ_OK;
-    DEFER(json_unref)
-    json_t *row = JSON_OBJECT_OF(PUT("on", date_in_beijing(d->at)), PUT("text", d->description));
+    DEFER(json_unref) json_t *row =
+        JSON_OBJECT_OF(PUT("on", date_in_beijing(d->at)), PUT("text", d->description));
     if (json_equal(row, json_array_get(x->list, json_array_size(x->list) - 1))) return GZ_OK;
     return json_array_append(x->list, row) == 0 ? GZ_OK : GZ_MEMORY;
 }

@@ -79,9 +79,8 @@ json_t *customer_app_suit_status_json(const struct customer_loan_with_suit *p)
     const bool is_counted = since.until.year != 0 && p->payment_due.decision_deadline.year != 0;
     const bool has_remark =
         at->may_see_decision && at->judgment != NULL && !at->judgment->is_contradicted;
-    const char *judgment = has_remark ? at->judgment->text : "";
-    DEFER(json_unref)
-    json_t *all = JSON_OBJECT_OF(
+    const char               *judgment = has_remark ? at->judgment->text : "";
+    DEFER(json_unref) json_t *all = JSON_OBJECT_OF(
         PUT("last_days", defendant_deadlines_json(p)),
         PUT("stage", defendant_case_stage_name(at->stage)),
         PUT("since", json_of_date_or_null(since.on)),

@@ -121,8 +121,7 @@ static enum gz_err court_details_json(const struct customer_app_request    *s,
     DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
     const struct bytes code = bytes_str(p->served.on_file.status.court);
     TRY(court_sync_state_get(s->db, &feed));
-    DEFER(json_unref)
-    json_t *policy = json_parse(buf_bytes(&feed.court_rules));
+    DEFER(json_unref) json_t *policy = json_parse(buf_bytes(&feed.court_rules));
     JSON_EACH(row, json_object_get(policy, "courts")) {
         if (!are_nonempty_and_equal(json_member_bytes(row, "code"), code)) continue;
         *out = json_pack("{s:o, s:o, s:o, s:s*}", "name",

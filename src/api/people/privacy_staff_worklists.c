@@ -98,8 +98,7 @@ static enum gz_err add_open_data_request(const struct open_and_answered_data_req
 static enum gz_err add_data_request_to_group(void *groups, const struct personal_data_request *r)
 {
     const struct open_and_answered_data_requests *g = groups;
-    DEFER(json_unref)
-    json_t *item = new_privacy_worklist_item(
+    DEFER(json_unref) json_t                     *item = new_privacy_worklist_item(
         r->row.id, r->number, privacy_masked_text_json(g->x, MASK_NAME, bytes_str(r->name)));
     char link[LOAN_LINK_SIZE];
     json_member_set(item, "says", bytes_str(data_wish_choices[r->row.type].word));
@@ -173,8 +172,7 @@ static void add_edit_agreement_actions(const struct privacy_request_context *x,
 
 static void add_review_agreement_actions(const struct agreement_version *t, json_t *item)
 {
-    DEFER(json_unref)
-    json_t *read =
+    DEFER(json_unref) json_t *read =
         json_pack("{ss% so}", "sm3", t->sm3.p, t->sm3.n, "from", json_of_date(t->effective_on));
     add_worklist_item_action(
         item, (struct ui_action_button){"publish", .name = "发布",
@@ -221,8 +219,7 @@ static enum gz_err add_agreement_version_item(const struct privacy_request_conte
                                               const struct consent_agreement_version *r,
                                               json_t                                 *list)
 {
-    DEFER(json_unref)
-    json_t *item =
+    DEFER(json_unref) json_t *item =
         new_privacy_worklist_item(r->id, r->version, json_string(agreement_title(r->agreement)));
     const struct date               today = date_in_beijing(x->now);
     const struct agreement_version  terms = agreement_version_from_database_row(r, &texts->pool);

@@ -61,7 +61,7 @@ bool account_event_is_allowed(const struct staff_change_context *o, const struct
     struct staff_account_roster roster = o->roster;
     struct staff_account_status life = s->lifecycle;
     const struct account_event  trial = {
-         .kind = kind, .by = staff_change_actor(o), .trained_until = INT64_MAX};
+        .kind = kind, .by = staff_change_actor(o), .trained_until = INT64_MAX};
     return account_handle_event(&roster, &life, &trial, &(struct account_event_side_effects){0}) ==
            STEP_ACCEPTED;
 }

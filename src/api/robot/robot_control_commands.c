@@ -128,21 +128,21 @@ static enum gz_err handle_end_task(struct robot_task_context *o, const json_t *r
 /* --- requests from operators ------------------------------------------------------------------ */
 
 static enum gz_err handle_set_robot_account(struct robot_task_context *o, const json_t *r,
-                                            json_t **, struct buf *why)
+                                            json_t **, struct buf                      *why)
 {
     const struct bytes system = command_request_string_field(r, "system"),
                        name = command_request_string_field(r, "name"),
                        by = command_request_string_field(r, "by");
-    const json_t *values = json_object_get(r, "values");
-    const enum gz_err e = values == NULL
-                              ? robot_account_delete(o, system, name, by, clock_now())
-                              : robot_account_store(o, system, name, values, by, clock_now());
+    const json_t      *values = json_object_get(r, "values");
+    const enum gz_err  e = values == NULL
+                               ? robot_account_delete(o, system, name, by, clock_now())
+                               : robot_account_store(o, system, name, values, by, clock_now());
     if (e == GZ_MISSING) (void)buf_add_str(why, "该账号未登记");
     return e;
 }
 
 static enum gz_err handle_set_website_permission(struct robot_task_context *o, const json_t *r,
-                                                 json_t **, struct buf *why)
+                                                 json_t **, struct buf                      *why)
 {
     struct robot_website_permission p = {.from_minute = (int)json_member_int(r, "opens"),
                                          .until_minute = (int)json_member_int(r, "closes"),
@@ -151,8 +151,8 @@ static enum gz_err handle_set_website_permission(struct robot_task_context *o, c
                                              (uint64_t)json_member_int(r, "per_hour"),
                                          .at_ms = time_to_ms(clock_now())};
     const struct bytes              system = command_request_string_field(r, "system"),
-                       by = command_request_string_field(r, "by");
-    const struct bytes document = command_request_string_field(r, "document");
+                                    by = command_request_string_field(r, "by");
+    const struct bytes              document = command_request_string_field(r, "document");
     if (system.n > ROBOT_SYSTEM_MAX || by.n > ROBOT_TEXT_MAX || document.n > ROBOT_TEXT_MAX)
         return GZ_LIMIT;
     (void)snprintf(p.system, sizeof p.system, "%.*s", (int)system.n, (const char *)system.p);
@@ -208,7 +208,7 @@ static enum gz_err handle_restart_task(struct robot_task_context *o, const struc
 
 static enum gz_err handle_answer_robot_question(struct robot_task_context *o,
                                                 const struct account *who, const json_t *r,
-                                                json_t **, struct buf *why)
+                                                json_t **, struct buf                   *why)
 {
     const enum gz_err e =
         robot_store_human_answer(o, who, json_member_int(r, "question"),

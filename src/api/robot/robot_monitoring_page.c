@@ -176,10 +176,10 @@ static enum gz_err find_task_of_screenshot(void *ctx, const struct robot_task_fi
 
 static enum gz_err get_task_screenshot(void *ctx, struct page_call *call, json_t **)
 {
-    struct robot_page_context               *p = ctx;
-    DEFER(robot_task_fini) struct robot_task t = {0};
-    DEFER(buf_fini) struct buf               name = {0};
-    int64_t                                  id = 0, task = 0;
+    struct robot_page_context                                *p = ctx;
+    DEFER(robot_task_fini) struct robot_task                  t = {0};
+    DEFER(buf_fini) struct buf                                name = {0};
+    int64_t                                                   id = 0, task = 0;
     DEFER(robot_page_request_close) struct robot_page_request v = {0};
     TRY(robot_page_request_open(p, call, &v));
     TRY(parse_id_from_path(call, &id));
@@ -204,8 +204,8 @@ static enum gz_err copy_robot_question_image(void *ctx, const struct robot_quest
 
 static enum gz_err get_robot_question_image(void *ctx, struct page_call *call, json_t **)
 {
-    struct robot_page_context *p = ctx;
-    int64_t                    id = 0;
+    struct robot_page_context                                *p = ctx;
+    int64_t                                                   id = 0;
     DEFER(robot_page_request_close) struct robot_page_request v = {0};
     TRY(robot_page_request_open(p, call, &v));
     struct robot_question_image_lookup x = {&v, &call->reply->body};

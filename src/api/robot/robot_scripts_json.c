@@ -116,8 +116,7 @@ static enum gz_err robot_script_details_json(struct robot_page_request *v, const
     TRY(robot_explain_task_wait(o, f, BYTES_LIT(""), v->call->now, &held));
     TRY(robot_account_list(o->db, add_robot_account_to_list, &listing));
     TRY(permission_to_use_court_website_json(o, f, &permission));
-    DEFER(json_unref)
-    json_t *flow =
+    DEFER(json_unref) json_t *flow =
         JSON_OBJECT_OF(PUT("id", flow_id), PUT("name", f->name), PUT("about", f->description),
                        PUT("system", f->system), PUT("purpose", flow_purpose_name(f->purpose)),
                        PUT("needs_permission", (bool)(f->purpose != FLOW_COLLECT)),

@@ -379,9 +379,8 @@ static enum gz_err task_group_json(const struct robot_overview_totals *x, int64_
 enum gz_err robot_task_groups_json(struct robot_page_request *v, struct bytes state,
                                    int64_t before_group_id, json_t **out)
 {
-    DEFER(json_unref) json_t *rounds = json_array();
-    DEFER(task_group_search_fini)
-    struct task_group_search s = {
+    DEFER(json_unref) json_t                              *rounds = json_array();
+    DEFER(task_group_search_fini) struct task_group_search s = {
         .state = state, .before_group_id = before_group_id, .found = json_array()};
     robot_overview_totals_init(v, &s.totals);
     TRY(robot_question_list_pending(robot_context_of(&s.totals)->db, add_robot_question_to_overview,

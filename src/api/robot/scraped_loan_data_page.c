@@ -42,7 +42,7 @@ static enum gz_err add_source_system_row(void *ctx, const struct robot_task *t)
     const struct flow        *f = flow_library_find(x->task_context.scripts, t->script_name);
     DEFER(json_unref) json_t *text = NULL;
     const struct bytes        name = f == NULL ? bytes_str(t->script_name) : f->name,
-                       system = f == NULL ? BYTES_LIT("") : f->system;
+                              system = f == NULL ? BYTES_LIT("") : f->system;
     TRY(robot_task_decrypt(&x->task_context, t, &text));
     const char *why =
         t->state == ROBOT_DONE ? NULL : json_string_value(json_object_get(text, "why"));
@@ -170,8 +170,7 @@ static enum gz_err get_scraped_loan_data(void *ctx, struct page_call *call, json
     const struct collected_page                                                   *p = ctx;
     DEFER(loan_data_collected_by_robots_fini) struct loan_data_collected_by_robots c = {0};
     DEFER(json_unref) json_t                                                      *collected = NULL;
-    DEFER(json_unref)
-    json_t *answer =
+    DEFER(json_unref) json_t                                                      *answer =
         json_pack("{s:s, s:s, s:s, s:[], s:[], s:[], s:[], s:[]}", "state", "none", "at", "",
                   "record", "", "systems", "facts", "conflicts", "unknown", "compared");
     struct matter                                                m;

@@ -189,8 +189,8 @@ enum gz_err verification_report_find_fingerprint(struct db *db, int64_t filing_i
     DEFER(record_fini) struct record r = {0};
     char                             number[INTAKE_EVENT_NUMBER_MAX];
     const struct event               event = {
-                      .source = BYTES_LIT("guzheng"),
-                      .number = verification_report_event_number(filing_id, at, number),
+        .source = BYTES_LIT("guzheng"),
+        .number = verification_report_event_number(filing_id, at, number),
     };
     enum event_answer answer;
     int64_t           id = 0;
@@ -250,11 +250,10 @@ enum gz_err court_decision_put_on_chain(const struct court *c, struct db *db,
     json_t     *value;
     (void)filing_rules_find_court(court_rules_in_force_on(c->rules, date_in_beijing(clock_now())),
                                   court.name, &court);
-    DEFER(json_unref)
-    json_t *values = json_pack("{s:o, s:s%, s:s, s:s, s:s}", "contract_no",
-                               contract_number_json(f, d->filing_json), "court", court.name.p,
-                               court.name.n, "case_no", json_member_str(d->status, "case_number"),
-                               "decision_kind", d->kind, "occurred_at", d->when);
+    DEFER(json_unref) json_t *values = json_pack(
+        "{s:o, s:s%, s:s, s:s, s:s}", "contract_no", contract_number_json(f, d->filing_json),
+        "court", court.name.p, court.name.n, "case_no", json_member_str(d->status, "case_number"),
+        "decision_kind", d->kind, "occurred_at", d->when);
     if (values == NULL) return GZ_MEMORY;
     json_object_foreach(values, name, value) {
         char        *text = texts[item.n];

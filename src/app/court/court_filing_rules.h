@@ -17,7 +17,7 @@ struct court_filing_rule_versions;
 enum gz_err court_rules_open(const char *folder, struct court_filing_rule_versions **out,
                              struct buf *why);
 void        court_rules_close(
-           struct court_filing_rule_versions **r); /* Frees the rules. Use with DEFER. */
+    struct court_filing_rule_versions **r); /* Frees the rules. Use with DEFER. */
 /* Returns the version of the acceptance rules in force on `day`, or the earliest if none has
  * begun. */
 const struct court_filing_rules *court_rules_in_force_on(const struct court_filing_rule_versions *r,

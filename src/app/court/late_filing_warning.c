@@ -114,7 +114,7 @@ static json_t *late_freeze_renewal_warning(const struct court_case_progress *c,
         if (!asset->is_renewal) continue;
         if (last == NULL || last->until.year == 0) continue;
         const struct date until = last->until;
-        json_t *late = warning_if_deadline_missed("原查封、冻结期限", until, received_on);
+        json_t           *late = warning_if_deadline_missed("原查封、冻结期限", until, received_on);
         if (late == NULL)
             late = warning_if_deadline_missed(
                 "申请续行的期限", date_of_days(date_to_days(until) - RENEWAL_DAYS), received_on);

@@ -258,7 +258,7 @@ enum gz_err batch_upload_import_next_file(const struct bank *bank, struct db *db
 {
     struct batch_queue_importer r = {.bank = bank, .db = db, .root = root};
     const struct submit_door    entry_point = {
-           .kind = DOOR_PAGE, .between = import_small_file_ahead_of_queue, .ctx = &r};
+        .kind = DOOR_PAGE, .between = import_small_file_ahead_of_queue, .ctx = &r};
     struct delivery d;
     /* Interrupted imports are queued again first, so that files keep their order. */
     TRY(interrupted_batch_imports_reset(db));

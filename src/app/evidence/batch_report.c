@@ -240,8 +240,8 @@ enum gz_err batch_report_store(const struct batch_report *r, const struct bank *
                                const struct delivery *d)
 {
     DEFER(wiped_buf_fini) struct buf text = {0}, workbook = {0};
-    DEFER(json_unref)
-    json_t *out = json_pack("{s:[], s:[], s:[], s:n}", "columns", "rows", "noticed", "control");
+    DEFER(json_unref) json_t        *out =
+        json_pack("{s:[], s:[], s:[], s:n}", "columns", "rows", "noticed", "control");
     if (out == NULL) return GZ_MEMORY;
     if (r->reading != NULL && json_object_set(out, "read_as", r->reading) != 0) return GZ_MEMORY;
     TRY(add_control_totals(r, out));

@@ -403,8 +403,8 @@ enum gz_err enter_correction(const struct manual_record_context *x,
                              const struct entered_correction *c, char id[ENTRY_ID_SIZE + 1],
                              struct buf *why)
 {
-    DEFER(manual_record_drafts_fini)
-    struct manual_record_drafts items = manual_record_drafts_new(c->proof.n > 0 ? 2 : 1);
+    DEFER(manual_record_drafts_fini) struct manual_record_drafts items =
+        manual_record_drafts_new(c->proof.n > 0 ? 2 : 1);
     if (items.all == NULL) return GZ_MEMORY;
     TRY(build_correction_record(x, c, items.all, why));
     if (c->proof.n > 0)
@@ -417,8 +417,8 @@ enum gz_err enter_corrections(const struct manual_record_context *x,
                               char id[ENTRY_ID_SIZE + 1], struct buf *why)
 {
     assert(n > 0);
-    DEFER(manual_record_drafts_fini)
-    struct manual_record_drafts items = manual_record_drafts_new(n);
+    DEFER(manual_record_drafts_fini) struct manual_record_drafts items =
+        manual_record_drafts_new(n);
     if (items.all == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++) TRY(build_correction_record(x, &list[i], &items.all[i], why));
     return store_manual_records(x, items.all, n, id, why);
@@ -449,8 +449,8 @@ enum gz_err enter_loan_record_by_hand(const struct manual_record_context *x,
 {
     size_t n = 1;
     for (const struct manual_loan_record *next = a->next; next != NULL; next = next->next) n++;
-    DEFER(manual_record_drafts_fini)
-    struct manual_record_drafts items = manual_record_drafts_new(n);
+    DEFER(manual_record_drafts_fini) struct manual_record_drafts items =
+        manual_record_drafts_new(n);
     if (items.all == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++, a = a->next)
         TRY(build_manual_loan_record(x, a, &items.all[i], why));

@@ -216,8 +216,7 @@ enum gz_err other_instance_record_read(struct bank_instance other, const struct 
                                        const struct bank             *target_bank,
                                        struct other_instance_record **out)
 {
-    DEFER(other_instance_record_reader_fini)
-    struct other_instance_record_reader w = {
+    DEFER(other_instance_record_reader_fini) struct other_instance_record_reader w = {
         .other = other, .record = record, .target_bank = target_bank};
     const struct kind *kind = catalog_kind(target_bank->catalog, bytes_str(record->kind));
     if (kind == NULL) return GZ_MALFORMED;

@@ -117,11 +117,11 @@ static enum gz_err audit_evidence_log_switch(const struct evidence_log_switch_co
 enum gz_err switch_to_new_evidence_log(const struct evidence_log_switch_request *c, struct db *db,
                                        struct evidence_log_switch_result *out)
 {
-    DEFER(evidence_log_switch_context_fini)
-    struct evidence_log_switch_context w = {.request = c, .db = db};
-    uint64_t                           seq = 0, taken_back = 0;
-    int64_t                            oldest_ms = 0;
-    bool                               stays = false;
+    DEFER(evidence_log_switch_context_fini) struct evidence_log_switch_context w = {.request = c,
+                                                                                    .db = db};
+    uint64_t seq = 0, taken_back = 0;
+    int64_t  oldest_ms = 0;
+    bool     stays = false;
     *out = (struct evidence_log_switch_result){0};
     DB_BEGIN(db);
     TRY(find_first_diverging_submission(&w, &seq));

@@ -332,10 +332,10 @@ static enum gz_err parse_field_answer(struct form_value *v)
     json_t                  *given = json_object_get(v->form->body, f->key);
     const bool               is_number =
         json_is_integer(given) && (v->form->accepts_json_integers || f->type == TYPED_WHOLE);
-    const bool is_rows = f->type == TYPED_ROWS && json_is_array(given);
-    const bool is_kept = v->form->is_stored && f->type == TYPED_TEXT;
-    DEFER(json_unref)
-    json_t *text = is_number ? json_sprintf("%lld", json_integer_value(given)) : json_incref(given);
+    const bool                is_rows = f->type == TYPED_ROWS && json_is_array(given);
+    const bool                is_kept = v->form->is_stored && f->type == TYPED_TEXT;
+    DEFER(json_unref) json_t *text =
+        is_number ? json_sprintf("%lld", json_integer_value(given)) : json_incref(given);
     if (text != NULL && !json_is_null(text) && !json_is_string(text) && !is_rows)
         return form_reject_value(v, "须为文本");
     if (json_is_string(text)) v->text = json_string_bytes(text);
@@ -396,11 +396,11 @@ static json_t *form_condition_to_json(const struct form_field_display_condition 
 
 json_t *form_field_to_json(const struct form_field *f)
 {
-    static const char *const kinds[] = {
-        [TYPED_LONG] = "long",      [TYPED_LINES] = "long",   [TYPED_ROWS] = "long",
-        [TYPED_DAY] = "date",       [TYPED_ANY_DAY] = "date", [TYPED_MONEY] = "money",
-        [TYPED_CHOICE] = "choice",  [TYPED_PARTY] = "choice", [TYPED_FILE] = "file",
-        [TYPED_SECRET] = "password"};
+    static const char *const kinds[] = {[TYPED_LONG] = "long",     [TYPED_LINES] = "long",
+                                        [TYPED_ROWS] = "long",     [TYPED_DAY] = "date",
+                                        [TYPED_ANY_DAY] = "date",  [TYPED_MONEY] = "money",
+                                        [TYPED_CHOICE] = "choice", [TYPED_PARTY] = "choice",
+                                        [TYPED_FILE] = "file",     [TYPED_SECRET] = "password"};
     json_t *choices = f->type == TYPED_CHOICE || f->type == TYPED_PARTY ? json_array() : NULL;
     for (const struct form_choice *c = f->choices; c != NULL && c->word != NULL; c++)
         json_array_append_new(choices, json_string(c->word));

@@ -158,7 +158,7 @@ static struct interest_periods periods_of_rule(enum continuing_interest_rate_kin
 {
     struct interest_periods list = {0};
     struct interest_period  principal = interest_period_of_contract(ACCRUES_ON_PRINCIPAL),
-                           interest = interest_period_of_contract(ACCRUES_ON_INTEREST);
+                            interest = interest_period_of_contract(ACCRUES_ON_INTEREST);
     if (rule == CONTINUING_AT_PENALTY_RATE)
         (void)interest_period_parse_rate(&principal, "合同罚息利率", 0, pool);
     else if (rule != CONTINUING_AT_CONTRACT_RATE) return list;

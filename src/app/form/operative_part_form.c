@@ -186,8 +186,7 @@ void operative_part_form_prefill_priorities(struct collateral_priorities list, j
 
 enum gz_err operative_part_form_prefill_ancillary(const struct operative_part *p, json_t *answers)
 {
-    DEFER(json_unref)
-    json_t *values = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t *values = JSON_OBJECT_OF(
         PUT_IF(p->preservation_fee > 0, "fee_preservation", money_of_fen(p->preservation_fee)),
         PUT_IF(p->publication_fee > 0, "fee_publication", money_of_fen(p->publication_fee)),
         PUT("recourse", recourse_labels[p->is_collateral_first]),

@@ -72,9 +72,8 @@ static enum gz_err add_doubted_value(struct conclusion *c, const struct paper_do
 {
     struct paper_remark       remark = doubt->remark;
     DEFER(json_unref) json_t *key = json_sprintf("reason.%s", doubt->field.key);
-    DEFER(json_unref)
-    json_t *label = json_sprintf("%s%s的理由", remark.label,
-                                 remark.kind == REMARK_EXCEEDS ? "多于诉讼请求" : "与文书不同");
+    DEFER(json_unref) json_t *label = json_sprintf(
+        "%s%s的理由", remark.label, remark.kind == REMARK_EXCEEDS ? "多于诉讼请求" : "与文书不同");
     if (key == NULL || label == NULL) return GZ_MEMORY;
     remark.reason =
         read_answer(c, &(struct form_field){json_string_value(key), json_string_value(label),

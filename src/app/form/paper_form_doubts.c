@@ -281,8 +281,8 @@ struct paper_remark paper_form_remark(const struct paper_form *f, const struct p
 
 static const char *typed_text(const struct comparison *c, const struct paper_field *field)
 {
-    const bool is_list = field->rule->source == READ_PERIODS &&
-                         interest_periods_rule(c->typed->periods) == CONTINUING_AT_NAMED_RATE;
+    const bool  is_list = field->rule->source == READ_PERIODS &&
+                          interest_periods_rule(c->typed->periods) == CONTINUING_AT_NAMED_RATE;
     const char *text = is_list ? interest_period_words_of(c->typed, c->pool)
                                : json_member_str(c->typed_answers, field->key);
     return paper_form_shorten(bytes_str(text), PAPER_TEXT_MAX, c->pool);

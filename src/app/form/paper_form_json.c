@@ -193,8 +193,7 @@ json_t *paper_form_json(const struct paper_form *f, const struct form *form,
     const char                          *state = is_readable ? "read" : "unreadable";
     DEFER(proposal_fini) struct proposal proposed = {0};
     read_proposal(f, form, &pool, &proposed);
-    DEFER(json_unref)
-    json_t *json = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t *json = JSON_OBJECT_OF(
         PUT("state", f->is_equal ? "equal" : state), PUT("says", describe_paper(f)),
         PUT_IF(f->is_recognised, "is_recognised", json_true()),
         PUT_IF(is_stated, "statement", f->statement_label), PUT_IF_ANY("notes", notes_json(f)),

@@ -193,10 +193,10 @@ static enum gz_err write_lines(struct summary *s)
 json_t *paper_form_summary(const struct paper_form *f, const struct form *form,
                            const struct operative_part *part)
 {
-    DEFER(summary_fini)
-    struct summary s = {f, form, part, json_array(), json_copy(form->values), .keys = json_array()};
-    const char    *key;
-    json_t        *message;
+    DEFER(summary_fini) struct summary s = {
+        f, form, part, json_array(), json_copy(form->values), .keys = json_array()};
+    const char *key;
+    json_t     *message;
     json_object_foreach(form->errors, key, message) (void)json_object_del(s.unsaid, key);
     return s.keys != NULL && write_lines(&s) == GZ_OK ? json_incref(s.lines) : NULL;
 }

@@ -25,12 +25,12 @@ enum gz_err screening_results_add_with_reason(struct screening_results   *f,
     DEFER(wiped_buf_fini) struct buf           message = {0};
     const struct screening_finding_definition *r = screening_finding_definition_of(id);
     struct screening_result                    one = {
-                           .id = id,
-                           .level = r->level,
-                           .can_override = r->resolved_by == SCREENING_BY_PERSON,
-                           .place = r->complaint_row,
-                           .reason = pool_copy_string(&f->pool, reason),
-                           .effect = r->effect,
+        .id = id,
+        .level = r->level,
+        .can_override = r->resolved_by == SCREENING_BY_PERSON,
+        .place = r->complaint_row,
+        .reason = pool_copy_string(&f->pool, reason),
+        .effect = r->effect,
     };
     one.title = r->title[0] != 0 ? r->title : one.reason;
     one.remedy = remedy == NULL ? r->remedy : pool_copy_string(&f->pool, bytes_str(remedy));
@@ -162,8 +162,7 @@ enum gz_err screening_results_add_stored(struct screening_results *f, json_t *ro
 json_t *screening_result_json(const struct screening_result *one)
 {
     const struct screening_finding_definition *r = screening_finding_definition_of(one->id);
-    DEFER(json_unref)
-    json_t *row =
+    DEFER(json_unref) json_t                  *row =
         JSON_OBJECT_OF(PUT("level", screening_severity_label(one->level)), PUT("code", r->code),
                        PUT("place", one->place), PUT("words", one->message),
                        PUT("source", screening_source_name(r->source)),

@@ -33,11 +33,10 @@ static enum gz_err apply_json_merge_patch(json_t *target, json_t *patch)
     const char *member;
     json_t     *value;
     json_object_foreach(patch, member, value) {
-        json_t *there = json_object_get(target, member);
-        DEFER(json_unref)
-        json_t *merged = !json_is_object(value)  ? json_incref(value)
-                         : json_is_object(there) ? json_copy(there)
-                                                 : json_object();
+        json_t                   *there = json_object_get(target, member);
+        DEFER(json_unref) json_t *merged = !json_is_object(value)  ? json_incref(value)
+                                           : json_is_object(there) ? json_copy(there)
+                                                                   : json_object();
         if (merged == NULL) return GZ_MEMORY;
         if (json_is_object(value)) TRY(apply_json_merge_patch(merged, value));
         if (json_is_null(merged) || (json_is_object(merged) && json_object_size(merged) == 0))
@@ -113,9 +112,9 @@ static enum gz_err make_next_settings_version(const json_t *before, json_t *chan
     if (json_member_bool(change, "is_removal"))
         TRY(copy_rows_of_other_branches(before, change, rows));
     else TRY(apply_change_to_settings_rows(before, list, change, rows));
-    DEFER(json_unref)
-    json_t *version = json_pack("{s:O, s:O, s:I}", list, rows, "page_change", change,
-                                "page_changes", (json_int_t)settings_version_number(before) + 1);
+    DEFER(json_unref) json_t *version =
+        json_pack("{s:O, s:O, s:I}", list, rows, "page_change", change, "page_changes",
+                  (json_int_t)settings_version_number(before) + 1);
     if (json_object_update_missing(version, (json_t *)(uintptr_t)before) != 0) return GZ_MEMORY;
     *out = json_incref(version);
     return GZ_OK;
@@ -212,14 +211,13 @@ void settings_shelf_close(struct settings_shelf **s)
 static enum gz_err encrypt_and_store_settings_change(const struct bank *bank, struct db *db,
                                                      const json_t *version, const struct audit *a)
 {
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
-    DEFER(vault_key_fini) struct vault_key key = {0};
-    DEFER(wiped_buf_fini) struct buf       text = {0};
-    DEFER(setting_change_fini)
-    struct setting_change c = {.number = (int64_t)settings_version_number(version),
-                               .key_n = VAULT_WRAPPED_SIZE};
-    char                  about[ABOUT_SIZE];
-    const size_t          n = json_dumpb(settings_last_change(version), NULL, 0, JSON_COMPACT);
+    DEFER(key_gate_leave) struct key_gate           *gate = key_gate_enter(bank->gate);
+    DEFER(vault_key_fini) struct vault_key           key = {0};
+    DEFER(wiped_buf_fini) struct buf                 text = {0};
+    DEFER(setting_change_fini) struct setting_change c = {
+        .number = (int64_t)settings_version_number(version), .key_n = VAULT_WRAPPED_SIZE};
+    char         about[ABOUT_SIZE];
+    const size_t n = json_dumpb(settings_last_change(version), NULL, 0, JSON_COMPACT);
     TRY(buf_reserve(&text, n));
     text.n = json_dumpb(settings_last_change(version), (char *)text.p, n, JSON_COMPACT);
     TRY(vault_key_make(bank->vault, BYTES_LIT(SETTING_KEY_ABOUT), &key, c.key));

@@ -47,7 +47,7 @@ json_t *books_claim_encode_balance(const struct loan_calc_result *a, const struc
 {
     if (n->books == NULL) return NULL;
     const struct book_balance *b = &n->books->balance;
-    const bool                 is_rate_current = loan_entry_is_imported(n->drawdown) &&
+    const bool is_rate_current = loan_entry_is_imported(n->drawdown) &&
                                  !loan_entry_text_is(a->contract, LOAN_RATE_TYPE, "固定利率");
     const bool lacks_compound =
         !b->is_lump && !b->is_complete && !loan_entry_has_field(b->entry, LOAN_BALANCE_COMPOUND);

@@ -37,8 +37,8 @@ struct upcoming_instalment customer_loan_unpaid_part_of_instalment(
         return (struct upcoming_instalment){0};
     const struct note_arrears then = note_arrears_on_day(n, LOAN_NEVER, instalment->adjusted_due);
     struct loan_sums          left = {
-                 .principal = clamp_unpaid_to_amount_due(then.principal, instalment->principal),
-                 .interest = clamp_unpaid_to_amount_due(then.interest, instalment->interest_due)};
+        .principal = clamp_unpaid_to_amount_due(then.principal, instalment->principal),
+        .interest = clamp_unpaid_to_amount_due(then.interest, instalment->interest_due)};
     if (then.since == LOAN_NEVER) return (struct upcoming_instalment){0};
     const bool is_prepaid = then.principal < instalment->principal;
     if (left.interest == instalment->interest_due &&

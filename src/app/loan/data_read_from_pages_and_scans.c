@@ -45,9 +45,8 @@ enum gz_err add_values_read_from_page_or_scan(const struct values_read_from_page
                                               json_t *values)
 {
     DEFER(json_unref) json_t *unknown = json_array();
-    DEFER(json_unref)
-    json_t *card = json_pack("{s:s, s:s, s:s, s:o}", "about", page_type, "of", subject_id, "system",
-                             system, "values", values);
+    DEFER(json_unref) json_t *card = json_pack("{s:s, s:s, s:s, s:o}", "about", page_type, "of",
+                                               subject_id, "system", system, "values", values);
     if (card == NULL || json_object_update(card, (json_t *)(uintptr_t)source) != 0)
         return GZ_MEMORY;
     TRY(translate_bank_values_to_suit_terms(c->terms, values, unknown));

@@ -70,11 +70,11 @@ static size_t common_prefix_length(const struct buf *a, const struct buf *b)
 enum gz_err find_drawdown_by_loan_note_no(const struct loan_facts *f, struct bytes note_no,
                                           const struct voucher_record **out)
 {
-    DEFER(comparable_loan_note_number_fini)
-    struct comparable_loan_note_number own = {0}, drawn = {0};
-    const struct voucher_record       *alike = NULL, *likely = NULL;
-    size_t                             longest = 0;
-    bool                               are_several = false;
+    DEFER(comparable_loan_note_number_fini) struct comparable_loan_note_number own = {0},
+                                                                               drawn = {0};
+    const struct voucher_record *alike = NULL, *likely = NULL;
+    size_t                       longest = 0;
+    bool                         are_several = false;
     TRY(comparable_loan_note_number_set(&own, note_no));
     for (size_t i = 0; i < f->rows.records_n; i++) {
         const struct voucher_record *r = *out = &f->rows.records[i];

@@ -128,7 +128,7 @@ static bool are_one_contract(const struct matching *m, const struct candidate *i
 {
     const int64_t signed_on = number_of(m, reported, LOAN_OCCURRED_AT);
     const bool    is_later = signed_on > number_of(m, imported, LOAN_OCCURRED_AT) &&
-                          signed_on > number_of(m, imported, LOAN_TERM_START);
+                             signed_on > number_of(m, imported, LOAN_TERM_START);
     return !is_later && person_identity_compare(borrower_of(m, imported),
                                                 borrower_of(m, reported)) != PERSONS_DIFFER;
 }

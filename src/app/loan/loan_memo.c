@@ -37,10 +37,10 @@ enum gz_err loan_memo_add(const struct bank *bank, struct db *db, int64_t loan_i
                           const struct loan_memo *memo)
 {
     DEFER(wiped_buf_fini) struct buf plain = {0}, sealed = {0};
-    struct loan_memo_row             row = {0, loan_id, memo->author_id, .at_ms = memo->at_ms,
-                                            .due_day =
+    struct loan_memo_row row = {0, loan_id, memo->author_id, .at_ms = memo->at_ms,
+                                .due_day =
                                     date_is_known(memo->due_on) ? date_to_days(memo->due_on) : 0};
-    char                             name[SEAL_NAME_SIZE];
+    char                 name[SEAL_NAME_SIZE];
     TRY(buf_add_str(&plain, memo->label));
     TRY(buf_add_byte(&plain, 0));
     TRY(buf_add_str(&plain, memo->text));

@@ -229,7 +229,7 @@ struct bytes paper_name_without_zip(struct bytes path)
 {
     const size_t end = bytes_find(path, '/') + 1, n = strlen(ZIP_END);
     const bool   has_zip = end <= path.n && end >= n &&
-                         starts_in_any_case(bytes_slice(path, end - n, end), BYTES_LIT(ZIP_END));
+                           starts_in_any_case(bytes_slice(path, end - n, end), BYTES_LIT(ZIP_END));
     return has_zip ? bytes_slice(path, end, path.n) : path;
 }
 
@@ -398,7 +398,7 @@ static struct bytes trim_title(const struct paper_path *path, struct bytes text)
         const struct word  word = read_word(path, rest);
         const bool         is_number = word.kind == WORD_CONTRACT_NO || word.kind == WORD_PERSON_NO;
         const bool         is_joint = strchr(" _-+.", rest.p[0]) != NULL;
-        const bool         is_closing = at == to && to > 0 &&
+        const bool is_closing = at == to && to > 0 &&
                                 words_any_in(bytes_slice(rest, 0, word.n), WORDS("）", ")", "》"));
         if (at == from && (is_number || is_joint)) from += word.n;
         at += word.n;

@@ -71,6 +71,6 @@ struct bytes party_id_or_credit_code(const struct loan_facts *f, const struct vo
 {
     const struct bytes id = loan_field_value(f, party, "id_number"),
                        code = loan_field_value(f, party, "credit_code");
-    const bool is_person = strcmp(party_role_and_type_of(f, party).kind, "person") == 0;
+    const bool         is_person = strcmp(party_role_and_type_of(f, party).kind, "person") == 0;
     return code.n > 0 && (!is_person || id.n == 0) ? code : id;
 }

@@ -53,7 +53,7 @@ struct bytes record_party_id_number(const struct loan_facts *f, const struct vou
 {
     const struct bytes name = loan_field_value(f, r, "party.name"),
                        letter = loan_field_value(f, r, "notice_no");
-    struct bytes number = loan_field_value(f, r, PARTY_NUMBER_FIELD);
+    struct bytes       number = loan_field_value(f, r, PARTY_NUMBER_FIELD);
     if (number.n > 0 || letter.n == 0 || !loan_has_two_parties_named(f, name) ||
         spaced_list_contains_word(BYTES_LIT("宣布提前到期 解除合同"),
                                   loan_field_value(f, r, "notice_kind")))

@@ -42,16 +42,14 @@ enum gz_err scan_store_and_queue_for_ocr(const struct bank *bank, struct db *db,
                                          const struct scan_submission *o, struct bytes file,
                                          struct time now)
 {
-    DEFER(scanned_document_row_fini)
-    struct scanned_document_row p = {
+    DEFER(scanned_document_row_fini) struct scanned_document_row p = {
         .matter_id = o->matter_id, .state = SCANNED_WAITING, .changed_ms = time_to_ms(now)};
     DEFER(buf_fini) struct buf sealed = {0};
     const struct hash          h = hash_of(SUITE_GM, file);
-    DEFER(json_unref)
-    json_t *about = JSON_OBJECT_OF(PUT("contract_no", o->contract_no), PUT("source", o->source),
-                                   PUT("name", o->name), PUT("sm3", h), PUT("at", now),
-                                   PUT("as", ""), PUT("why", ""), PUT("record", ""),
-                                   PUT("by_borrower", o->is_found_by_borrower));
+    DEFER(json_unref) json_t  *about = JSON_OBJECT_OF(
+        PUT("contract_no", o->contract_no), PUT("source", o->source), PUT("name", o->name),
+        PUT("sm3", h), PUT("at", now), PUT("as", ""), PUT("why", ""), PUT("record", ""),
+        PUT("by_borrower", o->is_found_by_borrower));
     if (about == NULL) return GZ_MEMORY;
     if (o->ocr_result != NULL && json_object_set(about, "brought", o->ocr_result) != 0)
         return GZ_MEMORY;

@@ -437,8 +437,7 @@ enum gz_err backup_unpack(struct envelope *from, const struct backup_label *labe
                           const char *folder, const _Atomic bool *is_stopping,
                           struct backup_content_summary *out)
 {
-    DEFER(backup_unpacker_fini)
-    struct backup_unpacker u = {
+    DEFER(backup_unpacker_fini) struct backup_unpacker u = {
         .envelope = from, .is_stopping = is_stopping, .folder_fd = -1, .checksum_fd = -1};
     char list_name[] = BACKUP_LIST_FILE;
     hasher_init(&u.list.hasher, SUITE_GM);

@@ -362,8 +362,7 @@ static enum gz_err replay_chosen_files(struct backup_journal_replayer *l)
 enum gz_err backup_journal_replay(const struct backup_journal_replay_options *options,
                                   struct backup_journal_replay_result *out, struct buf *why)
 {
-    DEFER(backup_journal_replayer_fini)
-    struct backup_journal_replayer l = {
+    DEFER(backup_journal_replayer_fini) struct backup_journal_replayer l = {
         .options = options, .databases = {-1, -1}, .output_fd = -1, .why = why};
     if (options->backup_bounds.first.number == 0)
         return refuse_replay(&l, GZ_MISSING,

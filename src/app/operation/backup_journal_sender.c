@@ -24,7 +24,7 @@ static const char refused[] =
 static const char not_there[] = "journal_folder 中缺少此前写入的流水：请重新挂载；磁盘确已丢失的，"
                                 "请运行 guzheng journal renew";
 static const char anothers[] = "journal_folder 中是另一机构或进程的流水：请分别使用不同的目录";
-const char journal_ahead_text[] =
+const char        journal_ahead_text[] =
     "journal_folder 中有本数据库没有的写入 (journal_ahead)：数据库是较旧的副本，或恢复时未加 "
     "--journal。请用 guzheng restore --journal 恢复到空目录；确要放弃这些已确认的写入的，"
     "请改用 guzheng restore --without-journal 重新恢复，或运行 guzheng journal renew";
@@ -456,9 +456,9 @@ static enum gz_err send_changes_to_journal_holding_lock(struct backup_journal_se
     DEFER(journal_write_in_progress_fini) struct journal_write_in_progress d = {.sender = s};
     TRY(collect_changes_not_yet_in_journal(&d, flags));
     if (!can_append_to_open_file(&d, flags)) backup_journal_file_close(&s->file);
-    const bool has_changes = flags != 0 || d.state_before.last_file.number == 0 ||
-                             d.pending_files.n > 0 || d.wal_changes[0] != WAL_UNCHANGED ||
-                             d.wal_changes[1] != WAL_UNCHANGED;
+    const bool  has_changes = flags != 0 || d.state_before.last_file.number == 0 ||
+                              d.pending_files.n > 0 || d.wal_changes[0] != WAL_UNCHANGED ||
+                              d.wal_changes[1] != WAL_UNCHANGED;
     enum gz_err e = has_changes ? write_changes_to_journal(&d) : GZ_OK;
     if (e == GZ_OK) e = check_last_journal_file_is_complete(&d, &d.state_after);
     if (e != GZ_OK) remove_journal_file_of_failed_write(&d);

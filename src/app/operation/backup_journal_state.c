@@ -152,8 +152,8 @@ uint64_t backup_journal_read_max_file_number(const struct backup_journal_state_d
     char                  path[PATH_MAX];
     uint8_t               wire[8];
     const bool            is_read = path_join(h->folder, KNOWN_FILE, path, sizeof path) == GZ_OK &&
-                         file_open(path, O_RDONLY, 0, &fd) == GZ_OK &&
-                         file_read_all(fd, wire, sizeof wire, 0) == GZ_OK;
+                                    file_open(path, O_RDONLY, 0, &fd) == GZ_OK &&
+                                    file_read_all(fd, wire, sizeof wire, 0) == GZ_OK;
     return is_read ? read_be64(wire) : 0;
 }
 

@@ -176,10 +176,10 @@ static enum gz_err reserve_wal_for_backup(struct db *db, struct buf *why)
 enum gz_err backup_add_postgres_cluster(const struct postgres_backup_options *b,
                                         char last_wal_segment[WAL_NAME_SIZE], struct buf *why)
 {
-    DEFER(db_close) struct db *db = NULL;
-    DEFER(pg_basebackup_stream_fini)
-    struct pg_basebackup_stream s = {.options = b, .program = POSTGRES_PROGRAM_NONE, .fd = -1};
-    struct pg_cluster_info      c;
+    DEFER(db_close) struct db                                   *db = NULL;
+    DEFER(pg_basebackup_stream_fini) struct pg_basebackup_stream s = {
+        .options = b, .program = POSTGRES_PROGRAM_NONE, .fd = -1};
+    struct pg_cluster_info c;
     TRY(db_server_open(&b->server, backup_db_kind_of_role(b->role), DB_LOOK, &db, why));
     TRY(pg_cluster_get_info(db, &c));
     TRY(check_cluster_can_be_backed_up(&c, why));

@@ -217,8 +217,8 @@ static enum gz_err seal_master_keys_beside_backups(const struct backup_runner *d
     const struct bank *bank = d->options.source.bank;
     char               path[BACKUP_PATH_SIZE];
     if (!d->options.source.carries_master_keys) return GZ_OK;
-    struct vault *const vaults[SIDES] = {
-        [SIDE_BUSINESS] = bank->vault, [SIDE_IDENTITY] = bank->identity};
+    struct vault *const                    vaults[SIDES] = {[SIDE_BUSINESS] = bank->vault,
+                                                            [SIDE_IDENTITY] = bank->identity};
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
     DB_SESSION(db, bank->pool);
     TRY(keeper_file_seal(bank->keepers, vaults, db, why));

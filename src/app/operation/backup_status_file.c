@@ -61,8 +61,7 @@ void backup_state_read(const char *folder, struct backup_state *out)
 
 enum gz_err backup_state_write(const char *folder, const struct backup_state *s)
 {
-    DEFER(json_unref)
-    json_t *j = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t *j = JSON_OBJECT_OF(
         PUT("first", s->first_start_s), PUT("made", s->made_s), PUT("generation", s->generation),
         PUT("name", s->name), PUT("sum", s->checksum), PUT("shelved", s->folder_backup_s),
         PUT("shelved_generation", s->folder_backup_generation), PUT("tested", s->tested_s),
@@ -82,7 +81,7 @@ struct backup_copy backup_copy_read(const char *folder)
 
 enum gz_err backup_copy_write(const char *folder, const struct backup_copy *copy)
 {
-    DEFER(json_unref)
-    json_t *j = JSON_OBJECT_OF(PUT("made", copy->made_s), PUT("generation", copy->generation));
+    DEFER(json_unref) json_t *j =
+        JSON_OBJECT_OF(PUT("made", copy->made_s), PUT("generation", copy->generation));
     return write_json_file(folder, COPY_FILE, j);
 }

@@ -265,11 +265,10 @@ enum gz_err backup_test_by_trial_restore(const struct backup_test_options *t, co
                                          const char *scratch, struct backup_test_result *out,
                                          struct buf *why)
 {
-    DEFER(trial_restore_fini)
-    struct trial_restore r = {.options = t,
-                              .folder = scratch,
-                              .backup = BACKUP_READER_NONE,
-                              .server = TEMPORARY_POSTGRES_NONE};
+    DEFER(trial_restore_fini) struct trial_restore r = {.options = t,
+                                                        .folder = scratch,
+                                                        .backup = BACKUP_READER_NONE,
+                                                        .server = TEMPORARY_POSTGRES_NONE};
     TRY(backup_reader_read_label(&r.backup, path, why));
     TRY(unlock_backup(&r, why));
     if (folder_remove(scratch) != GZ_OK || folder_make(scratch, FOLDER_MODE) != GZ_OK)

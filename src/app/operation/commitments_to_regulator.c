@@ -40,8 +40,8 @@ struct regulatory_commitment {
     enum work_list                    work_list;
 };
 
-static enum gz_err find_last_court_cosignature_time(const struct commitment_check_context  *s,
-                                                    const char                             *,
+static enum gz_err find_last_court_cosignature_time(const struct commitment_check_context *s,
+                                                    const char *,
                                                     struct evidence_that_commitment_is_met *out)
 {
     return stats_last_cosigning_time(s->db, &out->at);
@@ -58,15 +58,14 @@ static enum gz_err find_last_witnessed_time(const struct commitment_check_contex
     return GZ_OK;
 }
 
-static enum gz_err find_last_filing_time(const struct commitment_check_context  *s,
-                                         const char                             *,
+static enum gz_err find_last_filing_time(const struct commitment_check_context  *s, const char *,
                                          struct evidence_that_commitment_is_met *out)
 {
     return stats_last_filing_time(s->db, &out->at);
 }
 
 static enum gz_err find_last_expiry_alarm_check_time(const struct commitment_check_context *s,
-                                                     const char                            *,
+                                                     const char *,
                                                      struct evidence_that_commitment_is_met *out)
 {
     out->at = alarm_time_of_last_expiry_check();
@@ -79,7 +78,7 @@ static enum gz_err find_last_expiry_alarm_check_time(const struct commitment_che
 }
 
 static enum gz_err find_audit_log_integrity_evidence(const struct commitment_check_context *s,
-                                                     const char                            *,
+                                                     const char *,
                                                      struct evidence_that_commitment_is_met *out)
 {
     out->at = s->audit.compared_at;
@@ -152,8 +151,7 @@ static enum gz_err find_last_audited_action_time(const struct commitment_check_c
     return audit_lines_find(s->db, &query, find_time_of_successful_audit_line, &out->at);
 }
 
-static enum gz_err find_last_consent_time(const struct commitment_check_context  *s,
-                                          const char                             *,
+static enum gz_err find_last_consent_time(const struct commitment_check_context  *s, const char *,
                                           struct evidence_that_commitment_is_met *out)
 {
     return stats_last_consent_time(s->db, &out->at);
@@ -174,8 +172,7 @@ static enum gz_err find_evidence_of_encryption_at_rest(const struct commitment_c
 }
 
 /* Without a floor, any balance would count as a sufficient fund. */
-static enum gz_err check_compensation_fund(const struct commitment_check_context  *s,
-                                           const char                             *,
+static enum gz_err check_compensation_fund(const struct commitment_check_context  *s, const char *,
                                            struct evidence_that_commitment_is_met *out)
 {
     out->lacks_standard = config_integer(s->config, "fund_least") == 0;

@@ -329,8 +329,8 @@ enum gz_err backup_read_master_key_generation(const struct bank *bank, uint64_t 
 static enum gz_err seal_master_keys_for_backup(struct backup_in_progress *m,
                                                const struct bank         *bank)
 {
-    struct vault *const vaults[SIDES] = {
-        [SIDE_BUSINESS] = bank->vault, [SIDE_IDENTITY] = bank->identity};
+    struct vault *const vaults[SIDES] = {[SIDE_BUSINESS] = bank->vault,
+                                         [SIDE_IDENTITY] = bank->identity};
     DB_SESSION(db, bank->pool);
     return keeper_file_encode(bank->keepers, vaults, db, &m->escrow_file, m->why);
 }
@@ -368,8 +368,8 @@ static enum gz_err finish_backup(struct backup_in_progress *m, struct created_ba
 static enum gz_err attempt_backup(const struct process_to_back_up *s, const char *folder,
                                   struct created_backup *out, struct buf *why)
 {
-    DEFER(backup_in_progress_fini)
-    struct backup_in_progress m = {.source = s, .folder = folder, .why = why, .fd = -1};
+    DEFER(backup_in_progress_fini) struct backup_in_progress m = {
+        .source = s, .folder = folder, .why = why, .fd = -1};
     TRY(backup_plan_init(&m.plan, s->label.role, s->config));
     TRY(lock_partial_backup_file(&m));
     TRY(begin_backup(&m, &out->label));

@@ -3,9 +3,7 @@
 #include "base/date.h"
 
 #define DECLARED_TEXT(key, says)                                                                   \
-    {                                                                                              \
-        .name = (key), .type = CONFIG_STRING, .min = 1, .max = 3000, .sentence = (says)            \
-    }
+    {.name = (key), .type = CONFIG_STRING, .min = 1, .max = 3000, .sentence = (says)}
 
 enum { DECLARED_LIST_MAX = 100 };
 

@@ -417,11 +417,11 @@ void restored_backup_fini(struct restored_backup *r)
 enum gz_err restore_backup(const struct backup_restore_options *o, struct restored_backup *out,
                            struct buf *why)
 {
-    DEFER(unwrap_key_close) struct unwrap_key *key = NULL;
-    DEFER(restore_target_folder_fini)
-    struct restore_target_folder t = {.path = o->target_folder, .fd = -1};
-    DEFER(escrow_beside_backup_fini) struct escrow_beside_backup beside = {0};
-    const _Atomic bool                                           never = false;
+    DEFER(unwrap_key_close) struct unwrap_key                     *key = NULL;
+    DEFER(restore_target_folder_fini) struct restore_target_folder t = {.path = o->target_folder,
+                                                                        .fd = -1};
+    DEFER(escrow_beside_backup_fini) struct escrow_beside_backup   beside = {0};
+    const _Atomic bool                                             never = false;
     TRY(open_backup_private_key(o->private_key_path, &key, why));
     TRY(choose_backup_to_restore(o, key, out->file, why));
     TRY(backup_reader_read_label(&out->backup, out->file, why));

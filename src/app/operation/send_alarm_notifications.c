@@ -182,8 +182,8 @@ static enum gz_err send_alarm_digest(const struct alarm_notification_run *x,
     DEFER(buf_fini) struct buf      subject = {0}, text = {0};
     const struct reminder_channels *w = x->m->channels;
     const struct alarm_digest       digest = {w->is_at_court ? NULL : (const char *)w->pages_url.p,
-                                        x->lines, alarms_n,
-                                        box == NULL ? CHAT_TEXT_MAX : MAIL_TEXT_MAX};
+                                              x->lines, alarms_n,
+                                              box == NULL ? CHAT_TEXT_MAX : MAIL_TEXT_MAX};
     TRY(alarm_digest_write(&digest, &subject, &text));
     if (box == NULL) return chat_send(&w->chat, buf_bytes(&text), why);
     const struct mail_message mail = {box->address, buf_bytes(&subject), buf_bytes(&text)};
@@ -242,9 +242,8 @@ static void save_notification_state(struct alarm_notification_sender *m)
 
 enum gz_err alarm_notifications_send_due(struct alarm_notification_sender *m, struct time now)
 {
-    const struct reminder_channels *w = m->channels;
-    DEFER(alarm_notification_run_fini)
-    struct alarm_notification_run x = {
+    const struct reminder_channels                                  *w = m->channels;
+    DEFER(alarm_notification_run_fini) struct alarm_notification_run x = {
         m, now.s, json_ensure_object_member(m->sent_state.object, "roles"),
         .alarm_states = json_ensure_object_member(m->sent_state.object, "alarms")};
     TRY(read_active_alarms(&x));

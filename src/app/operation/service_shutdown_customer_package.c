@@ -136,8 +136,7 @@ enum gz_err service_shutdown_write_customer_package(const struct shutdown_packag
                                                     const uint8_t person[PERSON_HASH_SIZE],
                                                     struct buf *out, bool *is_partial)
 {
-    DEFER(customer_evidence_package_fini)
-    struct customer_evidence_package c = {
+    DEFER(customer_evidence_package_fini) struct customer_evidence_package c = {
         .inputs = p, .person = person, .page.title = "我的证据包"};
     TRY(person_list_loan_roles(p->db, person, collect_customer_loan, &c));
     for (size_t i = 0; i < c.loans_n; i++) TRY(add_loan_to_package(&c, i));

@@ -217,11 +217,11 @@ static enum gz_err list_as_unreached(struct shutdown_export_state *x, const stru
 {
     const struct voucher_record *loan = p->has_no_record ? p->party : loan_contract_or_ledger(f);
     const struct bytes           cells[] = {p->id_number.n > 0 ? p->own_name : p->name,
-                                  p->id_number.n > 0 ? p->id_number : p->firm_code,
-                                  p->role_label,
-                                  loan_field_value(f, p->party, "contract_no"),
-                                  loan_field_value(f, loan, "sub_branch"),
-                                  loan_field_value(f, p->party, "phone")};
+                                            p->id_number.n > 0 ? p->id_number : p->firm_code,
+                                            p->role_label,
+                                            loan_field_value(f, p->party, "contract_no"),
+                                            loan_field_value(f, loan, "sub_branch"),
+                                            loan_field_value(f, p->party, "phone")};
     TRY(buf_add_str(&x->unreached, state));
     TRY(add_cells(&x->unreached, cells, COUNT_OF(cells)));
     return buf_add_str(&x->unreached, "\n");
@@ -380,11 +380,10 @@ enum gz_err service_shutdown_write_export(const struct shutdown_package_inputs *
                                           const struct process_to_back_up      *encryption,
                                           const char *folder, json_t **report)
 {
-    DEFER(shutdown_export_state_fini)
-    struct shutdown_export_state x = {p, folder,
-                                      .totals = {.at = clock_now(), .is_final = intake_is_closed()},
-                                      .remarks = json_object(), .fd = -1};
-    int64_t                      last_id;
+    DEFER(shutdown_export_state_fini) struct shutdown_export_state x = {
+        p, folder, .totals = {.at = clock_now(), .is_final = intake_is_closed()},
+        .remarks = json_object(), .fd = -1};
+    int64_t           last_id;
     const enum gz_err waiting = person_index_next_change(p->db, &(struct party_change){0});
     if (waiting != GZ_MISSING) return waiting == GZ_OK ? GZ_BUSY : waiting;
     TRY(record_last_id(p->db, &last_id));

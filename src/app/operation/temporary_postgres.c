@@ -44,8 +44,8 @@ static const char settings[] = "listen_addresses = ''\n"
 
 static enum gz_err write_config_file(int folder_fd, const char *name, const char *text)
 {
-    DEFER(file_close)
-    int fd = openat(folder_fd, name, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, FILE_MODE);
+    DEFER(file_close) int fd =
+        openat(folder_fd, name, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, FILE_MODE);
     return fd < 0 ? GZ_IO : file_write_all(fd, text, strlen(text), 0);
 }
 

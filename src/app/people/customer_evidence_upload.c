@@ -23,9 +23,8 @@ enum gz_err customer_evidence_get_court_public_key(struct db *db, struct key *ou
 {
     DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
     TRY(court_sync_state_get(db, &feed));
-    DEFER(json_unref)
-    json_t           *rules = json_parse(buf_bytes(&feed.court_rules));
-    const enum gz_err e = key_decode(bytes_str(json_member_str(rules, "seal_key")), out);
+    DEFER(json_unref) json_t *rules = json_parse(buf_bytes(&feed.court_rules));
+    const enum gz_err         e = key_decode(bytes_str(json_member_str(rules, "seal_key")), out);
     return e == GZ_OK && out->purpose == KEY_SEAL ? GZ_OK : GZ_MISSING;
 }
 

@@ -44,8 +44,7 @@ static enum gz_err build_webhook_message_body(const struct customer_message *m,
     TRY(buf_add_all(&occasion, customer, wordings[m->kind].type, m->dedup_key));
     const struct hash digest = hash_of(SUITE_GM, buf_bytes(&occasion));
     text_to_hex((struct bytes){digest.b, ID_BYTES}, id);
-    DEFER(json_unref)
-    json_t *json =
+    DEFER(json_unref) json_t *json =
         json_pack("{s:s, s:s, s:{s:s, s:s, s:s}}", "type", wordings[m->kind].type, "timestamp",
                   time_encode((struct time){m->created_s, 0}, BEIJING_MINUTES, at), "data",
                   "customer", customer, "text", wordings[m->kind].text, "link", m->link);

@@ -35,7 +35,7 @@ enum gz_err customer_sign_in_ticket_issue(const struct bank *bank, const json_t 
 static enum gz_err find_or_add_customer(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
                                         struct account *who)
 {
-    struct account fresh = {.person = "本人", .branch = "手机页面", .role = ROLE_BORROWER};
+    struct account        fresh = {.person = "本人", .branch = "手机页面", .role = ROLE_BORROWER};
     struct customer_loans loans;
     text_to_hex((struct bytes){person, PERSON_HASH_SIZE}, fresh.name);
     const enum gz_err e = account_get(db, bytes_str(fresh.name), who);

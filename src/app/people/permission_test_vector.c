@@ -76,11 +76,11 @@ enum gz_err permission_test_vector_run(const json_t *test_vector, json_t **out)
                  *target_json = json_object_get(test_vector, "thing");
     struct closed_sub_branches closed = {0};
     struct permission_request  p = {
-         .act = permission_find_action_by_name(json_member_bytes(test_vector, "act")),
-         .role = read_test_vector_role(who),
-         .account = ASKER,
-         .head_branch = bytes_str(json_member_str(test_vector, "house")),
-         .closed = &closed};
+        .act = permission_find_action_by_name(json_member_bytes(test_vector, "act")),
+        .role = read_test_vector_role(who),
+        .account = ASKER,
+        .head_branch = bytes_str(json_member_str(test_vector, "house")),
+        .closed = &closed};
     const char *name;
     json_t     *successor;
     if (!json_is_object(who)) return GZ_MALFORMED;

@@ -171,9 +171,9 @@ static void add_staff_branch_field(struct form *form, const struct staff_organis
     enum role                                        chosen = ROLE_NOBODY;
     const bool                                       is_chosen =
         role_parse_account_role(json_member_str(form->values, "role"), &chosen) == GZ_OK;
-    const bool is_offered = organisation->units != NULL && form->body == NULL;
-    DEFER(json_unref)
-    json_t *options = is_offered ? json_copy(organisation->units->form_options) : NULL;
+    const bool                is_offered = organisation->units != NULL && form->body == NULL;
+    DEFER(json_unref) json_t *options =
+        is_offered ? json_copy(organisation->units->form_options) : NULL;
     if (is_offered) json_array_append_new(options, json_string(OTHER_UNIT));
     const struct form_field unit = {
         "unit",

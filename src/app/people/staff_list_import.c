@@ -16,10 +16,7 @@ enum { TEMPLATE_COLUMNS = 7, REMARKS_LISTED = 100 };
 
 /* The columns of the staff list, defined for the parser that also imports files of evidence
  * records. The staff number (工号) serves as each row's unique key. */
-#define HEADER(text)                                                                               \
-    {                                                                                              \
-        (const uint8_t *)(text), sizeof(text) - 1                                                  \
-    }
+#define HEADER(text) {(const uint8_t *)(text), sizeof(text) - 1}
 static const struct kind_field staff_fields[] = {{.type = FIELD_TEXT}, {.type = FIELD_DATE}};
 static const struct kind staff_kind = {.fields_n = COUNT_OF(staff_fields), .fields = staff_fields};
 static const char *const staff_keys[] = {"person", "role", "unit", "name", "until", "state"};
@@ -356,13 +353,13 @@ enum gz_err staff_list_import_file(struct staff_change_context     *o,
                                    const struct staff_organisation *organisation,
                                    struct bytes content, struct buf *summary, struct buf *why)
 {
-    DEFER(batch_text_fini) struct batch_text   text = {0};
-    DEFER(row_reader_close) struct row_reader *reader = NULL;
-    DEFER(staff_import_fini)
-    struct staff_import x = {o, organisation, &text.mapping, json_object(), .units = json_object()};
-    struct mapping      mapping = staff_mapping;
-    struct batch_refusal refusal = {0};
-    struct row_defect    defect = {0};
+    DEFER(batch_text_fini) struct batch_text     text = {0};
+    DEFER(row_reader_close) struct row_reader   *reader = NULL;
+    DEFER(staff_import_fini) struct staff_import x = {o, organisation, &text.mapping, json_object(),
+                                                      .units = json_object()};
+    struct mapping                               mapping = staff_mapping;
+    struct batch_refusal                         refusal = {0};
+    struct row_defect                            defect = {0};
     if (content.n == 0 || content.n > STAFF_FILE_MAX)
         return refuse_staff_file("请选择一个不超过 4 MB 的 Excel 或 CSV 文件", why);
     if (text_is_utf8(content)) mapping.charset = CHARSET_UTF8;

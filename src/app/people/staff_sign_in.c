@@ -55,11 +55,11 @@ static bool is_password_in_ldap(const struct sign_in_attempt *t)
  * verified. */
 static enum gz_err set_new_password(struct sign_in_attempt *t)
 {
-    DEFER(staff_change_context_fini)
-    struct staff_change_context o = {.db = t->db, .now = t->now, .actor = &t->staff.account};
-    const struct staff_member   proved = t->staff;
-    char                        hash[PASSWORD_HASH_SIZE];
-    const bool                  is_local = !is_password_in_ldap(t);
+    DEFER(staff_change_context_fini) struct staff_change_context o = {
+        .db = t->db, .now = t->now, .actor = &t->staff.account};
+    const struct staff_member proved = t->staff;
+    char                      hash[PASSWORD_HASH_SIZE];
+    const bool                is_local = !is_password_in_ldap(t);
     if (is_local)
         TRY(staff_password_check_and_hash(t->db, &t->staff, t->credentials->new_password, hash,
                                           t->why));
@@ -129,9 +129,9 @@ static enum gz_err log_in_via_ldap(struct sign_in_attempt *t, int64_t *wait_s)
 
 static enum gz_err authenticate_by_password(struct sign_in_attempt *t)
 {
-    int64_t    wait_s = 0;
-    const bool asks_directory = staff_ldap_checks_password_of(&t->staff.account) &&
-                                staff_has_password(&t->staff) && !t->staff.account.is_disabled;
+    int64_t     wait_s = 0;
+    const bool  asks_directory = staff_ldap_checks_password_of(&t->staff.account) &&
+                                 staff_has_password(&t->staff) && !t->staff.account.is_disabled;
     enum gz_err e = asks_directory ? log_in_via_ldap(t, &wait_s)
                                    : verify_login_and_password(t->db, t->credentials->user,
                                                                t->credentials->password, t->now,

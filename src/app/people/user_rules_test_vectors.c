@@ -80,8 +80,7 @@ enum gz_err append_json_line(const json_t *json, struct buf *out)
 
 enum gz_err append_json_error_line(const char *code, const char *message, struct buf *out)
 {
-    DEFER(json_unref)
-    json_t *errors =
+    DEFER(json_unref) json_t *errors =
         json_pack("{s[{ss ss ss}]}", "errors", "pointer", "", "code", code, "message", message);
     TRY(append_json_line(errors, out));
     return GZ_MALFORMED;
@@ -95,8 +94,8 @@ enum gz_err user_rules_test_vector_run(struct bytes json_line, struct buf *out)
     if (json_line.n > PEOPLE_LINE_MAX)
         return append_json_error_line("length", "一行至多 1 MiB。", out);
     DEFER(json_unref) json_t *answer = NULL;
-    DEFER(json_unref)
-    json_t *line = json_loadb((const char *)json_line.p, json_line.n, JSON_REJECT_DUPLICATES, NULL);
+    DEFER(json_unref) json_t *line =
+        json_loadb((const char *)json_line.p, json_line.n, JSON_REJECT_DUPLICATES, NULL);
     if (!json_is_object(line))
         return append_json_error_line("json", "每行须为一个 JSON 对象。", out);
     const char *name = json_string_value(json_object_get(line, "machine"));

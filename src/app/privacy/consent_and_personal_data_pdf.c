@@ -31,7 +31,7 @@ static enum gz_err begin_privacy_pdf(struct time at, const char *title, struct w
 {
     DEFER(buf_fini) struct buf now = {0};
     const struct page_row      head = {
-             1, {{bytes_str(title), PAGE_TITLE, PAGE_CENTER, 0}}, .kept = true};
+        1, {{bytes_str(title), PAGE_TITLE, PAGE_CENTER, 0}}, .kept = true};
     TRY(fonts_open(NULL, &w->fonts, NULL));
     TRY(sheet_new(w->fonts, bytes_str(title), &w->sheet));
     TRY(sheet_add(w->sheet, &head));

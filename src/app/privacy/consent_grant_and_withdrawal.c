@@ -142,7 +142,7 @@ static enum gz_err add_consent_withdrawal_records(struct consent_action_state *w
 {
     static const char *const copied[] = {"consent_no", "subject.name", "subject.id_number",
                                          "subject.credit_code"};
-    const char *reason = w->event.kind == CONSENT_GIVE ? "由新的授权取代" : "本人撤回";
+    const char              *reason = w->event.kind == CONSENT_GIVE ? "由新的授权取代" : "本人撤回";
     POOL_EACH(g, w->subject->grants) {
         if (g->agreement != w->event.agreement || g->state != GRANT_LIVE) continue;
         json_t *fields = json_pack("{ss}", "reason", reason);

@@ -104,10 +104,9 @@ static const char *access_purpose_text_for_customer(enum act staff_action)
 
 static enum gz_err add_staff_access_to_list(void *list, const struct audited_loan_access *access)
 {
-    DEFER(json_unref)
-    json_t *row = json_pack("{so ss ss ss}", "on", json_of_date(access->date), "unit", "银行",
-                            "role", role_label(access->role), "purpose",
-                            access_purpose_text_for_customer(access->act));
+    DEFER(json_unref) json_t *row = json_pack(
+        "{so ss ss ss}", "on", json_of_date(access->date), "unit", "银行", "role",
+        role_label(access->role), "purpose", access_purpose_text_for_customer(access->act));
     json_member_set(row, "unit", access->sub_branch);
     for (size_t i = json_array_size(list); i-- > 0;) {
         const json_t *earlier = json_array_get(list, i);

@@ -178,10 +178,9 @@ enum gz_err personal_data_request_submit(const struct privacy_request_context *x
     struct consent_event_side_effects effects = {0};
     if (consent_handle_event(&machine, &ask, &effects) != STEP_ACCEPTED)
         return refuse(x->why, GZ_DENIED, PERMISSION_REFUSAL);
-    DEFER(json_unref)
-    json_t *texts = json_pack("{ss ss ss}", "loan", s->loan->matter, "text",
-                              json_member_str(form.values, "text"), "entered_by",
-                              x->is_on_phone ? "" : x->user->person);
+    DEFER(json_unref) json_t *texts = json_pack("{ss ss ss}", "loan", s->loan->matter, "text",
+                                                json_member_str(form.values, "text"), "entered_by",
+                                                x->is_on_phone ? "" : x->user->person);
     json_member_set(texts, "name", s->name);
     json_member_set(texts, "contract_no", data_subject_contract_no(s));
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->bank->gate);
@@ -255,11 +254,11 @@ static enum gz_err grant_data_correction_request(struct data_request_answer_cont
         return refuse(x->why, GZ_CONFLICT,
                       "该客户的信息来自案件台账或手工添加：请在案件的“当事人和担保”中更正，"
                       "“更正项目”请选择其他");
-    DEFER(json_unref)
-    json_t *fields = is_note ? json_pack("{ss ss+++}", "reason", "补充说明", "note", "依客户请求 ",
-                                         r->number, "：", value)
-                             : json_pack("{ss ss ss+}", "field", field, "value", value, "reason",
-                                         "依客户请求 ", r->number);
+    DEFER(json_unref) json_t *fields = is_note
+                                           ? json_pack("{ss ss+++}", "reason", "补充说明", "note",
+                                                       "依客户请求 ", r->number, "：", value)
+                                           : json_pack("{ss ss ss+}", "field", field, "value",
+                                                       value, "reason", "依客户请求 ", r->number);
     const struct manual_loan_record addition = {.kind = is_note ? "evidence.note"
                                                                 : "evidence.correction",
                                                 .about = about->id,

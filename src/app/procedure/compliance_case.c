@@ -180,8 +180,7 @@ static enum gz_err fill_evidence_fields_of_case_event(const struct kind         
      * reveal which loans belong to the same person. */
     const char *by =
         json_member_is(event, "role", "customer") ? "customer" : json_member_str(event, "by");
-    DEFER(json_unref)
-    json_t *texts =
+    DEFER(json_unref) json_t *texts =
         json_pack("{ss ss ss ss ss ss ss ss%}", "process", procedure_tables[f->row.kind].name,
                   "number", f->row.number, "event", json_member_str(event, "event"), "state",
                   state == NULL ? FUND_NUMBER : state, "occurred_at",
@@ -208,9 +207,9 @@ enum gz_err compliance_case_store_deadline(struct db *db, const struct complianc
     const int64_t                       day = procedure_next_deadline_day(&f->state_machine);
     struct due_incident_report          reports[INCIDENT_REPORTS];
     struct work_item_deadline           due = {
-                  .list_name = bytes_str(procedure_tables[f->row.kind].list_name),
-                  .item_key = bytes_str(f->row.number),
-                  .loan_id = f->row.matter_id,
+        .list_name = bytes_str(procedure_tables[f->row.kind].list_name),
+        .item_key = bytes_str(f->row.number),
+        .loan_id = f->row.matter_id,
     };
     if (day == 0 || state->responsible_permission == ACT_NONE)
         return work_item_deadline_remove(db, due.list_name, due.item_key);

@@ -344,8 +344,7 @@ static enum gz_err open_compensation_for_complaint(const struct compliance_case_
     json_t *against = json_array();
     for (size_t i = 0; i < names->n; i++)
         json_array_append_new(against, json_stringn((const char *)names->of[i].p, names->of[i].n));
-    DEFER(compliance_case_change_fini)
-    struct compliance_case_change t = {
+    DEFER(compliance_case_change_fini) struct compliance_case_change t = {
         .user = g->user, .why = g->why, .loaded_case.row.kind = PROCEDURE_COMPENSATION};
     t.event_json =
         json_pack("{ss ss ss ss so sO* sO* sO*}", "event", "claim", "loss",
@@ -401,9 +400,8 @@ enum gz_err compliance_case_run_action(const struct compliance_user_context *u,
                                        struct compliance_action_request *r, struct buf *why)
 {
     const struct compliance_event_form *form = &procedure_tables[r->row.kind].forms[r->event];
-    DEFER(claim_payee_fini) struct claim_payee payee = {0};
-    DEFER(compliance_case_change_fini)
-    struct compliance_case_change t = {
+    DEFER(claim_payee_fini) struct claim_payee                       payee = {0};
+    DEFER(compliance_case_change_fini) struct compliance_case_change t = {
         .user = u, .why = why, .payee = &payee, .loaded_case.row = r->row};
     DEFER(staged_files_fini) struct staged_files staged = {0};
     struct intake_value                          attachment;

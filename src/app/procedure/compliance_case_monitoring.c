@@ -133,9 +133,9 @@ static enum gz_err detect_long_outage(struct compliance_monitor *t, struct time 
 static enum gz_err open_outage_incident(const struct compliance_monitor_run_context *r)
 {
     struct compliance_case_totals incidents;
-    DEFER(json_unref)
-    json_t *body = json_pack("{ss sI}", "reason", "数据接收或存证长时间中断", "minutes_down",
-                             (json_int_t)r->timer->outage_minutes);
+    DEFER(json_unref) json_t     *body =
+        json_pack("{ss sI}", "reason", "数据接收或存证长时间中断", "minutes_down",
+                  (json_int_t)r->timer->outage_minutes);
     struct compliance_action_request request = {
         .row.kind = PROCEDURE_INCIDENT, .event = INCIDENT_OPEN, .body = body};
     TRY(compliance_case_totals_get(r->db, PROCEDURE_INCIDENT, &incidents));

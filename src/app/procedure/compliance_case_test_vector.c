@@ -92,7 +92,7 @@ static json_t *case_state_to_json(const struct compliance_simulation *l, const s
     const char   *state = compliance_case_state_info(p)->code;
     const int64_t due = procedure_next_deadline_day(p),
                   received_day = json_member_int(l->notice_received_days, customer);
-    char fund[MONEY_TEXT_SIZE];
+    char          fund[MONEY_TEXT_SIZE];
     switch (l->kind) {
     case PROCEDURE_GRIEVANCE:
         return json_pack("{ss so so}", "state", state, "due", day_number_to_json_date(due),
@@ -182,13 +182,13 @@ enum gz_err compliance_test_vector_run(struct bytes json_line, struct buf *out)
 {
     if (json_line.n > PEOPLE_LINE_MAX)
         return append_json_error_line("length", "一行至多 1 MiB。", out);
-    DEFER(compliance_simulation_fini)
-    struct compliance_simulation l = {.case_offsets = json_object(),
-                                      .notice_sent_days = json_object(),
-                                      .notice_received_days = json_object()};
-    DEFER(json_unref) json_t    *answer = json_pack("{s[]}", "steps");
-    DEFER(json_unref)
-    json_t *line = json_loadb((const char *)json_line.p, json_line.n, JSON_REJECT_DUPLICATES, NULL);
+    DEFER(compliance_simulation_fini) struct compliance_simulation l = {
+        .case_offsets = json_object(),
+        .notice_sent_days = json_object(),
+        .notice_received_days = json_object()};
+    DEFER(json_unref) json_t *answer = json_pack("{s[]}", "steps");
+    DEFER(json_unref) json_t *line =
+        json_loadb((const char *)json_line.p, json_line.n, JSON_REJECT_DUPLICATES, NULL);
     const json_t *events = json_object_get(line, "events");
     if (!json_is_object(line))
         return append_json_error_line("json", "每行须为一个 JSON 对象。", out);

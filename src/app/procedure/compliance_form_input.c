@@ -304,8 +304,8 @@ enum gz_err compliance_form_read_answers(const struct compliance_user_context *u
                                          json_t *event, struct buf *why)
 {
     struct compliance_user_context reader = *u;
-    DEFER(form_fini)
-    struct form form = {.body = body, .today = date_in_beijing(clock_now()), .ctx = &reader};
+    DEFER(form_fini) struct form   form = {
+        .body = body, .today = date_in_beijing(clock_now()), .ctx = &reader};
     TRY(compliance_form_add_fields(u, NULL, f, &form));
     TRY(form_finish_and_report_errors(&form, why));
     return json_object_update(event, form.values) == 0 ? GZ_OK : GZ_MEMORY;

@@ -139,8 +139,8 @@ static enum gz_err replace_values_differing_only_in_notation(struct normalised_i
 static enum gz_err rewrite_input_in_notation_of_stored_record(
     const struct event_search *s, const struct record *old, struct normalised_incoming_record **out)
 {
-    DEFER(normalised_incoming_record_free)
-    struct normalised_incoming_record *r = calloc(1, sizeof *r);
+    DEFER(normalised_incoming_record_free) struct normalised_incoming_record *r =
+        calloc(1, sizeof *r);
     if (r == NULL) return GZ_MEMORY;
     TRY(record_parts_unseal(s->db, old, &s->matter->keys, &r->parts));
     const size_t room =

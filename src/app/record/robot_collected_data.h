@@ -26,10 +26,10 @@
  * X(enum constant, name in JSON). */
 #define COLLECTED_CARDS(X)                                                                         \
     X(CARD_LOAN, "loan")           /* the loan and its borrower in a loan system */                \
-    X(CARD_NOTE, "note")           /* a loan note (借据) */                                      \
-    X(CARD_REPAYMENT, "repayment") /* a repayment or its reversal (冲正) */                      \
+    X(CARD_NOTE, "note")           /* a loan note (借据) */                                        \
+    X(CARD_REPAYMENT, "repayment") /* a repayment or its reversal (冲正) */                        \
     X(CARD_GUARANTOR, "guarantor") /* a guarantor named in a loan system */                        \
-    X(CARD_NOTICE, "notice")       /* a demand for payment (催收) */                             \
+    X(CARD_NOTICE, "notice")       /* a demand for payment (催收) */                               \
     X(CARD_CUSTOMER, "customer")   /* a person or firm in the customer system */                   \
     X(CARD_ADDRESS, "address")     /* one of the customer's addresses, with its date */            \
     X(CARD_IDENTITY, "identity")   /* a person's data, read by OCR from an identity card */        \

@@ -112,8 +112,8 @@ static enum gz_err render_collected_data_table(struct fonts *fonts, const json_t
     struct court_document_row *rows = calloc(n + 1, sizeof *rows);
     const enum gz_err          e =
         lines == NULL || rows == NULL
-                     ? GZ_MEMORY
-                     : render_collected_items_as_table(fonts, collected_items, lines, rows, out);
+            ? GZ_MEMORY
+            : render_collected_items_as_table(fonts, collected_items, lines, rows, out);
     free_table_row_texts(lines, n);
     free(rows);
     return e;
@@ -139,7 +139,7 @@ static enum gz_err attach_files_to_pdf(struct bytes table_pdf, struct bytes data
                                        struct time now, struct buf *out)
 {
     struct pdf_attachment *list = calloc(n + 1, sizeof *list);
-    char(*names)[NAME_SIZE] = calloc(n + 1, NAME_SIZE);
+    char (*names)[NAME_SIZE] = calloc(n + 1, NAME_SIZE);
     enum gz_err e = list == NULL || names == NULL ? GZ_MEMORY : GZ_OK;
     if (e == GZ_OK)
         list[0] = (struct pdf_attachment){"001-data.json", "application/json", "采集的原始数据",

@@ -87,10 +87,10 @@ static enum gz_err add_id_cards_and_licences(const struct single_document_ocr_co
     recognition_drop_doubtful_scope(ocr_result);
     const enum ocr_document_type of_file =
         ocr_document_type_from_name(json_member_bytes(ocr_result, "kind"));
-    DEFER(json_unref)
-    json_t     *sheet = scan_group_ocr_fields_by_document(json_object_get(ocr_result, "fields"));
-    const char *place, *name;
-    json_t     *paper, *field;
+    DEFER(json_unref) json_t *sheet =
+        scan_group_ocr_fields_by_document(json_object_get(ocr_result, "fields"));
+    const char                        *place, *name;
+    json_t                            *paper, *field;
     struct single_document_ocr_context further = *s;
     if (sheet == NULL) return GZ_MEMORY;
     further.low_confidence_advice = s->is_unrecorded
@@ -265,8 +265,7 @@ enum gz_err ocr_file_into_collected_data(const struct ocr_context_for_loan_docum
     struct document_ocr_reader *reader = r->reader;
     DEFER(json_unref) json_t   *read = NULL, *contract = NULL;
     DEFER(buf_fini) struct buf  why = {0};
-    DEFER(json_unref)
-    json_t *place =
+    DEFER(json_unref) json_t   *place =
         json_pack("{s:O, s:O, s:O}", "page", json_object_get(file, "page"), "at",
                   json_object_get(file, "at"), "picture", json_object_get(file, "picture"));
     const bool is_pdf = strcmp(content_type_of(content), "application/pdf") == 0;

@@ -74,7 +74,7 @@ static enum gz_err collect_screenshots(const struct robot_result_gathering_conte
 struct search_for_loans_holding_file {
     int64_t matter_id;
     char    record_in_this_loan[ENTRY_ID_SIZE +
-                             1]; /* The ID of this loan's record that has the file, or "". */
+                                1]; /* The ID of this loan's record that has the file, or "". */
     int64_t other_loan_id;          /* Another loan that also has this file as evidence, or 0. */
     /* Several other loans have the same file, as happens with a blank form or a general notice. */
     bool    is_in_many_loans;

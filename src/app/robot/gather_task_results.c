@@ -25,8 +25,7 @@ struct robot_results_merge_state {
 static enum gz_err report_strangers(const struct values_read_from_pages_and_scans *c,
                                     const char                                    *system)
 {
-    DEFER(json_unref)
-    json_t *page =
+    DEFER(json_unref) json_t *page =
         json_pack("{s:s, s:s, s:s, s:i}", "system", system, "page", "", "at", "", "picture", 0);
     DEFER(json_unref) json_t *nothing = json_string("");
     return report_unconvertible_page_value(

@@ -14,8 +14,7 @@
 
 enum { COUNT_SIZE = 24 };
 
-static bool supply_pdf_as_record_attachment(void *ctx, struct bytes,
-                                            struct json_item_part *out)
+static bool supply_pdf_as_record_attachment(void *ctx, struct bytes, struct json_item_part *out)
 {
     const struct bytes *paper = ctx;
     *out = (struct json_item_part){.content = *paper, .size = paper->n};
@@ -75,8 +74,7 @@ static char *build_collection_record_json(const char *source, struct bytes contr
         PUT("files_n", number_to_json_string(json_array_size(files) - known)),
         PUT("files_known_n", number_to_json_string(known)), PUT("gen_mechanism", "机器人"),
         PUT("collected_at", now), PUT("occurred_at", now));
-    DEFER(json_unref)
-    json_t *item = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t *item = JSON_OBJECT_OF(
         PUT("event_number", event), PUT("source", source), PUT("kind", "case.collection"),
         PUT("matter", contract_no), PUT("fields", fields),
         PUT("files",

@@ -99,8 +99,7 @@ static enum gz_err report_unusable_addresses(const struct values_read_from_pages
     DEFER(json_unref) json_t *card = json_copy((json_t *)(uintptr_t)source);
     json_object_set_new(card, "system", json_string(system));
     JSON_EACH(row, rows) {
-        DEFER(json_unref)
-        json_t *text =
+        DEFER(json_unref) json_t *text =
             json_sprintf("%s（%s，%s）", json_member_str(row, "详细地址"),
                          json_member_str(row, "地址类型"), json_member_str(row, "地址状态"));
         TRY(report_unconvertible_page_value(
@@ -154,8 +153,8 @@ static enum gz_err add_addresses_to_collected_data(const struct values_read_from
  * person, whose profile may also hold the credit code of the person's firm. */
 static const char *customer_id_or_credit_code(const json_t *profile)
 {
-    const bool is_person = json_object_get(profile, "工作单位") != NULL ||
-                           json_object_get(profile, "名下企业") != NULL;
+    const bool  is_person = json_object_get(profile, "工作单位") != NULL ||
+                            json_object_get(profile, "名下企业") != NULL;
     const char *code = json_member_str(profile, "信用代码"),
                *id = json_member_str(profile, "证件号码");
     return (is_person && id[0] != 0) || code[0] == 0 ? id : code;
@@ -207,8 +206,8 @@ static enum gz_err report_value_robot_could_not_parse(
     const struct values_read_from_pages_and_scans *c, const char *system, const json_t *remark,
     const json_t *text, const char *advice)
 {
-    DEFER(json_unref)
-    json_t *card = describe_source_page_of_value_as_json(json_member_str(remark, "page"), remark);
+    DEFER(json_unref) json_t *card =
+        describe_source_page_of_value_as_json(json_member_str(remark, "page"), remark);
     DEFER(buf_fini) struct buf label = {0};
     const char                *own = json_member_str(remark, "label");
     const int                  row = (int)json_member_int(remark, "row");

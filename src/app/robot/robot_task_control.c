@@ -86,17 +86,15 @@ enum gz_err robot_queue_requested_tasks(const struct robot_task_context *o,
 {
     *task_group_id = 0;
     for (size_t i = 0; i < request->flows_n; i++) {
-        DEFER(robot_task_fini)
-        struct robot_task t = {.matter_id = request->matter_id,
-                               .task_group_id = *task_group_id,
-                               .state = ROBOT_WAITING,
-                               .created_ms = time_to_ms(now),
-                               .not_before_ms = request->earliest_start_ms == 0
-                                                    ? time_to_ms(now)
-                                                    : request->earliest_start_ms,
-                               .requested_by = request->requester_id};
-        DEFER(json_unref)
-        json_t *text =
+        DEFER(robot_task_fini) struct robot_task t = {
+            .matter_id = request->matter_id,
+            .task_group_id = *task_group_id,
+            .state = ROBOT_WAITING,
+            .created_ms = time_to_ms(now),
+            .not_before_ms =
+                request->earliest_start_ms == 0 ? time_to_ms(now) : request->earliest_start_ms,
+            .requested_by = request->requester_id};
+        DEFER(json_unref) json_t *text =
             json_pack("{s:s%, s:o}", "contract_no", request->contract_no.p, request->contract_no.n,
                       "parameters", json_deep_copy(request->parameters));
         TRY(add_borrower_to_task(o, request->flows[i], request->contract_no, text));
@@ -181,9 +179,9 @@ static enum gz_err queue_data_collection_for_loan(const struct robot_task_contex
                                                   struct bytes contract_no, struct time now,
                                                   const char **refusal_reason)
 {
-    const char *flows[FLOW_LIBRARY_MAX], *id;
-    DEFER(json_unref)
-    json_t *parameters = json_pack("{s:s%}", "合同编号", contract_no.p, contract_no.n);
+    const char               *flows[FLOW_LIBRARY_MAX], *id;
+    DEFER(json_unref) json_t *parameters =
+        json_pack("{s:s%}", "合同编号", contract_no.p, contract_no.n);
     struct robot_task_request order = *common;
     order.contract_no = contract_no;
     order.flows = flows;

@@ -151,9 +151,9 @@ static bool has_certificate_extension(const char *name)
 enum gz_err corrections_find_beside(const char *path, const struct verify_report *r,
                                     const struct policy_history *history, struct corrections *out)
 {
-    DEFER(correction_search_fini)
-    struct correction_search   s = {.original_report = r, .history = history};
-    DEFER(buf_fini) struct buf folder = {0};
+    DEFER(correction_search_fini) struct correction_search s = {.original_report = r,
+                                                                .history = history};
+    DEFER(buf_fini) struct buf                             folder = {0};
     TRY(input_folder(path, &folder));
     DEFER(close_directory) DIR *d = opendir((const char *)folder.p);
     if (d == NULL) return GZ_OK;

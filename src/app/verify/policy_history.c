@@ -10,10 +10,10 @@ static enum gz_err append_policy_version(const struct policy_term *t,
                                          struct checkpoint_store *closings, json_t *list)
 {
     DEFER(buf_fini) struct buf closing = {0};
-    DEFER(json_unref)
-    json_t *j = json_pack("{s:I, s:s%, s:I, s:n, s:n, s:n}", "version", (json_int_t)t->version,
-                          "policy", (const char *)t->text.p, t->text.n, "from_size",
-                          (json_int_t)t->from, "to_size", "closing", "closed");
+    DEFER(json_unref) json_t  *j =
+        json_pack("{s:I, s:s%, s:I, s:n, s:n, s:n}", "version", (json_int_t)t->version, "policy",
+                  (const char *)t->text.p, t->text.n, "from_size", (json_int_t)t->from, "to_size",
+                  "closing", "closed");
     if (t->closed != 0) {
         const enum gz_err e = checkpoint_store_at(closings, t->until, &closing, NULL);
         if (e != GZ_OK) return e == GZ_MISSING ? GZ_BUSY : e;
@@ -50,10 +50,10 @@ enum gz_err policy_history_write(struct policies *p, struct checkpoint_store *cl
         const struct policy_term term = policies_term(p, i);
         TRY(append_policy_version(&term, closings, list));
     }
-    DEFER(json_unref)
-    json_t *j = json_pack("{s:s, s:s%, s:O}", "type", "guzheng/policy-history/v1", "origin",
-                          (const char *)origin.p, origin.n, "versions", list);
-    char   *text = j == NULL ? NULL : json_dumps(j, JSON_INDENT(1));
+    DEFER(json_unref) json_t *j =
+        json_pack("{s:s, s:s%, s:O}", "type", "guzheng/policy-history/v1", "origin",
+                  (const char *)origin.p, origin.n, "versions", list);
+    char *text = j == NULL ? NULL : json_dumps(j, JSON_INDENT(1));
     if (text == NULL) return GZ_MEMORY;
     const enum gz_err e = buf_addf(out, "%s\n", text);
     free(text);

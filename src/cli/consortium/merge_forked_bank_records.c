@@ -134,8 +134,7 @@ static void print_merge_result(const struct bank_merge_result *r, const json_t *
 
 static enum gz_err print_merge_result_json(const struct bank_merge_result *r, json_t *unmerged)
 {
-    DEFER(json_unref)
-    json_t *all =
+    DEFER(json_unref) json_t *all =
         json_pack("{s:I, s:I, s:I, s:I, s:O}", "taken", (json_int_t)r->merged, "known",
                   (json_int_t)r->duplicates, "own", (json_int_t)r->skipped_internal_records,
                   "carried", (json_int_t)r->queued_fingerprints, "left", unmerged);
@@ -144,10 +143,10 @@ static enum gz_err print_merge_result_json(const struct bank_merge_result *r, js
 
 enum gz_err ledger_merge_forked_bank_records(const struct ledger_options *o)
 {
-    DEFER(offline_bank_instance_fini)
-    struct offline_bank_instance local = {.locks = {-1, -1}}, other = {.locks = {-1, -1}};
-    DEFER(json_unref) json_t    *left = json_array();
-    struct bank_merge_result     result = {0};
+    DEFER(offline_bank_instance_fini) struct offline_bank_instance local = {.locks = {-1, -1}},
+                                                                   other = {.locks = {-1, -1}};
+    DEFER(json_unref) json_t                                      *left = json_array();
+    struct bank_merge_result                                       result = {0};
     TRY(consortium_member_read_config(o->config, &local.member));
     TRY(consortium_member_read_config(o->other_config, &other.member));
     TRY(check_copies_are_of_same_bank(&local.member, &other.member));

@@ -68,8 +68,8 @@ static void print_log_copy_status(const json_t *log_copy)
 {
     const json_int_t size = json_member_int(log_copy, "size"),
                      common = json_member_int(log_copy, "common");
-    const char *org;
-    json_t     *n;
+    const char      *org;
+    json_t          *n;
     printf("  %s  共 %lld 条，", json_member_str(log_copy, "folder"), size);
     if (json_is_null(json_object_get(log_copy, "common"))) fputs("不含该检查点", stdout);
     else if (json_member_bool(log_copy, "has_head"))

@@ -420,8 +420,8 @@ static enum gz_err switch_member_to_new_log(struct log_switch_state *a)
 
 enum gz_err ledger_switch_to_continued_log(const struct ledger_options *o)
 {
-    DEFER(log_switch_state_fini)
-    struct log_switch_state a = {.o = o, .shared_folder = o->arguments[0], .locks = {-1, -1}};
+    DEFER(log_switch_state_fini) struct log_switch_state a = {
+        .o = o, .shared_folder = o->arguments[0], .locks = {-1, -1}};
     TRY(consortium_member_read_config(o->config, &a.member));
     TRY(consortium_member_lock_folders(&a.member, &a.locks));
     const enum gz_err e = switch_member_to_new_log(&a);

@@ -264,8 +264,8 @@ static enum gz_err run_court_staff_command(const struct court_command_options *o
 
 int command_court(int argc, char **argv)
 {
-    DEFER(court_command_options_fini)
-    struct court_command_options o = {.reasons = json_array(), .changes = json_object()};
+    DEFER(court_command_options_fini) struct court_command_options o = {.reasons = json_array(),
+                                                                        .changes = json_object()};
     if (argc > 1 && strcmp(argv[1], "--config") == 0) return command_court_process(argc, argv);
     if (argc > 1 && strcmp(argv[1], "log") == 0) return command_court_log(argc - 1, argv + 1);
     if (argc > 1 && strcmp(argv[1], "events") == 0) return command_court_events(argc - 1, argv + 1);

@@ -47,7 +47,7 @@ int command_court_events(int argc, char **argv)
     const char                                  *socket = NULL;
     bool                                         is_help = false;
     const struct command_option                  options[] = {
-                         {"socket", .text = &socket}, {"help", .flag = &is_help}, {0}};
+        {"socket", .text = &socket}, {"help", .flag = &is_help}, {0}};
     if (!options_parse(argc, argv, options)) return print_usage_and_fail(usage);
     if (is_help) return fputs(usage, stdout) < 0;
     const char *act = optind < argc ? argv[optind] : NULL;

@@ -51,8 +51,8 @@ static void add_records_to_summary(struct loan_record_summary *c, const json_t *
 static enum gz_err find_loan_of_record(struct bank_client *bank, struct bytes record_id,
                                        json_t **answer, const char **loan_handle)
 {
-    DEFER(json_unref)
-    json_t *request = json_pack("{s:s, s:s%}", "by", "id", "value", record_id.p, record_id.n);
+    DEFER(json_unref) json_t *request =
+        json_pack("{s:s, s:s%}", "by", "id", "value", record_id.p, record_id.n);
     TRY(bank_client_call(bank, "/control/find", request, answer));
     const json_t *first = json_array_get(json_object_get(*answer, "records"), 0);
     *loan_handle = json_string_value(json_object_get(first, "matter"));

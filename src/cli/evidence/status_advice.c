@@ -99,7 +99,7 @@ static void warn_of_quorum_problems(struct printed_warnings *a, const json_t *st
     char            names[NAMES_SIZE], time[STATUS_TIME_SIZE];
     const long long needed = json_member_int(log, "needed"),
                     waits = json_member_int(log, "waiting_since");
-    const size_t n = json_array_size(json_object_get(log, "witnesses"));
+    const size_t    n = json_array_size(json_object_get(log, "witnesses"));
     if (json_is_false(json_object_get(log, "has_quorum"))) {
         list_unresponsive_courts(json_object_get(log, "witnesses"), names);
         /* The warning below already names the unreachable courts, so the separate alarm about them

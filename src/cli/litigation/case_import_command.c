@@ -93,8 +93,7 @@ static enum gz_err ask_bank(const struct import_options *o, json_t **answer)
     TRY(e);
     for (size_t i = 0; o->reason != NULL && i < json_array_size(o->debts); i++)
         TRY(json_put(json_array_get(o->debts, i), "reason", json_string(o->reason)));
-    DEFER(json_unref)
-    json_t *request = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t *request = JSON_OBJECT_OF(
         PUT("act", o->act), PUT_IF_ANY("user", o->user), PUT("password", buf_bytes(&password)),
         PUT_IF_ANY("id", o->id), PUT_IF_ANY("reason", o->reason),
         PUT("skips_wrong_rows", o->skips_wrong),

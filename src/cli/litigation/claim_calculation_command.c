@@ -94,16 +94,14 @@ static enum gz_err calculate_deadlines(struct bytes line, struct loan_calculatio
     return deadline_calculate_json(line, &memory->input, out);
 }
 
-static enum gz_err run_user_rules_test_vector(struct bytes                     line,
-                                              struct loan_calculation_buffers *,
-                                              struct buf                      *out)
+static enum gz_err run_user_rules_test_vector(struct bytes line, struct loan_calculation_buffers *,
+                                              struct buf  *out)
 {
     return user_rules_test_vector_run(line, out);
 }
 
-static enum gz_err run_compliance_test_vector(struct bytes                     line,
-                                              struct loan_calculation_buffers *,
-                                              struct buf                      *out)
+static enum gz_err run_compliance_test_vector(struct bytes line, struct loan_calculation_buffers *,
+                                              struct buf  *out)
 {
     return compliance_test_vector_run(line, out);
 }

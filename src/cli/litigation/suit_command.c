@@ -337,8 +337,8 @@ static void run_fetch_or_write_job(void *ctx, size_t, size_t job_index)
 static enum gz_err download_suits_to_folders(const struct suit_command_options *o,
                                              struct bank_client *bank, struct bytes password)
 {
-    DEFER(suit_download_pipeline_fini)
-    struct suit_download_pipeline x = {.o = o, .bank = bank, .password = password};
+    DEFER(suit_download_pipeline_fini) struct suit_download_pipeline x = {
+        .o = o, .bank = bank, .password = password};
     do {
         const size_t from = x.fetching.first_index + x.fetching.n, left = (size_t)o->names_n - from;
         http_answer_fini(&x.writing.answer);

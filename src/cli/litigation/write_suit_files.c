@@ -55,9 +55,9 @@ enum gz_err suit_write_files(const json_t *response, const char *folder)
     /* A response may hold only documents from the court, without the suit's data. */
     if (suit == NULL) return GZ_OK;
     TRY(write_json_file(folder, "matter.json", suit));
-    DEFER(json_unref)
-    json_t *claim = json_pack("{s:O, s:O}", "input", json_object_get(suit, "claim"), "output",
-                              json_object_get(suit, "result"));
+    DEFER(json_unref) json_t *claim =
+        json_pack("{s:O, s:O}", "input", json_object_get(suit, "claim"), "output",
+                  json_object_get(suit, "result"));
     return claim == NULL ? GZ_OK : write_json_file(folder, "claim.json", claim);
 }
 

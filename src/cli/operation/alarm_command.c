@@ -200,9 +200,9 @@ static enum gz_err send_acknowledgement(const struct address_of_process_with_ala
 {
     DEFER(bank_client_close) struct bank_client *client = NULL;
     DEFER(json_unref) json_t                    *answer = NULL;
-    DEFER(json_unref)
-    json_t *request = json_pack("{ss ss* ss ss}", "code", alarm_row_of(note->code)->code, "subject",
-                                note->subject, "by", note->operator_name, "text", note->text);
+    DEFER(json_unref) json_t                    *request =
+        json_pack("{ss ss* ss ss}", "code", alarm_row_of(note->code)->code, "subject",
+                  note->subject, "by", note->operator_name, "text", note->text);
     if (p->url[0] != 0) return send_acknowledgement_as_file(p, request);
     TRY(bank_client_open_to(p->service, p->socket, &client));
     return bank_client_call(client, "/control/alarms", request, &answer);

@@ -88,8 +88,8 @@ static int request_backup_from_process(const struct backup_options *o, enum sock
         fputs("guzheng backup: 路径过长，或当前目录已不存在\n", stderr);
         return STATUS_USAGE;
     }
-    DEFER(json_unref)
-    json_t     *request = json_pack("{s:s*}", o->is_check ? "of" : "to", o->path ? place : NULL);
+    DEFER(json_unref) json_t *request =
+        json_pack("{s:s*}", o->is_check ? "of" : "to", o->path ? place : NULL);
     const char *route = o->is_check ? "/control/backup/check" : "/control/backup";
     if (o->path != NULL && json_object_size(request) == 0) {
         fputs("guzheng backup: 路径须是 UTF-8\n", stderr);

@@ -236,11 +236,11 @@ static void print_config_check_report(const struct config_check_context *c,
 static int run_config_check(const char *path, const struct process_type *role, bool is_offline,
                             bool as_json)
 {
-    DEFER(json_unref)
-    json_t *report = json_pack("{s:[], s:[], s:[], s:[], s:[], s:[]}", "defects", "unreachable",
-                               "warnings", "hints", "checked", "unchecked");
-    bool    is_incomplete = false;
-    char    error_buffer[ERROR_TEXT_SIZE];
+    DEFER(json_unref) json_t *report =
+        json_pack("{s:[], s:[], s:[], s:[], s:[], s:[]}", "defects", "unreachable", "warnings",
+                  "hints", "checked", "unchecked");
+    bool                        is_incomplete = false;
+    char                        error_buffer[ERROR_TEXT_SIZE];
     struct config_check_context c = {.path = path,
                                      .is_offline = is_offline,
                                      .is_incomplete = &is_incomplete,

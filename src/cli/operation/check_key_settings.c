@@ -241,7 +241,7 @@ static enum gz_err test_object_store_access(const struct config_check_context *c
 
 static void check_object_store(const struct config_check_context *c)
 {
-    static const char setting[] = "object_store_url", remedy[] = "请核对对象存储的各项";
+    static const char          setting[] = "object_store_url", remedy[] = "请核对对象存储的各项";
     DEFER(buf_fini) struct buf why = {0};
     struct vault_options       options[SIDES];
     enum gz_err                e = GZ_OK;

@@ -139,8 +139,7 @@ static enum peer_match_result identify_peer_from_response(enum check_peer_kind  
                                                           const struct http_answer *answer,
                                                           const struct genesis     *g)
 {
-    DEFER(json_unref)
-    json_t *response = json_parse(buf_bytes(&answer->body));
+    DEFER(json_unref) json_t *response = json_parse(buf_bytes(&answer->body));
     switch (peer) {
     case PEER_LOG: return identify_log_server_from_response(answer, g);
     case PEER_WITNESS: return identify_witness_from_response(json_object_get(response, "logs"), g);

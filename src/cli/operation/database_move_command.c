@@ -32,8 +32,8 @@ static const char usage[] =
     "  --with-damage  有记录或原件早已损坏、无从恢复的，按原样迁移\n"
     "退出码：0 已迁移或两边相同，1 被拒绝、执行失败或两边不同，2 参数错误\n";
 
-static const char *const engine_names[] = {
-    [STORE_SQLITE] = "SQLite", [STORE_POSTGRES] = "PostgreSQL"};
+static const char *const engine_names[] = {[STORE_SQLITE] = "SQLite",
+                                           [STORE_POSTGRES] = "PostgreSQL"};
 
 struct database_move {
     const char            *config_path;

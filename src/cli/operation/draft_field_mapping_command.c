@@ -150,7 +150,7 @@ static enum gz_err draft_field_mapping(struct mapping_draft_context  *d,
     struct guessed_column_mapping g = {0};
     char                          file[MAPPING_FILE_MAX + 1];
     struct mapping_draft_options  o = {
-         .file_name_prefix = file, .source_system_code = d->options->source, .now = clock_now()};
+        .file_name_prefix = file, .source_system_code = d->options->source, .now = clock_now()};
     TRY(sample_parse_file(buf_bytes(&d->sample_content), &d->sample, &d->why));
     TRY(guess_record_kind_and_columns(d, &g, &o.runner_up_kind));
     assert(g.kind != NULL);

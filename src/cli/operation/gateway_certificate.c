@@ -144,8 +144,8 @@ static bool names_host(X509 *x, const char *host)
 
 const char *gateway_certificate_defect(const struct gateway_certificate *c, const char *host)
 {
-    DEFER(certified_key_fini)
-    struct certified_key k = {decode_certificate(&c->chain), decode_key(&c->key)};
+    DEFER(certified_key_fini) struct certified_key k = {decode_certificate(&c->chain),
+                                                        decode_key(&c->key)};
     if (k.certificate == NULL) return "证书不是 PEM 格式";
     if (k.key == NULL) return "私钥不是 PEM 格式，或设有密码";
     if (X509_check_private_key(k.certificate, k.key) != 1) return "私钥与证书不是一对";
@@ -155,10 +155,9 @@ const char *gateway_certificate_defect(const struct gateway_certificate *c, cons
 
 bool gateway_certificate_thumbprint(const struct gateway_certificate *c, char out[THUMBPRINT_SIZE])
 {
-    DEFER(certified_key_fini)
-    struct certified_key root = {decode_certificate(&c->root), NULL},
-                         server = {decode_certificate(&c->chain), NULL};
-    uint8_t sum[SHA1_SIZE];
+    DEFER(certified_key_fini) struct certified_key root = {decode_certificate(&c->root), NULL},
+                                                   server = {decode_certificate(&c->chain), NULL};
+    uint8_t                                        sum[SHA1_SIZE];
     if (root.certificate == NULL || server.certificate == NULL ||
         X509_verify(server.certificate, X509_get0_pubkey(root.certificate)) != 1 ||
         !X509_digest(root.certificate, EVP_sha1(), sum, NULL))

@@ -92,10 +92,10 @@ static unsigned bank_url_port(const json_t *values)
 static enum gz_err add_bank_template_values(struct init_transaction   *r,
                                             const struct init_options *o, json_t *values)
 {
-    static const char *const names[] = {"url", "pages", "push", "calls", "customers"};
-    DEFER(json_unref)
-    json_t *more = json_pack("{s:s, s:s, s:O*}", "folder", o->folder, "clock-check", "kernel",
-                             "packaged", o->uses_package_folders ? json_true() : NULL);
+    static const char *const  names[] = {"url", "pages", "push", "calls", "customers"};
+    DEFER(json_unref) json_t *more =
+        json_pack("{s:s, s:s, s:O*}", "folder", o->folder, "clock-check", "kernel", "packaged",
+                  o->uses_package_folders ? json_true() : NULL);
     if (json_object_update_missing(values, more) != 0) return GZ_MEMORY;
     TRY(init_add_url_template_values(values, "url", 0));
     TRY(init_add_url_template_values(values, "pages", bank_url_port(values) + PAGES_AFTER));
@@ -109,8 +109,8 @@ static enum gz_err add_bank_template_values(struct init_transaction   *r,
 
 static enum gz_err encode_settings_with_bank_name(const struct init_options *o, struct buf *out)
 {
-    DEFER(json_unref)
-    json_t *settings = json_pack("{s:[{s:s}]}", "bank", "name", json_member_str(o->values, "bank"));
+    DEFER(json_unref) json_t *settings =
+        json_pack("{s:[{s:s}]}", "bank", "name", json_member_str(o->values, "bank"));
     return init_serialise_json(settings, out);
 }
 
@@ -194,7 +194,7 @@ static enum gz_err write_bank_keys_and_config(struct init_transaction   *r,
 {
     DEFER(buf_fini) struct buf gateway = {0}, config = {0};
     const bool                 has_data = init_path_exists(o->folder, "bank.sqlite") ||
-                          init_path_exists(o->folder, STORE_ENGINE_FILE);
+                                          init_path_exists(o->folder, STORE_ENGINE_FILE);
     TRY(init_master_keys_create(r, &(struct master_key_setup){"bank", o->folder, has_data},
                                 values));
     TRY(init_template_fill("bank-nginx.conf", values, &gateway));

@@ -83,9 +83,9 @@ static enum gz_err write_nginx_config(struct init_transaction *r, const char *fo
  * organisation. */
 static enum gz_err create_court_keys_and_files(struct court_setup *c)
 {
-    struct init_transaction *r = &c->run;
-    DEFER(json_unref)
-    json_t *described = init_describe_own_organisation_as_json(&c->options, "court");
+    struct init_transaction  *r = &c->run;
+    DEFER(json_unref) json_t *described =
+        init_describe_own_organisation_as_json(&c->options, "court");
     DEFER(json_unref) json_t *values = json_copy(c->options.values);
     const bool                has_platform = json_object_get(values, "platform") != NULL;
     TRY(init_court_platform_add_template_values(r, &c->options, values));
@@ -204,8 +204,8 @@ static enum gz_err set_up_court_platform_beside_node(struct court_setup *c)
     if (init_path_exists(json_member_str(values, "node"), "receipt.pem"))
         return init_print_error(r, "%s 是银行的节点", json_member_str(values, "node"));
     TRY(init_add_template_values_from_node(r, values));
-    DEFER(json_unref)
-    json_t *described = init_describe_own_organisation_as_json(&c->options, "court");
+    DEFER(json_unref) json_t *described =
+        init_describe_own_organisation_as_json(&c->options, "court");
     TRY(init_court_platform_add_template_values(r, &c->options, values));
     TRY(init_lock_empty_folder(r, c->platform_folder, INIT_PRIVATE));
     TRY(init_court_platform_create_files(r, &c->options, c->platform_folder, described));

@@ -15,11 +15,11 @@ enum { PLATFORM_AFTER = 1, PAGES_AFTER = 2, PORT_WITHOUT_URL = 18500 };
 enum gz_err init_court_platform_add_template_values(struct init_transaction   *r,
                                                     const struct init_options *o, json_t *values)
 {
-    static const char *const names[] = {"url", "platform", "pages"};
-    struct init_address      own = {.port = PORT_WITHOUT_URL};
-    DEFER(json_unref)
-    json_t *more = json_pack("{s:s, s:s, s:O*}", "folder", o->folder, "clock-check", "kernel",
-                             "packaged", o->uses_package_folders ? json_true() : NULL);
+    static const char *const  names[] = {"url", "platform", "pages"};
+    struct init_address       own = {.port = PORT_WITHOUT_URL};
+    DEFER(json_unref) json_t *more =
+        json_pack("{s:s, s:s, s:O*}", "folder", o->folder, "clock-check", "kernel", "packaged",
+                  o->uses_package_folders ? json_true() : NULL);
     if (json_object_update_missing(values, more) != 0) return GZ_MEMORY;
     (void)init_address_decode(json_member_str(values, "url"), &own);
     TRY(init_add_url_template_values(values, "url", 0));

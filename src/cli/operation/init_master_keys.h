@@ -3,8 +3,8 @@
 #include "cli/operation/init_command_options.h"
 
 #define INIT_MASTER_KEYS_USAGE                                                                     \
-    "  --keys         生成主密钥的目录，须已存在，且只供本进程使用；"       \
-    "其中已有的主密钥沿用\n"                                                             \
+    "  --keys         生成主密钥的目录，须已存在，且只供本进程使用；"                              \
+    "其中已有的主密钥沿用\n"                                                                       \
     "  --identity-keys  身份库主密钥另行存放的目录，要求同上；默认与业务库主密钥在一处\n"
 
 struct master_key_setup {

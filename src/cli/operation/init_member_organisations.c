@@ -206,8 +206,7 @@ static enum gz_err build_genesis_file(struct init_transaction *r, const char *cr
     if (strchr(bank_full_name(m), '\n') != NULL)
         return init_print_error(r, "银行全称不能换行：请写在一行内");
     TRY(build_trust_policy_text(m));
-    DEFER(json_unref)
-    json_t *genesis =
+    DEFER(json_unref) json_t *genesis =
         json_pack("{s:s, s:s, s:s, s:s, s:o, s:s%, s:n}", "type", "guzheng/genesis/v1", "origin",
                   json_member_str(m->bank, "origin"), "suite", json_member_str(m->bank, "suite"),
                   "created_at", created_at, "organisations", genesis_organisations_json(m),

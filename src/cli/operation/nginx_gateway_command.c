@@ -123,8 +123,7 @@ static int print_public_nginx_config(const struct public_website *page, const st
     if (!read_https_origin_setting(config, page->url_setting, &at))
         return print_gateway_error(STATUS_REFUSED, page->url_setting,
                                    "须以 https://主机名 开头，主机名为小写：请改正");
-    DEFER(json_unref)
-    json_t *more =
+    DEFER(json_unref) json_t *more =
         json_pack("{ss ss ss ss sI sI so}", "name", page->name, "path", page->path, "other_way",
                   page->fallback_advice, "host", at.host, "local", behind, "body_mib", body_mib,
                   "listen", json_sprintf("%u", at.port == TLS_PORT ? PUBLIC_PORT : at.port));

@@ -110,12 +110,11 @@ static bool may_redirect_plain_port(const struct pages_gateway *g)
 static enum gz_err fill_gateway_files(const struct pages_gateway *g, const char *stem,
                                       long pages_port, struct gateway_contents *out)
 {
-    const struct bytes root = buf_bytes(&g->certificate.root);
-    DEFER(json_unref)
-    json_t *values = JSON_OBJECT_OF(PUT("host", g->at.host), PUT("port", (int64_t)g->at.port),
-                                    PUT("local", (int64_t)pages_port), PUT("stem", stem),
-                                    PUT_IF(root.n > 0, "root", root),
-                                    PUT_IF(may_redirect_plain_port(g), "redirect", g->url));
+    const struct bytes        root = buf_bytes(&g->certificate.root);
+    DEFER(json_unref) json_t *values = JSON_OBJECT_OF(
+        PUT("host", g->at.host), PUT("port", (int64_t)g->at.port),
+        PUT("local", (int64_t)pages_port), PUT("stem", stem), PUT_IF(root.n > 0, "root", root),
+        PUT_IF(may_redirect_plain_port(g), "redirect", g->url));
     if (values == NULL) return GZ_MEMORY;
     TRY(buf_add(&out->of[GATEWAY_CHAIN], buf_bytes(&g->certificate.chain)));
     TRY(buf_add(&out->of[GATEWAY_KEY], buf_bytes(&g->certificate.key)));

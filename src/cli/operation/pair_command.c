@@ -88,7 +88,7 @@ int command_pair(int argc, char **argv)
     for (int i = 1; i < argc; i++) {
         const char *word = argv[i];
         const bool  is_option = strcmp(word, "--json") == 0 || strcmp(word, "--files") == 0 ||
-                               strcmp(word, "--forget-other") == 0;
+                                strcmp(word, "--forget-other") == 0;
         if (strcmp(word, "--help") == 0) return fputs(usage, stdout) < 0;
         if (strcmp(word, "--config") == 0 && path == NULL && i + 1 < argc) path = argv[++i];
         else if (is_option && option[0] == 0) option = word;

@@ -259,7 +259,7 @@ int command_recovery_key(int argc, char **argv)
     const char                          *config_path = INIT_BANK_FOLDER "/config.yaml";
     bool                                 help = false;
     const struct command_option          options[] = {
-                 {"config", .text = &config_path}, {"help", .flag = &help}, {0}};
+        {"config", .text = &config_path}, {"help", .flag = &help}, {0}};
     if (!options_parse(argc, argv, options)) return print_usage_and_fail(usage);
     if (help) return fputs(usage, stdout) < 0;
     for (size_t i = 0; i < COUNT_OF(verbs); i++) {

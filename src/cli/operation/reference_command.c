@@ -84,9 +84,9 @@ int command_reference(int argc, char **argv)
     const char                       *config = NULL;
     bool                              is_help = false;
     const struct command_option       options[] = {
-              {"config", .text = &config},      {"by", .text = &load.by},
-              {"reason", .text = &load.reason}, {"dry-run", .flag = &load.is_preview},
-              {"help", .flag = &is_help},       {0}};
+        {"config", .text = &config},      {"by", .text = &load.by},
+        {"reason", .text = &load.reason}, {"dry-run", .flag = &load.is_preview},
+        {"help", .flag = &is_help},       {0}};
     if (!options_parse(argc, argv, options)) return print_usage_and_fail(usage);
     if (is_help) return fputs(usage, stdout) < 0;
     const bool loads = argc == optind + 2 && strcmp(argv[optind], "load") == 0;

@@ -127,8 +127,7 @@ static enum gz_err add_default_bank_options(struct start *s)
     char    suffix[2 * sizeof drawn + 1];
     random_bytes(drawn, sizeof drawn);
     text_to_hex(BYTES_OF(drawn), suffix);
-    DEFER(json_unref)
-    json_t *defaults =
+    DEFER(json_unref) json_t *defaults =
         JSON_OBJECT_OF(PUT("name", json_sprintf("bank.%s", suffix)), PUT("clock-check", "peers"),
                        PUT("port", json_sprintf("%ld", chosen_port(s))),
                        PUT("url", json_sprintf("http://127.0.0.1:%ld", chosen_port(s) - 1)),
@@ -302,8 +301,7 @@ static enum gz_err announce_bank(const struct start *s, bool is_service)
     const char                *url = config_text(s->config, "pages_url");
     const bool                 has_gateway = bytes_starts(bytes_str(url), BYTES_LIT("https://"));
     const bool                 has_keys = init_path_exists(s->options.folder, RECOVERY_KEYS_FOLDER);
-    DEFER(json_unref)
-    json_t *values = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t  *values = JSON_OBJECT_OF(
         PUT("folder", s->options.folder), PUT("port", config_integer(s->config, "pages_port")),
         PUT("backups", config_text(s->config, "backup_folder")),
         PUT_IF(s->is_new, "new", json_true()), PUT_IF(has_gateway, "gateway", url),

@@ -48,8 +48,7 @@ static enum gz_err add_service_to_version_listing(void *ctx, const struct runnin
 
 static enum gz_err print_versions_as_json(json_t *processes, size_t hidden_n)
 {
-    DEFER(json_unref)
-    json_t *all =
+    DEFER(json_unref) json_t *all =
         json_pack("{ss ss sO sI}", "version", version_own()->number, "commit",
                   version_own()->commit, "processes", processes, "hidden", (json_int_t)hidden_n);
     if (all == NULL) return GZ_MEMORY;

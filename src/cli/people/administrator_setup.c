@@ -116,8 +116,7 @@ static enum gz_err create_first_administrator(const struct admin_setup_context *
     TRY(prompt_administrator_details(o, role, &answers));
     TRY(staff_prepare_account_for_login_name(o->db, answers.name, answers.person, &s, o->why));
     TRY(prompt_new_password_and_totp(o, &s, hash));
-    DEFER(staff_change_context_fini)
-    struct staff_change_context office = {
+    DEFER(staff_change_context_fini) struct staff_change_context office = {
         .db = o->db, .now = clock_now(), .roster.name = o->organisation.top_unit};
     DB_BEGIN(o->db);
     TRY(staff_change_load_accounts(&office));
@@ -203,8 +202,7 @@ static enum gz_err emergency_reset_account(const struct admin_setup_context *o)
                     "的账号。"));
     const struct account_event event = {
         ACCOUNT_EMERGENCY_RESET, .approvers = {bytes_str(two[0].name), bytes_str(two[1].name)}};
-    DEFER(staff_change_context_fini)
-    struct staff_change_context office = {
+    DEFER(staff_change_context_fini) struct staff_change_context office = {
         .db = o->db, .now = clock_now(), .reason = buf_bytes(&reason)};
     DB_BEGIN(o->db);
     TRY(staff_change_load_accounts(&office));

@@ -233,9 +233,9 @@ static int run_robot_script(struct robot_run_options *o)
         folder_make(pictures, 0700) != GZ_OK || open_browser_for_script(o, flow, &browser) != GZ_OK)
         return STATUS_FAILED;
     o->open_browser = browser;
-    DEFER(page_label_teaching_session_fini)
-    struct page_label_teaching_session learning = {.dictionary = dictionary};
-    const struct flow_label_prompt     teacher = {&learning, ask_user_to_identify_page_label};
+    DEFER(page_label_teaching_session_fini) struct page_label_teaching_session learning = {
+        .dictionary = dictionary};
+    const struct flow_label_prompt teacher = {&learning, ask_user_to_identify_page_label};
 
     const struct flow_callbacks host = {
         .ctx = o,

@@ -34,8 +34,7 @@ static inline void begin_lanes(unsigned, union lanes_state *s)
     begin_4(s->v4);
 }
 
-static inline void add_lanes(unsigned, union lanes_state *s, const uint8_t *blocks,
-                             size_t apart)
+static inline void add_lanes(unsigned, union lanes_state *s, const uint8_t *blocks, size_t apart)
 {
     add_4(s->v4, blocks, apart);
 }

@@ -114,7 +114,7 @@ static float heading_distance_to_block(const struct payer_or_payee_label_blocks 
     const float h = line_position_height(head), middle = (head->left + head->right) / 2;
     const bool  is_before = is_at_same_height_as_label_block(b, head) && middle < b->place.left;
     const bool  is_above = line_position_middle_y(head) < b->place.top &&
-                          b->place.top - head->bottom < 3 * h && head->right > b->place.left;
+                           b->place.top - head->bottom < 3 * h && head->right > b->place.left;
     for (const struct payer_or_payee_label_block *o = all->list; o < all->list + all->n; o++) {
         const bool is_level = o->place.top < b->place.bottom && o->place.bottom > b->place.top;
         if (o == b) continue;

@@ -138,7 +138,7 @@ enum gz_err editable_page_split_line(struct page_ocr_text *d, size_t line, size_
     struct ocr_text_line          *first = &d->lines[line], *rest = first + 1;
     struct deskewed_line_position *p = &d->places[line];
     const float                    share = line_relative_x_at_offset(first, at),
-                end = relative_x_of_previous_char_end(first, at);
+                                   end = relative_x_of_previous_char_end(first, at);
     p[1] = p[0];
     p[1].left = p->left + share * (p->right - p->left);
     p[0].right = p->left + end * (p->right - p->left);

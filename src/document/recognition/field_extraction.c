@@ -248,9 +248,9 @@ static enum gz_err find_field_value(const struct scanned_document     *p,
                                     const struct ocr_field_rule *f, struct recognised_field *v)
 {
     DEFER(ocr_excerpt_fini) struct ocr_excerpt strange = {0};
-    const bool has_check = f->form == VALUE_ID_NUMBER || f->form == VALUE_CREDIT_CODE;
-    const bool is_known_by_form = (has_check && f->is_required) ||
-                                  (f->form == VALUE_CAPITALS && document_type_is_form(&p->rules));
+    const bool  has_check = f->form == VALUE_ID_NUMBER || f->form == VALUE_CREDIT_CODE;
+    const bool  is_known_by_form = (has_check && f->is_required) ||
+                                   (f->form == VALUE_CAPITALS && document_type_is_form(&p->rules));
     enum gz_err e = find_value_beside_label(p, labels, f, v, &strange);
     if (e == GZ_MISSING) e = find_value_in_running_text(p, f, v);
     for (size_t i = 0;
@@ -441,8 +441,8 @@ static enum gz_err flag_numbers_not_in_any_field(const struct scanned_document  
         const struct bytes line = bytes_slice(buf_bytes(&p->full_text.text), from,
                                               ocr_excerpt_piece_offset(&p->full_text, i + 1));
         const enum gz_err  e = find_number_not_in_any_field(
-             &(struct extracted_fields_with_rules){all->list, all->n, &p->rules}, line, today,
-             &found);
+            &(struct extracted_fields_with_rules){all->list, all->n, &p->rules}, line, today,
+            &found);
         if (e == GZ_MISSING) continue;
         TRY(e);
         TRY(store_found_value_in_field(&v, &p->full_text, from, &found));
@@ -653,9 +653,9 @@ enum gz_err extract_scanned_fields(struct ocr_scanned_file *p, const struct ocr_
     struct first_document_type_tracker                                 file = {0};
     TRY(split_scan_into_documents(p, rules, kind, &d));
     for (unsigned from = 0, to; from < d.paper.pages_n; from = to) {
-        DEFER(scanned_document_fini)
-        struct scanned_document     scanned_document = {.file = p, .paper = &d.paper, .from = from};
-        const struct page_ocr_text *first = &d.paper.pages[from];
+        DEFER(scanned_document_fini) struct scanned_document scanned_document = {
+            .file = p, .paper = &d.paper, .from = from};
+        const struct page_ocr_text  *first = &d.paper.pages[from];
         const enum ocr_document_type own = d.classifications[from].kind;
         for (to = from + 1; to < d.paper.pages_n && !d.classifications[to].starts_document;) to++;
         TRY(json_append(papers, document_type_and_position_to_json(first, own)));

@@ -163,7 +163,7 @@ static enum gz_err restore_id_card_row_label(struct page_ocr_text        *d,
     }
     const struct bytes left = bytes_slice(page_text_of_line(d, line), 0, end);
     const bool         is_known = find_substring(left, label.p, WIDE) != NULL ||
-                          find_substring(left, label.p + WIDE, WIDE) != NULL;
+                                  find_substring(left, label.p + WIDE, WIDE) != NULL;
     TRY(editable_page_split_line(d, line, end));
     /* If it had to be guessed where the label ends and the value starts, lower the value's OCR
      * confidence. */

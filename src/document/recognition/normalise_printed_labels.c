@@ -141,7 +141,7 @@ static bool does_label_start_inside_line(const struct document_type_rules *kind,
     const struct bytes rest = bytes_slice(text, end, text.n);
     const bool         is_behind_figure = text.p[at - 1] < 0x80;
     const bool         is_value = line > 0 && t->lines[line - 1].origin == t->lines[line].origin &&
-                          is_label_line(t, line - 1, kind);
+                                  is_label_line(t, line - 1, kind);
     if (label->choices != NULL && kind->has_no_colons)
         return at <= 3 * WIDE && rest.n <= 5 * WIDE &&
                (rest.n == 0 ? at == WIDE : text_starts_with_allowed_value(label->choices, rest));
@@ -179,7 +179,7 @@ static size_t find_nearest_label_in_column(const struct page_ocr_text *t, size_t
     float                                nearest = 6 * line_position_height(line_place);
     for (size_t i = 0; i < t->n; i++) {
         const struct deskewed_line_position *p = &t->places[i];
-        const float                          h = line_position_height(p),
+        const float h = line_position_height(p),
                     far = fabsf(line_position_middle_y(p) - line_position_middle_y(line_place));
         if (line_place->left < p->left - 0.7f * h || line_place->left > p->right - 0.5f * h ||
             far >= nearest || !is_label_line(t, i, kind))

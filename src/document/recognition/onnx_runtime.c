@@ -114,7 +114,7 @@ static enum gz_err onnx_run_self_test(const struct onnx_runtime *o, struct buf *
     size_t        n = 0;
     int           type = 0;
     enum gz_err   e = onnx_status_to_error(
-          o, o->call.tensor_new(o->memory, values, sizeof values, shape, 2, FLOATS, &value), why);
+        o, o->call.tensor_new(o->memory, values, sizeof values, shape, 2, FLOATS, &value), why);
     if (e == GZ_OK) e = onnx_status_to_error(o, o->call.tensor_info(value, &info), why);
     if (e == GZ_OK) e = onnx_status_to_error(o, o->call.dimensions_n(info, &n), why);
     if (e == GZ_OK && n == 2)

@@ -243,9 +243,9 @@ static int clamp_pixel_index(int i, int n)
 /* Adds the bilinearly interpolated colour at (x, y) to `sum`. */
 static void add_interpolated_colour(const struct picture *p, float x, float y, float sum[CHANNELS])
 {
-    const float left = floorf(x), top = floorf(y), fx = x - left, fy = y - top;
-    const int   x0 = clamp_pixel_index((int)left, p->width),
-              x1 = clamp_pixel_index((int)left + 1, p->width);
+    const float     left = floorf(x), top = floorf(y), fx = x - left, fy = y - top;
+    const int       x0 = clamp_pixel_index((int)left, p->width),
+                    x1 = clamp_pixel_index((int)left + 1, p->width);
     const uint32_t *a =
         p->pixels + (size_t)clamp_pixel_index((int)top, p->height) * (size_t)p->width;
     const uint32_t *b =

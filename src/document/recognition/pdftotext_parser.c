@@ -43,9 +43,9 @@ static enum gz_err add_parsed_word_to_page(struct pdftotext_parser *t)
                  right = read_numeric_attribute(t, "xMax");
     const double top = read_numeric_attribute(t, "yMin"),
                  bottom = read_numeric_attribute(t, "yMax");
-    const float sx = (float)(t->picture->width / t->width);
-    const float sy = (float)(t->picture->height / t->height);
-    xmlChar    *text = xmlTextReaderReadString(t->reader);
+    const float  sx = (float)(t->picture->width / t->width);
+    const float  sy = (float)(t->picture->height / t->height);
+    xmlChar     *text = xmlTextReaderReadString(t->reader);
     if (text == NULL) return GZ_OK;
     const struct bytes    word = bytes_str((const char *)text);
     const float           from = (float)left * sx, to = (float)right * sx;

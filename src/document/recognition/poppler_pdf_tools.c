@@ -52,7 +52,7 @@ struct tool_command {
 /* Runs in the child: sets the limits and descriptors, then executes the tool. The child still has
  * the server's memory, so it must not allocate, lock or return. */
 [[noreturn]] static void exec_tool(const struct tool_command *o, int pdf_fd, int stdout_fd,
-                                int stderr_fd, pid_t parent)
+                                   int stderr_fd, pid_t parent)
 {
     char *const        *arguments = (char *const *)(uintptr_t)o->arguments;
     /* The soft CPU limit is one second below the hard one, so that the tool dies of SIGXCPU and the

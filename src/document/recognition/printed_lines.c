@@ -180,7 +180,7 @@ static bool is_wrapped(const struct printed_word *line, size_t n, const struct p
 {
     const struct printed_word *last = &line[n - 1];
     const double               size = last->height, indent = line->left - next->left,
-                 drop = next->middle - last->middle;
+                               drop = next->middle - last->middle;
     for (size_t i = 1; i < n; i++)
         if (line[i].left - line[i - 1].right > size) return false;
     if (last->text.n == 0 || bytes_ends(last->text, BYTES_LIT("。")) ||

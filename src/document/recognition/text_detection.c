@@ -287,13 +287,13 @@ static int scaled_side_for_model(int side, float scale)
 enum gz_err detect_text_boxes(const struct onnx_model *m, const struct picture *p,
                               struct text_boxes *out)
 {
-    const int   side = p->width > p->height ? p->width : p->height;
-    const int   wanted = side > LONG_SIDE_MAX   ? LONG_SIDE_MAX
-                         : side < LONG_SIDE_MIN ? LONG_SIDE_MIN
-                                                : side;
-    const float scale = (float)wanted / (float)side;
-    const int   width = scaled_side_for_model(p->width, scale),
-              height = scaled_side_for_model(p->height, scale);
+    const int                        side = p->width > p->height ? p->width : p->height;
+    const int                        wanted = side > LONG_SIDE_MAX   ? LONG_SIDE_MAX
+                                              : side < LONG_SIDE_MIN ? LONG_SIDE_MIN
+                                                                     : side;
+    const float                      scale = (float)wanted / (float)side;
+    const int                        width = scaled_side_for_model(p->width, scale),
+                                     height = scaled_side_for_model(p->height, scale);
     DEFER(buf_fini) struct buf       planes = {0};
     DEFER(tensor_fini) struct tensor map = {0};
     TRY(buf_reserve(&planes, 3 * (size_t)width * (size_t)height * sizeof(float)));

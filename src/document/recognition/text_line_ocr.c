@@ -317,12 +317,12 @@ static enum gz_err replace_numbers_that_lost_digits(struct ocr_text_line       *
 
 enum gz_err text_line_run_ocr(const struct text_line_ocr_model *r, struct ocr_text_line *l)
 {
-    static const float wider = 1.5f;
-    const float        end = (float)l->strip.width;
-    DEFER(ocr_probability_columns_fini)
-    struct ocr_probability_columns             whole = {.n = 0}, wide = {.n = 0};
-    DEFER(text_line_fini) struct ocr_text_line piece = {.text = {0}};
-    size_t                                     from = 0, to = 0;
+    static const float                                                 wider = 1.5f;
+    const float                                                        end = (float)l->strip.width;
+    DEFER(ocr_probability_columns_fini) struct ocr_probability_columns whole = {.n = 0},
+                                                                       wide = {.n = 0};
+    DEFER(text_line_fini) struct ocr_text_line                         piece = {.text = {0}};
+    size_t                                                             from = 0, to = 0;
     l->text.n = l->sure.n = l->middles.n = 0;
     TRY(run_model_on_line_part(r, &l->strip, 0, end, 1, &whole));
     TRY(decode_ctc_output(whole.probabilities.values, whole.n, r->n, r->characters, l));

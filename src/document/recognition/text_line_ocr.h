@@ -59,7 +59,7 @@ struct text_line_ocr_model;
 enum gz_err text_line_ocr_model_open(struct onnx_runtime *o, const char *path,
                                      struct text_line_ocr_model **out, struct buf *why);
 void        text_line_ocr_model_close(
-           struct text_line_ocr_model **r); /* Frees the OCR model. Use with DEFER. */
+    struct text_line_ocr_model **r); /* Frees the OCR model. Use with DEFER. */
 /* Runs OCR on the line's image (l->strip), and replaces the line's text and confidences. */
 enum gz_err text_line_run_ocr(const struct text_line_ocr_model *r, struct ocr_text_line *l);
 

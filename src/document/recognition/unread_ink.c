@@ -41,7 +41,7 @@ static bool is_in_a_line(const struct page_ocr_text *t, const struct slanted_box
     for (size_t i = 0; i < t->n; i++) {
         const struct slanted_box *o = &t->lines[i].place;
         const float               dx = b->x + along * b->ux - across * b->uy - o->x,
-                    dy = b->y + along * b->uy + across * b->ux - o->y;
+                                  dy = b->y + along * b->uy + across * b->ux - o->y;
         if (fabsf(dx * o->ux + dy * o->uy) < o->width / 2 + 0.1f * o->height &&
             fabsf(dy * o->ux - dx * o->uy) < 0.55f * o->height)
             return true;

@@ -129,11 +129,11 @@ static bool is_operator_in_list(struct bytes operator_name, const char *spaced_l
 static void apply_colour_operator(struct annotation_drawing_interpreter *p,
                                   struct bytes                           operator_name)
 {
-    const unsigned n = is_operator_in_list(operator_name, "g G")     ? 1
-                       : is_operator_in_list(operator_name, "rg RG") ? 3
-                                                                     : 4;
-    const bool     is_plain = is_operator_in_list(operator_name, "g rg k G RG K") &&
-                          !p->has_colour_spaces && p->operands_n == n;
+    const unsigned     n = is_operator_in_list(operator_name, "g G")     ? 1
+                           : is_operator_in_list(operator_name, "rg RG") ? 3
+                                                                         : 4;
+    const bool         is_plain = is_operator_in_list(operator_name, "g rg k G RG K") &&
+                                  !p->has_colour_spaces && p->operands_n == n;
     struct pdf_colour *colour = &p->state.colour[operator_name.p[0] < 'a'];
     if (!is_plain || !pdf_colour_read(p->operands, n, colour)) *colour = (struct pdf_colour){0};
 }

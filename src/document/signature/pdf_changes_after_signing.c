@@ -245,11 +245,11 @@ enum gz_err pdf_changes_since_revision(struct pdf_file *f, const struct pdf_sign
                                        const struct pdf_signature_place *since,
                                        struct pdf_changes               *out)
 {
-    DEFER(pdf_revision_close) struct pdf_revision old = {0}, now = {0};
-    DEFER(revision_comparison_fini)
-    struct pdf_revision_comparison c = {.signature = since, .all_signatures = all, .out = out};
-    const size_t                   signed_size = c.signature->end;
-    const struct bytes             added = bytes_slice(f->bytes, signed_size, f->bytes.n);
+    DEFER(pdf_revision_close) struct pdf_revision                  old = {0}, now = {0};
+    DEFER(revision_comparison_fini) struct pdf_revision_comparison c = {
+        .signature = since, .all_signatures = all, .out = out};
+    const size_t       signed_size = c.signature->end;
+    const struct bytes added = bytes_slice(f->bytes, signed_size, f->bytes.n);
     *out = (struct pdf_changes){0};
     if (!pdf_changes_possible(added)) return GZ_OK;
     TRY(pdf_revision_open(f, f->bytes.n, &now));

@@ -144,9 +144,9 @@ static bool is_key_usage_for_machines(int purpose)
  * certificate (clientAuth), but one that also has serverAuth belongs to a website. */
 static bool key_usage_allows_personal_signatures(const X509 *x)
 {
-    DEFER(free_extended_key_usage)
-    EXTENDED_KEY_USAGE *all = X509_get_ext_d2i(x, NID_ext_key_usage, NULL, NULL);
-    bool                is_client = false, is_server = false;
+    DEFER(free_extended_key_usage) EXTENDED_KEY_USAGE *all =
+        X509_get_ext_d2i(x, NID_ext_key_usage, NULL, NULL);
+    bool is_client = false, is_server = false;
     for (int i = 0; i < sk_ASN1_OBJECT_num(all); i++) {
         const int purpose = OBJ_obj2nid(sk_ASN1_OBJECT_value(all, i));
         is_client |= purpose == NID_client_auth;

@@ -169,7 +169,7 @@ static void check_summons_was_valid(const struct judgment_obstacle_scan_state *s
         hearing_find_summons_service(s->docket, s->hearing, party_number);
     const enum docket_entry_outcome procedure = procedure_type_at_hearing(s);
     const int32_t                   days = days_since_1970_or_zero(s->hearing->occurs_on) -
-                         days_since_1970_or_zero(summons.received_on);
+                                           days_since_1970_or_zero(summons.received_on);
     if (summons.method == SERVICE_PUBLICATION && procedure != RESULT_ORDINARY)
         add_judgment_obstacle(s, OBSTACLE_SUMMONS, party_number,
                               "经公告送达，不能适用%s：请转为普通程序后开庭",

@@ -39,7 +39,7 @@ static enum gz_err check_plan_dates(const struct filing_settlement_plan *p, stru
 {
     const int64_t agreed = parse_plan_date_or_zero(p->agreed_on),
                   counted = parse_plan_date_or_zero(p->counted_until);
-    int64_t earliest = counted;
+    int64_t       earliest = counted;
     if (agreed > date_to_days(today))
         TRY(add_plan_field_error(d, "agreed_on", "达成协议的日期晚于今日：请核对"));
     if (agreed != 0 && counted > agreed)

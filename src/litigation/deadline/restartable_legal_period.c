@@ -50,8 +50,8 @@ static bool legal_period_applies_to_party(const struct restartable_period_state 
 static void restart_legal_period_after_event(struct restartable_period_state *r,
                                              const struct past_event         *e)
 {
-    const bool is_own = legal_period_applies_to_party(r, e->party),
-               is_promise = e->kind == EVENT_PROMISED;
+    const bool    is_own = legal_period_applies_to_party(r, e->party),
+                  is_promise = e->kind == EVENT_PROMISED;
     const int32_t planned = is_promise && e->until != NO_DAY ? later_day(e->on, e->until) : e->on;
     if (is_own && (e->kind != EVENT_DEMAND || e->is_delivered))
         extend_period_end_as_all_courts_allow(r, e,

@@ -195,7 +195,7 @@ enum gz_err award_interest_sheet_make(const struct recalculated_claim *claim,
     struct suit_result         result = {.total = money_from_fen_amount(claim->total)};
     const struct suit_derived  derived = {.last = claim->counted_until};
     const struct suit_facts    facts = {
-           .result = &result, .derived = &derived, .notes.n = claim->calculated.notes_n};
+        .result = &result, .derived = &derived, .notes.n = claim->calculated.notes_n};
     struct document_template form;
     struct template_error    fault;
     struct paper             sheet;

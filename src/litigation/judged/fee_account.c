@@ -90,7 +90,7 @@ static int64_t half_of_acceptance(const struct fee_facts *f)
 {
     if (f->claimed <= 0) return 0;
     const struct court_fee fee = court_fee_for_claim_amount(f->claimed);
-    const bool             is_rounded = f->acceptance % FEE_ROUNDING_FEN == 0 &&
+    const bool is_rounded = f->acceptance % FEE_ROUNDING_FEN == 0 &&
                             imaxabs(f->acceptance - (int64_t)fee.full_fee) < FEE_ROUNDING_FEN;
     return is_rounded ? f->acceptance / 2 : (int64_t)fee.halved_fee;
 }

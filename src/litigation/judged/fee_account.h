@@ -24,7 +24,7 @@ struct fee_payments {
         enum fee_kind kind;
         int32_t       day;
         int64_t       amount;
-    } * all;
+    }     *all;
     size_t n;
 };
 
@@ -45,10 +45,10 @@ enum fee_stage {
 
 /* The lists may be in any order. */
 struct fee_facts {
-    int64_t claimed;    /* 0: unknown */
-    int64_t acceptance; /* what was paid of the 受理费, up to what the court asked for */
-    bool    is_acceptance_unpriced;   /* It was paid, but nobody has entered its sum. */
-    struct dated_sums   overpayments; /* of the 受理费 */
+    int64_t           claimed;    /* 0: unknown */
+    int64_t           acceptance; /* what was paid of the 受理费, up to what the court asked for */
+    bool              is_acceptance_unpriced; /* It was paid, but nobody has entered its sum. */
+    struct dated_sums overpayments;           /* of the 受理费 */
     struct fee_payments others;
 
     enum fee_stage      stage;

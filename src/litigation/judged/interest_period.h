@@ -29,7 +29,7 @@ struct interest_period {
     /* If not 0, `base` is a share of the awarded principal, and this principal bears interest in
      * the same proportions. */
     int64_t                 balance;
-    const char *rate_text; /* such as "月利率3‰上浮50%" or "合同约定的利率" */
+    const char             *rate_text; /* such as "月利率3‰上浮50%" or "合同约定的利率" */
 
     /* interest_period_parse_rate derives these members from the text. */
     enum interest_rate_source source;

@@ -67,8 +67,8 @@ static bool cut_ceiling(struct bytes *text, int day_base, int64_t *ceiling)
 {
     struct bytes         tail;
     struct judgment_rate limit;
-    const bool           has_ceiling = cut_suffix(text, "为限") ? cut_at_last(text, "以", &tail)
-                                                                : cut_at_last(text, "不超过", &tail);
+    const bool has_ceiling = cut_suffix(text, "为限") ? cut_at_last(text, "以", &tail)
+                                                      : cut_at_last(text, "不超过", &tail);
     if (!has_ceiling) return true;
     if (!judgment_rate_decode(tail, day_base, &limit) || limit.term != LPR_NONE) return false;
     *ceiling = limit.fixed_rate;
@@ -80,8 +80,8 @@ static bool cut_surcharge(struct bytes *text, int64_t *ppm)
 {
     struct bytes tail;
     int64_t      figure;
-    const bool is_added = cut_at_last(text, "上浮", &tail) || cut_at_last(text, "加收", &tail);
-    const bool is_multiple =
+    const bool   is_added = cut_at_last(text, "上浮", &tail) || cut_at_last(text, "加收", &tail);
+    const bool   is_multiple =
         !is_added && (cut_at_last(text, "×", &tail) || cut_at_last(text, "*", &tail) ||
                       (cut_suffix(text, "倍") && cut_at_last(text, "的", &tail)));
     if (!is_added && !is_multiple) return true;

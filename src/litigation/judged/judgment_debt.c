@@ -363,7 +363,7 @@ static void restart_contract(struct debt_calculation_state *w, const struct debt
     const struct interest_stage stage = {.rate.fixed_rate =
                                              continued_claim_penalty_rates(claim, r->day).lowest};
     const bool                  compounds = claim->has_compound && claim->ceiling == 0 &&
-                           claim->notes.all->terms.compound_mode != COMPOUND_NONE;
+                                            claim->notes.all->terms.compound_mode != COMPOUND_NONE;
     w->restarted_stages[0] = stage;
     w->restarted_terms.on_principal = (struct interest_stages){w->restarted_stages, 1};
     w->restarted_terms.on_interest = (struct interest_stages){w->restarted_stages, compounds};

@@ -123,7 +123,7 @@ static bool decode_floating_rate(struct bytes rest, struct judgment_rate *r)
 {
     struct bytes after = rest;
     int64_t      n;
-    const bool has_times = parse_number_as_millionths(&after, &n) && TAKE(&after, "倍的", "倍");
+    const bool   has_times = parse_number_as_millionths(&after, &n) && TAKE(&after, "倍的", "倍");
     if (has_times) rest = after;
     *r = (struct judgment_rate){.term = parse_prime_rate_term(&rest),
                                 .lpr_multiple_ppm = has_times ? n : PPM,

@@ -27,10 +27,10 @@ struct operative_part {
     bool    is_fee_paid_to_plaintiff; /* the defendants pay their share of the court fee to the
                                          plaintiff */
     int64_t fee_part_to_plaintiff; /* what they pay to the plaintiff if the court gets the rest */
-    int64_t outlays_to_plaintiff; /* 公告费 and the like, of all that they pay to the plaintiff */
-    int32_t counted_until;        /* the day up to which the sums run; 0: the paper names none */
-    int32_t deducted_until;       /* the day up to which a paper says it has deducted repayments */
-    int     day_base;             /* the days in a year for interest: 360 or 365 */
+    int64_t outlays_to_plaintiff;  /* 公告费 and the like, of all that they pay to the plaintiff */
+    int32_t counted_until;         /* the day up to which the sums run; 0: the paper names none */
+    int32_t deducted_until;        /* the day up to which a paper says it has deducted repayments */
+    int     day_base;              /* the days in a year for interest: 360 or 365 */
     int     days_to_pay; /* days allowed for payment once the decision is final; -1: not stated */
 
     /* The adopted repayments that the claim lacks and the sums cover, as totals by day. Only the

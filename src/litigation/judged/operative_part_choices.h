@@ -29,8 +29,8 @@ enum statutory_delay_interest_rule {
  * labels and records store them, so they must not be reworded. */
 extern const char *const decided_by_labels[], *const later_interest_labels[];
 extern const char *const interest_end_labels[], *const on_default_labels[], *const delay_labels[];
-extern const char
-    *const on_default_codes[]; /* the values of enum missed_instalment_effect in the filing API */
+extern const char *const
+    on_default_codes[]; /* the values of enum missed_instalment_effect in the filing API */
 /* The labels for false and true of a priority's is_granted, and of is_collateral_first. */
 extern const char *const priority_labels[], *const recourse_labels[];
 /* Those of is_fee_on_debtors_only, and of is_limit_shared. */

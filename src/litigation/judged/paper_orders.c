@@ -32,7 +32,7 @@ struct paper_body {
 static size_t phrase_at(struct bytes text, size_t at, const char *const *phrases)
 {
     for (; at < text.n && *phrases != NULL; phrases++)
-        if (text.p[at] == (uint8_t) * *phrases &&
+        if (text.p[at] == (uint8_t)**phrases &&
             bytes_starts(bytes_slice(text, at, text.n), bytes_str(*phrases)))
             return strlen(*phrases);
     return 0;
@@ -240,7 +240,7 @@ static size_t find_last_order_end(struct paper_body body, size_t start)
 {
     const struct bytes text = bytes_slice(body.text, 0, find_signatures(body, start));
     const size_t       closing = find_last_phrase(
-              text, start, PHRASES("如不服", "如果不服", "本判决为终审", "本调解书经", "本调解协议经"));
+        text, start, PHRASES("如不服", "如果不服", "本判决为终审", "本调解书经", "本调解协议经"));
     const bool is_signed = text.n < body.text.n;
     if (closing == NOT_FOUND || (is_signed && has_stray_order(bytes_slice(text, closing, text.n))))
         return text.n;

@@ -148,7 +148,7 @@ static void add_closing(const struct review *r, struct joined_text *text)
     while (rest.n > 0) {
         const struct orders_symbols sentence = numbered_orders_take_sentence(&rest);
         const struct bytes          words = orders_symbols_text(sentence, r->appeal.orders);
-        const bool is_notice = orders_symbols_contain(sentence, U"民事诉讼法");
+        const bool                  is_notice = orders_symbols_contain(sentence, U"民事诉讼法");
         const bool names_first = orders_symbols_contain(sentence, NAMES_FIRST_INSTANCE);
         const bool names_second = orders_symbols_contain(sentence, U"二审");
         if (names_first || names_second) is_of_first = !names_second;

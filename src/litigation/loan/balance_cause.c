@@ -88,7 +88,7 @@ static enum gz_err fit_under_other_term(struct loan_calc_input q, enum balance_c
     q.settings_n = settings.n / sizeof *q.settings;
     const enum gz_err e = loan_calculate_claim(&q, &memory, &a, &why);
     /* A year of 365 days is no cause if the plan contradicts it. */
-    const bool        is_possible = e == GZ_OK && (cause != BALANCE_DAY_BASE ||
+    const bool is_possible = e == GZ_OK && (cause != BALANCE_DAY_BASE ||
                                             !loan_find_screening_result(&a, SCREENING_LOAN_RATE));
     *out = is_possible ? fit_of_loan(&a, &worst) : DOES_NOT_FIT;
     return e == GZ_MEMORY ? e : GZ_OK;

@@ -60,7 +60,7 @@ struct balance_series {
         struct void_payment {
             int32_t day, reversed_on;
             int64_t amount;
-        } * all;
+        }     *all;
         size_t n;
     } void_payments;
     int32_t all_due_on;    /* by maturity or acceleration; or INT32_MAX */

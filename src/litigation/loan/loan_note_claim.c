@@ -218,7 +218,7 @@ enum gz_err note_recalculate_claim_to_cutoff(struct loan_calculation *c, const s
 static bool claim_reaches_minimum_to_sue(const struct loan_note *n)
 {
     const struct loan_entry *newest = n->payments_n == 0 ? NULL : n->payments[n->payments_n - 1];
-    const bool               is_settled_in_books = newest != NULL && n->books == NULL &&
+    const bool is_settled_in_books = newest != NULL && n->books == NULL &&
                                      n->written_off_on == LOAN_NEVER &&
                                      loan_entry_has_field(newest, LOAN_BALANCE) &&
                                      loan_entry_numeric_value(newest, LOAN_BALANCE) == 0;

@@ -201,7 +201,7 @@ static bool is_pair_reported(const struct loan_entry *a, const struct loan_entry
 {
     const struct loan_sums one = loan_sums_of_repayment(a), other = loan_sums_of_repayment(b);
     const bool             lacks_number = !loan_entry_has_field(a, LOAN_TRANSACTION_NO) ||
-                              !loan_entry_has_field(b, LOAN_TRANSACTION_NO);
+                                          !loan_entry_has_field(b, LOAN_TRANSACTION_NO);
     const bool are_rows_of_sheet = loan_entry_is_imported(a) && loan_entry_is_imported(b);
     return repeated_repayment_reuses_number(a, b) ||
            (lacks_number && !are_rows_of_sheet && a->day == b->day &&

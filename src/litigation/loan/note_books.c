@@ -384,8 +384,8 @@ static void report_implausible_interest(struct loan_calculation *c, const struct
     const struct book_balance *b = &n->books->balance;
     const int64_t              most = most_interest_until(n, b->day);
     const bool                 is_known = loan_entry_has_field(n->drawdown, LOAN_AMOUNT) &&
-                          loan_entry_has_field(n->drawdown, LOAN_OCCURRED_AT) &&
-                          loan_entry_has_field(n->drawdown, LOAN_RATE);
+                                          loan_entry_has_field(n->drawdown, LOAN_OCCURRED_AT) &&
+                                          loan_entry_has_field(n->drawdown, LOAN_RATE);
     if (is_known && book_balance_interest(b) > most + LOAN_LITTLE_FEN)
         LOAN_REPORT(c, BOOKS_HIGH, .note = n, .record = b->entry,
                     .message_args = {loan_format_yuan(c, book_balance_interest(b)),
@@ -395,7 +395,7 @@ static void report_implausible_interest(struct loan_calculation *c, const struct
 static void report_impossible_arrears(struct loan_calculation *c, const struct loan_note *n)
 {
     const struct book_balance *b = &n->books->balance;
-    const bool                 precedes_drawdown = b->overdue_since != BOOK_BALANCE_UNKNOWN &&
+    const bool precedes_drawdown = b->overdue_since != BOOK_BALANCE_UNKNOWN &&
                                    b->overdue_since < n->drawn_on &&
                                    loan_entry_has_field(n->drawdown, LOAN_OCCURRED_AT);
     if (precedes_drawdown || b->overdue_principal > b->principal)

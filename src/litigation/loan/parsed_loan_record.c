@@ -119,7 +119,7 @@ static void apply_correction_to_records(const struct loan_entry  *correction,
 {
     const struct bytes source = correction->record->source,
                        event = loan_entry_text(correction, LOAN_CORRECTS);
-    size_t at = 0;
+    size_t             at = 0;
     for (size_t end = n; at < end;) {
         const size_t middle = at + (end - at) / 2;
         if (compare_source_and_event_id(sorted_records[middle], source, event) < 0) at = middle + 1;

@@ -42,7 +42,7 @@ struct loan_entry {
     struct parsed_loan_field {
         struct bytes text;
         int64_t      number;
-    } * values; /* one value for each field of the record's kind */
+    } *values; /* one value for each field of the record's kind */
 };
 
 /* Creates one entry per record, in the same order. GZ_MEMORY: the arena is full. */

@@ -364,10 +364,10 @@ enum gz_err record_completeness_check(const struct completeness_check_input *q,
                                       struct loan_record_groups             *groups,
                                       struct loan_records_completeness      *out)
 {
-    DEFER(free_pointer_at)
-    struct record_with_group_number *placed = calloc(q->records_n + 1, sizeof *placed);
-    struct completeness_check_state  c = {
-         .input = q, .groups = groups, .sorted_records = placed, .out = out};
+    DEFER(free_pointer_at) struct record_with_group_number *placed =
+        calloc(q->records_n + 1, sizeof *placed);
+    struct completeness_check_state c = {
+        .input = q, .groups = groups, .sorted_records = placed, .out = out};
     bool has_delivery = false, has_conflict = false;
     if (placed == NULL) return GZ_MEMORY;
     *out = (struct loan_records_completeness){.verdict = CHAIN_NONE};

@@ -121,7 +121,7 @@ static void assign_record_to_note(struct loan_calculation *c, struct loan_entry 
 {
     const struct bytes no = loan_entry_text(e, LOAN_NOTE_NO),
                        folded = loan_normalise_document_number(c, no);
-    const bool should_report = !loan_entry_is_payment_reminder(e);
+    const bool         should_report = !loan_entry_is_payment_reminder(e);
     e->note = find_note_with_equal_number(c, folded);
     if (e->note != NULL) return;
     e->note = find_note_with_similar_number(c, number_without_leading_zeros(c, no));

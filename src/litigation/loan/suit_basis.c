@@ -28,7 +28,7 @@ static enum gz_err find_fall_below_claim(const struct basis_choice   *x,
     series.n = COUNT_OF(pair);
     balance_verdict_judge_all(&series);
     const int64_t money = balance_verdict_unexplained(&pair[1]);
-    const bool    is_rounding = claimed.principal - b->principal <= LOAN_LITTLE_FEN &&
+    const bool is_rounding = claimed.principal - b->principal <= LOAN_LITTLE_FEN &&
                              money <= note_interest_tolerance(x->c, x->n, day, claimed.principal);
     *out = is_rounding ? 0 : money;
     return GZ_OK;

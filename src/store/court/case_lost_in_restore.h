@@ -12,7 +12,7 @@ struct case_lost_in_restore {
     uint64_t event_seq;
     /* The receipt ID of the suit that was lost in a restore. */
     char     receipt_id[ENTRY_ID_SIZE + 1];
-    char case_number[CASE_NUMBER_MAX + 1]; /* The case number, such as （2026）鲁9902民初348号. */
+    char case_number[CASE_NUMBER_MAX + 1];   /* The case number, such as （2026）鲁9902民初348号. */
     char registration_day[DAY_TEXT_MAX + 1]; /* The date of registration, or "" if unknown. */
 };
 typedef enum gz_err (*lost_case_visitor)(void *ctx, const struct case_lost_in_restore *c);

@@ -46,15 +46,15 @@ static enum gz_err read_filing_text_columns(const struct statement *q, struct fi
 
 static enum gz_err read_filing_row(const struct statement *q, struct filing_row *out)
 {
-    DEFER(filing_row_fini)
-    struct filing_row f = {.id = column_i64(q, 0),
-                           .filer_id = column_i64(q, 1),
-                           .parent_filing_id = column_i64(q, 2),
-                           .state = (enum court_filing_state)column_i64(q, 8),
-                           .version = column_u64(q, 9),
-                           .change_number = column_u64(q, 10),
-                           .received_ms = column_i64(q, 11),
-                           .review_deadline_day = column_i64(q, 12)};
+    DEFER(filing_row_fini) struct filing_row f = {.id = column_i64(q, 0),
+                                                  .filer_id = column_i64(q, 1),
+                                                  .parent_filing_id = column_i64(q, 2),
+                                                  .state =
+                                                      (enum court_filing_state)column_i64(q, 8),
+                                                  .version = column_u64(q, 9),
+                                                  .change_number = column_u64(q, 10),
+                                                  .received_ms = column_i64(q, 11),
+                                                  .review_deadline_day = column_i64(q, 12)};
     TRY(read_filing_text_columns(q, &f));
     struct row_sum sum = court_filing_checksum(&f);
     TRY(row_sum_check(&sum, q, SUM));

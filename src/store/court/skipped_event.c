@@ -4,8 +4,8 @@
 #include "store/db/sql_query_helpers.h"
 
 constexpr int64_t PASSED_KEPT_MS = INT64_C(30) * 24 * 3600 * 1000;
-#define SELECT         "SELECT name, after_event, suit_id, state, cause FROM skipped_event"
-#define OF_SUITS       " WHERE state = ? AND suit_id BETWEEN ? AND ?"
+#define SELECT   "SELECT name, after_event, suit_id, state, cause FROM skipped_event"
+#define OF_SUITS " WHERE state = ? AND suit_id BETWEEN ? AND ?"
 
 enum gz_err skipped_event_put(struct db *db, const struct skipped_event *e, int64_t now_ms)
 {

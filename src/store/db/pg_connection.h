@@ -25,7 +25,7 @@ struct pg_connection_settings {
 enum gz_err pg_connection_settings_init(const struct db_server        *server,
                                         struct pg_connection_settings *out, struct buf *why);
 void        pg_connection_settings_fini(
-           struct pg_connection_settings *login); /* Wipes the password. Use with DEFER. */
+    struct pg_connection_settings *login); /* Wipes the password. Use with DEFER. */
 /* Appends the NUL-terminated libpq connection string for one host, without the password. */
 enum gz_err pg_build_connection_string(const struct pg_connection_settings *login,
                                        const struct pg_host *host, struct buf *out);

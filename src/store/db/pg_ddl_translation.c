@@ -116,8 +116,8 @@ static enum gz_err translate_create_trigger(const struct ddl_translation *d, str
 {
     char name[NAME_SIZE];
     take_sql_identifier(&rest, name);
-    struct bytes condition = sql_take_until_phrase(&rest, "BEGIN"),
-                 body = sql_take_until_phrase(&rest, "; END");
+    struct bytes       condition = sql_take_until_phrase(&rest, "BEGIN"),
+                       body = sql_take_until_phrase(&rest, "; END");
     const struct bytes event = sql_take_until_phrase(&condition, "WHEN");
     TRY(buf_add_all(d->out, "CREATE OR REPLACE FUNCTION ", name,
                     "() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN "));

@@ -43,17 +43,16 @@ static struct row_sum filing_row_checksum(const struct filing *f)
 
 static enum gz_err read_filing(const struct statement *q, struct filing *out)
 {
-    DEFER(filing_fini)
-    struct filing f = {.id = column_i64(q, 0),
-                       .matter_id = column_i64(q, 1),
-                       .suit_id = column_i64(q, 2),
-                       .context = {.state = (enum filing_state)column_i64(q, 5),
-                                   .version = column_u64(q, 6),
-                                   .in_flight_until_s = column_i64(q, 7),
-                                   .sent_s = column_i64(q, 8),
-                                   .retry_count = (uint32_t)column_i64(q, 9)},
-                       .due_s = column_i64(q, 10),
-                       .filed_by = column_i64(q, 11)};
+    DEFER(filing_fini) struct filing f = {.id = column_i64(q, 0),
+                                          .matter_id = column_i64(q, 1),
+                                          .suit_id = column_i64(q, 2),
+                                          .context = {.state = (enum filing_state)column_i64(q, 5),
+                                                      .version = column_u64(q, 6),
+                                                      .in_flight_until_s = column_i64(q, 7),
+                                                      .sent_s = column_i64(q, 8),
+                                                      .retry_count = (uint32_t)column_i64(q, 9)},
+                                          .due_s = column_i64(q, 10),
+                                          .filed_by = column_i64(q, 11)};
     TRY(column_text(q, 3, f.reference, sizeof f.reference));
     TRY(column_text(q, 4, f.kind, sizeof f.kind));
     TRY(column_hash(q, 12, f.approved.b));

@@ -58,8 +58,7 @@ enum gz_err filing_known_only_to_court_put(struct db                            
 static enum gz_err read_row_of_filing_known_only_to_court(const struct statement            *q,
                                                           struct filing_known_only_to_court *out)
 {
-    DEFER(filing_known_only_to_court_fini)
-    struct filing_known_only_to_court f = {
+    DEFER(filing_known_only_to_court_fini) struct filing_known_only_to_court f = {
         .state = (enum state_of_filing_known_only_to_court)column_i64(q, 1),
         .found_ms = column_i64(q, 2),
         .next_check_ms = column_i64(q, 3),

@@ -96,12 +96,11 @@ enum { SEALED = 5, SUM = 6 };
 
 static enum gz_err read_cached_list_entry(const struct statement *q, struct cached_list_entry *out)
 {
-    DEFER(cached_list_entry_fini)
-    struct cached_list_entry o = {.matter_id = column_i64(q, 0),
-                                  .suit_id = column_i64(q, 1),
-                                  .change_number = column_u64(q, 2),
-                                  .source_version = column_u64(q, 3),
-                                  .filing_version = column_u64(q, 4)};
+    DEFER(cached_list_entry_fini) struct cached_list_entry o = {.matter_id = column_i64(q, 0),
+                                                                .suit_id = column_i64(q, 1),
+                                                                .change_number = column_u64(q, 2),
+                                                                .source_version = column_u64(q, 3),
+                                                                .filing_version = column_u64(q, 4)};
     TRY(buf_add(&o.encrypted_entry, column_bytes(q, SEALED)));
     struct row_sum sum = cached_list_entry_checksum(&o);
     TRY(row_sum_check(&sum, q, SUM));

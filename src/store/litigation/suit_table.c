@@ -38,15 +38,14 @@ static struct row_sum suit_row_checksum(const struct suit *s)
 
 static enum gz_err read_suit(const struct statement *q, struct suit *out)
 {
-    DEFER(suit_fini)
-    struct suit s = {.id = column_i64(q, 0),
-                     .matter_id = column_i64(q, 1),
-                     .state = (enum suit_draft_state)column_i64(q, 3),
-                     .version = column_u64(q, 4),
-                     .drafted_by = column_i64(q, 5),
-                     .drafted_ms = column_i64(q, 6),
-                     .approved_by = column_i64(q, 7),
-                     .approved_ms = column_i64(q, 8)};
+    DEFER(suit_fini) struct suit s = {.id = column_i64(q, 0),
+                                      .matter_id = column_i64(q, 1),
+                                      .state = (enum suit_draft_state)column_i64(q, 3),
+                                      .version = column_u64(q, 4),
+                                      .drafted_by = column_i64(q, 5),
+                                      .drafted_ms = column_i64(q, 6),
+                                      .approved_by = column_i64(q, 7),
+                                      .approved_ms = column_i64(q, 8)};
     TRY(column_text(q, 2, s.reference, sizeof s.reference));
     TRY(column_hash(q, 9, s.content_hash.b));
     TRY(column_text(q, 10, s.note, sizeof s.note));

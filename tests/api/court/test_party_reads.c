@@ -83,15 +83,14 @@ static enum gz_err add_visited_suit(const struct court *c)
         "\"}]}";
     DEFER(court_filer_fini) struct court_filer filer = {0};
     DEFER(buf_fini) struct buf                 sealed = {0}, visit = {0};
-    DEFER(filing_row_fini)
-    struct filing_row suit = {.reference = "S",
-                              .kind = "first_instance",
-                              .court = "鲁9902",
-                              .receipt_id = RECEIPT_ID,
-                              .state = COURT_ACCEPTED,
-                              .version = 1,
-                              .received_ms = time_to_ms(clock_now())};
-    char              now[TIME_TEXT_SIZE];
+    DEFER(filing_row_fini) struct filing_row   suit = {.reference = "S",
+                                                       .kind = "first_instance",
+                                                       .court = "鲁9902",
+                                                       .receipt_id = RECEIPT_ID,
+                                                       .state = COURT_ACCEPTED,
+                                                       .version = 1,
+                                                       .received_ms = time_to_ms(clock_now())};
+    char                                       now[TIME_TEXT_SIZE];
     DB_SESSION(db, c->records->pool);
     TRY(court_filer_load_or_create(c, db, BYTES_LIT("bank"), &filer));
     suit.filer_id = filer.id;
@@ -207,15 +206,15 @@ static enum gz_err report_step(const struct court_staff_context *d, const struct
                                struct bytes pdf, struct filing_row *suit)
 {
     DEFER(buf_fini) struct buf why = {0};
-    DEFER(json_unref)
-    json_t *status = filing_status_load(suit), *rule = json_pack("{s:s}", "paper", "other"),
-           *fields = strcmp(r->code, "decision") == 0 ? json_pack("{s:s}", "result", "ruling")
-                                                      : json_pack("{s:i}", "party", 2);
-    DEFER(announced_document_fini)
-    struct announced_court_document paper = {&(struct case_system_config){0}, rule,
-                                             .is_announced = true};
-    struct docket_entry_draft       step = {BY_JUDGE, r->code, d->now, REPORTED_AT,
-                                            .extra_fields = fields};
+    DEFER(json_unref) json_t  *status = filing_status_load(suit),
+                             *rule = json_pack("{s:s}", "paper", "other"),
+                             *fields = strcmp(r->code, "decision") == 0
+                                           ? json_pack("{s:s}", "result", "ruling")
+                                           : json_pack("{s:i}", "party", 2);
+    DEFER(announced_document_fini) struct announced_court_document paper = {
+        &(struct case_system_config){0}, rule, .is_announced = true};
+    struct docket_entry_draft step = {BY_JUDGE, r->code, d->now, REPORTED_AT,
+                                      .extra_fields = fields};
     if (!r->is_late) {
         TRY(buf_add(&paper.content, pdf));
         TRY(court_paper_read(pdf, &paper.read, &why));

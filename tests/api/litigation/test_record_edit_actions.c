@@ -117,9 +117,9 @@ static void an_earlier_balance_is_still_compared(void **state)
     assert_ok(post_act(x, "{'act':'add'," REPAYMENT "'occurred_at':'2024-08-03','total':'9000'}"));
     DEFER(loan_facts_fini) struct loan_facts f = read_facts(x);
     DEFER(json_unref) json_t                *found = NULL;
-    DEFER(json_unref)
-    json_t *suit = json_pack("{s:[{s:s}], s:{s:[{s:s}]}}", "notes", "no", "JJ-1", "result", "notes",
-                             "principal", page_says(x, "loan/left"));
+    DEFER(json_unref) json_t                *suit =
+        json_pack("{s:[{s:s}], s:{s:[{s:s}]}}", "notes", "no", "JJ-1", "result", "notes",
+                  "principal", page_says(x, "loan/left"));
     assert_ok(suit_compare_principal_with_bank_books(&f, suit, &found));
     const json_t *balance = json_array_get(found, 0);
     assert_string_equal(json_member_str(balance, "own"), "51390.00");
@@ -133,8 +133,7 @@ static void the_codes_of_a_complaint_step_have_words(void **state)
     const struct workflow_step_codes step = {BYTES_LIT("grievance"), BYTES_LIT("receive"),
                                              BYTES_LIT("closed"), BYTES_LIT("customer")};
     DEFER(json_unref) json_t        *words = workflow_step_labels_json(x->l.db, step);
-    DEFER(json_unref)
-    json_t *wanted =
+    DEFER(json_unref) json_t        *wanted =
         json_of_quoted("{'process':'投诉','event':'登记投诉','state':'已办结','by':'客户'}");
     assert_true(json_equal(words, wanted));
     assert_true(record_field_is_internal(BYTES_LIT("operation.step"), BYTES_LIT("details")));
@@ -186,11 +185,11 @@ static enum gz_err answer_request(struct sued *x, const struct account *who,
     DEFER(json_unref) json_t *said = json_pack("{s:s, s:s}", "record", last_record, "reason", "由");
     assert_ok(
         loan_deadlines_read(&x->l, &permit, id_of_loan(x->loan), day_of_text(x->today), &loan));
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request e = {.context = {x->l.bank, x->l.db, who, &permit, clock_now()},
-                                        .deadlines = &loan,
-                                        .input = said,
-                                        .why = &why};
+    DEFER(deadline_action_request_fini) struct deadline_action_request e = {
+        .context = {x->l.bank, x->l.db, who, &permit, clock_now()},
+        .deadlines = &loan,
+        .input = said,
+        .why = &why};
     return step(&e);
 }
 
@@ -228,8 +227,7 @@ static const char *review_says(struct sued *x, const struct account *who)
         account_build_permission_request(who, ACT_SUIT_CONFIRM);
     assert_ok(
         loan_deadlines_read(&x->l, &permit, id_of_loan(x->loan), day_of_text(x->today), &loan));
-    DEFER(json_unref)
-    json_t *shown =
+    DEFER(json_unref) json_t *shown =
         deadline_waiver_json(x->l.db, &(struct deadline_action_context){.loan = &loan, .who = who},
                              loan_deadlines_find_manual_entry(&loan, last_record));
     assert_null(json_path_get(shown, "entry/misfit"));
@@ -241,8 +239,7 @@ static const char *review_says(struct sued *x, const struct account *who)
 static void store_sale_without_buyer(struct sued *x)
 {
     DEFER(buf_fini) struct buf why = {0};
-    DEFER(json_unref)
-    json_t *fields =
+    DEFER(json_unref) json_t  *fields =
         json_of_quoted("{'event':'sold','title':'债权转让','occurred_at':'2025-03-10'}");
     const struct permission_request permit =
         account_build_permission_request(&x->officer, ACT_SUIT_AMEND);
@@ -325,8 +322,7 @@ static size_t count_reviews_of(struct sued *x, const struct account *who)
     DEFER(deadline_cache_free) struct deadline_cache   *days = NULL;
     DEFER(suit_list_cache_free) struct suit_list_cache *suits = NULL;
     const struct permission_request permit = account_build_permission_request(who, ACT_SUIT_LIST);
-    DEFER(todo_list_fini)
-    struct todo_list list = {
+    DEFER(todo_list_fini) struct todo_list list = {
         .viewer = who,
         .today = date_in_beijing(clock_now()),
         .assignees.context = {x->l.bank, x->l.db, permit.head_branch},

@@ -38,8 +38,8 @@ static void an_indicator_names_its_label(void **)
 
 static void the_fund_is_shown_in_yuan(void **)
 {
-    DEFER(json_unref)
-    json_t *seen = json_pack("{s:{s:i, s:s}}", "fund_yuan", "last", -130000, "level", "none");
+    DEFER(json_unref) json_t *seen =
+        json_pack("{s:{s:i, s:s}}", "fund_yuan", "last", -130000, "level", "none");
     DEFER(json_unref) json_t *rows = indicator_rows_json(seen);
     assert_string_equal(json_member_str(json_array_get(rows, 0), "name"), "风险准备金");
     assert_string_equal(json_member_str(json_array_get(rows, 0), "says"), "-1,300.00 元");

@@ -60,8 +60,8 @@ static int tear_down(void **state)
 static enum gz_err sign_in(struct world *w, const char *number, const char *password, int64_t at_s)
 {
     DEFER(buf_fini) struct buf why = {0};
-    DEFER(json_unref)
-    json_t           *request = json_pack("{s:s, s:s}", "id_number", number, "password", password);
+    DEFER(json_unref) json_t  *request =
+        json_pack("{s:s, s:s}", "id_number", number, "password", password);
     struct account    who;
     const enum gz_err e =
         w->people.sign_in(w->people.ctx, request, (struct time){.s = at_s}, &who, &why);
@@ -100,8 +100,7 @@ static void staff_and_borrowers_are_apart(void **state)
     struct account             who;
     char                       name[ACCOUNT_NAME_MAX + 1];
     name_of(w, NUMBER, name);
-    DEFER(json_unref)
-    json_t *request = json_pack("{s:s, s:s}", "user", name, "password", PASSWORD);
+    DEFER(json_unref) json_t *request = json_pack("{s:s, s:s}", "user", name, "password", PASSWORD);
     assert_err(command_authenticate_user(w->f.db, request, (struct time){.s = 100}, &who, &why),
                GZ_DENIED);
     name_of(w, "379999199005062723", name);

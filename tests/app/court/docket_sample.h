@@ -28,8 +28,7 @@ static inline void sample_fini(struct sample *s)
 
 static inline struct sample sample_in(const char *state, const char *steps)
 {
-    DEFER(json_unref)
-    json_t *text =
+    DEFER(json_unref) json_t *text =
         json_sprintf("{'state':'%s','docket':[%.*s]}", state, (int)strlen(steps) - 1, steps);
     struct sample s = {.status = read_quoted(json_string_value(text)),
                        .roll = read_quoted(participants)};

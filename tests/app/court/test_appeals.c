@@ -75,7 +75,7 @@ static void a_late_appeal_waits_for_the_judge(void **)
 {
     static struct defendant_litigation_status d;
     struct defendant_event_side_effects       effects = {0};
-    const struct defendant_document timely = appeal_at("2027-01-05T23:59:59+08:00", &d);
+    const struct defendant_document           timely = appeal_at("2027-01-05T23:59:59+08:00", &d);
     assert_true(!timely.is_late && timely.is_sent);
     const struct defendant_document late = appeal_at("2027-01-06T00:00:00+08:00", &d);
     assert_true(late.is_late && !late.is_sent && !defendant_document_awaits_forwarding(&late));
@@ -179,8 +179,8 @@ static void the_judgment_takes_effect_once_every_appeal_is_withdrawn(void **stat
 {
 #define WITHDRAWN(day, party) NEXT_YEAR(day, "appeal_withdrawn", TO(party))
 #define BOTH                  APPEALED NEXT_YEAR("01-05", "appeal", TO(4))
-    DEFER(sample_fini)
-    struct sample s = sample_in("accepted", FIRST STEP("03-20", "appeal_withdrawn", TO(3)));
+    DEFER(sample_fini) struct sample   s =
+        sample_in("accepted", FIRST STEP("03-20", "appeal_withdrawn", TO(3)));
     (void)state;
     assert_force(APPEALED, PARTY_APPEALED, "");
     assert_force(APPEALED WITHDRAWN("01-04", 3), PARTY_PAST_APPEAL, "2027-01-06");

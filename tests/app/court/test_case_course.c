@@ -91,8 +91,7 @@ static void a_remand_leaves_the_case_undecided(void **)
 /* The case system may report a service before the ruling that was served. */
 static void a_remand_is_served_by_date(void **)
 {
-    DEFER(sample_fini)
-    struct sample s =
+    DEFER(sample_fini) struct sample s =
         sample_in("concluded", JUDGED ALL_SERVED STEP("03-09", "appeal", TO(4))
                                    STEP("06-02", "final_served", TO(1))
                                        STEP("06-01", "appeal_decision", ",'result':'remanded'")
@@ -170,8 +169,7 @@ static void an_old_decision_is_a_settlement_by_its_text(void **)
 
 static void unknown_codes_and_unreadable_members_are_no_error(void **)
 {
-    DEFER(sample_fini)
-    struct sample s =
+    DEFER(sample_fini) struct sample s =
         sample_in("accepted", STEP("03-02", "new",
                                    ",'result':'new','party':'3','days':-5,'until':'soon'") "7,");
     const struct docket_entry *e = s.course.docket.entries;
@@ -197,23 +195,23 @@ static void the_court_sees_each_stage_of_its_docket(void **state)
 #define IN_FORCE     JUDGED ALL_SERVED
 #define ENFORCED     IN_FORCE STEP("03-30", "enforcement", "")
     static const char *const  rows[][3] = {
-         {"received", STEP("01-05", "received", ""), "待立案"},
-         {"supplement_due", STEP("01-05", "supplement_due", ""), "待补正"},
-         {"accepted", BEGUN STEP("02-02", "served", TO(3)), "待送达"},
-         {"accepted", BEGUN STEP("02-02", "served", TO(3)) STEP("02-02", "served", ""), "待开庭"},
-         {"accepted", BEGUN HEARING("04-01"), "待开庭"},
-         {"accepted", BEGUN HEARING("03-31"), "待判决"},
-         {"accepted", JUDGED TWO_SERVED, "已判决"},
-         {"accepted", JUDGED TWO_SERVED SERVED("03-30", 4), "已判决"},
-         {"accepted", IN_FORCE STEP("03-09", "appeal", TO(4)), "二审中"},
-         {"accepted", IN_FORCE, "已生效"},
-         {"concluded", IN_FORCE STEP("03-30", "enforcement", ",'by':'filer'"), "已生效"},
-         {"concluded", ENFORCED, "执行中"},
-         {"concluded", ENFORCED STEP("03-31", "enforcement_ended", ",'result':'none'"), "终本"},
-         {"concluded", ENFORCED STEP("03-31", "enforcement_ended", ",'result':'paid'"), "执行完毕"},
-         {"concluded", BEGUN, "结果待登记"},
-         {"deemed_withdrawn", BEGUN, "已撤诉"},
-         {"accepted", BEGUN STEP("03-02", "dismissed", ""), "已退回或驳回"}};
+        {"received", STEP("01-05", "received", ""), "待立案"},
+        {"supplement_due", STEP("01-05", "supplement_due", ""), "待补正"},
+        {"accepted", BEGUN STEP("02-02", "served", TO(3)), "待送达"},
+        {"accepted", BEGUN STEP("02-02", "served", TO(3)) STEP("02-02", "served", ""), "待开庭"},
+        {"accepted", BEGUN HEARING("04-01"), "待开庭"},
+        {"accepted", BEGUN HEARING("03-31"), "待判决"},
+        {"accepted", JUDGED TWO_SERVED, "已判决"},
+        {"accepted", JUDGED TWO_SERVED SERVED("03-30", 4), "已判决"},
+        {"accepted", IN_FORCE STEP("03-09", "appeal", TO(4)), "二审中"},
+        {"accepted", IN_FORCE, "已生效"},
+        {"concluded", IN_FORCE STEP("03-30", "enforcement", ",'by':'filer'"), "已生效"},
+        {"concluded", ENFORCED, "执行中"},
+        {"concluded", ENFORCED STEP("03-31", "enforcement_ended", ",'result':'none'"), "终本"},
+        {"concluded", ENFORCED STEP("03-31", "enforcement_ended", ",'result':'paid'"), "执行完毕"},
+        {"concluded", BEGUN, "结果待登记"},
+        {"deemed_withdrawn", BEGUN, "已撤诉"},
+        {"accepted", BEGUN STEP("03-02", "dismissed", ""), "已退回或驳回"}};
     (void)state;
     for (size_t i = 0; i < COUNT_OF(rows); i++)
         assert_string_equal(court_stage(rows[i][0], rows[i][1]), rows[i][2]);
@@ -291,8 +289,7 @@ static bool is_told_double(const char *steps, const char *code, const char *when
 
 static void a_service_that_overtook_its_judgment_is_not_entered_again(void **)
 {
-    DEFER(sample_fini)
-    struct sample s = sample_in(
+    DEFER(sample_fini) struct sample s = sample_in(
         "accepted", BEGUN STEP("03-02", "jurisdiction_decided",
                                ",'result':'rejected'") STEP("03-23", "jurisdiction_ruled", TO(3))
                         STEP("03-24", "decision", ",'result':'judgment','when':'" AT("03-20") "'"));
@@ -329,8 +326,8 @@ static void a_told_step_is_a_double_only_where_it_says_nothing_new(void **state)
 /* refusal: how it begins; "": it is taken. */
 static void assert_typed(const char *code, const char *typed, const char *refusal)
 {
-    DEFER(sample_fini)
-    struct sample s = sample_in("accepted", JUDGED STEP("03-03", "preserved", ",'thing':'2'"));
+    DEFER(sample_fini) struct sample s =
+        sample_in("accepted", JUDGED STEP("03-03", "preserved", ",'thing':'2'"));
     DEFER(json_unref) json_t             *said = read_quoted(typed), *members = NULL;
     DEFER(buf_fini) struct buf            why = {0};
     const struct docket_form_case_context c = {&s.course, s.roll, {2026, 3, 10}};
@@ -366,9 +363,9 @@ static void what_is_typed_is_refused_by_its_name(void **)
 static void an_amendment_shifts_nobody(void **)
 {
     DEFER(json_unref) json_t *roll = read_quoted(participants);
-    DEFER(json_unref)
-    json_t *amended = read_quoted("[{'role':'defendant','id_number':'5','name':'丙'},"
-                                  "{'role':'defendant','id_number':'44','name':'乙'}]");
+    DEFER(json_unref) json_t *amended =
+        read_quoted("[{'role':'defendant','id_number':'5','name':'丙'},"
+                    "{'role':'defendant','id_number':'44','name':'乙'}]");
     DEFER(json_unref) json_t *after = case_participants_apply_amendment(roll, amended);
     assert_int_equal(json_array_size(after), 5);
     assert_string_equal(json_member_str(json_array_get(after, 2), "name"), "甲");

@@ -11,23 +11,20 @@
 static void assert_members(json_t *said, const char *wanted)
 {
     DEFER(json_unref) json_t *says = said;
-    DEFER(json_unref)
-    json_t *mapping =
+    DEFER(json_unref) json_t *mapping =
         json_pack("{s:{s:s, s:s, s:s}, s:{s:s, s:s}}", "roles", "plaintiff", "YG", "defendant",
                   "BG", "agent", "DL", "results", "民事判决书", "judgment", "简易程序", "simple");
-    DEFER(json_unref)
-    json_t *rule = json_pack("{s:s, s:{s:s, s:s, s:s, s:s, s:s, s:s}}", "code", "decision",
-                             "members", "party", "who", "room", "ft", "result", "kind", "days",
-                             "days", "until", "until", "thing", "cc");
-    DEFER(json_unref)
-    json_t *participants =
+    DEFER(json_unref) json_t *rule = json_pack(
+        "{s:s, s:{s:s, s:s, s:s, s:s, s:s, s:s}}", "code", "decision", "members", "party", "who",
+        "room", "ft", "result", "kind", "days", "days", "until", "until", "thing", "cc");
+    DEFER(json_unref) json_t *participants =
         json_pack("[{s:s, s:s, s:s}, {s:s, s:s}, {s:s, s:s}, {s:s, s:s}, {s:s, s:s}]", "role",
                   "plaintiff", "filed_name", "甲行(云汀)", "name", "甲行", "role", "agent", "name",
                   "张三", "role", "defendant", "name", "张三", "role", "defendant", "name", "李四",
                   "role", "defendant", "name", "李四");
-    DEFER(json_unref)
-    json_t *members = case_event_to_docket_fields(mapping, rule, says, participants);
-    char   *text = json_dumps(members, JSON_COMPACT);
+    DEFER(json_unref) json_t *members =
+        case_event_to_docket_fields(mapping, rule, says, participants);
+    char *text = json_dumps(members, JSON_COMPACT);
     assert_string_equal(text, wanted);
     free(text);
 }

@@ -39,9 +39,9 @@ static const struct answer_example {
 
 static void each_answer_proves_only_what_it_says(void **)
 {
-    DEFER(json_unref)
-    json_t *mapping = json_pack("{s:{s:s, s:s, s:i}, s:{s:s}}", "answer", "code", "code", "data",
-                                "data", "done", 200, "fields", "ref", "id");
+    DEFER(json_unref) json_t *mapping =
+        json_pack("{s:{s:s, s:s, s:i}, s:{s:s}}", "answer", "code", "code", "data", "data", "done",
+                  200, "fields", "ref", "id");
     const struct case_system_config s = {.mapping = mapping};
     for (const struct answer_example *x = examples; x < examples + COUNT_OF(examples); x++) {
         DEFER(http_answer_fini) struct http_answer           a = {.status = x->status};

@@ -173,8 +173,8 @@ static void a_struck_restart_takes_only_its_reported_services(void **state)
 {
 #define SERVED_AGAIN ON_ALL("2026-11-20", "decision_served")
 #define SERVED_FIRST DATED("2026-11-20", "decision_served", ",'party':3")
-    DEFER(json_unref)
-    json_t *stored = json_of_quoted(STATUS_OF(JUDGED RESTART SERVED_AGAIN SERVED_FIRST));
+    DEFER(json_unref) json_t *stored =
+        json_of_quoted(STATUS_OF(JUDGED RESTART SERVED_AGAIN SERVED_FIRST));
     DEFER(filing_row_fini) struct filing_row     row = {.state = COURT_ACCEPTED};
     DEFER(decoded_suit_fini) struct decoded_suit c = {0};
     DEFER(docket_fini) struct docket             after = {0};

@@ -185,8 +185,7 @@ static void a_transfer_ends_the_hearing_and_the_assignment(void **state)
     assert_hearing_counts(SET STEP("03-17", "transferred", "") HEARING("03-18")
                               DECIDED("03-19", TRANSFER ",'when':'" AT("03-02") "'"),
                           true);
-    DEFER(sample_fini)
-    struct sample s =
+    DEFER(sample_fini) struct sample s =
         sample_in("accepted", SET DECIDED("03-02", TRANSFER) STEP("03-17", "transferred", ""));
     assert_null(docket_find_last_entry(&s.course.docket, DOCKET_BIT(ASSIGNED), 0));
 }

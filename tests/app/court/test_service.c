@@ -50,8 +50,7 @@ static void a_publication_gives_a_last_day_but_no_effect(void **)
 
 static void a_publication_does_not_serve_a_later_ruling(void **)
 {
-    DEFER(sample_fini)
-    struct sample s =
+    DEFER(sample_fini) struct sample s =
         sample_in("accepted", JUDGED PUBLISHED("08-25", "decision_served")
                                   STEP("09-01", "correcting_ruling", ",'result':'restarts'")
                                       STEP("09-01", "decision_served", TO(1))
@@ -123,7 +122,7 @@ static void assert_entry(enum way_in way, const char *steps, const char *code, c
     struct docket_entry_draft entry = {by, code, time_at(AT("10-01")), .extra_fields = fields};
     const enum gz_err         e =
         way == TYPED ? service_entry_complete_typed(&s.course.docket, &entry, fields, &said)
-                             : service_entry_complete_reported(&s.course.docket, &entry, fields);
+                     : service_entry_complete_reported(&s.course.docket, &entry, fields);
     if (e == GZ_OK)
         assert_ok(buf_addf(&said, "%s %.10s%s", entry.code, json_member_str(fields, "when"),
                            json_member_str(fields, "came_on")));

@@ -27,12 +27,11 @@ static struct court_case_progress *const course = &sample.status.progress;
 /* The result lasts until the next call. */
 static const struct court_case_progress *course_of(const char *steps)
 {
-    DEFER(json_unref)
-    json_t *text =
+    DEFER(json_unref) json_t *text =
         json_sprintf("{'state':'accepted','docket':[%.*s]}", (int)strlen(steps) - 1, steps);
     DEFER(json_unref) json_t *status = read_quoted(json_string_value(text));
-    DEFER(json_unref)
-    json_t *roll = read_quoted("[{'role':'plaintiff'},{'role':'defendant'},{'role':'defendant'}]");
+    DEFER(json_unref) json_t *roll =
+        read_quoted("[{'role':'plaintiff'},{'role':'defendant'},{'role':'defendant'}]");
     court_status_fini(&sample.status);
     assert_ok(court_status_decode(status, roll, &sample.status));
     return course;
@@ -98,8 +97,7 @@ static void he_may_back_out_until_the_last_party_has_signed(void **)
 static void other_terms_need_the_plaintiffs_consent(void **state)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
-    DEFER(json_unref)
-    json_t *stored = read_quoted(
+    DEFER(json_unref) json_t           *stored = read_quoted(
         "{'agreed_on':'2026-01-12','counted_until':'2026-01-11','agreement':9,"
         "'principal':'100000.00','instalments':["
         "{'on':'2026-01-20','amount':'33541.99'},{'on':'2026-02-24','amount':'67083.99'}],"

@@ -12,7 +12,7 @@
 
 #define ORDER                                                                                      \
     "{\"type\":\"guzheng/destroy-order/v1\",\"organisation\":\"b\",\"matter\":\"m\","              \
-    "\"reason\":\"期满\",\"ground\":\"第四十七条\",\"retention_until\":\"2026-01-31\","     \
+    "\"reason\":\"期满\",\"ground\":\"第四十七条\",\"retention_until\":\"2026-01-31\","            \
     "\"no_legal_hold\":true,\"no_open_grievance\":true}\n"
 
 /* The order with one text in place of another: taken, or what it is told begins with. */

@@ -65,10 +65,10 @@ static const struct form_field columns[] = {
     {"on", "日期", .type = TYPED_ANY_DAY}, {"sum", "金额", .type = TYPED_MONEY}, {0}};
 static const struct form_choice ways[] = {{"现金", "cash"}, {0}};
 static const struct form_field  fields[] = {
-     {"way", "方式", TYPED_CHOICE, .choices = ways},
-     {"why", "理由", .type = TYPED_LINES},
-     {"plan", "分期", TYPED_ROWS, .is_optional = true, .columns = columns, .lines_max = 2},
-     {0}};
+    {"way", "方式", TYPED_CHOICE, .choices = ways},
+    {"why", "理由", .type = TYPED_LINES},
+    {"plan", "分期", TYPED_ROWS, .is_optional = true, .columns = columns, .lines_max = 2},
+    {0}};
 
 static void assert_read(const char *typed, const char *values)
 {

@@ -68,8 +68,8 @@ static void typed_order_fini(struct typed_order *o)
 
 static bool type_order(const char *fields, struct typed_order *o)
 {
-    static const struct form_field fees[] = {{"fee", "诉讼费", TYPED_MONEY, .may_be_zero = true},
-                                             {0}};
+    static const struct form_field   fees[] = {{"fee", "诉讼费", TYPED_MONEY, .may_be_zero = true},
+                                               {0}};
     const struct operative_part_form f = {DECIDED_BY_JUDGMENT, day(2026, 4, 14), 360, true,
                                           .fee_fields = fees};
     char                             text[1024];

@@ -8,7 +8,7 @@
 #include "host/json_type_conversions.h"
 
 #define SUMS                                                                                       \
-    "'type':'guzheng/operative/v1','case_number':'（2026）鲁9902民初1234号',"                \
+    "'type':'guzheng/operative/v1','case_number':'（2026）鲁9902民初1234号',"                      \
     "'principal':'300000.00','interest':'3697.50','penalty':'5002.50','compound':'78.04',"         \
     "'costs':'0.00','counted_until':'2026-09-30','other':'','compared':true,"                      \
     "'fee':{'total':'2965.84','defendants':'2965.84','direct':false},"
@@ -21,12 +21,12 @@
     "'accrues_until':'2027-06-30','bases':[{'on':'2026-11-15','amount':'320000.00'}],"             \
     "'liable':[{'party':2,'part':'debtor'},{'party':3,'part':'general','max_principal':'9.00'}],"  \
     "'accrues':[{'on':'principal','base':'100000.00','rate':'5.28525'},"                           \
-    "{'on':'principal','base':'200000.00','rate':'18.25','rate_text':'日利率万分之五'},"    \
+    "{'on':'principal','base':'200000.00','rate':'18.25','rate_text':'日利率万分之五'},"           \
     "{'on':'interest','base':'3697.50','rate_text':'LPR的1.5倍'}]}"
 #define SETTLEMENT                                                                                 \
     "{" SUMS "'kind':'settlement','day_base':360,'accrues':[],'on_default':'all_due',"             \
     "'instalments':[{'on':'2027-01-20','amount':'8778.04'},{'on':'2027-02-24','amount':"           \
-    "'300000.00'}],'delay':false,'late_sum':'500.00','late_rate':'年利率12%',"                  \
+    "'300000.00'}],'delay':false,'late_sum':'500.00','late_rate':'年利率12%',"                     \
     "'late_from':'2026-10-01','liable':[{'party':2,'part':'debtor'},"                              \
     "{'party':3,'part':'joint','max':'50000.00'}]}"
 
@@ -35,10 +35,10 @@ static struct operative_part_form form_of(enum decision_document_kind paper, con
     static struct operative_part_form_defendant defendants[] = {{2, "甲", "", LIABLE_UNNAMED},
                                                                 {3, "乙", "", LIABLE_UNNAMED}};
     static const struct form_field              fees[] = {
-                     {"fee_total", "诉讼费", .type = TYPED_MONEY},
-                     {"fee", "被告负担", .type = TYPED_MONEY},
-                     {"fee_to_bank", "付给原告", TYPED_MONEY, .may_be_zero = true},
-                     {0}};
+        {"fee_total", "诉讼费", .type = TYPED_MONEY},
+        {"fee", "被告负担", .type = TYPED_MONEY},
+        {"fee_to_bank", "付给原告", TYPED_MONEY, .may_be_zero = true},
+        {0}};
     return (struct operative_part_form){paper,
                                         20804 /* 2026-12-17 */,
                                         360,

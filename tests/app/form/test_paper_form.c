@@ -25,10 +25,10 @@ static const struct reading_case            names = {(const char *const[]){"示�
                                                      .defendants_n = 2};
 /* It runs to 2026-03-02. */
 static const struct paper_claim             claim = {
-                {10000000, 93000, 319500, .compound = 990},
-                .until = 20514,
-                .day_base = 365,
-                .penalty_rate = 54000000000,
+    {10000000, 93000, 319500, .compound = 990},
+    .until = 20514,
+    .day_base = 365,
+    .penalty_rate = 54000000000,
 };
 static const struct form_field court_fees[] = {
     {"fee_total", "诉讼费", TYPED_MONEY, .may_be_zero = true},
@@ -241,10 +241,10 @@ static void an_inspection_finds_what_a_part_contradicts_or_lacks(void **)
 
 static void a_statement_fills_the_form_only_without_text(void **)
 {
-    DEFER(json_unref)
-    json_t *all = read_quoted("{'principal':'100000.00','interest':'0','penalty':'0','costs':'0',"
-                              "'compound':'0','fee':'0','runs':'不再计息','liable.2':'还款',"
-                              "'liable.4':'连带责任'}");
+    DEFER(json_unref) json_t *all =
+        read_quoted("{'principal':'100000.00','interest':'0','penalty':'0','costs':'0',"
+                    "'compound':'0','fee':'0','runs':'不再计息','liable.2':'还款',"
+                    "'liable.4':'连带责任'}");
     DEFER(desk_fini) struct desk scan = {.paper = {.statement = all, "全部支持"}};
     DEFER(desk_fini) struct desk text = {.paper = {.statement = all, "全部支持"}};
     DEFER(desk_fini) struct desk again = {.paper.earlier = all};
@@ -274,7 +274,7 @@ static void assert_label(struct desk *d, const char *changes, const char *label)
 }
 
 #define REST                                                                                       \
-    "'interest':'930','penalty':'0','compound':'0','costs':'0','fee':'0','runs':'不再计息',"   \
+    "'interest':'930','penalty':'0','compound':'0','costs':'0','fee':'0','runs':'不再计息',"       \
     "'liable.4':'连带责任'"
 
 static void only_a_paper_that_bears_a_statement_out_makes_it_checked(void **)
@@ -462,9 +462,9 @@ static void open_changed(struct desk *d, struct standing_orders *standing, const
     const struct standing_papers papers = {
         bytes_str("判决如下：\n" PAYS INTEREST LATER OWN_WORDS FEE "\n如不服本判决，可以上诉。"),
         true, .appeal = bytes_str(appeal)};
-    DEFER(json_unref)
-    json_t *first = read_quoted("{'principal':'90000.00','penalty':'3195.00','days':'30',"
-                                "'liable.2':'还款','liable.4':'连带责任'}");
+    DEFER(json_unref) json_t *first =
+        read_quoted("{'principal':'90000.00','penalty':'3195.00','days':'30',"
+                    "'liable.2':'还款','liable.4':'连带责任'}");
     open_form(d, "", court_fees);
     assert_ok(standing_orders_read(&papers, &names, &d->pool, standing));
     d->paper.reading = &standing->reading;

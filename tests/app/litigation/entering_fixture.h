@@ -64,8 +64,7 @@ static inline enum gz_err desk_send(struct desk *d, const struct account *who, d
     DEFER(json_unref) json_t       *settings = json_object();
     const struct litigation_context l = {
         .bank = &d->loan.b->f.bank, .db = d->loan.b->f.db, .settings = settings};
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {
+    DEFER(deadline_action_request_fini) struct deadline_action_request x = {
         .context = {&d->loan.b->f.bank, d->loan.b->f.db, who, &permit, clock_now()},
         .deadlines = &days,
         .input = said,

@@ -19,8 +19,7 @@ static inline enum gz_err try_event(struct judged_desk *d, const char *typed, co
     progress_form_complete(said);
     assert_ok(
         loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, day_of_text(d->today), &days));
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {
+    DEFER(deadline_action_request_fini) struct deadline_action_request x = {
         .context = {l.bank, l.db, &d->officer, &permit, clock_now()},
         .deadlines = &days,
         .input = said,

@@ -12,7 +12,7 @@
 #include "host/json_type_conversions.h"
 
 #define SUIT                                                                                       \
-    "{'plaintiff':{'name':'示范银行'},"                                                        \
+    "{'plaintiff':{'name':'示范银行'},"                                                            \
     "'notes':[{'no':'JJ-1'}],'claim':{'cutoff':'2025-03-01'},'result':{'principal':'100000.00',"   \
     "'interest':'940.00','penalty':'4000.00','compound':'40.00','costs':'3000.00',"                \
     "'total':'107980.00','notes':[{'principal':'100000.00','interest':'940.00',"                   \
@@ -56,9 +56,9 @@ static inline void read_debt(struct judged_desk *d)
     loan_history_free(&d->history);
     judgment_debt_summary_fini(&d->debt);
     assert_ok(loan_history_read(&l, d->sued.suit.matter_id, day_of_text(d->today), &d->history));
-    DEFER(loaded_suit_fini)
-    struct loaded_suit loaded = loaded_suit_init(l.bank, l.db, &d->sued.suit);
-    const enum gz_err  e =
+    DEFER(loaded_suit_fini) struct loaded_suit loaded =
+        loaded_suit_init(l.bank, l.db, &d->sued.suit);
+    const enum gz_err e =
         judgment_debt_summary_read(&l, &loaded, d->history, day_of_text(d->today), &d->debt);
     assert_true(e == GZ_OK || e == GZ_MISSING);
 }
@@ -140,5 +140,5 @@ static inline bool offers_statement(struct judged_desk *d)
 }
 
 #define PLAN(lines)                                                                                \
-    "{'runs':'不再计息','fee':'0','delay':'照计',"                                           \
+    "{'runs':'不再计息','fee':'0','delay':'照计',"                                                 \
     "'on_default':'只能执行到期的各期','instalments':'" lines "'}"

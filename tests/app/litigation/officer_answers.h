@@ -119,8 +119,7 @@ static inline void answer_officer_form(const struct judgment_entry_request *x,
 /* Stores the current part again, with members as an older release wrote them. Null deletes one. */
 static inline enum gz_err enter_as_older_release(struct judgment_entry_request *x)
 {
-    DEFER(json_unref)
-    json_t *entry =
+    DEFER(json_unref) json_t *entry =
         json_deep_copy(judgment_current_operative_part(x->suit.history, x->suit.reference)->stored);
     const char *key;
     json_t     *value;

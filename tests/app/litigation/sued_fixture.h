@@ -57,14 +57,14 @@ static inline void set_quoted(struct buf *to, const char *quoted)
 static inline void add_filing(const struct sued *x, const char *reference, const char *line,
                               const char *status)
 {
-    struct db                 *db = x->loan.b->f.db;
-    DEFER(buf_fini) struct buf text = {0};
-    DEFER(filing_fini)
-    struct filing f = {.matter_id = x->suit.matter_id,
-                       .suit_id = x->suit.id,
-                       .filed_by = x->suit.drafted_by,
-                       .approved = x->suit.content_hash,
-                       .context.state = status[0] == 0 ? FILING_SENT : FILING_FILED};
+    struct db                       *db = x->loan.b->f.db;
+    DEFER(buf_fini) struct buf       text = {0};
+    DEFER(filing_fini) struct filing f = {.matter_id = x->suit.matter_id,
+                                          .suit_id = x->suit.id,
+                                          .filed_by = x->suit.drafted_by,
+                                          .approved = x->suit.content_hash,
+                                          .context.state =
+                                              status[0] == 0 ? FILING_SENT : FILING_FILED};
     (void)snprintf(f.reference, sizeof f.reference, "%s", reference);
     (void)snprintf(f.kind, sizeof f.kind, "%s",
                    reference[1] == 0     ? "first_instance"

@@ -6,25 +6,19 @@
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
-#define CODE "91379999MA00001234"
-#define HEAD "379999197001010011"
-#define FIELD(n, t)                                                                                \
-    {                                                                                              \
-        .name = BYTES_LIT(n), .text = BYTES_LIT(t)                                                 \
-    }
-#define PARTY(list)                                                                                \
-    {                                                                                              \
-        .kind = BYTES_LIT("loan.party"), .fields_n = COUNT_OF(list), .fields = (list)              \
-    }
-static struct voucher_field firm[] = {FIELD("name", "𠮷祥厂"), FIELD("credit_code", CODE),
-                                      FIELD("person.name", "甲"), FIELD("id_number", HEAD)};
-static struct voucher_field twin[] = {FIELD("name", "乙"),
-                                      FIELD("id_number", "379999199002020021")};
-static struct voucher_field other[] = {FIELD("name", "乙"),
-                                       FIELD("id_number", "379999199002020048")};
+#define CODE        "91379999MA00001234"
+#define HEAD        "379999197001010011"
+#define FIELD(n, t) {.name = BYTES_LIT(n), .text = BYTES_LIT(t)}
+#define PARTY(list) {.kind = BYTES_LIT("loan.party"), .fields_n = COUNT_OF(list), .fields = (list)}
+static struct voucher_field        firm[] = {FIELD("name", "𠮷祥厂"), FIELD("credit_code", CODE),
+                                             FIELD("person.name", "甲"), FIELD("id_number", HEAD)};
+static struct voucher_field        twin[] = {FIELD("name", "乙"),
+                                             FIELD("id_number", "379999199002020021")};
+static struct voucher_field        other[] = {FIELD("name", "乙"),
+                                              FIELD("id_number", "379999199002020048")};
 static const struct voucher_record parties[] = {PARTY(firm), PARTY(twin), PARTY(other)};
 static const struct loan_facts     loan = {
-        .rows = {.records_n = COUNT_OF(parties), .records = parties}};
+    .rows = {.records_n = COUNT_OF(parties), .records = parties}};
 
 /* expected: its text afterwards; NULL: it is still in doubt. */
 static void assert_settled(const char *text, const char *mark, bool by_name, const char *expected)

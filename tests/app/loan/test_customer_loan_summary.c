@@ -5,14 +5,9 @@
 #include "check.h"
 #include "never_says.h"
 
-#define FIELD(n, t)                                                                                \
-    {                                                                                              \
-        .name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)                          \
-    }
+#define FIELD(n, t) {.name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)}
 #define RECORD(k, list)                                                                            \
-    {                                                                                              \
-        .kind = BYTES_LIT(k), .note = 1, .fields_n = COUNT_OF(list), .fields = (list)              \
-    }
+    {.kind = BYTES_LIT(k), .note = 1, .fields_n = COUNT_OF(list), .fields = (list)}
 
 struct stored_screening_report {
     const char *repaid, *balance; /* of 100.00 */

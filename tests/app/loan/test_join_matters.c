@@ -255,11 +255,10 @@ static void a_matter_without_a_name_is_found_all_the_same(void **state)
 static void add_suit(struct installed_bank *b, int64_t matter_id, const char *reference,
                      bool is_filed)
 {
-    struct account by = {.role = ROLE_OFFICER, .person = "于", .branch = "青棠支行"};
-    DEFER(suit_fini)
-    struct suit s = {.matter_id = matter_id, .state = SUIT_DRAFTED, .version = 1, .drafted_ms = 1};
-    DEFER(filing_fini)
-    struct filing f = {
+    struct account               by = {.role = ROLE_OFFICER, .person = "于", .branch = "青棠支行"};
+    DEFER(suit_fini) struct suit s = {
+        .matter_id = matter_id, .state = SUIT_DRAFTED, .version = 1, .drafted_ms = 1};
+    DEFER(filing_fini) struct filing f = {
         .matter_id = matter_id, .kind = "first_instance", .context.state = FILING_FILED};
     (void)snprintf(by.name, sizeof by.name, "user%d", (int)matter_id);
     (void)snprintf(s.reference, sizeof s.reference, "%s", reference);

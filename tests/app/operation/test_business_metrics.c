@@ -66,11 +66,10 @@ static void add_ended_tasks(int64_t matter_id, enum robot_task_state state, int6
 {
     assert_ok(db_begin(db));
     for (int i = 0; i < n; i++) {
-        DEFER(robot_task_fini)
-        struct robot_task t = {.matter_id = matter_id,
-                               .script_name = "ledger",
-                               .state = state,
-                               .ended_ms = at_s * 1000};
+        DEFER(robot_task_fini) struct robot_task t = {.matter_id = matter_id,
+                                                      .script_name = "ledger",
+                                                      .state = state,
+                                                      .ended_ms = at_s * 1000};
         assert_ok(buf_add_str(&t.encrypted_data, "sealed"));
         assert_ok(robot_task_add(db, &t));
     }

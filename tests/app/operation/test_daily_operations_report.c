@@ -63,10 +63,9 @@ static void a_day_has_what_happened_on_it(void **)
     DEFER(json_unref) json_t *evening = take_metrics_and_alarms_sample();
     assert_ok(daily_metric_totals_add_sample(day, yesterday, morning));
     assert_ok(daily_metric_totals_add_sample(day, morning, evening));
-    DEFER(json_unref)
-    json_t *wanted = json_pack("{s:{s:i, s:i}, s:{s:i, s:i, s:i, s:i}}",
-                               "sign_in_failures_total:bank", "decimals", 0, "growth", 2, "users",
-                               "decimals", 0, "last", 8, "least", 8, "most", 9);
+    DEFER(json_unref) json_t *wanted = json_pack(
+        "{s:{s:i, s:i}, s:{s:i, s:i, s:i, s:i}}", "sign_in_failures_total:bank", "decimals", 0,
+        "growth", 2, "users", "decimals", 0, "last", 8, "least", 8, "most", 9);
     assert_true(json_equal(json_object_get(day, "indicators"), wanted));
 }
 

@@ -20,8 +20,7 @@ static enum gz_err record_drill(struct bank_fixture *f, const char *name, int da
     DEFER(buf_fini) struct buf why = {0};
     DEFER(buf_fini) struct buf text = {0};
     char                       at[TIME_TEXT_SIZE];
-    DEFER(json_unref)
-    json_t *report =
+    DEFER(json_unref) json_t  *report =
         json_pack("{ss ss ss so}", "type", "guzheng/drill/v1", "name", name, "ended_at",
                   time_encode(time_of_day(day), BEIJING_MINUTES, at), "passed", passed);
     assert_ok(json_add_text(report, &text));

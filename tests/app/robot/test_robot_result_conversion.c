@@ -21,8 +21,7 @@ static json_t *unknown_of(const char *result_text)
 
 static void remarks_keep_page_label_and_row(void **)
 {
-    DEFER(json_unref)
-    json_t *unknown = unknown_of(
+    DEFER(json_unref) json_t *unknown = unknown_of(
         "{\"unknown\":[{\"name\":\"还本\",\"label\":\"实收本金\",\"text\":\"见附页\",\"row\":7,"
         "\"page\":\"还款\",\"at\":1790000000000,\"picture\":3},{\"label\":\"备注\"}],"
         "\"lacking\":[{\"name\":\"欠息\",\"sort\":\"标签\",\"page\":\"合同\",\"words\":[\"积欠\"],"
@@ -37,8 +36,7 @@ static void remarks_keep_page_label_and_row(void **)
 
 static size_t count_unchosen(const char *sort)
 {
-    DEFER(json_unref)
-    json_t *text =
+    DEFER(json_unref) json_t *text =
         json_sprintf("{\"values\":{\"客户\":[{\"档案\":{},\"地址\":[{\"地址类型\":\"%s\","
                      "\"详细地址\":\"同心路1号\"}]}]}}",
                      sort);

@@ -290,8 +290,8 @@ static void a_broken_browser_is_tried_again_but_not_for_ever(void **)
 
 static void end_missing(unsigned line, struct time now)
 {
-    DEFER(json_unref)
-    json_t *end = json_pack("{s:s, s:i}", "outcome", "missing", "line", (int)line);
+    DEFER(json_unref) json_t *end =
+        json_pack("{s:s, s:i}", "outcome", "missing", "line", (int)line);
     assert_ok(robot_worker_finish_task_run(&office, &last, end, now));
 }
 
@@ -423,8 +423,8 @@ static int64_t file_on_site(const char *reference, const char *amount, struct ti
     struct suit    s = {.state = SUIT_DRAFTED, .version = 1, .drafted_ms = 5};
     struct filing  filing = {.kind = "first_instance", .context = {.state = FILING_SENT}};
     struct website_filing_row on_site = {.website = SITE, .task_state = ROBOT_WAITING};
-    DEFER(json_unref)
-    json_t *application = json_pack("{s:{s:[s], s:s}}", "申请", "被告名单", "甲", "标的额", amount);
+    DEFER(json_unref) json_t *application =
+        json_pack("{s:{s:[s], s:s}}", "申请", "被告名单", "甲", "标的额", amount);
     on_site.task_id = order_with("court-filing", application, now);
     (void)snprintf(a.name, sizeof a.name, "%s", reference);
     (void)snprintf(s.reference, sizeof s.reference, "%s", reference);

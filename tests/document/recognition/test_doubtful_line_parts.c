@@ -40,8 +40,8 @@ static void a_type_must_be_one_that_registries_use(void **)
                                            {"个体工商户户", "企业类型"},
                                            {"有限责任公司（自然人独）", "企业类型"}};
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
-        DEFER(scanned_pages_fini)
-        struct ocr_scanned_file p = licence_with(cases[i][0], usual_scope);
+        DEFER(scanned_pages_fini) struct ocr_scanned_file p =
+            licence_with(cases[i][0], usual_scope);
         expect_field(&p, "企业类型", cases[i][0], cases[i][1]);
     }
 }

@@ -39,9 +39,9 @@ static void every_decimal_counts(void **)
 
 static void only_a_doubtful_business_scope_is_dropped(void **)
 {
-    DEFER(json_unref)
-    json_t *result = json_pack("{s:[{s:s,s:s},{s:s,s:s},{s:s}]}", "fields", "name", "名称", "check",
-                               "模糊", "name", "经营范围", "check", "模糊", "name", "经营范围");
+    DEFER(json_unref) json_t *result =
+        json_pack("{s:[{s:s,s:s},{s:s,s:s},{s:s}]}", "fields", "name", "名称", "check", "模糊",
+                  "name", "经营范围", "check", "模糊", "name", "经营范围");
     recognition_drop_doubtful_scope(result);
     const json_t *fields = json_object_get(result, "fields");
     assert_int_equal(json_array_size(fields), 2);

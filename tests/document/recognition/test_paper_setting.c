@@ -61,15 +61,14 @@ static void spread_labels_and_variants_are_read(void **)
     expect(p, "成立日期", "2021-11-20", NULL);
     expect(p, "地址", "山东省云汀市云汀开发区学府路1号院内东侧二层办公楼203室", NULL);
     assert_int_equal(json_array_size(json_object_get(p, "papers")), 1);
-    DEFER(json_unref)
-    json_t *q = read_licence_with(PERSON, (struct line){160, 200, 60, "萬思東", 0});
+    DEFER(json_unref) json_t *q =
+        read_licence_with(PERSON, (struct line){160, 200, 60, "萬思東", 0});
     expect(q, "法定代表人", "萬思東", NULL); /* a name keeps its characters */
 }
 
 static void a_half_lost_label_is_known_by_its_column(void **)
 {
-    DEFER(json_unref)
-    json_t *p =
+    DEFER(json_unref) json_t *p =
         read_licence_with(NAME_END, (struct line){130, 120, 240, "秤云汀市宏图商贸有限公司", 0});
     expect(p, "名称", "云汀市宏图商贸有限公司", NULL);
     DEFER(json_unref) json_t *q = read_licence_with(PLACE_END, (struct line){900, 600, 20, "※", 0});

@@ -6,22 +6,13 @@
 
 #include "litigation/judged/payment_story.h"
 
-#define STANDING(record, day, yuan)                                                                \
-    {                                                                                              \
-        record, day, .fen = (yuan)*100                                                             \
-    }
-#define REVERSED(record, day, yuan)                                                                \
-    {                                                                                              \
-        record, day, (yuan)*100, 200                                                               \
-    }
-#define LIST(type, ...)                                                                            \
-    {                                                                                              \
-        (type[]){__VA_ARGS__}, sizeof((type[]){__VA_ARGS__}) / sizeof(type)                        \
-    }
-#define BOOKS(...)   ((struct bookings)LIST(struct booking, __VA_ARGS__))
-#define LINES(...)   ((struct deducted_lines)LIST(struct deducted_line, __VA_ARGS__))
-#define ANSWERS(...) ((struct placements)LIST(struct placement, __VA_ARGS__))
-#define KEYS(...)    LIST(const char *, __VA_ARGS__)
+#define STANDING(record, day, yuan) {record, day, .fen = (yuan) * 100}
+#define REVERSED(record, day, yuan) {record, day, (yuan) * 100, 200}
+#define LIST(type, ...) {(type[]){__VA_ARGS__}, sizeof((type[]){__VA_ARGS__}) / sizeof(type)}
+#define BOOKS(...)      ((struct bookings)LIST(struct booking, __VA_ARGS__))
+#define LINES(...)      ((struct deducted_lines)LIST(struct deducted_line, __VA_ARGS__))
+#define ANSWERS(...)    ((struct placements)LIST(struct placement, __VA_ARGS__))
+#define KEYS(...)       LIST(const char *, __VA_ARGS__)
 
 /* One letter for each booking: in the sums, after them, or a question. An x follows for each line
  * that the books have left. */

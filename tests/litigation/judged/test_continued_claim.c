@@ -4,7 +4,7 @@
 #include "litigation/judged/judged_notes.h"
 
 #define JUDGED(name, loan) DEFER(judged_notes_fini) struct judged_notes name = loan()
-#define PER_MILLE(n)       ((int64_t)((n)*1000) * 1000000)
+#define PER_MILLE(n)       ((int64_t)((n) * 1000) * 1000000)
 #define PAY_BY             on(2027, 4, 20)
 #define JUNE               on(2027, 6, 1)
 #define ALL_NOTES          ((struct payment_target){0})

@@ -402,7 +402,7 @@ static void zero_is_not_proposed_for_a_sum_that_unread_words_may_award(void **)
         struct text                         orders = {""};
         add(&orders, PRINCIPAL "及利息930元%s", rows[i].orders);
         const struct decision_reading r = read_paper(HEADING, orders.all, &pool);
-        const bool                    is_zero = (r.sums_without_figure >> rows[i].field & 1) != 0 ||
+        const bool is_zero = (r.sums_without_figure >> rows[i].field & 1) != 0 ||
                              decision_reading_value(&r, rows[i].field, 0).state == READING_SILENT;
         if (is_zero != rows[i].is_zero) fail_msg("%s", orders.all);
     }

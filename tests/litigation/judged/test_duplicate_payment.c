@@ -3,10 +3,7 @@
 
 #include "check.h"
 
-#define SUM(on, fen, ...)                                                                          \
-    {                                                                                              \
-        .day = (on), .amount = (fen), __VA_ARGS__                                                  \
-    }
+#define SUM(on, fen, ...) {.day = (on), .amount = (fen), __VA_ARGS__}
 enum { LISTED = 3 };
 
 static void each_yuan_counts_once(void **)

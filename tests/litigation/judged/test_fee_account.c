@@ -6,7 +6,7 @@
 
 #include "check.h"
 
-#define YUAN(n) ((int64_t)(n)*100)
+#define YUAN(n) ((int64_t)(n) * 100)
 
 enum { CASES = 20000, LIST_MAX = 6, PAID = 100, DECIDED = 200, FINAL = 230, LAST = 300 };
 
@@ -260,8 +260,8 @@ static void invent_facts(struct invented *v)
 
 #define SHUFFLE(list)                                                                              \
     for (size_t n = (list).n; n > 1; n--) {                                                        \
-        const size_t                  at = (size_t)random_below((int64_t)n);                       \
-        const typeof(*(list).all) last = (list).all[n - 1];                                    \
+        const size_t              at = (size_t)random_below((int64_t)n);                           \
+        const typeof(*(list).all) last = (list).all[n - 1];                                        \
         (list).all[n - 1] = (list).all[at];                                                        \
         (list).all[at] = last;                                                                     \
     }

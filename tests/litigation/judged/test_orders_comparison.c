@@ -155,9 +155,9 @@ static void no_order_hides_at_an_edge(void **)
         HEAD DATA "李芳不承担保证责任。\n" FOOT,
         HEAD DATA "以上债务准予延期。\n否则限制高消费。\n" FOOT,
         HEAD DATA "如不服本判决，可以上诉。\n保全费500元，由张三负担。\n审判员",
-        "判决如下（李芳除外）：\n" DATA FOOT,
+        "判决如下（李芳除外）：\n" DATA         FOOT,
         HEAD PAY "1元。\n原稿判决如下：\n" DATA FOOT,
-        HEAD                                    DATA "如不服本判决\n" PAPER_WITH("1元")};
+        HEAD DATA "如不服本判决\n" PAPER_WITH("1元")};
     for (size_t i = 0; i < COUNT_OF(papers); i++) assert_verdict(DATA, papers[i], ORDERS_DIFFER);
     assert_verdict(DATA, "裁定如下：\n" DATA FOOT, ORDERS_NOT_FOUND);
     assert_verdict("", HEAD FOOT, ORDERS_NOT_FOUND);
@@ -168,7 +168,7 @@ static void no_order_hides_at_an_edge(void **)
 static void only_the_differing_sentences_are_listed(void **)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
-    struct orders_differences list =
+    struct orders_differences           list =
         compare("被告偿还本金。" FEE, HEAD "被告归还本金。" FEE FOOT, &pool).differences;
     assert_int_equal(list.n, 1);
     assert_string_equal(list.all[0].data, "被告偿还本金。");

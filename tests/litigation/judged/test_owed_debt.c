@@ -7,7 +7,7 @@
 #include "check.h"
 #include "litigation/judged/owed_on_day.h"
 
-#define YUAN(n) ((int64_t)(n)*100)
+#define YUAN(n) ((int64_t)(n) * 100)
 
 static int32_t day_of(int year, int month, int day)
 {
@@ -74,7 +74,7 @@ static void money_takes_the_doubled_interest_last(void **)
     const struct judgment_debt_terms t = running_terms();
     /* On day 1011: 606.00 of general interest, 192.50 of doubled. */
     const struct dated_sum           paid[] = {
-                  {1011, YUAN(52306)}, {1021, YUAN(50050)}, {1030, YUAN(300)}, {1031, YUAN(5)}};
+        {1011, YUAN(52306)}, {1021, YUAN(50050)}, {1030, YUAN(300)}, {1031, YUAN(5)}};
     struct judgment_debt d = owed_on_day(&t, paid, COUNT_OF(paid), 1011);
     assert_int_equal(d.balances[OWED_PRINCIPAL], YUAN(50000));
     assert_int_equal(d.total, YUAN(50000) + 19250);

@@ -3,14 +3,8 @@
 
 #include "check.h"
 
-#define DUE(fen, ...)                                                                              \
-    {                                                                                              \
-        .tie = TIE_SAME_DEBTOR, .total = (fen), .overdue = (fen), __VA_ARGS__                      \
-    }
-#define TIED(how, fen)                                                                             \
-    {                                                                                              \
-        .tie = (how), .total = (fen), .overdue = (fen)                                             \
-    }
+#define DUE(fen, ...)  {.tie = TIE_SAME_DEBTOR, .total = (fen), .overdue = (fen), __VA_ARGS__}
+#define TIED(how, fen) {.tie = (how), .total = (fen), .overdue = (fen)}
 
 static void each_rule_decides_in_turn(void **)
 {

@@ -3,7 +3,7 @@
 #include "litigation/fen_amounts_and_rates.h"
 #include "litigation/loan/balance_verdict.h"
 
-#define YUAN(n) ((int64_t)(n)*100)
+#define YUAN(n) ((int64_t)(n) * 100)
 
 enum { DECEMBER = 100, JANUARY = DECEMBER + 31, FEBRUARY = JANUARY + 28, BALANCES_MAX = 3 };
 

@@ -369,8 +369,7 @@ static void a_default_that_only_the_books_show_is_claimed_on_them(void **)
     assert_int_equal(calculate(&l), 21066500);
 }
 
-static void a_typed_balance_yields_to_a_source_systems_and_none_counts_after_a_write_off(
-    void **)
+static void a_typed_balance_yields_to_a_source_systems_and_none_counts_after_a_write_off(void **)
 {
     LOAN(l, CORE);
     lend_matured_loan(&l);

@@ -54,8 +54,8 @@ static bool is_prepared(struct db *db, const char *sql, int n)
     for (unsigned choice = 0; choice < 256; choice++) {
         Oid types[PG_PARAMETERS_MAX];
         for (int i = 0; i < n; i++) types[i] = choice >> i & 1 ? PG_INT8 : 0;
-        DEFER(pg_result_free)
-        PGresult *r = PQprepare(pg_link_raw_connection(db), "", (char *)text.p, n, types);
+        DEFER(pg_result_free) PGresult *r =
+            PQprepare(pg_link_raw_connection(db), "", (char *)text.p, n, types);
         if (PQresultStatus(r) == PGRES_COMMAND_OK) return true;
     }
     print_error("%s", PQerrorMessage(pg_link_raw_connection(db)));

@@ -115,10 +115,10 @@ static void files_are_known_by_their_content(void **)
     DEFER(filing_fini) struct filing f = add_one("a", 1);
     struct filing_file               paper = {.filing_id = f.id, .sm3 = hash_n(1), .size = 5};
     struct filing_file               original = {
-                      .filing_id = f.id,
-                      .sm3 = hash_n(2),
-                      .size = 9,
-                      .evidence_number = "01a2988c-ae74-7a5b-8226-300073065bd1",
+        .filing_id = f.id,
+        .sm3 = hash_n(2),
+        .size = 9,
+        .evidence_number = "01a2988c-ae74-7a5b-8226-300073065bd1",
     };
     assert_ok(buf_add_str(&paper.encrypted_content, "paper"));
     assert_ok(filing_file_add(db, &paper));

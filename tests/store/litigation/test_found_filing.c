@@ -8,8 +8,8 @@
 static void put(const char *reference, enum state_of_filing_known_only_to_court state,
                 int64_t found_ms)
 {
-    DEFER(filing_known_only_to_court_fini)
-    struct filing_known_only_to_court f = {.state = state, .found_ms = found_ms};
+    DEFER(filing_known_only_to_court_fini) struct filing_known_only_to_court f = {
+        .state = state, .found_ms = found_ms};
     (void)snprintf(f.reference, sizeof f.reference, "%s", reference);
     assert_ok(buf_add_str(&f.status_json, "{}"));
     assert_ok(filing_known_only_to_court_put(db, &f));

@@ -36,8 +36,7 @@ static void assert_approval_outlasts_drafts(struct suit *s)
 
 static void a_suit_comes_back_whole(void **)
 {
-    DEFER(suit_fini)
-    struct suit                  s = {.reference = "S20261221-0001",
+    DEFER(suit_fini) struct suit s = {.reference = "S20261221-0001",
                                       .state = SUIT_DRAFTED,
                                       .version = 1,
                                       .drafted_ms = 5,

@@ -297,8 +297,8 @@ static enum gz_err add_tasks_unrelated_to_suits(const struct dashboard_inputs *f
 enum gz_err dashboard_build_json(const struct dashboard_inputs *from, struct todo_list *l,
                                  json_t **out)
 {
-    DEFER(dashboard_totals_fini)
-    struct dashboard_totals t = {.todos = l, .since_s = dashboard_recent_events_start_s(l->today)};
+    DEFER(dashboard_totals_fini) struct dashboard_totals t = {
+        .todos = l, .since_s = dashboard_recent_events_start_s(l->today)};
     TRY(suit_list_cache_for_each_suit(from->page->board, from->permit,
                                       &(struct list_cache_cursor){0}, add_suit_to_dashboard_totals,
                                       &t));

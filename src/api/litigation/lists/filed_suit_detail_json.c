@@ -132,8 +132,7 @@ static const char *filing_task_message_for_staff(const struct case_detail_builde
 static enum gz_err add_task_to_case_detail(void *ctx, const struct filing_todo *t)
 {
     struct case_detail_builder *d = ctx;
-    DEFER(json_unref)
-    json_t *detail =
+    DEFER(json_unref) json_t   *detail =
         t->detail.n == 0 ? NULL : json_loadb((const char *)t->detail.p, t->detail.n, 0, NULL);
     if (t->task == FILING_TASK_DEFECTS) add_validation_errors_to_detail(d, detail);
     json_t *task = json_pack("{s:s, s:s, s:s, s:b}", "filing", d->filing, "task",
@@ -214,7 +213,7 @@ static json_t *docket_json(const json_t *rules, const struct court_status *statu
 
         const char *label = docket_entry_label(json_object_get(rules, "labels"), e);
         json_t     *details = docket_entry_details(
-                status->stored, e, suit_as_filed_participants_at(court_record, e)->stored);
+            status->stored, e, suit_as_filed_participants_at(court_record, e)->stored);
 
         json_t *row =
             json_pack("{s:o, s:s+, s:o}", "on", json_of_date_or_null(e->recorded_on), "what", label,
@@ -349,8 +348,7 @@ static enum gz_err build_filed_suit_detail_json(const struct litigation_context 
     const struct inputs_for_filed_case_list_row row = {c->suit->reference, &c->status, c->summary,
                                                        c->amount_in_dispute,
                                                        c->gate.changes.rows != NULL};
-    DEFER(json_unref)
-    json_t *detail = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t                   *detail = JSON_OBJECT_OF(
         PUT("case", case_row_json(rules, &row)), PUT("defects", json_incref(defects)),
         PUT("tasks", json_incref(tasks)), PUT("papers", json_incref(papers)),
         PUT("docket", docket_json(rules, status, &held)),
@@ -428,8 +426,8 @@ enum gz_err withdrawal_motion_pdf(const struct suit_access_context *v, struct by
     TRY(loaded_suit_get_filings_of_kinds(&loaded, 1u << FILING_OF_SUIT, &filings));
     TRY(loaded_suit_get_json(&loaded, &filed));
     TRY(loan_history_read_records(v->l, s.matter_id, &facts));
-    DEFER(bank_particulars_fini)
-    struct bank_particulars   now = bank_particulars_read(v->l->settings, &facts, filed);
+    DEFER(bank_particulars_fini) struct bank_particulars now =
+        bank_particulars_read(v->l->settings, &facts, filed);
     DEFER(json_unref) json_t *suit = json_copy(filed);
     if (now.is_changed) TRY(json_put(suit, "plaintiff", json_incref(now.plaintiff)));
     TRY(suit_parse_for_printing(suit, &opened));

@@ -33,8 +33,7 @@ enum gz_err filed_suit_list_write_json(struct suit_list_cache          *b,
                                        bool is_by_hand, struct list_cache_cursor *cursor,
                                        struct buf *out)
 {
-    DEFER(filed_suit_list_writer_fini)
-    struct filed_suit_list_writer x = {
+    DEFER(filed_suit_list_writer_fini) struct filed_suit_list_writer x = {
         .cursor = cursor, .out = out, .removed_references = json_array()};
     const size_t before = out->n;
     TRY(buf_add_str(out, "{\"cases\":["));
@@ -44,11 +43,11 @@ enum gz_err filed_suit_list_write_json(struct suit_list_cache          *b,
         out->n = before;
         return GZ_OK;
     }
-    DEFER(json_unref)
-    json_t *rest = json_pack("{s:b, s:o, s:o, s:O*}", "is_by_hand", is_by_hand, "batches",
-                             filing_batches_json(&x.batches), "new_batch",
-                             filing_batches_suggest_name(&x.batches, today), "gone",
-                             cursor->last_seen_change == 0 ? NULL : x.removed_references);
+    DEFER(json_unref) json_t *rest =
+        json_pack("{s:b, s:o, s:o, s:O*}", "is_by_hand", is_by_hand, "batches",
+                  filing_batches_json(&x.batches), "new_batch",
+                  filing_batches_suggest_name(&x.batches, today), "gone",
+                  cursor->last_seen_change == 0 ? NULL : x.removed_references);
     DEFER(json_text_wipe_and_free) char *text = json_dump_without_braces(rest);
     return text == NULL ? GZ_MEMORY : buf_add_all(out, "],", text, "}");
 }

@@ -43,8 +43,7 @@ static enum gz_err compute_review_queue_cache_version(void *ctx, struct hasher *
     return GZ_OK;
 }
 
-static enum gz_err build_review_queue(void *ctx, struct account_id_filter *,
-                                      struct buf *out)
+static enum gz_err build_review_queue(void *ctx, struct account_id_filter *, struct buf *out)
 {
     const struct review_queue_query *x = ctx;
     return review_queue_write_json(&x->reviewer, x->today, x->group_max, out);
@@ -103,9 +102,8 @@ static enum gz_err add_previous_draft_to_json(const struct litigation_context *l
     DEFER(suit_fini) struct suit               former = {0};
     DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, &former);
     enum gz_err                                e = suit_get_last_reviewed_draft(l->db, s, &former);
-    DEFER(json_unref)
-    json_t *shown = json_pack("{s:I, s:b}", "version", (json_int_t)former.version, "was_returned",
-                              former.state == SUIT_RETURNED);
+    DEFER(json_unref) json_t *shown = json_pack("{s:I, s:b}", "version", (json_int_t)former.version,
+                                                "was_returned", former.state == SUIT_RETURNED);
     if (e == GZ_OK) e = add_draft_documents_to_json(&loaded, shown);
     if (e == GZ_MISSING || e == GZ_MALFORMED || e == GZ_CORRUPT) return GZ_OK;
     TRY(e);

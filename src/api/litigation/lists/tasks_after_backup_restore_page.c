@@ -61,9 +61,8 @@ static enum gz_err post_import_data_lost_in_backup_restore(void *ctx, struct pag
                                                            json_t **answer)
 {
     struct litigation_pages_context *p = ctx;
-    DEFER(json_unref)
-    json_t *order = json_pack("{s:s, s:b}", "by", call->who.name, "unnoted",
-                              json_member_bool(call->body, "unnoted"));
+    DEFER(json_unref) json_t *order = json_pack("{s:s, s:b}", "by", call->who.name, "unnoted",
+                                                json_member_bool(call->body, "unnoted"));
     if (order == NULL) return GZ_MEMORY;
     const enum gz_err e = p->site->import(p->site->ctx, order, answer);
     if (e == GZ_CONFLICT) (void)buf_add_str(&call->why, "已完成接管，正在存证：请刷新页面");

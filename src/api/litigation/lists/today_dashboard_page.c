@@ -109,10 +109,9 @@ static enum gz_err build_dashboard_for_cache(void *ctx, struct account_id_filter
     /* A dashboard that is cached for all users must hold nothing personal, so build it for a dummy
      * user who has the caller's role. */
     nobody.id = INT64_MAX;
-    DEFER(todo_list_fini)
-    struct todo_list          l = {.viewer = account_filter == NULL ? NULL : &nobody,
-                                   .dependent_accounts = account_filter};
-    DEFER(json_unref) json_t *answer = NULL;
+    DEFER(todo_list_fini) struct todo_list l = {.viewer = account_filter == NULL ? NULL : &nobody,
+                                                .dependent_accounts = account_filter};
+    DEFER(json_unref) json_t              *answer = NULL;
     TRY(read_todos(x->page, x->db, x->call, &l));
     TRY(dashboard_build_json(&x->sources, &l, &answer));
     return serialize_dashboard_for_cache(answer, out);
@@ -312,10 +311,10 @@ static enum gz_err post_reassign_todos(void *ctx, struct page_call *call, json_t
 
 static enum gz_err post_mark_todos_seen(void *ctx, struct page_call *call, json_t **)
 {
-    const struct litigation_pages_context *p = ctx;
-    const json_t                          *keys = json_object_get(call->body, "keys");
-    DEFER(todo_selection_fini)
-    struct todo_selection c = {.filter = SHOW_ALL, .keys = json_object()};
+    const struct litigation_pages_context           *p = ctx;
+    const json_t                                    *keys = json_object_get(call->body, "keys");
+    DEFER(todo_selection_fini) struct todo_selection c = {.filter = SHOW_ALL,
+                                                          .keys = json_object()};
     if (!json_is_array(keys) || json_array_size(keys) > TODAY_SEEN_MAX)
         return refusef(&call->why, GZ_MALFORMED, "keys 请列出看过的行，一次最多 %d 行",
                        TODAY_SEEN_MAX);

@@ -287,8 +287,7 @@ enum gz_err debtor_letter_detail_json(const struct debtor_letter_action_context 
     TRY(o->delivery.state == LETTER_ARRIVED
             ? describe_effect_of_delivered_letter(history, o->letter, today, &effect)
             : describe_effect_if_letter_delivered(history, o->letter, today, &due, &effect));
-    DEFER(json_unref)
-    json_t *page =
+    DEFER(json_unref) json_t *page =
         debtor_letter_row_json(o->letter, o->delivery.state, json_of_date(o->delivery.since));
     for (size_t i = 0; i < COUNT_OF(members); i++)
         json_object_set(page, members[i], json_object_get(o->letter, members[i]));

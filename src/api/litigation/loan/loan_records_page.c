@@ -120,15 +120,15 @@ static enum gz_err get_loan_search_results(void *ctx, struct page_call *call, js
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     bool has_more = false, is_behind = false;
     TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
-    DEFER(loan_and_suit_search_fini)
-    struct loan_and_suit_search x = {l,
-                                     date_in_beijing(call->now),
-                                     list_row_limit(call, FIND_LOANS_MAX),
-                                     json_array(),
-                                     json_array(),
-                                     {0}};
-    const struct loan_search    search = {
-           l->bank, l->db, &call->permit, &x, add_loan_to_search_results, x.rows_max};
+    DEFER(loan_and_suit_search_fini) struct loan_and_suit_search x = {
+        l,
+        date_in_beijing(call->now),
+        list_row_limit(call, FIND_LOANS_MAX),
+        json_array(),
+        json_array(),
+        {0}};
+    const struct loan_search search = {
+        l->bank, l->db, &call->permit, &x, add_loan_to_search_results, x.rows_max};
     TRY(loan_search_index_update_if_writable(l->bank, l->db, &is_behind));
     TRY(loans_find(&search, text, &has_more, &call->why));
     audit_note_set_number_of_items_listed(json_array_size(x.loans));

@@ -370,8 +370,8 @@ static enum gz_err post_validate_ocr_corrections(void *ctx, struct page_call *ca
     return run_ocr_review_action(ctx, call, validate_ocr_corrections, answer);
 }
 
-static enum gz_err discard_ocr_result(const struct scan_request_context *v, int64_t id,
-                                      json_t *, struct buf *why)
+static enum gz_err discard_ocr_result(const struct scan_request_context *v, int64_t id, json_t *,
+                                      struct buf *why)
 {
     return scan_discard(v->l, &v->call->who, id, json_member_str(v->call->body, "reason"),
                         v->call->now, why);

@@ -108,8 +108,8 @@ static void add_button_to_settlement_actions(const struct repayment_settlement *
                                              struct ui_action_button act, json_t *actions)
 {
     const bool binds = strcmp(act.key, "propose") == 0 || strcmp(act.key, "agree") == 0;
-    DEFER(json_unref)
-    json_t *text = binds ? json_pack("s+", s->claimed_payments_text, act.says) : NULL;
+    DEFER(json_unref) json_t *text =
+        binds ? json_pack("s+", s->claimed_payments_text, act.says) : NULL;
     if (text != NULL) act.says = json_string_value(text);
     act.extra_body_fields =
         json_pack("{s:I}", "number", (json_int_t)s->state_machine.newest_offer.number);
@@ -308,7 +308,7 @@ static void settlement_list_builder_fini(struct settlement_list_builder *x)
 static json_t *settlements_grouped_by_status_json(struct settlement_list_builder *x,
                                                   size_t *awaiting_user_count)
 {
-    static const char *const names[GROUPS_N] = {"待处理", "待他方办理", "履行中", "已结束"};
+    static const char *const  names[GROUPS_N] = {"待处理", "待他方办理", "履行中", "已结束"};
     struct listed_settlement *all = (void *)x->items.p;
     const size_t              n = x->items.n / sizeof *all;
     json_t                   *groups = json_array();

@@ -97,8 +97,8 @@ static void add_waived_appeal(const struct post_judgment_context *o, struct date
     const int32_t                      day = days_since_1970_or_zero(on);
     const struct date corrected_on = correcting_ruling_last_day(suit->course.corrections);
     const bool        is_corrected = days_since_1970_or_zero(corrected_on) >= day ||
-                              (sent != NULL && sent->remark[0] != 0 &&
-                               days_since_1970_or_zero(sent->confirmed_on) >= day);
+                                     (sent != NULL && sent->remark[0] != 0 &&
+                                      days_since_1970_or_zero(sent->confirmed_on) >= day);
     if (!is_corrected || judgment_debt_summary_full_win(o->suit.debt) != NULL) {
         post_judgment_stage_set_status(stage, "ok", "本行决定不上诉", iso_date_text_of(on).text);
         return;
@@ -269,7 +269,7 @@ void post_judgment_fill_enforcement_stage(const struct post_judgment_context *o,
 {
     const struct judgment_debt_summary *debt = o->suit.debt;
     const struct loan_event            *step = suit_last_event_of_kinds(
-                   o->suit.history, o->suit.reference, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
+        o->suit.history, o->suit.reference, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
     const bool  is_running = loan_event_kind_is_in(step, ON(ENFORCEMENT));
     const char *number = enforcement_case_number(o->suit.history, o->suit.reference);
     if (number[0] != 0)

@@ -225,8 +225,7 @@ static json_t *form_of_row(const struct suit_at_step *x, json_t *given)
 {
     DEFER(json_unref) json_t *values = given;
     json_member_set(values, "suit", bytes_str(x->reference));
-    DEFER(json_unref)
-    json_t *forms = buttons_to_enter_named_events_json(
+    DEFER(json_unref) json_t *forms = buttons_to_enter_named_events_json(
         &(struct deadline_action_context){x->loan, &x->call->who, NULL}, event_of_step(x->step),
         values);
     return json_incref(json_array_get(forms, 0));
@@ -242,12 +241,12 @@ static enum gz_err add_row(const struct suit_at_step *x, json_t *own, json_t *ro
     POOL_EACH(p, h->parties)
         if (suit_has_current_defendant(h, x->reference, p->key))
             json_array_append_new(names, json_string(p->name));
-    DEFER(json_unref)
-    json_t *row = JSON_OBJECT_OF(PUT("reference", x->reference), PUT("borrower", h->borrower),
-                                 PUT("contract_no", h->contract_no), PUT("defendants", names),
-                                 PUT_IF(suit->case_number[0] != 0, "case_no", suit->case_number),
-                                 PUT_IF(enforcement[0] != 0, "enforcement_no", enforcement),
-                                 PUT_IF(suit->court[0] != 0, "court", suit->court));
+    DEFER(json_unref) json_t *row =
+        JSON_OBJECT_OF(PUT("reference", x->reference), PUT("borrower", h->borrower),
+                       PUT("contract_no", h->contract_no), PUT("defendants", names),
+                       PUT_IF(suit->case_number[0] != 0, "case_no", suit->case_number),
+                       PUT_IF(enforcement[0] != 0, "enforcement_no", enforcement),
+                       PUT_IF(suit->court[0] != 0, "court", suit->court));
     if (json_object_update_new(row, own) != 0) return GZ_MEMORY;
     return json_append(rows, json_incref(row));
 }

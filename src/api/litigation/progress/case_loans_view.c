@@ -33,9 +33,8 @@ static json_t *describe_debt_of_loan(const struct loan_history *h, const char *r
 
 static enum gz_err add_link_to_loan(const struct case_loan *loan, json_t *actions)
 {
-    DEFER(json_unref)
-    json_t *name = json_sprintf("查看合同 %s", loan->contract_no),
-           *path = json_sprintf("/suits/%s", loan->reference);
+    DEFER(json_unref) json_t *name = json_sprintf("查看合同 %s", loan->contract_no),
+                             *path = json_sprintf("/suits/%s", loan->reference);
     if (name == NULL || path == NULL) return GZ_MEMORY;
     return json_append(actions, ui_action_button_json(&(struct ui_action_button){
                                     loan->reference, .name = json_string_value(name),

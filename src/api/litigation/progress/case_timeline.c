@@ -157,8 +157,8 @@ static enum gz_err summarise_entry(const struct loan_history *h, const struct ma
     for (struct manual_form_field_spec at; manual_entry_form_next_field(&rest, &at);) {
         const char *key = at.definition->key;
         if (is_listed("on code suit court parties notes things kind served_by", key)) continue;
-        DEFER(json_unref)
-        json_t *value = manual_entry_value_text(h, entry->field_values, at.definition);
+        DEFER(json_unref) json_t *value =
+            manual_entry_value_text(h, entry->field_values, at.definition);
         if (value == NULL) continue;
         const bool is_plain =
             is_listed("case_no party thing measure how result way fee_kind outcome", key);
@@ -241,10 +241,10 @@ static void add_entry_row(struct timeline *t, const struct manual_entry *entry)
     const bool is_moved = is_hearing && is_moved_hearing(t, entry);
     const bool is_milestone = is_hearing ? !is_moved && !is_superseded_hearing(t, hearing.until)
                                          : (milestones & ON_KIND(entry->kind)) != 0;
-    json_t *what = is_hearing ? json_string(is_moved ? "原定开庭（已改期）" : "排定开庭")
-                   : is_receipt_for_voucher(t, entry) ? json_string("收到法院收据")
-                   : entry->kind == EVENT_PRESERVED   ? json_string(name_freeze(t->history, entry))
-                                                      : manual_entry_title_json(entry);
+    json_t    *what = is_hearing ? json_string(is_moved ? "原定开庭（已改期）" : "排定开庭")
+                      : is_receipt_for_voucher(t, entry) ? json_string("收到法院收据")
+                      : entry->kind == EVENT_PRESERVED ? json_string(name_freeze(t->history, entry))
+                                                       : manual_entry_title_json(entry);
     /* A ledger may have no more than that word as the asset's name. */
     if (bytes_eq(buf_bytes(&says), json_string_bytes(what))) says.n = 0;
 
@@ -318,9 +318,9 @@ static json_t *links_to_repayment(const struct timeline *t, const char *record)
         if (strcmp(m->record, record) == 0 &&
             (m->is_staff_entered_transfer || m->other_contract != NULL))
             return json_array();
-    DEFER(json_unref)
-    json_t *to = json_sprintf("/loans/%s?record=%s&back=/suits/%s", t->offer->loan->facts.matter,
-                              record, t->suit->reference);
+    DEFER(json_unref) json_t *to =
+        json_sprintf("/loans/%s?record=%s&back=/suits/%s", t->offer->loan->facts.matter, record,
+                     t->suit->reference);
     return json_pack(
         "[o]", ui_action_button_json(&(struct ui_action_button){
                    "record", .name = "查看或更正还款记录", .link_path = json_string_value(to)}));
@@ -561,8 +561,7 @@ json_t *case_timeline_json(const struct case_timeline_inputs *in)
 {
     const struct deadline_action_context *offer = &in->progress->action_context;
     DEFER(json_unref) json_t             *list = json_array();
-    DEFER(timeline_fini)
-    struct timeline t = {
+    DEFER(timeline_fini) struct timeline  t = {
         in, offer, offer->loan->history,
         loan_history_suit_by_reference(offer->loan->history, in->progress->reference),
         .owner = json_array()};

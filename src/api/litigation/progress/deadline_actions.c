@@ -219,11 +219,11 @@ static json_t *button_to_enter_event_json(const struct deadline_action_context *
                                           const json_t                         *initial_values,
                                           const struct manual_entry            *corrected)
 {
-    DEFER(json_unref)
-    json_t *old = corrected == NULL ? NULL : json_deep_copy(corrected->field_values);
+    DEFER(json_unref) json_t *old =
+        corrected == NULL ? NULL : json_deep_copy(corrected->field_values);
     if (old != NULL && corrected->on.year == 0) json_object_del(old, "on");
-    DEFER(json_unref)
-    json_t *fields = json_array(), *with = json_pack("{s:s}", "event", form->event);
+    DEFER(json_unref) json_t *fields = json_array(),
+                             *with = json_pack("{s:s}", "event", form->event);
     struct manual_form_field_spec at;
     for (struct bytes rest = bytes_str(form->field_list);
          manual_entry_form_next_field(&rest, &at);) {
@@ -310,9 +310,8 @@ static void add_link_to_write_debtor_letter(const struct deadline_action_context
                                             const struct options_for_meeting_deadline *remedies,
                                             json_t                                    *actions)
 {
-    const char *loan = o->loan->facts.matter;
-    DEFER(json_unref)
-    json_t *to =
+    const char               *loan = o->loan->facts.matter;
+    DEFER(json_unref) json_t *to =
         json_sprintf("/notices?loans=%s&kind=%s&back=/loans/%s", loan, remedies->letter_kind, loan);
     const struct ui_action_button a = {
         .key = "letter",
@@ -328,9 +327,8 @@ json_t *link_to_motion_for_deadline_json(const struct deadline_action_context *o
 {
     const struct motion_to_meet_deadline *m = motion_that_meets_deadline(o->loan->history, row);
     if (m == NULL || !account_role_allows(o->who, ACT_SUIT_DRAFT)) return NULL;
-    DEFER(json_unref)
-    json_t *to = json_sprintf("/suits/%s?motion=%s", deadline_suit_reference(row),
-                              motion_kind_code(m->kind));
+    DEFER(json_unref) json_t *to = json_sprintf("/suits/%s?motion=%s", deadline_suit_reference(row),
+                                                motion_kind_code(m->kind));
     return ui_action_button_json(&(struct ui_action_button){
         .key = "motion", .name = m->button_label, .link_path = json_string_value(to)});
 }
@@ -366,8 +364,8 @@ json_t *deadline_waiver_action(const struct deadline_action_context *o, const st
      * staff. */
     const bool  is_quiet =
         row->who == DEADLINE_OF_COURT
-             ? row->state == DEADLINE_RUNNING && row->code != LAST_DAY_REFUND
-             : row->state == DEADLINE_SUSPENDED_BY_SUIT && row->level == DEADLINE_QUIET;
+            ? row->state == DEADLINE_RUNNING && row->code != LAST_DAY_REFUND
+            : row->state == DEADLINE_SUSPENDED_BY_SUIT && row->level == DEADLINE_QUIET;
     if (name == NULL || is_quiet || !account_role_allows(o->who, ACT_SUIT_WAIVE) ||
         why_right_cannot_be_waived(o->loan->history, row, o->loan->today) != NULL)
         return NULL;

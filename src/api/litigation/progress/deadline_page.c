@@ -73,11 +73,11 @@ static enum gz_err get_deadlines(void *ctx, struct page_call *call, json_t **ans
         return loan_memo_mask_asset_names(&call->who, &c.loan.facts, answer);
     }
     const struct litigation_pages_context *p = ctx;
-    DEFER(todo_list_fini)
-    struct todo_list todos = {.viewer = &call->who,
-                              .today = c.loan.today,
-                              .only_loan = c.suit.matter_id,
-                              .assignees.context = {p->bank, c.l->db, call->permit.head_branch}};
+    DEFER(todo_list_fini) struct todo_list todos = {
+        .viewer = &call->who,
+        .today = c.loan.today,
+        .only_loan = c.suit.matter_id,
+        .assignees.context = {p->bank, c.l->db, call->permit.head_branch}};
     TRY(litigation_pages_require_feature_available(p, call));
     TRY(todo_list_read_loan(&todos, p->board, p->days, &call->permit, &c.loan));
     todo_stake_sort(&todos);
@@ -128,8 +128,7 @@ static enum gz_err run_deadline_action(void *ctx, struct page_call *call, bool o
         return refuse(&call->why, GZ_MALFORMED,
                       "请写明 act：enter、take_back、asked、waive、confirm、send_back、"
                       "name_party、prefer、verify、difference、assign、property");
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {
+    DEFER(deadline_action_request_fini) struct deadline_action_request x = {
         .context = {c.l->bank, c.l->db, &call->who, &call->permit, call->now},
         .deadlines = &c.loan,
         .input = call->body,

@@ -23,7 +23,7 @@ static json_t *deadline_row_json(const struct loan_history *history, const struc
     DEFER(wiped_buf_fini) struct buf description = {0};
     const struct deadline_wording   *wording = row->wording;
     const bool                       has_party = row->party[0] != 0, has_asset = row->asset[0] != 0,
-               has_suit = row->suit[0] != 0;
+                                     has_suit = row->suit[0] != 0;
     if (deadline_describe(row, &description) != GZ_OK) return NULL;
     return JSON_OBJECT_OF(
         PUT("code", wording->api_name), PUT("who", deadline_owner_name(row->who)),
@@ -116,9 +116,9 @@ enum gz_err manual_entry_describe_fields(const struct loan_history *history,
         TRY(buf_add_str(out, entry->kind == EVENT_EFFECTIVE ? "日期不详（尚未生效的请撤销）"
                                                             : "日期不详"));
     for (struct manual_form_field_spec at; manual_entry_form_next_field(&rest, &at);) {
-        const char *key = at.definition->key;
-        DEFER(json_unref)
-        json_t    *wording = manual_entry_value_text(history, entry->field_values, at.definition);
+        const char               *key = at.definition->key;
+        DEFER(json_unref) json_t *wording =
+            manual_entry_value_text(history, entry->field_values, at.definition);
         const bool is_suit = strcmp(key, "suit") == 0;
         if (wording == NULL && strcmp(key, "buyer") == 0)
             TRY(buf_add_all(out, out->n == 0 ? "" : "，", "未写明受让人"));

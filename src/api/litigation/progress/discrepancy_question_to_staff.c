@@ -18,10 +18,7 @@ static const struct form_field remark_fields[] = {{"reason", "说明", .is_optio
 
 #define STOP_ADVICE "请处理该事项，或核定余额。"
 #define VERIFY_ACT                                                                                 \
-    {                                                                                              \
-        "verify", .name = "确认登记无误", .says = "已对照凭证或文书核实。",                        \
-                  .fields = remark_fields                                                          \
-    }
+    {"verify", .name = "确认登记无误", .says = "已对照凭证或文书核实。", .fields = remark_fields}
 
 static const struct discrepancy_question_wording {
     const char             *title, *advice;

@@ -67,10 +67,10 @@ json_t *hearing_assign_attendee_action(const struct hearing_list *all, const str
 /* LAW 民事诉讼法#62: whoever appears for a party must submit that party's power of attorney. */
 json_t *hearing_checklist_json(const struct hearing *h, const json_t *suit)
 {
-    DEFER(json_unref) json_t *evidence = suit_evidence_list_items(suit);
-    const size_t              items = json_array_size(evidence);
-    const bool                lacks_power = suit != NULL && h->attendee.person[0] != 0 &&
-                             !is_plaintiff_agent_in_suit(suit, h->attendee.person);
+    DEFER(json_unref) json_t  *evidence = suit_evidence_list_items(suit);
+    const size_t               items = json_array_size(evidence);
+    const bool                 lacks_power = suit != NULL && h->attendee.person[0] != 0 &&
+                                             !is_plaintiff_agent_in_suit(suit, h->attendee.person);
     DEFER(buf_fini) struct buf text = {0};
     (void)buf_add_str(&text, "传票、身份证、授权委托书和在职证明（律师：执业证和所函）、证据原件");
     if (items > 0) (void)buf_addf(&text, "（起诉时 %zu 项，见“证据”）", items);

@@ -68,9 +68,8 @@ static void add_rows_for_liable_parties(const struct decided_suit_context *s,
                                         struct post_judgment_stage        *stage)
 {
     POOL_EACH(as, part->liable) {
-        DEFER(json_unref)
-        json_t *max = sentence_with_yuan_json(as->is_principal_limit ? "，本金最高 " : "，最高 ",
-                                              as->limit, "");
+        DEFER(json_unref) json_t *max = sentence_with_yuan_json(
+            as->is_principal_limit ? "，本金最高 " : "，最高 ", as->limit, "");
         json_t *fact = json_pack(
             "{s:s, s:s+, s:b}", "name", loan_history_party_by_key(s->history, as->key)->label,
             "says", liability_labels[as->liability], as->limit > 0 ? json_string_value(max) : "",
@@ -158,8 +157,8 @@ static void add_rows_for_ordered_instalments(const struct decided_suit_context *
     for (size_t i = 0; i < part->instalments.n && i < COUNT_OF(each); i++) {
         const struct dated_sum    due = part->instalments.all[i];
         DEFER(json_unref) json_t *name = json_sprintf("第 %zu 期", i + 1);
-        DEFER(json_unref)
-        json_t *sum = sentence_with_yuan_json("前支付 ", due.amount, states[each[i].state]);
+        DEFER(json_unref) json_t *sum =
+            sentence_with_yuan_json("前支付 ", due.amount, states[each[i].state]);
         post_judgment_stage_add_labelled_row(
             stage, json_string_value(name),
             sentence_with_date_json("", date_of_days(due.day), json_string_value(sum)));
@@ -239,7 +238,7 @@ static void add_button_to_enter_operative_part(const struct post_judgment_contex
     struct ui_action_button       act = {.key = is_agreed ? "settlement" : "judgment",
                                          .name = is_agreed ? "登记调解书" : "登记判项",
                                          .says = "请对照文书主文逐项核对，不一致的请修改。欠款、"
-                                                       "执行申请书和对方所见金额均据此计算。",
+                                                 "执行申请书和对方所见金额均据此计算。",
                                          .is_primary = is_main};
     DEFER(buf_fini) struct buf    rulings = {0}, papers = {0};
     if (old != NULL) act.name = "更正登记";

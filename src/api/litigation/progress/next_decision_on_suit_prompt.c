@@ -143,8 +143,8 @@ static json_t *prompt_for_approaching_deadline_json(const struct next_decision_c
 static json_t *prompt_to_enter_judgment_json(const struct next_decision_context *x,
                                              const struct suit_in_history       *suit)
 {
-    DEFER(json_unref)
-    json_t *to = json_sprintf("/suits/%s?view=course&enter=judgment", x->suit->row->reference);
+    DEFER(json_unref) json_t *to =
+        json_sprintf("/suits/%s?view=course&enter=judgment", x->suit->row->reference);
     const struct ui_action_button link = {
         .key = "part", .name = "前往登记", .link_path = json_string_value(to)};
     json_t *acts = json_array();
@@ -246,8 +246,8 @@ static json_t *prompt_for_missing_day_json(const struct next_decision_context *x
 {
     const struct deadline_action_context *o = x->action_context;
     const char                           *reference = x->suit->row->reference;
-    DEFER(json_unref)
-    json_t    *known = JSON_OBJECT_OF(PUT("suit", reference), PUT("party", EVENT_BANK));
+    DEFER(json_unref) json_t             *known =
+        JSON_OBJECT_OF(PUT("suit", reference), PUT("party", EVENT_BANK));
     const bool is_of_freezes = d->next_step == todo_next_step_by_id(NEXT_FREEZE_END);
     json_t    *acts = json_array(), *prompt = JSON_OBJECT_OF(PUT("acts", acts));
     if (prompt == NULL) return NULL;
@@ -256,8 +256,8 @@ static json_t *prompt_for_missing_day_json(const struct next_decision_context *x
     POOL_EACH(q, *x->questions) {
         if (strcmp(q->suit, reference) != 0) continue;
         if (!(is_of_freezes ? q->is_about_freezes : q->is_about_end)) continue;
-        DEFER(json_unref)
-        json_t *entries = buttons_to_enter_named_events_json(o, q->answering_events, known);
+        DEFER(json_unref) json_t *entries =
+            buttons_to_enter_named_events_json(o, q->answering_events, known);
         json_array_extend(acts, entries);
         json_object_set_new(prompt, "ask", json_integer(q - x->questions->all));
     }
@@ -324,9 +324,8 @@ static enum gz_err describe_next_todo(const struct next_decision_context *x,
         PUT("to", buf_bytes(&to)), PUT_IF(d->due_on.year != 0, "on", d->due_on),
         PUT_IF(d->text.missed != 0, "missed", todo_list_text_at(x->todos, d->text.missed)),
         PUT("is_about_complaint", is_step_about_complaint(d)));
-    DEFER(json_unref)
-    json_t *next = JSON_OBJECT_OF(PUT("title", todo_row_kind(&r)), PUT("says", buf_bytes(&says)),
-                                  PUT("todo", todo));
+    DEFER(json_unref) json_t *next = JSON_OBJECT_OF(
+        PUT("title", todo_row_kind(&r)), PUT("says", buf_bytes(&says)), PUT("todo", todo));
     if (json_object_update_new(next, prompt_for_todo_json(x, d)) != 0) return GZ_MEMORY;
     *out = json_incref(next);
     return GZ_OK;

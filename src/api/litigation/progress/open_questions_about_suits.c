@@ -248,8 +248,8 @@ static json_t *suit_page_link_action(const char *reference, const char *label, c
 static json_t *button_to_resolve_ambiguous_party(const struct deadline_action_context *o,
                                                  const struct ambiguous_party_record  *r)
 {
-    DEFER(json_unref)
-    json_t *parties = list_party_note_or_asset_names(o->loan->history, ENTERED_PARTY);
+    DEFER(json_unref) json_t *parties =
+        list_party_note_or_asset_names(o->loan->history, ENTERED_PARTY);
     return ui_action_button_json(&(struct ui_action_button){
         .key = "name_party",
         .extra_body_fields = json_pack("{s:s}", "record", r->record_id),
@@ -263,8 +263,7 @@ static json_t *button_to_resolve_ambiguous_party(const struct deadline_action_co
 json_t *question_to_staff_about_suit_json(const struct deadline_action_context  *o,
                                           const struct unresolved_suit_question *q)
 {
-    DEFER(json_unref)
-    json_t *known =
+    DEFER(json_unref) json_t *known =
         JSON_OBJECT_OF(PUT("suit", q->suit), PUT_IF_ANY("party", q->unserved_party_key));
     json_t *acts = q->fact_to_verify != NULL
                        ? actions_to_resolve_discrepancy_json(o, q->fact_to_verify)

@@ -6,7 +6,7 @@
 /* LAW 保全规定#23: this text warns that the bank must ask the court at once to release assets that
  * are still frozen, or else pay damages. */
 #define LIFT_FREEZE                                                                                \
-    "仍有财产被查封、冻结：请立即申请法院解除，否则须赔偿损失"         \
+    "仍有财产被查封、冻结：请立即申请法院解除，否则须赔偿损失"                                     \
     "（《最高人民法院关于人民法院办理财产保全案件若干问题的规定》第23条）。"
 
 /* Returns a new JSON array of the loan's past and current suits, oldest first, or NULL if they

@@ -22,8 +22,7 @@ enum gz_err post_judgment_append_stages(const struct post_judgment_context *o, j
                                         .facts = json_array(),
                                         .items = json_array(),
                                         .actions = json_array()};
-        DEFER(json_unref)
-        json_t *json = s.json =
+        DEFER(json_unref) json_t  *json = s.json =
             JSON_OBJECT_OF(PUT("key", all[i].key), PUT("name", all[i].name), PUT("says", s.texts),
                            PUT("facts", s.facts), PUT("items", s.items), PUT("acts", s.actions));
         if (json == NULL) return GZ_MEMORY;

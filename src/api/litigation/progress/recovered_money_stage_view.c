@@ -144,7 +144,7 @@ static void add_received_payment_items(const struct post_judgment_context *o, js
         DEFER(json_unref) json_t *share = describe_share(m);
         json_t                   *actions = json_array();
         json_t                   *description = json_sprintf(
-                              "%s%s%s%s%s%s%s%s", m->payer, m->payer[0] == 0 ? "" : "，", m->channel,
+            "%s%s%s%s%s%s%s%s", m->payer, m->payer[0] == 0 ? "" : "，", m->channel,
             seized == NULL ? "" : json_string_value(seized), place[0] == 0 ? "" : "（", place,
             place[0] == 0 ? "" : "）", share == NULL ? "" : json_string_value(share));
         if (m->is_staff_entered_transfer && m->other_contract == NULL)

@@ -239,12 +239,11 @@ static enum gz_err get_timeline(void *ctx, struct page_call *call, json_t **answ
     const struct case_timeline_inputs in = {&v.inputs, &memos, c->l->db,
                                             suit_settings_payments_since(c->l->settings)};
     const struct suit_totals_view     totals = {
-            {c->l->bank, c->l->db, &call->who, &call->permit, call->now},
-            &c->loan.facts,
-            c->loan.history,
-            loan_history_suit_by_reference(c->loan.history, c->reference)};
-    DEFER(json_unref)
-    json_t *page = JSON_OBJECT_OF(
+        {c->l->bank, c->l->db, &call->who, &call->permit, call->now},
+        &c->loan.facts,
+        c->loan.history,
+        loan_history_suit_by_reference(c->loan.history, c->reference)};
+    DEFER(json_unref) json_t *page = JSON_OBJECT_OF(
         PUT("rows", case_timeline_json(&in)), PUT("summary", case_summary_view_json(&in)),
         PUT("property", case_property_view_json(&v.inputs.action_context, c->reference)));
     if (page == NULL) return GZ_MEMORY;

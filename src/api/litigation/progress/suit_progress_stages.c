@@ -78,8 +78,8 @@ static void add_labelled_text_to_suit_stage(struct suit_stage_builder *g, const 
 static void add_link_to_suit_stage(struct suit_stage_builder *g, const char *label,
                                    const char *path_prefix, const char *path_suffix)
 {
-    DEFER(json_unref)
-    json_t *to = json_sprintf("%s%s%s", path_prefix, g->source->reference, path_suffix);
+    DEFER(json_unref) json_t *to =
+        json_sprintf("%s%s%s", path_prefix, g->source->reference, path_suffix);
     json_array_append_new(g->actions,
                           ui_action_button_json(&(struct ui_action_button){
                               .key = label, .name = label, .link_path = json_string_value(to)}));
@@ -225,11 +225,11 @@ static void add_service_status_of_defendant(struct suit_stage_builder *g,
         return add_labelled_text_to_suit_stage(
             g, json_string_value(name),
             json_string(g->suit->is_entered ? "未登记送达" : "尚未送达"), NULL);
-    const struct deadline *row = find_suit_deadline(g, LAST_DAY_ANSWER, party);
-    DEFER(json_unref)
-    json_t *answer = row == NULL ? json_string("")
-                                 : format_day_phrase(g, "，答辩期至", row->last,
-                                                     reference_data_holiday_note(row->last));
+    const struct deadline    *row = find_suit_deadline(g, LAST_DAY_ANSWER, party);
+    DEFER(json_unref) json_t *answer =
+        row == NULL
+            ? json_string("")
+            : format_day_phrase(g, "，答辩期至", row->last, reference_data_holiday_note(row->last));
     tally->served++;
     if (strcmp(on, tally->last_served_on) > 0) tally->last_served_on = on;
     DEFER(json_unref) json_t *rest = json_sprintf("送达%s", json_string_value(answer));
@@ -252,9 +252,9 @@ static void fill_service_stage(struct suit_stage_builder *g)
         return set_stage_state(g, "wait", "无全部送达的记录", "");
     if (count.failed > 0 && is_suit_amended_since_failed_service(g))
         return set_stage_state(g, "info", "已提交变更申请，待法院再次送达", "");
-    DEFER(json_unref)
-    json_t *state = count.failed > 0 ? json_sprintf("%zu 名被告未能送达", count.failed)
-                                     : json_sprintf("%zu 名被告待法院送达", open);
+    DEFER(json_unref) json_t *state = count.failed > 0
+                                          ? json_sprintf("%zu 名被告未能送达", count.failed)
+                                          : json_sprintf("%zu 名被告待法院送达", open);
     set_stage_state(g, count.failed > 0 ? "bad" : "info", json_string_value(state), "");
     if (count.failed == 0) return;
     set_stage_message(g, "请先更正该被告的地址和电话，再起草申请书告知法院。无法查明新地址的，"
@@ -285,17 +285,15 @@ static void fill_preservation_stage(struct suit_stage_builder *g)
     if (first == NULL && lapsed > 0) set_stage_state(g, "bad", "保全已失效", "");
     if (first == NULL) return;
     if (needless_freezes_include(first)) return set_stage_state(g, "warn", "待申请解除保全", "");
-    const bool is_near = first->level != DEADLINE_QUIET;
-    DEFER(json_unref)
-    json_t *state = lapsed > 0 ? json_string("部分保全已失效")
-                    : is_near  ? json_string("待申请续行保全")
-                               : json_sprintf("%zu 项保全中", frozen);
-    char    ending[192];
+    const bool                is_near = first->level != DEADLINE_QUIET;
+    DEFER(json_unref) json_t *state = lapsed > 0 ? json_string("部分保全已失效")
+                                      : is_near  ? json_string("待申请续行保全")
+                                                 : json_sprintf("%zu 项保全中", frozen);
+    char                      ending[192];
     (void)snprintf(ending, sizeof ending, "申请%s%s。%s", first->is_earliest ? "（最早可能）" : "",
                    reference_data_holiday_note(first->last),
                    lacks_end ? "到期日不详的，请对照裁定补齐。" : "");
-    DEFER(json_unref)
-    json_t *text = format_day_phrase(g, "需续行的，最迟于", first->last, ending);
+    DEFER(json_unref) json_t *text = format_day_phrase(g, "需续行的，最迟于", first->last, ending);
     set_stage_state(g,
                     lapsed > 0             ? "bad"
                     : is_near || lacks_end ? "warn"
@@ -394,8 +392,7 @@ json_t *suit_progress_stages_json(const struct suit_progress_inputs *s)
         struct suit_stage_builder g = {s, history,
                                        loan_history_suit_by_reference(history, s->reference),
                                        .facts = json_array(), .actions = json_array()};
-        DEFER(json_unref)
-        json_t *shown = g.json =
+        DEFER(json_unref) json_t *shown = g.json =
             JSON_OBJECT_OF(PUT("key", progress_stages[i].key), PUT("name", progress_stages[i].name),
                            PUT("facts", g.facts), PUT("acts", g.actions));
         if (shown == NULL) continue;

@@ -47,8 +47,8 @@ static enum gz_err add_thing(const struct page_call *call, const struct listed_p
         TRY(buf_add_byte(&masked, 0));
         thing.name = (const char *)masked.p;
     }
-    DEFER(json_unref)
-    json_t *shown = property_json(&thing, date_in_beijing(call->now), row->is_needless);
+    DEFER(json_unref) json_t *shown =
+        property_json(&thing, date_in_beijing(call->now), row->is_needless);
     return shown == NULL ? GZ_MEMORY : json_add_text(shown, out);
 }
 

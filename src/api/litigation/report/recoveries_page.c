@@ -113,8 +113,7 @@ static enum gz_err get_recoveries(void *ctx, struct page_call *call, json_t **an
     TRY(read_recoveries(p, call, &r));
     TRY(recovery_report_build((struct recovery_report_input){&r.suits, &r.officers}, r.period,
                               &report));
-    DEFER(json_unref)
-    json_t *json =
+    DEFER(json_unref) json_t *json =
         JSON_OBJECT_OF(PUT("from", r.period.from), PUT("to", r.period.to),
                        PUT("left", suit_list_cache_unscreened_count(p->board)),
                        PUT("unrated", count_suits_outside_rate(&r)),

@@ -73,10 +73,10 @@ static enum gz_err get_suit_statistics(void *ctx, struct page_call *call, json_t
     struct report_group_totals                                   total;
     TRY(read_suits_filed_in_period(p, call, &period, &suits));
     TRY(report_sum_figures_of_all_suits(&suits, &total));
-    DEFER(json_unref)
-    json_t *report = json_pack("{s:o, s:o, s:o, s:I}", "from", json_of_date(period.from), "to",
-                               json_of_date(period.to), "total", report_figures_json(total.values),
-                               "left", (json_int_t)suit_list_cache_unscreened_count(p->board));
+    DEFER(json_unref) json_t *report =
+        json_pack("{s:o, s:o, s:o, s:I}", "from", json_of_date(period.from), "to",
+                  json_of_date(period.to), "total", report_figures_json(total.values), "left",
+                  (json_int_t)suit_list_cache_unscreened_count(p->board));
     for (enum report_grouping axis = 0; axis < REPORT_GROUPINGS_N; axis++)
         TRY(add_grouped_report_rows(&suits, axis, report));
     if (suits.undated_n > 0)

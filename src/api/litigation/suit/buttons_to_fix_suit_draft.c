@@ -451,9 +451,8 @@ static json_t *filter_edits_by_request_keywords(const char *request_text, const 
 json_t *select_edits_answering_request(const char *request_text, json_t *uncited_edits,
                                        json_t *all_edits)
 {
-    DEFER(json_unref)
-    json_t *fresh = filter_edits_by_request_keywords(request_text, uncited_edits),
-           *any = filter_edits_by_request_keywords(request_text, all_edits);
+    DEFER(json_unref) json_t *fresh = filter_edits_by_request_keywords(request_text, uncited_edits),
+                             *any = filter_edits_by_request_keywords(request_text, all_edits);
     if (json_array_size(fresh) > 0) return json_incref(fresh);
     if (json_array_size(uncited_edits) > 0) return json_incref(uncited_edits);
     return json_incref(json_array_size(any) > 0 ? any : all_edits);

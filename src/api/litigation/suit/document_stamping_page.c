@@ -190,7 +190,7 @@ static enum gz_err get_stamped_document(void *ctx, struct page_call *call, json_
     if (p == NULL || (!p->has_scanned_pages && p->sealed_version.state == SEAL_NONE))
         return refuse(&c.call->why, GZ_MISSING, "该文书暂无盖章件");
     struct stamped_document_or_page whole = p->sealed_version;
-    const bool                      wants_scan = p->has_scanned_pages &&
+    const bool wants_scan = p->has_scanned_pages &&
                             (whole.state == SEAL_NONE || http_query(call->request, "scan") != NULL);
     TRY(wants_scan ? document_scan_to_pdf(c.l, &s, p->text_hash, &call->reply->body)
                    : stamped_pages_decrypt(c.l, &s, &whole, &call->reply->body));
@@ -294,12 +294,12 @@ static enum gz_err accept_stamped_scan_upload(struct stamping_page_request *c)
     DEFER(suit_fini) struct suit s = {0};
     struct bytes                 files[FILES_MAX];
     struct scan_batch_upload     o = {
-            .by = &c->call->who,
-            .suits_n = c->suit_count,
-            .suits = c->suits,
-            .files = files,
-            .document_name = parse_documents_to_seal(c->call->body).document_name,
-            .replaces_seals = parse_documents_to_seal(c->call->body).replaces_seals};
+        .by = &c->call->who,
+        .suits_n = c->suit_count,
+        .suits = c->suits,
+        .files = files,
+        .document_name = parse_documents_to_seal(c->call->body).document_name,
+        .replaces_seals = parse_documents_to_seal(c->call->body).replaces_seals};
     while (o.files_n < FILES_MAX &&
            page_call_get_uploaded_file(c->call, "file", o.files_n + 1, &files[o.files_n]))
         o.files_n++;

@@ -7,9 +7,8 @@
 
 static json_t *list_answers(const struct account *who, const struct suit_view *v)
 {
-    DEFER(json_unref)
-    json_t *to = json_sprintf("/loans/%s?add=loan.repayment&back=/suits/%s", v->facts.matter,
-                              v->row.reference);
+    DEFER(json_unref) json_t     *to = json_sprintf("/loans/%s?add=loan.repayment&back=/suits/%s",
+                                                    v->facts.matter, v->row.reference);
     const struct ui_action_button settled = {
         .key = "settled", .name = "已结清，补录还款", .link_path = json_string_value(to)};
     if (!account_role_allows(who, ACT_SUIT_AMEND)) return json_array();

@@ -100,8 +100,7 @@ static json_t *settings_form_button_json(const struct settings_forms_builder   *
 {
     const bool                is_of_branches = strcmp(form->list_key, "branches") == 0;
     DEFER(json_unref) json_t *name = json_sprintf("%s%s", verb, form->name);
-    DEFER(json_unref)
-    json_t *explanation = json_sprintf(
+    DEFER(json_unref) json_t *explanation = json_sprintf(
         "%s%s保存后立即生效；尚未提交法院且内容因此变化的案件，须重新起草。", form->hint,
         is_of_branches && is_for_whole_bank(p) ? "用于未另行设置此项的所有支行。" : "");
     const json_t *row = settings_to_prefill_form(p, form);
@@ -174,11 +173,11 @@ static json_t *first_settings_button_json(const json_t *settings, const json_t *
 {
     const json_t             *text = names_of_most_used_text(places);
     DEFER(json_unref) json_t *title = settings_scope_title(settings_scope_of("texts", text));
-    DEFER(json_unref)
-    json_t *explanation = json_sprintf("以下是起诉状必需的内容，各支行通用；合同条款用于“%s”。"
-                                       "计息规则用于合同记录未载明的贷款。"
-                                       "收款账户和其他条款可在保存后补充。",
-                                       json_string_value(title));
+    DEFER(json_unref) json_t *explanation =
+        json_sprintf("以下是起诉状必需的内容，各支行通用；合同条款用于“%s”。"
+                     "计息规则用于合同记录未载明的贷款。"
+                     "收款账户和其他条款可在保存后补充。",
+                     json_string_value(title));
     json_t *fields = first_settings_fields_json(settings, text);
     json_array_append_new(fields, reason_field_json("首次设置"));
     return ui_action_button_json(
@@ -347,10 +346,10 @@ static enum gz_err post_suit_settings(void *ctx, struct page_call *call, json_t 
     TRY(litigation_context_acquire(((const struct settings_page *)ctx)->pool, &l, &call->why));
     TRY(settings_list_branches_and_templates(l, NULL, &places));
     if (strcmp(act, ACT_REMOVE) == 0) return remove_chosen_branch(l, call, places, &c);
-    DEFER(json_unref)
-    json_t *reached = is_first    ? json_object()
-                      : is_branch ? names_for_new_branch(l->settings, &call->permit)
-                                  : json_incref(c.scope_names);
+    DEFER(json_unref) json_t *reached = is_first ? json_object()
+                                        : is_branch
+                                            ? names_for_new_branch(l->settings, &call->permit)
+                                            : json_incref(c.scope_names);
     if (!settings_user_may_change(&call->permit, places, reached))
         return refuse(&call->why, GZ_DENIED, permission_refusal(ACT_SETTING_CHANGE));
     if (is_first) return first_settings_save(l, &c, &call->why);

@@ -223,9 +223,8 @@ static enum gz_err store_memo(const struct memo_request *r, struct loan_memo mem
 
 static enum gz_err add_typed_memo(struct memo_request *r)
 {
-    struct loan_memo memo = {.label = ""};
-    DEFER(form_fini)
-    struct form form = {
+    struct loan_memo             memo = {.label = ""};
+    DEFER(form_fini) struct form form = {
         .body = r->call->body, .today = date_in_beijing(r->call->now), .ctx = &memo};
     TRY(form_read(&form, memo_fields, &r->call->why));
     return store_memo(r, memo);

@@ -220,8 +220,7 @@ static json_t *motion_history_step_json(const json_t *step)
 
 static enum gz_err add_filing_error_texts(void *list, const struct filing_todo *t)
 {
-    DEFER(json_unref)
-    json_t *defects =
+    DEFER(json_unref) json_t *defects =
         t->detail.n == 0 ? NULL : json_loadb((const char *)t->detail.p, t->detail.n, 0, NULL);
     /* The court's refusal of the motion is not listed as a problem, because the motion's state
      * already shows it. */
@@ -296,9 +295,8 @@ static enum gz_err load_motion_view(struct motion_view *v)
 enum gz_err motion_json(const struct motion_action_context *w,
                         struct motion_loan_snapshot *loan_snapshot, json_t **out)
 {
-    const struct motion *m = &w->motion;
-    DEFER(motion_view_fini)
-    struct motion_view v = {
+    const struct motion                       *m = &w->motion;
+    DEFER(motion_view_fini) struct motion_view v = {
         .action_context = w, .motion = m, .loan_snapshot = loan_snapshot, .actions = json_array()};
     DEFER(json_unref) json_t *papers = json_array(), *of_seals = json_array(), *warnings = NULL;
     struct account            drafter;
@@ -309,8 +307,7 @@ enum gz_err motion_json(const struct motion_action_context *w,
         &(struct stamping_status_request_context){.l = w->l, .who = w->by}, &v.seals, m->state,
         papers, of_seals));
     TRY(offer_all_motion_actions(&v, of_seals));
-    DEFER(json_unref)
-    json_t *shown = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t *shown = JSON_OBJECT_OF(
         PUT("reference", m->row.reference), PUT("suit", w->suit->reference),
         PUT("kind", m->row.kind), PUT("title", motion_kind_title(m->kind)),
         PUT("state", motion_state_name(m->state)), PUT("label", motion_state_label(m->state)),

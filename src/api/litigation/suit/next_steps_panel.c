@@ -58,7 +58,7 @@ static json_t *suit_panel_title(const struct next_steps_panel_state *n)
     const unsigned long long version = s->version;
     const size_t             stops = count_blocking_screening_results(&n->view->problems.findings);
     const bool               was_at_court = n->view->status.status->stored != NULL ||
-                              suit_route_is_told_by_staff(n->view->status.route);
+                                            suit_route_is_told_by_staff(n->view->status.route);
     if (s->state == SUIT_DROPPED)
         return json_string(was_at_court ? "本案已结束" : "本案已放弃起诉");
     if (n->is_settled) return json_string("起草后记录有变更，已无逾期未还款项");
@@ -129,8 +129,7 @@ static void add_button_to_draft_suit(const struct next_steps_panel_state *n, jso
     const bool         is_asked = s->state == SUIT_RETURNED || n->court_awaits_corrections;
     if (!n->needs_new_draft && count_blocking_screening_results(&n->screening_today.findings) > 0)
         return;
-    DEFER(json_unref)
-    json_t *not_yet =
+    DEFER(json_unref) json_t *not_yet =
         n->blocking_count == 0 ? NULL : json_sprintf("尚有 %zu 项未处理", n->blocking_count);
     const struct ui_action_button a = {.key = "draft",
                                        .extra_body_fields =
@@ -208,14 +207,14 @@ static void add_buttons_to_hand_in(const struct next_steps_panel_state *n, bool 
 static void add_link_to_draft_or_view_motion(const struct next_steps_panel_state *n,
                                              enum motion_kind kind, json_t *actions)
 {
-    const enum motion_state state = motion_state_if_not_yet_filed(&n->view->status.motions, kind);
-    const char             *title = motion_kind_title(kind), *reference = n->view->row.reference;
-    DEFER(json_unref)
-    json_t *name = state == 0 ? json_sprintf("起草%s", title)
-                              : json_sprintf("查看%s（%s）", title, motion_state_label(state));
-    DEFER(json_unref)
-    json_t *to = state == 0 ? json_sprintf("/suits/%s?motion=%s", reference, motion_kind_code(kind))
-                            : json_sprintf("/suits/%s?view=course", reference);
+    const enum motion_state   state = motion_state_if_not_yet_filed(&n->view->status.motions, kind);
+    const char               *title = motion_kind_title(kind), *reference = n->view->row.reference;
+    DEFER(json_unref) json_t *name =
+        state == 0 ? json_sprintf("起草%s", title)
+                   : json_sprintf("查看%s（%s）", title, motion_state_label(state));
+    DEFER(json_unref) json_t *to =
+        state == 0 ? json_sprintf("/suits/%s?motion=%s", reference, motion_kind_code(kind))
+                   : json_sprintf("/suits/%s?view=course", reference);
     const struct ui_action_button a = {.key = motion_kind_code(kind),
                                        .name = json_string_value(name),
                                        .link_path = json_string_value(to),
@@ -276,9 +275,8 @@ static json_t *suit_panel_actions_json(const struct next_steps_panel_state *n)
         draft_problem_add_abandon_suit_button(n->is_settled, actions);
     if (n->is_at_court && account_role_allows(&n->call->who, ACT_SUIT_DRAFT))
         add_buttons_to_draft_motions(n, actions);
-    const bool is_dropped = s->state == SUIT_DROPPED;
-    DEFER(json_unref)
-    json_t                       *to = is_dropped ? json_sprintf("/suits/%s", n->view->facts.matter)
+    const bool                    is_dropped = s->state == SUIT_DROPPED;
+    DEFER(json_unref) json_t     *to = is_dropped ? json_sprintf("/suits/%s", n->view->facts.matter)
                                                   : json_sprintf("/filings?case=%s", s->reference);
     const struct ui_action_button on = {
         .key = "on",
@@ -378,8 +376,8 @@ enum gz_err next_steps_panel_add_to_page(const struct litigation_context *l,
                                          const struct page_call *call, struct suit_view *v,
                                          json_t *page)
 {
-    DEFER(next_steps_panel_fini)
-    struct next_steps_panel_state n = {.l = l, .call = call, .view = v};
+    DEFER(next_steps_panel_fini) struct next_steps_panel_state n = {
+        .l = l, .call = call, .view = v};
     if (v->status.route == SUIT_ROUTE_ENTERED) return add_lone_lacking_question(&n, page);
     TRY(next_steps_panel_load(&n));
     TRY(load_hand_in(&n));

@@ -176,8 +176,7 @@ static void add_row_for_failed_pre_suit_check(struct next_steps_panel_state *n, 
     if (f->id == SCREENING_PAPER_DECLARES_DUE &&
         screening_results_find(findings, SCREENING_LOAN_NOT_DUE) != NULL)
         return;
-    DEFER(json_unref)
-    json_t                      *key = has_reason ? screening_override_storage_key(f->id)
+    DEFER(json_unref) json_t    *key = has_reason ? screening_override_storage_key(f->id)
                                                   : row_key_of_failed_pre_suit_check(f, is_todays);
     struct draft_problem_context p = make_draft_problem_context(n, suit, json_string_value(key));
     json_t                      *actions = json_array();

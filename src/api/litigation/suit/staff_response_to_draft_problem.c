@@ -65,8 +65,8 @@ static enum gz_err attach_draft_edits_to_staff_response(
         return refuse(
             &a->call->why, GZ_CONFLICT,
             "本版本之后尚无新的修改（还款等新增记录不计）：请先修改，或点击“不修改，说明理由”");
-    DEFER(json_unref)
-    json_t *left = edits_not_answering_any_request(&n->open_items, &n->view->row, amended);
+    DEFER(json_unref) json_t *left =
+        edits_not_answering_any_request(&n->open_items, &n->view->row, amended);
     return json_put(a->answer, "changes",
                     select_edits_answering_request(request->title, left, amended));
 }
@@ -111,10 +111,9 @@ static enum gz_err build_staff_response_to_draft_problem(const struct next_steps
 enum gz_err draft_problem_store_staff_response(const struct litigation_context *l,
                                                struct page_call *call, struct suit_view *v)
 {
-    DEFER(next_steps_panel_fini)
-    struct next_steps_panel_state n = {.l = l, .call = call, .view = v};
-    DEFER(json_unref)
-    json_t                               *answer = json_object();
+    DEFER(next_steps_panel_fini) struct next_steps_panel_state n = {
+        .l = l, .call = call, .view = v};
+    DEFER(json_unref) json_t             *answer = json_object();
     struct draft_problem_response_request a = {call, json_member_str(call->body, "act"),
                                                json_member_str(call->body, "demand"), answer};
     TRY(next_steps_panel_load(&n));

@@ -129,8 +129,7 @@ void correction_add_defendant_form_button(const struct next_draft_preview *m,
                                           const json_t *defendant, const char *form,
                                           const char *button_label, json_t *actions)
 {
-    DEFER(json_unref)
-    json_t *known =
+    DEFER(json_unref) json_t *known =
         strcmp(form, "successor") == 0   ? defaults_for_defendant_successor_form(defendant)
         : strcmp(form, "guarantee") == 0 ? json_incref(next_draft_field_value(m, defendant, form))
                                          : NULL;
@@ -249,8 +248,8 @@ void correction_add_complaint_text_button(const struct next_draft_preview *m, co
     const struct complaint_custom_section *p = complaint_custom_section_find(section);
     char                                   name[ACT_NAME_SIZE];
     if (p == NULL) return;
-    DEFER(json_unref)
-    json_t *known = json_pack("{s:O*}", "text", json_object_get(m->suit, p->suit_field));
+    DEFER(json_unref) json_t *known =
+        json_pack("{s:O*}", "text", json_object_get(m->suit, p->suit_field));
     (void)snprintf(name, sizeof name, "在“%s”中添加补充内容", p->name);
     correction_add_form_button(m,
                                (struct correction_form_button){

@@ -168,11 +168,11 @@ static void add_party_fact_to_section(const struct fact_correction_page_state   
     if (value == NULL && strcmp(fact->suit_field, "head/id_number") == 0) return;
     const struct fact_row_on_correction_page entry =
         add_row_to_facts_section(p, sheet, fact->label, json_string(value == NULL ? "" : value));
-    json_t    *correction = find_latest_correction_of_field(p, d, fact->suit_field);
+    json_t       *correction = find_latest_correction_of_field(p, d, fact->suit_field);
     /* A defendant whom staff added by hand has no loan record. For such a defendant, the page shows
      * a value's source only if the value comes from a staff correction. */
-    const bool is_added = next_draft_party_record(&p->draft, d) == NULL &&
-                          find_latest_correction_of_field(p, d, "joins") != NULL;
+    const bool    is_added = next_draft_party_record(&p->draft, d) == NULL &&
+                             find_latest_correction_of_field(p, d, "joins") != NULL;
     const json_t *source =
         defendant_field_source(p, defendant_index, fact->suit_field, entry.value);
     if (!is_added || is_shown_value_from_correction(entry, correction))
@@ -462,13 +462,11 @@ enum gz_err suit_correctable_facts_json(const struct litigation_context *l,
                                         const struct page_call *call, struct suit_view *v,
                                         json_t **out)
 {
-    DEFER(json_unref)
-    json_t *drafted = v->row.id == 0 ? NULL : suit_evidence_list_items(v->suit);
-    DEFER(fact_correction_page_fini)
-    struct fact_correction_page_state p = {.may_correct =
-                                               account_role_allows(&call->who, ACT_SUIT_AMEND),
-                                           .drafted_evidence = drafted,
-                                           .settings = l->settings};
+    DEFER(json_unref) json_t *drafted = v->row.id == 0 ? NULL : suit_evidence_list_items(v->suit);
+    DEFER(fact_correction_page_fini) struct fact_correction_page_state p = {
+        .may_correct = account_role_allows(&call->who, ACT_SUIT_AMEND),
+        .drafted_evidence = drafted,
+        .settings = l->settings};
     TRY(next_draft_preview_open(l, v->facts.matter, &v->loaded, date_in_beijing(call->now),
                                 &p.draft));
     TRY(correction_history_list(l->db, &p.draft.facts, p.draft.corrections, 0,

@@ -184,10 +184,10 @@ static enum gz_err apply_fact_correction(struct suit_page_request *c, json_t **a
 static enum gz_err draft_suit(struct suit_page_request *c, json_t **answer)
 {
     DEFER(json_unref) json_t *drafts = NULL;
-    DEFER(json_unref)
-    json_t *request = json_pack("{s:[s], s:O?, s:O?}", "loans", c->view.facts.matter, "answers",
-                                json_object_get(c->page->body, "answers"), "decisions",
-                                json_object_get(c->page->body, "decisions"));
+    DEFER(json_unref) json_t *request =
+        json_pack("{s:[s], s:O?, s:O?}", "loans", c->view.facts.matter, "answers",
+                  json_object_get(c->page->body, "answers"), "decisions",
+                  json_object_get(c->page->body, "decisions"));
     struct list_summary_rebuild_result r = {0};
     if (request == NULL) return GZ_MEMORY;
     TRY(suit_draft_command_json(c->l, &c->page->who, request, &drafts, &c->page->why));
@@ -195,8 +195,7 @@ static enum gz_err draft_suit(struct suit_page_request *c, json_t **answer)
     return list_summaries_rebuild_for_stale_suits(c->l, 1, &r);
 }
 
-static enum gz_err save_staff_response_to_draft_problem(struct suit_page_request *c,
-                                                        json_t                  **)
+static enum gz_err save_staff_response_to_draft_problem(struct suit_page_request *c, json_t **)
 {
     if (c->view.row.id != 0 && json_member_is(c->page->body, "act", "still_owed"))
         return lacking_loan_confirm_owed(c->l->db, &c->page->who, &c->view.row, &c->page->why);

@@ -213,7 +213,7 @@ static enum gz_err add_docket_to_history(const struct court_status *status, cons
         /* A hearing's entry is dated by when the court scheduled the hearing, not by the day of the
          * hearing. */
         const bool                 is_hearing = e->code == DOCKET_HEARING;
-        const char *label = is_hearing ? "排定开庭" : docket_entry_label(labels, e);
+        const char                *label = is_hearing ? "排定开庭" : docket_entry_label(labels, e);
         if (label[0] == 0) continue;
         json_t *event =
             json_pack("{s:O, s:s+, s:s, s:s}", "at",
@@ -231,8 +231,7 @@ static enum gz_err add_court_docket_to_suit_history(struct db                 *d
 {
     DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
     TRY(court_sync_state_get(db, &feed));
-    DEFER(json_unref)
-    json_t *rules = json_parse(buf_bytes(&feed.court_rules));
+    DEFER(json_unref) json_t *rules = json_parse(buf_bytes(&feed.court_rules));
     return add_docket_to_history(status, json_object_get(rules, "labels"), list);
 }
 

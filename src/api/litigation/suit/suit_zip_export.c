@@ -181,7 +181,7 @@ static enum gz_err add_motion_to_archive(void *ctx, const struct motion *m)
     DEFER(suit_seal_checklist_fini) struct suit_seal_checklist seals = {0};
     DEFER(buf_fini) struct buf                                 why = {0};
     const struct motion_action_context                         w = {
-                                .l = a->l, .suit = &a->view->row, .why = &why, .motion = *m};
+        .l = a->l, .suit = &a->view->row, .why = &why, .motion = *m};
     if (m->state == MOTION_DROPPED) return GZ_OK;
     TRY(motion_render_documents_for_sealing(&w, &seals));
     return add_bank_documents_to_archive(a, "申请", &seals);
@@ -236,7 +236,7 @@ static enum gz_err add_court_document_to_archive(void *ctx, const struct court_d
     struct suit_archive             *a = ctx;
     DEFER(wiped_buf_fini) struct buf content = {0};
     const struct archive_entry       e = {
-              .folder = "法院文书", .name = bytes_str(p->name), .note = a->filing->reference};
+        .folder = "法院文书", .name = bytes_str(p->name), .note = a->filing->reference};
     TRY(court_issued_document_decrypt(a->l->bank, a->l->db, a->filing, p, &content));
     return add_file_to_archive(a, e, &content);
 }
@@ -245,7 +245,7 @@ static enum gz_err add_filing_to_archive(struct suit_archive *a, const struct fi
 {
     DEFER(wiped_buf_fini) struct buf text = {0}, receipt = {0};
     const struct archive_entry       e = {
-              .folder = "法院文书", .name = BYTES_LIT("收件回执.txt"), .note = f->reference};
+        .folder = "法院文书", .name = BYTES_LIT("收件回执.txt"), .note = f->reference};
     if (filing_is_unsent(f)) return GZ_OK;
     a->filing = f;
     if (f->sealed.n > 0) TRY(filing_decrypt_data(a->l->bank, a->l->db, f, &text));
@@ -265,7 +265,7 @@ static enum gz_err add_court_pdf_to_archive(struct suit_archive *a, struct court
 {
     DEFER(wiped_buf_fini) struct buf pdf = {0};
     const struct archive_entry       entry = {
-              .folder = "法院文书", .name = bytes_str(name), .note = a->filing->reference};
+        .folder = "法院文书", .name = bytes_str(name), .note = a->filing->reference};
     const enum gz_err e = a->is_court_unreachable
                               ? GZ_MISSING
                               : court_download_filing_pdf(client, a->filing->reference, path, &pdf);

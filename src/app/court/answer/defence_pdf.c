@@ -50,8 +50,7 @@ static enum gz_err set_common_template_values(const struct filed_suit_defendant_
     return json_object_update_new(template_values, more) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err render_form_as_pdf(void *out, const struct paper *form,
-                                      const struct paper *)
+static enum gz_err render_form_as_pdf(void *out, const struct paper *form, const struct paper *)
 {
     DEFER(fonts_close) struct fonts *fonts = NULL;
     TRY(fonts_open(NULL, &fonts, NULL));
@@ -126,8 +125,7 @@ enum gz_err defence_render_statement_pdf(const struct filed_suit_defendant_view 
 {
     static const char *const stances[] = {
         [DEFENCE_SILENT] = "silent", [DEFENCE_AGREES] = "agrees", [DEFENCE_OBJECTS] = "objects"};
-    DEFER(json_unref)
-    json_t *template_values = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t *template_values = JSON_OBJECT_OF(
         PUT("paper", "answer"), PUT_OR_NULL("grounds", d->grounds),
         PUT_OR_NULL("remarks", d->remarks), PUT_OR_NULL("exhibits", exhibits),
         PUT_OR_NULL("mediation", defence_mediation_code(d->mediation)),
@@ -202,8 +200,7 @@ static enum gz_err render_defence_document(const char                           
                                            const struct defence_submitter *by, struct buf *out)
 {
     DEFER(buf_fini) struct buf text = {0};
-    DEFER(json_unref)
-    json_t *template_values = json_pack(
+    DEFER(json_unref) json_t  *template_values = json_pack(
         "{s:s, s:s?, s:s?, s:s, s:s, s:s}", "paper", template_name, "text", l->text, "what",
         l->request_type, "denies_true", l->denies_authenticity ? "是" : "", "denies_lawful",
         l->denies_legality ? "是" : "", "denies_relevant", l->denies_relevance ? "是" : "");

@@ -31,7 +31,7 @@ enum defence_document_kind {
     /* A mediation offer (调解方案), given as a number of months and a monthly amount, as free text,
      * or both. */
     DEFENCE_MEDIATION_OFFER,
-    DEFENCE_ADDRESS, /* address for service (送达地址确认书); uses the member contact */
+    DEFENCE_ADDRESS,           /* address for service (送达地址确认书); uses the member contact */
     DEFENCE_POWER_OF_ATTORNEY, /* power of attorney (授权委托书); uses the member agent */
     /* reply to proposed settlement terms (调解意见); uses the members terms, agrees and text */
     DEFENCE_SETTLEMENT,

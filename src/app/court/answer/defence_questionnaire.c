@@ -71,8 +71,7 @@ enum gz_err defence_questionnaire_build(const struct filed_suit_defendant_view *
 {
     const bool is_declared = pleaded_declaration_exists(
         pleaded_declaration_read(json_object_get(s->filing_json, "elements")));
-    DEFER(json_unref)
-    json_t *template_values =
+    DEFER(json_unref) json_t *template_values =
         json_pack("{s:s, s:s, s:s, s:o}", "role", filed_suit_defendant_role(s), "who", addressee,
                   "by_complaint", is_declared ? "是" : "", "notice_day",
                   filed_suit_acceleration_notice_day_json(s));

@@ -187,8 +187,8 @@ static enum gz_err load_complaint_field_values(struct complaint_builder *l)
 {
     DEFER(json_unref) json_t *elements = elements_with_reservation(l->complaint->filing_json);
     const size_t              n = highest_field_number_suffix(elements),
-                 width = l->complaint_fields.schema.facts_n + 1;
-    struct bytes *entries = arena_array(&l->arena, n, width * sizeof *entries);
+                              width = l->complaint_fields.schema.facts_n + 1;
+    struct bytes             *entries = arena_array(&l->arena, n, width * sizeof *entries);
     if (entries == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++) {
         entries[i * width] = BYTES_LIT("/elements");
@@ -320,7 +320,7 @@ static bool has_no_placeholders(struct bytes text)
     return bytes_find(text, '{') == text.n && bytes_find(text, '[') == text.n;
 }
 
-static enum gz_err append_merged_template_row(struct complaint_builder *l,
+static enum gz_err append_merged_template_row(struct complaint_builder  *l,
                                               const struct template_row *template,
                                               const struct template_row *filled,
                                               struct document_template  *out)
@@ -343,9 +343,9 @@ static enum gz_err append_merged_template_row(struct complaint_builder *l,
  * bank's complaint template with the texts in filed.txt. */
 static enum gz_err merge_complaint_templates(struct complaint_builder *l)
 {
-    const struct bytes none = {0};
+    const struct bytes       none = {0};
     struct document_template template, extra_scope;
-    struct bytes last = none;
+    struct bytes             last = none;
     TRY(document_template_load(PAPER_COMPLAINT, complaint_template_newest_version(), none,
                                &l->arena, &template, &l->error));
     TRY(document_template_load(PAPER_FILED, none, none, &l->arena, &extra_scope, &l->error));
@@ -368,10 +368,10 @@ static enum gz_err merge_complaint_templates(struct complaint_builder *l)
 }
 
 #define FILED(type_, name_, ...)                                                                   \
-    {                                                                                              \
-        .name = #name_, .type = FACT_##type_,                                                      \
-        .offset = offsetof(struct complaint_template_data, name_), __VA_ARGS__                     \
-    }
+    {.name = #name_,                                                                               \
+     .type = FACT_##type_,                                                                         \
+     .offset = offsetof(struct complaint_template_data, name_),                                    \
+     __VA_ARGS__}
 
 static enum gz_err fill_template_from_filed_suit(struct complaint_builder *l, struct paper *out)
 {
@@ -423,9 +423,9 @@ static enum gz_err fill_complaint(struct complaint_builder *l, struct paper *out
 
 enum gz_err filed_complaint_render_json(const struct filed_complaint *c, struct buf *out)
 {
-    DEFER(complaint_builder_fini)
-    struct complaint_builder l = {.complaint = c, .arena = memory_map_arena(MEMORY)};
-    struct paper             paper = {.kind = PAPER_FILED};
+    DEFER(complaint_builder_fini) struct complaint_builder l = {.complaint = c,
+                                                                .arena = memory_map_arena(MEMORY)};
+    struct paper                                           paper = {.kind = PAPER_FILED};
     TRY(log_template_error(&l, fill_complaint(&l, &paper)));
     return court_document_to_json(&paper, out);
 }
@@ -468,9 +468,9 @@ static enum gz_err fill_form_with_complaint_data(struct complaint_builder       
 enum gz_err fill_other_form_from_filed_complaint(const struct filed_complaint            *c,
                                                  const struct form_filled_from_complaint *f)
 {
-    DEFER(complaint_builder_fini)
-    struct complaint_builder l = {.complaint = c, .arena = memory_map_arena(MEMORY)};
-    struct paper             complaint = {.kind = PAPER_FILED}, form = {.kind = PAPER_COMPLAINT};
+    DEFER(complaint_builder_fini) struct complaint_builder l = {.complaint = c,
+                                                                .arena = memory_map_arena(MEMORY)};
+    struct paper complaint = {.kind = PAPER_FILED}, form = {.kind = PAPER_COMPLAINT};
     TRY(log_template_error(&l, fill_complaint(&l, &complaint)));
     TRY(log_template_error(&l, fill_form_with_complaint_data(&l, f, &form)));
     return f->on_filled(f->ctx, &form, &complaint);

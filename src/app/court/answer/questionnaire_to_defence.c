@@ -121,8 +121,7 @@ enum gz_err defence_from_questionnaire_replies(const struct defence_questionnair
         if (json_object_get(input, filled[i]) != NULL)
             return reject_questionnaire_reply(NULL, "不能既回答问题又逐项填写：请只用其中一种",
                                               why);
-    DEFER(json_unref)
-    json_t *answer =
+    DEFER(json_unref) json_t *answer =
         json_pack("{s:{}, s:O*, s:O*}", "rows", "grounds", json_object_get(input, "grounds"),
                   "remarks", json_object_get(input, "remarks"));
     if (answer == NULL) return GZ_MEMORY;

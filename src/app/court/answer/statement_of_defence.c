@@ -139,8 +139,7 @@ const char *defence_mediation_code(enum defence_mediation_choice m)
 
 json_t *defence_encode(const struct statement_of_defence *d)
 {
-    DEFER(json_unref)
-    json_t *all = json_pack(
+    DEFER(json_unref) json_t *all = json_pack(
         "{s:{}, s:s*, s:s*, s:s*}", "rows", "grounds", null_if_empty_text(d->grounds), "remarks",
         null_if_empty_text(d->remarks), "mediation", defence_mediation_code(d->mediation));
     json_t *rows = json_object_get(all, "rows");

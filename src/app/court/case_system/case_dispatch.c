@@ -86,8 +86,7 @@ static enum gz_err store_dispatch_note(const struct case_dispatch *d, enum gz_er
 {
     DEFER(buf_fini) struct buf sealed = {0};
     const struct bytes reason = d->why.n > 0 ? buf_bytes(&d->why) : BYTES_LIT("平台无法读取该申请");
-    DEFER(json_unref)
-    json_t *note =
+    DEFER(json_unref) json_t *note =
         json_pack("[s+%]", result == GZ_DENIED ? "办案系统拒绝：" : "", reason.p, reason.n);
     TRY(queued_event_encrypt(d->court, (uint64_t)d->key.filed_id, note, &sealed));
     return case_dispatch_row_set_note(d->db, d->key, buf_bytes(&sealed));

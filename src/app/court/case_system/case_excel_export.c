@@ -175,8 +175,8 @@ enum gz_err case_excel_write_parties_and_fields(const struct case_dossier *c,
         {.name = "类别"}, {.name = "当事人"}, {.name = "项目"}, {.name = "内容"}};
     const struct sheet_layout layout = {"当事人和要素", columns, COUNT_OF(columns)};
     DEFER(spreadsheet_free) struct spreadsheet *s = NULL;
-    DEFER(json_unref)
-    json_t *values = filing_parties_and_fields_json(&c->court_case.decoded.filing);
+    DEFER(json_unref) json_t                   *values =
+        filing_parties_and_fields_json(&c->court_case.decoded.filing);
     if (values == NULL) return GZ_MEMORY;
     TRY(begin_sheet(c, layout, download_note, &s));
     const struct case_data_sheet_writer v = {c, s, "案件", ""};

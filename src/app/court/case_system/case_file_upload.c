@@ -100,8 +100,7 @@ static enum gz_err write_upload_json_prefix(const struct case_system_config *s,
                                             const struct case_file_item *item, struct buf *out)
 {
     const struct case_file_item_row *r = &item->row;
-    DEFER(json_unref)
-    json_t *request =
+    DEFER(json_unref) json_t        *request =
         json_pack("{s:s, s:i, s:s, s:s, s:I, s:o}", case_system_translate_name(s, "fields", "ref"),
                   receipt_id, case_system_translate_name(s, "fields", "file_number"), r->number,
                   case_system_translate_name(s, "fields", "file_slot"),
@@ -288,13 +287,13 @@ static uint64_t find_receipt_number_in_case_system(const struct remote_and_local
  * to list the suit's files. */
 static enum gz_err check_if_file_sent_under_other_number(struct file_upload_attempt *a)
 {
-    struct file_exchange_job *c = a->job;
-    DEFER(remote_and_local_file_lists_fini)
-    struct remote_and_local_file_lists         h = {.system = c->system};
-    DEFER(court_filer_fini) struct court_filer filer = {0};
-    DEFER(wiped_buf_fini) struct buf           why = {0};
-    bool                                       is_aligned = true;
-    const enum gz_err                          e = look_up_remote_files(a, 0, &h.remote, &why);
+    struct file_exchange_job                                                  *c = a->job;
+    DEFER(remote_and_local_file_lists_fini) struct remote_and_local_file_lists h = {.system =
+                                                                                        c->system};
+    DEFER(court_filer_fini) struct court_filer                                 filer = {0};
+    DEFER(wiped_buf_fini) struct buf                                           why = {0};
+    bool                                                                       is_aligned = true;
+    const enum gz_err e = look_up_remote_files(a, 0, &h.remote, &why);
     if (e == GZ_MALFORMED) TRY(buf_add(&a->dispatch.why, buf_bytes(&why)));
     if (e != GZ_DENIED) TRY(e);
     TRY(court_filer_load_by_id(c->court, c->db, a->item.row.file.filer_id, &filer));
@@ -425,8 +424,8 @@ static enum gz_err collect_file_if_sendable(void *ctx, const struct case_file_it
 
 enum gz_err case_files_requeue_at_startup(const struct file_exchange_job *c)
 {
-    DEFER(resendable_file_collector_fini)
-    struct files_to_resend_collector         x = {.system = c->system};
+    DEFER(resendable_file_collector_fini) struct files_to_resend_collector x = {.system =
+                                                                                    c->system};
     const struct case_file_item_state_change change = {FILE_WAITING, time_to_ms(clock_now()),
                                                        .next_ms = time_to_ms(clock_now())};
     if (c->court->sends_files)

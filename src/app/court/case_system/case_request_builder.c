@@ -135,8 +135,7 @@ json_t *case_request_build_for_suit(const struct case_system_config *s,
                                     const struct filing_row         *suit,
                                     const struct filing_content     *content)
 {
-    DEFER(json_unref)
-    json_t *request =
+    DEFER(json_unref) json_t *request =
         json_pack("{s:s, s:s, s:s, s:s}", case_system_translate_name(s, "fields", "ref"),
                   suit->receipt_id, case_system_translate_name(s, "fields", "court"), suit->court,
                   case_system_translate_name(s, "fields", "cause"), content->cause,

@@ -85,8 +85,8 @@ static const char *docket_code_or_suit_state_for_event(const struct case_system_
     const char   *result = json_string_value(json_object_get(details, "result"));
     const char   *by_result =
         result == NULL
-              ? NULL
-              : json_string_value(json_object_get(json_object_get(rule, result_table), result));
+            ? NULL
+            : json_string_value(json_object_get(json_object_get(rule, result_table), result));
     return by_result != NULL ? by_result : json_string_value(json_object_get(rule, default_key));
 }
 
@@ -426,8 +426,7 @@ enum gz_err case_system_enter_event(struct case_feed *feed, const struct feed_ev
                                     struct buf *conflict)
 {
     const json_t *rule = case_system_event_rule(feed->system, event->json);
-    DEFER(incoming_case_event_fini)
-    struct incoming_case_event n = {
+    DEFER(incoming_case_event_fini) struct incoming_case_event n = {
         feed->court,
         feed->system,
         feed->db,
@@ -466,12 +465,12 @@ static enum gz_err store_polled_case_number(const struct court              *c,
 {
     DEFER(filing_row_fini) struct filing_row f = {0};
     DEFER(buf_fini) struct buf               conflict = {0};
-    DEFER(json_unref)
-    json_t *event = json_pack("{s:O*, s:{s:O}}", case_system_translate_name(s, "fields", "at"),
-                              case_system_get_field_by_platform_name(s, found, "at"),
-                              case_system_translate_name(s, "fields", "says"),
-                              case_system_translate_name(s, "says", "number"),
-                              case_system_get_field_by_platform_name(s, found, "number"));
+    DEFER(json_unref) json_t                *event =
+        json_pack("{s:O*, s:{s:O}}", case_system_translate_name(s, "fields", "at"),
+                  case_system_get_field_by_platform_name(s, found, "at"),
+                  case_system_translate_name(s, "fields", "says"),
+                  case_system_translate_name(s, "says", "number"),
+                  case_system_get_field_by_platform_name(s, found, "number"));
     if (event == NULL) return GZ_MEMORY;
     DB_BEGIN(db);
     TRY(filing_row_get_by_id(db, filed_id, &f));
@@ -536,8 +535,8 @@ static enum gz_err send_suit_or_take_its_number(struct suit_attempt *a)
     const json_t         *numbered = NULL;
     const char           *number = NULL;
     const enum gz_err     e = case_system_look_up(
-            a->system, (struct case_system_call_options){a->http, .why = &d->why},
-            (struct case_system_lookup){LOOKUP_SUIT, .receipt_id = a->suit.receipt_id}, &d->found);
+        a->system, (struct case_system_call_options){a->http, .why = &d->why},
+        (struct case_system_lookup){LOOKUP_SUIT, .receipt_id = a->suit.receipt_id}, &d->found);
     /* The suit may have been withdrawn or refused during the lookup. */
     TRY(filing_row_get_by_id(d->db, d->key.suit_id, &a->suit));
     if (!awaits_case_number(&a->suit)) return GZ_OK;

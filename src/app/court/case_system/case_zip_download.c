@@ -278,8 +278,8 @@ enum gz_err zip_download_build_archive(const struct court_staff_context *d,
                                        struct streaming_zip *zip, struct buf *why)
 {
     DEFER(download_case_list_fini) struct suits_in_zip_download parts = {0};
-    DEFER(zip_builder_fini)
-    struct zip_builder p = {.desk = d, .download = r, .download_note = download_note, .zip = zip};
+    DEFER(zip_builder_fini) struct zip_builder                  p = {
+        .desk = d, .download = r, .download_note = download_note, .zip = zip};
     TRY(read_cases_of_download(d->db, r, &parts));
     POOL_EACH(part, parts) TRY(add_case_to_zip(&p, part->filed_id, parts.n > 1, why));
     audit_note_set_reason(BYTES_LIT("下载卷宗"));

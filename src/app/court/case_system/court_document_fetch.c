@@ -157,7 +157,7 @@ static const char *decision_type_label(const struct announced_court_document *p,
     const docket_code_set rulings = DOCKET_BIT(DISMISSED) | DOCKET_BIT(JURISDICTION_DECIDED) |
                                     DOCKET_BIT(JURISDICTION_FINAL) | DOCKET_BIT(WITHDRAWN) |
                                     DOCKET_BIT(DEEMED_WITHDRAWN) | DOCKET_BIT(CORRECTING_RULING);
-    const char *detail =
+    const char           *detail =
         json_string_value(case_system_get_event_detail(p->system, p->event, "kind"));
     enum docket_entry_outcome result = docket_outcome_from_name(
         case_system_translate_name(p->system, "results", detail ? detail : ""));
@@ -267,9 +267,8 @@ static enum gz_err follow_step_of_paper(const struct filing_row   *suit,
     TRY(read_step_of_paper(p->read, reported, &shown));
     if (shown == reported->code) return GZ_OK;
     DEFER(court_status_fini) struct court_status status = {0};
-    DEFER(json_unref)
-    json_t *stored = filing_status_load(suit),
-           *files = json_pack("[o]", filing_document_json("", "", &p->file.sm3));
+    DEFER(json_unref) json_t                    *stored = filing_status_load(suit),
+                             *files = json_pack("[o]", filing_document_json("", "", &p->file.sm3));
     if (stored == NULL || files == NULL) return GZ_MEMORY;
     TRY(court_status_decode(stored, NULL, &status));
     const struct docket_entry_draft step = {draft->by, docket_code_name(shown), draft->at,

@@ -15,8 +15,7 @@ enum { NAME_HASH_SIZE = 5, FORMER_HASH_SIZE = 3 };
 enum gz_err feed_event_init(struct feed_event *e, const struct court *c,
                             const struct case_system_config *s, const json_t *json)
 {
-    DEFER(json_unref)
-    json_t *content =
+    DEFER(json_unref) json_t *content =
         json_pack("[O?, O?, O?, O?]", case_system_get_field_by_platform_name(s, json, "ref"),
                   case_system_get_field_by_platform_name(s, json, "sort"),
                   case_system_get_field_by_platform_name(s, json, "at"),

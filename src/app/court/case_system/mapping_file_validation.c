@@ -154,8 +154,7 @@ static void check_table_field_names_unique(struct mapping_file_validator *c, jso
 static void validate_field_mappings(struct mapping_file_validator *c)
 {
     DEFER(json_unref) json_t *of_party = translate_field_names_for_case_system(c, "role name");
-    DEFER(json_unref)
-    json_t *of_case = translate_field_names_for_case_system(
+    DEFER(json_unref) json_t *of_case = translate_field_names_for_case_system(
         c, "ref court cause amount parties request request_kind things");
     const json_t *agent = json_object_get(mapping_file_member(c, "roles"), "agent");
     const char   *group = case_system_translate_name(c->system, "fields", "elements");
@@ -265,9 +264,9 @@ static enum gz_err validate_mapping(const struct case_system_config *s, const ch
 {
     static const char *const required[] = {"case_path", "events_path", "answer", "fields",
                                            "roles",     "says",        "events"};
-    DEFER(mapping_file_validator_fini)
-    struct mapping_file_validator c = {s, path, json_object(), .why = why};
-    DEFER(court_rules_close) struct court_filing_rule_versions *built_in = NULL;
+    DEFER(mapping_file_validator_fini) struct mapping_file_validator c = {s, path, json_object(),
+                                                                          .why = why};
+    DEFER(court_rules_close) struct court_filing_rule_versions      *built_in = NULL;
     const struct date today = date_in_beijing(clock_now());
     for (size_t i = 0; i < COUNT_OF(required); i++)
         if (mapping_file_member(&c, required[i]) == NULL)

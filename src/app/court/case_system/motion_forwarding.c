@@ -187,8 +187,7 @@ static enum gz_err post_motion_to_case_system(void *ctx)
     const struct case_system_config                 *s = h->system;
     DEFER(filing_content_fini) struct filing_content line = {0};
     TRY(filing_content_read(&h->desk, &h->motion, &line));
-    DEFER(json_unref)
-    json_t *request =
+    DEFER(json_unref) json_t *request =
         json_pack("{s:s, s:s, s:s, s:s*}", case_system_translate_name(s, "fields", "ref"),
                   h->suit.receipt_id, case_system_translate_name(s, "fields", "request"),
                   h->motion.receipt_id, case_system_translate_name(s, "fields", "request_kind"),
@@ -279,8 +278,8 @@ static enum gz_err give_withdrawal_to_clerk(struct motion_send_attempt *h)
 enum gz_err motion_send_or_poll_next(const struct court *c, const struct case_system_config *s,
                                      struct db *db, struct http_client *http, bool *was_due)
 {
-    DEFER(motion_send_attempt_fini)
-    struct motion_send_attempt h = {.desk = {.court = c, .db = db}, .system = s};
+    DEFER(motion_send_attempt_fini) struct motion_send_attempt h = {.desk = {.court = c, .db = db},
+                                                                    .system = s};
     enum gz_err e = follow_up_queue_next_due(db, time_to_ms(clock_now()), &h.queue_entry);
     *was_due = e == GZ_OK;
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;

@@ -68,7 +68,7 @@ static void set_retrial_number(const char *number, const struct court_status *st
     const struct docket  *d = &status->progress.docket;
     const docket_code_set steps = DOCKET_BIT(APPEAL) | DOCKET_BIT(SENT_UP) |
                                   DOCKET_BIT(APPEAL_ACCEPTED) | DOCKET_BIT(APPEAL_DECISION);
-    const struct bytes found = case_number_find(bytes_str(number));
+    const struct bytes    found = case_number_find(bytes_str(number));
     if (docket_find_last_entry(d, steps, 0) == NULL || case_decisions_read(d).n == 0 ||
         !step_number_fits(EVENT_ACCEPTED, found) || remand_is_former_number(d, number) ||
         case_number_is_same(number, status->case_number))

@@ -24,9 +24,9 @@ enum gz_err suit_hash_values_sent_to_case_system(const struct case_system_config
                                                  const struct filing_content     *content,
                                                  struct hash                     *out)
 {
-    DEFER(json_unref)
-    json_t *values = case_system_accepts_updates(s) ? case_request_build_for_suit(s, suit, content)
-                                                    : filing_parties_and_fields_json(content);
+    DEFER(json_unref) json_t     *values = case_system_accepts_updates(s)
+                                               ? case_request_build_for_suit(s, suit, content)
+                                               : filing_parties_and_fields_json(content);
     DEFER(free_secret_text) char *text = json_dumps(values, JSON_COMPACT | JSON_SORT_KEYS);
     if (text == NULL) return GZ_MEMORY;
     DEFER(hmac_fini) struct hmac m;

@@ -14,8 +14,7 @@ enum { DAY_S = 24 * 3600 };
 static enum gz_err hash_event_content(const struct case_system_config *s, const json_t *event,
                                       struct hash *out)
 {
-    DEFER(json_unref)
-    json_t *content =
+    DEFER(json_unref) json_t *content =
         json_pack("[O?, O?, O?]", case_system_get_field_by_platform_name(s, event, "sort"),
                   case_system_get_field_by_platform_name(s, event, "at"),
                   case_system_get_field_by_platform_name(s, event, "says"));

@@ -391,7 +391,7 @@ static enum gz_err report_start_from_books(const struct complaint_comparison_con
                   interest = sum_claimed_amounts_in_fen(c, "interest");
     const int64_t own = recalculated_amount_in_fen(c->recalculated_claim, "principal") +
                         all_interest_in_fen(c->recalculated_claim);
-    char                              texts[2][MONEY_TEXT_SIZE];
+    char          texts[2][MONEY_TEXT_SIZE];
     struct complaint_field_comparison row = {
         .label = "本金和利息",
         .json_pointer = "/elements/principal",

@@ -50,7 +50,7 @@ enum gz_err comparison_append_check(const struct complaint_comparison_context *c
                   proved_record_find_evidence_source(c->evidence, row->record)->item_number);
     const bool is_routine = row->result == COMPARISON_UNCHECKED && row->record == NULL &&
                             row->proved.n == 0 && (row->message == NULL || row->is_routine);
-    json_t *check = JSON_OBJECT_OF(
+    json_t    *check = JSON_OBJECT_OF(
         PUT("what", row->label), PUT("result", word[0]), PUT("tone", word[1]),
         PUT("says", row->message ? row->message : word[2]), PUT("at", row->json_pointer),
         PUT_IF_ANY("with", json_of_bytes_unless_empty(bytes_str(with))),

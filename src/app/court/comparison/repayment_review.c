@@ -260,8 +260,7 @@ json_t *repayment_review_json(const struct repayment_review *r)
     if (loan_records_completeness_append_text(s, &completeness_text) != GZ_OK ||
         repayment_review_describe_summary(r, &summary) != GZ_OK)
         return NULL;
-    DEFER(json_unref)
-    json_t *out = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t *out = JSON_OBJECT_OF(
         PUT("result", completeness_verdict_name(s->verdict)),
         PUT("words", buf_bytes(&completeness_text)), PUT("summary", buf_bytes(&summary)),
         PUT("is_green",

@@ -129,8 +129,8 @@ static enum gz_err put_review_in_suit_status(const struct repayment_review_updat
                             !have_same_json_field(old, n->review_json, "overclaimed");
     const bool is_new_mismatch = json_member_bool(n->review_json, "is_mismatch") &&
                                  (n->summary.n > 0 || !json_member_bool(old, "is_mismatch"));
-    DEFER(json_unref)
-    json_t *more = JSON_OBJECT_OF(PUT("result", json_member_as_const(n->review_json, "result")));
+    DEFER(json_unref) json_t *more =
+        JSON_OBJECT_OF(PUT("result", json_member_as_const(n->review_json, "result")));
     struct docket_entry_draft entry = {.by = BY_PLATFORM,
                                        .code = n->summary.n > 0 ? docket_code_name(DOCKET_RECORDS)
                                                                 : NULL,
@@ -190,8 +190,8 @@ static enum gz_err store_repayment_review(struct repayment_review_update_context
 static enum gz_err try_updating_repayment_review(const struct court *c, struct db *db,
                                                  int64_t suit_id)
 {
-    DEFER(repayment_review_context_fini)
-    struct repayment_review_update_context n = {.desk = {c, db, .now = clock_now()}};
+    DEFER(repayment_review_context_fini) struct repayment_review_update_context n = {
+        .desk = {c, db, .now = clock_now()}};
     TRY(loan_evidence_batch_count(db, suit_id, &n.submissions_n));
     TRY(load_suit_for_repayment_review(&n, suit_id));
     TRY(suit_comparison_compute(&n.decoded, &n.comparison));
@@ -249,8 +249,8 @@ static enum gz_err recheck_suit_repayment_review(const struct court *c, struct d
                                                  int64_t                        suit_id,
                                                  enum repayment_recheck_trigger cause)
 {
-    DEFER(repayment_review_context_fini)
-    struct repayment_review_update_context n = {.desk = {c, db, .now = clock_now()}};
+    DEFER(repayment_review_context_fini) struct repayment_review_update_context n = {
+        .desk = {c, db, .now = clock_now()}};
     struct loan_records_completeness_check watch;
     const enum gz_err e = get_whether_suit_has_all_loan_records(db, suit_id, &watch);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;

@@ -36,7 +36,7 @@ struct search {
     struct place {
         const struct loan_entry *held, *used;
         bool                     is_followed;
-    } * places;
+    } *places;
     struct {
         struct history *all;
         size_t          n;
@@ -45,14 +45,14 @@ struct search {
         struct other_note {
             struct bytes number;
             int64_t      since;
-        } * all;
+        }     *all;
         size_t n;
     } other_notes;
     struct {
         struct listed_loss {
             const struct history *of;
             int64_t               amount;
-        } * all;
+        }     *all;
         size_t n;
     } doubts; /* the money that is listed as lost and needs a ruling */
 };
@@ -191,8 +191,8 @@ unsigned uncounted_repayments_count_twins(const struct repayment_review   *revie
     if (r->relation != REPAYMENT_UNCOUNTED) return 0;
     const int64_t first = date_to_days(r->paid.date), amount = money_fen(r->paid.amount),
                   last = r->changed_on.year != 0 ? date_to_days(r->changed_on) : first;
-    int64_t  before = first, of_day = 0;
-    unsigned n = r->is_counted_otherwise;
+    int64_t       before = first, of_day = 0;
+    unsigned      n = r->is_counted_otherwise;
     POOL_EACH(other, review->repayments) {
         const int64_t day = date_to_days(other->paid.date), paid = money_fen(other->paid.amount);
         if (other->relation == REPAYMENT_UNCOUNTED || day < first || day > last) continue;
@@ -253,7 +253,7 @@ static int64_t last_act_on_transaction(const struct search *s, const struct hist
     POOL_EACH(other, s->histories) {
         const int64_t since = other->all[other->n - 1].since;
         const bool    reverses = h->entry->use == LOAN_USE_REVERSED && other->entry != NULL &&
-                              other->entry->use == LOAN_USE_REVERSAL;
+                                 other->entry->use == LOAN_USE_REVERSAL;
         if ((other->n > 1 || reverses) && since > last &&
             strcmp(other->transaction, h->transaction) == 0)
             last = since;

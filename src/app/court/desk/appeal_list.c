@@ -188,8 +188,7 @@ static enum gz_err collect_lower_court_appeals(struct appeal_list_builder *g)
 enum gz_err appeal_list_json(const struct court_staff_context *d, struct bytes search_text,
                              size_t group_max, json_t **out)
 {
-    DEFER(appeal_list_builder_fini)
-    struct appeal_list_builder g = {
+    DEFER(appeal_list_builder_fini) struct appeal_list_builder g = {
         .lister.desk = *d, .pending.max = group_max, .finished.max = group_max};
     TRY(suit_search_normalise(search_text, &g.normalised_search));
     if (search_text.n == 0 || g.normalised_search.n > 0) TRY(collect_lower_court_appeals(&g));
@@ -200,8 +199,8 @@ enum gz_err appeal_list_json(const struct court_staff_context *d, struct bytes s
 
 enum gz_err appeal_list_count_pending(const struct court_staff_context *d, size_t *out)
 {
-    DEFER(appeal_list_builder_fini)
-    struct appeal_list_builder g = {.lister.desk = *d, .pending.max = 1, .finished.max = 1};
+    DEFER(appeal_list_builder_fini) struct appeal_list_builder g = {
+        .lister.desk = *d, .pending.max = 1, .finished.max = 1};
     TRY(collect_lower_court_appeals(&g));
     *out = g.pending.total;
     return g.has_lower_court ? GZ_OK : GZ_MISSING;

@@ -79,7 +79,7 @@ static enum gz_err add_issue_per_dispute_topic(struct case_dispute *c)
 {
     DEFER(defence_questionnaire_fini) struct defence_questionnaire asked = {0};
     const struct filed_suit_defendant_view                         suit = {
-                                .filing_json = c->court_case.decoded.filing.stored, .court = "本院"};
+        .filing_json = c->court_case.decoded.filing.stored, .court = "本院"};
     TRY(defence_questionnaire_build(&suit, "被告", &asked));
     TRY(fill_other_form_from_filed_complaint(
         &(struct filed_complaint){suit.filing_json, suit.court},

@@ -74,9 +74,9 @@ static enum gz_err add_task_for_pending_follow_up(void *ctx, const struct filing
             next_steps_add(r->steps, NEXT_WAITING, NO_DAY, "原告申请撤诉，待办案系统答复");
             continue;
         }
-        DEFER(json_unref)
-        json_t    *late = late_filing_warning_json(&r->suit->status.progress, f, NULL);
-        const bool is_clerks = suit_request_is_appeal_or_enforcement(f) && late == NULL;
+        DEFER(json_unref) json_t *late =
+            late_filing_warning_json(&r->suit->status.progress, f, NULL);
+        const bool  is_clerks = suit_request_is_appeal_or_enforcement(f) && late == NULL;
         const char *how = is_clerks ? "待登记" : late != NULL ? "期限存疑，待裁定" : "待裁定";
         next_steps_add(
             r->steps, is_clerks ? NEXT_CLERK : NEXT_JUDGE,
@@ -315,8 +315,8 @@ enum gz_err case_next_steps_list(const struct decoded_suit *c, struct next_steps
     if (case_operative_part_needs_confirming(c))
         next_steps_add(r.steps, NEXT_JUDGE, NO_DAY, "%s",
                        c->status.progress.appeal_result == RESULT_UNKNOWN ? "二审结果或判项待登记"
-                       : court_status_newest_part(&c->status) != NULL ? "已补正，判项待更正"
-                                                                      : "已裁判，判项待确认");
+                       : court_status_newest_part(&c->status) != NULL     ? "已补正，判项待更正"
+                                                                          : "已裁判，判项待确认");
     if (c->status.part_differs_since.year != 0)
         next_steps_add(r.steps, NEXT_CORRECTION, NO_DAY, "判项与文书不一致，待更正");
     appeal_add_next_steps(c, out);

@@ -38,4 +38,4 @@ enum gz_err cases_heard_together_load(const struct court_staff_context *d, const
                                       size_t cases_max, struct cases_heard_together *out,
                                       struct buf *why);
 void        cases_heard_together_fini(
-           struct cases_heard_together *s); /* Frees its contents. Use with DEFER. */
+    struct cases_heard_together *s); /* Frees its contents. Use with DEFER. */

@@ -460,8 +460,7 @@ static enum gz_err write_draft_or_final_docx(const struct decision_draft *draft,
     return decision_write_docx(&form, draft->interest_table, out);
 }
 
-static enum gz_err write_filled_draft(void *ctx, const struct paper *form,
-                                      const struct paper *)
+static enum gz_err write_filled_draft(void *ctx, const struct paper *form, const struct paper *)
 {
     const struct draft_output *o = ctx;
     if (o->is_docx) return write_draft_or_final_docx(o->draft, *form, o->out);

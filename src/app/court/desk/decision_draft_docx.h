@@ -31,14 +31,13 @@ enum gz_err decision_draft_write_text(const struct case_with_defendants *c,
 /* Makes a struct member available to a draft decision's template, as a variable of the same
  * name. */
 #define DRAFT_FACT(struct_, type_, name_, ...)                                                     \
-    {                                                                                              \
-        .name = #name_, .type = FACT_##type_, .offset = offsetof(struct struct_, name_),           \
-        .from = "", __VA_ARGS__                                                                    \
-    }
+    {.name = #name_,                                                                               \
+     .type = FACT_##type_,                                                                         \
+     .offset = offsetof(struct struct_, name_),                                                    \
+     .from = "",                                                                                   \
+     __VA_ARGS__}
 #define DRAFT_GROUP(struct_, facts_)                                                               \
-    {                                                                                              \
-        .size = sizeof(struct struct_), .facts = (facts_), .facts_n = COUNT_OF(facts_)             \
-    }
+    {.size = sizeof(struct struct_), .facts = (facts_), .facts_n = COUNT_OF(facts_)}
 /* Appends a copy of *item to a list that a document template iterates over. */
 #define DRAFT_APPEND(pool, list, item)                                                             \
     ((list).first = pool_list_append((pool), (void *)(uintptr_t)(list).first, &(list).n, (item),   \

@@ -157,8 +157,7 @@ enum gz_err decision_papers_strike_dependents(const struct decoded_suit *c, stru
         const bool is_its_publication = is_publication_of(e, struck);
         if (!is_its_publication && !rests_on(&c->status.progress.docket, &list, struck, &step))
             continue;
-        DEFER(json_unref)
-        json_t *members =
+        DEFER(json_unref) json_t *members =
             docket_fields_to_cancel_entry(docket_entry_stored_json(c->status.stored, e));
         struct docket_entry_draft own = *strike;
         own.text = is_its_publication ? "其送达的登记已撤销" : "所属裁判的登记已撤销";

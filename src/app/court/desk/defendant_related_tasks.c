@@ -245,8 +245,8 @@ static enum gz_err collect_suit_tasks(void *ctx, const struct suit_change_counte
 enum gz_err defendant_tasks_list(const struct court_staff_context *d,
                                  enum defendant_task_category list, size_t max, json_t **out)
 {
-    DEFER(task_list_builder_fini)
-    struct task_list_builder g = {.desk = d, .list = list, .rows.max = max};
+    DEFER(task_list_builder_fini) struct task_list_builder g = {
+        .desk = d, .list = list, .rows.max = max};
     TRY(visit_accepted_suits(d, permission_requester_unit(&d->permit), collect_suit_tasks, &g));
     return json_assign_or_fail_if_null(out, top_n_rows_json(&g.rows));
 }

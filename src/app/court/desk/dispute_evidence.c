@@ -140,9 +140,9 @@ struct proof_summary_lists {
 static void describe_what_exhibit_proves(const struct dispute_exhibit *x,
                                          struct proof_summary_lists    out)
 {
-    const struct fixing *f = &x->recording_delay;
-    DEFER(json_unref)
-    json_t *label = x->submission == NULL ? json_sprintf("证据 %lld ", (long long)x->number)
+    const struct fixing      *f = &x->recording_delay;
+    DEFER(json_unref) json_t *label = x->submission == NULL
+                                          ? json_sprintf("证据 %lld ", (long long)x->number)
                                           : json_sprintf("被告的“%s”", x->name);
     if (label == NULL) return;
     const char *name = json_string_value(label);

@@ -315,7 +315,7 @@ static const char *reason_judge_must_review_loan_term(const struct inputs_for_de
     const struct recalculated_claim *claim = b->claim;
     const json_t                    *elements = b->dispute->court_case.decoded.filing.elements;
     const struct pleaded_declaration declared = pleaded_declaration_read(elements);
-    const int32_t                    pleaded = days_since_1970_or_zero(declared.served_on),
+    const int32_t pleaded = days_since_1970_or_zero(declared.served_on),
                   served = days_since_1970_or_zero(complaint_service_on_borrower(b->dispute));
     if (pleaded != 0 && pleaded != served)
         return "原告所称起诉状副本的送达日期不见于本案的送达记录";

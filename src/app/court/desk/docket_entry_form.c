@@ -389,11 +389,11 @@ static bool may_default_to_today(const struct docket_entry_form *f, const json_t
 
 static void read_entry_date_field(struct form *form, struct docket_form_context *r)
 {
-    const bool    is_hearing = strcmp(r->form->code, "hearing") == 0;
-    const json_t *input = form->body, *on = json_object_get(input, "on");
-    char          text[DATE_TEXT_SIZE];
-    DEFER(json_unref)
-    json_t *today = json_pack("{s:s}", "on", date_encode(r->court_case->today, text));
+    const bool                is_hearing = strcmp(r->form->code, "hearing") == 0;
+    const json_t             *input = form->body, *on = json_object_get(input, "on");
+    char                      text[DATE_TEXT_SIZE];
+    DEFER(json_unref) json_t *today =
+        json_pack("{s:s}", "on", date_encode(r->court_case->today, text));
     if (may_default_to_today(r->form, input) &&
         (on == NULL || (json_is_string(on) && form_trim_whitespace(json_string_bytes(on)).n == 0)))
         form->body = today;
@@ -407,9 +407,9 @@ enum gz_err docket_form_parse_input(const struct docket_entry_form        *f,
                                     const struct docket_form_case_context *c, const json_t *input,
                                     json_t **fields, struct buf *why)
 {
-    struct docket_form_context r = {.form = f, .court_case = c, .entry_date = c->today};
-    DEFER(form_fini)
-    struct form form = {.body = input, .today = c->today, .ctx = &r, .accepts_json_integers = true};
+    struct docket_form_context   r = {.form = f, .court_case = c, .entry_date = c->today};
+    DEFER(form_fini) struct form form = {
+        .body = input, .today = c->today, .ctx = &r, .accepts_json_integers = true};
     read_entry_date_field(&form, &r);
     for (const struct docket_field_spec *m = member_rows; m < member_rows + COUNT_OF(member_rows);
          m++) {
@@ -422,7 +422,7 @@ enum gz_err docket_form_parse_input(const struct docket_entry_form        *f,
     TRY(form_finish_and_report_errors(&form, why));
     const char *hour = json_member_str(form.values, "time");
     json_t     *when = json_sprintf("%sT%s:00.000+08:00", json_member_str(form.values, "on"),
-                                hour[0] == 0 ? "00:00" : hour);
+                                    hour[0] == 0 ? "00:00" : hour);
     TRY(json_put(form.values, "when", when));
     json_object_del(form.values, "on");
     json_object_del(form.values, "time");

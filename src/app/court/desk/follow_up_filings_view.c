@@ -89,8 +89,7 @@ static void add_party_changes(const json_t *parties_json, const json_t *amended,
 {
     static const char *const members[][2] = {
         {"name", "名称"}, {"id_number", "证件号码"}, {"address", "住所地"}, {"phone", "电话"}};
-    DEFER(json_unref)
-    json_t *after =
+    DEFER(json_unref) json_t *after =
         amended == NULL ? NULL : case_participants_apply_amendment(parties_json, amended);
     const json_t *now;
     size_t        i;
@@ -164,10 +163,10 @@ static json_t *freeze_request_assets_json(const struct decoded_suit   *c,
         const struct docket_entry *last = last_freeze_entry_of_asset(&c->status.progress, asset);
         const bool is_done = last != NULL && time_cmp(last->recorded_at, status->received_at) >= 0;
         json_t    *row = JSON_OBJECT_OF(
-               PUT("kind_label", docket_outcome_label(docket_outcome_from_name(asset->kind))),
-               PUT_IF(last != NULL, "until", json_of_date_unless_unset(last->until)),
-               PUT("is_released", docket_entry_has_code(last, DOCKET_BIT(RELEASED))),
-               PUT("is_open", (bool)(!is_done && status->progress.state == COURT_ACCEPTED)));
+            PUT("kind_label", docket_outcome_label(docket_outcome_from_name(asset->kind))),
+            PUT_IF(last != NULL, "until", json_of_date_unless_unset(last->until)),
+            PUT("is_released", docket_entry_has_code(last, DOCKET_BIT(RELEASED))),
+            PUT("is_open", (bool)(!is_done && status->progress.state == COURT_ACCEPTED)));
         (void)json_object_update(row, asset->stored);
         (void)json_array_append_new(list, row);
     }

@@ -48,7 +48,7 @@ const struct issue_outcome *case_award_issue_outcome(const struct case_award_cal
  * finding that the program proposes. RESULT_ABSENT: there is neither, or the topic does not arise
  * in this suit. */
 enum docket_entry_outcome   case_award_finding_on_dispute_topic(
-      const struct case_award_calculation *a, enum loan_dispute_topic topic);
+    const struct case_award_calculation *a, enum loan_dispute_topic topic);
 
 /* The sheet that shows how the award is calculated (award_interest_sheet.h). It is printed as a PDF
  * or appended to a draft judgment. */

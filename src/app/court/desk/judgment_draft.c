@@ -225,9 +225,9 @@ static void add_recorded_repayment_to_draft(const struct recorded_repayment *r,
 {
     const struct repayment_words cause = repayment_review_describe_cause(r);
     struct drafted_repayment     paid = {
-            r->paid.date, r->paid.amount, r->channel,
-            .payer = draft_sanitise_line(pool, pool_copy_string(pool, r->payer)),
-            .cause = bytes_str(pool_copy_string(pool, bytes_str(cause.text)))};
+        r->paid.date, r->paid.amount, r->channel,
+        .payer = draft_sanitise_line(pool, pool_copy_string(pool, r->payer)),
+        .cause = bytes_str(pool_copy_string(pool, bytes_str(cause.text)))};
     if (r->ruling == REPAYMENT_DECLINED) {
         paid.text = draft_sanitise_sentences(pool, r->reason);
         DRAFT_APPEND(pool, out->declined, &paid);

@@ -64,8 +64,7 @@ enum gz_err judgment_obstacles_find(const struct case_with_defendants     *c,
                                     struct judgment_obstacles             *out)
 {
     const struct court_case_progress *progress = &c->decoded.status.progress;
-    DEFER(judgment_obstacle_input_builder_fini)
-    struct judgment_obstacle_input_builder g = {
+    DEFER(judgment_obstacle_input_builder_fini) struct judgment_obstacle_input_builder g = {
         .facts = {.progress = progress, .now = c->desk.now, .missing_inputs = gaps}};
     struct trial_party *parties =
         pool_alloc(&g.pool, (c->decoded.filing.parties.n + 1) * sizeof *parties);

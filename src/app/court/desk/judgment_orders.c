@@ -79,10 +79,10 @@ static const struct suit_object_schema thing_group = DRAFT_GROUP(ordered_collate
 static const struct suit_object_schema terms_group = DRAFT_GROUP(ordered_terms, term_facts);
 static const struct suit_object_schema fee_group = DRAFT_GROUP(ordered_fee, fee_facts);
 static const struct suit_field_schema  order_facts[] = {
-     DRAFT_FACT(judgment_order_facts, GROUP, owed, .group = &terms_group),
-     DRAFT_FACT(judgment_order_facts, GROUP, fee, .group = &fee_group),
-     DRAFT_FACT(judgment_order_facts, LIST, defendants, .group = &defendant_group),
-     DRAFT_FACT(judgment_order_facts, LIST, things, .group = &thing_group),
+    DRAFT_FACT(judgment_order_facts, GROUP, owed, .group = &terms_group),
+    DRAFT_FACT(judgment_order_facts, GROUP, fee, .group = &fee_group),
+    DRAFT_FACT(judgment_order_facts, LIST, defendants, .group = &defendant_group),
+    DRAFT_FACT(judgment_order_facts, LIST, things, .group = &thing_group),
 };
 static const struct suit_object_schema orders_group =
     DRAFT_GROUP(judgment_order_facts, order_facts);

@@ -126,9 +126,9 @@ enum gz_err judgment_questions_read(const struct judgment_questions *list, const
                                     json_t **out, struct buf *why)
 {
     DEFER(form_fini) struct form form = {.body = answers};
-    DEFER(json_unref)
-    json_t *stored = list->stored == NULL ? json_object() : json_deep_copy(list->stored);
-    size_t  asked_n = 0;
+    DEFER(json_unref) json_t    *stored =
+        list->stored == NULL ? json_object() : json_deep_copy(list->stored);
+    size_t asked_n = 0;
     if (answers != NULL && !json_is_object(answers))
         return refuse(why, GZ_MALFORMED, "“待决定的判项”（answers）须为对象");
     POOL_EACH(q, *list) {

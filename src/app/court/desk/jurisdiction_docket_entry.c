@@ -35,8 +35,8 @@ bool court_find_by_name_or_code(const struct court_staff_context *d, const char 
 
 json_t *transfer_target_courts_json(const struct decoded_suit *c)
 {
-    DEFER(json_unref)
-    json_t *rules = json_parse(court_rules_in_force_on(c->desk->court->rules, c->today)->text);
+    DEFER(json_unref) json_t *rules =
+        json_parse(court_rules_in_force_on(c->desk->court->rules, c->today)->text);
     json_t *names = json_array();
     JSON_EACH(row, json_object_get(rules, "courts"))
         if (!json_member_is(row, "code", c->suit->court))
@@ -184,8 +184,7 @@ enum gz_err strike_service_of_jurisdiction_ruling(const struct decoded_suit     
         if (served == NULL || served->index != ruling->index ||
             ruling->code == DOCKET_JURISDICTION_RULED || !e->is_entered || e->index < ruling->index)
             continue;
-        DEFER(json_unref)
-        json_t *members =
+        DEFER(json_unref) json_t *members =
             docket_fields_to_cancel_entry(docket_entry_stored_json(c->status.stored, e));
         struct docket_entry_draft own = *strike;
         own.text = "所送达的裁定已撤销登记";

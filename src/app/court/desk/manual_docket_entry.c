@@ -261,8 +261,7 @@ static enum gz_err attach_pdf_to_existing_entry_or_refuse(struct manual_entry_co
     TRY(attach_pdf_to_entry(e));
     const struct docket_entry stated = docket_entry_decode(known);
     const bool                is_of_appeal = stated.code == DOCKET_APPEAL_DECISION;
-    DEFER(json_unref)
-    json_t *members = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t *members = JSON_OBJECT_OF(
         PUT_IF(is_of_appeal || stated.code == DOCKET_CORRECTING_RULING, "paper_of",
                JSON_OBJECT_OF(PUT("code", e->entry.code), PUT("at", stated.recorded_at))));
     if (is_of_appeal) TRY(add_reading_of_appeal(e, members));
@@ -538,8 +537,8 @@ enum gz_err manual_docket_entry_add_in_transaction(struct court_staff_context   
                                                    const struct staff_action_request *o,
                                                    struct filing_row *out, struct buf *why)
 {
-    DEFER(manual_entry_context_fini)
-    struct manual_entry_context e = {.desk = d, .request = o, .suit = out, .why = why};
+    DEFER(manual_entry_context_fini) struct manual_entry_context e = {
+        .desk = d, .request = o, .suit = out, .why = why};
     assert(o->pdf.n == 0);
     return add_or_strike_manual_entry(&e);
 }
@@ -549,8 +548,8 @@ enum gz_err manual_docket_entry_add_with_hook(struct court_staff_context        
                                               struct docket_entry_hook hook, struct filing_row *out,
                                               struct buf *why)
 {
-    DEFER(manual_entry_context_fini)
-    struct manual_entry_context e = {.desk = d, .request = o, .suit = out, .why = why};
+    DEFER(manual_entry_context_fini) struct manual_entry_context e = {
+        .desk = d, .request = o, .suit = out, .why = why};
     TRY(stage_uploaded_pdf(&e));
     DB_BEGIN(d->db);
     TRY(add_or_strike_manual_entry(&e));

@@ -217,8 +217,8 @@ static enum gz_err add_mediation_effective_date_to_docket(
     const struct mediation_issuance_context *x)
 {
     DEFER(filing_row_fini) struct filing_row suit = {0};
-    DEFER(json_unref)
-    json_t *entry_fields = JSON_OBJECT_OF(PUT("code", "effective"), PUT("on", x->mediation->on));
+    DEFER(json_unref) json_t                *entry_fields =
+        JSON_OBJECT_OF(PUT("code", "effective"), PUT("on", x->mediation->on));
     const struct staff_action_request order = {
         "docket", x->reference, .text = BYTES_LIT("各方同意在调解协议上签名后即生效"),
         .docket_fields = entry_fields};
@@ -247,8 +247,7 @@ enum gz_err mediation_statement_issue(struct court_staff_context *d, struct byte
                       "条款与原告申请的方案不同：请由原告重新申请，或先登记原告当庭同意");
     struct paper_reasons reasons;
     TRY(paper_reasons_decode(m->form.body, &reasons, why));
-    DEFER(json_unref)
-    json_t *entry_fields =
+    DEFER(json_unref) json_t *entry_fields =
         JSON_OBJECT_OF(PUT("code", "decision"), PUT("result", "mediation"), PUT("on", m->on),
                        PUT_IF(reason[0] != 0, "reason", reason),
                        PUT(PAPER_REASON_KEY, (const char *)reasons.for_paper));

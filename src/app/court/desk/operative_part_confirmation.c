@@ -126,8 +126,8 @@ enum gz_err decision_document_load_from_case(const struct decoded_suit  *c,
     const struct case_decision       d = list.result == RESULT_UPHELD ? list.orders : list.title;
     const struct docket_entry       *paper =
         list.result == RESULT_UPHELD
-                  ? d.paper
-                  : docket_find_entry_with_decision_pdf(c->status.stored, docket);
+            ? d.paper
+            : docket_find_entry_with_decision_pdf(c->status.stored, docket);
     const char *obstacle = case_operative_part_why_not_confirmable(c);
     if (obstacle != NULL) return refuse(why, GZ_CONFLICT, obstacle);
     const enum gz_err e = case_docket_file_read(c, docket_entry_file_hash(paper), SIZE_MAX, &pdf);
@@ -399,9 +399,8 @@ enum gz_err operative_part_store(const struct decoded_suit             *c,
                                  const struct validated_operative_part *p, struct filing_row *suit)
 {
     DEFER(wiped_buf_fini) struct buf file = {0};
-    DEFER(json_unref)
-    json_t *json = operative_part_to_json(&p->part),
-           *members = operative_part_docket_fields(&p->part);
+    DEFER(json_unref) json_t        *json = operative_part_to_json(&p->part),
+                             *members = operative_part_docket_fields(&p->part);
     const struct court_staff_context *d = c->desk;
     char                              now[TIME_TEXT_SIZE];
     if (json == NULL || members == NULL) return GZ_MEMORY;

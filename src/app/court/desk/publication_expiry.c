@@ -23,8 +23,7 @@ static bool has_expired(const struct docket *d, const struct docket_entry *e, st
 static enum gz_err add_service(struct filing_row *suit, json_t *status,
                                const struct docket_entry *service, struct time now)
 {
-    DEFER(json_unref)
-    json_t *fields = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t *fields = JSON_OBJECT_OF(
         PUT("when", beijing_midnight(service->on)), PUT("published_on", service->published_on),
         PUT("way", service_method_name(SERVICE_PUBLICATION)), PUT("entered", json_true()),
         PUT_IF(service->party > 0, "party", json_integer(service->party)),

@@ -237,8 +237,7 @@ static enum gz_err transfer_by_jurisdiction_ruling(struct staff_action_context *
     return d->extra_fields == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-static enum gz_err action_transfer_filing(struct staff_action_context *d,
-                                          enum court_filing_state)
+static enum gz_err action_transfer_filing(struct staff_action_context *d, enum court_filing_state)
 {
     if (d->filing->state == COURT_ACCEPTED) return transfer_by_jurisdiction_ruling(d);
     if (d->filing->state != COURT_RECEIVED && d->filing->state != COURT_SUPPLEMENT_DUE)
@@ -371,8 +370,8 @@ static enum gz_err strike_entries_of_replaced_defendant(struct staff_action_cont
     TRY(docket_decode(d->status, &docket));
     DOCKET_EACH(e, &docket) {
         if (reasons[e->code] == NULL || e->party != position) continue;
-        DEFER(json_unref)
-        json_t *members = docket_fields_to_cancel_entry(docket_entry_stored_json(d->status, e));
+        DEFER(json_unref) json_t *members =
+            docket_fields_to_cancel_entry(docket_entry_stored_json(d->status, e));
         const struct docket_entry_draft strike = {.by = d->entry.by,
                                                   .code = "struck",
                                                   .at = d->desk->now,
@@ -595,9 +594,8 @@ static enum gz_err perform_action_in_transaction(struct court_staff_context     
     (void)snprintf(text, sizeof text, "%.*s", (int)o->text.n, (const char *)o->text.p);
     TRY(staff_find_accessible_filing(d, o->reference, out, why));
     TRY(check_filing_unchanged(d, o, out, why));
-    DEFER(json_unref) json_t *status = filing_status_load(out);
-    DEFER(staff_action_context_fini)
-    struct staff_action_context x = {
+    DEFER(json_unref) json_t                                    *status = filing_status_load(out);
+    DEFER(staff_action_context_fini) struct staff_action_context x = {
         .desk = d, .request = o, .filing = out, .status = status, .why = why, .uploaded_pdf = pdf};
     if (status == NULL) return GZ_CORRUPT;
     x.entry = (struct docket_entry_draft){.at = d->now, .text = text[0] == 0 ? NULL : text};
@@ -621,7 +619,7 @@ static enum gz_err check_action_paper(const struct court_staff_context  *d,
 {
     DEFER(decision_paper_fini) struct decision_paper paper = {0};
     const struct expected_paper                      step = {
-                             strcmp(o->action, "notice") == 0 ? DOCKET_NOTICE : DOCKET_REFUSED,
+        strcmp(o->action, "notice") == 0 ? DOCKET_NOTICE : DOCKET_REFUSED,
         filed->parent_filing_id != 0 ? RESULT_UNKNOWN : RESULT_ABSENT, .reason = o->paper_reason};
     TRY(court_paper_read(o->pdf, &paper, why));
     TRY(court_paper_check(d, filed, step, &paper, why));

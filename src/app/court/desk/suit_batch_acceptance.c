@@ -463,14 +463,14 @@ static enum gz_err foresee_left_out_suit(void *ctx, size_t i)
 
 static enum gz_err write_left_out_suit(void *ctx, size_t i)
 {
-    static const char *const         reasons[] = {[BATCH_WARNED] = "核对有提示",
-                                                  [BATCH_SUPPLEMENTED] = "补正过，须审查补正是否符合要求",
-                                                  [BATCH_WITHOUT_EVIDENCE] = "未提交证据",
-                                                  [BATCH_UNVERIFIED] = "证据尚未核验或核对完毕",
-                                                  [BATCH_REQUEST_PENDING] = "原告另有申请待处理",
-                                                  [BATCH_ENTRIES_LOST] = "有流程节点待补登",
-                                                  [BATCH_CHANGED] = "抽样后有变更",
-                                                  [BATCH_TOO_FEW] = "该申请人无提示的申请不足 5 件"};
+    static const char *const reasons[] = {[BATCH_WARNED] = "核对有提示",
+                                          [BATCH_SUPPLEMENTED] = "补正过，须审查补正是否符合要求",
+                                          [BATCH_WITHOUT_EVIDENCE] = "未提交证据",
+                                          [BATCH_UNVERIFIED] = "证据尚未核验或核对完毕",
+                                          [BATCH_REQUEST_PENDING] = "原告另有申请待处理",
+                                          [BATCH_ENTRIES_LOST] = "有流程节点待补登",
+                                          [BATCH_CHANGED] = "抽样后有变更",
+                                          [BATCH_TOO_FEW] = "该申请人无提示的申请不足 5 件"};
     const struct batch_list_builder *c = ctx;
     const struct left_out_suit      *one = left_out_suit_at(c, i);
     json_t                          *row = NULL;

@@ -383,8 +383,8 @@ static enum gz_err write_task_row_for_joint_hearing(const struct decoded_suit *c
     const struct date on = stage >= HEARING_STAGE_JUDGED
                                ? docket_entry_event_date(docket_find_current_judgment(docket))
                                : docket_find_last_dated_hearing(docket)->occurs_on;
-    DEFER(json_unref)
-    json_t *row = JSON_OBJECT_OF(PUT("group", hearing_stage_name(stage)), PUT("on", on));
+    DEFER(json_unref) json_t *row =
+        JSON_OBJECT_OF(PUT("group", hearing_stage_name(stage)), PUT("on", on));
     return case_task_serialise_for_cache(case_summary, row, out);
 }
 
@@ -403,9 +403,8 @@ static enum gz_err write_task_row_before_hearing(const struct decoded_suit *c, j
     TRY(pretrial_steps_find(c, &steps));
     json_t *due = pretrial_steps_json(&steps);
     if (due == NULL) return GZ_OK;
-    DEFER(json_unref)
-    json_t *row = JSON_OBJECT_OF(PUT("group", "pretrial"), PUT("on", registration_day(&c->status)),
-                                 PUT("pretrial", due));
+    DEFER(json_unref) json_t *row = JSON_OBJECT_OF(
+        PUT("group", "pretrial"), PUT("on", registration_day(&c->status)), PUT("pretrial", due));
     return case_task_serialise_for_cache(case_summary, row, out);
 }
 
@@ -498,8 +497,8 @@ static enum gz_err precache_all_list_rows_of_suit(struct suit_list_context *l, i
 enum gz_err listed_suits_fill_cache(const struct court *c, struct db *db, uint64_t until,
                                     uint64_t *change_position)
 {
-    DEFER(suit_list_context_fini)
-    struct suit_list_context today = {.desk = {.court = c, .db = db, .now = clock_now()}};
+    DEFER(suit_list_context_fini) struct suit_list_context today = {
+        .desk = {.court = c, .db = db, .now = clock_now()}};
     DEFER(suit_list_context_fini) struct suit_list_context tomorrow = {.desk = today.desk};
     tomorrow.desk.now = time_add_s(today.desk.now, DAY_S);
     TRY(filing_list_index_update(c->index, db));

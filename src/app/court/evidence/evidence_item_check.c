@@ -29,9 +29,9 @@ static json_t *disclosed_fields_json(const struct verify_report *r)
 {
     json_t *fields = json_object();
     for (size_t i = 0; i < r->disclosures_n; i++) {
-        const struct disclosure *d = &r->disclosures[i];
-        DEFER(json_unref)
-        json_t *value = json_loadb((const char *)d->value.p, d->value.n, JSON_DECODE_ANY, NULL);
+        const struct disclosure  *d = &r->disclosures[i];
+        DEFER(json_unref) json_t *value =
+            json_loadb((const char *)d->value.p, d->value.n, JSON_DECODE_ANY, NULL);
         if (json_is_string(value))
             (void)json_object_setn(fields, (const char *)d->name.p, d->name.n, value);
     }
@@ -71,9 +71,9 @@ static json_t *certified_record_id_json(const struct verified_certificate *c)
 
 static json_t *cited_record_json(const struct verified_certificate *c)
 {
-    const struct fixing f = report_fixing(&c->report);
-    DEFER(json_unref)
-    json_t *days = evidence_result_proves_unaltered(c->result) ? recording_delay_to_json(&f) : NULL;
+    const struct fixing       f = report_fixing(&c->report);
+    DEFER(json_unref) json_t *days =
+        evidence_result_proves_unaltered(c->result) ? recording_delay_to_json(&f) : NULL;
     json_t *record = json_pack(
         "{s:s, s:o*, s:O*, s:O*, s:o*}", "result", evidence_result_name(c->result), "id",
         certified_record_id_json(c), "happened", json_object_get(days, "happened"), "fixed",

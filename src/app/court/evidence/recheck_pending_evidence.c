@@ -144,8 +144,8 @@ static enum gz_err recheck_and_store_evidence(struct filing_with_pending_evidenc
 enum gz_err pending_evidence_recheck_all(const struct court *c, struct db *db)
 {
     for (int64_t after = 0;;) {
-        DEFER(filing_with_pending_evidence_fini)
-        struct filing_with_pending_evidence w = {.court = c, .db = db};
+        DEFER(filing_with_pending_evidence_fini) struct filing_with_pending_evidence w = {
+            .court = c, .db = db};
         enum gz_err e = filing_row_next_with_evidence_to_verify(db, after, &w.filed);
         if (e == GZ_MISSING) return GZ_OK;
         TRY(e);

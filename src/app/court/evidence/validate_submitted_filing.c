@@ -216,8 +216,8 @@ static enum gz_err check_evidence_numbers_unused(const json_t                   
     for (size_t i = 0; i < f->filing.evidence_n; i++) {
         const struct json_location entry = {.parent = &list, .index = i};
         const struct json_location at = {.parent = &entry, .name = BYTES_LIT("number")};
-        DEFER(json_unref)
-        json_t *item = json_pack("{s:I}", "number", (json_int_t)f->filing.evidence[i].number);
+        DEFER(json_unref) json_t  *item =
+            json_pack("{s:I}", "number", (json_int_t)f->filing.evidence[i].number);
         if (find_evidence_with_same_number(json_object_get(status, "evidence"), item) == NULL)
             continue;
         TRY(filing_errors_add(&f->defects, &at, "number_twice",
@@ -230,8 +230,8 @@ static enum gz_err check_evidence_numbers_unused(const json_t                   
  * filing in the same request, and then has no status yet. */
 static enum gz_err check_suit_allows_filing_kind(struct filing_with_validation_results *f)
 {
-    DEFER(json_unref)
-    json_t *status = f->related_suit.id == 0 ? NULL : filing_status_load(&f->related_suit);
+    DEFER(json_unref) json_t *status =
+        f->related_suit.id == 0 ? NULL : filing_status_load(&f->related_suit);
     DEFER(court_progress_fini) struct court_case_progress progress = {.state = COURT_RECEIVED};
     char                                                  kind[FILING_CODE_MAX + 1];
     (void)snprintf(kind, sizeof kind, "%.*s", (int)f->filing.kind.n,

@@ -61,8 +61,8 @@ static enum gz_err add_verified_or_pending_item(void *ctx, const struct filed_ev
 enum gz_err filed_evidence_verify(const struct court_staff_context *d, const struct filing_row *f,
                                   const struct filing_content *filing, json_t **out)
 {
-    DEFER(filed_evidence_reader_fini)
-    struct filed_evidence_reader x = {.db = d->db, .filing_id = f->id, .results = json_array()};
+    DEFER(filed_evidence_reader_fini) struct filed_evidence_reader x = {
+        .db = d->db, .filing_id = f->id, .results = json_array()};
     TRY(court_filer_load_by_id(d->court, d->db, f->filer_id, &x.filer));
     x.verifier_error = evidence_verifier_init(d->court, &x.verifier);
     x.verifier.wait_left_ms = 0;

@@ -226,8 +226,7 @@ static void describe_defendant_document(struct document_list_builder *x, const j
                        document_is_hidden_from_co_defendants(x->party_case, defendant_paper);
     if (defendant_paper == NULL) return;
     DEFER(json_unref) json_t *label = submitted_document_labelled_title(defendant_paper);
-    DEFER(json_unref)
-    json_t *title =
+    DEFER(json_unref) json_t *title =
         json_pack("s+", json_string_value(label), defendant_paper->is_certificate ? ".gzcert" : "");
     if (title != NULL) p->title = pool_copy_string(&x->out->pool, json_string_bytes(title));
 }
@@ -374,8 +373,7 @@ enum gz_err case_file_documents_read(const struct case_with_defendants *c,
 {
     const struct filed_party *plaintiff =
         filing_content_first_party(&c->decoded.filing, CASE_PLAINTIFF);
-    DEFER(document_list_builder_fini)
-    struct document_list_builder x = {
+    DEFER(document_list_builder_fini) struct document_list_builder x = {
         c, out, plaintiff == NULL ? 0 : plaintiff->position,
         .registered_ms = suit_registration_time_ms(&c->decoded.status.progress.docket)};
     out->stored = json_array();

@@ -69,7 +69,7 @@ static struct bytes strip_number_prefix(struct bytes title)
 {
     const size_t n = strlen("01_");
     const bool   has_number = title.n > n + title_extension(title).n && isdigit(title.p[0]) &&
-                            isdigit(title.p[1]) && title.p[2] == '_';
+                              isdigit(title.p[1]) && title.p[2] == '_';
     return has_number ? bytes_slice(title, n, title.n) : title;
 }
 

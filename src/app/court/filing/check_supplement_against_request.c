@@ -73,7 +73,7 @@ static void check_replaced_evidence(const struct supplement_comparison_input *in
             filing_content_evidence_item(in->suit_before, item->number);
         const struct filed_document file = {.name = item->name, .sm3 = item->sm3};
         const bool                  is_new = is_new_file(in, item->sm3);
-        const bool                  is_other = old != NULL && (strcmp(old->sm3, item->sm3) != 0 ||
+        const bool is_other = old != NULL && (strcmp(old->sm3, item->sm3) != 0 ||
                                               strcmp(old->certificate, item->certificate) != 0);
         if (old == NULL && is_new)
             improve_defect_check_result(check, SUPPLEMENT_UNCHECKED,
@@ -283,10 +283,10 @@ static enum gz_err report_whether_defect_was_fixed(const struct supplement_compa
                                                    const char *code, json_t *items,
                                                    size_t *received_count)
 {
-    static const char *const       results[][2] = {[SUPPLEMENT_MISSING] = {"missing", "未提交"},
-                                                   [SUPPLEMENT_UNCHECKED] = {"unchecked", "无法核对"},
-                                                   [SUPPLEMENT_RECEIVED] = {"came", "已提交"}};
-    DEFER(json_unref) json_t      *files = json_array();
+    static const char *const  results[][2] = {[SUPPLEMENT_MISSING] = {"missing", "未提交"},
+                                              [SUPPLEMENT_UNCHECKED] = {"unchecked", "无法核对"},
+                                              [SUPPLEMENT_RECEIVED] = {"came", "已提交"}};
+    DEFER(json_unref) json_t *files = json_array();
     struct defect_fix_check_result f = {.files = files};
     check_supplement_fixes_defect(in, code, &f);
     *received_count += f.result == SUPPLEMENT_RECEIVED;
@@ -317,8 +317,8 @@ enum gz_err supplement_compare_with_request(const struct supplement_comparison_i
                                             json_t                                  **out)
 {
     DEFER(json_unref) json_t *items = json_array();
-    char   summary[NOTE_SIZE] = "平台未记录当时要求补正的项目，未核对";
-    size_t came = 0;
+    char                      summary[NOTE_SIZE] = "平台未记录当时要求补正的项目，未核对";
+    size_t                    came = 0;
     JSON_EACH(code, in->reason_codes)
         if (json_is_string(code))
             TRY(report_whether_defect_was_fixed(in, json_string_value(code), items, &came));

@@ -276,8 +276,7 @@ static enum gz_err queue_lost_docket_entry_for_review(
     struct db *db, const struct filing_row *f, const struct docket_entry_lost_in_restore *step)
 {
     DEFER(lost_docket_entry_fini) struct lost_docket_entry t = {.filed_id = f->id};
-    DEFER(json_unref)
-    json_t *row_json =
+    DEFER(json_unref) json_t                              *row_json =
         json_pack("{s:O, s:b, s:O*, s:O*}", "entry", step->stored, "moves", step->changes_state,
                   "supplement", step->supplement, "court", step->court);
     char *text = row_json == NULL ? NULL : json_dumps(step->stored, JSON_COMPACT | JSON_SORT_KEYS);
@@ -581,8 +580,7 @@ enum gz_err lost_docket_entry_reenter_or_reject(struct court_staff_context      
                                                 const struct staff_action_request *request,
                                                 struct filing_row *out, struct buf *why)
 {
-    DEFER(lost_docket_entry_review_fini)
-    struct lost_docket_entry_review d = {
+    DEFER(lost_docket_entry_review_fini) struct lost_docket_entry_review d = {
         .desk = desk, .request = request, .filing = out, .why = why};
     const bool is_true = strcmp(request->action, "enter") == 0;
     DB_BEGIN(desk->db);

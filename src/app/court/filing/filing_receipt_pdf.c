@@ -101,9 +101,9 @@ enum gz_err filing_receipt_pdf(const struct court_staff_context *d, const struct
 {
     const struct bytes text =
         court_rules_in_force_on(d->court->rules, date_in_beijing(d->now))->text;
-    DEFER(json_unref) json_t *rules = json_parse(text);
-    DEFER(filing_content_fini)
-    struct filing_content line = {0}; /* the filing as first submitted, without later supplements */
+    DEFER(json_unref) json_t                        *rules = json_parse(text);
+    DEFER(filing_content_fini) struct filing_content line = {
+        0}; /* the filing as first submitted, without later supplements */
     DEFER(decoded_suit_fini) struct decoded_suit c = {0};
     DEFER(buf_fini) struct buf                   description = {0};
     const json_t                                *labels = json_object_get(rules, "labels");

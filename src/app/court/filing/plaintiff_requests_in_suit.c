@@ -101,8 +101,8 @@ static enum gz_err strike_request_from_docket(struct request_ruling_context *r)
     TRY(docket_decode(r->status, &d));
     DOCKET_EACH(entry, &d) {
         if (entry->actor != BY_FILER || strcmp(entry->text, r->request->reference) != 0) continue;
-        DEFER(json_unref)
-        json_t *more = docket_fields_to_cancel_entry(docket_entry_stored_json(r->status, entry));
+        DEFER(json_unref) json_t *more =
+            docket_fields_to_cancel_entry(docket_entry_stored_json(r->status, entry));
         const struct docket_entry_draft e = {.by = r->ruling->by,
                                              .code = "struck",
                                              .at = r->ruling->at,
@@ -141,8 +141,7 @@ enum gz_err suit_request_apply_ruling(const struct court *c, struct db *db,
                                       const struct filing_row         *request,
                                       const struct docket_entry_draft *ruling)
 {
-    DEFER(request_ruling_context_fini)
-    struct request_ruling_context r = {
+    DEFER(request_ruling_context_fini) struct request_ruling_context r = {
         .desk = {.court = c, .db = db}, .request = request, .ruling = ruling};
     TRY(filing_row_get_by_id(db, request->parent_filing_id, &r.suit));
     if (request->state == COURT_ACCEPTED && bytes_eq(bytes_str(request->kind), withdrawal)) {

@@ -354,16 +354,15 @@ static enum gz_err store_new_filing(struct filing_intake_context *t, struct time
      * that is not the court that the filer addressed. */
     if (t->row.parent_filing_id != 0 && t->row.state == COURT_RECEIVED)
         memcpy(t->row.court, t->checked.related_suit.court, sizeof t->row.court);
-    DEFER(json_unref)
-    json_t *status =
+    DEFER(json_unref) json_t *status =
         filing_status_new(&t->row, buf_bytes(&receipt), json_incref(t->checked.evidence));
     const struct evidence_results_with_report evidence = {t->checked.evidence,
                                                           buf_bytes(&t->checked.report)};
     char                                      when[TIME_TEXT_SIZE];
     struct docket_entry_draft                 e = {
-                        .by = BY_PLATFORM,
-                        .code = court_filing_state_name(t->row.state),
-                        .at = now,
+        .by = BY_PLATFORM,
+        .code = court_filing_state_name(t->row.state),
+        .at = now,
     };
     if (has_receipt_from_before_restore(t))
         e.when = time_encode(t->filer_status_copy.received_at, BEIJING_MINUTES, when);

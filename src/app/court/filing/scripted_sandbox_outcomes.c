@@ -33,14 +33,8 @@ struct sandbox_script_step {
     const char              *fields_json; /* the entry's fields as JSON; NULL: none */
     int days; /* days from today to the entry's deadline or hearing; 0: no date */
 };
-#define ACCEPTED                                                                                   \
-    {                                                                                              \
-        "accepted", FOR_NOBODY, "{\"result\":\"ordinary\"}", 0                                     \
-    }
-#define PLAIN(code, whom)                                                                          \
-    {                                                                                              \
-        code, whom, NULL, 0                                                                        \
-    }
+#define ACCEPTED          {"accepted", FOR_NOBODY, "{\"result\":\"ordinary\"}", 0}
+#define PLAIN(code, whom) {code, whom, NULL, 0}
 
 static const struct sandbox_script_step accept[] = {ACCEPTED, {0}};
 static const struct sandbox_script_step unpaid[] = {
@@ -147,11 +141,11 @@ static enum gz_err assign_case_number(const struct decoded_suit *c)
                             ? 0
                             : (int64_t)court_fee_for_claim_amount(money_fen(amount)).full_fee;
     json_t       *given = json_pack(
-              "{s:o, s:{s:s, s:o, s:o, s:s}}", "case_number",
-              json_sprintf("（%d）%s民初%lld号", c->today.year, c->suit->court, (long long)c->suit->id),
-              "fee", "amount", money_encode(money_of_fen(due), fee), "due_by",
-              json_of_date(date_of_days(date_to_days(c->today) + FEE_DAYS)), "payment_code",
-              json_sprintf("9999%012lld", (long long)c->suit->id), "paid", "0.00");
+        "{s:o, s:{s:s, s:o, s:o, s:s}}", "case_number",
+        json_sprintf("（%d）%s民初%lld号", c->today.year, c->suit->court, (long long)c->suit->id),
+        "fee", "amount", money_encode(money_of_fen(due), fee), "due_by",
+        json_of_date(date_of_days(date_to_days(c->today) + FEE_DAYS)), "payment_code",
+        json_sprintf("9999%012lld", (long long)c->suit->id), "paid", "0.00");
     return json_object_update_new(c->status.stored, given) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

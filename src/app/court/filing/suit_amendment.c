@@ -34,8 +34,8 @@ static enum gz_err add_defendant_changes_to_docket(const json_t *before, const j
     DEFER(json_unref) json_t *after = case_participants_apply_amendment(before, amended);
     if (after == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < json_array_size(after); i++) {
-        DEFER(json_unref)
-        json_t *more = json_pack("{s:I, s:b}", "party", (json_int_t)i + 1, DOCKET_ENTERED, 1);
+        DEFER(json_unref) json_t *more =
+            json_pack("{s:I, s:b}", "party", (json_int_t)i + 1, DOCKET_ENTERED, 1);
         const struct docket_entry_draft e = {
             .by = cause->by,
             .code = defendant_joined_or_dropped_code(before, after, amended, i),

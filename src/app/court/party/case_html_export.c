@@ -89,8 +89,8 @@ static enum gz_err add_case_documents(struct case_html_builder *f)
     if (f->defendant == NULL) list = f->party_case->decoded.filing.documents;
     else TRY(list_documents_open_to_defendant(f->party_case, f->defendant, &pool, &list));
     POOL_EACH(one, list) {
-        DEFER(case_html_attachment_fini)
-        struct case_html_attachment item = {"文书", one - list.all + 1, .title = one->name};
+        DEFER(case_html_attachment_fini) struct case_html_attachment item = {
+            "文书", one - list.all + 1, .title = one->name};
         TRY(suit_file_read_by_sm3(f->party_case, bytes_str(one->sm3), &item.content));
         TRY(embed_or_omit_attachment(f, &item));
     }
@@ -101,8 +101,8 @@ static enum gz_err add_plaintiff_evidence(struct case_html_builder         *f,
                                           const struct filed_evidence_item *filed)
 {
     const struct bytes certificate = bytes_str(filed->certificate);
-    DEFER(case_html_attachment_fini)
-    struct case_html_attachment item = {"原告证据", filed->number, .title = filed->name};
+    DEFER(case_html_attachment_fini) struct case_html_attachment item = {"原告证据", filed->number,
+                                                                         .title = filed->name};
     if (f->defendant != NULL &&
         evidence_is_hidden_from_defendant(f->party_case, f->defendant, filed))
         return list_omitted_attachment(f, &item, "含有他人的身份信息，请到法院查阅");
@@ -118,10 +118,9 @@ static enum gz_err add_defendant_document(struct case_html_builder *f, const cha
     DEFER(json_unref) json_t  *title = submitted_document_labelled_title(p);
     DEFER(buf_fini) struct buf why = {0};
     if (title == NULL) return GZ_MEMORY;
-    DEFER(case_html_attachment_fini)
-    struct case_html_attachment item = {group, p->machine_state.number,
-                                        .title = json_string_value(title),
-                                        .is_certificate = p->is_certificate};
+    DEFER(case_html_attachment_fini) struct case_html_attachment item = {
+        group, p->machine_state.number, .title = json_string_value(title),
+        .is_certificate = p->is_certificate};
     if (p->file.size > self_checking_page_room(&f->page))
         return list_omitted_attachment(f, &item, TOO_LARGE);
     TRY(defendant_file_read(&f->party_case->desk, p, &item.content));
@@ -213,9 +212,8 @@ enum gz_err case_html_write(const struct case_with_defendants *c, const struct c
     DEFER(buf_fini) struct buf title = {0}, policy = {0};
     const struct bank         *records = c->desk.court->records;
     TRY(buf_addf(&title, "%s案件材料%c", c->decoded.status.case_number, 0));
-    DEFER(case_html_builder_fini)
-    struct case_html_builder f = {c, d,
-                                  .page = {(const char *)title.p, .is_public_download = d != NULL}};
+    DEFER(case_html_builder_fini) struct case_html_builder f = {
+        c, d, .page = {(const char *)title.p, .is_public_download = d != NULL}};
     TRY(add_case_cover(&f));
     TRY(add_chain_member_names(&f));
     TRY(add_verification_report(&f));

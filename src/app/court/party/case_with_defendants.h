@@ -66,7 +66,7 @@ struct case_with_defendants {
 enum gz_err case_with_defendants_load(struct case_with_defendants      *c,
                                       const struct court_staff_context *d, int64_t suit_id);
 void        case_with_defendants_fini(
-           struct case_with_defendants *c); /* Frees its contents. Use with DEFER. */
+    struct case_with_defendants *c); /* Frees its contents. Use with DEFER. */
 /* Replaces the court context (user, time, database session) of an already loaded case. */
 void case_set_user_time_and_database(struct case_with_defendants      *c,
                                      const struct court_staff_context *d);

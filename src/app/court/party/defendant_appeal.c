@@ -80,8 +80,7 @@ static enum gz_err strike_entries_declaring_decision_final(const struct decoded_
 {
     DOCKET_EACH(e, &c->status.progress.docket) {
         if (e->code != DOCKET_EFFECTIVE) continue;
-        DEFER(json_unref)
-        json_t *members =
+        DEFER(json_unref) json_t *members =
             docket_fields_to_cancel_entry(docket_entry_stored_json(c->status.stored, e));
         const struct docket_entry_draft strike = {by, docket_code_name(DOCKET_STRUCK), c->desk->now,
                                                   .text = "当事人已上诉，裁判尚未生效",

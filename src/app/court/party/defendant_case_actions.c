@@ -278,7 +278,7 @@ static enum gz_err generate_new_document_pdf(struct defendant_action_context *a)
                                          .signed_in_with_code = a->request->used_access_code,
                                          .at = a->desk->now};
     const enum gz_err              e = defendant_document_generate_pdf(
-                     a->party_case, a->defendant, &a->parsed.paper, &by, &a->new_document.printed);
+        a->party_case, a->defendant, &a->parsed.paper, &by, &a->new_document.printed);
     return e != GZ_MISSING
                ? e
                : refuse(a->why, GZ_IO, "法院的系统缺少字体，无法生成文书，材料未提交：请联系法院");
@@ -399,8 +399,7 @@ static enum gz_err store_submitted_document(const struct defendant_action_contex
     TRY(upload_link_to_filing(d->db, p.file.id, a->party_case->suit.id));
     TRY(court_receipt_put_on_chain(d->court, d->db, &a->party_case->suit, p.receipt_id,
                                    a->new_document.receipt));
-    DEFER(json_unref)
-    json_t *stored =
+    DEFER(json_unref) json_t *stored =
         json_pack("{s:O, s:b, s:b, s:s, s:s%, s:s, s:s}", "content", a->parsed.content,
                   "is_on_paper", p.is_hard_copy, "is_by_general_agent", is_by_general_agent(a),
                   "by", p.submitted_by, "receipt", (const char *)receipt.p, receipt.n, "receipt_id",
@@ -567,8 +566,7 @@ enum gz_err defendant_action_run(const struct court_staff_context      *d,
                                  const struct defendant_action_request *o,
                                  int64_t *new_document_number, struct buf *why)
 {
-    DEFER(defendant_action_context_fini)
-    struct defendant_action_context a = {
+    DEFER(defendant_action_context_fini) struct defendant_action_context a = {
         .desk = d, .request = o, .why = why, .party_case = o->loaded_case};
     TRY(defendant_event_parse_from_request(d, o->body, &a.parsed, why));
     if (a.parsed.content != NULL) TRY(prepare_submitted_document(&a));

@@ -17,7 +17,7 @@ enum gz_err defendant_draft_read(const struct case_with_defendants *c, int party
 {
     DEFER(buf_fini) struct buf sealed = {0};
     const enum gz_err          e = defendant_draft_get(
-                 c->desk.db, (struct defendant_row_key){c->suit.id, party_position}, &sealed);
+        c->desk.db, (struct defendant_row_key){c->suit.id, party_position}, &sealed);
     if (e == GZ_OK)
         return case_decrypt_party_json(c, "draft", party_position, buf_bytes(&sealed), out);
     if (e != GZ_MISSING) return e;

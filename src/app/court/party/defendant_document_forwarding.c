@@ -304,8 +304,7 @@ enum gz_err docket_add_decision_on_defendant_request(struct case_with_defendants
     const char *subject_label = p->machine_state.kind == PARTY_PAPER_APPEAL
                                     ? "逾期上诉"
                                     : party_request_kind_label(p->content.request_kind);
-    DEFER(json_unref)
-    json_t *more =
+    DEFER(json_unref) json_t *more =
         json_pack("{s:i, s:I, s:s, s:s+, s:b}", "party", party_position, "paper",
                   (json_int_t)p->machine_state.number, "result",
                   is_granted ? "request_granted" : "request_refused", "text", subject_label,
@@ -324,9 +323,9 @@ enum gz_err docket_add_decision_on_defendant_request(struct case_with_defendants
 enum gz_err docket_add_extension_of_time_to_answer(struct case_with_defendants *c,
                                                    int party_position, struct date until)
 {
-    DEFER(json_unref)
-    json_t *more = json_pack("{s:i, s:s, s:o, s:b}", "party", party_position, "result",
-                             ANSWER_EXTENDED, "until", json_of_date(until), DOCKET_ENTERED, true);
+    DEFER(json_unref) json_t *more =
+        json_pack("{s:i, s:s, s:o, s:b}", "party", party_position, "result", ANSWER_EXTENDED,
+                  "until", json_of_date(until), DOCKET_ENTERED, true);
     if (more == NULL) return GZ_MEMORY;
     return add_docket_entry(c, &(struct docket_entry_draft){.by = BY_JUDGE,
                                                             .code = docket_code_name(DOCKET_NOTICE),

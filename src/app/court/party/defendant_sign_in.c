@@ -23,7 +23,7 @@ enum { NUMBER_SIZE = 72 };
 #define NO_CASE   "未找到您的案件：请核对案号，或拨打 12368 查询"
 #define NO_TICKET "身份核验已过期：请重新输入案号并核验身份"
 #define NO_CODE                                                                                    \
-    "案号、证件号码或访问码有误：请核对。"                                       \
+    "案号、证件号码或访问码有误：请核对。"                                                         \
     "连续输错 5 次后，访问码失效，请联系法院或拨打 12368"
 
 struct hash party_id_number_hash(const struct court *c, struct bytes id_number)
@@ -188,8 +188,7 @@ enum gz_err party_sign_in_ticket_issue(const struct court_staff_context *d, cons
     DEFER(wiped_buf_fini) struct buf           text = {0}, sealed = {0};
     const char *fault = sign_in_ticket_validate_request(body, d->now);
     if (fault != NULL) return refuse(why, GZ_MALFORMED, fault);
-    DEFER(json_unref)
-    json_t *holder =
+    DEFER(json_unref) json_t *holder =
         json_pack("{s:O, s:O, s:O*}", "number", json_object_get(body, "number"), "firms",
                   json_object_get(body, "firms"), "about", json_object_get(body, "about"));
     if (holder == NULL) return GZ_MEMORY;
@@ -303,9 +302,8 @@ static enum gz_err sign_in_with_code(const struct court_staff_context *d, const 
     TRY(form_read(&form, fields, why));
     const struct party_sign_in_ticket ticket = {
         .id_number = json_member_bytes(form.values, "number"), .state = TICKET_ACCESS_CODE};
-    DEFER(json_unref)
-    json_t *holder = json_pack("{s:O, s:b}", "number", json_object_get(form.values, "number"),
-                               "has_used_code", true);
+    DEFER(json_unref) json_t *holder = json_pack(
+        "{s:O, s:b}", "number", json_object_get(form.values, "number"), "has_used_code", true);
     TRY(find_case_of_ticket_holder(d, &ticket, json_member_bytes(form.values, "case_number"), &of));
     TRY(hash_access_code(d->court, &of, json_member_str(form.values, "code"), &typed));
     /* The code is also looked up before the transaction, so that a request for a person without a

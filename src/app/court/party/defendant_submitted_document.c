@@ -180,10 +180,10 @@ static enum gz_err read_settlement_reply(const json_t *body, struct form *form, 
 enum gz_err submitted_document_parse_form(enum defendant_document_kind kind, const json_t *body,
                                           bool is_on_paper, json_t **out, struct buf *why)
 {
-    DEFER(form_fini)
-    struct form form = {.body = body, .author = is_on_paper ? FORM_BY_STAFF : FORM_BY_PARTY};
-    json_t     *denied = kind == PARTY_PAPER_DISPUTE ? json_object_get(body, "points") : NULL;
-    json_t     *rows = kind == PARTY_PAPER_EVIDENCE ? json_object_get(body, "rows") : NULL;
+    DEFER(form_fini) struct form form = {.body = body,
+                                         .author = is_on_paper ? FORM_BY_STAFF : FORM_BY_PARTY};
+    json_t *denied = kind == PARTY_PAPER_DISPUTE ? json_object_get(body, "points") : NULL;
+    json_t *rows = kind == PARTY_PAPER_EVIDENCE ? json_object_get(body, "rows") : NULL;
     if (json_is_null(rows) || (json_is_array(rows) && json_array_size(rows) == 0)) rows = NULL;
     if (kind == PARTY_PAPER_ADDRESS) read_contact_fields(is_on_paper, &form);
     else if (kind == PARTY_PAPER_APPEAL) read_appeal_fields(is_on_paper, &form);
@@ -194,9 +194,9 @@ enum gz_err submitted_document_parse_form(enum defendant_document_kind kind, con
         return refuse(why, GZ_MALFORMED, "请在真实性、合法性、关联性中至少选择一项，且不要重复");
     if (rows != NULL && codes_to_bit_set(rows, defence_find_complaint_row_index) == 0)
         return refuse(why, GZ_MALFORMED, "证据所针对的起诉状栏目有误：请重新选择");
-    DEFER(json_unref)
-    json_t *content = json_pack("{s:s, s:O*, s:O*}", "kind", defendant_document_kind_name(kind),
-                                "points", denied, "rows", rows);
+    DEFER(json_unref) json_t *content =
+        json_pack("{s:s, s:O*, s:O*}", "kind", defendant_document_kind_name(kind), "points", denied,
+                  "rows", rows);
     if (json_object_update(content, form.values) != 0) return GZ_MEMORY;
     *out = json_incref(content);
     return GZ_OK;

@@ -77,7 +77,7 @@ static enum gz_err apply_change_of_agent_appointment(const struct case_with_defe
     const struct loan_or_case_party principal = {.id_number = bytes_str(d->id_number)};
     struct authorised_agent         agents[PARTY_AGENTS_MAX + 1];
     struct party_sign_in_state      registry = {
-             .parties = &principal, .parties_n = 1, .agents = agents, .agents_n = d->agents_n};
+        .parties = &principal, .parties_n = 1, .agents = agents, .agents_n = d->agents_n};
     struct party_sign_in_result answer = {0};
     for (size_t i = 0; i < d->agents_n; i++)
         agents[i] = party_agent_convert_for_sign_in_check(&d->agents[i]);

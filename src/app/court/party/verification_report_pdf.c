@@ -65,8 +65,8 @@ static int position_on_timeline(struct timeline_date_range axis, struct date day
 static struct page_timeline make_evidence_timeline(const struct fixing       *delay,
                                                    struct timeline_date_range axis)
 {
-    const int begun = position_on_timeline(axis, delay->happened),
-              fixed = position_on_timeline(axis, delay->fixed);
+    const int  begun = position_on_timeline(axis, delay->happened),
+               fixed = position_on_timeline(axis, delay->fixed);
     const bool has_basis = delay->is_made && fixing_days(delay) == 0;
     return (struct page_timeline){
         TIMELINE_COLUMN,
@@ -86,7 +86,7 @@ static enum gz_err write_evidence_table_row(struct writing                   *w,
     const struct fixing        delay = recording_delay_from_json(checked.recording_delay);
     char                       number[TEXT_U64_SIZE];
     const bool                 is_proved = evidence_result_proves_unaltered(checked.result),
-               is_timed = is_proved && checked.recording_delay != NULL;
+                               is_timed = is_proved && checked.recording_delay != NULL;
     TRY(fonts_add_text(w->fonts, bytes_str(item->name), &name));
     if (delay.is_made) TRY(buf_add_str(&happened, "为起诉制作"));
     else TRY(add_day_or_dash(delay.happened, &happened));
@@ -157,7 +157,7 @@ static enum gz_err write_exhibit_row(struct case_pdf_writer *s, const struct cas
     TRY(buf_add_str(&name, "）"));
     TRY(add_day_or_dash(p->machine_state.received_on, &came));
     TRY(add_day_or_dash(check.recorded_on, &fixed));
-    const bool is_proved = evidence_result_proves_unaltered(check.result);
+    const bool  is_proved = evidence_result_proves_unaltered(check.result);
     const char *unaltered = check.is_deposited ? "诉前留存后未改动" : "提交后存证，此后未改动";
     if (p->is_certificate) unaltered = "原告记录的证书，核验有效";
     const struct bytes texts[] = {

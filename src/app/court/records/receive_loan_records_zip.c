@@ -211,8 +211,8 @@ enum gz_err loan_records_zip_verify_and_store(const struct court_staff_context *
                                               struct loan_records_zip_import_result *out,
                                               struct buf                            *why)
 {
-    DEFER(loan_records_zip_import_context_fini)
-    struct loan_records_zip_import_context x = {.desk = d, .why = why};
+    DEFER(loan_records_zip_import_context_fini) struct loan_records_zip_import_context x = {
+        .desk = d, .why = why};
     TRY(load_suit_that_accepts_loan_records(&x, suit_reference));
     TRY(find_uploaded_records_zip(&x, zip));
     TRY(verify_loan_records_zip(&x, out));

@@ -22,8 +22,8 @@
 
 enum { BINDING_SIZE = sizeof "records/" + ENTRY_ID_SIZE, DAY_S = 24 * 3600 };
 
-static const char *const source_flags[] = {
-    [FROM_RECORDS_ZIP] = "is_delivered", [FROM_EVIDENCE] = "is_evidence"};
+static const char *const source_flags[] = {[FROM_RECORDS_ZIP] = "is_delivered",
+                                           [FROM_EVIDENCE] = "is_evidence"};
 
 void verified_entries_fini(struct verified_loan_log_entries *h)
 {
@@ -57,8 +57,8 @@ static json_t *disclosed_fields_to_store(const struct verify_report *r, bool *is
     *is_fully_disclosed = r->disclosures_n == r->entry.digests_n;
     for (const struct disclosure *d = r->disclosures; d < r->disclosures + r->disclosures_n; d++) {
         if (!should_store_entry_field(r->entry.kind, d->name)) continue;
-        DEFER(json_unref)
-        json_t *value = json_loadb((const char *)d->value.p, d->value.n, JSON_DECODE_ANY, NULL);
+        DEFER(json_unref) json_t *value =
+            json_loadb((const char *)d->value.p, d->value.n, JSON_DECODE_ANY, NULL);
         *is_fully_disclosed &=
             json_is_string(value) &&
             json_object_setn(fields, (const char *)d->name.p, d->name.n, value) == 0;
@@ -214,9 +214,8 @@ enum gz_err verified_entries_encrypt_unsaved(const struct verified_loan_log_entr
     const json_t                    *entries = json_array_get(h->unsaved_entries, source);
     const bool has_seen = source == FROM_EVIDENCE && json_array_size(h->unsaved_seen) > 0;
     if (json_array_size(entries) == 0 && !has_seen) return GZ_OK;
-    DEFER(json_unref)
-    json_t *part = JSON_OBJECT_OF(PUT("entries", entries),
-                                  PUT_IF(has_seen, "seen", json_incref(h->unsaved_seen)));
+    DEFER(json_unref) json_t *part = JSON_OBJECT_OF(
+        PUT("entries", entries), PUT_IF(has_seen, "seen", json_incref(h->unsaved_seen)));
     if (part == NULL) return GZ_MEMORY;
     TRY(json_add_text(part, &text));
     return vault_seal(&h->filer.encryption_key, format_records_encryption_context(h, binding),
@@ -303,8 +302,8 @@ enum gz_err verified_entries_add_from_evidence(struct verified_loan_log_entries 
                                                const struct filing_content      *filing,
                                                bool                             *is_pending)
 {
-    DEFER(evidence_certificate_context_fini)
-    struct evidence_certificate_verify_context x = {.entries = h};
+    DEFER(evidence_certificate_context_fini) struct evidence_certificate_verify_context x = {
+        .entries = h};
     TRY(evidence_uploads_visit_items(h->desk->db, h->suit->id, filing, add_log_entries_of_item,
                                      &x));
     *is_pending = x.is_pending;

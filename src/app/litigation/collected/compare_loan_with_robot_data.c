@@ -119,8 +119,7 @@ static enum gz_err report_if_ledger_shows_sued_or_settled(
     };
     const struct bytes state = collected_value_by_name(x->ledger_loan, "诉讼状态");
     for (size_t i = 0; i < COUNT_OF(states); i++) {
-        DEFER(data_conflict_fini)
-        struct data_conflict c = {.id = states[i].id, .mask = MASK_NONE};
+        DEFER(data_conflict_fini) struct data_conflict c = {.id = states[i].id, .mask = MASK_NONE};
         if (!bytes_eq(state, bytes_str(states[i].state))) continue;
         TRY(buf_add_str(&c.message, states[i].message));
         TRY(data_conflict_add_source_value(&c, collected_value_by_name(x->ledger_loan, "贷款状态"),
@@ -229,9 +228,9 @@ static bool is_missing_in_ledger(const struct loan_vs_robot_data_context *x,
 static enum gz_err report_guarantor_conflict(const struct loan_vs_robot_data_context *x,
                                              const json_t *collected_guarantor, struct bytes name)
 {
-    DEFER(data_conflict_fini)
-    struct data_conflict c = {.id = SCREENING_CONFLICT_GUARANTOR, .mask = MASK_NAME};
-    const struct bytes   recorded = is_recorded_guarantor(x, name) ? name : (struct bytes){0};
+    DEFER(data_conflict_fini) struct data_conflict c = {.id = SCREENING_CONFLICT_GUARANTOR,
+                                                        .mask = MASK_NAME};
+    const struct bytes recorded = is_recorded_guarantor(x, name) ? name : (struct bytes){0};
     TRY(buf_add_str(&c.message, "保证人不一致"));
     TRY(data_conflict_add_source_value(&c, recorded,
                                        describe_record_as_source_of_value(x->f, x->contract)));
@@ -296,10 +295,10 @@ static enum gz_err report_scans_belonging_to_other_loans(const struct loan_vs_ro
 {
     const json_t *files = json_object_get(x->collected, "files");
     for (size_t i = 0; i < json_array_size(x->collected_value_sets); i++) {
-        DEFER(data_conflict_fini)
-        struct data_conflict c = {.id = SCREENING_CONFLICT_IMAGE, .mask = MASK_ID};
-        const json_t        *card = json_array_get(x->collected_value_sets, i);
-        const char          *of = json_string_value(json_object_get(card, "of"));
+        DEFER(data_conflict_fini) struct data_conflict c = {.id = SCREENING_CONFLICT_IMAGE,
+                                                            .mask = MASK_ID};
+        const json_t *card = json_array_get(x->collected_value_sets, i);
+        const char   *of = json_string_value(json_object_get(card, "of"));
         if ((!collected_item_has_type(card, CARD_IDENTITY) &&
              !collected_item_has_type(card, CARD_LICENCE)) ||
             of[0] == 0 || is_number_of_loan_party(x, bytes_str(of)))
@@ -310,9 +309,9 @@ static enum gz_err report_scans_belonging_to_other_loans(const struct loan_vs_ro
         return data_conflict_add_to_screening(x->out, &c, NULL);
     }
     for (size_t i = 0; i < json_array_size(files); i++) {
-        DEFER(data_conflict_fini)
-        struct data_conflict c = {.id = SCREENING_CONFLICT_IMAGE, .mask = MASK_NONE};
-        const json_t        *file = json_array_get(files, i);
+        DEFER(data_conflict_fini) struct data_conflict c = {.id = SCREENING_CONFLICT_IMAGE,
+                                                            .mask = MASK_NONE};
+        const json_t                                  *file = json_array_get(files, i);
         if (!json_member_bool(file, "elsewhere")) continue;
         TRY(buf_add_str(&c.message, "影像中有一份文件属于另一笔贷款"));
         TRY(data_conflict_add_source_value(

@@ -42,9 +42,9 @@ static enum gz_err compare_loan_note_field(const struct loan_note_vs_ledger_cont
                                            const json_t                             *ledger_note,
                                            const struct compared_loan_note_field    *field)
 {
-    DEFER(data_conflict_fini)
-    struct data_conflict c = {.id = SCREENING_CONFLICT_NOTE, .mask = MASK_NONE};
-    const struct bytes   recorded = loan_field_value(x->f, r, field->record_field),
+    DEFER(data_conflict_fini) struct data_conflict c = {.id = SCREENING_CONFLICT_NOTE,
+                                                        .mask = MASK_NONE};
+    const struct bytes recorded = loan_field_value(x->f, r, field->record_field),
                        external = collected_value_by_name(ledger_note, field->ledger_key),
                        note_number = loan_field_value(x->f, r, "note_no");
     if (recorded.n == 0 || external.n == 0) return GZ_OK;
@@ -119,9 +119,9 @@ static bool is_loan_note_outstanding(const json_t *ledger_note)
 static enum gz_err report_unrecorded_loan_note(const struct loan_note_vs_ledger_context *x,
                                                const json_t *ledger_note)
 {
-    DEFER(data_conflict_fini)
-    struct data_conflict c = {.id = SCREENING_CONFLICT_NOTE, .mask = MASK_NONE};
-    const struct bytes   note_number = collected_value_by_name(ledger_note, "借据编号");
+    DEFER(data_conflict_fini) struct data_conflict c = {.id = SCREENING_CONFLICT_NOTE,
+                                                        .mask = MASK_NONE};
+    const struct bytes note_number = collected_value_by_name(ledger_note, "借据编号");
     TRY(buf_addf(&c.message, "借据%.*s未存证", (int)note_number.n, (const char *)note_number.p));
     TRY(data_conflict_add_source_value(
         &c, (struct bytes){0},
@@ -138,9 +138,9 @@ static enum gz_err report_unrecorded_loan_note(const struct loan_note_vs_ledger_
 static enum gz_err report_note_not_in_ledger(const struct loan_note_vs_ledger_context *x,
                                              const struct voucher_record *r, const json_t *loan)
 {
-    DEFER(data_conflict_fini)
-    struct data_conflict c = {.id = SCREENING_CONFLICT_NOTE, .mask = MASK_NONE};
-    const struct bytes   note_number = loan_field_value(x->f, r, "note_no");
+    DEFER(data_conflict_fini) struct data_conflict c = {.id = SCREENING_CONFLICT_NOTE,
+                                                        .mask = MASK_NONE};
+    const struct bytes note_number = loan_field_value(x->f, r, "note_no");
     TRY(buf_addf(&c.message, "台账中无借据%.*s", (int)note_number.n, (const char *)note_number.p));
     TRY(data_conflict_add_source_value(&c, loan_field_value(x->f, r, "amount"),
                                        describe_record_as_source_of_value(x->f, r)));

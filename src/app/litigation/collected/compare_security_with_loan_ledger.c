@@ -38,9 +38,9 @@ static enum gz_err report_security_conflict(const struct loan_security_type *s,
                                             struct bytes recorded_kind, json_t *recorded_source,
                                             const json_t *loan, struct screening_results *out)
 {
-    DEFER(data_conflict_fini)
-    struct data_conflict c = {.id = SCREENING_CONFLICT_SECURITY, .mask = MASK_NONE};
-    char                 remedy[200];
+    DEFER(data_conflict_fini) struct data_conflict c = {.id = SCREENING_CONFLICT_SECURITY,
+                                                        .mask = MASK_NONE};
+    char                                           remedy[200];
     (void)snprintf(remedy, sizeof remedy, "请对照%s核实%s", s->contract_name,
                    recorded_kind.n > 0            ? "，并更正台账"
                    : strcmp(s->kind, "保证") == 0 ? "，有保证人的追加为被告"

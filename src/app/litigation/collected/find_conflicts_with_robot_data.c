@@ -45,7 +45,7 @@ static bool collected_values_describe_party(const struct party_comparison_contex
 {
     const struct bytes number = party_id_or_credit_code(x->f, party),
                        name = loan_field_value(x->f, party, "name");
-    const char *of = json_string_value(json_object_get(value_set, "of"));
+    const char        *of = json_string_value(json_object_get(value_set, "of"));
     if (collected_item_has_type(value_set, CARD_LOAN))
         return bytes_eq(loan_field_value(x->f, loan_newest_record_of_kind(x->f, "loan.contract", 0),
                                          "borrower.id_number"),
@@ -154,8 +154,8 @@ static struct bytes party_field_from_collected_values(const struct party_field_c
         return collected_value_by_name(value_set, c->loan_key);
     if (collected_item_has_type(value_set, CARD_GUARANTOR))
         return collected_value_by_name(value_set, c->guarantor_key);
-    const bool is_paper = collected_item_has_type(value_set, CARD_LICENCE) ||
-                          collected_item_has_type(value_set, CARD_IDENTITY);
+    const bool         is_paper = collected_item_has_type(value_set, CARD_LICENCE) ||
+                                  collected_item_has_type(value_set, CARD_IDENTITY);
     const struct bytes value =
         collected_value_by_name(value_set, is_paper ? c->scan_key : c->customer_key);
     return value.n > 0 ? value
@@ -167,11 +167,11 @@ static enum gz_err compare_party_field(const struct party_comparison_context    
                                        const struct voucher_record              *party,
                                        const struct party_field_comparison_rule *c)
 {
-    DEFER(data_conflict_fini)
-    struct data_conflict found = {.id = c->id, .is_warning_only = true, .mask = c->mask};
-    const struct bytes   recorded = loan_field_value(x->f, party, c->record_field);
-    const bool           is_number = strcmp(c->record_field, "id_number") == 0;
-    const char          *remedy = "请确认起诉状采用存证记录的内容";
+    DEFER(data_conflict_fini) struct data_conflict found = {
+        .id = c->id, .is_warning_only = true, .mask = c->mask};
+    const struct bytes recorded = loan_field_value(x->f, party, c->record_field);
+    const bool         is_number = strcmp(c->record_field, "id_number") == 0;
+    const char        *remedy = "请确认起诉状采用存证记录的内容";
     if (strcmp(c->record_field, "name") == 0) found.mask = mask_for_party_name(x, party);
     for (size_t i = 0; recorded.n > 0 && i < json_array_size(x->collected_value_sets); i++) {
         const json_t      *card = json_array_get(x->collected_value_sets, i);
@@ -211,11 +211,11 @@ static enum gz_err report_newer_address(const struct party_comparison_context *x
                        number = party_id_or_credit_code(x->f, party);
     const struct bytes since = loan_field_value(x->f, party, "occurred_at");
     for (size_t i = 0; recorded.n > 0 && i < json_array_size(x->collected_value_sets); i++) {
-        DEFER(data_conflict_fini)
-        struct data_conflict found = {.id = SCREENING_CONFLICT_NEWER_ADDRESS, .mask = MASK_ADDRESS};
-        const json_t        *card = json_array_get(x->collected_value_sets, i);
-        const char          *of = json_string_value(json_object_get(card, "of"));
-        const struct bytes   external = collected_value_by_name(card, "详细地址"),
+        DEFER(data_conflict_fini) struct data_conflict found = {
+            .id = SCREENING_CONFLICT_NEWER_ADDRESS, .mask = MASK_ADDRESS};
+        const json_t      *card = json_array_get(x->collected_value_sets, i);
+        const char        *of = json_string_value(json_object_get(card, "of"));
+        const struct bytes external = collected_value_by_name(card, "详细地址"),
                            on = collected_value_by_name(card, "更新日期");
         if (!collected_item_has_type(card, CARD_ADDRESS) ||
             !bytes_eq(collected_value_by_name(card, "是否有效"), BYTES_LIT("是")) ||
@@ -266,11 +266,11 @@ static enum gz_err report_dissolved_or_dead_party(const struct party_comparison_
 {
     const struct bytes name = loan_field_value(x->f, party, "name");
     for (size_t i = 0; i < json_array_size(x->collected_value_sets); i++) {
-        DEFER(data_conflict_fini)
-        struct data_conflict found = {.id = SCREENING_CONFLICT_CLOSED, .mask = MASK_NONE};
-        const json_t        *card = json_array_get(x->collected_value_sets, i);
-        const struct bytes   state = collected_value_by_name(card, "主体状态");
-        const bool           is_gone =
+        DEFER(data_conflict_fini) struct data_conflict found = {.id = SCREENING_CONFLICT_CLOSED,
+                                                                .mask = MASK_NONE};
+        const json_t      *card = json_array_get(x->collected_value_sets, i);
+        const struct bytes state = collected_value_by_name(card, "主体状态");
+        const bool         is_gone =
             bytes_eq(state, BYTES_LIT("已注销")) || bytes_eq(state, BYTES_LIT("已死亡"));
         if (!is_gone || !collected_values_describe_party(x, card, party) ||
             has_sued_successor(x, name) || is_party_left_out_of_suit(x, party))

@@ -116,12 +116,12 @@ static json_t *source_of_claim(const struct loan_facts *f)
 static enum gz_err report_principal(const struct loan_facts *f, const struct ledger_balance *b,
                                     const json_t *ledger_loan, struct screening_results *out)
 {
-    const bool is_zero = b->principal == 0;
-    DEFER(data_conflict_fini)
-    struct data_conflict c = {.id = is_zero ? SCREENING_CONFLICT_ZERO : SCREENING_CONFLICT_BALANCE,
-                              .is_warning_only = b->verdict == LEDGER_IS_HIGHER,
-                              .mask = MASK_NONE};
-    char                 day[DATE_TEXT_SIZE];
+    const bool                                     is_zero = b->principal == 0;
+    DEFER(data_conflict_fini) struct data_conflict c = {
+        .id = is_zero ? SCREENING_CONFLICT_ZERO : SCREENING_CONFLICT_BALANCE,
+        .is_warning_only = b->verdict == LEDGER_IS_HIGHER,
+        .mask = MASK_NONE};
+    char day[DATE_TEXT_SIZE];
     TRY(buf_add_all(&c.message, date_encode(b->day, day), "的本金余额不一致"));
     TRY(data_conflict_add_amount(&c, b->own_principal, source_of_claim(f)));
     TRY(data_conflict_add_amount(&c, b->principal,
@@ -133,10 +133,10 @@ static enum gz_err report_principal(const struct loan_facts *f, const struct led
 static enum gz_err report_default_day(const struct loan_facts *f, const struct ledger_balance *b,
                                       const json_t *ledger_loan, struct screening_results *out)
 {
-    DEFER(data_conflict_fini)
-    struct data_conflict c = {.id = SCREENING_CONFLICT_DEFAULT_DAY, .mask = MASK_NONE};
-    char                 day[DATE_TEXT_SIZE];
-    const bool           is_stated = date_is_known(b->own_default_on);
+    DEFER(data_conflict_fini) struct data_conflict c = {.id = SCREENING_CONFLICT_DEFAULT_DAY,
+                                                        .mask = MASK_NONE};
+    char                                           day[DATE_TEXT_SIZE];
+    const bool                                     is_stated = date_is_known(b->own_default_on);
     TRY(buf_add_str(&c.message, is_stated ? "首次逾期日不一致" : "起诉状未写首次逾期日"));
     TRY(data_conflict_add_source_value(
         &c, bytes_str(is_stated ? date_encode(b->own_default_on, day) : ""), source_of_claim(f)));

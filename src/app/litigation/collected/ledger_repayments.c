@@ -121,8 +121,8 @@ static enum gz_err name_subject(const struct comparison *x, struct buf *out)
 /* Without these repayments or reversals the suit would claim too much or too little. */
 static enum gz_err report_unrecorded(const struct comparison *x, int64_t fen)
 {
-    DEFER(data_conflict_fini)
-    struct data_conflict c = {.id = SCREENING_CONFLICT_REPAYMENT, .mask = MASK_NONE};
+    DEFER(data_conflict_fini) struct data_conflict c = {.id = SCREENING_CONFLICT_REPAYMENT,
+                                                        .mask = MASK_NONE};
     TRY(name_subject(x, &c.message));
     TRY(buf_add_str(&c.message, "有新的还款或冲正尚未存证"));
     TRY(data_conflict_add_source_value(&c, (struct bytes){0}, source_in_records(x)));
@@ -136,10 +136,10 @@ static enum gz_err report_unrecorded(const struct comparison *x, int64_t fen)
 
 static enum gz_err compare_up_to(const struct comparison *x, int32_t until)
 {
-    DEFER(data_conflict_fini)
-    struct data_conflict c = {.id = SCREENING_CONFLICT_REPAYMENT, .mask = MASK_NONE};
-    const int64_t        own = sum_in_records(x, until).fen, read = sum_in_ledger(x, until).fen;
-    char                 day[DATE_TEXT_SIZE];
+    DEFER(data_conflict_fini) struct data_conflict c = {.id = SCREENING_CONFLICT_REPAYMENT,
+                                                        .mask = MASK_NONE};
+    const int64_t own = sum_in_records(x, until).fen, read = sum_in_ledger(x, until).fen;
+    char          day[DATE_TEXT_SIZE];
     if (own == read) return GZ_OK;
     TRY(name_subject(x, &c.message));
     TRY(buf_add_all(&c.message, "到", date_encode(date_of_days(until), day), "为止的还款不一致"));

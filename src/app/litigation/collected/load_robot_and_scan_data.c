@@ -46,8 +46,7 @@ static enum gz_err add_scanned_document_values(const struct values_read_from_pag
 {
     DEFER(json_unref) json_t *system = json_of_bytes(loan_field_value(f, r, "source_system"));
     DEFER(json_unref) json_t *number = json_incref(json_object_get(values, kind->number_field));
-    DEFER(json_unref)
-    json_t *where =
+    DEFER(json_unref) json_t *where =
         json_pack("{s:s, s:o, s:i, s:o}", "page", ocr_document_type_chinese_name(kind->kind), "at",
                   json_of_bytes(loan_field_value(f, r, "occurred_at")), "picture", 0, "record",
                   json_of_bytes(r->id));

@@ -194,10 +194,10 @@ struct scan_subject scan_match_to_party(const struct loan_facts *f, const json_t
     const struct voucher_record *contract = loan_newest_record_of_kind(f, "loan.contract", 0);
     const char                  *kind = json_string_value(json_object_get(ocr_result, "kind"));
     struct scan_subject          s = {
-                 .name = loan_field_value(f, contract, "borrower.name"),
-                 .id_number = loan_field_value(f, contract, "borrower.id_number"),
-                 .credit_code = loan_field_value(f, contract, "borrower.credit_code"),
-                 .match_result = NOT_COMPARED,
+        .name = loan_field_value(f, contract, "borrower.name"),
+        .id_number = loan_field_value(f, contract, "borrower.id_number"),
+        .credit_code = loan_field_value(f, contract, "borrower.credit_code"),
+        .match_result = NOT_COMPARED,
     };
     const char *number = scan_ocr_field_text(ocr_result, "合同编号"),
                *borrower = scan_ocr_field_text(ocr_result, "借款人");
@@ -269,8 +269,8 @@ static bool scan_has_other_id_document_with_number(const struct loan_facts      
 {
     const struct bytes ocr_text = loan_field_value(f, r, READ_FIELDS);
     if (ocr_text.n == 0) return false;
-    DEFER(json_unref)
-    json_t *texts = ocr_fields_decode(ocr_text), *sheet = scan_group_ocr_texts_by_document(texts);
+    DEFER(json_unref) json_t *texts = ocr_fields_decode(ocr_text),
+                             *sheet = scan_group_ocr_texts_by_document(texts);
     const char   *position;
     const json_t *paper;
     json_object_foreach(sheet, position, paper)

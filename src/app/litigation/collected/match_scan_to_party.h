@@ -11,8 +11,8 @@
  * so that the scan proves nothing about him. */
 struct scan_subject {
     struct bytes name, id_number, credit_code;
-    const char *match_result; /* 通过 (match), 不通过 (mismatch) or 未比对 (not compared) */
-    const char *confirmation_reason; /* why a person has to confirm the scan; NULL: no need */
+    const char  *match_result;        /* 通过 (match), 不通过 (mismatch) or 未比对 (not compared) */
+    const char  *confirmation_reason; /* why a person has to confirm the scan; NULL: no need */
 };
 /* Finds whom a scanned document belongs to, and whether its OCR result matches the loan's
  * records. */

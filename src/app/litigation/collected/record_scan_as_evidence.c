@@ -57,8 +57,7 @@ struct scan_record_input {
     struct bytes source, file;
 };
 
-static bool pass_scan_file_to_record_parser(void *ctx, struct bytes,
-                                            struct json_item_part *out)
+static bool pass_scan_file_to_record_parser(void *ctx, struct bytes, struct json_item_part *out)
 {
     const struct scan_record_input *x = ctx;
     *out = (struct json_item_part){.content = x->file, .size = x->file.n};
@@ -98,7 +97,7 @@ static size_t scan_correction_count(const json_t *metadata)
 static json_t *scan_record_fields_json(const struct scan_record_input *x, const struct kind *kind,
                                        struct time now)
 {
-    static const char *const names[] = {"姓名", "名称", "借款人", "付款人", "受送达人"};
+    static const char *const         names[] = {"姓名", "名称", "借款人", "付款人", "受送达人"};
     const struct scan_subject       *s = x->subject;
     const json_t                    *result = json_object_get(x->metadata, "result");
     DEFER(wiped_buf_fini) struct buf all = {0}, as_is = {0};
@@ -148,8 +147,7 @@ static char *build_record_json_for_scan(const struct scan_record_input *x, const
      * extensions, and staff could not correct them. */
     (void)snprintf(name, sizeof name, "%s.%s", json_string_value(json_object_get(result, "label")),
                    type->extension);
-    DEFER(json_unref)
-    json_t *item = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t *item = JSON_OBJECT_OF(
         PUT("event_number", event), PUT("source", x->source), PUT("kind", kind->name),
         PUT("matter", number), PUT("fields", scan_record_fields_json(x, kind, now)),
         PUT("files", json_pack("[o]", JSON_OBJECT_OF(PUT("field", "file/1"), PUT("name", name),

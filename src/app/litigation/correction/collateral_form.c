@@ -72,8 +72,7 @@ enum gz_err collateral_form_apply(struct suit_correction_builder *x)
     DEFER(wiped_buf_fini) struct buf owners = {0};
     const json_t                    *list = json_object_get(x->next_draft.suit, "collateral");
     const char                      *known_owners = "";
-    DEFER(json_unref)
-    json_t *asset =
+    DEFER(json_unref) json_t        *asset =
         TYPED_MEMBERS(x, "kind", "object", "signed_on", "registered", "max", "fixed_on", "is_max");
     if (correction_form_value(x, "max")[0] != 0) (void)json_object_del(asset, "is_max");
     json_t *before = NULL;

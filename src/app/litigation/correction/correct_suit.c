@@ -296,8 +296,7 @@ static enum gz_err add_successor_defendant(struct suit_correction_builder *x)
                         json_pack("{s:s, s:s, s:s}", "name", name, "why",
                                   correction_form_value(x, "cause"), "on",
                                   correction_form_value(x, "on")));
-    DEFER(json_unref)
-    json_t *cause =
+    DEFER(json_unref) json_t *cause =
         correction_field_display_text(x->form.fields, json_object_get(x->values, "cause"));
     return add_defendant_to_suit(x, d,
                                  json_sprintf("承担%s的债务（%s，%s）", name,
@@ -383,8 +382,8 @@ static enum gz_err correct_guarantee(struct suit_correction_builder *x)
     if (label == NULL) return GZ_MEMORY;
     const char *name = json_string_value(label),
                *demanded = correction_form_value(x, "demanded_on");
-    DEFER(json_unref)
-    json_t *g = TYPED_MEMBERS(x, "mode", "title", "signed_on", "months", "max", "demanded_on");
+    DEFER(json_unref) json_t *g =
+        TYPED_MEMBERS(x, "mode", "title", "signed_on", "months", "max", "demanded_on");
     if (json_object_get(g, "title") == NULL)
         (void)json_object_set(g, "title", json_path_get(x->next_draft.suit, "contract/title"));
     if (demanded[0] != 0 && strcmp(demanded, correction_form_value(x, "signed_on")) < 0)
@@ -471,8 +470,7 @@ static enum gz_err correct_asset_freeze_request(struct suit_correction_builder *
 
 static json_t *name_of_evidence(const json_t *item)
 {
-    DEFER(json_unref)
-    json_t *shown =
+    DEFER(json_unref) json_t *shown =
         evidence_display_name(json_member_str(item, "kind"), json_member_str(item, "about"));
     return shown == NULL ? NULL : json_sprintf("证据：%s", json_string_value(shown));
 }
@@ -532,8 +530,7 @@ static enum gz_err find_requested_evidence_item(const struct suit_correction_bui
     const char  *about = correction_raw_request_value(x, "about");
     struct bytes id = {0};
     TRY(find_stable_id_of_evidence_item(x, &id));
-    DEFER(json_unref)
-    json_t *mark = json_pack(
+    DEFER(json_unref) json_t *mark = json_pack(
         "{s:s, s:s*, s:o*, s:b}", "kind", correction_raw_request_value(x, "kind"), "about",
         about[0] != 0 ? about : NULL, "id", json_of_bytes_unless_empty(id), "is_unused", true);
     JSON_EACH(item, json_object_get(x->next_draft.suit, "evidence")) {
@@ -669,9 +666,9 @@ static enum gz_err set_custom_complaint_text(struct suit_correction_builder *x)
     const struct complaint_custom_section *part =
         complaint_custom_section_find(correction_raw_request_value(x, "part"));
     if (part == NULL) return correction_refuse_concurrent_edit(x);
-    const json_t *before = json_object_get(x->next_draft.suit, part->suit_field);
-    DEFER(json_unref)
-    json_t *lines = normalise_line_end_punctuation(part, json_object_get(x->values, "text"));
+    const json_t             *before = json_object_get(x->next_draft.suit, part->suit_field);
+    DEFER(json_unref) json_t *lines =
+        normalise_line_end_punctuation(part, json_object_get(x->values, "text"));
     if (before == lines || json_equal(before, lines)) return correction_refuse_as_unchanged(x);
     TRY(correction_add_step_setting_field(x, part->suit_field, lines));
     TRY(correction_set_summary(
@@ -743,8 +740,7 @@ static enum gz_err find_handler_for_correction_form(struct suit_correction_build
 enum gz_err suit_apply_correction(const struct litigation_context *l,
                                   const struct correction_request *r, struct buf *why)
 {
-    DEFER(suit_correction_builder_fini)
-    struct suit_correction_builder x = {
+    DEFER(suit_correction_builder_fini) struct suit_correction_builder x = {
         .litigation = l, .request = r, .why = why, .edit_steps = json_array()};
     const struct correction_form_handler *handler = handlers;
     TRY(next_draft_preview_open(l, r->loan, NULL, date_in_beijing(r->now), &x.next_draft));
@@ -753,8 +749,8 @@ enum gz_err suit_apply_correction(const struct litigation_context *l,
     if (shown != NULL &&
         !json_equal(shown, draft_value_replaced_by_correction(&x.next_draft, r->body)))
         return correction_refuse_concurrent_edit(&x);
-    DEFER(form_fini)
-    struct form typed = {.body = r->body, .today = x.next_draft.today, .fonts = l->fonts};
+    DEFER(form_fini) struct form typed = {
+        .body = r->body, .today = x.next_draft.today, .fonts = l->fonts};
     TRY(form_read(&typed, x.form.fields, why));
     x.values = json_incref(typed.values);
     TRY(correction_check_uploaded_files(&x));

@@ -140,8 +140,7 @@ static enum gz_err add_uploaded_file_history_rows(const json_t *corrections, jso
         const json_t *file = json_object_get(step, "add");
         if (!json_member_bool(file, "is_added") || is_file_removed_by_correction(corrections, file))
             continue;
-        DEFER(json_unref)
-        json_t *shown =
+        DEFER(json_unref) json_t *shown =
             evidence_display_name(json_member_str(file, "kind"), json_member_str(file, "about"));
         if (shown == NULL) return GZ_MEMORY;
         json_t *entry = JSON_OBJECT_OF(
@@ -214,8 +213,7 @@ enum gz_err correction_history_add_drafters_texts(const json_t *suit, const json
     static const struct form_field   lines = {.type = TYPED_LINES};
     DEFER(wiped_buf_fini) struct buf text = {0};
     DEFER(json_unref) json_t        *rest = json_deep_copy(drafter_answers);
-    DEFER(json_unref)
-    json_t *common =
+    DEFER(json_unref) json_t        *common =
         json_pack("{s:s, s:s, s:s, s:I, s:s}", "row", "", "before", "", "by", by, "at_ms",
                   (json_int_t)time_to_ms(now), "why", "来自起草时的填写或诉讼设置");
     for (const struct complaint_custom_section *p = own_parts; p < own_parts + OWN_PARTS; p++) {

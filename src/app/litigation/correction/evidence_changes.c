@@ -16,9 +16,8 @@
 /* Takes over `what`. */
 static enum gz_err add_row_once(json_t *rows, json_t *what, const char *before, const char *after)
 {
-    DEFER(json_unref)
-    json_t *row = JSON_OBJECT_OF(PUT("what", what), PUT("topic", "evidence"), PUT("before", before),
-                                 PUT("after", after));
+    DEFER(json_unref) json_t *row = JSON_OBJECT_OF(PUT("what", what), PUT("topic", "evidence"),
+                                                   PUT("before", before), PUT("after", after));
     JSON_EACH(listed, rows)
         if (json_equal(listed, row)) return GZ_OK;
     return json_append(rows, json_incref(row));

@@ -58,8 +58,8 @@ static json_t *money_display_text(struct money amount)
  * shows the same two values. Takes ownership of `label`, `before` and `after`. */
 static enum gz_err add_difference_row(json_t *rows, json_t *label, json_t *before, json_t *after)
 {
-    DEFER(json_unref)
-    json_t *row = json_pack("{s:o, s:o, s:o}", "what", label, "before", before, "after", after);
+    DEFER(json_unref) json_t *row =
+        json_pack("{s:o, s:o, s:o}", "what", label, "before", before, "after", after);
     if (row == NULL) return GZ_MEMORY;
     if (json_equal(before, after)) return GZ_OK;
     JSON_EACH(listed, rows)

@@ -211,9 +211,8 @@ static enum gz_err find_outdated_reasons_by_recalculating(
     TRY(loan_claim_calculate(&then->facts,
                              suit_settings_interest_rules(x->l->settings, &then->facts), x->cutoff,
                              &first));
-    DEFER(json_unref)
-    json_t *kept = loan_claim_encode_snapshot(&first),
-           *known = loan_claim_encode_snapshot(&then->claim_today);
+    DEFER(json_unref) json_t *kept = loan_claim_encode_snapshot(&first),
+                             *known = loan_claim_encode_snapshot(&then->claim_today);
     if (kept == NULL || known == NULL) return GZ_MEMORY;
     TRY(loan_claim_changes_since_snapshot(&then->claim_today, kept, &before, NULL));
     TRY(loan_claim_changes_since_snapshot(&now->claim_today, kept, &since, NULL));
@@ -430,8 +429,8 @@ static enum gz_err read_rules_of_draft(struct suit_change_detection_context *x, 
     const bool   is_live = x->suit->row->state != SUIT_DROPPED;
     const size_t settings = take_settings_version_from_saved_claim(x->stored_calculation);
     const bool   has_verdicts = json_member_int(x->stored_calculation, ADVERSE_SCREENED_MEMBER) >=
-                              DRAFT_HAS_JUDGED_BALANCES;
-    const bool is_screened = json_object_del(x->stored_calculation, ADVERSE_SCREENED_MEMBER) == 0;
+                                DRAFT_HAS_JUDGED_BALANCES;
+    const bool   is_screened = json_object_del(x->stored_calculation, ADVERSE_SCREENED_MEMBER) == 0;
     x->needs_full_recheck = needs_full_recheck(x, is_merged_loan) && is_live;
     x->is_unscreened = !is_screened && x->is_unsent;
     if (is_live && !x->is_final && settings < settings_version_number(x->l->settings))
@@ -721,10 +720,9 @@ json_t *suit_change_reason_names(unsigned reasons)
 enum gz_err suit_changes_add_to_json(const struct suit_changes *c, json_t *to)
 {
     if (c->rows == NULL) return GZ_OK;
-    DEFER(json_unref)
-    json_t *members = json_pack("{s:O, s:o, s:O, s:b}", "changes", c->rows, "since",
-                                suit_change_reason_names(c->reasons), "new_records", c->records,
-                                "is_settled", c->is_settled);
+    DEFER(json_unref) json_t *members = json_pack(
+        "{s:O, s:o, s:O, s:b}", "changes", c->rows, "since", suit_change_reason_names(c->reasons),
+        "new_records", c->records, "is_settled", c->is_settled);
     return json_object_update(to, members) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -179,8 +179,7 @@ enum gz_err correction_record_uploaded_file(const struct suit_correction_builder
 {
     const struct manual_record_context entering = correction_make_manual_record_context(x);
     const char                        *reference = x->request->reference;
-    DEFER(json_unref)
-    json_t *fields = json_pack(
+    DEFER(json_unref) json_t          *fields = json_pack(
         "{s:s, s:o, s:s, s:s*}", "claim_no", reference[0] != 0 ? reference : "尚未起草", "title",
         evidence_display_name(kind, ""), "records_n", "0", "occurred_at", day[0] != 0 ? day : NULL);
     const struct manual_loan_record exhibit = {.loan_id = x->next_draft.facts.matter_id,

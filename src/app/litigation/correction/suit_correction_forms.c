@@ -13,14 +13,9 @@ enum { MONTHS_MAX = 600 };
 
 /* --- the correction forms' definitions -------------------------------------------------------- */
 
-#define WORD(text)                                                                                 \
-    {                                                                                              \
-        .word = (text)                                                                             \
-    }
+#define WORD(text) {.word = (text)}
 #define FIELD(key_, label_, type_, ...)                                                            \
-    {                                                                                              \
-        .key = (key_), .label = (label_), .type = TYPED_##type_, __VA_ARGS__                       \
-    }
+    {.key = (key_), .label = (label_), .type = TYPED_##type_, __VA_ARGS__}
 #define OPTIONAL .is_optional = true
 
 /* Converts the guarantee period that was typed in months to its form in the suit: a number, or null

@@ -49,7 +49,7 @@ struct complaint_custom_section {
 enum { OWN_PARTS = 3 };
 extern const struct complaint_custom_section own_parts[OWN_PARTS];
 const struct complaint_custom_section       *complaint_custom_section_find(
-          const char *key); /* Returns NULL if no section has this key. */
+    const char *key); /* Returns NULL if no section has this key. */
 const char *complaint_custom_section_form_row(const struct complaint_custom_section *p,
                                               const json_t                          *suit);
 

@@ -179,7 +179,7 @@ static enum gz_err compare_contract(const json_t *settings, const struct compare
 {
     const struct suit_facts *s = x->drafted;
     const bool               has_other_text = voucher_is_imported(loan_first_contract(x->facts)) &&
-                                contract_title_is_of_other_text(settings, x->facts);
+                                              contract_title_is_of_other_text(settings, x->facts);
     TRY(add_row_if(has_other_text,
                    (struct statement){.what = "所引用的合同条款", "另一文本的条款", "尚未设置"},
                    x->rows));

@@ -36,9 +36,9 @@ static void add_effect(const struct loan_history *h, const struct suit_in_histor
             e->place = first;
     const struct loan_event *filed = suit_last_event_of_kinds(h, suit->reference, ON(FILED));
     const struct loan_event  effect = {
-         EVENT_EFFECTIVE, day,
+        EVENT_EFFECTIVE, day,
         first.year != 0 ? first : date_of_days(loan_event_days_since_1970(filed)),
-         .suit = bytes_str(suit->reference)};
+        .suit = bytes_str(suit->reference)};
     if (filed != NULL) POOL_APPEND(&events->pool, *events, &effect);
 }
 
@@ -166,7 +166,7 @@ static bool revise_enforcement_period(const struct loan_history *h, struct date 
 {
     const struct suit_in_history *suit = loan_history_suit_by_reference(h, row->suit);
     const unsigned                days = days_in_doubt(h, row->suit);
-    const bool                    is_start_known = !(days & (UNKNOWN_EFFECT | UNKNOWN_PAY_BY)) ||
+    const bool is_start_known = !(days & (UNKNOWN_EFFECT | UNKNOWN_PAY_BY)) ||
                                 unknown_days_stated_pay_by(h, row->suit).year != 0;
     if (is_start_known && !(days & (UNKNOWN_APPLICATION | UNKNOWN_END))) return true;
     /* The application may seem late only because the period is counted from its earliest day. */

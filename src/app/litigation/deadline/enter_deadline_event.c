@@ -423,7 +423,7 @@ struct checked_events {
         struct deadline_action_to_store action;
         json_t                         *fields;
         struct manual_loan_record       record;
-    } * all;
+    }                 *all;
     size_t             n;
     struct memory_pool pool;
 };
@@ -509,12 +509,11 @@ static enum gz_err review_loan_sale_or_write_off(struct deadline_action_request 
                                                  const struct manual_entry      *asked,
                                                  struct deadline_action_to_store step)
 {
-    const bool is_confirmed = step.next_waiver_state == WAIVER_CONFIRMED;
-    DEFER(json_unref)
-    json_t *fields = json_pack("{s:s, s:o, s:O*, s:O*}", "status", asked->requested_record,
-                               "occurred_at", json_of_date(asked->on), "party.name",
-                               json_object_get(asked->field_values, "buyer"), "notified_on",
-                               json_object_get(asked->field_values, "until"));
+    const bool                is_confirmed = step.next_waiver_state == WAIVER_CONFIRMED;
+    DEFER(json_unref) json_t *fields = json_pack(
+        "{s:s, s:o, s:O*, s:O*}", "status", asked->requested_record, "occurred_at",
+        json_of_date(asked->on), "party.name", json_object_get(asked->field_values, "buyer"),
+        "notified_on", json_object_get(asked->field_values, "until"));
     const struct manual_loan_record status = {
         .loan_id = x->deadlines->facts.matter_id, .kind = "loan.status", .fields = fields};
     if (fields == NULL) return GZ_MEMORY;

@@ -133,11 +133,11 @@ enum gz_err entered_case_number_check(const struct deadline_action_request *x,
     TRY(read_number_of_proof(x, event->kind, &proved));
     if (!loan_event_kind_is_in(event, ON(ACCEPTED) | ON(APPEAL_DECIDED) | ON(ENFORCEMENT_NUMBERED)))
         return GZ_OK;
-    DEFER(number_check_fini)
-    struct number_check c = {x,
-                             loan_history_suit_by_reference(
-                                 x->deadlines->history, loan_event_text_as_c_string(event->suit)),
-                             .typed = json_member_str(x->entry, "case_no")};
+    DEFER(number_check_fini) struct number_check c = {
+        x,
+        loan_history_suit_by_reference(x->deadlines->history,
+                                       loan_event_text_as_c_string(event->suit)),
+        .typed = json_member_str(x->entry, "case_no")};
     if (c.typed[0] == 0) return GZ_OK;
     out->is_answered = json_object_get(x->entry, NUMBER_REASON_KEY) != NULL;
     TRY(step_number_add_doubt(event->kind, bytes_str(c.typed), x->deadlines->today, &c.doubts));

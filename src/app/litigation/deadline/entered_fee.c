@@ -119,7 +119,7 @@ static bool has_open_notice_of_kind(const struct new_notice *n)
 /* A pasted line or a delivered paper finds every loan of its case, but the fee is due only once. */
 static enum gz_err check_other_loan_lacks_notice(const void                   *ctx,
                                                  const struct suit_in_history *other,
-                                                 const struct manual_entries  *)
+                                                 const struct manual_entries *)
 {
     const struct new_notice *n = ctx;
     POOL_EACH(fee, other->fee_noticed.notices)

@@ -119,8 +119,7 @@ static void omit_consent_grant_unless_needed(struct consent_grant_selection *x,
 enum gz_err consent_bundle_select_records(const struct loan_facts *f, const json_t *suit,
                                           struct customer_consent_bundle *out)
 {
-    DEFER(consent_grant_selection_fini)
-    struct consent_grant_selection x = {
+    DEFER(consent_grant_selection_fini) struct consent_grant_selection x = {
         f, suit, .contract_day = event_day_of_record(f, loan_first_contract(f))};
     const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
     *out = (struct customer_consent_bundle){.records = rows};
@@ -285,15 +284,15 @@ static enum gz_err join_bundle_pdfs(struct consent_bundle_builder *x, struct buf
 enum gz_err consent_bundle_write_pdf(const struct litigation_context *l, const struct loan_facts *f,
                                      struct customer_consent_bundle *b, struct buf *out)
 {
-    DEFER(consent_bundle_builder_fini)
-    struct consent_bundle_builder x = {.l = l,
-                                       .f = f,
-                                       .n = b->n,
-                                       .omitted_n = b->omitted_n,
-                                       .entries = calloc(b->n + 1, sizeof *x.entries),
-                                       .rows = calloc(b->n + 1, sizeof *x.rows),
-                                       .parts = calloc(b->n + 1, sizeof *x.parts),
-                                       .attachments = calloc(b->n + 1, sizeof *x.attachments)};
+    DEFER(consent_bundle_builder_fini) struct consent_bundle_builder x = {
+        .l = l,
+        .f = f,
+        .n = b->n,
+        .omitted_n = b->omitted_n,
+        .entries = calloc(b->n + 1, sizeof *x.entries),
+        .rows = calloc(b->n + 1, sizeof *x.rows),
+        .parts = calloc(b->n + 1, sizeof *x.parts),
+        .attachments = calloc(b->n + 1, sizeof *x.attachments)};
     if (x.entries == NULL || x.rows == NULL || x.parts == NULL || x.attachments == NULL)
         return GZ_MEMORY;
     for (size_t i = 0; i < b->n; i++) TRY(add_consent_to_bundle(&x, b, i));

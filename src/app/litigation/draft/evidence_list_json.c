@@ -83,10 +83,10 @@ enum gz_err evidence_list_verify_and_build_json(const struct bank *bank, struct 
                                                 const char                      *matter,
                                                 const struct suit_evidence_list *l, json_t **out)
 {
-    DEFER(json_unref) json_t *list = json_array();
-    DEFER(loan_facts_fini)
-    struct loan_facts f = {0}; /* The loan's records are read again, to include the new exhibits. */
-    const char       *why;
+    DEFER(json_unref) json_t                *list = json_array();
+    DEFER(loan_facts_fini) struct loan_facts f = {
+        0}; /* The loan's records are read again, to include the new exhibits. */
+    const char *why;
     if (list == NULL) return GZ_MEMORY;
     TRY(loan_facts_read(bank, db, false, bytes_str(matter), &f, &why));
     for (size_t i = 0; i < l->n; i++)

@@ -28,8 +28,7 @@ void generated_exhibit_fini(struct generated_exhibit *e)
 
 /* Supplies the exhibit's PDF to the parser of submitted records (json_item_read), as if the PDF
  * were a part of a multipart HTTP request. */
-static bool pass_exhibit_pdf_to_record_parser(void *ctx, struct bytes,
-                                              struct json_item_part *out)
+static bool pass_exhibit_pdf_to_record_parser(void *ctx, struct bytes, struct json_item_part *out)
 {
     const struct generated_exhibit *e = ctx;
     *out = (struct json_item_part){.content = buf_bytes(&e->pdf), .size = e->pdf.n};
@@ -50,8 +49,7 @@ static char *build_record_json_for_exhibit(const struct loan_facts *f, const cha
                    (long long)now.s * 1000 + now.ns / 1000000, number);
     (void)snprintf(count, sizeof count, "%zu", e->records_n);
     (void)snprintf(name, sizeof name, "%s.pdf", e->title);
-    DEFER(json_unref)
-    json_t *fields =
+    DEFER(json_unref) json_t *fields =
         json_pack("{s:o, s:s, s:s, s:o, s:s, s:s}", "contract_no", json_of_bytes(no), "claim_no",
                   reference, "title", e->title, "records", json_of_bytes(e->cited_records),
                   "records_n", count, "occurred_at", time_encode(now, BEIJING_MINUTES, at));
@@ -59,8 +57,7 @@ static char *build_record_json_for_exhibit(const struct loan_facts *f, const cha
         json_object_set_new(fields, "terms", json_of_bytes(buf_bytes(&e->interest_terms)));
     json_member_set(fields, "remainder", buf_bytes(&e->remainder));
     json_member_set(fields, "basis", buf_bytes(&e->basis));
-    DEFER(json_unref)
-    json_t *item = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t *item = JSON_OBJECT_OF(
         PUT("event_number", event), PUT("source", f->source), PUT("kind", "case.exhibit"),
         PUT("matter", no), PUT("fields", json_incref(fields)),
         PUT("files", json_pack("[o]", JSON_OBJECT_OF(PUT("field", "file/1"), PUT("name", name),
@@ -110,8 +107,8 @@ enum gz_err exhibits_record_as_evidence(const struct bank *bank, struct db *db,
                                         struct generated_exhibit *list, size_t n, struct buf *why)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
-    DEFER(exhibit_recording_transaction_fini)
-    struct exhibit_recording_transaction x = {.bank = bank, .db = db};
+    DEFER(exhibit_recording_transaction_fini) struct exhibit_recording_transaction x = {
+        .bank = bank, .db = db};
     if (!witness_clock_is_trusted(bank->clock)) return GZ_BUSY;
     TRY(json_item_open(bank->catalog, &x.reader));
     DB_BEGIN(db);

@@ -67,7 +67,7 @@ enum gz_err list_passed_and_unchecked_rules(const struct screened_loan *s,
             continue;
         const char *lacks = screening_rule_missing_input_message(g, basis);
         json_t     *rule = json_pack("{s:s, s:s}", "name", g->name, "says",
-                                 lacks == NULL ? g->passed_message : lacks);
+                                     lacks == NULL ? g->passed_message : lacks);
         TRY(json_append(lacks == NULL ? passed : unchecked, rule));
     }
     return json_object_set(to, "passed", passed) == 0 &&

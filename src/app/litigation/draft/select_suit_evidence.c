@@ -226,9 +226,9 @@ static enum gz_err start_exhibit_citing_records_of_kinds(struct evidence_selecti
                                                          const char *const                 *kinds,
                                                          struct generated_exhibit         **out)
 {
-    DEFER(free_pointer_at)
-    const struct voucher_record **rows = calloc(x->f->rows.records_n + 1, sizeof(void *));
-    size_t                        n = 0;
+    DEFER(free_pointer_at) const struct voucher_record **rows =
+        calloc(x->f->rows.records_n + 1, sizeof(void *));
+    size_t n = 0;
     if (rows == NULL) return GZ_MEMORY;
     for (; *kinds != NULL; kinds++)
         n += voucher_list(&x->f->rows, *kinds, 0, "occurred_at", rows + n);
@@ -423,9 +423,9 @@ static enum gz_err add_signer_identity_check_to_evidence(struct evidence_selecti
     if (checks.passed != NULL)
         TRY(add_record_printout_to_evidence(x, like, "签约身份核验记录", &checks.passed, 1));
     if (!checks.has_failure) return GZ_OK;
-    size_t n = 0, own = 0;
-    DEFER(free_pointer_at)
-    const struct voucher_record **rows = current_records_of_kind(x->f, "identity.check", &n);
+    size_t                                               n = 0, own = 0;
+    DEFER(free_pointer_at) const struct voucher_record **rows =
+        current_records_of_kind(x->f, "identity.check", &n);
     if (rows == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++)
         if (identity_check_is_of_person(&x->f->rows, rows[i], number)) rows[own++] = rows[i];
@@ -553,9 +553,9 @@ static enum gz_err add_undelivered_notices_to_evidence(struct evidence_selection
     static const char               title[] = "未能送达的通知记录";
     const struct suit_evidence_item like = {
         .kind = "other", .annex_kind = "undelivered", .subject = bytes_str(title)};
-    size_t n = 0, adverse = 0;
-    DEFER(free_pointer_at)
-    const struct voucher_record **rows = current_records_of_kind(x->f, "loan.notice", &n);
+    size_t                                               n = 0, adverse = 0;
+    DEFER(free_pointer_at) const struct voucher_record **rows =
+        current_records_of_kind(x->f, "loan.notice", &n);
     if (rows == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++)
         if (is_relevant_undelivered_notice(x->f, x->claim, rows[i])) rows[adverse++] = rows[i];
@@ -585,9 +585,9 @@ static enum gz_err add_guarantor_notices_to_evidence(struct evidence_selection_c
     static const char               title[] = "向保证人发出通知的记录";
     const struct suit_evidence_item like = {
         .kind = "other", .annex_kind = "demand", .subject = bytes_str(title)};
-    size_t n = 0, demands = 0;
-    DEFER(free_pointer_at)
-    const struct voucher_record **rows = current_records_of_kind(x->f, "loan.notice", &n);
+    size_t                                               n = 0, demands = 0;
+    DEFER(free_pointer_at) const struct voucher_record **rows =
+        current_records_of_kind(x->f, "loan.notice", &n);
     if (rows == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++)
         if (is_notice_to_sued_guarantor(x, rows[i]) &&

@@ -71,8 +71,8 @@ static enum gz_err find_record_by_field_value(const struct loan_facts *f, const 
                                               const char *field, struct bytes value,
                                               const struct voucher_record **out)
 {
-    DEFER(free_pointer_at)
-    const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
+    DEFER(free_pointer_at) const struct voucher_record **rows =
+        calloc(f->rows.records_n + 1, sizeof(void *));
     if (rows == NULL) return GZ_MEMORY;
     const size_t n = voucher_list(&f->rows, kind, 0, "occurred_at", rows);
     for (size_t i = 0; value.n > 0 && i < n; i++)
@@ -132,10 +132,10 @@ static enum gz_err add_provenance_of_loan_notes(const struct suit_field_provenan
 static enum gz_err find_defendant_record(const struct loan_facts *f, const json_t *d,
                                          const struct voucher_record **out)
 {
-    DEFER(free_pointer_at)
-    const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
-    const json_t                 *shop_operator = json_object_get(d, "operator");
-    struct bytes                  number = json_member_bytes(d, "credit_code");
+    DEFER(free_pointer_at) const struct voucher_record **rows =
+        calloc(f->rows.records_n + 1, sizeof(void *));
+    const json_t *shop_operator = json_object_get(d, "operator");
+    struct bytes  number = json_member_bytes(d, "credit_code");
     if (rows == NULL) return GZ_MEMORY;
     if (number.n == 0)
         number = json_member_bytes(shop_operator != NULL ? shop_operator : d, "id_number");
@@ -277,8 +277,8 @@ static bool has_later_delivery_report(const struct loan_facts            *f,
 
 static enum gz_err add_notices_to_timeline(const struct loan_facts *f, json_t *list)
 {
-    DEFER(free_pointer_at)
-    const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
+    DEFER(free_pointer_at) const struct voucher_record **rows =
+        calloc(f->rows.records_n + 1, sizeof(void *));
     if (rows == NULL) return GZ_MEMORY;
     const size_t n = voucher_list(&f->rows, "loan.notice", 0, "occurred_at", rows);
     for (size_t i = 0; i < n; i++) {
@@ -295,8 +295,8 @@ static enum gz_err add_notices_to_timeline(const struct loan_facts *f, json_t *l
 
 static enum gz_err add_drawdowns_to_timeline(const struct loan_facts *f, json_t *list)
 {
-    DEFER(free_pointer_at)
-    const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
+    DEFER(free_pointer_at) const struct voucher_record **rows =
+        calloc(f->rows.records_n + 1, sizeof(void *));
     if (rows == NULL) return GZ_MEMORY;
     const size_t             n = voucher_list(&f->rows, "loan.drawdown", 0, "occurred_at", rows);
     static const char *const drawn[] = {"放款", " "};

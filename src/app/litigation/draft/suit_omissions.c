@@ -94,7 +94,7 @@ static enum gz_err ask_about_securities(const struct loan_facts *f, const struct
                 list, json_sprintf("合同记录载明的%s担保并不存在", security_wording_kinds[kind])));
     }
     if (said.is_complete) return GZ_OK;
-    const char        *claim = has_any ? "除起诉状所列以外，该笔贷款没有其他担保" : "该笔贷款没有担保";
+    const char *claim = has_any ? "除起诉状所列以外，该笔贷款没有其他担保" : "该笔贷款没有担保";
     const struct bytes words =
         loan_field_value(f, loan_newest_record_of_kind(f, "loan.contract", 0), "guarantee");
     return json_append(list, words.n == 0 ? json_string(claim)

@@ -79,9 +79,9 @@ enum gz_err suit_validate_documents(const json_t *suit, bool skip_evidence_rules
 {
     if (suit_is_rebuilt_from_filing(suit))
         return screening_results_add(f, SCREENING_DRAFT_TAKEN_OVER, NULL);
-    DEFER(json_unref)
-    json_t *bare = skip_evidence_rules ? suit_copy_with_placeholder_evidence(suit) : NULL;
-    char   *text = json_dumps(skip_evidence_rules ? bare : suit, JSON_COMPACT);
+    DEFER(json_unref) json_t *bare =
+        skip_evidence_rules ? suit_copy_with_placeholder_evidence(suit) : NULL;
+    char *text = json_dumps(skip_evidence_rules ? bare : suit, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
 
     const enum gz_err e = validate_documents_of_suit_json(bytes_str(text), skip_evidence_rules, f);

@@ -153,7 +153,7 @@ static enum gz_err update_status_from_website(json_t *status, const json_t *resu
     if (number.n > 0) json_member_set(status, "case_number", number);
     TRY(copy_court_fee_to_status(status, progress));
     const json_t *last = last_docket_entry_about_suit(status);
-    const bool    is_in_docket = review_states[i].code == NULL ||
+    const bool is_in_docket = review_states[i].code == NULL ||
                               (strcmp(json_member_str(last, "code"), review_states[i].code) == 0 &&
                                strcmp(json_member_str(last, "text"), remark) == 0);
     if (!is_in_docket)
@@ -193,8 +193,7 @@ static enum gz_err flag_possible_duplicate_filing(struct db                     
     enum duplicate_submission_outcome is = FLOW_DUPLICATE_NONE;
     TRY(flow_report_duplicate_submissions(duplicate_checks, &is, &why));
     if (is == FLOW_DUPLICATE_NONE) return GZ_OK;
-    DEFER(json_unref)
-    json_t *detail =
+    DEFER(json_unref) json_t *detail =
         json_pack("[{s:s, s:s, s:s%}]", "code", "site", "pointer", "", "detail", why.p, why.n);
     char *text = detail == NULL ? NULL : json_dumps(detail, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
@@ -276,9 +275,8 @@ static enum gz_err update_filing_after_robot_stopped(struct db                  
 {
     const json_t *begun = json_object_get(json_object_get(update->report, "saved"), "begun");
     const bool    may_be_there = json_object_size(begun) > 0;
-    DEFER(json_unref)
-    json_t *detail = json_pack("[{s:s, s:s, s:s}]", "code", "site", "pointer", "", "detail",
-                               json_member_str(update->report, "why"));
+    DEFER(json_unref) json_t *detail = json_pack("[{s:s, s:s, s:s}]", "code", "site", "pointer", "",
+                                                 "detail", json_member_str(update->report, "why"));
     const struct filing_event_data p = {.detail = detail};
     enum filing_action_kind        act;
     const struct filing_event      e = {.kind = may_be_there ? FILING_LOST : FILING_DEFECTS};

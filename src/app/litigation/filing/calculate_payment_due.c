@@ -131,8 +131,8 @@ static struct payment_due payment_due_ignoring_settlement_plan(
     const struct payer_liability *payer, const struct facts_for_payment_due *c)
 {
     if (c->is_decided) return payment_due_under_decision(payer, c);
-    const bool is_known = c->are_records_complete && c->debt.basis == DEBT_CONTRACT &&
-                          !c->debt.has_unreliable_records;
+    const bool    is_known = c->are_records_complete && c->debt.basis == DEBT_CONTRACT &&
+                             !c->debt.has_unreliable_records;
     const int64_t total =
         c->is_served ? c->debt.sums.total : loan_sums_total(c->debt.contract_debt);
     if (c->debt.basis == DEBT_CONTRACT && total == 0) return (struct payment_due){0};

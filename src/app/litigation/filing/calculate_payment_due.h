@@ -6,7 +6,7 @@
 
 enum payment_due_kind {
     PAY_NOTHING,
-    PAY_SCHEDULED, /* the contract's next instalment */
+    PAY_SCHEDULED,  /* the contract's next instalment */
     PAY_INSTALMENT, /* the next instalment of a settlement plan or a mediated settlement (调解书) */
     PAY_OVERDUE,    /* arrears; later instalments keep their due dates */
     PAY_WHOLE,

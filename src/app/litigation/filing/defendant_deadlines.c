@@ -138,8 +138,8 @@ enum gz_err defendant_deadlines_from_court_status(const struct court_status *sta
                                                   struct date                         today,
                                                   struct defendant_deadlines         *out)
 {
-    DEFER(suit_as_filed_fini)
-    struct suit_as_filed held = {.reference = "suit", .received_on = status->received_on};
+    DEFER(suit_as_filed_fini) struct suit_as_filed held = {.reference = "suit",
+                                                           .received_on = status->received_on};
     TRY(court_status_decode(status->stored, participant_list, &held.status));
     TRY(suit_as_filed_add_participants(&held, "", json_incref(participant_list)));
     return defendant_deadlines_calculate(&held, UINT64_C(1) << defendant_position, party_status,

@@ -57,7 +57,7 @@ static void copy_safe_name_and_category(const json_t *file, struct court_documen
     const char *name = json_string_value(json_object_get(file, "name"));
     const char *slot = json_string_value(json_object_get(file, "slot"));
     const bool  is_safe = name != NULL && name[0] != 0 && name[0] != '.' &&
-                         strlen(name) <= COURT_PAPER_NAME_MAX && strpbrk(name, "/\\\n\r") == NULL;
+                          strlen(name) <= COURT_PAPER_NAME_MAX && strpbrk(name, "/\\\n\r") == NULL;
     (void)snprintf(p->name, sizeof p->name, "%s", is_safe ? name : "paper.pdf");
     (void)snprintf(p->slot, sizeof p->slot, "%s", slot == NULL ? "" : slot);
 }

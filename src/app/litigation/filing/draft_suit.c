@@ -269,7 +269,7 @@ enum gz_err suit_draft_verify_evidence(const struct litigation_context *l, bool 
 {
     DEFER(json_unref) json_t *evidence = NULL;
     const enum gz_err         e = exhibits_wait_for_cosigning(
-                l, d->evidence->exhibits, d->evidence->exhibits_n, may_wait ? PUBLISH_WAIT_MS : 0);
+        l, d->evidence->exhibits, d->evidence->exhibits_n, may_wait ? PUBLISH_WAIT_MS : 0);
     if (e == GZ_BUSY) (void)buf_add_str(why, exhibits_cosigning_delay_reason(l));
     TRY(e);
     TRY(evidence_list_verify_and_build_json(l->bank, l->db, d->loan.facts.matter, d->evidence,
@@ -327,8 +327,7 @@ enum gz_err suit_draft_store(const struct litigation_context *l, const struct ac
     TRY(json_put(counted, ADVERSE_SCREENED_MEMBER, json_integer(DRAFT_HAS_JUDGED_BALANCES)));
     json_t *history = NULL;
     TRY(correction_history_list(l->db, &d->loan.facts, d->loan.manual_edits, 0, &history));
-    DEFER(json_unref)
-    json_t *edits =
+    DEFER(json_unref) json_t *edits =
         json_pack("{s:I, s:o}", "last",
                   (json_int_t)suit_manual_edits_newest_id(d->loan.manual_edits), "rows", history);
     if (json_object_update(d->manual_edits, edits) != 0) return GZ_MEMORY;

@@ -43,10 +43,9 @@ static enum gz_err build_seal_request_json(const struct electronic_sealing_job *
     const char                      *reference =
         o->seals->motion_reference != NULL ? o->seals->motion_reference : o->seals->suit->reference;
     TRY(base64_add(BASE64_STD_PADDED, pdf, &text));
-    DEFER(json_unref)
-    json_t *request = json_pack("{s:s%, s:s, s:s, s:s, s:s, s:s%}", "seal", owner.p, owner.n,
-                                "keyword", SEAL_MARK, "reference", reference, "title", p->title,
-                                "by", o->by->name, "pdf", text.p, text.n);
+    DEFER(json_unref) json_t *request = json_pack(
+        "{s:s%, s:s, s:s, s:s, s:s, s:s%}", "seal", owner.p, owner.n, "keyword", SEAL_MARK,
+        "reference", reference, "title", p->title, "by", o->by->name, "pdf", text.p, text.n);
     return request == NULL ? GZ_MEMORY : json_add_text(request, out);
 }
 

@@ -25,7 +25,7 @@ struct loan_certificate_zip_packer {
             uint64_t first_seq, next_seq, last_seq;
             uint64_t
                 last_seq_at_court; /* the sequence number up to which the court has every record */
-        } * all;
+        }     *all;
         size_t n;
     } matters;
     struct memory_pool pool;

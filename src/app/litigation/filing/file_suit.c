@@ -545,8 +545,8 @@ enum gz_err suit_submit_on_website(const struct litigation_context *l, const str
                                    struct bytes reference, struct bytes batch,
                                    const struct website_filing_channel *channel, struct buf *why)
 {
-    DEFER(website_filing_in_preparation_fini)
-    struct website_filing_in_preparation site = {.channel = channel};
+    DEFER(website_filing_in_preparation_fini) struct website_filing_in_preparation site = {
+        .channel = channel};
     return file_suit(l, by, reference, batch, &site, why);
 }
 

@@ -186,8 +186,7 @@ static enum gz_err add_record_certificate(struct cited_record_certificate_collec
                                           struct bytes id, struct filing_package *p, json_t *item)
 {
     DEFER(buf_fini) struct buf certificate = {0};
-    DEFER(json_unref)
-    json_t *digest =
+    DEFER(json_unref) json_t  *digest =
         json_incref(json_object_getn(loan->certificate_digests, (const char *)id.p, id.n));
     if (digest == NULL) {
         const enum gz_err e =
@@ -263,8 +262,8 @@ static enum gz_err add_suit_exhibits_to_package(const struct litigation_context 
     const struct suit_facts   *f = parsed_suit_get_facts(s);
     const struct suit_exhibit *e = f->evidence.first;
     struct paper               list;
-    DEFER(cited_record_certificate_collector_fini)
-    struct cited_record_certificate_collector loan = {.l = l, .certificate_digests = json_object()};
+    DEFER(cited_record_certificate_collector_fini) struct cited_record_certificate_collector loan =
+        {.l = l, .certificate_digests = json_object()};
     TRY(suit_build_document_content(s, PAPER_EVIDENCE, &list));
     if (f->evidence.n > 0) TRY(load_facts_of_loan_owning_record(e->id, &loan));
     for (size_t i = 0; i < f->evidence.n && i < list.rows_n; i++)
@@ -275,10 +274,10 @@ static enum gz_err add_suit_exhibits_to_package(const struct litigation_context 
 enum gz_err filing_package_add_evidence(const struct litigation_context *l,
                                         const json_t *evidence_items, struct filing_package *p)
 {
-    DEFER(cited_record_certificate_collector_fini)
-    struct cited_record_certificate_collector loan = {.l = l, .certificate_digests = json_object()};
-    const json_t                             *item;
-    size_t                                    i;
+    DEFER(cited_record_certificate_collector_fini) struct cited_record_certificate_collector loan =
+        {.l = l, .certificate_digests = json_object()};
+    const json_t *item;
+    size_t        i;
     json_array_foreach(evidence_items, i, item) {
         const struct suit_exhibit       e = {.id = json_member_bytes(item, "id"),
                                              .file = suit_evidence_item_file(item).file_number,
@@ -314,9 +313,9 @@ static enum gz_err add_placeholder_document(void *ctx, const char *file_name, co
 enum gz_err filing_package_outline(const struct litigation_context *l, struct parsed_suit *s,
                                    const struct loan_facts *f, const char *court_code, json_t **out)
 {
-    DEFER(filing_package_fini)
-    struct filing_package p = {.filing = new_suit_filing("S", court_code)};
-    struct paper          list;
+    DEFER(filing_package_fini) struct filing_package p = {.filing =
+                                                              new_suit_filing("S", court_code)};
+    struct paper                                     list;
     TRY(add_suit_fields(l, s, f, p.filing));
     struct package_of_suit of = package_of(s, &p);
     TRY(suit_for_each_document_content(s, add_placeholder_document, &of));

@@ -266,8 +266,7 @@ static enum gz_err store_entry(const struct hand_in_form *f, const struct hand_i
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     const struct suit                               *s = f->suit->row;
     const bool                                       is_complaint = f->purpose == HAND_IN_COMPLAINT;
-    DEFER(json_unref)
-    json_t *entry =
+    DEFER(json_unref) json_t                        *entry =
         JSON_OBJECT_OF(PUT("event", is_complaint ? "filed" : "supplemented"), PUT("on", f->on),
                        PUT("suit", s->reference),
                        PUT("reason", json_sprintf("%s提交第 %llu 版", f->way == NULL ? "" : f->way,
@@ -276,13 +275,13 @@ static enum gz_err store_entry(const struct hand_in_form *f, const struct hand_i
     TRY(loan_deadlines_read(f->l, NULL, s->matter_id, date_in_beijing(r->context.now), &loan));
     if (is_complaint) TRY(add_claim_to_entry(f, loan.history, entry));
     if (is_complaint) TRY(abandon_online_filing(f->l->db, s, why));
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {.context = r->context,
-                                        .deadlines = &loan,
-                                        .input = entry,
-                                        .scan = r->proof,
-                                        .handed_in_version = f->named->suit.version,
-                                        .why = why};
+    DEFER(deadline_action_request_fini) struct deadline_action_request x = {
+        .context = r->context,
+        .deadlines = &loan,
+        .input = entry,
+        .scan = r->proof,
+        .handed_in_version = f->named->suit.version,
+        .why = why};
     return enter_manual_loan_event(&x);
 }
 
@@ -302,11 +301,10 @@ static enum gz_err store_version_alone(const struct hand_in_form *f, const struc
 static enum gz_err read_answers(struct hand_in_form *f, const struct hand_in_request *r,
                                 struct buf *why)
 {
-    DEFER(form_fini)
-    struct form form = {.body = r->answers,
-                        .today = date_in_beijing(r->context.now),
-                        .ctx = f,
-                        .accepts_json_integers = true};
+    DEFER(form_fini) struct form form = {.body = r->answers,
+                                         .today = date_in_beijing(r->context.now),
+                                         .ctx = f,
+                                         .accepts_json_integers = true};
     TRY(open_form(f, form.today, why));
     if (f->versions.n == 0)
         return refuse(why, GZ_CONFLICT,

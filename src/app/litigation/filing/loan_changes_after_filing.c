@@ -72,9 +72,9 @@ static bool is_filing_submitted_or_pending(const struct filing_with_loan_change_
 static enum gz_err stop_filing_from_being_sent(struct db *db, int64_t filing_id, const char *why)
 {
     DEFER(filing_fini) struct filing f = {0};
-    DEFER(json_unref)
-    json_t *defects = json_pack("[{s:s, s:s, s:s, s:s}]", "code", "changed", "pointer", "",
-                                "detail", why, "hinders", "receipt");
+    DEFER(json_unref) json_t        *defects =
+        json_pack("[{s:s, s:s, s:s, s:s}]", "code", "changed", "pointer", "", "detail", why,
+                  "hinders", "receipt");
     const struct filing_event_data papers = {.detail = defects};
     enum filing_action_kind        act;
     TRY(filing_get_by_id(db, filing_id, &f));
@@ -112,7 +112,7 @@ enum gz_err filing_send_back_unsent(struct db *db, int64_t filing_id, const char
 /* Reads from an audit entry the sequence number of the last changed loan record that staff were
  * told about. Unlike the staff task, the audit entry is permanent. Its detail text is the suit's
  * reference and that number: "S20261221-0001 17". */
-static enum gz_err read_last_reported_record_no_from_audit(void *ctx, int64_t,
+static enum gz_err read_last_reported_record_no_from_audit(void               *ctx, int64_t,
                                                            const struct audit *a)
 {
     uint64_t    *until = ctx, seq;
@@ -205,8 +205,8 @@ static enum gz_err lower_to_oldest_possible_version(struct loaded_suit *s, uint6
     if (entry.seq < *seq) *seq = entry.seq;
     TRY(suit_version_list(s->db, s->row, &kept));
     if (kept.n == 0) return GZ_OK;
-    DEFER(loaded_suit_fini)
-    struct loaded_suit oldest = loaded_suit_init(s->bank, s->db, &kept.all[0].suit);
+    DEFER(loaded_suit_fini) struct loaded_suit oldest =
+        loaded_suit_init(s->bank, s->db, &kept.all[0].suit);
     TRY(loaded_suit_get_last_record_seq(&oldest, &drafted_seq));
     if (drafted_seq < *seq) *seq = drafted_seq;
     return GZ_OK;

@@ -58,7 +58,7 @@ static enum gz_err attach_signed_originals(const struct exhibit_packer *p, size_
                                            size_t until, struct bytes merged_pdf, struct buf *out)
 {
     struct pdf_attachment *list = calloc(until - from, sizeof *list);
-    char(*names)[NAME_SIZE] = calloc(until - from, sizeof *names);
+    char (*names)[NAME_SIZE] = calloc(until - from, sizeof *names);
     enum gz_err e = list == NULL || names == NULL ? GZ_MEMORY : GZ_OK;
     size_t      n = 0;
     for (size_t i = from; e == GZ_OK && i < until; i++) {
@@ -129,9 +129,9 @@ enum gz_err website_exhibits_pack(const struct pdf_join_list *exhibits,
     TRY(count_signed_exhibits(exhibits, limits.max_file_size, &signed_n, why));
     for (size_t alone = (signed_n < limits.max_files ? signed_n : limits.max_files) + 1;
          alone-- > 0;) {
-        DEFER(exhibit_packer_fini)
-        struct exhibit_packer p = {.exhibits = exhibits, .size_max = limits.max_file_size};
-        const enum gz_err     e = pack_exhibits(&p, alone);
+        DEFER(exhibit_packer_fini) struct exhibit_packer p = {.exhibits = exhibits,
+                                                              .size_max = limits.max_file_size};
+        const enum gz_err                                e = pack_exhibits(&p, alone);
         /* Give up if a PDF is damaged or too large, because merging more exhibits cannot fix
          * that. */
         if (e == GZ_MALFORMED || e == GZ_LIMIT) break;

@@ -384,8 +384,8 @@ static struct payee_account choose_payment_account(const struct loan_as_seen_by_
         suit_settings_repayment_account(l->settings, l->facts);
     const struct bytes tail = repayment_account_last_digits(l->facts, l->person);
     const bool         is_judged = due->kind == PAY_JUDGED || due->ground == GROUND_JUDGMENT ||
-                           due->ground == GROUND_MEDIATION ||
-                           due->ground == GROUND_MEDIATION_BROKEN;
+                                   due->ground == GROUND_MEDIATION ||
+                                   due->ground == GROUND_MEDIATION_BROKEN;
     if (due->ground == GROUND_SOLD) return (struct payee_account){.phone = bank.phone};
     if (bank.number.n == 0 || (tail.n > 0 && !is_judged))
         return (struct payee_account){.borrower_account_digits = tail, .phone = bank.phone};

@@ -184,7 +184,7 @@ static enum gz_err add_reviewer_comments(const struct suit *s, struct draft_chan
     for (size_t i = 0; rest.n > 0; i++) {
         const size_t end = bytes_find(rest, '\n');
         const char  *text = keep_string_alive_with_change_requests(
-             out, printable_single_line_json_string(bytes_slice(rest, 0, end)));
+            out, printable_single_line_json_string(bytes_slice(rest, 0, end)));
         const char *key = keep_string_alive_with_change_requests(
             out,
             json_sprintf("reviewer/%s/%llu/%zu", s->reference, (unsigned long long)s->version, i));
@@ -339,9 +339,9 @@ enum gz_err change_requests_read_with_answers(const struct litigation_context *l
                                               struct loaded_suit           *loaded,
                                               struct draft_change_requests *out)
 {
-    const struct suit *s = loaded->row;
-    DEFER(change_requests_fini)
-    struct draft_change_requests d = {.retained_texts = json_array(), .replies = json_array()};
+    const struct suit                                       *s = loaded->row;
+    DEFER(change_requests_fini) struct draft_change_requests d = {.retained_texts = json_array(),
+                                                                  .replies = json_array()};
     if (d.retained_texts == NULL || d.replies == NULL) return GZ_MEMORY;
     TRY(read_answers_to_suit_draft_problems(l, matter_id, &d.answers));
     if (s->id != 0 && s->state != SUIT_DROPPED) TRY(collect_court_change_requests(loaded, &d));
@@ -437,9 +437,9 @@ enum gz_err change_requests_apply_answers_to_draft(const struct litigation_conte
     TRY(change_requests_read_with_answers(l, loan->facts.matter_id, &loaded, &d));
     screening_apply_stored_overrides(&d, &loan->findings);
     if (json_array_size(d.replies) == 0) return GZ_OK;
-    DEFER(json_unref)
-    json_t *taken = json_pack("{s:O, s:b}", "replies", d.replies, "promises_seals",
-                              did_staff_promise_to_reseal_documents(&d));
+    DEFER(json_unref) json_t *taken =
+        json_pack("{s:O, s:b}", "replies", d.replies, "promises_seals",
+                  did_staff_promise_to_reseal_documents(&d));
     if (json_object_update(stored_edits, taken) != 0) return GZ_MEMORY;
     return json_object_set(loan->suit, "supplement", d.replies) == 0 ? GZ_OK : GZ_MEMORY;
 }
@@ -463,8 +463,8 @@ enum gz_err change_requests_explain_open(const struct litigation_context *l,
     TRY(change_requests_read_with_answers(l, s->row->matter_id, s, &d));
     POOL_EACH(asked, d.items) {
         if (asked->answer.is_given) continue;
-        DEFER(json_unref)
-        json_t *answer = JSON_OBJECT_OF(PUT("key", asked->key), PUT("words", asked->title));
+        DEFER(json_unref) json_t *answer =
+            JSON_OBJECT_OF(PUT("key", asked->key), PUT("words", asked->title));
         TRY(change_request_answer_put_reason(answer, reason, CHANGE_REQUEST_REASON_MAX, why));
         TRY(store_answer_to_suit_draft_problem(l, by, s->row->matter_id, answer, clock_now()));
     }

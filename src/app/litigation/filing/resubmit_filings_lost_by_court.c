@@ -163,9 +163,9 @@ static enum gz_err upload_stored_court_documents(struct court_client *c, const s
                                                  bool *is_all_uploaded)
 {
     for (size_t i = 0; *is_all_uploaded; i++) {
-        DEFER(court_document_search_by_index_fini)
-        struct court_document_search_by_index x = {.wanted_index = i};
-        DEFER(buf_fini) struct buf            content = {0};
+        DEFER(court_document_search_by_index_fini) struct court_document_search_by_index x = {
+            .wanted_index = i};
+        DEFER(buf_fini) struct buf content = {0};
         TRY(court_document_list(db, f->id, keep_nth_court_document, &x));
         if (x.found.filing_id == 0) return GZ_OK;
         TRY(court_issued_document_decrypt(bank, db, f, &x.found, &content));

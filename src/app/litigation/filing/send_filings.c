@@ -149,7 +149,7 @@ static enum gz_err postpone_filing_too_large_for_gateway(struct db *db, int64_t 
     DEFER(filing_fini) struct filing f = {0};
     const struct time                now = clock_now();
     const struct filing_todo         todo = {
-                .filing_id = id, .task = FILING_TASK_GATEWAY, .raised_ms = now.s * 1000};
+        .filing_id = id, .task = FILING_TASK_GATEWAY, .raised_ms = now.s * 1000};
     DB_BEGIN(db);
     TRY(filing_get_by_id(db, id, &f));
     if (f.context.state == FILING_FILED || f.context.state == FILING_DROPPED) return GZ_OK;
@@ -357,7 +357,7 @@ static enum gz_err postpone_unsendable_filing(struct db *db, const struct filing
     DEFER(filing_fini) struct filing f = {0};
     const struct time                now = clock_now();
     const struct filing_todo         stuck = {
-                .filing_id = filing->id, .task = FILING_TASK_STUCK, .raised_ms = now.s * 1000};
+        .filing_id = filing->id, .task = FILING_TASK_STUCK, .raised_ms = now.s * 1000};
     alarm_raise(ALARM_FILING_STUCK, "", "filing", "it cannot be sent: %s reference=%s",
                 err_name(cause), filing->reference);
     DB_BEGIN(db);

@@ -327,8 +327,7 @@ static enum gz_err deliver_records_of_filing(struct filing_sender          *s,
                                              const struct court_sync_state *sync_state,
                                              int64_t                        filing_id)
 {
-    DEFER(record_delivery_attempt_fini)
-    struct record_delivery_attempt x = {
+    DEFER(record_delivery_attempt_fini) struct record_delivery_attempt x = {
         .sender = s, .zips = {.bank = s->bank, .db = s->db}, .is_accepted = true};
     TRY(get_progress_of_sending_records_to_court(s->db, filing_id, &x.delivery));
     enum gz_err e = begin_record_delivery_attempt(&x, sync_state);

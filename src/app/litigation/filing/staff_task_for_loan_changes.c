@@ -61,13 +61,12 @@ enum gz_err changed_loan_task_get(struct db *db, int64_t filing_id, struct chang
 
 enum gz_err changed_loan_task_store(struct db *db, const struct changed_loan_task *t)
 {
-    DEFER(json_unref)
-    json_t *detail = JSON_OBJECT_OF(PUT("from", t->from_seq), PUT("until", t->until_seq),
-                                    PUT("since", suit_change_reason_names(t->change_reason_bits)),
-                                    PUT("due", t->due), PUT("amendment", t->amendment_id),
-                                    PUT("amended", t->amended_seq), PUT("reason_by", t->reason_by),
-                                    PUT("reason", t->reason_to_proceed_unchanged));
-    char   *text = json_dumps(detail, JSON_COMPACT);
+    DEFER(json_unref) json_t *detail = JSON_OBJECT_OF(
+        PUT("from", t->from_seq), PUT("until", t->until_seq),
+        PUT("since", suit_change_reason_names(t->change_reason_bits)), PUT("due", t->due),
+        PUT("amendment", t->amendment_id), PUT("amended", t->amended_seq),
+        PUT("reason_by", t->reason_by), PUT("reason", t->reason_to_proceed_unchanged));
+    char *text = json_dumps(detail, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
     const struct filing_todo task = {t->filing_id, FILING_TASK_CHANGED, t->raised_ms,
                                      bytes_str(text)};
@@ -93,8 +92,7 @@ bool changed_loan_task_user_may_approve_reason(const struct changed_loan_task *t
 
 enum gz_err changed_loan_task_add_to_json(const struct changed_loan_task *t, json_t *to)
 {
-    DEFER(json_unref)
-    json_t *members = json_pack(
+    DEFER(json_unref) json_t *members = json_pack(
         "{s:s, s:o, s:o, s:s*}", "words", remedy_text_for_outdated_suit(t->change_reason_bits),
         "due_on", json_of_date(t->due), "since", suit_change_reason_names(t->change_reason_bits),
         "reason", t->reason_by == 0 ? NULL : t->reason_to_proceed_unchanged);

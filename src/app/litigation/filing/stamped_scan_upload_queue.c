@@ -513,7 +513,7 @@ static enum gz_err queue_scan_batch(struct scan_batch_queue *queue, struct scan_
     while (*at != NULL) {
         struct scan_batch *one = *at;
         const bool         is_old = one->by.id == (*batch)->by.id ||
-                            clock_monotonic_ms() - one->done_ms > SCAN_BATCH_SHOWN_MS;
+                                    clock_monotonic_ms() - one->done_ms > SCAN_BATCH_SHOWN_MS;
         size += one->done_ms == 0 ? one->size : 0;
         if (one->done_ms == 0 || !is_old) {
             at = &one->next;

@@ -61,7 +61,7 @@ static uint64_t defendant_participant_bitmask(
     for (size_t i = 0; i < participant_list->n && i < PARTY_PLACE_MAX; i++) {
         const struct bytes number = bytes_str(participant_list->all[i].id_number);
         const bool         is_match = party_has_identifier(defendant, "id_number", number) ||
-                              party_has_identifier(defendant, "credit_code", number);
+                                      party_has_identifier(defendant, "credit_code", number);
         if (is_match && participant_list->all[i].role == ON_FILE_DEFENDANT)
             bits |= (uint64_t)1 << (i + 1);
     }
@@ -217,10 +217,9 @@ static bool is_any_defendant_served(const struct suit_data_for_service_check *ca
  * and the person's status. */
 static enum gz_err keep_newest_suit_served_on_person(void *ctx, const struct suit *s)
 {
-    struct served_suit_search *x = ctx;
-    DEFER(suit_data_for_service_check_fini)
-    struct suit_data_for_service_check candidate = {.search = x,
-                                                    .suit = loaded_suit_init(x->bank, x->db, s)};
+    struct served_suit_search                                                 *x = ctx;
+    DEFER(suit_data_for_service_check_fini) struct suit_data_for_service_check candidate = {
+        .search = x, .suit = loaded_suit_init(x->bank, x->db, s)};
 
     DEFER(json_unref) json_t                   *suit = NULL;
     struct participant_numbers_of_one_defendant party_numbers;

@@ -64,8 +64,8 @@ static enum gz_err drop_documents_handled_by_staff(const struct filing *f,
     DEFER(court_status_fini) struct court_status status = {0};
     if (json_array_size(document_keys) == 0 || f->status.n == 0) return GZ_OK;
     TRY(court_status_parse(buf_bytes(&f->status), NULL, &status));
-    DEFER(json_unref)
-    json_t *before = documents_awaiting_response_json(status.stored, &status.progress.docket);
+    DEFER(json_unref) json_t *before =
+        documents_awaiting_response_json(status.stored, &status.progress.docket);
     for (size_t i = json_array_size(document_keys); i-- > 0;) {
         const struct defendant_document_ref key =
             defendant_document_ref_decode(json_array_get(document_keys, i));

@@ -104,7 +104,7 @@ static enum gz_err drop_efiling_if_filed_on_paper(struct db *db, struct filing *
 {
     DEFER(motion_row_fini) struct motion_row m = {0};
     enum filing_action_kind                  act;
-    const bool                               is_idle = f->context.state == FILING_READY ||
+    const bool is_idle = f->context.state == FILING_READY ||
                          (f->context.state == FILING_HELD && f->context.in_flight_until_s == 0);
     if (!is_idle || filing_is_suit_or_supplement(f)) return GZ_OK;
     const enum gz_err e = motion_row_get(db, bytes_str(f->reference), &m);

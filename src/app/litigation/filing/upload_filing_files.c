@@ -191,9 +191,8 @@ enum gz_err upload_filing_files(const struct filing_uploader *uploader, const st
     const int64_t since_ms = now_ms - (int64_t)UPLOAD_KEPT_DAYS * DAY_MS;
     *is_complete = true;
     while (*is_complete) {
-        DEFER(file_upload_batch_fini)
-        struct file_upload_batch g = {.uploader = uploader,
-                                      .pacer_lock = PTHREAD_MUTEX_INITIALIZER};
+        DEFER(file_upload_batch_fini) struct file_upload_batch g = {
+            .uploader = uploader, .pacer_lock = PTHREAD_MUTEX_INITIALIZER};
         TRY(read_next_upload_batch(f, since_ms, &g));
         if (g.n == 0) return GZ_OK;
         if (uploader->limits.takes_small_files) TRY(upload_small_files_together(&g));

@@ -316,7 +316,7 @@ static enum gz_err add_certificate(struct package *p, const struct exhibit_file 
     const unsigned long long first = f->first_page, last = first + f->pages - 1;
     char                     pages[48];
     const enum gz_err        issued = evidence_certify_for_defendants(
-               p->l->bank, p->l->db, p->request->facts, f->file, &digests, &c);
+        p->l->bank, p->l->db, p->request->facts, f->file, &digests, &c);
     if (issued == GZ_MEMORY || issued == GZ_IO) return issued;
     if (issued != GZ_OK)
         return buf_addf(&p->checklist.remarks,
@@ -506,8 +506,8 @@ enum gz_err upload_package_write(const struct litigation_context     *l,
                                  const struct upload_package_request *r, struct buf *out,
                                  struct buf *why)
 {
-    DEFER(package_fini)
-    struct package p = {.l = l, .request = r, .out = out, .why = why, .zip.at = r->now};
+    DEFER(package_fini) struct package p = {
+        .l = l, .request = r, .out = out, .why = why, .zip.at = r->now};
     DEFER(wiped_buf_fini) struct buf checklist = {0};
     TRY(open_package(&p));
     TRY(take_turn_if_large(&p));

@@ -82,8 +82,8 @@ static enum gz_err read_suit_into_form_values(struct parsed_suit *s, json_t *out
     TRY(suit_build_document_content(s, PAPER_COMPLAINT, &complaint));
     TRY(suit_build_document_content(s, PAPER_SITE, &rows));
     for (size_t i = 0; i < rows.rows_n; i++) {
-        DEFER(json_unref)
-        json_t *value = filing_json_value_for_template_row(&complaint, &rows.rows[i]);
+        DEFER(json_unref) json_t *value =
+            filing_json_value_for_template_row(&complaint, &rows.rows[i]);
         if (value != NULL) TRY(set_form_value_by_dotted_key(out, rows.rows[i].cells[0], value));
     }
     return GZ_OK;
@@ -134,9 +134,9 @@ static enum gz_err add_province_to_address(const json_t *form, json_t *party,
 {
     const struct bytes address = json_member_bytes(party, address_field),
                        code = json_member_bytes(party, credit_code_field);
-    const json_t *parties = json_object_get(form, "被告");
-    struct bytes  rest = address;
-    const char   *province = NULL;
+    const json_t      *parties = json_object_get(form, "被告");
+    struct bytes       rest = address;
+    const char        *province = NULL;
     if (address.n == 0 || province_of_address(address) != NULL) return GZ_OK;
     for (size_t i = 0; i < COUNT_OF(provinces); i++)
         if (bytes_starts(address, bytes_str(provinces[i].brief))) {

@@ -62,7 +62,7 @@ static struct dated_sums collect_plan_payments(const struct loan_under_repayment
     POOL_EACH(suit, x->history->suits) {
         /* A plan about a note's judged part alone is paid by what the judgment receives. */
         const struct remainder_state *r = &suit->remainder;
-        const bool                    is_judged_part = r->judged_notes.n > 0 &&
+        const bool is_judged_part = r->judged_notes.n > 0 &&
                                     identifier_list_contains(x->notes, r->judged_notes.all[0]) &&
                                     !identifier_list_contains(x->notes, r->notes.all[0]);
         omits_remainder |= is_judged_part;

@@ -103,8 +103,8 @@ bool fee_payment_apply_to_suit(struct loan_history *h, const struct entered_cour
     if (then > suit->fee_entered.amount) suit->fee_entered.amount = then;
     if (notice.event == NULL) return true;
     if (notice.is_confirmed) return p->voucher_no[0] == 0;
-    const bool is_in_status = asked > credited && (notice.is_first || sent->covered < asked) &&
-                              suit_last_event_of_kinds(h, suit->reference, ON(FEE_PAID)) == NULL;
+    const bool    is_in_status = asked > credited && (notice.is_first || sent->covered < asked) &&
+                                 suit_last_event_of_kinds(h, suit->reference, ON(FEE_PAID)) == NULL;
     const int64_t covered = then < asked ? then : asked;
     const bool    is_whole = !is_in_status || covered == asked;
     if (is_in_status && covered > sent->covered) sent->covered = covered;

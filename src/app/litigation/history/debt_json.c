@@ -128,8 +128,8 @@ enum gz_err debt_append_stop_text(const struct loan_debt *d, struct buf *out)
     TRY(buf_add_all(out, "暂计至", date_in_chinese(d->stop->since).text, "为 "));
     TRY(money_add_grouped(money_of_fen(d->sums.total), out));
     const char *deducted = d->stop->cause == STOP_OTHER_BORROWER ? "待划分的还款未扣除"
-                           : intake_is_closed() ? "服务终止后只扣除人工登记的回款"
-                                                : "此后的回款已扣除";
+                           : intake_is_closed()                  ? "服务终止后只扣除人工登记的回款"
+                                                                 : "此后的回款已扣除";
     return buf_add_all(out, " 元，", deducted,
                        d->basis == DEBT_MIXED ? "，含照常计算的其他欠款。" : "。");
 }

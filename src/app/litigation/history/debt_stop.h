@@ -33,11 +33,11 @@ enum debt_stop_cause {
     STOP_NEWER_DATA = 22,        /* the court has sent or struck data since the part was entered */
     STOP_PAPER_CONTRADICTS = 23, /* the paper contradicts a value, and nobody gave a reason */
     STOP_SUPPLIED_VALUE = 24,    /* nobody has seen a value that was read from the paper */
-    STOP_WAIVER = 25,         /* the books have a waiver (减免) that the debt has not deducted */
-    STOP_WAIVER_CHANGED = 26, /* a deducted waiver was corrected or reversed since */
-    STOP_CASE_SHARE = 27,     /* the loan's share of its case's money is in doubt (shared_case.h) */
-    STOP_BOOKS = 28,          /* a newer balance shows money that no record explains */
-    STOP_SERVICE_ENDED = 29,  /* no source system reports repayments any more */
+    STOP_WAIVER = 25,            /* the books have a waiver (减免) that the debt has not deducted */
+    STOP_WAIVER_CHANGED = 26,    /* a deducted waiver was corrected or reversed since */
+    STOP_CASE_SHARE = 27,    /* the loan's share of its case's money is in doubt (shared_case.h) */
+    STOP_BOOKS = 28,         /* a newer balance shows money that no record explains */
+    STOP_SERVICE_ENDED = 29, /* no source system reports repayments any more */
     STOP_DEDUCTION_UNSTATED = 30, /* a payment has no place (payment_places.h) */
     STOP_RATE_UNSTATED = 32,      /* own periods leave several rates to the contract */
     STOP_CAUSES

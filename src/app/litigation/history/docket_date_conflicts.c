@@ -301,8 +301,7 @@ static enum gz_err resolve_entry_date_conflicts(struct loan_history          *h,
                                                 const struct procedural_step_comparison_rule *step,
                                                 const struct loan_event *entered)
 {
-    DEFER(manual_vs_court_date_comparison_fini)
-    struct manual_vs_court_date_comparison x = {
+    DEFER(manual_vs_court_date_comparison_fini) struct manual_vs_court_date_comparison x = {
         h, loan_history_get_or_add_suit(h, loan_event_text_as_c_string(entered->suit)),
         .entry_record_id = entered->record};
     if (x.suit == NULL) return GZ_MEMORY;
@@ -355,9 +354,9 @@ enum gz_err date_conflicts_resolve(struct loan_history *h)
 enum gz_err date_conflicts_resolve_days_to_pay(struct loan_history *h, struct suit_in_history *suit,
                                                const struct judgment_entry *entry)
 {
-    DEFER(manual_vs_court_date_comparison_fini)
-    struct manual_vs_court_date_comparison x = {h, suit, .entry_record_id = entry->record};
-    bool                                   counts = true;
+    DEFER(manual_vs_court_date_comparison_fini) struct manual_vs_court_date_comparison x = {
+        h, suit, .entry_record_id = entry->record};
+    bool counts = true;
     if (entry->part->days_to_pay >= 0)
         TRY(compare_days_to_pay(&x, entry->part->days_to_pay, &counts));
     suit->are_days_overruled = !counts;

@@ -131,16 +131,16 @@ enum gz_err docket_events_add_for_suit(const struct suit_as_filed               
                                                     ? court_filing_state_name(COURT_ACCEPTED)
                                                     : status->state_name;
     struct suit_as_recorded_by_court    c = {
-           .reference = on_file->reference,
-           .received_on = on_file->received_on,
-           .state = docket_code_from_name(state),
-           .docket = status->progress.docket,
-           .fee = decode_optional_amount(status->fee.stored, "amount"),
-           .fee_paid = decode_optional_amount(status->fee.stored, "paid"),
-           .fee_due_by = status->fee.due_by,
-           .supplement_due_by = status->supplement.due_by,
-           .loan_notes = on_file->loan_note_numbers,
-           .collateral = on_file->collateral,
+        .reference = on_file->reference,
+        .received_on = on_file->received_on,
+        .state = docket_code_from_name(state),
+        .docket = status->progress.docket,
+        .fee = decode_optional_amount(status->fee.stored, "amount"),
+        .fee_paid = decode_optional_amount(status->fee.stored, "paid"),
+        .fee_due_by = status->fee.due_by,
+        .supplement_due_by = status->supplement.due_by,
+        .loan_notes = on_file->loan_note_numbers,
+        .collateral = on_file->collateral,
     };
     POOL_EACH(one, on_file->participant_lists) {
         const struct participant_list_snapshot participant_list =
@@ -236,9 +236,9 @@ static enum gz_err collect_void_papers(struct filed_suit_collector *g, struct lo
 
 static enum gz_err collect_filed_suit(void *ctx, const struct suit *s)
 {
-    struct filed_suit_collector *g = ctx;
-    DEFER(loaded_suit_fini)
-    struct loaded_suit other = loaded_suit_init(g->litigation->bank, g->litigation->db, s);
+    struct filed_suit_collector               *g = ctx;
+    DEFER(loaded_suit_fini) struct loaded_suit other =
+        loaded_suit_init(g->litigation->bank, g->litigation->db, s);
     POOL_APPEND(&g->pool, *g, &(struct suit_as_filed){0});
     TRY(pool_check_for_failed_allocation(&g->pool));
     struct loaded_suit *loaded =
@@ -256,9 +256,8 @@ enum gz_err docket_events_add_to_history(const struct litigation_context *l, int
                                          struct loan_history     *history,
                                          struct reported_appeals *appeals)
 {
-    DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
-    DEFER(filed_suit_collector_fini)
-    struct filed_suit_collector g = {
+    DEFER(court_sync_state_fini) struct court_sync_state         feed = {0};
+    DEFER(filed_suit_collector_fini) struct filed_suit_collector g = {
         .litigation = l, .already_loaded = already_loaded, .history = history};
     TRY(suit_list_of_loan(l->db, matter_id, collect_filed_suit, &g));
     if (g.n > 0) TRY(court_sync_state_get(l->db, &feed));

@@ -237,6 +237,6 @@ const char *enforcement_measure_name_freeze_of_asset(const struct loan_history *
                                                      const struct loan_event   *freeze)
 {
     const char *asset = loan_history_asset_name(h, loan_event_text_as_c_string(freeze->asset));
-    const bool is_right = words_any_in(bytes_str(asset), WORDS("冻结", "股", "债权", "账户"));
+    const bool  is_right = words_any_in(bytes_str(asset), WORDS("冻结", "股", "债权", "账户"));
     return is_right ? "冻结" : enforcement_measure_name_freeze(freeze);
 }

@@ -99,9 +99,9 @@ static enum gz_err add_check_of_payoff(struct loan_history *h, const struct suit
                                        struct date since)
 {
     DEFER(buf_fini) struct buf says = {0};
-    const char                *advice = shared_case_of_suit(h, suit->reference) == NULL
-                                            ? "欠款已还清，请撤回起诉。"
-                                            : "该笔贷款已还清：本案各笔均已还清的，请撤回起诉；否则请告知法院。";
+    const char *advice = shared_case_of_suit(h, suit->reference) == NULL
+                             ? "欠款已还清，请撤回起诉。"
+                             : "该笔贷款已还清：本案各笔均已还清的，请撤回起诉；否则请告知法院。";
     TRY(buf_add_str(&says, advice));
     TRY(suit_fees_describe_withdrawal(h, suit, &says));
     discrepancy_add_to_history(

@@ -18,15 +18,14 @@
 
 enum gz_err entered_suit_add(const struct bank *bank, struct db *db, const struct entered_suit *e)
 {
-    DEFER(suit_fini)
-    struct suit s = {.matter_id = e->loan_id,
-                     .state = SUIT_ENTERED,
-                     .version = 1,
-                     .drafted_by = e->officer_id,
-                     .drafted_ms = e->at_ms};
-    DEFER(json_unref)
-    json_t *summary = json_pack("{s:s, s:{s:s}, s:[{s:s}]}", "court", e->court, "contract", "no",
-                                e->contract_no, "defendants", "name", e->borrower);
+    DEFER(suit_fini) struct suit s = {.matter_id = e->loan_id,
+                                      .state = SUIT_ENTERED,
+                                      .version = 1,
+                                      .drafted_by = e->officer_id,
+                                      .drafted_ms = e->at_ms};
+    DEFER(json_unref) json_t    *summary =
+        json_pack("{s:s, s:{s:s}, s:[{s:s}]}", "court", e->court, "contract", "no", e->contract_no,
+                  "defendants", "name", e->borrower);
     if (summary == NULL) return GZ_MEMORY;
     (void)snprintf(s.reference, sizeof s.reference, "%s", e->reference);
     TRY(suit_content_encrypt(bank, db, &(struct suit_stored_content){.suit = summary}, &s));

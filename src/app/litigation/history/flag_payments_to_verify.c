@@ -96,8 +96,8 @@ static enum gz_err flag_missing_enforcement_proceeds(struct loan_history        
     DEFER(wiped_buf_fini) struct buf text = {0};
     const bool                       is_entered = end->record != NULL;
     struct discrepancy_to_verify     check = {
-            CHECK_MONEY_AWAITED, suit->reference, is_entered ? end->record : "", .since = end->on,
-            .amount = {suit->part != NULL, money_of_fen(debt->shortfall)}};
+        CHECK_MONEY_AWAITED, suit->reference, is_entered ? end->record : "", .since = end->on,
+        .amount = {suit->part != NULL, money_of_fen(debt->shortfall)}};
     TRY(buf_add_all(&text, is_entered ? "手工登记" : "法院告知",
                     end->on.year == 0 ? "" : date_in_chinese(end->on).text, "执行完毕"));
     if (suit->part == NULL) TRY(buf_add_str(&text, "，判项尚未登记，未到账金额不明。"));
@@ -138,7 +138,7 @@ static int64_t fen_known_only_from_manual_entries(const struct payment_verificat
                           manual_record_id_of_payment(x->facts, m).n > 0 ||
                           (m->other_contract != NULL &&
                            shared_case_author(x->history, suit->reference, m->record) != NULL);
-    int64_t rest = is_typed ? m->amount : 0;
+    int64_t    rest = is_typed ? m->amount : 0;
     POOL_EACH(share, m->matching_repayments)
         if (manual_record_id_of_payment(x->facts, share).n == 0) rest -= share->amount;
     return rest > 0 ? rest : 0; /* A loan's share of a transfer may be less than its bookings. */

@@ -44,8 +44,8 @@ static enum gz_err follow_version_trail(void *ctx, int64_t, const struct audit *
     struct version_trail *t = ctx;
     struct suit          *v = t->version;
     struct account        by;
-    const bool is_draft = bytes_eq(a->action, BYTES_LIT("suit_drafted"));
-    const bool is_approval = bytes_eq(a->action, BYTES_LIT("suit_approved"));
+    const bool            is_draft = bytes_eq(a->action, BYTES_LIT("suit_drafted"));
+    const bool            is_approval = bytes_eq(a->action, BYTES_LIT("suit_approved"));
     if (!(is_draft || is_approval) || !bytes_eq(a->detail, bytes_str(v->reference))) return GZ_OK;
     t->drafts_n += is_draft;
     if (is_draft && t->drafts_n == v->version + 1) t->next_drafted_ms = a->at_ms;

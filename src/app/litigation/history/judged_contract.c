@@ -30,9 +30,8 @@ static enum claim_payment_allocation_rule find_allocation(const struct contract_
 enum gz_err judged_contract_begin(struct contract_sources *s, struct loan_history *h,
                                   struct suit_in_history *suit, const struct operative_part *part)
 {
-    DEFER(suit_fini) struct suit row = {0};
-    DEFER(loaded_suit_fini)
-    struct loaded_suit other = loaded_suit_init(s->l->bank, s->l->db, &row);
+    DEFER(suit_fini) struct suit               row = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit other = loaded_suit_init(s->l->bank, s->l->db, &row);
     s->claim = (struct filed_claim){.lacks_complaint = true};
     if (!suit->is_entered) {
         TRY(suit_get(s->l->db, bytes_str(suit->reference), &row));

@@ -17,7 +17,7 @@ struct debt_adjustments {
     struct debt_adjustment {
         int32_t day;
         int64_t amount, principal;
-    } * all;
+    }     *all;
     size_t n;
 };
 /* What the loan's records add to the verdicts on a suit's balances (case_balances.h). */

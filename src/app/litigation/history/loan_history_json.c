@@ -257,8 +257,7 @@ static json_t *encode_suit(const struct suit_in_history *s)
 
 json_t *loan_history_encode(const struct loan_history *h)
 {
-    DEFER(json_unref)
-    json_t *json = encode_mapped_members_as_json(
+    DEFER(json_unref) json_t *json = encode_mapped_members_as_json(
         loan_members, h,
         json_pack("{s:[], s:[], s:[], s:[], s:[], s:[], s:[], s:{}}", "events", "checks", "remarks",
                   "measures", "parties", "things", "notes", "suits"));
@@ -363,7 +362,7 @@ static void decode_events(const json_t *list, struct loan_event_list *out)
  * The items are allocated in the memory pool of the history `h`. */
 #define DECODE_LIST(h, of, list, table, json)                                                      \
     JSON_EACH(encoded, json_object_get(json, #list)) {                                             \
-        typeof(*(of)->list.all) item = {0};                                                    \
+        typeof(*(of)->list.all) item = {0};                                                        \
         decode_json_into_mapped_members(table, encoded, &(h)->pool, &item);                        \
         POOL_APPEND(&(h)->pool, (of)->list, &item);                                                \
     }

@@ -333,9 +333,8 @@ static json_t *find_party_note_or_asset_key_by_name(const struct loan_history   
                                                     enum manual_entry_field_type type,
                                                     const json_t                *name)
 {
-    DEFER(json_unref)
-    json_t *keys = list_party_note_or_asset_keys(history, type),
-           *names = list_party_note_or_asset_names(history, type);
+    DEFER(json_unref) json_t *keys = list_party_note_or_asset_keys(history, type),
+                             *names = list_party_note_or_asset_names(history, type);
     for (size_t i = 0; i < json_array_size(keys); i++)
         if (json_equal(json_array_get(keys, i), name) || json_equal(json_array_get(names, i), name))
             return json_incref(json_array_get(keys, i));
@@ -400,8 +399,8 @@ struct manual_entry_field_parse_context {
 static enum gz_err reject_name_not_in_loan(struct form_value                             *v,
                                            const struct manual_entry_field_parse_context *x)
 {
-    DEFER(json_unref)
-    json_t *names = join_party_note_or_asset_names(x->history, x->field.definition->type);
+    DEFER(json_unref) json_t *names =
+        join_party_note_or_asset_names(x->history, x->field.definition->type);
     if (names == NULL) return GZ_MEMORY;
     TRY(buf_add_all(&v->error_message, "不属于该笔贷款：只能是",
                     json_string_length(names) == 0 ? ENTERED_NO_ASSET : json_string_value(names)));
@@ -418,14 +417,14 @@ static enum gz_err replace_names_with_keys(struct form_value *v)
     if (m->is_list && m->type == ENTERED_ASSET && strcmp(text, ENTERED_NO_ASSET) == 0) return GZ_OK;
     if (x->field.may_be_bank && (strcmp(text, "bank") == 0 || strcmp(text, ENTERED_BANK) == 0))
         return form_set_value(v, json_string("bank"));
-    DEFER(json_unref)
-    json_t *whole = find_party_note_or_asset_key_by_name(x->history, m->type, v->json),
-           *keys = json_array();
-    DEFER(json_unref)
-    json_t *names = m->is_list && whole == NULL ? split_name_list(text) : json_pack("[O]", v->json);
+    DEFER(json_unref) json_t *whole =
+                                 find_party_note_or_asset_key_by_name(x->history, m->type, v->json),
+                             *keys = json_array();
+    DEFER(json_unref) json_t *names =
+        m->is_list && whole == NULL ? split_name_list(text) : json_pack("[O]", v->json);
     JSON_EACH(name, names) {
-        DEFER(json_unref)
-        json_t *key = find_party_note_or_asset_key_by_name(x->history, m->type, name);
+        DEFER(json_unref) json_t *key =
+            find_party_note_or_asset_key_by_name(x->history, m->type, name);
         if (key == NULL && m->type == ENTERED_ASSET && !m->is_list)
             return v->form->is_stored ? GZ_OK : form_check_text_length(v, ENTERED_TEXT_MAX);
         if (key == NULL) return reject_name_not_in_loan(v, x);

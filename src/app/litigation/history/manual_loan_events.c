@@ -210,8 +210,8 @@ static void set_suit_details_from_entry(const struct manual_entry *entry,
                                         const struct loan_event   *event,
                                         struct loan_history       *history)
 {
-    const struct bytes court = json_member_bytes(entry->field_values, "court"),
-                       number = bytes_str(entry->case_no);
+    const struct bytes      court = json_member_bytes(entry->field_values, "court"),
+                            number = bytes_str(entry->case_no);
     const char             *reference = entry->suit;
     struct suit_in_history *suit =
         reference[0] == 0 ? NULL : loan_history_get_or_add_suit(history, reference);

@@ -353,7 +353,7 @@ static enum gz_err stop_for_first_of_ledger(const struct doubt_search   *x,
     if (start == NULL) return GZ_OK; /* debt_stop.c compares it with the orders. */
     const struct booked_balance booked = {b, source->entry->record, .principal = b->principal};
     const int64_t               paid = confirmed_balance_money_until(x->suit, b->day) -
-                         confirmed_balance_money_until(x->suit, start->restart.day);
+                                       confirmed_balance_money_until(x->suit, start->restart.day);
     const int64_t unexplained = start->restart.balances[OWED_PRINCIPAL] - paid - b->principal;
     return unexplained > LOAN_LITTLE_FEN || has_cleared_books(booked)
                ? stop_for_balance(x, booked, unexplained)

@@ -39,14 +39,14 @@ struct received_payment {
     struct received_payment_list doubtful_repayments;
     struct date                  booked_on; /* a matching repayment's earlier day */
     bool                         is_in_kind;
-    const char           *measure_record; /* the 以物抵债 for which this value was entered */
+    const char                  *measure_record; /* the 以物抵债 for which this value was entered */
     /* The three fields below are set only for a repayment from the bank's books. */
     /* The fen of the repayment that the bank's books applied to principal. */
-    int64_t               principal;
-    struct payment_target target;
+    int64_t                      principal;
+    struct payment_target        target;
     /* The evidence number of the record in which staff declared that this repayment is not the same
      * money as any transfer; "" if there is no such record. */
-    const char           *not_duplicate_record;
+    const char                  *not_duplicate_record;
 
     bool is_booked_elsewhere; /* The books gave this share to another loan of the case. */
 

@@ -104,12 +104,11 @@ static enum gz_err parse_operative_part_file(const struct suit_as_filed  *on_fil
                                              struct court_operative_part *court_part)
 {
     DEFER(pool_fini) struct memory_pool scratch = {0};
-    DEFER(json_unref)
-    json_t               *json = on_file->operative_part.n > OPERATIVE_FILE_MAX
-                                     ? NULL
-                                     : json_parse(buf_bytes(&on_file->operative_part));
-    struct operative_part p;
-    const enum gz_err     e = operative_part_from_json(json, &scratch, &p);
+    DEFER(json_unref) json_t *json = on_file->operative_part.n > OPERATIVE_FILE_MAX
+                                         ? NULL
+                                         : json_parse(buf_bytes(&on_file->operative_part));
+    struct operative_part     p;
+    const enum gz_err         e = operative_part_from_json(json, &scratch, &p);
     if (e == GZ_MEMORY) return e;
     const char *misfit = e == GZ_MISMATCH ? "法院判项数据的格式版本无法识别，可请运维人员升级系统"
                          : e != GZ_OK

@@ -22,7 +22,7 @@ static bool add_contract_rate(const json_t *stored, enum interest_base_kind base
 {
     static const char *const fields[] = {"rate", "compound_rate"};
     struct interest_period   row = interest_period_of_contract(base_kind);
-    const bool               fits = interest_period_parse_rate(&row, words, 0, pool) &&
+    const bool fits = interest_period_parse_rate(&row, words, 0, pool) &&
                       decode_annual_rate(stored, fields[base_kind], &row.rate.fixed_rate);
     POOL_APPEND(pool, *out, &row);
     return fits;

@@ -170,7 +170,7 @@ static enum gz_err inspect_unseen_paper(struct paper_inspection        *x,
     (void)snprintf(source.text, sizeof source.text, "%s/%s", x->entry->record, stored->key);
     struct debt_stop stop = {STOP_PAPER_CONTRADICTS, x->entry->on, .source = source.text};
     enum gz_err      e = received_decision_read(
-             shelf, stored, x->is_old_entry ? SCANS_STAY_UNREAD : SCANS_ARE_RECOGNISED, &paper);
+        shelf, stored, x->is_old_entry ? SCANS_STAY_UNREAD : SCANS_ARE_RECOGNISED, &paper);
     if (e == GZ_MISSING || (e == GZ_OK && paper.text.n == 0)) return GZ_OK;
     if (e == GZ_OK) e = hold_paper_against_entry(x, &paper, stop);
     if (e != GZ_BUSY) return e;

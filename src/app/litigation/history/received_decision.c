@@ -249,8 +249,8 @@ enum gz_err received_decision_check(const struct decision_shelf *shelf, struct e
     DEFER(pool_fini) struct memory_pool            pool = {0};
     DEFER(suit_fini) struct suit                   row = {0};
     DEFER(suit_as_filed_fini) struct suit_as_filed on_file = {0};
-    DEFER(loaded_suit_fini)
-    struct loaded_suit            loaded = loaded_suit_init(shelf->bank, shelf->db, &row);
+    DEFER(loaded_suit_fini) struct loaded_suit     loaded =
+        loaded_suit_init(shelf->bank, shelf->db, &row);
     const struct suit_in_history *suit =
         loan_history_suit_by_reference(shelf->history, shelf->suit);
     struct {

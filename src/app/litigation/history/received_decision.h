@@ -53,11 +53,9 @@ enum gz_err received_decision_gather(const struct decision_shelf *shelf, enum sc
                                      struct memory_pool *pool, struct standing_papers *out);
 
 #define RECEIVED_DECISION_REASON_FIELD                                                             \
-    {                                                                                              \
-        PAPER_REASON_KEY, PAPER_REASON_LABEL, TYPED_TEXT,                                          \
-            .is_optional = true, .max = 200,                                                       \
-            .hint = "系统对所传文书有疑问，而文书无误的，请填写。"           \
-    }
+    {PAPER_REASON_KEY, PAPER_REASON_LABEL,                                                         \
+     TYPED_TEXT,       .is_optional = true,                                                        \
+     .max = 200,       .hint = "系统对所传文书有疑问，而文书无误的，请填写。"}
 /* Holds an uploaded paper against the suit, as decision_paper_check does. `step` has the code, the
  * kind and the reason. */
 enum gz_err received_decision_check(const struct decision_shelf *shelf, struct expected_paper step,

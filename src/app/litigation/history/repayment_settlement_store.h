@@ -49,7 +49,7 @@ struct repayment_settlement {
     } previous;
     int64_t     officer, approver;   /* account IDs; 0 if none */
     const char *consenting_customer; /* the person who last agreed on behalf of the borrower */
-    bool was_mediated; /* a court settlement (调解书) existed before the plan was agreed */
+    bool        was_mediated; /* a court settlement (调解书) existed before the plan was agreed */
     bool has_unacknowledged_outcome; /* staff have yet to acknowledge a refusal, lapse or breach */
     struct {
         struct settlement_history_event *all; /* the settlement's events, oldest first */
@@ -93,7 +93,7 @@ struct judgment_debt_terms settlement_offer_to_debt_terms(const struct settlemen
 /* Returns a copy of the offer with any positive `extra_fen` added to its last instalment.
  * `buffer` receives the instalments, and holds OWED_INSTALMENTS_MAX items. */
 struct settlement_offer    settlement_offer_raise_last_instalment(
-       const struct settlement_offer *o, int64_t extra_fen, struct settlement_instalment *buffer);
+    const struct settlement_offer *o, int64_t extra_fen, struct settlement_instalment *buffer);
 /* Returns the offer with `paid` fen deducted from its first instalments, omitting paid ones. */
 struct settlement_offer settlement_offer_deduct_paid(const struct settlement_offer *o, int64_t paid,
                                                      struct settlement_instalment *buffer);

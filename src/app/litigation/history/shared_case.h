@@ -37,7 +37,7 @@ struct shared_case {
     struct {
         struct typed_record {
             const char *record, *author;
-        } * all;
+        }     *all;
         size_t n;
     } typed_records;
     bool lacks_a_loan; /* one that has its number is destroyed or unreadable */

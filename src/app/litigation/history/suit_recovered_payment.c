@@ -347,8 +347,8 @@ enum gz_err add_recovered_payments_to_history(const struct loan_facts       *f,
                                               const struct loan_calc_result *calculation,
                                               struct loan_history           *history)
 {
-    DEFER(recovered_payments_builder_fini)
-    struct recovered_payments_builder x = {f, calculation, .history = history};
+    DEFER(recovered_payments_builder_fini) struct recovered_payments_builder x = {
+        f, calculation, .history = history};
     if (history->suits.n == 0 && recovered_payment_first_day(calculation) == LOAN_NEVER)
         return GZ_OK;
     x.suits = pool_alloc(&x.scratch, (history->suits.n + 1) * sizeof *x.suits);

@@ -20,9 +20,9 @@ struct suit_recovered_payment {
     struct payment_breakdown parts;
     /* True if the court's operative part, not the contract, determined the split. */
     bool                     is_judged;
-    bool                     is_in_kind; /* property taken in payment, which is no cash */
-    bool        is_written_off;          /* the debt had been written off (核销) by that day */
-    bool        is_before_import;        /* only that keeps it from being an imported suit's */
+    bool                     is_in_kind;     /* property taken in payment, which is no cash */
+    bool                     is_written_off; /* the debt had been written off (核销) by that day */
+    bool        is_before_import;            /* only that keeps it from being an imported suit's */
     const char *way, *payer, *number /* the transaction number */, *record;
 };
 struct suit_recovered_payments {

@@ -28,7 +28,7 @@ static void read_totals_record(const struct loan_facts *f, const struct voucher_
 }
 
 /* The fields of a sum and of its day. */
-static const char *const        in_all_fields[] = {"recovered", "recovered_until"},
+static const char *const in_all_fields[] = {"recovered", "recovered_until"},
                          *const in_year_fields[] = {"in_year", "in_year_until"};
 
 static void add_stated_total(const struct loan_facts *f, const struct voucher_record *r,

@@ -141,7 +141,7 @@ static void add_unsued_spans(const struct loan_facts *f, const struct loan_calc_
 struct sheets_of_suit {
     int32_t         imported_on, last_imported_on; /* the first sheet, and the latest one */
     struct day_span days;                          /* to which the sheets count */
-    struct day_span in_all, in_year; /* to which their 累计收回 and 本年收回 count */
+    struct day_span in_all, in_year;               /* to which their 累计收回 and 本年收回 count */
     int32_t         typed_total_on;
 };
 
@@ -255,7 +255,7 @@ enum gz_err unknown_cash_name_unentered(const struct loan_facts *f, const struct
 {
     const struct suit_in_history *own = loan_history_suit_by_reference(h, suit);
     const int32_t                 since = days_since_1970_or_zero(payments_since),
-                  last = case_balances_last_day(own);
+                                  last = case_balances_last_day(own);
     if (since == 0 || since > date_to_days(h->day) || !suit_reference_is_imported(suit))
         return GZ_OK;
     if (last == 0 || own->part == NULL || date_is_known(own->paid_on)) return GZ_OK;

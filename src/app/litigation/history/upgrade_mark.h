@@ -23,7 +23,7 @@ struct upgrade_mark {
             const char            *record;
             int64_t                share;    /* the fen that went to this suit */
             struct identifier_list bookings; /* the repayments that counted as the same money */
-        } * all;
+        }     *all;
         size_t n;
     } payments;
 };

@@ -94,9 +94,9 @@ static json_t *encode_draft(const struct import_draft *d)
 {
     static const char *const doings[] = {"正在排队", "正在检查扫描件", "正在读取表格",
                                          "正在核对和计算"};
-    const enum draft_stage stage = d->stage;
-    const bool             is_working = stage < DRAFT_READY, has_failed = stage == DRAFT_FAILED;
-    const char            *state = has_failed ? "failed" : "ready";
+    const enum draft_stage   stage = d->stage;
+    const bool               is_working = stage < DRAFT_READY, has_failed = stage == DRAFT_FAILED;
+    const char              *state = has_failed ? "failed" : "ready";
     return JSON_OBJECT_OF(
         PUT("state", is_working ? "working" : state),
         PUT("draft", json_sprintf("%lld", (long long)d->number)),

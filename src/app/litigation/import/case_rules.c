@@ -45,8 +45,8 @@ void case_rules_check_party(struct imported_case *c, const struct imported_party
     const char  *name = p->of[PARTY_NAME], *number = p->of[PARTY_NUMBER];
     const size_t names = imported_case_party_cell(p, PARTY_NAME),
                  numbers = imported_case_party_cell(p, PARTY_NUMBER);
-    const bool has_number = number[0] != 0, is_firm = imported_case_is_firm(p, c->today);
-    const bool is_short = strlen(name) <= strlen("欧阳某某") || CONTAINS(name, "·");
+    const bool   has_number = number[0] != 0, is_firm = imported_case_is_firm(p, c->today);
+    const bool   is_short = strlen(name) <= strlen("欧阳某某") || CONTAINS(name, "·");
     c->row_in_hand = p->row;
     if (has_number && is_firm && !check_digit_passes(credit_code_check(bytes_str(number))))
         FAULT(numbers, "第 %zu 项不是有效的身份证号码或统一社会信用代码：请核对", p->place);

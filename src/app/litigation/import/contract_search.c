@@ -36,9 +36,9 @@ static bool has_borrower_of_row(const struct loan_facts *f, struct import_place 
 {
     const struct voucher_record *contract = loan_contract_or_ledger(f);
     const struct bytes           name = bytes_str(row_view_text(at, BALANCES_BORROWER)),
-                       number = bytes_str(row_view_text(at, BALANCES_BORROWER_ID)),
-                       id = loan_field_value(f, contract, "borrower.id_number"),
-                       code = loan_field_value(f, contract, "borrower.credit_code");
+                                 number = bytes_str(row_view_text(at, BALANCES_BORROWER_ID)),
+                                 id = loan_field_value(f, contract, "borrower.id_number"),
+                                 code = loan_field_value(f, contract, "borrower.credit_code");
     if (number.n > 0 && id.n + code.n > 0)
         return id_numbers_match(id, number) || id_numbers_match(code, number);
     return name.n == 0 || bytes_eq(name, loan_field_value(f, contract, "borrower.name"));

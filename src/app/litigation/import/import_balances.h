@@ -25,14 +25,14 @@ struct import_balances {
         struct money           known_money;
         bool                   needs_look;
         enum balance_doubt     doubt;
-    } * all;
+    }     *all;
     size_t n;
     /* The rows with principal that mark no write-off. One may correct a zero. */
     struct {
         struct carried_row {
             const char                  *note, *day;
             const struct voucher_record *status; /* what that zero stood for; or NULL */
-        } * all;
+        }     *all;
         size_t n;
     } carried;
     /* The rows without principal. */
@@ -42,7 +42,7 @@ struct import_balances {
             bool        is_marked; /* The sheet marks it as written off. */
             const char *status;    /* of the loan, to be recorded for `on`; or NULL */
             struct date on;
-        } * all;
+        }     *all;
         size_t n;
     } cleared;
     bool asks_zero; /* A new balance is zero, and no known money explains it. */

@@ -262,9 +262,8 @@ static enum gz_err work_on_upload(struct import_draft *d, const struct litigatio
     const struct bytes sub_branch = permission_requester_unit(&permit);
     TRY(unpack_files_of_draft(d));
     TRY(import_storage_recall(l, sub_branch, &remembered));
-    DEFER(import_reading_fini)
-    struct import_reading r = {l, &d->order.scope_of, d->bundle, d->order.choices,
-                               .remembered = &remembered};
+    DEFER(import_reading_fini) struct import_reading r = {
+        l, &d->order.scope_of, d->bundle, d->order.choices, .remembered = &remembered};
     TRY(survey_and_preview(d, &r));
     /* They are remembered before the submission, because a corrected file often comes first. */
     const bool has_chosen = d->order.wants_preview && d->survey != NULL;
@@ -281,8 +280,8 @@ static enum gz_err work_on_review(struct import_draft *d, const struct litigatio
     d->files->bundle = stored.bundle; /* The reviewer may look at its scans. */
     d->files->size = stored.bundle.size;
     stored.bundle = (struct import_bundle){0};
-    DEFER(import_reading_fini)
-    struct import_reading r = {l, &d->order.scope_of, d->bundle, .choices = stored.choices};
+    DEFER(import_reading_fini) struct import_reading r = {l, &d->order.scope_of, d->bundle,
+                                                          .choices = stored.choices};
     return survey_and_preview(d, &r);
 }
 

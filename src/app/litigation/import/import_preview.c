@@ -319,8 +319,8 @@ static void widen_scope_to_all_that_is_shown(const struct preview_writer *w, siz
 
 static enum gz_err encode_preview(struct preview_writer *w)
 {
-    DEFER(json_unref)
-    json_t *blocking = json_array(), *counts = json_object(), *unused = list_unused_scans(w->r);
+    DEFER(json_unref) json_t *blocking = json_array(), *counts = json_object(),
+                             *unused = list_unused_scans(w->r);
     struct import_preview *out = w->out;
     TRY(sort_faults(w, blocking));
     decide_whether_it_goes_ahead(w);
@@ -375,8 +375,8 @@ enum gz_err import_preview_make(struct import_reading *r, struct routine_shelf *
                                 struct import_progress *progress, struct import_preview *out,
                                 struct buf *why)
 {
-    DEFER(preview_writer_fini)
-    struct preview_writer w = {r, out, .items = json_array(), .faults_by_row = json_object()};
+    DEFER(preview_writer_fini) struct preview_writer w = {r, out, .items = json_array(),
+                                                          .faults_by_row = json_object()};
     TRY(sheet_choices_encode(&r->file.choices, &out->choices));
     if (r->source.scan_choices.n > 0)
         TRY(json_put(out->choices, "scans", scan_choice_encode_all(r->source.scan_choices)));

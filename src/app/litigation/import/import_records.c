@@ -284,10 +284,10 @@ enum gz_err import_records_correct(struct import_records *list, const struct imp
                                                  .corrected_label = field->label},
                                      .corrected_event = keep_text(list, c->record->event)};
     const struct import_record  correction = {
-         CORRECTION_KIND,
-         IMPORT_FIELDS("corrects", (const char *)p.corrected_event.p, "field", c->field, "value",
-                       pool_copy_string(&list->pool, buf_bytes(&value)), "reason", c->reason),
-         .place = c->place};
+        CORRECTION_KIND,
+        IMPORT_FIELDS("corrects", (const char *)p.corrected_event.p, "field", c->field, "value",
+                      pool_copy_string(&list->pool, buf_bytes(&value)), "reason", c->reason),
+        .place = c->place};
     return plan_record(list, &correction, p);
 }
 

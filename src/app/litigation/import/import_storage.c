@@ -59,7 +59,7 @@ static enum gz_err decode_released_upload(struct bytes plain, struct stored_impo
     const size_t               middle = sizeof(uint32_t) + read_be32(plain.p);
     const struct bundled_file  mapping = {BUNDLED_MAPPING, "", "",
                                           bytes_slice(plain, sizeof(uint32_t), middle)},
-                              sheet = {BUNDLED_SHEET, "", "", bytes_slice(plain, middle, plain.n)};
+                               sheet = {BUNDLED_SHEET, "", "", bytes_slice(plain, middle, plain.n)};
     if (mapping.content.n > 0) TRY(import_bundle_add(&out->bundle, mapping, &why));
     TRY(import_bundle_add(&out->bundle, sheet, &why));
     return json_assign_or_fail_if_null(&out->choices, json_pack("{s:b}", "confirmed", true));
@@ -252,8 +252,8 @@ static enum gz_err add_stored_choices(const struct litigation_context *l, struct
         if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
         const struct bytes text = buf_bytes(&plain);
         if (is_of_sub_branch(text, sub_branch) != (wanted == CHOSEN_HERE)) continue;
-        DEFER(json_unref)
-        json_t *json = json_parse(bytes_slice(text, bytes_find(text, 0) + 1, text.n));
+        DEFER(json_unref) json_t *json =
+            json_parse(bytes_slice(text, bytes_find(text, 0) + 1, text.n));
         TRY(json == NULL ? GZ_MEMORY : sheet_choices_decode(json, out, &why));
     }
 }

@@ -107,9 +107,8 @@ static enum gz_err write_items(const struct litigation_context *l, struct routin
     TRY(account_get_by_id(l->db, row.asked_by, &author));
     TRY(account_get_by_id(l->db, row.decided_by, &reviewer));
     TRY(import_storage_open(l, &row, &stored));
-    DEFER(import_reading_fini)
-    struct import_reading r = {l, import_writer_scope_of(&author, &reviewer), &stored.bundle,
-                               .choices = stored.choices};
+    DEFER(import_reading_fini) struct import_reading r = {
+        l, import_writer_scope_of(&author, &reviewer), &stored.bundle, .choices = stored.choices};
     TRY(import_reading_begin(&r, &why));
     TRY(import_reading_open_items(&r, &why));
     if (r.items_n != row.total) return GZ_MISMATCH;

@@ -17,7 +17,7 @@ typedef uint64_t case_value_set;
     (CASE_VALUE_RANGE(COL_CLAIMED, COL_RECOVERED) | CASE_VALUE(COL_RECOVERED_IN_YEAR))
 #define CASE_VALUE_EACH(value, set)                                                                \
     for (size_t value = 0; (value) < CASE_VALUES; (value)++)                                       \
-        if ((set)&CASE_VALUE(value))
+        if ((set) & CASE_VALUE(value))
 #define CASE_BALANCE_VALUES CASE_VALUE_RANGE(COL_BALANCE_DAY, COL_DELAY)
 
 /* The results of an enforcement that do not end it. */

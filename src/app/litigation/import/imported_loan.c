@@ -475,7 +475,7 @@ static void read_repayment(struct imported_loan *loan, struct import_place at)
     if (repayment_reversal_is_mixed(at.row))
         FAULT(REPAID_TOTAL, "金额有正有负：请把冲正和还款分两行填写");
     if (total <= 0) return;
-    const char            *title = imported_entry_format(loan->item, "%s 的%s", TEXT(REPAID_DAY),
+    const char *title = imported_entry_format(loan->item, "%s 的%s", TEXT(REPAID_DAY),
                                               repayment_reversal_is_row(at.row) ? "冲正" : "还款");
     struct imported_entry *e =
         imported_entry_add(&loan->repayments, (struct imported_entry){"loan.repayment", title,

@@ -52,11 +52,11 @@ static const struct imported_column security_details[] = {
     {0}};
 static const struct imported_column no_details[] = {{0}};
 static const struct party_columns   lists[] = {
-      {NULL, LOANS_BORROWER, true, 0, borrower_details},
-      {"共同借款人", LOANS_CO_BORROWERS, true, 0, no_details},
-      {"保证人", LOANS_GUARANTORS, true, 0, guarantee_details},
-      {"抵押人", LOANS_MORTGAGORS, false, LOANS_MORTGAGED, security_details},
-      {"出质人", LOANS_PLEDGORS, false, LOANS_PLEDGED, security_details}};
+    {NULL, LOANS_BORROWER, true, 0, borrower_details},
+    {"共同借款人", LOANS_CO_BORROWERS, true, 0, no_details},
+    {"保证人", LOANS_GUARANTORS, true, 0, guarantee_details},
+    {"抵押人", LOANS_MORTGAGORS, false, LOANS_MORTGAGED, security_details},
+    {"出质人", LOANS_PLEDGORS, false, LOANS_PLEDGED, security_details}};
 
 struct row_person {
     const char *name, *number, *role, *thing;

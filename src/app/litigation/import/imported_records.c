@@ -101,11 +101,10 @@ static enum gz_err add_defendants(const struct case_writer *w, struct imported_e
 static enum gz_err add_step(struct case_writer *w, enum imported_step step,
                             const struct manual_entry *replaced)
 {
-    const struct imported_step_shape *shape = &imported_steps[step];
-    DEFER(imported_event_fini)
-    struct imported_event e = {imported_steps_event(w->c, step),
-                               shape->day == CASE_VALUES ? "" : TEXT(shape->day),
-                               .replaced = replaced};
+    const struct imported_step_shape                *shape = &imported_steps[step];
+    DEFER(imported_event_fini) struct imported_event e = {
+        imported_steps_event(w->c, step), shape->day == CASE_VALUES ? "" : TEXT(shape->day),
+        .replaced = replaced};
     add_fields_of_values(w, shape->fields, &e.fields);
     if (step == IMPORTED_FILING) TRY(add_defendants(w, &e));
     if (strcmp(e.event, SETTLEMENT_EVENT) == 0 &&

@@ -15,8 +15,8 @@ static const struct form_choice note_choices[] = {
 static void define_form(const struct loan_history *h, struct form *form)
 {
     POOL_EACH(q, h->ledger_questions) {
-        DEFER(json_unref)
-        json_t *label = json_sprintf("%s %s", q->is_note ? "借据" : "借款人", q->subject);
+        DEFER(json_unref) json_t *label =
+            json_sprintf("%s %s", q->is_note ? "借据" : "借款人", q->subject);
         const struct form_field f = {q->key, json_string_value(label), TYPED_CHOICE,
                                      .choices = q->is_note ? note_choices : borrower_choices};
         if (label == NULL) form->failure = GZ_MEMORY;

@@ -274,8 +274,8 @@ static enum gz_err check_loan(void *state, size_t index, enum import_purpose pur
     enum balance_owner       owner = OWNER_UNKNOWN;
     size_t                   bare_n = 0;
     const bool               has_balance = group->rows.n > 0 &&
-                             group->rows.all->sheet->kind == &loans_sheet_kind &&
-                             group->rows.all->row->cells[LOANS_PRINCIPAL].n > 0;
+                                           group->rows.all->sheet->kind == &loans_sheet_kind &&
+                                           group->rows.all->row->cells[LOANS_PRINCIPAL].n > 0;
     POOL_EACH(at, group->rows) bare_n += balance_row_is_bare(*at);
     if (bare_n > 0 || has_balance)
         TRY(balance_row_find_owner(x->source, group->contract_no, &owner));

@@ -139,8 +139,8 @@ static bool has_agreed_surcharge(const struct loan_revision  *r,
 {
     const int64_t now = rate_of(TEXT(r->loan->contract, "rate")),
                   agreed = rate_of(STORED(contract, "rate"));
-    const exact gap = (exact)rate_of(TEXT(r->loan->contract, "penalty_rate")) * agreed -
-                      (exact)rate_of(STORED(contract, "penalty_rate")) * now;
+    const exact   gap = (exact)rate_of(TEXT(r->loan->contract, "penalty_rate")) * agreed -
+                        (exact)rate_of(STORED(contract, "penalty_rate")) * now;
     return (gap < 0 ? -gap : gap) <= (exact)RATE_PER_CENT / 50 * agreed;
 }
 
@@ -460,8 +460,8 @@ static bool is_same_instalment(const struct loan_revision *r, const struct vouch
     const bool  is_dated = loan_field_value(r->stored, s, "occurred_on").n > 0;
     if (made_on[0] != 0 && is_dated && !loan_revision_has_or_had(r, s, "occurred_on", made_on))
         return false;
-    const bool has_numbers = voucher_is_imported(s) && TEXT(e, "instalment")[0] != 0 &&
-                             loan_field_value(r->stored, s, "instalment").n > 0;
+    const bool  has_numbers = voucher_is_imported(s) && TEXT(e, "instalment")[0] != 0 &&
+                              loan_field_value(r->stored, s, "instalment").n > 0;
     const char *key = has_numbers ? "instalment" : "due_date";
     return loan_revision_has_or_had(r, s, key, TEXT(e, key));
 }
@@ -490,8 +490,8 @@ static enum gz_err revise_instalment(struct loan_revision *r, struct imported_en
         if (number != NULL && !voucher_is_imported(s)) number->use = VALUE_AT_FIRST;
         return loan_revision_compare(r, e, s);
     }
-    const char *summary = FORMAT("%s 应还本金 %s 元，利息 %s 元", TEXT(e, "due_date"),
-                                 TEXT(e, "principal"), TEXT(e, "interest"));
+    const char              *summary = FORMAT("%s 应还本金 %s 元，利息 %s 元", TEXT(e, "due_date"),
+                                              TEXT(e, "principal"), TEXT(e, "interest"));
     const enum import_setter planner = other_planner_of(r, note->number);
     if (planner == SET_BY_NOBODY) return loan_revision_add(r, e, summary);
     (void)import_comparison_note(r->item, e->title, summary, (struct import_value){"", planner});

@@ -23,7 +23,7 @@ static bool is_borrower_of_contract(const struct loan_revision *r, const struct 
     const char *code = TEXT(borrower, "credit_code");
     const bool  has_name = loan_revision_has_or_had(r, s, "borrower.name", TEXT(borrower, "name"));
     const bool  has_stored_number = loan_field_value(r->stored, s, "borrower.id_number").n > 0 ||
-                                   loan_field_value(r->stored, s, "borrower.credit_code").n > 0;
+                                    loan_field_value(r->stored, s, "borrower.credit_code").n > 0;
     if (!has_stored_number || imported_loan_party_number(borrower)[0] == 0) return has_name;
     if (code[0] != 0 && loan_field_value(r->stored, s, "borrower.credit_code").n > 0)
         return loan_revision_has_or_had(r, s, "borrower.credit_code", code);

@@ -275,7 +275,7 @@ static void propose_column(struct attempt *t, size_t first, const char *key, con
     const size_t field = sheet_assignment_find_field(t->kind, key);
     for (size_t i = first; field != UNDECIDED && i < t->sheet->layout->columns.n; i++) {
         const struct bytes name = header_text_read(t->probes[i]).name;
-        const bool         is_open = t->uses[i].field == UNDECIDED ||
+        const bool is_open = t->uses[i].field == UNDECIDED ||
                              (t->uses[i].field == KEPT_AS_TEXT && t->uses[i].origin == BY_GUESS);
         if (t->is_taken[field] || !is_open || !is_listed(headings, name)) continue;
         take_field(t, &t->uses[i], field);

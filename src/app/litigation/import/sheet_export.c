@@ -163,9 +163,9 @@ static enum gz_err copy_refused_rows(struct sheet_copy *c)
 
 static enum gz_err write_refused_sheet(const struct import_sheet *s, struct buf *xml)
 {
-    const struct sheet_layout *l = s->layout;
-    DEFER(sheet_copy_fini)
-    struct sheet_copy c = {s, xml, .causes_cell = l->text.head->header.cells_n};
+    const struct sheet_layout               *l = s->layout;
+    DEFER(sheet_copy_fini) struct sheet_copy c = {s, xml,
+                                                  .causes_cell = l->text.head->header.cells_n};
     POOL_EACH(column, l->columns)
         if (strcmp(column->name, SHEET_CAUSES_HEADING) == 0) c.causes_cell = column->cell;
     TRY(charset_open(l->text.mapping.charset, &c.decoder));

@@ -12,7 +12,7 @@ struct zero_choices {
     struct zero_choice {
         const char       *contract_no;
         enum zero_meaning means;
-    } * all; /* the rows that differ */
+    }     *all; /* the rows that differ */
     size_t n;
 };
 

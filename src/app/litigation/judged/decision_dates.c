@@ -74,7 +74,7 @@ static void declare_service(struct form *form, const struct dates_form *f, int n
     const struct party_form_field_key on = operative_part_form_key("served_on", number);
     const struct party_form_field_key by = operative_part_form_key("served_by", number);
     const bool                        is_agreed = f->kind == DECIDED_BY_SETTLEMENT;
-    const char *const day = is_agreed ? "签收日" : number == 0 ? "收到日" : "的送达日";
+    const char *const         day = is_agreed ? "签收日" : number == 0 ? "收到日" : "的送达日";
     DEFER(json_unref) json_t *day_label = json_sprintf("%s%s", name, day);
     DEFER(json_unref) json_t *way_label = json_sprintf("%s的送达方式", name);
     DEFER(json_unref) json_t *ways = json_pack("[s, s, s]", "直接", "邮寄", "电子");
@@ -236,8 +236,8 @@ static enum gz_err store_events(struct judgment_entry_request *x, const struct l
 {
     DEFER(json_unref) json_t       *fields = judgment_entry_to_record_fields(stated);
     const struct manual_loan_record last = {x->loan_id, JUDGMENT_KIND, .fields = fields};
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request request = {x->by, loan, events, x->scan, .why = x->why};
+    DEFER(deadline_action_request_fini) struct deadline_action_request request = {
+        x->by, loan, events, x->scan, .why = x->why};
     TRY(enter_manual_loan_events(&request, stated == NULL ? NULL : &last));
     memcpy(x->record, request.record, sizeof x->record);
     return GZ_OK;
@@ -254,8 +254,7 @@ static enum gz_err store_days(struct judgment_entry_request *x, const struct loa
         TRY(json_append(events, event_input(f, EVENT_DECIDED, on)));
         return store_events(x, loan, events, NULL);
     }
-    DEFER(json_unref)
-    json_t *stated = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t *stated = JSON_OBJECT_OF(
         PUT("event", labels.event), PUT("title", labels.title), PUT("suit", f->suit),
         PUT("day", on), PUT("paper", decided_by_labels[f->kind]),
         PUT("instance", court_instance_labels[is_of_appeal ? DECIDED_IN_SECOND_INSTANCE

@@ -225,8 +225,7 @@ enum gz_err enter_judgment_upheld_on_appeal(struct judgment_entry_request *x)
         return refuse(x->why, GZ_CONFLICT, "暂无待登记的二审判决：请刷新页面");
     DEFER(decision_paper_fini) struct decision_paper paper = {0};
     TRY(open_uploaded_decision(x, DECIDED_BY_UNKNOWN, &paper));
-    DEFER(json_unref)
-    json_t *entry = json_deep_copy(
+    DEFER(json_unref) json_t *entry = json_deep_copy(
         judgment_last_entered_operative_part(x->suit.history, x->suit.reference)->stored);
     json_object_set_new(entry, "reason", json_string(JUDGMENT_UPHELD_REASON));
     return store_operative_part_record(x, entry);
@@ -325,10 +324,9 @@ enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x)
 enum gz_err enter_repaid_fee(struct judgment_entry_request *x, struct date on, int64_t amount_fen,
                              struct bytes payer, struct bytes voucher_no)
 {
-    DEFER(json_unref)
-    json_t *entry = JSON_OBJECT_OF(PUT("day", on), PUT("amount", money_of_fen(amount_fen)),
-                                   PUT("way", COSTS_FROM_PAYER), PUT("party.name", payer),
-                                   PUT("voucher_no", voucher_no), PUT("effect_asked", "有"));
+    DEFER(json_unref) json_t *entry = JSON_OBJECT_OF(
+        PUT("day", on), PUT("amount", money_of_fen(amount_fen)), PUT("way", COSTS_FROM_PAYER),
+        PUT("party.name", payer), PUT("voucher_no", voucher_no), PUT("effect_asked", "有"));
     if (entry == NULL) return GZ_MEMORY;
     return store_judgment_record(
         x, entry,
@@ -350,8 +348,8 @@ enum gz_err correct_received_enforcement_money(struct judgment_entry_request *x,
                                                const struct judgment_entry *now, const char *reason)
 {
     DEFER(json_unref) json_t *entry = json_deep_copy(old->stored);
-    DEFER(json_unref)
-    json_t *answer = json_pack("{s:s, s:s}", "about", old->record, "reason", reason);
+    DEFER(json_unref) json_t *answer =
+        json_pack("{s:s, s:s}", "about", old->record, "reason", reason);
     DEFER(json_unref) json_t *revocation = record_fields_of_entry(x, answer, taking_back);
     if (answer == NULL || revocation == NULL) return GZ_MEMORY;
     TRY(json_put(entry, "day", json_of_date(now->on)));
@@ -373,10 +371,9 @@ static enum gz_err answer_doubt(struct judgment_entry_request          *x,
                 !(judgment_request_names(x, "transfer", transfer->record) ||
                   judgment_request_names(x, "transfer", "")))
                 continue;
-            DEFER(json_unref)
-            json_t *entry = json_pack("{s:s, s:s, s:o, s:o}", "about", m->record, "transfer",
-                                      transfer->record, "day", json_of_date(m->on), "amount",
-                                      json_of_money(money_of_fen(m->amount)));
+            DEFER(json_unref) json_t *entry = json_pack(
+                "{s:s, s:s, s:o, s:o}", "about", m->record, "transfer", transfer->record, "day",
+                json_of_date(m->on), "amount", json_of_money(money_of_fen(m->amount)));
             return entry == NULL ? GZ_MEMORY : store_judgment_record(x, entry, labels);
         }
     return refuse(x->why, GZ_CONFLICT, "该笔还款无须核对，或已由他人核对：请刷新页面");

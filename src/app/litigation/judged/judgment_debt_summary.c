@@ -192,7 +192,7 @@ static bool limits_contract(const struct filed_claim *claim, const struct contin
 {
     const int64_t highest = claim->penalty_rates.highest;
     const bool    is_base_cut = judged->compounding_max >= 0 &&
-                             judged->compounding_max + LOAN_LITTLE_FEN < claim->sums.interest;
+                                judged->compounding_max + LOAN_LITTLE_FEN < claim->sums.interest;
     if (judged->ceiling != 0 && judged->ceiling < highest) return true;
     return claims_later_compound_interest(claim) &&
            (!judged->has_compound || is_base_cut || judged->ceiling == highest);

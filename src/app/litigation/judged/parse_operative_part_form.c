@@ -57,7 +57,7 @@ static struct contract_interest contract_of_claim(const struct judgment_debt_sum
 {
     const struct filed_claim *asked = &d->claim;
     struct contract_interest  c = {
-         .claimed.newest.sums = asked->sums, .rate = -1, .penalty_rate = -1};
+        .claimed.newest.sums = asked->sums, .rate = -1, .penalty_rate = -1};
     if (filed_claim_is_known(asked))
         c = (struct contract_interest){
             filed_claim_sums(asked), asked->overdue_from,

@@ -187,8 +187,7 @@ static enum gz_err cache_debt_as_json(const struct loan_history *history, const 
         TRY(json_put(debt, "is_repeated", json_true()));
     if (suit != NULL && history->suits.n > 1)
         TRY(json_put(debt, "is_separate", json_boolean(is_debt_separate(history, suit))));
-    DEFER(json_unref)
-    json_t *row =
+    DEFER(json_unref) json_t *row =
         suit == NULL ? json_object() : progress_and_cash_json(history, suit, date_of_days(to->day));
     TRY(json_put(row, "owed", json_incref(debt)));
     const int64_t fee = suit == NULL ? 0 : figures_of_suit(history, suit, to)->fee.to_pay;
@@ -211,7 +210,7 @@ static bool has_estimated_rate(const struct judged_debt_inputs *judged, int32_t 
 {
     const struct judgment_debt_terms *t = &judged->terms;
     const struct judgment_rate        on_principal = interest_stages_rate_on(t->on_principal, day),
-                               on_interest = interest_stages_rate_on(t->on_interest, day);
+                                      on_interest = interest_stages_rate_on(t->on_interest, day);
     if (judgment_rate_is_estimate(&t->late.rate, day)) return true;
     if (judged->balance != NULL && judged->balance->restart.interest != RESTART_AS_JUDGED)
         return judgment_rate_is_estimate(&judged->balance->restart.rate, day);

@@ -260,9 +260,9 @@ static enum gz_err load_changed_loan_histories(struct deadline_cache *b, int64_t
                                                int64_t until_ms, bool *has_more)
 {
     do {
-        DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(b->bank->gate);
-        DEFER(history_batch_fini)
-        struct history_batch x = {b, today, .days = b->has_served ? DAYS_HELD : 1};
+        DEFER(key_gate_leave) struct key_gate         *gate = key_gate_enter(b->bank->gate);
+        DEFER(history_batch_fini) struct history_batch x = {b, today,
+                                                            .days = b->has_served ? DAYS_HELD : 1};
         TRY(db_read_many(b->db, 1, foresee_next_histories, load_next_histories, &x));
         TRY(calculate_and_cache_batch(&x));
         if (x.n > 0) b->history_log_position = x.all[x.n - 1].change_number;

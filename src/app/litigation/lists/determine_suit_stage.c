@@ -58,8 +58,8 @@ static struct case_milestones completed_case_steps(const struct loan_history *h,
      * become final is ignored, so the suit still shows as dismissed. */
     const struct loan_event           *latest =
         j.document_kind != DECIDED_BY_UNKNOWN
-                      ? NULL
-                      : suit_last_event_of_kinds(h, suit, ON(FILED) | ON(ACCEPTED) | ON_SUIT_ENDS);
+            ? NULL
+            : suit_last_event_of_kinds(h, suit, ON(FILED) | ON(ACCEPTED) | ON_SUIT_ENDS);
     const struct loan_event *supplement =
         suit_last_event_of_kinds(h, suit, ON(SUPPLEMENT_DUE) | ON(SUPPLEMENTED));
     const struct loan_event *hearing = suit_last_event_of_kinds(h, suit, ON(HEARING));

@@ -347,10 +347,10 @@ static enum gz_err write_draft_group_json(const struct reviewer_queue_update_con
 enum gz_err review_queue_write_json(const struct reviewer_accessing_queue *r, struct date today,
                                     size_t group_max, struct buf *out)
 {
-    DEFER(wiped_buf_fini) struct buf text = {0};
-    DEFER(review_queue_update_fini)
-    struct reviewer_queue_update_context x = lock_queue_for_update(r, &text);
-    size_t                               due = 0;
+    DEFER(wiped_buf_fini) struct buf                                     text = {0};
+    DEFER(review_queue_update_fini) struct reviewer_queue_update_context x =
+        lock_queue_for_update(r, &text);
+    size_t due = 0;
     TRY(rebuild_review_queue(&x));
     struct waiting_draft *sorted = calloc(x.drafts->n + 1, sizeof *sorted);
     if (sorted == NULL) return GZ_MEMORY;
@@ -384,9 +384,9 @@ static enum gz_err find_waiting_draft(struct reviewer_queue_update_context *x,
 enum gz_err review_queue_mark_opened(const struct reviewer_accessing_queue *r, const struct suit *s,
                                      struct buf *why)
 {
-    DEFER(review_queue_update_fini)
-    struct reviewer_queue_update_context x = lock_queue_for_update(r, NULL);
-    struct waiting_draft                *d;
+    DEFER(review_queue_update_fini) struct reviewer_queue_update_context x =
+        lock_queue_for_update(r, NULL);
+    struct waiting_draft *d;
     TRY(find_waiting_draft(&x, bytes_str(s->reference), s->version, &d, why));
     r->queue->opened_n += !d->is_opened;
     d->is_opened = true;
@@ -397,9 +397,9 @@ enum gz_err review_queue_check_may_approve_draft(const struct reviewer_accessing
                                                  struct bytes reference, uint64_t version,
                                                  enum draft_approval_method method, struct buf *why)
 {
-    DEFER(review_queue_update_fini)
-    struct reviewer_queue_update_context x = lock_queue_for_update(r, NULL);
-    struct waiting_draft                *d;
+    DEFER(review_queue_update_fini) struct reviewer_queue_update_context x =
+        lock_queue_for_update(r, NULL);
+    struct waiting_draft *d;
     TRY(find_waiting_draft(&x, reference, version, &d, why));
     if (method == REVIEW_SINGLY)
         return d->is_opened ? GZ_OK

@@ -99,13 +99,13 @@ enum gz_err enforcement_row_add_to_json(const struct loan_history    *h,
     const struct enforcement_measure_rows measures =
         enforcement_measures_list(h, reference, day, &pool);
     const struct upcoming_deadline next = find_next_deadline(reference, deadlines, measures, day);
-    DEFER(json_unref)
-    json_t *row = JSON_OBJECT_OF(PUT_IF(number[0] != 0, "number", number),
-                                 PUT_IF(loan_event_date(applied).year != 0, "since", applied->on),
-                                 PUT("owed", debt_brief_json(h, reference, day)),
-                                 PUT("recovered", money_of_fen(suit_recovered_fen(suit))),
-                                 PUT("measures", enforcement_measures_to_json(measures)),
-                                 PUT_IF(next.on.year != 0, "next", next_deadline_json(next)));
+    DEFER(json_unref) json_t      *row =
+        JSON_OBJECT_OF(PUT_IF(number[0] != 0, "number", number),
+                       PUT_IF(loan_event_date(applied).year != 0, "since", applied->on),
+                       PUT("owed", debt_brief_json(h, reference, day)),
+                       PUT("recovered", money_of_fen(suit_recovered_fen(suit))),
+                       PUT("measures", enforcement_measures_to_json(measures)),
+                       PUT_IF(next.on.year != 0, "next", next_deadline_json(next)));
     TRY(row == NULL ? GZ_MEMORY : pool_check_for_failed_allocation(&pool));
     TRY(json_add_text(row, &text));
     if (*rows == NULL) *rows = json_object();

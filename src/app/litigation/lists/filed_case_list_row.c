@@ -109,7 +109,7 @@ json_t *case_row_json(const json_t *rules, const struct inputs_for_filed_case_li
     const struct suit_status *s = c->status;
     const char               *stage =
         s->is_filed ? name_of_suit_stage_shown_in_api(filed_suit_stage_as_shown_in_api(s->progress))
-                                  : "ready";
+                    : "ready";
 
     json_t *row = JSON_OBJECT_OF(PUT("reference", c->reference), PUT("batch", s->batch),
                                  PUT("stage", stage), PUT("says", case_status_text(rules, s)),

@@ -37,19 +37,18 @@ static enum gz_err copy_hearing(int64_t loan_id, const struct loan_history *hist
     const char                   *reference = row->suit;
     const struct suit_in_history *suit = loan_history_suit_by_reference(history, reference);
 
-    DEFER(hearing_fini)
-    struct hearing h = {.loan_id = loan_id,
-                        .slot.on = row->last,
-                        .is_in_viewer_scope = true,
-                        .is_manually_entered = suit->is_entered,
-                        .loan = history->id,
-                        .suit = reference,
-                        .borrower = history->borrower,
-                        .hour = row->time,
-                        .court = suit->court,
-                        .room = suit->course.room,
-                        .judge = suit->course.judge,
-                        .case_number = suit->case_number};
+    DEFER(hearing_fini) struct hearing h = {.loan_id = loan_id,
+                                            .slot.on = row->last,
+                                            .is_in_viewer_scope = true,
+                                            .is_manually_entered = suit->is_entered,
+                                            .loan = history->id,
+                                            .suit = reference,
+                                            .borrower = history->borrower,
+                                            .hour = row->time,
+                                            .court = suit->court,
+                                            .room = suit->course.room,
+                                            .judge = suit->course.judge,
+                                            .case_number = suit->case_number};
     TRY(copy_hearing_texts(&h));
     if (time_minute_decode(bytes_str(h.hour), &h.slot.start_minute) != GZ_OK)
         h.slot.start_minute = HEARING_NO_HOUR;

@@ -5,10 +5,7 @@
 #include "store/litigation/loan_memo_table.h"
 
 #define MEMO_STEP(place)                                                                           \
-    {                                                                                              \
-        MEMO_TODO_CODE, "备注的提醒日已到，办结后不再提醒。", "查看案件", place,                   \
-            .title = "备注提醒"                                                                \
-    }
+    {MEMO_TODO_CODE, "备注的提醒日已到，办结后不再提醒。", "查看案件", place, .title = "备注提醒"}
 static const struct todo_next_step step_of_suit = MEMO_STEP(PLACE_PROGRESS),
                                    step_of_loan = MEMO_STEP(PLACE_DRAFT);
 
@@ -48,7 +45,7 @@ static enum gz_err assign_and_add(struct memo_todo *x, int64_t author)
     struct todo_item             *d = &x->item;
     const struct suit_todo_state *suit = todo_list_find_suit(l, d->loan_id, "");
     const struct assignee_query   claim = {d->loan_id, d->code, &x->lent_by,
-                                         suit != NULL ? suit->officer : author};
+                                           suit != NULL ? suit->officer : author};
     TRY(todo_assignee_cache_find(&l->assignees, &claim, &d->assignee));
     d->is_mine = d->assignee == 0 || todo_list_is_viewer_account(l, d->assignee);
     d->next_step = suit != NULL ? &step_of_suit : &step_of_loan;

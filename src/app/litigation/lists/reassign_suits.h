@@ -13,7 +13,7 @@ struct new_officer_candidates {
 enum gz_err new_officer_candidates_read(struct db *db, struct bytes bank_name,
                                         struct new_officer_candidates *out);
 void        new_officer_candidates_fini(
-           struct new_officer_candidates *s); /* Wipes the accounts. Use with DEFER. */
+    struct new_officer_candidates *s); /* Wipes the accounts. Use with DEFER. */
 /* Returns a new array with the display label of each person who could take over these suits: who
  * may work on all of them, and is not already the officer of all of them. */
 json_t               *eligible_new_officer_labels(const struct new_officer_candidates *s,

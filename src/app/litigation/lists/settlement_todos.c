@@ -9,9 +9,7 @@
 enum { PLAN_WEEK_DAYS = 7, PLAN_NOTICE_DAYS = 30 };
 
 #define SETTLEMENT_STEP(key, state, act, kind)                                                     \
-    {                                                                                              \
-        "settlement_" key, state, act, PLACE_WORKLIST, "/settlements", kind                        \
-    }
+    {"settlement_" key, state, act, PLACE_WORKLIST, "/settlements", kind}
 static const struct todo_next_step offer_step =
     SETTLEMENT_STEP("offer", "还款方案待本行审批。", "查看方案", "和解审批");
 static const struct todo_next_step request_step =
@@ -65,7 +63,7 @@ static enum gz_err add_settlement_todo(const struct settlement_todo_context *x, 
         const struct suit_todo_state *suit = todo_list_find_suit(l, d.loan_id, "");
         const int64_t                 officer = suit == NULL ? 0 : suit->officer;
         const struct assignee_query   claim = {d.loan_id, d.code, x->lent_by,
-                                             officer != 0 ? officer : x->s->officer};
+                                               officer != 0 ? officer : x->s->officer};
         TRY(todo_assignee_cache_find(&l->assignees, &claim, &d.assignee));
         d.is_mine = d.assignee == 0 || todo_list_is_viewer_account(l, d.assignee);
     }
@@ -100,8 +98,8 @@ static enum gz_err add_settlement_outcome_todos(const struct settlement_todo_con
     const struct repayment_settlement *s = x->s;
     const struct date                  since = date_of_days(s->progress.since);
     struct todo_item                   outcome = {
-                          .next_step = &refused_step,
-                          .since = date_in_beijing(s->state_machine.last_event_at),
+        .next_step = &refused_step,
+        .since = date_in_beijing(s->state_machine.last_event_at),
     };
     struct todo_item waiver = {.next_step = &fulfilled_step, .since = since};
     struct todo_item recall = {.since = date_of_days(s->misjudged.until_day)};

@@ -324,8 +324,8 @@ enum gz_err staff_reminders_send_due(struct staff_reminder_context *r, struct ti
 {
     const struct reminder_channels *w = r->channels;
     DB_SESSION(db, r->bank->pool);
-    DEFER(staff_reminder_run_fini)
-    struct staff_reminder_run x = {r, db, .clock = {now.s, w->first_minute, w->last_call_minute}};
+    DEFER(staff_reminder_run_fini) struct staff_reminder_run x = {
+        r, db, .clock = {now.s, w->first_minute, w->last_call_minute}};
     TRY(deadline_cache_each_loan(r->deadline_cache, NULL, date_in_beijing(now),
                                  collect_deadlines_to_remind, &x));
     if (x.due_todos.n == 0) return GZ_OK;

@@ -589,7 +589,7 @@ enum gz_err suit_list_cache_update_suit_stages(struct suit_list_cache *b,
 {
     struct stage_facts_of_all_suits made = {0};
     const enum gz_err               e = deadline_cache_copy_suit_stage_facts(
-                      deadlines, today, change_counter_of_cached_stage_facts(b, today), &made);
+        deadlines, today, change_counter_of_cached_stage_facts(b, today), &made);
     if (e != GZ_OK) buf_fini(&made.all);
     if (e != GZ_OK || made.day.year == 0) return e;
     DEFER(unlock_list_cache) pthread_mutex_t *held = &b->lock;

@@ -12,7 +12,7 @@ struct suit_list_cache;
 /* Creates an empty cache. It borrows `bank`, which must have a connection pool. */
 enum gz_err suit_list_cache_new(const struct bank *bank, struct suit_list_cache **out);
 void        suit_list_cache_free(
-           struct suit_list_cache **b); /* Wipes and frees the cache. Use with DEFER. */
+    struct suit_list_cache **b); /* Wipes and frees the cache. Use with DEFER. */
 /* Sets the number of loans that still await screening; suit_list_cache_unscreened_count returns it.
  * Thread-safe. */
 void        suit_list_cache_set_unscreened_count(struct suit_list_cache *b, size_t loans_n);

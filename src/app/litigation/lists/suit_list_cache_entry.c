@@ -49,8 +49,7 @@ enum gz_err cached_suit_set_metadata(struct cached_suit *s, const struct suit_me
 {
     json_decref(s->officer);
     s->officer = json_stringn((const char *)metadata->officer.p, metadata->officer.n);
-    DEFER(json_unref)
-    json_t *state = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t *state = JSON_OBJECT_OF(
         PUT("reference", metadata->reference), PUT("state", suit_draft_state_name(metadata->state)),
         PUT("drafted_by", metadata->drafter), PUT("drafted_ms", metadata->drafted_ms),
         PUT("officer", json_incref(s->officer)), PUT("officer_id", metadata->officer_id));

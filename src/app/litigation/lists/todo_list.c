@@ -549,11 +549,11 @@ static enum gz_err add_instalment_todos(struct todo_list *l, const struct loan_d
 {
     static const struct deadline_wording agreed = {"agreement_instalment", "执行和解分期付款",
                                                    .consequence = "可申请恢复执行"};
-    const struct deadline_wording        wording = {"instalment", "调解书分期付款",
-                                                    .consequence = suit->judged.terms.is_accelerated
-                                                                       ? "其余各期一并到期，可申请执行"
-                                                                       : "可就该期申请执行"};
-    const struct enforcement_agreement   a = enforcement_agreement_of(loan->history, suit);
+    const struct deadline_wording wording = {"instalment", "调解书分期付款",
+                                             .consequence = suit->judged.terms.is_accelerated
+                                                                ? "其余各期一并到期，可申请执行"
+                                                                : "可就该期申请执行"};
+    const struct enforcement_agreement a = enforcement_agreement_of(loan->history, suit);
     if (enforcement_agreement_governs(loan->history, &a) &&
         a.standing.state == INSTALMENT_PLAN_RUNNING)
         return add_instalment_todo(l, loan, suit, a.standing.next_instalment, agreed);

@@ -10,8 +10,8 @@
 
 /* For each kind of motion that has a deadline: the event (manual_event_forms.h) that is recorded to
  * mark the deadline as met. */
-static const char *const ending_events[MOTION_KINDS] = {
-    [MOTION_APPEAL] = "appealed", [MOTION_ENFORCEMENT] = "enforcement"};
+static const char *const ending_events[MOTION_KINDS] = {[MOTION_APPEAL] = "appealed",
+                                                        [MOTION_ENFORCEMENT] = "enforcement"};
 
 static enum gz_err check_court_receipt_date(const struct motion_action_context *w, struct bytes day)
 {
@@ -31,10 +31,9 @@ static enum gz_err enter_filing_of_motion_as_loan_event(const struct motion_acti
                                                         struct bytes                        day)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
-    DEFER(json_unref)
-    json_t *submitted = json_pack("{s:s, s:s%, s:s, s:s*}", "event", ending_events[w->motion.kind],
-                                  "on", day.p, day.n, "suit", w->suit->reference, "party",
-                                  w->motion.kind == MOTION_APPEAL ? ENTERED_BANK : NULL);
+    DEFER(json_unref) json_t                        *submitted = json_pack(
+        "{s:s, s:s%, s:s, s:s*}", "event", ending_events[w->motion.kind], "on", day.p, day.n,
+        "suit", w->suit->reference, "party", w->motion.kind == MOTION_APPEAL ? ENTERED_BANK : NULL);
     if (submitted == NULL) return GZ_MEMORY;
     TRY(loan_deadlines_read(w->l, x->context.permit, w->suit->matter_id,
                             date_in_beijing(x->context.now), &loan));
@@ -52,8 +51,7 @@ static enum gz_err record_court_receipt_as_exhibit(const struct motion_action_co
                                                    struct deadline_action_request     *x,
                                                    struct bytes                        day)
 {
-    DEFER(json_unref)
-    json_t *fields =
+    DEFER(json_unref) json_t *fields =
         json_pack("{s:s, s:s, s:o, s:s%}", "claim_no", w->suit->reference, "records_n", "0",
                   "title", json_sprintf("%s的收件凭证", motion_kind_title(w->motion.kind)),
                   "occurred_at", day.p, day.n);
@@ -112,9 +110,8 @@ enum gz_err motion_mark_filed_in_person(struct motion_action_context    *w,
                                         const struct permission_request *permit, struct bytes day,
                                         struct bytes receipt_scan)
 {
-    struct changes_covered_by_amendment covered = {0};
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {
+    struct changes_covered_by_amendment                                covered = {0};
+    DEFER(deadline_action_request_fini) struct deadline_action_request x = {
         .context = {w->l->bank, w->l->db, w->by, permit, clock_now()},
         .scan = receipt_scan,
         .why = w->why};
@@ -124,8 +121,8 @@ enum gz_err motion_mark_filed_in_person(struct motion_action_context    *w,
         return refuse(w->why, GZ_MALFORMED, "“收件凭证”未上传：请上传其扫描件");
     TRY(find_loan_changes_reported_by_motion(w, &covered));
     TRY(record_receipt_of_in_person_filing(w, &x, day));
-    DEFER(json_unref)
-    json_t *more = json_pack("{s:s%, s:s}", "on", day.p, day.n, "record", x.record);
+    DEFER(json_unref) json_t *more =
+        json_pack("{s:s%, s:s}", "on", day.p, day.n, "record", x.record);
     const struct motion_transition transition = {"at_counter", MOTION_COUNTER,
                                                  .extra_fields = more};
     if (more == NULL) return GZ_MEMORY;

@@ -171,10 +171,10 @@ static enum gz_err order_robot_to_file_motion(void                              
 enum gz_err motion_check_before_sending(const struct litigation_context *l, int64_t filing_id,
                                         struct buf *why)
 {
-    DEFER(filing_fini) struct filing f = {0};
-    DEFER(suit_fini) struct suit     s = {0};
-    DEFER(motion_action_context_fini)
-    struct motion_action_context w = {.l = l, .suit = &s, .why = why};
+    DEFER(filing_fini) struct filing                               f = {0};
+    DEFER(suit_fini) struct suit                                   s = {0};
+    DEFER(motion_action_context_fini) struct motion_action_context w = {
+        .l = l, .suit = &s, .why = why};
     DEFER(motion_loan_snapshot_fini) struct motion_loan_snapshot basis = {0};
     TRY(filing_get_by_id(l->db, filing_id, &f));
     TRY(suit_get_by_id(l->db, f.suit_id, &s));
@@ -226,11 +226,10 @@ enum gz_err motion_queue_filing(struct motion_action_context *w)
     DEFER(website_filing_package_fini) struct website_filing_package for_site = {0};
     const struct motion_row                                         *r = &w->motion.row;
     struct motion_filing_destination                                 target;
-    DEFER(filing_fini)
-    struct filing f = {.id = w->motion.filing.id,
-                       .matter_id = w->suit->matter_id,
-                       .suit_id = w->suit->id,
-                       .approved = r->content};
+    DEFER(filing_fini) struct filing f = {.id = w->motion.filing.id,
+                                          .matter_id = w->suit->matter_id,
+                                          .suit_id = w->suit->id,
+                                          .approved = r->content};
     memcpy(f.reference, r->reference, sizeof f.reference);
     memcpy(f.kind, r->kind, sizeof f.kind);
     TRY(motion_check_state_allows_action(w, MOTION_ACTION_FILE));
@@ -255,7 +254,7 @@ enum gz_err motion_queue_filing(struct motion_action_context *w)
     const struct website_filing_channel channel = {bytes_str(target.website_filing.website), w,
                                                    order_robot_to_file_motion};
     const struct follow_up_filing       later = {&f, &p, target.main_filing_id,
-                                           by_robot ? &channel : NULL, &for_site};
+                                                 by_robot ? &channel : NULL, &for_site};
     return store_motion_filing(
         w,
         &(struct motion_transition){"filed", MOTION_SENDING,

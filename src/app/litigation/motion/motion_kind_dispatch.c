@@ -141,9 +141,9 @@ enum gz_err motion_build_form_reusing_case_file(const struct motion_suit_context
                                                 enum motion_kind kind, struct court_case_file *file,
                                                 json_t **out, struct buf *why)
 {
-    DEFER(motion_builder_fini)
-    struct motion_builder d = {.context = m, .day = m->today, .file = *file, .why = why};
-    const enum gz_err     e = build_form_for_motion_kind(&d, kind);
+    DEFER(motion_builder_fini) struct motion_builder d = {
+        .context = m, .day = m->today, .file = *file, .why = why};
+    const enum gz_err e = build_form_for_motion_kind(&d, kind);
     *file = d.file;
     d.file = (struct court_case_file){0};
     if (e == GZ_OK) *out = json_incref(d.form);
@@ -166,9 +166,8 @@ static void read_applicant(struct motion_builder *d)
 enum gz_err motion_compose(const struct motion_suit_context *m, enum motion_kind kind,
                            const json_t *answers, json_t **motion_json, struct buf *why)
 {
-    DEFER(json_unref) json_t *none = json_object();
-    DEFER(motion_builder_fini)
-    struct motion_builder d = {
+    DEFER(json_unref) json_t                        *none = json_object();
+    DEFER(motion_builder_fini) struct motion_builder d = {
         .context = m, .day = m->today, .answers = answers != NULL ? answers : none, .why = why};
     TRY(build_form_for_motion_kind(&d, kind));
     read_applicant(&d);
@@ -176,8 +175,8 @@ enum gz_err motion_compose(const struct motion_suit_context *m, enum motion_kind
                        d.dependencies, "figures", "notices", "papers", "line");
     if (d.text == NULL) return GZ_MEMORY;
     if (motion_states_judged_debt(kind)) TRY(warn_of_stopped_sum(&d));
-    DEFER(json_unref)
-    json_t *corrections = names_other_side(kind) ? corrected_defendants_describe(&d) : NULL;
+    DEFER(json_unref) json_t *corrections =
+        names_other_side(kind) ? corrected_defendants_describe(&d) : NULL;
     JSON_EACH(warning, corrections) motion_add_reviewer_warning(&d, json_incref(warning));
     TRY(kinds[kind]->write_text(&d));
     /* An application for enforcement has the letters among its listed attachments. */

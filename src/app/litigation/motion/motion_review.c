@@ -56,9 +56,8 @@ static enum gz_err auto_file_approved_motion(const struct motion_action_context 
     DEFER(buf_fini) struct buf why = {0};
     struct account             drafter;
     const struct bytes         reference = bytes_str(approved->motion.row.reference);
-    DEFER(motion_action_context_fini)
-    struct motion_action_context w = {approved->l, &drafter, approved->suit, approved->robots,
-                                      .why = &why};
+    DEFER(motion_action_context_fini) struct motion_action_context w = {
+        approved->l, &drafter, approved->suit, approved->robots, .why = &why};
     TRY(account_get_by_id(w.l->db, approved->motion.row.drafted_by, &drafter));
     /* If the drafter's account is disabled or may no longer file, the motion is not filed
      * automatically. The suit's officer then gets the task of filing it. */

@@ -116,9 +116,9 @@ void letter_loan_data_fini(struct loan_data_for_letters *loan)
 enum gz_err letter_loan_data_load(const struct litigation_context *l, const char *handle,
                                   struct date today, struct loan_data_for_letters *out)
 {
-    DEFER(letter_loan_data_fini)
-    struct loan_data_for_letters loan = {.today = today, .settings = l->settings};
-    DEFER(buf_fini) struct buf   why = {0};
+    DEFER(letter_loan_data_fini) struct loan_data_for_letters loan = {.today = today,
+                                                                      .settings = l->settings};
+    DEFER(buf_fini) struct buf                                why = {0};
     TRY(loan_facts_read_without_size_limit(l->bank, l->db, bytes_str(handle), &loan.facts));
     const struct loan_facts *f = &loan.facts;
     TRY(loan_history_build_from_records(l, f, today, &loan.history));

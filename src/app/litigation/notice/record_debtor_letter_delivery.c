@@ -58,7 +58,7 @@ static void set_letter_record_fields(const json_t *letter, json_t *fields)
 {
     const struct bytes to = json_member_bytes(letter, "to");
     const struct hash  digest = hash_of(
-         SUITE_GM, letter_section_text(letter, choose_letter_or_text_message_version(fields)));
+        SUITE_GM, letter_section_text(letter, choose_letter_or_text_message_version(fields)));
     const char *kind = is_sent_by_text_message(fields) ? "短信催收" : "催收函";
     char        hex[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(digest.b), hex);
@@ -99,12 +99,12 @@ static enum gz_err store_letter_evidence_record(const struct debtor_letter_actio
 {
     const struct manual_record_context x = {d->l->bank, d->l->db, d->who, d->permit, d->now};
     const struct manual_loan_record    a = {
-           .loan_id = o->facts.matter_id,
-           .kind = NOTICE_RECORD_KIND,
-           .fields = r->fields,
-           .files = {buf_bytes(&r->pdf), receipt},
-           .on_record = audit_letter_dispatch_or_outcome,
-           .ctx = &(struct letter_audit_log_context){d, o->letter, r->fields}};
+        .loan_id = o->facts.matter_id,
+        .kind = NOTICE_RECORD_KIND,
+        .fields = r->fields,
+        .files = {buf_bytes(&r->pdf), receipt},
+        .on_record = audit_letter_dispatch_or_outcome,
+        .ctx = &(struct letter_audit_log_context){d, o->letter, r->fields}};
     char id[ENTRY_ID_SIZE + 1];
     return enter_loan_record_by_hand(&x, &a, id, why);
 }

@@ -264,8 +264,8 @@ static enum gz_err collect_event_if_in_report_cell(void *ctx, const struct debt_
 static int compare_events_for_listing(const void *a, const void *b)
 {
     const struct debt_recovery_event *x = a, *y = b;
-    const int later = (months_since_year_zero(y->on) - months_since_year_zero(x->on)) * 31 +
-                      y->on.day - x->on.day;
+    const int     later = (months_since_year_zero(y->on) - months_since_year_zero(x->on)) * 31 +
+                          y->on.day - x->on.day;
     const int64_t own = x->suit->figures.open_debt, other = y->suit->figures.open_debt;
     if (later != 0) return later;
     return own != other ? (own > other ? -1 : 1) : strcmp(y->suit->reference, x->suit->reference);

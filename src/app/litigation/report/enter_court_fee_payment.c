@@ -75,11 +75,10 @@ enum gz_err record_court_fee_payment_or_refund(const struct litigation_context  
     const struct noticed_fee *notice = find_paid_notice(&loan, entry);
     TRY(notice != NULL ? check_period_has_begun(entry->on, notice->on, why)
                        : validate_court_fee_payment_or_refund(&loan, entry, why));
-    DEFER(json_unref)
-    json_t *event = json_pack("{s:s, s:s, s:o, s:s+}", "event",
-                              event_shapes[entry->is_refund ? EVENT_REFUNDED : EVENT_FEE_PAID].name,
-                              "suit", entry->suit, "on", json_of_date(entry->on), "reason",
-                              FEE_VOUCHER_FRONT, entry->voucher_no);
+    DEFER(json_unref) json_t *event = json_pack(
+        "{s:s, s:s, s:o, s:s+}", "event",
+        event_shapes[entry->is_refund ? EVENT_REFUNDED : EVENT_FEE_PAID].name, "suit", entry->suit,
+        "on", json_of_date(entry->on), "reason", FEE_VOUCHER_FRONT, entry->voucher_no);
     if (event == NULL) return GZ_MEMORY;
     static const char *const stated[] = {"fee_kind", "sum", "rest"};
     for (size_t i = 0; i < COUNT_OF(stated); i++) {
@@ -87,8 +86,7 @@ enum gz_err record_court_fee_payment_or_refund(const struct litigation_context  
         if (!json_is_string(value) || json_string_length(value) > 0)
             json_object_set(event, stated[i], value);
     }
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {
+    DEFER(deadline_action_request_fini) struct deadline_action_request x = {
         .context = *by, .deadlines = &loan, .input = event, .why = why};
     return enter_manual_loan_event(&x);
 }

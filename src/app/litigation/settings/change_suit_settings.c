@@ -206,8 +206,8 @@ static json_t *list_branch_rows(const json_t *settings, const struct settings_fo
 {
     json_t *list = json_array();
     JSON_EACH(row, json_object_get(settings, form->list_key)) {
-        DEFER(json_unref)
-        json_t *names = settings_scope_encode(settings_scope_of(form->list_key, row));
+        DEFER(json_unref) json_t *names =
+            settings_scope_encode(settings_scope_of(form->list_key, row));
         if (json_object_size(names) > 0 &&
             has_own_values(settings, form, row) == (which == ROWS_WITH_OWN_VALUES))
             json_array_append(list, names);
@@ -223,8 +223,8 @@ static json_t *list_branches_or_templates_hit_by_change(const struct litigation_
     json_t               *all = json_pack("[o]", json_copy(c->scope_names));
     struct settings_scope other = scope_of_change(c);
     if (is_general_change(c)) {
-        DEFER(json_unref)
-        json_t *following = list_branch_rows(l->settings, c->form, ROWS_THAT_FOLLOW);
+        DEFER(json_unref) json_t *following =
+            list_branch_rows(l->settings, c->form, ROWS_THAT_FOLLOW);
         (void)json_array_extend(all, following);
     }
     if (!c->is_for_all_branches || strcmp(c->form->list_key, "branches") != 0) return all;
@@ -251,8 +251,8 @@ static json_t *list_changed_setting_values(const struct litigation_context      
     size_t                    i;
     if (c->values == NULL) return rows;
     json_array_foreach(reached, i, names) {
-        DEFER(json_unref)
-        json_t *whose = settings_scope_title(settings_scope_of(c->form->list_key, names));
+        DEFER(json_unref) json_t *whose =
+            settings_scope_title(settings_scope_of(c->form->list_key, names));
         list_setting_differences(c->form, i == 0 || whose == NULL ? "" : json_string_value(whose),
                                  settings_find_matching_row(l->settings, c->form->list_key, names),
                                  patch, rows);
@@ -263,8 +263,8 @@ static json_t *list_changed_setting_values(const struct litigation_context      
 static bool has_concurrent_change(const struct litigation_context      *l,
                                   const struct settings_change_request *c)
 {
-    DEFER(json_unref)
-    json_t       *reached = list_branches_or_templates_hit_by_change(l, c), *since = json_array();
+    DEFER(json_unref) json_t *reached = list_branches_or_templates_hit_by_change(l, c),
+                             *since = json_array();
     const json_t *seen = settings_at_version(l->settings_store, c->seen_version);
     JSON_EACH(names, reached) {
         list_setting_differences(
@@ -278,8 +278,7 @@ static json_t *encode_settings_change(const struct litigation_context      *l,
                                       const struct settings_change_request *c, json_t *patch)
 {
     DEFER(json_unref) json_t *names = json_copy(c->scope_names);
-    DEFER(json_unref)
-    json_t *place =
+    DEFER(json_unref) json_t *place =
         c->is_for_all_branches ? json_string("各支行") : settings_scope_title(scope_of_change(c));
     char at[TIME_TEXT_SIZE];
     if (c->is_for_all_branches) (void)json_object_del(names, "sub_branch");
@@ -408,8 +407,7 @@ enum gz_err settings_remove_branch(const struct litigation_context      *l,
     if (name.n == 0) return refuse(why, GZ_MALFORMED, "未指定支行：请刷新页面后重试");
     TRY(check_change_request(l, &removal, why));
     TRY(check_branch_is_unused(l, name, why));
-    DEFER(json_unref)
-    json_t *change =
+    DEFER(json_unref) json_t *change =
         json_pack("{s:s, s:O, s:b, s:{}, s:o, s:[], s:o, s:s, s:s}", "list", "branches", "for",
                   c->scope_names, "is_removal", 1, "patch", "title",
                   json_sprintf("%.*s：删除支行", (int)name.n, (const char *)name.p), "rows",

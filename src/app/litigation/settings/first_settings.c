@@ -196,8 +196,7 @@ enum gz_err first_settings_add_branches(const struct litigation_context      *l,
         branch.names[1] = json_string_bytes(name);
         one.form = setting_form_named("court");
         DEFER(json_unref) json_t *scope = settings_scope_encode(branch);
-        DEFER(json_unref)
-        json_t *values =
+        DEFER(json_unref) json_t *values =
             court == NULL ? NULL
                           : setting_form_values(one.form, settings_row_find(l->settings, branch));
         if (court != NULL) TRY(json_put(values, "court", json_incref(court)));

@@ -43,9 +43,7 @@ const struct settings_form_definition setting_forms[] = {
 const size_t setting_forms_n = COUNT_OF(setting_forms);
 
 #define FIELD(form_, path_, label_, type_, ...)                                                    \
-    {                                                                                              \
-        .form = (form_), .path = path_, .label = label_, .type = SETTING_##type_, __VA_ARGS__      \
-    }
+    {.form = (form_), .path = path_, .label = label_, .type = SETTING_##type_, __VA_ARGS__}
 #define MAY_LACK .need = SETTING_OPTIONAL
 #define ASKED    .at_first = SETTING_ASKED
 #define OFFERED  .at_first = SETTING_OFFERED

@@ -187,8 +187,7 @@ static enum gz_err record_agreement_as_evidence(struct settlement_action_context
     const struct litigation_context       *l = c->l;
     char                                   id[ENTRY_ID_SIZE + 1];
     DEFER(json_unref) json_t              *terms = settlement_agreement_fields(&c->settlement);
-    DEFER(json_unref)
-    json_t *promise =
+    DEFER(json_unref) json_t              *promise =
         json_pack("{s:s, s:s, s:s, s:o}", "event", "promised", "title", "债务人承诺还款", "reason",
                   "双方达成和解", "until",
                   json_of_date(c->settlement.agreed.plan[c->settlement.agreed.plan_n - 1].on));

@@ -70,7 +70,7 @@ enum gz_err settlement_plan_read_form(const json_t *body, struct date today, str
         return refuse(why, GZ_MALFORMED,
                       named == 0 ? "“还款总额”太少，不够分期：请核对金额"
                       : n == 1   ? "只有一期的，请不填“首期还款额”"
-                               : "“首期还款额”须少于还款总额，并为其余各期留有余额");
+                                 : "“首期还款额”须少于还款总额，并为其余各期留有余额");
     struct settlement_instalment *plan = pool_alloc(pool, (size_t)n * sizeof *plan);
     if (plan == NULL) return GZ_MEMORY;
     int64_t left = total;

@@ -58,8 +58,8 @@ enum gz_err store_answer_to_suit_draft_problem(const struct litigation_context *
                                                const json_t *answer, struct time now)
 {
     DEFER(buf_fini) struct buf sealed = {0};
-    DEFER(json_unref)
-    json_t *whole = json_pack("{s:s, s:I}", "by", by->person, "at_ms", (json_int_t)time_to_ms(now));
+    DEFER(json_unref) json_t  *whole =
+        json_pack("{s:s, s:I}", "by", by->person, "at_ms", (json_int_t)time_to_ms(now));
     struct matter m;
     if (json_object_update(whole, (json_t *)(uintptr_t)answer) != 0) return GZ_MEMORY;
     TRY(encrypt_answer_to_draft_problem(l, matter_id, whole, &sealed));

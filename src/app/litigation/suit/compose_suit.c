@@ -162,8 +162,8 @@ static enum gz_err append_loan_note_to_suit(json_t *list, const struct loan_calc
     }
     const int64_t counted = n->drawn - judged - n->claimed.principal;
     const bool    is_as_counted = n->remainder != NULL || is_unsplit ||
-                               loan_note_has_current_balance(n) ||
-                               llabs(counted - paid.principal) <= LOAN_LITTLE_FEN;
+                                  loan_note_has_current_balance(n) ||
+                                  llabs(counted - paid.principal) <= LOAN_LITTLE_FEN;
     const int64_t principal = !is_as_counted ? paid.principal : counted > 0 ? counted : 0;
     /* The books also show principal whose repayment is not recorded. */
     const int64_t interest =
@@ -400,8 +400,8 @@ enum gz_err suit_compose_obligations(const struct loan_facts *f, const json_t *s
                                      const json_t *collected, struct suit_staff_input input,
                                      struct loan_obligations *out)
 {
-    DEFER(json_unref)
-    json_t *suit = json_pack("{s:o}", "defendants", suit_defendants_from_records(f));
+    DEFER(json_unref) json_t *suit =
+        json_pack("{s:o}", "defendants", suit_defendants_from_records(f));
     DEFER(buf_fini) struct buf why = {0};
     if (suit == NULL || merge_sources(f, settings, collected, input, suit, &why) == GZ_MEMORY)
         return GZ_MEMORY;

@@ -39,8 +39,8 @@ static enum gz_err append_filing_to_list(void *ctx, const struct filing *row)
 enum gz_err suit_filings_load_without_statuses(struct db *db, int64_t suit_id,
                                                struct suit_filings *out)
 {
-    DEFER(suit_filings_fini)
-    struct suit_filings list = {.suit_id = suit_id, .first_instance = &no_filing};
+    DEFER(suit_filings_fini) struct suit_filings list = {.suit_id = suit_id,
+                                                         .first_instance = &no_filing};
     if (suit_id != 0) TRY(filing_list_of_suit(db, suit_id, append_filing_to_list, &list));
     POOL_EACH(f, list)
         if (f->kind == FILING_OF_SUIT) list.first_instance = f;

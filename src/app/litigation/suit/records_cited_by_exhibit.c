@@ -61,8 +61,8 @@ static void shown_records_fini(struct shown_records *shown)
 
 static int compare_addresses(const void *left, const void *right)
 {
-    const uintptr_t a = (uintptr_t) * (const struct voucher_record *const *)left;
-    const uintptr_t b = (uintptr_t) * (const struct voucher_record *const *)right;
+    const uintptr_t a = (uintptr_t)*(const struct voucher_record *const *)left;
+    const uintptr_t b = (uintptr_t)*(const struct voucher_record *const *)right;
     return (a > b) - (a < b);
 }
 

@@ -109,8 +109,7 @@ static enum gz_err add_docket_entry_for_website_supplement(const struct suit_as_
                                                            const json_t *status)
 {
     if (json_object_get(status, "site") == NULL) return GZ_OK;
-    DEFER(json_unref)
-    json_t *entry =
+    DEFER(json_unref) json_t *entry =
         json_pack("{s:s, s:s}", "code", "received", "at", json_member_str(status, "received_at"));
     return insert_docket_entry_by_time(json_object_get(h->status, "docket"), entry);
 }

@@ -33,9 +33,9 @@ static enum gz_err decrypt_manual_edit(void *ctx, const struct manual_suit_edit 
     TRY(loan_text_decrypt(x->bank, x->db, m->matter_id, SEALED_AS, m->encrypted_edit, &text));
     json_t *correction = json_parse(buf_bytes(&text));
     if (json_array_append_new(x->list, correction) != 0) return GZ_CORRUPT;
-    DEFER(json_unref)
-    json_t *known = json_pack("{s:I, s:I, s:o}", "id", (json_int_t)m->id, "at_ms",
-                              (json_int_t)m->at_ms, "slot", json_sprintf("%lld", (long long)m->id));
+    DEFER(json_unref) json_t *known =
+        json_pack("{s:I, s:I, s:o}", "id", (json_int_t)m->id, "at_ms", (json_int_t)m->at_ms, "slot",
+                  json_sprintf("%lld", (long long)m->id));
     return json_object_update_missing(correction, known) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -318,8 +318,8 @@ static json_t *labels_of_step(const struct loan_facts *f, const json_t *defendan
                               const struct edit_step *step)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
-    DEFER(json_unref)
-    json_t *keys = step->party[0] != 0 ? json_pack("[s]", step->party) : json_incref(step->parties);
+    DEFER(json_unref) json_t        *keys =
+        step->party[0] != 0 ? json_pack("[s]", step->party) : json_incref(step->parties);
     JSON_EACH(key, keys) {
         const json_t *d =
             json_array_get(defendants, defendant_find_index(f, defendants, json_string_value(key)));
@@ -388,9 +388,9 @@ static enum gz_err apply_edit_step_and_update_party_names(const struct loan_fact
     JSON_EACH(d, defendants) TRY(json_append(before, defendant_unique_display_name(defendants, d)));
     TRY(apply_manual_edit_step(f, step, defendants, suit, edit_seqs));
     for (size_t i = 0; i < json_array_size(before); i++) {
-        const json_t *old = json_array_get(before, i);
-        DEFER(json_unref)
-        json_t *now = defendant_unique_display_name(defendants, json_array_get(defendants, i));
+        const json_t             *old = json_array_get(before, i);
+        DEFER(json_unref) json_t *now =
+            defendant_unique_display_name(defendants, json_array_get(defendants, i));
         if (json_string_length(old) == 0 || json_equal(old, now)) continue;
         rename_party_in_list(suit, "collateral", json_string_value(old), now);
         rename_party_in_list(suit, "evidence", json_string_value(old), now);

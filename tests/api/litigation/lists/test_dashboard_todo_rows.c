@@ -308,8 +308,7 @@ static void the_calendar_has_the_days_of_suits_however_far(void **)
 
 static void a_loan_that_cannot_be_counted_claims_no_day(void **)
 {
-    DEFER(todo_list_fini)
-    struct todo_list l = {
+    DEFER(todo_list_fini) struct todo_list l = {
         .viewer = &w.yu, .today = w.today, .assignees.context = {&w.f.bank, w.f.db, {0}}};
     DEFER(json_unref) json_t                     *page = json_object();
     DEFER(loan_history_free) struct loan_history *history = history_of_quoted("{'id':'L1'}");

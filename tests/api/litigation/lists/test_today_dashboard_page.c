@@ -151,8 +151,8 @@ static struct suit add_draft(struct office *o, int64_t loan)
     assert_ok(buf_add_str(&s.encrypted_draft, "sealed"));
     WRITE(o, suit_add(o->db, &s));
     DEFER(json_unref) json_t *row = json_of_quoted("{'total':'5.00','review':{'version':1}}");
-    DEFER(cached_list_entry_fini)
-    struct cached_list_entry v = {.matter_id = loan, .suit_id = s.id, .source_version = 1};
+    DEFER(cached_list_entry_fini) struct cached_list_entry v = {
+        .matter_id = loan, .suit_id = s.id, .source_version = 1};
     assert_ok(list_summary_encrypt(o->page.bank, o->db, row, NULL, &v));
     WRITE(o, list_cache_put(o->db, &v));
     return s;
@@ -288,8 +288,8 @@ static void the_progress_of_a_file_causes_no_build(void **state)
     assert_int_equal(reading.rows, 5 * of_one_poll);
 }
 
-static int note_table(void *tables, int action, const char *table, const char *,
-                      const char *, const char *)
+static int note_table(void *tables, int action, const char *table, const char *, const char *,
+                      const char *)
 {
     if (action == SQLITE_READ) json_object_set_new(tables, table, json_true());
     return SQLITE_OK;
@@ -311,8 +311,8 @@ static int64_t counting_triggers_on(struct db *db, const char *table)
 static void every_table_that_a_build_reads_is_counted(void **state)
 {
     DEFER(office_close) struct office o;
-    DEFER(json_unref)
-    json_t       *of_build = json_object(), *of_poll = json_object(), *tables = json_object();
+    DEFER(json_unref) json_t         *of_build = json_object(), *of_poll = json_object(),
+                             *tables = json_object();
     const char   *name;
     const json_t *value;
     office_open(state, &o);
@@ -411,13 +411,13 @@ static void changes_of_robots_and_restores_show_at_the_next_poll(void **state)
     task.state = ROBOT_STOPPED;
     WRITE(&o, robot_task_update(o.db, &task));
     ASSERT_NEWS(&o, &page, "robot_stopped");
-    DEFER(scanned_document_row_fini)
-    struct scanned_document_row scan = {.matter_id = loan, .state = SCANNED_OPEN};
+    DEFER(scanned_document_row_fini) struct scanned_document_row scan = {.matter_id = loan,
+                                                                         .state = SCANNED_OPEN};
     assert_ok(buf_add_str(&scan.encrypted_data, "sealed"));
     WRITE(&o, scanned_document_add(o.db, &scan, BYTES_LIT("file")));
     ASSERT_NEWS(&o, &page, "\"scans\"");
-    DEFER(filing_known_only_to_court_fini)
-    struct filing_known_only_to_court found = {.reference = "F", .state = FOUND_FOREIGN};
+    DEFER(filing_known_only_to_court_fini) struct filing_known_only_to_court found = {
+        .reference = "F", .state = FOUND_FOREIGN};
     assert_ok(buf_add_str(&found.status_json, "{}"));
     WRITE(&o, filing_known_only_to_court_put(o.db, &found));
     ASSERT_NEWS(&o, &page, "\"found\"");

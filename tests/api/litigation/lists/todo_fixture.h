@@ -125,9 +125,9 @@ static inline void visit_loans(listed_deadlines_visitor visit, void *ctx)
 {
     for (int n = 1; n <= LOANS; n++) {
         if (w.lives[n] == NULL) continue;
-        DEFER(deadline_rows_fini)
-        struct deadline_rows   rows = rows_of_loan(n, is_listed), ahead = rows_of_loan(n, is_ahead);
-        struct optional_amount owed = {0};
+        DEFER(deadline_rows_fini) struct deadline_rows rows = rows_of_loan(n, is_listed),
+                                                       ahead = rows_of_loan(n, is_ahead);
+        struct optional_amount                         owed = {0};
         if (n != w.stopped_loan) owed = (struct optional_amount){true, money_of_fen(100000)};
         DEFER(loan_history_free) struct loan_history *outline = NULL;
         assert_ok(loan_history_outline(w.lives[n], &outline));

@@ -132,8 +132,8 @@ static void read_loan_page(struct life *l)
     assert_ok(loan_history_read(&x->l, l->facts.matter_id, l->day, &l->history));
     l->page = loan_page_json(&x->l, &l->facts, &x->officer, l->day);
     l->total = text_in(l->page, "loan/owed/total");
-    DEFER(loaded_suit_fini)
-    struct loaded_suit loaded = loaded_suit_init(x->l.bank, x->l.db, &x->suit);
+    DEFER(loaded_suit_fini) struct loaded_suit loaded =
+        loaded_suit_init(x->l.bank, x->l.db, &x->suit);
     if (x->suit.id != 0) assert_ok(suit_stage_read(&loaded, "S", l->history, l->day, &standing));
     l->stage = standing.stage;
     stages_seen |= UINT64_C(1) << l->stage;
@@ -219,8 +219,8 @@ static void check_suit_page(struct life *l)
            json_equal(json_object_get(page, "progress"), json_path_get(l->page, "loan/progress")));
     if (!l->is_decided || l->is_sold) return;
     DEFER(judgment_debt_summary_fini) struct judgment_debt_summary debt = {0};
-    DEFER(loaded_suit_fini)
-    struct loaded_suit loaded = loaded_suit_init(x->l.bank, x->l.db, &x->suit);
+    DEFER(loaded_suit_fini) struct loaded_suit                     loaded =
+        loaded_suit_init(x->l.bank, x->l.db, &x->suit);
     assert_ok(judgment_debt_summary_read(&x->l, &loaded, l->history, l->day, &debt));
     course = judgment_debt_view_json(&debt);
     expect_same(l, BY_COURSE, text_in(course, "owed/total"));
@@ -397,8 +397,8 @@ static void enter_step(struct life *l, enum gz_err (*step)(struct judgment_entry
     DEFER(judgment_debt_summary_fini) struct judgment_debt_summary debt = {0};
     DEFER(buf_fini) struct buf                                     why = {0};
     read_loan_page(l);
-    DEFER(loaded_suit_fini)
-    struct loaded_suit loaded = loaded_suit_init(x->l.bank, x->l.db, &x->suit);
+    DEFER(loaded_suit_fini) struct loaded_suit loaded =
+        loaded_suit_init(x->l.bank, x->l.db, &x->suit);
     assert_ok(judgment_debt_summary_read(&x->l, &loaded, l->history, l->day, &debt));
     struct judgment_entry_request entering = {
         .by = {x->l.bank, x->l.db, &x->officer, &permit, clock_now()},

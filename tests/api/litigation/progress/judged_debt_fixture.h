@@ -41,8 +41,8 @@ static inline struct judged_desk open_desk_decided_today(void **state, const cha
 static inline void assert_debt(struct judged_desk *d, const char *path, const char *text)
 {
     read_debt(d);
-    DEFER(json_unref)
-    json_t       *debt = d->debt.suit == NULL ? NULL : judgment_debt_view_json(&d->debt);
+    DEFER(json_unref) json_t *debt =
+        d->debt.suit == NULL ? NULL : judgment_debt_view_json(&d->debt);
     const json_t *value = json_path_get(debt, path);
     const char   *own = json_is_boolean(value) ? (json_is_true(value) ? "true" : "false")
                         : value == NULL        ? ""
@@ -88,10 +88,10 @@ static inline void replace_draft(struct judged_desk *d, const json_t *suit)
 
 static inline void let_draft_know_records(struct judged_desk *d)
 {
-    const struct litigation_context l = litigation_of(d);
-    json_t                         *stored;
-    DEFER(loaded_suit_fini)
-    struct loaded_suit loaded = loaded_suit_init(l.bank, l.db, &d->sued.suit);
+    const struct litigation_context            l = litigation_of(d);
+    json_t                                    *stored;
+    DEFER(loaded_suit_fini) struct loaded_suit loaded =
+        loaded_suit_init(l.bank, l.db, &d->sued.suit);
     assert_ok(loaded_suit_get_json(&loaded, &stored));
     replace_draft(d, stored);
 }
@@ -99,15 +99,14 @@ static inline void let_draft_know_records(struct judged_desk *d)
 static inline void add_amendment(const struct judged_desk *d, const char *reference,
                                  enum motion_state state, const char *quoted)
 {
-    const struct litigation_context l = litigation_of(d);
-    DEFER(buf_fini) struct buf      text = {0};
-    DEFER(motion_row_fini)
-    struct motion_row row = {.suit_id = d->sued.suit.id,
-                             .kind = "amendment",
-                             .state = state,
-                             .version = 1,
-                             .drafted_by = d->sued.suit.drafted_by};
-    char              about[128];
+    const struct litigation_context          l = litigation_of(d);
+    DEFER(buf_fini) struct buf               text = {0};
+    DEFER(motion_row_fini) struct motion_row row = {.suit_id = d->sued.suit.id,
+                                                    .kind = "amendment",
+                                                    .state = state,
+                                                    .version = 1,
+                                                    .drafted_by = d->sued.suit.drafted_by};
+    char                                     about[128];
     (void)snprintf(row.reference, sizeof row.reference, "%s", reference);
     (void)snprintf(about, sizeof about, MOTION_PART_ABOUT, "text", reference);
     set_quoted(&text, quoted);
@@ -122,8 +121,7 @@ static inline void add_amendment(const struct judged_desk *d, const char *refere
 /* The amendment knows all records so far, and counts its sums through 10 April 2025. */
 static inline void amend_claim(const struct judged_desk *d, const char *sums)
 {
-    DEFER(json_unref)
-    json_t *motion = json_sprintf(
+    DEFER(json_unref) json_t *motion = json_sprintf(
         "{'seen_seq':%d,'text':{'line':{'elements':{%s,'interest_until':'2025-04-10'}}}}",
         (int)newest_record_seq(d), sums);
     add_amendment(d, "A1", MOTION_COUNTER, json_string_value(motion));

@@ -75,11 +75,11 @@ static void add_to_docket(const struct judged_desk *d, json_t *entry)
 /* The judge confirms the first example with these changes at this hour, and the bank fetches it. */
 static void confirm(const struct judged_desk *d, int hour, const char *changes)
 {
-    DEFER(filing_fini) struct filing f = {0};
-    DEFER(court_document_fini)
-    struct court_document           paper = {.slot = "operative_part", .name = "a.json"};
-    DEFER(json_unref) json_t       *part = json_of_quoted(FIRST_EXAMPLE);
-    const struct litigation_context l = litigation_of(d);
+    DEFER(filing_fini) struct filing                 f = {0};
+    DEFER(court_document_fini) struct court_document paper = {.slot = "operative_part",
+                                                              .name = "a.json"};
+    DEFER(json_unref) json_t                        *part = json_of_quoted(FIRST_EXAMPLE);
+    const struct litigation_context                  l = litigation_of(d);
     assert_int_equal(json_object_update_new(part, json_of_quoted(changes)), 0);
     char *text = json_dumps(part, 0);
     assert_ok(filing_get(l.db, BYTES_LIT("S"), &f));
@@ -516,8 +516,7 @@ static void act_on_days(struct judged_desk *d, struct account                   
     assert_ok(
         loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, day_of_text(d->today), &days));
     if (who != &d->officer) json_member_set(said, "record", bytes_str(d->record));
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {
+    DEFER(deadline_action_request_fini) struct deadline_action_request x = {
         .context = {&d->sued.loan.b->f.bank, l.db, who, &permit, clock_now()},
         .deadlines = &days,
         .input = said,
@@ -528,8 +527,7 @@ static void act_on_days(struct judged_desk *d, struct account                   
 
 static void a_struck_settlement_leaves_no_terms_and_no_days(void **state)
 {
-    DEFER(judged_desk_fini)
-    struct judged_desk d =
+    DEFER(judged_desk_fini) struct judged_desk d =
         open_desk(state, "2025-07-01", DOCKET(ACCEPTED "," DECISION("mediation", "")));
     take_step(&d, enter_court_settlement, "{'penalty':'0','days':'30','delay':'照计'}");
     act_on_days(
@@ -631,8 +629,7 @@ static void the_judges_day_deducts_a_repayment_once(void **state)
 
 static void a_struck_judgment_without_a_pdf_leaves_no_sum(void **state)
 {
-    DEFER(judged_desk_fini)
-    struct judged_desk d =
+    DEFER(judged_desk_fini) struct judged_desk d =
         open_desk(state, "2025-07-01", DOCKET(JUDGED "," DECISION("judgment", "")));
     take_step(&d, enter_judgment, "{'days':'10'}");
     add_to_docket(&d, json_of_quoted(STRIKE)); /* That entry only repeated the first. */
@@ -644,8 +641,8 @@ static void a_struck_judgment_without_a_pdf_leaves_no_sum(void **state)
 
 static bool keeps_part_on_upgrade(void **state, const char *payment)
 {
-    DEFER(judged_desk_fini)
-    struct judged_desk d = open_desk(state, "2025-07-01", DOCKET(ACCEPTED "," WITH_PDF("ab")));
+    DEFER(judged_desk_fini) struct judged_desk d =
+        open_desk(state, "2025-07-01", DOCKET(ACCEPTED "," WITH_PDF("ab")));
     take_step(&d, enter_judgment, "{'fee':'0','runs':'不再计息','days':'10'}");
     act_on_days(&d, &d.officer, enter_manual_loan_event,
                 "{'event':'effective','on':'2025-06-03','suit':'S','reason':'见证明'}");
@@ -673,9 +670,9 @@ static void a_restart_brings_the_waived_appeal_back(void **state)
 {
 #define SERVED_ON(day) ENTRY("decision_served", day, ",'party':1")
 #define WAIVER         "{'code':'appeal','suit':'S','party':'bank','reason':'服判'}"
-    DEFER(judged_desk_fini)
-    struct judged_desk d = open_desk(state, "2025-05-12", DOCKET(JUDGED "," SERVED_ON("05-07")));
-    struct account     reviewer = {.name = "feng", .branch = "一支行", .role = ROLE_REVIEWER};
+    DEFER(judged_desk_fini) struct judged_desk d =
+        open_desk(state, "2025-05-12", DOCKET(JUDGED "," SERVED_ON("05-07")));
+    struct account reviewer = {.name = "feng", .branch = "一支行", .role = ROLE_REVIEWER};
     act_on_days(&d, &d.officer, request_waiver_of_right, WAIVER);
     act_on_days(&d, &reviewer, approve_waiver_or_loan_status_change, "{}");
     add_to_docket(&d,

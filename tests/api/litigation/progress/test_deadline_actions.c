@@ -168,8 +168,7 @@ static void a_suit_whose_end_is_unknown_asks_for_it(void **state)
     desk_enter(&d, "filed", "2026-01-05", "");
     DEFER(loan_deadlines_fini) struct loan_deadlines days = desk_read(&d);
     loan_history_get_or_add_suit(days.history, d.suit)->is_end_unknown = true;
-    DEFER(json_unref)
-    json_t       *page = page_of_days(&d, &days, &d.officer);
+    DEFER(json_unref) json_t *page = page_of_days(&d, &days, &d.officer);
     const json_t *acts = json_object_get(json_array_get(json_object_get(page, "asks"), 0), "acts");
     send_form(&d, find_with(acts, "key", "effective"));
     DEFER(json_unref) json_t *row = desk_row(&d, "enforce");

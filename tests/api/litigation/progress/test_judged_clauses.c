@@ -29,7 +29,7 @@ static void store_entry(struct judged_desk *d, const char *kind, const char *quo
         account_build_permission_request(&d->officer, ACT_SUIT_ENTER);
     const struct manual_record_context by = {l.bank, l.db, &d->officer, &permit, clock_now()};
     const struct manual_loan_record    a = {
-           .loan_id = d->sued.suit.matter_id, .kind = kind, .fields = fields};
+        .loan_id = d->sued.suit.matter_id, .kind = kind, .fields = fields};
     if (enter_loan_record_by_hand(&by, &a, d->record, &why) != GZ_OK)
         fail_msg("%s: %.*s", quoted, (int)why.n, (const char *)why.p);
 }
@@ -159,8 +159,7 @@ static void papers_tell_calculated_interest_from_awarded(void **state)
 /* 150,000.00 at 3.6 % fell due on 1 January, and 50,000.00 were repaid before the suit. */
 static void the_claim_supplies_what_the_paper_leaves_to_the_contract(void **state)
 {
-    DEFER(judged_desk_fini)
-    struct judged_desk d = {
+    DEFER(judged_desk_fini) struct judged_desk d = {
         .sued = draft_suit_saying(
             state,
             "{'notes':[{'no':'JJ-1'}],'claim':{'cutoff':'2025-03-01','notes':[{'annual_rate':'3.6',"
@@ -295,11 +294,11 @@ static void nothing_is_requested_against_a_dead_guarantor(void **state)
 
 static void a_suit_from_the_counter_adds_its_costs(void **state)
 {
-    DEFER(judged_desk_fini)
-    struct judged_desk d = {.sued = draft_suit_saying(state, SUIT),
-                            .officer = {.name = "yu", .branch = "一支行", .role = ROLE_OFFICER},
-                            .today = "2025-03-10",
-                            .settings = json_object()};
+    DEFER(judged_desk_fini) struct judged_desk d = {
+        .sued = draft_suit_saying(state, SUIT),
+        .officer = {.name = "yu", .branch = "一支行", .role = ROLE_OFFICER},
+        .today = "2025-03-10",
+        .settings = json_object()};
     await_trusted_clock(&d);
     record_on(d.sued.loan, "2024-03-01", "loan.repayment_plan",
               "'note_no':'JJ-1','instalment':'1','due_date':'2024-06-03','principal':'100000.00',"
@@ -332,7 +331,7 @@ static void a_late_settlement_is_not_paid_off(void **state)
 #define LATE(more)                                                                                 \
     "{'interest':'0','penalty':'0','compound':'0','costs':'0','fee':'0',"                          \
     "'counted_until':'2026-01-11',"                                                                \
-    "'runs':'不再计息','instalments':'2026-04-30 40000\\n2026-06-30 60000',"                   \
+    "'runs':'不再计息','instalments':'2026-04-30 40000\\n2026-06-30 60000',"                       \
     "'on_default':'其余各期一并到期','delay':'不计，另有违约责任'" more "}"
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2026-12-21", AGREED_2026);
     take_step(&d, enter_court_settlement, LATE(""));

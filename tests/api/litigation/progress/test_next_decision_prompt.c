@@ -16,9 +16,9 @@ static json_t *page_of(struct judged_desk *d)
     const struct deadline_action_context offer = {&loan, &d->officer, NULL};
     assert_ok(
         loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, day_of_text(d->today), &loan));
-    DEFER(loaded_suit_fini)
-    struct loaded_suit loaded = loaded_suit_init(l.bank, l.db, &d->sued.suit);
-    json_t            *page;
+    DEFER(loaded_suit_fini) struct loaded_suit loaded =
+        loaded_suit_init(l.bank, l.db, &d->sued.suit);
+    json_t *page;
     assert_ok(deadline_view_json(&l, &loaded, &offer, &(struct todo_list){0}, &page));
     return page;
 }

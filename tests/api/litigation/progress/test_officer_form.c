@@ -37,8 +37,7 @@
 /* The court names no days for payment. The judgment takes effect on 3 June. */
 static void set_docket(const struct judged_desk *d, const char *files)
 {
-    DEFER(json_unref)
-    json_t *status = json_sprintf(
+    DEFER(json_unref) json_t *status = json_sprintf(
         "{'state':'accepted','case_number':'" NUMBER
         "','received_at':" AT("03-03") ",'docket':[" ACCEPTED "," ENTRY(
             "decision", "05-06", ",'result':'judgment'%s") "," ENTRY("effective", "06-03", "") "]}",
@@ -318,8 +317,7 @@ static void court_reviews(const struct judged_desk *d, const json_t *first, cons
                           const char *text)
 {
     DEFER(json_unref) json_t *files = store_paper(d, text);
-    DEFER(json_unref)
-    json_t *steps =
+    DEFER(json_unref) json_t *steps =
         json_sprintf("%s},%s%s", json_string_value(first), step, json_string_value(files));
     set_docket(d, json_string_value(steps));
 }
@@ -678,8 +676,7 @@ static void court_amends(const struct judged_desk *d, const json_t *first, const
                          const char *text)
 {
     DEFER(json_unref) json_t *files = store_paper(d, text);
-    DEFER(json_unref)
-    json_t *steps =
+    DEFER(json_unref) json_t *steps =
         json_sprintf("%s},%s%s", json_string_value(first), step, json_string_value(files));
     set_docket(d, json_string_value(steps));
 }

@@ -31,8 +31,7 @@ static enum gz_err try_act(struct judged_desk *d, const struct account          
     if (json_is_true(json_object_get(said, "record")))
         json_object_set_new(said, "record", json_string(d->record));
     progress_form_complete(said);
-    DEFER(deadline_action_request_fini)
-    struct deadline_action_request x = {
+    DEFER(deadline_action_request_fini) struct deadline_action_request x = {
         {l.bank, l.db, who, &permit, clock_now()}, &loan, said, text_pdf_receipt(), .why = &why};
     const enum gz_err e = act(&x);
     if (e == GZ_OK) memcpy(d->record, x.record, sizeof d->record);
@@ -154,8 +153,8 @@ static void an_appeal_overrules_an_entered_day_of_effect(void **state)
 
 static void a_day_of_effect_after_the_appeal_has_ended_counts(void **state)
 {
-    DEFER(judged_desk_fini)
-    struct judged_desk d = open_desk(state, "2025-06-10", DOCKET(APPEALED WITHDRAWN));
+    DEFER(judged_desk_fini) struct judged_desk d =
+        open_desk(state, "2025-06-10", DOCKET(APPEALED WITHDRAWN));
     enter(&d, "{'event':'effective','suit':'S','on':'2025-06-09'}");
     assert_pay_by(&d, "2025-06-19");
     set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(APPEALED));
@@ -282,8 +281,7 @@ static void a_repayment_by_hand_is_checked_once_nothing_is_overdue(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-09-20", DOCKET(ACCEPTED));
     DEFER(buf_fini) struct buf                 why = {0};
-    DEFER(json_unref)
-    json_t *fields =
+    DEFER(json_unref) json_t                  *fields =
         json_of_quoted("{'note_no':'JJ-1','occurred_at':'2025-09-01','principal':'100000.00',"
                        "'interest':'9000.00','penalty':'9000.00','balance':'0.00'}");
     const struct litigation_context    l = litigation_of(&d);

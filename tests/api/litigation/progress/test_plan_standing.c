@@ -111,8 +111,8 @@ static void a_plan_that_turns_out_kept_outlasts_its_successor(void **state)
 
 static void a_mediation_replaces_the_plan_although_another_note_is_overdue(void **state)
 {
-    DEFER(judged_desk_fini)
-    struct judged_desk d = open_desk(state, "2025-06-10", DOCKET(MEDIATED("04-10")));
+    DEFER(judged_desk_fini) struct judged_desk d =
+        open_desk(state, "2025-06-10", DOCKET(MEDIATED("04-10")));
     store_plan(&d, SETTLEMENT_AGREED, 9000000);
     take_step(&d, enter_court_settlement,
               "{'delay':'照计','liable.2':'连带责任','on_default':'只能执行到期的各期'}");
@@ -123,8 +123,8 @@ static void a_mediation_replaces_the_plan_although_another_note_is_overdue(void 
 
 static void an_instalment_of_a_mediation_waits_for_the_nights_files(void **state)
 {
-    DEFER(judged_desk_fini)
-    struct judged_desk               d = open_desk(state, "2025-07-01", DOCKET(MEDIATED("05-06")));
+    DEFER(judged_desk_fini) struct judged_desk d =
+        open_desk(state, "2025-07-01", DOCKET(MEDIATED("05-06")));
     struct loan_debt                 debt;
     struct case_status_known_to_bank facts;
     take_step(&d, enter_court_settlement, PLAN("2025-06-30 50000\\n2025-12-31 57980"));
@@ -147,9 +147,8 @@ static void an_instalment_of_a_mediation_waits_for_the_nights_files(void **state
 
 static void an_offer_covers_a_judged_note_that_has_no_arrears_in_the_books(void **)
 {
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    DEFER(loan_history_free)
-    struct loan_history *h = history_of_quoted(
+    DEFER(pool_fini) struct memory_pool           pool = {0};
+    DEFER(loan_history_free) struct loan_history *h = history_of_quoted(
         "{'day':'2025-07-01','notes':[{'key':'A'},{'key':'B'},{'key':'C'}],'suits':{'S':{}},"
         "'events':[{'event':'filed','on':'2025-03-03','suit':'S','parties':['P'],'notes':['A']},"
         "{'event':'decided','on':'2025-05-06','suit':'S'}]}");

@@ -79,8 +79,7 @@ static void a_judgment_goes_through_an_appeal_to_its_enforcement(void **state)
 
 static void a_settlement_has_no_appeal_and_is_enforced_once_an_instalment_lacks(void **state)
 {
-    DEFER(judged_desk_fini)
-    struct judged_desk d =
+    DEFER(judged_desk_fini) struct judged_desk d =
         open_desk(state, "2025-06-30",
                   DOCKET(ACCEPTED "," ENTRY("decision", "05-06", ",'result':'mediation'") "," ENTRY(
                       "effective", "05-06", "")));
@@ -100,18 +99,18 @@ static void a_settlement_has_no_appeal_and_is_enforced_once_an_instalment_lacks(
 
 static bool is_enforcement_refused_for(struct judged_desk *d, const char *words)
 {
-    DEFER(buf_fini) struct buf               why = {0};
-    const struct litigation_context          l = litigation_of(d);
-    DEFER(loan_facts_fini) struct loan_facts facts = {0};
-    DEFER(loaded_suit_fini)
-    struct loaded_suit loaded = loaded_suit_init(l.bank, l.db, &d->sued.suit);
+    DEFER(buf_fini) struct buf                 why = {0};
+    const struct litigation_context            l = litigation_of(d);
+    DEFER(loan_facts_fini) struct loan_facts   facts = {0};
+    DEFER(loaded_suit_fini) struct loaded_suit loaded =
+        loaded_suit_init(l.bank, l.db, &d->sued.suit);
     read_debt(d);
     assert_ok(loan_history_read_records(&l, d->sued.suit.matter_id, &facts));
     const struct motion_suit_context m = {&l,     &d->sued.suit, &loaded,
                                           &facts, d->history,    .today = day_of_text(d->today)};
-    DEFER(motion_builder_fini)
-    struct motion_builder builder = {.context = &m, .day = m.today, .why = &why};
-    const enum gz_err     e = enforcement_rules.build_form(&builder);
+    DEFER(motion_builder_fini) struct motion_builder builder = {
+        .context = &m, .day = m.today, .why = &why};
+    const enum gz_err e = enforcement_rules.build_form(&builder);
     assert_ok(buf_add_byte(&why, 0));
     return e == GZ_CONFLICT && strstr((const char *)why.p, words) != NULL;
 }
@@ -125,8 +124,7 @@ static void assert_effect_is_in_doubt(struct judged_desk *d)
 
 static void an_early_effect_is_in_doubt_with_and_without_a_part(void **state)
 {
-    DEFER(judged_desk_fini)
-    struct judged_desk d =
+    DEFER(judged_desk_fini) struct judged_desk d =
         open_desk(state, "2025-09-10", DOCKET(PUBLISHED "," ENTRY("effective", "06-25", "")));
     assert_true(says(&d, "上诉 无人上诉"));
     assert_true(is_enforcement_refused_for(&d, "判项尚未登记"));
@@ -201,8 +199,7 @@ static void interest_by_a_longer_year_is_less(void **state)
 /* The court had entered by mistake that the guarantor was no longer sued. */
 static void a_defendant_whom_the_entry_lacks_is_not_held_liable(void **state)
 {
-    DEFER(judged_desk_fini)
-    struct judged_desk d =
+    DEFER(judged_desk_fini) struct judged_desk d =
         open_desk(state, "2025-05-10", DOCKET(SERVED "," ENTRY("dropped", "04-01", ",'party':3")));
     take_step(&d, enter_judgment, "{}");
     assert_true(says(&d, "全部支持"));
@@ -222,11 +219,11 @@ static void an_amendment_of_unknown_sums_is_not_granted(void **state)
 static void a_claim_in_the_officers_words_is_not_granted_by_equal_sums(void **state)
 {
     DEFER(json_unref) json_t *suit = json_sprintf("{'own_claims':['解除合同'],%s", &SUIT[1]);
-    DEFER(judged_desk_fini)
-    struct judged_desk d = {.sued = draft_suit_saying(state, json_string_value(suit)),
-                            .officer = {.name = "yu", .branch = "一支行", .role = ROLE_OFFICER},
-                            .today = "2025-05-10",
-                            .settings = json_object()};
+    DEFER(judged_desk_fini) struct judged_desk d = {
+        .sued = draft_suit_saying(state, json_string_value(suit)),
+        .officer = {.name = "yu", .branch = "一支行", .role = ROLE_OFFICER},
+        .today = "2025-05-10",
+        .settings = json_object()};
     add_filing(&d.sued, "S", "{'subject':['JJ-1']," BOTH "}", DOCKET(SERVED));
     await_trusted_clock(&d);
     take_step(&d, enter_judgment, "{}");

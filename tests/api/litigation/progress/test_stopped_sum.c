@@ -181,8 +181,8 @@ static void confirming_the_calculated_figures_changes_nothing(void **state)
 static void what_a_balance_did_not_know_stops_the_sum_again(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_awarded(state);
-    DEFER(json_unref)
-    json_t *correction = json_sprintf("{'replaces':'%s','reason':'补正'}", d.record);
+    DEFER(json_unref) json_t                  *correction =
+        json_sprintf("{'replaces':'%s','reason':'补正'}", d.record);
     confirm_balance(&d, BALANCE("07-01", HALF));
     PAY(&d, "07-11", "100");
     assert_int_equal(owed_today(&d), 5008750);
@@ -190,8 +190,7 @@ static void what_a_balance_did_not_know_stops_the_sum_again(void **state)
     assert_true(owed_today(&d) == STOPPED && has_task(&d, CHECK_SUM_STOPPED));
     assert_int_equal(try_as(&d, &reviewer, balance_entry_agree_no_change, STOP), GZ_CONFLICT);
     const struct placed_start *placed = &d.debt.suit->places->newest;
-    DEFER(json_unref)
-    json_t *answer =
+    DEFER(json_unref) json_t  *answer =
         json_sprintf("{'payment.1':'deducted','asked':'%s'}",
                      payment_places_digest(placed, d.debt.suit->places->entry->record).text);
     assert_ok(try_as(&d, &reviewer, deduction_question_answer, json_string_value(answer)));
@@ -346,8 +345,7 @@ static void what_a_release_passed_over_joins_the_list_of_old_stops(void **state)
 
 static void a_balance_says_how_much_of_the_instalments_it_has_met(void **state)
 {
-    DEFER(judged_desk_fini)
-    struct judged_desk d =
+    DEFER(judged_desk_fini) struct judged_desk d =
         open_desk(state, "2025-07-10", DOCKET(MEDIATED "," ENTRY("effective", "05-06", "")));
     take_step(&d, enter_court_settlement, PLAN("2025-06-30 50000\\n2025-12-31 57980"));
     confirm_balance(&d, BALANCE("06-23", REST ",'credited':'50000'"));
@@ -372,8 +370,7 @@ static void a_balance_says_how_much_of_the_instalments_it_has_met(void **state)
 static void an_early_publication_is_one_task_with_or_without_a_part(void **state)
 {
 #define PUBLISHED_TOO_EARLY ENTRY("decision_served", "05-06", ",'party':2,'text':'公告送达'")
-    DEFER(judged_desk_fini)
-    struct judged_desk d =
+    DEFER(judged_desk_fini) struct judged_desk d =
         open_desk(state, "2025-07-11",
                   DOCKET(JUDGED "," PUBLISHED_TOO_EARLY "," ENTRY("effective", "05-22", "")));
     read_debt(&d);

@@ -127,8 +127,7 @@ static json_t *texts_about_freeze(const char *suit, const char *more)
     const struct deadline *row = deadline_rows_find(&days.rows, LAST_DAY_RENEW, NULL);
     assert_non_null(row);
     assert_ok(deadline_describe(row, &sentence));
-    DEFER(json_unref)
-    json_t *stages = suit_progress_stages_json(&(struct suit_progress_inputs){
+    DEFER(json_unref) json_t *stages = suit_progress_stages_json(&(struct suit_progress_inputs){
         .action_context = {&days, &officer, NULL}, .reference = suit, .attendee = &nobody});
     return JSON_OBJECT_OF(
         PUT("name", row->wording->label), PUT("todo", row->wording->required_action),
@@ -169,8 +168,8 @@ static void a_failed_service_leads_to_the_address_until_he_is_served(void **stat
     const char *links = lines_of(part_of_stage(failed, "service", "acts"), "to", "", "");
     assert_true(strstr(links, "?view=parties") != NULL && strstr(links, "?motion=amendment"));
 
-    DEFER(json_unref)
-    json_t *told = stages_of(&d, &d.officer, FAILED("'party':3,") ",{'code':'amendment'}");
+    DEFER(json_unref) json_t *told =
+        stages_of(&d, &d.officer, FAILED("'party':3,") ",{'code':'amendment'}");
     assert_int_equal(json_array_size(part_of_stage(told, "service", "acts")), 0);
     DEFER(json_unref) json_t *nameless = stages_of(&d, &d.officer, FAILED(""));
     assert_string_equal(json_string_value(part_of_stage(nameless, "service", "tone")), "bad");
@@ -181,9 +180,8 @@ static void a_failed_service_leads_to_the_address_until_he_is_served(void **stat
 
 static void steps_have_their_own_day_and_the_court_s_papers(void **state)
 {
-    struct desk d = registered_desk(state);
-    DEFER(json_unref)
-    json_t *stages =
+    struct desk               d = registered_desk(state);
+    DEFER(json_unref) json_t *stages =
         view_of(&d, &d.officer,
                 "{'code':'hearing','at':'2026-03-05T10:00:00+08:00','when':'2026-03-10'},"
                 "{'code':'hearing','at':'2026-03-11T10:00:00+08:00','when':'2026-03-25'},"
@@ -205,8 +203,7 @@ static void a_service_that_overtook_its_judgment_stands_under_the_judgment(void 
 {
     struct desk d = registered_desk(state);
     desk_enter(&d, "decided", "2026-03-17", "");
-    DEFER(json_unref)
-    json_t *stages = view_of(
+    DEFER(json_unref) json_t *stages = view_of(
         &d, &d.officer,
         "{'code':'jurisdiction_decided','at':'2026-03-10T10:00:00+08:00','result':'rejected'},"
         "{'code':'jurisdiction_ruled','at':'2026-03-18T10:00:00+08:00','party':2},"

@@ -24,7 +24,7 @@ static void each_finding_that_asks_something_has_an_act(void **)
     for (enum screening_finding_code f = 0; f < SCREENING_CODES_N; f++) {
         const struct screening_finding_definition *r = screening_finding_definition_of(f);
         const struct draft_problem_context         p = {
-                    .facts = &facts, .reference = "S1", .problem_key = "k"};
+            .facts = &facts, .reference = "S1", .problem_key = "k"};
         DEFER(json_unref) json_t *acts = json_array();
         const bool asks = r->level != SCREENING_FIXED && strcmp(r->ui_actions, "wait") != 0;
         if (!draft_problem_add_fix_buttons(&p, r->ui_actions, acts) ||
@@ -50,9 +50,9 @@ static void a_link_leads_to_the_record_and_back(void **)
 static void a_finding_offers_nothing_for_a_defendant_with_part_of_the_name(void **)
 {
     DEFER(json_unref) json_t *acts = json_array();
-    DEFER(json_unref)
-    json_t *suit = json_pack("{s:[{s:s, s:s}, {s:s, s:s}]}", "defendants", "name", "王伟", "role",
-                             "guarantor", "name", "王伟明", "role", "guarantor");
+    DEFER(json_unref) json_t *suit =
+        json_pack("{s:[{s:s, s:s}, {s:s, s:s}]}", "defendants", "name", "王伟", "role", "guarantor",
+                  "name", "王伟明", "role", "guarantor");
     const struct screening_result ending = {.id = SCREENING_SCREEN_GUARANTEE_SOON,
                                             .place = "",
                                             .reason = "王伟明的保证期间即将届满",
@@ -71,9 +71,10 @@ static void assert_meant(const char *words, json_t *unnamed, json_t *all, json_t
 
 static void each_point_gets_the_changes_on_its_subject(void **)
 {
-    DEFER(json_unref)
-    json_t *phone = json_pack("[{s:s}]", "what", "林晓岚的电话"), *none = json_array(),
-           *address = json_pack("[{s:s}]", "what", "林晓岚的住址"), *both = json_copy(phone);
+    DEFER(json_unref) json_t *phone = json_pack("[{s:s}]", "what", "林晓岚的电话"),
+                             *none = json_array(),
+                             *address = json_pack("[{s:s}]", "what", "林晓岚的住址"),
+                             *both = json_copy(phone);
     assert_int_equal(json_array_extend(both, address), 0);
     assert_meant("被告手机是空号", both, both, phone);
     assert_meant("门牌号不全", address, both, address);

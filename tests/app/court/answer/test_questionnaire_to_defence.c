@@ -6,13 +6,13 @@
 #include "quoted_json.h"
 
 #define SUIT(elements)                                                                             \
-    "{'amount':'9.00','participants':[{'role':'plaintiff','name':'甲银行'},"                    \
-    "{'role':'defendant','type':'person','name':'王丙'}],"                                       \
+    "{'amount':'9.00','participants':[{'role':'plaintiff','name':'甲银行'},"                       \
+    "{'role':'defendant','type':'person','name':'王丙'}],"                                         \
     "'elements':{'borrower':'王丙','principal_paid':'6.00'" elements "}}"
 #define EVERY_ROW                                                                                  \
-    ",'drawdown_date':'2025-09-10','repayment_method':'等额本息','early_maturity':'是',"      \
-    "'annual_rate':'4.35','overdue_from':'2026-07-21','guarantor':'孙己',"                       \
-    "'guarantee_mode':'一般保证','collateral':'房屋','collateral_limit':'1.00',"             \
+    ",'drawdown_date':'2025-09-10','repayment_method':'等额本息','early_maturity':'是',"           \
+    "'annual_rate':'4.35','overdue_from':'2026-07-21','guarantor':'孙己',"                         \
+    "'guarantee_mode':'一般保证','collateral':'房屋','collateral_limit':'1.00',"                   \
     "'other_security':'保证金','security_claim':'清偿','costs':'1.00','other_claims':'有'"
 
 /* Each question, a word that it must contain, and the rows that it ticks. The first GROUP are the
@@ -68,7 +68,7 @@ static enum defence_stance expected_stance(const enum defence_stance *said, cons
     /* For each claim, the numbers of the questions whose denial leaves it open. */
     static const char *const grounds[COUNT_OF(table)] = {" 1 3 10 ", " 1 ", " 1 2 3 4 5 8 10 11 ",
                                                          " 1 7 12 13 "};
-    bool                     is_open = i == SUMS && (said[ACCELERATION] != DEFENCE_AGREES ||
+    bool is_open = i == SUMS && (said[ACCELERATION] != DEFENCE_AGREES ||
                                  (strcmp(row, "B8") == 0 && said[COSTS] != DEFENCE_AGREES));
     for (size_t fact = 0; grounds[i] != NULL && fact < COUNT_OF(table); fact++) {
         char word[8];

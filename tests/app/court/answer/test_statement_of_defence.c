@@ -29,15 +29,15 @@ static void typed_answer_is_stored_in_normal_form(void **)
 {
     DEFER(defence_fini) struct statement_of_defence d = {0}, again = {0};
     DEFER(buf_fini) struct buf                      why = {0};
-    DEFER(json_unref)
-    json_t *typed = parse("{'rows':{'D1':{'agrees':true,'text':''},'D2':{'agrees':null},"
-                          "'D8':{'agrees':false,'text':' 转账 ',"
-                          "'paid':[{'on':'2026-10-28','amount':'５,０００'}]}},"
-                          "'other':{'agrees':false},'mediation':'unsure'}");
-    DEFER(json_unref)
-    json_t *normal = parse("{'rows':{'D1':{'agrees':true},'D8':{'agrees':false,'text':'转账',"
-                           "'paid':[{'on':'2026-10-28','amount':'5000.00'}]}},"
-                           "'other':{'agrees':false},'mediation':'unsure'}");
+    DEFER(json_unref) json_t                       *typed =
+        parse("{'rows':{'D1':{'agrees':true,'text':''},'D2':{'agrees':null},"
+              "'D8':{'agrees':false,'text':' 转账 ',"
+              "'paid':[{'on':'2026-10-28','amount':'５,０００'}]}},"
+              "'other':{'agrees':false},'mediation':'unsure'}");
+    DEFER(json_unref) json_t *normal =
+        parse("{'rows':{'D1':{'agrees':true},'D8':{'agrees':false,'text':'转账',"
+              "'paid':[{'on':'2026-10-28','amount':'5000.00'}]}},"
+              "'other':{'agrees':false},'mediation':'unsure'}");
     assert_ok(defence_parse_input(typed, today, FORM_BY_PARTY, &d, &why));
     DEFER(json_unref) json_t *stored = defence_encode(&d);
     assert_true(json_equal(stored, normal));
@@ -79,9 +79,8 @@ static void role_needs_the_whole_name(void **state)
         assert_string_equal(filed_suit_defendant_role(&suit), roles[i]);
     }
 #define NAMESAKE(number) "{'role':'defendant','name':'李娜','id_number':'" number "'}"
-    static const char *const by_place[] = {"borrower", "guarantor", "owner"};
-    DEFER(json_unref)
-    json_t *shared = parse(
+    static const char *const  by_place[] = {"borrower", "guarantor", "owner"};
+    DEFER(json_unref) json_t *shared = parse(
         "{'elements':{'borrower':'李娜','guarantor':'李娜','collateral_provider':'李娜（尾号3333）'},"
         "'participants':[" NAMESAKE("91111") "," NAMESAKE("92222") "," NAMESAKE("93333") "]}");
     for (int i = 0; i < 3; i++)

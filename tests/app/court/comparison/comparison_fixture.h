@@ -10,11 +10,11 @@
 #include "never_says.h"
 
 #define CONTRACT                                                                                   \
-    "'id':'c','seq':2,'kind':'loan.contract','kind_label':'借款合同','fields':{"               \
-    "'contract_no':'HT-1','borrower.name':'恒润五金店','borrower.credit_code':'92X',"         \
+    "'id':'c','seq':2,'kind':'loan.contract','kind_label':'借款合同','fields':{"                   \
+    "'contract_no':'HT-1','borrower.name':'恒润五金店','borrower.credit_code':'92X',"              \
     "'amount':'100000.00','rate':'4.60','penalty_rate':'6.90','term.end':'2026-07-01',"            \
     "'term.start':'2026-01-01','borrower.id_number':'11',"                                         \
-    "'repayment_method':'利随本清','guarantor.name':'罗春燕',"                              \
+    "'repayment_method':'利随本清','guarantor.name':'罗春燕',"                                     \
     "'occurred_at':'2025-12-31T16:30:00Z'}"
 static const char evidence_text[] =
     "[{'number':1,'id':'l','seq':1,'kind':'image.recognition','fields':{'contract_no':'HT-1',"
@@ -70,9 +70,9 @@ static inline json_t *cited_records(void)
 
 static inline void compare_filing(struct complaint_comparison_outcome *out)
 {
-    DEFER(proved_records_fini) struct bank_records_proved_by_evidence proved = {0};
-    DEFER(loan_records_fini)
-    struct sued_loan_records_and_completeness held = {.completeness = standing};
+    DEFER(proved_records_fini) struct bank_records_proved_by_evidence  proved = {0};
+    DEFER(loan_records_fini) struct sued_loan_records_and_completeness held = {.completeness =
+                                                                                   standing};
     assert_ok(proved_records_from_evidence(evidence, &proved));
     assert_ok(proved_records_from_json_array(delivered, &held.counted));
     assert_ok(comparison_run_all_checks(

@@ -113,9 +113,8 @@ static void deliver_rate(const char *from, const char *rate)
 static void a_judge_counts_on_with_later_rates_up_to_the_claimed_one(void **)
 {
     DEFER(complaint_comparison_outcome_fini) struct complaint_comparison_outcome compared = {0};
-    DEFER(json_unref)
-    json_t *wanted = read_quoted("[{'from':'2026-08-03','annual_rate':'4.1'},"
-                                 "{'from':'2026-08-10','annual_rate':'4.6'}]");
+    DEFER(json_unref) json_t *wanted = read_quoted("[{'from':'2026-08-03','annual_rate':'4.1'},"
+                                                   "{'from':'2026-08-10','annual_rate':'4.6'}]");
     deliver_cited_records(CHAIN_COMPLETE);
     deliver_rate("2026-08-03", "4.1");
     deliver_rate("2026-08-10", "5");

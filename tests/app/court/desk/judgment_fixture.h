@@ -129,11 +129,10 @@ static inline void open_suit(const struct trial *t, struct drafted *d)
     DEFER(buf_fini) struct buf why = {0};
     DEFER(json_unref) json_t  *roll = json_sprintf("[%s", parties);
     DEFER(json_unref) json_t  *more = read_joined("{", t->elements, "}");
-    DEFER(json_unref)
-    json_t *line = json_pack("{s:s, s:o, s:o, s:o}", "cause", "金融借款合同纠纷", "participants",
-                             read_joined(json_string_value(roll), t->more_parties, "]"), "elements",
-                             read_quoted(usual_elements), "evidence",
-                             read_quoted("[{'number':1,'name':'借款合同'}]"));
+    DEFER(json_unref) json_t  *line = json_pack(
+        "{s:s, s:o, s:o, s:o}", "cause", "金融借款合同纠纷", "participants",
+        read_joined(json_string_value(roll), t->more_parties, "]"), "elements",
+        read_quoted(usual_elements), "evidence", read_quoted("[{'number':1,'name':'借款合同'}]"));
     struct case_with_defendants *c = &d->contest.court_case;
     assert_int_equal(json_object_update(json_object_get(line, "elements"), more), 0);
     assert_ok(filing_content_decode(line, &c->decoded.filing));
@@ -192,8 +191,7 @@ static inline void decide_trial(const struct trial *t, struct drafted *d)
 {
     const struct case_dispute     *c = &d->contest;
     struct case_award_calculation *a = &d->judgment.award;
-    DEFER(json_unref)
-    json_t *question = read_quoted(
+    DEFER(json_unref) json_t      *question = read_quoted(
         t->question ? t->question : LOAN("'annual_rate':'4.35','penalty_rate':'6.525'"));
     DEFER(recalculated_claim_fini) struct recalculated_claim recorded = {0};
     struct claimed_sums claimed = {.claims_interest_until_paid = true};
@@ -293,8 +291,8 @@ static inline void draft_judgment(struct trial t, struct drafted *d)
     decide_trial(&t, d);
     if (t.answers != NULL) assert_ok(answer_questions(t.answers, &d->judgment));
     DEFER(judgment_signing_fini) struct judgment_signing signing = {0};
-    DEFER(json_unref)
-    json_t *body = read_joined("{'on':'2026-12-20','clerk':'安然'", t.signing, "}");
+    DEFER(json_unref) json_t                            *body =
+        read_joined("{'on':'2026-12-20','clerk':'安然'", t.signing, "}");
     assert_ok(judgment_signing_read(body, (struct date){2026, 12, 31}, &signing, &why));
     assert_ok(t.signing == NULL ? judgment_draft_write(&d->judgment, &file, &why)
                                 : judgment_draft_write_signed(&d->judgment, &signing, &file,

@@ -80,11 +80,11 @@ static void a_final_text_names_only_who_is_known(void **)
 static void a_text_that_an_appeal_would_overturn_stays_a_draft(void **state)
 {
 #define THING(claim)                                                                               \
-    "'collateral':'存单','collateral_provider':'" FIRM "','collateral_registration':'无',"        \
+    "'collateral':'存单','collateral_provider':'" FIRM "','collateral_registration':'无',"         \
     "'security_claim':'就" FIRM claim "的存单优先受偿'"
 #define TOO_LATE "{'rows':{},'grounds':'已过诉讼时效'}"
 #define FAR_AWAY                                                                                   \
-    .more_parties = ",{'role':'defendant','type':'person','name':'李芳','id_number':'3',"        \
+    .more_parties = ",{'role':'defendant','type':'person','name':'李芳','id_number':'3',"          \
                     "'address':'香港特别行政区九龙某道1号'}",                                      \
     .findings = "'party-4':{'result':'none','text':'不是借款人'}"
     const struct {

@@ -148,8 +148,8 @@ static void agents_and_amendments_are_named(void **)
 /* How the undisputed rate stands if the comparison matches. */
 static struct issue_outcome find_rate_outcome(struct drafted *d)
 {
-    DEFER(json_unref)
-    json_t *checks = read_quoted("[{'at':'/elements/annual_rate','result':'matches'}]");
+    DEFER(json_unref) json_t *checks =
+        read_quoted("[{'at':'/elements/annual_rate','result':'matches'}]");
     struct case_award_calculation *a = &d->judgment.award;
     issue_outcomes_determine(&(struct inputs_for_deciding_issues){&d->contest, &a->evidence,
                                                                   &a->findings, checks, &a->claim,
@@ -311,7 +311,7 @@ static void a_guarantor_who_inherits_is_served_in_the_borrowers_place(void **sta
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         DEFER(drafted_fini) struct drafted d = {0};
         const struct trial                 t = {
-                            .more_parties = SURETIES, .elements = rows[i].elements, .steps = steps};
+            .more_parties = SURETIES, .elements = rows[i].elements, .steps = steps};
         open_suit(&t, &d);
         list_issues(&t, &d);
         assert_int_equal(complaint_service_on_borrower(&d.contest).day, rows[i].day);

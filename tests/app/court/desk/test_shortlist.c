@@ -37,8 +37,8 @@ static void it_equals_the_beginning_of_a_stable_sort(void **)
 
 static void case_numbers_sort_by_their_value(void **)
 {
-    static const char *const numbers[] = {"（2026）鲁9902民初1号", "（2026）鲁9902民初9号",
-                                          "（2026）鲁9902民初10号", "（2027）鲁9902民初2号"};
+    static const char *const   numbers[] = {"（2026）鲁9902民初1号", "（2026）鲁9902民初9号",
+                                            "（2026）鲁9902民初10号", "（2027）鲁9902民初2号"};
     DEFER(buf_fini) struct buf rows = {0};
     struct cached_case_task    last = {.sort_key = ""}, next;
     for (size_t i = 0; i < COUNT_OF(numbers); i++) {

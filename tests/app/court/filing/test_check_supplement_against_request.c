@@ -23,7 +23,8 @@ static void assert_answer(const char *code, const char *line, const char *result
                           const char *wanted)
 {
     DEFER(json_unref)
-    json_t *rules = read_quoted(policy), *before = read_quoted(suit), *answer = read_quoted(line),
+    json_t *rules = read_quoted(policy),
+           *before = read_quoted(suit), *answer = read_quoted(line),
            *known = read_quoted("{'old':'2026-12-01T09:12:00+08:00'}"),
            *reasons = json_pack("[s]", code),
            *status = json_pack("{s:[{s:i, s:s}]}", "evidence", "number", 4, "result", result),
@@ -95,7 +96,8 @@ static void a_new_address_for_service_answers_the_request(void **)
 static void a_reply_stands_beside_its_reason_and_supplies_nothing(void **)
 {
     DEFER(json_unref)
-    json_t *rules = read_quoted(policy), *before = read_quoted(suit), *out = NULL,
+    json_t *rules = read_quoted(policy),
+           *before = read_quoted(suit), *out = NULL,
            *reasons = read_quoted("['identity_unclear','defendant_unclear']"),
            *answer = read_quoted("{'replies':[{'code':'defendant_unclear','text':'地址无误。'}]}");
     DEFER(filing_content_fini) struct filing_content filed = {0}, supplement = {0};

@@ -48,8 +48,7 @@ static void assert_asks(const json_t *points, const char *at, const char *reason
 
 static void a_sound_filing_asks_for_nothing(void **)
 {
-    DEFER(json_unref)
-    json_t *points = judge_filing(
+    DEFER(json_unref) json_t *points = judge_filing(
         "{\"kind\":\"first_instance\",\"amount\":\"110.00\","
         "\"documents\":[{\"slot\":\"identity\"}],"
         "\"participants\":[{\"role\":\"defendant\",\"type\":\"organisation\",\"name\":\"乙\","
@@ -64,8 +63,7 @@ static void a_sound_filing_asks_for_nothing(void **)
 
 static void all_that_does_not_fit_is_named(void **)
 {
-    DEFER(json_unref)
-    json_t *points = judge_filing(
+    DEFER(json_unref) json_t *points = judge_filing(
         "{\"kind\":\"first_instance\",\"amount\":\"110.01\",\"documents\":[],"
         "\"participants\":[{\"role\":\"defendant\",\"type\":\"organisation\",\"name\":\"乙\","
         "\"id_number\":\"92379999MA00000027\"},{\"role\":\"defendant\",\"type\":\"organisation\","
@@ -82,8 +80,7 @@ static void all_that_does_not_fit_is_named(void **)
 
 static void an_import_excuses_no_altered_exhibit(void **)
 {
-    DEFER(json_unref)
-    json_t *points = judge_filing(
+    DEFER(json_unref) json_t *points = judge_filing(
         "{\"kind\":\"first_instance\",\"evidence\":[{\"number\":1},{\"number\":2}]}",
         "{\"evidence\":["
         "{\"number\":1,\"result\":\"late\",\"fixing\":{\"tone\":\"warn\",\"is_imported\":true}},"
@@ -118,8 +115,7 @@ static bool says_anywhere(const json_t *checks, const char *words)
 static void what_is_only_there_does_not_match(void **)
 {
     DEFER(json_unref) json_t *heading = NULL;
-    DEFER(json_unref)
-    json_t *checks = check_filing_text(
+    DEFER(json_unref) json_t *checks = check_filing_text(
         "{\"kind\":\"first_instance\",\"documents\":[{\"slot\":\"identity\"}],"
         "\"participants\":[{\"role\":\"defendant\",\"type\":\"organisation\",\"name\":\"乙\","
         "\"id_number\":\"92379999MA00000026\",\"address\":\"某区某街1号\"}],\"elements\":{"
@@ -134,10 +130,9 @@ static void what_is_only_there_does_not_match(void **)
 static void only_a_check_digit_passes(void **)
 {
     DEFER(json_unref) json_t *heading = NULL;
-    DEFER(json_unref)
-    json_t *evidence = json_loads("[{\"result\":\"late\",\"fixing\":{\"is_late\":true}}]", 0, NULL);
-    DEFER(json_unref)
-    json_t *checks = check_filing_text(
+    DEFER(json_unref) json_t *evidence =
+        json_loads("[{\"result\":\"late\",\"fixing\":{\"is_late\":true}}]", 0, NULL);
+    DEFER(json_unref) json_t *checks = check_filing_text(
         "{\"kind\":\"first_instance\",\"participants\":["
         "{\"role\":\"plaintiff\",\"type\":\"person\",\"id_number\":\"E12345678\"},"
         "{\"role\":\"defendant\",\"type\":\"organisation\","

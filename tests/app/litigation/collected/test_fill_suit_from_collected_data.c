@@ -94,8 +94,7 @@ static void each_fact_says_where_it_stood_and_whether_it_is_used(void **)
 
 static void how_the_loan_is_secured_is_a_fact(void **)
 {
-    DEFER(json_unref)
-    json_t *collected =
+    DEFER(json_unref) json_t *collected =
         json_quoted("{'cards':[{'about':'loan','of':'','values':{'担保种类':'保证'}," SOURCE "}]}");
     DEFER(json_unref) json_t *suit = json_quoted(suit_text);
     DEFER(json_unref) json_t *facts = json_array();

@@ -8,10 +8,7 @@
 #include "host/json_ref.h"
 #include "quoted_json.h"
 
-#define FIELD(n, t)                                                                                \
-    {                                                                                              \
-        .name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)                          \
-    }
+#define FIELD(n, t) {.name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)}
 static struct voucher_field contract[] = {FIELD("borrower.id_type", "居民身份证"),
                                           FIELD("borrower.id_number", "1"),
                                           FIELD("compound_rule", "")};
@@ -23,10 +20,12 @@ static struct voucher_field guarantor[] = {FIELD("role", "保证人"), FIELD("na
 static struct voucher_field mended[] = {FIELD("field", "phone"), FIELD("value", "4")};
 
 #define RECORD(number, sort, list, by, of)                                                         \
-    {                                                                                              \
-        .id = BYTES_LIT(number), .kind = BYTES_LIT(sort), .corrected_by = BYTES_LIT(by),           \
-        .corrects = BYTES_LIT(of), .fields_n = COUNT_OF(list), .fields = (list)                    \
-    }
+    {.id = BYTES_LIT(number),                                                                      \
+     .kind = BYTES_LIT(sort),                                                                      \
+     .corrected_by = BYTES_LIT(by),                                                                \
+     .corrects = BYTES_LIT(of),                                                                    \
+     .fields_n = COUNT_OF(list),                                                                   \
+     .fields = (list)}
 static const struct voucher_record records[] = {RECORD("1", "loan.contract", contract, "", ""),
                                                 RECORD("2", "loan.party", borrower, "", ""),
                                                 RECORD("3", "loan.party", guarantor, "4", ""),
@@ -246,9 +245,9 @@ static void a_licence_with_another_head_is_told(void **)
                                           FIELD("person.name", "丙"), FIELD("credit_code", "9")};
     static const struct voucher_record one[] = {RECORD("1", "loan.party", firm, "", "")};
     const struct loan_facts            f = {.rows = {.records_n = 1, .records = one}};
-    DEFER(json_unref)
-    json_t *collected = json_quoted("{'cards':[{'about':'licence','of':'9','values':{'名称':"
-                                    "'甲乙公司','法定代表人':'丁'}," SOURCE "}]}");
+    DEFER(json_unref) json_t          *collected =
+        json_quoted("{'cards':[{'about':'licence','of':'9','values':{'名称':"
+                    "'甲乙公司','法定代表人':'丁'}," SOURCE "}]}");
     DEFER(screening_results_fini) struct screening_results out = {0};
     assert_ok(find_conflicts_with_robot_data(&f, &no_claim, NULL, collected, &out));
     assert_int_equal(out.n, 1);
@@ -272,8 +271,7 @@ static void what_people_have_to_compare_is_not_hidden(void **)
         FIELD("phone", "13800000001"), FIELD("address", "某市某区甲路1号")};
     static const struct voucher_record one[] = {RECORD("1", "loan.party", firm, "", "")};
     const struct loan_facts            f = {.rows = {.records_n = 1, .records = one}};
-    DEFER(json_unref)
-    json_t *collected =
+    DEFER(json_unref) json_t          *collected =
         json_quoted("{'cards':[{'about':'customer','of':'9','values':{'客户名称':'甲乙公司',"
                     "'登记地址':'某市某区乙路2号','电话':'13800000002'}," SOURCE "}]}");
     DEFER(screening_results_fini) struct screening_results out = {0};

@@ -9,15 +9,14 @@
 #include "host/json_ref.h"
 #include "quoted_json.h"
 
-#define FIELD(n, t)                                                                                \
-    {                                                                                              \
-        .name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)                          \
-    }
+#define FIELD(n, t) {.name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)}
 #define RECORD(number, sort, list, by, of)                                                         \
-    {                                                                                              \
-        .id = BYTES_LIT(number), .kind = BYTES_LIT(sort), .corrected_by = BYTES_LIT(by),           \
-        .corrects = BYTES_LIT(of), .fields_n = COUNT_OF(list), .fields = (list)                    \
-    }
+    {.id = BYTES_LIT(number),                                                                      \
+     .kind = BYTES_LIT(sort),                                                                      \
+     .corrected_by = BYTES_LIT(by),                                                                \
+     .corrects = BYTES_LIT(of),                                                                    \
+     .fields_n = COUNT_OF(list),                                                                   \
+     .fields = (list)}
 static struct voucher_field contract[] = {
     FIELD("contract_no", "LS1"), FIELD("borrower.name", "甲厂"), FIELD("borrower.id_number", "1"),
     FIELD("borrower.credit_code", "A")};
@@ -105,14 +104,13 @@ static void brackets_and_dots_make_no_difference(void **)
     const struct voucher_record records[] = {RECORD("1", "loan.contract", fields, "", ""),
                                              RECORD("2", "loan.party", party, "", "")};
     const struct loan_facts     f = {.rows = {.records_n = 2, .records = records}};
-    DEFER(json_unref)
-    json_t                   *paper = json_quoted(PAPER(
-                          "contract", SAYS("合同编号", "甲银(2026)借字1号") "," SAYS("借款人", "阿依•甲(个体)")));
-    DEFER(json_unref) json_t *card = json_quoted(CARD("1", "阿依•甲(个体)"));
+    DEFER(json_unref) json_t   *paper = json_quoted(PAPER(
+        "contract", SAYS("合同编号", "甲银(2026)借字1号") "," SAYS("借款人", "阿依•甲(个体)")));
+    DEFER(json_unref) json_t   *card = json_quoted(CARD("1", "阿依•甲(个体)"));
     assert_string_equal(scan_match_to_party(&f, paper).match_result, "通过");
     assert_string_equal(scan_match_to_party(&f, card).match_result, "通过");
-    DEFER(json_unref)
-    json_t *other = json_quoted(PAPER("contract", SAYS("合同编号", "甲银(2026)借字2号")));
+    DEFER(json_unref) json_t *other =
+        json_quoted(PAPER("contract", SAYS("合同编号", "甲银(2026)借字2号")));
     assert_string_equal(scan_match_to_party(&f, other).match_result, "不通过");
 }
 
@@ -120,9 +118,8 @@ static void a_record_that_was_replaced_is_nobody(void **)
 {
     assert_subject(ALL, LICENCE("A", "申厂"), "甲厂 1 A 不通过?");
     assert_subject(ALL, CARD("9", "申"), "甲厂 1 A 不通过?");
-    const struct loan_facts f = {.rows = {.records_n = ALL, .records = parties}};
-    DEFER(json_unref)
-    json_t *old =
+    const struct loan_facts   f = {.rows = {.records_n = ALL, .records = parties}};
+    DEFER(json_unref) json_t *old =
         json_quoted("{'fields':[{'name':'姓名','text':'申','check':'?','settled_by_name':true}]}");
     scan_confirm_unclear_fields_from_records(&f, old);
     assert_false(recognition_field_is_confident(json_array_get(json_object_get(old, "fields"), 0)));
@@ -162,10 +159,8 @@ static void a_further_paper_is_named_with_place_and_holder(void **)
  */
 
 #define PICTURE(of, result, read)                                                                  \
-    {                                                                                              \
-        FIELD("image_kind", "营业执照"), FIELD("subject.credit_code", of),                         \
-            FIELD("result", result), FIELD("read.credit_code", read)                               \
-    }
+    {FIELD("image_kind", "营业执照"), FIELD("subject.credit_code", of), FIELD("result", result),   \
+     FIELD("read.credit_code", read)}
 static struct voucher_field own[] = PICTURE("A", "通过", "A");
 static struct voucher_field unread[] = PICTURE("A", "通过", "");
 static struct voucher_field strange[] = PICTURE("A", "不通过", "C");

@@ -69,8 +69,8 @@ static void assert_listed(const struct desk *d, const char *member, const char *
     DEFER(loan_history_free) struct loan_history *h = NULL;
     assert_ok(loan_history_decode(cached, &h));
     assert_ok(enforcement_row_add_to_json(h, &h->suits.all[0], &days.rows, days.today, &rows));
-    DEFER(json_unref)
-    json_t *row = json_parse(json_member_bytes(rows, d->suit)), *wanted = json_of_quoted(quoted);
+    DEFER(json_unref) json_t *row = json_parse(json_member_bytes(rows, d->suit)),
+                             *wanted = json_of_quoted(quoted);
     const json_t *found = json_path_get(row, member);
     if (!json_equal(found, json_array_get(wanted, 0)))
         fail_msg("%s: %s", member, json_member_str(rows, d->suit));
@@ -372,9 +372,9 @@ static void an_entry_is_changed_only_beside_its_last_day(void **state)
                                              clock_now()};
     DEFER(buf_fini) struct buf         why = {0};
     DEFER(json_unref) json_t          *answer = NULL;
-    DEFER(json_unref)
-    json_t *said = json_of_quoted("{'key':'k','kind':'evidence.correction','fields':{'field':"
-                                  "'until','value':'2026-04-01','reason':'看错'}}");
+    DEFER(json_unref) json_t          *said =
+        json_of_quoted("{'key':'k','kind':'evidence.correction','fields':{'field':"
+                       "'until','value':'2026-04-01','reason':'看错'}}");
     json_object_set_new(said, "about", json_string(d.record));
     assert_int_equal(enter_correction_or_annotation(&by, said, &answer, &why), GZ_CONFLICT);
     assert_ok(buf_add_byte(&why, 0));

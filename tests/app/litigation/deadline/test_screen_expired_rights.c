@@ -12,7 +12,7 @@
     "{'event':'missed','on':'2024-06-03','note':'J2'},"                                            \
     "{'event':'guarantee','on':'2024-03-01','party':'G','mode':'joint','months':6}"
 #define SUED(terms)                                                                                \
-    "{'notes':[{'no':'J1'}],'defendants':[{'role':'guarantor','kind':'person','name':'周建',"    \
+    "{'notes':[{'no':'J1'}],'defendants':[{'role':'guarantor','kind':'person','name':'周建',"      \
     "'id_number':'G','guarantee':{" terms "}}]}"
 #define ASKED(sure) ",{'event':'demand','on':'2024-08-01','party':'G','sure':" sure "}"
 

@@ -7,10 +7,7 @@
 #include "never_says.h"
 #include "host/json_ref.h"
 
-#define FIELD(n, t)                                                                                \
-    {                                                                                              \
-        .name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)                          \
-    }
+#define FIELD(n, t) {.name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)}
 
 /* A loan of two notes with all that the rules read; each test takes something away. */
 struct world {

@@ -258,8 +258,8 @@ static void a_check_that_fails_after_the_draft_outdates_it(void **state)
     file_suit(x, "{}");
     assert_ok(newest_loan_record_received_by_time(x->l.db, x->suit.matter_id, INT64_MAX, &drafted));
     record_check(x, "2024-03-01", LIN, SIGNING, "不通过");
-    DEFER(loaded_suit_fini)
-    struct loaded_suit loaded = loaded_suit_init(x->l.bank, x->l.db, &x->suit);
+    DEFER(loaded_suit_fini) struct loaded_suit loaded =
+        loaded_suit_init(x->l.bank, x->l.db, &x->suit);
     assert_ok(suit_changes_find_since_record(&x->l, &loaded, drafted.seq, &changes));
     assert_int_equal(changes.reasons, CHANGE_NEWLY_BLOCKED);
 }
@@ -283,8 +283,8 @@ static void an_older_approved_suit_is_stopped_by_a_failed_check(void **state)
             .calculation = counted};
         old.matter_id = s.facts.matter_id;
         assert_ok(suit_content_encrypt(x->l.bank, x->l.db, &text, &old));
-        DEFER(loaded_suit_fini)
-        struct loaded_suit loaded = loaded_suit_init(x->l.bank, x->l.db, &old);
+        DEFER(loaded_suit_fini) struct loaded_suit loaded =
+            loaded_suit_init(x->l.bank, x->l.db, &old);
         assert_ok(suit_changes_find_since_draft(&x->l, &loaded, &changes));
         assert_int_equal(changes.reasons, is_failed ? CHANGE_NEWLY_BLOCKED : 0);
     }

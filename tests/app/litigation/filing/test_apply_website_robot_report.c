@@ -44,12 +44,12 @@ static enum gz_err join_receipt(void *ctx, const char *receipt)
  * the site has besides. Returns what staff read as its state. */
 static const char *tells(const char *once, const char *todo, const char *others)
 {
-    DEFER(filing_fini)
-    struct filing f = {.reference = "S", .kind = "first_instance", .context.state = FILING_SENT};
-    DEFER(robot_task_fini)
-    struct robot_task t = {.script_name = "court-filing", .state = ROBOT_DONE};
-    DEFER(json_unref)
-    json_t *said = json_pack("{s:{s:{s:s}}}", "result", "values", "收件编号", "A1");
+    DEFER(filing_fini) struct filing f = {
+        .reference = "S", .kind = "first_instance", .context.state = FILING_SENT};
+    DEFER(robot_task_fini) struct robot_task t = {.script_name = "court-filing",
+                                                  .state = ROBOT_DONE};
+    DEFER(json_unref) json_t                *said =
+        json_pack("{s:{s:{s:s}}}", "result", "values", "收件编号", "A1");
     DEFER(buf_fini) struct buf told = {0}, known = {0};
     struct website_filing_row  site;
     json_t                    *list = json_loads(once, 0, NULL);

@@ -129,7 +129,7 @@ static void he_hears_of_a_freeze_once_it_is_done_and_his(void **state)
 {
 #define THINGS                                                                                     \
     REQUEST("preservation", "accepted",                                                            \
-            "'things':[{'number':2,'name':'周建的汽车'},{'number':3,'name':'一号楼'},"     \
+            "'things':[{'number':2,'name':'周建的汽车'},{'number':3,'name':'一号楼'},"             \
             "{'number':4,'name':'林晓岚、周建的房屋'}]")
 #define FROZEN(day, thing, until)                                                                  \
     ENTRY("preserved", day, ",'result':'deposit','thing':'" #thing "','until':'" until "'")

@@ -17,7 +17,7 @@ static struct received_payment paid = {{2026, 5, 1}, 900, .payer = "丁"};
 static struct judgment_entry lead = {ENTRY_IS_ASSET_LEAD, .is_in_force = true, .asset_lead = "丙"};
 static const struct suit_in_history suit = {.entries = {&lead, 1}};
 static const struct operative_part  part = {
-     .sums = {.principal = 9000, .fee = 200}, .other = "乙", .further_orders = ""};
+    .sums = {.principal = 9000, .fee = 200}, .other = "乙", .further_orders = ""};
 static const struct judgment_debt_summary not_entered = {&suit, .claim.total = 10000};
 static const struct judgment_debt_summary entered = {&suit,
                                                      .claim.total = 10000,
@@ -67,8 +67,7 @@ static void each_reads_his_own_part_and_no_more(void **)
     };
     const struct money tomorrow = money_of_fen(8510);
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
-        DEFER(json_unref)
-        json_t                   *debt = json_object();
+        DEFER(json_unref) json_t *debt = json_object();
         const struct docket_entry entry = {.result = docket_outcome_from_name(rows[i].end)};
         const struct defendant_case_status at = {
             .stage = rows[i].end[0] == 0 ? PARTY_IN_FORCE : PARTY_ENFORCEMENT_ENDED,

@@ -94,8 +94,7 @@ static bool sees_suit(const char *entries, uint64_t his)
 {
     DEFER(json_unref) json_t                      *held = held_with(entries);
     DEFER(suit_as_filed_fini) struct suit_as_filed suit = {0};
-    DEFER(loan_history_free)
-    struct loan_history *h = history_of_quoted(
+    DEFER(loan_history_free) struct loan_history  *h = history_of_quoted(
         "{'day':'2026-03-03','parties':[{'key':'A','name':'甲'},{'key':'B','name':'乙'}],"
         "'events':[{'event':'served','on':'2026-02-24','suit':'S','party':'A'}]}");
     struct defendant_case_status at;

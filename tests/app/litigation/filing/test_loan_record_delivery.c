@@ -102,8 +102,8 @@ static void an_end_on_paper_stops_the_deliveries_until_it_is_revoked(void **stat
     for (size_t i = 0; i < COUNT_OF(ends); i++) {
         desk_enter(&o.desk, ends[i], "2025-06-02", "");
         assert_false(begins_delivery(&o));
-        DEFER(json_unref)
-        json_t *said = JSON_OBJECT_OF(PUT("record", o.desk.record), PUT("reason", "登记有误"));
+        DEFER(json_unref) json_t *said =
+            JSON_OBJECT_OF(PUT("record", o.desk.record), PUT("reason", "登记有误"));
         assert_ok(
             desk_send(&o.desk, &o.desk.officer, revoke_manual_loan_event, said, (struct bytes){0}));
         assert_true(begins_delivery(&o));

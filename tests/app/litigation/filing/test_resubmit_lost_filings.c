@@ -82,10 +82,10 @@ static void loses(struct filing *f, const char *status, const char *kept)
 /* Twice within days: the clerk had not entered the first lost steps again. */
 static void a_court_that_loses_twice_gets_all_back(void **)
 {
-    static const char whole[] = "{\"docket\":[" RECEIVED "," ACCEPTED "]}";
-    static const char again[] = "{ \"docket\":[" RECEIVED "," ACCEPTED "," PAID "]}";
-    DEFER(filing_fini)
-    struct filing f = {.reference = "S", .kind = "first_instance", .context.state = FILING_FILED};
+    static const char                whole[] = "{\"docket\":[" RECEIVED "," ACCEPTED "]}";
+    static const char                again[] = "{ \"docket\":[" RECEIVED "," ACCEPTED "," PAID "]}";
+    DEFER(filing_fini) struct filing f = {
+        .reference = "S", .kind = "first_instance", .context.state = FILING_FILED};
     assert_ok(db_begin(db));
     add_filed(&f);
     loses(&f, whole, whole);

@@ -21,7 +21,7 @@ static struct sued_loan open_loan(void **state)
 {
     const struct test_loan loan = {*state, "HT-1"};
     struct account         a = {
-                .name = "a", .role = ROLE_OFFICER, .person = "x", .branch = "x", .password = "x"};
+        .name = "a", .role = ROLE_OFFICER, .person = "x", .branch = "x", .password = "x"};
     record_contract(loan, "2024-03-01", "2024-06-03", "一支行");
     assert_ok(db_begin(loan.b->f.db));
     assert_ok(account_add(loan.b->f.db, &a));
@@ -32,8 +32,7 @@ static struct sued_loan open_loan(void **state)
 /* A new suit, or one that is drafted anew. */
 static void draft_for(const struct sued_loan *x, struct suit *s, const char *total)
 {
-    DEFER(json_unref)
-    json_t *text =
+    DEFER(json_unref) json_t *text =
         json_pack("{s:[{s:s}], s:{s:s}}", "defendants", "id_number", LIN, "result", "total", total);
     s->matter_id = x->id;
     s->drafted_by = x->officer;
@@ -57,14 +56,14 @@ static void add_unquoted(struct buf *to, const char *quoted)
 static void file_for(const struct sued_loan *x, const struct suit *s, const char *kind,
                      const char *line, const char *status)
 {
-    static unsigned            filed;
-    DEFER(buf_fini) struct buf text = {0};
-    DEFER(filing_fini)
-    struct filing f = {.matter_id = x->id,
-                       .suit_id = s->id,
-                       .filed_by = x->officer,
-                       .approved = s->content_hash,
-                       .context.state = status[0] == 0 ? FILING_SENT : FILING_FILED};
+    static unsigned                  filed;
+    DEFER(buf_fini) struct buf       text = {0};
+    DEFER(filing_fini) struct filing f = {.matter_id = x->id,
+                                          .suit_id = s->id,
+                                          .filed_by = x->officer,
+                                          .approved = s->content_hash,
+                                          .context.state =
+                                              status[0] == 0 ? FILING_SENT : FILING_FILED};
     (void)snprintf(f.reference, sizeof f.reference, "F%u", ++filed);
     (void)snprintf(f.kind, sizeof f.kind, "%s", kind);
     add_unquoted(&text, line);
@@ -108,10 +107,9 @@ static void he_reads_what_the_court_has_and_no_draft(void **state)
 
 static void a_new_suit_waits_for_its_own_service(void **state)
 {
-    const struct sued_loan x = open_loan(state);
-    DEFER(suit_fini)
-    struct suit first = {.reference = "A"}, unserved = {.reference = "B"},
-                served = {.reference = "C"};
+    const struct sued_loan       x = open_loan(state);
+    DEFER(suit_fini) struct suit first = {.reference = "A"}, unserved = {.reference = "B"},
+                                 served = {.reference = "C"};
     draft_for(&x, &first, "100.00");
     file_for(&x, &first, "first_instance", LINE, STATUS("withdrawn", ENTRY("served", "03-10")));
     draft_for(&x, &unserved, "110.00");

@@ -8,8 +8,8 @@ static const struct account reviewer = {.name = "feng", .role = ROLE_REVIEWER};
 
 static void put(const char *reference, const char *status)
 {
-    DEFER(filing_known_only_to_court_fini)
-    struct filing_known_only_to_court f = {.state = FOUND_HOMELESS, .found_ms = 1};
+    DEFER(filing_known_only_to_court_fini) struct filing_known_only_to_court f = {
+        .state = FOUND_HOMELESS, .found_ms = 1};
     (void)snprintf(f.reference, sizeof f.reference, "%s", reference);
     assert_ok(buf_add_str(&f.status_json, status));
     assert_ok(db_begin(db));

@@ -33,8 +33,7 @@ static void a_dismissed_case_is_stopped(void **)
 
 static void a_late_certificate_is_no_paper_of_a_defendant(void **)
 {
-    DEFER(json_unref)
-    json_t *stored = json_quoted(
+    DEFER(json_unref) json_t *stored = json_quoted(
         "{'docket':[{'code':'party_evidence','by':'clerk','files':[{'slot':'party_paper'}]},"
         "{'code':'party_evidence','by':'platform','files':[{'slot':'party_certificate'}]}]}");
     DEFER(court_status_fini) struct court_status status = {0};

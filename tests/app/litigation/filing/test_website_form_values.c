@@ -110,7 +110,7 @@ static void the_agent_has_a_phone_of_his_own(void **)
     DEFER(buf_fini) struct buf why = {0};
     const json_t              *plaintiff = json_object_get(suit, "plaintiff");
     json_t                    *agents = json_object_get(plaintiff, "agents");
-    const json_t *phone = json_object_get(json_object_get(plaintiff, "head"), "phone");
+    const json_t              *phone = json_object_get(json_object_get(plaintiff, "head"), "phone");
     json_object_set_new(json_array_get(agents, 0), "phone", json_copy((json_t *)(uintptr_t)phone));
     if (json_array_size(agents) > 1) {
         assert_ok(make_application(suit, &a, &why));

@@ -19,7 +19,7 @@ static struct court_fee_status standing_after_voucher(const char *asked, const c
     DEFER(loan_history_free) struct loan_history  *h = history_of_quoted(text);
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
     const struct entered_court_fee_payment         paid = {
-                {2026, 3, 5}, "记-1", .fee_charged = {true, money_of_fen(9000)}};
+        {2026, 3, 5}, "记-1", .fee_charged = {true, money_of_fen(9000)}};
     assert_false(fee_payment_apply_to_suit(h, &paid, h->suits.all));
     assert_ok(deadline_rows_calculate(h, (struct date){2026, 3, 6}, NULL, &rows));
     return court_fee_status_of_suit(h, h->suits.all, &rows);

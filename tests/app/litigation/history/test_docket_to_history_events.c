@@ -143,8 +143,7 @@ static void a_new_complaint_names_the_suit_that_has_ended(void **state)
     assert_ok(earlier_suits_add_to_complaint(ended, "S", suit));
     assert_int_equal(json_object_size(suit), 0);
     assert_ok(earlier_suits_add_to_complaint(ended, "T", suit));
-    DEFER(json_unref)
-    json_t *named = json_of_quoted(
+    DEFER(json_unref) json_t *named = json_of_quoted(
         "{'earlier':[{'filed_on':'2025-03-03','end':'withdrawn','ended_on':'2025-05-06'}]}");
     assert_true(json_equal(suit, named));
 }

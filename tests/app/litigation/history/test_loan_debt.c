@@ -7,7 +7,7 @@
 /* The judgment gives 900.00 on note A, with 0.1 % of interest a day from 1 June. B is the borrower,
  * G a guarantor up to 300.00, and F was freed. G has paid 100.00 on 1 June. */
 #define JUDGED                                                                                     \
-    "'judged':{'entries':[{'event':'part','state':'counts','paper':'民事判决书',"             \
+    "'judged':{'entries':[{'event':'part','state':'counts','paper':'民事判决书',"                  \
     "'day':'2025-06-01','counted_until':'2025-05-31','principal':'900.00','rate':'36',"            \
     "'liable':[{'key':'B','part':'debtor'},{'key':'G','part':'joint','max':'300.00'},"             \
     "{'key':'F','part':'none'}]}],'came_in':[{'on':'2025-06-01','amount':'100.00','by':'乙'}]}"

@@ -183,10 +183,9 @@ static void things_stay_when_a_suit_leaves_them_out(void **state)
 {
     const struct test_loan x = lend_once(state, "HT-1");
     struct account         by = {
-                .role = ROLE_OFFICER, .name = "li", .person = "李", .branch = "x", .password = "x"};
+        .role = ROLE_OFFICER, .name = "li", .person = "李", .branch = "x", .password = "x"};
     DEFER(loan_facts_fini) struct loan_facts f = {0};
-    DEFER(json_unref)
-    json_t *mending = json_of_quoted(
+    DEFER(json_unref) json_t                *mending = json_of_quoted(
         "{'topic':'thing','steps':[{'list':'collateral','add':{'kind':'抵押','object':'厂房'}},"
         "{'list':'collateral','add':{'kind':'质押','object':'金条'}},"
         "{'list':'collateral','add':{'kind':'质押','object':'股权','registered':'正式'}},"
@@ -207,14 +206,11 @@ static void a_long_name_makes_a_key_of_its_own(void **state)
 {
     (void)state;
 #define TEN "一二三四五六七八九十"
-    DEFER(json_unref)
-    json_t *a = json_string(
+    DEFER(json_unref) json_t *a = json_string(
         note_asset_or_party_key_from_name(BYTES_LIT(TEN TEN TEN TEN TEN TEN "一二三四甲")).text);
-    DEFER(json_unref)
-    json_t *b = json_string(
+    DEFER(json_unref) json_t *b = json_string(
         note_asset_or_party_key_from_name(BYTES_LIT(TEN TEN TEN TEN TEN TEN "一二三四乙")).text);
-    DEFER(json_unref)
-    json_t *whole = json_string(
+    DEFER(json_unref) json_t *whole = json_string(
         note_asset_or_party_key_from_name(BYTES_LIT(TEN TEN TEN TEN TEN TEN "一二三四")).text);
     assert_false(json_equal(a, b));
     assert_int_equal(json_string_length(a), 55 * 3 + 9);

@@ -70,8 +70,7 @@ static const char *events_told(struct loan_history *history)
 
 static void a_suit_is_filed_on_the_beijing_day_of_its_receipt(void **)
 {
-    DEFER(json_unref)
-    json_t *course =
+    DEFER(json_unref) json_t *course =
         json_of_history(course_of(TWO, "'state':'received'", ENTRY("approved", "03-03", ""), 0));
     char *text = json_dumps(json_object_get(course, "events"), JSON_COMPACT);
     assert_string_equal(text, "[{\"event\":\"filed\",\"on\":\"2026-03-02\",\"suit\":\"S\","
@@ -190,10 +189,9 @@ static void a_request_without_a_day_is_marked_while_it_is_open(void **state)
 {
     (void)state;
 #define ASKED ENTRY("supplement_due", "03-03", "")
-    DEFER(loan_history_free)
-    struct loan_history *open = course_of(TWO, "'state':'supplement_due'", ASKED, 0);
-    DEFER(loan_history_free)
-    struct loan_history *met =
+    DEFER(loan_history_free) struct loan_history *open =
+        course_of(TWO, "'state':'supplement_due'", ASKED, 0);
+    DEFER(loan_history_free) struct loan_history *met =
         course_of(TWO, "'state':'received'", ASKED ENTRY("received", "03-04", ""), 0);
     assert_int_not_equal(loan_history_suit_by_reference(open, "S")->course.assumed_until.year, 0);
     assert_int_equal(loan_history_suit_by_reference(met, "S")->course.assumed_until.year, 0);
@@ -218,9 +216,9 @@ static void odd_entries_give_no_event_and_are_counted(void **)
 /* Whom the papers have not reached, and since when the bank has to answer that. */
 static const char *unserved_told(const char *entries)
 {
-    static char text[256];
-    DEFER(loan_history_free)
-    struct loan_history         *course = course_of(TWO, "'state':'accepted'", entries, 0);
+    static char                                   text[256];
+    DEFER(loan_history_free) struct loan_history *course =
+        course_of(TWO, "'state':'accepted'", entries, 0);
     const struct docket_summary *facts = &loan_history_suit_by_reference(course, "S")->course;
     int n = snprintf(text, sizeof text, "%s", iso_date_text_of(facts->unserved_on).text);
     POOL_EACH(party, facts->unserved)

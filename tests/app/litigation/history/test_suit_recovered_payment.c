@@ -28,13 +28,12 @@ static void add_second_suit(const struct judged_desk *d, const char *status)
 {
     const struct litigation_context l = litigation_of(d);
     DEFER(json_unref) json_t       *text = json_of_quoted(SUIT);
-    DEFER(sued_fini)
-    struct sued x = {d->sued.loan,
-                     {.reference = "T",
-                      .state = SUIT_APPROVED,
-                      .version = 1,
-                      .matter_id = d->sued.suit.matter_id,
-                      .drafted_by = d->sued.suit.drafted_by}};
+    DEFER(sued_fini) struct sued    x = {d->sued.loan,
+                                         {.reference = "T",
+                                          .state = SUIT_APPROVED,
+                                          .version = 1,
+                                          .matter_id = d->sued.suit.matter_id,
+                                          .drafted_by = d->sued.suit.drafted_by}};
     assert_ok(
         suit_content_encrypt(l.bank, l.db, &(struct suit_stored_content){.suit = text}, &x.suit));
     assert_ok(db_begin(l.db));
@@ -110,9 +109,8 @@ static void entered_money_stays_when_the_judgment_is_gone(void **state)
 
 static void a_repayment_counts_for_one_of_two_suits(void **state)
 {
-    DEFER(judged_desk_fini)
-    struct judged_desk d = open_desk(state, "2025-08-20",
-                                     STATUS("withdrawn", "03-03", ENTRY("withdrawn", "04-10", "")));
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(
+        state, "2025-08-20", STATUS("withdrawn", "03-03", ENTRY("withdrawn", "04-10", "")));
     add_second_suit(&d, STATUS("accepted", "06-01", ENTRY("accepted", "06-02", "")));
     record_repayment(d.sued.loan, "2025-05-01", "100.00", "0.00", "");
     record_repayment(d.sued.loan, "2025-06-01", "200.00", "0.00", "");

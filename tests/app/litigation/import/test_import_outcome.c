@@ -122,9 +122,8 @@ static void a_planned_scan_counts_as_evidence(void **state)
     plan_note(&without, NOTE);
     plan_interest_paid(&without, NOTE);
     plan_balance(&without, NOTE, "2024-12-31", "100000.00", "3520.00");
-    DEFER(item_fini)
-    struct import_item whole = calculate_outcome(x, &with),
-                       lacking = calculate_outcome(x, &without);
+    DEFER(item_fini) struct import_item whole = calculate_outcome(x, &with),
+                                        lacking = calculate_outcome(x, &without);
     assert_int_equal(whole.stops.n, 0);
     assert_int_equal(lacking.stops.n, 1);
     assert_listed_as_previewed(x, &without);

@@ -8,8 +8,7 @@ static void assert_stage(struct judged_desk *d, const char *status, const char *
     struct case_status standing;
     set_status(&d->sued, COURT_KNOWS_ALL, status);
     read_debt(d);
-    DEFER(loaded_suit_fini)
-    struct loaded_suit loaded =
+    DEFER(loaded_suit_fini) struct loaded_suit loaded =
         loaded_suit_init(litigation_of(d).bank, litigation_of(d).db, &d->sued.suit);
     assert_ok(suit_stage_read(&loaded, "S", d->history, day_of_text(d->today), &standing));
     assert_string_equal(suit_stage_wording(standing.stage).label, label);

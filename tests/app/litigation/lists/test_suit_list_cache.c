@@ -57,10 +57,10 @@ static void put_loan(struct board_fixture *x, int64_t matter_id, int n, const ch
     char id[32], name[32];
     (void)snprintf(id, sizeof id, "loan-%d", n);
     (void)snprintf(name, sizeof name, "借款人%d", n);
-    DEFER(json_unref)
-    json_t *row = json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:{s:s}}", "id", id, "borrower",
-                            name, "contract_no", id, "total", "1234567.89", "lender", lender,
-                            "sub_branch", sub_branch, "result", result, "expiry", "on", ends);
+    DEFER(json_unref) json_t *row =
+        json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:{s:s}}", "id", id, "borrower", name,
+                  "contract_no", id, "total", "1234567.89", "lender", lender, "sub_branch",
+                  sub_branch, "result", result, "expiry", "on", ends);
     DEFER(json_unref) json_t                              *detail = json_pack("{s:[]}", "findings");
     DEFER(cached_list_entry_fini) struct cached_list_entry o = {.matter_id = matter_id};
     assert_ok(list_summary_encrypt(&x->f.bank, x->f.db, row, detail, &o));
@@ -173,8 +173,8 @@ static struct suit add_suit(struct board_fixture *x, int n, const char *sub_bran
     assert_ok(buf_add_str(&s.encrypted_draft, "sealed"));
     assert_ok(suit_add(x->f.db, &s));
     DEFER(json_unref) json_t *row = json_pack("{s:s}", "total", "5.00");
-    DEFER(cached_list_entry_fini)
-    struct cached_list_entry o = {.matter_id = s.matter_id, .suit_id = s.id, .source_version = 1};
+    DEFER(cached_list_entry_fini) struct cached_list_entry o = {
+        .matter_id = s.matter_id, .suit_id = s.id, .source_version = 1};
     assert_ok(list_summary_encrypt(&x->f.bank, x->f.db, row, NULL, &o));
     assert_ok(list_cache_put(x->f.db, &o));
     return s;
@@ -220,8 +220,8 @@ static void who_follows_is_told_what_has_changed_and_no_more(void **)
     struct follower      f = {0};
     board_set_up(&x);
     assert_ok(db_begin(x.f.db));
-    DEFER(suit_fini)
-    struct suit one = add_suit(&x, 1, "青棠支行"), two = add_suit(&x, 2, "青棠支行");
+    DEFER(suit_fini) struct suit one = add_suit(&x, 1, "青棠支行"),
+                                 two = add_suit(&x, 2, "青棠支行");
     DEFER(suit_fini) struct suit far = add_suit(&x, 3, "澜屿支行");
     assert_ok(db_commit(x.f.db));
     assert_string_equal(follow_board(&x, &f), "");
@@ -236,13 +236,12 @@ static void who_follows_is_told_what_has_changed_and_no_more(void **)
     assert_string_equal(follow_board(&x, &f), "S2-");
     assert_loans(&x, "云汀分行", "loan-2 ");
 
-    DEFER(filing_fini)
-    struct filing filing = {.matter_id = one.matter_id,
-                            .suit_id = one.id,
-                            .reference = "S1",
-                            .kind = "first_instance",
-                            .context = {.state = FILING_READY},
-                            .filed_by = one.drafted_by};
+    DEFER(filing_fini) struct filing filing = {.matter_id = one.matter_id,
+                                               .suit_id = one.id,
+                                               .reference = "S1",
+                                               .kind = "first_instance",
+                                               .context = {.state = FILING_READY},
+                                               .filed_by = one.drafted_by};
     assert_ok(buf_add_str(&filing.sealed, "sealed"));
     const char *const told[] = {"S1+", "S1!", "S1+"};
     for (size_t i = 0; i < COUNT_OF(told); i++) {
@@ -264,8 +263,8 @@ static void who_cannot_be_told_gets_all(void **)
     struct follower      f = {0};
     board_set_up(&x);
     assert_ok(db_begin(x.f.db));
-    DEFER(suit_fini)
-    struct suit one = add_suit(&x, 1, "青棠支行"), two = add_suit(&x, 2, "青棠支行");
+    DEFER(suit_fini) struct suit one = add_suit(&x, 1, "青棠支行"),
+                                 two = add_suit(&x, 2, "青棠支行");
     assert_ok(db_commit(x.f.db));
     set_state(&x, &one, SUIT_APPROVED);
     set_state(&x, &two, SUIT_APPROVED);
@@ -319,13 +318,12 @@ static const struct permission_request of_house = {.act = ACT_SUIT_LIST, .unit =
 /* In a transaction: the sum of the suit n is n yuan. */
 static void put_draft(struct board_fixture *x, const struct suit *s, int n, unsigned marks)
 {
-    DEFER(json_unref)
-    json_t *row = json_pack("{s:o, s:s, s:s, s:s, s:{s:I, s:i}}", "total", json_sprintf("%d.00", n),
-                            "borrower", "云汀市青棠区绿源水果店", "contract_no",
-                            "LS2023032509000134", "court", "云汀市青棠区人民法院", "review",
-                            "version", (json_int_t)s->version, "marks", marks);
-    DEFER(cached_list_entry_fini)
-    struct cached_list_entry o = {.matter_id = s->matter_id, .suit_id = s->id, .source_version = 1};
+    DEFER(json_unref) json_t *row = json_pack(
+        "{s:o, s:s, s:s, s:s, s:{s:I, s:i}}", "total", json_sprintf("%d.00", n), "borrower",
+        "云汀市青棠区绿源水果店", "contract_no", "LS2023032509000134", "court",
+        "云汀市青棠区人民法院", "review", "version", (json_int_t)s->version, "marks", marks);
+    DEFER(cached_list_entry_fini) struct cached_list_entry o = {
+        .matter_id = s->matter_id, .suit_id = s->id, .source_version = 1};
     assert_ok(list_summary_encrypt(&x->f.bank, x->f.db, row, NULL, &o));
     assert_ok(list_cache_put(x->f.db, &o));
 }

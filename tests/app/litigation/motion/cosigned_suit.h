@@ -133,12 +133,12 @@ static inline void store_rules(struct sued *x)
 /* The court has it in this state; "": it is on its way. */
 static inline void store_filing(struct sued *x, struct filing_package *p, const char *state)
 {
-    DEFER(filing_fini)
-    struct filing f = {.matter_id = x->suit.matter_id,
-                       .suit_id = x->suit.id,
-                       .filed_by = x->officer.id,
-                       .approved = x->suit.content_hash,
-                       .context.state = state[0] == 0 ? FILING_SENT : FILING_FILED};
+    DEFER(filing_fini) struct filing f = {.matter_id = x->suit.matter_id,
+                                          .suit_id = x->suit.id,
+                                          .filed_by = x->officer.id,
+                                          .approved = x->suit.content_hash,
+                                          .context.state =
+                                              state[0] == 0 ? FILING_SENT : FILING_FILED};
     (void)snprintf(f.reference, sizeof f.reference, x->filings == 0 ? "S" : "S-%u", x->filings);
     (void)snprintf(f.kind, sizeof f.kind, "%s", json_member_str(p->filing, "kind"));
     x->filings++;

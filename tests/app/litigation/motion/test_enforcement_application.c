@@ -14,8 +14,8 @@ static void enter_judged(struct sued *x, enum gz_err (*step)(struct judgment_ent
     DEFER(loan_history_free) struct loan_history *history = (struct loan_history *)m.history;
     DEFER(judgment_debt_summary_fini) struct judgment_debt_summary debt = {0};
     DEFER(buf_fini) struct buf                                     why = {0};
-    DEFER(loaded_suit_fini)
-    struct loaded_suit loaded = loaded_suit_init(x->l.bank, x->l.db, &x->suit);
+    DEFER(loaded_suit_fini) struct loaded_suit                     loaded =
+        loaded_suit_init(x->l.bank, x->l.db, &x->suit);
     assert_ok(judgment_debt_summary_read(&x->l, &loaded, history, m.today, &debt));
     struct judgment_entry_request entering = {
         .by = {x->l.bank, x->l.db, &x->officer, &permit, clock_now()},
@@ -55,11 +55,11 @@ static void assert_sheet_adds_up(const struct sued *x)
 /* The court attaches a PDF to its decision, and the bank fetches it. Returns its SM3. */
 static struct hash attach_decision(struct sued *x)
 {
-    DEFER(filing_fini) struct filing f = {0};
-    DEFER(court_document_fini)
-    struct court_document           paper = {.slot = "judgment", .name = "判决书.pdf"};
-    DEFER(buf_fini) struct buf      pdf = {0};
-    const struct court_document_row row = {
+    DEFER(filing_fini) struct filing                 f = {0};
+    DEFER(court_document_fini) struct court_document paper = {.slot = "judgment",
+                                                              .name = "判决书.pdf"};
+    DEFER(buf_fini) struct buf                       pdf = {0};
+    const struct court_document_row                  row = {
         2, .cells = {BYTES_LIT("民事判决书"), BYTES_LIT("判决如下。")}};
     assert_ok(court_document_render_pdf(
         x->l.fonts, &(struct paper){PAPER_LETTER, .rows = &row, .rows_n = 1}, &pdf));
@@ -428,8 +428,7 @@ static void enforcement_brings_the_licence_from_the_settings(void **state)
 static void a_shop_and_a_firm_are_named_as_in_the_complaint(void **)
 {
     DEFER(json_unref) json_t *paper = NULL;
-    DEFER(json_unref)
-    json_t *facts = json_of_quoted(
+    DEFER(json_unref) json_t *facts = json_of_quoted(
         "{'plaintiff':{},'respondents':[{'type':'organisation','name':'岚记面馆',"
         "'id_number':'92A','address':'东街1号',"
         "'phone':'15400000001','elements':{'representative':'林晓岚','representative_title':'经营者'},"

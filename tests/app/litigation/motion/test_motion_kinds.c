@@ -92,8 +92,7 @@ static void record_agreement(struct sued *x)
 {
     DEFER(buf_fini) struct buf why = {0};
     char                       id[ENTRY_ID_SIZE + 1];
-    DEFER(json_unref)
-    json_t *terms = json_of_quoted(
+    DEFER(json_unref) json_t  *terms = json_of_quoted(
         "{'offer_no':'1','owed':'24245.00','amount':'24245.00','party.name':'林晓岚',"
         "'plan':'2025-03-21 24245.00','occurred_at':'2025-03-10'}");
     const struct permission_request permit =
@@ -501,15 +500,14 @@ static void long_reasons_fill_pages_up_to_a_limit(void **state)
         "上诉人提交的还款明细和利息计算表也都经过质证，被上诉人没有提出异议。";
     struct sued *x = sued_open(state);
     judge_case(x);
-    DEFER(json_unref)
-    json_t *answers = json_pack("{s:s, s:o}", "request", "改判", "reason", repeat_lines(line, 101));
+    DEFER(json_unref) json_t *answers =
+        json_pack("{s:s, s:o}", "request", "改判", "reason", repeat_lines(line, 101));
     assert_int_equal(compose_of(x, MOTION_APPEAL, answers), GZ_MALFORMED);
     assert_says(x->why, "最多 100 行");
     json_object_set_new(answers, "reason", repeat_lines(line, 100));
     assert_ok(compose_of(x, MOTION_APPEAL, answers));
-    DEFER(json_unref)
-    json_t *first = batch_upload_submit(x, MOTION_APPEAL, ""),
-           *again = batch_upload_submit(x, MOTION_APPEAL, "");
+    DEFER(json_unref) json_t *first = batch_upload_submit(x, MOTION_APPEAL, ""),
+                             *again = batch_upload_submit(x, MOTION_APPEAL, "");
     assert_true(json_equal(first, again));
     /* Lines that begin like a date would fill more pages in the narrow place of the seal. */
     assert_int_equal(last_paper_pages, 7);

@@ -291,13 +291,12 @@ static void a_number_that_the_court_has_is_not_given_again(void **state)
 {
     DEFER(clerks_fini) struct clerks c = {0};
     clerks_init(&c, state);
-    DEFER(filing_fini)
-    struct filing taken_over = {.matter_id = c.x->suit.matter_id,
-                                .suit_id = c.x->suit.id,
-                                .reference = "S-M1",
-                                .kind = "evidence",
-                                .filed_by = c.x->officer.id,
-                                .context.state = FILING_FILED};
+    DEFER(filing_fini) struct filing taken_over = {.matter_id = c.x->suit.matter_id,
+                                                   .suit_id = c.x->suit.id,
+                                                   .reference = "S-M1",
+                                                   .kind = "evidence",
+                                                   .filed_by = c.x->officer.id,
+                                                   .context.state = FILING_FILED};
     assert_ok(filing_encrypt_data(c.x->l.bank, c.x->l.db, &taken_over, BYTES_LIT("{}")));
     assert_ok(db_begin(c.x->l.db));
     assert_ok(filing_add(c.x->l.db, &taken_over));

@@ -358,8 +358,7 @@ static void a_joint_guarantee_is_saved_by_arrival_alone(void **state)
     DEFER(office_fini) struct office o = {0};
     open_office_after_maturity(&o, state, "2024-11-25");
     record_guarantor(o.loan, "2024-03-01", JOINT HOME ",'guarantee.max':'80000.00'");
-    DEFER(json_unref)
-    json_t *settings = json_of_quoted(
+    DEFER(json_unref) json_t *settings = json_of_quoted(
         "{'branches':[{'account':{'name':'清收专户','number':'6200000000000001','bank':'营业部'}}]}");
     o.l.settings = settings;
     assert_string_equal(write_kind(&o, NOTICE_GUARANTOR), "new");

@@ -115,7 +115,7 @@ static void a_list_has_the_events_of_its_sum(void **)
     DEFER(two_suits_fini) struct two_suits x = {0};
     const struct recovery_report_input     from = read_suits(WITHDRAWN, &x);
     struct recovery_report_cell            sum = {
-                   {{2025, 12, 11}, today}, RECOVERY_INTEREST, RECOVERY_GROUPINGS_N, ""};
+        {{2025, 12, 11}, today}, RECOVERY_INTEREST, RECOVERY_GROUPINGS_N, ""};
     struct recovery_event_list list;
     assert_ok(recovery_list_events_in_cell(from, sum, &list));
     assert_int_equal(list.n, 2);
@@ -148,8 +148,7 @@ static void both_reports_agree_on_cash_and_rate(void **)
                  {WITHDRAWN, true, false, 3600, 7200},   {"", true, false, 3600, 7200},
                  {WITHDRAWN, true, true, 0, 0},          {"", true, true, 0, 0}};
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
-        DEFER(two_suits_fini)
-        struct two_suits x = {
+        DEFER(two_suits_fini) struct two_suits x = {
             .is_on_paper = {cases[i].is_first_on_paper, cases[i].is_second_on_paper}};
         struct recovery_report     by_event;
         struct report_group_totals by_filing;
@@ -165,10 +164,7 @@ static void both_reports_agree_on_cash_and_rate(void **)
     }
 }
 
-#define YUAN(sum)                                                                                  \
-    {                                                                                              \
-        true, money_of_fen((sum)*100)                                                              \
-    }
+#define YUAN(sum) {true, money_of_fen((sum) * 100)}
 #define TOTALS(claimed, recovered, ...)                                                            \
     {                                                                                              \
         YUAN(claimed), YUAN(recovered), .recovered_until = { __VA_ARGS__ }                         \
@@ -189,8 +185,8 @@ static void stated_totals_count_in_the_rate_once_and_in_no_month(void **)
                  {"", {{.claimed = YUAN(100)}}, 0, 0},
                  {"", {{.recovered = YUAN(40), .recovered_until = {2026, 2, 1}}}, 0, 0}};
     for (size_t i = 0; i < COUNT_OF(cases); i++) {
-        DEFER(two_suits_fini)
-        struct two_suits x = {{true, true}, .totals = {cases[i].totals[0], cases[i].totals[1]}};
+        DEFER(two_suits_fini) struct two_suits x = {
+            {true, true}, .totals = {cases[i].totals[0], cases[i].totals[1]}};
         struct recovery_report     by_event;
         struct report_group_totals by_filing;
         assert_ok(recovery_report_build(read_suits(cases[i].events, &x),

@@ -51,9 +51,9 @@ static enum gz_err save_form(struct desk *d, const char *unit, const char *form,
 {
     const struct account      who = {.name = "feng", .person = "冯志强"};
     DEFER(json_unref) json_t *said = json_of(values);
-    DEFER(json_unref)
-    json_t       *names = json_pack("{s:s, s:s}", "lender", "甲分行", "sub_branch", unit);
-    const json_t *seen = json_object_get(said, "seen");
+    DEFER(json_unref) json_t *names =
+        json_pack("{s:s, s:s}", "lender", "甲分行", "sub_branch", unit);
+    const json_t                        *seen = json_object_get(said, "seen");
     const struct settings_change_request c = {&who,
                                               setting_form_named(form),
                                               names,
@@ -151,8 +151,8 @@ static void nobody_overwrites_what_he_has_not_seen(void **state)
 static void the_house_of_the_loans_changes_whatever_the_file_says(void **)
 {
     DEFER(json_unref) json_t *none = json_array();
-    DEFER(json_unref)
-    json_t *places = json_of("[{'for':{'lender':'某行甲分行'}},{'for':{'template_id':'T'}}]");
+    DEFER(json_unref) json_t *places =
+        json_of("[{'for':{'lender':'某行甲分行'}},{'for':{'template_id':'T'}}]");
     struct permission_request p = {
         .role = ROLE_REVIEWER, .unit = "甲分行", .head_branch = BYTES_LIT("某行假分行")};
     assert_true(settings_user_may_change(&p, places, json_path_get(places, "0/for")));
@@ -231,11 +231,11 @@ static void a_sub_branch_is_found_with_its_lender(void **state)
     struct installed_bank                           *b = *state;
     DEFER(known_branches_fini) struct known_branches u = {0};
     struct loan_branch                               found;
-    DEFER(json_unref)
-    json_t *settings = json_of("{'bank':[{'name':'某行'}],'branches':[{'sub_branch':'一支行(新)'},"
-                               "{'lender':'甲分行','sub_branch':'二支行'},"
-                               "{'lender':'乙分行','sub_branch':'二支行'},"
-                               "{'lender':'乙分行','sub_branch':'三支行'}]}");
+    DEFER(json_unref) json_t                        *settings =
+        json_of("{'bank':[{'name':'某行'}],'branches':[{'sub_branch':'一支行(新)'},"
+                "{'lender':'甲分行','sub_branch':'二支行'},"
+                "{'lender':'乙分行','sub_branch':'二支行'},"
+                "{'lender':'乙分行','sub_branch':'三支行'}]}");
     assert_ok(known_branches_init(&u, BYTES_LIT("某行")));
     assert_ok(known_branches_read(&u, b->f.db, settings));
     assert_ok(known_branches_find(&u, BYTES_LIT("一 支行（新）"), &found));
@@ -252,10 +252,9 @@ static void a_sub_branch_is_found_with_its_lender(void **state)
 
 static void what_holds_for_all_lenders_is_not_one_lenders_to_change(void **)
 {
-    DEFER(json_unref) json_t *general = json_object();
-    DEFER(json_unref)
-    json_t *places = json_of("[{'for':{'lender':'某行甲分行'},'loans':1},"
-                             "{'for':{'lender':'某行乙分行'},'loans':0}]");
+    DEFER(json_unref) json_t       *general = json_object();
+    DEFER(json_unref) json_t       *places = json_of("[{'for':{'lender':'某行甲分行'},'loans':1},"
+                                                     "{'for':{'lender':'某行乙分行'},'loans':0}]");
     const struct permission_request p = {.role = ROLE_REVIEWER, .unit = "甲分行"};
     assert_true(settings_user_may_change(&p, places, general));
     assert_ok(json_path_set(json_array_get(places, 1), "loans", json_integer(1)));
@@ -265,8 +264,8 @@ static void what_holds_for_all_lenders_is_not_one_lenders_to_change(void **)
 static void a_sub_branch_cannot_name_the_bank_of_other_sub_branches(void **)
 {
     DEFER(json_unref) json_t *general = json_object();
-    DEFER(json_unref)
-    json_t *places = json_of("[{'for':{'lender':'','sub_branch':'一支行'},'loans':1}]");
+    DEFER(json_unref) json_t *places =
+        json_of("[{'for':{'lender':'','sub_branch':'一支行'},'loans':1}]");
     struct permission_request p = {.role = ROLE_REVIEWER, .unit = "二支行"};
     bank_identity_set(BYTES_LIT(""), BYTES_LIT(""), BYTES_LIT(""));
     assert_false(settings_user_may_change(&p, places, general));

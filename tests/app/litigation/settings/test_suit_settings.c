@@ -8,11 +8,8 @@
 #include "check.h"
 #include "host/json_ref.h"
 
-#define FIELD(n, t)                                                                                \
-    {                                                                                              \
-        .name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)                          \
-    }
-#define CODE "91379999MA0YTFH131"
+#define FIELD(n, t) {.name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)}
+#define CODE        "91379999MA0YTFH131"
 
 static struct voucher_field contract[] = {
     FIELD("contract_no", "LS-2026-01"), FIELD("lender", "甲银行（云汀）分行"),
@@ -86,17 +83,16 @@ static void a_wrong_row_of_the_lpr_is_refused(void **state)
 /* Where two loans have almost one number, each has its own answers. */
 static void the_very_number_comes_first(void **)
 {
-    DEFER(json_unref)
-    json_t *settings = settings_of("{\"matters\": [{\"contract_no\": \"ls-2026-01\", \"a\": 1},"
-                                   "{\"contract_no\": \"LS-2026-01\", \"a\": 2}]}");
+    DEFER(json_unref) json_t *settings =
+        settings_of("{\"matters\": [{\"contract_no\": \"ls-2026-01\", \"a\": 1},"
+                    "{\"contract_no\": \"LS-2026-01\", \"a\": 2}]}");
     const json_t *row = suit_settings_for_loan(settings, &facts);
     assert_int_equal(json_integer_value(json_object_get(row, "a")), 2);
 }
 
 static void a_branch_is_found_and_a_text_stays_as_it_was_signed(void **)
 {
-    DEFER(json_unref)
-    json_t *settings = settings_of(
+    DEFER(json_unref) json_t *settings = settings_of(
         "{\"branches\": [{\"lender\": \"甲银行(云汀)分行 \", \"sub_branch\": \"青棠支行\","
         "\"court\": \"云汀市法院 \"}], \"texts\": [{\"template_id\": \"JK-1 \","
         "\"template_version\": \"2\", \"contract\": {\"clauses\": \"第一条 \"}}]}");
@@ -108,8 +104,7 @@ static void a_branch_is_found_and_a_text_stays_as_it_was_signed(void **)
 
 static void a_code_in_small_letters_is_no_other_defendant(void **)
 {
-    DEFER(json_unref)
-    json_t *settings = settings_of(
+    DEFER(json_unref) json_t *settings = settings_of(
         "{\"branches\": [{}], \"matters\": [{\"contract_no\": \"LS-2026-01\", \"defendants\": ["
         "{\"credit_code\": \"91379999ma0ytfh131\", \"phone\": \"15410000001\"},"
         "{\"credit_code\": \"91379999MA0YTFH999\", \"role\": \"guarantor\"}]}]}");

@@ -8,20 +8,19 @@
 #define GUARANTOR "379999196504102650"
 #define ANOTHER   "379999199005062723"
 
-#define FIELD(n, t)                                                                                \
-    {                                                                                              \
-        .name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)                          \
-    }
+#define FIELD(n, t) {.name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)}
 static struct voucher_field owner[] = {FIELD("role", "小微企业"), FIELD("id_number", OWNER)};
 static struct voucher_field guarantor[] = {FIELD("role", "保证人"), FIELD("id_number", ANOTHER)};
 static struct voucher_field mended[] = {FIELD("role", "保证人"), FIELD("id_number", GUARANTOR)};
 static struct voucher_field firm[] = {FIELD("role", "抵押人")};
 
 #define PARTY(number, list, by, of)                                                                \
-    {                                                                                              \
-        .id = BYTES_LIT(number), .kind = BYTES_LIT("loan.party"), .corrected_by = BYTES_LIT(by),   \
-        .corrects = BYTES_LIT(of), .fields_n = COUNT_OF(list), .fields = (list)                    \
-    }
+    {.id = BYTES_LIT(number),                                                                      \
+     .kind = BYTES_LIT("loan.party"),                                                              \
+     .corrected_by = BYTES_LIT(by),                                                                \
+     .corrects = BYTES_LIT(of),                                                                    \
+     .fields_n = COUNT_OF(list),                                                                   \
+     .fields = (list)}
 /* Of the owner a telephone was corrected, of the guarantor all. */
 static const struct voucher_record records[] = {
     PARTY("1", owner, "5", ""), PARTY("2", guarantor, "3", ""), PARTY("3", mended, "", "2"),

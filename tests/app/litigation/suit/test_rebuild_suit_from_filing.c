@@ -40,8 +40,7 @@ static void it_says_what_the_line_says(void **)
 
 static void a_day_adds_compound_interest_too(void **)
 {
-    DEFER(json_unref)
-    json_t *suit =
+    DEFER(json_unref) json_t *suit =
         json_pack("{s:{s:[{s:s, s:s, s:s, s:s}]}}", "result", "notes", "overdue", "240000.00",
                   "penalty_rate", "6.525", "interest", "349.00", "compound_rate", "6.525");
     struct money daily;

@@ -8,15 +8,14 @@
 #include "host/json_ref.h"
 #include "quoted_json.h"
 
-#define FIELD(n, t)                                                                                \
-    {                                                                                              \
-        .name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)                          \
-    }
+#define FIELD(n, t) {.name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)}
 #define RECORD(id_, kind_, seq_, fields_, ...)                                                     \
-    {                                                                                              \
-        .id = BYTES_LIT(id_), .kind = BYTES_LIT(kind_), .seq = (seq_),                             \
-        .fields_n = COUNT_OF(fields_), .fields = (fields_), __VA_ARGS__                            \
-    }
+    {.id = BYTES_LIT(id_),                                                                         \
+     .kind = BYTES_LIT(kind_),                                                                     \
+     .seq = (seq_),                                                                                \
+     .fields_n = COUNT_OF(fields_),                                                                \
+     .fields = (fields_),                                                                          \
+     __VA_ARGS__}
 #define CODE     "91379999MA0YTFH131"
 #define OLD_CODE "91379999MA0YTFH999"
 
@@ -41,13 +40,12 @@ static const struct loan_facts facts = {
 /* expected NULL: it has no such member. */
 static void expect_composed(const char *mendings_text, const char *path, const char *expected)
 {
-    DEFER(json_unref)
-    json_t *settings =
+    DEFER(json_unref) json_t *settings =
         json_quoted("{'branches': [{}], 'matters': [{'contract_no': 'LS-1', 'defendants':"
                     " [{'credit_code': '" CODE "', 'type': '设置', 'ownership': '设置'}],"
                     " 'collateral': [{'owner': '甲公司', 'object': '厂房'}]}]}");
-    DEFER(json_unref)
-    json_t *given = json_quoted("{'defendants': [{'credit_code': '" CODE "', 'type': '回答'}]}");
+    DEFER(json_unref) json_t *given =
+        json_quoted("{'defendants': [{'credit_code': '" CODE "', 'type': '回答'}]}");
     DEFER(json_unref) json_t  *mendings = json_quoted(mendings_text), *suit = NULL;
     DEFER(buf_fini) struct buf why = {0};
     assert_ok(suit_compose(&facts, &(struct loan_claim){0}, settings, NULL,
@@ -86,11 +84,11 @@ static void a_number_is_as_printed_only_while_he_has_it(void **)
 
 static void expect_story(int64_t since_ms, const char *expected)
 {
-    DEFER(json_unref)
-    json_t *mendings = json_quoted("[{'slot': 'a', 'at_ms': 1, 'before': '甲', 'after': '乙'},"
-                                   " {'slot': 'b', 'at_ms': 2, 'before': '', 'after': '一'},"
-                                   " {'slot': 'a', 'at_ms': 3, 'before': '乙', 'after': '丙'},"
-                                   " {'slot': 'b', 'at_ms': 4, 'before': '一', 'after': ''}]");
+    DEFER(json_unref) json_t *mendings =
+        json_quoted("[{'slot': 'a', 'at_ms': 1, 'before': '甲', 'after': '乙'},"
+                    " {'slot': 'b', 'at_ms': 2, 'before': '', 'after': '一'},"
+                    " {'slot': 'a', 'at_ms': 3, 'before': '乙', 'after': '丙'},"
+                    " {'slot': 'b', 'at_ms': 4, 'before': '一', 'after': ''}]");
     DEFER(json_unref) json_t *rows = NULL, *wanted = json_quoted(expected);
     json_t                   *row;
     size_t                    i;

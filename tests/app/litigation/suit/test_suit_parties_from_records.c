@@ -5,16 +5,10 @@
 #include "host/json_ref.h"
 #include "quoted_json.h"
 
-#define FIELD(n, t)                                                                                \
-    {                                                                                              \
-        .name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)                          \
-    }
-#define PARTY(list)                                                                                \
-    {                                                                                              \
-        .kind = BYTES_LIT("loan.party"), .fields_n = COUNT_OF(list), .fields = (list)              \
-    }
-#define CODE "91379999MA0YTFH131"
-#define SHOP "92379999MA0YTFH131"
+#define FIELD(n, t) {.name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)}
+#define PARTY(list) {.kind = BYTES_LIT("loan.party"), .fields_n = COUNT_OF(list), .fields = (list)}
+#define CODE        "91379999MA0YTFH131"
+#define SHOP        "92379999MA0YTFH131"
 
 static struct voucher_field firm[] = {FIELD("role", "小微企业"),      FIELD("name", "甲公司"),
                                       FIELD("id_type", "居民身份证"), FIELD("id_number", "1"),
@@ -99,8 +93,7 @@ static void a_guarantors_record_says_what_he_has_promised(void **)
     const struct voucher_record records[] = {PARTY(promised), PARTY(named)};
     const struct loan_facts     f = {.rows = {.records_n = COUNT_OF(records), .records = records}};
     DEFER(json_unref) json_t   *list = suit_defendants_from_records(&f);
-    DEFER(json_unref)
-    json_t *wanted =
+    DEFER(json_unref) json_t   *wanted =
         json_quoted("{'mode':'general','months':null,'max':'9.00','signed_on':'2026-01-05',"
                     "'in_contract':true}");
     assert_true(json_equal(json_object_get(json_array_get(list, 0), "guarantee"), wanted));

@@ -7,10 +7,7 @@
 #include "host/json_ref.h"
 #include "quoted_json.h"
 
-#define FIELD(n, t)                                                                                \
-    {                                                                                              \
-        .name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = bytes_str(t)                          \
-    }
+#define FIELD(n, t) {.name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = bytes_str(t)}
 
 /* Expects these members of the suit of a contract with this 担保概况 and these 保证人. */
 static void expect_selected(const char *overview, const char *guarantors, const char *answers,

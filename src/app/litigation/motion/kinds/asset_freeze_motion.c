@@ -156,13 +156,12 @@ static enum gz_err add_freeze_renewal_form_field(struct motion_builder     *d,
                                                  const struct frozen_asset *asset,
                                                  size_t                     asset_index)
 {
-    DEFER(json_unref)
-    json_t *key = freeze_renewal_field_name(asset, asset_index),
-           *hint = describe_renewal_deadline(d, asset);
+    DEFER(json_unref) json_t *key = freeze_renewal_field_name(asset, asset_index),
+                             *hint = describe_renewal_deadline(d, asset);
     const struct date       until = asset->until;
     const int64_t           left = until.year == 0 ? 0
                                                    : days_since_1970_or_zero(until) -
-                                               days_since_1970_or_zero(d->context->today);
+                                                         days_since_1970_or_zero(d->context->today);
     const struct form_field field = {json_string_value(key), asset->name,
                                      TYPED_CHOICE,           .is_optional = true,
                                      .choices = renewals,    .hint = json_string_value(hint)};
@@ -229,9 +228,9 @@ static enum gz_err add_freeze_renewals(struct motion_builder *d, struct assets_t
     POOL_EACH(asset, frozen)
         if (asset->number >= assets->next_number) assets->next_number = asset->number + 1;
     POOL_EACH(asset, frozen) {
-        DEFER(json_unref)
-        json_t *key = freeze_renewal_field_name(asset, (size_t)(asset - frozen.all)),
-               *time = describe_renewal_deadline(d, asset);
+        DEFER(json_unref) json_t *key =
+                                     freeze_renewal_field_name(asset, (size_t)(asset - frozen.all)),
+                                 *time = describe_renewal_deadline(d, asset);
         const char *name = asset->name;
         if (json_object_get(d->values, json_string_value(key)) == NULL) continue;
         const struct date until = asset->until;
@@ -362,9 +361,8 @@ static enum gz_err add_asset_freeze_documents(struct motion_builder         *d,
 
 static enum gz_err write_asset_freeze_motion(struct motion_builder *d)
 {
-    DEFER(assets_to_freeze_fini)
-    struct assets_to_freeze               t = {json_array(), json_array(), json_array(),
-                                               court_case_file_next_item_number(d->file.assets)};
+    DEFER(assets_to_freeze_fini) struct assets_to_freeze t = {
+        json_array(), json_array(), json_array(), court_case_file_next_item_number(d->file.assets)};
     json_t                               *amount = json_object_get(d->values, "amount");
     const struct money                    sum = json_member_money(d->values, "amount");
     const struct formatted_amount_or_date yuan = format_yuan_for_display(sum);

@@ -58,9 +58,9 @@ static void drop_collateral_and_guarantors(json_t *suit)
 static enum gz_err build_amendment_data(struct motion_builder *d, const struct recalculated_suit *r,
                                         json_t **out)
 {
-    static const char *const unknown[] = {"interest_paid", "interest_paid_until", "overdue_days"};
-    DEFER(json_unref)
-    json_t *bare = suit_copy_with_placeholder_evidence(r->suit), *suit = json_deep_copy(bare);
+    static const char *const  unknown[] = {"interest_paid", "interest_paid_until", "overdue_days"};
+    DEFER(json_unref) json_t *bare = suit_copy_with_placeholder_evidence(r->suit),
+                             *suit = json_deep_copy(bare);
     DEFER(json_unref) json_t *line = NULL, *newest = NULL;
     enum gz_err               e = suit_to_court_filing_json(suit, &line);
     json_member_set(suit, "form", complaint_template_newest_version());
@@ -115,8 +115,8 @@ static json_t *defendants_not_in(const json_t *participants, const json_t *other
  * order. */
 static json_t *defendant_names(const json_t *filing_json)
 {
-    DEFER(json_unref)
-    json_t *sued = defendants_of_participants(json_object_get(filing_json, "participants"));
+    DEFER(json_unref) json_t *sued =
+        defendants_of_participants(json_object_get(filing_json, "participants"));
     json_t *names = json_object();
     JSON_EACH(p, sued)
         json_object_set(names, json_member_str(p, "id_number"), json_object_get(p, "name"));
@@ -228,8 +228,7 @@ static bool amendment_changes_only_contacts(const struct motion_builder *d)
 
 static json_t *describe_amendment(const struct motion_builder *d, const json_t *filing_json)
 {
-    DEFER(json_unref)
-    json_t *changed_labels =
+    DEFER(json_unref) json_t *changed_labels =
         motion_join_texts(json_object_get(d->kind_data, "changed"), "text", "、");
     if (amendment_changes_only_contacts(d))
         return json_sprintf("变更%s，诉讼请求不变", json_string_value(changed_labels));

@@ -288,11 +288,10 @@ static enum gz_err build_court_file_from_filings(struct court_case_file_builder 
 enum gz_err court_case_file_of_suit(const struct motion_suit_context *m,
                                     struct court_case_file           *out)
 {
-    DEFER(court_case_file_fini)
-    struct court_case_file file = {.claim = json_object(),
-                                   .filed_evidence = json_object(),
-                                   .evidence = json_object(),
-                                   .assets = json_object()};
+    DEFER(court_case_file_fini) struct court_case_file file = {.claim = json_object(),
+                                                               .filed_evidence = json_object(),
+                                                               .evidence = json_object(),
+                                                               .assets = json_object()};
     DEFER(court_case_file_builder_fini) struct court_case_file_builder x = {.m = m, .file = &file};
     TRY(entered_suit_complete(m->l, m->loaded, m->history));
     TRY(build_court_file_from_filings(&x));

@@ -424,8 +424,7 @@ static enum gz_err add_enforcement_documents(struct motion_builder          *d,
     DEFER(enforcement_attachments_fini) struct enforcement_attachments copies = {0};
     const struct loan_event *end = find_enforcement_ended_for_lack_of_assets(d);
     TRY(enforcement_attachments_find(d, end != NULL, &copies));
-    DEFER(json_unref)
-    json_t *facts = JSON_OBJECT_OF(
+    DEFER(json_unref) json_t *facts = JSON_OBJECT_OF(
         PUT("respondents", json_incref(claim->respondents)),
         PUT("debtors", motion_join_texts(claim->names, NULL, "、")),
         PUT("amount", money_of_fen(claim->amount)),

@@ -178,8 +178,8 @@ static enum gz_err attach_decision(struct enforcement_attachment_search *x, cons
 static enum gz_err attach_proof_of_effect(struct enforcement_attachment_search *x)
 {
     DEFER(json_unref) json_t *extract = NULL;
-    DEFER(json_unref)
-    json_t *files = find_files_of_latest_docket_entry(x, DOCKET_EFFECTIVE, EVENT_EFFECTIVE);
+    DEFER(json_unref) json_t *files =
+        find_files_of_latest_docket_entry(x, DOCKET_EFFECTIVE, EVENT_EFFECTIVE);
     const struct docket_entry *e =
         docket_find_last_entry(&x->on_file.status.progress.docket, DOCKET_BIT(EFFECTIVE), 0);
     if (json_array_size(files) > 0 || e == NULL || e->is_from_bank ||
@@ -266,9 +266,9 @@ static enum gz_err attach_debtor_identity_documents(struct enforcement_attachmen
 enum gz_err enforcement_attachments_find(const struct motion_builder *d, bool is_resumed,
                                          struct enforcement_attachments *out)
 {
-    DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
-    DEFER(enforcement_attachment_search_fini)
-    struct enforcement_attachment_search x = {.d = d, .out = out};
+    DEFER(court_sync_state_fini) struct court_sync_state                           feed = {0};
+    DEFER(enforcement_attachment_search_fini) struct enforcement_attachment_search x = {.d = d,
+                                                                                        .out = out};
     *out = (struct enforcement_attachments){json_array(), json_array()};
     const enum gz_err e = suit_as_filed_read(d->context->loaded, &x.on_file);
     if (e != GZ_MISSING) TRY(e);

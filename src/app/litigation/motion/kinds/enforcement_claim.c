@@ -306,8 +306,8 @@ enum gz_err enforcement_claim_make(struct motion_builder *d, struct enforcement_
                                       .unplaced = json_array(),
                                       .sheets = json_array(),
                                       .sheet_titles = json_array()};
-    DEFER(joined_claims_fini)
-    struct joined_claims x = {out, .pay_by = d->debt.calculated.pay_by, .has_one_pay_by = true};
+    DEFER(joined_claims_fini) struct joined_claims x = {out, .pay_by = d->debt.calculated.pay_by,
+                                                        .has_one_pay_by = true};
     POOL_EACH(loan, c->loans)
         TRY(is_own_loan(d, loan) ? add_claim_of_loan(&x, d) : add_other_loan(&x, d, loan));
     motion_show_figure_to_reviewer(

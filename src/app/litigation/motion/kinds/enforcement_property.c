@@ -128,10 +128,9 @@ static bool has_lead_since(const struct loan_history *h, const struct loan_event
 
 enum gz_err enforcement_property_ask(struct motion_builder *d, const struct loan_event *end)
 {
-    const size_t n = json_array_size(d->kind_data);
-    const bool   needs_news = end != NULL && !has_lead_since(d->context->history, end);
-    DEFER(json_unref)
-    json_t *hint =
+    const size_t              n = json_array_size(d->kind_data);
+    const bool                needs_news = end != NULL && !has_lead_since(d->context->history, end);
+    DEFER(json_unref) json_t *hint =
         json_sprintf("%s每行一项。%s", n > 0 ? "本案“财产”中的各项已列入，无须重填。" : "",
                      needs_news ? "恢复执行须有新发现的财产。"
                      : n == 0   ? "不掌握的可不填，由法院查询。"
@@ -155,8 +154,8 @@ void enforcement_property_warn(struct motion_builder *d)
 json_t *enforcement_property_lines(const struct motion_builder *d)
 {
     DEFER(json_unref) json_t *lines = json_copy(d->kind_data);
-    DEFER(json_unref)
-    json_t *typed = strip_final_punctuation(json_object_get(d->values, "property"));
+    DEFER(json_unref) json_t *typed =
+        strip_final_punctuation(json_object_get(d->values, "property"));
     JSON_EACH(line, typed)
         if (add_line_once(lines, json_string_bytes(line)) != GZ_OK) return NULL;
     return json_incref(lines);

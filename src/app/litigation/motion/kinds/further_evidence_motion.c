@@ -61,8 +61,8 @@ static enum gz_err compose_further_evidence_motion(struct motion_builder *d)
     if (items == NULL) return refuse(d->why, GZ_CONFLICT, nothing_new);
     json_object_set_new(d->text, "says", json_sprintf("补充证据 %zu 项", json_array_size(items)));
     JSON_EACH(item, items) {
-        DEFER(json_unref)
-        json_t *name = json_sprintf("证据%lld", (long long)json_member_int(item, "number"));
+        DEFER(json_unref) json_t *name =
+            json_sprintf("证据%lld", (long long)json_member_int(item, "number"));
         motion_show_figure_to_reviewer(
             d, json_string_value(name), NULL,
             json_sprintf("%s：%s", json_member_str(item, "name"), json_member_str(item, "proves")));

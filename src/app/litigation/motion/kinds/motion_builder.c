@@ -77,9 +77,9 @@ enum gz_err motion_add_form_field(struct motion_builder *d, const struct form_fi
         field.initial_value = json_member_str(d->context->previous_answers, f->key);
     TRY(json_append(json_object_get(d->form, "fields"), form_field_to_json(&field)));
     if (d->answers == NULL) return GZ_OK;
-    DEFER(json_unref) json_t *usual = json_pack("{s:s*}", f->key, field.initial_value);
-    DEFER(form_fini)
-    struct form form = {.body = usual, .today = d->day, .fonts = d->context->l->fonts};
+    DEFER(json_unref) json_t    *usual = json_pack("{s:s*}", f->key, field.initial_value);
+    DEFER(form_fini) struct form form = {
+        .body = usual, .today = d->day, .fonts = d->context->l->fonts};
     if (json_object_get(d->answers, f->key) != NULL) form.body = d->answers;
     form_read_field(&form, &field);
     TRY(form.failure);
@@ -311,7 +311,7 @@ json_t *strip_final_punctuation(const json_t *lines)
 json_t *motion_form_field_as_sentence_fragment(const struct motion_builder *d,
                                                const char                  *field_name)
 {
-    DEFER(json_unref)
-    json_t *clauses = strip_final_punctuation(json_object_get(d->values, field_name));
+    DEFER(json_unref) json_t *clauses =
+        strip_final_punctuation(json_object_get(d->values, field_name));
     return motion_join_texts(clauses, NULL, "，");
 }

@@ -199,8 +199,7 @@ enum gz_err motion_document_from_template(const char *template_name, const json_
             TRY(read_template_field(f, value, &arena, (uint8_t *)&asked + f->offset));
     }
     DEFER(suit_parsed_for_printing_fini) struct suit_parsed_for_printing today = {0};
-    DEFER(json_unref)
-    json_t *applicant =
+    DEFER(json_unref) json_t                                            *applicant =
         json_pack("{s:o*}", "plaintiff", json_deep_copy(json_object_get(facts, "applicant")));
     if (json_object_size(applicant) > 0) {
         TRY(electronic_service_mark_unsaid(applicant));

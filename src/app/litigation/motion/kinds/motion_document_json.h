@@ -18,7 +18,7 @@ struct suit_parsed_for_printing {
 };
 enum gz_err suit_parse_for_printing(const json_t *suit, struct suit_parsed_for_printing *out);
 void        suit_parsed_for_printing_fini(
-           struct suit_parsed_for_printing *s); /* Wipes and frees; use with DEFER. */
+    struct suit_parsed_for_printing *s); /* Wipes and frees; use with DEFER. */
 
 /* Builds one of the suit's own documents, such as the complaint, as new JSON for use in a motion.
  * GZ_MALFORMED: the suit is incomplete. */

@@ -55,8 +55,8 @@ static json_t *edits_before_or_after_filing(const struct court_case_file *file, 
 /* Returns a new array of the filed suit's costs, with later edits applied. */
 static json_t *filed_costs_with_later_edits(const struct court_case_file *file, const json_t *edits)
 {
-    DEFER(json_unref)
-    json_t *later = edits_before_or_after_filing(file, edits, EDITED_AFTER_FILING);
+    DEFER(json_unref) json_t *later =
+        edits_before_or_after_filing(file, edits, EDITED_AFTER_FILING);
     return suit_manual_edits_apply_to_costs(later, json_path_get(file->sent, "claim/costs"));
 }
 
@@ -82,10 +82,10 @@ static enum gz_err drop_parties_not_sued_in_filed_suit(const struct motion_build
 {
     const struct litigation_context         *l = d->context->l;
     DEFER(loan_facts_fini) struct loan_facts then = {0};
-    DEFER(json_unref)
-    json_t *earlier = edits_before_or_after_filing(&d->file, edits, EDITED_BEFORE_FILING);
-    DEFER(json_unref)
-    json_t *later = edits_before_or_after_filing(&d->file, edits, EDITED_AFTER_FILING);
+    DEFER(json_unref) json_t                *earlier =
+        edits_before_or_after_filing(&d->file, edits, EDITED_BEFORE_FILING);
+    DEFER(json_unref) json_t *later =
+        edits_before_or_after_filing(&d->file, edits, EDITED_AFTER_FILING);
     DEFER(loan_obligations_fini) struct loan_obligations liable = {0};
     const json_t *sent = json_object_get(d->file.sent, "defendants");
     json_t       *now = json_object_get(r->suit, "defendants");

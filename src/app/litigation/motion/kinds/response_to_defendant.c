@@ -56,8 +56,7 @@ static enum gz_err make_defendant_document_title(const struct motion_builder    
     TRY(suit_as_filed_read(d->context->loaded, &held));
     const struct party_as_filed *party = suit_as_filed_party_of_docket_entry(&held, f.entry);
     const json_t *participant_list = suit_as_filed_participants_at(&held, f.entry)->stored;
-    DEFER(json_unref)
-    json_t *label = case_participant_display_name(
+    DEFER(json_unref) json_t *label = case_participant_display_name(
         participant_list, json_array_get(participant_list, (size_t)f.entry->party - 1));
     const char *who = party == NULL || label == NULL ? "" : json_string_value(label);
     if (plaintiff_response_kind_for_document(f) == RESPONSE_REPLY) {

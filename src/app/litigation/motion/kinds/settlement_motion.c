@@ -110,10 +110,10 @@ static enum gz_err add_form_field_for_defendant_liability(
     const enum liability      sued_as = defendant->sued.liability;
     DEFER(json_unref) json_t *label = json_sprintf("%s的责任", defendant->sued.name);
     DEFER(json_unref) json_t *hint = json_sprintf("起诉时主张：%s。", liability_labels[sued_as]);
-    DEFER(json_unref)
-    json_t *options = json_pack("[s, s*, s]", liability_labels[sued_as],
-                                sued_as == LIABLE_JOINT ? NULL : liability_labels[LIABLE_JOINT],
-                                liability_labels[LIABLE_NONE]);
+    DEFER(json_unref) json_t *options =
+        json_pack("[s, s*, s]", liability_labels[sued_as],
+                  sued_as == LIABLE_JOINT ? NULL : liability_labels[LIABLE_JOINT],
+                  liability_labels[LIABLE_NONE]);
     if (label == NULL || hint == NULL || options == NULL) return GZ_MEMORY;
     return motion_add_form_field(d,
                                  &(struct form_field){defendant->key, json_string_value(label),
@@ -290,9 +290,9 @@ static enum gz_err write_settlement_terms(struct motion_builder         *d,
     if (other == NULL) return GZ_MEMORY;
     const struct agreed_repayment_plan *agreed = &d->context->history->plan;
     struct requested_settlement_plan    plan = {
-           operative_part_make_empty(DECIDED_BY_SETTLEMENT), .names_principal = true,
-           .agreed_on = x->settlement.agreed_on,
-           .agreement_exhibit_no = court_case_file_next_item_number(d->file.evidence)};
+        operative_part_make_empty(DECIDED_BY_SETTLEMENT), .names_principal = true,
+        .agreed_on = x->settlement.agreed_on,
+        .agreement_exhibit_no = court_case_file_next_item_number(d->file.evidence)};
     plan.terms.sums = split_total_into_awarded_sums(
         money_fen(x->adjusted_plan.sum),
         (struct awarded_sums){.principal = agreed->overdue_principal});
@@ -330,8 +330,7 @@ static enum gz_err write_settlement_motion(struct motion_builder *d)
     DEFER(json_unref) json_t                                        *clauses = json_array();
     TRY(read_settlement_motion_data(d->context, &x));
     const int64_t reversed = money_fen(x.adjusted_plan.sum) - money_fen(x.settlement.agreed.sum);
-    DEFER(json_unref)
-    json_t *terms = json_sprintf(
+    DEFER(json_unref) json_t *terms = json_sprintf(
         "%s分%zu期归还共计%s", reversed < 0 ? "扣除提出方案时尚未入账的还款后，尚应" : "约定",
         x.adjusted_plan.plan_n, format_yuan_for_display(x.adjusted_plan.sum).text);
     json_object_set_new(d->text, "says",

@@ -200,7 +200,7 @@ static enum gz_err add_numbered_evidence_item(struct motion_builder *d, const js
     DEFER(wiped_buf_fini) struct buf original = {0};
     char                             sm3[2 * HASH_SIZE + 1];
     const json_int_t                 number = court_case_file_next_item_number(d->file.evidence) +
-                              (json_int_t)json_array_size(filing_items);
+                                              (json_int_t)json_array_size(filing_items);
     if (!json_member_is(item, "check", "一致"))
         return refuse_all(d->why, GZ_CONFLICT, json_string_value(json_array_get(row, LIST_NAME)),
                           "核验不一致：请停用该文件，从原系统重新获取");
