@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Whether a bank grows heavy with age. Half of its loans are in suit, and each month one sheet
 brings the balances of all of them, of which one in twenty has fallen. The bank is restarted and
 measured after the first month and after the last. A page is all requests that the browser makes for

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """How long the auditor waits for a search in a long audit log.
 
 SQLite writes the lines directly: three years of 400 people, 50,000 loans and one busy filer. Their

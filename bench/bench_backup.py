@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Backup and restore of a bank with 100,000 records, beside a plain tar of its folder, which is
 synced too but neither encrypted nor of one moment; and how long a push takes meanwhile."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """登记进展 for 200 ticked cases, sent as the page sends it, in the bank of bench_pages.py while its
 staff work. It has no peer.
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """How long the page of one long case takes: a loan with four years of monthly repayments, a docket
 of 100 entries up to the enforcement, in a bank with thousands of suits (copy_suits.c). All routes
 that its timeline needs are asked as a browser does: the suit first, and then the others at

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """How long a bank takes to preview a sheet of existing cases, and to list them with their deadlines
 after the approval: a tenth of them and all of them at an idle bank, and then all of them at the
 bank of bench_pages.py, while its staff work. These have no peer.

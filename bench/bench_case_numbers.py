@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Seconds from "draft" until the bank has a case number for each suit, through the calls that the
 pages make. The bank, three witnesses, the courts' platform and the simulated case system share this
 machine. The bank's review is not counted, and the clerks accept each suit without reading it. The

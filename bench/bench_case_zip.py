@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Time and the platform's peak memory while a clerk downloads case files as one ZIP. The peer is
 Python's zipfile, which packs as many unencrypted bytes from the disk.
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A member that was off while records came: seconds from the start of its two processes until it
 has what the others have. `CHAIN_OFF_S` seconds off (60), `CHAIN_RECORDS` a second (2000); with
 `CHAIN_SNAPSHOT=1` its engine begins with a snapshot instead of fetching each block."""

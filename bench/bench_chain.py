@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Four validators on this machine: records a second that a block has executed and made durable on
 the node that took them, then the delay of a submission until it is published. Beside it CometBFT's
 own kvstore with one transaction a record, its engines configured alike. `CHAIN_SECONDS` for each

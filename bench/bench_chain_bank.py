@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Records of a bank on the consortium chain, through the program itself: from its intake until
 three of four members have cosigned them. All members, engines and the bank run on this machine.
 `bench_chain_bank.py [ROWS]`: rows of the large file, 100,000 if nothing is said.

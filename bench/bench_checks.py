@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The three checks that read every record, on PostgreSQL beside SQLite.
 
     GUZHENG=build/guzheng bench/bench_checks.py [RECORDS]

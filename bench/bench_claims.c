@@ -91,7 +91,7 @@ static void run_peer(const char *path)
     must(child >= 0);
     if (child == 0) {
         must(freopen(path, "rb", stdin) != NULL && freopen("/dev/null", "wb", stdout) != NULL);
-        execl("/usr/bin/python3", "python3", PEER, "--lines", NULL);
+        execlp("python3", "python3", PEER, "--lines", NULL);
         _exit(EXIT_FAILURE);
     }
     must(waitpid(child, &status, 0) == child && status == 0);

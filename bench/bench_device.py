@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Pushes with the keys in a simulated SDF device, beside keys in files: `bench_device.py [REQUESTS
 A ROUND]`. A signature takes 1 ms in each of eight sessions, besides the simulator's arithmetic on
 this machine's processors. The rounds alternate, and the medians are compared."""

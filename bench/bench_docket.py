@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A morning's docket entries from the courts' case system, through the platform and its call-backs,
 into the bank's statuses and last days. Each suit gets a hearing and, if more entries are asked for,
 its judge, a service and the day for proof. Bank, platform, three courts and the case system share

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Milliseconds until a judge has fifty draft judgments as one ZIP. For each case the court verifies
 the evidence, recalculates the claim and writes the DOCX with its calculation sheet. Twenty cases
 have a guarantor. The peer is LibreOffice, which is given the finished texts as web pages and only

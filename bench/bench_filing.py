@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Suits a second that the courts' platform takes: papers and evidence uploaded, each item checked
 at the gate against the court's copy of the chain, a signed receipt for each. There is no peer:
 other platforms keep this to themselves.

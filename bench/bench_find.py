@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """How fast the index of names and numbers is built, as after an upgrade, and how long a search
 takes among 200,000 loans. LOANS of them are real, all of one name; the others stand in the index
 alone, each with as many random keys as a loan with a guarantor has. There is no peer.

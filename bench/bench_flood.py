@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """How long staff wait, and how much the bank grows, while its customers' pages are flooded from
 loopback with wrong passwords and with uploads that never end. No gateway stands between, and every
 attempt names another person and address. The peer is the same pages before the flood.

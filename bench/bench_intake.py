@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Rows of batch files a second through the program itself: `guzheng submit` to a running bank with
 three courts. Accepted: durable in the bank, originals sealed. Published: under two of three courts.
 `bench_intake.py [ROWS]`: rows of the file without originals, 100,000 if nothing is said.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What the journal costs: pushes and a batch into a bank with one, beside a bank without. The
 journal lies in $BENCH_JOURNAL, a folder on the other machine's disk; else on the bank's own."""
 import json

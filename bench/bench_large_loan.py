@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """How much longer a loan with 20,000 records takes to read than one with 2,000: on its page, in the
 search, with `guzheng find` and in screening. Each loan note has 100 weekly instalments and is in
 default, and one record in a hundred is a correction.

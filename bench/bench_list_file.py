@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Time and the bank's peak memory while it saves a list of invented suits for Excel.
 
     GUZHENG=build/guzheng bench/bench_list_file.py

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """How fast a running bank looks at its loans anew: those in default, whose rows the list has, and
 those in order; how soon a new record is in the list meanwhile; and how fast `case list` gives the
 stored rows. Each loan has its contract, twelve instalments and their repayments, 30 records or

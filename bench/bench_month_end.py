@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A month's repayments in each format through `guzheng submit`, how long ten rows take that come
 meanwhile, and the bank's memory before and after.
 `bench_month_end.py [ROWS]`: of each file, 200,000 if nothing is said.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """How long a defendant's page takes beside a co-defendant who reads and downloads as fast as the
 gateway allows: 64 connections, a burst of 300 requests, then 30 a second. The script keeps to those
 limits itself, on loopback. The peer is the same page alone.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Milliseconds until an officer has the upload packages of fifty suits, two at a time as the page
 fetches them, and the bank's peak memory for five suits and for all.
 

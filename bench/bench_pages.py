@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """How long the bank's pages wait at a month's end: thousands of suits, hundreds of open pages that
 ask by themselves as the real ones do, somebody who opens one page after the other, and a large file
 that comes in. Bank, three courts and all callers share this machine.

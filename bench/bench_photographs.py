@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """How much the bank's memory grows while four people download, at once, packages with 60 MB of
 photographs each. The manual promises that a machine with 4 GB is enough.
 

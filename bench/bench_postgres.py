@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank on PostgreSQL beside one on SQLite, in turns; each figure is the median of ROUNDS. The
 server shares cores and disk with the bank and its three courts, and syncs every commit. Then the
 bank on PostgreSQL grows, and its look-ups are timed at a hundred thousand records and at RECORDS.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A province's courts: how long clerks wait for their pages. All filings are of one court, whose
 lists are then the longest; a tenth waits for a decision, the others have their case number. One
 more clerk accepts a full batch of clean suits meanwhile.

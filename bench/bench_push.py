@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Records a second over the push API, each durable when it is acknowledged, beside inserts of the
 same bytes into PostgreSQL (Debian's, as it is configured by default: fsync, synchronous commit) in
 the same run on the same disk, both over TCP on loopback. The bank's log and three courts run beside

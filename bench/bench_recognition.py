@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Scanned papers: how many fields are right, and what a page takes of a core. The pages are drawn:
 clean, photographed and turned. Their labels are generated with them (tests/document/recognition),
 so the figures rank engines and promise nothing for a bank's own scans. Values with a character that

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Time that the court takes to check a delivery of a loan's entries, and the longest wait of
 another case's page meanwhile. The test bank writes the entries, so the suite is `intl`.
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank or a court whose PostgreSQL answers 1 ms later, as across a network. The runs without the
 delay go through the same relay (delay_relay.c). Each rate is a median of runs that take turns.
 

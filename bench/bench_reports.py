@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """How long a report takes for a person who sees all suits. The suits are copies (copy_suits.c) in
 every stage, filed over three years, and each has three repayments and two frozen things. The
 server keeps no answer, so each call computes it anew. The list of property is to meet its target

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank that holds many records: how long it takes to start, and its anonymous memory at rest. The
 records are made by the program itself, through batch files, and published by three courts.
 `bench_rest.py [RECORDS]`: 200,000 if nothing is said (half a minute); ten million take a quarter of

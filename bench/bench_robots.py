@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Robots: the flow of the loan ledger beside the same by Playwright (robot_peer.mjs), in turns, on
 the same pages and in the same browser, from start to end; and cases that two robots collect, each
 from three systems. The systems are those of sandbox/, which keep their callers waiting.

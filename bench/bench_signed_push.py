@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Signed pushes beside unsigned ones at one bank: `bench_signed_push.py [REQUESTS A ROUND]`. The
 rounds alternate, and the medians are compared. Requests are signed before the clock starts, because
 real callers sign on their own machines. No gateway takes part."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Suits a second: loans in default screened, calculated, drafted with their exhibits, and their
 papers drawn as PDF, by a running bank and three courts on this machine.
 

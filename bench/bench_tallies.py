@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """How long a running bank takes to record and publish a tally of every loan in default. There is no
 peer. bench_pages.py measures the pages while tallies are recorded.
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """How long the page of today takes with the last days of thousands of loans: at rest, as the first
 call after a start, and as the first of a new day. The loans fell into default over three years and
 nobody has acted, so that most of them have rows; every second has a guarantor. The suits are copies

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Certificates a second of `guzheng verify FOLDER`: files opened, verified, compared, reported.
 
 All are under one checkpoint, as those of one batch are. GUZHENG names the built program.

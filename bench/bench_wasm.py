@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The verifier as WebAssembly in Node: a certificate, and one with an original of 20 MB."""
 import json
 import subprocess

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The lines of a table as bench.h prints them: ours beside the peer, their ratio and the bar.
 Run as a program it makes one table of many, and ends with the targets that were missed."""
 import os

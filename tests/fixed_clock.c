@@ -121,6 +121,27 @@ ALSO_64(stat);
 ALSO_64(lstat);
 ALSO_64(fstat);
 
+/* A Python that was built for glibc before 2.33 calls these in their place. */
+REPLACE(int, __fxstatat64, int, int folder, const char *path, struct stat *s, int flags)
+{
+    return shifted_fstatat(folder, path, s, flags);
+}
+
+REPLACE(int, __xstat64, int, const char *path, struct stat *s)
+{
+    return shifted_stat(path, s);
+}
+
+REPLACE(int, __lxstat64, int, const char *path, struct stat *s)
+{
+    return shifted_lstat(path, s);
+}
+
+REPLACE(int, __fxstat64, int, int fd, struct stat *s)
+{
+    return shifted_fstat(fd, s);
+}
+
 REPLACE(int, utimensat, int folder, const char *path, const struct timespec *times, int flags)
 {
     if (times == NULL) return (int)syscall(SYS_utimensat, folder, path, NULL, flags);

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Runs a script on the tests' clock: `with_clock.py LIBRARY SCRIPT [ARGUMENT…]`.
 
 LIBRARY is built from fixed_clock.c and cheap_passwords.c. GUZHENG_TEST_START names another start,

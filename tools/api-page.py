@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The reading page of an OpenAPI document: `api-page.py OPENAPI OUT [GUIDE]`. One page of HTML
 with its style inside: no script, nothing from elsewhere. GUIDE is the HTML of a first section."""
 import html

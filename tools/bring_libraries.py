@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The libraries of a Debian root that the archive's program needs, with their licences:
 `bring_libraries.py ROOT TRIPLE STAGE`. Nothing is run, so the root may be of another processor."""
 import re

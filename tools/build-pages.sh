@@ -1,7 +1,6 @@
 #!/bin/bash
 # The pages of web/ as C: `build-pages.sh OUT.c`. The build calls it each time; it does nothing
-# where web/, the user manuals and the documents of the interfaces are as they were. Without Node it
-# leaves the pages out.
+# where web/, the user manuals and the documents of the interfaces are as they were.
 set -euo pipefail
 out=$(realpath "${1:?usage: $0 OUT.c}")
 cd "$(dirname "$0")/.."
@@ -11,9 +10,8 @@ mkdir -p "$work"
 from=(web data/api data/kinds src/base src/core tools docs/user docs/pictures)
 sources=$(git ls-files -co --exclude-standard "${from[@]}" 2>/dev/null | sort) ||
     sources=$(find "${from[@]}" -type f -not -path '*/node_modules/*' | sort)
-node=$(tools/node.sh 2>/dev/null) || node=none
 sources=$(grep -vE '^(web/(tests|bench)|tools/(cluster|demo|drill))/' <<<"$sources")
-state=$(echo "$node"; echo "$sources" | xargs -d '\n' sha256sum 2>/dev/null || true) # some are gone
+state=$(echo "$sources" | xargs -d '\n' sha256sum 2>/dev/null || true) # some are gone
 [ -f "$out" ] && [ "$state" = "$(cat "$work/state" 2>/dev/null)" ] && exit 0
 # A build folder beside this one, such as that of the sanitizers, takes the same pages.
 built=build/src/api/$(basename "$out")
@@ -23,15 +21,8 @@ if [ -f "$built" ] && [ "$state" = "$(cat "$built.d/state" 2>/dev/null)" ] &&
     exit 0
 fi
 
-if [ "$node" = none ] || [ ! -d web/node_modules ]; then
-    echo "No Node 26 or newer, or web/node_modules: the program is built without its pages." \
-        "\`make deps\` installs both." >&2
-    rm -rf "$work/dist" && mkdir -p "$work/dist"
-else
-    PATH=$node:$PATH
-    tools/build-wasm.sh "$work/verify-core" >"$work/log" 2>&1 || { cat "$work/log" >&2; exit 1; }
-    (cd web && VERIFY_CORE=$work/verify-core DIST=$work/dist npm run --silent build) \
-        >"$work/log" 2>&1 || { cat "$work/log" >&2; exit 1; }
-fi
-/usr/bin/python3 tools/embed-pages.py "$work/dist" "$work/gzip" "$out"
+tools/build-wasm.sh "$work/verify-core" >"$work/log" 2>&1 || { cat "$work/log" >&2; exit 1; }
+(cd web && VERIFY_CORE=$work/verify-core DIST=$work/dist npm run --silent build) \
+    >"$work/log" 2>&1 || { cat "$work/log" >&2; exit 1; }
+tools/embed-pages.py "$work/dist" "$work/gzip" "$out"
 echo "$state" >"$work/state"

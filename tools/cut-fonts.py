@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Fonts for the printed pages, cut to size: `cut-fonts.py OUT_FOLDER`.
 
 A page's cost follows the size of the font files that it touches, so the characters that nearly

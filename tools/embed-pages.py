@@ -1,7 +1,7 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Built pages as C: `embed-pages.py DIST GZIP OUT`.
 
-Each file below DIST is compressed into the folder GZIP, from where the assembler takes it; OUT
+Each file below DIST is compressed into the folder GZIP, from where the compiler embeds it; OUT
 defines page_files of src/api/embedded_web_files.h.
 """
 import gzip
@@ -9,17 +9,12 @@ import shutil
 import sys
 from pathlib import Path
 
+from embed import array
+
 TYPES = {".html": "text/html; charset=utf-8", ".js": "text/javascript", ".css": "text/css",
          ".svg": "image/svg+xml", ".wasm": "application/wasm", ".json": "application/json",
          ".webmanifest": "application/manifest+json", ".png": "image/png"}
 HEADER = '#include "api/embedded_web_files.h"\n\n'
-
-
-def incbin(number: int, path: Path) -> str:
-    return (f'__asm__(".section .rodata\\n.global page_{number}\\npage_{number}:\\n"\n'
-            f'        ".incbin \\"{path}\\"\\n.global page_{number}_end\\npage_{number}_end:\\n"\n'
-            '        ".byte 0\\n.previous\\n");\n'
-            f"extern const uint8_t page_{number}[], page_{number}_end[];\n")
 
 
 def main() -> None:
@@ -31,11 +26,11 @@ def main() -> None:
     for number, file in enumerate(files):
         content = packed / f"{number}.gz"
         content.write_bytes(gzip.compress(file.read_bytes(), 9, mtime=0))
-        text += incbin(number, content)
+        text += array(number, content, out)
         rows += (f'    {{"/{file.relative_to(dist)}", "{TYPES[file.suffix]}", '
-                 f"{{page_{number}, {content.stat().st_size}}}}},\n")
+                 f"{{file_{number}, sizeof file_{number}}}}},\n")
     text += f"const size_t page_files_n = {len(files)};\n"
-    text += "const struct embedded_web_file page_files[] = {\n" + (rows or "    {0},\n") + "};\n"
+    text += "const struct embedded_web_file page_files[] = {\n" + rows + "};\n"
     out.write_text(text, encoding="utf-8")
 
 

@@ -1,17 +1,19 @@
 #!/bin/bash
-# Install what is missing on Debian, or list it on a system without apt.
-# `install-deps.sh [run|first|test|postgres|campaigns|soak|fuzz|engine]`:
+# Install what is missing on Debian, or list it on a system without apt. Then install the Python
+# and npm packages. The compilers and interpreters of tools/require.sh must be there already.
+# `install-deps.sh [run|first|test|postgres|campaigns|soak|fuzz]`:
 # `run` (default) is for `make run`, `first` for `make test`, and `test` for `make test-all` and
 # `make lint`. The other sets are for the targets of their names.
 # `install-deps.sh libraries` only names those that are compiled against.
-# Where nothing is missing it asks dpkg only, and is done in a fraction of a second.
+# Where nothing is missing it is done in a fraction of a second.
 set -euo pipefail
 
 # Each package of `make run` and `make test` is followed by what shows it on a system without apt:
 # a program, NAME.pc for pkg-config, NAME.h for the compiler, NAME.py for Python, or a file's path.
-# Only Debian needs a package that has no such sign.
+# Only Debian needs a package that has no such sign. The system's Python runs the demonstration and
+# the drills, as it does on a bank's server.
 fonts=/usr/share/fonts
-run="make:make gcc:gcc libc6-dev:stdio.h dpkg-dev meson:meson ninja-build:ninja pkgconf:pkg-config
+run="make:make libc6-dev:stdio.h dpkg-dev ninja-build:ninja pkgconf:pkg-config
      git:git ca-certificates openssl:openssl sqlite3:sqlite3 python3:/usr/bin/python3
      libssl-dev:libcrypto.pc libgcrypt20-dev:libgcrypt.pc libcurl4-openssl-dev:libcurl.pc
      libjansson-dev:jansson.pc libyaml-dev:yaml-0.1.pc libsqlite3-dev:sqlite3.pc
@@ -27,25 +29,21 @@ run="make:make gcc:gcc libc6-dev:stdio.h dpkg-dev meson:meson ninja-build:ninja 
      fonts-babelstone-han:$fonts/truetype/babelstone/BabelStoneHan.ttf
      python3-reportlab:reportlab.py python3-pil:PIL.py python3-yaml:yaml.py
      libfaketime:/usr/lib/*/faketime/libfaketimeMT.so.1
-     clang:clang lld:wasm-ld python3-venv:ensurepip.py libnss3-tools:certutil"
+     clang-22:clang-22 lld-22:wasm-ld-22 libnss3-tools:certutil"
 browser="chromium:/usr/bin/chromium chromium-driver:/usr/bin/chromedriver
          chromium-headless-shell:/usr/bin/chromium-headless-shell"
-first="g++:g++ curl:curl qpdf:qpdf zbar-tools:zbarimg softhsm2:softhsm2-util gnupg:gpg gpgv:gpgv
-       nodejs:node valgrind:valgrind nginx-light:nginx iproute2:ip time:/usr/bin/time
-       python3-markdown-it:markdown_it.py python3-jsonschema:jsonschema.py"
+first="curl:curl qpdf:qpdf zbar-tools:zbarimg softhsm2:softhsm2-util gnupg:gpg gpgv:gpgv
+       valgrind:valgrind nginx-light:nginx iproute2:ip time:/usr/bin/time"
 test="$first openssh-client nftables debootstrap vde-switch vde-wirefilter
-      clang-tidy shellcheck ccache python3-aiosmtpd
-      postgresql python3-psycopg2 maven default-jdk-headless
+      clang-format-22 clang-tidy-22 shellcheck ccache postgresql
       fonts-arphic-ukai fonts-arphic-uming fonts-wqy-zenhei fonts-ocr-b
-      python3-openpyxl prometheus rsyslog slapd zip ansible-lint"
-# Go, for the tests with software of others, is not here: Debian 12 has 1.19, they need 1.27. Where
-# a newer one is on the PATH they run, else they are counted as skipped.
+      prometheus rsyslog slapd zip ansible-lint"
 [ "${DATABASE:-}" != postgres ] || run="$run postgresql"
 postgres="pgbouncer"
 campaigns="$postgres python3-etcd patroni etcd-server
            libreoffice-calc-nogui libreoffice-writer-nogui"
 soak="$campaigns firefox-esr"
-fuzz="libclang-rt-dev"
+fuzz="libclang-rt-22-dev"
 [ "$(uname -m)" != x86_64 ] || test="$test gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user"
 
 case "${1:-run}" in
@@ -55,29 +53,26 @@ case "${1:-run}" in
     postgres) wanted="$run $test $postgres" ;;
     campaigns) wanted="$run $test $campaigns" ;;
     soak) wanted="$run $test $soak" ;;
-    engine) wanted="$run golang-go:go" ;;
     fuzz) wanted="$run $test $fuzz" ;;
     libraries) printf '%s\n' $run | cut -d: -f1 | grep 'lib.*-dev$'; exit ;;
-    *) echo "usage: $0 [run|first|test|postgres|campaigns|soak|fuzz|engine|libraries]" >&2
+    *) echo "usage: $0 [run|first|test|postgres|campaigns|soak|fuzz|libraries]" >&2
        exit 2 ;;
 esac
 
-# What the pages are built with, from npm; where that cannot be had they are left out.
-install_pages() {
-    local folder node lock
-    folder=$(cd "$(dirname "$0")/../web" && pwd)
+tools=$(dirname "$0")
+"$tools/require.sh" c python node
+
+install_npm_packages() {
+    local folder=$tools/../web lock said
     lock=$(sha256sum "$folder/package-lock.json" | cut -d' ' -f1)
-    [ "$lock" = "$(cut -d' ' -f1 "$folder/node_modules/.lock" 2>/dev/null)" ] && return
+    [ "$lock" != "$(cut -d' ' -f1 "$folder/node_modules/.lock" 2>/dev/null)" ] || return 0
     echo "Installing the npm packages of the web UI"
-    log=$(mktemp)
-    if node=$("$(dirname "$0")/node.sh" install 2>"$log") &&
-        (cd "$folder" && PATH=$node:$PATH npm ci >"$log" 2>&1 </dev/null); then
-        echo "$lock" >"$folder/node_modules/.lock"
-    else
-        tail -20 "$log" >&2
-        echo "The web UI is left out: npm could not install its packages (see above)." >&2
+    if ! said=$(cd "$folder" && npm ci 2>&1 </dev/null); then
+        tail -20 <<<"$said" >&2
+        echo "npm could not install the packages of the web UI (see above)." >&2
+        exit 1
     fi
-    rm -f "$log"
+    echo "$lock" >"$folder/node_modules/.lock"
 }
 
 has_sign() {
@@ -168,4 +163,5 @@ else
     fi
     [ -z "$(lacking_signs $browser)" ] || leave_out_browser "Chromium is not in /usr/bin"
 fi
-install_pages
+"$tools/install-python.sh"
+install_npm_packages

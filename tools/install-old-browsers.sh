@@ -4,7 +4,6 @@
 # they come from npm's chrome-aws-lambda. They are unsafe: open nothing in them but our own pages.
 set -euo pipefail
 folder=$(mkdir -p "${1:?usage: $0 FOLDER}" && cd "$1" && pwd)
-PATH=$("$(dirname "$0")/node.sh"):$PATH
 cd "$folder"
 for pair in 78=1.20.4 83=3.1.1; do
     program=chromium-${pair%=*} package=chrome-aws-lambda-${pair#*=}.tgz

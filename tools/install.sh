@@ -11,7 +11,7 @@ said=$(mktemp)
 trap 'rm -f "$said"' EXIT
 quietly() { "$@" </dev/null >"$said" 2>&1 || { tail -20 "$said" >&2 && exit 1; }; }
 
-known=$(/usr/bin/python3 -c 'import json, sys
+known=$(python3 -c 'import json, sys
 print(next(o["value"] for o in json.load(open(sys.argv[1])) if o["name"] == "prefix"))' \
     "$build/meson-info/intro-buildoptions.json")
 [ "$known" = "$prefix" ] || quietly meson setup --reconfigure "$build" "--prefix=$prefix"

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """New code, checked by the usual tools: clang-format, clang-tidy, ruff, mypy, shellcheck,
 Checkstyle, ansible-lint, and the workspace web/ by its own scripts `lint` and `types`.
 
@@ -8,9 +8,7 @@ except that every header must compile alone.
 GUZHENG_SOAK=1: the analyzer follows the paths of each function as far as it does by default.
 C files that passed before and have not changed are not analysed again (lint_cache.py).
 SINCE=COMMIT: only the files that differ from this commit are checked.
-`lint.py ROOT BUILD --install` only installs ruff, mypy and clang-format, into BUILD/lint/bin.
 """
-import fcntl
 import json
 import os
 import re
@@ -27,8 +25,6 @@ from tidy import tracked
 
 SUFFIXES = (".c", ".h", ".py", ".sh", ".java", ".yml")
 EXEMPT = "tools/lint-exempt.txt"
-# Each version of clang-format lays code out differently, and Debian 13 lacks this one.
-PYTHON_TOOLS = ["ruff==0.17.9", "mypy==2.5.0", "clang-format==14.0.6"]
 # These are parts of the file that includes them, and use its definitions.
 FRAGMENTS = {Path("src/core/crypto/sm2_field_x86.h"), Path("src/core/crypto/sm3_lanes.h")}
 LIBRARY_FOLDER = re.compile(r" -(?:I|isystem)(/\S+)")
@@ -44,24 +40,6 @@ def program(name: str) -> str:
     if found is None:
         raise MissingToolError(f"{name} is missing: `make deps-test` installs it")
     return found
-
-
-def python_tools(build: Path) -> Path:
-    """The folder of the pinned tools, in an environment of their own."""
-    folder = build / "lint"
-    mark = folder / "-".join(["ready", *PYTHON_TOOLS])
-    with open(build / "lint.lock", "wb") as lock:  # CI lints beside the test of this script
-        fcntl.flock(lock, fcntl.LOCK_EX)
-        if mark.exists():
-            return folder / "bin"
-        install: list[list[str | Path]] = [[sys.executable, "-m", "venv", folder],
-                                           [folder / "bin/pip", "install", "-q", *PYTHON_TOOLS]]
-        for command in install:
-            if not passes(folder.parent, command):
-                raise MissingToolError(f"no {', '.join(PYTHON_TOOLS)} (see above): they need "
-                                       "python3-venv (`make deps-test`) and PyPI")
-        mark.touch()
-    return folder / "bin"
 
 
 def new_files(root: Path) -> tuple[list[Path], list[str]]:
@@ -102,9 +80,9 @@ def is_checked_with_source(header: Path) -> bool:
 def check_c(root: Path, build: Path, files: list[Path]) -> bool:
     if not files:
         return True
-    formatter = python_tools(build) / "clang-format"
+    formatter = program("clang-format-22")
     is_formatted = passes(root, [formatter, "--dry-run", "--Werror", *files])
-    tidy = [program("clang-tidy"), "--quiet"]
+    tidy = [program("clang-tidy-22"), "--quiet"]
     is_soak, passed = bool(os.environ.get("GUZHENG_SOAK")), PassedFiles(root, build)
     if not is_soak:
         bound = ["-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={ANALYZER_STEPS}"]
@@ -133,7 +111,7 @@ def check_headers_alone(root: Path, build: Path, headers: list[Path]) -> bool:
     earlier #include may supply it."""
     commands = json.loads((build / "compile_commands.json").read_bytes())
     libraries = {folder for one in commands for folder in LIBRARY_FOLDER.findall(one["command"])}
-    command = [program("gcc"), "-fsyntax-only", "-std=c2x", "-D_GNU_SOURCE", "-Werror",
+    command = [program("gcc"), "-fsyntax-only", "-std=c23", "-D_GNU_SOURCE", "-Werror",
                "-Iinclude", "-Isrc", "-Itests", f"-I{build}/src",
                *(f"-isystem{folder}" for folder in sorted(libraries)), "-x", "c", os.devnull]
     with ThreadPoolExecutor(os.cpu_count()) as pool:
@@ -142,15 +120,20 @@ def check_headers_alone(root: Path, build: Path, headers: list[Path]) -> bool:
     return all(good)
 
 
+def is_for_servers(folder: Path) -> bool:
+    """These scripts run on a bank's server, with its Python (pyproject.toml)."""
+    return any(folder.is_relative_to(top) for top in ("tools/demo", "tools/drill", "deploy"))
+
+
 def check_python(root: Path, build: Path, files: list[Path]) -> bool:
     if not files:
         return True
-    tools = python_tools(build)
-    good = passes(root, [tools / "ruff", "check", "--quiet", "--no-cache",
+    good = passes(root, [program("ruff"), "check", "--quiet", "--no-cache",
                          "--output-format=concise", *files])
     # Scripts of different folders may have the same name, which mypy takes for one module.
     for folder in sorted({path.parent for path in files if path.parts[0] != "tests"}):
-        good &= passes(root, [tools / "mypy", "--no-error-summary", "--cache-dir", build / "mypy",
+        good &= passes(root, [program("mypy"), "--no-error-summary", "--cache-dir", build / "mypy",
+                              *(["--python-version=3.11"] if is_for_servers(folder) else []),
                               *(path for path in files if path.parent == folder)])
     return good
 
@@ -174,10 +157,6 @@ def check_web(root: Path) -> bool:
     if not (web / "package.json").exists():
         print("lint: web/ has no package.json yet, so nothing is checked there")
         return True
-    # Debian has no npm beside its Node, so `make deps` may have brought both.
-    node = subprocess.run([root / "tools/node.sh"], capture_output=True, text=True, check=False)
-    if node.returncode == 0:
-        os.environ["PATH"] = f"{node.stdout.strip()}:{os.environ['PATH']}"
     npm = program("npm")
     if not (web / "node_modules").exists() and not passes(web, [npm, "ci"]):
         raise MissingToolError("`npm ci` failed in web/ (see above): it needs package-lock.json "
@@ -201,10 +180,7 @@ def main() -> int:
         headers = [path for path in headers if path in changed]
         with_web = any(path.is_relative_to(top) for path in changed for top in ("web", "data/api"))
     try:
-        if sys.argv[3:] == ["--install"]:
-            python_tools(build)
-            return 0
-        # C comes last, so that a tool which cannot be installed is reported before the long wait.
+        # C comes last, so that a tool which is missing is reported before the long wait.
         good = [not stale,
                 check_python(root, build, [path for path in new if path.suffix == ".py"]),
                 check_shell(root, [path for path in new if path.suffix == ".sh"]),

@@ -23,7 +23,7 @@ install -m 755 "$build/deploy/archive/guzheng" "$stage/bin/guzheng"
 install -m 755 deploy/archive/install.sh "$stage/install.sh"
 sed -i -E 's|^(Exec[A-Za-z]*=[-+]?)guzheng |\1/opt/guzheng/bin/guzheng |' \
     "$stage"/lib/systemd/system/*
-/usr/bin/python3 tools/bring_libraries.py "$(tools/build-for.sh "$build" root)" \
+python3 tools/bring_libraries.py "$(tools/build-for.sh "$build" root)" \
     "$processor-linux-gnu" "$stage"
 echo "$processor" >"$stage/PROCESSOR"
 (cd "$stage" && find . -type f -printf '%P\0' | LC_ALL=C sort -z | xargs -0 sha256sum) >"$work/sums"

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The colour profile that PDF/A wants, made from the published numbers of sRGB (IEC 61966-2-1),
 as a C array: `make-icc.py OUT.c`. ICC version 2, a matrix and one curve; nobody's copyright."""
 import struct

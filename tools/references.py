@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Generates docs/reference and the schema of screening results from the program's own tables.
 
 `make references` runs this script. Each page has hand-written text and one or more blocks between

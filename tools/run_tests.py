@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Builds the test programs and runs tests: `run_tests.py BUILD WHAT…`.
 
 Each WHAT is a suite of tests/meson.build or the name of a test, such as e2e/filing. The run ends

@@ -5,7 +5,6 @@
 set -euo pipefail
 GUZHENG=$(realpath "${1:?usage: $0 PROGRAM}")
 cd "$(dirname "$0")/.."
-node=$(tools/node.sh)/node
 work=$(mktemp -d)
 export GUZHENG FOLDER=$work/demo BASE_PORT=${BASE_PORT:-18280}
 export BANK=http://127.0.0.1:$((BASE_PORT + 7)) COURT=http://127.0.0.1:$((BASE_PORT + 8))
@@ -30,10 +29,10 @@ until grep -q 'Ctrl-C' "$work/log"; do # its last line; it ends by itself if a s
 done
 
 mkdir "$work/pictures"
-"$node" web/tools/screenshots.js "$work/pictures"
+node web/tools/screenshots.js "$work/pictures"
 
 # The pictures are linked into the program. A palette makes them less than half as large.
-/usr/bin/python3 - "$work"/pictures/*.png <<'END'
+python3 - "$work"/pictures/*.png <<'END'
 import sys
 from PIL import Image
 for path in sys.argv[1:]:

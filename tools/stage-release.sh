@@ -11,13 +11,13 @@ trap 'rm -rf "$work"' EXIT
 umask 022
 
 option() {
-    meson introspect --buildoptions "$build" | /usr/bin/python3 -c 'import json, sys
+    meson introspect --buildoptions "$build" | python3 -c 'import json, sys
 print(next(o["value"] for o in json.load(sys.stdin) if o["name"] == sys.argv[1]))' "$1"
 }
 
 # The pages contain code of others, whose licences go along with it.
 page_licences() {
-    [ ! -d web/node_modules ] || /usr/bin/python3 -c 'import json, pathlib
+    [ ! -d web/node_modules ] || python3 -c 'import json, pathlib
 web = pathlib.Path("web")
 packages = json.loads((web / "package-lock.json").read_text())["packages"]
 for name, package in sorted(packages.items()):

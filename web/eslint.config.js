@@ -6,7 +6,7 @@ import globals from 'globals'
 import ts from 'typescript-eslint'
 
 export default [
-  globalIgnores(['.node/', 'node_modules/', 'verify-core/', 'src/api/', 'src/components.d.ts']),
+  globalIgnores(['node_modules/', 'verify-core/', 'src/api/', 'src/components.d.ts']),
   js.configs.recommended,
   ...ts.configs.recommended,
   ...vue.configs['flat/recommended'],

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The description of the push API and the program: the page of it complete
 and without anything from elsewhere, the description handed out as it is. (That live
 answers keep to it, every script over the push API checks at each answer.)"""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The route table and the documents say the same, both ways: each door's operations with their acts
 (x-act, and x-acts where the body's `act` makes it another).
 Each route and each `act` has a name in the audit log."""

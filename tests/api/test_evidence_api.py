@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The push API of a running bank: one item in, its receipt and its certificate out, and every
 refusal with a code."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Batches and originals over the push API: a result a line in the same order, whatever stands in
 between; multipart with originals beside; memory that does not grow with the batch."""
 import contextlib

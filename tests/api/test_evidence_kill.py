@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """kill -9 of the bank while callers push single items and batches: what was acknowledged is there
 under the same number, what was not is sent again with the same Idempotency-Key, and every item is
 recorded once. 6 rounds, or 60 with GUZHENG_SOAK. On PostgreSQL, in every third round its server is

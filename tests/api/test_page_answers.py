@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The page client refuses an answer that differs from data/api/pages. A small server plays the
 bank, because the real one gives no wrong answers."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Schemathesis (PyPI) over the description of the push API: whatever it makes up from it, the
 running bank answers as promised. Skipped (77) where it cannot be installed."""
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Registered callers at the bank's signed port, directly and through nginx with mutual TLS."""
 import base64
 import ctypes

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """guzheng calc: exit status, help, limits, an answer of many pieces, and the vectors of loans."""
 import json
 import subprocess

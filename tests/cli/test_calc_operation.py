@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """guzheng calc operation: the vectors, malformed events and refused lines."""
 import json
 import subprocess

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """guzheng calc people: the vectors, malformed events, refused lines and the limits."""
 import copy
 import json

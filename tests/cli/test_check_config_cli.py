@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """`guzheng check-config PROGRAM`: a sound installation has no defect, a spoilt one has each of its
 defects named at its line in one run, and nothing is changed."""
 import json

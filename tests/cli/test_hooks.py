@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """No environment variable shifts the clock or breaks the disk of the shipped program; the tests'
 own program has both hooks."""
 import os

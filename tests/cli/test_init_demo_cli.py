@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """guzheng init-demo: what it makes, with which modes; whole or not at all, whatever write fails."""
 import hashlib
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """`guzheng init-mapping PROGRAM`: exports as core systems write them get the mapping that a person
 would have written, and what cannot be known is asked."""
 import json

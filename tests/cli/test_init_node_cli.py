@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """guzheng init-node and init-chain: keys that stay, a description without secrets, the same shared
 files in whatever order, and configurations that name the others. The engine is not needed: its key
 files are written here."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """guzheng keygen: modes, formats that OpenSSL reads, vkeys, and that nothing is overwritten."""
 import base64
 import hashlib

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """No function of the program stands twice: of two with one name in two static libraries the linker
 takes one for both, without a word. libguzheng is core built once more, libnumbers and liblanes are
 parts of it: they are left out."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """guzheng verify as others script it: exit status, JSON, folders, sets, and what it says."""
 import base64
 import itertools

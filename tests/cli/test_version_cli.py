@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """guzheng version tells which processes run a program that was replaced; a signed release is taken
 by gpgv and apt, and an altered one by neither."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """guzheng witness as a process: starts, answers, ends; and what it refuses to start with."""
 import hashlib
 import json

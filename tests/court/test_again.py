@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A filer hands in again what the platform has lost: his last statuses, and the same lines. First
 receipts, days and case numbers come back; what nobody has signed waits for a clerk or judge. And
 what others say, or what no receipt covers, gives nothing."""

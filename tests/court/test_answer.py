@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What a defendant's signed papers say in his name: his answer, his address and his agent's
 authority. All people are invented."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Call-backs go to each filer by himself: one whose address takes connections and never answers
 keeps nobody else waiting, gets his own one after the other, and nothing is told twice."""
 import json

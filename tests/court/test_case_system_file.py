@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A suit's parties, elements and files reach the case system (sandbox/, either version) once and
 unchanged, and its decisions come back with their PDF, also where that system fails. The test moves
 stored times to let an hour pass."""

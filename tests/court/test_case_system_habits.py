@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Each suit, later filing and file reaches a case system with other vendors' habits once, and each
 suit gets its own number. What the platform cannot know goes to a person.
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What each side reads of a defendant's papers, and how they are numbered and forwarded. All
 people are invented."""
 import json

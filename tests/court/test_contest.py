@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A contested case at the court's desk. The clerk serves, enters papers and forwards them. The
 judge decides requests and makes findings, and his sums are compared with `guzheng calc claim` on
 the bank's own input. A second case is undefended, and shows the proposals, the award and

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The description of the courts' interface and the program: it is handed out; then
 Schemathesis (PyPI, skipped where it cannot be installed), each request signed: whatever it makes
 up, the platform answers as promised."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """By every way in, a court's paper must open, and a decision must be this case's final paper of
 its kind. The case system's way is in test_case_system_file.py, and the batch's in
 tests/web/test_sitting.py."""

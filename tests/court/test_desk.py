@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The acceptance desk and the courts' case system, another maker's in two versions (sandbox/):
 coded reasons all at once, a supplement, staff of another court, a case that goes on exactly once
 although the answer was lost, call-backs."""

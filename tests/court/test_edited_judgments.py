@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A judge edits the draft's DOCX, and the form follows the paper:
 `test_edited_judgments.py [LibreOffice]`. With the argument, LibreOffice makes the PDFs. All people
 are invented."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The gate: certificates and files of a bank's records, checked against the court's own copy of the
 chain, also while the bank is away; the report that both sides read."""
 from support.consortium import Checks

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A case's file list, its download and the clerk's confirmation, with a case system that takes no
 files. All people are invented."""
 import io

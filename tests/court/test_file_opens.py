@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A defendant gets a receipt only for a file that the judge can open."""
 import io
 import zipfile

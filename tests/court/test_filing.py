@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The courts' filing interface over a running platform: each line by itself, repeats, conflicts,
 all defects at once, a suit filed twice, files that resume, the receipt and its way onto the
 chain."""

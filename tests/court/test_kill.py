@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """kill -9 while filings come in: what was acknowledged is there, whole, and nothing is there twice;
 whatever was not answered is sent again as it was."""
 import http.client

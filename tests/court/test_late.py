@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A loan of half a year ago whose records are all fixed today goes from the bank to the courts'
 platform: list, certificates, status and report say so. The gate counts the records beneath a paper
 only if they are those that the paper cites. A contract that is too large goes as a smaller copy."""

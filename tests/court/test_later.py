@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """After the case number: later filings, what clerk and judge make of them, and what they enter
 that the case system does not bring."""
 import json

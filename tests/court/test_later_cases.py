@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Later filings go to the courts' case system (sandbox/, either version), each once, and its
 answers come back: by themselves, refused, doubled, out of order, for somebody or something unknown,
 or never."""

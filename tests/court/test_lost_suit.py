@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A suit that platform and filer have both lost has its case still. Filed anew, it would get a
 second number: a clerk is told first, and says which case it is. Where nothing was lost nobody is
 asked."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Databases of this morning are put back by mistake, and a minute later the right ones: the
 platform must not have deleted what only these know. What nobody has known for a month goes."""
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Defendants at the court's page, from entering to the judgment. All people are invented."""
 import base64
 import http.client

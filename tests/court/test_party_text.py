@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A defendant's papers say what he typed. All people are invented."""
 import re
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The steps before the hearing are due exactly while the docket lacks them, and uploaded notices
 reach only their own case. The case system gives only numbers. All people are invented."""
 import io

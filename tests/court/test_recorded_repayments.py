@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What the court makes of a loan's delivered records: an omitted repayment and a later one, from
 the clerk's comparison to the draft judgment. Deliveries do not disturb a batch of clean suits.
 Whatever a bank does to one repayment, the judge sees its amount or a warning; SEED varies this."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The court checks all records of a sued loan. The bank really leaves out, hides and replaces a
 repayment, with entries on the real log. Bad deliveries are refused whole, and only a judge reads
 the good ones."""

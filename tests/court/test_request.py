@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What a filer asks of a registered suit: a withdrawal waits for the judge's ruling, whichever of
 the two the judge names, and its filer hears of it."""
 

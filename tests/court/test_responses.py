@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The court takes the plaintiff's opinion on a forwarded exhibit and its reply to a challenge of
 jurisdiction without a ruling, and shows each beside the defendant's paper."""
 from support.consortium import Checks

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The platform comes back from a copy and takes over what others have: filers hear of whatever
 happens from then on, and receipts reach the chain again."""
 import time

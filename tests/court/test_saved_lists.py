@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The court's lists survive a restart without being built again, are ready before midnight, and
 still change with the date and with their suits."""
 import time

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The archive on a system with glibc 2.28 and none of our libraries: `test_archive.py BUILD
 PROCESSOR`; arm64 under emulation. Tried is all for which a C library or another reaches out to the
 system. Skipped (77) without micromamba, which fetches that glibc, or without user namespaces."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """All that `make test` builds compiles for arm64, and unit tests of the lowest layers hold under
 emulation: `test_arm64_build.py BUILD`, into BUILD-arm64. Minutes the first time. Skipped (77)
 where Debian's packages for arm64 cannot be had."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The README's commands on a Debian that has only git and make: `test_bare_debian.py RELEASE
 [STEP…]`, for a clone of the last commit. The steps go on to the package that is built there, this
 machine's archive, and the same system without Chromium. Each command is printed with its times.
@@ -118,7 +118,7 @@ def check_without_browser(system):
 
 
 def check_developer_tools(system):
-    system.run("make deps-test deps-lint")
+    system.run("make deps-test")
 
 
 STEPS = {"run": check_run, "test": check_test, "package": check_package, "archive": check_archive,

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What cannot be built or packed on this machine is refused at once, with cause and remedy."""
 import os
 import subprocess

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Runs the complete examples of docs/api, as they are printed, against a bank and its courts."""
 import json
 import subprocess

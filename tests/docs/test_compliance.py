@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Each requirement that docs/ops/compliance.md calls met names a test that exists."""
 import re
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The pages in docs/spec suffice: a verifier made from them agrees with the vectors."""
 
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The documentation holds together: links, anchors, pictures and cited paths resolve, the index
 leads to every page, and the English pages stay within their word budget."""
 import fnmatch

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What the manuals in docs/ops name exists: commands and their flags, settings, units, pages and
 their headings. The campaigns e2e/operate and e2e/production play the pages themselves."""
 import functools

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Checks docs/dev/success-labels.md against the sources: each label is used and has a test case in
 which it must not appear, no page has an unlisted green mark, and forbidden labels occur nowhere."""
 import ast

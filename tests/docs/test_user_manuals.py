@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The user manuals and the READMEs match the product: their pictures are exactly those that `make
 screenshots` takes, each name in bold occurs in the sources, and each help link has its heading. The
 READMEs' figures are those of the page on performance."""

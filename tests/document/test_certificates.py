@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Whose certificate carries a signature, and at what time: `test_certificates.py TOOL MAKER`."""
 import datetime
 import subprocess

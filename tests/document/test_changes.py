@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What was changed in a PDF after its signature: `test_changes.py TOOL`."""
 
 import os

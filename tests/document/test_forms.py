@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Certificate PDF and evidence package: what stands on the pages, what is attached, and that the
 verifier takes one certificate or none: `test_forms.py PROGRAM VECTORS`."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Pages of any text: rare characters, what could deceive, long values: `test_pages.py MAKER
 FONTS`."""
 import os

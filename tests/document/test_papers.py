@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Papers of a suit: text, boxes, pages, fonts, frames: `test_papers.py MAKER FONTS VECTORS`."""
 from __future__ import annotations
 

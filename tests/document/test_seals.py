@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Seals in the forms that Chinese products write, and what a signing service may answer:
 `test_seals.py TOOL`."""
 import subprocess

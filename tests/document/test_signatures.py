@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Electronic signatures of PDFs, made by openssl: `test_signatures.py TOOL`."""
 import subprocess
 import sys

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Time stamps of authorities made with openssl: `test_timestamps.py TOOL`."""
 import subprocess
 import sys

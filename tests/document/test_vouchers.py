@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Pages of 借据 and 还款明细: sums, order, what replaces what, many rows:
 `test_vouchers.py MAKER FONTS`."""
 import os

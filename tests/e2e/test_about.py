@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The public page across the end of a month, and the page for inspectors."""
 import json
 from datetime import date

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Staff accounts through the page API and the commands, at a bank and at the courts' platform. All
 people are invented. Each role of the branch has one person."""
 import io

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Two guarantors of one name are told apart in records, forms and papers, and a queued reminder to
 pay reaches only those who should still pay. The loans are those of test_disorder.py."""
 import json

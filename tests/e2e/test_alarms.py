@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The alarms of running processes: none on a quiet day; a cause is the same alarm in status, list,
 metrics and log, and ends after it; one that wants a note outlives kill -9, at a bank and a witness.
 With promtool installed, Prometheus's own tool reads the rules and the metrics."""

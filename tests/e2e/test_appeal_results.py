@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """One judgment is struck, corrected and appealed. Each result of the appeal comes from the appeal
 court, the case system or the bank's officer, is read on all sides, and is taken back for the next.
 Everything happens on one day. All people are invented."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Two defendants appeal, one in time and one late. The bank hears of it, the clerk sends the case
 up, and the higher court reads and decides it. All people are invented."""
 import io

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Ten windows send the same entry at once, and one is stored. The people are invented."""
 import tempfile
 from concurrent.futures import ThreadPoolExecutor

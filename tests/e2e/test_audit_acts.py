@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The audit log says what was done and to which contract or case, at the bank and at the court."""
 import csv
 import json

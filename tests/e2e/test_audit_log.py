@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The audit log at bank and court: a line for each action on each interface, the auditor's search
 and export, and changes to the stored log, which the comparison must find and name."""
 import csv

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The audit log reaches a log server through rsyslog, with the configuration of the role and the
 manual, also if rsyslog is killed or stopped while the log server is away."""
 import json

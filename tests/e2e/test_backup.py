@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank is backed up while callers push, is lost, and records again from its backup. What is not
 that backup is refused. It backs up by itself, also after a destruction; so do platform and witness.
 """

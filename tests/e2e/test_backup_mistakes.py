@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """An operator's mistakes with backups and the journal are refused or reported, and lose nothing."""
 import json
 import os

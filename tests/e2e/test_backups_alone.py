@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The backups of a bank alone do not stop silently: on a full disk, after a week, and without
 their disk. Nor is one called usable that one recovery key cannot restore."""
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What is stored decides whose balance a row is, on the page and in the command. All people are
 invented."""
 import base64

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The demonstration batch: same arguments same bytes, real check digits, rare characters survive
 GB 18030, spoilt rows are counted, events lie before the given time."""
 import subprocess

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """After thirty days the bank deletes the batch files that it has wholly accepted and the originals
 that it has stored. Nothing else goes, and a destruction lists what remains."""
 import re

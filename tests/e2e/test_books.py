@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank has one sheet of balances and no history. It lists its loans, writes to their borrowers,
 sues, and follows the suits through newer balances. All people are invented."""
 import io

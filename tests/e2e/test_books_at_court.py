@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Three loans have only the balances of 2026-03-15, and are sued on them. One goes on to a judgment
 and its enforcement. The bank's books of the other two change after filing. All people are
 invented."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The budgets of the public pages: every public route has one, and each holds against an invented
 customer, defendant or stranger who signs in again or changes his address."""
 import http.client

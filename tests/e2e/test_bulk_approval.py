@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """After the first settings, thirty ordinary imported loans of mixed kinds have no reminder, and one
 request approves all but the spot checks. Four others keep their real warnings. All people are
 invented."""

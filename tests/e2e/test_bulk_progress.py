@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The rows of 登记进展 for many suits, and their entries: for two hundred imported cases, and for
 suits that were filed online. Also the reviewer's word on a judgment. All people are invented."""
 from concurrent.futures import ThreadPoolExecutor

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank imports its existing cases: how sheets are read, who approves them, a crash, and an
 imported case beside the same case lived here. All people are invented."""
 import io

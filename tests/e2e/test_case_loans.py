@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Imported rows with one court and case number are one case: its money is divided among its loans,
 and one application covers them. All people are invented."""
 from datetime import date, datetime, time

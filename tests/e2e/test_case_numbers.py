@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """From approved suits to case numbers while bank, the courts' platform and their case system are
 killed at random, and the case system loses answers: nothing lost, nothing double, both sides equal.
 `make soak` files some fifty suits, else those of the demonstration. One is kept back, and followed

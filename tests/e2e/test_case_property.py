@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """One list has a case's property, and the application and the tab of all cases read it. All people
 are invented."""
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A case's timeline agrees with the sums and days that stand beside it. All people are invented."""
 from datetime import date
 from decimal import Decimal

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """An imported case says only what its sheet said. A case that fills every column of the template
 gets a twin for each column, which lacks it. A twin is refused, or its application for enforcement
 gains no fact, loses no reservation, and reserves what it asks for less. The people are invented."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Alarms on the consortium chain: a bank shows its node's, proofs that are moved away end theirs,
 and a chain that stands is called so although nobody submits anything. Prints how long each took."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Members that cheat, on a running chain. One proposes batches that are malformed, replayed,
 wrongly signed or of another chain, votes for anything, and claims another state; a member's key is
 stolen; bank and court together write another history of the same length. Nothing of it changes what

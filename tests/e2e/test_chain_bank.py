@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank on the consortium chain: batches through its node, certificates under a checkpoint that
 the members cosigned, receipts, reconciliation with every member; the node dies and comes back; a
 bank restored from an older backup notices that the chain is ahead."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """`make run LEDGER=chain`: suits are filed on four validators and get their case numbers."""
 import json
 import os

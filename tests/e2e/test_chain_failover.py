@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank that `init-bank --node` has set up goes on while its own node has stopped cosigning, has
 lost its engine or is dead, and it returns to that node afterwards."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Faults of the consortium chain: two of four away, an engine that stands still, one that dies at
 each of its own points of failure, one that halts and lives, a clock that is ten minutes off, a byte
 changed in a node's files and the repair from the others. Equal height is an equal head; nothing

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A running chain goes from the previous CometBFT to the pinned one, member by member and the bank
 last, as docs/ops/upgrade.md says. The chain publishes records at every stage.
 

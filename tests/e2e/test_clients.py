@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Each client is installed in an empty folder and run by the commands of its README, against a bank
 and a court behind nginx with mutual TLS, and against a server that answers badly.
 Arguments select languages."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Clocks that jump: a bank far from its courts takes nothing in, a court far from the others
 cosigns nothing, and what is published stays provable. Each goes on when its clock is right
 again."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Four organisations, each with a node and an unmodified CometBFT: submissions through every node,
 kill -9 of application, engine, both; one node off and back. Equal height means equal head; nothing
 acknowledged is lost or doubled. 4 rounds of kills, or 100 with GUZHENG_SOAK."""

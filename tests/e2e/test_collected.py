@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What becomes of what robots bring, for many loans: conflicts between the old systems (sandbox/)
 and the records come out as planted, no other loan is stopped, a person may decide about one, and
 all of it is on the chain. Robots in a browser are the matter of test_robot_suit.py."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What the commands of a running bank say and leave, rightly and wrongly used."""
 import json
 import os

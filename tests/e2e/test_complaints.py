@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The safeguards of complaints, claims and incidents hold at the last step, and late work keeps the
 green mark away. All people are invented."""
 from datetime import date, datetime

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Consents through a running bank: what needs one is refused without it, and only that is added
 when it has been given; a withdrawal is for what comes after it. What authenticates a person is
 refused and found nowhere afterwards."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Two copies of one bank. The one that has gone on is cosigned by the courts; the one that comes
 back appends nothing until a person has confirmed that the other is off. Neither a crash nor a move
 to another folder asks anybody."""

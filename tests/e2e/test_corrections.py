@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A correction counts everywhere: in the paper that the court has, in the lists and on the phone.
 A draft that records have overtaken is neither approved nor filed; of one that the court has, staff
 are told both values; a supplement brings what the court asked for."""

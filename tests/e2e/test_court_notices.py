@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank alone enters the court's notices: fees with their sums, case numbers that are doubted, and
 a delivery whose papers find their cases. All people are invented."""
 from concurrent.futures import ThreadPoolExecutor

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """One suit of a sub-branch goes to another court, and each tier gives a case number. All people are
 invented."""
 from datetime import date

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A loan's whole credit file goes from a ZIP to the package for the court, which is checked page by
 page. Poppler reads the PDFs. SHOTS=FOLDER keeps the package. All people are invented."""
 import io

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The customers of a pushed loan, an imported loan and an imported case each complain, are warned
 of a leak, and go through the exit. All people are invented."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The entries of an ordinary day work on imported cases, and the list of cases follows them. All
 people are invented."""
 from datetime import date

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Every file of the bank and of a court, with one flipped bit and cut in half: the process refuses
 to start and says why, or runs and hands out nothing but valid certificates. No crash, and with the
 file as it was everything is there again."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank and a platform that begin on PostgreSQL: what check-config says of address, password and
 server, and that each command works there or tells why it cannot."""
 import json

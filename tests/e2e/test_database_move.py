@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank and the courts' platform move to PostgreSQL and back, with a suit filed before, between
 and after. Neither starts on the wrong side, and a move that is refused or killed does no harm."""
 import contextlib

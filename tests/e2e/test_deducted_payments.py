@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Which payments a judgment has deducted, through the bank's pages. Each loan owes 100,000 of
 principal and 30,000 of penalty interest on 31 August, and is judged on 12 October. All people are
 invented."""

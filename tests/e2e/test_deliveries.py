@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank delivers a sued loan's records to a real court: after the receipt, after a repayment, each
 week and on a hearing's day, through an outage and a restore of either side, until the judgment.
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """From the batch file to verified certificates of a running consortium; then each artefact is
 altered in turn: certificate, original and policy as in test_tamper, and every file of the log and
 of a mirror. Then `make run`, from nothing and again: four loans are in default, what happened to

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The generated gateway under a real nginx, the units' dependencies, and the package's scripts."""
 import http.client
 import os

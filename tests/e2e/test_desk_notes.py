@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """An officer keeps his own columns, reminders and payments up to date. All people are invented."""
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date

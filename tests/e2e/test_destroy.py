@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A loan is destroyed by order of two operators: nothing of it can be read any more, the others are
 whole, and what was handed out before stays valid. Refused: one signature, a hold, a retention that
 runs. The bank stands still; test_destroy_running.py has one that runs."""

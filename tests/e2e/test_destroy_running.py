@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Loans are destroyed while the bank takes in others: nothing of those is lost, the destroyed are
 closed from then on, and a kill -9 at any instant leaves one untouched or wholly destroyed."""
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Keys in a simulated SDF device: setting up, moving an installation into it, each way in which
 it fails, destruction and restoring. With the argument `suits`, a suit is filed across failures."""
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Logins to a simulated SDF device that fail, are slow, or are not needed. No run of retries,
 restarts and processes gives a wrong password more often than it may."""
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Staff sign in with the password of a directory (slapd), at a bank and at the courts' platform.
 All people are invented."""
 import json

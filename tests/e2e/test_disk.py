@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A disk that fills up and a disk that turns read-only, under the bank and under a court: a clear
 error, everything acknowledged before is intact, and after repair the work goes on. Small file
 systems in memory; skipped where they may not be mounted."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Bank, court and customer give one account of a loan, in whatever order its news arrives.
 
 Lives of loans (disorder_lives.py) run through the HTTP interfaces of bank and court

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A guarantor without a domicile in the mainland has 30 days. Court, bank and phone give the same
 days, although the clerk enters the domicile late and corrects it. All people are invented."""
 import json

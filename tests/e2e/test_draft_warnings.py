@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What drafting tells the reviewer, and how the papers explain their figures: monthly interest, a
 period that differs from the plan, a flat-rate plan, a credit line's term, a contract's file that is
 another's, and what the court would refuse. All people are invented."""

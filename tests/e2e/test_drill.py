@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """`guzheng drill` with the shortest scenario: a missed target fails it, its report reaches a bank,
 what cannot be played is refused, and no process stays. The shipped drills are in test_drills.py."""
 import json

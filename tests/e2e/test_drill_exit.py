@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """`guzheng exit --rehearse` on one loan with a guarantor. With all servers off, both packages are
 opened in a browser, beside altered copies. Then the invented bank is started again, for the phone's
 download, for an export by a named operator, and for one with a damaged original."""

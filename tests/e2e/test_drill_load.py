@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """`guzheng drill run load` at a tiny size. Whether its times meet their targets depends on the
 machine, and is not asked here."""
 import sqlite3

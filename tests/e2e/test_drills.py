@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The four shipped drills, each as an operator runs it; and drills that must fail. Their times are
 printed. Whether these meet their targets depends on the machine, and is not asked here."""
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """100,000.00 run until 2026-09-08, and interest is unpaid since October. The complaint of 03-19
 declares the loan due, and is served on 04-02. From then on every sum must equal that of a twin loan
 whose notice arrived on 04-02. All people are invented."""

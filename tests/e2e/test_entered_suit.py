@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A suit that was not drafted here, on a loan known only from a ledger: its page, officer, debt,
 records, letters and motions, from the entered filing to the last yuan."""
 import http.client

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A customer whose originals exceed the phone's evidence package can still get each of them on the
 phone. All people are invented."""
 from support.bank.case_commands import run_with_stdin

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Each fee that a bank has paid is borne, owed, refunded or due: from the judgment's form to the
 debt, the refunds and the application. All people are invented."""
 from datetime import date

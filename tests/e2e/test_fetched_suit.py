@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """An imported loan has no scans and no note number, and its sheet says that the guarantee stands in
 the loan contract. A robot fetches the contract and the identity cards from a ledger on Element UI,
 and the suit is approved without an upload. All people are invented."""

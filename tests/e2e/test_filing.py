@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Approved suits go to a court that forgets answers, drops requests and is busy, from a bank that
 is killed meanwhile: each is there once, as it was approved. What needs a person becomes a task."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Records are found by each thing that people know of them, and by nothing else."""
 import json
 import time

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank starts alone and hands in a suit, and nothing calls its own key a court. Then one court
 joins, and every record, suit and certificate is kept. With the argument `chain`, the log goes on to
 become a consortium chain."""

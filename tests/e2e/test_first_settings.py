@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """From an installation without loans or a settings file to a drafted complaint, on the settings
 page alone. The contracts name no lender and no contract text, and were signed at the counter."""
 import json

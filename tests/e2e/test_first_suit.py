@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """From nothing to a first case number by commands alone, each organisation behind a real nginx
 that runs the file which --join wrote for it. Only the folders of certificates and logs, and the
 address of the ports with TLS, are changed in that file."""

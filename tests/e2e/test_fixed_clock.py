@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A script, its files and the programs that it starts share the clock of with_clock.py."""
 import os
 import subprocess
@@ -24,7 +24,7 @@ def output(*command, **variables):
 
 def main():
     check_time("the script", time.time())
-    check_time("Node", output(output(ROOT / "tools/node.sh") + "/node", "-p", "Date.now() / 1000"))
+    check_time("Node", output("node", "-p", "Date.now() / 1000"))
     check_time("libfaketime counts from it",
                output("date", "+%s", LD_PRELOAD=WITH_FAKETIME, FAKETIME="+1d"), DAY_S)
     with tempfile.NamedTemporaryFile() as file:

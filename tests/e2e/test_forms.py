@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Certificates for people from a running bank: the PDF and the evidence package beside each, and
 guzheng verify on all three forms."""
 import subprocess

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Loans are sued on their books, from filing to the enforcement application. The judge finds
 another balance, deducts repayments in his own words or in the draft, or grants the claim.
 with_released_side.py runs this with an earlier release on one side. All people are invented."""

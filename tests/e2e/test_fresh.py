@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A portfolio with every habit is listed, drafted, approved and filed while repayments arrive: no
 paper has a figure that the records do not give on its day, and what comes too late for that is a
 task. GUZHENG_SOAK=1: 2,000 loans; or their number as an argument."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Robots on ledgers built from real front-end libraries: test_front_ends.py LIBRARY [short].
 A recording on one loan collects twelve without an edit, a failed request is never taken for a
 table, and a value whose two labels disagree is marked. `short` only collects two loans."""

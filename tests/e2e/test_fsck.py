@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """guzheng fsck --config of a bank: clean after a day's work; a byte changed in a database, in a
 vault, or a file that is missing is found, and the record named."""
 import random

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The members decide about one another on a running chain: a submitter is frozen, suspended, an
 organisation is removed by three votes and loses its own, and the chain goes on. What fails is
 recorded too."""

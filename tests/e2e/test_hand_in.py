@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A suit that staff take to court themselves is at court like one that went online, in the version
 that they handed in. If GUZHENG_PREVIOUS names a release that knows no such filings, the script also
 runs that release on the same database."""

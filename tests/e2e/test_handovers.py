@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Suits change hands at a bank, and its staff file is checked against the known sub-branches. All
 people are invented."""
 import io

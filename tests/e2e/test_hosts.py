@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Four members on four hosts (network namespaces), faults from a seed while two organisations keep
 submitting: kill -9 of node, engine, both; a host's clock ten minutes off, for both; the network cut
 one from three, two from two, in one direction; packets lost, packets late. In the end all four have

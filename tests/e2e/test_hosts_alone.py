@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """docs/ops/start.md on hosts of their own. A bank is installed on one, and used from a second. The
 first is destroyed, and a third is restored from one download and one recovery key."""
 import ctypes

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The watched folder: files with their mark are taken, also when the bank is killed at random
 instants; each row is there once, each file is moved with its result, and the same rows a year later
 add nothing."""

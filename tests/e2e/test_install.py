@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """guzheng-demo outside of a checkout, in a fresh root folder that has what the Debian package
 depends on and no more: `test_install.py package`, from that package; `test_install.py git`, by
 `make install` in a clone that was made from a git address. An ordinary user gets case numbers.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The court joins two suits that were drafted here, so that they share a fee and a freeze. All
 people are invented."""
 from datetime import date, timedelta

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A judgment that grants the claim does not change the contract's calculation. The seeded loans are
 sued in every way of drafting: on the records or the books, with one note or three, and due by
 maturity, by a notice or by the complaint. Each is repaid in part, and may be repriced. Its debt

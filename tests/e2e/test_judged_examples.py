@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Worked examples of a judged debt, from the sheet to the sum on the case's page. Loan A runs until
 the complaint is served, B has three due notes, and C is paid 先本后息. D is the manual's example.
 The people are invented."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank whose two master keys lie on different file systems, so that a rename between their
 folders would fail: moving the key, backup, destruction, interrupted replacement and recovery."""
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """kill -9 of the bank and of witnesses at random instants under load: no acknowledged record is
 lost or doubled, and the files of all four pass fsck afterwards. 10 rounds, or 200 with
 GUZHENG_SOAK. On PostgreSQL its server dies too, in every third round."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The import judges a row with what is already known: the stored loan, the cells that are merged
 into the row, a person's choice and staff's edits. All people are invented."""
 import io

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A loan that next month's file lacks may have been settled. All people are invented."""
 import json
 from datetime import date

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """An original that is larger than the memory that the bank may take for it: into the vault by a
 batch file and by the push API, and out again beside its certificate. 2 GB with GUZHENG_SOAK=1."""
 import hashlib

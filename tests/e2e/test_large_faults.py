@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What may happen while a large original is taken in: the bank is killed, its disk fills up,
 somebody writes the file. Nothing is half done, nothing is left behind, and the same file again is
 recorded once."""

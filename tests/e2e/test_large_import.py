@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """One file may hold a whole bank. All people are invented."""
 import tempfile
 from pathlib import Path

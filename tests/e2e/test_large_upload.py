@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The bank's memory stays flat while staff upload a large original on the page of batch files. The
 bank has no other work, because the recognition of one scan takes more memory than the limit."""
 import http.client

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The courts' case system is silent for seven weeks, and then tells everything: of one suit in its
 order, of another backwards and each step twice. The bank counts the same last days for both, from
 the steps' own days. A third suit still waits for its hearing, which was moved."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Each verdict on a later balance reaches the preview, the debt, the drafts and the tasks: for an
 imported loan, a pushed one and an imported case. All people are invented."""
 from datetime import date

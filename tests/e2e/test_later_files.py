@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Next month's file adds to what the first one brought, and destroys nothing. All people are
 invented."""
 import json

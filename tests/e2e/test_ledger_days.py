@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What follows from the days that a ledger lacks: a judgment's effect, a freeze's end, the day of
 filing, and the time after its last sheet. All people are invented."""
 import re

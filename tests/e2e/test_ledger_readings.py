@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What a robot reads in the ledger is compared with an imported loan, and never changes its debt.
 The test plays the robot, without a browser. All people are invented."""
 import time

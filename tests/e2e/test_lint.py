@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """tools/lint.py reports a new file of each language by name and line, and leaves an exempt one
 alone unless it is a header that lacks an #include. Skipped (77) where its tools are not to be
 had."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank imports loans that it has not yet sued: from a workbook under its own headings and a ZIP
 of scans to a drafted complaint, and then again with corrections. All people are invented."""
 import base64

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A court's whole host goes back to an older state, without a journal and without `submitted`. The
 log then holds receipts in the court's name that neither its platform nor its witness knows. The
 steps are those of docs/ops/backup-restore.md."""

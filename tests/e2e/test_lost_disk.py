@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A disk is lost under load (kill -9, the folder deleted): from the backup, the journal and a
 keeper's key everything that was acknowledged is there again, and a destroyed loan is not. With
 GUZHENG_SOAK 50,000 rows and 6,000 pushes come first."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Mail servers that offer several ways to sign in or answer slowly, and chat services that are
 busy, as `guzheng try-message` meets them."""
 import asyncio

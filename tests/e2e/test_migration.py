@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """From a bank's own log to the consortium chain: the log ends under a checkpoint of all courts, the
 four members import what was signed and go on from its root; the bank goes on with its numbers; old
 certificates stay valid by the policy history, new ones are too. One court stays behind."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A model bank (model_bank_books.py) exports its loans and cases each month, and every second month
 only as one short sheet (model_bank_exports.py). Its books are late and count interest in four ways.
 Staff enter some of the payments, and draft and hand in suits. Four rules must hold in every month.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank's pair, a court platform and the chain's nodes are monitored: the platform sends messages
 about its alarms, and every query of the Grafana dashboard gets data from a real Prometheus."""
 import itertools

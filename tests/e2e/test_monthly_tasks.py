@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Which notes a monthly file must have, and what a later balance asks of an imported case that is
 still pending. All people are invented."""
 from support.bank.lacking_bank import (DECEMBER, NOVEMBER, OCTOBER, REFUSAL, TODAY, LackingBank,

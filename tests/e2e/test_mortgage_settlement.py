@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The suit of support/suits/mortgage_suit.py ends in a settlement that is silent on the flat."""
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Follows the suit of support/suits/mortgage_suit.py through what the clerk, the judge, the officer
 and both borrowers see. The judge seals his draft unchanged."""
 import json

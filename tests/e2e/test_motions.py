@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A motion's way from its draft to the court's word, through the pages' routes, the courts'
 platform and their case system: first where papers are stamped by hand, then without seals."""
 import io

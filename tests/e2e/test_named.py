@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Large submissions, which blocks only name: a member that was away gets them from the others, so
 does one that nobody could give them to; where no member reaches another's node they stand in the
 blocks themselves; and all four killed at once have what was named."""

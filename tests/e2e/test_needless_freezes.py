@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """When a freeze is to be lifted and not renewed, and what its rows call it. All people are
 invented."""
 from datetime import date

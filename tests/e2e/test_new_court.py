@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A witnessed log with one witness admits a court with a platform, and then lets its first witness
 go, by the steps that change keys. Every member must agree, and every record stays proved."""
 import json

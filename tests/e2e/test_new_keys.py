@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The bank's submission key is stolen and used; the log goes on under new keys, also a court's.
 The stolen key signs nothing more, what was certified keeps its time, and it can be done again."""
 import json

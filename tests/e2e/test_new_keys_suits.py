@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Keys of bank and platform, their master keys too, are replaced between two filings. The platform
 goes on with its database, and takes suits whose evidence was certified under the policy before."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """On a running chain keys change, then a member, and then every node is lost and restored. No
 retired key returns, and the bank's certificates keep their times. e2e/production does the same
 with the playbooks."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Five night files of a core banking system become a suit without a converter: GBK, |@| between
 cells, keys of several columns, a time in two columns, days without a time and padded rates. The
 mappings are those that `init-mapping` drafts. The people and the loan are invented."""

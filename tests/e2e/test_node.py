@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Check 8: what a node's own copy says of a certificate's entry."""
 import json
 import shutil

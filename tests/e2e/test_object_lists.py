@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A platform on object stores that list in another way than Amazon's, or slowly. The store is a
 mock, since none that can be installed has these traits."""
 import http.server

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank moves its originals into an object store, lives with it through refusals, a backup, a
 trial restore, a sweep and a destruction, and takes them back; a platform does so too. With the
 argument `seaweed` the store checks signatures."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Callers push originals while the bank is killed, and its object store is killed or frozen; then
 the commands that move them are killed. Whatever was acknowledged comes back byte for byte.
 A store that fails under a draft leaves no finding against the evidence."""

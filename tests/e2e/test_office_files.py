@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Files as an office has them enter an import and reach the package for the court: a copier's PDF,
 Word files, heavy photographs, and a credit file's further evidence. Poppler reads the PDFs.
 SHOTS=FOLDER keeps one package's evidence. All people are invented."""

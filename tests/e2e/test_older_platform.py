@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank learns from the court's rules what the platform understands. It warns the operator and the
 reviewer of an older platform, and stops by itself after the upgrade."""
 import json

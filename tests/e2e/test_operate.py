@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The manuals in docs/ops, as the package has them, played on empty hosts: every command of their
 `console` blocks as it is written, with the exit status and the lines that the page promises.
 `Person` does what a page asks of a person in words, and nothing else happens on the hosts.

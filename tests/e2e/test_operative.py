@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The operative part goes from the judge to the bank and the defendants: of a judgment that the
 case system reports, and of a 调解书 that follows a repayment plan. All people are invented."""
 import json

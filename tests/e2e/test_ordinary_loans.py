@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Thirty overdue loans of the kinds that a bank brings go from their records to their case numbers.
 Each has a repayment method and some traits. A trait says what stops the first draft, what staff do
 about it, and what the papers must and must not say. All people are invented."""

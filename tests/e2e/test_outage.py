@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """One PostgreSQL server is killed under pushes and filings, and started again: bank and platform
 say so meanwhile, and go on by themselves. With `cuts` it is killed in the middle of single jobs,
 lacks its standby, is set back, and is away at a start."""

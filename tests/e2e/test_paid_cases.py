@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Cases that an earlier release had as paid stay paid after an upgrade, with the figures that it
 reported, until they get a new payment or reversal. Their debts follow the loan prime rate, and a
 correction of that rate stands for any change in the calculation. All people are invented.

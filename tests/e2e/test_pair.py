@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Active and standby: handover, takeover and fencing. A standby that must not take over has a lease
 time of an hour, so a slow machine changes nothing."""
 import json

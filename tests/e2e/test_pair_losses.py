@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank's pair and a platform's pair lose the journal's disk, the shared folder, the machines, the
 database, and everything. They come back by the commands in docs/ops/backup-restore.md."""
 import fcntl

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """After any edits of its parties, a loan's phones, letters, papers and pages agree with a model:
 for a pushed loan with a drafted suit, an imported loan with an entered one, and an imported case.
 --seed chooses other edits, and --rounds more loans. All people are invented."""

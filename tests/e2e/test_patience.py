@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A command waits for the bank as long as that gets on, however slowly, and gives up where it does
 not."""
 import os

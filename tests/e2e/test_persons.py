@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A loan's persons and securities, from the records to the court: co-borrowers and heirs, parties
 who are not sued, securities that nothing describes, joint owners, and a contract that conflicts
 with an imported case. All people are invented."""

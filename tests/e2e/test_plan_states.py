@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A plan's state follows from the days on which money was paid, whenever its records arrive. Each
 loan stands at 100,625.98 on 12 January 2026, and gets a plan of three instalments on that day."""
 from decimal import Decimal

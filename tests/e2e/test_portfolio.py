@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The demonstration portfolio: the same arguments give the same bytes; numbers are right and of a
 region that does not exist; money adds up to the fen; a bank takes every row, and every certificate
 of it is valid, together as a set."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank on PostgreSQL is backed up, loses its disk and the server's under load, and comes back
 with all that it has acknowledged. Until the journal is whole, its status does not say so."""
 from support.consortium import Consortium, run

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank on PostgreSQL loses its machine, its server, and both, by kill -9 under load, and comes
 back each time from one and the same backup: past a destruction and past a promoted standby. Damaged
 WAL is told. The courts' platform comes back too."""

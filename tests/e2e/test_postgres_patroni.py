@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Backup and journal beside Patroni: the receiver follows a failover, then the bank and all three
 database hosts are lost, and new ones go on from the restored data folder."""
 import shutil

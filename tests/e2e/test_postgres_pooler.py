@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank works behind a real PgBouncer with its default settings. Many readers leave room for
 commands, and a session that the pooler keeps after its client is gone blocks no writes for long."""
 import contextlib

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank whose PostgreSQL is behind proxies that fail or stall, a pooler, or hosts that refuse."""
 import json
 import os

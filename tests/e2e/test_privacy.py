@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Agreements, consents and requests about personal data through the pages of staff and the phone,
 with invented loans. The clock is put forward to let a consent expire and to destroy a loan."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """tools/demo/postgres.py: a cluster below a closed folder lets no other user in, logs no values,
 ends with its starter and keeps its rows."""
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The production form, installed from the package by the playbooks, as docs/ops/production.md says.
 Usage: test_production.py singles|pairs [SCENE ...]. A scene is a function of SCENES; the named
 ones, or else all, follow the installation.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Customers have a listener of their own. It and the defendants' listener stand behind a real nginx
 that runs what `guzheng gateway` prints, directly and behind a balancer's PROXY protocol.
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Receipts of a running bank: kept, late, not due, omitted. The omission is a real one: the record
 is taken and its receipt handed out, then the bank loses its database, and the promised time
 passes."""

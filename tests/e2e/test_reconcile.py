@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Reconciliation of a running bank: nothing differs; then each side is changed in turn behind the
 others' backs, and the difference is found, named with both values, and gone again after repair."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A recovery key counts as kept only once its holder has given it back on a later day. Then a
 downloaded backup and that key restore the bank, after its folder is gone. The same holds for a bank
 from init-bank, and a bank without backups is told so."""

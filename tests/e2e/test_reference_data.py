@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Holidays and LPR quotes are added to a running bank and platform, on 20 December 2027.
 The days of 2028, the quotes and all people are invented."""
 import hashlib

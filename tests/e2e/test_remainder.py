@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Of 400,000.00 a court awards the 80,000.00 that are due. They are paid, the rest falls overdue,
 and a second suit claims it. All people are invented."""
 from datetime import date

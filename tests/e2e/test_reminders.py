@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Messages about last days, through a real mail server and a webhook: the trial, what is refused,
 and three starts of a bank in which two guarantors' periods run out."""
 import re

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Files of a member's node are damaged, or altered together with their sums, and others give them
 again: entries, what the members have decided, checkpoints, the last block. A peer that lies gets
 nothing into the files: altered bytes, an entry of another place, a shorter chain, another history

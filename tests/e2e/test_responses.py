@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The bank gives its opinion on forwarded exhibits and replies to a challenge of jurisdiction: on
 paper while the platform does not announce that it takes them, and online afterwards."""
 import json

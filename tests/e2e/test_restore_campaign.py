@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Bank and courts' platform come back from copies of a day and of ten minutes, each alone and both
 together, killed in the middle of filing and ruling. Afterwards both agree, what one side had is
 there again, and no suit has two case numbers. One round; each side and age with GUZHENG_SOAK."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A restored node that starts before its bank waits for it, and still notices a stolen key."""
 import json
 import shutil

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank comes back from a copy, and later its court does: each takes over what the other has. No
 suit is lost, none is filed twice, no number is given out again, and what somebody else has filed
 with the bank's key is not taken for its own."""

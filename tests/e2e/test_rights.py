@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Rights end while suits are drafted and approved: each step asks the list of last days on its own
 day, and a person may sue all the same."""
 import time

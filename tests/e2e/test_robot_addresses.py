@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Robots before small sites that are not localhost: frames of other addresses and what must not get
 into them, certificates of the bank's own authority, and pages that change under a question.
 `make soak` adds kept tokens, slow files by plain HTTP and what never comes; test_robot_habits.py

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A later application on a court's site, in Chromium: it is there once although the answer is lost.
 `make soak` tries both layouts, each kind, one that the site does not take, a site that takes one
 twice, and the flow that reads what became of them."""

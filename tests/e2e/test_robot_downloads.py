@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A newcomer downloads every file of a loan from an archive: with the manual's flow as it is
 printed, and with a recorded one. A file or a page that fails stops the run, with its cause."""
 import json

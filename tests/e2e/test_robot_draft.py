@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A robot stops half way through a court's forms, and the suit is drafted anew. The task that takes
 its place goes on with the draft that it has left, and the court gets the suit as it is now."""
 

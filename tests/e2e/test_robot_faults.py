@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Robots before old systems that fail (sandbox/README.md, Behaviours), in real Chromium: each flow
 brings the right values or stops with its reason, a picture and the step; never a wrong value, never
 those of another loan, never a second filing. What sites say for a while, lines that break and the

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What a bank sees of robots that cannot work now: a task waits with the reason, and is done later.
 Then what courts decide on their site: 审核不通过 and 不予立案 arrive at the suit, with the clerk's
 words, as a task for people."""

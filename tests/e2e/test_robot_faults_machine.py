@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What happens to a robot's own machine: its browser is killed or hangs, its disk is full. Each run
 ends soon with the reason, and nothing of it is left running; the next one does the work."""
 

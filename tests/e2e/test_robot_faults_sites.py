@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Sites that are busy, closed or in maintenance, pop-ups that go and lines that break: the robot
 tries again, or stops with the reason that the site gives; where only time helps it says to come
 later, which `guzheng robot` then does (test_robot_faults_bank.py)."""

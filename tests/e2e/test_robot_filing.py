@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Approved suits are filed on a court's site that only has pages, by two robots that are killed
 with their browsers at random instants, while the site forgets, hangs, fails and signs people out.
 Each is there once, and its status comes back; what a clerk asks for is handed in behind it. This

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A court's site as sites really are: with old scripts, in GBK, with lists that fill each other,
 and with a draft that a robot has left there. GUZHENG_SOAK=1: the other layout and habits too.
 Numbers as arguments choose among the cases."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The flows that are shipped, before old systems with the habits of real sites, all at once: in a
 portal's frame, by a name that is not localhost, with a picture that never comes, in two languages,
 with scripts of their own, slow exports and a token that is kept. `make soak` adds style sheets and

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A robot notices a request whenever a page sends it: long after the click, if the page is slow to
 draw, in a new window before the robot has got there, or from a timer. A wait for news holds
 nothing up."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The five flows in layouts of other vendors, which they were not written for: other names, orders,
 dates, units and ways. Every value is compared with what the old systems hold.
 `LAYOUTS=5,6,7` tries others. Then sandbox layout 3, whose words the dictionary lacks: a clerk

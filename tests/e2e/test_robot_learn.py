@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A clerk teaches the ledger of a vendor whose words the dictionary lacks (sandbox layout 3) by
 choosing among suggestions alone; before and afterwards a robot says what it does not find.
 test_robot_layouts.py does the same with all systems."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Two suits went to a court's site by robot, and so do their motions, from the draft to the court's
 word: a withdrawal whose answer is lost, one that is refused, an appeal that ends the last day and
 brings it back when it is refused. LAYOUT=2 is a site that takes no appeal."""

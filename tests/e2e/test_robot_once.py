@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What a robot hands in once leaves its browser once: also where the server takes it and breaks off
 a connection that it had kept, in whatever window the form stands. And where a court's site has a
 suit twice all the same, or does not show whether it has, a person is told."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Pages whose own scripts have replaced Map, JSON or Array.from: what a person does there in a
 frame is recorded, and a robot follows it. The system stands in a portal of another address.
 An argument names another library, such as Prototype.js."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What a person does once in an old system becomes a flow that a robot follows, unedited, for
 another loan, and that brings what the bank's own flow does: the ledger with its codes, each
 customer with masked values, the download of the archive, a suit with several defendants up to its

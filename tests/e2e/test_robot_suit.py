@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """From overdue contract numbers to reviewed suits: robots read the bank's old systems (sandbox/),
 and what they bring takes the place of all that staff were asked before. Each conflict that the
 systems hold comes out as planted, and no other loan is stopped. Layouts may be named; `make soak`

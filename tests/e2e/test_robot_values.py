@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Small pages on which a robot could bring a wrong value with status 0, or lock its account."""
 
 import http.server

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Pushes, batches and pages wait for few round trips to PostgreSQL.
 
 With the argument `court`, it checks all of the court's pages. Otherwise it checks the court's

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Next month's ledger outdates an approved application for enforcement only where it brings news.
 All people are invented."""
 from support.bank.ledger_bank import JUDGED, PENDING, LedgerBank, case

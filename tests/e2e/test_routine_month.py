@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A month's routine rows come on demand. The reviewer and the writer take over the submitter's
 results for them, but only while nothing that they rest on has changed. All people are invented."""
 import json

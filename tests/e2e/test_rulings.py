@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Rulings and attendance, from the court's desk to the bank, the phone and /party: a small claim's
 challenge, a struck ruling, a transfer on appeal, a hearing, and a withdrawal. All are invented."""
 from support.case_system_events import report_case_event

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """`make cluster`: four organisations from nothing with one command, until Ctrl-C; again with what
 they had."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The bank's safeguards hold against its own staff: an incident's stop, the masking of further
 columns, and the marks on the compliance page. All people are invented."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Sends the same wrong input through a page's route and through its command, for every act that
 has both. Both must refuse it for the same reason, and store nothing. The modules same_checks_*.py
 yield the rows, and prepare what each needs. All people are invented."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Scanned papers that a robot brings: one that agrees with its loan becomes a record by itself, the
 others wait for staff, who correct, confirm or put aside. The bank has the kinds that released
 versions have left. Skipped where the models are not installed (tools/install-recognition.sh)."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """From nothing to a cosigned record and its verified certificate, by init-bank, init-court and
 init-chain --witnessed. What is wrong is refused with its remedy, and changes nothing."""
 import json

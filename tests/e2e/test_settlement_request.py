@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A request for a 调解书, from the bank's form through the defendants' replies and the judge's
 action to the instalments on all sides. Another comes on paper from a court whose platform takes no
 plans. All people are invented."""

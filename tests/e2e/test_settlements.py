@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Settlements through the pages of the bank, the phone and the court, with invented loans. One loan
 is settled before its suit is filed, one with a discount, and one at court after the defendant has
 answered. The clock is then put forward to let an offer lapse and a plan break, and one loan is

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A gap in a sheet refuses no row, and stops only what depends on it. All people are invented."""
 import re
 import tempfile

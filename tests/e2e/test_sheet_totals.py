@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A sheet checks itself by its own total, and a person confirms its debt as a sum in yuan. Each
 sheet has other headings, because choices are remembered for the same ones. All people are invented.
 """

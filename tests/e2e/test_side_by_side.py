@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A newer program migrates the database under a running older one, which goes on and can be started
 again, until a still later step drops something."""
 import subprocess

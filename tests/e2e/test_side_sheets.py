@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The sheets of freezes and defendants enter beside a ledger, in any order. All people are
 invented."""
 import io

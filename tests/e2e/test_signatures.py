@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Signed contracts through the bank: the result of each stands in its certificate, also where
 nobody signed; and what changes when a root is trusted."""
 

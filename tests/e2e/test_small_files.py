@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The bank uploads a suit's small files in one request. Behind a gateway that refuses this endpoint
 it uploads them one by one, and the suit is filed all the same."""
 from collections import Counter

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A court's node joins a running chain by a snapshot of the others, and follows; then it was off,
 has lost its engine's blocks, and catches up the same way over what it has."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Spoils each request of a robot's run in turn, in each way, on a ledger built from a real
 front-end library. The robot must give the whole truth or stop."""
 import argparse

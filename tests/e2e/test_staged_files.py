@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """No file is stored while the database's writer is held. A gateway holds each PUT to the object
 store until another write to the same database has succeeded. All people are invented."""
 import base64

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank and a platform under load, on the three hosts of deploy/postgres: the primary's host is
 killed, the next one goes silent, a standby is lost, then both, and the primary is changed by plan.
 Nothing acknowledged is lost or doubled, and no process of ours is started again."""

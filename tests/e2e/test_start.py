@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """guzheng start: a bank alone from an empty folder. Its refusals and interruptions, its first
 accounts, the steps on 待办事项, and a restore with nothing but a download and one recovery key."""
 import hashlib

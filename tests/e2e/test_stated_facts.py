@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The import asks once for what a sheet does not say, and an earlier release's drafts that say it
 nevertheless are outdated. All people are invented.
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What is said while courts are away: one, then two, then all three of them, until they are back.
 A person, a script that watches and the comparison are told the same, within seconds."""
 import subprocess

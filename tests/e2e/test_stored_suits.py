@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A corrected rule reaches the suits that an earlier release has stored, without any new record.
 
 That release drafted three loans of 200,000.00 with `--decide balance=记录无误`, although their

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What somebody who is not signed in can cost a bank or a court: threads, the database's writer,
 locked accounts and lines of the audit log. The bank's staff and customers share one port."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Tries every cause of a hold against every way by which a suit leaves the bank. A cause or way
 that suit_gate.h lists and the tables below lack fails the test. All people are invented."""
 import re

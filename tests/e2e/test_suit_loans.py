@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Loans as a portfolio brings them, from the records to the suit: forty drawdowns, a name that few
 fonts have, text that looks like markup, a shop without a name of its own, a borrower who also gave
 the security, one who never repaid anything, a name and an amount that were corrected, a contract

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The suits of a year, each from its default to its money, before a bank, the courts' platform and
 a case system whose clocks are set to each day that is played.
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """From overdue loans to suits that two persons have seen: `guzheng case` on a running bank. The
 papers agree with the calculation and with the rules that guzheng papers and calc apply by
 themselves; who may not, cannot; evidence that was altered stops a suit."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A running bank tallies its loans in default until the court decides, and nobody else can.
 tests/app/loan/test_loan_tally.c checks the schedule day by day."""
 from datetime import datetime, timedelta

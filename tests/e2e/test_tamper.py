@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A published certificate with its original and policy: each part is altered in turn, and every
 alteration must be caught by the check of docs/spec/format.md that is meant for it."""
 import tempfile

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A verdict holds when the next file repeats, completes or undoes its balance, and when files come
 in the wrong order. All people are invented."""
 from datetime import date

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """An authority for time outside of the consortium: what it stamps is on certificates. Where its
 stamps cannot be taken, the log tells it once, and the status as long as it lasts."""
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank whose master keys a PKCS#11 token protects (SoftHSM plays it): it works as with files, no
 master key lies in a file, and a wrong PIN or a missing token is refused with a reason. Skipped (77)
 without SoftHSM."""

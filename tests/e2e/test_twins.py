@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A paper says only what somebody said. Each loan that has every input gets a twin for each input,
 which lacks it. A twin passes if it is refused, stops, or puts a new question to the reviewer.
 Otherwise its papers may lose facts, but gain none, and lose no limit or reservation.

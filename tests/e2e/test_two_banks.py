@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Two copies of a bank, in two halves of a network, write two histories, and the courts cosign
 neither again. The way back is gone three times from that state: as a witnessed log with the copy
 that has the last head of a quorum, with the other copy, and as a consortium chain. Each time every

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A sheet without a total, whose interest could count twice, is confirmed by typing one loan's
 debt. Sheets of loans, cases and balances are tried in the forms in which people save them. All
 people are invented."""

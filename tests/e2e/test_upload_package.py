@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank without a court's platform: the screening foresees a missing identity card, and the
 package for filing by hand agrees page by page with its evidence list. Poppler reads the PDFs."""
 import base64

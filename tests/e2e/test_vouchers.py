@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """借据 and 还款明细 of a loan with a plan, a corrected repayment and one that is not fixed yet; in
 full and masked."""
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank watches over its own work through three starts: its indicators, messages about alarms
 through a real mail server and a webhook, also from a damaged database and a disk that takes
 nothing, and the daily reports that it makes up."""

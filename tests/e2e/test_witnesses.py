@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Courts that are slow or dead: publishing waits for the quorum and for nobody else. And an
 afternoon without any submission changes nothing."""
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A year of loans, each with its own habits, before a bank, its courts, their platform and a case
 system whose clocks are set to each day that is played: `test_year.py [--loans N] [--step DAYS]`.
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Runs another test with the originals of bank and platform in an S3 store:
 `with_object_store.py SCRIPT [ARGUMENT…]`."""
 import runpy

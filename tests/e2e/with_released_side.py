@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Runs a script with the bank or the courts' platform of the oldest supported release:
 `with_released_side.py bank|court SCRIPT`. The release's guzheng_for_tests is built once from the
 clone's history, unless GUZHENG_RELEASED names it. That program also makes the configuration.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """libguzheng as others meet it: installed, found by pkg-config, linked shared and static, in
 C and C++; the example gives every published result. `test_example.py BUILD VECTORS SANITIZE`."""
 import json
@@ -85,7 +85,7 @@ def headers(folder, environment):
     shutil.copy(folder / "use.c", folder / "use.cpp")
     libs = must("pkg-config", "--libs", "guzheng", env=environment).split()
     strict = ["-Wall", "-Wextra", "-pedantic", "-Werror"]
-    for compiler, std, source in [("cc", "c11", "use.c"), ("cc", "c2x", "use.c"),
+    for compiler, std, source in [("cc", "c11", "use.c"), ("cc", "c23", "use.c"),
                                   ("c++", "c++11", "use.cpp"), ("c++", "c++17", "use.cpp")]:
         if shutil.which(compiler) is None:
             print(f"skip {compiler} is not installed")

@@ -19,7 +19,7 @@ received_sources = files('fuzz_received.c', '../../src/api/evidence/received_bod
   '../../src/api/multipart.c', '../../src/api/media_type.c')
 
 seeds = custom_target('fuzz_seeds', output: 'seeds.txt', capture: true, build_by_default: true,
-  command: [find_program('seeds.py'), meson.current_build_dir() / 'seeds'],
+  command: [python, files('seeds.py'), meson.current_build_dir() / 'seeds'],
   env: {'PYTHONPATH': meson.project_source_root() / 'tests'})
 objects = []
 units = []

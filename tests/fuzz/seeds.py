@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Seeds for the fuzz targets from the vectors: `seeds.py FOLDER` writes FOLDER/<target>/…"""
 import base64
 import hashlib

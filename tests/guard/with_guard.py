@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Runs a script, and fails if AddressSanitizer reports anything in any process that it starts:
 `with_guard.py SCRIPT [ARGUMENT…]`. A script may never notice that a server has died."""
 import os

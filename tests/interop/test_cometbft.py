@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The engine that `make cometbft` installs is the pinned one, and a second call builds nothing;
 where a program of another version lies in its place, that is not taken for it."""
 import gzip

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """`guzheng witness` cosigns a log that is not ours: Tessera's, by Tessera's own client, with mirror
 none. Nothing is published as long as the witness does not know the log's key."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Tessera's fsck, unmodified, reads our log over HTTP: every entry bundle, every tile whole and
 partial, and the root. It finds a changed byte."""
 import subprocess

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Our log is cosigned by torchwood's litewitness, unmodified, and its cosignature makes the quorum:
 refused as long as the witness does not know the log, published after that, also after a restart of
 either side. torchwood's library accepts the proofs that come of it."""

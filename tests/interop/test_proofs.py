@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The proofs of the published certificates of suite intl, judged by torchwood's library: it accepts
 what we accept and refuses what we refuse, but for the rules that are stricter here, listed below.
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """PDFs that pyHanko signed are found valid, and changed where it finds that they were:
 `test_pyhanko.py TOOL OUT`. Skipped (77) where it is not to be had."""
 import subprocess

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """veraPDF finds our pages to be PDF/A-3b, and one that is spoiled not: `test_verapdf.py VECTORS`.
 Skipped (77) where Java, Maven or its packages are not to be had."""
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Claims made from a seed, for two calculations to agree on: `random_claims.py SEED [COUNT]`.
 
 One in ten is spoilt, so mostly refused; the rest are valid. Days and amounts cluster where rules

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The claim of an overdue loan, calculated a second time: day by day, as section 4 of the page on
 the calculation tells it, so that the program in C has somebody to agree with.
 

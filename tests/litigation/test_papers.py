@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """guzheng papers: every row of every example, each rule that stops a paper and that it leaves
 others alone, refusals that say what to do, and suits that are rare."""
 import json

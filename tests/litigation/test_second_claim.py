@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The program and the second calculation give the same answers to random claims, to the last step:
 `test_second_claim.py CLAIM_LINES [FIRST_SEED]`. 500 claims, or 10,000 with GUZHENG_SOAK.
 

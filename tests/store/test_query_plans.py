@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """No statement of the program reads all records to find a few: each one in the built program is
 planned by SQLite on the databases of a bank and of the courts. A connection has room to keep
 all of them prepared."""

@@ -1,11 +1,9 @@
 """Skips a test that needs Chromium on a system that has none, such as Ubuntu."""
-import os
-import subprocess
+import shutil
 import sys
 from pathlib import Path
 
-from support.clock import MACHINE_CLOCK
-from support.consortium import ROOT, SKIPPED
+from support.consortium import SKIPPED
 
 PROGRAMS = ["/usr/bin/chromium", "/usr/bin/chromedriver", "/usr/bin/chromium-headless-shell"]
 
@@ -19,6 +17,4 @@ def need_browser():
 def node_for_browser():
     """Returns the path of the Node that runs the scripts which drive Chromium."""
     need_browser()
-    # Under libfaketime a shell's subshell removes the semaphore that the next command needs.
-    return subprocess.check_output([ROOT / "tools/node.sh"], text=True,
-                                   env=os.environ | MACHINE_CLOCK).strip() + "/node"
+    return shutil.which("node")

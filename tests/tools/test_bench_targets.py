@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """`make bench` ends with the targets that were missed."""
 import subprocess
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """On a system without apt, tools/install-deps.sh lists exactly what is missing. The system is this
 one, with a PATH that lacks apt and dpkg."""
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Every test file is known to the build, and no script imports another test:
 `test_registered.py BUILD`."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """For web/tests/desk/seal.test.js: a bank with the sandbox's signing service, and a sub-branch
 whose court has only a site. SIGUSR1 starts the bank anew, with its configuration as it is then.
 

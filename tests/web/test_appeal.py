@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A suit that the bank has filed goes up to the appeal court in Chromium. All people are invented.
 """
 from types import SimpleNamespace

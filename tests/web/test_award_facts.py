@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The facts that feed the award go from a bank's records to the draft judgment: as sentences while
 the platform does not announce their elements, and as data afterwards. In Chromium, the judge then
 answers what a case leaves open. All people are invented."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Monthly files show money that nobody has entered. The report has the fall of the books' principal
 for pushed loans, imported loans and old cases, and the case offers the payment's entry. The browser
 then exports a list with more headings than a sheet has columns. The people are invented."""

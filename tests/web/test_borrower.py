@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """An invented shop owner's year on the phone. He keeps a payment slip in March, stops paying, is
 sued in October and hands the slip in. web/tests/year/borrower.js plays his part in Chromium;
 this script sets the clocks, and plays staff, guarantor and the server of the bank's app."""

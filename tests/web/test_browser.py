@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The WebAssembly package in headless Chromium: every vector gives its result.
 
 Skipped (77) without clang, wasm-ld or Chromium.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Ten imported cases go through 登记进展 from their freezes to a resumed enforcement, and a
 reviewer confirms judgments in one sitting, in a browser that counts the inputs. All people are
 invented."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The report, receipts, certificates and case file of a suit, at bank, court and defendant. All
 people are invented. With SHOTS, the papers are kept in that folder."""
 import base64

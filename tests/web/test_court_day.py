@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Search, batches and the supervisors' page, over the API and in Chromium. All people are
 invented."""
 import json

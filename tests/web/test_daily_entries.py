@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """An officer's morning on imported cases, in a browser that counts his inputs. All people are
 invented."""
 from types import SimpleNamespace

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """An officer drops a court's deliveries on the table of 登记进展, and pays the fees. All people are
 invented."""
 from datetime import date

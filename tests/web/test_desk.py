@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """One script of web/tests/desk in a real Chromium, over a bank and a courts' platform of its own,
 with the loans in default of make_overdue.py and no suit yet: `test_desk.py NAME [OPTION OF NODE…]`.
 

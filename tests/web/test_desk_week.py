@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A week of an officer and a reviewer on imported cases, in a browser. All people are invented."""
 from datetime import date
 from types import SimpleNamespace

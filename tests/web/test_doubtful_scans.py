@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """An officer drops loans' folders on the import page, and assigns the scans whose names do not tell
 what they are."""
 import tempfile

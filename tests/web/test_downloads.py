@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Lists for Excel, a suit's ZIP and its complaint for Word, with invented people. With the argument
 `LibreOffice`, that program opens the files instead."""
 import hashlib

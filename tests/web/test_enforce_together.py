@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Thirty imported cases get their applications for enforcement together, and three judgments are
 entered one after another, in a browser that counts the inputs. All people are invented."""
 import itertools

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The home page with fifty freezes that have no end day, and the report's setting, in a browser.
 All people are invented."""
 from datetime import date, timedelta

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The first hour of a bank alone, in a browser: from an empty folder and one sheet of balances,
 with firms, guarantors and mortgages, to thirty filed suits and an enforcement application, with no
 edited file and no restart.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Parties from outside the mainland at the court's desk: when staff are asked for a domicile, and
 how unusual names are found. All people are invented."""
 import os

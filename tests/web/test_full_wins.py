@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The officer adopts a judgment for the whole claim on the page 批量采用判项. The suit is that of
 support/suits/mortgage_suit.py."""
 from datetime import timedelta

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What a judgment orders beside its sums reaches the officer, the enforcement application, the
 phone and /party: first as data, then as 另有判项, which stops the sum until a balance is
 confirmed. All people are invented."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Loans from a sheet are judged as claimed, or settled. An officer enters each decision in a
 browser and drafts the enforcement application. SHOTS keeps the applications. The people are
 invented."""

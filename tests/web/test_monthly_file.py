@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A second month's file has a row of each verdict, and is reconciled in a browser. A long ledger
 shows its progress, and its routine rows on demand. All people are invented."""
 import tempfile

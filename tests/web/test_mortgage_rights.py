@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Follows the suit of support/suits/mortgage_suit.py from its filing to the enforcement
 application. The judge words the order on the flat himself, and A's judgment is published."""
 import re

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A bank's ledger without a balance day, rates or kinds of guarantee is imported whole in a
 browser, and next month's after it. All people are invented."""
 import csv

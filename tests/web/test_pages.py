@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The pages in a real Chromium, over the demonstration as `make run` starts it: each script of
 web/tests, one after the other.
 

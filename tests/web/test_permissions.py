@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The permission table under `people: named`, at a bank and a court with invented people: every
 route as every role, scopes, reveals, exports, commands, and marker values for personal data.
 web/tests/desk/permissions.test.js plays the same in a browser, unless API_ONLY is set."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Thirty imported suits with 38 defendants go from their arrival to a booked hearing in Chromium.
 The case system gives only their numbers. A further suit claims more than its corrected balance. All
 people are invented."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A complaint, a compensation, an incident and the exit, each from start to end in Chromium, with
 the demonstration's invented loans. The bank is restarted across the National Day holiday of 2026.
 Refusals, access, alarms and the timer are checked through the API in between."""

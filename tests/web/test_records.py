@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Clerk, judge and defendant read the check of a loan's records in Chromium, and the judge adopts a
 later repayment. All people are invented."""
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Accounting pays court fees in a batch and watches refunds, and the head reads the reports.
 e2e/suit_year checks the figures of whole cases. API_ONLY=1 leaves out the browser."""
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """An officer confirms a sheet's debt as a sum in a browser, and its own total finds interest that
 would count twice. Without a total he types the debt. A replaced file keeps his answers.
 All people are invented."""

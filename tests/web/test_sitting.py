@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Undefended cases go from their hearing to the bank and to their effect in Chromium:
 `test_sitting.py [CASES]`. CASES is a multiple of 5. With 50, LibreOffice makes the PDFs. All people
 are invented."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Ten secured cases go from their preservation to the proceeds of an auction, in a browser that
 counts the inputs. The suits and their judgments are entered without it. All people are invented."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Thirty suits of a bank alone, from 登记已提交 to their enforcement numbers, in a browser that
 counts the inputs. Two borrowers have one name. All people are invented."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The WebAssembly package: the same bytes from two builds in two places, then every vector in Node.
 
 Skipped (77) without clang, wasm-ld or Node 18.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Papers open and files are saved in the web view of an app, which has no PDF viewer and whose
 downloader has no cookie. web/tests/web_view.js plays the browser. All people are invented."""
 import io

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The consortium chain of four organisations on loopback, until Ctrl-C: `make cluster` calls it.
 
 `run.py FOLDER [--suite gm|intl] [--base-port P]` makes the folder at its first start and keeps

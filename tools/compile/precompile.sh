@@ -15,5 +15,5 @@ END
 # gcc leaves precompiled headers out of an object's dependencies, and ccache does not see OUT.h.gch.
 # The digest stands for them, so that neither Ninja nor ccache keeps an outdated object.
 digest=$("$@" -E -P -dD "$header" | sha256sum)
-echo "_Static_assert(1, \"${digest%% *}\");" >"$digest_header"
+echo "static_assert(1, \"${digest%% *}\");" >"$digest_header"
 "$@" -MD -MQ "$out" -MF "$out.d" -x c-header "$header" -o "$out.gch"

@@ -16,7 +16,7 @@ export const download = async (page, button) => {
 export const savedRows = async (page, nth = 0) => {
   const file = await download(page, page.getByText('导出 Excel').nth(nth))
   const [, , names, ...rows] = JSON.parse(
-    execFileSync('/usr/bin/python3', ['-c', READ_SHEET, await file.path()]),
+    execFileSync('python3', ['-c', READ_SHEET, await file.path()]),
   )
   return rows.map((row) => Object.fromEntries(names.map((name, i) => [name, row[i]])))
 }

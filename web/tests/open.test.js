@@ -201,7 +201,7 @@ const alter = (gzcert) => {
   return JSON.stringify(certificate)
 }
 
-const python = (script, ...args) => execFileSync('/usr/bin/python3', ['-c', script, ...args])
+const python = (script, ...args) => execFileSync('python3', ['-c', script, ...args])
 
 test('other forms, and files that were spoiled, too', async () => {
   const [cert, contract] = [vector('gm-001.gzcert'), vector('gm-contract-0.pdf')]

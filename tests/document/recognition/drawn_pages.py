@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Draws papers as they are really set, has the program read them, and lists what it missed. The
 right answers are generated: they are what the pages were drawn from. The same seed gives the same
 pages, and those that are in the folder already are not drawn again."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Papers as they are really set, through the program and its networks: a few pages, and with
 GUZHENG_SOAK=1 every layout in every look. Skipped where the models are not installed."""
 import os

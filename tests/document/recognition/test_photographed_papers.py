@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Faults that photographs of real papers bring, on drawn ones: a last row of one stroke, a damaged
 title, and papers that only resemble a licence or a bank slip. Skipped without the models."""
 import json

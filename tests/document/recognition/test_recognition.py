@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Papers of every kind through the program and its networks: clean, photographed, turned. And files
 that nobody should open. Skipped where the models are not installed (tools/install-recognition.sh).
 """

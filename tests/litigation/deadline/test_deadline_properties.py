@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """What holds for the last days of every loan, tried with lives that are mixed from the events of
 the vectors. A failure names its seed; a third argument is the first seed to try."""
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """guzheng calc deadlines: the vectors, what it refuses, and questions at its limits."""
 import json
 import subprocess

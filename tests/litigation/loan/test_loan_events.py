@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Ordinary events in a bank that once gave a wrong claim without a word, each worked by hand.
 Unless said otherwise 100,000 are lent at 3.6 %, which is 10.00 a day and 15.00 once overdue, with
 interest on the 21st; the day is 22 December 2026."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Claims made of records against an account that is kept day by day (tools/demo/interest.py): loans
 that are paid late, in part, early, with plans made anew, called in, or settled come to the same fen
 and the same first day of default."""

@@ -25,7 +25,7 @@ after(() => closeBrowser(browser))
 const output = (program, ...words) => execFileSync(program, words, { encoding: 'utf8' }).trim()
 const codeOf = (secret, ahead = 0) =>
   output(
-    '/usr/bin/python3',
+    'python3',
     '-c',
     'from support.named_accounts import totp; ' +
       `print(totp('${secret}', ${Date.now() / 1000 + ahead}))`,

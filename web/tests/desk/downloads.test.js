@@ -215,7 +215,7 @@ test('the chosen suits are saved as one ZIP, and a refused one is named', async 
   const read = `import sys, zipfile
 saved = zipfile.ZipFile(sys.argv[1])
 print(sum(saved.read(f)[:4] == b"%PDF" for f in saved.infolist() if "01_起诉状" in f.filename))`
-  assert.equal(+execFileSync('/usr/bin/python3', ['-c', read, await saved.path()]), 3)
+  assert.equal(+execFileSync('python3', ['-c', read, await saved.path()]), 3)
   await yu.getByText('已下载 3 件，1 件未下载').waitFor()
   await yu
     .getByRole('alert')

@@ -101,7 +101,7 @@ test('an export is requested, approved with a code, downloaded and verified', as
   // The guarantor's certificate needs no original.
   const second =
     'import sys, zipfile; z = zipfile.ZipFile(sys.argv[1]); print(z.read(z.filelist[1]).hex())'
-  const hex = execFileSync('/usr/bin/python3', ['-c', second, await file.path()]).toString()
+  const hex = execFileSync('python3', ['-c', second, await file.path()]).toString()
   await page.goto(`${BANK}/verify`)
   await page
     .locator('input[type=file]')

@@ -60,7 +60,7 @@ const printPapers = (papers) => {
 from support.court.judgment_pdfs import text_to_pdf
 for path, text in json.load(sys.stdin): pathlib.Path(path).write_bytes(text_to_pdf(text))`
   const cwd = fileURLToPath(new URL('../../../tests', import.meta.url))
-  execFileSync('/usr/bin/python3', ['-c', script], { cwd, input: JSON.stringify(files) })
+  execFileSync('python3', ['-c', script], { cwd, input: JSON.stringify(files) })
   return files.map(([path]) => path)
 }
 const paper = (title, number) => `云汀市青棠区人民法院\n${title}\n${number}\n本院已登记立案。`

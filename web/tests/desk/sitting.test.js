@@ -61,7 +61,7 @@ const download = async (count, what) => {
 const seal = (zip, way) => {
   const folder = `${FOLDER}/${way}`
   const cwd = fileURLToPath(new URL('../../../tests', import.meta.url))
-  execFileSync('/usr/bin/python3', ['-m', 'support.court.judgment_pdfs', zip, folder, way], { cwd })
+  execFileSync('python3', ['-m', 'support.court.judgment_pdfs', zip, folder, way], { cwd })
   return readdirSync(folder)
     .filter((name) => name.endsWith('.pdf'))
     .map((name) => `${folder}/${name}`)
