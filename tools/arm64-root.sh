@@ -6,12 +6,12 @@ set -euo pipefail
 root=$(realpath -m "${1:?usage: $0 ROOT}")
 triple=aarch64-linux-gnu
 
-for program in $triple-gcc qemu-aarch64 apt-get; do
+for program in clang-22 $triple-ld qemu-aarch64 apt-get; do
     command -v "$program" >/dev/null && continue
     echo "$program is missing: on Debian 12, \`make deps-test\` installs it." >&2
     exit 77
 done
-wanted=$("$(dirname "$0")/install-deps.sh" libraries)
+wanted=$("$(dirname "$0")/install-deps.sh" libraries; echo libgcc-12-dev)
 [ -f "$root/arm64.ini" ] && [ "$wanted" = "$(cat "$root/wanted")" ] && exit 0
 
 apt=$(mktemp -d)
@@ -50,12 +50,14 @@ find "$root" -type l -lname '/*' -print0 | while read -rd '' link; do
 done
 
 echo "$wanted" >"$root/wanted"
+# Debian 12's cross compiler lacks C23, so clang compiles.
+cache=$(! command -v ccache >/dev/null || echo "'ccache', ")
 cat >"$root/arm64.ini" <<END
 [binaries]
-c = [$(! command -v ccache >/dev/null || echo "'ccache', ")'$triple-gcc', '--sysroot=$root']
+c = [$cache'clang-22', '--target=$triple', '--sysroot=$root']
 ar = '$triple-ar'
 strip = '$triple-strip'
-pkgconfig = 'pkg-config'
+pkg-config = 'pkg-config'
 exe_wrapper = ['qemu-aarch64', '-L', '$root']
 
 [properties]

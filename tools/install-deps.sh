@@ -44,7 +44,8 @@ campaigns="$postgres python3-etcd patroni etcd-server
            libreoffice-calc-nogui libreoffice-writer-nogui"
 soak="$campaigns firefox-esr"
 fuzz="libclang-rt-22-dev"
-[ "$(uname -m)" != x86_64 ] || test="$test gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user"
+arm64="binutils-aarch64-linux-gnu libc6-dev-arm64-cross libgcc-12-dev-arm64-cross qemu-user"
+[ "$(uname -m)" != x86_64 ] || test="$test $arm64"
 
 case "${1:-run}" in
     run) wanted=$run ;;

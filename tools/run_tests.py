@@ -65,7 +65,7 @@ def choose_tests(build: Path, wanted: set[str]) -> tuple[list[str], list[str]]:
         (alone if "alone" in labels else together).append(test["name"])
     if unknown:
         sys.exit(f"no such test or suite: {', '.join(sorted(unknown))}. "
-                 f"`meson test -C {build} --list` names them.")
+                 f"`build/python/bin/meson test -C {build} --list` names them.")
     return together, alone
 
 
@@ -103,7 +103,7 @@ def read_result(line: str) -> Result:
     test = json.loads(line)
     output = test.get("stdout", "") + "\n" + test.get("stderr", "")
     used = PROCESSOR.search(output)
-    return Result(test["name"].rpartition(" ")[2], test["result"], test["duration"],
+    return Result(test["name"].rpartition(":")[2], test["result"], test["duration"],
                   float(used[1]) + float(used[2]) if used else 0, PROCESSOR.sub("", output))
 
 

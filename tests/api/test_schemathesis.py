@@ -9,12 +9,12 @@ import sys
 from support.callers import SignedPort
 from support.consortium import SKIPPED, Checks, Consortium
 from support.evidence_client import Api, contract, open_api, repayment, wait_published
-from support.schemathesis_tool import EXAMPLES, LEFT_OUT, RUN_S, install
+from support.schemathesis_tool import EXAMPLES, LEFT_OUT, RUN_S
 
 
-def passes(program, chain, port, examples, **environment):
+def passes(chain, port, examples, **environment):
     done = subprocess.run(
-        [program, "run", f"http://127.0.0.1:{port}/openapi.json", "--seed", "1",
+        ["schemathesis", "run", f"http://127.0.0.1:{port}/openapi.json", "--seed", "1",
          "--max-examples", str(examples), "--exclude-checks", LEFT_OUT, "--no-color",
          "--suppress-health-check", "all"],
         capture_output=True, text=True, timeout=RUN_S, cwd=chain.folder,
@@ -24,9 +24,6 @@ def passes(program, chain, port, examples, **environment):
 
 
 def main():
-    program = install()
-    if program is None:
-        sys.exit(SKIPPED)
     check = Checks()
     with Consortium() as chain:
         calls = SignedPort(chain)
@@ -35,11 +32,11 @@ def main():
         record = api.post(repayment("S1"))[2]
         wait_published(api, record["id"])
         check("every answer keeps to the description",
-              passes(program, chain, chain.api_port, EXAMPLES,
+              passes(chain, chain.api_port, EXAMPLES,
                      SCHEMATHESIS_HOOKS="support.schemathesis_hooks"))
         caller = calls.admit("core.bank")
         check("so does every answer of the signed port",
-              passes(program, chain, calls.port, int(EXAMPLES) // 3,
+              passes(chain, calls.port, int(EXAMPLES) // 3,
                      SCHEMATHESIS_HOOKS="support.schemathesis_signing",
                      SIGNING_KEY=str(caller.key_file), SIGNING_BASE=calls.url))
         made, refused = map(int, re.findall(r"\d+", calls.item(caller.name)["facts"][-1]["says"]))

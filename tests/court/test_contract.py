@@ -8,7 +8,7 @@ import subprocess
 from support import schemas
 from support.consortium import Checks
 from support.court.court_client import BASE, PDF, CourtPlatform, build_filing
-from support.schemathesis_tool import EXAMPLES, LEFT_OUT, RUN_S, install
+from support.schemathesis_tool import EXAMPLES, LEFT_OUT, RUN_S
 
 DOCUMENT = schemas.api("filing").document
 
@@ -30,10 +30,10 @@ def about(filer):
     check("the description's example is read", answer[0] == 200 and len(answer[2]["results"]) == 2)
 
 
-def made_up(chain, program):
+def made_up(chain):
     key = chain.folder / "ccb.sd.pem"
     done = subprocess.run(
-        [program, "run", f"http://127.0.0.1:{chain.court_port}/openapi.json", "--seed", "1",
+        ["schemathesis", "run", f"http://127.0.0.1:{chain.court_port}/openapi.json", "--seed", "1",
          "--max-examples", EXAMPLES, "--exclude-checks", f"{LEFT_OUT},{NOT_WHOLE}",
          "--no-color", "--suppress-health-check", "all"],
         capture_output=True, text=True, timeout=RUN_S, cwd=chain.folder, check=False,
@@ -44,13 +44,11 @@ def made_up(chain, program):
 
 
 def main():
-    program = install()
     with CourtPlatform() as chain:
         chain.start_all()
         filer = chain.start_platform()
         about(filer)
-        if program is not None:
-            made_up(chain, program)
+        made_up(chain)
         filer = chain.filing_client()
         filer.put(PDF)
         check("the platform still takes suits",

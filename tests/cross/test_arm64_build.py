@@ -22,7 +22,7 @@ def main():
         sys.exit(built.returncode)
     meson = ["meson", "test", "-C", build, "--no-rebuild"]
     listed = subprocess.run([*meson, "--list"], check=True, text=True, capture_output=True).stdout
-    names = [line.split()[-1] for line in listed.splitlines() if RUN.match(line.split()[-1])]
+    names = [name for line in listed.splitlines() if RUN.match(name := line.rpartition(":")[2])]
     assert "core/crypto/hash" in names, listed
     sys.exit(subprocess.run([*meson, "--print-errorlogs", "--timeout-multiplier", "5", *names],
                             check=False).returncode)

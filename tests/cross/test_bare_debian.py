@@ -1,65 +1,49 @@
 #!/usr/bin/env python3
-"""The README's commands on a Debian that has only git and make: `test_bare_debian.py RELEASE
-[STEP…]`, for a clone of the last commit. The steps go on to the package that is built there, this
-machine's archive, and the same system without Chromium. Each command is printed with its times.
+"""What we ship runs on a Debian that has no compiler: `test_bare_debian.py RELEASE STEP…`. The steps
+install this machine's package or its archive, and start a bank from it.
 
 BARE_DEBIAN=FOLDER keeps the system in that folder, so that a later run can repeat single steps.
 Skipped (77) without root or debootstrap."""
 import os
-import resource
 import shutil
 import subprocess
 import sys
 import tempfile
-import time
 from pathlib import Path
 
 from support.consortium import ROOT, SKIPPED, Checks, free_ports
 from support.install.debian_chroot import why_chroot_cannot_run
 from support.install.debian_hosts import bootstrap_debian
-from support.install.debian_package import BUILD
+from support.install.debian_package import BUILD, make_package
 
-# The system shares this machine's network, and so needs its way to the registries.
+# The system shares this machine's network, and so needs its way to Debian's packages.
 NETWORK_FILES = ["etc/resolv.conf", "etc/hosts"]
-AUTHORITIES = "usr/local/share/ca-certificates"
-NETWORK_SETTINGS = ["http_proxy", "https_proxy", "no_proxy", "HF_ENDPOINT", "PIP_INDEX_URL",
-                    "PIP_CERT", "NODE_EXTRA_CA_CERTS", "npm_config_registry", "GOPROXY"]
+NETWORK_SETTINGS = ["http_proxy", "https_proxy", "no_proxy"]
 # The mounts and processes end with the command. The root is itself a mount, as on a real machine.
 ENTER = """mount --bind "$0" "$0" && cd "$0" && mount -t proc proc proc && mount --rbind /dev dev &&
 mount -t tmpfs tmpfs dev/shm && mount --rbind /sys sys && pivot_root . . && umount -l . &&
-cd /root/guzheng && bash -ec "$1"
+cd /root && bash -ec "$1"
 """
-NO_CHROMIUM = "Package: chromium*\nPin: version *\nPin-Priority: -1\n"
-LEFT_OUT = "The robots and the browser tests are left out"
-
-
-def processor_seconds():
-    used = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return used.ru_utime + used.ru_stime
+# The command ends with the namespace, once the staff's sign-in page has been served.
+START = """{program} start --folder $(mktemp -d)/bank --bank 云汀农村商业银行股份有限公司 --port {port} &
+curl --fail --compressed --retry 60 --retry-delay 1 --retry-connrefused http://127.0.0.1:{port}/"""
 
 
 class BareDebian:
     def __init__(self, release, path):
         self.path, self.check = path, Checks()
-        self.clone = path / "root/guzheng"
         if not path.exists():
-            bootstrap_debian(release, path, "git", "make", "ca-certificates")
+            bootstrap_debian(release, path, "curl")
         for name in NETWORK_FILES:
             shutil.copy(f"/{name}", path / name)
-        shutil.copytree(f"/{AUTHORITIES}", path / AUTHORITIES, dirs_exist_ok=True)
         # As in a container, installing a package starts no service.
         (path / "usr/sbin/policy-rc.d").write_text("#!/bin/sh\nexit 101\n")
         (path / "usr/sbin/policy-rc.d").chmod(0o755)
-        for command in (["init", "-q", self.clone],
-                        ["-C", self.clone, "fetch", "-q", "--depth=1", ROOT, "HEAD"],
-                        ["-C", self.clone, "checkout", "-q", "FETCH_HEAD"]):
-            subprocess.run(["git", *command], check=True)
-        self.run("update-ca-certificates")
+        self.run("! command -v cc && ! command -v node")
 
-    def run(self, command, expected_status=0):
+    def run(self, command):
         """Checks the command's exit status, and returns its output."""
         settings = {name: os.environ[name] for name in NETWORK_SETTINGS if name in os.environ}
-        started, used = time.monotonic(), processor_seconds()
         with open(self.path / "root/output.txt", "w+", errors="replace") as output:
             status = subprocess.call(
                 ["unshare", "--mount", "--pid", "--fork", "--kill-child", "sh", "-c", ENTER,
@@ -68,26 +52,19 @@ class BareDebian:
                      "DEBIAN_FRONTEND": "noninteractive", **settings})
             output.seek(0)
             said = output.read()
-        self.check(f"{command}: {time.monotonic() - started:.0f} s, "
-                   f"{processor_seconds() - used:.0f} s of processor time",
-                   status == expected_status, said[-20000:])
+        self.check(command, status == 0, said[-20000:])
         return said
 
-
-def check_run(system):
-    said = system.run(f"make run ONCE=1 BASE_PORT={free_ports(30)} FOLDER=$(mktemp -d)/demo")
-    system.check("nothing is left out", "left out" not in said and "skipped" not in said, said)
-
-
-def check_test(system):
-    said = system.run("make test")
-    print(said[said.rfind("Building took"):])
-    system.check("no test is skipped", said.endswith(" 0 skipped\n"))
+    def check_bank_starts(self, program):
+        said = self.run(START.format(program=program, port=free_ports(30)))
+        self.check("the bank serves its pages", "<!doctype html>" in said.lower(), said)
 
 
 def check_package(system):
-    system.run("rm -f build/*.deb && make package")
-    system.run("apt-get install -y --no-install-recommends ./build/guzheng_*.deb")
+    package = make_package(Path(tempfile.mkdtemp(dir=system.path / "tmp")))
+    system.run("apt-get update && apt-get install -y --no-install-recommends "
+               f"/{package.relative_to(system.path)}")
+    system.check_bank_starts("guzheng")
     system.run(f"cd $(mktemp -d) && guzheng-demo --once --loans 1 --port {free_ports(30)}")
     system.run("guzheng engine version")
     system.run("apt-get purge -y guzheng")
@@ -98,31 +75,10 @@ def check_archive(system):
     subprocess.run([ROOT / "tools/archive-for.sh", os.uname().machine, BUILD, folder], check=True,
                    env=os.environ | {"GZIP_LEVEL": "1"})
     system.run(f"cd /tmp/{folder.name} && tar -xf *.tar.gz && guzheng-*/install.sh")
-    # The archive has no demonstration, whose libfaketime needs the system's C library.
-    system.run("GUZHENG=/opt/guzheng/bin/guzheng PYTHONPATH=tests tests/e2e/test_tamper.py")
+    system.check_bank_starts("/opt/guzheng/bin/guzheng")
 
 
-def check_without_browser(system):
-    """As on Ubuntu, apt offers no Chromium, while another package is still to be installed."""
-    pin = system.path / "etc/apt/preferences.d/no-chromium"
-    pin.write_text(NO_CHROMIUM)
-    system.run("apt-get purge -y 'chromium*' libnss3-tools")
-    said = system.run(f"make run ONCE=1 LOANS=1 BASE_PORT={free_ports(30)} "
-                      "FOLDER=$(mktemp -d)/demo")
-    system.check("it installs the rest, and says what it leaves out",
-                 "Installing 1 Debian" in said and LEFT_OUT in said, said)
-    said = system.run("make deps-first && tools/run_tests.py build web/roles base/money")
-    system.check("a browser test is skipped, with its reason",
-                 "web/roles: skipped: Chromium" in said and "Installing" not in said, said)
-    pin.unlink()
-
-
-def check_developer_tools(system):
-    system.run("make deps-test")
-
-
-STEPS = {"run": check_run, "test": check_test, "package": check_package, "archive": check_archive,
-         "without_browser": check_without_browser, "developer_tools": check_developer_tools}
+STEPS = {"package": check_package, "archive": check_archive}
 
 
 def main():
@@ -131,7 +87,7 @@ def main():
         sys.exit(SKIPPED)
     with tempfile.TemporaryDirectory(prefix="guzheng-debian-", dir="/var/tmp") as folder:
         system = BareDebian(sys.argv[1], Path(os.environ.get("BARE_DEBIAN", f"{folder}/root")))
-        for name in sys.argv[2:] or STEPS:
+        for name in sys.argv[2:]:
             STEPS[name](system)
     system.check.finish()
 

@@ -136,7 +136,7 @@ def main():
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         is_django = LIBRARY == "django"
-        ledger = DjangoLedger(home, LOANS, folder) if is_django else Ledger(LIBRARY, home, LOANS)
+        ledger = DjangoLedger(LOANS, folder) if is_django else Ledger(LIBRARY, home, LOANS)
         try:
             check_recording(check, ledger, folder)
             if LIBRARY == "plain":

@@ -693,7 +693,6 @@ def main(layout, *names):
     if reason := debian_hosts.why_hosts_cannot_run():
         print("skipped:", reason)
         sys.exit(SKIPPED)
-    MotoStore.install()  # nothing can be installed from the hosts' network
     with contextlib.ExitStack() as stack:
         work = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="guzheng-production-")))
         releases = SignedReleases(BUILD, work)

@@ -149,7 +149,7 @@ def main():
     check = Checks()
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
-        ledger = (DjangoLedger(home, LOANS, folder) if options.library == "django"
+        ledger = (DjangoLedger(LOANS, folder) if options.library == "django"
                   else Ledger(options.library, home, LOANS))
         try:
             check_requests(check, ledger, folder, options)

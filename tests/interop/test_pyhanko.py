@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """PDFs that pyHanko signed are found valid, and changed where it finds that they were:
-`test_pyhanko.py TOOL OUT`. Skipped (77) where it is not to be had."""
+`test_pyhanko.py TOOL`."""
 import subprocess
 import sys
 import tempfile
@@ -11,9 +11,7 @@ from support.signed_pdf import Authority, packed_update, pdf_of, plain_pdf, stre
 
 HERE = Path(__file__).resolve().parent
 
-TOOL, OUT = sys.argv[1], Path(sys.argv[2])
-PACKAGE = "pyhanko==0.38.3"
-SKIPPED = 77
+TOOL = sys.argv[1]
 
 
 def run(*arguments):
@@ -21,25 +19,11 @@ def run(*arguments):
                           stdin=subprocess.DEVNULL, check=False, timeout=400)
 
 
-def python():
-    """Of an environment of its own, kept in the build folder."""
-    program = OUT / "bin/python3"
-    if not (OUT / "ready").exists():
-        made = run("python3", "-m", "venv", OUT)
-        if made.returncode == 0:
-            made = run(program, "-m", "pip", "install", "-q", "--no-compile", PACKAGE)
-        if made.returncode != 0:
-            print(f"skipped: {PACKAGE} is not to be had: {made.stderr[-300:]}")
-            sys.exit(SKIPPED)
-        (OUT / "ready").touch()
-    return program
-
-
 # It forbids a visible seal behind a certification that permits signatures. Acrobat does not.
 STRICTER = ["certified-sealed-again"]
 
 
-def compare_changes(program, folder, roots, certificate, key):
+def compare_changes(folder, roots, certificate, key):
     """How many of the changes that pyHanko makes are judged in another way than by itself."""
     field = b"<< /Type /Annot /Subtype /Widget /FT /Tx /T (place) /Rect [9 9 99 30] /P 3 0 R >>"
     plain = pdf_of([
@@ -51,8 +35,8 @@ def compare_changes(program, folder, roots, certificate, key):
     for form, source in [("table", plain), ("packed", packed_update(plain, {5: field}))]:
         (folder / form).mkdir()
         (folder / "form.pdf").write_bytes(source)
-        made = run(program, "-W", "ignore", HERE / "pyhanko_changes.py", folder / "form.pdf", key,
-                   certificate, folder / form)
+        made = run(sys.executable, "-W", "ignore", HERE / "pyhanko_changes.py", folder / "form.pdf",
+                   key, certificate, folder / form)
         levels = [line.split() for line in made.stdout.splitlines()]
         failed += len(levels) < 20
         for name, level in levels:
@@ -69,7 +53,7 @@ def compare_changes(program, folder, roots, certificate, key):
 
 
 def main():
-    program, failed = python(), 0
+    failed = 0
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         plain = folder / "plain.pdf"
@@ -82,14 +66,15 @@ def main():
             certificate, key = authority.person("测试·签署")
             for kind, count in (("adobe", "1"), ("pades", "1"), ("twice", "2")):
                 signed = folder / f"{algorithm}-{kind}.pdf"
-                made = run(program, HERE / "pyhanko_sign.py", plain, key, certificate, signed, kind)
+                made = run(sys.executable, HERE / "pyhanko_sign.py", plain, key, certificate,
+                           signed, kind)
                 said = run(TOOL, "check", signed, roots, int(time.time()) + 60).stdout.split("|")
                 good = said[:4] == ["有效", count, "0", "测试·签署"]
                 print(("ok   " if good else "FAIL ") + signed.name,
                       "" if good else (said, made.stderr[-500:]))
                 failed += not good
         # Its time stamps are by RSA, the last.
-        failed += compare_changes(program, folder, roots, certificate, key)
+        failed += compare_changes(folder, roots, certificate, key)
     return 1 if failed else 0
 
 

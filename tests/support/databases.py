@@ -6,6 +6,7 @@ import sqlite3
 import sys
 from contextlib import closing
 
+import psycopg2
 from postgres import Postgres
 
 
@@ -48,7 +49,6 @@ class PostgresDatabase:
         config.write_text(f"database_url: {self.url}\n{config.read_text('utf-8')}", "utf-8")
 
     def sql(self, text, *values):
-        import psycopg2  # noqa: PLC0415 (Schemathesis loads the harness in an environment without)
         with closing(psycopg2.connect(self.url, options="-csearch_path=business,identity")) as db:
             db.autocommit = True
             rows = db.cursor()

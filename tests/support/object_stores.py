@@ -21,7 +21,6 @@ from urllib.parse import quote
 from support.clock import MACHINE_CLOCK, SCRIPT_CLOCK
 from support.consortium import ROOT, SKIPPED, free_ports
 
-MOTO = ["moto[s3]==5.2.7", "flask==3.1.3", "flask-cors==6.1.0"]
 SEAWEED = "seaweedfs=4.18"
 INSTALLED = Path(os.environ.get("OBJECT_STORES_OUT", ROOT / "build/object-stores"))
 BUCKET, KEY_ID, SECRET = "originals", "TESTKEY", "only/for+tests:0123456789"
@@ -127,15 +126,8 @@ class MotoStore(S3Store):
     signature."""
     checks_signatures = False
 
-    @staticmethod
-    def install():
-        home = INSTALLED / "moto"
-        install_once("moto", [sys.executable, "-m", "venv", home],
-                     [home / "bin/pip", "install", "--no-compile", *MOTO])
-        return home
-
     def command(self):
-        return [self.install() / "bin/python", "-c",
+        return [sys.executable, "-c",
                 ("from moto.server import create_backend_app, run_simple\n"
                  f"run_simple('127.0.0.1', {self.port}, create_backend_app('s3'), threaded=True)")]
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """The WebAssembly package in headless Chromium: every vector gives its result.
 
-Skipped (77) without clang, wasm-ld or Chromium.
+Skipped (77) without Chromium.
 """
 import json
 import shutil
@@ -69,8 +69,6 @@ def main():
         package = Path(name) / "package"
         built = subprocess.run([ROOT / "tools/build-wasm.sh", package], capture_output=True,
                                text=True)
-        if built.returncode == SKIP:
-            skip(built.stderr.strip())
         assert built.returncode == 0, built.stderr
         answer = {"is_there": threading.Event()}
         with ThreadingHTTPServer(("127.0.0.1", 0), partial(Handler, package, answer)) as server:

@@ -2,7 +2,6 @@
 import fcntl
 import os
 import subprocess
-import sys
 from pathlib import Path
 
 from support.clock import MACHINE_CLOCK
@@ -15,16 +14,13 @@ PACKAGES = {
     "antd": ["antd@5.27.4", "react@18.3.1", "react-dom@18.3.1", "dayjs@1.11.13"],
     "vxe": ["vxe-table@4.21.3", "vxe-pc-ui@4.17.14", "xe-utils@4.0.13", "vue@3.5.49"],
     "plain": [],
-    "django": ["django==5.2.20", "django-simpleui==2026.1.13"],
+    "django": [],  # build/python has it,
 }
 
 
 def commands_to_install(library, folder):
     if not PACKAGES[library]:
         return []
-    if library == "django":
-        return [[sys.executable, "-m", "venv", folder],
-                [folder / "bin/pip", "install", "-q", "--no-compile", *PACKAGES[library]]]
     return [["npm", "install", "--prefix", folder, "--no-save", "--no-audit", "--no-fund",
              "--ignore-scripts", "--legacy-peer-deps", *PACKAGES[library]]]
 

@@ -1,6 +1,7 @@
 """The server behind the ledgers that load their data by requests, and the Django ledger."""
 import json
 import subprocess
+import sys
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from mimetypes import guess_type
@@ -85,12 +86,12 @@ class Ledger:
 class DjangoLedger:
     """Django's admin with simpleui, in a process of its own."""
 
-    def __init__(self, folder, loans, work):
+    def __init__(self, loans, work):
         plain = {number: loan | {"文件": {name: body.hex() for name, body in loan["文件"].items()}}
                  for number, loan in loans.items()}
         given = {"loans": plain, "labels": LABELS, "tabs": TABS, "user": USER, "password": PASSWORD}
         (work / "ledger.json").write_text(json.dumps(given), "utf-8")
-        self.process = subprocess.Popen([folder / "bin/python", HERE / "django_ledger.py", work],
+        self.process = subprocess.Popen([sys.executable, HERE / "django_ledger.py", work],
                                         stdout=subprocess.PIPE, text=True)
         self.address = f"http://127.0.0.1:{int(self.process.stdout.readline())}/admin/"
 
