@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """The program and the verification library are hardened, as `readelf` shows them:
-`test_hardening.py PROGRAM LIBRARY SANITIZERS`. Skipped (77) in a sanitizer's build, which is not."""
+`test_hardening.py PROGRAM LIBRARY SANITIZERS`. Skipped (77) in a sanitizer's build."""
 import sys
 
 from support.consortium import SKIPPED, Checks

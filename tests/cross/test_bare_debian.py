@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""What we ship runs on a Debian that has no compiler: `test_bare_debian.py RELEASE STEP…`. The steps
-install this machine's package or its archive, and start a bank from it.
+"""What we ship runs on a Debian that has no compiler: `test_bare_debian.py RELEASE STEP…`. The
+steps install this machine's package or its archive, and start a bank from it.
 
 BARE_DEBIAN=FOLDER keeps the system in that folder, so that a later run can repeat single steps.
 Skipped (77) without root or debootstrap."""
@@ -25,7 +25,7 @@ mount -t tmpfs tmpfs dev/shm && mount --rbind /sys sys && pivot_root . . && umou
 cd /root && bash -ec "$1"
 """
 # The command ends with the namespace, once the staff's sign-in page has been served.
-START = """{program} start --folder $(mktemp -d)/bank --bank 云汀农村商业银行股份有限公司 --port {port} &
+START = """{program} start --folder $(mktemp -d)/bank --bank 云汀农村商业银行 --port {port} &
 curl --fail --compressed --retry 60 --retry-delay 1 --retry-connrefused http://127.0.0.1:{port}/"""
 
 

@@ -510,7 +510,8 @@ def check_twin(life, lived, twin, row):
                            re.search("执行依据.*计息标准", paper)[0])
                   for paper in (reserving, papers[1]))
     check("the applications have the same title and requests", one[::2] == other[::2]
-          and max(map(fen_between, one[1::2], other[1::2])) <= bounds["total"], (one, other))
+          and max(map(fen_between, one[1::2], other[1::2], strict=True)) <= bounds["total"],
+          (one, other))
     check("neither reserves delay interest", "保留请求" not in "".join(papers))
     check("each asks for its own debt", f"{Decimal(ours['total']):,}元" in papers[0]
           and f"{Decimal(theirs['total']):,}元" in papers[1])

@@ -7,7 +7,7 @@ import time
 from datetime import datetime
 
 from support.clock import WITH_FAKETIME
-from support.consortium import ROOT, Checks, Consortium
+from support.consortium import Checks, Consortium
 
 START_S = datetime.fromisoformat(os.environ["GUZHENG_TEST_START"] + "+08:00").timestamp()
 HOUR_S, DAY_S = 3600, 86400

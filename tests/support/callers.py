@@ -36,7 +36,7 @@ class ApiCaller(Api):
     key file exists. With an Ed25519 key it can call the bank without the nginx gateway, and then
     sets the gateway's header X-Guzheng-Caller itself."""
 
-    def __init__(self, calls: "SignedPort", name: str, key_file: Path, suite: str = "intl") -> None:
+    def __init__(self, calls: SignedPort, name: str, key_file: Path, suite: str = "intl") -> None:
         super().__init__(SimpleNamespace(api_port=calls.port))
         self.url, self.name, self.key_file = calls.url, name, key_file
         shown = Path(f"{key_file}.vkey")

@@ -16,7 +16,7 @@ SIGNS = {
 
 def check_hardened(check, path):
     shown = subprocess.check_output(
-        ["readelf", "--wide", "--file-header", "--program-headers", "--dynamic", "--dyn-syms", path],
-        text=True, env=os.environ | {"LC_ALL": "C"})
+        ["readelf", "--wide", "--file-header", "--program-headers", "--dynamic", "--dyn-syms",
+         path], text=True, env=os.environ | {"LC_ALL": "C"})
     for what, sign in SIGNS.items():
         check(f"{Path(path).name} {what}", re.search(sign, shown) is not None)

@@ -42,7 +42,8 @@ def require_with(program, says, tool):
 
 def check_versions(check):
     for tool, program, name, old, new in [
-            ("c", "cc", "GCC 16", "12", "16.2.0"), ("node", "node", "Node.js 26", "v9.1", "v26.0.0"),
+            ("c", "cc", "GCC 16", "12", "16.2.0"),
+            ("node", "node", "Node.js 26", "v9.1", "v26.0.0"),
             ("python", "python3", "Python 3.15", "Python 3.9.2", "Python 3.15.1"),
             ("go", "go", "Go 1.27", "go version go1.19.8 linux/amd64", "go version go1.100 linux"),
             ("java", "javac", "Java 25", "javac 17.0.9", "javac 25"),

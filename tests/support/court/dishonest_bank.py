@@ -98,7 +98,7 @@ class EvidenceEntry:
     seq: int
     wire: bytes
     disclosures: dict
-    corrects: "EvidenceEntry | None"
+    corrects: EvidenceEntry | None
     # The entry's position in the evidence log, or -1 until the entry is published.
     index: int = -1
 
