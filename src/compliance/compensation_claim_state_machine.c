@@ -3,6 +3,8 @@
 enum {
     CLAIMERS = ROLES_OF_STAFF | STEP_BIT(ROLE_BORROWER),
     UNDECIDED = STEP_BIT(COMPENSATION_CLAIMED) | STEP_BIT(COMPENSATION_FOUND),
+    UNPAID = UNDECIDED | STEP_BIT(COMPENSATION_APPROVED),
+    HANDLERS = STEP_BIT(ROLE_PROTECTION) | STEP_BIT(ROLE_CHIEF),
 };
 static const struct state_machine_event_rule compensation_rows[] = {
     [COMPENSATION_CLAIM] = {"claim", STEP_BIT(PROCEDURE_NEW), CLAIMERS},
@@ -11,9 +13,10 @@ static const struct state_machine_event_rule compensation_rows[] = {
     [COMPENSATION_RETURN] = {"return", STEP_BIT(COMPENSATION_FOUND), STEP_BIT(ROLE_CHIEF)},
     [COMPENSATION_PAY] = {"pay", STEP_BIT(COMPENSATION_APPROVED), STEP_BIT(ROLE_TREASURER)},
     [COMPENSATION_BOUNCE] = {"bounce", STEP_BIT(COMPENSATION_PAID), STEP_BIT(ROLE_TREASURER)},
-    [COMPENSATION_ASK_WITHDRAWAL] = {"ask_withdrawal", UNDECIDED,
-                                     STEP_BIT(ROLE_PROTECTION) | STEP_BIT(ROLE_CHIEF)},
+    [COMPENSATION_ASK_WITHDRAWAL] = {"ask_withdrawal", UNDECIDED, HANDLERS},
     [COMPENSATION_WITHDRAW] = {"withdraw", UNDECIDED, CLAIMERS},
+    [COMPENSATION_ACCUSE] = {"accuse", UNPAID, HANDLERS},
+    [COMPENSATION_CLEAR] = {"clear", UNPAID, HANDLERS},
     [FUND_FILL] = {"fill", STEP_BIT(PROCEDURE_NEW), STEP_BIT(ROLE_TREASURER)},
     [FUND_RELEASE] = {"release", STEP_BIT(PROCEDURE_NEW), STEP_BIT(ROLE_CHIEF)},
     {0}};
@@ -41,6 +44,7 @@ static void apply_compensation_event(struct procedure *p, const struct procedure
 {
     struct compensation_claim *c = &p->compensation;
     const int64_t              today = event_beijing_day_number(&e->by);
+    if (e->kind == COMPENSATION_ACCUSE || e->kind == COMPENSATION_CLEAR) return;
     if (e->kind != COMPENSATION_ASK_WITHDRAWAL)
         c->due_on = day_number_after_working_days(today, COMPENSATION_STEP_WORKING_DAYS);
     switch (e->kind) {

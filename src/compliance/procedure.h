@@ -18,7 +18,7 @@ struct procedure_event {
     bool                 has_loss;
     int64_t              fen, whole_number, day, discovered_s, facts[INCIDENT_FACTS];
     struct bytes         assignee;
-    struct account_names accused_accounts;
+    struct account_names accused_accounts, cleared_accounts;
 };
 
 struct customer_grievance {

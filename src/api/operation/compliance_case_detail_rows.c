@@ -83,7 +83,7 @@ static enum gz_err add_payee_rows(const struct case_detail_rows_builder *s)
     const struct compliance_user_context      *u = &s->view->user;
     const struct compliance_case              *f = s->procedure_case;
     const bool pays = account_role_allows(u->account, ACT_COMPENSATION_PAY) &&
-                      !case_recusal_is_accused(f, u->account);
+                      !case_recusal_is_barred(f, u->account);
     if (f->state_machine.state != COMPENSATION_APPROVED || !(pays || s->is_for_customer))
         return GZ_OK;
     TRY(claim_payment_read_payee(u->bank, u->db, &f->row, &payee));
@@ -293,15 +293,40 @@ static enum gz_err add_other_claims_row(const struct case_detail_rows_builder *s
     return append_detail_row(s, row->kind == PROCEDURE_GRIEVANCE ? "该客户的补偿" : "其他补偿", "");
 }
 
+/* Whether an earlier bar already says the same on the page. */
+static bool is_bar_listed(const struct barred_staff *b, const struct staff_bar *bar)
+{
+    for (const struct staff_bar *earlier = b->bars.all; earlier < bar; earlier++)
+        if (strcmp(earlier->login, bar->login) == 0 &&
+            (bar->mention == 0 ? earlier->mention == 0
+                               : strcmp(earlier->case_number, bar->case_number) == 0))
+            return true;
+    return false;
+}
+
+static enum gz_err add_barred_staff_rows(const struct case_detail_rows_builder *s)
+{
+    const struct barred_staff *b = &s->procedure_case->barred;
+    POOL_EACH(bar, b->bars)
+        if (bar->mention == 0 && !is_bar_listed(b, bar))
+            TRY(buf_add_all(s->text, s->text->n > 0 ? "、" : "", bar->person));
+    TRY(append_detail_row(s, "须回避", ""));
+    POOL_EACH(bar, b->bars) {
+        if (barred_staff_is_accused(b, bytes_str(bar->login)) || is_bar_listed(b, bar)) continue;
+        const bool is_here = strcmp(bar->case_number, s->procedure_case->row.number) == 0;
+        TRY(buf_add_all(s->text, s->text->n > 0 ? "、" : "", bar->person, "（",
+                        is_here ? "本工单" : bar->case_number, is_here ? "" : " ", "提到）"));
+    }
+    const bool is_open = s->procedure_case->row.ended_s == PROCEDURE_NOT_ENDED;
+    return append_detail_row(
+        s, "暂须回避",
+        s->text->n > 0 && is_open ? "。请消保岗或负责人核实后，登记被投诉员工或登记无须回避" : "");
+}
+
 static enum gz_err add_case_details_shown_only_to_staff(const struct case_detail_rows_builder *s)
 {
     const struct compliance_case *f = s->procedure_case;
-    struct account                a;
-    for (size_t i = 0; i < f->state_machine.accused_accounts.n; i++) {
-        TRY(account_get(s->view->user.db, f->state_machine.accused_accounts.of[i], &a));
-        TRY(buf_add_all(s->text, i > 0 ? "、" : "", a.person));
-    }
-    TRY(append_detail_row(s, "须回避", ""));
+    TRY(add_barred_staff_rows(s));
     TRY(add_withdrawal_row(s));
     TRY(add_other_claims_row(s));
     if (f->row.kind <= PROCEDURE_COMPENSATION && !compliance_case_is_compensation_fund(&f->row) &&
@@ -322,17 +347,24 @@ static enum gz_err add_case_details_shown_only_to_staff(const struct case_detail
 }
 
 struct responsible_staff_search {
-    const struct compliance_case *procedure_case;
-    enum act                      permission;
-    bool                          is_found;
+    const struct case_detail_rows_builder *rows;
+    enum act                               permission;
+    bool                                   is_found, is_any_barred;
 };
 
 static enum gz_err note_if_account_may_act(void *ctx, const struct account *a)
 {
     struct responsible_staff_search *x = ctx;
-    x->is_found |= !a->is_disabled && account_role_allows(a, x->permission) &&
-                   !case_recusal_is_accused(x->procedure_case, a) &&
-                   !case_recusal_bars_decision(x->procedure_case, a);
+    const struct compliance_case    *f = x->rows->procedure_case;
+    struct compliance_user_context   u = x->rows->view->user;
+    if (x->is_found || a->is_disabled || !account_role_allows(a, x->permission)) return GZ_OK;
+    u.account = a;
+    u.permit = account_build_permission_request(a, x->permission);
+    u.permit.head_branch = x->rows->view->user.permit.head_branch;
+    const enum gz_err e = compliance_case_check_access(&u, &f->row);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    if (case_recusal_bars_decision(f, a)) x->is_any_barred = true;
+    else x->is_found = true;
     return GZ_OK;
 }
 
@@ -340,12 +372,14 @@ static enum gz_err note_if_account_may_act(void *ctx, const struct account *a)
 static enum gz_err add_missing_role_row(const struct case_detail_rows_builder *s, const char *step,
                                         enum act permission)
 {
-    struct responsible_staff_search x = {s->procedure_case, permission, false};
+    struct responsible_staff_search x = {s, .permission = permission};
     const char                     *separator = "";
     if (permission == ACT_NONE) return GZ_OK;
     TRY(account_list_staff(s->view->user.db, note_if_account_may_act, &x));
     if (x.is_found) return GZ_OK;
-    TRY(buf_add_all(s->text, "尚无账号可以", step, "：请在“人员与权限”中开设"));
+    if (x.is_any_barred) TRY(buf_add_all(s->text, "可以", step, "的人员均须回避"));
+    else TRY(buf_add_all(s->text, "尚无账号可以", step));
+    TRY(buf_add_str(s->text, "：请在“人员与权限”中开设"));
     for (enum role role = 0; role < ROLES; role++) {
         if (!permission_names(permission, role)) continue;
         TRY(buf_add_all(s->text, separator, role_label(role)));
@@ -358,6 +392,8 @@ static enum gz_err add_missing_role_rows(const struct case_detail_rows_builder *
 {
     const struct procedure             *p = &s->procedure_case->state_machine;
     const struct compliance_state_info *state = compliance_case_state_info(p);
+    if (p->kind == PROCEDURE_GRIEVANCE && p->state == GRIEVANCE_PAUSED)
+        return add_missing_role_row(s, "恢复办理", ACT_GRIEVANCE_HANDLE);
     if (p->kind != PROCEDURE_INCIDENT || p->state == INCIDENT_CLOSED)
         return add_missing_role_row(s, state->next_task_label, state->responsible_permission);
     /* Reporting and ending an incident are the duties of different roles. */
@@ -379,6 +415,8 @@ enum gz_err procedure_add_case_detail_rows(const struct compliance_page_context 
     const int64_t                         due = procedure_next_deadline_day(&f->state_machine);
     if (f->row.matter_id != 0) TRY(add_contract_number_to_case_details(&s));
     TRY(add_customer_name_row(&s));
+    if (case_recusal_is_barred(f, v->user.account))
+        TRY(append_detail_row(&s, "回避", "本人须回避，不能查看内容和办理"));
     if (!s.is_for_customer) TRY(add_missing_role_rows(&s));
     TRY(of_kind[f->row.kind](&s));
     if (due != 0 && f->row.kind != PROCEDURE_EXIT &&

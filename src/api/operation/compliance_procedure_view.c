@@ -6,6 +6,7 @@
 #include "app/procedure/compliance_case_action.h"
 #include "app/procedure/compliance_case_text.h"
 #include "base/text.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "store/people/exit_customer.h"
@@ -21,7 +22,7 @@ bool procedure_may_read_case_texts(const struct compliance_page_context *v,
                                    const struct compliance_case         *f)
 {
     const struct account *who = v->user.account;
-    if (is_customer_view(v) || case_recusal_is_accused(f, who)) return false;
+    if (is_customer_view(v) || case_recusal_is_barred(f, who)) return false;
     if (f->row.kind == PROCEDURE_GRIEVANCE)
         return account_role_allows(who, ACT_GRIEVANCE_HANDLE) ||
                account_role_allows(who, ACT_GRIEVANCE_DECIDE);
@@ -29,12 +30,6 @@ bool procedure_may_read_case_texts(const struct compliance_page_context *v,
         return true;
     return account_role_allows(who, ACT_COMPENSATION_FIND) ||
            account_role_allows(who, ACT_COMPENSATION_APPROVE);
-}
-
-/* Whether the step is one that the customer can take on the phone. */
-static bool is_step_of_customer(const struct compliance_event_form *form)
-{
-    return form->permission == ACT_GRIEVANCE_ENTER || form->permission == ACT_COMPENSATION_ENTER;
 }
 
 static struct compliance_event_display_options case_event_visibility_for_user(
@@ -48,8 +43,8 @@ static struct compliance_event_display_options case_event_visibility_for_user(
                                 e->choice != ADDED_BY_CUSTOMER;
     /* The customer reads what staff have written in his name. */
     const bool is_reason_shown =
-        is_customer_view(v) &&
-        (form->shows_reason_to_customer || (is_step_of_customer(form) && !is_from_others));
+        is_customer_view(v) && (form->shows_reason_to_customer ||
+                                (compliance_form_is_of_customer(form) && !is_from_others));
     return (struct compliance_event_display_options){is_all || is_reason_shown, is_all};
 }
 
@@ -72,7 +67,7 @@ static json_t *name_of_event_author_json(const struct compliance_page_context *v
 /* Whether staff entered a step that the customer could have taken on the phone. */
 static bool is_entered_for_customer(const struct compliance_event_form *form, const json_t *event)
 {
-    return is_step_of_customer(form) && !json_member_is(event, "role", "customer");
+    return compliance_form_is_of_customer(form) && !json_member_is(event, "role", "customer");
 }
 
 static json_t *step_label_json(const struct compliance_page_context *v,
@@ -177,7 +172,8 @@ static enum gz_err add_compliance_case_button(const struct compliance_page_conte
     if (compliance_event_is_barred(&v->user, p->kind, &e)) return GZ_OK;
     const enum case_recusal recusal = case_recusal_check(&v->user, c, &e);
     const char             *obstacle = is_explained ? compliance_refusal_message(refusal) : NULL;
-    if (recusal == RECUSAL_OWN_ENTRY || recusal == RECUSAL_OWN_WITHDRAWAL)
+    if (recusal == RECUSAL_OWN_ENTRY || recusal == RECUSAL_OWN_WITHDRAWAL ||
+        recusal == RECUSAL_FINDER)
         obstacle = case_recusal_message(recusal);
     else if (recusal != RECUSAL_NONE) return GZ_OK;
     TRY(compliance_form_add_fields(&v->user, c, f, &form));
@@ -190,8 +186,14 @@ static enum gz_err add_compliance_case_button(const struct compliance_page_conte
             json_object_set(field, "known", json_array_get(choices, e.method));
         if (json_member_is(field, "key", "whose")) limit_sources_of_new_facts(v, field);
     }
+    json_t *seen =
+        case_recusal_is_clearing(p->kind, event_kind)
+            ? JSON_OBJECT_OF(
+                  PUT("seen", (json_int_t)barred_staff_newest_mention(&c->barred, c->row.number)))
+            : NULL;
     json_t *act = ui_action_button_json(
         &(struct ui_action_button){.key = procedure_machines[p->kind]->event_rules[event_kind].name,
+                                   .extra_body_fields = seen,
                                    .name = is_customer_view(v) ? f->phone_label : f->label,
                                    .says = f->consequences,
                                    .disabled_reason = obstacle,

@@ -1,8 +1,8 @@
 #include "app/procedure/case_questions.h"
 
-#include "app/procedure/case_recusal.h"
 #include "app/procedure/incident_warnings.h"
 #include "base/refusal.h"
+#include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
 #define NEW_CLAIM "另行登记"
@@ -23,17 +23,31 @@ void case_question_offer_fini(struct case_question_offer *o)
     json_decref(o->options);
 }
 
-static enum gz_err propose_if_accused(void *ctx, const struct account *a)
+/* The form reads a namesake, or a name with a blank in it, only by his login. */
+static const char *name_to_type(const struct barred_staff *b, const struct staff_bar *bar)
 {
-    const struct question_context *q = ctx;
-    if (!case_recusal_is_accused(q->f, a)) return GZ_OK;
-    return buf_add_all(&q->out->initial, q->out->initial.n > 0 ? "、" : "", a->person);
+    POOL_EACH(other, b->bars)
+        if (strcmp(other->person, bar->person) == 0 && strcmp(other->login, bar->login) != 0)
+            return bar->login;
+    const bool has_blank =
+        strchr(bar->person, ' ') != NULL || strstr(bar->person, "\u3000") != NULL;
+    return has_blank ? bar->login : bar->person;
 }
 
+/* Proposes whom this case accuses or names. */
 static enum gz_err ask_accused(struct question_context *q)
 {
+    DEFER(json_unref) json_t *proposed = json_object();
+    struct buf               *initial = &q->out->initial;
     q->out->is_asked = q->out->is_required = true;
-    return account_list_staff(q->user->db, propose_if_accused, q);
+    POOL_EACH(bar, q->f->barred.bars) {
+        if (strcmp(bar->case_number, q->f->row.number) != 0 ||
+            json_object_get(proposed, bar->login) != NULL)
+            continue;
+        TRY(json_put(proposed, bar->login, json_true()));
+        TRY(buf_add_all(initial, initial->n > 0 ? "、" : "", name_to_type(&q->f->barred, bar)));
+    }
+    return GZ_OK;
 }
 
 static bool opens_compensation(const struct compliance_case *f, const struct procedure_event *e)
@@ -116,7 +130,7 @@ enum gz_err case_questions_offer(const struct compliance_user_context *u,
 }
 
 static const char *const causes_of_questions[] = {
-    [QUESTION_ACCUSED] = "须写明投诉涉及哪些员工，不涉及的填“无”",
+    [QUESTION_ACCUSED] = "须写明投诉涉及哪些员工，指定处理人时可填“无”",
     [QUESTION_CLAIM] = "同一损失只补偿一次，须对照该客户的补偿申请",
     [QUESTION_EXCESS_REASON] = "“查实的损失”高于申请金额，请核对；确属更高的须写明理由",
     [QUESTION_REPEAT_REASON] =

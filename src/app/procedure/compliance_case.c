@@ -17,8 +17,8 @@
 void compliance_case_fini(struct compliance_case *f)
 {
     json_decref(f->events);
-    json_decref(f->inherited_accused);
-    f->events = f->inherited_accused = NULL;
+    f->events = NULL;
+    barred_staff_fini(&f->barred);
 }
 
 const char *format_beijing_rfc3339(int64_t unix_s, char out[TIME_TEXT_SIZE])
@@ -61,8 +61,8 @@ static enum gz_err replay_recorded_compliance_event(const struct bank *bank, str
     return GZ_OK;
 }
 
-static enum gz_err replay_own_events(const struct bank *bank, struct db *db,
-                                     struct compliance_case *f)
+enum gz_err compliance_case_replay_own_events(const struct bank *bank, struct db *db,
+                                              struct compliance_case *f)
 {
     int64_t     record_id = 0;
     enum gz_err e;
@@ -87,7 +87,7 @@ static enum gz_err visit_case_if_sought(void *search, const struct procedure_row
     DEFER(compliance_case_fini) struct compliance_case f = {.row = *row};
     if (own != NULL && (!have_same_customer(own, row) || strcmp(own->number, row->number) == 0))
         return GZ_OK;
-    TRY(replay_own_events(s->bank, s->db, &f));
+    TRY(compliance_case_replay_own_events(s->bank, s->db, &f));
     return s->visit(s->ctx, &f);
 }
 
@@ -96,22 +96,6 @@ enum gz_err compliance_cases_visit(const struct compliance_case_search *s)
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(s->bank->gate);
     struct compliance_case_search          search = *s;
     return compliance_case_rows_visit(s->db, s->kind, 0, visit_case_if_sought, &search);
-}
-
-/* A customer may claim before or after he complains, and need not connect the two. Whoever he has
- * complained of therefore stays out of all his claims. */
-static enum gz_err inherit_accused(void *claim, const struct compliance_case *complaint)
-{
-    struct compliance_case     *f = claim;
-    struct account_names       *own = &f->state_machine.accused_accounts;
-    const struct account_names *names = &complaint->state_machine.accused_accounts;
-    for (size_t i = 0; i < names->n && own->n < PROCEDURE_AGAINST_MAX; i++) {
-        if (account_names_contain(own, names->of[i])) continue;
-        json_t *name = json_of_bytes(names->of[i]);
-        TRY(json_append(f->inherited_accused, name));
-        own->of[own->n++] = json_string_bytes(name);
-    }
-    return GZ_OK;
 }
 
 /* An unanswered complaint is unassigned again when its handler can no longer answer it. */
@@ -124,7 +108,7 @@ static enum gz_err drop_unfit_handler(struct db *db, struct compliance_case *f)
     if (e != GZ_MISSING) TRY(e);
     f->has_lost_handler = e == GZ_MISSING || handler.is_disabled ||
                           !account_role_allows(&handler, ACT_GRIEVANCE_HANDLE) ||
-                          account_names_contain(&p->accused_accounts, p->grievance.handler);
+                          barred_staff_contains(&f->barred, p->grievance.handler);
     if (f->has_lost_handler) p->grievance.handler = (struct bytes){0};
     return GZ_OK;
 }
@@ -133,7 +117,10 @@ enum gz_err compliance_case_replay_events(const struct bank *bank, struct db *db
                                           struct compliance_case *f)
 {
     struct compliance_case_totals totals;
-    TRY(replay_own_events(bank, db, f));
+    TRY(compliance_case_replay_own_events(bank, db, f));
+    /* Nobody is barred from taking a new complaint or claim, which might otherwise be lost. */
+    if (f->row.kind <= PROCEDURE_COMPENSATION && f->state_machine.state != PROCEDURE_NEW)
+        TRY(barred_staff_read(bank, db, f, &f->barred));
     if (f->row.kind == PROCEDURE_GRIEVANCE) return drop_unfit_handler(db, f);
     if (f->row.kind == PROCEDURE_EXIT)
         return count_customers_by_shutdown_notice_state(db, NULL, &f->state_machine.exit.customers);
@@ -142,10 +129,7 @@ enum gz_err compliance_case_replay_events(const struct bank *bank, struct db *db
     f->row.fund_fen = f->state_machine.compensation.fund_fen;
     f->state_machine.compensation.fund_fen = totals.compensation_fund_fen;
     f->state_machine.compensation.open_cases = totals.open_count;
-    if (f->state_machine.state == PROCEDURE_NEW) return GZ_OK;
-    f->inherited_accused = json_array();
-    return compliance_cases_visit(&(struct compliance_case_search){bank, db, PROCEDURE_GRIEVANCE,
-                                                                   &f->row, inherit_accused, f});
+    return GZ_OK;
 }
 
 enum gz_err compliance_case_load(const struct bank *bank, struct db *db, struct compliance_case *f)

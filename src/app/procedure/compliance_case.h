@@ -3,6 +3,7 @@
  * records if the case has a loan. The case's state is rebuilt by replaying those events. */
 #pragma once
 #include "app/bank.h"
+#include "app/procedure/barred_staff.h"
 #include "app/procedure/compliance_case_forms.h"
 #include "app/record/pre_transaction_file_staging.h"
 #include "store/people/procedure_row.h"
@@ -16,9 +17,8 @@ struct compliance_case {
     /* The case's events as a JSON array, oldest first. Each event has the ID of its evidence record
      * under the key "record". */
     json_t              *events;
-    /* Owns the logins that a claim inherits as accused from its customer's complaints. */
-    json_t              *inherited_accused;
-    /* The complaint had a handler who has since left, changed his role or been accused. */
+    struct barred_staff  barred;
+    /* The complaint had a handler who has since left, changed his role or been barred. */
     bool                 has_lost_handler;
 };
 void compliance_case_fini(struct compliance_case *f);
@@ -29,6 +29,9 @@ void compliance_case_fini(struct compliance_case *f);
 enum gz_err compliance_case_load(const struct bank *bank, struct db *db, struct compliance_case *f);
 enum gz_err compliance_case_replay_events(const struct bank *bank, struct db *db,
                                           struct compliance_case *f);
+/* Reads nothing but the case's own events, so `barred` stays empty. */
+enum gz_err compliance_case_replay_own_events(const struct bank *bank, struct db *db,
+                                              struct compliance_case *f);
 struct procedure_event compliance_case_event_at(const struct compliance_case *f, size_t i);
 
 struct compliance_case_search {

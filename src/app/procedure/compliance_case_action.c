@@ -80,6 +80,7 @@ struct compliance_case_change {
     struct intake_value                  *attachment;
     /* Read before the transaction, and only for a payment. */
     const struct claim_payee             *payee;
+    int64_t                               seen_mention; /* See case_recusal_check_names. */
     struct compliance_case                loaded_case;
     struct procedure_event                decoded_event;
     /* Follow-up work for after the event is stored: whether to open a compensation case, and
@@ -182,6 +183,7 @@ static enum gz_err check_safeguards(struct compliance_case_change *t)
     TRY(case_questions_check(u, &t->loaded_case,
                              (struct case_step){&t->decoded_event, t->event_json, t->payee},
                              t->why));
+    TRY(case_recusal_check_names(&t->loaded_case, &t->decoded_event, t->seen_mention, t->why));
     return voucher[0] == 0 ? GZ_OK : claim_payment_check_voucher(u->bank, u->db, voucher, t->why);
 }
 
@@ -190,7 +192,9 @@ static enum gz_err check_case_event_allowed(struct compliance_case_change *t)
     const bool is_grievance = t->loaded_case.row.kind == PROCEDURE_GRIEVANCE;
     const bool is_of_fund =
         t->loaded_case.row.kind == PROCEDURE_COMPENSATION && t->decoded_event.kind >= FUND_FILL;
-    int64_t                  stopped_s;
+    int64_t stopped_s;
+    if (case_recusal_is_barred(&t->loaded_case, t->user->account))
+        return refuse(t->why, GZ_CONFLICT, case_recusal_message(RECUSAL_ACCUSED));
     const enum event_refusal refusal =
         is_of_fund != compliance_case_is_compensation_fund(&t->loaded_case.row)
             ? STEP_STATE
@@ -402,7 +406,11 @@ enum gz_err compliance_case_run_action(const struct compliance_user_context *u,
     const struct compliance_event_form *form = &procedure_tables[r->row.kind].forms[r->event];
     DEFER(claim_payee_fini) struct claim_payee                       payee = {0};
     DEFER(compliance_case_change_fini) struct compliance_case_change t = {
-        .user = u, .why = why, .payee = &payee, .loaded_case.row = r->row};
+        .user = u,
+        .why = why,
+        .payee = &payee,
+        .seen_mention = json_member_int(r->body, "seen"),
+        .loaded_case.row = r->row};
     DEFER(staged_files_fini) struct staged_files staged = {0};
     struct intake_value                          attachment;
     t.event_json =

@@ -18,6 +18,14 @@
 #define ASK_WITHDRAWAL(act) {"登记客户撤回", .permission = (act), \
     "另一名消保岗或负责人向客户核实后，方可撤回。此前期限照常计算。客户将看到撤回原因。", \
     {REASON("撤回原因")}, "要求撤回，待核实", .is_safeguard = true}
+#define ACCUSE {"登记被投诉员工", .permission = ACT_GRIEVANCE_HANDLE, \
+    "该员工此后不能查看和办理该客户的投诉和补偿申请，登记后不能撤销。", \
+    {QUESTION(ACCUSED, SLOT_AGAINST, "against", "被投诉员工", \
+        .hint = "登录名或姓名，用顿号或空格分隔")}, .is_safeguard = true}
+#define CLEAR {"登记无须回避", .permission = ACT_GRIEVANCE_HANDLE, \
+    "客户只是提到该员工而未投诉的，登记后解除回避。客户再次提到的，重新回避。", \
+    {{SLOT_CLEARED, .field = {"named", "无须回避的员工", .hint = "登录名或姓名，用顿号或空格分隔"}}, \
+     REASON("理由")}, .is_safeguard = true}
 #define LOSS \
     {SLOT_LOSS, .field = {"loss", "客户有损失", .type = TYPED_CHOICE, .choices = yes_no_choices}}, \
     QUESTION(CLAIM, SLOT_CLAIM, "claim", "对应的补偿申请", .when = &if_loss, \
@@ -59,7 +67,7 @@ static const struct compliance_event_form grievance_forms[] = {
          {SLOT_DAY, .field = {"received_on", "收到日期", .type = TYPED_DAY, OPTIONAL}, ""},
          AGAINST, ATTACHMENT}, "提交投诉"},
     [GRIEVANCE_ASSIGN] = {"指定处理人", .permission = ACT_GRIEVANCE_HANDLE,
-        "只有处理人可以答复。被投诉的员工不能查看和办理本投诉及该客户的补偿申请。",
+        "只有处理人可以答复。被投诉的员工此后不能查看和办理该客户的投诉和补偿申请。",
         {QUESTION(ACCUSED, SLOT_AGAINST, "against", "被投诉员工",
             .hint = "登录名或姓名，用顿号或空格分隔。不涉及员工的填“无”"),
          {SLOT_ASSIGNEE, .field = {"to", "处理人", .hint = "消保岗或负责人的登录名或姓名"}}}},
@@ -96,6 +104,8 @@ static const struct compliance_event_form grievance_forms[] = {
         {{SLOT_CHOICE, .field = {"outcome", "核查结论",
             ONE_OF({"维持", "kept"}, {"变更", "changed"})}},
          REASON("核查意见"), LOSS}, "核查结果", true},
+    [GRIEVANCE_ACCUSE] = ACCUSE,
+    [GRIEVANCE_CLEAR] = CLEAR,
     [GRIEVANCE_LAPSE] = {"期满办结", .permission = ACT_NONE, .phone_label = "期满办结"},
 };
 
@@ -141,6 +151,8 @@ static const struct compliance_event_form compensation_forms[] = {
     [COMPENSATION_WITHDRAW] = {"撤回申请", .permission = ACT_COMPENSATION_ENTER,
         NULL, {REASON("撤回原因")},
         "撤回申请"},
+    [COMPENSATION_ACCUSE] = ACCUSE,
+    [COMPENSATION_CLEAR] = CLEAR,
     [FUND_FILL] = {"补足准备金", .permission = ACT_COMPENSATION_PAY, NULL,
         {{SLOT_MONEY, .field = {"amount", "金额", .type = TYPED_MONEY}},
          {SLOT_CHOICE, .field = {"source", "资金来源",

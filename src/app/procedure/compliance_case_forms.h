@@ -28,6 +28,7 @@ enum compliance_event_field_type {
     SLOT_TIME,
     SLOT_ASSIGNEE,
     SLOT_AGAINST,
+    SLOT_CLEARED, /* Staff whom the customer names without accusing them. */
     SLOT_INCIDENT_FACTS,
 };
 /* What a safeguard asks on top of the state machine (case_questions.h). */
@@ -64,6 +65,11 @@ struct compliance_event_form {
     bool shows_reason_to_customer; /* The customer can read the reason that staff wrote. */
     bool is_safeguard; /* The step serves a safeguard, and `calc operation` does not know it. */
 };
+/* Whether the customer can take the step on the phone. Staff may enter it for him. */
+static inline bool compliance_form_is_of_customer(const struct compliance_event_form *form)
+{
+    return form->permission == ACT_GRIEVANCE_ENTER || form->permission == ACT_COMPENSATION_ENTER;
+}
 struct compliance_state_info {
     const char *code, *label, *display_style;
     /* The label of the task that staff must do next in this state. NULL: the case has ended. */

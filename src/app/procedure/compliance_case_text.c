@@ -39,11 +39,21 @@ enum gz_err incident_append_impact_text(const int64_t facts[INCIDENT_FACTS], str
     return GZ_OK;
 }
 
-static enum gz_err append_case_handler_name(struct db *db, struct bytes login, struct buf *out)
+static enum gz_err append_staff_name(struct db *db, struct bytes login, struct buf *out)
 {
     struct account a;
     TRY(account_get(db, login, &a));
     return buf_add_str(out, a.person);
+}
+
+static enum gz_err append_staff_names(struct db *db, const struct account_names *names,
+                                      struct buf *out)
+{
+    for (size_t i = 0; i < names->n; i++) {
+        TRY(buf_add_str(out, i > 0 ? "、" : ""));
+        TRY(append_staff_name(db, names->of[i], out));
+    }
+    return GZ_OK;
 }
 
 static enum gz_err append_event_field_value(struct db *db, const struct compliance_event_field *m,
@@ -57,12 +67,14 @@ static enum gz_err append_event_field_value(struct db *db, const struct complian
     case SLOT_INTEGER: return buf_addf(out, "%lld", (long long)e->whole_number);
     case SLOT_INCIDENT_FACTS: return incident_append_impact_text(e->facts, out);
     case SLOT_AGAINST:
-        return buf_add_str(out,
-                           m->question != QUESTION_NONE && e->accused_accounts.n == 0 ? "无" : "");
+        if (e->accused_accounts.n == 0)
+            return buf_add_str(out, m->question != QUESTION_NONE ? "无" : "");
+        return has_texts ? append_staff_names(db, &e->accused_accounts, out) : GZ_OK;
+    case SLOT_CLEARED: return has_texts ? append_staff_names(db, &e->cleared_accounts, out) : GZ_OK;
     case SLOT_CLAIM:
     case SLOT_ACCOUNT:
     case SLOT_DAY: return buf_add_str(out, text);
-    case SLOT_ASSIGNEE: return append_case_handler_name(db, e->assignee, out);
+    case SLOT_ASSIGNEE: return append_staff_name(db, e->assignee, out);
     case SLOT_TEXT: return buf_add_str(out, has_texts ? text : "");
     default: return GZ_OK;
     }

@@ -9,8 +9,8 @@ static unsigned read_choice_field_index(struct event_field_reader *r, const stru
     return 0;
 }
 
-static void read_accused_accounts(struct event_field_reader *r, const json_t *list,
-                                  struct account_names *out)
+static void read_account_names(struct event_field_reader *r, const json_t *list,
+                               struct account_names *out)
 {
     r->has_error |= !json_is_array(list) || json_array_size(list) > PROCEDURE_AGAINST_MAX;
     for (size_t i = 0; !r->has_error && i < json_array_size(list); i++)
@@ -58,7 +58,10 @@ static void read_compliance_event_field(struct event_field_reader           *r,
         e->assignee = event_field_as_login_name(r, event_field_take_json_value(r, f->key));
         break;
     case SLOT_AGAINST:
-        read_accused_accounts(r, event_field_take_json_value(r, f->key), &e->accused_accounts);
+        read_account_names(r, event_field_take_json_value(r, f->key), &e->accused_accounts);
+        break;
+    case SLOT_CLEARED:
+        read_account_names(r, event_field_take_json_value(r, f->key), &e->cleared_accounts);
         break;
     case SLOT_INCIDENT_FACTS:
         if (!parse_incident_facts(event_field_take_json_value(r, f->key), e->facts))

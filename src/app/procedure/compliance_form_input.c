@@ -167,7 +167,7 @@ static struct bytes take_name(struct bytes text, size_t *at)
     return bytes_slice(text, from, text.n);
 }
 
-static enum gz_err read_accused_staff_names(struct form_value *v)
+static enum gz_err read_staff_names(struct form_value *v)
 {
     DEFER(json_unref) json_t *names = json_array();
     const bool                is_nobody = bytes_eq(v->text, BYTES_LIT("无"));
@@ -256,7 +256,8 @@ static enum gz_err add_event_field_to_form(const struct compliance_user_context 
         [SLOT_ACCOUNT] = check_account_digits,      [SLOT_LOAN] = parse_contract_number_form_value,
         [SLOT_PERSON] = parse_person_id_form_value, [SLOT_LOSS] = parse_boolean_form_value,
         [SLOT_INTEGER] = parse_integer_form_value,  [SLOT_TIME] = parse_time_form_value,
-        [SLOT_ASSIGNEE] = read_case_handler_name,   [SLOT_AGAINST] = read_accused_staff_names};
+        [SLOT_ASSIGNEE] = read_case_handler_name,   [SLOT_AGAINST] = read_staff_names,
+        [SLOT_CLEARED] = read_staff_names};
     DEFER(json_unref) json_t *contracts = json_array();
     struct form_field         f = m->field;
     f.check = readers[m->slot];

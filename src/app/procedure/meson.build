@@ -1,5 +1,6 @@
 app_sources += files(
   'compliance_case_test_vector.c',
+  'barred_staff.c',
   'case_questions.c',
   'case_recusal.c',
   'claim_payment.c',
