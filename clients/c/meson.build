@@ -1,5 +1,10 @@
-project('guzheng-client', 'c', version: '0.1.0',
-  default_options: ['buildtype=debugoptimized', 'c_std=gnu11', 'warning_level=2'])
+project('guzheng-client', 'c', version: '0.1.0', meson_version: '>=1.4',
+  default_options: ['buildtype=debugoptimized', 'c_std=c23', 'warning_level=2'])
+
+compiler = meson.get_compiler('c')
+if not compiler.version().version_compare(compiler.get_id() == 'gcc' ? '>=16' : '>=22')
+  error('The client needs GCC 16 or clang 22, or newer.')
+endif
 
 jansson = dependency('jansson', version: '>=2.11')
 client = library('guzheng-client', 'guzheng_client.c', 'key.c', 'signature.c',

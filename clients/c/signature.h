@@ -9,8 +9,9 @@
 struct gzc_text {
     char s[8192];
 };
-__attribute__((format(printf, 2, 3))) bool gzc_append(struct gzc_text *t, const char *format, ...);
+[[nodiscard, gnu::format(printf, 2, 3)]] bool gzc_append(struct gzc_text *t, const char *format,
+                                                         ...);
 
 /* Appends the headers for one attempt. */
-bool gzc_sign(const struct gzc_key *key, const char *url, const struct gzc_request *r,
-              struct curl_slist **headers);
+[[nodiscard]] bool gzc_sign(const struct gzc_key *key, const char *url, const struct gzc_request *r,
+                            struct curl_slist **headers);

@@ -317,6 +317,13 @@ def check_arm64(check, readme):
     check("python: it installs for arm64 Linux", done.returncode == 0, done)
 
 
+def check_header(check, readme):
+    for language, standard in ("c", "c11"), ("c++", "c++11"):
+        done = readme.run(f"echo '#include <guzheng_client.h>' | cc -x {language} -std={standard} "
+                          "-pedantic-errors -Wall -Werror -fsyntax-only -I prefix/include -")
+        check(f"c: its header compiles as {standard}", done.returncode == 0, done)
+
+
 def sign_callback(key, url, body, created):
     digest = base64.b64encode(hashlib.sha256(body).digest()).decode()
     headers = {"webhook-id": "X:1", "webhook-timestamp": str(created),
@@ -360,6 +367,8 @@ def main():
                 for step in (check_bad_answers, check_keys, check_push, check_filing,
                              check_callbacks):
                     step(check, world, readme)
+                if language == "c":
+                    check_header(check, readme)
                 if language == "python":
                     if os.uname().machine == "x86_64":
                         check_without_openssl(check, world, readme)

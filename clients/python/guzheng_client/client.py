@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping
 from concurrent import futures
 from contextlib import suppress
 from email.utils import parsedate_to_datetime
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import quote
 
 import requests
@@ -21,7 +21,6 @@ TRANSIENT_CODES = ("not_published", "nonce_reused", "busy")
 NO_ANSWER = (requests.ConnectionError, requests.Timeout, requests.exceptions.ChunkedEncodingError,
              requests.exceptions.ContentDecodingError)
 FIRST_PAUSE_S, LONGEST_PAUSE_S, TIMEOUT_S = 0.2, 5.0, 60
-Result = TypeVar("Result")
 
 
 def text_of(value: Any, member: str) -> str:
@@ -114,8 +113,8 @@ def exchange(begin: Callable[[], requests.Response], timeout_s: float) -> reques
         return outcome.result()
     is_abandoned.set()
     for answer in begun:
-        with suppress(AttributeError, OSError, RuntimeError, ValueError):
-            answer.raw.shutdown()  # ends the thread's read; urllib3 has it since 2.3
+        with suppress(OSError, RuntimeError, ValueError):
+            answer.raw.shutdown()  # ends the thread's read
     raise requests.Timeout(f"no complete answer within {timeout_s} s")
 
 
@@ -147,8 +146,8 @@ class Client:
             method, url, data=body, headers=headers, timeout=self.timeout_s, stream=True,
             allow_redirects=False, verify=self._ca or True), self.timeout_s)
 
-    def _send(self, method: str, target: str, body: bytes | None, media_type: str,
-              read: Callable[[requests.Response], Result]) -> Result:
+    def _send[Result](self, method: str, target: str, body: bytes | None, media_type: str,
+                      read: Callable[[requests.Response], Result]) -> Result:
         url = self.base_url + requests.utils.requote_uri(target)
         deadline, pause = time.monotonic() + self.retry_s, FIRST_PAUSE_S
         while True:

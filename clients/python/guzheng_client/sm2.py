@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from ctypes import byref, c_int, c_long, c_size_t, c_void_p, create_string_buffer
 from functools import cache
+from typing import Self
 
 from cryptography.hazmat.primitives.asymmetric import utils
 
@@ -85,7 +86,7 @@ class Sm2Key:
         weakref.finalize(self, openssl().EVP_PKEY_free, handle)
 
     @classmethod
-    def from_pem(cls, pem: bytes) -> "Sm2Key":
+    def from_pem(cls, pem: bytes) -> Self:
         complaint = "the file holds no unencrypted SM2 or Ed25519 private key"
         with memory_file() as file:
             openssl().BIO_write(file, pem, len(pem))
@@ -95,7 +96,7 @@ class Sm2Key:
         return key
 
     @classmethod
-    def from_point(cls, point: bytes) -> "Sm2Key":
+    def from_point(cls, point: bytes) -> Self:
         der = PUBLIC_KEY_INFO + point
         return cls(require(openssl().d2i_PUBKEY(None, byref(ctypes.c_char_p(der)), len(der)),
                            "the public key is no point of the SM2 curve"))

@@ -1,6 +1,6 @@
 """The interface of sm2.py on tongsuopy, for a system whose OpenSSL is older or lacks SM2."""
 from contextlib import suppress
-from typing import Any
+from typing import Any, Self
 
 from cryptography.hazmat.primitives.asymmetric import utils
 from tongsuopy.crypto import exceptions, hashes, serialization
@@ -20,7 +20,7 @@ class Sm2Key:
         self.public, self.private = public, private
 
     @classmethod
-    def from_pem(cls, pem: bytes) -> "Sm2Key":
+    def from_pem(cls, pem: bytes) -> Self:
         with suppress(exceptions.UnsupportedAlgorithm, TypeError, ValueError):
             key = serialization.load_pem_private_key(pem, None)
             if isinstance(key.curve, ec.SM2):
@@ -28,7 +28,7 @@ class Sm2Key:
         raise ValueError("the file holds no unencrypted SM2 or Ed25519 private key")
 
     @classmethod
-    def from_point(cls, point: bytes) -> "Sm2Key":
+    def from_point(cls, point: bytes) -> Self:
         return cls(ec.EllipticCurvePublicKey.from_encoded_point(ec.SM2(), point))
 
     def point(self) -> bytes:

@@ -2,10 +2,12 @@ package guzheng.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import java.math.BigInteger;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -31,7 +33,7 @@ final class Answer {
     try {
       var time = ZonedDateTime.parse(asked, DateTimeFormatter.RFC_1123_DATE_TIME);
       return Duration.between(ZonedDateTime.now(), time).toMillis();
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return 0;
     }
   }
@@ -63,17 +65,14 @@ final class Answer {
   }
 
   JsonObject filing() throws RefusalException {
-    JsonElement rows = json().get("results");
-    boolean hasRow = rows != null && rows.isJsonArray() && !rows.getAsJsonArray().isEmpty();
-    JsonObject row = objectOf(hasRow ? rows.getAsJsonArray().get(0) : null);
+    JsonObject row = objectOf(
+        json().get("results") instanceof JsonArray rows && !rows.isEmpty() ? rows.get(0) : null);
     String result = textOf(row, "result");
-    if (result.isEmpty()) {
-      throw refusal("bad_answer");
-    }
-    if (!result.equals("received") && !result.equals("repeated")) {
-      throw new RefusalException(response.statusCode(), result, "", row.toString());
-    }
-    return row;
+    return switch (result) {
+      case "received", "repeated" -> row;
+      case "" -> throw refusal("bad_answer");
+      default -> throw new RefusalException(response.statusCode(), result, "", row.toString());
+    };
   }
 
   private RefusalException refusal(String code) {
@@ -85,19 +84,17 @@ final class Answer {
   private JsonObject json() {
     try {
       return objectOf(JsonParser.parseString(new String(content(), UTF_8)));
-    } catch (JsonParseException e) {
+    } catch (JsonParseException _) {
       return new JsonObject();
     }
   }
 
   private static JsonObject objectOf(JsonElement value) {
-    return value != null && value.isJsonObject() ? value.getAsJsonObject() : new JsonObject();
+    return value instanceof JsonObject object ? object : new JsonObject();
   }
 
   private static String textOf(JsonObject object, String member) {
-    JsonElement value = object.get(member);
-    boolean isText =
-        value != null && value.isJsonPrimitive() && value.getAsJsonPrimitive().isString();
-    return isText ? value.getAsString() : "";
+    return object.get(member) instanceof JsonPrimitive value && value.isString()
+        ? value.getAsString() : "";
   }
 }

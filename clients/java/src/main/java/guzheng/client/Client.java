@@ -126,20 +126,21 @@ public final class Client {
     var pending = http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
     try {
       return new Answer(pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw new HttpTimeoutException("no complete answer within " + timeout.toSeconds() + " s");
     } catch (ExecutionException e) {
-      Throwable cause = e.getCause();
-      throw cause instanceof IOException ? (IOException) cause : new IOException(cause);
+      throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
     } finally {
-      pending.cancel(true); // Since JDK 16 this also closes the connection of an open exchange.
+      pending.cancel(true); // This also closes the connection of an open exchange.
     }
   }
 
   private static boolean isTransient(Throwable e) {
-    if (e instanceof RefusalException) {
-      return ((RefusalException) e).isTransient();
-    }
-    return e == null || !(e instanceof CertificateException) && isTransient(e.getCause());
+    return switch (e) {
+      case null -> true;
+      case RefusalException refusal -> refusal.isTransient();
+      case CertificateException _ -> false;
+      default -> isTransient(e.getCause());
+    };
   }
 }

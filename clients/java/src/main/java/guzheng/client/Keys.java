@@ -82,17 +82,14 @@ public final class Keys {
       throw new IllegalArgumentException(
           "the name must be 1 to 128 letters, digits, dots, hyphens or underscores");
     }
-    var key = PrivateKeyFactory.createKey(der);
-    if (key instanceof Ed25519PrivateKeyParameters) {
-      return HttpKey.ed25519Line(
-          name, ((Ed25519PrivateKeyParameters) key).generatePublicKey().getEncoded());
-    }
-    var pair = key instanceof ECPrivateKeyParameters ? (ECPrivateKeyParameters) key : null;
-    if (pair == null || !SM2.equals(pair.getParameters())) {
-      throw new IllegalArgumentException(
+    return switch (PrivateKeyFactory.createKey(der)) {
+      case Ed25519PrivateKeyParameters key ->
+          HttpKey.ed25519Line(name, key.generatePublicKey().getEncoded());
+      case ECPrivateKeyParameters key when SM2.equals(key.getParameters()) ->
+          HttpKey.sm2Line(name, SM2.getG().multiply(key.getD()).getEncoded(false));
+      default -> throw new IllegalArgumentException(
           "the file holds no unencrypted SM2 or Ed25519 private key");
-    }
-    return HttpKey.sm2Line(name, SM2.getG().multiply(pair.getD()).getEncoded(false));
+    };
   }
 
   /** On Windows the file inherits the permissions of its folder. */
