@@ -1,32 +1,26 @@
 #!/bin/bash
-# The consensus engine of the chain: CometBFT, unmodified, at one pinned version from the Go module
-# proxy, whose checksum database vouches for it. `install-cometbft.sh FOLDER` makes
-# FOLDER/cometbft, a static executable, and FOLDER/cometbft-licences.gz. PROCESSOR=aarch64 or x86_64
-# builds for another machine. Exit status 77: Go is missing or the proxy is out of reach, so that
-# tests say "skipped".
+# The consensus engine of the chain: CometBFT at one pinned version from the Go module proxy, whose
+# checksum database vouches for it, with one changed line (see copy_source). `install-cometbft.sh
+# FOLDER` makes FOLDER/cometbft, a static executable, and FOLDER/cometbft-licences.gz.
+# PROCESSOR=aarch64 or x86_64 builds for another machine. Exit status 77: Go is missing or too old,
+# or the proxy is out of reach, so that tests say "skipped".
 #
 # `install-cometbft.sh --test-clock FOLDER` makes FOLDER/cometbft-test-clock, for tests alone: the
 # same version with its clock GUZHENG_TEST_CLOCK_OFFSET_S seconds off: what it writes into votes and
 # blocks, and what it compares the time of others' blocks with.
 #
-# `install-cometbft.sh --previous FOLDER` makes FOLDER/cometbft-previous, also for tests: the
-# version before this one, from which a chain is upgraded.
+# `install-cometbft.sh --unmodified VERSION FOLDER` makes FOLDER/cometbft-VERSION, also for tests:
+# an earlier engine, from which a chain is upgraded.
 set -euo pipefail
-version=v0.38.27
-previous=v0.38.26
+version=v0.40.1 # not "latest", which is the older v1.0.1
 module=github.com/cometbft/cometbft
-# The Go that is fetched where the installed one is too old, as those of Debian 12 and 13 are.
-least_go=27
-toolchain=golang.org/toolchain@v0.0.1-go1.27.5
-declare -A toolchain_sums=([amd64]=h1:sPYjVmg/vHAi/rEghTfQ5CSKqd8QbAv6L5gH4KGPkms=
-    [arm64]=h1:xqtd9UKflCdYzddKKf91/hK230lMTqlPHPimV/aLMlw=)
 name=cometbft make=with_licences
 case "${1:-}" in
     --test-clock) name=cometbft-test-clock make=with_test_clock && shift ;;
-    --previous) name=cometbft-previous make=unmodified version=$previous && shift ;;
+    --unmodified) name=cometbft-$2 make=unmodified version=$2 && shift 2 ;;
 esac
 tools=$(cd "$(dirname "$0")" && pwd)
-folder=${1:?usage: $0 [--test-clock|--previous] FOLDER}
+folder=${1:?usage: $0 [--test-clock|--unmodified VERSION] FOLDER}
 folder=$(mkdir -p "$folder" && cd "$folder" && pwd)
 export GOTOOLCHAIN=local GOFLAGS=-trimpath CGO_ENABLED=0 GOBIN=
 case "${PROCESSOR:=$(uname -m)}" in
@@ -50,32 +44,23 @@ sum() {
 }
 [ -x "$folder/$name" ] && [ "$(cat "$origin" 2>/dev/null)" = "$(sum)" ] && exit 0
 
-command -v go >/dev/null || unavailable "Go is needed (Debian package golang-go)"
+"$tools/require.sh" go || exit 77
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 cd /
 GOMODCACHE=$(go env GOMODCACHE)
 export GOMODCACHE
 
-use_recent_go() {
-    local minor host wanted
-    minor=$(go env GOVERSION | sed -n 's/^go1\.\([0-9]*\).*/\1/p')
-    [ "${minor:-0}" -lt "$least_go" ] || return 0
-    host=$(go env GOHOSTARCH)
-    wanted=$toolchain.linux-$host
-    go mod download -json "$wanted" | grep -F "\"${toolchain_sums[$host]}\"" ||
-        { echo "$wanted could not be fetched, or has another checksum" && return 1; }
-    export GOROOT=$GOMODCACHE/$wanted PATH=$GOMODCACHE/$wanted/bin:$PATH
-    chmod +x "$GOROOT"/bin/* "$GOROOT"/pkg/tool/*/*
-}
-
 # Those of Go's own library and of every module that is linked in. The module cache writes a capital
 # letter as "!" and the small one.
 print_licences() {
     local linked
-    printf '==== Go ====\n'
+    echo "Guzheng has changed one line of CometBFT: MedianTimeLegacy in state/state.go counts nil" \
+        "votes, as it does in v0.38.27."
+    printf '\n==== Go ====\n'
     cat "$(go env GOROOT)/LICENSE" || cat /usr/share/doc/golang-*-go/copyright || return
-    for linked in $(go version -m "$folder/$name" | awk '$1 ~ /^(mod|dep)$/ {print $2 "@" $3}'); do
+    for linked in "$module@$version" \
+        $(go version -m "$folder/$name" | awk '$1 == "dep" {print $2 "@" $3}'); do
         printf '\n==== %s ====\n' "$linked"
         find "$GOMODCACHE/$(sed 's/[A-Z]/!\l&/g' <<<"$linked")" -type f -regextype egrep \
             -iregex '.*/(licen[cs]e|copying|notice|patents)[^/]*' ! -name '*.go' -print0 |
@@ -83,35 +68,50 @@ print_licences() {
     done
 }
 
+# The releases do not update their own number, so `cometbft version` also gets the tag.
+link="-s -w -X $module/version.TMGitCommitHash=$version"
+
 # Go refuses GOBIN for another processor, and installs into a subfolder of GOPATH/bin.
-# v0.38.27 calls itself 0.38.26, so `cometbft version` also gets the tag that was built.
 unmodified() {
-    GOPATH=$scratch go install -ldflags="-s -w -X $module/version.TMGitCommitHash=$version" \
-        "$module/cmd/cometbft@$version" &&
+    GOPATH=$scratch go install -ldflags="$link" "$module/cmd/cometbft@$version" &&
         mv "$(find "$scratch/bin" -type f)" "$folder/$name"
 }
 
-with_licences() {
-    unmodified && print_licences | gzip -9n >"$folder/cometbft-licences.gz"
+# Enters a copy of the source, since Go lets nobody overlay a file of its module cache.
+#
+# A block's time is the median of its votes' times, and up to v0.38.26 the nil votes counted. Chains
+# of our earlier releases hold such blocks. v0.38.27 still accepts them through MedianTimeLegacy,
+# but v0.40's leaves the nil votes out, so a new or rebuilt member would stop at such a block.
+# The changed line gives that function the rule of v0.38.27.
+copy_source() {
+    local legacy='/^func MedianTimeLegacy(/,/^}/'
+    go mod download "$module@$version" &&
+        cp -r "$GOMODCACHE/$module@$version" "$scratch/source" &&
+        chmod -R u+w "$scratch/source" && cd "$scratch/source" &&
+        sed -i "${legacy}s/!= types.BlockIDFlagCommit/== types.BlockIDFlagAbsent/" state/state.go &&
+        sed -n "${legacy}p" state/state.go | grep '== types.BlockIDFlagAbsent'
 }
 
-# In a copy: Go lets nobody overlay a file of its module cache.
+compile() {
+    go build -buildvcs=false -ldflags="$link" -o "$folder/$name" ./cmd/cometbft
+}
+
+with_licences() {
+    copy_source && compile && print_licences | gzip -9n >"$folder/cometbft-licences.gz"
+}
+
 with_test_clock() {
-    copy=$scratch/source
-    cd / && go mod download "$module@$version" &&
-        cp -r "$(go env GOMODCACHE)/$module@$version" "$copy" && chmod -R u+w "$copy" &&
-        cp "$tools/cometbft-test-clock.go.txt" "$copy/types/time/test_clock.go" &&
-        sed -i 's/Canonical(time\.Now())/Canonical(testClock())/' "$copy/types/time/time.go" &&
-        grep -q testClock "$copy/types/time/time.go" &&
+    copy_source && cp "$tools/cometbft-test-clock.go.txt" types/time/test_clock.go &&
+        sed -i 's/Canonical(time\.Now())/Canonical(testClock())/' types/time/time.go &&
+        grep -q testClock types/time/time.go &&
         sed -i -e 's/time\.Now()\.Add(tol)/cmttime.Now().Add(tol)/' \
             -e "s|^\t\"$module/types\"\$|&\n\tcmttime \"$module/types/time\"|" \
-            "$copy/state/validation.go" &&
-        grep -q 'cmttime\.Now()\.Add(tol)' "$copy/state/validation.go" &&
-        cd "$copy" && go build -o "$folder/$name" ./cmd/cometbft
+            state/validation.go &&
+        grep -q 'cmttime\.Now()\.Add(tol)' state/validation.go && compile
 }
 
 echo "installing CometBFT $version as $name (some minutes of compiling)" >&2
-if ! (use_recent_go && $make) >"$scratch/log" 2>&1 </dev/null; then
+if ! ($make) >"$scratch/log" 2>&1 </dev/null; then
     tail -5 "$scratch/log" >&2
     unavailable "it could not be built (see above)"
 fi

@@ -1,4 +1,4 @@
-/* ABCI 2.0 on the wire, as CometBFT v0.38 speaks it over a local socket: each message is an
+/* ABCI 2.0 on the wire, as CometBFT v0.40 speaks it over a local socket: each message is an
  * unsigned varint of its length, then protobuf (abci.proto). Nothing on the wire says which of the
  * four connections it is: what is asked decides. */
 #pragma once

@@ -11,6 +11,7 @@ import stat
 import subprocess
 import sys
 import tempfile
+import tomllib
 from pathlib import Path
 
 PROGRAM = sys.argv[1]
@@ -122,6 +123,10 @@ def step_three(root, ids):
     check("its RPC is on loopback", 'laddr = "tcp://127.0.0.1:26000"' in config)
     check("its socket is the node's", f"unix://{folder.resolve()}/engine.sock" in config)
     check("a slow clock does not halt it", config.count('block_time_tolerance = "720h"\n') == 1)
+    settings = tomllib.loads(config)
+    check("the engine's other transports and its adaptive sync are off",
+          settings["p2p"]["libp2p"] == {"enabled": False}
+          and settings["blocksync"] == {"adaptive_sync": False}, settings)
     check("the genesis files are those of the consortium",
           (folder / "genesis.json").read_bytes() == (root / "shared/genesis.json").read_bytes() and
           (folder / "engine/config/genesis.json").read_bytes() ==

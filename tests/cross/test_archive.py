@@ -64,7 +64,7 @@ def check_installing(check, system, unpacked):
     done = (subprocess.run(["qemu-aarch64", engine, "version"], capture_output=True, text=True,
                            check=False)
             if system.is_emulated else system.run("/opt/guzheng/bin/guzheng", "engine", "version"))
-    check("the engine runs, and has its licences", done.stdout.startswith("0.38.")
+    check("the engine runs, and has its licences", "+v0.40." in done.stdout
           and licences.with_name("cometbft-licences.gz").exists(), done)
     return install
 

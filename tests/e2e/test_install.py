@@ -68,7 +68,7 @@ def check_engine(check, root):
         print("skipped the engine: it could not be built")
         return
     done = root.run("guzheng", "engine", "version")
-    check("the engine ships with its licences", done.stdout.startswith("0.38.")
+    check("the engine ships with its licences", "+v0.40." in done.stdout
           and (root.path / "usr/share/doc/guzheng/cometbft-licences.gz").exists(), done)
 
 

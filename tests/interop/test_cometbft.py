@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """The engine that `make cometbft` installs is the pinned one, and a second call builds nothing;
-where a program of another version lies in its place, that is not taken for it."""
+where a program of another version lies in its place, that is not taken for it. An older or
+missing Go gets one sentence."""
 import gzip
 import os
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -11,12 +11,12 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 OUT = Path(os.environ.get("COMETBFT_OUT", ROOT / "build/bin"))
-VERSION = "0.38.27"
+VERSION = "0.40.1"
 SKIPPED = 77
 
 
 def install(folder, path=None):
-    environment = dict(os.environ, **({"PATH": path} if path else {}))
+    environment = dict(os.environ, **({"PATH": f"{path}:{os.defpath}"} if path else {}))
     return subprocess.run([ROOT / "tools/install-cometbft.sh", folder], capture_output=True,
                           text=True, timeout=800, stdin=subprocess.DEVNULL, env=environment)
 
@@ -40,8 +40,11 @@ with tempfile.TemporaryDirectory() as folder:
     other = Path(folder) / "cometbft"
     other.write_text("#!/bin/sh\necho 0.38.25\n")
     other.chmod(0o755)
-    if shutil.which("go", path="/usr/bin:/bin") is None:
-        refused = install(folder, path="/usr/bin:/bin")
+    go = Path(folder) / "go"
+    for script in "echo go version go1.26.9 linux/amd64", "exit 127":
+        go.write_text(f"#!/bin/sh\n{script}\n")
+        go.chmod(0o755)
+        refused = install(folder, path=folder)
         assert refused.returncode == SKIPPED, refused
-        assert "golang-go" in refused.stderr, refused.stderr
+        assert "Go 1.27" in refused.stderr and refused.stderr.count("\n") == 1, refused.stderr
 print("ok: CometBFT", VERSION)

@@ -63,6 +63,10 @@ enum gz_err engine_read_keys(const char *home, json_t **validator, char id[ENGIN
  * on, since a submission that one member alone knows does not wake the others. Peers are known by
  * their key and nobody else is told of them; the RPC has no authentication and stays on loopback.
  *
+ * The engine's experiments are stated as off, so that no later default turns them on. libp2p, with
+ * its QUIC and WebRTC, is another network than the TCP links to these peers, and adaptive sync
+ * can make a validator vote twice.
+ *
  * The engine compares a block's time with this machine's clock, and for good stops taking part
  * where the block lies further ahead than the tolerance, 60 s if nothing is said. Then one slow
  * clock and one other member away stop the chain. Nothing of ours rests on a block's time: it is a
@@ -92,6 +96,10 @@ static const char config_format[] =
     "send_rate = 104857600\n"
     "recv_rate = 104857600\n"
     "max_packet_msg_payload_size = 10240\n"
+    "\n[p2p.libp2p]\n"
+    "enabled = false\n"
+    "\n[blocksync]\n"
+    "adaptive_sync = false\n"
     "\n[mempool]\n"
     "recheck = false\n"
     "broadcast = true\n"
@@ -149,8 +157,7 @@ enum gz_err engine_genesis_text(const char *created_at, const char *genesis_hash
 {
     char chain_id[sizeof "guzheng-" + CHAIN_ID_DIGITS];
     (void)snprintf(chain_id, sizeof chain_id, "guzheng-%.*s", CHAIN_ID_DIGITS, genesis_hash);
-    DEFER(json_unref)
-    json_t *j =
+    DEFER(json_unref) json_t *j =
         json_pack("{s:s, s:s, s:s, s:o, s:O, s:s, s:s}", "genesis_time", created_at, "chain_id",
                   chain_id, "initial_height", "1", "consensus_params", parameters(), "validators",
                   validators, "app_hash", "", "app_state", genesis_hash);

@@ -1,4 +1,4 @@
-/* The files of the consensus engine (CometBFT v0.38) that we read or write: its keys' public
+/* The files of the consensus engine (CometBFT v0.40) that we read or write: its keys' public
  * halves, its configuration, its genesis. */
 #pragma once
 #include <jansson.h>
