@@ -27,8 +27,10 @@ ROOT = Path(__file__).resolve().parent.parent
 GUZHENG = Path(os.environ["GUZHENG"]).resolve()
 SETS = int(os.environ.get("PAGES", "1"))
 SEED = os.environ.get("SEED", "bench")
-VENV = GUZHENG.parent / "rapidocr-3.10"
-RAPIDOCR = ["rapidocr==3.10.1", "onnxruntime==1.26.0"]
+# The peer imports ONNX Runtime, which has no wheel for Python 3.15, so it cannot use build/python.
+PEER_PYTHON = "python3.14"
+RAPIDOCR = ["rapidocr==3.10.1", "onnxruntime==1.28.0"]
+VENV = GUZHENG.parent / "rapidocr-3.10-onnxruntime-1.28"
 WRITTEN_OTHERWISE = {"出生日期", "成立日期", "交易日期"}  # 1968 年 10 月 12 日 is 1968-10-12
 
 sys.path.insert(0, str(ROOT / "tests/document/recognition"))
@@ -103,8 +105,10 @@ def rapidocr(pictures: list[list[Path]]) -> tuple[list[str], float] | None:
     """Texts and seconds a page; None: it cannot be had."""
     python = VENV / "bin/python"
     if not python.exists():
-        made = subprocess.run([sys.executable, "-m", "venv", VENV], capture_output=True,
-                              check=False)
+        if shutil.which(PEER_PYTHON) is None:
+            print(f"RapidOCR needs {PEER_PYTHON} on the PATH")
+            return None
+        made = subprocess.run([PEER_PYTHON, "-m", "venv", VENV], capture_output=True, check=False)
         if made.returncode == 0:
             made = subprocess.run([python, "-m", "pip", "install", "--quiet", *RAPIDOCR],
                                   capture_output=True, check=False)

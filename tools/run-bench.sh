@@ -9,7 +9,7 @@ build=${1:?usage: $0 BUILD [NOUN...]}
 shift
 build=$(cd "$build" && pwd)
 data=$build/bench-data
-export TMPDIR=$data PYTHONPATH=$PWD/tests
+export TMPDIR=$data PYTHONPATH=$PWD/tests GUZHENG_ALLOW_TEST_MODELS=1
 mkdir -p "$data"
 trap 'rm -rf "$data"' EXIT
 

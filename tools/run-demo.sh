@@ -32,6 +32,7 @@ home=$(cd "$(dirname "$0")/.." && pwd) # has tools, sandbox and data
 export PYTHONDONTWRITEBYTECODE=1       # where it is installed, that belongs to somebody else
 export GUZHENG_DISK_ENOUGH_MIB=512     # a bank would stop intake with gigabytes left
 export GUZHENG_NO_LOAD_ALARMS=1        # the machine may be busy with other work
+export GUZHENG_ALLOW_TEST_MODELS=1     # a real bank refuses the OCR models for tests
 
 # Prints the first text if the locale is Chinese, and otherwise the second. The functions below that
 # show a text take both languages in this order.

@@ -3,17 +3,19 @@
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "document/recognition/field_extraction.h"
 #include "document/recognition/multi_page_ocr.h"
+#include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/memory.h"
 
-enum { FILE_PATH_SIZE = PATH_MAX + 64 };
+enum { FILE_PATH_SIZE = PATH_MAX + 64, ORIGIN_MAX = 65536 };
 
 struct recognition_engine {
     struct onnx_runtime *library;
@@ -50,6 +52,20 @@ static void find_onnx_library(const char *folder, char out[FILE_PATH_SIZE])
     (void)snprintf(out, FILE_PATH_SIZE, "%s/libonnxruntime.so", own);
 }
 
+/* Where their publisher cannot be reached, tools/install-recognition.sh takes a third party's copy
+ * of the models, and marks it in MODELS.txt. Only the tests and the demonstration may use it. */
+static bool has_forbidden_test_models(const char *folder)
+{
+    static const char mark[] = "a copy in a package of PyPI, for tests";
+    const char       *allowed = getenv("GUZHENG_ALLOW_TEST_MODELS");
+    if (allowed != NULL && strcmp(allowed, "1") == 0) return false;
+    DEFER(buf_fini) struct buf origin = {0};
+    char                       path[FILE_PATH_SIZE];
+    (void)snprintf(path, sizeof path, "%s/MODELS.txt", folder);
+    return file_read(path, ORIGIN_MAX, &origin) == GZ_OK && origin.n > 0 &&
+           memmem(origin.p, origin.n, mark, sizeof mark - 1) != NULL;
+}
+
 enum gz_err recognition_check_installed(const char *folder, struct buf *why)
 {
     static const char *const models[] = {"find-text.onnx", "read-text.onnx"};
@@ -64,6 +80,12 @@ enum gz_err recognition_check_installed(const char *folder, struct buf *why)
                        "将模型放入一个目录，并在配置项 recognition 中填写该目录",
                        path);
     }
+    if (has_forbidden_test_models(place))
+        return refusef(
+            why, GZ_MISSING,
+            "%s 中的图像识别模型仅供测试，扫描件无法识别：请按 docs/ops/install.md"
+            "（影像识别）将发布方的模型放入另一个目录，并在配置项 recognition 中填写该目录",
+            place);
     find_onnx_library(place, path);
     if (access(path, R_OK) == 0) return GZ_OK;
     return refusef(

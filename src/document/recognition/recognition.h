@@ -46,7 +46,8 @@ struct recognition_engine;
  * work. *why receives a message for the user. */
 enum gz_err recognition_open(const char *folder, unsigned threads, struct recognition_engine **out,
                              struct buf *why);
-/* Checks that the OCR files exist. On GZ_MISSING, *why names the missing file and the remedy. */
+/* Checks that the OCR files exist. Models that are marked for tests count as missing, unless
+ * GUZHENG_ALLOW_TEST_MODELS is 1. On GZ_MISSING, *why names the cause and the remedy. */
 enum gz_err recognition_check_installed(const char *folder, struct buf *why);
 /* Frees the engine. No OCR may be running. */
 void        recognition_close(struct recognition_engine **r);

@@ -1,6 +1,7 @@
 """Compares what `guzheng recognise --json` says with what pages were drawn from."""
 import itertools
 import json
+import os
 import re
 import subprocess
 import unicodedata
@@ -61,6 +62,7 @@ def judge_page(says, answer):
 def read_pages(program, pages):
     """The program's answers, in the order of the pages."""
     said = subprocess.run([program, "recognise", "--json", *[page.path for page in pages]],
+                          env=os.environ | {"GUZHENG_ALLOW_TEST_MODELS": "1"},
                           stdout=subprocess.PIPE, text=True, check=False).stdout
     answers = {row["file"]: row for row in map(json.loads, said.splitlines())}
     return [answers[str(page.path)] for page in pages]

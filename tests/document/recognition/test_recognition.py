@@ -18,8 +18,10 @@ import zlib
 from datetime import date
 from pathlib import Path
 from types import SimpleNamespace
+from unittest import mock
 
 from PIL import Image, ImageDraw, ImageFont
+from support.alone import Alone
 from support.sanitizer import is_sanitized
 
 sys.path.insert(0, str(Path(__file__).parent))
@@ -316,10 +318,11 @@ class Hub(http.server.BaseHTTPRequestHandler):
 
     def do_GET(self):
         _, owner, name, _, revision, file = self.path.split("/")
-        is_there = (owner, revision) == ("PaddlePaddle", "main")
+        path = self.server.folder / name / file
+        is_there = (owner, revision) == ("PaddlePaddle", "main") and path.exists()
         self.send_response(200 if is_there else 404)
         self.end_headers()
-        self.wfile.write((self.server.folder / name / file).read_bytes() if is_there else b"")
+        self.wfile.write(path.read_bytes() if is_there else b"")
 
     def log_message(self, *_):
         pass
@@ -331,8 +334,18 @@ def install(to, **settings):
                           timeout=100, check=False)
 
 
+def install_from_hub(to, repositories):
+    """A server here takes the place of the publisher's hub."""
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Hub) as hub:
+        hub.folder = repositories
+        threading.Thread(target=hub.serve_forever, daemon=True).start()
+        made = install(to, HF_ENDPOINT=f"http://127.0.0.1:{hub.server_port}")
+        hub.shutdown()
+    return made
+
+
 def models(folder, paper):
-    """Of a folder, and of the publisher's hub, whose place a server here takes."""
+    """Of a folder, and of the publisher's hub."""
     published, other = folder / "published", folder / "models"
     as_published(published)
     shutil.copytree(ENGINE, other)
@@ -352,14 +365,42 @@ def models(folder, paper):
           made.returncode == 1 and "*rec*/inference.onnx" in made.stderr, made)
 
     (other / "MODELS.txt").unlink()
-    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Hub) as hub:
-        hub.folder = folder / "whole"
-        threading.Thread(target=hub.serve_forever, daemon=True).start()
-        place = f"http://127.0.0.1:{hub.server_port}"
-        made = install(other, HF_ENDPOINT=place)
-        hub.shutdown()
+    made = install_from_hub(other, folder / "whole")
     check("those of the publisher are taken", made.returncode == 0 and
-          place in (other / "MODELS.txt").read_text(encoding="utf-8"), made)
+          "http://127.0.0.1:" in (other / "MODELS.txt").read_text(encoding="utf-8"), made)
+
+
+def models_for_tests(folder, paper):
+    """A build that could not reach the publisher, and a bank that starts from it as `make start`
+    does."""
+    def run(*arguments):
+        done = subprocess.run([build / "guzheng", *arguments], capture_output=True, text=True,
+                              timeout=900, check=False)
+        return done.stdout + done.stderr
+
+    build, copy = folder / "build", folder / "copy"
+    for place in build / "recognition", copy:
+        shutil.copytree(ENGINE, place, ignore=shutil.ignore_patterns("*-text.*", "MODELS.txt"))
+    shutil.copy(GUZHENG, build)
+    (build / "data").symlink_to(GUZHENG.parent / "data")  # the fonts
+    made = install_from_hub(build / "recognition", folder / "nowhere")
+    text = run("recognise", "--text", paper)
+    check("without the publisher, tests read with a copy of its models",
+          made.returncode == 0 and text == recognise("--text", paper).stdout != "", (made, text))
+    with mock.patch.dict(os.environ), Alone(folder, build / "guzheng") as bank:
+        del os.environ["GUZHENG_ALLOW_TEST_MODELS"]
+        bank.start()
+        for command in (("status", "--socket", bank.socket), ("recognise", paper),
+                        ("check-config", "--offline", bank.config)):
+            said = run(*command)
+            check(f"a real bank does not, and {command[0]} says why", "仅供测试" in said, said)
+        made = install(copy, RECOGNITION_MODELS=build / "recognition")
+        said = run("recognise", "--engine", copy, paper)
+        check("they keep their mark in another folder", "仅供测试" in said, (made, said))
+        made = install_from_hub(build / "recognition", folder / "whole")
+        said = run("status", "--socket", bank.socket)
+        check("a later build takes the publisher's, which the bank uses",
+              "无法识别" not in said and run("recognise", "--text", paper) == text, (made, said))
 
 
 def wrong_models(folder, paper):
@@ -407,6 +448,7 @@ def main():
         passing_faults(folder, slow)
         engine(folder)
         models(folder, pages[0][0])
+        models_for_tests(folder, pages[0][0])
         wrong_models(folder, pages[0][0])
         rules(folder)
     return 1 if failures else 0
