@@ -68,6 +68,8 @@
         <configuration>
           <configLocation>google_checks.xml</configLocation>
           <violationSeverity>warning</violationSeverity>
+          <!-- Example.java has no package, so that users can run it where they have copied it. -->
+          <violationIgnore>PackageDeclaration</violationIgnore>
           <sourceDirectories>${project.basedir}</sourceDirectories>
         </configuration>
       </plugin>
