@@ -5,7 +5,10 @@
  * its timers due. The answer counts the signs of work so far: a job was woken, or it asked for a
  * shorter pause than it takes when idle. support/waiting.py repeats this until the count stands.
  *
- * GUZHENG_TEST_JOB_DELAY_MS=2000 delays one round in four of every job by up to that time. */
+ * GUZHENG_TEST_JOB_DELAY_MS=2000 delays one round in four of every job by up to that time.
+ *
+ * GUZHENG_TEST_PAUSES names a folder. While it has a file "import" or "screening", that job finds
+ * no work, as if it had a long backlog. */
 #include <pthread.h>
 #include <signal.h>
 #include <stdio.h>
@@ -15,6 +18,7 @@
 #include <unistd.h>
 
 #include "jobs/job.h"
+#include "app/litigation/import/import_writer.h"
 #include "store/litigation/pre_suit_screening_queue.h"
 
 /* One file cannot include the headers of both bank and court. */
@@ -28,6 +32,7 @@ WRAPPED(worker_stop);
 WRAPPED(worker_wake);
 WRAPPED(job_is_due);
 WRAPPED(screening_queue_list_due);
+WRAPPED(import_writer_run);
 
 enum { WORKERS_MAX = 256, IDLE_MS = 500, SCREENING_IDLE_MS = 200, SANDBOX_IDLE_MS = 100 };
 enum { SCREENING_RETRY_MOST_MS = 30 * 1000 };
@@ -184,11 +189,29 @@ bool hooked_job_is_due(int64_t at_ms)
     return is_requested_round || real_job_is_due(at_ms);
 }
 
+static bool is_paused(const char *job)
+{
+    const char *folder = getenv("GUZHENG_TEST_PAUSES");
+    char        path[4096];
+    if (folder == NULL) return false;
+    (void)snprintf(path, sizeof path, "%s/%s", folder, job);
+    return access(path, F_OK) == 0;
+}
+
+enum gz_err hooked_import_writer_run(const struct litigation_context *l,
+                                     struct routine_shelf *shelf, int64_t id,
+                                     const _Atomic bool *is_ending)
+{
+    return is_paused("import") ? GZ_BUSY : real_import_writer_run(l, shelf, id, is_ending);
+}
+
 /* A loan that was screened before its records were cosigned waits for a timer in the database. */
 enum gz_err hooked_screening_queue_list_due(struct db *db, int64_t until_ms,
                                             struct loan_due_for_screening *list, size_t max,
                                             size_t *n)
 {
+    *n = 0;
+    if (is_paused("screening")) return GZ_OK;
     if (is_requested_round) until_ms += SCREENING_RETRY_MOST_MS;
     return real_screening_queue_list_due(db, until_ms, list, max, n);
 }

@@ -127,6 +127,9 @@ CAUSES = [
     Cause("CONFLICT", "不一致", lambda bank, suits: bank.read_ledger(suits.contracts, LOWER),
           lambda bank, suits: bank.read_ledger(suits.contracts[:3], PRINCIPAL)
           or bank.read_ledger(suits.contracts[3:], PRINCIPAL)),
+    Cause("IMPORTING", "新的余额", lambda bank, suits: bank.approve_unwritten(
+        LOANS, balances("2026-10-31", suits.contracts, "白鹭支行")),
+        lambda bank, _: bank.finish_import(), ("APPROVAL",), "白鹭支行"),
     Cause("LACKING", "没有新的余额", lambda bank, suits: bank.carry_out(
         LOANS, balances("2026-11-30", suits.staying, "石榴峪支行")), confirm_owed,
         ("APPROVAL",), "石榴峪支行"),

@@ -144,7 +144,8 @@ class Consortium:
             self.children[name] = subprocess.Popen(
                 [PROGRAM, role, "--config", str(config)],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log,
-                env={**os.environ, **(environment or {})})
+                env={**os.environ, "GUZHENG_TEST_PAUSES": str(self.folder / "pauses"),
+                     **(environment or {})})
 
     def start_all(self):
         for name in COURTS + ["bank"]:
@@ -164,6 +165,14 @@ class Consortium:
         until_jobs_rest([self.children[name].pid for name in ("bank", "court")
                          if name in self.children],
                         lambda: "bank" not in self.children or is_cosigned(self.status()))
+
+    def pause_job(self, job):
+        """Keeps "import" or "screening" from working until resume_job. It needs with_hooks."""
+        (self.folder / "pauses").mkdir(exist_ok=True)
+        (self.folder / "pauses" / job).touch()
+
+    def resume_job(self, job):
+        (self.folder / "pauses" / job).unlink()
 
     def kill(self, name):
         """kill -9"""

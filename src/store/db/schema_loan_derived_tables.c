@@ -115,3 +115,7 @@ const char schema_sheet_presences[] =
     ") STRICT;"
     "CREATE INDEX sheet_presence_branch ON sheet_presence (lender, sub_branch, is_case, loan_id);"
     "CREATE INDEX sheet_presence_place ON sheet_presence (place);";
+
+/* Adds the day of a balance that an import has written and the screening has not yet seen. */
+const char schema_written_balances[] =
+    "ALTER TABLE sheet_presence ADD COLUMN written_day INTEGER NOT NULL DEFAULT 0;";

@@ -55,6 +55,14 @@ enum gz_err case_import_row_find_running(struct db *db, int64_t *id)
     return DB_VALUE(id, db, "SELECT id FROM case_import WHERE state = 1 ORDER BY id LIMIT 1");
 }
 
+enum gz_err case_import_row_find_running_for(struct db *db, const char *sub_branch, int64_t *id)
+{
+    return DB_VALUE(id, db,
+                    "SELECT id FROM case_import WHERE state = 1 AND sub_branch IN ('', ?)"
+                    " ORDER BY id DESC LIMIT 1",
+                    sub_branch);
+}
+
 enum gz_err case_import_row_update(struct db *db, struct case_import_row *row,
                                    enum case_import_state next)
 {

@@ -34,6 +34,8 @@ enum gz_err case_import_row_get_up_to(struct db *db, int64_t id, struct case_imp
 enum gz_err case_import_row_get_file(struct db *db, int64_t id, struct buf *wrapped_key,
                                      struct buf *sealed);
 enum gz_err case_import_row_find_running(struct db *db, int64_t *id);
+/* Finds a running import that has loans of this sub-branch, or of several. */
+enum gz_err case_import_row_find_running_for(struct db *db, const char *sub_branch, int64_t *id);
 /* Stores the decision and the counts. GZ_MISSING: the import is no longer in row->state. */
 enum gz_err case_import_row_update(struct db *db, struct case_import_row *row,
                                    enum case_import_state next);

@@ -2,11 +2,11 @@
 import json
 
 from support.bank.case_commands import PASSWORDS, CaseCommands
-from support.bank.sheet_import import SheetImport
+from support.bank.sheet_import import SheetImport, approve, finished_import, review
 from support.bank.staff_forms import repayment
 from support.court.court_services import CourtServices
 from support.suits.motions import BankStaffClient
-from support.waiting import is_listening, until
+from support.waiting import is_listening, run_jobs_once, until
 from support.year.simulation import set_simulated_date
 
 from documents import TEMPLATE_VERSION, TEMPLATES
@@ -80,6 +80,19 @@ class MonthlyBank(CaseCommands):
         assert done["state"] == "done" and not done["refused"] + done["overtaken"], done
         self.chain.wait_for_jobs()
         return preview
+
+    def approve_unwritten(self, sheet, rows):
+        """Approves an import, which stays unwritten until finish_import."""
+        self.chain.pause_job("import")
+        self.unwritten = self.upload(sheet, rows).submit()
+        approve(self.reviewer, review(self.reviewer, self.unwritten, unfolds=False))
+
+    def finish_import(self):
+        """Waits for the writing alone, and neither for the courts nor for the screening."""
+        self.chain.resume_job("import")
+        run_jobs_once(self.chain.children["bank"].pid)
+        done = finished_import(self.officer, self.unwritten)
+        assert done["state"] == "done" and not done["refused"], done
 
     def loan_id(self, contract):
         found = self.officer.must_send("loans/find", {"text": contract})["loans"]

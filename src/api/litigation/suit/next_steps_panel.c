@@ -105,6 +105,8 @@ static const char *suit_panel_message(const struct next_steps_panel_state *n)
                                         : "不能继续起诉：请放弃起诉。";
     if (n->view->may.release.is_granted) return "期限将满，来不及处理的，可以准许提交。";
     if (n->is_waiting) return "起诉材料尚未发出，原因消除后自动提交。";
+    if (n->hold == SUIT_HOLD_IMPORTING && s->state == SUIT_APPROVED)
+        return "导入后才能确定该笔贷款有无新的余额：请稍后刷新页面。";
     if (n->needs_new_draft && !n->view->may.draft.is_granted) return "由经办人处理后重新提交复核。";
     if (s->state == SUIT_RETURNED) return "请逐项修改或说明理由，再提交复核。";
     if (n->needs_new_draft && n->court_awaits_corrections)

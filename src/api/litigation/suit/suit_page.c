@@ -198,7 +198,7 @@ static enum gz_err draft_suit(struct suit_page_request *c, json_t **answer)
 static enum gz_err save_staff_response_to_draft_problem(struct suit_page_request *c, json_t **)
 {
     if (c->view.row.id != 0 && json_member_is(c->page->body, "act", "still_owed"))
-        return lacking_loan_confirm_owed(c->l->db, &c->page->who, &c->view.row, &c->page->why);
+        return lacking_loan_confirm_owed(c->l, &c->page->who, &c->view.row, &c->page->why);
     return draft_problem_store_staff_response(c->l, c->page, &c->view);
 }
 

@@ -294,10 +294,11 @@ static struct suit_permission gate_permission_of(const struct suit_view *v, enum
     struct suit_permission p = {0};
     if (hold == SUIT_HOLD_NONE) return granted;
     (void)snprintf(p.refusal, sizeof p.refusal, "%s：%s", suit_hold_title(hold),
-                   hold == SUIT_HOLD_OUTDATED  ? "重新起草前，不能复核或提交。"
-                   : hold == SUIT_HOLD_STOPPED ? BUSINESS_STOP_ADVICE "。"
-                   : hold == SUIT_HOLD_LACKING ? "请先在案件页核实是否已结清。"
-                                               : "处理前，不能复核或提交。");
+                   hold == SUIT_HOLD_OUTDATED    ? "重新起草前，不能复核或提交。"
+                   : hold == SUIT_HOLD_STOPPED   ? BUSINESS_STOP_ADVICE "。"
+                   : hold == SUIT_HOLD_IMPORTING ? "请在导入完成后办理。"
+                   : hold == SUIT_HOLD_LACKING   ? "请先在案件页核实是否已结清。"
+                                                 : "处理前，不能复核或提交。");
     return p;
 }
 
@@ -418,11 +419,11 @@ static enum gz_err create_suit_page_base_json(const struct litigation_context *l
 }
 
 /* A new draft is asked about before the screening job has noted it as the loan's suit. */
-static enum gz_err load_lacking_file(struct db *db, struct suit_view *v)
+static enum gz_err load_lacking_file(const struct litigation_context *l, struct suit_view *v)
 {
     struct sheet_presence p;
     if (v->row.id == 0 || v->row.state == SUIT_DROPPED) return GZ_OK;
-    TRY(lacking_loan_of_suit(db, &v->row, &p));
+    TRY(lacking_loan_of_suit(l, &v->row, &p));
     const bool is_held = v->problems.reasons[SUIT_HOLD_LACKING].n > 0;
     const bool is_draft = !v->status.is_filed && v->row.state != SUIT_ENTERED;
     if (p.loan_id != 0 && (is_held || (!is_draft && p.undecided_suit_id == v->row.id)))
@@ -434,7 +435,7 @@ enum gz_err suit_view_prepare_page(const struct litigation_context *l, const str
                                    struct suit_view *v)
 {
     TRY(load_task_to_report_loan_change(l, v));
-    TRY(load_lacking_file(l->db, v));
+    TRY(load_lacking_file(l, v));
     v->may.approve = review_permission_of(who, v, SUIT_APPROVE);
     v->may.give_back = review_permission_of(who, v, SUIT_RETURN);
     v->may.drop = review_permission_of(who, v, SUIT_DROP);

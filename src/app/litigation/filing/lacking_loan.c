@@ -2,12 +2,15 @@
 
 #include <string.h>
 
+#include "app/litigation/lists/sheet_days.h"
+#include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/host.h"
 #include "litigation/memory_pool.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
+#include "store/litigation/case_import_row.h"
 
 /* Some banks date each row by its last booking. */
 enum { FILE_SPAN_DAYS = 7 };
@@ -89,30 +92,64 @@ bool lacking_loan_needs_check(const struct sheet_presence *p)
     return p->is_listed && lacking_loan_is_before_file(p, p->newest_day) && !is_answered(p);
 }
 
-enum gz_err lacking_loan_of_suit(struct db *db, const struct suit *s, struct sheet_presence *out)
+/* Gives {0} if no sheet has had the suit's loan. */
+static enum gz_err read_row_of_suit(struct db *db, const struct suit *s, struct sheet_presence *out)
+{
+    int64_t loan_id;
+    *out = (struct sheet_presence){0};
+    TRY(joined_matter_loan(db, s->matter_id, &loan_id));
+    const enum gz_err e = sheet_presence_get(db, loan_id, out);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err lacking_loan_find_unwritten_sheet(struct db *db, const struct suit *s,
+                                              int64_t *import_id)
+{
+    struct sheet_presence own;
+    *import_id = 0;
+    TRY(read_row_of_suit(db, s, &own));
+    if (!own.is_listed) return GZ_OK;
+    const enum gz_err e = case_import_row_find_running_for(db, own.lent_by.sub_branch, import_id);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* Only the records tell whether the sheet has brought every note of the loan. */
+static enum gz_err derive_unscreened_row(const struct litigation_context *l,
+                                         struct sheet_presence           *p)
+{
+    DEFER(loan_facts_fini) struct loan_facts      f = {0};
+    DEFER(loan_history_free) struct loan_history *h = NULL;
+    *p = (struct sheet_presence){p->loan_id, .is_listed = true, .answered_day = p->answered_day};
+    TRY(loan_history_read_records(l, p->loan_id, &f));
+    TRY(loan_history_build_from_records(l, &f, date_in_beijing(clock_now()), &h));
+    sheet_days_read(&f, p);
+    return sheet_days_complete(l, h, p);
+}
+
+enum gz_err lacking_loan_of_suit(const struct litigation_context *l, const struct suit *s,
+                                 struct sheet_presence *out)
 {
     DEFER(buf_fini) struct buf peers = {0};
     struct sheet_presence      own;
-    int64_t                    loan_id;
     *out = (struct sheet_presence){0};
-    TRY(joined_matter_loan(db, s->matter_id, &loan_id));
-    const enum gz_err e = sheet_presence_get(db, loan_id, &own);
-    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(read_row_of_suit(l->db, s, &own));
+    if (own.is_listed && own.is_unscreened) TRY(derive_unscreened_row(l, &own));
     if (!own.is_listed || is_answered(&own)) return GZ_OK;
-    TRY(sheet_presence_list_peers(db, &own, &peers));
+    TRY(sheet_presence_list_peers(l->db, &own, &peers));
     own.file_day = last_full_file_day(sheet_presences_in(&peers));
     if (lacking_loan_needs_check(&own)) *out = own;
     return GZ_OK;
 }
 
-enum gz_err lacking_loan_confirm_owed(struct db *db, const struct account *by, const struct suit *s,
-                                      struct buf *why)
+enum gz_err lacking_loan_confirm_owed(const struct litigation_context *l, const struct account *by,
+                                      const struct suit *s, struct buf *why)
 {
     struct sheet_presence lacking;
     struct matter         m;
-    DB_BEGIN(db);
-    TRY(lacking_loan_of_suit(db, s, &lacking));
+    struct db            *db = l->db;
+    TRY(lacking_loan_of_suit(l, s, &lacking));
     if (lacking.loan_id == 0) return refuse(why, GZ_CONFLICT, "本项已无需核实：请刷新页面");
+    DB_BEGIN(db);
     TRY(sheet_presence_answer(db, &lacking));
     TRY(matter_get_id(db, lacking.loan_id, &m));
     TRY(audit_add(db, &(struct audit){.at_ms = time_to_ms(clock_now()),

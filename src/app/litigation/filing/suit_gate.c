@@ -48,12 +48,17 @@ void suit_gate_fini(struct suit_gate *g)
 
 /* --- the rules -------------------------------------------------------------------------------- */
 
+static bool is_hold_of_sheet(enum suit_hold hold)
+{
+    return hold == SUIT_HOLD_IMPORTING || hold == SUIT_HOLD_LACKING;
+}
+
 static bool hold_closes_way(enum suit_hold hold, enum suit_way way)
 {
     /* A hand-in has happened already. It only waits for an answer that staff can give at once. */
-    if (way == SUIT_WAY_HAND_IN) return hold == SUIT_HOLD_LACKING;
-    /* These two say nothing against the papers, and an approval lets nothing out. */
-    if (way == SUIT_WAY_APPROVAL) return hold != SUIT_HOLD_LACKING && hold != SUIT_HOLD_STOPPED;
+    if (way == SUIT_WAY_HAND_IN) return is_hold_of_sheet(hold);
+    /* These say nothing against the papers, and an approval lets nothing out. */
+    if (way == SUIT_WAY_APPROVAL) return !is_hold_of_sheet(hold) && hold != SUIT_HOLD_STOPPED;
     return true;
 }
 
@@ -239,11 +244,27 @@ static enum gz_err find_holds_of_screening(const struct litigation_context *l,
                             "请核对后更正或重新采集；存证记录无误的，说明理由后重新起草", g);
 }
 
-static enum gz_err find_lacking(const struct loaded_suit *s, struct suit_gate *g)
+/* The reason names the import, so that a release does not extend to the next one. */
+static enum gz_err find_importing(const struct loaded_suit *s, struct suit_gate *g)
+{
+    int64_t import_id;
+    TRY(lacking_loan_find_unwritten_sheet(s->db, s->row, &import_id));
+    if (import_id == 0) return GZ_OK;
+    TRY(buf_addf(&g->reasons[SUIT_HOLD_IMPORTING],
+                 "第 %lld 批台账正在导入，导入后才能确定该笔贷款有无新的余额：请稍后再试",
+                 (long long)import_id));
+    return lift_hold_if_allowed(s, SUIT_HOLD_IMPORTING, g);
+}
+
+/* A sheet that is half written seems to lack its other half, so only one of the two is told. */
+static enum gz_err find_holds_of_sheets(const struct litigation_context *l,
+                                        const struct loaded_suit *s, struct suit_gate *g)
 {
     struct sheet_presence lacking;
     char                  day[DATE_TEXT_SIZE];
-    TRY(lacking_loan_of_suit(s->db, s->row, &lacking));
+    TRY(find_importing(s, g));
+    if (g->reasons[SUIT_HOLD_IMPORTING].n > 0) return GZ_OK;
+    TRY(lacking_loan_of_suit(l, s->row, &lacking));
     if (lacking.loan_id == 0) return GZ_OK;
     TRY(buf_add_all(&g->reasons[SUIT_HOLD_LACKING], "贷款或其中的借据没有新的余额（最近的表为 ",
                     date_encode(date_of_days(lacking.file_day), day),
@@ -275,7 +296,8 @@ enum gz_err suit_gate_read(const struct litigation_context *l, struct loaded_sui
         TRY(find_outdated(l, s, out));
         TRY(find_holds_of_screening(l, s, out));
     }
-    if (is_first_filing && hold_closes_way(SUIT_HOLD_LACKING, way)) TRY(find_lacking(s, out));
+    if (is_first_filing && hold_closes_way(SUIT_HOLD_LACKING, way))
+        TRY(find_holds_of_sheets(l, s, out));
     if (is_first_filing && hold_closes_way(SUIT_HOLD_STOPPED, way)) TRY(find_stop(l, s, out));
     return GZ_OK;
 }

@@ -18,12 +18,14 @@
     X(HAND_IN)
 
 /* The causes of a hold, in the order in which they are told: X(constant, the task of a filing that
- * waits for it, title). Only a new draft ends OUTDATED, so no filing waits for that. */
+ * waits for it, title). Only a new draft ends OUTDATED, so no filing waits for that. During
+ * IMPORTING, a loan has no new balance yet, so a filing waits as it does for LACKING. */
 #define SUIT_HOLDS(X)                                                                              \
     X(OUTDATED, NONE, "起草后记录有变更")                                                          \
     X(EXPIRED, HELD_EXPIRED, "诉讼时效或保证期间已届满")                                           \
     X(CONFLICT, HELD_CONFLICT, "各系统数据不一致")                                                 \
     X(LACKING, HELD_LACKING, "贷款没有新的余额")                                                   \
+    X(IMPORTING, HELD_LACKING, "新的余额正在导入")                                                 \
     X(STOPPED, HELD_STOPPED, "新业务已暂停")
 
 enum suit_way {

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/evidence/enter_record_by_hand.h"
 #include "app/loan/find_loans.h"
 #include "app/loan/loan_facts_from_records.h"
 #include "app/record/corrected_field.h"
@@ -22,6 +23,7 @@
 #include "intake/masked_text.h"
 #include "litigation/import_source.h"
 #include "store/evidence/joined_matter.h"
+#include "store/people/sheet_presence.h"
 
 const char import_previous_record[] = "(previous)", import_reviewer[] = "(reviewer)";
 
@@ -334,6 +336,19 @@ static enum gz_err write_record(const struct import_records *list, const struct 
     return answer->result == INTAKE_ACCEPTED ? GZ_OK : GZ_CONFLICT;
 }
 
+/* From this transaction on, the loan counts as one that the sheet has (filing/lacking_loan.h). */
+static enum gz_err note_if_balance(const struct planned_record *p, struct db *db, int64_t loan_id)
+{
+    const char *event = given_text(p, "event");
+    const bool  is_case = bytes_eq(p->kind->name, BYTES_LIT(JUDGMENT_KIND)) && event != NULL &&
+                          strcmp(event, "balance") == 0;
+    if (!is_case && !bytes_eq(p->kind->name, BYTES_LIT(BALANCE_KIND))) return GZ_OK;
+    const char *text = given_text(p, is_case ? "day" : "occurred_on");
+    struct date day;
+    if (text == NULL || date_decode(bytes_str(text), &day) != GZ_OK) return GZ_OK;
+    return sheet_presence_note_balance(db, loan_id, is_case, (int32_t)date_to_days(day));
+}
+
 enum gz_err import_records_write(const struct import_records *list, struct db *db, struct time now,
                                  int64_t *loan_id)
 {
@@ -344,7 +359,9 @@ enum gz_err import_records_write(const struct import_records *list, struct db *d
     if (list->n == 0) return GZ_OK;
     POOL_EACH(p, *list) TRY(write_record(list, p, db, now, &matter, &answer));
     TRY(matter_session_keep(db, &matter));
-    return joined_matter_loan(db, matter.matter.id, loan_id);
+    TRY(joined_matter_loan(db, matter.matter.id, loan_id));
+    POOL_EACH(p, *list) TRY(note_if_balance(p, db, *loan_id));
+    return GZ_OK;
 }
 
 enum gz_err import_records_find_loan(const struct bank *bank, struct db *db,
