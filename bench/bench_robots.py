@@ -152,8 +152,8 @@ def collect(chain: Consortium, contracts: list[str]) -> None:
 
 def set_up(chain: Consortium, site: str, data: Path) -> None:
     config = chain.chain / "bank/config.yaml"
-    typed("account", "add", "--config", config, "--name", "yu", "--person", "yu", "--branch", "x",
-          "--role", "officer", "--by", "bench")
+    typed("account", "add", "--config", config, "--name", "yu", "--person", "yu",
+          "--branch", "云汀分行", "--role", "officer", "--by", "bench")
     chain.start_all()
     chain.submit(data)
     given = chain.folder / "account.yaml"

@@ -46,8 +46,8 @@ def set_up(chain: Consortium) -> None:
         file.write(f"suits: {facts}/suit-facts.json\n")
     chain.start_all()
     chain.submit(batch)
-    typed("account", "add", "--config", config, "--name", "yu", "--person", "yu", "--branch", "x",
-          "--role", "officer", "--by", "bench")
+    typed("account", "add", "--config", config, "--name", "yu", "--person", "yu",
+          "--branch", "云汀分行", "--role", "officer", "--by", "bench")
 
 
 def draft_chosen(chain: Consortium, loans: list[str]) -> float:

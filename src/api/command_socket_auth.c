@@ -22,6 +22,14 @@ const struct account *command_auth_signed_in_account(void)
     return admitted_person;
 }
 
+struct permission_request command_auth_permit(const struct account *who, enum act act)
+{
+    const struct page_house  *house = &passed_gate->organisation;
+    struct permission_request permit = account_build_permission_request(who, act);
+    permit.head_branch = house->name(house->ctx, bytes_str(who->branch));
+    return permit;
+}
+
 static struct bytes command_session_token(const struct http_request *r)
 {
     const char *token = http_header(r, "X-Session");
@@ -98,12 +106,10 @@ static enum gz_err handle_command_sign_out(void *ctx, const struct http_request 
     return page_write_json(reply, 200, NULL);
 }
 
-/* Returns whether the route's handler accesses the data of all sub-branches, regardless of the
- * caller's own sub-branch. */
+/* A command that asks for no user, such as `find`, does not know of sub-branches. */
 static bool route_covers_all_sub_branches(const struct route *route)
 {
-    return route->asks == ASKS_NOTHING || route_is(route, "POST /control/cases") ||
-           route_is(route, "POST /control/robots");
+    return route->asks == ASKS_NOTHING;
 }
 
 static enum gz_err require_session(const struct command_auth_middleware *g, struct page_call *call)
@@ -119,9 +125,7 @@ static enum gz_err authorise_signed_in_person(const struct command_auth_middlewa
 {
     TRY(require_session(g, call));
     audit_note_set_account(&call->who);
-    call->permit = account_build_permission_request(&call->who, route->act);
-    call->permit.head_branch =
-        g->organisation.name(g->organisation.ctx, permission_requester_unit(&call->permit));
+    call->permit = command_auth_permit(&call->who, route->act);
     if (!account_role_allows(&call->who, route->act))
         return refuse_command(call->reply, 403, "role", permission_refusal(route->act));
     if (route_covers_all_sub_branches(route) &&
@@ -180,10 +184,10 @@ static enum gz_err authorise_and_run_command(void *ctx, const struct http_reques
     const http_handler handler = find_handler_for_command_path(&g->wrapped_options, r);
     struct page_call   call = {.request = r, .now = clock_now(), .reply = reply};
     if (handler == NULL) return GZ_MISSING;
+    passed_gate = g;
     enum gz_err e = check_command_access(g, &call);
     if (e != GZ_OK)
         return reply->status != 0 ? GZ_OK : command_write_reply(e, NULL, &call.why, reply);
-    passed_gate = g;
     admitted_person = call.who.id == 0 ? NULL : &call.who;
     e = handler(g->wrapped_options.ctx, r, reply);
     admitted_person = NULL;

@@ -71,15 +71,26 @@ SAID: dict[str, Any] = {
                             "scope": "all"},
     "POST /control/court": {"reference": "$suit"},
     "POST /control/court:list": {"state": "concluded"},
-    "POST /control/cases:show": {"reference": "$suit"},
-    "POST /control/cases:draft": {"contract_no": "none"},
+    # A request that is incomplete or comes too late changes nothing, but shows who reaches the suit.
+    **{f"POST /control/cases:{act}": {"reference": "$suit"} for act in (
+        "show", "status", "approve", "return", "drop", "check", "seal", "file", "handed-in",
+        "withdraw", "amend")},
+    "POST /control/cases:draft": {"contract_no": "$contract"},
+    "POST /control/cases:done": {"reference": "$suit", "task": "none"},
+    "POST /control/cases:take": {"reference": "none", "contract_no": "$contract"},
+    "POST /control/robots:collect": {"contracts": ["$contract"]},
+    "POST /control/robots:reply": {"question": "$question", "answer": "x" * 9999},
+    "POST /control/robots:stop": {"task": "$stopped"},  # which the page has started again
+    "POST /control/robots:again": {"task": "$stopped"},
+    "POST /control/robots:file": {"reference": "$suit"},
 }
 # They name no thing, and show each his own.
 LISTS = {"GET /api/intake/batches", "GET /api/today", "GET /api/suits", "GET /api/filings",
          "GET /api/recognitions", "GET /api/robots", "GET /api/robots/waiting",
          "GET /api/robots/rounds", "GET /api/robots/flows", "GET /api/robots/flows/{id}",
          "GET /api/notices", "GET /api/motions", "GET /phone/api/consents",
-         "GET /api/counts", "GET /api/inbox", "POST /control/court:list"}
+         "GET /api/counts", "GET /api/inbox", "POST /control/court:list",
+         "POST /control/cases:list", "POST /control/robots:list"}
 # Lists that are empty for everybody here, and what a filer hands in anew.
 WITHOUT_THING = {"GET /api/cases", "GET /api/judgments", "GET /api/forwards", "GET /api/imports",
                  "POST /api/delivered-papers",
@@ -113,7 +124,7 @@ WITHOUT_THING = {"GET /api/cases", "GET /api/judgments", "GET /api/forwards", "G
                  "GET /api/progress-steps"}
 # test_procedures.py checks who reaches a complaint.
 WITHOUT_THING |= {route.name for route in ROUTES
-                  if re.search("/api/(grievances|compensations|incidents|exit)", route.path)}
+                  if re.search("/(api|control)/(grievances|compensations|incidents|exit)", route.path)}
 # A backup is of the whole bank.
 WITHOUT_THING |= {"POST /api/backup", "GET /api/backup/file"}
 # test_case_import.py checks who reaches an import.
@@ -213,7 +224,7 @@ class RouteClients:
                 "phone": [nobody, under("phone_session", bank[-1]), *phone], "open": [nobody],
                 "push": [Person("caller")], "calls": [nobody],
                 "filing": [nobody, Person("filer", "far", key=self.filer)],
-                "bank socket": [*bank[:4], bank[-3]], "court socket": desk,
+                "bank socket": bank, "court socket": desk,
                 "robot socket": [Person("robot")]}
 
     # --- things
@@ -317,23 +328,24 @@ def has_scope(route: Route) -> bool:
     if route.door == "phone":
         return route.act.act != "session"
     return (route.act.reach != "any" and route.asks != "nothing"
-            and route.door in ("bank", "court", "court socket", "filing"))
+            and route.door in ("bank", "bank socket", "court", "court socket", "filing"))
 
 
 def is_in_scope(route: Route, who: Person) -> bool:
     if route.act.reach == "house":
         return who.place == "house"
     if who.place == "house":
-        return route.door == "bank"  # the high court is a court like others
+        return route.door.startswith("bank")  # the high court is a court like others
     return who.place == "near" and (route.act.reach != "own" or who.role == "officer")
 
 
 def is_barred(route: Route, who: Person) -> bool:
     """His role is admitted, and he is refused all the same."""
-    if route.door in ("court", "bank") and route.act.reach == "house":
+    if route.door in ("court", "bank", "bank socket") and has_scope(route) and (
+            route.act.reach == "house"):
         return not is_in_scope(route, who)
     # An officer drops his own draft alone, and the suit is another's.
-    return (route.door, route.act.act, who.role, who.place) == (
+    return (route.door.split()[0], route.act.act, who.role, who.place) == (
         "bank", "suit.drop", "officer", "near") and "/motions/" not in route.path
 
 
@@ -350,7 +362,7 @@ def scope_fault(doors: RouteClients, route: Route, answers: list[tuple[Person, A
     if "{" not in route.path and not {route.name, route.name.split(":")[0]} & set(SAID):
         return "nothing tells which thing it is about: add it to SAID, LISTS or WITHOUT_THING"
     ghosts = [doors.ask(route, who, doors.things | GHOSTS) for who, _ in far]
-    if route.name == "POST /api/robots/collect":  # which has other words for an unknown contract
+    if route.act.act == "robot.collect":  # which has other words for an unknown contract
         words = "合同不存在，或不是本支行的逾期贷款"
         ghosts = [(status, re.sub('该合同无存证记录[^"]*', words, text)) for status, text in ghosts]
     if not far or ghosts != [answer for _, answer in far]:
@@ -506,6 +518,37 @@ def check_customer_steps(doors: RouteClients, people: dict[str, list[Person]], n
           [step["what"] for step in on_phone("GET", path)["story"][:2]] == ["撤回投诉", "补充情况"])
 
 
+def check_commands_on_many(doors: RouteClients, staff: list[Person], check: Any) -> None:
+    """These forms of the commands name no suit, or several, so the walk does not reach them."""
+    far, near = (next(who for who in staff if (who.role, who.place) == ("officer", place))
+                 for place in ("far", "near"))
+    suit, papers = doors.things["suit"], doors.chain.folder / "papers"
+
+    def case(who: Person, *words: Any) -> str:
+        done = run_with_stdin(PASSWORD, "case", *words, "--user", who.said["user"],
+                              "--socket", doors.chain.socket)
+        return done.stdout + done.stderr
+
+    def draft(who: Person, loan: str) -> str:
+        body = json.dumps({"act": "draft", "loans": [loan], **who.said})
+        return send(doors.at, "bank socket", "POST", "/control/cases", body, {})[1]
+
+    for who in far, near:
+        listed = json.loads(case(who, "list", "--json"))
+        page = doors.page(who, "suits")
+        check(f"the {who.place} officer's command lists what his page lists", all(
+            sorted(row["contract_no"] for row in listed[part])
+            == sorted(row["contract_no"] for row in page[part]) for part in ("suits", "loans")),
+            (listed, page))
+    check("the status of all suits leaves out another sub-branch's",
+          [suit in case(who, "status") for who in (far, near)] == [False, True])
+    said = [case(far, "show", suit, option, papers) for option in ("--files", "--into")]
+    check("its papers are not written",
+          all("不存在" in one for one in said) and not list(papers.rglob("*.pdf")), said)
+    check("nor is its loan drafted by its ID",
+          (drafted := draft(far, doors.things["loan"])) == draft(far, GHOSTS["loan"]), drafted)
+
+
 def check_route_access(doors: RouteClients, pages_port: int, served: dict[str, str],
                        check: Any) -> None:
     """served: the suit's reference and court, and the identity number of its borrower."""
@@ -526,9 +569,7 @@ def check_route_access(doors: RouteClients, pages_port: int, served: dict[str, s
     doors.let_robots_work(officer)
     check_masked(doors, people["bank"], row["borrower"], check)
     check_customer_steps(doors, people, served["number"], check)
-    shown = [doors.ask(route, far, doors.things)[0] for route in ROUTES for far in
-             people["bank socket"][2:4] if route.name == "POST /control/cases:show"]
-    check("commands reach every sub-branch", shown == [200, 200], shown)
+    check_commands_on_many(doors, people["bank"], check)
     wrong: dict[str, str] = {}
 
     def walk(routes: list[Route]) -> None:

@@ -29,6 +29,7 @@ def begin(bank):
     bank.suits = {one: bank.draft(one)["reference"] for one in [*ALL[:4], ELSEWHERE]}
     for suit in bank.suits.values():
         bank.approve(suit)
+        assert bank.download(suit) is None
     bank.chain.wait_for_jobs()
 
 

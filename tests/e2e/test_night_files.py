@@ -35,7 +35,7 @@ def night_files():
         "CONT": [{**person, "CUST_TYPE": "小微企业主", "CONT_AMT": "100000.00",
                   "EXEC_RATE": "3.600000", "OVERDUE_RATE": "5.400000", "SIGN_DT": signed,
                   "START_DT": signed, "END_DT": maturity, "REPAY_TYPE": "按月付息到期还本",
-                  "CHANNEL": "手机银行", "LENDER": LENDER, "BRANCH_NAME": CaseCommands.branch,
+                  "CHANNEL": "手机银行", "LENDER": LENDER, "BRANCH_NAME": "青棠支行",
                   "TEMPLATE_ID": text["template_id"], "TEMPLATE_VERSION": text["template_version"],
                   "FILE_NAME": "contract.pdf"}],
         "PARTY": [{**person, "ROLE_TYPE": "小微企业主", "PEOPLE": "汉族", "INPUT_DT": signed,

@@ -45,7 +45,7 @@ def markers_in(text):
 
 
 def covers_all_units(route):
-    return route.asks == "nothing" or route.path in ("/control/cases", "/control/robots")
+    return route.asks == "nothing"
 
 
 def contract_of(number, fields):
@@ -230,9 +230,14 @@ class Permissions(unittest.TestCase):
         answers = {route.name: self.ask_route(route, person) for route, role, person in self.pairs()
                    if covers_all_units(route) and route.act.reach != "any"
                    and role in ("officer", "reviewer") and role in route.act.roles}
-        self.assertIn("POST /control/cases:show", answers)
+        self.assertIn("POST /control/find", answers)
         self.assertEqual({name: a for name, a in answers.items() if a != (403, "role")}, {})
-        self.command("chief", "robot", "tasks", "--socket", self.chain.socket)
+        for role in "chief", "officer":
+            self.command(role, "robot", "tasks", "--socket", self.chain.socket)
+        asked = {contract: self.command("officer", "case", "draft", contract, "--socket",
+                                        self.chain.socket, refusal="其他支行")
+                 for contract in ("HT-2026-0003", "HT-2026-0004")}
+        self.assertEqual(set(asked.values()), {""})
 
     def test_a_reveal_gives_one_field_five_times_in_ten_minutes(self):
         [row] = self.find("protection", PARTY["phone"])

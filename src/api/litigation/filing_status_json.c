@@ -7,6 +7,7 @@
 #include "app/litigation/filing/apply_website_robot_report.h"
 #include "app/litigation/history/loan_history.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
+#include "app/litigation/suit/suit_access.h"
 #include "base/beijing.h"
 #include "core/base64.h"
 #include "host/host.h"
@@ -23,6 +24,7 @@
 struct filing_list_builder {
     const struct litigation_context *l;
     json_t                          *list;
+    const struct permission_request *permit;
 };
 
 static json_t *parse_json_or_null(struct bytes text)
@@ -82,7 +84,10 @@ static enum gz_err append_filed_suit_json(void *ctx, const struct suit *s)
     const struct filing_list_builder            *x = ctx;
     DEFER(json_unref) json_t                    *filings = json_array();
     DEFER(suit_filings_fini) struct suit_filings all = {0};
-    const struct filing_list_builder             inner = {x->l, filings};
+    const struct filing_list_builder             inner = {x->l, filings, x->permit};
+    bool                                         is_listed;
+    TRY(suit_access_lists(x->l, x->permit, s->matter_id, &is_listed));
+    if (!is_listed) return GZ_OK;
     TRY(suit_filings_load_without_statuses(x->l->db, s->id, &all));
     POOL_EACH(f, all) TRY(append_filing_json(&inner, &f->row));
     if (json_array_size(filings) == 0) return GZ_OK;
@@ -113,13 +118,14 @@ enum gz_err filings_known_only_to_court_json(struct db *db, json_t **out)
     return GZ_OK;
 }
 
-enum gz_err filings_of_suits_json(const struct litigation_context *l, struct bytes reference,
+enum gz_err filings_of_suits_json(const struct litigation_context *l,
+                                  const struct permission_request *permit, struct bytes reference,
                                   json_t **out, struct buf *why)
 {
     struct db                   *db = l->db;
     DEFER(json_unref) json_t    *suits = json_array();
     DEFER(suit_fini) struct suit s = {0};
-    struct filing_list_builder   x = {l, suits};
+    struct filing_list_builder   x = {l, suits, permit};
     if (reference.n == 0) TRY(suit_list(db, append_filed_suit_json, &x));
     else {
         const enum gz_err e = suit_get(db, reference, &s);

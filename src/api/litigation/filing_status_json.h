@@ -11,9 +11,10 @@
 #include "store/db/db.h"
 
 /* Returns a new JSON object with the filings of one suit. With an empty `reference` it covers all
- * filed suits, and adds the filings that only the court knows as "found". GZ_MISSING: no such
- * suit. */
-enum gz_err filings_of_suits_json(const struct litigation_context *l, struct bytes reference,
+ * filed suits that `permit` lists, and adds the filings that only the court knows as "found".
+ * GZ_MISSING: no such suit. */
+enum gz_err filings_of_suits_json(const struct litigation_context *l,
+                                  const struct permission_request *permit, struct bytes reference,
                                   json_t **out, struct buf *why);
 /* Lists, as a JSON array, the filings that the court has but the bank's database lacks, and that
  * staff have yet to resolve. */

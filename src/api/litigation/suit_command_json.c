@@ -17,6 +17,7 @@
 #include "app/litigation/filing/draft_suits_in_parallel.h"
 #include "app/litigation/filing/court_api_capabilities.h"
 #include "app/litigation/litigation_context_pool.h"
+#include "app/litigation/suit/suit_access.h"
 #include "app/litigation/suit/suit_content_encryption.h"
 #include "app/litigation/history/entered_suit.h"
 #include "app/litigation/suit/suit_versions.h"
@@ -212,6 +213,7 @@ enum gz_err suit_show_many_command_json(const struct litigation_context *l,
 
 struct suit_list_builder {
     const struct litigation_context *l;
+    const struct permission_request *permit;
     json_t                          *rows;
 };
 
@@ -221,8 +223,11 @@ static enum gz_err add_suit_list_row(void *ctx, const struct suit *s)
     DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(x->l->bank, x->l->db, s);
     DEFER(suit_gate_fini) struct suit_gate     problems = {0};
     json_t                                    *suit;
-    enum gz_err                                e = loaded_suit_get_json(&loaded, &suit);
-    const bool                                 is_readable = e == GZ_OK;
+    bool                                       is_listed;
+    TRY(suit_access_lists(x->l, x->permit, s->matter_id, &is_listed));
+    if (!is_listed) return GZ_OK;
+    enum gz_err e = loaded_suit_get_json(&loaded, &suit);
+    const bool  is_readable = e == GZ_OK;
     if (is_readable)
         e = s->state == SUIT_DRAFTED ? suit_problems_read(x->l, &loaded, &problems)
                                      : find_changes_since_draft(x->l, &loaded, &problems.changes);
@@ -237,6 +242,9 @@ static enum gz_err add_overdue_loan_row(void *ctx, const struct cached_list_entr
 {
     static const char *const        members[] = {"contract_no", "borrower", "total", "court"};
     const struct suit_list_builder *x = ctx;
+    bool                            is_listed;
+    TRY(suit_access_lists(x->l, x->permit, o->matter_id, &is_listed));
+    if (!is_listed) return GZ_OK;
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->l->bank->gate);
     json_t                                *opened = NULL, *more = NULL;
     const enum gz_err e = list_summary_decrypt(x->l->bank, x->l->db, o, &opened, &more);
@@ -253,13 +261,14 @@ static enum gz_err add_overdue_loan_row(void *ctx, const struct cached_list_entr
     return json_append(x->rows, row);
 }
 
-enum gz_err suit_list_command_json(const struct litigation_context *l, json_t **out)
+enum gz_err suit_list_command_json(const struct litigation_context *l,
+                                   const struct permission_request *permit, json_t **out)
 {
     DEFER(json_unref) json_t *suits = json_array();
     DEFER(json_unref) json_t *loans = json_array();
     TRY(for_each_unsued_loan_in_default(l, add_overdue_loan_row,
-                                        &(struct suit_list_builder){l, loans}));
-    TRY(suit_list(l->db, add_suit_list_row, &(struct suit_list_builder){l, suits}));
+                                        &(struct suit_list_builder){l, permit, loans}));
+    TRY(suit_list(l->db, add_suit_list_row, &(struct suit_list_builder){l, permit, suits}));
     json_t *found = NULL;
     TRY(filings_known_only_to_court_json(l->db, &found));
     *out = json_pack("{s:O, s:O, s:o}", "suits", suits, "loans", loans, "found", found);
@@ -271,6 +280,7 @@ enum gz_err suit_list_command_json(const struct litigation_context *l, json_t **
 struct bulk_suit_drafting_state {
     const struct litigation_context *l;
     const struct account            *by;
+    const struct permission_request *permit;
     struct suit_draft_request        request;
     /* True if a person selected the loans to sue on. The response then reports on every one of
      * them. */
@@ -356,6 +366,9 @@ static enum gz_err draft_suits_for_overdue_loans(struct bulk_suit_drafting_state
     TRY(for_each_unsued_loan_in_default(x->l, collect_overdue_loan_id, ids));
     JSON_EACH(item, ids) {
         struct matter m;
+        bool          is_listed;
+        TRY(suit_access_lists(x->l, x->permit, json_integer_value(item), &is_listed));
+        if (!is_listed) continue;
         TRY(matter_get_id(x->l->db, json_integer_value(item), &m));
         TRY(queue_loan_for_suit_drafting(x, bytes_str(m.handle), why));
     }
@@ -372,7 +385,8 @@ static enum gz_err draft_suits_for_selected_loans(struct bulk_suit_drafting_stat
 }
 
 enum gz_err suit_draft_command_json(const struct litigation_context *l, const struct account *by,
-                                    const json_t *request, json_t **out, struct buf *why)
+                                    const struct permission_request *permit, const json_t *request,
+                                    json_t **out, struct buf *why)
 {
     const json_t *loans = json_object_get(request, "loans");
     const char   *no = json_string_value(json_object_get(request, "contract_no"));
@@ -380,6 +394,7 @@ enum gz_err suit_draft_command_json(const struct litigation_context *l, const st
     if (x == NULL) return GZ_MEMORY;
     x->l = l;
     x->by = by;
+    x->permit = permit;
     x->rows = json_array();
     x->request =
         (struct suit_draft_request){.is_contract_number = no != NULL,

@@ -14,7 +14,8 @@ enum gz_err suit_problems_read(const struct litigation_context *l, struct loaded
 enum gz_err suit_with_problems_json(const struct litigation_context *l, struct loaded_suit *s,
                                     const struct suit_gate *problems, json_t **out);
 
-enum gz_err suit_list_command_json(const struct litigation_context *l, json_t **out);
+enum gz_err suit_list_command_json(const struct litigation_context *l,
+                                   const struct permission_request *permit, json_t **out);
 enum gz_err suit_show_command_json(const struct litigation_context *l, struct bytes reference,
                                    bool with_documents, json_t **out, struct buf *why);
 /* Returns {"suits": [...]} with the result of suit_show_command_json for each of 1 to
@@ -24,6 +25,8 @@ enum gz_err suit_show_many_command_json(const struct litigation_context *l,
                                         const json_t *references, bool with_documents, json_t **out,
                                         struct buf *why);
 /* Runs the command that drafts suits for the loans that the request names. If the request has
- * "loans", a list of loan IDs, the response reports on each of them. */
+ * "loans", a list of loan IDs, the response reports on each of them. The caller has checked access
+ * to the named loans. If none is named, it drafts for all that `permit` lists. */
 enum gz_err suit_draft_command_json(const struct litigation_context *l, const struct account *by,
-                                    const json_t *request, json_t **out, struct buf *why);
+                                    const struct permission_request *permit, const json_t *request,
+                                    json_t **out, struct buf *why);

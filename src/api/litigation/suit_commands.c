@@ -2,11 +2,13 @@
 
 #include <string.h>
 
+#include "api/command_socket_auth.h"
 #include "api/litigation/suit_command_json.h"
 #include "api/litigation/filing_status_json.h"
 #include "api/litigation/document_seal_status_json.h"
 #include "api/upload_size_limits.h"
 #include "api/socket_command_helpers.h"
+#include "app/audit_note.h"
 #include "app/error_advice_texts.h"
 #include "app/litigation/filing/detect_filing_lost_by_court.h"
 #include "app/litigation/filing/file_suit.h"
@@ -15,6 +17,7 @@
 #include "app/litigation/filing/electronic_seal_client.h"
 #include "app/litigation/filing/hand_in_form.h"
 #include "app/litigation/filing/stamped_page_scans.h"
+#include "app/litigation/suit/suit_access.h"
 #include "app/people/sign_in_lock_handling.h"
 #include "base/refusal.h"
 #include "core/base64.h"
@@ -25,7 +28,73 @@
 struct suit_command_context {
     const struct case_site          *site;
     const struct litigation_context *l;
+    const struct permission_request *permit;
 };
+
+/* --- checking that the user reaches what a command names -------------------------------------- */
+
+static enum gz_err check_suit(const struct suit_command_context *c, const json_t *request,
+                              struct buf *why)
+{
+    return suit_access_check(c->l, c->permit, command_request_string_field(request, "reference"),
+                             why);
+}
+
+static enum gz_err check_suit_if_named(const struct suit_command_context *c, const json_t *request,
+                                       struct buf *why)
+{
+    const bool is_named = command_request_string_field(request, "reference").n > 0;
+    return is_named ? check_suit(c, request, why) : GZ_OK;
+}
+
+/* Among several suits, the refusal names the one that it is about. */
+static enum gz_err check_shown_suits(const struct suit_command_context *c, const json_t *request,
+                                     struct buf *why)
+{
+    const json_t *references = json_object_get(request, "references");
+    if (references == NULL) return check_suit(c, request, why);
+    JSON_EACH(reference, references) {
+        const char *text = json_is_string(reference) ? json_string_value(reference) : "";
+        TRY(buf_add_all(why, text, "："));
+        TRY(suit_access_check(c->l, c->permit, bytes_str(text), why));
+        why->n = 0;
+    }
+    audit_note_clear_accessed_objects(); /* The command notes each suit by its reference. */
+    return GZ_OK;
+}
+
+static enum gz_err check_contract(const struct suit_command_context *c, const json_t *request,
+                                  struct buf *why)
+{
+    return suit_access_check_contract(c->l, c->permit,
+                                      command_request_string_field(request, "contract_no"), why);
+}
+
+static enum gz_err check_drafted_loans(const struct suit_command_context *c, const json_t *request,
+                                       struct buf *why)
+{
+    JSON_EACH(loan, json_object_get(request, "loans")) {
+        const char *handle = json_is_string(loan) ? json_string_value(loan) : "";
+        TRY(suit_access_check_loan(c->l, c->permit, bytes_str(handle), why));
+    }
+    const bool is_named = json_is_string(json_object_get(request, "contract_no"));
+    return is_named ? check_contract(c, request, why) : GZ_OK;
+}
+
+static bool is_about_filing_known_only_to_court(const json_t *request)
+{
+    return filing_known_only_to_court_needs_staff(
+        filing_known_only_to_court_parse_state(command_request_string_field(request, "task")));
+}
+
+/* A filing that only the court knows has no loan, and so no sub-branch. */
+static enum gz_err check_filing(const struct suit_command_context *c, const json_t *request,
+                                struct buf *why)
+{
+    if (is_about_filing_known_only_to_court(request)) return GZ_OK;
+    return suit_access_check_filing(c->l, c->permit,
+                                    command_request_string_field(request, "reference"), why);
+}
 
 /* --- commands that list, draft and review suits ----------------------------------------------- */
 
@@ -33,7 +102,7 @@ static enum gz_err run_suit_list_command(const struct suit_command_context *c,
                                          const struct account *, const json_t *, json_t **answer,
                                          struct buf *)
 {
-    return suit_list_command_json(c->l, answer);
+    return suit_list_command_json(c->l, c->permit, answer);
 }
 
 static enum gz_err run_suit_show_command(const struct suit_command_context *c,
@@ -52,7 +121,7 @@ static enum gz_err run_suit_draft_command(const struct suit_command_context *c,
                                           const struct account *who, const json_t *request,
                                           json_t **answer, struct buf *why)
 {
-    return suit_draft_command_json(c->l, who, request, answer, why);
+    return suit_draft_command_json(c->l, who, c->permit, request, answer, why);
 }
 
 static enum gz_err run_suit_review_command(const struct suit_command_context *c,
@@ -87,8 +156,8 @@ static enum gz_err run_suit_status_command(const struct suit_command_context *c,
                                            const struct account *, const json_t *request,
                                            json_t **answer, struct buf *why)
 {
-    TRY(filings_of_suits_json(c->l, command_request_string_field(request, "reference"), answer,
-                              why));
+    TRY(filings_of_suits_json(c->l, c->permit, command_request_string_field(request, "reference"),
+                              answer, why));
     TRY(filings_add_task_details_to_json(c->l, *answer));
     const bool wants_papers = json_member_bool(request, "papers");
     return wants_papers ? filings_add_documents_to_json(c->l->bank, c->l->db, *answer) : GZ_OK;
@@ -111,15 +180,14 @@ static enum gz_err run_file_suit_command(const struct suit_command_context *c,
     return answers == NULL || json_object_set(*answer, "answers", answers) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* Commands reach every loan, so the request has no permit. */
 static enum gz_err run_handed_in_command(const struct suit_command_context *c,
                                          const struct account *who, const json_t *request,
                                          json_t **answer, struct buf *why)
 {
-    const struct hand_in_request r = {.context = {c->l->bank, c->l->db, who, NULL, clock_now()},
-                                      .reference =
-                                          command_request_string_field(request, "reference"),
-                                      .answers = request};
+    const struct hand_in_request r = {
+        .context = {c->l->bank, c->l->db, who, c->permit, clock_now()},
+        .reference = command_request_string_field(request, "reference"),
+        .answers = request};
     TRY(hand_in_form_submit(c->l, &r, why));
     c->l->on_new_records(c->l->ctx);
     return run_suit_status_command(c, who, request, answer, why);
@@ -141,10 +209,7 @@ static enum gz_err run_command_to_stamp_suit_documents(const struct suit_command
 {
     DEFER(suit_fini) struct suit s = {0};
     DEFER(buf_fini) struct buf   scan = {0};
-    const enum gz_err            e =
-        suit_get(c->l->db, command_request_string_field(request, "reference"), &s);
-    if (e == GZ_MISSING) (void)buf_add_str(why, "该编号的案件不存在");
-    TRY(e);
+    TRY(suit_get(c->l->db, command_request_string_field(request, "reference"), &s));
     TRY(decode_request_file(request, &scan, why));
     const struct staff_confirmation_of_stamped_scan word = {
         command_request_string_field(request, "paper"), .replacement_scan = buf_bytes(&scan)};
@@ -189,15 +254,13 @@ static enum gz_err run_command_to_mark_filing_task_done(const struct suit_comman
                                                         struct buf *why)
 {
     const struct bytes reference = command_request_string_field(request, "reference");
-    const struct bytes task = command_request_string_field(request, "task");
-    const enum gz_err  e =
-        filing_known_only_to_court_needs_staff(filing_known_only_to_court_parse_state(task))
-            ? dismiss_filing_known_only_to_court(c->l->db, who, reference, why)
-            : filing_finish_task(c->l->db, who, reference, request, why);
+    const enum gz_err  e = is_about_filing_known_only_to_court(request)
+                               ? dismiss_filing_known_only_to_court(c->l->db, who, reference, why)
+                               : filing_finish_task(c->l->db, who, reference, request, why);
     if (e == GZ_MISSING && why->n == 0)
         (void)buf_add_str(why, "该待办不存在：见 guzheng case status");
     TRY(e);
-    TRY(filings_of_suits_json(c->l, (struct bytes){0}, answer, why));
+    TRY(filings_of_suits_json(c->l, c->permit, (struct bytes){0}, answer, why));
     return filings_add_task_details_to_json(c->l, *answer);
 }
 
@@ -211,30 +274,32 @@ static enum gz_err run_link_filing_to_loan_command(const struct suit_command_con
         c->l, who, command_request_string_field(request, "reference"),
         command_request_string_field(request, "contract_no"), why));
     c->site->list_court(c->site->ctx);
-    TRY(filings_of_suits_json(c->l, (struct bytes){0}, answer, why));
+    TRY(filings_of_suits_json(c->l, c->permit, (struct bytes){0}, answer, why));
     return filings_add_task_details_to_json(c->l, *answer);
 }
 
 static const struct {
     const char *route;
+    enum gz_err (*check_access)(const struct suit_command_context *c, const json_t *request,
+                                struct buf *why);
     enum gz_err (*run)(const struct suit_command_context *c, const struct account *who,
                        const json_t *request, json_t **answer, struct buf *why);
     bool needs_court;
-} acts[] = {{"POST /control/cases:list", run_suit_list_command, false},
-            {"POST /control/cases:show", run_suit_show_command, false},
-            {"POST /control/cases:draft", run_suit_draft_command, false},
-            {"POST /control/cases:approve", run_suit_review_command, false},
-            {"POST /control/cases:return", run_suit_review_command, false},
-            {"POST /control/cases:drop", run_suit_review_command, false},
-            {"POST /control/cases:check", run_command_to_validate_suit_at_court, true},
-            {"POST /control/cases:seal", run_command_to_stamp_suit_documents, false},
-            {"POST /control/cases:file", run_file_suit_command, true},
-            {"POST /control/cases:handed-in", run_handed_in_command, false},
-            {"POST /control/cases:status", run_suit_status_command, false},
-            {"POST /control/cases:withdraw", run_withdraw_or_amend_command, true},
-            {"POST /control/cases:amend", run_withdraw_or_amend_command, true},
-            {"POST /control/cases:done", run_command_to_mark_filing_task_done, false},
-            {"POST /control/cases:take", run_link_filing_to_loan_command, true}};
+} acts[] = {{"POST /control/cases:list", check_suit_if_named, run_suit_list_command, false},
+            {"POST /control/cases:show", check_shown_suits, run_suit_show_command, false},
+            {"POST /control/cases:draft", check_drafted_loans, run_suit_draft_command, false},
+            {"POST /control/cases:approve", check_suit, run_suit_review_command, false},
+            {"POST /control/cases:return", check_suit, run_suit_review_command, false},
+            {"POST /control/cases:drop", check_suit, run_suit_review_command, false},
+            {"POST /control/cases:check", check_suit, run_command_to_validate_suit_at_court, true},
+            {"POST /control/cases:seal", check_suit, run_command_to_stamp_suit_documents, false},
+            {"POST /control/cases:file", check_suit, run_file_suit_command, true},
+            {"POST /control/cases:handed-in", check_suit, run_handed_in_command, false},
+            {"POST /control/cases:status", check_suit_if_named, run_suit_status_command, false},
+            {"POST /control/cases:withdraw", check_suit, run_withdraw_or_amend_command, true},
+            {"POST /control/cases:amend", check_suit, run_withdraw_or_amend_command, true},
+            {"POST /control/cases:done", check_filing, run_command_to_mark_filing_task_done, false},
+            {"POST /control/cases:take", check_contract, run_link_filing_to_loan_command, true}};
 
 static enum gz_err refuse_unknown_command(struct buf *why)
 {
@@ -254,13 +319,15 @@ static enum gz_err authorise_and_run_command(struct case_site *site, const struc
     SIGN_IN_LOCK_TAKE(site->lock);
     TRY(litigation_context_acquire(site->pool, &l, why));
     l->serial_lock = &site->lock;
-    const struct suit_command_context c = {site, l};
     TRY(command_authorise_user(l->db, found.route, request, &who, why));
+    const struct permission_request   permit = command_auth_permit(&who, found.route->act);
+    const struct suit_command_context c = {site, l, &permit};
     for (size_t i = 0; i < COUNT_OF(acts); i++) {
         if (!route_is(found.route, acts[i].route)) continue;
-        if (!acts[i].needs_court || site->court != NULL)
-            return acts[i].run(&c, &who, request, answer, why);
-        return refuse(why, GZ_MISSING, advice_text_for_web(ADVICE_NO_COURT_API));
+        if (acts[i].needs_court && site->court == NULL)
+            return refuse(why, GZ_MISSING, advice_text_for_web(ADVICE_NO_COURT_API));
+        TRY(acts[i].check_access(&c, request, why));
+        return acts[i].run(&c, &who, request, answer, why);
     }
     return refuse_unknown_command(why);
 }

@@ -1,5 +1,5 @@
 /* The commands about suits on the bank's local socket. Each request identifies its user; access to
- * the socket alone grants nothing.
+ * the socket alone grants nothing. The user reaches the same loans as on the pages.
  *
  * POST /control/cases {"act", "user", "password", …}, where "act" is one of:
  * - list → {"suits":[{"reference","state","label","contract_no","borrower","total",…}],

@@ -101,7 +101,7 @@ static enum gz_err draft_suits_for_loans(void *ctx, struct page_call *call, json
         TRY(validate_and_select_loan_to_draft(l, call, json_string_value(loan), chosen, refused));
     json_t *decisions = json_object_get(call->body, "decisions");
     if (decisions != NULL) json_object_set(request, "decisions", decisions);
-    TRY(suit_draft_command_json(l, &call->who, request, answer, &call->why));
+    TRY(suit_draft_command_json(l, &call->who, &call->permit, request, answer, &call->why));
     json_array_extend(json_object_get(*answer, "drafts"), refused);
     return list_summaries_rebuild_for_stale_suits(l, DRAFTS_MAX, &r);
 }

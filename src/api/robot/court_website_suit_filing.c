@@ -1,12 +1,13 @@
 #include "api/robot/court_website_suit_filing.h"
 
+#include "api/command_socket_auth.h"
 #include "api/socket_command_helpers.h"
 #include "app/error_advice_texts.h"
 #include "app/audit_note.h"
 #include "app/litigation/filing/waiting_filing.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/litigation/motion/motion_workflow_actions.h"
-#include "app/loan/loan_access_scope.h"
+#include "app/litigation/suit/suit_access.h"
 #include "app/robot/unfinished_court_filing_draft.h"
 #include "app/robot/robot_accounts_and_permissions.h"
 #include "app/robot/robot_step_and_file_storage.h"
@@ -16,7 +17,6 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "store/litigation/website_filing.h"
-#include "store/litigation/suit_table.h"
 
 /* The names of the robot scripts (flows) that file a suit and a supplement on a court's website. */
 static const char file_flow[] = "court-filing", supplement_flow[] = "court-supplement";
@@ -102,7 +102,10 @@ enum gz_err website_filing_run_command(const struct website_filing_context *d,
     bool                                                         has_interface;
     TRY(litigation_context_acquire(d->suits, &l, why));
     TRY(command_authorise_user(l->db, route, request, &who, why));
-    TRY(file_suit_by_api_or_robot(d, l, &who, command_request_string_field(request, "reference"),
+    const struct permission_request permit = command_auth_permit(&who, route->act);
+    const struct bytes              reference = command_request_string_field(request, "reference");
+    TRY(suit_access_check(l, &permit, reference, why));
+    TRY(file_suit_by_api_or_robot(d, l, &who, reference,
                                   command_request_string_field(request, "batch"), &has_interface,
                                   why));
     return json_assign_or_fail_if_null(
@@ -132,13 +135,9 @@ static enum gz_err file_suit_and_record_outcome(const struct website_filing_cont
                                                 const struct page_call *call, const char *reference,
                                                 json_t *filed, json_t *refused)
 {
-    DEFER(buf_fini) struct buf   why = {0};
-    DEFER(suit_fini) struct suit s = {0};
-    bool                         has_interface;
-    enum gz_err                  e = suit_get(l->db, bytes_str(reference), &s);
-    audit_note_set_suit_for_next_loan(bytes_str(reference));
-    if (e == GZ_OK)
-        e = loan_check_user_access_and_audit(l->bank, l->db, &call->permit, s.matter_id);
+    DEFER(buf_fini) struct buf why = {0};
+    bool                       has_interface;
+    enum gz_err                e = suit_access_check(l, &call->permit, bytes_str(reference), &why);
     if (e == GZ_OK)
         e = file_suit_by_api_or_robot(d, l, &call->who, bytes_str(reference),
                                       command_request_string_field(call->body, "batch"),

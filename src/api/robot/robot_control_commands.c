@@ -3,10 +3,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "api/command_socket_auth.h"
 #include "api/customer_data_masking.h"
 #include "api/socket_command_helpers.h"
 #include "api/robot/robot_task_json.h"
 #include "app/audit_note.h"
+#include "app/loan/loan_access_checker.h"
 #include "app/people/sign_in_lock_handling.h"
 #include "app/robot/robot_accounts_and_permissions.h"
 #include "base/refusal.h"
@@ -194,7 +196,7 @@ static enum gz_err handle_stop_task(struct robot_task_context *o, const struct a
                                     const json_t *r, json_t **, struct buf *why)
 {
     const enum gz_err e = robot_cancel_task(o, who, json_member_int(r, "task"), clock_now());
-    if (e == GZ_MISSING) (void)buf_add_str(why, "该任务已结束");
+    if (e == GZ_MISSING) (void)buf_add_str(why, "该任务已结束，或属于其他支行");
     return e;
 }
 
@@ -202,7 +204,7 @@ static enum gz_err handle_restart_task(struct robot_task_context *o, const struc
                                        const json_t *r, json_t **, struct buf *why)
 {
     const enum gz_err e = robot_restart_task(o, who, json_member_int(r, "task"), clock_now());
-    if (e == GZ_MISSING) (void)buf_add_str(why, "仅已停止的任务可以重新开始");
+    if (e == GZ_MISSING) (void)buf_add_str(why, "仅已停止的任务可以重新开始，且须属于本支行");
     return e;
 }
 
@@ -259,8 +261,12 @@ static enum gz_err run_robot_action(struct robot_route_context *site, const stru
     TRY(command_authorise_user(db, route, r, &who, why));
     for (size_t i = 0; i < COUNT_OF(acts); i++) {
         if (!route_is(route, acts[i].route)) continue;
-        TRY(acts[i].own != NULL ? acts[i].own(&office, r, answer, why)
-                                : acts[i].staff(&office, &who, r, answer, why));
+        if (acts[i].staff != NULL) {
+            const struct permission_request permit = command_auth_permit(&who, route->act);
+            office.access = &(struct loan_access_checker){office.bank, db, .permit = &permit};
+            return acts[i].staff(&office, &who, r, answer, why);
+        }
+        TRY(acts[i].own(&office, r, answer, why));
         const bool submits =
             acts[i].own == handle_robot_heartbeat && json_member_bool(r, "submits");
         return submits ? website_filing_refuse_if_held(&site->door, db, json_member_int(r, "task"),

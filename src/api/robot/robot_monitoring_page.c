@@ -19,25 +19,6 @@
 
 enum { CONTRACTS_MAX = 2000 };
 
-enum gz_err robot_task_load_if_accessible(struct robot_page_request *v, int64_t id,
-                                          struct robot_task *out)
-{
-    DEFER(robot_task_fini) struct robot_task t = {0};
-    TRY(robot_task_get(v->task_context.db, id, &t));
-    if (!loan_access_checker_may_see(&v->access_checker, t.matter_id)) return GZ_MISSING;
-    *out = t;
-    t = (struct robot_task){0};
-    return GZ_OK;
-}
-
-enum gz_err robot_task_load_and_audit(struct robot_page_request *v, int64_t id,
-                                      struct robot_task *out)
-{
-    TRY(robot_task_load_if_accessible(v, id, out));
-    audit_note_loan(out->matter_id);
-    return GZ_OK;
-}
-
 static enum gz_err check_robots_are_set_up(const struct robot_page_context *p,
                                            struct page_call                *call)
 {
@@ -61,6 +42,7 @@ static enum gz_err robot_page_request_open(struct robot_page_context *p, struct 
         p->task_context, call, {.bank = p->task_context.bank, .permit = &call->permit}};
     TRY(db_session_open(p->task_context.bank->pool, &v->task_context.db));
     v->access_checker.db = v->task_context.db;
+    v->task_context.access = &v->access_checker;
     return GZ_OK;
 }
 
@@ -184,7 +166,7 @@ static enum gz_err get_task_screenshot(void *ctx, struct page_call *call, json_t
     TRY(robot_page_request_open(p, call, &v));
     TRY(parse_id_from_path(call, &id));
     TRY(robot_file_visit_by_id(v.task_context.db, id, find_task_of_screenshot, &task));
-    TRY(robot_task_load_and_audit(&v, task, &t));
+    TRY(robot_task_open(&v.task_context, task, &t));
     TRY(robot_file_decrypt(&v.task_context, id, &name, &call->reply->body));
     return reply_with_image(call);
 }
@@ -198,7 +180,7 @@ static enum gz_err copy_robot_question_image(void *ctx, const struct robot_quest
 {
     const struct robot_question_image_lookup *x = ctx;
     DEFER(robot_task_fini) struct robot_task  t = {0};
-    TRY(robot_task_load_if_accessible(x->view, q->task_id, &t));
+    TRY(robot_task_get_in_scope(&x->view->task_context, q->task_id, &t));
     return q->picture.n == 0 ? GZ_MISSING : buf_add(x->out, q->picture);
 }
 
@@ -216,31 +198,6 @@ static enum gz_err get_robot_question_image(void *ctx, struct page_call *call, j
 
 /* --- requesting that robots collect a loan's data --------------------------------------------- */
 
-static enum gz_err add_contract_to_refused_list(json_t *refused, const json_t *contract_no,
-                                                const char *why)
-{
-    return json_append(refused, json_pack("{s:O, s:s}", "contract_no", contract_no, "why", why));
-}
-
-/* Adds a contract number to `chosen`, unless its loan belongs to another sub-branch. That loan is
- * refused as if it did not exist. */
-static enum gz_err add_contract_if_user_may_see_loan(struct robot_page_request *v,
-                                                     json_t *contract_no, json_t *chosen,
-                                                     json_t *refused)
-{
-    int64_t           matter_id = 0;
-    const enum gz_err e = robot_find_loan_by_contract_no(
-        &v->task_context, bytes_str(json_string_value(contract_no)), &matter_id);
-    if (e != GZ_OK && e != GZ_MISSING) return e;
-    if (e == GZ_OK && !loan_access_checker_may_see(&v->access_checker, matter_id)) {
-        audit_note_loan(matter_id);
-        audit_note_mark_last_object_refused("reach");
-        return add_contract_to_refused_list(refused, contract_no,
-                                            "合同不存在，或不是本支行的逾期贷款");
-    }
-    return json_array_append(chosen, contract_no) == 0 ? GZ_OK : GZ_MEMORY;
-}
-
 static enum gz_err check_contract_number_list(const json_t *contracts, struct buf *why)
 {
     const size_t n = json_array_size(contracts);
@@ -254,27 +211,16 @@ static enum gz_err post_collect_loan_data(void *ctx, struct page_call *call, jso
 {
     struct robot_page_context *p = ctx;
     const json_t              *contracts = json_object_get(call->body, "contracts");
-    DEFER(json_unref) json_t  *chosen = json_array();
-    DEFER(json_unref) json_t  *refused = json_array();
     TRY(check_contract_number_list(contracts, &call->why));
     DEFER(robot_page_request_close) struct robot_page_request v = {0};
     TRY(robot_page_request_open(p, call, &v));
-    JSON_EACH(number, contracts)
-        TRY(add_contract_if_user_may_see_loan(&v, number, chosen, refused));
-    const struct data_collection_request wish = {chosen,
+    const struct data_collection_request wish = {contracts,
                                                  command_request_string_field(call->body, "from")};
     TURN_TAKE(p->lock);
     const enum gz_err e =
         robot_queue_data_collection(&v.task_context, &call->who, &wish, call->now, answer);
     if (e == GZ_MALFORMED) (void)buf_add_str(&call->why, "开始时间格式应为 20:00");
-    TRY(e);
-    return json_array_extend(json_object_get(*answer, "refused"), refused) == 0 ? GZ_OK : GZ_MEMORY;
-}
-
-static enum gz_err check_access_to_question(void *ctx, const struct robot_question_to_staff *q)
-{
-    DEFER(robot_task_fini) struct robot_task t = {0};
-    return robot_task_load_and_audit(ctx, q->task_id, &t);
+    return e;
 }
 
 static enum gz_err post_answer_to_robot(void *ctx, struct page_call *call, json_t **)
@@ -284,9 +230,8 @@ static enum gz_err post_answer_to_robot(void *ctx, struct page_call *call, json_
     const struct bytes         answer_text = command_request_string_field(call->body, "answer");
     DEFER(robot_page_request_close) struct robot_page_request v = {0};
     TRY(robot_page_request_open(p, call, &v));
-    enum gz_err e = robot_question_visit_by_id(v.task_context.db, id, check_access_to_question, &v);
-    if (e == GZ_OK)
-        e = robot_store_human_answer(&v.task_context, &call->who, id, answer_text, call->now);
+    const enum gz_err e =
+        robot_store_human_answer(&v.task_context, &call->who, id, answer_text, call->now);
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "已有人应答，或机器人已停止等待");
     if (e == GZ_MALFORMED) (void)buf_addf(&call->why, "请写 1 至 %d 个字节", ROBOT_ANSWER_MAX);
     return e;
@@ -303,11 +248,10 @@ static enum gz_err run_action_on_each_task(struct robot_page_context *p, struct 
 {
     json_int_t done = 0;
     JSON_EACH(task, tasks) {
-        DEFER(robot_task_fini) struct robot_task                  t = {0};
         DEFER(robot_page_request_close) struct robot_page_request v = {0};
         TRY(robot_page_request_open(p, call, &v));
-        enum gz_err e = robot_task_load_and_audit(&v, json_integer_value(task), &t);
-        if (e == GZ_OK) e = action(&v.task_context, &call->who, t.id, call->now);
+        const enum gz_err e =
+            action(&v.task_context, &call->who, json_integer_value(task), call->now);
         if (e != GZ_OK && e != GZ_MISSING) return e;
         if (e == GZ_MISSING) audit_note_mark_last_object_refused(err_name(e));
         done += e == GZ_OK;

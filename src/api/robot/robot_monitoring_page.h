@@ -34,10 +34,3 @@ struct robot_page_request {
     const struct page_call    *call;
     struct loan_access_checker access_checker;
 };
-/* Loads a task. GZ_MISSING: it does not exist or is outside the user's access scope. */
-enum gz_err robot_task_load_if_accessible(struct robot_page_request *v, int64_t id,
-                                          struct robot_task *out);
-/* Loads a task within the user's access scope (else GZ_MISSING), and records its loan in the audit
- * log. Use this for a task that the user opens or acts on. */
-enum gz_err robot_task_load_and_audit(struct robot_page_request *v, int64_t id,
-                                      struct robot_task *out);

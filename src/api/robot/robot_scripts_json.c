@@ -41,7 +41,7 @@ static enum gz_err ended_task_json(const struct script_run_statistics *r,
     DEFER(robot_task_fini) struct robot_task t = {0};
     *out = json_null();
     if (h->id == 0) return GZ_OK;
-    TRY(robot_task_load_if_accessible(r->view, h->id, &t));
+    TRY(robot_task_get_in_scope(&r->view->task_context, h->id, &t));
     return robot_task_json(&r->view->task_context, &t, out);
 }
 

@@ -196,7 +196,7 @@ enum gz_err robot_task_details_json(struct robot_page_request *v, int64_t task, 
     DEFER(json_unref) json_t                *head = NULL;
     DEFER(json_unref) json_t                *steps = NULL;
     DEFER(json_unref) json_t                *parts = NULL;
-    TRY(robot_task_load_and_audit(v, task, &t));
+    TRY(robot_task_open(&v->task_context, task, &t));
     TRY(robot_task_decrypt(o, &t, &text));
     TRY(robot_task_json(o, &t, &head));
     TRY(robot_task_steps_json(o, &t, &steps));

@@ -60,19 +60,24 @@ static enum gz_err append_robot_task_json(void *ctx, const struct robot_task *t)
 {
     const struct robot_task_list_builder *x = ctx;
     json_t                               *one = NULL;
+    if (!robot_loan_is_in_scope(x->o, t->matter_id)) return GZ_OK;
     TRY(robot_task_json(x->o, t, &one));
     return json_append(x->list, one);
 }
 
 static enum gz_err append_robot_question_json(void *ctx, const struct robot_question_to_staff *q)
 {
-    DEFER(buf_fini) struct buf picture = {0};
+    const struct robot_task_list_builder    *x = ctx;
+    DEFER(robot_task_fini) struct robot_task t = {0};
+    DEFER(buf_fini) struct buf               picture = {0};
+    const enum gz_err                        e = robot_task_get_in_scope(x->o, q->task_id, &t);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(base64_add(BASE64_STD_PADDED, q->picture, &picture));
     json_t *one =
         json_pack("{s:I, s:I, s:o, s:o, s:o}", "question", (json_int_t)q->id, "task",
                   (json_int_t)q->task_id, "at", json_of_epoch_ms_or_null(q->at_ms), "text",
                   json_of_bytes(q->text), "picture", json_of_bytes(buf_bytes(&picture)));
-    return json_append(ctx, one);
+    return json_append(x->list, one);
 }
 
 enum gz_err robot_tasks_json(const struct robot_task_context *o, struct time now, json_t **answer)
@@ -82,7 +87,8 @@ enum gz_err robot_tasks_json(const struct robot_task_context *o, struct time now
     TRY(robot_task_list_active_or_recent(o->db, time_to_ms(now) - DAY_MS, TASKS_MAX,
                                          append_robot_task_json, &x));
     DEFER(json_unref) json_t *questions = json_array();
-    TRY(robot_question_list_pending(o->db, append_robot_question_json, questions));
+    TRY(robot_question_list_pending(o->db, append_robot_question_json,
+                                    &(struct robot_task_list_builder){o, questions}));
     return json_assign_or_fail_if_null(
         answer, json_pack("{s:O, s:O}", "tasks", list, "questions", questions));
 }

@@ -119,7 +119,7 @@ static enum gz_err add_robot_question_to_overview(void                          
     struct robot_overview_totals            *x = ctx;
     DEFER(robot_task_fini) struct robot_task t = {0};
     DEFER(json_unref) json_t                *task = NULL;
-    const enum gz_err e = robot_task_load_if_accessible(x->view, q->task_id, &t);
+    const enum gz_err e = robot_task_get_in_scope(&x->view->task_context, q->task_id, &t);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(task_with_borrower_json(x, &t, &task));
     json_t *row = json_pack("{s:I, s:s%, s:b, s:o, s:o, s:O}", "id", (json_int_t)q->id, "text",

@@ -14,6 +14,7 @@ app_sources += files(
   'paper_name.c',
   'terms_from_note.c',
   'loan_party_roles.c',
+  'loan_access_checker.c',
   'loan_access_scope.c',
   'loan_memo.c',
   'loan_memo_masking.c',

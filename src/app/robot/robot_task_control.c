@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "app/audit_note.h"
+#include "app/loan/loan_access_checker.h"
 #include "app/record/loan_number.h"
 #include "app/record/loan_text_encryption.h"
 #include "app/robot/borrower_search.h"
@@ -25,6 +26,40 @@ enum {
     COLLECTED_MAX = 2000,
     DAY_MINUTES = 24 * 60,
 };
+
+/* --- what the asking person reaches ----------------------------------------------------------- */
+
+static const char out_of_scope[] = "合同不存在，或不是本支行的逾期贷款";
+
+bool robot_loan_is_in_scope(const struct robot_task_context *o, int64_t matter_id)
+{
+    return o->access == NULL || loan_access_checker_may_see(o->access, matter_id);
+}
+
+enum gz_err robot_task_get_in_scope(const struct robot_task_context *o, int64_t id,
+                                    struct robot_task *out)
+{
+    DEFER(robot_task_fini) struct robot_task t = {0};
+    TRY(robot_task_get(o->db, id, &t));
+    if (!robot_loan_is_in_scope(o, t.matter_id)) return GZ_MISSING;
+    *out = t;
+    t = (struct robot_task){0};
+    return GZ_OK;
+}
+
+enum gz_err robot_task_open(const struct robot_task_context *o, int64_t id, struct robot_task *out)
+{
+    TRY(robot_task_get_in_scope(o, id, out));
+    audit_note_loan(out->matter_id);
+    return GZ_OK;
+}
+
+/* Call it before the transaction, which writes the request's audit log lines. */
+static enum gz_err check_access_to_task(const struct robot_task_context *o, int64_t id)
+{
+    DEFER(robot_task_fini) struct robot_task t = {0};
+    return robot_task_open(o, id, &t);
+}
 
 /* --- encrypting and decrypting a robot task's JSON -------------------------------------------- */
 
@@ -195,7 +230,9 @@ static enum gz_err queue_data_collection_for_loan(const struct robot_task_contex
     if (e == GZ_MISSING) *refusal_reason = "该合同无存证记录：请先导入其批量文件";
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     audit_note_loan(order.matter_id);
-    if (o->check_may_collect != NULL) TRY(o->check_may_collect(o, order.matter_id, refusal_reason));
+    if (!robot_loan_is_in_scope(o, order.matter_id)) *refusal_reason = out_of_scope;
+    else if (o->check_may_collect != NULL)
+        TRY(o->check_may_collect(o, order.matter_id, refusal_reason));
     if (*refusal_reason != NULL) return GZ_OK;
     TRY(robot_task_list_of_loan(o->db, order.matter_id, find_open_collection, &open));
     if (open.is_found)
@@ -233,7 +270,7 @@ enum gz_err robot_queue_data_collection(const struct robot_task_context      *o,
         TRY(queue_data_collection_for_loan(o, &common, bytes_str(text), now, &why));
         asked += why == NULL;
         if (why == NULL) continue;
-        audit_note_mark_last_object_refused(err_name(GZ_CONFLICT));
+        audit_note_mark_last_object_refused(why == out_of_scope ? "reach" : err_name(GZ_CONFLICT));
         json_array_append_new(refused, json_pack("{s:s, s:s}", "contract_no", text, "why", why));
     }
     *answer = json_pack("{s:I, s:s, s:O}", "asked", asked, "begins", begins, "refused", refused);
@@ -260,6 +297,7 @@ enum gz_err robot_cancel_task(const struct robot_task_context *o, const struct a
                               int64_t task, struct time now)
 {
     DEFER(robot_task_fini) struct robot_task t = {0};
+    TRY(check_access_to_task(o, task));
     DB_BEGIN(o->db);
     TRY(robot_task_get(o->db, task, &t));
     if (t.state == ROBOT_RUNNING) t.state = ROBOT_STOPPING;
@@ -276,6 +314,7 @@ enum gz_err robot_restart_task(const struct robot_task_context *o, const struct 
                                int64_t task, struct time now)
 {
     DEFER(robot_task_fini) struct robot_task t = {0};
+    TRY(check_access_to_task(o, task));
     DB_BEGIN(o->db);
     TRY(robot_task_get(o->db, task, &t));
     if (t.state != ROBOT_STOPPED && t.state != ROBOT_CANCELLED) return GZ_MISSING;
@@ -291,9 +330,18 @@ enum gz_err robot_restart_task(const struct robot_task_context *o, const struct 
     return db_commit(o->db);
 }
 
+static enum gz_err note_task_of_question(void *task_id, const struct robot_question_to_staff *q)
+{
+    *(int64_t *)task_id = q->task_id;
+    return GZ_OK;
+}
+
 enum gz_err robot_store_human_answer(const struct robot_task_context *o, const struct account *by,
                                      int64_t question_id, struct bytes answer, struct time now)
 {
+    int64_t task_id = 0;
+    TRY(robot_question_visit_by_id(o->db, question_id, note_task_of_question, &task_id));
+    TRY(check_access_to_task(o, task_id));
     if (answer.n == 0 || answer.n > ROBOT_ANSWER_MAX) return GZ_MALFORMED;
     DB_BEGIN(o->db);
     TRY(robot_question_store_answer(o->db, question_id, answer, by->id, time_to_ms(now)));

@@ -11,6 +11,7 @@
 #include "store/robot/robot_task_trace.h"
 #include "store/robot/robot_task.h"
 
+struct loan_access_checker;
 /* The context of the robot functions. Only one thread may use it at a time. */
 struct robot_task_context {
     const struct bank         *bank;
@@ -28,7 +29,16 @@ struct robot_task_context {
      * may not leave the bank yet, it sets *again_ms to the time of the next try, and fills *why. */
     enum gz_err (*check_may_file)(const struct robot_task_context *o, int64_t task_id,
                                   int64_t *again_ms, struct buf *why);
+    /* The loans that the asking person reaches; NULL for robots and jobs. To that person, the tasks
+     * and questions of other loans do not exist. */
+    struct loan_access_checker *access;
 };
+bool        robot_loan_is_in_scope(const struct robot_task_context *o, int64_t matter_id);
+/* Loads a task. GZ_MISSING: it does not exist, or is out of scope. */
+enum gz_err robot_task_get_in_scope(const struct robot_task_context *o, int64_t id,
+                                    struct robot_task *out);
+/* Also notes its loan in the audit log. Use this for a task that a person opens or acts on. */
+enum gz_err robot_task_open(const struct robot_task_context *o, int64_t id, struct robot_task *out);
 
 enum { ROBOT_LEASE_MS = 90 * 1000, ROBOT_TRIES_MAX = 6 };
 

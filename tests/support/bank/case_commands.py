@@ -20,7 +20,7 @@ def run_with_stdin(text, *arguments):
 
 class CaseCommands:
     """The bank's staff, who run `guzheng case` commands against a test bank."""
-    branch = "青棠支行"  # the sub-branch of the staff accounts
+    branch = "云汀分行"  # of the staff accounts, which thus reach the loans of every sub-branch
 
     def __init__(self, chain):
         self.chain = chain

@@ -14,6 +14,7 @@
 #include "app/litigation/history/court_fee_payments.h"
 #include "app/litigation/motion/kinds/motion_document_json.h"
 #include "app/litigation/settings/bank_particulars.h"
+#include "app/litigation/suit/suit_access.h"
 #include "app/litigation/suit/suit_as_filed.h"
 #include "app/loan/loan_access_scope.h"
 #include "base/beijing.h"
@@ -369,7 +370,7 @@ enum gz_err filed_suit_detail_json(const struct suit_access_context *v, struct b
 {
     DEFER(suit_fini) struct suit                         s = {0};
     DEFER(suit_with_status_fini) struct suit_with_status c = {.suit = &s};
-    TRY(suit_check_access_by_reference(v, reference, why));
+    TRY(suit_access_check(v->l, v->permit, reference, why));
     TRY(suit_get(v->l->db, reference, &s));
     TRY(suit_with_status_load(v, &c));
     return build_filed_suit_detail_json(v->l, v->who, &c, out);
@@ -419,7 +420,7 @@ enum gz_err withdrawal_motion_pdf(const struct suit_access_context *v, struct by
     json_t                                    *filed;
     DEFER(loan_facts_fini) struct loan_facts   facts = {0};
     DEFER(suit_parsed_for_printing_fini) struct suit_parsed_for_printing opened = {0};
-    TRY(suit_check_access_by_reference(v, reference, why));
+    TRY(suit_access_check(v->l, v->permit, reference, why));
     if (!spaced_list_contains_word(BYTES_LIT("paid settled other"), reason))
         return refuse(why, GZ_MALFORMED, "未选择撤诉理由：请选择后再打印");
     TRY(suit_get(v->l->db, reference, &s));

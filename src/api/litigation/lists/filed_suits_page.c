@@ -15,6 +15,7 @@
 #include "app/audit_note.h"
 #include "app/litigation/filing/court_client.h"
 #include "app/litigation/filing/file_suit.h"
+#include "app/litigation/suit/suit_access.h"
 #include "app/loan/loan_access_scope.h"
 #include "base/beijing.h"
 #include "base/content_type.h"
@@ -225,8 +226,8 @@ static enum gz_err post_mark_filing_task_done(void *ctx, struct page_call *call,
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
     const struct suit_access_context v = {l, p->board, &call->who, &call->permit};
-    TRY(suit_check_access_by_filing(&v, command_request_string_field(call->body, "filing"),
-                                    &call->why));
+    TRY(suit_access_check_filing(v.l, v.permit, command_request_string_field(call->body, "filing"),
+                                 &call->why));
     const enum gz_err e =
         filing_finish_task(l->db, &call->who, command_request_string_field(call->body, "filing"),
                            call->body, &call->why);
@@ -296,7 +297,7 @@ static enum gz_err finish_motion_upload(void *state, json_t **answer, struct buf
         return refuse(why, GZ_MALFORMED, "文件不是 PDF：请选择签章后的申请书，扫描件请保存为 PDF");
     TRY(litigation_context_acquire(w->page->site->pool, &l, why));
     const struct suit_access_context v = {l, w->page->board, &w->who, &w->permit};
-    TRY(suit_check_access_by_reference(&v, bytes_str(w->reference), why));
+    TRY(suit_access_check(v.l, v.permit, bytes_str(w->reference), why));
     TRY(suit_submit_withdrawal_or_amendment(l, &w->who, bytes_str(w->reference),
                                             (struct withdraw_or_amend_request){w->kind, request},
                                             why));

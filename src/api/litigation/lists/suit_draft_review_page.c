@@ -13,6 +13,7 @@
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/draft/render_suit_documents.h"
 #include "app/litigation/filing/review_suit_draft.h"
+#include "app/litigation/suit/suit_access.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
@@ -153,7 +154,6 @@ static enum gz_err post_review_decision(void *ctx, struct page_call *call, json_
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     TRY(litigation_pages_require_feature_available(p, call));
     TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
-    const struct suit_access_context v = {l, p->board, &call->who, &call->permit};
     const struct suit_review_request review = {
         .action = is_return ? SUIT_RETURN : SUIT_APPROVE,
         .reference = call->path_values[0],
@@ -161,7 +161,7 @@ static enum gz_err post_review_decision(void *ctx, struct page_call *call, json_
         .are_warnings_confirmed = true,
         .reason =
             is_return ? command_request_string_field(call->body, "reason") : (struct bytes){0}};
-    TRY(suit_check_access_by_reference(&v, review.reference, &call->why));
+    TRY(suit_access_check(l, &call->permit, review.reference, &call->why));
     if (review.version == 0 || (!is_return && strcmp(act, "approve") != 0))
         return refuse(&call->why, GZ_MALFORMED,
                       "请写明 act（approve、return）和看过的版本 version");
@@ -182,7 +182,7 @@ static enum gz_err approve_one_draft_of_batch(const struct suit_access_context  
     const char                *reference = json_member_str(item, "reference");
     review.reference = bytes_str(reference);
     review.version = draft_version_in_request(item);
-    enum gz_err e = suit_check_access_by_reference(v, review.reference, &why);
+    enum gz_err e = suit_access_check(v->l, v->permit, review.reference, &why);
     if (e == GZ_OK)
         e = review_queue_check_may_approve_draft(r, review.reference, review.version,
                                                  REVIEW_TOGETHER, &why);

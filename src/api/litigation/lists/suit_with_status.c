@@ -1,6 +1,5 @@
 #include "api/litigation/lists/suit_with_status.h"
 
-#include "app/audit_note.h"
 #include "app/litigation/suit/amended_claim_total.h"
 #include "app/litigation/filing/loan_changes_after_filing.h"
 #include "app/litigation/filing/file_suit.h"
@@ -13,33 +12,6 @@ void suit_with_status_fini(struct suit_with_status *c)
     loaded_suit_fini(&c->loaded);
     json_decref(c->summary);
     suit_gate_fini(&c->gate);
-}
-
-static enum gz_err add_message_if_suit_not_found(enum gz_err e, struct buf *why)
-{
-    if (e == GZ_MISSING) (void)buf_add_str(why, "该编号的案件不存在：请从列表中重新打开");
-    return e;
-}
-
-enum gz_err suit_check_access_by_reference(const struct suit_access_context *v,
-                                           struct bytes reference, struct buf *why)
-{
-    DEFER(suit_fini) struct suit s = {0};
-    enum gz_err                  e = suit_get(v->l->db, reference, &s);
-    audit_note_set_suit_for_next_loan(reference);
-    if (e == GZ_OK)
-        e = loan_check_user_access_and_audit(v->l->bank, v->l->db, v->permit, s.matter_id);
-    return add_message_if_suit_not_found(e, why);
-}
-
-enum gz_err suit_check_access_by_filing(const struct suit_access_context *v, struct bytes filing,
-                                        struct buf *why)
-{
-    DEFER(filing_fini) struct filing f = {0};
-    enum gz_err                      e = filing_get(v->l->db, filing, &f);
-    if (e == GZ_OK)
-        e = loan_check_user_access_and_audit(v->l->bank, v->l->db, v->permit, f.matter_id);
-    return add_message_if_suit_not_found(e, why);
 }
 
 enum gz_err suit_with_status_load(const struct suit_access_context *v, struct suit_with_status *c)

@@ -13,12 +13,6 @@ struct suit_access_context {
     const struct account            *who;
     const struct permission_request *permit;
 };
-/* These two functions check that the viewer may see a suit, named by its own reference or by a
- * filing's. GZ_MISSING: it is out of scope or does not exist. */
-enum gz_err suit_check_access_by_reference(const struct suit_access_context *v,
-                                           struct bytes reference, struct buf *why);
-enum gz_err suit_check_access_by_filing(const struct suit_access_context *v, struct bytes filing,
-                                        struct buf *why);
 
 struct suit_with_status {
     const struct suit *suit;

@@ -3,8 +3,7 @@
 #include "api/litigation/filing_status_json.h"
 #include "api/socket_command_helpers.h"
 #include "app/litigation/filing/filings_known_only_to_court.h"
-#include "app/loan/loan_facts_from_records.h"
-#include "app/loan/loan_access_scope.h"
+#include "app/litigation/suit/suit_access.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "store/evidence/data_gap_after_restore.h"
@@ -69,29 +68,14 @@ static enum gz_err post_import_data_lost_in_backup_restore(void *ctx, struct pag
     return e;
 }
 
-/* Checks access to the loan that the body's "contract_no" names. A loan outside the caller's scope
- * is reported as missing. */
-static enum gz_err check_access_by_contract_no(const struct litigation_context *l,
-                                               struct page_call                *call)
-{
-    DEFER(loan_facts_fini) struct loan_facts f = {0};
-    const char                              *reason = "";
-
-    enum gz_err e = loan_facts_read(
-        l->bank, l->db, true, command_request_string_field(call->body, "contract_no"), &f, &reason);
-    if (e == GZ_OK)
-        e = loan_check_user_access_and_audit(l->bank, l->db, &call->permit, f.matter_id);
-    if (e != GZ_OK) (void)buf_add_str(&call->why, e == GZ_MISSING ? LOAN_IS_MISSING : reason);
-    return e;
-}
-
 static enum gz_err post_link_filing_to_loan(void *ctx, struct page_call *call, json_t **answer)
 {
     struct litigation_pages_context *p = ctx;
     {
         DEFER(litigation_context_release) struct litigation_context *l = NULL;
         TRY(litigation_context_acquire(p->site->pool, &l, &call->why));
-        TRY(check_access_by_contract_no(l, call));
+        TRY(suit_access_check_contract(
+            l, &call->permit, command_request_string_field(call->body, "contract_no"), &call->why));
         TRY(assign_court_only_filing_to_loan(
             l, &call->who, command_request_string_field(call->body, "reference"),
             command_request_string_field(call->body, "contract_no"), &call->why));

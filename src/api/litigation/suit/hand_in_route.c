@@ -4,7 +4,7 @@
 #include "api/litigation/suit_commands.h"
 #include "app/audit_note.h"
 #include "app/litigation/filing/hand_in_form.h"
-#include "app/loan/loan_access_scope.h"
+#include "app/litigation/suit/suit_access.h"
 #include "base/refusal.h"
 #include "host/error_text.h"
 #include "host/json_object_builder.h"
@@ -16,13 +16,7 @@ enum { HAND_IN_TOGETHER_MAX = 200 };
 static enum gz_err hand_in_if_permitted(const struct litigation_context *l,
                                         const struct hand_in_request *r, struct buf *why)
 {
-    DEFER(suit_fini) struct suit s = {0};
-    enum gz_err                  e = suit_get(l->db, r->reference, &s);
-    audit_note_set_suit_for_next_loan(r->reference);
-    if (e == GZ_OK)
-        e = loan_check_user_access_and_audit(l->bank, l->db, r->context.permit, s.matter_id);
-    if (e == GZ_MISSING) return refuse(why, e, "该编号的案件不存在：请从列表中重新打开");
-    TRY(e);
+    TRY(suit_access_check(l, r->context.permit, r->reference, why));
     return hand_in_form_submit(l, r, why);
 }
 

@@ -190,7 +190,8 @@ static enum gz_err draft_suit(struct suit_page_request *c, json_t **answer)
                   json_object_get(c->page->body, "decisions"));
     struct list_summary_rebuild_result r = {0};
     if (request == NULL) return GZ_MEMORY;
-    TRY(suit_draft_command_json(c->l, &c->page->who, request, &drafts, &c->page->why));
+    TRY(suit_draft_command_json(c->l, &c->page->who, &c->page->permit, request, &drafts,
+                                &c->page->why));
     *answer = json_incref(json_array_get(json_object_get(drafts, "drafts"), 0));
     return list_summaries_rebuild_for_stale_suits(c->l, 1, &r);
 }

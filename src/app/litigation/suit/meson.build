@@ -8,6 +8,7 @@ app_sources += files(
   'answers_to_suit_draft_problems.c',
   'filing_encryption.c',
   'stated_security.c',
+  'suit_access.c',
   'suit_as_filed.c',
   'suit_versions.c',
   'lazy_loaded_suit.c',
