@@ -26,7 +26,7 @@ struct permission_request command_auth_permit(const struct account *who, enum ac
 {
     const struct page_house  *house = &passed_gate->organisation;
     struct permission_request permit = account_build_permission_request(who, act);
-    permit.head_branch = house->name(house->ctx, bytes_str(who->branch));
+    permit.head_branch = house->name(house->ctx, permission_requester_unit(&permit));
     return permit;
 }
 

@@ -29,5 +29,5 @@ const struct account                 *command_auth_signed_in_account(void);
 /* Returns the authentication middleware of the command socket on which this thread's current
  * request arrived. */
 const struct command_auth_middleware *command_auth_current_middleware(void);
-/* Returns the permit that the pages would give this user for the action. It borrows from `who`. */
+/* Returns the permit that the pages would give this user for the action. */
 struct permission_request             command_auth_permit(const struct account *who, enum act act);

@@ -71,7 +71,7 @@ SAID: dict[str, Any] = {
                             "scope": "all"},
     "POST /control/court": {"reference": "$suit"},
     "POST /control/court:list": {"state": "concluded"},
-    # A request that is incomplete or comes too late changes nothing, but shows who reaches the suit.
+    # An incomplete or late request changes nothing, but shows who reaches the suit.
     **{f"POST /control/cases:{act}": {"reference": "$suit"} for act in (
         "show", "status", "approve", "return", "drop", "check", "seal", "file", "handed-in",
         "withdraw", "amend")},
@@ -124,7 +124,8 @@ WITHOUT_THING = {"GET /api/cases", "GET /api/judgments", "GET /api/forwards", "G
                  "GET /api/progress-steps"}
 # test_procedures.py checks who reaches a complaint.
 WITHOUT_THING |= {route.name for route in ROUTES
-                  if re.search("/(api|control)/(grievances|compensations|incidents|exit)", route.path)}
+                  if re.search("/(api|control)/(grievances|compensations|incidents|exit)",
+                               route.path)}
 # A backup is of the whole bank.
 WITHOUT_THING |= {"POST /api/backup", "GET /api/backup/file"}
 # test_case_import.py checks who reaches an import.

@@ -77,7 +77,7 @@ static enum gz_err check_drafted_loans(const struct suit_command_context *c, con
         const char *handle = json_is_string(loan) ? json_string_value(loan) : "";
         TRY(suit_access_check_loan(c->l, c->permit, bytes_str(handle), why));
     }
-    const bool is_named = json_is_string(json_object_get(request, "contract_no"));
+    const bool is_named = command_request_string_field(request, "contract_no").n > 0;
     return is_named ? check_contract(c, request, why) : GZ_OK;
 }
 
@@ -98,6 +98,11 @@ static enum gz_err check_filing(const struct suit_command_context *c, const json
 
 /* --- commands that list, draft and review suits ----------------------------------------------- */
 
+static bool wants_papers(const json_t *request)
+{
+    return json_member_bool(request, "papers");
+}
+
 static enum gz_err run_suit_list_command(const struct suit_command_context *c,
                                          const struct account *, const json_t *, json_t **answer,
                                          struct buf *)
@@ -110,11 +115,10 @@ static enum gz_err run_suit_show_command(const struct suit_command_context *c,
                                          json_t **answer, struct buf *why)
 {
     const json_t *references = json_object_get(request, "references");
-    const bool    wants_papers = json_member_bool(request, "papers");
     if (references != NULL)
-        return suit_show_many_command_json(c->l, references, wants_papers, answer, why);
+        return suit_show_many_command_json(c->l, references, wants_papers(request), answer, why);
     return suit_show_command_json(c->l, command_request_string_field(request, "reference"),
-                                  wants_papers, answer, why);
+                                  wants_papers(request), answer, why);
 }
 
 static enum gz_err run_suit_draft_command(const struct suit_command_context *c,
@@ -159,8 +163,8 @@ static enum gz_err run_suit_status_command(const struct suit_command_context *c,
     TRY(filings_of_suits_json(c->l, c->permit, command_request_string_field(request, "reference"),
                               answer, why));
     TRY(filings_add_task_details_to_json(c->l, *answer));
-    const bool wants_papers = json_member_bool(request, "papers");
-    return wants_papers ? filings_add_documents_to_json(c->l->bank, c->l->db, *answer) : GZ_OK;
+    return wants_papers(request) ? filings_add_documents_to_json(c->l->bank, c->l->db, *answer)
+                                 : GZ_OK;
 }
 
 static enum gz_err run_file_suit_command(const struct suit_command_context *c,
@@ -228,8 +232,7 @@ static enum gz_err run_command_to_stamp_suit_documents(const struct suit_command
     struct suit_seal_summary                     sealed;
     TRY(suit_seal_summary_build(&v, &s, &sealed));
     *answer = sealed.suit_json;
-    const bool wants_papers = json_member_bool(request, "papers");
-    return wants_papers ? suit_add_document_pdfs_to_json(c->l, &s, *answer, why) : GZ_OK;
+    return wants_papers(request) ? suit_add_document_pdfs_to_json(c->l, &s, *answer, why) : GZ_OK;
 }
 
 static enum gz_err run_withdraw_or_amend_command(const struct suit_command_context *c,

@@ -766,8 +766,7 @@ static const char *const bank_steps[] = {
     schema_suit_versions, schema_news_mark, schema_case_numbers, schema_loan_memos,
     schema_import_parts, schema_sheet_presences, schema_ledger_customers,
     schema_memo_reminders, schema_histories_before_70, schema_branches_of_cases,
-    schema_edited_customers,
-    schema_written_balances,
+    schema_edited_customers, schema_written_balances,
 };
 
 /* The migration steps of the courts' database: a bank's record tables, plus those for filings. */

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "app/litigation/lists/sheet_days.h"
+#include "app/litigation/filing/sheet_days.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/host.h"

@@ -18,6 +18,7 @@ app_sources += files(
   'hand_in_form.c',
   'hand_in_repair.c',
   'lacking_loan.c',
+  'sheet_days.c',
   'filing_state_label.c',
   'court_filing_json.c',
   'update_filing_state.c',

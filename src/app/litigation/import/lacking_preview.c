@@ -10,7 +10,7 @@
 #include "app/litigation/import/import_records.h"
 #include "app/litigation/import/import_sheet.h"
 #include "app/litigation/import/row_view.h"
-#include "app/litigation/lists/sheet_days.h"
+#include "app/litigation/filing/sheet_days.h"
 #include "app/loan/loan_access_scope.h"
 #include "base/beijing.h"
 #include "host/host.h"

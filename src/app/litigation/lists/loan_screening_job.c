@@ -5,7 +5,7 @@
 
 #include "app/litigation/history/case_identity.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
-#include "app/litigation/lists/sheet_days.h"
+#include "app/litigation/filing/sheet_days.h"
 #include "app/litigation/draft/screen_loan_for_suit.h"
 #include "app/litigation/filing/hand_in_repair.h"
 #include "app/litigation/history/loan_history_json.h"

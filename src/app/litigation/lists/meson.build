@@ -32,7 +32,6 @@ app_sources += files(
   'recent_evidence_counts.c',
   'draft_review_queue.c',
   'motions_that_meet_deadlines.c',
-  'sheet_days.c',
   'staff_deadline_reminders.c',
   'settlement_cache.c',
   'settlement_todos.c',

@@ -1,4 +1,4 @@
-#include "app/litigation/lists/sheet_days.h"
+#include "app/litigation/filing/sheet_days.h"
 
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/confirmed_balance.h"

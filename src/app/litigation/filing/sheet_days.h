@@ -1,4 +1,4 @@
-/* Derives from a loan's records in which sheets it has stood (filing/lacking_loan.h). */
+/* Derives from a loan's records in which sheets it has stood (lacking_loan.h). */
 #pragma once
 #include "app/litigation/history/loan_history.h"
 #include "store/people/sheet_presence.h"
