@@ -6,6 +6,7 @@
 #include "app/loan/conflicting_borrowers.h"
 #include "app/record/loan_number.h"
 #include "app/record/lookup_hash.h"
+#include "base/folded_number.h"
 #include "base/name_character_variants.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -267,6 +268,27 @@ enum gz_err loan_search_undo_correction(const struct bank *bank, struct db *db,
             return buf_add(out, voucher_recorded(contract, BYTES_LIT("contract_no")));
     }
     return GZ_OK;
+}
+
+enum gz_err loan_search_recorded_number(const struct bank *bank, struct db *db, int64_t loan_id,
+                                        struct bytes typed, struct buf *out)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    DEFER(wiped_buf_fini) struct buf         sought = {0};
+    struct bytes                             found = {0};
+    const enum gz_err e = read_searchable_loan_records(bank, db, loan_id, &f);
+    if (e == GZ_MISSING) return buf_add(out, typed);
+    TRY(e);
+    TRY(folded_number_add(typed, &sought));
+    const struct voucher_record *contract = loan_contract_or_ledger(&f);
+    LOAN_RECORD_EACH(r, &f) {
+        DEFER(wiped_buf_fini) struct buf folded = {0};
+        const struct bytes               number = voucher_recorded(r, BYTES_LIT("contract_no"));
+        TRY(folded_number_add(number, &folded));
+        if (bytes_eq(buf_bytes(&folded), buf_bytes(&sought)) && (found.n == 0 || r == contract))
+            found = number;
+    }
+    return buf_add(out, found.n > 0 ? found : typed);
 }
 
 /* --- searching for loans ---------------------------------------------------------------------- */

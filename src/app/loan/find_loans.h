@@ -49,6 +49,11 @@ enum gz_err loans_find_by_whole_number(const struct loan_search *s, struct bytes
 enum gz_err loan_search_undo_correction(const struct bank *bank, struct db *db,
                                         struct bytes contract_no, struct buf *out);
 
+/* Appends the loan's contract number as its records spell it: LS-1 for the typed ls—1. The
+ * contract's spelling goes first. If no record has this number, the typed one is appended. */
+enum gz_err loan_search_recorded_number(const struct bank *bank, struct db *db, int64_t loan_id,
+                                        struct bytes typed, struct buf *out);
+
 /* Indexes the next few loans that have new records. *is_behind: more loans may be waiting. */
 enum gz_err loan_search_index_update(const struct bank *bank, struct db *db, bool *is_behind);
 /* Like loan_search_index_update, for read-only requests. If the database cannot be written at the

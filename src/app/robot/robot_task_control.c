@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "app/audit_note.h"
+#include "app/loan/find_loans.h"
 #include "app/loan/loan_access_checker.h"
 #include "app/record/loan_number.h"
 #include "app/record/loan_text_encryption.h"
@@ -211,22 +212,19 @@ static enum gz_err start_loan_tasks_earlier(const struct robot_task_context *o, 
  * receives the reason if none are queued. */
 static enum gz_err queue_data_collection_for_loan(const struct robot_task_context *o,
                                                   const struct robot_task_request *common,
-                                                  struct bytes contract_no, struct time now,
+                                                  struct bytes typed_no, struct time now,
                                                   const char **refusal_reason)
 {
-    const char               *flows[FLOW_LIBRARY_MAX], *id;
-    DEFER(json_unref) json_t *parameters =
-        json_pack("{s:s%}", "合同编号", contract_no.p, contract_no.n);
-    struct robot_task_request order = *common;
-    order.contract_no = contract_no;
+    const char                      *flows[FLOW_LIBRARY_MAX], *id;
+    DEFER(wiped_buf_fini) struct buf number = {0};
+    struct robot_task_request        order = *common;
     order.flows = flows;
-    order.parameters = parameters;
     struct open_collection_search open = {o->scripts, false};
     int64_t                       round;
     for (size_t i = 0; i < flow_library_count(o->scripts); i++)
         if (flow_library_at(o->scripts, i, &id)->purpose == FLOW_COLLECT)
             flows[order.flows_n++] = id;
-    const enum gz_err e = robot_find_loan_by_contract_no(o, contract_no, &order.matter_id);
+    const enum gz_err e = robot_find_loan_by_contract_no(o, typed_no, &order.matter_id);
     if (e == GZ_MISSING) *refusal_reason = "该合同无存证记录：请先导入其批量文件";
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     audit_note_loan(order.matter_id);
@@ -240,6 +238,11 @@ static enum gz_err queue_data_collection_for_loan(const struct robot_task_contex
                                         order.earliest_start_ms == 0 ? time_to_ms(now)
                                                                      : order.earliest_start_ms,
                                         refusal_reason);
+    /* An old system finds a loan only by its exact number. */
+    TRY(loan_search_recorded_number(o->bank, o->db, order.matter_id, typed_no, &number));
+    order.contract_no = buf_bytes(&number);
+    DEFER(json_unref) json_t *parameters = json_pack("{s:s%}", "合同编号", number.p, number.n);
+    order.parameters = parameters;
     DB_BEGIN(o->db);
     enum gz_err added = robot_queue_requested_tasks(o, &order, now, &round);
     if (added == GZ_OK) added = mark_robot_tasks_requested_for_loan(o->db, order.matter_id, round);

@@ -272,6 +272,20 @@ static void what_is_asked_for_tonight_waits_till_then(void **)
     assert_int_equal(json_array_size(json_object_get(third, "refused")), 1); /* once is enough */
 }
 
+static void the_robot_types_the_number_as_it_was_recorded(void **)
+{
+    static const struct account by = {0};
+    const struct time           now = time_of("2026-12-21T10:00:00+08:00");
+    DEFER(json_unref) json_t   *answer = NULL, *leased = NULL;
+    DEFER(json_unref) json_t   *contracts = json_pack("[s]", "l１");
+    add_account(LEDGER, "a");
+    assert_ok(robot_queue_data_collection(
+        &office, &by, &(struct data_collection_request){contracts, BYTES_LIT("")}, now, &answer));
+    assert_ok(robot_worker_lease_task(&office, BYTES_LIT("r1"), BYTES_LIT("r1"), now, &leased));
+    const json_t *parameters = json_object_get(json_object_get(leased, "task"), "parameters");
+    assert_string_equal(json_string_value(json_object_get(parameters, "合同编号")), CONTRACT);
+}
+
 static void a_broken_browser_is_tried_again_but_not_for_ever(void **)
 {
     struct time now = time_of("2026-12-21T10:00:00+08:00");
@@ -502,6 +516,7 @@ int main(void)
         RULE_TEST(what_is_handed_in_goes_before_news),
         RULE_TEST(what_the_site_puts_off_comes_up_then),
         RULE_TEST(what_is_asked_for_tonight_waits_till_then),
+        RULE_TEST(the_robot_types_the_number_as_it_was_recorded),
         RULE_TEST(a_broken_browser_is_tried_again_but_not_for_ever),
         RULE_TEST(what_a_page_lacks_is_looked_for_twice),
         RULE_TEST(who_is_not_let_in_stops_at_once),
