@@ -352,6 +352,8 @@ enum gz_err flow_runner_walk_table(struct flow_runner *p, const struct flow_acti
         label_dictionary_list_synonyms(p->execution->dictionary, BYTES_LIT("下一页")));
     json_object_set_new(options, "isTrusting",
                         json_boolean(json_object_get(a->options, "不查请求") != NULL));
+    json_object_set_new(options, "asksNothing",
+                        json_boolean(json_object_get(a->options, "数据随页面") != NULL));
     json_object_set_new(options, "isOptional",
                         json_boolean(json_object_get(a->options, "可没有") != NULL));
     for (int parts = 0; parts < PAGES_MAX; parts++) {

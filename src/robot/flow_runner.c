@@ -352,6 +352,7 @@ static enum gz_err sign_in_to_website(struct flow_runner *p, struct buf *why)
     flow_login_session_end(s);
     json_decref(p->password_hints);
     p->password_hints = NULL;
+    flow_forget_search_term(p);
     TRY(browser_reset(p->execution->browser));
     if (f->login != NULL) {
         TRY(flow_interpreter_new(f, f->login, vars, NULL, &run));
@@ -535,7 +536,7 @@ enum gz_err flow_execute(const struct flow_execution_inputs *execution, struct f
     flow_runner_forget_last_click(&p);
     flow_runner_mark_login_successful(&p);
     json_decref(p.furthest_lack);
-    json_decref(p.search_term);
+    flow_forget_search_term(&p);
     json_decref(p.previous_dialog_text);
     json_decref(out->output_values);
     out->output_values = flow_interpreter_output_values(run);

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "host/host.h"
+
 /* The shortest search term that is tracked, in bytes. A shorter text would match on any page. */
 enum { SOUGHT_SIZE_MIN = 4 };
 
@@ -56,6 +58,24 @@ static bool action_navigates_away_from_search_result(const struct flow_action *a
            (a->raw_argument.n > 0 && memmem(a->raw_argument.p, a->raw_argument.n, "${", 2) != NULL);
 }
 
+/* Tells the page whether the flow turns to this value now, or goes on with it, as when it opens the
+ * row that it has searched for. A page that came in between belongs to this loan already. */
+static void identify_search(const json_t *earlier, json_t *term)
+{
+    const bool is_known =
+        json_equal(json_object_get(earlier, "value"), json_object_get(term, "value"));
+    json_object_set_new(term, "isKnown", json_boolean(is_known));
+    json_object_set_new(term, "search",
+                        is_known ? json_incref(json_object_get(earlier, "search"))
+                                 : json_integer(clock_monotonic_ms()));
+}
+
+void flow_forget_search_term(struct flow_runner *p)
+{
+    json_decref(p->search_term);
+    p->search_term = NULL;
+}
+
 void flow_track_search_term(struct flow_runner *p, const struct flow_action *a)
 {
     const bool is_typed = a->verb == VERB_FILL;
@@ -71,7 +91,8 @@ void flow_track_search_term(struct flow_runner *p, const struct flow_action *a)
     if (sought == NULL)
         sought = find_search_term_used_by_action(p, a, p->execution->parameters, WORD_TEXT);
     if (sought == NULL && !action_navigates_away_from_search_result(a)) return;
-    json_decref(p->search_term);
+    if (sought != NULL) identify_search(p->search_term, sought);
+    flow_forget_search_term(p);
     p->search_term = sought;
     p->is_starting_search = sought != NULL;
 }

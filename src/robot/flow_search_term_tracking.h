@@ -7,3 +7,5 @@
 /* Updates the search term, the value that the flow last searched for, or clears it if the action
  * moves to another record. Call this before each action. */
 void flow_track_search_term(struct flow_runner *p, const struct flow_action *a);
+/* Call this when the browser's pages are gone, so that the next search counts as a new one. */
+void flow_forget_search_term(struct flow_runner *p);

@@ -155,7 +155,7 @@ static const char *validate_step_option(const struct yaml_node *argument,
                                         const struct yaml_node *option)
 {
     const char *key = (const char *)option->key.p;
-    if (space_separated_list_contains("可没有 不猜测 不查请求 只取首行", key))
+    if (space_separated_list_contains("可没有 不猜测 不查请求 数据随页面 只取首行", key))
         return bytes_eq(option->text, BYTES_LIT("是")) ? NULL : "只可写“是”；不需要时请删去该行";
     if (strcmp(key, "单位") == 0)
         return sheet_unit_parse(option->text).says == UNIT_YUAN ? NULL

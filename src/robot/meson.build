@@ -1,9 +1,9 @@
 # The scripts that run in the pages that a robot opens, in the order of their needs.
 scripts = []
-foreach name : ['traditional', 'text', 'place', 'rows', 'answer', 'timers', 'failure', 'stale',
-                'click', 'hint', 'typed', 'form', 'lists', 'draft', 'sign_in', 'unit', 'read', 'column',
-                'heading', 'table', 'pager', 'scroll', 'whole', 'files', 'likely', 'survey', 'cover',
-                'frames', 'stalled', 'carry', 'run']
+foreach name : ['traditional', 'text', 'place', 'rows', 'answer', 'timers', 'failure', 'proof',
+                'stale', 'click', 'hint', 'typed', 'form', 'lists', 'draft', 'sign_in', 'unit', 'read',
+                'column', 'heading', 'table', 'pager', 'scroll', 'whole', 'files', 'likely', 'survey',
+                'cover', 'frames', 'stalled', 'carry', 'run']
   scripts += files('../../web/robot/' + name + '.js')
 endforeach
 page_scripts = custom_target('page_scripts', output: 'embedded_page_scripts.c', input: scripts,

@@ -5,6 +5,7 @@ table, and a value whose two labels disagree is marked. `short` only collects tw
 import sys
 import tempfile
 from pathlib import Path
+from types import SimpleNamespace
 
 from support.consortium import SKIPPED, Checks
 from support.robots.front_ends import libraries, robots
@@ -66,6 +67,16 @@ def check_failed_requests(check, ledger, folder):
     check("another table's failure spoils no new rows",
           len(run.values.get("读到", [])) == 23 and "×" not in run.told, run.told)
     ledger.faults = {}
+
+
+def check_slow_first_list(check, ledger, folder):
+    """layui cancels the request of a table that it reloads."""
+    ledger.first_list.clear()
+    site = SimpleNamespace(address=ledger.address + "?open")
+    run = run_steps(site, folder, reading(NUMBERS[2], "担保"))
+    ledger.first_list.set()
+    check("a slow first list that the search replaces spoils no empty table",
+          run.values == {"读到": []} and "×" not in run.told, run.told)
 
 
 def check_rival_labels(check, ledger, folder):
@@ -142,6 +153,8 @@ def main():
             if LIBRARY == "plain":
                 check_files(check, ledger, folder)
                 check_advice(check, ledger, folder)
+            if LIBRARY == "layui":
+                check_slow_first_list(check, ledger, folder)
             if LIBRARY == "element" and not IS_SHORT:
                 check_first_cause(check, ledger, folder)
             if not is_django and not IS_SHORT:  # Django's tables come with the page

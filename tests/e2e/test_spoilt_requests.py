@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Spoils each request of a robot's run in turn, in each way, on a ledger built from a real
-front-end library. The robot must give the whole truth or stop."""
+front-end library. The robot must give the whole truth or stop. The plain ledger can also ask by a
+script, a hidden frame, an oddly typed fetch, a worker or a WebSocket."""
 import argparse
 import json
 import random
@@ -17,7 +18,7 @@ from support.consortium import SKIPPED, Checks
 from support.robots.faulty_proxy import FaultyProxy
 from support.robots.front_ends import libraries, robots
 from support.robots.front_ends.loans import LABELS, make_loans
-from support.robots.front_ends.server import DjangoLedger, Ledger
+from support.robots.front_ends.server import CARRIERS, DjangoLedger, Ledger, carry
 
 LOANS, NUMBERS = make_loans()
 SHORT, LONG = NUMBERS[:2]
@@ -43,7 +44,16 @@ def ways_to_fail(sign_in):
         "an empty body": (200, JSON, b""),
         "half a body": "half",
         "no answer": "silent",
+        "a slow answer": "slow",
     }
+
+
+def as_carried(path, fault):
+    """A server wraps its own errors as it does its data."""
+    if isinstance(fault, str) or fault[1] != JSON or not fault[2]:
+        return fault
+    kind, content = carry(path, fault[2])
+    return fault[0], {"Content-Type": kind}, content
 
 
 def two_loans(folder):
@@ -110,13 +120,14 @@ def check_requests(check, ledger, folder, options):
     if not check("an undisturbed run gives the whole truth at the first attempt",
                  is_true and "×" not in done.told, f"{done.values}\n{done.told}"):
         return
-    cases = {name: {(path, n): ways[way]}
+    cases = {name: {(path, n): as_carried(path, ways[way])}
              for (path, n), way in choose_cases(proxy.asked, ways, options)
-             if options.only in (name := f"{unquote(path)} ({n}): {way}")}
+             if re.search(options.only, name := f"{unquote(path)} ({n}): {way}")}
     with ThreadPoolExecutor(options.at_once) as pool:
         for name, (done, is_true, proxy) in zip(cases, pool.map(run, cases.values()), strict=True):
             # A run that stops still shows the results that it had finished.
-            has_stopped = done.status == 1 and done.values.items() <= truth[0].items()
+            has_stopped = (done.status == 1 and done.values.items() <= truth[0].items()
+                           and "slow" not in cases[name].values())
             check(f"{name}: {'the truth' if is_true else 'a stop' if has_stopped else 'neither'}",
                   proxy.struck and (is_true or has_stopped),
                   f"seed {options.seed}, struck {proxy.struck}\n{done.values}\n{done.told}")
@@ -137,9 +148,10 @@ def check_scrolling(check, ledger, folder):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("library", choices=libraries.PACKAGES)
+    parser.add_argument("--by", choices=CARRIERS, help="how the plain ledger asks")
     parser.add_argument("--sample", type=int, help="the number of cases; without it, all")
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--only", default="", help="a part of the cases' names")
+    parser.add_argument("--only", default="", help="a regular expression for the cases' names")
     parser.add_argument("--at-once", type=int, default=3,
                         help="robots that run side by side, since a spoilt run mostly waits")
     options = parser.parse_args()
@@ -150,7 +162,7 @@ def main():
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         ledger = (DjangoLedger(LOANS, folder) if options.library == "django"
-                  else Ledger(options.library, home, LOANS))
+                  else Ledger(options.library, home, LOANS, options.by))
         try:
             check_requests(check, ledger, folder, options)
             if options.library == "vxe":

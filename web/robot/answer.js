@@ -1,5 +1,5 @@
-// What a server's answer is: data, the statement that there are no records, or a failure. Many servers
-// answer an error with HTTP 200, so an answer is good only if something in it says so.
+// Whether a server's answer is good, and what it contains. Many servers answer an error with HTTP 200, so
+// an answer is good only if something in it says so.
 ;((robot) => {
   const CODE =
     /^((ret|rtn|return|res|resp|response|result|rsp|err|error|status)?_?code|errno|ret|status)$/i
@@ -25,6 +25,12 @@
     } catch {
       return undefined
     }
+  }
+  /** JSON, also as a script hands it to a function: show({"rows": []}). */
+  const bodyOf = (text) => {
+    const whole = parsed(text)
+    if (whole !== undefined || !/^[^<([{]+\(/.test(text)) return whole
+    return parsed(`[${text.slice(text.indexOf('(') + 1, text.lastIndexOf(')'))}]`)?.find(isObject)
   }
   /** [{list, around}]: the body's lists, each with the objects that it lies in, the nearest first. */
   const listsIn = (value, around = []) => {
@@ -67,10 +73,12 @@
   const pathOf = (address) => address.split('?')[0]
   robot.hasGivenLists = (address) => dataPaths.has(pathOf(address))
 
-  /** Takes a request as witness.js tells of it, and returns what robot.verdictOn needs. */
-  robot.answerOf = ({ address, status, type, from = '', text }) => {
-    const body = parsed(text)
+  /** Takes a request as witness.js tells of it, and returns what robot.isGood needs. */
+  robot.answerOf = ({ address, status, type, from = '', text: read }) => {
+    const text = read ?? '{}'
+    const body = bodyOf(text)
     const answer = { path: pathOf(address), status, lists: listsIn(body), ...envelopeOf(body) }
+    Object.assign(answer, { content: body ?? text, isRead: read !== null })
     const isLed = !pathOf(from).endsWith(answer.path.replace(/^[./]+/, ''))
     answer.isSignIn = isLed && (SIGN_IN.test(pathOf(from)) || /type=\W?password/i.test(text))
     answer.hasRows = answer.lists.some(({ list }) => list.length > 0)
@@ -87,7 +95,8 @@
         pieces: isMarkup ? pieces : null,
         isTable: /<t[hd]\b[^]*<t[hd]\b/i.test(text),
         isPage: isMarkup && /<(!doctype|html|body)\b/i.test(text),
-        isCutOff: /json/.test(type) && /^([{[][^]*[^}\]])?$/.test(text.trim()),
+        isFrame: type === 'frame' && !/<(input|button|select)\b/i.test(text),
+        isCutOff: /json|javascript/.test(type) && /^([{[][^]*[^}\]])?$/.test(text.trim()),
       },
     }
   }
@@ -100,40 +109,56 @@
     for (const one of open) one.isShown = 2 * one.pieces.filter(isThere).length > one.pieces.length
   }
 
-  /** An answer that is no JSON may be a table's markup, XML or a cipher text. */
+  /** An answer that is no JSON may be a table's markup, XML or a cipher text. A hidden frame shows its
+   * own text, so a mere message there tells nothing. */
   const isOtherGood = ({ other, words, path, status }) => {
     if (other.isShown && other.isTable) return true
     if (FAILURE.test(words) || other.isCutOff) return false
-    if (other.isShown || status === 204 || SUCCESS.test(robot.plain(words))) return true
+    if (status === 204 || SUCCESS.test(robot.plain(words))) return true
+    if (other.isShown) return !(other.isFrame && words)
     return !other.isPage && !dataPaths.has(path)
   }
-  const verdictOnData = ({ code, words, flag, hasContent, hasRows }) => {
+  const isDataGood = ({ code, words, flag, hasContent, hasRows }) => {
     const said = robot.plain(words)
-    if (flag === false || BAD_CODE.test(code)) return 'failed'
-    if (hasRows || SUCCESS.test(said)) return 'good'
+    if (flag === false || BAD_CODE.test(code)) return false
+    if (hasRows || SUCCESS.test(said) || NO_RECORDS.test(said)) return true
     const isKnown = flag || GOOD_CODE.test(code) || (code !== '' && goodCodes.has(code))
-    if (NO_RECORDS.test(said)) return 'none'
-    if (isKnown) return FAILURE.test(words) && !hasContent ? 'failed' : 'good'
-    if (code === '') return words && !hasContent ? 'failed' : 'good'
-    return code === '1' && !words ? 'good' : 'failed'
+    if (isKnown) return hasContent || !FAILURE.test(words)
+    return code === '' ? hasContent || !words : code === '1' && !words
   }
-  /** 'good', 'failed', or 'none': the server says that there are no records, in a way that a page may
-   * take for an error. noneCodes: the flow's codes for that. A code such as 500 serves real errors too,
-   * so its words must agree. */
-  robot.verdictOn = (answer, noneCodes = []) => {
+  /** An answer that says that there are no records is good too. noneCodes: the flow's codes for that. A
+   * code such as 500 serves real errors too, so its words must agree. */
+  robot.isGood = (answer, noneCodes = []) => {
     const { status, words, isSignIn, other } = answer
-    if (status === 0 || isSignIn) return 'failed'
+    if (status === 0 || isSignIn) return false
     const code = answer.code || String(status)
     const agrees = !BAD_CODE.test(code) || !words || NO_RECORDS.test(robot.plain(words))
-    if (noneCodes.includes(code) && agrees && !answer.hasRows) return 'none'
-    if (status >= 400) return 'failed'
-    if (!other) return verdictOnData(answer)
-    return isOtherGood(answer) ? 'good' : 'failed'
+    if (noneCodes.includes(code) && agrees && !answer.hasRows) return true
+    return status < 400 && (other ? isOtherGood(answer) : isDataGood(answer))
   }
 
   const TOTAL = /^(total_?(count|rows?|records?|elements|size|num)?|count|(row|record)_?count)$/i
   /** 1,000.00 is 1000, and 2026/03/01 is 2026-03-01. */
   const bare = (value) => robot.plain(String(value).replace(/(\.\d*?)0+$/, '$1'))
+  /** Each value of a body or a text, with the names of the members that it stands among. */
+  const valuesIn = (content, among = '', values = new Map()) => {
+    if (isObject(content)) {
+      const names = Array.isArray(content) ? among : Object.keys(content).join()
+      for (const inner of Object.values(content)) valuesIn(inner, names, values)
+    } else
+      for (const piece of String(content).split(/[<>"'|\t\n]|&#?\w+;/))
+        values.set(bare(piece), among)
+    return values
+  }
+  /** {share, form}: how many of these texts the answer contains. The form tells two kinds of answer
+   * apart, such as a loan with its borrower and a list of guarantors. It is the same for every loan. */
+  robot.findIn = (answer, texts) => {
+    const values = (answer.values ??= valuesIn(answer.content))
+    const sought = texts.map(bare).filter(Boolean)
+    const found = sought.filter((text) => values.has(text))
+    const path = answer.path.replace(/[^/]*\d[^/]*/g, '')
+    return { share: found.length / sought.length || 0, form: `${path} ${values.get(found[0])}` }
+  }
   /** The share of the rows' texts that the list's records have, each in its place. */
   const likeness = (list, rows) => {
     const found = rows.flatMap((texts, at) => {

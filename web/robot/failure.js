@@ -1,12 +1,13 @@
-// Requests for data that have failed or are still open. A page then shows an empty table or keeps its old
-// rows, and neither may be taken for the loan's. Nothing tells which request fills which table, so against
-// an empty table every request counts that the flow does not name as unrelated. Against old rows, those count
-// that were sent since the flow turned to a loan or a customer.
+// The page's requests for data: which have failed, which are still open, and which were answered well since
+// the flow turned to a loan or a customer. Nothing tells which request fills which table, so against an empty
+// table every request counts that the flow does not name as unrelated. Against old rows, those count that
+// were sent since the turn.
 ;((robot) => {
   const NO_DATA =
     /\.(svg|png|gif|jpe?g|ico|woff2?|ttf|css|js|map)$|heart-?beat|keep-?alive|\/ping$/i
   const QUOTE_MAX = 60
   const [RENEWAL_MS, HELD_MS] = [1500, 10000]
+  const AHEAD_MS = 100 // a page may send the new request just before it cancels the old one
 
   /** The same request again has another time stamp. */
   const keyOf = ({ address, sent }) => `${address} ${sent}`.replace(/\b1\d{12}\b|\b0\.\d{8,}/g, '')
@@ -17,15 +18,16 @@
     /[\d\p{sc=Han}]/u.test(keyOf(request).replace(/^\w*:?\/\/[^/]*|\/v\d+\b/g, '')) ||
     robot.hasGivenLists(request.address)
 
-  /** What the flow has turned to last, and how often it has turned and clicked. */
-  let [subject, turns, clicks] = [null, 0, 0]
-  /** The last answer to each request, by the request's key: {answer, doc, turn, isNew}. turn: in which it
-   * was asked for. isNew: it came after rows were last read. A turn keeps only the failures. */
-  const heard = new Map()
+  /** How often the flow has turned (proof.js) and clicked. */
+  let [turns, clicks] = [0, 0]
   /** The requests for data that have not ended: {doc, path, key, at, turn, click, wasCaused, isTimed,
    * isOfLoad}. wasCaused: it came at once after a click. isTimed: a slow timer sent it. isOfLoad: it came
    * before the first click in its document. */
   const open = new Set()
+  /** The last answer to each request, by the request's key: as in `open`, and {answer, isNew, isSign,
+   * cancelled}. isNew: it came after rows were last read. isSign: the flow has brought it about, and it was
+   * read or has loaded. cancelled: {at, click} of the page's cancelling it. A turn keeps only the failures. */
+  const heard = new Map()
   /** What the page has said in a pop-up since the turn. */
   let notice = ''
   const answers = () => [...heard.values()].map(({ answer }) => answer)
@@ -40,6 +42,20 @@
     if (wasCaused || !before || Math.abs(at - before.endedAt) >= RENEWAL_MS) return false
     return (before.key === key && !isTimed) || before.endedAt - before.at >= HELD_MS
   }
+  /** The page cancelled this request, and asked the same address anew before the robot's next click. */
+  const isReplaced = ({ cancelled, doc, path, at }) =>
+    cancelled &&
+    [...open, ...heard.values()].some(
+      (other) =>
+        other.doc === doc &&
+        other.path === path &&
+        other.click === cancelled.click &&
+        other.at > Math.max(at, cancelled.at - AHEAD_MS),
+    )
+  /** A request may replace one that replaced another, so all are judged before any is dropped. */
+  const dropReplaced = () =>
+    [...heard.values()].filter(isReplaced).forEach(({ key }) => heard.delete(key))
+
   /** Also hears of the requests that began before anybody watched this window. */
   robot.watchFailures = (win) => {
     const begun = new Map()
@@ -59,6 +75,17 @@
       robot.noteShown(answers())
     }
     win.addEventListener('pointerdown', onPress, true)
+    const describeRequest = (request, wasCaused) => ({
+      doc: win.document,
+      path: pathOf(request),
+      key: keyOf(request),
+      at: request.at,
+      turn: turns,
+      click: clicks,
+      wasCaused,
+      isTimed: Boolean(request.timer),
+      isOfLoad: !wasCaused && !wasPressed,
+    })
     // A page that is slow to draw asks for its rows long after the click.
     const onAsking = (request) => {
       const wasCaused = win.__awaited.has(request.id)
@@ -66,56 +93,47 @@
       const isDue =
         (wasCaused && request.timer === 'timeout') || (robot.isInRound() && mayAskForRows(request))
       if ((isHeartbeat(request) && !isDue) || (!wasCaused && NO_DATA.test(pathOf(request)))) return
-      const what = { doc: win.document, path: pathOf(request), key: keyOf(request) }
-      const when = { at: performance.now(), turn: turns, click: clicks }
-      const why = {
-        wasCaused,
-        isTimed: Boolean(request.timer),
-        isOfLoad: !wasCaused && !wasPressed,
-      }
-      const one = { ...what, ...when, ...why }
-      begun.set(request.id, one)
-      open.add(one)
+      begun.set(request.id, describeRequest(request, wasCaused))
+      open.add(begun.get(request.id))
     }
     for (const kind of ['asking', 'unanswered']) robot.overhear(win, kind, onAsking)
     robot.overhear(win, 'ended', (request) => {
-      const [one, key] = [begun.get(request.id), keyOf(request)]
-      const isOfClick = open.delete(one) && !one.isOfLoad && one.click === clicks && !isRenewal(one)
-      if (!isOfClick) news.set(pathOf(request), { key, at: one?.at, endedAt: performance.now() })
+      const one = begun.get(request.id)
+      const asked = one ?? describeRequest(request)
+      const { path, key, turn } = asked
+      const isRoutine = one ? isRenewal(one) : isHeartbeat(request)
+      const isOfClick = open.delete(one) && !one.isOfLoad && one.click === clicks && !isRoutine
+      if (!isOfClick) news.set(path, { key, at: one?.at, endedAt: request.endedAt })
       begun.delete(request.id)
-      const turn = one?.turn ?? turns
-      if (NO_DATA.test(pathOf(request)) || heard.get(key)?.turn > turn) return true
+      if (NO_DATA.test(path) || request.isVoid || heard.get(key)?.turn > turn) return true
+      const { isElement, isLoaded, cancelledAt } = request
       const answer = robot.answerOf(request)
-      // A heartbeat's good answer makes up for an earlier failure.
-      if (one || !isHeartbeat(request) || robot.verdictOn(answer) === 'good')
-        heard.set(key, { answer, doc: win.document, turn, isNew: true })
+      // A script or a frame that the page began with is a part of it, unless it brings data or fails.
+      const isPart = isElement && !isLoaded && !answer.lists.length && answer.other
+      if (isPart && answer.status === 200 && !answer.other.isCutOff) return true
+      const cancelled = cancelledAt && { at: cancelledAt, click: clicks }
+      // A heartbeat's good answer makes up for an earlier failure, but is no sign of its own.
+      const wasSign = heard.get(key)?.turn === turn && heard.get(key).isSign
+      const isSign = wasSign || (!isRoutine && (answer.isRead || isLoaded))
+      if (one || !isRoutine || robot.isGood(answer))
+        heard.set(key, { ...asked, answer, isSign, cancelled, isNew: true })
       return true
     })
     win.performance.dispatchEvent(new Event('guzheng:recall'))
   }
-  /** The flow searches for this value, or opens its row. */
-  robot.turnTo = (value) => {
-    if (value === subject) return
-    subject = value
+  /** The flow has turned to another loan or customer. Returns the answers about the one before. */
+  robot.forgetAnswers = () => {
+    dropReplaced()
+    const former = [...heard.values()].filter(({ turn }) => turn === turns)
     turns++
     for (const [key, { answer, doc }] of heard)
-      if (!doc.defaultView || robot.verdictOn(answer) !== 'failed') heard.delete(key)
+      if (!doc.defaultView || robot.isGood(answer)) heard.delete(key)
     for (const one of open) if (!one.doc.defaultView) open.delete(one)
     notice = ''
-    robot.willOpen()
+    return former
   }
-
-  /** The rows that were read last under each row of heads, and at which turn. */
-  const lastRead = new Map()
-  robot.noteRows = (heads, rows) => {
-    if (lastRead.get(heads)?.turns !== turns) lastRead.set(heads, { turns, rows: new Set() })
-    for (const row of rows) lastRead.get(heads).rows.add(JSON.stringify(row))
-    for (const one of heard.values()) one.isNew = false
-  }
-  /** Whether all these rows were read before the flow turned to its present subject. */
-  robot.wereReadBefore = (heads, rows) =>
-    lastRead.get(heads)?.turns < turns &&
-    rows.every((row) => lastRead.get(heads).rows.has(JSON.stringify(row)))
+  /** Rows were read, and only newer answers can bring further ones. */
+  robot.ageAnswers = () => heard.forEach((one) => (one.isNew = false))
 
   /** The text of an alert, or of a small box without a table or a field that floats over the middle. */
   const popUpOf = ({ ownerDocument: doc }) => {
@@ -146,21 +164,19 @@
   }
   const describeOpen = ({ path }) => `${brief(path.split(';')[0])}，一直没有应答`
 
-  /** What the requests say about a table: {failure, none, open}. failure and none describe the last answer
-   * with that verdict (answer.js), and open a request that has none. isFirst: the table's first rows are
-   * read; for further rows only newer answers count. isEmpty: the table has no rows or is not there.
-   * unrelated: the ends of the paths that fill no table. */
+  /** What the requests say about a table: {failure, open, good}. failure describes the last answer that was
+   * not good (answer.js), and open a request that has none. good: [{answer, isNew}] of the requests that
+   * the flow has brought about since the turn. isFirst: the table's first rows are read; against further
+   * rows only newer failures count. isEmpty: the table has no rows or is not there. unrelated: the ends of
+   * the paths that fill no table. */
   robot.requests = ({ isFirst, isEmpty, noneCodes, unrelated }) => {
     robot.noteShown(answers())
-    const all = [...heard.values()]
-      .filter(({ isNew, turn }) => isFirst || (isNew && turn === turns))
-      .map((one) => ({ ...one, verdict: robot.verdictOn(one.answer, noneCodes) }))
+    dropReplaced()
     const isUnrelated = (path) => unrelated?.some((end) => end && path.split(';')[0].endsWith(end))
-    const counts = ({ turn, answer, path = answer.path }) =>
-      (isEmpty || turn === turns) && !isUnrelated(path)
-    const [failed, none] = ['failed', 'none'].map((wanted) =>
-      all.findLast((one) => one.verdict === wanted && counts(one)),
-    )
+    const counts = ({ turn, path }) => (isEmpty || turn === turns) && !isUnrelated(path)
+    const isGood = ({ answer }) => robot.isGood(answer, noneCodes)
+    const all = [...heard.values()].filter(counts)
+    const failed = all.findLast((one) => (isFirst || one.isNew) && !isGood(one))
     // A request that the page began with brings no further rows and replaces none.
     const waiting = [...open].find(
       (one) => one.doc.defaultView && !isRenewal(one) && counts(one) && (isEmpty || !one.isOfLoad),
@@ -168,8 +184,8 @@
     if (failed) notice = robot.documents().map(popUpOf).find(Boolean) ?? notice
     return {
       failure: failed && describe(failed.answer),
-      none: none && describe(none.answer),
       open: waiting && describeOpen(waiting),
+      good: all.filter((one) => one.turn === turns && one.isSign && isGood(one)),
     }
   }
   robot.answeredTotal = (rows) => robot.totalAmong(answers(), rows)

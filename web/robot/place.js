@@ -105,8 +105,8 @@
   /** Short answers of the server are kept while somebody listens (sign_in.js). */
   const watchRequests = (win) => {
     const open = new Set()
-    overhear(win, 'asking', ({ id }) => {
-      win.__asking = open.add(id).size
+    overhear(win, 'asking', ({ id, isElement }) => {
+      if (!isElement) win.__asking = open.add(id).size
       if (isCaused()) win.__awaited.set(id, cause.deep)
       return Boolean(robot.answers)
     })
@@ -199,5 +199,9 @@
   /** The last click has set a timer that is up in a moment. */
   robot.hasBriefTimer = () => every().some((win) => win.__brief?.size > 0)
   /** A file came in place of a page. */
-  robot.stays = () => every().forEach((win) => delete win.__leaving)
+  robot.stays = () =>
+    every().forEach((win) => {
+      delete win.__leaving
+      win.performance.dispatchEvent(new Event('guzheng:downloaded'))
+    })
 })((window.__robot ??= {}))

@@ -74,9 +74,9 @@
     if (act !== 'cover') robot.uncover()
     if (options?.seeks) robot.willSeek()
     const subject = options?.seeks?.value ?? (act === 'click' && options.near?.join())
-    if (subject) {
+    if (subject && !options.isAgain) {
       robot.watch()
-      robot.turnTo(subject)
+      robot.turnTo(subject, options.seeks)
     }
     const isInRow = act === 'file' || (act === 'click' && options.near?.length > 0)
     if (isInRow && !options.isStrict) await standstill(options)

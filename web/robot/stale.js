@@ -26,12 +26,9 @@
       })
     return isSame && count > 0
   }
-  let beforeClick, beforeSearch, beforeOpening
+  let beforeClick, beforeSearch
   robot.willClick = () => (beforeClick = remember())
   robot.willSeek = () => (beforeSearch = remember())
-  robot.willOpen = () => (beforeOpening = remember())
-  /** The cells say what they said before the flow turned to this loan or customer (failure.js). */
-  robot.isUnchanged = (cells) => isAsBefore(cells, beforeOpening)
 
   // --- whose it is ------------------------------------------------------------------------------
 

@@ -88,6 +88,7 @@
   }
   /** By this a page is known again. In a box that scrolls, the number of drawn rows varies. */
   const signOf = ({ el }, rows, view) => ({
+    loadedAt: String(robot.windowOf(el).performance.timeOrigin),
     pager: String(robot.simple(el.parentElement.innerText).match(/第\s*\d+\s*.{0,6}页/g)),
     rows: JSON.stringify(
       view?.isOpenBelow ? rows.slice(0, 3) : [rows[0], rows.at(-1), rows.length],
@@ -110,6 +111,12 @@
       .map((box) => box && robot.isShown(box) && FAILURE.exec(box.innerText.trim()))
       .find(Boolean)?.[0]
   const waitFor = (why) => ({ again: true, missing: [], why })
+  /** A wait whose end makes the run read this loan again in a fresh page, and then stop. */
+  const doubt = (why) => ({ ...waitFor(why), isDoubt: true })
+  const BY_PERSON =
+    '经人工核实该网页的数据随页面一并载入、不另发请求的，请在该步骤写明 数据随页面: 是'
+  const NO_SIGN = `无法确认表格为空或已读完：机器人没有收到系统对本次查询的应答。请稍后重新开始；${BY_PERSON}`
+  const OLD_ROWS = `表格仍是之前的内容：机器人没有收到含有这些行的应答。请稍后重新开始；${BY_PERSON}`
   const spoiltBy = (cause) =>
     `网页的数据请求失败（${cause}），表格为空、不全或仍是之前的内容。请稍后重新开始；` +
     '系统以该代码表示没有记录的，请在流程中写明 无记录代码；' +
@@ -120,13 +127,20 @@
     if (cause && !robot.isAwaiting()) return { refused: spoiltBy(cause) }
     return cause || open ? waitFor(spoiltBy(cause || open)) : null
   }
-  /** An empty table counts only after a good answer, and so do rows that stood there before. */
-  const doubtOfRows = (grid, isAsBefore, requests) => {
-    const { failure, none, isTrusted } = requests
-    if (isTrusted) return null
-    if (grid.rows.length) return isAsBefore ? distrust(failure ?? none, requests) : null
-    const shown = shownFailure(grid)
-    return distrust(shown ? `网页提示“${shown}”` : failure, requests)
+  /** The answer where nothing but silence says that a table has no rows, or no more, else null. */
+  const doubtOfSilence = (places, good, { asksNothing, requests }) =>
+    requests.isTrusted || asksNothing || robot.hasSign(places, good) ? null : doubt(NO_SIGN)
+  /** The answer where a page's rows are none or old and lack their proof (proof.js), else null. */
+  const doubtOfRows = (grid, rows, { isOld, isNewDocument }, asked) => {
+    const { page, requests } = asked
+    if (requests.isTrusted || (rows.length && !isOld)) return null
+    const shown = !rows.length && shownFailure(grid)
+    const spoilt = distrust(shown ? `网页提示“${shown}”` : requests.failure, requests)
+    if (spoilt) return spoilt
+    if (page === 1 && robot.awaitsTimers({ hasTable: true })) return waitFor('表格一直没有载入完')
+    const good = requests.good.filter(({ isNew }) => isNew || page === 1)
+    if (!rows.length) return doubtOfSilence(isNewDocument ? [grid.el] : [], good, asked)
+    return robot.haveComeAgain(grid, rows, good, isNewDocument) ? null : doubt(OLD_ROWS)
   }
   /** The answer where a table ends before the rows that are stated, else null. */
   const shortOf = ({ more, total, button, isLast }, { count, spares }, { next, requests }) => {
@@ -151,16 +165,23 @@
       return { next: null, progress: { ...at, anchor: robot.scrollOn(view) } }
     const next = pager.button && robot.pointOf(pager.button)
     if (next) return { next, progress: { ...at, page: at.page + 1, anchor: null } }
-    return shortOf({ ...pager, total }, at, asked) ?? { next: null }
+    const isSilent = asked.anchor && total !== at.count && !pager.isLast
+    const unsure = isSilent && doubtOfSilence([grid.el], asked.requests.good, asked)
+    return shortOf({ ...pager, total }, at, asked) ?? (unsure || { next: null })
   }
   /** The page was turned, and the rows of the page before still stand there. That is the end only where
    * nothing speaks of more, and only when the wait is over. */
   const endAtOldRows = (grid, others, asked) => {
-    const { names, page, count, total, isLate } = asked
+    const { names, page, count, total, requests, isLate } = asked
     const pager = pagerOf(grid, others, asked.next, { page: page - 1, count })
     const stated = { ...pager, total: pager.total ?? total, button: null }
     const end = { ...readRows(partOf(grid, names, [])), next: null }
-    return shortOf(stated, asked, asked) ?? (isLate ? end : waitFor())
+    return (
+      distrust(requests.failure, requests) ??
+      shortOf(stated, asked, asked) ??
+      doubtOfSilence([grid.el], requests.good, asked) ??
+      (isLate ? end : waitFor())
+    )
   }
   const take = (grid, others, view, asked) => {
     const { seen, page, anchor, count, spares, total, requests } = asked
@@ -175,39 +196,35 @@
     }
     const sequel = sequelOf(grid, others, view, at, asked)
     if (sequel.again || sequel.refused) return sequel
-    robot.noteRows(said(grid.heads), read.rows)
+    robot.noteRows(grid, { rows: read.rows, texts })
     return { ...read, ...sequel, page: robot.pageName() }
   }
 
   /** The first rows of a page. */
   const readPage = (grid, others, asked) => {
-    const { names, seen, page, requests, isLate } = asked
+    const { names, seen, page, asksNothing, isLate } = asked
     const view = robot.viewOf(grid)
+    if (view && !robot.showsTop(view)) return { ...waitFor(UNDRAWN), short: UNDRAWN }
     const sorted = view?.places.map(({ cells }) => cells)
     const drawn = view ? partOf(grid, names, sorted) : grid
     const { rows } = readRows(drawn)
     const sign = signOf(grid, rows, view)
-    const isAsBefore =
-      page === 1
-        ? robot.isUnchanged(grid.rows.flat()) || robot.wereReadBefore(said(grid.heads), rows)
-        : sign.rows === seen.rows || view?.isOpenAbove
-    const doubt = doubtOfRows(grid, isAsBefore, requests)
-    if (doubt) return doubt
-    const mayChange = page === 1 && (isAsBefore || !rows.length) && !requests.isTrusted
-    if (mayChange && robot.awaitsTimers({ hasTable: true })) return waitFor('表格一直没有载入完')
-    if (view && !robot.showsTop(view)) return { ...waitFor(UNDRAWN), short: UNDRAWN }
+    const isSame = sign.rows === seen?.rows
     // A pager may move on before its page has even asked for the rows.
-    if (sign.rows === seen?.rows && robot.isAwaiting() && !isLate) return waitFor()
-    const isOld = sign.rows === seen?.rows && sign.pager === seen.pager
-    if (isOld) return endAtOldRows(grid, others, asked)
+    if (isSame && robot.isAwaiting() && !isLate) return waitFor()
+    if (isSame && sign.pager === seen.pager) return endAtOldRows(grid, others, asked)
+    const isOld = page === 1 ? robot.areOld(drawn, rows, asksNothing) : isSame
+    const isNewDocument = sign.loadedAt !== seen?.loadedAt
+    const unproven = doubtOfRows(drawn, rows, { isOld, isNewDocument }, asked)
+    if (unproven) return unproven
     const isPart = view?.isOpenBelow || sorted?.some((cells, y) => cells !== grid.rows[y])
     return take(isPart ? drawn : grid, others, view, { ...asked, seen: sign })
   }
   /** The rows that scrolling has brought. At its end a box may load more, a moment later. */
   const readFurther = (grid, others, asked) => {
     const { names, anchor, requests, isLate } = asked
-    const doubt = distrust(requests.failure, requests)
-    if (doubt) return doubt
+    const spoilt = distrust(requests.failure, requests)
+    if (spoilt) return spoilt
     const view = robot.viewOf(grid)
     const rows = view && robot.rowsBelow(view, anchor)
     if (!rows) return { ...waitFor(UNDRAWN), short: UNDRAWN }
@@ -222,7 +239,7 @@
     const lack = lacking(names, best?.found ?? new Map(), least, best?.unfit ?? [])
     if (lack) return { ...lack, hasColumns: best?.found.size >= least }
     const stale = page === 1 && !anchor && staleOf(best, sought)
-    if (stale) return stale
+    if (stale) return { ...stale, isDoubt: true }
     if (doubtOf(best)) return { stop: doubtOf(best) }
     const why = robot.unfinished(robot.windowOf(best.el), isBare(best))
     if (why) return waitFor(why)
@@ -234,8 +251,9 @@
    * are drawn now. If the table goes on, the program clicks on the point `next`, where there is one, and
    * asks again with the members of `progress`: page, from 1; count and spares, the rows so far; total, as
    * an answer states it; seen, the sign of the page; anchor (scroll.js).
-   * isTrusting: requests do not count. isLate: the wait is over. isOptional: the flow would go on without
-   * the table, which a part of it must not make it do. `refused` says why the table is spoilt. */
+   * isTrusting: requests do not count. asksNothing: the page's data comes with it. isLate: the wait is
+   * over. isOptional: the flow would go on without the table, which neither a part of it nor silence must
+   * make it do. `refused` says why the table is spoilt. */
   robot.table = (given) => {
     const asked = { page: 1, count: 0, spares: 0, ...given }
     const isFirst = asked.page === 1 && !asked.anchor
@@ -244,7 +262,7 @@
     const isThere = best?.found.size >= asked.least
     const isEmpty = isFirst && (isThere ? !best.rows.length : asked.isOptional)
     const requests = asked.isTrusting
-      ? { isTrusted: true }
+      ? { isTrusted: true, good: [] }
       : robot.requests({ ...asked, isFirst, isEmpty })
     const answer = look(best, all, { ...asked, requests })
     if (isEmpty && !isThere && !asked.isTrusting) robot.awaitsTimers({ hasTable: false })
@@ -252,9 +270,12 @@
     const cause = requests.failure ?? requests.open
     if (cause) return { refused: spoiltBy(cause) }
     if (robot.isInRound()) return { refused: UNREFRESHED }
-    const isPart = asked.isOptional && (answer.short || !isFirst)
+    const absent =
+      isEmpty && !isThere && doubtOfSilence(robot.roots(), requests.good, { ...asked, requests })
+    if (absent || answer.isDoubt) return { refused: (absent || answer).why }
+    const isPart = asked.isOptional && (isThere || !isFirst)
     return isPart
-      ? { refused: answer.short ?? '表格不全：其余的行没有显示。请稍后重新开始' }
+      ? { refused: answer.short ?? answer.why ?? '表格不全：其余的行没有显示。请稍后重新开始' }
       : answer
   }
 })((window.__robot ??= {}))

@@ -1,20 +1,34 @@
 """An HTTP proxy between a browser and the legacy systems (sandbox/). It simulates network faults,
 and can append a script to a page."""
 
+import base64
+import hashlib
 import http.client
+import struct
 import threading
+import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 
 LENGTH = "content-length"
+SLOW_SECONDS = 3
+
+
+def as_web_socket(request, content):
+    """Returns the answer that accepts a WebSocket and sends the content as its one message."""
+    key = request.headers["Sec-WebSocket-Key"] + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11"
+    accept = base64.b64encode(hashlib.sha1(key.encode(), usedforsecurity=False).digest()).decode()
+    size = bytes([len(content)]) if len(content) < 126 else struct.pack(">BH", 126, len(content))
+    headers = {"Upgrade": "websocket", "Connection": "Upgrade", "Sec-WebSocket-Accept": accept}
+    return 101, headers.items(), b"\x81" + size + content
 
 
 class FaultyProxy:
     """An HTTP proxy that injects faults. `breaks` maps a part of a URL path to the fault for the
     next matching response: "half" closes the connection midway, "stall" hangs midway, "silent"
-    sends nothing, a bytes value is appended to the body, and (status, headers, body) replaces the
-    response. A key (path, n) means the nth request for exactly that path. `asked` lists the paths
-    of all requests."""
+    sends nothing, "slow" answers late, a bytes value is appended to the body, and (status, headers,
+    body) replaces the response. A key (path, n) means the nth request for exactly that path.
+    `asked` lists the paths of all requests. A WebSocket gets its path's response as a message."""
 
     def __init__(self, from_port, to_port):
         self.breaks, self.is_over = {}, threading.Event()
@@ -60,18 +74,23 @@ class FaultyProxy:
             self.struck.append(request.path)
         if fault == "silent":
             self.is_over.wait()
+        if fault == "slow":
+            time.sleep(SLOW_SECONDS)
         if isinstance(fault, bytes):
             content += fault
         if isinstance(fault, tuple):
             status, headers, content = fault[0], fault[1].items(), fault[2]
+        headers = [one for one in headers if one[0].lower() not in (LENGTH, "connection")]
+        headers.append(("Content-Length", str(len(content))))
+        is_socket = status == 200 and "Sec-WebSocket-Key" in request.headers
+        if is_socket:
+            status, headers, content = as_web_socket(request, content)
         request.send_response(status)
         for name, value in headers:
-            if name.lower() not in (LENGTH, "connection"):
-                request.send_header(name, value)
-        request.send_header("Content-Length", str(len(content)))
+            request.send_header(name, value)
         request.end_headers()
         is_broken = fault in ("half", "stall")
         request.wfile.write(content[: len(content) // 2] if is_broken else content)
         if fault == "stall":
             self.is_over.wait()
-        request.close_connection = is_broken
+        request.close_connection = is_broken or is_socket

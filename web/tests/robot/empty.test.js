@@ -113,7 +113,10 @@ test('a table is empty only if its own request has said so', async () => {
   const wrong = []
   const checkSome = async () => {
     for (let one; (one = pages.pop());) {
-      const [found, [{ fate }]] = [await read(one), one.requests]
+      const [found, [{ fate, moment }]] = [await read(one), one.requests]
+      // What was answered before the flow turned to the loan says nothing about it.
+      const isEarly = one.clicks.includes('row') && !['row', 'tab'].includes(moment)
+      if (fate === 'none' && isEarly && /无法确认表格为空/.test(found)) continue
       const isRight = ANSWERS[fate]?.json.data
         ? Array.isArray(found) && found.length === ANSWERS[fate].json.data.length
         : /数据请求失败/.test(found)

@@ -20,7 +20,7 @@ const table = (...rows) => `<table cellspacing=0>${rows.map((one) => row(one)).j
 const named = (words) => words.map((name) => ({ name, words: [name], type: '文字' }))
 const read = async (body, heads, ms) => {
   await show(body)
-  const asked = { names: named(heads), least: heads.length, next: ['下一页'] }
+  const asked = { names: named(heads), least: heads.length, next: ['下一页'], asksNothing: true }
   return (await ask('table', asked, ms)).rows?.map((one) => heads.map((name) => one[name]))
 }
 const viewOf = async (body) => {

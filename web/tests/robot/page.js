@@ -6,17 +6,24 @@ export { openBrowser } from '../browser.js'
 
 const scriptOf = (name) => readFileSync(new URL(`../../robot/${name}.js`, import.meta.url), 'utf8')
 const SCRIPTS =
-  'traditional text place rows answer timers failure stale click hint typed form lists draft sign_in unit read column heading table pager scroll whole files likely survey cover frames stalled carry run'
+  'traditional text place rows answer timers failure proof stale click hint typed form lists draft sign_in unit read column heading table pager scroll whole files likely survey cover frames stalled carry run'
     .split(' ')
     .map(scriptOf)
     .join('')
 const HEARS = ['names', 'model', 'view', 'session', 'menu'].map(scriptOf).join('')
 const HOME = 'http://old.test'
 
-/** pages: {path: body}, or a text, which stands at every path. */
-const openPages = async (browser, pages, scripts) => {
+const openContext = async (browser, scripts) => {
   const context = await browser.newContext()
   await context.addInitScript({ content: scripts + scriptOf('witness') })
+  return context
+}
+/** For a test that has a server of its own. */
+export const openRobotContext = (browser) => openContext(browser, SCRIPTS)
+
+/** pages: {path: body}, or a text, which stands at every path. */
+const openPages = async (browser, pages, scripts) => {
+  const context = await openContext(browser, scripts)
   await context.route('**', (route) => {
     const { pathname } = new URL(route.request().url())
     const body = typeof pages === 'string' ? pages : pages[pathname]

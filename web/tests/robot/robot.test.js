@@ -299,7 +299,7 @@ test('an empty table is believed once it says so or has stood still', async () =
     ...['3月', '1'].map((text) => Object.assign(document.createElement('td'), { textContent: text }))), 600)</script>`
   const names = columns('日期', '金额')
   const { page, ask } = await openRobot(browser, table('') + late)
-  const look = (ms) => ask('table', { names, least: 2, next: ['下一页'] }, ms)
+  const look = (ms) => ask('table', { names, least: 2, next: ['下一页'], asksNothing: true }, ms)
   assert.equal((await look(3000)).rows.length, 1)
   await page.setContent(table('<tr><td colspan="2">暂无数据</td></tr>'))
   assert.deepEqual((await look(0)).rows, [])

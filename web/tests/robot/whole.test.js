@@ -100,8 +100,8 @@ test('an empty table counts only after a good answer', async () => {
 test('the rows of the loan before, or of the page before, count only after a good answer', async () => {
   const turn = `<button onclick="this.disabled = true; at.innerText = 2; load()">下一页</button>
     第 <i id=at>1</i> 页`
-  const none = [json({ code: 201, msg: '暂无数据' }), '暂无数据']
-  for (const [at, [answer, why]] of [...FAILURES, none].entries()) {
+  const none = [json({ code: 201, msg: '暂无数据' }), '仍是之前的内容']
+  for (const [at, [answer, why]] of [...FAILURES, none, none].entries()) {
     const get = at % 2 ? BY_FETCH : BY_REQUEST
     await show(ledger(at % 3 ? '' : turn, get), { '/api/rows': [good(records(2)), answer] })
     await open()

@@ -11,6 +11,18 @@ from urllib.parse import parse_qsl, quote, urlsplit
 from support.robots.front_ends.loans import LABELS, PASSWORD, TABS, USER
 
 HERE = Path(__file__).parent
+# The ways in which plain.html can ask, other than by an ordinary fetch. A socket needs FaultyProxy.
+CARRIERS = ("script", "frame", "odd_fetch", "worker", "socket")
+
+
+def carry(path, body):
+    """Returns the type and the bytes in which this JSON reaches the page that has asked so."""
+    query = dict(parse_qsl(urlsplit(path).query))
+    call = f"{query.get('callback')}(".encode() + body + b")"
+    return {"script": ("text/javascript", call),
+            "frame": ("text/html", b"<script>parent." + call + b"</script>"),
+            "odd_fetch": ("application/javascript", body),
+            }.get(query.get("by"), ("application/json", body))
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -28,7 +40,8 @@ class Handler(BaseHTTPRequestHandler):
                 "Content-Disposition": f"attachment; filename*=UTF-8''{quote(query['name'])}"})
         else:
             status, body = ledger.data(path, query)
-            self.answer(json.dumps(body).encode(), "application/json", status=status)
+            kind, content = carry(self.path, json.dumps(body).encode())
+            self.answer(content, kind, status=status)
 
     def answer(self, body, kind, headers=None, status=200):
         self.send_response(status)
@@ -45,18 +58,21 @@ class Handler(BaseHTTPRequestHandler):
 class Ledger:
     """Serves LIBRARY.html on loopback. Its request for unread messages and its icon always fail.
     `faults` maps (contract, table, page) to the answers (status, body) that come before the right
-    one."""
+    one. Until `first_list` is set, the list of all loans is held back."""
 
-    def __init__(self, library, folder, loans):
+    def __init__(self, library, folder, loans, carrier=None):
         self.library, self.modules, self.loans = library, folder / "node_modules", loans
-        self.labels, self.faults = LABELS, {}
+        self.labels, self.faults, self.carrier = LABELS, {}, carrier
+        self.first_list = threading.Event()
+        self.first_list.set()
         self.server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
         self.server.ledger, self.server.handle_error = self, lambda *_: None
         self.address = f"http://127.0.0.1:{self.server.server_port}/"
         threading.Thread(target=self.server.serve_forever, args=[0.05], daemon=True).start()
 
     def page(self):
-        screen = json.dumps({"labels": self.labels, "tabs": TABS | {"文件": "影像资料"}})
+        screen = json.dumps({"labels": self.labels, "tabs": TABS | {"文件": "影像资料"},
+                             "carrier": self.carrier})
         return (HERE / f"{self.library}.html").read_text("utf-8").replace("SCREEN", screen).encode()
 
     def data(self, path, query):
@@ -69,6 +85,8 @@ class Ledger:
         number, table, page = query.get("no", ""), query.get("table"), int(query.get("page", 1))
         if faults := self.faults.get((number, table, page)):
             return faults.pop()
+        if not number:
+            self.first_list.wait()
         if table is None:
             rows = [loan["合同"] for own, loan in self.loans.items() if number in own]
         elif table == "文件":
