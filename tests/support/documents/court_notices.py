@@ -83,7 +83,7 @@ def first_delivery(number, defendants):
 
 class GbkName(zipfile.ZipInfo):
     def _encodeFilenameFlags(self):  # noqa: N802 (zipfile's own name)
-        return self.filename.encode("gbk"), self.flag_bits
+        return self.filename.encode("gbk"), self.flag_bits & ~(1 << 11)  # not marked as UTF-8
 
 
 def gbk_zip(files):
