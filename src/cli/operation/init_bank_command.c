@@ -142,7 +142,7 @@ static enum gz_err set_up_backups(struct init_transaction *r, const struct init_
 {
     if (json_member_is(o->values, "backups", INIT_NO_BACKUPS)) return GZ_OK;
     TRY(init_recovery_keys_choose_backup_folder(r, o, o->values));
-    return init_recovery_keys_create(r, o->folder, "recovery", o->values);
+    return init_recovery_keys_create(r, o->folder, o->values);
 }
 
 static enum gz_err run_first_bank_setup_step(struct init_transaction   *r,

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "app/operation/recovery_keys.h"
 #include "base/beijing.h"
 #include "cli/init_template.h"
 #include "host/file.h"
@@ -56,24 +55,32 @@ enum gz_err init_recovery_keys_choose_backup_folder(struct init_transaction   *r
     return json_put(values, "backup_folder", quote_value_for_yaml(json_string(real)));
 }
 
-enum gz_err init_recovery_keys_create(struct init_transaction *r, const char *bank_folder,
-                                      const char *name, json_t *values)
+enum gz_err init_recovery_keys_write_keys(struct init_transaction *r, const char *name,
+                                          struct recovery_keys *all, json_t *values)
 {
     DEFER(json_unref) json_t *public_keys = json_array();
-    struct recovery_keys      all = {.folder = bank_folder, .n = KEEPERS};
     char                      path[INIT_PATH_SIZE], numbered[KEY_NAME_MAX + 1];
-    TRY(path_join(bank_folder, RECOVERY_KEYS_FOLDER, path, sizeof path));
+    *all = (struct recovery_keys){.folder = all->folder, .n = KEEPERS};
+    TRY(path_join(all->folder, RECOVERY_KEYS_FOLDER, path, sizeof path));
     TRY(init_make_folder(r, path, INIT_PRIVATE));
     for (size_t i = 0; i < KEEPERS; i++) {
         DEFER(buf_fini) struct buf vkey = {0};
         (void)snprintf(numbered, sizeof numbered, "%s-%zu", name, i + 1);
-        TRY(create_recovery_key(r, path, numbered, &all.keys[i].public_key));
-        TRY(key_encode(&all.keys[i].public_key, &vkey));
+        TRY(create_recovery_key(r, path, numbered, &all->keys[i].public_key));
+        TRY(key_encode(&all->keys[i].public_key, &vkey));
         TRY(json_append(public_keys, json_of_bytes(buf_bytes(&vkey))));
-        all.keys[i].made_on = date_in_beijing(clock_now());
+        all->keys[i].made_on = date_in_beijing(clock_now());
     }
+    return json_put(values, "recovery_keys", quote_value_for_yaml(json_incref(public_keys)));
+}
+
+enum gz_err init_recovery_keys_create(struct init_transaction *r, const char *bank_folder,
+                                      json_t *values)
+{
+    struct recovery_keys all = {.folder = bank_folder};
+    char                 path[INIT_PATH_SIZE];
+    TRY(init_recovery_keys_write_keys(r, "recovery", &all, values));
     TRY(path_join(bank_folder, RECOVERY_KEYS_FILE, path, sizeof path));
     TRY(init_track_path_for_rollback(r, path));
-    TRY(recovery_keys_write(&all));
-    return json_put(values, "recovery_keys", quote_value_for_yaml(json_incref(public_keys)));
+    return recovery_keys_write(&all);
 }

@@ -1,16 +1,21 @@
 /* guzheng recovery-key: the operator hands the recovery keys to their holders, takes them back as
  * proof that they are kept, and replaces lost ones. */
+#include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <linux/magic.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <sys/vfs.h>
 #include <unistd.h>
 
+#include "app/operation/backup_reader.h"
 #include "app/operation/backup_status_file.h"
 #include "app/operation/recovery_keys.h"
 #include "base/beijing.h"
+#include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
@@ -48,6 +53,7 @@ struct handover {
     struct config          *config;
     const char             *operand;
     char                    folder[PATH_MAX];
+    int                     lock; /* on that folder */
     struct recovery_keys    keys;
     struct date             today;
 };
@@ -55,6 +61,7 @@ struct handover {
 static void handover_fini(struct handover *h)
 {
     config_free(&h->config);
+    file_close(&h->lock);
 }
 
 /* Root opens the holder's disk, but the files in the bank's folder must stay the service's. */
@@ -138,23 +145,58 @@ static bool has_stayed_on_server(const struct handover *h, const struct recovery
            date_is_before(date_in_beijing((struct time){shown.st_ctime, 0}), h->today);
 }
 
-static enum gz_err find_shown_key(struct handover *h, struct recovery_key **out)
+static enum gz_err find_shown_key(struct handover *h, struct unwrap_key **shown,
+                                  struct recovery_key **out)
 {
-    DEFER(unwrap_key_close) struct unwrap_key *shown = NULL;
-    if (unwrap_key_open(h->operand, &shown) != GZ_OK)
+    if (unwrap_key_open(h->operand, shown) != GZ_OK)
         return init_print_error(
             &h->run, "%s 无法读取，或不是完好的密钥文件：请给出领取的 .pem 文件", h->operand);
     for (*out = h->keys.keys; *out < h->keys.keys + h->keys.n; ++*out)
-        if (unwrap_key_matches_public(shown, &(*out)->public_key)) return GZ_OK;
+        if (unwrap_key_matches_public(*shown, &(*out)->public_key)) return GZ_OK;
     return init_print_error(
         &h->run, "%s 不是本行现用的恢复密钥：请另找；都已遗失的，请用 renew 更换", h->operand);
 }
 
-static enum gz_err return_key(struct handover *h)
+static enum gz_err open_newest_backup(const struct handover *h, struct unwrap_key *key,
+                                      char path[BACKUP_PATH_SIZE], struct buf *why)
+{
+    DEFER(backup_reader_fini) struct backup_reader backup = BACKUP_READER_NONE;
+    const char                                    *folder = config_text(h->config, "backup_folder");
+    struct backup_label                            own = {.role = BACKUP_BANK};
+    (void)snprintf(own.organisation, sizeof own.organisation, "%s",
+                   config_text(h->config, "organisation"));
+    if (folder[0] == 0) return refuse(why, GZ_MISSING, "配置中没有 backup_folder");
+    if (backup_find_newest(folder, &own, path) != GZ_OK)
+        return refusef(why, GZ_MISSING, "%s 中没有本行的备份", folder);
+    TRY(backup_reader_read_label(&backup, path, why));
+    const enum gz_err e =
+        backup_reader_unlock(&backup, &(struct envelope_decryption_key){.key = key}, why);
+    if (e != GZ_DENIED) return e;
+    why->n = 0;
+    return refuse(why, e, "最新的备份早于该密钥，还没有备份使用它");
+}
+
+/* The holder has shown that he keeps the key, whether or not a backup has it yet. */
+static void print_what_key_opens(const struct handover *h, struct unwrap_key *shown,
+                                 const char *name)
 {
     DEFER(buf_fini) struct buf why = {0};
-    struct recovery_key       *k = NULL;
-    TRY(find_shown_key(h, &k));
+    char                       path[BACKUP_PATH_SIZE];
+    printf("已核对：%s 是本行现用的恢复密钥。系统不再保存该密钥。\n", name);
+    if (open_newest_backup(h, shown, path, &why) == GZ_OK)
+        printf("已用它打开最新的备份 %s。\n", strrchr(path, '/') + 1);
+    else
+        printf(
+            "尚未用它打开任何备份：%.*s。\n请在银行运行时执行 guzheng backup，再交回一次以核对。\n",
+            (int)why.n, (const char *)why.p);
+}
+
+static enum gz_err return_key(struct handover *h)
+{
+    DEFER(unwrap_key_close) struct unwrap_key *shown = NULL;
+    DEFER(buf_fini) struct buf                 why = {0};
+    struct recovery_key                       *k = NULL;
+    TRY(find_shown_key(h, &shown, &k));
     if (has_stayed_on_server(h, k))
         return init_print_error(
             &h->run, "%s 一直留在服务器上，会随服务器一同丢失：请保管人出示自己保存的一份",
@@ -163,7 +205,7 @@ static enum gz_err return_key(struct handover *h)
     TRY(become_owner_of_bank(h));
     if (recovery_keys_give_back(&h->keys, k, h->today, &why) != GZ_OK)
         return init_print_error(&h->run, "%.*s", (int)why.n, (const char *)why.p);
-    printf("已核对：%s 可以恢复本行的备份。系统不再保存该密钥。\n", k->public_key.name);
+    print_what_key_opens(h, shown, k->public_key.name);
     if (is_uploaded) printf("确认保管人另有一份后，请删除服务器上的 %s。\n", h->operand);
     print_what_remains(h);
     return GZ_OK;
@@ -189,24 +231,54 @@ static enum gz_err check_keys_may_be_renewed(struct handover *h)
     return GZ_OK;
 }
 
+static bool has_key_named(const struct handover *h, const char *name)
+{
+    char file[sizeof RECOVERY_KEYS_FOLDER + KEY_NAME_MAX + 16];
+    for (unsigned i = 1; i <= KEEPERS; i++) {
+        (void)snprintf(file, sizeof file, RECOVERY_KEYS_FOLDER "/%s-%u.pem", name, i);
+        if (init_path_exists(h->folder, file)) return true;
+    }
+    return false;
+}
+
+/* A killed renewal leaves keys that the configuration does not name. They are passed by and not
+ * deleted, because such a file could also be the only key to an older backup. */
+static void choose_key_name(const struct handover *h, char out[KEY_NAME_MAX + 1])
+{
+    char day[DATE_TEXT_SIZE];
+    (void)snprintf(out, KEY_NAME_MAX + 1, "recovery-%s", date_encode(h->today, day));
+    for (unsigned n = 2; has_key_named(h, out); n++)
+        (void)snprintf(out, KEY_NAME_MAX + 1, "recovery-%s.%u", day, n);
+}
+
+static bool is_config_rewritten(const struct handover *h)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    const struct config_source old = config_source(h->config);
+    return file_read(old.path, INIT_FILE_MAX, &text) == GZ_OK &&
+           !bytes_eq(buf_bytes(&text), old.text);
+}
+
+/* Replacing the configuration is the one step that changes keys. Nothing older is touched before.
+ */
 static enum gz_err write_new_keys(struct handover *h)
 {
     DEFER(json_unref) json_t *values = json_object();
     struct init_options o = {.uses_package_folders = strcmp(h->folder, INIT_BANK_FOLDER) == 0};
-    char                day[DATE_TEXT_SIZE], name[KEY_NAME_MAX + 1];
+    char                name[KEY_NAME_MAX + 1];
     const bool          has_folder = config_text(h->config, "backup_folder")[0] != 0;
     TRY(path_join("", h->folder, o.folder, sizeof o.folder));
-    (void)snprintf(name, sizeof name, "recovery-%s", date_encode(h->today, day));
+    choose_key_name(h, name);
     if (!has_folder) TRY(init_recovery_keys_choose_backup_folder(&h->run, &o, values));
-    TRY(init_recovery_keys_create(&h->run, h->folder, name, values));
-    /* The backup that was last downloaded needs an old key. */
-    TRY(backup_copy_write(pair_state_folder(h->config), &(struct backup_copy){0}));
+    TRY(init_recovery_keys_write_keys(&h->run, name, &h->keys, values));
     const struct config_edit edits[] = {
         {"backup_keys", json_member_str(values, "recovery_keys")},
         {"keeper_keys", json_member_str(values, "recovery_keys")},
         {"keeper_file_with_backups", "true"},
         {"backup_folder", json_member_str(values, "backup_folder")}};
     if (config_edit_save(h->config, edits, COUNT_OF(edits) - has_folder) == GZ_OK) return GZ_OK;
+    /* Only the last sync has failed. The rollback would delete keys that the file now names. */
+    if (is_config_rewritten(h)) return GZ_OK;
     return init_print_error(&h->run, "无法改写 %s，未作改动：请检查磁盘和该文件",
                             config_source(h->config).path);
 }
@@ -219,6 +291,12 @@ static enum gz_err renew_keys(struct handover *h)
     const int status = init_transaction_commit_or_undo(&h->run, write_new_keys(h));
     h->run = (struct init_transaction){.command = COMMAND, .has_refused = true};
     if (status != STATUS_OK) return GZ_MALFORMED;
+    /* The backup that was last downloaded needs an old key. Without their acts, the new keys still
+     * count as waiting for their holders. */
+    const enum gz_err forgotten =
+        backup_copy_write(pair_state_folder(h->config), &(struct backup_copy){0});
+    if (recovery_keys_write(&h->keys) != GZ_OK || forgotten != GZ_OK)
+        fputs("guzheng " COMMAND ": 密钥已更换，但未能记下此事：请检查磁盘\n", stderr);
     puts("已生成两个新的恢复密钥，它们不能打开此前的备份。请启动银行，它随即备份；\n"
          "再用 take 领取密钥，并重新下载或转存备份。");
     return GZ_OK;
@@ -226,7 +304,7 @@ static enum gz_err renew_keys(struct handover *h)
 
 /* --- The command ------------------------------------------------------------------------------ */
 
-static enum gz_err open_handover(struct handover *h, const char *config_path)
+static enum gz_err read_handover(struct handover *h, const char *config_path)
 {
     DEFER(buf_fini) struct buf why = {0};
     struct envelope_recipients readers;
@@ -248,6 +326,17 @@ static enum gz_err open_handover(struct handover *h, const char *config_path)
     return GZ_OK;
 }
 
+/* The configuration names the folder to lock. It is read again, since the command that held the
+ * lock may have changed it. */
+static enum gz_err open_handover(struct handover *h, const char *config_path)
+{
+    TRY(read_handover(h, config_path));
+    h->lock = open(h->folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (h->lock < 0 || TEMP_FAILURE_RETRY(flock(h->lock, LOCK_EX)) != 0) return GZ_IO;
+    config_free(&h->config);
+    return read_handover(h, config_path);
+}
+
 int command_recovery_key(int argc, char **argv)
 {
     static const struct {
@@ -255,7 +344,7 @@ int command_recovery_key(int argc, char **argv)
         int         operands_n;
         enum gz_err (*run)(struct handover *h);
     } verbs[] = {{"take", 1, take_key}, {"return", 1, return_key}, {"renew", 0, renew_keys}};
-    DEFER(handover_fini) struct handover h = {.run.command = COMMAND};
+    DEFER(handover_fini) struct handover h = {.run.command = COMMAND, .lock = -1};
     const char                          *config_path = INIT_BANK_FOLDER "/config.yaml";
     bool                                 help = false;
     const struct command_option          options[] = {
