@@ -63,9 +63,11 @@ static enum gz_err take_text(struct batch_file *f, size_t field, struct bytes co
                              struct bytes text)
 {
     f->texts[field] = text;
-    if (f->m->kind->fields[field].type == FIELD_FILE && text.n > 0)
-        return take_original(f, field, column, text);
-    return item_builder_text(&f->maker, field, column, text);
+    if (f->m->kind->fields[field].type != FIELD_FILE || text.n == 0)
+        return item_builder_text(&f->maker, field, column, text);
+    if (f->folder != NULL) return take_original(f, field, column, text);
+    item_builder_spoilt(&f->maker, field, column, CELL_FILE_MISSING);
+    return GZ_OK;
 }
 
 /* Has a spreadsheet cut this number's last digits off? *lost is then the defect that was found in
@@ -305,9 +307,9 @@ enum gz_err batch_file_open(const struct mapping *m, struct bytes content, const
     f->m = m;
     f->now = now;
     f->content = content;
-    f->folder = strdup(folder);
+    f->folder = folder == NULL ? NULL : strdup(folder);
     f->arena = (struct arena){.p = malloc(ROW_MEMORY), .cap = ROW_MEMORY};
-    if (f->folder == NULL || f->arena.p == NULL) return GZ_MEMORY;
+    if ((folder != NULL && f->folder == NULL) || f->arena.p == NULL) return GZ_MEMORY;
     place_columns(f);
     const enum gz_err e = row_reader_open(m, content, &f->rows, &wrong);
     if (e == GZ_MALFORMED && is_of_header(wrong.what))

@@ -10,9 +10,9 @@ enum { BATCH_ROW_MAX = 64 * 1024 /* bytes of a row, as they stand in the file */
 
 struct batch_file;
 /* m and content, as batch_text_open gives them, are borrowed until close; folder holds the
- * originals, in `files/` or beside the batch file. now bounds occurred_at: a time further in the
- * future than 5 minutes is a defect. GZ_MALFORMED: header or charset make the whole file
- * unreadable, GZ_LIMIT: too large; *why says so. */
+ * originals, in `files/` or beside the batch file; if it is NULL, they count as missing. now bounds
+ * occurred_at: a time further in the future than 5 minutes is a defect. GZ_MALFORMED: header or
+ * charset make the whole file unreadable, GZ_LIMIT: too large; *why says so. */
 enum gz_err batch_file_open(const struct mapping *m, struct bytes content, const char *folder,
                             struct time now, struct batch_file **out, struct batch_refusal *why);
 void        batch_file_close(struct batch_file **f); /* for DEFER */

@@ -119,6 +119,13 @@ static bool is_title_row(const struct top_row *row)
     return row->filled == 0;
 }
 
+/* Sorting can put rows of data above the headings. */
+static bool is_data_row(const struct top_row *row)
+{
+    const size_t data = table_row_count_data(row->cells, row->n);
+    return row->known == 0 && data > 0 && 4 * row->values >= row->filled;
+}
+
 /* A merged heading is stored in its first column, and reaches as far as lower headings follow. */
 static void spread_groups(const struct top_row *upper, const struct top_row *lower,
                           struct table_head *out)
@@ -138,7 +145,7 @@ static void take_headings(const struct table_top *t, struct table_head *out)
     const size_t          at = find_main_row(t);
     const struct top_row *upper = NULL, *lower = &t->rows[at], *first = lower;
     if (at + 1 < t->n && continues_headings(lower, lower + 1)) upper = lower++;
-    else if (at > 0 && !is_title_row(lower - 1)) {
+    else if (at > 0 && !is_title_row(lower - 1) && !is_data_row(lower - 1)) {
         upper = lower - 1;
         /* Otherwise the row above names only groups, and is searched for a unit as a title is. */
         if (upper->known > 0 || fills_gap(upper, lower, end_of_filled_cells(lower))) first = upper;

@@ -1,7 +1,12 @@
 #include "intake/table_row.h"
 
+#include <ctype.h>
+
 #include "base/text.h"
+#include "base/words.h"
 #include "intake/field_value.h"
+
+#define DIGITS "0123456789"
 
 enum { WORD_MAX = 64 /* bytes of a cell that are examined */ };
 
@@ -89,6 +94,73 @@ enum cell_defect table_row_is(const struct bytes *cells, size_t n, size_t event)
     if (may_be_data) return CELL_NONE;
     if (is_signed && is_sparse) return CELL_SIGNATURE;
     return filled == 1 && n > 2 ? CELL_LONE : CELL_NONE;
+}
+
+static size_t count_leading(struct bytes text, const char *marks)
+{
+    size_t n = 0;
+    while (n < text.n && text.p[n] != 0 && strchr(marks, text.p[n]) != NULL) n++;
+    return n;
+}
+
+/* Returns the length of the date that begins `text`, with its time of day, or 0. A title may write
+ * it as 2026年, 2026-03-05 09:30, 2026.3, 202603 or 20260305. */
+static size_t measure_date(struct bytes text)
+{
+    const size_t       digits = count_leading(text, DIGITS);
+    const struct bytes rest = bytes_slice(text, digits, text.n);
+    if (!bytes_starts(text, BYTES_LIT("19")) && !bytes_starts(text, BYTES_LIT("20"))) return 0;
+    if (digits == 6 || digits == 8) {
+        const int month = 10 * (text.p[4] - '0') + text.p[5] - '0';
+        return month >= 1 && month <= 12 && count_leading(rest, ".") == 0 ? digits : 0;
+    }
+    if (digits != 4) return 0;
+    if (bytes_starts(rest, BYTES_LIT("年"))) return digits;
+    if (count_leading(rest, "-/.") != 1) return 0;
+    const struct bytes month = bytes_slice(rest, 1, rest.n);
+    if (count_leading(month, DIGITS) > 2 || bytes_starts(month, BYTES_LIT("00"))) return 0;
+    const size_t       day = count_leading(text, DIGITS "-/.");
+    const struct bytes clock = bytes_slice(text, day + (day < text.n), text.n);
+    const size_t       clock_n = count_leading(clock, DIGITS ":");
+    return bytes_find(clock, ':') < clock_n ? day + 1 + clock_n : day;
+}
+
+/* Among Chinese words, one or two digits are a day or a page, as in 3月 and 第1页. */
+static bool has_number_besides_dates(struct bytes cell)
+{
+    size_t digits_min = 1;
+    for (size_t i = 0; i < cell.n; i++)
+        if (cell.p[i] >= 0x80) digits_min = 3;
+    for (size_t at = 0; at < cell.n;) {
+        const struct bytes rest = bytes_slice(cell, at, cell.n);
+        const bool   is_in_code = at > 0 && (isalpha(cell.p[at - 1]) || cell.p[at - 1] == '-');
+        const size_t date = is_in_code ? 0 : measure_date(rest);
+        const size_t digits = count_leading(rest, DIGITS);
+        if (date == 0 && digits >= digits_min) return true;
+        at += date > 0 ? date : digits > 0 ? digits : 1;
+    }
+    return false;
+}
+
+/* A remark may state anything, such as a further repayment. */
+static bool is_label(struct bytes cell)
+{
+    return is_signature_line_cell(cell) && !words_any_in(cell, WORDS("注", "说明"));
+}
+
+size_t table_row_count_data(const struct bytes *cells, size_t n)
+{
+    size_t count = 0;
+    bool   follows_label = false;
+    if (table_row_is(cells, n, n) == CELL_TOTAL) return 0;
+    for (const struct bytes *cell = cells; cell < cells + n; cell++) {
+        if (field_is_blank_text(*cell)) continue;
+        count += !follows_label && !is_label(*cell) && has_number_besides_dates(*cell);
+        follows_label =
+            is_label(*cell) && (!has_colon(*cell) || bytes_ends(*cell, BYTES_LIT("：")) ||
+                                bytes_ends(*cell, BYTES_LIT(":")));
+    }
+    return count;
 }
 
 bool table_cell_is_ditto(struct bytes cell)

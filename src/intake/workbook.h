@@ -44,8 +44,10 @@ bool workbook_is_one(struct bytes content);
 enum { WORKBOOK_NAME_MAX = 31 * 4 }; /* bytes for a sheet name of 31 characters */
 /* Describes the sheet that workbook_read chose. */
 struct workbook_sheet_info {
-    char name[WORKBOOK_NAME_MAX + 1];
-    bool has_scaled_format; /* Some cell's format scales its number, showing 230000 as 23.0. */
+    char   name[WORKBOOK_NAME_MAX + 1];
+    bool   has_scaled_format; /* Some cell's format scales its number, showing 230000 as 23.0. */
+    size_t index;             /* among all sheets, hidden ones included */
+    bool   has_others;        /* The workbook has sheets that were not read (skipped_data.h). */
 };
 /* Options for workbook_read. Headers are matched ignoring spaces and line ends. */
 struct workbook_read_options {

@@ -16,6 +16,7 @@ enum { PATH_SIZE = WORKBOOK_PATH_SIZE, FORMATS_MAX = 65536 };
 
 struct worksheet_list_entry {
     char relationship_id[64], path[PATH_SIZE], name[WORKBOOK_NAME_MAX + 1];
+    bool is_hidden;
 };
 struct custom_number_format {
     uint64_t                   id;
@@ -28,7 +29,7 @@ struct workbook_reader {
     /* The paths of the workbook, styles and shared strings files in the ZIP. */
     char                        main[PATH_SIZE], styles[PATH_SIZE], shared[PATH_SIZE];
     size_t                      sheets_n;
-    struct worksheet_list_entry sheets[WORKBOOK_SHEETS_MAX]; /* The visible sheets. */
+    struct worksheet_list_entry sheets[WORKBOOK_SHEETS_MAX];
     enum spreadsheet_date_epoch epoch;
     bool                        has_formats;
     /* `formats` holds the number format (struct sheet_number_format) of each cell style.
@@ -163,9 +164,9 @@ static enum gz_err read_sheet_list_node(struct workbook_reader *w)
     }
     if (!is_at_xml_node(w, XML_READER_TYPE_ELEMENT, "sheet")) return GZ_OK;
     copy_xml_attribute(w, "state", text, sizeof text);
-    if (text[0] != 0 && strcmp(text, "visible") != 0) return GZ_OK;
     if (w->sheets_n == WORKBOOK_SHEETS_MAX) return GZ_LIMIT;
     struct worksheet_list_entry *s = &w->sheets[w->sheets_n++];
+    s->is_hidden = text[0] != 0 && strcmp(text, "visible") != 0;
     copy_xml_attribute(w, "id", s->relationship_id, sizeof s->relationship_id);
     copy_xml_attribute(w, "name", s->name, sizeof s->name);
     return GZ_OK;
@@ -465,9 +466,10 @@ static enum gz_err convert_best_sheet_to_csv(struct workbook_reader *w, struct b
                                              enum cell_defect *defect)
 {
     enum sheet_table_match_level best_match = SHEET_NO_HEADER;
-    enum cell_defect             best_defect = CELL_NONE;
-    for (size_t i = 0; i < w->sheets_n; i++) {
+    enum cell_defect best_defect = CELL_WORKBOOK; /* Excel opens none without a visible sheet. */
+    for (size_t i = 0, visible = 0; i < w->sheets_n; i++) {
         DEFER(wiped_buf_fini) struct buf sheet = {0};
+        if (w->sheets[i].is_hidden) continue;
         worksheet_csv_begin_sheet(&w->rows, &sheet);
         w->rows.has_unit = sheet_unit_stated(bytes_str(w->sheets[i].name)).power != 0;
         w->divides = false;
@@ -476,13 +478,15 @@ static enum gz_err convert_best_sheet_to_csv(struct workbook_reader *w, struct b
             *defect = CELL_WORKBOOK_SHEETS;
             return GZ_MALFORMED;
         }
-        if (i > 0 && w->rows.match <= best_match) continue;
+        if (visible++ > 0 && w->rows.match <= best_match) continue;
         best_match = w->rows.match;
         best_defect = w->rows.defect;
         if (w->rows.options.chosen_sheet != NULL) {
             struct workbook_sheet_info *chosen = w->rows.options.chosen_sheet;
             (void)snprintf(chosen->name, sizeof chosen->name, "%s", w->sheets[i].name);
             chosen->has_scaled_format = w->divides;
+            chosen->index = i;
+            chosen->has_others = w->sheets_n > 1;
         }
         wiped_buf_fini(csv);
         *csv = sheet;
@@ -530,6 +534,11 @@ enum gz_err workbook_sheets_open(struct bytes content, struct workbook_reader **
 size_t workbook_sheets_count(const struct workbook_reader *w)
 {
     return w->sheets_n;
+}
+
+bool workbook_sheets_is_hidden(const struct workbook_reader *w, size_t index)
+{
+    return w->sheets[index].is_hidden;
 }
 
 enum gz_err workbook_sheets_read(struct workbook_reader *w, const struct worksheet_request *request,

@@ -10,7 +10,8 @@ struct workbook_reader;
 /* Borrows `content`. Returns GZ_MALFORMED or GZ_LIMIT. Call workbook_sheets_close even then. */
 enum gz_err workbook_sheets_open(struct bytes content, struct workbook_reader **out);
 void        workbook_sheets_close(struct workbook_reader **w);
-size_t      workbook_sheets_count(const struct workbook_reader *w); /* the visible ones */
+size_t      workbook_sheets_count(const struct workbook_reader *w); /* hidden ones included */
+bool        workbook_sheets_is_hidden(const struct workbook_reader *w, size_t index);
 
 /* Lines count from 1, and cells from 0. */
 struct worksheet_merge {
@@ -33,7 +34,8 @@ struct worksheet_result {
     enum cell_defect           defect;      /* why the sheet cannot be used, or CELL_NONE */
     size_t                     hidden_rows; /* below the heading, and not empty */
 };
-/* Appends a sheet to `csv` as workbook_read does. Returns GZ_MALFORMED or GZ_LIMIT. */
+/* Appends a sheet to `csv` as workbook_read does. Returns GZ_MALFORMED or GZ_LIMIT, and
+ * fills *out even then. */
 enum gz_err workbook_sheets_read(struct workbook_reader *w, const struct worksheet_request *request,
                                  struct buf *csv, struct worksheet_result *out);
 

@@ -12,6 +12,8 @@ void worksheet_csv_fini(struct worksheet_csv_writer *r)
 
 void worksheet_csv_begin_sheet(struct worksheet_csv_writer *r, struct buf *csv)
 {
+    /* A sheet that broke off has left the cells of its last row. */
+    for (size_t i = 0; i < r->cells_n; i++) r->cells[i].n = 0;
     r->csv = csv;
     r->match = SHEET_NO_HEADER;
     r->defect = CELL_NONE;

@@ -31,4 +31,5 @@ extern const struct background_job_definition batch_cleanup_job;
 struct batch_cleanup_job_options {
     const char *inbox, *done;
     int64_t     keep_days;
+    const char *state_folder, *backup_folder; /* as in checked_backup.h */
 };

@@ -23,9 +23,12 @@ enum gz_err bank_intake_open(const struct config *config, const struct bank *ban
     batch_upload_page_init(&out->page);
     out->strays =
         (struct unmatched_records_page_context){bank, out->strays.files_in_minute, ctx, recorded};
-    const struct batch_cleanup_job_options cleanup = {config_text(config, "inbox"),
-                                                      config_text(config, "inbox_done"),
-                                                      config_integer(config, "inbox_keep_days")};
+    const struct batch_cleanup_job_options cleanup = {
+        .inbox = config_text(config, "inbox"),
+        .done = config_text(config, "inbox_done"),
+        .keep_days = config_integer(config, "inbox_keep_days"),
+        .state_folder = pair_state_folder(config),
+        .backup_folder = config_text(config, "backup_folder")};
     if (cleanup.inbox[0] != 0 && cleanup.keep_days > 0)
         TRY(job_open(&batch_cleanup_job, bank, &cleanup, &out->cleaning));
     return JOB_OPEN(unmatched_records_job, bank, &out->looking,

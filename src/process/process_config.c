@@ -20,46 +20,47 @@ enum { PORT_MAX = 65535, ADDRESS_MAX = 45 };
 
 /* Rows of one kind, and those that bank and witness have alike. */
 #define PATH_ROW(row, default_path, says)                                                          \
-    {                                                                                              \
-        .name = row, .type = CONFIG_PATH, .min = 1, .max = PROCESS_PATH_MAX,                       \
-        .preset = default_path, .sentence = says                                                   \
-    }
+    {.name = row,                                                                                  \
+     .type = CONFIG_PATH,                                                                          \
+     .min = 1,                                                                                     \
+     .max = PROCESS_PATH_MAX,                                                                      \
+     .preset = default_path,                                                                       \
+     .sentence = says}
 #define CHOICE_ROW(row, words, default_word, says)                                                 \
-    {                                                                                              \
-        .name = row, .type = CONFIG_CHOICE, .choices = words, .preset = default_word,              \
-        .sentence = says                                                                           \
-    }
+    {.name = row, .type = CONFIG_CHOICE, .choices = words, .preset = default_word, .sentence = says}
 #define URL_ROW(row)                                                                               \
-    {                                                                                              \
-        .name = row, .type = CONFIG_STRING, .min = 8, .max = PROCESS_URL_MAX,                      \
-        .sentence = "日志的地址，如 http://127.0.0.1:18080；仅从该地址获取交易"   \
-    }
+    {.name = row,                                                                                  \
+     .type = CONFIG_STRING,                                                                        \
+     .min = 8,                                                                                     \
+     .max = PROCESS_URL_MAX,                                                                       \
+     .sentence = "日志的地址，如 http://127.0.0.1:18080；仅从该地址获取交易"}
 #define ORGANISATION_ROW                                                                           \
-    {                                                                                              \
-        .name = "organisation", .type = CONFIG_STRING, .min = 1, .max = SUBMISSION_ORG_MAX,        \
-        .sentence = "本机构在创世文件中的名称，如 ccb.sd"                            \
-    }
+    {.name = "organisation",                                                                       \
+     .type = CONFIG_STRING,                                                                        \
+     .min = 1,                                                                                     \
+     .max = SUBMISSION_ORG_MAX,                                                                    \
+     .sentence = "本机构在创世文件中的名称，如 ccb.sd"}
 #define ADDRESS_ROW                                                                                \
-    {                                                                                              \
-        .name = "listen_address", .type = CONFIG_STRING, .min = 2, .max = ADDRESS_MAX,             \
-        .preset = "127.0.0.1",                                                                     \
-        .sentence = "监听的 IP 地址；明文 HTTP 只在本机回环地址"                   \
-                    "提供，对外由网关转发"                                               \
-    }
+    {.name = "listen_address",                                                                     \
+     .type = CONFIG_STRING,                                                                        \
+     .min = 2,                                                                                     \
+     .max = ADDRESS_MAX,                                                                           \
+     .preset = "127.0.0.1",                                                                        \
+     .sentence = "监听的 IP 地址；明文 HTTP 只在本机回环地址"                                      \
+                 "提供，对外由网关转发"}
 #define PORT_ROW                                                                                   \
-    {                                                                                              \
-        .name = "listen_port", .type = CONFIG_INTEGER, .max = PORT_MAX,                            \
-        .sentence = "监听端口；0 为任一空闲端口，启动时写入日志"               \
-    }
+    {.name = "listen_port",                                                                        \
+     .type = CONFIG_INTEGER,                                                                       \
+     .max = PORT_MAX,                                                                              \
+     .sentence = "监听端口；0 为任一空闲端口，启动时写入日志"}
 #define TOKEN_ROW(row, says)                                                                       \
-    {                                                                                              \
-        .name = row, .type = CONFIG_STRING, .max = 32, .preset = "", .sentence = says              \
-    }
+    {.name = row, .type = CONFIG_STRING, .max = 32, .preset = "", .sentence = says}
 #define TOKEN_PIN_ROW(row)                                                                         \
-    {                                                                                              \
-        .name = row, .type = CONFIG_PATH, .max = PROCESS_PATH_MAX, .preset = "",                   \
-        .sentence = "该设备口令 (PIN) 的文件，权限 0600；口令错误只试一次"     \
-    }
+    {.name = row,                                                                                  \
+     .type = CONFIG_PATH,                                                                          \
+     .max = PROCESS_PATH_MAX,                                                                      \
+     .preset = "",                                                                                 \
+     .sentence = "该设备口令 (PIN) 的文件，权限 0600；口令错误只试一次"}
 #define GENESIS_ROW PATH_ROW("genesis", NULL, "创世文件 genesis.json，联盟各方逐字节相同")
 #define MIRROR_ROW                                                                                 \
     CHOICE_ROW("mirror", "full|none", "full",                                                      \
@@ -69,9 +70,7 @@ enum { PORT_MAX = 65535, ADDRESS_MAX = 45 };
                "仅供测试：允许回环以外的监听地址，且只应在没有外部路由的网络中使用")
 
 #define OPTIONAL_ROW(row, kind, longest, says)                                                     \
-    {                                                                                              \
-        .name = row, .type = kind, .max = longest, .preset = "", .sentence = says                  \
-    }
+    {.name = row, .type = kind, .max = longest, .preset = "", .sentence = says}
 
 static const struct config_row closed_branch_fields[] = {
     {.name = "name", .type = CONFIG_STRING, .min = 1, .max = 96, .sentence = "已撤并支行的名称"},
@@ -364,7 +363,7 @@ const struct config_row bank_config[] = {
      .type = CONFIG_INTEGER,
      .max = 3650,
      .preset = "30",
-     .sentence = "全部接收的批量文件和已存证的原件，其明文在上述目录中保留的天数；0 为永不删除"},
+     .sentence = "已全部存证并备份的批量文件和原件，其明文在上述目录中保留的天数；0 为永不删除"},
     PATH_ROW("kinds", "kinds", "存证类别目录，每类一个 YAML 文件"),
     PATH_ROW("mappings", "mappings", "批量文件列对应关系目录，每种一个 YAML 文件"),
     PATH_ROW("flows", "flows",

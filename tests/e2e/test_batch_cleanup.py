@@ -5,28 +5,25 @@ import re
 import shutil
 
 from support.alone import days_later
-from support.consortium import COURTS, Checks, Consortium
+from support.consortium import COURTS, Checks, Consortium, run
 from support.destruction import LATER_S, Office, order, records_by_matter
-from support.inbox import configure, counts, drop, wait_empty
+from support.inbox import back_up_and_check, cleanup_rounds, configure, counts, drop, wait_empty
+from support.recovery.backups import make_backup_key
 from support.waiting import until
 
 LATER_DAYS = LATER_S // (24 * 3600) + 232
 check = Checks()
 
 
-def rounds(chain):
-    log = chain.folder / "bank.log"
-    return log.read_text().count("cleaned up") if log.exists() else 0
-
-
 def restart(chain, days):
     """Returns once the bank has cleaned up."""
     chain.stop_all()
-    before = rounds(chain)
+    log = chain.folder / "bank.log"
+    before = cleanup_rounds(log)
     for name in [*COURTS, "bank"]:
         chain.start(name, days_later(days))
     chain.wait_ready()
-    until(lambda: rounds(chain) > before)
+    until(lambda: cleanup_rounds(log) > before)
 
 
 def files(*folders):
@@ -76,6 +73,8 @@ def main():
         inbox, done = configure(chain)
         office = Office(chain, check)
         office.operators()
+        with office.config.open("a") as config:
+            config.write(f'backup_keys: ["{make_backup_key(chain, "safe")}"]\n')
         restart(chain, 0)
         batch, _ = chain.batch(part=1, loans=2)
         drop(batch, inbox)
@@ -93,6 +92,8 @@ def main():
               and counts(done / "contract_conflict.txt.result.csv")["conflicts"] == 1, taken)
         add_strangers(inbox, done, done / contracts.name, min(originals))
         everything = files(inbox, done)
+        chain.wait_for_jobs()
+        back_up_and_check(chain.socket, chain.folder / "backups")
 
         (office.bank / "batch-cleanup-since").write_text("1")
         restart(chain, 29)
@@ -112,14 +113,16 @@ def main():
         for path, sealed in blobs.items():
             path.write_bytes(sealed[:-1] + bytes([sealed[-1] ^ 1]))
         restart(chain, 231)
-        check("wholly accepted files go, but no original whose stored copy is damaged",
-              everything - files(inbox, done) == accepted, everything - files(inbox, done))
+        check("no original whose stored copy is damaged goes, nor the file that names it",
+              files(inbox, done) >= {*originals, done / contracts.name})
         for path, sealed in blobs.items():
             path.write_bytes(sealed)
+        assert run("reconcile", "--socket", chain.socket).returncode == 0
         (inbox / "files").rename(inbox / "elsewhere")
         (inbox / "files").symlink_to(inbox / "elsewhere")
         restart(chain, 231)
-        check("no link to a folder is followed", all(path.exists() for path in originals))
+        check("wholly accepted files go, and no link to a folder is followed",
+              {path for path in everything if not path.exists()} == accepted)
         (inbox / "files").unlink()
         (inbox / "elsewhere").rename(inbox / "files")
 
@@ -136,7 +139,11 @@ def main():
               (everything - files(inbox, done)) ^ (accepted | originals - in_use))
 
         restart(chain, LATER_DAYS)
-        check("that one goes later", not files(inbox) & in_use)
+        check("that one stays until its new record is in a checked backup", files(inbox) >= in_use)
+        chain.wait_for_jobs()
+        back_up_and_check(chain.socket, chain.folder / "backups")
+        restart(chain, LATER_DAYS)
+        check("and then goes", not files(inbox) & in_use)
         destroyed = order(office, next(iter(records_by_matter(chain).values())))
         said = destroyed.stdout
         listed = set(re.findall(r"^  (/.*)$", said, re.M))

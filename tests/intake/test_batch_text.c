@@ -5,6 +5,7 @@
 #include <unistd.h>
 #include <zip.h>
 
+#include "intake/table_row.h"
 #include "saved_fixture.h"
 
 static const char *vectors;
@@ -96,6 +97,39 @@ static void the_cause_is_named(void **)
     expect_refused(STRICT SAVED, "号,名,额,时\n", "header 编号 前 20 行中均无此列");
     expect_refused(STRICT "utf-8\n", "编号,号,名,额,时\nE1,L1,王芳,1.00,\n",
                    "文件的编码是 GB 18030（ANSI），映射规定的是 UTF-8");
+}
+
+static size_t count_data(const char *line)
+{
+    struct bytes cells[8];
+    size_t       n = 0;
+    for (const char *at = line; at != NULL; at = strchr(at, '|')) {
+        at += *at == '|';
+        cells[n++] = (struct bytes){(const uint8_t *)at, strcspn(at, "|")};
+    }
+    return table_row_count_data(cells, n);
+}
+
+static void titles_and_totals_are_no_data(void **)
+{
+    static const char *const titles[] = {"2026年3月1日至2026年3月31日还款明细",
+                                         "还款明细|2026-03-05 09:30:00",
+                                         "202603",
+                                         "还款明细（2026.3）",
+                                         "机构|907010|第1页",
+                                         "机构：907010||单位：10万元",
+                                         "合计||1200.00",
+                                         "基本信息||金额",
+                                         "1. 每笔一行"};
+    static const char *const data[] = {"HT-2026-1",       "张三|50",
+                                       "张三|2000",       "张三|2026.00",
+                                       "张三还款500元",   "备注：HT-1001 已还",
+                                       "2026-03-05|E1",   "日期|2026-03-05|100.00",
+                                       "单位：元|100.00", "20261399"};
+    for (size_t i = 0; i < COUNT_OF(titles); i++)
+        if (count_data(titles[i]) > 0) fail_msg("%s", titles[i]);
+    for (size_t i = 0; i < COUNT_OF(data); i++)
+        if (count_data(data[i]) == 0) fail_msg("%s", data[i]);
 }
 
 /* --- workbooks -------------------------------------------------------------------------------- */
@@ -301,6 +335,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(a_mark_says_the_charset),
         cmocka_unit_test(blanks_in_a_header_are_of_no_matter),
         cmocka_unit_test(the_cause_is_named),
+        cmocka_unit_test(titles_and_totals_are_no_data),
         cmocka_unit_test(workbooks_are_taken),
         cmocka_unit_test(formats_that_say_more_than_the_number),
         cmocka_unit_test(workbooks_without_a_header),

@@ -1,6 +1,7 @@
 """The bank's watched folder and the result files that it writes."""
 import shutil
 
+from support.consortium import run
 from support.waiting import until
 
 
@@ -35,3 +36,15 @@ def counts(path):
         if cells[0] == "合计" and cells[4].split()[-1].isdigit():
             found[cells[3]] = int(cells[4].split()[-1])
     return found
+
+
+def cleanup_rounds(log):
+    return log.read_text().count("cleaned up") if log.exists() else 0
+
+
+def back_up_and_check(socket, folder=None):
+    """The clean-up deletes only what a checked backup has."""
+    for arguments in ([] if folder is None else ["--to", folder],
+                      ["check"] if folder is None else ["check", folder]):
+        done = run("backup", *arguments, "--socket", socket)
+        assert done.returncode == 0, done

@@ -222,6 +222,19 @@ test('a table in another unit is shown before anything is recorded', async () =>
   await checkPage(page, 'intake-read-as')
 })
 
+test('rows above the header row are named before and after the upload', async () => {
+  const page = await openDesk()
+  const sorted = Buffer.concat([Buffer.from(`${row(930)}\n`, 'latin1'), fileOf(rows(2, 931))])
+  const named = '列名行上方有 1 行数据未读取（第 1 行）'
+  await choose(page, [['repayment_sorted.txt', sorted]])
+  await page.getByRole('alertdialog').getByText(named).waitFor()
+  await page.getByRole('button', { name: '确认与原文件相符并登记' }).click()
+  await heading(page, '已接收 2 行，1 行未接收')
+  await page.getByText(named).waitFor()
+  assert.equal(await page.getByText('未接收的行已删除').count(), 0)
+  await checkPage(page, 'intake-skipped')
+})
+
 test('a large file is read while nobody looks, and the list tells of every way', async () => {
   const n = 12000
   const page = await openDesk()

@@ -1,132 +1,63 @@
 #include "app/evidence/batch_cleanup.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "app/record/issue_certificate.h"
-#include "app/record/lookup_hash.h"
+#include "app/evidence/result_file.h"
+#include "app/evidence/stored_copy.h"
 #include "base/text.h"
 #include "host/file.h"
 #include "host/folder_list.h"
 #include "host/host.h"
 #include "intake/batch_name.h"
-#include "intake/batch_text.h"
-#include "store/evidence/search.h"
-#include "vault/blob_stream.h"
 
 #define SINCE_FILE "batch-cleanup-since"
 
 enum { DAY_S = 24 * 3600, SINCE_MAX = 64, FILE_MODE = 0600 };
 
 struct cleanup_round {
-    const struct bank  *bank;
-    struct db          *db;
-    const _Atomic bool *is_stopping;
-    int64_t             old_before_s;
-    uint64_t           *deleted_n;
+    struct copy_search           search;
+    int64_t                      old_before_s;
+    struct batch_cleanup_counts *counts;
+    struct buf                   list; /* The text of BATCH_CLEANUP_LIST. */
 };
 
-struct plain_file {
-    int         fd;
-    struct stat st;
-};
-
-/* --- Is a batch file stored? ------------------------------------------------------------------ */
-
-static bool is_wholly_accepted(const struct batch *b)
+static void cleanup_round_fini(struct cleanup_round *r)
 {
-    return b->finished && b->accepted + b->repeated == b->rows;
+    buf_fini(&r->list);
 }
 
-static enum gz_err check_batch_is_stored(const struct cleanup_round *r, const struct plain_file *f)
+/* --- The list of kept files ------------------------------------------------------------------- */
+
+static enum gz_err list_kept_file(struct cleanup_round *r, const char *name, enum copy_verdict why,
+                                  struct bytes detail)
 {
-    DEFER(buf_fini) struct buf content = {0};
-    uint8_t                    digest[HASH_SIZE];
-    struct batch               batch;
-    if (f->st.st_size == 0 || f->st.st_size > BATCH_FILE_MAX) return GZ_MISSING;
-    TRY(buf_reserve(&content, (size_t)f->st.st_size));
-    content.n = (size_t)f->st.st_size;
-    TRY(file_read_all(f->fd, content.p, content.n, 0));
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(r->bank->gate);
-    vault_keyed_hash(r->bank->identity, "batch", buf_bytes(&content), digest);
-    TRY(batch_find(r->db, digest, &batch));
-    return is_wholly_accepted(&batch) ? GZ_OK : GZ_MISSING;
+    static const char *const reasons[COPY_SOUND][2] = {
+        [COPY_SKIPPED_DATA] = {"skipped", ""},
+        [COPY_NOT_FOUND] = {"mapping", "按现行映射找不到该文件的全部记录：请核对后自行删除"},
+        [COPY_DAMAGED] = {"damaged",
+                          "库中有记录损坏，或比对有差异：请先处理告警，该文件可能是唯一完好的一份"},
+        [COPY_NOT_BACKED_UP] = {
+            "no_backup",
+            "尚无检验通过的备份包含其记录：请执行 guzheng backup 和 guzheng backup check"}};
+    char text[PATH_TEXT_NAME_SIZE];
+    if (r->list.n == 0) TRY(buf_add_str(&r->list, "\xef\xbb\xbf文件,代码,说明\r\n"));
+    TRY(result_file_add_cell(&r->list, bytes_str(path_text(name, text, sizeof text)), ","));
+    TRY(result_file_add_cell(&r->list, bytes_str(reasons[why][0]), ","));
+    return result_file_add_cell(&r->list, detail.n > 0 ? detail : bytes_str(reasons[why][1]),
+                                "\r\n");
 }
 
-/* --- Is an original stored? ------------------------------------------------------------------- */
-
-static enum gz_err hash_plain_file(const struct cleanup_round *r, const struct plain_file *f,
-                                   struct hash *out)
+static enum gz_err write_list(const struct cleanup_round *r, const char *done)
 {
-    uint8_t       piece[BLOB_SEGMENT_SIZE];
-    struct hasher h;
-    hasher_init(&h, SUITE_GM);
-    for (uint64_t at = 0, size = (uint64_t)f->st.st_size; at < size; at += sizeof piece) {
-        const size_t n = size - at < sizeof piece ? (size_t)(size - at) : sizeof piece;
-        if (*r->is_stopping) return GZ_BUSY;
-        TRY(file_read_all(f->fd, piece, n, at));
-        hasher_add(&h, (struct bytes){piece, n});
-    }
-    *out = hasher_end(&h);
-    return GZ_OK;
-}
-
-static enum gz_err hash_stored_original(const struct cleanup_round *r, const struct record *record,
-                                        unsigned n, struct hash *out)
-{
-    struct blob_reader *reader = NULL;
-    struct hasher       h;
-    struct bytes        piece;
-    uint64_t            size;
-    enum gz_err         e;
-    TRY(issue_original(r->bank, r->db, bytes_str(record->uuid), n, &reader, &size));
-    hasher_init(&h, SUITE_GM);
-    while ((e = blob_reader_next(reader, &piece)) == GZ_OK && !*r->is_stopping)
-        hasher_add(&h, piece);
-    blob_reader_close(&reader);
-    key_gate_return(r->bank->gate);
-    *out = hasher_end(&h);
-    return e == GZ_MISSING ? GZ_OK : GZ_CORRUPT;
-}
-
-static enum gz_err keep_record_head(void *ctx, const struct record *head)
-{
-    *(struct record *)ctx = *head;
-    return GZ_OK;
-}
-
-static enum gz_err find_newest_record_with(const struct cleanup_round *r, struct hash sm3,
-                                           struct record *out)
-{
-    uint8_t                                digest[HASH_SIZE];
-    int64_t                                after;
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(r->bank->gate);
-    lookup_hash_file(r->bank, sm3, digest);
-    do {
-        after = out->id;
-        TRY(search_by_file(r->db, digest, after, keep_record_head, out));
-    } while (out->id != after);
-    return out->id == 0 ? GZ_MISSING : GZ_OK;
-}
-
-/* The vault's copy is read back, because the plain file may be the last sound one. An original
- * that new rows still name is not old. One whose loan has been destroyed must go too. */
-static enum gz_err check_original_is_stored(const struct cleanup_round *r,
-                                            const struct plain_file    *f)
-{
-    struct record record = {0};
-    struct hash   plain, stored;
-    TRY(hash_plain_file(r, f, &plain));
-    TRY(find_newest_record_with(r, plain, &record));
-    if (record.received_ms / 1000 >= r->old_before_s) return GZ_MISSING;
-    for (unsigned n = 1;; n++) {
-        const enum gz_err e = hash_stored_original(r, &record, n, &stored);
-        if (e == GZ_ERASED || (e == GZ_OK && hash_eq(plain, stored))) return GZ_OK;
-        TRY(e);
-    }
+    char path[PATH_MAX];
+    TRY(path_join(done, BATCH_CLEANUP_LIST, path, sizeof path));
+    if (r->list.n > 0) return file_replace(path, buf_bytes(&r->list), RESULT_MODE);
+    return unlink(path) == 0 || errno == ENOENT ? GZ_OK : GZ_IO;
 }
 
 /* --- The folders ------------------------------------------------------------------------------ */
@@ -134,16 +65,6 @@ static enum gz_err check_original_is_stored(const struct cleanup_round *r,
 static int may_hold_customer_data(const struct dirent *d)
 {
     return batch_name_of(d->d_name) != BATCH_NAME_BESIDE;
-}
-
-static int is_named_as_original(const struct dirent *d)
-{
-    return batch_name_of(d->d_name) == BATCH_NAME_ORIGINAL;
-}
-
-static int is_named_as_batch(const struct dirent *d)
-{
-    return batch_name_of(d->d_name) == BATCH_NAME_ROWS;
 }
 
 /* The time of change is that of the file's arrival in its folder, and no sender can set it. */
@@ -154,32 +75,43 @@ static bool is_old_file(const struct cleanup_round *r, int folder, const char *n
            out->st_ctime < r->old_before_s;
 }
 
-struct plain_folder {
-    const char *path;
-    int (*is_wanted)(const struct dirent *d);
-    enum gz_err (*check_is_stored)(const struct cleanup_round *r, const struct plain_file *f);
-};
-
-static void delete_file_if_stored(const struct cleanup_round *r, const struct plain_folder *kind,
-                                  int folder, const char *name)
+static enum gz_err judge_file(struct cleanup_round *r, const char *name, const struct plain_file *f,
+                              enum copy_verdict *out)
 {
-    struct stat before, after;
-    if (!is_old_file(r, folder, name, &before)) return;
-    DEFER(file_close) int fd = openat(folder, name, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
-    if (fd < 0 || kind->check_is_stored(r, &(struct plain_file){fd, before}) != GZ_OK) return;
-    /* A sender may have written or replaced the file meanwhile. */
-    if (is_old_file(r, folder, name, &after) && after.st_ino == before.st_ino)
-        *r->deleted_n += unlinkat(folder, name, 0) == 0;
+    DEFER(buf_fini) struct buf detail = {0};
+    if (batch_name_of(name) == BATCH_NAME_ORIGINAL)
+        return stored_copy_judge_original(&r->search, f, r->old_before_s * 1000, out);
+    TRY(stored_copy_judge_batch(&r->search, f, out, &detail));
+    if (*out == COPY_NONE || *out == COPY_SOUND) return GZ_OK;
+    return list_kept_file(r, name, *out, buf_bytes(&detail));
 }
 
-static enum gz_err clean_folder(const struct cleanup_round *r, const struct plain_folder *kind)
+static void delete_file_if_stored(struct cleanup_round *r, int folder, const char *name)
+{
+    struct stat       before, after;
+    enum copy_verdict verdict;
+    if (!is_old_file(r, folder, name, &before)) return;
+    DEFER(file_close) int fd = openat(folder, name, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+    const struct time     arrived = {before.st_ctim.tv_sec, (int32_t)before.st_ctim.tv_nsec};
+    const struct plain_file file = {fd, (uint64_t)before.st_size, time_to_ms(arrived)};
+    if (fd < 0 || judge_file(r, name, &file, &verdict) != GZ_OK || verdict == COPY_NONE) return;
+    if (verdict != COPY_SOUND) r->counts->kept++;
+    /* A sender may have written or replaced the file meanwhile. */
+    else if (is_old_file(r, folder, name, &after) && after.st_ino == before.st_ino)
+        r->counts->deleted += unlinkat(folder, name, 0) == 0;
+}
+
+static enum gz_err clean_folder(struct cleanup_round *r, const char *path, enum batch_name wanted)
 {
     DEFER(folder_list_fini) struct folder_list names = {0};
-    DEFER(file_close) int folder = open(kind->path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    DEFER(file_close) int folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (folder < 0) return GZ_OK;
-    TRY(folder_list_read(kind->path, kind->is_wanted, &names));
-    for (int i = 0; i < names.n && !*r->is_stopping; i++)
-        delete_file_if_stored(r, kind, folder, names.entries[i]->d_name);
+    TRY(folder_list_read(path, may_hold_customer_data, &names));
+    for (int i = 0; i < names.n; i++) {
+        const char *name = names.entries[i]->d_name;
+        if (batch_name_of(name) == wanted) delete_file_if_stored(r, folder, name);
+        if (*r->search.is_stopping) return GZ_BUSY;
+    }
     return GZ_OK;
 }
 
@@ -198,25 +130,23 @@ static enum gz_err read_or_start_counting(const char *folder, int64_t now_s, uin
 }
 
 enum gz_err batch_cleanup_run(const struct bank *bank, struct db *db, const struct batch_cleanup *c,
-                              uint64_t *deleted_n)
+                              struct batch_cleanup_counts *out)
 {
-    const int64_t              now_s = clock_now().s;
-    const struct cleanup_round r = {bank, db, c->is_stopping, now_s - c->keep_days * DAY_S,
-                                    deleted_n};
-    char                       originals[PATH_MAX];
-    uint64_t                   since_s;
-    struct stat                st;
+    const int64_t                                  now_s = clock_now().s;
+    DEFER(cleanup_round_fini) struct cleanup_round r = {
+        {bank, db, c->is_stopping, c->backed_up_ms}, now_s - c->keep_days * DAY_S, .counts = out};
+    char        originals[PATH_MAX];
+    uint64_t    since_s;
+    struct stat st;
     TRY(read_or_start_counting(bank->folder, now_s, &since_s));
     if ((int64_t)since_s >= r.old_before_s) return GZ_OK;
-    TRY(clean_folder(&r,
-                     &(struct plain_folder){c->done, is_named_as_batch, check_batch_is_stored}));
-    TRY(clean_folder(
-        &r, &(struct plain_folder){c->inbox, is_named_as_original, check_original_is_stored}));
+    TRY(clean_folder(&r, c->done, BATCH_NAME_ROWS));
+    TRY(clean_folder(&r, c->inbox, BATCH_NAME_ORIGINAL));
     TRY(path_join(c->inbox, "files", originals, sizeof originals));
     /* A link in place of that folder may lead to the sender's own archive. */
-    if (lstat(originals, &st) != 0 || !S_ISDIR(st.st_mode)) return GZ_OK;
-    return clean_folder(
-        &r, &(struct plain_folder){originals, is_named_as_original, check_original_is_stored});
+    if (lstat(originals, &st) == 0 && S_ISDIR(st.st_mode))
+        TRY(clean_folder(&r, originals, BATCH_NAME_ORIGINAL));
+    return write_list(&r, c->done);
 }
 
 enum gz_err batch_cleanup_list_remaining(const char *inbox, const char                    *done,

@@ -1,7 +1,7 @@
 #include "app/evidence/batch_reading.h"
 
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
-#include "host/json_type_conversions.h"
 
 /* Adds a row's amounts to the totals. Each amount is a JSON string, so its quotes are removed
  * before it is decoded. */
@@ -55,4 +55,17 @@ enum gz_err batch_reading_json(const struct batch_reading *r, const struct batch
                      text->sheet.name[0] == 0 ? NULL : text->sheet.name, "header_line", line,
                      "passed_over", names, "sums", sums);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+enum gz_err batch_reading_add_skipped(const struct skipped_data *skipped, json_t *summary)
+{
+    json_t *parts = json_array();
+    char    sentence[SKIPPED_TEXT_SIZE];
+    TRY(json_put(summary, "skipped", parts));
+    for (size_t i = 0; i < skipped->n; i++) {
+        const struct skipped_part *p = &skipped->all[i];
+        TRY(json_append(parts, JSON_OBJECT_OF(PUT("lines", p->lines), PUT("refused", p->rows),
+                                              PUT("says", skipped_data_describe(p, sentence)))));
+    }
+    return GZ_OK;
 }

@@ -5,8 +5,7 @@
 #include <jansson.h>
 
 #include "base/money.h"
-#include "intake/batch_text.h"
-#include "intake/intake_item.h"
+#include "intake/skipped_data.h"
 
 /* The running totals of a file. Initialise with {0}. */
 struct batch_reading {
@@ -21,3 +20,6 @@ enum gz_err batch_reading_add(struct batch_reading *r, const struct intake_item 
  * ("sums"). Values that do not apply are null. */
 enum gz_err batch_reading_json(const struct batch_reading *r, const struct batch_text *text,
                                json_t **out);
+/* Adds "skipped" to that summary: the data outside the table, as BatchReading in
+ * data/api/pages/bank/intake.json describes it. */
+enum gz_err batch_reading_add_skipped(const struct skipped_data *skipped, json_t *summary);

@@ -24,20 +24,24 @@ static enum gz_err check_and_strip_control_totals(struct batch_text     *text,
     return control_total_check(&text->mapping, (struct bytes){0}, &text->rows, differs);
 }
 
-static enum gz_err build_batch_preview_json(struct batch_file *file, const struct batch_text *text,
-                                            json_t **out)
+static enum gz_err build_batch_preview_json(struct batch_file           *file,
+                                            const struct skipped_search *search, json_t **out)
 {
-    DEFER(json_unref) json_t *read_as = NULL;
-    struct batch_reading      reading = {0};
-    struct intake_item        item;
-    uint64_t                  refused = 0;
-    enum gz_err               e;
+    DEFER(skipped_data_fini) struct skipped_data skipped = {0};
+    DEFER(json_unref) json_t                    *read_as = NULL;
+    struct batch_reading                         reading = {0};
+    struct intake_item                           item;
+    uint64_t                                     refused = 0;
+    enum gz_err                                  e;
     while ((e = batch_file_next(file, &item)) == GZ_OK) {
         refused += item.defects_n > 0;
         if (item.defects_n == 0) TRY(batch_reading_add(&reading, &item));
     }
     if (e != GZ_MISSING) return e;
-    TRY(batch_reading_json(&reading, text, &read_as));
+    TRY(skipped_data_find(search, &skipped));
+    refused += skipped_data_count_rows(&skipped);
+    TRY(batch_reading_json(&reading, search->text, &read_as));
+    TRY(batch_reading_add_skipped(&skipped, read_as));
     *out = json_pack("{s:I, s:s, s:O}", "refused", (json_int_t)refused, "reason", "", "read_as",
                      read_as);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
@@ -63,5 +67,6 @@ enum gz_err look_at_batch(const struct mapping *m, const char *path, const char 
     e = batch_file_open(&text.mapping, text.rows, folder, clock_now(), &file, &why);
     if (e == GZ_MALFORMED || e == GZ_LIMIT) return unreadable_file_preview(why.hint, out);
     TRY(e);
-    return build_batch_preview_json(file, &text, out);
+    const struct skipped_search search = {&text, buf_bytes(&content), folder, .now = clock_now()};
+    return build_batch_preview_json(file, &search, out);
 }

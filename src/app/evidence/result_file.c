@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "host/file.h"
+#include "host/json_type_conversions.h"
 
 static const char head[] = "\xef\xbb\xbf行号,列名,字段,代码,说明,事件编号\r\n";
 
@@ -57,7 +58,8 @@ static enum gz_err add_counts(struct result_file *r, const struct batch *b,
     if (out->n == 0) TRY(buf_add_str(out, head));
     if (r->defects_n > RESULT_DEFECTS_MAX)
         TRY(add_count(out, "not_listed", "另有未列出的错误", r->defects_n - RESULT_DEFECTS_MAX));
-    TRY(buf_addf(out, "合计,,,outcome,%s\r\n", outcomes[outcome]));
+    TRY(buf_addf(out, "合计,,,outcome,%s\r\n",
+                 r->has_skipped ? "已读，但部分数据未读取" : outcomes[outcome]));
     TRY(add_count(out, "rows", "行数", b->rows));
     TRY(add_count(out, "accepted", "接收", b->accepted));
     TRY(add_count(out, "repeated", "已有", b->repeated));
@@ -109,9 +111,21 @@ static enum gz_err add_units(struct result_file *r, const json_t *reading)
     return GZ_OK;
 }
 
+static enum gz_err add_skipped(struct result_file *r, const json_t *reading)
+{
+    JSON_EACH(part, json_object_get(reading, "skipped")) {
+        r->has_skipped = true;
+        if (r->text.n == 0) TRY(buf_add_str(&r->text, head));
+        TRY(buf_add_str(&r->text, ",,,skipped,"));
+        TRY(result_file_add_cell(&r->text, json_member_bytes(part, "says"), ",\r\n"));
+    }
+    return GZ_OK;
+}
+
 static void take_reading(void *ctx, json_t *reading)
 {
     struct result_file *r = ctx;
+    fail(r, add_skipped(r, reading));
     fail(r, add_units(r, reading));
     if (r->next != NULL && r->next->read_as != NULL) r->next->read_as(r->next->ctx, reading);
 }
@@ -135,6 +149,7 @@ static void take_file(void *ctx, const struct batch *b, enum submit_outcome outc
     r->finished = true;
     r->text.n = 0;
     r->defects_n = 0;
+    r->has_skipped = false;
     if (r->next != NULL) r->next->file(r->next->ctx, b, outcome);
 }
 

@@ -15,8 +15,9 @@ struct result_file {
     const struct submit_listener *next;   /* is told everything too, NULL: nobody */
     struct buf                    text;   /* of the file that is being read */
     uint64_t                      defects_n;
-    enum gz_err                   error;    /* the first: a result could not be written */
-    bool                          finished; /* at least one was written */
+    bool                          has_skipped; /* that file holds data outside its table */
+    enum gz_err                   error;       /* the first: a result could not be written */
+    bool                          finished;    /* at least one was written */
 };
 /* Tells r what submit_batch says. */
 struct submit_listener result_file_listener(struct result_file *r);

@@ -280,14 +280,29 @@ static void tell_end(const struct job *j, enum submit_outcome outcome)
     if (j->listener != NULL) j->listener->file(j->listener->ctx, &j->counts, outcome);
 }
 
-/* rows: content without what is no row. */
-static enum gz_err take_rows(struct job *j, struct batch_file *file, struct bytes content,
-                             struct bytes rows)
+/* The report has only rows of the table, since it shows their cells under the table's header. */
+static enum gz_err refuse_skipped_row(void *ctx, const struct intake_defect *d)
 {
-    bool was_read = false;
+    struct job *j = ctx;
+    j->counts.rows++;
+    j->counts.refused++;
+    if (j->listener != NULL) j->listener->defect(j->listener->ctx, d);
+    return GZ_OK;
+}
+
+static enum gz_err take_rows(struct job *j, struct batch_file *file, struct bytes content,
+                             const char *folder)
+{
+    DEFER(skipped_data_fini) struct skipped_data skipped = {0};
+    const struct skipped_search search = {&j->text,           content, folder, clock_now(),
+                                          refuse_skipped_row, j};
+    const struct bytes          rows = j->text.rows;
+    bool                        was_read = false;
     TRY(begin_batch(j, content, rows, &was_read));
     TRY(take_groups(j, file));
+    TRY(skipped_data_find(&search, &skipped));
     TRY(batch_reading_json(&j->reading, &j->text, &j->report.reading));
+    TRY(batch_reading_add_skipped(&skipped, j->report.reading));
     TRY(finish_batch(j, rows, was_read));
     if (j->listener != NULL && j->listener->read_as != NULL)
         j->listener->read_as(j->listener->ctx, j->report.reading);
@@ -344,7 +359,7 @@ static enum gz_err take_content(struct job *j, const char *folder, struct bytes 
     e = batch_file_open(j->mapping, text->rows, folder, clock_now(), &file, &why);
     if (e == GZ_MALFORMED || e == GZ_LIMIT) return refuse_text(j, &why);
     TRY(e);
-    return take_rows(j, file, content, text->rows);
+    return take_rows(j, file, content, folder);
 }
 
 /* *before: as it is now. NULL: it can be read; else what to tell who brought it. A pipe or a folder
@@ -370,8 +385,8 @@ static bool was_changed(const char *path, const struct stat *before)
 /* By the mapping that the job has. */
 static enum gz_err take_path(struct job *j, const char *folder, const char *path)
 {
-    DEFER(file_turns_give_large)
-    struct file_turns         *large = file_turns_take_large(j->door->turns, path);
+    DEFER(file_turns_give_large) struct file_turns *large =
+        file_turns_take_large(j->door->turns, path);
     DEFER(buf_fini) struct buf content = {0}, control = {0};
     const enum gz_err          e = file_read(path, BATCH_FILE_MAX, &content);
     if (e == GZ_LIMIT)

@@ -20,6 +20,7 @@ app_sources += files(
   'business_metrics.c',
   'file_backed_json.c',
   'pair_report.c',
+  'checked_backup.c',
   'commitments_to_regulator.c',
   'work_timeliness.c',
   'public_statistics.c',

@@ -7,7 +7,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "intake/batch_head.h"
-#include "intake/batch_text.h"
+#include "intake/skipped_data.h"
 #include "intake/field_value.h"
 
 enum { TEMPLATE_COLUMNS = 7, REMARKS_LISTED = 100 };
@@ -349,6 +349,17 @@ static enum gz_err append_import_summary(const struct staff_import *x, struct bu
     return append_row_messages(&x->notes, out);
 }
 
+static enum gz_err append_skipped_data(const struct batch_text *text, struct bytes content,
+                                       struct buf *out)
+{
+    DEFER(skipped_data_fini) struct skipped_data skipped = {0};
+    char                                         sentence[SKIPPED_TEXT_SIZE];
+    TRY(skipped_data_find(&(struct skipped_search){text, .content = content}, &skipped));
+    for (size_t i = 0; i < skipped.n; i++)
+        TRY(buf_add_all(out, "\n", skipped_data_describe(&skipped.all[i], sentence)));
+    return GZ_OK;
+}
+
 enum gz_err staff_list_import_file(struct staff_change_context     *o,
                                    const struct staff_organisation *organisation,
                                    struct bytes content, struct buf *summary, struct buf *why)
@@ -369,5 +380,6 @@ enum gz_err staff_list_import_file(struct staff_change_context     *o,
     if (e == GZ_MALFORMED) return report_invalid_header_row(&text, why);
     TRY(e);
     TRY(import_staff_rows(&x, reader, why));
-    return append_import_summary(&x, summary);
+    TRY(append_import_summary(&x, summary));
+    return append_skipped_data(&text, content, summary);
 }

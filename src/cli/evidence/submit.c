@@ -12,6 +12,7 @@
 
 #include "cli/bank_client.h"
 #include "host/file.h"
+#include "host/json_type_conversions.h"
 
 enum {
     WAIT_STEP_US = 200 * 1000,
@@ -106,6 +107,12 @@ static void say_reading(const json_t *reading, FILE *to)
     fputc('\n', to);
 }
 
+static void say_skipped(const json_t *reading, FILE *to)
+{
+    JSON_EACH(part, json_object_get(reading, "skipped"))
+        fprintf(to, "  %s\n", member_text(part, "says"));
+}
+
 /* Otherwise than it stands there: below a title, without some columns, or in another unit. */
 static bool is_interpreted(const json_t *reading)
 {
@@ -132,6 +139,7 @@ static void say_files(const json_t *answer)
         fflush(stdout); /* the defects go to the other stream */
         if (is_interpreted(json_object_get(file, "read_as")))
             say_reading(json_object_get(file, "read_as"), stderr);
+        say_skipped(json_object_get(file, "read_as"), stderr);
         say_defects(file, "defects");
         if (json_array_size(json_object_get(file, "notices")) > 0)
             fputs("  已登记，但请核对：\n", stderr);
@@ -261,6 +269,7 @@ static int look_at_file(const struct options *o, const char *path)
     }
     printf("尚未登记。因错误将被退回的行：%lld\n", member_number(seen, "refused"));
     say_reading(json_object_get(seen, "read_as"), stdout);
+    say_skipped(json_object_get(seen, "read_as"), stdout);
     return member_number(seen, "refused") > 0 ? STATUS_REFUSED : STATUS_OK;
 }
 
@@ -279,8 +288,7 @@ static int run(const struct options *o)
         fprintf(stderr, "guzheng submit: 无法建立目录 %s (cannot make the folder)\n", o->results);
         return STATUS_USAGE;
     }
-    DEFER(json_unref)
-    json_t *request =
+    DEFER(json_unref) json_t *request =
         json_pack("{s:s, s:s*}", "path", path, "results", o->results != NULL ? results : NULL);
     if (request == NULL) {
         fputs("guzheng submit: 路径中有名称不是 UTF-8（很可能是 Windows 的 GBK）："

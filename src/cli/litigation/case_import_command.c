@@ -127,6 +127,11 @@ static void print_reading(const json_t *reading)
     if (hidden > 0) printf("隐藏的 %lld 行也会导入\n", hidden);
     JSON_EACH(line, json_object_get(reading, "passed_lines"))
         printf("第 %lld 行：不是案件，已跳过\n", json_integer_value(line));
+    JSON_EACH(sheet, json_object_get(reading, "passed_in_sheets"))
+        JSON_EACH(line, json_object_get(sheet, "lines"))
+            printf("工作表“%s”第 %lld 行：不是数据，已跳过\n", member_text(sheet, "sheet"),
+                   json_integer_value(line));
+    JSON_EACH(sentence, json_object_get(reading, "skipped")) puts(json_string_value(sentence));
     JSON_EACH(name, json_object_get(read_as, "passed_over"))
         printf("未读取的列：%s\n", field_has_hidden(json_string_bytes(name))
                                        ? "（列名含换行等字符）"

@@ -8,6 +8,8 @@
 #include "app/litigation/import/sheet_rows.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
+#include "intake/skipped_data.h"
+#include "intake/table_row.h"
 
 /* Titles and headings, which the limits on rows do not count. */
 enum { HEAD_ROWS = BATCH_HEAD_ROWS + 3 };
@@ -17,6 +19,66 @@ static const struct mapping any_table = {.format = ROWS_CSV,
                                          .corrects_field = -1,
                                          .spreadsheet = true,
                                          .ignores_unknown = true};
+
+/* --- data outside the tables ------------------------------------------------------------------ */
+
+static void name_skipped_part(struct import_file *f, const struct skipped_part *part)
+{
+    char        sentence[SKIPPED_TEXT_SIZE];
+    const char *copy = pool_copy_string(&f->pool, bytes_str(skipped_data_describe(part, sentence)));
+    POOL_APPEND(&f->pool, f->skipped, &copy);
+}
+
+/* A title has few cells, but a row that sorting has put above the headings fills most columns. */
+static bool is_row_above_headings(const struct import_sheet *s, const struct skipped_part *part)
+{
+    enum { TITLE_CELLS_MAX = 2 };
+    const size_t columns = s->layout->columns.n;
+    if (part->place != SKIPPED_ABOVE_HEADER) return false;
+    return part->widest >= columns ||
+           (part->widest > TITLE_CELLS_MAX && 2 * part->widest > columns);
+}
+
+static void note_skipped_data(struct import_sheet *s, const struct skipped_data *skipped)
+{
+    char sentence[SKIPPED_TEXT_SIZE];
+    POOL_EACH(part, *skipped)
+        if (is_row_above_headings(s, part))
+            import_sheet_block(s, NULL, "%s；否则请删去", skipped_data_describe(part, sentence));
+        else name_skipped_part(s->file, part);
+}
+
+static enum gz_err name_hidden_sheets(struct import_file *f, struct bytes workbook)
+{
+    DEFER(skipped_data_fini) struct skipped_data skipped = {0};
+    TRY(skipped_data_find_hidden(&any_table, workbook, &skipped));
+    POOL_EACH(part, skipped) name_skipped_part(f, part);
+    return GZ_OK;
+}
+
+/* A sheet that continues another has no headings, so its first row is taken for them. */
+static bool has_data_for_headings(const struct import_sheet *s)
+{
+    const struct saved_head *head = s->layout->text.head;
+    size_t                   values = 0;
+    POOL_EACH(c, s->layout->columns) {
+        if (sheet_assignment_knows(s->file->reading->source.kinds, bytes_str(c->name)))
+            return false;
+        values += table_cell_is_value(bytes_str(c->name));
+    }
+    return 4 * values >= s->layout->columns.n &&
+           table_row_count_data(head->names, head->header.cells_n) > 0;
+}
+
+static enum gz_err check_top_of_sheet(struct import_sheet *s)
+{
+    DEFER(skipped_data_fini) struct skipped_data skipped = {0};
+    TRY(skipped_data_find_above_header(&s->layout->text, &skipped));
+    note_skipped_data(s, &skipped);
+    if (has_data_for_headings(s))
+        import_sheet_block(s, NULL, "本行是数据，不是列名：请在其上方补上列名行");
+    return GZ_OK;
+}
 
 /* --- opening the sheets ----------------------------------------------------------------------- */
 
@@ -118,9 +180,11 @@ static enum gz_err open_upload(struct import_file *f, const struct import_upload
     const enum gz_err       e = workbook_sheets_open(upload->content, &workbook);
     f->reading->workbooks.all[f->reading->workbooks.n++] = workbook;
     TRY(refuse_workbook(e, why));
+    bool has_hidden = false;
     for (size_t i = 0; i < workbook_sheets_count(workbook); i++)
-        TRY(open_worksheet(f, workbook, i, why));
-    return GZ_OK;
+        if (workbook_sheets_is_hidden(workbook, i)) has_hidden = true;
+        else TRY(open_worksheet(f, workbook, i, why));
+    return has_hidden ? name_hidden_sheets(f, upload->content) : GZ_OK;
 }
 
 /* An amount in yuan is rounded as it is shown. In 万元 that would lose whole yuan. */
@@ -226,6 +290,7 @@ static enum gz_err read_chosen_sheet(struct import_sheet *s, struct buf *why)
     bool is_usable;
     TRY(sheet_layout_map(s));
     TRY(sheet_answer_settle_all(s));
+    TRY(check_top_of_sheet(s));
     TRY(check_assignment(s, &is_usable));
     TRY(check_units_of_whole_sheet(s, is_usable, why));
     POOL_EACH(c, s->layout->columns) {
@@ -294,6 +359,7 @@ static enum gz_err count_rows_of_workbook(struct import_sheet *s, struct bytes c
         DEFER(wiped_buf_fini) struct buf csv = {0};
         const struct worksheet_request   all = {i, .rows_max = IMPORT_ROWS_MAX + HEAD_ROWS};
         struct worksheet_result          result;
+        if (workbook_sheets_is_hidden(workbook, i)) continue;
         TRY(refuse_workbook(workbook_sheets_read(workbook, &all, &csv, &result), why));
         if (result.is_cut) return sheet_rows_refuse_too_many(s, why);
     }
@@ -302,11 +368,12 @@ static enum gz_err count_rows_of_workbook(struct import_sheet *s, struct bytes c
 
 static enum gz_err read_by_mapping(struct import_file *f, struct buf *why)
 {
-    struct file_reading  *r = f->reading;
-    const struct mapping *own = &r->own_mapping.mapping;
-    const struct bytes    content = r->source.files[0].content;
-    struct batch_refusal  refusal = {0};
-    struct import_sheet  *s = NULL;
+    DEFER(skipped_data_fini) struct skipped_data skipped = {0};
+    struct file_reading                         *r = f->reading;
+    const struct mapping                        *own = &r->own_mapping.mapping;
+    const struct bytes                           content = r->source.files[0].content;
+    struct batch_refusal                         refusal = {0};
+    struct import_sheet                         *s = NULL;
     TRY(add_sheet(f, &s, why));
     s->kind = r->source.kinds[0];
     r->own_kind = (struct kind_file){
@@ -321,6 +388,9 @@ static enum gz_err read_by_mapping(struct import_file *f, struct buf *why)
                             &refusal, why));
     name_sheet(s, bytes_str(s->layout->text.sheet.name));
     TRY(sheet_layout_follow_mapping(s));
+    TRY(skipped_data_find(&(struct skipped_search){&s->layout->text, .content = content},
+                          &skipped));
+    note_skipped_data(s, &skipped);
     TRY(sheet_debt_begin(s));
     TRY(sheet_rows_read(s, why));
     record_sheet_choices(s, &f->choices);

@@ -39,6 +39,10 @@ struct import_file {
         struct import_fault *all;
         size_t               n;
     } faults;
+    struct {
+        const char **all;
+        size_t       n;
+    } skipped; /* Sentences that name the data outside those sheets' tables. */
     /* A fault concerns more than its row, so no row may go ahead: a required column is missing, an
      * amount is not confirmed, or a total differs. */
     bool is_blocked;

@@ -342,6 +342,28 @@ static json_t *list_memo_columns(const struct import_file *f)
     return headings;
 }
 
+static enum gz_err add_passed_lines(const struct import_sheet *s, json_t *lines)
+{
+    POOL_EACH(line, s->passed_lines) TRY(json_append(lines, json_integer(*line)));
+    return GZ_OK;
+}
+
+static enum gz_err add_what_else_was_passed(const struct import_file  *f,
+                                            const struct import_sheet *first, json_t *preview)
+{
+    DEFER(json_unref) json_t *skipped = json_array(), *sheets = json_array();
+    POOL_EACH(sentence, f->skipped) TRY(json_append(skipped, json_string(*sentence)));
+    POOL_EACH(s, f->sheets) {
+        if (s == first || s->passed_lines.n == 0) continue;
+        DEFER(json_unref) json_t *lines = json_array();
+        TRY(add_passed_lines(s, lines));
+        TRY(json_append(sheets,
+                        JSON_OBJECT_OF(PUT("sheet", s->name), PUT("lines", json_incref(lines)))));
+    }
+    TRY(json_put(preview, "skipped", json_incref(skipped)));
+    return json_put(preview, "passed_in_sheets", json_incref(sheets));
+}
+
 enum gz_err sheet_survey_add_reading(const struct import_file *f, json_t *preview)
 {
     DEFER(json_unref) json_t  *faults = json_array(), *causes = json_array();
@@ -358,7 +380,8 @@ enum gz_err sheet_survey_add_reading(const struct import_file *f, json_t *previe
     }
     if (first == NULL) first = f->sheets.all;
     if (first == NULL) return GZ_MALFORMED;
-    POOL_EACH(line, first->passed_lines) TRY(json_append(passed, json_integer(*line)));
+    TRY(add_passed_lines(first, passed));
+    TRY(add_what_else_was_passed(f, first, preview));
     TRY(encode_reading(first, &reading));
     const int e = json_object_update_new(
         preview,

@@ -19,6 +19,7 @@ enum gz_err sheet_survey_encode(const struct import_file *f,
 /* Adds to a preview: "faults" (SheetFault, the first SURVEY_FAULTS_MAX), "faults_n", "causes"
  * (SheetCause, one for each column and cause), "unread_sheets" (their names), "hidden_rows",
  * "memo_columns" (their headings), and of the first sheet that was read "read_as" and
- * "passed_lines". Call it after the rows have been checked. */
+ * "passed_lines". "passed_in_sheets" has those lines of the other sheets, and "skipped" names the
+ * data outside the tables. Call it after the rows have been checked. */
 enum gz_err sheet_survey_add_reading(const struct import_file *f, json_t *preview);
 json_t     *sheet_survey_encode_fault(const struct import_fault *fault); /* NULL without memory */

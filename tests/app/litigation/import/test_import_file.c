@@ -625,6 +625,42 @@ static void every_sheet_is_read_or_named(void **)
     expect_no_fault(&r);
 }
 
+static void rows_above_the_headings_hold_the_file_back(void **)
+{
+    READING(r);
+    read_text(&r, "HT-2026-7,李四,一支行,yu,某法院,鲁9901民初1007号\n" HEAD "\n" ROW "\n", "{}");
+    assert_true(r.file.is_blocked);
+    expect_in(r.preview, "列名行上方有 1 行数据未读取（第 1 行）");
+    read_text(&r, "2026年3月诉讼台账\n另有 HT-2026-7 待补\n\n" HEAD "\n" ROW "\n", "{}");
+    expect_no_fault(&r);
+    expect_in(r.preview, "'skipped':['列名行上方有 1 行数据未读取（第 2 行）");
+    read_text(&r, "2026年3月诉讼台账\n填报日期：2026-03-31,,机构,907010\n" HEAD "\n" ROW "\n",
+              "{}");
+    expect_no_fault(&r);
+    expect_in(r.preview, "'skipped':[]");
+}
+
+static void a_first_row_is_not_taken_for_headings(void **)
+{
+    READING(r);
+    read_text(&r, "JJ-1001,2026-01-05,100.00\nJJ-1002,2026-01-06,200.00\n",
+              "{'sheets':[{'name':'','kind':'repayments',"
+              "'columns':[{'heading':'JJ-1001','use':'note_no'},"
+              "{'heading':'2026-01-05','use':'paid_on'}]}]}");
+    expect_in(r.preview, "本行是数据，不是列名");
+}
+
+static void lines_that_later_sheets_pass_over_are_named(void **)
+{
+    static const char *const   sheets[] = {"一\n" HEAD "\n" ROW "\n",
+                                           "二\n" HEAD "\n" ROW "\n制表人：于雅静\n"};
+    DEFER(buf_fini) struct buf xlsx = {0};
+    READING(r);
+    make_workbook(sheets, 2, &xlsx);
+    read_remembering(&r, buf_bytes(&xlsx), "{}", NULL);
+    expect_in(r.preview, "'passed_in_sheets':[{'sheet':'二','lines':[3]}]");
+}
+
 static void the_template_has_a_sheet_for_each_kind_and_no_row(void **)
 {
     DEFER(buf_fini) struct buf xlsx = {0};
@@ -755,6 +791,9 @@ int main(void)
         cmocka_unit_test(each_unknown_word_is_chosen_once),
         cmocka_unit_test(a_chosen_name_is_one_that_a_cell_could_hold),
         cmocka_unit_test(every_sheet_is_read_or_named),
+        cmocka_unit_test(rows_above_the_headings_hold_the_file_back),
+        cmocka_unit_test(a_first_row_is_not_taken_for_headings),
+        cmocka_unit_test(lines_that_later_sheets_pass_over_are_named),
         cmocka_unit_test(the_template_has_a_sheet_for_each_kind_and_no_row),
         cmocka_unit_test(refused_rows_come_back_and_are_read_alike),
         cmocka_unit_test(amounts_are_read_as_people_mean_them),

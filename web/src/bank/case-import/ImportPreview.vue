@@ -148,9 +148,16 @@ const toggleRemark = (index: number) => {
       <p v-if="preview.reading?.unread_sheets.length" class="soon">
         未导入的工作表：<span translate="no">{{ preview.reading.unread_sheets.join('、') }}</span>
       </p>
+      <p v-for="one in preview.reading?.skipped" :key="one" class="soon" translate="no">
+        {{ one }}。
+      </p>
       <p v-if="sums" class="soft">请与原表（第一张）的合计核对：{{ sums }}。</p>
       <p v-if="preview.reading?.passed_lines?.length" class="note">
         第 {{ preview.reading.passed_lines.join('、') }} 行是合计、表头、说明或示例，已跳过。
+      </p>
+      <p v-for="one in preview.reading?.passed_in_sheets" :key="one.sheet" class="note">
+        工作表“<span translate="no">{{ one.sheet }}</span
+        >”第 {{ one.lines.join('、') }} 行是合计、表头、说明或示例，已跳过。
       </p>
       <p v-if="preview.reading?.hidden_rows" class="soon">
         表中有 {{ preview.reading.hidden_rows }} 行被隐藏或筛选掉，它们也会导入。

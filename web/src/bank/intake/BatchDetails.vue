@@ -47,7 +47,13 @@ const seconds = computed(() => {
   if (!given_at || !ended_at || isBatchInProgress(data.value!)) return ''
   return ((Date.parse(ended_at) - Date.parse(given_at)) / 1000).toFixed(1)
 })
-const refused = computed(() => (data.value ? unrecordedRowCount(data.value) : 0))
+/** The rows outside the file's table are named in the summary of how it was read. */
+const refusedInTable = computed(() =>
+  (data.value?.read_as?.skipped ?? []).reduce(
+    (n, part) => n - part.refused,
+    data.value ? unrecordedRowCount(data.value) : 0,
+  ),
+)
 const hasStoredRejectedRows = computed(() => (data.value?.kept ?? 0) > 0)
 
 const why = ref('')
@@ -139,7 +145,7 @@ const uploadCorrectedRows = async () => {
         未接收的行含有客户信息，请由经办人或复核人在本页查看。
       </p>
       <RejectedRows v-else-if="hasStoredRejectedRows" :key="data.id" :batch="data" />
-      <section v-else-if="refused > 0" class="panel">
+      <section v-else-if="refusedInTable > 0" class="panel">
         <EmptyState
           kind="empty"
           title="未接收的行已删除"

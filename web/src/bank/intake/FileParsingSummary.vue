@@ -10,7 +10,7 @@ const units = computed(() => [...new Set(props.reading.sums.map((s) => s.unit ??
 
 <template>
   <section
-    v-if="reading.header_line || reading.sums.length > 0"
+    v-if="reading.header_line || reading.sums.length > 0 || reading.skipped?.length"
     class="panel"
     aria-label="文件读取结果"
   >
@@ -36,6 +36,9 @@ const units = computed(() => [...new Set(props.reading.sums.map((s) => s.unit ??
         <dd class="num">{{ formatYuan(s.sum) }}</dd>
       </div>
     </dl>
+    <p v-for="part in reading.skipped" :key="part.says" class="skipped" translate="no">
+      {{ part.says }}。
+    </p>
   </section>
 </template>
 
@@ -55,6 +58,10 @@ dt {
 }
 dd {
   overflow-wrap: anywhere;
+}
+.skipped {
+  margin-top: 8px;
+  color: var(--bad);
 }
 .other {
   font-weight: 600;

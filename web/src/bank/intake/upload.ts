@@ -78,13 +78,14 @@ const uploadFileWithRetry = async (file: File, query: Record<string, string>): P
 }
 
 /**
- * Whether the user must confirm how the file was parsed. That is so if leading rows or some columns
- * were skipped, or if the amounts have a stated unit.
+ * Whether the user must confirm how the file was parsed. That is so if leading rows, sheets or
+ * columns were skipped, or if the amounts have a stated unit.
  */
 const needsParsingConfirmation = ({ read_as }: BatchPreview): boolean =>
   !!read_as &&
   ((read_as.header_line ?? 1) > 1 ||
     read_as.passed_over.length > 0 ||
+    !!read_as.skipped?.length ||
     read_as.sums.some((s) => s.unit !== null))
 
 let answer: (isConfirmed: boolean) => void = () => undefined
