@@ -22,6 +22,7 @@ from support.bank.case_commands import run_with_stdin
 from support.callers import PASSWORD, TEMPLATES, NginxGateway, SignedPort
 from support.consortium import ROOT, Checks, free_ports
 from support.court.court_client import CourtPlatform
+from support.hardening import check_hardened
 from support.waiting import is_listening, until
 
 CALLER = "core.bank"
@@ -317,11 +318,12 @@ def check_arm64(check, readme):
     check("python: it installs for arm64 Linux", done.returncode == 0, done)
 
 
-def check_header(check, readme):
+def check_c_library(check, readme):
     for language, standard in ("c", "c11"), ("c++", "c++11"):
         done = readme.run(f"echo '#include <guzheng_client.h>' | cc -x {language} -std={standard} "
                           "-pedantic-errors -Wall -Werror -fsyntax-only -I prefix/include -")
         check(f"c: its header compiles as {standard}", done.returncode == 0, done)
+    check_hardened(check, readme.folder / "prefix/lib/libguzheng-client.so")
 
 
 def sign_callback(key, url, body, created):
@@ -368,7 +370,7 @@ def main():
                              check_callbacks):
                     step(check, world, readme)
                 if language == "c":
-                    check_header(check, readme)
+                    check_c_library(check, readme)
                 if language == "python":
                     if os.uname().machine == "x86_64":
                         check_without_openssl(check, world, readme)
