@@ -15,7 +15,7 @@ from PIL import Image
 from support.alone import OFFICER, PASSWORD, Alone
 from support.bank.case_commands import run_with_stdin
 from support.bank.scanning_bank import ScanningBank
-from support.bank.sheet_import import ask
+from support.bank.sheet_import import ROUTE, ask, finished_draft
 from support.consortium import Checks
 from support.signed_pdf import pdf_of, stream
 from support.waiting import until
@@ -124,6 +124,32 @@ def check_clash(bank):
     check("the chosen one is the page", shown == ["甲之1", "甲之2", "甲之3"], shown)
 
 
+def check_later_files(bank):
+    def send(draft, files=None, **more):
+        parts = {f"scan/{n}": file for n, file in enumerate((files or {}).items(), 1)}
+        body = {"act": "upload", "draft": draft["draft"], **more,
+                "names": {part: name for part, (name, _) in parts.items()}}
+        return bank.officer.call("POST", ROUTE, body,
+                                 {part: ("file", content) for part, (_, content) in parts.items()})
+
+    def change(*arguments, **more):
+        assert send(*arguments, **more)[0] == 200
+        draft = finished_draft(bank.officer)
+        return draft, sorted(row["name"] for row in draft["preview"]["doubtful_scans"])
+
+    first = bank.upload([], {"甲.zip": as_zip({"1.pdf": scan("一"), "2.pdf": scan("二")})}).draft
+    second, scans = change(first, {"3.pdf": scan("三")})
+    check("a later file joins the unpacked ZIP, which is listed as one file",
+          second["files"] == ["甲.zip", "3.pdf"]
+          and scans == ["3.pdf", "甲.zip/1.pdf", "甲.zip/2.pdf"], (second["files"], scans))
+    check("an outdated window changes nothing", send(first, removed="3.pdf")[0] == 409
+          and finished_draft(bank.officer)["files"] == second["files"])
+    third, scans = change(second, {"甲.zip": as_zip({"4.pdf": scan("四")})})
+    check("a ZIP replaces all files of its namesake", scans == ["3.pdf", "甲.zip/4.pdf"], scans)
+    _, scans = change(third, removed="甲.zip")
+    check("and takes them along when it is removed", scans == ["3.pdf"], scans)
+
+
 def import_credit_files(bank):
     names = ("借款合同", f"{BORROWER}身份证", "借据", "催收通知书第1页", "催收通知书第2页",
              "催收通知书回执", "律师意见")
@@ -225,6 +251,7 @@ def main():
         bank = ScanningBank(alone)
         check_formats(bank)
         check_clash(bank)
+        check_later_files(bank)
         check_failed_draft(bank, alone)
         check_credit_files(bank, alone)
         check_heavy_paper(bank)

@@ -66,6 +66,7 @@ static enum gz_err run_import_act(const struct import_act *act, struct case_impo
         text_or_empty(body, "text"), text_or_empty(body, "remark"),
         (size_t)number_or_zero(command_request_string_field(body, "skip"))};
     r.query = &query;
+    r.removed = text_or_empty(body, "removed");
     r.id = number_or_zero(command_request_string_field(body, "id"));
     r.draft = number_or_zero(command_request_string_field(body, "draft"));
     r.reason = command_request_string_field(body, "reason");
@@ -84,7 +85,8 @@ static enum gz_err begin_page_request(const struct import_site *site, struct pag
     return GZ_OK;
 }
 
-/* The body's "names" gives each file's name by its part, such as "scan/1". */
+/* The body's "names" gives each file's path by its part, such as "scan/1". Only a scan's folders
+ * say something about it. */
 static enum gz_err bundle_uploaded_files(struct page_call *call, struct import_bundle *out)
 {
     static const char *const fields[] = {[BUNDLED_SHEET] = "sheet", [BUNDLED_SCAN] = "scan"};
@@ -94,7 +96,9 @@ static enum gz_err bundle_uploaded_files(struct page_call *call, struct import_b
         for (size_t n = 1; page_call_get_uploaded_file(call, fields[role], n, &file.content); n++) {
             char part[MULTIPART_NAME_MAX + 1];
             (void)snprintf(part, sizeof part, "%s/%zu", fields[role], n);
-            file.name = text_or_empty(names, part);
+            file.upload = text_or_empty(names, part);
+            const char *slash = role == BUNDLED_SHEET ? strrchr(file.upload, '/') : NULL;
+            file.name = slash == NULL ? file.upload : slash + 1;
             TRY(import_bundle_add(out, file, &call->why));
         }
     }
@@ -200,7 +204,8 @@ static enum gz_err bundle_encoded_file(struct bytes text, enum bundled_role role
     if (text.n == 0) return GZ_OK;
     TRY(buf_reserve(&file, base64_decoded_max(text.n)));
     TRY(base64_decode(BASE64_STD_PADDED, text, file.p, file.cap, &file.n));
-    return import_bundle_add(out, (struct bundled_file){role, "", "", buf_bytes(&file)}, why);
+    return import_bundle_add(out, (struct bundled_file){role, "", .content = buf_bytes(&file)},
+                             why);
 }
 
 static enum gz_err run_import_command(const struct import_site *site, const struct http_request *r,

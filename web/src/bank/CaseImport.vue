@@ -124,7 +124,8 @@ const submitOrDecide = async (action: PageAction, values: Values) => {
       v-if="mayImport && !isFixed"
       v-show="step === 'file'"
       :files="files"
-      @change="work.upload"
+      @add="work.addFiles"
+      @remove="work.removeFile"
     />
     <p v-if="submitted && draft.state === 'none'" role="status">
       第 {{ submitted }} 批已提交，请另一名复核人在本页批准。

@@ -11,8 +11,9 @@
 #include "host/json_ref.h"
 
 static_assert((int)CASE_IMPORT_NAME_MAX == (int)LOAN_BRANCH_MAX);
-#define DECIDED  "该批台账已批准、退回或失效：请查看导入记录"
-#define OUTDATED "预览已过期，或已在另一窗口更改：请刷新页面后重新预览"
+#define DECIDED   "该批台账已批准、退回或失效：请查看导入记录"
+#define SUBMITTED "已提交的批次不能更改：请退回后重新上传"
+#define OUTDATED  "预览已过期，或已在另一窗口更改：请刷新页面后重新预览"
 
 /* --- the list --------------------------------------------------------------------------------- */
 
@@ -101,6 +102,7 @@ static json_t *encode_draft(const struct import_draft *d)
         PUT("state", is_working ? "working" : state),
         PUT("draft", json_sprintf("%lld", (long long)d->number)),
         PUT_IF(d->order.reviewed.id != 0, "reviewed", d->order.reviewed.id),
+        PUT_IF(d->order.reviewed.id == 0, "files", import_desk_list_uploads(d)),
         PUT_IF(is_working, "says", doings[stage]),
         PUT_IF(is_working, "done", (size_t)d->progress.done),
         PUT_IF(is_working, "total", (size_t)d->progress.total),
@@ -133,12 +135,27 @@ static enum gz_err hold_seen_preview(const struct case_import_request *r, struct
     return has_preview ? GZ_OK : refuse(r->why, GZ_CONFLICT, "预览尚未完成：请先预览");
 }
 
+static enum gz_err add_files_of_seen_draft(const struct case_import_request *r)
+{
+    DEFER(import_desk_release) struct import_draft *d = NULL;
+    DEFER(import_bundle_fini) struct import_bundle  all = {0};
+    if (r->id != 0) return refuse(r->why, GZ_CONFLICT, SUBMITTED);
+    TRY(hold_seen_draft(r, &d));
+    TRY(import_desk_copy_files(d, r->removed, r->bundle, &all, r->why));
+    POOL_EACH(file, r->bundle->files) TRY(import_bundle_add(&all, *file, r->why));
+    import_bundle_fini(r->bundle);
+    *r->bundle = all;
+    all = (struct import_bundle){0};
+    return GZ_OK;
+}
+
 enum gz_err case_import_upload(const struct case_import_request *r, json_t **answer)
 {
     DEFER(json_unref) json_t *no_choices = json_object();
     const struct draft_order  order = {r->who->id, *r->who,
                                        .choices = r->choices != NULL ? r->choices : no_choices};
     if (no_choices == NULL) return GZ_MEMORY;
+    if (r->draft != 0) TRY(add_files_of_seen_draft(r));
     if (r->bundle->files.n == 0)
         return refuse(r->why, GZ_MALFORMED, "未上传文件：请选择表格或扫描件");
     TRY(import_desk_add(r->desk, &order, r->bundle, r->why));
@@ -150,7 +167,7 @@ static enum gz_err revise_draft(const struct case_import_request *r, struct draf
 {
     DEFER(import_desk_release) struct import_draft *d = NULL;
     DEFER(sheet_choices_fini) struct sheet_choices  checked = {0};
-    if (r->id != 0) return refuse(r->why, GZ_CONFLICT, "已提交的批次不能更改：请退回后重新上传");
+    if (r->id != 0) return refuse(r->why, GZ_CONFLICT, SUBMITTED);
     TRY(hold_seen_draft(r, &d));
     order.account_id = r->who->id;
     order.scope_of = *r->who;

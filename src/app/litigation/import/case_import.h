@@ -21,11 +21,13 @@ struct case_import_request {
     int64_t                          draft;  /* the number of the draft that `who` has seen, or 0 */
     struct bytes                     reason; /* for returning it */
     bool                             skips_wrong_rows; /* in a command's file */
+    const char                      *removed; /* the path of a draft's file to take away, or "" */
     const struct routine_query      *query;
     struct buf                      *why;
 };
 
-/* These answer at once with the account's draft (import_desk.h), on which a job then works. */
+/* These answer at once with the account's draft (import_desk.h), on which a job then works. An
+ * upload that names a draft adds to its files, and any other replaces them. */
 enum gz_err case_import_upload(const struct case_import_request *r, json_t **answer);
 enum gz_err case_import_choose(const struct case_import_request *r, json_t **answer);
 enum gz_err case_import_try(const struct case_import_request *r, json_t **answer);

@@ -62,11 +62,20 @@ enum gz_err import_bundle_add(struct import_bundle *b, struct bundled_file file,
 {
     TRY(check_room_for_file(b, file.role, file.content.n, why));
     file.name = copy_file_name(&b->pool, bytes_str(file.name));
+    file.upload =
+        file.upload == NULL ? file.name : copy_file_name(&b->pool, bytes_str(file.upload));
     file.fault = pool_copy_string(&b->pool, bytes_str(file.fault == NULL ? "" : file.fault));
     file.content.p = (const uint8_t *)pool_copy_string(&b->pool, file.content);
     POOL_APPEND(&b->pool, b->files, &file);
     b->size += file.content.n;
     return pool_check_for_failed_allocation(&b->pool);
+}
+
+bool import_bundle_has_upload(const struct import_bundle *b, const char *upload)
+{
+    POOL_EACH(file, b->files)
+        if (strcmp(file->upload, upload) == 0) return true;
+    return false;
 }
 
 /* --- ZIP files -------------------------------------------------------------------------------- */
@@ -150,7 +159,7 @@ static enum gz_err add_zip_member(zip_t *zip, const char *zip_name, zip_uint64_t
         return add_faulty_scan(out, name, BAD_ZIP, why);
     }
     return import_bundle_add(
-        out, (struct bundled_file){BUNDLED_SCAN, name, "", {content.p, stat.size}}, why);
+        out, (struct bundled_file){BUNDLED_SCAN, name, .content = {content.p, stat.size}}, why);
 }
 
 /* Word and OFD files are ZIP files too, but their pictures are no scans. A program may upload a ZIP
@@ -176,9 +185,12 @@ static enum gz_err add_zip_members(const struct bundled_file *file, struct impor
     const zip_int64_t n = zip_get_num_entries(zip, 0);
     if (n > (zip_int64_t)ENTRIES_PER_SCAN * IMPORT_SCANS_MAX)
         return refuse(why, GZ_LIMIT, TOO_MANY);
+    const size_t first = out->files.n;
     for (zip_int64_t i = 0; i < n; i++)
         TRY(add_zip_member(zip, file->name, (zip_uint64_t)i, out, why));
-    return GZ_OK;
+    const char *upload = pool_copy_string(&out->pool, bytes_str(file->upload));
+    for (size_t i = first; i < out->files.n; i++) out->files.all[i].upload = upload;
+    return pool_check_for_failed_allocation(&out->pool);
 }
 
 /* --- scans ------------------------------------------------------------------------------------ */

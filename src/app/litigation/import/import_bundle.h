@@ -16,6 +16,8 @@ struct bundled_file {
     const char       *name;
     const char       *fault; /* why a scan cannot be used, or "". It then has no content */
     struct bytes      content;
+    /* The path of the file that the person chose, which may be a ZIP. NULL stands for `name`. */
+    const char       *upload;
 };
 /* {0} is an empty bundle. */
 struct import_bundle {
@@ -36,6 +38,8 @@ void        import_bundle_fini(struct import_bundle *b);
 /* Adds a copy of the file. GZ_LIMIT, with *why: the bundle would pass a limit. */
 enum gz_err import_bundle_add(struct import_bundle *b, struct bundled_file file, struct buf *why);
 size_t      import_bundle_count(const struct import_bundle *b, enum bundled_role role);
+/* Whether a file of the bundle has come from the upload with this path. */
+bool        import_bundle_has_upload(const struct import_bundle *b, const char *upload);
 /* Copies the bundle to *out, with each ZIP of scans replaced by its files, and each scan checked.
  * GZ_LIMIT or GZ_BUSY come with *why, unless the work was cancelled. */
 enum gz_err import_bundle_unpack(const struct import_bundle *b, struct import_progress *progress,

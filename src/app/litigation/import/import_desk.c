@@ -14,7 +14,8 @@ enum {
 };
 #define BUSY "其他人的导入正在处理：请过一两分钟再试"
 
-/* The drafts of one upload share its files. Only the job changes them, once, by unpacking. */
+/* The drafts of one upload share its files. Only the job changes them, once, by unpacking. It
+ * takes the desk's lock for that. */
 struct draft_files {
     struct import_bundle bundle;
     bool                 is_unpacked;
@@ -172,6 +173,32 @@ enum gz_err import_desk_revise(struct import_draft *earlier, const struct draft_
     return queue_draft(earlier->desk, order, earlier->files, why);
 }
 
+json_t *import_desk_list_uploads(const struct import_draft *draft)
+{
+    json_t     *paths = json_array();
+    const char *last = NULL;
+    TURN_TAKE(draft->desk->lock);
+    POOL_EACH(file, draft->files->bundle.files) {
+        if (last == NULL || strcmp(file->upload, last) != 0)
+            (void)json_array_append_new(paths, json_string(file->upload));
+        last = file->upload;
+    }
+    return paths;
+}
+
+enum gz_err import_desk_copy_files(const struct import_draft *draft, const char *removed,
+                                   const struct import_bundle *added, struct import_bundle *out,
+                                   struct buf *why)
+{
+    TURN_TAKE(draft->desk->lock);
+    POOL_EACH(file, draft->files->bundle.files) {
+        const bool is_removed = removed[0] != 0 && strcmp(file->upload, removed) == 0;
+        if (!is_removed && !import_bundle_has_upload(added, file->upload))
+            TRY(import_bundle_add(out, *file, why));
+    }
+    return GZ_OK;
+}
+
 struct import_draft *import_desk_hold(struct import_desk *desk, int64_t account_id)
 {
     TURN_TAKE(desk->lock);
@@ -233,6 +260,7 @@ static enum gz_err unpack_files_of_draft(struct import_draft *d)
     d->stage = DRAFT_UNPACKING;
     TRY(import_bundle_unpack(&files->bundle, &d->progress, &other, &d->why));
     const struct import_bundle unpacked = other;
+    TURN_TAKE(d->desk->lock);
     other = files->bundle;
     files->bundle = unpacked;
     files->size = unpacked.size;

@@ -53,6 +53,13 @@ enum gz_err import_desk_add(struct import_desk *desk, const struct draft_order *
                             struct import_bundle *bundle, struct buf *why);
 enum gz_err import_desk_revise(struct import_draft *earlier, const struct draft_order *order,
                                struct buf *why);
+/* The files of an upload's draft, at any stage. The first returns a new array of the paths that the
+ * person chose. The second copies the files to *out, but not those of the path `removed`, nor of
+ * the paths that `added` has. */
+json_t     *import_desk_list_uploads(const struct import_draft *draft);
+enum gz_err import_desk_copy_files(const struct import_draft *draft, const char *removed,
+                                   const struct import_bundle *added, struct import_bundle *out,
+                                   struct buf *why);
 /* Returns the account's draft, or NULL. It stays valid until it is released. */
 struct import_draft *import_desk_hold(struct import_desk *desk, int64_t account_id);
 void                 import_desk_release(struct import_draft **draft); /* Use with DEFER. */

@@ -58,8 +58,9 @@ static enum gz_err decode_released_upload(struct bytes plain, struct stored_impo
     DEFER(buf_fini) struct buf why = {0};
     const size_t               middle = sizeof(uint32_t) + read_be32(plain.p);
     const struct bundled_file  mapping = {BUNDLED_MAPPING, "", "",
-                                          bytes_slice(plain, sizeof(uint32_t), middle)},
-                               sheet = {BUNDLED_SHEET, "", "", bytes_slice(plain, middle, plain.n)};
+                                          .content = bytes_slice(plain, sizeof(uint32_t), middle)},
+                               sheet = {BUNDLED_SHEET, "", "",
+                                        .content = bytes_slice(plain, middle, plain.n)};
     if (mapping.content.n > 0) TRY(import_bundle_add(&out->bundle, mapping, &why));
     TRY(import_bundle_add(&out->bundle, sheet, &why));
     return json_assign_or_fail_if_null(&out->choices, json_pack("{s:b}", "confirmed", true));

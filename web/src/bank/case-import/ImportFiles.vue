@@ -1,25 +1,19 @@
 <script setup lang="ts">
 import { onMounted, onUnmounted, ref } from 'vue'
-import { filePath, readDroppedFiles } from '../intake/file-selection'
+import { readDroppedFiles } from '../intake/file-selection'
 import { IMPORTS } from './types'
 
-/** The chosen files. More can be dropped anywhere on the page, and replace those of their name. */
-const props = defineProps<{ files: File[] }>()
-const emit = defineEmits<{ change: [files: File[]] }>()
+/** The uploaded files. More can be dropped anywhere on the page, and replace those of their name. */
+defineProps<{ files: string[] }>()
+const emit = defineEmits<{ add: [files: File[]]; remove: [path: string] }>()
 const FILES_SHOWN = 12
 const input = ref<HTMLInputElement>()
 const isOver = ref(false)
 
 const addFiles = (added: File[]) => {
   const wanted = added.filter(({ name }) => !/^(\.|~\$)/.test(name))
-  const kept = props.files.filter((old) => !wanted.some((file) => filePath(file) === filePath(old)))
-  if (wanted.length) emit('change', [...kept, ...wanted])
+  if (wanted.length) emit('add', wanted)
 }
-const removeFile = (file: File) =>
-  emit(
-    'change',
-    props.files.filter((other) => other !== file),
-  )
 const onChosen = () => {
   addFiles([...(input.value?.files ?? [])])
   input.value!.value = '' // so that a corrected file can be chosen again
@@ -39,8 +33,8 @@ onUnmounted(() => EVENTS.forEach((name) => removeEventListener(name, onDrag)))
   <section class="panel drop" :class="{ over: isOver }" aria-label="上传文件">
     <ul v-if="files.length" class="what files">
       <li v-for="(file, i) in files.slice(0, FILES_SHOWN)" :key="i">
-        <span translate="no">{{ filePath(file) }}</span>
-        <button type="button" class="link" @click="removeFile(file)">移除</button>
+        <span translate="no">{{ file }}</span>
+        <button type="button" class="link" @click="emit('remove', file)">移除</button>
       </li>
       <li v-if="files.length > FILES_SHOWN">等 {{ files.length }} 个文件</li>
     </ul>

@@ -1,6 +1,6 @@
 import { onUnmounted, ref, shallowRef, type Ref, type ShallowRef } from 'vue'
-import { getJson, postForm, postJson } from '../../common/client'
-import { filePath, normalisedFileName } from '../intake/file-selection'
+import { ApiError, getJson, postForm, postJson } from '../../common/client'
+import { filePath } from '../intake/file-selection'
 import { carriedChoices, choicesOf } from './choices'
 import {
   IMPORTS,
@@ -17,19 +17,19 @@ const UPLOAD_MAX = 100 * 1024 * 1024
 const FILES_MAX = 250
 
 /** An old workbook counts as a sheet too, so that the server can say how to convert it. */
-const isSheetFile = (file: File) => /\.(xls[xmb]?|et|ods|csv|tsv|txt)$/i.test(file.name)
+const isSheet = (path: string) => /\.(xls[xmb]?|et|ods|csv|tsv|txt)$/i.test(path)
 
-const formOf = (files: File[], choices?: Choices) => {
+const formOf = (files: File[], more: object) => {
   const form = new FormData()
   const names: Record<string, string> = {}
   const counts = { sheet: 0, scan: 0 }
   for (const file of files) {
-    const field = isSheetFile(file) ? 'sheet' : 'scan'
+    const field = isSheet(file.name) ? 'sheet' : 'scan'
     const part = `${field}/${++counts[field]}`
-    names[part] = field === 'scan' ? filePath(file) : normalisedFileName(file)
+    names[part] = filePath(file)
     form.append(part, file, 'file')
   }
-  form.append('event', JSON.stringify({ act: 'upload', names, choices }))
+  form.append('event', JSON.stringify({ act: 'upload', names, ...more }))
   return form
 }
 
@@ -37,9 +37,12 @@ export interface DraftControls {
   draft: ShallowRef<Draft>
   /** The server's survey with the user's latest choices. */
   survey: Ref<Survey | undefined>
-  files: ShallowRef<File[]>
+  /** The paths of the uploaded files. The server has them, so they outlast the page. */
+  files: ShallowRef<string[]>
   error: Ref<string>
-  upload: (files: File[]) => void
+  /** A file replaces the one of its path. */
+  addFiles: (files: File[]) => void
+  removeFile: (path: string) => void
   /** Sends the choices in `survey`. With `try`, the server makes the preview too. */
   choose: (act: 'choose' | 'try', survey?: Survey) => void
   /** Makes the preview again with these choices. */
@@ -50,11 +53,14 @@ export interface DraftControls {
   reload: () => void
 }
 
+/** The last request. An upload goes on while the user looks at another page. */
+let sending: Promise<unknown> = Promise.resolve()
+
 /** Follows the user's draft, which the server works on in the background. */
 export const useDraft = (mayImport: boolean): DraftControls => {
   const draft = shallowRef<Draft>({ state: 'none' })
   const survey = ref<Survey>()
-  const files = shallowRef<File[]>([])
+  const files = shallowRef<string[]>([])
   const error = ref('')
   let version: string | undefined
   let scans: ScanChoice[] = []
@@ -62,7 +68,6 @@ export const useDraft = (mayImport: boolean): DraftControls => {
   /** The survey of files that have been taken away, until their successors have its choices. */
   let replaced: Survey | undefined
   let latest = 0
-  let sending: Promise<unknown> = Promise.resolve()
   onUnmounted(() => latest++)
 
   const follow = async (first: Draft, isCurrent: () => boolean): Promise<void> => {
@@ -84,7 +89,7 @@ export const useDraft = (mayImport: boolean): DraftControls => {
     }
   }
   /** Requests go out one at a time, since each names the version that the one before has made. */
-  const send = (request: () => Promise<unknown>, says = '') => {
+  const send = (request: () => Promise<unknown>, says = '', before?: Survey) => {
     const number = ++latest
     const isCurrent = () => number === latest
     error.value = ''
@@ -92,6 +97,7 @@ export const useDraft = (mayImport: boolean): DraftControls => {
     const sent = sending.then(async () => {
       const answer = (await request()) as Draft
       version = answer.draft
+      files.value = answer.files ?? []
       return answer
     })
     sending = sent.catch(() => undefined)
@@ -101,6 +107,9 @@ export const useDraft = (mayImport: boolean): DraftControls => {
         if (!isCurrent()) return
         draft.value = { state: 'failed' }
         error.value = refused.message
+        const hasExpired = refused instanceof ApiError && refused.status === 404
+        if (hasExpired) files.value = []
+        else survey.value ??= before
       })
   }
   const sendChoices = (act: 'choose' | 'try', chosen?: Choices): void => {
@@ -117,30 +126,32 @@ export const useDraft = (mayImport: boolean): DraftControls => {
     forget()
     send(() => postJson(IMPORTS, { act: 'discard' }))
   }
-  const upload = (chosen: File[]) => {
-    const last = survey.value ?? replaced
-    if (!chosen.length) {
-      discard()
-      replaced = last
-      return
-    }
-    if (chosen.length > FILES_MAX) {
-      error.value = `一次至多选择 ${FILES_MAX} 个文件：请把扫描件压缩为 ZIP 文件后上传。`
-      return
-    }
-    if (chosen.reduce((sum, file) => sum + file.size, 0) > UPLOAD_MAX) {
-      error.value = '文件合计超过 100 MB：请先导入表格，再分批上传扫描件。'
-      return
-    }
-    const [before, after] = [files.value.filter(isSheetFile), chosen.filter(isSheetFile)]
-    const hasSameSheets = before.length === after.length && after.every((f) => before.includes(f))
-    const kept = hasSameSheets && after.length ? survey.value : undefined
+  const changeFiles = (added: File[], removed = '') => {
+    const before = survey.value
+    const hasSameSheets = ![removed, ...added.map(filePath)].some(isSheet)
+    const kept = hasSameSheets ? before : undefined
     if (!kept) zeros = {}
-    replaced = kept ? undefined : last
-    const form = formOf(chosen, { ...(kept && choicesOf(kept)), scans })
+    replaced = kept ? undefined : (before ?? replaced)
+    const choices = { ...(kept && choicesOf(kept)), scans }
+    const post = () => {
+      const form = formOf(added, { draft: files.value.length ? version : '', removed, choices })
+      return postForm(IMPORTS.replace('/api/', '/api/with-files/'), form)
+    }
     survey.value = undefined
-    files.value = chosen
-    send(() => postForm(IMPORTS.replace('/api/', '/api/with-files/'), form), '正在上传')
+    send(post, '正在上传', before)
+  }
+  const addFiles = (added: File[]) => {
+    if (added.length > FILES_MAX)
+      error.value = `一次至多选择 ${FILES_MAX} 个文件：请把扫描件压缩为 ZIP 文件后上传。`
+    else if (added.reduce((sum, file) => sum + file.size, 0) > UPLOAD_MAX)
+      error.value = '文件合计超过 100 MB：请先导入表格，再分批上传扫描件。'
+    else changeFiles(added)
+  }
+  const removeFile = (path: string) => {
+    if (files.value.some((other) => other !== path)) return changeFiles([], path)
+    const last = survey.value ?? replaced
+    discard()
+    replaced = last
   }
   const choose = (act: 'choose' | 'try', edited = survey.value) => {
     survey.value = edited
@@ -168,7 +179,8 @@ export const useDraft = (mayImport: boolean): DraftControls => {
     survey,
     files,
     error,
-    upload,
+    addFiles,
+    removeFile,
     choose,
     assignScans,
     explainZeros,
