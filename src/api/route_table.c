@@ -351,6 +351,7 @@ const struct route route_table[] = {
     {DESK, "GET " A_CASE "/pretrial", ACT_DESK_READ, ASKS_ROLE},
     {DESK, "GET /api/pretrial", ACT_DESK_READ, ASKS_ROLE},
     {DESK, "GET /api/pretrial/choices", ACT_DESK_READ, ASKS_ROLE},
+    {DESK, "POST /api/pretrial/doubts", ACT_DESK_READ, ASKS_ROLE},
     {DESK, "POST /api/pretrial/notices", ACT_DESK_DECIDE, ASKS_ROLE_WORDS},
     {DESK, "GET " A_CASE "/sitting", ACT_DESK_READ, ASKS_ROLE},
     {DESK, "GET /api/judgments", ACT_DESK_READ, ASKS_ROLE},

@@ -176,10 +176,11 @@ def entered(case, cases):
     check("told before or after, a step stands once",
           not case.enter("clerk", "served", "--on", on, party=4)
           and case.codes("served") == [("served", 2), ("served", 4)], case.status())
-    case.enter("clerk", "hearing", "--on", day(20), time="09:30", room="恒润五金店门前")
+    case.enter("clerk", "hearing", "--on", day(20), "--confirm", time="09:30",
+               room="恒润五金店门前")
     check("a hearing is listed, without a name in its place",
           case.listed("judge") == [("hearing", "被告一门前")], case.listed("judge"))
-    case.enter("clerk", "assigned", judge="另一位")
+    case.enter("clerk", "assigned", "--confirm", judge="另一位")
     check("but not for another judge", not case.listed("judge") and case.listed("clerk"))
     place = len(case.status()["docket"])
     check("a strike has its reason, and is made once", [

@@ -20,7 +20,7 @@ from support.waiting import until
 
 check = Checks()
 STEPS = ["notice", "served", "assigned", "fee_paid", "hearing"]
-SUITS = ("PLAIN", "ABROAD", "CHALLENGED", "WITHDRAWN", "HEARD", "DECIDED", "BOOKED")
+SUITS = ("PLAIN", "ABROAD", "CHALLENGED", "WITHDRAWN", "HEARD", "DECIDED", "BOOKED", "ASKED")
 PARTICIPANTS = [filing_party("plaintiff", "91379999MA00000016", name="示例银行"),
                 filing_party("defendant", "379999198501010012", name="宋海", type="person"),
                 filing_party("defendant", "E12345678", name="罗春燕", type="person")]
@@ -204,7 +204,53 @@ def check_choices(court):
     check("a court chooses among its own judges",
           judge in own["judges"] and clerk not in own["judges"] and judge not in other["judges"],
           (own["judges"], other["judges"]))
-    check("most weekends of the next two years are rest days", 200 < len(own["rest_days"]) < 260)
+
+
+def check_doubts(court):
+    cases = [{"organisation": "ccb.sd", "reference": "ASKED"}]
+
+    def preview(step):
+        answer = court.clerk.call("POST", "pretrial/doubts", {**step, "cases": cases})[1]
+        return answer["doubts"] + [one["says"] for one in answer["periods"] if one["is_early"]]
+
+    def hearing(day, time="09:00", **more):
+        return {"code": "hearing", "on": str(day), "time": time, "room": "一庭", **more}
+
+    def first_day(start, *, is_rest):
+        days = (start + timedelta(n) for n in range(30))
+        return next(day for day in days if (day.weekday() > 4) == is_rest
+                    and ("休息日" in str(preview(hearing(day)))) == is_rest)
+
+    def asks(name, step, *words):
+        """The form shows beforehand what the entry is refused for."""
+        before, shown = court.case("ASKED")["version"], preview(step)
+        status, answer = court.send("ASKED", confirm=False, **step)
+        is_stored = court.case("ASKED")["version"] != before
+        check(name, len(shown) == len(words) and is_stored != bool(words)
+              and status == (409 if words else 200)
+              and all(word in doubt and doubt in answer["detail"]
+                      for word, doubt in zip(words, shown, strict=True)), (shown, answer))
+
+    far = first_day(court.today + timedelta(60), is_rest=False)
+    asks("no day is safe before the service", hearing(far), "2 名被告尚未送达")
+    for party in 2, 3:
+        court.enter("ASKED", "served", party=party, way="post")
+    last = court.today + timedelta(court.days_to_answer("ASKED"))
+    asks("nor is the last day to answer", hearing(last), "不能缺席判决")
+    asks("the next working day is", hearing(first_day(last + timedelta(1), is_rest=False)))
+    rest = first_day(far, is_rest=True)
+    asks("a rest day and the night are named together", hearing(rest, "07:59"), "休息日", "07:59")
+    asks("the day ends at six", hearing(far, "18:00"), "18:00")
+    asks("and begins at eight", hearing(far, "08:00"))
+    asks("a hearing's judge needs an account", hearing(far, judge="查无此人"), "查无此人")
+    judge, clerk = (user.call("GET", "session")[1]["person"] for user in (court.judge, court.clerk))
+    asks("a clerk is no judge", {"code": "assigned", "judge": clerk}, "在办案件")
+    asks("the court's own judge is", {"code": "assigned", "judge": f" {judge} "})
+    words = ("docket", "ASKED", "--code", "hearing", "--on", str(rest), "--set", "time=03:00",
+             "--set", "room=一庭")
+    check("a command confirms with its option", court.commands.act("clerk", *words) == 1
+          and court.commands.act("clerk", *words, "--confirm") != 1
+          and court.case("ASKED")["hearing"]["on"] == str(rest))
 
 
 def check_charged_fee(court):
@@ -242,7 +288,7 @@ def main():
         court = Court(chain)
         for run in (check_ended_cases, check_notices, check_plain_case, check_charged_fee,
                     check_publication_abroad, check_challenge, check_hearing_before_service,
-                    check_choices):
+                    check_choices, check_doubts):
             run(court)
     check.finish()
 

@@ -65,6 +65,8 @@ SAID: dict[str, Any] = {
     "POST /api/rulings": f"?organisation=ccb.sd&reference=$suit&version={NEVER}&act=refuse",
     "POST /api/attendance": {"cases": [{"organisation": "ccb.sd", "reference": "$suit"}]},
     "POST /api/pretrial/notices": {"cases": [{"organisation": "ccb.sd", "reference": "$suit"}]},
+    "POST /api/pretrial/doubts": {"cases": [{"organisation": "ccb.sd", "reference": "$suit"}],
+                                  "code": "hearing"},
     "POST /api/judgments/drafts": {"cases": [{"organisation": "ccb.sd", "reference": "$suit"}]},
     "POST /api/judgments/sealed": {"cases": [{"organisation": "ccb.sd", "reference": "$suit"}]},
     "POST /api/downloads": {"cases": [{"organisation": "ccb.sd", "reference": "$suit"}],

@@ -1,4 +1,5 @@
 """The rows of test_same_checks.py for the court's desk."""
+from datetime import date, timedelta
 from urllib.parse import urlencode
 
 from same_checks_world import Row
@@ -8,6 +9,7 @@ from support.suits.served_suit import BANK
 from support.waiting import until
 
 NO_PDF = b"no PDF"
+WEDNESDAY, SUNDAY = 2, 6
 
 
 def docket_row(w, wrong, step, option, paper=None):
@@ -21,10 +23,23 @@ def docket_row(w, wrong, step, option, paper=None):
                w.command(w.judge, "court", "docket", w.reference, *words), option=option)
 
 
+def find_day(w, ahead, weekday):
+    first = date.fromisoformat(w.date_in_days(ahead))
+    return str(first + timedelta((weekday - first.weekday()) % 7))
+
+
 def docket(w):
     def enter(*step, **members):
         w.add_docket_entry(*step, **members)
         w.chain.wait_for_jobs()
+
+    yield docket_row(w, "a judge without an account", {"code": "assigned", "judge": "查无此人"},
+                     "--confirm")
+    for wrong, day, hour in (("on a rest day", find_day(w, 60, SUNDAY), "09:00"),
+                             ("at night", find_day(w, 60, WEDNESDAY), "03:00"),
+                             ("within the time to answer", find_day(w, 0, WEDNESDAY), "09:00")):
+        hearing = {"code": "hearing", "on": day, "time": hour, "room": "第三法庭"}
+        yield docket_row(w, f"a hearing {wrong}", hearing, "--confirm")
 
     judgment, decision = make_court_pdf(["照数还钱。"]), {"code": "decision", "result": "judgment"}
     yield docket_row(w, "a judgment before its hearing", decision, "--set reason=", judgment)

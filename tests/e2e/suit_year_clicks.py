@@ -134,12 +134,16 @@ class ClickHands:
                       [["press", "作出裁定"], ["option", RULINGS[act]], ["attach", RULING],
                        ["press", f"{RULINGS[act]}，发出"]])
 
+    @staticmethod
+    def is_doubted(person, name, hearing):
+        case = dict(zip(("organisation", "reference"), name.split("/"), strict=True))
+        answer = person.ask("pretrial/doubts", {**hearing, "cases": [case]})
+        return bool(answer["doubts"]) or answer["periods"][0]["is_early"]
+
     def enter(self, person, name, entry, has_paper=False):
         case = person.ask(f"cases/{name}")
         [form] = [f for f in case["forms"] if f["code"] == entry["code"]]
-        is_doubted = entry["code"] == "hearing" and (
-            case["unserved"] > 0 or str(entry["on"]) <= case.get("answer_by", "")
-            or str(entry["on"]) in person.ask("pretrial/choices")["rest_days"])
+        is_doubted = entry["code"] == "hearing" and self.is_doubted(person, name, entry)
         is_service = entry["code"] != "heard" and any(f["name"] == "way" for f in form["fields"])
         day = "开庭日期" if entry["code"] == "hearing" else "送达日期" if is_service else "发生日期"
         labels = {"code": "流程节点", "on": day, **{f["name"]: f["label"] for f in form["fields"]}}

@@ -99,7 +99,7 @@ const reviewer = await openDesk(BANK, 'feng')
 /** The demonstration's case system stops after the service, so a clerk enters the hearing. */
 const setHearing = async (suit, on) => {
   await until('the service', () => statusOf(suit).docket.some(({ code }) => code === 'served'))
-  const hearing = ['--on', on, '--set', 'time=09:30', '--set', `room=${ROOM}`]
+  const hearing = ['--on', on, '--set', 'time=09:30', '--set', `room=${ROOM}`, '--confirm']
   clerkOf(statusOf(suit).court, 'docket', suit.reference, '--code', 'hearing', ...hearing)
   await until('the hearing', () => statusOf(suit).docket.some(({ code }) => code === 'hearing'))
 }

@@ -9,6 +9,7 @@
 #include "app/court/desk/staff_filing_actions.h"
 #include "app/court/desk/docket_entry_form.h"
 #include "app/court/desk/manual_docket_entry.h"
+#include "app/court/desk/step_doubts.h"
 #include "app/court/filing/docket_recovery_after_restore.h"
 #include "app/court/cases_lost_in_restore.h"
 #include "app/form/paper_reasons.h"
@@ -178,6 +179,8 @@ static enum gz_err add_options_to_refusal(struct buf *why)
         const char *label, *option;
     } own[] = {{"日期", "--on"},
                {PAPER_REASON_LABEL, "--paper-reason"},
+               {CONFIRM_HEARING_LABEL, "--confirm"},
+               {CONFIRM_ASSIGNMENT_LABEL, "--confirm"},
                {RESULT_REASON_LABEL, "--set " RESULT_REASON_KEY "=…"}};
     const struct form_field *f;
     for (size_t i = 0; i < COUNT_OF(own); i++)

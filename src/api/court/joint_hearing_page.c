@@ -6,14 +6,15 @@
 #include "api/court/judgment_drafts_zip.h"
 #include "api/page_form_upload.h"
 #include "app/audit_note.h"
+#include "app/court/desk/step_doubts.h"
 #include "app/court/desk/uploaded_paper.h"
 #include "app/court/filing/court_paper.h"
+#include "app/form/input_form.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/turn.h"
-#include "litigation/working_day_calendar.h"
 #include "store/db/db_kept_reads.h"
 
 static struct court_staff_context staff_context_for_request(const struct court_staff_api_context *s,
@@ -144,39 +145,50 @@ static enum gz_err get_cases_before_hearing(void *ctx, struct page_call *call, j
     return case_list_before_hearing(&d, answer);
 }
 
-struct judge_list {
-    struct bytes court;
-    json_t      *names;
-};
-
-static enum gz_err add_judge_of_court(void *ctx, const struct account *a)
+static enum gz_err get_judges(void *ctx, struct page_call *call, json_t **answer)
 {
-    const struct judge_list        *list = ctx;
-    const struct permission_request to_rule = account_build_permission_request(a, ACT_DESK_RULE);
-    if (a->is_disabled || !bytes_eq(permission_requester_unit(&to_rule), list->court) ||
-        !account_role_allows(a, ACT_DESK_RULE))
-        return GZ_OK;
-    DEFER(json_unref) json_t *name = json_string(a->person);
-    return json_array_contains(list->names, name) ? GZ_OK
-                                                  : json_append(list->names, json_incref(name));
-}
-
-static enum gz_err get_judges_and_rest_days(void *ctx, struct page_call *call, json_t **answer)
-{
-    enum { DAYS_AHEAD = 731 };
     const struct court_staff_api_context *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    DEFER(json_unref) json_t        *judges = json_array(), *rest_days = json_array();
-    const int64_t                    today = date_to_days(date_in_beijing(call->now));
+    DEFER(json_unref) json_t        *judges = json_array();
     const struct court_staff_context d = staff_context_for_request(s, db, call);
-    TRY(account_list_staff(db, add_judge_of_court,
-                           &(struct judge_list){permission_requester_unit(&d.permit), judges}));
-    for (int64_t day = today; day < today + DAYS_AHEAD; day++)
-        if (!date_is_working_day(date_of_days(day)))
-            TRY(json_append(rest_days, json_of_date(date_of_days(day))));
-    return json_assign_or_fail_if_null(answer,
-                                       JSON_OBJECT_OF(PUT("judges", json_incref(judges)),
-                                                      PUT("rest_days", json_incref(rest_days))));
+    TRY(step_doubts_list_judges(&d, judges));
+    return json_assign_or_fail_if_null(answer, JSON_OBJECT_OF(PUT("judges", json_incref(judges))));
+}
+
+static enum gz_err add_answer_periods(const struct court_staff_context *d,
+                                      const struct filing_row *suit, struct date on, json_t *list)
+{
+    DEFER(decoded_suit_fini) struct decoded_suit c = {0};
+    DEFER(buf_fini) struct buf                   says = {0};
+    TRY(decoded_suit_init(&c, d, suit));
+    const struct answer_periods periods = pretrial_answer_periods(&c);
+    TRY(step_doubts_describe_periods(on, &periods, &says));
+    return json_append(list,
+                       JSON_OBJECT_OF(PUT("is_early", step_doubts_is_hearing_early(on, &periods)),
+                                      PUT_IF(says.n > 0, "says", buf_bytes(&says))));
+}
+
+/* The form asks while the user types, so the step may be incomplete. */
+static enum gz_err post_step_doubts(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct court_staff_api_context                        *s = ctx;
+    DEFER(cases_heard_together_fini) struct cases_heard_together chosen = {0};
+    DEFER(json_unref) json_t *doubts = json_array(), *periods = json_array();
+    struct typed_step step = {docket_code_from_name(json_member_str(call->body, "code")),
+                              .hour = json_member_bytes(call->body, "time"),
+                              .judge =
+                                  form_trim_whitespace(json_member_bytes(call->body, "judge"))};
+    if (date_decode(json_member_bytes(call->body, "on"), &step.on) != GZ_OK)
+        step.on = (struct date){0};
+    if (step.code == DOCKET_HEARING) TRY(load_chosen_cases(s, call, PRETRIAL_CASES_MAX, &chosen));
+    DB_SESSION_KEEPING_READS(db, s->court->records->pool);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
+    TRY(step_doubts_list(&d, &step, doubts));
+    for (size_t i = 0; i < chosen.n; i++)
+        TRY(add_answer_periods(&d, &chosen.suits[i], step.on, periods));
+    return json_assign_or_fail_if_null(
+        answer,
+        JSON_OBJECT_OF(PUT("doubts", json_incref(doubts)), PUT("periods", json_incref(periods))));
 }
 
 static enum gz_err get_pretrial_case(void *ctx, struct page_call *call, json_t **answer)
@@ -228,7 +240,8 @@ static enum gz_err post_upload_notice(void *ctx, struct page_call *call, json_t 
 const struct page_route sitting_page_routes[] = {
     {"GET /api/pretrial", get_cases_before_hearing},
     {"GET /api/cases/{organisation}/{reference}/pretrial", get_pretrial_case},
-    {"GET /api/pretrial/choices", get_judges_and_rest_days},
+    {"GET /api/pretrial/choices", get_judges},
+    {"POST /api/pretrial/doubts", post_step_doubts},
     {"POST /api/pretrial/notices", post_upload_notice},
     {"GET /api/judgments", get_cases_by_hearing_stage},
     {"GET /api/cases/{organisation}/{reference}/sitting", get_joint_hearing_case},

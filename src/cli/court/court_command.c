@@ -40,7 +40,8 @@ static const char usage[] =
     "       guzheng court case REFERENCE --user NAME       (案件进展：申请、送达、生效，"
     "可登记的节点)\n"
     "       guzheng court docket REFERENCE --code CODE [--on 日期] [--set 名称=值…] [--days N]\n"
-    "                     [--file FILE.pdf] --user NAME    (补录办案系统未同步的节点)\n"
+    "                     [--file FILE.pdf] [--confirm] --user NAME\n"
+    "                                                      (补录办案系统未同步的节点)\n"
     "       guzheng court docket REFERENCE --code struck --entry N --text 理由 --user NAME\n"
     "                                                      (撤销第 N 条流程记录)\n"
     "       guzheng court correct REFERENCE --text 理由 --set POINTER=VALUE… | --to COURT | --judge\n"
@@ -66,6 +67,8 @@ static const char usage[] =
     "             和 published_on。裁判之后另有裁定的，用 paper 指明所送达的文书\n"
     "             二审结果与文书不同的，用 result_reason 写明理由；"
     "代为或提前裁判的，用 reason 写明理由\n"
+    "  --confirm  已核对分案或排期：法官在本院没有账号；在休息日、8 时前或 18 时后开庭；\n"
+    "             被告尚未送达，或届时答辩期未满\n"
     "  --paper-reason  采用该文书的理由：扫描件识别有误，或文书的案号尚未登记时填写\n"
     "  --same-person  更正被告的证件号码时，确认仍为同一人，"
     "保留其送达记录、材料和代理人\n"
@@ -87,7 +90,7 @@ struct court_command_options {
         *date, *paper_reason;
     uint64_t days, entry, version;
     json_t  *reasons, *changes;
-    bool     help, is_for_judge, is_same_person;
+    bool     help, is_for_judge, is_same_person, is_confirmed;
 };
 static void court_command_options_fini(struct court_command_options *o)
 {
@@ -128,6 +131,7 @@ static bool parse_court_command_options(int argc, char **argv, struct court_comm
         {"version", .number = &o->version, .max = INT64_MAX},
         {"judge", .flag = &o->is_for_judge},
         {"same-person", .flag = &o->is_same_person},
+        {"confirm", .flag = &o->is_confirmed},
         {"help", .flag = &o->help},
         {0}};
     if (!options_parse(argc, argv, options)) return false;
@@ -173,6 +177,7 @@ static enum gz_err add_docket_fields(const struct court_command_options *o, json
                                       o->days == 0 ? NULL : json_integer((json_int_t)o->days));
     if (o->paper_reason != NULL)
         (void)json_object_set_new(docket_fields, "paper_reason", json_string(o->paper_reason));
+    if (o->is_confirmed) (void)json_object_set_new(docket_fields, "confirm", json_true());
     (void)json_object_update_missing(docket_fields, o->changes);
     (void)json_object_del(request, "days");
     return json_object_set_new(request, "said", docket_fields) == 0 ? GZ_OK : GZ_MALFORMED;

@@ -19,8 +19,10 @@ def served_paper(page, step):
 
 
 def answer_as_page(staff, case, step):
-    """Adds the answers without which the page sends no service: in person and today, unless the
-    step says otherwise."""
+    """Adds the answers without which the page sends nothing, unless the step says otherwise. An
+    assignment or a hearing is meant as it is typed, and a service was in person and today."""
+    if step.get("code") in ("assigned", "hearing"):
+        return {"confirm": True, **step}
     if step.get("code") not in SERVICES:
         return step
     step = {"way": "publication" if "published_on" in step else "direct", **step}

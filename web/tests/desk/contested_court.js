@@ -205,7 +205,13 @@ export const makeFindings = async (judge, reference) => {
 
 export const enterAttendance = async (clerk, reference) => {
   await enter(clerk, reference, { code: 'fee_paid' })
-  await enter(clerk, reference, { code: 'hearing', on: day(0), time: '00:00', room: '第一法庭' })
+  await enter(clerk, reference, {
+    code: 'hearing',
+    on: day(0),
+    time: '00:00',
+    room: '第一法庭',
+    confirm: true,
+  })
   await open(clerk, reference)
   const hearing = region(clerk, '庭审')
   await hearing.getByRole('table').waitFor()

@@ -44,12 +44,19 @@ const step = (name, run) =>
 const sees = (within, text) => within.getByText(text).first().waitFor()
 const ask = async (path) => (await page.request.get(`${COURT}/api/${path}`)).json()
 const sendHeldActs = () => page.clock.fastForward(10_000)
-const enterAsColleague = async (reference, data) => {
-  const answer = await page.request.post(`${COURT}/api/cases/ccb.sd/${reference}/docket`, {
+const post = async (path, data) => {
+  const answer = await page.request.post(`${COURT}/api/${path}`, {
     headers: { 'X-Csrf-Token': (await ask('session')).csrf },
     data,
   })
   assert.ok(answer.ok(), await answer.text())
+  return answer.json()
+}
+const enterAsColleague = (reference, data) => post(`cases/ccb.sd/${reference}/docket`, data)
+const isRestDay = async (on) => {
+  const [{ organisation, reference }] = (await ask('pretrial')).rows
+  const step = { code: 'hearing', on, cases: [{ organisation, reference }] }
+  return (await post('pretrial/doubts', step)).doubts.length > 0
 }
 const next = () => press(page, /^下一步/)
 
@@ -141,9 +148,11 @@ const loseNextAnswer = () =>
   page.route('**/docket', (route) => route.fetch().then(() => route.abort()), { times: 1 })
 
 step('no hearing is booked unasked before the service, on a rest day or at night', async () => {
-  const sunday = (await ask('pretrial/choices')).rest_days.find((day) => day > HEARD)
+  let restDay = HEARD
+  while (!(await isRestDay(restDay)))
+    restDay = new Date(Date.parse(restDay) + 86_400_000).toISOString().slice(0, 10)
   await showStep('排期开庭')
-  await page.getByLabel('开庭日期').fill(sunday)
+  await page.getByLabel('开庭日期').fill(restDay)
   await page.getByLabel('时间').fill('02:30')
   await page.getByLabel('法庭').fill('第一法庭')
   await sees(page, /是休息日；02:30 不在通常的开庭时间内/)
@@ -223,8 +232,7 @@ step('fees and the hearing are entered for the ticked cases', async () => {
   await press(page, `排期开庭（${SUITS} 件）`)
   await sees(page, new RegExp(`^${SUITS} 件登记失败`))
   await page.getByLabel('开庭日期').fill(HEARD)
-  if ((await ask('pretrial/choices')).rest_days.includes(HEARD))
-    await page.getByLabel('仍按该日排期').check()
+  if (await isRestDay(HEARD)) await page.getByLabel('仍按该日排期').check()
   // The two published complaints can still be answered on that day.
   await press(page, `排期开庭（${SUITS - 2} 件）`)
   await heading(page, `批量办理 ${SUITS} 件，已办完 ${SUITS - 2} 件`)

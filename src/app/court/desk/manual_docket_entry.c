@@ -29,6 +29,7 @@
 #include "store/court/pending_acceptance_notices.h"
 #include "app/court/desk/decision_papers.h"
 #include "app/court/desk/service_entry.h"
+#include "app/court/desk/step_doubts.h"
 #include "host/json_object_builder.h"
 
 struct manual_entry_context {
@@ -306,6 +307,19 @@ static enum gz_err require_reason_for_irregular_decision(const struct manual_ent
     return refuse(e->why, GZ_CONFLICT, "：请核对案件；确需登记的，请填写“代为或提前裁判的理由”");
 }
 
+static enum gz_err require_confirmation_of_doubted_step(const struct manual_entry_context *e)
+{
+    enum { DAY_LENGTH = sizeof "2027-03-05" - 1, HOUR_LENGTH = sizeof "09:30" - 1 };
+    struct typed_step step = {docket_code_from_name(e->entry.code),
+                              .judge = json_member_bytes(e->entry_fields, "judge")};
+    if (step.code != DOCKET_ASSIGNED && step.code != DOCKET_HEARING) return GZ_OK;
+    if (json_member_bool(e->typed_fields, "confirm")) return GZ_OK;
+    const struct bytes when = bytes_str(e->entry.when);
+    TRY(date_decode(bytes_slice(when, 0, DAY_LENGTH), &step.on));
+    step.hour = bytes_slice(when, DAY_LENGTH + 1, DAY_LENGTH + 1 + HOUR_LENGTH);
+    return step_doubts_check(&e->decoded, &step, e->why);
+}
+
 /* Moves the suit to the state `concluded`. Like every change of state, this gets a docket entry
  * whose code is the new state. */
 static enum gz_err set_suit_state_to_concluded(struct manual_entry_context *e)
@@ -433,6 +447,7 @@ static enum gz_err validate_and_add_manual_entry(struct manual_entry_context *e)
                                                       docket_entry_stored_json(e->status, known));
     TRY(check_no_second_decision(e));
     TRY(require_reason_for_irregular_decision(e));
+    TRY(require_confirmation_of_doubted_step(e));
     return update_suit_state_and_fee_from_entry(e);
 }
 

@@ -7,8 +7,8 @@
 /* Adds a docket entry by hand, or strikes one out. To strike out an entry, o->entry_id gives its
  * position in the docket, from 1. *out is the updated suit.
  * Each error comes with a message in *why. GZ_MISSING: no such case at this court. GZ_DENIED: only
- * a judge may enter this. GZ_CONFLICT: the case does not allow the step, or already has it.
- * GZ_MALFORMED: invalid input. */
+ * a judge may enter this. GZ_CONFLICT: the case does not allow the step, already has it, or
+ * the step needs the field `confirm` (step_doubts.h). GZ_MALFORMED: invalid input. */
 enum gz_err manual_docket_entry_add(struct court_staff_context        *d,
                                     const struct staff_action_request *o, struct filing_row *out,
                                     struct buf *why);

@@ -49,6 +49,7 @@ app_sources += files(
   'jurisdiction_docket_entry.c',
   'jurisdiction_challenge_tasks.c',
   'pretrial_steps.c',
+  'step_doubts.c',
   'uploaded_paper.c',
   'top_n_rows.c',
   'follow_up_filings_view.c',

@@ -7,9 +7,8 @@ import type { CourtCase, DocketStep } from './case-actions'
 import { useDocketPaper } from './docket-paper'
 import PartyDomicileQuestion from './PartyDomicileQuestion.vue'
 import { PUBLICATION_RULE } from './service'
-import { describeAnswerPeriod, isHearingEarly } from '../pretrial/early-hearing'
 import JudgeField from '../pretrial/JudgeField.vue'
-import { useStepDoubts } from '../pretrial/step-doubts'
+import { useStepConsent } from '../pretrial/step-consent'
 import StepConsent from '../pretrial/StepConsent.vue'
 import PdfFilePicker from '../ui/PdfFilePicker.vue'
 import ActionFormPanel from '../ui/ActionFormPanel.vue'
@@ -49,7 +48,7 @@ const isService = computed(() => SERVICE_STEP_CODES.includes(code.value))
 const isHearing = computed(() => code.value === 'hearing')
 /** Periods run from the day of a service, so it is typed from its receipt. */
 const presetDay = () => (isHearing.value || isService.value ? '' : today)
-const input = reactive<Record<string, string | number>>({ on: presetDay(), ...props.known })
+const input = reactive({ on: presetDay(), ...props.known } as Record<string, string | number>)
 const paper = ref<File>()
 const form = computed(() => props.forms.find((f) => f.code === code.value))
 watch(code, () => {
@@ -57,16 +56,13 @@ watch(code, () => {
   paper.value = undefined
   input.on = presetDay()
 })
-const day = computed(() => `${input.on ?? ''}`)
-const isTooEarly = computed(() => isHearing.value && isHearingEarly(day.value, props.courtCase))
-const answerPeriod = computed(() =>
-  isHearing.value ? describeAnswerPeriod(day.value, props.courtCase) : '',
-)
-const { judges, doubts, isAccepted, isSettled } = useStepDoubts(
+const { judges, doubts, periodOf, isAccepted, isSettled } = useStepConsent(
   () => code.value,
   input,
-  () => (isTooEarly.value ? [answerPeriod.value] : []),
+  () => [props.courtCase],
+  (): string[] => (answerPeriod.value?.is_early ? [answerPeriod.value.says!] : []),
 )
+const answerPeriod = computed(() => (isHearing.value ? periodOf(props.courtCase) : undefined))
 const servedParty = computed(() =>
   isService.value ? props.parties.find((p) => `${p.place}` === `${input.party}`) : undefined,
 )
@@ -158,7 +154,8 @@ const submitDocketStep = () => {
   if (isContradicted.value) step.result_reason = resultReason.value.trim()
   if (partyWithUnknownDomicile.value && domicile.value)
     emit('domicile', partyWithUnknownDomicile.value.place, domicile.value)
-  emit('send', `登记“${form.value.label}”`, { ...step, code: code.value }, paper.value)
+  const consent = isAccepted.value && { confirm: true }
+  emit('send', `登记“${form.value.label}”`, { ...step, ...consent, code: code.value }, paper.value)
 }
 useKeyboardShortcuts({ Escape: () => emit('close') })
 </script>
@@ -207,7 +204,7 @@ useKeyboardShortcuts({ Escape: () => emit('close') })
         />
       </template>
     </div>
-    <p v-if="answerPeriod && !isTooEarly" class="soft" role="status">{{ answerPeriod }}。</p>
+    <p v-if="answerPeriod?.says && !answerPeriod.is_early" class="soft" role="status">{{ answerPeriod.says }}。</p>
     <StepConsent v-model="isAccepted" :code="code" :doubts="doubts" />
     <p v-if="isPublication" class="soft">{{ PUBLICATION_RULE }}送达日期由系统计算。</p>
     <p v-if="code === 'assigned'" class="soft">

@@ -21,7 +21,7 @@ export type CaseKeyAndVersion = Pick<
 >
 export type CaseMotion = ApiSchemas['CaseRequest']
 export type MediatedSettlement = ApiSchemas['CaseSettlement']
-export type DocketStep = { code: string } & Record<string, string | number>
+export type DocketStep = { code: string } & Record<string, string | number | boolean>
 
 /**
  * Whether the user may take this action in this case. Staff of the higher court can only read a

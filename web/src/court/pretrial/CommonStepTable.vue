@@ -10,10 +10,9 @@ import {
   type ReloadCasesCallback,
 } from '../bulk/chosen-cases'
 import CaseNumberAndDefendants from '../cases/CaseNumberAndDefendants.vue'
-import { describeAnswerPeriod, isHearingEarly } from './early-hearing'
 import JudgeField from './JudgeField.vue'
 import { PRETRIAL_STEPS, isStepDue, type PretrialCase } from './pretrial-cases'
-import { useStepDoubts } from './step-doubts'
+import { useStepConsent } from './step-consent'
 import StepConsent from './StepConsent.vue'
 
 /**
@@ -77,7 +76,10 @@ const form = FORMS[props.code]
 const [isFee, isHearing] = [props.code === 'fee_paid', props.code === 'hearing']
 const today = session.value?.today ?? ''
 const input = reactive<Record<string, string>>({ on: isHearing ? '' : today })
-const { judges, doubts, isAccepted, isSettled } = useStepDoubts(() => props.code, input)
+const left = ref(0)
+/** The server is asked again after all entries, and not after each. */
+const askedCases = computed<PretrialCase[]>((before) => (left.value && before) || props.cases)
+const { judges, doubts, periodOf, isAccepted, isSettled } = useStepConsent(() => props.code, input, () => askedCases.value)
 const isComplete = computed(
   () =>
     !!input.on &&
@@ -101,7 +103,7 @@ watch(
 const tickedCases = computed(() =>
   props.cases.filter((one) => canTick(one) && ticked.value.includes(caseKeyString(one))),
 )
-const isTooEarly = (one: PretrialCase) => isHearing && isHearingEarly(input.on, one)
+const isTooEarly = (one: PretrialCase) => !!periodOf(one)?.is_early
 const earlyCount = computed(() => tickedCases.value.filter(isTooEarly).length)
 const allowsEarly = ref(false)
 watch(
@@ -120,10 +122,10 @@ const areAllTicked = computed({
 
 const refusals = reactive(new Map<string, string>())
 const entered = ref(0)
-const left = ref(0)
 const enterInCase = async (one: PretrialCase, step: Record<string, string>) => {
   const key = caseKeyString(one)
-  const { failure } = await enterDocketStep(one, { ...step, code: props.code })
+  const confirm = isAccepted.value || (allowsEarly.value && isTooEarly(one))
+  const { failure } = await enterDocketStep(one, { ...step, code: props.code, confirm })
   await props.refresh([one])
   // The case decides, because the answer to this or an earlier request may have been lost.
   const now = props.cases.find((other) => caseKeyString(other) === key) ?? one
@@ -205,10 +207,10 @@ const progress = computed(() =>
           <td>
             {{ form.describe(one) }}
             <p
-              v-if="isHearing && (one.answer_by || one.unserved)"
+              v-if="periodOf(one)?.says"
               :class="isTooEarly(one) ? 'refusal' : 'soft'"
             >
-              {{ describeAnswerPeriod(input.on, one) }}
+              {{ periodOf(one)?.says }}
             </p>
             <p v-if="refusals.has(caseKeyString(one))" class="refusal" role="alert" data-refused>
               {{ refusals.get(caseKeyString(one)) }}
