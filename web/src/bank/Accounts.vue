@@ -80,7 +80,10 @@ const printActivationCodes = () => window.print()
         {{ page.context }}
         <a href="/api/accounts/template" download="人员名单.xlsx">下载名单模板</a>
         <template #do
-          ><ActionButtons :acts="page.begin" :run="makeAccountActionSender('/api/accounts')"
+          ><ActionButtons
+            :acts="page.begin"
+            about="new"
+            :run="makeAccountActionSender('/api/accounts')"
         /></template>
       </PageHeader>
       <p v-if="statusMessage" class="panel said no-print" role="status" tabindex="0">
@@ -91,6 +94,7 @@ const printActivationCodes = () => window.print()
           <p v-if="person.staff.unit_warning" class="soon">{{ person.staff.unit_warning }}</p>
           <ActionButtons
             :acts="person.acts"
+            :about="person.key"
             :run="makeAccountActionSender(`/api/accounts/${person.key}/events`, person.title)"
           />
         </WorklistItem>

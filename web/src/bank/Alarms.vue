@@ -91,6 +91,7 @@ const recordAlarmHandling = async (action: PageAction, values: Values) => {
                 v-if="item.acts.length"
                 :key="item.key"
                 :acts="item.acts"
+                :about="item.key"
                 :run="recordAlarmHandling"
               />
             </section>

@@ -111,7 +111,7 @@ const openForm = async (isMatch: (form: SettingsForm) => boolean) => {
   if (form.act)
     await (
       opened.get(selectedKey.value + form.key) as InstanceType<typeof ActionButtons>
-    ).toggleFormOrRunAction(form.act)
+    ).ensureActionFormOpen(form.act)
   return true
 }
 const isFormRequestedInUrl = ({ key, values }: SettingsForm) =>
@@ -154,6 +154,7 @@ const openNextIncompleteFormOrReturn = async () => {
         v-if="data.acts?.length"
         ref="pageActions"
         :acts="data.acts"
+        about="settings"
         :run="saveSettingsForm"
         @done="openNextIncompleteFormOrReturn"
       />
@@ -203,6 +204,7 @@ const openNextIncompleteFormOrReturn = async () => {
               :ref="(acts) => acts && opened.set(key + form.key, acts)"
               small
               :acts="[form.act]"
+              :about="key + form.key"
               :run="saveSettingsForm"
               @done="openNextIncompleteFormOrReturn"
             />

@@ -67,7 +67,7 @@ const stop = watch(data, async (now) => {
   stop()
   await nextTick()
   const act = now?.additions.find(({ key }) => key === getQueryParam('add'))
-  if (act) await adding.value?.toggleFormOrRunAction(act)
+  if (act) await adding.value?.ensureActionFormOpen(act)
 })
 const goBackOrReloadAfterEdit = () => (back.value ? router.push(back.value) : reload())
 type EntryAnswer = { says: string; needs_review: boolean; balance_record?: string }
@@ -145,6 +145,7 @@ const addLoanRecord = async (action: PageAction, values: Values, files: FilesByF
         ref="adding"
         :key="data.loan.id"
         :acts="data.additions"
+        :about="data.loan.id"
         :run="addLoanRecord"
         :preview="previewNewRecord"
       />

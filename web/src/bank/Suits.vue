@@ -5,6 +5,7 @@ import EmptyState from '../common/EmptyState.vue'
 import ListExportButtons from '../common/ListExportButtons.vue'
 import { joinFilterLabels } from '../common/list-export'
 import { hasPermission, session } from '../common/session'
+import { keepOpenForm } from '../common/unsaved-input'
 import FiledCaseDetails from './FiledCaseDetails.vue'
 import SubmitSuits from './SubmitSuits.vue'
 import { useMenuCounts } from './menu-counts'
@@ -115,6 +116,7 @@ const toFile = computed(() =>
 
 /** The table of 登记进展 replaces the list. The cases stay chosen, so that the next step follows. */
 const progress = shallowRef<{ step: ProgressStep; suits: Row[]; otherNames: string[] }>()
+keepOpenForm('progress', { progress })
 const openProgress = (step: ProgressStep) => {
   const inOrder = new Set([...chosenListed.value, ...chosenRows.value])
   const others = rows.value.filter((row) => row.suit && row.view !== 'ended' && !inOrder.has(row))
@@ -284,7 +286,11 @@ const unscreened = computed(() =>
         @changed="reload"
       />
       <WorklistItem v-else-if="view.key === 'settlement' && row.settlement" :item="row.settlement">
-        <ActionButtons :acts="row.settlement.acts" :run="settle(row.settlement.key)" />
+        <ActionButtons
+          :acts="row.settlement.acts"
+          :about="row.settlement.key"
+          :run="settle(row.settlement.key)"
+        />
       </WorklistItem>
       <ul v-else-if="view.key.startsWith('enforc') && row.enforcement?.measures.length">
         <li v-for="(one, i) in row.enforcement.measures" :key="i">{{ describeMeasure(one) }}</li>

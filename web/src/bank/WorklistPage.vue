@@ -73,7 +73,7 @@ const makeWorklistActionSender =
     <PageHeader :title="data.title">
       {{ data.context }}
       <template #do
-        ><ActionButtons :acts="data.begin" :run="makeWorklistActionSender(source)"
+        ><ActionButtons :acts="data.begin" :about="source" :run="makeWorklistActionSender(source)"
       /></template>
     </PageHeader>
     <section v-if="!count" class="panel">
@@ -92,6 +92,7 @@ const makeWorklistActionSender =
           <ActionButtons
             :key="item.key"
             :acts="item.acts"
+            :about="`${source}/${item.key}`"
             :run="makeWorklistActionSender(`${source}/${item.key}/events`)"
           />
         </WorklistItem>

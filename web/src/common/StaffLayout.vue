@@ -76,6 +76,9 @@ const openSearchResults = () => {
 const signOut = async () => {
   if (!(await sendAllPendingActions())) return
   await fetch('/api/session/end', { method: 'POST' })
+  // The browser's Back button may bring this page back from memory, for the next person.
+  session.value = null
+  addEventListener('pageshow', () => location.reload())
   location.assign('/')
 }
 const notices = computed(() =>

@@ -1,6 +1,7 @@
 import { ref, shallowReactive } from 'vue'
 import { postJson } from './client'
 import { session } from './session'
+import { holdInput } from './unsaved-input'
 
 /**
  * An action that waits ten seconds in the browser before it is sent, so that the user can undo a
@@ -36,6 +37,7 @@ export interface PendingAction {
   sendAtMs: number
   timer: number
   releaseLock: () => void
+  returnInput: ReturnType<typeof holdInput>
 }
 export interface RefusedAction {
   request: Pick<UndoableRequest, 'says' | 'name' | 'page'>
@@ -57,8 +59,8 @@ export const refused = shallowReactive<RefusedAction[]>([])
 export const unsentActions = shallowReactive<UnsentAction[]>([])
 /** Counts the finished attempts to send an action. Pages watch it in order to reload. */
 export const sendAttemptCount = ref(0)
-/** The undone or refused actions, keyed by page. A page restores the user's input from them. */
-export const undoneOrRefusedActions = shallowReactive(new Map<string, UndoableRequest>())
+/** The pages whose last action was undone or refused. */
+export const undoneOrRefusedPages = shallowReactive(new Set<string>())
 
 /**
  * Whether an action on this page is still waiting or being sent. If so, data from the server may
@@ -87,21 +89,23 @@ const acquireActionLock = (id: string): (() => void) => {
   return release
 }
 
-const postAction = async (id: string, act: UndoableRequest): Promise<void> => {
+/** Returns false if the server refused any part of the action. */
+const postAction = async (id: string, act: UndoableRequest): Promise<boolean> => {
   sending.add(act)
   const whys = await postJson(act.url, act.body)
     .then((answer) => act.refusalsIn?.(answer as never) ?? [])
     .catch((refusal: Error) => [refusal.message])
   for (const why of whys) refused.push({ request: act, why })
-  if (whys.length) undoneOrRefusedActions.set(act.page, act)
+  if (whys.length) undoneOrRefusedPages.add(act.page)
   localStorage.removeItem(STORE + id)
   sending.delete(act)
   sendAttemptCount.value++
+  return !whys.length
 }
 const sendPendingActionNow = async (action: PendingAction): Promise<void> => {
   clearTimeout(action.timer)
   removeFromList(pendingActions, action)
-  await postAction(action.id, action.request)
+  if (!(await postAction(action.id, action.request))) action.returnInput({ reopens: false })
   action.releaseLock()
 }
 /**
@@ -115,6 +119,7 @@ export const sendAllPendingActions = async (): Promise<boolean> => {
 }
 addEventListener('pagehide', () => void sendAllPendingActions())
 
+/** Call it before the action's form is closed, so that an undo can bring the input back. */
 export const queueAction = (act: UndoableRequest): void => {
   const id = crypto.getRandomValues(new Uint32Array(2)).join('-')
   const timer = window.setTimeout(() => void sendPendingActionNow(action), WAIT_MS)
@@ -124,9 +129,10 @@ export const queueAction = (act: UndoableRequest): void => {
     sendAtMs: performance.now() + WAIT_MS,
     timer,
     releaseLock: acquireActionLock(id),
+    returnInput: holdInput(),
   }
   pendingActions.unshift(action)
-  undoneOrRefusedActions.delete(act.page)
+  undoneOrRefusedPages.delete(act.page)
   saveActionToStorage(id, act)
 }
 
@@ -135,7 +141,8 @@ export const undoAction = (action: PendingAction): void => {
   removeFromList(pendingActions, action)
   localStorage.removeItem(STORE + action.id)
   action.releaseLock()
-  undoneOrRefusedActions.set(action.request.page, action.request)
+  undoneOrRefusedPages.add(action.request.page)
+  action.returnInput({ reopens: true })
 }
 
 export const dismissRefusedAction = (action: RefusedAction): void =>

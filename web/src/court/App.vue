@@ -83,7 +83,7 @@ onUnmounted(() => removeEventListener('click', closeDropdownsOnClick))
   >
     <ChainRecoveryWarnings v-if="hasPermission('desk.read')" />
     <!-- The key resets a case's pages, so that no state carries over from the previous case. -->
-    <RouterView :key="$route.path.startsWith('/cases/') ? $route.path : ''" />
+    <RouterView :key="/^\/(cases|filings)\//.test($route.path) ? $route.path : ''" />
     <PendingActions :name-in="abbreviateDefendantNames" />
     <template #foot>按 <b>?</b> 查看快捷键</template>
   </StaffLayout>

@@ -1,6 +1,11 @@
 // How the pages call the server: held acts, refusals, an expired session, a database outage.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 
+/** Each test loads the modules anew, and those of earlier tests must not hear of its sign-in. */
+class SilentChannel {
+  postMessage() {}
+}
+
 vi.mock('verify-core', () => ({}))
 
 const ACT = {
@@ -34,6 +39,7 @@ const visit = async (user = USER) => {
   vi.clearAllTimers()
   vi.resetModules()
   page = new EventTarget()
+  vi.stubGlobal('BroadcastChannel', SilentChannel)
   vi.stubGlobal('addEventListener', page.addEventListener.bind(page))
   acts = await import('../../src/common/pending-actions')
   client = await import('../../src/common/client')
@@ -91,7 +97,7 @@ test('an act that is taken back is never sent and leaves nothing stored', async 
   await vi.runAllTimersAsync()
   expect(fetch).not.toHaveBeenCalled()
   expect(Object.keys(localStorage)).toEqual([])
-  expect(acts.undoneOrRefusedActions.get(ACT.page)).toBe(ACT)
+  expect(acts.undoneOrRefusedPages.has(ACT.page)).toBe(true)
 })
 
 test('leaving the page sends the held acts at once, the oldest first', async () => {
@@ -113,7 +119,7 @@ test('a refused act comes back with the reason', async () => {
   acts.queueAction(ACT)
   expect(await acts.sendAllPendingActions()).toBe(false)
   expect([...acts.refused]).toEqual([{ request: ACT, why: 'changed' }])
-  expect(acts.undoneOrRefusedActions.has(ACT.page)).toBe(true)
+  expect(acts.undoneOrRefusedPages.has(ACT.page)).toBe(true)
 })
 
 test.each([

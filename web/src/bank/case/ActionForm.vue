@@ -11,7 +11,7 @@ const emit = defineEmits<{ close: [] }>()
 const theCase = useCase()
 const form = ref<InstanceType<typeof ActionButtons>>()
 const opener = document.activeElement as HTMLElement | null
-onMounted(() => form.value!.toggleFormOrRunAction(props.action))
+onMounted(() => form.value!.ensureActionFormOpen(props.action))
 const close = () => {
   opener?.focus({ preventScroll: true })
   emit('close')

@@ -1,16 +1,17 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref, toRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { suitStateBadge } from '../../common/case-states'
 import { hasPermission } from '../../common/session'
+import { keepInput } from '../../common/unsaved-input'
 import ReassignCases from '../officers/ReassignCases.vue'
 import ScanUploadProgress from '../seals/ScanUploadProgress.vue'
 import { STATES, suitOrigin } from '../suit/types'
 import { listAddress } from '../suits/url-filter'
 import MenuButton from '../ui/MenuButton.vue'
 import OpenGrievanceLink from '../ui/OpenGrievanceLink.vue'
-import type { FilesByField, PageAction, Values } from '../ui/types'
+import { actionInputName, type FilesByField, type PageAction, type Values } from '../ui/types'
 import ActionForm from './ActionForm.vue'
 import { furtherActions, progressMenu, type MenuAction } from './menus'
 import { actionsAt } from './stages'
@@ -40,6 +41,8 @@ const state = computed(
 const wantedMotion = ref('')
 const isReassigning = ref(false)
 const formNumber = ref(0)
+const { has: hasInput } = keepInput('menu', { opened: toRef(theCase, 'opened') })
+if (theCase.opened && !hasInput(actionInputName(theCase.opened))) theCase.opened = undefined
 const clear = () => {
   theCase.opened = undefined
   theCase.message = theCase.refusal = wantedMotion.value = ''

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import DayField from '../../common/DayField.vue'
+import { keepInput } from '../../common/unsaved-input'
 import { sendAction } from '../ui/send-action'
 import { submitOnEnter } from './submit-on-enter'
 import { useCase } from './use-case'
@@ -9,6 +10,7 @@ const emit = defineEmits<{ added: [] }>()
 const theCase = useCase()
 const [text, refusal, isBusy] = [ref(''), ref(''), ref(false)]
 const day = ref<string>()
+const { forget } = keepInput('memo', { text, day })
 
 const add = async () => {
   if (isBusy.value || !text.value.trim()) return
@@ -23,6 +25,7 @@ const add = async () => {
     })
     text.value = ''
     day.value = undefined
+    forget()
     await theCase.reloadTimeline()
     emit('added')
   } catch (refused) {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { nextTick, ref, useId } from 'vue'
 import { getDataOrThrow } from '../../common/client'
+import { keepInput } from '../../common/unsaved-input'
 import { bank } from '../api-client'
 import { sendAction } from '../ui/send-action'
 import { submitOnEnter } from './submit-on-enter'
@@ -15,6 +16,7 @@ const [isOpen, isBusy] = [ref(false), ref(false)]
 const root = ref<HTMLElement>()
 /** The value that the user has seen. A refusal shows him a colleague's newer one. */
 const seen = ref<number>()
+keepInput(`column ${props.field?.name ?? ''}`, { isOpen, label, text, seen })
 
 /** The other cases' headings are offered, so that the export has one column for each. */
 const knownLabels = ref<string[]>([])

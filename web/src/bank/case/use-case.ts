@@ -14,6 +14,7 @@ import { useRouter } from 'vue-router'
 import { getDataOrThrow, postJson } from '../../common/client'
 import { hasPermission } from '../../common/session'
 import { useLoad } from '../../common/use-load'
+import { provideInputScope } from '../../common/unsaved-input'
 import { bank } from '../api-client'
 import { FOLLOW_S } from '../motions/motions'
 import type { EditableSuitFacts, SuitPageData } from '../suit/types'
@@ -175,6 +176,7 @@ const key: InjectionKey<Case> = Symbol('case')
 export const provideCase = (suit: LoadedSuit): Case => {
   const theCase = createCase(suit)
   provide(key, theCase)
+  provideInputScope(`case ${suit.page.id} ${suit.page.reference}`)
   return theCase
 }
 export const useCase = (): Case => inject(key)!

@@ -78,7 +78,7 @@ watch(isEntering, () => (showsAllEventKinds.value = false))
 const form = ref<InstanceType<typeof ActionButtons>>()
 watch(chosen, async () => {
   await nextTick()
-  if (act.value) await form.value?.toggleFormOrRunAction(act.value)
+  if (act.value) await form.value?.ensureActionFormOpen(act.value)
 })
 
 /**

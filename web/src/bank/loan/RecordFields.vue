@@ -28,7 +28,7 @@ const stop = watch(data, async (now) => {
   await nextTick()
   const act = now?.fields.find((one) => one.name === props.field)?.act
   if (act)
-    await (forms.get(props.field!) as InstanceType<typeof ActionButtons>).toggleFormOrRunAction(act)
+    await (forms.get(props.field!) as InstanceType<typeof ActionButtons>).ensureActionFormOpen(act)
 })
 
 const submitFieldCorrection = async (action: PageAction, values: Values, files: FilesByField) => {
@@ -69,6 +69,7 @@ const submitFieldCorrection = async (action: PageAction, values: Values, files: 
         :ref="(form) => forms.set(one.name, form)"
         quiet
         :acts="[one.act]"
+        :about="`${record} ${one.name}`"
         :run="submitFieldCorrection"
       />
     </div>

@@ -109,6 +109,7 @@ const reports = computed(() => fromCourt.value.filter(({ name }) => name.endsWit
           <ActionButtons
             quiet
             :acts="paper.doubt.acts"
+            :about="motion.reference"
             :run="runMotionAction"
             @done="$emit('done')"
           />
@@ -124,6 +125,7 @@ const reports = computed(() => fromCourt.value.filter(({ name }) => name.endsWit
       v-if="!hasPendingMotionDecision(motion)"
       small
       :acts="acts"
+      :about="motion.reference"
       :run="runMotionAction"
       @done="$emit('done')"
     />

@@ -110,7 +110,7 @@ const lines = computed(() =>
           </dd>
         </template>
       </dl>
-      <ActionButtons :acts="acts" :run="runLetterAction" />
+      <ActionButtons :acts="acts" :about="number" :run="runLetterAction" />
     </section>
     <ViewTabs
       :model-value="String(view)"

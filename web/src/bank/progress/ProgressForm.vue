@@ -3,6 +3,7 @@ import { computed, nextTick, onUnmounted, useId } from 'vue'
 import { onBeforeRouteLeave } from 'vue-router'
 import { session } from '../../common/session'
 import { areDaysAccepted } from '../../common/typed-day'
+import { keepInput } from '../../common/unsaved-input'
 import FormField from '../ui/FormField.vue'
 import DroppedPapers from './DroppedPapers.vue'
 import PastedList from './PastedList.vue'
@@ -17,6 +18,8 @@ const props = defineProps<{ step: ProgressStep; rows: ServedRow[]; otherNames: s
 const emit = defineEmits<{ close: [says: string] }>()
 const table = createProgressTable(props.step, props.rows, session.value!.today, props.otherNames)
 const { sharedFields, shownColumns, ticked, hasAllTicked, sending } = table
+const { shared, pasted, rowInputs } = table
+const { forget } = keepInput(`progress ${props.step.key}`, { shared, pasted, rowInputs })
 const id = useId()
 const hasItems = props.step.is_repeatable || props.rows.some((row) => row.thing)
 const unit = props.rows.some((row) => row.party) ? '人' : hasItems ? '项' : '件'
@@ -36,7 +39,10 @@ const outcome = computed(() => {
   ].join('')
 })
 const unticked = computed(() => table.rows.filter((row) => isOpen(row) && !table.isTicked(row)))
-const close = () => emit('close', outcome.value && `${props.step.name}：${outcome.value}`)
+const close = () => {
+  forget()
+  emit('close', outcome.value && `${props.step.name}：${outcome.value}`)
+}
 const save = async () => {
   if (!areDaysAccepted()) return
   await table.save()

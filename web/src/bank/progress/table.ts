@@ -96,6 +96,30 @@ export const createProgressTable = (
     const tick = addedBy === 'officer' || undefined
     rows.splice(rows.indexOf(last) + 1, 0, makeRow(first, { addedBy, paper, proposed, tick }))
   }
+  /** What the officer has entered in the rows, and which of them are saved already. */
+  const rowInputs = computed({
+    get: () =>
+      rows.map((row) => {
+        const { key, reference, party, thing, addedBy } = row
+        const { typed, above, paper, proposed, tick, saved, savedLine } = row
+        const entered = { typed, above, paper, proposed, tick, saved, savedLine }
+        return { key, reference, party, thing, addedBy, entered }
+      }),
+    set: (inputs) => {
+      const restored = inputs.map(({ key, reference, addedBy, entered }) =>
+        addedBy
+          ? makeRow(
+              served.find((row) => row.reference === reference)!,
+              { addedBy, ...entered },
+            )
+          : Object.assign(
+              firstRows.find((row) => row.key === key)!,
+              entered,
+            ),
+      )
+      rows.splice(0, rows.length, ...restored)
+    },
+  })
   const columns = columnsOf(served)
   const textColumns = columns.filter(({ kind }) => kind !== 'file')
   const shared = reactive<Values>(Object.fromEntries(columns.map(({ key }) => [key, ''])))
@@ -344,6 +368,7 @@ export const createProgressTable = (
     step,
     otherNames,
     rows,
+    rowInputs,
     columns,
     shownColumns,
     addRow,

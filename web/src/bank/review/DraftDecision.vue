@@ -16,7 +16,7 @@ import IssueToResolveRow from '../suit/IssueToResolveRow.vue'
 import { courtDocumentTitle, type SuitDocuments } from '../suit/types'
 import DraftDifferences from './DraftDifferences.vue'
 import { summariseDraftChanges } from './draft-changes'
-import { approveDraft, returnDraftWithComment, unsentReturnComment } from './decisions'
+import { approveDraft, returnDraftWithComment } from './decisions'
 import {
   filingKindLabel,
   describeCloseReviewReasons,
@@ -76,7 +76,6 @@ const RETURN: PageAction = {
       key: 'reason',
       label: '修改意见',
       kind: 'long',
-      known: unsentReturnComment(props.draft),
       hint: '每行一条，起草人将逐条查看。按 Ctrl Enter 提交。',
     },
   ],
@@ -96,7 +95,7 @@ const approveShownDraft = () => {
 }
 useKeyboardShortcuts({
   a: approveShownDraft,
-  s: () => void acts.value?.toggleFormOrRunAction(RETURN),
+  s: () => void acts.value?.ensureActionFormOpen(RETURN),
 })
 </script>
 
@@ -134,6 +133,7 @@ useKeyboardShortcuts({
       <ActionButtons
         ref="acts"
         :acts="[RETURN]"
+        :about="`${draft.reference} ${draft.version}`"
         :run="returnDraftToAuthor"
         @keydown.ctrl.enter.prevent="submitEnclosingForm"
       >

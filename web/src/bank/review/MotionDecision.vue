@@ -47,7 +47,7 @@ const approveMotion = () => {
 }
 useKeyboardShortcuts({
   a: approveMotion,
-  s: () => void (refusals.value[0] && acts.value?.toggleFormOrRunAction(refusals.value[0])),
+  s: () => void (refusals.value[0] && acts.value?.ensureActionFormOpen(refusals.value[0])),
 })
 </script>
 
@@ -70,7 +70,7 @@ useKeyboardShortcuts({
       </p>
       <MotionFiguresAndWarnings :motion="loadedMotion ?? motion" />
       <CourtPlatformWarnings :warnings="loadedMotion?.court_warnings" />
-      <ActionButtons ref="acts" :acts="refusals" :run="runMotionAction">
+      <ActionButtons ref="acts" :acts="refusals" :about="motion.reference" :run="runMotionAction">
         <template v-if="approval">
           <el-button type="primary" :disabled="!loadedMotion" @click="approveMotion">{{
             motion.notices.length ? `确认 ${motion.notices.length} 项提醒并批准` : '批准'

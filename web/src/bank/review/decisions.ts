@@ -1,6 +1,6 @@
 import { shallowReactive } from 'vue'
 import {
-  undoneOrRefusedActions,
+  undoneOrRefusedPages,
   queueAction,
   type UndoableRequest,
 } from '../../common/pending-actions'
@@ -27,7 +27,7 @@ export const draftVersionKey = (draft: DraftVersion): string =>
 const decided = shallowReactive(new Map<string, string>())
 export const isDraftDecided = (draft: DraftVersion): boolean => {
   const page = decided.get(draftVersionKey(draft))
-  return !!page && !undoneOrRefusedActions.has(page)
+  return !!page && !undoneOrRefusedPages.has(page)
 }
 
 const queueReviewDecision = (drafts: DraftVersion[], request: Omit<UndoableRequest, 'before'>) => {
@@ -73,13 +73,6 @@ export const returnDraftWithComment = (draft: DraftVersion, comment: string): vo
     isPersonal: true,
   })
 }
-/**
- * Returns the comment that the reviewer typed when sending this draft back, if the reviewer then
- * undid that action or the server refused it.
- */
-export const unsentReturnComment = (draft: DraftVersion): string | undefined =>
-  (undoneOrRefusedActions.get(draftReviewPath(draft))?.body as { reason?: string } | undefined)
-    ?.reason
 
 export const approveDraftsInBulk = (drafts: DraftVersion[]): void =>
   queueReviewDecision(drafts, {

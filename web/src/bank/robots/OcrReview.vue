@@ -5,15 +5,11 @@ import EmptyState from '../../common/EmptyState.vue'
 import { hasPendingAction, sendAttemptCount } from '../../common/pending-actions'
 import { getDataOrThrow } from '../../common/client'
 import { useLoad } from '../../common/use-load'
+import { keepInput } from '../../common/unsaved-input'
 import { bank } from '../api-client'
 import DocumentKindSelector from './DocumentKindSelector.vue'
 import ScannedPageViewer from './ScannedPageViewer.vue'
-import {
-  queueScanDecision,
-  fetchNextScanReviewPath,
-  scanReviewPath,
-  unsentScanInput,
-} from './scan-decisions'
+import { queueScanDecision, fetchNextScanReviewPath, scanReviewPath } from './scan-decisions'
 import { SCAN_BADGES, type ApiSchemas } from './labels'
 
 /**
@@ -45,6 +41,8 @@ const pages = computed(() =>
   isOpen.value ? (paper.value?.pages ?? []) : (paper.value?.recorded_pages ?? []),
 )
 const texts = ref<Record<string, string>>({})
+const inputName = ref('')
+keepInput(inputName, { texts, reason, isCorrecting }, 'scans')
 const at = ref(0)
 const inputs = ref<HTMLTextAreaElement[]>([])
 const fields = computed(() => paper.value?.fields ?? [])
@@ -83,11 +81,12 @@ watch(paper, (now, before) => {
   isNew.value = true
   clearTimeout(inputGuardTimer)
   inputGuardTimer = window.setTimeout(() => (isNew.value = false), INPUT_GUARD_MS)
-  const typed = unsentScanInput(now)
-  texts.value = { ...Object.fromEntries(now.fields.map((f) => [f.name, f.text])), ...typed.fields }
-  reason.value = typed.reason ?? ''
-  isCorrecting.value = now.state === 'recorded' && !!typed.fields
-  validationErrors.value = isOpen.value && !typed.fields ? (now.faults ?? []) : []
+  inputName.value = reason.value = ''
+  texts.value = Object.fromEntries(now.fields.map((f) => [f.name, f.text]))
+  isCorrecting.value = false
+  inputName.value = scanVersionKey(now)!
+  const isAsRead = isOpen.value && !now.fields.some(isFieldEdited)
+  validationErrors.value = isAsRead ? (now.faults ?? []) : []
   failed.value = doubt.value = ''
   visited.value = new Set()
   if (isOpen.value) void focusField(unseen.value[0] ?? 0)

@@ -1,9 +1,4 @@
-import {
-  undoneOrRefusedActions,
-  queueAction,
-  hasPendingAction,
-  type UndoableRequest,
-} from '../../common/pending-actions'
+import { queueAction, hasPendingAction, type UndoableRequest } from '../../common/pending-actions'
 import { getDataOrThrow } from '../../common/client'
 import { bank } from '../api-client'
 import type { ApiSchemas } from './labels'
@@ -33,17 +28,6 @@ export const queueScanDecision = (
     before: { url: `/api/recognitions/${id}`, says: { state, record } },
   }
   queueAction(request)
-}
-
-/**
- * Returns what the user had typed when confirming this scan, if the user then undid the
- * confirmation or the server refused it.
- */
-export const unsentScanInput = (
-  scan: ScanWithOcrResults,
-): { fields?: Record<string, string>; reason?: string } => {
-  const request = undoneOrRefusedActions.get(scanReviewPath(scan))
-  return request?.before.says.record === scan.record && request.isPersonal ? request.body : {}
 }
 
 /**

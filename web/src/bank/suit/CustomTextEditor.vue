@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, nextTick, ref } from 'vue'
+import { computed, nextTick, ref, shallowRef } from 'vue'
 import ManualEditDiff from '../ui/ManualEditDiff.vue'
 import {
   findAmountsNotInDocuments,
@@ -7,6 +7,7 @@ import {
   type SuitEditHandler,
 } from './edit-helpers'
 import type { DrafterTextSection, SuitDocuments } from './types'
+import { keepInput } from '../../common/unsaved-input'
 
 /**
  * Edits the sentences that the drafter adds to the court documents. They follow the generated text
@@ -29,10 +30,11 @@ const panel = ref<HTMLElement>()
  * The save action that the server offered when the form was opened. It is not updated on a reload,
  * because it identifies the version of the text that this edit replaces.
  */
-let saveAction: DrafterTextSection['acts'][number]
+const saveAction = shallowRef<DrafterTextSection['acts'][number]>()
+keepInput('custom text', { open, text, why, saveAction })
 
 const startEditingSection = async (section: DrafterTextSection) => {
-  saveAction = section.acts[0]!
+  saveAction.value = section.acts[0]!
   open.value = section.name
   text.value = section.text
   why.value = refusal.value = ''
@@ -43,7 +45,7 @@ const saveCustomText = async () => {
   if (isBusy.value) return
   isBusy.value = true
   try {
-    await props.run(saveAction, { text: text.value, why: why.value }, {})
+    await props.run(saveAction.value!, { text: text.value, why: why.value }, {})
     open.value = ''
   } catch (refused) {
     refusal.value = (refused as Error).message

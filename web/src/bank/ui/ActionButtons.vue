@@ -1,9 +1,16 @@
 <script setup lang="ts">
-import { computed, nextTick, reactive, ref, useId, watch } from 'vue'
+import { computed, nextTick, reactive, ref, shallowRef, useId, watch } from 'vue'
 import StatusBadge from '../../common/StatusBadge.vue'
+import { keepInput, useProvidedInputScope } from '../../common/unsaved-input'
 import FormField from './FormField.vue'
 import { useSoleActions, type ActionPlace } from './sole-actions'
-import { askedFields, type PageAction, type FilesByField, type Values } from './types'
+import {
+  actionInputName,
+  askedFields,
+  type PageAction,
+  type FilesByField,
+  type Values,
+} from './types'
 
 /**
  * Renders the user's available actions as buttons, each of which opens its form in place. A form
@@ -12,6 +19,11 @@ import { askedFields, type PageAction, type FilesByField, type Values } from './
  */
 const props = defineProps<{
   acts: PageAction[]
+  /**
+   * The item on which `run` acts, if the page has several. Unsaved input is kept only with it, or
+   * on a case's page, so that it never turns up in another item's form.
+   */
+  about?: string | number
   small?: boolean
   quiet?: boolean
   place?: ActionPlace
@@ -44,7 +56,15 @@ const buttons = computed(() =>
 const openActionKey = ref('')
 const open = computed(() => props.acts.find((action) => action.key === openActionKey.value))
 const values = reactive<Values>({})
-let files: FilesByField = {}
+const files = shallowRef<FilesByField>({})
+const isOnCasePage = !!useProvidedInputScope()
+const inputNameOf = (action: PageAction) =>
+  (isOnCasePage || props.about !== undefined) &&
+  !action.fields?.some(({ kind }) => kind === 'password')
+    ? actionInputName(action, props.about)
+    : ''
+const inputName = ref('')
+const input = keepInput(inputName, { values, files })
 const statusMessage = ref('')
 const refusal = ref('')
 const isBusy = ref(false)
@@ -121,7 +141,8 @@ const actionButtonProps = (action: PageAction) => ({
   link: props.quiet,
 })
 const closeActionForm = () => {
-  openActionKey.value = refusal.value = ''
+  input.forget()
+  openActionKey.value = inputName.value = refusal.value = ''
   emit('close')
 }
 const submitAction = async (action: PageAction) => {
@@ -129,7 +150,9 @@ const submitAction = async (action: PageAction) => {
   refusal.value = ''
   isBusy.value = true
   try {
-    const word = await props.run?.(action, visibleFieldValues(), { ...files })
+    const word = await input.save(() =>
+      props.run?.(action, visibleFieldValues(), { ...files.value }),
+    )
     closeActionForm()
     statusMessage.value = word ?? action.done ?? ''
     emit('done', action, { ...values })
@@ -141,33 +164,44 @@ const submitAction = async (action: PageAction) => {
 let proposed: Values = {}
 /** A proposal replaces an earlier one, but nothing that was typed. Without one, the person types. */
 const proposeValues = async () => {
-  const [action, sent] = [open.value, files]
+  const [action, sent] = [open.value, files.value]
   const read = (await (action && props.propose?.(action, sent))?.catch((): Values => ({}))) ?? {}
-  if (sent !== files) return
+  if (sent !== files.value) return
   for (const key of Object.keys({ ...proposed, ...read }))
     if (!values[key] || values[key] === proposed[key]) values[key] = read[key] ?? ''
   proposed = read
 }
 const chooseFiles = (key: string, list: File[]) => {
-  files = { ...files, [key]: list }
+  files.value = { ...files.value, [key]: list }
   void proposeValues()
 }
-const toggleFormOrRunAction = async (action: PageAction) => {
-  statusMessage.value = refusal.value = ''
+const resetForm = (action?: PageAction) => {
+  statusMessage.value = refusal.value = inputName.value = ''
   for (const key of Object.keys(values)) delete values[key]
-  files = {}
+  files.value = {}
   proposed = {}
-  if (!action.fields && !action.says) return submitAction(action)
-  openActionKey.value = openActionKey.value === action.key ? '' : action.key
+  openActionKey.value = action?.key ?? ''
   for (const field of open.value?.fields ?? []) values[field.key] = field.known ?? ''
+  if (open.value) inputName.value = inputNameOf(open.value)
+}
+const openFormOrRunAction = async (action: PageAction) => {
+  const hasForm = !!(action.fields || action.says)
+  resetForm(hasForm ? action : undefined)
+  if (!hasForm) return submitAction(action)
   void proposeValues()
   await nextTick()
   form.value?.querySelector<HTMLElement>('input, textarea, button')?.focus()
 }
+/** A form that was left with input opens again. */
+watch(
+  () => !open.value && buttons.value.find((action) => input.has(inputNameOf(action))),
+  (left) => left && input.has(inputNameOf(left)) && resetForm(left),
+  { immediate: true },
+)
 /** Opens an action's form. If that form is already open, it stays open and keeps its input. */
 const ensureActionFormOpen = (action: PageAction) =>
-  openActionKey.value === action.key ? undefined : toggleFormOrRunAction(action)
-defineExpose({ toggleFormOrRunAction, ensureActionFormOpen })
+  openActionKey.value === action.key ? undefined : openFormOrRunAction(action)
+defineExpose({ ensureActionFormOpen })
 </script>
 
 <template>
@@ -218,7 +252,7 @@ defineExpose({ toggleFormOrRunAction, ensureActionFormOpen })
           v-else
           v-bind="actionButtonProps(act)"
           :disabled="!!act.not"
-          @click="toggleFormOrRunAction(act)"
+          @click="openFormOrRunAction(act)"
           ><span v-if="isExternalEventEntry(act)" class="record" aria-hidden="true" />{{
             act.name
           }}</el-button

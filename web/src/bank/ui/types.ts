@@ -7,6 +7,9 @@ export type Field = components['schemas']['ActField']
 /** A form's input, keyed by field. */
 export type Values = Record<string, string>
 export type FilesByField = Record<string, File[]>
+/** The name under which the unsaved input of an action's form is kept. */
+export const actionInputName = (action: PageAction, about?: string | number): string =>
+  JSON.stringify([about, action.key, action.event, action.name, action.with])
 /** The field `key` has one of the values in `is`, or any non-blank value if that list is empty. */
 const holds = ({ key, is }: NonNullable<Field['when']>, values: Values) =>
   is.length ? is.includes(values[key] ?? '') : !!values[key]?.trim()

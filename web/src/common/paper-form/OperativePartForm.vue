@@ -10,6 +10,7 @@ import { usePaperCheck, type CheckValues, type PaperForm } from './paper-check'
 import PaperFormField from './PaperFormField.vue'
 import PaperPages, { type OrdersPosition } from './PaperPages.vue'
 import ValueSummary from './ValueSummary.vue'
+import { keepInput } from '../unsaved-input'
 
 /**
  * The form for a decision's operative part (判项), beside its paper. Judges and the bank's officers
@@ -19,6 +20,8 @@ const props = defineProps<{
   form: { fields: Field[]; paper_form?: PaperForm; orders?: OrdersPosition }
   /** The label of the submit button. */
   name: string
+  /** The case, if the page has several. */
+  about?: string
   paperUrl?: string
   /** Sends the answers, and throws an error if the server refuses them. */
   send: (answers: Values) => Promise<unknown>
@@ -68,6 +71,11 @@ const isEdited = computed(() =>
 const { result, checked, isStale, failure, checkNow } = usePaperCheck(props, () =>
   answersTo(fields.value),
 )
+// Restored values are checked against the paper, like typed ones.
+const { save, forget } = keepInput([props.name, props.about, props.paperUrl].join(), {
+  values,
+  isByStatement,
+})
 const sentences = computed(() => result.value?.sentences ?? [])
 const doubts = computed(() => result.value?.reasons ?? [])
 const doubtOf = ({ key }: Field) => doubts.value.find((doubt) => doubt.field === key)
@@ -173,9 +181,13 @@ const submit = () => {
   if (!isPaperShown.value || !areDaysAccepted()) return
   void attempt(async (answers) => {
     if (unanswered.value[0]) return focusOn(unanswered.value[0].key)
-    await props.send(answers)
+    await save(() => props.send(answers))
     emit('done')
   })
+}
+const cancel = () => {
+  forget()
+  emit('close')
 }
 useKeyboardShortcuts(props.isInSeries ? { y: submit } : {})
 defineExpose({ isEdited })
@@ -267,7 +279,7 @@ defineExpose({ isEdited })
         <el-button native-type="submit" type="primary" :disabled="!isPaperShown" :loading="isBusy"
           >{{ name }}<kbd v-if="isInSeries">Y</kbd></el-button
         >
-        <el-button v-if="!isInSeries || isEdited" text @click="emit('close')">{{
+        <el-button v-if="!isInSeries || isEdited" text @click="cancel">{{
           isInSeries ? '放弃修改' : '取消'
         }}</el-button>
         <el-button v-if="unanswered[0]" link type="primary" @click="focusOn(unanswered[0].key)"

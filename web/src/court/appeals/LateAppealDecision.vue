@@ -4,6 +4,7 @@ import { sendAttemptCount } from '../../common/pending-actions'
 import { postForm, postJson } from '../../common/client'
 import { longDate } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
+import { keepDialogInput } from '../../common/unsaved-input'
 import { mayActInCase, type CourtCase } from '../cases/case-actions'
 import {
   defendantDocumentUrl,
@@ -20,6 +21,10 @@ const props = defineProps<{
 }>()
 const reason = ref('')
 const file = ref<File>()
+keepDialogInput(`late appeal ${props.late.place} ${props.late.paper} ${props.late.is_refused}`, {
+  reason,
+  file,
+})
 const { isSending, refusal, attempt } = useFormSubmission()
 const decideLateAppeal = (granted: boolean) =>
   attempt(async () => {

@@ -4,6 +4,7 @@ import type { components } from '../../api/court'
 import DayField from '../../common/DayField.vue'
 import { monthDay } from '../../common/format'
 import { session } from '../../common/session'
+import { keepInput } from '../../common/unsaved-input'
 import CaseNumberAndDefendants from '../cases/CaseNumberAndDefendants.vue'
 import { caseKeyString, type ListedCase, type ReloadCasesCallback } from './chosen-cases'
 import { enterDocketStep } from './docket-entry'
@@ -35,6 +36,7 @@ interface ServiceInput {
   domicile?: string
 }
 const typed = reactive(new Map<string, ServiceInput>())
+keepInput(props.code, { typed })
 const refusals = reactive(new Map<string, string>())
 const groups = computed(() =>
   props.cases.map((courtCase) => ({

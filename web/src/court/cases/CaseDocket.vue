@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { monthDay } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
+import { keepInput } from '../../common/unsaved-input'
 import {
   queueDocketStep,
   isDocketStepPending,
@@ -18,6 +19,7 @@ const steps = computed(() =>
 )
 const striking = ref(0)
 const reason = ref('')
+keepInput('strike', { striking, reason })
 const openStrikeOutForm = (entryNumber: number) => {
   striking.value = entryNumber
   reason.value = ''
@@ -30,7 +32,7 @@ const strikeOutDocketEntry = (entryLabel: string) => {
     entry: striking.value,
     text,
   })
-  striking.value = 0
+  openStrikeOutForm(0)
 }
 /** Whether this hearing was rescheduled, that is, replaced by another before its date. */
 const wasHearingRescheduled = (entryNumber: number) => {

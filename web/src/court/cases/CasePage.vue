@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { undoneOrRefusedActions, sendAttemptCount } from '../../common/pending-actions'
+import { sendAttemptCount } from '../../common/pending-actions'
 import EmptyState from '../../common/EmptyState.vue'
 import { getDataOrThrow } from '../../common/client'
 import { monthDay, formatYuan } from '../../common/format'
 import { useLoad } from '../../common/use-load'
+import { keepOpenForm } from '../../common/unsaved-input'
 import CaseAppeals from '../appeals/CaseAppeals.vue'
 import CaseAttendance from '../judgments/CaseAttendance.vue'
 import CaseFiles from '../case-system/CaseFiles.vue'
@@ -52,6 +53,7 @@ const entering = ref<DocketStep>()
 const ruling = ref<RulingOrNoticeOption>()
 const isSending = ref(false)
 const isMediating = ref(false)
+keepOpenForm('case', { entering, ruling, isMediating })
 /** The form beside a paper needs the page's whole width. */
 const isConfirming = ref(false)
 const closeOpenForm = () => (entering.value = ruling.value = undefined)
@@ -93,17 +95,6 @@ const paperName = computed(() => (ruling.value?.act === 'notice' ? '通知书' :
 const openMediationForm = () => {
   closeOpenForm()
   isMediating.value = true
-}
-/**
- * Opens the form for a docket step. The input of a step that the user undid or the server refused
- * is restored.
- */
-const openBlankOrRestoredStepForm = () => {
-  const before = undoneOrRefusedActions.get(casePagePath(path.value))?.body as
-    DocketStep | undefined
-  openDocketStepForm(
-    data.value?.forms.some((f) => f.code === before?.code) ? before! : { code: '' },
-  )
 }
 const openRulingFormForMotion = (request: CaseMotion, act: 'grant' | 'refuse') => {
   closeOpenForm()
@@ -148,7 +139,7 @@ const issueRulingOrNotice = (action: RulingOrNoticeOption, note: string, pdf: Fi
         <el-button
           v-if="data.forms.length"
           :aria-expanded="!!entering"
-          @click="openBlankOrRestoredStepForm"
+          @click="openDocketStepForm({ code: '' })"
           >补录流程节点</el-button
         >
         <el-button v-if="next" type="primary" @click="openNextStep(next.step)">{{

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { longDate, monthDay, formatYuan } from '../../common/format'
 import StatusBadge, { type Tone } from '../../common/StatusBadge.vue'
+import { keepOpenForm } from '../../common/unsaved-input'
 import {
   caseDocumentUrl,
   type CourtCase,
@@ -40,6 +41,7 @@ const partyReplyBadge = ({ reply, is_served, has_backed_out }: SettlementParty):
 const hasBackedOut = computed(() => props.settlement.parties.some((party) => party.has_backed_out))
 const replying = ref<SettlementParty>()
 const isDeclining = ref(false)
+keepOpenForm('settlement', { replying, isDeclining })
 </script>
 
 <template>

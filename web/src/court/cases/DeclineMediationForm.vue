@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { sendAttemptCount } from '../../common/pending-actions'
 import { postJson } from '../../common/client'
+import { keepDialogInput } from '../../common/unsaved-input'
 import { motionActionsUrl, type CourtCase, type CaseMotion } from './case-actions'
 import { useFormSubmission } from '../ui/form-submission'
 import ActionFormPanel from '../ui/ActionFormPanel.vue'
@@ -10,6 +11,7 @@ import ActionFormPanel from '../ui/ActionFormPanel.vue'
 const props = defineProps<{ courtCase: CourtCase; request: CaseMotion }>()
 const emit = defineEmits<{ close: [] }>()
 const reason = ref('')
+keepDialogInput('decline mediation', { reason })
 const { isSending, refusal, attempt } = useFormSubmission()
 const declineMediationRequest = () =>
   attempt(async () => {

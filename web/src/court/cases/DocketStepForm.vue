@@ -3,6 +3,7 @@ import { computed, reactive, ref, watch } from 'vue'
 import DayField from '../../common/DayField.vue'
 import { useKeyboardShortcuts } from '../../common/keyboard'
 import { session } from '../../common/session'
+import { keepDialogInput } from '../../common/unsaved-input'
 import type { CourtCase, DocketStep } from './case-actions'
 import { useDocketPaper } from './docket-paper'
 import PartyDomicileQuestion from './PartyDomicileQuestion.vue'
@@ -50,6 +51,9 @@ const isHearing = computed(() => code.value === 'hearing')
 const presetDay = () => (isHearing.value || isService.value ? '' : today)
 const input = reactive({ on: presetDay(), ...props.known } as Record<string, string | number>)
 const paper = ref<File>()
+const [domicile, paperReason, resultReason] = [ref(''), ref(''), ref('')]
+const typed = { code, input, paper, domicile, paperReason, resultReason }
+keepDialogInput(`step ${JSON.stringify(props.known)}`, typed)
 const form = computed(() => props.forms.find((f) => f.code === code.value))
 watch(code, () => {
   for (const name of Object.keys(input)) delete input[name]
@@ -84,7 +88,6 @@ watch(
 const partyWithUnknownDomicile = computed(() =>
   servedParty.value?.domicile_question ? servedParty.value : undefined,
 )
-const domicile = ref('')
 watch(
   () => partyWithUnknownDomicile.value?.place,
   () => (domicile.value = ''),
@@ -106,8 +109,6 @@ const { reading, isReading } = useDocketPaper(
     result: code.value === 'decision' ? `${input.result ?? ''}` : '',
   })),
 )
-const paperReason = ref('')
-const resultReason = ref('')
 /** What the appeal decision's paper says: the chosen file, or else the one that the case has. */
 const appealPaper = computed(() =>
   isOfAppeal.value ? (reading.value?.appeal ?? props.courtCase.appeals?.paper) : undefined,
@@ -204,7 +205,9 @@ useKeyboardShortcuts({ Escape: () => emit('close') })
         />
       </template>
     </div>
-    <p v-if="answerPeriod?.says && !answerPeriod.is_early" class="soft" role="status">{{ answerPeriod.says }}。</p>
+    <p v-if="answerPeriod?.says && !answerPeriod.is_early" class="soft" role="status">
+      {{ answerPeriod.says }}。
+    </p>
     <StepConsent v-model="isAccepted" :code="code" :doubts="doubts" />
     <p v-if="isPublication" class="soft">{{ PUBLICATION_RULE }}送达日期由系统计算。</p>
     <p v-if="code === 'assigned'" class="soft">

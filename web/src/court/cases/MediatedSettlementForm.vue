@@ -17,6 +17,7 @@ import OperativePartForm from '../../common/paper-form/OperativePartForm.vue'
 import type { CheckValues } from '../../common/paper-form/paper-check'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
+import { keepDialogInput } from '../../common/unsaved-input'
 import { casePagePath, type CourtCase } from './case-actions'
 import { court } from '../client'
 import PdfFilePicker from '../ui/PdfFilePicker.vue'
@@ -35,6 +36,7 @@ const offered = ref<components['schemas']['MediationForm']>()
 const form = shallowRef<components['schemas']['MediationForm']>()
 const paper = ref<File>()
 const paperReason = ref('')
+keepDialogInput('mediation paper', { paper, paperReason })
 const error = ref('')
 const keysOf = (fields: Field[] = []) => fields.map((field) => field.key).join()
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useKeyboardShortcuts } from '../../common/keyboard'
+import { keepDialogInput } from '../../common/unsaved-input'
 import type { RulingOrNoticeAction } from '../filings/filing-actions'
 import PdfFilePicker from '../ui/PdfFilePicker.vue'
 import ActionFormPanel from '../ui/ActionFormPanel.vue'
@@ -35,6 +36,8 @@ const act = computed(() => props.acts[selectedIndex.value] ?? props.acts[0]!)
 const text = ref('')
 const file = ref<File>()
 const paperReason = ref('')
+const subject = props.acts.map(({ name, request }) => name + (request?.reference ?? '')).join()
+keepDialogInput(`ruling ${subject}`, { selectedIndex, text, file, paperReason })
 const canSend = computed(() => !!file.value && !props.isSending)
 useKeyboardShortcuts({ Escape: () => emit('close') })
 

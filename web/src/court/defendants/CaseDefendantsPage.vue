@@ -4,6 +4,7 @@ import { sendAttemptCount } from '../../common/pending-actions'
 import EmptyState from '../../common/EmptyState.vue'
 import { useKeyboardShortcuts } from '../../common/keyboard'
 import { useLoad } from '../../common/use-load'
+import { keepOpenForm } from '../../common/unsaved-input'
 import { mayActInCase } from '../cases/case-actions'
 import CaseTabs from '../cases/CaseTabs.vue'
 import DefendantPanel, { type DefendantFormName } from './DefendantPanel.vue'
@@ -34,6 +35,7 @@ const form = shallowRef<{
   defendant: Defendant
   agent?: Defendant['agents'][number]
 }>()
+keepOpenForm('defendant', { form })
 const closeFormAndReload = () => {
   form.value = undefined
   void reload()

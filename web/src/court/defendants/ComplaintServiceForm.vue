@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import DayField from '../../common/DayField.vue'
 import { session } from '../../common/session'
+import { keepDialogInput } from '../../common/unsaved-input'
 import {
   queuePartyDomicileStep,
   queueDocketStep,
@@ -25,6 +26,8 @@ const emit = defineEmits<{ close: [] }>()
 const on = ref('')
 const way = ref('')
 const domicile = ref('')
+const subject = `${props.courtCase.organisation}/${props.courtCase.reference}`
+keepDialogInput(`serve ${subject} ${props.defendant.place}`, { on, way, domicile })
 const recordServiceOfComplaint = () => {
   const step = {
     code: 'served',

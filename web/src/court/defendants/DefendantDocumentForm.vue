@@ -3,6 +3,7 @@ import { computed, reactive, ref, watch } from 'vue'
 import { postForm } from '../../common/client'
 import DayField from '../../common/DayField.vue'
 import { session } from '../../common/session'
+import { keepDialogInput } from '../../common/unsaved-input'
 import {
   defendantsPagePath,
   type Defendant,
@@ -66,6 +67,7 @@ const replies = reactive(
 )
 const paid = ref<Repayment[]>([])
 const scan = ref<File>()
+keepDialogInput(`paper ${props.defendant.place}`, { act, typed, contact, replies, paid, scan })
 const isComplete = computed(() => act.value && typed.on && scan.value)
 
 /**

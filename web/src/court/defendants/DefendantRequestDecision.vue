@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { sendAttemptCount } from '../../common/pending-actions'
 import { postForm } from '../../common/client'
 import { monthDay } from '../../common/format'
+import { keepDialogInput } from '../../common/unsaved-input'
 import {
   defendantDocumentUrl,
   defendantsPagePath,
@@ -25,6 +26,7 @@ const props = defineProps<{
 }>()
 const reason = ref('')
 const file = ref<File>()
+keepDialogInput(`request ${props.defendant.place} ${props.paper.number}`, { reason, file })
 const { isSending, refusal, attempt } = useFormSubmission()
 const isBusy = computed(
   () =>

@@ -12,6 +12,7 @@ import StatusBadge from '../../common/StatusBadge.vue'
 import { hasPermission, session } from '../../common/session'
 import ListExportButtons from '../../common/ListExportButtons.vue'
 import type { ExportColumn } from '../../common/list-export'
+import { keepOpenForm } from '../../common/unsaved-input'
 import { isDocketStepPending } from '../cases/case-actions'
 import { court } from '../client'
 import { defendantDocumentUrl, defendantsPagePath } from './defendant-actions'
@@ -25,6 +26,7 @@ const { data, error, isLoading, reload } = useLoad(
 )
 watch(sendAttemptCount, reload)
 const serving = shallowRef<components['schemas']['ForwardRow']>()
+keepOpenForm('service', { serving })
 const forwarding = shallowRef<components['schemas']['ForwardRow']>()
 const today = computed(() => session.value?.today ?? '')
 const groups = computed(() =>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import DayField from '../../common/DayField.vue'
+import { keepDialogInput } from '../../common/unsaved-input'
 import { queueDefendantAction, type Defendant, type CaseDefendants } from './defendant-actions'
 import ActionFormPanel from '../ui/ActionFormPanel.vue'
 
@@ -8,6 +9,7 @@ const props = defineProps<{ courtCase: CaseDefendants; defendant: Defendant }>()
 const emit = defineEmits<{ close: [] }>()
 const what = ref('')
 const until = ref('')
+keepDialogInput(`extend ${props.defendant.place}`, { what, until })
 const submitDeadlineExtension = () => {
   queueDefendantAction(props.courtCase, props.defendant, '延长期限', {
     act: 'extend',

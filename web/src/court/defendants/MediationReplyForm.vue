@@ -4,6 +4,7 @@ import { sendAttemptCount } from '../../common/pending-actions'
 import { postForm } from '../../common/client'
 import DayField from '../../common/DayField.vue'
 import { session } from '../../common/session'
+import { keepDialogInput } from '../../common/unsaved-input'
 import type { CourtCase } from '../cases/case-actions'
 import { defendantsPagePath } from './defendant-actions'
 import PdfFilePicker from '../ui/PdfFilePicker.vue'
@@ -25,6 +26,7 @@ const agrees = ref<boolean>()
 const isInCourt = ref(false)
 const text = ref('')
 const scan = ref<File>()
+keepDialogInput(`reply ${props.defendant.place}`, { on, agrees, isInCourt, text, scan })
 const { isSending, refusal, attempt } = useFormSubmission()
 watch(scan, () => (refusal.value = ''))
 const submitMediationReply = () =>

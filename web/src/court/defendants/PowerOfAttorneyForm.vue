@@ -2,6 +2,7 @@
 import { reactive } from 'vue'
 import { postJson } from '../../common/client'
 import DayField from '../../common/DayField.vue'
+import { keepDialogInput } from '../../common/unsaved-input'
 import { defendantActionsUrl, type Defendant, type CaseDefendants } from './defendant-actions'
 import { useFormSubmission } from '../ui/form-submission'
 import ActionFormPanel from '../ui/ActionFormPanel.vue'
@@ -10,6 +11,7 @@ import ActionFormPanel from '../ui/ActionFormPanel.vue'
 const props = defineProps<{ courtCase: CaseDefendants; defendant: Defendant }>()
 const emit = defineEmits<{ close: [] }>()
 const typed = reactive({ name: '', number: '', relation: '', until: '', powers: '' })
+keepDialogInput(`agent ${props.defendant.place}`, { typed })
 const { isSending, refusal, attempt } = useFormSubmission()
 const submitPowerOfAttorney = () =>
   attempt(async () => {

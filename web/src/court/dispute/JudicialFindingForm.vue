@@ -1,9 +1,10 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, onMounted, ref, watch } from 'vue'
 import DayField from '../../common/DayField.vue'
 import { longDate, formatYuan } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
+import { keepInput } from '../../common/unsaved-input'
 import {
   FINDING_RESULTS,
   type CaseDispute,
@@ -54,14 +55,22 @@ const savedFindingAsFormValues = () => ({
   repayments: (props.issue.finding?.repayments ?? []).map((row) => ({ ...row })),
 })
 const typed = ref(savedFindingAsFormValues())
+const { forget } = keepInput(`finding ${props.issue.key}`, { typed })
 /** A balance that was found for another day must be typed anew. */
 const isBalanceOutdated = computed(() => {
   const day = props.issue.finding?.balance_on
   return !!day && day !== props.issue.books?.on
 })
 const storedText = computed(() => JSON.stringify(savedFindingAsFormValues()))
-watch(storedText, () => (typed.value = savedFindingAsFormValues()))
+const showSavedFinding = () => {
+  typed.value = savedFindingAsFormValues()
+  forget()
+}
+watch(storedText, showSavedFinding)
 const isChanged = computed(() => JSON.stringify(typed.value) !== storedText.value)
+/** A restored finding must not stay hidden in a folded issue. */
+const form = ref<HTMLFormElement>()
+onMounted(() => isChanged.value && form.value?.closest('details')?.setAttribute('open', ''))
 const adjusts = computed(() =>
   ['partly', 'not_proved'].includes(typed.value.result) ? props.issue.adjusts : undefined,
 )
@@ -118,13 +127,13 @@ const saveFinding = () =>
       text,
       ...(adjusts.value && facts),
     })
-    typed.value = savedFindingAsFormValues()
+    showSavedFinding()
   })
 const clearFinding = () => attempt(() => props.send({ act: 'clear', issue: props.issue.key }))
 </script>
 
 <template>
-  <form @submit.prevent="saveFinding">
+  <form ref="form" @submit.prevent="saveFinding">
     <p v-if="issue.proposal && !isLocked" class="remark">
       建议{{ FINDING_RESULTS[issue.proposal] }}：{{ issue.remark }}。不另作认定的，按此计算。
     </p>

@@ -3,6 +3,7 @@ import { computed, nextTick, ref } from 'vue'
 import { formatYuan, longDate } from '../../common/format'
 import { describeRecordedRepayment } from '../../common/recorded-repayments'
 import StatusBadge from '../../common/StatusBadge.vue'
+import { keepInput } from '../../common/unsaved-input'
 import type { JudicialFindingRequest, RepaymentWithRuling } from './disputed-issues'
 import { useFormSubmission } from '../ui/form-submission'
 
@@ -40,6 +41,7 @@ const canUndoRepaymentRuling = (repayment: RepaymentWithRuling) =>
 const list = ref<HTMLElement>()
 const decliningKey = ref('')
 const reason = ref('')
+keepInput('declined repayment', { decliningKey, reason })
 const askReasonForDeclining = async (repaymentKey: string) => {
   decliningKey.value = repaymentKey
   reason.value = ''

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useKeyboardShortcuts } from '../../common/keyboard'
+import { keepDialogInput } from '../../common/unsaved-input'
 import ChooseCourt from '../ui/ChooseCourt.vue'
-import { previousCorrectionInput, type RegistrationCorrection } from './filing-actions'
+import type { RegistrationCorrection } from './filing-actions'
 import type { FilingReviewData } from './filing-review'
 import ActionFormPanel from '../ui/ActionFormPanel.vue'
 
@@ -12,19 +13,14 @@ import ActionFormPanel from '../ui/ActionFormPanel.vue'
  */
 const props = defineProps<{ filing: FilingReviewData }>()
 const emit = defineEmits<{ send: [says: string, correction: RegistrationCorrection]; close: [] }>()
-const typed = previousCorrectionInput(props.filing)
 const values = computed(() => props.filing.registration?.values ?? [])
-const correctionType = ref(
-  typed.changes ? 'data' : typed.court ? 'court' : typed.judge ? 'judge' : '',
-)
-const texts = ref({
-  ...Object.fromEntries(values.value.map((v) => [v.at, v.value])),
-  ...typed.changes,
-})
-const selectedPointer = ref(Object.keys(typed.changes ?? {})[0] ?? '')
-const court = ref(typed.court ?? '')
-const reason = ref(typed.text ?? '')
-const isSamePerson = ref(typed.same_person ?? false)
+const correctionType = ref('')
+const texts = ref(Object.fromEntries(values.value.map((v) => [v.at, v.value])))
+const selectedPointer = ref('')
+const court = ref('')
+const reason = ref('')
+const isSamePerson = ref(false)
+keepDialogInput('correct', { correctionType, texts, selectedPointer, court, reason, isSamePerson })
 
 const chosen = computed(() => values.value.find((v) => v.at === selectedPointer.value))
 const changed = computed(() => values.value.filter((v) => texts.value[v.at]?.trim() !== v.value))

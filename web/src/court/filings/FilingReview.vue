@@ -10,6 +10,7 @@ import CourtDocument from '../../common/CourtDocument.vue'
 import { useKeyboardShortcuts } from '../../common/keyboard'
 import { useLoad } from '../../common/use-load'
 import { hasPermission, session } from '../../common/session'
+import { keepOpenForm } from '../../common/unsaved-input'
 import ConfirmFilingAcceptance from './ConfirmFilingAcceptance.vue'
 import SupplementRequestForm from './SupplementRequestForm.vue'
 import SupplementRequestPane from './SupplementRequestPane.vue'
@@ -63,15 +64,20 @@ const openForm = ref<
   '' | 'supplement' | 'transfer' | 'ruling' | 'notice' | 'open' | 'case' | 'correct' | 'uphold'
 >('')
 const isSending = ref(false)
+keepOpenForm('filing', { openForm })
 const PANE_HEADER_HEIGHT = 44 // the height of a pane's header, in px
 
-watch(path, () => {
-  data.value = undefined
-  openForm.value = ''
-  void reload()
-})
 watch(sendAttemptCount, reload)
 watch(openForm, () => closeDropdowns())
+// A colleague may have decided the filing while the user looked at another page.
+watch(
+  data,
+  (filing) => {
+    const isDecision = ['supplement', 'transfer'].includes(openForm.value)
+    if (isDecision && !filing?.acts.some((act) => act === openForm.value)) openForm.value = ''
+  },
+  { once: true },
+)
 let seen = ''
 watch(data, (filing) => {
   const now = filing ? `${filing.organisation}/${filing.reference}/${filing.version}` : ''
@@ -128,24 +134,24 @@ const filingAtDisplayedVersion = () => ({
   name: name.value,
 })
 const decideFilingAndOpenNext = (actionLabel: string, request: FilingActionRequest) => {
-  openForm.value = ''
   if (hasPendingFilingAction(path.value)) return
   queueFilingAction(filingAtDisplayedVersion(), actionLabel, request)
+  openForm.value = ''
   openNextUndecidedFiling()
 }
 const registration = computed(() =>
   hasPendingFilingAction(path.value) ? undefined : data.value?.registration,
 )
 const correctRegistration = (actionLabel: string, correction: RegistrationCorrection) => {
-  openForm.value = ''
   if (hasPendingFilingAction(path.value)) return
   queueRegistrationCorrection(filingAtDisplayedVersion(), actionLabel, correction)
+  openForm.value = ''
   if (correction.court) void router.push('/transfers')
 }
 const letCaseProceedAfterReferral = (reason: string) => {
+  if (hasPendingFilingAction(path.value)) return
+  queueFilingAction(filingAtDisplayedVersion(), '继续审理', { act: 'uphold', text: reason })
   openForm.value = ''
-  if (!hasPendingFilingAction(path.value))
-    queueFilingAction(filingAtDisplayedVersion(), '继续审理', { act: 'uphold', text: reason })
 }
 const restoreOrRejectLostEntry = (
   act: 'enter' | 'reject',
@@ -308,7 +314,6 @@ useKeyboardShortcuts({
 
     <ManualCaseSystemTasks
       v-if="data.view === 'approved'"
-      :key="`${organisation}/${reference}`"
       v-bind="path"
       :can-accept="hasPermission('desk.decide')"
       class="case-system-tasks"

@@ -1,11 +1,13 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useKeyboardShortcuts } from '../../common/keyboard'
+import { keepDialogInput } from '../../common/unsaved-input'
 import ActionFormPanel from '../ui/ActionFormPanel.vue'
 
 /** The form by which a judge lets a case proceed after the clerk has referred it for review. */
 const emit = defineEmits<{ send: [reason: string]; close: [] }>()
 const reason = ref('')
+keepDialogInput('uphold', { reason })
 const submitReasonToProceed = () => reason.value.trim() && emit('send', reason.value.trim())
 useKeyboardShortcuts({ Escape: () => emit('close') })
 </script>

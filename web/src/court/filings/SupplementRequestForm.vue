@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { digitShortcuts, useKeyboardShortcuts } from '../../common/keyboard'
+import { keepDialogInput } from '../../common/unsaved-input'
 import type { FilingReviewData } from './filing-review'
 import ActionFormPanel from '../ui/ActionFormPanel.vue'
 
@@ -20,6 +21,7 @@ const explainPreselectedReason = (reasonCode: string) =>
     : '系统发现'
 const days = ref(7)
 const text = ref('')
+keepDialogInput('supplement', { reasons, days, text })
 const canSend = computed(() => reasons.value.length > 0)
 const submitSupplementRequest = () =>
   canSend.value &&

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useKeyboardShortcuts } from '../../common/keyboard'
+import { keepDialogInput } from '../../common/unsaved-input'
 import ChooseCourt from '../ui/ChooseCourt.vue'
 import type { FilingReviewData } from './filing-review'
 import ActionFormPanel from '../ui/ActionFormPanel.vue'
@@ -13,6 +14,7 @@ const emit = defineEmits<{
 }>()
 const to = ref('')
 const text = ref('')
+keepDialogInput('transfer', { to, text })
 const submitFilingTransfer = () => {
   const court = props.filing.courts.find((c) => c.code === to.value)
   if (court) emit('send', { court: court.code, text: text.value.trim() }, court.name)

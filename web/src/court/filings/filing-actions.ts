@@ -1,6 +1,6 @@
 import type { components } from '../../api/court'
 import {
-  undoneOrRefusedActions,
+  undoneOrRefusedPages,
   queueAction,
   hasPendingAction as isPageHeld,
   refused,
@@ -39,7 +39,7 @@ const decided = new Set<string>()
  * not show the decision yet.
  */
 export const isFilingDecided = (filing: FilingKey): boolean =>
-  decided.has(filingPagePath(filing)) && !undoneOrRefusedActions.has(filingPagePath(filing))
+  decided.has(filingPagePath(filing)) && !undoneOrRefusedPages.has(filingPagePath(filing))
 
 const buildUndoableFilingRequest = (
   filing: FilingKeyAndVersion,
@@ -76,14 +76,6 @@ export const queueRegistrationCorrection = (
     ...buildUndoableFilingRequest(filing, actionLabel, 'corrections', correction),
     isPersonal: true,
   })
-/**
- * Returns what the user typed for a correction of this filing that was then undone or refused, so
- * that the form can show it again.
- */
-export const previousCorrectionInput = (filing: FilingKey): Partial<RegistrationCorrection> => {
-  const act = undoneOrRefusedActions.get(filingPagePath(filing))
-  return act?.url.endsWith('/corrections') ? act.body : {}
-}
 
 const postRulingOrNotice = (
   filing: FilingKeyAndVersion,

@@ -139,6 +139,7 @@ useKeyboardShortcuts({ j: () => showAdjacentCase(1), k: () => showAdjacentCase(-
       ref="editor"
       :form="form"
       name="确认判项"
+      :about="caseKeyString(courtCase)"
       :paper-url="form.paper && caseDocumentUrl(courtCase, form.paper)"
       :send="submitOperativePart"
       :check="compareWithPaper"

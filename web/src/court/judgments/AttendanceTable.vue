@@ -6,6 +6,7 @@ import DayField from '../../common/DayField.vue'
 import { monthDay } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { session } from '../../common/session'
+import { keepDialogInput } from '../../common/unsaved-input'
 import { court } from '../client'
 import { useFormSubmission } from '../ui/form-submission'
 import { ROLES, type HearingAttendance, type PartyAttendance } from '../cases/case-queries'
@@ -19,6 +20,7 @@ const props = defineProps<{ cases: HearingAttendance[] }>()
 const emit = defineEmits<{ entered: [] }>()
 type AttendanceInput = Pick<PartyAttendance, 'result' | 'came_on' | 'published_on' | 'way'>
 const changes = reactive(new Map<string, Partial<AttendanceInput>>())
+keepDialogInput('attendance', { changes })
 
 const groups = computed(() =>
   props.cases.map((courtCase) => ({

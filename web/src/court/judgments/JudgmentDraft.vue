@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, reactive, useId, watch } from 'vue'
+import { computed, reactive, ref, useId, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import type { components } from '../../api/court'
 import FormField from '../../bank/ui/FormField.vue'
@@ -8,6 +8,7 @@ import { downloadResponseAsFile, getDataOrThrow } from '../../common/client'
 import { formatYuan } from '../../common/format'
 import { useLoad } from '../../common/use-load'
 import StatusBadge from '../../common/StatusBadge.vue'
+import { keepInput } from '../../common/unsaved-input'
 import { casePagePath } from '../cases/case-actions'
 import { court } from '../client'
 import { panelIdForJudgmentObstacle } from '../dispute/disputed-issues'
@@ -50,13 +51,19 @@ const stored = computed(() => ({
 }))
 const copyOfStored = () => ({ ...stored.value, answers: { ...stored.value.answers } })
 const choices = reactive(copyOfStored())
+const formName = ref('')
+const { forget } = keepInput(formName, { choices })
 /**
  * Resets the form only when the saved drafting options change, so that reloading the case does not
  * discard what the judge has typed.
  */
 watch(
-  () => JSON.stringify(stored.value),
-  () => Object.assign(choices, copyOfStored()),
+  () => data.value && JSON.stringify(stored.value),
+  () => {
+    Object.assign(choices, copyOfStored())
+    forget()
+    formName.value = 'judgment'
+  },
 )
 
 const linkToResolveObstacle = (

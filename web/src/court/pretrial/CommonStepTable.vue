@@ -3,6 +3,7 @@ import { computed, nextTick, reactive, ref, watch } from 'vue'
 import DayField from '../../common/DayField.vue'
 import { formatYuan, longDate } from '../../common/format'
 import { session } from '../../common/session'
+import { keepInput } from '../../common/unsaved-input'
 import { enterDocketStep } from '../bulk/docket-entry'
 import {
   caseKeyString,
@@ -76,10 +77,15 @@ const form = FORMS[props.code]
 const [isFee, isHearing] = [props.code === 'fee_paid', props.code === 'hearing']
 const today = session.value?.today ?? ''
 const input = reactive<Record<string, string>>({ on: isHearing ? '' : today })
+const { forget } = keepInput(props.code, { input })
 const left = ref(0)
 /** The server is asked again after all entries, and not after each. */
 const askedCases = computed<PretrialCase[]>((before) => (left.value && before) || props.cases)
-const { judges, doubts, periodOf, isAccepted, isSettled } = useStepConsent(() => props.code, input, () => askedCases.value)
+const { judges, doubts, periodOf, isAccepted, isSettled } = useStepConsent(
+  () => props.code,
+  input,
+  () => askedCases.value,
+)
 const isComplete = computed(
   () =>
     !!input.on &&
@@ -144,6 +150,7 @@ const enterInChosenCases = async () => {
     await enterInCase(one, step)
     left.value--
   }
+  if (!refusals.size) forget()
   await nextTick()
   document.querySelector('[data-refused]')?.scrollIntoView({ block: 'center' })
 }
@@ -206,10 +213,7 @@ const progress = computed(() =>
           <td><CaseNumberAndDefendants :court-case="one" /></td>
           <td>
             {{ form.describe(one) }}
-            <p
-              v-if="periodOf(one)?.says"
-              :class="isTooEarly(one) ? 'refusal' : 'soft'"
-            >
+            <p v-if="periodOf(one)?.says" :class="isTooEarly(one) ? 'refusal' : 'soft'">
               {{ periodOf(one)?.says }}
             </p>
             <p v-if="refusals.has(caseKeyString(one))" class="refusal" role="alert" data-refused>

@@ -4,6 +4,7 @@ import { pendingActions, queueAction } from '../../common/pending-actions'
 import { monthDay } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { hasPermission } from '../../common/session'
+import { keepOpenForm } from '../../common/unsaved-input'
 import { casePagePath, caseDocumentUrl, type DocketStep } from '../cases/case-actions'
 import JurisdictionChallengeList from './JurisdictionChallengeList.vue'
 import JurisdictionRulingForm from './JurisdictionRulingForm.vue'
@@ -20,6 +21,7 @@ const props = defineProps<{ organisation: string; reference: string }>()
 defineEmits<{ enter: [known: DocketStep] }>()
 const { data, error } = useCaseRulings(props)
 const entering = shallowRef<{ title: string; isFinal: boolean; known: Partial<CourtRuling> }>()
+keepOpenForm('ruling', { entering })
 
 const KINDS = {
   jurisdiction: '管辖裁定',

@@ -3,6 +3,7 @@ import { shallowRef } from 'vue'
 import { monthDay } from '../../common/format'
 import StatusBadge from '../../common/StatusBadge.vue'
 import { hasPermission } from '../../common/session'
+import { keepOpenForm } from '../../common/unsaved-input'
 import { queueDocketStep, isDocketStepPending } from '../cases/case-actions'
 import { defendantDocumentUrl } from '../defendants/defendant-actions'
 import JurisdictionRulingForm from './JurisdictionRulingForm.vue'
@@ -12,6 +13,7 @@ import type { CaseRulingsData } from '../cases/case-queries'
 type JurisdictionChallenge = CaseRulingsData['challenges'][number]
 const props = defineProps<{ courtCase: CaseRulingsData }>()
 const ruling = shallowRef<JurisdictionChallenge>()
+keepOpenForm('challenge', { ruling })
 const challengeWithdrawalDocketStep = ({ party = 0 }: JurisdictionChallenge) => ({
   code: 'jurisdiction_withdrawn',
   party,

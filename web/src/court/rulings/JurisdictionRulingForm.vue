@@ -3,6 +3,7 @@ import { computed, reactive, ref } from 'vue'
 import DayField from '../../common/DayField.vue'
 import { useKeyboardShortcuts } from '../../common/keyboard'
 import { session } from '../../common/session'
+import { keepDialogInput } from '../../common/unsaved-input'
 import { sendDocketStepWithFile } from '../cases/case-actions'
 import PdfFilePicker from '../ui/PdfFilePicker.vue'
 import ActionFormPanel from '../ui/ActionFormPanel.vue'
@@ -24,6 +25,7 @@ const input = reactive({
   paper_reason: '',
 })
 const paper = ref<File>()
+keepDialogInput(`jurisdiction ${props.title} ${props.known.party}`, { input, paper })
 const isSending = ref(false)
 const isTransfer = computed(() => input.result === 'transferred')
 const isComplete = computed(

@@ -18,9 +18,9 @@ const props = withDefaults(
 )
 const file = defineModel<File>()
 const reason = defineModel<string>('reason')
-const isExplaining = ref(false)
+const isExplaining = ref(!!reason.value)
 const MB_MAX = 20
-const name = ref('未选择文件')
+const name = ref(file.value?.name ?? '未选择文件')
 const errorMessage = ref('')
 
 const validatePickedFile = async (event: Event) => {
