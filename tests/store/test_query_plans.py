@@ -3,7 +3,7 @@
 planned by SQLite on the databases of a bank and of the courts. A connection has room to keep
 all of them prepared."""
 import re
-import sqlite3
+import subprocess
 from pathlib import Path
 
 from support.consortium import PROGRAM, Checks
@@ -19,19 +19,19 @@ MEANT_FILINGS = ("received_ms < ? ORDER BY id DESC LIMIT 1", "WHERE state = ? OR
                  "WHERE instr(status, ?) > 0", "place FROM filed WHERE about_id IS NULL")
 HEADER = Path(__file__).resolve().parents[2] / "src/store/db/statement.h"
 CONTROL = 16  # texts that begin, commit or ask for a setting
+MARK = "-next-"
 RARE_FILINGS = ("filed_referred", "filed_pending", "filed_appealed")
 
 
-def plan(databases, sql):
-    """None: it is of no database of today, such as a step of a migration."""
-    numbered = [int(n) for n in re.findall(r"\?(\d+)", sql)]
-    parameters = [None] * (max(numbered) if numbered else sql.count("?"))
-    for database in databases:
-        try:
-            return [row[3] for row in database.execute(f"EXPLAIN QUERY PLAN {sql}", parameters)]
-        except (sqlite3.Error, sqlite3.Warning):
-            continue
-    return None
+def plans_on(database, statements):
+    """Asks the system's SQLite, which the program links; Python may bring another version. A
+    statement that does not fit this database, such as a step of a migration, gets no plan."""
+    script = "".join(f".print {MARK}\nEXPLAIN QUERY PLAN {sql};\n" for sql in statements)
+    said = subprocess.run(["sqlite3", "-cmd", ".explain off", database], input=script, text=True,
+                          capture_output=True, check=False).stdout
+    answers = [answer.splitlines() for answer in said.split(f"{MARK}\n")[1:]]
+    return {sql: [row.split("|", 3)[3] for row in rows]
+            for sql, rows in zip(statements, answers, strict=True) if rows}
 
 
 def reads_all(sql, steps):
@@ -55,9 +55,9 @@ def main():
         chain.start_all()
         chain.start_platform()
         chain.stop_all()
-        databases = [sqlite3.connect(path) for path in chain.folder.rglob("*.sqlite")]
         statements = {s.decode() for s in STATEMENT.findall(Path(PROGRAM).read_bytes())}
-        plans = {sql: steps for sql in statements if (steps := plan(databases, sql)) is not None}
+        plans = {sql: steps for path in chain.folder.rglob("*.sqlite")
+                 for sql, steps in plans_on(path, sorted(statements)).items()}
         check("the statements were found", len(plans) > 250, len(plans))
         room = int(re.findall(r"DB_STATEMENTS_MAX = (\d+)", HEADER.read_text())[0])
         check("all stay prepared", len(statements) + CONTROL <= room, len(statements))
