@@ -23,7 +23,6 @@ import MediatedSettlementForm from './MediatedSettlementForm.vue'
 import JudgmentDraft from '../judgments/JudgmentDraft.vue'
 import OpenFilingProblems from '../filings/OpenFilingProblems.vue'
 import {
-  casePagePath,
   queuePartyDomicileStep,
   queueDocketStep,
   mayActInCase,
